@@ -77,7 +77,6 @@ function startSession(world: BrowserEnvironment): Session {
     drafts: {},
     embed,
     notices: [],
-    worker: 'starting',
     opening: true,
   }
 }

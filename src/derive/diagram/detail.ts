@@ -1,7 +1,9 @@
 /**
- * The sequence diagram at its three detailed zoom levels (Messages, Inside, Wire): the rows of a section, which is the
- * range of trace records of one chapter, and the stops, the records at which the Next and Back buttons land. `cursor`
- * is the index of the user's current record; `newest` is the index of the last row that has arrived by then.
+ * Builds the sequence diagram at its three detailed zoom levels (Messages, Inside, Wire), and finds where the Next and
+ * Back buttons land.
+ * - A chapter is one episode of the run, such as a launch. Its section is its range of trace records.
+ * - `cursor` is the index of the user's current record, and `newest` the last row that has arrived by then.
+ * - A stop is the record on which the cursor lands for a row. A fold is a row of collapsed repetitions.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
@@ -27,6 +29,7 @@ type Context = Pick<LabelContext, 'run' | 'words' | 'cursor'>
 /** Maximum number of instances, and of apps, in the Follow menu. Others can be followed from a row's menu. */
 const MAX_CHOICES = 20
 
+/** Builds the Follow menu, which filters the diagram by one instance or app. */
 function followMenuOf({ run, words }: Context, sections: Sections, section: Section): DiagramBody['follow'] {
   const { chapter, end, follow } = section
   const launched = (owner = followedOwner(run.trace, follow) ?? chapter.owner) =>
@@ -53,7 +56,7 @@ function followMenuOf({ run, words }: Context, sections: Sections, section: Sect
 }
 
 /** The messages in flight that get a row. Those that will be folded on arrival get one only if the run has halted. */
-function flightsOf({ run, list, cursor, end, revealed }: RowContext, newest: number): readonly number[] {
+function messagesInFlight({ run, list, cursor, end, revealed }: RowContext, newest: number): readonly number[] {
   if (cursor >= end) return []
   // A shared URL may put the cursor on a `sent` record. Show that message leaving, unless the cursor is at a stop.
   const isAtStop = newest >= 0 && list.stopOf(newest, end) === cursor
@@ -86,7 +89,7 @@ function flightsAndLanesOf(context: RowContext, newest: number): FlightsAndLanes
   const key = [cursor, end, run.trace.count, words.lang, dialect, ...revealed].join()
   const cached = FLIGHTS_AND_LANES.get(list)
   if (cached?.key === key) return cached
-  const flights = flightsOf(context, newest)
+  const flights = messagesInFlight(context, newest)
   const uses = new Map(list.lanes)
   // A message that arrives within the chapter has its lanes already.
   const lacksOwnRow = (sent: number): boolean =>

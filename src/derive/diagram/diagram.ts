@@ -21,7 +21,7 @@ import { instancesOfRecord } from './followFilter.ts'
 import type { DiagramBody, DiagramModel, DiagramStops, LaunchStop } from './types.ts'
 
 /** Number of the newest chapters in which the Overview's row of a record is searched. */
-const MAX_SEARCHED = 30
+const MAX_SEARCHED_CHAPTERS = 30
 
 function sectionsOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): Sections {
   return new Sections(runIndex(trace, scenario), view, chapterStarts(trace, scenario))
@@ -71,19 +71,20 @@ export function rowListAt(trace: TraceStore, scenario: Scenario, view: ViewOptio
   return section && sections.rowListOf(section)
 }
 
+/** Returns the id of the Overview chapter that has a row for a record, or else of the one open at that record. */
 function overviewChapterOf(overview: Overview, record: number, cursor: number): string | null {
   const open = overview.openAt(Math.min(record, cursor))
-  const cites = (id: string): boolean =>
+  const hasRowForRecord = (id: string): boolean =>
     overview.bodyAt(id, cursor).rows.some(({ records }) => records.includes(record))
   const earlier = overview.chaptersAt(cursor).filter(({ first }) => first <= record)
   const candidates = [
     overview.openAt(cursor) ?? [],
     earlier
-      .slice(-MAX_SEARCHED)
+      .slice(-MAX_SEARCHED_CHAPTERS)
       .map(({ id }) => id)
       .reverse(),
   ].flat()
-  return candidates.find(cites) ?? open
+  return candidates.find(hasRowForRecord) ?? open
 }
 
 /** Cheap to call: what it reads from the trace is memoized for each trace and chapter. */

@@ -1,6 +1,7 @@
 /**
- * What an event caused inside its program, and what caused it. An event is a `delivered` or `lost` record, a fired
- * timer, an `exited` record, an action or a restart; the records of its step follow it directly.
+ * Finds the state changes and messages that an event caused, so that the diagram can show them in the event's row. An
+ * event is a trace record that makes a component run: a message's arrival or loss, a fired timer, a broken connection,
+ * a user's action or a restart. Records are passed by index. `depth` is the zoom level, from 1 (Messages) to 3 (Wire).
  *
  * At Messages, the arrival of an offer at Marathon's driver has these effects, since the inner call has no row:
  *
@@ -22,7 +23,7 @@ export interface Effects {
 }
 
 /** Whether a message is a call within a program that has no row at a depth. */
-function isFoldedCall(run: RunIndex, sent: number, depth: Depth): boolean {
+function isHiddenCall(run: RunIndex, sent: number, depth: Depth): boolean {
   return run.isInternalCall(sent) && run.messageTypeOf(sent).depth > depth && run.trace.due[sent] === run.trace.at[sent]
 }
 
@@ -36,6 +37,7 @@ export function effectsOf(run: RunIndex, event: number, depth: Depth): Effects {
   const { type, cause, count } = run.trace
   const states: number[] = []
   const sent: number[] = []
+  // A work list: internal calls and short timers that have no row are appended, and their effects count too.
   const events = [event]
   let last = event
   for (const start of events) {
@@ -50,7 +52,7 @@ export function effectsOf(run: RunIndex, event: number, depth: Depth): Effects {
       last = Math.max(last, i)
       if (type[i] === RECORD.state) states.push(i)
       else if (type[i] === RECORD.sent) {
-        if (!isFoldedCall(run, i, depth)) sent.push(i)
+        if (!isHiddenCall(run, i, depth)) sent.push(i)
         else if (run.arrivalOrLossOf(i) >= 0) events.push(run.arrivalOrLossOf(i))
       } else if (type[i] === RECORD.timer) {
         const fired = run.shortTimers.get(i)
@@ -72,7 +74,7 @@ export function causingEventOf(run: RunIndex, record: number, depth: Depth): num
   if (event >= 0 && run.trace.at[event] !== run.trace.at[record])
     event = [...run.restarts].find((restart) => cause[restart] === event && restart <= record) ?? event
   for (;;) {
-    if (type[event] === RECORD.delivered && isFoldedCall(run, link[event] as number, depth))
+    if (type[event] === RECORD.delivered && isHiddenCall(run, link[event] as number, depth))
       event = cause[link[event] as number] as number
     else if (type[event] === RECORD.timer && isFoldedTimer(run, event, depth))
       event = cause[cause[event] as number] as number

@@ -1,4 +1,8 @@
-/** The labels of the rows that show no single message: timers, actions, pauses and folds. */
+/**
+ * Labels the sequence diagram's rows that are not messages: timers, user actions, pauses (gaps in time) and folds
+ * (collapsed repetitions). An `event` is the index of a trace record. `words.maybe(key, params, fallback)` uses a
+ * specific translation if there is one.
+ */
 import { RECORD } from '#model/trace/records.ts'
 import { componentName, timerName } from '../text/names.ts'
 import { effectsOf } from './effects.ts'

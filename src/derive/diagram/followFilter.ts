@@ -1,4 +1,7 @@
-/** The instances of a run, and which records concern the instance or app that the user follows. */
+/**
+ * Implements the diagram's Follow filter, which shows only the messages about one app or one instance of it. An owner
+ * is an app, or a whole framework if `app` is null. `sent` and `record` are indexes of trace records.
+ */
 import { getOrAdd } from '#base/collections.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { baseComponentOf } from '#model/roles.ts'
@@ -53,8 +56,8 @@ export function instancesInMessage(run: RunIndex, sent: number): readonly string
   const { byId } = instanceIndexOf(run.trace)
   // An executor that runs many tasks has an id of its own, which names no instance.
   const isInstance = (id: string): boolean => byId.has(id) || appOfId(id) !== null
-  const end = run.from(sent).instance ?? run.to(sent).instance
-  if (end !== null && isInstance(end)) return [end]
+  for (const { instance } of [run.from(sent), run.to(sent)])
+    if (instance !== null && isInstance(instance)) return [instance]
   const { kind, isPeriodic } = run.messageTypeOf(sent)
   if (kind === 'offer' || kind === 'decline' || isPeriodic) return []
   return [...new Set(workIdsIn(run.trace, sent).map(instanceOfId))].filter(isInstance)
@@ -64,7 +67,8 @@ export function instancesInMessage(run: RunIndex, sent: number): readonly string
 export function instancesOfRecord(run: RunIndex, record: number): readonly string[] {
   const own = ['state', 'timer'].includes(run.trace.typeOf(record)) ? run.from(record).instance : null
   const sent = run.sentRecordOf(rowEventOf(run, record, 3))
-  return own !== null ? [own] : sent < 0 ? [] : instancesInMessage(run, sent)
+  if (own !== null) return [own]
+  return sent < 0 ? [] : instancesInMessage(run, sent)
 }
 
 /** The instance that a record is about, for `Follow`; of several the first. Null if it is about none. */
@@ -134,12 +138,27 @@ export class FollowFilter {
     if (instances.length > 0) return instances.some((id) => this.hasInstance(id))
     if (from.role === 'allocator') return mentions(run.trace, sent, owner.framework)
     if (from.role !== 'client' && to.role !== 'client') return !this.isOtherAgent(from) && !this.isOtherAgent(to)
-    const apps = appNamesIn(run.trace, sent).filter((name) => this.isApp(name))
+    const apps = appNamesIn(run.trace, sent).filter((name) => findApp(run, owner.framework, name))
     return apps.length === 0 || apps.some((name) => this.hasApp(name))
   }
+}
 
-  private isApp(name: string): boolean {
-    const prefix = `app/${this.owner.framework}/`
-    return this.run.trace.series.has(prefix + name) || this.run.trace.series.has(prefix + canonicalPath(name))
-  }
+/** Returns the app that a scheduler knows under a name; undefined if it knows none. */
+function findApp({ trace }: RunIndex, framework: string, name: string): Owner | undefined {
+  const app = [canonicalPath(name), name].find((id) => trace.series.has(`app/${framework}/${id}`))
+  return app === undefined ? undefined : { framework, app }
+}
+
+/** Returns the app that a message is about, or the framework if it is about several. Null if it is about none. */
+export function ownerOfMessage(run: RunIndex, sent: number): Owner | null {
+  const [from, to] = [run.from(sent), run.to(sent)]
+  const framework = from.framework ?? to.framework ?? ''
+  const { byId } = instanceIndexOf(run.trace)
+  const instances = instancesInMessage(run, sent)
+  const isApiMessage = instances.length === 0 && (from.role === 'client' || to.role === 'client')
+  const [first, ...others] = isApiMessage
+    ? appNamesIn(run.trace, sent).flatMap((name) => findApp(run, framework, name) ?? [])
+    : instances.flatMap((id) => byId.get(id)?.owner ?? findApp(run, framework, appOfId(id) ?? '') ?? [])
+  if (!first) return null
+  return others.every(({ app }) => app === first.app) ? first : { framework: first.framework, app: null }
 }

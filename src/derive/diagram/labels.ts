@@ -1,4 +1,8 @@
-/** Labels a message in the sequence diagram: its name, then details. `sent` is the index of its trace record. */
+/**
+ * Builds the text above a message's arrow in the sequence diagram: the message's name, then details from its body, as
+ * in "DECLINE: agent-1, …" followed by the reason and the filter. `sent` is the index of the trace record at which the
+ * message was sent. `words.hidesCauses` is set while an exercise asks the learner to find the reason.
+ */
 import { fieldOf } from '#base/json.ts'
 import type { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { FeatureWords } from '#content/locales/words.ts'

@@ -31,41 +31,44 @@ function programName({ words }: Naming, { role, program, component }: Part): str
   return isBcsExecutor(component) ? PROCESS_EXECUTOR : words.maybe(`lane.${program}`, {}, program)
 }
 
-function laneOf(naming: Naming, id: string, { part, rows }: LaneUse): Lane {
+function buildLane(naming: Naming, id: string, { part, rows }: LaneUse): Lane {
   const { words, dialect } = naming
-  const tone = GROUP_BY_ROLE[part.role]
+  const group = GROUP_BY_ROLE[part.role]
   if (id === 'agents') {
     const name = words.t('otherAgents')
-    return { id, name: '', program: id, programName: name, role: tone, framework: null, component: null, rows }
+    return { id, name: '', program: id, programName: name, role: group, framework: null, component: null, rows }
   }
   // A lane that stands for a whole program has the name and the chart of its main part.
   const isProgram = id === part.program
-  const role = isProgram && part.program !== 'daemon' && part.role !== 'registry' ? tone : isProgram ? id : part.role
-  const mainComponent = tone === 'executor' ? part.component.replace(/^execdriver:/, 'executor:') : id
+  const mainRole = part.program === 'daemon' || part.role === 'registry' ? id : group
+  const role = isProgram ? mainRole : part.role
+  const mainComponent = group === 'executor' ? part.component.replace(/^execdriver:/, 'executor:') : id
+  const component = isProgram ? mainComponent : part.component
   const source = dialect === 'driver' ? DRIVER_CLASSES[role] : undefined
   return {
     id,
     name: source ?? words.maybe(`part.${role}`, {}, role),
     program: part.program,
     programName: programName(naming, part),
-    role: tone,
+    role: group,
     framework: part.framework,
-    component: WITHOUT_CHART.has(part.role) ? null : isProgram ? mainComponent : part.component,
+    component: WITHOUT_CHART.has(part.role) ? null : component,
     rows,
   }
 }
 
 /** The lanes from left to right: programs as a launch passes them, and within a program its parts likewise. */
 export function buildLanes(naming: Naming, scenario: Scenario, uses: ReadonlyMap<string, LaneUse>): readonly Lane[] {
-  const programRank = ({ role, program, framework }: Lane): number => {
-    const kind = program === 'agents' || role === 'executor' ? program : role
-    return PROGRAM_ORDER.indexOf(kind) * 1e4 + scenario.frameworks.findIndex(({ id }) => id === framework)
-  }
+  const kindRank = ({ role, program }: Lane): number =>
+    PROGRAM_ORDER.indexOf(program === 'agents' || role === 'executor' ? program : role)
+  const frameworkRank = ({ framework }: Lane): number => scenario.frameworks.findIndex(({ id }) => id === framework)
+  const byProgram = (a: Lane, b: Lane): number =>
+    kindRank(a) - kindRank(b) || frameworkRank(a) - frameworkRank(b) || naturalOrder(a.program, b.program)
   const partRank = ({ id, program, role }: Lane): number => {
     if (role === 'executor') return ['execdriver', 'executor', 'task', 'daemon', 'process'].indexOf(id)
     return id === program ? 0 : (uses.get(id) as LaneUse).part.roleIndex
   }
   return [...uses]
-    .map(([id, use]) => laneOf(naming, id, use))
-    .sort((a, b) => programRank(a) - programRank(b) || naturalOrder(a.program, b.program) || partRank(a) - partRank(b))
+    .map(([id, use]) => buildLane(naming, id, use))
+    .sort((a, b) => byProgram(a, b) || partRank(a) - partRank(b))
 }

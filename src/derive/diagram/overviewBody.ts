@@ -14,7 +14,7 @@ import { effectsOf, causingEventOf, rowEventOf } from './effects.ts'
 import type { LabelContext } from './labels.ts'
 import { type Part, GROUP_BY_ROLE } from './participants.ts'
 import { RowList } from './rowList.ts'
-import { eventRow, messageRow } from './rows.ts'
+import { eventRow, labelledPause, messageRow } from './rows.ts'
 import { SHORT_TIMER_MS } from './runIndex.ts'
 import { buildStateMark, chooseStateMarks, MAJOR_RANK } from './stateMarks.ts'
 import { isQueued, isRetried } from './statusUpdates.ts'
@@ -26,7 +26,7 @@ interface Context extends Pick<LabelContext, 'run' | 'words' | 'cursor'> {
 }
 
 /** Number of records read from each end of a row for its marks: one row may cover a thousand agents. */
-const SAMPLE = 40
+const SAMPLE_SIZE = 40
 const NO_LANES: readonly Lane[] = []
 /** Minimum virtual ms between two rows for a pause to be drawn between them. */
 const PAUSE_MS = 500
@@ -38,18 +38,20 @@ function overviewLane({ role, framework }: Part): LaneId {
 }
 
 /** The first and the last records of a row, since a status lists its later hops after all its first ones. */
-function sampleOf({ records }: OverviewRow): readonly number[] {
-  return records.length <= 2 * SAMPLE ? records : [...records.slice(0, SAMPLE), ...records.slice(-SAMPLE)]
+function sampledRecords({ records }: OverviewRow): readonly number[] {
+  return records.length <= 2 * SAMPLE_SIZE
+    ? records
+    : [...records.slice(0, SAMPLE_SIZE), ...records.slice(-SAMPLE_SIZE)]
 }
 
 /**
  * The master gives a task the update's `latestState`, which may be ahead of the row's status. If only some of the row's
  * tasks are ahead, their states are not marked; if all are, the label names the latest state.
  */
-function withStatus({ run, words }: Context, row: OverviewRow, states: readonly number[]) {
+function withLatestState({ run, words }: Context, row: OverviewRow, states: readonly number[]) {
   const { trace } = run
   const status = row.shape === 'status' ? reportedState(trace, row.records[0] as number) : undefined
-  const forwarded = sampleOf(row).filter((i) => run.sentRecordOf(i) === i && run.from(i).role === 'agent')
+  const forwarded = sampledRecords(row).filter((i) => run.sentRecordOf(i) === i && run.from(i).role === 'agent')
   const latestOf = (sent: number) => textsIn(trace, sent, 'latestState')[0] ?? status
   const ahead = status === undefined ? [] : forwarded.filter((sent) => latestOf(sent) !== status)
   if (ahead[0] === undefined) return { row, states }
@@ -64,11 +66,11 @@ function withStatus({ run, words }: Context, row: OverviewRow, states: readonly 
 function withMarks(context: Context, source: OverviewRow, revealed: readonly number[]): DiagramRow {
   const { run, words, cursor } = context
   const { trace } = run
-  const events = sampleOf(source)
+  const events = sampledRecords(source)
     .map((record) => rowEventOf(run, record, 1))
     .filter((event) => event <= cursor && trace.type[event] !== RECORD.sent)
   // A note that cites `state` records marks only those, not every state that the same event changed.
-  const cited = sampleOf(source).filter((record) => trace.type[record] === RECORD.state)
+  const cited = sampledRecords(source).filter((record) => trace.type[record] === RECORD.state)
   const caused = source.lane && cited.length > 0 ? cited : events.flatMap((event) => effectsOf(run, event, 1).states)
   const lanes = source.lane ? [source.lane] : source.hops.filter(({ fate }) => fate === 'arrived').map(({ to }) => to)
   const isAboutState =
@@ -77,9 +79,13 @@ function withMarks(context: Context, source: OverviewRow, revealed: readonly num
   const isOwn = ({ instance }: Part): boolean =>
     !own || canonicalPath(appOfId(instance ?? '') ?? own) === canonicalPath(own)
   const laneOf = (part: Part) => (lanes.includes(overviewLane(part)) && isOwn(part) ? overviewLane(part) : null)
-  const { row, states } = withStatus(context, source, isAboutState ? caused.filter((state) => state <= cursor) : [])
+  const { row, states } = withLatestState(
+    context,
+    source,
+    isAboutState ? caused.filter((state) => state <= cursor) : [],
+  )
   const marks = chooseStateMarks(run, words, states, { laneOf, minRank: MAJOR_RANK, preferred: revealed })
-  const sent = sampleOf(row).filter((record) => run.sentRecordOf(record) === record)
+  const sent = sampledRecords(row).filter((record) => run.sentRecordOf(record) === record)
   const late = sent.findLast((i) => run.delayMsOf(i) > 0)
   if (row.shape === 'status' && row.hops.some(({ fate }) => fate === 'lost'))
     return { ...row, marks, ...arrival(context, row.stop), remark: words.t('lost') }
@@ -132,7 +138,7 @@ function addedRow(context: Context, view: ViewOptions, record: number): DiagramR
 /** The acknowledgements that ended the retries of an update, and so released one that was queued behind it. */
 function releasingAcknowledgements({ run }: Context, rows: readonly OverviewRow[]): readonly number[] {
   return rows.flatMap((row) => {
-    const updates = row.shape === 'status' ? sampleOf(row).filter((i) => run.sentRecordOf(i) === i) : []
+    const updates = row.shape === 'status' ? sampledRecords(row).filter((i) => run.sentRecordOf(i) === i) : []
     const causes = updates.map((sent) => run.sentRecordOf(causingEventOf(run, sent, 1)))
     return causes.filter((i) => i >= 0 && run.messageTypeOf(i).isAcknowledgement && isRetried(run, i)).slice(0, 1)
   })
@@ -181,7 +187,7 @@ function withSlopes({ run }: Context, rows: readonly DiagramRow[]): readonly Dia
 const isPause = (row: DiagramRow): boolean => row.shape === 'note' && row.id.includes('/round-')
 
 /** Sorts rows by their arrival. A pause stands above the added rows that come late in it, such as a REVIVE. */
-function inOrder(own: readonly DiagramRow[], added: readonly DiagramRow[]): readonly DiagramRow[] {
+function sortedByArrival(own: readonly DiagramRow[], added: readonly DiagramRow[]): readonly DiagramRow[] {
   const sortKey = (row: DiagramRow): number => {
     const beganMs = (isPause(row) ? own[own.indexOf(row) - 1]?.atMs : undefined) ?? Infinity
     return Math.min(row.stop, ...added.filter(({ atMs = 0 }) => atMs >= beganMs + PAUSE_MS).map(({ stop }) => stop))
@@ -189,6 +195,7 @@ function inOrder(own: readonly DiagramRow[], added: readonly DiagramRow[]): read
   return [...own, ...added].sort((a, b) => sortKey(a) - sortKey(b) || 0)
 }
 
+/** Inserts a pause, labelled with its duration, wherever at least `PAUSE_MS` pass between two rows. */
 function withPauses({ run, words }: Context, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   const { trace } = run
   let lastPauseEndMs = 0
@@ -201,8 +208,7 @@ function withPauses({ run, words }: Context, rows: readonly DiagramRow[]): reado
     // Repetitions have their own frame.
     if (!(ms >= PAUSE_MS) || row.repeat || before?.repeat) return [row]
     const label = words.duration(Math.round(ms / 100) * 100)
-    const blank = { hops: [], lane: null, owner: null, isTrouble: false, records: [], repeat: null }
-    return [{ ...blank, id: `pause-${row.id}`, shape: 'pause', label, shortLabel: label, stop: row.stop }, row]
+    return [labelledPause(`pause-${row.id}`, label, row.stop), row]
   })
 }
 
@@ -230,7 +236,7 @@ export function overviewBody(
   const added = [...new Set(wanted)]
     .filter((sent) => sent >= 0 && sent <= cursor && !own.some((row) => shows(row, sent)))
     .map((sent) => addedRow(context, view, sent))
-  const rows = withSlopes(context, withPauses(context, withUniqueMarks(inOrder(own, added))))
+  const rows = withSlopes(context, withPauses(context, withUniqueMarks(sortedByArrival(own, added))))
   return {
     count: rows.length,
     slice: (from, to) => rows.slice(Math.max(0, from), to),

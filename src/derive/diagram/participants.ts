@@ -1,4 +1,8 @@
-/** Places a component or machine of the trace in the diagram: its program, its lane at each depth, and its instance. */
+/**
+ * Parses the id of a component or state machine in the trace into a participant of the sequence diagram. A program is
+ * an OS process, such as the master. Its components, such as the allocator, share its lane (lifeline) until the user
+ * zooms in. A component may contain one state machine for each task or offer.
+ */
 import { appOfId, ownerOfTaskId } from '#model/taskOwner.ts'
 import { baseComponentOf, ownerOf, type Role, roleOf } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
@@ -69,13 +73,14 @@ export function parseParticipant(id: string, agents: ReadonlySet<string>): Part 
   const role = roleOf(component, (name) => agents.has(name))
   const [, kind = role, key = ''] = /^\/([^:]+):?(.*)$/.exec(id.slice(component.length)) ?? []
   const isProcess = id === component && role === 'task'
+  const machineKind = role === 'updates' && key !== '' ? 'update' : kind
   return {
     component,
     role,
     roleIndex: ROLES.indexOf(role),
     program: programOf(role, component),
     framework: GROUP_BY_ROLE[role] === 'scheduler' ? baseComponentOf(component) : null,
-    kind: isProcess ? 'process' : role === 'updates' && key !== '' ? 'update' : kind,
+    kind: isProcess ? 'process' : machineKind,
     key,
     instance: instanceIn(role, component, kind, key),
   }

@@ -1,5 +1,6 @@
 /**
- * Decides which rows are repetitions, which the diagram folds. `RowList` asks in the order of the rows. A repetition is
+ * Decides which events the sequence diagram collapses into one row (a fold). Events are indexes of trace records, and
+ * must be passed in order. A round is a burst of equal messages less than `ROUND_MS` apart. A repetition is
  * - a ping or a heartbeat that arrives;
  * - an event for the client, except a status update and trouble;
  * - a message or timer in its third or a later round since a task, an agent or a framework last changed its state;
@@ -75,7 +76,7 @@ export class Repetitions {
   }
 
   /** The key under which a `delivered` or `timer` record is counted in its round; null if it is not counted. */
-  private burstOf(event: number): MessageType | number | null {
+  private burstKeyOf(event: number): MessageType | number | null {
     const { run } = this
     if (run.sentRecordOf(event) < 0)
       return run.trace.nameAt(event) === 'registrationBackoff' ? (run.trace.name[event] as number) : null
@@ -87,7 +88,7 @@ export class Repetitions {
   isOneOfMany(event: number): boolean {
     const { run } = this
     if (isClientEvent(run, event)) return true
-    const type = this.burstOf(event)
+    const type = this.burstKeyOf(event)
     if (type === null) return false
     const now = run.trace.at[event] as number
     const burst = this.bursts.get(type) ?? { count: 0, lastMs: now }

@@ -115,6 +115,7 @@ export class RowList {
     return isOfAgent && this.options.hiddenLanes.includes('agents') && this.laneOf(part) === 'agents'
   }
 
+  /** Whether a message passes the user's filters: the hidden lanes, and the followed app or instance. */
   private isFollowed(sent: number): boolean {
     const { run, hidden } = this
     const { subject, depth, hiddenLanes } = this.options
@@ -139,6 +140,7 @@ export class RowList {
     return !this.isLaneHidden(part) && (this.options.subject?.acceptsParticipant(part) ?? true)
   }
 
+  /** Handles a message's arrival or loss: hides it, folds it, appends it to the last row, or gives it a new row. */
   private readMessage(event: number): void {
     const { run, repetitions } = this
     const sent = run.trace.link[event] as number
@@ -196,8 +198,8 @@ export class RowList {
     if (this.isLaneHidden(part) || shown.length + marked.length === 0) return this.hidden.push(event)
     const isRepeated = (i: number): boolean =>
       run.arrivalOrLossOf(i) >= 0 && repetitions.isRepeated(run.arrivalOrLossOf(i))
-    const isNews = marked.some((state) => repetitions.isSignificantChange(state))
-    const isRoutine = !isNews && shown.length > 0 && shown.every(isRepeated)
+    const isSignificant = marked.some((state) => repetitions.isSignificantChange(state))
+    const isRoutine = !isSignificant && shown.length > 0 && shown.every(isRepeated)
     this.add(event, isTimer && (isRoutine || repetitions.isOneOfMany(event)))
   }
 

@@ -6,16 +6,15 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { RECORD } from '#model/trace/records.ts'
-import type { Owner } from '../trace/owners.ts'
 import { effectsOf } from './effects.ts'
 import { eventLabel, foldLabel, pauseLabel } from './eventLabels.ts'
 import { type LabelContext, messageLabel } from './labels.ts'
-import { messageOwners } from './messageOwners.ts'
 import { isClientEvent } from './repetitions.ts'
 import { ROW_KIND, type RowList } from './rowList.ts'
 import { chooseStateMarks } from './stateMarks.ts'
-import { instanceIndexOf } from './followFilter.ts'
+import { instanceIndexOf, ownerOfMessage } from './followFilter.ts'
 import type { DiagramHop, DiagramRow, StateMark } from './types.ts'
+import { seriesIndex } from '../trace/seriesIndex.ts'
 
 export interface RowContext extends LabelContext {
   readonly list: RowList
@@ -48,41 +47,36 @@ function withAgent({ list, words }: RowContext, event: number, { label, shortLab
   return { label: withAgentName(label), shortLabel: withAgentName(shortLabel) }
 }
 
-const LABEL_CACHE = new WeakMap<RowList, Map<string, Texts>>()
+type LabelAndOwner = Texts & Pick<DiagramRow, 'owner'>
+
+const LABEL_CACHE = new WeakMap<RowList, Map<string, LabelAndOwner>>()
 const MAX_LABELS = 500
 
 /** Cached, since a label may need to read the offers of a thousand agents. Only an offer's label changes with time. */
-function labelOf(context: RowContext, sent: number, event: number): Texts {
+function labelAndOwner(context: RowContext, sent: number, event: number): LabelAndOwner {
   const { run, list, words, dialect, cursor } = context
-  const labels = getOrAdd(LABEL_CACHE, list, () => new Map<string, Texts>())
+  const labels = getOrAdd(LABEL_CACHE, list, () => new Map<string, LabelAndOwner>())
   if (labels.size > MAX_LABELS) labels.clear()
   const moment = run.messageTypeOf(sent).kind === 'offer' ? run.trace.at[cursor] : ''
-  const key = [
-    sent,
-    event,
-    moment,
-    words.lang,
-    words.hidesCauses,
-    dialect,
-    instanceIndexOf(run.trace).byId.size > 1,
-  ].join()
-  return getOrAdd(labels, key, () => withAgent(context, sent, messageLabel(context, sent, event)))
+  // The request that submits an app has no owner until the trace knows that app.
+  const appCount = seriesIndex(run.trace).withTopic('app').length
+  const hasSeveralInstances = instanceIndexOf(run.trace).byId.size > 1
+  const key = [sent, event, moment, words.lang, words.hidesCauses, dialect, appCount, hasSeveralInstances].join()
+  return getOrAdd(labels, key, () => ({
+    ...withAgent(context, sent, messageLabel(context, sent, event)),
+    owner: ownerOfMessage(run, sent),
+  }))
 }
 
 /** The mark of the most important state change that `event` has caused on `lane` up to the cursor, if any. */
 function marksAt(context: RowContext, event: number, lane: string | null): readonly StateMark[] {
   const { run, words, list, cursor, revealed } = context
-  const states = effectsOf(run, event, list.options.depth).states
-  return chooseStateMarks(
-    run,
-    words,
-    states.filter((state) => state <= cursor),
-    {
-      laneOf: (part) => (list.laneOf(part) === lane && list.showsStatesOf(part) ? lane : null),
-      minRank: 1,
-      preferred: revealed,
-    },
-  )
+  const states = effectsOf(run, event, list.options.depth).states.filter((state) => state <= cursor)
+  return chooseStateMarks(run, words, states, {
+    laneOf: (part) => (list.laneOf(part) === lane && list.showsStatesOf(part) ? lane : null),
+    minRank: 1,
+    preferred: revealed,
+  })
 }
 
 /**
@@ -108,7 +102,7 @@ function isCrossed({ run, list, cursor }: RowContext, event: number): boolean {
 }
 
 /** `event` is -1 in flight. With `canSlope`, a late or crossing arrow slants down from the row where it was sent. */
-function hopOf(context: RowContext, sent: number, event: number, canSlope: boolean): DiagramHop {
+function buildArrow(context: RowContext, sent: number, event: number, canSlope: boolean): DiagramHop {
   const { run, list } = context
   const fate = event < 0 ? 'sent' : run.trace.type[event] === RECORD.lost ? 'lost' : 'arrived'
   const isSloped =
@@ -131,6 +125,7 @@ function outerCauseOf({ run }: RowContext, sent: number): number {
   return i
 }
 
+/** Returns the red text after a label: that the message was lost, duplicated or delayed. Otherwise empty. */
 function remarkOf({ run, words }: RowContext, sent: number, event: number): string {
   const { trace } = run
   if (trace.type[event] === RECORD.lost) {
@@ -143,12 +138,6 @@ function remarkOf({ run, words }: RowContext, sent: number, event: number): stri
   return run.delayMsOf(sent) > 0 ? words.t('delayed', { span: words.duration(run.delayMsOf(sent)) }) : ''
 }
 
-function ownerOfMessage({ run }: RowContext, sent: number): Owner | null {
-  const { kind } = run.messageTypeOf(sent)
-  const [first, second] = kind === 'offer' || kind === 'decline' ? [] : messageOwners(run.trace).of(sent)
-  return second && first ? { framework: first.framework, app: null } : (first ?? null)
-}
-
 /** The row of a message. `events`: its arrival or loss; one per hop for a relayed status update; none in flight. */
 export function messageRow(context: RowContext, sent: number, events: readonly number[], stop: number): DiagramRow {
   const { run } = context
@@ -156,16 +145,15 @@ export function messageRow(context: RowContext, sent: number, events: readonly n
   const { kind } = run.messageTypeOf(sent)
   const hops =
     event < 0
-      ? [hopOf(context, sent, -1, false)]
-      : events.map((i) => hopOf(context, run.sentRecordOf(i), i, events.length === 1))
+      ? [buildArrow(context, sent, -1, false)]
+      : events.map((i) => buildArrow(context, run.sentRecordOf(i), i, events.length === 1))
   const remark = remarkOf(context, sent, event)
   return {
     ...ROW_DEFAULTS,
-    ...labelOf(context, sent, event),
+    ...labelAndOwner(context, sent, event),
     id: rowId(event < 0 ? Math.max(sent, run.arrivalOrLossOf(sent)) : event),
     shape: kind === 'decline' || kind === 'status' ? kind : 'message',
     hops,
-    owner: ownerOfMessage(context, sent),
     isTrouble: kind === 'fault' || hops[0]?.fate === 'lost',
     // The second copy of a duplicated message has no `sent` record of its own.
     records:
@@ -199,20 +187,18 @@ export function eventRow(context: RowContext, event: number, stop: number): Diag
   }
 }
 
+/** Returns a row that is only a dotted line across the diagram, with a text. */
+export function labelledPause(id: string, label: string, stop: number): DiagramRow {
+  return { ...ROW_DEFAULTS, ...texts(label), id, shape: 'pause', stop }
+}
+
 function pauseRow(context: RowContext, row: number): DiagramRow {
   const { run, words, list } = context
   const { at } = run.trace
   const k = list.starts.at(row)
   const next = list.events.at(k)
   const span = words.duration((at[next] as number) - (at[k > 0 ? list.events.at(k - 1) : list.first] as number))
-  return {
-    ...ROW_DEFAULTS,
-    label: pauseLabel(context, next, span),
-    shortLabel: span,
-    id: `pause-${next}`,
-    shape: 'pause',
-    stop: next,
-  }
+  return { ...labelledPause(`pause-${next}`, span, next), label: pauseLabel(context, next, span) }
 }
 
 function foldRow(context: RowContext, events: Int32Array, isOpen: boolean, stop: number): DiagramRow {

@@ -1,4 +1,8 @@
-/** An index of a trace for all views of the diagram: message types, senders, arrivals, restarts. Decodes no bodies. */
+/**
+ * An index over a trace that answers the sequence diagram's questions quickly: who sent a message, when it arrived,
+ * what is in flight. The trace is stored in columns, so a record is an index `i`, and `trace.at[i]` is its time. A
+ * message has a `sent` record, and later a `delivered` or `lost` record whose `link` points back to it.
+ */
 import { getOrAdd } from '#base/collections.ts'
 import type { MessageEntry, MessageKind } from '#model/messages/catalogue.ts'
 import { messageEntry } from '#model/messages/index.ts'
@@ -45,7 +49,7 @@ function depthOf(name: string, kind: MessageKind, depth: Depth, from: Part, to: 
 /** A timer of up to this many ms only defers work, and may count as part of the step that armed it. */
 export const SHORT_TIMER_MS = 1
 /** Records per entry of `latestDue`. */
-const BLOCK = 256
+const BLOCK_SIZE = 256
 
 export class RunIndex {
   readonly trace: TraceStore
@@ -74,16 +78,18 @@ export class RunIndex {
     return this
   }
 
+  /** Indexes the records that were appended since the last call. */
   grow(): void {
     const { type, at, due, link, cause, count } = this.trace
     for (let i = this.hasEnded.length; i < count; i += 1) {
       this.hasEnded.push(0)
-      const block = Math.floor(i / BLOCK)
+      const block = Math.floor(i / BLOCK_SIZE)
       if (block === this.latestDue.length) this.latestDue.push(0)
       if (type[i] === RECORD.sent) {
         if ((due[i] as number) > (this.latestDue[block] as number)) this.latestDue[block] = due[i] as number
       } else if (type[i] === RECORD.delivered || type[i] === RECORD.lost) this.noteEnd(link[i] as number)
       else if (type[i] === RECORD.state) {
+        // Only a restart changes a state later than its cause, which is the scheduler's exit.
         const exit = cause[i] as number
         if (exit >= 0 && at[exit] !== at[i] && cause[i - 1] !== exit) this.restarts.add(i)
       } else if (type[i] === RECORD.timer && this.trace.timerEventOf(i) === 'fired') {
@@ -184,9 +190,9 @@ export class RunIndex {
     const { type, at, due } = this.trace
     const now = at[cursor] as number
     const found: number[] = []
-    for (let block = 0; block * BLOCK <= cursor; block += 1) {
+    for (let block = 0; block * BLOCK_SIZE <= cursor; block += 1) {
       if ((this.latestDue[block] as number) < now) continue
-      for (let i = block * BLOCK; i <= Math.min(cursor, (block + 1) * BLOCK - 1); i += 1) {
+      for (let i = block * BLOCK_SIZE; i <= Math.min(cursor, (block + 1) * BLOCK_SIZE - 1); i += 1) {
         if (type[i] !== RECORD.sent || !((due[i] as number) >= now) || due[i] === at[i]) continue
         if (this.arrivalOrLossOf(i) < 0 || this.arrivalOrLossOf(i) > cursor) found.push(i)
       }

@@ -24,6 +24,9 @@ const EVERYTHING: Follow = { kind: 'all' }
 const MAX_LISTS = 16
 const LISTS = new WeakMap<RunIndex, Map<string, RowList>>()
 
+/**
+ * Whether a chapter is relevant to the followed app. Chapters about the whole cluster have no owner, and always are.
+ */
 function concerns(followed: Owner | null, { owner }: ChapterStart): boolean {
   return !followed || !owner || ownerIncludes(followed, owner) || ownerIncludes(owner, followed)
 }
@@ -50,6 +53,7 @@ export class Sections {
     if (follow && owner && chapters[k]) this.pinned = { chapter: chapters[k], follow, end: this.endAfter(k, owner) }
   }
 
+  /** Returns the record at which the first chapter after the k-th begins that concerns `owner` (null: any). */
   private endAfter(k: number, owner: Owner | null): number {
     let next = k + 1
     while (next < this.chapters.length && !concerns(owner, this.chapters[next] as ChapterStart)) next += 1

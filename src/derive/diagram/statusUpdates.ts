@@ -1,4 +1,8 @@
-/** Follows a status update through the agent's stream, which sends one update at a time until it is acknowledged. */
+/**
+ * Finds out whether a status update was retried or queued, for the diagram's labels. The agent's status update manager
+ * (the role `updates`) sends one update of a task at a time, and repeats it until it is acknowledged. `sent` and
+ * `event` are indexes of trace records: a message's sending and its arrival.
+ */
 import { reportedState } from '#model/trace/messageParts.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { effectsOf } from './effects.ts'

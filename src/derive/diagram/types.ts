@@ -1,6 +1,7 @@
 /**
- * The data of the sequence diagram at every depth (docs/diagram.md). Texts are in the user's language and dialect;
- * positions are ordinals of the trace. A row of the Overview is a `DiagramRow` without the optional members.
+ * The sequence diagram as data, with translated texts (docs/diagram.md). A run is divided into chapters, such as a
+ * launch. A chapter has rows, and a row has hops: arrows between lanes. An ordinal is the index of a trace record, and
+ * the cursor is the ordinal that the user is at. Rows of the Overview, the coarsest level, lack the optional members.
  */
 import type { Chapter, OverviewArrow, OverviewRow, PlaybackStop } from '../overview/chapter.ts'
 import type { Follow } from '../view.ts'

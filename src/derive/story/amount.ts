@@ -1,4 +1,4 @@
-/** Free resources of an agent or in an offer, as the two amounts that the story mentions. */
+/** Reads CPUs and memory from Mesos resource strings, for the texts of the landing page and of the diagram. */
 import { quantities, resourcesOf } from '#model/resources.ts'
 import { agentSeries, type AgentPoint } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'

@@ -1,4 +1,4 @@
-/** Groups the messages of a whole run: offer, decision, launch, report. */
+/** Groups consecutive messages of a launch into phases, which the landing page's last diagram marks with brackets. */
 import type { StoryMessage } from './messages.ts'
 
 export type BracketKind = 'offer' | 'no' | 'yes' | 'launch' | 'report'

@@ -1,4 +1,4 @@
-/** Packs operations of a patch for a link: positional, with a number for the kind of operation. */
+/** Shortens a JSON Patch for use in a URL: `{ op: 'replace', path: '/seed', value: 7 }` becomes `[2, '/seed', 7]`. */
 import { applyPatch, makePatch, parsePatch, type PatchOperation } from '../patch.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { minimalDocument } from '../scenario/print.ts'

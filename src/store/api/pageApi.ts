@@ -105,13 +105,16 @@ async function load(opener: Opener, scenario: unknown): Promise<void> {
   if (fragment !== null) {
     const before = opener.writer.session.notices.at(-1)?.n ?? 0
     await openLink(opener, fragment, { restore: false })
-    const wrong = opener.writer.session.notices.filter(({ n, key }) => n > before && key.startsWith('notice.link.'))
-    if (wrong.length > 0) throw new Error(wrong.map(({ key, params }) => `${key} ${params['about'] ?? ''}`).join('; '))
+    const linkErrors = opener.writer.session.notices.filter(
+      ({ n, key }) => n > before && key.startsWith('notice.link.'),
+    )
+    if (linkErrors.length > 0)
+      throw new Error(linkErrors.map(({ key, params }) => `${key} ${params['about'] ?? ''}`).join('; '))
   } else if (typeof scenario !== 'string' || !(await openBuiltIn(opener, scenario))) {
     if (typeof scenario === 'string' && !/^\s*[[{]/.test(scenario))
       throw new Error('/: neither a link, nor the id of a built-in scenario, nor JSON')
-    const { openApiInput: openGiven } = await import('./documentOf.ts')
-    const issues = openGiven(opener, scenario)
+    const { openApiInput } = await import('./documentOf.ts')
+    const issues = openApiInput(opener, scenario)
     if (issues.length > 0) throw new Error(issues.map(({ path, message }) => `${path}: ${message}`).join('\n'))
   }
   await waitUntilOpen(opener)

@@ -1,4 +1,4 @@
-/** Commands that perform actions in the cluster, and their undo and redo. */
+/** Keyboard and palette commands that change the simulated cluster, and that manage branches (variants of the run). */
 import type { App } from '../app.ts'
 import { type Command, hasRun, defineCommands, dialogOpener } from './command.ts'
 import { deliveryOf, type Delivery } from '../session/delivery.ts'

@@ -1,4 +1,4 @@
-/** What a command is, and the parts that many commands share. */
+/** A command is an operation that the user can run by a key, from the command palette or from a menu. */
 import type { PlainKey } from '#content/locales/words.ts'
 import type { App } from '../app.ts'
 import { type DialogName, openDialog } from '../session/openPanels.ts'

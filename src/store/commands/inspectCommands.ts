@@ -16,9 +16,8 @@ import { decisionsShownStore } from '../session/decisionsShown.ts'
 import { isPanelOpen, togglePanel } from '../session/sidePanels.ts'
 
 /** Moves the cursor to a marker. */
-export function goToMarker({ store, intents }: App, marker: Marker): void {
-  intents.setPlaying(false)
-  intents.seek(cursorOfMarker(currentBranch(store.getState()).trace, marker))
+export function goToMarker({ store, playback }: App, marker: Marker): void {
+  playback.pauseAt(cursorOfMarker(currentBranch(store.getState()).trace, marker))
 }
 
 /** Goes to the next (1) or previous (-1) marker. */
@@ -32,6 +31,7 @@ function jump(by: 1 | -1): Pick<Command, 'when' | 'run'> {
 
 const DECISION_PANELS = ['capacity', 'shares'] as const
 
+/** Shows or hides the allocator's decisions, and opens the cluster and DRF panels that contain them. */
 function toggleDecisions(app: App): void {
   const isOpen = DECISION_PANELS.every((name) => isPanelOpen(name, app.store.getState()))
   for (const name of DECISION_PANELS) if (!isPanelOpen(name, app.store.getState())) togglePanel(app, name)

@@ -48,11 +48,6 @@ function letterOf(press: KeyPress): string {
   return shiftKey ? key.toUpperCase() : key.toLowerCase()
 }
 
-/** Chords that a press can trigger; after a first key, sequences that begin with that key. */
-export function chordsAfter(before: string | null, chords: readonly string[]): readonly string[] {
-  return before === null ? chords : chords.map((chord) => `${before} ${chord}`)
-}
-
 /** Single printable keys: a user can switch them off (WCAG 2.1.4). */
 export function isSingleKey(chord: string): boolean {
   return chord.includes('code:') || (chord.length === 1 && chord !== ' ')

@@ -7,8 +7,8 @@ import { currentBranch } from '../session/session.ts'
 const loadEditor = () => import('../authoring/editorOpening.ts')
 
 function canEdit({ store, panels }: App): boolean {
-  const { branchIds: order, embed } = store.getState()
-  return order.length > 0 && !embed && !panels.getState().presenting
+  const { branchIds, embed } = store.getState()
+  return branchIds.length > 0 && !embed && !panels.getState().presenting
 }
 
 /** Toggles presentation mode, in full screen if the browser supports it. */

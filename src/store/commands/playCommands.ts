@@ -1,14 +1,14 @@
-/** Commands that move the cursor and the selection. */
+/**
+ * Keyboard and palette commands for playback and for selecting messages. An ordinal is a trace record's index, or -1.
+ */
 import { RECORD } from '#model/trace/records.ts'
 import type { App } from '../app.ts'
 import { type Command, hasRun, defineCommands } from './command.ts'
 import { findShownCause, findShownEffect, sentRecordOrSelf } from '../playback/causeAndEffect.ts'
-import { currentBranch } from '../session/session.ts'
+import { currentBranch, cursorAtRecord } from '../session/session.ts'
 import { diagramCode } from '../session/diagramCode.ts'
 import { startAgain } from '../session/startAgain.ts'
-
-const MIN_SPEED = 1 / 16
-const MAX_SPEED = 16
+import { MAX_SPEED, MIN_SPEED } from '../session/intents.ts'
 
 function selectedOrdinal({ store }: App): number {
   const { selection } = store.getState()
@@ -31,7 +31,7 @@ function selectNeighbour(app: App, by: 1 | -1): void {
   }
 }
 
-function follow(app: App, where: 'cause' | 'effect'): void {
+function selectCauseOrEffect(app: App, where: 'cause' | 'effect'): void {
   const session = app.store.getState()
   const { trace } = currentBranch(session)
   const from = selectedOrdinal(app)
@@ -39,24 +39,21 @@ function follow(app: App, where: 'cause' | 'effect'): void {
   const shown = diagramCode()?.hasRowTest(session)
   const found = where === 'cause' ? findShownCause(trace, from, shown) : findShownEffect(trace, from, shown)
   // If the effect is after the cursor, the cursor moves to it.
-  if (found > session.cursor.ordinal) {
-    app.intents.setPlaying(false)
-    app.intents.seek({ ordinal: found, at: trace.at[found] as number })
-  }
+  if (found > session.cursor.ordinal) app.playback.pauseAt(cursorAtRecord(trace, found))
   selectRecord(app, found)
 }
 
 const isSelected = (app: App): boolean => selectedOrdinal(app) >= 0
 
 /** Moves the cursor to the arrival of the selected message. */
-function focus({ store, playback }: App): void {
+function goToArrival({ store, playback }: App): void {
   const session = store.getState()
   const { trace } = currentBranch(session)
   const { selection } = session
   if (selection?.kind !== 'record') return
-  const head = sentRecordOrSelf(trace, selection.ordinal)
-  const fate = trace.type[head] === RECORD.sent ? (trace.fate[head] as number) : head
-  playback.jumpToRecord(fate < 0 ? head : fate)
+  const sent = sentRecordOrSelf(trace, selection.ordinal)
+  const fate = trace.type[sent] === RECORD.sent ? (trace.fate[sent] as number) : sent
+  playback.jumpToRecord(fate < 0 ? sent : fate)
 }
 
 export const PLAY_COMMANDS: readonly Command[] = [
@@ -102,9 +99,9 @@ export const PLAY_COMMANDS: readonly Command[] = [
   ...defineCommands('select', {
     selectNext: { keys: ['ArrowDown', 'j'], when: hasRun, run: (app) => selectNeighbour(app, 1) },
     selectPrevious: { keys: ['ArrowUp', 'k'], when: hasRun, run: (app) => selectNeighbour(app, -1) },
-    effect: { keys: ['l'], when: isSelected, run: (app) => follow(app, 'effect') },
-    cause: { keys: ['h'], when: isSelected, run: (app) => follow(app, 'cause') },
-    focus: { keys: ['f'], when: isSelected, run: focus },
+    effect: { keys: ['l'], when: isSelected, run: (app) => selectCauseOrEffect(app, 'effect') },
+    cause: { keys: ['h'], when: isSelected, run: (app) => selectCauseOrEffect(app, 'cause') },
+    focus: { keys: ['f'], when: isSelected, run: goToArrival },
   }),
 ]
 

@@ -14,7 +14,7 @@ import { diagramCode } from '../session/diagramCode.ts'
 import { togglePanel } from '../session/sidePanels.ts'
 
 /** Number of the newest rows in which the commands for a lane look for its messages. */
-const NEAR_ROWS = 300
+const RECENT_ROWS = 300
 export const THEMES = ['system', 'light', 'dark'] as const
 
 /** Sets and saves how messages are named: as in the DC/OS figure, the driver API or the HTTP API. */
@@ -50,7 +50,7 @@ function soloLane(app: App, n: number): void {
   const body = diagramCode()?.openChapterRows(session, { hidden: [] })
   const id = body?.lanes[n]?.id
   if (!body || id === undefined) return
-  const hops = body.slice(body.count - NEAR_ROWS, body.count).flatMap((row) => row.hops)
+  const hops = body.slice(body.count - RECENT_ROWS, body.count).flatMap((row) => row.hops)
   const partners = new Set(hops.flatMap(({ from, to }) => (from === id || to === id ? [from, to] : [])))
   const others = body.lanes.map((lane) => lane.id).filter((other) => other !== id && !partners.has(other))
   app.intents.setView({ hidden: others.join() === session.view.hidden.join() ? [] : others })
@@ -61,7 +61,7 @@ function goToLane({ store, intents }: App, n: number): void {
   const body = diagramCode()?.openChapterRows(store.getState())
   const lane = body?.lanes[n]
   if (!body || !lane) return
-  const rows = body.slice(body.count - NEAR_ROWS, body.count)
+  const rows = body.slice(body.count - RECENT_ROWS, body.count)
   const row = rows.findLast(({ hops }) => hops.some(({ from, to }) => from === lane.id || to === lane.id))
   const ordinal = row?.records[0]
   intents.select(
@@ -71,16 +71,13 @@ function goToLane({ store, intents }: App, n: number): void {
 
 /** Copies a link to the current moment and shows a notice. */
 async function copyLink({ store, intents, panels, opener }: App): Promise<void> {
-  const [
-    { isRedacted, linkOf },
-    { lessonForSharedLink: playingLesson },
-    { isLocalAddress, readPublicAddress, sharedAddress },
-  ] = await Promise.all([
-    import('../links/writeLink.ts'),
-    import('../links/playingLesson.ts'),
-    import('../links/publicAddress.ts'),
-  ])
-  const lesson = playingLesson(panels.getState())
+  const [{ isRedacted, linkOf }, { lessonForSharedLink }, { isLocalAddress, readPublicAddress, sharedAddress }] =
+    await Promise.all([
+      import('../links/writeLink.ts'),
+      import('../links/playingLesson.ts'),
+      import('../links/publicAddress.ts'),
+    ])
+  const lesson = lessonForSharedLink(panels.getState())
   const session = store.getState()
   const fragment = await linkOf(session, lesson)
   const page = sharedAddress(readPublicAddress(opener.storage), globalThis.location)
@@ -108,7 +105,7 @@ const PER_LANE = [
   { id: 'goLane', group: 'select', prefix: 'g ', run: goToLane },
 ] as const
 
-const LANES: readonly Command[] = Array.from({ length: 9 }, (_, n) =>
+const LANE_COMMANDS: readonly Command[] = Array.from({ length: 9 }, (_, n) =>
   PER_LANE.map(({ id, group, prefix, run }): Command => ({
     id: `${id}${n + 1}`,
     name: `command.${id}`,
@@ -145,7 +142,7 @@ export const VIEW_COMMANDS: readonly Command[] = [
       run: (app) => chooseDialect(app, nextOf(DIALECTS, app.store.getState().view.dialect)),
     },
   }),
-  ...LANES,
+  ...LANE_COMMANDS,
   ...defineCommands('view', {
     showLanes: {
       when: (app) => isDetailed(app) && app.store.getState().view.hidden.length > 0,

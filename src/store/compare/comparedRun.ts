@@ -1,4 +1,4 @@
-/** Keeps the compared branch simulated as far as the current one. Loaded together with the comparison. */
+/** While two branches (variants of a scenario) are compared, has the worker simulate the second as far as the first. */
 import { printScenario } from '#model/scenario/print.ts'
 import type { App } from '../app.ts'
 import { LOOK_AHEAD_MS } from '../session/sessionWriter.ts'

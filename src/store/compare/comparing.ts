@@ -1,4 +1,4 @@
-/** State of comparison mode: the compared branch, and the user's place in it. */
+/** State of comparison mode, which shows two branches (variants of a scenario) side by side. */
 import { createStore } from 'zustand/vanilla'
 import type { App } from '../app.ts'
 import type { Selection, Session } from '../session/session.ts'
@@ -32,11 +32,11 @@ export const comparisonStore = createStore<ComparisonState>(() => ({
  * Default branch to compare with: the parent of the current branch, else its last child, else the last other branch.
  */
 export function defaultComparedBranch(session: Session): string | null {
-  const { branches, current, branchIds: order } = session
+  const { branches, current, branchIds } = session
   const parent = branches[current]?.parent
   if (parent && branches[parent]) return parent
-  const child = order.findLast((id) => branches[id]?.parent === current)
-  return child ?? order.findLast((id) => id !== current) ?? null
+  const child = branchIds.findLast((id) => branches[id]?.parent === current)
+  return child ?? branchIds.findLast((id) => id !== current) ?? null
 }
 
 export function compareWith(id: string | null): void {

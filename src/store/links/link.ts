@@ -1,4 +1,4 @@
-/** Decodes links, and finds their moment in a run. */
+/** The lazily loaded code for reading shared URLs: decodes one, and finds the trace record that it points at. */
 import { decodeLink } from '#model/link/decode.ts'
 import { locatePosition, traceReaches, type FoundMoment } from '#model/link/moment.ts'
 import type { LinkPosition, DecodedLink } from '#model/link/types.ts'

@@ -1,4 +1,6 @@
-/** Keeps files that were dropped or pasted on the opening page until the lab can open them. */
+/**
+ * Keeps files that were dropped or pasted on the landing page until the full simulator has loaded and can open them.
+ */
 import { type Source, sourcesIn } from './sources.ts'
 
 export interface DroppedData {

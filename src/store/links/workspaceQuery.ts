@@ -1,6 +1,6 @@
 /**
- * The query of an address `#/kept/ID`: the moment and the view, for reload and Back. It consists of numbers and the
- * page's own words, and so tells nothing about the scenario.
+ * Writes and parses the query of `#/kept/ID`, the address of a scenario that is stored only in this browser. The query
+ * restores the position and the view after a reload or Back. It must not contain names from the private scenario.
  */
 import { DEFAULT_VIEW, FIGURES, type ViewOptions } from '#derive/view.ts'
 import { positionParams, readPosition, readView, viewParams } from '#model/link/keys.ts'

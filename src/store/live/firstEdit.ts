@@ -1,11 +1,9 @@
-/**
- * Waits on the opening page for the first change of the live cluster, if a server runs one. Loads no part of the lab.
- */
+/** Lets the landing page notice the first API request that changes the cluster of `mesoscope serve`. */
 
 /** Calls `changed` at most once, and only before the user's first click or key press. */
 export function onFirstEdit(changed: () => void): void {
-  const mark = document.querySelector<HTMLMetaElement>('meta[name="mesoscope-live"]')
-  if (!mark) return
+  const serverTag = document.querySelector<HTMLMetaElement>('meta[name="mesoscope-live"]')
+  if (!serverTag) return
   const source = new EventSource('live/events')
   const stop = (): void => source.close()
   for (const name of ['pointerdown', 'keydown']) window.addEventListener(name, stop, { once: true, capture: true })
@@ -16,6 +14,6 @@ export function onFirstEdit(changed: () => void): void {
   source.addEventListener('edit', onEdit)
   source.addEventListener('session', ({ data }: MessageEvent<string>) => {
     // `shown`: the server was started with a cluster that is too large for a link.
-    if (mark.content === 'shown' || (JSON.parse(data) as { readonly edits: number }).edits > 0) onEdit()
+    if (serverTag.content === 'shown' || (JSON.parse(data) as { readonly edits: number }).edits > 0) onEdit()
   })
 }

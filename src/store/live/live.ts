@@ -1,4 +1,4 @@
-/** State of the live cluster that serves the page, if there is one, and whether the user follows it. */
+/** State of the live cluster: the simulation that `mesoscope serve` runs in real time for HTTP clients such as curl. */
 import type { Action } from '#model/scenario/types.ts'
 import { createStore } from 'zustand/vanilla'
 import { currentBranch, type Session } from '../session/session.ts'

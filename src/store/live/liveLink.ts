@@ -1,6 +1,7 @@
 /**
- * Follows the cluster of `mesoscope serve`: applies its edits to a local document, which produces the same trace a
- * moment later.
+ * Mirrors the live cluster of `mesoscope serve` in the page. The server sends only its clock and its edits, which are
+ * actions such as a submitted app. We append them to a local copy of the scenario document and move its end time to the
+ * present. The simulation is deterministic, so the page's worker then produces the same trace as the server.
  */
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
@@ -11,7 +12,7 @@ import { currentBranch } from '../session/session.ts'
 import { isLive, liveStore, type LiveClusterState, type LoggedApiRequest } from './live.ts'
 
 /** Interval at which the document is extended to the present. */
-const GROW_MS = 1000
+const EXTEND_INTERVAL_MS = 1000
 /** If the newest edit is younger than `RECENT_EDIT_MS`, playing starts this long before it. */
 const BEFORE_EDIT_MS = 20
 const RECENT_EDIT_MS = 20_000
@@ -19,7 +20,7 @@ const MAX_REQUESTS = 20
 /** Number of edits after which the document is loaded again, because the server folds repeated calls. */
 const RELOAD_EDITS = 500
 /** Extending a long session is slow, so the next extension waits this many times the duration of the last one. */
-const GROW_BACKOFF_FACTOR = 10
+const BACKOFF_FACTOR = 10
 
 type Clock = Pick<LiveClusterState, 'now' | 'speed' | 'paused' | 'full'>
 type State = Clock & Pick<LiveClusterState, 'talks'> & { readonly edits: number }
@@ -44,8 +45,8 @@ export class LiveLink {
   private isAnnounced = false
   private hasUserInteracted = false
   private clockReceivedAt = 0
-  private grownTo = 0
-  private nextGrowAt = 0
+  private extendedToMs = 0
+  private nextExtensionAt = 0
   private editsSinceLoad = 0
   /** Edits that arrived while the document is being loaded; null at other times. */
   private editsInLoad: Action[] | null = null
@@ -70,11 +71,11 @@ export class LiveLink {
     )
     onEvent('reset', () => void this.onReset())
     liveStore.setState({ watch: () => void this.watch(), send: (action) => void this.send(action) })
-    setInterval(() => this.grow(), GROW_MS)
+    setInterval(() => this.extendToPresent(), EXTEND_INTERVAL_MS)
     for (const name of ['pointerdown', 'keydown'])
       window.addEventListener(name, () => (this.hasUserInteracted = true), { once: true, capture: true })
     this.app.store.subscribe((session, before) => {
-      if (this.isBehind && currentBranch(session).halted !== null) this.grow()
+      if (this.isBehind && currentBranch(session).halted !== null) this.extendToPresent()
       if (before.playing && !session.playing && liveStore.getState().follows) liveStore.setState({ follows: false })
     })
   }
@@ -113,7 +114,7 @@ export class LiveLink {
       if (isAppendable) this.document = withActions(document, [action])
       else void this.load()
     }
-    if (isLive(this.app.store.getState())) this.grow()
+    if (isLive(this.app.store.getState())) this.extendToPresent()
     else this.announce()
   }
 
@@ -121,10 +122,10 @@ export class LiveLink {
   private announce(): void {
     if (this.isAnnounced) return
     this.isAnnounced = true
-    const { cursor, playing, branchIds: order, base } = this.app.store.getState()
+    const { cursor, playing, branchIds, base } = this.app.store.getState()
     // Playback starts and pauses automatically, so neither state shows that the user is at work.
     const isUnattended = cursor.ordinal < 0 || playing || this.app.playback.pace.getState().pause?.cursor === cursor
-    const canSwitch = (isUnattended || base === PLAYGROUND) && order.length === 1 && base !== null
+    const canSwitch = (isUnattended || base === PLAYGROUND) && branchIds.length === 1 && base !== null
     if (canSwitch && !this.hasUserInteracted) return void this.watch()
     const act = { label: 'notice.live.watch', run: () => void this.watch() } as const
     this.app.intents.notify({ key: 'notice.live', params: {}, tone: 'info', act })
@@ -146,13 +147,14 @@ export class LiveLink {
     }
   }
 
+  /** Opens the live cluster in the page, or returns to its present if it is open. */
   private async watch(): Promise<void> {
     const document = await this.load()
     const { intents, store } = this.app
     for (const { key, n } of store.getState().notices) if (key === 'notice.live') intents.dismiss(n)
     const untilMs = document.untilMs ?? this.now
     if (isLive(store.getState())) {
-      this.grow(true)
+      this.extendToPresent(true)
       return this.follow(untilMs)
     }
     const read = readScenario(document)
@@ -170,8 +172,8 @@ export class LiveLink {
     const { intents, store } = this.app
     this.stopWaiting?.()
     const isReached = (): boolean => {
-      const { halted, simulatedUntilMs: aheadMs } = currentBranch(store.getState())
-      return halted !== null || aheadMs >= atMs
+      const { halted, simulatedUntilMs } = currentBranch(store.getState())
+      return halted !== null || simulatedUntilMs >= atMs
     }
     const seek = () => intents.seek({ ordinal: currentBranch(store.getState()).trace.ordinalAt(atMs), at: atMs })
     // Playing would move the cursor back to the last simulated record, and the run would stop short of the moment.
@@ -190,23 +192,23 @@ export class LiveLink {
 
   /**
    * Extends the document to the cluster's present. A longer document restarts the run at its last checkpoint, and a
-   * large cluster may have none; so the run must first reach the known end. `isAsked`: the user asked for the
+   * large cluster may have none; so the run must first reach the known end. `isImmediate`: the user asked for the
    * present, so the document is extended immediately.
    */
-  private grow(isAsked = false): void {
+  private extendToPresent(isImmediate = false): void {
     const session = this.app.store.getState()
     const { document } = this
     if (!document || !isLive(session) || globalThis.document.hidden) return
     const startedAt = performance.now()
-    if (!isAsked && startedAt < this.nextGrowAt) return
+    if (!isImmediate && startedAt < this.nextExtensionAt) return
     const { halted } = currentBranch(session)
-    this.isBehind = halted === null && !isAsked
+    this.isBehind = halted === null && !isImmediate
     if (this.isBehind || halted === 'budget') return
     const untilMs = Math.max(this.now, document.actions?.at(-1)?.atMs ?? 0)
-    if (untilMs <= this.grownTo && currentBranch(session).document.untilMs === this.grownTo) return
-    this.grownTo = untilMs
+    if (untilMs <= this.extendedToMs && currentBranch(session).document.untilMs === this.extendedToMs) return
+    this.extendedToMs = untilMs
     applyLiveDocument(this.app.opener.writer, { ...document, untilMs })
-    this.nextGrowAt = startedAt + (performance.now() - startedAt) * GROW_BACKOFF_FACTOR
+    this.nextExtensionAt = startedAt + (performance.now() - startedAt) * BACKOFF_FACTOR
   }
 
   private async send(action: Omit<Action, 'atMs'>): Promise<void> {

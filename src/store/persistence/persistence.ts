@@ -1,4 +1,4 @@
-/** Loads the workspace store on demand and notifies the user of storage problems. */
+/** Gives lazy access to the stored workspaces (scenarios with the user's changes), and reports storage problems. */
 import { randomWorkspaceId } from '../session/edits.ts'
 import { openDialog, type OpenPanelsStore } from '../session/openPanels.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
@@ -42,7 +42,7 @@ export function makePersistence(
 ): Persistence {
   const { storage } = options
   const reported = new Set<StorageProblem>()
-  const tell = (trouble: StorageProblem, count = 0): void => {
+  const reportProblem = (trouble: StorageProblem, count = 0): void => {
     if (reported.has(trouble) || writer.session.embed) return
     reported.add(trouble)
     const tone = trouble === 'unread' || trouble === 'aside' ? 'info' : 'warning'
@@ -54,7 +54,7 @@ export function makePersistence(
     (opened ??= import('./indexedDb.ts').then((it) => options.entryStorage ?? it.indexedDbStorage(window)))
   const loadWorkspaceStore = async (): Promise<WorkspaceStore> => {
     const [{ WorkspaceStore }, entryStorage] = await Promise.all([import('./workspaceStore.ts'), entries()])
-    return new WorkspaceStore({ entryStorage, storage, nowMs: Date.now, freshId: randomWorkspaceId, tell })
+    return new WorkspaceStore({ entryStorage, storage, nowMs: Date.now, freshId: randomWorkspaceId, reportProblem })
   }
   let workspaceStore: Promise<WorkspaceStore> | null = null
   return {
@@ -62,6 +62,6 @@ export function makePersistence(
     entries,
     mayHaveWorkspaces: () =>
       [HAS_WORKSPACES_KEY, LEGACY_WORKSPACE_KEY].some((key) => tryStorage(() => storage.getItem(key))),
-    reportProblem: tell,
+    reportProblem,
   }
 }

@@ -52,8 +52,8 @@ function frameWith(caption: string): SavedFrame {
 
 /** Words of all items in a tab: documents including undo and redo, names, markers, storyboards, drafts. */
 function madeIn({ app }: Tab): ReadonlySet<string> {
-  const { branches, branchIds: order, drafts } = app.store.getState()
-  const parts = order.flatMap((id) => {
+  const { branches, branchIds, drafts } = app.store.getState()
+  const parts = branchIds.flatMap((id) => {
     const { document, name, markers, frames, undo, redo } = branches[id] as (typeof branches)[string]
     return [document, name, markers, frames, undo, redo]
   })
@@ -217,7 +217,7 @@ export class RandomUser {
       storage: this.storage,
       nowMs: () => 0,
       freshId: () => this.word(),
-      tell: () => undefined,
+      reportProblem: () => undefined,
     })
     const found = new Set<string>()
     for (const { id } of await workspaceStore.list()) {

@@ -1,8 +1,9 @@
-/** Opens a stored workspace as it was left. Only the current branch is simulated at once. */
+/**
+ * Opens a stored workspace (a scenario with the user's variants, its branches). Only the current branch is simulated.
+ */
 import { parseScenario } from '#model/scenario/parse.ts'
-import { TraceStore } from '#model/trace/store.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
-import { createBranch } from '../session/edits.ts'
+import { createBranch, replaceBranches } from '../session/edits.ts'
 import type { Branch, Cursor } from '../session/session.ts'
 import type { SavedBranch, Workspace } from './workspace.ts'
 
@@ -10,7 +11,7 @@ function restoreBranch(saved: SavedBranch): Branch[] {
   const { id, name, document, cursor, seen = cursor.ordinal } = saved
   const parsed = parseScenario(document)
   if (!parsed.ok) return []
-  return [{ ...createBranch(id, name, { document, scenario: parsed.value }, new TraceStore(), 0), ...saved, seen }]
+  return [{ ...createBranch(id, name, { document, scenario: parsed.value }), ...saved, seen }]
 }
 
 /** Replaces the open workspace. `at`: cursor instead of the stored one. Returns false if no branch can be opened. */
@@ -19,14 +20,11 @@ export function openWorkspace(writer: SessionWriter, workspace: Workspace, at: C
   const branches = workspace.branches.flatMap(restoreBranch)
   const current = branches.find((branch) => branch.id === workspace.current) ?? branches[0]
   if (!current) return false
-  for (const one of writer.session.branchIds) writer.close(one)
   const cursor = at ?? current.cursor
-  const seen = Math.max(current.seen, cursor.ordinal)
-  const here: Branch = { ...current, cursor, seen, epoch: writer.nextEpoch() }
-  writer.set({
-    branches: { ...Object.fromEntries(branches.map((branch) => [branch.id, branch])), [here.id]: here },
+  const shown = { ...current, cursor, seen: Math.max(current.seen, cursor.ordinal) }
+  replaceBranches(writer, shown, {
+    branches: Object.fromEntries(branches.map((branch) => [branch.id, branch])),
     branchIds: branches.map((branch) => branch.id),
-    current: here.id,
     cursor,
     base,
     workspace: id,
@@ -35,11 +33,6 @@ export function openWorkspace(writer: SessionWriter, workspace: Workspace, at: C
       restoreBranch(step.branch).map((branch) => ({ ...step, does: 'reopen', branch })),
     ),
     drafts,
-    playing: false,
-    playUntil: null,
-    selection: null,
-    opening: true,
   })
-  writer.sendToWorker(here, null)
   return true
 }

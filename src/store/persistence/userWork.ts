@@ -1,4 +1,7 @@
-/** Parts of a session that the user created, compared by reference. The other parts change many times a second. */
+/**
+ * Detects whether the user has changed anything that must be saved. A snapshot lists the immutable values that the user
+ * can edit, so two snapshots can be compared by reference. The cursor and the trace are not among them.
+ */
 import { sameJson } from '#base/json.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import { builtIn } from '../links/builtIn.ts'
@@ -7,14 +10,14 @@ import { currentBranch, type Branch, type Session } from '../session/session.ts'
 /** The parts of the whole workspace, followed by the id and the parts of each branch. */
 export type UserWork = readonly unknown[]
 
-function partsOf(branch: Branch | undefined): readonly unknown[] {
+function editableValues(branch: Branch | undefined): readonly unknown[] {
   if (!branch) return []
   const { document, name, isNamed, markers, frames, undo, redo } = branch
   return [document, name, isNamed, markers, frames, undo, redo]
 }
 
-export function userWork({ branchIds: order, branches, drafts, branchSteps, isImported }: Session): UserWork {
-  return [drafts, branchSteps, isImported, ...order.flatMap((id) => [id, ...partsOf(branches[id])])]
+export function userWork({ branchIds, branches, drafts, branchSteps, isImported }: Session): UserWork {
+  return [drafts, branchSteps, isImported, ...branchIds.flatMap((id) => [id, ...editableValues(branches[id])])]
 }
 
 export function isSameWork(a: UserWork, b: UserWork): boolean {
@@ -23,13 +26,14 @@ export function isSameWork(a: UserWork, b: UserWork): boolean {
 
 /** Whether a session needs to be stored: an unchanged built-in scenario does not. */
 export function isWorthKeeping(session: Session): boolean {
-  const { base, branchIds: order, branches, drafts, embed, branchSteps = [] } = session
-  if (order.length === 0) return false
+  const { base, branchIds, branches, drafts, embed, branchSteps = [] } = session
+  if (branchIds.length === 0) return false
   const hasEdits = (id: string): boolean => {
     const { markers, frames = [], isNamed, undo, redo } = branches[id] as Branch
     return markers.length > 0 || frames.length > 0 || isNamed === true || undo.length > 0 || redo.length > 0
   }
-  if (order.length > 1 || branchSteps.length > 0 || Object.keys(drafts).length > 0 || order.some(hasEdits)) return true
+  if (branchIds.length > 1 || branchSteps.length > 0 || Object.keys(drafts).length > 0 || branchIds.some(hasEdits))
+    return true
   // An embedded page opens its scenario again on each load.
   if (embed) return false
   const original = base === null ? undefined : builtIn(base)

@@ -89,8 +89,8 @@ function savedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
 
 /** The parts of a workspace that come from the session, in their stored form. */
 export function savedWork(session: Session): Omit<Workspace, 'id' | 'edition' | 'savedAtMs' | 'unread'> {
-  const { base, current, drafts, branchIds: order, cursor, isImported = false, branchSteps = [] } = session
-  const open = order.flatMap((id) => session.branches[id] ?? [])
+  const { base, current, drafts, branchIds, cursor, isImported = false, branchSteps = [] } = session
+  const open = branchIds.flatMap((id) => session.branches[id] ?? [])
   const branches = open.map((branch) => savedBranch(branch, branch.id === current ? cursor : branch.cursor))
   const closed = branchSteps
     .filter(({ does }) => does === 'reopen')

@@ -22,7 +22,7 @@ function storeWith(released: string) {
     },
     nowMs: () => 1,
     freshId: () => 'fresh',
-    tell: (trouble) => void troubles.push(trouble),
+    reportProblem: (trouble) => void troubles.push(trouble),
   })
   return { workspaceStore, quick, troubles }
 }

@@ -38,12 +38,12 @@ interface KnownEdition {
   readonly edition: number
   readonly unread: readonly unknown[]
   /** The user's work as last opened or saved, for detecting changes. Null until the workspace is open. */
-  readonly made: UserWork | null
+  readonly snapshot: UserWork | null
 }
 
 interface Write {
   readonly workspace: Workspace
-  readonly made: UserWork
+  readonly snapshot: UserWork
 }
 
 export interface WorkspaceStoreOptions {
@@ -51,7 +51,7 @@ export interface WorkspaceStoreOptions {
   readonly storage: LocalStorage
   readonly nowMs: () => number
   readonly freshId: () => string
-  readonly tell: (trouble: StorageProblem, count: number) => void
+  readonly reportProblem: (trouble: StorageProblem, count: number) => void
 }
 
 export class WorkspaceStore {
@@ -91,16 +91,16 @@ export class WorkspaceStore {
   /** Records the state of a workspace that was just opened; later changes are compared with it. */
   recordOpenedState(session: Session): void {
     const known = this.known.get(session.workspace)
-    if (known?.made === null) this.known.set(session.workspace, { ...known, made: userWork(session) })
+    if (known?.snapshot === null) this.known.set(session.workspace, { ...known, snapshot: userWork(session) })
   }
 
   /** Resolves when the session is stored or storing has failed. */
   save(session: Session): Promise<void> {
-    const made = userWork(session)
+    const snapshot = userWork(session)
     return this.enqueue(async () => {
       const id = this.currentIdOf(session.workspace)
       if (!this.known.has(id) && !isWorthKeeping(session)) return
-      await this.write({ workspace: this.workspaceOf(id, session), made })
+      await this.write({ workspace: this.workspaceOf(id, session), snapshot })
     })
   }
 
@@ -115,8 +115,8 @@ export class WorkspaceStore {
    */
   backUpOnUnload(session: Session): void {
     const id = this.currentIdOf(session.workspace)
-    const made = this.known.get(id)?.made
-    if ((made && isSameWork(made, userWork(session))) || !isWorthKeeping(session)) return
+    const snapshot = this.known.get(id)?.snapshot
+    if ((snapshot && isSameWork(snapshot, userWork(session))) || !isWorthKeeping(session)) return
     const entry = { version: WORKSPACE_VERSION, tab: this.tab, ...this.workspaceOf(id, session) }
     try {
       this.setUnloadBackups([...this.unloadBackups().filter((one) => !this.isOwn(one, id)), entry])
@@ -176,8 +176,8 @@ export class WorkspaceStore {
       const found = failed?.workspace ?? parseWorkspace(await this.read(`workspace/${id}`), id)
       if (!found) return null
       this.forkedIds.delete(id)
-      if (!failed) this.known.set(id, { edition: found.edition, unread: found.unread, made: null })
-      if (found.unread.length > 0) this.options.tell('unread', found.unread.length)
+      if (!failed) this.known.set(id, { edition: found.edition, unread: found.unread, snapshot: null })
+      if (found.unread.length > 0) this.options.reportProblem('unread', found.unread.length)
       return found
     })
   }
@@ -232,7 +232,7 @@ export class WorkspaceStore {
   }
 
   private read(key: string): Promise<unknown> {
-    return this.options.entryStorage.get(key).catch((error: unknown) => this.options.tell(failureOf(error), 0))
+    return this.options.entryStorage.get(key).catch((error: unknown) => this.options.reportProblem(failureOf(error), 0))
   }
 
   private async write(write: Write): Promise<void> {
@@ -244,7 +244,7 @@ export class WorkspaceStore {
       this.dropUnloadBackup(id)
     } catch (error) {
       this.failedWrites.set(id, write)
-      this.options.tell(failureOf(error), 0)
+      this.options.reportProblem(failureOf(error), 0)
       return
     }
     for (const [other, failed] of this.failedWrites) {
@@ -260,10 +260,10 @@ export class WorkspaceStore {
     tryStorage(() => this.options.storage.setItem(HAS_WORKSPACES_KEY, '1'))
   }
 
-  private async put({ workspace, made }: Write): Promise<void> {
+  private async put({ workspace, snapshot }: Write): Promise<void> {
     const { id } = workspace
     const known = this.known.get(id)
-    const isChanged = !known?.made || !isSameWork(known.made, made)
+    const isChanged = !known?.snapshot || !isSameWork(known.snapshot, snapshot)
     let saved: Workspace | null = null
     await this.options.entryStorage.change([`workspace/${id}`], ([stored]) => {
       const isConflict =
@@ -275,17 +275,17 @@ export class WorkspaceStore {
       saved = { ...workspace, id: isConflict ? this.options.freshId() : id, edition }
       return putsOf({ ...saved, tab: this.tab })
     })
-    if (saved) this.recordWrite(id, saved, made)
+    if (saved) this.recordWrite(id, saved, snapshot)
   }
 
-  private recordWrite(before: string, { id, edition, unread }: Workspace, made: UserWork): void {
-    this.known.set(id, { edition, unread, made })
+  private recordWrite(before: string, { id, edition, unread }: Workspace, snapshot: UserWork): void {
+    this.known.set(id, { edition, unread, snapshot })
     if (id !== before) this.forkedIds.set(before, id)
   }
 
   /** Migrates an earlier release's workspace once. Its entry stays, in case the site is rolled back to that release. */
   private async migrateLegacyWorkspace(): Promise<void> {
-    const { storage, entryStorage, nowMs, tell } = this.options
+    const { storage, entryStorage, nowMs, reportProblem } = this.options
     const text = tryStorage(() => storage.getItem(LEGACY_WORKSPACE_KEY)) ?? null
     if (text === null) return
     const id = `${LEGACY_ID_PREFIX}${hashText(text).toString(36)}`
@@ -293,13 +293,13 @@ export class WorkspaceStore {
     const read = parseWorkspace(value, id)
     const workspace = read && withLegacyStoryboards(read, storage)
     if (!workspace) {
-      if (!isFromNewerVersion(value) && backUpUnreadable(storage, LEGACY_WORKSPACE_KEY, text)) tell('aside', 1)
+      if (!isFromNewerVersion(value) && backUpUnreadable(storage, LEGACY_WORKSPACE_KEY, text)) reportProblem('aside', 1)
       return
     }
     const puts = putsOf({ ...workspace, savedAtMs: nowMs() })
     await entryStorage
       .change([`workspace/${id}`, `forgotten/${id}`], ([known, forgotten]) => (known || forgotten ? {} : puts))
-      .catch(() => void this.failedWrites.set(id, { workspace, made: [] }))
+      .catch(() => void this.failedWrites.set(id, { workspace, snapshot: [] }))
   }
 }
 

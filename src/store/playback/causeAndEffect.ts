@@ -1,9 +1,12 @@
-/** Navigation between the messages of a run: to the cause and to the effect. */
+/**
+ * Walks the trace's `cause` links for the commands that select a message's cause or effect. An ordinal is a record's
+ * index.
+ */
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
 /** Number of records searched for an effect. */
-const MAX_LOOK = 20_000
+const MAX_SEARCHED_RECORDS = 20_000
 
 /** The `sent` record of a message, or the record itself. */
 export function sentRecordOrSelf(trace: TraceStore, ordinal: number): number {
@@ -21,8 +24,8 @@ export function findShownCause(trace: TraceStore, ordinal: number, shown: Shown 
   while (i >= 0) {
     const type = trace.typeOf(i)
     const isMessage = type === 'sent' || type === 'delivered' || type === 'lost'
-    const head = isMessage ? sentRecordOrSelf(trace, i) : i
-    if ((isMessage || type === 'action') && shown(head)) return head
+    const origin = isMessage ? sentRecordOrSelf(trace, i) : i
+    if ((isMessage || type === 'action') && shown(origin)) return origin
     i = trace.cause[i] as number
   }
   return -1
@@ -30,12 +33,12 @@ export function findShownCause(trace: TraceStore, ordinal: number, shown: Shown 
 
 /** The first shown message that a record caused; -1 if there is none or it is not simulated yet. */
 export function findShownEffect(trace: TraceStore, ordinal: number, shown: Shown = all): number {
-  const head = sentRecordOrSelf(trace, ordinal)
+  const origin = sentRecordOrSelf(trace, ordinal)
   // A message's `fate` is the index of its `delivered` or `lost` record.
-  const fate = trace.type[head] === RECORD.sent ? (trace.fate[head] as number) : -1
-  const consequences = new Set([head, fate].filter((i) => i >= 0))
-  const end = Math.min(trace.count, head + MAX_LOOK)
-  for (let i = head + 1; i < end; i += 1) {
+  const fate = trace.type[origin] === RECORD.sent ? (trace.fate[origin] as number) : -1
+  const consequences = new Set([origin, fate].filter((i) => i >= 0))
+  const end = Math.min(trace.count, origin + MAX_SEARCHED_RECORDS)
+  for (let i = origin + 1; i < end; i += 1) {
     if (!consequences.has(trace.cause[i] as number)) continue
     if (trace.type[i] === RECORD.sent && shown(i)) return i
     consequences.add(i)

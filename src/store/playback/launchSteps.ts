@@ -1,30 +1,29 @@
 /** Indexes the messages of a run that are among the twelve launch steps of the DC/OS figure. Grows with the trace. */
-import type { IntColumn } from '#derive/trace/columns.ts'
-import { Ordinals } from '#derive/trace/ordinals.ts'
+import { IntColumn } from '#derive/trace/columns.ts'
 import { memoizePerTrace } from '#derive/trace/perTrace.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
 export class LaunchSteps {
-  private readonly sentOnes: Ordinals
-  private readonly arrivals: Ordinals
+  private nextRecord = 0
   /** Ordinals of `sent` records that carry a step, ascending. */
-  private readonly sent: IntColumn
-  /** Ordinals of their `delivered` records, ascending. */
-  private readonly arrived: IntColumn
+  private readonly sent = new IntColumn(64)
+  /** Ordinal of the first `delivered` record of each step. */
+  private readonly firstArrivals = new Map<number, number>()
   private readonly trace: TraceStore
 
   constructor(trace: TraceStore) {
     this.trace = trace
-    this.sentOnes = new Ordinals(trace, (i) => trace.type[i] === RECORD.sent && trace.stepOf(i) !== 0)
-    this.arrivals = new Ordinals(trace, (i) => trace.type[i] === RECORD.delivered && trace.stepOf(i) !== 0)
-    this.sent = this.sentOnes.column
-    this.arrived = this.arrivals.column
   }
 
   grow(): void {
-    this.sentOnes.grow()
-    this.arrivals.grow()
+    const { trace, firstArrivals } = this
+    for (let i = this.nextRecord; i < trace.count; i += 1) {
+      const step = trace.stepOf(i)
+      if (step > 0 && trace.type[i] === RECORD.sent) this.sent.push(i)
+      if (step > 0 && trace.type[i] === RECORD.delivered && !firstArrivals.has(step)) firstArrivals.set(step, i)
+    }
+    this.nextRecord = trace.count
   }
 
   /** Ordinal of the newest `sent` of a step at or before a record, or -1. */
@@ -35,10 +34,7 @@ export class LaunchSteps {
 
   /** Ordinal of the first arrival of `step` in the trace, or -1. */
   firstOf(step: number): number {
-    for (let k = 0; k < this.arrived.length; k += 1) {
-      if (this.trace.stepOf(this.arrived.at(k)) === step) return this.arrived.at(k)
-    }
-    return -1
+    return this.firstArrivals.get(step) ?? -1
   }
 }
 

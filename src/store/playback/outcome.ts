@@ -34,7 +34,7 @@ function pauseAtOutcome(app: App, { overviewOf, outcomeOf, words }: OutcomeCode,
   const onSessionChange = (): void => {
     const session = store.getState()
     const branch = currentBranch(session)
-    const { trace, scenario, halted, simulatedUntilMs: aheadMs } = branch
+    const { trace, scenario, halted, simulatedUntilMs } = branch
     const overview = overviewOf(trace, scenario, words)
     if (!session.playing || branch.epoch !== epoch) {
       unsubscribe()
@@ -50,7 +50,11 @@ function pauseAtOutcome(app: App, { overviewOf, outcomeOf, words }: OutcomeCode,
     }
     if (stopOrdinal !== null || branch.revision === searchedRevision) return
     searchedRevision = branch.revision
-    const outcomeOrdinal = outcomeOf(overview, { trace, scenario, at: halted === null ? aheadMs : Infinity }, change)
+    const outcomeOrdinal = outcomeOf(
+      overview,
+      { trace, scenario, at: halted === null ? simulatedUntilMs : Infinity },
+      change,
+    )
     if (outcomeOrdinal === null) return
     stopOrdinal = Math.max(outcomeOrdinal, session.cursor.ordinal)
     intents.playUntil(stopOrdinal)

@@ -1,10 +1,9 @@
-/** What the Overview is showing and animating, and why playing has paused by itself. */
+/** Transient state of playback, which the diagram, the caption and the cluster picture read. */
 import type { PlaybackStop } from '#derive/overview/chapter.ts'
 import type { Owner } from '#derive/trace/owners.ts'
-import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Cursor } from '../session/session.ts'
 
-/** A row whose message is travelling. The cursor moves to its stop when it arrives. */
+/** The animation of one diagram row's arrow. When it ends, the cursor moves to the trace record of `stop`. */
 export interface Flight {
   readonly stop: PlaybackStop
   readonly durationMs: number
@@ -16,10 +15,4 @@ export interface PlaybackStatus {
   readonly pause: { readonly reason: 'outcome' | 'quiet'; readonly cursor: Cursor } | null
   /** The app or framework of the open chapter. */
   readonly owner: Owner | null
-}
-
-export type PaceStore = StoreApi<PlaybackStatus>
-
-export function makePace(): PaceStore {
-  return createStore<PlaybackStatus>(() => ({ flight: null, pause: null, owner: null }))
 }

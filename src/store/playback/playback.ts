@@ -1,13 +1,18 @@
-/** Moves the cursor through the trace: by playing, by diagram row, by a launch's twelve numbered steps, by jumps. */
+/**
+ * Implements the play bar: play, step and jump. Each moves the cursor, the user's position in the trace, which consists
+ * of a record's index (`ordinal`, -1 before the first) and a virtual time. The "launch steps" are the twelve numbered
+ * messages of the DC/OS launch diagram. `halted` is null while the worker can still extend the run.
+ */
 import { plannedEndMs } from '#derive/timeline/runEnd.ts'
 import { diagramCode, withDiagram } from '../session/diagramCode.ts'
 import type { Intents } from '../session/intents.ts'
-import { currentBranch, type SessionStore } from '../session/session.ts'
-import { makePace } from './pace.ts'
+import { currentBranch, type Cursor, cursorAtRecord, type SessionStore } from '../session/session.ts'
+import type { PlaybackStatus } from './pace.ts'
 import { type Host, RowPlayer } from './rowPlayer.ts'
+import { createStore } from 'zustand/vanilla'
 
 export class Playback {
-  readonly pace = makePace()
+  readonly pace = createStore<PlaybackStatus>(() => ({ flight: null, pause: null, owner: null }))
   private player: RowPlayer | null = null
   private readonly host: Host
   private readonly store: SessionStore
@@ -40,27 +45,30 @@ export class Playback {
     this.withPlayer((player) => player.replay())
   }
 
-  toStart(): void {
+  /** Stops playing and moves the cursor. */
+  pauseAt(cursor: Cursor): void {
     this.intents.setPlaying(false)
-    this.intents.seek({ ordinal: -1, at: 0 })
+    this.intents.seek(cursor)
+  }
+
+  toStart(): void {
+    this.pauseAt({ ordinal: -1, at: 0 })
   }
 
   /** Moves to the end of the scenario, or to the last simulated record if that is later. */
   toEnd(): void {
-    const { trace, scenario, halted, simulatedUntilMs: aheadMs } = currentBranch(this.store.getState())
+    const { trace, scenario, halted, simulatedUntilMs } = currentBranch(this.store.getState())
     const endMs = plannedEndMs(scenario)
-    if (halted === null && endMs > aheadMs) return this.seekTime(endMs)
-    this.intents.setPlaying(false)
-    this.intents.seek({ ordinal: trace.count - 1, at: trace.at[trace.count - 1] ?? 0 })
+    if (halted === null && endMs > simulatedUntilMs) return this.seekTime(endMs)
+    this.pauseAt(cursorAtRecord(trace, trace.count - 1))
   }
 
   /** Moves to a virtual time and stops playing. If that is not simulated yet, the cursor finds its record later. */
   seekTime(atMs: number): void {
     if (atMs <= 0) return this.toStart()
-    const { trace, halted, simulatedUntilMs: aheadMs } = currentBranch(this.store.getState())
-    const at = halted === null || halted === 'quiet' ? atMs : Math.min(atMs, aheadMs)
-    this.intents.setPlaying(false)
-    this.intents.seek({ ordinal: trace.ordinalAt(halted === null ? Math.min(at, aheadMs) : at), at })
+    const { trace, halted, simulatedUntilMs } = currentBranch(this.store.getState())
+    const at = halted === null || halted === 'quiet' ? atMs : Math.min(atMs, simulatedUntilMs)
+    this.pauseAt({ ordinal: trace.ordinalAt(halted === null ? Math.min(at, simulatedUntilMs) : at), at })
   }
 
   /** The stop of the next or previous row that is one of the twelve steps; null if none is simulated. */
@@ -72,8 +80,8 @@ export class Playback {
   playLaunchStep(reducedMotion: boolean): void {
     const { playUntil, playing, view } = this.store.getState()
     const isOnTheWay = playing && playUntil !== null
-    const target = view.figure === 'overview' ? null : isOnTheWay ? playUntil : (this.launchStep(1)?.ordinal ?? null)
-    if (target === null) this.step(1)
+    const target = isOnTheWay ? playUntil : (this.launchStep(1)?.ordinal ?? null)
+    if (target === null || view.figure === 'overview') this.step(1)
     else if (reducedMotion || isOnTheWay) this.jumpToRecord(target)
     else this.intents.playUntil(target)
   }
@@ -86,9 +94,7 @@ export class Playback {
   /** Moves the cursor to a record and stops playing. */
   jumpToRecord(ordinal: number): void {
     const { trace } = currentBranch(this.store.getState())
-    this.intents.setPlaying(false)
-    const to = Math.max(-1, Math.min(ordinal, trace.count - 1))
-    this.intents.seek({ ordinal: to, at: to < 0 ? 0 : (trace.at[to] as number) })
+    this.pauseAt(cursorAtRecord(trace, Math.max(-1, Math.min(ordinal, trace.count - 1))))
     diagramCode()?.followInstanceAtCursor(this.store.getState(), this.intents)
   }
 

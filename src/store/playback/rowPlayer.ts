@@ -1,7 +1,7 @@
 /**
  * Plays and steps through a run by the rows of the sequence diagram. A row's "stop" is the trace record (by index,
  * `ordinal`) on which the cursor lands. A "flight" is the animation of the row's arrow, after which the cursor moves.
- * The worker simulates concurrently: it has reached `aheadMs`, and `halted` is set once the run has ended.
+ * The worker simulates concurrently: it has reached `simulatedUntilMs`, and `halted` is set once the run has ended.
  */
 import type { PlaybackStop } from '#derive/overview/chapter.ts'
 import type { App } from '../app.ts'
@@ -35,13 +35,13 @@ export function isFollowed(session: Session): boolean {
  * moves on through them.
  */
 function isSimulationBehind(session: Session): boolean {
-  const { simulatedUntilMs: aheadMs, halted, trace } = currentBranch(session)
-  if (halted !== null || aheadMs > session.cursor.at) return false
+  const { simulatedUntilMs, halted, trace } = currentBranch(session)
+  if (halted !== null || simulatedUntilMs > session.cursor.at) return false
   const next = session.cursor.ordinal + 1
-  return next >= trace.count || (trace.at[next] as number) > aheadMs
+  return next >= trace.count || (trace.at[next] as number) > simulatedUntilMs
 }
 
-function paceOf({ speed, view }: Session): number {
+function speedFactor({ speed, view }: Session): number {
   return view.figure === 'overview' ? speed : speed * SPEED_BY_DEPTH[view.depth]
 }
 
@@ -88,9 +88,10 @@ export class RowPlayer {
     const stop = stops.previousStop(session.cursor.ordinal + 1)
     if (!stop) return
     this.seek(stops.previousStop(stop.ordinal)?.ordinal ?? -1)
-    this.fly(stop, paceOf(session))
+    this.animateRow(stop, speedFactor(session))
   }
 
+  /** Ends the current animation if something else has moved the cursor or changed the run, then continues. */
   private onChange(session: Session, before: Session): void {
     if (this.isSeeking || session.branchIds.length === 0) return
     const isEdited = !isLive(session) && currentBranch(session).epoch !== before.branches[before.current]?.epoch
@@ -133,7 +134,7 @@ export class RowPlayer {
     }, ms)
   }
 
-  private fly(stop: PlaybackStop, speed: number): void {
+  private animateRow(stop: PlaybackStop, speed: number): void {
     const isMotionReduced = this.app.reducedMotion()
     const arrive = (): void => {
       this.seek(stop.ordinal)
@@ -151,22 +152,18 @@ export class RowPlayer {
   private proceed(): void {
     const session = this.app.store.getState()
     const { playing, playUntil, cursor } = session
-    if (
-      this.timer !== null ||
-      !(playing || this.isStepPending) ||
-      session.branchIds.length === 0 ||
-      isSimulationBehind(session)
-    )
-      return
-    const { trace, halted, simulatedUntilMs: aheadMs } = currentBranch(session)
+    const wantsNextRow = (playing || this.isStepPending) && this.timer === null
+    if (!wantsNextRow || session.branchIds.length === 0 || isSimulationBehind(session)) return
+    const { trace, halted, simulatedUntilMs } = currentBranch(session)
     const isSimulated = (ordinal: number): boolean =>
-      ordinal < trace.count && (halted !== null || (trace.at[ordinal] as number) <= aheadMs)
+      ordinal < trace.count && (halted !== null || (trace.at[ordinal] as number) <= simulatedUntilMs)
     const found = this.diagram.stopsIn(session).nextStop(cursor.ordinal)
     const stop = found && isSimulated(found.ordinal) ? found : null
     // `playUntil` lies inside the next row: animate that row, but stop at `playUntil`.
     const endsInRow = playUntil !== null && playUntil > cursor.ordinal && session.view.figure !== 'overview'
     if (playing && endsInRow && stop && stop.ordinal > playUntil && trace.at[stop.ordinal] === trace.at[playUntil])
-      return this.fly({ ...stop, ordinal: playUntil }, paceOf(session))
+      return this.animateRow({ ...stop, ordinal: playUntil }, speedFactor(session))
+    // No row comes before `playUntil`, so there is nothing left to animate.
     if (playing && playUntil !== null && isSimulated(playUntil) && (stop?.ordinal ?? Infinity) > playUntil)
       return this.app.playback.jumpToRecord(Math.max(playUntil, cursor.ordinal))
     if (isFollowed(session) && playing) return this.followLive(stop)
@@ -175,7 +172,10 @@ export class RowPlayer {
     // The Overview never speeds up: it has few rows, and all of them matter.
     const backlog =
       playing && playUntil !== null && session.view.figure !== 'overview' ? this.backlog(stop, playUntil) : []
-    this.fly(backlog[BACKLOG.jump - 1] ?? stop, paceOf(session) * Math.max(1, backlog.length / BACKLOG.hurry))
+    this.animateRow(
+      backlog[BACKLOG.jump - 1] ?? stop,
+      speedFactor(session) * Math.max(1, backlog.length / BACKLOG.hurry),
+    )
   }
 
   /** The stops from `stop` up to the ordinal `until`, at most `BACKLOG.jump` of them. */
@@ -195,7 +195,8 @@ export class RowPlayer {
     const session = this.app.store.getState()
     const { trace, halted } = currentBranch(session)
     const { length } = this.backlog(stop, Infinity)
-    if (stop && length < BACKLOG.jump) return this.fly(stop, paceOf(session) * Math.max(1, length / BACKLOG.hurry))
+    if (stop && length < BACKLOG.jump)
+      return this.animateRow(stop, speedFactor(session) * Math.max(1, length / BACKLOG.hurry))
     // The last record of a live run only marks its present end, and is replaced when the run grows.
     const present = trace.count - 2
     const at = trace.at[trace.count - 1] ?? 0

@@ -1,16 +1,16 @@
 /** Searches a run ahead for a record that satisfies a condition; has the worker simulate as far as the search needs. */
-import { findFirstRecordWhere, type Condition } from '#derive/search/until.ts'
+import { type Condition, findFirstRecordWhere } from '#derive/search/until.ts'
 import type { Halt } from '#model/protocol.ts'
 import type { App } from '../app.ts'
 import { currentBranch } from '../session/session.ts'
 
 /** Upper limit of the records that one search checks; the user can continue it. */
 export const MAX_SEARCHED_RECORDS = 200_000
-const SLICE = 2000
+const RECORDS_PER_CLOCK_READ = 2000
 /** Length of a search slice, ms: the page can draw between two slices. */
 const TIME_SLICE_MS = 8
 /** Number of further records requested from the worker at a time. */
-const AHEAD = 20_000
+const RECORDS_PER_REQUEST = 20_000
 
 export interface SearchProgress {
   /** Number of searched records, and the virtual ms that they reach. */
@@ -45,13 +45,17 @@ export async function searchAhead(
   for (;;) {
     const session = store.getState()
     if (signal.aborted || session.current !== id) return ended({ how: 'stopped' })
-    const { trace, halted } = currentBranch(session)
-    const found = scanTimeSlice(app, condition, next)
-    if (found.ordinal >= 0) return ended({ how: 'found', ordinal: found.ordinal })
-    next = found.next
+    const { trace, scenario, halted } = currentBranch(session)
+    const deadline = performance.now() + TIME_SLICE_MS
+    while (next < trace.count && performance.now() < deadline) {
+      const end = Math.min(trace.count, next + RECORDS_PER_CLOCK_READ)
+      const ordinal = findFirstRecordWhere({ trace, scenario }, condition, [next, end])
+      if (ordinal >= 0) return ended({ how: 'found', ordinal })
+      next = end
+    }
     onLooked(progress())
     if (next - from >= MAX_SEARCHED_RECORDS) return ended({ how: 'bound' })
-    if (next < trace.count) await yieldToBrowser()
+    if (next < trace.count) await new Promise((resolve) => setTimeout(resolve, 0))
     else if (halted !== null) return ended({ how: 'halted', why: halted })
     else await waitForRecords(app, next, signal)
   }
@@ -67,35 +71,11 @@ export async function searchAhead(
   }
 }
 
-/** Searches the trace slice by slice until a record matches or `TIME_SLICE_MS` has passed. */
-function scanTimeSlice(
-  app: App,
-  condition: Condition,
-  from: number,
-): { readonly ordinal: number; readonly next: number } {
-  const { trace, scenario } = currentBranch(app.store.getState())
-  const start = performance.now()
-  let next = from
-  while (next < trace.count && performance.now() - start < TIME_SLICE_MS) {
-    const end = Math.min(trace.count, next + SLICE)
-    const ordinal = findFirstRecordWhere({ trace, scenario }, condition, [next, end])
-    if (ordinal >= 0) return { ordinal, next }
-    next = end
-  }
-  return { ordinal: -1, next }
-}
-
-function yieldToBrowser(): Promise<void> {
-  return new Promise((resolve) => {
-    setTimeout(resolve, 0)
-  })
-}
-
 /** Resolves when the run has more than `count` records or has ended, or when the search was stopped. */
 function waitForRecords(app: App, count: number, signal: AbortSignal): Promise<void> {
   const { store, opener } = app
   const { current } = store.getState()
-  opener.writer.simulateUpTo(count + AHEAD)
+  opener.writer.simulateUpTo(count + RECORDS_PER_REQUEST)
   return new Promise((resolve) => {
     const check = (): void => {
       const session = store.getState()

@@ -1,6 +1,6 @@
 /**
- * Names of branches that the page made. A branch stores the cause of its name, so that the name follows the language of
- * the user; a name that the user typed stays as typed.
+ * Generated names of branches (variants of the scenario), such as "Crash agent-1". A branch stores what its name was
+ * generated from, so that the name can be translated when the language changes. A typed name stays as it is.
  */
 import type { DocumentLang } from '#content/locales/languages.ts'
 import { isPlainObject } from '#base/json.ts'

@@ -33,9 +33,9 @@ export function withDeferredUpdates(store: SessionStore): SessionStore {
   }
   store.subscribe((session, before) => {
     if (!keepsPast(session, before) || !(wait || isEdit(session, before))) return notify()
-    const { halted, simulatedUntilMs: aheadMs = 0, revision } = session.branches[session.current] ?? {}
+    const { halted, simulatedUntilMs = 0, revision } = session.branches[session.current] ?? {}
     const isAnswer = session.current === before.current && revision !== before.branches[before.current]?.revision
-    const hasRecords = isAnswer && (halted !== null || aheadMs > session.cursor.at)
+    const hasRecords = isAnswer && (halted !== null || simulatedUntilMs > session.cursor.at)
     // The timer is set at most twice: at the edit, and again when the first new records arrive.
     if (wait && (wait.hasRecords || !hasRecords)) return
     clearTimeout(wait?.timer)

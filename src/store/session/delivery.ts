@@ -1,4 +1,4 @@
-/** Moves the delivery of one message: the message, its allowed arrival times, and the `deliverAt` action. */
+/** Lets the user change when one message arrives: reads its times from the trace and builds the `deliverAt` action. */
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -43,14 +43,14 @@ type DeliverAt = Extract<Action, { readonly do: 'deliverAt' }>
  */
 export function deliverAt({ message, sentAt, arrivesAt }: Delivery, deliverMs: number, cursorMs: number): DeliverAt {
   const next = Math.floor(cursorMs) + 1
-  const isOpen = sentAt < next && next <= deliverMs && arrivesAt !== null && next <= arrivesAt
-  return { atMs: isOpen ? next : sentAt, do: 'deliverAt', message, deliverMs }
+  const staysInFlight = sentAt < next && next <= deliverMs && arrivesAt !== null && next <= arrivesAt
+  return { atMs: staysInFlight ? next : sentAt, do: 'deliverAt', message, deliverMs }
 }
 
 /** The document with the action. An action for the same message at the same time or later is replaced. */
 export function withDelivery(document: ScenarioDocument, action: DeliverAt): ScenarioDocument {
-  const kept = (document.actions ?? []).filter(
+  const otherActions = (document.actions ?? []).filter(
     (other) => other.do !== 'deliverAt' || other.message !== action.message || (other.atMs ?? 0) < (action.atMs ?? 0),
   )
-  return { ...document, actions: [...kept, action] }
+  return { ...document, actions: [...otherActions, action] }
 }

@@ -7,21 +7,28 @@
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs, withAction } from '#model/scenario/edit.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
-import type { Action, ParseIssue, Scenario } from '#model/scenario/types.ts'
+import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { type BranchName, branchNameFields } from './branchName.ts'
 import { LOOK_AHEAD_MS, START_CURSOR, type SessionWriter } from './sessionWriter.ts'
-import { currentBranch, type Branch, type Cursor, type Marker } from './session.ts'
+import { currentBranch, type Branch, type Cursor, type Session } from './session.ts'
 
 /** If an action lies after `untilMs`, the run is extended to this long after the action. */
 const AFTER_ACT_MS = 30_000
 
-interface Parsed {
-  readonly document: ScenarioDocument
-  readonly scenario: Scenario
+type Parsed = Pick<Branch, 'document' | 'scenario'>
+
+/** Calls `apply` if the document is valid. Returns its validation issues, so an empty list means success. */
+export function ifValid(document: ScenarioDocument, apply: (parsed: Parsed) => void): readonly ParseIssue[] {
+  const parsed = parseScenario(document)
+  if (parsed.ok) apply({ document, scenario: parsed.value })
+  return parsed.ok ? [] : parsed.error
 }
 
-export function createBranch(id: string, name: BranchName, parsed: Parsed, trace: TraceStore, epoch: number): Branch {
+/** Playback and the selection do not carry over to another run. */
+export const PAUSED_AND_DESELECTED = { playing: false, playUntil: null, selection: null } as const
+
+export function createBranch(id: string, name: BranchName, parsed: Parsed): Branch {
   return {
     id,
     ...branchNameFields(name),
@@ -30,8 +37,8 @@ export function createBranch(id: string, name: BranchName, parsed: Parsed, trace
     ...parsed,
     undo: [],
     redo: [],
-    epoch,
-    trace,
+    epoch: 0,
+    trace: new TraceStore(),
     revision: 0,
     simulatedUntilMs: 0,
     halted: null,
@@ -61,80 +68,60 @@ export interface OpenDocumentOptions {
   readonly base: string | null
   /** Initial cursor; absent: the start. */
   readonly at?: Cursor
-  readonly markers?: readonly Marker[]
 }
 
-/** Closes all branches and opens a document. An invalid document changes nothing; its issues are returned. */
-export function openDocument(
-  writer: SessionWriter,
-  document: ScenarioDocument,
-  opening: OpenDocumentOptions,
-): readonly ParseIssue[] {
-  const parsed = parseScenario(document)
-  if (!parsed.ok) return parsed.error
+/** Closes all branches, and starts simulating `current`. By default it is the only branch of a new workspace. */
+export function replaceBranches(writer: SessionWriter, current: Branch, state: Partial<Session>): void {
   for (const id of writer.session.branchIds) writer.close(id)
-  const at = opening.at ?? START_CURSOR
-  const next = { document, scenario: parsed.value }
-  const fresh = createBranch('b0', opening.name, next, new TraceStore(), writer.nextEpoch())
-  const branch = { ...fresh, markers: opening.markers ?? [] }
-  const { view } = writer.session
+  const branch = { ...current, epoch: writer.nextEpoch() }
   writer.set({
-    // Instances and ordinals mean nothing in another run.
-    view: { ...view, follow: view.follow?.kind === 'all' ? view.follow : null, open: [] },
-    branches: { b0: branch },
-    branchIds: ['b0'],
-    current: 'b0',
-    cursor: at,
-    base: opening.base,
+    ...PAUSED_AND_DESELECTED,
+    branchIds: [branch.id],
     workspace: randomWorkspaceId(),
     isImported: false,
     branchSteps: [],
     drafts: {},
-    playing: false,
-    playUntil: null,
-    selection: null,
+    ...state,
+    branches: { ...state.branches, [branch.id]: branch },
+    current: branch.id,
     opening: true,
   })
   writer.sendToWorker(branch, null)
-  return []
+}
+
+/** Closes all branches and opens a document. An invalid document changes nothing; its issues are returned. */
+export function openDocument(writer: SessionWriter, document: ScenarioDocument, options: OpenDocumentOptions) {
+  const { name, base, at: cursor = START_CURSOR } = options
+  const before = writer.session.view
+  // A followed instance and open folds mean nothing in another run.
+  const view = { ...before, follow: before.follow?.kind === 'all' ? before.follow : null, open: [] }
+  return ifValid(document, (parsed) =>
+    replaceBranches(writer, createBranch('b0', name, parsed), { view, cursor, base }),
+  )
 }
 
 /**
  * Replaces the document, in place or in a new branch. `own`: branch created by this editing session; it is edited in
  * place even if later records were already viewed. An invalid document changes nothing; its issues are returned.
  */
-export function edit(
-  writer: SessionWriter,
-  document: ScenarioDocument,
-  name: BranchName,
-  own: string | null = null,
-): readonly ParseIssue[] {
-  const parsed = parseScenario(document)
-  if (!parsed.ok) return parsed.error
-  const branch = currentBranch(writer.session)
-  const next = { document, scenario: parsed.value }
-  if (branch.id === own || branch.seen <= writer.session.cursor.ordinal) replaceDocument(writer, branch, next, true)
-  else makeBranch(writer, branch, next, name)
-  return []
+export function edit(writer: SessionWriter, document: ScenarioDocument, name: BranchName, own: string | null = null) {
+  const { id, seen } = currentBranch(writer.session)
+  return applyEdit(writer, document, name, id === own || seen <= writer.session.cursor.ordinal)
 }
 
 /**
  * Replaces the document by one that differs from `atMs` on, which may be before the cursor. The branch is edited in
  * place if the user has seen no record from that time on; else a new branch is created.
  */
-export function editFrom(
-  writer: SessionWriter,
-  document: ScenarioDocument,
-  atMs: number,
-  name: BranchName,
-): readonly ParseIssue[] {
-  const parsed = parseScenario(document)
-  if (!parsed.ok) return parsed.error
+export function editFrom(writer: SessionWriter, document: ScenarioDocument, atMs: number, name: BranchName) {
+  const { trace, seen } = currentBranch(writer.session)
+  return applyEdit(writer, document, name, seen < recordsBefore(trace, atMs))
+}
+
+function applyEdit(writer: SessionWriter, document: ScenarioDocument, name: BranchName, isInPlace: boolean) {
   const branch = currentBranch(writer.session)
-  const next = { document, scenario: parsed.value }
-  if (branch.seen < recordsBefore(branch.trace, atMs)) replaceDocument(writer, branch, next, true)
-  else makeBranch(writer, branch, next, name)
-  return []
+  if (!isInPlace) return ifValid(document, (parsed) => forkAtCursor(writer, branch, parsed, name))
+  return replaceDocument(writer, { ...branch, undo: [...branch.undo, branch.document], redo: [] }, document)
 }
 
 /** Number of records before a time: an edit at that time leaves them valid. */
@@ -148,20 +135,15 @@ function sharedRecords(trace: TraceStore, ms: number): number {
   return ms < Infinity && count > 0 && trace.typeOf(count - 1) === 'halted' ? count - 1 : count
 }
 
-function replaceDocument(writer: SessionWriter, branch: Branch, parsed: Parsed, undoable: boolean): void {
-  const sameUntilMs = identicalUntilMs(branch.document, parsed.document)
-  const changed: Branch = {
-    ...branch,
-    ...parsed,
-    undo: undoable ? [...branch.undo, branch.document] : branch.undo,
-    redo: undoable ? [] : branch.redo,
-    epoch: writer.nextEpoch(),
-    halted: null,
+function replaceDocument(writer: SessionWriter, branch: Branch, document: ScenarioDocument): readonly ParseIssue[] {
+  return ifValid(document, (parsed) => {
+    const sameUntilMs = identicalUntilMs(branch.document, document)
     // The new run is unknown after this time, so playing waits for it.
-    simulatedUntilMs: Math.min(branch.simulatedUntilMs, Math.max(0, sameUntilMs - 1)),
-  }
-  writer.setBranch(branch.id, changed)
-  writer.sendToWorker(changed, branch.id, sharedRecords(branch.trace, sameUntilMs))
+    const simulatedUntilMs = Math.min(branch.simulatedUntilMs, Math.max(0, sameUntilMs - 1))
+    const changed = { ...branch, ...parsed, epoch: writer.nextEpoch(), halted: null, simulatedUntilMs }
+    writer.setBranch(branch.id, changed)
+    writer.sendToWorker(changed, branch.id, sharedRecords(branch.trace, sameUntilMs))
+  })
 }
 
 /** Random id for a workspace: unique across browser tabs. */
@@ -179,33 +161,40 @@ export function unusedBranchId(writer: SessionWriter): string {
 /** Copies the current branch at the cursor into a new branch. */
 export function branchHere(writer: SessionWriter, name: BranchName): void {
   const branch = currentBranch(writer.session)
-  makeBranch(writer, branch, { document: branch.document, scenario: branch.scenario }, name)
+  forkAtCursor(writer, branch, { document: branch.document, scenario: branch.scenario }, name)
 }
 
-function makeBranch(writer: SessionWriter, parent: Branch, parsed: Parsed, name: BranchName): void {
-  const { cursor, branchIds: order, branches } = writer.session
-  const id = unusedBranchId(writer)
+function forkAtCursor(writer: SessionWriter, parent: Branch, parsed: Parsed, name: BranchName): void {
+  const { cursor } = writer.session
   const sameUntilMs = identicalUntilMs(parent.document, parsed.document)
   const sharedCount = sharedRecords(parent.trace, sameUntilMs)
   // Outdated records before the cursor stay on the screen until the worker replaces them.
   const copy = parent.trace.fork(sharedCount > cursor.ordinal ? sharedCount : parent.trace.count)
   const branch: Branch = {
-    ...createBranch(id, name, parsed, copy, writer.nextEpoch()),
-    parent: parent.id,
+    ...createBranch(unusedBranchId(writer), name, parsed),
+    trace: copy,
     forkedAtMs: Math.min(Math.floor(cursor.at), sameUntilMs),
     seen: cursor.ordinal,
     // Records after the fork belong to the parent's future.
     markers: parent.markers.filter(({ ordinal }) => ordinal <= cursor.ordinal),
     cursor,
   }
+  switchToNewChild(writer, branch, sharedCount, { selection: null })
+}
+
+/** Adds a child of the current branch and shows it. Its first `shared` records are known to equal the parent's. */
+export function switchToNewChild(writer: SessionWriter, child: Branch, shared: number, state: Partial<Session>): void {
+  const { cursor, branchIds, branches, current } = writer.session
+  const branch = { ...child, parent: current, epoch: writer.nextEpoch() }
   writer.set({
-    branches: { ...branches, [parent.id]: { ...parent, cursor }, [id]: branch },
-    branchIds: [...order, id],
-    current: id,
-    selection: null,
+    ...state,
+    branches: { ...branches, [current]: { ...currentBranch(writer.session), cursor }, [branch.id]: branch },
+    branchIds: [...branchIds, branch.id],
+    current: branch.id,
+    cursor: branch.cursor,
   })
-  writer.sendToWorker(branch, parent.id, sharedCount)
-  writer.notify({ key: 'notice.branched', params: { name: branchNameFields(name).name }, tone: 'info' })
+  writer.sendToWorker(branch, current, shared)
+  writer.notify({ key: 'notice.branched', params: { name: branch.name }, tone: 'info' })
 }
 
 /**
@@ -217,7 +206,7 @@ export function addBranch(writer: SessionWriter, document: ScenarioDocument, nam
   if (!parsed.ok) return null
   const { session } = writer
   const id = unusedBranchId(writer)
-  const fresh = createBranch(id, name ?? '', { document, scenario: parsed.value }, new TraceStore(), 0)
+  const fresh = createBranch(id, name ?? '', { document, scenario: parsed.value })
   const branch = { ...fresh, parent: name === null ? null : session.current }
   writer.set({ branches: { ...session.branches, [id]: branch }, branchIds: [...session.branchIds, id] })
   return id
@@ -228,11 +217,9 @@ export function undoOrRedo(writer: SessionWriter, from: 'undo' | 'redo'): void {
   const branch = currentBranch(writer.session)
   const document = branch[from].at(-1)
   if (!document) return
-  const parsed = parseScenario(document)
-  if (!parsed.ok) return
   const other = from === 'undo' ? 'redo' : 'undo'
   const moved = { ...branch, [from]: branch[from].slice(0, -1), [other]: [...branch[other], branch.document] }
-  replaceDocument(writer, moved, { document, scenario: parsed.value }, false)
+  replaceDocument(writer, moved, document)
 }
 
 /** Undoes or redoes edits of any branch until its document satisfies `fits`; returns false if no document does. */
@@ -258,17 +245,14 @@ export function markImported(writer: SessionWriter): void {
 
 /** Replaces the document by the newer one of a live cluster; the change cannot be undone. */
 export function applyLiveDocument(writer: SessionWriter, document: ScenarioDocument): void {
-  const parsed = parseScenario(document)
   markImported(writer)
-  if (parsed.ok) replaceDocument(writer, currentBranch(writer.session), { document, scenario: parsed.value }, false)
+  replaceDocument(writer, currentBranch(writer.session), document)
 }
 
 /** Extends a run that ended at its `untilMs`. */
 export function extendEndedRun(writer: SessionWriter): void {
   const branch = currentBranch(writer.session)
-  const document = { ...branch.document, untilMs: branch.simulatedUntilMs + LOOK_AHEAD_MS }
-  const parsed = parseScenario(document)
-  if (parsed.ok) replaceDocument(writer, branch, { document, scenario: parsed.value }, false)
+  replaceDocument(writer, branch, { ...branch.document, untilMs: branch.simulatedUntilMs + LOOK_AHEAD_MS })
 }
 
 export function switchBranch(writer: SessionWriter, id: string): void {
@@ -280,9 +264,7 @@ export function switchBranch(writer: SessionWriter, id: string): void {
     branches: { ...session.branches, [left.id]: { ...left, cursor: session.cursor } },
     current: id,
     cursor: target.cursor,
-    playing: false,
-    playUntil: null,
-    selection: null,
+    ...PAUSED_AND_DESELECTED,
   })
   if (target.epoch > 0) return writer.lookAhead()
   const sent = { ...target, epoch: writer.nextEpoch() }
@@ -291,10 +273,10 @@ export function switchBranch(writer: SessionWriter, id: string): void {
 }
 
 export function removeBranch(writer: SessionWriter, id: string): void {
-  const { branchIds: order, current } = writer.session
-  if (order.length < 2) return
-  if (current === id) switchBranch(writer, order.find((other) => other !== id) as string)
+  const { branchIds, current } = writer.session
+  if (branchIds.length < 2) return
+  if (current === id) switchBranch(writer, branchIds.find((other) => other !== id) as string)
   const { [id]: _closed, ...branches } = writer.session.branches
-  writer.set({ branches, branchIds: order.filter((other) => other !== id) })
+  writer.set({ branches, branchIds: branchIds.filter((other) => other !== id) })
   writer.close(id)
 }

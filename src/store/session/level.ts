@@ -1,8 +1,10 @@
-/** The level of detail: the Overview, Messages, Inside or Wire. */
+/**
+ * The diagram's level of detail: 0 is the Overview, 1 messages between programs, 2 also calls inside them, 3
+ * everything.
+ */
 import type { Depth } from '#model/trace/records.ts'
 import type { App } from '../app.ts'
 import { savePreferredFigure } from '../links/preferredView.ts'
-import { isOverviewShown } from './overviewShown.ts'
 import type { Session } from './session.ts'
 
 /** 0: the Overview. */
@@ -10,7 +12,7 @@ export type Level = 0 | Depth
 export const LEVELS: readonly Level[] = [0, 1, 2, 3]
 
 export function levelOf(session: Session): Level {
-  return isOverviewShown(session) ? 0 : session.view.depth
+  return session.view.figure === 'overview' ? 0 : session.view.depth
 }
 
 /** Shows a level at the user's request; links without a view then open in it too. */

@@ -1,12 +1,10 @@
-/** Opens a document as a new branch, at a given moment of its run. Loaded on demand by the panels that use it. */
+/** Opens a changed scenario, such as a suggested fix, as a new branch: a variant of the run beside the original. */
 import type { LinkPosition } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
-import { parseScenario } from '#model/scenario/parse.ts'
-import type { ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '../app.ts'
-import { type BranchName, branchNameFields } from './branchName.ts'
-import { unusedBranchId, createBranch } from './edits.ts'
+import type { BranchName } from './branchName.ts'
+import { unusedBranchId, createBranch, ifValid, PAUSED_AND_DESELECTED, switchToNewChild } from './edits.ts'
 import { seekToLinkPosition } from '../links/opening.ts'
 import { playToOutcome } from '../playback/outcome.ts'
 import { currentBranch, type Branch, type Cursor } from './session.ts'
@@ -32,46 +30,22 @@ function playbackStart(parent: Branch, cursor: Cursor, sameUntilMs: number, effe
 /**
  * Opens the document as a child of the current branch. An invalid document changes nothing; its issues are returned.
  */
-export function openBranch(
-  app: App,
-  document: ScenarioDocument,
-  name: BranchName,
-  moment: BranchPosition,
-): readonly ParseIssue[] {
-  const { opener } = app
-  const { writer } = opener
-  const parsed = parseScenario(document)
-  if (!parsed.ok) return parsed.error
+export function openBranch(app: App, document: ScenarioDocument, name: BranchName, moment: BranchPosition) {
+  const { writer } = app.opener
   const { session } = writer
-  const parent = currentBranch(session)
-  const id = unusedBranchId(writer)
-  const divergesAtMs = identicalUntilMs(parent.document, document)
-  const playsToEffect = 'atMs' in moment && divergesAtMs <= moment.atMs
-  const cursor = playsToEffect ? playbackStart(parent, session.cursor, divergesAtMs, moment.atMs) : cursorOf(moment)
-  const branch: Branch = {
-    ...createBranch(
-      id,
-      name,
-      { document, scenario: parsed.value },
-      parent.trace.fork(parent.trace.count),
-      writer.nextEpoch(),
-    ),
-    parent: parent.id,
-    forkedAtMs: Math.min(Math.floor(cursor.at), divergesAtMs),
-    cursor,
-  }
-  writer.set({
-    branches: { ...session.branches, [parent.id]: { ...parent, cursor: session.cursor }, [id]: branch },
-    branchIds: [...session.branchIds, id],
-    current: id,
-    cursor,
-    playing: false,
-    playUntil: null,
-    selection: null,
+  return ifValid(document, (parsed) => {
+    const parent = currentBranch(session)
+    const divergesAtMs = identicalUntilMs(parent.document, document)
+    const playsToEffect = 'atMs' in moment && divergesAtMs <= moment.atMs
+    const cursor = playsToEffect ? playbackStart(parent, session.cursor, divergesAtMs, moment.atMs) : cursorOf(moment)
+    const branch: Branch = {
+      ...createBranch(unusedBranchId(writer), name, parsed),
+      trace: parent.trace.fork(parent.trace.count),
+      forkedAtMs: Math.min(Math.floor(cursor.at), divergesAtMs),
+      cursor,
+    }
+    switchToNewChild(writer, branch, 0, PAUSED_AND_DESELECTED)
+    if ('position' in moment) void seekToLinkPosition(app.opener, moment.position)
+    if (playsToEffect) playToOutcome(app, { worksAtMs: moment.atMs })
   })
-  writer.sendToWorker(branch, parent.id)
-  writer.notify({ key: 'notice.branched', params: { name: branchNameFields(name).name }, tone: 'info' })
-  if ('position' in moment) void seekToLinkPosition(opener, moment.position)
-  if (playsToEffect) playToOutcome(app, { worksAtMs: moment.atMs })
-  return []
 }

@@ -1,6 +1,6 @@
 /**
- * Faults that have an effect at the cursor, and why the others have none, read from the history.
- * The kernel decides in the end; this check only spares the user actions without effect.
+ * Decides which entries of the fault menus are disabled at the cursor, and why: a crashed agent cannot crash again. The
+ * simulator checks each action itself; this only spares the user actions without effect.
  */
 import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
@@ -29,12 +29,12 @@ export interface ClusterStatus {
   readonly agents: readonly string[]
 }
 
-function wayKey([from, to]: readonly [string, string]): string {
+function directionKey([from, to]: readonly [string, string]): string {
   return `${from}>${to}`
 }
 
-function bothWays([a, b]: readonly [string, string]): readonly string[] {
-  return [wayKey([a, b]), wayKey([b, a])]
+function bothDirections([a, b]: readonly [string, string]): readonly string[] {
+  return [directionKey([a, b]), directionKey([b, a])]
 }
 
 /** State of the cluster at the end of the cursor's millisecond, where a new action would be inserted. */
@@ -62,7 +62,7 @@ export function clusterStatusAt(moment: TraceMoment): ClusterStatus {
       sets.deactivated.add(id)
   }
   const agents = [...scenario.agents.map(({ id }) => id), ...addedAgents(scenario, at)]
-  return { scenario, agents, ...sets, cut: new Set(links.waysCutAt(ordinal).map(wayKey)) }
+  return { scenario, agents, ...sets, cut: new Set(links.waysCutAt(ordinal).map(directionKey)) }
 }
 
 export type NoEffectReason =
@@ -101,10 +101,10 @@ export function noEffectReason(draft: ActionDraft, status: ClusterStatus): NoEff
     case 'restartScheduler':
       return down.has(draft.framework) || draft.takeover === true ? null : 'isUp'
     case 'healLink':
-      return bothWays(draft.between).some((way) => cut.has(way)) ? null : 'isWhole'
+      return bothDirections(draft.between).some((way) => cut.has(way)) ? null : 'isWhole'
     default: {
       const ways = blockedDirections(draft)
-      const isCut = ways.length > 0 && ways.every((way) => cut.has(wayKey(way)))
+      const isCut = ways.length > 0 && ways.every((way) => cut.has(directionKey(way)))
       return isCut ? 'isCut' : agentRefusal(draft, status)
     }
   }

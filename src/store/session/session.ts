@@ -1,6 +1,7 @@
 /**
- * The state of the page as data. Only `intents.ts` changes it; components select the smallest part they need. The
- * worker's answers are appended to the traces in place; `revision` counts these changes.
+ * The page's central state. A session has one or more branches. A branch is a variant of the scenario, with the trace
+ * that the worker simulates from it. The cursor is the user's position in that trace, and an ordinal is the index of a
+ * trace record. Components change the session through `intents.ts`.
  */
 import type { GeneratedName } from './branchName.ts'
 import type { Lang, Key } from '#content/locales/words.ts'
@@ -99,8 +100,6 @@ export interface Notice {
   readonly act?: { readonly label: Key & `notice.${string}`; readonly run: () => void }
 }
 
-export type WorkerState = 'starting' | 'ready' | 'restarting'
-
 export interface Session {
   readonly branches: Readonly<Record<string, Branch>>
   /** Branch ids in order of creation. */
@@ -130,7 +129,6 @@ export interface Session {
   /** Whether the page shows only the diagram and the transport bar (`?embed=1`). */
   readonly embed: boolean
   readonly notices: readonly Notice[]
-  readonly worker: WorkerState
   /** Whether the page still waits for the scenario or its first records. */
   readonly opening: boolean
   /** Ordinal of a link's record that the run has not reached yet; null or absent: none. */
@@ -147,8 +145,18 @@ export function makeSession(initial: Session): SessionStore {
   return createStore<Session>(() => initial)
 }
 
+/** Whether the worker is still simulating up to the record that a link points at. */
+export function isReplaying({ replayTarget }: Session): boolean {
+  return typeof replayTarget === 'number'
+}
+
 export function currentBranch(session: Session): Branch {
   return session.branches[session.current] as Branch
+}
+
+/** Returns the cursor that stands on a record. The ordinal -1 is the start of the run. */
+export function cursorAtRecord(trace: TraceStore, ordinal: number): Cursor {
+  return { ordinal, at: trace.at[ordinal] ?? 0 }
 }
 
 /** The current run at a cursor, which may be ahead of the simulated records. */

@@ -13,6 +13,7 @@ const SLACK_RECORDS = 500
 
 export const START_CURSOR: Cursor = { ordinal: -1, at: 0 }
 
+/** The cursor is the user's position in the run: the index (`ordinal`) of a trace record, and a virtual time. */
 export class SessionWriter {
   private epochs = 0
   private lastSent: {
@@ -21,7 +22,7 @@ export class SessionWriter {
     readonly at: number
     readonly ordinal: number
     /** Whether the run had not reached the cursor's time when the target was sent. */
-    readonly isShort: boolean
+    readonly isBehindCursor: boolean
   } | null = null
   private readonly required = new Set<{ readonly run: string; readonly records: number }>()
   private notices = 0
@@ -93,24 +94,24 @@ export class SessionWriter {
    * the cursor has moved only a little, as during playing.
    */
   lookAhead(): void {
-    const { cursor, current, branches, replayTarget: replaying } = this.session
-    const ordinal = Math.max(cursor.ordinal, replaying ?? -1)
+    const { cursor, current, branches, replayTarget } = this.session
+    const ordinal = Math.max(cursor.ordinal, replayTarget ?? -1)
     const lastSent = this.lastSent
     const branch = branches[current]
     const epoch = branch?.epoch
-    const isShort = branch !== undefined && branch.halted === null && branch.simulatedUntilMs < cursor.at
-    const same = lastSent?.current === current && lastSent.epoch === epoch && lastSent.isShort === isShort
+    const isBehindCursor = branch !== undefined && branch.halted === null && branch.simulatedUntilMs < cursor.at
+    const same = lastSent?.current === current && lastSent.epoch === epoch && lastSent.isBehindCursor === isBehindCursor
     if (same && Math.abs(lastSent.at - cursor.at) < SLACK_MS && Math.abs(lastSent.ordinal - ordinal) < SLACK_RECORDS)
       return
-    this.lastSent = { current, epoch, at: cursor.at, ordinal, isShort }
+    this.lastSent = { current, epoch, at: cursor.at, ordinal, isBehindCursor }
     // The number of records before that time is unknown and may be very large in a big cluster, so it is not limited.
-    if (isShort) this.client().goal(current, cursor.at + SLACK_MS, Number.MAX_SAFE_INTEGER)
+    if (isBehindCursor) this.client().goal(current, cursor.at + SLACK_MS, Number.MAX_SAFE_INTEGER)
     else this.sendGoal(cursor.at + LOOK_AHEAD_MS, Math.max(0, ordinal) + AHEAD_RECORDS)
   }
 
   /** Called on the worker's progress: restores the usual look-ahead once the run has reached the cursor's time. */
   onWorkerProgress(): void {
-    if (this.lastSent?.isShort) this.lookAhead()
+    if (this.lastSent?.isBehindCursor) this.lookAhead()
   }
 
   notify(notice: Omit<Notice, 'n'>): void {
@@ -119,9 +120,5 @@ export class SessionWriter {
       ({ key, params }) => key !== notice.key || !sameJson(params, notice.params),
     )
     this.set({ notices: [...others.slice(-3), { ...notice, n: this.notices }] })
-  }
-
-  dismiss(n: number): void {
-    this.set({ notices: this.session.notices.filter((notice) => notice.n !== n) })
   }
 }

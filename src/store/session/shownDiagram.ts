@@ -52,10 +52,10 @@ export function launchStep(session: Session, by: 1 | -1): { readonly ordinal: nu
  * jump or a change of depth, but not after Next or Back: a row shared by several instances must not switch instance.
  */
 export function followInstanceAtCursor(session: Session, intents: Intents): void {
-  const { view, cursor, branchIds: order } = session
+  const { view, cursor, branchIds } = session
   // Only an automatically followed instance has a `chapter`.
   const isChosenByUser = view.follow && (view.follow.kind !== 'instance' || view.follow.chapter === undefined)
-  if (isChosenByUser || order.length === 0) return
+  if (isChosenByUser || branchIds.length === 0) return
   const { trace, scenario } = currentBranch(session)
   const follow = instanceToFollowAt(trace, scenario, view, cursor.ordinal)
   if (!sameJson(follow, view.follow ?? null)) intents.setView({ follow })

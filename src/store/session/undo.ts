@@ -1,7 +1,8 @@
 /**
- * Undo and redo. Each branch has the history of its own document. Before the first entry of that history comes the
- * action that made the branch: undoing it closes the branch. Closed branches are kept, so that they can come back. A
- * `BranchStep` is the closing or reopening of a branch that waits for undo or redo.
+ * Undo and redo. Each branch (a variant of the scenario) has its own stack of documents. If an edit created the branch,
+ * undoing that edit closes it. Closing a branch can be undone too: a `BranchStep` keeps the closed branch.
+ *
+ *     crash an agent (creates branch B), scale an app, undo, undo (closes B), redo (reopens B)
  */
 import { TraceStore } from '#model/trace/store.ts'
 import { unusedBranchId, removeBranch, switchBranch, undoOrRedo } from './edits.ts'
@@ -14,23 +15,23 @@ type Direction = 'undo' | 'redo'
 const MAX_STEPS = 10
 
 function pushBranchStep(writer: SessionWriter, to: Direction, step: Omit<BranchStep, 'edits' | 'to'>): void {
-  const { branchIds: order, branches, branchSteps = [] } = writer.session
-  const edits = Object.fromEntries(order.map((id) => [id, branches[id]?.undo.length ?? 0]))
+  const { branchIds, branches, branchSteps = [] } = writer.session
+  const edits = Object.fromEntries(branchIds.map((id) => [id, branches[id]?.undo.length ?? 0]))
   const own = [...branchSteps.filter((one) => one.to === to), { ...step, to, edits }].slice(-MAX_STEPS)
   writer.set({ branchSteps: [...branchSteps.filter((one) => one.to !== to), ...own] })
 }
 
 /** Closes a branch; `to` is the direction that opens it again. */
 function close(writer: SessionWriter, id: string, to: Direction): void {
-  const { branchIds: order, branches, current, cursor } = writer.session
+  const { branchIds, branches, current, cursor } = writer.session
   const branch = branches[id]
-  if (!branch || order.length < 2) return
+  if (!branch || branchIds.length < 2) return
   if (id === current && branch.parent !== null) switchBranch(writer, branch.parent)
   removeBranch(writer, id)
   // The trace is dropped and simulated again if the branch comes back.
-  const dormant = { epoch: 0, trace: new TraceStore(), aheadMs: 0, halted: null }
+  const dormant = { epoch: 0, trace: new TraceStore(), simulatedUntilMs: 0, halted: null }
   const closed = { ...branch, ...dormant, cursor: id === current ? cursor : branch.cursor }
-  pushBranchStep(writer, to, { does: 'reopen', branch: closed, index: order.indexOf(id) })
+  pushBranchStep(writer, to, { does: 'reopen', branch: closed, index: branchIds.indexOf(id) })
   writer.notify({ key: `notice.closed.${to}`, params: { name: branch.name }, tone: 'info' })
 }
 
@@ -39,17 +40,17 @@ export function closeBranch(writer: SessionWriter, id: string): void {
 }
 
 function reopen(writer: SessionWriter, step: BranchStep): void {
-  const { branches, branchIds: order } = writer.session
+  const { branches, branchIds } = writer.session
   const id = branches[step.branch.id] ? unusedBranchId(writer) : step.branch.id
   const branch: Branch = { ...step.branch, id }
-  writer.set({ branches: { ...branches, [id]: branch }, branchIds: order.toSpliced(step.index, 0, id) })
+  writer.set({ branches: { ...branches, [id]: branch }, branchIds: branchIds.toSpliced(step.index, 0, id) })
   switchBranch(writer, id)
   // A branch that redo brought back needs no step: undo closes it like any new branch.
   if (step.to === 'undo') pushBranchStep(writer, 'redo', { does: 'close', branch, index: step.index })
 }
 
 /** The newest step of a direction, unless an edit of the current branch comes first. */
-function dueStep(session: Session, to: Direction): BranchStep | undefined {
+function nextBranchStep(session: Session, to: Direction): BranchStep | undefined {
   const { id, undo, redo } = currentBranch(session)
   const step = session.branchSteps?.findLast((one) => one.to === to)
   if (!step) return undefined
@@ -69,13 +70,13 @@ function hasParent(session: Session): boolean {
 
 export function canUndoOrRedo(session: Session, to: Direction): boolean {
   const isEdited = currentBranch(session)[to].length > 0
-  return isEdited || dueStep(session, to) !== undefined || (to === 'undo' && hasParent(session))
+  return isEdited || nextBranchStep(session, to) !== undefined || (to === 'undo' && hasParent(session))
 }
 
 /** Undoes or redoes the last edit, the closing of a branch, or the action that made the current one. */
 export function undoOrRedoOneStep(writer: SessionWriter, to: Direction): void {
   const { session } = writer
-  const step = dueStep(session, to)
+  const step = nextBranchStep(session, to)
   if (step) {
     writer.set({ branchSteps: (session.branchSteps ?? []).filter((one) => one !== step) })
     if (step.does === 'reopen') reopen(writer, step)

@@ -34,6 +34,6 @@ export function waitUntil(
     intents.edit(changed, name, store.getState().current)
   }
   // Until the worker has come that far, the cursor stays at its record.
-  const { trace, simulatedUntilMs: aheadMs } = currentBranch(store.getState())
-  intents.seek({ ordinal: aheadMs > toMs ? trace.ordinalAt(toMs) : store.getState().cursor.ordinal, at: toMs })
+  const { trace, simulatedUntilMs } = currentBranch(store.getState())
+  intents.seek({ ordinal: simulatedUntilMs > toMs ? trace.ordinalAt(toMs) : store.getState().cursor.ordinal, at: toMs })
 }

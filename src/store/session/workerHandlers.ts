@@ -1,4 +1,4 @@
-/** Applies the simulation worker's messages to the session. `run` is a branch id; `aheadMs` is how far it has run. */
+/** Applies the simulation worker's messages to the session. The worker calls a branch a run: `run` is a branch id. */
 import type { Halt } from '#model/protocol.ts'
 import { jsonLine } from '#model/trace/decode.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -22,8 +22,8 @@ function alignCursor(branch: Branch, cursor: Cursor): Cursor {
   if (branch.simulatedUntilMs <= cursor.at && branch.halted === null) return cursor
   const at = trace.at[cursor.ordinal]
   const next = trace.at[cursor.ordinal + 1]
-  const fits = cursor.ordinal < trace.count && (at === undefined || at <= cursor.at)
-  if (fits && (cursor.ordinal + 1 >= trace.count || (next as number) >= Math.floor(cursor.at))) return cursor
+  const recordIsValid = cursor.ordinal < trace.count && (at === undefined || at <= cursor.at)
+  if (recordIsValid && (cursor.ordinal + 1 >= trace.count || (next as number) >= Math.floor(cursor.at))) return cursor
   return { ordinal: trace.ordinalAt(cursor.at), at: cursor.at }
 }
 
@@ -38,7 +38,7 @@ export function makeWorkerHandlers(writer: SessionWriter): SimHandlers {
     },
     // `onProgress` follows each chunk immediately and changes the session once for both.
     onChunk: (run, chunk) => writer.session.branches[run]?.trace.append(chunk),
-    onProgress: (run, aheadMs, halted) => onProgress(writer, run, aheadMs, halted),
+    onProgress: (run, simulatedUntilMs, halted) => onProgress(writer, run, simulatedUntilMs, halted),
     onIssues: (run, issues) => {
       writer.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
       if (run === writer.session.current) writer.set({ opening: false })
@@ -48,31 +48,25 @@ export function makeWorkerHandlers(writer: SessionWriter): SimHandlers {
       else writer.notify({ key: 'notice.crashed', params: { message }, tone: 'error' })
       if (run === writer.session.current) writer.set({ opening: false, playing: false })
     },
-    onRestart: () => {
-      writer.set({ worker: 'restarting' })
-      writer.notify({ key: 'notice.restarting', params: {}, tone: 'warning' })
-    },
+    onRestart: () => writer.notify({ key: 'notice.restarting', params: {}, tone: 'warning' }),
     onStuck: (run, records) => {
       const { trace } = writer.session.branches[run] ?? {}
       const atMs = trace && records > 0 ? (trace.at[Math.min(records, trace.count) - 1] ?? 0) : 0
-      writer.set({ worker: 'ready', opening: false, playing: false })
+      writer.set({ opening: false, playing: false })
       writer.notify({ key: 'notice.stuck', params: { event: records + 1, seconds: atMs / 1000 }, tone: 'error' })
-    },
-    onReady: () => {
-      if (writer.session.worker !== 'ready') writer.set({ worker: 'ready' })
     },
   }
 }
 
-function onProgress(writer: SessionWriter, run: string, aheadMs: number, halted: Halt | null): void {
+function onProgress(writer: SessionWriter, run: string, simulatedUntilMs: number, halted: Halt | null): void {
   if (!writer.session.branches[run]) return
-  const change = withBranchChange(writer.session, run, { simulatedUntilMs: aheadMs, halted })
+  const change = withBranchChange(writer.session, run, { simulatedUntilMs, halted })
   if (run !== writer.session.current) return writer.set(change)
   const branch = change.branches?.[run] as Branch
   const opening = writer.session.opening && branch.trace.count === 0
-  const { cursor, replayTarget: replaying } = writer.session
+  const { cursor, replayTarget } = writer.session
   // A link may name only the record: its time is unknown until the run has reached that record.
-  const isReplaying = typeof replaying === 'number'
+  const isReplaying = typeof replayTarget === 'number'
   const moved = isReplaying ? cursor : alignCursor(branch, cursor)
   writer.set({ ...change, opening, cursor: moved })
   if (moved !== cursor && moved.ordinal > branch.seen) writer.setBranch(run, { seen: moved.ordinal })

@@ -19,7 +19,6 @@ export interface SimHandlers {
   readonly onRestart: () => void
   /** The worker hung repeatedly at the same record: the run stops after this number of records. */
   readonly onStuck?: (run: string, records: number) => void
-  readonly onReady: () => void
 }
 
 type RunMessage = Exclude<FromWorker, { type: 'pong' | 'answer' | 'part' }>
@@ -254,7 +253,6 @@ export class SimClient {
     switch (message.type) {
       case 'pong':
         this.waitingPing = false
-        this.handlers.onReady()
         return
       case 'answer':
         this.pendingQuestions.get(message.n)?.(message)

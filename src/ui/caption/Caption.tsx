@@ -44,7 +44,7 @@ function TextAtCursor(): ReactNode {
 export function Caption(): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
   const state = useDiagramCaption()
-  const isBusy = useSession(({ opening, replayTarget: replaying }) => opening || typeof replaying === 'number')
+  const isBusy = useSession(({ opening, replayTarget }) => opening || typeof replayTarget === 'number')
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, and gets the focus after an action
     <section className={styles.caption} aria-label={t('caption')} tabIndex={0} data-caption>

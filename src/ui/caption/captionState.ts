@@ -1,4 +1,6 @@
-/** What the caption explains. The diagram publishes it, because the diagram knows which chapter and row are open. */
+/**
+ * Passes the open chapter (an episode of the run) and the current row from the diagram to the text that explains them.
+ */
 import type { Caption, Chapter } from '#derive/overview/chapter.ts'
 import type { Flight, PlaybackStatus } from '#store/playback/pace.ts'
 import { useLayoutEffect } from 'react'

@@ -1,4 +1,6 @@
-/** The chapters as one line each, with the open one's rows below its line. */
+/**
+ * An accordion of the run's chapters (episodes, such as a launch). The open one contains the sequence diagram's rows.
+ */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import type { Owner } from '#derive/trace/owners.ts'
@@ -30,7 +32,7 @@ export function Chapters<C extends Chapter>(props: ChaptersProps<C> & { readonly
   const openIndex = chapters.findIndex(({ id }) => id === open)
   const middle = openIndex < 0 ? chapters.length : openIndex
   const [from, to] = [Math.max(0, middle - countPerSide), Math.min(chapters.length, middle + countPerSide + 1)]
-  const dotOf = ({ kind, isTrouble, owner }: Chapter): string =>
+  const dotColor = ({ kind, isTrouble, owner }: Chapter): string =>
     kind === 'fault' && isTrouble ? 'var(--trouble)' : colorOf(owner)
   const moreButton = (label: string): ReactNode => (
     <li>
@@ -54,7 +56,7 @@ export function Chapters<C extends Chapter>(props: ChaptersProps<C> & { readonly
           >
             <Icon name={chapter.id === open ? 'down' : 'right'} />
             <time>{timeOf?.(chapter) ?? t('time.s', { s: number(chapter.fromMs / 1000, 1) })}</time>
-            <i style={{ background: dotOf(chapter) }} />
+            <i style={{ background: dotColor(chapter) }} />
             <span>{chapter.label}</span>
             <small>{remarkOf?.(chapter) ?? chapter.result}</small>
           </button>

@@ -54,7 +54,7 @@ export interface DiagramProps extends Run, Highlights {
 }
 
 /** The chapters and the open one's rows. A selected record or a subject gets a row even if the view leaves it out. */
-function contentOf(props: DiagramProps, words: DiagramWords) {
+function buildContent(props: DiagramProps, words: DiagramWords) {
   const { trace, scenario, ordinal, view, selection, subjects, hidesCauses } = props
   const formats = hidesCauses ? { ...words, hidesCauses } : words
   const plain = diagramModelOf(trace, scenario, view, formats)
@@ -95,20 +95,21 @@ function lanesOf({ scenario, view }: DiagramProps, body: DiagramBody | null, wor
   return overviewLanes(words, scenario.frameworks, view.figure === 'overview' && body ? body.slice(0, body.count) : [])
 }
 
+/** Returns the lanes to draw. In a comparison they include those of the other run, so that both sides line up. */
 function sharedLanes(props: DiagramProps, body: DiagramBody | null, open: string | null, words: DiagramWords) {
   const { alongside, view } = props
   const own = lanesOf(props, body, words)
   if (!alongside) return own
   const ordinal = Math.min(alongside.trace.count - 1, alongside.ordinal ?? Infinity)
   const other = { chapter: open, ...alongside, ordinal, view }
-  const theirs = contentOf(other, words).body
+  const theirs = buildContent(other, words).body
   if (!theirs) return own
   const lanes = lanesOf(other, theirs, words)
   return body ? mergedLanes(own, lanes) : lanes
 }
 
 /** Crops the rows for an image: `maxRows` (up to 3 times that to span the subjects, else ending at the newest). */
-function stillBody(body: DiagramBody, { subjects, marked = [] }: DiagramProps, maxRows: number): DiagramBody {
+function cropForImage(body: DiagramBody, { subjects, marked = [] }: DiagramProps, maxRows: number): DiagramBody {
   const indexes = [...(subjects?.records ?? []), ...marked].map(body.indexOf).filter((index) => index >= 0)
   const end = Math.min(body.count, indexes.length > 0 ? Math.max(maxRows, Math.max(...indexes) + 2) : body.newest + 1)
   const first = Math.max(0, end - 3 * maxRows, Math.min(end - maxRows, ...indexes))
@@ -125,7 +126,7 @@ function stillBody(body: DiagramBody, { subjects, marked = [] }: DiagramProps, m
   }
 }
 
-function handlersOf({ trace, view, selection, selectedRow, onSelect, onView, onMenu }: DiagramProps) {
+function eventHandlers({ trace, view, selection, selectedRow, onSelect, onView, onMenu }: DiagramProps) {
   const recordOf = ({ records }: DiagramRow) => records.find((record) => trace.typeOf(record) === 'sent') ?? records[0]
   const onSelectRow = (row: DiagramRow): void => onSelect?.(recordOf(row) ?? null, row)
   const onRow = (row: DiagramRow): void => {
@@ -168,11 +169,11 @@ function useIsSelectionNew(selection: number | null, ordinal: number): boolean {
 export function Diagram(props: DiagramProps): ReactNode {
   const { scenario, ordinal, view, still, subjects, flight, transition, onState, onLane, onView } = props
   const words = useWords(OVERVIEW_TEXTS)
-  const { model, chapters, open, body: whole } = contentOf(props, words)
-  const body = whole && still ? stillBody(whole, props, still.maxRows) : whole
+  const { model, chapters, open, body: whole } = buildContent(props, words)
+  const body = whole && still ? cropForImage(whole, props, still.maxRows) : whole
   const isOverview = view.figure === 'overview'
   const isSelectionNew = useIsSelectionNew(props.selection ?? null, ordinal)
-  const handlers = handlersOf(props)
+  const handlers = eventHandlers(props)
   const colorOf = (owner: Owner | null): string => `var(--owner-${owner ? ownerColorIndex(scenario, owner) : 'none'})`
   const markers = props.markers?.filter(
     (marker) => marker.ordinal <= ordinal && model.openAt(marker.ordinal) === open?.id,

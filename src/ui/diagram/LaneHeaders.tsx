@@ -1,4 +1,8 @@
-/** The names above the lifelines: each program, and under it its parts or its status. */
+/**
+ * The headers above the sequence diagram's lifelines. Each names a program, such as the master, and under it shows its
+ * components or its state. If the diagram is too narrow, a program's components, or several agents, share one column,
+ * and the header offers to unfold it (see `columns.ts`).
+ */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { Lane, StateMark } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
@@ -30,7 +34,7 @@ export interface LaneHeadersProps {
 }
 
 /** A name that may break between its parts. */
-function Name({ text }: { readonly text: string }): ReactNode {
+function BreakableName({ text }: { readonly text: string }): ReactNode {
   return nameParts(text).map((part, k) => (
     // oxlint-disable-next-line react/no-array-index-key -- parts may be equal
     <Fragment key={k}>
@@ -40,7 +44,12 @@ function Name({ text }: { readonly text: string }): ReactNode {
   ))
 }
 
-function Part({ head, column, status, ...props }: LaneHeadersProps & { head: Head; column: Column; status: string }) {
+function ColumnLabel({
+  head,
+  column,
+  status,
+  ...props
+}: LaneHeadersProps & { head: Head; column: Column; status: string }) {
   const { t } = useWords(OVERVIEW_TEXTS)
   const { onLaneMenu, onUnfold } = props
   const lane = column.lanes[0] as Lane
@@ -59,7 +68,7 @@ function Part({ head, column, status, ...props }: LaneHeadersProps & { head: Hea
     return onUnfold ? <button type="button" aria-label={label} onClick={unfold}>{`${parts}\u00a0▸`}</button> : parts
   }
   const text = head.columns.length > 1 ? lane.name : status
-  if (!onLaneMenu) return <Name text={text} />
+  if (!onLaneMenu) return <BreakableName text={text} />
   const open = ({ currentTarget }: MouseEvent): void => {
     const { left, bottom } = currentTarget.getBoundingClientRect()
     onLaneMenu(lane, { x: left, y: bottom })
@@ -67,7 +76,7 @@ function Part({ head, column, status, ...props }: LaneHeadersProps & { head: Hea
   const label = `${text}: ${t('lane.menu', { name: lane.programName })}`
   return (
     <button type="button" aria-haspopup="menu" aria-label={label} onClick={open}>
-      <Name text={text} />
+      <BreakableName text={text} />
     </button>
   )
 }
@@ -84,32 +93,35 @@ function ProgramHead({ head, ...props }: LaneHeadersProps & { readonly head: Hea
   const subject = ({ lanes }: Column) =>
     lanes.some(({ id, component }) => subjects?.includes(id) || subjects?.includes(component ?? id)) || undefined
   const hasParts = !isShared && head.columns.flatMap(({ lanes }) => lanes).length > 1
-  const isOne = head.columns.length === 1
+  const hasOneColumn = head.columns.length === 1
   const [only] = head.columns as [Column]
   return (
     <li
       style={{ width: columns.step * head.columns.length }}
-      data-lane={isOne ? lane.id : undefined}
-      data-subject={isOne ? subject(only) : undefined}
+      data-lane={hasOneColumn ? lane.id : undefined}
+      data-subject={hasOneColumn ? subject(only) : undefined}
       data-down={status.down}
     >
-      <i style={{ background: status.down === 'all' ? 'var(--trouble)' : color }} data-wide={!isOne || undefined} />
+      <i
+        style={{ background: status.down === 'all' ? 'var(--trouble)' : color }}
+        data-wide={!hasOneColumn || undefined}
+      />
       <div className={styles.program}>
         <Term id={role} onClick={() => onLane?.(lane)}>
           <b>
-            <Name text={name} />
+            <BreakableName text={name} />
           </b>
         </Term>
-        {hasParts && (status.down || (!isOne && role !== 'executor')) ? <small>{status.text}</small> : null}
+        {hasParts && (status.down || (!hasOneColumn && role !== 'executor')) ? <small>{status.text}</small> : null}
       </div>
       <div className={styles.parts}>
         {head.columns.map((column) => (
           <small
             key={column.x}
-            data-lane={isOne ? undefined : column.lanes[0]?.id}
-            data-subject={isOne ? undefined : subject(column)}
+            data-lane={hasOneColumn ? undefined : column.lanes[0]?.id}
+            data-subject={hasOneColumn ? undefined : subject(column)}
           >
-            <Part {...props} head={head} column={column} status={status.text} />
+            <ColumnLabel {...props} head={head} column={column} status={status.text} />
             {props.states
               ?.filter((mark) => columns.x(mark.lane) === column.x)
               .map(({ ordinal, of, state }) => (

@@ -13,7 +13,7 @@ import { machineChoice, openMachine } from '#store/session/machineChoice.ts'
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { type CaptionState, usePublishedCaption } from '../caption/captionState.ts'
-import { useHits } from '../shell/useMatches.ts'
+import { searchResultsStore } from '#store/search/searchResults.ts'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
 import { markerName } from '../widgets/names.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
@@ -77,15 +77,15 @@ function useHighlights(ordinal: number, isOverview: boolean) {
   const [trace, markers] = [useBranch((branch) => branch.trace), useBranch((branch) => branch.markers)]
   const selection = useSelectedRecord()
   const { owner: highlighted } = useHighlight()
-  const hasCone = !isOverview && selection !== null && selection <= ordinal
-  const related = hasCone
+  const showsCausesAndEffects = !isOverview && selection !== null && selection <= ordinal
+  const related = showsCausesAndEffects
     ? new Set([...causeChainOf(trace, selection), ...allEffectsOf(trace, selection, ordinal)])
     : undefined
   return {
     selection,
     related,
     subjects: useStore(diagramSubjectsStore),
-    matches: useHits(),
+    matches: useStore(searchResultsStore).hits,
     transition: useStore(machineChoice, ({ transition }) => transition),
     anchor: useStore(machineChoice, ({ pinned, transition }) => (transition === null ? null : pinned)),
     markers: markers.map((marker, n) => ({ ...marker, name: markerName(words, marker, n) })),
@@ -133,7 +133,7 @@ export function LiveDiagram(): ReactNode {
         selectedRow={explained?.selected?.id}
         rowsInView={(height - PX.frame) / (width < NARROW_PX ? PX.narrowRow : PX.row)}
         hidesCauses={useHidesCauses()}
-        isBusy={useSession(({ opening, replayTarget: replaying }) => opening || typeof replaying === 'number')}
+        isBusy={useSession(({ opening, replayTarget }) => opening || typeof replayTarget === 'number')}
         onOpenChapter={({ id }) => open(id)}
         onSelect={(record, row) => {
           setClickedRow(row.id)

@@ -1,4 +1,4 @@
-/** The rows of the open chapter. React owns the `<svg>`, D3 everything inside it (ADR 0004). */
+/** Lays out and draws the visible rows of the sequence diagram. React owns the `<svg>`, D3 all inside it (ADR 0004). */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { DiagramBody, DiagramRow, Lane } from '#derive/diagram/types.ts'
 import { type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react'

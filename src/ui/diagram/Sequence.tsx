@@ -1,4 +1,7 @@
-/** A sequence diagram of any chapters and rows, those of a run or of a log: heads, chapters, and the open one's rows. */
+/**
+ * The frame of a sequence diagram, for a simulated run or an imported log. It has the lane headers on top, and under
+ * them a scrolling list of chapters (episodes, such as a launch), of which the open one shows its messages.
+ */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { Lane } from '#derive/diagram/types.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'

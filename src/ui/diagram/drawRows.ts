@@ -1,4 +1,7 @@
-/** Draws the rows that `rowLayout.ts` has placed, with D3. Each call updates the SVG to match the given scene. */
+/**
+ * Draws the sequence diagram's rows with D3, at the positions from `rowLayout.ts`. Each call updates the SVG to match
+ * the scene. A hop is an arrow, a mark is a state label on a lifeline, and a flight is the animation of one row.
+ */
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Flight } from '#store/playback/pace.ts'

@@ -1,10 +1,10 @@
-/** Which rows of a chapter stand out, and which of them are scrolled into view. */
+/** Decides which rows of the sequence diagram are highlighted or dimmed, and which are scrolled into view. */
 import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Emphasis } from './drawRows.ts'
 import type { ScrollTarget } from './useRowWindow.ts'
 
-/** Positions are ordinals of records. */
+/** The reasons to highlight a row. All numbers are indexes of trace records. */
 export interface Highlights {
   readonly selection?: number | null | undefined
   /** Id of the selected row, if several rows of the Overview cite the selected record. */
@@ -51,7 +51,7 @@ export function emphasize(body: DiagramBody, highlights: Highlights, isSelection
     const [from, to] = [Math.min(...indexes), Math.max(...indexes)]
     return { from, to, align, key: `${from} ${to} ${body.count} ${align}` }
   }
-  const targetNow = (): ScrollTarget => {
+  const chooseScrollTarget = (): ScrollTarget => {
     const anchored = indexesOf(body, typeof anchor === 'number' ? [anchor] : [])
     if (anchored.length > 0 && highlights.marked === undefined) return targetOf(anchored, 'nearest')
     if (selected !== undefined && isSelectionNew) return targetOf([selected], 'nearest')
@@ -61,5 +61,5 @@ export function emphasize(body: DiagramBody, highlights: Highlights, isSelection
     const newest = targetOf([Math.max(0, body.newest), Math.min(body.count - 1, body.newest + 3)], 'bottom')
     return isSelectionNew ? { ...newest, align: 'nearest' } : newest
   }
-  return { emphasisOf, target: targetNow() }
+  return { emphasisOf, target: chooseScrollTarget() }
 }

@@ -7,6 +7,8 @@
  */
 import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
 import { mergedLanes } from './lanes.ts'
+import { partitionPoint } from '#base/search.ts'
+import { labelledPause } from '#derive/diagram/rows.ts'
 
 /** A row to keep in view. It replaces the open chapter's rows [from, to): itself or, if foreign, a pause or nothing. */
 interface Anchor {
@@ -28,13 +30,7 @@ const rowAt = (body: DiagramBody, index: number): DiagramRow | undefined => body
 
 /** Number of the rows that are complete at a record. */
 function rowsUntil(body: DiagramBody, record: number): number {
-  let [low, high] = [0, body.count]
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((rowAt(body, middle)?.stop ?? Infinity) <= record) low = middle + 1
-    else high = middle
-  }
-  return low
+  return partitionPoint(0, body.count, (index) => (rowAt(body, index)?.stop ?? Infinity) <= record)
 }
 
 /** Drops `sentAfter`: that row index is wrong once rows are inserted or left out. */
@@ -42,11 +38,6 @@ const withoutSlopes = (row: DiagramRow): DiagramRow => ({
   ...row,
   hops: row.hops.map(({ from, to, step, fate }) => ({ from, to, step, fate })),
 })
-
-function gapRow(from: number, label: string, stop: number): DiagramRow {
-  const blank = { hops: [], lane: null, owner: null, isTrouble: false, records: [], repeat: null }
-  return { ...blank, id: `gap-${from}`, shape: 'pause', label, shortLabel: label, stop }
-}
 
 export function gatheredRows(body: DiagramBody, { records, maxRows, bodyOf, gapLabel }: Gathering): DiagramBody {
   let { lanes } = body
@@ -65,6 +56,7 @@ export function gatheredRows(body: DiagramBody, { records, maxRows, bodyOf, gapL
     })
     .toSorted((a, b) => a.from - b.from || a.to - b.to || a.row.stop - b.row.stop)
   const distinct = anchors.filter(({ row }, n) => row.id !== anchors[n - 1]?.row.id)
+  // `gaps[n]` counts the rows between anchor n and the one before it. A gap that is left out still takes one row.
   const gaps = distinct.map(({ from }, n) => Math.max(0, from - (distinct[n - 1]?.to ?? from)))
   let span = distinct.length + gaps.reduce((sum, gap) => sum + gap, 0)
   const leftOut = new Set<number>()
@@ -77,7 +69,8 @@ export function gatheredRows(body: DiagramBody, { records, maxRows, bodyOf, gapL
   // Rebuild the rows from the first anchor to the last. Earlier rows keep their index; later ones move by `shift`.
   const middle = distinct.flatMap(({ row, from }, n) => {
     const gap = gaps[n] ?? 0
-    return [...(leftOut.has(n) ? [gapRow(from, gapLabel(gap), row.stop)] : body.slice(from - gap, from)), row]
+    if (leftOut.has(n)) return [labelledPause(`gap-${from}`, gapLabel(gap), row.stop), row]
+    return [...body.slice(from - gap, from), row]
   })
   const [first, end] = [distinct[0]?.from ?? 0, distinct.at(-1)?.to ?? 0]
   const shift = first + middle.length - end

@@ -1,4 +1,7 @@
-/** The lanes of the Overview, and what the head of a lane says at the cursor. */
+/**
+ * Builds the lanes (lifelines) of the Overview, the coarsest sequence diagram, and the status line in each lane's
+ * header, such as "down". `ordinal` is the index of the trace record that the user is at.
+ */
 import type { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import type { DiagramRow, Lane, LaneGroup } from '#derive/diagram/types.ts'

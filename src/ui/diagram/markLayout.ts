@@ -11,9 +11,9 @@ export const BADGE_RADIUS = 9
 export const MARK_LINE_PX = 13
 const MARK_PADDING_PX = 7
 /** From the middle of a step's number to the tip of its arrow: the least length, and the one that marks try to leave. */
-const NUMBERED_PX = { least: 18, wanted: 30 }
+const NUMBERED_ARROW_PX = { least: 18, wanted: 30 }
 /** Between two marks there is room for an arrow with its number. */
-const MARK_GAP_PX = NUMBERED_PX.least + BADGE_RADIUS + 2
+const MARK_GAP_PX = NUMBERED_ARROW_PX.least + BADGE_RADIUS + 2
 /** How far a mark may stand beside the middle of its lifeline to stay on one line. */
 const MAX_OFFSET_PX = 14
 
@@ -68,8 +68,8 @@ function spread(marks: readonly PlacedMark[], lifelines: readonly number[], [min
   let edge = min
   const pushedRight = marks.map((mark) => {
     const [before, after] = [lifelines.findLast((x) => x < mark.x), lifelines.find((x) => x > mark.x)]
-    const minLeft = before === undefined ? -Infinity : before + NUMBERED_PX.wanted
-    const maxLeft = after === undefined ? Infinity : after - NUMBERED_PX.wanted - mark.width
+    const minLeft = before === undefined ? -Infinity : before + NUMBERED_ARROW_PX.wanted
+    const maxLeft = after === undefined ? Infinity : after - NUMBERED_ARROW_PX.wanted - mark.width
     const wanted = minLeft > maxLeft ? mark.left : Math.max(minLeft, Math.min(maxLeft, mark.left))
     const left = Math.max(edge, wanted)
     edge = left + mark.width + MARK_GAP_PX
@@ -96,7 +96,7 @@ export function placeMarks(row: DiagramRow, min: number, space: LayoutContext): 
   }
   const ends = row.hops.flatMap(({ from, to }) => [x(from) ?? [], x(to) ?? []].flat())
   const lifelines = [...new Set([...ends, ...byColumn.keys()])].toSorted((a, b) => a - b)
-  const spaceAt = (at: number): number => {
+  const maxMarkWidthAt = (at: number): number => {
     // Free px on one side: up to the edge, halfway to a neighbouring mark, or to a bare lifeline, less arrow space.
     const side = (next: number | undefined, edge: number): number => {
       if (next === undefined) return Math.min(step - 10, Math.abs(edge - at))
@@ -106,7 +106,9 @@ export function placeMarks(row: DiagramRow, min: number, space: LayoutContext): 
     const [left, right] = [side(lifelines[place - 1], min), side(lifelines[place + 1], width - 2)]
     return Math.min(left + right, 2 * Math.min(left, right) + MAX_OFFSET_PX * 2)
   }
-  const marks = [...byColumn].map(([at, mark]) => sizeMark(mark, at, spaceAt(at), space)).toSorted((a, b) => a.x - b.x)
+  const marks = [...byColumn]
+    .map(([at, mark]) => sizeMark(mark, at, maxMarkWidthAt(at), space))
+    .toSorted((a, b) => a.x - b.x)
   return spread(marks, lifelines, [min, width - 2])
 }
 
@@ -128,7 +130,7 @@ export function placeHops(
     const direction = Math.sign(to - from)
     const [edge, end] = [edgeOf(from, direction), edgeOf(to, -direction) ?? to]
     const badge = edge === undefined ? from : edge + direction * (BADGE_RADIUS + 1)
-    const step = (end - badge) * direction >= NUMBERED_PX.least ? hop.step : null
+    const step = (end - badge) * direction >= NUMBERED_ARROW_PX.least ? hop.step : null
     return { hop, from, to, start: step === null ? (edge ?? from) : badge, end, step }
   })
   // An arrow ends before the number of the next one.

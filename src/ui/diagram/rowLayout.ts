@@ -84,7 +84,8 @@ export interface RowLayoutContext extends LayoutContext {
 
 type Range = readonly [left: number, right: number]
 
-function labelIn([from, to]: Range, middle: number, [text, remark]: readonly string[], space: LayoutContext): Label {
+/** Wraps a label to fit between two x positions, and centres it as near to `middle` as they allow. */
+function placeLabel([from, to]: Range, middle: number, [text, remark]: readonly string[], space: LayoutContext): Label {
   const { widthOf, plainWidthOf } = space
   const maxWidth = Math.min(MAX_LABEL_PX, to - from)
   const [main, red] = [remark ? `${text} · ` : (text ?? ''), remark ?? '']
@@ -128,7 +129,7 @@ function labelOnLine(label: Label, minPx: number) {
   return { label: { ...label, top: (height - label.lines.length * LINE_PX) / 2 }, y: height / 2, height }
 }
 
-function arrowRow(
+function layoutArrowRow(
   texts: readonly string[],
   range: Range,
   parts: Pick<RowParts, 'marks' | 'hops'>,
@@ -139,12 +140,12 @@ function arrowRow(
   const late = hops.find(({ hop }) => hop.sentAfter !== undefined)
   // The slope of a late message needs the middle.
   const aside = late && late.end + (Math.sign(late.to - late.from) * space.widthOf(texts.join(' '))) / 2
-  const label = labelIn(range, aside ?? (left + right) / 2, texts, space)
+  const label = placeLabel(range, aside ?? (left + right) / 2, texts, space)
   return { ...parts, ...labelAbove(label, marks, hops.some(({ step }) => step !== null) ? BADGE_RADIUS : 5) }
 }
 
 /** A timer, a loop, or a note with a mark: the label stands on the side that has more room. */
-function singleLaneRow(
+function layoutSingleLaneRow(
   row: DiagramRow,
   x: number,
   [min, end]: Range,
@@ -165,33 +166,34 @@ function singleLaneRow(
   const from = (hasSymbol ? symbol.x + direction * SYMBOL_PX : edge) + direction * 7
   const range: Range = direction > 0 ? [from, end] : [min, from]
   const parts = { marks, hops: [], ...(hasSymbol ? { symbol } : {}) }
-  const beside = range[1] - range[0] >= 100 ? labelIn(range, from, texts, space) : null
+  const beside = range[1] - range[0] >= 100 ? placeLabel(range, from, texts, space) : null
   if (beside && beside.lines.length <= 2)
     return { ...parts, ...labelOnLine(beside, Math.max(SYMBOL_PX, ...marks.map(({ height }) => height - 4))) }
-  return { ...parts, ...labelAbove(labelIn([min, end], x, texts, space), marks, SYMBOL_PX / 2) }
+  return { ...parts, ...labelAbove(placeLabel([min, end], x, texts, space), marks, SYMBOL_PX / 2) }
 }
 
-function partsOf(row: DiagramRow, time: string, space: LayoutContext): RowParts {
+/** Chooses one of three layouts: arrows between columns, a symbol on one lifeline, or only a text. */
+function layoutRow(row: DiagramRow, time: string, space: LayoutContext): RowParts {
   const { columns } = space
   const { gutter, width } = columns
   const afterTime = Math.max(gutter, time === '' ? 0 : space.smallWidthOf(time) + 4) + EDGE_PX
   const range: Range = [afterTime, width - EDGE_PX]
   const marks = placeMarks(row, gutter > 0 ? afterTime - 4 : 2, space)
   const hops = placeHops(row, marks, space)
-  if (hops.length > 0) return arrowRow(textsOf(row, space), range, { marks, hops }, space)
+  if (hops.length > 0) return layoutArrowRow(textsOf(row, space), range, { marks, hops }, space)
   const x = columns.x(row.lane ?? row.hops[0]?.to ?? '') ?? columns.x(row.hops[0]?.from ?? '')
   const isPlain = row.shape === 'note' && marks.length === 0
   if (x !== undefined && !isPlain && row.shape !== 'pause' && row.shape !== 'fold') {
-    const singleLane = singleLaneRow(row, x, range, marks, space)
+    const singleLane = layoutSingleLaneRow(row, x, range, marks, space)
     const leftEdges = [...marks.map(({ left }) => left), ...(gutter === 0 && time !== '' ? [x - SYMBOL_PX] : [])]
     const isUnderTime =
       singleLane.label.top + singleLane.label.lines.length * LINE_PX > singleLane.y &&
       leftEdges.some((left) => left < afterTime - 4)
     // Without a gutter, the time stands on the line of the label.
     if (!isUnderTime) return singleLane
-    return { ...singleLane, ...labelAbove(labelIn(range, x, textsOf(row, space), space), marks, SYMBOL_PX / 2) }
+    return { ...singleLane, ...labelAbove(placeLabel(range, x, textsOf(row, space), space), marks, SYMBOL_PX / 2) }
   }
-  const label = labelIn([afterTime + 6, width - EDGE_PX - 6], x ?? (gutter + width) / 2, textsOf(row, space), space)
+  const label = placeLabel([afterTime + 6, width - EDGE_PX - 6], x ?? (gutter + width) / 2, textsOf(row, space), space)
   return { marks: [], hops, ...labelOnLine(label, 0) }
 }
 
@@ -204,7 +206,7 @@ function frameAround(rows: readonly PlacedRow[], text: string, space: LayoutCont
   const [from, to] = extent(edges) as Range
   const last = rows.at(-1) as PlacedRow
   const label = {
-    ...labelIn([EDGE_PX, width - EDGE_PX], (from + to) / 2, [text], space),
+    ...placeLabel([EDGE_PX, width - EDGE_PX], (from + to) / 2, [text], space),
     top: last.top + last.height + 2,
   }
   return {
@@ -240,13 +242,13 @@ export function layoutRows(rows: readonly DiagramRow[], space: RowLayoutContext)
     top += repeat ? 8 : 0
     for (const row of members) {
       const time = timeOf(row)
-      const parts = partsOf(row, time, space)
+      const parts = layoutRow(row, time, space)
       placed.push({ ...parts, row, top, time })
       top += parts.height
     }
     if (repeat) addFrame(frameAround(placed.slice(-members.length), repeat.label, space))
     for (const name of members.flatMap((row) => space.markersAfter?.(row) ?? [])) {
-      const label = { ...labelIn([EDGE_PX, width - EDGE_PX], width, [`⚑ ${name}`], space), top: top + 2 }
+      const label = { ...placeLabel([EDGE_PX, width - EDGE_PX], width, [`⚑ ${name}`], space), top: top + 2 }
       addFrame({ label, left: EDGE_PX, right: label.left - 4, top: top + 10, bottom: top + 10 })
     }
   }

@@ -1,4 +1,7 @@
-/** The shapes of one row, at any point of its message's flight. */
+/**
+ * Builds the SVG elements of one row of the sequence diagram, at any point of its animation. A hop is an arrow, and its
+ * `fate` says whether the message arrived. A mark is a pill on a lifeline that names a new state.
+ */
 import type { DiagramHop } from '#derive/diagram/types.ts'
 import type { Columns } from './columns.ts'
 import { BADGE_RADIUS, MARK_LINE_PX, type PlacedHop, type PlacedMark } from './markLayout.ts'
@@ -6,7 +9,7 @@ import { type SvgNode, svgNode } from './nodes.ts'
 import { type Label, LINE_PX, type PlacedRow, SYMBOL_PX } from './rowLayout.ts'
 
 /** Fraction of an arrow's length that is drawn, by the fate of its message. */
-const REACH: Readonly<Record<DiagramHop['fate'], number>> = { arrived: 1, unseen: 1, lost: 0.6, sent: 0.55 }
+const DRAWN_FRACTION: Readonly<Record<DiagramHop['fate'], number>> = { arrived: 1, unseen: 1, lost: 0.6, sent: 0.55 }
 /** The part of a flight in which the arrows travel; in the rest, the last state appears. */
 const ARROW_PHASE = 0.75
 export const HEAD_PX = 9
@@ -67,7 +70,7 @@ function hopShape({ hop, from, to, start, end, step }: PlacedHop, place: number,
   const direction = Math.sign(to - from)
   const isSloped = hop.sentAfter !== undefined && hop.fate === 'arrived'
   const shortestEnd = start + direction * Math.min(20, Math.abs(end - start))
-  const x = isSloped ? end : shortestEnd + (end - shortestEnd) * part * REACH[hop.fate]
+  const x = isSloped ? end : shortestEnd + (end - shortestEnd) * part * DRAWN_FRACTION[hop.fate]
   const fate = hop.fate === 'lost' && part < 1 ? 'arrived' : hop.fate
   const line = `M${start},${y}H${fate === 'lost' ? x : x - direction * HEAD_PX}`
   return svgNode('g', { key: `hop ${place}`, class: hop.fate === 'unseen' ? 'hop assumed' : 'hop' }, [

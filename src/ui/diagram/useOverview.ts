@@ -1,8 +1,11 @@
-/** The Overview of the current branch, from which the caption comes at every depth. */
+/**
+ * Hooks for the Overview, the summary of a run as chapters (episodes, such as a launch). The caption, which explains
+ * the current step in words, comes from it at every zoom level. `record` and `ordinal` are indexes into the trace.
+ */
 import { sameJson } from '#base/json.ts'
 import type { Overview } from '#derive/overview/chapter.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
-import { currentBranch } from '#store/session/session.ts'
+import { currentBranch, isReplaying } from '#store/session/session.ts'
 import { useCallback } from 'react'
 import { useStore } from 'zustand'
 import type { CaptionState } from '../caption/captionState.ts'
@@ -26,7 +29,7 @@ export function useOverview(): () => Overview {
 export function useChaptersAt(record: number) {
   const { store } = useApp()
   const overview = useOverview()()
-  const wanted = useSession(({ replayTarget: replaying }) => typeof replaying === 'number') ? -1 : record
+  const wanted = useSession(isReplaying) ? -1 : record
   useRerenderOnRecordsUpTo(wanted)
   const ordinal = Math.min(wanted, currentBranch(store.getState()).trace.count - 1)
   return { overview, ordinal, chapters: overview.chaptersAt(ordinal) }

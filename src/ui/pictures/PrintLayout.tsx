@@ -1,6 +1,6 @@
 /**
- * One moment laid out for paper: the newest rows of one chapter, optionally a panel beside them, and the timeline under
- * them. A shot of a state chart or of the timeline has only that.
+ * Lays out a `Shot`, one moment of a run, for a printed handout: the newest rows of the sequence diagram, optionally a
+ * panel beside them, and the timeline or a state chart under them. Without `subjects`, the last two may stand alone.
  */
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { diagramSubjects } from '#derive/lessons/lessonSubject.ts'

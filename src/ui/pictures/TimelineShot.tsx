@@ -1,4 +1,4 @@
-/** The timeline up to one moment, laid out for paper. */
+/** A static picture of the timeline (the run's Gantt chart) up to one moment, with its legend, for printed handouts. */
 import { timeAxis } from '#derive/timeline/axis.ts'
 import { extentOf } from '#derive/timeline/extent.ts'
 import { FOLDED, matchesTargets, buildTimelineRows } from '#derive/timeline/rows.ts'

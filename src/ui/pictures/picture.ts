@@ -1,4 +1,4 @@
-/** The diagram, its caption and the timeline as self-contained pictures. */
+/** Exports the diagram, its caption and the timeline as self-contained SVG or PNG images. */
 import { flushSync } from 'react-dom'
 import { useExporting } from '../diagram/useRowWindow.ts'
 import { createBlankSvg, boxIn, createSvgElement, originOf, paintInto, serializeSvg } from './paint.ts'

@@ -1,15 +1,48 @@
-/** Overlay shown while files are dragged over the page. */
-import type { ReactNode } from 'react'
-import { useWords } from '../widgets/context.ts'
+/** Imports files and texts that are dropped or pasted on the page, and shows an overlay during the drag. */
+import { type DroppedData, readDroppedData, takePendingDrop } from '#store/links/pendingFiles.ts'
+import { type ReactNode, useLayoutEffect, useState } from 'react'
+import { useApp, useWords } from '../widgets/context.ts'
 import styles from './drop.module.css'
-import { useImports } from './useImports.ts'
+
+function isField(target: EventTarget | null): boolean {
+  return target instanceof Element && target.closest('input, textarea, select, [contenteditable], .cm-editor') !== null
+}
 
 export function DropOverlay(): ReactNode {
-  const { t } = useWords()
-  const over = useImports()
+  const app = useApp()
+  const words = useWords()
+  const [isDragging, setDragging] = useState(false)
+  useLayoutEffect(() => {
+    const importData = async ({ sources, text }: DroppedData, alone = false): Promise<void> => {
+      const { openSources, openText } = await import('../panels/edit/import/openFiles.ts')
+      if (sources) await openSources(app, words, await sources, { alone })
+      else if (text !== '') await openText(app, words, text, { alone })
+    }
+    const onDragOver = (event: DragEvent): void => {
+      if (isField(event.target)) return
+      event.preventDefault()
+      setDragging(true)
+    }
+    const onData = (event: Event, data: DataTransfer | null): void => {
+      setDragging(false)
+      if (isField(event.target) || !data) return
+      event.preventDefault()
+      void importData(readDroppedData(data))
+    }
+    const droppedOnLandingPage = takePendingDrop()
+    if (droppedOnLandingPage) void app.page.ready.then(() => importData(droppedOnLandingPage, true))
+    const stop = new AbortController()
+    const { signal } = stop
+    document.addEventListener('dragover', onDragOver, { signal })
+    document.addEventListener('dragleave', (event) => event.relatedTarget === null && setDragging(false), { signal })
+    document.addEventListener('drop', (event) => onData(event, event.dataTransfer), { signal })
+    document.addEventListener('paste', (event) => onData(event, event.clipboardData), { signal })
+    return () => stop.abort()
+  }, [app, words])
+  // Tests wait for `data-listens`.
   return (
-    <div className={styles.over} ref={over} hidden>
-      {t('import.drop')}
+    <div className={styles.over} hidden={!isDragging} data-listens>
+      {words.t('import.drop')}
     </div>
   )
 }

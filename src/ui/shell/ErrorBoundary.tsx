@@ -5,6 +5,7 @@
 import { Component, type ContextType, type ReactNode } from 'react'
 import { WordsContext } from '../widgets/context.ts'
 import styles from './shell.module.css'
+import { Button } from '../widgets/Button.tsx'
 
 /** The browsers' error messages for a module that could not be loaded. */
 const MODULE_LOAD_ERROR = /dynamically imported module|Importing a module script|Unable to preload/
@@ -43,9 +44,7 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, { readonly mess
       <div className={styles.broken} role="alert">
         <p>{words ? words.t('broken.text') : 'This part of the page broke.'}</p>
         <code>{message}</code>
-        <button type="button" onClick={retry}>
-          {words ? words.t('broken.again') : 'Try again'}
-        </button>
+        <Button onClick={retry}>{words ? words.t('broken.again') : 'Try again'}</Button>
       </div>
     )
   }

@@ -1,6 +1,5 @@
 /** Short messages at the edge of the page, such as a new branch or a refused edit. Screen readers announce them. */
 import { translatedError } from '#content/locales/errorText.ts'
-import type { Words } from '#content/locales/words.ts'
 import type { Notice } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { Button, IconButton } from '../widgets/Button.tsx'
@@ -17,16 +16,11 @@ function lifetimeOf({ key, tone, act, details }: Notice): number | null {
   return tone === 'info' && !act && !details ? SHORT_MS : LONG_MS
 }
 
-export function noticeText({ maybe }: Words, { key, params }: Notice): string {
-  return maybe(key, params, key)
-}
-
 function Card({ notice }: { readonly notice: Notice }): ReactNode {
   const { intents } = useApp()
   const words = useWords()
   const { n, tone, details, params, act } = notice
   const about = notice.cause && translatedError(words, { message: String(params['about']), cause: notice.cause })
-  const shown = about ? { ...notice, params: { ...params, about } } : notice
   const card = useRef<HTMLLIElement>(null)
   const lifetime = lifetimeOf(notice)
   useEffect(() => {
@@ -40,7 +34,7 @@ function Card({ notice }: { readonly notice: Notice }): ReactNode {
     <li ref={card} className={styles.notice} data-tone={tone}>
       <Icon name={tone === 'info' ? 'info' : 'warning'} />
       <div>
-        <p>{noticeText(words, shown)}</p>
+        <p>{words.maybe(notice.key, about ? { ...params, about } : params, notice.key)}</p>
         {details ? (
           <ul>
             {details.slice(0, 8).map(({ path, message, cause }) => (

@@ -5,6 +5,7 @@ import { useOpenPanels, usePanel, useSession, useWords } from '../widgets/contex
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { Apps, BesidePanel, ClusterColumn, ClusterPicture, Inspector } from './later.tsx'
 import styles from './shell.module.css'
+import { isReplaying } from '#store/session/session.ts'
 
 export function RightColumn(): ReactNode {
   const { t } = useWords()
@@ -13,7 +14,7 @@ export function RightColumn(): ReactNode {
   const lessonChoice = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster)
   const hasCluster = usePanel('capacity')
   // The run up to a link's moment arrives in many chunks; drawing the cluster for each would block the page.
-  const isReplaying = useSession(({ replayTarget: replaying }) => typeof replaying === 'number')
+  const isClusterHidden = useSession(isReplaying)
   const isWriting = useOpenPanels(({ editor }) => editor === 'writing')
   const inspector = (
     <aside className={styles.right} aria-label={t('inspector.title')}>
@@ -39,7 +40,7 @@ export function RightColumn(): ReactNode {
           <Apps />
         </div>
       ) : null}
-      <ErrorBoundary>{isReplaying ? null : <ClusterColumn fallback={<ClusterPicture />} />}</ErrorBoundary>
+      <ErrorBoundary>{isClusterHidden ? null : <ClusterColumn fallback={<ClusterPicture />} />}</ErrorBoundary>
     </aside>
   )
 }

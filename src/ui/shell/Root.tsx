@@ -7,24 +7,22 @@ import { useStore } from 'zustand'
 import { AppContext, WordsContext } from '../widgets/context.ts'
 import { PageEffects, Shell } from './Shell.tsx'
 
-export interface FirstWords {
-  readonly lang: Lang
-  readonly dictionary: Dictionary
+interface RootProps {
+  readonly app: App
+  /** The language in which the page opens. */
+  readonly first: { readonly lang: Lang; readonly dictionary: Dictionary }
 }
 
-export function Root({ app, first }: { readonly app: App; readonly first: FirstWords }): ReactNode {
+export function Root({ app, first }: RootProps): ReactNode {
   const lang = useStore(app.store, (session) => session.lang)
   const [words, setWords] = useState<Words>(() => makeWords(first.lang, first.dictionary))
   useEffect(() => {
     if (words.lang === lang) return
-    let wanted = true
+    // The user may switch again while the dictionary loads.
     void loadDictionary(lang).then((dictionary) => {
-      if (wanted) setWords(makeWords(lang, dictionary))
+      if (app.store.getState().lang === lang) setWords(makeWords(lang, dictionary))
     })
-    return () => {
-      wanted = false
-    }
-  }, [lang, words.lang])
+  }, [app, lang, words.lang])
   return (
     <AppContext value={app}>
       <WordsContext value={words}>

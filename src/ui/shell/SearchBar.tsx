@@ -1,11 +1,12 @@
 /** Search field for records. Matches are highlighted in the diagram and can be visited one by one. */
 import { SEARCH_TEXTS } from '#content/locales/features/search.ts'
 import { useEffect, useRef, type KeyboardEvent, type ReactNode } from 'react'
-import { currentBranch } from '#store/session/session.ts'
+import { currentBranch, cursorAtRecord } from '#store/session/session.ts'
 import { IconButton } from '../widgets/Button.tsx'
 import { useApp, useSession, useOpenPanels, useWords } from '../widgets/context.ts'
 import { useFocusWhileOpen } from '../widgets/focus.ts'
-import { useMatches } from './useMatches.ts'
+import { searchResultsStore } from '#store/search/searchResults.ts'
+import { useStore } from 'zustand'
 import { useSearching } from './useSearching.ts'
 import { SearchFilters } from './SearchFilters.tsx'
 import styles from './topbar.module.css'
@@ -29,13 +30,13 @@ function useStepWhenAnswered(text: string, isAnswered: boolean, step: Step): Ste
 }
 
 export function SearchBar(): ReactNode {
-  const { panels, intents, store } = useApp()
+  const { panels, intents, store, playback } = useApp()
   const { t } = useWords(SEARCH_TEXTS)
   const input = useRef<HTMLInputElement>(null)
   const text = useOpenPanels((s) => s.find.text)
   useSearching()
-  const { matches, part, text: searched } = useMatches()
-  const isAnswered = searched === text && (matches.length > 0 || part === 1)
+  const { matches, part: progress, text: searched } = useStore(searchResultsStore)
+  const isAnswered = searched === text && (matches.length > 0 || progress === 1)
   const selected = useSession((session) => (session.selection?.kind === 'record' ? session.selection.ordinal : -1))
   const matchIndex = matches.indexOf(selected)
   useFocusWhileOpen(input)
@@ -46,9 +47,7 @@ export function SearchBar(): ReactNode {
     const start = matchIndex >= 0 ? matchIndex : matches.findLastIndex((i) => i <= cursor.ordinal) + (by === 1 ? 0 : 1)
     const next = matches[(start + by + matches.length) % matches.length] as number
     intents.select({ kind: 'record', ordinal: next })
-    const { trace } = currentBranch(store.getState())
-    intents.setPlaying(false)
-    intents.seek({ ordinal: next, at: trace.at[next] as number })
+    playback.pauseAt(cursorAtRecord(currentBranch(store.getState()).trace, next))
   })
   const onKeyDown = (event: KeyboardEvent): void => {
     // Enter first confirms the text of an input method.
@@ -59,6 +58,8 @@ export function SearchBar(): ReactNode {
     event.preventDefault()
     event.stopPropagation()
   }
+  const count = matches.length
+  const status = progress < 1 ? t('search.soFar', { count }) : t('search.found', { count, n: matchIndex + 1 })
   return (
     <search className={styles.search}>
       <input
@@ -70,14 +71,10 @@ export function SearchBar(): ReactNode {
         onChange={(event) => panels.setState({ find: { open: true, text: event.target.value } })}
         onKeyDown={onKeyDown}
       />
-      <output>
-        {text === ''
-          ? ''
-          : part < 1
-            ? t('search.soFar', { count: matches.length })
-            : t('search.found', { count: matches.length, n: matchIndex + 1 })}
-      </output>
-      {part < 1 ? <progress className={styles.searched} value={part} aria-label={t('search.progress')} /> : null}
+      <output>{text === '' ? '' : status}</output>
+      {progress < 1 ? (
+        <progress className={styles.searched} value={progress} aria-label={t('search.progress')} />
+      ) : null}
       <SearchFilters />
       <IconButton icon="left" label={t('search.previous')} onClick={() => go(-1)} />
       <IconButton icon="right" label={t('search.next')} onClick={() => go(1)} />

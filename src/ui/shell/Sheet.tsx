@@ -28,6 +28,8 @@ function AppsTab(): ReactNode {
   )
 }
 
+const NEXT_SIZE = { closed: 'low', low: 'high', high: 'closed' } as const
+
 const CONTENTS: Readonly<Record<SheetTab, () => ReactNode>> = {
   apps: () => <AppsTab />,
   cluster: () => <ClusterColumn />,
@@ -38,7 +40,7 @@ export function Sheet(): ReactNode {
   const { panels } = useApp()
   const { t } = useWords()
   const { tab, size } = useOpenPanels((s) => s.sheet)
-  const next = size === 'closed' ? 'low' : size === 'low' ? 'high' : 'closed'
+  const next = NEXT_SIZE[size]
   const choose = (value: SheetTab): void =>
     panels.setState({ sheet: { tab: value, size: size === 'closed' ? 'low' : size } })
   const grip = (

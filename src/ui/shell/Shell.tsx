@@ -9,7 +9,7 @@ import { chordText } from '#store/commands/keys.ts'
 import { type ReactNode, useEffect } from 'react'
 import { useStore } from 'zustand'
 import { useBeside } from '../panels/inspect/dock/useBeside.ts'
-import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
+import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useScreenSize } from '../widgets/media.ts'
 import { isMac } from '../widgets/Button.tsx'
 import { AfterDiagram } from './AfterDiagram.tsx'
@@ -37,7 +37,6 @@ import { TopBar } from './TopBar.tsx'
 import { Transport } from './Transport.tsx'
 import { useBranchLanguage } from './useBranchLanguage.ts'
 import { useKeys } from './useKeys.ts'
-import { usePlayback } from './usePlayback.ts'
 
 /** Sets the document's theme, motion and language from the settings. */
 function useRootAttributes(): void {
@@ -56,23 +55,24 @@ function useRootAttributes(): void {
 
 /** Page-wide effects. Separate from `Shell`, so that their state changes do not render the whole page again. */
 export function PageEffects(): ReactNode {
+  const { playback } = useApp()
+  useEffect(() => playback.start(), [playback])
   useKeys()
-  usePlayback()
   useRootAttributes()
   useBranchLanguage()
   return null
 }
 
 /** The lesson editor takes the place of its children, and shows them in one of its tabs. */
-function OrEditor({ children }: { readonly children: ReactNode }): ReactNode {
+function LessonEditorOr({ children }: { readonly children: ReactNode }): ReactNode {
   const isWriting = useOpenPanels(({ editor }) => editor === 'writing')
   return isWriting ? <LessonEditor fallback={children}>{children}</LessonEditor> : children
 }
 
 /** A phone shows the sheet only while it is open. */
-function SheetPlace({ isPhone }: { readonly isPhone: boolean }): ReactNode {
+function BottomSheet({ isPhone }: { readonly isPhone: boolean }): ReactNode {
   const isHidden = useOpenPanels(({ sheet, editor }) => sheet.size === 'closed' && editor !== 'writing') && isPhone
-  return <OrEditor>{isHidden ? null : <Sheet />}</OrEditor>
+  return <LessonEditorOr>{isHidden ? null : <Sheet />}</LessonEditorOr>
 }
 
 interface CentreProps {
@@ -142,15 +142,15 @@ export function Shell(): ReactNode {
       >
         {embed || presenting ? null : <TopBar screenSize={screenSize} />}
         {hasColumns && hasCaptionOrLesson ? (
-          <OrEditor>
+          <LessonEditorOr>
             <LeftColumn />
-          </OrEditor>
+          </LessonEditorOr>
         ) : null}
         <Centre compared={compared} hasStrip={hasStrip} hasColumns={hasRightColumn} />
         {hasCaptionOrLesson && !hasColumns ? <CaptionOrLesson /> : null}
         <AfterDiagram>
           {hasRightColumn && isSingleRun ? <RightColumn /> : null}
-          {hasSheet ? <SheetPlace isPhone={screenSize === 'phone'} /> : null}
+          {hasSheet ? <BottomSheet isPhone={screenSize === 'phone'} /> : null}
         </AfterDiagram>
         {presenting ? <Presentation /> : <Transport screenSize={screenSize} hasSheet={hasSheet} />}
         <Speaker />

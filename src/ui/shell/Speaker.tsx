@@ -1,6 +1,5 @@
 /** ARIA live region that announces the message at the cursor, at every depth except the Overview. */
 import { openChapterRows } from '#store/session/shownDiagram.ts'
-import { isOverviewShown } from '#store/session/overviewShown.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
@@ -40,5 +39,5 @@ function EventSpeaker(): ReactNode {
 
 /** Silent in the Overview, where the caption already announces each row. */
 export function Speaker(): ReactNode {
-  return useSession(isOverviewShown) ? null : <EventSpeaker />
+  return useSession(({ view }) => view.figure === 'overview') ? null : <EventSpeaker />
 }

@@ -87,9 +87,9 @@ function Narrow({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode 
 
 export function TopBar({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
   const finding = useOpenPanels((s) => s.find.open)
-  const branched = useSession(({ branchIds: order, branches, current }) => {
+  const branched = useSession(({ branchIds, branches, current }) => {
     const { parent = null, isNamed = false } = branches[current] ?? {}
-    return order.length > 1 || parent !== null || isNamed
+    return branchIds.length > 1 || parent !== null || isNamed
   })
   const { t } = useWords()
   return (

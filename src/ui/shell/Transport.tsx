@@ -88,7 +88,7 @@ function Clock(): ReactNode {
 }
 
 /** Extends a run that stopped at its scenario's end time. */
-function GoOn(): ReactNode {
+function ExtendRunButton(): ReactNode {
   const { intents } = useApp()
   const { t } = useWords()
   if (!useAtEnd()) return null
@@ -167,13 +167,12 @@ function StepButton({ id, label }: { readonly id: 'back' | 'step'; readonly labe
   )
 }
 
-export function Transport({
-  screenSize,
-  hasSheet,
-}: {
+interface TransportProps {
   readonly screenSize: ScreenSize
   readonly hasSheet: boolean
-}): ReactNode {
+}
+
+export function Transport({ screenSize, hasSheet }: TransportProps): ReactNode {
   const { t } = useWords()
   const embed = useSession((session) => session.embed)
   const footer = useRef<HTMLElement>(null)
@@ -198,7 +197,7 @@ export function Transport({
         </div>
         {screenSize === 'phone' ? null : <Speed />}
         <div className={styles.key}>{isWide ? <InlineKey /> : null}</div>
-        {screenSize === 'phone' ? null : <GoOn />}
+        {screenSize === 'phone' ? null : <ExtendRunButton />}
         <Clock />
         {screenSize === 'phone' || embed ? null : <Rewind variant={isWide ? 'bare' : 'icon'} />}
         {screenSize === 'phone' && hasSheet ? <SheetButton /> : null}

@@ -1,4 +1,4 @@
-/** Derives the name of a branch from its cause, in the user's language. Loaded after a change of the language. */
+/** Generates a branch's name again after a language switch, from the action or fix that created the branch. */
 import type { Words } from '#content/locales/words.ts'
 import type { BranchNameOrigin } from '#store/session/branchName.ts'
 import type { ActionDraft } from '#store/session/possible.ts'

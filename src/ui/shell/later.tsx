@@ -1,17 +1,9 @@
 /** Components that are loaded when they are first shown. */
-import type { DockTab } from '#store/session/dock.ts'
-import type { ReactNode } from 'react'
 import { lazily } from '../widgets/lazily.tsx'
-import type { ScreenSize } from '../widgets/media.ts'
-import type { Closing } from '../widgets/CloseButton.tsx'
 import { lazilyAfterDiagram } from './lazilyAfterDiagram.tsx'
 
-export const Inspector = lazily<Closing>(
-  async () => (await import('../panels/inspect/inspector/Inspector.tsx')).Inspector,
-)
-export const BesidePanel = lazily<{ readonly tab: DockTab }>(
-  async () => (await import('../panels/inspect/dock/Beside.tsx')).BesidePanel,
-)
+export const Inspector = lazily(async () => (await import('../panels/inspect/inspector/Inspector.tsx')).Inspector)
+export const BesidePanel = lazily(async () => (await import('../panels/inspect/dock/Beside.tsx')).BesidePanel)
 export const Apps = lazilyAfterDiagram(async () => (await import('../panels/inspect/apps/Apps.tsx')).Apps)
 export const ClusterPicture = lazily(async () => (await import('../panels/inspect/cluster/Cluster.tsx')).ClusterPicture)
 export const ClusterColumn = lazilyAfterDiagram(
@@ -23,9 +15,7 @@ export const ClusterStrip = lazily(
 export const Caption = lazilyAfterDiagram(async () => (await import('../caption/Caption.tsx')).Caption)
 export const PresentedCaption = lazily(async () => (await import('../caption/PresentedCaption.tsx')).PresentedCaption)
 export const LiveDiagram = lazily(async () => (await import('../diagram/LiveDiagram.tsx')).LiveDiagram)
-export const Timeline = lazilyAfterDiagram<{ readonly screenSize: ScreenSize }>(
-  async () => (await import('../timeline/Timeline.tsx')).Timeline,
-)
+export const Timeline = lazilyAfterDiagram(async () => (await import('../timeline/Timeline.tsx')).Timeline)
 export const InlineKey = lazilyAfterDiagram(async () => (await import('../timeline/Timeline.tsx')).InlineKey)
 export const NewApp = lazilyAfterDiagram(async () => (await import('../panels/act/submit/NewApp.tsx')).NewApp)
 export const BreakMenu = lazilyAfterDiagram(async () => (await import('../panels/act/buttons/BreakMenu.tsx')).BreakMenu)
@@ -35,17 +25,11 @@ export const DropOverlay = lazilyAfterDiagram(async () => (await import('./DropO
 export const Replaying = lazily(async () => (await import('./Replaying.tsx')).Replaying)
 export const SearchBar = lazily(async () => (await import('./SearchBar.tsx')).SearchBar)
 export const Concept = lazily(async () => (await import('../panels/inspect/concept/Concept.tsx')).Concept)
-export const Compare = lazily<{ readonly other: string }>(
-  async () => (await import('../panels/explain/compare/Compare.tsx')).Compare,
-)
+export const Compare = lazily(async () => (await import('../panels/explain/compare/Compare.tsx')).Compare)
 export const LiveBar = lazily(async () => (await import('./LiveBar.tsx')).LiveBar)
 export const Speaker = lazilyAfterDiagram(async () => (await import('./Speaker.tsx')).Speaker)
-export const Tips = lazilyAfterDiagram<{ readonly chordText: (chord: string) => string }>(
-  async () => (await import('../widgets/Tip.tsx')).Tips,
-)
-export const LessonEditor = lazily<{ readonly children: ReactNode }>(
-  async () => (await import('../panels/learn/editor/LessonEditor.tsx')).LessonEditor,
-)
+export const Tips = lazilyAfterDiagram(async () => (await import('../widgets/Tip.tsx')).Tips)
+export const LessonEditor = lazily(async () => (await import('../panels/learn/editor/LessonEditor.tsx')).LessonEditor)
 export const PreviewBar = lazily(async () => (await import('../panels/learn/editor/PreviewBar.tsx')).PreviewBar)
 export const Presentation = lazily(
   async () => (await import('../panels/share/presentation/Presentation.tsx')).Presentation,

@@ -7,9 +7,9 @@ export function lazilyAfterDiagram<P extends object>(load: () => Promise<Compone
   const Loaded = lazily(load)
   let wasDrawn = false
   return function OnceDrawn(props) {
-    const { firstDiagramDrawn: drawn } = useApp()
+    const { firstDiagramDrawn } = useApp()
     const [isDrawn, setDrawn] = useState(wasDrawn)
-    useEffect(() => void drawn.then(() => setDrawn((wasDrawn = true))), [drawn])
+    useEffect(() => void firstDiagramDrawn.then(() => setDrawn((wasDrawn = true))), [firstDiagramDrawn])
     return isDrawn ? <Loaded {...props} /> : props.fallback
   }
 }

@@ -1,7 +1,4 @@
-/**
- * Text of the current moment, for the slider and the live region: `2.104 s, event 37 of 212, Offer, Master to
- * Marathon`.
- */
+/** Describes the cursor's position for screen readers: `2.104 s, event 37 of 212, Offer, Master to Marathon`. */
 import type { Words } from '#content/locales/words.ts'
 import { type Part, GROUP_BY_ROLE } from '#derive/diagram/participants.ts'
 import { runIndex } from '#derive/diagram/runIndex.ts'
@@ -13,17 +10,17 @@ import { componentName, messageText } from '../widgets/names.ts'
 export function eventText(words: Words, branch: Branch, ordinal: number): string {
   const { trace } = branch
   if (ordinal < 0 || ordinal >= trace.count) return ''
-  const head = sentRecordOrSelf(trace, ordinal)
-  if (trace.typeOf(head) !== 'sent') return ''
+  const sent = sentRecordOrSelf(trace, ordinal)
+  if (trace.typeOf(sent) !== 'sent') return ''
   const run = runIndex(trace, branch.scenario)
-  const message = messageText(words, run.messageTypeOf(head), 'figure')
-  const step = trace.stepOf(head)
+  const message = messageText(words, run.messageTypeOf(sent), 'figure')
+  const step = trace.stepOf(sent)
   // The ends of a step are named by their lanes, as in the diagram, without drivers and executor ids.
   const nameOf = ({ role, program, component }: Part): string =>
     step > 0 && GROUP_BY_ROLE[role] === 'executor'
       ? words.t('lane.executor')
       : componentName(words, step > 0 ? program : component)
-  const [from, to] = [nameOf(run.from(head)), nameOf(run.to(head))]
+  const [from, to] = [nameOf(run.from(sent)), nameOf(run.to(sent))]
   const name = words.t('message.name', { message, from, to })
   return step > 0 ? words.t('message.withStep', { n: step, name }) : name
 }

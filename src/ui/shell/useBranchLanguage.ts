@@ -11,10 +11,9 @@ export function useBranchLanguage(): void {
   )
   useEffect(() => {
     if (!needsTranslation) return
-    let isCancelled = false
     const translate = async (): Promise<void> => {
       const { derivedBranchName } = await import('./derivedBranchName.ts')
-      if (isCancelled) return
+      if (store.getState().lang !== lang) return
       const names = Object.values(store.getState().branches).flatMap(({ id, made }) =>
         made && made.lang !== lang ? [[id, derivedBranchName(words, made.from)] as const] : [],
       )
@@ -22,8 +21,5 @@ export function useBranchLanguage(): void {
     }
     // Without a network, the branches keep their names.
     translate().catch(() => {})
-    return () => {
-      isCancelled = true
-    }
   }, [needsTranslation, store, intents, words, lang])
 }

@@ -3,12 +3,12 @@ import type { App } from '#store/app.ts'
 import type { Command } from '#store/commands/command.ts'
 import { commandForChords, sequencePrefixOf } from '#store/commands/commands.ts'
 import { comparisonStore } from '#store/compare/comparing.ts'
-import { chordsAfter, chordsOf, isSingleKey } from '#store/commands/keys.ts'
+import { chordsOf, isSingleKey } from '#store/commands/keys.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
-import { useEffect, useRef } from 'react'
+import { useEffect } from 'react'
 import { useApp } from '../widgets/context.ts'
 
-const TEXT = 'input:not([type=radio], [type=checkbox]), textarea, select, [contenteditable=true], .cm-editor'
+const TEXT_FIELDS = 'input:not([type=radio], [type=checkbox]), textarea, select, [contenteditable=true], .cm-editor'
 /** Elements that use all keys, for example letters to find an entry. */
 const ALL_KEYS = '[role=menu], [role=menuitem], [role=menuitemradio], [role=dialog]'
 /** Elements that use arrows, Home and End. */
@@ -18,9 +18,9 @@ const SELECTION_COMMANDS = new Set(['selectNext', 'selectPrevious', 'effect', 'c
 const MOVES = new Set(['ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End', 'PageUp', 'PageDown'])
 
 /** Whether the focused element uses the key itself. */
-function belongsTo(target: Element, event: KeyboardEvent): boolean {
+function isHandledByElement(target: Element, event: KeyboardEvent): boolean {
   const modified = event.ctrlKey || event.metaKey
-  if (target.matches(TEXT)) return !modified || event.key.toLowerCase() === 'z'
+  if (target.matches(TEXT_FIELDS)) return !modified || event.key.toLowerCase() === 'z'
   if (target.closest(ALL_KEYS)) return event.key !== 'F1' && !modified
   if ((event.key === ' ' || event.key === 'Enter') && target.closest(PRESSABLE)) return true
   return MOVES.has(event.key) && target.closest(ARROWS) !== null
@@ -49,7 +49,7 @@ function targetApp(app: App, { id }: Command): App {
   return SELECTION_COMMANDS.has(id) ? (comparisonStore.getState().appWithSelection?.() ?? app) : app
 }
 
-function isDialogThere(): boolean {
+function isDialogRendered(): boolean {
   return document.querySelector('[role=dialog]') !== null
 }
 
@@ -65,8 +65,9 @@ class Sequence {
     if (chords.some((chord) => MODIFIERS.has(chord))) return null
     const first = this.begun !== null && at - this.begun.at < SEQUENCE_TIMEOUT_MS ? this.begun.key : null
     this.begun = null
-    const together = first === null ? null : commandForChords(app, chordsAfter(first, chords))
-    if (together) return together
+    const sequences = first === null ? [] : chords.map((chord) => `${first} ${chord}`)
+    const completed = commandForChords(app, sequences)
+    if (completed) return completed
     const key = sequencePrefixOf(app, chords)
     if (key === null) return commandForChords(app, chords)
     this.begun = { key, at }
@@ -76,20 +77,20 @@ class Sequence {
 
 export function useKeys(): void {
   const app = useApp()
-  const sequence = useRef(new Sequence())
   useEffect(() => {
+    const sequence = new Sequence()
     const onKeyDown = (event: KeyboardEvent): void => {
       if (event.defaultPrevented || event.isComposing) return
       const target = event.target instanceof Element ? event.target : document.body
-      if (belongsTo(target, event)) return
+      if (isHandledByElement(target, event)) return
       if (bufferTypeAhead(app, event)) return event.preventDefault()
       const chords = chordsOf(event)
       const open = app.panels.getState().dialog !== null
-      const command = sequence.current.pressed(app, chords, event.timeStamp)
+      const command = sequence.pressed(app, chords, event.timeStamp)
       if (command === 'begun' && !open) return event.preventDefault()
       if (!command || command === 'begun') return
       // An open dialog handles Esc itself; a dialog that is still loading is cancelled here.
-      if (open && command.id === 'escape') return isDialogThere() ? undefined : closeDialog(app.panels)
+      if (open && command.id === 'escape') return isDialogRendered() ? undefined : closeDialog(app.panels)
       if (open && chords.some(isSingleKey)) return
       // The browser also uses Esc, to close its own layers.
       if (command.id !== 'escape') event.preventDefault()

@@ -1,4 +1,4 @@
-/** Places the landing page's explanation card below or above the arrow of message `n`, within the area `room`. */
+/** Places the landing page's explanation card below or above the arrow of message `n`, within the area `sequenceArea`. */
 import type { StoryMessage } from '#derive/story/messages.ts'
 import type { Bounds, StoryLayout } from './places.ts'
 import type { Grid } from './sequence.ts'
@@ -26,18 +26,18 @@ export function isCovered(message: StoryMessage, n: number, grid: Grid, card: Bo
 export function cardPlace(
   narrated: readonly StoryMessage[],
   n: number,
-  { sequenceArea: room, isStacked }: StoryLayout,
+  { sequenceArea, isStacked }: StoryLayout,
   grid: Grid,
   { width, height }: { readonly width: number; readonly height: number },
 ): CardPlace {
   const { from, to } = narrated[n - 1] as StoryMessage
   const middle = (grid.lane(from) + grid.lane(to)) / 2
   const gap = grid.isTight ? 20 : 26
-  const isAbove = grid.row(n) + gap + height > room.bottom + (isStacked ? 12 : 32)
+  const isAbove = grid.row(n) + gap + height > sequenceArea.bottom + (isStacked ? 12 : 32)
   const top = isAbove ? grid.row(n) - gap - (grid.isTight ? 0 : 14) - height : grid.row(n) + gap
   const at = (left: number): Bounds => ({ left, top, right: left + width, bottom: top + height })
   const clampLeft = (left: number): number =>
-    Math.max(room.left, middle + CORNER - width, Math.min(room.right - width, middle - CORNER, left))
+    Math.max(sequenceArea.left, middle + CORNER - width, Math.min(sequenceArea.right - width, middle - CORNER, left))
   // Tries sideways shifts, weighing the distance from the arrow against the later messages' numbers that are covered.
   const cost = (left: number): number =>
     Math.abs(left - (middle - width / 2)) +

@@ -27,18 +27,17 @@ function deferred() {
 export function startRun(makeWorker: () => Worker): StoryRun {
   const trace = new TraceStore()
   const ready = deferred()
-  const whole = deferred()
+  const finished = deferred()
   const client = new SimClient(makeWorker, {
     onReset: (_, records, strings) => trace.truncate(records, strings),
     onChunk: (_, chunk) => trace.append(chunk),
     onProgress: (_, __, halted) => {
       if (trace.count > 0) ready.resolve()
-      if (halted !== null) whole.resolve()
+      if (halted !== null) finished.resolve()
     },
-    onIssues: (_, issues) => whole.reject(new Error(issues.map(({ message }) => message).join('\n'))),
-    onCrash: (_, message) => whole.reject(new Error(message)),
+    onIssues: (_, issues) => finished.reject(new Error(issues.map(({ message }) => message).join('\n'))),
+    onCrash: (_, message) => finished.reject(new Error(message)),
     onRestart: () => undefined,
-    onReady: () => undefined,
   })
   client.start()
   client.open(RUN, 1, JSON.stringify(FIRST_APP), null)
@@ -46,7 +45,7 @@ export function startRun(makeWorker: () => Worker): StoryRun {
   return {
     trace,
     ready: ready.promise,
-    finished: whole.promise,
+    finished: finished.promise,
     release: () => client.release(),
     markReady: ready.resolve,
   }

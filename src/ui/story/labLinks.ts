@@ -1,6 +1,6 @@
 /**
- * The links at the end of the story. Each opens the lab at its moment, with a change of the run. `leadsTo` returns the
- * state in which the lab opens.
+ * The three cards at the end of the landing page's tour. Each opens the full simulator (the lab) with a variation of
+ * the launch: an app that is too big, a lost status update, or the user as scheduler.
  */
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { YOU_DECIDE } from '#content/scenarios/you-decide.ts'

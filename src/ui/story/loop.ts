@@ -1,9 +1,9 @@
 /** Timer of the landing page's opening animation, which shows the messages of a launch one by one, in a loop. */
 /** Delay of the first message after the first paint, or after the end of a round. */
 export const FIRST_MS = 600
-const FLIGHT_MS = 1200
+const ARROW_MS = 1200
 const REST_MS = 1050
-const STILL_MS = 3000
+const FINAL_PICTURE_MS = 3000
 
 export interface LoopView {
   /** Index of the message in flight or just delivered; -1 before the first. */
@@ -52,10 +52,10 @@ export class Loop {
     this.show({ at: this.at, isDone: false })
     if (isOver) return this.start(FIRST_MS)
     const isLast = this.at === count - 1 && count > 1
-    if (!isLast) return this.start(FLIGHT_MS + REST_MS)
+    if (!isLast) return this.start(ARROW_MS + REST_MS)
     this.timer = setTimeout(() => {
       this.show({ at: this.at, isDone: true })
-      this.start(STILL_MS)
-    }, FLIGHT_MS)
+      this.start(FINAL_PICTURE_MS)
+    }, ARROW_MS)
   }
 }

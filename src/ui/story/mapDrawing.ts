@@ -1,6 +1,6 @@
 /**
- * Draws messages on the landing page's map (a box for each component). Track: the straight line of a message's arrow.
- * Saying: a quote (`said`) and the message's technical name (`term`) beside a track, in the opening animation.
+ * Draws messages on the landing page's map, which has a box for each component. A track is the line along which a
+ * message's arrow runs. In the opening animation, a quote (`said`) and the technical name (`term`) stand beside it.
  */
 import { KIND_BY_MEANING, type StoryMessage } from '#derive/story/messages.ts'
 import { arrow, type Arrow } from '../diagram/arrow.ts'
@@ -18,7 +18,7 @@ const LIFT = 9
  * Vertical offset of a message's number: the five close tracks between scheduler and master have their numbers at two
  * heights.
  */
-function liftOf({ step, from, to }: StoryMessage, { boxes }: StoryLayout): number {
+function numberOffset({ step, from, to }: StoryMessage, { boxes }: StoryLayout): number {
   const isAmongFive = [from, to].every((role) => role === 'scheduler' || role === 'master')
   if (!isAmongFive || trackWidth(boxes.client) >= CLOSE_TRACKS) return 0
   return step === 2 || step === 3 ? LIFT : -LIFT
@@ -38,7 +38,7 @@ export function mapArrow(
   // Radius at which the numbers of neighbouring tracks do not touch.
   const radius = Math.min(client.bottom - client.top < 60 ? 9 : 10, trackWidth(client) / 2 - 0.5)
   const { step, meaning } = message
-  const lift = liftOf(message, places)
+  const lift = numberOffset(message, places)
   const shape = {
     key: `map ${step} ${name}`,
     ...ends,
@@ -78,7 +78,7 @@ const NARROW_TEXT_GAP = 14
 const MIN_COLUMN_GAP = 130
 
 /** Text position on a vertically stacked map: between the columns, directly above the border of two layers. */
-function besideStacked(message: StoryMessage, places: StoryLayout): TextPosition {
+function quotePositionInPortrait(message: StoryMessage, places: StoryLayout): TextPosition {
   const { master, agent } = places.boxes
   const { x1, y1, x2, y2 } = trackEnds(message, places)
   const y = (y1 + y2) / 2 - 13
@@ -96,8 +96,8 @@ function besideStacked(message: StoryMessage, places: StoryLayout): TextPosition
 }
 
 /** Text position of a message: next to its track, on the side with more room. */
-function besideTrack(message: StoryMessage, places: StoryLayout): TextPosition {
-  if (places.isStacked) return besideStacked(message, places)
+function quotePosition(message: StoryMessage, places: StoryLayout): TextPosition {
+  if (places.isStacked) return quotePositionInPortrait(message, places)
   const { client, scheduler, agent, executor } = places.boxes
   const { x1, y1, x2, y2 } = trackEnds(message, places)
   const track = trackWidth(client)
@@ -116,12 +116,12 @@ function besideTrack(message: StoryMessage, places: StoryLayout): TextPosition {
 
 /** Whether the texts of two messages have the same position. */
 export function haveSameQuotePosition(a: StoryMessage, b: StoryMessage, places: StoryLayout): boolean {
-  const [one, other] = [besideTrack(a, places), besideTrack(b, places)]
+  const [one, other] = [quotePosition(a, places), quotePosition(b, places)]
   return one.x === other.x && one.y === other.y
 }
 
 /** Minimum distance between boxes for two lines of text. */
-const TWO_LINES = 84
+const MIN_GAP_FOR_TWO_LINES_PX = 84
 
 /** Height of a text's middle above its baseline, and the gap between the text and its leader line, px. */
 const MIDDLE = 5
@@ -135,11 +135,11 @@ function leader(message: StoryMessage, { x, y, anchor }: TextPosition, places: S
 }
 
 export function quoteNode({ message, said, term, isNew }: MapQuote, places: StoryLayout): SvgNode {
-  const beside = besideTrack(message, places)
+  const beside = quotePosition(message, places)
   const { x, y, anchor, room } = beside
   const place = { x, 'text-anchor': anchor }
   const { client, scheduler } = places.boxes
-  const hasTerm = scheduler.top - client.bottom >= TWO_LINES && widthOf(term, '400 14px') < room
+  const hasTerm = scheduler.top - client.bottom >= MIN_GAP_FOR_TWO_LINES_PX && widthOf(term, '400 14px') < room
   const termY = y + (places.isStacked ? 29 : 21)
   return svgNode('g', { key: `said ${message.step} ${message.sent}`, class: isNew ? 'said' : 'said before' }, [
     ...leader(message, beside, places),

@@ -1,6 +1,7 @@
 /**
- * The story's state and its reducer. In the phase `told`, each message is animated; then time stops until the user
- * continues. Pressing Next during a flight ends the flight. Source: the story waits for its user.
+ * State and reducer of the landing page's guided tour (the story). It has three phases: `opening` is the start screen,
+ * `told` animates and explains one message at a time, and `end` shows the whole launch. Pressing Next while a message
+ * is moving only ends its animation.
  */
 export interface StoryState {
   readonly phase: 'opening' | 'told' | 'end'

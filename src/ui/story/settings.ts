@@ -1,26 +1,23 @@
-/** Language, theme and single keys on the opening: stored in the same entry as the lab's settings. */
+/** The settings that the landing page uses. They share a `localStorage` entry with the full simulator (the lab). */
 import { type Lang, LANGS, LANGUAGES } from '#content/locales/languages.ts'
+import { asObject, parseOrUndefined } from '#base/json.ts'
+import { tryStorage } from '#store/persistence/failure.ts'
 
 /** Same format as in `store/persistence/persist.ts`; the lab's other settings are left unchanged. */
 const SETTINGS_KEY = 'mesoscope.settings'
 
+function storedSettings() {
+  return asObject(parseOrUndefined(tryStorage(() => localStorage.getItem(SETTINGS_KEY)) ?? '')) ?? {}
+}
+
+/** If storage is full or denied, the choice is valid until the page is closed. */
 export function saveSetting(choice: { readonly lang: Lang } | { readonly theme: 'light' | 'dark' }): void {
-  try {
-    const stored: unknown = JSON.parse(localStorage.getItem(SETTINGS_KEY) ?? '{}')
-    const before = typeof stored === 'object' && stored !== null ? stored : {}
-    localStorage.setItem(SETTINGS_KEY, JSON.stringify({ version: 1, ...before, ...choice }))
-  } catch {
-    // Storage is full or denied: the choice is valid until the page is closed.
-  }
+  tryStorage(() => localStorage.setItem(SETTINGS_KEY, JSON.stringify({ version: 1, ...storedSettings(), ...choice })))
 }
 
 /** False if the user has switched single keys off in the lab (WCAG 2.1.4). */
 export function hasSingleKeys(): boolean {
-  try {
-    return (JSON.parse(localStorage.getItem(SETTINGS_KEY) ?? '{}') as { shortcuts?: unknown }).shortcuts !== false
-  } catch {
-    return true
-  }
+  return storedSettings()['shortcuts'] !== false
 }
 
 /** Language set by the script in the page's head: the stored one, else the browser's. */

@@ -36,7 +36,7 @@ function rows(view: StepView, words: StoryWords, card: CardPlace | null): readon
 }
 
 /** The later reports, animated over the arrows of the first ones. */
-function echoRows({ narrated, grid, echo }: StepView): readonly SvgNode[] {
+function laterUpdateRows({ narrated, grid, echo }: StepView): readonly SvgNode[] {
   return echo.map((message, i) => {
     const n = narrated.findIndex(({ step }) => step === message.step) + 1
     return rowNode(
@@ -60,6 +60,6 @@ export function stepPicture(view: StepView, places: StoryLayout, words: StoryWor
     ...LANES.map((role) => laneNode(role, grid, words, { until, isDimmed: !isInvolved(role) })),
     ...ahead.map(({ message, n: number }) => upcomingNumberNode(message, number, grid)),
     ...rows(view, words, card),
-    ...echoRows(view),
+    ...laterUpdateRows(view),
   ]
 }

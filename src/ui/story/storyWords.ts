@@ -1,9 +1,9 @@
-/** Translated texts of the story's messages: sentence, quote, short meaning, technical term. */
+/** The translated texts of the landing page's guided tour (the story), which explains one launch message by message. */
 import { STEP_TEXTS } from '#content/locales/features/steps.ts'
 import { STORY_TEXTS } from '#content/locales/features/story.ts'
 import { UNIT_TEXTS } from '#content/locales/features/units.ts'
 import { LANGUAGES, nextLang } from '#content/locales/languages.ts'
-import { filled, type Lang, type Params, type Sentence, wordsFor } from '#content/locales/words.ts'
+import { type Lang, type Params, wordsFor } from '#content/locales/words.ts'
 import type { CpusAndMemory } from '#derive/story/amount.ts'
 import type { Meaning, StoryMessage } from '#derive/story/messages.ts'
 import { amountText, cpusAndMemoryText } from '#derive/text/amounts.ts'
@@ -35,7 +35,7 @@ function keySuffix(meaning: Meaning): string {
   return meaning.is
 }
 
-function tellKey({ meaning, from }: StoryMessage): StoryKey {
+function sentenceKey({ meaning, from }: StoryMessage): StoryKey {
   if (meaning.is === 'offers') return meaning.isFirst ? 'tell.offers' : 'tell.offersAgain'
   if (meaning.is === 'declines') return 'tell.nothingWaits'
   if (meaning.is === 'launches') return from === 'master' ? 'tell.launches.master' : 'tell.launches.agent'
@@ -44,12 +44,9 @@ function tellKey({ meaning, from }: StoryMessage): StoryKey {
 }
 
 export function storyWords(lang: Lang): StoryWords {
-  const say = (key: StoryKey, params: Params = {}): string => {
-    if (key === 'language') return LANGUAGES[nextLang(lang)].name
-    const sentence: Sentence = STORY_TEXTS[lang][key]
-    if (typeof sentence === 'string') return filled(sentence, params)
-    return filled((Number(params['count']) === 1 ? sentence.one : undefined) ?? sentence.other, params)
-  }
+  const texts = wordsFor(lang, STORY_TEXTS)
+  const say = (key: StoryKey, params: Params = {}): string =>
+    key === 'language' ? LANGUAGES[nextLang(lang)].name : texts.maybe(key, params, key)
   const units = wordsFor(lang, UNIT_TEXTS)
   const cpus = (count: number): string => amountText(units, 'cpus', count)
   const amount = ({ cpus: count, memMb }: CpusAndMemory): string => cpusAndMemoryText(units, count, memMb)
@@ -68,7 +65,7 @@ export function storyWords(lang: Lang): StoryWords {
     cpus,
     amount,
     term: ({ meaning }) => say(`term.${meaning.is}`),
-    sentenceFor: (message) => say(tellKey(message), paramsOf(message.meaning)),
+    sentenceFor: (message) => say(sentenceKey(message), paramsOf(message.meaning)),
     explain: ({ step }) => STEP_TEXTS[lang][`step.${step}.text` as keyof typeof STEP_TEXTS.en], // -- steps are 1 to 12
     quoteFor: ({ meaning }, isLast = false) => {
       if (isLast) return say('said.last')

@@ -37,8 +37,8 @@ function widest(texts: readonly string[], font: string): number {
 }
 
 /** Labels of the brackets; in the narrow layout, both decisions have the same label. */
-const NAMES = ['bracket.offer', 'bracket.no', 'bracket.yes', 'bracket.launch', 'bracket.report'] as const
-const BRIEF_NAMES = ['bracket.offer', 'bracket.decision', 'bracket.launch', 'bracket.report'] as const
+const BRACKET_LABELS = ['bracket.offer', 'bracket.no', 'bracket.yes', 'bracket.launch', 'bracket.report'] as const
+const SHORT_BRACKET_LABELS = ['bracket.offer', 'bracket.decision', 'bracket.launch', 'bracket.report'] as const
 
 /** Horizontal positions of lanes, labels and brackets, depending on the widths of their texts. */
 function columnsOf(
@@ -47,17 +47,17 @@ function columnsOf(
   messages: readonly StoryMessage[],
   words: StoryWords,
 ): Pick<Layout, 'labelX' | 'bracketX'> & { readonly start: number; readonly end: number } {
-  const { say, labelFor: means } = words
+  const { say, labelFor } = words
   const start = left + headWidth('client', hasSideLabels, words) / 2
   if (!hasSideLabels) {
     const about = [say('bracket.launch.by'), ...say('bracket.report.twice').split('\n')]
-    const names = NAMES.map((key) => say(key))
+    const names = BRACKET_LABELS.map((key) => say(key))
     const text = Math.max(widest(names, '600 15px'), widest(about, '400 13px'))
     const bracketX = right - text - BRACKET.wide - BRACKET.gap
     return { start, end: bracketX - 34, labelX: 0, bracketX }
   }
-  const names = BRIEF_NAMES.map((key) => say(key))
-  const labels = messages.map((message) => means(message, true))
+  const names = SHORT_BRACKET_LABELS.map((key) => say(key))
+  const labels = messages.map((message) => labelFor(message, true))
   const bracketX = right - widest(names, '600 12px') - BRACKET.narrow - BRACKET.narrowGap
   const label = widest(labels, '500 13px') + widthOf('12', '600 13px')
   const labelX = bracketX - SIDE_LABEL.beforeBracket - SIDE_LABEL.afterNumber - label
@@ -127,13 +127,13 @@ export function wholePicture(
     ...messages.map((message, i) => {
       const variant = echo.includes(message) ? 'past' : 'plain'
       const row = rowNode({ key: keyOf(message), message, y: layout.row(i + 1), variant, label: '', number: 0 }, layout)
-      return { ...row, children: [...row.children, labelOf(message, numberOf(message), layout, words)] }
+      return { ...row, children: [...row.children, labelNode(message, numberOf(message), layout, words)] }
     }),
     ...bracketsOf(messages).map((one, i) => bracket(one, i, layout, words)),
   ]
 }
 
-function labelOf(message: StoryMessage, n: number, layout: Layout, words: StoryWords): SvgNode {
+function labelNode(message: StoryMessage, n: number, layout: Layout, words: StoryWords): SvgNode {
   const middle = (layout.lane(message.from) + layout.lane(message.to)) / 2
   const place = layout.isTight ? { x: layout.labelX, y: 4 } : { x: middle, y: -8, 'text-anchor': 'middle' }
   return svgNode('text', { key: 'meaning', class: 'label meaning', ...place }, [

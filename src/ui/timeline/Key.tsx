@@ -36,7 +36,10 @@ const IN_PLAY_BAR = [
 
 const isMark = (variant: KeyVariant): variant is MarkVariant => MARK_VARIANTS.some((one) => one === variant)
 
-function patchesFor(variant: Exclude<KeyVariant, MarkVariant>, patterns: string): ReturnType<typeof barRectangles> {
+function swatchRectangles(
+  variant: Exclude<KeyVariant, MarkVariant>,
+  patterns: string,
+): ReturnType<typeof barRectangles> {
   if (variant === 'fold') return [{ ...SWATCH, variant }]
   if (variant !== 'versions') return barRectangles(SWATCH, { variant }, patterns)
   return [1, 2, 3].flatMap((version) =>
@@ -56,7 +59,7 @@ export function Entry({ variant }: { readonly variant: KeyVariant }): ReactNode 
             <path d={SYMBOLS[variant]} data-variant={variant} transform="translate(12,7)" />
           </g>
         ) : (
-          patchesFor(variant, patterns).map(({ variant: part, ...rect }, k) => (
+          swatchRectangles(variant, patterns).map(({ variant: part, ...rect }, k) => (
             <rect key={k} rx="2" data-variant={part} {...rect} />
           ))
         )}
@@ -76,13 +79,13 @@ export function KeyLines({
   readonly width: number
 }): ReactNode {
   const { t } = useWords(TIMELINE_TEXTS)
-  const free = [width, width]
+  const freePxByLine = [width, width]
   const shown = IN_PLAY_BAR.filter((variant) => {
     if (!variants.includes(variant)) return false
     const px = ENTRY_PX + textWidth(t(`look.${variant}`))
-    if (px > (free[0] ?? 0)) free.shift()
-    if (free[0] !== undefined) free[0] -= px
-    return (free[0] ?? -1) >= 0
+    if (px > (freePxByLine[0] ?? 0)) freePxByLine.shift()
+    if (freePxByLine[0] !== undefined) freePxByLine[0] -= px
+    return (freePxByLine[0] ?? -1) >= 0
   })
   return (
     <ul className={styles.keyLines} aria-hidden="true" data-timeline-key>

@@ -29,10 +29,12 @@ export function holdsTarget({ row }: PlacedRow, target: TimelineTarget): boolean
   return 'track' in target ? row.track === target.track : (row.tasks?.some(({ id }) => id === target.task) ?? false)
 }
 
-function subjectArea(scenes: readonly RowScene[], target: TimelineTarget, left: number, width: number): Area | null {
-  const held = scenes.filter((scene) => holdsTarget(scene, target))
-  const [y, bottom = 0] = extent(held.flatMap(({ top, height }) => [top, top + height]))
-  const boxes = 'task' in target ? held.flatMap((it) => it.boxes).filter(({ bar }) => bar.task?.id === target.task) : []
+/** Returns the rectangle around a track or task that a lesson points at; null if it is not in view. */
+function highlightFrame(scenes: readonly RowScene[], target: TimelineTarget, left: number, width: number): Area | null {
+  const targetRows = scenes.filter((scene) => holdsTarget(scene, target))
+  const [y, bottom = 0] = extent(targetRows.flatMap(({ top, height }) => [top, top + height]))
+  const boxes =
+    'task' in target ? targetRows.flatMap((it) => it.boxes).filter(({ bar }) => bar.task?.id === target.task) : []
   const [x = 6 - left, right = width] = extent(boxes.flatMap((box) => [box.x, box.x + box.width]))
   return y === undefined ? null : { x: x - 2, y, width: right - x + 8, height: bottom - y }
 }
@@ -57,7 +59,7 @@ export const Picture = memo(function Picture(props: PictureProps): ReactNode {
   const color = useOwnerColor()
   useLayoutEffect(() => void (ruler.current && drawRuler(ruler.current, context, height)), [context, height])
   useLayoutEffect(() => {
-    const subjects = targets.flatMap((target) => subjectArea(scenes, target, left, context.axis.width) ?? [])
+    const subjects = targets.flatMap((target) => highlightFrame(scenes, target, left, context.axis.width) ?? [])
     if (rows.current) drawRows(rows.current, { ...context, scenes, left, patterns, color, selected, subjects })
   }, [scenes, context, left, patterns, color, selected, targets])
   return (

@@ -6,6 +6,8 @@ import { act, screen, waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { renderInApp } from '../render.fixture.tsx'
 import { Timeline } from './Timeline.tsx'
+import { renderSvgNodes, svgNode } from '../diagram/nodes.ts'
+import { hideRulerLabels } from './draw.ts'
 
 beforeEach(() => void vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(1366))
 afterEach(() => {
@@ -53,6 +55,14 @@ describe('the timeline', () => {
     expect(document.querySelectorAll('[data-timeline-subject]')).toHaveLength(1)
     act(() => app.intents.setMarkers([{ ...app.store.getState().cursor, name: 'all is well' }]))
     expect(drawn()).toContain('all is well')
+  })
+
+  it('hides the label under the cursor after the ruler was redrawn with as many labels', () => {
+    const ruler = document.createElement('div')
+    for (const x of [100, 400])
+      renderSvgNodes(ruler, [svgNode('g', { 'data-layer': 'times' }, [svgNode('text', { x }, '5 s')])])
+    hideRulerLabels(ruler, 380, 420)
+    expect(ruler.querySelector('[data-hidden]')?.textContent).toBe('5 s')
   })
 
   it('shows both sides of a comparison', async () => {

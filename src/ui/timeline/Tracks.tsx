@@ -1,4 +1,7 @@
-/** The picture of the visible rows, under a transparent area that scrolls, zooms and explains them. */
+/**
+ * The rows of the timeline, a Gantt chart with a track for each app or outage. Only the visible rows are drawn. A
+ * transparent element lies over them and handles scrolling, zooming by drag, and the tooltips of bars and marks.
+ */
 import {
   totalRowsHeight,
   itemAt,
@@ -66,7 +69,7 @@ function Toggles({ rows, context, left }: Pick<TracksProps, 'rows' | 'context' |
 }
 
 /** Scrolls to the rows of a target when it becomes one, or when they appear; to the first ones if not all fit. */
-function useReveal(
+function useScrollToTargets(
   area: RefObject<HTMLElement | null>,
   rows: readonly PlacedRow[],
   targets: readonly TimelineTarget[],
@@ -89,6 +92,11 @@ function sceneAbove(bottom: number, row: PlacedRow, context: SceneContext): RowS
   return row.top + 0.7 * row.height > bottom ? { ...scene, labels: [] } : scene
 }
 
+function selectionTargets(task: string | null, track: string | null): readonly TimelineTarget[] {
+  if (task) return [{ task }]
+  return track ? [{ track }] : []
+}
+
 export function Tracks({ rows, sides, context, left, width, height }: TracksProps): ReactNode {
   const { highlight } = useApp()
   const { task: selected, owner, agent } = useHighlight()
@@ -100,15 +108,14 @@ export function Tracks({ rows, sides, context, left, width, height }: TracksProp
     () => rowsBetween(rows, scrollTop, scrollTop + height).map((row) => sceneAbove(scrollTop + height, row, context)),
     [rows, scrollTop, height, context],
   )
-  const track = owner?.app ?? agent
-  useReveal(area, rows, targets.length > 0 ? targets : selected ? [{ task: selected }] : track ? [{ track }] : [])
+  useScrollToTargets(area, rows, targets.length > 0 ? targets : selectionTargets(selected, owner?.app ?? agent))
   const variants = legendVariants(scenes).join(' ')
   useEffect(() => timelineView.setState({ variants }), [variants])
   const [hovered, setHovered] = useState<PointedItem | null>(null)
   const [clicked, setClicked] = useState<PointedItem | null>(null)
   // A card is hidden once the run has advanced, because its text would be stale.
   const isCurrent = (one: PointedItem | null): one is PointedItem => sides.some(({ run }) => run === one?.run)
-  const pointedBy = ({ clientX, clientY, currentTarget }: PointerEvent): PointedItem | null => {
+  const itemUnderPointer = ({ clientX, clientY, currentTarget }: PointerEvent): PointedItem | null => {
     const box = currentTarget.getBoundingClientRect()
     const scene = scenes.find((one) => clientY - box.top + scrollTop < one.top + one.height)
     const item = scene && itemAt(scene, clientX - box.left - left)
@@ -116,7 +123,7 @@ export function Tracks({ rows, sides, context, left, width, height }: TracksProp
     return item && run ? { item, run, row: scene.row, x: clientX, y: box.top + scene.top - scrollTop - 4 } : null
   }
   const { dragged, onPointerMove, ...drag } = useDragZoom(context.axis, left, (event) => {
-    const pointed = pointedBy(event)
+    const pointed = itemUnderPointer(event)
     const task = pointed && taskOf(pointed.item)
     setClicked(pointed)
     if (task && pointed.row.owner && task.id !== selected) highlight.toggleTask(task.id, pointed.row.owner)
@@ -131,7 +138,7 @@ export function Tracks({ rows, sides, context, left, width, height }: TracksProp
         onScroll={(event) => (setScrolled(event.currentTarget.scrollTop), setHovered(null))}
         onPointerMove={(event) => {
           onPointerMove(event)
-          setHovered(event.pointerType === 'touch' || event.buttons > 0 ? null : pointedBy(event))
+          setHovered(event.pointerType === 'touch' || event.buttons > 0 ? null : itemUnderPointer(event))
         }}
         onPointerLeave={() => setHovered(null)}
         {...drag}

@@ -1,10 +1,13 @@
-/** Draws the ruler and the visible rows. The cursor is not part of it, so that moving it draws nothing here. */
+/**
+ * Draws the timeline, a Gantt chart of the run, as SVG: the time ruler and the visible rows. `derive/timeline/scene.ts`
+ * has computed all positions. An element's `variant` selects its style in `picture.module.css`. A fold is a quiet
+ * period that the time axis compresses, and a plate is an opaque background. The cursor is drawn separately.
+ */
 import type { Task } from '#derive/history/types.ts'
 import { ticksOf } from '#derive/timeline/axis.ts'
 import { type Area, type Label, type RowScene, type SceneContext } from '#derive/timeline/scene.ts'
 import { lengthText, tickText } from '#derive/timeline/times.ts'
 import type { BarVariant, MarkVariant } from '#derive/timeline/types.ts'
-import { select } from 'd3'
 import { textWidth, truncate } from '../widgets/textWidth.ts'
 import { renderSvgNodes, type SvgNode, svgNode } from '../diagram/nodes.ts'
 import type { OwnerColor } from '../widgets/useOwnerColor.ts'
@@ -27,7 +30,7 @@ export const SYMBOLS: Readonly<Record<MarkVariant | 'open' | 'closed', string>> 
 const PATTERNED = ['missing', 'unhealthy', 'unconfirmed'] as const satisfies readonly BarVariant[]
 
 /** A rectangle, and how it is painted. */
-interface Patch extends Area {
+interface StyledRect extends Area {
   readonly variant: string
   readonly fill?: string
   readonly radius?: number
@@ -59,15 +62,15 @@ interface Shape {
 
 const layer = (name: string, children: readonly SvgNode[]): SvgNode => svgNode('g', { 'data-layer': name }, children)
 
-function rectOf({ variant, x, y, width, height, radius = 2, fill }: Patch): SvgNode {
+function rectNode({ variant, x, y, width, height, radius = 2, fill }: StyledRect): SvgNode {
   return svgNode('rect', { 'data-variant': variant, x, y, width, height, rx: radius, ...(fill && { fill }) })
 }
 
-function textOf({ variant, x, y, color, text }: Text): SvgNode {
+function textNode({ variant, x, y, color, text }: Text): SvgNode {
   return svgNode('text', { 'data-variant': variant, x, y, ...(color && { color }) }, text)
 }
 
-function pathOf({ variant, path, at, color }: Shape): SvgNode {
+function pathNode({ variant, path, at, color }: Shape): SvgNode {
   const transform = at && { transform: `translate(${at.join(',')})` }
   return svgNode('path', { 'data-variant': variant, d: path, ...transform, ...(color && { color }) })
 }
@@ -77,7 +80,7 @@ export function barRectangles(
   area: Area,
   bar: { variant: BarVariant; level?: number; task?: Pick<Task, 'version'> },
   patterns: string,
-): Patch[] {
+): StyledRect[] {
   const { variant, level = 0, task } = bar
   const shade = variant === 'serving' || variant === 'unconfirmed' ? ((task?.version ?? 1) - 1) % 3 : 0
   const filled = Math.max(2, Math.min(area.height - 3, level * area.height))
@@ -92,7 +95,7 @@ export function barRectangles(
   ]
 }
 
-function rowPatches({ row, boxes, labels }: RowScene, { patterns, selected }: Drawing): readonly Patch[] {
+function rowRectangles({ row, boxes, labels }: RowScene, { patterns, selected }: Drawing): readonly StyledRect[] {
   const plates = labels.filter(({ ground }) => ground === 'pattern' || ground === 'dots')
   // Round corners between two levels of a workload would look like a gap in its service.
   const radius = row.isOpen === undefined ? 2 : 0
@@ -108,20 +111,20 @@ function rowPatches({ row, boxes, labels }: RowScene, { patterns, selected }: Dr
 }
 
 /** Margin at both sides of the column of names, which is narrow on a phone. */
-function edgeOf({ left }: Drawing): number {
+function nameMargin({ left }: Drawing): number {
   return left < 100 ? 6 : 16
 }
 
 /** Where the row's name begins. */
-function namePlace({ row, top, height }: RowScene, drawing: Drawing): readonly [number, number] {
+function namePosition({ row, top, height }: RowScene, drawing: Drawing): readonly [number, number] {
   const indent = row.isOpen === undefined ? 0 : CHEVRON_PX
-  return [edgeOf(drawing) + indent - drawing.left, top + height / 2]
+  return [nameMargin(drawing) + indent - drawing.left, top + height / 2]
 }
 
 function nameTexts(scene: RowScene, drawing: Drawing): readonly Text[] {
   const { row } = scene
-  const [x, y] = namePlace(scene, drawing)
-  const right = -edgeOf(drawing)
+  const [x, y] = namePosition(scene, drawing)
+  const right = -nameMargin(drawing)
   if (row.kind === 'instance') return [{ x: right, y, text: truncate(row.name, right - x), variant: 'note' }]
   if (row.kind === 'actions' || row.kind === 'shares')
     return [{ x, y, text: truncate(row.name, right - x), variant: 'heading' }]
@@ -133,7 +136,7 @@ function nameTexts(scene: RowScene, drawing: Drawing): readonly Text[] {
 
 function rowShapes(scene: RowScene, drawing: Drawing): readonly Shape[] {
   const { row, glyphs } = scene
-  const [x, y] = namePlace(scene, drawing)
+  const [x, y] = namePosition(scene, drawing)
   const chevron = { path: SYMBOLS[row.isOpen ? 'open' : 'closed'], variant: 'chevron', at: [x - 10, y] } as const
   return [
     ...(row.isOpen === undefined ? [] : [chevron]),
@@ -168,23 +171,22 @@ export function drawRuler(ruler: Element, { axis, words }: SceneContext, height:
     ...folds.map(({ middle, text }) => ({ x: middle, y, text, variant: 'foldLength' })),
   ]
   renderSvgNodes(ruler, [
-    layer('grid', lines.map(pathOf)),
-    layer('folds', [...bands.map(rectOf), ...edges.map(pathOf)]),
-    layer('times', times.map(textOf)),
+    layer('grid', lines.map(pathNode)),
+    layer('folds', [...bands.map(rectNode), ...edges.map(pathNode)]),
+    layer('times', times.map(textNode)),
   ])
 }
 
 /** Hides the ruler's labels that reach between two positions of the plot, and shows the others. */
 export function hideRulerLabels(picture: Element, from: number, to: number): void {
-  select(picture)
-    .selectAll<SVGTextElement, SvgNode>('[data-layer=times] > text')
-    .each(function ({ attributes, text }) {
-      const [x, reach] = [Number(attributes['x']), textWidth(text) / 2 + 2]
-      this.toggleAttribute('data-hidden', x + reach > from && x - reach < to)
-    })
+  for (const label of picture.querySelectorAll('[data-layer=times] > text')) {
+    const x = Number(label.getAttribute('x'))
+    const halfWidth = textWidth(label.textContent) / 2 + 2
+    label.toggleAttribute('data-hidden', x + halfWidth > from && x - halfWidth < to)
+  }
 }
 
-function trackOf(scene: RowScene, drawing: Drawing): SvgNode {
+function trackNode(scene: RowScene, drawing: Drawing): SvgNode {
   const { row, top, curves, labels } = scene
   const { color, left, axis } = drawing
   const lines = [
@@ -196,17 +198,17 @@ function trackOf(scene: RowScene, drawing: Drawing): SvgNode {
   )
   const names = { key: `${row.side} ${row.key}`, 'data-kind': row.kind, ...(row.track && { 'data-track': row.track }) }
   return svgNode('g', { ...names, color: color(row.owner) }, [
-    layer('lines', lines.map(pathOf)),
-    layer('bars', rowPatches(scene, drawing).map(rectOf)),
-    layer('marks', rowShapes(scene, drawing).map(pathOf)),
-    layer('texts', [...nameTexts(scene, drawing), ...texts].map(textOf)),
+    layer('lines', lines.map(pathNode)),
+    layer('bars', rowRectangles(scene, drawing).map(rectNode)),
+    layer('marks', rowShapes(scene, drawing).map(pathNode)),
+    layer('texts', [...nameTexts(scene, drawing), ...texts].map(textNode)),
   ])
 }
 
 /** The origin of `group` is the left edge of the plot. */
 export function drawRows(group: Element, drawing: Drawing): void {
   const { scenes, subjects } = drawing
-  const tracks = scenes.map((scene) => trackOf(scene, drawing))
+  const tracks = scenes.map((scene) => trackNode(scene, drawing))
   const frames = subjects.map((area) =>
     svgNode('rect', { ...area, rx: 2, 'data-subject': '', 'data-variant': 'subject', 'data-timeline-subject': '' }),
   )

@@ -1,4 +1,8 @@
-/** The run as the timeline may show it: up to the furthest moment that the user has seen. */
+/**
+ * Provides the timeline's data. The worker simulates ahead of the user, but the timeline must not give away what comes
+ * next, so it shows a run only up to the furthest position that the cursor has reached. `trace.cuts` counts the edits
+ * that truncated the trace, and so invalidates caches.
+ */
 import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { shortCauseText } from '#derive/overview/lines/why.ts'
@@ -25,12 +29,16 @@ const FURTHEST = new WeakMap<TraceStore, Cursor & { readonly cuts: number }>()
 
 function furthestOf(session: Session): Cursor {
   if (typeof session.replayTarget === 'number') return START_CURSOR
-  const { trace, seen, halted, simulatedUntilMs: aheadMs } = currentBranch(session)
+  const { trace, seen, halted, simulatedUntilMs } = currentBranch(session)
   const ordinal = Math.min(Math.max(seen, session.cursor.ordinal), trace.count - 1)
   const known = FURTHEST.get(trace)
   const cachedMs = known?.ordinal === ordinal && known.cuts === trace.cuts ? known.at : 0
-  // The cursor's time counts only up to `aheadMs`, the time simulated so far, unless the run has ended.
-  const at = Math.max(trace.at[ordinal] ?? 0, cachedMs, Math.min(session.cursor.at, halted ? Infinity : aheadMs))
+  // The cursor's time counts only up to `simulatedUntilMs`, the time simulated so far, unless the run has ended.
+  const at = Math.max(
+    trace.at[ordinal] ?? 0,
+    cachedMs,
+    Math.min(session.cursor.at, halted ? Infinity : simulatedUntilMs),
+  )
   FURTHEST.set(trace, { ordinal, at, cuts: trace.cuts })
   return { ordinal, at }
 }
@@ -65,14 +73,10 @@ export function useSeenRun(branch: string, furthest: Cursor): SeenRun {
   const words = useWords(TIMELINE_TEXTS)
   const names = useNames(words)
   const parts = useSessionShallow((session) => {
-    const {
-      trace,
-      scenario,
-      markers,
-      simulatedUntilMs: aheadMs,
-    } = (session.branches[branch] ?? currentBranch(session)) as Branch
+    const { trace, scenario, markers, simulatedUntilMs } = (session.branches[branch] ??
+      currentBranch(session)) as Branch
     const isCurrent = branch === session.current
-    const at = isCurrent ? furthest.at : Math.min(furthest.at, aheadMs)
+    const at = isCurrent ? furthest.at : Math.min(furthest.at, simulatedUntilMs)
     const ordinal = isCurrent ? Math.min(furthest.ordinal, trace.count - 1) : trace.ordinalAt(at)
     const hasShares = panelChoice('shares', session) ?? scenario.frameworks.length > 1
     return { trace, cuts: trace.cuts, scenario, markers, hasShares, ordinal, at }

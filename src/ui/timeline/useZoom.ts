@@ -7,7 +7,7 @@ import { type PointerEvent, type RefObject, useEffect, useRef, useState } from '
 const DRAG_PX = 6
 const ZOOM_PER_WHEEL_PX = 0.004
 
-/** Shows what is now at `from`, enlarged by `factor`, at `to`. */
+/** Zooms by `factor`, and pans so that the time that is now at x = `from` ends up at x = `to`. */
 function rescale(axis: TimeAxis, from: number, to: number, factor: number): void {
   const left = from - to / factor
   timelineView.setState({ zoom: windowBetween(axis, left, left + axis.width / factor) })
@@ -62,6 +62,7 @@ export function useDragZoom(axis: TimeAxis, left: number, onClick: (event: Point
     const [a, b] = pointers.values()
     setDragged(b || gesture.current.isClick ? null : [Math.max(0, Math.min(first, x)), Math.max(first, x)])
     if (!a || !b) return
+    // Two pointers are a pinch: zoom by the change of their distance, and pan with their midpoint.
     const factor = Math.max(DRAG_PX, Math.abs(a[1] - b[1])) / Math.max(DRAG_PX, Math.abs(a[0] - b[0]))
     rescale(gesture.current.axis, (a[0] + b[0]) / 2, (a[1] + b[1]) / 2, factor)
   }

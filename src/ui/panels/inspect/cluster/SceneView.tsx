@@ -1,5 +1,4 @@
 /** Renders a scene (boxes and labels, see scene.ts) as SVG at its container's width, and handles clicks and keys. */
-import { isOverviewShown } from '#store/session/overviewShown.ts'
 import { select } from 'd3'
 import { type KeyboardEvent, type ReactNode, useId, useLayoutEffect, useRef } from 'react'
 import { useSize } from '../../../widgets/useSize.ts'
@@ -41,7 +40,7 @@ export function SceneView({ label, layout, onSelect }: SceneViewProps): ReactNod
     if (!svg.current || !scene) return
     const session = store.getState()
     // During a drag, or while single messages play, the next scene would come before a transition has ended.
-    const isRushed = panels.getState().scrubbing || (session.playing && !isOverviewShown(session))
+    const isRushed = panels.getState().scrubbing || (session.playing && session.view.figure !== 'overview')
     const isInstant = reducedMotion() || isRushed || drawnWidth.current !== width
     svg.current.toggleAttribute('data-rushed', isRushed)
     drawnWidth.current = width
