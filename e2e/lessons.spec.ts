@@ -1,3 +1,4 @@
+import { INCIDENT_LESSONS } from '#content/gallery/lessons.ts'
 import { loadLessons } from '#content/lessons/index.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { type HasSubjects, subjectsOf } from '#model/lesson/document.ts'
@@ -72,6 +73,29 @@ for (const lang of ['en', 'zh'] as const) {
     }
   })
 }
+
+test('each part of an incident has all its subjects in view', async ({ mesoscope, page }) => {
+  test.setTimeout(240_000)
+  await page.setViewportSize(SCREENS.en.viewport)
+  await mesoscope.open()
+  const card = page.getByRole('region', { name: mesoscope.word('lesson.title'), exact: true })
+  for (const { id, title, parts } of INCIDENT_LESSONS) {
+    await mesoscope.run('command.gallery')
+    await mesoscope.dialog.getByRole('button', { name: title.en }).click()
+    for (const [n, part] of parts.entries()) {
+      if (n > 0) await page.keyboard.press('PageDown')
+      await expect(card.getByText(withAnyValues(part.text.en))).toBeInViewport()
+      await expectSubjects(page, part, `${id}, part ${n + 1} in the player`)
+    }
+    await mesoscope.run('command.present')
+    await expect(page.locator('[data-presenting] aside').getByRole('region').first()).toBeVisible()
+    for (let n = parts.length - 1; n >= 0; n -= 1) {
+      await expect(card.getByText(withAnyValues(parts[n].text.en))).toBeInViewport()
+      await expectSubjects(page, parts[n], `${id}, part ${n + 1} in a presentation`)
+      await page.keyboard.press(n > 0 ? 'PageUp' : 'Escape')
+    }
+  }
+})
 
 test('a released lesson that names the state of a lane has it in that lane’s head', async ({ mesoscope, page }) => {
   const moment = { type: 'delivered', where: { name: 'RunTaskMessage' } }

@@ -116,9 +116,11 @@ export const EXECUTORS = lesson({
           'Have BCS run a process called game that ignores its stop command.',
           '让 BCS 运行名为 game 的进程，它不理会停止命令。',
         ),
-        hint: both('Its definition is long, so press “Do it for me”.', '它的定义很长，请点击“替我完成”。'),
+        hint: both('The form is already filled in with its definition.', '表单中已填好它的定义。'),
         event: acted('submitProcess', {
           'process.metadata.name': 'game',
+          'process.killPolicy.gracePeriod': 10,
+          'process.spec.instance': 1,
           'process.spec.template.spec.processes.0.simulate.obeysStop': false,
         }),
         solution: {
@@ -181,7 +183,7 @@ export const EXECUTORS = lesson({
       ),
       task: {
         text: both('Stop the process.', '停止进程。'),
-        event: acted('stopProcess'),
+        event: acted('stopProcess', { process: 'game' }),
         solution: { do: 'stopProcess', framework: 'bcs', process: 'game' },
       },
       notes: both(

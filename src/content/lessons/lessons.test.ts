@@ -212,11 +212,18 @@ it.each([
 })
 
 it.each([
-  ['rolling-upgrades', { app: { id: '/web', instances: 3 } }],
-  ['tickets', { app: { id: '/proxy', mem: 128 } }],
-])('the first task of %s stays open after %j, which would make later texts false', async (id, change) => {
+  ['rolling-upgrades', 4, { app: { id: '/web', instances: 3 } }],
+  ['rolling-upgrades', 4, { app: { id: '/web', env: { RELEASE: '2' }, instances: 3 } }],
+  ['tickets', 3, { app: { id: '/proxy', mem: 128 } }],
+  ['twelve-steps', 4, { app: { id: '/short', cmd: 'exit 1' } }],
+  ['twelve-steps', 4, { app: { id: '/short', cmd: 'serve', env: { MESOSCOPE_EXIT: '1' } } }],
+  ['quota', 3, { limits: 'cpus:40' }],
+  ['two-acknowledgements', 7, { count: 2 }],
+  ['crashes', 6, { forgets: true }],
+  ['draining', 2, { markGone: true }],
+])('the task of %s, part %i, stays open after %j, which would make later texts false', async (id, n, change) => {
   const lesson = lessons.find((one) => one.id === id)
-  const part = lesson.parts.findIndex(({ task }) => task)
+  const part = n - 1
   const { document, places } = await simulateLesson(lesson, (one) => Promise.resolve(traceOf(one)), part)
   const atMs = places[part].stop.at + 1
   const acted = withAction(document, { ...lesson.parts[part].task.solution, ...change, atMs } as Action)

@@ -68,8 +68,11 @@ export const QUOTA = lesson({
         'prod 的份额更低，但它收到的邀约里没有 CPU：{cpus:dev} 个全被 dev 占用。运维人员可以用配额为 prod 留出资源。',
       ),
       task: {
-        text: both('Give role prod a guarantee and a limit of 4 CPUs.', '为角色 prod 保证 4 个 CPU，并以此为上限。'),
-        event: acted('setQuota', { role: 'prod', guarantees: 'cpus:4*', limits: 'cpus:4*' }),
+        text: both(
+          'Give role prod a guarantee and a limit of 4 CPUs and 2 GB.',
+          '为角色 prod 保证 4 个 CPU 和 2 GB 内存，并以此为上限。',
+        ),
+        event: acted('setQuota', { role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:4;mem:2048' }),
         solution: { do: 'setQuota', role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:4;mem:2048' },
       },
       notes: both(

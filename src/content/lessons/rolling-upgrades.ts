@@ -129,7 +129,7 @@ export const ROLLING_UPGRADES = lesson({
       task: {
         text: both('Change the command of /web to “exit 1”.', '把 /web 的命令改为“exit 1”。'),
         hint: both('The command is a field of the same form.', '命令就在同一个表单里。'),
-        event: acted('updateApp', { 'app.cmd': 'exit 1*' }),
+        event: acted('updateApp', { 'app.cmd': 'exit 1' }),
         solution: { do: 'updateApp', framework: 'marathon', app: { id: '/web', cmd: 'exit 1' } },
       },
       notes: both(

@@ -1,4 +1,4 @@
-import { arrived, at, both, filtered, lesson, row, sent, task, ROW } from './events.ts'
+import { arrived, at, both, filtered, lesson, row, sent, ROW } from './events.ts'
 
 /** Declines of 5 s and 120 s, revive and suppress. Source: docs/reference/mesos.md#filters, #misconceptions; docs/reference/marathon.md#rest-interface. */
 export const SAYING_NO = lesson({
@@ -139,7 +139,7 @@ export const SAYING_NO = lesson({
         'Marathon 加入了。用不上的资源它一拒就是 120 秒，而不是 5 秒。那么应用怎样才能得到邀约？',
       ),
       task: {
-        text: both('Submit an app to Marathon.', '向 Marathon 提交一个应用。'),
+        text: both('Submit an app that keeps running.', '提交一个持续运行的应用。'),
         hint: both(
           'The agent has 4 CPUs and 4 GB. Use at most half, so that batch has room later.',
           '代理节点有 4 个 CPU 和 4 GB 内存，最多用一半，给 batch 留出空间。',
@@ -184,15 +184,15 @@ export const SAYING_NO = lesson({
             text: both('Revive its offers', '重新接收邀约'),
             correct: true,
             explanation: both(
-              'An offer arrives within milliseconds, and the task runs. A scheduler that suppresses must also revive.',
-              '邀约几毫秒内就到了，任务已在运行。暂停接收的框架，必须自己重新接收。',
+              'An offer arrives within milliseconds, and the task runs, unless your app has filled the agent. A scheduler that suppresses must also revive.',
+              '只要你的应用没有占满代理节点，邀约几毫秒内就会到达，任务随即运行。暂停接收的框架，必须自己重新接收。',
             ),
             actions: [
               { do: 'submitTasks', framework: 'batch', tasks: [{ id: 'job', cpus: 1, mem: 64, runMs: null }] },
               { do: 'revive', framework: 'batch' },
             ],
-            moment: task('TASK_RUNNING', 'scheduler', { task: 'job' }),
-            subjects: [row(sent('REVIVE')), row(sent('ResourceOffersMessage')), ROW],
+            moment: { afterMs: 500 },
+            subjects: [row(sent('REVIVE')), row(sent('ResourceOffersMessage')), at('agent', 'agent-1')],
           },
         ],
       },

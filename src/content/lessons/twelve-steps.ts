@@ -57,7 +57,7 @@ export const TWELVE_STEPS = lesson({
         '还没有人提交应用。拒绝会设置一个过滤器：120 秒内，这些资源不会再邀约给 Marathon，但其他框架仍可得到。',
       ),
       task: {
-        text: both('Submit an app.', '提交一个应用。'),
+        text: both('Submit an app that keeps running.', '提交一个持续运行的应用。'),
         hint: both(
           'The agent has 1 CPU, 128 MB and one port, so don’t ask for more.',
           '代理节点只有 1 个 CPU、128 MB 内存和一个端口，不要超出。',

@@ -124,7 +124,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
           'Right-click or long-press the highlighted TASK_FINISHED from agent to master, and choose “{act}”.',
           '右键点击或长按代理节点发给管理节点的那条 TASK_FINISHED，选择“{act}”。',
         ),
-        event: acted('loseNext', { from: 'agent-1', name: 'StatusUpdateMessage' }),
+        event: acted('loseNext', { from: 'agent-1', to: 'master', name: 'StatusUpdateMessage' }),
         solution: { do: 'loseNext', from: 'agent-1', to: 'master', name: 'StatusUpdateMessage' },
       },
       notes: both('Before you drop it, ask who will notice.', '丢失之前先提问：谁会发现？收集答案。'),
@@ -159,7 +159,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
           'Right-click or long-press the highlighted RunTaskMessage, and choose “{act}”.',
           '右键点击或长按高亮的 RunTaskMessage，选择“{act}”。',
         ),
-        event: acted('loseNext', { from: 'master', name: 'RunTaskMessage' }),
+        event: acted('loseNext', { from: 'master', to: 'agent-1', name: 'RunTaskMessage' }),
         solution: { do: 'loseNext', from: 'master', to: 'agent-1', name: 'RunTaskMessage' },
       },
       notes: both(
@@ -168,8 +168,9 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       ),
     },
     {
-      moment: { type: 'lost', where: { name: 'RunTaskMessage' } },
-      subjects: [row(sent('ACCEPT')), ROW],
+      // The last record of the master's handling of the ACCEPT. Until then, the cluster still shows the offer.
+      moment: sent('resume'),
+      subjects: [row(sent('ACCEPT')), row({ type: 'lost', where: { name: 'RunTaskMessage' } }), at('agent', 'agent-1')],
       title: both('Nobody resends a launch', '启动消息不会重发'),
       text: both(
         'After ACCEPT the master counts the third task as staging, but its RunTaskMessage is lost. The scheduler waits for an update that will never come. All it can do is ask.',

@@ -124,7 +124,9 @@ function addedRow(context: Context, view: ViewOptions, record: number): DiagramR
   })
   const rowContext = { ...context, dialect: view.dialect, isOneInstance: false, list, end: Infinity, revealed: [] }
   const from = overviewLane(run.from(record))
-  const onLane = ({ marks = [] }: DiagramRow, lane: string) => marks.map((mark) => ({ ...mark, lane }))
+  // A new offer has a row of its own, so the REVIVE or SUBSCRIBE that led to it does not mark it.
+  const onLane = ({ marks = [] }: DiagramRow, lane: string) =>
+    marks.filter(({ ordinal }) => run.trace.toAt(ordinal) !== 'outstanding').map((mark) => ({ ...mark, lane }))
   if (run.sentRecordOf(record) < 0) {
     const row = eventRow(rowContext, record, record)
     return { ...row, lane: from, marks: onLane(row, from) }

@@ -26,6 +26,7 @@ export const PAUSE_MS = 200
 /** Further agents share the lane `agents`. */
 const MAX_AGENTS = 12
 const CLIENT = parseParticipant('client', new Set())
+const MASTER = parseParticipant('master', new Set())
 
 export interface ListOptions {
   readonly depth: Depth
@@ -232,7 +233,8 @@ export class RowList {
     if ((run.trace.from[event] as number) >= 0) return [run.from(event)]
     const { states, sent } = effectsOf(run, event, this.options.depth)
     const [first] = [...states.toSorted((a, b) => stateChangeRank(run, b) - stateChangeRank(run, a)), ...sent]
-    return [first === undefined || this.isLaneHidden(run.from(first)) ? CLIENT : run.from(first)]
+    const candidates = [...(first === undefined ? [] : [run.from(first)]), CLIENT, MASTER]
+    return [candidates.find((one) => !this.isLaneHidden(one)) ?? CLIENT]
   }
 
   private useLane(part: Part): void {

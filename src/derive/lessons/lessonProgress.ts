@@ -8,6 +8,7 @@ import type { ActionRecord } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Cursor } from '../view.ts'
 import { type MomentSearch, searchMoment, searchPattern, RUN_START } from './momentSearch.ts'
+import { hasUnaskedChanges } from './unaskedChanges.ts'
 
 export interface PartPosition {
   /** Null if the simulated run does not contain the part's moment. */
@@ -95,7 +96,9 @@ class PartScanner {
 
   private isCausedBySolution({ solution }: Task, ordinal: number): boolean {
     const action = causingAction(this.trace, ordinal)
-    return action >= 0 && (recordAt(this.trace, action) as ActionRecord).do === solution.do
+    if (action < 0 || this.trace.nameAt(action) !== solution.do) return false
+    const isBuiltIn = this.lesson.id !== undefined
+    return !isBuiltIn || !hasUnaskedChanges(this.trace, action, solution)
   }
 
   private isScripted(ordinal: number): boolean {

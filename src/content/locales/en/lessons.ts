@@ -4,6 +4,7 @@ export default {
   held: 'The run is paused until you do this.',
   form: 'Open the form',
   apart: 'You also did this: {list}. The lesson needs a run without it.',
+  nearMiss: 'The next parts need exactly what is asked, with no other change. Undo it and try again.',
   over: 'The next part of this lesson does not happen in this run.',
   other: 'This run uses a different cluster than the lesson.',
   takeBack: 'Undo',

@@ -92,10 +92,12 @@ function contestLine(
     })
   const outcome = winnerTasks.length > 0 ? launchOutcome(context, winnerTasks) : unusedOfferOutcome(context, round)
   const who = phrases.framework(round.framework)
+  const names = phrases.tasks(winnerTasks)
   const params = {
     clause,
     who,
-    what: phrases.tasks(winnerTasks),
+    // Unlike the path of an app, a bare id such as `a-0` does not show what it names.
+    what: names === winnerTasks[0]?.id ? phrases.t('task', { id: names, count: 1 }) : names,
     agents: phrases.agents(winnerTasks.map(({ agent }) => agent)),
   }
   const statement = phrases.say(`line.${outcome}`, params)

@@ -22,7 +22,7 @@ interface NoticeProps {
 
 export function OffScriptNotice({
   lesson,
-  progress: { part, strayActions },
+  progress: { part, task, strayActions },
   isNextPartMissing,
 }: NoticeProps): ReactNode {
   const app = useApp()
@@ -38,10 +38,14 @@ export function OffScriptNotice({
   if (!isShown) return null
   const { trace } = currentBranch(app.store.getState())
   const list = words.list(strayActions.map((i) => actionLabel(words, recordAt(trace, i) as unknown as ActionDraft)))
+  const isNearMiss =
+    task === 'open' && strayActions.every((i) => trace.nameAt(i) === lesson.parts[part]?.task?.solution.do)
   return (
     <output ref={box} className={styles.apart}>
       {isOtherScenario ? <p>{words.t('other')}</p> : null}
-      {strayActions.length > 0 && !isOtherScenario ? <p>{words.t('apart', { list })}</p> : null}
+      {strayActions.length > 0 && !isOtherScenario ? (
+        <p>{isNearMiss ? words.t('nearMiss') : words.t('apart', { list })}</p>
+      ) : null}
       {isNextPartMissing && !isOtherScenario ? <p>{words.t('over')}</p> : null}
       <Button onClick={() => returnToLesson(app, lesson, branchNameFromFeatureText(words, LESSON_TEXTS, 'back'))}>
         {words.t(isOtherScenario ? 'toLesson' : 'takeBack')}

@@ -20,7 +20,6 @@ function formOf(action: LessonAction): readonly [DialogName, string | null] | nu
       return ['submit', String(action.app['id'])]
     case 'scaleApp':
       return ['scale', action.app]
-    case 'submitProcess':
     case 'loseNext':
       return null
     default:
