@@ -51,11 +51,13 @@ export class Session extends LiveRun {
   /** Times of the initial document's actions. A repetition at such a time would be sorted before them. */
   private readonly plannedAt: ReadonlySet<number>
   private hitSizeLimit = false
+  /** The requests that `recordImpossible` has recorded since the last performed action, as JSON. */
+  private readonly failedRequests = new Set<string>()
 
-  private constructor(growth: SessionDocument, scenario: Scenario) {
+  private constructor(sessionDocument: SessionDocument, scenario: Scenario) {
     super(scenario)
-    this.sessionDocument = growth
-    this.start = growth.start
+    this.sessionDocument = sessionDocument
+    this.start = sessionDocument.start
     this.plannedAt = new Set(scenario.actions.map(({ atMs }) => atMs))
   }
 
@@ -63,10 +65,10 @@ export class Session extends LiveRun {
   static of(document: unknown, changes: readonly DocumentChange[] = []): Result<Session, readonly ParseIssue[]> {
     const start = readScenario(document)
     if (!start.ok) return start
-    const growth = new SessionDocument(start.value.document)
-    for (const change of changes) growth.add(change)
-    const read = changes.length === 0 ? start : readScenario(growth.document())
-    return read.ok ? ok(new Session(growth, read.value.scenario)) : read
+    const sessionDocument = new SessionDocument(start.value.document)
+    for (const change of changes) sessionDocument.add(change)
+    const read = changes.length === 0 ? start : readScenario(sessionDocument.document())
+    return read.ok ? ok(new Session(sessionDocument, read.value.scenario)) : read
   }
 
   /** Actions performed since the start, with repeated calls folded. */
@@ -101,7 +103,22 @@ export class Session extends LiveRun {
     const refusal = this.refusalIfFull([entry]) ?? this.refusalIfImpossible(read.value)
     if (refusal) return err(refusal)
     this.hitSizeLimit = false
+    if (action.do !== 'call') this.failedRequests.clear()
     return ok(this.commit(entry, action, read.value, watch))
+  }
+
+  /**
+   * Records an action that is impossible now, so that the page can say why it failed. We skip repetitions, because a
+   * client that retries in a loop would fill the session.
+   */
+  recordImpossible(request: ActionRequest): void {
+    const action = this.stampAction(request)
+    const read = this.parseAction(action)
+    if (!read.ok || !this.refusalIfImpossible(read.value)) return
+    const json = JSON.stringify(request)
+    if (this.failedRequests.has(json) || this.refusalIfFull([{ action }])) return
+    this.failedRequests.add(json)
+    this.commit({ action }, action, read.value)
   }
 
   /** Why a list of actions is invalid or does not fit, or null. Performs none of them. */

@@ -241,3 +241,22 @@ describe('the stream of events', () => {
     expect(some.text()).toHaveLength(length)
   })
 })
+
+it('records each change that fails while Marathon waits for its restart, but no retry and no read', () => {
+  const live = withWeb()
+  live.ask('POST', '/live/actions', [{ do: 'crashMaster' }, { do: 'restartMaster' }])
+  live.wait(12_000)
+  const recorded: unknown[] = []
+  live.cluster.session.watch((piece, i) => {
+    if (piece.typeOf(i) === 'action') recorded.push(JSON.parse(piece.bodyText(i)))
+  })
+  for (const method of ['PUT', 'GET', 'DELETE', 'PUT'])
+    expect(live.ask(method, '/v2/apps/web', { instances: 3 }).status).toBe(503)
+  const impossible = expect.stringContaining('exited when the leading master changed')
+  expect(recorded).toMatchObject([
+    { do: 'scaleApp', impossible },
+    { do: 'destroyApp', impossible },
+  ])
+  live.wait(30_000)
+  expect(running(live, 'web')).toBe(2)
+})

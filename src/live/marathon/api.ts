@@ -56,6 +56,11 @@ function takesBody({ method, path }: HttpRequest): boolean {
   return method !== 'DELETE' || path.endsWith('::instances')
 }
 
+/** Returns undefined if the request has no body, or if it is not JSON. */
+function parseBody(request: HttpRequest): unknown {
+  return takesBody(request) ? parseOrUndefined(request.body.replace(/^\uFEFF/, '')) : undefined
+}
+
 const GROUP = /^\/v2\/groups(?:\/(.+))?$/
 
 /** Answers a dry run of a group, and a change of only its role, which has no effect here. Null for other requests. */
@@ -72,7 +77,7 @@ function answerGroupNoOp(view: MarathonView, { method, path, query }: HttpReques
 
 function change(session: Session, framework: string, view: MarathonView, httpRequest: HttpRequest): Reply {
   const hasBody = takesBody(httpRequest) && httpRequest.body !== ''
-  const json = hasBody ? parseOrUndefined(httpRequest.body.replace(/^\uFEFF/, '')) : undefined
+  const json = parseBody(httpRequest)
   if (hasBody && json === undefined) return syntaxError(httpRequest.body)
   const groupReply = answerGroupNoOp(view, httpRequest, json)
   if (groupReply) return groupReply
@@ -91,18 +96,22 @@ function change(session: Session, framework: string, view: MarathonView, httpReq
   return { status, headers, ...(body === undefined ? { text: '' } : { json: body }) }
 }
 
-/** Answer of a Marathon that is not the leader. Source: LeaderProxyFilter.scala. */
-const NO_LEADER = 'Could not determine the current leader'
+/** Answers while no Marathon leads, and records a requested change as failed. Source: LeaderProxyFilter.scala. */
+function refuseWithoutLeader(session: Session, framework: string, httpRequest: HttpRequest): Reply {
+  const action = actionForRequest(httpRequest, parseBody(httpRequest), null)
+  if (action && !queryFlag(httpRequest.query, 'dryRun')) session.recordImpossible({ ...action, framework })
+  return messageReply(503, 'Could not determine the current leader')
+}
 
 export function marathonApi(session: Session, streams: EventStreams, httpRequest: HttpRequest): Response {
   const { method, path } = httpRequest
   const framework = marathonOf(session)
-  if (framework !== null && isDown(session, framework)) return messageReply(503, NO_LEADER)
+  if (framework !== null && isDown(session, framework)) return refuseWithoutLeader(session, framework, httpRequest)
   if (path === '/ping') return ping(httpRequest)
   if (path === '/metrics') return metrics(session)
   if (framework === null) return messageReply(503, 'This cluster has no Marathon')
   const view = marathonView(session.view(), framework, serverInfoFor(httpRequest, session))
-  if (!view) return messageReply(503, NO_LEADER)
+  if (!view) return refuseWithoutLeader(session, framework, httpRequest)
   const isRead = method === 'GET' || method === 'HEAD'
   if (isRead && path === '/v2/events') return streams.open(view, httpRequest)
   const refusal = mediaRefusal(httpRequest)

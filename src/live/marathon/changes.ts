@@ -10,7 +10,12 @@ import type { ActionRequest } from '../session.ts'
 import { podSpec } from '#sim/components/marathon/store.ts'
 
 /** Converts a request to a named action, or returns null if none fits. `parts` are the path's captured groups. */
-type Change = (http: HttpRequest, parts: readonly string[], body: unknown, view: MarathonView) => ActionRequest | null
+type Change = (
+  http: HttpRequest,
+  parts: readonly string[],
+  body: unknown,
+  view: MarathonView | null,
+) => ActionRequest | null
 
 function forceKey({ query }: HttpRequest): object {
   const force = queryFlag(query, 'force')
@@ -45,10 +50,10 @@ function killOne(
   http: HttpRequest,
   [path = '', task = '']: readonly string[],
   _body: unknown,
-  { data }: MarathonView,
+  view: MarathonView | null,
 ): ActionRequest | null {
   const name = parseTaskId(task)
-  const isCurrent = name !== null && data.store.instances.get(name.instance)?.task?.id === task
+  const isCurrent = name !== null && view?.data.store.instances.get(name.instance)?.task?.id === task
   if (!isCurrent || name.app !== canonicalPath(path) || !hasOnly(http, 'scale', 'wipe')) return null
   const setFlags = ['scale', 'wipe'].filter((name) => queryFlag(http.query, name) === true)
   return { do: 'killTask', task, ...Object.fromEntries(setFlags.map((name) => [name, true])) }
@@ -98,13 +103,13 @@ function rawRequestAction({ method, path, query }: HttpRequest, body: unknown): 
   }
 }
 
-/** Action for a request, or null if Marathon has no such route. */
-export function actionForRequest(http: HttpRequest, body: unknown, view: MarathonView): ActionRequest | null {
+/** Action for a request, or null if Marathon has no such route. `view` is null while no Marathon leads. */
+export function actionForRequest(http: HttpRequest, body: unknown, view: MarathonView | null): ActionRequest | null {
   for (const [method, path, change] of CHANGES) {
     const [match, ...parts] = (method === http.method && path.exec(http.path)) || []
     if (match === undefined) continue
     // The named actions also work on pods, but the routes of apps do not.
-    const isPod = podSpec(view.data.store, canonicalPath(parts[0] ?? '')) !== undefined
+    const isPod = view !== null && podSpec(view.data.store, canonicalPath(parts[0] ?? '')) !== undefined
     return (isPod ? null : change(http, parts, body, view)) ?? rawRequestAction(http, body)
   }
   return null

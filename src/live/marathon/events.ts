@@ -75,7 +75,7 @@ export class EventStreams {
   private attach(view: MarathonView, { query }: HttpRequest, sink: Sink): () => void {
     const types = new Set(query.get('event_type') ?? [])
     const isLight = query.get('plan-format')?.includes('light') ?? false
-    const tell = (type: string, event: object) => {
+    const writeEvent = (type: string, event: object) => {
       if (types.size > 0 && !types.has(type)) return
       const withPlan = isLight || !WITH_PLAN.test(type) ? event : withGroups(event)
       const payload = type === 'status_update_event' ? withAddress(view, event) : withPlan
@@ -83,7 +83,8 @@ export class EventStreams {
     }
     const stopMail = this.session.listen('client', ({ from, name, body }) => {
       // Answers have numeric names, and events about the simulated client's own stream are skipped.
-      if (from === view.data.id && /^[a-z]/.test(name) && !name.startsWith('event_stream_')) tell(name, body as object)
+      if (from === view.data.id && /^[a-z]/.test(name) && !name.startsWith('event_stream_'))
+        writeEvent(name, body as object)
     })
     // Marathon may crash and lead again between two sweeps.
     const connection = connectionOf(view)
@@ -94,7 +95,7 @@ export class EventStreams {
       stopMail()
       stopRecords()
     }
-    const listener = { view, writeEvent: tell, sink, stop }
+    const listener = { view, writeEvent, sink, stop }
     this.listeners.add(listener)
     this.broadcast('event_stream_attached')
     return () => {
@@ -111,6 +112,6 @@ export class EventStreams {
 
   private broadcast(type: string): void {
     const event = { remoteAddress: LOOPBACK, eventType: type, timestamp: formatIso(this.session.now) }
-    for (const { writeEvent: tell } of this.listeners) tell(type, event)
+    for (const { writeEvent } of this.listeners) writeEvent(type, event)
   }
 }
