@@ -71,12 +71,44 @@ export async function* gunzipped(source: Source): AsyncGenerator<Uint8Array> {
   }
 }
 
+/** The most zero bytes with which a valid member ends; an empty file has so many. */
+const MAX_FINAL_ZEROS = 9
+
+const readUint32 = (bytes: Uint8Array): number => bytes.reduceRight((sum, byte) => sum * 256 + byte, 0)
+
+/**
+ * Whether a member is complete, and followed only by zeros. Its last four bytes state its unpacked size, so the first
+ * zeros may still belong to it: 300 is `2c 01 00 00`. `tail` has the bytes before the zeros.
+ */
+function isPadded(tail: Uint8Array, zeros: number, size: number): boolean {
+  const zerosInSize = Math.floor(Math.clz32(size) / 8)
+  return size > 0 && zeros > zerosInSize && readUint32(tail.subarray(zerosInSize - 4)) === size
+}
+
+/**
+ * Tapes and `dd` pad a file with zeros, which gzip ignores but browsers report as an error. We write the final zeros
+ * separately, so that all output is read before that error.
+ */
 async function* gunzippedMember(source: Source): AsyncGenerator<Uint8Array> {
   const { readable, writable } = new (globalThis as unknown as Platform).DecompressionStream('gzip')
   const [reader, writer] = [readable.getReader(), writable.getWriter()]
+  let tail: Uint8Array = new Uint8Array()
+  let finalZeros = 0
+  let size = 0
   const feed = async (): Promise<void> => {
-    for await (const bytes of source)
-      for (let at = 0; at < bytes.length; at += PIECE_BYTES) await writer.write(bytes.subarray(at, at + PIECE_BYTES))
+    let heldZeros = 0
+    for await (const chunk of source) {
+      const end = chunk.findLastIndex((byte) => byte !== 0) + 1
+      if (end > 0) {
+        const bytes = joinBytes([new Uint8Array(heldZeros), chunk.subarray(0, end)])
+        for (let at = 0; at < bytes.length; at += PIECE_BYTES) await writer.write(bytes.subarray(at, at + PIECE_BYTES))
+        tail = joinBytes([tail.subarray(-4), bytes.subarray(-4)])
+        heldZeros = 0
+      }
+      heldZeros += chunk.length - end
+    }
+    finalZeros = Math.min(heldZeros, MAX_FINAL_ZEROS)
+    if (finalZeros > 0) await writer.write(new Uint8Array(finalZeros))
     await writer.close()
   }
   // The reader reports the error.
@@ -84,9 +116,11 @@ async function* gunzippedMember(source: Source): AsyncGenerator<Uint8Array> {
   try {
     for (;;) {
       const { value } = await reader.read().catch(() => {
+        if (isPadded(tail, finalZeros, size)) return { value: undefined }
         throw new UnreadableFile({ why: 'damaged' })
       })
       if (!value) return
+      size += value.length
       yield value
     }
   } finally {
@@ -97,7 +131,7 @@ async function* gunzippedMember(source: Source): AsyncGenerator<Uint8Array> {
 /** The unpacked bytes, or null if there are more than `limit`. */
 export async function gunzip(bytes: Uint8Array, limit: number): Promise<Uint8Array | null> {
   // The last four bytes state the size of the last member, which allows a quick refusal. In a truncated file they are arbitrary.
-  const stated = bytes.subarray(-4).reduceRight((size, byte) => size * 256 + byte, 0)
+  const stated = readUint32(bytes.subarray(-4))
   if (stated > limit && stated <= bytes.length * MAX_RATIO) return null
   const chunks: Uint8Array[] = []
   let size = 0
