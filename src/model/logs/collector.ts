@@ -216,7 +216,7 @@ export class LogCollector {
       state === undefined ? this.isKilling && !text.includes('TASK_FAILED') : !FAILED_STATES.has(state)
     const isKilled = isExpectedExit || tasks.some((task) => task.isKilled) || text.includes('TASK_KILLED')
     if (isKilled && canResultFromKill(finding)) return
-    const subject = groups['subject'] ?? id
+    const subject = rule.subject ?? groups['subject'] ?? id
     this.hasResentUpdate ||= cause === 'update-unacknowledged'
     if (tasks.length === 0)
       this.findings.addUnattributed(
@@ -242,7 +242,8 @@ export class LogCollector {
   private readStep(rule: LinePattern, groups: Groups, entry: Entry): readonly LoggedTask[] {
     const { step, shows } = rule
     const { line } = entry
-    if (rule.isKill || shows === 'taskHealthy' || shows === 'taskEnded') return this.readAboutTask(rule, groups, entry)
+    if (rule.isKill || rule.skipsKill || shows === 'taskHealthy' || shows === 'taskEnded')
+      return this.readAboutTask(rule, groups, entry)
     if (shows === 'acknowledged') return this.hasResentUpdate ? this.readAboutTask(rule, groups, entry) : []
     if (shows) this.findings.applyRecovery(shows, entry, [])
     if (rule.isContext) this.context = line().text
@@ -275,6 +276,7 @@ export class LogCollector {
     const tasks = id === undefined && this.sandboxTask ? [this.sandboxTask] : this.tasksNamed(id)
     // An executor's line has no id; it is about the task that the same log has started.
     if (rule.shows) this.findings.applyRecovery(rule.shows, { file: entry.file, text: id ?? null }, tasks)
+    if (rule.skipsKill) this.findings.noteKillSkipped(entry.text, tasks)
     if (!rule.isKill) return tasks
     for (const task of tasks) task.isKilled ||= !task.updates.some(({ state }) => FAILED_STATES.has(state))
     this.isKilling ||= rule.program === 'executor'

@@ -73,8 +73,14 @@ const byRank = (a: Finding, b: Finding): number => findingRank(a) - findingRank(
 const endedWithoutFailure = ({ updates }: LoggedTask): boolean =>
   updates.some(({ state }) => isTerminal(state) && !FAILED_STATES.has(state))
 
+/** The paths in a line, without the parts that Marathon's API adds to the id of an app, pod or group. */
+function appIdsIn(text: string): readonly string[] {
+  return (text.match(/\/[\w./-]*\w/g) ?? []).map((path) => path.replace(/^.*?\/v2\/\w+\/*(?=\/)|\/restart$/g, ''))
+}
+
 /** Whether a text names a subject: agent `S1` is not `S10`, and Marathon's instance has the UUID of its task. */
 function mentions(text: string, subject: string): boolean {
+  if (subject.startsWith('/')) return appIdsIn(text).includes(subject)
   const id = MARATHON_ID.exec(subject)?.[2] ?? subject
   for (let at = text.indexOf(id); at >= 0; at = text.indexOf(id, at + 1))
     if (!/\w/.test(text.charAt(at + id.length))) return true
@@ -204,6 +210,16 @@ export class Findings {
         if (isOver) this.recordRecovered(finding)
         return isOver
       })
+    }
+  }
+
+  /** Marathon does not kill an unhealthy task while it is unreachable, so a later check can still end its trouble. */
+  noteKillSkipped(text: string, tasks: readonly LoggedTask[]): void {
+    for (const one of this.unattributed.get('health-check-failed')?.values() ?? [])
+      if (one.subject !== null && mentions(text, one.subject)) one.isFinal = false
+    for (const task of tasks) {
+      task.isKilled = false
+      if (task.finding?.cause === 'health-check-failed') task.finding = { ...task.finding, isFinal: false }
     }
   }
 

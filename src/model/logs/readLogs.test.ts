@@ -180,3 +180,8 @@ describe('logs as people have them', () => {
       expect(looksLikeLog(text)).toBe(false)
   })
 })
+
+it('numbers files of the same name', async () => {
+  const { report: read } = await readLogs(['a', 'a (2)', 'a', 'a'].map((name) => input(Buffer.from('text'), name)))
+  expect(read.files.map(({ name }) => name)).toEqual(['a', 'a (2)', 'a (3)', 'a (4)'])
+})

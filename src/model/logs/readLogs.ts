@@ -71,6 +71,17 @@ export interface ReadLogsResult {
   readonly posted: readonly { readonly file: string; readonly line: number; readonly id: string }[]
 }
 
+/** Numbers files of the same name, so that a quoted line says which one it is from: `stderr`, `stderr (2)`. */
+function withUniqueNames(inputs: readonly Input[]): readonly Input[] {
+  const taken = new Set<string>()
+  return inputs.map((input) => {
+    let { name } = input
+    for (let n = 2; taken.has(name); n += 1) name = `${input.name} (${n})`
+    taken.add(name)
+    return { ...input, name }
+  })
+}
+
 /** The files to read, with those of archives unpacked on first use. */
 async function logInputs(
   inputs: readonly Input[],
@@ -96,7 +107,7 @@ async function logInputs(
       else all.push(...(await (await import('../import/archives.ts')).filesInZip(input)).map(unzipped))
     })
   const logs = all.filter(({ isInside, name }) => !isInside || isLogName(name))
-  return { logs, skipped: all.length - logs.length }
+  return { logs: withUniqueNames(logs), skipped: all.length - logs.length }
 }
 
 /** `onProgress`: the part of the files that was read, 0 to 1. Files past the limit are listed as unreadable. */

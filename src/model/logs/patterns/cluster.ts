@@ -2,21 +2,12 @@
 import { guessedCause, guessedCauseAfter, provenCause, type TroublePattern } from './pattern.ts'
 
 export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
+  // Only the registrar's recovery ends these: masters without a quorum take turns to lead, exit and follow.
   ...provenCause('master-exited', 'master', [
     [
       'Recovery failed: ',
       'master.cpp',
       'Recovery failed: Failed to recover registrar: Failed to perform fetch within 1mins',
-    ],
-    [
-      '(?:Lost leadership|Lost candidacy|Conceded leadership).{0,40}committing suicide',
-      'master.cpp',
-      'Lost leadership... committing suicide!',
-    ],
-    [
-      'Failed to (?:contend: |watch for candidacy|detect the leading master)',
-      'master.cpp',
-      'Failed to contend: Session expired',
     ],
     ['Registrar aborting: ', 'registrar.cpp', 'Registrar aborting: Failed to update registry: version mismatch'],
     [
@@ -28,6 +19,18 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
       'Post-recovery <AGENT_WORD> removal limit exceeded',
       'master.cpp',
       'Post-recovery agent removal limit exceeded! After 10mins',
+    ],
+  ]).map((row) => ({ ...row, subject: 'registrar' })),
+  ...provenCause('master-exited', 'master', [
+    [
+      '(?:Lost leadership|Lost candidacy|Conceded leadership).{0,40}committing suicide',
+      'master.cpp',
+      'Lost leadership... committing suicide!',
+    ],
+    [
+      'Failed to (?:contend: |watch for candidacy|detect the leading master)',
+      'master.cpp',
+      'Failed to contend: Session expired',
     ],
     [
       '(?:--work_dir needed for|Need to specify --quorum for) replicated log',

@@ -21,7 +21,11 @@ export interface LinePattern {
   readonly confirms?: readonly LogCause[]
   /** Whether someone asked for a kill, so that the process's end is no failure. */
   readonly isKill?: true
+  /** Whether Marathon skips the kill of an unhealthy task, which can then become healthy again. */
+  readonly skipsKill?: true
   readonly cause?: LogCause
+  /** A fixed subject, for a pattern without `<SUBJECT>`. */
+  readonly subject?: string
   /** Whether the line only suggests its cause. */
   readonly isGuess?: true
   /** Whether no later line ends this trouble, although others of its cause can be over. */

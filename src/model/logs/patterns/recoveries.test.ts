@@ -9,6 +9,7 @@ const HEALTHY = {
   zookeeperConnected: ['Group process (zookeeper-group(1)@h:5050) connected to ZooKeeper'],
   quorumReached: ['Successfully joined the Paxos group'],
   masterElected: ['Elected as the leading master!'],
+  leaderFound: ['The newly elected leader is master@h:5050 with id M2'],
   registryRead: ['Successfully recovered registrar'],
   offersSent: ['Sending offers [ O1 ] to framework F1 (shop)'],
   schedulerSubscribed: ['Framework registered with F1', "Registered as F1 to master 'm'"],
@@ -39,12 +40,13 @@ const HEALTHY = {
 
 const SUBSCRIBE = "Received SUBSCRIBE call for framework 'shop'"
 
-describe.each(TROUBLE_PATTERNS)('$cause: $example', ({ cause, example, minLines = 1, isFinal }) => {
+describe.each(TROUBLE_PATTERNS)('$cause: $example', ({ cause, example, minLines = 1, isFinal, subject }) => {
   const trouble = [...(cause === 'no-agents' ? [SUBSCRIBE] : []), ...Array(minLines).fill(example)]
   const causeAfter = (...lines) => report([...trouble, ...lines].map((line) => glog('main', line))).cause
   // A refusal in the master's log is not followed by lines of the refused program's own log.
   const ofOtherLogs = /^(?:Refusing \w+ of|Ignoring) /.test(example) ? ['schedulerSubscribed', 'agentRegistered'] : []
-  const enders = isFinal ? [] : ENDED_BY[cause].filter((recovery) => !ofOtherLogs.includes(recovery))
+  const excluded = subject === 'registrar' ? ['leaderFound'] : ofOtherLogs
+  const enders = isFinal ? [] : ENDED_BY[cause].filter((recovery) => !excluded.includes(recovery))
 
   if (enders.length > 0)
     it('is over after each line that ends it', () => {
@@ -136,3 +138,27 @@ it.each([
 ])('reads %s, in both orders', (_, first, second, cause) =>
   expect([report(first, second).cause, report(second, first).cause]).toEqual([cause, cause]),
 )
+
+it.each([
+  ['"PUT /v2/apps/shop HTTP/1.1" 200 9', null],
+  ['"PUT //h:8080/v2/apps//shop?force=true HTTP/1.1" 200 9', null],
+  ['Computed new deployment plan for /shop:', null],
+  ['"PUT /v2/apps/shop-2 HTTP/1.1" 200 9', 'app-refused'],
+  ['Computed new deployment plan for /old/shop:', 'app-refused'],
+])('reads a refused change of /shop before %s', (line, cause) => {
+  for (const request of ['PUT /v2/apps/shop', 'PUT //h/v2/apps//shop?force=false', 'POST /v2/apps/shop/restart'])
+    expect(report([`"${request} HTTP/1.1" 409 9`, line]).cause, request).toBe(cause)
+})
+
+it.each([[], [update('TASK_RUNNING')]])('lets an unhealthy task recover if its kill was skipped', (...before) => {
+  const detected = `Detected unhealthy instance [${ID}] of app [/shop] version [v] on host h`
+  const skipped = `Instance instance [${ID}] on host h is temporarily unreachable. Performing no kill.`
+  const healthy = `Received health result: [Healthy(instance [${ID}],`
+  const causeAfter = (...lines) =>
+    report([...before, ...[detected, skipped, ...lines].map((one) => marathon(one))]).cause
+  expect([causeAfter(), causeAfter(healthy), causeAfter(detected, healthy)]).toEqual([
+    'health-check-failed',
+    null,
+    'health-check-failed',
+  ])
+})

@@ -7,6 +7,7 @@ export type Recovery =
   | 'zookeeperConnected'
   | 'quorumReached'
   | 'masterElected'
+  | 'leaderFound'
   | 'registryRead'
   | 'offersSent'
   | 'schedulerSubscribed'
@@ -31,7 +32,7 @@ const NEVER: readonly Recovery[] = []
 
 /** A pattern with `isFinal` is an exception to its cause: nothing ends it. */
 export const ENDED_BY: Readonly<Record<LogCause, readonly Recovery[]>> = {
-  'master-exited': ['registryRead'],
+  'master-exited': ['registryRead', 'leaderFound'],
   'agent-start-failed': ['agentRecovered', 'agentRegistered'],
   'address-unusable': ['masterElected', 'schedulerSubscribed', 'agentRegistered'],
   'no-leader': ['zookeeperConnected', 'masterElected', 'offersSent', 'schedulerSubscribed', 'agentRegistered'],

@@ -41,6 +41,7 @@ export const STEP_PATTERNS: readonly LinePattern[] = [
   line('executor', '(?:Sending SIGTERM to process tree|Executor asked to shutdown)', { isKill: true }),
   line(null, '(?:Asked to kill|to kill|Processing KILL call for|Killing) task <TASK_OR_INSTANCE>', { isKill: true }),
   line('scheduler', '(?:Send kill request for|Process kill for) <TASK_OR_INSTANCE>', { isKill: true }),
+  line('scheduler', 'Performing no kill(?<=\\[(?<task>[^\\s[\\]]+)\\] on host .{0,400})', { skipsKill: true }),
   line('executor', "Received task health update(?:, healthy: true| for task '(?<task>[^']+)', task is healthy)", {
     shows: 'taskHealthy',
   }),
@@ -76,6 +77,9 @@ export const STEP_PATTERNS: readonly LinePattern[] = [
   line('scheduler', 'No match for:', { step: 3 }),
   line('scheduler', 'Decline with default filter', { step: 3 }),
   line('scheduler', 'POST /v2/(?:apps|pods|groups)\\S* HTTP/[\\d.]+" 20', { step: 4, shows: 'requestAccepted' }),
+  line('scheduler', '(?:POST|PUT) (?:/v2/|//)\\S{0,200}?(?:apps|pods|groups)\\S* HTTP/[\\d.]+" 20', {
+    shows: 'requestAccepted',
+  }),
   line('scheduler', 'Computed new deployment plan', { step: 4, shows: 'requestAccepted' }),
   line('master', 'Processing (?:ACCEPT call|reply) for offers', { step: 6, shows: 'schedulerCalled' }),
   line('scheduler', 'Processing \\w+(?:\\(.{0,2000}\\))? for instance', { step: 6 }),
@@ -87,6 +91,7 @@ export const STEP_PATTERNS: readonly LinePattern[] = [
     { shows: 'acknowledged' },
   ),
   line('master', 'Elected as the leading master', { shows: 'masterElected' }),
+  line('master', 'The newly elected leader is master@', { shows: 'leaderFound' }),
   line('master', 'Successfully recovered registrar', { shows: 'registryRead' }),
   line('master', 'Successfully joined the Paxos group', { shows: 'quorumReached' }),
   line(null, '(?:connected to ZooKeeper|ession establishment complete)', { shows: 'zookeeperConnected' }),
