@@ -25,3 +25,12 @@ it('gives each member of joined files its own stream, wherever the chunks end', 
   })
   await fc.assert(property, { seed: 1, numRuns: 40 })
 })
+
+it('refuses a padded file with a wrong checksum', async () => {
+  const member = gzipSync('a line')
+  const bytes = [...member.fill(1, member.length - 8, member.length - 4), ...Buffer.alloc(20)]
+  const readAll = async () => {
+    for await (const chunk of gunzipped(bytes.map((byte) => Uint8Array.of(byte)))) void chunk
+  }
+  await expect(readAll()).rejects.toThrow('damaged')
+})

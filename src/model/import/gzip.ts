@@ -20,6 +20,7 @@ const PIECE_BYTES = 1 << 14
 /** The highest compression ratio that deflate can reach. */
 const MAX_RATIO = 1032
 
+type ZlibError = { readonly code?: string; readonly cause?: ZlibError }
 type Source = AsyncIterable<Uint8Array> | Iterable<Uint8Array>
 
 const HEADER_BYTES = 10
@@ -115,8 +116,10 @@ async function* gunzippedMember(source: Source): AsyncGenerator<Uint8Array> {
   feed().catch((error: unknown) => writer.abort(error).catch(() => undefined))
   try {
     for (;;) {
-      const { value } = await reader.read().catch(() => {
-        if (isPadded(tail, finalZeros, size)) return { value: undefined }
+      const { value } = await reader.read().catch((error: ZlibError) => {
+        // Node writes ahead, so it may report a wrong checksum only after the zeros.
+        const isCorrupt = (error.cause ?? error).code === 'Z_DATA_ERROR'
+        if (!isCorrupt && isPadded(tail, finalZeros, size)) return { value: undefined }
         throw new UnreadableFile({ why: 'damaged' })
       })
       if (!value) return
