@@ -9,9 +9,6 @@ export const openedLogs = createStore<{ readonly files: readonly LogFileRef[] }>
 /** Opens the log dialog with these files. If the dialog is already open, adds them to the files that it shows. */
 export function openLogs({ panels }: App, files: readonly LogFileRef[]): void {
   const before = panels.getState().dialog?.name === 'logs' ? openedLogs.getState().files : []
-  const uniquelyNamed = files.map((file) =>
-    before.some(({ name }) => name === file.name) ? { ...file, name: `${file.name} (${before.length + 1})` } : file,
-  )
-  openedLogs.setState({ files: [...before, ...uniquelyNamed] })
+  openedLogs.setState({ files: [...before, ...files] })
   openDialog(panels, 'logs')
 }
