@@ -4,6 +4,7 @@
  * protobuf_utils.cpp, createTask; TaskBuilder.scala; PortDiscovery.scala; HealthCheck.scala, toMesos.
  */
 import { asObject, asObjects, asText, type Fields } from '#base/json.ts'
+import { isHostMode } from '#model/marathon/migrate.ts'
 import type { App, PortMapping } from '#model/marathon/shape.ts'
 import type { ContainerInfo, HealthCheckInfo, TaskInfo } from '#model/messages/objects.ts'
 import { omitUndefined } from '#model/scheduler/reader.ts'
@@ -68,12 +69,10 @@ interface Port extends Pick<PortMapping, 'name' | 'protocol' | 'labels' | 'hostP
   readonly containerPort: number
 }
 
-const isHostMode = ({ networks }: App): boolean => networks.every(({ mode }) => mode === 'host')
-
 /** The app's ports with the host ports that a task was given, in their order. */
 function portsOf(app: App, hostPorts: readonly number[]): readonly Port[] {
   const left = [...hostPorts]
-  if (isHostMode(app))
+  if (isHostMode(app.networks))
     return app.portDefinitions.map((one, i) => ({
       ...one,
       networkNames: [],
@@ -87,7 +86,7 @@ function portsOf(app: App, hostPorts: readonly number[]): readonly Port[] {
 }
 
 function scopesOf(app: App, { hostPort, networkNames }: Port): readonly Pairs[] {
-  if (isHostMode(app)) return [{}]
+  if (isHostMode(app.networks)) return [{}]
   if (hostPort !== null) return [{ 'network-scope': 'host' }]
   const names = networkNames.length > 0 ? networkNames : app.networks.flatMap(({ name }) => name ?? [])
   return names.map((name) => ({ 'network-scope': 'container', 'network-name': name }))
@@ -156,7 +155,7 @@ export function appMembers(info: TaskInfo, app: App): Fields {
   return omitUndefined({
     ...members,
     discovery: { ...asObject(members['discovery']), ports: { ports: discoveryPorts(app, ports) } },
-    container: isHostMode(app) ? container : withNetworks(container ?? { type: 'MESOS' }, app, ports),
+    container: isHostMode(app.networks) ? container : withNetworks(container ?? { type: 'MESOS' }, app, ports),
     health_check: healthCheck && { ...healthCheck, ...checkTarget(app, ports) },
   })
 }

@@ -1,5 +1,5 @@
 /** Designs an additional agent with room for all waiting instances, as a scenario defines it. */
-import { type PreparedConstraint, fieldAttribute, attributeText, type Site } from '#model/marathon/constraints.ts'
+import { type PreparedConstraint, fieldAttribute, type Site } from '#model/marathon/constraints.ts'
 import { hostnamesAt } from '#model/marathon/hosts.ts'
 import type { FixKind, FixFacts } from '#model/questions.ts'
 import { formatMilli, quantities } from '#model/resources.ts'
@@ -52,7 +52,7 @@ function valueFor({ field, operator, value }: PreparedConstraint, placed: readon
   const isNamed = operator === 'CLUSTER' || operator === 'IS' || operator === 'LIKE'
   if (isNamed && value !== null && value !== '') return (value.split('|')[0] ?? value).replaceAll(/[()^$\\]|\.\*/g, '')
   const there = operator === 'CLUSTER' && placed[0] ? fieldAttribute(field, placed[0]) : null
-  return there ? attributeText(there) : NEW_VALUE
+  return there ? there.value : NEW_VALUE
 }
 
 interface Traits {

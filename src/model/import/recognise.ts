@@ -55,14 +55,12 @@ function yamlOf(text: string): OtherFormat | null {
   return /^services:\s*$/m.test(top) ? 'compose' : null
 }
 
-const isList = (value: unknown): value is readonly unknown[] => Array.isArray(value)
-
 function objectsIn(value: unknown): readonly ForeignDocument[] | null {
-  return isList(value) && value.every(isPlainObject) ? value : null
+  return Array.isArray(value) && value.every(isPlainObject) ? value : null
 }
 
 export function recognise(value: unknown): Recognised {
-  if (isList(value)) return recogniseList(value)
+  if (Array.isArray(value)) return recogniseList(value)
   if (!isPlainObject(value)) return { kind: 'unknown' }
   return (
     recogniseScenario(value) ?? recogniseCluster(value) ?? recogniseOtherFormat(value) ?? recogniseAppsOrGroup(value)
@@ -110,8 +108,8 @@ const STATE_PARTS = ['get_agents', 'get_frameworks', 'get_tasks', 'get_executors
 function partOf(value: ForeignDocument): ClusterPart | null {
   if (isPlainObject(value['get_state']) || value['type'] === 'GET_STATE') return 'getState'
   if (STATE_PARTS.some((name) => name in value)) return 'getState'
-  if (isList(value['slaves'])) {
-    if (!isList(value['frameworks'])) return 'slaves'
+  if (Array.isArray(value['slaves'])) {
+    if (!Array.isArray(value['frameworks'])) return 'slaves'
     return value['frameworks'].some((framework) => isPlainObject(framework) && 'TASK_RUNNING' in framework)
       ? 'summary'
       : 'state'
@@ -137,9 +135,9 @@ function foreignOf(value: ForeignDocument): OtherFormat | null {
   if (value['kind'] === 'process' && isPlainObject(value['metadata'])) return 'bcs'
   if (isPlainObject(value['services']) && !('id' in value)) return 'compose'
   if (isPlainObject(value['run']) && typeof value['id'] === 'string') return 'job'
-  if (isList(value['containers']) || isPlainObject(value['spec'])) return 'pod'
+  if (Array.isArray(value['containers']) || isPlainObject(value['spec'])) return 'pod'
   if (typeof value['command'] === 'string' && typeof value['name'] === 'string') return 'chronos'
-  return isList(value['tasks']) && !('id' in value) ? 'tasks' : null
+  return Array.isArray(value['tasks']) && !('id' in value) ? 'tasks' : null
 }
 
 const APP_KEYS = ['id', 'cmd', 'args', 'container', 'cpus', 'mem', 'instances', 'portDefinitions'] as const

@@ -124,30 +124,30 @@ export function readBody<T>(
 
 /** Stages 3 to 6: migrates deprecated members, validates and normalises the app. `old`: the app that is replaced. */
 export function validateAndNormalise(raw: RawApp, old: App | null, cluster: ClusterView): Result<App, MarathonError> {
-  const findings = new ValidationErrors()
-  checkDeprecated(raw, findings)
-  if (findings.any) return err(notValid(findings))
+  const errors = new ValidationErrors()
+  checkDeprecated(raw, errors)
+  if (errors.any) return err(notValid(errors))
   const canonical = migrate(raw, cluster.defaultRole, cluster.mesosBridgeName)
   if (!canonical.ok) return canonical
-  checkCanonical(canonical.value, cluster, validRoles(canonical.value.id, old, cluster), findings)
-  if (findings.any) return err(notValid(findings))
+  checkCanonical(canonical.value, cluster, validRoles(canonical.value.id, old, cluster), errors)
+  if (errors.any) return err(notValid(errors))
   const app = normalise(canonical.value, cluster)
   return app.ok ? admit(app.value, old, cluster) : app
 }
 
 /** Stages 5 and 6: validates the normalised app and its place in the group tree, then assigns service ports. */
 function admit(app: App, old: App | null, cluster: ClusterView): Result<App, MarathonError> {
-  const findings = new ValidationErrors()
-  checkDefinition(app, findings)
-  if (findings.any) return err(notValid(findings))
-  checkTree(app, cluster, findings)
+  const errors = new ValidationErrors()
+  checkDefinition(app, errors)
+  if (errors.any) return err(notValid(errors))
+  checkTree(app, cluster, errors)
   if (hasVolumes(app, 'external') || hasVolumes(app, 'csi'))
-    checkSharing([...cluster.apps.filter(({ id }) => id !== app.id), app], findings)
-  if (findings.any) return err(notValid(findings))
+    checkSharing([...cluster.apps.filter(({ id }) => id !== app.id), app], errors)
+  if (errors.any) return err(notValid(errors))
   const assigned = assignServicePorts(app, old, cluster.apps, cluster.servicePorts)
   if (!assigned.ok || old === null) return assigned
-  checkResidentUpdate(old, assigned.value, findings)
-  return findings.any ? err(notValid(findings)) : assigned
+  checkResidentUpdate(old, assigned.value, errors)
+  return errors.any ? err(notValid(errors)) : assigned
 }
 
 /**

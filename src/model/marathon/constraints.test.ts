@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import {
   type Site,
-  attributeText,
   constraintError,
   formatScalar,
   meetsConstraint,
@@ -62,7 +61,7 @@ describe('an attribute', () => {
     ['{b,a}', '{a,b}'],
     ['1.2.3', '1.2.3'],
   ])('%s is %s as text', (text, expected) => {
-    expect(attributeText(parseAttribute(text))).toBe(expected)
+    expect(parseAttribute(text).value).toBe(expected)
   })
 
   it('rounds half to even', () => {

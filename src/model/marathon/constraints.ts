@@ -56,12 +56,8 @@ function isInt(text: string): boolean {
   return WHOLE.test(text) && Number(text) >= -(2 ** 31) && Number(text) < 2 ** 31
 }
 
-/** An agent attribute as Mesos types it. */
-export type Attribute =
-  | { readonly kind: 'scalar'; readonly value: number }
-  | { readonly kind: 'text'; readonly value: string }
-  | { readonly kind: 'ranges'; readonly value: readonly (readonly [number, number])[] }
-  | { readonly kind: 'set'; readonly value: readonly string[] }
+/** An agent attribute, printed as Marathon does before it compares. Ranges and sets count as text. */
+export type Attribute = { readonly kind: 'scalar' | 'text'; readonly value: string }
 
 /** Location of an actual or planned instance. */
 export interface Site {
@@ -77,23 +73,12 @@ const RANGES = /^\[\s*\d+\s*-\s*\d+\s*(?:,\s*\d+\s*-\s*\d+\s*)*\]$/
 /** Parses the value of an entry of an agent's `--attributes`. Source: attributes.cpp, values.cpp. */
 export function parseAttribute(text: string): Attribute {
   const trimmed = text.trim()
-  if (SCALAR.test(trimmed)) return { kind: 'scalar', value: Number(trimmed) }
-  if (RANGES.test(trimmed)) {
-    const ends = (trimmed.match(/\d+/g) ?? []).map(Number)
-    return {
-      kind: 'ranges',
-      value: ends.flatMap((low, index) => (index % 2 === 0 ? [[low, ends[index + 1] ?? low] as const] : [])),
-    }
-  }
-  if (trimmed.startsWith('{') && trimmed.endsWith('}'))
-    return {
-      kind: 'set',
-      value: trimmed
-        .slice(1, -1)
-        .split(',')
-        .map((item) => item.trim()),
-    }
-  return { kind: 'text', value: trimmed }
+  if (SCALAR.test(trimmed)) return { kind: 'scalar', value: formatScalar(Number(trimmed)) }
+  // Ranges lose their spaces and leading zeros.
+  if (RANGES.test(trimmed)) return { kind: 'text', value: trimmed.replace(/\s|\b0+(?=\d)/g, '') }
+  const setItems = /^\{(.*)\}$/s.exec(trimmed)?.[1]?.split(',')
+  const sorted = setItems?.map((item) => item.trim()).sort()
+  return { kind: 'text', value: sorted ? `{${sorted.join(',')}}` : trimmed }
 }
 
 /** Formats a number with at most three decimals, rounded half to even, without trailing zeros. */
@@ -103,21 +88,6 @@ export function formatScalar(value: number): string {
   const rest = milli - below
   const rounded = rest > 0.5 || (rest === 0.5 && below % 2 !== 0) ? below + 1 : below
   return String(rounded / 1000)
-}
-
-export function attributeText(attribute: Attribute): string {
-  switch (attribute.kind) {
-    case 'scalar':
-      return formatScalar(attribute.value)
-    case 'text':
-      return attribute.value
-    case 'ranges':
-      return `[${attribute.value.map(([low, high]) => `${low}-${high}`).join(',')}]`
-    case 'set':
-      return `{${attribute.value.toSorted().join(',')}}`
-    default:
-      return assertNever(attribute)
-  }
 }
 
 /** Value of a constraint's field on an agent; null if the agent lacks it. */
@@ -168,11 +138,8 @@ export function meetsConstraint(
 ): boolean {
   const attribute = fieldAttribute(constraint.field, site)
   if (attribute === null) return constraint.operator === 'UNLIKE'
-  const agentValue = attributeText(attribute)
-  const others = placed.flatMap((other) => {
-    const theirs = fieldAttribute(constraint.field, other)
-    return theirs === null ? [] : [attributeText(theirs)]
-  })
+  const agentValue = attribute.value
+  const others = placed.flatMap((other) => fieldAttribute(constraint.field, other)?.value ?? [])
   const sameValueCount = others.filter((other) => other === agentValue).length
   switch (constraint.operator) {
     case 'UNIQUE':
@@ -197,8 +164,8 @@ export function meetsConstraint(
 }
 
 function isEqual(attribute: Attribute, value: string): boolean {
-  if (attribute.kind !== 'scalar') return attributeText(attribute) === value
-  return SCALAR.test(value) && formatScalar(Number(value)) === formatScalar(attribute.value)
+  if (attribute.kind !== 'scalar') return attribute.value === value
+  return SCALAR.test(value) && formatScalar(Number(value)) === attribute.value
 }
 
 /**

@@ -5,7 +5,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import { addedAgent } from '../scenario/action.ts'
 import type { Scenario } from '../scenario/types.ts'
-import { attributeText, fieldAttribute, meetsConstraint, type PreparedConstraint, type Site } from './constraints.ts'
+import { fieldAttribute, meetsConstraint, type PreparedConstraint, type Site } from './constraints.ts'
 
 /** Host names by agent id, of the agents whose host name is not their id. */
 export type Hosts = ReadonlyMap<string, string>
@@ -67,7 +67,7 @@ export function distinctFieldValues(field: string, sites: readonly Site[], hosts
   const values = sites.map((site) =>
     fieldAttribute(field, { ...site, hostname: hosts.get(site.hostname) ?? site.hostname }),
   )
-  return [...new Set(values.flatMap((value) => (value ? attributeText(value) : [])))]
+  return [...new Set(values.flatMap((attribute) => attribute?.value ?? []))]
 }
 
 /** The constraints that one more instance at `site` would violate. The `hostname` of the given sites is the agent's id. */

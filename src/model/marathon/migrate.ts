@@ -156,7 +156,13 @@ export function updatedContainer(app: RawApp): Container | null {
   return { type: raw.type, docker, portMappings: mappingsOf(raw, app), volumes: raw.volumes, linuxInfo: raw.linuxInfo }
 }
 
-const EMPTY_MESOS: RawContainer = { type: 'MESOS', docker: null, portMappings: null, volumes: [], linuxInfo: null }
+export const EMPTY_MESOS: RawContainer = {
+  type: 'MESOS',
+  docker: null,
+  portMappings: null,
+  volumes: [],
+  linuxInfo: null,
+}
 
 function mappingsOf(raw: RawContainer, app: RawApp): readonly PortMapping[] | null {
   const old = raw.docker?.portMappings ?? null

@@ -4,7 +4,7 @@
  */
 import { type Result, err, ok } from '#base/result.ts'
 import { type MarathonError, refusal } from './errors.ts'
-import { type CanonicalApp, DEFAULT_MAPPINGS, hasVolumes, isHostMode, isMesosLevel } from './migrate.ts'
+import { type CanonicalApp, DEFAULT_MAPPINGS, EMPTY_MESOS, hasVolumes, isHostMode, isMesosLevel } from './migrate.ts'
 import { DEFAULT_DELAY_SECONDS } from './read.ts'
 import type { Settings } from './rulesFeatures.ts'
 import type { App, Container, HealthCheck, Network, UpgradeStrategy } from './shape.ts'
@@ -24,12 +24,15 @@ export function normalise(app: CanonicalApp, settings: Settings): Result<App, Ma
     healthChecks: app.healthChecks.map(dropUnusedCheckFields),
     upgradeStrategy:
       app.upgradeStrategy ?? defaultUpgrade(resident || hasVolumes(app, 'external') || hasVolumes(app, 'csi')),
-    unreachableStrategy:
-      app.unreachableStrategy ?? (resident ? 'disabled' : { inactiveAfterSeconds: 0, expungeAfterSeconds: 0 }),
+    unreachableStrategy: app.unreachableStrategy ?? defaultUnreachable(resident),
   })
 }
 
-function defaultUpgrade(hasVolume: boolean): UpgradeStrategy {
+export function defaultUnreachable(isResident: boolean): App['unreachableStrategy'] {
+  return isResident ? 'disabled' : { inactiveAfterSeconds: 0, expungeAfterSeconds: 0 }
+}
+
+export function defaultUpgrade(hasVolume: boolean): UpgradeStrategy {
   return hasVolume
     ? { maximumOverCapacity: 0, minimumHealthCapacity: 0.5 }
     : { maximumOverCapacity: 1, minimumHealthCapacity: 1 }
@@ -45,13 +48,7 @@ function nameNetworks(networks: readonly Network[], settings: Settings): readonl
 /** Adds the implicit container outside host mode; in bridge mode every port is mapped to the host. */
 function completeContainer(container: Container | null, networks: readonly Network[]): Container | null {
   if (isHostMode(networks)) return container
-  const { portMappings, ...rest } = container ?? {
-    type: 'MESOS',
-    docker: null,
-    portMappings: DEFAULT_MAPPINGS,
-    volumes: [],
-    linuxInfo: null,
-  }
+  const { portMappings, ...rest } = container ?? { ...EMPTY_MESOS, portMappings: DEFAULT_MAPPINGS }
   const bridged = networks.some(({ mode }) => mode === 'container/bridge')
   const mappings = (portMappings ?? []).map((each) => (bridged ? { ...each, hostPort: each.hostPort ?? 0 } : each))
   return { ...rest, portMappings: mappings }

@@ -8,6 +8,7 @@ import { withoutNulls } from '../scheduler/reader.ts'
 import { type ClusterView, EMPTY_CLUSTER, validateAndNormalise, parseApp, readBody } from './answer.ts'
 import { ValidationErrors, type MarathonError, notValid } from './errors.ts'
 import type { Json } from './jsonText.ts'
+import { defaultUnreachable, defaultUpgrade } from './normalise.ts'
 import { isPodDocument } from './podDocument.ts'
 import { readApp } from './read.ts'
 import { type Pod, type PodResources, readPod } from './readPod.ts'
@@ -32,17 +33,9 @@ function withHostPorts(pod: Pod): Pod {
   return { ...pod, containers }
 }
 
-const RESIDENT_DEFAULTS = {
-  upgrade: { minimumHealthCapacity: 0.5, maximumOverCapacity: 0 },
-  unreachableStrategy: 'disabled',
-} as const
-const OTHER_DEFAULTS = {
-  upgrade: { minimumHealthCapacity: 1, maximumOverCapacity: 1 },
-  unreachableStrategy: { inactiveAfterSeconds: 0, expungeAfterSeconds: 0 },
-} as const
-
 function normalised(pod: Pod, { defaultNetworkName }: ClusterView): Pod {
-  const defaults = isResidentPod(pod) ? RESIDENT_DEFAULTS : OTHER_DEFAULTS
+  const isResident = isResidentPod(pod)
+  const { minimumHealthCapacity, maximumOverCapacity } = defaultUpgrade(isResident)
   const { networks, scheduling } = pod
   return {
     ...withHostPorts(pod),
@@ -51,8 +44,8 @@ function normalised(pod: Pod, { defaultNetworkName }: ClusterView): Pod {
     ),
     scheduling: {
       ...scheduling,
-      upgrade: scheduling.upgrade ?? defaults.upgrade,
-      unreachableStrategy: scheduling.unreachableStrategy ?? defaults.unreachableStrategy,
+      upgrade: scheduling.upgrade ?? { minimumHealthCapacity, maximumOverCapacity },
+      unreachableStrategy: scheduling.unreachableStrategy ?? defaultUnreachable(isResident),
     },
   }
 }
@@ -141,9 +134,9 @@ export function parsePod(
 ): Result<App, MarathonError> {
   const read = readBody(document, readPod)
   if (!read.ok) return read
-  const findings = new ValidationErrors()
-  checkPod(read.value.pod, cluster, findings)
-  if (findings.any) return err(notValid(findings))
+  const errors = new ValidationErrors()
+  checkPod(read.value.pod, cluster, errors)
+  if (errors.any) return err(notValid(errors))
   const pod = normalised(read.value.pod, cluster)
   const raw = readApp(sharedMembers(pod))
   // Only the old role counts here: the rules for updates of a resident pod are not those of an app.
@@ -151,10 +144,10 @@ export function parsePod(
   const shared = raw.ok ? validateAndNormalise(raw.value, before, { ...cluster, apps: [], groups: [], pods: [] }) : raw
   if (!shared.ok) return shared
   const spec = runSpecOf(shared.value, pod, read.value.instances)
-  if (isResidentPod(pod)) checkResidentRole(spec.role, isForced ? null : (old?.role ?? null), findings)
-  if (!findings.any) checkPodInTree(spec.id, cluster, findings)
-  if (old && !findings.any) checkPodUpdate(old, spec, findings)
-  return findings.any ? err(notValid(findings)) : ok(spec)
+  if (isResidentPod(pod)) checkResidentRole(spec.role, isForced ? null : (old?.role ?? null), errors)
+  if (!errors.any) checkPodInTree(spec.id, cluster, errors)
+  if (old && !errors.any) checkPodUpdate(old, spec, errors)
+  return errors.any ? err(notValid(errors)) : ok(spec)
 }
 
 /** Parses a new pod or app, whichever the document is. */

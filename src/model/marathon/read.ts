@@ -108,8 +108,8 @@ const unreachableTimes = object({
 })
 
 /** Any text means disabled: the generated union type does not check the value. */
-export const unreachableStrategy: Reader<'disabled' | Read<typeof unreachableTimes>> = (value, at, findings) =>
-  typeof value === 'string' ? 'disabled' : unreachableTimes(value, at, findings)
+export const unreachableStrategy: Reader<'disabled' | Read<typeof unreachableTimes>> = (value, at, errors) =>
+  typeof value === 'string' ? 'disabled' : unreachableTimes(value, at, errors)
 
 const resourceLimit = either(anyText, double({}))
 export const resourceLimits = object({
@@ -134,8 +134,8 @@ export function isTimeText(value: string): boolean {
   return ISO_TIME.test(value) && !Number.isNaN(Date.parse(value))
 }
 
-export const time: Reader<string> = (value, at, findings) =>
-  typeof value === 'string' && isTimeText(value) ? value : reportError(findings, at, 'error.expected.date.isoformat')
+export const time: Reader<string> = (value, at, errors) =>
+  typeof value === 'string' && isTimeText(value) ? value : reportError(errors, at, 'error.expected.date.isoformat')
 
 const pathId = text({ min: 1, pattern: isPathText })
 
@@ -196,9 +196,9 @@ export const updateDocument = converted(
 )
 
 export function readWith<T>(reader: Reader<T>, json: Json): Result<T, MarathonError> {
-  const findings = new ValidationErrors()
-  const found = reader(json, '', findings)
-  return found === undefined ? err(invalidJson(findings)) : ok(found)
+  const errors = new ValidationErrors()
+  const found = reader(json, '', errors)
+  return found === undefined ? err(invalidJson(errors)) : ok(found)
 }
 
 /** Parses a partial document, in which every member may be absent. */
@@ -228,7 +228,7 @@ export interface GroupUpdate {
 const groupDocument: Reader<GroupUpdate> = object({
   id: optional(pathId),
   apps: optional(list(appDocument)),
-  groups: optional(list((value, at, findings) => groupDocument(value, at, findings))),
+  groups: optional(list((value, at, errors) => groupDocument(value, at, errors))),
   dependencies: optional(set(anyText)),
   scaleBy: optional(amount),
 })

@@ -59,10 +59,10 @@ const httpCheck = object({
 const tcpCheck = object({ endpoint: name })
 const commandCheck = object({ command: app.command })
 
+const PROBES = { http: optional(httpCheck), tcp: optional(tcpCheck), exec: optional(commandCheck) }
+
 const healthCheck = object({
-  http: optional(httpCheck),
-  tcp: optional(tcpCheck),
-  exec: optional(commandCheck),
+  ...PROBES,
   gracePeriodSeconds: withDefault(count, 300),
   intervalSeconds: withDefault(count, 60),
   maxConsecutiveFailures: withDefault(count, 3),
@@ -72,9 +72,7 @@ const healthCheck = object({
 
 /** A check whose result Marathon only reports. */
 const check = object({
-  http: optional(httpCheck),
-  tcp: optional(tcpCheck),
-  exec: optional(commandCheck),
+  ...PROBES,
   intervalSeconds: withDefault(int({}), 60),
   timeoutSeconds: withDefault(int({}), 20),
   delaySeconds: withDefault(int({}), 15),
@@ -174,9 +172,9 @@ const scheduling = object({
 const fixedScaling = object({ instances: withDefault(count, 1) })
 
 /** `kind` tells the kinds of scaling apart, although there is only one. Source: ObjectVisitor.scala. */
-const scaling: Reader<number> = (value, at, findings) => {
-  const instances = fixedScaling(value, at, findings)?.instances
-  return isObject(value) && value['kind'] === 'fixed' ? instances : reportError(findings, at, 'expected one of (fixed)')
+const scaling: Reader<number> = (value, at, errors) => {
+  const instances = fixedScaling(value, at, errors)?.instances
+  return isObject(value) && value['kind'] === 'fixed' ? instances : reportError(errors, at, 'expected one of (fixed)')
 }
 
 const members = object({

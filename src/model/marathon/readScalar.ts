@@ -1,5 +1,5 @@
 /** Readers of texts, numbers and words, with the error keys of play-json. */
-import type { ValidationErrors } from './errors.ts'
+import type { ValidationErrors } from './violations.ts'
 import { reportError, type Reader } from './reader.ts'
 
 export interface TextLimits {
@@ -16,27 +16,27 @@ export interface NumberLimits {
 export const anyText: Reader<string> = text({})
 
 export function text(limits: TextLimits): Reader<string> {
-  return (value, path, findings) => {
-    if (typeof value !== 'string') return reportError(findings, path, 'error.expected.jsstring')
-    const errors = [
+  return (value, path, errors) => {
+    if (typeof value !== 'string') return reportError(errors, path, 'error.expected.jsstring')
+    const violations = [
       limits.min !== undefined && value.length < limits.min ? 'error.minLength' : null,
       limits.max !== undefined && value.length > limits.max ? 'error.maxLength' : null,
       limits.pattern !== undefined && !limits.pattern(value) ? 'error.pattern' : null,
     ].filter((error) => error !== null)
-    for (const error of errors) findings.add(path, error)
-    return errors.length === 0 ? value : undefined
+    for (const error of violations) errors.add(path, error)
+    return violations.length === 0 ? value : undefined
   }
 }
 
-export const bool: Reader<boolean> = (value, path, findings) =>
-  typeof value === 'boolean' ? value : reportError(findings, path, 'error.expected.jsboolean')
+export const bool: Reader<boolean> = (value, path, errors) =>
+  typeof value === 'boolean' ? value : reportError(errors, path, 'error.expected.jsboolean')
 
 /** Reader for a finite double; infinite values could not be printed again. */
 export function double(limits: NumberLimits): Reader<number> {
-  return (value, path, findings) => {
+  return (value, path, errors) => {
     if (typeof value !== 'number' || !Number.isFinite(value))
-      return reportError(findings, path, 'error.expected.jsnumber')
-    return limited(value, limits, path, findings)
+      return reportError(errors, path, 'error.expected.jsnumber')
+    return limited(value, limits, path, errors)
   }
 }
 
@@ -51,25 +51,25 @@ export function long(limits: NumberLimits): Reader<number> {
 }
 
 function whole(limits: NumberLimits, largest: number, error: string): Reader<number> {
-  return (value, path, findings) => {
-    if (typeof value !== 'number') return reportError(findings, path, 'error.expected.jsnumber')
-    if (!Number.isInteger(value) || value > largest || value < -largest - 1) return reportError(findings, path, error)
-    return limited(value, limits, path, findings)
+  return (value, path, errors) => {
+    if (typeof value !== 'number') return reportError(errors, path, 'error.expected.jsnumber')
+    if (!Number.isInteger(value) || value > largest || value < -largest - 1) return reportError(errors, path, error)
+    return limited(value, limits, path, errors)
   }
 }
 
-function limited(value: number, limits: NumberLimits, path: string, findings: ValidationErrors): number | undefined {
-  if (limits.min !== undefined && value < limits.min) return reportError(findings, path, 'error.min')
-  if (limits.max !== undefined && value > limits.max) return reportError(findings, path, 'error.max')
+function limited(value: number, limits: NumberLimits, path: string, errors: ValidationErrors): number | undefined {
+  if (limits.min !== undefined && value < limits.min) return reportError(errors, path, 'error.min')
+  if (limits.max !== undefined && value > limits.max) return reportError(errors, path, 'error.max')
   return value
 }
 
 /** Reader for one of these words in any case. Source: EnumVisitor.scala. */
 export function enumValue<T extends string>(...words: readonly T[]): Reader<T> {
-  return (value, path, findings) => {
+  return (value, path, errors) => {
     const found =
       typeof value === 'string' ? words.find((each) => each.toLowerCase() === value.toLowerCase()) : undefined
-    return found ?? reportError(findings, path, 'error.unknown.enum.literal')
+    return found ?? reportError(errors, path, 'error.unknown.enum.literal')
   }
 }
 

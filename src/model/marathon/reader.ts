@@ -6,15 +6,15 @@
 import { ValidationErrors } from './errors.ts'
 import { type Json, isObject } from './jsonText.ts'
 
-export type Reader<T> = (value: Json, path: string, findings: ValidationErrors) => T | undefined
+export type Reader<T> = (value: Json, path: string, errors: ValidationErrors) => T | undefined
 
 /** Type of the values that a reader returns. */
 export type Read<R> = R extends Reader<infer T> ? T : never
 
 export function list<T>(item: Reader<T>): Reader<readonly T[]> {
-  return (value, path, findings) => {
-    if (!Array.isArray(value)) return reportError(findings, path, 'error.expected.jsarray')
-    const items = value.map((each: Json, index) => item(each, `${path}(${index})`, findings))
+  return (value, path, errors) => {
+    if (!Array.isArray(value)) return reportError(errors, path, 'error.expected.jsarray')
+    const items = value.map((each: Json, index) => item(each, `${path}(${index})`, errors))
     const good = items.filter((each) => each !== undefined)
     return good.length === items.length ? good : undefined
   }
@@ -23,23 +23,23 @@ export function list<T>(item: Reader<T>): Reader<readonly T[]> {
 /** Reader for a list without duplicates. */
 export function set<T>(item: Reader<T>): Reader<readonly T[]> {
   const all = list(item)
-  return (value, path, findings) => {
-    const items = all(value, path, findings)
+  return (value, path, errors) => {
+    const items = all(value, path, errors)
     return items && [...new Map(items.map((each) => [JSON.stringify(each), each])).values()]
   }
 }
 
 export function notEmpty<T>(reader: Reader<readonly T[]>): Reader<readonly T[]> {
-  return (value, path, findings) => {
-    const items = reader(value, path, findings)
-    return items?.length === 0 ? reportError(findings, path, 'error.minLength') : items
+  return (value, path, errors) => {
+    const items = reader(value, path, errors)
+    return items?.length === 0 ? reportError(errors, path, 'error.minLength') : items
   }
 }
 
 export function record<T>(item: Reader<T>): Reader<Readonly<Record<string, T>>> {
-  return (value, path, findings) => {
-    if (!isObject(value)) return reportError(findings, path, 'error.expected.jsobject')
-    const entries = Object.entries(value).map(([key, each]) => [key, item(each, `${path}/${key}`, findings)] as const)
+  return (value, path, errors) => {
+    if (!isObject(value)) return reportError(errors, path, 'error.expected.jsobject')
+    const entries = Object.entries(value).map(([key, each]) => [key, item(each, `${path}/${key}`, errors)] as const)
     const good = entries.filter((entry): entry is readonly [string, T] => entry[1] !== undefined)
     return good.length === entries.length ? Object.fromEntries(good) : undefined
   }
@@ -47,25 +47,25 @@ export function record<T>(item: Reader<T>): Reader<Readonly<Record<string, T>>> 
 
 /** Uses the first reader that succeeds. If none does, the errors are those of the last one. */
 export function either<T extends readonly unknown[]>(...readers: { [K in keyof T]: Reader<T[K]> }): Reader<T[number]> {
-  return (value, path, findings) => {
+  return (value, path, errors) => {
     for (const reader of readers.slice(0, -1)) {
       const found = reader(value, path, new ValidationErrors())
       if (found !== undefined) return found
     }
-    return readers.at(-1)?.(value, path, findings)
+    return readers.at(-1)?.(value, path, errors)
   }
 }
 
 /** Reports an error. */
-export function reportError(findings: ValidationErrors, path: string, error: string): undefined {
-  findings.add(path, error)
+export function reportError(errors: ValidationErrors, path: string, error: string): undefined {
+  errors.add(path, error)
   return undefined
 }
 
 /** A reader whose value is converted if it succeeds. */
 export function converted<T, U>(reader: Reader<T>, convert: (value: T) => U): Reader<U> {
-  return (value, path, findings) => {
-    const found = reader(value, path, findings)
+  return (value, path, errors) => {
+    const found = reader(value, path, errors)
     return found === undefined ? undefined : convert(found)
   }
 }
@@ -96,16 +96,13 @@ function undefinedOn(name: string, value: Json): string {
  */
 export function object<M extends Members>(members: M, missing = undefinedOn): Reader<Values<M>> {
   const entries = Object.entries(members)
-  return (value, path, findings) => {
+  return (value, path, errors) => {
     const read = entries.map(([name, member]) => {
       const given = isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined
       const at = `${path}/${name}`
       if (typeof member === 'function')
-        return [
-          name,
-          given === undefined ? reportError(findings, at, missing(name, value)) : member(given, at, findings),
-        ]
-      return [name, given === undefined || given === null ? member.otherwise : member.reader(given, at, findings)]
+        return [name, given === undefined ? reportError(errors, at, missing(name, value)) : member(given, at, errors)]
+      return [name, given === undefined || given === null ? member.otherwise : member.reader(given, at, errors)]
     })
     return read.every(([, each]) => each !== undefined) ? Object.fromEntries(read) : undefined
   }
@@ -117,6 +114,6 @@ export function object<M extends Members>(members: M, missing = undefinedOn): Re
  */
 export function strictObject<M extends Members>(members: M): Reader<Values<M>> {
   const reader = object(members, () => 'error.path.missing')
-  return (value, path, findings) =>
-    isObject(value) ? reader(value, path, findings) : reportError(findings, path, 'error.expected.jsobject')
+  return (value, path, errors) =>
+    isObject(value) ? reader(value, path, errors) : reportError(errors, path, 'error.expected.jsobject')
 }

@@ -19,48 +19,48 @@ export function checkCanonical(
   app: CanonicalApp,
   settings: Settings,
   validRoles: readonly string[],
-  findings: ValidationErrors,
+  errors: ValidationErrors,
 ): void {
-  checkContainer(app, settings, findings)
-  checkDefinitions(app.portDefinitions, findings)
-  checkCommand(app, findings)
-  checkHealth(app, findings)
-  app.fetch.forEach(({ uri }, index) => findings.demand(isUri(uri), `/fetch(${index})/uri`, 'URI has invalid syntax.'))
-  checkSecrets(app.secrets, settings, findings)
-  checkEnvironment(app.env, app.secrets, '/env', settings, findings)
-  checkRoles(app, validRoles, findings)
-  checkGpus(app, settings, findings)
-  checkMigration(app, findings)
-  checkReadiness(app, findings)
-  checkUpgrade(app, findings)
-  checkResident(app, findings)
-  checkDvdiApp(app, findings)
-  checkLimits(app, '', findings)
+  checkContainer(app, settings, errors)
+  checkDefinitions(app.portDefinitions, errors)
+  checkCommand(app, errors)
+  checkHealth(app, errors)
+  app.fetch.forEach(({ uri }, index) => errors.demand(isUri(uri), `/fetch(${index})/uri`, 'URI has invalid syntax.'))
+  checkSecrets(app.secrets, settings, errors)
+  checkEnvironment(app.env, app.secrets, '/env', settings, errors)
+  checkRoles(app, validRoles, errors)
+  checkGpus(app, settings, errors)
+  checkMigration(app, errors)
+  checkReadiness(app, errors)
+  checkUpgrade(app, errors)
+  checkResident(app, errors)
+  checkDvdiApp(app, errors)
+  checkLimits(app, '', errors)
   app.constraints.forEach((constraint, index) => {
     const error = constraintError(constraint)
-    if (error !== null) findings.add(`/constraints(${index})`, error)
+    if (error !== null) errors.add(`/constraints(${index})`, error)
   })
-  checkNetworks(app.networks, settings, findings)
-  checkPath(app.id, '/id', findings)
-  app.dependencies.forEach((path, index) => checkPath(path, `/dependencies(${index})`, findings))
-  findings.demand(app.id !== '/', '/id', 'Path must contain at least one path element')
-  findings.demand(app.id !== '/', '/', 'must not be root')
+  checkNetworks(app.networks, settings, errors)
+  checkPath(app.id, '/id', errors)
+  app.dependencies.forEach((path, index) => checkPath(path, `/dependencies(${index})`, errors))
+  errors.demand(app.id !== '/', '/id', 'Path must contain at least one path element')
+  errors.demand(app.id !== '/', '/', 'must not be root')
 }
 
-function checkCommand(app: CanonicalApp, findings: ValidationErrors): void {
+function checkCommand(app: CanonicalApp, errors: ValidationErrors): void {
   const cmd = app.cmd !== null
   const args = app.args.length > 0
   const image = app.container?.docker !== undefined && app.container.docker !== null
-  findings.demand(
+  errors.demand(
     cmd !== args || (!cmd && !args && image),
     '/',
     "AppDefinition must either contain one of 'cmd' or 'args', and/or a 'container'.",
   )
-  findings.demand(app.cmd === null || app.cmd.length > 1, '/', 'must not be an empty string')
+  errors.demand(app.cmd === null || app.cmd.length > 1, '/', 'must not be an empty string')
   const docker = app.container?.type === 'DOCKER'
-  findings.demand(app.check === null || !docker, '/', "AppDefinition must not use 'checks' if using docker")
+  errors.demand(app.check === null || !docker, '/', "AppDefinition must not use 'checks' if using docker")
   const networks = app.networks.filter(({ mode }) => mode === 'container').length
-  findings.demand(
+  errors.demand(
     !docker || networks <= 1,
     '/',
     'may only specify a single container network when using the Docker container engine',
@@ -69,12 +69,12 @@ function checkCommand(app: CanonicalApp, findings: ValidationErrors): void {
 
 const NO_SUCH_PORT = 'Health check port indices must address an element of the ports array or container port mappings.'
 
-function checkHealth(app: CanonicalApp, findings: ValidationErrors): void {
+function checkHealth(app: CanonicalApp, errors: ValidationErrors): void {
   const ports = (app.container?.portMappings ?? app.portDefinitions ?? []).length
   app.healthChecks.forEach((check, index) => {
-    findings.demand(isMesosLevel(check) || hasPort(check, ports), `/healthChecks(${index})`, NO_SUCH_PORT)
+    errors.demand(isMesosLevel(check) || hasPort(check, ports), `/healthChecks(${index})`, NO_SUCH_PORT)
     const mesosPort = check.protocol.startsWith('MESOS_') && app.container?.type === 'DOCKER'
-    findings.demand(
+    errors.demand(
       check.ipProtocol === 'IPv4' || mesosPort,
       `/healthChecks(${index})`,
       'IPv6 can only be used for container type DOCKER and Mesos http/https/tcp health checks',
@@ -82,7 +82,7 @@ function checkHealth(app: CanonicalApp, findings: ValidationErrors): void {
   })
   // A check with a command is not counted, because older versions allowed several of them.
   const byMesos = app.healthChecks.filter((check) => check.command === null && isMesosLevel(check))
-  findings.demand(byMesos.length <= 1, '/', 'AppDefinition can contain at most one Mesos health check')
+  errors.demand(byMesos.length <= 1, '/', 'AppDefinition can contain at most one Mesos health check')
 }
 
 function hasPort(check: HealthCheck, ports: number): boolean {
@@ -90,15 +90,15 @@ function hasPort(check: HealthCheck, ports: number): boolean {
   return check.portIndex === null ? check.port !== null || ports === 1 : check.portIndex < ports
 }
 
-function demandNames(members: object, path: string, findings: ValidationErrors): void {
+function demandNames(members: object, path: string, errors: ValidationErrors): void {
   Object.keys(members).forEach((name, index) =>
-    findings.demand(name !== '', `${path}/keys(${index})`, 'must not be empty'),
+    errors.demand(name !== '', `${path}/keys(${index})`, 'must not be empty'),
   )
 }
 
-export function checkSecrets(secrets: App['secrets'], settings: Settings, findings: ValidationErrors): void {
-  if (settings.features.has('secrets')) return demandNames(secrets, '/secrets', findings)
-  if (Object.keys(secrets).length > 0) demandSecrets(settings, '/secrets', findings)
+export function checkSecrets(secrets: App['secrets'], settings: Settings, errors: ValidationErrors): void {
+  if (settings.features.has('secrets')) return demandNames(secrets, '/secrets', errors)
+  if (Object.keys(secrets).length > 0) demandSecrets(settings, '/secrets', errors)
 }
 
 export function checkEnvironment(
@@ -106,70 +106,66 @@ export function checkEnvironment(
   secrets: App['secrets'],
   path: string,
   settings: Settings,
-  findings: ValidationErrors,
+  errors: ValidationErrors,
 ): void {
-  demandNames(env, path, findings)
+  demandNames(env, path, errors)
   const references = Object.entries(env).filter(([, value]) => typeof value !== 'string')
-  findings.demand(
+  errors.demand(
     settings.features.has('secrets') || references.length === 0,
     path,
     'use of secret-references in the environment requires the secrets feature to be enabled',
   )
   for (const [name, value] of references) {
     const known = typeof value === 'string' || Object.hasOwn(secrets, value.secret)
-    findings.demand(known, `${path}/${name}/secret`, 'references an undefined secret')
+    errors.demand(known, `${path}/${name}/secret`, 'references an undefined secret')
   }
 }
 
-function checkRoles(app: CanonicalApp, validRoles: readonly string[], findings: ValidationErrors): void {
-  findings.demand(
-    validRoles.includes(app.role),
-    '/role',
-    `got ${app.role}, expected one of: [${validRoles.join(', ')}]`,
-  )
+function checkRoles(app: CanonicalApp, validRoles: readonly string[], errors: ValidationErrors): void {
+  errors.demand(validRoles.includes(app.role), '/role', `got ${app.role}, expected one of: [${validRoles.join(', ')}]`)
   if (app.acceptedResourceRoles === null) return
   const path = '/acceptedResourceRoles'
-  findings.demand(app.acceptedResourceRoles.length > 0, path, 'must not be empty')
-  findings.demand(
+  errors.demand(app.acceptedResourceRoles.length > 0, path, 'must not be empty')
+  errors.demand(
     !hasVolumes(app, 'persistent') || app.acceptedResourceRoles.join() === '*',
     path,
     'A resident app must have `acceptedResourceRoles = ["*"]`.',
   )
   const allowed = [...new Set(['*', app.role])]
-  findings.demand(
+  errors.demand(
     app.acceptedResourceRoles.every((role) => allowed.includes(role)),
     path,
     `acceptedResourceRoles can only contain ${allowed.join(' and ')}`,
   )
 }
 
-function checkGpus(app: CanonicalApp, settings: Settings, findings: ValidationErrors): void {
+function checkGpus(app: CanonicalApp, settings: Settings, errors: ValidationErrors): void {
   if (app.gpus === 0) return
-  findings.demand(app.container?.type !== 'DOCKER', '/', 'GPU resources only work with the Mesos containerizer')
-  demandFeature('gpu_resources', settings, '/', findings)
+  errors.demand(app.container?.type !== 'DOCKER', '/', 'GPU resources only work with the Mesos containerizer')
+  demandFeature('gpu_resources', settings, '/', errors)
 }
 
-function checkMigration(app: CanonicalApp, findings: ValidationErrors): void {
+function checkMigration(app: CanonicalApp, errors: ValidationErrors): void {
   const label = (name: string) => (Object.hasOwn(app.labels, name) ? (app.labels[name] ?? '') : '')
   const version = label('DCOS_MIGRATION_API_VERSION')
   const complete =
     version === 'v1' && label('DCOS_PACKAGE_FRAMEWORK_NAME') !== '' && label('DCOS_MIGRATION_API_PATH') !== ''
-  findings.demand(
+  errors.demand(
     version === '' || complete,
     '/',
     'DCOS_PACKAGE_FRAMEWORK_NAME and DCOS_MIGRATION_API_PATH must be defined when using DCOS_MIGRATION_API_VERSION',
   )
 }
 
-function checkReadiness(app: CanonicalApp, findings: ValidationErrors): void {
+function checkReadiness(app: CanonicalApp, errors: ValidationErrors): void {
   const count = app.readinessChecks.length
-  findings.demand(count <= 1, '/readinessChecks/size', `got ${count}, expected 1 or less`)
+  errors.demand(count <= 1, '/readinessChecks/size', `got ${count}, expected 1 or less`)
   const ports = app.container?.portMappings ?? app.portDefinitions ?? []
   app.readinessChecks.forEach((check: ReadinessCheck, index) => {
     const path = `/readinessChecks(${index})`
     const known = ports.some(({ name }) => name === check.portName)
-    findings.demand(known, `${path}/portName`, `No port definition reference for portName ${check.portName}`)
-    findings.demand(
+    errors.demand(known, `${path}/portName`, `No port definition reference for portName ${check.portName}`)
+    errors.demand(
       check.timeoutSeconds < check.intervalSeconds,
       `${path}/timeoutSeconds`,
       `got ${check.timeoutSeconds}, expected less than ${check.intervalSeconds}`,
@@ -181,47 +177,47 @@ export function isSingleInstance(labels: Readonly<Record<string, string>>): bool
   return Object.hasOwn(labels, 'MARATHON_SINGLE_INSTANCE_APP') && labels['MARATHON_SINGLE_INSTANCE_APP'] === 'true'
 }
 
-function checkUpgrade(app: CanonicalApp, findings: ValidationErrors): void {
+function checkUpgrade(app: CanonicalApp, errors: ValidationErrors): void {
   const single = isSingleInstance(app.labels)
-  findings.demand(!single || app.instances <= 1, '/', 'Single instance app may only have one instance')
+  errors.demand(!single || app.instances <= 1, '/', 'Single instance app may only have one instance')
   if (app.upgradeStrategy === null) return
   const { minimumHealthCapacity, maximumOverCapacity } = app.upgradeStrategy
   const zero = (value: number, name: string) =>
-    findings.demand(value === 0, `/upgradeStrategy/${name}`, `got ${javaDouble(value)}, expected 0.0`)
+    errors.demand(value === 0, `/upgradeStrategy/${name}`, `got ${javaDouble(value)}, expected 0.0`)
   if (single) zero(minimumHealthCapacity, 'minimumHealthCapacity')
   if (single || hasVolumes(app, 'persistent')) zero(maximumOverCapacity, 'maximumOverCapacity')
 }
 
-function checkResident(app: CanonicalApp, findings: ValidationErrors): void {
+function checkResident(app: CanonicalApp, errors: ValidationErrors): void {
   const enabled = app.unreachableStrategy !== null && app.unreachableStrategy !== 'disabled'
   const bad = hasVolumes(app, 'persistent') && enabled
-  findings.demand(!bad, '/', 'unreachableStrategy must be disabled for resident tasks')
+  errors.demand(!bad, '/', 'unreachableStrategy must be disabled for resident tasks')
 }
 
 /** `at`: path of the app, or of a pod's container. */
 export function checkLimits(
   app: Pick<App, 'cpus' | 'mem' | 'resourceLimits'>,
   at: string,
-  findings: ValidationErrors,
+  errors: ValidationErrors,
 ): void {
   for (const name of ['cpus', 'mem'] as const) {
     const limit = app.resourceLimits?.[name] ?? null
     const path = `${at}/resourceLimits/${name}`
     if (typeof limit === 'string') {
       const message = `'${limit}' is an invalid resource limit. It must be 'unlimited' or a number`
-      findings.demand(limit === 'unlimited', path, message)
+      errors.demand(limit === 'unlimited', path, message)
     } else if (limit !== null) {
       const message = `resource limit must be greater than or equal to requested resource (${javaDouble(app[name])})`
-      findings.demand(limit >= app[name], path, message)
+      errors.demand(limit >= app[name], path, message)
     }
   }
 }
 
-function checkPath(path: string, at: string, findings: ValidationErrors): void {
+function checkPath(path: string, at: string, errors: ValidationErrors): void {
   const parts = segments(path)
-  findings.demand(parts.every(isSegment), at, `must fully match regular expression '${SEGMENT_PATTERN}'`)
+  errors.demand(parts.every(isSegment), at, `must fully match regular expression '${SEGMENT_PATTERN}'`)
   const last = parts.at(-1) ?? ''
-  findings.demand(
+  errors.demand(
     !(RESERVED_SEGMENTS as readonly string[]).includes(last),
     at,
     `must not end with any of the following reserved keywords: ${RESERVED_SEGMENTS.join(', ')}`,
@@ -229,23 +225,23 @@ function checkPath(path: string, at: string, findings: ValidationErrors): void {
 }
 
 /** Stage 5: rules for the finished app. Source: AppDefinition.scala, UnreachableStrategy.scala. */
-export function checkDefinition(app: App, findings: ValidationErrors): void {
+export function checkDefinition(app: App, errors: ValidationErrors): void {
   // Stage 4 tests only the ports of Marathon's own checks; this stage also tests those of Mesos (portIndexIsValid).
   const ports = (app.container?.portMappings ?? app.portDefinitions ?? []).length
   app.healthChecks.forEach((check, index) =>
-    findings.demand(hasPort(check, ports), `/healthChecks(${index})`, NO_SUCH_PORT),
+    errors.demand(hasPort(check, ports), `/healthChecks(${index})`, NO_SUCH_PORT),
   )
   const strategy = app.unreachableStrategy
   if (strategy !== 'disabled') {
     const { inactiveAfterSeconds: inactive, expungeAfterSeconds: expunge } = strategy
-    findings.demand(
+    errors.demand(
       inactive <= expunge,
       '/unreachableStrategy/inactiveAfterSeconds',
       `inactiveAfterSeconds (${inactive}) must be less or equal to expungeAfterSeconds, which is ${expunge}`,
     )
   }
-  findings.demand(!hasVolumes(app, 'persistent') || app.role !== '*', '/role', 'Resident apps cannot have the role *')
-  checkCsiApp(app, findings)
+  errors.demand(!hasVolumes(app, 'persistent') || app.role !== '*', '/role', 'Resident apps cannot have the role *')
+  checkCsiApp(app, errors)
 }
 
 /** All other apps and groups of the tree. */
@@ -258,22 +254,18 @@ export interface Neighbours {
 }
 
 /** Stage 6: rules for the root group. Source: Group.scala, RootGroup.scala. */
-export function checkTree(app: App, around: Neighbours, findings: ValidationErrors): void {
+export function checkTree(app: App, around: Neighbours, errors: ValidationErrors): void {
   const prefix = `${app.id}/`
   const isBelow = (id: string): boolean => id.startsWith(prefix)
   const isGroup = around.groups.includes(app.id) || around.pods.some(isBelow)
   const above = groupsAbove(app.id)
   const clash = isGroup || around.apps.some(({ id }) => isBelow(id) || above.includes(id))
-  findings.demand(!clash, '/', 'Groups and Applications may not have the same identifier.')
-  findings.demand(
-    !around.pods.some((id) => above.includes(id)),
-    '/',
-    'Groups and Pods may not have the same identifier.',
-  )
-  findings.demand(!around.pods.includes(app.id), '/', 'Applications and Pods may not share the same id')
+  errors.demand(!clash, '/', 'Groups and Applications may not have the same identifier.')
+  errors.demand(!around.pods.some((id) => above.includes(id)), '/', 'Groups and Pods may not have the same identifier.')
+  errors.demand(!around.pods.includes(app.id), '/', 'Applications and Pods may not share the same id')
   if (app.dependencies.length === 0 && (around.groupDependencies?.size ?? 0) === 0) return
   const all = [...around.apps.filter(({ id }) => id !== app.id), app]
-  findings.demand(!hasCycle(all, around.groupDependencies), '/', 'Dependency graph has cyclic dependencies.')
+  errors.demand(!hasCycle(all, around.groupDependencies), '/', 'Dependency graph has cyclic dependencies.')
 }
 
 function hasCycle(all: readonly Dependent[], groups?: GroupDependencies): boolean {

@@ -5,59 +5,55 @@ import { areUnique, demandSecrets, type Settings } from './rulesFeatures.ts'
 import { checkVolumes } from './rulesVolumes.ts'
 import type { LinuxInfo, Network, PortDefinition, PortMapping } from './shape.ts'
 
-export function checkContainer(app: CanonicalApp, settings: Settings, findings: ValidationErrors): void {
+export function checkContainer(app: CanonicalApp, settings: Settings, errors: ValidationErrors): void {
   const { container } = app
   if (container === null) return
-  if (container.portMappings !== null) checkMappings(container.portMappings, app.networks, findings)
-  checkVolumes(container, app.secrets, settings, findings)
-  if (container.type === 'DOCKER') findings.demand(container.docker !== null, '/container/docker', 'not defined')
+  if (container.portMappings !== null) checkMappings(container.portMappings, app.networks, errors)
+  checkVolumes(container, app.secrets, settings, errors)
+  if (container.type === 'DOCKER') errors.demand(container.docker !== null, '/container/docker', 'not defined')
   const pullConfig = container.docker?.pullConfig
   const path = '/container/docker/pullConfig'
   if (pullConfig && container.type === 'DOCKER')
-    findings.add(path, 'pullConfig is not supported with Docker containerizer')
-  else if (pullConfig) checkPullSecret(Object.hasOwn(app.secrets, pullConfig.secret), path, settings, findings)
-  if (container.linuxInfo !== null) checkLinux(container.linuxInfo, '/container/linuxInfo', findings)
+    errors.add(path, 'pullConfig is not supported with Docker containerizer')
+  else if (pullConfig) checkPullSecret(Object.hasOwn(app.secrets, pullConfig.secret), path, settings, errors)
+  if (container.linuxInfo !== null) checkLinux(container.linuxInfo, '/container/linuxInfo', errors)
 }
 
 /**
  * Checks that exactly one of seccomp profile and `unconfined` is set, and that shared memory has no size of its own
  * if it is the parent's.
  */
-export function checkLinux({ seccomp, ipcInfo }: LinuxInfo, path: string, findings: ValidationErrors): void {
+export function checkLinux({ seccomp, ipcInfo }: LinuxInfo, path: string, errors: ValidationErrors): void {
   if (seccomp !== null) {
     const { profileName, unconfined } = seccomp
     const error =
       profileName === null
         ? 'Seccomp unconfined must be true when Profile is NOT defined'
         : 'Seccomp unconfined can NOT be true when Profile is defined'
-    findings.demand(unconfined === (profileName === null), `${path}/seccomp`, error)
+    errors.demand(unconfined === (profileName === null), `${path}/seccomp`, error)
   }
   const sized = ipcInfo !== null && ipcInfo.mode === 'SHARE_PARENT' && ipcInfo.shmSize !== null
-  findings.demand(!sized, `${path}/ipcInfo`, 'ipcInfo shmSize can NOT be set when mode is SHARE_PARENT')
+  errors.demand(!sized, `${path}/ipcInfo`, 'ipcInfo shmSize can NOT be set when mode is SHARE_PARENT')
 }
 
-export function checkPullSecret(isKnown: boolean, path: string, settings: Settings, findings: ValidationErrors): void {
-  demandSecrets(settings, path, findings)
-  findings.demand(isKnown, path, 'pullConfig.secret must refer to an existing secret')
+export function checkPullSecret(isKnown: boolean, path: string, settings: Settings, errors: ValidationErrors): void {
+  demandSecrets(settings, path, errors)
+  errors.demand(isKnown, path, 'pullConfig.secret must refer to an existing secret')
 }
 
 export const ONE_NETWORK_NAME =
   'networkNames must be a single item list when hostPort is specified and more than 1 container network is defined'
 
-function checkMappings(
-  mappings: readonly PortMapping[],
-  networks: readonly Network[],
-  findings: ValidationErrors,
-): void {
+function checkMappings(mappings: readonly PortMapping[], networks: readonly Network[], errors: ValidationErrors): void {
   const path = '/container/portMappings'
-  findings.demand(areUnique(names(mappings)), path, 'Port names must be unique.')
+  errors.demand(areUnique(names(mappings)), path, 'Port names must be unique.')
   const known = names(networks)
   const several = networks.filter(({ mode }) => mode === 'container').length > 1
   mappings.forEach((mapping, index) => {
     const isClear = !several || mapping.hostPort === null || mapping.networkNames.length === 1
-    findings.demand(isClear, `${path}(${index})`, ONE_NETWORK_NAME)
+    errors.demand(isClear, `${path}(${index})`, ONE_NETWORK_NAME)
     mapping.networkNames.forEach((name, at) =>
-      findings.demand(
+      errors.demand(
         known.includes(name),
         `${path}(${index})/networkNames(${at})`,
         `is not one of (${known.join(',')})`,
@@ -66,37 +62,37 @@ function checkMappings(
   })
 }
 
-export function checkDefinitions(definitions: readonly PortDefinition[] | null, findings: ValidationErrors): void {
+export function checkDefinitions(definitions: readonly PortDefinition[] | null, errors: ValidationErrors): void {
   if (definitions === null) return
-  findings.demand(areUnique(names(definitions)), '/portDefinitions', 'Port names must be unique.')
+  errors.demand(areUnique(names(definitions)), '/portDefinitions', 'Port names must be unique.')
   const fixed = definitions.map(({ port }) => port).filter((port) => port !== 0)
-  findings.demand(areUnique(fixed), '/portDefinitions', 'Ports must be unique.')
+  errors.demand(areUnique(fixed), '/portDefinitions', 'Ports must be unique.')
 }
 
 function names(ports: readonly { readonly name: string | null }[]): readonly string[] {
   return ports.flatMap(({ name }) => (name === null ? [] : [name]))
 }
 
-export function checkNetworks(networks: readonly Network[], settings: Settings, findings: ValidationErrors): void {
+export function checkNetworks(networks: readonly Network[], settings: Settings, errors: ValidationErrors): void {
   const path = '/networks'
   const of = (mode: Network['mode']) => networks.filter((network) => network.mode === mode)
   const [hosts, bridges, containers] = [of('host'), of('container/bridge'), of('container')]
   const plain = hosts.every(({ name, labels }) => name === null && Object.keys(labels).length === 0)
-  findings.demand(plain, path, 'Host networks may not have names or labels')
-  findings.demand(
+  errors.demand(plain, path, 'Host networks may not have names or labels')
+  errors.demand(
     bridges.every(({ name }) => name === null),
     path,
     'Bridge networks may not have names',
   )
   const unnamed = containers.filter(({ name }) => name === null).length
-  findings.demand(unnamed < 2 && areUnique(names(networks)), path, 'Duplicate networks are not allowed')
+  errors.demand(unnamed < 2 && areUnique(names(networks)), path, 'Duplicate networks are not allowed')
   const kinds = [hosts, bridges, containers].filter((some) => some.length > 0).length
-  findings.demand(
+  errors.demand(
     kinds <= 1 && hosts.length <= 1 && bridges.length <= 1,
     path,
     'May specify a single host network, single bridge network, or else 1-to-n container networks',
   )
-  findings.demand(
+  errors.demand(
     unnamed === 0 || settings.defaultNetworkName !== null,
     path,
     'Network name must be specified when container network is selected.',

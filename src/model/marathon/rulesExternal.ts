@@ -16,8 +16,8 @@ const LABEL = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?$/
 const OPTION = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?\/[A-Za-z0-9](?:[-A-Za-z0-9._:]*[A-Za-z0-9])?$/
 const DRIVER = 'dvdi/driver'
 
-function demandMatch(value: string, pattern: RegExp, path: string, findings: ValidationErrors): void {
-  findings.demand(pattern.test(value), path, `must match regular expression '${pattern.source.replaceAll('\\/', '/')}'`)
+function demandMatch(value: string, pattern: RegExp, path: string, errors: ValidationErrors): void {
+  errors.demand(pattern.test(value), path, `must match regular expression '${pattern.source.replaceAll('\\/', '/')}'`)
 }
 
 export function checkExternal(
@@ -25,33 +25,33 @@ export function checkExternal(
   engine: EngineType,
   path: string,
   settings: Settings,
-  findings: ValidationErrors,
+  errors: ValidationErrors,
 ): void {
-  demandFeature('external_volumes', settings, path, findings)
+  demandFeature('external_volumes', settings, path, errors)
   if (volume.kind === 'csi') return
   const { name, provider, options } = volume.external
-  if (name === null) findings.add(`${path}/external/name`, 'not defined')
-  else findings.demand(name !== '', `${path}/external/name`, 'must not be empty')
-  if (provider === null) findings.add(`${path}/external/provider`, 'not defined')
-  else demandMatch(provider, LABEL, `${path}/external/provider`, findings)
+  if (name === null) errors.add(`${path}/external/name`, 'not defined')
+  else errors.demand(name !== '', `${path}/external/name`, 'must not be empty')
+  if (provider === null) errors.add(`${path}/external/provider`, 'not defined')
+  else demandMatch(provider, LABEL, `${path}/external/provider`, errors)
   Object.keys(options).forEach((key, index) =>
-    demandMatch(key, OPTION, `${path}/external/options/keys(${index})`, findings),
+    demandMatch(key, OPTION, `${path}/external/options/keys(${index})`, errors),
   )
-  if (provider === 'dvdi') checkDvdi(volume, engine, path, findings)
-  else if (provider !== null) findings.add(`${path}/external/provider`, 'is unknown provider')
+  if (provider === 'dvdi') checkDvdi(volume, engine, path, errors)
+  else if (provider !== null) errors.add(`${path}/external/provider`, 'is unknown provider')
 }
 
 function option(options: Labels, key: string): string | null {
   return Object.hasOwn(options, key) ? (options[key] ?? null) : null
 }
 
-function checkDvdi(volume: Dvdi, engine: EngineType, path: string, findings: ValidationErrors): void {
+function checkDvdi(volume: Dvdi, engine: EngineType, path: string, errors: ValidationErrors): void {
   const { options } = volume.external
   const driver = option(options, DRIVER)
-  if (driver === null) findings.add(`${path}/external/options("${DRIVER}")`, 'not defined')
-  else demandMatch(driver, LABEL, `${path}/external/options("${DRIVER}")`, findings)
-  if (driver === 'rexray') checkRexRay(options, `${path}/external/options`, findings)
-  checkMount(volume, engine, path, findings)
+  if (driver === null) errors.add(`${path}/external/options("${DRIVER}")`, 'not defined')
+  else demandMatch(driver, LABEL, `${path}/external/options("${DRIVER}")`, errors)
+  if (driver === 'rexray') checkRexRay(options, `${path}/external/options`, errors)
+  checkMount(volume, engine, path, errors)
 }
 
 /** Checks members that the container engine does not support for a mounted volume. */
@@ -59,34 +59,34 @@ function checkMount(
   { containerPath, external, mode }: Dvdi,
   engine: EngineType,
   path: string,
-  findings: ValidationErrors,
+  errors: ValidationErrors,
 ): void {
-  findings.demand(!['.', '..'].includes(containerPath), `${path}/containerPath`, 'can not be one of (.,..)')
+  errors.demand(!['.', '..'].includes(containerPath), `${path}/containerPath`, 'can not be one of (.,..)')
   if (engine === 'MESOS') {
-    findings.demand(mode === 'RW', `${path}/mode`, 'does not equal RW')
+    errors.demand(mode === 'RW', `${path}/mode`, 'does not equal RW')
     return
   }
   const hasOnlyDriver = Object.keys(external.options).every((key) => key === DRIVER)
-  findings.demand(hasOnlyDriver, `${path}/external/options`, `must only contain ${DRIVER}`)
-  findings.demand(external.size === null, `${path}/external/size`, 'must be undefined for Docker containers')
+  errors.demand(hasOnlyDriver, `${path}/external/options`, `must only contain ${DRIVER}`)
+  errors.demand(external.size === null, `${path}/external/size`, 'must be undefined for Docker containers')
 }
 
 /**
  * Checks the options of the RexRay driver. `overwritefs` accepts only `true`: Marathon uses the parsed value as the
  * result of its check.
  */
-function checkRexRay(options: Labels, path: string, findings: ValidationErrors): void {
+function checkRexRay(options: Labels, path: string, errors: ValidationErrors): void {
   for (const key of ['dvdi/volumetype', 'dvdi/newfstype']) {
     const value = option(options, key)
-    if (value !== null) demandMatch(value, LABEL, `${path}/"${key}"`, findings)
+    if (value !== null) demandMatch(value, LABEL, `${path}/"${key}"`, errors)
   }
   const iops = option(options, 'dvdi/iops')
   const isPositiveInteger = iops !== null && /^\+?\d{1,18}$/.test(iops) && Number(iops) > 0
   const message = `Expected a valid, positive integer instead of ${iops}`
-  findings.demand(iops === null || isPositiveInteger, `${path}/"dvdi/iops"`, message)
+  errors.demand(iops === null || isPositiveInteger, `${path}/"dvdi/iops"`, message)
   const overwrite = option(options, 'dvdi/overwritefs')
   const isValidOverwrite = overwrite === null || overwrite.toLowerCase() === 'true'
-  findings.demand(isValidOverwrite, `${path}/"dvdi/overwritefs"`, 'Expected a valid boolean')
+  errors.demand(isValidOverwrite, `${path}/"dvdi/overwritefs"`, 'Expected a valid boolean')
 }
 
 type WithContainer = { readonly container: { readonly volumes: readonly Volume[] } | null }
@@ -110,23 +110,23 @@ function isExclusive({ kind, external, mode }: External): boolean {
  * An app with a dvdi volume has one instance, and no second one during an upgrade. Indexes count external volumes
  * only.
  */
-export function checkDvdiApp(app: CanonicalApp, findings: ValidationErrors): void {
+export function checkDvdiApp(app: CanonicalApp, errors: ValidationErrors): void {
   const volumes = volumesOf(app)
   if (!volumes.some(isDvdi)) return
   const names = volumes.flatMap((volume) => (isDvdi(volume) && isExclusive(volume) ? [volume.external.name ?? ''] : []))
   for (const name of names.filter((each, index) => names.indexOf(each) < index))
-    findings.add('/', `Requested DVDI volume '${name}' is declared more than once within app ${app.id}`)
-  findings.demand(
+    errors.add('/', `Requested DVDI volume '${name}' is declared more than once within app ${app.id}`)
+  errors.demand(
     app.instances <= 1,
     '/',
     `Number of instances is limited to 1 when declaring DVDI volumes in app [${app.id}]`,
   )
   volumes.forEach((volume, index) => {
     const engine = app.container?.type ?? 'MESOS'
-    if (isDvdi(volume)) checkMount(volume, engine, `/container/volumes(${index})`, findings)
+    if (isDvdi(volume)) checkMount(volume, engine, `/container/volumes(${index})`, errors)
   })
   const over = app.upgradeStrategy?.maximumOverCapacity ?? 0
-  findings.demand(over === 0, '/upgradeStrategy/maximumOverCapacity', `got ${javaDouble(over)}, expected 0.0`)
+  errors.demand(over === 0, '/upgradeStrategy/maximumOverCapacity', `got ${javaDouble(over)}, expected 0.0`)
 }
 
 function accessMode({ options }: CsiVolume): string {
@@ -138,16 +138,16 @@ function isShareable(volume: CsiVolume): boolean {
 }
 
 /** Stage 5: checks access modes against the number of instances and mounts. */
-export function checkCsiApp(app: App, findings: ValidationErrors): void {
+export function checkCsiApp(app: App, errors: ValidationErrors): void {
   const volumes = app.container?.volumes ?? []
   const csi = volumes.flatMap((volume) => (volume.kind === 'csi' ? [volume] : []))
   const limit = (reason: string) =>
-    findings.demand(app.instances <= 1, '/instances', `got ${app.instances}, expected 1 or less ${reason}`)
+    errors.demand(app.instances <= 1, '/instances', `got ${app.instances}, expected 1 or less ${reason}`)
   if (csi.some(({ external }) => !isShareable(external))) limit('while non-shareable CSI volumes are defined')
   else if (csi.some(isExclusive)) limit('while a multi-node single-writer volume is defined mounted as read/write')
   volumes.forEach((volume, index) => {
     const readOnly = volume.kind === 'csi' && accessMode(volume.external).endsWith('_READER_ONLY')
-    findings.demand(
+    errors.demand(
       !readOnly || volume.mode === 'RO',
       `/container/volumes(${index})/volume`,
       'CSI volume must be mounted readonly with a read-only access mode',
@@ -165,7 +165,7 @@ function exclusiveVolumes(app: WithContainer): ReadonlyMap<string, string> {
  * Stage 6: checks that an exclusive volume belongs to only one app in the whole tree. The error is reported for each of
  * the apps, with its path in the tree.
  */
-export function checkSharing(apps: readonly App[], findings: ValidationErrors): void {
+export function checkSharing(apps: readonly App[], errors: ValidationErrors): void {
   const owned = apps
     .map((app) => ({ id: app.id, singles: exclusiveVolumes(app) }))
     .filter(({ singles }) => singles.size > 0)
@@ -173,7 +173,7 @@ export function checkSharing(apps: readonly App[], findings: ValidationErrors): 
     for (const [key, name] of singles) {
       const others = owned.filter((other) => other.id !== id && other.singles.has(key)).map((other) => other.id)
       const message = `Volume name '${name}' in ${id} conflicts with volume(s) of same name in app(s): ${others.join(', ')}`
-      findings.demand(others.length === 0, `${errorPathOf(id, apps)}/container`, message)
+      errors.demand(others.length === 0, `${errorPathOf(id, apps)}/container`, message)
     }
   }
 }

@@ -18,15 +18,15 @@ export interface Settings {
   readonly servicePorts?: { readonly low: number; readonly high: number }
 }
 
-export function demandFeature(feature: string, settings: Settings, path: string, findings: ValidationErrors): void {
+export function demandFeature(feature: string, settings: Settings, path: string, errors: ValidationErrors): void {
   const message = `Feature ${feature} is not enabled. Enable with --enable_features ${feature})` // the stray bracket is Marathon's
-  findings.demand(settings.features.has(feature), path, message)
+  errors.demand(settings.features.has(feature), path, message)
 }
 
 /** Reports a use of secrets, unless the feature is enabled. */
-export function demandSecrets(settings: Settings, path: string, findings: ValidationErrors): void {
-  findings.demand(settings.features.has('secrets'), path, 'must be empty')
-  demandFeature('secrets', settings, path, findings)
+export function demandSecrets(settings: Settings, path: string, errors: ValidationErrors): void {
+  errors.demand(settings.features.has('secrets'), path, 'must be empty')
+  demandFeature('secrets', settings, path, errors)
 }
 
 export function areUnique(items: readonly unknown[]): boolean {

@@ -10,12 +10,7 @@ import { areUnique, demandSecrets, type Settings } from './rulesFeatures.ts'
 import { checkDiskConstraints } from './rulesVolumes.ts'
 import type { App } from './shape.ts'
 
-function checkEndpoints(
-  { networks }: Pod,
-  { endpoints }: PodContainer,
-  path: string,
-  findings: ValidationErrors,
-): void {
+function checkEndpoints({ networks }: Pod, { endpoints }: PodContainer, path: string, errors: ValidationErrors): void {
   const has = (mode: string) => networks.some((network) => network.mode === mode)
   const known = networks.flatMap(({ name }) => name ?? [])
   const hasSeveral = networks.filter(({ mode }) => mode === 'container').length > 1
@@ -23,13 +18,13 @@ function checkEndpoints(
     const at = `${path}/endpoints(${index})`
     networkNames?.forEach((name, k) => {
       const error = `got ${name}, expected one of: [${known.join(', ')}]`
-      findings.demand(known.includes(name), `${at}/networkNames(${k})`, error)
+      errors.demand(known.includes(name), `${at}/networkNames(${k})`, error)
     })
-    findings.demand(!hasSeveral || hostPort === null || networkNames?.length === 1, at, ONE_NETWORK_NAME)
+    errors.demand(!hasSeveral || hostPort === null || networkNames?.length === 1, at, ONE_NETWORK_NAME)
     if (containerPort === null)
-      findings.demand(!has('container'), `${at}/containerPort`, 'is required when using container-mode networking')
-    else findings.demand(!has('host'), `${at}/containerPort`, 'is not allowed when using host-mode networking')
-    findings.demand(
+      errors.demand(!has('container'), `${at}/containerPort`, 'is required when using container-mode networking')
+    else errors.demand(!has('host'), `${at}/containerPort`, 'is not allowed when using host-mode networking')
+    errors.demand(
       areUnique(protocol ?? []),
       `${at}/protocol`,
       'Duplicate protocols within the same endpoint are not allowed',
@@ -37,53 +32,53 @@ function checkEndpoints(
   })
 }
 
-function checkHealth({ healthCheck: check, endpoints }: PodContainer, path: string, findings: ValidationErrors): void {
+function checkHealth({ healthCheck: check, endpoints }: PodContainer, path: string, errors: ValidationErrors): void {
   if (check === null) return
   const { http, tcp, exec, timeoutSeconds, intervalSeconds } = check
   const tooLong = `got ${timeoutSeconds}, expected less than ${intervalSeconds}`
-  findings.demand(timeoutSeconds < intervalSeconds, `${path}/timeoutSeconds`, tooLong)
+  errors.demand(timeoutSeconds < intervalSeconds, `${path}/timeoutSeconds`, tooLong)
   for (const [kind, probe] of Object.entries({ http, tcp })) {
     const isKnown = probe === null || endpoints.some(({ name }) => name === probe.endpoint)
-    findings.demand(isKnown, `${path}/${kind}/endpoint`, 'contained in the container endpoints')
+    errors.demand(isKnown, `${path}/${kind}/endpoint`, 'contained in the container endpoints')
   }
   const kinds = [http, tcp, exec].filter((kind) => kind !== null)
-  findings.demand(kinds.length === 1, path, 'Only one of http, tcp, or command may be specified')
+  errors.demand(kinds.length === 1, path, 'Only one of http, tcp, or command may be specified')
 }
 
-function checkContainer(pod: Pod, container: PodContainer, path: string, findings: ValidationErrors): void {
+function checkContainer(pod: Pod, container: PodContainer, path: string, errors: ValidationErrors): void {
   const { resources, resourceLimits, linuxInfo } = container
-  checkLimits({ ...resources, resourceLimits }, path, findings)
-  findings.demand(
+  checkLimits({ ...resources, resourceLimits }, path, errors)
+  errors.demand(
     pod.legacySharedCgroups !== true || resourceLimits === null,
     `${path}/resourceLimits`,
     'resourceLimits cannot be defined if legacySharedCgroups is enabled',
   )
-  if (linuxInfo !== null) checkLinux(linuxInfo, `${path}/linuxInfo`, findings)
-  checkEndpoints(pod, container, path, findings)
-  checkHealth(container, `${path}/healthCheck`, findings)
+  if (linuxInfo !== null) checkLinux(linuxInfo, `${path}/linuxInfo`, errors)
+  checkEndpoints(pod, container, path, errors)
+  checkHealth(container, `${path}/healthCheck`, errors)
   container.volumeMounts.forEach((mount, index) => {
     const isKnown = pod.volumes.some(({ name }) => name === mount.name)
-    findings.demand(isKnown, `${path}/volumeMounts(${index})/name`, 'Referenced Volume in VolumeMount should exist')
+    errors.demand(isKnown, `${path}/volumeMounts(${index})/name`, 'Referenced Volume in VolumeMount should exist')
   })
 }
 
-function checkVolumes({ volumes, containers, secrets }: Pod, settings: Settings, findings: ValidationErrors): void {
+function checkVolumes({ volumes, containers, secrets }: Pod, settings: Settings, errors: ValidationErrors): void {
   // The path is the text of Marathon's own expression.
   const secretsPath = '/podSecretVolumes(pod)'
   const references = volumes.flatMap(({ secret }) => secret ?? [])
-  if (references.length > 0) demandSecrets(settings, secretsPath, findings)
+  if (references.length > 0) demandSecrets(settings, secretsPath, errors)
   references.forEach((secret, index) => {
     const error = 'volume.secret must refer to an existing secret'
-    findings.demand(Object.hasOwn(secrets, secret), `${secretsPath}(${index})/secret`, error)
+    errors.demand(Object.hasOwn(secrets, secret), `${secretsPath}(${index})/secret`, error)
   })
   const mounted = new Set(containers.flatMap(({ volumeMounts }) => volumeMounts.map(({ name }) => name)))
   volumes.forEach(({ name, persistent }, index) => {
     const path = `/volumes(${index})`
-    findings.demand(mounted.has(name), path, 'volume must be referenced by at least one container')
+    errors.demand(mounted.has(name), path, 'volume must be referenced by at least one container')
     // Simplified: Marathon has no rule for these constraints, but fails to convert an invalid one.
-    if (persistent !== null) checkDiskConstraints(persistent, `${path}/persistent`, findings)
+    if (persistent !== null) checkDiskConstraints(persistent, `${path}/persistent`, errors)
   })
-  findings.demand(areUnique(volumes.map(({ name }) => name)), '/volumes', 'volume names must be unique')
+  errors.demand(areUnique(volumes.map(({ name }) => name)), '/volumes', 'volume names must be unique')
 }
 
 /** A pod's constraint in the form of an app's. */
@@ -91,11 +86,11 @@ export function constraintList({ fieldName, operator, value }: PodConstraint): r
   return value === null ? [fieldName, operator] : [fieldName, operator, value]
 }
 
-function checkConstraints({ scheduling }: Pod, findings: ValidationErrors): void {
+function checkConstraints({ scheduling }: Pod, errors: ValidationErrors): void {
   scheduling.placement.constraints.forEach((constraint, index) => {
     const hasField = constraint.fieldName !== ''
     const error = hasField ? constraintError(constraintList(constraint)) : 'missing field for constraint declaration'
-    if (error !== null) findings.add(`/scheduling/placement/constraints(${index})`, error)
+    if (error !== null) errors.add(`/scheduling/placement/constraints(${index})`, error)
   })
 }
 
@@ -103,62 +98,62 @@ export function isResidentPod({ volumes }: Pod): boolean {
   return volumes.some(({ persistent }) => persistent !== null)
 }
 
-function checkResident({ scheduling }: Pod, findings: ValidationErrors): void {
+function checkResident({ scheduling }: Pod, errors: ValidationErrors): void {
   const { upgrade, unreachableStrategy, placement } = scheduling
   const over = upgrade?.maximumOverCapacity ?? 0
-  findings.demand(over === 0, '/upgrade/maximumOverCapacity', `got ${javaDouble(over)}, expected 0.0`)
-  findings.demand(
+  errors.demand(over === 0, '/upgrade/maximumOverCapacity', `got ${javaDouble(over)}, expected 0.0`)
+  errors.demand(
     unreachableStrategy === null || unreachableStrategy === 'disabled',
     '/',
     'unreachableStrategy must be disabled for pods with persistent volumes',
   )
-  findings.demand(
+  errors.demand(
     placement.acceptedResourceRoles.every((role) => role === '*'),
     '/acceptedResourceRoles',
     'A resident pod must have `acceptedResourceRoles = ["*"]`.',
   )
 }
 
-export function checkPod(pod: Pod, settings: Settings, findings: ValidationErrors): void {
+export function checkPod(pod: Pod, settings: Settings, errors: ValidationErrors): void {
   const { containers, linuxInfo } = pod
-  findings.demand(pod.id.startsWith('/'), '/id', 'Path needs to be absolute')
-  findings.demand(pod.user !== '', '/user', 'must not be empty')
-  checkEnvironment(pod.environment, pod.secrets, '/environment', settings, findings)
-  checkVolumes(pod, settings, findings)
+  errors.demand(pod.id.startsWith('/'), '/id', 'Path needs to be absolute')
+  errors.demand(pod.user !== '', '/user', 'must not be empty')
+  checkEnvironment(pod.environment, pod.secrets, '/environment', settings, errors)
+  checkVolumes(pod, settings, errors)
   containers.forEach((container, index) => {
     const path = `/containers(${index})`
-    checkContainer(pod, container, path, findings)
+    checkContainer(pod, container, path, errors)
     const secret = container.image?.pullConfig?.secret
     if (secret !== undefined)
-      checkPullSecret(Object.hasOwn(pod.secrets, secret), `${path}/image/pullConfig`, settings, findings)
-    checkEnvironment(container.environment, pod.secrets, `${path}/environment`, settings, findings)
+      checkPullSecret(Object.hasOwn(pod.secrets, secret), `${path}/image/pullConfig`, settings, errors)
+    checkEnvironment(container.environment, pod.secrets, `${path}/environment`, settings, errors)
   })
-  findings.demand(areUnique(containers.map(({ name }) => name)), '/containers', 'container names must be unique')
-  checkSecrets(pod.secrets, settings, findings)
-  checkNetworks(pod.networks, settings, findings)
-  checkConstraints(pod, findings)
+  errors.demand(areUnique(containers.map(({ name }) => name)), '/containers', 'container names must be unique')
+  checkSecrets(pod.secrets, settings, errors)
+  checkNetworks(pod.networks, settings, errors)
+  checkConstraints(pod, errors)
   const endpoints = containers.flatMap((container) => container.endpoints)
   // "nust" is Marathon's spelling.
-  findings.demand(
+  errors.demand(
     areUnique(endpoints.map(({ name }) => name)),
     '/',
     'endpoint names nust be unique across all containers',
   )
   for (const kind of ['container', 'host'] as const) {
     const ports = endpoints.map((endpoint) => endpoint[`${kind}Port`]).filter((port) => port !== null && port !== 0)
-    findings.demand(areUnique(ports), '/', `${kind} ports must be unique across all containers`)
+    errors.demand(areUnique(ports), '/', `${kind} ports must be unique across all containers`)
   }
-  if (isResidentPod(pod)) checkResident(pod, findings)
+  if (isResidentPod(pod)) checkResident(pod, errors)
   if (linuxInfo === null) return
   const error = 'Seccomp configuration on executor level is not supported'
-  findings.demand(linuxInfo.seccomp === null, '/linuxInfo/seccomp', error)
-  checkLinux({ ...linuxInfo, seccomp: null }, '/linuxInfo', findings)
+  errors.demand(linuxInfo.seccomp === null, '/linuxInfo/seccomp', error)
+  checkLinux({ ...linuxInfo, seccomp: null }, '/linuxInfo', errors)
 }
 
 /** `before`: the role that the pod must keep, or null. Source: RoleSettings.scala. */
-export function checkResidentRole(role: string, before: string | null, findings: ValidationErrors): void {
-  findings.demand(role !== '*', '/role', 'Resident pods cannot have the role *')
-  findings.demand(
+export function checkResidentRole(role: string, before: string | null, errors: ValidationErrors): void {
+  errors.demand(role !== '*', '/role', 'Resident pods cannot have the role *')
+  errors.demand(
     before === null || before === role,
     '/role',
     'It is not possible to change the role for existing reservations. If you proceed with this change, all existing ' +
@@ -177,25 +172,25 @@ function persistentVolumesOf({ volumes }: Pod): object {
 }
 
 /** Checks that what a resident pod has reserved does not change. The path is that of a plan's first pod. */
-export function checkPodUpdate(from: App, to: App, findings: ValidationErrors): void {
+export function checkPodUpdate(from: App, to: App, errors: ValidationErrors): void {
   if (!from.pod || !to.pod || (!isResidentPod(from.pod) && !isResidentPod(to.pod))) return
   const path = '/pod(0)'
   const hasSameVolumes = sameJson(persistentVolumesOf(from.pod), persistentVolumesOf(to.pod))
-  findings.demand(hasSameVolumes, path, 'persistent volumes cannot be updated')
+  errors.demand(hasSameVolumes, path, 'persistent volumes cannot be updated')
   const locked = (what: string) => `${what} cannot be updated if a pod has persistent volumes`
   for (const name of ['cpus', 'mem', 'disk', 'gpus'] as const)
-    findings.demand(from[name] === to[name], path, locked(name))
-  findings.demand(sameJson(hostPortsOf(from.pod), hostPortsOf(to.pod)), path, locked('host ports'))
+    errors.demand(from[name] === to[name], path, locked(name))
+  errors.demand(sameJson(hostPortsOf(from.pod), hostPortsOf(to.pod)), path, locked('host ports'))
 }
 
 /** Checks that no app or group has the pod's id, and that the pod is not inside an app or another pod. */
-export function checkPodInTree(id: string, { apps, groups, pods }: Neighbours, findings: ValidationErrors): void {
+export function checkPodInTree(id: string, { apps, groups, pods }: Neighbours, errors: ValidationErrors): void {
   const appIds = apps.map((app) => app.id)
   const above = groupsAbove(id)
   const isGroup = groups.includes(id) || [...appIds, ...pods].some((other) => groupsAbove(other).includes(id))
   const isInPod = pods.some((other) => above.includes(other))
   const isInApp = appIds.some((other) => above.includes(other))
-  findings.demand(!isInApp, '/', 'Groups and Applications may not have the same identifier.')
-  findings.demand(!isGroup && !isInPod, '/', 'Groups and Pods may not have the same identifier.')
-  findings.demand(!appIds.includes(id), '/', 'Applications and Pods may not share the same id')
+  errors.demand(!isInApp, '/', 'Groups and Applications may not have the same identifier.')
+  errors.demand(!isGroup && !isInPod, '/', 'Groups and Pods may not have the same identifier.')
+  errors.demand(!appIds.includes(id), '/', 'Applications and Pods may not share the same id')
 }

@@ -24,9 +24,9 @@ export function canMerge(id: string, update: AppUpdate): Result<null, MarathonEr
 export function applyUpdate(app: App, update: AppUpdate, bridgeName?: string): Result<RawApp, MarathonError> {
   // `portDefinitions` take precedence over `ports`. Source: AppNormalization.scala, forDeprecatedUpdates.
   const updateAsApp = withDefaults(update.portDefinitions === null ? update : { ...update, ports: null }, app.id)
-  const findings = new ValidationErrors()
-  checkDeprecated(updateAsApp, findings)
-  if (findings.any) return err(notValid(findings))
+  const errors = new ValidationErrors()
+  checkDeprecated(updateAsApp, errors)
+  if (errors.any) return err(notValid(errors))
   const canonical = migrate({ ...updateAsApp, role: null }, '*', bridgeName)
   if (!canonical.ok) return canonical
   const { networks, fetch, healthChecks } = canonical.value
@@ -98,15 +98,15 @@ function configOf(app: App): object {
  * a plan's first app. Source: AppDefinition.scala, updateIsValid, residentUpdateIsValid; DeploymentPlan.scala,
  * deploymentPlanValidator.
  */
-export function checkResidentUpdate(from: App, to: App, findings: ValidationErrors): void {
+export function checkResidentUpdate(from: App, to: App, errors: ValidationErrors): void {
   if (!hasVolumes(from, 'persistent') && !hasVolumes(to, 'persistent')) return
   const path = '/app(0)'
-  findings.demand(
+  errors.demand(
     sortedJson(volumesOf(from)) === sortedJson(volumesOf(to)),
     path,
     'Persistent volumes can not be changed!',
   )
-  findings.demand(
+  errors.demand(
     sortedJson(amountsOf(from)) === sortedJson(amountsOf(to)),
     path,
     'Resident Tasks may not change resource requirements!',

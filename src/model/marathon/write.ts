@@ -7,14 +7,10 @@ import { type SimTime, formatIso } from '#base/units.ts'
 import { withoutNulls } from '../scheduler/reader.ts'
 import type { JsonObject } from './jsonText.ts'
 import { isHostMode } from './migrate.ts'
-import type { App, Container, HealthCheck, Network, PortDefinition, PortMapping, Volume } from './shape.ts'
+import type { App, Container, HealthCheck, PortDefinition, PortMapping, Volume } from './shape.ts'
 
-/** Object without the members that have no value. */
-function members(value: Fields): JsonObject {
-  return Object.fromEntries(
-    Object.entries(value).filter(([, each]) => each !== null && each !== undefined),
-  ) as JsonObject
-}
+/** Marathon omits fields without a value, at any depth. */
+const omitNulls = (value: Fields) => withoutNulls(value) as JsonObject // -- an app holds only JSON values
 
 function nullIfEmpty<T extends object>(value: T): T | null {
   return Object.keys(value).length === 0 ? null : value
@@ -30,13 +26,13 @@ export interface VersionInfo {
 /** The app with its members in Marathon's order, without those that Marathon omits if empty. */
 export function normalisedApp(app: App, info?: VersionInfo): JsonObject {
   const host = isHostMode(app.networks)
-  return members({
+  return omitNulls({
     id: app.id,
     acceptedResourceRoles: app.acceptedResourceRoles,
     args: nullIfEmpty(app.args),
     backoffFactor: app.backoffFactor,
     backoffSeconds: app.backoffSeconds,
-    check: withoutNulls(app.check),
+    check: app.check,
     cmd: app.cmd,
     constraints: nullIfEmpty(app.constraints),
     container: app.container && writeContainer(app.container, host),
@@ -46,18 +42,18 @@ export function normalisedApp(app: App, info?: VersionInfo): JsonObject {
     env: nullIfEmpty(app.env),
     executor: app.executor,
     executorResources: app.executorResources,
-    fetch: nullIfEmpty(app.fetch.map(withoutNulls)),
+    fetch: nullIfEmpty(app.fetch),
     gpus: app.gpus,
     healthChecks: nullIfEmpty(app.healthChecks.map(writeHealthCheck)),
     instances: app.instances,
     labels: app.labels,
     maxLaunchDelaySeconds: app.maxLaunchDelaySeconds,
     mem: app.mem,
-    networks: app.networks.map(writeNetwork),
+    networks: app.networks.map(({ name, mode, labels }) => ({ name, mode, labels: nullIfEmpty(labels) })),
     portDefinitions: host ? app.portDefinitions.map(writeDefinition) : null,
     readinessChecks: nullIfEmpty(app.readinessChecks),
     requirePorts: app.requirePorts,
-    resourceLimits: withoutNulls(app.resourceLimits),
+    resourceLimits: app.resourceLimits,
     role: app.role,
     secrets: nullIfEmpty(app.secrets),
     taskKillGracePeriodSeconds: app.taskKillGracePeriodSeconds,
@@ -88,46 +84,29 @@ function writeVersion(info: VersionInfo | undefined): Fields {
   }
 }
 
-function writeNetwork({ name, mode, labels }: Network): JsonObject {
-  return members({ name, mode, labels: nullIfEmpty(labels) })
-}
-
-function writeDefinition({ port, name, protocol, labels }: PortDefinition): JsonObject {
-  return members({ port, labels: nullIfEmpty(labels), name, protocol })
-}
-
-function writeMapping(mapping: PortMapping): JsonObject {
+function writeMapping(mapping: PortMapping): Fields {
   const { containerPort, hostPort, labels, name, protocol, servicePort, networkNames } = mapping
-  return members({
-    containerPort,
-    hostPort,
-    labels,
-    name,
-    protocol,
-    servicePort,
-    networkNames: nullIfEmpty(networkNames),
-  })
+  return { containerPort, hostPort, labels, name, protocol, servicePort, networkNames: nullIfEmpty(networkNames) }
 }
 
-function writeContainer({ type, docker, portMappings, volumes, linuxInfo }: Container, host: boolean): JsonObject {
-  return members({
-    type,
-    docker: docker && members({ ...docker }),
-    volumes: volumes.map(writeVolume),
-    portMappings: host ? null : (portMappings ?? []).map(writeMapping),
-    linuxInfo: withoutNulls(linuxInfo),
-  })
+function writeContainer({ type, docker, portMappings, volumes, linuxInfo }: Container, isHost: boolean): Fields {
+  const mappings = isHost ? null : (portMappings ?? []).map(writeMapping)
+  return { type, docker, volumes: volumes.map(writeVolume), portMappings: mappings, linuxInfo }
 }
 
-function writeVolume(volume: Volume): unknown {
+function writeDefinition({ port, name, protocol, labels }: PortDefinition): Fields {
+  return { port, labels: nullIfEmpty(labels), name, protocol }
+}
+
+function writeVolume(volume: Volume): Fields {
   const { kind, ...rest } = volume
-  if (kind !== 'external') return withoutNulls(rest)
-  return withoutNulls({ ...rest, external: { ...volume.external, options: nullIfEmpty(volume.external.options) } })
+  if (kind !== 'external') return rest
+  return { ...rest, external: { ...volume.external, options: nullIfEmpty(volume.external.options) } }
 }
 
 export function writeHealthCheck(check: HealthCheck): JsonObject {
   const isHttp = check.protocol === 'HTTP' || check.protocol === 'HTTPS'
-  return members({
+  return omitNulls({
     command: check.command,
     gracePeriodSeconds: check.gracePeriodSeconds,
     ignoreHttp1xx: isHttp ? check.ignoreHttp1xx : null,

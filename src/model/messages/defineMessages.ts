@@ -19,7 +19,7 @@ type MessageRow<Name extends string> = readonly [
   kind: MessageKind,
   depth: Depth,
   source: Source,
-  words?: MessageOptions,
+  options?: MessageOptions,
 ]
 
 /** Creates the entries for the messages from one role to another. */
@@ -28,8 +28,8 @@ export function defineMessages<const From extends Role, const To extends Role, c
   to: To,
   all: readonly MessageRow<Name>[],
 ): readonly MessageEntry<From, To, Name>[] {
-  return all.map(([name, kind, depth, source, words = {}]) => {
-    const { step, figure = step ? stepLabel(step) : name, driver = name, http = name, simplified } = words
+  return all.map(([name, kind, depth, source, options = {}]) => {
+    const { step, figure = step ? stepLabel(step) : name, driver = name, http = name, simplified } = options
     const receipt = simplified === undefined ? { source } : { source, simplified }
     return { name, from, to, figure, driver, http, kind, depth, ...(step === undefined ? {} : { step }), receipt }
   })

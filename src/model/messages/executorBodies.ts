@@ -4,6 +4,7 @@
  * task_status_update_manager.cpp.
  */
 import type { Evolved } from '../dialects.ts'
+import type { MessageBodies } from './bodies.ts'
 import type {
   AgentInfo,
   ExecutorInfo,
@@ -48,11 +49,7 @@ export interface ExecutorEvents {
 
 /** Callbacks from driver or library to executor code. */
 export interface ExecutorCallbacks {
-  registered: {
-    readonly executorInfo: ExecutorInfo
-    readonly frameworkInfo: FrameworkInfo
-    readonly slaveInfo: AgentInfo
-  }
+  registered: Pick<MessageBodies['ExecutorRegisteredMessage'], 'executorInfo' | 'frameworkInfo' | 'slaveInfo'>
   reregistered: { readonly slaveInfo: AgentInfo }
   launchTask: { readonly task: TaskInfo }
   launchTaskGroup: { readonly taskGroup: TaskGroupInfo }

@@ -15,7 +15,7 @@ import {
   CREDENTIAL,
   REDACT,
   type RemainingKind,
-  redactAs as replacedAs,
+  redactAs,
   type Rule,
   type SecretKind,
   TextRule,
@@ -56,7 +56,7 @@ type Rules = Readonly<Record<string, Rule | undefined>>
 function defaultRule(expected: Rule, { key }: Position): TextRule {
   if (expected === CREDENTIAL || isSecretName(key)) return CREDENTIAL
   if (Array.isArray(expected)) return defaultRule(expected[0], ROOT)
-  return expected instanceof TextRule && expected.kind !== 'credential' ? replacedAs(expected.kind) : REDACT
+  return expected instanceof TextRule && expected.kind !== 'credential' ? redactAs(expected.kind) : REDACT
 }
 
 class Redactor {

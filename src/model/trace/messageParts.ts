@@ -2,6 +2,7 @@
  * Reads single members from the body of a message without parsing it: a list of offers may be megabytes long. The only
  * place that searches the JSON text of messages for keys. `sent` is the ordinal of the message's `sent` record.
  */
+import { getOrAdd } from '#base/collections.ts'
 import type { MessageBodies } from '../messages/bodies.ts'
 import type { DriverCalls } from '../messages/driverBodies.ts'
 import type { StatusUpdateEvent } from '../messages/marathonBodies.ts'
@@ -59,19 +60,12 @@ export function answeredOffer(trace: RecordColumns, sent: number): string | unde
   return firstCapture(OFFER, trace.bodyText(sent))
 }
 
-const PATTERNS_BY_KEY = {
-  agent: valuePattern('agent'),
-  framework: valuePattern('framework'),
-  hostname: valuePattern('hostname'),
-  id: valuePattern('id'),
-  latestState: valuePattern('latestState'),
-  resources: valuePattern('resources'),
-  type: valuePattern('type'),
-}
+const PATTERNS_BY_KEY = new Map<Key, RegExp>()
 
 /** The texts under a key, at any depth. */
-export function textsIn(trace: RecordColumns, sent: number, key: keyof typeof PATTERNS_BY_KEY): readonly string[] {
-  return allCaptures(PATTERNS_BY_KEY[key], trace.bodyText(sent))
+export function textsIn(trace: RecordColumns, sent: number, key: Key): readonly string[] {
+  const pattern = getOrAdd(PATTERNS_BY_KEY, key, () => valuePattern(key))
+  return allCaptures(pattern, trace.bodyText(sent))
 }
 
 /** The duration of the filter that a call asks for, in seconds; 0 if it names none. */

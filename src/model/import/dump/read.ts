@@ -183,6 +183,7 @@ function operatorAgent(agent: Fields): DumpedAgent {
   const total = agent['total_resources'] ?? info['resources']
   const attributes = objectsAt(info, 'attributes').map((one) => [textAt(one, 'name'), attributeText(one)])
   return {
+    ...agentOf(agent),
     id: textAt(info, 'id'),
     hostname: textAt(info, 'hostname'),
     total: parseProtobufResources(total),
@@ -190,10 +191,6 @@ function operatorAgent(agent: Fields): DumpedAgent {
     used: 'allocated_resources' in agent ? withRole(parseProtobufResources(agent['allocated_resources']), '*') : null,
     attributes: Object.fromEntries(attributes),
     domain: domainOf(info['domain']),
-    active: booleanAt(agent, 'active', true),
-    deactivated: booleanAt(agent, 'deactivated', false),
-    draining: 'drain_info' in agent,
-    frameworkIds: [],
   }
 }
 

@@ -2,7 +2,7 @@
  * Chooses the instances to kill when an app is scaled down. Source: ScalingProposition.scala; Constraints.scala,
  * selectInstancesToKill; docs/reference/marathon.md#killing.
  */
-import { attributeText, fieldAttribute } from '#model/marathon/constraints.ts'
+import { fieldAttribute } from '#model/marathon/constraints.ts'
 import { siteOf } from './fit.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
 
@@ -44,7 +44,7 @@ class Spread {
   constructor(field: string, instances: readonly InstanceRecord[]) {
     for (const instance of instances) {
       const attribute = instance.task && fieldAttribute(field, siteOf(instance.task.placement))
-      const group = attribute ? `=${attributeText(attribute)}` : ''
+      const group = attribute ? `=${attribute.value}` : ''
       this.#groupOf.set(instance, group)
       this.#sizes.set(group, (this.#sizes.get(group) ?? 0) + 1)
     }
