@@ -8,7 +8,7 @@ import type { BatchSpec, MarathonSpec } from '#model/scenario/types.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import type { AppPoint, NoMatch } from '#model/trace/series.ts'
 import { appAt, appsAt } from './trace/seriesIndex.ts'
-import { type Demand, demandOfApp, demandOfTask, misfitsOf } from './why/demand.ts'
+import { type Demand, demandOfApp, demandOfTask, misfitsOf } from '#model/demand.ts'
 import { summarizeBatchTasks } from './why/instances.ts'
 import type { TraceMoment } from './trace/moment.ts'
 

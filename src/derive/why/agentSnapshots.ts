@@ -2,6 +2,7 @@
  * Reads from the trace what each agent has free at a moment, and its standing: whether it is offered, or why not. The
  * master records a point (a state of the agent) at every change. `search.ts` tests these snapshots for room.
  */
+import { undedicatedResources } from '#model/reservations.ts'
 import { parseAttribute, type Site } from '#model/marathon/constraints.ts'
 import type { AgentAvailability } from '#model/questions.ts'
 import { addResources, NO_RESOURCES, type Resources, resourcesOf, subtractResources } from '#model/resources.ts'
@@ -29,6 +30,8 @@ export interface AgentSnapshot {
   /** Resources of tasks and executors, by framework. */
   readonly used: AgentPoint['used']
   readonly site: Site
+  /** False until the agent registers for the first time. */
+  readonly hasRegistered: boolean
 }
 
 function sum(texts: readonly string[]): Resources {
@@ -51,6 +54,12 @@ export function siteOf({ id, domain, attributes }: AgentSpec): Site {
     zone: domain?.zone ?? null,
     attributes: Object.fromEntries(parsed),
   }
+}
+
+/** Returns the sites of agents, each as often as it is listed. */
+export function sitesOfAgents(moment: TraceMoment, agents: readonly string[] = []): readonly Site[] {
+  const specs = new Map(agents.length === 0 ? [] : agentsStartedBy(moment).map((spec) => [spec.id, spec]))
+  return agents.flatMap((agent) => specs.get(agent) ?? []).map(siteOf)
 }
 
 const REMOVED_STATES = /^(?:markingGone|gone|removing|removed)/
@@ -266,6 +275,7 @@ function candidateOf(
     holders: others.map(([holder]) => holder),
     offered: point?.body.offered[framework] ?? '',
     used: point?.body.used ?? {},
+    hasRegistered: point !== null,
     site,
   }
 }
@@ -279,11 +289,13 @@ export const agentSnapshots = memoizePerMoment((moment, framework: string, unreg
 )
 
 /**
- * Resources that may be offered to a role: unreserved ones, its own, and those of its ancestors. Source:
- * docs/reference/mesos.md#allocation-run.
+ * Returns the resources that roles may use: unreserved ones, their own, and those of their ancestors. Volumes and what
+ * is reserved for one instance count only `withDedicated`. Source: docs/reference/mesos.md#allocation-run.
  */
-export function allocatableToRoles(roles: readonly string[], resources: Resources, withLabels = false): Resources {
+export function allocatableToRoles(roles: readonly string[], resources: Resources, withDedicated = false): Resources {
   const isOpen = (reserved: string): boolean =>
     reserved === '*' || roles.some((role) => role === reserved || role.startsWith(`${reserved}/`))
-  return resources.filter(({ role, revocable, labels }) => isOpen(role) && !revocable && (withLabels || !labels))
+  return (withDedicated ? resources : undedicatedResources(resources)).filter(
+    ({ role, revocable }) => isOpen(role) && !revocable,
+  )
 }

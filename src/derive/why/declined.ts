@@ -9,7 +9,7 @@ import { portRanges, toMilli } from '#model/resources.ts'
 import { type ScalarName, insufficientResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS, type NoMatchReason } from '#model/trace/series.ts'
 import { allocatableToRoles } from './agentSnapshots.ts'
-import { constraintText, countsInstances, ordinaryMilli, insufficientScalars } from './demand.ts'
+import { constraintText, countsInstances, ordinaryMilli, insufficientScalars } from '#model/demand.ts'
 import type { Cause } from './connections.ts'
 import { isAgentOffered, shortfallScore, type FitSearch, type AgentFit } from './search.ts'
 

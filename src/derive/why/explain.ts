@@ -7,7 +7,7 @@ import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { appSeries, type FunnelStep, NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { appAt, type AppSnapshot, appsAt, servingSince } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
-import { formatDemand } from './demand.ts'
+import { formatDemand } from '#model/demand.ts'
 import { failureFacts, failuresAt } from './failures.ts'
 import { isWaiting, STUCK_MS } from './instances.ts'
 import { leftoverFacts, oldInstanceFacts } from './leftovers.ts'
@@ -124,7 +124,9 @@ function noOffers(
   if (!candidate || !search) return { why: 'NoOffers', facts: {} }
   const { agent } = candidate
   const slow = slowScheduler(moment, framework)
-  if (slow) return { ...slow, facts: { ...slow.facts, agent } }
+  // Slowness is the cause only while the master waits for the scheduler's answer to an offer that fits.
+  const isAnswerDue = ready.some(({ offered }) => offered !== '')
+  if (slow && (isAnswerDue || slow.facts.how === 'expires')) return { ...slow, facts: { ...slow.facts, agent } }
   const others = frameworksServedFirst(
     moment,
     agent,

@@ -3,7 +3,7 @@ import type { AgentCapacity } from '#model/questions.ts'
 import { normalise, ports, portRanges, type Resources, subtractResources } from '#model/resources.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { SCALARS } from '#model/shortages.ts'
-import { formatDemand, type Demand, demandOfApp, acceptedResources } from './demand.ts'
+import { formatDemand, type Demand, demandOfApp, acceptedResources } from '#model/demand.ts'
 import type { Cause } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { designAgent, type NewAgent } from './newAgent.ts'
@@ -63,16 +63,11 @@ function causeAfter({ moment, pending, demand, agentFits: trials }: FitSearch, p
     const count = packing.get(candidate) ?? 0
     return count === 0 ? candidate : { ...candidate, unused: afterLaunches(demand, free, candidate, count) }
   })
-  const cause = lastingCause(makeFitSearch(moment, { ...pending, placed: placedBy(packing) }, demand, candidates))
+  const placedOn = [...packing].flatMap(([{ agent }, count]) => Array.from({ length: count }, () => agent))
+  const cause = lastingCause(makeFitSearch(moment, { ...pending, placedOn }, demand, candidates))
   // The agent is busy with the app's own instances, which is not worth a sentence.
   const { busy: _busy, ...facts } = cause?.facts ?? {}
   return cause && { ...cause, facts }
-}
-
-function placedBy(packing: Packing): PendingWorkload['placed'] {
-  return [...packing].flatMap(([{ agent }, count]) =>
-    Array.from({ length: count }, () => ({ task: '', agent, stage: 'running', leaves: false }) as const),
-  )
 }
 
 /** Number of instances, up to `most`, that the quotas allow, and the quota that stops the next one. */

@@ -16,7 +16,7 @@ import { isSchedulerGone, schedulerConnectionCause, unreachableSince } from './c
 import type { TraceMoment } from '../trace/moment.ts'
 
 /** An instance that has an agent. */
-export interface PlacedInstance extends Pick<AppTask, 'hold' | 'holdUntilMs' | 'keepsPlace'> {
+export interface PlacedInstance extends Pick<AppTask, 'hold' | 'holdUntilMs'> {
   readonly task: string
   /** Id of the instance that the task belongs to; the executor of a task group has the same id. */
   readonly instance?: string

@@ -7,7 +7,7 @@ import type { AgentDocument, ScenarioDocument } from '#model/scenario/document.t
 import type { AgentSpec, Scenario } from '#model/scenario/types.ts'
 import { SCALARS } from '#model/shortages.ts'
 import { nextAgentId } from '../cluster/additions.ts'
-import { type Demand, misfitsOf } from './demand.ts'
+import { type Demand, misfitsOf } from '#model/demand.ts'
 import { allocatableToRoles, siteOf } from './agentSnapshots.ts'
 
 /** A value of an attribute that no other agent has. */

@@ -4,7 +4,7 @@ import { matchDisks } from '#model/marathon/disks.ts'
 import { hostnamesAt, unmetConstraints } from '#model/marathon/hosts.ts'
 import { countRanges, normalise, portRanges, type Resources, scalarMilli, subtractResources } from '#model/resources.ts'
 import { SCALARS } from '#model/shortages.ts'
-import { countsInstances, type Demand, acceptedResources } from './demand.ts'
+import { countsInstances, type Demand, acceptedResources } from '#model/demand.ts'
 import type { AgentSnapshot } from './agentSnapshots.ts'
 import { canTakeInstance, type FitSearch, type AgentFit } from './search.ts'
 

@@ -1,9 +1,8 @@
 /** Describes an app, a BCS process or a batch framework's tasks in one form, for the diagnosis of waits. */
-import type { Site } from '#model/marathon/constraints.ts'
 import type { BatchSpec, FrameworkSpec } from '#model/scenario/types.ts'
 import type { AppPoint, AppTask } from '#model/trace/series.ts'
 import type { AppSnapshot } from '../trace/seriesIndex.ts'
-import { type Demand, demandOfApp, demandOfTask } from './demand.ts'
+import { type Demand, demandOfApp, demandOfTask } from '#model/demand.ts'
 import { type InstanceSummary, summarizeInstances, summarizeBatchTasks } from './instances.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { demandOfProcess } from './processDemand.ts'
@@ -19,6 +18,8 @@ export interface PendingWorkload extends InstanceSummary {
   readonly firstTask: string | null
   /** An instance that waits for its own reservation, if all that wait for an offer do. */
   readonly bound?: AppTask
+  /** The agent of each instance that counts for the constraints of the next one. */
+  readonly placedOn?: readonly string[] | undefined
   /** Newest point of the app's timeline; null for a batch framework. */
   readonly point: AppPoint | null
 }
@@ -50,6 +51,7 @@ export function appPendingWorkload(moment: TraceMoment, app: AppSnapshot): Pendi
         ? demandOfProcess(moment, framework, point.id)
         : demandOfApp(document, spec?.kind === 'marathon' ? spec.flags : null),
     firstTask: null,
+    placedOn: point.placedOn,
     point,
   }
 }
@@ -68,18 +70,4 @@ export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, job?:
     firstTask: first?.task.id ?? null,
     point: null,
   }
-}
-
-/** Sites of the instances that count for the constraints of the next one; an UnreachableInactive one still does. */
-export function occupiedSites({ placed, point }: PendingWorkload, sites: ReadonlyMap<string, Site>): readonly Site[] {
-  if (point?.outdated) return point.outdated.placedOn.flatMap((agent) => sites.get(agent) ?? [])
-  const active = placed.filter(
-    ({ stage, leaves, hold, keepsPlace }) => (!leaves || keepsPlace) && (stage !== 'lost' || hold === 'expunge'),
-  )
-  // Marathon also counts the stopped instances that keep their reservation.
-  const stopped = (point?.tasks ?? []).filter(
-    ({ keptMb, keepsPlace, condition, id }) =>
-      keptMb !== undefined && condition !== 'Scheduled' && keepsPlace && placed.every(({ task }) => task !== id),
-  )
-  return [...active, ...stopped].flatMap(({ agent }) => sites.get(agent ?? '') ?? [])
 }

@@ -1,7 +1,7 @@
 /** Demand of one taskgroup of a BCS process, as its scheduler has recorded it. */
 import type { TraceMoment } from '../trace/moment.ts'
 import { appAt } from '../trace/seriesIndex.ts'
-import { type Demand, demandOfApp } from './demand.ts'
+import { type Demand, demandOfApp } from '#model/demand.ts'
 
 /** Null if the scheduler does not have the process. */
 export function demandOfProcess({ trace, ordinal }: TraceMoment, framework: string, name: string): Demand | null {

@@ -1,8 +1,11 @@
-/** Effect of quotas on a role: its own limit, and the resources held back for the guarantees of others. */
-import { formatMilli, quantities, type Resources, resourcesOf } from '#model/resources.ts'
+/**
+ * Tells whether quotas leave a role enough for one more instance, from the amounts that the allocator recorded. The
+ * allocator has no refusal for this: it does not know the demand, and only makes its offers smaller.
+ */
+import { formatMilli, quantities, type Resources } from '#model/resources.ts'
 import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import { SCALARS } from '#model/shortages.ts'
-import type { Demand } from './demand.ts'
+import type { Demand } from '#model/demand.ts'
 import type { Cause } from './connections.ts'
 import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
 import type { AgentSnapshot } from './agentSnapshots.ts'
@@ -23,39 +26,46 @@ export const quotasAt = memoizePerMoment(({ trace, ordinal }): ReadonlyMap<strin
 /** The quota that prevents a framework from being offered suitable resources in a role, or null. */
 export type QuotaCheck = (role: string, demand: Demand, free: Resources) => Cause | null
 
-function unreserved(resources: Resources): ReadonlyMap<string, number> {
-  return quantities(resources.filter(({ role }) => role === '*'))
+function unreservedMilli(resources: Resources, name: string): number {
+  return resources.reduce((sum, entry) => (entry.name === name && entry.role === '*' ? sum + entry.milli : sum), 0)
 }
 
-/** `candidates`: all agents. Offers to the framework itself do not count as used. */
-export function makeQuotaCheck(moment: TraceMoment, candidates: readonly AgentSnapshot[]): QuotaCheck {
+/** Offers count as used only while another framework holds them unanswered. */
+export function makeQuotaCheck(moment: TraceMoment, agents: readonly AgentSnapshot[]): QuotaCheck {
   const quotas = quotasAt(moment)
-  const own = unreserved(quotas.size === 0 ? [] : candidates.flatMap(({ offered }) => resourcesOf(offered)))
-  const spare = (name: string): number =>
-    candidates.reduce((sum, { unused }) => sum + (unreserved(unused).get(name) ?? 0), 0)
-  const owed = (role: string, name: string): readonly (readonly [string, number])[] =>
-    [...quotas].flatMap(([other, { guarantees, consumed }]) => {
-      const missing = (guarantees[name] ?? 0) - (consumed[name] ?? 0)
-      return other === role || missing <= 0 ? [] : [[other, missing] as const]
-    })
+  if (quotas.size === 0) return () => null
+  const withOffers = agents.filter(({ held }) => held.length > 0)
+  const allHeld = withOffers.flatMap(({ held }) => held)
+  // A forecast also counts on the agents that are about to register.
+  const joining = agents.flatMap(({ hasRegistered, unused }) => (hasRegistered ? [] : unused))
+  const consumedBy = (role: string, name: string): number => {
+    const members = moment.scenario.frameworks.filter(({ roles }) => roles.some((own) => own.split('/')[0] === role))
+    const offers = withOffers.flatMap(({ held, holders }) =>
+      members.some(({ id }) => holders.includes(id)) ? held : [],
+    )
+    return (quotas.get(role)?.allocated[name] ?? 0) + unreservedMilli(offers, name)
+  }
+  const owedTo = (role: string, name: string): number =>
+    Math.max(0, (quotas.get(role)?.guarantees[name] ?? 0) - consumedBy(role, name))
   return (role, { scalars }, free) => {
-    if (quotas.size === 0) return null
     const reserved = quantities(free.filter((entry) => entry.role !== '*'))
-    const quota = quotas.get(role)
     for (const name of SCALARS) {
       const need = scalars[name] - (reserved.get(name) ?? 0)
-      if (need <= 0) continue
-      const limit = quota?.limits[name] ?? Infinity
-      const used = Math.max(0, (quota?.consumed[name] ?? 0) - (own.get(name) ?? 0))
+      // What a role's own guarantee still lacks is granted whatever the others are owed.
+      if (need <= owedTo(role, name)) continue
+      const limit = quotas.get(role)?.limits[name] ?? Infinity
+      const used = consumedBy(role, name)
       const common = { role, resource: name, needed: formatMilli(scalars[name]) }
       if (limit - used < need) {
         const facts = { ...common, limit: formatMilli(limit), used: formatMilli(used) }
         return { why: 'QuotaLimit', facts: need > limit ? { ...facts, how: 'large' } : facts }
       }
-      const owners = owed(role, name)
-      const [kept, others] = [owners.reduce((sum, [, milli]) => sum + milli, 0), owners.map(([id]) => id).join(', ')]
-      if (kept > 0 && spare(name) - kept < need)
-        return { why: 'Headroom', facts: { ...common, kept: formatMilli(kept), others } }
+      const others = [...quotas.keys()].filter((other) => other !== role && owedTo(other, name) > 0)
+      if (others[0] === undefined) continue
+      const kept = others.reduce((sum, other) => sum + owedTo(other, name), 0)
+      const headroom = (quotas.get(others[0])?.headroom[name] ?? 0) + unreservedMilli(joining, name)
+      if (headroom - unreservedMilli(allHeld, name) - kept < need)
+        return { why: 'Headroom', facts: { ...common, kept: formatMilli(kept), others: others.join(', ') } }
     }
     return null
   }

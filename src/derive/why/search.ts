@@ -3,14 +3,14 @@ import { once } from '#base/once.ts'
 import { hostnamesAt } from '#model/marathon/hosts.ts'
 import type { Findings, Misfit, Why } from '#model/questions.ts'
 import { addResources, type Resources } from '#model/resources.ts'
-import { type Demand, misfitsOf } from './demand.ts'
+import { type Demand, misfitsOf } from '#model/demand.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type QuotaCheck, makeQuotaCheck } from './quota.ts'
 import { allocatorRefusals } from './refusals.ts'
-import { allocatableToRoles, type AgentSnapshot, agentSnapshots } from './agentSnapshots.ts'
-import { occupiedSites, type PendingWorkload } from './pendingWorkload.ts'
+import { allocatableToRoles, type AgentSnapshot, agentSnapshots, sitesOfAgents } from './agentSnapshots.ts'
+import { type PendingWorkload } from './pendingWorkload.ts'
 
 /** An agent, and whether one more instance would fit into its free resources. */
 export interface AgentFit {
@@ -85,7 +85,7 @@ export function makeFitSearch(
 ): FitSearch {
   const demand = pending.bound ? onReservation(asks) : asks
   const candidates = once(() => given ?? agentSnapshots(moment, pending.framework, null))
-  const placed = once(() => occupiedSites(pending, new Map(candidates().map(({ agent, site }) => [agent, site]))))
+  const placed = once(() => sitesOfAgents(moment, pending.placedOn))
   const mastersRegion = moment.scenario.master.domain?.region ?? null
   const hosts = once(() => hostnamesAt(moment.scenario, moment.at))
   const excluded = new Map(Object.entries(pending.point?.excluded ?? {}))

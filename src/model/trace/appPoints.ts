@@ -8,7 +8,16 @@ import type { Series, TraceStore } from './store.ts'
 /** The members that precede the lists. */
 export type AppHead = Omit<
   AppPoint,
-  'funnel' | 'funnelLastOffers' | 'offers' | 'tasks' | 'tasksOmitted' | 'failures' | 'outdated' | 'excluded' | 'app'
+  | 'funnel'
+  | 'funnelLastOffers'
+  | 'offers'
+  | 'tasks'
+  | 'tasksOmitted'
+  | 'failures'
+  | 'outdated'
+  | 'placedOn'
+  | 'excluded'
+  | 'app'
 >
 
 const FIRST_LIST = /,"(?:funnel|offers|tasks)":/

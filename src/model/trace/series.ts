@@ -15,7 +15,7 @@
  * | `updates/AGENT/TASK` | status updates waiting in the agent's stream | |
  * | `suppressed/FRAMEWORK/ROLE` | 1 suppressed, 0 not | |
  * | `revive/FRAMEWORK/ROLE` | virtual ms at which Marathon will ask for offers again; 0 if it has no such plan | |
- * | `quota/ROLE` | 1 | `QuotaPoint`: as it stood after an allocation run |
+ * | `quota/ROLE` | 1 | `QuotaPoint`: after each allocation run and each change of use |
  * | `causes` | 1 | `CausePoint` (`causes.ts`): every point counts, also several at one record |
  */
 import type { FailureKind } from '../failureKind.ts'
@@ -48,6 +48,10 @@ export interface QuotaPoint {
   readonly guarantees: Amounts
   readonly limits: Amounts
   readonly consumed: Amounts
+  /** `consumed` without outstanding offers. */
+  readonly allocated: Amounts
+  /** Of each guaranteed resource, what the whole cluster has neither reserved nor in use. */
+  readonly headroom: Amounts
 }
 
 /** A role, a subtree of roles, or a framework in a role. */
@@ -205,8 +209,10 @@ export interface AppPoint {
   readonly tasksOmitted: number
   /** Absent if no task of the current configuration has failed. */
   readonly failures?: AppFailures
-  /** Set if only instances of an older definition wait: that definition, and the agents that count for its constraints. */
-  readonly outdated?: { readonly document: unknown; readonly placedOn: readonly string[] }
+  /** Set if only instances of an older definition wait: that definition. */
+  readonly outdated?: { readonly document: unknown }
+  /** Marathon, while instances wait: the agent of each instance that counts for their constraints. */
+  readonly placedOn?: readonly string[]
   /** Whether the app was deleted and no task of it runs. Instances with a reservation may be left. */
   readonly gone?: boolean
 }
@@ -259,8 +265,6 @@ export interface AppTask {
    * instances.
    */
   readonly leaves?: true
-  /** Set if a leaving instance has the newest configuration, and so still counts in placement constraints. */
-  readonly keepsPlace?: true
   /** Check that a running task has not passed yet. */
   readonly lacks?: 'health' | 'readiness'
   readonly hold?: Hold

@@ -126,6 +126,17 @@ function findOrAddRow(state: AllocatorState, agent: number, client: number, char
   return row
 }
 
+/** Adds to the amount of one resource that runs tasks, in a row and in the sum of its top-level role. */
+function addLaunched(state: AllocatorState, row: number, column: number, milli: number): void {
+  if (milli === 0) return
+  const { launchedPlain, charged, client } = state.holdings
+  const at = row * state.width + column
+  launchedPlain[at] = (launchedPlain[at] as number) + milli
+  if (charged[row] === 0) return
+  const { plainLaunched } = roleAt(state, clientRole(state, client[row] as number).top)
+  plainLaunched[column] = (plainLaunched[column] ?? 0) + milli
+}
+
 function dropRow(state: AllocatorState, agent: number, row: number): void {
   const { agents, clients, holdings, width } = state
   const next = holdings.next[row] as number
@@ -136,7 +147,7 @@ function dropRow(state: AllocatorState, agent: number, row: number): void {
     holdings.next[at] = next
   }
   holdings.plain.fill(0, row * width, (row + 1) * width)
-  holdings.launchedPlain.fill(0, row * width, (row + 1) * width)
+  for (let s = 0; s < width; s += 1) addLaunched(state, row, s, -(holdings.launchedPlain[row * width + s] as number))
   holdings.rest[row] = NO_RESOURCES
   holdings.launchedRest[row] = NO_RESOURCES
   holdings.next[row] = holdings.unused
@@ -250,7 +261,7 @@ export function releaseRow(state: AllocatorState, agent: number, row: number, am
 /** Marks a part of the held resources as running tasks (`factor` 1) or as on offer again (-1). */
 export function moveLaunched(state: AllocatorState, row: number, amounts: Amounts, factor: 1 | -1): void {
   const { holdings, width } = state
-  addRow(holdings.launchedPlain, row * width, amounts.plain, factor)
+  for (let s = 0; s < width; s += 1) addLaunched(state, row, s, factor * (amounts.plain[s] ?? 0))
   holdings.launchedRest[row] = changeRest(holdings.launchedRest[row] as Resources, amounts.rest, factor)
 }
 

@@ -143,7 +143,7 @@ export function ensureRoleRow(state: AllocatorState, name: string): number {
   const slash = name.indexOf('/')
   const top = slash < 0 ? state.roles.length : ensureRoleRow(state, name.slice(0, slash))
   const row = state.roles.length
-  state.roles.push({ name, top, quota: null, sorter: null, reserved: [], plainHeld: [] })
+  state.roles.push({ name, top, quota: null, sorter: null, reserved: [], plainHeld: [], plainLaunched: [] })
   state.roleIndex.set(name, row)
   return row
 }

@@ -119,6 +119,8 @@ export interface RoleRow {
   reserved: number[]
   /** Held unreserved scalars that are not revocable, over the subtree; top-level roles only. */
   plainHeld: number[]
+  /** The part of `plainHeld` that runs tasks. */
+  plainLaunched: number[]
 }
 
 /** A framework in a role. Rows are never removed. */

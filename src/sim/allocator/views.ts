@@ -109,3 +109,9 @@ export function filterCount(state: AllocatorState, role: string): number {
   const row = state.roleIndex.get(role)
   return state.clients.filters.reduce((sum, count, i) => (state.clients.role[i] === row ? sum + count : sum), 0)
 }
+
+/** Returns the thousandths of a resource that could serve guarantees if all outstanding offers came back. */
+export function headroomWithoutOffers({ totals, reserved, roles }: AllocatorState, column: number): number {
+  const launched = roles.reduce((sum, { plainLaunched }) => sum + (plainLaunched[column] ?? 0), 0)
+  return (totals.milli[column] ?? 0) - (reserved[column] ?? 0) - launched
+}

@@ -3,12 +3,11 @@
  * change is a JSON Patch of the scenario with a label (`does`, `facts`) and a size for sorting; `../fixes.ts` simulates
  * it to see whether it helps.
  */
-import type { Demand } from '#derive/why/demand.ts'
+import type { Demand } from '#model/demand.ts'
 import { designAgent } from '#derive/why/newAgent.ts'
 import { quotasAt } from '#derive/why/quota.ts'
-import { agentsStartedBy, siteOf } from '#derive/why/agentSnapshots.ts'
+import { sitesOfAgents } from '#derive/why/agentSnapshots.ts'
 import { callbackMsOf } from '#derive/why/slow.ts'
-import { occupiedSites } from '#derive/why/pendingWorkload.ts'
 import { FIX_WITH_ADDED_AGENT } from '#model/questions.ts'
 import { formatMilli } from '#model/resources.ts'
 import { addActionOp, type WaitProblem, type Change, makeChange, setValueOp, combineChanges } from './case.ts'
@@ -26,9 +25,8 @@ export function anotherAgent(problem: WaitProblem): readonly Change[] {
   if (!demand || unmatched === 0) return []
   // An instance of an older version may wait in addition to the new one.
   const missing = Math.ceil(Math.min(unmatched, Math.max(1, wanted - serving)) / demand.together)
-  const sites = new Map(agentsStartedBy(moment).map((spec) => [spec.id, siteOf(spec)]))
   const { agent, does, facts } = designAgent(
-    { demand, missing, placed: occupiedSites(pending, sites), roles: pending.roles },
+    { demand, missing, placed: sitesOfAgents(moment, pending.placedOn), roles: pending.roles },
     moment.scenario,
     document,
   )
@@ -70,7 +68,7 @@ export function raiseLimit(problem: WaitProblem): readonly Change[] {
   const raised = Object.fromEntries(
     Object.entries(quota.limits).flatMap(([name, limit]) => {
       const each = demand.scalars[name as keyof Demand['scalars']] ?? 0
-      const needed = (quota.consumed[name] ?? 0) + each * unmatched
+      const needed = (quota.allocated[name] ?? 0) + each * unmatched
       return each > 0 && needed > limit ? [[name, needed]] : []
     }),
   ) as Amounts
@@ -99,7 +97,7 @@ export function lowerGuarantee(problem: WaitProblem): readonly Change[] {
     const lowered = Object.fromEntries(
       Object.entries(quota.guarantees).map(([name, guaranteed]) => {
         const each = demand.scalars[name as keyof Demand['scalars']] ?? 0
-        return [name, Math.min(guaranteed, Math.max(quota.consumed[name] ?? 0, guaranteed - each * unmatched))]
+        return [name, Math.min(guaranteed, Math.max(quota.allocated[name] ?? 0, guaranteed - each * unmatched))]
       }),
     ) as Amounts
     const changed = Object.entries(lowered).filter(([name, milli]) => milli !== quota.guarantees[name])

@@ -81,7 +81,7 @@ function needingMore(problem: WaitProblem, overuses: readonly Overuse[]): WaitPr
   const larger = demand && { ...demand, scalars: { ...demand.scalars, mem: demand.scalars.mem + addedMb * 1000 } }
   return {
     ...problem,
-    pending: { ...problem.pending, demand: larger, unmatched: wanted, serving: 0, placed: [] },
+    pending: { ...problem.pending, demand: larger, unmatched: wanted, serving: 0, placedOn: [] },
   }
 }
 

@@ -221,7 +221,7 @@ export default {
   'why.NoOffers.returning': 'The master has restarted, and {agent} has not registered with it yet.',
   'why.NoOffers.unscheduled': '{framework} is not looking for offers for the missing instances yet.',
   'why.NoOffers.expires': '{framework} responds too slowly: the master rescinds offers after {s} s.',
-  'why.NoOffers.slow': '{framework} takes {s} s per message and is falling behind.',
+  'why.NoOffers.slow': '{framework} takes {s} s per message, so it handles offers and status updates late.',
   'why.NoOffers.unanswered':
     'The master offered {agent} to {framework} and has had no response, so it does not offer those resources again.',
   'why.NoOffers.agent': '{agent} has room: its next offer will fit.',

@@ -6,7 +6,7 @@ import type { ActionName } from '#model/actions/actions.ts'
 import type { Why, WhyFacts } from '#model/questions.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import type { Task, Workload } from '../../history/types.ts'
-import type { Demand } from '../../why/demand.ts'
+import type { Demand } from '#model/demand.ts'
 import type { ChapterKind } from '../chapter.ts'
 import type { EventKind } from './eventKinds.ts'
 

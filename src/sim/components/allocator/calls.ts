@@ -35,6 +35,8 @@ function effect<Name extends keyof AllocatorCalls>(name: Name, run: Call<Name>):
     api.data.callsHandled += 1
     run(api, body)
     writeShares(api)
+    // Declined offers are by far the most frequent calls, and change no role's use.
+    if (!('isAllocated' in body) || body.isAllocated) writeQuotas(api)
     writeChangedSorters(api)
   })
 }
@@ -220,7 +222,6 @@ export const MASTER_CALL_EFFECTS = {
 
   updateQuota: effect('updateQuota', (api, { role, guarantees, limits }) => {
     updateQuota(api.data.state, role, quantitiesOf(guarantees), quantitiesOf(limits))
-    writeQuotas(api)
   }),
 
   updateWeights: effect('updateWeights', (api, { role, weight }) => {

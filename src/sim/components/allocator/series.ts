@@ -15,7 +15,7 @@ import {
 } from '#model/trace/series.ts'
 import type { ArmedFilter } from '../../allocator/frameworks.ts'
 import { expireFilter } from '../../allocator/filters.ts'
-import { frameworkShare, roleShare } from '../../allocator/views.ts'
+import { frameworkShare, headroomWithoutOffers, roleShare } from '../../allocator/views.ts'
 import type { AllocatorApi, FilterEntry, FilterFamily } from './data.ts'
 
 export function scenarioFrameworkId(api: AllocatorApi, frameworkId: string): string {
@@ -65,7 +65,7 @@ export function writeShares(api: AllocatorApi): void {
       const held = data.state.names.map((_, column) => share?.held[column] ?? 0)
       const point: FrameworkSharePoint = {
         resource: share?.resource ?? null,
-        held: amountsOf(data.state.names, held, (milli) => milli > 0),
+        held: amountsOf(data.state.names, held),
       }
       writeShare(api, shareSeries(role, scenarioFrameworkId(api, id)), share?.share ?? 0, point, held)
     }
@@ -73,7 +73,7 @@ export function writeShares(api: AllocatorApi): void {
   data.dirty.clear()
 }
 
-function amountsOf(names: readonly string[], milli: readonly number[], isListed: (amount: number) => boolean) {
+function amountsOf(names: readonly string[], milli: readonly number[], isListed = (amount: number) => amount > 0) {
   return Object.fromEntries(
     names.flatMap((name, s) => (isListed(milli[s] ?? 0) ? [[name, milli[s] ?? 0] as const] : [])),
   )
@@ -83,13 +83,17 @@ function amountsOf(names: readonly string[], milli: readonly number[], isListed:
 export function writeQuotas(api: AllocatorApi): void {
   if (!api.recordsSeries) return
   const { state, quotas } = api.data
-  for (const { name, quota, reserved, plainHeld } of state.roles) {
+  for (const { name, quota, reserved, plainHeld, plainLaunched } of state.roles) {
     if (quota === null && !quotas.has(name)) continue
     const consumed = state.names.map((_, s) => (reserved[s] ?? 0) + (plainHeld[s] ?? 0))
+    const allocated = state.names.map((_, s) => (reserved[s] ?? 0) + (plainLaunched[s] ?? 0))
+    const headroom = state.names.map((_, s) => (quota?.guarantees[s] ? headroomWithoutOffers(state, s) : 0))
     const point: QuotaPoint = {
-      guarantees: amountsOf(state.names, quota?.guarantees ?? [], (milli) => milli > 0),
+      guarantees: amountsOf(state.names, quota?.guarantees ?? []),
       limits: quota === null ? {} : amountsOf(state.names, quota.limits, (milli) => milli !== Infinity),
-      consumed: amountsOf(state.names, consumed, (milli) => milli > 0),
+      consumed: amountsOf(state.names, consumed),
+      allocated: amountsOf(state.names, allocated),
+      headroom: amountsOf(state.names, headroom),
     }
     const text = JSON.stringify(point)
     if (quotas.get(name) === text) continue

@@ -138,10 +138,7 @@ function awaitsStop(data: MarathonData, app: string): boolean {
 function shownTask(api: MarathonApi, instance: InstanceRecord): AppTask {
   const { id, task, condition, healthy, reservation } = instance
   const lacks = unpassedCheck(api, instance)
-  const { goal, spec } = instance
-  const keepsPlace = goal !== 'Running' && spec.configVersion === api.data.store.apps.get(spec.app.id)?.configVersion
   return {
-    ...(keepsPlace ? { keepsPlace } : {}),
     ...(isLeaving(api.data, instance) ? { leaves: true } : {}),
     ...(lacks === undefined ? {} : { lacks }),
     ...holdOf(instance),
@@ -166,13 +163,14 @@ function offerStatistics(entry: LauncherEntry | undefined): Pick<AppPoint, 'funn
   }
 }
 
-/** The definition that offers are matched with, if only instances of an older one wait. */
-function outdatedQueue(data: MarathonData, app: string): Pick<AppPoint, 'outdated'> {
+/** Returns what offers are matched with: the agents that count for constraints, and the definition if it is older. */
+function matchingInputs(data: MarathonData, app: string): Pick<AppPoint, 'outdated' | 'placedOn'> {
   const specs = [...(data.launchers.get(app)?.versions.values() ?? [])].map(({ spec }) => spec)
-  const [spec] = specs
-  if (!spec || specs.some(({ configVersion }) => configVersion === data.store.apps.get(app)?.configVersion)) return {}
+  const current = specs.find(({ configVersion }) => configVersion === data.store.apps.get(app)?.configVersion)
+  const spec = current ?? specs[0]
+  if (!spec) return {}
   const placedOn = instancesForConstraints(data, spec).flatMap(({ task }) => task?.placement.agent ?? [])
-  return { outdated: { document: documentOf(spec), placedOn } }
+  return { ...(placedOn.length > 0 && { placedOn }), ...(!current && { outdated: { document: documentOf(spec) } }) }
 }
 
 /**
@@ -249,7 +247,7 @@ function appPoint(api: MarathonApi, id: string): AppPoint {
     tasks: firstOf(instances?.values() ?? [], shown).map((instance) => shownTask(api, instance)),
     tasksOmitted: Math.max(0, total - shown),
     ...(failures ? { failures } : {}),
-    ...(shown === 0 ? {} : { ...outdatedQueue(data, id), ...excludedByBugs(data, id) }),
+    ...(shown === 0 ? {} : { ...matchingInputs(data, id), ...excludedByBugs(data, id) }),
   }
 }
 

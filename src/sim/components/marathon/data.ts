@@ -2,8 +2,6 @@
 import type { HealthCheck } from '#model/marathon/shape.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import type { SimTime } from '#base/units.ts'
-import type { PreparedConstraint } from '#model/marathon/constraints.ts'
-import type { Needs } from '#model/marathon/task.ts'
 import type { MarathonSpec } from '#model/scenario/types.ts'
 import type { UnusedOffer } from '#model/trace/series.ts'
 import type { Api } from '../../kernel/definition.ts'
@@ -58,13 +56,6 @@ export class LauncherEntry {
     this.app = app
     this.order = order
   }
-}
-
-/** Requirements of a run spec on offers, computed once. */
-export interface PreparedSpec {
-  readonly needs: Needs
-  readonly constraints: readonly PreparedConstraint[]
-  readonly roles: readonly string[]
 }
 
 /** Newest request for offers by role; null if none is needed. Source: ReviveOffersState.scala, roleReviveVersions. */

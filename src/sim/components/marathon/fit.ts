@@ -4,50 +4,28 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { EPOCH_MS, NANOS_PER_MS } from '#base/units.ts'
-import { parseAttribute, prepareConstraints, type Site } from '#model/marathon/constraints.ts'
+import { parseAttribute, type Site } from '#model/marathon/constraints.ts'
 import type { PodCode } from './podCode.ts'
-import type { DiskNeed } from '#model/marathon/disks.ts'
+import { type Demand, demandOfApp } from '#model/demand.ts'
+import { normalisedApp } from '#model/marathon/write.ts'
 import { hostnamesAt } from '#model/marathon/hosts.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { instanceNeeds } from '#model/marathon/task.ts'
 import type { Offer, Operation } from '#model/messages/objects.ts'
 import type { Resources } from '#model/resources.ts'
-import { type MarathonApi, type MarathonData, type PreparedSpec, instancesOf } from './data.ts'
+import { type MarathonApi, type MarathonData, instancesOf } from './data.ts'
 import type { InstanceRecord, Placement, RunSpec } from './store.ts'
 import { isLost, isScheduled } from './conditions.ts'
-import { matchOffer, type MatchResult } from './match.ts'
+import { matchOffer, type MatchRequest, type MatchResult } from './match.ts'
 
 /** Prepared requirements by app. Cached, because an app's document never changes. */
-const prepared = new WeakMap<App, PreparedSpec>()
+const prepared = new WeakMap<App, Pick<MatchRequest, 'demand' | 'ports'>>()
 
-export function prepareRequirements(app: App, data: MarathonData): PreparedSpec {
+export function prepareRequirements(app: App, { spec }: MarathonData) {
   return getOrAdd(prepared, app, () => ({
-    needs: instanceNeeds(app),
-    constraints: prepareConstraints(app.constraints),
-    roles: acceptedRoles(app, data),
+    demand: demandOfApp(normalisedApp(app), spec.flags),
+    ports: instanceNeeds(app).ports,
   }))
-}
-
-/** Accepted roles of an app, by default according to the flag accepted_resource_roles_default_behavior. */
-function acceptedRoles({ acceptedResourceRoles, role }: App, { spec }: MarathonData): readonly string[] {
-  if (acceptedResourceRoles !== null) return acceptedResourceRoles
-  switch (spec.flags.acceptedResourceRolesDefaultBehavior) {
-    case 'unreserved':
-      return ['*']
-    case 'reserved':
-      return [role]
-    case 'any':
-      return [...new Set([role, '*'])]
-  }
-}
-
-/**
- * Value of the flag gpu_scheduling_behavior; a label of that name on the app overrides it. Source:
- * ResourceMatcher.scala.
- */
-export function areGpusScarce({ labels }: Pick<App, 'labels'>, flag: 'restricted' | 'unrestricted'): boolean {
-  const own = Object.hasOwn(labels, 'GPU_SCHEDULING_BEHAVIOR') ? labels['GPU_SCHEDULING_BEHAVIOR'] : undefined
-  return (own === 'restricted' || own === 'unrestricted' ? own : flag) === 'restricted'
 }
 
 export function placementOf({ hostname, slaveId, domain, attributes }: Offer): Placement {
@@ -59,7 +37,11 @@ export function siteOf({ agent, region, zone, attributes }: Placement): Site {
   return { hostname: agent, region, zone, attributes: Object.fromEntries(parsed) }
 }
 
-/** Instances of the app that count for its constraints. Source: docs/reference/marathon.md#constraints. */
+/**
+ * Returns the instances that count for an app's constraints. One that has a reservation and waits for its launch does
+ * not count, so Marathon can reserve twice on one agent despite UNIQUE. Source: TaskLauncherActor.scala, MatchOffer;
+ * docs/reference/marathon.md#constraints.
+ */
 export function instancesForConstraints(
   data: MarathonData,
   { app, configVersion }: RunSpec,
@@ -105,34 +87,25 @@ export interface OfferRound {
 
 export type Fit = Extract<MatchResult, { readonly fits: true }>
 
-/** Resources to match instead of the whole offer, and requirements that replace those of the app's document. */
-export interface MatchOverrides {
-  readonly offered: Resources
-  readonly needs?: PreparedSpec['needs']
-  readonly disks?: readonly DiskNeed[]
-  readonly roles?: readonly string[]
-}
-
+/** Matches an instance with the `offered` part of an offer. Further members override those of its app's demand. */
 export function tryFit(
   api: MarathonApi,
   round: OfferRound,
   instance: InstanceRecord,
-  terms: MatchOverrides,
+  { offered, ...overrides }: Partial<Demand> & { readonly offered: Resources },
 ): MatchResult {
   const { data } = api
-  const { offered, ...overrides } = terms
   const { app } = instance.spec
   const placed = instancesForConstraints(data, instance.spec)
+  const { demand, ports } = prepareRequirements(app, data)
   const request = {
-    ...prepareRequirements(app, data),
-    ...overrides,
-    instances: targetCount(data, instance.spec, placed),
+    demand: { ...demand, ...overrides, instances: targetCount(data, instance.spec, placed) },
+    ports,
     asImplemented: data.spec.asImplemented,
     site: siteOf(round.placement),
     placed: placed.flatMap(({ task }) => (task ? [siteOf(task.placement)] : [])),
     ...(app.constraints.length > 0 ? { hosts: hostnamesAt(api.scenario, api.now) } : {}),
     mastersRegion: data.mastersRegion,
-    gpusAreScarce: areGpusScarce(app, data.spec.flags.gpuSchedulingBehavior),
     inMaintenance: isInMaintenance(round.offer, api.now, data.spec.flags),
     rng: api.rng,
   }

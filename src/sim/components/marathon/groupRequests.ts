@@ -33,7 +33,7 @@ export function putGroup(api: MarathonApi, request: Request): void {
   const version = nextVersion(api)
   const about = { request, group: parentGroup(path), version }
   const before = isPost ? null : rollbackTarget(api, request, path, version)
-  if (before) return deploy(api, { ...about, target: before })
+  if (before) return deploy(api, { ...about, target: before, isRollback: true })
   const change = (isPost ? createGroup : changeGroup)(request.body, validationContext(api.data), path)
   if (!change.ok) return answer(api, request, change.error.status, change.error.body)
   const target = withNewVersions(api.data.store.apps, change.value, version)

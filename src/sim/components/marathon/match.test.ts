@@ -1,15 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import { makeRng } from '#base/rng.ts'
-import { prepareConstraints, type Site } from '#model/marathon/constraints.ts'
+import { type Site } from '#model/marathon/constraints.ts'
 import { parseApp } from '#model/marathon/answer.ts'
 import { instanceNeeds } from '#model/marathon/task.ts'
 import { formatResources, resourcesOf } from '#model/resources.ts'
-import { areGpusScarce } from './fit.ts'
+import { type Demand, demandOfApp } from '#model/demand.ts'
+import { normalisedApp } from '#model/marathon/write.ts'
 import { matchOffer, type MatchRequest } from './match.ts'
 
 const SITE: Site = { hostname: 'agent-1', region: null, zone: null, attributes: {} }
 
-function request(document: object, keys: Partial<MatchRequest> = {}): MatchRequest {
+function request(document: object, keys: Partial<MatchRequest & Demand> = {}): MatchRequest {
   const app = parseApp(
     { id: '/a', cmd: 'sleep 1', ...document },
     {
@@ -23,28 +24,25 @@ function request(document: object, keys: Partial<MatchRequest> = {}): MatchReque
   )
   if (!app.ok) throw new Error(JSON.stringify(app.error.body))
   return {
-    needs: instanceNeeds(app.value),
-    constraints: prepareConstraints(app.value.constraints),
-    roles: ['*'],
-    instances: app.value.instances,
+    demand: { ...demandOfApp(normalisedApp(app.value), { gpuSchedulingBehavior: 'restricted' }), ...keys },
+    ports: instanceNeeds(app.value).ports,
     site: SITE,
     placed: [],
     mastersRegion: null,
     asImplemented: false,
-    gpusAreScarce: true,
     inMaintenance: false,
     rng: makeRng(1, 'test'),
     ...keys,
   }
 }
 
-function reasons(document: object, offered: string, keys: Partial<MatchRequest> = {}): readonly string[] {
+function reasons(document: object, offered: string, keys: Partial<MatchRequest & Demand> = {}): readonly string[] {
   const result = matchOffer(request(document, keys), resourcesOf(offered))
   if (result.fits) return ['fits']
   return result.reasons.map(({ reason, needed, offered: found }) => [reason, needed, found].join(' ').trim())
 }
 
-function taken(document: object, offered: string, keys: Partial<MatchRequest> = {}): string {
+function taken(document: object, offered: string, keys: Partial<MatchRequest & Demand> = {}): string {
   const result = matchOffer(request(document, keys), resourcesOf(offered))
   return result.fits ? formatResources(result.taken) : 'does not fit'
 }
@@ -69,7 +67,7 @@ describe('matching an offer', () => {
 
   it('takes resources of several accepted roles together, and of no other role', () => {
     const offered = 'cpus:0.4;cpus(prod):0.6;cpus(dev):4;mem(prod):128;ports:[1-1]'
-    expect(taken({}, offered, { roles: ['prod', '*'] })).toBe('cpus:0.4;cpus(prod):0.6;mem(prod):128;ports:[1-1]')
+    expect(taken({}, offered, { accepted: ['prod', '*'] })).toBe('cpus:0.4;cpus(prod):0.6;mem(prod):128;ports:[1-1]')
     expect(reasons({}, offered)).toEqual(['InsufficientCpus 1 0.4', 'InsufficientMemory 128 0'])
   })
 
@@ -100,12 +98,14 @@ describe('matching an offer', () => {
   it('reserves agents with GPUs for apps that need them', () => {
     const offered = 'cpus:1;gpus:2;mem:128;ports:[1-1]'
     expect(reasons({}, offered)).toEqual(['DeclinedScarceResources 0 2'])
-    expect(reasons({}, offered, { gpusAreScarce: false })).toEqual(['fits'])
+    expect(reasons({}, offered, { sparesGpus: false })).toEqual(['fits'])
     expect(taken({ gpus: 1, container: { type: 'MESOS' } }, offered)).toBe('cpus:1;gpus:1;mem:128;ports:[1-1]')
     expect(reasons({ gpus: 3, container: { type: 'MESOS' } }, offered)).toEqual(['InsufficientGpus 3 2'])
   })
 
   it('reads from the app’s label whether GPUs are scarce', () => {
+    const areGpusScarce = (app: object, gpuSchedulingBehavior: string) =>
+      demandOfApp(app, { gpuSchedulingBehavior }).sparesGpus
     const labels = (value: string) => ({ labels: { GPU_SCHEDULING_BEHAVIOR: value } })
     expect(areGpusScarce(labels('unrestricted'), 'restricted')).toBe(false)
     expect(areGpusScarce(labels('restricted'), 'unrestricted')).toBe(true)

@@ -5,11 +5,10 @@
  * docs/reference/marathon.md#matching-offers, #revive-and-suppress.
  */
 import { pushTo } from '#base/collections.ts'
-import { type DiskNeed, matchDisks } from '#model/marathon/disks.ts'
+import { matchDisks } from '#model/marathon/disks.ts'
 import { safePath, timeBased } from '#model/marathon/ids.ts'
 import { hasVolumes } from '#model/marathon/migrate.ts'
 import type { App, Volume } from '#model/marathon/shape.ts'
-import { instanceNeeds } from '#model/marathon/task.ts'
 import type { Operation } from '#model/messages/objects.ts'
 import { FRAMEWORK_LABEL, INSTANCE_LABEL } from '#model/reservations.ts'
 import {
@@ -21,6 +20,7 @@ import {
   type Resources,
   scalar,
   subtractResources,
+  toMilli,
   withoutVolumes,
   withRole,
 } from '#model/resources.ts'
@@ -59,16 +59,6 @@ function sizeMilli({ persistent }: Persistent): number {
 }
 
 const isOnRoot = ({ persistent }: Persistent): boolean => persistent.type === 'root'
-
-function rootDiskNeeded(app: App): number {
-  return volumesOf(app)
-    .filter(isOnRoot)
-    .reduce((sum, volume) => sum + sizeMilli(volume), instanceNeeds(app).diskMilli)
-}
-
-function otherDisksNeeded(app: App): readonly DiskNeed[] {
-  return volumesOf(app).flatMap((volume) => (isOnRoot(volume) ? [] : [volume.persistent]))
-}
 
 /** What one app does with the rest of an offer (`OfferRound`): launch an instance, reserve for one, or nothing. */
 export type OfferDecision =
@@ -109,7 +99,10 @@ function tryLaunch(
 ): OfferDecision {
   const own = round.rest.filter((entry) => entry.labels === labels)
   const offered = own.filter(({ volume }) => volume === undefined)
-  const result = tryFit(api, round, instance, { offered, roles: [instance.spec.app.role] })
+  // The volumes exist already, so only the task's own disk is needed.
+  const { app } = instance.spec
+  const scalars = { ...prepareRequirements(app, api.data).demand.scalars, disk: toMilli(app.disk) }
+  const result = tryFit(api, round, instance, { offered, scalars, disks: [], accepted: [app.role] })
   if (!result.fits) return { kind: 'none', result }
   const volumes = own.filter(({ volume }) => volume !== undefined)
   const taken = normalise([...result.taken.map((entry) => ({ ...entry, labels })), ...volumes])
@@ -118,15 +111,7 @@ function tryLaunch(
 
 /** Reserves only unreserved resources, regardless of the roles that the app accepts. Source: ResourceSelector.reservable. */
 function tryReserve(api: MarathonApi, round: OfferRound, instance: InstanceRecord): OfferDecision {
-  const { app } = instance.spec
-  const all = prepareRequirements(app, api.data)
-  const diskMilli = rootDiskNeeded(app)
-  const result = tryFit(api, round, instance, {
-    offered: round.rest,
-    roles: ['*'],
-    needs: { ...all.needs, diskMilli },
-    disks: otherDisksNeeded(app),
-  })
+  const result = tryFit(api, round, instance, { offered: round.rest })
   if (!result.fits) return { kind: 'none', result }
   return { kind: 'reserve', instance, taken: result.taken }
 }
@@ -140,7 +125,7 @@ function makeVolume(api: MarathonApi, app: App, volume: Persistent): LocalVolume
 /** The app's volumes on the disks of an offer that fits. A volume on a mount disk grows to the size of the disk. */
 function makeVolumes(api: MarathonApi, app: App, offered: Resources): readonly LocalVolume[] {
   const match = matchDisks(
-    otherDisksNeeded(app),
+    prepareRequirements(app, api.data).demand.disks,
     offered.filter(({ role }) => role === '*'),
   )
   const disks = match.fits ? [...match.taken] : []

@@ -1,8 +1,18 @@
-/** The resources and constraints of one instance, and the reasons why an agent does not satisfy them. */
-import type { Misfit } from '#model/questions.ts'
-import { type PreparedConstraint, type Site, prepareConstraints, regionAllowed } from '#model/marathon/constraints.ts'
-import { type DiskNeed, matchDisks } from '#model/marathon/disks.ts'
-import { type Hosts, unmetConstraints } from '#model/marathon/hosts.ts'
+/**
+ * What one instance needs (its demand), and the needs that some resources of an agent do not meet (misfits). The
+ * simulated Marathon decides on offers with this code, and `derive/why` applies it to agents that were not offered.
+ * Source: ResourceMatcher.scala.
+ */
+import type { Misfit } from './questions.ts'
+import {
+  type PreparedConstraint,
+  type Site,
+  dividesByZero,
+  prepareConstraints,
+  regionAllowed,
+} from './marathon/constraints.ts'
+import { type DiskNeed, matchDisks } from './marathon/disks.ts'
+import { type Hosts, unmetConstraints } from './marathon/hosts.ts'
 import {
   type Range,
   type Resources,
@@ -12,10 +22,10 @@ import {
   portRanges,
   quantities,
   toMilli,
-} from '#model/resources.ts'
-import type { MarathonSpec, TaskSpec } from '#model/scenario/types.ts'
-import { NO_MATCH_REASONS } from '#model/trace/series.ts'
-import { INSUFFICIENT, SCALARS, type ScalarName } from '#model/shortages.ts'
+} from './resources.ts'
+import type { MarathonSpec, TaskSpec } from './scenario/types.ts'
+import { NO_MATCH_REASONS } from './trace/series.ts'
+import { INSUFFICIENT, SCALARS, type ScalarName } from './shortages.ts'
 
 export interface Demand {
   /** In thousandths. */
@@ -66,7 +76,7 @@ function portsOf({ portDefinitions, requirePorts, container }: AppDocument): rea
 function acceptedRoles({ acceptedResourceRoles, role = '*' }: AppDocument, flags: MarathonSpec['flags'] | null) {
   if (acceptedResourceRoles) return acceptedResourceRoles
   const behavior = flags?.acceptedResourceRolesDefaultBehavior ?? 'any'
-  if (behavior === 'any') return [role, '*']
+  if (behavior === 'any') return [...new Set([role, '*'])]
   return behavior === 'reserved' ? [role] : ['*']
 }
 
@@ -77,7 +87,8 @@ export function demandOfApp(document: unknown, flags: MarathonSpec['flags'] | nu
   const disks = volumes.filter(({ type }) => type === 'path' || type === 'mount')
   const disk = volumes.reduce((sum, volume) => (disks.includes(volume) ? sum : sum + volume.size), app.disk ?? 0)
   const ports = portsOf(app)
-  const behavior = app.labels?.['GPU_SCHEDULING_BEHAVIOR'] ?? flags?.gpuSchedulingBehavior
+  const label = app.labels?.['GPU_SCHEDULING_BEHAVIOR']
+  const behavior = label === 'restricted' || label === 'unrestricted' ? label : flags?.gpuSchedulingBehavior
   return {
     scalars: {
       cpus: toMilli(app.cpus ?? 0),
@@ -86,7 +97,7 @@ export function demandOfApp(document: unknown, flags: MarathonSpec['flags'] | nu
       gpus: toMilli(app.gpus ?? 0),
     },
     disks,
-    fixedPorts: ports.filter((port) => port !== 0),
+    fixedPorts: [...new Set(ports)].filter((port) => port !== 0),
     anyPorts: ports.filter((port) => port === 0).length,
     constraints: prepareConstraints(app.constraints ?? []),
     instances: app.instances ?? 1,
@@ -164,7 +175,7 @@ function shortPorts({ fixedPorts, anyPorts }: Demand, offered: Resources): reado
   const ranges = portRanges(offered)
   const enough = countRanges(ranges) >= fixedPorts.length + anyPorts
   if (enough && fixedPorts.every((port) => holds(ranges, port))) return []
-  const needed = [...new Set(fixedPorts.map(String)), ...(anyPorts > 0 ? [`${anyPorts} × any`] : [])].join(', ')
+  const needed = [...fixedPorts.map(String), ...(anyPorts > 0 ? [`${anyPorts} × any`] : [])].join(', ')
   return [{ reason: 'InsufficientPorts', needed, offered: formatRanges(ranges) }]
 }
 
@@ -178,7 +189,8 @@ export function countsInstances({ operator, value }: PreparedConstraint): boolea
 }
 
 function misplaced({ constraints, instances }: Demand, place: PlacementSite): readonly Misfit[] {
-  const unmet = unmetConstraints(constraints, place, instances)
+  const violated = unmetConstraints(constraints, place, instances)
+  const unmet = constraints.filter((one) => violated.includes(one) || (place.asImplemented && dividesByZero(one)))
   return unmet.length === 0 ? [] : [{ reason: 'UnfulfilledConstraint', needed: unmet.map(constraintText).join(', ') }]
 }
 
@@ -191,7 +203,10 @@ export interface PlacementSite {
   readonly site: Site
   /** Sites of the instances that count for the constraints. */
   readonly placed: readonly Site[]
+  /** Absent if each agent's host name is its id. */
   readonly hosts?: Hosts
+  /** Whether to reproduce the bugs of Marathon's last release. */
+  readonly asImplemented?: boolean
   readonly mastersRegion: string | null
 }
 
