@@ -165,6 +165,35 @@ it('Marathon is not said to be unaware of a lost agent while the update is on it
   expect(cases).not.toContain('unreported')
 })
 
+it('a pod whose first container has finished is running, also while Marathon is down', () => {
+  const containers = ['sleep 2', 'serve'].map((shell, k) => ({
+    name: `part${k}`,
+    resources: { cpus: 0.5, mem: 64 },
+    exec: { command: { shell } },
+  }))
+  const { explainAt } = runOf([
+    act(2000, 'request', { method: 'POST', path: '/v2/pods', body: { id: '/web', containers } }),
+    act(25_000, 'crashScheduler'),
+  ])
+  expect([20_000, 30_000].map((at) => explainAt(at).instances.running)).toEqual([1, 1])
+})
+
+it.each([
+  [
+    'is unknown to its scheduler now',
+    [act(15_000, 'crashScheduler'), act(20_000, 'restartScheduler', { forgets: true })],
+  ],
+  [
+    '1 instance is not killed yet',
+    [
+      { atMs: 15_000, do: 'loseNext', from: 'marathon', to: 'master', name: 'KILL' },
+      act(20_000, 'scaleApp', { app: '/web', instances: 1 }),
+    ],
+  ],
+])('tasks that run on are not told as stopping or gone: %s', (text, actions) => {
+  expect(runOf([web({ instances: 2 }), ...actions]).summary).toContain(text)
+})
+
 it('the end of one job is not told as that of all tasks of its framework', () => {
   const frameworks = [
     {

@@ -110,17 +110,30 @@ export function stepOfTask(moment: TraceMoment, framework: string, task: string)
   return stepAt(taskAt(historyOf(moment), framework, task, moment.ordinal)?.steps ?? [], moment.ordinal)
 }
 
+/** Returns the task whose end ends the instance. In a pod that is a container that has not finished, if there is one. */
+function decidingTask(moment: TraceMoment, framework: string, task: string): string {
+  const own = historyOf(moment).task(task, framework)
+  if (own?.workload.kind !== 'pod') return task
+  const unfinished = historyOf(moment)
+    .launchedBy(own.accepted)
+    .find(({ instance, steps }) => {
+      const step = stepAt(steps, moment.ordinal)
+      return instance === own.instance && !(step?.state === 'ended' && step.end.cause === 'finished')
+    })
+  return unfinished?.id ?? task
+}
+
 /** Whether the processes of an instance have ended, and the master does not know. One container of a pod may finish. */
 function isDeadUnnoticed(moment: TraceMoment, framework: string, { task }: PlacedInstance): boolean {
-  const own = historyOf(moment).task(task, framework)
+  const own = historyOf(moment).task(decidingTask(moment, framework, task), framework)
+  const [last, before] = stepsUntil(own?.steps ?? [], moment.ordinal).toReversed()
   // The master has just heard of the end, and its update is on the way to the scheduler.
-  const [before, last] = stepsUntil(own?.steps ?? [], moment.ordinal).slice(-2)
-  if (last?.state === 'ended' && before?.discrepancy === 'dead') return true
-  if (!own || !stepAt(own.workload.counts, moment.ordinal)?.unconfirmed) return false
+  if (last?.state === 'ended') return before?.discrepancy === 'dead'
+  if (!own || last?.discrepancy !== 'dead') return false
   const tasks =
-    own.workload.kind === 'pod' ? own.workload.tasks.filter(({ instance }) => instance === own.instance) : [own]
-  const steps = tasks.flatMap((one) => stepAt(one.steps, moment.ordinal) ?? []).filter(({ state }) => state !== 'ended')
-  return steps.length > 0 && steps.every(({ discrepancy }) => discrepancy === 'dead')
+    own.workload.kind === 'pod' ? own.workload.tasks.filter(({ instance }) => instance === own.instance) : []
+  const steps = tasks.flatMap((one) => stepAt(one.steps, moment.ordinal) ?? [])
+  return steps.every(({ state, discrepancy }) => state === 'ended' || discrepancy === 'dead')
 }
 
 /** A teardown sends no updates, and a restarted master accepts the removed framework again, without its tasks. */
@@ -152,9 +165,9 @@ export function summarizeInstances(moment: TraceMoment, { framework, point }: Ap
   const isCutOff = schedulerConnectionCause(moment, framework) !== null
   const seen = masterTaskLookup(moment, framework)
   const isUnheard = (one: PlacedInstance): boolean =>
-    isCutOff || (isServing(one) && hasMissedEnd(moment, framework, one.task))
+    isCutOff || (isServing(one) && hasMissedEnd(moment, framework, decidingTask(moment, framework, one.task)))
   const unheard = all.filter((one) => {
-    const known = seen(one.task)
+    const known = seen(decidingTask(moment, framework, one.task))
     return known ? isTerminal(known.state) && isUnheard(one) : isTornDown(moment, framework, one)
   })
   const ended = new Set(unheard.map(({ task }) => task))

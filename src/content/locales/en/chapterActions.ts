@@ -69,7 +69,7 @@ export default {
   'do.cutLink': 'The link between {one} and {other} is cut',
   'do.cutOneWay': 'Messages from {one} to {other} are cut off',
   'do.healLink': 'The link between {one} and {other} is repaired',
-  'do.closeConnection': '{one} loses its connection to {other}, which does not notice',
+  'do.closeConnection': '{one} closes its end of the connection to {other}',
   'do.setLatency': 'Set the latency to {latency} ms',
   'do.loseNext': 'The next {what} from {one} to {other} will be lost',
   'do.duplicateNext': 'The next {what} from {one} to {other} will arrive twice',
@@ -79,7 +79,8 @@ export default {
   'about.updateApp': '{scheduler} replaces the instances as the app’s upgrade strategy allows.',
   'about.restartApp': '{scheduler} replaces the instances as the app’s upgrade strategy allows.',
   'about.scaleApp': '{scheduler} launches or kills instances until it has the right number.',
-  'about.cancelDeployment': '{scheduler} starts a new deployment that goes back to the definition before.',
+  'about.cancelDeployment':
+    'Unless the request is forced, {scheduler} starts a new deployment that goes back to the definition before.',
   'about.suppress': 'The master sends it no offers until it revives them.',
   'about.revive': 'This also clears the filters of its earlier declines.',
   'about.teardown': 'The master removes the framework and kills all its tasks.',

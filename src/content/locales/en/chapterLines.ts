@@ -40,6 +40,7 @@ export default {
   'brief.finishes': { one: 'finished once', other: 'finished {count} times' },
   'brief.stopping': 'stopping',
   'brief.stopped': 'stopped',
+  'brief.forgotten': 'forgotten',
   'brief.gone': 'removed',
   'brief.leftRunning': 'not confirmed',
   'brief.rejected': 'rejected',

@@ -130,6 +130,8 @@ export default {
   'tell.back': 'The master has heard of the task again, and tells {scheduler}.',
   'tell.ended': 'The resources are free again as soon as the master knows.',
   'tell.neverArrives': 'This message never arrives, and its sender is not told.',
+  'row.report': 'the executor reports again: {what} {state}',
+  'head.report': 'The state has not changed',
   'row.resend': '{agents} repeats: {what} {state}',
   'head.resend': 'A status update is sent again',
   'row.unheard': 'the update of {what} has not reached {scheduler}',

@@ -139,6 +139,7 @@ export default {
   'line.stopping': '{name} is stopping instances',
   'line.stopped': '{name} has no instances left',
   'line.leftRunning': '{name} still has instances whose end is not confirmed',
+  'line.forgotten': '{name} is unknown to its scheduler now, but its tasks keep running',
   'line.gone': '{name} is gone',
   'line.loss': '{name} loses {what} on {agents}',
   'line.unhealthy': '{name} fails its health check on {agents}',
@@ -237,7 +238,7 @@ export default {
     one: '{agents} is still pulling {image}: {time} so far.',
     other: '{agents} are still pulling {image}: {time} so far.',
   },
-  'tell.oldStay': 'Old instances are stopped only as new ones pass.',
+  'tell.oldStay': 'The remaining old instances are stopped only as new ones pass.',
   'tell.roomBeside':
     'There is room for {count} of {wanted} new instances beside the old ones; the rest wait until old ones are stopped.',
   'tell.keptServing': {
@@ -305,7 +306,7 @@ export default {
   'why.AgentsUnavailable.constraint':
     '{agent} is unavailable, and {constraint} rules out the available agents with room',
   'why.OtherRole': 'the free resources are reserved for role {others}',
-  'why.QuotaLimit': 'role {role} is at its quota limit',
+  'why.QuotaLimit': 'the quota limit of role {role} leaves too little',
   'why.Headroom': 'the free resources are guaranteed to role {others}',
   'why.Gpus': 'agents with GPUs are not offered to {framework}',
   'why.Region': 'the agents with room are in another region',

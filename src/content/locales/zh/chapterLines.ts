@@ -34,6 +34,7 @@ export default {
   'brief.finishes': '运行结束 {count} 次',
   'brief.stopping': '停止中',
   'brief.stopped': '已停止',
+  'brief.forgotten': '已被遗忘',
   'brief.gone': '已删除',
   'brief.leftRunning': '未得到确认',
   'brief.rejected': '被拒绝',

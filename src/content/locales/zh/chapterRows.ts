@@ -112,6 +112,8 @@ export default {
   'tell.back': '管理节点重新得知了该任务的状态，并告诉 {scheduler}。',
   'tell.ended': '管理节点一得知，它的资源就重新空闲。',
   'tell.neverArrives': '这条消息没有送达，发送方也不会得到通知。',
+  'row.report': '执行器再次报告：{what} {state}',
+  'head.report': '状态没有变化',
   'row.resend': '{agents} 重发：{what} {state}',
   'head.resend': '状态更新被重发',
   'row.unheard': '{what} 的更新还没有到达 {scheduler}',

@@ -184,13 +184,14 @@ export function returnedInstancesText({ phrases, chapter, topic, cursor }: Workl
 }
 
 /** The instances that run on because their scheduler cannot deliver their kill, and why; null if there are none. */
-export function undeliveredKills({ phrases, scan, topic, moment, cursor }: WorkloadContext) {
+export function undeliveredKills({ phrases, scan, topic, moment, cursor, events }: WorkloadContext) {
   const awaitsKill = (step: TaskStep | undefined): boolean => step?.state === 'running' && step.stopping !== null
   const count = oneTaskPerInstance(topic.tasks.filter((task) => awaitsKill(taskStepAt(task, cursor)))).length
   const cause = count > 0 && schedulerConnectionCause(toTraceMoment(scan, moment), topic.framework)
-  if (!cause) return null
-  const sentence = phrases.t('tell.undelivered', { why: shortCauseText(phrases, cause, topic) })
-  return { remark: phrases.t('remark.notKilled', { count }), sentence }
+  const lost = events.filter(({ kind, at }) => kind === 'kill' && Number.isNaN(scan.delayMs(at)))
+  if (!cause && (count === 0 || lost.length === 0)) return null
+  const why = cause ? shortCauseText(phrases, cause, topic) : phrases.t('requestLost')
+  return { remark: phrases.t('remark.notKilled', { count }), sentence: phrases.t('tell.undelivered', { why }) }
 }
 
 /** Sentences about the apps that ran twice while an agent was unreachable. */

@@ -41,11 +41,9 @@ export function endCountsText(context: WorkloadContext): string {
 
 /** Events that are worth a sentence even when all went well in the end. */
 export function incidentSentences({ phrases, events, scan, cursor }: WorkloadContext): readonly string[] {
-  // The executor of BCS reports its state periodically. Those are new updates, not the agent's retries.
   const isFromExecutor = (at: number): boolean => scan.trace.stepOf(at) === LAUNCH_STEP.updateToAgent
   return INCIDENTS.flatMap((name) => {
-    const { task, at, status } =
-      events.find((one) => one.kind === name && !(name === 'resend' && isFromExecutor(one.at))) ?? {}
+    const { task, at, status } = events.find((one) => one.kind === name) ?? {}
     if (!task || at === undefined) return []
     // For a resent update, we look up the original to tell how long it was delayed, and whether it was lost.
     const same = scan.taskLog(task).statuses.filter(({ state }) => state === status?.state)

@@ -7,7 +7,7 @@ import type { Task } from '../../history/types.ts'
 import { whyText } from '../../text/whyText.ts'
 import type { ChapterFacts } from '../chapter.ts'
 import { type OverviewContext, diagnoseAt, chapterEventsUntil, eventsUntil } from '../context.ts'
-import { endCauseOfStep, instanceCountsAt, NO_COUNTS, runningTasks, taskStepAt } from '../facts.ts'
+import { endCauseOfStep, instanceCountsAt, isServing, NO_COUNTS, runningTasks, taskStepAt } from '../facts.ts'
 import { oneTaskPerInstance } from '../phrases.ts'
 import { quoteMesosStatus } from '../rows/endings.ts'
 import { stillPullingText } from '../rows/taskRows.ts'
@@ -82,13 +82,14 @@ function launchKey(context: WorkloadContext) {
   const isKilled = (task: Task): boolean => endCauseOfStep(taskStepAt(task, cursor)) !== null
   const live = tasksInStates(context, 'running', 'unhealthy', 'stopping')
   // Instances that are being killed may still fill the count, so that nothing is launched.
-  const awaitsKill = live.some(isKilled) && oneTaskPerInstance(live).length === counts.wanted
+  const isStarting = tasksInStates(context, 'launching', 'checking').length > 0
+  const awaitsKill = !isStarting && live.some(isKilled) && oneTaskPerInstance(live).length === counts.wanted
   if (context.isOver) return awaitsKill ? 'notKilled' : 'unfinished'
   if (rootChapterOf(chapter).action?.do === 'restartProcess') return 'restarting'
   const isAccepted = ({ accepted, steps }: Task): boolean =>
     accepted >= chapter.first && accepted <= cursor && (steps[0]?.ordinal ?? Infinity) > cursor
   if (counts.running >= counts.wanted || topic.tasks.some(isAccepted)) return 'launching'
-  if (tasksInStates(context, 'launching', 'checking').length > 0) return 'launching'
+  if (isStarting) return 'launching'
   if (tasksInStates(context, 'unhealthy').some((task) => !isKilled(task))) return 'failsCheck'
   return awaitsKill ? 'awaitsKill' : 'awaitsOffer'
 }
@@ -111,11 +112,23 @@ function describeLaunching(context: WorkloadContext): WorkloadLineParts {
   return { statement, headline, result: phrases.t('brief.waiting', { why }), remark, sentences }
 }
 
+/** Whether the scheduler has restarted without its stored state, so that nobody stops the workload's tasks. */
+function isForgotten({ state, counts, topic, cursor }: WorkloadContext): boolean {
+  const isGone = (state === 'stopping' || state === 'stopped') && counts.presence === 'gone'
+  return isGone && topic.tasks.some((task) => isServing(taskStepAt(task, cursor)))
+}
+
 function describeState(context: WorkloadContext): WorkloadLineParts {
   const { state, found, phrases } = context
   if (state === 'running') return describeRunning(context)
   if (state === 'failing') return describeFailing(context)
   if (state === 'ended') return describeEnded(context)
+  if (isForgotten(context))
+    return {
+      result: phrases.t('brief.forgotten'),
+      statement: (name) => phrases.t('line.forgotten', { name }),
+      outcome: state === 'stopped' ? state : null,
+    }
   if (state === 'stopped') return describeStopped(context)
   if (state === 'stopping')
     return { result: phrases.t('brief.stopping'), statement: (name) => phrases.t('line.stopping', { name }) }

@@ -162,12 +162,13 @@ function statusRow(context: RowContext): RowTexts {
   const update = first.status as TrackedUpdate
   const { state } = update
   const params = textParams(context)
-  const headline = phrases.optional(`head.${state}`, params) || phrases.t('head.status', params)
+  const isPassedOn = context.scan.isSentToScheduler(update.messages, context.cursor)
+  const headline =
+    phrases.optional(`head.${state}`, params) || phrases.t(isPassedOn ? 'head.status' : 'head.reported', params)
   if (/^TASK_(?:STAGING|STARTING|RUNNING|KILLING)$/.test(state)) {
     const isFromMaster = context.scan.trace.stepOf(first.at) === LAUNCH_STEP.updateToScheduler
     const label = phrases.t('row.statusOn', params)
     const others = state === 'TASK_RUNNING' && stillPullingText(context, context.chapter)
-    const isPassedOn = context.scan.isSentToScheduler(update.messages, context.cursor)
     const caption = phrases.caption(
       isPassedOn ? headline : phrases.t('head.reported', params),
       others,
@@ -245,6 +246,7 @@ export const TASK_ROWS: RowDescribers<TaskEventKind> = {
   fetch: pullRow,
   status: statusRow,
   resend: plainRow,
+  report: plainRow,
   confirm: plainRow,
   health: (context) => plainRow({ ...context, kind: 'healthy' }),
   healthFails: (context) => plainRow({ ...context, kind: 'unhealthy' }),

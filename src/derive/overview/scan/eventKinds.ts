@@ -22,6 +22,8 @@ const TASK_EVENTS = {
   fetch: { explainsPause: true },
   download: { explainsPause: true },
   status: {},
+  /** An executor reports an unchanged state, as that of BCS does periodically. */
+  report: { rows: 'once', explainsPause: true },
   resend: { rows: 'once', explainsPause: true },
   /** The master repeats a known state, as in a reconciliation. */
   confirm: { rows: 'merged' },

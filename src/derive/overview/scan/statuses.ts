@@ -100,9 +100,10 @@ export class StatusScan {
 
   /** An update that repeats a state is the result of a health check only if it says so. */
   private repetitionKind(i: number): TaskEventKind {
-    if (this.scan.trace.stepOf(i) === LAUNCH_STEP.updateToScheduler) return 'confirm'
+    const step = this.scan.trace.stepOf(i)
+    if (step === LAUNCH_STEP.updateToScheduler) return 'confirm'
     const isHealthy = this.scan.trace.flag(i, 'healthy')
-    if (isHealthy === undefined) return 'resend'
+    if (isHealthy === undefined) return step === LAUNCH_STEP.updateToAgent ? 'report' : 'resend'
     return isHealthy ? 'health' : 'healthFails'
   }
 
