@@ -29,7 +29,7 @@ const wasAway = (ended: Ended): boolean =>
     'startMaintenance',
     'drainAgent',
     'deactivateAgent',
-  ) || did(ended, 'crashMaster', 'crashScheduler', 'cutLink', 'cutOneWay')
+  ) || did(ended, 'crashMaster', 'crashScheduler', 'cutLink', 'cutOneWay', 'loseNext')
 
 const wasKilled = ({ step: { end }, task }: Ended): boolean =>
   end.status === 'TASK_KILLED' ||

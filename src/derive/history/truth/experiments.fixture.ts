@@ -81,19 +81,20 @@ function withoutActionsAfter(document: ScenarioDocument, at: number): ScenarioDo
   return { ...document, actions: document.actions?.filter(({ atMs = 0 }) => atMs <= at) ?? [] }
 }
 
-/** Runs the scenario without the cause that is named at a time. Null if the table has no removal for this case. */
+/** Runs the scenario without the cause that an answer names. Null if the table has no removal for this case. */
 export function effectOfRemoval(
   document: ScenarioDocument,
   subject: Subject,
-  at: number,
-  alone = answersOf(withoutActionsAfter(document, at), subject, at + EFFECT_MS),
+  asked: Explanation,
+  unchanged?: Answers,
 ): 'helps' | 'otherCause' | 'none' | null {
-  const asked = alone(at)
+  const { at } = asked
   const removal = asked.why && REMOVALS[asked.why]
   const edit = typeof removal === 'function' && removal(asked.facts, asked)
   const original = withoutActionsAfter(document, at)
   const edited = edit && edit(original, at)
   if (!edited || JSON.stringify(edited) === JSON.stringify(original)) return null
+  const alone = unchanged ?? answersOf(original, subject, at + EFFECT_MS)
   const without = answersOf(edited as ScenarioDocument, subject, at + EFFECT_MS)
   const samples = [at, ...times(at, at + EFFECT_MS, 20)]
   const causeOf = ({ why, facts, instances }: Explanation): string =>
@@ -118,7 +119,7 @@ export function failedExperiments(
     next && !isTrueNext(next, asked, alone) && `next is not ${JSON.stringify(next)}`,
     next === null && isBetter(alone(untilMs), asked) && 'next is not null',
     promisedMs !== undefined && !keepsPromise(asked, alone) && `it does not end at ${promisedMs} ms`,
-    effectOfRemoval(document, subject, at, alone) === 'none' && 'its removal changes nothing',
+    effectOfRemoval(document, subject, asked, alone) === 'none' && 'its removal changes nothing',
     fixes[0] &&
       !isTrueFix(document, subject, asked, fixes[0]) &&
       `${fixes[0].does} does not help at ${fixes[0].launchesAtMs} ms`,

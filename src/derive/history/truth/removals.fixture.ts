@@ -46,12 +46,11 @@ const keepAskingForOffers = configure('flags', { disableSuppressOffers: true, de
 
 export const REMOVALS: Readonly<Record<Why, Removal | string>> = {
   ...NEVER,
-  NotDeployed: ({ paths }) =>
-    paths ? rewrite(paths.split(/\W+/), (value) => (value === -1 ? 1 : value)) : undo('crashScheduler'),
+  NotDeployed: ({ how }) => how === 'refused' && rewrite(['mem'], (mem) => Math.abs(Number(mem))),
   SchedulerGone: ({ framework, how }) =>
     how === 'ended' ? act({ do: 'restartScheduler', framework }) : undo(how === 'removed' ? 'teardown' : 'crashMaster'),
   MasterGone: () => undo('crashMaster'),
-  MasterUnreachable: ({ framework, how }) => how === 'cut' && act({ do: 'healLink', between: [framework, 'master'] }),
+  MasterUnreachable: ({ how }) => how === 'cut' && undo('cutLink', 'cutOneWay'),
   DeploymentWaits: ({ app }) => Boolean(app) && omit('dependencies'),
   NotRescheduled: ({ how, state }) =>
     how !== 'gaveUp' &&

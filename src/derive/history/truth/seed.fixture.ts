@@ -1,21 +1,29 @@
 /** All that the test of truth checks for one seed. */
-import type { Subject, Why } from '#model/questions.ts'
+import type { Explanation, Subject, Why } from '#model/questions.ts'
 import { violations } from '../../overview/laws.fixture.ts'
 import { overviewIn } from '../../overview/overview.fixture.ts'
 import type { userRun } from '../userRuns.fixture.ts'
 import { checkedRun, subjectOf } from './checkedRun.fixture.ts'
 import { failedExperiments } from './experiments.fixture.ts'
+import { explain } from '../../why/explain.ts'
 
 export interface Verdict {
   readonly problems: readonly string[]
-  /** The causes that the run had, each with the last moment at which it was checked. */
-  readonly causes: ReadonlyMap<Why, { readonly subject: Subject; readonly atMs: number }>
+  /** The causes that the run had, each with the answer of `explain` at the last moment at which it was checked. */
+  readonly causes: ReadonlyMap<Why, { readonly subject: Subject; readonly asked: Explanation }>
 }
 
 /** Checks the run and the laws of its chapters. `experiments`: also makes the experiments at a moment with one of its causes. */
 export function verdictOf({ document, scenario }: ReturnType<typeof userRun>, experiments = false): Verdict {
   const { trace, checked, found } = checkedRun(scenario)
-  const causes = new Map(checked.map(({ why, workload, atMs }) => [why, { subject: subjectOf(workload), atMs }]))
+  const momentAt = (at: number) => ({ trace, scenario, ordinal: trace.ordinalAt(at), at })
+  const lastChecks = [...new Map(checked.map((one) => [one.why, one])).values()]
+  const causes = new Map(
+    lastChecks.map(({ why, workload, atMs }) => {
+      const subject = subjectOf(workload)
+      return [why, { subject, asked: explain(momentAt(atMs), subject) }]
+    }),
+  )
   if (found.length > 0) return { problems: found, causes }
   const { seed } = scenario
   const broken = violations({ trace, scenario, overview: overviewIn('en', trace, scenario) })
@@ -24,6 +32,5 @@ export function verdictOf({ document, scenario }: ReturnType<typeof userRun>, ex
   const all = checked.filter((one) => one.why === why)
   const chosen = all[Math.min(seed % 3, all.length - 1)]
   if (!chosen) return { problems: [], causes }
-  const moment = { trace, scenario, ordinal: trace.ordinalAt(chosen.atMs), at: chosen.atMs }
-  return { problems: failedExperiments(document, moment, subjectOf(chosen.workload)), causes }
+  return { problems: failedExperiments(document, momentAt(chosen.atMs), subjectOf(chosen.workload)), causes }
 }

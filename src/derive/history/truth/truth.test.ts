@@ -59,7 +59,9 @@ describe('a generated run', () => {
     (why) => {
       const helps = (seed: number): boolean => {
         const found = verdict(seed).causes.get(why)
-        return found !== undefined && effectOfRemoval(variedRun(seed).document, found.subject, found.atMs) === 'helps'
+        return (
+          found?.asked.why === why && effectOfRemoval(variedRun(seed).document, found.subject, found.asked) === 'helps'
+        )
       }
       expect(SEEDS.some(helps)).toBe(true)
     },
