@@ -28,7 +28,7 @@ export interface PictureTransition {
   readonly from: string
   /** Path of the target state, or null if the transition stays in its state. */
   readonly to: string | null
-  readonly kind: 'event' | 'after' | 'always' | 'done'
+  readonly kind: 'event' | 'after' | 'always'
   /** Event name as the machine receives it, wildcards included; empty for `always`. */
   readonly event: string
   readonly guard: string | null

@@ -3,7 +3,7 @@
  * components of their runs were stepped with, and posts the measured rows.
  */
 import { benchCharts } from '#sim/charts/bench.ts'
-import { replayCases } from '#verification/replay/lives.ts'
+import { replayCases } from '#verification/replay/steps.ts'
 
 interface Task {
   readonly documents: readonly unknown[]

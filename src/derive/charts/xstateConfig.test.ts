@@ -9,7 +9,7 @@ import { xstateConfig } from './xstateConfig.ts'
 const edges = ({ transitions }: ChartPicture): string[] =>
   transitions
     .map(({ from, to, kind, event, guard, delay }) => {
-      const trigger = { event, always: 'when', after: `after ${delay}`, done: 'done' }[kind]
+      const trigger = { event, always: 'when', after: `after ${delay}` }[kind]
       return [from, to, trigger, guard].join(' ').trim()
     })
     .toSorted()

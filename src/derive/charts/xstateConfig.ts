@@ -60,7 +60,6 @@ function stateConfig(picture: ChartPicture, state: PictureState): Config {
     always: configs(ofKind('always')),
     on: byKey(ofKind('event'), ({ event }) => event),
     after: byKey(ofKind('after'), ({ delay }) => String(delay)),
-    onDone: configs(ofKind('done')),
     states: Object.fromEntries(children.map((child) => [child.name, stateConfig(picture, child)])),
   })
 }

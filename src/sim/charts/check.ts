@@ -1,31 +1,41 @@
+/** The chart compiler supports only the XState features that the components use. This file rejects the others. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { isReservedEvent } from './stepper.ts'
-import { asksForSpawn, unsupported } from './unsupported.ts'
+import { allNodes } from './topology.ts'
 
-/** Throws for XState structures that the steppers do not support. Actions and guards are checked when compiled. */
+/** Throws an error that names the machine, the place in it and the unsupported feature. */
+export function unsupported(machine: AnyStateMachine, where: string, feature: string): never {
+  throw new Error(`Machine '${machine.id}' uses ${feature} ${where}, which charts do not support.`)
+}
+
+/** Whether a function has `spawn` in its parameter list. Other uses throw when they run. */
+export function asksForSpawn(fn: unknown): boolean {
+  return typeof fn === 'function' && /^[^)]*\bspawn\b[^)]*\)/.test(String(fn))
+}
+
+/** Throws for unsupported states and transitions. Actions and guards are checked when they are compiled. */
 export function checkShape(machine: AnyStateMachine): void {
   if (asksForSpawn(machine.config.context)) unsupported(machine, 'in the context factory', 'spawn')
   if (machine.root.type === 'final') unsupported(machine, 'at the root', 'a final root')
-  checkNode(machine, machine.root)
+  for (const node of allNodes(machine.root)) {
+    const feature = unsupportedFeature(node)
+    if (feature !== null) unsupported(machine, `in '${node.id}'`, feature)
+  }
 }
 
-function checkNode(machine: AnyStateMachine, node: AnyStateNode): void {
-  const where = `in '${node.id}'`
-  if (node.type === 'parallel') unsupported(machine, where, 'parallel states')
-  if (node.type === 'history') unsupported(machine, where, 'history')
-  if (node.invoke.length > 0) unsupported(machine, where, 'invoke')
-  if (node.config.output !== undefined) unsupported(machine, where, 'output')
-  if ('route' in node.config && node.config.route !== undefined) unsupported(machine, where, 'route')
-  if (node.parent !== undefined && node.key.includes('.')) unsupported(machine, where, 'a dot in the name of a state')
-  const children = Object.values(node.states) as AnyStateNode[]
-  if (node.type === 'final' && children.length > 0) unsupported(machine, where, 'states inside a final state')
-  for (const [descriptor, edges] of node.transitions) {
-    if (isReservedEvent(descriptor) && descriptor !== '*')
-      unsupported(machine, where, `a transition on '${descriptor}'`)
-    for (const edge of edges)
-      if ((edge.target?.length ?? 0) > 1) unsupported(machine, where, 'several targets in one transition')
-  }
-  for (const edge of node.always ?? [])
-    if ((edge.target?.length ?? 0) > 1) unsupported(machine, where, 'several targets in one transition')
-  for (const child of children) checkNode(machine, child)
+function unsupportedFeature(node: AnyStateNode): string | null {
+  if (node.type === 'parallel') return 'parallel states'
+  if (node.type === 'history') return 'history'
+  if (node.invoke.length > 0) return 'invoke'
+  if (node.config.output !== undefined) return 'output'
+  if ('route' in node.config && node.config.route !== undefined) return 'route'
+  if (node.parent !== undefined && node.key.includes('.')) return 'a dot in the name of a state'
+  if (node.type === 'final' && Object.keys(node.states).length > 0) return 'states inside a final state'
+  if (node.type === 'final' && node.path.length > 1) return 'a nested final state'
+  if (node.config.onDone !== undefined) return 'onDone'
+  if (node.initial.actions.length > 0) return 'actions of an initial transition'
+  for (const type of node.transitions.keys())
+    if (type !== '*' && (isReservedEvent(type) || type.endsWith('.*'))) return `a transition on '${type}'`
+  const edges = [...node.transitions.values(), node.always ?? []].flat()
+  return edges.some(({ target = [] }) => target.length > 1) ? 'several targets in one transition' : null
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { and, assign, cancel, not, or, raise, setup } from 'xstate'
+import { and, assign, cancel, createMachine, not, or, setup } from 'xstate'
 import { expectSameRun } from './same.fixture.ts'
 
 interface Context {
@@ -14,13 +14,12 @@ type Events =
   | { type: 'net.down.hard' }
   | { type: 'ping' }
 
-/** Named actions whose implementation does nothing: only name and params matter. */
+/** Named actions whose implementation does nothing: only the name matters. */
 const base = setup({
   types: { context: {} as Context, events: {} as Events, input: {} as { from?: number } },
   actions: {
-    send: (_args, _params: string | number) => {},
+    send: () => {},
     bump: assign({ n: ({ context }) => context.n + 1 }),
-    set: assign((_, params: { to: number }) => ({ n: params.to })),
   },
   guards: {
     isBig: ({ context }) => context.n > 2,
@@ -33,49 +32,45 @@ const base = setup({
 const context = { n: 0, log: [] }
 
 describe('both steppers', () => {
-  it('start where the machine starts, with input, entry actions and initial actions', () => {
+  it('start where the machine starts, with input and entry actions', () => {
     const machine = base.createMachine({
       id: 'm',
       context: ({ input }) => ({ n: input.from ?? 0, log: [] }),
-      entry: { type: 'send', params: ({ context: at }) => at.n },
+      entry: 'send',
       initial: 'a',
-      states: { a: { entry: ['bump', { type: 'send', params: ({ context: at }) => at.n }] } },
+      states: { a: { entry: ['bump', 'send'] } },
     })
     expect(expectSameRun(machine, [], { from: 4 })).toStrictEqual({
       state: { value: 'a', context: { n: 5, log: [] } },
-      effects: [
-        { type: 'send', params: 4 },
-        { type: 'send', params: 5 },
-      ],
+      effects: [{ type: 'send' }, { type: 'send' }],
       taken: true,
     })
   })
 
   it('run exit, transition and entry actions in this order, deepest exit first, outermost entry first', () => {
-    const note = (params: string) => ({ type: 'send' as const, params })
-    const machine = base.createMachine({
+    const machine = createMachine({
       id: 'm',
       context,
       initial: 'a',
       states: {
         a: {
           initial: 'a1',
-          exit: note('exit a'),
-          states: { a1: { exit: note('exit a1'), on: { go: { target: '#deep', actions: note('go') } } } },
+          exit: 'exit a',
+          states: { a1: { exit: 'exit a1', on: { go: { target: '#deep', actions: 'go' } } } },
         },
         b: {
           initial: 'b1',
-          entry: note('enter b'),
+          entry: 'enter b',
           states: {
             b1: {},
-            b2: { initial: 'b21', entry: note('enter b2'), states: { b21: { id: 'deep', entry: note('enter b21') } } },
+            b2: { initial: 'b21', entry: 'enter b2', states: { b21: { id: 'deep', entry: 'enter b21' } } },
           },
         },
       },
     })
     const step = expectSameRun(machine, [{ type: 'go' }])
     expect(step?.state.value).toBe('b.b2.b21')
-    expect(step?.effects.map((effect) => 'params' in effect && effect.params)).toEqual([
+    expect(step?.effects.map((effect) => effect.type)).toEqual([
       'exit a1',
       'exit a',
       'go',
@@ -109,11 +104,10 @@ describe('timers', () => {
     initial: 'a',
     states: {
       a: {
-        after: { 1000: 'b', think: { actions: { type: 'send', params: 0 } }, grow: 'c' },
+        after: { 1000: 'b', think: { actions: 'send' }, grow: 'c' },
         on: { add: { actions: 'bump' }, go: { target: 'a', reenter: true }, stop: 'c' },
       },
       b: {
-        entry: raise({ type: 'ping' }, { id: 'mine', delay: ({ context: at }) => at.n + 7 }),
         on: { ping: { actions: cancel('mine') } },
       },
       c: {},
@@ -141,9 +135,9 @@ describe('timers', () => {
   })
   it('fire as an event of the timer’s name', () => {
     const step = expectSameRun(machine, [{ type: 'xstate.after.1000.m.a' }])
-    expect(step?.effects.at(-1)).toEqual({ type: 'chart.arm', timer: 'mine', delayMs: 7, event: { type: 'ping' } })
+    expect(step?.state.value).toBe('b')
   })
-  it('started by raise are cancelled by id', () => {
+  it('are cancelled by id', () => {
     const step = expectSameRun(machine, [{ type: 'xstate.after.1000.m.a' }, { type: 'ping' }])
     expect(step).toMatchObject({ effects: [{ type: 'chart.cancel', timer: 'mine' }], taken: true })
   })
@@ -163,7 +157,6 @@ describe('guards', () => {
     ['inline', ({ context: at }: { context: Context }) => at.n === 2, ['no', 'yes', 'no', 'no']],
     ['named', 'isBig', ['no', 'no', 'yes', 'yes']],
     ['with params', { type: 'isOver', params: { limit: 3 } }, ['no', 'no', 'no', 'yes']],
-    ['with computed params', { type: 'isOver', params: () => ({ limit: 1 }) }, ['no', 'yes', 'yes', 'yes']],
     ['and', and(['isBig', 'isOdd'] as never), ['no', 'no', 'yes', 'no']],
     ['or', or(['isBig', 'isOdd'] as never), ['yes', 'no', 'yes', 'yes']],
     ['not', not('isOdd' as never), ['no', 'yes', 'no', 'yes']],

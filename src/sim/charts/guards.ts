@@ -1,79 +1,48 @@
-/** Compiles the guards of an XState machine to plain functions of context and event. */
+/** Compiles the guards of an XState machine to plain functions of context and event, and names them for drawing. */
 import { and, not, or, type AnyStateMachine } from 'xstate'
-import type { ParamsArgs } from './actions.ts'
+import { unsupported } from './check.ts'
 import type { ChartEvent } from './stepper.ts'
-import { unsupported } from './unsupported.ts'
 
 export type Guard = (context: object, event: ChartEvent) => boolean
 
-type Predicate = (args: ParamsArgs, params: unknown) => unknown
-
-/**
- * XState marks `and`, `or`, `not` and `stateIn` guards with a `check` function and stores the operands next to it. They
- * are recognized by `check`, because a build renames functions.
- */
-interface Combined {
-  readonly check: unknown
+/** A guard as XState stores it: `{ type, params }` if it has a name, `check` and `guards` if it combines others. */
+interface GuardParts {
+  readonly type?: string
+  readonly params?: unknown
+  readonly check?: unknown
   readonly guards?: readonly unknown[]
 }
-const checkOf = (guard: unknown): unknown => (guard as Combined).check
-const COMBINATORS = new Map<unknown, 'and' | 'or' | 'not'>([
-  [checkOf(and([])), 'and'],
-  [checkOf(or([])), 'or'],
-  [checkOf(not(() => true)), 'not'],
+
+function guardParts(guard: unknown): GuardParts {
+  return typeof guard === 'string' ? { type: guard } : (guard as GuardParts) // -- XState exports no such type
+}
+
+/** Combinators are recognized by their `check` function, because a build renames functions. */
+const COMBINATORS = new Map([
+  [guardParts(and([])).check, 'and'],
+  [guardParts(or([])).check, 'or'],
+  [guardParts(not(() => true)).check, 'not'],
 ])
 
-/**
- * Combinator and operands of a guard function; null for a plain guard. `by` is undefined for a combinator that charts
- * do not support.
- */
-export function combinationOf(
-  guard: object,
-): { readonly by: 'and' | 'or' | 'not' | undefined; readonly parts: readonly unknown[] } | null {
-  if (!('check' in guard)) return null
-  return { by: COMBINATORS.get(guard.check), parts: (guard as Combined).guards ?? [] }
+/** Returns `isBig`, `not(isBig)` or `and(isBig, isOdd)`; an inline function is called `condition`. */
+export function guardName(guard: unknown): string {
+  const { type = 'condition', check, guards } = guardParts(guard)
+  return guards ? `${COMBINATORS.get(check)}(${guards.map(guardName).join(', ')})` : type
 }
 
-const DEPTH_LIMIT = 64
+/** Compiles inline and named guards, and `and`, `or` and `not` of them. Throws for `stateIn` and unknown names. */
+export function compileGuard(machine: AnyStateMachine, guard: unknown, where: string): Guard {
+  const { type, params } = guardParts(guard)
+  const test: unknown = type === undefined ? guard : machine.implementations.guards[type]
+  if (typeof test !== 'function') unsupported(machine, where, `the guard '${type}', which setup does not define,`)
+  if (typeof params === 'function') unsupported(machine, where, 'a guard with computed params')
+  const { check, guards = [] } = guardParts(test)
+  if (check === undefined) return (context, event) => Boolean(test({ context, event }, params))
 
-/** Compiles inline, named, parameterised guards and `and`, `or`, `not` of them; throws for `stateIn` and unknown names. */
-export function compileGuard(machine: AnyStateMachine, guard: unknown, where: string, depth = 0): Guard {
-  if (depth > DEPTH_LIMIT) unsupported(machine, where, 'guards that refer to each other in a circle')
-  if (typeof guard === 'function') return compileFunction(machine, guard as Predicate, undefined, where, depth)
-  const name = nameOf(guard)
-  if (name === undefined) return unsupported(machine, where, 'a guard that is neither a function nor a name')
-  const found: unknown = machine.implementations.guards[name]
-  if (found === undefined) return unsupported(machine, where, `the guard '${name}', which setup does not define,`)
-  if (typeof found !== 'function') return compileGuard(machine, found, where, depth + 1)
-  const params = typeof guard === 'object' && guard !== null && 'params' in guard ? guard.params : undefined
-  return compileFunction(machine, found as Predicate, params, where, depth)
-}
-
-function nameOf(guard: unknown): string | undefined {
-  if (typeof guard === 'string') return guard
-  if (typeof guard !== 'object' || guard === null || !('type' in guard)) return undefined
-  return typeof guard.type === 'string' ? guard.type : undefined
-}
-
-function compileFunction(
-  machine: AnyStateMachine,
-  fn: Predicate,
-  params: unknown,
-  where: string,
-  depth: number,
-): Guard {
-  if (combinationOf(fn) !== null) return compileCombined(machine, fn, where, depth)
-  if (typeof params !== 'function') return (context, event) => Boolean(fn({ context, event }, params))
-  const resolve = params as (args: ParamsArgs) => unknown
-  return (context, event) => Boolean(fn({ context, event }, resolve({ context, event })))
-}
-
-function compileCombined(machine: AnyStateMachine, guard: Predicate, where: string, depth: number): Guard {
-  const combination = combinationOf(guard)
-  const parts = (combination?.parts ?? []).map((part) => compileGuard(machine, part, where, depth + 1))
-  const [first] = parts
-  if (combination?.by === 'and') return (context, event) => parts.every((part) => part(context, event))
-  if (combination?.by === 'or') return (context, event) => parts.some((part) => part(context, event))
-  if (combination?.by === 'not' && first !== undefined) return (context, event) => !first(context, event)
+  const operands = guards.map((operand) => compileGuard(machine, operand, where))
+  const combinator = COMBINATORS.get(check)
+  if (combinator === 'and') return (context, event) => operands.every((operand) => operand(context, event))
+  if (combinator === 'or') return (context, event) => operands.some((operand) => operand(context, event))
+  if (combinator === 'not') return (context, event) => !operands.some((operand) => operand(context, event))
   return unsupported(machine, where, 'a guard built with stateIn or another combinator')
 }

@@ -21,7 +21,7 @@ describe('the picture of a machine', () => {
       ['disconnected.waiting', 'disconnected', 'atomic', null, '', ''],
       ['connected', '', 'compound', 'connected.active', 'forgetPings', 'cancel drain,send'],
       ['connected.active', 'connected', 'atomic', null, '', ''],
-      ['connected.draining', 'connected', 'atomic', null, 'raise Shutdown', ''],
+      ['connected.draining', 'connected', 'atomic', null, '', ''],
       ['ended', '', 'final', null, 'send', ''],
     ])
   })
@@ -30,20 +30,21 @@ describe('the picture of a machine', () => {
     expect(exportChart(streamMachine).transitions.map(line)).toEqual([
       'idle -update-> sending / assign',
       'sending -update-> . / assign',
-      'sending -xstate.done.state.stream.sending [condition]-> sending / ',
-      'sending -xstate.done.state.stream.sending-> idle / ',
       'sending -*-> . / forward',
       'sending.unacknowledged -ack-> sending.acknowledged / assign',
       'sending.unacknowledged -xstate.after.retry.stream.sending.unacknowledged after retry-> sending.unacknowledged / assign',
+      'sending.acknowledged -always [condition]-> sending.unacknowledged / ',
+      'sending.acknowledged -always-> idle / ',
     ])
     expect(exportChart(streamMachine).transitions.map((t) => t.kind)).toEqual([
       'event',
       'event',
-      'done',
-      'done',
+
       'event',
       'event',
       'after',
+      'always',
+      'always',
     ])
   })
 
@@ -60,10 +61,9 @@ describe('the next events of a state', () => {
       'connected.draining -link.up-> connected.active / ',
       'connected -always [isLost]-> disconnected / ',
       'connected -link.down-> disconnected / ',
-      'connected -Ended [isKnown]-> . / dropTask, raise Ping',
+      'connected -Ended [isKnown]-> . / dropTask',
       'connected -Ping-> . / assign',
       ' -Shutdown-> ended / ',
-      ' -link.*-> . / send',
     ])
   })
 

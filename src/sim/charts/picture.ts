@@ -2,9 +2,9 @@
 import type { ChartPicture, PictureState, PictureTransition } from '#model/chart.ts'
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { checkShape } from './check.ts'
-import { actionName, delayOf, guardName, isTimerOfAfter } from './names.ts'
-import { allNodes, matchesDescriptor } from './tables.ts'
-import { selfAndAncestors, type Edge } from './topology.ts'
+import { guardName } from './guards.ts'
+import { isBuiltIn, isTimerOfAfter } from './program.ts'
+import { allNodes, type Edge, selfAndAncestors } from './topology.ts'
 
 /** Exports a chart for drawing. Throws for unsupported features, as the steppers do. */
 export function exportChart(machine: AnyStateMachine): ChartPicture {
@@ -25,39 +25,34 @@ export function exportChart(machine: AnyStateMachine): ChartPicture {
 export function nextEvents(machine: AnyStateMachine, value: string): readonly PictureTransition[] {
   const leaf = allNodes(machine.root).find((node) => pathOf(node) === value)
   if (leaf === undefined) throw new Error(`Machine '${machine.id}' has no state '${value}'.`)
-  if (leaf.type === 'final' && leaf.parent === machine.root) return []
-  const shadowing: string[] = []
-  return selfAndAncestors(leaf).flatMap((node) =>
-    reachable(edgesOf(node), shadowing).map((edge) => pictureTransition(machine, edge)),
-  )
-}
-
-/**
- * Removes shadowed and forbidden edges. Adds the descriptors of unguarded edges to `shadowing`: they shadow all later
- * edges.
- */
-function reachable(edges: readonly Edge[], shadowing: string[]): readonly Edge[] {
-  return edges.filter((edge) => {
+  if (leaf.type === 'final') return []
+  const unguardedEvents = new Set<string>()
+  const edges = selfAndAncestors(leaf).flatMap(edgesOf)
+  return edges.flatMap((edge) => {
     const event = edge.eventType ?? ''
-    const hidden = shadowing.some(
-      (descriptor) => descriptor === event || (event !== '' && matchesDescriptor(event, descriptor)),
-    )
-    if (!edge.guard) shadowing.push(event)
-    return !hidden && (edge.target !== undefined || edge.actions.length > 0)
+    const isShadowed = unguardedEvents.has(event) || (event !== '' && unguardedEvents.has('*'))
+    const isForbidden = edge.target === undefined && edge.actions.length === 0
+    if (!edge.guard) unguardedEvents.add(event)
+    return isShadowed || isForbidden ? [] : [pictureTransition(machine, edge)]
   })
 }
 
-/**
- * Edges of a state in the order in which they are tried: `always` first, then exact names, then wildcards, long before
- * short.
- */
-function edgesOf(node: AnyStateNode): readonly Edge[] {
-  const byPriority = [...node.transitions].toSorted(([a], [b]) => wildcardRank(a) - wildcardRank(b))
-  return [...(node.always ?? []), ...byPriority.flatMap(([, edges]) => edges)]
+/** Transitions of a state in the order in which they are tried: `always`, then named events, then the wildcard. */
+function edgesOf({ always = [], transitions }: AnyStateNode): readonly Edge[] {
+  const named = [...transitions].flatMap(([type, edges]) => (type === '*' ? [] : edges))
+  return [...always, ...named, ...(transitions.get('*') ?? [])]
 }
 
-function wildcardRank(descriptor: string): number {
-  return descriptor.endsWith('*') ? 10_000 - descriptor.length : 0
+/** Returns an action's own name, or a text such as `assign` or `cancel drain` for an inline built-in action. */
+function actionName(action: unknown): string {
+  if (!isBuiltIn(action)) return String(action)
+  return typeof action.sendId === 'string' ? `cancel ${action.sendId}` : action.type.replace(/^xstate\./, '')
+}
+
+/** Returns a constant delay in ms, or the name of a delay that is computed when its timer starts. */
+function delayOf(machine: AnyStateMachine, delay: unknown): number | string {
+  const ms: unknown = typeof delay === 'string' ? machine.implementations.delays[delay] : delay
+  return typeof ms === 'number' ? ms : String(delay)
 }
 
 function pictureState(node: AnyStateNode): PictureState {
@@ -81,7 +76,7 @@ function pictureTransition(machine: AnyStateMachine, edge: Edge): PictureTransit
     to: target === undefined ? null : pathOf(target),
     kind: kindOf(edge),
     event: edge.eventType ?? '',
-    guard: guardName(edge.guard),
+    guard: edge.guard ? guardName(edge.guard) : null,
     actions: edge.actions.map(actionName),
     delay: 'delay' in edge ? delayOf(machine, edge.delay) : null,
     reenter: edge.reenter,
@@ -90,8 +85,7 @@ function pictureTransition(machine: AnyStateMachine, edge: Edge): PictureTransit
 
 function kindOf(edge: Edge): PictureTransition['kind'] {
   if (edge.eventType === '' || edge.eventType === null) return 'always'
-  if ('delay' in edge) return 'after'
-  return edge.eventType.startsWith('xstate.done.state.') ? 'done' : 'event'
+  return 'delay' in edge ? 'after' : 'event'
 }
 
 function pathOf(node: AnyStateNode): string {

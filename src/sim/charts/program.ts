@@ -1,95 +1,97 @@
-/** Compiles the exit, transition and entry actions of one transition to a list of instructions, and performs them. */
-import type { AnyStateMachine, AnyStateNode } from 'xstate'
-import { ActionArgs, compileAction, type Op } from './actions.ts'
+/**
+ * Compiles the exit, transition and entry actions of one XState transition to a program: a flat list of instructions.
+ * Running a program computes the new context, and collects the effects that the kernel then performs.
+ */
+import type { AnyStateMachine } from 'xstate'
+import { asksForSpawn, unsupported } from './check.ts'
 import type { ChartEffect, ChartEvent } from './stepper.ts'
-import { type Entries, selfAndAncestors, isRootFinal } from './topology.ts'
 
-/** The instructions of one transition taken from one leaf, in XState's order. */
-export interface Program {
-  readonly ops: readonly Op[]
-  /** Effects of the transition if they are constant and the context is unchanged, else null. Shared by all steps. */
-  readonly constantEffects: readonly ChartEffect[] | null
-}
-
-/** State of a running macrostep. */
+/** The result so far of handling one event. */
 export interface Macrostep {
   context: object
   readonly effects: ChartEffect[]
-  readonly queue: ChartEvent[]
 }
 
-export interface Plan {
-  readonly exits: readonly AnyStateNode[]
-  readonly actions: readonly unknown[]
-  readonly entries: Entries
-  /** The leaf that is active afterwards. */
-  readonly leaf: AnyStateNode
+/** A constant effect, or a function for an action that depends on the context: `assign` or a computed delay. */
+type Instruction = ChartEffect | ((step: Macrostep, event: ChartEvent) => void)
+
+export interface Program {
+  readonly instructions: readonly Instruction[]
+  /** The effects if all instructions are constant, else null. All steps share this array. */
+  readonly constantEffects: readonly ChartEffect[] | null
 }
 
-export function compileProgram(machine: AnyStateMachine, plan: Plan, where: string): Program {
-  const compiled = (actions: readonly unknown[], at: string) =>
-    actions.map((action) => compileAction(machine, action, at))
-  const exit = (node: AnyStateNode) => compiled(node.exit, `at the exit of '${node.id}'`)
-  const ops = [...plan.exits.flatMap(exit), ...compiled(plan.actions, where)]
-  for (const node of plan.entries.nodes) {
-    ops.push(...compiled(node.entry, `at the entry of '${node.id}'`))
-    if (plan.entries.byDefault.has(node)) ops.push(...compiled(node.initial.actions, `at the initial of '${node.id}'`))
-    if (node.type === 'final' && node.parent !== undefined) ops.push({ kind: 'queue', event: doneEvent(node.parent) })
-  }
-  // When a top-level final state is entered, the exit actions of the active states run at once.
-  const over = isRootFinal(plan.leaf)
-  if (over && plan.entries.nodes.includes(plan.leaf)) ops.push(...selfAndAncestors(plan.leaf).flatMap(exit))
-  // Events that are queued there are never taken.
-  return { ops, constantEffects: fixedEffects(over ? ops.filter(({ kind }) => kind !== 'queue') : ops) }
+/** XState's built-in actions are functions that carry their type and arguments. */
+export interface BuiltInAction {
+  readonly type: string
+  readonly assignment: object
+  readonly event: ChartEvent
+  readonly id?: string
+  readonly delay: number | string
+  readonly sendId?: unknown
 }
 
-function doneEvent(parent: AnyStateNode): ChartEvent {
-  const event = { type: `xstate.done.state.${parent.id}`, output: undefined }
-  return Object.freeze(event)
+export function isBuiltIn(action: unknown): action is BuiltInAction {
+  return typeof action === 'function' && 'resolve' in action
 }
 
-const NOTHING: readonly ChartEffect[] = Object.freeze([])
-
-function fixedEffects(ops: readonly Op[]): readonly ChartEffect[] | null {
-  if (ops.length === 0) return NOTHING
-  const effects = ops.flatMap((op) => (op.kind === 'effect' ? [op.effect] : []))
-  return effects.length === ops.length ? Object.freeze(effects) : null
+/** Whether XState added the action for an `after`: a delayed raise on entering the state, or a cancel on leaving it. */
+export function isTimerOfAfter(action: unknown): boolean {
+  return isBuiltIn(action) && String(action.id ?? action.sendId).startsWith('xstate.after.')
 }
 
-/** Runs the instructions. Params and assigners get the context that the previous instructions left. */
-export function runProgram(program: Program, run: Macrostep, event: ChartEvent): void {
-  for (const op of program.ops) {
-    switch (op.kind) {
-      case 'effect':
-        run.effects.push(op.effect)
-        break
-      case 'custom':
-        run.effects.push({ type: op.type, params: op.params({ context: run.context, event }) })
-        break
-      case 'assign': {
-        const args = new ActionArgs(run.context, event)
-        run.context = { ...run.context, ...op.assign(args, op.params === null ? undefined : op.params(args)) }
-        break
-      }
-      case 'queue':
-        run.queue.push(op.event)
-        break
-      default:
-        performDynamic(op, run, event)
-    }
+/** Stands in for the `spawn` that XState passes to assigners and context factories. */
+export function spawn(): never {
+  throw new Error('A chart asked for spawn: there are no live actors.')
+}
+
+export function makeProgram(instructions: readonly Instruction[]): Program {
+  const effects = instructions.filter((instruction) => typeof instruction !== 'function')
+  return { instructions, constantEffects: effects.length === instructions.length ? Object.freeze(effects) : null }
+}
+
+export function runProgram({ instructions }: Program, step: Macrostep, event: ChartEvent): void {
+  for (const instruction of instructions) {
+    if (typeof instruction === 'function') instruction(step, event)
+    else step.effects.push(instruction)
   }
 }
 
-function performDynamic(op: Extract<Op, { kind: 'raise' | 'cancel' }>, run: Macrostep, event: ChartEvent): void {
-  const args = new ActionArgs(run.context, event)
-  const params = op.params === null ? undefined : op.params(args)
-  if (op.kind === 'cancel') {
-    run.effects.push({ type: 'chart.cancel', timer: op.timer(args, params) })
-    return
+/** `where` describes the action's place in the machine, for error messages. */
+export function compileAction(machine: AnyStateMachine, action: unknown, where: string): Instruction {
+  const resolved: unknown = typeof action === 'string' ? machine.implementations.actions[action] : action
+  if (isBuiltIn(resolved)) return compileBuiltIn(machine, resolved, where)
+  if (typeof action === 'function') unsupported(machine, where, 'an action function without a name (name it in setup)')
+  if (typeof action !== 'string') unsupported(machine, where, 'an action with params')
+  if (action.startsWith('chart.')) unsupported(machine, where, `an action named '${action}' (reserved for timers)`)
+  return Object.freeze({ type: action })
+}
+
+function compileBuiltIn(machine: AnyStateMachine, action: BuiltInAction, where: string): Instruction {
+  const { type, sendId, assignment } = action
+  if (type === 'xstate.assign') return compileAssign(machine, assignment, where)
+  if (type === 'xstate.raise' && isTimerOfAfter(action)) return compileTimer(machine, action, where)
+  if (type !== 'xstate.cancel') unsupported(machine, where, type.replace(/^xstate\./, ''))
+  if (typeof sendId !== 'string') unsupported(machine, where, 'cancel with a computed id')
+  return Object.freeze({ type: 'chart.cancel', timer: sendId })
+}
+
+/** An assignment is a function that returns the changed members, or an object with a value or function for each. */
+function compileAssign(machine: AnyStateMachine, assignment: object, where: string): Instruction {
+  if ([assignment, ...Object.values(assignment)].some(asksForSpawn)) unsupported(machine, where, 'spawn')
+  const members = Object.entries(assignment)
+  return (step, event) => {
+    const args = { context: step.context, event, spawn }
+    const changes: Record<string, unknown> = typeof assignment === 'function' ? assignment(args) : {}
+    for (const [key, value] of members) changes[key] = typeof value === 'function' ? value(args) : value
+    step.context = { ...step.context, ...changes }
   }
-  const raised = op.event(args, params)
-  const delayMs = op.delay === null ? undefined : op.delay(args, params)
-  if (typeof delayMs === 'number')
-    run.effects.push({ type: 'chart.arm', timer: op.timer as string, delayMs, event: raised })
-  else run.queue.push(raised)
+}
+
+function compileTimer(machine: AnyStateMachine, { event, delay }: BuiltInAction, where: string): Instruction {
+  const startTimer = (delayMs: number): ChartEffect => ({ type: 'chart.arm', timer: event.type, delayMs, event })
+  const ms: unknown = typeof delay === 'string' ? machine.implementations.delays[delay] : delay
+  if (typeof ms === 'number') return Object.freeze(startTimer(ms))
+  if (typeof ms !== 'function') unsupported(machine, where, `the delay '${delay}', which setup does not define,`)
+  return ({ context, effects }, trigger) => void effects.push(startTimer(ms({ context, event: trigger })))
 }

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { and, assign, cancel, createMachine, not, or, raise, type AnyStateMachine } from 'xstate'
+import { and, assign, cancel, createMachine, not, or, type AnyStateMachine } from 'xstate'
 import type { ChartEvent } from './stepper.ts'
 
 /** Random small machines: up to three levels, every supported feature, random targets. */
@@ -18,22 +18,13 @@ const NODE_COUNT = 9
 const targets = fc.integer({ min: 0, max: NODE_COUNT - 1 }).map((i) => `#s${i}`)
 
 const actions = fc.constantFrom<unknown>(
-  { type: 'send', params: { fixed: 1 } },
+  'send',
   'plain',
-  { type: 'send', params: ({ context, event }: Args) => ({ n: context.n, of: event.type }) },
   'bump',
-  { type: 'add', params: { by: 2 } },
-  { type: 'add', params: ({ context }: Args) => ({ by: context.n }) },
   'note',
   assign({ n: 3 }),
   assign({ n: ({ context }) => (context.n as number) + 1, log: ({ context, event }) => [event.type, context.n] }),
-  raise({ type: 'e1' }),
-  raise(({ context }: Args) => ({ type: context.n % 2 === 0 ? 'e2' : 'a.b' })),
-  raise({ type: 'e2' }, { id: 'slow', delay: 50 }),
-  raise({ type: 'e0' }, { id: 'varies', delay: ({ context }: Args) => context.n * 10 }),
-  raise({ type: 'e0' }, { id: 'named', delay: 'think' as never }),
   cancel('slow'),
-  cancel(({ context }: Args) => `t${context.n}`),
 )
 
 const guards = fc.constantFrom<unknown>(
@@ -42,7 +33,6 @@ const guards = fc.constantFrom<unknown>(
   ({ context }: Args) => context.n % 2 === 0,
   'isOdd',
   { type: 'divides', params: { by: 3 } },
-  { type: 'divides', params: ({ context }: Args) => ({ by: 1 + (context.log.length % 3) }) },
   not('isOdd'),
   and(['isOdd', { type: 'divides', params: { by: 3 } }]),
   or(['both', ({ event }: Args) => event.type === 'e0']),
@@ -66,12 +56,10 @@ const keyed = (keys: readonly string[], of: fc.Arbitrary<unknown>, minKeys: numb
 const parts = fc.record({
   entry: some(actions),
   exit: some(actions),
-  on: keyed(['e0', 'e1', 'e2', 'a.b', 'a.*', '*'], edge, 2),
+  on: keyed(['e0', 'e1', 'e2', 'a.b', '*'], edge, 2),
   after: keyed(['10', 'think', 'varies'], edge, 0),
   always: fc.oneof({ weight: 4, arbitrary: fc.constant([]) }, { weight: 1, arbitrary: some(guarded, 1) }),
-  onDone: some(edge, 1),
   isFinal: fc.integer({ min: 0, max: 9 }).map((k) => k === 0),
-  startActions: some(actions, 1),
 })
 
 type Parts = typeof parts extends fc.Arbitrary<infer T> ? T : never
@@ -85,13 +73,13 @@ const parents = fc.constantFrom(
 )
 
 function configOf(index: number, parentOf: readonly number[], all: readonly Parts[]): Record<string, unknown> {
-  const { entry, exit, on, after, always, onDone, isFinal, startActions } = all[index] as Parts
+  const { entry, exit, on, after, always, isFinal } = all[index] as Parts
   const children = parentOf.flatMap((parent, i) => (parent === index ? [i + 1] : []))
   const own = { id: `s${index}`, entry, exit, on, after, always }
   const [first] = children
-  if (first === undefined) return isFinal ? { ...own, type: 'final' } : own
+  if (first === undefined) return isFinal && parentOf[index - 1] === 0 ? { ...own, type: 'final' } : own
   const states = Object.fromEntries(children.map((child) => [`k${child}`, configOf(child, parentOf, all)]))
-  return { ...own, onDone, initial: { target: `k${first}`, actions: startActions }, states }
+  return { ...own, initial: `k${first}`, states }
 }
 
 const implementations = {
@@ -99,7 +87,6 @@ const implementations = {
     send: () => {},
     plain: () => {},
     bump: assign({ n: ({ context }) => (context.n as number) + 1 }),
-    add: assign(({ context }, params: { by: number }) => ({ n: ((context.n as number) + params.by) % 100 })),
     note: assign(({ context, event }) => ({ log: [...(context.log as string[]).slice(-3), event.type] })),
   },
   guards: {

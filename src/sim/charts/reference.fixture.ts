@@ -70,7 +70,7 @@ function effectsOf(actions: readonly ExecutableActionObject[]): ChartEffect[] {
   return actions.flatMap((action): ChartEffect[] => {
     const { type, params } = action as { type: string; params: unknown }
     if (type === 'xstate.cancel') return [{ type: 'chart.cancel', timer: (params as { sendId: string }).sendId }]
-    if (type !== 'xstate.raise') return [{ type, params }]
+    if (type !== 'xstate.raise') return [{ type }]
     const { event, id, delay } = params as RaiseParams
     return typeof delay === 'number' ? [{ type: 'chart.arm', timer: id, delayMs: delay, event }] : []
   })

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { and, assign, cancel, not, raise, setup } from 'xstate'
+import { and, assign, cancel, not, setup } from 'xstate'
 import type { ChartEvent } from './stepper.ts'
 
 /** Handwritten machines that resemble those of the components, each with events that exercise it. */
@@ -22,7 +22,7 @@ type AgentEvent =
 export const agentMachine = setup({
   types: { context: {} as AgentContext, events: {} as AgentEvent, input: {} as { firstBackoffMs: number } },
   actions: {
-    send: (_args, _params: { to: string; message: string; task?: string }) => {},
+    send: () => {},
     addTask: assign({
       tasks: ({ context, event }) => (event.type === 'RunTask' ? [...context.tasks, event.task] : context.tasks),
     }),
@@ -42,20 +42,17 @@ export const agentMachine = setup({
   id: 'agent',
   context: ({ input }) => ({ missedPings: 0, tasks: [], backoffMs: input.firstBackoffMs }),
   initial: 'disconnected',
-  on: { Shutdown: '.ended', 'link.*': { actions: { type: 'send', params: { to: 'master', message: 'noted' } } } },
+  on: { Shutdown: '.ended', 'link.up': { actions: 'send' } },
   states: {
     disconnected: {
-      initial: {
-        target: 'waiting',
-        actions: { type: 'send', params: { to: 'master', message: 'RegisterSlaveMessage' } },
-      },
+      initial: 'waiting',
       states: {
         waiting: {
           after: {
             backoff: {
               target: 'waiting',
               reenter: true,
-              actions: ['growBackoff', { type: 'send', params: { to: 'master', message: 'again' } }],
+              actions: ['growBackoff', 'send'],
             },
           },
         },
@@ -63,20 +60,17 @@ export const agentMachine = setup({
       on: {
         Registered: {
           target: 'connected',
-          actions: { type: 'send', params: ({ event }) => ({ to: event.agentId, message: 'hello' }) },
+          actions: 'send',
         },
       },
     },
     connected: {
       initial: 'active',
       entry: 'forgetPings',
-      exit: [
-        cancel('drain'),
-        { type: 'send', params: ({ context }) => ({ to: 'master', message: `left with ${context.tasks.length}` }) },
-      ],
+      exit: [cancel('drain'), 'send'],
       on: {
         'link.down': 'disconnected',
-        Ended: { guard: 'isKnown', actions: ['dropTask', raise({ type: 'Ping' })] },
+        Ended: { guard: 'isKnown', actions: 'dropTask' },
         Ping: { actions: assign({ missedPings: ({ context }) => context.missedPings + 1 }) },
       },
       always: { guard: { type: 'isLost', params: { max: 4 } }, target: 'disconnected' },
@@ -85,22 +79,18 @@ export const agentMachine = setup({
           after: { pingTimeout: { actions: 'forgetPings' } },
           on: {
             RunTask: {
-              actions: [
-                'addTask',
-                { type: 'send', params: ({ event }) => ({ to: 'executor', message: 'run', task: event.task }) },
-              ],
+              actions: ['addTask', 'send'],
             },
             Ping: 'draining',
           },
         },
         draining: {
-          entry: raise({ type: 'Shutdown' }, { id: 'drain', delay: ({ context }) => 1000 * context.tasks.length }),
           always: { guard: and(['isIdle', not({ type: 'isLost', params: { max: 1 } })]), target: '#agent.ended' },
           on: { RunTask: undefined, 'link.up': { target: 'active' } },
         },
       },
     },
-    ended: { type: 'final', entry: { type: 'send', params: { to: 'master', message: 'bye' } } },
+    ended: { type: 'final', entry: 'send' },
   },
 })
 
@@ -118,13 +108,13 @@ export const agentEvents: fc.Arbitrary<ChartEvent> = fc.oneof(
   { weight: 1, arbitrary: fc.constant({ type: 'Shutdown' }) },
 )
 
-/** A stream of updates: a compound state that completes, with onDone, retries and a wildcard. */
+/** A stream of updates: a compound state that completes, with retries and a wildcard. */
 export const streamMachine = setup({
   types: {
     context: {} as { pending: number; retryMs: number },
     events: {} as { type: 'update' } | { type: 'ack' } | { type: 'error' },
   },
-  actions: { forward: (_args, _params: { n: number }) => {} },
+  actions: { forward: () => {} },
   delays: { retry: ({ context }) => context.retryMs },
 }).createMachine({
   id: 'stream',
@@ -134,14 +124,13 @@ export const streamMachine = setup({
     idle: { on: { update: { target: 'sending', actions: assign({ pending: 1 }) } } },
     sending: {
       initial: 'unacknowledged',
-      onDone: [{ guard: ({ context }) => context.pending > 0, target: 'sending' }, { target: 'idle' }],
       on: {
         update: { actions: assign({ pending: ({ context }) => context.pending + 1 }) },
-        '*': { actions: { type: 'forward', params: { n: -1 } } },
+        '*': { actions: 'forward' },
       },
       states: {
         unacknowledged: {
-          entry: { type: 'forward', params: ({ context }) => ({ n: context.pending }) },
+          entry: 'forward',
           after: {
             retry: {
               target: 'unacknowledged',
@@ -156,7 +145,12 @@ export const streamMachine = setup({
             },
           },
         },
-        acknowledged: { type: 'final' },
+        acknowledged: {
+          always: [
+            { guard: ({ context }) => context.pending > 0, target: 'unacknowledged' },
+            { target: '#stream.idle' },
+          ],
+        },
       },
     },
   },

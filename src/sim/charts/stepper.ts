@@ -13,14 +13,10 @@ export interface ChartEvent {
   readonly type: string
 }
 
-/** Starts a timer: `after`, or `raise` with a delay. When it is due, `event` is sent to the same machine. */
+/** Starts a timer: a state with `after` was entered. When it is due, `event` is sent to the same machine. */
 export interface ChartArm {
   readonly type: 'chart.arm'
-  /**
-   * Unique within the machine; for `after` it is the event's own type. The kernel replaces a running timer of the same
-   * name. A live XState actor keeps both timers of a delayed `raise` and fires twice, so a chart that raises the same
-   * id again must `cancel` it first.
-   */
+  /** The event's own type, which is unique within the machine. */
   readonly timer: string
   readonly delayMs: number
   readonly event: ChartEvent
@@ -32,10 +28,9 @@ export interface ChartCancel {
   readonly timer: string
 }
 
-/** A custom action by its name, with resolved params. */
+/** A named action, which the component's table of effects implements. */
 export interface ChartAction {
   readonly type: string
-  readonly params: unknown
 }
 
 export type ChartEffect = ChartArm | ChartCancel | ChartAction
@@ -50,7 +45,7 @@ export interface ChartStep {
 
 /**
  * Steps one machine; implemented by the compiled and the reference stepper. Pure: its caches do not change results, so
- * one stepper serves all components of its kind. Context factory, guards, assigners and params must be pure as well,
+ * one stepper serves all components of its kind. Context factory, guards and assigners must be pure as well,
  * because they may run more often than expected (the reference stepper calls the factory at every step).
  * A machine in a top-level final state takes no more events, like a live actor.
  */
@@ -62,10 +57,7 @@ export interface Stepper {
   step(state: ChartState, event: ChartEvent): ChartStep
 }
 
-/**
- * Maximum number of eventless transitions and raised events in one step. A longer loop never settles: a bug in the
- * chart.
- */
+/** Maximum number of `always` transitions in one step. A longer loop never settles: a bug in the chart. */
 export const MAX_MICROSTEPS = 200
 
 /** Whether XState gives the event type a meaning of its own. */

@@ -64,12 +64,7 @@ function matchesTrace({ picture }: Chart, { states, events }: ChartQuestion): bo
   const known = new Set(picture.states.map(({ path }) => path))
   const handles = (event: string): boolean =>
     LIFECYCLE_EVENTS.has(event) ||
-    picture.transitions.some(
-      (transition) =>
-        transition.event === event ||
-        String(transition.delay) === event ||
-        (transition.event.endsWith('*') && event.startsWith(transition.event.slice(0, -1))),
-    )
+    picture.transitions.some((edge) => edge.event === event || edge.event === '*' || String(edge.delay) === event)
   return states.every((state) => state === '' || known.has(state)) && events.every(handles)
 }
 

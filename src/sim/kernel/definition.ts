@@ -25,7 +25,7 @@ export interface SimEvent {
 }
 
 /** Performs one named action of a machine. `A` is the component's `Api`. */
-export type Effect<A> = (api: A, event: SimEvent, params: unknown) => void
+export type Effect<A> = (api: A, event: SimEvent) => void
 
 /** Effects by the names of a machine's actions. */
 export type Effects<A> = Readonly<Record<string, Effect<A>>>

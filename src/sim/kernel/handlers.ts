@@ -28,7 +28,7 @@ const declared = new WeakMap<object, Set<string>>()
  */
 export function on<A, E extends MessageEvent<string, unknown>>(
   types: E['type'] | readonly E['type'][],
-  handler: (api: A, event: E, params: unknown) => void,
+  handler: (api: A, event: E) => void,
 ): Effect<A> {
   declare(handler, typeof types === 'string' ? [types] : types)
   return handler as unknown as Effect<A>

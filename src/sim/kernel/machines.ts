@@ -43,7 +43,7 @@ export function performEffects(sim: Sim, instance: Instance, step: ChartStep, ev
   for (let k = 0; k < effects.length; k += 1) {
     const effect = effects[k] as ChartEffect
     const run = effect === kind.effect ? kind.run : handlerOf(kind, effect)
-    if (run !== null) run(api as never, event, (effect as { params?: unknown }).params)
+    if (run !== null) run(api as never, event)
     else performBuiltIn(sim, instance, effect)
   }
 }

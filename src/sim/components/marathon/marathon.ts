@@ -86,10 +86,10 @@ type MarathonEffects = Effects<MarathonApi>
 /** Wraps effects so that `settle` runs once after the outermost effect of an event. */
 function settling(effects: MarathonEffects): MarathonEffects {
   const wrapped = Object.entries(effects).map(([name, run]) => {
-    const effect: Effect<MarathonApi> = (api, event, params) => {
+    const effect: Effect<MarathonApi> = (api, event) => {
       const { data } = api
       data.depth += 1
-      run(api, event, params)
+      run(api, event)
       data.depth -= 1
       if (data.depth === 0) api.sendEvent(data.id, { type: 'settle' })
     }

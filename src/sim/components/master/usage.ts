@@ -87,8 +87,8 @@ export function recordChangedAgents(api: MasterApi): void {
 
 /** Wraps an effect so that the series of the agents that it changed are written once after it. */
 export function withAgentSeries(run: Effect<MasterApi>): Effect<MasterApi> {
-  return withEventsOf(run, (api, event, params) => {
-    run(api, event, params)
+  return withEventsOf(run, (api, event) => {
+    run(api, event)
     recordChangedAgents(api)
   })
 }
