@@ -7,6 +7,11 @@ export const NANOS_PER_SECOND = 1_000_000_000
 /** Calendar date of virtual time 0, used wherever a date is shown. */
 export const EPOCH_MS = Date.UTC(2026, 0, 1)
 
+/** Converts a virtual time to seconds since 1970, as in Mesos' timestamps. */
+export function secondsAt(at: SimTime): number {
+  return (EPOCH_MS + at) / 1000
+}
+
 /** ISO 8601 text of a virtual time: `2026-01-01T00:00:03.000Z` for 3000. */
 export function formatIso(at: SimTime): string {
   return new Date(EPOCH_MS + at).toISOString()

@@ -59,6 +59,6 @@ export function removeFromWindow<T>(window: SlidingWindow<T>, number: number): v
 }
 
 /** All values of the window, oldest first. The result is a copy: values may be removed while iterating. */
-export function windowValues<T>({ entries, removedAtFront: over }: SlidingWindow<T>): T[] {
-  return entries.slice(over).filter((value) => value !== null)
+export function windowValues<T>({ entries, removedAtFront }: SlidingWindow<T>): T[] {
+  return entries.slice(removedAtFront).filter((value) => value !== null)
 }

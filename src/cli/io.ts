@@ -20,25 +20,22 @@ export interface CliContext {
   readonly startedMs?: number
 }
 
-export const MIB = 1024 * 1024
-
-/** Default maximum file size. */
-const LARGEST_MIB = 256
+const MAX_MIB = 256
+const MAX_BYTES = MAX_MIB * 2 ** 20
 const READ_BYTES = 1 << 16
 
 /**
  * Reads a file, or throws a problem that names the file and the reason. `-` is standard input. A file above the
  * limit is refused before it is read, standard input as soon as it exceeds the limit.
  */
-export function readBytes(context: CliContext, name: string, maxMib = LARGEST_MIB): Uint8Array {
-  const maxBytes = maxMib * MIB
-  const tooLarge = (): CliError => new CliError(`${name}: this is larger than ${maxMib} MiB and was not read`)
+export function readBytes(context: CliContext, name: string): Uint8Array {
+  const tooLarge = (): CliError => new CliError(`${name}: this is larger than ${MAX_MIB} MiB and was not read`)
   const file = name === '-' ? null : path.resolve(context.cwd, name)
-  if (file !== null && (statOrUndefined(file)?.size ?? 0) > maxBytes) throw tooLarge()
+  if (file !== null && (statOrUndefined(file)?.size ?? 0) > MAX_BYTES) throw tooLarge()
   let handle = 0
   try {
     handle = file === null ? 0 : openSync(file, 'r')
-    return readAll(handle, maxBytes, tooLarge)
+    return readAll(handle, tooLarge)
   } catch (error) {
     throw error instanceof CliError ? error : new CliError(`${name}: ${reasonOf(error)}`)
   } finally {
@@ -59,7 +56,7 @@ export function encodingErrorText(refused: DecodeError): string {
   return `saved in another encoding than UTF-8 (it looks like ${encoding}, first in line ${line}): save it as UTF-8`
 }
 
-function readAll(handle: number, maxBytes: number, tooLarge: () => CliError): Uint8Array {
+function readAll(handle: number, tooLarge: () => CliError): Uint8Array {
   const pieces: Buffer[] = []
   let length = 0
   for (;;) {
@@ -67,7 +64,7 @@ function readAll(handle: number, maxBytes: number, tooLarge: () => CliError): Ui
     const read = readPiece(handle, piece)
     if (read === 0) return Buffer.concat(pieces, length)
     length += read
-    if (length > maxBytes) throw tooLarge()
+    if (length > MAX_BYTES) throw tooLarge()
     pieces.push(piece.subarray(0, read))
   }
 }

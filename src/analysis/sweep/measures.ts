@@ -54,11 +54,11 @@ function waits(trace: TraceStore, app: string): Measurement {
   const periods = periodsBelowWanted(trace, app)
   const longest = periods.reduce((best, one) => (one.ms > best.ms ? one : best), { ms: 0, ordinal: lastOrdinal(trace) })
   // The first record after the moment at which any wait exceeded the bound.
-  const above = (bound: number): number => {
+  const firstOrdinalAbove = (bound: number): number => {
     const first = periods.find(({ ms }) => ms > bound)
     return first ? Math.min(lastOrdinal(trace), trace.ordinalAt(first.fromMs + bound) + 1) : longest.ordinal
   }
-  return { value: longest.ms, ordinal: longest.ordinal, firstOrdinalAbove: above }
+  return { value: longest.ms, ordinal: longest.ordinal, firstOrdinalAbove }
 }
 
 /** Maximum of a dominant share. */
@@ -68,11 +68,11 @@ function share(trace: TraceStore, words: readonly string[]): Measurement {
   series?.values.forEach((value, k) => {
     if (value > best.value) best = { value, ordinal: series.ordinals[k] as number }
   })
-  const above = (bound: number): number => {
+  const firstOrdinalAbove = (bound: number): number => {
     const k = series?.values.findIndex((value) => value > bound) ?? -1
     return k < 0 ? best.ordinal : (series?.ordinals[k] as number)
   }
-  return { ...best, firstOrdinalAbove: above }
+  return { ...best, firstOrdinalAbove }
 }
 
 /** Number of offers that were rescinded while an ACCEPT with them was in flight. */

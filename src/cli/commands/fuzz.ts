@@ -47,26 +47,18 @@ async function printShrunkFailure(seed: number, { document, what }: Failure): Pr
   await print(`\nFAIL seed ${seed}: ${what}\n${printScenario(small, 2)}\n${link.ok ? link.value : ''}\n`)
 }
 
-/**
- * Handles signals: the first Ctrl+C or TERM ends the runs, so that their coverage is still printed; the second ends
- * the program.
- */
-function watchInterrupts(): { readonly asked: () => boolean; readonly release: () => void } {
-  let isAsked = false
-  const ask = (): void => void (isAsked = true)
-  process.once('SIGINT', ask).once('SIGTERM', ask)
-  return { asked: () => isAsked, release: () => void process.off('SIGINT', ask).off('SIGTERM', ask) }
-}
-
 async function fuzz(args: Args): Promise<number> {
   rejectPositionals(args)
   const runs = integerOption(args, 'runs', 1, 100)
   const first = integerOption(args, 'seed', 0, 1)
   const coverage = makeCoverage()
   const progress = new Progress()
-  const interrupt = watchInterrupts()
+  // The first Ctrl+C or TERM ends the runs, so that their coverage is still printed; the second ends the program.
+  let isInterrupted = false
+  const interrupt = (): void => void (isInterrupted = true)
+  process.once('SIGINT', interrupt).once('SIGTERM', interrupt)
   let failures = 0
-  for (let seed = first; seed < first + runs && failures < 3 && !interrupt.asked(); seed += 1) {
+  for (let seed = first; seed < first + runs && failures < 3 && !isInterrupted; seed += 1) {
     const { trace, failure } = fuzzRun(seed)
     addToCoverage(coverage, trace)
     progress.show(() => `${coverage.runs} of ${runs} runs, ${failures} broke an invariant`)
@@ -77,8 +69,8 @@ async function fuzz(args: Args): Promise<number> {
     await printShrunkFailure(seed, failure)
   }
   progress.clear()
-  interrupt.release()
-  if (interrupt.asked()) await print(`cut off after ${coverage.runs} of ${runs} runs\n`)
+  process.off('SIGINT', interrupt).off('SIGTERM', interrupt)
+  if (isInterrupted) await print(`cut off after ${coverage.runs} of ${runs} runs\n`)
   await printCoverageTable('messages', MESSAGES, coverage.messages, coverage.runs)
   await printCoverageTable('actions', ACTION_NAMES, coverage.actions, coverage.runs)
   const gaps = coverageGaps(coverage, MESSAGES, ACTION_NAMES)

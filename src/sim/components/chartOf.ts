@@ -38,12 +38,12 @@ function candidateKinds(cluster: ClusterDefinition, { of, role, framework }: Cha
     if (role === 'scheduler') return [framework ?? '']
     if (of.startsWith(POD_EXECUTOR)) return ['default-executor']
     const isBcs = BCS_ID.test(of)
-    return KINDS[role].toSorted(
-      (a, b) => Number(b.startsWith('process-') === isBcs) - Number(a.startsWith('process-') === isBcs),
-    )
+    const rank = (kind: string): number => (kind.startsWith('process-') === isBcs ? 0 : 1)
+    return KINDS[role].toSorted((a, b) => rank(a) - rank(b))
   }
   const executor = BCS_ID.test(of) ? 'process-executor' : 'default-executor'
-  const owner = role === 'scheduler' ? framework : role === 'executor' ? executor : role
+  const ownerKinds: Partial<Record<Role, string | null>> = { scheduler: framework, executor }
+  const owner = ownerKinds[role] ?? role
   const childKinds = [...cluster.definitions.keys()].filter((kind) => kind.startsWith(`${owner}/`))
   const childName = of.slice(of.indexOf('/') + 1).split(':')[0]
   const exact = childKinds.filter((kind) => kind === `${owner}/${childName}`)

@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { MESSAGE_ENTRIES, messageEntry } from '#model/messages/index.ts'
 import type { SentBy } from '#model/messages/channels.ts'
-import { actionName } from '../charts/names.ts'
-import { allNodes } from '../charts/tables.ts'
-import { selfAndAncestors, enteredStates, exitedStates, initialEntries, isLeaf } from '../charts/topology.ts'
+import { allNodes, exitsAndEntries, initialDescendants, selfAndAncestors } from '../charts/topology.ts'
 import type { Role } from '#model/roles.ts'
 import type { Api, Definition } from '../kernel/definition.ts'
 import { declaredEvents, on, type Received } from '../kernel/handlers.ts'
@@ -13,19 +11,18 @@ import { CLUSTER } from './index.ts'
 function eventsByAction({ machine }: Definition): Map<string, Set<string>> {
   const events = new Map<string, Set<string>>()
   const note = (actions: readonly unknown[], event: string): void => {
-    for (const action of actions) {
-      const name = actionName(action as never)
-      events.set(name, (events.get(name) ?? new Set()).add(event))
-    }
+    for (const name of actions)
+      if (typeof name === 'string') events.set(name, (events.get(name) ?? new Set()).add(event))
   }
-  for (const node of initialEntries(machine.root).nodes) note(node.entry, 'start')
-  for (const leaf of allNodes(machine.root).filter(isLeaf)) {
+  for (const node of [machine.root, ...initialDescendants(machine.root)]) note(node.entry, 'start')
+  for (const leaf of allNodes(machine.root).filter(({ type }) => type !== 'compound')) {
     for (const node of selfAndAncestors(leaf)) {
       for (const edge of [...(node.always ?? []), ...[...node.transitions.values()].flat()]) {
         const event = edge.eventType ?? ''
-        for (const left of exitedStates(edge, leaf)) note(left.exit, event)
+        const { exits, entries } = exitsAndEntries(edge, leaf)
+        for (const left of exits) note(left.exit, event)
         note(edge.actions, event)
-        for (const entered of enteredStates(edge).nodes) note(entered.entry, event)
+        for (const entered of entries) note(entered.entry, event)
       }
     }
   }

@@ -3,7 +3,7 @@ import { refuse } from '#model/errors/refusal.ts'
 import type { Filters } from '#model/messages/objects.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionDefinition, SimEvent } from '../kernel/definition.ts'
-import { currentScheduler } from './schedulerInstances.ts'
+import { currentScheduler, passToScheduler } from './schedulerInstances.ts'
 import { refuseNotRunning } from './parts/notRunning.ts'
 
 export interface OfferAnswer {
@@ -38,6 +38,5 @@ export const ANSWER_OFFER: ActionDefinition<ActionOf<'answerOffer'>> = {
     if (spec?.kind !== 'marathon' && spec?.kind !== 'batch') return refuse('answersOffersItself', { framework })
     return api.stateOf(currentScheduler(api, framework)) === null ? refuseNotRunning(api, framework) : null
   },
-  perform: (api, { framework, do: type, atMs: _atMs, ...keys }) =>
-    void api.sendEvent(currentScheduler(api, framework), { ...keys, type }),
+  perform: passToScheduler,
 }

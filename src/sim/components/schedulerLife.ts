@@ -45,7 +45,7 @@ export function startDriver(
 
 /** Arms the timer of a framework that leaves at a given time. */
 export function scheduleStop(api: SchedulerApi, stopAtMs: number | null): void {
-  if (stopAtMs !== null && stopAtMs >= api.now) api.startTimer('stopAt', stopAtMs - api.now, { type: 'stopAt' })
+  if (stopAtMs !== null && stopAtMs >= api.now) api.startTimer('stopAt', stopAtMs - api.now)
 }
 
 /** Roles of the action `suppress` or `revive`; empty for all. */
@@ -60,8 +60,8 @@ export const EXIT_MS = 1
 const ANSWER_MS = 1000
 
 export const EXIT_EFFECTS = {
-  awaitAnswer: (api) => api.startTimer('processExit', ANSWER_MS, { type: 'processExit' }),
-  exitSoon: (api) => api.startTimer('processExit', EXIT_MS, { type: 'processExit' }),
+  awaitAnswer: (api) => api.startTimer('processExit', ANSWER_MS),
+  exitSoon: (api) => api.startTimer('processExit', EXIT_MS),
   exit: (api) => api.endProcess(api.id),
 } satisfies Effects<Pick<SchedulerApi, 'id' | 'startTimer' | 'endProcess'>>
 

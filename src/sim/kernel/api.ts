@@ -107,12 +107,12 @@ class MachineApi implements Api<object> {
     return this.sameProcess(id)?.state.context ?? null
   }
 
-  startTimer(name: string, delayMs: number, event: SimEvent, options?: TimerOptions): void {
+  startTimer(name: string, delayMs: number, event: SimEvent = { type: name }, options?: TimerOptions): void {
     armTimer(this.sim, this.self, name, delayMs, event, options?.periodic ?? false)
   }
 
   cancelTimer(name: string): void {
-    cancelTimer(this.sim, this.self, name)
+    cancelTimer(this.sim, this.self.timers?.get(name))
   }
 
   timerDueAt(name: string): SimTime | null {

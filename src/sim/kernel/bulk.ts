@@ -3,7 +3,7 @@
  * others by id or name: a map of that size rehashes again and again. The component keeps the references instead.
  */
 import type { SimEvent } from './definition.ts'
-import { armAnonymous, cancelAnonymous, stepInstance } from './machines.ts'
+import { armAnonymous, cancelTimer, stepInstance } from './machines.ts'
 import { removeInstance } from './processes.ts'
 import type { Sim } from './sim.ts'
 import { spawnAnonymous } from './spawn.ts'
@@ -57,7 +57,7 @@ export class BulkApi {
   }
 
   cancel(timer: AnonymousTimer): void {
-    cancelAnonymous(this.sim, timer as Timer)
+    cancelTimer(this.sim, timer as Timer)
   }
 
   /**

@@ -128,8 +128,11 @@ export interface Api<B, Sent = Bodies> {
   stateOf(id: string): string | null
   contextOf(id: string): object | null
 
-  /** Starts a named timer of this machine and replaces a running one of the same name. `event` steps the machine when it is due. */
-  startTimer(name: string, delayMs: number, event: SimEvent, options?: TimerOptions): void
+  /**
+   * Starts a named timer, and replaces a running one of the same name. When it is due, this machine receives `event`,
+   * by default `{ type: name }`.
+   */
+  startTimer(name: string, delayMs: number, event?: SimEvent, options?: TimerOptions): void
   cancelTimer(name: string): void
   /** Virtual time at which the timer is due, or null if it does not run. */
   timerDueAt(name: string): SimTime | null

@@ -1,6 +1,6 @@
 /** Sends events to the components' state machines, and performs the effects and timers that the transitions return. */
 import { assert } from '#base/assert.ts'
-import type { ChartEffect, ChartStep, Stepper, ChartArm } from '../charts/stepper.ts'
+import type { ChartEffect, ChartStep, Stepper } from '../charts/stepper.ts'
 import type { Definition, Effect, SimEvent } from './definition.ts'
 import { enqueueTimer, kindOf, type Sim } from './sim.ts'
 import { API, type Instance, type Kind, type Timer } from './world.ts'
@@ -62,17 +62,16 @@ function handlerOf(kind: Kind, effect: ChartEffect): Effect<never> | null {
 
 /** Shared data of all machines of a kind. */
 export function makeKind(definition: Definition, stepper: Stepper): Kind {
-  const runs = new Map<string, Effect<never> | null>(Object.entries(definition.effects))
-  for (const type of BUILT_IN) runs.set(type, null)
-  return { definition, stepper, handlers: runs, effect: null, run: null }
+  const handlers = new Map<string, Effect<never> | null>(Object.entries(definition.effects))
+  for (const type of BUILT_IN) handlers.set(type, null)
+  return { definition, stepper, handlers, effect: null, run: null }
 }
 
 const BUILT_IN = ['chart.arm', 'chart.cancel'] as const
 
 function performBuiltIn(sim: Sim, instance: Instance, effect: ChartEffect): void {
-  const { timer, delayMs, event } = effect as ChartArm // -- a cancel has only the timer
-  if (effect.type === 'chart.arm') armTimer(sim, instance, timer, delayMs, { ...event }, false)
-  else cancelTimer(sim, instance, timer)
+  if ('delayMs' in effect) armTimer(sim, instance, effect.timer, effect.delayMs, { ...effect.event }, false)
+  else if ('timer' in effect) cancelTimer(sim, instance.timers?.get(effect.timer))
 }
 
 export function armTimer(
@@ -86,7 +85,7 @@ export function armTimer(
   const { world, recorder } = sim
   if (!(Number.isInteger(delayMs) && delayMs >= 0))
     assert(false, `timer ${name} of ${instance.id} waits whole ms, not ${delayMs}`)
-  if (instance.timers?.has(name)) cancelTimer(sim, instance, name)
+  cancelTimer(sim, instance.timers?.get(name))
   const due = world.now + delayMs
   const number = recorder.intern(timerName(sim, instance, name))
   recorder.timer(world.now, instance.traceId, number, 'armed', due, sim.cause)
@@ -103,19 +102,21 @@ export function armAnonymous(sim: Sim, instance: Instance, number: number, delay
   return enqueueTimer(sim, due, instance, null, number, event, false)
 }
 
-export function cancelAnonymous(sim: Sim, timer: Timer): void {
-  if (!timer.live) return
+/** Stops a running timer, and returns the ordinal of the record that says so. */
+function endTimer({ world, recorder }: Sim, timer: Timer, how: 'cancelled' | 'fired', cause: number): number {
   timer.live = false
-  timer.of.anonymousTimers -= 1
-  sim.world.pending -= 1
-  sim.recorder.timer(sim.world.now, timer.of.traceId, timer.nameNumber, 'cancelled', timer.at, sim.cause)
+  if (timer.name === null) timer.of.anonymousTimers -= 1
+  else timer.of.timers?.delete(timer.name)
+  if (!timer.periodic) world.pending -= 1
+  return recorder.timer(world.now, timer.of.traceId, timer.nameNumber, how, timer.at, cause)
 }
 
-export function cancelTimer(sim: Sim, instance: Instance, name: string): void {
-  const timer = instance.timers?.get(name)
-  if (!timer) return
-  instance.timers?.delete(name)
-  timer.live = false
-  if (!timer.periodic) sim.world.pending -= 1
-  sim.recorder.timer(sim.world.now, instance.traceId, timer.nameNumber, 'cancelled', timer.at, sim.cause)
+export function cancelTimer(sim: Sim, timer: Timer | undefined): void {
+  if (timer?.live) endTimer(sim, timer, 'cancelled', sim.cause)
+}
+
+export function fireTimer(sim: Sim, timer: Timer): void {
+  if (!timer.live || timer.of.gone) return
+  sim.cause = endTimer(sim, timer, 'fired', timer.cause)
+  stepInstance(sim, timer.of, timer.event)
 }

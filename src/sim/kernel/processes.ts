@@ -48,16 +48,16 @@ export function removeInstance(sim: Sim, instance: Instance): void {
 }
 
 /** Removes a machine from its process. The last machine of the list takes its place. */
-function removeFromProcess(process: Process | undefined, { id, indexInProcess: place }: Instance): void {
+function removeFromProcess(process: Process | undefined, { id, indexInProcess }: Instance): void {
   if (!process) return
-  if (place < 0) {
+  if (indexInProcess < 0) {
     process.members.delete(id)
     return
   }
   const last = process.machines.pop() as Instance
-  if (last.indexInProcess === place) return
-  process.machines[place] = last
-  last.indexInProcess = place
+  if (last.indexInProcess === indexInProcess) return
+  process.machines[indexInProcess] = last
+  last.indexInProcess = indexInProcess
 }
 
 /** Removes all links from and to a component. The cost depends only on the number of its links. */

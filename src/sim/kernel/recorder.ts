@@ -3,9 +3,8 @@
  * ordinal is its index in the run. A point is one sample of a time series. Strings are interned over the whole run.
  */
 import { assert } from '#base/assert.ts'
+import { ByteText } from '#base/byteText.ts'
 import { growColumns, enlargedCopy } from '#base/collections.ts'
-import { encodeText } from '#base/platform.ts'
-import { writeUtf8 } from '#base/utf8.ts'
 import { FLAG_STEP_SHIFT, FLAG_WHAT_SHIFT, POINT_COLUMNS, RECORD_COLUMNS, type TraceChunk } from '#model/trace/chunk.ts'
 import { RECORD, TIMER_EVENTS, type Depth, type RecordType, type TimerEvent } from '#model/trace/records.ts'
 
@@ -38,8 +37,6 @@ interface RouteIds {
   readonly depth: Depth
 }
 
-/** Length in characters below which `writeUtf8` is faster than the platform's encoder. */
-const SHORT_TEXT_LENGTH = 2000
 /** Minimum length of a list of offers whose JSON text is cached. */
 const MANY_OFFERS = 8
 const offersText = new WeakMap<object, string>()
@@ -57,30 +54,6 @@ function bodyText(body: unknown): string {
   return `{${members.join(',')}}`
 }
 
-/** Buffer of bodies as UTF-8, one after the other. */
-class Arena {
-  bytes = new Uint8Array(1 << 14)
-  used = 0
-
-  add(body: unknown): void {
-    if (body !== undefined) this.addText(bodyText(body))
-  }
-
-  addText(text: string): void {
-    const need = this.used + text.length * 3
-    if (need > this.bytes.length) {
-      this.bytes = enlargedCopy(this.bytes.subarray(0, this.used), Math.max(need, this.bytes.length * 2))
-    }
-    this.used = (text.length < SHORT_TEXT_LENGTH ? writeUtf8 : encodeText)(this.bytes, this.used, text)
-  }
-
-  take(): Uint8Array {
-    const taken = this.bytes.slice(0, this.used)
-    this.used = 0
-    return taken
-  }
-}
-
 const INITIAL_CAPACITY = 4096
 
 /** Columns of the chunk that is being written; they grow by doubling. */
@@ -96,7 +69,8 @@ class Columns {
   due = new Float64Array(INITIAL_CAPACITY)
   flags = new Uint16Array(INITIAL_CAPACITY)
   bodyStart = new Uint32Array(INITIAL_CAPACITY + 1)
-  arena = new Arena()
+  /** The bodies as JSON text, one after the other. */
+  arena = new ByteText(4 * INITIAL_CAPACITY)
 
   grow(): void {
     const capacity = this.at.length * 2
@@ -112,7 +86,8 @@ class PointColumns {
   at = new Float64Array(INITIAL_CAPACITY)
   value = new Float64Array(INITIAL_CAPACITY)
   bodyStart = new Uint32Array(INITIAL_CAPACITY + 1)
-  arena = new Arena()
+  /** The bodies as JSON text, one after the other. */
+  arena = new ByteText(4 * INITIAL_CAPACITY)
 
   grow(): void {
     const capacity = this.at.length * 2
@@ -125,13 +100,10 @@ class PointColumns {
 function drainColumns<C extends Columns | PointColumns, K extends keyof C>(columns: C, keys: readonly K[]) {
   const { count, bodyStart, arena } = columns
   const copies = keys.map((key) => [key, (columns[key] as Int32Array).slice(0, count)]) // -- all typed arrays slice alike
+  const bodies = { bodyStart: bodyStart.slice(0, count + 1), arena: arena.bytes.slice(0, arena.used) }
   columns.count = 0
-  return {
-    count,
-    ...(Object.fromEntries(copies) as Pick<C, K>),
-    bodyStart: bodyStart.slice(0, count + 1),
-    arena: arena.take(),
-  }
+  arena.used = 0
+  return { count, ...(Object.fromEntries(copies) as Pick<C, K>), ...bodies }
 }
 
 export class Recorder {
@@ -207,7 +179,7 @@ export class Recorder {
 
   /** Appends a record and returns its ordinal. */
   add(row: RecordFields): number {
-    if (row.json !== undefined) for (const piece of row.json) this.columns.arena.addText(piece)
+    if (row.json !== undefined) for (const piece of row.json) this.columns.arena.text(piece)
     const what = row.what === undefined ? 0 : (WHAT_NUMBER.get(row.what) as number)
     return this.write(
       row.at,
@@ -278,7 +250,7 @@ export class Recorder {
     c.link[k] = link
     c.due[k] = due
     c.flags[k] = flags
-    if (body !== undefined) c.arena.add(body)
+    if (body !== undefined) c.arena.text(bodyText(body))
     c.bodyStart[k + 1] = c.arena.used
     c.count = k + 1
     this.next += 1
@@ -297,8 +269,7 @@ export class Recorder {
     p.ordinal[k] = Math.max(0, this.next - 1)
     p.at[k] = at
     p.value[k] = value
-    if (json === undefined) p.arena.add(body)
-    else p.arena.addText(json)
+    if (json !== undefined || body !== undefined) p.arena.text(json ?? bodyText(body))
     p.bodyStart[k + 1] = p.arena.used
     p.count = k + 1
   }

@@ -14,13 +14,13 @@ import { compiledStepper } from '../charts/compile.ts'
 import { performAction, whyNot } from './actions.ts'
 import { makeApi } from './api.ts'
 import type { ClusterDefinition, Focus, WorldView, Definition } from './definition.ts'
-import { makeKind, stepInstance } from './machines.ts'
+import { fireTimer, makeKind, stepInstance } from './machines.ts'
 import { handleArrival, finishService } from './network.ts'
 import { startProcess } from './processes.ts'
 import { Recorder } from './recorder.ts'
 import { dropFirst, peekEntry } from './queue.ts'
 import { agentIds, enqueue, instanceOf, viewOf, type MakeStepper, type Sim } from './sim.ts'
-import { type KernelJob, type Kind, type QueueEntry, releaseWorld, type Timer, World } from './world.ts'
+import { type KernelJob, type Kind, type QueueEntry, releaseWorld, World } from './world.ts'
 
 export interface RunOptions {
   /** Interval between two checks of the invariants, in events: 1 in tests, 0 for none. Default 0. */
@@ -249,7 +249,7 @@ export class Run {
       dropFirst(world.queue)
       if (entry.kind !== 'timer') world.pending -= 1
       if (entry.kind === 'flight') handleArrival(this.sim, entry)
-      else if (entry.kind === 'timer') fire(this.sim, entry)
+      else if (entry.kind === 'timer') fireTimer(this.sim, entry)
       else handleJob(this.sim, entry.chore)
     }
     const every = this.options.checkEvery
@@ -310,18 +310,6 @@ function handleJob(sim: Sim, chore: KernelJob): void {
       sim.cause = chore.cause
       if (sim.world.restarts.get(chore.plan.process) === sim.world.now) startProcess(sim, chore.plan)
   }
-}
-
-function fire(sim: Sim, entry: Timer): void {
-  const instance = entry.of
-  if (!entry.live || instance.gone) return
-  entry.live = false
-  if (entry.name === null) instance.anonymousTimers -= 1
-  else instance.timers?.delete(entry.name)
-  if (!entry.periodic) sim.world.pending -= 1
-  const { at, nameNumber, cause } = entry
-  sim.cause = sim.recorder.timer(sim.world.now, instance.traceId, nameNumber, 'fired', at, cause)
-  stepInstance(sim, instance, entry.event)
 }
 
 function notifyOfExit(sim: Sim, { of, peer, cause, lives }: Extract<KernelJob, { readonly kind: 'exited' }>): void {

@@ -1,13 +1,8 @@
-/** Longest common subsequence of two lists, and the entries that only one of them has. */
-export interface Alignment {
-  /** Index pairs of common entries, ascending in both lists. */
-  readonly both: readonly (readonly [number, number])[]
-  readonly onlyFirst: readonly number[]
-  readonly onlySecond: readonly number[]
-}
-
-/** Longest common subsequence of keys. Time and memory: the product of the lengths without the common ends. */
-export function align(first: readonly string[], second: readonly string[]): Alignment {
+/**
+ * Returns the index pairs of a longest common subsequence: `a b c` and `a c` give [0, 0] and [2, 1]. Time and memory
+ * grow with the product of the lengths, so the common prefix and suffix are paired first.
+ */
+export function align(first: readonly string[], second: readonly string[]): readonly (readonly [number, number])[] {
   let start = 0
   while (start < first.length && start < second.length && first[start] === second[start]) start += 1
   let end = 0
@@ -21,13 +16,7 @@ export function align(first: readonly string[], second: readonly string[]): Alig
   const middle = common(first.slice(start, first.length - end), second.slice(start, second.length - end))
   both.push(...middle.map(([a, b]): [number, number] => [a + start, b + start]))
   for (let back = end; back > 0; back -= 1) both.push([first.length - back, second.length - back])
-  const inFirst = new Set(both.map(([a]) => a))
-  const inSecond = new Set(both.map(([, b]) => b))
-  return {
-    both,
-    onlyFirst: [...first.keys()].filter((at) => !inFirst.has(at)),
-    onlySecond: [...second.keys()].filter((at) => !inSecond.has(at)),
-  }
+  return both
 }
 
 function common(first: readonly string[], second: readonly string[]): readonly (readonly [number, number])[] {

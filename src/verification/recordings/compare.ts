@@ -40,19 +40,14 @@ function fewestDifferences(
 ): readonly Difference[] {
   let pairing: Pairing = { byEnding: new Set(), byTasks: false }
   let fewest = differencesBy(pairing)
-  const changes = [
-    (): Pairing => ({ ...pairing, byTasks: true }),
-    ...frameworks.map((framework) => (): Pairing => ({
-      ...pairing,
-      byEnding: new Set([...pairing.byEnding, framework]),
-    })),
-  ]
-  for (const change of changes) {
-    if (fewest.length === 0) break
-    const other = change()
+  const tryChange = (change: Partial<Pairing>): void => {
+    if (fewest.length === 0) return
+    const other = { ...pairing, ...change }
     const differences = differencesBy(other)
     if (differences.length < fewest.length) [fewest, pairing] = [differences, other]
   }
+  tryChange({ byTasks: true })
+  for (const framework of frameworks) tryChange({ byEnding: new Set([...pairing.byEnding, framework]) })
   return fewest
 }
 

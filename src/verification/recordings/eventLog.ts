@@ -106,8 +106,26 @@ export function isOffers({ name }: Pick<LoggedEvent, 'name'>): boolean {
 /** Time at which an item took effect. */
 export const effectiveTime = ({ receivedAt, at }: LoggedEvent): number => receivedAt ?? at
 
-/** Kind of an error whose text matters: why a framework was refused. */
-export function errorKind(message: string): string {
-  const text = message.toLowerCase()
-  return ['failed over', 'disconnected', 'removed', 'torn down'].find((kind) => text.includes(kind)) ?? ''
+interface Details {
+  readonly connected?: unknown
+  readonly pingTimeoutSeconds: unknown
+  readonly roles: readonly string[] | undefined
+  readonly tasks?: readonly { readonly state?: unknown }[]
+  readonly message?: string | null
+}
+
+/** Of an error's text, only the reason why the framework was refused is compared. */
+const ERROR_KINDS = ['failed over', 'disconnected', 'removed', 'torn down']
+
+/** Builds `LoggedEvent.detail` from the values that matter in a message of this name. */
+export function detailText(name: string, details: Details): string {
+  const { connected, pingTimeoutSeconds, roles, tasks = [], message } = details
+  const sorted = (values: readonly unknown[]): string => values.map(String).sort().join(',')
+  if (name === 'PingSlaveMessage') return `connected ${String(connected)}`
+  if (name === 'SlaveRegisteredMessage' || name === 'SlaveReregisteredMessage')
+    return `ping timeout ${String(pingTimeoutSeconds)} s`
+  if (name === 'SUBSCRIBE' && roles) return `roles ${sorted(roles)}`
+  if (name === 'ReregisterSlaveMessage') return `tasks ${sorted(tasks.map(({ state }) => state))}`
+  if (name !== 'FrameworkErrorMessage' && name !== 'ERROR') return ''
+  return ERROR_KINDS.find((kind) => message?.toLowerCase().includes(kind)) ?? ''
 }

@@ -17,7 +17,7 @@ export function findHeldBackUpdates({ items }: EventLog): ReadonlySet<number> {
   const acknowledged = new Map<string, number>()
   const held = new Set<number>()
   for (const item of items) {
-    const { position: n, from, to, state } = item
+    const { position, from, to, state } = item
     const task = `${item.framework ?? ''}/${item.task ?? ''}`
     if (isAcknowledgement(item) && from.role === 'master' && to.role === 'agent')
       acknowledged.set(task, effectiveTime(item))
@@ -25,7 +25,7 @@ export function findHeldBackUpdates({ items }: EventLog): ReadonlySet<number> {
     if (from.role === 'executor') reported.set(`${task} ${state ?? ''}`, effectiveTime(item))
     const since = reported.get(`${task} ${state ?? ''}`)
     const isForwarded = from.role === 'agent' && since !== undefined
-    if (isForwarded && (acknowledged.get(task) ?? -1) >= since) held.add(n)
+    if (isForwarded && (acknowledged.get(task) ?? -1) >= since) held.add(position)
   }
   return held
 }

@@ -86,17 +86,12 @@ function compareStrand(
   theirs: readonly StrandItem[],
   ours: readonly StrandItem[],
 ): { readonly pairs: readonly Pair[]; readonly unmatched: Unmatched } {
-  const { both, onlyFirst, onlySecond } = align(
-    theirs.map(({ key }) => key),
-    ours.map(({ key }) => key),
-  )
-  return {
-    pairs: both.map(([a, b]) => ({ theirs: theirs[a] as StrandItem, ours: ours[b] as StrandItem })),
-    unmatched: {
-      theirs: onlyFirst.map((at) => theirs[at] as StrandItem),
-      ours: onlySecond.map((at) => ours[at] as StrandItem),
-    },
-  }
+  const keysOf = (items: readonly StrandItem[]) => items.map(({ key }) => key)
+  const indexes = align(keysOf(theirs), keysOf(ours))
+  const pairs = indexes.map(([a, b]) => ({ theirs: theirs[a] as StrandItem, ours: ours[b] as StrandItem }))
+  const paired = new Set(pairs.flatMap((pair) => [pair.theirs, pair.ours]))
+  const isUnpaired = (item: StrandItem): boolean => !paired.has(item)
+  return { pairs, unmatched: { theirs: theirs.filter(isUnpaired), ours: ours.filter(isUnpaired) } }
 }
 
 /** One difference for each message without a counterpart; two with the same name count as one difference. */
@@ -166,10 +161,10 @@ function makeIsLate(trace: TraceStore, scenario: Scenario, endMs: number): (entr
 
 export function matchLogs(trace: TraceStore, { theirs, ours }: Sides, scenario: Scenario): Matching {
   const [recorded, simulated] = [strandsOf(theirs), strandsOf(ours)]
-  const sorts = new Set([...recorded.values()].flat().map(({ messageKind: sort }) => sort))
+  const recordedKinds = new Set([...recorded.values()].flat().map(({ messageKind }) => messageKind))
   const shortened = isShortened(theirs.log.items)
-  const isCompared = ({ messageKind: sort, item }: StrandItem): boolean =>
-    sorts.has(sort) || (!shortened && !NOISE.has(item.name))
+  const isCompared = ({ messageKind, item }: StrandItem): boolean =>
+    recordedKinds.has(messageKind) || (!shortened && !NOISE.has(item.name))
   const strands = [...new Set([...recorded.keys(), ...simulated.keys()])].map((strand) => {
     const own = (simulated.get(strand) ?? []).filter(isCompared)
     return { own, ...compareStrand(recorded.get(strand) ?? [], own) }

@@ -49,17 +49,17 @@ export function agentEndpoint({ from, to }: LoggedEvent): string | null {
 /** Agent of each task: that of the offer that launched it, or where it first appeared. */
 function agentsByTask(items: readonly LoggedEvent[]): ReadonlyMap<string, string> {
   const offers = new Map<string, string>()
-  const homes = new Map<string, string>()
+  const taskAgents = new Map<string, string>()
   const assignAgent = (framework: string | null, task: string, agent: string | null | undefined): void => {
     const key = `${framework ?? ''}/${task}`
-    if (agent && !homes.has(key)) homes.set(key, agent)
+    if (agent && !taskAgents.has(key)) taskAgents.set(key, agent)
   }
   for (const item of items) {
     for (const { id, agent } of item.offers) offers.set(id, agent)
     for (const { task } of item.launches) assignAgent(item.framework, task, offers.get(item.offerIds[0] ?? ''))
     if (item.task !== null) assignAgent(item.framework, item.task, agentEndpoint(item))
   }
-  return homes
+  return taskAgents
 }
 
 /** Key `ID@AGENT`, because several agents may have executors with the same id. */
@@ -240,7 +240,7 @@ export function pairAllNames(theirs: Components, ours: Components, { byEnding, b
   const tasks = pairTasks(theirs, ours, frameworks, byEnding)
   const taskOf = (key: string): string => `${frameworks.get(key.split('/', 1)[0] ?? '') ?? ''}/${tasks.get(key) ?? ''}`
   const agents = pairAgents(theirs, ours, taskOf, byTasks)
-  const tellsInstances = theirs.frameworks.every((id) => {
+  const distinguishesInstances = theirs.frameworks.every((id) => {
     const own = ours.instances.get(frameworks.get(id) ?? '')
     return theirs.instances.get(id)?.length === own?.length
   })
@@ -248,6 +248,6 @@ export function pairAllNames(theirs: Components, ours: Components, { byEnding, b
     framework: (id) => frameworks.get(id) ?? `?${id}`,
     agent: (id) => agents.get(id) ?? `?${id}`,
     task: (framework, id) => tasks.get(`${framework}/${id}`) ?? `?${id}`,
-    distinguishesInstances: tellsInstances,
+    distinguishesInstances,
   }
 }

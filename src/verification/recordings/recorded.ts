@@ -8,7 +8,7 @@ import { type Labels, labelsOf, withHttpEndpoints } from './httpEnds.ts'
 import { actorOf, type Line, list, nameOf, number, readLines, text } from './lines.ts'
 import {
   makeLoggedEvent,
-  errorKind,
+  detailText,
   isAcknowledgement,
   type Actor,
   type LoggedEvent,
@@ -57,25 +57,13 @@ function launchesOf(line: Line): LoggedEvent['launches'] {
 }
 
 function detailOf(line: Line, name: string): string {
-  switch (name) {
-    case 'PingSlaveMessage':
-      return `connected ${String(line['connected'])}`
-    case 'SlaveRegisteredMessage':
-    case 'SlaveReregisteredMessage':
-      return `ping timeout ${String(line['total_ping_timeout_s'])} s`
-    case 'SUBSCRIBE':
-      return Array.isArray(line['roles']) ? `roles ${[...(line['roles'] as string[])].sort().join(',')}` : ''
-    case 'ReregisterSlaveMessage':
-      return `tasks ${list(line['tasks'])
-        .map((task) => String(task['state']))
-        .sort()
-        .join(',')}`
-    case 'FrameworkErrorMessage':
-    case 'ERROR':
-      return errorKind(text(line['message']) ?? '')
-    default:
-      return ''
-  }
+  return detailText(name, {
+    connected: line['connected'],
+    pingTimeoutSeconds: line['total_ping_timeout_s'],
+    roles: Array.isArray(line['roles']) ? line['roles'] : undefined,
+    tasks: list(line['tasks']),
+    message: text(line['message']),
+  })
 }
 
 /** Messages that launch a task and may name only the type of the executor. */
@@ -92,7 +80,7 @@ function executorOf(line: Line, from: Actor, to: Actor): string | null {
 const ANSWERS: ReadonlySet<string> = new Set(['ACCEPT', 'DECLINE'])
 const DEFAULT_REFUSE_S = 5
 
-function itemOf(line: Line, n: number, labels: Labels): LoggedEvent | null {
+function itemOf(line: Line, position: number, labels: Labels): LoggedEvent | null {
   const from = actorOf(line['from'] ?? (line['kind'] === 'http_event' ? 'master' : null), line['to'])
   const to = actorOf(line['to'] ?? line['at'], line['from'])
   const name = nameOf(line)
@@ -104,7 +92,7 @@ function itemOf(line: Line, n: number, labels: Labels): LoggedEvent | null {
   const uuid = text(line['uuid'])
   const refuse = number(line['refuse_s']) ?? (ANSWERS.has(name) ? DEFAULT_REFUSE_S : null)
   return makeLoggedEvent({
-    position: n,
+    position,
     kind: 'message',
     at,
     receivedAt: isMessage ? number(line['recv_t']) : at,
@@ -129,11 +117,11 @@ function itemOf(line: Line, n: number, labels: Labels): LoggedEvent | null {
   })
 }
 
-function brokenOf(line: Line, n: number): LoggedEvent | null {
+function brokenOf(line: Line, position: number): LoggedEvent | null {
   const [from, to] = [actorOf(line['from'], line['to']), actorOf(line['to'], line['from'])]
   const at = number(line['t'])
   if (!from || !to || at === null) return null
-  return makeLoggedEvent({ position: n, kind: 'broken', at, receivedAt: at, from, to, name: 'link broken' })
+  return makeLoggedEvent({ position, kind: 'broken', at, receivedAt: at, from, to, name: 'link broken' })
 }
 
 /** Whether a line begins the test's clean-up after the recording. */
@@ -150,10 +138,10 @@ export function recordedLog(source: string): Result<EventLog, string> {
   const cleanup = all.findIndex(isCleanup)
   const lines = cleanup < 0 ? all : all.slice(0, cleanup)
   const last = number((cleanup < 0 ? all.at(-1) : all[cleanup])?.['t']) ?? 0
-  const items = lines.flatMap((line, n): readonly LoggedEvent[] => {
+  const items = lines.flatMap((line, position): readonly LoggedEvent[] => {
     const { kind } = line
     const isCompared = kind === 'msg' || ((kind === 'http_call' || kind === 'http_event') && isOfCluster(line))
-    const item = isCompared ? itemOf(line, n, labels) : kind === 'link_broken' ? brokenOf(line, n) : null
+    const item = isCompared ? itemOf(line, position, labels) : kind === 'link_broken' ? brokenOf(line, position) : null
     return item ? [item] : []
   })
   if (items.length === 0) return err('the recording tells of no message')

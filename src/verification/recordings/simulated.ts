@@ -17,7 +17,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { agentIds } from '#sim/kernel/sim.ts'
 import {
   makeLoggedEvent,
-  errorKind,
+  detailText,
   isAcknowledgement,
   isUpdate,
   type Actor,
@@ -101,25 +101,8 @@ function launchesOf(operations: readonly Operation[] | undefined): LoggedEvent['
 }
 
 function detailOf(name: string, body: AnyBody): string {
-  switch (name) {
-    case 'PingSlaveMessage':
-      return `connected ${String(body.connected)}`
-    case 'SlaveRegisteredMessage':
-    case 'SlaveReregisteredMessage':
-      return `ping timeout ${String(body.connection?.totalPingTimeoutSeconds)} s`
-    case 'SUBSCRIBE':
-      return body.frameworkInfo ? `roles ${[...body.frameworkInfo.roles].sort().join(',')}` : ''
-    case 'ReregisterSlaveMessage':
-      return `tasks ${(body.tasks ?? [])
-        .map(({ state }) => state)
-        .sort()
-        .join(',')}`
-    case 'FrameworkErrorMessage':
-    case 'ERROR':
-      return errorKind(body.message ?? '')
-    default:
-      return ''
-  }
+  const pingTimeoutSeconds = body.connection?.totalPingTimeoutSeconds
+  return detailText(name, { ...body, pingTimeoutSeconds, roles: body.frameworkInfo?.roles })
 }
 
 /** Default filter duration of Mesos, in seconds. */

@@ -5,6 +5,7 @@
  * A batch is the allocator's periodic run. An ordinal is the index of a record in the simulated trace. A label
  * describes a message as `SENDER → RECEIVER about TOPIC: MESSAGE`.
  */
+import { getOrAdd } from '#base/collections.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { collectOfferConditions, earliestOfferTime, type OfferConditions } from './batches.ts'
@@ -60,27 +61,18 @@ interface Wait {
 }
 
 /** Time since the cause of a message; without a recorded cause, since the first message with the same origin. */
-function waitOf(
-  cause: Cause,
-  at: number,
-  recorded: DescribedItem,
-  counterparts: Counterparts,
-  firstByRoot: Map<string, Wait>,
-  spreadMs: number,
-): Wait | null {
-  const own = recorded.item.at
+function waitSinceCause(cause: Cause, message: Wait, counterparts: Counterparts, firstByRoot: Map<string, Wait>) {
+  const { theirs, ours, spreadMs } = message
   if (cause.trigger !== null) {
     const before = counterparts.get(cause.trigger)
-    return before
-      ? { theirs: own - effectiveTime(before.item), ours: at - cause.at, what: before.label, spreadMs }
-      : null
+    return (
+      before && { theirs: theirs - effectiveTime(before.item), ours: ours - cause.at, what: before.label, spreadMs }
+    )
   }
-  const first = firstByRoot.get(cause.root)
-  if (first)
-    return { theirs: own - first.theirs, ours: at - first.ours, what: first.what, spreadMs: first.spreadMs + spreadMs }
-  // The first message of an origin becomes the reference for later ones, so this entry holds absolute times.
-  firstByRoot.set(cause.root, { theirs: own, ours: at, what: recorded.label, spreadMs })
-  return null
+  // The first message of an origin becomes the reference for later ones.
+  const first = getOrAdd(firstByRoot, cause.root, () => message)
+  if (first === message) return undefined
+  return { ...first, theirs: theirs - first.theirs, ours: ours - first.ours, spreadMs: first.spreadMs + spreadMs }
 }
 
 function waitDifference(wait: Wait, cause: Cause, recorded: DescribedItem): Difference | null {
@@ -104,7 +96,8 @@ function waitDifferences(trace: TraceStore, scenario: Scenario, counterparts: Co
     const cause = causeOf(trace, ordinal, (other) => counterparts.has(other))
     if (cause.timers.includes(BATCH_TIMER)) return []
     const spreadMs = cause.timers.reduce((sum, timer) => sum + randomWaitMs(timer, scenario), 0)
-    const wait = waitOf(cause, trace.at[ordinal] as number, recorded, counterparts, firstByRoot, spreadMs)
+    const absolute = { theirs: recorded.item.at, ours: trace.at[ordinal] as number, what: recorded.label, spreadMs }
+    const wait = waitSinceCause(cause, absolute, counterparts, firstByRoot)
     const difference = wait && waitDifference(wait, cause, recorded)
     return difference ? [difference] : []
   })

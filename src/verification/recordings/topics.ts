@@ -6,6 +6,7 @@
  * logs, with `names` that translate its ids to those of the simulation.
  */
 import { pushTo } from '#base/collections.ts'
+import { compareText } from '#base/naturalOrder.ts'
 import { agentEndpoint, executorKey, type Components, type ComparedLog } from './names.ts'
 import { isOffers, type Actor, type LoggedEvent, type LoggedOffer } from './eventLog.ts'
 
@@ -106,7 +107,7 @@ function keyOf(side: ComparedLog, item: LoggedEvent): string {
 function topicItemsOf(side: ComparedLog, item: LoggedEvent): readonly StrandItem[] {
   const strand = `${route(side, item)} about ${topicOf(side, item)}`
   const { name, from, to, state, acknowledges } = item
-  const sort = [name, from.role, to.role, state ?? '', acknowledges ?? ''].join('|')
+  const messageKind = [name, from.role, to.role, state ?? '', acknowledges ?? ''].join('|')
   const key = keyOf(side, item)
   if (isOffers(item))
     return item.offers.map((offer) => ({
@@ -114,10 +115,10 @@ function topicItemsOf(side: ComparedLog, item: LoggedEvent): readonly StrandItem
       offer,
       strand,
       key: `${key} ${offer.role} ${offer.resources}`,
-      messageKind: sort,
+      messageKind,
     }))
   const times = name === 'DECLINE' ? Math.max(1, item.offerIds.length) : 1
-  return Array.from({ length: times }, () => ({ item, offer: null, strand, key, messageKind: sort }))
+  return Array.from({ length: times }, () => ({ item, offer: null, strand, key, messageKind }))
 }
 
 /**
@@ -139,7 +140,7 @@ function withSortedBursts(list: readonly StrandItem[]): readonly StrandItem[] {
     if (burst && inBurst(burst.at(-1), entry)) burst.push(entry)
     else bursts.push([entry])
   }
-  return bursts.flatMap((burst) => burst.sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0)))
+  return bursts.flatMap((burst) => burst.sort((a, b) => compareText(a.key, b.key)))
 }
 
 /** Messages of an event log by strand, each sorted by time of sending. */

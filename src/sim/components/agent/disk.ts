@@ -65,10 +65,10 @@ function executorFile(api: AgentApi, executor: ExecutorEntry): ExecutorFile | un
 }
 
 export function checkpointExecutor(api: AgentApi, executor: ExecutorEntry): void {
-  const { executorId, key, info, generated, containerId, pid, hasSentUpdate: heard } = executor
+  const { executorId, key, info, generated, containerId, pid, hasSentUpdate } = executor
   const framework = agentDisk(api).frameworks[executor.frameworkId]
   if (executor.checkpoint && framework)
-    framework.executors[executorId] = { key, info, generated, containerId, pid, hasSentUpdate: heard, tasks: {} }
+    framework.executors[executorId] = { key, info, generated, containerId, pid, hasSentUpdate, tasks: {} }
 }
 
 export function checkpointPid(api: AgentApi, executor: ExecutorEntry): void {

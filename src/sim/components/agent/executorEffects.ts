@@ -31,7 +31,7 @@ export const REAP_INTERVAL_MS = 100
 function watchRegistration(api: AgentApi): void {
   if ((api.context as { recovered: boolean }).recovered) return
   const { executorRegistrationTimeoutMs } = api.data.spec.flags
-  api.startTimer('executorRegistrationTimeout', executorRegistrationTimeoutMs, { type: 'executorRegistrationTimeout' })
+  api.startTimer('executorRegistrationTimeout', executorRegistrationTimeoutMs)
 }
 
 function bindExecutorAddress(api: AgentApi, event: SimEvent): ExecutorEntry {
@@ -43,8 +43,7 @@ function bindExecutorAddress(api: AgentApi, event: SimEvent): ExecutorEntry {
 }
 
 function updateContainer(api: AgentApi): void {
-  if (api.timerDueAt('containerUpdate') === null)
-    api.startTimer('containerUpdate', CONTAINER_UPDATE_MS, { type: 'containerUpdate' })
+  if (api.timerDueAt('containerUpdate') === null) api.startTimer('containerUpdate', CONTAINER_UPDATE_MS)
 }
 
 function registered(api: AgentApi, event: SimEvent): void {
@@ -139,7 +138,7 @@ function askToShutDown(api: AgentApi): void {
   const executor = ownExecutor(api)
   const { pid, info } = executor
   if (pid !== null) api.send(pid, info.api === 'v1' ? 'SHUTDOWN' : 'ShutdownExecutorMessage', {})
-  api.startTimer('executorShutdownGrace', graceMs(api, executor), { type: 'executorShutdownGrace' })
+  api.startTimer('executorShutdownGrace', graceMs(api, executor))
 }
 
 function recordTermination(make: (api: AgentApi, executor: ExecutorEntry, event: SimEvent) => Termination) {

@@ -131,13 +131,10 @@ export function endAgent(api: AgentApi): void {
 }
 
 /** The drain's maximum grace period, if the task has no kill policy or a longer one. Source: slave.cpp, drain. */
-function drainPolicy(
-  api: AgentApi,
-  { killGracePeriods: graces }: ExecutorEntry,
-  taskId: string,
-): KillPolicy | undefined {
+function drainPolicy(api: AgentApi, executor: ExecutorEntry, taskId: string): KillPolicy | undefined {
   const gracePeriod = api.data.draining?.maxGracePeriod ?? null
-  return gracePeriod === null || (graces.get(taskId) ?? Infinity) <= gracePeriod ? undefined : { gracePeriod }
+  const ownGracePeriod = executor.killGracePeriods.get(taskId) ?? Infinity
+  return gracePeriod === null || ownGracePeriod <= gracePeriod ? undefined : { gracePeriod }
 }
 
 /**

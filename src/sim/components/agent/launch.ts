@@ -62,8 +62,7 @@ function run(api: AgentApi, { frameworkId, framework: info, pid }: RunMessage['b
     recordTaskState(api, framework.info.name, { taskId, state: 'TASK_STAGING' })
   }
   api.data.authorizing.push({ frameworkId, launch })
-  if (api.timerDueAt('launchAuthorization') === null)
-    api.startTimer('launchAuthorization', AUTHORIZATION_MS, { type: 'launchAuthorization' })
+  if (api.timerDueAt('launchAuthorization') === null) api.startTimer('launchAuthorization', AUTHORIZATION_MS)
 }
 
 export function runTask(api: AgentApi, event: Received<'agent', 'RunTaskMessage'>): void {

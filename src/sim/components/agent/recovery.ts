@@ -7,6 +7,7 @@ import type { SimEvent } from '../../kernel/definition.ts'
 import { type AgentApi, agentId, containerProcess, ExecutorEntry, executorsOf, type FrameworkEntry } from './data.ts'
 import { appendBriefStatus } from '../seenStatuses.ts'
 import { drainAll } from './kill.ts'
+import { getOrAddFramework } from './launch.ts'
 import { agentDisk, forgetIdentity, type ExecutorFile, type FrameworkFile } from './disk.ts'
 import type { ExecutorMachineInput } from './executorMachine.ts'
 import { startsAsRegistered, restoreInitialTasks } from './initialTasks.ts'
@@ -43,8 +44,7 @@ function recoveredExecutor(api: AgentApi, framework: FrameworkEntry, file: Execu
 
 function recoverFramework(api: AgentApi, file: FrameworkFile): void {
   const { id, info, pid } = file
-  const framework: FrameworkEntry = { id, info, pid, terminating: false, pending: new Map(), executors: new Map() }
-  api.data.frameworks.set(id, framework)
+  const framework = getOrAddFramework(api, id, info, pid)
   for (const executorFile of Object.values(file.executors)) {
     const executor = recoveredExecutor(api, framework, executorFile)
     framework.executors.set(executor.executorId, executor)
@@ -123,8 +123,8 @@ function reconnect(api: AgentApi, executor: ExecutorEntry): void {
  */
 export function reconnectExecutors(api: AgentApi): void {
   const { executorReregistrationTimeoutMs: timeout, executorReregistrationRetryIntervalMs: retry } = api.data.spec.flags
-  api.startTimer('executorReregistrationTimeout', timeout, { type: 'executorReregistrationTimeout' })
-  if (retry !== null) api.startTimer('executorReregistrationRetry', retry, { type: 'executorReregistrationRetry' })
+  api.startTimer('executorReregistrationTimeout', timeout)
+  if (retry !== null) api.startTimer('executorReregistrationRetry', retry)
   for (const executor of executorsOf(api.data)) {
     if (api.isUp(executor.driver)) {
       api.link(executor.driver)
@@ -138,7 +138,7 @@ export function reconnectExecutors(api: AgentApi): void {
 
 export function reconnectAgain(api: AgentApi): void {
   const retry = api.data.spec.flags.executorReregistrationRetryIntervalMs
-  if (retry !== null) api.startTimer('executorReregistrationRetry', retry, { type: 'executorReregistrationRetry' })
+  if (retry !== null) api.startTimer('executorReregistrationRetry', retry)
   for (const executor of executorsOf(api.data))
     if (api.stateOf(executor.machine) === 'registering.returning') reconnect(api, executor)
 }

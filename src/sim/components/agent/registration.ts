@@ -54,7 +54,7 @@ const REPEAT_MS = 1000
 export function waitToRegister(api: AgentApi): void {
   const factor = api.data.spec.flags.registrationBackoffFactorMs
   api.data.backoffMs = (factor > 0 ? factor : REPEAT_MS) * 2
-  api.startTimer('registrationBackoff', nextInt(api.rng, 0, factor), { type: 'registrationBackoff' })
+  api.startTimer('registrationBackoff', nextInt(api.rng, 0, factor))
 }
 
 /**
@@ -70,7 +70,7 @@ export function register(api: AgentApi): void {
     })
   } else api.send(MASTER, 'ReregisterSlaveMessage', reregistration(api))
   const bound = Math.min(api.data.backoffMs, BACKOFF_CAP_MS)
-  api.startTimer('registrationBackoff', nextInt(api.rng, 0, bound), { type: 'registrationBackoff' })
+  api.startTimer('registrationBackoff', nextInt(api.rng, 0, bound))
   api.data.backoffMs = bound * 2
 }
 

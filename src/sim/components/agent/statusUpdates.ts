@@ -2,7 +2,7 @@
  * Routes task status updates through an agent. An update is acknowledged twice: by the agent to the executor once it is
  * stored, and by the scheduler to the agent. `updates:AGENT` is the status-update manager. Source: slave.cpp.
  */
-import { EPOCH_MS } from '#base/units.ts'
+import { secondsAt } from '#base/units.ts'
 import { devolve } from '#model/dialects.ts'
 import type { StatusUpdate, TaskStatus } from '#model/messages/objects.ts'
 import type { Received } from '../../kernel/handlers.ts'
@@ -37,7 +37,7 @@ export interface AgentStatusFields {
 export function makeUpdate(api: AgentApi, own: AgentStatusFields): StatusUpdate {
   const { frameworkId, taskId, state, reason, message } = own
   const slaveId = api.data.info.id ?? ''
-  const timestamp = (EPOCH_MS + api.now) / 1000
+  const timestamp = secondsAt(api.now)
   const uuid = api.uuid()
   const by = own.executorId === undefined ? {} : { executorId: own.executorId }
   const status = { taskId, state, message, source: 'SOURCE_SLAVE', reason, slaveId, ...by, timestamp, uuid } as const

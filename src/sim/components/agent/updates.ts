@@ -153,7 +153,7 @@ function send(api: UpdatesApi, retryMs: number): void {
   entry.retryMs = retryMs
   if (update.uuid !== undefined) entry.inFlight.add(update.uuid)
   api.send(api.data.agent, 'forward', { update })
-  api.startTimer('statusUpdateRetry', retryMs, { type: 'statusUpdateRetry' })
+  api.startTimer('statusUpdateRetry', retryMs)
 }
 
 function pop(api: UpdatesApi, event: SimEvent): void {

@@ -64,7 +64,7 @@ function countPending(api: BatchApi): void {
   noteDue(api)
   const { pending, nextAt } = countDue(api.data.store, api.now)
   api.data.pending = pending
-  if (nextAt !== null) api.startTimer('taskDue', nextAt - api.now, { type: 'taskDue' })
+  if (nextAt !== null) api.startTimer('taskDue', nextAt - api.now)
 }
 
 function noteRegistered(
@@ -224,7 +224,7 @@ export const BATCH_EFFECTS = {
   teardown: (api) => leave(api, 'teardown'),
   ...EXIT_EFFECTS,
   // The v1 library closes its connection at once.
-  exitSoon: (api) => api.startTimer('processExit', api.data.spec.api === 'v0' ? EXIT_MS : 0, { type: 'processExit' }),
+  exitSoon: (api) => api.startTimer('processExit', api.data.spec.api === 'v0' ? EXIT_MS : 0),
 } satisfies Effects<BatchApi>
 
 export const BATCH = defineComponent<BatchApi>({

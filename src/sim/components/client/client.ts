@@ -42,12 +42,8 @@ function lookUp(api: ClientApi, framework: string): string | null {
   return [framework + SECOND_SUFFIX, framework].find((component) => api.isUp(component)) ?? null
 }
 
-function contextOf(api: ClientApi): ConnectionInput {
-  return api.contextOf(api.id) as ConnectionInput
-}
-
 function askForInfo(api: ClientApi): void {
-  const { framework } = contextOf(api)
+  const { framework } = api.context as ConnectionInput
   const address = lookUp(api, framework)
   if (address === null) return
   api.data.addresses.set(framework, address)
@@ -55,7 +51,7 @@ function askForInfo(api: ClientApi): void {
 }
 
 function openStream(api: ClientApi): void {
-  const address = api.data.addresses.get(contextOf(api).framework)
+  const address = api.data.addresses.get((api.context as ConnectionInput).framework)
   if (address === undefined) return
   api.link(address)
   api.send(address, 'GET /v2/events', { path: '/v2/events' })
@@ -64,8 +60,9 @@ function openStream(api: ClientApi): void {
 /** Passes the responses to the client's own two requests to their connection. Others are for the user. */
 function tellConnection(api: ClientApi, event: Received<'client', '200'>): void {
   const { request } = event.body
-  const type = request === 'GET /v2/info' ? 'found' : request === 'GET /v2/events' ? 'attached' : null
-  if (type !== null) api.sendEvent(connectionOf(frameworkOf(event.from ?? '')), { type })
+  const connection = connectionOf(frameworkOf(event.from ?? ''))
+  if (request === 'GET /v2/info') api.sendEvent(connection, { type: 'found' })
+  if (request === 'GET /v2/events') api.sendEvent(connection, { type: 'attached' })
 }
 
 function recordStatusUpdate(api: ClientApi, event: Received<'client', 'status_update_event'>): void {

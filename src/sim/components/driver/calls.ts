@@ -1,6 +1,6 @@
 /** Effects of a driver that turn its methods into calls to the master. Source: docs/reference/mesos.md#driver-methods. */
 import { assert } from '#base/assert.ts'
-import { EPOCH_MS } from '#base/units.ts'
+import { secondsAt } from '#base/units.ts'
 import type { Filters, Operation, TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import type { Effects } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
@@ -63,7 +63,7 @@ function answerLaunch(api: DriverApi, event: Received<'driver', 'acceptOffers' |
       message: 'Master disconnected',
       source: 'SOURCE_MASTER',
       reason: 'REASON_MASTER_DISCONNECTED',
-      timestamp: (EPOCH_MS + api.now) / 1000,
+      timestamp: secondsAt(api.now),
     }
     callBack(api, 'statusUpdate', { status })
   }
@@ -148,11 +148,11 @@ export const CALL_EFFECTS = {
   }),
   /** Called when the callback has returned and the driver still runs. Source: sched.cpp, statusUpdate. */
   acknowledgeImplicitly: (api, event) => {
-    if (api.data.implicitAcknowledgements) acknowledge(api, event['status'] as TaskStatus) // -- set by the scheduler
+    if (api.data.input.implicitAcknowledgements) acknowledge(api, event['status'] as TaskStatus) // -- set by the scheduler
   },
   /** Throws if the driver acknowledges too. Mesos aborts the process of such a scheduler. Source: sched.cpp. */
   acknowledgeExplicitly: on('acknowledgeStatusUpdate', (api, { body }) => {
-    assert(!api.data.implicitAcknowledgements, `${api.data.scheduler} lets its driver acknowledge`)
+    assert(!api.data.input.implicitAcknowledgements, `${api.data.input.scheduler} lets its driver acknowledge`)
     acknowledge(api, body.status)
   }),
 } satisfies Effects<DriverApi>

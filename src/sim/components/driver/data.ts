@@ -5,7 +5,7 @@ import type { FrameworkInfo, StatusUpdate, TaskStatus } from '#model/messages/ob
 import type { OfferConstraints } from '#model/offerConstraints.ts'
 import type { Api } from '../../kernel/definition.ts'
 import { receiver } from '../../kernel/handlers.ts'
-import type { SavedOffers } from './savedOffers.ts'
+import { makeSavedOffers } from './savedOffers.ts'
 
 /** Arguments of `MesosSchedulerDriver`. */
 export interface DriverInput {
@@ -21,12 +21,10 @@ export interface DriverInput {
   readonly stopsWhenDisconnected?: boolean
 }
 
-export interface DriverData {
-  readonly scheduler: string
-  readonly implicitAcknowledgements: boolean
-  readonly stopsWhenDisconnected: boolean
-  /** Set once such a scheduler got `disconnected`. The real callback is synchronous, so no SUBSCRIBE may follow. */
-  isStopping: boolean
+export class DriverData {
+  readonly input: DriverInput
+  /** Set once a scheduler with `stopsWhenDisconnected` got that callback: no SUBSCRIBE may follow it. */
+  isStopping = false
   info: FrameworkInfo
   suppressedRoles: readonly string[]
   /** Empty if the framework has no constraints. */
@@ -34,12 +32,20 @@ export interface DriverData {
   /** Whether the next SUBSCRIBE takes the framework over from another scheduler. */
   failover: boolean
   /** Upper limit of the next random wait before SUBSCRIBE is repeated, ms. */
-  backoffMs: number
+  backoffMs = 0
   /** Whether roles or info changed while the driver was disconnected. */
-  updateAfterRegistration: boolean
-  readonly savedOffers: SavedOffers
+  updateAfterRegistration = false
+  readonly savedOffers = makeSavedOffers()
   /** Addresses of agents from accepted offers, by agent id. */
-  readonly savedAgents: Map<string, string>
+  readonly savedAgents = new Map<string, string>()
+
+  constructor(input: DriverInput) {
+    this.input = input
+    this.info = input.frameworkInfo
+    this.suppressedRoles = input.suppressedRoles
+    this.constrained = input.offerConstraints === undefined ? {} : { offerConstraints: input.offerConstraints }
+    this.failover = input.frameworkInfo.id !== undefined
+  }
 }
 
 export type DriverApi = Api<DriverData, SentBy['driver']>
@@ -47,7 +53,7 @@ export type DriverApi = Api<DriverData, SentBy['driver']>
 export const on = receiver<DriverApi, 'driver'>()
 
 export function callBack<Name extends keyof Callbacks>(api: DriverApi, name: Name, body: SentBy['driver'][Name]): void {
-  api.send(api.data.scheduler, name, body)
+  api.send(api.data.input.scheduler, name, body)
 }
 
 /**

@@ -20,7 +20,7 @@ interface LibraryData {
 type LibraryApi = Api<LibraryData, SentBy['driver']>
 
 function awaitConnection(api: LibraryApi): void {
-  api.startTimer('connectDelay', nextInt(api.rng, 0, CONNECT_DELAY_MS), { type: 'connectDelay' })
+  api.startTimer('connectDelay', nextInt(api.rng, 0, CONNECT_DELAY_MS))
 }
 
 /** Opens both connections at once, or fails if the master does not run. */

@@ -5,7 +5,7 @@ import { MASTER } from '../detector.ts'
 import { callBack, type DriverApi, on } from './data.ts'
 
 /** MESOS_REGISTRATION_BACKOFF_FACTOR. Source: sched/constants.hpp. */
-export const BACKOFF_FACTOR_MS = 2000
+const BACKOFF_FACTOR_MS = 2000
 /** REGISTRATION_RETRY_INTERVAL_MAX. Source: sched/constants.hpp. */
 export const BACKOFF_CAP_MS = 60_000
 
@@ -27,7 +27,7 @@ function subscribe(api: DriverApi): void {
   api.send(MASTER, 'SUBSCRIBE', { frameworkInfo: info, suppressedRoles, ...constrained, force: failover })
   const failoverMs = info.failoverTimeout * 1000
   const bound = failoverMs > 0 ? Math.min(data.backoffMs, Math.floor(failoverMs / 10)) : data.backoffMs
-  api.startTimer('subscribeBackoff', nextInt(api.rng, 0, bound), { type: 'subscribeBackoff' })
+  api.startTimer('subscribeBackoff', nextInt(api.rng, 0, bound))
   data.backoffMs = Math.min(bound * 2, BACKOFF_CAP_MS)
 }
 
@@ -65,7 +65,7 @@ export const CONNECTION_EFFECTS = {
   }),
   /** Saved offers and addresses of the lost master are kept, as in Mesos; launches on them fail anyway. */
   disconnected: (api) => {
-    api.data.isStopping = api.data.stopsWhenDisconnected
+    api.data.isStopping = api.data.input.stopsWhenDisconnected === true
     callBack(api, 'disconnected', {})
   },
   teardown: (api) => api.send(MASTER, 'TEARDOWN', { frameworkId: frameworkIdOf(api) }),

@@ -18,7 +18,7 @@ const SUBSCRIBE_AGAIN_MS = 1000
 
 export function sendSubscribe(api: CallerApi, body: Body<'SUBSCRIBE'>): void {
   api.send(api.data.driver, 'send', { type: 'SUBSCRIBE', body })
-  api.startTimer('subscribeAgain', SUBSCRIBE_AGAIN_MS, { type: 'subscribeAgain' })
+  api.startTimer('subscribeAgain', SUBSCRIBE_AGAIN_MS)
 }
 
 /** Sends a call with the framework's id. */

@@ -74,7 +74,7 @@ export const dockerMachine = setupMachine<typeof EFFECTS>().createMachine({
 function run(api: ExecutorApi, { body }: Received<'executor', 'launchTask'>): void {
   supervise.sendStatus(api, body.task.taskId, 'TASK_STARTING')
   supervise.armCompletion(api, supervise.start(api, body.task))
-  api.startTimer('dockerInspect', INSPECT_MS, { type: 'dockerInspect' })
+  api.startTimer('dockerInspect', INSPECT_MS)
 }
 
 /**
@@ -107,7 +107,7 @@ function stopAgain(api: ExecutorApi, task: SupervisedTask, graceMs: number): voi
 }
 
 function retryLater(api: ExecutorApi): void {
-  api.startTimer('killRetry', KILL_RETRY_MS, { type: 'killRetry' })
+  api.startTimer('killRetry', KILL_RETRY_MS)
 }
 
 const EFFECTS = {
@@ -127,7 +127,7 @@ const EFFECTS = {
   killHard: withTask(supervise.killHard),
   checkHealth: withTask(checkHealth),
   reportEnd: supervise.onExit,
-  waitForDriver: (api) => api.startTimer('selfExit', FAIL_SAFE_MS, { type: 'selfExit' }),
+  waitForDriver: (api) => api.startTimer('selfExit', FAIL_SAFE_MS),
   stopDriver: supervise.stopDriver,
 } satisfies Effects<ExecutorApi>
 

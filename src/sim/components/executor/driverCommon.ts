@@ -3,7 +3,7 @@
  * not acknowledged.
  */
 import type { SentBy } from '#model/messages/channels.ts'
-import { EPOCH_MS } from '#base/units.ts'
+import { secondsAt } from '#base/units.ts'
 import type { StatusUpdate, TaskInfo } from '#model/messages/objects.ts'
 import type { ExecutorCallbacks } from '#model/messages/executorBodies.ts'
 import type { Api, Effects } from '../../kernel/definition.ts'
@@ -57,7 +57,7 @@ export function keepUpdate(api: ExecDriverApi, event: Received<'execdriver', 'se
   const { status } = event.body
   const { frameworkId, executorId, slaveId } = api.data.input
   const uuid = api.uuid()
-  const timestamp = (EPOCH_MS + api.now) / 1000
+  const timestamp = secondsAt(api.now)
   const stamped = { ...status, slaveId, executorId, timestamp, uuid }
   const update: StatusUpdate = { frameworkId, executorId, slaveId, status: stamped, timestamp, uuid }
   api.data.updates.set(uuid, update)
@@ -79,7 +79,7 @@ export function linkAgent(api: ExecDriverApi): void {
  */
 function callShutdown(api: ExecDriverApi): void {
   callExecutor(api, 'shutdown', {})
-  api.startTimer('executorShutdownGrace', api.data.input.shutdownGraceMs, { type: 'executorShutdownGrace' })
+  api.startTimer('executorShutdownGrace', api.data.input.shutdownGraceMs)
 }
 
 export function endProcess(api: ExecDriverApi): void {
@@ -95,8 +95,7 @@ function callMessage(api: ExecDriverApi, event: Received<'execdriver', 'Framewor
 export const WIRE_EFFECTS = {
   callShutdown,
   callMessage: on(['FrameworkToExecutorMessage', 'MESSAGE'], callMessage),
-  waitForAgent: (api) =>
-    api.startTimer('recoveryTimeout', api.data.input.recoveryTimeoutMs, { type: 'recoveryTimeout' }),
+  waitForAgent: (api) => api.startTimer('recoveryTimeout', api.data.input.recoveryTimeoutMs),
   stopWaiting: (api) => api.cancelTimer('recoveryTimeout'),
   endProcess,
 } satisfies Effects<ExecDriverApi>

@@ -91,7 +91,7 @@ export function connect(api: ExecDriverApi): void {
 }
 
 function waitToConnect(api: ExecDriverApi): void {
-  api.startTimer('connectDelay', nextInt(api.rng, 0, api.data.input.reconnectBackoffMs), { type: 'connectDelay' })
+  api.startTimer('connectDelay', nextInt(api.rng, 0, api.data.input.reconnectBackoffMs))
 }
 
 function subscribe(api: ExecDriverApi): void {
@@ -103,7 +103,7 @@ function subscribe(api: ExecDriverApi): void {
     unacknowledgedTasks: [...tasks.values()].map((task) => evolve(task)),
     unacknowledgedUpdates: [...updates.values()].map(({ status }) => ({ status: evolve(status) })),
   })
-  api.startTimer('subscribeRetry', SUBSCRIBE_RETRY_MS, { type: 'subscribeRetry' })
+  api.startTimer('subscribeRetry', SUBSCRIBE_RETRY_MS)
 }
 
 export function callRegistered(api: ExecDriverApi, event: Received<'execdriver', 'SUBSCRIBED'>): void {

@@ -2,7 +2,7 @@
  * Functions common to all executors: start, supervise and end a task, and report its states. Source:
  * launcher/executor.cpp, default_executor.cpp, docker/executor.cpp.
  */
-import { EPOCH_MS, NANOS_PER_MS } from '#base/units.ts'
+import { secondsAt, NANOS_PER_MS } from '#base/units.ts'
 import type { TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import type { KillPolicy, TaskExit } from '#model/messages/executorBodies.ts'
 import { behaviourVariablesIn, parseCommand } from '#model/process.ts'
@@ -23,7 +23,7 @@ export function sendStatus(api: ExecutorApi, taskId: string, state: string, deta
     taskId,
     state,
     source: 'SOURCE_EXECUTOR',
-    timestamp: (EPOCH_MS + api.now) / 1000,
+    timestamp: secondsAt(api.now),
     ...details,
   }
   api.data.unacknowledged += 1
@@ -246,8 +246,8 @@ const SELF_EXIT_MS = 1000
 const FAIL_SAFE_MS = 60_000
 
 export function waitToExit(api: ExecutorApi): void {
-  if (!api.data.input.v1) return api.startTimer('selfExit', SELF_EXIT_MS, { type: 'selfExit' })
-  api.startTimer('selfExit', FAIL_SAFE_MS, { type: 'selfExit' })
+  if (!api.data.input.v1) return api.startTimer('selfExit', SELF_EXIT_MS)
+  api.startTimer('selfExit', FAIL_SAFE_MS)
   if (api.data.unacknowledged === 0) api.sendEvent(api.id, { type: 'settled' })
 }
 

@@ -109,7 +109,7 @@ type TaskApi = Api<Record<string, never>, SentBy['task']>
 /** Starts the timers of the process. Without a duration it runs until it is killed. */
 function startClock(api: TaskApi): void {
   const { runMs, memoryKillMs, healthyAfterMs, readyAfterMs } = api.context as TaskProcess
-  if (runMs !== null) api.startTimer('run', runMs, { type: 'run' })
+  if (runMs !== null) api.startTimer('run', runMs)
   if (memoryKillMs !== undefined) api.startTimer('memoryGrowth', memoryKillMs, { type: 'memoryLimit' })
   if (healthyAfterMs) api.startTimer('run healthy', healthyAfterMs, { type: 'healthy' })
   if (readyAfterMs) api.startTimer('run ready', readyAfterMs, { type: 'ready' })
@@ -128,7 +128,7 @@ function shutDown(api: TaskApi): void {
 
 /** An ended process is a zombie until its parent detects it. */
 function reap(api: TaskApi): void {
-  api.startTimer('reap', nextInt(api.rng, 0, REAP_INTERVAL_MS), { type: 'reap' })
+  api.startTimer('reap', nextInt(api.rng, 0, REAP_INTERVAL_MS))
 }
 
 function tellParent(api: TaskApi): void {

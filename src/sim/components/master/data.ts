@@ -134,8 +134,8 @@ export interface TaskRecord {
   /** State and reason last written to the trace, to skip repeats; empty before the first. */
   recorded: string
   /** State and uuid of the last forwarded update. */
-  statusState: string | undefined
-  statusUuid: string | undefined
+  statusState?: string | undefined
+  statusUuid?: string | undefined
   /**
    * Statuses seen by this master or by the agent, oldest first. Of consecutive ones with the same state only the newest
    * is kept.

@@ -5,17 +5,11 @@
 import { evolve } from '#model/dialects.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Offer, StatusUpdate, TaskStatus, InverseOffer } from '#model/messages/objects.ts'
-import { EPOCH_MS } from '#base/units.ts'
 import type { FrameworkRecord, MasterApi, OfferRecord } from './data.ts'
 import { isConnected } from './lookUp.ts'
 
 /** DEFAULT_HEARTBEAT_INTERVAL. Source: master/constants.hpp. */
 export const HEARTBEAT_MS = 15_000
-
-/** Current time in seconds since 1970, for the timestamps of statuses. */
-export function secondsNow(api: MasterApi): number {
-  return (EPOCH_MS + api.now) / 1000
-}
 
 export function sendRegistered(api: MasterApi, framework: FrameworkRecord, again: boolean): void {
   const body = { frameworkId: framework.id, masterInfo: api.data.info }

@@ -34,14 +34,14 @@ function storeSubscription(api: MasterApi, event: Received<'master', 'SUBSCRIBE'
 /** Stores the sender as the framework's scheduler, and links to the sender. */
 function bindSchedulerAddress(api: MasterApi, event: SimEvent): void {
   const framework = ownFramework(api)
-  const { frameworkIdsByPid: frameworkAt } = api.data
+  const { frameworkIdsByPid } = api.data
   if (framework.pid !== '' && framework.pid !== event.from) {
     api.unlink(framework.pid)
-    frameworkAt.delete(framework.pid)
+    frameworkIdsByPid.delete(framework.pid)
   }
   framework.pid = event.from ?? ''
   framework.v1 = event['v1'] === true
-  frameworkAt.set(framework.pid, framework.id)
+  frameworkIdsByPid.set(framework.pid, framework.id)
   if (framework.v1) api.linkStream(framework.pid)
   else api.link(framework.pid)
 }

@@ -48,16 +48,12 @@ export function isAgentActive(api: MasterApi, agent: AgentRecord): boolean {
   return agentState(api, agent) === 'registered.connected.active'
 }
 
-/** Registered agent by name. Fast path: `named` caches the agent at this index (`place`) of the last offer callback. */
-export function agentNamed(
-  { agentsByName: agentAt, lastOfferedAgents: named }: MasterData,
-  place: number,
-  name: string,
-): AgentRecord | undefined {
-  const guess = named[place]
+/** Finds a registered agent. As a fast path, it first tries the agent at this index of the last offer callback. */
+export function agentNamed(data: MasterData, index: number, name: string): AgentRecord | undefined {
+  const guess = data.lastOfferedAgents[index]
   if (guess?.registered && guess.name === name) return guess
-  const agent = agentAt.get(name)
-  if (agent && place <= named.length) named[place] = agent
+  const agent = data.agentsByName.get(name)
+  if (agent && index <= data.lastOfferedAgents.length) data.lastOfferedAgents[index] = agent
   return agent
 }
 

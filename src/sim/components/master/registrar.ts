@@ -48,7 +48,7 @@ export function storeRegistry(api: MasterApi): void {
   registrar.queue = []
   const wait = nextInt(api.rng, ...STORE_MS)
   api.startTimer('registryStore', wait, { type: 'registryStored' })
-  api.startTimer('registryStoreTimeout', api.scenario.master.registryStoreTimeoutMs, { type: 'registryStoreTimeout' })
+  api.startTimer('registryStoreTimeout', api.scenario.master.registryStoreTimeoutMs)
 }
 
 /** Called when the batch is written: applies its operations to the data. */

@@ -59,12 +59,10 @@ interface OfKind<K extends string> {
   readonly pass?: Readonly<Record<string, unknown>>
 }
 
-type AgentOperation =
+export type RegistryOperation =
   | (OfKind<'admit' | 'markReachable' | 'updateSlave'> & { readonly slaveId: string; readonly agent: RegistryAgent })
   | (OfKind<'markUnreachable' | 'markGone'> & RegistryLost & { readonly slaveId: string })
   | (OfKind<'remove'> & { readonly slaveId: string })
-
-type SettingOperation =
   | (OfKind<'deactivate' | 'reactivate'> & { readonly slaveId: string })
   | (OfKind<'drain'> & { readonly slaveId: string; readonly drain: RegistryDrain })
   /** Null removes the machine from the schedule. */
@@ -72,8 +70,6 @@ type SettingOperation =
   | (OfKind<'weight'> & { readonly role: string; readonly weight: number })
   | (OfKind<'quota'> & { readonly role: string; readonly quota: QuotaRecord })
   | (OfKind<'prune'> & { readonly slaveIds: readonly string[] })
-
-export type RegistryOperation = AgentOperation | SettingOperation
 
 export function emptyRegistry(): Registry {
   return { agents: {}, unreachable: {}, gone: {}, deactivated: {}, draining: {}, machines: {}, weights: {}, quotas: {} }
@@ -106,13 +102,6 @@ export function applyOperation(registry: Registry, operation: RegistryOperation)
       delete registry.deactivated[operation.slaveId]
       delete registry.draining[operation.slaveId]
       return
-    default:
-      applySetting(registry, operation)
-  }
-}
-
-function applySetting(registry: Registry, operation: SettingOperation): void {
-  switch (operation.kind) {
     case 'deactivate':
       registry.deactivated[operation.slaveId] = true
       return

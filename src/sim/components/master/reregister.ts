@@ -120,7 +120,7 @@ function addReportedTasks(api: MasterApi, agent: AgentRecord, body: Reregister, 
       reason,
       statusState: task.statusUpdateState,
       statusUuid: task.statusUpdateUuid,
-      statuses: task.statuses,
+      statuses: task.statuses ?? [],
     })
   }
 }

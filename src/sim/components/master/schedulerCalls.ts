@@ -74,28 +74,15 @@ export function REQUEST(api: MasterApi, framework: FrameworkRecord, { requests }
 }
 
 export function RECONCILE(api: MasterApi, framework: FrameworkRecord, { tasks }: MessageBodies['RECONCILE']): void {
-  if (tasks.length === 0) return reconcileAll(api, framework)
-  for (const { taskId, slaveId } of tasks) reconcileOne(api, framework, taskId, slaveId)
+  // Without a list (implicit reconciliation), every active task is reported, also an ended but unacknowledged one.
+  const asked = tasks.length > 0 ? tasks : framework.tasks.values()
+  for (const { taskId, slaveId } of asked) reconcileOne(api, framework, taskId, slaveId)
 }
 
 const REASON = 'REASON_RECONCILIATION'
 
-/** Implicit reconciliation: reports every active task, including ended ones with an unacknowledged update. */
-function reconcileAll(api: MasterApi, framework: FrameworkRecord): void {
-  for (const task of framework.tasks.values())
-    sendMasterStatus(api, framework, {
-      taskId: task.taskId,
-      slaveId: task.slaveId,
-      executorId: task.executorId,
-      state: task.statusState ?? task.state,
-      ...latestHealthField(task.statuses),
-      reason: REASON,
-      message: 'Reconciliation: Latest task state',
-    })
-}
-
 /**
- * Explicit reconciliation, with the checks in Mesos' order: known task; an agent that may still re-register;
+ * Reconciles one task, with the checks in Mesos' order: known task; an agent that may still re-register;
  * registered, unreachable, gone or unknown agent.
  */
 function reconcileOne(api: MasterApi, framework: FrameworkRecord, taskId: string, slaveId: string | undefined): void {

@@ -2,9 +2,10 @@
  * Task records: created by a launch or from an agent's report, changed by updates, and completed when the terminal
  * update is acknowledged. Source: master.cpp, addTask, updateTask, removeTask; master.hpp, Framework, Slave.
  */
+import { secondsAt } from '#base/units.ts'
 import { must } from '#base/assert.ts'
 import { getOrAdd } from '#base/collections.ts'
-import type { ExecutorInfo, SeenStatus } from '#model/messages/objects.ts'
+import type { ExecutorInfo } from '#model/messages/objects.ts'
 import type { Resources } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
@@ -15,21 +16,10 @@ import { agentMachine, unusedMachineKey, taskKey, taskMachine } from './lookUp.t
 import { callAllocator } from './calls.ts'
 import { addUsedResources, removeUsedResources, recordTaskChange } from './usage.ts'
 import type { TaskInput } from './machines/task.ts'
-import { secondsNow } from './frameworkMessages.ts'
 import { recordCause } from '../causes.ts'
 
-export interface NewTask {
-  readonly taskId: string
-  readonly name: string
-  readonly executorId: string | undefined
-  readonly role: string
-  readonly resources: Resources
-  readonly state: string
-  readonly reason?: string | null
-  readonly statusState?: string | undefined
-  readonly statusUuid?: string | undefined
-  readonly statuses?: readonly SeenStatus[] | undefined
-}
+type NewTask = Pick<TaskRecord, 'taskId' | 'name' | 'executorId' | 'role' | 'resources' | 'state'> &
+  Partial<Pick<TaskRecord, 'reason' | 'statusState' | 'statusUuid' | 'statuses'>>
 
 /** Adds a task on a registered agent. A task that was lost with its agent keeps its old record. */
 export function addTask(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord, newTask: NewTask): void {
@@ -52,24 +42,8 @@ export function addTask(api: MasterApi, framework: FrameworkRecord, agent: Agent
 }
 
 function newRecord(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord, newTask: NewTask): TaskRecord {
-  const { taskId, name, executorId, role, resources } = newTask
-  return {
-    key: unusedMachineKey(api, 'task', taskId, framework.key),
-    taskId,
-    name,
-    frameworkId: framework.id,
-    slaveId: agent.id,
-    executorId,
-    role,
-    resources,
-    holdsResources: false,
-    state: newTask.state,
-    reason: null,
-    recorded: '',
-    statusState: undefined,
-    statusUuid: undefined,
-    statuses: [],
-  }
+  const ids = { key: unusedMachineKey(api, 'task', newTask.taskId, framework.key), frameworkId: framework.id }
+  return { ...ids, slaveId: agent.id, holdsResources: false, reason: null, recorded: '', statuses: [], ...newTask }
 }
 
 /** Changes the state of a task's record. A terminal state does not change. */
@@ -96,7 +70,7 @@ export function closeTask(api: MasterApi, task: TaskRecord): void {
 function appendMasterStatus(api: MasterApi, task: TaskRecord, state: string, reason: string): void {
   task.statuses = appendFullStatus(task.statuses, {
     state,
-    timestamp: secondsNow(api),
+    timestamp: secondsAt(api.now),
     source: 'SOURCE_MASTER',
     reason,
   })

@@ -2,6 +2,7 @@
  * Forwards status updates to schedulers, and acknowledgements to agents. Source: master.cpp, statusUpdate, forward,
  * acknowledge, exitedExecutor.
  */
+import { secondsAt } from '#base/units.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { StatusUpdate, TaskStatus } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
@@ -10,7 +11,7 @@ import type { FrameworkRecord, MasterApi, TaskRecord } from './data.ts'
 import { isAgentConnected, isConnected, taskKey } from './lookUp.ts'
 import { changeTask, checkDrained, closeTask, removeExecutor, endTask, frameworkOf } from './tasks.ts'
 import { appendFullStatus } from '../seenStatuses.ts'
-import { secondsNow, sendExecutorLost, forwardUpdate } from './frameworkMessages.ts'
+import { sendExecutorLost, forwardUpdate } from './frameworkMessages.ts'
 import { recordCause } from '../causes.ts'
 
 /** Forwards the update first, then changes the task's record. Reports of removed and unknown agents are ignored. */
@@ -59,7 +60,7 @@ export interface MasterStatus {
 export function sendMasterStatus(api: MasterApi, framework: FrameworkRecord, fields: MasterStatus): void {
   if (!isConnected(api, framework)) return
   const { taskId, state, reason, message, slaveId, executorId, unreachableTime, healthy } = fields
-  const timestamp = secondsNow(api)
+  const timestamp = secondsAt(api.now)
   const ids = { ...(slaveId === undefined ? {} : { slaveId }), ...(executorId === undefined ? {} : { executorId }) }
   const status: TaskStatus = {
     taskId,

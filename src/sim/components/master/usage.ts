@@ -75,14 +75,14 @@ function seriesOf(api: MasterApi, agent: AgentRecord): number {
 
 /** Writes the series of all agents that the event has changed. */
 export function recordChangedAgents(api: MasterApi): void {
-  const { changedAgents: touched, agents } = api.data
-  if (touched.size === 0) return
-  if (!api.recordsSeries) return touched.clear()
-  for (const id of touched) {
+  const { changedAgents, agents } = api.data
+  if (changedAgents.size === 0) return
+  if (!api.recordsSeries) return changedAgents.clear()
+  for (const id of changedAgents) {
     const agent = agents.get(id)
     if (agent) api.recordPoint(seriesOf(api, agent), isAgentActive(api, agent) ? 1 : 0, agentPoint(api, agent))
   }
-  touched.clear()
+  changedAgents.clear()
 }
 
 /** Wraps an effect so that the series of the agents that it changed are written once after it. */

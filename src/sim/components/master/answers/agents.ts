@@ -1,4 +1,5 @@
 /** Agents in the format of the master's endpoints. Source: readonly_handler.cpp, SlaveWriter, SlavesWriter. */
+import { secondsAt } from '#base/units.ts'
 import type { Json, JsonObject } from '#model/marathon/jsonText.ts'
 import type { AgentInfo } from '#model/messages/objects.ts'
 import type { Resources } from '#model/resources.ts'
@@ -7,7 +8,7 @@ import { sumResources } from '../../resourceText.ts'
 import type { AgentRecord } from '../data.ts'
 import { agentMachine, offeredOn } from '../lookUp.ts'
 import type { RegistryDrain } from '../registry.ts'
-import { attributesJson, domainJson, reservedByRole, resourcesJson, secondsAt, unreservedOf } from './values.ts'
+import { attributesJson, domainJson, reservedByRole, resourcesJson, unreservedOf } from './values.ts'
 import { addressOf, type MasterView } from './view.ts'
 
 /** Version of the Mesos build that the simulator reproduces. */

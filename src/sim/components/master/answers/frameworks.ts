@@ -2,13 +2,14 @@
  * Frameworks in the format of the master's endpoints. Source: readonly_handler.cpp, FullFrameworkWriter,
  * Summary<Framework>.
  */
+import { secondsAt } from '#base/units.ts'
 import type { Json, JsonObject } from '#model/marathon/jsonText.ts'
 import { type Resources, NO_RESOURCES } from '#model/resources.ts'
 import { sumResources } from '../../resourceText.ts'
 import type { FrameworkRecord } from '../data.ts'
 import { frameworkMachine, offersOf } from '../lookUp.ts'
 import { executorJson, offerJson, taskJson } from './tasks.ts'
-import { resourcesJson, secondsAt } from './values.ts'
+import { resourcesJson } from './values.ts'
 import { addressOf, type MasterView } from './view.ts'
 
 export function usedBy({ data }: MasterView, id: string): Resources {

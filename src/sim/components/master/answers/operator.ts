@@ -2,7 +2,7 @@
  * Agents, frameworks and roles in the format of the master's operator API, version 1. Source:
  * include/mesos/v1/master/master.proto, Response; readonly_handler.cpp; common/protobuf_utils.cpp, createAgentResponse.
  */
-import { EPOCH_MS, NANOS_PER_MS, type SimTime } from '#base/units.ts'
+import { EPOCH_MS, NANOS_PER_MS, secondsAt, type SimTime } from '#base/units.ts'
 import type { AgentInfo } from '#model/messages/objects.ts'
 import { attributeJson, masterInfoJson, wrapId } from '#model/scheduler/events.ts'
 import { resourcesProtobuf } from '#model/scheduler/resources.ts'
@@ -12,7 +12,7 @@ import { agentMachine, frameworkMachine, offersOf, offeredOn } from '../lookUp.t
 import { drainJson, MESOS_VERSION } from './agents.ts'
 import { rolesJson, usedBy } from './frameworks.ts'
 import { rolesAnswer } from './roles.ts'
-import { domainJson, secondsAt } from './values.ts'
+import { domainJson } from './values.ts'
 import { addressOf, masterInfoOf, type MasterView } from './view.ts'
 
 const timeAt = (at: SimTime) => ({ nanoseconds: (EPOCH_MS + at) * NANOS_PER_MS })

@@ -1,4 +1,5 @@
 /** `GET /state` of the master. Source: readonly_handler.cpp, state; common/http.cpp, json. */
+import { secondsAt } from '#base/units.ts'
 import type { JsonObject } from '#model/marathon/jsonText.ts'
 import type { WorldView } from '../../../kernel/definition.ts'
 import type { LiveServerInfo } from '../../served.ts'
@@ -6,7 +7,7 @@ import { agentMachine } from '../lookUp.ts'
 import { agentJson, recoveredAgents, VERSION } from './agents.ts'
 import { flagsAnswer } from './flags.ts'
 import { frameworksAnswer } from './frameworks.ts'
-import { domainJson, secondsAt } from './values.ts'
+import { domainJson } from './values.ts'
 import { addressOf, masterInfoOf, type MasterView, masterView } from './view.ts'
 
 function countsOf({ data, stateOf }: MasterView): JsonObject {

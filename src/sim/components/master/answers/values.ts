@@ -1,13 +1,7 @@
 /** Values of Mesos in the format of its endpoints. Source: common/http.cpp, json. */
 import { pushTo } from '#base/collections.ts'
-import { EPOCH_MS, type SimTime } from '#base/units.ts'
 import type { JsonObject } from '#model/marathon/jsonText.ts'
 import { formatMilli, mergeRanges, type Range, type Resources, type Resource } from '#model/resources.ts'
-
-/** Seconds since 1970. */
-export function secondsAt(at: SimTime): number {
-  return (EPOCH_MS + at) / 1000
-}
 
 function rangesText(ranges: readonly Range[]): string {
   return `[${ranges.map(([low, high]) => `${low}-${high}`).join(', ')}]`
