@@ -142,6 +142,19 @@ describe('a restarted master', () => {
     expect(end?.at).toBeGreaterThan(602_999)
   })
 
+  it('waits for the ZooKeeper session of a master that ended because too many agents were missing', () => {
+    const { records } = play({
+      says: before,
+      master: { recoveryAgentRemovalLimit: '50%', agentReregisterTimeoutMs: 2000, zkSessionTimeoutMs: 1000 },
+      actions: [...crash, { atMs: 5500, do: 'restartMaster' }],
+      untilMs: 7000,
+    })
+    const entered = (state: string) =>
+      records.findLast((record) => record.type === 'state' && record.of === 'master' && record.to === state)?.at ?? 0
+    expect(entered('')).toBeGreaterThanOrEqual(5000)
+    expect(entered('leading')).toBeGreaterThanOrEqual(entered('') + 1000)
+  })
+
   it('keeps weights, quotas and operators’ settings of agents', () => {
     const { lines, records } = play({
       says: [...before, reregisterAgent(3100, 'a1', running), back(3300)],

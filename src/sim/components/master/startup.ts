@@ -61,7 +61,7 @@ export function lead(api: MasterApi): void {
   armGc(api)
 }
 
-/** Ends the master because the registry does not answer. Source: master.cpp, fail. */
+/** Ends the master after a fatal error. Its ZooKeeper session remains until it expires. Source: master.cpp, fail. */
 export function die(api: MasterApi): void {
   api.data.session.diedAt = api.now
   api.endProcess('master')
@@ -147,7 +147,7 @@ function recoverAgent(api: MasterApi, name: string, slaveId: string, type: strin
 export function recoveredAgentsTimeout(api: MasterApi, event: SimEvent): void {
   const { data, scenario } = api
   const expected = event['expected'] as number
-  if (data.recovered.size > scenario.master.recoveryAgentRemovalLimit * expected) return api.endProcess('master')
+  if (data.recovered.size > scenario.master.recoveryAgentRemovalLimit * expected) return die(api)
   for (const [slaveId, { name: agent }] of data.recovered)
     api.sendEvent(api.id, { type: 'markUnreachable', body: { agent, slaveId, awaited: true } })
 }
