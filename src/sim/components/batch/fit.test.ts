@@ -66,6 +66,14 @@ describe('the first fit of tasks into an offer', () => {
   it('takes a whole group with its executor, or none of it', () => {
     expect(fitted([batch({ count: 3, group: true })], OFFER)).toEqual(['t 0+3'])
     expect(fitted([batch({ count: 4, group: true })], OFFER)).toEqual([])
+    expect(fitted([batch({ group: true })], 'cpus:4;mem:1024')).toEqual([])
+  })
+
+  it("takes a group's executor from reservations if the unreserved resources do not suffice", () => {
+    const offer = 'cpus(prod):2;mem(prod):512;disk:100'
+    expect(fitted([batch({ count: 2, group: true })], offer)).toEqual([])
+    const [launch] = firstFit([batch({ group: true })], offer, 0)
+    expect(launch?.executorResources).toBe('cpus(prod):0.1;mem(prod):32;disk:10')
   })
 })
 

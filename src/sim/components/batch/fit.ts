@@ -8,7 +8,6 @@ import {
   countRanges,
   formatResources,
   ports,
-  resourcesOf,
   scalar,
   subtractResources,
   toMilli,
@@ -21,13 +20,15 @@ import { batchSize, type Batch } from './data.ts'
  * Resources of a task group's default executor: the minimum that validation requires. Source:
  * docs/reference/mesos.md#task-group-checks.
  */
-export const GROUP_EXECUTOR = 'cpus:0.1;mem:32;disk:10'
+const GROUP_EXECUTOR = { cpus: 0.1, gpus: 0, mem: 32, disk: 10, ports: 0 }
 
 export interface Launch {
   readonly batch: Batch
   /** Index of the first task; `resources`: those of each task. */
   readonly first: number
   readonly resources: readonly string[]
+  /** Only for a task group. */
+  readonly executorResources?: string
 }
 
 /** Entries that a task may use: reserved ones first, revocable ones and mount or path disks never. */
@@ -81,9 +82,8 @@ export function take(all: Resources, spec: Pick<TaskSpec, (typeof SCALARS)[numbe
   return takenPorts === null ? null : restoreLabels(addResources(taken, takenPorts), own)
 }
 
-interface Fitted {
+interface Fitted extends Pick<Launch, 'resources' | 'executorResources'> {
   readonly rest: Resources
-  readonly resources: readonly string[]
 }
 
 function fitSome(offered: Resources, spec: TaskSpec, maxTasks: number): Fitted {
@@ -98,12 +98,13 @@ function fitSome(offered: Resources, spec: TaskSpec, maxTasks: number): Fitted {
   return { rest, resources }
 }
 
-/** Fits all tasks of a group together with their executor, or none. */
+/** Fits all tasks of a group together with their executor, or none. The executor prefers unreserved resources. */
 function fitGroup(offered: Resources, spec: TaskSpec, left: number): Fitted {
-  const executor = resourcesOf(GROUP_EXECUTOR)
-  const capacity = subtractResources(offered, executor)
-  const fitted = fitSome(capacity, spec, left)
-  return fitted.resources.length === left ? fitted : { rest: offered, resources: [] }
+  const unreserved = offered.filter(({ role }) => role === '*')
+  const executor = take(unreserved, GROUP_EXECUTOR) ?? take(offered, GROUP_EXECUTOR)
+  const fitted = fitSome(subtractResources(offered, executor ?? []), spec, left)
+  if (executor === null || fitted.resources.length < left) return { rest: offered, resources: [] }
+  return { ...fitted, executorResources: formatResources(executor) }
 }
 
 /**
@@ -125,7 +126,7 @@ export function firstFit(
     if (left === 0 || spec.atMs > now) continue
     const fitted = spec.group ? fitGroup(rest, spec, left) : fitSome(rest, spec, Math.min(left, spec.perOffer ?? left))
     rest = fitted.rest
-    if (fitted.resources.length > 0) launches.push({ batch, first: next, resources: fitted.resources })
+    if (fitted.resources.length > 0) launches.push({ batch, first: next, ...fitted })
   }
   return launches
 }

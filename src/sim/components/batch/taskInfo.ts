@@ -2,9 +2,9 @@
 import { NANOS_PER_MS } from '#base/units.ts'
 import type { ExecutorInfo, FrameworkInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
 import { formatCommand } from '#model/process.ts'
-import type { BatchSpec, TaskSpec } from '#model/scenario/types.ts'
+import type { BatchSpec } from '#model/scenario/types.ts'
 import { taskIdOf, type BatchData } from './data.ts'
-import { GROUP_EXECUTOR, type Launch } from './fit.ts'
+import type { Launch } from './fit.ts'
 
 /** Capabilities of our frameworks: they use the refined format of reservations, as Mesos' example frameworks do. */
 const CAPABILITIES = ['MULTI_ROLE', 'RESERVATION_REFINEMENT']
@@ -66,12 +66,12 @@ function tasksOf(data: BatchData, { batch, first, resources }: Launch, slaveId: 
   }))
 }
 
-function groupExecutor({ store }: BatchData, spec: TaskSpec): ExecutorInfo {
+function groupExecutor({ store }: BatchData, { batch: { spec }, executorResources = '' }: Launch): ExecutorInfo {
   return {
     type: 'DEFAULT',
     executorId: `${spec.id}-executor`,
     ...(store.frameworkId === null ? {} : { frameworkId: store.frameworkId }),
-    resources: GROUP_EXECUTOR,
+    resources: executorResources,
     api: 'v1',
   }
 }
@@ -84,7 +84,7 @@ export function operationsOf(data: BatchData, launches: readonly Launch[], slave
     .filter(({ batch }) => batch.spec.group)
     .map((launch): Operation => {
       const tasks = tasksOf(data, launch, slaveId)
-      return { type: 'LAUNCH_GROUP', executor: groupExecutor(data, launch.batch.spec), taskGroup: { tasks } }
+      return { type: 'LAUNCH_GROUP', executor: groupExecutor(data, launch), taskGroup: { tasks } }
     })
   return taskInfos.length === 0 ? groups : [{ type: 'LAUNCH', taskInfos }, ...groups]
 }
