@@ -83,7 +83,9 @@ describe('docs/fidelity.md', () => {
     const flags = [MASTER, AGENT_FLAGS, MARATHON_FLAGS].flatMap(({ keys }) => Object.keys(keys))
     // The first flag is renamed before use, the second is read before the run begins.
     const renamed = new Set(['suppressOffers', 'mesosRole'])
-    const idle = flags.filter((flag) => !renamed.has(flag) && !new RegExp(`\\b${flag}\\b`).test(SOURCES))
+    // The simulated Marathon shares its offer matching with the page.
+    const code = SOURCES + readFileSync(path.join(import.meta.dirname, 'demand.ts'), 'utf8')
+    const idle = flags.filter((flag) => !renamed.has(flag) && !new RegExp(`\\b${flag}\\b`).test(code))
     const listed = firstColumn(under('### Flags without effect'))
     expect(listed.filter((flag) => !flags.includes(flag))).toEqual([])
     expect(idle.filter((flag) => !listed.includes(flag))).toEqual([])
