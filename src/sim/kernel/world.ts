@@ -181,7 +181,7 @@ export interface MessageFault {
 }
 
 export interface Faults {
-  /** Directions that no message passes, as `wayKey`. */
+  /** Directions that no message passes, as `directionKey`. */
   readonly cuts: Set<string>
   readonly next: MessageFault[]
   /** Message id to the virtual time at which it is delivered. */
@@ -210,7 +210,7 @@ export class World {
   /** Inverse of `links`: the components that each watcher watches. */
   readonly watching = new Map<string, Set<string>>()
   /**
-   * Links whose end may arrive before the watched component's last message (`Api.linkStream`), by `wayKey` of watched
+   * Links whose end may arrive before the watched component's last message (`Api.linkStream`), by `directionKey` of watched
    * and watcher.
    */
   readonly streamLinks = new Set<string>()
