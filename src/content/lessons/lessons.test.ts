@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { componentsUntil, workloadsUntil } from '#derive/history/steps.ts'
-import { findPartPositions } from '#derive/lessons/lessonProgress.ts'
+import { lessonProgress } from '#derive/lessons/lessonProgress.ts'
 import { diagramSubjects, machineOfSubject, type DisplayedRun, timelineTargets } from '#derive/lessons/lessonSubject.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
@@ -227,7 +227,9 @@ it.each([
   const { document, places } = await simulateLesson(lesson, (one) => Promise.resolve(traceOf(one)), part)
   const atMs = places[part].stop.at + 1
   const acted = withAction(document, { ...lesson.parts[part].task.solution, ...change, atMs } as Action)
-  expect(findPartPositions(lesson, traceOf({ ...acted, untilMs: atMs + 1000 }))[part].done).toBeNull()
+  const position = { ordinal: places[part].stop.ordinal, shown: part }
+  const { task, strayActions } = lessonProgress(lesson, traceOf({ ...acted, untilMs: atMs + 3000 }), position)
+  expect([task, strayActions.length]).toEqual(['open', 1])
 })
 
 describe('lesson bcs-process', () => {

@@ -104,8 +104,8 @@ export const TWELVE_STEPS = lesson({
       moment: sent('resume'),
       title: both('6 · The offer fits, so the scheduler accepts', '6 · 邀约满足要求，调度器接受'),
       text: both(
-        'The scheduler compares the offer with the app’s requirements and placement constraints. Everything fits, so it accepts the offer and describes the task to launch. Unused resources go back to the master.',
-        '调度器把邀约与应用的资源需求和放置约束相比较。全部满足，于是接受邀约并给出要启动的任务。没用到的资源退回管理节点。',
+        'The scheduler compares the offer with the app’s requirements and placement constraints. An instance fits, so it accepts the offer and describes the task to launch. Unused resources go back to the master.',
+        '调度器把邀约与应用的资源需求和放置约束相比较。放得下一个实例，于是接受邀约并给出要启动的任务。没用到的资源退回管理节点。',
       ),
       notes: both(
         'One message accepts the offer and carries the task. It goes to the master and nowhere else.',

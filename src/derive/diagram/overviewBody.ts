@@ -124,9 +124,8 @@ function addedRow(context: Context, view: ViewOptions, record: number): DiagramR
   })
   const rowContext = { ...context, dialect: view.dialect, isOneInstance: false, list, end: Infinity, revealed: [] }
   const from = overviewLane(run.from(record))
-  // A new offer has a row of its own, so the REVIVE or SUBSCRIBE that led to it does not mark it.
   const onLane = ({ marks = [] }: DiagramRow, lane: string) =>
-    marks.filter(({ ordinal }) => run.trace.toAt(ordinal) !== 'outstanding').map((mark) => ({ ...mark, lane }))
+    marks.map((mark) => ({ ...mark, lane }))
   if (run.sentRecordOf(record) < 0) {
     const row = eventRow(rowContext, record, record)
     return { ...row, lane: from, marks: onLane(row, from) }
@@ -160,11 +159,11 @@ function restartsAfter({ run }: Context, rows: readonly OverviewRow[]): readonly
   return [...run.restarts].filter((restart) => rows.some((row) => isExit(row, restart) || isResubscribe(row, restart)))
 }
 
-/** Marks each state on its first row only. */
-function withUniqueMarks(rows: readonly DiagramRow[]): readonly DiagramRow[] {
+/** Marks each state on its first row only. A new offer is never marked, because it has a row of its own. */
+function withUniqueMarks({ run }: Context, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   const marked = new Set<number>()
   return rows.map((row) => {
-    const marks = (row.marks ?? []).filter(({ ordinal }) => !marked.has(ordinal))
+    const marks = (row.marks ?? []).filter(({ ordinal }) => !marked.has(ordinal) && run.trace.toAt(ordinal) !== 'outstanding')
     for (const { ordinal } of marks) marked.add(ordinal)
     return { ...row, marks }
   })
@@ -238,7 +237,7 @@ export function overviewBody(
   const added = [...new Set(wanted)]
     .filter((sent) => sent >= 0 && sent <= cursor && !own.some((row) => shows(row, sent)))
     .map((sent) => addedRow(context, view, sent))
-  const rows = withSlopes(context, withPauses(context, withUniqueMarks(sortedByArrival(own, added))))
+  const rows = withSlopes(context, withPauses(context, withUniqueMarks(context, sortedByArrival(own, added))))
   return {
     count: rows.length,
     slice: (from, to) => rows.slice(Math.max(0, from), to),

@@ -124,10 +124,15 @@ export function findPartPositions(lesson: Lesson, trace: TraceStore): readonly P
 /** Maximum time between an action and the record that completes its task, virtual ms. */
 export const TASK_EFFECT_MS = 1000
 
-/** Whether an action is before the cursor, or is the next record and has completed no task within `TASK_EFFECT_MS`. */
+/**
+ * Whether to report a stray action. One that the user has just added lies 1 ms after the cursor; it is reported once
+ * the simulation is `TASK_EFFECT_MS` past it, and it can no longer complete a task.
+ */
 function hasHappened(trace: TraceStore, action: number, ordinal: number): boolean {
   const knownMs = trace.at[trace.count - 1] as number
-  return action <= ordinal || (action === ordinal + 1 && knownMs - (trace.at[action] as number) > TASK_EFFECT_MS)
+  const actionMs = trace.at[action] as number
+  const isJustAdded = action === ordinal + 1 || actionMs <= (trace.at[ordinal] ?? 0) + 1
+  return action <= ordinal || (isJustAdded && knownMs - actionMs > TASK_EFFECT_MS)
 }
 
 /** The last part that stops at or before a record. Of several at the same record: the shown one, else the first. */
