@@ -232,6 +232,17 @@ it.each([
   expect([task, strayActions.length]).toEqual(['open', 1])
 })
 
+it.each([
+  ['who-is-next', 9],
+  ['quota', 4],
+])('no chapter of %s claims a shortage at part %i, where CPUs have just become free', async (id, n) => {
+  const lesson = lessons.find((one) => one.id === id)
+  const run = await simulateLesson(lesson, (one) => Promise.resolve(traceOf(one)), n - 1)
+  const { model, cursor } = shownAt(lesson, run, n - 1)
+  const results = model.chaptersAt(cursor).map(({ result }) => result)
+  expect(results.filter((result) => result.startsWith('waiting: no agent'))).toEqual([])
+})
+
 describe('lesson bcs-process', () => {
   it('stops at every method of the interfaces Executor and Manager, and the arrow has its name', async () => {
     const lesson = lessons.find(({ id }) => id === 'bcs-process') as Lesson

@@ -192,7 +192,11 @@ export const SAYING_NO = lesson({
               { do: 'revive', framework: 'batch' },
             ],
             moment: { afterMs: 500 },
-            subjects: [row(sent('REVIVE')), row({ ...sent('ResourceOffersMessage', { to: 'driver:batch' }), fromMs: 30_000 }), at('agent', 'agent-1')],
+            subjects: [
+              row(sent('REVIVE')),
+              row({ ...sent('ResourceOffersMessage', { to: 'driver:batch' }), fromMs: 30_000 }),
+              at('agent', 'agent-1'),
+            ],
           },
         ],
       },

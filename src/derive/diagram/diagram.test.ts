@@ -85,6 +85,14 @@ describe('a launch of three instances', () => {
     }
   })
 
+  it('keeps the client lane hidden for an action that changes no program', () => {
+    const lost = { atMs: 5000, do: 'loseNext', from: 'master', to: 'agent-1' }
+    const { diagram, end } = runOf(cluster([lost], 6000))
+    const model = diagram({ depth: 3, hidden: ['client'] })
+    const lanes = model.bodyAt(model.chaptersAt(end).at(-1).id, end).lanes.map(({ id }) => id)
+    expect([lanes.includes('master'), lanes.includes('client')]).toEqual([true, false])
+  })
+
   it('keeps its lanes from step to step, and draws a message in flight last', () => {
     const [accept] = run.sent('ACCEPT')
     const ids = (cursor: number) => run.body({ depth: 2 }, cursor).lanes.map(({ id }) => id)
@@ -207,6 +215,7 @@ describe('rows of the Overview', () => {
     })
     expect(rows.slice(1, 4).map(({ shape }) => shape)).toEqual(['pause', 'message', 'message'])
     expect(rows[2].label).toBe('UPDATE_FRAMEWORK: wants offers')
+    expect(rows.flatMap(({ marks = [] }) => marks.map(({ state }) => state))).not.toContain('offered')
   })
 
   it('show the restart of Marathon above its new subscription', () => {

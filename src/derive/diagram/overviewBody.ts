@@ -124,8 +124,7 @@ function addedRow(context: Context, view: ViewOptions, record: number): DiagramR
   })
   const rowContext = { ...context, dialect: view.dialect, isOneInstance: false, list, end: Infinity, revealed: [] }
   const from = overviewLane(run.from(record))
-  const onLane = ({ marks = [] }: DiagramRow, lane: string) =>
-    marks.map((mark) => ({ ...mark, lane }))
+  const onLane = ({ marks = [] }: DiagramRow, lane: string) => marks.map((mark) => ({ ...mark, lane }))
   if (run.sentRecordOf(record) < 0) {
     const row = eventRow(rowContext, record, record)
     return { ...row, lane: from, marks: onLane(row, from) }
@@ -163,7 +162,9 @@ function restartsAfter({ run }: Context, rows: readonly OverviewRow[]): readonly
 function withUniqueMarks({ run }: Context, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   const marked = new Set<number>()
   return rows.map((row) => {
-    const marks = (row.marks ?? []).filter(({ ordinal }) => !marked.has(ordinal) && run.trace.toAt(ordinal) !== 'outstanding')
+    const marks = (row.marks ?? []).filter(
+      ({ ordinal }) => !marked.has(ordinal) && run.trace.toAt(ordinal) !== 'outstanding',
+    )
     for (const { ordinal } of marks) marked.add(ordinal)
     return { ...row, marks }
   })

@@ -67,9 +67,9 @@ export function describeWaiting(context: WorkloadContext, found: Diagnosis): Wor
     ? ''
     : phrases.optional(`brief.${found.why}`, { running, wanted: counts.wanted })
   const labelSaysWaiting = chapter.origin === 'sequel' || chapter.events[0]?.kind === 'wait'
+  const tense = context.isOver || context.isCauseGone ? 'brief.waited' : 'brief.waiting'
   return {
-    result:
-      progress || (labelSaysWaiting ? why : phrases.t(context.isOver ? 'brief.waited' : 'brief.waiting', { why })),
+    result: progress || (labelSaysWaiting ? why : phrases.t(tense, { why })),
     statement: (name) => phrases.t(`line.${state}`, { name, ...params }),
     headline: (name) =>
       (progress && !isUnhealthy && phrases.optional(`head.${found.why}`, { name })) ||

@@ -27,6 +27,8 @@ export interface WorkloadStatus {
   readonly moment: Moment
   /** Only for `waiting`. */
   readonly found?: Diagnosis
+  /** Whether that cause held at `moment`, but no longer does. */
+  readonly isCauseGone?: boolean
 }
 
 /** What the line of a workload's chapter is made from. Its `cursor` is the record of the moment. */
@@ -80,7 +82,7 @@ function lastingWait(scan: Scan, chapter: ChapterLog, now: Moment, isOver: boole
   const sampled = lastingWaitsInChapter(scan, chapter, now).findLast((wait) => wait.why === why)?.seen
   const earlier = [sampled, seen].filter((one): one is Moment => one !== undefined && one.at < now.at && holds(one))
   const [latest] = earlier.sort((a, b) => b.at - a.at)
-  return latest ? waiting(findLastMomentWhere(scan, latest, now, holds)) : null
+  return latest ? { ...waiting(findLastMomentWhere(scan, latest, now, holds)), isCauseGone: true } : null
 }
 
 /** A wait that is not known to last: offers were declined for an obstacle, a step is slow, or the run has ended. */
