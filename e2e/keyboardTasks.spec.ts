@@ -90,7 +90,7 @@ test.describe('by keyboard alone', () => {
     await keyboard.press('T')
     const views = page.getByRole('region', { name: mesoscope.word('beside.title') })
     await keyboard.use(views.getByRole('button', { name: mesoscope.word('transcript.copy.mermaid') }))
-    await expect(mesoscope.button('transcript.copied')).toBeVisible()
+    await expect(mesoscope.button('share.copied')).toBeVisible()
     expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/^sequenceDiagram\n/)
     await keyboard.tabTo(views.getByRole('tab', { selected: true }), 'Shift+Tab')
     await keyboard.press('ArrowRight')

@@ -64,7 +64,7 @@ test('the state chart shows the path of an instance, stays still, opens a group,
   }
 
   await panel.getByRole('button', { name: mesoscope.word('machine.copy') }).click()
-  await expect(panel).toContainText(mesoscope.word('machine.copied'))
+  await expect(panel).toContainText(mesoscope.word('share.copied'))
   const copied = await page.evaluate(() => navigator.clipboard.readText())
   expect(
     createActor(createMachine(JSON.parse(copied)))

@@ -25,7 +25,7 @@ test.describe('the same run in other panels', () => {
     await mesoscope.open()
     await page.keyboard.press('T')
     await mesoscope.button('transcript.copy.markdown').click()
-    await expect(mesoscope.button('transcript.copied')).toBeVisible()
+    await expect(mesoscope.button('share.copied')).toBeVisible()
     const copied = await page.evaluate(() => navigator.clipboard.readText())
     expect(copied).toContain(`| ${mesoscope.word('transcript.event')} |`)
     expect(copied).toContain(`1 ${mesoscope.word('message.init')}`)

@@ -36,7 +36,7 @@ function menuContext(app: App, words: Words): ClusterStatus & { readonly itemFor
   const status = clusterStatusAt({ ...currentBranch(session), ...session.cursor })
   const itemFor: MenuItemFactory = (draft) => {
     const refusal = noEffectReason(draft, status)
-    return { ...actionMenuEntry(app, words, draft), refused: refusal && words.t(`refusal.${refusal}`) }
+    return { ...actionMenuEntry(app, words, draft), disabledReason: refusal && words.t(`refusal.${refusal}`) }
   }
   return { ...status, itemFor }
 }
@@ -176,7 +176,7 @@ export function messageActionMenu(app: App, words: Words, ordinal: number): read
   const delivery = deliveryOf(trace, sent)
   const deliveryItem: MenuAction = {
     label: words.t('act.deliver'),
-    refused: delivery?.refusal ? words.t(`refusal.${delivery.refusal}`) : null,
+    disabledReason: delivery?.refusal ? words.t(`refusal.${delivery.refusal}`) : null,
     run: () => openDialog(app.panels, 'deliver', String(sent)),
   }
   return [

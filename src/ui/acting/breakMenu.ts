@@ -19,8 +19,7 @@ export function breakItMenu(app: App, words: Words): readonly MenuGroup[] {
   const faults = FAULTS.map(([name, icon, groupsOf]) => ({
     label: words.t(`act.${name}`),
     icon,
-    inner: () => groupsOf(app, words),
-    run: () => undefined,
+    submenu: () => groupsOf(app, words),
   }))
   const more = { label: words.t('act.more'), run: () => openDialog(app.panels, 'operate') }
   return [...repairsMenu(app, words), { items: faults }, { items: [more] }]

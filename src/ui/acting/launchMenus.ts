@@ -35,7 +35,7 @@ function stepGroups(app: App, words: Words, scope: Scope, document: AppDocument 
   const items = LAUNCH_STEPS.map((step): MenuAction => {
     const refusal = faults.some((fault) => fault.step === step) ? 'alreadyFails' : missingStep(step, document)
     const entry = actionMenuEntry(app, words, { do: 'failLaunches', step, ...scope }, t(`step.${step}`))
-    return { ...entry, refused: refusal && t(refusal) }
+    return { ...entry, disabledReason: refusal && t(refusal) }
   })
   return [{ label: t('fromNow'), items }]
 }
@@ -46,8 +46,7 @@ export function failLaunchesMenu(app: App, words: Words): readonly MenuGroup[] {
   const { trace, scenario } = currentBranch(session)
   const target = (label: string, scope: Scope, document: AppDocument | null): MenuAction => ({
     label,
-    inner: () => stepGroups(app, words, scope, document),
-    run: () => undefined,
+    submenu: () => stepGroups(app, words, scope, document),
   })
   const isMarathon = (framework: string): boolean =>
     scenario.frameworks.some(({ id, kind }) => id === framework && kind === 'marathon')

@@ -39,8 +39,12 @@ export function followMessageMenu(app: App, { t }: Words, ordinal: number): read
   const items = [
     ...(id !== null && app.store.getState().view.figure === 'sequence' ? [follow] : []),
     { label: t('inspector.goTo'), run: () => app.playback.jumpToRecord(ordinal) },
-    { label: t('command.cause'), refused: cause < 0 ? t('refusal.noCause') : null, run: () => select(cause) },
-    { label: t('command.effect'), refused: effect < 0 ? t('refusal.noEffect') : null, run: () => select(effect) },
+    { label: t('command.cause'), disabledReason: cause < 0 ? t('refusal.noCause') : null, run: () => select(cause) },
+    {
+      label: t('command.effect'),
+      disabledReason: effect < 0 ? t('refusal.noEffect') : null,
+      run: () => select(effect),
+    },
   ]
   return [{ items }]
 }

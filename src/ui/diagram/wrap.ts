@@ -3,7 +3,7 @@ import type { WidthOf } from '../widgets/textWidth.ts'
 
 /** A Chinese character with its punctuation, a word with its unit (`4 CPUs`, `4 个 CPU`), or a space. */
 const WORDS =
-  /[\u3400-\u9fff][，。：；、）]?|[^\s\u3400-\u9fff][^\s\u3400-\u9fff，：、]*[，：、]?(?:(?<=\d) (?:个 )?(?:[CG]PUs?|[MG]B|m?s|min)\b[）、，),:;]*)?\s*|\s+/gu
+  /[\u3400-\u9fff][，。：；、）！？》」』”’]*|[^\s\u3400-\u9fff][^\s\u3400-\u9fff，：、]*[，：、]?(?:(?<=\d) (?:个 )?(?:[CG]PUs?|[MG]B|m?s|min)\b[）、，),:;]*)?\s*|\s+/gu
 /** Between the parts of a name: `Run|Task|Message`, `TASK_|RUNNING`, `/shop/|web`. */
 const JOINTS = /(?<=[a-z])(?=[A-Z])|(?<=[_/.:-])(?=\w)/u
 

@@ -5,13 +5,11 @@
 import { LANGUAGES } from '#content/locales/languages.ts'
 import { comparedBranch, comparisonStore } from '#store/compare/comparing.ts'
 import { isLive, liveStore } from '#store/live/live.ts'
-import { chordText } from '#store/commands/keys.ts'
 import { type ReactNode, useEffect } from 'react'
 import { useStore } from 'zustand'
 import { useBeside } from '../panels/inspect/dock/useBeside.ts'
 import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useScreenSize } from '../widgets/media.ts'
-import { isMac } from '../widgets/Button.tsx'
 import { AfterDiagram } from './AfterDiagram.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { Dialogs } from './Dialogs.tsx'
@@ -157,7 +155,7 @@ export function Shell(): ReactNode {
         {embed ? null : <DropOverlay />}
         <Dialogs />
       </div>
-      <Tips chordText={(chord) => chordText(chord, isMac())} />
+      <Tips />
     </>
   )
 }

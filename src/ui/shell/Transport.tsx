@@ -124,7 +124,7 @@ function More({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
   const entries = (...ids: string[]): MenuAction[] => ids.flatMap((id) => commandEntry(app, words, id))
   const groups = (): readonly MenuGroup[] => {
     const { isFolded } = timelineView.getState()
-    const speed = { label: speeds.label, inner: speeds.groups, run: () => undefined }
+    const speed = { label: speeds.label, submenu: speeds.groups }
     const edits = embed ? [] : entries('undo', 'startAgain')
     const timeline = [
       { label: t('timeline.key'), run: () => openDialog(app.panels, 'timelineKey') },

@@ -9,7 +9,7 @@ import styles from './button.module.css'
 import { useApp, useSession, useWords } from './context.ts'
 import { Icon, type IconName } from './Icon.tsx'
 
-export type Variant = 'primary' | 'outline' | 'bare' | 'icon'
+type Variant = 'primary' | 'outline' | 'bare' | 'link' | 'icon'
 
 interface ButtonProps extends ComponentProps<'button'> {
   readonly variant?: Variant
@@ -36,7 +36,7 @@ export function IconButton({ icon, label, chord, ...rest }: IconButtonProps): Re
   )
 }
 
-export function isMac(): boolean {
+function isMac(): boolean {
   return /Mac|iPhone|iPad/.test(navigator.userAgent)
 }
 

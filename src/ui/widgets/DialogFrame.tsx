@@ -13,6 +13,8 @@ interface DialogFrameProps {
   readonly title: string
   /** `page`: fills most of the window, at the same height whatever it contains. */
   readonly size?: 'small' | 'medium' | 'wide' | 'page'
+  /** Whether the body spaces its children evenly. */
+  readonly isStack?: boolean
   readonly children: ReactNode
   readonly actions?: ReactNode
 }
@@ -50,7 +52,7 @@ export function DialogHead({ title, children }: { readonly title: string; readon
   )
 }
 
-export function DialogFrame({ title, size = 'medium', children, actions }: DialogFrameProps): ReactNode {
+export function DialogFrame({ title, size = 'medium', isStack, children, actions }: DialogFrameProps): ReactNode {
   const { panels } = useApp()
   const body = useRef<HTMLDivElement>(null)
 
@@ -67,7 +69,7 @@ export function DialogFrame({ title, size = 'medium', children, actions }: Dialo
           <DialogHead title={title} />
           <LessonTask />
           <div className={styles.body} ref={body}>
-            {children}
+            {isStack ? <div className="stack">{children}</div> : children}
           </div>
           {actions ? <div className={styles.foot}>{actions}</div> : null}
         </Dialog.Popup>

@@ -11,16 +11,16 @@ export interface MenuAction {
   /** Text of a second, smaller line. */
   readonly note?: string | undefined
   /** Reason why the action has no effect now; disables the entry and is shown in it. */
-  readonly refused?: string | null | undefined
+  readonly disabledReason?: string | null | undefined
   /** For one of several options: whether it is selected. */
   readonly chosen?: boolean
   /** For an on/off entry: whether it is on. */
   readonly checked?: boolean
   /** First key of the command that does the same. */
   readonly chord?: string | undefined
-  /** Entries of the submenu that replaces the menu; `run` is then not called. */
-  readonly inner?: () => readonly MenuGroup[]
-  readonly run: () => void
+  /** Entries of a submenu, which replaces the menu. An entry has either this or `run`. */
+  readonly submenu?: () => readonly MenuGroup[]
+  readonly run?: () => void
 }
 
 export interface MenuGroup {
@@ -90,19 +90,19 @@ function roleOf({ chosen, checked }: MenuAction): 'menuitem' | 'menuitemradio' |
 }
 
 function Entry({ action, choose, hasMarks }: EntryProps): ReactNode {
-  const { label, icon, note, refused, chord, inner } = action
-  const secondLine = refused ?? note
+  const { label, icon, note, disabledReason, chord, submenu } = action
+  const secondLine = disabledReason ?? note
   const isOn = action.chosen ?? action.checked
   return (
     <button
       type="button"
       role={roleOf(action)}
       {...(isOn === undefined ? {} : { 'aria-checked': isOn })}
-      aria-disabled={refused ? true : undefined}
-      aria-haspopup={inner ? 'menu' : undefined}
+      aria-disabled={disabledReason ? true : undefined}
+      aria-haspopup={submenu ? 'menu' : undefined}
       tabIndex={-1}
       className={styles.item}
-      onClick={() => (refused ? undefined : choose(action))}
+      onClick={() => (disabledReason ? undefined : choose(action))}
     >
       {icon ? <Icon name={icon} /> : null}
       {hasMarks && !icon ? <span className={styles.mark}>{isOn ? <Icon name="check" /> : null}</span> : null}
@@ -111,7 +111,7 @@ function Entry({ action, choose, hasMarks }: EntryProps): ReactNode {
         {secondLine ? <span className={styles.note}>{secondLine}</span> : null}
       </span>
       <Kbd chord={chord} />
-      {inner ? <Icon name="right" /> : null}
+      {submenu ? <Icon name="right" /> : null}
     </button>
   )
 }
@@ -125,22 +125,22 @@ interface EntriesProps {
 
 export function Entries({ groups, close, show }: EntriesProps): ReactNode {
   const { t } = useWords()
-  const [submenu, setSubmenu] = useState<MenuAction | null>(null)
-  const shownSubmenu = useRef(submenu)
+  const [openEntry, setOpenEntry] = useState<MenuAction | null>(null)
+  const shownEntry = useRef(openEntry)
   useLayoutEffect(() => {
-    if (shownSubmenu.current !== submenu) show()
-    shownSubmenu.current = submenu
-  }, [submenu, show])
+    if (shownEntry.current !== openEntry) show()
+    shownEntry.current = openEntry
+  }, [openEntry, show])
   const choose = (action: MenuAction): void => {
-    if (action.inner) return setSubmenu(action)
+    if (action.submenu) return setOpenEntry(action)
     close()
-    action.run()
+    action.run?.()
   }
-  const shown = submenu?.inner?.() ?? groups
+  const shown = openEntry?.submenu?.() ?? groups
   const hasMarks = shown.some(({ items }) => items.some((item) => roleOf(item) !== 'menuitem'))
   return (
     <>
-      {submenu ? (
+      {openEntry ? (
         <div className={styles.group}>
           <button
             type="button"
@@ -148,11 +148,11 @@ export function Entries({ groups, close, show }: EntriesProps): ReactNode {
             data-back=""
             tabIndex={-1}
             className={styles.item}
-            aria-label={t('menu.back', { name: submenu.label })}
-            onClick={() => setSubmenu(null)}
+            aria-label={t('menu.back', { name: openEntry.label })}
+            onClick={() => setOpenEntry(null)}
           >
             <Icon name="left" />
-            <b className={styles.words}>{submenu.label}</b>
+            <b className={styles.words}>{openEntry.label}</b>
           </button>
         </div>
       ) : null}

@@ -1,5 +1,6 @@
 /** The page's tooltip. It shows the `data-tip` of the hovered or focused element; Esc hides it. */
 import { type CSSProperties, type ReactNode, useEffect, useState } from 'react'
+import { Kbd } from './Button.tsx'
 import styles from './button.module.css'
 
 const SHOW_DELAY_MS = 500
@@ -77,13 +78,13 @@ function useTooltip(): Tooltip | null {
   return tooltip
 }
 
-export function Tips({ chordText }: { readonly chordText: (chord: string) => string }): ReactNode {
+export function Tips(): ReactNode {
   const tooltip = useTooltip()
   if (!tooltip) return null
   return (
     <div className={styles.tip} style={tooltip.style} aria-hidden="true">
       {tooltip.text}
-      {tooltip.chord === undefined ? null : <kbd className={styles.kbd}>{chordText(tooltip.chord)}</kbd>}
+      <Kbd chord={tooltip.chord} />
     </div>
   )
 }

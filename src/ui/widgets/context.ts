@@ -2,6 +2,7 @@
  * The hooks that all components use. `App` is the page's context: its stores, and `intents`, which change them. The
  * session holds the branches (forks of the simulated run) and the playback cursor. `Words` are the translations.
  */
+import { must } from '#base/assert.ts'
 import type { FeatureTexts, FeatureWords, Texts, Words } from '#content/locales/words.ts'
 import type { App } from '#store/app.ts'
 import { currentBranch, type Branch, type Session, type SessionStore } from '#store/session/session.ts'
@@ -16,20 +17,15 @@ export const AppContext = createContext<App | null>(null)
 export const SessionContext = createContext<SessionStore | null>(null)
 export const WordsContext = createContext<Words | null>(null)
 
-function requireProvided<T>(value: T | null): T {
-  if (value === null) throw new Error('Broken assumption: the component stands inside the page')
-  return value
-}
-
 export function useApp(): App {
-  return requireProvided(useContext(AppContext))
+  return must(useContext(AppContext), 'the component stands inside the page')
 }
 
 /** The shared texts and the formats of the page's language; with `texts`, those of a feature too. */
 export function useWords(): Words
 export function useWords<D extends Texts>(texts: FeatureTexts<D>): FeatureWords<D>
 export function useWords(texts?: FeatureTexts<Texts>): Words {
-  const words = requireProvided(useContext(WordsContext))
+  const words = must(useContext(WordsContext), 'the component stands inside the page')
   return texts ? words.with(texts) : words
 }
 
@@ -53,6 +49,12 @@ export function useOpenPanels<T>(select: (panels: OpenPanels) => T): T {
 /** Selects a part of the current branch. There is always a branch when the page is rendered. */
 export function useBranch<T>(select: (branch: Branch) => T): T {
   return useStore(useSessionStore(), (session) => select(currentBranch(session)))
+}
+
+/** Returns the current branch, and renders again when the worker adds records to its trace, which grows in place. */
+export function useGrowingBranch(): Branch {
+  useBranch((branch) => branch.revision)
+  return currentBranch(useApp().store.getState())
 }
 
 /** Whether a panel of the lab is open, by the user's choice or automatically. */

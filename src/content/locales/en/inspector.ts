@@ -15,7 +15,6 @@ export default {
   'inspector.event': 'Triggering event',
   'inspector.fields': 'Fields',
   'inspector.copy': 'Copy',
-  'inspector.copied': 'Copied',
   'receipt.title': 'Source',
   'receipt.exact': 'exact',
   'receipt.simplified': 'simplified',
@@ -34,7 +33,6 @@ export default {
   'transcript.copy.markdown': 'Copy as Markdown',
   'transcript.copy.text': 'Copy as text',
   'transcript.copy.mermaid': 'Copy as Mermaid',
-  'transcript.copied': 'Copied',
 
   'concept.title': 'Concept figure: Application, Service, Core',
   'concept.boxes': 'Components',

@@ -38,7 +38,6 @@ export default {
   'machine.otherwise': 'otherwise',
   'machine.saved': 'restored',
   'machine.copy': 'Copy as XState',
-  'machine.copied': 'Copied for createMachine(). Guards and actions are included by name.',
-  'machine.notCopied': 'The browser did not allow copying.',
+  'machine.copyTip': 'JSON for createMachine(). Guards and actions are included by name.',
   'machine.count': '{count} states',
 } as const

@@ -19,7 +19,6 @@ export default {
   'reason.decisions': 'Decisions in this run',
   'reason.more': { one: '{count} more', other: '{count} more' },
   'reason.checks': 'Marathon’s checks',
-  'reason.counts': '{declined} of {processed} declined',
   'reason.UnfulfilledRole': 'Role',
   'reason.UnfulfilledConstraint': 'Constraint',
   'reason.NoCorrespondingReservationFound': 'Reservation',

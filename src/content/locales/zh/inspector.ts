@@ -14,7 +14,6 @@ export default {
   'inspector.event': '触发事件',
   'inspector.fields': '字段',
   'inspector.copy': '复制',
-  'inspector.copied': '已复制',
   'receipt.title': '源码出处',
   'receipt.exact': '与源码一致',
   'receipt.simplified': '有简化',
@@ -33,7 +32,6 @@ export default {
   'transcript.copy.markdown': '复制为 Markdown',
   'transcript.copy.text': '复制为文本',
   'transcript.copy.mermaid': '复制为 Mermaid',
-  'transcript.copied': '已复制',
 
   'concept.title': '概念图：应用层、服务层、核心层',
   'concept.boxes': '参与者',

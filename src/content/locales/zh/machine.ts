@@ -37,7 +37,6 @@ export default {
   'machine.otherwise': '否则',
   'machine.saved': '恢复',
   'machine.copy': '复制为 XState',
-  'machine.copied': '已复制，可传给 createMachine()。守卫和动作只含名称。',
-  'machine.notCopied': '浏览器不允许复制。',
+  'machine.copyTip': '可传给 createMachine() 的 JSON。守卫和动作只含名称。',
   'machine.count': '{count} 个状态',
 }

@@ -18,7 +18,6 @@ export default {
   'reason.decisions': '本次分配的决定',
   'reason.more': '另有 {count} 项',
   'reason.checks': 'Marathon 的检查',
-  'reason.counts': '检查 {processed} 个，拒绝 {declined} 个',
   'reason.UnfulfilledRole': '角色',
   'reason.UnfulfilledConstraint': '约束',
   'reason.NoCorrespondingReservationFound': '预留',

@@ -97,14 +97,14 @@ function Form(): ReactNode {
       <p className={styles.examples}>
         {t('try')}
         {APP_EXAMPLES.map((example) => (
-          <button
+          <Button
             key={example}
-            type="button"
+            variant="link"
             title={t('example', { name: t(`example.${example}`) })}
             onClick={(event) => ignoreSecondClick(event) || form.submitExample(example)}
           >
             {t(`example.${example}`)}
-          </button>
+          </Button>
         ))}
       </p>
     </form>

@@ -47,7 +47,7 @@ function Verdict({ response }: { readonly response: PredictedResponse }): ReactN
         {good ? t('submit.ready') : t('submit.answer', { status: String(response.status), message: response.message })}
       </p>
       {appErrors.length > 0 ? (
-        <ul aria-label={t('submit.atWhole')}>
+        <ul className="bullets" aria-label={t('submit.atWhole')}>
           {appErrors.map((error) => (
             <li key={error}>{error}</li>
           ))}
@@ -67,7 +67,7 @@ function FormTab({ read, setText, response, setTab }: AppDraft): ReactNode {
   const { t, list } = useWords(SUBMIT_TEXTS)
   if (read.doc === null || isPodDocument(read.doc)) {
     return (
-      <div className={styles.unreadable}>
+      <div className="stack boxed">
         <p>{read.doc === null ? t('submit.notJson', { what: read.error }) : t('submit.podInJson')}</p>
         <Button onClick={() => setTab('json')}>{t('submit.showJson')}</Button>
       </div>
@@ -81,7 +81,7 @@ function FormTab({ read, setText, response, setTab }: AppDraft): ReactNode {
         errors={response.errors}
         onChange={(edit) => setText((newest) => applyEdit(newest, edit))}
       />
-      {others.length > 0 ? <p className={styles.others}>{t('submit.unknown', { list: list(others) })}</p> : null}
+      {others.length > 0 ? <p className="muted">{t('submit.unknown', { list: list(others) })}</p> : null}
     </>
   )
 }
@@ -91,10 +91,10 @@ function Examples({ choose }: { readonly choose: (text: string) => void }): Reac
   const say = useWords(NEW_APP_TEXTS).t
   const scenario = useBranch((branch) => branch.scenario)
   return (
-    <p className={styles.examples}>
+    <p className="flex-wrap secondary">
       {t('submit.example')}
       {EXAMPLES.map((name) => (
-        <Button key={name} variant="bare" onClick={() => choose(toIndentedJson(exampleAppDocument(name, scenario)))}>
+        <Button key={name} variant="link" onClick={() => choose(toIndentedJson(exampleAppDocument(name, scenario)))}>
           {say(`example.${name}`)}
         </Button>
       ))}
@@ -170,7 +170,7 @@ function Content(appDraft: AppDraft): ReactNode {
     if (needsJson(example)) setTab('json')
   }
   return (
-    <>
+    <div className="stack">
       {isNew ? <Examples choose={choose} /> : null}
       {isNew ? (
         <Corrections text={text} setText={setText} cluster={cluster} framework={framework} lines={lines} />
@@ -188,7 +188,7 @@ function Content(appDraft: AppDraft): ReactNode {
           errors={isNew ? [] : response.errorTexts.map((error) => explainErrorKeys(words, error))}
         />
       )}
-    </>
+    </div>
   )
 }
 

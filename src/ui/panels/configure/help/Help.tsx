@@ -56,7 +56,7 @@ function Keys(): ReactNode {
     lane === undefined ? t(name) : t(lane === 1 ? 'help.lanes' : 'help.lane', { name: t(name), n: lane })
   return COMMAND_GROUPS.map((group) => (
     <section key={group} className={styles.group} aria-label={t(`group.${group}`)}>
-      <h3>{t(`group.${group}`)}</h3>
+      <h3 className="subheading">{t(`group.${group}`)}</h3>
       <ul>
         {COMMANDS.filter((command) => command.group === group && isListed(command)).map((command) => (
           <li key={command.id}>
@@ -81,7 +81,7 @@ export function Help(): ReactNode {
         checked={shortcuts}
         onChange={(isOn) => intents.setSettings({ shortcuts: isOn })}
       />
-      <p className={styles.note}>
+      <p className="muted">
         {t('help.shortcutsNote')} {t('help.remap')}
         {Object.keys(keys).length > 0 ? (
           <Button variant="bare" onClick={() => intents.setSettings({ keys: {} })}>
@@ -92,14 +92,14 @@ export function Help(): ReactNode {
       <div className={styles.groups}>
         <Keys />
         <section className={styles.group} aria-label={t('help.mouse')}>
-          <h3>{t('help.mouse')}</h3>
+          <h3 className="subheading">{t('help.mouse')}</h3>
           <ul>
             {(['click', 'menu', 'state', 'lane', 'scrub'] as const).map((what) => (
               <li key={what}>{t(`help.mouse.${what}`)}</li>
             ))}
           </ul>
-          <h3>{t('help.about')}</h3>
-          <p>{t('help.aboutText')}</p>
+          <h3 className="subheading">{t('help.about')}</h3>
+          <p className="secondary">{t('help.aboutText')}</p>
           <a href="./third-party-licenses.txt" target="_blank" rel="license noreferrer">
             {t('help.licenses')}
           </a>

@@ -78,7 +78,7 @@ export function Status({
       {document ? <Warnings document={document} /> : null}
       {isCode && issues.length === 0 ? <p className="muted">{t('keys')}</p> : null}
       {issues.length > 0 ? (
-        <div className={styles.ways}>
+        <div className="flex-wrap">
           {found && !isForeign ? <Button onClick={convert}>{t('makeScenario')}</Button> : null}
           {isRepairable(text) ? (
             <Button onClick={() => write(repairJson(text))}>{importText('mend.clean')}</Button>

@@ -6,11 +6,10 @@ import { type Upgrade, measureUpgrade } from '#derive/history/service.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import { importPlanStore, type RefusedApp } from '#store/links/importPlan.ts'
 import { openDialog } from '#store/session/openPanels.ts'
-import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useEffect } from 'react'
 import { useStore } from 'zustand'
 import { Button } from '../../../widgets/Button.tsx'
-import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
+import { useApp, useGrowingBranch, useSession, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { importedAppOutcome } from './outcome.ts'
@@ -27,15 +26,14 @@ const MAX_AGENTS = 4
 
 /** Simulates the run up to the virtual ms `horizon`; returns false until then. */
 function useSimulatedUntil(horizon: number): boolean {
-  const { opener, store } = useApp()
-  const revision = useBranch((branch) => branch.revision)
-  const branch = currentBranch(store.getState())
-  const settled = branch.halted !== null || (branch.trace.at[branch.trace.count - 1] ?? 0) >= horizon
+  const { opener } = useApp()
+  const { trace, halted, revision } = useGrowingBranch()
+  const settled = halted !== null || (trace.at[trace.count - 1] ?? 0) >= horizon
   // Each move of the cursor replaces the worker's target with a nearer one, so the request is repeated.
   const cursor = useSession((session) => (settled ? null : session.cursor))
   useEffect(() => {
-    if (!settled) opener.writer.simulateUpTo(currentBranch(store.getState()).trace.count + RECORDS_AT_ONCE)
-  }, [opener, store, settled, revision, cursor])
+    if (!settled) opener.writer.simulateUpTo(trace.count + RECORDS_AT_ONCE)
+  }, [opener, trace, settled, revision, cursor])
   return settled
 }
 
@@ -120,11 +118,9 @@ function isRunning({ point }: Pick<RowProps, 'point'>): boolean {
 }
 
 export function Plan(): ReactNode {
-  const { store } = useApp()
   const { t, maybe } = useWords(IMPORT_TEXTS)
   const { apps, refused, unknownFiles, changed, changedAtMs, openInNewCluster: elsewhere } = useStore(importPlanStore)
-  useBranch((branch) => branch.revision)
-  const { trace, scenario, document } = currentBranch(store.getState())
+  const { trace, scenario, document } = useGrowingBranch()
   const upgrades = new Map(
     historyOf({ trace, scenario })
       .workloads.filter(({ id }) => changed.has(id))

@@ -24,7 +24,7 @@ export function Outcomes({ comparison: { runs, outcomes, edits } }: { readonly c
         {paragraphs.map((text) => (
           <p key={text}>{text}</p>
         ))}
-        <p>{editText(words, edits)}</p>
+        <p className="secondary">{editText(words, edits)}</p>
       </div>
     </div>
   )

@@ -50,7 +50,7 @@ function Verdict({ report, logCase }: { readonly report: LogReport; readonly log
         ))}
       </div>
       {failure ? (
-        <Button variant="primary" className={styles.simulate} onClick={simulate}>
+        <Button variant="primary" onClick={simulate}>
           {t('simulate')}
         </Button>
       ) : null}
@@ -106,7 +106,7 @@ function Unexplained({ errors }: { readonly errors: UnexplainedSummary }): React
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
     <section className={styles.unexplained} aria-label={errors.headline} tabIndex={0}>
       <h2>{errors.headline}</h2>
-      <ul>
+      <ul className="stack">
         {errors.quotes.map((quote) => (
           <li key={quote}>{quote}</li>
         ))}

@@ -60,7 +60,7 @@ function PasteLog(): ReactNode {
     void import('../../edit/import/openFiles.ts').then(({ openText }) => openText(app, words, given, { alone: false }))
   }
   return (
-    <div className={styles.paste}>
+    <div className="stack">
       <TextField label={t('empty')} rows={10} value={text} onChange={setText} />
       <Button variant="primary" disabled={text.trim() === ''} onClick={() => read(text)}>
         {t('read')}

@@ -7,12 +7,12 @@ import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import { builtIn } from '#store/links/builtIn.ts'
 import { deflate } from '#store/links/deflate.ts'
-import { copyText } from '#store/session/clipboard.ts'
 import { openBranch } from '#store/session/openBranch.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import type { HitGroup } from '#store/simulator/sweeping.ts'
 import { type ReactNode, useState } from 'react'
 import { useStore } from 'zustand'
+import { CopyButton } from '../../../widgets/CopyButton.tsx'
 import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
@@ -27,34 +27,29 @@ const MAX_SHOWN = 40
 /** Button that creates and copies the link of a run. */
 function CopyLink({ shown, seed }: { readonly shown: ShownRun; readonly seed: number }): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
-  const { intents } = useApp()
-  const [feedback, setFeedback] = useState<string | null>(null)
-  const copy = async (): Promise<void> => {
+  const [isTooLarge, setTooLarge] = useState(false)
+  const createLink = async (): Promise<string | null> => {
     const { base: id } = searchStore.getState()
     const original = id === null ? undefined : builtIn(id)
     const base = original && id !== null ? { id, document: original } : null
     const { document } = redactForSharing(shown.document)
     const link = await encodeLink({ document, base, position: shown.hit.position }, deflate)
-    const isCopied = link.ok && (await copyText(`${location.origin}${location.pathname}${link.value}`))
-    if (link.ok && !isCopied) intents.notify({ key: 'notice.notCopied', params: {}, tone: 'warning' })
-    else setFeedback(isCopied ? t('share.copied') : t('noLink'))
+    setTooLarge(!link.ok)
+    return link.ok ? `${location.origin}${location.pathname}${link.value}` : null
   }
-  return (
-    <Button onClick={() => void copy()} aria-label={feedback ?? t('linkOf', { seed: String(seed) })}>
-      {feedback ?? t('link')}
-    </Button>
-  )
+  if (isTooLarge) return <span role="alert">{t('noLink')}</span>
+  return <CopyButton label={t('link')} aria-label={t('linkOf', { seed: String(seed) })} text={createLink} />
 }
 
 function ShrinkStatus({ shrinkState }: { readonly shrinkState: ShrinkState | undefined }): ReactNode {
   const { t, seconds } = useWords(SWEEP_TEXTS)
   if (!shrinkState) return null
-  if (shrinkState.state === 'working') return <output className={styles.note}>{t('shrinking')}</output>
+  if (shrinkState.state === 'working') return <output className="muted">{t('shrinking')}</output>
   if (shrinkState.state === 'failed')
-    return <output className={styles.note}>{t('shrinkFailed', { why: shrinkState.why })}</output>
+    return <output className="muted">{t('shrinkFailed', { why: shrinkState.why })}</output>
   const { agents, frameworks, actions = [], untilMs } = shrinkState.document
   const params = { agents: agents.length, frameworks: frameworks.length, actions: actions.length }
-  return <output className={styles.note}>{t('shrunk', { ...params, s: seconds(untilMs ?? 0) })}</output>
+  return <output className="muted">{t('shrunk', { ...params, s: seconds(untilMs ?? 0) })}</output>
 }
 
 function Item({ hitGroup, shown }: { readonly hitGroup: HitGroup; readonly shown: ShownRun }): ReactNode {
@@ -71,14 +66,14 @@ function Item({ hitGroup, shown }: { readonly hitGroup: HitGroup; readonly shown
     openBranch(app, shown.document, name, { position })
   }
   return (
-    <div className={styles.words}>
+    <div className="stack">
       <h3>{words.t('seed', { seed: String(seed) })}</h3>
       <p>{recordSentence({ words, record, messageType: null, body, lost })}</p>
-      <p className={styles.note}>
+      <p className="muted">
         {words.t('moment', { n: position.ordinal + 1, count: records, s: words.seconds(position.at) })}
         {hitGroup.runs > 1 ? ` · ${words.t('others', { count: hitGroup.runs - 1 })}` : ''}
       </p>
-      <p className={styles.row}>
+      <p className="flex-wrap">
         <Button onClick={open} aria-label={words.t('openOf', { seed: String(seed) })}>
           {words.t('open')}
         </Button>
@@ -105,9 +100,9 @@ export function HitGroups(): ReactNode {
   const pictures = useThumbnails(shown.map(({ what }) => what))
   if (shown.length === 0) return null
   return (
-    <section aria-label={t('list')}>
-      <h3 className={styles.heading}>{t('list')}</h3>
-      <ul className={styles.list}>
+    <section className="stack" aria-label={t('list')}>
+      <h3>{t('list')}</h3>
+      <ul className="stack">
         {shown.map(({ hitGroup, what }) => (
           <li key={hitGroup.hit.seed} className={styles.card}>
             <Picture moment={pictures.get(what.hit)} />
@@ -116,7 +111,7 @@ export function HitGroups(): ReactNode {
         ))}
       </ul>
       {hitGroups.length > MAX_SHOWN ? (
-        <p className={styles.note}>{t('more', { count: hitGroups.length - MAX_SHOWN })}</p>
+        <p className="muted">{t('more', { count: hitGroups.length - MAX_SHOWN })}</p>
       ) : null}
     </section>
   )

@@ -86,8 +86,8 @@ export function SearchSpaceFields({ draft, choices, issue, badSeeds, change }: W
       </fieldset>
       <fieldset className={styles.part}>
         <legend>{t('parameters')}</legend>
-        {parameters.length === 0 ? <p className={styles.note}>{t('noParameters')}</p> : null}
-        <ul className={styles.parameters}>
+        {parameters.length === 0 ? <p className="muted">{t('noParameters')}</p> : null}
+        <ul className="stack">
           {parameters.map((parameter, n) => (
             <Row key={n} parameter={parameter} names={choices.parameters} change={(next) => setParameter(n, next)} />
           ))}

@@ -93,9 +93,9 @@ export function SweepConditionFields({
         error={issue && <FieldError text={expression} issue={issue} />}
         onChange={(own) => change({ kind: 'own', own })}
       />
-      <details className={styles.measures}>
+      <details className="secondary">
         <summary>{t('measures')}</summary>
-        <ul>
+        <ul className="bullets">
           {Object.values(MEASURE_SHAPES).map(({ about }) => (
             <li key={about} lang="en">
               <code>{about.slice(0, about.indexOf(':'))}</code>

@@ -10,7 +10,7 @@ import { useStore } from 'zustand'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
-import { Copy } from '../../share/dialog/Copy.tsx'
+import { CopyButton } from '../../../widgets/CopyButton.tsx'
 import {
   sweepFormChoices,
   sweepCommandLine,
@@ -21,7 +21,6 @@ import {
   defaultSweepDraft,
 } from './draft.ts'
 import { searchStore, hasNoErrors, fieldErrorsOf, startSearch, stopSearch } from './sweepSearch.ts'
-import styles from './sweep.module.css'
 import { HitGroups } from './HitGroups.tsx'
 import { SweepConditionFields } from './SweepConditionFields.tsx'
 import { SearchSpaceFields } from './SearchSpaceFields.tsx'
@@ -44,7 +43,7 @@ function Progress(): ReactNode {
   ]
   const none = !running && !stopped && hits === 0
   return (
-    <div className={styles.progress} ref={container}>
+    <div className="stack" ref={container}>
       <progress aria-label={t('progress')} max={total} value={tried} />
       <output aria-live={running ? 'off' : 'polite'}>
         {parts.join(' · ')}
@@ -59,12 +58,12 @@ function Command({ draft, base }: { readonly draft: SweepDraft; readonly base: s
   const { t } = useWords(SWEEP_TEXTS)
   const text = sweepCommandLine(draft, base)
   return (
-    <details className={styles.measures}>
+    <details className="secondary">
       <summary>{t('command')}</summary>
       <p>
         <code>{text}</code>
       </p>
-      <Copy text={text} label={t('copyCommand')} />
+      <CopyButton text={text} label={t('copyCommand')} />
     </details>
   )
 }
@@ -114,6 +113,7 @@ export function SweepDialog(): ReactNode {
   return (
     <DialogFrame title={t('title')} size="wide">
       <form
+        className="stack"
         onSubmit={(event) => {
           event.preventDefault()
           if (hasNoErrors(fieldErrors)) start()
@@ -121,7 +121,7 @@ export function SweepDialog(): ReactNode {
       >
         <SweepConditionFields {...form} issue={fieldErrors.find} />
         <SearchSpaceFields {...form} issue={fieldErrors.vary} badSeeds={fieldErrors.seeds} />
-        <p className={styles.row}>
+        <p className="flex-wrap">
           {/* Separate keys: a button that became a submit button during the click would submit the form. */}
           {running ? (
             <Button key="stop" variant="primary" onClick={stopSearch}>
@@ -132,12 +132,12 @@ export function SweepDialog(): ReactNode {
               {t('start')}
             </Button>
           )}
-          <span className={styles.note}>{t('workers', { count: poolSize(navigator.hardwareConcurrency) })}</span>
+          <span className="muted">{t('workers', { count: poolSize(navigator.hardwareConcurrency) })}</span>
         </p>
+        <Progress />
+        <HitGroups />
+        <Command draft={draft} base={session.base} />
       </form>
-      <Progress />
-      <HitGroups />
-      <Command draft={draft} base={session.base} />
     </DialogFrame>
   )
 }

@@ -7,7 +7,8 @@ import { useWords } from '../../../widgets/context.ts'
 import { Table } from '../../../widgets/Table.tsx'
 import styles from './why.module.css'
 
-function Funnel({ steps }: { readonly steps: readonly FunnelStep[] }): ReactNode {
+/** How many offers each of Marathon's checks has examined and declined. */
+export function Funnel({ steps }: { readonly steps: readonly FunnelStep[] }): ReactNode {
   const { t, number } = useWords(WHY_TEXTS)
   return (
     <Table
@@ -32,14 +33,14 @@ const MAX_ROWS = 60
 function List({ title, rows }: { readonly title: string; readonly rows: readonly string[] }): ReactNode {
   if (rows.length === 0) return null
   return (
-    <>
-      <h3 className={styles.sub}>{title}</h3>
-      <ul className={styles.list}>
+    <div className={styles.subject}>
+      <h3 className="subheading">{title}</h3>
+      <ul className="bullets">
         {[...new Set(rows)].map((row) => (
           <li key={row}>{row}</li>
         ))}
       </ul>
-    </>
+    </div>
   )
 }
 

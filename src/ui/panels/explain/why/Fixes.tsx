@@ -73,11 +73,11 @@ function FixList({ fixes, ...asked }: Baseline & { readonly fixes: readonly Fix[
   const { t } = useWords(WHY_TEXTS)
   if (fixes.length === 0) return null
   return (
-    <section className={styles.part} aria-label={t('fixes')}>
-      <h3 className={styles.sub}>
+    <section className="stack" aria-label={t('fixes')}>
+      <h3 className="subheading">
         {t('fixes')} <small>· {t('fixesNote')}</small>
       </h3>
-      <ul className={styles.fixes}>
+      <ul className="stack">
         {fixes.map((fix) => (
           <FixButton key={JSON.stringify(fix.change)} {...asked} fix={fix} />
         ))}
@@ -97,8 +97,7 @@ function SearchResultNote({
   const { t, number, gap } = useWords(WHY_TEXTS)
   const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway } = remedies
   const anywayMs = launchBeyondNext(remedies)
-  if (anywayMs !== null)
-    return <output className={styles.note}>{t('byItself', { s: number(anywayMs / 1000, 1) })}</output>
+  if (anywayMs !== null) return <output className="muted">{t('byItself', { s: number(anywayMs / 1000, 1) })}</output>
   if (launchesAnywayAtMs !== null) return null
   const none =
     failsAnyway === undefined || isFailing
@@ -108,7 +107,7 @@ function SearchResultNote({
     ...(fixes.length === 0 && changesTried > 0 ? [none] : []),
     ...(changesSkipped > 0 ? [t('skipped', { count: changesSkipped })] : []),
   ]
-  return notes.length === 0 ? null : <output className={styles.note}>{notes.join(gap)}</output>
+  return notes.length === 0 ? null : <output className="muted">{notes.join(gap)}</output>
 }
 
 /** Progress of the search, with a button that ends it. */
@@ -116,7 +115,7 @@ function Progress({ part, onStop }: { readonly part: Remedies | undefined; reado
   const { t } = useWords(WHY_TEXTS)
   const { changesTried = 0, changesPlanned = 0 } = part ?? {}
   return (
-    <p className={styles.note}>
+    <p className="muted">
       <output>
         {changesTried < changesPlanned
           ? t('searchingOn', { n: changesTried + 1, count: changesPlanned })
@@ -145,16 +144,16 @@ function Search({ subject, cursor, document, isOffered }: FixesProps): ReactNode
   const shown = (fixes: readonly Fix[]): readonly Fix[] => fixes.filter((fix) => !isOffered?.(fix))
   if (isStopped)
     return (
-      <>
+      <div className="stack">
         <FixList fixes={shown(stopped.fixes)} document={document} cursor={cursor} />
-        <output className={styles.note}>{t('stopped')}</output>
-      </>
+        <output className="muted">{t('stopped')}</output>
+      </div>
     )
-  if (asked.state === 'failed') return <output className={styles.note}>{t('failed', { why: asked.why })}</output>
+  if (asked.state === 'failed') return <output className="muted">{t('failed', { why: asked.why })}</output>
   const { why } = diagnose({ trace, scenario, ...cursor }, subject)
   const remedies = asked.state === 'answered' ? asked.answer : asked.part
   return (
-    <>
+    <div className="stack">
       {why !== null && remedies?.next !== undefined ? <NextChange next={remedies.next} atMs={cursor.at} /> : null}
       {remedies ? <FixList fixes={shown(remedies.fixes)} document={document} cursor={cursor} /> : null}
       {asked.state === 'answered' ? (
@@ -162,12 +161,12 @@ function Search({ subject, cursor, document, isOffered }: FixesProps): ReactNode
       ) : (
         <Progress part={remedies} onStop={() => setStopped({ key, text, fixes: remedies?.fixes ?? [] })} />
       )}
-    </>
+    </div>
   )
 }
 
 export function Fixes(props: FixesProps): ReactNode {
   const { t } = useWords(WHY_TEXTS)
   const isLessonChallenge = useOpenPanels(({ lesson, part }) => lesson?.parts[part]?.goal !== undefined)
-  return isLessonChallenge ? <p className={styles.note}>{t('fixesHidden')}</p> : <Search {...props} />
+  return isLessonChallenge ? <p className="muted">{t('fixesHidden')}</p> : <Search {...props} />
 }

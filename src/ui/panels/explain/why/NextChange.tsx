@@ -9,7 +9,6 @@ import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { Unbroken } from '../../../widgets/Unbroken.tsx'
-import styles from './why.module.css'
 
 /** `atMs`: the moment of the question. */
 export function NextChange({ next, atMs }: { readonly next: Next | null; readonly atMs: number }): ReactNode {
@@ -21,7 +20,7 @@ export function NextChange({ next, atMs }: { readonly next: Next | null; readonl
     waitUntil(app, atMs, toMs, branchNameFromFeatureText(words, FIXES_TEXTS, 'next.branch', { at: seconds(atMs) }))
   }
   return (
-    <div className={styles.next} data-next={next?.event ?? 'nothing'}>
+    <div className="stack" data-next={next?.event ?? 'nothing'}>
       <p>
         <Unbroken text={nextText(words, next)} />
       </p>

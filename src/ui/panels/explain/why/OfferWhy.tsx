@@ -78,8 +78,8 @@ function Agents({ why }: { readonly why: WhyAgent }): ReactNode {
   if (others.length === 0) return <p>{words.t('only')}</p>
   return (
     <>
-      <p className={styles.note}>{words.t('agentNote', { framework: frameworkName(framework) })}</p>
-      <ul className={styles.list}>
+      <p className="muted">{words.t('agentNote', { framework: frameworkName(framework) })}</p>
+      <ul className="bullets">
         {others.slice(0, MAX_OFFERS).map(({ agent, granted, reason }) => (
           <li key={agent}>
             <b>{agent}</b>
@@ -106,14 +106,14 @@ function Answer({ answer }: { readonly answer: QuestionMap['offer']['answer'] })
   const what = resourcesText(words, why.resources)
   const triggerText = words.maybe(`trigger.${trigger}`, {}, trigger)
   return (
-    <div className={styles.reasons}>
+    <div className="stack">
       <p>
         {words.t('granted', { run: String(run), trigger: triggerText, what, agent, framework, role })}{' '}
         {words.t(`stage${stage}`)}
       </p>
-      <h3 className={styles.sub}>{words.t('whyFramework', { framework })}</h3>
+      <h3 className="subheading">{words.t('whyFramework', { framework })}</h3>
       <Order why={why} />
-      <h3 className={styles.sub}>{words.t('whyAgent', { agent })}</h3>
+      <h3 className="subheading">{words.t('whyAgent', { agent })}</h3>
       <Agents why={whyAgent} />
     </div>
   )
@@ -127,8 +127,8 @@ function OfferExplanation({ offer }: { readonly offer: string }): ReactNode {
     return { text: printScenario(currentBranch(session).document), at: Math.floor(session.cursor.at) }
   })
   const asked = useWorkerAnswer({ kind: 'offer', ...snapshot, offer })
-  if (asked.state === 'asking') return <output className={styles.note}>{t('asking')}</output>
-  if (asked.state === 'failed') return <output className={styles.note}>{t('failed', { why: asked.why })}</output>
+  if (asked.state === 'asking') return <output className="muted">{t('asking')}</output>
+  if (asked.state === 'failed') return <output className="muted">{t('failed', { why: asked.why })}</output>
   return <Answer answer={asked.answer} />
 }
 

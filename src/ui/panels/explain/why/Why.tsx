@@ -14,7 +14,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { hostWarningsAt } from '#model/warnings/hosts.ts'
 import { currentBranch, type Cursor, type Session } from '#store/session/session.ts'
 import { type ReactNode, useState } from 'react'
-import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
+import { useApp, useGrowingBranch, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { useThrottledCursor } from '../../../widgets/moment.ts'
 import { frameworkName } from '../../../widgets/names.ts'
@@ -33,10 +33,8 @@ import styles from './why.module.css'
  * available moment.
  */
 function useAskedMoment(): TraceMoment {
-  const { store } = useApp()
   const live = useThrottledCursor()
-  useBranch((branch) => branch.revision)
-  const { trace, scenario } = currentBranch(store.getState())
+  const { trace, scenario } = useGrowingBranch()
   const [pinned, setPinned] = useState<Cursor | null>(null)
   if (pinned === null && live.ordinal >= 0 && live.ordinal < trace.count) setPinned(live)
   const { ordinal, at } = pinned ?? live
@@ -63,12 +61,12 @@ function WaitSummary({ explanation, subject, framework }: Choice & { readonly ex
       <p className={styles.first}>{words.t('isWell', { name, ...counts })}</p>
     )
   return (
-    <div aria-live="polite">
+    <div className="stack" aria-live="polite">
       <h3 className={styles.head}>{words.t(isFailing ? 'failing' : 'waits', { name })}</h3>
       <p className={styles.first}>{whyText(words, explanation.why, facts, framework)}</p>
       {obstacles === null ? null : <p className={styles.first}>{obstacles}</p>}
       {explanation.since === null ? null : (
-        <p className={styles.note}>
+        <p className="muted">
           {words.t(`since${unready === 0 ? '' : 'Unready'}${old === 0 ? '' : 'Old'}`, {
             s: words.number(explanation.since / 1000, 1),
             ...counts,
@@ -115,7 +113,7 @@ function SubjectDetails({ choice, moment }: { readonly choice: Choice; readonly 
   return (
     <>
       <div className={styles.about}>
-        <div>
+        <div className="stack">
           <WaitSummary explanation={explanation} {...choice} />
           <Failures explanation={explanation} />
           {hostWarningsAt(moment.scenario, owner.app ?? '', moment.at).map((one, k) => (

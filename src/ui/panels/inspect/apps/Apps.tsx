@@ -6,8 +6,9 @@ import { appsAt } from '#derive/trace/seriesIndex.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { rejectedSubmissionFacts } from '#derive/why/rejectedSubmission.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
+import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
-import { useWords } from '../../../widgets/context.ts'
+import { useSession, useWords } from '../../../widgets/context.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import { AppRow, type AppRowProps } from './AppRow.tsx'
 import styles from './apps.module.css'
@@ -54,6 +55,9 @@ export function Apps({ only }: { readonly only?: string | undefined }): ReactNod
   const now = useShownMoment()
   const hasApps = now.scenario.frameworks.some(({ kind }) => kind === 'marathon')
   const rows = rowsAt(words, now)
+  // A fix replays its branch from an earlier time, at which the user's app may not exist yet.
+  const isReplayingBranch = useSession((session) => session.playing && currentBranch(session).parent !== null)
+  const isAppOnItsWay = now.ordinal >= 0 && rows.length === 0 && hasPendingSubmit(now)
   const single = rows.find(({ row }) => row.point.id === only)
   return (
     <section className={styles.apps} data-single={single && ''} aria-label={t('apps.title')}>
@@ -65,8 +69,8 @@ export function Apps({ only }: { readonly only?: string | undefined }): ReactNod
           ))}
         </ul>
       )}
-      {hasApps && rows.length === 0 ? (
-        <p className={styles.empty}>{t(now.ordinal >= 0 && hasPendingSubmit(now) ? 'onWay' : 'apps.none')}</p>
+      {hasApps && rows.length === 0 && (isAppOnItsWay || !isReplayingBranch) ? (
+        <p className={styles.empty}>{t(isAppOnItsWay ? 'onWay' : 'apps.none')}</p>
       ) : null}
       {single ? null : <Frameworks moment={now} />}
       {hasApps ? null : <p className={styles.empty}>{t('apps.noTasks')}</p>}

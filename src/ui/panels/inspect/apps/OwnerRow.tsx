@@ -33,7 +33,7 @@ export function BreakableName({ text }: { readonly text: string }): ReactNode {
   return splitAfterSlashes(text).map((part, i) => (
     <Fragment key={`${i} ${part}`}>
       {i === 0 ? null : <wbr />}
-      <span className={part.length > MAX_LETTERS ? styles.longPart : styles.part}>{part}</span>
+      <span className={part.length > MAX_LETTERS ? undefined : styles.part}>{part}</span>
     </Fragment>
   ))
 }

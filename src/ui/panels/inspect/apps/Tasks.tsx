@@ -46,10 +46,10 @@ function TaskRow({ id, agent, condition, keptMb, framework }: AppTask & { readon
     <li className={styles.task}>
       <span className={styles.taskText}>
         <TaskName id={id} />
-        <span className={styles.taskState}>
+        <span className="muted">
           {state}
           {agent ? ` · ${agent}` : ''}
-          {keptMb === undefined ? null : <span className={styles.kept}>{t('apps.keeps', { mb: keptMb })}</span>}
+          {keptMb === undefined ? null : <span className="flex-row">{t('apps.keeps', { mb: keptMb })}</span>}
         </span>
       </span>
       {agent === null ? null : (

@@ -24,7 +24,7 @@ function AddButtons(): ReactNode {
     </Button>
   )
   return (
-    <div className={styles.actions}>
+    <div className="flex-wrap">
       <Button onClick={agent.run}>
         <Icon name="plus" small />
         {agent.label}

@@ -66,7 +66,7 @@ function AgentActions({ moment, agent }: { readonly moment: TraceMoment; readonl
     { do: 'healLink', between },
   ] as const
   return (
-    <div className={styles.actions}>
+    <div className="flex-wrap">
       {drafts
         .filter((draft) => noEffectReason(draft, status) === null)
         .map((draft) => (
@@ -138,7 +138,7 @@ function TaskActions({ launch: { id: task, owner, states } }: { readonly launch:
   const isRunning = states.at(-1) === 'TASK_RUNNING'
   const items = taskMenuEntries(app, words, { id: task, framework, isRunning })
   return (
-    <div className={styles.actions}>
+    <div className="flex-wrap">
       {isActionSupportedBy('killTask', kind) ? (
         <Action draft={{ do: 'killTask', framework, task }}>{words.t('do.killTask')}</Action>
       ) : null}
@@ -179,7 +179,7 @@ function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly l
           <p>{facts.filter(Boolean).join(' · ')}</p>
           <div className={styles.machine}>
             <States launch={launch} />
-            <Button variant="bare" onClick={() => openMachine(`master/task:${task}`)}>
+            <Button variant="link" onClick={() => openMachine(`master/task:${task}`)}>
               {t('beside.machine')}
               <Icon name="right" small />
             </Button>

@@ -41,7 +41,7 @@ const GAP = 1.5
 const ROUNDING_ERROR = 0.0005
 
 /** Returns the rectangle of the part of a bar that starts at the amount `from`. */
-export function barSegment({ scale, y, height }: Bar, from: number, amount: number): Rect {
+export function barSegment({ scale, y, height }: Omit<Bar, 'key' | 'measure'>, from: number, amount: number): Rect {
   const width = scale(from + amount) - scale(from)
   return { x: scale(from), y, width: Math.max(1, width - (width > MIN_BLOCK_PX ? GAP : 0)), height }
 }

@@ -51,7 +51,7 @@ export function BoxButton({ state, rect, naming, narrow, selected, onChoose }: B
       >
         <span className={styles.name}>
           <b>{boxName(naming, state)}</b>
-          {detail === '' || (narrow && box.role === 'executor') ? null : <span>{detail}</span>}
+          {detail === '' || (narrow && box.role === 'executor') ? null : <span className="secondary">{detail}</span>}
         </span>
         {text === '' ? null : (
           <span key={text} className={styles.pill}>
@@ -59,8 +59,8 @@ export function BoxButton({ state, rect, naming, narrow, selected, onChoose }: B
           </span>
         )}
         {cpus ? <Meter used={cpus.used} total={cpus.total} /> : null}
-        {offers > 0 ? <span className={styles.badge}>{t('concept.offers', { count: offers })}</span> : null}
-        {waiting > 0 ? <span className={styles.badge}>{t('concept.waiting', { count: waiting })}</span> : null}
+        {offers > 0 ? <span className="muted">{t('concept.offers', { count: offers })}</span> : null}
+        {waiting > 0 ? <span className="muted">{t('concept.waiting', { count: waiting })}</span> : null}
       </button>
     </li>
   )

@@ -11,7 +11,6 @@ import { select, type Selection } from 'd3'
 import { textMeasurer } from '../../../widgets/textWidth.ts'
 import styles from './concept.module.css'
 import { crossAt, headPath, isFilled } from './heads.ts'
-import tones from './tones.module.css'
 
 export interface Picture {
   readonly layout: ConceptLayout
@@ -57,7 +56,8 @@ function drawChips(parent: HTMLElement, drawn: readonly PlacedFlight[], picture:
     .selectAll<HTMLButtonElement, PlacedLabel>('button')
     .data(chips, ({ key }) => key)
     .join((enter) => enter.append('button').attr('type', 'button'))
-    .attr('class', ({ messageType }) => `${styles.chip} ${tones[messageType.kind]}`)
+    .attr('class', styles.chip)
+    .style('--kind', ({ messageType }) => `var(--kind-${messageType.kind})`)
     .attr('data-phase', ({ phase }) => phase)
     .attr('data-age', ({ age }) => age)
     .attr('data-sent', ({ sent }) => sent)
@@ -104,7 +104,9 @@ function drawFlights(group: Group, drawn: readonly PlacedFlight[], selected: num
     .selectAll<SVGGElement, PlacedFlight>('g')
     .data(drawn, ({ flight }) => flight.sent)
     .join('g')
-    .attr('class', ({ flight }) => `${styles.flight} ${tones[flight.messageType.kind]}`)
+    .attr('class', styles.flight)
+    .style('--kind', ({ flight }) => `var(--kind-${flight.messageType.kind})`)
+    .attr('data-kind', ({ flight }) => flight.messageType.kind)
     .attr('data-age', ({ flight }) => flight.age)
     .attr('data-phase', ({ flight }) => flight.phase)
     .selectAll('path')

@@ -82,12 +82,8 @@ export function Decisions(props: DecisionsProps): ReactNode {
   const { t } = useWords()
   const isOpen = useStore(decisionsShownStore)
   return (
-    <details
-      className={styles.detail}
-      open={isOpen}
-      onToggle={({ currentTarget }) => decisionsShownStore.setState(currentTarget.open)}
-    >
-      <summary>{t('command.allocation')}</summary>
+    <details open={isOpen} onToggle={({ currentTarget }) => decisionsShownStore.setState(currentTarget.open)}>
+      <summary className="secondary">{t('command.allocation')}</summary>
       {isOpen ? <Run {...props} /> : null}
     </details>
   )

@@ -59,7 +59,7 @@ export function FrameworkControls(): ReactNode {
     <div className={styles.controls}>
       <div>{listed.map((one) => stepper(one, 'weight'))}</div>
       <details>
-        <summary>{t(hasTasks ? 'set.quotaAndTasks' : 'set.quota')}</summary>
+        <summary className="muted">{t(hasTasks ? 'set.quotaAndTasks' : 'set.quota')}</summary>
         {listed
           .filter(({ values }) => FOLDED_SETTINGS.some((setting) => values[setting] !== undefined))
           .map((one) => (
@@ -70,7 +70,7 @@ export function FrameworkControls(): ReactNode {
           ))}
         <p>
           {hasTasks ? t('set.replays') : null}{' '}
-          <Button variant="bare" onClick={() => openDialog(app.panels, 'operate', 'setQuota')}>
+          <Button variant="link" onClick={() => openDialog(app.panels, 'operate', 'setQuota')}>
             {t('set.others')}
           </Button>
         </p>

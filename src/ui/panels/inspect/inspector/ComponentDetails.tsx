@@ -24,10 +24,9 @@ export function ComponentDetails({ id, ordinal }: { readonly id: string; readonl
   const now = index.at(id, ordinal)
   const since = now ? (trace.at[now.ordinal] as number) : 0
   return (
-    <>
+    <div className={styles.inspector}>
       <header className={styles.head}>
-        <h2 className={styles.title}>{componentName(words, id)}</h2>
-        <span className={styles.space} />
+        <h2>{componentName(words, id)}</h2>
         <IconButton icon="cross" label={t('inspector.unselect')} onClick={() => intents.select(null)} />
       </header>
       <section className={styles.section}>
@@ -41,6 +40,6 @@ export function ComponentDetails({ id, ordinal }: { readonly id: string; readonl
       </section>
       <States states={index.childMachineStates(id, ordinal, MAX_MACHINES)} title={t('inspector.tracks')} />
       <States states={index.history(id, ordinal, MAX_HISTORY)} title={t('inspector.history')} />
-    </>
+    </div>
   )
 }

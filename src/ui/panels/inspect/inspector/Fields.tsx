@@ -2,9 +2,8 @@
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import type { TraceRecord } from '#model/trace/records.ts'
 import { Fragment, type ReactNode } from 'react'
-import { Button } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
-import { useCopy } from '../../../widgets/useCopy.ts'
+import { CopyButton } from '../../../widgets/CopyButton.tsx'
 import styles from './inspector.module.css'
 
 const MAX_FIELDS = 24
@@ -74,7 +73,7 @@ export function Fields({ body }: { readonly body: unknown }): ReactNode {
   if (fields.length === 0) return null
   return (
     <section className={styles.section}>
-      <h3 className={styles.sub}>{t('inspector.fields')}</h3>
+      <h3 className="subheading">{t('inspector.fields')}</h3>
       <dl className={styles.fields}>
         {fields.map(([name, value]) => (
           <div key={name}>
@@ -91,17 +90,11 @@ export function Fields({ body }: { readonly body: unknown }): ReactNode {
 
 export function Json({ record }: { readonly record: TraceRecord }): ReactNode {
   const { t } = useWords(INSPECTOR_TEXTS)
-  const [copied, copy] = useCopy<number>()
   const text = JSON.stringify(record, null, 2)
   return (
     <section className={styles.section}>
-      <h3 className={styles.sub}>
-        JSON
-        <span className={styles.space} />
-        <Button variant="bare" className={styles.copy} onClick={() => copy(record.i, JSON.stringify(record))}>
-          {copied === record.i ? t('inspector.copied') : t('inspector.copy')}
-        </Button>
-      </h3>
+      <h3 className="subheading">JSON</h3>
+      <CopyButton variant="link" label={t('inspector.copy')} text={JSON.stringify(record)} />
       <pre className={styles.json}>{text.length > MAX_JSON_CHARS ? `${text.slice(0, MAX_JSON_CHARS)}…` : text}</pre>
     </section>
   )

@@ -1,12 +1,12 @@
 /** Details of the selected record, or of the row at the cursor: sentence, states, fields, cause, source, JSON. */
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
-import { currentBranch } from '#store/session/session.ts'
+import { LAB_TEXTS } from '#content/locales/features/lab.ts'
+import { togglePanel } from '#store/session/sidePanels.ts'
 import type { ReactNode } from 'react'
 import { CommandButton, IconButton } from '../../../widgets/Button.tsx'
-import { useApp, useSession, useWords } from '../../../widgets/context.ts'
+import { useApp, useGrowingBranch, useSession, useWords } from '../../../widgets/context.ts'
 import { useThrottledCursor } from '../../../widgets/moment.ts'
 import { componentName } from '../../../widgets/names.ts'
-import { CloseButton, type Closing } from '../../../widgets/CloseButton.tsx'
 import { ComponentDetails } from './ComponentDetails.tsx'
 import { Fields, Json } from './Fields.tsx'
 import { inspectRecord, type InspectedRecord, type RecordWithType } from './inspected.ts'
@@ -15,28 +15,6 @@ import { ReasonOf } from './Reason.tsx'
 import { Receipt } from './Receipt.tsx'
 import { recordSentence, recordTitle } from '../../../wording/sentence.ts'
 import { States } from './States.tsx'
-
-function Head({ inspected, closes }: { readonly inspected: InspectedRecord } & Closing): ReactNode {
-  const words = useWords(INSPECTOR_TEXTS)
-  const { intents } = useApp()
-  const { t } = words
-  return (
-    <header className={styles.head}>
-      <h2 className={styles.title}>{recordTitle({ words, ...inspected })}</h2>
-      <span className={styles.number}>#{inspected.record.i + 1}</span>
-      <span className={styles.space} />
-      {inspected.isSelected ? (
-        <>
-          <CommandButton id="cause" icon="left" />
-          <CommandButton id="effect" icon="right" />
-          <IconButton icon="cross" label={t('inspector.unselect')} onClick={() => intents.select(null)} />
-        </>
-      ) : closes ? (
-        <CloseButton panel="inspector" />
-      ) : null}
-    </header>
-  )
-}
 
 function Meta({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
@@ -57,7 +35,7 @@ function Meta({ inspected }: { readonly inspected: InspectedRecord }): ReactNode
         </b>
       )}
       {inspected.isSelected ? (
-        <CommandButton id="deliver" variant="bare">
+        <CommandButton id="deliver" variant="link">
           {t('act.deliver')}
         </CommandButton>
       ) : null}
@@ -86,7 +64,7 @@ function Related({
   }
   return (
     <section className={styles.section}>
-      <h3 className={styles.sub}>{title}</h3>
+      <h3 className="subheading">{title}</h3>
       {records.map((one) => (
         <button
           key={one.record.i}
@@ -102,12 +80,11 @@ function Related({
   )
 }
 
-function RecordDetails({ inspected, closes }: { readonly inspected: InspectedRecord } & Closing): ReactNode {
+function RecordDetails({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const shown = inspected.record.i
   return (
     <>
-      <Head inspected={inspected} closes={closes} />
       <section className={styles.section}>
         <Meta inspected={inspected} />
         <p className={styles.sentence}>{recordSentence({ words, ...inspected })}</p>
@@ -131,31 +108,33 @@ function bodyOf({ record }: InspectedRecord): unknown {
   return rest
 }
 
-export function Inspector({ closes = false }: Closing): ReactNode {
-  const { store } = useApp()
-  const words = useWords()
-  const { t } = useWords(INSPECTOR_TEXTS)
-  const moment = useThrottledCursor()
+/** `closes`: whether the panel has a close button. As a tab of a phone's sheet it has none. */
+export function Inspector({ closes = false }: { readonly closes?: boolean }): ReactNode {
+  const app = useApp()
+  const words = useWords(INSPECTOR_TEXTS)
+  const { t } = words
+  const closeLabel = useWords(LAB_TEXTS).t('close', { name: t('command.inspector') })
+  const ordinal = Math.min(useThrottledCursor().ordinal, useGrowingBranch().trace.count - 1)
   const selection = useSession((session) => session.selection)
-  useSession((session) => currentBranch(session).revision)
   useSession((session) => session.view)
-  const session = store.getState()
-  const ordinal = Math.min(moment.ordinal, currentBranch(session).trace.count - 1)
-  const inspected = selection?.kind === 'component' ? null : inspectRecord(session, words, ordinal)
+  if (selection?.kind === 'component') return <ComponentDetails id={selection.id} ordinal={ordinal} />
+  const inspected = inspectRecord(app.store.getState(), words, ordinal)
   return (
     <div className={styles.inspector}>
-      {selection?.kind === 'component' ? <ComponentDetails id={selection.id} ordinal={ordinal} /> : null}
-      {inspected ? <RecordDetails inspected={inspected} closes={closes} /> : null}
-      {!inspected && selection?.kind !== 'component' ? (
-        <section className={styles.section}>
-          <div className={styles.sub}>
-            <h2 className={styles.title}>{t('inspector.title')}</h2>
-            <span className={styles.space} />
-            {closes ? <CloseButton panel="inspector" /> : null}
-          </div>
-          <p className={styles.sentence}>{t('inspector.empty')}</p>
-        </section>
-      ) : null}
+      <header className={styles.head}>
+        <h2>{inspected ? recordTitle({ words, ...inspected }) : t('inspector.title')}</h2>
+        {inspected ? <small>#{inspected.record.i + 1}</small> : null}
+        {inspected?.isSelected ? (
+          <>
+            <CommandButton id="cause" icon="left" />
+            <CommandButton id="effect" icon="right" />
+            <IconButton icon="cross" label={t('inspector.unselect')} onClick={() => app.intents.select(null)} />
+          </>
+        ) : (
+          closes && <IconButton icon="cross" label={closeLabel} onClick={() => togglePanel(app, 'inspector')} />
+        )}
+      </header>
+      {inspected ? <RecordDetails inspected={inspected} /> : <p className={styles.section}>{t('inspector.empty')}</p>}
     </div>
   )
 }

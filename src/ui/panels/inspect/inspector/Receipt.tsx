@@ -17,19 +17,16 @@ export function Receipt({ receipt }: { readonly receipt: ReceiptOf }): ReactNode
   const { source, simplified } = receipt
   const { file, place, url } = sourceOf(source)
   return (
-    <section className={styles.receipt} aria-label={t('receipt.title')}>
-      <Icon name="file" />
-      <div>
-        <a href={url} target="_blank" rel="noreferrer">
-          {place}
-        </a>
-        <small>{file}</small>
-        {simplified ? <p>{maybe(KEYS.get(simplified) ?? '', {}, simplified)}</p> : null}
-      </div>
-      <span className={styles.badge} data-simplified={simplified !== undefined || undefined}>
-        {simplified === undefined ? <Icon name="check" small /> : null}
+    <section className={styles.section} aria-label={t('receipt.title')}>
+      <a className={styles.name} href={url} target="_blank" rel="noreferrer">
+        <code>{place}</code>
+      </a>
+      <small>{file}</small>
+      <p className="flex-row subheading">
+        <Icon name={simplified === undefined ? 'check' : 'info'} small />
         {t(simplified === undefined ? 'receipt.exact' : 'receipt.simplified')}
-      </span>
+      </p>
+      {simplified ? <p className="muted">{maybe(KEYS.get(simplified) ?? '', {}, simplified)}</p> : null}
     </section>
   )
 }

@@ -14,14 +14,14 @@ export function States({ states, title }: { readonly states: readonly StateAt[];
   if (states.length === 0) return null
   return (
     <section className={styles.section}>
-      <h3 className={styles.sub}>{title ?? t('inspector.machines')}</h3>
-      <ul className={styles.states}>
+      <h3 className="subheading">{title ?? t('inspector.machines')}</h3>
+      <ul className="stack">
         {states.map((state) => (
           <li key={`${state.of} ${state.ordinal}`}>
             <button type="button" className={styles.link} onClick={() => openMachine(state.of, state.ordinal)}>
               {machineName(words, state.of)}
             </button>
-            <span className={styles.change}>
+            <span className="flex-wrap muted">
               {state.before === '' ? null : (
                 <>
                   <span className={styles.was}>{stateText(words, state.before)}</span>
@@ -29,8 +29,8 @@ export function States({ states, title }: { readonly states: readonly StateAt[];
                 </>
               )}
               <span className={styles.is}>{state.state === '' ? t('state.gone') : stateText(words, state.state)}</span>
+              <small title={t('inspector.event')}>{state.event}</small>
             </span>
-            <small title={t('inspector.event')}>{state.event}</small>
           </li>
         ))}
       </ul>

@@ -12,7 +12,6 @@ import { stateText } from '../../../widgets/names.ts'
 import { useSize } from '../../../widgets/useSize.ts'
 import { BETWEEN_STATES, chartTexts, eventText } from './chartTexts.ts'
 import styles from './machine.module.css'
-import { TravellingDot } from './TravellingDot.tsx'
 
 interface PictureProps {
   readonly chart: Chart
@@ -125,7 +124,9 @@ function Arrows({
           markerEnd={`url(#${marker}${line.role})`}
         />
       ))}
-      {lastLine && last ? <TravellingDot path={pathOf(lastLine)} ordinal={last.ordinal} /> : null}
+      {lastLine && last ? (
+        <circle key={last.ordinal} className={styles.dot} r={6} style={{ offsetPath: `path('${pathOf(lastLine)}')` }} />
+      ) : null}
     </svg>
   )
 }

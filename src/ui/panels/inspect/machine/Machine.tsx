@@ -8,10 +8,10 @@ import { componentsOf } from '#derive/trace/components.ts'
 import { stateIndex } from '#derive/trace/stateIndex.ts'
 import type { Chart } from '#model/chart.ts'
 import { ownerOf } from '#model/roles.ts'
-import { copyText } from '#store/session/clipboard.ts'
 import { machineChoice } from '#store/session/machineChoice.ts'
 import { type ReactNode, useLayoutEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
+import { CopyButton } from '../../../widgets/CopyButton.tsx'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { componentName } from '../../../widgets/names.ts'
@@ -58,24 +58,6 @@ function Picker({ of, ordinal }: ShownMachine): ReactNode {
       <b className={styles.whose}>
         {owner === null ? t('machine.ownView') : t('machine.viewOf', { owner: componentName(words, owner) })}
       </b>
-    </>
-  )
-}
-
-/** Copies a chart as the JSON that XState's `createMachine` takes. */
-function CopyButton({ chart }: { readonly chart: Chart }): ReactNode {
-  const { t } = useWords(MACHINE_TEXTS)
-  const [result, setResult] = useState<{ readonly kind: string; readonly isCopied: boolean } | null>(null)
-  const copy = async (): Promise<void> =>
-    setResult({ kind: chart.kind, isCopied: await copyText(JSON.stringify(xstateConfig(chart.picture), null, 2)) })
-  return (
-    <>
-      <Button variant="bare" onClick={() => void copy()} onBlur={() => setResult(null)}>
-        {t('machine.copy')}
-      </Button>
-      <output className={styles.copied}>
-        {result?.kind === chart.kind ? t(result.isCopied ? 'machine.copied' : 'machine.notCopied') : ''}
-      </output>
     </>
   )
 }
@@ -147,7 +129,12 @@ export function Machine(): ReactNode {
           <Button variant="bare" aria-pressed={isTable} onClick={() => setTable(!isTable)}>
             {t('machine.all', { count: Object.keys(chart.next).length })}
           </Button>
-          <CopyButton chart={chart} />
+          <CopyButton
+            variant="bare"
+            label={t('machine.copy')}
+            data-tip={t('machine.copyTip')}
+            text={() => JSON.stringify(xstateConfig(chart.picture), null, 2)}
+          />
         </div>
       ) : null}
     </div>

@@ -12,10 +12,9 @@ import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
 import type { Highlight } from '#store/session/highlight.ts'
 import { type MachineChoice, machineChoice } from '#store/session/machineChoice.ts'
 import { addedAgents } from '#store/session/scenarioFacts.ts'
-import { currentBranch } from '#store/session/session.ts'
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
-import { useApp, useBranch, useSession } from '../../../widgets/context.ts'
+import { useApp, useGrowingBranch, useSession } from '../../../widgets/context.ts'
 import { useThrottledCursor } from '../../../widgets/moment.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 
@@ -83,13 +82,11 @@ function useInitialMachine(trace: TraceStore, ordinal: number): string {
 }
 
 export function useShownMachine(): ShownMachine {
-  const { store } = useApp()
   const moment = useThrottledCursor()
   const { id: choice, pinned } = useChoice()
   const highlight = useHighlight()
   const selection = useSession((session) => session.selection)
-  useBranch((branch) => branch.revision)
-  const { trace, scenario } = currentBranch(store.getState())
+  const { trace, scenario } = useGrowingBranch()
   // The cursor stops at the arrival of a message; the chart shows what that arrival does.
   const ordinal = endOfEvent(trace, Math.min(moment.ordinal, trace.count - 1))
   const openedWith = useInitialMachine(trace, ordinal)

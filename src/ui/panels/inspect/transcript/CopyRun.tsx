@@ -7,10 +7,9 @@ import { markdownTable, type Transcript } from '#derive/panels/transcript.ts'
 import type { Words } from '#content/locales/words.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
-import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { sequenceText } from '../../../wording/sequenceText.ts'
-import { useCopy } from '../../../widgets/useCopy.ts'
+import { CopyButton } from '../../../widgets/CopyButton.tsx'
 import { COLUMNS, cellsOf } from './cells.ts'
 import styles from './transcript.module.css'
 
@@ -46,20 +45,17 @@ export function CopyRun({ table }: { readonly table: Transcript }): ReactNode {
   const { store } = useApp()
   const words = useWords(INSPECTOR_TEXTS)
   const { t } = words
-  const [copied, copy] = useCopy<Format>()
   return (
     <p className={styles.copy}>
       <span>{t('transcript.count', { count: table.length })}</span>
       {FORMATS.map((format) => (
-        <Button
+        <CopyButton
           key={format}
           variant="bare"
-          onClick={() => copy(format, textOf(format, words, store.getState(), table))}
-        >
-          {copied === format ? t('transcript.copied') : t(`transcript.copy.${format}`)}
-        </Button>
+          label={t(`transcript.copy.${format}`)}
+          text={() => textOf(format, words, store.getState(), table)}
+        />
       ))}
-      <output className="unseen">{copied === null ? '' : t('transcript.copied')}</output>
     </p>
   )
 }

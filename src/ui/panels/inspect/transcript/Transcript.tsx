@@ -10,9 +10,8 @@ import {
   type Transcript as Table,
 } from '#derive/panels/transcript.ts'
 import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
-import { currentBranch } from '#store/session/session.ts'
 import { type KeyboardEvent, type ReactNode, type RefObject, useCallback, useEffect, useRef, useState } from 'react'
-import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
+import { useApp, useGrowingBranch, useSession, useWords } from '../../../widgets/context.ts'
 import { useThrottledCursor } from '../../../widgets/moment.ts'
 import { useSize } from '../../../widgets/useSize.ts'
 import { CopyRun } from './CopyRun.tsx'
@@ -38,14 +37,11 @@ function useScrolledTo(list: RefObject<HTMLDivElement | null>, activeRow: number
 
 /** Indices of the selected row and of the cursor's row; -1 if there is none. */
 function useRows(): { readonly table: Table; readonly selected: number; readonly now: number } {
-  const { store } = useApp()
   const moment = useThrottledCursor()
-  useBranch((branch) => branch.revision)
-  useSession((session) => session.view)
+  const { trace, scenario } = useGrowingBranch()
+  const view = useSession((session) => session.view)
   const selection = useSession((session) => session.selection)
-  const session = store.getState()
-  const { trace, scenario } = currentBranch(session)
-  const table = transcriptOf(trace, scenario, session.view)
+  const table = transcriptOf(trace, scenario, view)
   const chosen = selection?.kind === 'record' && selection.ordinal < trace.count ? selection.ordinal : -1
   return {
     table,

@@ -19,7 +19,6 @@ import { useResolved } from '../../../widgets/useResolved.ts'
 import { saveBlob, saveText } from '../../share/dialog/files.ts'
 import { Link } from '../../share/dialog/Link.tsx'
 import { Privacy, useSharing } from '../../share/dialog/Privacy.tsx'
-import styles from '../../share/dialog/share.module.css'
 import { sheetPicture } from '../../share/handout/sheetPicture.ts'
 import { usePictures } from '../../share/handout/usePictures.tsx'
 import { lessonFileName, saveLessonFile } from './lessonFiles.ts'
@@ -70,6 +69,7 @@ function Shared({ lesson }: { readonly lesson: Lesson }): ReactNode {
   )
   return (
     <DialogFrame
+      isStack
       title={t('share.title')}
       actions={
         <>
@@ -90,9 +90,9 @@ function Shared({ lesson }: { readonly lesson: Lesson }): ReactNode {
       {lesson.parts.some(({ notes }) => notes) ? (
         <CheckField label={t('share.notes')} checked={hasNotes} onChange={setHasNotes} />
       ) : null}
-      {lesson.parts.some(({ picture }) => picture) ? <p className={styles.note}>{t('share.pictures')}</p> : null}
+      {lesson.parts.some(({ picture }) => picture) ? <p className="muted">{t('share.pictures')}</p> : null}
       {sharing.redacted.some(({ replaced }) => replaced.length > 0) ? <p>{t('share.fileWarning')}</p> : null}
-      <p className={styles.files}>
+      <p className="flex-wrap">
         {pictureButton('png')}
         {pictureButton('svg')}
       </p>

@@ -27,8 +27,8 @@ export function Markers(): ReactNode {
   )
   return (
     <DialogFrame title={t('marker.title')} actions={actions}>
-      {markers.length === 0 ? <p className={styles.none}>{t('marker.none')}</p> : null}
-      <ol className={styles.list} aria-label={t('marker.title')}>
+      {markers.length === 0 ? <p className="secondary">{t('marker.none')}</p> : null}
+      <ol className="stack" aria-label={t('marker.title')}>
         {markers.map((marker, n) => (
           <Row key={marker.ordinal} marker={marker} n={n} />
         ))}
@@ -51,7 +51,7 @@ function Row({ marker, n }: { readonly marker: Marker; readonly n: number }): Re
   }
   return (
     <li className={styles.row}>
-      <Button className={styles.go} aria-label={t('marker.go', { name, s })} onClick={go}>
+      <Button aria-label={t('marker.go', { name, s })} onClick={go}>
         {t('time.s', { s })}
       </Button>
       <TextField

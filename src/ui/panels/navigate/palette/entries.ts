@@ -40,9 +40,9 @@ export function commandEntries(app: App, { t }: Words): readonly Entry[] {
 
 /** The enabled entries of a menu, including those of its submenus. */
 function flattenMenu(items: readonly MenuAction[], place: string): readonly Entry[] {
-  return items.flatMap(({ label, refused, inner, run }) => {
-    if (inner) return flattenMenu(itemsOf(inner()), `${place} › ${label.replace(/…$/, '')}`)
-    return refused ? [] : [{ label, place, run }]
+  return items.flatMap(({ label, disabledReason, submenu, run }) => {
+    if (submenu) return flattenMenu(itemsOf(submenu()), `${place} › ${label.replace(/…$/, '')}`)
+    return disabledReason || !run ? [] : [{ label, place, run }]
   })
 }
 

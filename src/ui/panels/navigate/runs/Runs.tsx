@@ -4,7 +4,7 @@ import { openStoredWorkspace } from '#store/links/opening.ts'
 import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useEffect, useState } from 'react'
-import { Button, IconButton } from '../../../widgets/Button.tsx'
+import { IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { runNote, runTitle } from './runText.ts'
@@ -35,10 +35,10 @@ function Row({ run, forget }: { readonly run: WorkspaceSummary; readonly forget:
   }
   return (
     <li className={styles.row}>
-      <Button variant="bare" className={styles.open} onClick={open}>
+      <button type="button" className={styles.open} onClick={open}>
         <span>{name}</span>
         <small>{runNote(words, run, isOpen)}</small>
-      </Button>
+      </button>
       {isOpen ? null : (
         <IconButton icon="trash" label={words.t('runs.delete', { name })} onClick={() => forget(run.id)} />
       )}
@@ -51,8 +51,8 @@ export function Runs(): ReactNode {
   const [runs, forget] = useRuns()
   return (
     <DialogFrame title={t('command.runs')}>
-      <p className={styles.note}>{t(runs?.length === 0 ? 'runs.none' : 'runs.note')}</p>
-      <ol className={styles.list} aria-label={t('command.runs')} aria-busy={runs === null}>
+      <p className="secondary">{t(runs?.length === 0 ? 'runs.none' : 'runs.note')}</p>
+      <ol aria-label={t('command.runs')} aria-busy={runs === null}>
         {(runs ?? []).map((run) => (
           <Row key={run.id} run={run} forget={forget} />
         ))}

@@ -14,7 +14,6 @@ import { frameworkName } from '../../../widgets/names.ts'
 import { fieldPropsFactory, useFieldsDraft } from '../../../widgets/useDraft.ts'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
 import { FormDialog } from '../../../widgets/DialogFrame.tsx'
-import styles from './until.module.css'
 import { useUntil, type Until } from './useUntil.ts'
 
 interface ConditionForm {
@@ -150,7 +149,7 @@ function Outcome({ until, condition }: { readonly until: Until; readonly conditi
   const how = ended?.how === 'halted' ? (ended.why === 'until' ? 'ended' : 'never') : ended?.how
   const canGoOn = condition !== null && (how === 'bound' || how === 'ended')
   return (
-    <div className={styles.outcome} aria-live="polite">
+    <div className="stack" aria-live="polite">
       {running ? <p>{t('until.looking', progressParams(looked))}</p> : null}
       {how && how !== 'found' ? <p>{t(`until.${how}`, progressParams(ended))}</p> : null}
       {canGoOn ? <Button onClick={() => until.goOn(condition)}>{t('until.further')}</Button> : null}

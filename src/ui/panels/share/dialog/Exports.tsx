@@ -17,11 +17,10 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { sequenceText } from '../../../wording/sequenceText.ts'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
-import { Copy } from './Copy.tsx'
+import { CopyButton } from '../../../widgets/CopyButton.tsx'
 import { sharedApps } from './curl.ts'
 import { fileName, saveBlob, saveText } from './files.ts'
 import { pictureOfDiagram, pngOf, withTimeline } from '../../../pictures/picture.ts'
-import styles from './share.module.css'
 
 function nameOf({ store }: App, extension: string): string {
   return `${fileName(titleOf(currentBranch(store.getState()).document, 'en'))}.${extension}`
@@ -38,8 +37,8 @@ export function Pictures(): ReactNode {
   }
   return (
     <>
-      <h3 className={styles.heading}>{t('share.picture')}</h3>
-      <p className={styles.files}>
+      <h3>{t('share.picture')}</h3>
+      <p className="flex-wrap">
         <Button onClick={() => save('svg')}>{t('share.svg')}</Button>
         <Button onClick={() => save('png')}>{t('share.png')}</Button>
       </p>
@@ -96,15 +95,15 @@ export function Files({ isOriginal }: ExportProps): ReactNode {
   const savePlantUml = (): void => saveText(nameOf(app, 'puml'), 'text/plain', diagram('plantuml'))
   return (
     <>
-      <h3 className={styles.heading}>{t('share.files')}</h3>
-      <p className={styles.files}>
+      <h3>{t('share.files')}</h3>
+      <p className="flex-wrap">
         <Button onClick={saveScenario}>{t('share.file')}</Button>
         <Button onClick={() => void saveLines()}>{t('share.lines')}</Button>
         <Button onClick={saveMermaid}>{t('share.mermaid')}</Button>
         <Button onClick={savePlantUml}>{t('share.plantuml')}</Button>
       </p>
       {redactForSharing(branch().document).replaced.length > 0 ? <p>{privacy('fileWarning')}</p> : null}
-      <output className={styles.note}>
+      <output className="muted">
         {length > MERMAID_MAX_TEXT_SIZE ? t('long', { length, most: MERMAID_MAX_TEXT_SIZE }) : t('share.filesNote')}
       </output>
     </>
@@ -121,7 +120,7 @@ export function Curl({ isOriginal }: ExportProps): ReactNode {
   if (!app) return null
   return (
     <>
-      <h3 className={styles.heading}>{t('share.curl')}</h3>
+      <h3>{t('share.curl')}</h3>
       {apps.length > 1 ? (
         <SelectField label={t('share.curlApp')} value={String(n)} onChange={(k) => setN(Number(k))}>
           {apps.map(({ id }, k) => (
@@ -132,9 +131,9 @@ export function Curl({ isOriginal }: ExportProps): ReactNode {
         </SelectField>
       ) : null}
       <TextField label={t('share.curl')} hidesLabel readOnly rows={5} value={app.command} />
-      <p className={styles.files}>
-        <Copy text={app.command} label={t('share.copyCurl')} />
-        <Copy text={app.windows} label={t('copyWindows')} />
+      <p className="flex-wrap">
+        <CopyButton text={app.command} label={t('share.copyCurl')} />
+        <CopyButton text={app.windows} label={t('copyWindows')} />
       </p>
     </>
   )

@@ -4,9 +4,8 @@ import { type FocusEvent, type ReactNode, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { MAX_QR_LENGTH, Qr } from '../../../widgets/Qr.tsx'
 import { CheckField, TextField } from '../../../widgets/Field.tsx'
-import { Copy } from './Copy.tsx'
+import { CopyButton } from '../../../widgets/CopyButton.tsx'
 import { PublicAddress, useAddress } from './PublicAddress.tsx'
-import styles from './share.module.css'
 
 const COPY_FIELD = { readOnly: true, rows: 3, onFocus: ({ target }: FocusEvent<HTMLInputElement>) => target.select() }
 
@@ -36,22 +35,20 @@ export function Link({ label, fragment, note }: LinkProps): ReactNode {
         }
         value={link}
       />
-      <p className={styles.files}>
-        <Copy text={link} label={t('share.copy')} variant="primary" />
+      <p className="flex-wrap">
+        <CopyButton text={link} label={t('share.copy')} variant="primary" />
         <CheckField label={t('share.bare')} checked={isBare} onChange={setBare} />
       </p>
       <PublicAddress {...address} />
-      <p className={styles.note}>{note}</p>
+      <p className="muted">{note}</p>
       {link && link.length <= MAX_QR_LENGTH ? (
-        <figure className={styles.qr}>
-          <Qr text={link} />
+        <figure className="muted stack">
+          <Qr text={link} sizePx={184} />
           <figcaption>{t('share.qr')}</figcaption>
         </figure>
       ) : null}
       <TextField {...COPY_FIELD} label={t('share.embed')} value={embed} />
-      <p className={styles.files}>
-        <Copy text={embed} label={t('share.copyEmbed')} />
-      </p>
+      <CopyButton text={embed} label={t('share.copyEmbed')} />
     </>
   )
 }

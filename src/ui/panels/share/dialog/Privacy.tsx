@@ -31,7 +31,7 @@ function Rows({ rows }: { readonly rows: readonly (readonly [string, readonly st
         .filter(([, names]) => names.length > 0)
         .map(([label, names]) => (
           <div key={label}>
-            <dt>{label}</dt>
+            <dt className="secondary">{label}</dt>
             <dd>{abbreviateNames([...new Set(names)], MAX_NAMES)}</dd>
           </div>
         ))}
@@ -49,12 +49,12 @@ export function Privacy({ redacted, isOriginal, onOriginal }: ReturnType<typeof 
   const count = new Set(replaced.map(({ path, owner, name }) => `${path} ${owner} ${name}`)).size
   const namesOf = (kind: string): readonly string[] => replaced.filter((one) => one.kind === kind).map(placeName)
   return (
-    <section className={styles.privacy} data-original={isOriginal} aria-label={t('title')}>
+    <section className={styles.notice} data-original={isOriginal} aria-label={t('title')}>
       <p aria-live="polite">{count === 0 ? t('nothing') : t(isOriginal ? 'original' : 'replaced', { count })}</p>
       <Rows rows={SECRET_KINDS.map((kind) => [t(`kind.${kind}`), namesOf(kind)])} />
-      <h3>{t('remains')}</h3>
+      <h3 className="subheading">{t('remains')}</h3>
       <Rows rows={REMAINING_KINDS.map((it) => [t(`remains.${it}`), redacted.flatMap((one) => one.remaining[it])])} />
-      <p className={styles.note}>{t('remainsToo')}</p>
+      <p className="muted">{t('remainsToo')}</p>
       {count === 0 ? null : <CheckField label={t('includeOriginal')} checked={isOriginal} onChange={onOriginal} />}
     </section>
   )

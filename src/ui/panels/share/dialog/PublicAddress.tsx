@@ -36,7 +36,7 @@ export function PublicAddress({ page, typed, onType }: Address): ReactNode {
   const isInvalid = typed.trim() !== '' && parseAddress(typed) === null
   const isLocal = isLocalAddress(page)
   return (
-    <div className={styles.address} data-local={isLocal}>
+    <div className={styles.notice} data-local={isLocal}>
       <p id={id} aria-live="polite">
         {isInvalid
           ? t('address.invalid')

@@ -11,7 +11,6 @@ import { useResolved } from '../../../widgets/useResolved.ts'
 import { Curl, Files, Pictures } from './Exports.tsx'
 import { Link } from './Link.tsx'
 import { Privacy, useSharing } from './Privacy.tsx'
-import styles from './share.module.css'
 
 export function Share(): ReactNode {
   const { store, panels } = useApp()
@@ -23,7 +22,7 @@ export function Share(): ReactNode {
   const { isOriginal } = sharing
   const fragment = useResolved(useCallback(() => linkOf(session, lesson, isOriginal), [session, lesson, isOriginal]))
   return (
-    <DialogFrame title={t('share.title')}>
+    <DialogFrame isStack title={t('share.title')}>
       {sharing.isSensitive ? <Privacy {...sharing} /> : null}
       {fragment === null ? (
         <p>{t('notice.noRoom')}</p>
@@ -31,11 +30,9 @@ export function Share(): ReactNode {
         <Link label={t('share.link')} fragment={fragment} note={t(lesson ? 'share.holdsLesson' : 'share.holds')} />
       )}
       {lesson || panels.getState().editor ? null : (
-        <p className={styles.files}>
-          <CommandButton id="addMoment" variant="outline">
-            {t('share.explain')}
-          </CommandButton>
-        </p>
+        <CommandButton id="addMoment" variant="outline">
+          {t('share.explain')}
+        </CommandButton>
       )}
       <Pictures />
       <Files isOriginal={isOriginal} />

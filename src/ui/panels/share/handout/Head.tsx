@@ -34,10 +34,12 @@ function Link({ lesson, page, isOriginal }: HeadProps): ReactNode {
   const tail = useResolved(make)
   if (!tail) return null
   const link = `${page}${tail}`
+  // A link that contains a whole lesson needs a finer code.
+  const qrPx = id === undefined ? 150 : 96
   const typed = shortLinkForTyping(link)
   return (
-    <figure className={styles.qr} data-long={id === undefined || undefined}>
-      {link.length <= MAX_QR_LENGTH ? <Qr text={link} /> : null}
+    <figure className={styles.qr}>
+      {link.length <= MAX_QR_LENGTH ? <Qr text={link} sizePx={qrPx} /> : null}
       <figcaption>
         {id === undefined ? (
           <a href={link}>{t('open')}</a>

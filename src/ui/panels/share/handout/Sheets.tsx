@@ -72,7 +72,9 @@ function PartSheet({ part, n, picture, stop, say, isLined }: PartProps): ReactNo
       {picture ? (
         <figure>
           <img alt={title || name} width={picture.width} height={picture.height} src={imageUrl(picture)} />
-          {stop ? <figcaption>{t('moment', { s: seconds(stop.at), event: stop.ordinal + 1 })}</figcaption> : null}
+          {stop ? (
+            <figcaption className="muted">{t('moment', { s: seconds(stop.at), event: stop.ordinal + 1 })}</figcaption>
+          ) : null}
         </figure>
       ) : null}
       <p className={styles.written}>{say(part.text)}</p>

@@ -1,4 +1,6 @@
 /** Combines the pictures of a lesson's parts and their captions into one picture. */
+import { wrap } from '../../../diagram/wrap.ts'
+import { estimatedWidth } from '../../../widgets/textWidth.ts'
 import type { Picture } from '../../../pictures/picture.ts'
 
 export interface CaptionedPicture {
@@ -10,9 +12,8 @@ export interface CaptionedPicture {
 
 const GAP = 24
 const LINE = 22
-/** Width of a caption's letter, and of a letter in scripts without spaces. */
-const LETTER_PX = 8.2
-const WIDE_LETTER_PX = 16.2
+/** A caption is this much wider than `estimatedWidth` says, because its font is larger. */
+const CAPTION_SCALE = 1.35
 
 /** Escapes a text for XML and removes characters that XML does not allow. */
 function escapeXml(text: string): string {
@@ -20,40 +21,10 @@ function escapeXml(text: string): string {
   return known.replace(/[&<>"]/g, (letter) => `&#${letter.charCodeAt(0)};`)
 }
 
-function sizeOf(letter: string): number {
-  return /[\u2E80-\u9FFF\uAC00-\uD7FF\uFF00-\uFF60]/.test(letter) ? WIDE_LETTER_PX : LETTER_PX
-}
-
-const UNSPACED = /[\u2e80-\u9fff\uac00-\ud7af\uf900-\ufaff\uff00-\uffef]/u
-/** Punctuation that must not start a line. */
-const CLOSING = /[\u3001\u3002\u300b\u300d\u300f\uff01\uff09\uff0c\uff1a\uff1b\uff1f\u201d\u2019]/u
-
-/** Index at which a line that is one letter too long is broken: before that letter, or before its word. */
-function breakOf(line: string): number {
-  for (let end = line.length - 1; end > 0; end -= 1) {
-    const [before, after] = [line[end - 1] as string, line[end] as string]
-    if (after === ' ') return end
-    if (before === ' ' && end > 1) return end - 1
-    if ((UNSPACED.test(before) || UNSPACED.test(after)) && !CLOSING.test(after)) return end
-  }
-  return Math.max(1, line.length - ([...line].at(-1)?.length ?? 1))
-}
-
-/** Wraps a text at spaces, or next to letters of scripts without spaces if possible. */
+/** Wraps by estimated widths, because the file is later shown in an unknown font. */
 export function wrapCaption(text: string, width: number): readonly string[] {
-  const lines: string[] = []
-  let line = ''
-  let size = 0
-  for (const letter of text.replace(/\s+/g, ' ').trim()) {
-    line += letter
-    size += sizeOf(letter)
-    if (size <= width) continue
-    const end = breakOf(line)
-    lines.push(line.slice(0, end))
-    line = line.slice(end).trimStart()
-    size = [...line].reduce((sum, one) => sum + sizeOf(one), 0)
-  }
-  return line === '' ? lines : [...lines, line]
+  const lines = wrap(text.replace(/\s+/g, ' '), width / CAPTION_SCALE, estimatedWidth)
+  return lines.map((line) => line.trim()).filter((line) => line !== '')
 }
 
 /** Makes the ids of a frame's patterns unique. */

@@ -44,7 +44,7 @@ function Texts({ here, note, next, acts }: SlideTexts): ReactNode {
     <>
       <h2>{here}</h2>
       <p className={styles.note}>{note ?? t('none')}</p>
-      <p className={styles.next}>{acts ? t('goal') : next === null ? t('last') : `${t('next')}${colon}${next}`}</p>
+      <p className="secondary">{acts ? t('goal') : next === null ? t('last') : `${t('next')}${colon}${next}`}</p>
     </>
   )
 }
