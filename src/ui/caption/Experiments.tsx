@@ -44,7 +44,7 @@ function TestedFixes({ subject, repairs }: { readonly subject: Subject; readonly
   return (
     <div className={styles.fixes}>
       <Fixes subject={subject} cursor={cursor} document={document} isOffered={isOffered} />
-      <Button variant="bare" className={styles.evidence} onClick={() => openDialog(panels, 'why', name)}>
+      <Button variant="link" onClick={() => openDialog(panels, 'why', name)}>
         {t('evidence')}
       </Button>
     </div>
@@ -83,7 +83,7 @@ export function Experiments({ chapter, isAtRow }: ExperimentsProps): ReactNode {
         <fieldset className={styles.experiments}>
           <legend>{words.t('tryNext')}</legend>
           {entries.map(({ label, run }) => (
-            <Button key={label} onClick={(event) => (event.detail > 1 ? undefined : run())}>
+            <Button key={label} onClick={(event) => (event.detail > 1 ? undefined : run?.())}>
               {label}
             </Button>
           ))}

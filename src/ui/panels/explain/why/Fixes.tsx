@@ -144,16 +144,16 @@ function Search({ subject, cursor, document, isOffered }: FixesProps): ReactNode
   const shown = (fixes: readonly Fix[]): readonly Fix[] => fixes.filter((fix) => !isOffered?.(fix))
   if (isStopped)
     return (
-      <div className="stack">
+      <>
         <FixList fixes={shown(stopped.fixes)} document={document} cursor={cursor} />
         <output className="muted">{t('stopped')}</output>
-      </div>
+      </>
     )
   if (asked.state === 'failed') return <output className="muted">{t('failed', { why: asked.why })}</output>
   const { why } = diagnose({ trace, scenario, ...cursor }, subject)
   const remedies = asked.state === 'answered' ? asked.answer : asked.part
   return (
-    <div className="stack">
+    <>
       {why !== null && remedies?.next !== undefined ? <NextChange next={remedies.next} atMs={cursor.at} /> : null}
       {remedies ? <FixList fixes={shown(remedies.fixes)} document={document} cursor={cursor} /> : null}
       {asked.state === 'answered' ? (
@@ -161,7 +161,7 @@ function Search({ subject, cursor, document, isOffered }: FixesProps): ReactNode
       ) : (
         <Progress part={remedies} onStop={() => setStopped({ key, text, fixes: remedies?.fixes ?? [] })} />
       )}
-    </div>
+    </>
   )
 }
 

@@ -125,7 +125,7 @@ function Arrows({
         />
       ))}
       {lastLine && last ? (
-        <circle key={last.ordinal} className={styles.dot} r={6} style={{ offsetPath: `path('${pathOf(lastLine)}')` }} />
+        <circle key={last.ordinal} className={styles.dot} style={{ offsetPath: `path('${pathOf(lastLine)}')` }} />
       ) : null}
     </svg>
   )
