@@ -104,9 +104,11 @@ function diffRows(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): readon
   const found: Difference[] = []
   let at = { left: 0, right: 0 }
   const add = (left: ComparedRow | null, right: ComparedRow | null, isMoved: boolean): void => {
-    const near = forBothSides((side) => ({ left, right })[side] ?? rows[side][at[side]] ?? rows[side].at(-1) ?? null)
+    const scrollTargets = forBothSides(
+      (side) => ({ left, right })[side] ?? rows[side][at[side]] ?? rows[side].at(-1) ?? null,
+    )
     found.push({
-      scrollTargets: near,
+      scrollTargets,
       left,
       right,
       pair,

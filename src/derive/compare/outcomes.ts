@@ -78,7 +78,7 @@ function findMainDifference({ left, right }: Both<WorkloadOutcome | null>): Diff
     time: Math.abs((left.shortfallUntilMs ?? 0) - (right.shortfallUntilMs ?? 0)) >= SAME_TIME_MS,
     agents: !sameJson(left.agents, right.agents),
   }
-  return ASPECTS.find((aspect) => differs[aspect]) ?? null
+  return ASPECTS.find((mainDifference) => differs[mainDifference]) ?? null
 }
 
 export function compareOutcomes(moments: Both<TraceMoment>): Outcomes {
@@ -92,8 +92,8 @@ export function compareOutcomes(moments: Both<TraceMoment>): Outcomes {
     })
     return sides.left || sides.right ? [{ ...sides, workload, mainDifference: findMainDifference(sides) }] : []
   })
-  const rank = ({ mainDifference: aspect }: WorkloadComparison): number =>
-    aspect ? ASPECTS.indexOf(aspect) : ASPECTS.length
+  const rank = ({ mainDifference }: WorkloadComparison): number =>
+    mainDifference ? ASPECTS.indexOf(mainDifference) : ASPECTS.length
   const troubled = SIDES.flatMap((side) => componentsUntil(histories[side], moments[side].ordinal))
   const components = [...new Set(troubled.map(({ id }) => id))].map((id) => ({
     id,

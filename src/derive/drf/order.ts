@@ -93,12 +93,12 @@ function rankFrameworks(
     .map((entry) => ({ entry, own: computeShare(sorters, entry, holdingOf(entry)) }))
     .sort((a, b) => weightedShare(a.own) - weightedShare(b.own) || a.own.count - b.own.count)
     .flatMap(({ entry, own }) => {
-      const levels = [...above, own]
-      if (entry.children) return rankFrameworks(sorters, holdingOf, entry.children, levels)
+      const sorterPath = [...above, own]
+      if (entry.children) return rankFrameworks(sorters, holdingOf, entry.children, sorterPath)
       const role = above.at(-1)?.name ?? ''
       const weight = above.find(({ name }) => name === role)?.weight ?? 1
       const { name: framework, share, dominant, amounts } = own
-      return [{ framework, role, weight, share, dominant, amounts, sorterPath: levels, skipped: entry.idle ?? null }]
+      return [{ framework, role, weight, share, dominant, amounts, sorterPath, skipped: entry.idle ?? null }]
     })
 }
 

@@ -43,12 +43,12 @@ function showOrder(app: App, atMs: number): void {
 /** Waits until the run has reached an action that was just added at `atMs`, and tells the user if it is refused. */
 async function reportRefusal(app: App, words: Words, draft: ActionDraft, atMs: number): Promise<void> {
   const { writer } = app.opener
-  // `epoch` rises with each edit of the branch; `aheadMs` is how far the worker has simulated it.
+  // `epoch` rises with each edit of the branch; `simulatedUntilMs` is how far the worker has simulated it.
   const { id, epoch } = currentBranch(writer.session)
   const isSuperseded = (): boolean => writer.session.current !== id || currentBranch(writer.session).epoch !== epoch
   await waitForSession(writer, () => {
-    const { halted, simulatedUntilMs: aheadMs } = currentBranch(writer.session)
-    return isSuperseded() || halted !== null || aheadMs >= atMs + RESPONDS_WITHIN_MS
+    const { halted, simulatedUntilMs } = currentBranch(writer.session)
+    return isSuperseded() || halted !== null || simulatedUntilMs >= atMs + RESPONDS_WITHIN_MS
   })
   const refusal = isSuperseded() ? null : refusalOfAction(currentBranch(writer.session).trace, draft.do, atMs)
   if (!refusal) return

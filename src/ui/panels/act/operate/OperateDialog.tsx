@@ -33,18 +33,18 @@ function Input({
   text: string
   onText: (text: string) => void
 }): ReactNode {
-  const { key, type, isRequired: needed, choices } = field
+  const { key, type, isRequired, choices } = field
   const words = useWords(OPERATE_TEXTS)
 
   const plain = fieldName(words, key)
-  const common = { label: needed ? plain : words.t('optional', { key: plain }), value: text, onChange: onText }
+  const common = { label: isRequired ? plain : words.t('optional', { key: plain }), value: text, onChange: onText }
   if (type === 'boolean')
     return <CheckField label={plain} checked={text === 'true'} onChange={(on) => onText(String(on))} />
   if (type === 'json' && text.includes('\n'))
     return <TextField {...common} rows={Math.min(10, text.split('\n').length)} />
   if (choices.length === 0 || !TARGET_KEYS.has(key))
     return <TextField {...common} suggestions={choices} inputMode={type === 'whole' ? 'numeric' : 'text'} />
-  const options = needed && choices.includes(text) ? choices : ['', ...choices]
+  const options = isRequired && choices.includes(text) ? choices : ['', ...choices]
   return <SelectField {...common} options={options} nameOf={(choice) => choice || '–'} />
 }
 

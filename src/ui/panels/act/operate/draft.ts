@@ -106,11 +106,11 @@ export function parseActionForm(
   texts: Readonly<Record<string, string>>,
 ): { readonly ok: true; readonly act: Omit<Action, 'atMs'> } | { readonly ok: false; readonly key: string } {
   const act: Record<string, unknown> = { do: name }
-  for (const { key, type, isRequired: needed } of fields) {
+  for (const { key, type, isRequired } of fields) {
     const text = texts[key] ?? ''
     if (type === 'boolean') {
-      if (text === 'true' || needed) act[key] = text === 'true'
-    } else if (text.trim() !== '' || (needed && type === 'text')) {
+      if (text === 'true' || isRequired) act[key] = text === 'true'
+    } else if (text.trim() !== '' || (isRequired && type === 'text')) {
       act[key] = fieldValue(text, type)
       if (act[key] === undefined) return { ok: false, key }
     }

@@ -32,28 +32,15 @@ function useFieldText({ field, doc, onChange }: FormFieldProps): readonly [strin
 
 const WIDE = new Set(['id', 'cmd', 'image', 'healthCommand'])
 
-/** For a refused field: the hint about its expected value that is shown before Marathon's own message. */
-const ADVICE: Readonly<Record<string, 'id' | 'cpus' | 'number' | 'whole' | 'ports' | 'constraints' | 'path' | 'part'>> =
-  {
-    id: 'id',
-    cpus: 'cpus',
-    mem: 'number',
-    disk: 'number',
-    gpus: 'whole',
-    instances: 'whole',
-    ports: 'ports',
-    constraints: 'constraints',
-    path: 'path',
-    interval: 'whole',
-    timeout: 'whole',
-    grace: 'whole',
-    failures: 'whole',
-    minHealth: 'part',
-    maxOver: 'part',
-    backoff: 'number',
-    backoffFactor: 'number',
-    maxDelay: 'number',
-  }
+const WHOLE_NUMBERS = new Set(['gpus', 'instances', 'interval', 'timeout', 'grace', 'failures'])
+
+/** Returns the key of the hint about a refused field's expected value, which is shown before Marathon's message. */
+function adviceKey({ id, kind }: AppFormField) {
+  if (id === 'id' || id === 'cpus' || id === 'ports' || id === 'constraints' || id === 'path') return id
+  if (id === 'minHealth' || id === 'maxOver') return 'part'
+  if (WHOLE_NUMBERS.has(id)) return 'whole'
+  return kind === 'number' ? 'number' : 'other'
+}
 
 function FormField(props: FormFieldProps): ReactNode {
   const { id, kind, choices = [] } = props.field
@@ -69,7 +56,7 @@ function FormField(props: FormFieldProps): ReactNode {
     errors:
       errors.length > 0
         ? [
-            t(ADVICE[id] ?? 'other'),
+            t(adviceKey(props.field)),
             ...errors.map((error) => t('marathonSays', { error: explainErrorKeys(words, error) })),
           ]
         : [],

@@ -6,6 +6,7 @@
 import { asList, asObject, isPlainObject, memberAt, parseOrUndefined } from '#base/json.ts'
 import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresFromEnvironment } from '#model/launchFailures.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
+import { type Path, replaceAt } from '../../edit/editor/formEdits.ts'
 
 export type AppJson = Readonly<Record<string, unknown>>
 
@@ -20,25 +21,11 @@ export interface AppFormField {
 }
 
 /** Returns a copy with a value at a path; undefined removes the value and objects that become empty. */
-function setAtPath(doc: unknown, path: readonly string[], value: unknown): unknown {
-  const [key, ...rest] = path
-  if (key === undefined) return value
-  if (Array.isArray(doc) || (!isPlainObject(doc) && /^\d+$/.test(key))) {
-    const list = Array.isArray(doc) ? [...(doc as unknown[])] : []
-    const inner = setAtPath(list[Number(key)], rest, value)
-    if (inner === undefined) list.splice(Number(key), 1)
-    else list[Number(key)] = inner
-    return list.length === 0 ? undefined : list
-  }
-  const { [key]: old, ...others } = isPlainObject(doc) ? doc : {}
-  const inner = setAtPath(old, rest, value)
-  if (inner === undefined) return Object.keys(others).length > 0 ? others : undefined
-  return isPlainObject(doc) && key in doc ? { ...doc, [key]: inner } : { ...others, [key]: inner }
-}
-
-function withValue(doc: AppJson, path: readonly string[], value: unknown): AppJson {
-  const changed = setAtPath(doc, path, value)
-  return isPlainObject(changed) ? changed : {}
+function withValue(doc: AppJson, path: Path, value: unknown): AppJson {
+  const changed = asObject(replaceAt(doc, path, value)) ?? {}
+  const parent = path.slice(0, -1)
+  const isParentEmpty = parent.length > 0 && Object.keys(memberAt(changed, parent) ?? {}).length === 0
+  return isParentEmpty ? withValue(changed, parent, undefined) : changed
 }
 
 function textOf(value: unknown): string {
@@ -53,17 +40,17 @@ function numberOf(text: string): unknown {
   return Number.isFinite(number) ? number : text
 }
 
-function line(id: string, path: readonly string[] = [id]): AppFormField {
+function line(id: string, path: Path = [id]): AppFormField {
   return {
     id,
-    paths: [`/${path.filter((key) => !/^\d+$/.test(key)).join('/')}`],
+    paths: [`/${path.filter((key) => typeof key === 'string').join('/')}`],
     kind: 'line',
     read: (doc) => textOf(memberAt(doc, path)),
     write: (doc, text) => withValue(doc, path, text === '' ? undefined : text),
   }
 }
 
-function number(id: string, path: readonly string[] = [id]): AppFormField {
+function number(id: string, path: Path = [id]): AppFormField {
   return { ...line(id, path), kind: 'number', write: (doc, text) => withValue(doc, path, numberOf(text)) }
 }
 
@@ -171,7 +158,7 @@ const IMAGE: AppFormField = {
   },
 }
 
-const HEALTH = ['healthChecks', '0'] as const
+const HEALTH = ['healthChecks', 0] as const
 const PROTOCOLS = ['', 'HTTP', 'HTTPS', 'TCP', 'COMMAND', 'MESOS_HTTP', 'MESOS_HTTPS', 'MESOS_TCP'] as const
 
 const PROTOCOL: AppFormField = {
@@ -183,11 +170,8 @@ const PROTOCOL: AppFormField = {
     const check = memberAt(doc, HEALTH)
     return check === undefined ? '' : textOf(memberAt(check, ['protocol']) ?? 'HTTP')
   },
-  write: (doc, text) => {
-    if (text !== '') return withValue(doc, [...HEALTH, 'protocol'], text)
-    const rest = asList(doc['healthChecks']).slice(1)
-    return withValue(doc, ['healthChecks'], rest.length === 0 ? undefined : rest)
-  },
+  write: (doc, text) =>
+    text === '' ? withValue(doc, HEALTH, undefined) : withValue(doc, [...HEALTH, 'protocol'], text),
 }
 
 /** The step of the launch that fails. An app without an image or a file gets one, so that it has the step. */

@@ -25,25 +25,23 @@ import type { Path } from './formEdits.ts'
 /** Upper limit of rows; further actions can be edited as JSON. */
 const MAX_SHOWN = 100
 
-function KeyField({
-  path,
-  of: { key, type, isRequired: needed },
-}: {
-  readonly path: Path
-  readonly of: ActionKey
-}): ReactNode {
+function KeyField({ path, of: { key, type, isRequired } }: { readonly path: Path; readonly of: ActionKey }): ReactNode {
   const { t, document, set } = useForm()
   const value = memberAt(document, path)
   if (type === 'boolean')
     return (
-      <CheckField label={key} checked={value === true} onChange={(on) => set(path, on || needed ? on : undefined)} />
+      <CheckField
+        label={key}
+        checked={value === true}
+        onChange={(on) => set(path, on || isRequired ? on : undefined)}
+      />
     )
   const apply = (text: string): string | null => {
-    if (text.trim() === '' && (!needed || type === 'whole')) return set(path, undefined)
+    if (text.trim() === '' && (!isRequired || type === 'whole')) return set(path, undefined)
     const read = fieldValue(text, type)
     return read === undefined ? t('notJson') : set(path, read)
   }
-  const label = needed ? key : t('optional', { key })
+  const label = isRequired ? key : t('optional', { key })
   return <Field label={label} value={fieldText(value, type)} type={type} onChange={apply} />
 }
 

@@ -5,7 +5,8 @@ import type { FrameworkDocument, ScenarioDocument } from '#model/scenario/docume
 /** Keys of objects and indexes of lists. */
 export type Path = readonly (string | number)[]
 
-function replaceAt(container: unknown, [key, ...rest]: Path, value: unknown): unknown {
+/** Returns a copy of a JSON value with another value at a path; undefined removes it. */
+export function replaceAt(container: unknown, [key, ...rest]: Path, value: unknown): unknown {
   if (key === undefined) return value
   const inner = replaceAt(memberAt(container, [key]), rest, value)
   if (typeof key === 'number') return asList(container).toSpliced(key, 1, ...(inner === undefined ? [] : [inner]))

@@ -3,29 +3,15 @@ import type { EditorState } from '@codemirror/state'
 import { ensureSyntaxTree } from '@codemirror/language'
 import { parseOrUndefined } from '#base/json.ts'
 
-/** The properties of a syntax node used here; the tree's own type is not exported. */
-interface Node {
-  readonly name: string
-  readonly from: number
-  readonly to: number
-  readonly parent: Node | null
-  readonly firstChild: Node | null
-  readonly nextSibling: Node | null
-}
+type Node = NonNullable<ReturnType<typeof ensureSyntaxTree>>['topNode']
 
 /** Maximum time for parsing a text, ms. */
 const MAX_PARSE_MS = 200
 
 const VALUES = new Set(['Object', 'Array', 'String', 'Number', 'True', 'False', 'Null'])
 
-function children(node: Node): readonly Node[] {
-  const list: Node[] = []
-  for (let child = node.firstChild; child; child = child.nextSibling) list.push(child)
-  return list
-}
-
 function valuesOf(node: Node): readonly Node[] {
-  return children(node).filter(({ name }) => VALUES.has(name))
+  return [...VALUES].flatMap((name) => node.getChildren(name)).sort((a, b) => a.from - b.from)
 }
 
 function textOf(state: EditorState, { from, to }: Node): string {
@@ -34,19 +20,18 @@ function textOf(state: EditorState, { from, to }: Node): string {
 }
 
 function keyOf(state: EditorState, property: Node): string {
-  const name = children(property).find((child) => child.name === 'PropertyName')
+  const name = property.getChild('PropertyName')
   return name ? textOf(state, name) : ''
 }
 
 function rootOf(state: EditorState): Node | null {
   const tree = ensureSyntaxTree(state, state.doc.length, MAX_PARSE_MS)
-  return tree ? (valuesOf(tree.topNode as Node)[0] ?? null) : null
+  return tree ? (valuesOf(tree.topNode)[0] ?? null) : null
 }
 
 function childAt(state: EditorState, node: Node, part: string): Node | null {
   if (node.name === 'Array') return valuesOf(node)[Number(part)] ?? null
-  const property = children(node).find((child) => child.name === 'Property' && keyOf(state, child) === part)
-  return property ?? null
+  return node.getChildren('Property').find((child) => keyOf(state, child) === part) ?? null
 }
 
 /** Range of the value that a JSON pointer refers to, or of its closest existing parent. */
@@ -94,16 +79,14 @@ function pathTo(state: EditorState, node: Node): readonly string[] {
 }
 
 function keysIn(state: EditorState, node: Node): readonly string[] {
-  return children(node)
-    .filter(({ name }) => name === 'Property')
-    .map((property) => keyOf(state, property))
+  return node.getChildren('Property').map((property) => keyOf(state, property))
 }
 
 /** The structural position of an offset, or null if completion is not possible there. */
 export function jsonPositionAt(state: EditorState, pos: number): JsonPosition | null {
   const tree = ensureSyntaxTree(state, state.doc.length, MAX_PARSE_MS)
   if (!tree) return null
-  const inner = tree.resolveInner(pos, -1) as Node
+  const inner = tree.resolveInner(pos, -1)
   const word = inner.name === 'PropertyName' || inner.name === 'String'
   const [from, to] = word ? [inner.from, Math.max(pos, inner.to)] : [wordStart(state, pos), pos]
   if (inner.name === 'PropertyName') {

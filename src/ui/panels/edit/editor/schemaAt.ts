@@ -4,6 +4,7 @@
  */
 import { asObject, asObjects, memberAt } from '#base/json.ts'
 import { scenarioSchema, type JsonSchema } from '#model/scenario/schema.ts'
+import { replaceAt } from './formEdits.ts'
 
 const SCHEMA = scenarioSchema()
 
@@ -104,7 +105,9 @@ export function keyProposals(
 
 /** Completions for the value at a path: of an enumeration, a constant, or a boolean. */
 export function valueProposals(path: readonly string[], document: unknown): readonly Proposal[] {
-  const here = schemasAt(path, withoutValueAt(path, document))
+  // The value that is being typed must not exclude its own alternatives, so we remove it first.
+  const steps = path.map((part) => (/^\d+$/.test(part) ? Number(part) : part))
+  const here = schemasAt(path, replaceAt(document, steps, undefined))
   const values = here.flatMap((schema): readonly unknown[] => {
     if (schema['const'] !== undefined) return [schema['const']]
     if (Array.isArray(schema['enum'])) return schema['enum'] as readonly unknown[]
@@ -112,15 +115,4 @@ export function valueProposals(path: readonly string[], document: unknown): read
   })
   const texts = [...new Set(values.map((value) => JSON.stringify(value)))]
   return texts.map((text) => ({ label: text.replaceAll('"', ''), text, detail: '', info: '' }))
-}
-
-/** The document without the value at the path, as the value being written must not exclude its own alternatives. */
-function withoutValueAt(path: readonly string[], document: unknown): unknown {
-  const [part, ...rest] = path
-  if (part === undefined) return undefined
-  if (Array.isArray(document)) {
-    return document.map((one: unknown, i) => (String(i) === part ? withoutValueAt(rest, one) : one))
-  }
-  const object = asSchema(document)
-  return object ? { ...object, [part]: withoutValueAt(rest, object[part]) } : document
 }

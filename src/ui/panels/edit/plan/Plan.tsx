@@ -119,7 +119,7 @@ function isRunning({ point }: Pick<RowProps, 'point'>): boolean {
 
 export function Plan(): ReactNode {
   const { t, maybe } = useWords(IMPORT_TEXTS)
-  const { apps, refused, unknownFiles, changed, changedAtMs, openInNewCluster: elsewhere } = useStore(importPlanStore)
+  const { apps, refused, unknownFiles, changed, changedAtMs, openInNewCluster } = useStore(importPlanStore)
   const { trace, scenario, document } = useGrowingBranch()
   const upgrades = new Map(
     historyOf({ trace, scenario })
@@ -141,7 +141,7 @@ export function Plan(): ReactNode {
     <DialogFrame
       title={t('plan.title')}
       size="wide"
-      actions={elsewhere === null ? null : <Button onClick={elsewhere}>{t('notice.import.dcos')}</Button>}
+      actions={openInNewCluster === null ? null : <Button onClick={openInNewCluster}>{t('notice.import.dcos')}</Button>}
     >
       <p className={styles.sum} aria-live="polite">
         {t('plan.sum', { running, count: rows.length, refused: refused.length })}

@@ -27,7 +27,7 @@ interface SideProps {
 function BranchPicker({ ids }: Pick<SideProps, 'ids'>): ReactNode {
   const { t } = useWords(COMPARE_TEXTS)
   const nameOf = useBranchName()
-  const options = useSessionShallow(({ branchIds: order }) => order.filter((id) => id !== ids.left))
+  const options = useSessionShallow(({ branchIds }) => branchIds.filter((id) => id !== ids.left))
   return <SelectField label={t('with')} hidesLabel value={ids.right} {...{ options, nameOf }} onChange={compareWith} />
 }
 

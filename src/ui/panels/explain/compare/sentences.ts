@@ -27,18 +27,20 @@ export function workloadName({ id, framework }: Workload): string {
 
 function headlineOf(
   { t, duration }: CompareWords,
-  { workload, mainDifference: aspect, left, right }: WorkloadComparison,
+  { workload, mainDifference, left, right }: WorkloadComparison,
 ): string {
   const name = workloadName(workload)
   const where = (isLeft: boolean) => ({ name, side: t(isLeft ? 'left' : 'right') })
   if (!left || !right) return t('headline.presence', where(left !== null))
   const [a, b] = [left.counts, right.counts]
-  if (aspect === 'running' && Math.min(a.running, b.running) === 0) return t('headline.only', where(a.running > 0))
-  if (aspect === 'running') return t('headline.running', where(a.running > b.running))
-  if (aspect === 'wanted') return t('headline.wanted', where(a.wanted > b.wanted))
-  if (aspect === 'unconfirmed') return t('headline.unconfirmed', where(a.unconfirmed > b.unconfirmed))
-  if (aspect === 'failures') return t('headline.failures', where(left.failures > right.failures))
-  if (aspect !== 'time') return t(aspect === 'version' ? 'headline.version' : 'headline.agents', { name })
+  if (mainDifference === 'running' && Math.min(a.running, b.running) === 0)
+    return t('headline.only', where(a.running > 0))
+  if (mainDifference === 'running') return t('headline.running', where(a.running > b.running))
+  if (mainDifference === 'wanted') return t('headline.wanted', where(a.wanted > b.wanted))
+  if (mainDifference === 'unconfirmed') return t('headline.unconfirmed', where(a.unconfirmed > b.unconfirmed))
+  if (mainDifference === 'failures') return t('headline.failures', where(left.failures > right.failures))
+  if (mainDifference !== 'time')
+    return t(mainDifference === 'version' ? 'headline.version' : 'headline.agents', { name })
   const lagMs = (left.shortfallUntilMs ?? 0) - (right.shortfallUntilMs ?? 0)
   return t('headline.time', { ...where(lagMs > 0), span: duration(Math.abs(lagMs)) })
 }
@@ -46,34 +48,26 @@ function headlineOf(
 /** "In B, /big has 0 of 2 instances running. By 60 s it has waited 48 s: no agent has 6 CPUs." */
 function sideSentences(words: CompareWords, moment: TraceMoment, comparison: WorkloadComparison, sideName: SideName) {
   const { t, duration, number } = words
-  const { mainDifference: aspect, [sideName]: outcome } = comparison
+  const { mainDifference, [sideName]: outcome } = comparison
   const subject = { name: workloadName(comparison.workload), side: t(sideName) }
   if (!outcome) return [t('outcome.absent', subject)]
-  const {
-    counts,
-    shortfallFromMs: shortFromMs,
-    shortfallUntilMs: shortUntilMs,
-    failures,
-    version,
-    agents,
-    workload,
-  } = outcome
+  const { counts, shortfallFromMs, shortfallUntilMs, failures, version, agents, workload } = outcome
   const facts = { ...subject, running: counts.running, count: counts.wanted }
-  const untilMs = shortUntilMs ?? moment.at
-  const wait = { s: number(untilMs / 1000, 1), span: duration(untilMs - shortFromMs) }
-  const why = shortUntilMs === null ? causeText(words, moment, workload) : null
+  const untilMs = shortfallUntilMs ?? moment.at
+  const wait = { s: number(untilMs / 1000, 1), span: duration(untilMs - shortfallFromMs) }
+  const why = shortfallUntilMs === null ? causeText(words, moment, workload) : null
   const describeCount = () => {
     if (counts.wanted === 0) return [t('outcome.none', subject)]
-    if (shortUntilMs === null)
+    if (shortfallUntilMs === null)
       return [t('outcome.short', facts), why === null ? t('outcome.waited', wait) : t('outcome.why', { ...wait, why })]
-    return [t('outcome.running', { ...facts, ...wait }), untilMs - shortFromMs >= 1000 && t('outcome.took', wait)]
+    return [t('outcome.running', { ...facts, ...wait }), untilMs - shortfallFromMs >= 1000 && t('outcome.took', wait)]
   }
   return [
     ...describeCount(),
     counts.unconfirmed > 0 && t('outcome.unconfirmed', { count: counts.unconfirmed }),
     failures > 0 && t('outcome.failures', { count: failures }),
-    aspect === 'version' && t('outcome.version', { version }),
-    aspect === 'agents' && agents.length > 0 && t('outcome.agents', { agents: namesOf(words, agents) }),
+    mainDifference === 'version' && t('outcome.version', { version }),
+    mainDifference === 'agents' && agents.length > 0 && t('outcome.agents', { agents: namesOf(words, agents) }),
   ].filter((sentence) => sentence !== false)
 }
 
@@ -96,7 +90,7 @@ export interface Summary {
 
 export function summaryOf(words: CompareWords, moments: Both<TraceMoment>, outcomes: Outcomes): Summary {
   const { t, gap } = words
-  const differing = outcomes.workloads.filter(({ mainDifference: aspect }) => aspect !== null)
+  const differing = outcomes.workloads.filter(({ mainDifference }) => mainDifference !== null)
   const names = (some: readonly WorkloadComparison[]) => ({
     names: namesOf(
       words,

@@ -44,8 +44,8 @@ const branchesOf = ({ branches }: Session, ids: Both<string>): Both<Branch> =>
   forBothSides((side) => branches[ids[side]] as Branch)
 
 /** Virtual ms up to which a branch is simulated. */
-const simulatedEndMs = ({ halted, trace, simulatedUntilMs: aheadMs }: Branch): number =>
-  halted ? (trace.at[trace.count - 1] ?? 0) : aheadMs
+const simulatedEndMs = ({ halted, trace, simulatedUntilMs }: Branch): number =>
+  halted ? (trace.at[trace.count - 1] ?? 0) : simulatedUntilMs
 
 /** Time of the last action that only one run has; if they differ from the start, of the last one before the cursor. */
 function lastEditMs({ left, right }: Both<Branch>, cursorMs: number): number {
@@ -82,7 +82,7 @@ function useComparisonEndMs(ids: Both<string>): number | null {
       const wantedMs = Math.max(editMs + SETTLE_MS, session.cursor.at)
       const reachedMs = Math.min(
         wantedMs,
-        ...[left, right].map(({ halted, simulatedUntilMs: aheadMs }) => (halted ? Infinity : aheadMs)),
+        ...[left, right].map(({ halted, simulatedUntilMs }) => (halted ? Infinity : simulatedUntilMs)),
       )
       const ms = Math.min(reachedMs, Math.max(simulatedEndMs(left), simulatedEndMs(right)))
       clearTimeout(stallTimer)
@@ -110,7 +110,7 @@ function useComparisonEndMs(ids: Both<string>): number | null {
 
 function findMostDifferentPair(pairs: readonly ChapterPair[], { workloads }: Outcomes): ChapterPair | null {
   const differing = pairs.filter((pair) => !isSameOutcome(pair))
-  const workload = workloads.find(({ mainDifference: aspect }) => aspect !== null)?.workload
+  const workload = workloads.find(({ mainDifference }) => mainDifference !== null)?.workload
   const ofWorkload = differing.filter((pair) => eitherChapter(pair).subject === (workload?.id || workload?.framework))
   return ofWorkload[0] ?? differing[0] ?? pairs.at(-1) ?? null
 }

@@ -39,14 +39,15 @@ function cursorAt({ runs }: Comparison, { left, right }: Difference): Cursor {
 
 export function useNavigation(comparison: Comparison): Navigation {
   const { intents } = useApp()
-  const { runs, pairs, mostDifferentPair: lead, differences } = comparison
+  const { runs, pairs, mostDifferentPair, differences } = comparison
   const { list } = differences
   const cursor = useSession((session) => session.cursor)
   const [lastChoice, setChoice] = useState<Choice | null>(null)
   const choice = lastChoice?.comparison === comparison && lastChoice.cursor === cursor ? lastChoice : null
   const isAtEnd = cursor.at >= runs.left.at
   const chapterAtCursor = isAtEnd ? null : runs.left.diagram.openAt(cursor.ordinal)
-  const pair = choice?.pair ?? (isAtEnd ? lead : (pairs.find(({ left }) => left?.id === chapterAtCursor) ?? null))
+  const pair =
+    choice?.pair ?? (isAtEnd ? mostDifferentPair : (pairs.find(({ left }) => left?.id === chapterAtCursor) ?? null))
   const showsMostDifferent = isAtEnd && choice === null
   const isPastAndInPair = (one: Difference): boolean =>
     pair !== null && one.atMs <= cursor.at && (isInChapter(one, pair) || (showsMostDifferent && one.pair === pair))

@@ -114,8 +114,8 @@ export function stopSearch(): void {
   searchStore.setState({ stopped: true })
 }
 
-function setShrinkState(seed: number, small: ShrinkState): void {
-  searchStore.setState((now) => ({ shrinkBySeed: new Map(now.shrinkBySeed).set(seed, small) }))
+function setShrinkState(seed: number, shrinkBySeed: ShrinkState): void {
+  searchStore.setState((now) => ({ shrinkBySeed: new Map(now.shrinkBySeed).set(seed, shrinkBySeed) }))
 }
 
 /** Shrinks a hit's scenario in a separate worker, so that a running search continues. */
@@ -131,11 +131,8 @@ export async function shrinkHit({ makeWorker }: App, seed: number): Promise<void
 }
 
 /** Scenario and moment of a group of hits, from the shrunk scenario if there is one. */
-export function representativeRun(
-  { sweep: search, shrinkBySeed: small }: SearchState,
-  { hit }: HitGroup,
-): ShownRun | null {
-  const shrunk = small.get(hit.seed)
+export function representativeRun({ sweep: search, shrinkBySeed }: SearchState, { hit }: HitGroup): ShownRun | null {
+  const shrunk = shrinkBySeed.get(hit.seed)
   if (shrunk?.state === 'done') return shrunk
   if (!search) return null
   const parameters = readParameters(search.vary, search.document)

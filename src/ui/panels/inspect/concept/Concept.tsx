@@ -18,7 +18,7 @@ import { timer, type Timer } from 'd3'
 import { useEffectEvent, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react'
 import { useSize } from '../../../widgets/useSize.ts'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
-import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
+import { useApp, useBranch, useGrowingBranch, useSession, useWords } from '../../../widgets/context.ts'
 import { useThrottledCursor } from '../../../widgets/moment.ts'
 import { messageText } from '../../../widgets/names.ts'
 import { BoxButton } from './BoxButton.tsx'
@@ -50,12 +50,11 @@ export function Concept(): ReactNode {
   const { width, height } = useSize(body)
   const { scenario, components, layout, expanded, setExpanded } = useFigure(width, height)
   const moment = useThrottledCursor('atOnce')
-  useBranch((branch) => branch.revision)
+  const { trace } = useGrowingBranch()
   useSession((session) => session.view)
   const selection = useSession((session) => session.selection)
   const loading = useSession((session) => session.opening)
   const session = app.store.getState()
-  const { trace } = currentBranch(session)
   const ordinal = Math.min(moment.ordinal, session.cursor.ordinal)
   const naming: BoxTextContext = { words, scenario, docker: dockerTasks(trace, ordinal) }
   const states = boxStates({ trace, scenario, ordinal, at: moment.at }, components)

@@ -121,26 +121,18 @@ const CORNER_PX = 9
 
 /** Path along the points, with rounded corners. */
 export function roundedSvgPath(points: readonly Point[]): string {
-  const [first] = points
-  if (!first) return ''
-  let d = `M${first.x} ${first.y}`
-  for (let i = 1; i < points.length; i += 1) {
-    const [before, corner, after] = [points[i - 1] as Point, points[i] as Point, points[i + 1]]
-    const [inside, distance] = towards(corner, before, CORNER_PX)
-    if (!after || distance < 1) {
-      d += `L${corner.x} ${corner.y}`
-      continue
-    }
-    const [out] = towards(corner, after, CORNER_PX)
-    d += `L${inside.x} ${inside.y}Q${corner.x} ${corner.y} ${out.x} ${out.y}`
-  }
-  return d
+  const segments = points.map((corner, i) => {
+    const [before, after] = [points[i - 1], points[i + 1]]
+    const position = `${corner.x} ${corner.y}`
+    if (!before) return `M${position}`
+    return after ? `L${curveEnd(corner, before)}Q${position} ${curveEnd(corner, after)}` : `L${position}`
+  })
+  return segments.join('')
 }
 
-/** The point at a distance `by` from a corner towards another point, at most half way, and the actual distance. */
-function towards(corner: Point, to: Point, by: number): readonly [Point, number] {
-  const [dx, dy] = [to.x - corner.x, to.y - corner.y]
-  const length = Math.hypot(dx, dy) || 1
-  const distance = Math.min(by, length / 2)
-  return [{ x: corner.x + (dx / length) * distance, y: corner.y + (dy / length) * distance }, distance]
+/** Returns the coordinates at which a corner's curve meets the line to a neighbouring point, at most half way there. */
+function curveEnd(corner: Point, neighbour: Point): string {
+  const [dx, dy] = [neighbour.x - corner.x, neighbour.y - corner.y]
+  const fraction = Math.min(CORNER_PX / Math.hypot(dx, dy), 0.5)
+  return `${corner.x + dx * fraction} ${corner.y + dy * fraction}`
 }

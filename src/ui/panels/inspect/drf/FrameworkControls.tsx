@@ -1,7 +1,6 @@
 /** Controls for each framework. A new weight or quota applies from the cursor on; new task settings replay the run. */
 import {
   roleSettingAction,
-  type RoleSetting,
   type Setting,
   frameworkSettingsAt,
   TASK_SETTINGS,
@@ -40,12 +39,12 @@ export function FrameworkControls(): ReactNode {
   const listed = moment.scenario.frameworks
     .filter(({ id }, n) => n < MAX_LISTED || id === selected)
     .map((spec) => ({ spec, name: frameworkName(spec.id), values: frameworkSettingsAt(moment, spec) }))
-  const changeRole = ({ roles: [role = '*'] }: FrameworkSpec, setting: RoleSetting, value: number | null): void =>
-    void performUserAction(app, words, roleSettingAction(shownMoment(app.store.getState()), role, setting, value))
-  const change = (spec: FrameworkSpec, setting: Setting, value: number | null): void => {
-    if (!isTaskSetting(setting)) return changeRole(spec, setting, value)
-    const { document } = currentBranch(app.store.getState())
-    if (value !== null) editScenario(app, words, withTaskSetting(document, spec.id, setting, value))
+  const change = ({ id, roles: [role = '*'] }: FrameworkSpec, setting: Setting, value: number | null): void => {
+    const session = app.store.getState()
+    if (!isTaskSetting(setting))
+      performUserAction(app, words, roleSettingAction(shownMoment(session), role, setting, value))
+    else if (value !== null)
+      editScenario(app, words, withTaskSetting(currentBranch(session).document, id, setting, value))
   }
   const stepper = ({ spec, name, values }: (typeof listed)[number], setting: Setting): ReactNode => {
     const value = values[setting]

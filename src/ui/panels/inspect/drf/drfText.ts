@@ -60,7 +60,7 @@ export function skipText({ t, maybe }: DrfWords, reason: string): string {
 
 /** Display name of a role or framework in the order. A role with a single framework is named after that framework. */
 function nameAt(words: DrfWords, order: DrfOrder, contender: SorterNodeShare): string {
-  const members = order.entries.filter(({ sorterPath: levels }) => levels.includes(contender))
+  const members = order.entries.filter(({ sorterPath }) => sorterPath.includes(contender))
   return members.length === 1 ? frameworkName(members[0]?.framework ?? '') : words.t('role', { role: contender.name })
 }
 
@@ -83,17 +83,17 @@ export type HeadlineAndReason = readonly [headline: string, reason: string]
 /** Who is asked first in the next round, why, and what it will not be offered. */
 export function explainNextOffer(words: DrfWords, order: NextOffer): HeadlineAndReason {
   const { t } = words
-  const { entries, winner, guaranteedRole: guaranteed, reachedLimits: reached, filteredAgentCount: filtered } = order
+  const { entries, winner, guaranteedRole, reachedLimits, filteredAgentCount } = order
   const entry = entries[winner]
   if (!entry) return [t('next.nobody'), t('next.nobody.why')]
   const rival = entries.slice(winner + 1).find(({ skipped }) => skipped === null)
   const byShare = rival ? comparisonText(words, order, entry, rival) : t('why.alone')
   const reasons = [
-    guaranteed === null ? byShare : t('why.guarantee', { role: guaranteed }),
-    ...reached.map(({ role, resource, limit }) =>
+    guaranteedRole === null ? byShare : t('why.guarantee', { role: guaranteedRole }),
+    ...reachedLimits.map(({ role, resource, limit }) =>
       t('next.limit', { role, amount: amountText(words, resource, limit) }),
     ),
-    ...(filtered > 0 ? [t('next.filtered', { count: filtered })] : []),
+    ...(filteredAgentCount > 0 ? [t('next.filtered', { count: filteredAgentCount })] : []),
   ]
   return [t('next', { framework: frameworkName(entry.framework) }), reasons.join(words.gap)]
 }

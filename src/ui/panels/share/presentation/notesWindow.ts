@@ -6,8 +6,8 @@ const WINDOW_FEATURES = 'popup,width=640,height=520'
 /**
  * Copies the page's styles into the window. Its address is blank, so it inherits the page's origin and content policy.
  */
-function copyStyles(other: Window, title: string): void {
-  const { document: notesDocument } = other
+function copyStyles(popup: Window, title: string): void {
+  const { document: notesDocument } = popup
   notesDocument.title = title
   notesDocument.documentElement.lang = document.documentElement.lang
   const { theme } = document.documentElement.dataset
@@ -28,25 +28,25 @@ export interface NotesWindow {
 }
 
 export function useNotesWindow(): NotesWindow {
-  const [other, setOther] = useState<Window | null>(null)
+  const [popup, setOther] = useState<Window | null>(null)
   const [blocked, setBlocked] = useState(false)
   useEffect(() => {
-    if (!other) return
+    if (!popup) return
     const onClosed = (): void => setOther(null)
-    const close = (): void => other.close()
-    other.addEventListener('pagehide', onClosed)
+    const close = (): void => popup.close()
+    popup.addEventListener('pagehide', onClosed)
     window.addEventListener('pagehide', close)
     return () => {
-      other.removeEventListener('pagehide', onClosed)
+      popup.removeEventListener('pagehide', onClosed)
       window.removeEventListener('pagehide', close)
-      other.close()
+      popup.close()
     }
-  }, [other])
+  }, [popup])
   const open = (title: string): void => {
     const opened = window.open('', 'mesoscope-notes', WINDOW_FEATURES)
     setBlocked(opened === null)
     if (opened) copyStyles(opened, title)
     setOther(opened)
   }
-  return { popup: other, blocked, open }
+  return { popup, blocked, open }
 }
