@@ -8,6 +8,8 @@ import { CHAPTER_LINES_TEXTS } from '#content/locales/features/chapterLines.ts'
 import { CHAPTER_ROWS_TEXTS } from '#content/locales/features/chapterRows.ts'
 import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
 import type { Params, Say, Sentence } from '#content/locales/words.ts'
+import { translatedRefusal } from '#content/locales/refusalText.ts'
+import type { ActionRefusal } from '#model/errors/refusal.ts'
 import { quantities, resourcesOf } from '#model/resources.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import type { Task } from '../history/types.ts'
@@ -120,6 +122,11 @@ export class Phrases {
 
   truncateLabel(label: string): string {
     return label.length <= MAX_SHORT_LABEL ? label : `${label.slice(0, MAX_SHORT_LABEL - 1).trimEnd()}…`
+  }
+
+  /** Says why an action had no effect. The simulator names a scheduler by its id. */
+  refusal(refusal: ActionRefusal): string {
+    return translatedRefusal(this.words, refusal).replace(/^\S+/, frameworkName)
   }
 
   framework(id: string): string {

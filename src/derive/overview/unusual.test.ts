@@ -81,6 +81,24 @@ it('the apps of a cancelled group end with the cancellation, and are not called 
   expect(of('/site/ui')[0].toMs).toBeLessThan(22_000)
 })
 
+it('the waits of a group that is rolled back are told as they were before the rollback', () => {
+  const group = (cpus) => ({
+    id: '/site',
+    apps: [
+      { id: 'db', cmd: 'serve', cpus },
+      { id: 'ui', cmd: `serve ${cpus}`, dependencies: ['/site/db'] },
+    ],
+  })
+  const { summary } = runOf([
+    act(2000, 'submitGroup', { group: group(1) }),
+    act(15_000, 'submitGroup', { group: group(9) }),
+    act(30_000, 'cancelDeployment', { app: '/site/ui' }),
+  ])
+  expect(summary).toContain('Its deployment was cancelled')
+  expect(summary).toContain('Version 2 of /site/db is waiting')
+  expect(summary).toContain('Version 2 of /site/ui is waiting')
+})
+
 it('the timeline does not stretch the wait for offers over the first health check', () => {
   const run = runOf([web({ healthChecks: [{ protocol: 'TCP', intervalSeconds: 5, timeoutSeconds: 2 }] })])
   expect(timelineOf(run).workloads[0].waits.at(-1).why).toBe('Unhealthy')

@@ -52,6 +52,7 @@ export default {
   'brief.offerLost': 'the offer never arrives',
   'brief.starts': 'starts {what} on {agents}',
   'brief.share': 'starts {what}; share {before} → {after}',
+  'brief.launchRefused': 'its launch is rejected',
   'brief.launchLost': 'its launch cannot reach {agents}',
   // Results of faults and repairs
   'brief.crashMaster': 'running tasks carry on',

@@ -45,6 +45,7 @@ export default {
   'brief.offerLost': '邀约没有送达',
   'brief.starts': '在 {agents} 上启动 {what}',
   'brief.share': '启动 {what}；份额 {before} → {after}',
+  'brief.launchRefused': '启动被拒绝',
   'brief.launchLost': '启动消息到不了 {agents}',
   'brief.crashMaster': '运行中的任务不受影响',
   'brief.joined': '已加入集群',

@@ -4,7 +4,6 @@
  * agent-1: unreachable after 75 s". The long title lists all consequences.
  */
 import { fieldOf } from '#base/json.ts'
-import { translatedRefusal } from '#content/locales/refusalText.ts'
 import { refusalAt } from '#model/errors/refusal.ts'
 import type { Task } from '../../history/types.ts'
 import type { Outcome } from '../chapter.ts'
@@ -14,7 +13,7 @@ import { unique } from '../phrases.ts'
 import { briefRefusal, eventExplanation, refusalText, subjectNamesText } from '../rows/clusterRows.ts'
 import { isFault } from '../scan/actions.ts'
 import { type ClusterEventKind, type EventKind, isKind, EVENT_TRAITS } from '../scan/eventKinds.ts'
-import { chapterEndAt } from '../scan/scan.ts'
+import { chapterEndAt, rootChapterOf } from '../scan/scan.ts'
 import type { ChapterLog, ChapterEvent } from '../scan/types.ts'
 import { actionText, actionTextParams } from './actionText.ts'
 import type { ChapterLine } from './line.ts'
@@ -63,7 +62,7 @@ export function refusedLine(context: OverviewContext, chapter: ChapterLog): Chap
   if (impossible === null && answer === undefined && !isLost) return null
   const opening = actionText(context, chapter)
   const scheduler = phrases.framework(String(chapter.action?.['framework']))
-  const reason = impossible ? translatedRefusal(phrases.words, impossible) : phrases.t('requestLost')
+  const reason = impossible ? phrases.refusal(impossible) : phrases.t('requestLost')
   const result =
     answer === undefined
       ? phrases.t('line.impossible', { reason })
@@ -142,14 +141,17 @@ function combinedOutcome(lines: readonly ChapterLine[]): Pick<ChapterLine, 'outc
 }
 
 /** The line of a request about several apps, each of which has its own chapters. */
-function groupLine({ phrases }: OverviewContext, request: string, lines: readonly ChapterLine[]): ChapterLine {
+function groupLine(
+  { phrases }: OverviewContext,
+  request: string,
+  lines: readonly ChapterLine[],
+  isCancelled: boolean,
+): ChapterLine {
   const done = lines.filter(({ outcome }) => outcome === 'running' || outcome === 'stopped').length
   const stopped = lines.filter(({ outcome }) => outcome === 'stopped').length
-  const result = phrases.t(stopped > 0 ? 'line.group.stopped' : 'line.group', {
-    done: done - stopped,
-    stopped,
-    count: lines.length,
-  })
+  const key = stopped > 0 ? 'line.group.stopped' : 'line.group'
+  const params = { done: done - stopped, stopped, count: lines.length }
+  const result = phrases.t(isCancelled && stopped === 0 ? 'line.group.cancelled' : key, params)
   const troubles = lines.filter(({ isTrouble }) => isTrouble).slice(0, 3)
   const progress = troubles.length > 0 ? 'stuck' : done < lines.length ? 'underWay' : 'done'
   return {
@@ -194,12 +196,9 @@ export function actionLine(
   const events = eventsUntil(chapter.events, cursor)
   const opening = openingText(context, chapter, events)
   const members = chapter.children.filter(({ listed, events: [first] }) => listed <= cursor && first?.kind === 'member')
-  if (opening !== null && members.length > 0)
-    return groupLine(
-      context,
-      opening,
-      members.map((member) => lineOf(decidingChapter(member, cursor))),
-    )
+  const deciding = members.map((member) => decidingChapter(member, cursor))
+  const isCancelled = deciding.some((one) => rootChapterOf(one).action?.do === 'cancelDeployment')
+  if (opening !== null && members.length > 0) return groupLine(context, opening, deciding.map(lineOf), isCancelled)
   const consequences = [
     ...unnoticedConsequences(context, chapter),
     ...CONSEQUENCE_GROUPS.flatMap((kinds) => describeConsequence(context, chapter, events, kinds) ?? []),

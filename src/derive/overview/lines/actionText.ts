@@ -16,6 +16,7 @@ import { appOfAction, groupOfAction } from '../scan/requests.ts'
 import type { ActionBody, ChapterLog } from '../scan/types.ts'
 
 import { changesText } from './versions.ts'
+import { shortTask } from '../../text/names.ts'
 
 /** Length of the longest list of changes in a line. */
 const MAX_CHANGES_LENGTH = 46
@@ -84,7 +85,8 @@ export function actionTextParams(context: OverviewContext, chapter: ChapterLog, 
     agent: addedAgents.length > 0 ? phrases.agents(addedAgents) : String(action['agent'] ?? executorAgent),
     count: addedAgents.length > 0 ? addedAgents.length : Number(action['instances'] ?? action['count'] ?? 1),
     task:
-      instance ?? (task ? phrases.t('task', { id: task.id, count: 1 }) : String(action['task'] ?? action['executor'])),
+      instance ??
+      (task ? phrases.t('task', { id: task.id, count: 1 }) : shortTask(String(action['task'] ?? action['executor']))),
     step: phrases.optional(`step.${String(action['step'])}`),
     scope:
       [action['app'], action['agent']].filter((part) => typeof part === 'string').join(', ') || phrases.t('everywhere'),

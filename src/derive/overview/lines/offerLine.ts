@@ -49,7 +49,8 @@ function shareChange(
 }
 
 /** A master offers an agent until it marks it unreachable, although no launch arrives there. */
-function launchOutcome({ scan }: OverviewContext, tasks: readonly Task[]) {
+function launchOutcome({ scan, cursor }: OverviewContext, tasks: readonly Task[]) {
+  if (tasks.every(({ steps: [first] }) => first?.state === 'ended' && first.ordinal <= cursor)) return 'launchRefused'
   const isLost = ({ agent, accepted }: Task): boolean => {
     const { down, cut = 'toMaster' } = stepAt(scan.history.component(agent)?.steps ?? [], accepted) ?? {}
     return down !== undefined || cut !== 'toMaster'
@@ -112,7 +113,7 @@ function contestLine(
       ...params,
       ...change,
     }),
-    isResultTrouble: outcome === 'launchLost' || outcome === 'offerLost',
+    isResultTrouble: outcome === 'launchLost' || outcome === 'launchRefused' || outcome === 'offerLost',
     title,
     remark,
     isMoving: winnerTasks.length > 0 ? remark === '' : unansweredOfferCount(round, cursor) > 0,

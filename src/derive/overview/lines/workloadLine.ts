@@ -159,24 +159,18 @@ function factsOf(context: WorkloadContext): ChapterFacts {
   }
 }
 
-export function workloadLine({ scan, phrases, cursor }: OverviewContext, chapter: ChapterLog): ChapterLine {
+function workloadContext({ scan, phrases, cursor }: OverviewContext, chapter: ChapterLog): WorkloadContext {
   const topic = chapter.topic as Topic
   const status = workloadStatusAt(scan, chapter, cursor)
-  const { state, moment } = status
   const isOver = chapterEndAt(chapter, cursor) !== null
-  const counts = instanceCountsAt(topic, moment.ordinal) ?? NO_COUNTS
+  const counts = instanceCountsAt(topic, status.moment.ordinal) ?? NO_COUNTS
   const events = chapterEventsUntil(chapter, cursor)
-  const context: WorkloadContext = {
-    ...status,
-    scan,
-    phrases,
-    cursor: moment.ordinal,
-    chapter,
-    topic,
-    counts,
-    isOver,
-    events,
-  }
+  return { ...status, scan, phrases, cursor: status.moment.ordinal, chapter, topic, counts, isOver, events }
+}
+
+export function workloadLine(overview: OverviewContext, chapter: ChapterLog): ChapterLine {
+  const context = workloadContext(overview, chapter)
+  const { phrases, topic, state, moment, isOver } = context
   const { statement, headline = statement, lead = () => [], sentences = () => [], ...rest } = describeState(context)
   const opening = openingSentence(context)
   const number = versionInFocus(context)

@@ -70,13 +70,19 @@ function lastingWait(scan: Scan, chapter: ChapterLog, now: Moment, isOver: boole
   const { why, seen, facts } = chapter.wait as NonNullable<ChapterLog['wait']>
   const holds = (moment: Moment): boolean => hasSameCause({ why, facts }, diagnoseAt(scan, topic, moment))
   const waiting = (moment: Moment) => ({ state: 'waiting', moment, found: diagnoseAt(scan, topic, moment) }) as const
-  if (holds(now)) return waiting(now)
-  const currentCause = diagnoseAt(scan, topic, now).why
   const lastAction = stepAt(scan.history.actions, now.ordinal)?.ordinal ?? -1
   const hasJustActed =
     lastAction > chapter.first &&
     scan.timeOf(now.ordinal) - scan.timeOf(lastAction) < NORMAL_WAIT_MS &&
     scan.trace.typeOf(now.ordinal) !== 'halted'
+  if (isOver && hasJustActed) {
+    // The action that ends a wait changes its facts, such as a quota's limit, before the cause is gone.
+    const at = scan.timeOf(lastAction) - 1
+    const beforeAction = { ordinal: scan.trace.ordinalAt(at), at }
+    if (at >= seen.at && holds(beforeAction)) return waiting(beforeAction)
+  }
+  if (holds(now)) return waiting(now)
+  const currentCause = diagnoseAt(scan, topic, now).why
   if (!isOver && (currentCause === null || isLaunchPhase(currentCause))) return null
   if (!isOver && !hasJustActed) return waiting(now)
   const sampled = lastingWaitsInChapter(scan, chapter, now).findLast((wait) => wait.why === why)?.seen
@@ -89,8 +95,9 @@ function lastingWait(scan: Scan, chapter: ChapterLog, now: Moment, isOver: boole
 function presentWait(scan: Scan, chapter: ChapterLog, moment: Moment, isOver: boolean): WorkloadStatus | null {
   const waits = lastingWaitsInChapter(scan, chapter, moment)
   const last = waits.at(-1)
-  const slowPhase =
-    last?.isOpen && isLaunchPhase(last.why) && last.toMs - last.fromMs >= SLOW_PHASE_MS ? last.why : null
+  // An app that only waited for its dependencies has launched nothing, so its final line must not say "launching".
+  const minMs = isOver && last?.why === 'DeploymentWaits' ? 0 : SLOW_PHASE_MS
+  const slowPhase = last?.isOpen && isLaunchPhase(last.why) && last.toMs - last.fromMs >= minMs ? last.why : null
   const isEndOfRun = scan.trace.typeOf(moment.ordinal) === 'halted'
   const isUnsampled =
     !isOver &&

@@ -4,7 +4,6 @@
  */
 import { fieldOf } from '#base/json.ts'
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
-import { translatedRefusal } from '#content/locales/refusalText.ts'
 import type { Params } from '#content/locales/words.ts'
 import { actsOn } from '#model/actions/traits.ts'
 import { refusalAt } from '#model/errors/refusal.ts'
@@ -46,7 +45,7 @@ function actionRow(context: RowContext): RowTexts {
   const lane = actionLane(context, body)
   const refusal = refusalAt(scan.trace, chapter.first)
   if (refusal) {
-    const reason = translatedRefusal(phrases.words, refusal)
+    const reason = phrases.refusal(refusal)
     const caption = phrases.caption(phrases.t('head.impossible'), phrases.sentence(reason))
     return { label: phrases.t('row.impossible', { action: text }), caption, lane, isTrouble: true }
   }
