@@ -243,6 +243,16 @@ it.each([
   expect(results.filter((result) => result.startsWith('waiting: no agent'))).toEqual([])
 })
 
+it('lesson 8 does not mark Marathon as down above the row in which it steps down', async () => {
+  const lesson = lessons.find(({ id }) => id === 'crashes')
+  const shown = shownAt(lesson, await simulateLesson(lesson, (one) => Promise.resolve(traceOf(one)), 2), 2)
+  const revealed = diagramSubjects(shown, subjectsOf(lesson.parts[2])).records
+  const model = diagramModelOf(shown.trace, shown.scenario, { ...DEFAULT_VIEW, figure: 'overview', revealed }, ENGLISH)
+  const rows = model.bodyAt(model.chapterOf(revealed[1], shown.cursor), shown.cursor).slice(0, Infinity)
+  const marks = rows.flatMap((row) => row.marks ?? []).filter(({ machine }) => machine === 'marathon')
+  expect(marks.map(({ state }) => state)).toEqual(['stepping down'])
+})
+
 describe('lesson bcs-process', () => {
   it('stops at every method of the interfaces Executor and Manager, and the arrow has its name', async () => {
     const lesson = lessons.find(({ id }) => id === 'bcs-process') as Lesson

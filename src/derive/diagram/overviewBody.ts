@@ -158,6 +158,15 @@ function restartsAfter({ run }: Context, rows: readonly OverviewRow[]): readonly
   return [...run.restarts].filter((restart) => rows.some((row) => isExit(row, restart) || isResubscribe(row, restart)))
 }
 
+/** Drops the marks of an added row that would stand above an earlier state of the same machine. */
+function withoutEarlyMarks(row: DiagramRow, own: readonly DiagramRow[]): DiagramRow {
+  const below = own.flatMap(({ stop, marks = [] }) => (stop > row.stop ? marks : []))
+  const marks = (row.marks ?? []).filter(
+    (mark) => !below.some(({ machine, ordinal }) => machine === mark.machine && ordinal < mark.ordinal),
+  )
+  return { ...row, marks }
+}
+
 /** Marks each state on its first row only. A new offer is never marked, because it has a row of its own. */
 function withUniqueMarks({ run }: Context, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   const marked = new Set<number>()
@@ -237,7 +246,7 @@ export function overviewBody(
   ]
   const added = [...new Set(wanted)]
     .filter((sent) => sent >= 0 && sent <= cursor && !own.some((row) => shows(row, sent)))
-    .map((sent) => addedRow(context, view, sent))
+    .map((sent) => withoutEarlyMarks(addedRow(context, view, sent), own))
   const rows = withSlopes(context, withPauses(context, withUniqueMarks(context, sortedByArrival(own, added))))
   return {
     count: rows.length,

@@ -1,7 +1,7 @@
 /** Incidents without a goal: the symptom, the root cause and the fix, as parts of a lesson. */
 import type { Part } from '#model/lesson/document.ts'
 import type { Bilingual } from '#model/lesson/text.ts'
-import { arrived, at, row } from '../../lessons/events.ts'
+import { arrived, at, lesson, row } from '../../lessons/events.ts'
 import { type IncidentLesson, incidentOf } from './challenge.ts'
 
 const SYMPTOM = { en: 'Symptom', zh: '现象' }
@@ -10,17 +10,7 @@ const FIX = { en: 'Fix', zh: '解决办法' }
 
 function explained(id: string, title: Bilingual, parts: readonly Part[]): IncidentLesson {
   const { document, sources } = incidentOf(id)
-  const scenario = { ...document, title }
-  return {
-    version: 1,
-    kind: 'lesson',
-    id,
-    title,
-    sources,
-    scenario,
-    view: { figure: 'overview' },
-    parts,
-  }
+  return { ...lesson({ title, scenario: { ...document, title }, parts }), id, title, sources }
 }
 
 const LATE_DECLINE = arrived('DECLINE', { from: 'driver:build' })

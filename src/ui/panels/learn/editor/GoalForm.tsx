@@ -94,7 +94,7 @@ export function GoalForm({ lesson, goal, onChange }: GoalFormProps): ReactNode {
   }
   return (
     <Section title={t('goal')} removeLabel={t('goal.remove')} onRemove={remove}>
-      <p className={styles.note}>{t('goal.hint')}</p>
+      <p className="muted">{t('goal.hint')}</p>
       <ul className={styles.list}>
         {conditions.map((condition, k) => (
           <ConditionForm

@@ -27,7 +27,7 @@ function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
         <TextField of={lesson} field="title" onChange={change} name="lessonTitle" label={t('title')} isBare />
         <small data-saving={saving}>{saving === 'new' ? '' : t(`saving.${saving}`)}</small>
       </div>
-      {lesson.parts.some(({ text }) => typeof text === 'object') ? <p className={form.note}>{t('bilingual')}</p> : null}
+      {lesson.parts.some(({ text }) => typeof text === 'object') ? <p className="muted">{t('bilingual')}</p> : null}
       {lesson.parts.length === 0 ? (
         <ol className={styles.start}>
           <li>{t('start.1')}</li>

@@ -47,7 +47,7 @@ function MomentControls({ lesson, n, stop }: PartFormProps): ReactNode {
     lessonEditorStore(app).setState({ isMomentMissing: false })
     focusAfterRender('[name=subject]')
   }
-  if (isCursorAtPart) return <p className={styles.note}>{t('subject.hint')}</p>
+  if (isCursorAtPart) return <p className="muted">{t('subject.hint')}</p>
   return (
     <>
       {isLost ? <p className={styles.warning}>{t('part.lost')}</p> : null}

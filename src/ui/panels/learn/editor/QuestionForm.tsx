@@ -72,7 +72,7 @@ export function QuestionForm({ question, onChange }: QuestionFormProps): ReactNo
   return (
     <Section title={t('question')} removeLabel={t('question.remove')} onRemove={remove}>
       <TextField of={question} field="text" onChange={change} name="question" label={t('question')} isBare isLong />
-      <p className={styles.note}>{t('question.hint')}</p>
+      <p className="muted">{t('question.hint')}</p>
       <ul className={styles.list}>
         {answers.map((_, k) => (
           <AnswerRow key={k} answers={answers} k={k} onChange={(next, field) => change({ answers: next }, field)} />

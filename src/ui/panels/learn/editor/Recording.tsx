@@ -35,7 +35,7 @@ export function Recording({ lesson, n, goal }: RecordingProps): ReactNode {
     <div className={styles.recording}>
       <p>{t('solution.recording')}</p>
       <output data-solved={isSolved}>{t(isSolved ? 'verdict.solved' : 'verdict.unsolved')}</output>
-      <div>
+      <div className="flex-row">
         <Button variant="primary" disabled={!isSolved} onClick={save}>
           {t('solution.save')}
         </Button>

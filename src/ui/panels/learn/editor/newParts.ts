@@ -14,21 +14,16 @@ import { openChapter } from '../../../diagram/openChapter.ts'
 
 const STEPS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
 
-/** Ordinals at which each of the twelve steps first arrives, as far as the run is simulated. */
-export function stepRecords(trace: TraceStore): readonly number[] {
-  const launchSteps = launchStepsIn(trace)
-  return STEPS.map((step) => launchSteps.firstOf(step))
-    .filter((ordinal) => ordinal >= 0)
-    .toSorted((a, b) => a - b)
-}
-
 /** One part for each of the twelve steps of a launch: the numbered arrows at the diagram's depth "Messages". */
 export function stepParts(words: Words, trace: TraceStore): readonly Part[] {
-  return stepRecords(trace).map((ordinal) => ({
-    moment: momentOfRecord(trace, ordinal),
-    view: { figure: 'sequence', depth: 1 },
-    title: words.t(`step.${trace.stepOf(ordinal) as (typeof STEPS)[number]}.headline`),
-  }))
+  const arrivals = STEPS.map((step) => launchStepsIn(trace).firstOf(step)).filter((ordinal) => ordinal >= 0)
+  return arrivals
+    .toSorted((a, b) => a - b)
+    .map((ordinal) => ({
+      moment: momentOfRecord(trace, ordinal),
+      view: { figure: 'sequence', depth: 1 },
+      title: words.t(`step.${trace.stepOf(ordinal) as (typeof STEPS)[number]}.headline`),
+    }))
 }
 
 /** Default title of a new part: the caption's headline for the picked diagram row, or else at the cursor. */

@@ -16,6 +16,7 @@ import { currentBranch } from '#store/session/session.ts'
 import { memo, type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
 import { lazily } from '../../../widgets/lazily.tsx'
+import { TermList } from '../../../widgets/TermList.tsx'
 import { OffScriptNotice } from './OffScriptNotice.tsx'
 import styles from './lesson.module.css'
 import { LessonButtons } from './LessonButtons.tsx'
@@ -38,14 +39,7 @@ const Terms = memo(function Terms({ lesson, part }: { readonly lesson: Lesson; r
         {t('lesson.terms')}
         <span>{`${colon}${series(terms.map((term) => term[lang]))}`}</span>
       </summary>
-      <dl>
-        {terms.map((term) => (
-          <div key={term.id}>
-            <dt>{term[lang]}</dt>
-            <dd>{term.meaning[lang]}</dd>
-          </div>
-        ))}
-      </dl>
+      <TermList terms={terms} />
     </details>
   )
 })

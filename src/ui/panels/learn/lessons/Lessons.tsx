@@ -18,13 +18,9 @@ import { OwnLessons } from '../editor/OwnLessons.tsx'
 import styles from './learn.module.css'
 import { LessonPicture } from './LessonPicture.tsx'
 
-let all: Promise<readonly BuiltInLesson[]> | null = null
-
-/** Loads all lessons when the list is first opened. */
-export function allLessons(): Promise<readonly BuiltInLesson[]> {
-  all ??= loadLessons()
-  return all
-}
+/** Loaded when the list is first opened. */
+let allLessons: Promise<readonly BuiltInLesson[]> | undefined
+const loadAllOnce = () => (allLessons ??= loadLessons())
 
 const MAX_FILE_BYTES = 200_000
 
@@ -96,7 +92,7 @@ function LessonItem({ lesson, n, record, isNext }: LessonItemProps): ReactNode {
         {isBegun ? (
           <Button
             variant={isNext ? 'primary' : 'outline'}
-            {...(isNext ? { 'data-first': '' } : {})}
+            data-first={isNext ? '' : undefined}
             aria-label={withTitle(t('goOn'))}
             onClick={() => void continueLesson(app, lesson)}
           >
@@ -105,7 +101,7 @@ function LessonItem({ lesson, n, record, isNext }: LessonItemProps): ReactNode {
         ) : null}
         <Button
           variant={isBegun ? 'bare' : isNext ? 'primary' : 'outline'}
-          {...(isNext && !isBegun ? { 'data-first': '' } : {})}
+          data-first={isNext && !isBegun ? '' : undefined}
           aria-label={withTitle(again)}
           onClick={() => void beginLesson(app, lesson)}
         >
@@ -141,7 +137,7 @@ function GalleryLink(): ReactNode {
 export function Lessons(): ReactNode {
   const learning = learnerProgressStore(useApp())
   const records = useStore(learning, (state) => state.lessons)
-  const lessons = use(allLessons())
+  const lessons = use(loadAllOnce())
   const isUnfinished = ({ id }: BuiltInLesson): boolean => records[id]?.done !== true
   const next = lessons.find((lesson) => isUnfinished(lesson) && records[lesson.id]) ?? lessons.find(isUnfinished)
   return (
