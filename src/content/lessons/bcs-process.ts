@@ -99,7 +99,7 @@ export const BCS_PROCESS = lesson({
       ),
       task: {
         text: both('Reload the process game.', '重新加载进程 game。'),
-        event: acted('reloadProcess', { process: 'game' }),
+        event: acted('reloadProcess'),
         solution: { do: 'reloadProcess', framework: 'bcs', process: 'game' },
       },
       notes: both(
@@ -130,7 +130,7 @@ export const BCS_PROCESS = lesson({
       ),
       task: {
         text: both('Restart the process game.', '重启进程 game。'),
-        event: acted('restartProcess', { process: 'game' }),
+        event: acted('restartProcess'),
         solution: { do: 'restartProcess', framework: 'bcs', process: 'game' },
       },
       notes: both(
@@ -161,7 +161,7 @@ export const BCS_PROCESS = lesson({
       ),
       task: {
         text: both('Stop the process game.', '停止进程 game。'),
-        event: acted('stopProcess', { process: 'game' }),
+        event: acted('stopProcess'),
         solution: { do: 'stopProcess', framework: 'bcs', process: 'game' },
       },
       notes: both(

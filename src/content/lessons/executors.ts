@@ -183,7 +183,7 @@ export const EXECUTORS = lesson({
       ),
       task: {
         text: both('Stop the process.', '停止进程。'),
-        event: acted('stopProcess', { process: 'game' }),
+        event: acted('stopProcess'),
         solution: { do: 'stopProcess', framework: 'bcs', process: 'game' },
       },
       notes: both(

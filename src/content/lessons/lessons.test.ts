@@ -235,12 +235,13 @@ it.each([
 it.each([
   ['who-is-next', 9],
   ['quota', 4],
-])('no chapter of %s claims a shortage at part %i, where CPUs have just become free', async (id, n) => {
+  ['state-machines', 10],
+])('no chapter of %s names a cause of waiting that has just ended at part %i', async (id, n) => {
   const lesson = lessons.find((one) => one.id === id)
   const run = await simulateLesson(lesson, (one) => Promise.resolve(traceOf(one)), n - 1)
   const { model, cursor } = shownAt(lesson, run, n - 1)
   const results = model.chaptersAt(cursor).map(({ result }) => result)
-  expect(results.filter((result) => result.startsWith('waiting: no agent'))).toEqual([])
+  expect(results.filter((result) => /^waiting: (no agent|Marathon has not)/.test(result))).toEqual([])
 })
 
 it('lesson 8 does not mark Marathon as down above the row in which it steps down', async () => {

@@ -58,7 +58,7 @@ export const OUTSIDE_MARATHON = lesson({
       ),
       task: {
         text: both('Raise the limit of role dev to 4 CPUs.', '把角色 dev 的上限提高到 4 个 CPU。'),
-        event: acted('setQuota', { role: 'dev', limits: 'cpus:4;mem:4096' }),
+        event: acted('setQuota', { role: 'dev' }),
         solution: { do: 'setQuota', role: 'dev', guarantees: '', limits: 'cpus:4;mem:4096' },
       },
       notes: both(

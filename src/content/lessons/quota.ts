@@ -72,7 +72,7 @@ export const QUOTA = lesson({
           'Give role prod a guarantee and a limit of 4 CPUs and 2 GB.',
           '为角色 prod 保证 4 个 CPU 和 2 GB 内存，并以此为上限。',
         ),
-        event: acted('setQuota', { role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:4;mem:2048' }),
+        event: acted('setQuota', { role: 'prod' }),
         solution: { do: 'setQuota', role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:4;mem:2048' },
       },
       notes: both(

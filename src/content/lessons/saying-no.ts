@@ -195,6 +195,7 @@ export const SAYING_NO = lesson({
             subjects: [
               row(sent('REVIVE')),
               row({ ...sent('ResourceOffersMessage', { to: 'driver:batch' }), fromMs: 30_000 }),
+              row(arrived('StatusUpdateMessage', { to: 'driver:batch' })),
               at('agent', 'agent-1'),
             ],
           },

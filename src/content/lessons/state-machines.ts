@@ -159,7 +159,7 @@ export const STATE_MACHINES = lesson({
       ),
     },
     {
-      moment: entered(IN_MARATHON, 'Running'),
+      moment: task('TASK_RUNNING', 'client'),
       subjects: [ROW, ...THREE_VIEWS],
       title: both('They agree again', '重新一致'),
       text: both(

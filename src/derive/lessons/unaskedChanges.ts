@@ -19,10 +19,17 @@ const SIMULATION_VARIABLES = Object.values({ ...FAILURE_VARIABLES, ...BEHAVIOUR_
 /** A new app must run at least this long, which is beyond the end of the lessons that ask for one. */
 const MIN_RUN_MS = 20_000
 
+/** Compares texts such as `cpus:4;mem:2048`, in any order. */
+function isSameQuota(a: unknown, b: unknown): boolean {
+  return sameJson(String(a).split(';').sort(), String(b).split(';').sort())
+}
+
 /** `ordinal` is the index of the action's record. `solution` is the lesson's own action of the same kind. */
 export function hasUnaskedChanges(trace: TraceStore, ordinal: number, solution: LessonAction): boolean {
   const action = recordAt(trace, ordinal) as ActionRecord
   if (OPTIONS.some((option) => action[option] && !(option in solution))) return true
+  if (solution.do === 'setQuota')
+    return !isSameQuota(action['guarantees'], solution.guarantees) || !isSameQuota(action['limits'], solution.limits)
   const app = asObject(action['app']) ?? {}
   const env = asObject(app['env']) ?? {}
   if (SIMULATION_VARIABLES.some((name) => name in env)) return true
