@@ -43,7 +43,8 @@ function removeMember(container: unknown, part: string): unknown {
 
 function addMember(container: unknown, part: string, value: unknown): Result<unknown, CodedError> {
   if (Array.isArray(container)) {
-    const index = indexOf(container, part, true)
+    const allowsAppend = true
+    const index = indexOf(container, part, allowsAppend)
     return index === null ? err(coded('patchBadIndex', { part })) : ok(container.toSpliced(index, 0, value))
   }
   return isPlainObject(container) ? ok({ ...container, [part]: value }) : err(coded('patchNoContainer', { part }))
@@ -70,9 +71,9 @@ function applyOperation(root: unknown, operation: PatchOperation): Result<unknow
 /** Applies all operations in order. If one cannot be applied, returns its issue and applies none. */
 export function applyPatch(root: unknown, operations: readonly PatchOperation[]): Result<unknown, PatchIssue> {
   let value = root
-  for (const [operation, one] of operations.entries()) {
-    const next = applyOperation(value, one)
-    if (!next.ok) return err(withError({ operation }, next.error))
+  for (const [index, operation] of operations.entries()) {
+    const next = applyOperation(value, operation)
+    if (!next.ok) return err(withError({ operation: index }, next.error))
     value = next.value
   }
   return ok(value)
@@ -81,19 +82,19 @@ export function applyPatch(root: unknown, operations: readonly PatchOperation[])
 /** Parses operations from an unknown value. */
 export function parsePatch(value: unknown): Result<readonly PatchOperation[], PatchIssue> {
   if (!Array.isArray(value)) return err(withError({ operation: 0 }, coded('patchNoList')))
-  for (const [operation, one] of value.entries()) {
-    const error = operationError(one)
-    if (error !== null) return err(withError({ operation }, error))
+  for (const [index, operation] of value.entries()) {
+    const error = operationError(operation)
+    if (error !== null) return err(withError({ operation: index }, error))
   }
   return ok(value as readonly PatchOperation[])
 }
 
-function operationError(one: unknown): CodedError | null {
-  if (!isPlainObject(one) || typeof one['path'] !== 'string') return coded('patchBadOperation')
-  const op = one['op']
+function operationError(operation: unknown): CodedError | null {
+  if (!isPlainObject(operation) || typeof operation['path'] !== 'string') return coded('patchBadOperation')
+  const op = operation['op']
   if (op === 'remove') return null
   if (op !== 'add' && op !== 'replace' && op !== 'test') return coded('patchUnknownOp')
-  return Object.hasOwn(one, 'value') ? null : coded('patchNoValue', { op })
+  return Object.hasOwn(operation, 'value') ? null : coded('patchNoValue', { op })
 }
 
 /**
@@ -120,15 +121,15 @@ function* objectPatch(from: Fields, to: Fields, path: string): Generator<PatchOp
 
 function* listPatch(from: readonly unknown[], to: readonly unknown[], path: string): Generator<PatchOperation> {
   const shorter = Math.min(from.length, to.length)
-  let head = 0
-  while (head < shorter && sameJson(from[head], to[head])) head += 1
-  let tail = 0
-  while (tail < shorter - head && sameJson(from.at(-1 - tail), to.at(-1 - tail))) tail += 1
-  const overlapEnd = Math.min(from.length, to.length) - tail
-  for (let i = head; i < overlapEnd; i += 1) yield* makePatch(from[i], to[i], path + pointer(i))
-  for (let i = from.length - tail - 1; i >= overlapEnd; i -= 1) yield { op: 'remove', path: path + pointer(i) }
-  for (let i = overlapEnd; i < to.length - tail; i += 1) {
-    const place = tail === 0 ? '-' : i
+  let sameAtStart = 0
+  while (sameAtStart < shorter && sameJson(from[sameAtStart], to[sameAtStart])) sameAtStart += 1
+  let sameAtEnd = 0
+  while (sameAtEnd < shorter - sameAtStart && sameJson(from.at(-1 - sameAtEnd), to.at(-1 - sameAtEnd))) sameAtEnd += 1
+  const overlapEnd = shorter - sameAtEnd
+  for (let i = sameAtStart; i < overlapEnd; i += 1) yield* makePatch(from[i], to[i], path + pointer(i))
+  for (let i = from.length - sameAtEnd - 1; i >= overlapEnd; i -= 1) yield { op: 'remove', path: path + pointer(i) }
+  for (let i = overlapEnd; i < to.length - sameAtEnd; i += 1) {
+    const place = sameAtEnd === 0 ? '-' : i // `-` appends
     yield { op: 'add', path: path + pointer(place), value: to[i] }
   }
 }

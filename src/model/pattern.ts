@@ -11,6 +11,7 @@ import { type CharSet, LINE_END, WORD } from './patternSets.ts'
 export const MAX_PATTERN_LENGTH = 1000
 /** Maximum number of states of a pattern, with counted repeats expanded. */
 export const MAX_PATTERN_STATES = 2000
+const MAX_NODES = MAX_PATTERN_STATES * 4
 
 /** A look-around. The steps of a look-ahead read the text backwards, so that one pass answers for all positions. */
 interface LookAround {
@@ -39,7 +40,7 @@ export interface Pattern {
 function compile(source: string, syntax: Syntax): Pattern | PatternError {
   if (source.length > MAX_PATTERN_LENGTH) return new UnsupportedPattern(`longer than ${MAX_PATTERN_LENGTH} characters`)
   try {
-    return { source, steps: new StepCompiler(false, { nodes: 0, states: 0 }).of(parsePattern(source, syntax)) }
+    return { source, steps: new StepCompiler({ nodes: 0, states: 0 }).compile(parsePattern(source, syntax)) }
   } catch (error) {
     if (error instanceof PatternError) return error
     throw error
@@ -65,7 +66,7 @@ export function javaPatternError(source: string, invalid: string): string | null
 /** Whether the pattern matches the whole text, as Java's `matches`. O(text × states). */
 export function matchesWhole(pattern: Pattern, text: string): boolean {
   const codes = Array.from(text, (char) => char.codePointAt(0) ?? 0)
-  return new Matcher(codes).ends(pattern.steps, null)[codes.length] === 1
+  return new Matcher(codes).matchEnds(pattern.steps)[codes.length] === 1
 }
 
 class Matcher {
@@ -76,46 +77,47 @@ class Matcher {
     this.#codes = codes
   }
 
-  /** Marks the positions at which a match ends. It begins at the start, or anywhere for a look-around. */
-  ends(steps: readonly Step[], look: LookAround | null): Uint8Array {
+  /** Has a 1 at each text position where a match ends. A match begins at position 0; for a look-around, anywhere. */
+  matchEnds(steps: readonly Step[], look?: LookAround): Uint8Array {
     const { length } = this.#codes
     const ends = new Uint8Array(length + 1)
-    // A state is an index (`pc`) into `steps`. `seen` has its last round, so that it is visited once per character.
-    const seen = new Int32Array(steps.length)
+    // A state is an index (`pc`) into `steps`. Each round reads one character and visits a state at most once.
+    const lastVisit = new Int32Array(steps.length)
     let activeStates = [0]
-    for (let n = 0; n <= length && activeStates.length > 0; n += 1) {
-      const at = look?.isAhead ? length - n : n
-      const code = this.#codes[look?.isAhead ? at - 1 : at]
-      const next = look ? [0] : []
+    for (let round = 0; round <= length && activeStates.length > 0; round += 1) {
+      const position = look?.isAhead ? length - round : round
+      const code = this.#codes[look?.isAhead ? position - 1 : position]
+      const nextStates = look ? [0] : []
       for (let pc = activeStates.pop(); pc !== undefined; pc = activeStates.pop()) {
-        if (seen[pc] === n + 1) continue
-        seen[pc] = n + 1
+        if (lastVisit[pc] === round + 1) continue
+        lastVisit[pc] = round + 1
         const step = steps[pc] as Step
         if (step.op === 'jump') activeStates.push(step.to)
         else if (step.op === 'split') activeStates.push(...step.to)
-        else if (step.op === 'match') ends[at] = 1
+        else if (step.op === 'match') ends[position] = 1
         else if (step.op === 'char') {
-          if (code !== undefined && step.set(code)) next.push(pc + 1)
-        } else if (step.op === 'look' ? this.#matchesLookAround(step, at) : this.#isAt(step.at, at))
+          if (code !== undefined && step.set(code)) nextStates.push(pc + 1)
+        } else if (step.op === 'look' ? this.#matchesLookAround(step, position) : this.#isAt(step.at, position))
           activeStates.push(pc + 1)
       }
-      activeStates = next
+      activeStates = nextStates
     }
     return ends
   }
 
-  #matchesLookAround(look: LookAround, at: number): boolean {
-    const ends = this.#lookAroundCache.get(look) ?? this.ends(look.steps, look)
+  #matchesLookAround(look: LookAround, position: number): boolean {
+    const ends = this.#lookAroundCache.get(look) ?? this.matchEnds(look.steps, look)
     this.#lookAroundCache.set(look, ends)
-    return (ends[at] === 1) !== look.isNegated
+    return (ends[position] === 1) !== look.isNegated
   }
 
-  #isAt(anchor: Anchor, at: number): boolean {
-    const [before, after] = [this.#codes[at - 1], this.#codes[at]]
+  #isAt(anchor: Anchor, position: number): boolean {
+    const [before, after] = [this.#codes[position - 1], this.#codes[position]]
     if (anchor === 'start') return before === undefined
     if (anchor === 'end') return after === undefined
-    if (anchor === 'lastLine') return after === undefined || (at === this.#codes.length - 1 && LINE_END(after))
-    return (WORD(before ?? 0) !== WORD(after ?? 0)) === (anchor === 'word')
+    if (anchor === 'lastLine') return after === undefined || (position === this.#codes.length - 1 && LINE_END(after))
+    const isWordBoundary = WORD(before ?? 0) !== WORD(after ?? 0)
+    return isWordBoundary === (anchor === 'word')
   }
 }
 
@@ -131,12 +133,12 @@ class StepCompiler {
   readonly #isBackwards: boolean
   readonly #size: Size
 
-  constructor(isBackwards: boolean, size: Size) {
+  constructor(size: Size, isBackwards = false) {
     this.#isBackwards = isBackwards
     this.#size = size
   }
 
-  of(node: Node): readonly Step[] {
+  compile(node: Node): readonly Step[] {
     this.add(node)
     this.#size.states += this.list.length
     return [...this.list, { op: 'match' }]
@@ -145,7 +147,7 @@ class StepCompiler {
   add(node: Node): void {
     const size = this.#size
     size.nodes += 1
-    if (size.states + this.list.length > MAX_PATTERN_STATES || size.nodes > MAX_PATTERN_STATES * 4)
+    if (size.states + this.list.length > MAX_PATTERN_STATES || size.nodes > MAX_NODES)
       throw new UnsupportedPattern(`needs more than ${MAX_PATTERN_STATES} states`)
     switch (node.kind) {
       case 'set':
@@ -156,7 +158,7 @@ class StepCompiler {
         return
       case 'look': {
         const { part, isAhead, isNegated } = node
-        this.list.push({ op: 'look', steps: new StepCompiler(isAhead, size).of(part), isAhead, isNegated })
+        this.list.push({ op: 'look', steps: new StepCompiler(size, isAhead).compile(part), isAhead, isNegated })
         return
       }
       case 'sequence':

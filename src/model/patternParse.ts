@@ -1,4 +1,4 @@
-/** Parses a pattern into a tree. Source: java.util.regex.Pattern. */
+/** Parses a regular expression into a syntax tree, by recursive descent. Source: java.util.regex.Pattern. */
 import { type CharSet, ESCAPED_SETS, caseInsensitive, LINE_END, not, propertySet, range } from './patternSets.ts'
 
 /** Marathon uses Java's syntax. Mesos and BCS use RE2, which has neither look-around nor nested classes. */
@@ -23,6 +23,7 @@ export class UnsupportedPattern extends PatternError {}
 /** Highest count in `{n,m}`. */
 const MAX_COUNT = 1000
 const MAX_NESTING = 100
+const MAX_TOKEN_LENGTH = 64
 
 const CONTROLS: ReadonlyMap<string, number> = new Map(Object.entries({ t: 9, n: 10, r: 13, f: 12, a: 7, e: 27 }))
 const ANCHORS: Readonly<Record<string, Anchor>> = { b: 'word', B: 'inside', A: 'start', z: 'end', Z: 'lastLine' }
@@ -70,7 +71,7 @@ class Parser {
   }
 
   #repeated(): Node {
-    const flags = this.#match(/^\(\?([a-zA-Z]*)-?([a-zA-Z]*)\)/)
+    const flags = this.#match(/^\(\?([a-zA-Z]*)-?([a-zA-Z]*)\)/) // inline flags such as `(?i-s)`
     if (flags) {
       this.#setFlags(flags)
       return { kind: 'sequence', parts: [] }
@@ -79,7 +80,7 @@ class Parser {
     const bounds = this.#bounds()
     if (bounds === null) return part
     if (this.#peek() === '+') throw new UnsupportedPattern('a possessive repeat')
-    this.#take('?')
+    this.#take('?') // A lazy repeat accepts the same texts as a greedy one.
     return { kind: 'repeat', part, min: bounds[0], max: bounds[1] }
   }
 
@@ -89,8 +90,8 @@ class Parser {
     if (this.#take('?')) return [0, 1]
     if (!this.#take('{')) return null
     const min = this.#count()
-    const open = this.#take(',')
-    const max = open ? (this.#peek() === '}' ? null : this.#count()) : min
+    const hasComma = this.#take(',')
+    const max = hasComma ? (this.#peek() === '}' ? null : this.#count()) : min
     if (!this.#take('}') || (max !== null && max < min)) throw new PatternError('an illegal repeat')
     return [min, max]
   }
@@ -103,9 +104,9 @@ class Parser {
   }
 
   #atom(): Node {
-    // Java repeats the empty text in this case.
+    // Java accepts `{2}` with nothing before it, as a repeat of the empty text.
     if (this.#match(/^\{\d+(?:,\d*)?\}/)) throw new UnsupportedPattern('a counted repeat of nothing')
-    const anchor = this.#match(/^\\([bBAzZ])(?!\{g\})/)?.[1]
+    const anchor = this.#match(/^\\([bBAzZ])(?!\{g\})/)?.[1] // but not `\b{g}`, a grapheme boundary
     if (anchor !== undefined) return { kind: 'assert', at: ANCHORS[anchor] as Anchor }
     const c = this.#next()
     switch (c) {
@@ -141,7 +142,7 @@ class Parser {
 
   #group(): Node {
     const outerFlags = this.#flags
-    const look = this.#syntax === 'java' ? this.#match(/^\?(<?)([=!])/) : null
+    const look = this.#syntax === 'java' ? this.#match(/^\?(<?)([=!])/) : null // `?=`, `?!`, `?<=` or `?<!`
     if (!look && this.#take('?')) this.#groupKind()
     const part = this.#choice()
     if (!this.#take(')')) throw new PatternError('an unclosed group')
@@ -149,6 +150,7 @@ class Parser {
     return look ? { kind: 'look', part, isAhead: look[1] === '', isNegated: look[2] === '!' } : part
   }
 
+  /** Reads what follows `(?`: optional flags and a colon, or `<name>`. */
   #groupKind(): void {
     if (this.#take('>')) throw new UnsupportedPattern('an atomic group')
     const flags = this.#match(/^([a-zA-Z]*)-?([a-zA-Z]*):/)
@@ -175,20 +177,20 @@ class Parser {
     const letter = this.#next()
     const lower = letter.toLowerCase()
     const set = lower === 'p' ? this.#property() : ESCAPED_SETS.get(lower)
-    if (set) return letter === lower ? set : not(set)
+    if (set) return letter === lower ? set : not(set) // Upper case negates: `\d`, `\D`.
     if (/[1-9k]/.test(letter)) throw new UnsupportedPattern('a back reference')
     if (/[bGNRX]/.test(letter)) throw new UnsupportedPattern(`the escape \\${letter}`)
     if (/[A-Za-z0]/.test(letter) && !CONTROLS.has(letter)) throw new PatternError(`an illegal escape: \\${letter}`)
     return CONTROLS.get(letter) ?? letter.codePointAt(0) ?? 0
   }
 
-  /** A character that is given by its number; null for other escapes. */
+  /** A character that is given by its code (`\x41`, `\x{41}`, `\u0041`, `\0101`, `\cA`); null for other escapes. */
   #escapedCode(): number | null {
     const hex = this.#match(/^(?:x([\dA-Fa-f]{2})|x\{([\dA-Fa-f]+)\}|u([\dA-Fa-f]{4}))/)
     if (hex) return Number.parseInt(hex[1] ?? hex[2] ?? hex[3] ?? '', 16)
     const octal = this.#match(/^0([0-3][0-7]{2}|[0-7]{1,2})/)?.[1]
     if (octal !== undefined) return Number.parseInt(octal, 8)
-    return this.#take('c') ? this.#next().charCodeAt(0) ^ 64 : null
+    return this.#take('c') ? this.#next().charCodeAt(0) ^ 64 : null // `\cA` is Ctrl-A, code 1
   }
 
   #property(): CharSet {
@@ -220,6 +222,7 @@ class Parser {
     if (c === '[') return this.#nested(() => this.#class())
     const low = this.#character(c)
     if (typeof low !== 'number') return low
+    // A `-` makes a range unless a bracket follows it.
     const high = this.#match(/^-(?![[\]])/) ? this.#character(this.#next()) : low
     if (typeof high !== 'number' || high < low) throw new PatternError('an illegal range')
     return this.#cased(range(low, high))
@@ -227,7 +230,7 @@ class Parser {
 
   /** Reads what an expression matches at the current position. */
   #match(expression: RegExp): RegExpExecArray | null {
-    const found = expression.exec(this.#chars.slice(this.#at, this.#at + 64).join(''))
+    const found = expression.exec(this.#chars.slice(this.#at, this.#at + MAX_TOKEN_LENGTH).join(''))
     if (found) this.#at += [...found[0]].length
     return found
   }

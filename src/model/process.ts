@@ -22,9 +22,10 @@ export function parseCommand(command: string): ProcessScript {
     if (part === '' || (n === 0 && ignoresSigterm)) continue
     if (exitCode !== 0 && separators[n - 1] === '&&') continue
     const match = STEP.exec(part)
-    if (!match || match[1] === 'infinity') return { runMs: null, exitCode: 0, ignoresSigterm }
-    if (match[1] !== undefined) runMs += Math.round(Number(match[1]) * 1000)
-    else if (match[2] !== undefined) return { runMs, exitCode: Number(match[2]) & 255, ignoresSigterm }
+    const [, sleepSeconds, exitArgument] = match ?? []
+    if (!match || sleepSeconds === 'infinity') return { runMs: null, exitCode: 0, ignoresSigterm }
+    if (sleepSeconds !== undefined) runMs += Math.round(Number(sleepSeconds) * 1000)
+    else if (exitArgument !== undefined) return { runMs, exitCode: Number(exitArgument) & 255, ignoresSigterm }
     exitCode = part === 'false' ? 1 : 0
   }
   return { runMs, exitCode, ignoresSigterm }

@@ -1,6 +1,7 @@
 /**
- * Messages between the page and the Web Worker. A *run* is one simulated document; each branch has its own. Its *epoch* counts
- * the edits: the page drops messages of an earlier epoch.
+ * Messages between the page and the Web Worker that simulates. A *run* is the simulation of one scenario document. It
+ * yields a trace: a list of *records*, one per event, sent to the page in chunks. A run's *epoch* counts the edits of
+ * its document; the page drops messages of an earlier epoch.
  */
 import type { Question, Reply } from './questions.ts'
 import type { ParseIssue } from './scenario/types.ts'
@@ -11,15 +12,14 @@ type OfEpoch = { readonly run: string; readonly epoch: number }
 
 export type ToWorker =
   /**
-   * Simulates a document. `from` names a run with a common beginning: the worker resumes from that run's last checkpoint before the
-   * first difference. `have` is the number of records in the page's copy that stay valid: after an edit those before it, after a
-   * restart of the worker all. The worker recomputes them without sending them.
+   * Simulates the document `text`. `from` names a run that begins alike: the worker resumes from that run's last
+   * checkpoint before the first difference. `have` is the number of valid records that the page already has (those
+   * before an edit, or all after a restart of the worker); they are not sent again.
    */
   | (OfEpoch & { readonly type: 'open'; readonly text: string; readonly from: string | null; readonly have: number })
   /**
-   * Target of a simulation: it advances until it has reached both the time and the number of records, or halts. The run of the
-   * last target without `beside` is the main run. A run with `beside` has lower priority: it advances only while the main run
-   * is idle.
+   * The run advances until it has reached both `untilMs` and `records`, or halts. `beside` marks a background run,
+   * which advances only while the main run (that of the last goal without `beside`) is idle.
    */
   | {
       readonly type: 'goal'
@@ -28,7 +28,7 @@ export type ToWorker =
       readonly records: number
       readonly beside?: boolean
     }
-  /** The cursor rests at a time, after which an edit may follow: the worker prepares a checkpoint there. */
+  /** Playback rests at `atMs`, where the user may edit next: the worker prepares a checkpoint there. */
   | { readonly type: 'rest'; readonly run: string; readonly atMs: number }
   | { readonly type: 'close'; readonly run: string }
   | { readonly type: 'ping'; readonly n: number }

@@ -14,7 +14,7 @@ import type { AgentAvailability, WhyFacts } from './whyFacts.ts'
 
 export type { AgentAvailability, WhyFacts } from './whyFacts.ts'
 
-/** Changes that help an app or a framework at a record or, without one, at the last record until `at`. */
+/** Asks which changes would help the subject, as of trace record number `record`, or else as of the time `at`. */
 interface FixesQuestion {
   /** The scenario as JSON. */
   readonly text: string
@@ -40,7 +40,7 @@ export interface QuestionMap {
   }
   trials: { readonly question: SweepQuestion & { readonly seeds: readonly number[] }; readonly answer: TrialsAnswer }
   shrink: { readonly question: SweepQuestion & { readonly seed: number }; readonly answer: ShrinkAnswer }
-  /** Decisions for “Now you decide”. `at`: how far to run the scenario. */
+  /** Decisions that the user predicts in the quiz “Now you decide”. `at`: how far to run the scenario. */
   decisions: {
     readonly question: { readonly text: string; readonly at?: number }
     readonly answer: readonly Decision[]
@@ -139,7 +139,7 @@ export type Explanation<S extends Subject = Subject> = S & Findings
 
 /** The agent on which one more instance comes closest to fitting. */
 export interface Closest extends Pick<AgentCapacity, 'agent' | 'free'> {
-  /** If the app refuses the agent's role, the others are those that would remain if it accepted the role. */
+  /** If one misfit is a role that the app does not accept, the others are computed as if it accepted the role. */
   readonly misfits: readonly Misfit[]
 }
 
@@ -177,6 +177,7 @@ export interface Findings {
   readonly closest: Closest | null
   /** Failures of a batch framework's tasks, or of the app's current version, also while an instance runs; null if there are none. */
   readonly failures: Failures | null
+  /** Offers that pass each of Marathon's checks in turn: of all offers, and of each agent's last unused offer. */
   readonly funnel: readonly FunnelStep[]
   readonly funnelLastOffers: readonly FunnelStep[]
   readonly offers: readonly { readonly agent: string; readonly at: number; readonly reasons: readonly string[] }[]
@@ -335,7 +336,7 @@ export interface SorterPosition {
 
 export interface WhyOffer extends Grant {
   readonly offer: string
-  /** Ordinal, run number and trigger of the allocation. */
+  /** The allocation that made the offer: its position in the trace, its number among allocations, and its trigger. */
   readonly ordinal: number
   readonly run: number
   readonly trigger: string

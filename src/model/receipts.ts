@@ -8,11 +8,12 @@ import type { Role } from './roles.ts'
 import type { Source } from './sources.ts'
 import { NO_MATCH_REASONS, type NoMatchReason } from './trace/series.ts'
 
+/** `simplified` says how the simulation differs from the source. */
 function receipt(source: Source, simplified?: string): Receipt {
   return simplified === undefined ? { source } : { source, simplified }
 }
 
-/** Receipts by `ROLE NAME`, or by `NAME` if the timer has the same source for all roles. */
+/** Receipts by timer name. A prefix (`master heartbeat`) restricts an entry to one `Role`, a kind of component. */
 const TIMERS: Readonly<Record<string, Receipt>> = {
   allocationInterval: receipt('hierarchical.cpp: initialize'),
   allocate: receipt('hierarchical.cpp: generateOffers'),
@@ -153,7 +154,7 @@ export function noMatchReceipt(reason: NoMatchReason): Receipt {
 /** Receipt of a reason of a task state; docs/reference/mesos.md#task-states lists when each is given. */
 export function taskReasonReceipt(reason: string): Receipt | undefined {
   if (!/^REASON_[A-Z_]+$/.test(reason)) return undefined
-  // The line numbers are those of the v0 protobuf, which has the same reasons with other names.
+  // Receipts cite the v0 protobuf, whose reasons say SLAVE for AGENT.
   return receipt(`mesos.proto: ${reason.replace('_AGENT', '_SLAVE')}`)
 }
 

@@ -183,24 +183,26 @@ export function portRanges(resources: Resources): readonly Range[] {
 
 /** The same amounts in another role and without labels, as RESERVE and UNRESERVE create them. */
 export function withRole(resources: Resources, role: string): Resources {
-  return normalise(resources.map((entry) => bare(entry, role)))
+  return normalise(resources.map((entry) => withoutLabelsAndVolume(entry, role)))
 }
 
-function bare({ name, revocable, milli, ranges, source }: Resource, role: string): Resource {
+function withoutLabelsAndVolume({ name, revocable, milli, ranges, source }: Resource, role: string): Resource {
   const entry = { name, role, revocable, milli, ranges }
   return source === undefined ? entry : { ...entry, source }
 }
 
 /** The same amounts reserved for a role, with labels. */
 export function withLabels(resources: Resources, role: string, labels: string): Resources {
-  return normalise(resources.map((entry) => ({ ...bare(entry, role), labels })))
+  return normalise(resources.map((entry) => ({ ...withoutLabelsAndVolume(entry, role), labels })))
 }
 
 /** Replaces volumes by the plain disk below them, as CREATE consumes it and DESTROY returns it. */
 export function withoutVolumes(resources: Resources): Resources {
   return normalise(
     resources.map((entry) =>
-      entry.labels === undefined ? bare(entry, entry.role) : { ...bare(entry, entry.role), labels: entry.labels },
+      entry.labels === undefined
+        ? withoutLabelsAndVolume(entry, entry.role)
+        : { ...withoutLabelsAndVolume(entry, entry.role), labels: entry.labels },
     ),
   )
 }
@@ -221,7 +223,7 @@ export function labelsText(labels: Readonly<Record<string, string>>): string {
 export function parseLabels(text: string): Readonly<Record<string, string>> {
   const unescaped = (part: string) =>
     part.replaceAll(/%([\da-f]{2})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)))
-  const pairs = text === '' ? [] : text.split(',').map((pair) => pair.split(/:(.*)/s))
+  const pairs = text === '' ? [] : text.split(',').map((pair) => pair.split(/:(.*)/s)) // at the first colon
   return Object.fromEntries(pairs.map(([key = '', value = '']) => [unescaped(key), unescaped(value)]))
 }
 
@@ -231,7 +233,7 @@ export function findLabel(labels: string, key: string): string | null {
   return Object.hasOwn(all, key) ? (all[key] ?? null) : null
 }
 
-/** Amounts by name over all roles: thousandths; for a set the number of its elements × 1000. */
+/** Amounts by name over all roles: thousandths; for ranges the number of their values × 1000. */
 export function quantities(resources: Resources): ReadonlyMap<string, number> {
   const sums = new Map<string, number>()
   for (const entry of resources) {
@@ -276,11 +278,11 @@ export function diskText({ source, volume }: Resource): string {
   return volume === undefined ? `[${source}]` : `[${source},${volume}]`
 }
 
-const SOURCE = /^((?:MOUNT|PATH):[^,]+)(?:,(.*))?$/
+const DISK_SOURCE_AND_VOLUME = /^((?:MOUNT|PATH):[^,]+)(?:,(.*))?$/
 
 function parseDisk(name: string, text: string | undefined): Pick<Resource, 'source' | 'volume'> {
   if (text === undefined) return {}
-  const [, source, volume] = (name === 'disk' ? SOURCE.exec(text) : null) ?? []
+  const [, source, volume] = (name === 'disk' ? DISK_SOURCE_AND_VOLUME.exec(text) : null) ?? []
   if (source === undefined) return { volume: text }
   return volume === undefined ? { source } : { source, volume }
 }
@@ -295,6 +297,7 @@ export function formatResources(resources: Resources): string {
   return resources.map(formatEntry).join(';')
 }
 
+/** Captures the five parts of `name(role){labels or REV}[disk]:value`; the middle three are optional. */
 const ENTRY = /^([A-Za-z][\w.-]*)\s*(?:\(([^)]*)\))?\s*(?:\{([^}]*)\})?(?:\[([^\]]*)\])?\s*:\s*(.+)$/
 
 function parseRanges(text: string, allowsOverlap: boolean): Result<readonly Range[], CodedError> {
@@ -312,7 +315,7 @@ function parseRanges(text: string, allowsOverlap: boolean): Result<readonly Rang
   return ok(ranges)
 }
 
-function parseEntry(text: string, allowsOverlap: boolean): Result<Resource, CodedError> {
+function parseEntry(text: string, allowsOverlap = false): Result<Resource, CodedError> {
   const match = ENTRY.exec(text)
   if (!match) return err(coded('badResource', { text }))
   const [, name = '', roleText, braces, disk, value = ''] = match
@@ -339,12 +342,12 @@ function parseEntry(text: string, allowsOverlap: boolean): Result<Resource, Code
  * Labels and volumes are not supported, because only API calls create them.
  */
 export function parseResources(text: string): Result<Resources, CodedError> {
-  const entries = readResources(text, false)
+  const entries = readResources(text, { allowsOverlap: false })
   const apiOnly = entries.ok && entries.value.find(({ labels, volume }) => labels !== undefined || volume !== undefined)
   return apiOnly ? err(coded('badResource', { text: formatEntry(apiOnly) })) : entries
 }
 
-function readResources(text: string, allowsOverlap: boolean): Result<Resources, CodedError> {
+function readResources(text: string, { allowsOverlap }: { allowsOverlap: boolean }): Result<Resources, CodedError> {
   const entries: Resource[] = []
   for (const part of text.split(';')) {
     if (part.trim() === '') continue
@@ -357,12 +360,12 @@ function readResources(text: string, allowsOverlap: boolean): Result<Resources, 
 
 /** The first entry of a message's resources whose ranges overlap, such as `ports:[53-53,53-53]`. */
 export function overlappingEntry(text: string): string | undefined {
-  return text.includes(',') ? text.split(';').find((part) => !parseEntry(part, false).ok) : undefined
+  return text.includes(',') ? text.split(';').find((part) => !parseEntry(part).ok) : undefined
 }
 
 /** `parseResources` for text from our own code: throws if it is invalid. Merges ranges that overlap. */
 export function resourcesOf(text: string): Resources {
-  const parsed = readResources(text, true)
+  const parsed = readResources(text, { allowsOverlap: true })
   if (!parsed.ok) throw new Error(`Broken assumption: resources '${text}': ${parsed.error.code}`)
   return parsed.value
 }

@@ -13,14 +13,14 @@ export function normalise(app: CanonicalApp, settings: Settings): Result<App, Ma
   const conversionError = healthCheckConversionError(app) ?? constraintConversionError(app)
   if (conversionError !== null) return err(refusal(500, conversionError))
   const networks = nameNetworks(app.networks, settings)
-  const host = isHostMode(networks)
+  const usesHostNetwork = isHostMode(networks)
   const resident = hasVolumes(app, 'persistent')
   return ok({
     ...app,
     networks,
     container: completeContainer(app.container, networks),
-    portDefinitions: host ? (app.portDefinitions ?? []) : [],
-    requirePorts: host && app.requirePorts,
+    portDefinitions: usesHostNetwork ? (app.portDefinitions ?? []) : [],
+    requirePorts: usesHostNetwork && app.requirePorts,
     healthChecks: app.healthChecks.map(dropUnusedCheckFields),
     upgradeStrategy:
       app.upgradeStrategy ?? defaultUpgrade(resident || hasVolumes(app, 'external') || hasVolumes(app, 'csi')),
@@ -132,22 +132,25 @@ export function assignServicePorts(
   others: readonly App[],
   range: NonNullable<Settings['servicePorts']> = SERVICE_PORTS,
 ): Result<App, MarathonError> {
-  const given = servicePorts(app)
+  const requested = servicePorts(app)
   const { low, high } = range
-  const reuse = (old === null ? [] : servicePorts(old)).filter((p) => p >= low && p <= high && !given.includes(p))
-  // Flags by port: with thousands of apps, a set for each request would take most of a run's time.
+  const reusable = (old === null ? [] : servicePorts(old)).filter(
+    (p) => p >= low && p <= high && !requested.includes(p),
+  )
+  // 1 at the index of each used port. With thousands of apps, a Set per request would dominate the simulation's time.
   const used = new Uint8Array(high + 1)
-  for (const each of given.includes(0) ? [...others, app, old ?? app] : [])
+  const needsDynamicPort = requested.includes(0)
+  for (const each of needsDynamicPort ? [...others, app, old ?? app] : [])
     for (const port of servicePorts(each)) used[port] = 1
   const assigned: number[] = []
-  let next = low
-  for (const port of given) {
-    while (used[next] === 1) next += 1
-    const found = port !== 0 ? port : (reuse.shift() ?? next)
-    if (found > high && port === 0)
+  let lowestUnused = low
+  for (const port of requested) {
+    while (used[lowestUnused] === 1) lowestUnused += 1
+    const chosen = port !== 0 ? port : (reusable.shift() ?? lowestUnused)
+    if (chosen > high && port === 0)
       return err(refusal(500, `All ports in the range [${low}-${high}] are already in use`))
-    used[found] = 1
-    assigned.push(found)
+    used[chosen] = 1
+    assigned.push(chosen)
   }
   return ok(withServicePorts(app, assigned))
 }

@@ -50,13 +50,13 @@ function normalised(pod: Pod, { defaultNetworkName }: ClusterView): Pod {
   }
 }
 
-/** Sum of one resource over executor and containers. */
+/** Sum of one resource over executor and containers, added in thousandths to avoid floating-point errors. */
 function total({ executorResources, containers }: Pod, name: keyof PodResources): number {
   const parts = [{ gpus: 0, ...executorResources }, ...containers.map(({ resources }) => resources)]
   return parts.reduce((sum, part) => sum + Math.round(part[name] * 1000), 0) / 1000
 }
 
-/** The only members that have the same rules in a pod and in an app, as an app document. */
+/** An app document with the members that pods and apps validate alike. `cmd` is a dummy that makes the app valid. */
 function sharedMembers({ id, role, scheduling }: Pod): Json {
   const { acceptedResourceRoles: roles } = scheduling.placement
   return withoutNulls({ id, role, acceptedResourceRoles: roles.length > 0 ? roles : null, cmd: 'pod' }) as Json // -- texts and a list of them
@@ -83,7 +83,7 @@ function portMembers(pod: Pod): Pick<App, 'container' | 'networks' | 'portDefini
       networkNames: [],
     }))
   const volumes = persistentVolumes(pod)
-  // The first image stands for all, where the time or failure of a pull matters.
+  // An app has only one image, so the duration and failure of a pull are simulated with the pod's first image.
   const image = pod.containers.find((one) => one.image)?.image
   const docker = image
     ? { image: image.id, forcePullImage: image.forcePull ?? false, privileged: false, parameters: [], pullConfig: null }
@@ -138,10 +138,12 @@ export function parsePod(
   checkPod(read.value.pod, cluster, errors)
   if (errors.any) return err(notValid(errors))
   const pod = normalised(read.value.pod, cluster)
-  const raw = readApp(sharedMembers(pod))
+  const rawApp = readApp(sharedMembers(pod))
   // Only the old role counts here: the rules for updates of a resident pod are not those of an app.
-  const before = old && { ...old, container: null }
-  const shared = raw.ok ? validateAndNormalise(raw.value, before, { ...cluster, apps: [], groups: [], pods: [] }) : raw
+  const oldWithoutVolumes = old && { ...old, container: null }
+  const shared = rawApp.ok
+    ? validateAndNormalise(rawApp.value, oldWithoutVolumes, { ...cluster, apps: [], groups: [], pods: [] })
+    : rawApp
   if (!shared.ok) return shared
   const spec = runSpecOf(shared.value, pod, read.value.instances)
   if (isResidentPod(pod)) checkResidentRole(spec.role, isForced ? null : (old?.role ?? null), errors)

@@ -120,7 +120,7 @@ const container = object({
   lifecycle: optional(lifecycle),
 })
 
-/** The first kind that fits counts, so that a volume with an invalid `persistent` is an ephemeral one. */
+/** The first kind that matches is used, so a volume with an invalid `persistent` is read as an ephemeral one. */
 const anyVolume = either(
   object({ name: nonEmptyText, persistent }),
   object({ name: nonEmptyText, secret: nonEmptyText }),
@@ -197,6 +197,7 @@ const members = object({
 })
 
 const podDocument = converted(members, ({ version: _version, scaling: instances, ...pod }) => ({
+  // `false` is stored like an absent value.
   pod: { ...pod, legacySharedCgroups: pod.legacySharedCgroups || null },
   instances,
 }))

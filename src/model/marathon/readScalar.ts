@@ -1,4 +1,4 @@
-/** Readers of texts, numbers and words, with the error keys of play-json. */
+/** Readers of strings, numbers and enums, with the error keys of play-json, Marathon's JSON library. */
 import type { ValidationErrors } from './violations.ts'
 import { reportError, type Reader } from './reader.ts'
 
@@ -36,29 +36,29 @@ export function double(limits: NumberLimits): Reader<number> {
   return (value, path, errors) => {
     if (typeof value !== 'number' || !Number.isFinite(value))
       return reportError(errors, path, 'error.expected.jsnumber')
-    return limited(value, limits, path, errors)
+    return checkRange(value, limits, path, errors)
   }
 }
 
 /** Reader for a 32-bit integer; `1.0` and `1e3` are integers. */
 export function int(limits: NumberLimits): Reader<number> {
-  return whole(limits, 0x7fffffff, 'error.expected.int')
+  return integerReader(limits, 0x7fffffff, 'error.expected.int')
 }
 
 /** Reader for a 64-bit integer, within the exact range of a double. */
 export function long(limits: NumberLimits): Reader<number> {
-  return whole(limits, Number.MAX_SAFE_INTEGER, 'error.expected.long')
+  return integerReader(limits, Number.MAX_SAFE_INTEGER, 'error.expected.long')
 }
 
-function whole(limits: NumberLimits, largest: number, error: string): Reader<number> {
+function integerReader(limits: NumberLimits, largest: number, error: string): Reader<number> {
   return (value, path, errors) => {
     if (typeof value !== 'number') return reportError(errors, path, 'error.expected.jsnumber')
     if (!Number.isInteger(value) || value > largest || value < -largest - 1) return reportError(errors, path, error)
-    return limited(value, limits, path, errors)
+    return checkRange(value, limits, path, errors)
   }
 }
 
-function limited(value: number, limits: NumberLimits, path: string, errors: ValidationErrors): number | undefined {
+function checkRange(value: number, limits: NumberLimits, path: string, errors: ValidationErrors): number | undefined {
   if (limits.min !== undefined && value < limits.min) return reportError(errors, path, 'error.min')
   if (limits.max !== undefined && value > limits.max) return reportError(errors, path, 'error.max')
   return value

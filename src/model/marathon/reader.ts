@@ -15,12 +15,12 @@ export function list<T>(item: Reader<T>): Reader<readonly T[]> {
   return (value, path, errors) => {
     if (!Array.isArray(value)) return reportError(errors, path, 'error.expected.jsarray')
     const items = value.map((each: Json, index) => item(each, `${path}(${index})`, errors))
-    const good = items.filter((each) => each !== undefined)
-    return good.length === items.length ? good : undefined
+    const valid = items.filter((each) => each !== undefined)
+    return valid.length === items.length ? valid : undefined
   }
 }
 
-/** Reader for a list without duplicates. */
+/** Reader for a list; duplicates are dropped. */
 export function set<T>(item: Reader<T>): Reader<readonly T[]> {
   const all = list(item)
   return (value, path, errors) => {
@@ -40,8 +40,8 @@ export function record<T>(item: Reader<T>): Reader<Readonly<Record<string, T>>> 
   return (value, path, errors) => {
     if (!isObject(value)) return reportError(errors, path, 'error.expected.jsobject')
     const entries = Object.entries(value).map(([key, each]) => [key, item(each, `${path}/${key}`, errors)] as const)
-    const good = entries.filter((entry): entry is readonly [string, T] => entry[1] !== undefined)
-    return good.length === entries.length ? Object.fromEntries(good) : undefined
+    const valid = entries.filter((entry): entry is readonly [string, T] => entry[1] !== undefined)
+    return valid.length === entries.length ? Object.fromEntries(valid) : undefined
   }
 }
 
@@ -56,7 +56,7 @@ export function either<T extends readonly unknown[]>(...readers: { [K in keyof T
   }
 }
 
-/** Reports an error. */
+/** Records an error and returns `undefined`, the result of a reader that has failed. */
 export function reportError(errors: ValidationErrors, path: string, error: string): undefined {
   errors.add(path, error)
   return undefined
@@ -85,23 +85,20 @@ export type Members = Readonly<Record<string, Reader<unknown> | Optional<unknown
 export type Values<M> = { readonly [K in keyof M]: M[K] extends Optional<infer T> ? T : Read<M[K]> }
 
 /** Error text for a required member that `value` lacks. */
-function undefinedOn(name: string, value: Json): string {
+function missingMemberError(name: string, value: Json): string {
   const whole = JSON.stringify(value)
   return isObject(value) ? `'${name}' is undefined on object: ${whole}` : `${whole} is not an object`
 }
 
-/**
- * Reader for a large type: unknown members are ignored, and so is a value that is not an object if no member is
- * required.
- */
-export function object<M extends Members>(members: M, missing = undefinedOn): Reader<Values<M>> {
+/** Lenient reader for an object: it ignores unknown members and reads any other JSON value as having no members. */
+export function object<M extends Members>(members: M, onMissing = missingMemberError): Reader<Values<M>> {
   const entries = Object.entries(members)
   return (value, path, errors) => {
     const read = entries.map(([name, member]) => {
       const given = isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined
       const at = `${path}/${name}`
       if (typeof member === 'function')
-        return [name, given === undefined ? reportError(errors, at, missing(name, value)) : member(given, at, errors)]
+        return [name, given === undefined ? reportError(errors, at, onMissing(name, value)) : member(given, at, errors)]
       return [name, given === undefined || given === null ? member.otherwise : member.reader(given, at, errors)]
     })
     return read.every(([, each]) => each !== undefined) ? Object.fromEntries(read) : undefined
@@ -109,7 +106,7 @@ export function object<M extends Members>(members: M, missing = undefinedOn): Re
 }
 
 /**
- * Reader for a small type, parsed by play-json's macro: the value must be an object, and a missing member is
+ * Reader for a type that Marathon parses with play-json's macro: the value must be an object, and a missing member is
  * `error.path.missing`.
  */
 export function strictObject<M extends Members>(members: M): Reader<Values<M>> {

@@ -1,7 +1,7 @@
 /**
- * Marathon's validation rules for an app, with its own messages and paths. `answer.ts` runs them in stages: after
- * deprecated fields are migrated (4), after defaults are set (5), and against the other apps and groups (6). Source:
- * AppValidation.scala, SchedulingValidation.scala, PathId.scala, Group.scala;
+ * Marathon's validation rules for an app, with its own messages and paths. `errors.demand(condition, path, message)`
+ * records the message if the condition is false. These rules are stages 4 to 6 of the request handling in `answer.ts`.
+ * Source: AppValidation.scala, SchedulingValidation.scala, PathId.scala, Group.scala;
  * docs/reference/marathon.md#rules-over-several-fields.
  */
 import { constraintError } from './constraints.ts'
@@ -15,6 +15,7 @@ import { checkCsiApp, checkDvdiApp } from './rulesExternal.ts'
 import { demandFeature, demandSecrets, type Settings } from './rulesFeatures.ts'
 import type { App, HealthCheck, ReadinessCheck } from './shape.ts'
 
+/** Stage 4: rules for a canonical app, one whose deprecated fields have been migrated. */
 export function checkCanonical(
   app: CanonicalApp,
   settings: Settings,
@@ -30,7 +31,7 @@ export function checkCanonical(
   checkEnvironment(app.env, app.secrets, '/env', settings, errors)
   checkRoles(app, validRoles, errors)
   checkGpus(app, settings, errors)
-  checkMigration(app, errors)
+  checkDcosMigrationLabels(app, errors)
   checkReadiness(app, errors)
   checkUpgrade(app, errors)
   checkResident(app, errors)
@@ -48,20 +49,21 @@ export function checkCanonical(
 }
 
 function checkCommand(app: CanonicalApp, errors: ValidationErrors): void {
-  const cmd = app.cmd !== null
-  const args = app.args.length > 0
-  const image = app.container?.docker !== undefined && app.container.docker !== null
+  const hasCmd = app.cmd !== null
+  const hasArgs = app.args.length > 0
+  const hasImage = app.container?.docker !== undefined && app.container.docker !== null
   errors.demand(
-    cmd !== args || (!cmd && !args && image),
+    hasCmd !== hasArgs || (!hasCmd && !hasArgs && hasImage),
     '/',
     "AppDefinition must either contain one of 'cmd' or 'args', and/or a 'container'.",
   )
+  // Despite the message, a command of one character is refused too.
   errors.demand(app.cmd === null || app.cmd.length > 1, '/', 'must not be an empty string')
-  const docker = app.container?.type === 'DOCKER'
-  errors.demand(app.check === null || !docker, '/', "AppDefinition must not use 'checks' if using docker")
-  const networks = app.networks.filter(({ mode }) => mode === 'container').length
+  const isDocker = app.container?.type === 'DOCKER'
+  errors.demand(app.check === null || !isDocker, '/', "AppDefinition must not use 'checks' if using docker")
+  const containerNetworkCount = app.networks.filter(({ mode }) => mode === 'container').length
   errors.demand(
-    !docker || networks <= 1,
+    !isDocker || containerNetworkCount <= 1,
     '/',
     'may only specify a single container network when using the Docker container engine',
   )
@@ -70,12 +72,12 @@ function checkCommand(app: CanonicalApp, errors: ValidationErrors): void {
 const NO_SUCH_PORT = 'Health check port indices must address an element of the ports array or container port mappings.'
 
 function checkHealth(app: CanonicalApp, errors: ValidationErrors): void {
-  const ports = (app.container?.portMappings ?? app.portDefinitions ?? []).length
+  const portCount = (app.container?.portMappings ?? app.portDefinitions ?? []).length
   app.healthChecks.forEach((check, index) => {
-    errors.demand(isMesosLevel(check) || hasPort(check, ports), `/healthChecks(${index})`, NO_SUCH_PORT)
-    const mesosPort = check.protocol.startsWith('MESOS_') && app.container?.type === 'DOCKER'
+    errors.demand(isMesosLevel(check) || hasPort(check, portCount), `/healthChecks(${index})`, NO_SUCH_PORT)
+    const supportsIpv6 = check.protocol.startsWith('MESOS_') && app.container?.type === 'DOCKER'
     errors.demand(
-      check.ipProtocol === 'IPv4' || mesosPort,
+      check.ipProtocol === 'IPv4' || supportsIpv6,
       `/healthChecks(${index})`,
       'IPv6 can only be used for container type DOCKER and Mesos http/https/tcp health checks',
     )
@@ -85,9 +87,9 @@ function checkHealth(app: CanonicalApp, errors: ValidationErrors): void {
   errors.demand(byMesos.length <= 1, '/', 'AppDefinition can contain at most one Mesos health check')
 }
 
-function hasPort(check: HealthCheck, ports: number): boolean {
+function hasPort(check: HealthCheck, portCount: number): boolean {
   if (check.command !== null) return true
-  return check.portIndex === null ? check.port !== null || ports === 1 : check.portIndex < ports
+  return check.portIndex === null ? check.port !== null || portCount === 1 : check.portIndex < portCount
 }
 
 function demandNames(members: object, path: string, errors: ValidationErrors): void {
@@ -145,7 +147,7 @@ function checkGpus(app: CanonicalApp, settings: Settings, errors: ValidationErro
   demandFeature('gpu_resources', settings, '/', errors)
 }
 
-function checkMigration(app: CanonicalApp, errors: ValidationErrors): void {
+function checkDcosMigrationLabels(app: CanonicalApp, errors: ValidationErrors): void {
   const label = (name: string) => (Object.hasOwn(app.labels, name) ? (app.labels[name] ?? '') : '')
   const version = label('DCOS_MIGRATION_API_VERSION')
   const complete =
@@ -182,16 +184,16 @@ function checkUpgrade(app: CanonicalApp, errors: ValidationErrors): void {
   errors.demand(!single || app.instances <= 1, '/', 'Single instance app may only have one instance')
   if (app.upgradeStrategy === null) return
   const { minimumHealthCapacity, maximumOverCapacity } = app.upgradeStrategy
-  const zero = (value: number, name: string) =>
+  const demandZero = (value: number, name: string) =>
     errors.demand(value === 0, `/upgradeStrategy/${name}`, `got ${javaDouble(value)}, expected 0.0`)
-  if (single) zero(minimumHealthCapacity, 'minimumHealthCapacity')
-  if (single || hasVolumes(app, 'persistent')) zero(maximumOverCapacity, 'maximumOverCapacity')
+  if (single) demandZero(minimumHealthCapacity, 'minimumHealthCapacity')
+  if (single || hasVolumes(app, 'persistent')) demandZero(maximumOverCapacity, 'maximumOverCapacity')
 }
 
 function checkResident(app: CanonicalApp, errors: ValidationErrors): void {
   const enabled = app.unreachableStrategy !== null && app.unreachableStrategy !== 'disabled'
-  const bad = hasVolumes(app, 'persistent') && enabled
-  errors.demand(!bad, '/', 'unreachableStrategy must be disabled for resident tasks')
+  const isConflict = hasVolumes(app, 'persistent') && enabled
+  errors.demand(!isConflict, '/', 'unreachableStrategy must be disabled for resident tasks')
 }
 
 /** `at`: path of the app, or of a pod's container. */
@@ -224,12 +226,12 @@ function checkPath(path: string, at: string, errors: ValidationErrors): void {
   )
 }
 
-/** Stage 5: rules for the finished app. Source: AppDefinition.scala, UnreachableStrategy.scala. */
+/** Stage 5: rules for the app with all defaults set. Source: AppDefinition.scala, UnreachableStrategy.scala. */
 export function checkDefinition(app: App, errors: ValidationErrors): void {
   // Stage 4 tests only the ports of Marathon's own checks; this stage also tests those of Mesos (portIndexIsValid).
-  const ports = (app.container?.portMappings ?? app.portDefinitions ?? []).length
+  const portCount = (app.container?.portMappings ?? app.portDefinitions ?? []).length
   app.healthChecks.forEach((check, index) =>
-    errors.demand(hasPort(check, ports), `/healthChecks(${index})`, NO_SUCH_PORT),
+    errors.demand(hasPort(check, portCount), `/healthChecks(${index})`, NO_SUCH_PORT),
   )
   const strategy = app.unreachableStrategy
   if (strategy !== 'disabled') {
@@ -254,18 +256,18 @@ export interface Neighbours {
 }
 
 /** Stage 6: rules for the root group. Source: Group.scala, RootGroup.scala. */
-export function checkTree(app: App, around: Neighbours, errors: ValidationErrors): void {
+export function checkTree(app: App, others: Neighbours, errors: ValidationErrors): void {
   const prefix = `${app.id}/`
   const isBelow = (id: string): boolean => id.startsWith(prefix)
-  const isGroup = around.groups.includes(app.id) || around.pods.some(isBelow)
+  const isGroup = others.groups.includes(app.id) || others.pods.some(isBelow)
   const above = groupsAbove(app.id)
-  const clash = isGroup || around.apps.some(({ id }) => isBelow(id) || above.includes(id))
+  const clash = isGroup || others.apps.some(({ id }) => isBelow(id) || above.includes(id))
   errors.demand(!clash, '/', 'Groups and Applications may not have the same identifier.')
-  errors.demand(!around.pods.some((id) => above.includes(id)), '/', 'Groups and Pods may not have the same identifier.')
-  errors.demand(!around.pods.includes(app.id), '/', 'Applications and Pods may not share the same id')
-  if (app.dependencies.length === 0 && (around.groupDependencies?.size ?? 0) === 0) return
-  const all = [...around.apps.filter(({ id }) => id !== app.id), app]
-  errors.demand(!hasCycle(all, around.groupDependencies), '/', 'Dependency graph has cyclic dependencies.')
+  errors.demand(!others.pods.some((id) => above.includes(id)), '/', 'Groups and Pods may not have the same identifier.')
+  errors.demand(!others.pods.includes(app.id), '/', 'Applications and Pods may not share the same id')
+  if (app.dependencies.length === 0 && (others.groupDependencies?.size ?? 0) === 0) return
+  const all = [...others.apps.filter(({ id }) => id !== app.id), app]
+  errors.demand(!hasCycle(all, others.groupDependencies), '/', 'Dependency graph has cyclic dependencies.')
 }
 
 function hasCycle(all: readonly Dependent[], groups?: GroupDependencies): boolean {
@@ -275,11 +277,11 @@ function hasCycle(all: readonly Dependent[], groups?: GroupDependencies): boolea
     apps.map((app) => [app.id, apps.filter(({ id }) => dependsOn(app, id, groups)).map(({ id }) => id)]),
   )
   // Repeatedly removes the apps without remaining dependencies; a cycle is left over.
-  let left = apps.map(({ id }) => id)
-  for (let before = -1; before !== left.length;) {
-    before = left.length
-    const open = new Set(left)
-    left = left.filter((id) => needs.get(id)?.some((need) => open.has(need)) ?? false)
+  let remaining = apps.map(({ id }) => id)
+  for (let previousCount = -1; previousCount !== remaining.length;) {
+    previousCount = remaining.length
+    const remainingIds = new Set(remaining)
+    remaining = remaining.filter((id) => needs.get(id)?.some((need) => remainingIds.has(need)) ?? false)
   }
-  return left.length > 0
+  return remaining.length > 0
 }

@@ -32,8 +32,8 @@ export function checkLinux({ seccomp, ipcInfo }: LinuxInfo, path: string, errors
         : 'Seccomp unconfined can NOT be true when Profile is defined'
     errors.demand(unconfined === (profileName === null), `${path}/seccomp`, error)
   }
-  const sized = ipcInfo !== null && ipcInfo.mode === 'SHARE_PARENT' && ipcInfo.shmSize !== null
-  errors.demand(!sized, `${path}/ipcInfo`, 'ipcInfo shmSize can NOT be set when mode is SHARE_PARENT')
+  const sizesParentMemory = ipcInfo !== null && ipcInfo.mode === 'SHARE_PARENT' && ipcInfo.shmSize !== null
+  errors.demand(!sizesParentMemory, `${path}/ipcInfo`, 'ipcInfo shmSize can NOT be set when mode is SHARE_PARENT')
 }
 
 export function checkPullSecret(isKnown: boolean, path: string, settings: Settings, errors: ValidationErrors): void {
@@ -48,14 +48,14 @@ function checkMappings(mappings: readonly PortMapping[], networks: readonly Netw
   const path = '/container/portMappings'
   errors.demand(areUnique(names(mappings)), path, 'Port names must be unique.')
   const known = names(networks)
-  const several = networks.filter(({ mode }) => mode === 'container').length > 1
+  const hasSeveralNetworks = networks.filter(({ mode }) => mode === 'container').length > 1
   mappings.forEach((mapping, index) => {
-    const isClear = !several || mapping.hostPort === null || mapping.networkNames.length === 1
-    errors.demand(isClear, `${path}(${index})`, ONE_NETWORK_NAME)
-    mapping.networkNames.forEach((name, at) =>
+    const isUnambiguous = !hasSeveralNetworks || mapping.hostPort === null || mapping.networkNames.length === 1
+    errors.demand(isUnambiguous, `${path}(${index})`, ONE_NETWORK_NAME)
+    mapping.networkNames.forEach((name, nameIndex) =>
       errors.demand(
         known.includes(name),
-        `${path}(${index})/networkNames(${at})`,
+        `${path}(${index})/networkNames(${nameIndex})`,
         `is not one of (${known.join(',')})`,
       ),
     )
@@ -75,25 +75,25 @@ function names(ports: readonly { readonly name: string | null }[]): readonly str
 
 export function checkNetworks(networks: readonly Network[], settings: Settings, errors: ValidationErrors): void {
   const path = '/networks'
-  const of = (mode: Network['mode']) => networks.filter((network) => network.mode === mode)
-  const [hosts, bridges, containers] = [of('host'), of('container/bridge'), of('container')]
-  const plain = hosts.every(({ name, labels }) => name === null && Object.keys(labels).length === 0)
-  errors.demand(plain, path, 'Host networks may not have names or labels')
+  const withMode = (mode: Network['mode']) => networks.filter((network) => network.mode === mode)
+  const [hosts, bridges, containers] = [withMode('host'), withMode('container/bridge'), withMode('container')]
+  const areHostsBare = hosts.every(({ name, labels }) => name === null && Object.keys(labels).length === 0)
+  errors.demand(areHostsBare, path, 'Host networks may not have names or labels')
   errors.demand(
     bridges.every(({ name }) => name === null),
     path,
     'Bridge networks may not have names',
   )
-  const unnamed = containers.filter(({ name }) => name === null).length
-  errors.demand(unnamed < 2 && areUnique(names(networks)), path, 'Duplicate networks are not allowed')
-  const kinds = [hosts, bridges, containers].filter((some) => some.length > 0).length
+  const unnamedCount = containers.filter(({ name }) => name === null).length
+  errors.demand(unnamedCount < 2 && areUnique(names(networks)), path, 'Duplicate networks are not allowed')
+  const modeCount = [hosts, bridges, containers].filter((some) => some.length > 0).length
   errors.demand(
-    kinds <= 1 && hosts.length <= 1 && bridges.length <= 1,
+    modeCount <= 1 && hosts.length <= 1 && bridges.length <= 1,
     path,
     'May specify a single host network, single bridge network, or else 1-to-n container networks',
   )
   errors.demand(
-    unnamed === 0 || settings.defaultNetworkName !== null,
+    unnamedCount === 0 || settings.defaultNetworkName !== null,
     path,
     'Network name must be specified when container network is selected.',
   )

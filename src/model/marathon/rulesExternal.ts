@@ -137,14 +137,16 @@ function isShareable(volume: CsiVolume): boolean {
   return accessMode(volume).startsWith('MULTI_NODE_')
 }
 
-/** Stage 5: checks access modes against the number of instances and mounts. */
+/** Checks CSI access modes against the number of instances and mounts. */
 export function checkCsiApp(app: App, errors: ValidationErrors): void {
   const volumes = app.container?.volumes ?? []
   const csi = volumes.flatMap((volume) => (volume.kind === 'csi' ? [volume] : []))
-  const limit = (reason: string) =>
+  const demandOneInstance = (reason: string) =>
     errors.demand(app.instances <= 1, '/instances', `got ${app.instances}, expected 1 or less ${reason}`)
-  if (csi.some(({ external }) => !isShareable(external))) limit('while non-shareable CSI volumes are defined')
-  else if (csi.some(isExclusive)) limit('while a multi-node single-writer volume is defined mounted as read/write')
+  if (csi.some(({ external }) => !isShareable(external)))
+    demandOneInstance('while non-shareable CSI volumes are defined')
+  else if (csi.some(isExclusive))
+    demandOneInstance('while a multi-node single-writer volume is defined mounted as read/write')
   volumes.forEach((volume, index) => {
     const readOnly = volume.kind === 'csi' && accessMode(volume.external).endsWith('_READER_ONLY')
     errors.demand(
@@ -155,23 +157,23 @@ export function checkCsiApp(app: App, errors: ValidationErrors): void {
   })
 }
 
-/** Names of the volumes that only one app may use, with their providers. */
+/** Names of the volumes that only one app may use, keyed by "<provider> <name>". */
 function exclusiveVolumes(app: WithContainer): ReadonlyMap<string, string> {
-  const singles = volumesOf(app).filter(isExclusive)
-  return new Map(singles.map(({ external }) => [`${external.provider} ${external.name}`, external.name ?? '']))
+  const exclusive = volumesOf(app).filter(isExclusive)
+  return new Map(exclusive.map(({ external }) => [`${external.provider} ${external.name}`, external.name ?? '']))
 }
 
 /**
- * Stage 6: checks that an exclusive volume belongs to only one app in the whole tree. The error is reported for each of
+ * Checks that an exclusive volume belongs to only one app in the whole tree. The error is reported for each of
  * the apps, with its path in the tree.
  */
 export function checkSharing(apps: readonly App[], errors: ValidationErrors): void {
   const owned = apps
-    .map((app) => ({ id: app.id, singles: exclusiveVolumes(app) }))
-    .filter(({ singles }) => singles.size > 0)
-  for (const { id, singles } of owned) {
-    for (const [key, name] of singles) {
-      const others = owned.filter((other) => other.id !== id && other.singles.has(key)).map((other) => other.id)
+    .map((app) => ({ id: app.id, exclusive: exclusiveVolumes(app) }))
+    .filter(({ exclusive }) => exclusive.size > 0)
+  for (const { id, exclusive } of owned) {
+    for (const [key, name] of exclusive) {
+      const others = owned.filter((other) => other.id !== id && other.exclusive.has(key)).map((other) => other.id)
       const message = `Volume name '${name}' in ${id} conflicts with volume(s) of same name in app(s): ${others.join(', ')}`
       errors.demand(others.length === 0, `${errorPathOf(id, apps)}/container`, message)
     }
@@ -183,15 +185,16 @@ function errorPathOf(id: string, apps: readonly App[]): string {
   const parts = id.split('/').slice(1)
   return parts
     .map((_, depth) => {
-      const inside = apps.map((app) => app.id.split('/').slice(1)).filter((each) => isUnder(each, parts, depth))
-      const leaf = depth === parts.length - 1
-      const siblings = inside.filter((each) => (each.length === depth + 1) === leaf).map((each) => each[depth])
+      const inside = apps.map((app) => app.id.split('/').slice(1)).filter((each) => sharesPrefix(each, parts, depth))
+      const isApp = depth === parts.length - 1
+      // Apps and subgroups of a group are numbered separately.
+      const siblings = inside.filter((each) => (each.length === depth + 1) === isApp).map((each) => each[depth])
       const at = [...new Set(siblings)].indexOf(parts[depth])
-      return `/${leaf ? 'apps' : 'groups'}(${at})`
+      return `/${isApp ? 'apps' : 'groups'}(${at})`
     })
     .join('')
 }
 
-function isUnder(path: readonly string[], parts: readonly string[], depth: number): boolean {
+function sharesPrefix(path: readonly string[], parts: readonly string[], depth: number): boolean {
   return parts.slice(0, depth).every((part, index) => path[index] === part)
 }

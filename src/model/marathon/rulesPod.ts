@@ -11,7 +11,7 @@ import { checkDiskConstraints } from './rulesVolumes.ts'
 import type { App } from './shape.ts'
 
 function checkEndpoints({ networks }: Pod, { endpoints }: PodContainer, path: string, errors: ValidationErrors): void {
-  const has = (mode: string) => networks.some((network) => network.mode === mode)
+  const hasNetwork = (mode: string) => networks.some((network) => network.mode === mode)
   const known = networks.flatMap(({ name }) => name ?? [])
   const hasSeveral = networks.filter(({ mode }) => mode === 'container').length > 1
   endpoints.forEach(({ containerPort, hostPort, protocol, networkNames }, index) => {
@@ -22,8 +22,8 @@ function checkEndpoints({ networks }: Pod, { endpoints }: PodContainer, path: st
     })
     errors.demand(!hasSeveral || hostPort === null || networkNames?.length === 1, at, ONE_NETWORK_NAME)
     if (containerPort === null)
-      errors.demand(!has('container'), `${at}/containerPort`, 'is required when using container-mode networking')
-    else errors.demand(!has('host'), `${at}/containerPort`, 'is not allowed when using host-mode networking')
+      errors.demand(!hasNetwork('container'), `${at}/containerPort`, 'is required when using container-mode networking')
+    else errors.demand(!hasNetwork('host'), `${at}/containerPort`, 'is not allowed when using host-mode networking')
     errors.demand(
       areUnique(protocol ?? []),
       `${at}/protocol`,
@@ -63,7 +63,7 @@ function checkContainer(pod: Pod, container: PodContainer, path: string, errors:
 }
 
 function checkVolumes({ volumes, containers, secrets }: Pod, settings: Settings, errors: ValidationErrors): void {
-  // The path is the text of Marathon's own expression.
+  // Marathon reports the source text of a Scala expression as the path of these errors.
   const secretsPath = '/podSecretVolumes(pod)'
   const references = volumes.flatMap(({ secret }) => secret ?? [])
   if (references.length > 0) demandSecrets(settings, secretsPath, errors)
@@ -100,8 +100,8 @@ export function isResidentPod({ volumes }: Pod): boolean {
 
 function checkResident({ scheduling }: Pod, errors: ValidationErrors): void {
   const { upgrade, unreachableStrategy, placement } = scheduling
-  const over = upgrade?.maximumOverCapacity ?? 0
-  errors.demand(over === 0, '/upgrade/maximumOverCapacity', `got ${javaDouble(over)}, expected 0.0`)
+  const overCapacity = upgrade?.maximumOverCapacity ?? 0
+  errors.demand(overCapacity === 0, '/upgrade/maximumOverCapacity', `got ${javaDouble(overCapacity)}, expected 0.0`)
   errors.demand(
     unreachableStrategy === null || unreachableStrategy === 'disabled',
     '/',
@@ -150,14 +150,14 @@ export function checkPod(pod: Pod, settings: Settings, errors: ValidationErrors)
   checkLinux({ ...linuxInfo, seccomp: null }, '/linuxInfo', errors)
 }
 
-/** `before`: the role that the pod must keep, or null. Source: RoleSettings.scala. */
-export function checkResidentRole(role: string, before: string | null, errors: ValidationErrors): void {
+/** `oldRole`: the role that the pod must keep, or null. Source: RoleSettings.scala. */
+export function checkResidentRole(role: string, oldRole: string | null, errors: ValidationErrors): void {
   errors.demand(role !== '*', '/role', 'Resident pods cannot have the role *')
   errors.demand(
-    before === null || before === role,
+    oldRole === null || oldRole === role,
     '/role',
     'It is not possible to change the role for existing reservations. If you proceed with this change, all existing ' +
-      `instances will continue to run under the previous role, ${before}. Only new instances will be allocated with ` +
+      `instances will continue to run under the previous role, ${oldRole}. Only new instances will be allocated with ` +
       `the new role, ${role}. In order to continue, retry your request with ?force=true`,
   )
 }
@@ -171,7 +171,7 @@ function persistentVolumesOf({ volumes }: Pod): object {
   return Object.fromEntries(volumes.flatMap(({ name, persistent }) => (persistent ? [[name, persistent]] : [])))
 }
 
-/** Checks that what a resident pod has reserved does not change. The path is that of a plan's first pod. */
+/** Checks that what a resident pod has reserved does not change. Errors always name the deployment's first pod. */
 export function checkPodUpdate(from: App, to: App, errors: ValidationErrors): void {
   if (!from.pod || !to.pod || (!isResidentPod(from.pod) && !isResidentPod(to.pod))) return
   const path = '/pod(0)'

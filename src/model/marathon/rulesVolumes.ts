@@ -24,7 +24,7 @@ export function checkVolumes(
     if (volume.kind === 'external' || volume.kind === 'csi') checkExternal(volume, container.type, at, settings, errors)
     else checkVolume(volume, secrets, at, errors)
   })
-  // The path is the text of Marathon's own expression.
+  // Marathon reports the source text of a Scala expression as the path of this error.
   if (container.volumes.some(({ kind }) => kind === 'secret'))
     demandSecrets(settings, '/container/secretVolumes(container)', errors)
 }

@@ -66,8 +66,8 @@ export interface Variable {
   readonly value: string
 }
 
-/** Maximum length of a label's value that becomes a variable. */
-const MAX_LABEL = 512
+/** A label becomes a variable only if its value is shorter than this. */
+const LABEL_LENGTH_LIMIT = 512
 
 /**
  * Environment of the process, in the order in which Marathon builds it. The app's own `env` takes precedence.
@@ -100,18 +100,18 @@ function variableName(text: string): string {
 
 /** The variables that tell a task its labels. Source: EnvironmentHelper.scala, labelsToEnvVars. */
 export function labelVariables(labels: Labels): readonly (readonly [name: string, value: string])[] {
-  const short = Object.entries(labels).filter(([, value]) => value.length < MAX_LABEL)
+  const short = Object.entries(labels).filter(([, value]) => value.length < LABEL_LENGTH_LIMIT)
   return [
     ['MARATHON_APP_LABELS', short.map(([key]) => variableName(key)).join(' ')],
     ...short.map(([key, value]) => [`MARATHON_APP_LABEL_${variableName(key)}`, value] as const),
   ]
 }
 
-function addPorts(app: App, taken: readonly (number | null)[], variables: Map<string, string>): void {
+function addPorts(app: App, assignedHostPorts: readonly (number | null)[], variables: Map<string, string>): void {
   const declared = isHostMode(app.networks)
     ? app.portDefinitions.map(({ port, name }) => ({ number: port, name }))
     : (app.container?.portMappings ?? []).map(({ containerPort, name }) => ({ number: containerPort, name }))
-  const effective = declared.map(({ number }, index) => taken[index] ?? number)
+  const effective = declared.map(({ number }, index) => assignedHostPorts[index] ?? number)
   if (effective.length === 0) return
   variables.set('PORT', String(effective[0]))
   effective.forEach((port, index) => variables.set(`PORT${index}`, String(port)))

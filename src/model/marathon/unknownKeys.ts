@@ -18,6 +18,7 @@ export interface UnknownKey {
   readonly belongs: string | null
 }
 
+/** One object or list in the document, with the keys that the parser `asked` it for. */
 interface Access {
   readonly path: readonly string[]
   readonly asked: Set<string>
@@ -28,7 +29,7 @@ interface Access {
 function trackAccess(value: unknown, path: readonly string[], accesses: Map<object, Access>): unknown {
   if (typeof value !== 'object' || value === null) return value
   const access = getOrAdd(accesses, value, () => ({ path, asked: new Set<string>(), isListed: Array.isArray(value) }))
-  // The target is a copy, because a proxy must return the very members of a frozen object.
+  // The target is a copy, because a proxy must return the members of a frozen target unwrapped.
   return new Proxy(Array.isArray(value) ? [...value] : { ...value }, {
     get(target, key) {
       const member: unknown = Reflect.get(target, key)
@@ -74,8 +75,8 @@ const SKELETONS = {
 const KNOWN_KEYS_CACHE = new Map<Kind, readonly Access[]>()
 
 /**
- * Where an unknown key belongs. For `container.docker.mem` the top level asks for `mem`, so the result is empty; for
- * `image` it is `container.docker`. The shallowest object counts, unless it has that key already.
+ * Path of the shallowest object in which a misplaced key is valid: '' (the top level) for `container.docker.mem`,
+ * 'container.docker' for `image`. Null if there is no such object, or if it already has the key.
  */
 function findParent(document: unknown, path: readonly string[], kind: 'app' | 'pod'): string | null {
   const parents = getOrAdd(KNOWN_KEYS_CACHE, kind, () =>
@@ -86,8 +87,11 @@ function findParent(document: unknown, path: readonly string[], kind: 'app' | 'p
   const key = path.at(-1) as string
   const parent = parents.find(({ asked }) => asked.has(key))?.path
   // Replaces the skeleton's index 0 by the index of the list item that contains the unknown key.
-  const own = parent?.map((part, k) => (part === '0' && path[k - 1] === parent[k - 1] ? (path[k] ?? part) : part))
-  return own && valueAt(document, [...own, key]) === undefined ? own.join('.').replace(/\.(\d+)/g, '[$1]') : null
+  const parentPath = parent?.map((part, k) =>
+    part === '0' && path[k - 1] === parent[k - 1] ? (path[k] ?? part) : part,
+  )
+  if (!parentPath || valueAt(document, [...parentPath, key]) !== undefined) return null
+  return parentPath.join('.').replace(/\.(\d+)/g, '[$1]') // `a.0.b` becomes `a[0].b`
 }
 
 export function unknownKeysOf(document: unknown, kind: Kind): readonly UnknownKey[] {

@@ -12,21 +12,22 @@ import { checkDeprecated } from './rulesDeprecated.ts'
 import { hostPorts } from './task.ts'
 import type { App, AppUpdate, Container, RawApp, RawContainer } from './shape.ts'
 
-/** Checks whether an update can be merged. `version` requests an older version instead, and must be the only member. */
+/** Refuses to merge an update with `version`, which asks for a rollback: 404 if it stands alone, else invalid. */
 export function canMerge(id: string, update: AppUpdate): Result<null, MarathonError> {
   if (update.version === null) return ok(null)
-  const others = Object.entries(update).some(([key, value]) => value !== null && key !== 'id' && key !== 'version')
-  if (!others) return err(refusal(404, `App '${id}' does not exist in version ${update.version}`))
+  const hasOthers = Object.entries(update).some(([key, value]) => value !== null && key !== 'id' && key !== 'version')
+  if (!hasOthers) return err(refusal(404, `App '${id}' does not exist in version ${update.version}`))
   return err(notValidAt('/', "The 'version' field may only be combined with the 'id' field."))
 }
 
-/** The app with the members of the update, before the rules are applied. */
+/** The app with the members of the update, not yet validated. */
 export function applyUpdate(app: App, update: AppUpdate, bridgeName?: string): Result<RawApp, MarathonError> {
   // `portDefinitions` take precedence over `ports`. Source: AppNormalization.scala, forDeprecatedUpdates.
   const updateAsApp = withDefaults(update.portDefinitions === null ? update : { ...update, ports: null }, app.id)
   const errors = new ValidationErrors()
   checkDeprecated(updateAsApp, errors)
   if (errors.any) return err(notValid(errors))
+  // Converts the update's deprecated fields. The role of the result is not used, so `*` is only a placeholder.
   const canonical = migrate({ ...updateAsApp, role: null }, '*', bridgeName)
   if (!canonical.ok) return canonical
   const { networks, fetch, healthChecks } = canonical.value
@@ -94,8 +95,8 @@ function configOf(app: App): object {
 }
 
 /**
- * Checks that volumes and resources of a resident app do not change, because they are reserved. The path is that of
- * a plan's first app. Source: AppDefinition.scala, updateIsValid, residentUpdateIsValid; DeploymentPlan.scala,
+ * Checks that volumes and resources of a resident app do not change, because they are reserved. Errors always name
+ * the deployment's first app. Source: AppDefinition.scala, updateIsValid, residentUpdateIsValid; DeploymentPlan.scala,
  * deploymentPlanValidator.
  */
 export function checkResidentUpdate(from: App, to: App, errors: ValidationErrors): void {
@@ -113,7 +114,7 @@ export function checkResidentUpdate(from: App, to: App, errors: ValidationErrors
   )
 }
 
-/** Persistent volumes sorted by container path. */
+/** Persistent volumes keyed by container path. */
 function volumesOf({ container }: App): unknown {
   const volumes = (container?.volumes ?? []).filter(({ kind }) => kind === 'persistent')
   return Object.fromEntries(volumes.map((volume) => [volume.containerPath, volume]))

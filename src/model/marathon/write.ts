@@ -25,7 +25,7 @@ export interface VersionInfo {
 
 /** The app with its members in Marathon's order, without those that Marathon omits if empty. */
 export function normalisedApp(app: App, info?: VersionInfo): JsonObject {
-  const host = isHostMode(app.networks)
+  const usesHostNetwork = isHostMode(app.networks)
   return omitNulls({
     id: app.id,
     acceptedResourceRoles: app.acceptedResourceRoles,
@@ -35,7 +35,7 @@ export function normalisedApp(app: App, info?: VersionInfo): JsonObject {
     check: app.check,
     cmd: app.cmd,
     constraints: nullIfEmpty(app.constraints),
-    container: app.container && writeContainer(app.container, host),
+    container: app.container && writeContainer(app.container, usesHostNetwork),
     cpus: app.cpus,
     dependencies: nullIfEmpty(app.dependencies),
     disk: app.disk,
@@ -50,7 +50,7 @@ export function normalisedApp(app: App, info?: VersionInfo): JsonObject {
     maxLaunchDelaySeconds: app.maxLaunchDelaySeconds,
     mem: app.mem,
     networks: app.networks.map(({ name, mode, labels }) => ({ name, mode, labels: nullIfEmpty(labels) })),
-    portDefinitions: host ? app.portDefinitions.map(writeDefinition) : null,
+    portDefinitions: usesHostNetwork ? app.portDefinitions.map(writeDefinition) : null,
     readinessChecks: nullIfEmpty(app.readinessChecks),
     requirePorts: app.requirePorts,
     resourceLimits: app.resourceLimits,
@@ -75,10 +75,10 @@ export function createdApp(app: App, version: SimTime, deployment: string): Json
 function writeVersion(info: VersionInfo | undefined): Fields {
   if (info === undefined) return {}
   const { version, lastScalingAt, lastConfigChangeAt } = info
-  const both = lastScalingAt !== undefined && lastConfigChangeAt !== undefined
+  const hasBothTimes = lastScalingAt !== undefined && lastConfigChangeAt !== undefined
   return {
     version: formatIso(version),
-    versionInfo: both
+    versionInfo: hasBothTimes
       ? { lastScalingAt: formatIso(lastScalingAt), lastConfigChangeAt: formatIso(lastConfigChangeAt) }
       : null,
   }
@@ -89,8 +89,8 @@ function writeMapping(mapping: PortMapping): Fields {
   return { containerPort, hostPort, labels, name, protocol, servicePort, networkNames: nullIfEmpty(networkNames) }
 }
 
-function writeContainer({ type, docker, portMappings, volumes, linuxInfo }: Container, isHost: boolean): Fields {
-  const mappings = isHost ? null : (portMappings ?? []).map(writeMapping)
+function writeContainer({ type, docker, portMappings, volumes, linuxInfo }: Container, isHostNetwork: boolean): Fields {
+  const mappings = isHostNetwork ? null : (portMappings ?? []).map(writeMapping)
   return { type, docker, volumes: volumes.map(writeVolume), portMappings: mappings, linuxInfo }
 }
 

@@ -1,4 +1,8 @@
-/** Messages from agents and their status update managers. Rows: name, kind, diagram depth, source, options. */
+/**
+ * Messages from agents and their status update managers. Rows: name, kind, the diagram's lowest level of detail (1-3)
+ * that shows the message, upstream source, options. `step` is its number in DC/OS' task launch figure; `driver` and
+ * `http` are its names in the v0 and v1 APIs.
+ */
 import { SIMPLIFIED } from '../simplifications.ts'
 import { defineMessages } from './defineMessages.ts'
 

@@ -1,7 +1,8 @@
 /**
- * The messages of BCS (Tencent's Mesos framework) that do not pass through Mesos. Rows: name, kind, diagram depth,
- * source, options. `simplified` notes where BCS' design, its code and the simulation differ. Facts:
- * docs/reference/bcs.md#daemon, #executor, #design-and-code.
+ * The messages of BCS (Tencent's Mesos framework) that do not pass through Mesos. Rows: name, kind, the diagram's
+ * lowest level of detail (1-3) that shows the message, upstream source, options. `step` is its number in DC/OS' task
+ * launch figure; `figure` is its arrow label. `simplified` notes where BCS' design, its code and the simulation differ.
+ * Facts: docs/reference/bcs.md#daemon, #executor, #design-and-code.
  */
 import { SIMPLIFIED } from '../simplifications.ts'
 import { defineMessages } from './defineMessages.ts'
@@ -31,10 +32,7 @@ const TO_DAEMON = defineMessages('executor', 'daemon', [
     'launch',
     2,
     'manager/manager.go: CreateProcess',
-    {
-      figure: 'CreateProcess',
-      simplified: SIMPLIFIED.bcsCreate,
-    },
+    { figure: 'CreateProcess', simplified: SIMPLIFIED.bcsCreate },
   ],
   [
     'GET /process/{id}/status',
@@ -48,50 +46,35 @@ const TO_DAEMON = defineMessages('executor', 'daemon', [
     'control',
     2,
     'manager/manager.go: StopProcess',
-    {
-      figure: 'StopProcess',
-      simplified: SIMPLIFIED.bcsGracePeriod,
-    },
+    { figure: 'StopProcess', simplified: SIMPLIFIED.bcsGracePeriod },
   ],
   [
     'DELETE /process/{id}',
     'control',
     2,
     'manager/manager.go: DeleteProcess',
-    {
-      figure: 'DeleteProcess',
-      simplified: SIMPLIFIED.bcsDelete,
-    },
+    { figure: 'DeleteProcess', simplified: SIMPLIFIED.bcsDelete },
   ],
   [
     'POST /heartbeat',
     'control',
     3,
     'manager/manager.go: HeartBeat',
-    {
-      figure: 'HeartBeat',
-      simplified: SIMPLIFIED.bcsHeartbeat,
-    },
+    { figure: 'HeartBeat', simplified: SIMPLIFIED.bcsHeartbeat },
   ],
   [
     'PUT /process/{id}/reload',
     'control',
     2,
     'proc-daemon/daemon.go: ReloadProcess',
-    {
-      figure: 'ReloadTasks',
-      simplified: SIMPLIFIED.bcsMessageRoute,
-    },
+    { figure: 'ReloadTasks', simplified: SIMPLIFIED.bcsMessageRoute },
   ],
   [
     'PUT /process/{id}/restart',
     'control',
     2,
     'proc-daemon/daemon.go: RestartProcess',
-    {
-      figure: 'RestartTasks',
-      simplified: SIMPLIFIED.bcsMessageRoute,
-    },
+    { figure: 'RestartTasks', simplified: SIMPLIFIED.bcsMessageRoute },
   ],
 ])
 

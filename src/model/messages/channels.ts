@@ -1,7 +1,7 @@
 /**
- * The body of each message by sender, name and receiver: the types of `send` and of the handlers of the components.
- * The catalogue says which messages exist between two roles; this table says where their bodies are declared. Names
- * used by two APIs (SUBSCRIBE of schedulers and of executors) have a body for each pair of roles.
+ * The payload ("body") type of each message by sender, name and receiver. A `Role` is a kind of simulated component,
+ * not a Mesos role. `MESSAGE_ENTRIES` lists the messages between two roles; `Bodies` has their types. A name used by
+ * two APIs (SUBSCRIBE of schedulers and of executors) has a body for each pair of roles.
  */
 import type { Role } from '../roles.ts'
 import type { Evolved } from '../dialects.ts'
@@ -39,7 +39,7 @@ type Calls = { readonly [Name in keyof MessageBodies]: MessageBodies[Name] | Evo
 /** `A` extended by the members that only `B` has. */
 type With<A, B> = A & Omit<B, keyof A>
 
-/** Bodies by `SENDER RECEIVER`. */
+/** Bodies by `SENDER RECEIVER`. `execdriver`: an executor's driver; `updates`: an agent's status update manager. */
 interface Bodies {
   'driver master': Calls
   'driver agent': MessageBodies
@@ -83,6 +83,7 @@ type Entry = (typeof MESSAGE_ENTRIES)[number]
 /** Names of the messages from one role to another. */
 type Between<From extends Role, To extends Role> = Extract<Entry, { readonly from: From; readonly to: To }>['name']
 
+/** Looks up `Bodies['From To'][Name]`; `never` if there is no such message. */
 type Body<From extends Role, To extends Role, Name> =
   Name extends Between<From, To>
     ? `${From} ${To}` extends infer Pair extends keyof Bodies

@@ -1,6 +1,7 @@
 /**
- * HTTP messages between client and Marathon, and the events that Marathon streams. Rows: name, kind, diagram depth,
- * source, options. Facts: docs/reference/marathon.md#rest-interface.
+ * HTTP messages between client and Marathon, and the events that Marathon streams. Rows: name, kind, the diagram's
+ * lowest level of detail (1-3) that shows the message, upstream source, options. `step` is its number in DC/OS' task
+ * launch figure. Facts: docs/reference/marathon.md#rest-interface.
  */
 import { SIMPLIFIED } from '../simplifications.ts'
 import type { MessageKind } from './catalogue.ts'

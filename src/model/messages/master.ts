@@ -1,4 +1,8 @@
-/** Messages from the master, its observers and its allocator. Rows: name, kind, diagram depth, source, options. */
+/**
+ * Messages from the master, its observers and its allocator. Rows: name, kind, the diagram's lowest level of detail
+ * (1-3) that shows the message, upstream source, options. `step` is its number in DC/OS' task launch figure; `driver`
+ * and `http` are its names in the v0 and v1 APIs.
+ */
 import { SIMPLIFIED } from '../simplifications.ts'
 import { defineMessages } from './defineMessages.ts'
 
@@ -38,15 +42,7 @@ const TO_AGENT = defineMessages('master', 'agent', [
   ['UpdateFrameworkMessage', 'control', 3, 'master.cpp: _subscribe'],
   ['ShutdownMessage', 'fault', 2, 'master.cpp: markGone'],
   ['DrainSlaveMessage', 'control', 2, 'master/http.cpp: _drainAgent'],
-  [
-    'ApplyOperationMessage',
-    'control',
-    3,
-    'master.cpp: _accept',
-    {
-      simplified: SIMPLIFIED.lostOperation,
-    },
-  ],
+  ['ApplyOperationMessage', 'control', 3, 'master.cpp: _accept', { simplified: SIMPLIFIED.lostOperation }],
   ['AcknowledgeOperationStatusMessage', 'status', 3, 'master.cpp: updateOperationStatus'],
   ['ReconcileOperationsMessage', 'control', 3, 'master.cpp: updateSlave'],
   ['RunTaskMessage', 'launch', 1, 'master.cpp: _accept', { step: 7 }],

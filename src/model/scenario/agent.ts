@@ -46,7 +46,10 @@ export const MAX_AGENTS = 20_000
 /** Maximum number of executors, and of tasks, that one agent has at the start. */
 const MAX_RUNNING = 10_000
 
-/** Source: validation.cpp, validateID. */
+/**
+ * An id assigned by an earlier master: not empty, `.` or `..`, and without slashes or control characters. Source:
+ * validation.cpp, validateID.
+ */
 const earlierId = () =>
   nullable(text('id', 255, (id) => (/^$|^\.{1,2}$|[/\\\p{Cc}]/u.test(id) ? coded('badMesosId') : null)))
 
@@ -59,6 +62,7 @@ export const EXECUTOR = object({
   type: withDefault(choice('CUSTOM', 'DEFAULT'), 'CUSTOM'),
 })
 
+/** States that a task may have when the scenario begins, terminal ones included. */
 export const RUNNING_STATES = [
   'TASK_RUNNING',
   'TASK_STAGING',

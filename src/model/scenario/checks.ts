@@ -1,5 +1,5 @@
 /**
- * Checks across entries of a document: duplicate ids, references to missing agents and frameworks, unsuitable kinds,
+ * Checks across entries of a scenario: duplicate ids, references to missing agents and frameworks, unsuitable kinds,
  * limits for sums. They read the raw document, so that an invalid value does not cause a second issue.
  */
 import { asList, asText, fieldOf, type Fields, isPlainObject, listOf } from '#base/json.ts'
@@ -75,7 +75,7 @@ function knownIds(document: Fields, issues: Issues): KnownIds {
     if (id === undefined || total > MAX_AGENTS) continue
     const ids = expandedIds(id, countOf(entry))
     const taken = ids.find((one) => owners.has(one))
-    if (taken !== undefined) claim(taken, path)
+    if (taken !== undefined) claim(taken, path) // Reports only the first duplicate of an entry.
     for (const one of ids) {
       if (!owners.has(one)) owners.set(one, path)
       if (!agents.has(one)) agents.set(one, fromMs)
@@ -104,15 +104,15 @@ function frameworkIssue(id: string, known: KnownIds): CodedError | null {
 }
 
 /**
- * Issue about the id of a component, or null. Unknown tasks, executors and processes are accepted, because they may
- * be created later.
+ * Issue about the id of a component, such as `master`, `driver:FRAMEWORK` or `executor:ID@AGENT`, or null. Unknown
+ * tasks, executors and processes are accepted, because they may be created later; so are agents added at any time.
  */
 function componentIssue(id: string, known: KnownIds): CodedError | null {
-  const plain = id.replace(/~\d+$/, '')
-  if (RESERVED_IDS.includes(plain)) return null
-  const colon = plain.indexOf(':')
-  const prefix = plain.slice(0, Math.max(0, colon))
-  const rest = plain.slice(colon + 1)
+  const baseId = id.replace(/~\d+$/, '') // `ID~2` is the second scheduler of a framework.
+  if (RESERVED_IDS.includes(baseId)) return null
+  const colon = baseId.indexOf(':')
+  const prefix = baseId.slice(0, Math.max(0, colon))
+  const rest = baseId.slice(colon + 1)
   switch (prefix) {
     case 'driver':
       return frameworkIssue(rest, known)
@@ -132,13 +132,12 @@ function componentIssue(id: string, known: KnownIds): CodedError | null {
       return rest === '' ? coded('expectedForm', { form: `${prefix}:ID` }) : null
     default:
       if (colon >= 0) return coded('unknownComponentKind', { prefix })
-      if (known.agents.has(plain) || known.frameworks.has(plain) || !known.allAgents || !known.allFrameworks)
-        return null
-      return coded('unknownComponent', { id })
+      if (known.agents.has(baseId) || known.frameworks.has(baseId)) return null
+      return known.allAgents && known.allFrameworks ? coded('unknownComponent', { id }) : null
   }
 }
 
-function checkBetween(value: unknown, path: string, known: KnownIds, issues: Issues): void {
+function checkLinkEnds(value: unknown, path: string, known: KnownIds, issues: Issues): void {
   const ends = asList(value)
   if (ends.length !== 2) return
   ends.forEach((end, i) => {
@@ -166,12 +165,12 @@ function checkAction(action: unknown, path: string, known: KnownIds, issues: Iss
   if (name === undefined || !isPlainObject(action)) return
   const atMs = timeOf(action)
   checkFramework(action, name, path, known, issues)
-  checkBetween(action['between'], `${path}/between`, known, issues)
+  checkLinkEnds(action['between'], `${path}/between`, known, issues)
   const agent = textOf(action, 'agent')
   report(issues, `${path}/agent`, agent ? agentIssue(agent, atMs, known) : null)
   if (name === 'crashExecutor') {
-    const on = /^.+@([^@]+)$/.exec(textOf(action, 'executor') ?? '')?.[1]
-    report(issues, `${path}/executor`, on === undefined ? null : agentIssue(on, atMs, known))
+    const executorAgent = /^.+@([^@]+)$/.exec(textOf(action, 'executor') ?? '')?.[1]
+    report(issues, `${path}/executor`, executorAgent === undefined ? null : agentIssue(executorAgent, atMs, known))
   }
   for (const key of ['from', 'to']) {
     const id = textOf(action, key)
@@ -186,7 +185,7 @@ const KINDS_WITH_INITIAL_TASKS: readonly string[] = ['marathon', 'batch']
  * Checks the initial executors and tasks of an agent: their framework must exist, and a framework must not have two
  * tasks with the same id.
  */
-function checkRunning({ entry, path }: AgentEntry, known: KnownIds, seen: Set<string>, issues: Issues): void {
+function checkRunning({ entry, path }: AgentEntry, known: KnownIds, seenTasks: Set<string>, issues: Issues): void {
   for (const key of ['executors', 'tasks'] as const)
     listOf(entry, key).forEach((running, i) => {
       const id = textOf(running, 'framework')
@@ -196,19 +195,19 @@ function checkRunning({ entry, path }: AgentEntry, known: KnownIds, seen: Set<st
       report(issues, `${at}/framework`, frameworkIssue(id, known))
       if (kind && !KINDS_WITH_INITIAL_TASKS.includes(kind))
         report(issues, `${at}/framework`, coded('startsWithoutTasks', { id, kind }))
-      const own = `${id} ${textOf(running, 'id')}`
-      if (key === 'tasks' && seen.has(own)) report(issues, `${at}/id`, coded('duplicateRunningTask', { id }))
-      if (key === 'tasks') seen.add(own)
+      const taskKey = `${id} ${textOf(running, 'id')}`
+      if (key === 'tasks' && seenTasks.has(taskKey)) report(issues, `${at}/id`, coded('duplicateRunningTask', { id }))
+      if (key === 'tasks') seenTasks.add(taskKey)
     })
 }
 
 /** Adds all issues that involve several entries. The single entries have been checked before. */
 export function checkAcrossEntries(document: Fields, issues: Issues): void {
   const known = knownIds(document, issues)
-  const seen = new Set<string>()
-  for (const agent of agentEntries(document)) checkRunning(agent, known, seen, issues)
+  const seenTasks = new Set<string>()
+  for (const agent of agentEntries(document)) checkRunning(agent, known, seenTasks, issues)
   listOf(document['network'], 'links').forEach((link, i) =>
-    checkBetween(fieldOf(link, 'between'), `/network/links/${i}/between`, known, issues),
+    checkLinkEnds(fieldOf(link, 'between'), `/network/links/${i}/between`, known, issues),
   )
   asList(document['actions']).forEach((action, i) => checkAction(action, `/actions/${i}`, known, issues))
 }

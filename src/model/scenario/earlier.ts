@@ -27,14 +27,14 @@ function hasEarlierState({ tasks, executors, reserved }: AgentSpec): boolean {
 
 export function withEarlierIds<S extends Pick<Scenario, 'agents' | 'frameworks'>>(scenario: S): S {
   if (!scenario.agents.some(hasEarlierState)) return scenario
-  const known = new Set(
+  const runningFrameworks = new Set(
     scenario.agents.flatMap(({ tasks, executors }) => [...tasks, ...executors].map(({ framework }) => framework)),
   )
   const agents = scenario.agents.map((agent, n) =>
     agent.agentId === null && hasEarlierState(agent) ? { ...agent, agentId: `${EARLIER}-S${n}` } : agent,
   )
   const frameworks = scenario.frameworks.map((framework: FrameworkSpec, n) =>
-    'frameworkId' in framework && framework.frameworkId === null && known.has(framework.id)
+    'frameworkId' in framework && framework.frameworkId === null && runningFrameworks.has(framework.id)
       ? { ...framework, frameworkId: `${EARLIER}-${String(n).padStart(4, '0')}` }
       : framework,
   )
@@ -55,7 +55,7 @@ const ENDED: readonly unknown[] = RUNNING_STATES.filter(isTerminal)
  */
 export function checkRunning(entry: Fields, path: string, issues: Issues): void {
   const running = (['executors', 'tasks'] as const).flatMap((key) =>
-    listOf(entry, key).map((one, i) => ({ one, path: `${path}/${key}/${i}` })),
+    listOf(entry, key).map((taskOrExecutor, i) => ({ taskOrExecutor, path: `${path}/${key}/${i}` })),
   )
   if (running.length === 0 && entry['reserved'] === undefined) return
   if (entry['count'] !== undefined && running.length > 0)
@@ -63,14 +63,14 @@ export function checkRunning(entry: Fields, path: string, issues: Issues): void 
   const total = resourcesAt(entry, 'resources', DEFAULT_AGENT_RESOURCES, parseAgentResources)
   const reserved = resourcesAt(entry, 'reserved', '')
   if (!total || !reserved) return
-  const plain = withRole(reserved, '*')
-  if (!containsResources(total, plain)) return report(issues, `${path}/reserved`, coded('reservedTooMuch'))
-  let left = addResources(subtractResources(total, plain), reserved)
-  for (const { one, path: at } of running) {
-    const wanted = resourcesAt(one, 'resources', '') ?? NO_RESOURCES
+  const asUnreserved = withRole(reserved, '*')
+  if (!containsResources(total, asUnreserved)) return report(issues, `${path}/reserved`, coded('reservedTooMuch'))
+  let free = addResources(subtractResources(total, asUnreserved), reserved)
+  for (const { taskOrExecutor, path: at } of running) {
+    const wanted = resourcesAt(taskOrExecutor, 'resources', '') ?? NO_RESOURCES
     // A task that has ended uses no resources.
-    if (!isPlainObject(one) || ENDED.includes(one['state'])) continue
-    if (!containsResources(left, wanted)) return report(issues, `${at}/resources`, coded('runningTooMuch'))
-    left = subtractResources(left, wanted)
+    if (!isPlainObject(taskOrExecutor) || ENDED.includes(taskOrExecutor['state'])) continue
+    if (!containsResources(free, wanted)) return report(issues, `${at}/resources`, coded('runningTooMuch'))
+    free = subtractResources(free, wanted)
   }
 }

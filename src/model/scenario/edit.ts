@@ -18,19 +18,22 @@ export function withAction(document: ScenarioDocument, action: Action): Scenario
 /** Sets another role or additional features of a Marathon, which determine the requests that it accepts. */
 export function withMarathonSettings(
   document: ScenarioDocument,
-  framework: string,
+  frameworkId: string,
   { role, features = [] }: { readonly role?: string; readonly features?: readonly string[] },
 ): ScenarioDocument {
-  const frameworks = document.frameworks.map((one) => {
-    if (one.id !== framework || one.kind !== 'marathon') return one
-    const { enableFeatures = [] } = one.flags ?? {}
-    const known = typeof enableFeatures === 'string' ? enableFeatures.split(',') : enableFeatures
-    const all = [...new Set([...known.map((name) => name.trim()).filter(Boolean), ...features])]
-    const { mesosRole: _mesosRole, ...flags } = one.flags ?? {}
-    const { role: _role, roles: _roles, ...rest } = one
+  const frameworks = document.frameworks.map((framework) => {
+    if (framework.id !== frameworkId || framework.kind !== 'marathon') return framework
+    const { enableFeatures = [] } = framework.flags ?? {}
+    const oldFeatures = typeof enableFeatures === 'string' ? enableFeatures.split(',') : enableFeatures
+    const allFeatures = [...new Set([...oldFeatures.map((name) => name.trim()).filter(Boolean), ...features])]
+    const { mesosRole: _mesosRole, ...flagsWithoutRole } = framework.flags ?? {}
+    const { role: _role, roles: _roles, ...withoutRoles } = framework
     return {
-      ...(role === undefined ? one : { ...rest, role }),
-      flags: { ...(role === undefined ? one.flags : flags), ...(all.length === 0 ? {} : { enableFeatures: all }) },
+      ...(role === undefined ? framework : { ...withoutRoles, role }),
+      flags: {
+        ...(role === undefined ? framework.flags : flagsWithoutRole),
+        ...(allFeatures.length === 0 ? {} : { enableFeatures: allFeatures }),
+      },
     }
   })
   return { ...document, frameworks }
@@ -50,7 +53,7 @@ function timeOf(action: Action): number {
 }
 
 /**
- * Virtual time before which two documents have identical records. Infinity if only their titles differ, the earlier
+ * Virtual time before which two documents simulate identically. Infinity if only their titles differ, the earlier
  * end if the ends differ, 0 if anything besides ends and actions differs.
  */
 export function identicalUntilMs(a: ScenarioDocument, b: ScenarioDocument): number {
@@ -68,7 +71,10 @@ function firstEnd(a: ScenarioDocument, b: ScenarioDocument): number {
   return one === other ? Infinity : Math.min(one, other)
 }
 
-/** When two repeated calls first differ; null if more than `repeats` differs. A repeat is `[delayMs, ...offers]`. */
+/**
+ * A `call` action sends a scheduler call and resends it for each `[delayMs, ...offers]` of its `repeats`. Returns the
+ * time of the first repeat that differs; null unless both actions are calls that differ only in `repeats`.
+ */
 function firstRepeatDifference(a: Action, b: Action): number | null {
   if (a.do !== 'call' || b.do !== 'call' || !sameJson({ ...a, repeats: 0 }, { ...b, repeats: 0 })) return null
   const [one = [], other = []] = [a.repeats, b.repeats]
@@ -79,15 +85,15 @@ function firstRepeatDifference(a: Action, b: Action): number | null {
 }
 
 function firstDifference(a: readonly Action[], b: readonly Action[]): number {
-  let inRepeats = Infinity
+  let repeatsDifferAtMs = Infinity
   for (let i = 0; i < Math.max(a.length, b.length); i += 1) {
     const [one, other] = [a[i], b[i]]
-    if (one === undefined) return Math.min(inRepeats, timeOf(other as Action))
-    if (other === undefined) return Math.min(inRepeats, timeOf(one))
+    if (one === undefined) return Math.min(repeatsDifferAtMs, timeOf(other as Action))
+    if (other === undefined) return Math.min(repeatsDifferAtMs, timeOf(one))
     if (one === other || sameJson(one, other)) continue
     const repeatAt = firstRepeatDifference(one, other)
-    if (repeatAt === null) return Math.min(inRepeats, timeOf(one), timeOf(other))
-    inRepeats = Math.min(inRepeats, repeatAt)
+    if (repeatAt === null) return Math.min(repeatsDifferAtMs, timeOf(one), timeOf(other))
+    repeatsDifferAtMs = Math.min(repeatsDifferAtMs, repeatAt)
   }
-  return inRepeats
+  return repeatsDifferAtMs
 }

@@ -1,4 +1,7 @@
-/** The schema (`shape.ts`) of a scenario's frameworks, with defaults. `about.ts` explains each kind and key. */
+/**
+ * The schema (`shape.ts`) of a scenario's frameworks, with defaults. `about.ts` explains each kind and key. Numeric
+ * arguments are limits: `integer(min, max)`, `ms(min)`, `text(noun, maxLength)`, `list(item, maxLength, minLength)`.
+ */
 import { coded } from '../errors/coded.ts'
 import type { OfferConstraint } from '../offerConstraints.ts'
 import { allocatable, componentId, names, resources, role, nonEmptyText, taskId } from './leaves.ts'
@@ -171,6 +174,7 @@ const BATCH = object({
   tasks: withDefault(TASKS, []),
 })
 
+/** A framework that keeps its offers without answering them. */
 const HOARDER = object({ kind: required(constant('hoarder')), ...COMMON })
 
 const EXTERNAL = object({ kind: required(constant('external')), ...COMMON })

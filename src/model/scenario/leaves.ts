@@ -32,8 +32,8 @@ export const RESERVED_IDS: readonly string[] = ['client', 'master', 'allocator',
 const badId: TextValidator = (id) => {
   if (id === '') return coded('empty', { what: noun('id') })
   if (RESERVED_IDS.includes(id)) return coded('reservedId', { id })
-  const taken = /[:@/#~]/.exec(id)
-  if (taken) return coded('idCharacter', { character: taken[0] })
+  const reservedCharacter = /[:@/#~]/.exec(id)
+  if (reservedCharacter) return coded('idCharacter', { character: reservedCharacter[0] })
   if (/[\s\p{Cc}]/u.test(id)) return coded('idWhitespace')
   return null
 }
@@ -73,11 +73,13 @@ export const nonEmptyText = (what: Noun): Plain<string> =>
 
 /** Maximum amount of one resource, in its unit. Source: quota.cpp, validation. */
 const MAX_AMOUNT = 1e12
+const MAX_RANGES = 1000
+const MAX_UINT32 = 4_294_967_295
 
 function amountIssue(resources: Resources): CodedError | null {
   for (const { name, role: reserved, milli, ranges } of resources) {
     if (milli > MAX_AMOUNT * 1000) return coded('amountTooLarge', { name, max: MAX_AMOUNT })
-    if (ranges && (ranges.length > 1000 || ranges.some(([, high]) => high > 4_294_967_295)))
+    if (ranges && (ranges.length > MAX_RANGES || ranges.some(([, high]) => high > MAX_UINT32)))
       return coded('tooManyRanges', { name })
     const bad = badRole(reserved)
     if (bad !== null) return coded('inRole', { name, role: reserved, error: bad })
@@ -107,7 +109,7 @@ export const resources = () => canonicalTextShape('resources', parseBoundedResou
 const DEFAULT_PORTS = 'ports:[31000-32000]'
 const NO_PORTS = 'ports:[]'
 
-/** Parses resources after removing an empty `ports:[]`, which Mesos' grammar refuses. */
+/** Parses resources after removing an empty `ports:[]`, which `parseResources` refuses. */
 function parseResourceText(input: string): Result<Resources, CodedError> {
   return parseBoundedResources(input.replace(/(?:^|;)\s*ports\s*:\s*\[\s*\]\s*(?=;|$)/, ''))
 }
@@ -134,7 +136,7 @@ function canonicalOfAgent(input: string): string {
 
 /**
  * Resources of an agent. Without `ports` it has Mesos' default range; `ports:[]` means none. Mesos would also detect
- * the disk; here an agent has disk only if it is named, so that offers can match the DC/OS figure.
+ * the disk; here an agent has disk only if it is named, so that offers can match those in the DC/OS documentation.
  */
 export const agentResources = (): Shape<Resources, string> =>
   parsedText('resources', parseAgentResources, canonicalOfAgent)
@@ -221,9 +223,9 @@ export interface Rate {
 
 function readRate(input: string): Result<Rate, CodedError> {
   const match = /^\s*(\d+)\s*\/\s*(\d+(?:\.\d+)?)\s*([a-z]+)\s*$/.exec(input)
-  const unit = DURATION_UNITS_MS[match?.[3] ?? '']
-  if (!match || unit === undefined || unit < 1) return err(coded('badRate'))
-  const rate = { count: Number(match[1]), perMs: Math.round(Number(match[2]) * unit) }
+  const unitMs = DURATION_UNITS_MS[match?.[3] ?? '']
+  if (!match || unitMs === undefined || unitMs < 1) return err(coded('badRate'))
+  const rate = { count: Number(match[1]), perMs: Math.round(Number(match[2]) * unitMs) }
   return rate.count >= 1 && rate.perMs >= 1 ? ok(rate) : err(coded('zeroRate'))
 }
 

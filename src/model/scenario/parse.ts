@@ -1,4 +1,4 @@
-/** Parses a scenario: converts the user's JSON to the kernel's form, or returns every error in it. */
+/** Parses a scenario: converts the user's JSON to the simulator's form, or returns every error in it. */
 import { type Result, err, ok } from '#base/result.ts'
 import { isPlainObject, jsonSyntaxError } from '#base/json.ts'
 import { type CodedError, coded } from '../errors/coded.ts'
@@ -42,12 +42,12 @@ export function readScenario(input: unknown): Result<ReadScenario, readonly Pars
   const newer = newerVersion(given['version'])
   if (newer !== null) return err([issueAt('/version', newer)])
   const issues: Issues = []
-  const raw = read<ScenarioRead>(SCENARIO, given, '', issues)
+  const parsed = read<ScenarioRead>(SCENARIO, given, '', issues)
   checkWithinEntries(given, issues)
   checkAcrossEntries(given, issues)
   if (issues.length > 0) return err(truncateIssues(issues))
   const document = given as unknown as ScenarioDocument
-  return ok({ document, scenario: scenarioOf(raw, document.actions ?? []) })
+  return ok({ document, scenario: scenarioOf(parsed, document.actions ?? []) })
 }
 
 export function truncateIssues(issues: Issues): Issues {
@@ -69,7 +69,7 @@ export function parseJson(input: unknown): Result<unknown, CodedError> {
 
 function parseJsonText(text: string): Result<unknown, CodedError> {
   if (text.length > MAX_TEXT) return err(coded('textTooLong', { max: MAX_TEXT_MB }))
-  const json = text.replace(/^\ufeff/, '')
+  const json = text.replace(/^\ufeff/, '') // byte order mark
   try {
     return checkedValue(JSON.parse(json) as unknown)
   } catch {
@@ -90,17 +90,17 @@ function checkedValue(value: unknown): Result<unknown, CodedError> {
 }
 
 /** Creates the scenario. Actions keep the document's form, all other parts are the parsed values. */
-function scenarioOf(raw: ScenarioRead, written: readonly Action[]): Scenario {
-  const roles = Object.entries(raw.roles).map(([role, { weight, quota }]): [string, RoleRules] => [
+function scenarioOf(parsed: ScenarioRead, written: readonly Action[]): Scenario {
+  const roles = Object.entries(parsed.roles).map(([role, { weight, quota }]): [string, RoleRules] => [
     role,
     { weight, quota: quota && quota.guarantees.length + quota.limits.length > 0 ? quota : null },
   ])
   const actions = written.flatMap((action) => expandAction(actionOf(action)))
   return withEarlierIds({
-    ...raw,
+    ...parsed,
     roles: Object.fromEntries(roles),
-    agents: raw.agents.flatMap(agentSpecs),
-    frameworks: raw.frameworks.map(frameworkSpec),
+    agents: parsed.agents.flatMap(agentSpecs),
+    frameworks: parsed.frameworks.map(frameworkSpec),
     actions: actions.sort((a, b) => a.atMs - b.atMs),
   })
 }

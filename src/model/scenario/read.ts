@@ -23,8 +23,10 @@ export type Issues = ParseIssue[]
  * one.
  */
 const MAX_ISSUES_WITH_HINTS = 100
-/** Maximum length of a text with a grammar of its own. */
+/** Maximum length of a text of the kind `written`: one with a grammar of its own, such as `cpus:1;mem:32`. */
 const MAX_WRITTEN = 4000
+/** Limits of what an error message quotes. More choices are listed only if there is no close one to suggest. */
+const MAX_QUOTED = { characters: 40, choices: 8, items: 4 }
 
 /** JSON pointer of a key or index below `path`; the document itself is the empty path. */
 export function childPath(path: string, key: string | number): string {
@@ -45,8 +47,8 @@ export function report(issues: Issues, path: string, error: CodedError | null): 
 function describeValue(value: unknown): string | CodedError {
   if (Array.isArray(value)) return noun('list')
   if (typeof value === 'object' && value !== null) return noun('object')
-  if (typeof value === 'string') return JSON.stringify(value.length > 40 ? `${value.slice(0, 40)}…` : value)
-  return String(value)
+  if (typeof value !== 'string') return String(value)
+  return JSON.stringify(value.length > MAX_QUOTED.characters ? `${value.slice(0, MAX_QUOTED.characters)}…` : value)
 }
 
 /** Reports a value of the wrong type. */
@@ -96,11 +98,11 @@ function readSpec(spec: Spec, value: unknown, path: string, issues: Issues): unk
   }
 }
 
-/** Parses a value with two allowed forms. If it has neither, the issue names both, the usual one first. */
+/** Parses a value that is a text or has another form. A non-object in place of an object is reported as a bad text. */
 function readEither(spec: SpecOfKind<'either'>, value: unknown, path: string, issues: Issues): unknown {
   if (typeof value === 'string') return readSpec(spec.text, value, path, issues)
-  const isWanted = spec.other.kind !== 'object' || (typeof value === 'object' && value !== null)
-  if (isWanted) return readSpec(spec.other, value, path, issues)
+  const mayBeOtherForm = spec.other.kind !== 'object' || (typeof value === 'object' && value !== null)
+  if (mayBeOtherForm) return readSpec(spec.other, value, path, issues)
   return reportWrongType(noun('what' in spec.text ? spec.text.what : 'text'), value, path, issues)
 }
 
@@ -125,13 +127,15 @@ function readText(spec: SpecOfKind<'text'>, value: unknown, path: string, issues
   return value
 }
 
-function readChoice(of: readonly string[], value: unknown, path: string, issues: Issues): unknown {
-  if (typeof value === 'string' && of.includes(value)) return value
-  const names = of.map((name) => `"${name}"`).join(', ')
-  const near = typeof value === 'string' && issues.length < MAX_ISSUES_WITH_HINTS ? closestName(value, of) : null
+function readChoice(choices: readonly string[], value: unknown, path: string, issues: Issues): unknown {
+  if (typeof value === 'string' && choices.includes(value)) return value
+  const names = choices.map((name) => `"${name}"`).join(', ')
+  const near = typeof value === 'string' && issues.length < MAX_ISSUES_WITH_HINTS ? closestName(value, choices) : null
   const found = describeValue(value)
   const error =
-    of.length > 8 && near !== null ? coded('unknownValue', { found }) : coded('expectedOneOf', { names, found })
+    choices.length > MAX_QUOTED.choices && near !== null
+      ? coded('unknownValue', { found })
+      : coded('expectedOneOf', { names, found })
   return report(issues, path, withHint(error, near))
 }
 
@@ -153,12 +157,13 @@ function describeValueInEnglish(value: unknown): string {
   return typeof text === 'string' ? text : errorText(text)
 }
 
+/** Parses a range of milliseconds, `[low, high]`; a single number stands for both ends. */
 function readSpan(max: number, value: unknown, path: string, issues: Issues): unknown {
   const ends: readonly unknown[] = Array.isArray(value) ? value : [value, value]
   const isTime = (part: unknown): part is number => Number.isInteger(part) && (part as number) >= 0
   if (ends.length !== 2 || !ends.every((part) => isTime(part) && part <= max)) {
     const found =
-      Array.isArray(value) && value.length <= 4
+      Array.isArray(value) && value.length <= MAX_QUOTED.items
         ? `[${value.map(describeValueInEnglish).join(', ')}]`
         : describeValue(value)
     return report(issues, path, coded('badSpan', { found }))
@@ -211,13 +216,11 @@ function readKey(key: Key<unknown>, value: unknown, path: string, issues: Issues
 
 function readVariants(spec: SpecOfKind<'variants'>, value: unknown, path: string, issues: Issues): unknown {
   if (!isPlainObject(value)) return reportWrongType(noun('object'), value, path, issues)
-  const one = variantOf(spec, value)
-  if (one) return readObject(one, value, path, issues)
-  const which = fieldOf(value, spec.by)
+  const variant = variantOf(spec, value)
+  if (variant) return readObject(variant, value, path, issues)
+  const tag = fieldOf(value, spec.by)
   const at = childPath(path, spec.by)
-  return which === undefined
-    ? report(issues, at, coded('missingKey'))
-    : readChoice(Object.keys(spec.of), which, at, issues)
+  return tag === undefined ? report(issues, at, coded('missingKey')) : readChoice(Object.keys(spec.of), tag, at, issues)
 }
 
 function readWritten(spec: SpecOfKind<'written'>, value: unknown, path: string, issues: Issues): unknown {

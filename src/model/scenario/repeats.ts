@@ -18,6 +18,7 @@ export const MAX_REPEAT_NUMBERS = 1_000_000
 /** Maximum length of a repeated call as JSON, without its offer ids. Every repetition writes it to the trace. */
 const MAX_REPEATED_CALL = 1000
 
+/** Splits an id such as `MASTER-O7` into the prefix `MASTER-O` and the number. */
 const OFFER_ID = /^(.{0,100}-O)(0|[1-9]\d{0,8})$/
 
 interface CallPattern {
@@ -44,8 +45,8 @@ function splitOfferId(id: unknown): RegExpExecArray | null {
 /** Splits a call into its constant part and the numbers of its offers. Null if it cannot be repeated. */
 export function splitCall(call: Fields): CallPattern | null {
   if (typeof call['type'] !== 'string' || plainDataError(call) !== null) return null
-  const own = call[memberOf(call)]
-  const ids = isPlainObject(own) ? own['offer_ids'] : undefined
+  const payload = call[memberOf(call)]
+  const ids = isPlainObject(payload) ? payload['offer_ids'] : undefined
   const parts = Array.isArray(ids) ? ids.map(splitOfferId) : []
   const prefix = parts[0]?.[1] ?? ''
   if (parts.some((part) => part?.[1] !== prefix)) return null
@@ -62,10 +63,10 @@ interface Repeated {
 export function repetitions<A extends Repeated>(first: A, repeats: readonly Repeat[]): readonly A[] {
   const { prefix = '', offers = [] } = splitCall(first.call) ?? {}
   let { atMs } = first
-  let offer = offers.at(-1) ?? 0
+  let offerNumber = offers.at(-1) ?? 0
   const later = repeats.map(([afterMs = 0, ...steps]) => {
     atMs += afterMs
-    const ids = steps.map((step) => ({ value: `${prefix}${(offer += step)}` }))
+    const ids = steps.map((step) => ({ value: `${prefix}${(offerNumber += step)}` }))
     return { ...first, atMs, call: prefix === '' ? first.call : withOfferIds(first.call, ids) }
   })
   return [first, ...later]
@@ -77,7 +78,8 @@ export function repeatsError(call: Fields, repeats: readonly unknown[]): CodedEr
   if (!pattern) return coded('notRepeatable', { max: MAX_REPEATED_CALL })
   for (const [i, repeat] of repeats.entries()) {
     if (!Array.isArray(repeat)) continue
-    if (repeat[0] < 1) return coded('repeatTooEarly', { entry: i })
+    const [afterMs] = repeat
+    if (afterMs < 1) return coded('repeatTooEarly', { entry: i })
     if (pattern.prefix === '' && repeat.length > 1) return coded('repeatWithoutOffers', { entry: i })
   }
   return null

@@ -15,9 +15,9 @@ import { SCENARIO } from './table.ts'
 export type JsonSchema = Readonly<Record<string, unknown>>
 
 /** Shapes that are written once, under `$defs`, and referenced. */
-type Parts = ReadonlyMap<Spec, string>
+type Definitions = ReadonlyMap<Spec, string>
 
-const PARTS: Parts = new Map<Spec, string>([
+const DEFINITIONS: Definitions = new Map<Spec, string>([
   [AGENT, 'agent'],
   [TASK, 'task'],
   [MARATHON_FLAGS, 'flags'],
@@ -27,26 +27,26 @@ const PARTS: Parts = new Map<Spec, string>([
 
 /** Schema that accepts every document that `parseScenario` accepts. It does not express the checks across entries. */
 export function scenarioSchema(): JsonSchema {
-  return documentSchema('Mesoscope scenario', SCENARIO, PARTS, '')
+  return documentSchema('Mesoscope scenario', SCENARIO, DEFINITIONS, '')
 }
 
 /**
- * `root` is the document's path among the descriptions of `ABOUT`.
+ * JSON Schema of any document. The description of a key is looked up in `ABOUT` by its dotted path below `root`.
  * @internal
  */
-export function documentSchema(title: string, shape: Spec, parts: Parts, root: string): JsonSchema {
-  const defs = [...parts].map(([spec, name]) => [name, schemaOf(parts, spec, name, true)] as const)
+export function documentSchema(title: string, shape: Spec, defs: Definitions, root: string): JsonSchema {
+  const schemas = [...defs].map(([spec, name]) => [name, schemaOf(defs, spec, name, { isInlined: true })] as const)
   return {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
     title,
-    ...schemaOf(parts, shape, root, true),
-    $defs: Object.fromEntries(defs),
+    ...schemaOf(defs, shape, root, { isInlined: true }),
+    $schemas: Object.fromEntries(schemas),
   }
 }
 
-function schemaOf(parts: Parts, spec: Spec, path: string, isInlined = false): JsonSchema {
-  const part = parts.get(spec)
-  if (part !== undefined && !isInlined) return { $ref: `#/$defs/${part}` }
+function schemaOf(defs: Definitions, spec: Spec, path: string, { isInlined = false } = {}): JsonSchema {
+  const definition = defs.get(spec)
+  if (definition !== undefined && !isInlined) return { $ref: `#/$defs/${definition}` }
   switch (spec.kind) {
     case 'whole':
       return { type: 'integer', minimum: spec.min, maximum: spec.max }
@@ -61,9 +61,9 @@ function schemaOf(parts: Parts, spec: Spec, path: string, isInlined = false): Js
     case 'choice':
       return { enum: spec.of }
     case 'nullable':
-      return { anyOf: [schemaOf(parts, spec.of, path), { type: 'null' }] }
+      return { anyOf: [schemaOf(defs, spec.of, path), { type: 'null' }] }
     case 'list':
-      return { type: 'array', items: schemaOf(parts, spec.of, path), minItems: spec.min, maxItems: spec.max }
+      return { type: 'array', items: schemaOf(defs, spec.of, path), minItems: spec.min, maxItems: spec.max }
     case 'span': {
       const end = { type: 'integer', minimum: 0, maximum: spec.max }
       return { anyOf: [{ type: 'array', prefixItems: [end, end], items: false, minItems: 2 }, end] }
@@ -71,40 +71,40 @@ function schemaOf(parts: Parts, spec: Spec, path: string, isInlined = false): Js
     case 'map':
       return {
         type: 'object',
-        propertyNames: schemaOf(parts, spec.key, path),
-        additionalProperties: schemaOf(parts, spec.of, path),
+        propertyNames: schemaOf(defs, spec.key, path),
+        additionalProperties: schemaOf(defs, spec.of, path),
         maxProperties: spec.max,
       }
     case 'object':
-      return objectSchema(parts, spec, path)
+      return objectSchema(defs, spec, path)
     case 'variants':
       return {
-        oneOf: Object.entries(spec.of).map(([name, one]) => ({ title: name, ...variant(parts, one, name, path) })),
+        oneOf: Object.entries(spec.of).map(([name, one]) => ({ title: name, ...variant(defs, one, name, path) })),
       }
     case 'written':
       return { type: 'string', description: errorText(noun(spec.what)) }
     case 'document':
       return { type: 'object', required: spec.required }
     case 'either':
-      return { anyOf: [schemaOf(parts, spec.text, path), schemaOf(parts, spec.other, path)] }
+      return { anyOf: [schemaOf(defs, spec.text, path), schemaOf(defs, spec.other, path)] }
     default:
       return assertNever(spec)
   }
 }
 
-function variant(parts: Parts, spec: ObjectSpec, name: string, path: string): JsonSchema {
+function variant(defs: Definitions, spec: ObjectSpec, name: string, path: string): JsonSchema {
   const about = path === 'action' ? { description: ABOUT_ACTIONS[name as ActionName] } : {}
-  return { ...about, ...objectSchema(parts, spec, path) }
+  return { ...about, ...objectSchema(defs, spec, path) }
 }
 
-function objectSchema(parts: Parts, spec: ObjectSpec, path: string): JsonSchema {
+function objectSchema(defs: Definitions, spec: ObjectSpec, path: string): JsonSchema {
   const properties = Object.entries(spec.keys).map(([name, key]) => {
     const at = path === '' ? name : `${path}.${name}`
     const about = ABOUT[at]
     return [
       name,
       {
-        ...schemaOf(parts, key.shape, at),
+        ...schemaOf(defs, key.shape, at),
         ...(about === undefined ? {} : { description: about }),
         ...(key.default === undefined ? {} : { default: canonical(key.shape, key.default) }),
       },

@@ -7,6 +7,7 @@ import { fieldOf } from '#base/json.ts'
 import type { Result } from '#base/result.ts'
 import type { CodedError, Noun } from '../errors/coded.ts'
 
+/** A shape without its inferred types. `whole` is an integer; `what` names the value in error messages. */
 export type Spec =
   | { readonly kind: 'whole'; readonly min: number; readonly max: number }
   | { readonly kind: 'number'; readonly min: number; readonly max: number; readonly aboveMin: boolean }

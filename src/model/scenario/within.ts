@@ -7,18 +7,18 @@ import { parseQuantities } from './leaves.ts'
 import { childPath, type Issues, report } from './read.ts'
 import { MAX_REPEAT_NUMBERS, countRepeatNumbers, repeatsError } from './repeats.ts'
 
-/** Maximum length of the compared lists of roles; longer ones were refused before. */
+/** The schema already refuses longer lists of roles, so the quadratic comparisons below skip them. */
 const MAX_ROLES = 100
 
 const objectAt = (value: unknown, key: string): Fields => asObject(fieldOf(value, key)) ?? {}
 
 function checkRoles(entry: Fields, path: string, issues: Issues): void {
   const { role, roles, suppressedRoles } = entry
-  const flag = objectAt(entry, 'flags')['mesosRole']
+  const mesosRole = objectAt(entry, 'flags')['mesosRole']
   if (role !== undefined && roles !== undefined) return report(issues, `${path}/roles`, coded('roleAndRoles'))
-  if (flag !== undefined && (role !== undefined || roles !== undefined))
+  if (mesosRole !== undefined && (role !== undefined || roles !== undefined))
     return report(issues, `${path}/flags/mesosRole`, coded('roleTwice'))
-  const ownRoles: readonly unknown[] = Array.isArray(roles) ? roles : [role ?? flag ?? '*']
+  const ownRoles: readonly unknown[] = Array.isArray(roles) ? roles : [role ?? mesosRole ?? '*']
   if (ownRoles.length > MAX_ROLES) return
   ownRoles.forEach((name, i) => {
     if (ownRoles.indexOf(name) < i) report(issues, `${path}/roles/${i}`, coded('duplicateRole', { name: String(name) }))
@@ -31,6 +31,7 @@ function checkRoles(entry: Fields, path: string, issues: Issues): void {
 }
 
 function checkMarathonFlags(flags: Fields, path: string, issues: Issues): void {
+  // The document is unparsed, so the schema's defaults are repeated here and in `checkAgent`.
   const { suppressOffers, disableSuppressOffers, localPortMin = 10_000, localPortMax = 20_000 } = flags
   if (typeof suppressOffers === 'boolean' && suppressOffers === disableSuppressOffers)
     report(issues, `${path}/disableSuppressOffers`, coded('contradictsSuppress'))
@@ -73,10 +74,10 @@ function checkQuota(role: string, guarantees: unknown, limits: unknown, path: st
   const parsedGuarantees = parseQuantities(guarantees)
   const parsedLimits = parseQuantities(limits)
   if (!parsedGuarantees.ok || !parsedLimits.ok) return
-  const over = parsedGuarantees.value.find(({ name, milli }) =>
+  const aboveLimit = parsedGuarantees.value.find(({ name, milli }) =>
     parsedLimits.value.some((limit) => limit.name === name && milli > scalarMilli([limit], name)),
   )
-  if (over) report(issues, `${path}/guarantees`, coded('guaranteeAboveLimit', { name: over.name }))
+  if (aboveLimit) report(issues, `${path}/guarantees`, coded('guaranteeAboveLimit', { name: aboveLimit.name }))
 }
 
 /** Maximum number of instances of one app. Creating more would block the worker longer than the page tolerates. */

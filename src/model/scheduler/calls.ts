@@ -19,7 +19,7 @@ export type SchedulerCall = {
   [K in CallName]: { readonly type: K; readonly body: Evolved<MessageBodies[K]> }
 }[CallName]
 
-/** Calls that are accepted and answered but have no effect, because operations have no feedback here. */
+/** Calls that are accepted and answered but have no effect, because operation feedback is not simulated. */
 const WITHOUT_EFFECT: ReadonlySet<string> = new Set(['ACKNOWLEDGE_OPERATION_STATUS', 'RECONCILE_OPERATIONS'])
 
 const INVALID = 'Failed to validate scheduler::Call: '
@@ -30,7 +30,7 @@ function frameworkInfo(errors: ParseErrors, given: unknown): FrameworkInfo {
   if (user === undefined || name === undefined)
     errors.push('Missing required fields: FrameworkInfo.user, FrameworkInfo.name')
   const capabilities = asObjects(fields['capabilities']).map(({ type }) => String(type))
-  const isMulti = capabilities.includes('MULTI_ROLE')
+  const isMultiRole = capabilities.includes('MULTI_ROLE')
   const labels = asObjects(asObject(fields['labels'])?.['labels']).map(({ key, value }) =>
     omitUndefined({ key: String(key), value: asText(value) }),
   )
@@ -40,7 +40,7 @@ function frameworkInfo(errors: ParseErrors, given: unknown): FrameworkInfo {
     id: unwrapId(fields['id']),
     failoverTimeout: numberOf(fields['failover_timeout']) ?? 0,
     checkpoint: fields['checkpoint'] === true,
-    roles: isMulti ? asTexts(fields['roles']) : [asText(fields['role']) ?? '*'],
+    roles: isMultiRole ? asTexts(fields['roles']) : [asText(fields['role']) ?? '*'],
     hostname: asText(fields['hostname']) ?? '',
     principal: asText(fields['principal']),
     capabilities,
@@ -65,7 +65,7 @@ const inverseAnswer = (payload: Fields) => ({
   filters: filters(payload),
 })
 
-const taskOn = (fields: Fields) =>
+const taskAndAgentIds = (fields: Fields) =>
   omitUndefined({ taskId: unwrapId(fields['task_id']) ?? '', agentId: unwrapId(fields['agent_id']) })
 
 const subscription = (payload: Fields, errors: ParseErrors) => ({
@@ -93,7 +93,7 @@ const BODIES: { readonly [K in CallName]: ReadBody<K> } = {
   DECLINE_INVERSE_OFFERS: inverseAnswer,
   REVIVE: (payload) => ({ roles: asTexts(payload['roles']) }),
   SUPPRESS: (payload) => ({ roles: asTexts(payload['roles']) }),
-  KILL: (payload) => omitUndefined({ ...taskOn(payload), killPolicy: killPolicyOf(payload) }),
+  KILL: (payload) => omitUndefined({ ...taskAndAgentIds(payload), killPolicy: killPolicyOf(payload) }),
   SHUTDOWN: (payload) => ({
     executorId: unwrapId(payload['executor_id']) ?? '',
     agentId: unwrapId(payload['agent_id']) ?? '',
@@ -103,7 +103,7 @@ const BODIES: { readonly [K in CallName]: ReadBody<K> } = {
     taskId: unwrapId(payload['task_id']) ?? '',
     uuid: uuidIn(errors, payload),
   }),
-  RECONCILE: (payload) => ({ tasks: asObjects(payload['tasks']).map(taskOn) }),
+  RECONCILE: (payload) => ({ tasks: asObjects(payload['tasks']).map(taskAndAgentIds) }),
   MESSAGE: (payload) => ({
     agentId: unwrapId(payload['agent_id']) ?? '',
     executorId: unwrapId(payload['executor_id']) ?? '',

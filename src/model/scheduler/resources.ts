@@ -53,14 +53,11 @@ function resource(errors: ParseErrors, entry: Fields): Resource | [] {
   const isRanges = entry['type'] === 'RANGES' || entry['ranges'] !== undefined
   const ranges = isRanges ? rangesOf(entry) : null
   const value = Number((entry['scalar'] as Fields | undefined)?.['value'] ?? 0)
-  const isValid =
-    NAME.test(name) &&
-    ROLE.test(role) &&
-    value >= 0 &&
-    Number.isFinite(value) &&
-    (ranges ?? []).every(([a, b]) => a <= b)
+  const isValidAmount = value >= 0 && Number.isFinite(value) && (ranges ?? []).every(([begin, end]) => begin <= end)
   const [labels, volume, source] = [labelsIn(errors, entry), volumeIn(entry), parseDiskSource(entry['disk'])]
-  if (!isValid || /[[\]]/.test(volume ?? '')) {
+  // The text form puts a volume between square brackets, so the volume must not contain any.
+  const fitsTextForm = NAME.test(name) && ROLE.test(role) && !/[[\]]/.test(volume ?? '')
+  if (!isValidAmount || !fitsTextForm) {
     errors.push(`Invalid resource: ${JSON.stringify(entry).slice(0, 200)}`)
     return []
   }

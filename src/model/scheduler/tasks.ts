@@ -41,8 +41,8 @@ function command(fields: Fields | undefined): CommandInfo | undefined {
 function container(fields: Fields | undefined): ContainerInfo | undefined {
   if (!fields) return undefined
   const docker = asObject(fields['docker'])
-  const image =
-    asText(docker?.['image']) ?? asText(asObject(asObject(asObject(fields['mesos'])?.['image'])?.['docker'])?.['name'])
+  const mesosImage = asObject(asObject(fields['mesos'])?.['image'])
+  const image = asText(docker?.['image']) ?? asText(asObject(mesosImage?.['docker'])?.['name'])
   const type = fields['type'] === 'DOCKER' ? 'DOCKER' : 'MESOS'
   return omitUndefined({
     type,
@@ -107,7 +107,7 @@ function task(errors: ParseErrors, fields: Fields): Evolved<TaskInfo> {
   }) as Evolved<TaskInfo>
 }
 
-/** Parses a reservation to one operation for each role and labels. The amounts have neither. */
+/** Splits a RESERVE or UNRESERVE into one operation per combination of role and labels, with plain amounts. */
 function reservation(errors: ParseErrors, type: 'RESERVE' | 'UNRESERVE', fields: Fields): Evolved<Operation>[] {
   const parts = splitByReservation(resourcesOf(readResources(errors, fields['resources'])))
   if (parts.length === 0) return [{ type, role: '*', resources: '' }]

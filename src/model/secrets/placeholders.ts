@@ -18,12 +18,12 @@ function isSimulated(step: string): boolean {
  */
 export class Placeholders {
   readonly #numbers = new Map<string, number>()
-  readonly #first: number
+  readonly #firstNumber: number
   readonly #publicValues: ReadonlySet<string>
 
   /** `text`: the whole document, which may contain placeholders already. `publicValues` are never replaced. */
   constructor(text: string, publicValues: ReadonlySet<string>) {
-    this.#first = [...text.matchAll(PLACEHOLDER)].reduce((last, [, n]) => Math.max(last, Number(n)), 0) + 1
+    this.#firstNumber = [...text.matchAll(PLACEHOLDER)].reduce((last, [, n]) => Math.max(last, Number(n)), 0) + 1
     this.#publicValues = publicValues
   }
 
@@ -32,16 +32,17 @@ export class Placeholders {
     return [...this.#numbers.keys()]
   }
 
+  /** Replaces an entire value. An existing placeholder stays, also with the `/` or spaces that keep it invalid. */
   whole(value: string): string {
     if (value === '' || /^redacted-\d{1,9}[/ ]*$/.test(value) || this.#publicValues.has(value)) return value
-    const number = this.#numbers.get(value) ?? this.#first + this.#numbers.size
+    const number = this.#numbers.get(value) ?? this.#firstNumber + this.#numbers.size
     this.#numbers.set(value, number)
     return `redacted-${number}`
   }
 
   /** Keeps the simulated steps of a command, such as `sleep 5` and `exit 1`, and replaces each other step. */
   command(command: string): string {
-    // Marathon refuses a command of one character.
+    // Marathon refuses a command of one character; a placeholder would make it valid.
     if (command === UNKNOWN_COMMAND || command.length < 2) return command
     const replace = (part: string): string => {
       const step = part.trim()
@@ -64,14 +65,17 @@ export class Placeholders {
   /** Replaces the user, password, query and fragment of an address. An address that Marathon refuses stays invalid. */
   uri(uri: string): string {
     const [, scheme = '', rest = ''] = /^([A-Za-z][\w+.:-]{0,40}:\/\/)?(.*)$/s.exec(uri) ?? []
-    const query = rest.search(/[?#]/)
-    // A password may contain any character. An `@` in the query or path ends no credentials, unless a `:` precedes it.
+    const queryStart = rest.search(/[?#]/)
     const authority = rest.split(/[/?#]/, 1)[0] ?? ''
-    const hasPassword = /:(?!\d+$)/.test(authority.replace(/\[[^[]*\]/, '')) && !authority.includes('@')
-    const at = (hasPassword ? rest : rest.slice(0, query < 0 ? undefined : query)).lastIndexOf('@')
-    const isUser = at >= 0 && (hasPassword || authority.includes('@'))
-    const user = isUser ? `${this.whole(rest.slice(0, at))}@` : ''
-    const place = rest.slice(isUser ? at + 1 : 0).replace(/([?#])(.+)/s, (_, mark, tail) => mark + this.whole(tail))
+    const withoutIpv6 = authority.replace(/\[[^[]*\]/, '')
+    // A `:` that starts no port, and no `@`: a password with `/`, `?` or `#` in it has cut `authority` short.
+    const isPasswordCut = /:(?!\d+$)/.test(withoutIpv6) && !authority.includes('@')
+    const userEnd = (isPasswordCut ? rest : rest.slice(0, queryStart < 0 ? undefined : queryStart)).lastIndexOf('@')
+    const hasUser = userEnd >= 0 && (isPasswordCut || authority.includes('@'))
+    const user = hasUser ? `${this.whole(rest.slice(0, userEnd))}@` : ''
+    const place = rest
+      .slice(hasUser ? userEnd + 1 : 0)
+      .replace(/([?#])(.+)/s, (_, mark, tail) => mark + this.whole(tail))
     const replaced = scheme + user + place
     return isUri(replaced) && !isUri(uri) ? `${replaced} ` : replaced
   }
@@ -82,12 +86,12 @@ export class Placeholders {
     return name.includes('@') ? this.uri(name) + digest : image
   }
 
-  /** Cleans a key that the user chose. In YAML, a line such as `PASSWORD=x` can end up as a key without a value. */
+  /** Cleans a user's key. YAML can turn `PASSWORD=x` into a key without a value: the part after `=` is replaced. */
   key(key: string, lacksValue: boolean): string {
     return lacksValue ? this.urisIn(key).replace(/(?<==).+/s, (value) => this.whole(value)) : this.urisIn(key)
   }
 
-  /** Replaces the credentials of all addresses within a text. */
+  /** Replaces the credentials of all addresses within a text. `x` is a temporary scheme, for `uri` to parse them. */
   urisIn(text: string): string {
     return text.includes('://') ? text.replace(/:\/\/\S+/g, (rest) => this.uri(`x${rest}`).slice(1).trim()) : text
   }

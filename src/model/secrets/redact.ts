@@ -45,6 +45,7 @@ export interface Redacted {
 
 interface Position extends Pick<Replacement, 'path' | 'owner' | 'name'> {
   readonly key: string
+  /** The innermost object around the value. */
   readonly holder: Fields
 }
 
@@ -63,6 +64,7 @@ class Redactor {
   readonly replaced: Replacement[] = []
   readonly names = { apps: new Set<string>(), images: new Set<string>(), uris: new Set<string>() }
   readonly placeholders: Placeholders
+  /** The placement constraints of all BCS processes, as JSON. Labels that they refer to are kept. */
   readonly #constraints: string
 
   constructor(documents: readonly ScenarioDocument[], publicValues: ReadonlySet<string>) {
@@ -98,16 +100,16 @@ class Redactor {
 
   #object(holder: Fields, rule: Rule, at: Position): Fields {
     const rules = (rule instanceof TextRule || Array.isArray(rule) ? { '*': defaultRule(rule, at) } : rule) as Rules
-    const { id, name, key: label } = holder
+    const { id, name, key: pairKey } = holder
     const owner = rules['id'] === APP_ID && typeof id === 'string' ? this.placeholders.urisIn(id) : at.owner
     // In `{ name, value }` or `{ key, value }`, the value is reported under that name or key.
-    const pairName = [name, label].find((text) => typeof text === 'string') ?? at.name
-    const members = Object.entries(holder).map(([given, value]) => {
-      const own = Object.hasOwn(rules, given) && given !== '*' ? rules[given] : undefined
-      const key = own ? given : this.placeholders.key(given, value === null || value === '')
+    const pairName = [name, pairKey].find((text) => typeof text === 'string') ?? at.name
+    const members = Object.entries(holder).map(([originalKey, value]) => {
+      const namedRule = Object.hasOwn(rules, originalKey) && originalKey !== '*' ? rules[originalKey] : undefined
+      const key = namedRule ? originalKey : this.placeholders.key(originalKey, value === null || value === '')
       const inner = { path: childPath(at.path, key), owner, name: key === 'value' ? pairName : key, key, holder }
-      if (key !== given) this.#record('credential', inner, given)
-      return [key, this.#walk(value, own ?? rules['*'] ?? defaultRule(REDACT, inner), inner)]
+      if (key !== originalKey) this.#record('credential', inner, originalKey)
+      return [key, this.#walk(value, namedRule ?? rules['*'] ?? defaultRule(REDACT, inner), inner)]
     })
     return Object.fromEntries(members)
   }

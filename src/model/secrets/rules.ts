@@ -100,7 +100,7 @@ export function oneOf(...words: readonly string[]): TextRule {
 export const NUMBER = keepIf((text) => Number.isFinite(Number(text)))
 export const BOOLEAN = oneOf('true', 'false')
 
-/** Makes the replacement of an invalid string invalid too, so that a rejected document is still rejected. */
+/** Appends `// ` to make the replacement of an invalid string invalid too: a rejected document stays rejected. */
 export function preserveInvalidity(isValid: (text: string) => boolean, rule: TextRule): TextRule {
   const clean: Clean = (text, placeholders) => {
     const cleaned = rule.clean(text, placeholders)
@@ -118,7 +118,7 @@ export function preserveTooLong(length: number, rule: TextRule): TextRule {
   return new TextRule(rule.kind, clean, rule.listedAs)
 }
 
-/** Rule for a map or a list of pairs of `kind`. Only the values whose name passes the test stay. */
+/** Picks the rule for a variable's or label's value by its name: kept if the name passes the test, else redacted. */
 function valuesOf(kind: SecretKind, stays: (name: string) => boolean): (name: unknown) => TextRule {
   const rule = redactAs(kind)
   return (name) => (typeof name === 'string' && stays(name) ? KEEP : rule)
@@ -152,5 +152,6 @@ export const LABELS = mapOf('label', (_, { key }) => labelValueRule(key))
 export function taskNameRule(id: unknown): TextRule {
   const text = typeof id === 'string' ? id : ''
   const app = (parseTaskId(text) ?? parsePodTaskId(text))?.app
-  return keepIf((name) => !name.includes('://') && (text.includes(name) || (!!app && name === mesosTaskName(app))))
+  const followsFromId = (name: string) => text.includes(name) || (!!app && name === mesosTaskName(app))
+  return keepIf((name) => !name.includes('://') && followsFromId(name))
 }

@@ -15,6 +15,7 @@ import { err, ok, type Result } from '#base/result.ts'
 const OPERATORS = ['<', '<=', '>', '>=', '=', '!='] as const
 export type Operator = (typeof OPERATORS)[number]
 
+/** A measure (a number computed from a run) with its arguments, `words`. `at` is its offset in the text. */
 export type Call = {
   readonly kind: 'call'
   readonly name: string
@@ -48,6 +49,7 @@ interface Token {
 /** Maximum length of a predicate. Parsing is recursive. */
 export const MAX_LENGTH = 1000
 
+/** An operator or punctuation, a number with an optional unit, or a word (a name, an id or a role). */
 const TOKEN = /\s*(<=|>=|!=|[<>=(),]|\d+(?:\.\d+)?(?:ms|s|min|%)?|[A-Za-z_/*][\w./:@~-]*)/y
 /**
  * Measures that may be written as several words. They are replaced without a change of length, so that offsets stay
@@ -161,8 +163,8 @@ export function parsePredicate(text: string): Result<Expression, SyntaxIssue> {
 }
 
 /** The measures that an expression names, from left to right. */
-export function callsIn(of: Expression): readonly Call[] {
-  if (of.kind === 'not') return callsIn(of.of)
-  if (of.kind !== 'compare') return [...callsIn(of.left), ...callsIn(of.right)]
-  return [of.left, of.right].filter((one) => one.kind === 'call')
+export function callsIn(node: Expression): readonly Call[] {
+  if (node.kind === 'not') return callsIn(node.of)
+  if (node.kind !== 'compare') return [...callsIn(node.left), ...callsIn(node.right)]
+  return [node.left, node.right].filter((one) => one.kind === 'call')
 }

@@ -1,7 +1,7 @@
 /**
- * Values of a scenario that a sweep varies in addition to the seed. A parameter is a value and its limits. The drawn value
- * depends only on the seed and the parameter's name: a seed gives the same scenario on every machine, and an additional parameter
- * does not change the values of others.
+ * A sweep runs a scenario with many seeds. A parameter is a setting that it also varies, within a range. The drawn
+ * value depends only on the seed and the parameter itself: a seed gives the same scenario on every machine, and an
+ * additional parameter does not change the values of others.
  *
  * ```
  * parameters = parameter { "," parameter }     parameter = name "=" number ".." number
@@ -25,12 +25,13 @@ export interface Parameter {
 
 export const MAX_PARAMETERS = 8
 
+/** Captures the three parts of `NAME=LOW..HIGH`. */
 const PARAMETER =
   /^\s*(\/[^=]*|[A-Za-z]+(?:\([^()]+\))?)\s*=\s*(-?\d{1,12}(?:\.\d{1,3})?)\s*\.\.\s*(-?\d{1,12}(?:\.\d{1,3})?)\s*$/
 
-function withRefuseMs(document: ScenarioDocument, ms: number, of: string | null): ScenarioDocument {
+function withRefuseMs(document: ScenarioDocument, ms: number, target: string | null): ScenarioDocument {
   const frameworks = document.frameworks.map((one) => {
-    if (!hasRefuseSetting(one, of)) return one
+    if (!hasRefuseSetting(one, target)) return one
     return one.kind === 'marathon'
       ? { ...one, flags: { ...one.flags, declineOfferDurationMs: ms } }
       : { ...one, refuseMs: ms }
@@ -38,8 +39,8 @@ function withRefuseMs(document: ScenarioDocument, ms: number, of: string | null)
   return { ...document, frameworks }
 }
 
-function hasRefuseSetting(framework: FrameworkDocument, of: string | null): boolean {
-  return (framework.kind === 'batch' || framework.kind === 'marathon') && (of === null || framework.id === of)
+function hasRefuseSetting(framework: FrameworkDocument, target: string | null): boolean {
+  return (framework.kind === 'batch' || framework.kind === 'marathon') && (target === null || framework.id === target)
 }
 
 /** The first `wanted` agents; if there are fewer, copies of the last one are added. */
@@ -57,10 +58,10 @@ function withAgents(document: ScenarioDocument, wanted: number): ScenarioDocumen
     const grown = { ...last, count: last.count + left }
     return { ...document, agents: [...agents.slice(0, -1), grown] }
   }
-  const taken = new Set(agents.map(({ id }) => id))
+  const usedIds = new Set(agents.map(({ id }) => id))
   for (let n = agents.length + 1; left > 0; n += 1) {
     const id = `agent-${n}`
-    if (taken.has(id)) continue
+    if (usedIds.has(id)) continue
     agents.push({ ...last, id })
     left -= 1
   }
@@ -68,7 +69,7 @@ function withAgents(document: ScenarioDocument, wanted: number): ScenarioDocumen
 }
 
 /** Adds actions that lose messages at random times, on random links between the master and agents or drivers. */
-function withLosses(document: ScenarioDocument, count: number, _of: unknown, rng: RngState): ScenarioDocument {
+function withLosses(document: ScenarioDocument, count: number, _target: unknown, rng: RngState): ScenarioDocument {
   const peers = [
     ...document.frameworks.map(({ id }) => `driver:${id}`),
     ...document.agents.flatMap((agent) => expandedIds(agent.id, agent.count)),
@@ -97,8 +98,8 @@ function withInstances(document: ScenarioDocument, instances: number, app: strin
 }
 
 function withLatency(document: ScenarioDocument, highest: number): ScenarioDocument {
-  const now = document.network?.latencyMs ?? 1
-  const lowest = typeof now === 'number' ? now : now[0]
+  const current = document.network?.latencyMs ?? 1
+  const lowest = typeof current === 'number' ? current : current[0]
   return { ...document, network: { ...document.network, latencyMs: [Math.min(lowest, highest), highest] } }
 }
 
@@ -112,34 +113,35 @@ function withPointer(document: ScenarioDocument, path: string, value: number): R
 interface ParameterKind {
   /** The highest allowed value; higher ones would make the runs too slow. */
   readonly max: number
-  /** Whether a document has the parameter. `of`: the framework or app in brackets after its name. */
-  readonly existsIn: (document: ScenarioDocument, of: string | null) => boolean
+  /** Whether a document has the parameter. `target`: the framework or app in brackets after its name. */
+  readonly existsIn: (document: ScenarioDocument, target: string | null) => boolean
   /** Returns the document with the parameter set to `value`. */
-  readonly apply: (document: ScenarioDocument, value: number, of: string | null, rng: RngState) => ScenarioDocument
+  readonly apply: (document: ScenarioDocument, value: number, target: string | null, rng: RngState) => ScenarioDocument
 }
 
-const hasNoArgument: ParameterKind['existsIn'] = (_, of) => of === null
-const hasRefusing: ParameterKind['existsIn'] = ({ frameworks }, of) =>
-  frameworks.some((one) => hasRefuseSetting(one, of))
-const hasApp: ParameterKind['existsIn'] = ({ actions = [] }, of) => actions.some((action) => isSubmitOf(action, of))
+const hasNoArgument: ParameterKind['existsIn'] = (_, target) => target === null
+const hasRefusingFramework: ParameterKind['existsIn'] = ({ frameworks }, target) =>
+  frameworks.some((one) => hasRefuseSetting(one, target))
+const hasApp: ParameterKind['existsIn'] = ({ actions = [] }, target) =>
+  actions.some((action) => isSubmitOf(action, target))
 
 const KINDS = new Map<string, ParameterKind>([
   ['latencyMs', { max: 600_000, existsIn: hasNoArgument, apply: withLatency }],
   ['losses', { max: 100, existsIn: hasNoArgument, apply: withLosses }],
   ['agents', { max: 1000, existsIn: hasNoArgument, apply: withAgents }],
-  ['refuseMs', { max: 31_536_000_000, existsIn: hasRefusing, apply: withRefuseMs }],
+  ['refuseMs', { max: 31_536_000_000, existsIn: hasRefusingFramework, apply: withRefuseMs }], // 365 days
   ['instances', { max: 1000, existsIn: hasApp, apply: withInstances }],
 ])
 
 /** Splits `refuseMs(marathon)` into kind and argument. `kind` is undefined for a JSON pointer or an unknown name. */
 function parseName(name: string) {
-  const [, word = '', of] = /^([A-Za-z]+)(?:\(([^()]+)\))?$/.exec(name) ?? []
-  return { kind: KINDS.get(word), of: of?.trim() ?? null }
+  const [, word = '', target] = /^([A-Za-z]+)(?:\(([^()]+)\))?$/.exec(name) ?? []
+  return { kind: KINDS.get(word), target: target?.trim() ?? null }
 }
 
 function withParameter(document: ScenarioDocument, name: string, value: number, rng: RngState) {
-  const { kind, of } = parseName(name)
-  return kind ? ok(kind.apply(document, value, of, rng)) : withPointer(document, name, value)
+  const { kind, target } = parseName(name)
+  return kind ? ok(kind.apply(document, value, target, rng)) : withPointer(document, name, value)
 }
 
 function drawValue({ from, to }: Parameter, rng: RngState): number {
@@ -175,8 +177,8 @@ function readParameter(text: string, at: number, document: ScenarioDocument): Re
   const [, written = '', low = '', high = ''] = match
   const name = written.trim()
   const parameter: Parameter = { name, from: Number(low), to: Number(high) }
-  const { kind, of } = parseName(name)
-  if (!name.startsWith('/') && !kind?.existsIn(document, of))
+  const { kind, target } = parseName(name)
+  if (!name.startsWith('/') && !kind?.existsIn(document, target))
     return issue(offset, 'parameter', name, `this scenario has no parameter '${name}'`)
   const isWhole = Number.isInteger(parameter.from) && Number.isInteger(parameter.to)
   const isOutside = kind && (parameter.from < 0 || parameter.to > kind.max || !isWhole)

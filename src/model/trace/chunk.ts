@@ -1,9 +1,9 @@
 /**
- * A chunk of a trace in columns: the kernel writes it, the worker transfers it, the page appends it.
+ * A chunk of a trace (the log of a simulated run) in columns, as the simulator's worker sends it to the page.
  * Every column has `count` entries. Strings are interned: columns hold indexes into one table of
  * strings, and each chunk carries the strings that were added since the chunk before it.
  *
- * Meaning of the columns by type of record:
+ * Meaning of the columns by type of record; the cells name the fields of the records in `records.ts`:
  *
  * | type | from | to | name | link | due | flags |
  * |---|---|---|---|---|---|---|
@@ -33,7 +33,7 @@ export interface TraceChunk {
   readonly link: Int32Array
   readonly due: Float64Array
   readonly flags: Uint16Array
-  /** `count + 1` offsets into `arena`. */
+  /** `count + 1` offsets into `arena`, which holds the bytes of all bodies. */
   readonly bodyStart: Uint32Array
   readonly arena: Uint8Array
   readonly stringsFirst: number
@@ -62,7 +62,7 @@ export interface PointChunk {
 export const RECORD_COLUMNS = ['at', 'type', 'from', 'to', 'name', 'cause', 'link', 'due', 'flags'] as const
 export const POINT_COLUMNS = ['series', 'ordinal', 'at', 'value'] as const
 
-/** Bits of `flags`. */
+/** Masks and shifts of `flags`: bits 0-1 are a message's `depth`, 2-5 its `step`, 6-7 a timer's `what`. */
 export const FLAG_DEPTH = 0b11
 export const FLAG_STEP_SHIFT = 2
 export const FLAG_STEP = 0b1111

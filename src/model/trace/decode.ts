@@ -90,8 +90,8 @@ function fastKeysJson(trace: TraceStore, i: number): string | null {
     case RECORD.sent: {
       const step = trace.stepOf(i)
       const way = `"id":${JSON.stringify(trace.messageId(i))},"from":${text(from)},"to":${text(to)},"name":${text(name)}`
-      const when = `"arrivesAt":${orNull(trace.due[i] as number)},"depth":${trace.depthOf(i)}`
-      return `${way},${when}${step > 0 ? `,"step":${step}` : ''},"body":${trace.bodyText(i) || 'null'}`
+      const arrivalAndDepth = `"arrivesAt":${orNull(trace.due[i] as number)},"depth":${trace.depthOf(i)}`
+      return `${way},${arrivalAndDepth}${step > 0 ? `,"step":${step}` : ''},"body":${trace.bodyText(i) || 'null'}`
     }
     case RECORD.delivered:
       return `"id":${JSON.stringify(trace.messageId(i))},"from":${text(from)},"to":${text(to)},"name":${text(name)}`

@@ -10,7 +10,7 @@ import type { Offer, TaskStatus } from '../messages/objects.ts'
 import type { RecordColumns } from './readable.ts'
 import type { Grant } from './records.ts'
 
-/** Keys in the bodies of messages; the texts are those of Marathon's events. */
+/** Keys in the bodies of Mesos' messages and of Marathon's events. */
 type Key =
   | keyof (TaskStatus & Offer & Grant & MessageBodies['DECLINE'] & DriverCalls['declineOffer'])
   | keyof Pick<StatusUpdateEvent, 'taskStatus'>
@@ -26,7 +26,7 @@ function valuePattern(...keys: readonly Key[]): RegExp {
 const WORK_ID = valuePattern('taskId', 'executorId', 'instanceId')
 const STATE = valuePattern('state', 'taskStatus')
 const OFFER = valuePattern('offerId', 'offerIds')
-/** Places where requests, responses and events name an app or a BCS process. */
+/** Captures the name of an app or BCS process: 1. as a JSON value, or 2. in a URL such as `/v2/apps/NAME/restart`. */
 const APP_IDS =
   /"(?:appId|runSpecId|app|id|name)":"([^"]+)"|\/(?:v2\/apps|v2\/queue|processes)\/([^"?]+?)(?:\/(?:restart|reload|delay))?["?]/g
 

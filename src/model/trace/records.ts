@@ -36,7 +36,7 @@ interface Base<T extends RecordType> {
 }
 
 interface OfMessage<T extends RecordType> extends Base<T> {
-  /** `SENDER#n`: an edit changes it only if the sender sends another number of messages before. */
+  /** `SENDER#n`, where n counts the sender's messages. */
   readonly id: string
   readonly from: string
   readonly to: string
@@ -47,7 +47,7 @@ export interface SentRecord extends OfMessage<'sent'> {
   /** Null if the message was lost when it was sent. */
   readonly arrivesAt: number | null
   readonly depth: Depth
-  /** 1 to 12, only on the arrows of the DC/OS figure. */
+  /** The message's step (1 to 12) in the task launch figure of the DC/OS documentation, if it appears there. */
   readonly step?: number
   readonly body: unknown
 }

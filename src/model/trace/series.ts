@@ -5,7 +5,7 @@
  * |---|---|---|
  * | `share/ROLE` | weighted dominant share of the role, 0..1 | `{ resource, weight }` |
  * | `share/ROLE/FRAMEWORK` | dominant share of the framework in that role | `FrameworkSharePoint` |
- * | `sorters` | run | `SortersPoint`: after each run with grants, if frameworks compete |
+ * | `sorters` | number of the allocation run | `SortersPoint`: after each run with grants, if frameworks compete |
  * | `sorters/changed` | 1 | `Sorters`: after a change of the frameworks, the agents or a weight |
  * | `offer/OFFER` | 1 outstanding, 0 ended | `OfferPoint` |
  * | `filter/FRAMEWORK/ROLE/AGENT/N` | until, virtual ms; 0 once it is gone | `FilterPoint` |
@@ -82,11 +82,11 @@ export interface Sorters {
   readonly roles: readonly SorterEntry[]
 }
 
-/** The sorters after a run. Subtracting the run's grants gives their state at each grant. */
+/** The sorters after an allocation run. Subtracting the run's grants gives their state at each grant. */
 export interface SortersPoint extends Sorters {
-  /** For each grant of the record, its position in the order of granting. */
+  /** For each grant of the run's `allocation` record, its position in the order of granting. */
   readonly turns: readonly number[]
-  /** Number of the record's refusals that belong to stage 1; they come first. */
+  /** Number of the record's refusals that belong to stage 1 (quota guarantees); they come first. */
   readonly firstStageRefusals: number
 }
 

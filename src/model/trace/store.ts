@@ -29,6 +29,7 @@ export const NO_STRING = -1
 
 /** Growth factor of the columns. Unused capacity costs no memory until it is written, but copying does. */
 const GROWTH = 4
+const INITIAL_CAPACITY = 1024
 const COLUMNS = [...RECORD_COLUMNS, 'fate'] as const
 
 /** Growing columns, append-only except for `truncate`. Readers must not write to the columns. */
@@ -36,15 +37,15 @@ export class TraceStore extends RecordColumns {
   override count = 0
   /** Number of truncations. Memoized derivations are invalid when it changes. */
   cuts = 0
-  override at = new Float64Array(1024)
-  override type = new Uint8Array(1024)
-  override from = new Int32Array(1024)
-  override to = new Int32Array(1024)
-  override name = new Int32Array(1024)
-  override cause = new Int32Array(1024)
-  override link = new Int32Array(1024)
-  override due = new Float64Array(1024)
-  override flags = new Uint16Array(1024)
+  override at = new Float64Array(INITIAL_CAPACITY)
+  override type = new Uint8Array(INITIAL_CAPACITY)
+  override from = new Int32Array(INITIAL_CAPACITY)
+  override to = new Int32Array(INITIAL_CAPACITY)
+  override name = new Int32Array(INITIAL_CAPACITY)
+  override cause = new Int32Array(INITIAL_CAPACITY)
+  override link = new Int32Array(INITIAL_CAPACITY)
+  override due = new Float64Array(INITIAL_CAPACITY)
+  override flags = new Uint16Array(INITIAL_CAPACITY)
   override readonly strings: string[] = []
   /** Series by name, in order of first appearance. */
   readonly series = new Map<string, Series>()
@@ -57,7 +58,7 @@ export class TraceStore extends RecordColumns {
   private pointArenas: Arena[] = []
   pointCount = 0
   /** For a `sent` record, the ordinal of its `delivered` or `lost` record, or -1. */
-  fate = new Int32Array(1024)
+  fate = new Int32Array(INITIAL_CAPACITY)
 
   append(chunk: TraceChunk): void {
     assert(chunk.first === this.count, `chunk starts at ${chunk.first}, the trace ends at ${this.count}`)
@@ -105,10 +106,7 @@ export class TraceStore extends RecordColumns {
     if (size > this.at.length) growColumns(this, COLUMNS, Math.max(size, this.at.length * GROWTH))
   }
 
-  /**
-   * Truncates the trace to `count` records: an edit replaces the rest. `strings` is the number of strings that the kernel
-   * knew at that point (of the checkpoint that it resumes from); those after it are forgotten too.
-   */
+  /** Keeps the first `count` records and the first `strings` interned strings, to simulate the rest anew. */
   truncate(count: number, strings = this.strings.length): void {
     for (const text of this.strings.splice(strings)) if (this.indexedCount > strings) this.stringIndexes.delete(text)
     this.indexedCount = Math.min(this.indexedCount, strings)
@@ -132,7 +130,7 @@ export class TraceStore extends RecordColumns {
     }
   }
 
-  /** Copies the first `count` records into a new trace for a branch. The arenas are shared. */
+  /** Copies the first `count` records into a new trace that can continue differently. The arenas are shared. */
   fork(count: number, strings = this.strings.length): TraceStore {
     const copy = new TraceStore()
     for (const text of this.strings) copy.strings.push(text)

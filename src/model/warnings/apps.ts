@@ -46,13 +46,13 @@ function* variableWarnings(env: unknown, path: string): Generator<Warning> {
   }
 }
 
-/** Warns if a variable asks for the failure of a step that the launch does not have without `key`. */
+/** Called for a definition that lacks `key` and so skips `step`: warns if a variable asks for that step to fail. */
 function* missingStepWarnings(env: unknown, path: string, step: 'pull' | 'fetch', key: string): Generator<Warning> {
   if (failuresFromEnvironment(isPlainObject(env) ? env : {}).steps.includes(step))
     yield warning('needs', path + pointer(FAILURE_VARIABLES[step]), { key })
 }
 
-/** `old`: the app that the document updates. Returns the app that Marathon stores, or null. */
+/** `old` is as in `singleAppWarnings`. Yields warnings, and returns the app that Marathon then stores, or null. */
 function* validationWarnings(
   app: ForeignDocument,
   path: string,
@@ -62,7 +62,7 @@ function* validationWarnings(
   const read = old ? mergeAppUpdate(old, app, settings) : parseRunSpec(app, settings)
   yield* prefixPaths(path, definitionWarnings(app, read.ok ? read.value : null))
   if (read.ok) return read.value
-  // The run reports the refusal of an update.
+  // A refused update leaves the old app in place; `run.ts` warns of it during the simulation.
   if (old !== undefined) return old
   const errors = appErrorsOf(read.error, app, settings).map((error) =>
     [error.path, error.words].filter(Boolean).join(': '),
@@ -117,11 +117,11 @@ function* singleAppWarnings(
 }
 
 function* groupWarnings(group: ForeignDocument, path: string, settings: ClusterView, hosts: Hosts): Generator<Warning> {
-  for (const { kind, id, document, path: own } of listGroupDefinitions(group, path)) {
-    if (kind === 'group') yield* prefixPaths(own, keyWarnings(document, kind))
+  for (const { kind, id, document, path: memberPath } of listGroupDefinitions(group, path)) {
+    if (kind === 'group') yield* prefixPaths(memberPath, keyWarnings(document, kind))
     if (kind !== 'app') continue
     // One invalid app makes Marathon refuse the whole group.
-    for (const one of singleAppWarnings('id' in document ? { ...document, id } : document, own, settings, hosts))
+    for (const one of singleAppWarnings('id' in document ? { ...document, id } : document, memberPath, settings, hosts))
       yield one.code === 'appRefused' ? { ...one, path } : one
   }
 }

@@ -28,7 +28,7 @@ export function keyWarnings(document: ForeignDocument, kind: LocatedDefinition['
   )
 }
 
-const MAPPINGS = [
+const PORT_MAPPING_PATHS = [
   ['container', 'portMappings'],
   ['container', 'docker', 'portMappings'],
 ]
@@ -37,15 +37,18 @@ const MAPPINGS = [
 function* portWarnings(document: ForeignDocument, app: App): Generator<Warning> {
   const servicePort = servicePortOnly(app)
   if (servicePort !== null) yield warning('servicePort', '', { port: String(servicePort) })
-  const keys = MAPPINGS.find((path) => asObjects(valueAt(document, path)).length > 0)
+  const keys = PORT_MAPPING_PATHS.find((path) => asObjects(valueAt(document, path)).length > 0)
   if (!keys) return
   const port = repeatedHostPort(app)
   if (isHostMode(app.networks)) yield warning('mappingsDropped', pointer(...keys))
   else if (port !== undefined) yield warning('portMappedTwice', pointer(...keys), { port: String(port) })
 }
 
-/** Mesos runs all checks of a pod, and those of an app with these protocols. Source: health_checker.cpp, failure. */
-function* checkWarnings(document: ForeignDocument): Generator<Warning> {
+/**
+ * Warns of `maxConsecutiveFailures: 0` in health checks that Mesos runs (COMMAND, MESOS_* and all of a pod): Mesos then
+ * kills at the first failure. Source: health_checker.cpp, failure.
+ */
+function* healthCheckWarnings(document: ForeignDocument): Generator<Warning> {
   const killsAtOnce = (...keys: readonly (string | number)[]) =>
     warning('killsAtOnce', pointer(...keys, 'maxConsecutiveFailures'))
   const isZero = (check: unknown): boolean => fieldOf(check, 'maxConsecutiveFailures') === 0
@@ -58,7 +61,7 @@ function* checkWarnings(document: ForeignDocument): Generator<Warning> {
 
 /** `app`: the app or pod as Marathon stores it after this document; null if that is unknown. */
 export function definitionWarnings(document: ForeignDocument, app: App | null): readonly Warning[] {
-  return [...(app ? portWarnings(document, app) : []), ...checkWarnings(document)]
+  return [...(app ? portWarnings(document, app) : []), ...healthCheckWarnings(document)]
 }
 
 /** What a dependency can name. */

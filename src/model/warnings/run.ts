@@ -64,7 +64,7 @@ export class RunWarnings {
     if (!performed) return
     const isRequest = trace.fromAt(i) === CLIENT
     const name = trace.nameAt(i)
-    const isAnswer = trace.toAt(i) === CLIENT && /^\d{3}$/.test(name)
+    const isAnswer = trace.toAt(i) === CLIENT && /^\d{3}$/.test(name) // A response is named by its HTTP status.
     if (isRequest || isAnswer) this.#requests.delete(cause)
     if (isRequest) this.#requests.set(ordinal, performed)
     else if (isAnswer && Number(name) >= 400) this.#report('requestRefused', performed, { status: name })
@@ -72,7 +72,7 @@ export class RunWarnings {
 
   #report(code: Warning['code'], { atMs, body }: Performed, params: Warning['params'], refusal?: ActionRefusal): void {
     const record = JSON.parse(body) as Readonly<Record<string, unknown>>
-    // A record omits the keys that have their default.
+    // Finds the scenario's action by the record's keys: a record omits defaults, and may add `impossible`.
     const index = this.#actions.findIndex(
       (action, n) =>
         (action.atMs ?? 0) === atMs &&
@@ -88,6 +88,7 @@ export class RunWarnings {
 
 /** Merges the warnings about a document and about its run. The refusal of an invalid app is reported once, with its reason. */
 export function mergeWarnings(ofScenario: readonly Warning[], ofRun: readonly Warning[]): readonly Warning[] {
+  // Dropping the last key turns `/actions/3/app` into the path of its action.
   const invalid = new Set(
     ofScenario.flatMap(({ code, path }) => (code === 'appRefused' ? [path.replace(/\/\w+$/, '')] : [])),
   )

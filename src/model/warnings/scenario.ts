@@ -39,12 +39,12 @@ function isSet(value: unknown): boolean {
     : value !== undefined && value !== null && value !== false && value !== ''
 }
 
-function setKeys(object: object | undefined, keys: readonly string[]): readonly string[] {
+function keysWithValue(object: object | undefined, keys: readonly string[]): readonly string[] {
   return Object.entries(object ?? {}).flatMap(([key, value]) => (keys.includes(key) && isSet(value) ? [key] : []))
 }
 
 function notSimulated(object: object | undefined, keys: readonly string[], path: string): readonly Warning[] {
-  return setKeys(object, keys).map((key) => warning('notSimulated', `${path}/${key}`))
+  return keysWithValue(object, keys).map((key) => warning('notSimulated', `${path}/${key}`))
 }
 
 interface Context {
@@ -55,7 +55,7 @@ interface Context {
   readonly agentIds: Set<string>
 }
 
-/** An import uses the greatest time for "never". */
+/** Warns of a time after the run's end, except `MAX_MS`, which imported scenarios use for "never". */
 function afterEnd(atMs: number | null | undefined, path: string, { endMs }: Context): readonly Warning[] {
   const isLate = typeof atMs === 'number' && atMs > endMs && atMs < MAX_MS
   return isLate ? [warning('afterEnd', path, { at: atMs / 1000, end: endMs / 1000 })] : []
@@ -73,7 +73,7 @@ function* addedAgentWarnings(agent: AgentDocument, path: string, context: Contex
   yield* agentWarnings(agent, path, context)
   if ((agent.startAtMs ?? 0) > 0) yield warning('addedStart', `${path}/startAtMs`)
   if (!isSet(agent.agentId)) {
-    for (const key of setKeys(agent, ['reserved', 'tasks', 'executors']))
+    for (const key of keysWithValue(agent, ['reserved', 'tasks', 'executors']))
       yield warning('needs', `${path}/${key}`, { key: 'agentId' })
     return
   }
@@ -127,7 +127,7 @@ function* actionWarnings(action: Action, path: string, context: Context): Genera
     case 'reconcile':
       return yield* notSimulated(action, NOT_SIMULATED[action.do], path)
     case 'killTask':
-      for (const key of framework?.kind === 'marathon' ? [] : setKeys(action, ['scale', 'wipe']))
+      for (const key of framework?.kind === 'marathon' ? [] : keysWithValue(action, ['scale', 'wipe']))
         yield warning('notWith', `${path}/${key}`, { key: `kind: ${framework?.kind}` })
       return
     case 'reloadProcess':

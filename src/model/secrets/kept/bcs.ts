@@ -55,6 +55,7 @@ const SHORT = rulesFromSchema(SHORT_DOCUMENT, {
   spec: { ...PROCESS, constraint: KEEP },
 } satisfies Allowlist<ShortRead>)
 
+/** In the short form of the document, `spec` is the process itself and has no `template`. */
 export const BCS_PROCESS: RuleSelector = (value) => {
   const spec = isPlainObject(value) ? value['spec'] : null
   return isPlainObject(spec) && spec['template'] === undefined ? SHORT : STANDARD

@@ -54,7 +54,7 @@ const RESOURCES: Rule = [
   },
 ]
 
-/** `failLaunches` finds the tasks of an app by `MARATHON_APP_ID`. */
+/** `MARATHON_APP_ID` is kept, because the scenario action `failLaunches` finds an app's tasks by it. */
 const variableOfPair: RuleSelector = (_, { holder: { name } }) =>
   name === 'MARATHON_APP_ID' ? KEEP : variableValueRule(name)
 

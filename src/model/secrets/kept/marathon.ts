@@ -66,7 +66,7 @@ const PERSISTENT: Allowlist<Marathon.PersistentVolume> = {
   constraints: CONSTRAINTS,
 }
 
-/** Validation reads only the start and the end of an access mode. */
+/** Keeps a known CSI access mode. Of others, keeps only `MULTI_NODE_` and `_READER_ONLY`, which validation reads. */
 const ACCESS_MODE = keepIf(
   (mode) => /^(?:SINGLE|MULTI)_NODE_(?:READER_ONLY|(?:SINGLE_|MULTI_)?WRITER)$/.test(mode),
   new TextRule('other', (mode, placeholders) =>

@@ -97,6 +97,7 @@ export const SCENARIO_RULES: Rule = rulesFromSchema(
   SCENARIO,
   { agents: [AGENT], frameworks: [FRAMEWORKS], actions: [ACTIONS] },
   (spec) => {
+    // The default for strings not listed above. A `written` string has its own grammar, such as resources or a rate.
     if (spec.kind === 'written') return spec.what === 'resources' ? RESOURCES : KEEP
     return NAMES.has(spec.what) ? KEEP : REDACT
   },

@@ -33,7 +33,7 @@ export function rulesFromSchema(
         rule === KEEP ? rule : preserveInvalidity((text) => spec.bad(text) === null, rule),
       )
     }
-    case 'written':
+    case 'written': // a string with its own grammar, such as resources
       return defaultRule(spec)
     case 'choice':
       return oneOf(...spec.of)
@@ -41,7 +41,7 @@ export function rulesFromSchema(
       return oneOf(String(spec.value))
     case 'nullable':
       return recurse(spec.of, allowlist)
-    case 'list':
+    case 'list': // The allowlist of a list is `[itemRule]`.
       return [recurse(spec.of, childRule(allowlist, '0'))]
     case 'map':
       return { '*': recurse(spec.of, childRule(allowlist, '*')) }
@@ -61,6 +61,6 @@ export function rulesFromSchema(
     case 'number':
     case 'boolean':
     case 'span':
-      return REDACT
+      return REDACT // Affects only a string in the wrong place; numbers and booleans stay.
   }
 }
