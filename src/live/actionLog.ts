@@ -10,18 +10,18 @@ import { splitCall, type Repeat } from '#model/scenario/repeats.ts'
 /** Number of actions from which calls are folded. A short session lists each call, which is easier to read. */
 const FOLD_FROM = 200
 
-/** A new action, or a repetition: the index of the repeated action, then the numbers of a `Repeat`. */
+/** A new action, or a repetition: [index of the first call, ms since the previous one, ...offer number deltas]. */
 export type LogEntry = { readonly action: Action } | { readonly repeat: readonly number[] }
 
-/** A call that later ones may repeat, with the time and the last offer of its newest repetition. */
-interface RepeatedCall {
+/** A call and its repetitions. `atMs` and `offer` are the time and the last offer number of the newest of them. */
+interface Series {
   readonly index: number
   readonly repeats: Repeat[]
   atMs: number
   offer: number
 }
 
-/** Keys of a call in the kernel's form. */
+/** Only an action with exactly these keys, in this order, is folded. */
 const CALL_KEYS = 'atMs,do,framework,call'
 
 /**
@@ -36,17 +36,17 @@ function seriesKey(action: Action): { readonly key: string; readonly offers: rea
 }
 
 export class ActionLog {
-  /** The actions as a document has them. */
+  /** The actions as the scenario document stores them. */
   readonly actions: Action[] = []
-  private readonly byKey = new Map<string, RepeatedCall>()
-  private readonly byIndex = new Map<number, RepeatedCall>()
+  private readonly byKey = new Map<string, Series>()
+  private readonly byIndex = new Map<number, Series>()
 
   /** The shortest entry for an action that is later than all before it. Changes nothing. */
   entryFor(action: Action): LogEntry {
-    const found = this.actions.length < FOLD_FROM ? null : seriesKey(action)
-    const series = found && this.byKey.get(found.key)
-    if (!found || !series) return { action }
-    const offerDeltas = found.offers.map((offer, i) => offer - (found.offers[i - 1] ?? series.offer))
+    const call = this.actions.length < FOLD_FROM ? null : seriesKey(action)
+    const series = call && this.byKey.get(call.key)
+    if (!call || !series) return { action }
+    const offerDeltas = call.offers.map((offer, i) => offer - (call.offers[i - 1] ?? series.offer))
     return { repeat: [series.index, action.atMs - series.atMs, ...offerDeltas] }
   }
 
@@ -54,6 +54,7 @@ export class ActionLog {
     if ('action' in entry) return this.addAction(entry.action)
     const [index = -1, afterMs = 0, ...offerDeltas] = entry.repeat
     const series = must(this.byIndex.get(index), `action ${index} is a call that can be repeated`)
+    // The action shares the series' array, so it also gets all later repetitions.
     if (series.repeats.length === 0) this.actions[index] = { ...this.actions[index], repeats: series.repeats } as Action
     series.repeats.push([afterMs, ...offerDeltas])
     series.atMs += afterMs
@@ -62,15 +63,15 @@ export class ActionLog {
 
   private addAction(action: Action): void {
     const index = this.actions.push(action) - 1
-    const found = seriesKey(action)
-    if (!found) return
-    const series = { index, repeats: [], atMs: action.atMs, offer: found.offers.at(-1) ?? 0 }
-    this.byKey.set(found.key, series)
+    const call = seriesKey(action)
+    if (!call) return
+    const series = { index, repeats: [], atMs: action.atMs, offer: call.offers.at(-1) ?? 0 }
+    this.byKey.set(call.key, series)
     this.byIndex.set(index, series)
   }
 }
 
-/** Number of characters that an entry adds to the document. */
+/** Number of characters that an entry adds to the document, with its comma. A repeat's index is not stored. */
 export function entryLength(entry: LogEntry): number {
   return JSON.stringify('action' in entry ? entry.action : entry.repeat.slice(1)).length + 1
 }

@@ -28,20 +28,21 @@ const AFTER_SETTLING_MS = 10_000
 /** Maximum number of events per tick: a few ms of work, so that requests are not delayed. */
 const EVENTS_PER_TICK = 20_000
 
-const MARATHON = /^(?:\/(?:service\/)?marathon)?(\/(?:v2(?:\/.*)?|ping|metrics))$/
-const SCHEDULER = /^(?:\/mesos)?(?:\/master)?\/api\/v1\/scheduler$/
+/** Captures Marathon's own path, after an optional proxy prefix such as DC/OS's `/service/marathon`. */
+const MARATHON_PATH = /^(?:\/(?:service\/)?marathon)?(\/(?:v2(?:\/.*)?|ping|metrics))$/
+const SCHEDULER_PATH = /^(?:\/mesos)?(?:\/master)?\/api\/v1\/scheduler$/
 /** Path of the operator API, including longer paths, as in Mesos. */
-const OPERATOR = /^(?:\/mesos)?(?:\/master)?\/api\/v1(?:\/|$)/
+const OPERATOR_PATH = /^(?:\/mesos)?(?:\/master)?\/api\/v1(?:\/|$)/
 
-/** Whether the cluster answers a path; all other paths belong to the page. */
+/** Whether the cluster answers a path; all other paths belong to the web UI. */
 export function isClusterPath(path: string): boolean {
-  const plain = normalizePath(path)
+  const normalized = normalizePath(path)
   return (
-    MARATHON.test(plain) ||
-    endpointAt(plain) !== null ||
-    /^\/live(?:\/|$)/.test(plain) ||
-    /^\/api\/v1(?:\/|$)/.test(plain) ||
-    /^\/(?:service\/)?marathon(?:\/|$)|^\/(?:master|mesos)(?:\/|$)/.test(plain)
+    MARATHON_PATH.test(normalized) ||
+    endpointAt(normalized) !== null ||
+    /^\/live(?:\/|$)/.test(normalized) ||
+    /^\/api\/v1(?:\/|$)/.test(normalized) ||
+    /^\/(?:service\/)?marathon(?:\/|$)|^\/(?:master|mesos)(?:\/|$)/.test(normalized)
   )
 }
 
@@ -111,7 +112,7 @@ export class Cluster {
     return !this.session.isFull && isSettled(this.session.view(), this.session.start)
   }
 
-  /** Advances the session to the clock's virtual time. */
+  /** Advances the session to the clock's virtual time. If the session cannot keep up, the clock is set back. */
   tick(wallMs: number): void {
     const { clock, session } = this
     if (!this.isStarted) return
@@ -171,10 +172,10 @@ export class Cluster {
 
   private route(request: HttpRequest): Response {
     const { session, streams } = this
-    const marathon = MARATHON.exec(request.path)?.[1]
+    const marathon = MARATHON_PATH.exec(request.path)?.[1]
     if (marathon !== undefined) return marathonApi(session, streams.events, { ...request, path: marathon })
-    if (SCHEDULER.test(request.path)) return streams.schedulers.answer(request)
-    if (OPERATOR.test(request.path)) return operatorApi(session, streams.operators, request)
+    if (SCHEDULER_PATH.test(request.path)) return streams.schedulers.answer(request)
+    if (OPERATOR_PATH.test(request.path)) return operatorApi(session, streams.operators, request)
     const callback = jsonpCallback(request)
     const reply = masterApi(session, request)
     return callback === undefined ? reply : asScript(reply, callback)

@@ -28,7 +28,7 @@ function isActionRequest(value: unknown): value is ActionRequest {
   return isPlainObject(value) && typeof value['do'] === 'string' && !Object.hasOwn(value, 'atMs')
 }
 
-/** Lets the master's last message to a crashed scheduler pass: it would abort the new one, which has the same address. */
+/** Delays a restart: the master's last message to the crashed scheduler would abort a new one at the same address. */
 function awaitCrash(session: Session, { framework }: ActionRequest): void {
   const crash = session.actions.findLast((action) => action.do === 'crashScheduler' && action.framework === framework)
   if (crash) session.advance(Math.max(session.now, crash.atMs + RESTART_MS))
@@ -68,12 +68,13 @@ function* advanceInSteps(cluster: Cluster, session: Session, byMs: number, wallM
 function setClock(cluster: Cluster, value: unknown, wallMs: number): Response {
   const request = isPlainObject(value) ? value : {}
   const { speed, paused, advanceMs, ...rest } = request
-  const isSpeed = speed === undefined || (typeof speed === 'number' && speed > 0 && speed <= MAX_SPEED)
-  const isJump =
+  const isSpeedValid = speed === undefined || (typeof speed === 'number' && speed > 0 && speed <= MAX_SPEED)
+  const isJumpValid =
     advanceMs === undefined ||
     (Number.isInteger(advanceMs) && Number(advanceMs) >= 0 && Number(advanceMs) <= LONGEST_JUMP_MS)
-  const isPaused = paused === undefined || typeof paused === 'boolean'
-  if (!isSpeed || !isJump || !isPaused || Object.keys(rest).length > 0 || Object.keys(request).length === 0)
+  const isPausedValid = paused === undefined || typeof paused === 'boolean'
+  const areKeysValid = Object.keys(request).length > 0 && Object.keys(rest).length === 0
+  if (!isSpeedValid || !isJumpValid || !isPausedValid || !areKeysValid)
     return messageReply(
       422,
       `expected { "speed": above 0 to ${MAX_SPEED} }, { "paused": true or false } or { "advanceMs": 0 to ${LONGEST_JUMP_MS} }`,
@@ -95,6 +96,7 @@ function reset(cluster: Cluster, value: unknown, wallMs: number): Reply {
   return done.ok ? jsonReply(clockJson(cluster)) : refusal({ why: 'invalid', issues: done.error })
 }
 
+/** First event of `/live/events`. `edits` counts the actions; `talks` lists the latest API requests. */
 function sessionState(cluster: Cluster): object {
   const { session, journal, clock, isStarted } = cluster
   return {
@@ -106,14 +108,14 @@ function sessionState(cluster: Cluster): object {
   }
 }
 
-const READS = new Map<string, (cluster: Cluster) => Response>([
+const GET_ROUTES = new Map<string, (cluster: Cluster) => Response>([
   ['/live', ({ session }) => jsonReply(session.document())],
   ['/live/ready', ready],
   ['/live/clock', (cluster) => jsonReply(clockJson(cluster))],
   ['/live/events', (cluster) => cluster.journal.open(() => sessionState(cluster))],
 ])
 
-const CHANGES = new Map<string, (cluster: Cluster, value: unknown, wallMs: number) => Response>([
+const POST_ROUTES = new Map<string, (cluster: Cluster, value: unknown, wallMs: number) => Response>([
   ['/live/actions', perform],
   ['/live/clock', setClock],
   ['/live/reset', reset],
@@ -123,10 +125,10 @@ const NO_PATH = messageReply(404, 'There is no such path')
 
 export function controlApi(cluster: Cluster, request: HttpRequest, wallMs: number): Response {
   const { method, path, body } = request
-  if (method === 'GET' || method === 'HEAD') return READS.get(path)?.(cluster) ?? NO_PATH
+  if (method === 'GET' || method === 'HEAD') return GET_ROUTES.get(path)?.(cluster) ?? NO_PATH
   if (method !== 'POST') return messageReply(405, 'Method Not Allowed')
   const value = body.trim() === '' ? null : parseOrUndefined(body.replace(/^\uFEFF/, ''))
   if (value === undefined) return messageReply(400, 'This is not JSON')
   cluster.start(wallMs)
-  return cluster.logRequest(request, CHANGES.get(path)?.(cluster, value, wallMs) ?? NO_PATH)
+  return cluster.logRequest(request, POST_ROUTES.get(path)?.(cluster, value, wallMs) ?? NO_PATH)
 }

@@ -13,7 +13,7 @@ export interface LoggedRequest {
   readonly status: number
 }
 
-interface Time {
+interface ClockStatus {
   readonly now: SimTime
   readonly speed: number
   readonly paused: boolean
@@ -27,7 +27,7 @@ const TICKS_PER_TIME_EVENT = 20
 
 export class Journal {
   private readonly sinks = new Set<Sink>()
-  private readonly talks: LoggedRequest[] = []
+  private readonly requests: LoggedRequest[] = []
   private ticks = 0
 
   private broadcast(event: string, data: unknown): void {
@@ -36,29 +36,29 @@ export class Journal {
 
   /** The latest requests, newest last. */
   get recent(): readonly LoggedRequest[] {
-    return this.talks
+    return this.requests
   }
 
   addAction(action: Action): void {
     this.broadcast('edit', action)
   }
 
-  /** Adds a request. A repeated one (polling) replaces its former entry. */
-  addRequest(talk: LoggedRequest): void {
-    const same = this.talks.findIndex(({ who, what }) => who === talk.who && what === talk.what)
-    if (same >= 0) this.talks.splice(same, 1)
-    this.talks.push(talk)
-    if (this.talks.length > MAX_RECENT_REQUESTS) this.talks.shift()
-    if (same < 0 || !talk.what.startsWith('GET ')) this.broadcast('talk', talk)
+  /** Adds a request. A repeated one (polling) replaces its former entry; a repeated GET is not broadcast. */
+  addRequest(request: LoggedRequest): void {
+    const formerIndex = this.requests.findIndex(({ who, what }) => who === request.who && what === request.what)
+    if (formerIndex >= 0) this.requests.splice(formerIndex, 1)
+    this.requests.push(request)
+    if (this.requests.length > MAX_RECENT_REQUESTS) this.requests.shift()
+    if (formerIndex < 0 || !request.what.startsWith('GET ')) this.broadcast('talk', request)
   }
 
-  tick(time: Time): void {
+  tick(time: ClockStatus): void {
     this.ticks += 1
     if (this.ticks % TICKS_PER_TIME_EVENT === 0) this.broadcast('now', time)
   }
 
   reset(now: SimTime): void {
-    this.talks.length = 0
+    this.requests.length = 0
     this.broadcast('reset', { now })
   }
 

@@ -2,6 +2,7 @@
  * Remembers what the HTTP APIs report about a task but the simulated master does not store: labels, container, health
  * check and IP address. We collect these from the launch messages in the trace, so they survive a crash of the master
  * and a replay. It also maps framework ids to external schedulers (real programs that are connected over HTTP).
+ * A task's "members" are these extra fields of its JSON.
  */
 import { asObject, asObjects, type Fields } from '#base/json.ts'
 import { hashText } from '#base/rng.ts'
@@ -21,7 +22,7 @@ const NO_DETAILS: TaskDetails = { members: {}, network: null }
 /** Number of container addresses, 127.1.0.1 to 127.254.255.254: all loopback, so clients never reach another host. */
 const ADDRESSES = 254 * 256 * 254
 
-interface RunBody {
+interface MessageBody {
   readonly frameworkId: string
   readonly task?: TaskInfo
   readonly taskGroup?: { readonly tasks: readonly TaskInfo[] }
@@ -44,23 +45,25 @@ export class Launches {
   readonly detailsOf = (frameworkId: string, taskId: string): TaskDetails =>
     this.details.get(taskKey(frameworkId, taskId)) ?? this.earlierTask(frameworkId, taskId)
 
-  private readonly onRecord: RecordWatcher = (piece, i) => {
-    const type = piece.type[i]
+  private readonly onRecord: RecordWatcher = (records, i) => {
+    const type = records.type[i]
     if (type !== RECORD.sent && type !== RECORD.action) return
-    const name = piece.nameAt(i)
-    if (name === 'call') this.noteCall(piece.bodyText(i))
+    const name = records.nameAt(i)
+    if (name === 'call') this.onSchedulerCall(records.bodyText(i))
     else if (name === 'RunTaskMessage' || name === 'RunTaskGroupMessage') {
-      if (piece.fromAt(i) === 'master') this.noteRun(JSON.parse(piece.bodyText(i)) as RunBody)
-    } else if (name === 'SUBSCRIBED') this.noteSubscribed(piece.toAt(i), piece.bodyText(i))
+      if (records.fromAt(i) === 'master') this.onRunTask(JSON.parse(records.bodyText(i)) as MessageBody)
+    } else if (name === 'SUBSCRIBED') this.onSubscribed(records.toAt(i), records.bodyText(i))
   }
 
-  private noteSubscribed(component: string, body: string): void {
+  private onSubscribed(component: string, body: string): void {
+    // The component's id is `driver:<framework>`, with a suffix such as `~2` for a further instance.
     const framework = /^driver:([^~]+)/.exec(component)?.[1]
     const spec = this.run.view().scenario.frameworks.find(({ id }) => id === framework)
-    if (spec?.kind === 'external') this.schedulers.set((JSON.parse(body) as RunBody).frameworkId, spec.id)
+    if (spec?.kind === 'external') this.schedulers.set((JSON.parse(body) as MessageBody).frameworkId, spec.id)
   }
 
-  private noteCall(body: string): void {
+  /** Keeps the TaskInfos of the LAUNCH and LAUNCH_GROUP operations of an ACCEPT call. */
+  private onSchedulerCall(body: string): void {
     if (!body.includes('LAUNCH')) return
     const call = asObject((JSON.parse(body) as Fields)['call'])
     for (const { launch, launch_group: group } of asObjects(asObject(call?.['accept'])?.['operations'])) {
@@ -70,7 +73,7 @@ export class Launches {
     }
   }
 
-  private noteRun({ frameworkId, task, taskGroup }: RunBody): void {
+  private onRunTask({ frameworkId, task, taskGroup }: MessageBody): void {
     for (const info of task ? [task] : (taskGroup?.tasks ?? [])) {
       const key = taskKey(frameworkId, info.taskId)
       const submitted = this.submitted.get(key)
@@ -79,17 +82,18 @@ export class Launches {
     }
   }
 
+  /** Takes the members from the Marathon app, in the version that the task runs; without an app, from `info`. */
   private membersOf(frameworkId: string, info: TaskInfo): Fields {
-    const name = parseTaskId(info.taskId)
-    const store = name && this.marathonStore(frameworkId)
-    const spec = store && (store.instances.get(name.instance)?.spec ?? store.apps.get(name.app))
+    const parsedId = parseTaskId(info.taskId)
+    const store = parsedId && this.marathonStore(frameworkId)
+    const spec = store && (store.instances.get(parsedId.instance)?.spec ?? store.apps.get(parsedId.app))
     return spec ? appMembers(info, spec.app) : launchedMembers(info)
   }
 
   /** Details of a task that ran before the scenario began, if Marathon knows it. */
   private earlierTask(frameworkId: string, taskId: string): TaskDetails {
-    const name = parseTaskId(taskId)
-    const instance = name && this.marathonStore(frameworkId)?.instances.get(name.instance)
+    const parsedId = parseTaskId(taskId)
+    const instance = parsedId && this.marathonStore(frameworkId)?.instances.get(parsedId.instance)
     if (!instance || instance.task?.id !== taskId) return NO_DETAILS
     const info = taskInfo({ spec: instance.spec, task: instance.task, resources: '', mesosUser: null })
     return this.remember(taskKey(frameworkId, taskId), appMembers(info, instance.spec.app))

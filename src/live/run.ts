@@ -13,11 +13,12 @@ import { Mailbox, type MailListener } from './mail.ts'
 /** Maximum number of events between two reads of the records, which limits their memory. */
 const EVENTS_PER_BATCH = 5000
 
-/** Called for each new record, in order. */
+/** Called for each new trace record, in order: `piece` is a batch of records, and `i` the index in it. */
 export type RecordWatcher = (piece: TracePiece, i: number) => void
 
 export class LiveRun {
   protected readonly run: Run
+  /** The trace's string table: records refer to texts by index. */
   private readonly strings: string[] = []
   private readonly mail = new Mailbox()
   /** An array, because it is iterated for every record and a Set is slower. Replaced on change, never mutated. */
@@ -27,13 +28,13 @@ export class LiveRun {
 
   constructor(scenario: Scenario) {
     const { actions, frameworks } = scenario
-    const growing = {
+    const extensibleCopy = {
       ...scenario,
       actions: [...actions],
       frameworks: [...frameworks],
       untilMs: Number.MAX_SAFE_INTEGER,
     }
-    this.run = startRun(growing, { recordsSeries: false, strings: false })
+    this.run = startRun(extensibleCopy, { recordsSeries: false, strings: false })
   }
 
   /** Virtual time up to which the run is computed. */
@@ -73,37 +74,37 @@ export class LiveRun {
   }
 
   /** Advances to a virtual time, by at most `events` events. Returns whether the time was reached. */
-  advance(untilMs: SimTime, events = Number.POSITIVE_INFINITY, watch?: RecordWatcher): boolean {
+  advance(untilMs: SimTime, events = Number.POSITIVE_INFINITY, extraWatcher?: RecordWatcher): boolean {
     for (let left = events; left > 0;) {
       const batch = Math.min(left, this.afterEvents.size > 0 ? 1 : EVENTS_PER_BATCH)
       const { events: eventsBefore, records: recordsBefore } = this.run
       this.run.advance({ untilMs, events: batch })
-      const used = this.run.events - eventsBefore
-      if (this.run.records > recordsBefore) this.takeRecords(watch)
-      if (used > 0) for (const afterEvent of this.afterEvents) afterEvent()
-      if (used < batch) {
+      const processed = this.run.events - eventsBefore
+      if (this.run.records > recordsBefore) this.takeRecords(extraWatcher)
+      if (processed > 0) for (const afterEvent of this.afterEvents) afterEvent()
+      if (processed < batch) {
         this.time = Math.max(this.time, untilMs)
         return true
       }
-      left -= used
+      left -= processed
     }
     this.time = Math.max(this.time, this.run.now)
     return false
   }
 
   /** Advances by single milliseconds until a condition holds, for at most `maxMs`. Returns whether it holds. */
-  advanceUntil(holds: () => boolean, maxMs: number, watch?: RecordWatcher): boolean {
+  advanceUntil(holds: () => boolean, maxMs: number, extraWatcher?: RecordWatcher): boolean {
     const last = this.time + maxMs
-    while (!holds() && this.time < last && !this.isOver) this.advance(this.time + 1, undefined, watch)
+    while (!holds() && this.time < last && !this.isOver) this.advance(this.time + 1, undefined, extraWatcher)
     return holds()
   }
 
-  private takeRecords(watch?: RecordWatcher): void {
+  private takeRecords(extraWatcher?: RecordWatcher): void {
     const chunk = this.run.takeChunk()
     for (const text of chunk.strings) this.strings.push(text)
     const piece = new TracePiece(chunk, this.strings)
     for (let i = 0; i < piece.count; i += 1) {
-      watch?.(piece, i)
+      extraWatcher?.(piece, i)
       for (const watcher of this.watchers) watcher(piece, i)
       this.mail.onRecord(piece, i)
     }

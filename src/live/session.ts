@@ -1,6 +1,7 @@
 /**
  * A running simulation that accepts new actions. Each action is also appended to the session's scenario document. The
  * simulation is deterministic, so that document is all we need to save the session or to replay it in the page.
+ * To save space, a repeated scheduler call is stored as a "repetition" of the first one (`actionLog.ts`).
  */
 import { must } from '#base/assert.ts'
 import { type Result, err, ok } from '#base/result.ts'
@@ -67,8 +68,8 @@ export class Session extends LiveRun {
     if (!start.ok) return start
     const sessionDocument = new SessionDocument(start.value.document)
     for (const change of changes) sessionDocument.add(change)
-    const read = changes.length === 0 ? start : readScenario(sessionDocument.document())
-    return read.ok ? ok(new Session(sessionDocument, read.value.scenario)) : read
+    const parsed = changes.length === 0 ? start : readScenario(sessionDocument.document())
+    return parsed.ok ? ok(new Session(sessionDocument, parsed.value.scenario)) : parsed
   }
 
   /** Actions performed since the start, with repeated calls folded. */
@@ -98,13 +99,13 @@ export class Session extends LiveRun {
     const action = this.stampAction(request)
     const entry = this.plannedAt.has(action.atMs) ? { action } : this.sessionDocument.log.entryFor(action)
     // A repetition is valid, because the call that it repeats was.
-    const read = 'repeat' in entry ? ok([action]) : this.parseAction(action)
-    if (!read.ok) return read
-    const refusal = this.refusalIfFull([entry]) ?? this.refusalIfImpossible(read.value)
+    const parsed = 'repeat' in entry ? ok([action]) : this.parseAction(action)
+    if (!parsed.ok) return parsed
+    const refusal = this.refusalIfFull([entry]) ?? this.refusalIfImpossible(parsed.value)
     if (refusal) return err(refusal)
     this.hitSizeLimit = false
     if (action.do !== 'call') this.failedRequests.clear()
-    return ok(this.commit(entry, action, read.value, watch))
+    return ok(this.commit(entry, action, parsed.value, watch))
   }
 
   /**
@@ -113,28 +114,28 @@ export class Session extends LiveRun {
    */
   recordImpossible(request: ActionRequest): void {
     const action = this.stampAction(request)
-    const read = this.parseAction(action)
-    if (!read.ok || !this.refusalIfImpossible(read.value)) return
+    const parsed = this.parseAction(action)
+    if (!parsed.ok || !this.refusalIfImpossible(parsed.value)) return
     const json = JSON.stringify(request)
     if (this.failedRequests.has(json) || this.refusalIfFull([{ action }])) return
     this.failedRequests.add(json)
-    this.commit({ action }, action, read.value)
+    this.commit({ action }, action, parsed.value)
   }
 
   /** Why a list of actions is invalid or does not fit, or null. Performs none of them. */
   whyInvalid(requests: readonly ActionRequest[]): Refusal | null {
     const actions = requests.map((request) => this.stampAction(request))
     for (const action of actions) {
-      const read = this.parseAction(action)
-      if (!read.ok) return read.error
+      const parsed = this.parseAction(action)
+      if (!parsed.ok) return parsed.error
     }
     return this.refusalIfFull(actions.map((action) => ({ action })))
   }
 
   /** Why an action would be refused now, or null. */
   whyRefused(request: ActionRequest): Refusal | null {
-    const read = this.parseAction(this.stampAction(request))
-    return read.ok ? this.refusalIfImpossible(read.value) : read.error
+    const parsed = this.parseAction(this.stampAction(request))
+    return parsed.ok ? this.refusalIfImpossible(parsed.value) : parsed.error
   }
 
   /** Records that an external scheduler has lost its connection. A full session accepts this too. */
@@ -149,9 +150,9 @@ export class Session extends LiveRun {
    */
   addFramework(framework: FrameworkDocument): Result<null, readonly ParseIssue[]> {
     const { frameworks, addedAgents } = this.sessionDocument
-    const read = readScenario({ ...this.start, frameworks: [...frameworks, framework], actions: addedAgents })
-    if (!read.ok) return read
-    this.run.addFramework(must(read.value.scenario.frameworks.at(-1), 'the framework was read'))
+    const parsed = readScenario({ ...this.start, frameworks: [...frameworks, framework], actions: addedAgents })
+    if (!parsed.ok) return parsed
+    this.run.addFramework(must(parsed.value.scenario.frameworks.at(-1), 'the framework was read'))
     this.sessionDocument.add({ framework })
     return ok(null)
   }
@@ -183,7 +184,7 @@ export class Session extends LiveRun {
     return { atMs: action.atMs, record }
   }
 
-  /** The action in the kernel's form; an `addAgent` with a count becomes several. */
+  /** Validates an action by parsing a scenario that contains it. An `addAgent` with a count expands to several. */
   private parseAction(action: Action): Result<readonly Action[], Refusal> {
     if ('repeats' in action)
       return err({
@@ -192,10 +193,10 @@ export class Session extends LiveRun {
       })
     const { frameworks, addedAgents } = this.sessionDocument
     const earlier = addedAgents.filter(({ atMs }) => atMs !== action.atMs)
-    const read = readScenario({ ...this.start, frameworks, actions: [...earlier, action] })
-    if (read.ok) return ok(read.value.scenario.actions.filter(({ atMs }) => atMs === action.atMs))
-    const own = `/actions/${earlier.length}`
-    const issues = read.error.map(({ path, message }) => ({ path: path.replace(own, '') || '/', message }))
+    const parsed = readScenario({ ...this.start, frameworks, actions: [...earlier, action] })
+    if (parsed.ok) return ok(parsed.value.scenario.actions.filter(({ atMs }) => atMs === action.atMs))
+    const pathPrefix = `/actions/${earlier.length}`
+    const issues = parsed.error.map(({ path, message }) => ({ path: path.replace(pathPrefix, '') || '/', message }))
     return err({ why: 'invalid', issues })
   }
 }

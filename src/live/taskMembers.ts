@@ -10,9 +10,9 @@ import type { ContainerInfo, HealthCheckInfo, TaskInfo } from '#model/messages/o
 import { omitUndefined } from '#model/scheduler/reader.ts'
 import { mesosCheck } from '#sim/components/marathon/taskInfo.ts'
 
-type Pairs = Readonly<Record<string, string>>
+type Labels = Readonly<Record<string, string>>
 
-function labelsJson(labels: Pairs = {}): object | undefined {
+function labelsJson(labels: Labels = {}): object | undefined {
   const pairs = Object.entries(labels).map(([key, value]) => ({ key, value }))
   return pairs.length === 0 ? undefined : { labels: pairs }
 }
@@ -71,21 +71,21 @@ interface Port extends Pick<PortMapping, 'name' | 'protocol' | 'labels' | 'hostP
 
 /** The app's ports with the host ports that a task was given, in their order. */
 function portsOf(app: App, hostPorts: readonly number[]): readonly Port[] {
-  const left = [...hostPorts]
+  const unassigned = [...hostPorts]
   if (isHostMode(app.networks))
     return app.portDefinitions.map((one, i) => ({
       ...one,
       networkNames: [],
-      hostPort: left[i] ?? 0,
-      containerPort: left[i] ?? 0,
+      hostPort: unassigned[i] ?? 0,
+      containerPort: unassigned[i] ?? 0,
     }))
   return (app.container?.portMappings ?? []).map((one) => {
-    const hostPort = one.hostPort === null ? null : (left.shift() ?? 0)
+    const hostPort = one.hostPort === null ? null : (unassigned.shift() ?? 0)
     return { ...one, hostPort, containerPort: one.containerPort === 0 ? (hostPort ?? 0) : one.containerPort }
   })
 }
 
-function scopesOf(app: App, { hostPort, networkNames }: Port): readonly Pairs[] {
+function networkScopeLabels(app: App, { hostPort, networkNames }: Port): readonly Labels[] {
   if (isHostMode(app.networks)) return [{}]
   if (hostPort !== null) return [{ 'network-scope': 'host' }]
   const names = networkNames.length > 0 ? networkNames : app.networks.flatMap(({ name }) => name ?? [])
@@ -95,7 +95,7 @@ function scopesOf(app: App, { hostPort, networkNames }: Port): readonly Pairs[] 
 function discoveryPorts(app: App, ports: readonly Port[]): readonly object[] {
   return ports.flatMap((port) =>
     port.protocol.split(',').flatMap((protocol) =>
-      scopesOf(app, port).map((scope) =>
+      networkScopeLabels(app, port).map((scope) =>
         omitUndefined({
           number: port.hostPort ?? port.containerPort,
           name: port.name ?? undefined,
@@ -109,10 +109,10 @@ function discoveryPorts(app: App, ports: readonly Port[]): readonly object[] {
 
 /** Adds the app's networks to a container: Docker's bridge in its own member, all others as `network_infos`. */
 function withNetworks(container: Fields, app: App, ports: readonly Port[]): Fields {
-  const port_mappings = ports.flatMap(({ hostPort, containerPort, protocol: both }) =>
+  const port_mappings = ports.flatMap(({ hostPort, containerPort, protocol: protocols }) =>
     hostPort === null
       ? []
-      : both.split(',').map((protocol) => ({ host_port: hostPort, container_port: containerPort, protocol })),
+      : protocols.split(',').map((protocol) => ({ host_port: hostPort, container_port: containerPort, protocol })),
   )
   const docker = asObject(container['docker'])
   const isBridge = app.networks.some(({ mode }) => mode === 'container/bridge')

@@ -49,6 +49,7 @@ export interface Chart {
 /** Question that the worker answers with a `Chart`, or with null if no chart has these states. */
 export interface ChartQuestion {
   readonly kind: 'chart'
+  /** Id of the machine. */
   readonly of: string
   /** Role of the component, or of the component whose state contains the machine. */
   readonly role: Role

@@ -64,7 +64,7 @@ export function failuresFromEnvironment(environment: Environment = {}): LaunchFa
   }
 }
 
-/** Time from the start of a process until it exceeds a limit, or null if it never does. */
+/** Time from the start of a process until it exceeds a limit, or null if it never does. A leak takes a fixed time. */
 export function outOfMemoryMs({ memoryMb }: LaunchFailures, limitMb: number): number | null {
   if (memoryMb === null || memoryMb <= limitMb) return null
   if (memoryMb === Infinity) return MEMORY_GROWTH_MS / 2

@@ -1,7 +1,8 @@
 /**
  * Turns the analysis of real logs (`LogReport`) into what the page and `mesoscope logs` show. A finding is a diagnosed
  * problem. A case is one task, or one finding without a task; it gets a sequence diagram and a caption. A chapter is an
- * entry in the list of results: it groups the cases of one app that have the same outcome.
+ * entry in the list of results: it groups the cases of one app that have the same outcome. A step is one of the
+ * numbered messages of a launch (`STEP`). `say` returns the translated text for a key.
  */
 import type { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Say } from '#content/locales/words.ts'
@@ -35,7 +36,7 @@ export interface LogChapter extends Chapter {
   readonly cases: readonly [LogCase, ...LogCase[]]
 }
 
-/** The time that a line prints: the program's own, else that of its prefix. Empty if it has none. */
+/** The time that a line prints: the program's own (glog, logback or JSON format), else any time in it, else ''. */
 export function printedTime({ text }: LogLine): string {
   const own = /(?:[IWEF]\d{4,8} |\[\d{4}-\d\d-\d\d |"timestamp": ?"[\d-]+T)(\d\d:\d\d:\d\d(?:[.,]\d{3})?)/.exec(text)
   return (own ?? /(\d\d:\d\d:\d\d)/.exec(text))?.[1]?.replace(',', '.') ?? ''
@@ -49,6 +50,7 @@ export function failedLaunchStep({ finding, task }: LogCase): number {
   return step === STEP.taskToExecutor && (hasStarted || exitedAfterGettingTask) ? 0 : step
 }
 
+/** The furthest step that the logs show: of the task's last status update if it has one, else of the launch. */
 function lastStep({ task, steps }: LogCase): number {
   const update = task?.updates.find(({ state }) => state === task.last)
   return Math.max(
@@ -73,10 +75,10 @@ function adviceText(say: SayLogs, finding: Finding): string {
   return advice ? say(`advice.${advice}`) : say(`why.${finding.cause}`)
 }
 
-export function buildLogCaption(say: SayLogs, report: LogReport, one: LogCase): Caption {
-  const { name, finding, task } = one
+export function buildLogCaption(say: SayLogs, report: LogReport, logCase: LogCase): Caption {
+  const { name, finding, task } = logCase
   if (!finding) {
-    const step = lastStep(one)
+    const step = lastStep(logCase)
     const state = task?.last
     const headline = state ? say('seen.state', { name, state, step }) : say('seen.step', { name, step })
     const next = step === STEP.taskToExecutor ? 'log.sandbox' : step === STEP.taskToAgent ? 'log.agent' : 'log.marathon'
@@ -84,7 +86,8 @@ export function buildLogCaption(say: SayLogs, report: LogReport, one: LogCase): 
     return { headline, sentences: [say(verdict), ...(state ? [] : [say('next', { log: say(next) })])] }
   }
   const { cause, line, isGuess } = finding
-  const [step, trouble] = [failedLaunchStep(one), describeLogFinding(say, finding)]
+  const [step, trouble] = [failedLaunchStep(logCase), describeLogFinding(say, finding)]
+  // If Marathon's own log gives no reason, only the sandbox can: skip the advice and point there.
   const isInMarathon = cause === 'reason-not-logged' && report.files[line.file]?.programs.includes('scheduler')
   return {
     headline: step > 0 ? say('stopped.at', { step, trouble }) : say('stopped.later', { name, trouble }),
@@ -98,13 +101,13 @@ export function buildLogCaption(say: SayLogs, report: LogReport, one: LogCase): 
 }
 
 function buildChapter(say: SayLogs, cases: LogChapter['cases'], index: number): LogChapter {
-  const [one] = cases
-  const { name, task, finding } = one
+  const [logCase] = cases
+  const { name, task, finding } = logCase
   const app = task?.app ?? finding?.app ?? null
-  const seen = task?.last
+  const progressTitle = task?.last
     ? say('title.state', { name, state: task.last })
-    : say('title.step', { name, step: lastStep(one) })
-  const title = finding ? say('title.trouble', { name, trouble: describeLogFinding(say, finding) }) : seen
+    : say('title.step', { name, step: lastStep(logCase) })
+  const title = finding ? say('title.trouble', { name, trouble: describeLogFinding(say, finding) }) : progressTitle
   const remark = cases.length > 1 ? say('alike', { count: cases.length - 1 }) : ''
   return {
     id: `log-${index}`,
@@ -131,44 +134,34 @@ export function logChapters(say: SayLogs, report: LogReport): readonly LogChapte
   const groups = new Map<string, [LogCase, ...LogCase[]]>()
   for (const task of report.tasks) {
     const { app, id, finding, steps, first, last } = task
-    const one = { name: app ?? say('taskName', { id }), task, finding, steps, first }
-    const key = JSON.stringify([
-      app,
-      finding?.cause,
-      finding && adviceFor(finding),
-      last,
-      last === null && lastStep(one),
-    ])
-    if (!groups.get(key)?.push(one)) groups.set(key, [one])
+    const logCase = { name: app ?? say('taskName', { id }), task, finding, steps, first }
+    const stepIfNoState = last === null && lastStep(logCase)
+    const outcomeKey = JSON.stringify([app, finding?.cause, finding && adviceFor(finding), last, stepIfNoState])
+    const group = groups.get(outcomeKey)
+    if (group) group.push(logCase)
+    else groups.set(outcomeKey, [logCase])
   }
   const withoutTask = report.findings.map((finding): LogChapter['cases'] => {
     const { step: failedStep, isOfCluster, isDecline } = CAUSES[finding.cause]
     const steps = Object.fromEntries(Object.entries(report.steps).filter(([step]) => Number(step) < failedStep))
     const isAboutCluster = failedStep === STEP.subscribe || failedStep === STEP.firstOffer || isOfCluster
     const appOrTask = isDecline || failedStep === STEP.submitApp ? 'someApp' : 'someTask'
-    return [
-      {
-        name: finding.app ?? say(isAboutCluster ? 'cluster' : appOrTask),
-        task: null,
-        finding,
-        steps,
-        first: finding.line,
-      },
-    ]
+    const name = finding.app ?? say(isAboutCluster ? 'cluster' : appOrTask)
+    return [{ name, task: null, finding, steps, first: finding.line }]
   })
-  const [seen] = Object.values(report.steps)
-  if (groups.size + withoutTask.length === 0 && seen)
-    withoutTask.push([{ name: say('cluster'), task: null, finding: null, steps: report.steps, first: seen }])
+  const [firstStepLine] = Object.values(report.steps)
+  if (groups.size + withoutTask.length === 0 && firstStepLine)
+    withoutTask.push([{ name: say('cluster'), task: null, finding: null, steps: report.steps, first: firstStepLine }])
   return [...groups.values(), ...withoutTask]
     .sort(([a], [b]) => a.first.file - b.first.file || a.first.line - b.first.line)
     .map((cases, index) => buildChapter(say, cases, index))
 }
 
-/** The chapter with the main trouble, else the last one. */
+/** The chapter whose finding ranks first (lowest). Of equal ones, or without findings, the last. */
 export function mainChapter(chapters: readonly LogChapter[]): LogChapter | undefined {
   const rank = ({ cases: [{ finding }] }: LogChapter): number => (finding ? findingRank(finding) : Infinity)
   return chapters.reduce<LogChapter | undefined>(
-    (best, one) => (best && rank(best) < rank(one) ? best : one),
+    (best, chapter) => (best && rank(best) < rank(chapter) ? best : chapter),
     undefined,
   )
 }

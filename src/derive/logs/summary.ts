@@ -4,9 +4,9 @@ import { isProven, type LogReport, MAX_TASKS, type UnexplainedError } from '#mod
 import { formatLogLocation, type SayLogs } from './cases.ts'
 import { quoteLogLine } from './quotes.ts'
 
-/** Up to this number, files without a log line are named. */
+/** Maximum number of names in a list of files or app definitions. */
 const MAX_NAMED = 5
-/** Kinds of unexplained errors that are quoted. */
+/** Maximum number of kinds of unexplained errors that are quoted. */
 const MAX_QUOTED = 10
 
 function quoted(say: SayLogs, report: LogReport, error: UnexplainedError): string {
@@ -16,11 +16,11 @@ function quoted(say: SayLogs, report: LogReport, error: UnexplainedError): strin
 /** Side notes: problems from which the cluster recovered and, if no cause is proven, the last unexplained warning. */
 export function logSideNotes(say: SayLogs, report: LogReport): readonly string[] {
   const { ended, warning, evidence } = report
-  const over = ended.map(({ cause, line }) =>
+  const recoveries = ended.map(({ cause, line }) =>
     say('ended', { trouble: say(cause), place: formatLogLocation(say, report, line) }),
   )
-  if (!warning || evidence.some(isProven)) return over
-  return [...over, say('warnings', { count: warning.count, quote: quoted(say, report, warning) })]
+  if (!warning || evidence.some(isProven)) return recoveries
+  return [...recoveries, say('warnings', { count: warning.count, quote: quoted(say, report, warning) })]
 }
 
 export function describePostedDocuments(say: SayLogs, { posted }: ReadLogsResult): readonly string[] {
@@ -33,13 +33,13 @@ export function readingSummary(say: SayLogs, read: ReadLogsResult): readonly str
   const { report, skipped } = read
   const { files, hasMoreTasks } = report
   const sum = (key: 'lines' | 'understood'): number => files.reduce((all, file) => all + file[key], 0)
-  const others = files.filter(({ isLog }) => !isLog).map(({ name }) => name)
+  const nonLogs = files.filter(({ isLog }) => !isLog).map(({ name }) => name)
   const name =
-    others.slice(0, MAX_NAMED).join(', ') + (others.length > MAX_NAMED ? ` (+${others.length - MAX_NAMED})` : '')
+    nonLogs.slice(0, MAX_NAMED).join(', ') + (nonLogs.length > MAX_NAMED ? ` (+${nonLogs.length - MAX_NAMED})` : '')
   return [
     say('understood', { understood: sum('understood'), lines: sum('lines') }),
     ...describePostedDocuments(say, read),
-    ...(others.length > 0 ? [say('notLog', { name })] : []),
+    ...(nonLogs.length > 0 ? [say('notLog', { name })] : []),
     ...(skipped > 0 ? [say('skipped', { count: skipped })] : []),
     ...(hasMoreTasks ? [say('moreTasks', { count: MAX_TASKS })] : []),
   ]
@@ -61,10 +61,10 @@ export function unexplainedSummary(say: SayLogs, report: LogReport): Unexplained
     const quote = quoted(say, report, error)
     return error.count > 1 ? say('unexplained.times', { quote, count: error.count }) : quote
   })
-  const others = shown.reduce((rest, { count }) => rest - count, unexplainedLines)
+  const unquotedCount = shown.reduce((rest, { count }) => rest - count, unexplainedLines)
   return {
     headline: say('unexplained', { count: unexplainedLines }),
-    quotes: others > 0 ? [...quotes, say('unexplained.more', { count: others })] : quotes,
+    quotes: unquotedCount > 0 ? [...quotes, say('unexplained.more', { count: unquotedCount })] : quotes,
     isFirst: !evidence.some(isProven),
   }
 }

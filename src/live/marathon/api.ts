@@ -22,7 +22,8 @@ function marathonOf(session: Session): string | null {
 /** Whether no instance of Marathon runs, so that a real port would refuse the connection. */
 function isDown(session: Session, framework: string): boolean {
   const world = session.view()
-  return world.stateOf(framework) === null && world.stateOf(`${framework}~2`) === null
+  const secondInstance = `${framework}~2`
+  return world.stateOf(framework) === null && world.stateOf(secondInstance) === null
 }
 
 /** Answers in plain text unless the client accepts only JSON. Source: SystemResource.scala, ping. */
@@ -52,6 +53,7 @@ function noRoute({ path }: HttpRequest): Reply {
   return isKnown ? messageReply(405, 'Method Not Allowed') : messageReply(500, 'URI not found')
 }
 
+/** The only DELETE with a body is the one that kills several instances of a pod. */
 function takesBody({ method, path }: HttpRequest): boolean {
   return method !== 'DELETE' || path.endsWith('::instances')
 }
@@ -65,8 +67,8 @@ const GROUP = /^\/v2\/groups(?:\/(.+))?$/
 
 /** Answers a dry run of a group, and a change of only its role, which has no effect here. Null for other requests. */
 function answerGroupNoOp(view: MarathonView, { method, path, query }: HttpRequest, body: unknown): Reply | null {
-  const [isGroup, name = ''] = GROUP.exec(path) ?? []
-  if (isGroup === undefined) return null
+  const [match, name = ''] = GROUP.exec(path) ?? []
+  if (match === undefined) return null
   const id = canonicalPath(name)
   if (method === 'PATCH')
     return groupAnswer(view, id, []) ? { status: 200, text: '' } : messageReply(404, `Group '${id}' does not exist`)
@@ -75,16 +77,16 @@ function answerGroupNoOp(view: MarathonView, { method, path, query }: HttpReques
   return steps.ok ? jsonReply(steps.value) : errorReply(steps.error)
 }
 
-function change(session: Session, framework: string, view: MarathonView, httpRequest: HttpRequest): Reply {
+function performChange(session: Session, framework: string, view: MarathonView, httpRequest: HttpRequest): Reply {
   const hasBody = takesBody(httpRequest) && httpRequest.body !== ''
   const json = parseBody(httpRequest)
   if (hasBody && json === undefined) return syntaxError(httpRequest.body)
   const groupReply = answerGroupNoOp(view, httpRequest, json)
   if (groupReply) return groupReply
-  const request = actionForRequest(httpRequest, json, view)
-  if (!request) return noRoute(httpRequest)
+  const action = actionForRequest(httpRequest, json, view)
+  if (!action) return noRoute(httpRequest)
   if (!hasBody && takesBody(httpRequest) && !httpRequest.path.endsWith('/restart')) return syntaxError('')
-  const outcome = sendRequest(session, { ...request, framework })
+  const outcome = sendRequest(session, { ...action, framework })
   if (!outcome.ok) {
     const { error } = outcome
     if (error.why === 'invalid') return messageReply(422, issuesText(error.issues))
@@ -116,7 +118,7 @@ export function marathonApi(session: Session, streams: EventStreams, httpRequest
   if (isRead && path === '/v2/events') return streams.open(view, httpRequest)
   const refusal = mediaRefusal(httpRequest)
   if (refusal) return refusal
-  if (!isRead) return change(session, framework, view, httpRequest)
+  if (!isRead) return performChange(session, framework, view, httpRequest)
   for (const [pattern, read] of READS) {
     const [match, name = '', rest] = pattern.exec(path) ?? []
     if (match !== undefined) return read(view, { ...httpRequest, name, id: canonicalPath(name), rest })

@@ -1,6 +1,6 @@
 /**
  * Converts Marathon's requests that change something to actions of the scenario. Source: AppsResource.scala and its
- * neighbours.
+ * neighbours. A request becomes a named action, such as `scaleApp`, if one fits; else the generic action `request`.
  */
 import { isPlainObject } from '#base/json.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
@@ -10,14 +10,14 @@ import type { ActionRequest } from '../session.ts'
 import { podSpec } from '#sim/components/marathon/store.ts'
 
 /** Converts a request to a named action, or returns null if none fits. `parts` are the path's captured groups. */
-type Change = (
+type Converter = (
   http: HttpRequest,
   parts: readonly string[],
   body: unknown,
   view: MarathonView | null,
 ) => ActionRequest | null
 
-function forceKey({ query }: HttpRequest): object {
+function forceField({ query }: HttpRequest): object {
   const force = queryFlag(query, 'force')
   return force === undefined ? {} : { force }
 }
@@ -28,7 +28,7 @@ function hasOnly({ query }: HttpRequest, ...names: readonly string[]): boolean {
 }
 
 function submit(http: HttpRequest, _: readonly string[], body: unknown): ActionRequest | null {
-  return isPlainObject(body) && hasOnly(http, 'force') ? { do: 'submitApp', app: body, ...forceKey(http) } : null
+  return isPlainObject(body) && hasOnly(http, 'force') ? { do: 'submitApp', app: body, ...forceField(http) } : null
 }
 
 /**
@@ -41,8 +41,8 @@ function update(http: HttpRequest, [path = '']: readonly string[], body: unknown
   const { id: _id, ...rest } = body
   const { instances } = rest
   if (Object.keys(rest).length === 1 && Number.isInteger(instances) && Number(instances) >= 0)
-    return { do: 'scaleApp', app, instances, ...forceKey(http) }
-  return { do: 'updateApp', app: { id: app, ...rest }, ...forceKey(http) }
+    return { do: 'scaleApp', app, instances, ...forceField(http) }
+  return { do: 'updateApp', app: { id: app, ...rest }, ...forceField(http) }
 }
 
 /** The action `killTask` needs a current task of the app. Marathon itself answers requests with any other id. */
@@ -59,26 +59,26 @@ function killOne(
   return { do: 'killTask', task, ...Object.fromEntries(setFlags.map((name) => [name, true])) }
 }
 
-const onApp =
-  (name: string): Change =>
+const appAction =
+  (name: string): Converter =>
   (http, [path = '']) =>
-    hasOnly(http, 'force') ? { do: name, app: canonicalPath(path), ...forceKey(http) } : null
+    hasOnly(http, 'force') ? { do: name, app: canonicalPath(path), ...forceField(http) } : null
 
 /** A request without its own kind of action, stored unchanged. */
-const asSent: Change = () => null
+const asSent: Converter = () => null
 
 /** Conversions by method and path. A null result means that the action `request` represents it. */
-const CHANGES: readonly (readonly [method: string, path: RegExp, change: Change])[] = [
+const CHANGES: readonly (readonly [method: string, path: RegExp, convert: Converter])[] = [
   ['POST', /^\/v2\/apps$/, submit],
   ['PUT', /^\/v2\/apps$/, asSent],
   ['PATCH', /^\/v2\/apps$/, asSent],
-  ['POST', /^\/v2\/apps\/(.+)\/restart$/, onApp('restartApp')],
+  ['POST', /^\/v2\/apps\/(.+)\/restart$/, appAction('restartApp')],
   ['DELETE', /^\/v2\/apps\/(.+)\/tasks\/([^/]+)$/, killOne],
   ['DELETE', /^\/v2\/apps\/(.+)\/tasks$/, asSent],
   ['PUT', /^\/v2\/apps\/(.+)$/, update],
   ['PATCH', /^\/v2\/apps\/(.+)$/, asSent],
-  ['DELETE', /^\/v2\/apps\/(.+)$/, onApp('destroyApp')],
-  ['DELETE', /^\/v2\/queue\/(.+)\/delay$/, onApp('resetDelay')],
+  ['DELETE', /^\/v2\/apps\/(.+)$/, appAction('destroyApp')],
+  ['DELETE', /^\/v2\/queue\/(.+)\/delay$/, appAction('resetDelay')],
   ['POST', /^\/v2\/tasks\/delete$/, asSent],
   ['DELETE', /^\/v2\/deployments\/([^/]+)$/, asSent],
   ['POST', /^\/v2\/groups(?:\/(.+))?$/, asSent],
@@ -105,12 +105,12 @@ function rawRequestAction({ method, path, query }: HttpRequest, body: unknown): 
 
 /** Action for a request, or null if Marathon has no such route. `view` is null while no Marathon leads. */
 export function actionForRequest(http: HttpRequest, body: unknown, view: MarathonView | null): ActionRequest | null {
-  for (const [method, path, change] of CHANGES) {
+  for (const [method, path, convert] of CHANGES) {
     const [match, ...parts] = (method === http.method && path.exec(http.path)) || []
     if (match === undefined) continue
     // The named actions also work on pods, but the routes of apps do not.
     const isPod = view !== null && podSpec(view.data.store, canonicalPath(parts[0] ?? '')) !== undefined
-    return (isPod ? null : change(http, parts, body, view)) ?? rawRequestAction(http, body)
+    return (isPod ? null : convert(http, parts, body, view)) ?? rawRequestAction(http, body)
   }
   return null
 }

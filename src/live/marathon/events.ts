@@ -1,6 +1,7 @@
 /**
- * `GET /v2/events`: events of the simulated Marathon as server-sent events. They are those that the simulated client
- * receives, and a stream ends with the client's. Source: HttpEventStreamServlet.scala; HttpEventStreamActor.scala.
+ * `GET /v2/events`: events of the simulated Marathon as server-sent events. The simulation has its own API client,
+ * which subscribes to Marathon. We forward its events to real clients, and close their streams when its stream ends.
+ * Source: HttpEventStreamServlet.scala; HttpEventStreamActor.scala.
  */
 import { formatIso } from '#base/units.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -81,18 +82,18 @@ export class EventStreams {
       const payload = type === 'status_update_event' ? withAddress(view, event) : withPlan
       sink.write(`event: ${type}\ndata: ${JSON.stringify(payload)}\n\n`)
     }
-    const stopMail = this.session.listen('client', ({ from, name, body }) => {
-      // Answers have numeric names, and events about the simulated client's own stream are skipped.
+    const stopMessages = this.session.listen('client', ({ from, name, body }) => {
+      // Skip HTTP responses, whose names begin with a digit, and events about the simulated client's own stream.
       if (from === view.data.id && /^[a-z]/.test(name) && !name.startsWith('event_stream_'))
         writeEvent(name, body as object)
     })
-    // Marathon may crash and lead again between two sweeps.
+    // Close when the connection changes state: `closeStaleStreams` misses a crash and recovery between two calls.
     const connection = connectionOf(view)
-    const stopRecords = this.session.watch((piece, i) => {
-      if (piece.type[i] === RECORD.state && piece.fromAt(i) === connection) this.close(listener)
+    const stopRecords = this.session.watch((records, i) => {
+      if (records.type[i] === RECORD.state && records.fromAt(i) === connection) this.close(listener)
     })
     const stop = () => {
-      stopMail()
+      stopMessages()
       stopRecords()
     }
     const listener = { view, writeEvent, sink, stop }

@@ -25,6 +25,7 @@ export interface RoutedRequest extends HttpRequest {
   /** The app, group or pod as the path writes it; `id`: its canonical form. */
   readonly name: string
   readonly id: string
+  /** The route's second capture, such as a version. */
   readonly rest: string | undefined
 }
 
@@ -34,8 +35,8 @@ const embeds = ({ query }: HttpRequest) => query.get('embed') ?? []
 const noApp = (id: string): string => `App '${id}' does not exist`
 const noGroup = (id: string): string => `Group '${id}' does not exist`
 
-/** The answer about a group, which must exist. */
-function ofGroup(view: MarathonView, id: string, answer: () => unknown): Reply {
+/** Replies with `answer()`, or with 404 if the group does not exist (`groupAnswer` is null). */
+function groupReply(view: MarathonView, id: string, answer: () => unknown): Reply {
   return jsonOr404(groupAnswer(view, id, ['group.apps']) && answer(), noGroup(id))
 }
 
@@ -48,7 +49,7 @@ function showApp(view: MarathonView, request: RoutedRequest): Reply {
   const wanted = embedsOf(embeds(request))
   const group = wildcardGroup(request)
   if (group === null) return jsonOr404(appAnswer(view, request.id, wanted), noApp(request.id))
-  return ofGroup(view, group, () => appsBelow(view, group, wanted))
+  return groupReply(view, group, () => appsBelow(view, group, wanted))
 }
 
 function listApps(view: MarathonView, request: HttpRequest): Reply {
@@ -63,7 +64,7 @@ function appTasks(view: MarathonView, request: RoutedRequest): Reply {
   const { id } = request
   const group = wildcardGroup(request)
   if (group === null) return jsonOr404(appSpec(store, id) ? { tasks: tasksOf(view, id) } : null, noApp(id))
-  return ofGroup(view, group, () => ({ tasks: appSpecs(store, group).flatMap(({ app }) => tasksOf(view, app.id)) }))
+  return groupReply(view, group, () => ({ tasks: appSpecs(store, group).flatMap(({ app }) => tasksOf(view, app.id)) }))
 }
 
 const TIMESTAMP = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d{1,9})?)?(?:Z|[+-]\d\d:\d\d)$/i
@@ -74,10 +75,10 @@ function timeOf(text: string): number {
 }
 
 function appVersion(view: MarathonView, { id, rest: version = '' }: RoutedRequest): Reply {
-  const at = timeOf(version)
-  if (Number.isNaN(at))
+  const versionMs = timeOf(version)
+  if (Number.isNaN(versionMs))
     return messageReply(422, `Invalid timestamp provided '${version}'. Expecting ISO-8601 datetime string.`)
-  return jsonOr404(versionAnswer(view, id, at), `${noApp(id)} in version ${formatIso(at)}`)
+  return jsonOr404(versionAnswer(view, id, versionMs), `${noApp(id)} in version ${formatIso(versionMs)}`)
 }
 
 function listTasks(view: MarathonView, { query }: HttpRequest): Reply {
@@ -99,8 +100,8 @@ function showPod(view: MarathonView, { id, rest }: RoutedRequest): Reply {
   if (rest === 'status') return jsonReply(podStatus(view, spec))
   const versions = view.data.store.versions.get(id) ?? []
   if (rest === 'versions') return jsonReply(versions.map(({ version }) => formatIso(version)))
-  const at = Date.parse(rest.slice('versions/'.length))
-  const old = versions.find(({ version }) => Date.parse(formatIso(version)) === at)
+  const versionMs = Date.parse(rest.slice('versions/'.length))
+  const old = versions.find(({ version }) => Date.parse(formatIso(version)) === versionMs)
   return old ? jsonReply(podJson(old.app, old.version)) : missing
 }
 
@@ -112,7 +113,7 @@ export const READS: readonly (readonly [path: RegExp, read: (view: MarathonView,
     [/^\/v2\/apps\/(.+)\/versions$/, (view, { id }) => jsonOr404(versionsAnswer(view, id), noApp(id))],
     [/^\/v2\/apps\/(.+)\/versions\/([^/]+)$/, appVersion],
     [/^\/v2\/apps\/(.+)$/, showApp],
-    [/^\/v2\/groups(?:\/(.+))?\/versions$/, (view, { id }) => ofGroup(view, id, () => groupVersions(view, id))],
+    [/^\/v2\/groups(?:\/(.+))?\/versions$/, (view, { id }) => groupReply(view, id, () => groupVersions(view, id))],
     [/^\/v2\/groups(?:\/(.+))?\/apps$/, (view, request) => jsonReply(groupApps(view, request.id, embeds(request)))],
     [
       /^\/v2\/groups(?:\/(.+))?$/,

@@ -1,4 +1,4 @@
-/** The master's endpoints from before version 1. Source: readonly_handler.cpp, master/http.cpp. */
+/** The master's v0 HTTP endpoints, such as `/state`. Source: readonly_handler.cpp, master/http.cpp. */
 import { parseOrUndefined } from '#base/json.ts'
 import { withoutNulls } from '#model/scheduler/reader.ts'
 import { slavesAnswer, VERSION } from '#sim/components/master/answers/agents.ts'
@@ -25,7 +25,7 @@ type Handler = (master: Master, request: HttpRequest) => Reply
 type Endpoint = Readonly<Record<string, Handler>>
 
 /** Number from a query parameter. An invalid one counts as absent; Mesos casts a negative one to a huge size. */
-function sizeIn(query: Query, name: string, otherwise: number): number {
+function sizeParameter(query: Query, name: string, otherwise: number): number {
   const text = queryValue(query, name) ?? ''
   if (!/^[+-]?\d+$/.test(text)) return otherwise
   return Number(text) < 0 ? Number.POSITIVE_INFINITY : Number(text)
@@ -63,8 +63,8 @@ const reservation = (action: 'reserve' | 'unreserve'): Handler =>
 
 const tasks = read(({ view }, query) =>
   tasksAnswer(view, {
-    limit: sizeIn(query, 'limit', 100),
-    offset: sizeIn(query, 'offset', 0),
+    limit: sizeParameter(query, 'limit', 100),
+    offset: sizeParameter(query, 'offset', 0),
     isAscending: queryValue(query, 'order') === 'asc',
     frameworkId: queryValue(query, 'framework_id'),
     taskId: queryValue(query, 'task_id'),

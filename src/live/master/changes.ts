@@ -11,38 +11,38 @@ import { textReply } from '../v1.ts'
 import { type Master, performAll } from './perform.ts'
 
 /** Parses a protobuf Duration to ms: `"90s"`, or its seconds and nanoseconds. */
-function msOf(given: unknown): number | undefined {
+function toMs(given: unknown): number | undefined {
   if (typeof given === 'string') return Math.round(Number.parseFloat(given) * 1000)
   if (!isPlainObject(given)) return undefined
   return Number(given['seconds'] ?? 0) * 1000 + Math.round(Number(given['nanos'] ?? given['nanoseconds'] ?? 0) / 1e6)
 }
 
 /** The scenario's name for an agent id. Undefined for an unknown id, or if the agent has a newer id by now. */
-function agentNamed({ data }: MasterView, id = ''): string | undefined {
+function agentNameOf({ data }: MasterView, id = ''): string | undefined {
   const name = data.agentNames.get(id)
   return name !== undefined && slaveIdByName(data, name) === id ? name : undefined
 }
 
-export function performOnAgent(master: Master, action: string, fields: Fields, more: Fields = {}): Reply {
-  const agent = agentNamed(master.view, unwrapId(fields['agent_id']))
-  return agent === undefined ? textReply(400, 'Unknown agent') : performAll(master, [{ do: action, agent, ...more }])
+export function performOnAgent(master: Master, action: string, fields: Fields, options: Fields = {}): Reply {
+  const agent = agentNameOf(master.view, unwrapId(fields['agent_id']))
+  return agent === undefined ? textReply(400, 'Unknown agent') : performAll(master, [{ do: action, agent, ...options }])
 }
 
 export function drainAgent(master: Master, fields: Fields): Reply {
-  const more = { maxGraceMs: msOf(fields['max_grace_period']), markGone: fields['mark_gone'] === true || undefined }
-  return performOnAgent(master, 'drainAgent', fields, omitUndefined(more))
+  const options = { maxGraceMs: toMs(fields['max_grace_period']), markGone: fields['mark_gone'] === true || undefined }
+  return performOnAgent(master, 'drainAgent', fields, omitUndefined(options))
 }
 
 export function deactivateAgent(master: Master, fields: Fields): Reply {
   const id = unwrapId(fields['agent_id']) ?? ''
-  const isDone = master.view.data.deactivated.has(id) && agentNamed(master.view, id) !== undefined
-  return isDone ? textReply(200) : performOnAgent(master, 'deactivateAgent', fields)
+  const isDeactivated = master.view.data.deactivated.has(id) && agentNameOf(master.view, id) !== undefined
+  return isDeactivated ? textReply(200) : performOnAgent(master, 'deactivateAgent', fields)
 }
 
 export function markAgentGone(master: Master, fields: Fields): Reply {
   const id = unwrapId(fields['agent_id']) ?? ''
   if (master.view.data.gone.has(id)) return textReply(200)
-  if (agentNamed(master.view, id) === undefined) return textReply(404, `Agent '${id}' not found`)
+  if (agentNameOf(master.view, id) === undefined) return textReply(404, `Agent '${id}' not found`)
   return performOnAgent(master, 'markAgentGone', fields)
 }
 

@@ -32,8 +32,8 @@ export class MasterEvents {
   private readonly frameworks = new Map<FrameworkRecord, Pick<FrameworkRecord, 'info' | 'reregisteredAt'>>()
   /** Tasks that may still change, by task id. Different frameworks may use the same id. */
   private readonly tasks = new Map<string, Map<TaskRecord, KnownTask>>()
-  /** Task ids of status updates in flight, by the ordinals of their `sent` records. */
-  private readonly updates = new Map<number, string>()
+  /** Task ids of status updates in flight, by the ordinals of their `sentOrdinal` records. */
+  private readonly updatesInFlight = new Map<number, string>()
   private readonly touched = new Set<string | typeof ANY_TASK>()
   private isAgentTouched = false
 
@@ -46,16 +46,17 @@ export class MasterEvents {
     }
   }
 
-  readonly onRecord: RecordWatcher = (piece, i) => {
-    const type = piece.type[i]
-    if (type === RECORD.task) this.touched.add(piece.toAt(i))
-    else if (type === RECORD.state) this.isAgentTouched ||= piece.fromAt(i).startsWith('master/agent:')
-    else if (piece.nameAt(i) === 'StatusUpdateMessage') {
-      if (piece.toAt(i) !== 'master') return
-      const sent = piece.link[i] as number
-      if (type === RECORD.sent) this.updates.set(piece.first + i, taskIdIn(piece.bodyText(i)))
-      if (type === RECORD.delivered) this.touched.add(this.updates.get(sent) ?? ANY_TASK)
-      if (type === RECORD.delivered || type === RECORD.lost) this.updates.delete(sent)
+  /** Reads trace record `i`. A task record's `to` is the task id; a delivery or loss links to its `sent` record. */
+  readonly onRecord: RecordWatcher = (records, i) => {
+    const type = records.type[i]
+    if (type === RECORD.task) this.touched.add(records.toAt(i))
+    else if (type === RECORD.state) this.isAgentTouched ||= records.fromAt(i).startsWith('master/agent:')
+    else if (records.nameAt(i) === 'StatusUpdateMessage') {
+      if (records.toAt(i) !== 'master') return
+      const sentOrdinal = records.link[i] as number
+      if (type === RECORD.sent) this.updatesInFlight.set(records.first + i, taskIdIn(records.bodyText(i)))
+      if (type === RECORD.delivered) this.touched.add(this.updatesInFlight.get(sentOrdinal) ?? ANY_TASK)
+      if (type === RECORD.delivered || type === RECORD.lost) this.updatesInFlight.delete(sentOrdinal)
     }
   }
 
@@ -64,8 +65,8 @@ export class MasterEvents {
     const added = [...this.agentsAdded(), ...this.frameworksChanged()]
     const removed = [...this.frameworksRemoved(), ...this.agentsRemoved()]
     // A removal adds a status even to tasks that have ended, which leaves no record.
-    const isAll = this.touched.has(ANY_TASK) || removed.length > 0
-    const ids = new Set([...this.touched, ...(isAll ? this.tasks.keys() : [])])
+    const mustCompareAll = this.touched.has(ANY_TASK) || removed.length > 0
+    const ids = new Set([...this.touched, ...(mustCompareAll ? this.tasks.keys() : [])])
     this.touched.clear()
     this.isAgentTouched = false
     return [...added, ...[...ids].flatMap((id) => (id === ANY_TASK ? [] : [...this.tasksChanged(id)])), ...removed]
@@ -92,6 +93,7 @@ export class MasterEvents {
   private *frameworksChanged(): Generator<MasterEvent> {
     for (const framework of this.data.frameworks.values()) {
       const known = this.frameworks.get(framework)
+      // Compare by identity first, which is cheap, and by content only if `info` was replaced.
       if (known?.info === framework.info && known.reregisteredAt === framework.reregisteredAt) continue
       this.frameworks.set(framework, { ...framework })
       if (known?.reregisteredAt === framework.reregisteredAt && sameJson(known.info, framework.info)) continue
@@ -115,7 +117,8 @@ export class MasterEvents {
     const active = new Set([...this.data.frameworks.values()].flatMap(({ tasks }) => tasks.get(taskId) ?? []))
     for (const task of new Set([...(this.tasks.get(taskId)?.keys() ?? []), ...active])) {
       const known = this.tasks.get(taskId)?.get(task)
-      if (known && !(known.isUnreachable && active.has(task))) yield* updatesOf(task, known)
+      const isReachableAgain = known?.isUnreachable && active.has(task)
+      if (known && !isReachableAgain) yield* updatesOf(task, known)
       else yield (view) => ({ type: 'TASK_ADDED', task_added: { task: taskResponse(view, task) } })
       this.remember(task)
     }
@@ -146,7 +149,8 @@ function* updatesOf(task: TaskRecord, known: KnownTask): Generator<MasterEvent> 
     !known.statuses.includes(status) &&
     (status.state !== known.statuses.at(-1)?.state || (status.reason?.endsWith('CHECK_STATUS_UPDATED') ?? false))
   const reportable = task.statuses.filter(isReportable)
-  for (const status of reportable.length === 0 && task.state !== known.state ? task.statuses.slice(-1) : reportable) {
+  const changedWithoutStatus = reportable.length === 0 && task.state !== known.state
+  for (const status of changedWithoutStatus ? task.statuses.slice(-1) : reportable) {
     yield (view) => {
       const framework_id = { value: task.frameworkId }
       const task_updated = { framework_id, status: statusResponse(view, task, status), state: task.state }

@@ -35,16 +35,16 @@ export function maintenanceSchedule(view: MasterView): object {
 
 /** The message `ClusterStatus`, without the frameworks' answers to inverse offers. */
 export function maintenanceStatus(view: MasterView): object {
-  const idsIn = (wanted: string) =>
+  const machineIdsInMode = (wanted: string) =>
     [...view.data.machines].filter(([, { mode }]) => mode === wanted).map(([agent]) => machineId(view, agent))
-  const [draining, down] = [idsIn('DRAINING'), idsIn('DOWN')]
+  const [draining, down] = [machineIdsInMode('DRAINING'), machineIdsInMode('DOWN')]
   return {
     ...(draining.length === 0 ? {} : { draining_machines: draining.map((id) => ({ id })) }),
     ...(down.length === 0 ? {} : { down_machines: down }),
   }
 }
 
-/** Names of the agents on a list of machines. `seen`: agents of the same request, which must not come again. */
+/** Names of the agents on a list of machines. Adds them to `seen`, and fails if one is already there. */
 function agentsOn(view: MasterView, ids: unknown, seen: Set<string>): Result<readonly string[], string> {
   const { data, scenario } = view
   const names = [
@@ -102,8 +102,6 @@ export function updateSchedule(master: Master, schedule: unknown): Reply {
 export function changeMachines(master: Master, action: 'startMaintenance' | 'stopMaintenance', ids: unknown): Reply {
   const agents = agentsOn(master.view, ids, new Set())
   if (!agents.ok) return textReply(400, agents.error)
-  return performAll(
-    master,
-    agents.value.map((agent) => ({ do: action, agent })),
-  )
+  const requests = agents.value.map((agent) => ({ do: action, agent }))
+  return performAll(master, requests)
 }

@@ -31,14 +31,14 @@ import { quotaStatus, removeQuota, requestQuota, updateQuota } from './quota.ts'
 import { changeReservation } from './reservations.ts'
 import { type OperatorStreams, stateResponse } from './streams.ts'
 
-const pairs = (all: Readonly<Record<string, unknown>>): readonly object[] =>
+const nameValuePairs = (all: Readonly<Record<string, unknown>>): readonly object[] =>
   Object.entries(all).map(([name, value]) => ({ name, value }))
 
 const READS = new Map<string, (view: MasterView, session: Session) => object>([
   ['GET_HEALTH', () => ({ healthy: true })],
-  ['GET_FLAGS', ({ scenario }) => ({ flags: pairs(flagsAnswer(scenario.master).flags) })],
+  ['GET_FLAGS', ({ scenario }) => ({ flags: nameValuePairs(flagsAnswer(scenario.master).flags) })],
   ['GET_VERSION', () => ({ version_info: VERSION })],
-  ['GET_METRICS', (view, { now }) => ({ metrics: pairs(metricsAnswer(view, now)) })],
+  ['GET_METRICS', (view, { now }) => ({ metrics: nameValuePairs(metricsAnswer(view, now)) })],
   ['GET_LOGGING_LEVEL', () => ({ level: 0 })],
   ['GET_STATE', stateResponse],
   ['GET_AGENTS', agentsResponse],
@@ -126,5 +126,5 @@ export function operatorApi(session: Session, streams: OperatorStreams, request:
   if (!acceptsJson(request)) return textReply(406, JSON_ONLY_MESSAGE)
   const read = READS.get(type)
   if (read) return { status: 200, json: { type, [type.toLowerCase()]: read(view, session) } }
-  return CHANGES.get(type)?.({ session, view }, payload ?? {}) ?? streams.stream(served)
+  return CHANGES.get(type)?.({ session, view }, payload ?? {}) ?? streams.stream(served) // Only SUBSCRIBE is left.
 }

@@ -10,7 +10,8 @@ import type { Reply } from '../http.ts'
 import { textReply } from '../v1.ts'
 import { type Master, performChecked, refusalReply } from './perform.ts'
 
-interface Config {
+/** Amounts are texts such as `cpus:2;mem:512`; '' means none. */
+interface QuotaConfig {
   readonly role: string
   readonly guarantees: string
   readonly limits: string
@@ -38,7 +39,7 @@ const invalidConfig = (error: string) => textReply(400, `Invalid QuotaConfig: ${
 const USE_FORCE = "(use 'force' flag to bypass this check)"
 
 /** Why the guarantees of all roles, with these configs, exceed the cluster; or null. */
-function overcommitment({ data }: MasterView, configs: readonly Config[]): string | null {
+function overcommitment({ data }: MasterView, configs: readonly QuotaConfig[]): string | null {
   const quotas = new Map([...data.quotas, ...configs.map((config) => [config.role, config] as const)])
   const errors = [...quotas].map(([role, { guarantees }]) =>
     quotaError({ ...data, quotas }, { role, guarantees, limits: '' }),
@@ -47,12 +48,13 @@ function overcommitment({ data }: MasterView, configs: readonly Config[]): strin
 }
 
 /** Sets all quotas, unless one is invalid or `check` refuses them. */
-function applyConfigs(master: Master, configs: readonly Config[], check: () => Reply | null): Reply {
+function applyConfigs(master: Master, configs: readonly QuotaConfig[], check: () => Reply | null): Reply {
   const { session, view } = master
   if (new Set(configs.map(({ role }) => role)).size < configs.length)
     return invalidConfig('a role appears more than once')
   const invalid = session.whyInvalid(configs.map((config) => ({ do: 'setQuota', ...config })))
   if (invalid) return refusalReply(invalid)
+  // With `force`, `quotaError` checks only the config itself, not the cluster's capacity or the role's usage.
   const error = configs.map((config) => quotaError(view.data, { ...config, force: true })).find((one) => one !== null)
   const refusal = error === undefined ? check() : invalidConfig(error)
   if (refusal) return refusal
@@ -78,8 +80,8 @@ export function updateQuota(master: Master, { force, quota_configs }: Fields): R
   }))
   return applyConfigs(master, configs, () => {
     if (force === true) return null
-    const tooLow = configs.map((config) => quotaError(master.view.data, { ...config, guarantees: '' }))
-    const error = tooLow.find((one) => one !== null) ?? overcommitment(master.view, configs)
+    const limitErrors = configs.map((config) => quotaError(master.view.data, { ...config, guarantees: '' }))
+    const error = limitErrors.find((one) => one !== null) ?? overcommitment(master.view, configs)
     return error === null ? null : invalidConfig(`${error} ${USE_FORCE}`)
   })
 }
@@ -88,10 +90,10 @@ export function updateQuota(master: Master, { force, quota_configs }: Fields): R
 export function requestQuota(master: Master, request: unknown): Reply {
   const { role: given, guarantee, force } = asObject(request) ?? {}
   const role = asText(given) ?? ''
-  const faults: ParseErrors = []
-  const resources = resourcesOf(readResources(faults, guarantee))
+  const parseErrors: ParseErrors = []
+  const resources = resourcesOf(readResources(parseErrors, guarantee))
   const invalid = (why: string) => textReply(400, `Failed to validate set quota request: ${why}`)
-  if (faults[0] !== undefined) return invalid(faults[0])
+  if (parseErrors[0] !== undefined) return invalid(parseErrors[0])
   if (resources.length === 0 || resources.some((one) => one.ranges !== null || one.role !== '*' || one.revocable))
     return invalid("'guarantee' must be a list of unreserved, non-revocable scalar resources")
   if (quotasOf(master.view).has(role)) return invalid(`Cannot set quota for role '${role}' which already has quota`)

@@ -1,4 +1,8 @@
-/** The master's scheduler API, version 1, over HTTP in JSON. Source: master/http.cpp, scheduler. */
+/**
+ * The master's v1 scheduler API in JSON, for real schedulers. Each connection is a component of the simulation, whose
+ * state is null once it has ended. `framework` is an id in the scenario, not the one that the master assigns; during a
+ * failover, `ID~2` names its second scheduler instance. Source: master/http.cpp, scheduler.
+ */
 import { parseOrUndefined } from '#base/json.ts'
 import { makeRng, nextUuid, type RngState } from '#base/rng.ts'
 import type { Result } from '#base/result.ts'
@@ -44,14 +48,14 @@ export class SchedulerApi {
     if (json === undefined) return NOT_JSON
     const call = readCall(json)
     if (!call.ok) return textReply(400, call.error)
-    const given = withoutNulls(json)
-    if (call.value?.type === 'SUBSCRIBE') return this.subscribe(request, this.frameworkFor(call.value, data), given)
-    return this.call(request, given, data)
+    const callJson = withoutNulls(json)
+    if (call.value?.type === 'SUBSCRIBE') return this.subscribe(request, this.frameworkFor(call.value, data), callJson)
+    return this.call(request, callJson, data)
   }
 
   /** Closes the streams of connections that ended in the simulated cluster. */
   closeStaleStreams(): void {
-    this.noticeCrash()
+    this.noticeMasterCrash()
     const view = this.session.view()
     for (const connection of this.connections) {
       if (view.stateOf(connection.component) !== null) continue
@@ -61,7 +65,7 @@ export class SchedulerApi {
   }
 
   /** The schedulers detect the end of the master at once, even if the clock is paused. */
-  private noticeCrash(): void {
+  private noticeMasterCrash(): void {
     const { session, isMasterUp: wasUp } = this
     this.isMasterUp = session.view().stateOf('master') !== null
     if (!wasUp || this.isMasterUp) return
@@ -75,7 +79,7 @@ export class SchedulerApi {
     this.connections.clear()
   }
 
-  private stateOf(instance: string): string | null {
+  private connectionState(instance: string): string | null {
     return this.session.view().stateOf(connectionOf(instance))
   }
 
@@ -97,9 +101,9 @@ export class SchedulerApi {
     return masterView(this.session.view())?.data
   }
 
-  /** True during a failover: `ID~2` names the second scheduler instance of the framework `ID`. */
+  /** True during a failover. */
   private hasTwoConnections(framework: string): boolean {
-    return this.stateOf(framework) !== null && this.stateOf(`${framework}~2`) !== null
+    return this.connectionState(framework) !== null && this.connectionState(`${framework}~2`) !== null
   }
 
   /**
@@ -108,17 +112,17 @@ export class SchedulerApi {
    */
   private frameworkFor({ body: { frameworkInfo } }: Subscribe, { completedFrameworks }: MasterData): string {
     const { schedulers } = this.session.launches
-    const lastOwners = new Map([...schedulers].map(([frameworkId, id]) => [id, frameworkId]))
+    const latestMesosIds = new Map([...schedulers].map(([frameworkId, id]) => [id, frameworkId]))
     const known = schedulers.get(frameworkInfo.id ?? '')
-    if (known !== undefined && lastOwners.get(known) === frameworkInfo.id) return known
+    if (known !== undefined && latestMesosIds.get(known) === frameworkInfo.id) return known
     const { frameworks, agents } = this.session.view().scenario
     const isTaken = (id: string): boolean => {
-      const own = frameworks.find((one) => one.id === id)
-      if (own?.kind !== 'external')
-        return own !== undefined || agents.some((agent) => agent.id === id) || this.stateOf(id) !== null
-      const owner = lastOwners.get(id)
-      const mayReturn = owner !== undefined && !completedFrameworks.has(owner)
-      return mayReturn || this.stateOf(id) !== null || this.stateOf(`${id}~2`) !== null
+      const existing = frameworks.find((one) => one.id === id)
+      if (existing?.kind !== 'external')
+        return existing !== undefined || agents.some((agent) => agent.id === id) || this.connectionState(id) !== null
+      const mesosId = latestMesosIds.get(id)
+      const mayReturn = mesosId !== undefined && !completedFrameworks.has(mesosId)
+      return mayReturn || this.connectionState(id) !== null || this.connectionState(`${id}~2`) !== null
     }
     return frameworkIdFor(frameworkInfo.name, isTaken)
   }
@@ -127,7 +131,7 @@ export class SchedulerApi {
     if (request.headers['mesos-stream-id'] !== undefined)
       return textReply(400, "Subscribe calls should not include the 'Mesos-Stream-Id' header")
     if (!acceptsJson(request)) return textReply(406, JSON_ONLY_MESSAGE)
-    const instance = nextInstance((one) => this.stateOf(one) !== null, framework)
+    const instance = nextInstance((one) => this.connectionState(one) !== null, framework)
     if (instance === null) return textReply(503, 'This framework is being failed over already')
     if (!this.session.view().scenario.frameworks.some(({ id }) => id === framework)) {
       if (this.session.isFull) return textReply(507, SESSION_FULL_MESSAGE)
@@ -136,10 +140,10 @@ export class SchedulerApi {
     }
     const served = serverInfoFor(request, this.session)
     const connection = new Connection(framework, connectionOf(instance), nextUuid(this.streamIdRng), served)
-    const stop = this.session.listen(connection.component, connection.onEvent)
+    const stopListening = this.session.listen(connection.component, connection.onEvent)
     const reply = replyTo(sendRequest(this.session, { do: 'call', framework, call: json }, connection.component))
     if (reply.status !== 200) {
-      stop()
+      stopListening()
       return reply
     }
     // The master's first event, SUBSCRIBED or ERROR, arrives a millisecond after its HTTP status.
@@ -150,15 +154,15 @@ export class SchedulerApi {
     return {
       status: 200,
       headers: { 'content-type': 'application/json', 'mesos-stream-id': connection.streamId },
-      open: (sink) => this.attachStream(connection, sink, stop),
+      open: (sink) => this.attachStream(connection, sink, stopListening),
     }
   }
 
-  private attachStream(connection: Connection, sink: Sink, stop: () => void): () => void {
+  private attachStream(connection: Connection, sink: Sink, stopListening: () => void): () => void {
     this.connections.add(connection)
     connection.open(sink)
     return () => {
-      stop()
+      stopListening()
       if (this.connections.delete(connection)) this.disconnect(connection.framework, connection.component)
     }
   }
@@ -179,6 +183,7 @@ export class SchedulerApi {
         `The stream ID '${stream}' included in this request didn't match the stream ID currently associated with framework ID ${id}`,
       )
     const read = readCall(json)
+    // A valid call that the simulation does not model is accepted and ignored.
     if (read.ok && read.value === null) return textReply(202)
     return replyTo(
       sendRequest(this.session, { do: 'call', framework: connection.framework, call: json }, connection.component),

@@ -2,6 +2,7 @@
  * The schema of every scenario action (user actions and faults): its keys and the framework kinds that it accepts. The
  * parser, the JSON Schema and the canonical form use this table, so it is in the page's initial bundle. The tables for
  * menus, editors and the fuzzer are separate files in this folder.
+ * The numbers are limits: `text(kind, maxLength)`, `list(item, maxItems, minItems)`, `map(key, value, maxEntries)`.
  */
 import { LAUNCH_STEPS } from '../launchFailures.ts'
 import { coded } from '../errors/coded.ts'

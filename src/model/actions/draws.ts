@@ -1,4 +1,7 @@
-/** Generates random arguments for each kind of scenario action, for the fuzzer (`verification/fuzz`). */
+/**
+ * Generates random arguments for each kind of scenario action, for the fuzzer (`verification/fuzz`).
+ * `random.chance` takes a percentage, `random.whole` draws an integer, and `random.at` is the action's time in ms.
+ */
 import { LAUNCH_STEPS } from '../launchFailures.ts'
 import type { ActionName } from './actions.ts'
 import type { Chooser, Keys } from './chooser.ts'
@@ -22,8 +25,8 @@ function drawTask(random: Chooser, keys: Keys = {}): Keys | null {
 }
 
 function drawMessageRoute(random: Chooser, keys: Keys): Keys | null {
-  const way = random.messageRoute()
-  return way && { ...way, ...keys }
+  const route = random.messageRoute()
+  return route && { ...route, ...keys }
 }
 
 function keyUnlessNull(key: string, value: unknown): Keys | null {

@@ -32,7 +32,7 @@ export interface ProcessTemplate extends Omit<ProcessRead, 'simulate' | 'resourc
   readonly behaviour: Behaviour
 }
 
-/** An application: `instances` task groups, each with all the processes. */
+/** An application: `instance` task groups, each with all the processes. */
 export interface ProcessSpec {
   readonly name: string
   readonly namespace: string
@@ -88,11 +88,11 @@ function specOf(shared: SharedFields, instance: number, processes: readonly Proc
 }
 
 function duplicatePortIssues(spec: ProcessSpec): Issues {
-  return spec.processes.flatMap(({ ports }, at) => {
+  return spec.processes.flatMap(({ ports }, processIndex) => {
     const names = ports.map(({ name }) => name)
     const duplicateIndex = names.findIndex((name, i) => names.indexOf(name) < i)
     if (duplicateIndex < 0) return []
-    const path = `/spec/template/spec/processes/${at}/ports/${duplicateIndex}/name`
+    const path = `/spec/template/spec/processes/${processIndex}/ports/${duplicateIndex}/name`
     return [issueAt(path, coded('duplicatePort', { name: names[duplicateIndex] ?? '' }))]
   })
 }
@@ -103,11 +103,12 @@ export function parseProcess(input: unknown): Result<ProcessSpec, readonly Parse
   const spec = asObject(fieldOf(input, 'spec')) ?? {}
   if (fieldOf(fieldOf(spec['template'], 'spec'), 'containers') !== undefined)
     return err([issueAt('/spec/template/spec/containers', coded('processWithContainers'))])
+  // The short form has the keys of a single process directly in `spec`.
   if (spec['template'] === undefined && spec['procName'] !== undefined) {
     const short = read<ShortRead>(SHORT_DOCUMENT, input, '', issues)
     if (issues.length > 0) return err(issues)
-    const { instance, restartPolicy = short.restartPolicy, constraint = short.constraint, ...only } = short.spec
-    return ok(specOf({ ...short, restartPolicy, constraint }, instance, [only]))
+    const { instance, restartPolicy = short.restartPolicy, constraint = short.constraint, ...process } = short.spec
+    return ok(specOf({ ...short, restartPolicy, constraint }, instance, [process]))
   }
   const long = read<DocumentRead>(DOCUMENT, input, '', issues)
   if (issues.length > 0) return err(issues)

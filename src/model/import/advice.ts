@@ -52,15 +52,16 @@ export function nearestId(id: string): string {
 function adviceForString(value: string, path: string, error: string): Advice | null {
   const [placeholder] = findJsonDeviations(JSON.stringify(value)).placeholders
   if (placeholder) return advice('placeholder', { name: placeholder.text })
-  const number = value.trim() !== '' && Number.isFinite(Number(value))
+  const isNumeric = value.trim() !== '' && Number.isFinite(Number(value))
   if (error.startsWith('error.expected.') && !error.endsWith('jsstring')) {
-    if (number || value === 'true' || value === 'false') return advice('unquote', { value })
+    if (isNumeric || value === 'true' || value === 'false') return advice('unquote', { value })
   }
   if (error !== 'error.pattern' && !error.includes('regular expression')) return null
-  const better = nearestId(value)
+  const validId = nearestId(value)
+  // Suggest the corrected value, or a fixed example if the correction does not help.
   return /(?:^|\/)id$|dependencies/.test(path)
-    ? advice('id', { value: better === value ? '/shop/cart' : better })
-    : advice('name', { value: better.replaceAll('/', '-') || 'http' })
+    ? advice('id', { value: validId === value ? '/shop/cart' : validId })
+    : advice('name', { value: validId.replaceAll('/', '-') || 'http' })
 }
 
 const BY_ERROR: Readonly<Record<string, AdviceKey>> = {
@@ -77,7 +78,7 @@ const BY_ERROR: Readonly<Record<string, AdviceKey>> = {
 }
 
 /** Advice by a part of the error text. */
-const BY_WORDS: readonly (readonly [string, AdviceKey])[] = [
+const BY_PHRASE: readonly (readonly [string, AdviceKey])[] = [
   ["must either contain one of 'cmd' or 'args'", 'command'],
   ['GPU resources only work with the Mesos containerizer', 'gpuContainer'],
   ['discovery is not allowed for Docker containers', 'discovery'],
@@ -93,16 +94,14 @@ export function adviceFor(path: string, error: string, value: unknown): Advice |
   const missing = /^'([^']+)' is undefined on object/.exec(error)?.[1]
   if (missing !== undefined) return advice('missing', { name: missing })
   if (error === 'error.path.missing') return advice('missing', { name: path.split('/').at(-1) ?? '' })
-  const about = BY_WORDS.find(([part]) => error.includes(part))?.[1]
-  if (about !== undefined && isPlainObject(value) && 'cmd' in value && 'args' in value) return advice('oneCommand')
-  if (about !== undefined) return advice(about)
+  const phraseKey = BY_PHRASE.find(([part]) => error.includes(part))?.[1]
+  if (phraseKey !== undefined && isPlainObject(value) && 'cmd' in value && 'args' in value) return advice('oneCommand')
+  if (phraseKey !== undefined) return advice(phraseKey)
   if (path.endsWith('/timeoutSeconds') && error.startsWith('got ')) return advice('checkTimeout')
-  const isPlain = typeof value === 'number' || typeof value === 'boolean'
-  // A variable is a text or an object with the name of a secret. Marathon's parser only mentions the second form.
-  if (
-    isPlain &&
-    (error === 'error.expected.jsstring' || (error === 'error.expected.jsobject' && path.startsWith('/env/')))
-  )
+  const isUnquoted = typeof value === 'number' || typeof value === 'boolean'
+  // An env value is a text or an object with the name of a secret. Marathon's parser only mentions the second form.
+  const isBadEnvValue = error === 'error.expected.jsobject' && path.startsWith('/env/')
+  if (isUnquoted && (error === 'error.expected.jsstring' || isBadEnvValue))
     return advice('quote', { value: JSON.stringify(String(value)) })
   const key = BY_ERROR[error]
   return key === undefined ? null : advice(key, { value: previewOf(value) })

@@ -23,9 +23,9 @@ const STATUS_KEYS = new Set([
 /** App without its state and without the `ports` that older answers repeat in addition to `portDefinitions`. */
 export function withoutStatusFields(app: ForeignDocument): ForeignDocument {
   const hasOtherPorts = 'portDefinitions' in app || isPlainObject(app['container'])
-  const isAnswer = 'versionInfo' in app || 'tasksStaged' in app
+  const isFromApi = 'versionInfo' in app || 'tasksStaged' in app
   return Object.fromEntries(
-    Object.entries(app).filter(([key]) => !STATUS_KEYS.has(key) && !(isAnswer && hasOtherPorts && key === 'ports')),
+    Object.entries(app).filter(([key]) => !STATUS_KEYS.has(key) && !(isFromApi && hasOtherPorts && key === 'ports')),
   )
 }
 
@@ -36,22 +36,22 @@ export function withoutStatusFields(app: ForeignDocument): ForeignDocument {
 export function appsInGroup(
   group: ForeignDocument,
   base = '/',
-  above: readonly string[] = [],
+  inherited: readonly string[] = [],
 ): readonly ForeignDocument[] {
   const id = canonicalPath(typeof group['id'] === 'string' ? group['id'] : '', base)
-  const waitsFor = [...above, ...asTexts(group['dependencies']).map((path) => canonicalPath(path, id))]
+  const groupDependencies = [...inherited, ...asTexts(group['dependencies']).map((path) => canonicalPath(path, id))]
   const own = asObjects(group['apps']).map((app) => {
-    const dependencies = [...waitsFor, ...asTexts(app['dependencies']).map((path) => canonicalPath(path, id))]
+    const dependencies = [...groupDependencies, ...asTexts(app['dependencies']).map((path) => canonicalPath(path, id))]
     return {
       ...app,
       ...(typeof app['id'] === 'string' ? { id: canonicalPath(app['id'], id) } : {}),
       ...(dependencies.length === 0 ? {} : { dependencies }),
     }
   })
-  return [...own, ...asObjects(group['groups']).flatMap((inner) => appsInGroup(inner, id, waitsFor))]
+  return [...own, ...asObjects(group['groups']).flatMap((inner) => appsInGroup(inner, id, groupDependencies))]
 }
 
-/** The pod of a pod's document or status, if it has containers. */
+/** The pod in a definition or a status (its `spec`), or none. The `spec` beside an `apiVersion` is not Marathon's. */
 export function extractPod(value: ForeignDocument): readonly ForeignDocument[] {
   const pod = isPlainObject(value['spec']) && !('apiVersion' in value) ? value['spec'] : value
   return isPodDocument(pod) && asObjects(pod['containers']).length > 0 ? [pod] : []

@@ -56,7 +56,8 @@ async function unpack(entry: FileEntry, from: number, to: number): Promise<Uint8
     await entry.getData(writer, { checkCrc32: true })
   } catch (error) {
     const isChecksum = error instanceof Error && error.message === ERR_INVALID_CRC32
-    if (writer.missing >= 0) throw new UnreadableFile({ why: isChecksum ? 'checksum' : 'damaged' })
+    const stoppedOnPurpose = writer.missing < 0
+    if (!stoppedOnPurpose) throw new UnreadableFile({ why: isChecksum ? 'checksum' : 'damaged' })
   }
   return joinBytes(writer.chunks).subarray(from, to)
 }

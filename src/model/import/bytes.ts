@@ -11,11 +11,11 @@ export type DecodeError =
   | { readonly why: 'binary'; readonly what: string }
 
 export function textOfBytes(bytes: Uint8Array): Result<string, DecodeError> {
-  const [a, b, c, d] = bytes
+  const [a, b, c, d] = bytes // Compared with the byte order marks of UTF-8 and UTF-32.
   if (a === 0xef && b === 0xbb && c === 0xbf) return utf8(bytes.subarray(3))
   if (a === 0xff && b === 0xfe && c === 0 && d === 0) return err({ why: 'encoding', encoding: 'UTF-32', line: 1 })
   const utf16 = detectUtf16(bytes)
-  if (utf16) return ok(decoderOf(utf16).decode(bytes.subarray(0, bytes.length & ~1)))
+  if (utf16) return ok(decoderOf(utf16).decode(bytes.subarray(0, bytes.length - (bytes.length % 2))))
   const known = SIGNATURES.find(({ first }) => first.every((byte, i) => bytes[i] === byte))
   if (known) return err({ why: 'binary', what: known.what })
   return bytes.subarray(0, SNIFF_BYTES).includes(0) ? err({ why: 'binary', what: 'no text' }) : utf8(bytes)
@@ -40,6 +40,7 @@ export function detectUtf16([a, b, c, d]: Uint8Array): string | null {
 
 const LINE_END = 10
 
+/** Decodes UTF-8, or reports the first line that is not valid UTF-8. */
 function utf8(bytes: Uint8Array): Result<string, DecodeError> {
   const text = decodeStrictly(bytes)
   if (text !== null) return ok(text)
@@ -52,7 +53,7 @@ function utf8(bytes: Uint8Array): Result<string, DecodeError> {
 }
 
 /**
- * Guess of the code page, only for the error text. Western letters are single bytes in one half of the table,
+ * Guess of the code page, only for the error text. Accented Western letters are single bytes above 0x7f,
  * Chinese ones are pairs.
  */
 function legacyName(bytes: Uint8Array): string {

@@ -23,7 +23,7 @@ export function queuedRunSpec(entry: Fields): Fields {
   return objectAt(entry, 'pod' in entry ? 'pod' : 'app')
 }
 
-/** Source: offer.raml, OfferResource. */
+/** A resource of an offer; `[]`, for `flatMap`, if its name or role is malformed. Source: offer.raml, OfferResource. */
 function resourceOf(entry: Fields): Resource | [] {
   const [name, role] = [textAt(entry, 'name'), textAt(entry, 'role') || '*']
   if (!/^[A-Za-z][\w.-]*$/.test(name) || !/^[^\s(){}[\];:]+$/.test(role)) return []
@@ -46,7 +46,7 @@ export function offeredAgents(found: readonly Recognised[]): readonly AgentDocum
     .filter((offer) => Array.isArray(offer['resources']))
   const newest = new Map(offers.map((offer) => [textAt(offer, 'agentId', 'hostname'), offer]))
   const names = new UniqueIds()
-  names.idFor('marathon')
+  names.idFor('marathon') // Reserves the framework's id, so that no agent gets it.
   return [...newest].map(([agentId, offer]) => {
     const hostname = textAt(offer, 'hostname') || agentId
     const id = names.idFor(hostname)
@@ -104,24 +104,29 @@ function evidenceIn(found: readonly Recognised[], notes: Notes): ReadonlyMap<str
 export function withEvidence(document: ScenarioDocument, found: readonly Recognised[], notes: Notes): ScenarioDocument {
   const evidence = evidenceIn(found, notes)
   if (evidence.size === 0) return document
-  const app = (own: ForeignDocument, base = '/'): ForeignDocument => ({
+  const annotateApp = (own: ForeignDocument, base = '/'): ForeignDocument => ({
     ...own,
     ...evidence.get(canonicalPath(textAt(own, 'id'), base)),
   })
-  const group = (own: ForeignDocument, base = '/'): ForeignDocument => {
+  const annotateGroup = (own: ForeignDocument, base = '/'): ForeignDocument => {
     const id = canonicalPath(textAt(own, 'id'), base)
-    const within = (key: string, add: typeof app): Fields =>
-      Array.isArray(own[key]) ? { [key]: own[key].filter(isPlainObject).map((one) => add(one, id)) } : {}
-    return { ...own, ...within('apps', app), ...within('groups', group) }
+    const annotateList = (key: string, annotate: typeof annotateApp): Fields =>
+      Array.isArray(own[key]) ? { [key]: own[key].filter(isPlainObject).map((one) => annotate(one, id)) } : {}
+    return { ...own, ...annotateList('apps', annotateApp), ...annotateList('groups', annotateGroup) }
   }
   const frameworks = document.frameworks.map((one) => {
     if (one.kind !== 'marathon' || !one.apps) return one
-    return { ...one, apps: one.apps.map((own) => app(own)), ...(one.pods && { pods: one.pods.map((own) => app(own)) }) }
+    return {
+      ...one,
+      apps: one.apps.map((own) => annotateApp(own)),
+      ...(one.pods && { pods: one.pods.map((own) => annotateApp(own)) }),
+    }
   })
   const actions = document.actions?.map((action) => {
-    if (action.do === 'submitApp') return { ...action, app: app(action.app) }
-    if (action.do === 'request' && action.body && podOfAction(action)) return { ...action, body: app(action.body) }
-    return action.do === 'submitGroup' ? { ...action, group: group(action.group) } : action
+    if (action.do === 'submitApp') return { ...action, app: annotateApp(action.app) }
+    if (action.do === 'request' && action.body && podOfAction(action))
+      return { ...action, body: annotateApp(action.body) }
+    return action.do === 'submitGroup' ? { ...action, group: annotateGroup(action.group) } : action
   })
   return { ...document, frameworks, ...(actions ? { actions } : {}) }
 }

@@ -15,6 +15,7 @@ export interface ReadFile {
   readonly name: string
   /** JSON, also if the file is YAML. */
   readonly text: string
+  /** The kind of document, with its parsed content. */
   readonly found: Recognised
   /** For YAML and posts: the file's own line for an offset in `text`. */
   readonly lineAt?: (offset: number) => number
@@ -40,6 +41,7 @@ const MB = 1024 * 1024
 const MAX_YAML_MB = 4
 /** Bytes that are enough to tell JSON from a log. */
 const SNIFF_BYTES = 512
+const GZIP_SIGNATURE = [0x1f, 0x8b]
 
 const DOCUMENT_NAME = /\.(?:json[5c]?|ya?ml)(?:\.gz)?$/i
 /** Files that may or may not hold a document: templates, `.js`, `.txt`, and names without an extension. */
@@ -92,9 +94,9 @@ async function readYaml(name: string, text: string): Promise<ReadFile> {
   if (text.length > MAX_YAML_MB * MB) throw new UnreadableFile({ why: 'yamlTooLarge', limit: MAX_YAML_MB })
   const converted = (await import('./yaml.ts')).yamlAsJson(text.replace(/\r\n?/g, '\n'))
   const inner = recogniseText(converted.text)
-  // Many configuration files say `version: 1`.
-  const isOther = inner.kind === 'scenario' && !('agents' in inner.value || 'frameworks' in inner.value)
-  return { name, ...converted, found: isOther ? { kind: 'unknown' } : inner }
+  // Many configuration files say `version: 1`, which alone makes them look like a scenario.
+  const isOtherConfig = inner.kind === 'scenario' && !('agents' in inner.value || 'frameworks' in inner.value)
+  return { name, ...converted, found: isOtherConfig ? { kind: 'unknown' } : inner }
 }
 
 class FileCollector implements ReadFiles {
@@ -134,14 +136,14 @@ class FileCollector implements ReadFiles {
 
   async #read({ name, size, isInside, bytes: read }: Input): Promise<void> {
     const stored = size > this.#bytesLeft ? null : await read(0, size)
-    const bytes = stored && startsWith(stored, 0x1f, 0x8b) ? await gunzip(stored, this.#bytesLeft) : stored
-    const isAlone = this.files.length === 0 || size > this.#limitMb * MB
-    if (!bytes) throw new UnreadableFile({ why: isAlone ? 'tooLarge' : 'noRoom', limit: this.#limitMb })
+    const bytes = stored && startsWith(stored, ...GZIP_SIGNATURE) ? await gunzip(stored, this.#bytesLeft) : stored
+    const exceedsLimitAlone = this.files.length === 0 || size > this.#limitMb * MB
+    if (!bytes) throw new UnreadableFile({ why: exceedsLimitAlone ? 'tooLarge' : 'noRoom', limit: this.#limitMb })
     const text = textOfBytes(bytes)
     if (!text.ok) throw new UnreadableFile(text.error)
     const files = await readText(name, text.value)
-    const isOnlySniffed = isInside && !DOCUMENT_NAME.test(name) && !VAGUE_NAME.test(name)
-    if (isOnlySniffed && !files.some(({ found }) => ['apps', 'group', 'cluster'].includes(found.kind)))
+    const hasUnlikelyName = isInside && !DOCUMENT_NAME.test(name) && !VAGUE_NAME.test(name)
+    if (hasUnlikelyName && !files.some(({ found }) => ['apps', 'group', 'cluster'].includes(found.kind)))
       return void this.unneeded.push(name)
     this.#bytesLeft -= bytes.length
     for (const file of files) this.files.push(file)

@@ -62,13 +62,15 @@ export function scenarioFromFiles(files: readonly RecognisedFile[], notes = new 
 
 function buildScenario(files: readonly RecognisedFile[], notes: Notes): ScenarioDocument | null {
   const cluster = clusterIn(files, notes)
+  // A file of pods has the kind `foreign`, but is used.
   for (const file of files) if (podsOf(file.found).length === 0) noteUnused(file, notes)
   const waiting = waitingApps(responsesOfKind(files, 'queue'), notes)
   if (cluster) {
     if (cluster.agents.length === 0)
       for (const { name, found } of files) if (found.kind === 'cluster') notes.add('noAgents', name)
     const saved = files.map((file) => savedApps(file, notes)).filter(({ size }) => size > 0)
-    const apps = [new Map([...waiting].filter(([id]) => !saved.some((one) => one.has(id)))), ...saved]
+    const onlyInQueue = new Map([...waiting].filter(([id]) => !saved.some((one) => one.has(id))))
+    const apps = [onlyInQueue, ...saved]
     const frameworkIds = responsesOfKind(files, 'info').map((info) => textAt(info, 'frameworkId'))
     return scenarioFromDump(cluster, { apps, frameworkIds, roles: rolesIn(responsesOfKind(files, 'roles')) }, notes)
   }
@@ -83,12 +85,10 @@ function buildScenario(files: readonly RecognisedFile[], notes: Notes): Scenario
   if (agents.length === 0) return withSubmits(DCOS_CLUSTER, all)
   for (const { id } of agents) notes.add('offeredAgents', id)
   // The offers were made to the waiting apps, so these come first.
-  const waits = (submit: Submit): number =>
+  const priority = (submit: Submit): number =>
     Number(appsOfSubmit(submit).some((app) => waiting.has(canonicalPath(textAt(app, 'id')))))
-  return withSubmits(
-    { ...DCOS_CLUSTER, agents },
-    all.toSorted((a, b) => waits(b) - waits(a)),
-  )
+  const waitingFirst = all.toSorted((a, b) => priority(b) - priority(a))
+  return withSubmits({ ...DCOS_CLUSTER, agents }, waitingFirst)
 }
 
 /**
@@ -106,12 +106,12 @@ function clusterIn(files: readonly RecognisedFile[], notes: Notes): DumpedCluste
     ...responsesOfKind(files, 'summary', 'slaves', 'frameworks'),
   ]
   const dumps = answers.map(parseMasterResponse)
-  const [first, ...rest] = [...dumps].sort((a, b) => b.agents.length - a.agents.length || countTasks(b) - countTasks(a))
+  const [first, ...rest] = dumps.toSorted((a, b) => b.agents.length - a.agents.length || countTasks(b) - countTasks(a))
   if (!first) return null
   const known = new Set(first.agents.map(({ id }) => id))
-  const others = dumps.flatMap(({ agents }, n) => (agents.some(({ id }) => !known.has(id)) ? [answers[n]] : []))
+  const conflicting = dumps.flatMap(({ agents }, n) => (agents.some(({ id }) => !known.has(id)) ? [answers[n]] : []))
   for (const { name, found } of files)
-    if (found.kind === 'cluster' && others.includes(found.value)) notes.add('otherAgents', name)
+    if (found.kind === 'cluster' && conflicting.includes(found.value)) notes.add('otherAgents', name)
   return rest.reduce(mergeClusters, first)
 }
 
@@ -119,21 +119,21 @@ function countTasks({ frameworks }: DumpedCluster): number {
   return frameworks.reduce((sum, { tasks }) => sum + tasks.length, 0)
 }
 
-function mergeClusters(one: DumpedCluster, other: DumpedCluster): DumpedCluster {
+function mergeClusters(primary: DumpedCluster, other: DumpedCluster): DumpedCluster {
   const known = new Map(other.agents.map((agent) => [agent.id, agent]))
-  const agents = one.agents.map((agent): DumpedAgent => {
-    const more = known.get(agent.id)
-    return more && agent.reserved.length === 0 && more.reserved.length > 0
-      ? { ...agent, total: more.total, reserved: more.reserved }
+  const agents = primary.agents.map((agent): DumpedAgent => {
+    const sameAgent = known.get(agent.id)
+    return sameAgent && agent.reserved.length === 0 && sameAgent.reserved.length > 0
+      ? { ...agent, total: sameAgent.total, reserved: sameAgent.reserved }
       : agent
   })
-  const frameworks = countTasks(one) === 0 && countTasks(other) > 0 ? other.frameworks : one.frameworks
+  const frameworks = countTasks(primary) === 0 && countTasks(other) > 0 ? other.frameworks : primary.frameworks
   return {
-    ...one,
+    ...primary,
     agents: agents.length === 0 ? other.agents : agents,
     frameworks: frameworks.length === 0 ? other.frameworks : frameworks,
-    flags: { ...other.flags, ...one.flags },
-    domain: one.domain ?? other.domain,
+    flags: { ...other.flags, ...primary.flags },
+    domain: primary.domain ?? other.domain,
   }
 }
 

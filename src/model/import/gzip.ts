@@ -24,35 +24,38 @@ type ZlibError = { readonly code?: string; readonly cause?: ZlibError }
 type Source = AsyncIterable<Uint8Array> | Iterable<Uint8Array>
 
 const HEADER_BYTES = 10
+/** The first three bytes of a header. */
+const [ID1, ID2, DEFLATE] = [0x1f, 0x8b, 8]
 /** The values of the byte OS in a header: FAT, Unix, Macintosh, TOPS-20, NTFS, macOS, unknown. */
 const SYSTEMS = [0, 3, 7, 10, 11, 19, 255]
 
 /**
- * Whether a further member begins at an offset (RFC 1952). Gzip does not store a member's length, so this looks at every
- * byte of a header that has few possible values. Compressed data imitates them about once in 10¹² bytes.
+ * Whether a member (one of several concatenated gzip files, RFC 1952) begins at an offset. Its length is not stored, so
+ * we check the header bytes that have few valid values. Compressed data imitates them about once in 10¹² bytes.
  */
 function isMemberStart(bytes: Uint8Array, at: number): boolean {
-  if (bytes[at + 1] !== 0x8b || bytes[at + 2] !== 8) return false
-  const [flags = 0, , , , time = 0, level = 0, system = 0] = bytes.subarray(at + 3, at + HEADER_BYTES)
-  return flags < 32 && time < 128 && [0, 2, 4].includes(level) && SYSTEMS.includes(system)
+  if (bytes[at + 1] !== ID2 || bytes[at + 2] !== DEFLATE) return false
+  const [flags = 0, , , , mtimeHighByte = 0, level = 0, system = 0] = bytes.subarray(at + 3, at + HEADER_BYTES)
+  // No reserved flag is set, the time is before 2038, and the level is default, best or fastest.
+  return flags < 32 && mtimeHighByte < 128 && [0, 2, 4].includes(level) && SYSTEMS.includes(system)
 }
 
 /** The bytes of a stream, with null between two members. */
 async function* splitAtMembers(source: Source): AsyncGenerator<Uint8Array | null> {
   // The end of a chunk is held back, since a header may continue in the next one.
-  let [held, isFirst]: [Uint8Array, boolean] = [new Uint8Array(), true]
+  let [held, isAtStart]: [Uint8Array, boolean] = [new Uint8Array(), true]
   for await (const chunk of source) {
     const bytes = joinBytes([held, chunk])
     const end = Math.max(0, bytes.length - HEADER_BYTES)
     let from = 0
-    for (let at = bytes.indexOf(0x1f, isFirst ? 1 : 0); at >= 0 && at < end; at = bytes.indexOf(0x1f, at + 1)) {
+    for (let at = bytes.indexOf(ID1, isAtStart ? 1 : 0); at >= 0 && at < end; at = bytes.indexOf(ID1, at + 1)) {
       if (!isMemberStart(bytes, at)) continue
       yield* [bytes.subarray(from, at), null]
       from = at
     }
     yield bytes.subarray(from, end)
     held = bytes.subarray(end)
-    isFirst &&= end === 0
+    isAtStart &&= end === 0
   }
   yield held
 }
@@ -133,7 +136,7 @@ async function* gunzippedMember(source: Source): AsyncGenerator<Uint8Array> {
 
 /** The unpacked bytes, or null if there are more than `limit`. */
 export async function gunzip(bytes: Uint8Array, limit: number): Promise<Uint8Array | null> {
-  // The last four bytes state the size of the last member, which allows a quick refusal. In a truncated file they are arbitrary.
+  // The last four bytes state the size of the last member. Trust it only if plausible: the file may be truncated.
   const stated = readUint32(bytes.subarray(-4))
   if (stated > limit && stated <= bytes.length * MAX_RATIO) return null
   const chunks: Uint8Array[] = []

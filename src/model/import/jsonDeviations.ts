@@ -22,35 +22,35 @@ export interface JsonDeviations {
   readonly placeholders: readonly Placeholder[]
 }
 
-/** Matches a string, a comment, a placeholder, a comma, or a run of other characters. */
-const PART =
+/** Matches a string, a comment, a placeholder, a comma, a closing bracket, white space, or other characters. */
+const TOKEN =
   /"(?:[^"\\]|\\[\s\S])*"?|\/\/[^\n]*|\/\*[\s\S]*?(?:\*\/|$)|#[^\n]*|\$\{[^{}"\n]*\}|\{\{[^{}"\n]*\}\}|<%[^"\n]*?%>|,|[\]}]|\s+|[^"/#${<,\]}\s]+|[\s\S]/g
 const PLACEHOLDER = /\$\{([^{}\n]*)\}|\{\{([^{}\n]*)\}\}|<%=?([^\n]*?)%>/g
 
-function parse({ 0: text, 1: a, 2: b, 3: c }: RegExpMatchArray): { readonly text: string; readonly name: string } {
-  return { text, name: (a ?? b ?? c ?? '').trim() }
+function parsePlaceholder([text, shell, mustache, erb]: RegExpMatchArray): Pick<Placeholder, 'text' | 'name'> {
+  return { text, name: (shell ?? mustache ?? erb ?? '').trim() }
 }
 
 export function findJsonDeviations(text: string): JsonDeviations {
   const commas: number[] = []
   const comments: { from: number; to: number }[] = []
   const placeholders: Placeholder[] = []
-  let comma = -1
-  for (const match of text.matchAll(PART)) {
-    const [part] = match
+  let pendingCommaAt = -1
+  for (const match of text.matchAll(TOKEN)) {
+    const [token] = match
     const from = match.index
-    const first = part.charAt(0)
-    if (part.trim() === '') continue
-    if (first === '#' || part.startsWith('//') || part.startsWith('/*')) {
-      comments.push({ from, to: from + part.length })
+    const first = token.charAt(0)
+    if (token.trim() === '') continue
+    if (first === '#' || token.startsWith('//') || token.startsWith('/*')) {
+      comments.push({ from, to: from + token.length })
       continue
     }
-    if ((part === '}' || part === ']') && comma >= 0) commas.push(comma)
-    comma = part === ',' ? from : -1
+    if ((token === '}' || token === ']') && pendingCommaAt >= 0) commas.push(pendingCommaAt)
+    pendingCommaAt = token === ',' ? from : -1
     const isQuoted = first === '"'
-    if (!isQuoted && !/^(?:\$\{|\{\{|<%)/.test(part)) continue
-    for (const found of part.matchAll(PLACEHOLDER))
-      placeholders.push({ ...parse(found), from: from + found.index, isQuoted })
+    if (!isQuoted && !/^(?:\$\{|\{\{|<%)/.test(token)) continue
+    for (const found of token.matchAll(PLACEHOLDER))
+      placeholders.push({ ...parsePlaceholder(found), from: from + found.index, isQuoted })
   }
   return { commas, comments, placeholders }
 }

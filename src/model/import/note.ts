@@ -73,7 +73,7 @@ export class Notes {
   }
 }
 
-/** Names the documents that were taken from posts, by their first lines. */
+/** Names the documents that were found inside mails or issues (posts), as `file:line`. */
 export function notePosts(files: readonly ReadFile[], notes: Notes): void {
   for (const { name, post } of files) if (post) notes.add('posted', `${name}:${post.line}`)
 }

@@ -14,12 +14,13 @@ export interface PostedDocument {
 
 /** A line that opens or closes a code block in Markdown, Jira or HTML. */
 const FENCE = /^[ \t]{0,3}(?:```+|~~~+|\{(?:code|noformat)[^}\n]*\}|<\/?pre>)[ \w-]*$/gm
-const KEYS = 'cmd|args|container|containers|cpus|mem|instances|apps|groups|agents|slaves|queue'
-const JSON_KEY = new RegExp(`"(?:${KEYS})"\\s*:`)
-const YAML_KEY = new RegExp(`^[ -]*(?:${KEYS}):`, 'm')
+/** Keys that mark JSON or YAML as an importable document: an app, a group, a scenario or a cluster's state. */
+const DOCUMENT_KEYS = 'cmd|args|container|containers|cpus|mem|instances|apps|groups|agents|slaves|queue'
+const JSON_KEY = new RegExp(`"(?:${DOCUMENT_KEYS})"\\s*:`)
+const YAML_KEY = new RegExp(`^[ -]*(?:${DOCUMENT_KEYS}):`, 'm')
 /** An object or a list of objects that begins a line, or follows prose or `curl -d`. */
 const JSON_START = /(?:\[\s*)?\{\s*(?:"|\/[/*])/g
-const TOKEN = /"(?:[^"\\\n]|\\.)*"|[{}[\]]/g
+const STRING_OR_BRACKET = /"(?:[^"\\\n]|\\.)*"|[{}[\]]/g
 /** A line of a log or an event may quote an app, but is no document. */
 const LOG_LINE = /\d\d:\d\d:\d\d|^data: /
 /** A line that no JSON file has: it begins with words, or with the time of a log entry. */
@@ -28,7 +29,7 @@ const PROSE = /^[ \t]*(?:\p{L}[^\s"]* +\S|\p{L}+[,:]\s*$|[^\p{ASCII}\s]|\[?\d{4}
 /** Before the first document, even one word, a mention or the number of a list item is prose. */
 const GREETING = /^\s*(?:[@*]*\p{L}{2}|\d+[.)] )/u
 
-/** Undoes what web pages and mail programs do to a document. Spaces in strings stay. */
+/** Removes `> ` prefixes, straightens curly quotes if keys have them, and replaces no-break spaces outside strings. */
 function undoMailFormatting(post: string): string {
   const lines = post.replace(/\r\n?/g, '\n').replace(/^(?:> ?)+/gm, '')
   const quoted = /[{,]\s*“\w+”\s*:/.test(lines) ? lines.replace(/[“”]/g, '"') : lines
@@ -37,10 +38,10 @@ function undoMailFormatting(post: string): string {
 
 /** End of the JSON value that begins at an offset; the text's end if its brackets do not close. */
 function endOfJson(text: string, from: number): number {
-  TOKEN.lastIndex = from
-  for (let depth = 0, token = TOKEN.exec(text); token; token = TOKEN.exec(text)) {
+  STRING_OR_BRACKET.lastIndex = from
+  for (let depth = 0, token = STRING_OR_BRACKET.exec(text); token; token = STRING_OR_BRACKET.exec(text)) {
     if (token[0].length === 1) depth += '{['.includes(token[0]) ? 1 : -1
-    if (depth === 0) return TOKEN.lastIndex
+    if (depth === 0) return STRING_OR_BRACKET.lastIndex
   }
   return text.length
 }
@@ -65,7 +66,7 @@ function jsonRanges(text: string): readonly Range[] {
 
 const isDocument = (json: string): boolean => JSON_KEY.test(json) && !json.includes('"eventType"')
 
-/** Whether a block of a post is an app in YAML, not prose that begins with a colon. */
+/** Whether a block of a post is an app in YAML, not prose that begins with `word:`. */
 const isYaml = (block: string): boolean =>
   /^\s*(?:(?:#|---).*\n\s*)*(?:- +)?\w+:/.test(block) &&
   /^[ -]*(?:id|apps|agents):/m.test(block) &&
@@ -93,7 +94,8 @@ export function documentsInPost(given: string): readonly PostedDocument[] {
       if (!isDocument(block.slice(from, to))) continue
       hasProse ||= at === 0 && GREETING.test(block)
       consume(block.slice(at, from), 'prose')
-      consume(block.slice(from, (at = to)), 'json')
+      consume(block.slice(from, to), 'json')
+      at = to
     }
     consume(block.slice(at), isYaml(block) ? 'yaml' : 'prose')
   }

@@ -40,6 +40,7 @@ function notJson(text: string): Recognised {
   return { kind: 'notJson', fault: jsonError(text) ?? 'not JSON', near: findJsonDeviations(text) }
 }
 
+/** Whether the first line is a record of an exported simulation trace, with its index `i` and its `type`. */
 function isRun(text: string): boolean {
   const end = text.indexOf('\n')
   if (end < 0 || end > 100_000) return false
@@ -78,19 +79,18 @@ function recogniseList(value: readonly unknown[]): Recognised {
 }
 
 /**
- * Recognises a scenario. A saved app can have a `version` too, but only a scenario has the number 1, agents and
- * frameworks.
+ * Recognises a scenario. A saved app can have a `version` too, but it has an `id` as well. A master's answer can have
+ * `frameworks` too.
  */
 function recogniseScenario(value: ForeignDocument): Recognised | null {
   const hasScenarioKeys = 'agents' in value || 'frameworks' in value
   const isScenario =
-    (hasScenarioKeys && !('slaves' in value) && !isMasterResponse(value)) ||
-    (value['version'] === 1 && !('id' in value))
+    (hasScenarioKeys && !('slaves' in value) && !hasMasterKeys(value)) || (value['version'] === 1 && !('id' in value))
   return isScenario ? { kind: 'scenario', value } : null
 }
 
-/** Recognises the answer to `GET /frameworks` of a master. */
-function isMasterResponse(value: ForeignDocument): boolean {
+/** Recognises a master's answer to `GET /frameworks` or GET_AGENTS. */
+function hasMasterKeys(value: ForeignDocument): boolean {
   return 'completed_frameworks' in value || 'get_agents' in value
 }
 
@@ -110,6 +110,7 @@ function partOf(value: ForeignDocument): ClusterPart | null {
   if (STATE_PARTS.some((name) => name in value)) return 'getState'
   if (Array.isArray(value['slaves'])) {
     if (!Array.isArray(value['frameworks'])) return 'slaves'
+    // Only `/state-summary` counts a framework's tasks by state.
     return value['frameworks'].some((framework) => isPlainObject(framework) && 'TASK_RUNNING' in framework)
       ? 'summary'
       : 'state'
@@ -123,13 +124,13 @@ function partOf(value: ForeignDocument): ClusterPart | null {
 }
 
 function recogniseOtherFormat(value: ForeignDocument): Recognised | null {
-  const what = foreignOf(value)
+  const what = otherFormatOf(value)
   const pods = what === 'pod' ? extractPod(value) : []
   if (pods.length > 0) return { kind: 'foreign', what: 'pod', pods }
   return what && { kind: 'foreign', what }
 }
 
-function foreignOf(value: ForeignDocument): OtherFormat | null {
+function otherFormatOf(value: ForeignDocument): OtherFormat | null {
   if (typeof value['apiVersion'] === 'string' && typeof value['kind'] === 'string')
     return isPlainObject(value['metadata']) && value['kind'] === 'process' ? 'bcs' : 'kubernetes'
   if (value['kind'] === 'process' && isPlainObject(value['metadata'])) return 'bcs'

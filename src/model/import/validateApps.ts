@@ -87,11 +87,11 @@ interface Cause {
 }
 
 function syntaxCausesOf({ commas, comments, placeholders }: JsonDeviations): readonly Cause[] {
-  const bare = placeholders.filter(({ isQuoted }) => !isQuoted)
+  const unquoted = placeholders.filter(({ isQuoted }) => !isQuoted)
   return [
     ...comments.map(({ from }): Cause => ({ at: from, advice: { key: 'comment', params: {} } })),
     ...commas.map((at): Cause => ({ at, advice: { key: 'comma', params: {} } })),
-    ...bare.map(({ from, text }): Cause => ({ at: from, advice: { key: 'placeholder', params: { name: text } } })),
+    ...unquoted.map(({ from, text }): Cause => ({ at: from, advice: { key: 'placeholder', params: { name: text } } })),
   ].sort((a, b) => a.at - b.at)
 }
 
@@ -122,13 +122,13 @@ function withoutQuotedObject(error: string): string {
   return error.replace(/( is undefined on object): .*/s, '$1').replace(/^[["].* is not an object$/s, 'is not an object')
 }
 
-/** Marathon's errors about an app, one by one, with advice. A refusal that depends only on settings is marked. */
+/** Marathon's errors about an app, with advice. If other Marathon settings would accept it, the advice says so. */
 export function appErrorsOf(error: MarathonError, app: ForeignDocument, cluster: ClusterView): readonly ErrorAtPath[] {
   const { details, message } = error.body
-  const setting = settingsToAccept(app, cluster) === null ? null : ({ key: 'setting', params: {} } as const)
+  const settingAdvice = settingsToAccept(app, cluster) === null ? null : ({ key: 'setting', params: {} } as const)
   if (!Array.isArray(details)) {
     const words = typeof details === 'string' ? details : message
-    return [{ path: '', parts: [], words, advice: setting }]
+    return [{ path: '', parts: [], words, advice: settingAdvice }]
   }
   return details.flatMap(({ path, errors }: { readonly path: string; readonly errors: readonly string[] }) => {
     const parts = pathParts(path)
@@ -137,7 +137,7 @@ export function appErrorsOf(error: MarathonError, app: ForeignDocument, cluster:
       path,
       parts,
       words: withoutQuotedObject(words),
-      advice: setting ?? adviceFor(path, words, value),
+      advice: settingAdvice ?? adviceFor(path, words, value),
     }))
   })
 }
@@ -158,18 +158,19 @@ function isAccepted(app: ForeignDocument, cluster: ClusterView, role: string, fe
 /** Smallest change of settings with which a refused app is accepted, or null if there is none. */
 export function settingsToAccept(app: ForeignDocument, cluster: ClusterView): Setting | null {
   const { defaultRole, features } = cluster
-  const all = new Set([...features, ...FEATURES])
+  const allFeatures = new Set([...features, ...FEATURES])
   const wanted = [app['role'], ...asList(app['acceptedResourceRoles'])].find(
     (role): role is string => typeof role === 'string' && role !== '*',
   )
-  const role = wanted ?? 'slave_public'
-  if (isAccepted(app, cluster, defaultRole, all)) return { features: neededFeatures(app, cluster, defaultRole) }
+  const role = wanted ?? 'slave_public' // The role of Marathon on DC/OS.
+  if (isAccepted(app, cluster, defaultRole, allFeatures)) return { features: neededFeatures(app, cluster, defaultRole) }
   if (defaultRole !== role && isAccepted(app, cluster, role, features)) return { role }
-  return defaultRole !== role && isAccepted(app, cluster, role, all)
+  return defaultRole !== role && isAccepted(app, cluster, role, allFeatures)
     ? { role, features: neededFeatures(app, cluster, role) }
     : null
 }
 
+/** The disabled features without which the app is refused; all disabled ones if no single one is essential. */
 function neededFeatures(app: ForeignDocument, cluster: ClusterView, role: string): readonly string[] {
   const missing = FEATURES.filter((feature) => !cluster.features.has(feature))
   const needed = missing.filter((feature) => {

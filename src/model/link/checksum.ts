@@ -13,6 +13,8 @@ const LINK_IS_TEXT = new Set<number>([RECORD.state, RECORD.task])
 
 /** Number of records between two cached sums. */
 const STRIDE = 4096
+const INITIAL_HASH = 0x811c9dc5
+const NAN_BITS = 0x7fc00000
 
 function mixHash(hash: number, word: number): number {
   const h = Math.imul(hash ^ word, 0x9e3779b1)
@@ -21,8 +23,8 @@ function mixHash(hash: number, word: number): number {
 
 /** Hashes both halves of a whole number; NaN differs from every number. */
 function mixNumber(hash: number, value: number): number {
-  if (Number.isNaN(value)) return mixHash(hash, 0x7fc00000)
-  return mixHash(mixHash(hash, value | 0), Math.floor(value / 4294967296))
+  if (Number.isNaN(value)) return mixHash(hash, NAN_BITS)
+  return mixHash(mixHash(hash, value | 0), Math.floor(value / 2 ** 32))
 }
 
 /**
@@ -32,7 +34,7 @@ function mixNumber(hash: number, value: number): number {
 export class TraceChecksums {
   private readonly trace: TraceStore
   /** Cached sums: entry k covers the first `k × STRIDE` records. */
-  private readonly prefixSums: number[] = [0x811c9dc5]
+  private readonly prefixSums: number[] = [INITIAL_HASH]
   /** Hash of each interned string, by index. */
   private readonly stringHashes: number[] = []
 
@@ -83,8 +85,8 @@ export class TraceChecksums {
     return mixHash(hash, ((trace.flags[i] as number) >> FLAG_WHAT_SHIFT) & FLAG_WHAT)
   }
 
-  private hashString(number: number): number {
-    if (number < 0) return 0
-    return (this.stringHashes[number] ??= hashText(this.trace.text(number)))
+  private hashString(index: number): number {
+    if (index < 0) return 0
+    return (this.stringHashes[index] ??= hashText(this.trace.text(index)))
   }
 }

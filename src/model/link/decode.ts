@@ -38,9 +38,9 @@ async function decodeParts(link: RawLink, inflate: Inflate, builtIn: BuiltIn): P
   const position = readPosition(link.params)
   if (position && 'code' in position) problems.push(position)
   const scenario = await scenarioOf(link, inflate, builtIn, problems)
-  const { c } = link.params
-  const briefing = readBriefing(link.params)
-  const compared = scenario.scenario && c ? await readCompared(scenario.scenario.document, c, inflate) : null
+  const branch = link.params['c'] // A second branch of the scenario, to compare with.
+  const briefing = readBriefing(link.params) // The author's title, note and question.
+  const compared = scenario.scenario && branch ? await readCompared(scenario.scenario.document, branch, inflate) : null
   if (compared && !compared.ok) problems.push(compared.error)
   const lesson = scenario.scenario ? await readLesson(scenario.scenario.document, link.params, inflate) : null
   if (lesson && !lesson.ok) problems.push(lesson.error)
@@ -76,6 +76,7 @@ async function scenarioOf(
   if (read.ok) return { scenario: { ...read.value, base } }
   const message = `the scenario in this link has ${read.error.length === 1 ? 'a mistake' : `${read.error.length} mistakes`}`
   problems.push({ ...linkProblem('scenario', String(read.error.length), message), issues: read.error })
+  // Fall back to the built-in scenario without the link's changes.
   const unchanged = base === null ? null : readScenario(document.value)
   return unchanged?.ok ? { scenario: { ...unchanged.value, base } } : {}
 }

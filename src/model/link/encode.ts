@@ -69,22 +69,22 @@ async function encodedSource({ document, base }: LinkParts, deflate: Deflate): P
 }
 
 /**
- * Fragment with its `#`. Fails only if the scenario or the lesson is too large for a link. The content of the link does not depend
- * on the `deflate` implementation, only its length.
+ * Fragment with its `#`. Fails only if the scenario or the lesson is too large for a link. The content of the link
+ * does not depend on the `deflate` implementation, only its length.
  */
 export async function encodeLink(parts: LinkParts, deflate: Deflate): Promise<Result<string, LinkProblem>> {
   const found = await sourceOf(parts, deflate)
   if (!found.ok) return err(found.error)
   const { source, params } = found.value
   const { seed, x } = params
-  const c = parts.compared ? await packedCompared(parts.document, parts.compared, deflate) : ''
+  const comparison = parts.compared ? await packedCompared(parts.document, parts.compared, deflate) : ''
   const lesson = parts.lesson ? await lessonParams(parts.document, parts.lesson, deflate) : ok({})
   if (!lesson.ok) return lesson
   const all = {
     ...paramsOf({ v: LINK_VERSION, seed }),
     ...(parts.position ? positionParams(parts.position) : {}),
     ...viewParams(parts.view ?? {}),
-    ...paramsOf({ x, c: c || undefined }),
+    ...paramsOf({ x, c: comparison || undefined }),
     ...lesson.value,
   }
   return ok(formatFragment({ source, params: all }))

@@ -43,16 +43,8 @@ export function readPosition(params: Params): LinkPosition | LinkProblem | null 
   }
 }
 
-export function viewParams({
-  depth,
-  lang,
-  view,
-  timeScale,
-  selection,
-  hidden = [],
-  follow,
-  markers,
-}: LinkView): Params {
+export function viewParams(settings: LinkView): Params {
+  const { depth, lang, view, timeScale, selection, hidden = [], follow, markers } = settings
   const hide = hidden.length === 0 ? undefined : hidden.join(',')
   return paramsOf({ depth, lang, view, ts: timeScale, sel: selection, hide, follow, m: markers || undefined })
 }

@@ -83,12 +83,12 @@ function nearestNamed(trace: TraceStore, { ordinal, at, name, type }: LinkPositi
   let best = -1
   let bestDistanceMs = Infinity
   const isOfType = (i: number): boolean => (type === undefined ? isMessage(trace, i) : trace.typeOf(i) === type)
-  const isNearer = (i: number): boolean =>
+  const winsTie = (i: number): boolean =>
     isOfType(i) === isOfType(best) ? Math.abs(i - ordinal) < Math.abs(best - ordinal) : isOfType(i)
   for (let i = 0; i < trace.count; i += 1) {
     const distanceMs = Math.abs((trace.at[i] as number) - at)
     if (distanceMs > bestDistanceMs || recordName(trace, i) !== name) continue
-    if (distanceMs === bestDistanceMs && !isNearer(i)) continue
+    if (distanceMs === bestDistanceMs && !winsTie(i)) continue
     best = i
     bestDistanceMs = distanceMs
   }

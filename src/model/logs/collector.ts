@@ -88,9 +88,9 @@ export class LogCollector {
   private sandboxTask: LoggedTask | null = null
   /** Whether the executor whose log is being read was asked to kill. */
   private isKilling = false
-  /** The last line with `isContext`, until the scheduler subscribes again. */
+  /** The last line that explains a later trouble (Marathon's "Disconnected"), until the scheduler subscribes again. */
   private context: string | undefined
-  /** A declined offer that Marathon prints over several lines; `text` collects them until `closeOffer`. */
+  /** A declined offer that Marathon prints over several lines; `text` collects them until `flushOffer`. */
   private offer: { readonly match: LineMatch; readonly entry: Entry; text: string } | null = null
   /** For patterns with `minLines`: the number of matching lines so far, by the pattern's rank and the task's id. */
   private repeats = new Map<string, number>()
@@ -113,7 +113,7 @@ export class LogCollector {
       file.lines = reader.lines - reader.blankLines
       file.isLog ||= file.understood > 0
       if (!isLast) return
-      this.closeOffer()
+      this.flushOffer()
       for (const [task, state] of this.lastStates) if (stateRank(state) >= stateRank(task.last)) task.last = state
       this.lastStates = new Map()
     }
@@ -126,14 +126,14 @@ export class LogCollector {
   }
 
   /** Returns whether the entry was understood. */
-  private read(text: string, file: number, number: number): boolean {
+  private read(text: string, file: number, lineNumber: number): boolean {
     const found = matchLine(text)
     if (this.offer && !found && this.offer.text.length < MAX_ENTRY_LENGTH && OFFER_LINE.test(text)) {
       this.offer.text += `\n${text}`
       return true
     }
     if (!found) return false
-    this.closeOffer()
+    this.flushOffer()
     const { step, error } = found
     // `task-failed` matches any mention of a failed state. Ignore it if a step pattern has parsed the line.
     const cause = step && found.cause?.rule.cause === 'task-failed' ? null : found.cause
@@ -141,12 +141,13 @@ export class LogCollector {
     const line = (): LogLine =>
       (cachedLine ??= {
         file,
-        line: number,
+        line: lineNumber,
         text: copyOutOfChunk(found.cause || error ? text : text.slice(0, MAX_STORED_LENGTH)),
       })
     const isHarmless = error?.groups['harmless'] !== undefined
     const isExplained = Boolean(cause || step?.groups['state'] || step?.rule.confirms || step?.rule.isContext)
     if (error && !isHarmless && !isExplained) this.errors.add(text, error.index, line)
+    // A `confirms` pattern only supports causes that were guessed earlier; it is no step of its own.
     if (step?.rule.confirms) this.findings.confirm(step.rule.confirms)
     if (!cause && (!step || step.rule.confirms)) return isHarmless || step !== null
     const { programs } = this.files[file] as LogFile
@@ -168,13 +169,13 @@ export class LogCollector {
   }
 
   /** Reports the collected offer. If its amounts show a shortage, the guessed cause becomes a certain one. */
-  private closeOffer(): void {
+  private flushOffer(): void {
     if (!this.offer) return
     const { match, entry, text } = this.offer
-    const { isGuess: _isGuess, ...stated } = match.rule
+    const { isGuess: _isGuess, ...provenRule } = match.rule
     this.offer = null
     if (findOfferShortage(text))
-      this.readTrouble({ ...match, rule: stated }, [], undefined, entry, copyOutOfChunk(text))
+      this.readTrouble({ ...match, rule: provenRule }, [], undefined, entry, copyOutOfChunk(text))
     else this.readTrouble(match, [], undefined, entry)
   }
 
@@ -186,10 +187,10 @@ export class LogCollector {
     return count >= minLines
   }
 
-  /** Records the finding of a matched line. If it is a status line too, `own` and `state` are its tasks and state. */
+  /** Records the finding of a matched line. For a status line, `statusTasks` and `state` are its tasks and state. */
   private readTrouble(
     match: LineMatch,
-    own: readonly LoggedTask[],
+    statusTasks: readonly LoggedTask[],
     state: string | undefined,
     entry: Entry,
     context = this.context,
@@ -197,9 +198,9 @@ export class LogCollector {
     const { rule, groups, index: offset } = match
     const cause = rule.cause as LogCause
     const { text, line } = entry
-    const id = own.length > 0 || rule.cause === 'task-failed' ? undefined : findTaskId(text, groups)
-    const started = id === undefined && CAUSES[cause].isInSandbox ? this.sandboxTask : null
-    const tasks = own.length > 0 ? own : started ? [started] : this.tasksNamed(id)
+    const id = statusTasks.length > 0 || rule.cause === 'task-failed' ? undefined : findTaskId(text, groups)
+    const sandboxTask = id === undefined && CAUSES[cause].isInSandbox ? this.sandboxTask : null
+    const tasks = statusTasks.length > 0 ? statusTasks : sandboxTask ? [sandboxTask] : this.tasksNamed(id)
     const app =
       groups['app'] === undefined ? (tasks[0]?.app ?? appIdFromTaskId(id ?? '')) : copyOutOfChunk(groups['app'])
     const finding = {
@@ -214,8 +215,8 @@ export class LogCollector {
     // A process that ends because someone asked for its kill has not failed.
     const isExpectedExit =
       state === undefined ? this.isKilling && !text.includes('TASK_FAILED') : !FAILED_STATES.has(state)
-    const isKilled = isExpectedExit || tasks.some((task) => task.isKilled) || text.includes('TASK_KILLED')
-    if (isKilled && canResultFromKill(finding)) return
+    const isDeliberateEnd = isExpectedExit || tasks.some((task) => task.isKilled) || text.includes('TASK_KILLED')
+    if (isDeliberateEnd && canResultFromKill(finding)) return
     const subject = rule.subject ?? groups['subject'] ?? id
     this.hasResentUpdate ||= cause === 'update-unacknowledged'
     if (tasks.length === 0)
@@ -226,6 +227,7 @@ export class LogCollector {
       )
     for (const task of tasks) {
       if (this.countTowardsMinLines(match, task)) this.findings.addToTask(task, finding)
+      // Marathon kills a task after its last allowed health check failure, or if it is overdue ("Should kill").
       task.isKilled ||= (cause === 'health-check-failed' && finding.isFinal) || text.startsWith('Should kill', offset)
     }
   }
@@ -243,14 +245,14 @@ export class LogCollector {
     const { step, shows } = rule
     const { line } = entry
     if (rule.isKill || rule.skipsKill || shows === 'taskHealthy' || shows === 'taskEnded')
-      return this.readAboutTask(rule, groups, entry)
-    if (shows === 'acknowledged') return this.hasResentUpdate ? this.readAboutTask(rule, groups, entry) : []
+      return this.readKillOrRecovery(rule, groups, entry)
+    if (shows === 'acknowledged') return this.hasResentUpdate ? this.readKillOrRecovery(rule, groups, entry) : []
     if (shows) this.findings.applyRecovery(shows, entry, [])
     if (rule.isContext) this.context = line().text
     else if (shows === 'schedulerSubscribed') this.context = undefined
     const ids = groups['tasks']?.split(/,\s*/) ?? (groups['task'] === undefined ? [] : [groups['task']])
     if (ids.length === 0 && step !== undefined && step <= STEP.accept) {
-      // Offers are first stored as step 5. A decline shows that the last one was step 2.
+      // An offer is stored as `STEP.offer`. If it is declined, it also serves as `STEP.firstOffer`.
       if (step === STEP.decline && this.recentSteps[STEP.offer])
         this.steps[STEP.firstOffer] = this.recentSteps[STEP.firstOffer] = this.recentSteps[STEP.offer]
       this.steps[step] = this.recentSteps[step] = line()
@@ -271,7 +273,7 @@ export class LogCollector {
   }
 
   /** Reads a kill, an acknowledgement, a passed health check or the end of a process. These lines add no new task. */
-  private readAboutTask(rule: LinePattern, groups: Groups, entry: Entry): readonly LoggedTask[] {
+  private readKillOrRecovery(rule: LinePattern, groups: Groups, entry: Entry): readonly LoggedTask[] {
     const id = findTaskId(entry.text, groups)
     const tasks = id === undefined && this.sandboxTask ? [this.sandboxTask] : this.tasksNamed(id)
     // An executor's line has no id; it is about the task that the same log has started.
@@ -288,15 +290,15 @@ export class LogCollector {
     if (!task) {
       if (this.tasks.size >= MAX_TASKS) this.hasMoreTasks = true
       if (this.hasMoreTasks) return null
-      const own = copyOutOfChunk(id)
-      const app = appIdFromTaskId(own)
-      task = { id: own, app, first: line(), steps: {}, updates: [], last: null, finding: null, isKilled: false }
-      this.tasks.set(own, task)
+      const copiedId = copyOutOfChunk(id)
+      const app = appIdFromTaskId(copiedId)
+      task = { id: copiedId, app, first: line(), steps: {}, updates: [], last: null, finding: null, isKilled: false }
+      this.tasks.set(copiedId, task)
       this.unindexed.push(task)
       this.findings.attachEarlierFindings(task)
       if (!text.includes('Reconciliation')) this.findings.noteAppLaunched(app)
     }
-    // Lines of steps 1 to 6 name no task, so a task gets the last ones before its own first line in the same log.
+    // Lines up to `STEP.accept` name no task, so a task gets the last ones before its own first line in the same log.
     const isLaunch = rule.program === 'master' && rule.step === STEP.taskToAgent
     const isFirstReport = rule.program === 'scheduler' && !this.lastStates.has(task) && !text.includes('Reconciliation')
     if (isLaunch || isFirstReport)

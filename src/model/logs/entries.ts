@@ -12,6 +12,7 @@ const TAIL_LENGTH = 1000
 const SAMPLE_LENGTH = 32_768
 /** Stray line breaks come from pasting, and pasted logs are short: after this many lines, none are looked for. */
 const MAX_PASTED_LINES = 2000
+const [MIN_WRAP_WIDTH, MAX_TERMINAL_WIDTH] = [40, 320]
 const SPACE = 32
 
 // oxlint-disable-next-line no-control-regex -- colour codes begin with ESC
@@ -44,21 +45,23 @@ function beginsEntry(line: string): boolean {
   return step?.rule.program === 'executor' && step.index === line.search(/[^\s>]/)
 }
 
-/** A terminal breaks lines at one width, a mail program between words. The prose of a post may be wider. */
+/** A terminal breaks lines at one width, a mail program between words. Prose around a pasted log may be wider. */
 function detectWrapping(sample: string): Wrapping {
   const lines = sample
     .replace(COLOUR, '')
     .split(/\r\n?|\n/)
     .filter((line) => !/^(?:```|~~~)/.test(line))
   const continued = lines.filter(
-    (line, k) => k + 1 < lines.length && line.length >= 40 && !beginsEntry(lines[k + 1] as string),
+    (line, k) => k + 1 < lines.length && line.length >= MIN_WRAP_WIDTH && !beginsEntry(lines[k + 1] as string),
   )
   if (continued.length === 0) return null
   const logged = lines.filter((line) => TIME.test(line) || matchLine(line))
   const width = logged.reduce((most, { length }) => Math.max(most, length), 0)
   const fullWidthCount = continued.filter((line) => line.length === width && !line.endsWith('  ')).length
   // Fixed width: most continued lines are exactly as long as the longest log line, which fits a terminal.
-  if (width <= 320 && fullWidthCount * 2 > continued.length && (fullWidthCount > 1 || width % 4 === 0)) {
+  // A single such line counts only at a usual terminal width, a multiple of 4.
+  const isTerminalWidth = width <= MAX_TERMINAL_WIDTH && (fullWidthCount > 1 || width % 4 === 0)
+  if (isTerminalWidth && fullWidthCount * 2 > continued.length) {
     const parts = lines.filter(
       (line, k) => line.trim() !== '' && (line.length === width || lines[k - 1]?.length === width),
     )
@@ -71,7 +74,7 @@ function detectWrapping(sample: string): Wrapping {
 
 /** Whether a line break is in the middle of a known word or of a UUID. */
 function splitsWord(before: string, after: string): boolean {
-  const end = before.slice(-35)
+  const end = before.slice(-35) // One less than a UUID's length, so that a match must span the break.
   if (UUID.test(end + after.slice(0, 35))) return true
   const [head = '', tail = ''] = [/[A-Za-z_]*$/.exec(end)?.[0], /^[A-Za-z_]*/.exec(after)?.[0]]
   return head !== '' && tail !== '' && isPatternWord(head + tail) && !(isPatternWord(head) && isPatternWord(tail))
@@ -83,8 +86,8 @@ function splitsWord(before: string, after: string): boolean {
  */
 function findJoiningSeparator(before: string, after: string): string | null {
   const parts = [before, after].map(matchLine)
-  const completes = (gap: string): boolean => {
-    const both = matchLine(before + gap + after)
+  const completes = (separator: string): boolean => {
+    const both = matchLine(before + separator + after)
     return (['step', 'cause'] as const).some((kind) =>
       parts.every((part) => (both?.[kind]?.rank ?? Infinity) < (part?.[kind]?.rank ?? Infinity)),
     )
@@ -100,11 +103,11 @@ export class EntryReader {
   lines = 0
   /** Number of blank lines so far. */
   blankLines = 0
-  private wrapping: Wrapping | undefined
+  private wrapping: Wrapping | undefined // Undefined until the sample has been read.
   private hasWebTypography = false
   private unprocessed = ''
   /** The entry that the next line may continue. `lastLength` is the length of its last line. */
-  private open: { text: string; readonly line: number; count: number; lastLength: number } | null = null
+  private pending: { text: string; readonly line: number; count: number; lastLength: number } | null = null
   private readonly onEntry: OnEntry
 
   constructor(onEntry: OnEntry) {
@@ -122,12 +125,12 @@ export class EntryReader {
     }
     if (this.hasWebTypography) text = normalizeTypography(text)
     // A carriage return at the end may be half of a line break.
-    const held = !isLast && text.endsWith('\r') ? '\r' : ''
-    const whole = held === '' ? text : text.slice(0, -1)
+    const heldReturn = !isLast && text.endsWith('\r') ? '\r' : ''
+    const whole = heldReturn === '' ? text : text.slice(0, -1)
     const hasColours = COLOUR_STARTS.some((start) => whole.includes(start))
     const lines = whole.split(whole.includes('\r') ? /\r\n?|\n/ : '\n')
     const last = lines.pop() as string
-    this.unprocessed = truncateMiddle(last) + held
+    this.unprocessed = truncateMiddle(last) + heldReturn
     for (const line of lines) this.add(line, hasColours)
     if (!isLast) return
     if (last !== '') this.add(last, hasColours)
@@ -145,16 +148,16 @@ export class EntryReader {
     const count = line.charCodeAt(0) > SPACE || line.trim() !== '' ? 1 : 0
     this.blankLines += 1 - count
     if (!this.wrapping) return this.onEntry(line, this.lines, count)
-    const { open } = this
-    const joined = open && open.text.length < MAX_ENTRY_LENGTH ? this.continuation(open, line) : null
-    if (open && joined !== null) {
-      open.text = joined
-      open.count += count
-      open.lastLength = line.length
+    const { pending } = this
+    const joined = pending && pending.text.length < MAX_ENTRY_LENGTH ? this.continuation(pending, line) : null
+    if (pending && joined !== null) {
+      pending.text = joined
+      pending.count += count
+      pending.lastLength = line.length
       return
     }
     this.flush()
-    this.open = { text: line, line: this.lines, count, lastLength: line.length }
+    this.pending = { text: line, line: this.lines, count, lastLength: line.length }
   }
 
   /** The text of the current entry with `line` appended; null if `line` begins a new entry. */
@@ -168,18 +171,18 @@ export class EntryReader {
     if (ENTRY_START.test(line)) return null
     const words = line.replace(QUOTED, '').trim()
     if (splitsWord(text, words)) return text + words
-    // The lines of a stack trace or of a printed message are indented, and many.
-    const gap =
+    // The lines of a stack trace or of a printed message are indented, and too many to try joining them.
+    const separator =
       /^(?:\t| {2})/.test(line) || this.lines > MAX_PASTED_LINES
         ? null
         : findJoiningSeparator(text.slice(-400).trimEnd(), words)
-    if (gap === '') return text.trimEnd() + words
-    if (gap === null && (wrapping !== 'words' || !TIME.test(text))) return null
+    if (separator === '') return text.trimEnd() + words
+    if (separator === null && (wrapping !== 'words' || !TIME.test(text))) return null
     return /[-\s]$/.test(text) ? text + words : `${text} ${words}`
   }
 
   private flush(): void {
-    if (this.open) this.onEntry(this.open.text, this.open.line, this.open.count)
-    this.open = null
+    if (this.pending) this.onEntry(this.pending.text, this.pending.line, this.pending.count)
+    this.pending = null
   }
 }

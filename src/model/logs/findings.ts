@@ -97,11 +97,8 @@ function isBetterExplanation(later: Finding, { finding: known, updates }: Logged
   if (later.cause === 'executor-exited' && hasEnded) return false
   if (!known) return true
   // A launch that fails or is aborted ends its executor too, whichever log comes first.
-  if (
-    (later.cause === 'executor-exited') !== (known.cause === 'executor-exited') &&
-    [later, known].every(isStartFailure)
-  )
-    return known.cause === 'executor-exited'
+  const isOneAnExecutorExit = (later.cause === 'executor-exited') !== (known.cause === 'executor-exited')
+  if (isOneAnExecutorExit && [later, known].every(isStartFailure)) return known.cause === 'executor-exited'
   // After a timeout the launch is aborted, so that its current step fails too.
   const isAborted = !known.isGuess && (known.cause === 'executor-timeout' || known.cause === 'staging-timeout')
   if (isAborted && known.line.file === later.line.file && isStartFailure(later)) return false
@@ -126,6 +123,7 @@ export class Findings {
   addUnattributed(given: Finding, subject: string | null, minLines = 1): void {
     const finding = CAUSES[given.cause].isDecline ? this.withApp(given) : given
     const { cause, app, isGuess, line } = finding
+    // A command that exits by itself also explains the failed health checks in the same log.
     if (cause === 'command-failed') this.drop('health-check-failed', (one) => one.finding.line.file === line.file)
     const all = this.unattributed.get(cause) ?? new Map<string, Unattributed>()
     this.unattributed.set(cause, all)
@@ -146,12 +144,8 @@ export class Findings {
     const { declineWithoutApp } = this
     this.declineWithoutApp = finding.app === null ? finding : null
     const { file, line } = finding.line
-    if (
-      !finding.isGuess ||
-      declineWithoutApp?.line.file !== file ||
-      line - declineWithoutApp.line.line > SAME_OFFER_LINES
-    )
-      return finding
+    if (!finding.isGuess || declineWithoutApp?.line.file !== file) return finding
+    if (line - declineWithoutApp.line.line > SAME_OFFER_LINES) return finding
     this.drop(declineWithoutApp.cause, (one) => one.finding === declineWithoutApp)
     return { ...declineWithoutApp, app: finding.app }
   }
@@ -160,9 +154,9 @@ export class Findings {
   addFailure(task: LoggedTask, state: string, seen: { line: LogLine; offset: number; hasMessage: boolean }): void {
     const { line, offset, hasMessage } = seen
     const known = task.finding?.cause === 'update-unacknowledged' ? null : task.finding
-    const isSuperseded =
+    const isWeakExplanation =
       known?.cause === 'reason-not-logged' || (known?.cause === 'health-check-failed' && !task.isKilled)
-    if (known && !(hasMessage && isSuperseded)) return
+    if (known && !(hasMessage && isWeakExplanation)) return
     const genericCause = /LOST|DROPPED|GONE/.test(state) ? 'task-lost' : 'task-failed'
     const cause = BY_STATE[state] ?? (hasMessage ? genericCause : 'reason-not-logged')
     // If the status gives no reason, blame the best-ranked trouble shortly before it in the same file.
@@ -266,6 +260,7 @@ export class Findings {
     const confirmed = [...this.unattributed.values()]
       .flatMap((all) => [...all.values()])
       .filter(({ linesNeeded }) => linesNeeded <= 0)
+    // Tasks in the logs disprove some troubles: they show a registration, or a normal end before a shutdown.
     const stillApplies = ({ finding: { cause }, subject }: Unattributed): boolean => {
       if (cause.endsWith('-not-registered')) return subject !== null || tasks.length === 0
       if (cause === 'no-agents') return steps[STEP.subscribe] !== undefined && tasks.length === 0
@@ -288,7 +283,7 @@ export class Findings {
     const causes = new Set(all.map((one) => one.cause))
     const ended = [...this.ended.values()].filter((one) => !causes.has(one.cause))
     return {
-      findings: distinct(unattributed, taskFindings),
+      findings: withoutRedundant(unattributed, taskFindings),
       cause,
       evidence: [...lines.values()].slice(0, MAX_EVIDENCE),
       ended,
@@ -309,7 +304,7 @@ export function canResultFromKill({ cause, isGuess }: Pick<Finding, 'cause' | 'i
 }
 
 /** Filters the troubles without a task: one that repeats an earlier trouble, or that of a task, is dropped. */
-function distinct(unattributed: readonly Finding[], taskFindings: readonly Finding[]): readonly Finding[] {
+function withoutRedundant(unattributed: readonly Finding[], taskFindings: readonly Finding[]): readonly Finding[] {
   const shown = [...new Map(taskFindings.map((one) => [`${one.cause} ${one.app}`, one])).values()]
   const start = shown.length
   for (const one of unattributed) {

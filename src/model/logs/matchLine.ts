@@ -56,7 +56,7 @@ interface TreeNode {
   readonly code: number
   child: TreeNode | null
   readonly sibling: TreeNode | null
-  /** The patterns whose fixed beginning ends here. */
+  /** The patterns whose literal prefix ends here. */
   candidates: readonly Candidate[] | null
 }
 
@@ -78,10 +78,11 @@ function findChild(parent: TreeNode, code: number): TreeNode | null {
   return node
 }
 
-function addBeginning(beginning: string, candidate: Candidate): void {
-  const codes = Array.from(beginning.slice(0, MAX_DEPTH), (letter) => letter.charCodeAt(0))
+function addPrefix(prefix: string, candidate: Candidate): void {
+  const codes = Array.from(prefix.slice(0, MAX_DEPTH), (letter) => letter.charCodeAt(0))
   const first = codes.slice(0, KEY_LENGTH)
   setStartFlag(first, HERE)
+  // Only even offsets are scanned, so also flag characters 2 to 5, for a match at an odd offset.
   const fifth = codes[KEY_LENGTH]
   for (const code of fifth === undefined ? ANY_CODE : [fifth]) setStartFlag([...first.slice(1), code], BEFORE)
   let node: TreeNode = ROOTS.get(packKey(first)) ?? { code: 0, child: null, sibling: null, candidates: null }
@@ -94,7 +95,7 @@ function addBeginning(beginning: string, candidate: Candidate): void {
 for (const kind of ['step', 'cause', 'error'] as const)
   for (const [rank, rule] of TABLES[kind].entries()) {
     const candidate = { kind, rank, rule }
-    for (const beginning of literalPrefixes(rule.pattern.source)) addBeginning(beginning, candidate)
+    for (const prefix of literalPrefixes(rule.pattern.source)) addPrefix(prefix, candidate)
   }
 
 export interface LineMatch {
@@ -132,15 +133,16 @@ export function matchLine(text: string): LineMatches | null {
   if (encodeText(LINE_BYTES, 0, line) !== line.length) encodeText(LINE_BYTES, 0, line.replace(/[^ -~]/g, '?'))
   LINE_BYTES[line.length] = 0
   for (let k = 0, last = line.length + 1 - KEY_LENGTH; k <= last; k += 2) {
-    const begins = START_FLAGS[hashSlot(LINE_VIEW.getInt32(k))] as number
-    if (begins === 0) continue
-    if (begins & BEFORE && k > 0) matches = matchAt(text, k - 1, matches)
-    if (begins & HERE) matches = matchAt(text, k, matches)
+    const startFlags = START_FLAGS[hashSlot(LINE_VIEW.getInt32(k))] as number
+    if (startFlags === 0) continue
+    if (startFlags & BEFORE && k > 0) matches = matchAt(text, k - 1, matches)
+    if (startFlags & HERE) matches = matchAt(text, k, matches)
   }
   return matches
 }
 
 const STATES = 'STAGING STARTING RUNNING KILLING KILLED FINISHED FAILED LOST ERROR DROPPED GONE UNREACHABLE'
+/** The words of the patterns, without escapes such as `\d`. They help to rejoin a word that a line break has split. */
 const WORDS: ReadonlySet<string> = new Set([
   ...STATES.split(' ').map((state) => `TASK_${state}`),
   ...[...STEP_PATTERNS, ...TROUBLE_PATTERNS].flatMap(

@@ -22,8 +22,8 @@ const OTHER_NAME = /\.(?:json|ya?ml|html|png|jar|pid|conf|sh)(?:\.gz)?$/i
 
 export const isLogName = (name: string): boolean => LOG_NAME.test(name) && !OTHER_NAME.test(name)
 
-async function* readChunks({ size, bytes }: Input, piece: number): AsyncGenerator<Uint8Array> {
-  for (let at = 0; at < size; at += piece) yield await bytes(at, Math.min(size, at + piece))
+async function* readChunks({ size, bytes }: Input, chunkBytes: number): AsyncGenerator<Uint8Array> {
+  for (let at = 0; at < size; at += chunkBytes) yield await bytes(at, Math.min(size, at + chunkBytes))
 }
 
 /** Bytes that are no UTF-8 are replaced: the words that matter are ASCII. */
@@ -35,9 +35,10 @@ function detectEncoding(head: Uint8Array): string {
   return 'utf-8'
 }
 
-async function* readTextChunks(input: Input, piece: number, onBytes: (count: number) => void): AsyncGenerator<string> {
+/** Decodes a file, reading `size` bytes at a time. */
+async function* readTextChunks(input: Input, size: number, onBytes: (count: number) => void): AsyncGenerator<string> {
   async function* stored(): AsyncGenerator<Uint8Array> {
-    for await (const bytes of readChunks(input, piece)) {
+    for await (const bytes of readChunks(input, size)) {
       yield bytes
       onBytes(bytes.length)
     }
@@ -82,13 +83,13 @@ function withUniqueNames(inputs: readonly Input[]): readonly Input[] {
   })
 }
 
-/** The files to read, with those of archives unpacked on first use. */
+/** The files to read, with those of archives unpacked on first use. `attempt` catches and lists unreadable files. */
 async function logInputs(
   inputs: readonly Input[],
   attempt: (input: Input, read: () => Promise<void>) => Promise<void>,
 ) {
   const all: Input[] = []
-  const unzipped = (file: Input): Input => {
+  const withCachedBytes = (file: Input): Input => {
     let whole: Promise<Uint8Array> | null = null
     const bytes: Input['bytes'] = async (from, to) => {
       if (file.size > MAX_ZIPPED_MB * MB) throw new UnreadableFile({ why: 'tooLarge', limit: MAX_ZIPPED_MB })
@@ -102,9 +103,9 @@ async function logInputs(
   for (const input of inputs)
     await attempt(input, async () => {
       const [a, b, c] = await input.bytes(0, Math.min(4, input.size))
-      const isZip = a === 0x50 && b === 0x4b && (c === 3 || c === 5)
+      const isZip = a === 0x50 && b === 0x4b && (c === 3 || c === 5) // "PK", then 5 if the archive is empty.
       if (!isZip) all.push(input)
-      else all.push(...(await (await import('../import/archives.ts')).filesInZip(input)).map(unzipped))
+      else all.push(...(await (await import('../import/archives.ts')).filesInZip(input)).map(withCachedBytes))
     })
   const logs = all.filter(({ isInside, name }) => !isInside || isLogName(name))
   return { logs: withUniqueNames(logs), skipped: all.length - logs.length }
@@ -125,7 +126,7 @@ export async function readLogs(inputs: readonly Input[], onProgress?: (part: num
   }
   const { logs, skipped } = await logInputs(inputs, attempt)
   const total = logs.reduce((sum, { size }) => sum + size, 0)
-  let [done, bytesLeft] = [0, MAX_LOGS_MB * MB]
+  let [bytesRead, bytesLeft] = [0, MAX_LOGS_MB * MB]
   for (const input of logs)
     await attempt(input, async () => {
       const tooLarge = new UnreadableFile({
@@ -137,7 +138,7 @@ export async function readLogs(inputs: readonly Input[], onProgress?: (part: num
       // A small file may be a mail or an issue, so we keep its text to look for app definitions in it.
       let post = input.isInside || input.size > MAX_POST ? null : ''
       try {
-        for await (const text of readTextChunks(input, MB, (count) => onProgress?.((done += count) / total))) {
+        for await (const text of readTextChunks(input, MB, (count) => onProgress?.((bytesRead += count) / total))) {
           if ((bytesLeft -= text.length) < 0) throw tooLarge
           write(text, false)
           if (post !== null && post.length <= MAX_POST) post += text

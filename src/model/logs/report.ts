@@ -164,6 +164,7 @@ export interface LogReport {
   readonly findings: readonly Finding[]
   /** The last lines of steps 1 to 8 that name no task. */
   readonly steps: StepLines
+  /** The main cause; `evidence` has the findings that show it. */
   readonly cause: LogCause | null
   readonly evidence: readonly Finding[]
   /** Troubles of the cluster that a later line shows to be over: the first of each cause. */
@@ -196,14 +197,14 @@ export function stateRank(state: string | null): number {
 
 export const isTerminal = (state: string): boolean => stateRank(state) === TERMINAL_RANK
 
-const FIRST_UNKNOWN = LOG_CAUSES.indexOf('task-failed')
+const TASK_FAILED_RANK = LOG_CAUSES.indexOf('task-failed')
 
 /** Sort key: the finding with the lowest rank is the main one. A guess follows every stated cause of a failure. */
 export function findingRank({ cause, isGuess }: Pick<Finding, 'cause' | 'isGuess'>): number {
   const rank = LOG_CAUSES.indexOf(cause)
   if (!isGuess) return rank
   // The fraction keeps guesses in the table's order, just before `task-failed`. Later ones follow their own cause.
-  return rank < FIRST_UNKNOWN ? FIRST_UNKNOWN - 1 + (rank + 1) / LOG_CAUSES.length : rank + 0.5
+  return rank < TASK_FAILED_RANK ? TASK_FAILED_RANK - 1 + (rank + 1) / LOG_CAUSES.length : rank + 0.5
 }
 
 /** Whether a line states why something failed, not only that it did. */

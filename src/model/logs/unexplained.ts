@@ -20,25 +20,25 @@ const PROSE = /^(?:[A-Za-z',.]+ ){2,}(?:ERROR|FATAL|SEVERE|WARN)/
  */
 function hashOfWording(from: number, to: number): number {
   const bytes = LINE_BYTES
-  let kind = 0
+  let hash = 0
   let length = 0
   for (let k = from; k < to && length < KIND_LENGTH; k += 1) {
     const start = k
     const closer = bytes[k] === QUOTE ? QUOTE : bytes[k] === OPEN ? CLOSE : 0
     if (closer !== 0) for (k += 1; k < to && bytes[k] !== closer;) k += 1
     let isVariable = closer !== 0
-    let hashWithWord = kind
+    let hashWithWord = hash
     for (; k < to && bytes[k] !== SPACE; k += 1) {
       const code = bytes[k] as number
-      if (code <= NINE && code >= SLASH) isVariable = true
+      if (code <= NINE && code >= SLASH) isVariable = true // In ASCII, the digits follow the slash.
       hashWithWord = (Math.imul(hashWithWord, 31) + code) | 0
     }
     if (isVariable) continue
-    kind = hashWithWord
+    hash = hashWithWord
     length += k - start + 1
   }
-  // Maps find small integers faster.
-  return kind >>> 2
+  // Keep 30 bits: V8 looks up small integers faster in a Map.
+  return hash >>> 2
 }
 
 export class UnexplainedErrors {
@@ -65,7 +65,7 @@ export class UnexplainedErrors {
     this.lines += 1
     if (known) return void (known.count += 1)
     const isFatal = severity === 'F' || FATAL.test(text.slice(offset))
-    // A fatal line is often the last of a long log.
+    // A fatal line is often the last of a long log, so it gets extra room.
     if (this.kinds.size < MAX_KINDS * (isFatal ? 2 : 1))
       this.kinds.set(kind, { line: line(), offset, isFatal, count: 1 })
   }

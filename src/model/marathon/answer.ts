@@ -64,11 +64,8 @@ export function replaceApp(
   const update = readBody(document, readUpdate)
   if (!update.ok) return update
   const path = canonicalPath(id)
-  return validateAndNormalise(
-    withDefaults(update.value, path),
-    cluster.apps.find((app) => app.id === path) ?? null,
-    cluster,
-  )
+  const old = cluster.apps.find((app) => app.id === path) ?? null
+  return validateAndNormalise(withDefaults(update.value, path), old, cluster)
 }
 
 /**

@@ -22,7 +22,7 @@ export function constraintError(constraint: readonly string[]): string | null {
   return valueError(operator, value)
 }
 
-/** Parses an operator. As in Marathon, a lower-case operator passes the rules, but this later conversion refuses it. */
+/** Parses an operator in upper or lower case, as Marathon's validation rules do. */
 export function asOperator(text: string): Operator | null {
   return OPERATORS.find((operator) => operator === text.toUpperCase()) ?? null
 }
@@ -189,9 +189,9 @@ function isBalanced(agentValue: string, others: readonly string[], instances: nu
   const groups = Number(value)
   if (groups <= 0) return false
   if (ownCount === undefined) return counts.size < groups
-  const quota = Math.floor(instances / groups)
-  const above = [...counts.values()].reduce((sum, count) => sum + Math.max(0, count - quota), 0)
-  return ownCount < quota || (ownCount === quota && (instances % groups) - above > 0)
+  const perGroup = Math.floor(instances / groups)
+  const extrasPlaced = [...counts.values()].reduce((sum, count) => sum + Math.max(0, count - perGroup), 0)
+  return ownCount < perGroup || (ownCount === perGroup && (instances % groups) - extrasPlaced > 0)
 }
 
 /**

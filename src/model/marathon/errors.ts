@@ -40,12 +40,12 @@ export class ValidationErrors {
   }
 }
 
-export function invalidJson(findings: ValidationErrors): MarathonError {
-  return { status: 422, body: { message: 'Invalid JSON', details: findings.details() } }
+export function invalidJson(errors: ValidationErrors): MarathonError {
+  return { status: 422, body: { message: 'Invalid JSON', details: errors.details() } }
 }
 
-export function notValid(findings: ValidationErrors): MarathonError {
-  return { status: 422, body: { message: 'Object is not valid', details: findings.details() } }
+export function notValid(errors: ValidationErrors): MarathonError {
+  return { status: 422, body: { message: 'Object is not valid', details: errors.details() } }
 }
 
 export function notValidAt(path: string, error: string): MarathonError {

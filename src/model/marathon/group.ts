@@ -36,14 +36,14 @@ interface CollectedUpdate {
  * Collects the apps and groups of a document. If it omits a list, the existing entries stay; a given list replaces
  * all existing entries.
  */
-function collect(update: GroupUpdate, group: string, tree: CollectedUpdate): void {
-  for (const app of update.apps ?? []) tree.placed.push({ app, group })
-  if (update.apps === null) tree.keeps.push((app) => parentGroup(app) === group)
-  if (update.groups === null) tree.keeps.push((app) => isBelow(app, group) && parentGroup(app) !== group)
-  else for (const known of tree.known.keys()) if (isBelow(known, group)) tree.dependencies.delete(known)
+function collect(update: GroupUpdate, group: string, collected: CollectedUpdate): void {
+  for (const app of update.apps ?? []) collected.placed.push({ app, group })
+  if (update.apps === null) collected.keeps.push((app) => parentGroup(app) === group)
+  if (update.groups === null) collected.keeps.push((app) => isBelow(app, group) && parentGroup(app) !== group)
+  else for (const known of collected.known.keys()) if (isBelow(known, group)) collected.dependencies.delete(known)
   const dependencies = update.dependencies?.map((path) => canonicalPath(path, group))
-  tree.dependencies.set(group, dependencies ?? tree.known.get(group) ?? [])
-  for (const inner of update.groups ?? []) collect(inner, canonicalPath(inner.id ?? '', group), tree)
+  collected.dependencies.set(group, dependencies ?? collected.known.get(group) ?? [])
+  for (const inner of update.groups ?? []) collect(inner, canonicalPath(inner.id ?? '', group), collected)
 }
 
 /** Resolves the app's id and dependencies relative to its group. */
@@ -66,20 +66,20 @@ export function changeGroup(document: unknown, cluster: ClusterView, path = '/')
   const id = canonicalPath(read.value.id ?? '', path)
   if (read.value.scaleBy !== null) return ok(scaleGroup(cluster, id, read.value.scaleBy))
   const known: GroupDependencies = cluster.groupDependencies ?? new Map()
-  const tree: CollectedUpdate = { placed: [], keeps: [], known, dependencies: new Map(known) }
-  collect(read.value, id, tree)
-  const stays = (app: string): boolean => !isBelow(app, id) || tree.keeps.some((keep) => keep(app))
+  const collected: CollectedUpdate = { placed: [], keeps: [], known, dependencies: new Map(known) }
+  collect(read.value, id, collected)
+  const stays = (app: string): boolean => !isBelow(app, id) || collected.keeps.some((keep) => keep(app))
   const apps = cluster.apps.filter((app) => stays(app.id))
-  let view: ClusterView = { ...cluster, apps, groupDependencies: tree.dependencies }
-  for (const placed of tree.placed) {
+  let updated: ClusterView = { ...cluster, apps, groupDependencies: collected.dependencies }
+  for (const placed of collected.placed) {
     const raw = inGroup(placed)
     if (parentGroup(raw.id) !== placed.group)
       return err(notValidAt('/id', `Identifier is not child of '${placed.group}'`))
-    const app = validateAndNormalise(raw, cluster.apps.find((old) => old.id === raw.id) ?? null, view)
+    const app = validateAndNormalise(raw, cluster.apps.find((old) => old.id === raw.id) ?? null, updated)
     if (!app.ok) return app
-    view = { ...view, apps: [...view.apps.filter((other) => other.id !== raw.id), app.value] }
+    updated = { ...updated, apps: [...updated.apps.filter((other) => other.id !== raw.id), app.value] }
   }
-  return ok({ id, apps: view.apps, dependencies: tree.dependencies })
+  return ok({ id, apps: updated.apps, dependencies: collected.dependencies })
 }
 
 /** Handles `POST /v2/groups`, which refuses an existing group. */

@@ -14,6 +14,7 @@ const NO_HOSTS: Hosts = new Map()
 const HOSTS_CACHE = new WeakMap<Scenario, Map<number, Hosts>>()
 const ADDITION_TIMES_CACHE = new WeakMap<Scenario, { readonly actions: number; readonly times: readonly number[] }>()
 
+/** Times at which named hosts are added. Cached by the number of actions, which grows in a live cluster. */
 function additionTimes(scenario: Scenario): readonly number[] {
   const { actions } = scenario
   const cached = ADDITION_TIMES_CACHE.get(scenario)
@@ -42,7 +43,7 @@ export function hostnamesAt(scenario: Scenario, atMs: number): Hosts {
 
 const MATCHERS: ReadonlySet<string> = new Set(['CLUSTER', 'IS', 'LIKE', 'UNLIKE'])
 
-function namesHosts({ field, operator, value }: PreparedConstraint): boolean {
+function selectsHosts({ field, operator, value }: PreparedConstraint): boolean {
   return (field === 'hostname' || field === '@hostname') && MATCHERS.has(operator) && value !== null && value !== ''
 }
 
@@ -50,10 +51,11 @@ const NAMED_ID_CACHE = new WeakMap<Hosts, Map<string, string | null>>()
 
 /** The id of an agent that the constraint names instead of a host name, or null. */
 export function agentIdUsedAsHostname(constraint: PreparedConstraint, hosts: Hosts): string | null {
-  if (hosts.size === 0 || !namesHosts(constraint)) return null
+  if (hosts.size === 0 || !selectsHosts(constraint)) return null
   const cache = getOrAdd(NAMED_ID_CACHE, hosts, () => new Map<string, string | null>())
   const key = `${constraint.operator} ${constraint.value}`
   if (!cache.has(key)) {
+    // Test the name alone, with no placed instances. UNLIKE is met if the name does not match, so invert it.
     const matchesValue = (hostname: string): boolean =>
       meetsConstraint(constraint, { hostname, region: null, zone: null, attributes: {} }, [], 1) !==
       (constraint.operator === 'UNLIKE')
@@ -81,7 +83,7 @@ export function unmetConstraints(
     const usesHostnames =
       hosts.size > 0 && constraint.field.endsWith('hostname') && agentIdUsedAsHostname(constraint, hosts) === null
     return usesHostnames
-      ? !meetsConstraint(constraint, withHost(site), namesHosts(constraint) ? [] : placed.map(withHost), instances)
+      ? !meetsConstraint(constraint, withHost(site), selectsHosts(constraint) ? [] : placed.map(withHost), instances)
       : !meetsConstraint(constraint, site, placed, instances)
   })
 }

@@ -15,7 +15,7 @@ const WORD_ENDS = /^[a-z0-9](?:.*[a-z0-9])?$/
 const LABEL = /^[a-z0-9-]+$/
 
 /**
- * Whether the JSON types accept a path. Checked segment by segment, because the published pattern can take
+ * Whether Marathon's JSON schema accepts a path. Checked segment by segment, because the published pattern can take
  * exponential time.
  */
 export function isPathText(text: string): boolean {
@@ -38,12 +38,12 @@ export function isExecutorText(text: string): boolean {
 /** Absolute path with `.` and `..` resolved: `web` → `/web`, `/a/../b` → `/b`. */
 export function canonicalPath(text: string, base = '/'): string {
   const parts = (text.startsWith('/') ? text : `${base}/${text}`).split('/')
-  const done: string[] = []
+  const resolved: string[] = []
   for (const part of parts) {
-    if (part === '..') done.pop()
-    else if (part !== '' && part !== '.') done.push(part)
+    if (part === '..') resolved.pop()
+    else if (part !== '' && part !== '.') resolved.push(part)
   }
-  return `/${done.join('/')}`
+  return `/${resolved.join('/')}`
 }
 
 export function segments(path: string): readonly string[] {

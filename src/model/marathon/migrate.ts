@@ -1,6 +1,6 @@
 /**
- * Converts deprecated members to canonical ones before the canonical rules apply. Source: AppNormalization.scala,
- * forDeprecated, forPreValidation.
+ * Converts the deprecated fields of a Marathon app (`ports`, `uris`, `ipAddress`, …) to their current (canonical) form,
+ * before validation. Source: AppNormalization.scala, forDeprecated, forPreValidation.
  */
 import { type Result, err, ok } from '#base/result.ts'
 import { type MarathonError, refusal } from './errors.ts'
@@ -76,9 +76,9 @@ export function migrate(
 function migrateOrThrow(app: RawApp, defaultRole: string, bridgeName: string): CanonicalApp {
   const { ports, ipAddress: _ip, uris: _uris, version: _version, ...rest } = app
   const networks = migrateNetworks(app, bridgeName)
-  const given =
+  const givenPorts =
     app.portDefinitions ?? ports?.map((port) => ({ port, name: null, protocol: 'tcp' as const, labels: {} })) ?? null
-  const container = migrateContainer(app, networks, given)
+  const container = migrateContainer(app, networks, givenPorts)
   const hasPorts = (app.portDefinitions?.length ?? 0) > 0 || (container?.portMappings ?? null) !== null
   return {
     ...rest,
@@ -88,7 +88,7 @@ function migrateOrThrow(app: RawApp, defaultRole: string, bridgeName: string): C
     fetch: migrateFetch(app),
     networks,
     container,
-    portDefinitions: isHostMode(networks) ? (given ?? DEFAULT_DEFINITIONS) : null,
+    portDefinitions: isHostMode(networks) ? (givenPorts ?? DEFAULT_DEFINITIONS) : null,
     healthChecks: hasPorts ? app.healthChecks.map(withPortIndex) : app.healthChecks,
   }
 }

@@ -53,6 +53,7 @@ interface AgentSlot {
   held: Resources
 }
 
+/** A framework (the `owner` of tasks) with its id in the scenario and the tasks assigned so far. */
 interface FrameworkSlot {
   readonly framework: DumpedFramework
   readonly id: string
@@ -64,50 +65,53 @@ interface FrameworkSlot {
 const SETTLED_MS = 4000
 const DRAIN_AND_KILL_MS = 6000
 
-export function scenarioFromDump(cluster: DumpedCluster, beside: SupplementaryData, notes: Notes): ScenarioDocument {
-  const names = new UniqueIds()
+export function scenarioFromDump(cluster: DumpedCluster, extras: SupplementaryData, notes: Notes): ScenarioDocument {
+  const uniqueIds = new UniqueIds()
   const owners = cluster.frameworks.map((framework): FrameworkSlot => {
-    const id = names.idFor(framework.name || framework.id)
+    const id = uniqueIds.idFor(framework.name || framework.id)
     return { framework, id, role: framework.roles[0] ?? '*', tasks: [] }
   })
-  const slots = new Map(
+  const agentSlots = new Map(
     cluster.agents.map((agent): [string, AgentSlot] => {
-      const id = names.idFor(agent.hostname || agent.id)
+      const id = uniqueIds.idFor(agent.hostname || agent.id)
       return [
         agent.id,
         { agent, id, freeResources: new FreeResources(agent.total), tasks: [], executors: [], held: NO_RESOURCES },
       ]
     }),
   )
-  for (const owner of owners) assignTasksAndExecutors(owner, slots, notes)
-  const rest = addPlaceholderTasks(owners, slots, names, notes)
-  const actions = [...agentActions(slots.values(), notes), ...frameworkActions(owners, notes)]
-  const roles = Object.entries(beside.roles)
-  const saved = appsByMarathon(cluster.frameworks, beside, notes)
-  for (const { agent, id } of slots.values())
+  for (const owner of owners) assignTasksAndExecutors(owner, agentSlots, notes)
+  const placeholders = addPlaceholderTasks(owners, agentSlots, uniqueIds, notes)
+  const actions = [...agentActions(agentSlots.values(), notes), ...frameworkActions(owners, notes)]
+  const roles = Object.entries(extras.roles)
+  const saved = appsByMarathon(cluster.frameworks, extras, notes)
+  for (const { agent, id } of agentSlots.values())
     if (scalarMilli(agent.total, 'cpus') === 0 || scalarMilli(agent.total, 'mem') === 0) notes.add('emptyAgent', id)
   return {
     version: 1,
     title: cluster.name || 'A cluster',
     ...masterSettingsFromDump(cluster),
-    ...(roles.length === 0 ? {} : { roles: beside.roles }),
-    agents: [...slots.values()].map(agentDocument),
-    frameworks: [...owners.map((owner) => frameworkDocument(owner, saved.get(owner.framework), notes)), ...rest],
+    ...(roles.length === 0 ? {} : { roles: extras.roles }),
+    agents: [...agentSlots.values()].map(agentDocument),
+    frameworks: [
+      ...owners.map((owner) => frameworkDocument(owner, saved.get(owner.framework), notes)),
+      ...placeholders,
+    ],
     ...(actions.length === 0 ? {} : { actions: actions.sort((a, b) => a.atMs - b.atMs) }),
   }
 }
 
-function assignTasksAndExecutors(owner: FrameworkSlot, slots: ReadonlyMap<string, AgentSlot>, notes: Notes): void {
+function assignTasksAndExecutors(owner: FrameworkSlot, agentSlots: ReadonlyMap<string, AgentSlot>, notes: Notes): void {
   // Not all versions of the master name an executor's type.
   const ofPods = new Set(owner.framework.tasks.flatMap(({ id, executorId }) => (parsePodTaskId(id) ? executorId : [])))
   for (const executor of owner.framework.executors) {
     const isDefault = executor.isDefault || ofPods.has(executor.id)
-    assignExecutor(owner, { ...executor, isDefault }, slots.get(executor.agentId), notes)
+    assignExecutor(owner, { ...executor, isDefault }, agentSlots.get(executor.agentId), notes)
   }
   for (const id of owner.framework.unreachable) notes.add('unreachable', id)
   const seen = new Set<string>()
   for (const task of owner.framework.tasks) {
-    const slot = slots.get(task.agentId)
+    const slot = agentSlots.get(task.agentId)
     if (slot && !seen.has(task.id)) assignTask(owner, task, slot, notes)
     else notes.add('taskWithoutAgent', task.id)
     seen.add(task.id)
@@ -160,25 +164,28 @@ function assignTask(owner: FrameworkSlot, task: DumpedTask, slot: AgentSlot, not
   slot.held = addResources(slot.held, withRole(held, '*'))
 }
 
-/** Adds a task for the used resources that no dumped task explains: a summary, or `/slaves` alone, lists no tasks. */
+/**
+ * Adds a task for the used resources that no dumped task explains: `/state-summary` and `/slaves` list no tasks.
+ * Returns a placeholder framework if some of these tasks have no known owner.
+ */
 function addPlaceholderTasks(
   owners: readonly FrameworkSlot[],
-  slots: ReadonlyMap<string, AgentSlot>,
-  names: UniqueIds,
+  agentSlots: ReadonlyMap<string, AgentSlot>,
+  uniqueIds: UniqueIds,
   notes: Notes,
 ): readonly FrameworkDocument[] {
   let placeholderId: string | null = null
-  for (const slot of slots.values()) {
+  for (const slot of agentSlots.values()) {
     const { agent, freeResources } = slot
     // Remainders of at most 0.01 (`milli` is in thousandths) are rounding errors.
-    const rest =
+    const unexplained =
       agent.used && subtractResources(agent.used, slot.held).filter(({ milli, ranges }) => ranges || milli > 10)
-    if (!rest || rest.length === 0) continue
+    if (!unexplained || unexplained.length === 0) continue
     const owner = owners.find(({ framework }) => agent.frameworkIds.includes(framework.id))
     const role = owner?.role ?? freeResources.left.find((resource) => resource.role !== '*')?.role ?? '*'
-    const held = freeResources.take(rest, role)
+    const held = freeResources.take(unexplained, role)
     if (!held) continue
-    placeholderId ??= owner ? null : names.idFor('in-use')
+    if (!owner) placeholderId ??= uniqueIds.idFor('in-use')
     const id = `in-use-on-${slot.id}`
     slot.tasks.push({ id, framework: owner?.id ?? placeholderId ?? '', resources: formatResources(held), role })
     notes.add('usedWithoutTasks', slot.id)
@@ -190,10 +197,10 @@ function addPlaceholderTasks(
 
 function agentDocument({ agent, id, tasks, executors }: AgentSlot): AgentDocument {
   const { hostname, reserved, total, attributes, domain } = agent
-  const plain = addResources(subtractResources(total, reserved), withRole(reserved, '*'))
+  const staticResources = addResources(subtractResources(total, reserved), withRole(reserved, '*'))
   return {
     id,
-    resources: withoutDefaultPorts(formatResources(plain)),
+    resources: withoutDefaultPorts(formatResources(staticResources)),
     ...(Object.keys(attributes).length === 0 ? {} : { attributes }),
     ...(domain === null ? {} : { domain }),
     agentId: agent.id,
@@ -234,13 +241,13 @@ function frameworkDocument(owner: FrameworkSlot, saved: SavedApps | undefined, n
   }
 }
 
-function* agentActions(slots: Iterable<AgentSlot>, notes: Notes): Generator<Action> {
-  for (const { agent, id: on } of slots) {
-    if (agent.draining) yield { atMs: DRAIN_AND_KILL_MS, do: 'drainAgent', agent: on }
-    if (agent.deactivated) yield { atMs: SETTLED_MS, do: 'deactivateAgent', agent: on }
+function* agentActions(agentSlots: Iterable<AgentSlot>, notes: Notes): Generator<Action> {
+  for (const { agent, id } of agentSlots) {
+    if (agent.draining) yield { atMs: DRAIN_AND_KILL_MS, do: 'drainAgent', agent: id }
+    if (agent.deactivated) yield { atMs: SETTLED_MS, do: 'deactivateAgent', agent: id }
     else if (!agent.active) {
-      yield { atMs: SETTLED_MS, do: 'crashAgent', agent: on }
-      notes.add('inactiveAgent', on)
+      yield { atMs: SETTLED_MS, do: 'crashAgent', agent: id }
+      notes.add('inactiveAgent', id)
     }
   }
 }

@@ -39,7 +39,7 @@ export class FreeResources {
   take(wanted: Resources, role: string): Resources | null {
     const taken: Resource[] = []
     for (const entry of wanted) {
-      const part = this.#part(entry, role)
+      const part = this.#findFree(entry, role)
       if (!part) return null
       taken.push(...part)
     }
@@ -48,24 +48,25 @@ export class FreeResources {
     return all
   }
 
-  #part(wanted: Resource, role: string): readonly Resource[] | null {
+  /** The free resources that cover `wanted`, one part per role, or null if they do not suffice. */
+  #findFree(wanted: Resource, role: string): readonly Resource[] | null {
     // An entry with a role comes from a protobuf and is exact; amounts of a summary have the role `*`.
     const roles = wanted.role === '*' ? [...ownAndAbove(role), '*'] : [wanted.role]
     let { milli } = wanted
     let ranges = wanted.ranges
     const parts: Resource[] = []
-    for (const one of new Set(roles)) {
-      const freeResources = this.#left.find(
-        ({ name, role: of, revocable }) => name === wanted.name && of === one && revocable === wanted.revocable,
+    for (const sourceRole of new Set(roles)) {
+      const free = this.#left.find(
+        (left) => left.name === wanted.name && left.role === sourceRole && left.revocable === wanted.revocable,
       )
-      if (!freeResources) continue
-      if (ranges && freeResources.ranges) {
-        const shared = overlap(ranges, freeResources.ranges)
-        if (shared.length > 0) parts.push({ ...wanted, role: one, ranges: shared })
+      if (!free) continue
+      if (ranges && free.ranges) {
+        const shared = overlap(ranges, free.ranges)
+        if (shared.length > 0) parts.push({ ...wanted, role: sourceRole, ranges: shared })
         ranges = subtractRanges(ranges, shared)
       } else if (!ranges && milli > 0) {
-        const amount = Math.min(milli, freeResources.milli)
-        if (amount > 0) parts.push({ ...wanted, role: one, milli: amount })
+        const amount = Math.min(milli, free.milli)
+        if (amount > 0) parts.push({ ...wanted, role: sourceRole, milli: amount })
         milli -= amount
       }
     }

@@ -1,6 +1,6 @@
 /**
  * Finds the app or pod definition for each Marathon task in a master's saved state. We use the definitions that the
- * user imported (`saved`), and guess minimal ones from the tasks' resources for the rest.
+ * user imported (`saved`), and guess minimal ones from the tasks' resources for the rest. `notes` collects warnings.
  */
 import { pushTo } from '#base/collections.ts'
 import { EMPTY_CLUSTER } from '../../marathon/answer.ts'
@@ -47,29 +47,29 @@ export function savedOrGuessedApps(
   role: string,
   notes: Notes,
 ): readonly ForeignDocument[] {
-  const running = new Map<string, HeldTask[]>()
-  for (const held of tasks) {
-    const id = (parseTaskId(held.task.id) ?? parsePodTaskId(held.task.id))?.app
-    if (id !== undefined) pushTo(running, id, held)
+  const tasksByApp = new Map<string, HeldTask[]>()
+  for (const heldTask of tasks) {
+    const id = (parseTaskId(heldTask.task.id) ?? parsePodTaskId(heldTask.task.id))?.app
+    if (id !== undefined) pushTo(tasksByApp, id, heldTask)
   }
   const apps: ForeignDocument[] = []
-  const view = { ...EMPTY_CLUSTER, defaultRole: role, features: new Set(DCOS_FEATURES) }
+  const cluster = { ...EMPTY_CLUSTER, defaultRole: role, features: new Set(DCOS_FEATURES) }
   for (const [id, app] of saved) {
-    const read = parseRunSpec(app, view)
+    const read = parseRunSpec(app, cluster)
     if (read.ok) apps.push(app)
     else {
-      const [error] = appErrorsOf(read.error, app, view)
+      const [error] = appErrorsOf(read.error, app, cluster)
       notes.add(
-        running.has(id) ? 'appRefused' : 'appLeftOut',
+        tasksByApp.has(id) ? 'appRefused' : 'appLeftOut',
         `${id} (${[error?.path, error?.words].filter(Boolean).join(': ')})`,
       )
     }
   }
-  const listed = new Set(apps.map(({ id }) => canonicalPath(String(id))))
-  for (const [id, appTasks] of running) {
-    if (listed.has(id)) continue
-    const ofPod = appTasks.filter(({ task }) => parsePodTaskId(task.id) !== null)
-    apps.push(ofPod.length > 0 ? guessedPod(id, ofPod, role) : guessedApp(id, appTasks, role))
+  const acceptedIds = new Set(apps.map(({ id }) => canonicalPath(String(id))))
+  for (const [id, appTasks] of tasksByApp) {
+    if (acceptedIds.has(id)) continue
+    const podTasks = appTasks.filter(({ task }) => parsePodTaskId(task.id) !== null)
+    apps.push(podTasks.length > 0 ? guessedPod(id, podTasks, role) : guessedApp(id, appTasks, role))
     if (saved.size > 0) notes.add('appGuessed', id)
   }
   return apps

@@ -48,8 +48,8 @@ function attributesOf(value: Fields): Readonly<Record<string, string>> {
 }
 
 /**
- * Unreserved resources with their mount and path disks. The disk of a task in a dump has no source, so these disks
- * count as root disk if tasks may use them.
+ * Unreserved resources with their mount and path disks. The answer does not say which disk a task uses, so if more
+ * disk is in use than the root disk has, we drop the sources and count all disks as root disk.
  */
 function unreservedOf(agent: Fields): Resources {
   const all = objectsAt(agent, 'unreserved_resources_full')
@@ -126,13 +126,13 @@ function frameworkOf(framework: Fields): DumpedFramework {
   }
 }
 
-/** Separates unreachable tasks, which older masters list among the others. */
-function tasksOf(listed: readonly Fields[], away: readonly Fields[]): Pick<DumpedFramework, 'tasks' | 'unreachable'> {
+/** Separates unreachable tasks, which older masters list among the others and newer ones `apart`. */
+function tasksOf(listed: readonly Fields[], apart: readonly Fields[]): Pick<DumpedFramework, 'tasks' | 'unreachable'> {
   const all = listed.map(taskOf)
   const isUnreachable = ({ state }: DumpedTask): boolean => state === 'TASK_UNREACHABLE'
   return {
     tasks: all.filter((task) => !isUnreachable(task)),
-    unreachable: [...all.filter(isUnreachable), ...away.map(taskOf)].map(({ id }) => id),
+    unreachable: [...all.filter(isUnreachable), ...apart.map(taskOf)].map(({ id }) => id),
   }
 }
 
@@ -167,7 +167,7 @@ function executorOf(executor: Fields): DumpedExecutor {
   }
 }
 
-/** Text of an attribute in protobuf form: a scalar, a text, ranges or a set. */
+/** Text of an attribute in protobuf form: a scalar, a text or ranges. */
 function attributeText({ scalar, text, ranges }: Fields): string {
   if (isPlainObject(scalar)) return String(scalar['value'])
   if (isPlainObject(text)) return String(text['value'])
@@ -201,7 +201,7 @@ function byFramework(list: readonly Fields[], idOf: (entry: Fields) => string): 
 }
 
 function readGetState(state: Fields): DumpedCluster {
-  const [tasks, away] = ['tasks', 'unreachable_tasks'].map((name) =>
+  const [tasks, unreachableTasks] = ['tasks', 'unreachable_tasks'].map((name) =>
     byFramework(objectsAt(state['get_tasks'], name), (task) => textAt(task, 'framework_id')),
   )
   const executors = byFramework(objectsAt(state['get_executors'], 'executors'), (executor) =>
@@ -218,7 +218,7 @@ function readGetState(state: Fields): DumpedCluster {
     return {
       ...frameworkOf({ ...framework, ...info }),
       capabilities,
-      ...tasksOf(tasks?.get(id) ?? [], away?.get(id) ?? []),
+      ...tasksOf(tasks?.get(id) ?? [], unreachableTasks?.get(id) ?? []),
       executors: own.map(executorOf),
     }
   })

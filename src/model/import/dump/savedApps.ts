@@ -42,10 +42,11 @@ function sourceOf(apps: SavedApps, marathons: readonly Marathon[], saved: SavedB
   const scored = marathons.map((marathon) => {
     const { framework, running } = marathon
     const shared = [...apps.keys()].filter((id) => running.has(id)).length
-    const isNamed = Number(saved.frameworkIds.includes(framework.id)) * 2 + Number(framework.name === 'marathon')
-    return { marathon, shared, fit: shared / (running.size || 1), isNamed }
+    // Breaks ties: a framework id from `/v2/info` outweighs the default name.
+    const identityScore = Number(saved.frameworkIds.includes(framework.id)) * 2 + Number(framework.name === 'marathon')
+    return { marathon, shared, fit: shared / (running.size || 1), identityScore }
   })
-  return scored.sort((a, b) => b.shared - a.shared || b.fit - a.fit || b.isNamed - a.isNamed)[0]?.marathon
+  return scored.sort((a, b) => b.shared - a.shared || b.fit - a.fit || b.identityScore - a.identityScore)[0]?.marathon
 }
 
 /** The saved apps of each Marathon. Other frameworks have no entry. */
@@ -58,6 +59,7 @@ export function appsByMarathon(
   for (const apps of saved.apps) {
     const source = sourceOf(apps, marathons, saved)
     for (const [id, app] of apps) {
+      // Prefer a Marathon that runs the app, the file's source first.
       const owner = [source, ...marathons].find((marathon) => marathon?.running.has(id)) ?? source
       if (!owner) notes.add('noMarathon', id)
       else if (marathons.length > 1 && !owner.running.has(id))

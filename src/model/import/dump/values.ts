@@ -19,7 +19,7 @@ export function objectAt(value: unknown, key: string): Fields {
   return asObject(fieldOf(value, key)) ?? {}
 }
 
-/** A text, or the `value` of a protobuf that wraps it. */
+/** The text at the first of `keys` that has one, plain or wrapped as `{ value }`; else ''. */
 export function textAt(value: Fields, ...keys: readonly string[]): string {
   for (const key of keys) {
     const found = value[key]

@@ -1,8 +1,9 @@
 /** Log patterns for failures of masters, agents and schedulers. A row is [pattern, source file, example line]. */
 import { guessedCause, guessedCauseAfter, provenCause, type TroublePattern } from './pattern.ts'
 
+/** Each group names a cause and the program that logs it (null: unspecified). See pattern.ts for `<NAME>`. */
 export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
-  // Only the registrar's recovery ends these: masters without a quorum take turns to lead, exit and follow.
+  // With `subject`, only the registrar's recovery ends these, not an election: masters without a quorum lead in turn.
   ...provenCause('master-exited', 'master', [
     [
       'Recovery failed: ',
@@ -255,6 +256,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
     ],
     ['KeeperErrorCode = ConnectionLoss', 'ZooKeeper’s Java client', 'KeeperErrorCode = ConnectionLoss for /marathon'],
   ]),
+  // The number is how many such lines it takes to report the cause.
   ...guessedCauseAfter(2, 'no-quorum', 'master', [
     [
       'Unable to finish the recover protocol',

@@ -1,6 +1,7 @@
 /** Log patterns for failures from task validation to executor registration. Rows: [pattern, source file, example]. */
 import { guessedCause, provenCause, type TroublePattern } from './pattern.ts'
 
+/** Each group names a cause and the program that logs it (null: unspecified). See pattern.ts for `<NAME>`. */
 export const LAUNCH_TROUBLES: readonly TroublePattern[] = [
   ...provenCause('stale-offer', null, [
     [

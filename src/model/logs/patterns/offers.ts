@@ -4,6 +4,7 @@ import { guessedCause, provenCause, type TroublePattern } from './pattern.ts'
 export const OFFER_TROUBLES: readonly TroublePattern[] = [
   ...provenCause('app-refused', 'scheduler', [
     [
+      // An access log line with a 4xx status. `subject` captures the id in the path, if there is one.
       '(?:POST|PUT) (?:/v2/|//)\\S{0,200}?(?:apps|pods|groups)(?:/{0,2}(?<subject>/\\w[\\w./-]{0,500}?)(?:/restart|/)?(?=[? ]))?\\S* HTTP/[\\d.]+" (?:400|401|403|409|422)',
       'JettyRequestLog.scala',
       '"POST /v2/apps HTTP/1.1" 422 120',

@@ -13,7 +13,7 @@ export interface LinePattern {
   readonly program: Program | null
   /** The launch step, 1 to 12, that the line belongs to (docs/reference/launch-steps.md). */
   readonly step?: number
-  /** What this line shows to work, which ends earlier troubles. */
+  /** The recovery that this line shows, such as `agentRegistered`. It ends earlier troubles. */
   readonly shows?: Recovery
   /** Whether the line tells the reason of a trouble that follows it. */
   readonly isContext?: true

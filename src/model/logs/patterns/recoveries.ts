@@ -2,7 +2,7 @@
 import { pushTo } from '#base/collections.ts'
 import { LOG_CAUSES, type LogCause } from '../report.ts'
 
-/** What a line shows to work. `steps.ts` has the lines; those that begin with `task` follow from a task's status too. */
+/** A sign that something works again. `steps.ts` has the log lines; a `task…` one can also come from a task status. */
 export type Recovery =
   | 'zookeeperConnected'
   | 'quorumReached'

@@ -1,6 +1,7 @@
 /** Log patterns for failures of a task after its launch. A row is [pattern, source file, example line]. */
 import { irreversibleCause, guessedCause, guessedCauseAfter, provenCause, type TroublePattern } from './pattern.ts'
 
+/** Each group names a cause and the program that logs it (null: unspecified). See pattern.ts for `<NAME>`. */
 export const RUNNING_TROUBLES: readonly TroublePattern[] = [
   ...provenCause('out-of-memory', null, [
     ['Memory limit exceeded', 'memory.cpp', 'Memory limit exceeded: Requested: 96MB Maximum Used: 96MB'],
@@ -206,7 +207,7 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
       'No kill ack received for instance [t], retrying (3 attempts so far)',
     ],
   ]),
-  // A slow shutdown gets a second kill too.
+  // Reported only from the third such line, because a slow shutdown gets a second kill too.
   ...guessedCauseAfter(3, 'kill-unanswered', null, [
     ['Received (?:killTask|kill for task)', 'docker/executor.cpp', 'Received killTask for task t'],
     [
@@ -231,7 +232,7 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
   ]),
 ]
 
-/** A failed state in a line whose form and message are unknown, as other schedulers print it. */
+/** A failed state in a line whose form and message are unknown, as other schedulers print it after a time. */
 export const FAILED_STATE: readonly TroublePattern[] = provenCause('task-failed', null, [
   [
     'TASK_(?:FAILED|LOST|ERROR|DROPPED|GONE|UNREACHABLE)(?<=\\d\\d:\\d\\d:\\d\\d.{1,400})',

@@ -54,9 +54,7 @@ export const STEP_PATTERNS: readonly LinePattern[] = [
   line(
     'master',
     'Received (?:SUBSCRIBE call|subscription request|registration request|re-registration request) (?:for|from (?:scheduler|framework))',
-    {
-      step: 1,
-    },
+    { step: 1 },
   ),
   line('scheduler', '(?:Registered as \\S+ to master|Re-registered to id: )', {
     step: 1,
@@ -100,9 +98,7 @@ export const STEP_PATTERNS: readonly LinePattern[] = [
   line(
     'master',
     '(?:Registered|Re-registered|Reregistered|Reactivating re-registered|Re-registering) <AGENT_WORD> \\S',
-    {
-      shows: 'agentAdmitted',
-    },
+    { shows: 'agentAdmitted' },
   ),
   line('master', 'Received update of <AGENT_WORD> \\S', { shows: 'agentCalled' }),
   line('agent', 'Finished recovery', { shows: 'agentRecovered' }),
