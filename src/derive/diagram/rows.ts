@@ -104,7 +104,8 @@ function isCrossed({ run, list, cursor }: RowContext, event: number): boolean {
 /** `event` is -1 in flight. With `canSlope`, a late or crossing arrow slants down from the row where it was sent. */
 function buildArrow(context: RowContext, sent: number, event: number, canSlope: boolean): DiagramHop {
   const { run, list } = context
-  const fate = event < 0 ? 'sent' : run.trace.type[event] === RECORD.lost ? 'lost' : 'arrived'
+  const outcome = run.trace.type[event] === RECORD.lost ? 'lost' : 'arrived'
+  const fate = event < 0 ? 'sent' : outcome
   const isSloped =
     canSlope && fate !== 'sent' && (run.delayMsOf(sent) > 0 || (!run.isInternalCall(sent) && isCrossed(context, event)))
   const step = run.trace.stepOf(sent)

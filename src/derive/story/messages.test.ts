@@ -19,7 +19,7 @@ const line = ({ step, from, to, meaning }: StoryMessage): string =>
     .join(' ')}`
 
 describe('the story of the first app', () => {
-  const { narrated: steps, echo } = narrated(FIRST_APP)
+  const { narrated: steps, laterUpdates } = narrated(FIRST_APP)
 
   it('consists of the twelve steps, each with sender, receiver and meaning', () => {
     expect(steps.map(line)).toMatchInlineSnapshot(`
@@ -41,7 +41,7 @@ describe('the story of the first app', () => {
   })
 
   it('repeats the reports for the running app', () => {
-    expect(echo.map(line)).toMatchInlineSnapshot(`
+    expect(laterUpdates.map(line)).toMatchInlineSnapshot(`
       [
         "9 executor > agent: reports my-app running",
         "10 agent > master: reports my-app running",

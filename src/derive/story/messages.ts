@@ -72,13 +72,11 @@ function appIn({ body, operations, task }: Bodies): string | undefined {
   return id?.slice(id.lastIndexOf('/') + 1)
 }
 
-/** `app`: the app that the most recent message named. `earlier`: the messages before this one. */
-function meaningOf(step: number, body: Bodies, app: string, earlier: readonly StoryMessage[]): Meaning {
+/** `app` is the app that the most recent message named. */
+function meaningOf(step: number, body: Bodies, app: string): Meaning {
   if (step === 1) return { is: 'finds' }
-  if (step === 2 || step === 5) {
-    const isFirst = !earlier.some(({ meaning }) => meaning.is === 'offers')
-    return { is: 'offers', amount: parseCpusAndMemory(body.offers?.[0]?.resources ?? ''), isFirst }
-  }
+  if (step === 2 || step === 5)
+    return { is: 'offers', amount: parseCpusAndMemory(body.offers?.[0]?.resources ?? ''), isFirst: step === 2 }
   if (step === 3) return { is: 'declines' }
   if (step === 4) return { is: 'asks', app }
   if (step === 6) return { is: 'accepts', app }
@@ -98,16 +96,16 @@ export function storyMessages(trace: TraceStore): readonly StoryMessage[] {
     const [from, to] = ENDS[step - 1] as (typeof ENDS)[number]
     const body = (trace.body(i) ?? {}) as Bodies // -- a body is untyped JSON
     app = appIn(body) ?? app
-    found.push({ sent: i, delivered, step, from, to, meaning: meaningOf(step, body, app, found) })
+    found.push({ sent: i, delivered, step, from, to, meaning: meaningOf(step, body, app) })
   }
   return found
 }
 
 /** Messages that are narrated individually, and the later ones that repeat them: the reports of further states. */
-export function storyOf(trace: TraceStore): Readonly<Record<'narrated' | 'echo', readonly StoryMessage[]>> {
+export function storyOf(trace: TraceStore): Readonly<Record<'narrated' | 'laterUpdates', readonly StoryMessage[]>> {
   const messages = storyMessages(trace)
   const first = messages.find(({ meaning }) => meaning.is === 'reports')?.meaning
   const isRepetition = ({ meaning }: StoryMessage): boolean =>
     meaning.is === 'reports' && first?.is === 'reports' && meaning.state !== first.state
-  return { narrated: messages.filter((one) => !isRepetition(one)), echo: messages.filter(isRepetition) }
+  return { narrated: messages.filter((one) => !isRepetition(one)), laterUpdates: messages.filter(isRepetition) }
 }

@@ -7,6 +7,7 @@ import type { StorageFailure } from './failure.ts'
 import { readVersioned, type LocalStorage, writeVersioned } from './versioned.ts'
 
 export type { LocalStorage } from './versioned.ts'
+import { DIALECTS } from '#derive/view.ts'
 
 const SETTINGS_KEY = 'mesoscope.settings'
 const VERSION = 1
@@ -41,7 +42,7 @@ export function readSettings(store: LocalStorage): Settings {
     lang: oneOf(lang, [...LANGS, null], null),
     shortcuts: shortcuts !== false,
     keys: keysOf(keys),
-    dialect: oneOf(dialect, ['figure', 'driver', 'http'] as const, 'figure'),
+    dialect: oneOf(dialect, DIALECTS, 'figure'),
     reducedMotion: oneOf(reducedMotion, [true, false, null] as const, null),
     invited: invited === true,
     panels: panelsOf(panels),

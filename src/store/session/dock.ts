@@ -1,4 +1,6 @@
-/** The tab that is open beside the diagram: transcript or machine. */
+/**
+ * Which tab the dock beside the diagram shows: the messages as a table (transcript), a state chart (machine), or none.
+ */
 import { createStore } from 'zustand/vanilla'
 
 export const DOCK_TABS = ['transcript', 'machine'] as const

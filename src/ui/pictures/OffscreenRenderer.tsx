@@ -13,10 +13,21 @@ interface OffscreenRendererProps {
 /** Number of frames after which an unfinished drawing is skipped. */
 const MAX_WAIT_FRAMES = 300
 
-/** Calls `onFinished` with the hidden diagram once it is drawn, or with null if that takes too long. */
-function useDrawn(shot: Shot, onFinished: (root: HTMLElement | null) => void) {
+function lightPictureOf(root: HTMLElement, shot: Shot): Picture {
+  // The browser does not repaint before the theme is restored.
+  const restoreTheme = switchToLight()
+  try {
+    const framed = (shot.framed ?? []).flatMap((selector) => root.querySelector(selector) ?? [])
+    return framed.reduce((picture, element) => withFrame(picture, root, element), pictureOf([root]))
+  } finally {
+    restoreTheme()
+  }
+}
+
+/** Calls `onDrawn` once nothing in the hidden layout is `aria-busy`, or with null if that takes too long. */
+export function OffscreenRenderer({ shot, onDrawn }: OffscreenRendererProps): ReactNode {
   const container = useRef<HTMLDivElement>(null)
-  const notify = useEffectEvent(onFinished)
+  const notify = useEffectEvent((root: HTMLElement | null) => onDrawn(root && lightPictureOf(root, shot)))
   useEffect(() => {
     let frames = 0
     let frame = requestAnimationFrame(function poll() {
@@ -29,21 +40,6 @@ function useDrawn(shot: Shot, onFinished: (root: HTMLElement | null) => void) {
     })
     return () => cancelAnimationFrame(frame)
   }, [shot])
-  return container
-}
-
-export function OffscreenRenderer({ shot, onDrawn }: OffscreenRendererProps): ReactNode {
-  const pictureIn = (root: HTMLElement): Picture => {
-    // The browser does not repaint before the theme is restored.
-    const restoreTheme = switchToLight()
-    try {
-      const framed = (shot.framed ?? []).flatMap((selector) => root.querySelector(selector) ?? [])
-      return framed.reduce((picture, element) => withFrame(picture, root, element), pictureOf([root]))
-    } finally {
-      restoreTheme()
-    }
-  }
-  const container = useDrawn(shot, (root) => onDrawn(root && pictureIn(root)))
   return (
     <div className={styles.drawer} ref={container} inert>
       <PrintLayout shot={shot} />

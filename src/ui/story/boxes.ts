@@ -6,13 +6,10 @@ import type { StoryWords } from './storyWords.ts'
 
 export type BoxRole = StoryRole | 'task'
 
-export interface BoxText {
-  readonly text: string
-  /** False for the executor and the task until they are launched. */
-  readonly isBorn: boolean
-}
+/** Of the twelve numbered steps of a launch, this one goes from agent to executor. */
+export const LAUNCH_STEP = 8
 
-export interface StoryState {
+export interface BoxInputs {
   readonly trace: TraceStore
   readonly agent: string
   /** Delivered messages. */
@@ -27,7 +24,7 @@ function appOf(past: readonly StoryMessage[]): string {
   return asked?.is === 'asks' ? asked.app : 'my-app'
 }
 
-function agentText({ trace, agent, past, isOpening }: StoryState, { say, amount, cpus }: StoryWords): string {
+function agentText({ trace, agent, past, isOpening }: BoxInputs, { say, amount, cpus }: StoryWords): string {
   const free = freeOnAgent(trace, agent, past.at(-1)?.delivered ?? -1) ?? freeOnAgent(trace, agent, trace.count - 1)
   const initial = freeOnAgent(trace, agent, trace.series.get(`agent/${agent}`)?.ordinals[0] ?? -1)
   if (!free || !initial) return say('at.agent', { amount: amount({ cpus: 1, memMb: 128 }) })
@@ -39,25 +36,20 @@ function agentText({ trace, agent, past, isOpening }: StoryState, { say, amount,
     : say('at.agent.taken', { cpus: cpus(initial.cpus), app: appOf(past) })
 }
 
-export function boxTexts(moment: StoryState, words: StoryWords): Readonly<Record<BoxRole, BoxText>> {
+export function boxTexts(moment: BoxInputs, words: StoryWords): Readonly<Record<BoxRole, string>> {
   const { past, isOpening } = moment
   const { say } = words
   const isAsked = past.some(({ meaning }) => meaning.is === 'asks')
   const app = appOf(past)
-  // Of the twelve numbered steps of a launch, 8 goes from agent to executor, and 12 from scheduler to client.
-  const isLaunched = past.some(({ step }) => step === 8)
-  // The process already runs when its first report reaches the client.
+  const isLaunched = past.some(({ step }) => step === LAUNCH_STEP)
+  // The process already runs when its first report reaches the client, in the last step.
   const isRunning = past.some(({ step }) => step === 12)
-  const boxText = (text: string, isBorn = true): BoxText => ({ text, isBorn })
   return {
-    client: boxText(isAsked || isOpening ? say('at.client', { app }) : say('at.client.idle')),
-    scheduler: boxText(say('at.scheduler')),
-    master: boxText(say('at.master')),
-    agent: boxText(agentText(moment, words)),
-    executor: boxText(say(isLaunched ? 'at.executor' : 'at.executor.none'), isLaunched),
-    task: boxText(
-      isLaunched ? say(isRunning ? 'at.task.running' : 'at.task.starting', { app }) : say('at.task.none'),
-      isLaunched,
-    ),
+    client: isAsked || isOpening ? say('at.client', { app }) : say('at.client.idle'),
+    scheduler: say('at.scheduler'),
+    master: say('at.master'),
+    agent: agentText(moment, words),
+    executor: say(isLaunched ? 'at.executor' : 'at.executor.none'),
+    task: isLaunched ? say(isRunning ? 'at.task.running' : 'at.task.starting', { app }) : say('at.task.none'),
   }
 }

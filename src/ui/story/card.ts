@@ -26,10 +26,9 @@ export function writeCard(card: HTMLElement, sentence: Sentence | null, words: S
   if (card.dataset['key'] === key) return
   card.dataset['key'] = key
   const { say, term, sentenceFor: tell } = words
-  const ends = { from: say(message.from), to: say(message.to) }
   const step = `${say('step', { n, count })}${LANGUAGES[words.lang].isWide ? '。' : '. '}`
   card.replaceChildren(
-    element('span', 'unseen', `${step}${say('from', ends)}`),
+    element('span', 'unseen', `${step}${words.fromTo(message)}`),
     element('small', 'term', term(message)),
     appendInHalves(element('p', 'sentence'), tell(message)),
     ...(more === '' ? [] : [element('p', 'explanation', more)]),

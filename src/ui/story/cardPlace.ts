@@ -17,8 +17,8 @@ const SHIFT_PER_NUMBER_PX = 72
 const CORNER = 20
 
 /** Whether the card covers the number of a later message. */
-export function isCovered(message: StoryMessage, n: number, grid: Grid, card: Bounds): boolean {
-  const [x, y] = [(grid.lane(message.from) + grid.lane(message.to)) / 2, grid.row(n)]
+export function isCovered(message: StoryMessage, grid: Grid, card: Bounds): boolean {
+  const [x, y] = [(grid.lane(message.from) + grid.lane(message.to)) / 2, grid.row(message.step)]
   const by = grid.radius + CLEARANCE_PX
   return x > card.left - by && x < card.right + by && y > card.top - by && y < card.bottom + by
 }
@@ -41,7 +41,7 @@ export function cardPlace(
   // Tries sideways shifts, weighing the distance from the arrow against the later messages' numbers that are covered.
   const cost = (left: number): number =>
     Math.abs(left - (middle - width / 2)) +
-    SHIFT_PER_NUMBER_PX * narrated.filter((message, i) => i >= n && isCovered(message, i + 1, grid, at(left))).length
+    SHIFT_PER_NUMBER_PX * narrated.slice(n).filter((message) => isCovered(message, grid, at(left))).length
   let best = clampLeft(middle - width / 2)
   for (let by = -SHIFT_PER_NUMBER_PX * 2; by <= SHIFT_PER_NUMBER_PX * 2; by += 4) {
     const left = clampLeft(middle - width / 2 + by)

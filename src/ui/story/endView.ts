@@ -27,8 +27,7 @@ function labLinkOf({ id, picture }: LabLink, index: number, { say }: StoryWords)
 /** The picture as a list of messages, for screen readers. */
 function listOf(messages: readonly StoryMessage[], words: StoryWords): HTMLElement {
   const list = element('ol', 'unseen')
-  const ends = ({ from, to }: StoryMessage): string => words.say('from', { from: words.say(from), to: words.say(to) })
-  list.append(...messages.map((message) => element('li', '', `${ends(message)}${words.labelFor(message)}`)))
+  list.append(...messages.map((message) => element('li', '', `${words.fromTo(message)}${words.labelFor(message)}`)))
   return list
 }
 

@@ -79,6 +79,7 @@ export interface StoryRow {
   readonly variant: Arrow['variant']
   /** Text above the arrow; empty if there is no room. */
   readonly label: string
+  /** The number on the arrow; 0 for none. */
   readonly number: number
   readonly turn?: number
 }
@@ -107,8 +108,8 @@ export function rowNode({ key, message, y, variant, label, number, turn }: Story
 }
 
 /** A message that has not been sent yet, shown only by its number. */
-export function upcomingNumberNode(message: StoryMessage, n: number, grid: Grid): SvgNode {
-  const x = (grid.lane(message.from) + grid.lane(message.to)) / 2
+export function upcomingNumberNode({ from, to, step: n }: StoryMessage, grid: Grid): SvgNode {
+  const x = (grid.lane(from) + grid.lane(to)) / 2
   return svgNode('g', { key: `ghost ${n}`, class: 'n ghost', transform: `translate(${x} ${grid.row(n)})` }, [
     svgNode('circle', { r: grid.radius }),
     svgNode('text', { y: 4.3 }, String(n)),

@@ -15,12 +15,12 @@ export interface StepView {
   readonly n: number
   readonly isMoving: boolean
   /** The later status updates, which are animated without explanation after the last message; empty until then. */
-  readonly echo: readonly StoryMessage[]
+  readonly laterUpdates: readonly StoryMessage[]
 }
 
 /** Look of the message at an index: only the explained one stands out, until the later reports follow. */
-function variantOf({ n, isMoving, echo }: StepView, index: number): Arrow['variant'] {
-  if (index !== n - 1 || echo.length > 0) return 'past'
+function variantOf({ n, isMoving, laterUpdates }: StepView, index: number): Arrow['variant'] {
+  if (index !== n - 1 || laterUpdates.length > 0) return 'past'
   return isMoving ? 'flying' : 'lit'
 }
 
@@ -28,7 +28,7 @@ function rows(view: StepView, words: StoryWords, card: CardPlace | null): readon
   const { narrated, grid, n } = view
   return narrated.slice(0, n).flatMap((message, i) => {
     // Rows whose number is partly covered by the card are hidden.
-    if (card && i < n - 1 && isCovered(message, i + 1, grid, card)) return []
+    if (card && i < n - 1 && isCovered(message, grid, card)) return []
     const variant = variantOf(view, i)
     const label = grid.isTight ? '' : variant === 'past' ? words.labelFor(message) : words.term(message)
     return rowNode({ key: `told ${i}`, message, y: grid.row(i + 1), variant, label, number: i + 1 }, grid)
@@ -36,9 +36,9 @@ function rows(view: StepView, words: StoryWords, card: CardPlace | null): readon
 }
 
 /** The later reports, animated over the arrows of the first ones. */
-function laterUpdateRows({ narrated, grid, echo }: StepView): readonly SvgNode[] {
-  return echo.map((message, i) => {
-    const n = narrated.findIndex(({ step }) => step === message.step) + 1
+function laterUpdateRows({ grid, laterUpdates }: StepView): readonly SvgNode[] {
+  return laterUpdates.map((message, i) => {
+    const n = message.step
     return rowNode(
       { key: `echo ${i}`, message, y: grid.row(n), variant: 'flying', label: '', number: n, turn: i },
       grid,
@@ -47,18 +47,16 @@ function laterUpdateRows({ narrated, grid, echo }: StepView): readonly SvgNode[]
 }
 
 export function stepPicture(view: StepView, places: StoryLayout, words: StoryWords, card: CardPlace | null): SvgNode[] {
-  const { narrated, grid, n, echo } = view
+  const { narrated, grid, n, laterUpdates } = view
   const current = narrated[n - 1] as StoryMessage
-  const isInvolved = (role: string): boolean => echo.length > 0 || role === current.from || role === current.to
+  const isInvolved = (role: string): boolean => laterUpdates.length > 0 || role === current.from || role === current.to
   const until = grid.row(n) + 16
-  const ahead = narrated.flatMap((message, i) =>
-    i < n || (card && isCovered(message, i + 1, grid, card)) ? [] : [{ message, n: i + 1 }],
-  )
+  const upcoming = narrated.slice(n).filter((message) => !card || !isCovered(message, grid, card))
   return [
     ...narrated.slice(0, n).map((message, i) => mapArrow(message, places, variantOf(view, i), String(i))),
-    ...echo.map((message, i) => mapArrow(message, places, 'flying', `echo ${i}`, i)),
+    ...laterUpdates.map((message, i) => mapArrow(message, places, 'flying', `echo ${i}`, i)),
     ...LANES.map((role) => laneNode(role, grid, words, { until, isDimmed: !isInvolved(role) })),
-    ...ahead.map(({ message, n: number }) => upcomingNumberNode(message, number, grid)),
+    ...upcoming.map((message) => upcomingNumberNode(message, grid)),
     ...rows(view, words, card),
     ...laterUpdateRows(view),
   ]

@@ -1,10 +1,10 @@
 /**
  * Controller of the landing page: an animated opening, then the story, which explains one launch message by message.
- * `narrated` are the explained messages; `echo` are the later status updates, which are only animated.
+ * `narrated` are the twelve explained messages. `laterUpdates` report TASK_RUNNING, and are only animated.
  */
 import { type StoryMessage, storyOf } from '#derive/story/messages.ts'
 import type { LabHandover } from '#store/session/handover.ts'
-import { boxTexts } from './boxes.ts'
+import { boxTexts, LAUNCH_STEP } from './boxes.ts'
 import { fitCard, placeCard, writeCard } from './card.ts'
 import { cardPlace } from './cardPlace.ts'
 import { find, setControls, setDots, setPausable, translate } from './controls.ts'
@@ -50,7 +50,7 @@ export class StoryPage {
   state: StoryState = OPENING
   words: StoryWords
   narrated: readonly StoryMessage[] = [FIRST_MESSAGE]
-  private echo: readonly StoryMessage[] = []
+  private laterUpdates: readonly StoryMessage[] = []
   private loopView: LoopView = { at: -1, isDone: false }
   private timer: ReturnType<typeof setTimeout> | null = null
   /** Whether the map (component boxes) is sliding from the opening's layout to the story's; it has no arrows then. */
@@ -59,12 +59,12 @@ export class StoryPage {
   readonly host: HTMLElement
   readonly run: StoryRun
   /** Whether the user prefers reduced motion. */
-  private readonly isStill: boolean
+  private readonly isMotionReduced: boolean
 
-  constructor(host: HTMLElement, run: StoryRun, lang: Lang, isStill: boolean) {
+  constructor(host: HTMLElement, run: StoryRun, lang: Lang, isMotionReduced: boolean) {
     this.host = host
     this.run = run
-    this.isStill = isStill
+    this.isMotionReduced = isMotionReduced
     this.words = storyWords(lang)
     this.loop = new Loop(
       () => this.narrated.length,
@@ -76,32 +76,22 @@ export class StoryPage {
     )
   }
 
-  /** Number of messages; before the run is known, that of the figure's twelve steps. */
-  get count(): number {
-    return Math.max(this.narrated.length, this.isKnown ? 0 : STEPS)
-  }
-
-  /** Whether the run has ended, so that all its messages are known. */
-  get isKnown(): boolean {
-    return this.narrated.length > 1
-  }
-
   /** Shows the opening, or the layout of the phase in the address until the run is known. */
   start(phase: StoryState['phase']): void {
     if (phase !== 'opening') this.host.dataset['phase'] = phase
     else {
       const firstPaintMs = performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? performance.now()
-      if (!this.isStill) this.loop.start(Math.max(0, FIRST_MS - (performance.now() - firstPaintMs)))
+      if (!this.isMotionReduced) this.loop.start(Math.max(0, FIRST_MS - (performance.now() - firstPaintMs)))
       this.render()
     }
   }
 
   /** Called when the run has ended: the story continues with the run's messages. */
   onRunFinished(): void {
-    const { narrated, echo } = storyOf(this.run.trace)
+    const { narrated, laterUpdates } = storyOf(this.run.trace)
     this.narrated = narrated
-    this.echo = echo
-    if (this.isStill) this.loopView = { at: Math.min(5, narrated.length - 1), isDone: false }
+    this.laterUpdates = laterUpdates
+    if (this.isMotionReduced) this.loopView = { at: Math.min(5, narrated.length - 1), isDone: false }
     this.render()
   }
 
@@ -119,10 +109,10 @@ export class StoryPage {
 
   send(event: StoryEvent): void {
     const { host, state: before } = this
-    const next = reduceStory(before, event, this.count)
-    this.state = this.isStill ? { ...next, isMoving: false } : next
+    const next = reduceStory(before, event, STEPS)
+    this.state = this.isMotionReduced ? { ...next, isMoving: false } : next
     this.isGliding = before.phase === 'opening' && this.state.isMoving && event.do === 'next'
-    if (this.state.phase === 'opening' && before.phase !== 'opening' && !this.isStill) this.loop.start()
+    if (this.state.phase === 'opening' && before.phase !== 'opening' && !this.isMotionReduced) this.loop.start()
     if (this.state.phase !== 'opening') this.loop.reset()
     // Skips the rest of the end's entrance animation if the user continues during it.
     host.toggleAttribute('data-settled', before.phase === 'end' && this.state.phase === 'end' && !before.isMoving)
@@ -155,32 +145,33 @@ export class StoryPage {
 
   render(): void {
     const { host, state, words } = this
-    const isEcho = state.phase === 'end' && state.isMoving
-    const phase = isEcho ? 'told' : state.phase
+    const showsLaterUpdates = state.phase === 'end' && state.isMoving
+    const phase = showsLaterUpdates ? 'told' : state.phase
     if (host.dataset['phase'] !== phase) host.dataset['phase'] = phase
     host.dataset['moving'] = String(state.isMoving)
     host.dataset['gliding'] = String(this.isGliding)
     host.dataset['loop'] = String(this.loop.isRunning)
-    setControls(host, state, this.count, words)
-    setDots(find(host, '.loop .dots'), this.count, this.loopView.at + 1)
+    setControls(host, state, STEPS, words)
+    setDots(find(host, '.loop .dots'), STEPS, this.loopView.at + 1)
     setPausable(find(host, '[data-do="loop"]'), this.loop.isRunning, words)
     this.writeBoxes()
-    if (phase === 'end') writeEnd(find(host, '.end'), [...this.narrated, ...this.echo], words)
-    this.drawPicture(phase, isEcho)
+    if (phase === 'end') writeEnd(find(host, '.end'), [...this.narrated, ...this.laterUpdates], words)
+    this.drawPicture(phase, showsLaterUpdates)
   }
 
-  private drawPicture(phase: StoryState['phase'], isEcho: boolean): void {
+  private drawPicture(phase: StoryState['phase'], showsLaterUpdates: boolean): void {
     const { host, words, narrated } = this
     const picture = host.querySelector('.picture') as SVGSVGElement
     const places = measureStoryLayout(host)
-    if (phase === 'told' && !this.isGliding) return this.drawStep(picture, places, isEcho ? this.echo : [])
+    if (phase === 'told' && !this.isGliding)
+      return this.drawStep(picture, places, showsLaterUpdates ? this.laterUpdates : [])
     writeCard(find(host, '.say'), null, words)
     if (this.isGliding) renderSvgNodes(picture, [])
     else if (phase === 'opening') renderSvgNodes(picture, openingPicture(narrated, this.loopView, places, words))
-    else renderSvgNodes(picture, wholePicture(narrated, this.echo, places, words))
+    else renderSvgNodes(picture, wholePicture(narrated, this.laterUpdates, places, words))
   }
 
-  private drawStep(picture: SVGSVGElement, places: StoryLayout, echo: readonly StoryMessage[]): void {
+  private drawStep(picture: SVGSVGElement, places: StoryLayout, laterUpdates: readonly StoryMessage[]): void {
     const { host, words, narrated, state } = this
     const message = narrated[state.n - 1]
     if (!message) return
@@ -193,7 +184,7 @@ export class StoryPage {
     if (place) placeCard(card, place)
     renderSvgNodes(
       picture,
-      stepPicture({ narrated, grid, n: state.n, isMoving: state.isMoving, echo }, places, words, place),
+      stepPicture({ narrated, grid, n: state.n, isMoving: state.isMoving, laterUpdates }, places, words, place),
     )
   }
 
@@ -207,12 +198,15 @@ export class StoryPage {
     for (const box of host.querySelectorAll<HTMLElement>('.box')) {
       const text = find(box, 'small')
       const role = text.dataset['at'] as keyof typeof texts
-      if (text.textContent !== texts[role].text) text.textContent = texts[role].text
-      box.toggleAttribute('data-unborn', !texts[role].isBorn)
+      if (text.textContent !== texts[role]) text.textContent = texts[role]
+      box.toggleAttribute('data-unborn', (role === 'executor' || role === 'task') && past.length < LAUNCH_STEP)
       box.toggleAttribute('data-acts', role === now?.from)
-      const isUp = role === 'task' && past.length === STEPS
-      box.toggleAttribute('data-up', isUp)
-      box.toggleAttribute('data-dim', state.phase === 'told' && !isUp && role !== now?.from && role !== now?.to)
+      const isRunningTask = role === 'task' && past.length === STEPS
+      box.toggleAttribute('data-up', isRunningTask)
+      box.toggleAttribute(
+        'data-dim',
+        state.phase === 'told' && !isRunningTask && role !== now?.from && role !== now?.to,
+      )
     }
   }
 

@@ -17,6 +17,8 @@ export interface StoryWords {
   readonly cpus: (count: number) => string
   /** `1 CPU, 128 MB` */
   readonly amount: (amount: CpusAndMemory) => string
+  /** Names the sender and the receiver, for screen readers. */
+  readonly fromTo: (message: StoryMessage) => string
   /** The message's name in the DC/OS figure. */
   readonly term: (message: StoryMessage) => string
   /** Description of the message in one sentence of at most 15 words. */
@@ -64,6 +66,7 @@ export function storyWords(lang: Lang): StoryWords {
     say,
     cpus,
     amount,
+    fromTo: ({ from, to }) => say('from', { from: say(from), to: say(to) }),
     term: ({ meaning }) => say(`term.${meaning.is}`),
     sentenceFor: (message) => say(sentenceKey(message), paramsOf(message.meaning)),
     explain: ({ step }) => STEP_TEXTS[lang][`step.${step}.text` as keyof typeof STEP_TEXTS.en], // -- steps are 1 to 12

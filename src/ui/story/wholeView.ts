@@ -1,6 +1,6 @@
 /**
  * The landing page's final sequence diagram of a whole launch, with brackets for offer, decision, launch and report.
- * `narrated`: the messages that were explained; `echo`: the later status updates; `pitch`: the row height in px.
+ * `narrated`: the messages that were explained; `laterUpdates`: the reports of TASK_RUNNING; `pitch`: the row height in px.
  */
 import { bracketsOf, type Bracket } from '#derive/story/brackets.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
@@ -111,33 +111,30 @@ function bracket({ kind, first, last }: Bracket, index: number, layout: Layout, 
 
 export function wholePicture(
   narrated: readonly StoryMessage[],
-  echo: readonly StoryMessage[],
+  laterUpdates: readonly StoryMessage[],
   places: StoryLayout,
   words: StoryWords,
 ): readonly SvgNode[] {
-  const messages = [...narrated, ...echo].sort((a, b) => a.sent - b.sent)
+  const messages = [...narrated, ...laterUpdates].sort((a, b) => a.sent - b.sent)
   const layout = layoutOf(places.sequenceArea, messages, words)
   const keyOf = (message: StoryMessage): string =>
-    echo.includes(message) ? `echo ${echo.indexOf(message)}` : `told ${narrated.indexOf(message)}`
-  // A later status update reuses the number of the narrated message with the same step.
-  const numberOf = (message: StoryMessage): number =>
-    narrated.findIndex((one) => (echo.includes(message) ? one.step === message.step : one === message)) + 1
+    laterUpdates.includes(message) ? `echo ${laterUpdates.indexOf(message)}` : `told ${narrated.indexOf(message)}`
   return [
     ...LANES.map((role) => laneNode(role, layout, words, { until: layout.lifeEnd, isDimmed: false })),
     ...messages.map((message, i) => {
-      const variant = echo.includes(message) ? 'past' : 'plain'
+      const variant = laterUpdates.includes(message) ? 'past' : 'plain'
       const row = rowNode({ key: keyOf(message), message, y: layout.row(i + 1), variant, label: '', number: 0 }, layout)
-      return { ...row, children: [...row.children, labelNode(message, numberOf(message), layout, words)] }
+      return { ...row, children: [...row.children, labelNode(message, layout, words)] }
     }),
     ...bracketsOf(messages).map((one, i) => bracket(one, i, layout, words)),
   ]
 }
 
-function labelNode(message: StoryMessage, n: number, layout: Layout, words: StoryWords): SvgNode {
+function labelNode(message: StoryMessage, layout: Layout, words: StoryWords): SvgNode {
   const middle = (layout.lane(message.from) + layout.lane(message.to)) / 2
   const place = layout.isTight ? { x: layout.labelX, y: 4 } : { x: middle, y: -8, 'text-anchor': 'middle' }
   return svgNode('text', { key: 'meaning', class: 'label meaning', ...place }, [
-    svgNode('tspan', { class: 'strong' }, String(n)),
+    svgNode('tspan', { class: 'strong' }, String(message.step)),
     svgNode('tspan', { dx: SIDE_LABEL.afterNumber }, words.labelFor(message, layout.isTight)),
   ])
 }

@@ -45,14 +45,13 @@ function Lines({ item, row, run: { words, at } }: PointedItem): ReactNode {
   )
 }
 
-/** `onClose`: given if the card stays until the user closes it. */
-export function ItemCard({
-  pointed,
-  onClose,
-}: {
+interface ItemCardProps {
   readonly pointed: PointedItem
+  /** Given if the card stays until the user closes it. */
   readonly onClose?: () => void
-}): ReactNode {
+}
+
+export function ItemCard({ pointed, onClose }: ItemCardProps): ReactNode {
   const { store, playback } = useApp()
   const card = useRef<HTMLDivElement>(null)
   useEffect(() => {
@@ -67,9 +66,10 @@ export function ItemCard({
   const task = taskOf(item)
   const end = task && endStepAt(task, run.ordinal)
   const go = (): void => {
-    if (row.side !== undefined && row.side !== store.getState().current)
-      playback.seekTime(end?.atMs ?? ('bar' in item ? item.bar : item.mark).fromMs)
-    else playback.jumpToRecord((end ?? ('bar' in item ? item.bar : item.mark)).ordinal)
+    const start = 'bar' in item ? item.bar : item.mark
+    // Record indexes of the compared run mean nothing in the current one, so go by time there.
+    if (row.side !== undefined && row.side !== store.getState().current) playback.seekTime(end?.atMs ?? start.fromMs)
+    else playback.jumpToRecord((end ?? start).ordinal)
     onClose?.()
   }
   const left = Math.max(HALF_WIDTH_PX, Math.min(innerWidth - HALF_WIDTH_PX, pointed.x))

@@ -12,7 +12,7 @@ import type { Cursor } from '#derive/view.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { isNetworkFault } from '#model/actions/traits.ts'
 import { comparedBranch, comparisonStore } from '#store/compare/comparing.ts'
-import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
+import { currentBranch, isReplaying, type Session } from '#store/session/session.ts'
 import { START_CURSOR } from '#store/session/sessionWriter.ts'
 import { panelChoice } from '#store/session/sidePanels.ts'
 import { useMemo } from 'react'
@@ -28,7 +28,7 @@ import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 const FURTHEST = new WeakMap<TraceStore, Cursor & { readonly cuts: number }>()
 
 function furthestOf(session: Session): Cursor {
-  if (typeof session.replayTarget === 'number') return START_CURSOR
+  if (isReplaying(session)) return START_CURSOR
   const { trace, seen, halted, simulatedUntilMs } = currentBranch(session)
   const ordinal = Math.min(Math.max(seen, session.cursor.ordinal), trace.count - 1)
   const known = FURTHEST.get(trace)
@@ -73,8 +73,7 @@ export function useSeenRun(branch: string, furthest: Cursor): SeenRun {
   const words = useWords(TIMELINE_TEXTS)
   const names = useNames(words)
   const parts = useSessionShallow((session) => {
-    const { trace, scenario, markers, simulatedUntilMs } = (session.branches[branch] ??
-      currentBranch(session)) as Branch
+    const { trace, scenario, markers, simulatedUntilMs } = session.branches[branch] ?? currentBranch(session)
     const isCurrent = branch === session.current
     const at = isCurrent ? furthest.at : Math.min(furthest.at, simulatedUntilMs)
     const ordinal = isCurrent ? Math.min(furthest.ordinal, trace.count - 1) : trace.ordinalAt(at)
