@@ -120,9 +120,9 @@ export const WHO_IS_NEXT = lesson({
         'cpu-hungry 的 {share:cpu-hungry} 现在按 {weighted:cpu-hungry} 计算，但 memory-hungry 的任务照常运行：Mesos 只分配空闲资源。有了新的空间，权重才起作用。',
       ),
       task: {
-        text: both('Add agent-2, as large as the first agent.', '增加一个同样大小的代理节点 agent-2。'),
+        text: both('Add a second agent like the first.', '再增加一个同样的代理节点。'),
         hint: both('The form is already filled in with 9 CPUs and 18 GB.', '表单中已填好 9 个 CPU 和 18 GB 内存。'),
-        event: acted('addAgent', { 'agent.id': 'agent-2', 'agent.resources': 'cpus:9;mem:18432*' }),
+        event: acted('addAgent', { 'agent.resources': 'cpus:9;mem:18432*' }),
         solution: { do: 'addAgent', agent: { id: 'agent-2', resources: 'cpus:9;mem:18432' } },
       },
       notes: both(

@@ -46,16 +46,17 @@ const Terms = memo(function Terms({ lesson, part }: { readonly lesson: Lesson; r
 
 /**
  * Opens the panels that the part points at, and folds the others. Apps are shown inside the card, so that Next does not
- * move. A part with a goal folds nothing: the learner needs the whole page to investigate.
+ * move. Outside a presentation, a part with a goal folds nothing: the learner needs the whole page to investigate.
  */
 function usePanelsOf({ goal }: Part, subjects: readonly Subject[]): void {
   const { panels } = useApp()
+  const keepsWholePage = useOpenPanels(({ presenting }) => goal !== undefined && !presenting)
   useLayoutEffect(() => {
     const has = (...kinds: Subject['kind'][]): boolean => hasSubjectKind({ subjects }, ...kinds)
     const used = { apps: false, order: has('share'), cluster: has('agent', 'task'), timeline: has('track', 'bar') }
-    panels.setState({ lessonPanels: goal ? null : used })
+    panels.setState({ lessonPanels: keepsWholePage ? null : used })
     return () => panels.setState({ lessonPanels: null })
-  }, [panels, goal, subjects])
+  }, [panels, keepsWholePage, subjects])
 }
 
 /** Marks the subjects of the part, or of the chosen answer's outcome, while the run stands there. Returns them. */
