@@ -32,10 +32,10 @@ function endOf({ trace }: Run): number {
   return trace.at[trace.count - 1] as number
 }
 
-function isImproved({ subject, pending: before }: Baseline, moment: TraceMoment): boolean {
+function isImproved({ subject, pending: before }: Baseline, moment: TraceMoment, needsScheduler = true): boolean {
   const now = pendingWorkloadOf(moment, subject)
   // A repair beside the cause is no fix while the scheduler stays down.
-  if (now === null || (now.isDone !== true && isSchedulerGone(moment, now.framework))) return false
+  if (now === null || (needsScheduler && now.isDone !== true && isSchedulerGone(moment, now.framework))) return false
   // An app that is destroyed or scaled to nothing does not wait any more, and nothing runs.
   const isWanted = now.wanted > 0 || now.isDone === true
   return now.serving > before.serving || (isWanted && !isWaiting(moment, now.framework, now))
@@ -50,7 +50,10 @@ function mayBeImproved({ pending }: Baseline, served: ServingCounts | null): boo
  * The first millisecond, from `fromMs` on, of the improvement that holds at `helpsMs`. The scheduler's counts may have
  * been as high before, with instances on an agent that was cut off, so every change of a component is checked.
  */
-function improvementStart(run: Run, fromMs: number, helpsMs: number, isImprovedAt: (at: number) => boolean): number {
+function improvementStart(run: Run, fromMs: number, helpsMs: number, baseline: Baseline): number {
+  // More instances also serve while their scheduler is down for a while.
+  const isImprovedAt = (at: number): boolean =>
+    isImproved(baseline, { ...run, ordinal: run.trace.ordinalAt(at), at }, false)
   const changes = historyOf(run).components.flatMap(({ steps }) => steps.map(({ atMs }) => atMs - 1))
   const before = [fromMs, ...changes.filter((ms) => ms > fromMs && ms < helpsMs).sort((a, b) => a - b)]
   const last = before.findLastIndex((ms) => !isImprovedAt(ms))
@@ -89,7 +92,7 @@ function appLaunchTime(run: Run, baseline: Baseline, app: string): number | null
     const lastMs = (ats[k + 1] ?? end) - 1
     // A repaired link or agent helps without a point in the app's own series.
     const helpsAt = lastMs < later ? undefined : [later, lastMs].find(isImprovedAt)
-    if (helpsAt !== undefined) return improvementStart(run, start, helpsAt, isImprovedAt)
+    if (helpsAt !== undefined) return improvementStart(run, start, helpsAt, baseline)
   }
   return null
 }
@@ -127,7 +130,7 @@ function batchLaunchTime(run: Run, baseline: Baseline): number | null {
     if (start === null || until < since) continue
     if (first === null && isImprovedAt(Math.max(start, since))) first = Math.max(start, since)
     const later = Math.max(questionMs, start) + LASTS_MS
-    if (until > later && isImprovedAt(later)) return improvementStart(run, Math.max(start, since), later, isImprovedAt)
+    if (until > later && isImprovedAt(later)) return improvementStart(run, Math.max(start, since), later, baseline)
   }
   if (end <= questionMs || !isImprovedAt(end)) return null
   // The number of running tasks does not increase if a scheduler reconnects to its tasks; lost tasks are no longer
@@ -136,7 +139,7 @@ function batchLaunchTime(run: Run, baseline: Baseline): number | null {
   return (
     first ??
     ((now?.serving ?? 0) > 0 && now?.wanted === pending.wanted
-      ? improvementStart(run, questionMs, end, isImprovedAt)
+      ? improvementStart(run, questionMs, end, baseline)
       : null)
   )
 }

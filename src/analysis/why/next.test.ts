@@ -86,7 +86,7 @@ describe('the scheduler’s own reason', () => {
       40,
     )
     expect(text).toContain(
-      'An instance has its volume on n-1 and can run nowhere else, but that agent is being drained.',
+      'An instance has its volume on n-1 and can run nowhere else, but that agent was deactivated for draining.',
     )
     expect(fixes[0]?.does).toBe('reactivateAgent')
   })
@@ -175,4 +175,23 @@ it('does not give the end of a later launch delay as that of the present one', (
   expect(why).toBe('Backoff')
   expect(next?.eventAtMs).toBeGreaterThan(Number(facts.untilMs))
   expect(next?.event).not.toBe('backoffEnds')
+})
+
+it('does not call the ping that brings an agent back its removal', () => {
+  const close = act(20_000, 'closeConnection', { of: 'master', peer: 'n-1' })
+  expect(answerAt(cluster([agents(1)], [close, { ...web(), atMs: 21_000 }]), 25).next).toMatchObject({
+    event: 'other',
+    outcome: 'ends',
+  })
+})
+
+it('dates a fix by its launch, not by a later restart of the scheduler', () => {
+  const outage = ['crashScheduler', 'restartScheduler'].map((name, k) =>
+    act(15_000 + k * 1000, name, { framework: 'marathon' }),
+  )
+  const { fixes } = answerAt(cluster([agents(1)], [web({ cpus: 5 }), ...outage]), 20, '/web', {
+    ...FULL_BUDGET,
+    nextEvents: 0,
+  })
+  expect(fixes[0].launchesAtMs).toBeLessThan(15_000)
 })

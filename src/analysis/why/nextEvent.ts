@@ -1,4 +1,6 @@
 /** For `next.ts`: names the event that ended a cause of waiting, such as a fired timer or an expired backoff. */
+import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
+import { stateInMaster } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Diagnosis } from '#derive/why/explain.ts'
 import type { Next, NextEvent } from '#model/next.ts'
@@ -34,8 +36,15 @@ const TIMERS: Readonly<Record<string, NextEvent>> = {
 /** Time within which an event has its first effect on a cause. */
 const EFFECT_MS = 3000
 
+function hasGivenUpAgent(moment: TraceMoment, fromMs: number): boolean {
+  return agentsStartedBy(moment)
+    .map(({ id }) => stateInMaster(moment, 'agent', id))
+    .some(({ state, since }) => since >= fromMs && /unreachable/i.test(state ?? ''))
+}
+
 /** The newest of the timers above that led to a record of the moment's millisecond. */
-function timerBefore({ trace, ordinal, at }: TraceMoment, afterMs: number): Event | null {
+function timerBefore(moment: TraceMoment, afterMs: number): Event | null {
+  const { trace, ordinal, at } = moment
   for (let last = ordinal; last >= 0 && trace.at[last] === at; last -= 1)
     for (
       let i = last;
@@ -44,6 +53,8 @@ function timerBefore({ trace, ordinal, at }: TraceMoment, afterMs: number): Even
     ) {
       if (trace.type[i] !== RECORD.timer || (recordAt(trace, i) as TimerRecord).what !== 'fired') continue
       const event = TIMERS[/^\w+/.exec(trace.text(trace.name[i] as number))?.[0] ?? '']
+      // The ping timer also sends the next ping, which can bring an agent back.
+      if (event === 'markedUnreachable' && !hasGivenUpAgent(moment, trace.at[i] as number)) continue
       if (event) return { event, eventAtMs: trace.at[i] as number }
     }
   return null

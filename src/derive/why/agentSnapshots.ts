@@ -64,14 +64,10 @@ export function sitesOfAgents(moment: TraceMoment, agents: readonly string[] = [
 
 const REMOVED_STATES = /^(?:markingGone|gone|removing|removed)/
 
-/**
- * Whether an agent was shut down or removed permanently: the master does not know it any more, and its process has
- * not restarted.
- */
+/** Whether an agent was marked gone, or was removed by the master and has not restarted. */
 export function hasLeftCluster(moment: TraceMoment, agent: string): boolean {
-  return (
-    machineStateAt(moment, agent).state === '' && REMOVED_STATES.test(stateInMaster(moment, 'agent', agent).state ?? '')
-  )
+  const state = stateInMaster(moment, 'agent', agent).state ?? ''
+  return state === 'gone' || (machineStateAt(moment, agent).state === '' && REMOVED_STATES.test(state))
 }
 
 function activeAvailability(moment: TraceMoment, agent: string, framework: string): AgentAvailability {

@@ -15,42 +15,42 @@ import { isAgentOffered, shortfallScore, type FitSearch, type AgentFit } from '.
 
 const MAX_VALUES = 5
 
-const misfitOf = ({ withHeldOffers: returned }: AgentFit, reason: string): Misfit | undefined =>
-  returned.misfits.find((misfit) => misfit.reason === reason)
+const misfitOf = ({ withHeldOffers }: AgentFit, reason: string): Misfit | undefined =>
+  withHeldOffers.misfits.find((misfit) => misfit.reason === reason)
 
 /** An agent's misfits. Where the app refuses its role, the others are those that would remain if it accepted the role. */
 export function misfitsOfAgent(
-  { misfitsOn: fit, demand }: FitSearch,
-  { candidate, withHeldOffers: returned }: AgentFit,
+  { misfitsOn, demand }: FitSearch,
+  { candidate, withHeldOffers }: AgentFit,
 ): readonly Misfit[] {
-  const role = returned.misfits.find(({ reason }) => reason === 'UnfulfilledRole')
-  return role ? [role, ...fit(candidate, returned.free, { ...demand, accepted: null })] : returned.misfits
+  const role = withHeldOffers.misfits.find(({ reason }) => reason === 'UnfulfilledRole')
+  return role
+    ? [role, ...misfitsOn(candidate, withHeldOffers.free, { ...demand, accepted: null })]
+    : withHeldOffers.misfits
 }
 
 /** Whether an agent would take an instance if no task ran on it; `isSpread`: the app's instances still count. */
-function fitsWhenEmpty(
-  { misfitsOn: fit, demand, pending }: FitSearch,
-  { candidate }: AgentFit,
-  isSpread = false,
-): boolean {
+function fitsWhenEmpty({ misfitsOn, demand, pending }: FitSearch, { candidate }: AgentFit, isSpread = false): boolean {
   const constraints = demand.constraints.filter((one) => isSpread || !countsInstances(one))
-  return fit(candidate, allocatableToRoles(pending.roles, candidate.total), { ...demand, constraints }).length === 0
+  return (
+    misfitsOn(candidate, allocatableToRoles(pending.roles, candidate.total), { ...demand, constraints }).length === 0
+  )
 }
 
 /**
  * The reason whose removal helps: one of an agent with the fewest obstacles. The role of an agent is blamed only if
  * every agent of an accepted role is ruled out by more than its size and its running tasks.
  */
-function decisiveReason(search: FitSearch, trials: readonly AgentFit[]): NoMatchReason | undefined {
-  const all = trials.map((trial) => ({ trial, obstacles: misfitsOfAgent(search, trial) }))
+function decisiveReason(search: FitSearch, agentFits: readonly AgentFit[]): NoMatchReason | undefined {
+  const all = agentFits.map((agentFit) => ({ agentFit, obstacles: misfitsOfAgent(search, agentFit) }))
   const accepted = all.filter(({ obstacles }) => obstacles[0]?.reason !== 'UnfulfilledRole')
   const fewest = (some: typeof all): number =>
     some.reduce((min, { obstacles }) => Math.min(min, obstacles.length), Infinity)
   const isRoleEnough = all.some(({ obstacles }) => obstacles.length === 1 && obstacles[0]?.reason === 'UnfulfilledRole')
   const blamesRole = isRoleEnough
     ? !accepted.some(
-        ({ trial, obstacles }) =>
-          obstacles.every(({ reason }) => insufficientResource(reason)) || fitsWhenEmpty(search, trial),
+        ({ agentFit, obstacles }) =>
+          obstacles.every(({ reason }) => insufficientResource(reason)) || fitsWhenEmpty(search, agentFit),
       )
     : accepted.length === 0
   const considered = blamesRole ? all : accepted
@@ -60,9 +60,9 @@ function decisiveReason(search: FitSearch, trials: readonly AgentFit[]): NoMatch
 }
 
 /** Facts of the agent that has the most of what is missing or, for a constraint or a role, lacks the least else. */
-function factsFor(reason: NoMatchReason, trials: readonly AgentFit[]): WhyFacts {
-  const size = (trial: AgentFit): number => Number(misfitOf(trial, reason)?.offered) || 0
-  const same = trials.filter((trial) => misfitOf(trial, reason))
+function factsFor(reason: NoMatchReason, agentFits: readonly AgentFit[]): WhyFacts {
+  const size = (agentFit: AgentFit): number => Number(misfitOf(agentFit, reason)?.offered) || 0
+  const same = agentFits.filter((agentFit) => misfitOf(agentFit, reason))
   const best = same.toSorted(
     (a, b) => size(b) - size(a) || (insufficientResource(reason) ? 0 : shortfallScore(a) - shortfallScore(b)),
   )[0]
@@ -71,8 +71,8 @@ function factsFor(reason: NoMatchReason, trials: readonly AgentFit[]): WhyFacts 
 }
 
 /** Facts of the agent that comes closest among those that have enough of what the cause names. */
-function nearFacts(reason: NoMatchReason, trials: readonly AgentFit[]): WhyFacts {
-  const others = trials.filter(
+function nearFacts(reason: NoMatchReason, agentFits: readonly AgentFit[]): WhyFacts {
+  const others = agentFits.filter(
     ({ withHeldOffers: { misfits } }) =>
       misfits.length > 0 && misfits.every((misfit) => misfit.reason !== reason && misfit.reason !== 'UnfulfilledRole'),
   )
@@ -84,9 +84,9 @@ function nearFacts(reason: NoMatchReason, trials: readonly AgentFit[]): WhyFacts
 }
 
 /** Facts of an agent on which only a port in use is missing. */
-function takenPort(trials: readonly AgentFit[]): WhyFacts | null {
-  for (const { candidate, withHeldOffers: returned } of trials) {
-    const [only, ...more] = returned.misfits
+function takenPort(agentFits: readonly AgentFit[]): WhyFacts | null {
+  for (const { candidate, withHeldOffers } of agentFits) {
+    const [only, ...more] = withHeldOffers.misfits
     if (only?.reason !== 'InsufficientPorts' || more.length > 0) continue
     const needed = (only.needed ?? '').split(', ').filter((port) => /^\d+$/.test(port))
     const ranges = portRanges(candidate.total)
@@ -100,18 +100,21 @@ function takenPort(trials: readonly AgentFit[]): WhyFacts | null {
  * An agent that has room without its running tasks. Marathon gives an offer to the waiting apps in random order, so
  * that small instances can take an agent that was added for a large one. Source: docs/reference/marathon.md#matching-offers.
  */
-function busyAgent(search: FitSearch, trials: readonly AgentFit[]): WhyFacts {
+function busyAgent(search: FitSearch, agentFits: readonly AgentFit[]): WhyFacts {
   const isLarge = ({ candidate }: AgentFit): boolean => insufficientScalars(search.demand, candidate.total).length === 0
-  const found = trials.find((trial) => isAgentOffered(trial) && isLarge(trial) && fitsWhenEmpty(search, trial, true))
+  const found = agentFits.find(
+    (agentFit) => isAgentOffered(agentFit) && isLarge(agentFit) && fitsWhenEmpty(search, agentFit, true),
+  )
   return found ? { busy: found.candidate.agent } : {}
 }
 
 /** An agent on which the instance would fit if the app accepted the role of its resources. */
-function unacceptedAgent({ misfitsOn: fit, demand }: FitSearch, trials: readonly AgentFit[]): WhyFacts {
+function unacceptedAgent({ misfitsOn, demand }: FitSearch, agentFits: readonly AgentFit[]): WhyFacts {
   const anyRole = { ...demand, accepted: null }
   const isRefused = ({ role }: { readonly role: string }): boolean => demand.accepted?.includes(role) === false
-  const found = trials.find(
-    ({ candidate, withHeldOffers: { free } }) => free.some(isRefused) && fit(candidate, free, anyRole).length === 0,
+  const found = agentFits.find(
+    ({ candidate, withHeldOffers: { free } }) =>
+      free.some(isRefused) && misfitsOn(candidate, free, anyRole).length === 0,
   )
   return found ? { unaccepted: found.candidate.agent } : {}
 }
@@ -120,17 +123,17 @@ function unacceptedAgent({ misfitsOn: fit, demand }: FitSearch, trials: readonly
  * The fewest needs that rule out all of these agents. If A lacks CPUs, B lacks memory and ports, and C only fails the
  * constraint, they are `together: 'cpus:2;mem:2048'` and `constraint`.
  */
-export function jointShortageFacts(trials: readonly AgentFit[]): WhyFacts {
+export function jointShortageFacts(agentFits: readonly AgentFit[]): WhyFacts {
   const named = new Map<string, Misfit>()
   const isResource = ({ reason }: Misfit): boolean =>
     insufficientResource(reason) !== undefined || reason === 'InsufficientPorts'
   const constraints = new Set<string>()
-  for (const { withHeldOffers: returned } of trials.toSorted(
+  for (const { withHeldOffers } of agentFits.toSorted(
     (a, b) => a.withHeldOffers.misfits.length - b.withHeldOffers.misfits.length,
   )) {
-    if (returned.misfits.some(({ reason }) => named.has(reason))) continue
-    const resource = returned.misfits.find(isResource)
-    const unmet = returned.misfits.find(({ reason }) => reason === 'UnfulfilledConstraint')?.needed
+    if (withHeldOffers.misfits.some(({ reason }) => named.has(reason))) continue
+    const resource = withHeldOffers.misfits.find(isResource)
+    const unmet = withHeldOffers.misfits.find(({ reason }) => reason === 'UnfulfilledConstraint')?.needed
     if (resource) named.set(resource.reason, resource)
     else if (unmet !== undefined) for (const one of unmet.split(', ')) constraints.add(one)
   }
@@ -147,9 +150,9 @@ export function jointShortageFacts(trials: readonly AgentFit[]): WhyFacts {
 }
 
 /** An agent with more unused of a resource than is on offer: the agent is not offered, or the resource is reserved. */
-export function withheldFacts({ agentFits: trials }: FitSearch, resource: ScalarName, offered: string): WhyFacts {
+export function withheldFacts({ agentFits }: FitSearch, resource: ScalarName, offered: string): WhyFacts {
   const most = toMilli(Number(offered))
-  const found = trials.find(
+  const found = agentFits.find(
     ({ candidate: { unused, held } }) => ordinaryMilli(unused, resource) + ordinaryMilli(held, resource) > most,
   )
   if (!found) return {}
@@ -159,15 +162,15 @@ export function withheldFacts({ agentFits: trials }: FitSearch, resource: Scalar
 }
 
 /** All constraints that exclude an agent with room, and the values of the agents if none has the wanted one. */
-function constraintFacts({ demand, moment, agentFits: all }: FitSearch, trials: readonly AgentFit[]): WhyFacts {
+function constraintFacts({ demand, moment, agentFits: all }: FitSearch, agentFits: readonly AgentFit[]): WhyFacts {
   const { constraint: needed } = jointShortageFacts(
-    trials.filter(({ withHeldOffers: returned }) => returned.misfits.length === 1),
+    agentFits.filter(({ withHeldOffers }) => withHeldOffers.misfits.length === 1),
   )
   const unmetByAll = demand.constraints.find(
     (one) =>
       one.value &&
       /^(?:CLUSTER|IS|LIKE)$/.test(one.operator) &&
-      all.every((trial) => misfitOf(trial, 'UnfulfilledConstraint')?.needed?.includes(constraintText(one))),
+      all.every((agentFit) => misfitOf(agentFit, 'UnfulfilledConstraint')?.needed?.includes(constraintText(one))),
   )
   const { field } = unmetByAll ?? {}
   const distinct = field
@@ -181,26 +184,34 @@ function constraintFacts({ demand, moment, agentFits: all }: FitSearch, trials: 
   return { ...(needed && { needed }), ...(field && { field, values: shown }) }
 }
 
-function shortageFacts(search: FitSearch, why: NoMatchReason, trials: readonly AgentFit[], best: WhyFacts): WhyFacts {
+function shortageFacts(
+  search: FitSearch,
+  why: NoMatchReason,
+  agentFits: readonly AgentFit[],
+  best: WhyFacts,
+): WhyFacts {
   const resource = insufficientResource(why)
-  const isEverywhere = trials.every((trial) => misfitOf(trial, why))
+  const isEverywhere = agentFits.every((agentFit) => misfitOf(agentFit, why))
   return {
-    ...((why === 'InsufficientPorts' ? takenPort(trials) : null) ?? nearFacts(why, trials)),
-    ...(!isEverywhere && jointShortageFacts(trials)),
+    ...((why === 'InsufficientPorts' ? takenPort(agentFits) : null) ?? nearFacts(why, agentFits)),
+    ...(!isEverywhere && jointShortageFacts(agentFits)),
     ...(isEverywhere && resource && !best.disk && withheldFacts(search, resource, best.offered ?? '0')),
-    ...(resource && busyAgent(search, trials)),
-    ...unacceptedAgent(search, trials),
+    ...(resource && busyAgent(search, agentFits)),
+    ...unacceptedAgent(search, agentFits),
   }
 }
 
 export function declinedOffersCause(search: FitSearch): Cause | null {
   const offered = search.agentFits.filter(isAgentOffered)
-  const trials = offered.length > 0 ? offered : search.agentFits
-  const why = trials.some(({ withHeldOffers: returned }) => returned.misfits.length === 0)
+  const agentFits = offered.length > 0 ? offered : search.agentFits
+  const why = agentFits.some(({ withHeldOffers }) => withHeldOffers.misfits.length === 0)
     ? undefined
-    : decisiveReason(search, trials)
+    : decisiveReason(search, agentFits)
   if (why === undefined) return null
-  const facts = factsFor(why, trials)
-  if (why === 'UnfulfilledConstraint') return { why, facts: { ...facts, ...constraintFacts(search, trials) } }
-  return { why, facts: { ...facts, ...(why.startsWith('Insufficient') && shortageFacts(search, why, trials, facts)) } }
+  const facts = factsFor(why, agentFits)
+  if (why === 'UnfulfilledConstraint') return { why, facts: { ...facts, ...constraintFacts(search, agentFits) } }
+  return {
+    why,
+    facts: { ...facts, ...(why.startsWith('Insufficient') && shortageFacts(search, why, agentFits, facts)) },
+  }
 }

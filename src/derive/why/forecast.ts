@@ -58,8 +58,8 @@ function afterLaunches(demand: Demand, free: Resources, candidate: AgentSnapshot
 }
 
 /** Reason why one more instance does not fit after a packing. */
-function causeAfter({ moment, pending, demand, agentFits: trials }: FitSearch, packing: Packing): Cause | null {
-  const candidates = trials.map(({ candidate, free }) => {
+function causeAfter({ moment, pending, demand, agentFits }: FitSearch, packing: Packing): Cause | null {
+  const candidates = agentFits.map(({ candidate, free }) => {
     const count = packing.get(candidate) ?? 0
     return count === 0 ? candidate : { ...candidate, unused: afterLaunches(demand, free, candidate, count) }
   })
@@ -72,13 +72,13 @@ function causeAfter({ moment, pending, demand, agentFits: trials }: FitSearch, p
 
 /** Number of instances, up to `most`, that the quotas allow, and the quota that stops the next one. */
 function withinQuota(
-  { checkQuota: quotaStop, pending, demand, agentFits: trials }: FitSearch,
+  { checkQuota, pending, demand, agentFits }: FitSearch,
   most: number,
 ): { count: number; stop: Cause | null } {
-  const reserved = trials.flatMap(({ free }) => acceptedResources(demand, free).filter(({ role }) => role !== '*'))
+  const reserved = agentFits.flatMap(({ free }) => acceptedResources(demand, free).filter(({ role }) => role !== '*'))
   const stopOf = (count: number): Cause | null => {
     const scalars = Object.fromEntries(SCALARS.map((name) => [name, demand.scalars[name] * count]))
-    return quotaStop(pending.roles[0] ?? '*', { ...demand, scalars: scalars as Demand['scalars'] }, reserved)
+    return checkQuota(pending.roles[0] ?? '*', { ...demand, scalars: scalars as Demand['scalars'] }, reserved)
   }
   let [low, high] = [0, most]
   while (low < high) {

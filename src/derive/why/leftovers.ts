@@ -27,8 +27,8 @@ export interface Leftover {
 }
 
 export function leftoversOf(search: FitSearch): readonly Leftover[] {
-  const { moment, agentFits: trials, pending, misfitsOn: fit } = search
-  if (trials.some(canTakeInstance)) return []
+  const { moment, agentFits, pending, misfitsOn } = search
+  if (agentFits.some(canTakeInstance)) return []
   const { frameworks } = moment.scenario
   const down = frameworks.filter(
     ({ id }) => id !== pending.framework && hasStarted(moment, id) && isSchedulerGone(moment, id),
@@ -39,10 +39,10 @@ export function leftoversOf(search: FitSearch): readonly Leftover[] {
   const configured = new Map(agentsStartedBy(moment).map(({ id, resources }) => [id, resources]))
   const orphaned = (candidate: AgentSnapshot, unused: Resources): Resources =>
     unused.some(isLeft) ? subtractResources(unused, configured.get(candidate.agent) ?? []).filter(isLeft) : []
-  return trials.filter(isAgentOffered).flatMap(({ candidate, withHeldOffers: { free } }): readonly Leftover[] => {
+  return agentFits.filter(isAgentOffered).flatMap(({ candidate, withHeldOffers: { free } }): readonly Leftover[] => {
     const { agent } = candidate
     const reserved = orphaned(candidate, candidate.unused)
-    if (reserved.length > 0 && fit(candidate, addResources(free, withRole(reserved, '*'))).length === 0)
+    if (reserved.length > 0 && misfitsOn(candidate, addResources(free, withRole(reserved, '*'))).length === 0)
       return [{ agent, frameworks: [], reserved }]
     const owners = down.flatMap(({ id }) => (candidate.used[id] ? [id] : []))
     if (owners.length === 0) return []
@@ -52,7 +52,9 @@ export function leftoversOf(search: FitSearch): readonly Leftover[] {
       withRole(all, '*'),
       used.filter(({ role }) => role === '*'),
     )
-    return fit(candidate, addResources(free, freed)).length === 0 ? [{ agent, frameworks: owners, reserved: all }] : []
+    return misfitsOn(candidate, addResources(free, freed)).length === 0
+      ? [{ agent, frameworks: owners, reserved: all }]
+      : []
   })
 }
 
@@ -68,15 +70,18 @@ export function leftoverFacts(search: FitSearch): WhyFacts {
 
 /** Names an agent on which the waiting instance fits once the app's own old instances there have ended. */
 export function oldInstanceFacts(search: FitSearch): WhyFacts {
-  const { moment, pending, misfitsOn: fit } = search
+  const { moment, pending, misfitsOn } = search
   const old = pending.placed.filter(({ leaves, stage }) => leaves && stage !== 'lost')
   if (old.length === 0 || schedulerThrottleCause(search)) return {}
-  const { agentFits: trials } = search
-  if (trials.some((trial) => isAgentOffered(trial) && trial.withHeldOffers.misfits.length === 0)) return {}
+  const { agentFits } = search
+  if (agentFits.some((agentFit) => isAgentOffered(agentFit) && agentFit.withHeldOffers.misfits.length === 0)) return {}
   const seen = masterTaskLookup(moment, pending.framework)
-  const found = trials.filter(isAgentOffered).find(({ candidate, withHeldOffers: returned }) => {
+  const found = agentFits.filter(isAgentOffered).find(({ candidate, withHeldOffers }) => {
     const held = old.flatMap(({ agent, task }) => (agent === candidate.agent ? (seen(task)?.resources ?? []) : []))
-    return held.length > 0 && fit(candidate, held.map(resourcesOf).reduce(addResources, returned.free)).length === 0
+    return (
+      held.length > 0 &&
+      misfitsOn(candidate, held.map(resourcesOf).reduce(addResources, withHeldOffers.free)).length === 0
+    )
   })
   return found ? { oldOn: found.candidate.agent } : {}
 }

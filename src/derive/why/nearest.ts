@@ -9,29 +9,29 @@ import { isAgentOffered, shortfallScore, type FitSearch, type AgentFit } from '.
 const MAX_AGENTS = 100
 
 /** Misfits of an agent; of one that has room and is not offered, the allocator's refusal. */
-function misfitsWithRefusal(search: FitSearch, { candidate, withHeldOffers: returned }: AgentFit): readonly Misfit[] {
-  const refusal = returned.misfits.length === 0 ? search.hardRefusal(candidate.agent) : null
-  return refusal ? [{ reason: refusal }] : returned.misfits
+function misfitsWithRefusal(search: FitSearch, { candidate, withHeldOffers }: AgentFit): readonly Misfit[] {
+  const refusal = withHeldOffers.misfits.length === 0 ? search.hardRefusal(candidate.agent) : null
+  return refusal ? [{ reason: refusal }] : withHeldOffers.misfits
 }
 
 /** Agents with the best fit, for the picture; those that the cause names come first. */
 export function bestFittingAgents(search: FitSearch, cause: Cause | null): readonly AgentCapacity[] {
-  const { agentFits: trials } = search
+  const { agentFits } = search
   const { agent: first, busy: second } = cause?.facts ?? {}
   const rankOf = ({ candidate: { agent, standing } }: AgentFit): number =>
     [agent === first, agent === second, standing === 'active', true].indexOf(true)
-  return trials
+  return agentFits
     .toSorted((a, b) => rankOf(a) - rankOf(b) || shortfallScore(a) - shortfallScore(b))
     .slice(0, MAX_AGENTS)
-    .map((trial) => {
-      const { candidate, free, withHeldOffers: returned } = trial
+    .map((agentFit) => {
+      const { candidate, free, withHeldOffers } = agentFit
       return {
         agent: candidate.agent,
         standing: candidate.standing,
         total: formatResources(candidate.total),
-        free: formatResources(returned.free),
+        free: formatResources(withHeldOffers.free),
         closed: formatResources(subtractResources(candidate.unused, free)),
-        misfits: misfitsWithRefusal(search, trial),
+        misfits: misfitsWithRefusal(search, agentFit),
         ...(candidate.holders.length === 0 ? {} : { heldBy: candidate.holders.join(', ') }),
       }
     })
@@ -42,27 +42,27 @@ export function bestFittingAgents(search: FitSearch, cause: Cause | null): reado
  * obstacles, if possible with that reason among them.
  */
 function bestFit(search: FitSearch, { why, facts }: Cause): AgentFit | undefined {
-  const { agentFits: trials } = search
+  const { agentFits } = search
   const isMarathons = NO_MATCH_REASONS.some((reason) => reason === why)
-  const named = isMarathons ? undefined : trials.find(({ candidate }) => candidate.agent === facts.agent)
+  const named = isMarathons ? undefined : agentFits.find(({ candidate }) => candidate.agent === facts.agent)
   if (named) return named
-  const ranked = (trials.some(isAgentOffered) ? trials.filter(isAgentOffered) : trials).map((trial) => {
-    const misfits = misfitsOfAgent(search, trial)
+  const ranked = (agentFits.some(isAgentOffered) ? agentFits.filter(isAgentOffered) : agentFits).map((agentFit) => {
+    const misfits = misfitsOfAgent(search, agentFit)
     const isOther = Number(isMarathons && !misfits.some(({ reason }) => reason === why))
-    return { trial, isOther, count: misfits.length, lack: shortfallScore(trial) }
+    return { agentFit, isOther, count: misfits.length, lack: shortfallScore(agentFit) }
   })
-  return ranked.sort((a, b) => a.isOther - b.isOther || a.count - b.count || a.lack - b.lack)[0]?.trial
+  return ranked.sort((a, b) => a.isOther - b.isOther || a.count - b.count || a.lack - b.lack)[0]?.agentFit
 }
 
 export function obstaclesAt(search: FitSearch | null, cause: Cause | null): Pick<Findings, 'obstacles' | 'closest'> {
-  const trial = search && cause && bestFit(search, cause)
-  if (!trial) return { obstacles: [], closest: null }
-  const misfits = misfitsOfAgent(search, trial)
+  const agentFit = search && cause && bestFit(search, cause)
+  if (!agentFit) return { obstacles: [], closest: null }
+  const misfits = misfitsOfAgent(search, agentFit)
   // Neither a missing reservation nor maintenance shows in the free resources.
-  const unseen = [cause.why, ...(trial.candidate.standing === 'maintenance' ? ['AgentMaintenance'] : [])]
+  const unseen = [cause.why, ...(agentFit.candidate.standing === 'maintenance' ? ['AgentMaintenance'] : [])]
   const holding = new Set([...unseen, ...misfits.map(({ reason }) => reason)])
   return {
     obstacles: NO_MATCH_REASONS.filter((reason) => holding.has(reason)),
-    closest: { agent: trial.candidate.agent, free: formatResources(trial.withHeldOffers.free), misfits },
+    closest: { agent: agentFit.candidate.agent, free: formatResources(agentFit.withHeldOffers.free), misfits },
   }
 }

@@ -5,7 +5,7 @@
  * sentence.
  */
 import { withoutLabels } from '#model/reservations.ts'
-import { withoutVolumes, addResources, formatMilli, type Resources } from '#model/resources.ts'
+import { withoutVolumes, addResources, formatMilli, type Resources, resourcesOf } from '#model/resources.ts'
 import { SCALARS } from '#model/shortages.ts'
 import { backoffCause } from './backoff.ts'
 import { ordinaryMilli, insufficientScalars } from '#model/demand.ts'
@@ -35,32 +35,39 @@ function allocatorPaused({ moment }: FitSearch): Cause | null {
 }
 
 /** Cause in the moments after the master's restart in which it knows no agent with room, and not all agents. */
-function agentsReregistering({ moment, agentFits: trials }: FitSearch): Cause | null {
-  const agent = trials.some(canTakeInstance) ? undefined : returningAgent(moment)
+function agentsReregistering({ moment, agentFits }: FitSearch): Cause | null {
+  const agent = agentFits.some(canTakeInstance) ? undefined : returningAgent(moment)
   return agent === undefined ? null : { why: 'NoOffers', facts: { agent, how: 'returning' } }
 }
 
 /** Cause if no agent has room, but one would if other frameworks returned their offers. */
 function heldByOthers(search: FitSearch): Cause | null {
   if (search.agentFits.some(canTakeInstance)) return null
-  const held = search.agentFits.filter((trial) => isAgentOffered(trial) && trial.withHeldOffers.misfits.length === 0)
+  const held = search.agentFits.filter(
+    (agentFit) => isAgentOffered(agentFit) && agentFit.withHeldOffers.misfits.length === 0,
+  )
   const { agent, holders = [] } =
-    held.find(({ withHeldOffers: returned }) => !blockingQuota(search, returned.free))?.candidate ?? {}
+    held.find(({ withHeldOffers }) => !blockingQuota(search, withHeldOffers.free))?.candidate ?? {}
   return agent ? { why: 'HeldByOthers', facts: { agent, framework: holders.join(', ') } } : null
 }
 
 /** The quota that keeps free resources from the framework in each of its roles. */
-function blockingQuota({ checkQuota: quotaStop, pending, demand }: FitSearch, free: Resources): Cause | null {
-  const stops = pending.roles.map((role) => quotaStop(role, demand, free))
+function blockingQuota({ checkQuota, pending, demand }: FitSearch, free: Resources): Cause | null {
+  const stops = pending.roles.map((role) => checkQuota(role, demand, free))
   return stops.every((stop) => stop !== null) ? (stops[0] ?? null) : null
 }
 
 function hiddenByFilter(search: FitSearch): Cause | null {
-  const { moment, pending, agentFits: trials } = search
-  for (const trial of trials) {
-    const { agent } = trial.candidate
-    if (!canTakeInstance(trial) || blockingQuota(search, trial.free) || search.hardRefusal(agent)) continue
-    const [filter] = pending.roles.flatMap((role) => filtersOn(moment, pending.framework, role, agent))
+  const { moment, pending, agentFits } = search
+  for (const agentFit of agentFits) {
+    const { agent } = agentFit.candidate
+    if (!canTakeInstance(agentFit) || blockingQuota(search, agentFit.free) || search.hardRefusal(agent)) continue
+    // A filter matters only if it hides enough for an instance, and no such offer is out already.
+    const isEnough = (text: string): boolean =>
+      text !== '' && search.misfitsOn(agentFit.candidate, resourcesOf(text)).length === 0
+    if (isEnough(agentFit.candidate.offered)) continue
+    const filters = pending.roles.flatMap((role) => filtersOn(moment, pending.framework, role, agent))
+    const filter = filters.find(({ resources }) => isEnough(resources))
     if (!filter) continue
     const { framework, role, untilMs } = filter
     return { why: 'Filtered', facts: { agent, framework, untilMs, ...reviveFacts(moment, framework, role, untilMs) } }
@@ -75,13 +82,17 @@ const SPREADS = /:(?:UNIQUE|MAX_PER|GROUP_BY)\b/
  * Cause if the instance fits only on agents that are not offered. Of an unreachable agent the master does not know
  * whether it returns; if a constraint that spreads instances excludes an agent with room, that is the cause.
  */
-function agentsUnavailable({ moment, agentFits: trials, pending }: FitSearch): Cause | null {
-  const withRoom = trials.filter(({ withHeldOffers: returned }) => returned.misfits.length === 0)
+function agentsUnavailable(search: FitSearch): Cause | null {
+  const { moment, agentFits, pending } = search
+  const withRoom = agentFits.filter(({ withHeldOffers }) => withHeldOffers.misfits.length === 0)
   if (withRoom.some(isAgentOffered)) return null
   const first = withRoom.find(({ candidate }) => candidate.standing !== 'unreachable') ?? withRoom[0]
   if (!first) return null
+  // The agent's return would not help a role that is at its limit.
+  const quota = blockingQuota(search, first.withHeldOffers.free)
+  if (quota?.why === 'QuotaLimit') return quota
   const { agent, standing } = first.candidate
-  const active = trials.filter(isAgentOffered)
+  const active = agentFits.filter(isAgentOffered)
   const rest = jointShortageFacts(active)
   const excluded = active.find(({ misfits }) => misfits.length === 1 && misfits[0]?.reason === 'UnfulfilledConstraint')
   const needed = rest.constraint ?? ''
@@ -96,24 +107,24 @@ function agentsUnavailable({ moment, agentFits: trials, pending }: FitSearch): C
 }
 
 /** Cause if the agent that had an instance's reservation is gone, or was offered to Marathon without it. */
-function reservationMissing({ pending: { bound, point }, agentFits: [trial] }: FitSearch): Cause | null {
-  if (!bound?.agent || trial?.candidate.total.some(({ labels }) => labels?.includes(bound.instance))) return null
-  const isSeen = !trial || point?.offers?.some(({ agent }) => agent === bound.agent)
+function reservationMissing({ pending: { bound, point }, agentFits: [agentFit] }: FitSearch): Cause | null {
+  if (!bound?.agent || agentFit?.candidate.total.some(({ labels }) => labels?.includes(bound.instance))) return null
+  const isSeen = !agentFit || point?.offers?.some(({ agent }) => agent === bound.agent)
   return isSeen ? { why: 'NoCorrespondingReservationFound', facts: { agent: bound.agent } } : null
 }
 
-function otherRole({ agentFits: trials, demand, pending, misfitsOn: fit }: FitSearch): Cause | null {
-  if (trials.some(canTakeInstance)) return null
+function otherRole({ agentFits, demand, pending, misfitsOn }: FitSearch): Cause | null {
+  if (agentFits.some(canTakeInstance)) return null
   const anyRole = { ...demand, accepted: null, sparesGpus: false, staysInRegion: false }
-  const found = trials.find(({ candidate, free, withHeldOffers: returned }) => {
+  const found = agentFits.find(({ candidate, free, withHeldOffers }) => {
     if (candidate.held.length === 0 && free.length === candidate.unused.length) return false
     // Offered resources are included, because their owners may return them.
     const unused = addResources(candidate.unused, candidate.held).filter(({ revocable }) => !revocable)
     // Labelled reservations of the pending workload's own roles are held for its other instances.
     const own = allocatableToRoles(pending.roles, unused, true)
     const all = withoutVolumes(withoutLabels(unused.filter((entry) => !entry.labels || !own.includes(entry))))
-    const hasEnoughScalars = insufficientScalars(demand, returned.free).length === 0
-    return candidate.standing === 'active' && !hasEnoughScalars && fit(candidate, all, anyRole).length === 0
+    const hasEnoughScalars = insufficientScalars(demand, withHeldOffers.free).length === 0
+    return candidate.standing === 'active' && !hasEnoughScalars && misfitsOn(candidate, all, anyRole).length === 0
   })
   if (!found) return null
   const closed = addResources(found.candidate.unused, found.candidate.held)
@@ -125,11 +136,11 @@ function otherRole({ agentFits: trials, demand, pending, misfitsOn: fit }: FitSe
 
 /** Cause if one resource is short on every agent, and some agent would have enough of it without its tasks. */
 function clusterFull(search: FitSearch): Cause | null {
-  const { agentFits: trials, demand, pending } = search
-  const active = pending.kind === 'batch' ? trials.filter(isAgentOffered) : []
+  const { agentFits, demand, pending } = search
+  const active = pending.kind === 'batch' ? agentFits.filter(isAgentOffered) : []
   const resource = SCALARS.find(
     (name) =>
-      active.every(({ withHeldOffers: returned }) => ordinaryMilli(returned.free, name) < demand.scalars[name]) &&
+      active.every(({ withHeldOffers }) => ordinaryMilli(withHeldOffers.free, name) < demand.scalars[name]) &&
       active.some(
         ({ candidate }) =>
           ordinaryMilli(allocatableToRoles(pending.roles, candidate.total), name) >= demand.scalars[name],
@@ -137,7 +148,7 @@ function clusterFull(search: FitSearch): Cause | null {
   )
   if (resource === undefined) return null
   const offered = formatMilli(
-    Math.max(...active.map(({ withHeldOffers: returned }) => ordinaryMilli(returned.free, resource))),
+    Math.max(...active.map(({ withHeldOffers }) => ordinaryMilli(withHeldOffers.free, resource))),
   )
   const facts = { resource, needed: formatMilli(demand.scalars[resource]), offered }
   return { why: 'ClusterFull', facts: { ...facts, ...withheldFacts(search, resource, offered) } }
@@ -148,16 +159,16 @@ function clusterFull(search: FitSearch): Cause | null {
  * that a quota forbids.
  */
 function refusedByAllocator(search: FitSearch): Cause | null {
-  const { agentFits: trials, demand, pending } = search
-  for (const trial of trials) {
-    if (!isAgentOffered(trial) || insufficientScalars(demand, trial.withHeldOffers.free).length > 0) continue
-    const { agent, site } = trial.candidate
+  const { agentFits, demand, pending } = search
+  for (const agentFit of agentFits) {
+    if (!isAgentOffered(agentFit) || insufficientScalars(demand, agentFit.withHeldOffers.free).length > 0) continue
+    const { agent, site } = agentFit.candidate
     const facts = { agent, framework: pending.framework, ...(site.region !== null && { region: site.region }) }
     const hard = search.hardRefusal(agent)
     if (hard) return { why: hard, facts }
-    const stop = blockingQuota(search, trial.withHeldOffers.free)
+    const stop = blockingQuota(search, agentFit.withHeldOffers.free)
     if (stop) return { ...stop, facts: { ...stop.facts, agent } }
-    if (trial.misfits.length === 1 && trial.misfits[0]?.reason === 'Region') return { why: 'Region', facts }
+    if (agentFit.misfits.length === 1 && agentFit.misfits[0]?.reason === 'Region') return { why: 'Region', facts }
   }
   // No agent has room, and the role's limit would not allow its use either.
   const stop = blockingQuota(search, [])

@@ -101,9 +101,9 @@ export function packedInstanceCount(packing: Packing): number {
  * Offers that other frameworks hold are not available.
  */
 export function packings(search: FitSearch): { readonly worst: Packing; readonly best: Packing } {
-  const { agentFits: trials, demand } = search
-  const slots = trials
-    .filter((trial) => canTakeInstance(trial) && isOffered(search, trial))
+  const { agentFits, demand } = search
+  const slots = agentFits
+    .filter((agentFit) => canTakeInstance(agentFit) && isOffered(search, agentFit))
     .map(({ candidate, free }) => ({ candidate, capacity: capacityOf(demand, free) }))
   const orders = demand.constraints.some(countsInstances) ? ordersOf(slots) : [slots]
   const all = orders

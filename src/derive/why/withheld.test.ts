@@ -84,3 +84,59 @@ it('the forecast does not promise resources whose offers BCS holds', () => {
   expect(forecast(before, asked, document)).toMatchObject({ fit: 0, cause: { why: 'HeldByOthers' }, newAgent: null })
   expect(explain(end, { app: '/web' }).why).toBe('HeldByOthers')
 })
+
+describe('a cause agrees with those who decide:', () => {
+  const quota = (role: string, amounts: object) => ({
+    atMs: 2000,
+    do: 'setQuota',
+    role,
+    force: true,
+    guarantees: '',
+    limits: '',
+    ...amounts,
+  })
+  function explainAt(atMs: number, actions: readonly object[], keys = {}, ...others: object[]) {
+    const frameworks = [{ id: framework, kind: 'marathon', role: 'web', ...keys }, ...others]
+    return explain(momentOf(cluster(agents(1), actions, { frameworks, untilMs: atMs }), atMs), { app: '/web' })
+  }
+
+  it('quota that a task has freed is free before the next allocation run', () => {
+    const destroy = { atMs: 12_100, do: 'destroyApp', framework, app: '/old' }
+    const actions = [quota('web', { limits: 'cpus:1' }), web({ id: '/old' }), web({}, 9000), destroy]
+    expect([12_050, 12_900].map((ms) => explainAt(ms, actions).why)).toEqual(['QuotaLimit', 'NoOffers'])
+  })
+
+  it('the guarantee of another role does not block a role’s own', () => {
+    const actions = [quota('web', { guarantees: 'cpus:3' }), quota('db', { guarantees: 'cpus:4' }), web()]
+    expect(explainAt(6900, actions).why).toBe('NoOffers')
+  })
+
+  it('an operator’s reservation with labels is free for its role', () => {
+    const reserve = {
+      atMs: 2000,
+      do: 'reserve',
+      agent: 'agent-1',
+      role: 'web',
+      resources: 'cpus:3',
+      labels: { a: 'b' },
+    }
+    expect(explainAt(9000, [reserve, web({ cpus: 5 })]).facts.offered).toBe('4')
+  })
+
+  it('a filter on too few resources is not blamed for a slow scheduler', () => {
+    const job = { id: 'etl', kind: 'batch', tasks: [{ id: 't', cpus: 3, runMs: 40_000 }] }
+    expect(explainAt(60_000, [web({ cpus: 2 })], { callbackMs: 1500, role: '*' }, job).facts.how).toBe('slow')
+  })
+
+  it('an unavailable agent is not blamed while the limit is reached', () => {
+    const deactivate = { atMs: 10_000, do: 'deactivateAgent', agent: 'agent-1' }
+    expect(explainAt(11_000, [quota('web', { limits: 'cpus:1' }), web({ instances: 2 }), deactivate]).why).toBe(
+      'QuotaLimit',
+    )
+  })
+
+  it('an agent that is gone has no room, even if it still runs behind a cut link', () => {
+    const cut = { atMs: 2000, do: 'cutLink', between: ['agent-1', 'master'] }
+    expect(explainAt(9000, [cut, { atMs: 3000, do: 'markAgentGone', agent: 'agent-1' }, web()]).agents).toEqual([])
+  })
+})

@@ -24,7 +24,7 @@ export default {
     'The taskgroup on {agent} has the status “{state}”, and with the restart policy {policy}, {framework} does not replace it.',
   'why.NotRescheduled.maxtimes':
     'The restart policy is used up (maxtimes: {maxtimes}), so {framework} does not replace the taskgroup on {agent}.',
-  'why.NotRescheduled': 'An instance would fit now, but no offer did when the process was submitted.',
+  'why.NotRescheduled': 'The missing instance would fit now, but no offer for it came in time.',
   'why.gaveUp': '{framework} has given up the launch and does not try again.',
   'why.Backoff': 'It lost an instance, and the next launch is delayed until {until} s.',
   'why.Backoff.message': 'It failed: “{message}”. The next launch is delayed until {until} s.',
@@ -44,7 +44,7 @@ export default {
   'why.Filtered.revives':
     '{agent} has room, but {framework} declined an earlier offer. The master does not offer that agent again until {framework} asks for offers, at {revives} s.',
   'why.AgentsUnavailable.deactivated': '{agent} has room, but is deactivated.',
-  'why.AgentsUnavailable.draining': '{agent} has room, but is being drained.',
+  'why.AgentsUnavailable.draining': '{agent} has room, but was deactivated for draining.',
   'why.AgentsUnavailable.unreachable': 'An instance would fit on {agent}, but the master cannot reach that agent.',
   'why.AgentsUnavailable.unlisted': '{agent} has room, but is not on the master’s whitelist.',
   'why.AgentsUnavailable.maintenance':
@@ -56,7 +56,7 @@ export default {
     '{agent} has room, but {framework} does not use an agent for three minutes after it was lost.',
   'why.AgentsUnavailable.volume': 'An instance has its volume on {agent} and can run nowhere else, but {standing}.',
   'standing.deactivated': 'that agent is deactivated',
-  'standing.draining': 'that agent is being drained',
+  'standing.draining': 'that agent was deactivated for draining',
   'standing.maintenance': 'Marathon avoids that agent because of its maintenance',
   'standing.down': 'that agent was shut down for maintenance',
   'standing.unreachable': 'the master cannot reach that agent',
@@ -71,7 +71,8 @@ export default {
     other: 'Role {role} is limited to {limit}, and {used} are in use.',
   },
   'why.QuotaLimit.large': 'Role {role} is limited to {limit} in total, and one instance needs {needed}.',
-  'why.Headroom': 'The allocator holds back {kept} for the guarantee of role {others}.',
+  'why.Headroom':
+    'The allocator holds back free resources for the guarantee of role {others}, which still lacks {kept}.',
   'why.Gpus':
     '{agent} has GPUs, and {framework} is not offered such agents, because it lacks the capability GPU_RESOURCES.',
   'why.Region': '{agent} has room, but is in region {region}, and {framework} only uses the master’s region.',
@@ -92,7 +93,7 @@ export default {
   'why.AgentMaintenance': 'The agents with room are about to go into maintenance.',
   'why.Insufficient': 'It needs {needed} on one agent, and none has more than {offered} free.',
   'why.InsufficientNothing': 'It needs {needed} on one agent, and none has any free.',
-  'why.InsufficientWithheld': 'It needs {needed} on one agent, and no agent offers that much.',
+  'why.InsufficientWithheld': 'It needs {needed} on one agent, and no agent offers that much that it can use.',
   'why.together': 'No agent offers {needs}.',
   'why.together.constraint': 'No agent that satisfies {constraint} offers {needs}.',
   'why.together.others': 'No other agent offers {needs}.',
@@ -152,8 +153,8 @@ export default {
   'why.InsufficientPorts': 'It needs port {needed}, and {agent} has {offered}.',
   'why.InsufficientPorts.taken': 'It needs port {needed}, which is in use on {agent}.',
   'why.InsufficientPorts.any': {
-    one: 'It needs a free port, and {agent} has none.',
-    other: 'It needs {count} free ports, and {agent} has fewer.',
+    one: 'It needs a free port, and {agent} has none that it can use.',
+    other: 'It needs {count} free ports, and {agent} has fewer that it can use.',
   },
   'near.Insufficient': '{agent} comes closest: it has {offered} free, of the {needed} needed.',
   'near.InsufficientPorts': '{agent} comes closest, but port {needed} is not free there.',
@@ -193,7 +194,7 @@ export default {
     'The master cannot reach {agent}, which has {instances}. The master has not given up on the agent yet, so {framework} has not been told.',
   'why.Unreachable.justLost': 'The master has just given up on {agent}, which has {instances}.',
   'why.Unreachable.unreported':
-    '{agent} has {instances}. The master gave up on that agent at {from} s, but {framework} has not been told.',
+    '{agent} had {instances}. The master gave up on that agent at {from} s, but {framework} has not been told.',
   'why.Unreachable.strategy':
     '{framework} counts {instances} on {agent} as unreachable, and by the app’s unreachable strategy starts no replacement before {until} s.',
   'why.Unreachable.overdue':
@@ -210,9 +211,9 @@ export default {
   'why.Unreachable.lost': '{framework} counts {instances} on {agent} as unreachable, and does not launch a task again.',
   instances: { one: 'one instance', other: '{count} instances' },
   'why.KillUnanswered': 'The old instance on {agent} must stop first, and is not responding.',
-  'why.KillUnanswered.slow': 'The old instance on {agent} must stop first, and is still shutting down.',
+  'why.KillUnanswered.slow': 'The old instance on {agent} must stop first, and has not ended yet.',
   'why.KillUnanswered.stuck':
-    'The old instance on {agent} was told to stop and has not, so the deployment has been hanging since {from} s. Until it ends, the app is locked against changes.',
+    'The old instance on {agent} must stop and has not, so the deployment has been hanging since {from} s. Until it ends, the app is locked against changes.',
   'why.KillUnanswered.cutOff':
     'The old instance on {agent} must stop, but the master cannot reach that agent, so the deployment has been hanging since {from} s. Until it ends, the app is locked against changes.',
   'why.OldVersion':

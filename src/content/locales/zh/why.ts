@@ -16,7 +16,7 @@ export default {
   'why.DeploymentWaits': '它的部署中较早的一步尚未完成。',
   'why.NotRescheduled.policy': '{agent} 上的任务组状态为“{state}”，按重启策略 {policy}，{framework} 不会替换它。',
   'why.NotRescheduled.maxtimes': '重启次数已用完（maxtimes：{maxtimes}），{framework} 不再替换 {agent} 上的任务组。',
-  'why.NotRescheduled': '现在放得下一个实例，但提交进程时没有合适的邀约。',
+  'why.NotRescheduled': '缺少的实例现在放得下，但当时没有及时等到合适的邀约。',
   'why.gaveUp': '{framework} 已放弃这次启动，不会再试。',
   'why.Backoff': '它失去了一个实例，下一次启动推迟到 {until} 秒。',
   'why.Backoff.message': '它失败了：“{message}”。下一次启动推迟到 {until} 秒。',
@@ -34,7 +34,7 @@ export default {
   'why.Filtered.revives':
     '{agent} 有空间，但 {framework} 先前拒绝过它的邀约，要等 {framework} 在 {revives} 秒重新请求邀约。',
   'why.AgentsUnavailable.deactivated': '{agent} 有空间，但已停用。',
-  'why.AgentsUnavailable.draining': '{agent} 有空间，但正在排空。',
+  'why.AgentsUnavailable.draining': '{agent} 有空间，但已因排空而停用。',
   'why.AgentsUnavailable.unreachable': '{agent} 放得下一个实例，但管理节点连不上该节点。',
   'why.AgentsUnavailable.unlisted': '{agent} 有空间，但不在管理节点的白名单上。',
   'why.AgentsUnavailable.maintenance': '{agent} 有空间，但它从 {from} 秒起处于维护期，{framework} 不使用该节点。',
@@ -44,7 +44,7 @@ export default {
   'why.AgentsUnavailable.avoided': '{agent} 有空间，但代理节点丢失后的三分钟内，{framework} 不会使用它。',
   'why.AgentsUnavailable.volume': '有一个实例的卷在 {agent} 上，不能在别处运行，而{standing}。',
   'standing.deactivated': '该节点已停用',
-  'standing.draining': '该节点正在排空',
+  'standing.draining': '该节点已因排空而停用',
   'standing.maintenance': 'Marathon 因维护而避开该节点',
   'standing.down': '该节点已因维护而关闭',
   'standing.unreachable': '管理节点连不上该节点',
@@ -56,7 +56,7 @@ export default {
   'why.ClusterFull.nothing': '集群已满：一个任务需要 {needed}，而所有代理节点都没有空闲。',
   'why.QuotaLimit': '角色 {role} 最多可用 {limit}，已用 {used}。',
   'why.QuotaLimit.large': '角色 {role} 总共最多可用 {limit}，而一个实例就需要 {needed}。',
-  'why.Headroom': '为满足角色 {others} 的配额保证，分配器保留了 {kept}。',
+  'why.Headroom': '角色 {others} 的配额保证还差 {kept}，分配器为此保留空闲资源。',
   'why.Gpus': '{agent} 带有 GPU，而 {framework} 缺少 GPU_RESOURCES，收不到这类代理节点的邀约。',
   'why.Region': '{agent} 有空间，但位于区域 {region}，而 {framework} 只用管理节点所在的区域。',
   'why.OfferConstraints': '{framework} 的邀约约束排除了 {agent}。',
@@ -74,7 +74,7 @@ export default {
   'why.AgentMaintenance': '有空间的代理节点即将进入维护。',
   'why.Insufficient': '它需要单个代理节点上有 {needed}，而各节点最多空闲 {offered}。',
   'why.InsufficientNothing': '它需要单个代理节点上有 {needed}，而所有节点都没有空闲。',
-  'why.InsufficientWithheld': '它需要单个代理节点上有 {needed}，而没有节点能提供这么多。',
+  'why.InsufficientWithheld': '它需要单个代理节点上有 {needed}，而没有节点能提供这么多它可用的资源。',
   'why.together': '没有代理节点能提供 {needs}。',
   'why.together.constraint': '满足 {constraint} 的代理节点都不能提供 {needs}。',
   'why.together.others': '其他代理节点都不能提供 {needs}。',
@@ -152,7 +152,8 @@ export default {
   'why.NotReady.ended': '它在 {agent} 上的进程已结束。{framework} 尚不知情，仍在等待它的就绪检查。',
   'why.Unreachable': '管理节点连不上 {agent}，其上有 {instances}。管理节点尚未放弃该节点，因此 {framework} 还不知情。',
   'why.Unreachable.justLost': '管理节点刚刚放弃 {agent}，该节点上有 {instances}。',
-  'why.Unreachable.unreported': '{agent} 上有 {instances}。管理节点已在 {from} 秒放弃该节点，但 {framework} 还不知情。',
+  'why.Unreachable.unreported':
+    '{agent} 上原有 {instances}。管理节点已在 {from} 秒放弃该节点，但 {framework} 还不知情。',
   'why.Unreachable.strategy':
     '{framework} 把 {agent} 上的 {instances}视为不可达；按应用的不可达策略，{until} 秒之前不会另启实例。',
   'why.Unreachable.overdue':
@@ -168,9 +169,9 @@ export default {
   'why.Unreachable.lost': '{framework} 把 {agent} 上的 {instances}视为不可达，不会重新启动任务。',
   instances: '{count} 个实例',
   'why.KillUnanswered': '{agent} 上的旧实例必须先结束，但没有回应。',
-  'why.KillUnanswered.slow': '{agent} 上的旧实例必须先结束，目前仍在关闭中。',
+  'why.KillUnanswered.slow': '{agent} 上的旧实例必须先结束，目前尚未结束。',
   'why.KillUnanswered.stuck':
-    '{agent} 上的旧实例收到停止指令后仍未结束，部署从 {from} 秒起一直卡住。部署结束之前，应用被锁定，无法修改。',
+    '{agent} 上的旧实例必须停止但仍未结束，部署从 {from} 秒起一直卡住。部署结束之前，应用被锁定，无法修改。',
   'why.KillUnanswered.cutOff':
     '{agent} 上的旧实例必须停止，但管理节点连不上该节点，部署从 {from} 秒起一直卡住。部署结束之前，应用被锁定，无法修改。',
   'why.OldVersion': '它的更新被中断。旧实例继续运行，重启应用之前不会被替换。',

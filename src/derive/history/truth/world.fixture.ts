@@ -152,7 +152,7 @@ export class World {
     const app = this.waiting[0]?.spec.app
     const accepted = app && isResident(app) ? ['*'] : app?.acceptedResourceRoles
     const open = this.openOn(agent).filter(
-      ({ role, labels, source }) => !labels && !source && (accepted?.includes(role) ?? true),
+      ({ role, labels, source }) => !labels?.includes('marathon_') && !source && (accepted?.includes(role) ?? true),
     )
     return scalarMilli(open, resource)
   }

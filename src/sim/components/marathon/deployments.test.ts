@@ -1,4 +1,5 @@
 // @module-tag long
+import { formatIso } from '#base/units.ts'
 import { describe, expect, it } from 'vitest'
 import type { Action } from '#model/scenario/document.ts'
 import { FOREVER, submit, runMarathon } from './marathon.fixture.ts'
@@ -224,5 +225,38 @@ describe('a group', () => {
     expect(run.sent('PUT /v2/groups')).toHaveLength(1)
     expect(run.app('/shop/cart', 40_000)).toMatchObject({ gone: true })
     expect(run.lives('shop_db')).toEqual(['Scheduled Provisioned Starting Running'])
+  })
+})
+
+describe('a deployment of a group', () => {
+  const group = (atMs: number, db: object) =>
+    at(atMs, {
+      do: 'submitGroup',
+      group: {
+        id: '/s',
+        apps: [
+          { ...WEB, id: 'db', ...db },
+          { ...WEB, id: 'ui', dependencies: ['/s/db'] },
+        ],
+      },
+    })
+
+  // TaskStartActor.scala, nrToStart: a scheduled instance counts as launched.
+  it('no longer waits for a dependency after a restart of Marathon', () => {
+    const actions = [
+      group(3000, { cpus: 64 }),
+      at(10_000, { do: 'crashScheduler' }),
+      at(11_000, { do: 'restartScheduler' }),
+    ]
+    const run = runMarathon({ actions, untilMs: 15_000 })
+    expect([9000, 15_000].map((ms) => run.app('/s/ui', ms).running)).toEqual([0, 1])
+  })
+
+  it('to an earlier version is recorded as a rollback', () => {
+    const back = at(30_000, { do: 'request', method: 'PUT', path: '/v2/groups/s', body: { version: formatIso(4000) } })
+    const { trace } = runMarathon({ actions: [group(3000, {}), group(15_000, { mem: 64 }), back], untilMs: 31_000 })
+    const series = trace.series.get('causes')
+    const causes = series.ats.flatMap((_, k) => trace.pointBody(series, k).definition?.cause ?? [])
+    expect(causes).toEqual(['created', 'created', 'update', 'rollback'])
   })
 })

@@ -251,9 +251,10 @@ export function setGoal(
   noteKillReason(api, instance, reason)
   instance.goal = goal
   publishChangeAndRefundToken(api, instance)
+  // The launch queue asks for offers, also for a reservation that is now to be released.
+  trackReservation(api.data, instance)
   syncLaunchQueue(api, instance)
   markAppChanged(api.data, instance.spec.app.id)
-  trackReservation(api.data, instance)
   if (isLive(instance)) killTask(api, instance)
   else if (isReadyToExpunge(instance)) expunge(api, instance)
 }

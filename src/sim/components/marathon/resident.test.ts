@@ -281,6 +281,12 @@ describe('an unreachable instance of a resident app', () => {
     expect(operations(run)).toEqual([`a ${FIRST}`, 'a LAUNCH .1'])
   })
 
+  // TaskReplaceActor.scala counts it as ended; LaunchQueueActor.scala reuses only terminal instances.
+  it('is replaced on a new volume elsewhere if an upgrade waits for its end', () => {
+    const run = story([cut, on(30_000, 'updateApp', { app: { id: '/db', cmd: 'sleep 9999' } })], 130_000)
+    expect(operations(run).slice(2)).toEqual([`b ${FIRST}`, 'b LAUNCH .1'])
+  })
+
   it('is not given up by a kill', () => {
     const first = story([], 15_000).tasks('db')[0] ?? ''
     const run = story([cut, on(130_000, 'killTask', { task: first }), heal], 200_000)
@@ -372,4 +378,12 @@ describe('several instances of a resident app', () => {
     const run = story([], 20_000, { ...DB, container })
     expect(run.app('/db', 20_000).offers?.[0]?.reasons[0]?.reason).toBe('InsufficientDisk')
   })
+})
+
+it('the reservation of a stopped instance is released when its app is deleted', () => {
+  const run = story(
+    [on(15_000, 'scaleApp', { app: '/db', instances: 0 }), on(30_000, 'destroyApp', { app: '/db' })],
+    40_000,
+  )
+  expect(operations(run).at(-1)).toContain('UNRESERVE')
 })
