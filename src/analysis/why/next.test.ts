@@ -179,7 +179,8 @@ it('does not give the end of a later launch delay as that of the present one', (
 
 it('does not call the ping that brings an agent back its removal', () => {
   const close = act(20_000, 'closeConnection', { of: 'master', peer: 'n-1' })
-  expect(answerAt(cluster([agents(1)], [close, { ...web(), atMs: 21_000 }]), 25).next).toMatchObject({
+  const restart = act(22_000, 'restartApp', { framework: 'marathon', app: '/web' })
+  expect(answerAt(cluster([agents(2)], [web(UNIQUE), close, restart], { seed: 3 }), 27).next).toMatchObject({
     event: 'other',
     outcome: 'ends',
   })

@@ -32,6 +32,19 @@ describe('a waiting pod', () => {
     ])
   })
 
+  it('is told that all containers of its old instance take the room', () => {
+    const document = withPod({ resources: { cpus: 3, mem: 64 } })
+    const [post] = document.actions
+    const put = {
+      ...post,
+      atMs: 15_000,
+      method: 'PUT',
+      path: '/v2/pods/pair',
+      body: { ...post.body, environment: { A: 'b' } },
+    }
+    expect(explain(momentOf({ ...document, actions: [post, put] }, 40_000), { app: '/pair' }).facts.oldOn).toBe('a')
+  })
+
   it('is helped by a dynamic port', () => {
     const answer = explained({ endpoints: [{ name: 'http', hostPort: 80 }] })
     expect(changesOf(answer, 'anyPort')).toEqual([['/containers/1/endpoints/0/hostPort', 0]])

@@ -63,11 +63,11 @@ export class Trial {
   /** Whether no task fails soon after a launch. After a failure, the search continues from it. */
   private *lasts(launchMs: number): Generator<void, boolean> {
     const { goal, replay } = this
-    const { subject, pending, minUptimeMs: lastsMs } = goal
-    if (lastsMs === 0 || !('app' in subject)) return true
+    const { subject, pending, minUptimeMs } = goal
+    if (minUptimeMs === 0 || !('app' in subject)) return true
     const from = Math.max(launchMs, goal.at)
     const scripted = replay.scenario.actions.find((action) => action.atMs > from && endsTasks(action))
-    const until = Math.min(from + lastsMs, (scripted?.atMs ?? Infinity) - 1)
+    const until = Math.min(from + minUptimeMs, (scripted?.atMs ?? Infinity) - 1)
     yield* this.advance(until)
     const { trace } = replay
     const lastBy = (ms: number) => appAt(trace, pending.framework, subject.app, trace.ordinalAt(ms))?.point.failures

@@ -2,6 +2,7 @@
  * Resources that are left over: reservations of roles without a framework, tasks of a scheduler that is down, and the
  * waiting app's own old instances.
  */
+import { isTerminal } from '#model/taskState.ts'
 import type { WhyFacts } from '#model/questions.ts'
 import {
   addResources,
@@ -14,6 +15,7 @@ import {
 import { hasStarted, isSchedulerGone } from './connections.ts'
 import { agentsStartedBy, type AgentSnapshot } from './agentSnapshots.ts'
 import { isAgentOffered, canTakeInstance, type FitSearch } from './search.ts'
+import { tasksOfInstance } from './nested.ts'
 import { masterTaskLookup } from './instances.ts'
 import { schedulerThrottleCause } from './offerCauses.ts'
 
@@ -77,7 +79,12 @@ export function oldInstanceFacts(search: FitSearch): WhyFacts {
   if (agentFits.some((agentFit) => isAgentOffered(agentFit) && agentFit.withHeldOffers.misfits.length === 0)) return {}
   const seen = masterTaskLookup(moment, pending.framework)
   const found = agentFits.filter(isAgentOffered).find(({ candidate, withHeldOffers }) => {
-    const held = old.flatMap(({ agent, task }) => (agent === candidate.agent ? (seen(task)?.resources ?? []) : []))
+    const tasks = old.flatMap(({ agent, task }) =>
+      agent === candidate.agent ? tasksOfInstance(moment, agent, task) : [],
+    )
+    const held = tasks
+      .flatMap((task) => seen(task) ?? [])
+      .flatMap(({ state, resources }) => (isTerminal(state) ? [] : resources))
     return (
       held.length > 0 &&
       misfitsOn(candidate, held.map(resourcesOf).reduce(addResources, withHeldOffers.free)).length === 0

@@ -5,7 +5,7 @@ import { stateIndex } from '../trace/stateIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
 /** Tasks that are launched together with this one, if it belongs to a pod. */
-function groupOf(moment: TraceMoment, agent: string, task: string): readonly string[] {
+export function tasksOfInstance(moment: TraceMoment, agent: string, task: string): readonly string[] {
   const own = parsePodTaskId(task)
   if (!own) return [task]
   return historyOf(moment)
@@ -28,7 +28,7 @@ export function slowestContainer(
   executor: string,
   task: string,
 ): NestedDownload | null {
-  const ranked = groupOf(moment, agent, task).flatMap((id) => {
+  const ranked = tasksOfInstance(moment, agent, task).flatMap((id) => {
     const machine = `executor:${executor}@${agent}/container:${id}`
     const last = stateIndex(moment.trace)
       .history(machine, moment.ordinal, 2)

@@ -1,7 +1,7 @@
 /**
  * One run of the allocator: two stages over the candidate agents. Stage 1 serves quota guarantees, stage 2 fair shares.
  * A client is a framework in one role. Agents, roles and clients are row numbers, which the sorters call tags. A
- * `Candidate` is the resources that a client would be offered. Source: hierarchical.cpp, __generateOffers.
+ * `CandidateOffer` is the resources that a client would be offered. Source: hierarchical.cpp, __generateOffers.
  */
 import { must } from '#base/assert.ts'
 import { type RngState, shuffle } from '#base/rng.ts'

@@ -278,7 +278,7 @@ export default {
   'why.port': 'no agent offers port {port}',
   'why.unique': 'its constraint hostname:UNIQUE allows only one per host',
   'why.noAgent': 'no agent can be offered',
-  'why.InsufficientPorts': 'no agent has enough free ports',
+  'why.InsufficientPorts': 'no agent has enough ports that it can use',
   'why.NotDeployed': 'it does not exist',
   'why.NotDeployed.deleted': 'it was deleted',
   'why.SchedulerGone': 'its scheduler is down',

@@ -18,8 +18,8 @@ export default {
   fix: '{fix} (runs at {at})',
   'fix.avoids': '{fix} (already running at {at})',
   noFix: {
-    one: 'The one change that was tried does not help.',
-    other: 'None of the {count} changes that were tried helps.',
+    one: 'The one change that was tried does not get more instances running.',
+    other: 'None of the {count} changes that were tried gets more instances running.',
   },
   failsAnyway: 'Whenever it is launched, it fails: “{message}”.',
   skipped: {

@@ -245,7 +245,10 @@ export default {
   fixesNote: 'each tested on this run',
   searching: 'Trying changes on this run…',
   searchingOn: 'Trying change {n} of {count}…',
-  none: { one: 'The one change that was tried does not help.', other: 'None of the {count} changes tried helps.' },
+  none: {
+    one: 'The one change that was tried does not get more instances running.',
+    other: 'None of the {count} changes tried gets more instances running.',
+  },
   noneLasts: 'No change helps for long: after each launch it fails with “{message}”.',
   skipped: {
     one: 'One more change was not tried, because it would take too long in a cluster of this size.',

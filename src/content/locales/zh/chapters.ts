@@ -238,7 +238,7 @@ export default {
   'why.port': '没有代理节点提供端口 {port}',
   'why.unique': '约束 hostname:UNIQUE 只允许每台主机一个实例',
   'why.noAgent': '没有可以提供的代理节点',
-  'why.InsufficientPorts': '没有代理节点有足够的空闲端口',
+  'why.InsufficientPorts': '没有代理节点有足够的可用端口',
   'why.NotDeployed': '它不存在',
   'why.NotDeployed.deleted': '它已被删除',
   'why.SchedulerGone': '它的调度器没有运行',

@@ -10,7 +10,7 @@ export default {
   fixes: '以下改动有效，每一项都在这次运行上试过：',
   fix: '{fix}（在 {at}运行）',
   'fix.avoids': '{fix}（在 {at}已在运行）',
-  noFix: '试过的 {count} 项改动都没有效果。',
+  noFix: '试过的 {count} 项改动都不能让更多实例运行。',
   failsAnyway: '它每次启动后都会失败：“{message}”。',
   skipped: '还有 {count} 项改动没有尝试；可以用 --thorough 尝试。',
 }

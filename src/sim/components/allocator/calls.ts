@@ -1,6 +1,7 @@
 /**
  * The master's calls to the allocator. Each changes the allocator's state; `queued` says whether that requested an
- * allocation run. `touch` and `touchAll` mark DRF shares to be written to the trace. Source: hierarchical.cpp.
+ * allocation run. `markShareChanged` and `markAllSharesChanged` mark DRF shares to be written to the trace. Source:
+ * hierarchical.cpp.
  */
 import { AGENT_CAPABILITIES } from '../../allocator/tables.ts'
 import { type MessageEvent, on } from '../../kernel/handlers.ts'

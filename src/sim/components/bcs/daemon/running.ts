@@ -1,7 +1,7 @@
 /**
  * Effects with which BCS' per-host daemon starts, checks and stops a user's process. `asImplemented`: follow the code
- * of BCS where it differs from its design. `Waiting`: an executor's request that is still to be answered. Source:
- * docs/reference/bcs.md#starting-a-process, #stopping-a-process.
+ * of BCS where it differs from its design. `OpenDaemonRequest`: an executor's request that is still to be answered.
+ * Source: docs/reference/bcs.md#starting-a-process, #stopping-a-process.
  */
 import type { Exit } from '#model/messages/bcsBodies.ts'
 import { nextInt } from '#base/rng.ts'

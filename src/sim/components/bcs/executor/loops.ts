@@ -1,8 +1,8 @@
 /**
  * The three loops in which BCS' executor asks its host's daemon to launch, inspect and shut down the tasks' processes.
- * A round is one pass over the tasks, one request at a time. `requestFromDaemon` awaits a response and returns false if the daemon is
- * down; `tell` awaits none. `asImplemented`: follow the code of BCS where it differs from its design. Source:
- * docs/reference/bcs.md#executor.
+ * A round is one pass over the tasks, one request at a time. `requestFromDaemon` awaits a response and returns false if
+ * the daemon is down; `sendToDaemon` awaits none. `asImplemented`: follow the code of BCS where it differs from its
+ * design. Source: docs/reference/bcs.md#executor.
  */
 import type { DaemonAnswer, ProcessInfo, StatusInfo } from '#model/messages/bcsBodies.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'

@@ -1,7 +1,7 @@
 /**
  * A transaction is a job that the BCS scheduler retries until it succeeds or expires: launch, reschedule or delete an
- * application's taskgroups (one per instance). `look` is one attempt; `indexesToLaunch` lists the instances still to launch.
- * Source: docs/reference/bcs.md#offers-and-launches, #stopping-a-taskgroup.
+ * application's taskgroups (one per instance). `look` is one attempt; `indexesToLaunch` lists the instances still to
+ * launch. Source: docs/reference/bcs.md#offers-and-launches, #stopping-a-taskgroup.
  */
 import { sameJson } from '#base/json.ts'
 import { addedAgent } from '#model/scenario/action.ts'
