@@ -1,4 +1,5 @@
 /** The agents at a moment as the master counts them, with their status. Cheap enough for thousands of agents. */
+import { pushTo } from '#base/collections.ts'
 import { resourcesOf, subtractResources } from '#model/resources.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
 import { type AgentPoint, agentSeries } from '#model/trace/series.ts'
@@ -129,12 +130,7 @@ export function reachableAgents(agents: readonly AgentView[]): readonly AgentVie
 
 function sumParts(all: readonly NamedAmounts[]): NamedAmounts {
   const byName = new Map<string, Amounts[]>()
-  for (const parts of all) {
-    for (const [name, amounts] of parts) {
-      if (byName.has(name)) byName.get(name)?.push(amounts)
-      else byName.set(name, [amounts])
-    }
-  }
+  for (const parts of all) for (const [name, amounts] of parts) pushTo(byName, name, amounts)
   return [...byName].map(([name, amounts]) => [name, sumAmounts(amounts)] as const).sort(([a], [b]) => (a < b ? -1 : 1))
 }
 

@@ -1,5 +1,6 @@
 /** Finds out whether an agent's resources were declined recently, so that the cluster panel can say so. */
-import { lastAtMost } from '#base/search.ts'
+import { pushTo } from '#base/collections.ts'
+import { partitionPoint } from '#base/search.ts'
 import type { OfferPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
@@ -8,22 +9,13 @@ import type { TraceMoment } from '../trace/moment.ts'
 
 const RECENT_MS = 10_000
 
-interface Offers {
-  readonly starts: number[]
-  readonly series: Series[]
-}
-
 const offerIndex = memoizePerTrace((trace: TraceStore) => {
-  const byAgent = new Map<string, Offers>()
+  const byAgent = new Map<string, Series[]>()
   let read = 0
   const grow = (): void => {
     for (const all = seriesIndex(trace).withTopic('offer'); read < all.length; read += 1) {
       const series = all[read] as Series
-      const agent = trace.pointMember(series, 0, 'agent') ?? ''
-      const offers = byAgent.get(agent) ?? { starts: [], series: [] }
-      offers.starts.push(series.ordinals[0] as number)
-      offers.series.push(series)
-      byAgent.set(agent, offers)
+      pushTo(byAgent, trace.pointMember(series, 0, 'agent') ?? '', series)
     }
   }
   return { byAgent, grow }
@@ -31,9 +23,10 @@ const offerIndex = memoizePerTrace((trace: TraceStore) => {
 
 /** The framework that last declined an offer of the agent within `RECENT_MS`; null if one was accepted in that time. */
 export function declinedBy({ trace, ordinal, at }: TraceMoment, agent: string): string | null {
-  const { starts = [], series = [] } = offerIndex(trace).byAgent.get(agent) ?? {}
+  const series = offerIndex(trace).byAgent.get(agent) ?? []
+  const count = partitionPoint(0, series.length, (n) => (series[n]?.ordinals[0] ?? 0) <= ordinal)
   let framework: string | null = null
-  for (let n = lastAtMost(starts, ordinal); n >= 0; n -= 1) {
+  for (let n = count - 1; n >= 0; n -= 1) {
     const offer = series[n] as Series
     const k = trace.pointAt(offer, ordinal)
     if (at - (offer.ats[k] as number) > RECENT_MS) break

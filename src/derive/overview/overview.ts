@@ -50,12 +50,7 @@ export function chapterStarts(trace: TraceStore, scenario: Scenario): readonly C
   const { chapters } = index.scanner.scan
   if (index.starts.length !== chapters.length)
     index.starts = chapters
-      .map((chapter) => ({
-        id: chapter.id,
-        first: chapter.first,
-        listed: chapter.listed,
-        owner: ownerOfChapter(chapter),
-      }))
+      .map((log) => ({ id: log.id, first: log.first, listed: log.listed, owner: ownerOfChapter(log) }))
       .sort((a, b) => a.listed - b.listed)
   return index.starts
 }

@@ -181,6 +181,10 @@ export class Phrases {
     return this.names(ids, 'agents')
   }
 
+  agentsOf(tasks: readonly Task[]): string {
+    return this.agents(tasks.map(({ agent }) => agent))
+  }
+
   /** `2 on agent-2, 1 on agent-3` */
   placement(all: readonly Task[]): string {
     const tasks = oneTaskPerInstance(all)

@@ -2,7 +2,8 @@
 import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
 import type { Next } from '#model/next.ts'
 import type { Remedies } from '#model/questions.ts'
-import { frameworkName, type NamingFormats, whyText } from './whyText.ts'
+import { type NamingFormats, whyText } from './whyText.ts'
+import { frameworkName } from './names.ts'
 
 /** Two times this close together are reported as the same launch. */
 const SAME_MS = 100

@@ -12,6 +12,7 @@ import type { Params, Sentence, Words } from '#content/locales/words.ts'
 import type { Findings, FixFacts, Misfit, Why, WhyFacts } from '#model/questions.ts'
 import { SCALARS, insufficientResource } from '#model/shortages.ts'
 import { amountText, MB_PER_GB } from './amounts.ts'
+import { frameworkName } from './names.ts'
 
 /** The formatting functions of a language, without its shared texts. */
 export type Formats = Omit<Words, 't' | 'with'> & {
@@ -22,11 +23,6 @@ export type Formats = Omit<Words, 't' | 'with'> & {
 /** `names` replaces the ids of agents and other components in a sentence. */
 export interface NamingFormats extends Formats {
   readonly names?: { readonly agent: (id: string) => string; readonly component: (id: string) => string }
-}
-
-/** Marathon has its product name; other frameworks are named by their ids. */
-export function frameworkName(id: string): string {
-  return id.replace(/^marathon(?=$|~)/, 'Marathon')
 }
 
 function translator({ lang, say }: Formats): (key: string, params?: Params) => string {

@@ -3,14 +3,13 @@
  * refused request or a group of apps. The line names what was done (the opening) and its main consequence, as in "Crash
  * agent-1: unreachable after 75 s". The long title lists all consequences.
  */
-import { fieldOf } from '#base/json.ts'
 import { refusalAt } from '#model/errors/refusal.ts'
 import type { Task } from '../../history/types.ts'
 import type { Outcome } from '../chapter.ts'
 import { type OverviewContext, eventsUntil } from '../context.ts'
 import { isServing, taskStepAt } from '../facts.ts'
 import { unique } from '../phrases.ts'
-import { briefRefusal, eventExplanation, refusalText, subjectNamesText } from '../rows/clusterRows.ts'
+import { briefRefusal, eventExplanation, refusalText, clusterEventParams } from '../rows/clusterRows.ts'
 import { isFault } from '../scan/actions.ts'
 import { type ClusterEventKind, type EventKind, isKind, EVENT_TRAITS } from '../scan/eventKinds.ts'
 import { chapterEndAt, rootChapterOf } from '../scan/scan.ts'
@@ -102,25 +101,19 @@ function describeConsequence(
   // What repeats, such as a lost health check, is told by its first occurrence.
   const last = same.find(({ subject }) => subject === newest.subject) as ChapterEvent
   const subjects = unique(same.flatMap(({ subject }) => subject ?? []))
-  const sent = last.messages[0] ?? last.at
-  const ms = last.kind === 'late' ? scan.delayMs(sent) || 0 : scan.timeOf(last.at) - scan.timeOf(chapter.first)
-  const tasks = same.flatMap(({ task }) => task ?? [])
   const params = {
-    who: subjectNamesText(context, kind, subjects),
-    count: subjects.length,
-    time: phrases.duration(ms),
-    what: phrases.tasks(tasks),
+    ...clusterEventParams(context, chapter, last, subjects),
+    what: phrases.tasks(same.flatMap(({ task }) => task ?? [])),
     at: phrases.timestamp(scan.timeOf(last.at)),
-    message: last.kind === 'frameworkError' ? String(fieldOf(scan.trace.body(sent), 'message')) : '',
   }
-  const later = ms >= MENTIONED_DELAY_MS && phrases.optional(`result.${kind}.later`, params)
+  const later = params.ms >= MENTIONED_DELAY_MS && phrases.optional(`result.${kind}.later`, params)
   // After a restart of the master, the news is who has not come back.
   const isMissed = kind === 'agentUnreachable' && chapter.action?.do === 'restartMaster'
   return {
     kind,
     text: later || phrases.optional(`result.${kind}`, params) || phrases.say(`row.${kind}`, params),
     brief:
-      (ms >= MENTIONED_DELAY_MS && phrases.optional(`brief.${kind}.later`, params)) ||
+      (params.ms >= MENTIONED_DELAY_MS && phrases.optional(`brief.${kind}.later`, params)) ||
       phrases.optional(isMissed ? 'brief.agentMissed' : `brief.${kind}`, params),
     headline: phrases.optional(`head.${kind}`, params),
     explanation: eventExplanation(context, last, params),

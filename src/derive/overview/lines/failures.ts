@@ -59,7 +59,7 @@ export function describeLoss(context: WorkloadContext): Loss | null {
   const tasks = losses.flatMap((loss) =>
     notServingReason(context, loss.task, lossStep(context, loss)) === cause ? [loss.task] : [],
   )
-  const params = { name: phrases.name(topic), agents: phrases.agents(tasks.map(({ agent }) => agent)) }
+  const params = { name: phrases.name(topic), agents: phrases.agentsOf(tasks) }
   const unhealthy = step?.state === 'unhealthy' && step.stopping === null && phrases.t('line.unhealthy', params)
   if (unhealthy) return { label: unhealthy, sentence: '', text: unhealthy }
   const what = phrases.t(topic.id ? 'instances' : 'tasks', { count: oneTaskPerInstance(unique(tasks)).length })

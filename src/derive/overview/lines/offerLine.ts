@@ -99,7 +99,7 @@ function contestLine(
     who,
     // Unlike the path of an app, a bare id such as `a-0` does not show what it names.
     what: names === winnerTasks[0]?.id ? phrases.t('task', { id: names, count: 1 }) : names,
-    agents: phrases.agents(winnerTasks.map(({ agent }) => agent)),
+    agents: phrases.agentsOf(winnerTasks),
   }
   const statement = phrases.say(`line.${outcome}`, params)
   const isGuaranteed = first?.grant.stage === 1 && first.entries[first.winner]?.framework !== round.framework

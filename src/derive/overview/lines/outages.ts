@@ -177,7 +177,7 @@ export function returnedInstancesText({ phrases, chapter, topic, cursor }: Workl
     lost.filter((task) => isKilledOnReturn(task, cursor) && isKilled(taskStepAt(task, cursor))),
   )
   const params = {
-    agents: phrases.agents(tasks.map(({ agent }) => agent)),
+    agents: phrases.agentsOf(tasks),
     scheduler: phrases.framework(topic.framework),
   }
   return tasks.length > 0 && phrases.t('tell.returned', { ...params, count: tasks.length })

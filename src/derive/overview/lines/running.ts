@@ -26,7 +26,7 @@ function describeReplacement(context: WorkloadContext): Pick<WorkloadLineParts, 
   if (!topic.id || !isLossOnly || chapter.root || launched.length === 0) return null
   const isMemory = chapter.action && losses.some((loss) => endCauseOfStep(lossStep(context, loss)) === 'memory')
   const params = {
-    agents: phrases.agents(launched.map(({ agent }) => agent)),
+    agents: phrases.agentsOf(launched),
     count: oneTaskPerInstance(launched).length,
   }
   const statement = (): string => phrases.t(isMemory ? 'line.killedForMemory' : 'line.replaced', params)
@@ -100,7 +100,7 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
       remark: phrases.t('remark.times', { count }),
     }
   }
-  const agents = phrases.agents(launchedTasks(context).map(({ agent }) => agent))
+  const agents = phrases.agentsOf(launchedTasks(context))
   const launched =
     timing &&
     (chapter.root ? phrases.t('brief.runningOn', { agents }) : phrases.t('brief.running', { time: timing.time }))

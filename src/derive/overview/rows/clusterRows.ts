@@ -15,9 +15,9 @@ import { instanceCountsAt } from '../facts.ts'
 import { actionRowText, actionText, submissionText, actionTextParams } from '../lines/actionText.ts'
 import { unique } from '../phrases.ts'
 import { endpointsOfAction, isFault } from '../scan/actions.ts'
-import { type ClusterEventKind, type EventKind, type OpeningEventKind, EVENT_TRAITS } from '../scan/eventKinds.ts'
+import { type ClusterEventKind, type OpeningEventKind, EVENT_TRAITS } from '../scan/eventKinds.ts'
 import { baseComponentOf } from '#model/roles.ts'
-import type { ActionBody, ChapterEvent, Topic } from '../scan/types.ts'
+import type { ActionBody, ChapterEvent, ChapterLog, Topic } from '../scan/types.ts'
 import type { RowTexts, RowDescribers, RowContext } from './rowTexts.ts'
 import { unreachableText } from './rules.ts'
 
@@ -118,9 +118,23 @@ function runsAgainRow({ phrases, chapter }: RowContext): RowTexts {
   }
 }
 
-/** The names in a row about agents or frameworks. */
-export function subjectNamesText({ phrases }: OverviewContext, kind: EventKind, subjects: readonly string[]): string {
-  return phrases.names(subjects, EVENT_TRAITS[kind].about === 'framework' ? 'frameworks' : 'agents')
+/** Returns the placeholder values for the texts about a cluster event, and the others of its kind with `subjects`. */
+export function clusterEventParams(
+  { phrases, scan }: OverviewContext,
+  chapter: ChapterLog,
+  event: ChapterEvent,
+  subjects: readonly string[],
+) {
+  const { kind, at, messages } = event
+  const sent = messages[0] ?? at
+  const ms = kind === 'late' ? scan.delayMs(sent) || 0 : scan.timeOf(at) - scan.timeOf(chapter.first)
+  return {
+    who: phrases.names(subjects, EVENT_TRAITS[kind].about === 'framework' ? 'frameworks' : 'agents'),
+    count: subjects.length,
+    ms,
+    time: phrases.duration(ms),
+    message: kind === 'frameworkError' ? String(fieldOf(scan.trace.body(sent), 'message')) : '',
+  }
 }
 
 /** The sentences that explain an event of the cluster; empty if it needs none. */
@@ -136,12 +150,8 @@ export function clusterRow(context: RowContext<ClusterEventKind>): RowTexts {
   const subjects = unique(events.flatMap(({ subject }) => subject ?? []))
   const sent = first.messages[0] ?? first.at
   const params = {
-    who: subjectNamesText(context, kind, subjects),
-    count: kind === 'rescind' ? events.length : subjects.length,
-    time: phrases.duration(
-      kind === 'late' ? scan.delayMs(sent) || 0 : scan.timeOf(first.at) - scan.timeOf(chapter.first),
-    ),
-    message: kind === 'frameworkError' ? String(fieldOf(scan.trace.body(sent), 'message')) : '',
+    ...clusterEventParams(context, chapter, first, subjects),
+    ...(kind === 'rescind' && { count: events.length }),
     scheduler: phrases.framework(chapter.topic?.framework ?? baseComponentOf(scan.from(sent))),
   }
   const isCutOff = kind === 'reregister' && scan.history.links.cutAt([scan.from(sent)], ['master'], sent) !== null

@@ -2,6 +2,7 @@
  * Explains why a scheduler declined offers, for the Overview's diagram. A round is one offers message and the answers
  * to it, `topic` is the app or job that needs offers, and a decline is given by the index of its trace record.
  */
+import { getOrAdd } from '#base/collections.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { type DeclineReason, declineReasonFinder } from '../../declineReason.ts'
@@ -86,8 +87,7 @@ export function groupDeclinesByReason(
       const reason = reasonFor(offer)
       const isReasonShown = reason?.kind === 'misfit' && !context.phrases.words.hidesCauses
       const key = isReasonShown ? reason.reason : (reason?.kind ?? '')
-      const group = groups.get(key) ?? { agents: [], reasons: [] }
-      groups.set(key, group)
+      const group = getOrAdd(groups, key, () => ({ agents: [], reasons: [] }))
       group.agents.push(offer.agent)
       group.reasons.push(reason)
     }

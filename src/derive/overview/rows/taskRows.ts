@@ -45,7 +45,7 @@ function textParams(context: RowContext) {
   return {
     what: phrases.tasks(tasks, ageOf(context)),
     who: isOneOfMany ? phrases.t('instancesOf', { count: 1, name: task.app }) : phrases.tasksAsSubject(tasks),
-    agents: phrases.agents(tasks.map(({ agent }) => agent)),
+    agents: phrases.agentsOf(tasks),
     scheduler: phrases.framework(tasks[0]?.framework ?? ''),
     count: oneTaskPerInstance(tasks).length,
     state: first.status ? mesosStateText(context, first.status.state) : '',

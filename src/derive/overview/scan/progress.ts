@@ -217,7 +217,7 @@ export class ChapterProgress {
     return true
   }
 
-  /** The state in which the chapter ends at this moment; null if it goes on.  */
+  /** The state in which the chapter ends at this moment; null if it goes on. */
   private endStateAt(chapter: ChapterLog, moment: Moment, isEndOfRun: boolean): ChapterEnd['state'] | null {
     const { scan } = this
     const topic = chapter.topic as Topic
@@ -227,16 +227,8 @@ export class ChapterProgress {
     // An instance whose kill cannot be delivered still runs, also for its scheduler.
     const isEnough = (chapter.wait !== null || isEndOfRun) && counts.old === 0 && counts.serving >= counts.wanted
     if (counts.running < counts.wanted && !isEnough) return null
-    const stateOf = (task: Task) => taskStepAt(task, ordinal)?.state ?? 'ended'
-    if (counts.wanted === 0) {
-      if (topic.id === '') return topic.tasks.some((task) => taskStepAt(task, ordinal)) ? 'ended' : null
-      // The first counts of a submitted app may follow the answer.
-      const isStale = (stepAt(topic.workload?.counts ?? [], ordinal)?.ordinal ?? 0) < chapter.opened
-      if (chapter.kind === 'launch' && counts.presence !== 'present' && isStale && !isEndOfRun) return null
-      const left = topic.tasks.map(stateOf).filter((state) => state !== 'ended')
-      const isOver = left.length > 0 ? left.every((state) => state === 'unreachable') : counts.presence !== 'deleted'
-      return isOver || isEndOfRun ? 'stopped' : null
-    }
+    if (counts.wanted === 0) return this.stoppedStateAt(chapter, ordinal, counts.presence, isEndOfRun)
+    // An action aimed at a task, such as a kill, has not taken effect while that task still serves.
     const awaitsEffect = topic.tasks.some(
       (task) => scan.taskLog(task).target === chapter && isServing(taskStepAt(task, ordinal)),
     )
@@ -244,13 +236,25 @@ export class ChapterProgress {
     if ((counts.running > counts.wanted || isDestroyed || (awaitsEffect && chapter.losses.length === 0)) && !isEndOfRun)
       return null
     if (isExplainedAsWaiting(scan, topic, moment)) return null
-    const app =
-      firstFailurePerAttempt(chapter, ordinal, 2).length > 1
-        ? appAt(scan.trace, topic.framework, topic.id, ordinal)
-        : null
+    const hasFailedTwice = firstFailurePerAttempt(chapter, ordinal, 2).length > 1
+    const app = hasFailedTwice && appAt(scan.trace, topic.framework, topic.id, ordinal)
     if (!app || !isLooping(toTraceMoment(scan, moment), app)) return 'running'
     this.crashLoops.add(chapter)
     return null
+  }
+
+  /** Like `endStateAt`, for a workload that wants no instances: a job that is over, or an app that is being stopped. */
+  private stoppedStateAt(chapter: ChapterLog, ordinal: number, presence: string, isEndOfRun: boolean) {
+    const { id, tasks, workload } = chapter.topic as Topic
+    const states = tasks.flatMap((task) => taskStepAt(task, ordinal)?.state ?? [])
+    if (id === '') return states.length > 0 ? 'ended' : null
+    if (isEndOfRun) return 'stopped'
+    // The first counts of a submitted app may follow the answer.
+    const isStale = (stepAt(workload?.counts ?? [], ordinal)?.ordinal ?? 0) < chapter.opened
+    if (chapter.kind === 'launch' && presence !== 'present' && isStale) return null
+    const left = states.filter((state) => state !== 'ended')
+    const isOver = left.length > 0 ? left.every((state) => state === 'unreachable') : presence !== 'deleted'
+    return isOver ? 'stopped' : null
   }
 
   /** Ends a chapter as running. After a lasting wait or a crash loop, the recovery gets a sequel of its own. */
@@ -293,7 +297,8 @@ export class ChapterProgress {
     const wait = lastingWaitsInChapter(scan, current, moment).at(-1)
     if (!wait?.isOpen || wait.why === current.wait?.why) return
     const { why } = wait
-    if (failure ? !isObstacle(why) : isLaunchPhase(why) && !current.wait) return
+    const isPartOfLaunch = failure ? !isObstacle(why) : isLaunchPhase(why) && !current.wait
+    if (isPartOfLaunch) return
     const { why: present, facts } = diagnoseAt(scan, topic, moment)
     // Marathon's pauses between two requests for offers are part of a plain launch.
     const isThrottled = !current.wait && (facts.revivesAtMs ?? Infinity) - wait.fromMs < 2 * NORMAL_WAIT_MS
@@ -315,6 +320,7 @@ export class ChapterProgress {
     const isLate =
       !current.wait && (isObstacle(why) || isWanted) && last && this.hadNoWait(current, last.fromMs - NORMAL_WAIT_MS)
     if (!other && !failure && !isLate && (current.wait?.why ?? why) === why) return current
+    // The sequel begins when the new cause did, but after the current chapter's start and its last failure.
     const earlier = other?.seen ?? current.wait?.seen
     const isOther = (one: Moment): boolean => diagnoseAt(scan, current.topic as Topic, one).why !== why
     const sinceMs =
