@@ -11,7 +11,9 @@ import path from 'node:path'
 import { normalizePath } from 'vite'
 
 const LIST = normalizePath(path.resolve(import.meta.dirname, '../src/derive/overview/workloadCode.ts'))
-const MODULES = matchesIn(LIST, /^import '(.+)'/gm).map((file) => path.posix.join(path.posix.dirname(LIST), file))
+const MODULES = matchesIn(LIST, /^import '(.+)'/gm).map((file) =>
+  path.posix.join(path.posix.dirname(LIST), file.replace('#', '../../')),
+)
 /** The importers that belong to the first view. All others import the modules themselves. */
 const FIRST_VIEW = /\/src\/derive\/(overview\/|cluster\/|declineReason)|\/inspect\/cluster\/model\.ts$/
 const TABLE = 'virtual:workload-code'

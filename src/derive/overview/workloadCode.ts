@@ -5,7 +5,7 @@
  */
 import '../history/waits.ts'
 import '../text/whyText.ts'
-import '../../model/demand.ts'
+import '#model/demand.ts'
 import '../why/explain.ts'
 import '../why/failures.ts'
 import '../why/instances.ts'

@@ -26,7 +26,7 @@ export default {
   'brief.failsCheck': 'failing its health check',
   'brief.Unhealthy': '{running} of {wanted} healthy',
   'brief.NotReady': '{running} of {wanted} ready',
-  'brief.unfinished': 'still launching',
+  'brief.unfinished': 'not fully up',
   'brief.notKilled': 'not killed yet',
   'brief.running': 'running after {time}',
   'brief.runningOn': 'running on {agents}',

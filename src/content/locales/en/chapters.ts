@@ -105,7 +105,7 @@ export default {
   'line.awaitsOffer': '{name} is waiting for an offer',
   'line.awaitsKill': '{name} is waiting for a killed instance to end',
   'line.failsCheck': '{name} is failing its health check',
-  'line.unfinished': '{name} was still launching',
+  'line.unfinished': '{name} was not fully up',
   'line.notKilled': '{name} was still waiting for the killed instances to end',
   'line.running': '{name} is running: {places}',
   'line.runningAgain': '{name} is running again: {places}',

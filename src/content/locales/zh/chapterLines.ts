@@ -20,7 +20,7 @@ export default {
   'brief.failsCheck': '健康检查未通过',
   'brief.Unhealthy': '{wanted} 个中 {running} 个健康',
   'brief.NotReady': '{wanted} 个中 {running} 个就绪',
-  'brief.unfinished': '尚未启动完',
+  'brief.unfinished': '未全部就绪',
   'brief.notKilled': '尚未终止',
   'brief.running': '启动用时 {time}',
   'brief.runningOn': '在 {agents} 上运行',

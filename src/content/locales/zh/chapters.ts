@@ -102,7 +102,7 @@ export default {
   'line.awaitsOffer': '{name} 正在等待邀约',
   'line.awaitsKill': '{name} 正在等待被终止的实例结束',
   'line.failsCheck': '{name} 未通过健康检查',
-  'line.unfinished': '{name} 当时还没有启动完',
+  'line.unfinished': '{name} 当时没有全部就绪',
   'line.notKilled': '{name} 仍在等待被终止的实例结束',
   'line.running': '{name} 正在运行：{places}',
   'line.runningAgain': '{name} 已恢复运行：{places}',

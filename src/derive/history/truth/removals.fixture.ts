@@ -65,7 +65,8 @@ export const REMOVALS: Readonly<Record<Why, Removal | string>> = {
     act({ do: 'resetDelay', framework: 'marathon', app: asked.app }),
   LaunchTokens: () => omit('launchTokens'),
   OffersSuppressed: (_facts, { scheduler }) => scheduler === 'marathon' && keepAskingForOffers,
-  Filtered: (_facts, { scheduler }) => scheduler === 'marathon' && keepAskingForOffers,
+  Filtered: ({ untilMs = 0 }, { scheduler, at }) =>
+    scheduler === 'marathon' && untilMs > at + 2000 && keepAskingForOffers,
   HeldByOthers: ({ framework = '', how }) =>
     how !== 'passed' && !framework.includes(',') && act({ do: 'teardown', framework }),
   AgentsUnavailable: ({ agent = '', standing }) => (standing === 'unlisted' ? omit('whitelist') : undo(agent)),

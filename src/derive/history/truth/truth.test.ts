@@ -54,7 +54,7 @@ describe('a generated run', () => {
     expect(missing.toSorted()).toEqual(Object.keys(NEVER).toSorted())
   })
 
-  it.runIf(SEEDS.length >= DEFAULT_SEEDS).each([...WHYS, ...NO_MATCH_REASONS].filter((why) => !(why in NEVER)))(
+  it.runIf(SEEDS.length >= DEFAULT_SEEDS).each([...WAIT_CAUSES, ...NO_MATCH_REASONS].filter((why) => !(why in NEVER)))(
     'gets further once %s is removed, in one of the seeds',
     (why) => {
       const helps = (seed: number): boolean => {

@@ -61,7 +61,8 @@ function launchOutcome({ scan, cursor }: OverviewContext, tasks: readonly Task[]
 /** What became of offers with which nothing has been launched. */
 function unusedOfferOutcome({ scan, cursor }: OverviewContext, round: OfferRound) {
   if (scan.deliveryAt(round.sent, cursor) === 'lost') return 'offerLost'
-  return unansweredOfferCount(round, cursor) > 0 ? 'gets' : 'declines'
+  const hasReserved = ordinalsUntil(round.accepts, cursor).length > 0
+  return hasReserved || unansweredOfferCount(round, cursor) > 0 ? 'gets' : 'declines'
 }
 
 /** `first`: the order for the allocation's first grant, which may go to another framework for its quota. */
