@@ -185,7 +185,9 @@ export function stuckStop(moment: TraceMoment, { placed, point, isStuck }: Pendi
 /** Cause for a KILL without an update that the task has ended. */
 function killUnanswered(moment: TraceMoment, pending: PendingWorkload): Cause | null {
   const { placed, framework, unmatched, missedEnd } = pending
-  for (const { agent, task, stage } of placed) {
+  // An upgrade moves on once an instance is unreachable, so the kill of any other instance is the better cause.
+  const lostLast = placed.toSorted((a, b) => Number(a.stage === 'lost') - Number(b.stage === 'lost'))
+  for (const { agent, task, stage } of lostLast) {
     // A queued instance does not wait for the kill of an unreachable one.
     if (stage === 'lost' && unmatched > 0) continue
     const kill = machineStateAt(moment, `${framework}/kill:${task}`)

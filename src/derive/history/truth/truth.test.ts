@@ -37,11 +37,11 @@ describe('a generated run', () => {
   })
 
   // 444: a drain ends one container of a pod before the other gets its kill. 446: the last failure of a BCS process.
-  // 685, 846: a stop hangs while no master leads. 1046: an unreachable instance has an open kill.
+  // 685, 846: a stop hangs while no master leads. 1046, 1520: an unreachable instance has an open kill.
   // 1237, 1305: a wait begins late in a chapter. 1272: a stopped instance with a volume counts for a constraint.
   // 1722: BCS stops avoiding an agent. 1965: a launch interrupts the next cause. 1966: a failure is on its way to BCS.
   // 1998: a restarted master accepts a framework that was torn down. 1222: a shortage interrupts a hanging stop.
-  it.each([444, 446, 685, 846, 1046, 1222, 1237, 1272, 1305, 1722, 1965, 1966, 1998])(
+  it.each([444, 446, 685, 846, 1046, 1222, 1237, 1272, 1305, 1520, 1722, 1965, 1966, 1998])(
     'with a rare race is told truly: seed %i',
     (seed) => {
       expect(verdict(seed).problems).toEqual([])
