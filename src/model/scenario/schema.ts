@@ -40,7 +40,7 @@ export function documentSchema(title: string, shape: Spec, defs: Definitions, ro
     $schema: 'https://json-schema.org/draft/2020-12/schema',
     title,
     ...schemaOf(defs, shape, root, { isInlined: true }),
-    $schemas: Object.fromEntries(schemas),
+    $defs: Object.fromEntries(schemas),
   }
 }
 
