@@ -4,6 +4,7 @@ import { licenses } from './tools/licenses.mjs'
 import { offline } from './tools/offline.mjs'
 import { contentPolicy } from './tools/policy.mjs'
 import { CHUNKS, preloadsOf, sharedWorker } from './tools/chunks.mjs'
+import { errorReporting } from './tools/errorReporting.mjs'
 import { firstPaint } from './tools/firstPaint.mjs'
 import { firstRecords } from './tools/firstRecords.mjs'
 import { firstTexts } from './tools/firstTexts.mjs'
@@ -18,6 +19,7 @@ export default defineConfig({
     react(),
     sharedWorker(),
     workloadCode(),
+    errorReporting(),
     firstPaint(),
     firstRecords(),
     firstTexts(),

@@ -49,14 +49,14 @@ for (const [name, fragment] of [
   ['a built-in scenario', '#/s/first-app'],
   ['its own scenario', OWN_SCENARIO],
 ])
-  test(`a link with ${name} shows its cluster starting at every depth before the code about workloads is loaded`, async ({
+  test(`a link with ${name} shows its cluster starting at every depth before the code about workloads and errors is loaded`, async ({
     mesoscope,
     page,
     context,
   }) => {
     const errors: string[] = []
     page.on('pageerror', ({ message }) => errors.push(message))
-    const release = await held(context, '**/assets/{workloads,diagnosis}-*.js')
+    const release = await held(context, '**/assets/{workloads,diagnosis,errors}-*.js')
     await page.goto(`/${fragment}`)
     await mesoscope.ready()
     const { records } = await mesoscope.state()
@@ -73,6 +73,12 @@ for (const [name, fragment] of [
     await expect(page.locator('[data-chapter]').last()).toContainText('running')
     expect(errors).toEqual([])
   })
+
+test('a link with an invalid scenario loads the error texts', async ({ mesoscope, page }) => {
+  const scenario = JSON.stringify({ version: 1, agemts: [], frameworks: [] })
+  await page.goto(`/#/d/${deflateRawSync(scenario).toString('base64url')}?v=1`)
+  await expect(mesoscope.notices).toContainText('there is no such key here; did you mean "agents"?')
+})
 
 test('the worker loads the code for faults with the first fault, which does not import its entry', async ({
   mesoscope,

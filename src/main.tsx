@@ -90,6 +90,7 @@ export function openLab(arrival: LabHandover | null, records: Promise<string | n
   // Extends the object of the first script, because programs may already hold a reference to it.
   window.mesoscope = Object.assign(window.mesoscope ?? {}, app.page)
   loadWorkloadCode(app)
+  void app.firstDiagramDrawn.then(() => import('#model/errors/reporting.ts'))
   void startSimulator(app, records).then(() => run(app, world, arrival))
   return app.page
 }

@@ -8,6 +8,7 @@ const LAB = /\/src\/main\.tsx$/
 /** The codec of links, which the lab imports on demand. */
 const LINK = /\/src\/store\/links\/link\.ts$/
 const DIAGRAM = /\/src\/ui\/diagram\/LiveDiagram\.tsx$|\/shownDiagram\.ts$/
+const ERRORS = /\/src\/model\/errors\/reporting\.ts$/
 const WORKLOADS = /\/workloadCode\.ts$/
 /** What every visit loads besides: the cluster (on a phone as a strip), and after the first chapter the rest. */
 const TIMELINE = /\/src\/ui\/timeline\/Timeline\.tsx$/
@@ -67,6 +68,7 @@ export const CHUNKS = [
   chunk('model', neededBy(SIMULATOR), neededBy(LAB, LINK, DIAGRAM)),
   chunk('appModel', neededBy(SIMULATOR), usedBy(PAGE)),
   chunk('workerCore', neededBy(SIMULATOR)),
+  chunk('errors', neededBy(ERRORS)),
   chunk('history', usedBy(SIMULATOR), neededBy(LAB, LINK, DIAGRAM, STRIP, CLUSTER)),
   chunk('diagnosis', usedBy(SIMULATOR), neededBy(WORKLOADS)),
   chunk('panelModel', usedBy(SIMULATOR), neededBy(...AFTER_VIEW)),

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { jsonError, sameJson } from './json.ts'
+import { sameJson } from './json.ts'
+import { jsonError } from './jsonSyntax.ts'
 
 describe('jsonMistake', () => {
   it.each([

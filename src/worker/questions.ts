@@ -2,6 +2,7 @@
  * Answers to the page's questions (`#model/questions.ts`). Each answer is a generator that runs in small steps, so that
  * the worker handles the page's messages between two steps.
  */
+import '#model/errors/reporting.ts'
 import type { Question, QuestionKind, QuestionMap, Reply, Subject } from '#model/questions.ts'
 import { GOAL } from '#model/lesson/goalShape.ts'
 import { DEFAULT_END_MS, withEnd } from '#model/scenario/edit.ts'

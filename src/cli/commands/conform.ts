@@ -3,7 +3,7 @@
  * case.
  */
 import path from 'node:path'
-import { jsonError } from '#base/json.ts'
+import { jsonError } from '#base/jsonSyntax.ts'
 import { runAllocatorCase } from '#verification/conform/allocatorCase.ts'
 import { EXPECT_FILE, runMarathonFolder, type CaseResult } from '#verification/conform/marathonCase.ts'
 import type { Args } from '../args.ts'

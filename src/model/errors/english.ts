@@ -2,7 +2,7 @@
  * English texts of the parsers' errors, by code. Programs match them, so a released text must not change. The
  * translations are in `content/locales/<lang>/errors.ts`.
  */
-import { JSON_TOKENS } from '#base/json.ts'
+import { JSON_TOKENS } from '#base/jsonSyntax.ts'
 
 export const ENGLISH_ERRORS = {
   'error.didYouMean': '{error}; did you mean "{near}"?',

@@ -2,7 +2,8 @@
  * Recognises the type of a document by its content alone. Page, command and editor all use this function, so that a
  * file means the same everywhere. Validity is not checked here: apps and scenarios have their own parsers.
  */
-import { isPlainObject, jsonError, parseOrUndefined } from '#base/json.ts'
+import { isPlainObject, parseOrUndefined } from '#base/json.ts'
+import { jsonError } from '#base/jsonSyntax.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
 import { extractPod } from './apps.ts'
 import { findJsonDeviations, type JsonDeviations } from './jsonDeviations.ts'

@@ -2,7 +2,8 @@
  * Parses the JSON of a request to Marathon. If `JSON.parse` fails, `locate` finds the error with the scanner of
  * `base/json.ts` and phrases it as Marathon does, so that the message is the same in every JavaScript engine.
  */
-import { isPlainObject, type JsonSyntaxError, jsonSyntaxError } from '#base/json.ts'
+import { isPlainObject } from '#base/json.ts'
+import { type JsonSyntaxError, jsonSyntaxError } from '#base/jsonSyntax.ts'
 import { type Result, err, ok } from '#base/result.ts'
 
 export type Json = null | boolean | number | string | readonly Json[] | JsonObject

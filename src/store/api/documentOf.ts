@@ -2,6 +2,7 @@
  * Converts a program's input to a scenario: apps are placed into a DC/OS cluster, and dumps of a cluster are converted
  * directly.
  */
+import '#model/errors/reporting.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import { openScenarioInput, type Opener } from '../links/opening.ts'

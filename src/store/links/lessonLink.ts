@@ -1,4 +1,5 @@
 /** Plays the lesson of a link or a file, or says why it cannot be played. */
+import '#model/errors/reporting.ts'
 import { sameJson } from '#base/json.ts'
 import type { Result } from '#base/result.ts'
 import { lessonProgress } from '#derive/lessons/lessonProgress.ts'

@@ -2,6 +2,7 @@
  * Faults and all other actions that `CORE` (`../cluster.ts`) lacks, loaded on demand. Those on links and messages are
  * in `kernel/networkActions.ts`. If an action's component depends on the scenario, its table is chosen here.
  */
+import '#model/errors/reporting.ts'
 import type { NetworkAction } from '#model/actions/descriptions.ts'
 import type { ActionName, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'

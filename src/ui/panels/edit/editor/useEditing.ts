@@ -1,4 +1,5 @@
 /** State of the edited text: valid text runs immediately, invalid text is kept as a draft. */
+import '#model/errors/reporting.ts'
 import { translatedError } from '#content/locales/errorText.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import { printScenario } from '#model/scenario/print.ts'

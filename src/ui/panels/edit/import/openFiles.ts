@@ -2,6 +2,7 @@
  * Opens dropped, pasted or selected files: logs, links, lessons, scenarios, cluster dumps or Marathon apps. A file's
  * `found.kind` is its recognized type. Notices report unknown files, and refused apps open in a dialog to be corrected.
  */
+import '#model/errors/reporting.ts'
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Words } from '#content/locales/words.ts'
