@@ -15,7 +15,7 @@ import { documentText } from '#content/locales/documentText.ts'
 import { loadDictionary } from '#content/locales/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
-import { partTexts } from '#derive/lessons/placeholders.ts'
+import { partTextFormatter } from '#derive/lessons/placeholders.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { titleOf } from '#store/links/builtIn.ts'
 
@@ -23,7 +23,7 @@ const words = makeWords('de', await loadDictionary('de'))
 export const count = [...BUILT_IN_TEXTS.values()].flat().length
 export const shown = {
   scenario: titleOf(FIRST_APP, 'de'),
-  part: partTexts(words, QUOTA, new TraceStore(), 0)(QUOTA.parts[0].title),
+  part: partTextFormatter(words, QUOTA, new TraceStore(), 0)(QUOTA.parts[0].title),
   hint: documentText(CHALLENGES[0].parts[0].goal.hints[0], 'de'),
 }
 export const others = [{ en: 'constructor', zh: '我的' }, 'Fix'].map((text) => documentText(text, 'de'))

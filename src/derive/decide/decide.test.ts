@@ -22,7 +22,7 @@ const choice = offerChoice(own.trace, first.ordinal - 1, first)
 
 describe('the choice at an offer', () => {
   it('is between the apps that wait at that time, with room for some of them', () => {
-    expect(choice).toMatchObject({ framework: 'marathon', agent: 'agent-1', room: { cpus: 4, memMb: 8192 } })
+    expect(choice).toMatchObject({ framework: 'marathon', agent: 'agent-1', offered: { cpus: 4, memMb: 8192 } })
     expect(choice.waiting.map(({ id, cpus, memMb }) => `${id} ${cpus} ${memMb}`).sort()).toEqual([
       '/report 3 4096',
       '/search 2 3072',

@@ -1,5 +1,5 @@
 /** Readers of strings, numbers and enums, with the error keys of play-json, Marathon's JSON library. */
-import type { ValidationErrors } from './violations.ts'
+import type { ValidationErrors } from './errors.ts'
 import { reportError, type Reader } from './reader.ts'
 
 export interface TextLimits {
