@@ -21,6 +21,7 @@ for (const { machine } of CORE.definitions.values()) compiledStepper(machine)
 
 const SLICE_MS = 10
 
+/** The queue of the page's analysis requests, such as a search for fixes. `n` pairs an answer with its request. */
 let questions: Questions | null = null
 
 /** Loads the analysis layer with the first question, so that the first run does not wait for it. */

@@ -95,10 +95,10 @@ function subjectOf(question: RawQuestion): Subject {
 function* fixes(question: RawQuestion): Work<AnswerTo<'fixes'>> {
   const at = integerOf(question, 'at')
   const subject = subjectOf(question)
-  const { document, scenario: whole } = parseOrThrow(textOf(question, 'text'))
+  const { document, scenario: parsedScenario } = parseOrThrow(textOf(question, 'text'))
   // A large cluster is too slow to rerun for each candidate fix, so its fixes are tried from the paused moment.
-  if (budgetOf(whole).fromMoment) {
-    const large = yield* explainLarge(whole, subject, at)
+  if (budgetOf(parsedScenario).fromMoment) {
+    const large = yield* explainLarge(parsedScenario, subject, at)
     return yield* searchFixes(document, large.moment, large.explanation, { paused: large.replay })
   }
   const begun = yield* Replay.upTo(document, at, at + MAX_LOOK_MS)
@@ -121,7 +121,7 @@ function predicateOf(question: RawQuestion): Predicate {
   return compiled.value
 }
 
-/** The function that makes the question's variant for a seed. */
+/** Returns a function that makes the scenario for a seed, with the parameters named in `vary` drawn from that seed. */
 function variantsOf(question: RawQuestion): (seed: number) => ScenarioDocument {
   const parsed = parseScenario(textOf(question, 'text'))
   if (!parsed.ok) throw new InvalidQuestion('the scenario has mistakes')
@@ -141,24 +141,25 @@ function seedsOf(question: RawQuestion): readonly number[] {
 
 function toHitFound(hit: Hit): HitFound {
   const { seed, groupKey: likeness, trace, ordinal } = hit
-  const head = messageOf(trace, ordinal)
+  const sentOrdinal = sentOrdinalOf(trace, ordinal)
   return {
     seed,
     likeness,
     position: positionOfHit(hit),
     record: recordAt(trace, ordinal),
-    body: head < 0 ? null : trace.body(head),
+    body: sentOrdinal < 0 ? null : trace.body(sentOrdinal),
     records: trace.count,
   }
 }
 
 /** Ordinal of the `sent` record of a message's record, or -1 if the record is not of a message. */
-function messageOf(trace: TraceStore, ordinal: number): number {
+function sentOrdinalOf(trace: TraceStore, ordinal: number): number {
   const type = trace.typeOf(ordinal)
   if (type === 'sent') return ordinal
   return type === 'delivered' || type === 'lost' ? (trace.link[ordinal] as number) : -1
 }
 
+/** Runs each seed. A hit is a run that satisfies the predicate; `impossible` counts invalid scenarios. */
 function* trials(question: RawQuestion): Work<AnswerTo<'trials'>> {
   const predicate = predicateOf(question)
   const variant = variantsOf(question)
@@ -178,8 +179,8 @@ function* shrink(question: RawQuestion): Work<AnswerTo<'shrink'>> {
   const predicate = predicateOf(question)
   const hit = yield* runTrial(variantsOf(question)(integerOf(question, 'seed')), predicate)
   if (typeof hit !== 'object') throw new InvalidQuestion('seed: this run does not show it')
-  const small = yield* shrinkHit(hit, predicate)
-  return { document: small.document, hit: toHitFound(small) }
+  const shrunk = yield* shrinkHit(hit, predicate)
+  return { document: shrunk.document, hit: toHitFound(shrunk) }
 }
 
 function* decisionsOfRun(question: RawQuestion): Work<AnswerTo<'decisions'>> {

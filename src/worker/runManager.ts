@@ -57,9 +57,11 @@ const EVENTS_AFTER_EDIT = 16
 const EARLY_CHUNK_INTERVAL_MS = 32
 const CHUNK_INTERVAL_MS = 160
 const FIRST_CHUNKS = 20
+/** Virtual time that a step may always cover, even beyond the goal. */
+const MIN_ADVANCE_MS = 1000
 const CHECKPOINT_RECORDS = 1000
 const CHECKPOINTS_KEPT = 24
-/** Maximum number of state machines in all checkpoints of a run: about 100 MB, reached by thousands of agents. */
+/** Limit on the weight (number of state machines) of all checkpoints of a run: about 100 MB, or thousands of agents. */
 const MAX_WEIGHT = 80_000
 /** First estimate of the time that a checkpoint takes for each object of the run, ms. */
 const COPY_MS = 0.01
@@ -79,8 +81,8 @@ export class RunManager {
   /** Id of the run on the screen, which advances first. */
   private watched: string | null = null
   /** Id of the run that is compared with the watched run. It advances only while the watched run has no work. */
-  private beside: string | null = null
-  private resting: CursorCheckpoint | null = null
+  private compared: string | null = null
+  private cursorCheckpoint: CursorCheckpoint | null = null
 
   /** The components of the runs that start from now on. */
   cluster: ClusterDefinition
@@ -100,11 +102,11 @@ export class RunManager {
     const document: unknown = JSON.parse(text)
     const base = this.runs.get(request.from ?? id)
     const managed = this.createRun(request, document, parsed.value, base)
-    this.resting = null
+    this.cursorCheckpoint = null
     this.runs.delete(id)
     this.dropped.delete(id)
     this.runs.set(id, managed)
-    if (beside) this.beside = id
+    if (beside) this.compared = id
     else this.watched = id
     this.forgetOldest()
     if (!this.mayReplay(managed)) this.postReset(managed)
@@ -135,7 +137,7 @@ export class RunManager {
   /** The latest usable one among the checkpoints of a run and that of the resting cursor. */
   private lastCheckpoint(managed: ManagedRun, isUsable: (checkpoint: Checkpoint) => boolean): Checkpoint | undefined {
     const last = managed.checkpoints.findLast(isUsable)
-    const atCursor = this.resting?.of === managed.run ? this.resting.checkpoint : null
+    const atCursor = this.cursorCheckpoint?.of === managed.run ? this.cursorCheckpoint.checkpoint : null
     return atCursor && isUsable(atCursor) && atCursor.records > (last?.records ?? 0) ? atCursor : last
   }
 
@@ -146,13 +148,13 @@ export class RunManager {
     const last = this.lastCheckpoint(managed, ({ at }) => at <= atMs)
     if (!last || managed.checkpoints.some(({ weight }) => weight > MAX_RESTING_WEIGHT)) return
     const { run } = managed
-    this.resting = new CursorCheckpoint(run, Run.resume(run.scenario, this.cluster, last, run.strings), atMs)
+    this.cursorCheckpoint = new CursorCheckpoint(run, Run.resume(run.scenario, this.cluster, last, run.strings), atMs)
   }
 
   private forgetOldest(): void {
     for (const [id, managed] of this.runs) {
       if (this.runs.size <= MAX_RUNS) return
-      if (id !== this.watched && id !== this.beside) this.drop(managed)
+      if (id !== this.watched && id !== this.compared) this.drop(managed)
     }
   }
 
@@ -173,26 +175,26 @@ export class RunManager {
     if (!managed) return
     managed.goal = { untilMs, records }
     if (!beside) this.watched = id
-    else this.beside = id
+    else this.compared = id
     // A branch that resumed beyond its goal has no work, but the page waits to hear how far it reaches.
     if (managed.reportedAt === -Infinity && !this.hasWork(managed)) this.postChunk(managed)
   }
 
   close(id: string): void {
-    this.resting = null
+    this.cursorCheckpoint = null
     this.runs.delete(id)
     this.dropped.delete(id)
     if (this.watched === id) this.watched = null
-    if (this.beside === id) this.beside = null
+    if (this.compared === id) this.compared = null
   }
 
   /** Whether the watched run or the compared run has not reached its goal yet, or a checkpoint is being prepared. */
   get busy(): boolean {
-    return this.next() !== null || this.resting?.busy === true
+    return this.next() !== null || this.cursorCheckpoint?.busy === true
   }
 
   private next(): ManagedRun | null {
-    for (const id of [this.watched, this.beside]) {
+    for (const id of [this.watched, this.compared]) {
       const managed = id === null ? undefined : this.runs.get(id)
       if (managed && this.hasWork(managed)) return managed
     }
@@ -207,7 +209,7 @@ export class RunManager {
 
   /** Advances one run by one slice and posts the new records. */
   work(): void {
-    this.resting?.advance()
+    this.cursorCheckpoint?.advance()
     const managed = this.next()
     if (!managed) return
     const started = this.host.nowMs()
@@ -239,9 +241,10 @@ export class RunManager {
       const isEdited = managed.chunks === 0 && run.records > 0
       const events = isEdited ? EVENTS_AFTER_EDIT : EVENTS_PER_CLOCK_READ
       const before = run.records
+      const isFirstStart = before === 0 && managed.epoch === 1
       // End the first chunk before the first action: the page can draw that part before all its code has loaded.
-      const idleMs = before === 0 && managed.epoch === 1 ? idleUntilMs(run.scenario) - 1 : 0
-      const untilMs = Math.max(goal.untilMs, run.now + 1000)
+      const idleMs = isFirstStart ? idleUntilMs(run.scenario) - 1 : 0
+      const untilMs = Math.max(goal.untilMs, run.now + MIN_ADVANCE_MS)
       run.advance({ events, untilMs: idleMs > 0 ? Math.min(idleMs, untilMs) : untilMs })
       if ((isEdited || idleMs > 0) && run.records > before) this.postChunk(managed)
     } else if (this.mayReplay(managed)) {

@@ -10,9 +10,10 @@ import type { TraceChunk } from '#model/trace/chunk.ts'
 import type { FirstRecords } from '#model/trace/firstRecords.ts'
 
 export interface SimHandlers {
+  /** The page must truncate its trace to this number of records and of interned strings. */
   readonly onReset: (run: string, records: number, strings: number) => void
   readonly onChunk: (run: string, chunk: TraceChunk) => void
-  readonly onProgress: (run: string, aheadMs: number, halted: Halt | null) => void
+  readonly onProgress: (run: string, simulatedUntilMs: number, halted: Halt | null) => void
   readonly onIssues: (run: string, issues: readonly ParseIssue[]) => void
   readonly onCrash: (run: string, message?: string) => void
   /** The worker died or hung and is starting again. */
@@ -41,10 +42,7 @@ const SILENCE_MS = 10_000
 /** Limit for the first message of a new worker, whose script may still be loading over a slow network. */
 const FIRST_ANSWER_MS = 30_000
 const PING_MS = 1000
-/**
- * If a watchdog tick itself is this late, the page was suspended or the machine is overloaded; the gap does not count
- * as worker silence.
- */
+/** A gap this long between watchdog ticks means a suspended or overloaded page, and is not counted as silence. */
 const LATE_MS = 1500
 
 export class SimClient {
@@ -64,7 +62,7 @@ export class SimClient {
   /** Time without a message from the worker while the page was awake and waited for an answer, ms. */
   private silentMs = 0
   private lastWatchdogAt = 0
-  private waitingPing = false
+  private isAwaitingPong = false
   private hasAnswered = false
   /** Run, epoch and record at which the worker hung last; `restarts` counts the restarts there. */
   private lastHang = ''
@@ -87,7 +85,7 @@ export class SimClient {
     this.worker = worker
     this.silentMs = 0
     this.lastWatchdogAt = this.nowMs()
-    this.waitingPing = false
+    this.isAwaitingPong = false
     this.hasAnswered = false
     worker.onmessage = (event: MessageEvent<FromWorker>) => this.onMessage(event.data)
     worker.onerror = () => this.restart()
@@ -96,13 +94,13 @@ export class SimClient {
     for (const message of this.queue.splice(0)) this.post(message)
   }
 
-  /** Starts the worker only after `wait`. If the first run has the same document, it gets these records at once. */
-  startWith(first: FirstRecords, wait: Promise<unknown>): void {
-    this.prebuiltRecords = first
+  /** Starts the worker only after `ready`. If the first run has the same document, it gets these records at once. */
+  startWith(prebuilt: FirstRecords, ready: Promise<unknown>): void {
+    this.prebuiltRecords = prebuilt
     const start = (): void => {
       if (!this.worker) this.start()
     }
-    wait.then(start, start)
+    ready.then(start, start)
   }
 
   /** Once `mustWait` returns true for a chunk, buffers that chunk and all later run messages until `releaseRecords`. */
@@ -137,7 +135,7 @@ export class SimClient {
 
   /** Restarts the worker as after a crash. Also called by tests and the command palette. */
   restart(): void {
-    if (!this.giveUp()) this.handlers.onRestart()
+    if (!this.giveUpIfStuck()) this.handlers.onRestart()
     for (const answer of this.pendingQuestions.values()) answer({ ok: false, answer: 'the worker was restarted' })
     this.pendingQuestions.clear()
     // The new worker sends these records again.
@@ -150,7 +148,7 @@ export class SimClient {
   }
 
   /** Stops the watched run if the worker hangs at the same record after each restart; returns whether it did. */
-  private giveUp(): boolean {
+  private giveUpIfStuck(): boolean {
     const watched = this.watched === null ? undefined : this.runs.get(this.watched)
     if (!watched || this.watched === null || watched.isStuck) return false
     const hang = `${this.watched} ${watched.epoch} ${watched.records}`
@@ -173,11 +171,11 @@ export class SimClient {
   open(run: string, epoch: number, text: string, from: string | null, have = 0): void {
     const records = Math.min(have, from === null ? 0 : (this.runs.get(from)?.records ?? 0))
     this.runs.set(run, { epoch, text, records, goal: null })
-    const first = from === null && this.prebuiltRecords?.text === text ? this.prebuiltRecords : null
+    const prebuilt = from === null && this.prebuiltRecords?.text === text ? this.prebuiltRecords : null
     this.prebuiltRecords = null
-    const last = first?.parts.at(-1)?.chunk
-    this.post({ type: 'open', run, epoch, text, from, have: last ? last.first + last.count : records })
-    if (first) queueMicrotask(() => this.deliverPrebuilt(run, epoch, first))
+    const lastChunk = prebuilt?.parts.at(-1)?.chunk
+    this.post({ type: 'open', run, epoch, text, from, have: lastChunk ? lastChunk.first + lastChunk.count : records })
+    if (prebuilt) queueMicrotask(() => this.deliverPrebuilt(run, epoch, prebuilt))
   }
 
   private deliverPrebuilt(run: string, epoch: number, { parts }: FirstRecords): void {
@@ -203,7 +201,7 @@ export class SimClient {
     this.post({ type: 'goal', run, ...openRun.goal })
   }
 
-  /** Reports the time at which the cursor of a run rests. */
+  /** Tells the worker where playback has paused, so that it prepares a checkpoint for an edit there. */
   rest(run: string, atMs: number): void {
     this.post({ type: 'rest', run, atMs })
   }
@@ -232,10 +230,10 @@ export class SimClient {
     const now = this.nowMs()
     const elapsed = now - this.lastWatchdogAt
     this.lastWatchdogAt = now
-    if (this.waitingPing && elapsed < LATE_MS) this.silentMs += elapsed
+    if (this.isAwaitingPong && elapsed < LATE_MS) this.silentMs += elapsed
     if (this.silentMs > (this.hasAnswered ? SILENCE_MS : FIRST_ANSWER_MS)) return this.restart()
-    if (this.waitingPing) return
-    this.waitingPing = true
+    if (this.isAwaitingPong) return
+    this.isAwaitingPong = true
     this.silentMs = 0
     this.lastRequestId += 1
     this.post({ type: 'ping', n: this.lastRequestId })
@@ -252,7 +250,7 @@ export class SimClient {
     this.hasAnswered = true
     switch (message.type) {
       case 'pong':
-        this.waitingPing = false
+        this.isAwaitingPong = false
         return
       case 'answer':
         this.pendingQuestions.get(message.n)?.(message)

@@ -1,6 +1,6 @@
 /**
- * “Find me a run where…”: distributes seeds over a pool of workers and groups the hits that have the same steps. The
- * page's counterpart of `mesoscope sweep`.
+ * The page's counterpart of `mesoscope sweep`: runs a scenario with each seed in `from`..`to` on a pool of workers.
+ * A hit is a run that satisfies the predicate; hits that took the same steps have the same `likeness` and form a group.
  */
 import type { Question, QuestionKind, Reply } from '#model/questions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -41,10 +41,11 @@ export interface Answerer {
 
 /** Seeds in one question: few enough that every worker gets several questions and stopping wastes little work. */
 function batchSize(total: number, workers: number): number {
-  return Math.max(1, Math.min(16, MAX_SEEDS_ASKED, Math.floor(total / (workers * 8))))
+  const [maxSize, batchesPerWorker] = [16, 8]
+  return Math.max(1, Math.min(maxSize, MAX_SEEDS_ASKED, Math.floor(total / (workers * batchesPerWorker))))
 }
 
-function withAnswer(
+function recordAnswer(
   found: SweepFindings,
   hitGroups: Map<string, HitGroup>,
   { tried, impossible, hits }: TrialsAnswer,
@@ -63,10 +64,7 @@ function withAnswer(
   }
 }
 
-/**
- * Runs all seeds, with `workers` questions at a time. Calls `onProgress` with the progress; checks `stopped` between
- * questions.
- */
+/** Runs all seeds, with `workers` questions at a time. After each, checks `stopped` and calls `onProgress`. */
 export async function sweep(
   { document, find, vary, from, to }: Sweep,
   pool: Answerer,
@@ -79,11 +77,11 @@ export async function sweep(
   const size = batchSize(total, workers)
   const hitGroups = new Map<string, HitGroup>()
   let found: SweepFindings = { tried: 0, total, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
-  let next = from
+  let nextSeed = from
   const work = async (): Promise<void> => {
-    while (next <= to && !stopped()) {
-      const seeds = Array.from({ length: Math.min(size, to - next + 1) }, (_, k) => next + k)
-      next += seeds.length
+    while (nextSeed <= to && !stopped()) {
+      const seeds = Array.from({ length: Math.min(size, to - nextSeed + 1) }, (_, k) => nextSeed + k)
+      nextSeed += seeds.length
       await tryAll(seeds)
     }
   }
@@ -96,7 +94,7 @@ export async function sweep(
       return
     }
     found = reply.ok
-      ? withAnswer(found, hitGroups, reply.answer)
+      ? recordAnswer(found, hitGroups, reply.answer)
       : { ...found, tried: found.tried + 1, failed: found.failed + 1 }
     onProgress(found)
   }

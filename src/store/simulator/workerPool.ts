@@ -1,6 +1,6 @@
 /**
- * Additional simulation workers for questions that need many runs. Each worker answers one question at a time. A worker
- * that crashes or hangs is replaced, and its question is retried once on another worker.
+ * Additional simulation workers for questions that need many runs. Each worker answers one question at a time, so the
+ * request number `n` is arbitrary. A worker that crashes or hangs is replaced, and its question is retried once.
  */
 import type { FromWorker, ToWorker } from '#model/protocol.ts'
 import type { Question, QuestionKind, QuestionMap, Reply } from '#model/questions.ts'

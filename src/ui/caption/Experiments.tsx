@@ -1,7 +1,7 @@
 /**
- * The buttons under the caption. Experiment: a suggested next action. Repair: an experiment that undoes a fault. Fix: a
- * change, tested by simulation, that lets a waiting app or job (`subject`) launch. Chapter: one episode of the run,
- * such as a deployment.
+ * The buttons under the caption, the text that explains a chapter (an episode of the run, such as a deployment).
+ * They offer experiments, which are suggested next actions; a repair is an experiment that undoes a fault. They also
+ * offer fixes: edits of the scenario, tested by simulation, that let a waiting app or job (`subject`) launch.
  */
 import { asObject, sameJson } from '#base/json.ts'
 import { CAPTION_TEXTS } from '#content/locales/features/caption.ts'
@@ -25,10 +25,12 @@ import styles from './caption.module.css'
 const OrderChange = lazily(async () => (await import('../panels/inspect/drf/OrderChange.tsx')).OrderChange)
 const Fixes = lazily(async () => (await import('../panels/explain/why/Fixes.tsx')).Fixes)
 
+const isRepeatedClick = ({ detail: clickCount }: { readonly detail: number }): boolean => clickCount > 1
+
 /** Whether a fix only adds the action of a repair. */
 function duplicatesRepair({ change }: Fix, repair: Repair): boolean {
-  const [only] = change
-  const action = change.length === 1 && only && 'value' in only ? asObject(only.value) : undefined
+  const [edit] = change
+  const action = change.length === 1 && edit && 'value' in edit ? asObject(edit.value) : undefined
   const sorted = (value: unknown): unknown => (Array.isArray(value) ? value.toSorted() : value)
   return !!action && Object.entries(repair).every(([key, value]) => sameJson(sorted(action[key]), sorted(value)))
 }
@@ -64,18 +66,18 @@ export function Experiments({ chapter, isAtRow }: ExperimentsProps): ReactNode {
   const controls = useRef<HTMLDivElement>(null)
   // A click starts playback, which unmounts these buttons; the focus must not be lost with them.
   useRefocusOnRemoval(controls)
-  // On a smaller screen the order of offers is in the sheet, which is usually closed.
-  const isSheetOnOrder = useOpenPanels(({ sheet }) => sheet.tab === 'cluster' && sheet.size !== 'closed')
-  const showsDrfOrder = useScreenSize() !== 'desktop' && !isSheetOnOrder && latestRoleChange(moment) !== null
-  const hasResult = !isAtRow || chapter.outcome !== null
+  // Smaller screens have the roles' DRF order in the bottom sheet. While that hides it, its last change is shown here.
+  const sheetShowsDrfOrder = useOpenPanels(({ sheet }) => sheet.tab === 'cluster' && sheet.size !== 'closed')
+  const showsDrfOrder = useScreenSize() !== 'desktop' && !sheetShowsDrfOrder && latestRoleChange(moment) !== null
+  const captionSumsUp = !isAtRow || chapter.outcome !== null
   const subject = isAtRow ? null : subjectToFix(moment, chapter)
   const all = experimentsAt(moment)
   const repairs = all.filter((experiment) => experiment.kind === 'repair')
   // A waiting app with nothing to repair gets only fixes. A batch job keeps an experiment, since its queue is normal.
-  const isOnlyRepairs = !hasResult || (subject !== null && 'app' in subject && repairs.length === 0)
+  const isOnlyRepairs = !captionSumsUp || (subject !== null && 'app' in subject && repairs.length === 0)
   // Fixes and more than one experiment would push the apps out of sight.
   const shown = isOnlyRepairs ? repairs : subject ? all.slice(0, repairs.length + 1) : all
-  const entries = experimentEntries(app, words, moment, shown, hasResult && !subject)
+  const entries = experimentEntries(app, words, moment, shown, captionSumsUp && !subject)
   return (
     <div ref={controls} className={styles.controls} data-controls>
       {showsDrfOrder ? <OrderChange moment={moment} /> : null}
@@ -83,7 +85,7 @@ export function Experiments({ chapter, isAtRow }: ExperimentsProps): ReactNode {
         <fieldset className={styles.experiments}>
           <legend>{words.t('tryNext')}</legend>
           {entries.map(({ label, run }) => (
-            <Button key={label} onClick={(event) => (event.detail > 1 ? undefined : run?.())}>
+            <Button key={label} onClick={(event) => (isRepeatedClick(event) ? undefined : run?.())}>
               {label}
             </Button>
           ))}

@@ -1,6 +1,4 @@
-/**
- * An accordion of the run's chapters (episodes, such as a launch). The open one contains the sequence diagram's rows.
- */
+/** An accordion of the run's chapters (episodes, such as a launch). The open one holds the sequence diagram's rows. */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import type { Owner } from '#derive/trace/owners.ts'
@@ -15,6 +13,7 @@ const INITIAL_PER_SIDE = 25
 
 export interface ChaptersProps<C> {
   readonly chapters: readonly C[]
+  /** Id of the expanded chapter. */
   readonly open: string | null
   readonly colorOf: (owner: Owner | null) => string
   readonly isDimmed?: ((owner: Owner | null) => boolean) | undefined

@@ -22,7 +22,7 @@ export interface DiagramProps extends Run, Highlights {
   /** The last record that is shown. */
   readonly ordinal: number
   readonly view: ViewOptions
-  /** The open chapter; null: none. By default that of the first subject, or else the one at `ordinal`. */
+  /** The open chapter; null: none. By default that of the last subject, or else the one at `ordinal`. */
   readonly chapter?: string | null | undefined
   /** The other run of a comparison, so that both diagrams have the same lanes. */
   readonly alongside?: (Run & { readonly ordinal?: number; readonly chapter?: string | null }) | undefined
@@ -36,11 +36,12 @@ export interface DiagramProps extends Run, Highlights {
   readonly still?: { readonly width: number; readonly maxRows: number } | undefined
   /** Number of rows that fit into the view. Between subjects that are further apart, rows are left out. */
   readonly rowsInView?: number | undefined
+  /** The message that is being animated. */
   readonly flight?: Flight | null | undefined
   /** Ordinal of the `state` record that the open chart shows. */
   readonly transition?: number | null | undefined
   readonly markers?: readonly { readonly ordinal: number; readonly name: string }[] | undefined
-  /** Whether texts leave out the causes, which a challenge asks for. */
+  /** Whether texts leave out the causes, because a challenge (an exercise) asks the user to find them. */
   readonly hidesCauses?: boolean | undefined
   readonly isBusy?: boolean | undefined
   readonly onOpenChapter?: ((chapter: Chapter) => void) | undefined
@@ -56,19 +57,22 @@ export interface DiagramProps extends Run, Highlights {
 /** The chapters and the open one's rows. A selected record or a subject gets a row even if the view leaves it out. */
 function buildContent(props: DiagramProps, words: DiagramWords) {
   const { trace, scenario, ordinal, view, selection, subjects, hidesCauses } = props
-  const formats = hidesCauses ? { ...words, hidesCauses } : words
-  const plain = diagramModelOf(trace, scenario, view, formats)
-  const missing = [...(subjects?.records ?? []), ...(typeof selection === 'number' ? [selection] : [])].filter(
+  const textOptions = hidesCauses ? { ...words, hidesCauses } : words
+  const baseModel = diagramModelOf(trace, scenario, view, textOptions)
+  const rowlessRecords = [...(subjects?.records ?? []), ...(typeof selection === 'number' ? [selection] : [])].filter(
     (record) => {
-      const id = record <= ordinal ? plain.chapterOf(record, ordinal) : undefined
-      return id === null || (id !== undefined && plain.bodyAt(id, ordinal).indexOf(record) < 0)
+      if (record > ordinal) return false
+      const id = baseModel.chapterOf(record, ordinal)
+      return id === null || baseModel.bodyAt(id, ordinal).indexOf(record) < 0
     },
   )
-  const revealed = [...(view.revealed ?? []), ...missing]
-  const model = missing.length > 0 ? diagramModelOf(trace, scenario, { ...view, revealed }, formats) : plain
-  const subject = subjects?.records.findLast((record) => record <= ordinal)
-  const byDefault = () => (subject === undefined ? null : model.chapterOf(subject, ordinal)) ?? model.openAt(ordinal)
-  const id = props.chapter === undefined ? byDefault() : props.chapter
+  const revealed = [...(view.revealed ?? []), ...rowlessRecords]
+  const model =
+    rowlessRecords.length > 0 ? diagramModelOf(trace, scenario, { ...view, revealed }, textOptions) : baseModel
+  const lastSubject = subjects?.records.findLast((record) => record <= ordinal)
+  const defaultChapterId = () =>
+    (lastSubject === undefined ? null : model.chapterOf(lastSubject, ordinal)) ?? model.openAt(ordinal)
+  const id = props.chapter === undefined ? defaultChapterId() : props.chapter
   // While a challenge hides the causes, a fault's chapter shows its real title only when it is open.
   const revealFault = (one: Chapter): Chapter =>
     one.id === id && one.kind === 'fault' ? { ...one, label: one.title, result: '' } : one
@@ -79,7 +83,8 @@ function buildContent(props: DiagramProps, words: DiagramWords) {
     return chapter === null ? null : model.bodyAt(chapter, ordinal)
   }
   // A chapter that the user opened instead of the subjects' own is shown as it is.
-  const records = subject !== undefined && model.chapterOf(subject, ordinal) === id ? (subjects?.records ?? []) : []
+  const records =
+    lastSubject !== undefined && model.chapterOf(lastSubject, ordinal) === id ? (subjects?.records ?? []) : []
   const maxRows = props.still?.maxRows ?? props.rowsInView ?? Infinity
   const gapLabel = (count: number): string => words.t('row.leftOut', { count })
   const body = open && gatheredRows(model.bodyAt(open.id, ordinal), { records, maxRows, bodyOf, gapLabel })
@@ -108,7 +113,7 @@ function sharedLanes(props: DiagramProps, body: DiagramBody | null, open: string
   return body ? mergedLanes(own, lanes) : lanes
 }
 
-/** Crops the rows for an image: `maxRows` (up to 3 times that to span the subjects, else ending at the newest). */
+/** Keeps `maxRows` rows, or up to 3 times that to span the subjects. Ends one row after them, or else at the newest. */
 function cropForImage(body: DiagramBody, { subjects, marked = [] }: DiagramProps, maxRows: number): DiagramBody {
   const indexes = [...(subjects?.records ?? []), ...marked].map(body.indexOf).filter((index) => index >= 0)
   const end = Math.min(body.count, indexes.length > 0 ? Math.max(maxRows, Math.max(...indexes) + 2) : body.newest + 1)
@@ -169,8 +174,8 @@ function useIsSelectionNew(selection: number | null, ordinal: number): boolean {
 export function Diagram(props: DiagramProps): ReactNode {
   const { scenario, ordinal, view, still, subjects, flight, transition, onState, onLane, onView } = props
   const words = useWords(OVERVIEW_TEXTS)
-  const { model, chapters, open, body: whole } = buildContent(props, words)
-  const body = whole && still ? cropForImage(whole, props, still.maxRows) : whole
+  const { model, chapters, open, body: uncroppedBody } = buildContent(props, words)
+  const body = uncroppedBody && still ? cropForImage(uncroppedBody, props, still.maxRows) : uncroppedBody
   const isOverview = view.figure === 'overview'
   const isSelectionNew = useIsSelectionNew(props.selection ?? null, ordinal)
   const handlers = eventHandlers(props)
@@ -185,7 +190,7 @@ export function Diagram(props: DiagramProps): ReactNode {
       name={props.name ?? (isOverview ? words.t('title') : words.t('diagram.title'))}
       chapters={still ? chapters.filter((chapter) => chapter === open) : withPlaceholders(chapters, props)}
       open={open?.id ?? null}
-      lanes={sharedLanes(props, whole, open?.id ?? null, words)}
+      lanes={sharedLanes(props, uncroppedBody, open?.id ?? null, words)}
       folded={view.folded}
       hasGutter={!isOverview}
       fixedWidth={still?.width}

@@ -53,6 +53,7 @@ export function Footer(props: FooterProps): ReactNode {
       <Follow {...props} />
       <ul className={styles.legend} aria-label={t('legend')}>
         <li>
+          {/* A sample of the badge that numbers the steps of a launch. */}
           <b aria-hidden="true">5</b>
           {t('legend.step')}
         </li>

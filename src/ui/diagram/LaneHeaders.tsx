@@ -17,6 +17,9 @@ import { nameParts } from './wrap.ts'
 
 /** Entries in the menu of a shared lane. */
 const MAX_CHOICES = 30
+const MAX_UNBROKEN_CHARS = 9
+/** Columns narrower than this get a smaller font. */
+const TIGHT_COLUMN_PX = 84
 
 export interface LaneHeadersProps {
   readonly columns: Columns
@@ -38,12 +41,13 @@ function BreakableName({ text }: { readonly text: string }): ReactNode {
   return nameParts(text).map((part, k) => (
     // oxlint-disable-next-line react/no-array-index-key -- parts may be equal
     <Fragment key={k}>
-      {k > 0 && text.length > 9 ? <wbr /> : null}
+      {k > 0 && text.length > MAX_UNBROKEN_CHARS ? <wbr /> : null}
       {part}
     </Fragment>
   ))
 }
 
+/** A menu if programs share the column, an unfold button if components do, else the lane's name or status. */
 function ColumnLabel({
   head,
   column,
@@ -69,13 +73,13 @@ function ColumnLabel({
   }
   const text = head.columns.length > 1 ? lane.name : status
   if (!onLaneMenu) return <BreakableName text={text} />
-  const open = ({ currentTarget }: MouseEvent): void => {
+  const openMenu = ({ currentTarget }: MouseEvent): void => {
     const { left, bottom } = currentTarget.getBoundingClientRect()
     onLaneMenu(lane, { x: left, y: bottom })
   }
   const label = `${text}: ${t('lane.menu', { name: lane.programName })}`
   return (
-    <button type="button" aria-haspopup="menu" aria-label={label} onClick={open}>
+    <button type="button" aria-haspopup="menu" aria-label={label} onClick={openMenu}>
       <BreakableName text={text} />
     </button>
   )
@@ -90,16 +94,17 @@ function ProgramHead({ head, ...props }: LaneHeadersProps & { readonly head: Hea
   const status = statusOf(lane, isShared)
   const color = role === 'scheduler' ? colorOf({ framework: framework ?? '', app: null }) : `var(--lane-${role})`
   const name = isShared ? t(`lane.shared.${role as 'agent'}`, { count: head.programs.length }) : lane.programName
-  const subject = ({ lanes }: Column) =>
+  const subjectAttribute = ({ lanes }: Column) =>
     lanes.some(({ id, component }) => subjects?.includes(id) || subjects?.includes(component ?? id)) || undefined
   const hasParts = !isShared && head.columns.flatMap(({ lanes }) => lanes).length > 1
   const hasOneColumn = head.columns.length === 1
-  const [only] = head.columns as [Column]
+  const showsStatusByName = hasParts && (status.down || (!hasOneColumn && role !== 'executor'))
+  const [firstColumn] = head.columns as [Column]
   return (
     <li
       style={{ width: columns.step * head.columns.length }}
       data-lane={hasOneColumn ? lane.id : undefined}
-      data-subject={hasOneColumn ? subject(only) : undefined}
+      data-subject={hasOneColumn ? subjectAttribute(firstColumn) : undefined}
       data-down={status.down}
     >
       <i
@@ -112,14 +117,14 @@ function ProgramHead({ head, ...props }: LaneHeadersProps & { readonly head: Hea
             <BreakableName text={name} />
           </b>
         </Term>
-        {hasParts && (status.down || (!hasOneColumn && role !== 'executor')) ? <small>{status.text}</small> : null}
+        {showsStatusByName ? <small>{status.text}</small> : null}
       </div>
       <div className={styles.parts}>
         {head.columns.map((column) => (
           <small
             key={column.x}
             data-lane={hasOneColumn ? undefined : column.lanes[0]?.id}
-            data-subject={hasOneColumn ? undefined : subject(column)}
+            data-subject={hasOneColumn ? undefined : subjectAttribute(column)}
           >
             <ColumnLabel {...props} head={head} column={column} status={status.text} />
             {props.states
@@ -144,7 +149,7 @@ export function LaneHeaders(props: LaneHeadersProps): ReactNode {
       className={styles.heads}
       style={{ paddingLeft: gutter }}
       aria-label={t('lanes')}
-      data-tight={(step < 84 && gutter === 0) || undefined}
+      data-tight={(step < TIGHT_COLUMN_PX && gutter === 0) || undefined}
     >
       {heads.map((head) => (
         <ProgramHead key={head.programs[0]?.program} {...props} head={head} />

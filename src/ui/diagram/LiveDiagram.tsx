@@ -37,7 +37,7 @@ function PublishedCaption(state: CaptionState): null {
   return null
 }
 
-/** Below the Overview, the caption needs rows that the diagram does not build, so its updates are throttled. */
+/** The caption needs the rows of the Overview, the coarsest view. They cost extra in finer views, so throttle it. */
 const ThrottledCaption = memo(
   ({ opened, flight }: Pick<CaptionState, 'flight'> & { readonly opened: string | undefined }) => {
     const { open, pause } = useCaptionState(opened)
@@ -58,17 +58,18 @@ function useOpenedChapter(model: DiagramModel, chapters: readonly Chapter[], ord
   })
   const chapter = chapters.find(({ id }) => id === opened.id)
   const isUnderWay = chapter?.outcome === null && (chapter.kind === 'launch' || chapter.kind === 'change')
-  const current = opened.ordinal === ordinal || (isUnderWay && isOverview) ? chapter : undefined
+  const stillOpen = opened.ordinal === ordinal || (isUnderWay && isOverview) ? chapter : undefined
   const open = (id: string | null | undefined): void => setOpened({ ...selected, id, ordinal })
   const { record } = selected
+  // `opened` remembers the selection of its time. If that has changed since, open the new selection's chapter.
   if (opened.owner !== selected.owner)
     open(chapters.findLast((one) => one.owner && ownerKey(one.owner) === selected.owner)?.id)
   else if (opened.record !== record) {
-    const isElsewhere =
-      record !== null && record <= ordinal && !(current && model.bodyAt(current.id, ordinal).indexOf(record) >= 0)
-    open(isElsewhere ? model.chapterOf(record, ordinal) : current?.id)
+    const isInOtherChapter =
+      record !== null && record <= ordinal && !(stillOpen && model.bodyAt(stillOpen.id, ordinal).indexOf(record) >= 0)
+    open(isInOtherChapter ? model.chapterOf(record, ordinal) : stillOpen?.id)
   }
-  return [current, open] as const
+  return [stillOpen, open] as const
 }
 
 /** What stands out because of the selection, the search, a lesson, the open chart or a marker. */
@@ -93,8 +94,8 @@ function useHighlights(ordinal: number, isOverview: boolean) {
   } satisfies Partial<DiagramProps>
 }
 
-/** The height of a row, of one whose label wraps on a phone, and of the heads, the chapter's line and the key, px. */
-const PX = { row: 40, narrowRow: 52, frame: 140 }
+/** `narrowRow`: a row whose label wraps on a phone. `frame`: the lane headers, the chapter's title and the legend. */
+const HEIGHT_PX = { row: 40, narrowRow: 52, frame: 140 }
 
 export function LiveDiagram(): ReactNode {
   const element = useRef<HTMLDivElement>(null)
@@ -108,13 +109,13 @@ export function LiveDiagram(): ReactNode {
   const { overview, ordinal, chapters } = useChaptersAt(flight?.stop.ordinal ?? cursor)
   const model = diagramModelOf(trace, scenario, view, useWords())
   const highlights = useHighlights(ordinal, isOverview)
-  const [opened, open] = useOpenedChapter(model, chapters, ordinal, isOverview)
-  const chosen = opened ?? chapters.find(({ id }) => id === highlights.subjects.chapter)
+  const [userChapter, setUserChapter] = useOpenedChapter(model, chapters, ordinal, isOverview)
+  const requestedChapter = userChapter ?? chapters.find(({ id }) => id === highlights.subjects.chapter)
   const pauseReason = usePauseReason()
   const pause = flight ? null : pauseReason
   const [clickedRow, setClickedRow] = useState<string | null>(null)
   const position = { ordinal, clickedRow, selectedRecord: highlights.selection }
-  const chapter = isOverview ? (chosen ?? defaultChapter(overview, chapters, ordinal)) : chosen
+  const chapter = isOverview ? (requestedChapter ?? defaultChapter(overview, chapters, ordinal)) : requestedChapter
   const explained =
     isOverview && chapter
       ? openChapter(overview, chapter, { ...position, isFlying: flight !== null, isPaused: pause !== null })
@@ -124,17 +125,17 @@ export function LiveDiagram(): ReactNode {
       {isOverview ? (
         <PublishedCaption open={explained} {...{ pause, flight }} />
       ) : (
-        <ThrottledCaption opened={chosen?.id} flight={flight} />
+        <ThrottledCaption opened={requestedChapter?.id} flight={flight} />
       )}
       <Diagram
         {...{ trace, scenario, ordinal, view, flight }}
         {...highlights}
         chapter={chapter?.id}
         selectedRow={explained?.selected?.id}
-        rowsInView={(height - PX.frame) / (width < NARROW_PX ? PX.narrowRow : PX.row)}
+        rowsInView={(height - HEIGHT_PX.frame) / (width < NARROW_PX ? HEIGHT_PX.narrowRow : HEIGHT_PX.row)}
         hidesCauses={useHidesCauses()}
         isBusy={useSession(({ opening, replayTarget }) => opening || typeof replayTarget === 'number')}
-        onOpenChapter={({ id }) => open(id)}
+        onOpenChapter={({ id }) => setUserChapter(id)}
         onSelect={(record, row) => {
           setClickedRow(row.id)
           intents.select(record === null ? null : { kind: 'record', ordinal: record })

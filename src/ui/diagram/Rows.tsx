@@ -27,8 +27,8 @@ export interface RowsProps
 function rowName(words: DiagramWords, lanes: readonly Lane[], row: DiagramRow): string {
   const laneName = (id: string): string => {
     const lane = lanes.find((one) => one.id === id)
-    const isPart = lanes.some((other) => other !== lane && other.program === lane?.program)
-    return lane && isPart ? `${lane.programName} (${lane.name})` : (lane?.programName ?? id)
+    const hasSiblingLanes = lanes.some((other) => other !== lane && other.program === lane?.program)
+    return lane && hasSiblingLanes ? `${lane.programName} (${lane.name})` : (lane?.programName ?? id)
   }
   const { hops, label, remark, marks = [], repeat } = row
   const [from, to] = [hops[0]?.from, hops.at(-1)?.to]
@@ -43,23 +43,15 @@ function rowName(words: DiagramWords, lanes: readonly Lane[], row: DiagramRow): 
   )
 }
 
-export function Rows({
-  title,
-  body,
-  target,
-  markers = [],
-  area,
-  height,
-  times,
-  fromMs,
-  ...scene
-}: RowsProps): ReactNode {
+export function Rows(props: RowsProps): ReactNode {
+  const { title, body, target, markers = [], area, height, times, fromMs, ...scene } = props
   const svg = useRef<SVGSVGElement>(null)
   const words = useWords(OVERVIEW_TEXTS)
   const { columns } = scene
-  const drawn = useRowWindow(body.count, height, target)
-  const { first, end, above, below } = drawn
+  const rowWindow = useRowWindow(body.count, height, target)
+  const { first, end, above, below } = rowWindow
   const rows = body.slice(first, end)
+  // The last row that is complete (`stop`) at a trace record; null if that may be a row below the drawn ones.
   const rowBefore = (ordinal: number) =>
     end < body.count && ordinal > (rows.at(-1)?.stop ?? 0) ? null : rows.findLast(({ stop }) => stop <= ordinal)
   const layout = layoutRows(rows, {
@@ -77,7 +69,7 @@ export function Rows({
     if (svg.current) drawRows(svg.current, { ...scene, layout, first, nameOf: (row) => rowName(words, lanes, row) })
   })
   const events = useRowEvents(scene)
-  useScrolling({ area, svg, layout, rows: drawn, target })
+  useScrolling({ area, svg, layout, rows: rowWindow, target })
   return (
     <svg
       ref={svg}

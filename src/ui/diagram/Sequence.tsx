@@ -15,7 +15,7 @@ import { LaneHeaders, type LaneHeadersProps } from './LaneHeaders.tsx'
 import { Rows, type RowsProps } from './Rows.tsx'
 import { enterRows } from './useRowEvents.ts'
 
-const NONE = [] as const
+const NO_LANES = [] as const
 const NOT_FOLDED = {}
 
 interface SequenceProps<C> extends ChaptersProps<C> {
@@ -25,6 +25,7 @@ interface SequenceProps<C> extends ChaptersProps<C> {
   readonly heads: Omit<LaneHeadersProps, 'columns' | 'colorOf'>
   /** Null if no chapter is open. */
   readonly rows: Omit<RowsProps, 'title' | 'columns' | 'colorOf' | 'downSince' | 'area' | 'height'> | null
+  /** Whether there is a column of times at the left. */
   readonly hasGutter?: boolean
   /** For a picture: its width. It is then as high as its rows, and nothing scrolls. */
   readonly fixedWidth?: number | undefined
@@ -44,24 +45,26 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
     fixedWidth,
     isBusy,
     children,
-    ...list
+    ...chapterProps
   } = props
   const { t } = useWords(OVERVIEW_TEXTS)
   const area = useRef<HTMLDivElement>(null)
   const size = useSize(area)
   const width = fixedWidth ?? size.width
-  const kept = heads.subjects ?? NONE
+  // The lanes that a lesson points at keep a column of their own.
+  const kept = heads.subjects ?? NO_LANES
   const columns = useMemo(
     () => fitColumns(lanes, { width, hasGutter, folded, kept }),
     [lanes, width, hasGutter, folded, kept],
   )
-  const { colorOf } = list
-  const title = list.chapters.find(({ id }) => id === list.open)?.label ?? t('title')
+  const { colorOf } = chapterProps
+  const title = chapterProps.chapters.find(({ id }) => id === chapterProps.open)?.label ?? t('title')
   const downSince = (column: Column): number | undefined => {
     const head = columns.heads.find((one) => one.columns.includes(column))
     return head && heads.statusOf(head.programs[0] as Lane, head.programs.length > 1).downSince
   }
-  const key = `${list.open} ${rows?.target.key} ${width} ${size.height}`
+  // Whenever this key changes, the target rows are scrolled into view again.
+  const key = `${chapterProps.open} ${rows?.target.key} ${width} ${size.height}`
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- the keys lead to the rows
     <section
@@ -79,7 +82,7 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
     >
       <LaneHeaders {...heads} {...{ columns, colorOf }} />
       <div className={styles.area} ref={area}>
-        <Chapters {...list}>
+        <Chapters {...chapterProps}>
           {rows && width > 0 ? (
             <Rows
               {...rows}

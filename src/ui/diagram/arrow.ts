@@ -1,4 +1,4 @@
-/** Draws a message of the story as a horizontal or vertical arrow, in flight or delivered, with the number of its step. */
+/** Draws a message as a horizontal or vertical arrow, in flight or delivered, with the number of its step. */
 import type { MessageKind } from '#model/messages/catalogue.ts'
 import { type SvgNode, svgNode } from './nodes.ts'
 
@@ -9,6 +9,7 @@ export interface Arrow {
   readonly kind: MessageKind
   /** 0: no number. */
   readonly number: number
+  /** `flying`: being animated. `lit`: highlighted. `past`: of an earlier step. */
   readonly variant: 'flying' | 'lit' | 'past' | 'plain'
   /** Radius of the number's disc, px. */
   readonly radius: number
@@ -18,58 +19,55 @@ export interface Arrow {
   readonly lift?: number
 }
 
-/** Arrow heads point to the right, with their tips at 0. `room`: distance between the end of the line and the tip. */
+/** Arrow heads point to the right, with their tips at 0. `tipGap`: distance between the end of the line and the tip. */
 const HEADS: Readonly<
-  Record<MessageKind, { readonly shape: string; readonly isOpen: boolean; readonly room: number }>
+  Record<MessageKind, { readonly shape: string; readonly isOpen: boolean; readonly tipGap: number }>
 > = {
-  control: { shape: 'M-9.5-4.5 0 0-9.5 4.5Z', isOpen: true, room: 9.5 },
-  offer: { shape: 'M-13 0-6.5-5.5 0 0-6.5 5.5Z', isOpen: false, room: 11 },
-  launch: { shape: 'M-11.5-5.5 0 0-11.5 5.5Z', isOpen: false, room: 10.5 },
-  decline: { shape: 'M-10 0a5 5 0 1 0 10 0a5 5 0 1 0-10 0M-8.5 3.5-1.5-3.5', isOpen: true, room: 10 },
-  status: { shape: 'M-9 0a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0', isOpen: false, room: 8 },
-  fault: { shape: 'M-9-4.5 0 4.5M-9 4.5 0-4.5', isOpen: true, room: 5 },
+  control: { shape: 'M-9.5-4.5 0 0-9.5 4.5Z', isOpen: true, tipGap: 9.5 },
+  offer: { shape: 'M-13 0-6.5-5.5 0 0-6.5 5.5Z', isOpen: false, tipGap: 11 },
+  launch: { shape: 'M-11.5-5.5 0 0-11.5 5.5Z', isOpen: false, tipGap: 10.5 },
+  decline: { shape: 'M-10 0a5 5 0 1 0 10 0a5 5 0 1 0-10 0M-8.5 3.5-1.5-3.5', isOpen: true, tipGap: 10 },
+  status: { shape: 'M-9 0a4.5 4.5 0 1 0 9 0a4.5 4.5 0 1 0-9 0', isOpen: false, tipGap: 8 },
+  fault: { shape: 'M-9-4.5 0 4.5M-9 4.5 0-4.5', isOpen: true, tipGap: 5 },
 }
 
-/**
- * The number is in the middle of the line; on a short line it moves towards the sender, so that it does not cover the
- * head.
- */
-function numberMark(shown: Arrow, [dx, dy]: readonly [number, number], room: number): SvgNode {
-  const { number: n, radius, lift = 0 } = shown
+/** The number is in the middle of the line; on a short line it moves towards the sender, clear of the head. */
+function numberMark(spec: Arrow, [dx, dy]: readonly [number, number], tipGap: number): SvgNode {
+  const { number: n, radius, lift = 0 } = spec
   const length = Math.hypot(dx, dy)
-  const back = Math.max(0, radius + room + 1 - length / 2) / length
-  const style = `transform: translate(${-dx * back}px, ${-dy * back - lift}px)`
+  const shiftFraction = Math.max(0, radius + tipGap + 1 - length / 2) / length
+  const style = `transform: translate(${-dx * shiftFraction}px, ${-dy * shiftFraction - lift}px)`
   return svgNode('g', { class: 'n', key: 'n', style }, [
     svgNode('circle', { r: radius }),
     svgNode('text', { y: 4.3 }, String(n)),
   ])
 }
 
-export function arrow(shown: Arrow): SvgNode {
-  const { key, from, to, kind, number, variant, radius, turn } = shown
+export function arrow(spec: Arrow): SvgNode {
+  const { key, from, to, kind, number, variant, radius, turn } = spec
   const [dx, dy] = [to[0] - from[0], to[1] - from[1]]
   const length = Math.hypot(dx, dy)
   const angle = (Math.atan2(dy, dx) * 180) / Math.PI
-  const { shape, isOpen, room: fullRoom } = HEADS[kind]
-  // Small numbers have small heads.
-  const size = radius < 10 ? 0.8 : 1
-  const room = fullRoom * size
-  const along = { style: `transform: translateX(${-length / 2}px)` }
+  const { shape, isOpen, tipGap: unscaledGap } = HEADS[kind]
+  // An arrow with a small number disc gets a smaller head too.
+  const headScale = radius < 10 ? 0.8 : 1
+  const tipGap = unscaledGap * headScale
+  const fromSender = { style: `transform: translateX(${-length / 2}px)` }
   const isLit = variant === 'flying' || variant === 'lit'
   const line = [
-    ...(variant === 'flying' ? [svgNode('path', { class: 'way', d: `M0 0H${length - room}`, key: 'way' })] : []),
+    ...(variant === 'flying' ? [svgNode('path', { class: 'way', d: `M0 0H${length - tipGap}`, key: 'way' })] : []),
     ...(isLit ? [svgNode('path', { class: 'band', d: `M7 0H${length - 7}`, key: 'band' })] : []),
-    svgNode('path', { class: 'line', d: `M0 0H${length - room}`, key: 'line' }),
+    svgNode('path', { class: 'line', d: `M0 0H${length - tipGap}`, key: 'line' }),
   ]
-  const tip = svgNode('path', { class: isOpen ? 'tip open' : 'tip', d: shape, transform: `scale(${size})` })
+  const tip = svgNode('path', { class: isOpen ? 'tip open' : 'tip', d: shape, transform: `scale(${headScale})` })
   const head = svgNode('g', { class: 'head' }, [tip])
-  const pace = turn === undefined ? '' : `; --turn: ${turn}`
-  const middle = `transform: translate(${(from[0] + to[0]) / 2}px, ${(from[1] + to[1]) / 2}px); --length: ${length}px${pace}`
-  return svgNode('g', { key, class: `arrow ${kind} ${variant}${turn === undefined ? '' : ' echo'}`, style: middle }, [
+  const turnStyle = turn === undefined ? '' : `; --turn: ${turn}`
+  const style = `transform: translate(${(from[0] + to[0]) / 2}px, ${(from[1] + to[1]) / 2}px); --length: ${length}px${turnStyle}`
+  return svgNode('g', { key, class: `arrow ${kind} ${variant}${turn === undefined ? '' : ' echo'}`, style }, [
     svgNode('g', { key: 'turned', transform: `rotate(${angle})` }, [
-      svgNode('g', { key: 'line', ...along }, line),
+      svgNode('g', { key: 'line', ...fromSender }, line),
       svgNode('g', { key: 'head', style: `transform: translateX(${length / 2}px)` }, [head]),
     ]),
-    ...(number > 0 ? [numberMark(shown, [dx, dy], room)] : []),
+    ...(number > 0 ? [numberMark(spec, [dx, dy], tipGap)] : []),
   ])
 }

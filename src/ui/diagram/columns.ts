@@ -1,6 +1,6 @@
 /**
- * Fits the lanes of a chapter into the width. A column is one lifeline on the screen: a lane, a folded program, or
- * several programs of one role.
+ * Fits the sequence diagram's lanes, one per component of a program, into the width. A column is one lifeline on the
+ * screen: a lane, all lanes of a folded program, or several programs of one role (such as "agent"; not a Mesos role).
  *
  * Every role starts as one column. The spare columns are then given away, the busiest programs first. With room for 8:
  *
@@ -70,16 +70,17 @@ function programsOf(lanes: readonly Lane[]): readonly Program[] {
 }
 
 /** The number of columns of each program that does not share one. */
-function allotColumns(programs: readonly Program[], space: number, { width, folded, kept }: Fit): Map<Program, number> {
+function allotColumns(programs: readonly Program[], maxPx: number, { width, folded, kept }: Fit): Map<Program, number> {
   const byRole = group(programs, ({ role }) => role)
   const allotted = new Map<Program, number>()
-  const total = (): number =>
+  const columnCount = (): number =>
     sum(allotted.values()) + sum(byRole.values(), (members) => Number(members.some((member) => !allotted.has(member))))
+  // Raises a program's columns to `count`, and undoes that if columns would then be closer than `step` px.
   const tryAllot = (program: Program, count: number, step: number): void => {
     const before = allotted.get(program)
     if (count <= (before ?? 0)) return
     allotted.set(program, count)
-    if (total() <= Math.max(byRole.size, space / step)) return
+    if (columnCount() <= Math.max(byRole.size, maxPx / step)) return
     if (before === undefined) allotted.delete(program)
     else allotted.set(program, before)
   }
@@ -99,9 +100,9 @@ function allotColumns(programs: readonly Program[], space: number, { width, fold
   const busiest = programs.toSorted((a, b) => b.rows - a.rows).slice(0, MAX_CANDIDATES)
   const hasPriority = (program: Program): boolean =>
     program.role !== 'agent' || busiest.find(({ role }) => role === program.role) === program
-  for (const rank of [busiest.filter(hasPriority), busiest]) {
-    rank.forEach(separate)
-    rank.forEach(unfold)
+  for (const candidates of [busiest.filter(hasPriority), busiest]) {
+    candidates.forEach(separate)
+    candidates.forEach(unfold)
   }
   return allotted
 }
@@ -114,10 +115,10 @@ export function fitColumns(lanes: readonly Lane[], fit: Fit): Columns {
   const groups = [...group(programs, (program) => (allotted.has(program) ? program : program.role)).values()]
   const count = sum(groups, ([first]) => allotted.get(first as Program) ?? 1)
   const step = (width - gutter) / Math.max(1, count)
-  let place = 0
+  let columnsPlaced = 0
   const columnOf = (members: readonly Lane[]): Column => ({
     lanes: members,
-    x: Math.round(gutter + step * ((place += 1) - 0.5)),
+    x: Math.round(gutter + step * ((columnsPlaced += 1) - 0.5)),
   })
   const heads = groups.map((members) => {
     const parts = members.flatMap((program) => program.lanes)
@@ -127,15 +128,15 @@ export function fitColumns(lanes: readonly Lane[], fit: Fit): Columns {
       columns: isUnfolded ? parts.map((lane) => columnOf([lane])) : [columnOf(parts)],
     }
   })
-  const places = new Map(
+  const placementByLane = new Map(
     heads.flatMap((head) =>
       head.columns.flatMap((column) => column.lanes.map((lane) => [lane.id, { head, lane, x: column.x }] as const)),
     ),
   )
   const sharedName = (id: string): string | undefined => {
-    const found = places.get(id)
+    const found = placementByLane.get(id)
     return found && found.head.programs.length > 1 ? found.lane.programName : undefined
   }
   const all = heads.flatMap(({ columns }) => columns)
-  return { heads, all, x: (id) => places.get(id)?.x, sharedName, step, gutter, width }
+  return { heads, all, x: (id) => placementByLane.get(id)?.x, sharedName, step, gutter, width }
 }

@@ -61,7 +61,7 @@ const isBold = ({ current, selected, marked, subject, related }: Emphasis = {}):
 const colorOfRow = (row: DiagramRow, { colorOf }: Scene): string =>
   row.isTrouble ? 'var(--trouble)' : colorOf(row.owner)
 
-/** The line of a component that is down turns red at the first row after its end. */
+/** The lifeline of a component turns red at the first row after it went down. */
 function lifelines({ columns, layout, downSince }: Scene): readonly SvgNode[] {
   return columns.all.flatMap((column) => {
     const since = downSince(column) ?? Infinity
@@ -102,6 +102,7 @@ function backgroundShapes(scene: Scene, emphases: readonly Emphasis[]): readonly
   })
   const frames = layout.frames.map(({ left, right, top, bottom, label }) =>
     svgNode('g', { class: 'frame' }, [
+      // SVG does not draw a rectangle of height 0, which is what a marker's line is.
       svgNode('rect', { x: left, y: top, width: Math.max(0, right - left), height: bottom - top || 0.1, rx: 8 }),
       ...labelShapes(label),
     ]),
@@ -118,6 +119,7 @@ function paintRow(element: SVGGElement, placed: NamedRow, scene: Scene): void {
   if (!flight) {
     stopTween(element)
     flights.remove(element)
+    // `top` is left out: a row that only moves needs no repaint.
     const { row, top: _, ...parts } = placed
     const { width, gutter } = scene.columns
     const content = JSON.stringify([parts, row.shape, row.hops[0], width, gutter, scene.transition, scene.subjects])
@@ -126,14 +128,14 @@ function paintRow(element: SVGGElement, placed: NamedRow, scene: Scene): void {
   }
   paintedContent.remove(element)
   const running = flights.get(element)
-  const state = running?.flight === flight ? running : { flight, progress: 0, paint: () => undefined }
-  state.paint = () => void paintAt(state.progress)
-  state.paint()
-  if (state === running) return
-  flights.set(element, state)
+  const animation = running?.flight === flight ? running : { flight, progress: 0, paint: () => undefined }
+  animation.paint = () => void paintAt(animation.progress)
+  animation.paint()
+  if (animation === running) return
+  flights.set(element, animation)
   tween(element, flight.durationMs, (progress) => {
-    state.progress = easeSinInOut(progress)
-    state.paint()
+    animation.progress = easeSinInOut(progress)
+    animation.paint()
   })
 }
 
@@ -171,11 +173,11 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): void {
   // The rows are one stop of the Tab key.
   const selected = emphases.findIndex((emphasis) => emphasis.selected)
   const tabStop = selected < 0 ? emphases.length - 1 : selected
-  const old = layer(root, 'rows').selectChildren<SVGGElement, PlacedRow>()
+  const oldRows = layer(root, 'rows').selectChildren<SVGGElement, PlacedRow>()
   const ids = new Set(layout.rows.map(({ row }) => row.id))
   // After a jump no row stays. Rewriting the old elements in order is then faster than making new ones.
-  const isJump = !old.data().some(({ row }) => ids.has(row.id))
-  old
+  const isJump = !oldRows.data().some(({ row }) => ids.has(row.id))
+  oldRows
     .data(layout.rows, ({ row }, k) => (isJump ? k : row.id))
     .join('g')
     .each((placed, k, elements) => {

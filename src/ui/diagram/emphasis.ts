@@ -7,7 +7,7 @@ import type { ScrollTarget } from './useRowWindow.ts'
 /** The reasons to highlight a row. All numbers are indexes of trace records. */
 export interface Highlights {
   readonly selection?: number | null | undefined
-  /** Id of the selected row, if several rows of the Overview cite the selected record. */
+  /** Id of the selected row, if several rows show the selected record. */
   readonly selectedRow?: string | null | undefined
   /** The first difference of a comparison. */
   readonly marked?: readonly number[] | undefined
@@ -24,15 +24,15 @@ export interface Highlights {
   readonly isDimmed?: ((owner: Owner | null) => boolean) | undefined
 }
 
-function indexesOf(body: DiagramBody, records: readonly number[] = []): readonly number[] {
+function rowIndexesOf(body: DiagramBody, records: readonly number[] = []): readonly number[] {
   return records.map((record) => body.indexOf(record)).filter((index) => index >= 0)
 }
 
 /** `isSelectionNew`: whether the selection has changed since the cursor last moved. */
 export function emphasize(body: DiagramBody, highlights: Highlights, isSelectionNew: boolean) {
   const { selection, selectedRow, anchor, matches, related, isDimmed } = highlights
-  const [marked, subjects] = [indexesOf(body, highlights.marked), indexesOf(body, highlights.subjects?.records)]
-  const [selected] = indexesOf(body, typeof selection === 'number' ? [selection] : [])
+  const [marked, subjects] = [rowIndexesOf(body, highlights.marked), rowIndexesOf(body, highlights.subjects?.records)]
+  const [selected] = rowIndexesOf(body, typeof selection === 'number' ? [selection] : [])
   const emphasisOf = (row: DiagramRow, index: number): Emphasis => {
     const isRelated = related !== undefined && row.records.some((record) => related.has(record))
     const isSelected = selectedRow ? row.id === selectedRow : index === selected
@@ -52,12 +52,12 @@ export function emphasize(body: DiagramBody, highlights: Highlights, isSelection
     return { from, to, align, key: `${from} ${to} ${body.count} ${align}` }
   }
   const chooseScrollTarget = (): ScrollTarget => {
-    const anchored = indexesOf(body, typeof anchor === 'number' ? [anchor] : [])
+    const anchored = rowIndexesOf(body, typeof anchor === 'number' ? [anchor] : [])
     if (anchored.length > 0 && highlights.marked === undefined) return targetOf(anchored, 'nearest')
     if (selected !== undefined && isSelectionNew) return targetOf([selected], 'nearest')
     if (subjects.length > 0) return targetOf(subjects, 'middle')
     if (marked.length + anchored.length > 0) return targetOf([...marked, ...anchored].slice(0, 1), 'middle')
-    // A few of the messages in flight stay in view under the newest row.
+    // Up to three of the messages in flight stay in view under the newest row.
     const newest = targetOf([Math.max(0, body.newest), Math.min(body.count - 1, body.newest + 3)], 'bottom')
     return isSelectionNew ? { ...newest, align: 'nearest' } : newest
   }

@@ -1,6 +1,7 @@
 /**
- * Brings the rows that a lesson points at into one view. Rows of other chapters join the open one at their place in
- * time, and the longest stretches between the subjects are left out until all fit. With room for 5 rows:
+ * Brings the diagram rows that a lesson points at (anchors, in brackets below) into one view. Anchors from other
+ * chapters (episodes of the run) are inserted into the open chapter's rows (`body`) in order of time. The longest gaps
+ * between anchors are then left out until all anchors fit. With room for 5 rows:
  *
  *     rows      0 [1] 2 3 4 5 6 [7] 8 [9] 10
  *     shown     0 [1] "5 rows"  [7] 8 [9] 10
@@ -10,7 +11,7 @@ import { mergedLanes } from './lanes.ts'
 import { partitionPoint } from '#base/search.ts'
 import { labelledPause } from '#derive/diagram/rows.ts'
 
-/** A row to keep in view. It replaces the open chapter's rows [from, to): itself or, if foreign, a pause or nothing. */
+/** Replaces the open chapter's rows [from, to): itself or, if it is from another chapter, a pause row or nothing. */
 interface Anchor {
   readonly row: DiagramRow
   readonly record: number
@@ -34,13 +35,13 @@ function rowsUntil(body: DiagramBody, record: number): number {
 }
 
 /** Drops `sentAfter`: that row index is wrong once rows are inserted or left out. */
-const withoutSlopes = (row: DiagramRow): DiagramRow => ({
+const withoutSentAfter = (row: DiagramRow): DiagramRow => ({
   ...row,
   hops: row.hops.map(({ from, to, step, fate }) => ({ from, to, step, fate })),
 })
 
 export function gatheredRows(body: DiagramBody, { records, maxRows, bodyOf, gapLabel }: Gathering): DiagramBody {
-  let { lanes } = body
+  let { lanes } = body // Grows by the lanes of each other chapter that supplies an anchor.
   const anchors = records
     .flatMap((record): readonly Anchor[] => {
       const sourceBody = body.indexOf(record) >= 0 ? body : bodyOf(record)
@@ -49,10 +50,10 @@ export function gatheredRows(body: DiagramBody, { records, maxRows, bodyOf, gapL
       if (!sourceBody || !row) return []
       if (sourceBody === body) return [{ row, record, from: index, to: index + 1 }]
       lanes = mergedLanes(lanes, sourceBody.lanes)
-      const place = rowsUntil(body, row.stop)
+      const insertIndex = rowsUntil(body, row.stop)
       // The length of a pause into which the row falls would no longer be true.
-      const isInPause = rowAt(body, place)?.shape === 'pause'
-      return [{ row, record, from: place, to: place + Number(isInPause) }]
+      const isInPause = rowAt(body, insertIndex)?.shape === 'pause'
+      return [{ row, record, from: insertIndex, to: insertIndex + Number(isInPause) }]
     })
     .toSorted((a, b) => a.from - b.from || a.to - b.to || a.row.stop - b.row.stop)
   const distinct = anchors.filter(({ row }, n) => row.id !== anchors[n - 1]?.row.id)
@@ -67,19 +68,19 @@ export function gatheredRows(body: DiagramBody, { records, maxRows, bodyOf, gapL
   }
   if (leftOut.size === 0 && distinct.every(({ record }) => body.indexOf(record) >= 0)) return body
   // Rebuild the rows from the first anchor to the last. Earlier rows keep their index; later ones move by `shift`.
-  const middle = distinct.flatMap(({ row, from }, n) => {
+  const rebuilt = distinct.flatMap(({ row, from }, n) => {
     const gap = gaps[n] ?? 0
     if (leftOut.has(n)) return [labelledPause(`gap-${from}`, gapLabel(gap), row.stop), row]
     return [...body.slice(from - gap, from), row]
   })
   const [first, end] = [distinct[0]?.from ?? 0, distinct.at(-1)?.to ?? 0]
-  const shift = first + middle.length - end
-  const placeOf = (row: DiagramRow | undefined): number => {
-    const k = middle.findIndex(({ id }) => id === row?.id)
+  const shift = first + rebuilt.length - end
+  const rebuiltIndexOf = (row: DiagramRow | undefined): number => {
+    const k = rebuilt.findIndex(({ id }) => id === row?.id)
     return k < 0 ? -1 : first + k
   }
   const newIndexOf = (index: number): number =>
-    index < first ? index : index >= end ? index + shift : placeOf(rowAt(body, index))
+    index < first ? index : index >= end ? index + shift : rebuiltIndexOf(rowAt(body, index))
   return {
     ...body,
     lanes,
@@ -87,12 +88,12 @@ export function gatheredRows(body: DiagramBody, { records, maxRows, bodyOf, gapL
     newest: newIndexOf(body.newest),
     slice: (from, to) => [
       ...body.slice(Math.min(from, first), Math.min(to, first)),
-      ...middle.slice(Math.max(0, from - first), Math.max(0, to - first)).map(withoutSlopes),
-      ...body.slice(Math.max(end, from - shift), Math.max(end, to - shift)).map(withoutSlopes),
+      ...rebuilt.slice(Math.max(0, from - first), Math.max(0, to - first)).map(withoutSentAfter),
+      ...body.slice(Math.max(end, from - shift), Math.max(end, to - shift)).map(withoutSentAfter),
     ],
     indexOf: (record) => {
       const anchor = anchors.find((one) => one.record === record)
-      return anchor ? placeOf(anchor.row) : newIndexOf(body.indexOf(record))
+      return anchor ? rebuiltIndexOf(anchor.row) : newIndexOf(body.indexOf(record))
     },
   }
 }

@@ -34,13 +34,13 @@ export function overviewLanes(
   frameworks: readonly Pick<Scenario['frameworks'][number], 'id' | 'kind'>[],
   rows: readonly DiagramRow[],
 ): readonly Lane[] {
-  const ends = rows.flatMap(({ hops, lane }) => (lane ? [lane] : hops.flatMap(({ from, to }) => [from, to])))
-  const counts = rollup(ends, ({ length }) => length, String)
+  const touchedLanes = rows.flatMap(({ hops, lane }) => (lane ? [lane] : hops.flatMap(({ from, to }) => [from, to])))
+  const counts = rollup(touchedLanes, ({ length }) => length, String)
   const laneOf = (id: LaneId, role: LaneGroup, name: string, framework: string | null = null): Lane => {
     return { id, name, program: id, programName: name, role, framework, component: id, rows: counts.get(id) ?? 0 }
   }
   const hasClient = counts.has('client') || frameworks.some(({ kind }) => kind === 'marathon' || kind === 'bcs')
-  // The scheduler of a log has no name of its own.
+  // In an imported log, the framework has the placeholder id `scheduler`.
   const nameOf = (id: string): string => (id === 'scheduler' ? t('lane.anyScheduler') : frameworkName(id))
   return [
     ...(hasClient ? [laneOf('client', 'client', t('lane.client'))] : []),
@@ -56,12 +56,12 @@ export function mergedLanes(one: readonly Lane[], other: readonly Lane[]): reado
   const key = (lanes: readonly Lane[]): string => lanes.map(({ id }) => id).join()
   const [first, second] = key(one) < key(other) ? [one, other] : [other, one]
   const merged = [...first]
-  let place = 0
+  let insertIndex = 0
   for (const lane of second) {
-    const known = merged.findIndex(({ id }) => id === lane.id)
-    if (known < 0) merged.splice(place, 0, lane)
-    else merged[known] = { ...lane, rows: lane.rows + (merged[known] as Lane).rows }
-    place = (known < 0 ? place : known) + 1
+    const knownIndex = merged.findIndex(({ id }) => id === lane.id)
+    if (knownIndex < 0) merged.splice(insertIndex, 0, lane)
+    else merged[knownIndex] = { ...lane, rows: lane.rows + (merged[knownIndex] as Lane).rows }
+    insertIndex = (knownIndex < 0 ? insertIndex : knownIndex) + 1
   }
   const roles: readonly LaneGroup[] = ['client', 'scheduler', 'master', 'agent', 'executor']
   return merged.toSorted((a, b) => roles.indexOf(a.role) - roles.indexOf(b.role))
@@ -87,6 +87,7 @@ export function laneStatuses(words: DiagramWords, run: Run, ordinal: number) {
     if (isShared || id.startsWith('framework:')) return { text: isShared ? '' : t('lane.scheduler') }
     const state = stateIndex(run.trace).at(component ?? id, ordinal)
     if (!state) return { text: t('state.notStarted') }
+    // An empty state means that the component's state machine has ended.
     return state.state === '' ? downSince(state.ordinal) : { text: stateText(words, state.state) }
   }
 }

@@ -16,6 +16,9 @@ const NUMBERED_ARROW_PX = { least: 18, wanted: 30 }
 const MARK_GAP_PX = NUMBERED_ARROW_PX.least + BADGE_RADIUS + 2
 /** How far a mark may stand beside the middle of its lifeline to stay on one line. */
 const MAX_OFFSET_PX = 14
+const MIN_WRAP_PX = 84
+/** What a mark leaves free before the next column, the midpoint to the next mark, an arrow's far end, and the edge. */
+const CLEARANCE_PX = { column: 10, midpoint: 18, arrowEnd: 32, edge: 2 }
 
 export interface LayoutContext {
   readonly columns: Columns
@@ -32,7 +35,7 @@ export interface PlacedMark {
   readonly left: number
   readonly width: number
   readonly height: number
-  /** `of` is drawn lighter than `state`. */
+  /** `of` names what has the state ("task"), and is drawn lighter than `state` ("staging"). */
   readonly lines: readonly { readonly of: string; readonly state: string }[]
 }
 
@@ -50,7 +53,7 @@ export interface PlacedHop {
 /** One line if it fits into `maxWidth`; else the subject above the state. */
 function sizeMark(mark: StateMark, x: number, maxWidth: number, { smallWidthOf, columns }: LayoutContext): PlacedMark {
   const { of, state } = mark
-  const wrapLines = (text: string) => (text ? wrap(text, Math.max(84, columns.step), smallWidthOf) : [])
+  const wrapLines = (text: string) => (text ? wrap(text, Math.max(MIN_WRAP_PX, columns.step), smallWidthOf) : [])
   const lines =
     smallWidthOf(`${of} ${state}`) + 2 * MARK_PADDING_PX <= maxWidth
       ? [{ of: of && `${of} `, state }]
@@ -63,9 +66,9 @@ function sizeMark(mark: StateMark, x: number, maxWidth: number, { smallWidthOf, 
   return { mark, x, lines, width, left: x - width / 2, height: lines.length * MARK_LINE_PX + 5 }
 }
 
-/** Separates marks in two passes: pushes them right to leave room for arrows, then back left to end before `max`. */
-function spread(marks: readonly PlacedMark[], lifelines: readonly number[], [min, max]: readonly [number, number]) {
-  let edge = min
+/** Separates marks in two passes: pushes them right to leave room for arrows, then back left to end before `maxX`. */
+function spread(marks: readonly PlacedMark[], lifelines: readonly number[], [minX, maxX]: readonly [number, number]) {
+  let edge = minX
   const pushedRight = marks.map((mark) => {
     const [before, after] = [lifelines.findLast((x) => x < mark.x), lifelines.find((x) => x > mark.x)]
     const minLeft = before === undefined ? -Infinity : before + NUMBERED_ARROW_PX.wanted
@@ -75,41 +78,44 @@ function spread(marks: readonly PlacedMark[], lifelines: readonly number[], [min
     edge = left + mark.width + MARK_GAP_PX
     return { ...mark, left }
   })
-  edge = max
+  edge = maxX
   return pushedRight
     .toReversed()
     .map((mark) => {
-      const left = Math.max(2, Math.min(mark.left, edge - mark.width))
+      const left = Math.max(CLEARANCE_PX.edge, Math.min(mark.left, edge - mark.width))
       edge = left - MARK_GAP_PX
       return { ...mark, left }
     })
     .toReversed()
 }
 
-/** `min`: the left end of the room for marks. Of several marks in one column, trouble or else the last is shown. */
-export function placeMarks(row: DiagramRow, min: number, space: LayoutContext): readonly PlacedMark[] {
-  const { x, step, width } = space.columns
+/** `minX`: the left end of the room for marks. Of several marks in one column, trouble or else the last is shown. */
+export function placeMarks(row: DiagramRow, minX: number, context: LayoutContext): readonly PlacedMark[] {
+  const { x, step: columnWidth, width } = context.columns
+  const maxReach = columnWidth - CLEARANCE_PX.column
   const byColumn = new Map<number, StateMark>()
   for (const mark of row.marks ?? []) {
-    const at = x(mark.lane)
-    if (at !== undefined && !byColumn.get(at)?.isTrouble) byColumn.set(at, mark)
+    const lifelineX = x(mark.lane)
+    if (lifelineX !== undefined && !byColumn.get(lifelineX)?.isTrouble) byColumn.set(lifelineX, mark)
   }
   const ends = row.hops.flatMap(({ from, to }) => [x(from) ?? [], x(to) ?? []].flat())
   const lifelines = [...new Set([...ends, ...byColumn.keys()])].toSorted((a, b) => a - b)
-  const maxMarkWidthAt = (at: number): number => {
+  const maxMarkWidthAt = (lifelineX: number): number => {
     // Free px on one side: up to the edge, halfway to a neighbouring mark, or to a bare lifeline, less arrow space.
-    const side = (next: number | undefined, edge: number): number => {
-      if (next === undefined) return Math.min(step - 10, Math.abs(edge - at))
-      return byColumn.has(next) ? Math.abs(next - at) / 2 - 18 : Math.min(step - 10, Math.abs(next - at) - 32)
+    const freePx = (next: number | undefined, edge: number): number => {
+      if (next === undefined) return Math.min(maxReach, Math.abs(edge - lifelineX))
+      return byColumn.has(next)
+        ? Math.abs(next - lifelineX) / 2 - CLEARANCE_PX.midpoint
+        : Math.min(maxReach, Math.abs(next - lifelineX) - CLEARANCE_PX.arrowEnd)
     }
-    const place = lifelines.indexOf(at)
-    const [left, right] = [side(lifelines[place - 1], min), side(lifelines[place + 1], width - 2)]
+    const place = lifelines.indexOf(lifelineX)
+    const [left, right] = [freePx(lifelines[place - 1], minX), freePx(lifelines[place + 1], width - CLEARANCE_PX.edge)]
     return Math.min(left + right, 2 * Math.min(left, right) + MAX_OFFSET_PX * 2)
   }
   const marks = [...byColumn]
-    .map(([at, mark]) => sizeMark(mark, at, maxMarkWidthAt(at), space))
+    .map(([lifelineX, mark]) => sizeMark(mark, lifelineX, maxMarkWidthAt(lifelineX), context))
     .toSorted((a, b) => a.x - b.x)
-  return spread(marks, lifelines, [min, width - 2])
+  return spread(marks, lifelines, [minX, width - CLEARANCE_PX.edge])
 }
 
 /** The arrows between different columns. */
@@ -129,9 +135,9 @@ export function placeHops(
   const placed = crossing.map(({ hop, from, to }) => {
     const direction = Math.sign(to - from)
     const [edge, end] = [edgeOf(from, direction), edgeOf(to, -direction) ?? to]
-    const badge = edge === undefined ? from : edge + direction * (BADGE_RADIUS + 1)
-    const step = (end - badge) * direction >= NUMBERED_ARROW_PX.least ? hop.step : null
-    return { hop, from, to, start: step === null ? (edge ?? from) : badge, end, step }
+    const badgeX = edge === undefined ? from : edge + direction * (BADGE_RADIUS + 1)
+    const step = (end - badgeX) * direction >= NUMBERED_ARROW_PX.least ? hop.step : null
+    return { hop, from, to, start: step === null ? (edge ?? from) : badgeX, end, step }
   })
   // An arrow ends before the number of the next one.
   return placed.map((one) =>

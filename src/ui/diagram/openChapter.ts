@@ -19,7 +19,7 @@ export interface Position {
   readonly isFlying?: boolean
   /** Whether playing has paused by itself here. */
   readonly isPaused?: boolean
-  /** Whether the view is below the Overview, so that several steps of the cursor pass through one Overview row. */
+  /** Whether the view is more detailed than the Overview, so that several steps pass through one Overview row. */
   readonly hasFinerSteps?: boolean
   readonly selectedRecord?: number | null
   /** Id of the row that the user clicked last: several rows can cite the selected record. */
@@ -29,6 +29,7 @@ export interface Position {
 /** In a longer chapter, making the Overview's rows just for a caption would slow down each of the finer steps. */
 const MAX_RECORDS = 20_000
 
+/** Whether the Next and Back buttons stop at this record. */
 function isAtStop(overview: Overview, ordinal: number): boolean {
   return overview.previousStop(ordinal + 1)?.ordinal === ordinal
 }
@@ -38,7 +39,7 @@ function selectedRow(rows: readonly OverviewRow[], { selectedRecord, clickedRow 
   return citing.find(({ id }) => id === clickedRow) ?? citing.find(({ shape }) => shape !== 'note') ?? citing[0] ?? null
 }
 
-/** The row that has just arrived, or is still under way. Finer steps pass through the oldest of those under way first. */
+/** The last row that has just arrived or is in flight (`stop` is Infinity). With finer steps: the first such row. */
 function newestRow(rows: readonly OverviewRow[], { ordinal, hasFinerSteps }: Position): OverviewRow | null {
   if (hasFinerSteps) return rows[rows.findLastIndex(({ stop }) => stop < ordinal) + 1] ?? rows.at(-1) ?? null
   return rows.findLast(({ stop }) => stop === ordinal || stop === Infinity) ?? null

@@ -26,6 +26,9 @@ const EDGE_PX = 8
 /** A label is further from the row above it than from its own arrow. */
 const LABEL_TOP_PX = 4
 const MAX_LABEL_PX = 640
+const MIN_SIDE_LABEL_PX = 100
+/** A label that would fill more lines than this is replaced by its short form. */
+const MAX_LABEL_LINES = 2.8
 /** Without a gutter, only a row that comes this long after the one above it has a time, virtual ms. */
 const LONG_GAP_MS = 5000
 
@@ -57,7 +60,7 @@ export interface PlacedRow extends RowParts {
   readonly time: string
 }
 
-/** A frame around a repeated exchange, or the line of a marker, which has no height. */
+/** A frame around a repeated exchange, or the line of a marker (a user's bookmark), which has no height. */
 export interface RowGroupFrame {
   readonly left: number
   readonly right: number
@@ -85,8 +88,8 @@ export interface RowLayoutContext extends LayoutContext {
 type Range = readonly [left: number, right: number]
 
 /** Wraps a label to fit between two x positions, and centres it as near to `middle` as they allow. */
-function placeLabel([from, to]: Range, middle: number, [text, remark]: readonly string[], space: LayoutContext): Label {
-  const { widthOf, plainWidthOf } = space
+function placeLabel([from, to]: Range, middle: number, [text, remark]: readonly string[], ctx: LayoutContext): Label {
+  const { widthOf, plainWidthOf } = ctx
   const maxWidth = Math.min(MAX_LABEL_PX, to - from)
   const [main, red] = [remark ? `${text} · ` : (text ?? ''), remark ?? '']
   const lines =
@@ -110,7 +113,7 @@ function placeLabel([from, to]: Range, middle: number, [text, remark]: readonly 
 
 /** The label and the remark. A column that several programs share does not tell which one is meant, so the label does. */
 function textsOf(row: DiagramRow, { columns, widthOf }: LayoutContext): readonly string[] {
-  const label = widthOf(row.label) > 2.8 * columns.width ? row.shortLabel : row.label
+  const label = widthOf(row.label) > MAX_LABEL_LINES * columns.width ? row.shortLabel : row.label
   const lanes = [row.lane ?? '', ...row.hops.flatMap(({ from, to }) => [from, to])]
   const names = [...new Set(lanes.flatMap((lane) => columns.sharedName(lane) ?? []))]
   const missing = names.filter((name) => !label.includes(name)).slice(0, 2)
@@ -133,14 +136,14 @@ function layoutArrowRow(
   texts: readonly string[],
   range: Range,
   parts: Pick<RowParts, 'marks' | 'hops'>,
-  space: LayoutContext,
+  ctx: LayoutContext,
 ) {
   const { marks, hops } = parts
   const [left, right] = extent(hops.flatMap(({ start, end }) => [start, end])) as Range
   const late = hops.find(({ hop }) => hop.sentAfter !== undefined)
-  // The slope of a late message needs the middle.
-  const aside = late && late.end + (Math.sign(late.to - late.from) * space.widthOf(texts.join(' '))) / 2
-  const label = placeLabel(range, aside ?? (left + right) / 2, texts, space)
+  // A late message is drawn as a curve from an earlier row, which would cross a centred label.
+  const pastArrowTip = late && late.end + (Math.sign(late.to - late.from) * ctx.widthOf(texts.join(' '))) / 2
+  const label = placeLabel(range, pastArrowTip ?? (left + right) / 2, texts, ctx)
   return { ...parts, ...labelAbove(label, marks, hops.some(({ step }) => step !== null) ? BADGE_RADIUS : 5) }
 }
 
@@ -148,57 +151,57 @@ function layoutArrowRow(
 function layoutSingleLaneRow(
   row: DiagramRow,
   x: number,
-  [min, end]: Range,
+  [minX, end]: Range,
   marks: readonly PlacedMark[],
-  space: LayoutContext,
+  ctx: LayoutContext,
 ) {
-  const texts = textsOf(row, space)
+  const texts = textsOf(row, ctx)
   const overhang = row.shape === 'timer' ? SYMBOL_PX / 2 : 0
   const [left, right] = extent([
     x - overhang,
     x + overhang,
     ...marks.flatMap((one) => [one.left, one.left + one.width]),
   ]) as Range
-  const direction = end - right >= Math.min(left - min, space.widthOf(texts.join(' ')) + 2 * SYMBOL_PX) ? 1 : -1
+  const direction = end - right >= Math.min(left - minX, ctx.widthOf(texts.join(' ')) + 2 * SYMBOL_PX) ? 1 : -1
   const edge = direction > 0 ? right : left
   const hasSymbol = row.shape !== 'note'
   const symbol = { x: marks.length === 0 ? x - direction * overhang : edge + direction * 2, direction }
   const from = (hasSymbol ? symbol.x + direction * SYMBOL_PX : edge) + direction * 7
-  const range: Range = direction > 0 ? [from, end] : [min, from]
+  const range: Range = direction > 0 ? [from, end] : [minX, from]
   const parts = { marks, hops: [], ...(hasSymbol ? { symbol } : {}) }
-  const beside = range[1] - range[0] >= 100 ? placeLabel(range, from, texts, space) : null
+  const beside = range[1] - range[0] >= MIN_SIDE_LABEL_PX ? placeLabel(range, from, texts, ctx) : null
   if (beside && beside.lines.length <= 2)
     return { ...parts, ...labelOnLine(beside, Math.max(SYMBOL_PX, ...marks.map(({ height }) => height - 4))) }
-  return { ...parts, ...labelAbove(placeLabel([min, end], x, texts, space), marks, SYMBOL_PX / 2) }
+  return { ...parts, ...labelAbove(placeLabel([minX, end], x, texts, ctx), marks, SYMBOL_PX / 2) }
 }
 
 /** Chooses one of three layouts: arrows between columns, a symbol on one lifeline, or only a text. */
-function layoutRow(row: DiagramRow, time: string, space: LayoutContext): RowParts {
-  const { columns } = space
+function layoutRow(row: DiagramRow, time: string, ctx: LayoutContext): RowParts {
+  const { columns } = ctx
   const { gutter, width } = columns
-  const afterTime = Math.max(gutter, time === '' ? 0 : space.smallWidthOf(time) + 4) + EDGE_PX
+  const afterTime = Math.max(gutter, time === '' ? 0 : ctx.smallWidthOf(time) + 4) + EDGE_PX
   const range: Range = [afterTime, width - EDGE_PX]
-  const marks = placeMarks(row, gutter > 0 ? afterTime - 4 : 2, space)
-  const hops = placeHops(row, marks, space)
-  if (hops.length > 0) return layoutArrowRow(textsOf(row, space), range, { marks, hops }, space)
+  const marks = placeMarks(row, gutter > 0 ? afterTime - 4 : 2, ctx)
+  const hops = placeHops(row, marks, ctx)
+  if (hops.length > 0) return layoutArrowRow(textsOf(row, ctx), range, { marks, hops }, ctx)
   const x = columns.x(row.lane ?? row.hops[0]?.to ?? '') ?? columns.x(row.hops[0]?.from ?? '')
-  const isPlain = row.shape === 'note' && marks.length === 0
-  if (x !== undefined && !isPlain && row.shape !== 'pause' && row.shape !== 'fold') {
-    const singleLane = layoutSingleLaneRow(row, x, range, marks, space)
+  const isTextOnly = row.shape === 'note' && marks.length === 0
+  if (x !== undefined && !isTextOnly && row.shape !== 'pause' && row.shape !== 'fold') {
+    const singleLane = layoutSingleLaneRow(row, x, range, marks, ctx)
     const leftEdges = [...marks.map(({ left }) => left), ...(gutter === 0 && time !== '' ? [x - SYMBOL_PX] : [])]
-    const isUnderTime =
+    const overlapsTime =
       singleLane.label.top + singleLane.label.lines.length * LINE_PX > singleLane.y &&
       leftEdges.some((left) => left < afterTime - 4)
-    // Without a gutter, the time stands on the line of the label.
-    if (!isUnderTime) return singleLane
-    return { ...singleLane, ...labelAbove(placeLabel(range, x, textsOf(row, space), space), marks, SYMBOL_PX / 2) }
+    if (!overlapsTime) return singleLane
+    // Move the symbol and the marks to a line of their own, under the time and the label.
+    return { ...singleLane, ...labelAbove(placeLabel(range, x, textsOf(row, ctx), ctx), marks, SYMBOL_PX / 2) }
   }
-  const label = placeLabel([afterTime + 6, width - EDGE_PX - 6], x ?? (gutter + width) / 2, textsOf(row, space), space)
+  const label = placeLabel([afterTime + 6, width - EDGE_PX - 6], x ?? (gutter + width) / 2, textsOf(row, ctx), ctx)
   return { marks: [], hops, ...labelOnLine(label, 0) }
 }
 
-function frameAround(rows: readonly PlacedRow[], text: string, space: LayoutContext): RowGroupFrame {
-  const { width } = space.columns
+function frameAround(rows: readonly PlacedRow[], text: string, ctx: LayoutContext): RowGroupFrame {
+  const { width } = ctx.columns
   const edges = rows.flatMap(({ label, hops, marks }) => [
     ...[label, ...marks].flatMap((box) => [box.left, box.left + box.width]),
     ...hops.flatMap(({ from, to }) => [from, to]),
@@ -206,7 +209,7 @@ function frameAround(rows: readonly PlacedRow[], text: string, space: LayoutCont
   const [from, to] = extent(edges) as Range
   const last = rows.at(-1) as PlacedRow
   const label = {
-    ...placeLabel([EDGE_PX, width - EDGE_PX], (from + to) / 2, [text], space),
+    ...placeLabel([EDGE_PX, width - EDGE_PX], (from + to) / 2, [text], ctx),
     top: last.top + last.height + 2,
   }
   return {
@@ -218,37 +221,39 @@ function frameAround(rows: readonly PlacedRow[], text: string, space: LayoutCont
   }
 }
 
-export function layoutRows(rows: readonly DiagramRow[], space: RowLayoutContext): RowLayout {
-  const { width } = space.columns
+export function layoutRows(rows: readonly DiagramRow[], ctx: RowLayoutContext): RowLayout {
+  const { width } = ctx.columns
   const placed: PlacedRow[] = []
   const frames: RowGroupFrame[] = []
-  let [top, run] = [4, 0]
+  let [top, groupNumber] = [4, 0]
   let lastMs: number | undefined
   const timeOf = ({ atMs }: DiagramRow): string => {
-    if (atMs === undefined || space.times === 'none') return ''
+    if (atMs === undefined || ctx.times === 'none') return ''
     const isShown =
-      space.times === 'all' ? atMs !== lastMs : Math.abs(atMs - (lastMs ?? space.fromMs ?? atMs)) >= LONG_GAP_MS
+      ctx.times === 'all' ? atMs !== lastMs : Math.abs(atMs - (lastMs ?? ctx.fromMs ?? atMs)) >= LONG_GAP_MS
     lastMs = atMs
-    return isShown ? space.timeText(atMs) : ''
+    return isShown ? ctx.timeText(atMs) : ''
   }
   const addFrame = (frame: RowGroupFrame): void => {
     frames.push(frame)
     top = frame.label.top + frame.label.lines.length * LINE_PX + 8
   }
   // Group consecutive rows of the same repeated exchange, which share a frame. Any other row is a group of its own.
-  const runs = group(rows, (row, k) => (row.repeat && rows[k - 1]?.repeat?.id === row.repeat.id ? run : (run += 1)))
-  for (const members of runs.values()) {
+  const groups = group(rows, (row, k) =>
+    row.repeat && rows[k - 1]?.repeat?.id === row.repeat.id ? groupNumber : (groupNumber += 1),
+  )
+  for (const members of groups.values()) {
     const { repeat } = members.at(-1) as DiagramRow
     top += repeat ? 8 : 0
     for (const row of members) {
       const time = timeOf(row)
-      const parts = layoutRow(row, time, space)
+      const parts = layoutRow(row, time, ctx)
       placed.push({ ...parts, row, top, time })
       top += parts.height
     }
-    if (repeat) addFrame(frameAround(placed.slice(-members.length), repeat.label, space))
-    for (const name of members.flatMap((row) => space.markersAfter?.(row) ?? [])) {
-      const label = { ...placeLabel([EDGE_PX, width - EDGE_PX], width, [`⚑ ${name}`], space), top: top + 2 }
+    if (repeat) addFrame(frameAround(placed.slice(-members.length), repeat.label, ctx))
+    for (const name of members.flatMap((row) => ctx.markersAfter?.(row) ?? [])) {
+      const label = { ...placeLabel([EDGE_PX, width - EDGE_PX], width, [`⚑ ${name}`], ctx), top: top + 2 }
       addFrame({ label, left: EDGE_PX, right: label.left - 4, top: top + 10, bottom: top + 10 })
     }
   }

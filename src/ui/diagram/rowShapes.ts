@@ -10,9 +10,11 @@ import { type Label, LINE_PX, type PlacedRow, SYMBOL_PX } from './rowLayout.ts'
 
 /** Fraction of an arrow's length that is drawn, by the fate of its message. */
 const DRAWN_FRACTION: Readonly<Record<DiagramHop['fate'], number>> = { arrived: 1, unseen: 1, lost: 0.6, sent: 0.55 }
-/** The part of a flight in which the arrows travel; in the rest, the last state appears. */
+/** The fraction of a row's animation in which the arrows travel; in the rest, the last state appears. */
 const ARROW_PHASE = 0.75
 export const HEAD_PX = 9
+const MIN_ARROW_PX = 20
+const HALF_SPACE_PX = 1.7
 
 /** A placed row with its name for screen readers. */
 export type NamedRow = PlacedRow & { readonly name: string }
@@ -24,7 +26,7 @@ export interface MarkStates {
 }
 
 /** The x at which a line is centred. Compensates for a trailing space, which is kept so that the text is searchable. */
-const middleOf = (line: string, x: number): number => (line.endsWith(' ') ? x + 1.7 : x)
+const middleOf = (line: string, x: number): number => (line.endsWith(' ') ? x + HALF_SPACE_PX : x)
 
 /** A label on an opaque rectangle, so that no lifeline shows between its words. */
 export function labelShapes(
@@ -65,15 +67,16 @@ function badgeShape(x: number, y: number, step: number): SvgNode {
   ])
 }
 
-/** `part`: how much of its way the message has travelled. The line of a late message is its slope, drawn apart. */
-function hopShape({ hop, from, to, start, end, step }: PlacedHop, place: number, y: number, part: number): SvgNode {
+/** `flown`: fraction of the way. A late message gets only its tip here; `drawRows.ts` draws its sloping line. */
+function hopShape({ hop, from, to, start, end, step }: PlacedHop, index: number, y: number, flown: number): SvgNode {
   const direction = Math.sign(to - from)
   const isSloped = hop.sentAfter !== undefined && hop.fate === 'arrived'
-  const shortestEnd = start + direction * Math.min(20, Math.abs(end - start))
-  const x = isSloped ? end : shortestEnd + (end - shortestEnd) * part * DRAWN_FRACTION[hop.fate]
-  const fate = hop.fate === 'lost' && part < 1 ? 'arrived' : hop.fate
+  const shortestEnd = start + direction * Math.min(MIN_ARROW_PX, Math.abs(end - start))
+  const x = isSloped ? end : shortestEnd + (end - shortestEnd) * flown * DRAWN_FRACTION[hop.fate]
+  // A lost message keeps an ordinary tip until it stops moving.
+  const fate = hop.fate === 'lost' && flown < 1 ? 'arrived' : hop.fate
   const line = `M${start},${y}H${fate === 'lost' ? x : x - direction * HEAD_PX}`
-  return svgNode('g', { key: `hop ${place}`, class: hop.fate === 'unseen' ? 'hop assumed' : 'hop' }, [
+  return svgNode('g', { key: `hop ${index}`, class: hop.fate === 'unseen' ? 'hop assumed' : 'hop' }, [
     ...(isSloped ? [] : [svgNode('path', { key: 'line', class: 'line', d: line })]),
     tipShape(x, y, direction, fate),
     ...(step === null || isSloped ? [] : [badgeShape(start, y, step)]),
@@ -123,24 +126,24 @@ export function rowShapes(
 ): readonly SvgNode[] {
   const { row, label, height, y, hops, marks, time } = placed
   const { width, gutter } = columns
-  // The hops of a status update travel one after the other.
+  // Hops travel one after the other. This is the `progress` at which hop k arrives; 0 for k = -1 or without hops.
   const arrivalOf = (k: number): number => (ARROW_PHASE * (k + 1)) / hops.length || 0
-  const between = (from: number, to: number): number => Math.max(0, Math.min(1, (progress - from) / (to - from)))
-  const underWay = hops.findIndex(({ hop }) => hop.fate === 'sent')
+  const progressIn = (from: number, to: number): number => Math.max(0, Math.min(1, (progress - from) / (to - from)))
+  const firstInFlight = hops.findIndex(({ hop }) => hop.fate === 'sent')
   const arrows = hops.flatMap((hop, k) => {
-    const part = progress === 1 ? 1 : between(arrivalOf(k - 1), arrivalOf(k))
-    return (part === 0 && k > 0) || (underWay >= 0 && k > underWay) ? [] : [hopShape(hop, k, y, part)]
+    const flown = progress === 1 ? 1 : progressIn(arrivalOf(k - 1), arrivalOf(k))
+    return (flown === 0 && k > 0) || (firstInFlight >= 0 && k > firstInFlight) ? [] : [hopShape(hop, k, y, flown)]
   })
   const opacityOf = ({ x }: PlacedMark): number => {
     const arrival = arrivalOf(hops.findIndex(({ to }) => to === x))
-    return progress === 1 ? 1 : between(arrival, arrival + 1 - ARROW_PHASE)
+    return progress === 1 ? 1 : progressIn(arrival, arrival + 1 - ARROW_PHASE)
   }
-  const isLine = row.shape === 'pause' || row.shape === 'fold'
+  const hasRule = row.shape === 'pause' || row.shape === 'fold'
   const ruleStart = time === '' ? 8 : Math.max(gutter, 60) + 8
   const timeY = gutter > 0 ? Math.min(y + 4, height - 5) : label.top + 12
-  const target = { key: 'target', class: 'target', x: 3, width: Math.max(0, width - 6), height, rx: 6 }
+  const clickTarget = { key: 'target', class: 'target', x: 3, width: Math.max(0, width - 6), height, rx: 6 }
   const shapes = [
-    ...(isLine ? [svgNode('path', { key: 'rule', class: 'rule', d: `M${ruleStart},${y}H${width - 8}` })] : []),
+    ...(hasRule ? [svgNode('path', { key: 'rule', class: 'rule', d: `M${ruleStart},${y}H${width - 8}` })] : []),
     ...(time === '' ? [] : [svgNode('text', { key: 'time', class: 'time', x: 8, y: timeY }, time)]),
     ...labelShapes(label, { 'data-row-label': '' }),
     ...arrows,
@@ -149,7 +152,7 @@ export function rowShapes(
   ]
   // Screen readers get one sentence instead of the scattered texts.
   return [
-    svgNode('rect', { ...target, role: 'img', 'aria-label': placed.name }),
+    svgNode('rect', { ...clickTarget, role: 'img', 'aria-label': placed.name }),
     ...shapes.map((shape) => ({ ...shape, attributes: { 'aria-hidden': 'true', ...shape.attributes } })),
   ]
 }

@@ -1,4 +1,7 @@
-/** Mouse, touch and keyboard on the rows. */
+/**
+ * Mouse, touch and keyboard handlers for the sequence diagram's rows. A fold is a row that collapses repetitions, and a
+ * mark labels a state change. `row.stop` is the trace record at which its message arrives, or Infinity until then.
+ */
 import type { DiagramRow, StateMark } from '#derive/diagram/types.ts'
 import { select } from 'd3'
 import { type DOMAttributes, type KeyboardEvent, type MouseEvent, type SyntheticEvent, useRef } from 'react'
@@ -31,7 +34,7 @@ export function enterRows(event: KeyboardEvent<HTMLElement>): void {
   event.preventDefault()
 }
 
-/** ↑ and ↓ select the neighbour. Enter selects a row, then moves the cursor there; with Shift it opens its chart. */
+/** ↑ and ↓ select the neighbour. Enter selects a row, then seeks to it; with Shift it opens its state chart. */
 function onKey(event: KeyboardEvent, { onRow, onSelectRow, onSeek, onState }: RowHandlers): void {
   const element = elementOf(event)
   const row = rowOf(element)

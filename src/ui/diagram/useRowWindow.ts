@@ -1,15 +1,15 @@
 /**
- * Scrolling through a chapter of any length. Only a window of rows is built and drawn; margins of an estimated height
- * stand for the rows above and below it.
+ * Virtual scrolling through a chapter (a section of the sequence diagram). Only a window of rows is built and drawn;
+ * margins of an estimated height stand for the rows above and below it.
  */
 import { type RefObject, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
 import { create } from 'zustand'
 import type { RowLayout } from './rowLayout.ts'
 
 /** A chapter of up to so many rows is drawn whole. */
-const WHOLE_CHAPTER = 48
+const MAX_UNWINDOWED_ROWS = 48
 /** The same while the diagram is exported as a picture. */
-const WHOLE_EXPORT = 400
+const MAX_EXPORTED_ROWS = 400
 /** Rows that are drawn beyond each edge of the view. While the user scrolls, more of them let the window move less often. */
 const SPARE_ROWS = { following: 1, scrolling: 12 }
 const ROW_PX = { least: 30, usual: 36 }
@@ -44,11 +44,11 @@ export const useExporting = create(() => false)
 const rowHeightOf = (count: number): number => Math.min(ROW_PX.usual, MAX_HEIGHT_PX / count)
 
 export function useRowWindow(count: number, viewHeight: number, target: ScrollTarget): RowWindow {
-  const inView = Math.ceil(viewHeight / ROW_PX.least)
+  const rowsInView = Math.ceil(viewHeight / ROW_PX.least)
   const isExporting = useExporting()
   const windowAt = (topRow: number, spare: number) => {
-    const onScreen = count <= WHOLE_CHAPTER ? count : inView + 2 * spare
-    const size = Math.min(count, isExporting ? WHOLE_EXPORT : onScreen)
+    const onScreen = count <= MAX_UNWINDOWED_ROWS ? count : rowsInView + 2 * spare
+    const size = Math.min(count, isExporting ? MAX_EXPORTED_ROWS : onScreen)
     const first = Math.max(0, Math.min(count - size, topRow - spare))
     return { first, end: first + size }
   }
@@ -57,7 +57,8 @@ export function useRowWindow(count: number, viewHeight: number, target: ScrollTa
   if (state.key !== target.key) {
     const { key, from, to, align } = target
     const drawn = windowAt(state.topRow, state.spare)
-    const topRow = Math.min(from, align === 'middle' ? Math.floor((from + to - inView) / 2) : to + 2 - inView)
+    // Centre the target, or end the view one row after it, but never start below its first row.
+    const topRow = Math.min(from, align === 'middle' ? Math.floor((from + to - rowsInView) / 2) : to + 2 - rowsInView)
     state = from >= drawn.first && to < drawn.end ? { ...state, key } : { key, topRow, spare: SPARE_ROWS.following }
     setState(state)
   }
@@ -85,19 +86,19 @@ function scrollToTarget(
   first: number,
   target: ScrollTarget,
 ): void {
-  const [origin, head, height] = [topIn(area, svg), headHeightOf(area), area.clientHeight]
+  const [svgTop, headerPx, height] = [topIn(area, svg), headHeightOf(area), area.clientHeight]
   const [upper, lower] = [layout.rows[target.from - first], layout.rows[target.to - first]]
   const isLast = !lower || lower === layout.rows.at(-1)
-  const maxTop = origin + (upper?.top ?? layout.height) - head
+  const maxTop = svgTop + (upper?.top ?? layout.height) - headerPx
   const headerTops = [...area.querySelectorAll('[data-chapter]')].map((header) => topIn(area, header))
   // Under the last row, the next chapter's header comes into view too.
-  const next = isLast ? (svg.parentElement?.nextElementSibling?.clientHeight ?? 0) : 0
-  const minTop = origin + next + (isLast ? layout.height : lower.top + lower.height) - height
+  const nextHeaderHeight = isLast ? (svg.parentElement?.nextElementSibling?.clientHeight ?? 0) : 0
+  const minTop = svgTop + nextHeaderHeight + (isLast ? layout.height : lower.top + lower.height) - height
   if (target.align === 'nearest' && area.scrollTop >= minTop && area.scrollTop <= maxTop) return
   const wanted = { bottom: minTop, middle: (minTop + maxTop) / 2, nearest: Math.max(minTop, area.scrollTop) }
   const top = Math.min(maxTop, wanted[target.align])
   // The view starts with a whole header or row.
-  const edges = [0, ...headerTops.filter((y) => y < origin), ...layout.rows.map((row) => origin + row.top - head)]
+  const edges = [0, ...headerTops.filter((y) => y < svgTop), ...layout.rows.map((row) => svgTop + row.top - headerPx)]
   area.scrollTop = Math.min(maxTop, edges.find((edge) => edge >= top - 1) ?? top)
 }
 
@@ -131,31 +132,31 @@ interface Scrolled {
 export function useScrolling({ area, svg, layout, rows, target }: Scrolled): void {
   const { first, end, count, above } = rows
   const last = useRef({ first, above, layout, key: '' })
-  const isPlaced = (): boolean => last.current.key === target.key && last.current.first === first
+  const isScrollSynced = (): boolean => last.current.key === target.key && last.current.first === first
   const onScroll = useEffectEvent((): void => {
-    if (!area.current || !svg.current || !isPlaced()) return
+    if (!area.current || !svg.current || !isScrollSynced()) return
     const y = area.current.scrollTop - topIn(area.current, svg.current)
     markCovered(svg.current, layout, y + headHeightOf(area.current))
     const showsUndrawnRows = (first > 0 && y < 0) || (end < count && y + area.current.clientHeight > layout.height)
     if (!showsUndrawnRows) return
-    const within = layout.rows.findIndex(({ top, height }) => top + height > y)
-    const beyond = y < 0 ? first + y / rowHeightOf(count) : end + (y - layout.height) / rowHeightOf(count)
-    rows.moveTo(Math.floor(y < 0 || within < 0 ? beyond : first + within))
+    const drawnIndex = layout.rows.findIndex(({ top, height }) => top + height > y)
+    const estimatedRow = y < 0 ? first + y / rowHeightOf(count) : end + (y - layout.height) / rowHeightOf(count)
+    rows.moveTo(Math.floor(y < 0 || drawnIndex < 0 ? estimatedRow : first + drawnIndex))
   })
-  const place = useEffectEvent((): void => {
+  const syncScroll = useEffectEvent((): void => {
     const before = last.current
     last.current = { first, above, layout, key: target.key }
     if (!area.current || !svg.current) return
     // Real heights differ from the estimate, so scroll by as much as a row drawn in both windows has moved.
-    const common = Math.max(first, before.first) + 1
-    const [old, now] = [before.layout.rows[common - before.first], layout.rows[common - first]]
+    const sharedRow = Math.max(first, before.first) + 1
+    const [old, now] = [before.layout.rows[sharedRow - before.first], layout.rows[sharedRow - first]]
     if (first !== before.first && old && old.row.id === now?.row.id)
       area.current.scrollBy(0, above + now.top - (before.above + old.top))
     if (target.key !== before.key) scrollToTarget(area.current, svg.current, layout, first, target)
     onScroll()
   })
   useLayoutEffect(() => {
-    if (!isPlaced() && area.current) return beforePaint(area.current, () => place())
+    if (!isScrollSynced() && area.current) return beforePaint(area.current, () => syncScroll())
     last.current = { ...last.current, above, layout }
     return undefined
   })

@@ -1,6 +1,6 @@
 /**
  * Lays out a `Shot`, one moment of a run, for a printed handout: the newest rows of the sequence diagram, optionally a
- * panel beside them, and the timeline or a state chart under them. Without `subjects`, the last two may stand alone.
+ * panel beside them, and the timeline or a state chart under them. `subjects` are what a lesson points at.
  */
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { diagramSubjects } from '#derive/lessons/lessonSubject.ts'
@@ -41,11 +41,12 @@ function Rows({ shot, width }: { readonly shot: Shot; readonly width: number }):
 export function PrintLayout({ shot }: { readonly shot: Shot }): ReactNode {
   const app = useApp()
   const { panel, machine } = shot
-  const still = useMemo(() => appFrozenAt(app, shot), [app, shot])
+  const isTimelineOrChartOnly = !shot.subjects && (shot.timeline || machine !== undefined)
+  const frozenApp = useMemo(() => appFrozenAt(app, shot), [app, shot])
   return (
-    <AppContext value={still}>
+    <AppContext value={frozenApp}>
       <div className={styles.sheet}>
-        {!shot.subjects && (shot.timeline || machine !== undefined) ? null : (
+        {isTimelineOrChartOnly ? null : (
           <div className={styles.overview}>
             <Rows shot={shot} width={panel ? WIDTH_PX - PANEL_PX : WIDTH_PX} />
             {panel ? (

@@ -60,6 +60,7 @@ function copyWithStyles(source: Element, parent: CSSStyleDeclaration | null): El
   return copy
 }
 
+/** Recognizes an alpha of 0 in both notations: `rgba(r, g, b, 0)` and `color(… / 0)`. */
 function isTransparent(colour: string): boolean {
   return colour === 'transparent' || /^rgba\(.*, 0\)$|\/ 0\)$/.test(colour)
 }
@@ -122,8 +123,9 @@ export function paintInto(element: Element, origin: Origin, into: SVGElement): v
 /** Right edge at which the parent elements clip a text, in px of the window. */
 function clipEdgeOf(node: Text): number {
   let edge = Number.POSITIVE_INFINITY
-  for (let at = node.parentElement; at; at = at.parentElement) {
-    if (getComputedStyle(at).overflowX !== 'visible') edge = Math.min(edge, at.getBoundingClientRect().right)
+  for (let ancestor = node.parentElement; ancestor; ancestor = ancestor.parentElement) {
+    if (getComputedStyle(ancestor).overflowX !== 'visible')
+      edge = Math.min(edge, ancestor.getBoundingClientRect().right)
   }
   return edge
 }
@@ -132,10 +134,10 @@ function clipEdgeOf(node: Text): number {
 function truncateToEdge(range: Range, css: CSSStyleDeclaration, edge: number): string {
   const whole = range.toString()
   if (range.getBoundingClientRect().right <= edge + 1) return whole
-  const last = edge - Number.parseFloat(css.fontSize) * ELLIPSIS_EM
+  const textEdge = edge - Number.parseFloat(css.fontSize) * ELLIPSIS_EM
   const { startOffset, endContainer } = range
   let { endOffset } = range
-  while (endOffset > startOffset && range.getBoundingClientRect().right > last) {
+  while (endOffset > startOffset && range.getBoundingClientRect().right > textEdge) {
     endOffset -= 1
     range.setEnd(endContainer, endOffset)
   }
@@ -188,8 +190,8 @@ function writeText(node: Text, css: CSSStyleDeclaration, origin: Origin, into: S
 
 /** The first opaque background behind an element. */
 function backgroundOf(element: Element): string {
-  for (let at: Element | null = element; at; at = at.parentElement) {
-    const { backgroundColor } = getComputedStyle(at)
+  for (let ancestor: Element | null = element; ancestor; ancestor = ancestor.parentElement) {
+    const { backgroundColor } = getComputedStyle(ancestor)
     if (!isTransparent(backgroundColor)) return backgroundColor
   }
   return 'white'

@@ -10,13 +10,13 @@ export interface Picture {
 }
 
 const CAPTION_GAP_PX = 12
-const NAME_PX = 32
+const RUN_NAME_HEIGHT_PX = 32
 
 /** A picture of some elements side by side, after their caption. */
 export function pictureOf(roots: readonly HTMLElement[], caption: HTMLElement | null = null): Picture {
   // The runs of a comparison have their names above them.
   const nameOf = (root: HTMLElement) => root.closest('[data-run]') && root.ariaLabel
-  const top = roots.some(nameOf) ? NAME_PX : 0
+  const top = roots.some(nameOf) ? RUN_NAME_HEIGHT_PX : 0
   let left = caption ? caption.offsetWidth + 2 * CAPTION_GAP_PX : 0
   const width = roots.reduce((sum, root) => sum + root.offsetWidth, left)
   const height = Math.max(
@@ -50,7 +50,7 @@ export function pictureOfDiagram(): Picture | null {
   const diagrams = queryAll('main [data-diagram]')
   const roots = diagrams.length > 0 ? diagrams : queryAll('main [data-drawing]')
   if (roots.length === 0) return null
-  const scrolled = roots.flatMap((root) => [...root.children]).map((child) => [child, child.scrollTop] as const)
+  const savedScrollTops = roots.flatMap((root) => [...root.children]).map((child) => [child, child.scrollTop] as const)
   flushSync(() => useExporting.setState(true))
   for (const root of roots) root.dataset['export'] = ''
   try {
@@ -58,7 +58,7 @@ export function pictureOfDiagram(): Picture | null {
   } finally {
     for (const root of roots) delete root.dataset['export']
     flushSync(() => useExporting.setState(false))
-    for (const [child, top] of scrolled) child.scrollTop = top
+    for (const [child, top] of savedScrollTops) child.scrollTop = top
   }
 }
 
@@ -79,24 +79,24 @@ export function withFrame(picture: Picture, root: HTMLElement, element: Element)
   return { ...picture, svg: `${picture.svg.slice(0, end)}${serializeSvg(frame)}</svg>` }
 }
 
-/** Space around the key under an exported timeline, px. */
-const KEY_GAP_PX = 8
+/** Space around the legend under an exported timeline, px. */
+const LEGEND_GAP_PX = 8
 
-/** Adds the page's timeline with its key under the picture of the diagram. */
+/** Adds the page's timeline with its legend under the picture of the diagram. */
 export function withTimeline(picture: Picture): Picture {
   const timeline = document.querySelector<HTMLElement>('footer [data-timeline]')
   if (!timeline) return picture
-  const key = document.querySelector<HTMLElement>('footer [data-timeline-key]')
+  const legend = document.querySelector<HTMLElement>('footer [data-timeline-key]')
   const width = Math.max(picture.width, timeline.offsetWidth)
-  const keyTop = picture.height + timeline.offsetHeight + KEY_GAP_PX
-  const height = keyTop + (key ? key.offsetHeight + KEY_GAP_PX : 0)
+  const legendTop = picture.height + timeline.offsetHeight + LEGEND_GAP_PX
+  const height = legendTop + (legend ? legend.offsetHeight + LEGEND_GAP_PX : 0)
   const whole = createBlankSvg(width, height, timeline)
   const diagram = new DOMParser().parseFromString(picture.svg, 'image/svg+xml').documentElement
   diagram.setAttribute('x', String(Math.round((width - picture.width) / 2)))
   whole.append(diagram)
   const origin = originOf(timeline)
   paintInto(timeline, { ...origin, top: origin.top - picture.height }, whole)
-  if (key) paintInto(key, { ...origin, top: originOf(key).top - keyTop }, whole)
+  if (legend) paintInto(legend, { ...origin, top: originOf(legend).top - legendTop }, whole)
   return { svg: serializeSvg(whole), width, height }
 }
 

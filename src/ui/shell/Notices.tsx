@@ -9,8 +9,9 @@ import styles from './shell.module.css'
 
 const SHORT_MS = 8000
 const LONG_MS = 20_000
+const MAX_DETAILS = 8
 
-/** Time for which a notice is shown; null if it stays until it is closed: an error, or one that waits for a decision. */
+/** How long a notice shows, ms. Null (until closed) for errors, and for those with a button (`act`) except imports. */
 function lifetimeOf({ key, tone, act, details }: Notice): number | null {
   if (tone === 'error' || (act && !key.startsWith('notice.import.'))) return null
   return tone === 'info' && !act && !details ? SHORT_MS : LONG_MS
@@ -19,17 +20,17 @@ function lifetimeOf({ key, tone, act, details }: Notice): number | null {
 function Card({ notice }: { readonly notice: Notice }): ReactNode {
   const { intents } = useApp()
   const words = useWords()
-  const { n, tone, details, params, act } = notice
+  const { n: id, tone, details, params, act } = notice
   const about = notice.cause && translatedError(words, { message: String(params['about']), cause: notice.cause })
   const card = useRef<HTMLLIElement>(null)
   const lifetime = lifetimeOf(notice)
   useEffect(() => {
     if (lifetime === null) return undefined
     const timer = setInterval(() => {
-      if (!card.current?.matches(':hover, :focus-within')) intents.dismiss(n)
+      if (!card.current?.matches(':hover, :focus-within')) intents.dismiss(id)
     }, lifetime)
     return () => clearInterval(timer)
-  }, [n, lifetime, intents])
+  }, [id, lifetime, intents])
   return (
     <li ref={card} className={styles.notice} data-tone={tone}>
       <Icon name={tone === 'info' ? 'info' : 'warning'} />
@@ -37,7 +38,7 @@ function Card({ notice }: { readonly notice: Notice }): ReactNode {
         <p>{words.maybe(notice.key, about ? { ...params, about } : params, notice.key)}</p>
         {details ? (
           <ul>
-            {details.slice(0, 8).map(({ path, message, cause }) => (
+            {details.slice(0, MAX_DETAILS).map(({ path, message, cause }) => (
               <li key={`${path} ${message}`}>
                 <code>{path || '/'}</code> {translatedError(words, { message, cause })}
               </li>
@@ -46,7 +47,7 @@ function Card({ notice }: { readonly notice: Notice }): ReactNode {
         ) : null}
         {act ? <Button onClick={act.run}>{words.maybe(act.label, {}, act.label)}</Button> : null}
       </div>
-      <IconButton icon="cross" label={words.t('notice.dismiss')} onClick={() => intents.dismiss(n)} />
+      <IconButton icon="cross" label={words.t('notice.dismiss')} onClick={() => intents.dismiss(id)} />
     </li>
   )
 }

@@ -37,7 +37,7 @@ function useRecentRuns(): readonly [readonly WorkspaceSummary[], () => void] {
 function recentGroup(app: App, words: Words, runs: readonly WorkspaceSummary[]): MenuGroup {
   const items = runs.map((run) => ({
     label: runTitle(words, run),
-    note: runNote(words, run, false),
+    note: runNote(words, run, /* isOpen */ false),
     run: () => void openStoredWorkspace(app.opener, run.id),
   }))
   const all = { label: words.t('runs.all'), run: () => openDialog(app.panels, 'runs') }
@@ -53,11 +53,11 @@ export function ScenarioMenu(): ReactNode {
   const app = useApp()
   const words = useWords()
   const { t, lang } = words
-  const base = useSession((session) => session.base)
+  const openBuiltInId = useSession((session) => session.base)
   const document = useBranch((branch) => branch.document)
   const title = titleOf(document, lang) || t('scenario.untitled')
   const [builtIns, setBuiltIns] = useState<readonly BuiltInScenario[]>([])
-  // Loaded after the first chapter, so that they do not delay it.
+  // Loaded after the first diagram is drawn, so that they do not delay it.
   useEffect(() => void app.firstDiagramDrawn.then(loadBuiltIn).then(setBuiltIns), [app])
   const [runs, readRuns] = useRecentRuns()
   const groups = (): readonly MenuGroup[] => [
@@ -68,13 +68,13 @@ export function ScenarioMenu(): ReactNode {
         { label: t('scenario.file'), run: () => chooseFiles(app, words) },
       ],
     },
-    ...[...new Set(builtIns.map(({ asks }) => asks))].map((asks) => ({
-      label: translatedText(asks, lang),
+    ...[...new Set(builtIns.map((scenario) => scenario.asks))].map((question) => ({
+      label: translatedText(question, lang),
       items: builtIns
-        .filter((scenario) => scenario.asks === asks)
+        .filter((scenario) => scenario.asks === question)
         .map(({ id, document: other }) => ({
           label: titleOf(other, lang) || id,
-          chosen: id === base,
+          chosen: id === openBuiltInId,
           run: () => void choose(app, id),
         })),
     })),

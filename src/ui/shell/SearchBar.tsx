@@ -14,17 +14,17 @@ import styles from './topbar.module.css'
 type Step = (by: 1 | -1) => void
 
 /** Holds a step back until the typed text has results. Further typing cancels the step. */
-function useStepWhenAnswered(text: string, isAnswered: boolean, step: Step): Step {
+function useDeferredStep(text: string, hasResults: boolean, step: Step): Step {
   const pendingStep = useRef<{ readonly text: string; readonly by: 1 | -1 } | null>(null)
   useEffect(() => {
     if (pendingStep.current?.text !== text) pendingStep.current = null
-    if (!pendingStep.current || !isAnswered) return
+    if (!pendingStep.current || !hasResults) return
     const { by } = pendingStep.current
     pendingStep.current = null
     step(by)
   })
   return (by) => {
-    if (isAnswered) step(by)
+    if (hasResults) step(by)
     else pendingStep.current = { text, by }
   }
 }
@@ -35,15 +35,16 @@ export function SearchBar(): ReactNode {
   const input = useRef<HTMLInputElement>(null)
   const text = useOpenPanels((s) => s.find.text)
   useSearching()
-  const { matches, part: progress, text: searched } = useStore(searchResultsStore)
-  const isAnswered = searched === text && (matches.length > 0 || progress === 1)
+  const { matches, part: progress, text: searchedText } = useStore(searchResultsStore)
+  const hasResults = searchedText === text && (matches.length > 0 || progress === 1)
   const selected = useSession((session) => (session.selection?.kind === 'record' ? session.selection.ordinal : -1))
   const matchIndex = matches.indexOf(selected)
   useFocusWhileOpen(input)
   const close = (): void => panels.setState({ find: { open: false, text: '' } })
-  const go = useStepWhenAnswered(text, isAnswered, (by) => {
+  const goToMatch = useDeferredStep(text, hasResults, (by) => {
     if (matches.length === 0) return
     const { cursor } = store.getState()
+    // Without a selected match, start so that the step lands on the nearest match in its direction from the cursor.
     const start = matchIndex >= 0 ? matchIndex : matches.findLastIndex((i) => i <= cursor.ordinal) + (by === 1 ? 0 : 1)
     const next = matches[(start + by + matches.length) % matches.length] as number
     intents.select({ kind: 'record', ordinal: next })
@@ -52,7 +53,7 @@ export function SearchBar(): ReactNode {
   const onKeyDown = (event: KeyboardEvent): void => {
     // Enter first confirms the text of an input method.
     if (event.nativeEvent.isComposing) return
-    if (event.key === 'Enter') go(event.shiftKey ? -1 : 1)
+    if (event.key === 'Enter') goToMatch(event.shiftKey ? -1 : 1)
     else if (event.key === 'Escape') close()
     else return
     event.preventDefault()
@@ -76,8 +77,8 @@ export function SearchBar(): ReactNode {
         <progress className={styles.searched} value={progress} aria-label={t('search.progress')} />
       ) : null}
       <SearchFilters />
-      <IconButton icon="left" label={t('search.previous')} onClick={() => go(-1)} />
-      <IconButton icon="right" label={t('search.next')} onClick={() => go(1)} />
+      <IconButton icon="left" label={t('search.previous')} onClick={() => goToMatch(-1)} />
+      <IconButton icon="right" label={t('search.next')} onClick={() => goToMatch(1)} />
       <IconButton icon="cross" label={t('search.close')} onClick={close} />
     </search>
   )

@@ -44,7 +44,7 @@ export function SearchFilters(): ReactNode {
           .slice(0, MAX_MENU_ITEMS)
           .map((id) => entry(id === 'executor' ? t('lane.executor') : componentName(words, id), `lane:${id}`)),
       },
-      { label: t('apps.title'), items: apps.map(({ point }) => entry(point.id, `app:${point.id}`)) },
+      { label: t('apps.title'), items: apps.map(({ point: app }) => entry(app.id, `app:${app.id}`)) },
     ].filter(({ items }) => items.length > 0)
   }
   return (

@@ -11,7 +11,7 @@ import { Tabs } from '../widgets/Tabs.tsx'
 import { useApp, useOpenPanels, useWords } from '../widgets/context.ts'
 import styles from './sheet.module.css'
 
-/** The left-hand column of a wide window. The play bar has the button for the main kind of work. */
+/** The apps, and a submit button for each kind of work (app, job, process) but the first, which the play bar has. */
 function AppsTab(): ReactNode {
   const { t } = useWords()
   const [, ...others] = useSubmittableWork()

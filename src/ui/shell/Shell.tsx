@@ -1,6 +1,6 @@
 /**
- * The lab's layout at every depth: top bar, caption and apps on the left, the diagram, one panel on the right, timeline
- * and play bar. A smaller screen has the caption in a box of its own, and the panels in a bottom sheet.
+ * The simulator's page: top bar, the caption (which explains the current step) and apps on the left, the diagram, a
+ * panel on the right, timeline and play bar. Smaller screens have a separate caption, and the panels in a bottom sheet.
  */
 import { LANGUAGES } from '#content/locales/languages.ts'
 import { comparedBranch, comparisonStore } from '#store/compare/comparing.ts'
@@ -39,16 +39,16 @@ import { useKeys } from './useKeys.ts'
 /** Sets the document's theme, motion and language from the settings. */
 function useRootAttributes(): void {
   const theme = useSession((session) => session.settings.theme)
-  const still = useSession((session) => session.settings.reducedMotion)
+  const reducedMotion = useSession((session) => session.settings.reducedMotion)
   const lang = useSession((session) => session.lang)
   useEffect(() => {
     const { dataset } = document.documentElement
     if (theme === 'system') delete dataset['theme']
     else dataset['theme'] = theme
-    if (still === true) dataset['still'] = ''
+    if (reducedMotion === true) dataset['still'] = ''
     else delete dataset['still']
     document.documentElement.lang = LANGUAGES[lang].tag
-  }, [theme, still, lang])
+  }, [theme, reducedMotion, lang])
 }
 
 /** Page-wide effects. Separate from `Shell`, so that their state changes do not render the whole page again. */
@@ -112,9 +112,9 @@ export function Shell(): ReactNode {
   const screenSize = useScreenSize()
   const embed = useSession((session) => session.embed)
   const presenting = useOpenPanels((s) => s.presenting)
-  const empty = useSession((session) => session.branchIds.length === 0)
-  const wanted = useStore(comparisonStore, (state) => state.with)
-  const compared = useSession((session) => comparedBranch(session, wanted))
+  const hasNoRun = useSession((session) => session.branchIds.length === 0)
+  const requestedBranch = useStore(comparisonStore, (state) => state.with)
+  const compared = useSession((session) => comparedBranch(session, requestedBranch))
   const isSingleRun = compared === null
   // A comparison has its own caption.
   const hasCaptionOrLesson = useOpenPanels(({ lesson }) => lesson !== null || isSingleRun) && !presenting
@@ -123,12 +123,12 @@ export function Shell(): ReactNode {
   // Without the side columns, the cluster is shown only if the lesson's current part highlights something in it.
   const lessonUsesCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster)
   const lessonUsesDrfOrder = useOpenPanels(({ lessonPanels }) => lessonPanels?.order === true)
-  const hasChart = useBeside(({ tab }) => tab === 'machine')
-  const hasRightColumn = hasColumns || (presenting && screenSize === 'desktop' && (hasChart || lessonUsesDrfOrder))
+  const hasStateChart = useBeside(({ tab }) => tab === 'machine')
+  const hasRightColumn = hasColumns || (presenting && screenSize === 'desktop' && (hasStateChart || lessonUsesDrfOrder))
   // The strip is a compact cluster picture above the diagram, for layouts that show the cluster nowhere else.
-  const isClusterElsewhere = hasRightColumn ? !hasChart || hasColumns : screenSize === 'desktop' && !presenting
+  const isClusterElsewhere = hasRightColumn ? !hasStateChart || hasColumns : screenSize === 'desktop' && !presenting
   const hasStrip = isSingleRun && !isClusterElsewhere && (lessonUsesCluster ?? !presenting)
-  if (empty) return <Opening />
+  if (hasNoRun) return <Opening />
   return (
     <>
       <div

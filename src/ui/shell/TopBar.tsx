@@ -1,4 +1,4 @@
-/** The top bar: scenario, branches if there are several, depth; then search, View, Learn, Logs, Share and the settings. */
+/** The top bar: scenario, branches if there are several, level of detail (“depth”), search, menus and settings. */
 import { chooseLevel, levelOf, LEVELS } from '#store/session/level.ts'
 import type { ReactNode } from 'react'
 import { CommandButton, IconButton } from '../widgets/Button.tsx'
@@ -45,7 +45,7 @@ function MoreMenu(): ReactNode {
     return [
       { label: t('depth.label'), items: depths },
       { items: entries(['search', 'learn', 'logs', 'redo']) },
-      // The side panels are tabs of the sheet.
+      // Skip the first group, which toggles side panels: a narrow screen has those as tabs of its bottom sheet.
       ...viewGroups().slice(1),
       { items: entries(['language', 'theme', 'help']) },
     ]
@@ -53,7 +53,7 @@ function MoreMenu(): ReactNode {
   return <MenuButton groups={groups} trigger={<IconButton icon="more" label={t('top.more')} />} />
 }
 
-function Wide(): ReactNode {
+function WideControls(): ReactNode {
   const { t } = useWords()
   return (
     <>
@@ -74,7 +74,7 @@ function Wide(): ReactNode {
   )
 }
 
-function Narrow({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
+function NarrowControls({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
   return (
     <>
       <span className={styles.space} />
@@ -86,8 +86,8 @@ function Narrow({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode 
 }
 
 export function TopBar({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
-  const finding = useOpenPanels((s) => s.find.open)
-  const branched = useSession(({ branchIds, branches, current }) => {
+  const isSearchOpen = useOpenPanels((s) => s.find.open)
+  const showsBranchMenu = useSession(({ branchIds, branches, current }) => {
     const { parent = null, isNamed = false } = branches[current] ?? {}
     return branchIds.length > 1 || parent !== null || isNamed
   })
@@ -100,9 +100,9 @@ export function TopBar({ screenSize }: { readonly screenSize: ScreenSize }): Rea
       </a>
       <span className={styles.rule} aria-hidden="true" />
       <ScenarioMenu />
-      {branched ? <BranchMenu compact={screenSize === 'phone'} /> : null}
-      {screenSize === 'desktop' ? <Wide /> : <Narrow screenSize={screenSize} />}
-      {finding ? <SearchBar /> : null}
+      {showsBranchMenu ? <BranchMenu compact={screenSize === 'phone'} /> : null}
+      {screenSize === 'desktop' ? <WideControls /> : <NarrowControls screenSize={screenSize} />}
+      {isSearchOpen ? <SearchBar /> : null}
     </header>
   )
 }

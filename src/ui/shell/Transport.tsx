@@ -1,4 +1,4 @@
-/** The bottom of the page at every depth: the timeline, and the play bar under it. */
+/** The bottom of the page: the timeline, and the play bar under it. */
 import { commandById } from '#store/commands/commands.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { timelineView } from '#store/session/timelineView.ts'
@@ -30,7 +30,7 @@ function PlayButton(): ReactNode {
   const app = useApp()
   const { t } = useWords()
   const playing = useSession((session) => session.playing)
-  const chord = useShortcut('play')
+  const shortcut = useShortcut('play')
   const label = t(playing ? 'transport.pause' : 'transport.play')
   return (
     <Button
@@ -38,7 +38,7 @@ function PlayButton(): ReactNode {
       className={styles.play}
       aria-label={label}
       data-tip={label}
-      data-chord={chord}
+      data-chord={shortcut}
       onClick={() => commandById('play').run(app)}
     >
       <Icon name={playing ? 'pause' : 'play'} />
@@ -78,6 +78,7 @@ function Speed(): ReactNode {
 function Clock(): ReactNode {
   const { t, seconds } = useWords()
   const { ordinal, at } = useThrottledCursor('atOnce')
+  // The trace grows in place; `revision` is what changes in the store when it does.
   const count = useBranch((branch) => (branch.revision, branch.trace.count))
   return (
     <div className={styles.clock} role="timer" aria-live="off" aria-label={t('transport.clock')}>
@@ -148,9 +149,9 @@ function AddApp(): ReactNode {
   const app = useApp()
   const { t } = useWords()
   const [work] = useSubmittableWork()
-  const open = (): void => (work === 'app' ? openDialog(app.panels, 'newApp') : openSubmitForm(app.panels, work))
+  const openForm = (): void => (work === 'app' ? openDialog(app.panels, 'newApp') : openSubmitForm(app.panels, work))
   return (
-    <Button variant="primary" data-command="submit" onClick={open}>
+    <Button variant="primary" data-command="submit" onClick={openForm}>
       {work === 'app' ? <Icon name="plus" /> : null}
       {t(work === 'app' ? 'act.app' : `act.submit.${work}`)}
     </Button>

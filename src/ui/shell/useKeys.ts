@@ -10,28 +10,27 @@ import { useApp } from '../widgets/context.ts'
 
 const TEXT_FIELDS = 'input:not([type=radio], [type=checkbox]), textarea, select, [contenteditable=true], .cm-editor'
 /** Elements that use all keys, for example letters to find an entry. */
-const ALL_KEYS = '[role=menu], [role=menuitem], [role=menuitemradio], [role=dialog]'
+const USES_ALL_KEYS = '[role=menu], [role=menuitem], [role=menuitemradio], [role=dialog]'
 /** Elements that use arrows, Home and End. */
-const ARROWS = '[role=tab], [type=radio], [role=listbox]'
+const USES_ARROWS = '[role=tab], [type=radio], [role=listbox]'
 const PRESSABLE = 'button, a[href], summary, input, [role=button]'
 const SELECTION_COMMANDS = new Set(['selectNext', 'selectPrevious', 'effect', 'cause', 'deliver', 'faults'])
-const MOVES = new Set(['ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End', 'PageUp', 'PageDown'])
+const MOVE_KEYS = new Set(['ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End', 'PageUp', 'PageDown'])
 
 /** Whether the focused element uses the key itself. */
 function isHandledByElement(target: Element, event: KeyboardEvent): boolean {
-  const modified = event.ctrlKey || event.metaKey
-  if (target.matches(TEXT_FIELDS)) return !modified || event.key.toLowerCase() === 'z'
-  if (target.closest(ALL_KEYS)) return event.key !== 'F1' && !modified
+  const hasCtrlOrMeta = event.ctrlKey || event.metaKey
+  // A text field keeps plain typing, and Ctrl+Z for its own undo.
+  if (target.matches(TEXT_FIELDS)) return !hasCtrlOrMeta || event.key.toLowerCase() === 'z'
+  if (target.closest(USES_ALL_KEYS)) return event.key !== 'F1' && !hasCtrlOrMeta
   if ((event.key === ' ' || event.key === 'Enter') && target.closest(PRESSABLE)) return true
-  return MOVES.has(event.key) && target.closest(ARROWS) !== null
+  return MOVE_KEYS.has(event.key) && target.closest(USES_ARROWS) !== null
 }
 
 /** Represents the Enter key in the buffered text. */
 const ENTER = '\n'
 
-/**
- * Buffers keys that are typed while the palette or the search is still loading; their field then starts with this text.
- */
+/** Buffers keys typed while the palette or the search is still loading; their field then starts with this text. */
 function bufferTypeAhead({ panels }: App, event: KeyboardEvent): boolean {
   const { dialog, find } = panels.getState()
   const isPalette = dialog?.name === 'palette'
@@ -55,22 +54,23 @@ function isDialogRendered(): boolean {
 
 /** Maximum time between the two keys of a sequence. */
 const SEQUENCE_TIMEOUT_MS = 1500
+/** The chords (key combinations) that a modifier key produces when it is pressed alone. */
 const MODIFIERS = new Set(['Shift+Shift', 'Mod+Control', 'Mod+Meta'])
 
 /** Recognizes sequences of two keys such as `g 1`; a second key that completes no sequence counts as a single key. */
 class Sequence {
-  private begun: { readonly key: string; readonly at: number } | null = null
+  private begun: { readonly key: string; readonly timeMs: number } | null = null
 
-  pressed(app: App, chords: readonly string[], at: number): Command | 'begun' | null {
+  pressed(app: App, chords: readonly string[], timeMs: number): Command | 'begun' | null {
     if (chords.some((chord) => MODIFIERS.has(chord))) return null
-    const first = this.begun !== null && at - this.begun.at < SEQUENCE_TIMEOUT_MS ? this.begun.key : null
+    const first = this.begun !== null && timeMs - this.begun.timeMs < SEQUENCE_TIMEOUT_MS ? this.begun.key : null
     this.begun = null
     const sequences = first === null ? [] : chords.map((chord) => `${first} ${chord}`)
     const completed = commandForChords(app, sequences)
     if (completed) return completed
     const key = sequencePrefixOf(app, chords)
     if (key === null) return commandForChords(app, chords)
-    this.begun = { key, at }
+    this.begun = { key, timeMs }
     return 'begun'
   }
 }
@@ -85,17 +85,17 @@ export function useKeys(): void {
       if (isHandledByElement(target, event)) return
       if (bufferTypeAhead(app, event)) return event.preventDefault()
       const chords = chordsOf(event)
-      const open = app.panels.getState().dialog !== null
+      const isDialogOpen = app.panels.getState().dialog !== null
       const command = sequence.pressed(app, chords, event.timeStamp)
-      if (command === 'begun' && !open) return event.preventDefault()
+      if (command === 'begun' && !isDialogOpen) return event.preventDefault()
       if (!command || command === 'begun') return
       // An open dialog handles Esc itself; a dialog that is still loading is cancelled here.
-      if (open && command.id === 'escape') return isDialogRendered() ? undefined : closeDialog(app.panels)
-      if (open && chords.some(isSingleKey)) return
+      if (isDialogOpen && command.id === 'escape') return isDialogRendered() ? undefined : closeDialog(app.panels)
+      if (isDialogOpen && chords.some(isSingleKey)) return
       // The browser also uses Esc, to close its own layers.
       if (command.id !== 'escape') event.preventDefault()
-      const acting = targetApp(app, command)
-      if (command.when?.(acting) ?? true) command.run(acting)
+      const commandApp = targetApp(app, command)
+      if (command.when?.(commandApp) ?? true) command.run(commandApp)
     }
     document.addEventListener('keydown', onKeyDown)
     return () => document.removeEventListener('keydown', onKeyDown)

@@ -1,7 +1,4 @@
-/**
- * Keeps the search results up to date with text, run and view. The search runs between frames and reports matches as
- * they are found.
- */
+/** Keeps search results up to date with text, run and view. Searches between frames, reporting matches as it goes. */
 import { clearSearchResults, searchResultsStore } from '#store/search/searchResults.ts'
 import { Search } from '#store/search/search.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
@@ -34,12 +31,12 @@ function searchInSlices(search: Search, text: string): () => void {
   return () => clearTimeout(timer)
 }
 
-/** Inputs that invalidate earlier search results. */
+/** Inputs that invalidate earlier search results. `trace.cuts` counts the edits that truncated the trace. */
 function keyOf(session: Session, text: string): readonly unknown[] {
   const { trace } = currentBranch(session)
   // The result of `is:` filters, such as unanswered offers, depends on the cursor.
-  const moment = text.includes('is:') ? session.cursor.ordinal : -1
-  return [text, session.view, session.lang, trace, trace.cuts, moment]
+  const cursorOrdinal = text.includes('is:') ? session.cursor.ordinal : -1
+  return [text, session.view, session.lang, trace, trace.cuts, cursorOrdinal]
 }
 
 /** Runs the search while the search field is open. */
@@ -49,20 +46,20 @@ export function useSearching(): void {
   const text = useOpenPanels((s) => s.find.text)
   const revision = useBranch((branch) => branch.revision)
   const view = useSession((session) => session.view)
-  const current = useSession((session) => session.current)
+  const branchId = useSession((session) => session.current)
   const ordinal = useSession((session) => (text.includes('is:') ? session.cursor.ordinal : -1))
-  const known = useRef<{ readonly key: readonly unknown[]; readonly search: Search } | null>(null)
+  const lastSearch = useRef<{ readonly key: readonly unknown[]; readonly search: Search } | null>(null)
   useEffect(() => {
     let stop: (() => void) | undefined
     const begin = (): void => {
       const session = store.getState()
       const key = keyOf(session, text)
-      const before = known.current
+      const before = lastSearch.current
       const canResume = before?.key.every((part, n) => part === key[n]) === true
       const labelOf = (messageType: Parameters<typeof messageText>[1]): string =>
         messageText(words, messageType, session.view.dialect)
       const search = canResume && before ? before.search : new Search(session, text, labelOf)
-      known.current = { key, search }
+      lastSearch.current = { key, search }
       if (search.isEmpty) clearSearchResults()
       else stop = searchInSlices(search, text)
     }
@@ -71,6 +68,6 @@ export function useSearching(): void {
       clearTimeout(timer)
       stop?.()
     }
-  }, [text, ordinal, revision, view, current, store, words])
+  }, [text, ordinal, revision, view, branchId, store, words])
   useEffect(() => clearSearchResults, [])
 }

@@ -8,6 +8,7 @@ import type { StoryWords } from './storyWords.ts'
 
 export interface Sentence {
   readonly message: StoryMessage
+  /** This is message `n` of `count`. */
   readonly n: number
   readonly count: number
   /** The explanation, if the user requested it; else empty. */
@@ -25,12 +26,12 @@ export function writeCard(card: HTMLElement, sentence: Sentence | null, words: S
   const key = `${words.lang} ${n} ${more}`
   if (card.dataset['key'] === key) return
   card.dataset['key'] = key
-  const { say, term, sentenceFor: tell } = words
+  const { say, term, sentenceFor } = words
   const step = `${say('step', { n, count })}${LANGUAGES[words.lang].isWide ? '。' : '. '}`
   card.replaceChildren(
     element('span', 'unseen', `${step}${words.fromTo(message)}`),
     element('small', 'term', term(message)),
-    appendInHalves(element('p', 'sentence'), tell(message)),
+    appendInHalves(element('p', 'sentence'), sentenceFor(message)),
     ...(more === '' ? [] : [element('p', 'explanation', more)]),
   )
 }
@@ -41,6 +42,7 @@ function lineWidths(text: Element): readonly number[] {
   range.selectNodeContents(text)
   const lines = new Map<number, readonly [left: number, right: number]>()
   for (const { bottom, left, right } of range.getClientRects()) {
+    // Fragments of one line differ slightly in their bottom edge, so group them in steps of 4 px.
     const line = Math.round(bottom / 4)
     const [from, to] = lines.get(line) ?? [left, right]
     lines.set(line, [Math.min(from, left), Math.max(to, right)])
@@ -52,7 +54,7 @@ function lineWidths(text: Element): readonly number[] {
 export function fitCard(card: HTMLElement): { readonly width: number; readonly height: number } {
   card.style.width = ''
   const halves = [...card.querySelectorAll('.half')]
-  // If one of the halves needs two lines, the sentence is wrapped into lines of equal length instead.
+  // A sentence is split into two halves, one per line. If a half wraps, use lines of equal length instead.
   delete card.dataset['even']
   if (halves.some((half) => lineWidths(half).length > 1)) card.dataset['even'] = ''
   const widest = [...card.querySelectorAll('.sentence, .explanation')].map((text) => Math.max(...lineWidths(text)))

@@ -10,8 +10,9 @@ import { LAB_LINKS } from './labLinks.ts'
 import type { StoryEvent } from './player.ts'
 import type { StoryPage } from './storyPage.ts'
 
-type OpenLab = (arrival: LabHandover) => unknown
+type OpenLab = (handover: LabHandover) => unknown
 
+const COPIED_LABEL_MS = 2000
 const LEARN: LabHandover = { isPlayground: true, dialog: { name: 'learn', about: null } }
 
 /** Keys that open the lab and run the same command as there. */
@@ -29,7 +30,7 @@ const STORY_KEYS: Readonly<Record<string, StoryEvent>> = {
   '0': { do: 'whole' },
 }
 
-/** Handles an event, and then updates the address and the focus. */
+/** Handles an event, then updates the address and the focus. In the phase `told`, message `n` is being explained. */
 function act(story: StoryPage, event: StoryEvent): void {
   const before = story.state
   story.send(event)
@@ -45,18 +46,18 @@ async function share(button: HTMLElement, story: StoryPage, openLab: OpenLab): P
   if (!(await copyText(new URL('#/s/first-app', location.href).href)))
     return void openLab({ dialog: { name: 'share', about: null } })
   button.textContent = story.words.say('shared')
-  setTimeout(() => (button.textContent = story.words.say('share')), 2000)
+  setTimeout(() => (button.textContent = story.words.say('share')), COPIED_LABEL_MS)
 }
 
 function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<string, (button: HTMLElement) => void>> {
-  const event = (event: StoryEvent) => () => act(story, event)
+  const dispatching = (event: StoryEvent) => () => act(story, event)
   return {
-    follow: event({ do: 'next' }),
-    next: event({ do: 'next' }),
-    back: event({ do: 'back' }),
-    more: event({ do: 'more' }),
-    whole: event({ do: 'whole' }),
-    again: event({ do: 'go', n: 1 }),
+    follow: dispatching({ do: 'next' }),
+    next: dispatching({ do: 'next' }),
+    back: dispatching({ do: 'back' }),
+    more: dispatching({ do: 'more' }),
+    whole: dispatching({ do: 'whole' }),
+    again: dispatching({ do: 'go', n: 1 }),
     play: () => act(story, { do: story.state.isPlaying ? 'pause' : 'play' }),
     loop: () => story.toggleLoop(),
     lab: () => openLab(story.state.phase === 'told' ? story.handoverHere() : { isPlayground: true }),
@@ -105,9 +106,10 @@ export function addStoryListeners(story: StoryPage, openLab: OpenLab): () => voi
     const isPalette = (ctrlKey || metaKey) && key.toLowerCase() === 'k'
     const command = isPalette ? 'palette' : LAB_KEYS[key]
     if (!isPalette && (ctrlKey || metaKey || altKey)) return
+    // The user can turn off shortcuts that are a single printable character.
     if (!isPalette && /^\S$/.test(key) && !hasSingleKeys()) return
-    const isPressed = (key === 'Enter' || key === ' ') && (target as Element).closest?.('button, a')
-    if (isPressed) return
+    const activatesControl = (key === 'Enter' || key === ' ') && (target as Element).closest?.('button, a')
+    if (activatesControl) return
     if (command !== undefined) openLab({ ...story.handoverHere(), command })
     else if (STORY_KEYS[key]) act(story, STORY_KEYS[key])
     else return

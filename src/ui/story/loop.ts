@@ -1,13 +1,16 @@
 /** Timer of the landing page's opening animation, which shows the messages of a launch one by one, in a loop. */
+
 /** Delay of the first message after the first paint, or after the end of a round. */
 export const FIRST_MS = 600
 const ARROW_MS = 1200
 const REST_MS = 1050
 const FINAL_PICTURE_MS = 3000
+const POLL_MS = 100
 
 export interface LoopView {
   /** Index of the message in flight or just delivered; -1 before the first. */
   readonly at: number
+  /** Whether the last message has arrived. */
   readonly isDone: boolean
 }
 
@@ -27,9 +30,9 @@ export class Loop {
     return this.timer !== null
   }
 
-  start(wait = FIRST_MS): void {
+  start(delayMs = FIRST_MS): void {
     this.stop()
-    this.timer = setTimeout(() => this.step(), wait)
+    this.timer = setTimeout(() => this.step(), delayMs)
   }
 
   stop(): void {
@@ -45,14 +48,15 @@ export class Loop {
 
   private step(): void {
     const count = this.count()
-    const isOver = this.at >= 0 && this.at === count - 1 && count > 1
     // Only the first message is known before the run is simulated.
-    if (!isOver && this.at + 1 >= count) return this.start(100)
-    this.at = isOver ? -1 : this.at + 1
+    const isSimulated = count > 1
+    const isAtLastMessage = (): boolean => isSimulated && this.at === count - 1
+    const startsNewRound = isAtLastMessage()
+    if (!startsNewRound && this.at + 1 >= count) return this.start(POLL_MS)
+    this.at = startsNewRound ? -1 : this.at + 1
     this.show({ at: this.at, isDone: false })
-    if (isOver) return this.start(FIRST_MS)
-    const isLast = this.at === count - 1 && count > 1
-    if (!isLast) return this.start(ARROW_MS + REST_MS)
+    if (startsNewRound) return this.start(FIRST_MS)
+    if (!isAtLastMessage()) return this.start(ARROW_MS + REST_MS)
     this.timer = setTimeout(() => {
       this.show({ at: this.at, isDone: true })
       this.start(FINAL_PICTURE_MS)

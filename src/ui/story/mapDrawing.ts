@@ -14,31 +14,28 @@ const CLOSE_TRACKS = 22
 /** Distance of these heights from the middle of a track, px. */
 const LIFT = 9
 
-/**
- * Vertical offset of a message's number: the five close tracks between scheduler and master have their numbers at two
- * heights.
- */
+/** Vertical offset of a message's number: the five close tracks between scheduler and master use two heights. */
 function numberOffset({ step, from, to }: StoryMessage, { boxes }: StoryLayout): number {
-  const isAmongFive = [from, to].every((role) => role === 'scheduler' || role === 'master')
-  if (!isAmongFive || trackWidth(boxes.client) >= CLOSE_TRACKS) return 0
+  const isSchedulerMaster = [from, to].every((role) => role === 'scheduler' || role === 'master')
+  if (!isSchedulerMaster || trackWidth(boxes.client) >= CLOSE_TRACKS) return 0
   return step === 2 || step === 3 ? LIFT : -LIFT
 }
 
 /** A message's numbered arrow. `name` makes its key unique; `turn` is its position in a staggered animation. */
 export function mapArrow(
   message: StoryMessage,
-  places: StoryLayout,
+  layout: StoryLayout,
   variant: Arrow['variant'],
   name = '',
   turn?: number,
 ): SvgNode {
-  const { x1, y1, x2, y2 } = trackEnds(message, places)
+  const { x1, y1, x2, y2 } = trackEnds(message, layout)
   const ends = { from: [x1, y1], to: [x2, y2] } as const
-  const { client } = places.boxes
+  const { client } = layout.boxes
   // Radius at which the numbers of neighbouring tracks do not touch.
   const radius = Math.min(client.bottom - client.top < 60 ? 9 : 10, trackWidth(client) / 2 - 0.5)
   const { step, meaning } = message
-  const lift = numberOffset(message, places)
+  const lift = numberOffset(message, layout)
   const shape = {
     key: `map ${step} ${name}`,
     ...ends,
@@ -71,52 +68,52 @@ const TEXT_GAP = 26
 /** The same distance on a narrow map, where texts are between the two columns. */
 const NARROW_TEXT_GAP = 14
 
-/**
- * Minimum distance between two columns with text in between; in a smaller one, the text would cover the tracks of the
- * first column.
- */
+/** Minimum distance between two columns at which a text between them does not cover the first column's tracks. */
 const MIN_COLUMN_GAP = 130
 
 /** Text position on a vertically stacked map: between the columns, directly above the border of two layers. */
-function quotePositionInPortrait(message: StoryMessage, places: StoryLayout): TextPosition {
-  const { master, agent } = places.boxes
-  const { x1, y1, x2, y2 } = trackEnds(message, places)
+function quotePositionInPortrait(message: StoryMessage, layout: StoryLayout): TextPosition {
+  const { master, agent } = layout.boxes
+  const { x1, y1, x2, y2 } = trackEnds(message, layout)
+  const isHorizontal = x1 !== x2
   const y = (y1 + y2) / 2 - 13
-  if (x1 !== x2) {
+  if (isHorizontal) {
     const isBelow = x2 < x1 || agent.left - master.right < MIN_COLUMN_GAP
     return { x: (x1 + x2) / 2, y: isBelow ? agent.bottom + 24 : agent.top - 32, anchor: 'middle', room: Infinity }
   }
-  const track = trackWidth(master)
-  const outer = (master.left + master.right) / 2 + 2 * track + NARROW_TEXT_GAP
-  const inner = (agent.left + agent.right) / 2 - track - NARROW_TEXT_GAP
+  const trackPx = trackWidth(master)
+  const minX = (master.left + master.right) / 2 + 2 * trackPx + NARROW_TEXT_GAP
+  const maxX = (agent.left + agent.right) / 2 - trackPx - NARROW_TEXT_GAP
   const isRight = message.from === 'executor' || message.to === 'executor'
   return isRight
-    ? { x: inner, y, anchor: 'end', room: inner - outer }
-    : { x: Math.max(outer, Math.min(master.right, inner - MIN_COLUMN_GAP)), y, anchor: 'start', room: inner - outer }
+    ? { x: maxX, y, anchor: 'end', room: maxX - minX }
+    : { x: Math.max(minX, Math.min(master.right, maxX - MIN_COLUMN_GAP)), y, anchor: 'start', room: maxX - minX }
 }
 
 /** Text position of a message: next to its track, on the side with more room. */
-function quotePosition(message: StoryMessage, places: StoryLayout): TextPosition {
-  if (places.isStacked) return quotePositionInPortrait(message, places)
-  const { client, scheduler, agent, executor } = places.boxes
-  const { x1, y1, x2, y2 } = trackEnds(message, places)
-  const track = trackWidth(client)
+function quotePosition(message: StoryMessage, layout: StoryLayout): TextPosition {
+  if (layout.isStacked) return quotePositionInPortrait(message, layout)
+  const { client, scheduler, agent, executor } = layout.boxes
+  const { x1, y1, x2, y2 } = trackEnds(message, layout)
+  const trackPx = trackWidth(client)
   const middle = (client.left + client.right) / 2
+  const isHorizontal = x1 !== x2
   const room = Infinity
-  // The report to the master has the lower of two level tracks, so its text stands below them.
-  if (x1 !== x2) return { x: (x1 + x2) / 2, y: x2 < x1 ? y1 + 30 : agent.top - 12, anchor: 'middle', room }
+  // The report to the master has the lower of two horizontal tracks, so its text stands below them.
+  if (isHorizontal) return { x: (x1 + x2) / 2, y: x2 < x1 ? y1 + 30 : agent.top - 12, anchor: 'middle', room }
   const upper = Math.min(y1, y2)
-  const isAbove = upper < scheduler.top
-  const y = isAbove ? (y1 + y2) / 2 + 29 : upper + 30
+  const isAboveScheduler = upper < scheduler.top
+  const y = isAboveScheduler ? (y1 + y2) / 2 + 29 : upper + 30
   if (message.from === 'executor' || message.to === 'executor')
-    return { x: (executor.left + executor.right) / 2 - track - 20, y, anchor: 'end', room }
-  if (message.meaning.is === 'offers') return { x: middle - 2 * track - 20, y, anchor: 'end', room }
-  return { x: middle + (isAbove ? 1.36 : 2) * track + TEXT_GAP, y, anchor: 'start', room }
+    return { x: (executor.left + executor.right) / 2 - trackPx - 20, y, anchor: 'end', room }
+  if (message.meaning.is === 'offers') return { x: middle - 2 * trackPx - 20, y, anchor: 'end', room }
+  const tracksToClear = isAboveScheduler ? 1.36 : 2
+  return { x: middle + tracksToClear * trackPx + TEXT_GAP, y, anchor: 'start', room }
 }
 
 /** Whether the texts of two messages have the same position. */
-export function haveSameQuotePosition(a: StoryMessage, b: StoryMessage, places: StoryLayout): boolean {
-  const [one, other] = [quotePosition(a, places), quotePosition(b, places)]
+export function haveSameQuotePosition(a: StoryMessage, b: StoryMessage, layout: StoryLayout): boolean {
+  const [one, other] = [quotePosition(a, layout), quotePosition(b, layout)]
   return one.x === other.x && one.y === other.y
 }
 
@@ -124,25 +121,25 @@ export function haveSameQuotePosition(a: StoryMessage, b: StoryMessage, places: 
 const MIN_GAP_FOR_TWO_LINES_PX = 84
 
 /** Height of a text's middle above its baseline, and the gap between the text and its leader line, px. */
-const MIDDLE = 5
+const LEADER_PX = 5
 
 /** Connects a text with its vertical track, because other tracks may lie between them. */
-function leader(message: StoryMessage, { x, y, anchor }: TextPosition, places: StoryLayout): readonly SvgNode[] {
-  const { x1, x2 } = trackEnds(message, places)
+function leader(message: StoryMessage, { x, y, anchor }: TextPosition, layout: StoryLayout): readonly SvgNode[] {
+  const { x1, x2 } = trackEnds(message, layout)
   if (x1 !== x2) return []
-  const start = x + (anchor === 'end' ? MIDDLE : -MIDDLE)
-  return [svgNode('path', { class: 'leader', d: `M${start} ${y - MIDDLE}H${x1}m-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0` })]
+  const start = x + (anchor === 'end' ? LEADER_PX : -LEADER_PX)
+  return [svgNode('path', { class: 'leader', d: `M${start} ${y - LEADER_PX}H${x1}m-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0` })]
 }
 
-export function quoteNode({ message, said, term, isNew }: MapQuote, places: StoryLayout): SvgNode {
-  const beside = quotePosition(message, places)
-  const { x, y, anchor, room } = beside
+export function quoteNode({ message, said, term, isNew }: MapQuote, layout: StoryLayout): SvgNode {
+  const position = quotePosition(message, layout)
+  const { x, y, anchor, room } = position
   const place = { x, 'text-anchor': anchor }
-  const { client, scheduler } = places.boxes
+  const { client, scheduler } = layout.boxes
   const hasTerm = scheduler.top - client.bottom >= MIN_GAP_FOR_TWO_LINES_PX && widthOf(term, '400 14px') < room
-  const termY = y + (places.isStacked ? 29 : 21)
+  const termY = y + (layout.isStacked ? 29 : 21)
   return svgNode('g', { key: `said ${message.step} ${message.sent}`, class: isNew ? 'said' : 'said before' }, [
-    ...leader(message, beside, places),
+    ...leader(message, position, layout),
     svgNode('text', { ...place, y, class: 'words-of' }, said),
     ...(hasTerm ? [svgNode('text', { ...place, y: termY, class: 'term-of' }, term)] : []),
   ])

@@ -17,6 +17,7 @@ export interface StoryState {
 
 export const OPENING: StoryState = { phase: 'opening', n: 0, isMoving: false, isPlaying: false, isOpen: false }
 
+/** `arrive` ends an animation, `more` toggles the explanation, `whole` skips to the end, `leave` to the opening. */
 export type StoryEvent =
   | { readonly do: 'next' | 'back' | 'arrive' | 'play' | 'pause' | 'more' | 'whole' | 'leave' }
   | { readonly do: 'go'; readonly n: number }
@@ -72,13 +73,11 @@ export const FLIGHT_MS = 1000
 /** Time, ms, for the last report, “running”, which follows the last message automatically. */
 export const LATER_UPDATES_MS = 2000
 
-/**
- * Time for which a sentence is shown while the story plays, ms. Chinese has no spaces, so two characters count as a
- * word.
- */
+/** How long a sentence is shown while the story plays. Chinese has no spaces, so two characters count as a word. */
 export function readingTimeMs(sentence: string): number {
   const hanCharacters = sentence.match(/\p{Script=Han}/gu)?.length ?? 0
   const words = sentence.match(/[\p{L}\p{N}][^\s\p{Script=Han}]*/gu)?.length ?? 0
-  const latin = hanCharacters > 0 ? (sentence.match(/[A-Za-z0-9][\w-]*/g)?.length ?? 0) : words
-  return 1200 + 300 * (latin + hanCharacters / 2)
+  const nonHanWords = hanCharacters > 0 ? (sentence.match(/[A-Za-z0-9][\w-]*/g)?.length ?? 0) : words
+  const [baseMs, msPerWord] = [1200, 300]
+  return baseMs + msPerWord * (nonHanWords + hanCharacters / 2)
 }

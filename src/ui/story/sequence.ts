@@ -9,10 +9,12 @@ import { widthOf } from '../widgets/textWidth.ts'
 export const LANES: readonly StoryRole[] = ['client', 'scheduler', 'master', 'agent', 'executor']
 
 export interface Grid {
+  /** The x of a lane, and the y of a row. */
   readonly lane: (role: StoryRole) => number
   readonly row: (n: number) => number
   /** Baseline of a lane's name. */
   readonly headY: (role: StoryRole) => number
+  /** The y at which lifelines start and end. */
   readonly lifeTop: number
   readonly lifeEnd: number
   /** Whether the rows are too close for labels above their arrows. */
@@ -28,23 +30,20 @@ export function headWidth(role: StoryRole, isTight: boolean, { say }: StoryWords
   return isTight ? widthOf(say(role), '600 12px') : widthOf(say(role), '600 15px') + DOT.room
 }
 
-/**
- * Positions of heads, rows and lanes within an area, for a number of rows. The outer names end at the edges of the
- * area.
- */
+/** Positions of heads, rows and lanes within an area, for a number of rows. The outer names end at its edges. */
 export function gridOf({ left, right, top, bottom }: Bounds, rows: number, words: StoryWords): Grid {
   const width = right - left
-  const isNarrow = width < 480 || bottom - top < 560
-  const firstRowY = top + (isNarrow ? 56 : 76)
-  const rowHeight = Math.min(isNarrow ? 44 : 48, (bottom - firstRowY - 16) / (rows - 1))
+  const isSmallArea = width < 480 || bottom - top < 560
+  const firstRowY = top + (isSmallArea ? 56 : 76)
+  const rowHeight = Math.min(isSmallArea ? 44 : 48, (bottom - firstRowY - 16) / (rows - 1))
   const isTight = rowHeight < 40
   const start = left + headWidth('client', isTight, words) / 2
   const end = right - headWidth('executor', isTight, words) / 2
   return {
     lane: (role) => start + (LANES.indexOf(role) * (end - start)) / (LANES.length - 1),
     row: (n) => firstRowY + (n - 1) * rowHeight,
-    headY: () => top + (isNarrow ? 14 : 32),
-    lifeTop: top + (isNarrow ? 28 : 46),
+    headY: () => top + (isSmallArea ? 14 : 32),
+    lifeTop: top + (isSmallArea ? 28 : 46),
     lifeEnd: Math.min(bottom, firstRowY + rows * rowHeight + (isTight ? 0 : 24)),
     isTight,
     radius: isTight ? 9 : 10,
@@ -81,16 +80,18 @@ export interface StoryRow {
   readonly label: string
   /** The number on the arrow; 0 for none. */
   readonly number: number
+  /** Position among arrows that are animated one after the other. */
   readonly turn?: number
 }
 
 export function rowNode({ key, message, y, variant, label, number, turn }: StoryRow, grid: Grid): SvgNode {
-  const [a, b] = [grid.lane(message.from), grid.lane(message.to)]
-  const inset = a < b ? 5 : -5
+  const [x1, x2] = [grid.lane(message.from), grid.lane(message.to)]
+  const middleX = (x1 + x2) / 2
+  const inset = x1 < x2 ? 5 : -5
   const dots = [message.from, message.to].map((role) =>
     svgNode('circle', { key: role, class: `dot ${role}`, cx: grid.lane(role), cy: 0, r: grid.isTight ? 3.6 : 4.5 }),
   )
-  const ends = { from: [a + inset, 0], to: [b - inset, 0], ...(turn === undefined ? {} : { turn }) } as const
+  const ends = { from: [x1 + inset, 0], to: [x2 - inset, 0], ...(turn === undefined ? {} : { turn }) } as const
   const shape = arrow({
     ...ends,
     key: 'arrow',
@@ -99,7 +100,7 @@ export function rowNode({ key, message, y, variant, label, number, turn }: Story
     variant,
     radius: grid.radius,
   })
-  const text = svgNode('text', { key: 'label', x: (a + b) / 2, y: -16, 'text-anchor': 'middle', class: 'label' }, label)
+  const text = svgNode('text', { key: 'label', x: middleX, y: -16, 'text-anchor': 'middle', class: 'label' }, label)
   return svgNode('g', { key, class: `row ${variant}`, style: `transform: translateY(${y}px)` }, [
     ...dots,
     shape,

@@ -18,13 +18,13 @@ export interface StepView {
   readonly laterUpdates: readonly StoryMessage[]
 }
 
-/** Look of the message at an index: only the explained one stands out, until the later reports follow. */
+/** Look of the message at an index: only the explained one stands out, until the later updates follow. */
 function variantOf({ n, isMoving, laterUpdates }: StepView, index: number): Arrow['variant'] {
   if (index !== n - 1 || laterUpdates.length > 0) return 'past'
   return isMoving ? 'flying' : 'lit'
 }
 
-function rows(view: StepView, words: StoryWords, card: CardPlace | null): readonly SvgNode[] {
+function narratedRows(view: StepView, words: StoryWords, card: CardPlace | null): readonly SvgNode[] {
   const { narrated, grid, n } = view
   return narrated.slice(0, n).flatMap((message, i) => {
     // Rows whose number is partly covered by the card are hidden.
@@ -35,7 +35,7 @@ function rows(view: StepView, words: StoryWords, card: CardPlace | null): readon
   })
 }
 
-/** The later reports, animated over the arrows of the first ones. */
+/** The later updates, animated over the arrows of the first ones. */
 function laterUpdateRows({ grid, laterUpdates }: StepView): readonly SvgNode[] {
   return laterUpdates.map((message, i) => {
     const n = message.step
@@ -46,18 +46,18 @@ function laterUpdateRows({ grid, laterUpdates }: StepView): readonly SvgNode[] {
   })
 }
 
-export function stepPicture(view: StepView, places: StoryLayout, words: StoryWords, card: CardPlace | null): SvgNode[] {
+export function stepPicture(view: StepView, layout: StoryLayout, words: StoryWords, card: CardPlace | null): SvgNode[] {
   const { narrated, grid, n, laterUpdates } = view
   const current = narrated[n - 1] as StoryMessage
   const isInvolved = (role: string): boolean => laterUpdates.length > 0 || role === current.from || role === current.to
   const until = grid.row(n) + 16
   const upcoming = narrated.slice(n).filter((message) => !card || !isCovered(message, grid, card))
   return [
-    ...narrated.slice(0, n).map((message, i) => mapArrow(message, places, variantOf(view, i), String(i))),
-    ...laterUpdates.map((message, i) => mapArrow(message, places, 'flying', `echo ${i}`, i)),
+    ...narrated.slice(0, n).map((message, i) => mapArrow(message, layout, variantOf(view, i), String(i))),
+    ...laterUpdates.map((message, i) => mapArrow(message, layout, 'flying', `echo ${i}`, i)),
     ...LANES.map((role) => laneNode(role, grid, words, { until, isDimmed: !isInvolved(role) })),
     ...upcoming.map((message) => upcomingNumberNode(message, grid)),
-    ...rows(view, words, card),
+    ...narratedRows(view, words, card),
     ...laterUpdateRows(view),
   ]
 }

@@ -1,5 +1,5 @@
 /**
- * Controller of the landing page: an animated opening, then the story, which explains one launch message by message.
+ * Controller of the landing page: an animated opening, then the story (phase `told`), which explains one launch.
  * `narrated` are the twelve explained messages. `laterUpdates` report TASK_RUNNING, and are only animated.
  */
 import { type StoryMessage, storyOf } from '#derive/story/messages.ts'
@@ -29,10 +29,7 @@ import { stepPicture } from './stepView.ts'
 import { wholePicture } from './wholeView.ts'
 import type { Lang } from '#content/locales/words.ts'
 
-/**
- * First message of every launch, which is animated while the simulator starts. `messages.test.ts` compares it with the
- * run's.
- */
+/** First message of every launch, animated while the simulator starts. `messages.test.ts` checks it against a run. */
 export const FIRST_MESSAGE: StoryMessage = {
   sent: -1,
   delivered: -1,
@@ -43,6 +40,8 @@ export const FIRST_MESSAGE: StoryMessage = {
 }
 
 const STEPS = 12
+/** Index of the message at which the opening stands still if the user prefers reduced motion. */
+const STILL_MESSAGE_INDEX = 5
 /** Same duration as `--time-slow-2` in the theme. */
 const GLIDE_MS = 700
 
@@ -91,7 +90,7 @@ export class StoryPage {
     const { narrated, laterUpdates } = storyOf(this.run.trace)
     this.narrated = narrated
     this.laterUpdates = laterUpdates
-    if (this.isMotionReduced) this.loopView = { at: Math.min(5, narrated.length - 1), isDone: false }
+    if (this.isMotionReduced) this.loopView = { at: Math.min(STILL_MESSAGE_INDEX, narrated.length - 1), isDone: false }
     this.render()
   }
 
@@ -120,10 +119,7 @@ export class StoryPage {
     this.scheduleNext()
   }
 
-  /**
-   * Schedules automatic events: the end of a flight, and while playing the next message after the reading time of the
-   * sentence.
-   */
+  /** Schedules a message's arrival or, while playing, the next message after the sentence's reading time. */
   private scheduleNext(): void {
     if (this.timer !== null) clearTimeout(this.timer)
     const { phase, isMoving, isPlaying, n } = this.state
@@ -162,29 +158,29 @@ export class StoryPage {
   private drawPicture(phase: StoryState['phase'], showsLaterUpdates: boolean): void {
     const { host, words, narrated } = this
     const picture = host.querySelector('.picture') as SVGSVGElement
-    const places = measureStoryLayout(host)
+    const layout = measureStoryLayout(host)
     if (phase === 'told' && !this.isGliding)
-      return this.drawStep(picture, places, showsLaterUpdates ? this.laterUpdates : [])
+      return this.drawStep(picture, layout, showsLaterUpdates ? this.laterUpdates : [])
     writeCard(find(host, '.say'), null, words)
     if (this.isGliding) renderSvgNodes(picture, [])
-    else if (phase === 'opening') renderSvgNodes(picture, openingPicture(narrated, this.loopView, places, words))
-    else renderSvgNodes(picture, wholePicture(narrated, this.laterUpdates, places, words))
+    else if (phase === 'opening') renderSvgNodes(picture, openingPicture(narrated, this.loopView, layout, words))
+    else renderSvgNodes(picture, wholePicture(narrated, this.laterUpdates, layout, words))
   }
 
-  private drawStep(picture: SVGSVGElement, places: StoryLayout, laterUpdates: readonly StoryMessage[]): void {
+  private drawStep(picture: SVGSVGElement, layout: StoryLayout, laterUpdates: readonly StoryMessage[]): void {
     const { host, words, narrated, state } = this
     const message = narrated[state.n - 1]
     if (!message) return
-    const grid = gridOf(places.sequenceArea, narrated.length, words)
+    const grid = gridOf(layout.sequenceArea, narrated.length, words)
     const card = find(host, '.say')
     const showsCard = !state.isMoving
     const more = state.isOpen ? words.explain(message) : ''
     writeCard(card, showsCard ? { message, n: state.n, count: narrated.length, more } : null, words)
-    const place = showsCard ? cardPlace(narrated, state.n, places, grid, fitCard(card)) : null
+    const place = showsCard ? cardPlace(narrated, state.n, layout, grid, fitCard(card)) : null
     if (place) placeCard(card, place)
     renderSvgNodes(
       picture,
-      stepPicture({ narrated, grid, n: state.n, isMoving: state.isMoving, laterUpdates }, places, words, place),
+      stepPicture({ narrated, grid, n: state.n, isMoving: state.isMoving, laterUpdates }, layout, words, place),
     )
   }
 
@@ -194,18 +190,18 @@ export class StoryPage {
     const arrived = isOpening ? this.loopView.at + (this.loopView.isDone ? 1 : 0) : state.n - (state.isMoving ? 1 : 0)
     const past = narrated.slice(0, Math.max(0, state.phase === 'end' ? narrated.length : arrived))
     const texts = boxTexts({ trace: this.run.trace, agent: 'agent-1', past, isOpening }, this.words)
-    const now = narrated[isOpening ? this.loopView.at : state.n - 1]
+    const currentMessage = narrated[isOpening ? this.loopView.at : state.n - 1]
     for (const box of host.querySelectorAll<HTMLElement>('.box')) {
       const text = find(box, 'small')
       const role = text.dataset['at'] as keyof typeof texts
       if (text.textContent !== texts[role]) text.textContent = texts[role]
       box.toggleAttribute('data-unborn', (role === 'executor' || role === 'task') && past.length < LAUNCH_STEP)
-      box.toggleAttribute('data-acts', role === now?.from)
+      box.toggleAttribute('data-acts', role === currentMessage?.from)
       const isRunningTask = role === 'task' && past.length === STEPS
       box.toggleAttribute('data-up', isRunningTask)
       box.toggleAttribute(
         'data-dim',
-        state.phase === 'told' && !isRunningTask && role !== now?.from && role !== now?.to,
+        state.phase === 'told' && !isRunningTask && role !== currentMessage?.from && role !== currentMessage?.to,
       )
     }
   }

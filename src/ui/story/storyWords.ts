@@ -59,7 +59,8 @@ export function storyWords(lang: Lang): StoryWords {
       : {}),
     ...(meaning.is === 'offers' ? { cpus: cpus(meaning.amount.cpus), amount: amount(meaning.amount) } : {}),
   })
-  const of = (kind: 'said' | 'means' | 'brief', meaning: Meaning): string =>
+  // `said`: the sender's quote. `means`: the arrow's label. `brief`: its short form.
+  const meaningText = (kind: 'said' | 'means' | 'brief', meaning: Meaning): string =>
     say(`${kind}.${keySuffix(meaning)}` as StoryKey, paramsOf(meaning))
   return {
     lang,
@@ -69,12 +70,12 @@ export function storyWords(lang: Lang): StoryWords {
     fromTo: ({ from, to }) => say('from', { from: say(from), to: say(to) }),
     term: ({ meaning }) => say(`term.${meaning.is}`),
     sentenceFor: (message) => say(sentenceKey(message), paramsOf(message.meaning)),
-    explain: ({ step }) => STEP_TEXTS[lang][`step.${step}.text` as keyof typeof STEP_TEXTS.en], // -- steps are 1 to 12
+    explain: ({ step }) => STEP_TEXTS[lang][`step.${step}.text` as keyof typeof STEP_TEXTS.en], // steps are 1 to 12
     quoteFor: ({ meaning }, isLast = false) => {
       if (isLast) return say('said.last')
-      if (meaning.is !== 'offers') return of('said', meaning)
+      if (meaning.is !== 'offers') return meaningText('said', meaning)
       return say('said.offers', { cpus: say('cpus.are', { count: meaning.amount.cpus }) })
     },
-    labelFor: ({ meaning }, isBrief = false) => of(isBrief ? 'brief' : 'means', meaning),
+    labelFor: ({ meaning }, isBrief = false) => meaningText(isBrief ? 'brief' : 'means', meaning),
   }
 }

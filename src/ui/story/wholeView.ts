@@ -1,6 +1,6 @@
 /**
  * The landing page's final sequence diagram of a whole launch, with brackets for offer, decision, launch and report.
- * `narrated`: the messages that were explained; `laterUpdates`: the reports of TASK_RUNNING; `pitch`: the row height in px.
+ * `narrated`: the messages that were explained; `laterUpdates`: the reports of TASK_RUNNING.
  */
 import { bracketsOf, type Bracket } from '#derive/story/brackets.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
@@ -11,7 +11,7 @@ import type { StoryKey, StoryWords } from './storyWords.ts'
 import { widthOf } from '../widgets/textWidth.ts'
 
 interface Layout extends Grid {
-  readonly pitch: number
+  readonly rowHeight: number
   readonly labelX: number
   readonly bracketX: number
 }
@@ -19,16 +19,19 @@ interface Layout extends Grid {
 /** Width of a bracket and the space after it, px. */
 const BRACKET = { wide: 8, gap: 10, narrow: 5, narrowGap: 6 }
 
-/** Additional space before each message, in rows: before the user's request, and before the first report. */
+const GAP_ROWS = { beforeRequest: 0.36, beforeReport: 0.2 }
+
+/** For each message, the sum of the additional gaps above it, in rows. */
 function cumulativeGaps(messages: readonly StoryMessage[]): readonly number[] {
   let sum = 0
   return messages.map(({ meaning }, i) => {
-    if (i > 0 && meaning.is === 'asks') sum += 0.36
-    if (meaning.is === 'reports' && messages[i - 1]?.meaning.is === 'launches') sum += 0.2
+    if (i > 0 && meaning.is === 'asks') sum += GAP_ROWS.beforeRequest
+    if (meaning.is === 'reports' && messages[i - 1]?.meaning.is === 'launches') sum += GAP_ROWS.beforeReport
     return sum
   })
 }
 
+/** Gaps around a label in the tight layout, where labels stand to the right of the lanes, px. */
 const SIDE_LABEL = { beforeBracket: 10, afterLane: 16, afterNumber: 5 }
 
 /** Width of the widest text, px. */
@@ -50,17 +53,17 @@ function columnsOf(
   const { say, labelFor } = words
   const start = left + headWidth('client', hasSideLabels, words) / 2
   if (!hasSideLabels) {
-    const about = [say('bracket.launch.by'), ...say('bracket.report.twice').split('\n')]
+    const subtitle = [say('bracket.launch.by'), ...say('bracket.report.twice').split('\n')]
     const names = BRACKET_LABELS.map((key) => say(key))
-    const text = Math.max(widest(names, '600 15px'), widest(about, '400 13px'))
-    const bracketX = right - text - BRACKET.wide - BRACKET.gap
+    const textWidth = Math.max(widest(names, '600 15px'), widest(subtitle, '400 13px'))
+    const bracketX = right - textWidth - BRACKET.wide - BRACKET.gap
     return { start, end: bracketX - 34, labelX: 0, bracketX }
   }
   const names = SHORT_BRACKET_LABELS.map((key) => say(key))
   const labels = messages.map((message) => labelFor(message, true))
   const bracketX = right - widest(names, '600 12px') - BRACKET.narrow - BRACKET.narrowGap
-  const label = widest(labels, '500 13px') + widthOf('12', '600 13px')
-  const labelX = bracketX - SIDE_LABEL.beforeBracket - SIDE_LABEL.afterNumber - label
+  const labelWidth = widest(labels, '500 13px') + widthOf('12', '600 13px')
+  const labelX = bracketX - SIDE_LABEL.beforeBracket - SIDE_LABEL.afterNumber - labelWidth
   return { start, end: labelX - SIDE_LABEL.afterLane, labelX, bracketX }
 }
 
@@ -68,17 +71,17 @@ function layoutOf(place: Bounds, messages: readonly StoryMessage[], words: Story
   const { left, top, right, bottom } = place
   const width = right - left
   const isNarrow = width < 640 || bottom - top < 520
-  const extra = cumulativeGaps(messages)
-  const rows = messages.length - 1 + (extra.at(-1) ?? 0)
+  const gapsAbove = cumulativeGaps(messages)
+  const rows = messages.length - 1 + (gapsAbove.at(-1) ?? 0)
   const first = top + (isNarrow ? 60 : 70)
-  const pitch = Math.min(isNarrow ? 40 : 43, (bottom - first - 14) / rows)
-  const hasSideLabels = isNarrow || pitch < 34
+  const rowHeight = Math.min(isNarrow ? 40 : 43, (bottom - first - 14) / rows)
+  const hasSideLabels = isNarrow || rowHeight < 34
   const { start, end, labelX, bracketX } = columnsOf(place, hasSideLabels, messages, words)
-  const row = (n: number): number => first + (n - 1 + (extra[n - 1] ?? 0)) * pitch
+  const row = (n: number): number => first + (n - 1 + (gapsAbove[n - 1] ?? 0)) * rowHeight
   return {
     lane: (role) => start + (LANES.indexOf(role) * (end - start)) / (LANES.length - 1),
     row,
-    pitch,
+    rowHeight,
     // Neighbouring names would touch, so every second one is lower.
     headY: (role) => top + (hasSideLabels ? 8 + 14 * (LANES.indexOf(role) % 2) : 28),
     lifeTop: top + (hasSideLabels ? 36 : 40),
@@ -91,16 +94,16 @@ function layoutOf(place: Bounds, messages: readonly StoryMessage[], words: Story
 }
 
 function bracket({ kind, first, last }: Bracket, index: number, layout: Layout, words: StoryWords): SvgNode {
-  const half = Math.min(13, layout.pitch / 2 - 4)
-  const [y1, y2] = [layout.row(first + 1) - half, layout.row(last + 1) + half]
+  const overhang = Math.min(13, layout.rowHeight / 2 - 4)
+  const [y1, y2] = [layout.row(first + 1) - overhang, layout.row(last + 1) + overhang]
   const [wide, gap] = layout.isTight ? [BRACKET.narrow, BRACKET.narrowGap] : [BRACKET.wide, BRACKET.gap]
   const x = layout.bracketX
   const textX = x + wide + gap
   const isDecision = kind === 'yes' || kind === 'no'
   const name = words.say(layout.isTight && isDecision ? 'bracket.decision' : `bracket.${kind}`)
-  const about: StoryKey | null =
+  const subtitle: StoryKey | null =
     kind === 'launch' ? 'bracket.launch.by' : kind === 'report' ? 'bracket.report.twice' : null
-  const lines = about === null || layout.isTight ? [] : words.say(about).split('\n')
+  const lines = subtitle === null || layout.isTight ? [] : words.say(subtitle).split('\n')
   const y = (y1 + y2) / 2 + 5 - lines.length * 9
   return svgNode('g', { key: `bracket ${first}`, class: 'bracket', style: `--turn: ${index}` }, [
     svgNode('path', { d: `M${x} ${y1}h${wide}V${y2}h${-wide}` }),

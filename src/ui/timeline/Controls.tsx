@@ -11,7 +11,7 @@ import styles from './timeline.module.css'
 const KEY_STEP_PX = 32
 /** Dragged lower than this, the timeline folds. */
 const MIN_PX = 20
-const MAX_SHARE = 0.6
+const MAX_WINDOW_FRACTION = 0.6
 
 /** A narrow timeline has no room beside its ruler: the play bar's menu holds the other buttons. */
 export function Tools({ isNarrow }: { readonly isNarrow: boolean }): ReactNode {
@@ -52,7 +52,7 @@ export function Tools({ isNarrow }: { readonly isNarrow: boolean }): ReactNode {
 }
 
 function resize(px: number): void {
-  const heightPx = Math.round(Math.min(px, MAX_SHARE * innerHeight))
+  const heightPx = Math.round(Math.min(px, MAX_WINDOW_FRACTION * innerHeight))
   timelineView.setState(px < MIN_PX ? { isFolded: true, heightPx: null } : { isFolded: false, heightPx })
 }
 
@@ -69,7 +69,7 @@ export function ResizeEdge({ height }: { readonly height: number }): ReactNode {
       className={styles.edge}
       aria-label={t('resize')}
       aria-valuemin={0}
-      aria-valuemax={Math.max(height, Math.round(MAX_SHARE * innerHeight))}
+      aria-valuemax={Math.max(height, Math.round(MAX_WINDOW_FRACTION * innerHeight))}
       aria-valuenow={height}
       onPointerDown={(event) => {
         bottom.current = event.clientY + height

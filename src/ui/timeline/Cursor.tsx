@@ -28,13 +28,15 @@ interface CursorProps extends Plot {
 export function CursorLine({ axis, left, width, at, seenMs = at }: CursorProps & { readonly at: number }): ReactNode {
   const words = useWords(TIMELINE_TEXTS)
   const x = axis.x(at)
-  const msPerPx = axis.timeAt(x + 1) - axis.timeAt(x - 1)
-  const text = timeText(words, at, msPerPx < 20 ? 3 : 1)
+  const msAroundCursor = axis.timeAt(x + 1) - axis.timeAt(x - 1)
+  // Show milliseconds only when zoomed in far enough to tell them apart.
+  const decimals = msAroundCursor < 20 ? 3 : 1
+  const text = timeText(words, at, decimals)
   const pillPx = textWidth(text) + 18
   const pillX = Math.min(width - pillPx, Math.max(0, left + x - pillPx / 2))
   const isVisible = x >= -0.5 && x <= axis.width + 0.5
   // In whole pixels, a slow cursor changes nothing in most frames.
-  const moved = (px: number) => ({ transform: `translateX(${Math.round(px)}px)` })
+  const translateX = (px: number) => ({ transform: `translateX(${Math.round(px)}px)` })
   const element = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     const from = isVisible ? pillX - left : Infinity
@@ -42,13 +44,13 @@ export function CursorLine({ axis, left, width, at, seenMs = at }: CursorProps &
   })
   return (
     <div ref={element} className={styles.cursor} aria-hidden="true">
-      <svg className={styles.after} style={moved(left + Math.min(Math.max(0, x), width))} data-picture>
+      <svg className={styles.after} style={translateX(left + Math.min(Math.max(0, x), width))} data-picture>
         <rect width={Math.max(0, Math.round(axis.x(seenMs) - Math.max(0, x)))} height="100%" data-after-cursor />
         {/* The line is faint in the first track, where it crosses the label of the latest action. */}
         {isVisible ? <rect width="1.5" height="20" fillOpacity="0.2" /> : null}
         {isVisible ? <rect width="1.5" y="20" height="100%" /> : null}
       </svg>
-      {isVisible ? <b style={{ ...moved(pillX), width: pillPx }}>{text}</b> : null}
+      {isVisible ? <b style={{ ...translateX(pillX), width: pillPx }}>{text}</b> : null}
     </div>
   )
 }
@@ -75,7 +77,7 @@ export function Slider({ axis, left, onHold }: Plot & { readonly onHold: (isHeld
   const { store, panels, playback } = useApp()
   const words = useWords()
   const { ordinal, at } = useThrottledCursor('atOnce')
-  useBranch((branch) => branch.revision)
+  useBranch((branch) => branch.revision) // Renders again when the trace grows.
   const seek = (event: PointerEvent): void => {
     const x = event.clientX - event.currentTarget.getBoundingClientRect().left
     if (x >= axis.width && axis.window[1] === currentBranch(store.getState()).scenario.untilMs) playback.toEnd()

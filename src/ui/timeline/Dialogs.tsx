@@ -1,4 +1,4 @@
-/** The timeline's dialogs: its facts as a table, and its whole key. */
+/** The timeline's dialogs: its bars and marks as a table, and its complete legend (“key”). */
 import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { timelineTableRows } from '#derive/timeline/table.ts'
 import { BAR_VARIANTS, MARK_VARIANTS } from '#derive/timeline/types.ts'
@@ -30,22 +30,17 @@ export function KeyDialog(): ReactNode {
   )
 }
 
-function Facts({
-  side: { name, run },
-  isNamed,
-}: {
-  readonly side: TimelineBranch
-  readonly isNamed: boolean
-}): ReactNode {
+function BranchTable({ branch, isNamed }: { readonly branch: TimelineBranch; readonly isNamed: boolean }): ReactNode {
+  const { name, run } = branch
   const { panels, playback } = useApp()
   const { t } = run.words
   const [limit, setLimit] = useState(PAGE_ROWS)
-  const facts = useMemo(() => timelineTableRows(run, limit + 1), [run, limit])
-  const go = (atMs: number): void => {
+  const rows = useMemo(() => timelineTableRows(run, limit + 1), [run, limit])
+  const seekAndClose = (atMs: number): void => {
     playback.seekTime(atMs)
     closeDialog(panels)
   }
-  if (facts.length === 0) return <p>{t('tableEmpty')}</p>
+  if (rows.length === 0) return <p>{t('tableEmpty')}</p>
   return (
     <>
       <Table
@@ -53,11 +48,11 @@ function Facts({
         caption={isNamed ? name : undefined}
         columns={[t('tableTrack'), t('tableTime'), t('tableWhat')]}
       >
-        {facts.slice(0, limit).map(({ track, time, what, fromMs }, k) => (
+        {rows.slice(0, limit).map(({ track, time, what, fromMs }, k) => (
           <tr key={k}>
             <th scope="row">{track}</th>
             <td>
-              <Button variant="bare" onClick={() => go(fromMs)}>
+              <Button variant="bare" onClick={() => seekAndClose(fromMs)}>
                 {time}
               </Button>
             </td>
@@ -65,18 +60,18 @@ function Facts({
           </tr>
         ))}
       </Table>
-      {facts.length > limit ? <Button onClick={() => setLimit(limit + PAGE_ROWS)}>{t('tableMore')}</Button> : null}
+      {rows.length > limit ? <Button onClick={() => setLimit(limit + PAGE_ROWS)}>{t('tableMore')}</Button> : null}
     </>
   )
 }
 
 export function TableDialog(): ReactNode {
   const { t } = useWords()
-  const sides = useTimelineBranches()
+  const branches = useTimelineBranches()
   return (
     <DialogFrame title={t('timeline.table')} size="wide">
-      {sides.map((side) => (
-        <Facts key={side.id} side={side} isNamed={sides.length > 1} />
+      {branches.map((branch) => (
+        <BranchTable key={branch.id} branch={branch} isNamed={branches.length > 1} />
       ))}
     </DialogFrame>
   )

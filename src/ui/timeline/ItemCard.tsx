@@ -1,4 +1,4 @@
-/** Tooltip of a bar or mark. After a click it stays open, adds why the task ended, and links to that moment. */
+/** Tooltip of a timeline bar or mark. If clicked it stays open, adds why the task ended, and links to that moment. */
 import type { Box, Glyph } from '#derive/timeline/scene.ts'
 import { endStepAt, endText } from '#derive/timeline/taskBars.ts'
 import { momentText, periodText } from '#derive/timeline/times.ts'
@@ -24,6 +24,7 @@ export function taskOf(item: Box | Glyph) {
   return ('bar' in item ? item.bar : item.mark).task
 }
 
+/** `text` takes the item's duration so far in ms, which is 0 for a mark. A glyph may stand for several marks. */
 function Lines({ item, row, run: { words, at } }: PointedItem): ReactNode {
   if ('marks' in item)
     return item.marks
@@ -65,7 +66,7 @@ export function ItemCard({ pointed, onClose }: ItemCardProps): ReactNode {
   const { t } = run.words
   const task = taskOf(item)
   const end = task && endStepAt(task, run.ordinal)
-  const go = (): void => {
+  const jumpToItem = (): void => {
     const start = 'bar' in item ? item.bar : item.mark
     // Record indexes of the compared run mean nothing in the current one, so go by time there.
     if (row.side !== undefined && row.side !== store.getState().current) playback.seekTime(end?.atMs ?? start.fromMs)
@@ -86,7 +87,7 @@ export function ItemCard({ pointed, onClose }: ItemCardProps): ReactNode {
           {end ? t('task.ended', { at: momentText(run.words, end.atMs), cause: endText(run, end) }) : t('task.alive')}
         </p>
       ) : null}
-      {onClose ? <Button onClick={go}>{t('messages')}</Button> : null}
+      {onClose ? <Button onClick={jumpToItem}>{t('messages')}</Button> : null}
     </div>
   )
 }

@@ -38,28 +38,29 @@ const isMark = (variant: KeyVariant): variant is MarkVariant => MARK_VARIANTS.so
 
 function swatchRectangles(
   variant: Exclude<KeyVariant, MarkVariant>,
-  patterns: string,
+  idPrefix: string,
 ): ReturnType<typeof barRectangles> {
   if (variant === 'fold') return [{ ...SWATCH, variant }]
-  if (variant !== 'versions') return barRectangles(SWATCH, { variant }, patterns)
+  if (variant !== 'versions') return barRectangles(SWATCH, { variant }, idPrefix)
+  // Three stripes, in the shades of three successive app versions.
   return [1, 2, 3].flatMap((version) =>
-    barRectangles({ ...SWATCH, x: 8 * version - 8, width: 8 }, { variant: 'serving', task: { version } }, patterns),
+    barRectangles({ ...SWATCH, x: 8 * version - 8, width: 8 }, { variant: 'serving', task: { version } }, idPrefix),
   )
 }
 
 export function Entry({ variant }: { readonly variant: KeyVariant }): ReactNode {
   const { t } = useWords(TIMELINE_TEXTS)
-  const patterns = useId()
+  const idPrefix = useId()
   return (
     <li>
       <svg className={picture.picture} width="24" height="14" color="var(--owner-1)" aria-hidden="true" data-picture>
-        <Patterns id={patterns} />
+        <Patterns id={idPrefix} />
         {isMark(variant) ? (
           <g data-layer="marks">
             <path d={SYMBOLS[variant]} data-variant={variant} transform="translate(12,7)" />
           </g>
         ) : (
-          swatchRectangles(variant, patterns).map(({ variant: part, ...rect }, k) => (
+          swatchRectangles(variant, idPrefix).map(({ variant: part, ...rect }, k) => (
             <rect key={k} rx="2" data-variant={part} {...rect} />
           ))
         )}
@@ -71,14 +72,9 @@ export function Entry({ variant }: { readonly variant: KeyVariant }): ReactNode 
 }
 
 /** As many of the variants as fit into two lines. */
-export function KeyLines({
-  variants,
-  width,
-}: {
-  readonly variants: readonly string[]
-  readonly width: number
-}): ReactNode {
+export function KeyLines({ variants, width }: Readonly<{ variants: readonly string[]; width: number }>): ReactNode {
   const { t } = useWords(TIMELINE_TEXTS)
+  // The first element is the line being filled. It is dropped when an entry does not fit.
   const freePxByLine = [width, width]
   const shown = IN_PLAY_BAR.filter((variant) => {
     if (!variants.includes(variant)) return false

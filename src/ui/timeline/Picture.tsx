@@ -35,6 +35,7 @@ function highlightFrame(scenes: readonly RowScene[], target: TimelineTarget, lef
   const [y, bottom = 0] = extent(targetRows.flatMap(({ top, height }) => [top, top + height]))
   const boxes =
     'task' in target ? targetRows.flatMap((it) => it.boxes).filter(({ bar }) => bar.task?.id === target.task) : []
+  // Without a task's bars, the frame spans the whole row, including its name at the left of the plot (negative x).
   const [x = 6 - left, right = width] = extent(boxes.flatMap((box) => [box.x, box.x + box.width]))
   return y === undefined ? null : { x: x - 2, y, width: right - x + 8, height: bottom - y }
 }

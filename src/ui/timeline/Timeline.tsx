@@ -25,7 +25,7 @@ export { InlineKey } from './Key.tsx'
 const MARGINS = { desktop: [304, 28], tablet: [132, 28], phone: [92, 22] } as const
 
 /** Resets the zoom and the unfolded rows when another scenario opens. */
-function useFreshView(): void {
+function useResetOnNewScenario(): void {
   const { store } = useApp()
   useEffect(
     () =>
@@ -37,7 +37,7 @@ function useFreshView(): void {
 }
 
 export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
-  useFreshView()
+  useResetOnNewScenario()
   const element = useRef<HTMLElement>(null)
   const { width } = useSize(element)
   const sides = useTimelineBranches()
@@ -45,8 +45,9 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
   const rows = useRows(sides, screenSize, height)
   const zoom = useStore(timelineView, (view) => view.zoom)
   const isLiveRun = useSession(isLive)
+  // The axis' time range is frozen while the user drags the slider, so that it does not shift under the pointer.
   const [frozenExtent, setFrozenExtent] = useState<Extent | null>(null)
-  const ownExtent = useMemo(
+  const currentExtent = useMemo(
     () =>
       extentOf(
         sides.map(({ run }) => run),
@@ -54,9 +55,9 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
       ),
     [sides, isLiveRun],
   )
-  const extent = frozenExtent ?? ownExtent
+  const extent = frozenExtent ?? currentExtent
   const [left, right] = MARGINS[screenSize]
-  // The idle beginning of the run returns when the cursor goes there.
+  // The axis omits the run's idle beginning, unless the cursor is in it.
   const startMs = useSession(({ cursor }) => (cursor.at < extent.startMs ? 0 : extent.startMs))
   const { words, at: seenMs } = sides[0].run
   const context = useMemo((): SceneContext => {

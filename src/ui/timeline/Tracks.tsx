@@ -40,6 +40,7 @@ const OVERSCAN_PX = 60
 
 interface TracksProps {
   readonly rows: readonly PlacedRow[]
+  /** The current run and, in a comparison, the other one. */
   readonly sides: readonly TimelineBranch[]
   readonly context: SceneContext
   readonly left: number
@@ -86,8 +87,8 @@ function useScrollToTargets(
   useEffect(() => reveal(), [key])
 }
 
-/** A row that lies mostly below `bottom` gets no labels, because the edge would cut them. */
-function sceneAbove(bottom: number, row: PlacedRow, context: SceneContext): RowScene {
+/** A row with less than 70% of its height above `bottom` gets no labels, because the edge would cut them. */
+function clippedScene(bottom: number, row: PlacedRow, context: SceneContext): RowScene {
   const scene = rowScene(row, context)
   return row.top + 0.7 * row.height > bottom ? { ...scene, labels: [] } : scene
 }
@@ -105,7 +106,7 @@ export function Tracks({ rows, sides, context, left, width, height }: TracksProp
   const [scrolled, setScrolled] = useState(0)
   const scrollTop = Math.max(0, Math.min(scrolled, totalRowsHeight(rows) - height))
   const scenes = useMemo(
-    () => rowsBetween(rows, scrollTop, scrollTop + height).map((row) => sceneAbove(scrollTop + height, row, context)),
+    () => rowsBetween(rows, scrollTop, scrollTop + height).map((row) => clippedScene(scrollTop + height, row, context)),
     [rows, scrollTop, height, context],
   )
   useScrollToTargets(area, rows, targets.length > 0 ? targets : selectionTargets(selected, owner?.app ?? agent))

@@ -14,6 +14,9 @@ import type { OwnerColor } from '../widgets/useOwnerColor.ts'
 import { RULER_PX } from './height.ts'
 
 const CHEVRON_PX = 14
+/** Successive versions of an app cycle through this many shades. */
+const VERSION_SHADES = 3
+const BOLD_SCALE = 1.1
 
 /** Symbols around their centre. */
 export const SYMBOLS: Readonly<Record<MarkVariant | 'open' | 'closed', string>> = {
@@ -75,15 +78,15 @@ function pathNode({ variant, path, at, color }: Shape): SvgNode {
   return svgNode('path', { 'data-variant': variant, d: path, ...transform, ...(color && { color }) })
 }
 
-/** The layers of a bar: its colour, then its version's shade or its pattern, then the part that serves. */
+/** A bar's layers: its colour, then its version's shade or its pattern, then the fraction that serves (`level`). */
 export function barRectangles(
   area: Area,
   bar: { variant: BarVariant; level?: number; task?: Pick<Task, 'version'> },
   patterns: string,
 ): StyledRect[] {
   const { variant, level = 0, task } = bar
-  const shade = variant === 'serving' || variant === 'unconfirmed' ? ((task?.version ?? 1) - 1) % 3 : 0
-  const filled = Math.max(2, Math.min(area.height - 3, level * area.height))
+  const shade = variant === 'serving' || variant === 'unconfirmed' ? ((task?.version ?? 1) - 1) % VERSION_SHADES : 0
+  const servingPx = Math.max(2, Math.min(area.height - 3, level * area.height))
   return [
     ...(variant === 'starting' || variant === 'unnoticed' ? [{ ...area, variant: 'plate' }] : []),
     { ...area, variant },
@@ -91,7 +94,7 @@ export function barRectangles(
     ...(PATTERNED.some((one) => one === variant)
       ? [{ ...area, variant: 'pattern', fill: `url(#${patterns}${variant})` }]
       : []),
-    ...(level > 0 ? [{ ...area, variant: 'serving', y: area.y + area.height - filled, height: filled }] : []),
+    ...(level > 0 ? [{ ...area, variant: 'serving', y: area.y + area.height - servingPx, height: servingPx }] : []),
   ]
 }
 
@@ -129,8 +132,8 @@ function nameTexts(scene: RowScene, drawing: Drawing): readonly Text[] {
   if (row.kind === 'actions' || row.kind === 'shares')
     return [{ x, y, text: truncate(row.name, right - x), variant: 'heading' }]
   // Bold letters are wider than the measured ones.
-  const name = truncate(row.name, (right - x) / 1.1)
-  const note = row.content().notes?.find((text) => textWidth(text) <= right - x - 1.1 * textWidth(name) - 8)
+  const name = truncate(row.name, (right - x) / BOLD_SCALE)
+  const note = row.content().notes?.find((text) => textWidth(text) <= right - x - BOLD_SCALE * textWidth(name) - 8)
   return [{ x, y, text: name, variant: 'name' }, ...(note ? [{ x: right, y, text: note, variant: 'note' }] : [])]
 }
 
@@ -156,7 +159,7 @@ export function drawRuler(ruler: Element, { axis, words }: SceneContext, height:
       text: words.t('foldedFor', { time: lengthText(words, fold.ms) }),
     }))
   const ticks = ticksOf(axis).map(([ms, step]) => ({ x: axis.x(ms), text: tickText(words, ms, step, axis.endMs) }))
-  const isClear = (tick: (typeof ticks)[number]): boolean =>
+  const clearsFoldLabels = (tick: (typeof ticks)[number]): boolean =>
     folds.every(({ middle, text }) => Math.abs(middle - tick.x) > (textWidth(text) + textWidth(tick.text)) / 2 + 6)
   const y = RULER_PX / 2
   const lines = ticks.map(({ x }) => ({ path: `M${x},${RULER_PX - 4}v${height + 4}`, variant: 'grid' }))
@@ -167,7 +170,7 @@ export function drawRuler(ruler: Element, { axis, words }: SceneContext, height:
     [x, right].map((at) => ({ path: `M${at - 1.5},${RULER_PX - 4}${zigzag}`, variant: 'foldEdge' })),
   )
   const times = [
-    ...ticks.filter(isClear).map(({ x, text }) => ({ x, y, text, variant: 'tick' })),
+    ...ticks.filter(clearsFoldLabels).map(({ x, text }) => ({ x, y, text, variant: 'tick' })),
     ...folds.map(({ middle, text }) => ({ x: middle, y, text, variant: 'foldLength' })),
   ]
   renderSvgNodes(ruler, [
@@ -196,8 +199,8 @@ function trackNode(scene: RowScene, drawing: Drawing): SvgNode {
   const texts = labels.map(({ owner, ...label }) =>
     owner ? { ...label, variant: 'owned', color: color(owner) } : { ...label, variant: label.ground },
   )
-  const names = { key: `${row.side} ${row.key}`, 'data-kind': row.kind, ...(row.track && { 'data-track': row.track }) }
-  return svgNode('g', { ...names, color: color(row.owner) }, [
+  const ids = { key: `${row.side} ${row.key}`, 'data-kind': row.kind, ...(row.track && { 'data-track': row.track }) }
+  return svgNode('g', { ...ids, color: color(row.owner) }, [
     layer('lines', lines.map(pathNode)),
     layer('bars', rowRectangles(scene, drawing).map(rectNode)),
     layer('marks', rowShapes(scene, drawing).map(pathNode)),

@@ -31,8 +31,8 @@ function furthestOf(session: Session): Cursor {
   if (isReplaying(session)) return START_CURSOR
   const { trace, seen, halted, simulatedUntilMs } = currentBranch(session)
   const ordinal = Math.min(Math.max(seen, session.cursor.ordinal), trace.count - 1)
-  const known = FURTHEST.get(trace)
-  const cachedMs = known?.ordinal === ordinal && known.cuts === trace.cuts ? known.at : 0
+  const cached = FURTHEST.get(trace)
+  const cachedMs = cached?.ordinal === ordinal && cached.cuts === trace.cuts ? cached.at : 0
   // The cursor's time counts only up to `simulatedUntilMs`, the time simulated so far, unless the run has ended.
   const at = Math.max(
     trace.at[ordinal] ?? 0,
@@ -46,6 +46,7 @@ function furthestOf(session: Session): Cursor {
 /** The furthest moment seen. Changes only when the cursor passes it, at most a few times a second. */
 function useFurthest(): Cursor {
   const { store } = useApp()
+  // These two hooks are called only to render again when the cursor, the branch or the replay changes.
   useThrottledCursor()
   useSession((session) => `${session.current} ${session.replayTarget}`)
   const { ordinal, at } = furthestOf(store.getState())
@@ -68,7 +69,7 @@ function useNames(words: TimelineWords): Names {
   )
 }
 
-/** `branch`: the current one, which is read up to `furthest`, or the compared one, which is read up to its time. */
+/** `branch`: the current one, which is read up to `furthest`, or the compared one, read up to the same time. */
 export function useSeenRun(branch: string, furthest: Cursor): SeenRun {
   const words = useWords(TIMELINE_TEXTS)
   const names = useNames(words)
@@ -94,9 +95,9 @@ export interface TimelineBranch {
 
 /** The current branch, and the compared one if there is one. */
 export function useTimelineBranches(): readonly [TimelineBranch, ...TimelineBranch[]] {
-  const wanted = useStore(comparisonStore, (state) => state.with)
+  const requestedBranch = useStore(comparisonStore, (state) => state.with)
   const id = useSession((session) => session.current)
-  const otherId = useSession((session) => comparedBranch(session, wanted))
+  const otherId = useSession((session) => comparedBranch(session, requestedBranch))
   const furthest = useFurthest()
   const [run, otherRun] = [useSeenRun(id, furthest), useSeenRun(otherId ?? id, furthest)]
   const nameOf = useBranchName()

@@ -35,7 +35,7 @@ export function useWheelZoom(element: RefObject<HTMLElement | null>, axis: TimeA
 interface Gesture {
   readonly axis: TimeAxis
   /** By pointer: its first and its last position in the plot. */
-  readonly pointers: Map<number, readonly [first: number, last: number]>
+  readonly pointers: Map<number, { readonly first: number; readonly last: number }>
   isClick: boolean
 }
 
@@ -49,22 +49,22 @@ export function useDragZoom(axis: TimeAxis, left: number, onClick: (event: Point
     const isOnScrollbar = x + left >= event.currentTarget.clientWidth
     if (event.button !== 0 || x < -DRAG_PX || isOnScrollbar || event.target instanceof HTMLButtonElement) return
     if (event.isPrimary) gesture.current = { axis, pointers: new Map(), isClick: true }
-    gesture.current?.pointers.set(event.pointerId, [x, x])
+    gesture.current?.pointers.set(event.pointerId, { first: x, last: x })
     event.currentTarget.setPointerCapture(event.pointerId)
   }
   const onPointerMove = (event: PointerEvent): void => {
-    const first = gesture.current?.pointers.get(event.pointerId)?.[0]
+    const first = gesture.current?.pointers.get(event.pointerId)?.first
     if (!gesture.current || first === undefined) return
     const { pointers } = gesture.current
     const x = Math.min(axis.width, Math.max(0, xOf(event)))
-    pointers.set(event.pointerId, [first, x])
+    pointers.set(event.pointerId, { first, last: x })
     gesture.current.isClick &&= pointers.size === 1 && Math.abs(x - first) < DRAG_PX
     const [a, b] = pointers.values()
     setDragged(b || gesture.current.isClick ? null : [Math.max(0, Math.min(first, x)), Math.max(first, x)])
     if (!a || !b) return
     // Two pointers are a pinch: zoom by the change of their distance, and pan with their midpoint.
-    const factor = Math.max(DRAG_PX, Math.abs(a[1] - b[1])) / Math.max(DRAG_PX, Math.abs(a[0] - b[0]))
-    rescale(gesture.current.axis, (a[0] + b[0]) / 2, (a[1] + b[1]) / 2, factor)
+    const factor = Math.max(DRAG_PX, Math.abs(a.last - b.last)) / Math.max(DRAG_PX, Math.abs(a.first - b.first))
+    rescale(gesture.current.axis, (a.first + b.first) / 2, (a.last + b.last) / 2, factor)
   }
   const onPointerCancel = (): void => {
     gesture.current = null
