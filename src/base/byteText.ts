@@ -5,8 +5,8 @@ import { writeUtf8 } from './utf8.ts'
 
 /** Length below which `writeUtf8` is faster than the platform's encoder. */
 const SHORT_TEXT_LENGTH = 100
-const ZERO = 48
-const SPACE = 32
+const ASCII_ZERO = 48
+const ASCII_SPACE = 32
 /** Largest 32-bit integer; `number` writes greater values through `String`. */
 const MAX_INT32 = 0x7fff_ffff
 
@@ -32,7 +32,7 @@ export class ByteText {
 
   /** Appends a string, growing the buffer if necessary. */
   text(text: string): void {
-    this.reserve(text.length * 3)
+    this.reserve(text.length * 3) // A UTF-16 code unit takes at most 3 bytes.
     this.used = (text.length < SHORT_TEXT_LENGTH ? writeUtf8 : encodeText)(this.bytes, this.used, text)
   }
 
@@ -56,12 +56,12 @@ export class ByteText {
     const { bytes } = this
     let digits = 1
     for (let bound = 10; bound <= value; bound *= 10) digits += 1
-    for (let blanks = width - digits; blanks > 0; blanks -= 1) this.byte(SPACE)
+    for (let blanks = width - digits; blanks > 0; blanks -= 1) this.byte(ASCII_SPACE)
     const end = this.used + digits
     let rest = value
     for (let at = end - 1; at >= this.used; at -= 1) {
       const tenth = (rest / 10) | 0
-      bytes[at] = ZERO + (rest - tenth * 10)
+      bytes[at] = ASCII_ZERO + (rest - tenth * 10)
       rest = tenth
     }
     this.used = end

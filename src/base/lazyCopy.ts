@@ -84,6 +84,7 @@ class LazyMap extends Map<unknown, unknown> {
     this.#size = original.size
   }
 
+  /** Stores a value of the original without copying it; the first `get` copies it. */
   borrow(key: unknown, value: unknown): void {
     super.set(key, value)
     if (isObject(value)) this.#borrowed.add(key)

@@ -38,7 +38,7 @@ export function nextUint32(rng: RngState): number {
 /** Draws a uniform whole number in [low, high], both included. */
 export function nextInt(rng: RngState, low: number, high: number): number {
   if (high <= low) return low
-  return low + Math.floor((nextUint32(rng) / 4294967296) * (high - low + 1))
+  return low + Math.floor((nextUint32(rng) / 2 ** 32) * (high - low + 1))
 }
 
 /** Shuffles in place (Fisher–Yates). */

@@ -15,6 +15,9 @@ import { historyOf } from '#derive/history/history.ts'
 
 const REPETITIONS = 5
 const STEPS = 40
+const CHAPTERS_PER_SCREEN = 20
+const CRASHING_APP = 7
+const OVERSIZED_APP = 24
 
 /** Apps of three instances, submitted one after the other; of a hundred, one is too large and one crashes. */
 function busyMarathon(agents: number, apps: number): ScenarioDocument {
@@ -26,8 +29,8 @@ function busyMarathon(agents: number, apps: number): ScenarioDocument {
     actions: Array.from({ length: apps }, (_, k) => {
       const app = {
         id: `/app-${k}`,
-        cmd: k % 100 === 7 ? 'sleep 2; exit 1' : 'sleep 1000',
-        cpus: k % 100 === 24 ? 8 : 0.5,
+        cmd: k % 100 === CRASHING_APP ? 'sleep 2; exit 1' : 'sleep 1000',
+        cpus: k % 100 === OVERSIZED_APP ? 8 : 0.5,
         instances: 3,
       }
       return { atMs: 2000 + Math.floor((k * 20_000) / apps), do: 'submitApp' as const, framework: 'marathon', app }
@@ -48,17 +51,17 @@ function measureScenario(document: ScenarioDocument) {
   const [simulation, { trace }] = cpuMs(() => simulate(scenario))
   const [history] = cpuMs(() => historyOf({ trace, scenario }))
   const overview = overviewOf(trace, scenario, wordsFor('en', CHAPTERS_TEXTS))
-  const titlesAt = (cursor: number, last: number) =>
+  const titlesAt = (cursor: number, newestCount: number) =>
     overview
       .chaptersAt(cursor)
-      .slice(-last)
+      .slice(-newestCount)
       .map(({ title, why }) => [title, why])
   const [chapters] = cpuMs(() => titlesAt(trace.count - 1, Infinity))
-  // A step lists the chapters, reads the lines that fit on a screen, and opens one.
+  // From the middle of the run, each step advances the cursor (a record index), lists the chapters and opens one.
   const [steps] = cpuMs(() => {
     for (let k = 0, cursor = trace.count >> 1; k < STEPS; k += 1) {
       cursor = overview.nextStop(cursor)?.ordinal ?? cursor
-      titlesAt(cursor, 20)
+      titlesAt(cursor, CHAPTERS_PER_SCREEN)
       overview.bodyAt(overview.openAt(cursor) ?? '', cursor)
     }
   })
@@ -83,7 +86,7 @@ function rowsOf(name: string, document: ScenarioDocument): readonly BenchRow[] {
 }
 
 export function benchChapters(): readonly BenchRow[] {
-  measureScenario(busyMarathon(100, 30))
+  measureScenario(busyMarathon(100, 30)) // Warms up the JIT compiler.
   return [
     ...[1, 2, 4].flatMap((n) => rowsOf(`${250 * n} agents, ${75 * n} apps`, busyMarathon(250 * n, 75 * n))),
     ...rowsOf('2000 agents, 50 competing frameworks', dataCentre(2000, 50, 20)),

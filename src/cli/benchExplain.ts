@@ -1,6 +1,7 @@
 /**
  * Benchmarks the command `explain` against `state`, each in a new process, on imported clusters with ten tasks per
- * agent. On three agents, compares the look-ahead for the answer's field `next` with the cost of trying one fix.
+ * agent. On three agents, it compares two parts of `explain`: simulating up to an hour ahead to say what happens next
+ * (`next`), and rerunning the scenario with one change that might end the wait (a fix).
  */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -20,7 +21,7 @@ import { parseScenarioOrFail } from './scenario.ts'
 const TASKS_PER_AGENT = 10
 const INSTANCES_PER_APP = 5
 /** Makes a process write its use of resources to descriptor 3 when it exits. */
-const REPORT = `data:text/javascript,${encodeURIComponent(
+const USAGE_HOOK = `data:text/javascript,${encodeURIComponent(
   "import { writeSync } from 'node:fs'; process.on('exit', () => writeSync(3, JSON.stringify(process.resourceUsage())))",
 )}`
 
@@ -50,8 +51,8 @@ interface Usage {
   readonly output: string
 }
 
-function measure(...args: readonly string[]): Usage {
-  const { status, output } = spawnSync(process.execPath, ['--import', REPORT, process.argv[1] ?? '', ...args], {
+function measureCommand(...args: readonly string[]): Usage {
+  const { status, output } = spawnSync(process.execPath, ['--import', USAGE_HOOK, process.argv[1] ?? '', ...args], {
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     encoding: 'utf8',
     maxBuffer: 2 ** 30,
@@ -61,14 +62,14 @@ function measure(...args: readonly string[]): Usage {
   return { seconds: (userCPUTime + systemCPUTime) / 1e6, mib: maxRSS / 1024, output: output[1] ?? '' }
 }
 
-function rowsOf(agents: number, file: string): readonly BenchRow[] {
+function importedClusterRows(agents: number, file: string): readonly BenchRow[] {
   const app = { id: '/big', cmd: 'sleep 999', cpus: 4, mem: 1024 }
   const imported = scenarioFromFiles([{ name: 'state', found: recognise(dumpOf(agents)) }])?.document
   writeFileSync(
     file,
     JSON.stringify({ ...imported, actions: [{ atMs: 10_000, do: 'submitApp', framework: 'marathon', app }] }),
   )
-  const [state, explain] = [measure('state', file), measure('explain', file, '--app', app.id)]
+  const [state, explain] = [measureCommand('state', file), measureCommand('explain', file, '--app', app.id)]
   const { fixes } = JSON.parse(explain.output) as { readonly fixes: readonly unknown[] }
   const figures = [
     ['state, processor time', 's', state.seconds],
@@ -93,7 +94,7 @@ function cpuMs(work: () => unknown): number {
 }
 
 /** Three agents, and an app that fits on none. Nothing ever changes, so `next` has to run the whole hour. */
-function smallRows(file: string): readonly BenchRow[] {
+function smallClusterRows(file: string): readonly BenchRow[] {
   const app = { id: '/big', cmd: 'sleep 999', cpus: 6, mem: 1024 }
   const document: ScenarioDocument = {
     version: 1,
@@ -111,7 +112,7 @@ function smallRows(file: string): readonly BenchRow[] {
   const [withoutNext, withNext] = [cpuMs(() => search(0)), cpuMs(() => search(FULL_BUDGET.nextEvents))]
   const oneFix = withoutNext / search(0).changesTried
   const figures = [
-    ['explain, processor time', 's', measure('explain', file, '--app', app.id).seconds],
+    ['explain, processor time', 's', measureCommand('explain', file, '--app', app.id).seconds],
     ['one tried fix', 'ms', oneFix],
     ['next, a whole hour', 'ms', withNext - withoutNext],
     ['time of next to one tried fix', '×', (withNext - withoutNext) / oneFix],
@@ -123,7 +124,7 @@ export function benchExplain(): readonly BenchRow[] {
   const folder = mkdtempSync(path.join(tmpdir(), 'mesoscope-'))
   try {
     const file = path.join(folder, 'scenario.json')
-    return [...smallRows(file), ...[200, 2000].flatMap((agents) => rowsOf(agents, file))]
+    return [...smallClusterRows(file), ...[200, 2000].flatMap((agents) => importedClusterRows(agents, file))]
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }

@@ -55,8 +55,8 @@ function memoryMiB(): number {
 }
 
 /**
- * Measures a run as the command `run` prints it: without series, as text without bodies, in a thread if it is
- * large.
+ * Measures a run as the command `run` prints it: as text, without time series or message bodies, and in a worker
+ * thread if the run is large.
  */
 async function benchTextOutput(name: string, document: ScenarioDocument): Promise<BenchRow[]> {
   const scenario = parseScenarioOrFail(document)

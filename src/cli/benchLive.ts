@@ -28,25 +28,26 @@ class LoadedCluster {
     this.cluster = cluster.value
     const apps = Array.from({ length: APPS }, (_, k) => ({ id: `/app-${k}`, cmd: 'sleep 100000', cpus: 0.1, mem: 32 }))
     this.ask('PUT', '/v2/apps', JSON.stringify(apps))
-    this.speedUp(100)
-    this.pass(10_000)
+    this.setSpeed(100) // Fast-forwards until all apps run.
+    this.advanceClock(10_000)
     const running = this.ask('GET', '/v2/tasks').split('TASK_RUNNING').length - 1
     if (running < APPS) throw new CliError(`${running} of ${APPS} apps run`)
   }
 
-  speedUp(speed: number): void {
+  setSpeed(speed: number): void {
     this.cluster.clock.change(this.wallMs, { speed })
   }
 
   /** Text of an answer, as the server sends it. */
   ask(method: string, path: string, body = ''): string {
     const response = this.cluster.answer({ method, path, query: NO_QUERY, headers: HEADERS, body }, this.wallMs)
+    // A response is an event stream (`open`), a generator that computes the JSON (`steps`), or the JSON itself.
     if ('open' in response) return ''
     return JSON.stringify('steps' in response ? runToCompletion(response.steps).json : response.json)
   }
 
   /** Advances the clock, with requests distributed over the time. */
-  pass(ms: number, requests = 0): void {
+  advanceClock(ms: number, requests = 0): void {
     const step = requests === 0 ? TICK_MS : ms / requests
     for (let passed = 0; passed < ms; passed += step) {
       this.wallMs += step
@@ -60,10 +61,10 @@ export function benchLive(): readonly BenchRow[] {
   const cluster = new LoadedCluster()
   const row = rowMaker('live')
   const poll = medianMs(() => cluster.ask('GET', '/v2/apps'))
-  const seconds = [1, 10, 100].map((speed) => {
-    cluster.speedUp(speed)
-    const ms = medianMs(() => cluster.pass(1000, REQUESTS))
+  const bySpeed = [1, 10, 100].map((speed) => {
+    cluster.setSpeed(speed)
+    const ms = medianMs(() => cluster.advanceClock(1000, REQUESTS))
     return row(`a second of the clock × ${speed}, ${REQUESTS} requests`, 'ms', ms)
   })
-  return [row(`GET /v2/apps, ${APPS} apps`, 'ms', poll), ...seconds, row('calibration loop', 'ms', calibration(nowMs))]
+  return [row(`GET /v2/apps, ${APPS} apps`, 'ms', poll), ...bySpeed, row('calibration loop', 'ms', calibration(nowMs))]
 }

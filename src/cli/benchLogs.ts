@@ -3,6 +3,8 @@ import { readLogs } from '#model/logs/readLogs.ts'
 import { type BenchRow, nowMs, rowMaker } from './bench.ts'
 
 const MB = 1024 * 1024
+const APPROXIMATE_PREFIX_BYTES = 50
+const PHRASE = 'Handling status update '
 const FRAMEWORK = '7d0e2c1a-93b4-4f55-8a1e-5b6c7d8e9f00-0001'
 
 /** A master's log in which one line in three tells of an offer or a task. */
@@ -23,7 +25,7 @@ function logOf(megabytes: number): Buffer {
       ...Array.from({ length: 6 }, () => offer).flat(),
       ...Array.from({ length: 30 }, () => poll),
     ]
-    for (const message of messages) size += message.length + 50
+    for (const message of messages) size += message.length + APPROXIMATE_PREFIX_BYTES
     lines.push(...messages.map((message) => `I0101 10:00:00.000000  4711 master.cpp:1000] ${message}\n`))
   }
   return Buffer.from(lines.join(''))
@@ -55,10 +57,6 @@ export async function benchLogs(): Promise<readonly BenchRow[]> {
     row('64 MB: splitting and one pattern', 'ms', baselineMs),
     row('64 MB: ratio to splitting and one pattern', '×', largeMs / baselineMs),
     row('64 MB: ratio to 16 MB', '×', largeMs / smallMs),
-    row(
-      'one line of 10 MB',
-      'ms',
-      await fastestOfThreeMs(read(Buffer.from('Handling status update '.repeat((10 * MB) / 23)))),
-    ),
+    row('one line of 10 MB', 'ms', await fastestOfThreeMs(read(Buffer.from(PHRASE.repeat((10 * MB) / PHRASE.length))))),
   ]
 }

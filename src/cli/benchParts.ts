@@ -24,11 +24,11 @@ function matching(...patterns: readonly RegExp[]): BenchPart['headlines'] {
   return (rows) => rows.filter((row) => patterns.some((pattern) => pattern.test(row.case)))
 }
 
-/** For each runtime, the median speed of all machines and its ratio to XState's `transition`. */
+/** For each runtime, the median speed of all state machines and its ratio to XState's `transition`. */
 function machineMedians(rows: Rows): Rows {
-  const figures = { compiled: 'median of all machines', ratio: "median ratio to XState's transition" }
+  const headlineBySuffix = { compiled: 'median of all machines', ratio: "median ratio to XState's transition" }
   return ['Node', "Chromium's worker"].flatMap((runtime) =>
-    Object.entries(figures).flatMap(([suffix, name]) => {
+    Object.entries(headlineBySuffix).flatMap(([suffix, name]) => {
       const sorted = rows
         .filter((row) => row.case.startsWith(`${runtime}: `) && row.case.endsWith(`, ${suffix}`))
         .toSorted((a, b) => a.value - b.value)

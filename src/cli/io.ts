@@ -22,28 +22,29 @@ export interface CliContext {
 
 const MAX_MIB = 256
 const MAX_BYTES = MAX_MIB * 2 ** 20
+const STDIN = 0
 const READ_BYTES = 1 << 16
 
 /**
- * Reads a file, or throws a problem that names the file and the reason. `-` is standard input. A file above the
+ * Reads a file, or throws a `CliError` that names the file and the reason. `-` is standard input. A file above the
  * limit is refused before it is read, standard input as soon as it exceeds the limit.
  */
 export function readBytes(context: CliContext, name: string): Uint8Array {
   const tooLarge = (): CliError => new CliError(`${name}: this is larger than ${MAX_MIB} MiB and was not read`)
   const file = name === '-' ? null : path.resolve(context.cwd, name)
   if (file !== null && (statOrUndefined(file)?.size ?? 0) > MAX_BYTES) throw tooLarge()
-  let handle = 0
+  let handle = STDIN
   try {
-    handle = file === null ? 0 : openSync(file, 'r')
+    handle = file === null ? STDIN : openSync(file, 'r')
     return readAll(handle, tooLarge)
   } catch (error) {
     throw error instanceof CliError ? error : new CliError(`${name}: ${reasonOf(error)}`)
   } finally {
-    if (handle !== 0) closeSync(handle)
+    if (handle !== STDIN) closeSync(handle)
   }
 }
 
-/** Reads a text in UTF-8 or UTF-16; the problem for any other encoding names it. */
+/** Reads a text in UTF-8 or UTF-16; for any other encoding, throws an error that names it. */
 export function readText(context: CliContext, name: string): string {
   const text = textOfBytes(readBytes(context, name))
   if (!text.ok) throw new CliError(`${name}: ${encodingErrorText(text.error)}`)
@@ -69,10 +70,7 @@ function readAll(handle: number, tooLarge: () => CliError): Uint8Array {
   }
 }
 
-/**
- * Reads the next bytes. A terminal or a pipe without data returns EAGAIN until data arrives; the end may be reported
- * as EOF.
- */
+/** Reads the next bytes. A terminal or pipe fails with EAGAIN until data arrives, and may fail with EOF at its end. */
 function readPiece(handle: number, piece: Buffer): number {
   for (;;) {
     try {
@@ -81,7 +79,7 @@ function readPiece(handle: number, piece: Buffer): number {
       const { code } = error as { code?: string }
       if (code === 'EOF') return 0
       if (code !== 'EAGAIN') throw error
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20)
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20) // Sleeps synchronously for 20 ms.
     }
   }
 }
@@ -99,10 +97,7 @@ function reasonOf(error: unknown): string {
   return REASONS[code ?? ''] ?? (error instanceof Error ? error.message : String(error))
 }
 
-/**
- * File information, or undefined if there is no such file, also for impossible names: too long, below a file, with a
- * NUL.
- */
+/** Undefined if the file is missing or its name is invalid (too long, below a file, or containing a NUL). */
 function statOrUndefined(file: string): Stats | undefined {
   try {
     return statSync(file)

@@ -1,7 +1,4 @@
-/**
- * Entry of the command-line program: finds the command, prints problems in a common form, and ends quietly when the
- * pipe is closed.
- */
+/** Entry point of the CLI: runs the command, prints errors in a common form, and exits quietly on a closed pipe. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { readArgs } from './args.ts'
@@ -50,10 +47,7 @@ async function dispatch(words: readonly string[], context: CliContext): Promise<
   return command.run(readArgs(rest, command.options), context)
 }
 
-/**
- * Prints a bug of the program, as opposed to an error of the user, in one line; MESOSCOPE_DEBUG=1 adds the stack
- * trace.
- */
+/** Prints an unexpected exception (a bug, not a user error) in one line; MESOSCOPE_DEBUG=1 adds the stack trace. */
 function internalError(error: unknown): number {
   const message = error instanceof Error ? error.message : String(error)
   printNote(`mesoscope failed: ${message.split('\n')[0]?.slice(0, 300)}`)

@@ -11,7 +11,7 @@ import { filesBelow, isFile, isFolder, type CliContext, readBytes, encodingError
 /** Limit for all files together: a cluster of ten thousand agents with a hundred thousand tasks needs about half. */
 const MAX_MIB = 256
 
-const { maybe } = wordsFor('en', IMPORT_TEXTS)
+const { maybe: textOrFallback } = wordsFor('en', IMPORT_TEXTS)
 
 function readRange(file: string, name: string, from: number, to: number): Uint8Array {
   const bytes = new Uint8Array(Math.max(0, to - from))
@@ -27,6 +27,7 @@ function readRange(file: string, name: string, from: number, to: number): Uint8A
   }
 }
 
+/** `isInside`: the file was found inside a folder, and not named on the command line. */
 function inputOf(context: CliContext, name: string, isInside: boolean): Input {
   if (name !== '-' && isFile(context, name)) {
     const file = path.resolve(context.cwd, name)
@@ -49,13 +50,13 @@ export function* openInputFiles(words: readonly string[], context: CliContext): 
 export function unreadFileError({ name, reason }: UnreadFile): string {
   if (reason.why === 'binary' || reason.why === 'encoding') return `${name}: ${encodingErrorText(reason)}`
   if (reason.why === 'tooLarge') return `${name}: this is larger than ${reason.limit} MiB and was not read`
-  return maybe(`unread.${reason.why}`, { name, ...reason }, name)
+  return textOrFallback(`unread.${reason.why}`, { name, ...reason }, name)
 }
 
 /** Reasons that end any command, also for a file in a folder or an archive. */
 const FATAL: ReadonlySet<string> = new Set(['damaged', 'tooLarge', 'noRoom'])
 
-/** Throws for a damaged or too large file, and for a named one that is no text. The caller reports the others. */
+/** Throws for a damaged or too large file, and for any unreadable file that the user named, except invalid YAML. */
 export async function readNamedFiles(words: readonly string[], context: CliContext): Promise<ReadFiles> {
   const read = await readFiles(openInputFiles(words, context), MAX_MIB)
   const fatal = read.unreadable.filter(

@@ -58,6 +58,7 @@ export function isScenario(names: readonly string[], context: CliContext): boole
 
 /** Maximum length of a file that may be a saved link, as in the page. */
 const LONGEST_LINK = 200_000
+const LONGEST_FILE_NAME = 255
 
 export async function loadScenarioFiles(names: readonly string[], context: CliContext): Promise<LoadedScenario> {
   const read = await readNamedFiles(names, context)
@@ -76,7 +77,7 @@ export async function loadScenarioFiles(names: readonly string[], context: CliCo
 }
 
 export async function loadScenarioArg(name: string, context: CliContext): Promise<LoadedScenario> {
-  if (isLink(name) && !(name.length < 256 && isFile(context, name))) return fromLink(name)
+  if (isLink(name) && !(name.length <= LONGEST_FILE_NAME && isFile(context, name))) return fromLink(name)
   if (name !== '-' && !isOnDisk(name, context)) {
     const document = builtIn(name)
     if (document) return { document, builtIn: name }
@@ -90,7 +91,7 @@ export async function loadScenarioArg(name: string, context: CliContext): Promis
   return loadScenarioFiles([name], context)
 }
 
-/** The scenario in the kernel's form. If it is invalid, throws a problem with one line per issue. */
+/** The scenario in the kernel's form. If it is invalid, throws a `CliError` with one line per issue. */
 export function parseScenarioOrFail(document: ScenarioDocument): Scenario {
   const parsed = parseScenario(document)
   if (!parsed.ok) throw new CliError(parsed.error.map(({ path, message }) => `${path}: ${message}`))

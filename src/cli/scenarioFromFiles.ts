@@ -14,7 +14,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { unreadFileError } from './namedFiles.ts'
 import { printNote, CliError } from './cliError.ts'
 
-const { t: say, maybe } = wordsFor('en', IMPORT_TEXTS)
+const { t: say, maybe: sayOrFallback } = wordsFor('en', IMPORT_TEXTS)
 
 /** Error text for a file that contains no scenario, app or cluster. */
 function refusal({ name, found }: RecognisedFile): string {
@@ -39,18 +39,20 @@ function refusal({ name, found }: RecognisedFile): string {
 function printPostedLog({ name, post }: ReadFile): void {
   if (!post?.log) return
   const collector = new LogCollector()
-  collector.addFile(name)(post.log, true)
+  const addText = collector.addFile(name)
+  addText(post.log, /* isLast */ true)
   const sayLogs = wordsFor('en', LOGS_TEXTS).t
   const title = mainChapter(logChapters(sayLogs, collector.report()))?.title
   printNote(`${name} also has a log${title ? ` (${title})` : ''}. \`mesoscope logs ${name}\` tells more.`)
 }
 
-/** Prints the notes, what was taken from posts, and the names of the files that were not needed. */
+/** Prints remarks on an import: the given `notes`, what was taken from posts, and which files were not needed. */
 export function printNotes({ files, unneeded }: ReadFiles, notes = new Notes()): void {
   notePosts(files, notes)
   for (const name of unneeded) notes.add('unneeded', name)
-  for (const { key, params } of notes.all()) printNote(maybe(`note.${key}`, params, key))
-  for (const file of new Map(files.map((one) => [one.name, one])).values()) printPostedLog(file)
+  for (const { key, params } of notes.all()) printNote(sayOrFallback(`note.${key}`, params, key))
+  const uniqueByName = new Map(files.map((file) => [file.name, file]))
+  for (const file of uniqueByName.values()) printPostedLog(file)
 }
 
 /** A scenario or a link is opened alone; this reports the other given files as ignored. */

@@ -7,10 +7,12 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 
 /** Maximum number of trials, each of which is a run. */
 export const MAX_TRIALS = 400
+const MAX_ROUNDS = 3
+const END_PRECISION_MS = 500
 
 const LISTS = ['actions', 'frameworks', 'agents'] as const
 
-/** Returns whether a document still matches; the trial may run in steps. */
+/** Returns whether a document still matches; it may yield, so that the caller can pause a long run. */
 export type Trial = (document: ScenarioDocument) => Generator<void, boolean>
 
 type Shrinking = Generator<void, ScenarioDocument>
@@ -32,7 +34,7 @@ function* removeEntries(document: ScenarioDocument, key: (typeof LISTS)[number],
 function* bisectEnd(document: ScenarioDocument, stillMatches: Trial): Shrinking {
   let low = 0
   let high = document.untilMs ?? 60_000
-  while (high - low > 500) {
+  while (high - low > END_PRECISION_MS) {
     const middle = Math.floor((low + high) / 2)
     if (yield* stillMatches({ ...document, untilMs: middle })) high = middle
     else low = middle
@@ -43,14 +45,14 @@ function* bisectEnd(document: ScenarioDocument, stillMatches: Trial): Shrinking 
 /** Shrinks in steps. The given document must match, and so does the result. */
 export function* shrinkInSteps(document: ScenarioDocument, stillMatches: Trial): Shrinking {
   let trials = 0
-  const limited: Trial = function* (smaller) {
+  const matchesWithinBudget: Trial = function* (smaller) {
     return (trials += 1) <= MAX_TRIALS && (yield* stillMatches(smaller))
   }
   let best = document
-  for (let round = 0; round < 3; round += 1) {
+  for (let round = 0; round < MAX_ROUNDS; round += 1) {
     const before = JSON.stringify(best)
-    for (const key of LISTS) best = yield* removeEntries(best, key, limited)
-    best = yield* bisectEnd(best, limited)
+    for (const key of LISTS) best = yield* removeEntries(best, key, matchesWithinBudget)
+    best = yield* bisectEnd(best, matchesWithinBudget)
     if (JSON.stringify(best) === before || trials >= MAX_TRIALS) break
   }
   return best

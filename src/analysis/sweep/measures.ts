@@ -44,7 +44,8 @@ function lost(trace: TraceStore, name: string | undefined): Measurement {
   if (!name?.startsWith('TASK_')) return count(trace, recordTypeMatcher(trace, 'lost', name))
   return count(trace, (i) => {
     if (trace.typeOf(i) !== 'lost') return false
-    const body = trace.body(trace.link[i] as number) as StatusBody | null
+    const sentOrdinal = trace.link[i] as number
+    const body = trace.body(sentOrdinal) as StatusBody | null
     return (body?.update?.status ?? body?.status)?.state === name
   })
 }
@@ -75,13 +76,14 @@ function share(trace: TraceStore, words: readonly string[]): Measurement {
   return { ...best, firstOrdinalAbove }
 }
 
-/** Number of offers that were rescinded while an ACCEPT with them was in flight. */
+/** Number of ACCEPT calls with an offer that was rescinded while the call was in flight. */
 function rescindedDuringAccept(trace: TraceStore): Measurement {
   const isAccept = recordTypeMatcher(trace, 'sent', 'ACCEPT')
   return count(trace, (i) => {
     if (!isAccept(i)) return false
     const { offerIds } = trace.body(i) as { offerIds: readonly string[] }
-    return offerIds.some((offer) => endedBetween(trace, offer, i, trace.fate[i] as number))
+    const arrivalOrdinal = trace.fate[i] as number
+    return offerIds.some((offer) => endedBetween(trace, offer, i, arrivalOrdinal))
   })
 }
 

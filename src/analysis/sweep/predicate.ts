@@ -49,11 +49,12 @@ function evaluate(expression: Expression, trace: TraceStore): Verdict {
       const left = measure(expression.left, trace)
       const right = measure(expression.right, trace)
       const holds = COMPARE[expression.operator](left.value, right.value)
-      const isOver = holds && expression.right.kind === 'number' && isAbove(expression.operator)
+      // For `measure > number`, point to the record where the bound was first exceeded, not to the maximum.
+      const exceedsBound = holds && expression.right.kind === 'number' && isAbove(expression.operator)
       return {
         holds,
         ordinal:
-          isOver && left.firstOrdinalAbove
+          exceedsBound && left.firstOrdinalAbove
             ? left.firstOrdinalAbove(right.value)
             : Math.max(left.ordinal, right.ordinal),
       }

@@ -61,15 +61,17 @@ async function answerApps(args: Args, context: CliContext): Promise<number> {
   return 0
 }
 
-const { t: say, maybe } = wordsFor('en', IMPORT_TEXTS)
+const { t: say, maybe: sayOrFallback } = wordsFor('en', IMPORT_TEXTS)
 
+/** Formats `file:line: path: message; advice`. For converted YAML, `lineAt` gives the line in the original file. */
 function errorLine({ name: file, lineAt }: ReadFile, { line: ownLine, offset, path, words, advice }: AppError): string {
   const line = lineAt?.(offset) ?? ownLine
   const where = path === '' ? '' : `${path}: `
-  return `${file}:${line}: ${where}${words}${advice ? `; ${maybe(`advice.${advice.key}`, advice.params, advice.key)}` : ''}`
+  const hint = advice ? `; ${sayOrFallback(`advice.${advice.key}`, advice.params, advice.key)}` : ''
+  return `${file}:${line}: ${where}${words}${hint}`
 }
 
-/** Description of a document that contains no app. */
+/** The error for a document that is unrecognized or `foreign` (a known format other than Marathon's apps). */
 function unknownDocumentErrors(file: string, found: ValidatedText['found']): readonly string[] {
   if (found.kind === 'foreign' && !found.pods) return [`${file}:1: ${say(`foreign.${found.what}`)}`]
   return found.kind === 'unknown' ? [`${file}:1: this is no app, group or list of apps`] : []
@@ -81,9 +83,10 @@ function printWarnings(file: ReadFile, apps: readonly ValidatedApp[], known: Kno
   const offsetOf = createOffsetFinder(text)
   /** `base`: the path of the app to which the warning's path is relative. */
   const printWarning = (one: Warning, base = '', id = ''): void => {
-    const portAt =
+    // A service port warning points to the port's number after a "port" or "ports" key; others point to their path.
+    const portOffset =
       one.code === 'servicePort' ? text.search(new RegExp(`"ports?"[^"]*?\\b${one.params['port']}\\b`)) : -1
-    const offset = portAt < 0 ? offsetOf(pointerParts(base + one.path) ?? []) : portAt
+    const offset = portOffset < 0 ? offsetOf(pointerParts(base + one.path) ?? []) : portOffset
     printNote(
       `${name}:${lineAt?.(offset) ?? lineNumberAt(text, offset)}: warning: ${one.path || id}: ${warningText('en')(one)}`,
     )
@@ -94,7 +97,7 @@ function printWarnings(file: ReadFile, apps: readonly ValidatedApp[], known: Kno
       printWarning(one, path, id)
     for (const bug of app ? releaseBugs(app) : []) printNote(`${name}: note: ${id}: ${say(`release.${bug}`)}`)
   }
-  const members = membersIn(file)
+  const members = definitionsIn(file)
   // A group's `pods` causes no warning: saved answers of Marathon have that key, and an import submits those pods.
   const groupWarnings = members.flatMap(({ kind, path, document: { pods: _pods, ...own } }) =>
     kind === 'group' ? prefixPaths(path, keyWarnings(own, kind)) : [],
@@ -109,7 +112,7 @@ function scenarioAppWarnings({ found }: ReadFile): Iterable<Warning> {
   return scenario.ok ? appWarnings(found.value as unknown as ScenarioDocument, scenario.value) : []
 }
 
-function membersIn({ text, found }: ReadFile): readonly LocatedDefinition[] {
+function definitionsIn({ text, found }: ReadFile): readonly LocatedDefinition[] {
   return found.kind === 'apps' || found.kind === 'group'
     ? listDefinitions(parseOrUndefined(text.replace(/^\uFEFF/, '')))
     : []
@@ -118,7 +121,7 @@ function membersIn({ text, found }: ReadFile): readonly LocatedDefinition[] {
 async function checkApps(args: Args, cluster: ClusterView, context: CliContext): Promise<number> {
   const read = await readNamedFiles(args.values, context)
   const errors = read.unreadable.map(unreadFileError)
-  const known = knownIds(read.files.flatMap(membersIn))
+  const known = knownIds(read.files.flatMap(definitionsIn))
   let checked = 0
   for (const file of read.files) {
     const { name, text, found } = file

@@ -44,6 +44,7 @@ async function computeExplanation(args: Args, document: ScenarioDocument, subjec
       throw new CliError(`--${'app' in subject ? 'app' : 'framework'}: ${unknownSubject(subject)}`)
   }
   const budget = args.flags.has('thorough') ? FULL_BUDGET : budgetOf(scenario)
+  // A large cluster is simulated only up to the requested time, and fixes are tried on copies of that paused run.
   if (budget.fromMoment) {
     const paused = runToCompletion(explainLarge(scenario, subject, requestedTimeMs(args, scenario.untilMs ?? 0)))
     warnAndCheckSubject(paused.moment.trace)

@@ -37,6 +37,7 @@ async function printCoverageTable(
   }
 }
 
+const MAX_FAILURES = 3
 const MESSAGES = MESSAGE_ENTRIES.map(({ name }) => name)
 
 /** Prints the smallest scenario that still fails in the same way. */
@@ -58,11 +59,11 @@ async function fuzz(args: Args): Promise<number> {
   const interrupt = (): void => void (isInterrupted = true)
   process.once('SIGINT', interrupt).once('SIGTERM', interrupt)
   let failures = 0
-  for (let seed = first; seed < first + runs && failures < 3 && !isInterrupted; seed += 1) {
+  for (let seed = first; seed < first + runs && failures < MAX_FAILURES && !isInterrupted; seed += 1) {
     const { trace, failure } = fuzzRun(seed)
     addToCoverage(coverage, trace)
     progress.show(() => `${coverage.runs} of ${runs} runs, ${failures} broke an invariant`)
-    await new Promise((resume) => setImmediate(resume))
+    await new Promise((resume) => setImmediate(resume)) // Lets the signal handlers run.
     if (!failure) continue
     failures += 1
     progress.clear()

@@ -22,13 +22,14 @@ function reportJson({ files, tasks, cause, evidence, unexplained }: LogReport): 
   return {
     tasks: Object.fromEntries(states),
     cause,
-    evidenceLines: evidence.flatMap(({ line }) => (line.file === 0 ? [line.line] : [])),
+    evidenceLines: evidence.flatMap(({ line }) => (line.file === 0 ? [line.line] : [])), // First file only.
     evidence: evidence.map(position),
     unexplained: unexplained.map(position),
     files: files.map(({ name, lines, understood }) => ({ name, lines, understood })),
   }
 }
 
+/** Formats a chapter (a group of launches with the same outcome) as a heading with the details of its first case. */
 function chapterText(
   say: SayLogs,
   report: LogReport,
@@ -36,8 +37,10 @@ function chapterText(
 ): string {
   const { headline, sentences } = buildLogCaption(say, report, first)
   const task = [first.task?.app ? first.task.id : '', remark].filter((part) => part !== '').join(' ')
-  const details = [task, headline.startsWith(title) ? '' : headline, ...sentences].filter((line) => line !== '')
-  return [isTrouble ? title : headline, ...details.filter((line) => isTrouble || line !== headline)].join('\n  ')
+  const repeatsTitle = headline.startsWith(title)
+  const details = [task, repeatsTitle ? '' : headline, ...sentences].filter((line) => line !== '')
+  const lines = isTrouble ? [title, ...details] : [headline, ...details.filter((line) => line !== headline)]
+  return lines.join('\n  ')
 }
 
 /** The report as text. The chapter with the main failure and the unexplained errors come first. */
@@ -77,9 +80,11 @@ async function printLogs(args: Args, context: CliContext): Promise<number> {
   const read = await readLogs([...openInputFiles(args.values, context)], onProgress).finally(() => progress.clear())
   const errors = read.unreadable.map(unreadFileError)
   const hasLog = read.report.files.some(({ isLog }) => isLog)
+  // An unreadable file is fatal if the user named it, but not if it was found inside a folder or an archive.
   if (read.unreadable.some(({ isInside }) => !isInside)) throw new CliError(errors)
   if (!hasLog) throw new CliError([...errors, ...notALogError(say, read, args.values.join(', '))])
   for (const line of errors) printNote(line)
+  // The summary's first line has the line counts, which the JSON already contains.
   if (format === 'json') for (const line of readingSummary(say, read).slice(1)) printNote(`note: ${line}`)
   await print(`${format === 'json' ? JSON.stringify(reportJson(read.report), null, 2) : reportText(say, read)}\n`)
   return 0

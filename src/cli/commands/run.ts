@@ -28,9 +28,11 @@ function withOverrides(document: ScenarioDocument, args: Args): ScenarioDocument
   return { ...document, ...(until === null ? {} : { untilMs: until }), ...(seed === null ? {} : { seed }) }
 }
 
+/** The level of detail that includes every record. */
+const FULL_DEPTH = 3
 const FORMATS = ['text', 'jsonl', 'summary', 'chapters', 'timeline', 'mermaid', 'plantuml'] as const
 
-/** The format, if the Overview is printed in it; null for the records. */
+/** The format in which to print the Overview (the run's summary), or null if the raw trace records are wanted. */
 function overviewFormat(args: Args, format: (typeof FORMATS)[number]): OverviewFormat | null {
   const isSummary = format === 'summary' || format === 'chapters' || format === 'timeline'
   const view = choiceOption(args, 'view', ['records', 'overview'], isSummary ? 'overview' : 'records')
@@ -66,7 +68,7 @@ async function printRun(args: Args, context: CliContext): Promise<number> {
     )
   else if (format === 'text') await printText(chunks, display, labels)
   else if (format === 'jsonl') await printJson(chunks, display)
-  else if (format === 'mermaid' || format === 'plantuml') await printFigure(chunks, format, display, labels)
+  else if (format === 'mermaid' || format === 'plantuml') await printSequenceDiagram(chunks, format, display, labels)
   printWarnings(given.document, scenario, runWarnings.found)
   return 0
 }
@@ -104,7 +106,7 @@ async function printJson(chunks: Chunks, { depth, components }: DisplayOptions):
   for await (const chunk of chunks) {
     trace.append(chunk)
     for (let i = chunk.first; i < trace.count; i += 1) {
-      if (depth === 3 || recordDepth(trace, i, role) <= depth) writer.line(chunk, i)
+      if (depth === FULL_DEPTH || recordDepth(trace, i, role) <= depth) writer.line(chunk, i)
     }
     await print(out.bytes.subarray(0, out.used))
     out.used = 0
@@ -127,7 +129,7 @@ async function printWithSizeHint(text: string, format: string, shorter: string):
     )
 }
 
-async function printFigure(
+async function printSequenceDiagram(
   chunks: Chunks,
   format: ExportFormat,
   display: DisplayOptions,

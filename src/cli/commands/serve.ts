@@ -29,6 +29,7 @@ interface Options extends ListenOptions {
   readonly speed?: number | undefined
   /** File that keeps the session. */
   readonly state?: string | undefined
+  /** Origin of the page that may read the master with JSONP. */
   readonly jsonp?: string | null
   /** Whether the page is opened in the user's browser. */
   readonly opensBrowser: boolean
@@ -82,8 +83,8 @@ function readyAfter({ startedMs }: CliContext): string {
 }
 
 function resumeCommand({ program = 'npm run mesoscope --' }: CliContext, file: string): string {
-  const word = /^[\w./:\\-]+$/.test(file) ? file : `'${file.replaceAll("'", String.raw`'\''`)}'`
-  return `${program} serve --state ${word}`
+  const shellQuotedFile = /^[\w./:\\-]+$/.test(file) ? file : `'${file.replaceAll("'", String.raw`'\''`)}'`
+  return `${program} serve --state ${shellQuotedFile}`
 }
 
 async function serveUntilStopped(names: readonly string[], context: CliContext, settings: Options): Promise<number> {

@@ -21,7 +21,7 @@ const COMPRESSIBLE = new Set(['.html', '.js', '.css', '.svg', '.json', '.map', '
 interface CachedFile {
   readonly etag: string
   readonly bytes: Buffer
-  readonly packed: Buffer | null
+  readonly gzipped: Buffer | null
 }
 
 const gzipAsync = promisify(gzip)
@@ -45,15 +45,15 @@ function cacheControlOf(folder: string, file: string): string {
 }
 
 /** Page with an additional element in its head. */
-function withHeadElement(bytes: Buffer, mark: string): Buffer {
-  return mark === '' ? bytes : Buffer.from(bytes.toString('utf8').replace('<title>', `${mark}<title>`))
+function withHeadElement(bytes: Buffer, headTag: string): Buffer {
+  return headTag === '' ? bytes : Buffer.from(bytes.toString('utf8').replace('<title>', `${headTag}<title>`))
 }
 
 /**
- * Answers requests with the files of a folder; `mark` is inserted into the page's head. A file that changes on disk
+ * Answers requests with the files of a folder; `headTag` is inserted into the page's head. A file that changes on disk
  * is read again.
  */
-export function serveFiles(folder: string, mark = ''): RequestHandler {
+export function serveFiles(folder: string, headTag = ''): RequestHandler {
   const cache = new Map<string, CachedFile>()
 
   async function loadFile(file: string): Promise<CachedFile | null> {
@@ -62,8 +62,9 @@ export function serveFiles(folder: string, mark = ''): RequestHandler {
     const etag = `"${found.size.toString(36)}-${Math.trunc(found.mtimeMs).toString(36)}"`
     const old = cache.get(file)
     if (old?.etag === etag) return old
-    const bytes = withHeadElement(await disk.readFile(file), path.relative(folder, file) === 'index.html' ? mark : '')
-    const entry = { etag, bytes, packed: COMPRESSIBLE.has(path.extname(file)) ? await gzipAsync(bytes) : null }
+    const isIndex = path.relative(folder, file) === 'index.html'
+    const bytes = withHeadElement(await disk.readFile(file), isIndex ? headTag : '')
+    const entry = { etag, bytes, gzipped: COMPRESSIBLE.has(path.extname(file)) ? await gzipAsync(bytes) : null }
     cache.set(file, entry)
     return entry
   }
@@ -79,18 +80,18 @@ export function serveFiles(folder: string, mark = ''): RequestHandler {
       response.writeHead(404, { 'content-type': 'text/plain; charset=utf-8' }).end('There is no such page here.\n')
       return
     }
-    const { etag, bytes, packed } = entry
+    const { etag, bytes, gzipped } = entry
     const headers = { etag, 'cache-control': cacheControlOf(folder, file), vary: 'accept-encoding' }
     if (request.headers['if-none-match'] === etag) {
       response.writeHead(304, headers).end()
       return
     }
-    const body = packed !== null && /\bgzip\b/.test(String(request.headers['accept-encoding'] ?? '')) ? packed : bytes
+    const body = gzipped !== null && /\bgzip\b/.test(String(request.headers['accept-encoding'] ?? '')) ? gzipped : bytes
     response.writeHead(200, {
       ...headers,
       'content-type': TYPES[path.extname(file)] ?? 'application/octet-stream',
       'content-length': body.length,
-      ...(body === packed ? { 'content-encoding': 'gzip' } : {}),
+      ...(body === gzipped ? { 'content-encoding': 'gzip' } : {}),
     })
     response.end(request.method === 'HEAD' ? undefined : body)
   }

@@ -8,10 +8,7 @@ import type { RequestHandler } from './files.ts'
 import { requestUrl } from './target.ts'
 
 const TICK_MS = 25
-/**
- * `streams`: maximum number of open event streams, including schedulers; `requests`: maximum number of other
- * simultaneous requests.
- */
+/** Maximum bytes of a request body, open event streams (including schedulers), and other simultaneous requests. */
 const LIMITS = { body: 10 * 1024 * 1024, streams: 500, requests: 1000 }
 /**
  * Interval of heartbeats in an event stream; readers with a timeout would otherwise close it. Source: Jetty,
@@ -89,7 +86,11 @@ export interface LiveOptions {
   readonly limits?: Partial<typeof LIMITS>
 }
 
-const NULL_SINK: Sink = { write: () => undefined, close: () => undefined }
+/** Opens and stops a stream at once: a scheduler has already subscribed, and must be disconnected again. */
+function discardStream(open: Stream['open']): void {
+  const stop = open({ write: () => undefined, close: () => undefined })
+  stop()
+}
 
 /** Serves the cluster's answers. */
 export class LiveServer {
@@ -166,11 +167,12 @@ export class LiveServer {
     if (this.isClosed) return refuse(response, 503, 'The server is stopping')
     const isRead = httpRequest.method === 'GET' || httpRequest.method === 'HEAD'
     if (this.saveFailure !== null && !isRead) return refuse(response, 507, this.saveFailure)
+    // The answer is a complete reply, a generator that computes one (`steps`), or a stream (`open`).
     let answer = this.cluster.answer(httpRequest, performance.now())
     if ('steps' in answer) answer = await this.runSteps(answer)
     if (!this.isClosed) this.afterChange()
     if (this.saveFailure !== null && !isRead) {
-      if ('open' in answer) answer.open(NULL_SINK)()
+      if ('open' in answer) discardStream(answer.open)
       return refuse(response, 507, `The request was performed, but not saved. ${this.saveFailure}`)
     }
     return 'open' in answer ? this.stream(response, answer) : writeReply(response, answer)
@@ -188,8 +190,7 @@ export class LiveServer {
 
   private stream(response: ServerResponse, { status, headers, open }: Stream): void {
     if (this.streams >= this.limits.streams) {
-      // Open and close the stream at once: a scheduler has already subscribed, and must be disconnected again.
-      open(NULL_SINK)()
+      discardStream(open)
       return refuse(response, 503, 'Too many open streams')
     }
     response.writeHead(status, headers)

@@ -69,61 +69,64 @@ function saveToNewFile(saved: SavedCluster): string {
   throw new CliError(cannotWrite('The session', failure))
 }
 
-/** A new cluster that is saved only when it is closed, and only if it was changed. */
+/** A new cluster that is saved only when it is closed, and only if it was changed. `inputs` name its scenario. */
 export async function sessionInMemory(
-  names: readonly string[],
+  inputs: readonly string[],
   context: CliContext,
   speed = 1,
 ): Promise<ServedSession> {
-  const opened = await loadInitialScenario(names, context)
+  const opened = await loadInitialScenario(inputs, context)
   const cluster = clusterOrThrow(Cluster.of(opened.document, speed))
   const close = () => {
     const { saved } = cluster
-    return saved.changes.length > 0 || saved.start !== saved.first ? saveToNewFile(saved) : null
+    const wasScenarioReplaced = saved.start !== saved.first
+    return saved.changes.length > 0 || wasScenarioReplaced ? saveToNewFile(saved) : null
   }
   return { cluster, opened, isResumed: false, save: () => null, close }
 }
 
-type Found = Pick<ServedSession, 'cluster' | 'opened' | 'isResumed'>
+type OpenedSession = Pick<ServedSession, 'cluster' | 'opened' | 'isResumed'>
 
 async function resumeSession(
   name: string,
-  names: readonly string[],
+  inputs: readonly string[],
   context: CliContext,
   speed?: number,
-): Promise<Found> {
+): Promise<OpenedSession> {
   const saved = parseState(Buffer.from(readBytes(context, name)))
   if (!saved.ok) throw new CliError(`${name} ${saved.error}. It was left unchanged; name another file to start anew.`)
-  const { first, start } = saved.value
-  if (names.length > 0 && printScenario((await loadInitialScenario(names, context)).document) !== printScenario(first))
-    throw new CliError(`${name} holds a session of another scenario: leave out ${names.join(' ')} to resume it`)
+  const { first: original, start: current } = saved.value
+  const requested = inputs.length > 0 ? await loadInitialScenario(inputs, context) : null
+  if (requested && printScenario(requested.document) !== printScenario(original))
+    throw new CliError(`${name} holds a session of another scenario: leave out ${inputs.join(' ')} to resume it`)
   const hours = saved.value.now / 3_600_000
   if (hours >= 1) console.error(`Replaying ${hours.toFixed(1)} hours of ${name}…`)
   const result = Cluster.resume({ ...saved.value, speed: speed ?? saved.value.speed })
   const cluster = clusterOrThrow(result, [`${name} holds an invalid session, and was left unchanged:`])
-  return { cluster, opened: { document: start, fragment: '', isLiveShown: true }, isResumed: true }
+  return { cluster, opened: { document: current, fragment: '', isLiveShown: true }, isResumed: true }
 }
 
 /** The cluster of a state file, or a new one if the file is missing or empty. `speed` overrides the saved one. */
 export async function sessionInFile(
   name: string,
-  names: readonly string[],
+  inputs: readonly string[],
   context: CliContext,
   speed?: number,
 ): Promise<ServedSession> {
   const given = path.resolve(context.cwd, name)
-  const found = existsSync(given) ? statSync(given) : null
-  if (found && !found.isFile()) throw new CliError(`--state: ${name} is not a regular file`)
-  const file = new StateFile(found ? realpathSync(given) : given)
+  const stats = existsSync(given) ? statSync(given) : null
+  if (stats && !stats.isFile()) throw new CliError(`--state: ${name} is not a regular file`)
+  const file = new StateFile(stats ? realpathSync(given) : given)
   const lock = `${file.path}.lock`
   const unlock = await takeLock(lock).catch((error: unknown) => {
     throw new CliError(cannotWrite(name, error))
   })
+  // If another process holds the lock, `takeLock` returns its pid instead of a function.
   if (typeof unlock === 'number')
     throw new CliError(`${name} is in use by process ${unlock}. If that is no Mesoscope server, delete ${lock}`)
   try {
     const opening =
-      found && found.size > 0 ? resumeSession(name, names, context, speed) : sessionInMemory(names, context, speed)
+      stats && stats.size > 0 ? resumeSession(name, inputs, context, speed) : sessionInMemory(inputs, context, speed)
     const { cluster, opened, isResumed } = await opening
     const save = () => {
       try {

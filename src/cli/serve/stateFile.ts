@@ -22,7 +22,7 @@ function writeAt(handle: number, bytes: Uint8Array, position: number): void {
 interface Written {
   readonly handle: number
   readonly changes: SavedCluster['changes']
-  count: number
+  changeCount: number
   body: BodyDigest
   header: string
 }
@@ -38,16 +38,17 @@ export class StateFile {
   /** Writes what has changed since the last call. Throws if that fails; the next call then tries again. */
   save(saved: SavedCluster): void {
     const { written } = this
+    // A session only appends to its array of changes, so a different array means a different session.
     if (written?.changes !== saved.changes) return this.replace(saved)
     const { handle } = written
-    const hasChanges = written.count < saved.changes.length
+    const hasChanges = written.changeCount < saved.changes.length
     if (hasChanges) {
-      const lines = encodeJsonLines(saved.changes.slice(written.count))
+      const lines = encodeJsonLines(saved.changes.slice(written.changeCount))
       writeAt(handle, lines, HEADER_BYTES + written.body.bytes)
       // The header must not reach the disk before the lines that it counts.
       fdatasyncSync(handle)
       written.body = extendDigest(written.body, lines)
-      written.count = saved.changes.length
+      written.changeCount = saved.changes.length
     }
     const header = formatStateHeader(saved, written.body)
     if (header === written.header) return
@@ -82,6 +83,6 @@ export class StateFile {
     this.close()
     renameSync(draft, this.path)
     const { changes } = saved
-    this.written = { handle: openSync(this.path, 'r+'), changes, count: changes.length, body, header }
+    this.written = { handle: openSync(this.path, 'r+'), changes, changeCount: changes.length, body, header }
   }
 }

@@ -37,12 +37,12 @@ export function encodeJsonLines(values: readonly object[]): Buffer {
   return Buffer.from(values.map((value) => `${JSON.stringify(value)}\n`).join(''))
 }
 
-/** All lines after the header. `first` is omitted unless a reset has replaced it. */
+/** All lines after the header. `start` is the session's scenario; `first` the original one, if a reset replaced it. */
 export function bodyLines({ first, start, changes }: SavedCluster): Buffer {
   return encodeJsonLines([first === start ? { start } : { start, first }, ...changes])
 }
 
-const parsed = (line: string) => asObject(parseOrUndefined(line)) ?? null
+const parseLine = (line: string) => asObject(parseOrUndefined(line)) ?? null
 
 /**
  * Whether the bytes after the body are what a kill leaves behind: changes that were being written. They were not
@@ -52,15 +52,15 @@ function isInterruptedWrite(tail: string): boolean {
   const lines = tail.split('\n')
   const last = lines.pop() ?? ''
   const isChange = (line: string) => CHANGE_STARTS.some((start) => line.startsWith(start))
-  const isBegun = isChange(last) || CHANGE_STARTS.some((start) => start.startsWith(last))
-  return isBegun && lines.every((line) => isChange(line) && parsed(line) !== null)
+  const isLastLinePartialChange = isChange(last) || CHANGE_STARTS.some((start) => start.startsWith(last))
+  return isLastLinePartialChange && lines.every((line) => isChange(line) && parseLine(line) !== null)
 }
 
 /** Parses a state file. The error completes the sentence "FILE …". */
 export function parseState(file: Buffer): Result<SavedCluster, string> {
   const text = file.toString('utf8', 0, HEADER_BYTES)
   if (!text.includes(FORMAT)) return err('is not a state file of `serve --state`')
-  const header = parsed(text)
+  const header = parseLine(text)
   if (!header) return err('is damaged: its first line cannot be read')
   if (Number(header['version']) > VERSION)
     return err(`has version ${String(header['version'])} of the format; this program reads version ${VERSION}`)
@@ -71,7 +71,7 @@ export function parseState(file: Buffer): Result<SavedCluster, string> {
   if (formatStateHeader({ now, speed, paused }, extendDigest(EMPTY_DIGEST, body)) !== text)
     return err('is damaged: its checksum does not match')
   if (!isInterruptedWrite(file.toString('utf8', end))) return err(`is damaged: it has other data after byte ${end}`)
-  const [scenarios, ...changes] = body.toString('utf8').trimEnd().split('\n').map(parsed)
+  const [scenarios, ...changes] = body.toString('utf8').trimEnd().split('\n').map(parseLine)
   if (!scenarios || changes.includes(null)) return err('is damaged: a line is not JSON')
   const { start, first = start } = scenarios as Pick<SavedCluster, 'start'> & Partial<SavedCluster>
   return ok({ first, start, changes: changes as unknown as readonly DocumentChange[], now, speed, paused })

@@ -30,7 +30,7 @@ export function nextEvents(machine: AnyStateMachine, value: string): readonly Pi
   const edges = selfAndAncestors(leaf).flatMap(edgesOf)
   return edges.flatMap((edge) => {
     const event = edge.eventType ?? ''
-    const isShadowed = unguardedEvents.has(event) || (event !== '' && unguardedEvents.has('*'))
+    const isShadowed = unguardedEvents.has(event) || (kindOf(edge) !== 'always' && unguardedEvents.has('*'))
     const isForbidden = edge.target === undefined && edge.actions.length === 0
     if (!edge.guard) unguardedEvents.add(event)
     return isShadowed || isForbidden ? [] : [pictureTransition(machine, edge)]

@@ -22,7 +22,7 @@ export interface ChartArm {
   readonly event: ChartEvent
 }
 
-/** Stops a timer: its state was left, or `cancel`. The timer need not be armed. */
+/** Stops a timer because its state was left or a `cancel` action ran. The timer need not be running. */
 export interface ChartCancel {
   readonly type: 'chart.cancel'
   readonly timer: string
@@ -44,7 +44,7 @@ export interface ChartStep {
 }
 
 /**
- * Steps one machine; implemented by the compiled and the reference stepper. Pure: its caches do not change results, so
+ * Steps one machine; implemented by `compile.ts` and by a reference stepper that calls XState. It is pure, so
  * one stepper serves all components of its kind. Context factory, guards and assigners must be pure as well,
  * because they may run more often than expected (the reference stepper calls the factory at every step).
  * A machine in a top-level final state takes no more events, like a live actor.

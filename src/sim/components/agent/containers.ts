@@ -48,13 +48,13 @@ function usesCachedImage({ data }: AgentApi, container: ContainerInfo | undefine
 
 /**
  * Time to pull an image, or null if none is needed. An image is pulled once: later containers wait for the same pull,
- * unless a new pull is forced. A pull that fails takes as long as one request.
+ * unless a new pull is forced. A pull that fails takes as long as fetching one URI.
  */
 function pullMs(api: AgentApi, container: ContainerInfo | undefined, failing: FailingSteps): number | null {
   const image = container?.image
   if (image === undefined) return null
   const { images, spec } = api.data
-  const pulledAt = images.get(image) ?? 0
+  const pulledAt = images.get(image) ?? 0 // When the pull ended, or will end.
   if (usesCachedImage(api, container, failing)) return pulledAt > api.now ? pulledAt - api.now : null
   if (failing.steps.includes('pull')) return nextInt(api.rng, spec.fetchMs[0], spec.fetchMs[1])
   const duration = nextInt(api.rng, ...spec.imagePullMs)
@@ -126,6 +126,7 @@ function driverKind({ info }: ExecutorEntry): string {
   return info.api === 'v1' ? 'exec-library' : 'execdriver'
 }
 
+/** The simulated component to start. `generated` means that the agent made the executor for a command task. */
 function executorKind({ generated, info }: ExecutorEntry): string {
   if (!generated && info.command?.value === PROCESS_EXECUTOR) return 'process-executor'
   if (generated) return info.container?.type === 'DOCKER' ? 'docker-executor' : 'command-executor'

@@ -4,7 +4,7 @@
  * Source: slave.cpp.
  */
 import { nextInt } from '#base/rng.ts'
-import { evolve } from '#model/dialects.ts'
+import { evolve as toV1 } from '#model/dialects.ts'
 import type { StatusUpdate, TaskInfo } from '#model/messages/objects.ts'
 import type { ExecutorEvents } from '#model/messages/executorBodies.ts'
 import type { Definition, Effects, SimEvent } from '../../kernel/definition.ts'
@@ -18,7 +18,7 @@ import { interruptedLaunch, destroyedDuring, stepFailure } from './launchFailure
 import { memoryGrown, memoryLimitation, watchMemory } from './memory.ts'
 import { sendExitedExecutor } from './registration.ts'
 import { removeExecutorIfDone, removeFrameworkIfIdle } from './removal.ts'
-import { makeUpdate, statusUpdate } from './statusUpdates.ts'
+import { makeUpdate, NO_EXECUTOR_PID, statusUpdate } from './statusUpdates.ts'
 import { taskRecord } from './tasks.ts'
 
 /** Time to update a container's resources before its executor gets tasks. Simplified: always 1 ms. */
@@ -75,7 +75,7 @@ function reconcileExecutor(api: AgentApi, executor: ExecutorEntry, { tasks, upda
     const message = 'Task launched during agent restart'
     const { executorId } = executor
     const dropped = { frameworkId, taskId, state: stateOrLost(info, 'TASK_DROPPED'), reason, message, executorId }
-    statusUpdate(api, makeUpdate(api, dropped), '')
+    statusUpdate(api, makeUpdate(api, dropped), NO_EXECUTOR_PID)
   }
   for (const task of checkpointedTasks(api, executor))
     if (executor.launched.has(task.taskId)) watchMemory(api, executor, task)
@@ -114,7 +114,7 @@ function sendHeartbeat(api: AgentApi): void {
 function sendTask(api: AgentApi, executor: ExecutorEntry, task: TaskInfo): void {
   const { id: frameworkId, info: framework } = frameworkOf(api, executor)
   const pid = executor.pid ?? ''
-  if (executor.info.api === 'v1') return api.send(pid, 'LAUNCH', { task: evolve(task) })
+  if (executor.info.api === 'v1') return api.send(pid, 'LAUNCH', { task: toV1(task) })
   api.send(pid, 'RunTaskMessage', { framework, frameworkId, task })
 }
 
@@ -125,7 +125,7 @@ function sendQueued(api: AgentApi): void {
   const grouped = new Set(queuedGroups.flatMap(({ tasks }) => tasks.map(({ taskId }) => taskId)))
   for (const task of queued.values()) if (!grouped.has(task.taskId)) sendTask(api, executor, task)
   for (const taskGroup of queuedGroups.splice(0))
-    api.send(executor.pid ?? '', 'LAUNCH_GROUP', { taskGroup: evolve(taskGroup) })
+    api.send(executor.pid ?? '', 'LAUNCH_GROUP', { taskGroup: toV1(taskGroup) })
   for (const task of queued.values()) {
     launched.set(task.taskId, taskRecord(executor, task, 'TASK_STAGING'))
     watchMemory(api, executor, task)
@@ -141,6 +141,7 @@ function askToShutDown(api: AgentApi): void {
   api.startTimer('executorShutdownGrace', graceMs(api, executor))
 }
 
+/** Makes a `note…` action, which stores why the container ends; `executorTerminated` reports that for its tasks. */
 function recordTermination(make: (api: AgentApi, executor: ExecutorEntry, event: SimEvent) => Termination) {
   return (api: AgentApi, event: SimEvent): void => {
     const executor = ownExecutor(api)
@@ -175,7 +176,7 @@ function executorTerminated(api: AgentApi): void {
   const reason = termination?.reason ?? 'REASON_EXECUTOR_TERMINATED'
   const message = termination?.message ?? 'Executor terminated'
   for (const taskId of [...executor.launched.keys(), ...executor.queued.keys()])
-    statusUpdate(api, makeUpdate(api, { frameworkId, taskId, state, reason, message, executorId }), '')
+    statusUpdate(api, makeUpdate(api, { frameworkId, taskId, state, reason, message, executorId }), NO_EXECUTOR_PID)
   if (!executor.generated) sendExitedExecutor(api, frameworkId, executorId, status)
   removeExecutorIfDone(api, framework, executor)
   removeFrameworkIfIdle(api, framework)

@@ -1,4 +1,7 @@
-/** State machine of an executor on its agent. Source: slave.cpp. */
+/**
+ * The state machine with which an agent tracks one executor. Its actions are in `executorEffects.ts`, where those named
+ * `note…` store why the container ended. Source: slave.cpp.
+ */
 import { and, assign, not } from 'xstate'
 import type { ContainerStep } from '#model/launchFailures.ts'
 import { setupMachine } from '../define.ts'
@@ -33,6 +36,7 @@ const executor = setupMachine<typeof EXECUTOR_EFFECTS, ExecutorMachineInput>().e
     startFails: ({ context }) => context.failing.includes('start'),
     executorHangs: ({ context }) => context.failing.includes('register'),
     hasWork: ({ event }) => event['hasWork'] === true,
+    // Whether the executor registers with a SUBSCRIBE call of the v1 HTTP API.
     isCall: ({ event }) => event['v1'] === true,
   },
   delays: {
@@ -111,6 +115,7 @@ export const executorMachine = executor.createMachine({
             ],
           },
         },
+        // After a restart of the agent: waits for the executor to re-register.
         returning: {
           on: {
             reregisters: { target: '#agentExecutor.running', actions: 'reregistered' },

@@ -38,11 +38,11 @@ export function restoreInitialTasks(api: AgentApi): void {
   disk.slaveId = slaveId
   disk.reserved = resourceText(reserved)
   data.info = { ...data.info, id: must(slaveId, 'the agent was registered') }
-  const own = new Map(executors.map((executor) => [`${executor.framework} ${executor.id}`, executor]))
+  const listedExecutors = new Map(executors.map((executor) => [`${executor.framework} ${executor.id}`, executor]))
   for (const executor of executors) ensureExecutor(api, executor)
   for (const task of tasks) {
-    const of = task.executor === null ? null : (own.get(`${task.framework} ${task.executor}`) ?? stubExecutor(task))
-    restoreTask(api, task, of)
+    const listed = listedExecutors.get(`${task.framework} ${task.executor}`)
+    restoreTask(api, task, task.executor === null ? null : (listed ?? stubExecutor(task)))
   }
   for (const executor of executorsOf(data)) startExecutor(api, executor)
 }
@@ -72,18 +72,24 @@ function ensureExecutor(api: AgentApi, executor: RunningExecutor): ExecutorEntry
     api: executor.type === 'DEFAULT' ? 'v1' : 'v0',
     allocationInfo: { role: roleOf(api.scenario, executor) },
   }
-  return framework.executors.get(executor.id) ?? add(api, framework, info, false)
+  return framework.executors.get(executor.id) ?? addRegistered(api, framework, info, /* generated */ false)
 }
 
 /** Adds an executor that is registered and has received tasks. */
-function add(api: AgentApi, framework: FrameworkEntry, info: ExecutorInfo, generated: boolean): ExecutorEntry {
+function addRegistered(
+  api: AgentApi,
+  framework: FrameworkEntry,
+  info: ExecutorInfo,
+  generated: boolean,
+): ExecutorEntry {
   const executor = addExecutor(api, framework, info, generated)
   Object.assign(executor, { pid: executor.driver, everSentTask: true, heard: true })
   checkpointExecutor(api, executor)
   return executor
 }
 
-function restoreTask(api: AgentApi, task: RunningTask, of: RunningExecutor | null): void {
+/** `owner` is null for a command task, whose executor the agent generates. */
+function restoreTask(api: AgentApi, task: RunningTask, owner: RunningExecutor | null): void {
   const framework = ensureFramework(api, task.framework)
   const info: TaskInfo = {
     name: task.name ?? task.id,
@@ -93,9 +99,11 @@ function restoreTask(api: AgentApi, task: RunningTask, of: RunningExecutor | nul
     allocationInfo: { role: roleOf(api.scenario, task) },
     ...(task.image === null ? {} : { container: { type: 'DOCKER', image: task.image } as const }),
   }
-  const executor = of ? ensureExecutor(api, of) : add(api, framework, executorForCommand(api, info, framework.id), true)
+  const executor = owner
+    ? ensureExecutor(api, owner)
+    : addRegistered(api, framework, executorForCommand(api, info, framework.id), /* generated */ true)
   checkpointTask(api, executor, info)
-  if (task.image !== null) api.data.images.set(task.image, 0)
+  if (task.image !== null) api.data.images.set(task.image, 0) // Already pulled at time 0.
   if (isTerminal(task.state)) executor.terminated.set(task.id, taskRecord(executor, info, task.state))
   else if (isStarting(task)) executor.queued.set(task.id, info)
   else executor.launched.set(task.id, { ...taskRecord(executor, info, task.state), statusUpdateState: task.state })
@@ -139,18 +147,22 @@ function startExecutor(api: AgentApi, executor: ExecutorEntry): void {
 function runningPlan(api: AgentApi, executor: ExecutorEntry): ProcessPlan {
   const running = [...executor.launched.values()].map(({ taskId, name, slaveId, resources }) => ({
     info: { name, taskId, slaveId, resources },
+    // The suffix keeps the id unique if another framework has a task with the same id.
     process: api.isUp(`task:${taskId}`) ? `task:${taskId}~${executor.key}` : `task:${taskId}`,
   }))
   const plan = containerPlan(api, executor)
-  const [driver, own] = plan.members.map((member) => ({ ...member, input: { ...(member.input as object), running } }))
-  assert(driver && own, 'a container has a driver and an executor')
+  const [driver, executorMember] = plan.members.map((member) => ({
+    ...member,
+    input: { ...(member.input as object), running },
+  }))
+  assert(driver && executorMember, 'a container has a driver and an executor')
   const tasks = running.map(({ info: { taskId }, process }) => {
-    const input: TaskProcessInput = { taskId, parent: own.id }
+    const input: TaskProcessInput = { taskId, parent: executorMember.id }
     return { kind: 'task', id: process, input, state: 'running' }
   })
   const members = [
     { ...driver, state: executor.info.api === 'v1' ? 'subscribed' : 'connected', links: [agentId(api)] },
-    { ...own, state: executor.generated ? 'running' : 'serving' },
+    { ...executorMember, state: executor.generated ? 'running' : 'serving' },
   ]
   return { ...plan, members: [...members, ...tasks] }
 }

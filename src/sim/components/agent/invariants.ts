@@ -7,7 +7,7 @@ import type { UpdatesData } from './updatesData.ts'
 
 const MANAGER_ID_PREFIX = 'updates:'
 
-/** Ids of running agents. */
+/** Ids of running agents, found by their status-update managers `updates:AGENT`. An id with `/` is a child machine. */
 function* agentsOf(view: WorldView): Generator<string> {
   for (const id of view.ids())
     if (id.startsWith(MANAGER_ID_PREFIX) && !id.includes('/')) yield id.slice(MANAGER_ID_PREFIX.length)

@@ -22,6 +22,7 @@ import { removeExecutor, removeFrameworkIfIdle } from './removal.ts'
 import {
   withDrainReason,
   makeUpdate,
+  NO_EXECUTOR_PID,
   recordTaskState,
   statusUpdate,
   storeUpdate,
@@ -67,7 +68,7 @@ function kill(api: AgentApi, executor: ExecutorEntry, taskId: string, killPolicy
     const message = group && phase === 'registering' ? GROUP_UNDELIVERED : UNDELIVERED
     const { frameworkId, executorId } = executor
     for (const id of queuedGroupOf(executor, taskId))
-      statusUpdate(api, killedBeforeDelivery(api, { frameworkId, executorId, taskId: id, message }), '')
+      statusUpdate(api, killedBeforeDelivery(api, { frameworkId, executorId, taskId: id, message }), NO_EXECUTOR_PID)
     // An executor that has not registered yet is shut down when it does.
     const isIdle = executor.queued.size === 0 && !executor.everSentTask
     if (isIdle && phase === 'running') api.sendEvent(executor.machine, { type: 'shutdown' })
@@ -90,7 +91,8 @@ export function killTask(api: AgentApi, event: Received<'agent', 'KillTaskMessag
   if (executor) return kill(api, executor, taskId, killPolicy)
   const state = stateOrLost(framework.info, 'TASK_DROPPED')
   const reason = 'REASON_EXECUTOR_TERMINATED'
-  statusUpdate(api, makeUpdate(api, { frameworkId, taskId, state, reason, message: 'Cannot find executor' }), '')
+  const message = 'Cannot find executor'
+  statusUpdate(api, makeUpdate(api, { frameworkId, taskId, state, reason, message }), NO_EXECUTOR_PID)
 }
 
 export function shutdownExecutor(api: AgentApi, event: Received<'agent', 'ShutdownExecutorMessage'>): void {

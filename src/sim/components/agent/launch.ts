@@ -22,11 +22,12 @@ import { sendExitedExecutor } from './registration.ts'
 import { removeFrameworkIfIdle } from './removal.ts'
 import { hasReservedResources } from './reservations.ts'
 import { unscheduleRemoval } from './sandboxes.ts'
-import { makeUpdate, recordTaskState, statusUpdate, type AgentStatusFields } from './statusUpdates.ts'
+import { makeUpdate, NO_EXECUTOR_PID, recordTaskState, statusUpdate, type AgentStatusFields } from './statusUpdates.ts'
 import { isKnownTask } from './tasks.ts'
 
 /** Time for authorization and for keeping old sandboxes. Simplified: always granted, after 1 ms. */
 const AUTHORIZATION_MS = 1
+const UNKNOWN_WAIT_STATUS = -1
 
 export function getOrAddFramework(
   api: AgentApi,
@@ -85,10 +86,10 @@ export function launchAuthorized(api: AgentApi): void {
       tellNotLaunched(api, frameworkId, launch)
       continue
     }
-    const alive = launch.tasks.every(({ taskId }) => framework.pending.get(taskId) === launch)
+    const isStillPending = launch.tasks.every(({ taskId }) => framework.pending.get(taskId) === launch)
     for (const { taskId } of launch.tasks)
       if (framework.pending.get(taskId) === launch) framework.pending.delete(taskId)
-    if (!alive || framework.terminating) abandon(api, framework, launch)
+    if (!isStillPending || framework.terminating) abandon(api, framework, launch)
     else queueOrDrop(api, framework, launch)
   }
 }
@@ -104,7 +105,7 @@ function abandon(api: AgentApi, framework: FrameworkEntry, launch: Launch): void
  * executors the master does not know.
  */
 function tellNotLaunched(api: AgentApi, frameworkId: string, { launchExecutor, executor }: Launch): void {
-  if (launchExecutor === true) sendExitedExecutor(api, frameworkId, executor.executorId, -1)
+  if (launchExecutor === true) sendExitedExecutor(api, frameworkId, executor.executorId, UNKNOWN_WAIT_STATUS)
 }
 
 type DropCause = Pick<AgentStatusFields, 'reason' | 'message' | 'executorId'>
@@ -113,7 +114,7 @@ function reportDropped(api: AgentApi, framework: FrameworkEntry, { tasks }: Laun
   const state = stateOrLost(framework.info, 'TASK_DROPPED')
   for (const { taskId } of tasks) {
     recordTaskState(api, framework.info.name, { taskId, state, reason: why.reason })
-    statusUpdate(api, makeUpdate(api, { frameworkId: framework.id, taskId, state, ...why }), '')
+    statusUpdate(api, makeUpdate(api, { frameworkId: framework.id, taskId, state, ...why }), NO_EXECUTOR_PID)
   }
 }
 

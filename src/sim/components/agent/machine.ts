@@ -1,4 +1,7 @@
-/** The agent's lifecycle. Source: slave.cpp. */
+/**
+ * The agent's lifecycle; `agent.ts` implements the actions. Capitalized events are messages or signals, the others
+ * timers and internal events. `exited` means that the link to `event.peer` broke. Source: slave.cpp.
+ */
 import { isMessage } from '../../kernel/handlers.ts'
 import { assign } from 'xstate'
 import type { AgentSpec } from '#model/scenario/types.ts'
@@ -49,8 +52,8 @@ const masterMessages = {
   ShutdownMessage: { guard: 'fromMaster', target: '#agent.terminating' },
 } as const
 
-/** Messages of executors, which are handled with or without a master. */
-const executorMessages = {
+/** Messages of executors and local events, which are handled with or without a master. */
+const localEvents = {
   RegisterExecutorMessage: { actions: 'registerExecutor' },
   ReregisterExecutorMessage: { actions: 'reregisterExecutor' },
   SUBSCRIBE: { actions: 'subscribeExecutor' },
@@ -76,7 +79,7 @@ export const agentMachine = agent.createMachine({
     PingSlaveMessage: { actions: 'pong' },
     StatusUpdateMessage: { actions: 'executorUpdate' },
     UPDATE: { actions: 'executorCallUpdate' },
-    forward: {},
+    forward: {}, // Status updates go to the master only in the state `running`.
     updated: { actions: 'acknowledgeExecutor' },
     acknowledged: { actions: 'updateAcknowledged' },
     exited: { actions: 'executorExited' },
@@ -111,7 +114,7 @@ export const agentMachine = agent.createMachine({
     disconnected: {
       initial: 'noMaster',
       entry: 'pauseUpdates',
-      on: { ...executorMessages, detected: [{ guard: 'leads', target: '.registering' }, { target: '.noMaster' }] },
+      on: { ...localEvents, detected: [{ guard: 'leads', target: '.registering' }, { target: '.noMaster' }] },
       states: {
         noMaster: { entry: 'findLeader' },
         registering: {
@@ -140,7 +143,7 @@ export const agentMachine = agent.createMachine({
       exit: 'stopWatching',
       on: {
         ...masterMessages,
-        ...executorMessages,
+        ...localEvents,
         SlaveRegisteredMessage: [
           { guard: 'isOwnId', actions: 'tellTotals' },
           { guard: 'fromMaster', target: 'crashed' },

@@ -10,6 +10,7 @@ import { hasOwnCgroup, KILLED_STATUS, memoryKillMs, memoryLimitationAt, memoryMb
 import { type AgentApi, agentId, type ExecutorEntry, ownExecutor, type Termination } from './data.ts'
 import { findExecutor } from './lookUp.ts'
 
+/** The termination of a container that is out of memory. Its limit is summed in thousandths to avoid float errors. */
 export function memoryLimitation({ info, launched }: ExecutorEntry): Termination {
   const parts = [info, ...launched.values()].map(({ resources }) => Math.round(memoryMb(resources) * 1000))
   return memoryLimitationAt(parts.reduce((sum, part) => sum + part) / 1000)

@@ -1,6 +1,4 @@
-/**
- * Recovery of a restarted agent from its disk, and the return of its executors. Source: slave.cpp, recover, _recover.
- */
+/** Recovers a restarted agent from its disk, and reconnects its executors. Source: slave.cpp, recover, _recover. */
 import type { SeenStatus, Task, TaskInfo } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
@@ -74,7 +72,7 @@ function destroyOrphans(api: AgentApi): void {
 }
 
 /** Ends the containers of a rebooted host, and removes the old identity of a new agent. */
-function startAnew(api: AgentApi): void {
+function applyRebootOrNewId(api: AgentApi): void {
   const { rebooted, isNew } = api.data.spec
   const disk = agentDisk(api)
   if (isNew === true) forgetIdentity(api)
@@ -84,7 +82,7 @@ function startAnew(api: AgentApi): void {
 
 /** Reads the disk. Without frameworks to recover, the agent continues at once. */
 export function recover(api: AgentApi): void {
-  startAnew(api)
+  applyRebootOrNewId(api)
   if (startsAsRegistered(api)) {
     restoreInitialTasks(api)
     api.sendEvent(api.id, { type: 'recovered', slaveId: api.data.info.id })
@@ -93,7 +91,7 @@ export function recover(api: AgentApi): void {
   const { slaveId, draining, frameworks, images } = agentDisk(api)
   const { data } = api
   data.draining = draining
-  for (const [image, until] of Object.entries(images)) data.images.set(image, Math.min(until, api.now))
+  for (const [image, pullEndsAt] of Object.entries(images)) data.images.set(image, Math.min(pullEndsAt, api.now))
   if (slaveId !== null) data.info = { ...data.info, id: slaveId }
   for (const file of Object.values(frameworks)) recoverFramework(api, file)
   destroyOrphans(api)
@@ -117,10 +115,7 @@ function reconnect(api: AgentApi, executor: ExecutorEntry): void {
   if (pid !== null && info.api !== 'v1') api.send(pid, 'ReconnectExecutorMessage', { slaveId: api.data.info.id ?? '' })
 }
 
-/**
- * Asks v0 executors to re-register; v1 executors subscribe by themselves. Executors that have ended are detected at
- * once.
- */
+/** Asks v0 executors to re-register; v1 executors subscribe by themselves. Ended executors are detected at once. */
 export function reconnectExecutors(api: AgentApi): void {
   const { executorReregistrationTimeoutMs: timeout, executorReregistrationRetryIntervalMs: retry } = api.data.spec.flags
   api.startTimer('executorReregistrationTimeout', timeout)

@@ -28,15 +28,15 @@ const CAPABILITIES = [
   'TASK_RESOURCE_LIMITS',
 ]
 
-const updatesOf = (api: AgentApi): string => `updates:${agentId(api)}`
+const updateManagerOf = (api: AgentApi): string => `updates:${agentId(api)}`
 
 export function pauseUpdates(api: AgentApi): void {
-  api.send(updatesOf(api), 'pause', {})
+  api.send(updateManagerOf(api), 'pause', {})
   pauseOperations(api)
 }
 
 export function resumeUpdates(api: AgentApi): void {
-  api.send(updatesOf(api), 'resume', {})
+  api.send(updateManagerOf(api), 'resume', {})
   resumeOperations(api)
 }
 
@@ -45,9 +45,7 @@ export function linkMaster(api: AgentApi): void {
   api.link(MASTER)
 }
 
-/**
- * Interval for repeated registrations if the backoff factor is 0. The first registration is then sent without a wait.
- */
+/** Interval for repeated registrations if the backoff factor is 0. The first one is then sent without a wait. */
 const REPEAT_MS = 1000
 
 /** Waits randomly before registering, so that not all agents register at once. Source: slave.cpp, detected. */
@@ -57,9 +55,7 @@ export function waitToRegister(api: AgentApi): void {
   api.startTimer('registrationBackoff', nextInt(api.rng, 0, factor))
 }
 
-/**
- * Registers, and repeats it after a random wait whose upper limit doubles. Source: slave.cpp, doReliableRegistration.
- */
+/** Registers, and retries with randomized exponential backoff. Source: slave.cpp, doReliableRegistration. */
 export function register(api: AgentApi): void {
   if (api.data.info.id === undefined) {
     api.send(MASTER, 'RegisterSlaveMessage', {
@@ -105,10 +101,7 @@ export function checkpointId(api: AgentApi, event: Received<'agent', 'SlaveRegis
   agentDisk(api).slaveId = slaveId
 }
 
-/**
- * Sends UpdateSlaveMessage after each registration. The simulated agent has no resource providers and no
- * oversubscription.
- */
+/** Sent after each registration. The simulated agent has no resource providers and no oversubscription. */
 export function sendUpdateSlave(
   api: AgentApi,
   event: Received<'agent', 'SlaveRegisteredMessage' | 'SlaveReregisteredMessage'>,
@@ -116,8 +109,8 @@ export function sendUpdateSlave(
   const { connection, slaveId } = event.body
   api.data.pingTimeoutMs = connection.totalPingTimeoutSeconds * 1000
   const operations = Object.keys(agentDisk(api).operations)
-  const open = operations.length === 0 ? {} : { operations }
-  api.send(MASTER, 'UpdateSlaveMessage', { slaveId, updateOversubscribedResources: false, ...open })
+  const operationsField = operations.length === 0 ? {} : { operations }
+  api.send(MASTER, 'UpdateSlaveMessage', { slaveId, updateOversubscribedResources: false, ...operationsField })
 }
 
 /** Drops tasks that the master knows but this agent never received. Source: slave.cpp, reregistered. */
@@ -144,9 +137,7 @@ export function watchMaster(api: AgentApi): void {
   api.startTimer('pingWatchdog', api.data.pingTimeoutMs, { type: 'pingWatchdog' }, { periodic: true })
 }
 
-/**
- * Handles SIGUSR1: unregisters from the master, then shuts down as after ShutdownMessage. Source: slave.cpp, signaled.
- */
+/** Handles SIGUSR1: unregisters, then shuts down as after ShutdownMessage. Source: slave.cpp, signaled. */
 export function unregister(api: AgentApi): void {
   api.send(MASTER, 'UnregisterSlaveMessage', { slaveId: api.data.info.id ?? '' })
 }

@@ -24,6 +24,9 @@ import { recordCause } from '../causes.ts'
 import type { EndStatus } from '#model/failureKind.ts'
 import { isTerminal } from '#model/taskState.ts'
 
+/** The sender address of an update that the agent itself made, so that no executor awaits an acknowledgement. */
+export const NO_EXECUTOR_PID = ''
+
 export interface AgentStatusFields {
   readonly frameworkId: string
   readonly taskId: string
@@ -84,8 +87,8 @@ export function statusUpdate(api: AgentApi, given: StatusUpdate, pid: string): v
   const update = withDrainReason(api, framework, given)
   const { name } = framework.info
   const executor = executorWithTask(framework, update.status.taskId)
-  if (!executor) return storeUpdate(api, update, name, false, pid)
-  if (pid !== '') checkpointFirstUpdate(api, executor)
+  if (!executor) return storeUpdate(api, update, name, /* checkpoint */ false, pid)
+  if (pid !== NO_EXECUTOR_PID) checkpointFirstUpdate(api, executor)
   const before = stateOfTask(executor, update.status.taskId)
   if (!updateTaskState(executor, update.status)) return acknowledge(api, update, pid)
   const { state, reason } = update.status
@@ -96,7 +99,7 @@ export function statusUpdate(api: AgentApi, given: StatusUpdate, pid: string): v
 /** Acknowledges a stored update, which the executor may then remove. */
 function acknowledge(api: AgentApi, update: StatusUpdate, pid: string): void {
   const { uuid, frameworkId, status } = update
-  if (pid === '' || uuid === undefined) return
+  if (pid === NO_EXECUTOR_PID || uuid === undefined) return
   const { taskId } = status
   const executor = executorAt(api, pid)
   if (executor?.info.api === 'v1') return api.send(pid, 'ACKNOWLEDGED', { taskId, uuid })
@@ -166,13 +169,13 @@ export function acknowledgeUpdate(api: AgentApi, event: Received<'agent', 'Statu
   api.send(`updates:${agentId(api)}`, 'acknowledgement', { frameworkId, taskId, uuid })
 }
 
-/** Source: slave.cpp, _statusUpdateAcknowledgement. */
+/** Removes a task once its terminal update is acknowledged. Source: slave.cpp, _statusUpdateAcknowledgement. */
 export function updateAcknowledged(api: AgentApi, event: Received<'agent', 'acknowledged'>): void {
-  const { frameworkId, taskId, open } = event.body
+  const { frameworkId, taskId, open: isStreamOpen } = event.body
   const framework = api.data.frameworks.get(frameworkId)
   const executor = framework && executorWithTask(framework, taskId)
   if (!framework || !executor) return
-  if (!open && executor.terminated.delete(taskId)) {
+  if (!isStreamOpen && executor.terminated.delete(taskId)) {
     executor.killGracePeriods.delete(taskId)
     forgetTask(api, executor, taskId)
   }

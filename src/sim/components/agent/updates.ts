@@ -63,12 +63,12 @@ function recordPendingCount(api: UpdatesApi, entry: StreamEntry): void {
 /** Restores the streams from their records after a restart of the agent. */
 function replay(api: UpdatesApi): void {
   for (const file of Object.values(streamFiles(api.disk))) {
-    const entry = openStream(api, file, true)
+    const entry = openStream(api, file, /* checkpoint */ true)
     for (const record of file.records) {
       if (record.type === 'UPDATE') {
         entry.pending.push(record.update)
         entry.received.add(must(record.update.uuid, 'a stored update has a uuid'))
-      } else entry.pending.shift()
+      } else entry.pending.shift() // An ACK record removes the oldest update.
     }
     spawnStream(api, entry)
     recordPendingCount(api, entry)

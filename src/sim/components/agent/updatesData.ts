@@ -12,6 +12,7 @@ export const RETRY_MAX_MS = 600_000
 
 export interface StreamEntry {
   readonly key: string
+  /** Id of the stream's state machine. */
   readonly machine: string
   readonly frameworkId: string
   readonly taskId: string

@@ -48,13 +48,15 @@ function batchData(input: unknown, scenario: Scenario): BatchData {
 function start(api: BatchApi, event: Started<SchedulerInput<BatchStore>>): void {
   const { data } = api
   const { spec, framework } = data
-  if (openStore(api, event)) recordCause(api, { note: 'fresh', framework })
+  const isFreshStart = openStore(api, event)
+  if (isFreshStart) recordCause(api, { note: 'fresh', framework })
   data.driver = `driver:${api.id}`
   startDriver(api, spec.api === 'v0' ? 'driver' : 'library', { ...subscription(data), implicitAcknowledgements: true })
   countPending(api)
   scheduleStop(api, spec.stopAtMs)
 }
 
+/** Records in the trace which tasks have become due, so that the run's summary can explain their launch. */
 function noteDue(api: BatchApi): void {
   for (const [id, unlaunched] of takeNewlyDue(api.data.store, api.now))
     recordCause(api, { note: 'job', framework: api.data.framework, id, unlaunched })
@@ -116,8 +118,8 @@ function answerInverseOffers(
 ): void {
   const { tasks } = api.data.store
   const busy = new Set([...tasks.values()].filter(({ state }) => !isTerminal(state)).map(({ slaveId }) => slaveId))
-  const idsOf = (stays: boolean): string[] =>
-    body.inverseOffers.filter(({ slaveId }) => busy.has(slaveId) === stays).map(({ id }) => id)
+  const idsOf = (isAgentBusy: boolean): string[] =>
+    body.inverseOffers.filter(({ slaveId }) => busy.has(slaveId) === isAgentBusy).map(({ id }) => id)
   calls.answerInverse(api, 'ACCEPT_INVERSE_OFFERS', idsOf(false))
   calls.answerInverse(api, 'DECLINE_INVERSE_OFFERS', idsOf(true))
 }
@@ -130,8 +132,8 @@ function answer(api: BatchApi, offer: Offer, manual: OfferAnswer | null): void {
     role,
   )
   if (launches.length === 0) return declineOrUnreserve(api, offer, manual)
-  const first = reserved.length === 0 ? [] : [reserveOperation(reserved, role)]
-  calls.accept(api, offer.id, [...first, ...operationsOf(data, launches, offer.slaveId)])
+  const reserveOperations = reserved.length === 0 ? [] : [reserveOperation(reserved, role)]
+  calls.accept(api, offer.id, [...reserveOperations, ...operationsOf(data, launches, offer.slaveId)])
   storeReservation(data.store, offer.slaveId, reserved)
   for (const launch of launches) noteLaunched(api, launch, offer)
 }
@@ -176,6 +178,7 @@ function noteUpdate(
   const { onDone } = data.spec
   const done = data.store.unfinished === 0 && before > 0 && onDone !== null
   if (task && status.state === 'TASK_RUNNING') messageExecutor(api, task.slaveId)
+  // A v0 driver that is stopped inside the callback does not acknowledge the update.
   if (done && onDone === 'teardown' && data.spec.api === 'v0') return leave(api, onDone)
   calls.returnFromUpdate(api, status)
   if (done) leave(api, onDone)

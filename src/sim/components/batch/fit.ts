@@ -70,8 +70,9 @@ const SCALARS = ['cpus', 'gpus', 'mem', 'disk'] as const
 
 /** Takes a task's resources out of an offer. Returns null if they do not suffice. */
 export function take(all: Resources, spec: Pick<TaskSpec, (typeof SCALARS)[number] | 'ports'>): Resources | null {
-  const own = undedicatedResources(all)
-  const offered = withoutLabels(own)
+  // Reservation labels are ignored while fitting, and put back on the resources that were taken.
+  const labelled = undedicatedResources(all)
+  const offered = withoutLabels(labelled)
   let taken: Resources = []
   for (const name of SCALARS) {
     const part = takeScalar(offered, name, toMilli(spec[name]))
@@ -79,7 +80,7 @@ export function take(all: Resources, spec: Pick<TaskSpec, (typeof SCALARS)[numbe
     taken = addResources(taken, part)
   }
   const takenPorts = takePorts(offered, spec.ports)
-  return takenPorts === null ? null : restoreLabels(addResources(taken, takenPorts), own)
+  return takenPorts === null ? null : restoreLabels(addResources(taken, takenPorts), labelled)
 }
 
 interface Fitted extends Pick<Launch, 'resources' | 'executorResources'> {

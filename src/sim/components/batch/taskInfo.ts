@@ -54,9 +54,9 @@ function tasksOf(data: BatchData, { batch, first, resources }: Launch, slaveId: 
   const { runMs, exitCode, ignoreSigterm, killGraceMs, image, maxCompletionMs } = spec
   const value = formatCommand({ runMs, exitCode, ignoresSigterm: ignoreSigterm })
   const custom = data.spec.executor === 'custom' && !spec.group
-  return resources.map((text, at): TaskInfo => ({
-    name: taskIdOf(spec, first + at),
-    taskId: taskIdOf(spec, first + at),
+  return resources.map((text, index): TaskInfo => ({
+    name: taskIdOf(spec, first + index),
+    taskId: taskIdOf(spec, first + index),
     slaveId,
     resources: text,
     ...(custom ? { executor: customExecutor(data), data: value } : { command: { shell: true, value } }),

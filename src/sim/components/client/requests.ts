@@ -61,7 +61,7 @@ const TEMPLATES: readonly (readonly [path: RegExp, template: string])[] = [
   [/^\/v2\/groups(?:\/.+)?$/, '/v2/groups'],
 ]
 
-function anyRequest(event: SimEvent): NamedRequest {
+function customRequest(event: SimEvent): NamedRequest {
   const path = event['path'] as string
   const template = TEMPLATES.find(([pattern]) => pattern.test(path))?.[1] ?? path
   const name = `${event['method'] as string} ${template}` as RequestName
@@ -84,6 +84,7 @@ export const REQUESTS: Readonly<Record<string, (event: SimEvent) => NamedRequest
     namedRequest('PUT /v2/apps/{id}', pathOf(String(fieldOf(event['app'], 'id'))), queryOf(event), event['app']),
   submitGroup: (event) =>
     namedRequest(
+      // `isThere`: the group exists already.
       event['isThere'] === true ? 'PUT /v2/groups' : 'POST /v2/groups',
       '/v2/groups',
       queryOf(event),
@@ -97,7 +98,7 @@ export const REQUESTS: Readonly<Record<string, (event: SimEvent) => NamedRequest
   destroyApp: onApp('DELETE /v2/apps/{id}'),
   resetDelay: (event) =>
     namedRequest('DELETE /v2/queue/{id}/delay', `/v2/queue${canonicalPath(String(event['app']))}/delay`),
-  request: anyRequest,
+  request: customRequest,
   killTask: killRequest,
   submitProcess: (event) => namedRequest('POST /processes', '/processes', undefined, event['process']),
   stopProcess: onProcess('DELETE /processes/{name}'),

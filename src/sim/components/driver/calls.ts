@@ -1,4 +1,4 @@
-/** Effects of a driver that turn its methods into calls to the master. Source: docs/reference/mesos.md#driver-methods. */
+/** Turns v0 scheduler driver methods into calls to the master. Source: docs/reference/mesos.md#driver-methods. */
 import { assert } from '#base/assert.ts'
 import { secondsAt } from '#base/units.ts'
 import type { Filters, Operation, TaskInfo, TaskStatus } from '#model/messages/objects.ts'
@@ -74,7 +74,7 @@ function rolesIn(api: DriverApi, { roles }: { readonly roles: readonly string[] 
   return roles.length === 0 ? api.data.info.roles : roles
 }
 
-function noteRoles(api: DriverApi, suppressed: readonly string[]): void {
+function setSuppressedRoles(api: DriverApi, suppressed: readonly string[]): void {
   api.data.suppressedRoles = suppressed
   if (api.stateOf(api.id) !== 'running.connected') api.data.updateAfterRegistration = true
 }
@@ -124,10 +124,10 @@ export const CALL_EFFECTS = {
   }),
   noteRevived: on('reviveOffers', (api, { body }) => {
     const suppressed = api.data.suppressedRoles.filter((role) => !rolesIn(api, body).includes(role))
-    noteRoles(api, suppressed)
+    setSuppressedRoles(api, suppressed)
   }),
   noteSuppressed: on('suppressOffers', (api, { body }) => {
-    noteRoles(api, [...new Set([...api.data.suppressedRoles, ...rolesIn(api, body)])])
+    setSuppressedRoles(api, [...new Set([...api.data.suppressedRoles, ...rolesIn(api, body)])])
   }),
   /** The call contains only the task's id: no agent, no kill policy. Source: sched.cpp, killTask. */
   kill: on('killTask', (api, { body: { taskId } }) => {
@@ -148,7 +148,7 @@ export const CALL_EFFECTS = {
   }),
   /** Called when the callback has returned and the driver still runs. Source: sched.cpp, statusUpdate. */
   acknowledgeImplicitly: (api, event) => {
-    if (api.data.input.implicitAcknowledgements) acknowledge(api, event['status'] as TaskStatus) // -- set by the scheduler
+    if (api.data.input.implicitAcknowledgements) acknowledge(api, event['status'] as TaskStatus)
   },
   /** Throws if the driver acknowledges too. Mesos aborts the process of such a scheduler. Source: sched.cpp. */
   acknowledgeExplicitly: on('acknowledgeStatusUpdate', (api, { body }) => {

@@ -1,4 +1,4 @@
-/** Data of a SchedulerProcess, and its input. */
+/** State and constructor arguments of the v0 scheduler driver (Mesos' SchedulerProcess). */
 import type { SentBy } from '#model/messages/channels.ts'
 import type { Callbacks } from '#model/messages/driverBodies.ts'
 import type { FrameworkInfo, StatusUpdate, TaskStatus } from '#model/messages/objects.ts'
@@ -27,7 +27,7 @@ export class DriverData {
   isStopping = false
   info: FrameworkInfo
   suppressedRoles: readonly string[]
-  /** Empty if the framework has no constraints. */
+  /** Spread into SUBSCRIBE and UPDATE_FRAMEWORK calls; empty if the framework has no offer constraints. */
   readonly constrained: { readonly offerConstraints?: OfferConstraints }
   /** Whether the next SUBSCRIBE takes the framework over from another scheduler. */
   failover: boolean

@@ -1,4 +1,4 @@
-/** Definition of the v1 scheduler library. */
+/** Implements the actions of `libraryMachine.ts`: the v1 scheduler library, which talks HTTP to the master. */
 import type { SentBy } from '#model/messages/channels.ts'
 import { nextInt } from '#base/rng.ts'
 import type { Api, Definition, Effects } from '../../kernel/definition.ts'
@@ -23,7 +23,7 @@ function awaitConnection(api: LibraryApi): void {
   api.startTimer('connectDelay', nextInt(api.rng, 0, CONNECT_DELAY_MS))
 }
 
-/** Opens both connections at once, or fails if the master does not run. */
+/** Opens both connections (one for the event stream, one for calls) at once, or fails if the master does not run. */
 function connect(api: LibraryApi): void {
   api.sendEvent(api.id, { type: api.isUp(MASTER) ? 'bothUp' : 'connectFailed' })
 }

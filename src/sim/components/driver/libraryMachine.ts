@@ -11,7 +11,7 @@ import type { LIBRARY_EFFECTS } from './library.ts'
 const library = setupMachine<typeof LIBRARY_EFFECTS>().extend({
   guards: {
     fromMaster: ({ event }) => event.from === MASTER,
-    masterOf: ({ event }) => event.peer === MASTER,
+    masterOf: ({ event }) => event.peer === MASTER, // The link that broke (`exited`) was to the master.
     leads: ({ event }) => event['leader'] === MASTER,
     isSubscribe: ({ event }) => isMessage(event, 'driver', 'send') && event.body.type === 'SUBSCRIBE',
   },

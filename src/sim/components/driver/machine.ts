@@ -11,7 +11,7 @@ import type { DRIVER_EFFECTS } from './driver.ts'
 const driver = setupMachine<typeof DRIVER_EFFECTS>().extend({
   guards: {
     fromMaster: ({ event }) => event.from === MASTER,
-    masterOf: ({ event }) => event.peer === MASTER,
+    masterOf: ({ event }) => event.peer === MASTER, // The link that broke (`exited`) was to the master.
     leads: ({ event }) => event['leader'] === MASTER,
     isFailover: ({ event }) => isMessage(event, 'driver', 'stop') && event.body.failover,
   },
@@ -44,7 +44,7 @@ const connected = driver.createStateConfig({
     requestResources: { actions: 'request' },
     sendFrameworkMessage: { actions: 'sendMessage' },
     updateFramework: { actions: 'updateFramework' },
-    returned: { actions: 'acknowledgeImplicitly' },
+    returned: { actions: 'acknowledgeImplicitly' }, // The scheduler's `statusUpdate` callback has returned.
     acknowledgeStatusUpdate: { actions: 'acknowledgeExplicitly' },
     stop: [
       { guard: 'isFailover', target: '#driver.stopped' },

@@ -1,4 +1,4 @@
-/** Effects of a driver's connection: finding the leader, SUBSCRIBE and its answers, the end. */
+/** Handles the v0 scheduler driver's connection to the master: subscribing with backoff, disconnection and teardown. */
 import { nextInt } from '#base/rng.ts'
 import { type Effects } from '../../kernel/definition.ts'
 import { MASTER } from '../detector.ts'
@@ -16,16 +16,14 @@ function linkMaster(api: DriverApi): void {
   api.data.backoffMs = BACKOFF_FACTOR_MS
 }
 
-/**
- * Sends SUBSCRIBE, and repeats it after a random wait whose upper limit doubles. Source: sched.cpp,
- * doReliableRegistration.
- */
+/** Sends SUBSCRIBE, and retries with randomized exponential backoff. Source: sched.cpp, doReliableRegistration. */
 function subscribe(api: DriverApi): void {
   const { data } = api
   if (data.isStopping) return
   const { info, suppressedRoles, constrained, failover } = data
   api.send(MASTER, 'SUBSCRIBE', { frameworkInfo: info, suppressedRoles, ...constrained, force: failover })
   const failoverMs = info.failoverTimeout * 1000
+  // Waits at most a tenth of the failover timeout, so that several attempts are made before it expires.
   const bound = failoverMs > 0 ? Math.min(data.backoffMs, Math.floor(failoverMs / 10)) : data.backoffMs
   api.startTimer('subscribeBackoff', nextInt(api.rng, 0, bound))
   data.backoffMs = Math.min(bound * 2, BACKOFF_CAP_MS)

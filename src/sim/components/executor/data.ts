@@ -22,7 +22,7 @@ export class SupervisedTask {
   /** Whether no health check has succeeded yet. */
   untested = true
   failures = 0
-  /** Maximum number of parallel series of health checks so far. */
+  /** Most health check timers that have run in parallel; a reconnect to the agent can add one (`health.ts`). */
   series = 0
   /** Virtual time of the first SIGTERM, ms. */
   killedAt = 0

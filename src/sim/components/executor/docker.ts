@@ -19,7 +19,7 @@ const INSPECT_MS = 500
  * docker/executor.cpp, shutdown.
  */
 const SHUTDOWN_MARGIN_MS = 2000
-/** Source: docker/executor.cpp, _reaped. */
+/** Longest wait for the acknowledgement of the last update before exiting. Source: docker/executor.cpp, _reaped. */
 const FAIL_SAFE_MS = 60_000
 /**
  * KILL_RETRY_INTERVAL: interval in which the executor stops an unhealthy container again. Source: docker/executor.cpp,
@@ -114,7 +114,10 @@ const EFFECTS = {
   run: on('launchTask', run),
   postpone: (api, event) => void api.data.postponed.push(event),
   postponeEnd,
-  noteOverdue: withTask(({ data }, task) => void (task.overdue = !data.postponed.some(({ type }) => type === 'exit'))),
+  noteOverdue: withTask(({ data }, task) => {
+    const hasExited = data.postponed.some(({ type }) => type === 'exit')
+    task.overdue = !hasExited
+  }),
   reportRunning,
   stop: supervise.onKill(supervise.kill),
   stopInShutdown: withTask((api, task) => supervise.kill(api, task, shutdownGrace(api))),

@@ -5,11 +5,11 @@ import type { Definition, Effects } from '../../kernel/definition.ts'
 import { type Received, receiver } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import type { ExecDriverApi } from './driverCommon.ts'
-import * as wire from './driverCommon.ts'
+import * as common from './driverCommon.ts'
 
-export const driverMachine = wire.wireChart<typeof EFFECTS>().createMachine({
+export const driverMachine = common.wireChart<typeof EFFECTS>().createMachine({
   id: 'execdriver',
-  context: wire.wireContext,
+  context: common.wireContext,
   initial: 'registering',
   on: {
     sendStatusUpdate: { actions: 'sendUpdate' },
@@ -63,7 +63,7 @@ export const driverMachine = wire.wireChart<typeof EFFECTS>().createMachine({
 
 function register(api: ExecDriverApi): void {
   const { agent, frameworkId, executorId } = api.data.input
-  wire.linkAgent(api)
+  common.linkAgent(api)
   api.send(agent, 'RegisterExecutorMessage', { frameworkId, executorId })
 }
 
@@ -71,7 +71,7 @@ function register(api: ExecDriverApi): void {
 function reregister(api: ExecDriverApi): void {
   const { input, tasks, updates } = api.data
   const { agent, frameworkId, executorId } = input
-  wire.linkAgent(api)
+  common.linkAgent(api)
   api.send(agent, 'ReregisterExecutorMessage', {
     executorId,
     frameworkId,
@@ -83,7 +83,7 @@ function reregister(api: ExecDriverApi): void {
 function callLaunch(api: ExecDriverApi, event: Received<'execdriver', 'RunTaskMessage'>): void {
   const { task } = event.body
   api.data.tasks.set(task.taskId, task)
-  wire.callExecutor(api, 'launchTask', { task })
+  common.callExecutor(api, 'launchTask', { task })
 }
 
 /**
@@ -92,11 +92,11 @@ function callLaunch(api: ExecDriverApi, event: Received<'execdriver', 'RunTaskMe
  */
 function callKill(api: ExecDriverApi, event: Received<'execdriver', 'KillTaskMessage'>): void {
   const { taskId, killPolicy } = event.body
-  wire.callExecutor(api, 'killTask', { taskId, ...(killPolicy && api.data.input.docker ? { killPolicy } : {}) })
+  common.callExecutor(api, 'killTask', { taskId, ...(killPolicy && api.data.input.docker ? { killPolicy } : {}) })
 }
 
 function sendUpdate(api: ExecDriverApi, event: Received<'execdriver', 'sendStatusUpdate'>): void {
-  const update = wire.keepUpdate(api, event)
+  const update = common.keepUpdate(api, event)
   api.send(api.data.input.agent, 'StatusUpdateMessage', { update, pid: api.id })
 }
 
@@ -110,7 +110,7 @@ function noteAcknowledged(
 ): void {
   const { updates, input } = api.data
   const ends = isTerminal(updates.get(body.uuid)?.status.state ?? '')
-  wire.forgetUpdate(api, body)
+  common.forgetUpdate(api, body)
   if (ends && input.docker) api.sendEvent(api.id, { type: 'stop' })
 }
 
@@ -120,10 +120,10 @@ const EFFECTS = {
   register,
   reregister,
   callRegistered: on('ExecutorRegisteredMessage', (api, { body: { executorInfo, frameworkInfo, slaveInfo } }) =>
-    wire.callExecutor(api, 'registered', { executorInfo, frameworkInfo, slaveInfo }),
+    common.callExecutor(api, 'registered', { executorInfo, frameworkInfo, slaveInfo }),
   ),
   callReregistered: on('ExecutorReregisteredMessage', (api, { body: { slaveInfo } }) =>
-    wire.callExecutor(api, 'reregistered', { slaveInfo }),
+    common.callExecutor(api, 'reregistered', { slaveInfo }),
   ),
   callLaunch: on('RunTaskMessage', callLaunch),
   callKill: on('KillTaskMessage', callKill),
@@ -133,12 +133,12 @@ const EFFECTS = {
     api.send(agent, 'ExecutorToFrameworkMessage', { slaveId, frameworkId, executorId, data })
   }),
   forgetUpdate: on('StatusUpdateAcknowledgementMessage', noteAcknowledged),
-  ...wire.WIRE_EFFECTS,
+  ...common.WIRE_EFFECTS,
 } satisfies Effects<ExecDriverApi>
 
 export const EXEC_DRIVER: Definition = defineComponent<ExecDriverApi>({
   kind: 'execdriver',
   machine: driverMachine,
-  data: wire.wireData,
+  data: common.wireData,
   effects: EFFECTS,
 })

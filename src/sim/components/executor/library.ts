@@ -10,16 +10,16 @@ import type { Definition, Effects } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import type { ExecDriverApi } from './driverCommon.ts'
-import * as wire from './driverCommon.ts'
+import * as common from './driverCommon.ts'
 
 /** Interval in which an unanswered SUBSCRIBE is repeated. Source: launcher/executor.cpp, default_executor.cpp. */
 const SUBSCRIBE_RETRY_MS = 1000
 /** DEFAULT_HEARTBEAT_CALL_INTERVAL. Source: executor/executor.cpp. */
 const HEARTBEAT_MS = 30 * 60_000
 
-export const libraryMachine = wire.wireChart<typeof EFFECTS>().createMachine({
+export const libraryMachine = common.wireChart<typeof EFFECTS>().createMachine({
   id: 'execlibrary',
-  context: wire.wireContext,
+  context: common.wireContext,
   initial: 'connecting',
   on: { sendStatusUpdate: { actions: 'keepUpdate' }, SHUTDOWN: '.shuttingDown', stop: '.stopped' },
   states: {
@@ -86,7 +86,7 @@ export const libraryMachine = wire.wireChart<typeof EFFECTS>().createMachine({
  */
 export function connect(api: ExecDriverApi): void {
   const up = api.isUp(api.data.input.agent)
-  if (up) wire.linkAgent(api)
+  if (up) common.linkAgent(api)
   api.sendEvent(api.id, { type: up ? 'connected' : 'refused' })
 }
 
@@ -108,35 +108,35 @@ function subscribe(api: ExecDriverApi): void {
 
 export function callRegistered(api: ExecDriverApi, event: Received<'execdriver', 'SUBSCRIBED'>): void {
   const { executorInfo, frameworkInfo, agentInfo } = event.body
-  wire.callExecutor(api, 'registered', { executorInfo, frameworkInfo, slaveInfo: agentInfo })
+  common.callExecutor(api, 'registered', { executorInfo, frameworkInfo, slaveInfo: agentInfo })
 }
 
 function callLaunch(api: ExecDriverApi, event: Received<'execdriver', 'LAUNCH'>): void {
   const task = devolve<TaskInfo>(event.body.task)
   api.data.tasks.set(task.taskId, task)
-  wire.callExecutor(api, 'launchTask', { task })
+  common.callExecutor(api, 'launchTask', { task })
 }
 
 function callLaunchGroup(api: ExecDriverApi, event: Received<'execdriver', 'LAUNCH_GROUP'>): void {
   const taskGroup = devolve<TaskGroupInfo>(event.body.taskGroup)
   for (const task of taskGroup.tasks) api.data.tasks.set(task.taskId, task)
-  wire.callExecutor(api, 'launchTaskGroup', { taskGroup })
+  common.callExecutor(api, 'launchTaskGroup', { taskGroup })
 }
 
 function callKill(api: ExecDriverApi, event: Received<'execdriver', 'KILL'>): void {
   const { taskId, killPolicy } = event.body
-  wire.callExecutor(api, 'killTask', { taskId, ...(killPolicy ? { killPolicy } : {}) })
+  common.callExecutor(api, 'killTask', { taskId, ...(killPolicy ? { killPolicy } : {}) })
 }
 
 export function callAcknowledged(api: ExecDriverApi, event: Received<'execdriver', 'ACKNOWLEDGED'>): void {
   const acknowledged = event.body
-  wire.forgetUpdate(api, acknowledged)
-  wire.callExecutor(api, 'acknowledged', acknowledged)
+  common.forgetUpdate(api, acknowledged)
+  common.callExecutor(api, 'acknowledged', acknowledged)
 }
 
 function sendUpdate(api: ExecDriverApi, event: Received<'execdriver', 'sendStatusUpdate'>): void {
   const { agent, frameworkId, executorId } = api.data.input
-  const { status } = wire.keepUpdate(api, event)
+  const { status } = common.keepUpdate(api, event)
   api.send(agent, 'UPDATE', { frameworkId, executorId, status: evolve(status) })
 }
 
@@ -167,18 +167,18 @@ const EFFECTS = {
   callLaunchGroup: on('LAUNCH_GROUP', callLaunchGroup),
   callKill: on('KILL', callKill),
   callAcknowledged: on('ACKNOWLEDGED', callAcknowledged),
-  keepUpdate: on('sendStatusUpdate', wire.keepUpdate),
+  keepUpdate: on('sendStatusUpdate', common.keepUpdate),
   sendUpdate: on('sendStatusUpdate', sendUpdate),
   sendMessage: on('sendFrameworkMessage', sendMessage),
   armHeartbeat,
   cancelHeartbeat: (api) => api.cancelTimer('heartbeat'),
   sendHeartbeat,
-  ...wire.WIRE_EFFECTS,
+  ...common.WIRE_EFFECTS,
 } satisfies Effects<ExecDriverApi>
 
 export const EXEC_LIBRARY: Definition = defineComponent<ExecDriverApi>({
   kind: 'exec-library',
   machine: libraryMachine,
-  data: wire.wireData,
+  data: common.wireData,
   effects: EFFECTS,
 })

@@ -72,6 +72,7 @@ export const defaultMachine = multi.createMachine({
       entry: 'killAll',
       on: { ...taskEvents, exit: { actions: 'reportEnd' }, lastEnded: 'leaving' },
     },
+    // `settled`: all status updates are acknowledged. `selfExit`: the wait has timed out.
     leaving: { entry: 'waitToExit', on: { selfExit: 'gone', settled: 'gone' } },
     gone,
   },

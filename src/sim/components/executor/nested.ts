@@ -86,7 +86,7 @@ export function beginNestedLaunch(api: ExecutorApi, task: TaskInfo): NestedLaunc
   const launchMs = nextInt(api.rng, ...api.data.input.containerLaunchMs)
   const downloads = downloadsOf(api, task)
   const { pullMs, fetchMs, failing } = downloads
-  endNestedLaunch(api, task.taskId)
+  endNestedLaunch(api, task.taskId) // Removes the machine of an earlier launch with this task id.
   if (pullMs !== null || fetchMs !== null) api.spawn(NESTED_CONTAINER.kind, machineOf(api, task.taskId), downloads)
   const downloadMs = (pullMs ?? 0) + (fetchMs ?? 0)
   if (failing === 'pull') return { ms: downloadMs, error: MANIFEST_ERROR }

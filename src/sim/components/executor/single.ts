@@ -39,6 +39,7 @@ export const singleMachine = setupMachine<typeof EFFECTS>().createMachine({
         exit: { target: 'ended', actions: 'reportEnd' },
       },
     },
+    // `settled`: all status updates are acknowledged. `selfExit`: the wait has timed out.
     ended: { entry: 'waitToExit', on: { selfExit: 'gone', settled: 'gone' } },
     gone: { type: 'final', entry: 'stopDriver' },
   },

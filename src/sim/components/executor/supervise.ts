@@ -200,7 +200,7 @@ function containerText({ exitCode, signal }: TaskExit): string {
   return `Container exited with status ${signal === null ? exitCode : SIGNAL_STATUS[signal]}`
 }
 
-/** The agent's state and reason win over the executor's, and its message is appended. Source: default_executor.cpp, waited. */
+/** Status fields that override the usual ones if the task ran out of memory. Source: default_executor.cpp, waited. */
 function limitationOf({ info }: SupervisedTask, end: TaskExit): StatusDetails & { readonly state?: string } {
   if (!end.outOfMemory) return {}
   const limitMb = memoryLimitMb(info)

@@ -12,7 +12,7 @@ export interface TaskProcessInput {
   readonly taskId: string
   /** Id of the executor that is its parent process. */
   readonly parent: string
-  /** End of the process, unless its command ends earlier. */
+  /** Time and code of an exit that the scenario forces, unless the command ends earlier. */
   readonly exit?: ProcessExit
   /** Time until the process exceeds the limit of its own cgroup, ms. */
   readonly memoryKillMs?: number
@@ -82,8 +82,8 @@ export const taskMachine = task.createMachine({
       entry: 'startClock',
       exit: 'stopClock',
       on: {
-        run: 'ended',
-        end: { target: 'ended', actions: 'endWith' },
+        run: 'ended', // The timer of the command's duration has fired.
+        end: { target: 'ended', actions: 'endWith' }, // A scenario action ends the task.
         SIGTERM: [
           { guard: 'ignoresSigterm' },
           { guard: 'isSlow', actions: 'shutDown' },
