@@ -55,11 +55,11 @@ export interface BrowserEnvironment {
 /** Media query for screens, such as an upright tablet, that fit both the diagram and the open bottom sheet. */
 const ROOM_FOR_SHEET = '(min-width: 601px) and (min-height: 1000px)'
 
-function startSession(world: BrowserEnvironment): Session {
-  const settings = readSettings(world.storage)
-  const lang = startLang(settings.lang, world.window.navigator.languages)
-  const embed = new URLSearchParams(world.window.location.search).get('embed') === '1'
-  const figure = preferredFigure(world.storage, embed)
+function startSession(browser: BrowserEnvironment): Session {
+  const settings = readSettings(browser.storage)
+  const lang = startLang(settings.lang, browser.window.navigator.languages)
+  const embed = new URLSearchParams(browser.window.location.search).get('embed') === '1'
+  const figure = preferredFigure(browser.storage, embed)
   return {
     branches: {},
     branchIds: [],
@@ -81,24 +81,24 @@ function startSession(world: BrowserEnvironment): Session {
   }
 }
 
-export function makeApp(world: BrowserEnvironment): App {
-  const store = makeSession(startSession(world))
-  const panels = makeOpenPanels(world.window.matchMedia(ROOM_FOR_SHEET).matches ? 'low' : 'closed')
+export function makeApp(browser: BrowserEnvironment): App {
+  const store = makeSession(startSession(browser))
+  const panels = makeOpenPanels(browser.window.matchMedia(ROOM_FOR_SHEET).matches ? 'low' : 'closed')
   const writer: SessionWriter = new SessionWriter(store, () => client)
-  const client: SimClient = new SimClient(world.makeWorker, makeWorkerHandlers(writer))
+  const client: SimClient = new SimClient(browser.makeWorker, makeWorkerHandlers(writer))
   const intents = makeIntents(writer)
-  const persistence = makePersistence(writer, panels, world)
+  const persistence = makePersistence(writer, panels, browser)
   const openLesson: Opener['openLesson'] = (link, settled) => {
     if (link.lesson ?? link.briefing ?? panels.getState().lesson)
       void import('./links/lessonLink.ts').then((it) => it.playLinkedLesson(app, link, settled))
   }
-  const opener: Opener = { writer, intents, storage: world.storage, persistence, openLesson }
-  const system = world.window.matchMedia('(prefers-reduced-motion: reduce)')
-  const reducedMotion = (): boolean => store.getState().settings.reducedMotion ?? system.matches
+  const opener: Opener = { writer, intents, storage: browser.storage, persistence, openLesson }
+  const reducedMotionQuery = browser.window.matchMedia('(prefers-reduced-motion: reduce)')
+  const reducedMotion = (): boolean => store.getState().settings.reducedMotion ?? reducedMotionQuery.matches
   const playback = new Playback({ store, intents, opener, reducedMotion })
   const page = makePageApi(opener, playback)
-  const firstDiagramDrawn = page.ready.then(world.nextPicture)
-  const [highlight, { makeWorker }] = [makeHighlight(store), world]
+  const firstDiagramDrawn = page.ready.then(browser.nextPicture)
+  const [highlight, { makeWorker }] = [makeHighlight(store), browser]
   const app = {
     store,
     panels,
@@ -121,41 +121,41 @@ export function mayAutoplay({ store, reducedMotion }: App): boolean {
 }
 
 /**
- * Opens the address bar's link, and from then on updates the address bar and storage. `arrive`
+ * Opens the address bar's link, and from then on updates the address bar and storage. `continueFromStory`
  * changes the opened state before the first update, so that it adds no history entry of its own.
  */
 export async function startApp(
   app: App,
-  world: BrowserEnvironment,
-  arrive: (() => Promise<void>) | null = null,
+  browser: BrowserEnvironment,
+  continueFromStory: (() => Promise<void>) | null = null,
 ): Promise<void> {
   const { store, opener, client } = app
   if (!store.getState().embed) {
-    saveLabVisit(world.storage)
+    saveLabVisit(browser.storage)
     store.subscribe(({ base }, before) => {
-      if (base === PLAYGROUND && before.base !== base) savePlaygroundVisit(world.storage)
+      if (base === PLAYGROUND && before.base !== base) savePlaygroundVisit(browser.storage)
     })
   }
   reportCursorStops(store, client)
-  const { hash, search } = world.window.location
-  const workspace = workspaceIdInHistory(world.window.history.state)
-  savePositionOnUnload(world.window, store)
-  void app.page.ready.then(() => clearSavedPosition(world.window))
+  const { hash, search } = browser.window.location
+  const workspace = workspaceIdInHistory(browser.window.history.state)
+  savePositionOnUnload(browser.window, store)
+  void app.page.ready.then(() => clearSavedPosition(browser.window))
   // No autoplay for a lesson or on arrival from the story: both position the cursor themselves.
-  const plays = mayAutoplay(app) && arrive === null && !new URLSearchParams(search).has('lesson')
+  const plays = mayAutoplay(app) && continueFromStory === null && !new URLSearchParams(search).has('lesson')
   await openLink(opener, hash, {
     restore: true,
     workspace,
     isReload: true,
-    place: readSavedPosition(world.window),
+    place: readSavedPosition(browser.window),
     plays,
   })
-  const opened = store.getState()
-  await arrive?.()
+  const openedSession = store.getState()
+  await continueFromStory?.()
   store.subscribe((session, before) => {
     if (session.settings === before.settings) return
-    const trouble = writeSettings(world.storage, session.settings)
-    if (trouble) opener.persistence.reportProblem(trouble)
+    const problem = writeSettings(browser.storage, session.settings)
+    if (problem) opener.persistence.reportProblem(problem)
   })
   // Loaded after the diagram is drawn: nothing has to be stored before the user does something.
   await app.firstDiagramDrawn
@@ -165,21 +165,21 @@ export async function startApp(
     import('./authoring/leaving.ts'),
     opener.persistence.workspaceStore(),
   ])
-  startAutosave(store, workspaceStore, world.window)
-  keepThroughReload(app, world.window)
-  const follow = (fragment: string, workspace: string | null): void => {
+  startAutosave(store, workspaceStore, browser.window)
+  keepThroughReload(app, browser.window)
+  const onNavigate = (fragment: string, workspace: string | null): void => {
     // The user went back to the story, which is a separate page.
-    if (isStoryAddress(fragment)) return world.window.location.reload()
+    if (isStoryAddress(fragment)) return browser.window.location.reload()
     const visit = { restore: true, workspace: workspace && workspaceStore.currentIdOf(workspace) }
     // An entry of the history has a workspace, and opens as it was left.
     void openLink(opener, fragment, { ...visit, plays: workspace === null && mayAutoplay(app) }).finally(() =>
-      bar.finishNavigation(),
+      addressBar.finishNavigation(),
     )
   }
-  const { history, location } = world.window
+  const { history, location } = browser.window
   const missed = location.hash === hash ? null : { to: location.hash, workspace: workspaceIdInHistory(history.state) }
-  const bar = new AddressBar(app, world.window, follow, opened)
+  const addressBar = new AddressBar(app, browser.window, onNavigate, openedSession)
   // The user went back or forward while the page was loading, before anything listened to the address.
-  if (missed) follow(missed.to, missed.workspace)
-  else if (arrive) bar.rewrite()
+  if (missed) onNavigate(missed.to, missed.workspace)
+  else if (continueFromStory) addressBar.rewrite()
 }

@@ -3,6 +3,7 @@
  * Back buttons land.
  * - A chapter is one episode of the run, such as a launch. Its section is its range of trace records.
  * - `cursor` is the index of the user's current record, and `newest` the last row that has arrived by then.
+ * - A lane is a lifeline. `revealed` lists the records that must be shown despite the zoom level and the filters.
  * - A stop is the record on which the cursor lands for a row. A fold is a row of collapsed repetitions.
  */
 import { getOrAdd } from '#base/collections.ts'
@@ -32,6 +33,7 @@ const MAX_CHOICES = 20
 /** Builds the Follow menu, which filters the diagram by one instance or app. */
 function followMenuOf({ run, words }: Context, sections: Sections, section: Section): DiagramBody['follow'] {
   const { chapter, end, follow } = section
+  // The instances of `owner` (an app or framework; null for any) that are launched in this section.
   const launched = (owner = followedOwner(run.trace, follow) ?? chapter.owner) =>
     sections.launchedInstances(chapter.first, end, owner, Infinity)
   const choiceOf = (value: Follow, instances = launched()): FollowChoice => {
@@ -61,45 +63,45 @@ function messagesInFlight({ run, list, cursor, end, revealed }: RowContext, newe
   // A shared URL may put the cursor on a `sent` record. Show that message leaving, unless the cursor is at a stop.
   const isAtStop = newest >= 0 && list.stopOf(newest, end) === cursor
   const leaving = !isAtStop && run.sentRecordOf(cursor) === cursor && list.showsMessage(cursor) ? [cursor] : []
-  const isFlying = (i: number): boolean =>
+  const isInFlight = (i: number): boolean =>
     run.sentRecordOf(i) === i && i <= cursor && !(run.arrivalOrLossOf(i) >= 0 && run.arrivalOrLossOf(i) <= cursor)
-  const hasEnded = run.trace.typeOf(cursor) === 'halted'
+  const hasHalted = run.trace.typeOf(cursor) === 'halted'
   const willFold = (i: number): boolean =>
     (run.messageTypeOf(i).isPeriodic || isClientEvent(run, i)) && run.delayMsOf(i) === 0
-  const isShown = (i: number): boolean => (hasEnded || !willFold(i)) && list.showsMessage(i)
-  const flights = new Set([...run.inFlight(cursor).filter(isShown), ...leaving, ...revealed.filter(isFlying)])
+  const isShown = (i: number): boolean => (hasHalted || !willFold(i)) && list.showsMessage(i)
+  const inFlight = new Set([...run.inFlight(cursor).filter(isShown), ...leaving, ...revealed.filter(isInFlight)])
   const { due } = run.trace
-  return [...flights].sort((a, b) => (due[a] as number) - (due[b] as number) || a - b)
+  return [...inFlight].sort((a, b) => (due[a] as number) - (due[b] as number) || a - b)
 }
 
-interface FlightsAndLanes {
+interface InFlightAndLanes {
   readonly key: string
-  readonly flights: readonly number[]
+  readonly inFlight: readonly number[]
   readonly lanes: readonly Lane[]
 }
 
-const FLIGHTS_AND_LANES = new WeakMap<RowList, FlightsAndLanes>()
+const IN_FLIGHT_CACHE = new WeakMap<RowList, InFlightAndLanes>()
 
 /**
  * The messages in flight and the lanes at a cursor. A large cluster has thousands in flight, so the newest result is
  * cached. Equal lanes stay the same array.
  */
-function flightsAndLanesOf(context: RowContext, newest: number): FlightsAndLanes {
+function inFlightAndLanesOf(context: RowContext, newest: number): InFlightAndLanes {
   const { run, list, cursor, end, revealed, words, dialect } = context
   const key = [cursor, end, run.trace.count, words.lang, dialect, ...revealed].join()
-  const cached = FLIGHTS_AND_LANES.get(list)
+  const cached = IN_FLIGHT_CACHE.get(list)
   if (cached?.key === key) return cached
-  const flights = messagesInFlight(context, newest)
-  const uses = new Map(list.lanes)
+  const inFlight = messagesInFlight(context, newest)
+  const laneUses = new Map(list.lanes)
   // A message that arrives within the chapter has its lanes already.
   const lacksOwnRow = (sent: number): boolean =>
     list.kinds.at(list.rowOf(run.arrivalOrLossOf(sent))) !== ROW_KIND.events
-  const states = revealed.filter((record) => run.trace.typeOf(record) === 'state')
-  for (const record of [...flights.filter(lacksOwnRow), ...states])
-    for (const part of list.participantsOf(record)) getOrAdd(uses, list.laneOf(part), () => ({ part, rows: 0 }))
-  const lanes = buildLanes(context, run.scenario, uses)
-  const computed = { key, flights, lanes: cached && sameJson(cached.lanes, lanes) ? cached.lanes : lanes }
-  FLIGHTS_AND_LANES.set(list, computed)
+  const revealedStates = revealed.filter((record) => run.trace.typeOf(record) === 'state')
+  for (const record of [...inFlight.filter(lacksOwnRow), ...revealedStates])
+    for (const part of list.participantsOf(record)) getOrAdd(laneUses, list.laneOf(part), () => ({ part, rows: 0 }))
+  const lanes = buildLanes(context, run.scenario, laneUses)
+  const computed = { key, inFlight, lanes: cached && sameJson(cached.lanes, lanes) ? cached.lanes : lanes }
+  IN_FLIGHT_CACHE.set(list, computed)
   return computed
 }
 
@@ -110,10 +112,11 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
   const revealed = (view.revealed ?? []).filter((record) => record < run.trace.count)
   const context = { ...base, dialect: view.dialect, isOneInstance: follow.kind === 'instance', list, end, revealed }
   const newest = list.rowAt(Math.min(cursor, end - 1))
-  const { flights, lanes } = flightsAndLanesOf(context, newest)
-  const count = newest + 1 + flights.length
+  const { inFlight, lanes } = inFlightAndLanesOf(context, newest)
+  const count = newest + 1 + inFlight.length
+  // Messages in flight follow the arrived rows. They have no arrival records and no stop yet.
   const rowOf = (k: number) =>
-    k <= newest ? buildRow(context, k) : messageRow(context, flights[k - newest - 1] as number, [], Infinity)
+    k <= newest ? buildRow(context, k) : messageRow(context, inFlight[k - newest - 1] as number, [], Infinity)
   return {
     count,
     newest,
@@ -123,8 +126,8 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
     },
     indexOf: (record) => {
       if (record < 0 || record >= run.trace.count) return -1
-      const flight = flights.indexOf(run.sentRecordOf(record))
-      if (flight >= 0) return newest + 1 + flight
+      const inFlightIndex = inFlight.indexOf(run.sentRecordOf(record))
+      if (inFlightIndex >= 0) return newest + 1 + inFlightIndex
       const event = list.rowOf(record) >= 0 ? record : rowEventOf(run, record, view.depth)
       return event <= cursor ? list.rowOf(event) : -1
     },
@@ -151,9 +154,9 @@ export function nextDetailStop(sections: Sections, cursor: number): PlaybackStop
     const end = Math.min(section.end, sections.nextStart(start))
     const list = sections.rowListOf(section)
     // A row that is drawn whole at the cursor is passed, even if its stop lies a few records later.
-    const drawn = list.rowAt(cursor)
-    const isWhole = drawn >= 0 && (list.eventsOf(drawn, end - 1).at(-1) as number) <= cursor
-    for (let row = Math.max(0, drawn + Number(isWhole)); row < list.starts.length; row += 1) {
+    const lastDrawnRow = list.rowAt(cursor)
+    const isFullyDrawn = lastDrawnRow >= 0 && (list.eventsOf(lastDrawnRow, end - 1).at(-1) as number) <= cursor
+    for (let row = Math.max(0, lastDrawnRow + Number(isFullyDrawn)); row < list.starts.length; row += 1) {
       if (list.events.at(list.starts.at(row)) >= end) break
       const stop = stopAt(list, row, section, end)
       if (stop && stop.ordinal > cursor) return stop
@@ -181,22 +184,20 @@ export function previousDetailStop(sections: Sections, cursor: number): Playback
 /** Maximum number of records that `launchStop` searches. */
 const MAX_SEARCHED = 100_000
 
-/** The stop at the next or previous of the twelve launch steps: after its arrival, before the next step is sent. */
-export function launchStop(run: RunIndex, sections: Sections, cursor: number, by: 1 | -1): LaunchStop | null {
+/** The stop at the next or previous of a launch's 12 numbered messages (steps), before the following one is sent. */
+export function launchStop(run: RunIndex, sections: Sections, cursor: number, direction: 1 | -1): LaunchStop | null {
   const { trace } = run
-  for (
-    let i = Math.min(cursor + by, trace.count - 1), n = 0;
-    i >= 0 && i < trace.count && n < MAX_SEARCHED;
-    i += by, n += 1
-  ) {
+  const start = Math.min(cursor + direction, trace.count - 1)
+  for (let i = start; i >= 0 && i < trace.count && Math.abs(i - start) < MAX_SEARCHED; i += direction) {
     const section = trace.typeOf(i) === 'delivered' && trace.stepOf(i) > 0 ? sections.at(i) : null
     const list = section && sections.rowListOf(section)
     if (!list || list.kinds.at(list.rowOf(i)) !== ROW_KIND.events) continue
-    const { last, sent } = effectsOf(run, i, list.options.depth)
+    const { last: lastEffect, sent } = effectsOf(run, i, list.options.depth)
     const nextStepSent = sent.find((record) => trace.stepOf(record) > 0) ?? Infinity
-    const k = list.events.lastAtMost(i) + 1
-    const ordinal = Math.min(last, nextStepSent - 1, k < list.events.length ? list.events.at(k) - 1 : Infinity)
-    if ((ordinal - cursor) * by > 0) return { ordinal, step: trace.stepOf(i) }
+    const nextEventIndex = list.events.lastAtMost(i) + 1
+    const nextEvent = nextEventIndex < list.events.length ? list.events.at(nextEventIndex) : Infinity
+    const ordinal = Math.min(lastEffect, nextStepSent - 1, nextEvent - 1)
+    if ((ordinal - cursor) * direction > 0) return { ordinal, step: trace.stepOf(i) }
   }
   return null
 }

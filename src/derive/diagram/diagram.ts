@@ -36,18 +36,18 @@ export function diagramStopsOf(trace: TraceStore, scenario: Scenario, view: View
   }
 }
 
-/** Where "Next of the 12 steps" and "Previous of the 12 steps" go below the Overview. */
+/** Where the cursor goes for the next or previous of the 12 numbered messages of a launch, at depths 1 to 3. */
 export function launchStopAt(
   trace: TraceStore,
   scenario: Scenario,
   view: ViewOptions,
   cursor: number,
-  by: 1 | -1,
+  direction: 1 | -1,
 ): LaunchStop | null {
-  return launchStop(runIndex(trace, scenario), sectionsOf(trace, scenario, view), cursor, by)
+  return launchStop(runIndex(trace, scenario), sectionsOf(trace, scenario, view), cursor, direction)
 }
 
-/** The instance to follow at a cursor, if it is not the one that Inside and Wire follow there by default; else null. */
+/** What to follow so that the cursor's record has a row at depths 2 and 3. Null leaves the default filter. */
 export function instanceToFollowAt(
   trace: TraceStore,
   scenario: Scenario,
@@ -55,11 +55,11 @@ export function instanceToFollowAt(
   cursor: number,
 ): Follow | null {
   if (view.figure !== 'sequence' || view.depth === 1 || cursor < 0 || cursor >= trace.count) return null
-  const ids = instancesOfRecord(runIndex(trace, scenario), cursor)
+  const instanceIds = instancesOfRecord(runIndex(trace, scenario), cursor)
   const sectionFor = (follow: Follow | null) => sectionsOf(trace, scenario, { ...view, follow }).at(cursor)
-  const isAtCursor = (follow?: Follow): boolean => follow?.kind !== 'instance' || ids.includes(follow.id)
-  const [id] = ids
-  if (id === undefined || isAtCursor(sectionFor(view.follow ?? null)?.follow)) return view.follow ?? null
+  const showsCursorRecord = (follow?: Follow): boolean => follow?.kind !== 'instance' || instanceIds.includes(follow.id)
+  const [id] = instanceIds
+  if (id === undefined || showsCursorRecord(sectionFor(view.follow ?? null)?.follow)) return view.follow ?? null
   const chapter = sectionFor({ kind: 'instance', id })?.chapter.id
   return chapter === undefined ? null : { kind: 'instance', id, chapter }
 }
@@ -73,18 +73,13 @@ export function rowListAt(trace: TraceStore, scenario: Scenario, view: ViewOptio
 
 /** Returns the id of the Overview chapter that has a row for a record, or else of the one open at that record. */
 function overviewChapterOf(overview: Overview, record: number, cursor: number): string | null {
-  const open = overview.openAt(Math.min(record, cursor))
+  const openChapterId = overview.openAt(Math.min(record, cursor))
   const hasRowForRecord = (id: string): boolean =>
     overview.bodyAt(id, cursor).rows.some(({ records }) => records.includes(record))
   const earlier = overview.chaptersAt(cursor).filter(({ first }) => first <= record)
-  const candidates = [
-    overview.openAt(cursor) ?? [],
-    earlier
-      .slice(-MAX_SEARCHED_CHAPTERS)
-      .map(({ id }) => id)
-      .reverse(),
-  ].flat()
-  return candidates.find(hasRowForRecord) ?? open
+  const recentIds = earlier.slice(-MAX_SEARCHED_CHAPTERS).map(({ id }) => id)
+  const candidates = [overview.openAt(cursor) ?? [], recentIds.reverse()].flat()
+  return candidates.find(hasRowForRecord) ?? openChapterId
 }
 
 /** Cheap to call: what it reads from the trace is memoized for each trace and chapter. */
@@ -107,7 +102,7 @@ export function diagramModelOf(
       const app = chapterStarts(trace, scenario).find(({ id }) => id === chapter)?.owner?.app
       const context = { ...contextAt(cursor), app }
       const { rows } = overview.bodyAt(chapter, cursor)
-      // Where Next has landed, hide the rows still in flight: later presses of Next will show them.
+      // At a stop of the Next button, hide rows that have not arrived, unless the user asked to see (revealed) them.
       const isAtStop = overview.previousStop(context.cursor + 1)?.ordinal === context.cursor
       const revealed =
         view.revealed?.filter((i) => i >= 0 && i <= context.cursor && chapterOf(i, cursor) === chapter) ?? []
@@ -128,9 +123,9 @@ export function diagramModelOf(
     bodyAt: (chapter, cursor) => {
       const sections = sectionsOf(trace, scenario, view)
       const section = cursor < 0 ? null : sections.forChapter(chapter)
-      return section
-        ? detailBody(contextAt(cursor), view, sections, section)
-        : overviewBody(contextAt(cursor), view, [], [])
+      if (section) return detailBody(contextAt(cursor), view, sections, section)
+      // An empty diagram.
+      return overviewBody(contextAt(cursor), view, [], [])
     },
   }
 }

@@ -13,6 +13,9 @@ import { type Depth, RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { type RunIndex, runIndex } from './runIndex.ts'
 
+const MESSAGES_DEPTH = 1
+const WIRE_DEPTH = 3
+
 export interface Effects {
   /** `state` records. */
   readonly states: readonly number[]
@@ -30,7 +33,7 @@ function isHiddenCall(run: RunIndex, sent: number, depth: Depth): boolean {
 /** Whether a fired timer counts as part of the step that armed it. Wire leaves out only those of 0 ms. */
 export function isFoldedTimer({ trace, shortTimers }: RunIndex, fired: number, depth: Depth): boolean {
   const armed = trace.cause[fired] as number
-  return shortTimers.get(armed) === fired && (depth < 3 || trace.at[fired] === trace.at[armed])
+  return shortTimers.get(armed) === fired && (depth < WIRE_DEPTH || trace.at[fired] === trace.at[armed])
 }
 
 export function effectsOf(run: RunIndex, event: number, depth: Depth): Effects {
@@ -43,12 +46,12 @@ export function effectsOf(run: RunIndex, event: number, depth: Depth): Effects {
   for (const start of events) {
     const isState = type[start] === RECORD.state
     if (isState) states.push(start)
-    // The records of a restart have the exit as their cause.
-    const root = isState && run.restarts.has(start) ? cause[start] : start
+    // A restart is a series of records that all name the scheduler's earlier exit as their cause.
+    const sharedCause = isState && run.restarts.has(start) ? cause[start] : start
     last = Math.max(last, start)
-    // A message that is lost as it leaves has its `lost` record within the sender's step.
-    for (let i = start + 1; i < count && (cause[i] === root || isLostAtOnce(run, i)); i += 1) {
-      if (cause[i] !== root) continue
+    // Effects directly follow their event, interrupted only by the `lost` records of messages dropped on sending.
+    for (let i = start + 1; i < count && (cause[i] === sharedCause || isLostAtOnce(run, i)); i += 1) {
+      if (cause[i] !== sharedCause) continue
       last = Math.max(last, i)
       if (type[i] === RECORD.state) states.push(i)
       else if (type[i] === RECORD.sent) {
@@ -71,8 +74,10 @@ function isLostAtOnce({ trace }: RunIndex, i: number): boolean {
 export function causingEventOf(run: RunIndex, record: number, depth: Depth): number {
   const { type, cause, link } = run.trace
   let event = cause[record] as number
+  // A cause at an earlier time is an exit, so the record belongs to the restart that followed it.
   if (event >= 0 && run.trace.at[event] !== run.trace.at[record])
     event = [...run.restarts].find((restart) => cause[restart] === event && restart <= record) ?? event
+  // Go back past events without a row: delivered → sent (`link`) → its cause, or fired → armed → its cause.
   for (;;) {
     if (type[event] === RECORD.delivered && isHiddenCall(run, link[event] as number, depth))
       event = cause[link[event] as number] as number
@@ -101,5 +106,5 @@ export function eventToReveal(run: RunIndex, record: number, depth: Depth): numb
 /** The `state` records that the row of a record caused in its receiver, inner calls included. */
 export function statesCausedBy(trace: TraceStore, scenario: Scenario, record: number): readonly number[] {
   const run = runIndex(trace, scenario)
-  return effectsOf(run, rowEventOf(run, record, 3), 1).states
+  return effectsOf(run, rowEventOf(run, record, WIRE_DEPTH), MESSAGES_DEPTH).states
 }

@@ -8,18 +8,23 @@ import { componentName, timerName } from '../text/names.ts'
 import { effectsOf } from './effects.ts'
 import { type LabelContext, messageNameInDialect } from './labels.ts'
 
+/** The most detailed zoom level, at which calls within a program are listed as messages. */
+const WIRE_DEPTH = 3
+
 function timerLabel({ run, words }: LabelContext, event: number): string {
   const { trace } = run
   const { at, due, cause } = trace
   // The name of a timer may end in the id of its task, or of its filter.
   const [name = ''] = trace.nameAt(event).split(/[ /]/, 1)
-  const [timer, what] = [timerName(words, name), trace.timerEventOf(event)]
-  if (what !== 'fired') {
+  const [timer, timerEvent] = [timerName(words, name), trace.timerEventOf(event)]
+  if (timerEvent !== 'fired') {
     const params = { timer, span: words.duration((due[event] as number) - (at[event] as number)) }
-    return words.maybe(what === 'armed' ? `armed.${name}` : what, params, words.t(what, params))
+    return words.maybe(timerEvent === 'armed' ? `armed.${name}` : timerEvent, params, words.t(timerEvent, params))
   }
+  // The cause of a fired timer is the record that armed it.
   const span = words.duration((at[event] as number) - (at[cause[event] as number] ?? 0))
-  const isLastPing = effectsOf(run, event, 3).sent.some((sent) => run.messageTypeOf(sent).name === 'markUnreachable')
+  const { sent: messages } = effectsOf(run, event, WIRE_DEPTH)
+  const isLastPing = messages.some((sent) => run.messageTypeOf(sent).name === 'markUnreachable')
   return isLastPing ? words.t('lastPing') : words.maybe(`fired.${name}`, { span }, words.t('fired', { timer, span }))
 }
 
@@ -34,9 +39,9 @@ export function eventLabel(context: LabelContext, event: number): string {
     case 'action': {
       const body = trace.body(event) as Readonly<Record<string, unknown>>
       const [agent, from, to] = [body['agent'], body['from'], body['to']]
-      const ends = [agent, from, to].filter((id) => typeof id === 'string').map((id) => componentName(words, id))
+      const components = [agent, from, to].filter((id) => typeof id === 'string').map((id) => componentName(words, id))
       const action = words.maybe(`action.${String(body['do'])}`, {}, String(body['do']))
-      return ends.length > 0 ? action + words.colon + ends.join(' → ') : action
+      return components.length > 0 ? action + words.colon + components.join(' → ') : action
     }
     default:
       return words.t(run.restarts.has(event) ? 'restarts' : 'starts')
@@ -54,8 +59,8 @@ export function pauseLabel({ run, words }: LabelContext, next: number, span: str
 /** Maximum number of message names in the label of a fold. */
 const MAX_NAMES = 3
 
-/** `sample`: the first events of a fold of `count` messages, which lasts `ms`. */
-export function foldLabel(context: LabelContext, sample: readonly number[], count: number, ms: number): string {
+/** `sample`: the first events of a fold of `count` messages, which lasts `durationMs`. */
+export function foldLabel(context: LabelContext, sample: readonly number[], count: number, durationMs: number): string {
   const { run, words } = context
   const messages = sample.filter((event) => run.sentRecordOf(event) >= 0)
   if (messages.length === 0) return words.t('foldTimers', { what: eventLabel(context, sample[0] as number), count })
@@ -66,5 +71,6 @@ export function foldLabel(context: LabelContext, sample: readonly number[], coun
   }
   const names = [...new Set((betweenPrograms.length > 0 ? betweenPrograms : messages).map(messageName))]
   const what = words.series(names.slice(0, MAX_NAMES)) + (names.length > MAX_NAMES ? ' …' : '')
-  return words.t(ms >= 1000 && count > 1 ? 'foldSpan' : 'fold', { what, count, span: words.duration(ms) })
+  const showsDuration = durationMs >= 1000 && count > 1
+  return words.t(showsDuration ? 'foldSpan' : 'fold', { what, count, span: words.duration(durationMs) })
 }

@@ -1,6 +1,7 @@
 /**
  * Implements the diagram's Follow filter, which shows only the messages about one app or one instance of it. An owner
  * is an app, or a whole framework if `app` is null. `sent` and `record` are indexes of trace records.
+ * A `Part` is a parsed sender, receiver or state machine; its `role` is its kind of component, not a Mesos role.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
@@ -16,6 +17,9 @@ import type { Follow } from '../view.ts'
 import { rowEventOf } from './effects.ts'
 import { instanceOfId, type Part } from './participants.ts'
 import { type RunIndex, runIndex } from './runIndex.ts'
+
+/** The most detailed zoom level, at which every message has a row. */
+const WIRE_DEPTH = 3
 
 export interface Instance {
   readonly id: string
@@ -35,6 +39,7 @@ class Instances {
     this.trace = trace
   }
 
+  /** Indexes the tasks added since the last call. Each has a time series named `task/FRAMEWORK/TASK`. */
   grow(): void {
     const tasks = seriesIndex(this.trace).withTopic('task')
     while (this.launches.length < tasks.length) {
@@ -51,7 +56,7 @@ class Instances {
 
 export const instanceIndexOf = memoizePerTrace((trace) => new Instances(trace))
 
-/** The instances that a message names, in its ends or in its body. */
+/** The instances that a message names, in the id of its sender or receiver, or else in its body. */
 export function instancesInMessage(run: RunIndex, sent: number): readonly string[] {
   const { byId } = instanceIndexOf(run.trace)
   // An executor that runs many tasks has an id of its own, which names no instance.
@@ -65,9 +70,9 @@ export function instancesInMessage(run: RunIndex, sent: number): readonly string
 
 /** The instances that a record is about, or else the message that caused it. */
 export function instancesOfRecord(run: RunIndex, record: number): readonly string[] {
-  const own = ['state', 'timer'].includes(run.trace.typeOf(record)) ? run.from(record).instance : null
-  const sent = run.sentRecordOf(rowEventOf(run, record, 3))
-  if (own !== null) return [own]
+  const machineInstance = ['state', 'timer'].includes(run.trace.typeOf(record)) ? run.from(record).instance : null
+  const sent = run.sentRecordOf(rowEventOf(run, record, WIRE_DEPTH))
+  if (machineInstance !== null) return [machineInstance]
   return sent < 0 ? [] : instancesInMessage(run, sent)
 }
 
@@ -100,13 +105,13 @@ export class FollowFilter {
     this.instance = follow.kind === 'instance' ? instanceOfId(follow.id) : null
   }
 
-  private hasInstance(id: string): boolean {
+  private followsInstance(id: string): boolean {
     if (this.instance !== null) return id === this.instance
     const owner = instanceIndexOf(this.run.trace).byId.get(id)?.owner
     return ownerIncludes(this.owner, owner ?? { framework: this.owner.framework, app: appOfId(id) })
   }
 
-  private hasApp(name: string): boolean {
+  private followsApp(name: string): boolean {
     return ownerIncludes(this.owner, { framework: this.owner.framework, app: name })
   }
 
@@ -114,6 +119,7 @@ export class FollowFilter {
     return framework !== null && framework !== baseComponentOf(this.owner.framework)
   }
 
+  /** Whether a part is an agent, or its status update manager, that got no task of the followed instance. */
   private isOtherAgent({ role, program }: Part): boolean {
     if (this.instance === null || (role !== 'agent' && role !== 'updates')) return false
     const { trace } = this.run
@@ -126,8 +132,9 @@ export class FollowFilter {
     if (this.isOtherFramework(part)) return false
     const { instance, key } = part
     if (instance !== null && (appOfId(instance) !== null || instanceIndexOf(this.run.trace).byId.has(instance)))
-      return this.hasInstance(instance)
-    return key.startsWith('/') ? this.hasApp(key) : !this.isOtherAgent(part)
+      return this.followsInstance(instance)
+    // The key of a per-app state machine is the app's path, such as `/web`.
+    return key.startsWith('/') ? this.followsApp(key) : !this.isOtherAgent(part)
   }
 
   acceptsMessage(sent: number): boolean {
@@ -135,11 +142,11 @@ export class FollowFilter {
     const [from, to] = [run.from(sent), run.to(sent)]
     if (this.isOtherFramework(from) || this.isOtherFramework(to)) return false
     const instances = instancesInMessage(run, sent)
-    if (instances.length > 0) return instances.some((id) => this.hasInstance(id))
+    if (instances.length > 0) return instances.some((id) => this.followsInstance(id))
     if (from.role === 'allocator') return mentions(run.trace, sent, owner.framework)
     if (from.role !== 'client' && to.role !== 'client') return !this.isOtherAgent(from) && !this.isOtherAgent(to)
     const apps = appNamesIn(run.trace, sent).filter((name) => findApp(run, owner.framework, name))
-    return apps.length === 0 || apps.some((name) => this.hasApp(name))
+    return apps.length === 0 || apps.some((name) => this.followsApp(name))
   }
 }
 

@@ -40,7 +40,7 @@ const OPEN_OFFER_MS = 500
 const DRIVER_ROLES: ReadonlySet<string> = new Set(['driver', 'execdriver'])
 
 /** `GET {path}` becomes `GET /health`, `PUT /v2/apps/{id}` `PUT /v2/apps/web`. A route whose body has no path stays. */
-function withPath({ trace }: RunIndex, sent: number, name: string): string {
+function fillInPath({ trace }: RunIndex, sent: number, name: string): string {
   const path = name.includes('{') ? fieldOf(trace.body(sent), 'path') : undefined
   if (typeof path !== 'string') return name
   return name.slice(0, name.indexOf(name.endsWith('{path}') ? '{' : '/')) + maskCredentials(path)
@@ -49,13 +49,13 @@ function withPath({ trace }: RunIndex, sent: number, name: string): string {
 /** A message's name in the user's naming scheme (`dialect`): the driver's, the HTTP API's or the trace's (`figure`). */
 export function messageNameInDialect({ run, dialect }: Pick<LabelContext, 'run' | 'dialect'>, sent: number): string {
   const { name, entry } = run.messageTypeOf(sent)
-  const call = dialect === 'http' ? undefined : bcsCallOf(run.trace, sent)
-  const shown = call ?? withPath(run, sent, dialect === 'figure' ? name : (entry?.[dialect] ?? name))
-  const isCall =
+  const bcsCall = dialect === 'http' ? undefined : bcsCallOf(run.trace, sent)
+  const shownName = bcsCall ?? fillInPath(run, sent, dialect === 'figure' ? name : (entry?.[dialect] ?? name))
+  const isDriverCall =
     run.isInternalCall(sent) && (DRIVER_ROLES.has(run.from(sent).role) || DRIVER_ROLES.has(run.to(sent).role))
-  // The library of the HTTP API has two functions for all calls and events.
+  // The HTTP API's client library passes everything through send() and received(), so add the type: `send(ACCEPT)`.
   const [type = ''] = name === 'send' || name === 'received' ? textsIn(run.trace, sent, 'type') : []
-  return isCall || call !== undefined ? `${shown}(${type})` : shown
+  return isDriverCall || bcsCall !== undefined ? `${shownName}(${type})` : shownName
 }
 
 function reasonText(words: RowWords, decline: DeclineReason): string {
@@ -68,6 +68,7 @@ function reasonText(words: RowWords, decline: DeclineReason): string {
   return words.t('needs', { subject, needed: amountText(words, resource, Number(decline.needed)) })
 }
 
+/** An offer's history, stored under the last part of its id. The value is 1 while the offer is outstanding. */
 function seriesOfOffer({ trace }: RunIndex, id: string): Series | undefined {
   return trace.series.get(offerSeries(id.slice(id.lastIndexOf('-') + 1)))
 }
@@ -77,6 +78,7 @@ function agentsText({ words }: LabelContext, agents: readonly string[]): string[
   return names.length > MAX_NAMES ? [words.t('agents', { count: names.length })] : names
 }
 
+/** The offered agents and, for a message to a scheduler's driver, how many offers are still open at the cursor. */
 function offerDetails(context: LabelContext, sent: number): string[] {
   const { run, words, cursor } = context
   const { trace } = run
@@ -98,9 +100,9 @@ function filterText({ run, words }: LabelContext, sent: number): string[] {
 function answerDetails(context: LabelContext, sent: number, id: string): string[] {
   const { run, words } = context
   const { trace, scenario } = run
-  const series = seriesOfOffer(run, id)
-  if (!series) return []
-  const { agent, framework, resources } = trace.pointBody(series, 0) as OfferPoint
+  const offerHistory = seriesOfOffer(run, id)
+  if (!offerHistory) return []
+  const { agent, framework, resources } = trace.pointBody(offerHistory, 0) as OfferPoint
   if (run.messageTypeOf(sent).kind !== 'decline' || run.isInternalCall(sent)) return [agent]
   const moment = { trace, scenario, ordinal: sent, at: trace.at[sent] as number }
   const reason = words.hidesCauses ? null : declineReasonFinder(moment, framework)({ id, resources })
@@ -139,25 +141,22 @@ function statusDetails({ run, words, cursor }: LabelContext, sent: number, event
   const { trace } = run
   const hasArrived = event >= 0 && event <= cursor && trace.typeOf(event) === 'delivered'
   if (run.messageTypeOf(sent).isAcknowledgement) {
-    const released = hasArrived && run.to(sent).role === 'agent' ? forwardedState(run, event) : undefined
-    if (released !== undefined) return [words.t('releases', { state: released })]
+    const nextQueuedState = hasArrived && run.to(sent).role === 'agent' ? forwardedState(run, event) : undefined
+    if (nextQueuedState !== undefined) return [words.t('releases', { state: nextQueuedState })]
     return [acknowledgedState(run, sent) ?? []].flat()
   }
   // The agent acknowledges to the executor the update that its stream has just stored.
-  const stored =
+  const storedUpdate =
     run.to(sent).role === 'execdriver' && !run.isInternalCall(sent) ? run.sentRecordOf(trace.cause[sent] as number) : -1
-  if (stored >= 0) return [reportedState(trace, stored) ?? []].flat()
+  if (storedUpdate >= 0) return [reportedState(trace, storedUpdate) ?? []].flat()
   if (!run.messageTypeOf(sent).isStatusUpdate) return []
   const { role } = run.from(sent)
   const [latest] = role === 'agent' ? textsIn(trace, sent, 'latestState') : []
   const reason = words.hidesCauses ? undefined : trace.member(sent, 'reason')
+  const reasonWords = reason?.replace(/^REASON_/, '').replaceAll('_', ' ')
   const health = trace.flag(sent, 'healthy')
   return [
-    reason !== undefined &&
-      reason
-        .replace(/^REASON_/, '')
-        .replaceAll('_', ' ')
-        .toLowerCase(),
+    reasonWords !== undefined && reasonWords.toLowerCase(),
     health !== undefined && words.t(health ? 'healthy' : 'unhealthy'),
     role === 'agent' && isRetried(run, sent) && words.t('retry'),
     latest !== undefined && latest !== reportedState(trace, sent) && words.t('latestState', { state: latest }),
@@ -188,6 +187,7 @@ export function messageLabel(context: LabelContext, sent: number, event: number)
   const state = kind === 'status' || run.isInternalCall(sent) ? reportedState(run.trace, sent) : undefined
   const states = state?.startsWith('TASK_') ? [state] : []
   const isNamedByState = isStatusUpdate && dialect === 'figure' && states.length > 0
+  // Only the numbered steps of a launch have a gloss.
   const gloss =
     dialect === 'figure' && entry?.step !== undefined && !isStatusUpdate
       ? words.maybe(`message.${entry.figure}`, {}, '')

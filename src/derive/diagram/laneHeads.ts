@@ -1,4 +1,7 @@
-/** Names and orders the lanes (lifelines). Each is a program (the master) or a part of one (its allocator). */
+/**
+ * Names and orders the sequence diagram's lanes (lifelines). Each is a program (the master) or a part of one (its
+ * allocator); the lane `agents` is shared by all agents without their own. A role here is a kind of component.
+ */
 import { naturalOrder } from '#base/naturalOrder.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Role } from '#model/roles.ts'
@@ -40,14 +43,15 @@ function buildLane(naming: Naming, id: string, { part, rows }: LaneUse): Lane {
   }
   // A lane that stands for a whole program has the name and the chart of its main part.
   const isProgram = id === part.program
+  // The BCS daemon and the registry are in the colour group `executor`, but keep their own names.
   const mainRole = part.program === 'daemon' || part.role === 'registry' ? id : group
   const role = isProgram ? mainRole : part.role
   const mainComponent = group === 'executor' ? part.component.replace(/^execdriver:/, 'executor:') : id
   const component = isProgram ? mainComponent : part.component
-  const source = dialect === 'driver' ? DRIVER_CLASSES[role] : undefined
+  const driverClassName = dialect === 'driver' ? DRIVER_CLASSES[role] : undefined
   return {
     id,
-    name: source ?? words.maybe(`part.${role}`, {}, role),
+    name: driverClassName ?? words.maybe(`part.${role}`, {}, role),
     program: part.program,
     programName: programName(naming, part),
     role: group,

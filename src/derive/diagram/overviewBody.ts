@@ -2,6 +2,7 @@
  * Prepares the rows of the Overview, the least detailed sequence diagram, for drawing: adds arrival times, pauses and
  * marks (state changes shown on a lane, or lifeline). A row summarizes the trace records whose indexes are in
  * `records`, and is complete at the record `stop`. It has hops (arrows), or is a note on a single `lane`.
+ * Besides these regular rows, rows are added for restarts and for records that the user asked to see (`revealed`).
  */
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Role } from '#model/roles.ts'
@@ -27,14 +28,16 @@ interface Context extends Pick<LabelContext, 'run' | 'words' | 'cursor'> {
 
 /** Number of records read from each end of a row for its marks: one row may cover a thousand agents. */
 const SAMPLE_SIZE = 40
+/** The zoom level next to the Overview, whose rules decide which event caused a state change. */
+const MESSAGES_DEPTH = 1
 const NO_LANES: readonly Lane[] = []
 /** Minimum virtual ms between two rows for a pause to be drawn between them. */
 const PAUSE_MS = 500
 
 function overviewLane({ role, framework }: Part): LaneId {
-  const tone = GROUP_BY_ROLE[role]
-  if (tone === 'scheduler') return `framework:${framework}`
-  return tone === 'agent' || tone === 'executor' ? `${tone}s` : tone
+  const group = GROUP_BY_ROLE[role]
+  if (group === 'scheduler') return `framework:${framework}`
+  return group === 'agent' || group === 'executor' ? `${group}s` : group
 }
 
 /** The first and the last records of a row, since a status lists its later hops after all its first ones. */
@@ -67,39 +70,38 @@ function withMarks(context: Context, source: OverviewRow, revealed: readonly num
   const { run, words, cursor } = context
   const { trace } = run
   const events = sampledRecords(source)
-    .map((record) => rowEventOf(run, record, 1))
+    .map((record) => rowEventOf(run, record, MESSAGES_DEPTH))
     .filter((event) => event <= cursor && trace.type[event] !== RECORD.sent)
   // A note that cites `state` records marks only those, not every state that the same event changed.
   const cited = sampledRecords(source).filter((record) => trace.type[record] === RECORD.state)
-  const caused = source.lane && cited.length > 0 ? cited : events.flatMap((event) => effectsOf(run, event, 1).states)
+  const caused =
+    source.lane && cited.length > 0 ? cited : events.flatMap((event) => effectsOf(run, event, MESSAGES_DEPTH).states)
   const lanes = source.lane ? [source.lane] : source.hops.filter(({ fate }) => fate === 'arrived').map(({ to }) => to)
   const isAboutState =
     !source.lane || cited.length > 0 || source.records.some((record) => trace.type[record] === RECORD.action)
-  const own = source.owner?.app ?? context.app
-  const isOwn = ({ instance }: Part): boolean =>
-    !own || canonicalPath(appOfId(instance ?? '') ?? own) === canonicalPath(own)
-  const laneOf = (part: Part) => (lanes.includes(overviewLane(part)) && isOwn(part) ? overviewLane(part) : null)
-  const { row, states } = withLatestState(
-    context,
-    source,
-    isAboutState ? caused.filter((state) => state <= cursor) : [],
-  )
+  const rowApp = source.owner?.app ?? context.app
+  const isOfRowApp = ({ instance }: Part): boolean =>
+    !rowApp || canonicalPath(appOfId(instance ?? '') ?? rowApp) === canonicalPath(rowApp)
+  const laneOf = (part: Part) => (lanes.includes(overviewLane(part)) && isOfRowApp(part) ? overviewLane(part) : null)
+  const reachedStates = isAboutState ? caused.filter((state) => state <= cursor) : []
+  const { row, states } = withLatestState(context, source, reachedStates)
   const marks = chooseStateMarks(run, words, states, { laneOf, minRank: MAJOR_RANK, preferred: revealed })
   const sent = sampledRecords(row).filter((record) => run.sentRecordOf(record) === record)
-  const late = sent.findLast((i) => run.delayMsOf(i) > 0)
+  const delayed = sent.findLast((i) => run.delayMsOf(i) > 0)
   if (row.shape === 'status' && row.hops.some(({ fate }) => fate === 'lost'))
-    return { ...row, marks, ...arrival(context, row.stop), remark: words.t('lost') }
-  if (late === undefined) return { ...row, marks, ...arrival(context, row.stop), ...queueRemark(context, row, sent) }
+    return { ...row, marks, ...arrivalTime(context, row.stop), remark: words.t('lost') }
+  if (delayed === undefined)
+    return { ...row, marks, ...arrivalTime(context, row.stop), ...queueRemark(context, row, sent) }
   // Next does not wait for a late message, but its row stands where it arrives.
   const stop =
-    run.arrivalOrLossOf(late) >= 0 && run.arrivalOrLossOf(late) <= cursor
-      ? Math.max(row.stop, run.arrivalOrLossOf(late))
+    run.arrivalOrLossOf(delayed) >= 0 && run.arrivalOrLossOf(delayed) <= cursor
+      ? Math.max(row.stop, run.arrivalOrLossOf(delayed))
       : Infinity
-  const remark = words.t('delayed', { span: words.duration(run.delayMsOf(late)) })
-  return { ...row, marks, stop, remark, ...arrival(context, stop) }
+  const remark = words.t('delayed', { span: words.duration(run.delayMsOf(delayed)) })
+  return { ...row, marks, stop, remark, ...arrivalTime(context, stop) }
 }
 
-function arrival({ run, cursor }: Context, stop: number) {
+function arrivalTime({ run, cursor }: Context, stop: number) {
   return stop <= cursor ? { atMs: run.trace.at[stop] as number } : {}
 }
 
@@ -116,7 +118,7 @@ function queueRemark({ run, words }: Context, row: OverviewRow, sent: readonly n
 function addedRow(context: Context, view: ViewOptions, record: number): DiagramRow {
   const { run, cursor } = context
   const list = new RowList(run, record, {
-    depth: 1,
+    depth: MESSAGES_DEPTH,
     subject: null,
     hiddenLanes: [],
     openFolds: [],
@@ -139,7 +141,7 @@ function addedRow(context: Context, view: ViewOptions, record: number): DiagramR
 function releasingAcknowledgements({ run }: Context, rows: readonly OverviewRow[]): readonly number[] {
   return rows.flatMap((row) => {
     const updates = row.shape === 'status' ? sampledRecords(row).filter((i) => run.sentRecordOf(i) === i) : []
-    const causes = updates.map((sent) => run.sentRecordOf(causingEventOf(run, sent, 1)))
+    const causes = updates.map((sent) => run.sentRecordOf(causingEventOf(run, sent, MESSAGES_DEPTH)))
     return causes.filter((i) => i >= 0 && run.messageTypeOf(i).isAcknowledgement && isRetried(run, i)).slice(0, 1)
   })
 }
@@ -159,8 +161,8 @@ function restartsAfter({ run }: Context, rows: readonly OverviewRow[]): readonly
 }
 
 /** Drops the marks of an added row that would stand above an earlier state of the same machine. */
-function withoutEarlyMarks(row: DiagramRow, own: readonly DiagramRow[]): DiagramRow {
-  const below = own.flatMap(({ stop, marks = [] }) => (stop > row.stop ? marks : []))
+function withoutEarlyMarks(row: DiagramRow, regularRows: readonly DiagramRow[]): DiagramRow {
+  const below = regularRows.flatMap(({ stop, marks = [] }) => (stop > row.stop ? marks : []))
   const marks = (row.marks ?? []).filter(
     (mark) => !below.some(({ machine, ordinal }) => machine === mark.machine && ordinal < mark.ordinal),
   )
@@ -182,14 +184,15 @@ function withUniqueMarks({ run }: Context, rows: readonly DiagramRow[]): readonl
 /** Sets `sentAfter` on each delayed message, so that its arrow slants down from the row after which it was sent. */
 function withSlopes({ run }: Context, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   return rows.map((row, k) => {
-    const [[hop, second], [sent = -1]] = [row.hops, row.records]
-    if (!hop || second || hop.fate === 'sent' || run.sentRecordOf(sent) !== sent || run.delayMsOf(sent) === 0)
-      return row
-    const leftMs = run.trace.at[sent] as number
-    const cause = run.sentRecordOf(causingEventOf(run, sent, 1))
+    const [[hop, secondHop], [sent = -1]] = [row.hops, row.records]
+    if (!hop || secondHop || hop.fate === 'sent') return row
+    const isDelayedMessage = run.sentRecordOf(sent) === sent && run.delayMsOf(sent) !== 0
+    if (!isDelayedMessage) return row
+    const sentAtMs = run.trace.at[sent] as number
+    const cause = run.sentRecordOf(causingEventOf(run, sent, MESSAGES_DEPTH))
     const above = rows.slice(0, k)
     const after = above.findLastIndex(({ records }) => records.includes(cause))
-    const sentAfter = after >= 0 ? after : above.findLastIndex(({ atMs = Infinity }) => atMs <= leftMs)
+    const sentAfter = after >= 0 ? after : above.findLastIndex(({ atMs = Infinity }) => atMs <= sentAtMs)
     return { ...row, hops: [{ ...hop, sentAfter }] }
   })
 }
@@ -198,12 +201,13 @@ function withSlopes({ run }: Context, rows: readonly DiagramRow[]): readonly Dia
 const isPause = (row: DiagramRow): boolean => row.shape === 'note' && row.id.includes('/round-')
 
 /** Sorts rows by their arrival. A pause stands above the added rows that come late in it, such as a REVIVE. */
-function sortedByArrival(own: readonly DiagramRow[], added: readonly DiagramRow[]): readonly DiagramRow[] {
+function sortedByArrival(regularRows: readonly DiagramRow[], added: readonly DiagramRow[]): readonly DiagramRow[] {
   const sortKey = (row: DiagramRow): number => {
-    const beganMs = (isPause(row) ? own[own.indexOf(row) - 1]?.atMs : undefined) ?? Infinity
+    const beganMs = (isPause(row) ? regularRows[regularRows.indexOf(row) - 1]?.atMs : undefined) ?? Infinity
     return Math.min(row.stop, ...added.filter(({ atMs = 0 }) => atMs >= beganMs + PAUSE_MS).map(({ stop }) => stop))
   }
-  return [...own, ...added].sort((a, b) => sortKey(a) - sortKey(b) || 0)
+  // Two rows in flight both have the key Infinity; `|| 0` replaces their NaN difference.
+  return [...regularRows, ...added].sort((a, b) => sortKey(a) - sortKey(b) || 0)
 }
 
 /** Inserts a pause, labelled with its duration, wherever at least `PAUSE_MS` pass between two rows. */
@@ -214,9 +218,9 @@ function withPauses({ run, words }: Context, rows: readonly DiagramRow[]): reado
     if (isPause(row)) lastPauseEndMs = row.atMs ?? 0
     if (isPause(row)) return [{ ...row, shape: 'pause', marks: [] }]
     const before = rows[k - 1]
-    const began = row.remark === undefined ? Math.max(row.records[0] ?? 0, before?.stop ?? 0) : row.stop
-    const ms = (trace.at[began] as number) - Math.max(before?.atMs ?? Infinity, lastPauseEndMs)
-    // Repetitions have their own frame.
+    const firstRecord = row.remark === undefined ? Math.max(row.records[0] ?? 0, before?.stop ?? 0) : row.stop
+    const ms = (trace.at[firstRecord] as number) - Math.max(before?.atMs ?? Infinity, lastPauseEndMs)
+    // Repeated rows are drawn in a frame, with no pause next to them. The negated comparison also rejects NaN.
     if (!(ms >= PAUSE_MS) || row.repeat || before?.repeat) return [row]
     const label = words.duration(Math.round(ms / 100) * 100)
     return [labelledPause(`pause-${row.id}`, label, row.stop), row]
@@ -227,7 +231,7 @@ function withPauses({ run, words }: Context, rows: readonly DiagramRow[]): reado
 export function overviewBody(
   context: Context,
   view: ViewOptions,
-  source: readonly OverviewRow[],
+  overviewRows: readonly OverviewRow[],
   revealed: readonly number[],
 ): DiagramBody {
   const { run, cursor } = context
@@ -235,27 +239,27 @@ export function overviewBody(
     row.records.includes(record) ||
     (!isTimer(record) &&
       !run.restarts.has(record) &&
-      row.records.includes(run.sentRecordOf(rowEventOf(run, record, 1)))) ||
+      row.records.includes(run.sentRecordOf(rowEventOf(run, record, MESSAGES_DEPTH)))) ||
     (row.marks ?? []).some(({ ordinal }) => ordinal === record)
   const isTimer = (record: number): boolean => run.trace.type[record] === RECORD.timer
-  const own = source.map((row) => withMarks(context, row, revealed))
-  const wanted = [
-    ...restartsAfter(context, source),
-    ...releasingAcknowledgements(context, source),
+  const regularRows = overviewRows.map((row) => withMarks(context, row, revealed))
+  const extraRecords = [
+    ...restartsAfter(context, overviewRows),
+    ...releasingAcknowledgements(context, overviewRows),
     ...revealed.map((i) => (isTimer(i) ? i : run.sentRecordOf(i))),
   ]
-  const added = [...new Set(wanted)]
-    .filter((sent) => sent >= 0 && sent <= cursor && !own.some((row) => shows(row, sent)))
-    .map((sent) => withoutEarlyMarks(addedRow(context, view, sent), own))
-  const rows = withSlopes(context, withPauses(context, withUniqueMarks(context, sortedByArrival(own, added))))
+  const added = [...new Set(extraRecords)]
+    .filter((record) => record >= 0 && record <= cursor && !regularRows.some((row) => shows(row, record)))
+    .map((record) => withoutEarlyMarks(addedRow(context, view, record), regularRows))
+  const rows = withSlopes(context, withPauses(context, withUniqueMarks(context, sortedByArrival(regularRows, added))))
   return {
     count: rows.length,
     slice: (from, to) => rows.slice(Math.max(0, from), to),
     indexOf: (record) => {
       // A note may cite the message that it is about; the message's own row comes first.
       const isKnown = record >= 0 && record < run.trace.count
-      const message = isKnown ? rows.findIndex((row) => row.hops.length > 0 && shows(row, record)) : -1
-      return message >= 0 || !isKnown ? message : rows.findIndex((row) => shows(row, record))
+      const messageRowIndex = isKnown ? rows.findIndex((row) => row.hops.length > 0 && shows(row, record)) : -1
+      return messageRowIndex >= 0 || !isKnown ? messageRowIndex : rows.findIndex((row) => shows(row, record))
     },
     newest: rows.findLastIndex(({ stop }) => stop <= cursor),
     markOf: (state) => buildStateMark(run, context.words, state, overviewLane(run.from(state))),

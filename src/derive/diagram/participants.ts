@@ -47,6 +47,7 @@ export interface Part {
   readonly instance: string | null
 }
 
+/** A Marathon pod's executor is `instance-POD.UUID`; its instance is `POD.instance-UUID`. */
 const POD_EXECUTOR = /^instance-(.+)\.([0-9a-f-]{36})$/
 
 /** The instance of a task or executor. A task of another framework than Marathon or BCS is its own instance. */
@@ -61,6 +62,7 @@ function programOf(role: Role, component: string): string {
   return role === 'daemon' || role === 'process' ? 'daemon' : component
 }
 
+/** Reads the instance from a machine's key, or from a component id such as `task:ID` or `executor:ID@AGENT`. */
 function instanceIn(role: Role, component: string, kind: string, key: string): string | null {
   if (key !== '') return kind === 'task' || kind === 'executor' || appOfId(key) !== null ? instanceOfId(key) : null
   const id = component.slice(role.length + 1)
@@ -71,8 +73,9 @@ function instanceIn(role: Role, component: string, kind: string, key: string): s
 export function parseParticipant(id: string, agents: ReadonlySet<string>): Part {
   const component = ownerOf(id) ?? id
   const role = roleOf(component, (name) => agents.has(name))
+  // A machine's id is `COMPONENT/KIND` or `COMPONENT/KIND:KEY`.
   const [, kind = role, key = ''] = /^\/([^:]+):?(.*)$/.exec(id.slice(component.length)) ?? []
-  const isProcess = id === component && role === 'task'
+  const isTaskProcess = id === component && role === 'task'
   const machineKind = role === 'updates' && key !== '' ? 'update' : kind
   return {
     component,
@@ -80,7 +83,7 @@ export function parseParticipant(id: string, agents: ReadonlySet<string>): Part 
     roleIndex: ROLES.indexOf(role),
     program: programOf(role, component),
     framework: GROUP_BY_ROLE[role] === 'scheduler' ? baseComponentOf(component) : null,
-    kind: isProcess ? 'process' : machineKind,
+    kind: isTaskProcess ? 'process' : machineKind,
     key,
     instance: instanceIn(role, component, kind, key),
   }

@@ -2,7 +2,7 @@
  * Decides which events the sequence diagram collapses into one row (a fold). Events are indexes of trace records, and
  * must be passed in order. A round is a burst of equal messages less than `ROUND_MS` apart. A repetition is
  * - a ping or a heartbeat that arrives;
- * - an event for the client, except a status update and trouble;
+ * - an event for the client, except a status update or a fault;
  * - a message or timer in its third or a later round since a task, an agent or a framework last changed its state;
  * - within one round, the sixth or a later one of its type among declines, calls to the allocator, and the messages
  *   and timers by which agents register.
@@ -16,7 +16,7 @@ const ROUND_MS = 200
 const SHOWN_ROUNDS = 2
 const SHOWN_PER_ROUND = 5
 
-interface Count {
+interface Counter {
   count: number
   lastMs: number
 }
@@ -26,13 +26,14 @@ export function isClientEvent(run: RunIndex, event: number): boolean {
   if (run.sentRecordOf(event) < 0 || run.trace.type[event] === RECORD.lost || run.to(event).role !== 'client')
     return false
   const { name, kind, isStatusUpdate } = run.messageTypeOf(event)
+  // Marathon's events are named in snake case, such as `deployment_info`.
   return name.includes('_') && kind !== 'fault' && !isStatusUpdate
 }
 
 export class Repetitions {
   private readonly run: RunIndex
-  private readonly rounds = new Map<number, Count>()
-  private readonly bursts = new Map<MessageType | number, Count>()
+  private readonly roundsByMessage = new Map<number, Counter>()
+  private readonly countsInRound = new Map<MessageType | number, Counter>()
 
   constructor(run: RunIndex) {
     this.run = run
@@ -47,7 +48,7 @@ export class Repetitions {
   }
 
   reset(): void {
-    if (this.rounds.size > 0) this.rounds.clear()
+    if (this.roundsByMessage.size > 0) this.roundsByMessage.clear()
   }
 
   /** `event`: a `delivered` or `lost` record. Asking twice about one event gives the same answer. */
@@ -55,18 +56,18 @@ export class Repetitions {
     const { trace } = this.run
     const isLost = trace.type[event] === RECORD.lost
     if (!isLost && this.isPeriodic(event)) return true
-    // A collision of these hashes only folds a row one round early.
-    const ends = Math.imul(trace.from[event] as number, 0x9e3779b1) ^ Math.imul(trace.to[event] as number, 0x85ebca6b)
-    const key = (ends + (trace.name[event] as number) * 2 + Number(isLost)) & 0x3fffffff
+    // Hashes sender, receiver, name and loss into a 30-bit integer. A collision only folds a row early.
+    const hash = Math.imul(trace.from[event] as number, 0x9e3779b1) ^ Math.imul(trace.to[event] as number, 0x85ebca6b)
+    const key = (hash + (trace.name[event] as number) * 2 + Number(isLost)) & 0x3fffffff
     const now = trace.at[event] as number
-    const seen = this.rounds.get(key) ?? { count: 0, lastMs: -Infinity }
-    if (seen.count === 0) this.rounds.set(key, seen)
-    if (now - seen.lastMs >= ROUND_MS) seen.count += 1
-    seen.lastMs = now
-    return seen.count > SHOWN_ROUNDS
+    const rounds = this.roundsByMessage.get(key) ?? { count: 0, lastMs: -Infinity }
+    if (rounds.count === 0) this.roundsByMessage.set(key, rounds)
+    if (now - rounds.lastMs >= ROUND_MS) rounds.count += 1
+    rounds.lastMs = now
+    return rounds.count > SHOWN_ROUNDS
   }
 
-  /** The library of the HTTP API passes each heartbeat on to its scheduler. */
+  /** Whether a message is a ping or heartbeat, or the call by which a driver passes one on to its scheduler. */
   private isPeriodic(event: number): boolean {
     const { run } = this
     if (run.messageTypeOf(event).isPeriodic) return true
@@ -76,7 +77,7 @@ export class Repetitions {
   }
 
   /** The key under which a `delivered` or `timer` record is counted in its round; null if it is not counted. */
-  private burstKeyOf(event: number): MessageType | number | null {
+  private inRoundKeyOf(event: number): MessageType | number | null {
     const { run } = this
     if (run.sentRecordOf(event) < 0)
       return run.trace.nameAt(event) === 'registrationBackoff' ? (run.trace.name[event] as number) : null
@@ -88,13 +89,13 @@ export class Repetitions {
   isOneOfMany(event: number): boolean {
     const { run } = this
     if (isClientEvent(run, event)) return true
-    const type = this.burstKeyOf(event)
-    if (type === null) return false
+    const key = this.inRoundKeyOf(event)
+    if (key === null) return false
     const now = run.trace.at[event] as number
-    const burst = this.bursts.get(type) ?? { count: 0, lastMs: now }
-    this.bursts.set(type, burst)
-    burst.count = now - burst.lastMs >= ROUND_MS ? 1 : burst.count + 1
-    burst.lastMs = now
-    return burst.count > SHOWN_PER_ROUND
+    const inRound = this.countsInRound.get(key) ?? { count: 0, lastMs: now }
+    this.countsInRound.set(key, inRound)
+    inRound.count = now - inRound.lastMs >= ROUND_MS ? 1 : inRound.count + 1
+    inRound.lastMs = now
+    return inRound.count > SHOWN_PER_ROUND
   }
 }

@@ -3,9 +3,9 @@
  * 1 to 3 (Messages, Inside, Wire). Stores only ordinals, the indexes of trace records; rows.ts adds the texts.
  * A fold is a row of collapsed repetitions, a lane is a lifeline, and a part is a component shown on a lane.
  *
- *     events   [381, 453, 460, 529, 533, 625]     ordinals, ascending
- *     starts   [0,   1,     1,     3,    5]       each row's first index in `events`
- *     kinds    [row, pause, row,   fold, row]     453 and 460 are two hops of one status; 529 and 533 a ping and a pong
+ *     events   [381, 453, 460, 529, 533, 625]           ordinals, ascending
+ *     starts   [0,      1,     1,      3,    5]         each row's first index in `events`
+ *     kinds    [events, pause, events, fold, events]    453, 460: two hops of one status; 529, 533: ping and pong
  */
 import { getOrAdd } from '#base/collections.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
@@ -25,6 +25,7 @@ export const ROW_KIND = { events: 0, pause: 1, fold: 2, heading: 3 } as const
 export const PAUSE_MS = 200
 /** Further agents share the lane `agents`. */
 const MAX_AGENTS = 12
+const INITIAL_CAPACITY = 64
 const CLIENT = parseParticipant('client', new Set())
 const MASTER = parseParticipant('master', new Set())
 
@@ -45,11 +46,11 @@ export interface LaneUse {
 }
 
 export class RowList {
-  readonly events = new IntColumn(64)
-  readonly starts = new IntColumn(64)
-  readonly kinds = new ByteColumn(64)
+  readonly events = new IntColumn(INITIAL_CAPACITY)
+  readonly starts = new IntColumn(INITIAL_CAPACITY)
+  readonly kinds = new ByteColumn(INITIAL_CAPACITY)
   /** The events that would have a row if everything were followed and no lane hidden. */
-  readonly hidden = new IntColumn(64)
+  readonly hidden = new IntColumn(INITIAL_CAPACITY)
   /** The last event of each open fold, by its first. */
   readonly foldEnds = new Map<number, number>()
   readonly lanes = new Map<string, LaneUse>()
@@ -59,11 +60,11 @@ export class RowList {
   /** The record after the last one that was read. */
   nextRecord: number
   private readonly repetitions: Repetitions
-  private readonly agents = new Set<string>()
+  private readonly agentsWithLane = new Set<string>()
   /** Answers of `showsMessage`, which is asked about the same messages in flight at each step. */
-  private readonly followed = new Map<number, boolean>()
+  private readonly filterCache = new Map<number, boolean>()
   /** The first event of the fold that the last row belongs to, or -1. */
-  private fold = -1
+  private foldStart = -1
 
   constructor(run: RunIndex, first: number, options: ListOptions) {
     this.run = run
@@ -81,23 +82,23 @@ export class RowList {
       const i = this.nextRecord
       if (type[i] === RECORD.action || (type[i] === RECORD.state && this.repetitions.isSignificantChange(i)))
         this.repetitions.reset()
-      if (revealed.size > 0 && revealed.has(i) && type[i] !== RECORD.sent) this.add(i, false)
+      if (revealed.size > 0 && revealed.has(i) && type[i] !== RECORD.sent) this.add(i)
       else if (type[i] === RECORD.delivered || type[i] === RECORD.lost) this.readMessage(i)
       else if (type[i] === RECORD.action) this.readAction(i)
-      else if (type[i] === RECORD.exited || (type[i] === RECORD.state && this.run.restarts.has(i))) this.readEvent(i)
-      else if (type[i] === RECORD.timer && this.run.trace.timerEventOf(i) === 'fired') this.readEvent(i)
+      else if (type[i] === RECORD.exited || (type[i] === RECORD.state && this.run.restarts.has(i))) this.readOther(i)
+      else if (type[i] === RECORD.timer && this.run.trace.timerEventOf(i) === 'fired') this.readOther(i)
     }
     return this
   }
 
   laneOf(part: Part): string {
     if (part.role !== 'agent' && part.role !== 'updates') return laneIdAtDepth(part, this.options.depth)
-    if (this.agents.size < MAX_AGENTS) this.agents.add(part.program)
-    return this.agents.has(part.program) ? laneIdAtDepth(part, this.options.depth) : 'agents'
+    if (this.agentsWithLane.size < MAX_AGENTS) this.agentsWithLane.add(part.program)
+    return this.agentsWithLane.has(part.program) ? laneIdAtDepth(part, this.options.depth) : 'agents'
   }
 
   /** Lost and late messages have a row at every depth, as has the acknowledgement that ends an update's retries. */
-  private isAtDepth(sent: number): boolean {
+  private isShownAtDepth(sent: number): boolean {
     const { run } = this
     const type = run.messageTypeOf(sent)
     if (type.depth <= this.options.depth) return true
@@ -117,7 +118,7 @@ export class RowList {
   }
 
   /** Whether a message passes the user's filters: the hidden lanes, and the followed app or instance. */
-  private isFollowed(sent: number): boolean {
+  private passesFilter(sent: number): boolean {
     const { run, hidden } = this
     const { subject, depth, hiddenLanes } = this.options
     if (this.isLaneHidden(run.from(sent)) || this.isLaneHidden(run.to(sent))) return false
@@ -132,11 +133,12 @@ export class RowList {
 
   /** Whether a message has a row once it has arrived. */
   showsMessage(sent: number): boolean {
-    if (!this.isAtDepth(sent)) return false
-    return this.options.subject ? getOrAdd(this.followed, sent, () => this.isFollowed(sent)) : this.isFollowed(sent)
+    if (!this.isShownAtDepth(sent)) return false
+    if (!this.options.subject) return this.passesFilter(sent)
+    return getOrAdd(this.filterCache, sent, () => this.passesFilter(sent))
   }
 
-  /** Whether the states of a machine are marked. */
+  /** Whether the changes of a state machine are shown on its lane. */
   showsStatesOf(part: Part): boolean {
     return !this.isLaneHidden(part) && (this.options.subject?.acceptsParticipant(part) ?? true)
   }
@@ -145,13 +147,14 @@ export class RowList {
   private readMessage(event: number): void {
     const { run, repetitions } = this
     const sent = run.trace.link[event] as number
-    if (!this.isAtDepth(sent)) return
-    if (!this.isFollowed(sent)) return this.hidden.push(event)
+    if (!this.isShownAtDepth(sent)) return
+    if (!this.passesFilter(sent)) return this.hidden.push(event)
     const isRepeated = repetitions.isRepeated(event) && !this.causesNewState(event)
     const isOnTime = run.delayMsOf(sent) === 0 && run.arrivalOrLossOf(sent) === event
     const isDelivered = run.trace.type[event] === RECORD.delivered
-    if (isOnTime && (isRepeated || (isDelivered && repetitions.isOneOfMany(event)))) return this.add(event, true)
-    if (!isOnTime || !isDelivered || !this.continuesLastRow(sent)) return this.add(event, false)
+    const isRepetition = isOnTime && (isRepeated || (isDelivered && repetitions.isOneOfMany(event)))
+    if (isRepetition) return this.add(event, isRepetition)
+    if (!isOnTime || !isDelivered || !this.continuesLastRow(sent)) return this.add(event)
     this.events.push(event)
     this.useLane(run.to(event))
   }
@@ -165,7 +168,7 @@ export class RowList {
   /** Whether a status update continues the last row at Messages. */
   private continuesLastRow(sent: number): boolean {
     const { run, events } = this
-    if (this.options.depth !== 1 || this.fold >= 0 || !run.messageTypeOf(sent).isStatusUpdate) return false
+    if (this.options.depth !== 1 || this.foldStart >= 0 || !run.messageTypeOf(sent).isStatusUpdate) return false
     const last = events.at(events.length - 1)
     if (run.trace.type[last] !== RECORD.delivered || causingEventOf(run, sent, 1) !== last) return false
     const before = run.sentRecordOf(last)
@@ -177,44 +180,45 @@ export class RowList {
   /** An action gets a row unless it sends a request from the client, which has a row as a message. */
   private readAction(event: number): void {
     const [sent] = effectsOf(this.run, event, this.options.depth).sent
-    if (sent === undefined || this.run.from(sent).role !== 'client') this.add(event, false)
+    if (sent === undefined || this.run.from(sent).role !== 'client') this.add(event)
   }
 
   /** A timer, a broken connection or a restart has a row if it leads to a message or a state that is shown. */
-  private readEvent(event: number): void {
+  private readOther(event: number): void {
     const { run, repetitions } = this
     const { depth } = this.options
     const isTimer = run.trace.type[event] === RECORD.timer
     if (isTimer && isFoldedTimer(run, event, depth)) return
     const effects = effectsOf(run, event, depth)
     const part = run.from(event)
+    // A rank is the importance of a state change, from 1 up. Except at Wire, minor changes give a timer no row.
     const minRank = depth === 3 || !isTimer ? 1 : MAJOR_RANK
     const states = effects.states.filter(
       (i) => run.from(i).program === part.program && stateChangeRank(run, i) >= minRank,
     )
-    const sent = effects.sent.filter((i) => this.isAtDepth(i))
+    const sent = effects.sent.filter((i) => this.isShownAtDepth(i))
     if (states.length === 0 && sent.length === 0) return
-    const shown = sent.filter((i) => this.isFollowed(i))
-    const marked = states.filter((state) => this.showsStatesOf(run.from(state)))
-    if (this.isLaneHidden(part) || shown.length + marked.length === 0) return this.hidden.push(event)
+    const shownMessages = sent.filter((i) => this.passesFilter(i))
+    const shownStates = states.filter((state) => this.showsStatesOf(run.from(state)))
+    if (this.isLaneHidden(part) || shownMessages.length + shownStates.length === 0) return this.hidden.push(event)
     const isRepeated = (i: number): boolean =>
       run.arrivalOrLossOf(i) >= 0 && repetitions.isRepeated(run.arrivalOrLossOf(i))
-    const isSignificant = marked.some((state) => repetitions.isSignificantChange(state))
-    const isRoutine = !isSignificant && shown.length > 0 && shown.every(isRepeated)
+    const isSignificant = shownStates.some((state) => repetitions.isSignificantChange(state))
+    const isRoutine = !isSignificant && shownMessages.length > 0 && shownMessages.every(isRepeated)
     this.add(event, isTimer && (isRoutine || repetitions.isOneOfMany(event)))
   }
 
   /** Appends an event to the current closed fold, or else starts a row for it, preceded by a pause after a long gap. */
-  private add(event: number, isRepetition: boolean): void {
+  private add(event: number, isRepetition = false): void {
     const { events, run } = this
-    const continues = isRepetition && this.fold >= 0
-    if (!continues) this.fold = isRepetition ? event : -1
-    const isOpen = isRepetition && this.options.openFolds.includes(this.fold)
-    if (continues && !isOpen) return events.push(event)
+    const continuesFold = isRepetition && this.foldStart >= 0
+    if (!continuesFold) this.foldStart = isRepetition ? event : -1
+    const isOpen = isRepetition && this.options.openFolds.includes(this.foldStart)
+    if (continuesFold && !isOpen) return events.push(event)
     const before = events.length > 0 ? events.at(events.length - 1) : this.first
     if ((run.trace.at[event] as number) - (run.trace.at[before] as number) >= PAUSE_MS) this.startRow(ROW_KIND.pause)
-    if (isOpen) this.foldEnds.set(this.fold, event)
-    if (isOpen && !continues) this.startRow(ROW_KIND.heading)
+    if (isOpen) this.foldEnds.set(this.foldStart, event)
+    if (isOpen && !continuesFold) this.startRow(ROW_KIND.heading)
     this.startRow(isRepetition && !isOpen ? ROW_KIND.fold : ROW_KIND.events)
     events.push(event)
     if (!isRepetition || isOpen || isClientEvent(run, event))

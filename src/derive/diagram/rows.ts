@@ -28,26 +28,26 @@ const ROW_DEFAULTS = { hops: [], lane: null, owner: null, isTrouble: false, reco
 /** Maximum number of a fold's events that are read for its label. */
 const FOLD_SAMPLE = 60
 /** Number of events before and after a message that are searched for a message that crosses it. */
-const CROSSING_ROWS = 8
+const CROSSING_SEARCH_RADIUS = 8
 
 export function rowId(event: number): string {
   return `row-${event}`
 }
 
-type Texts = Pick<DiagramRow, 'label' | 'shortLabel'>
+type Labels = Pick<DiagramRow, 'label' | 'shortLabel'>
 
-function texts(label: string): Texts {
+function sameLabels(label: string): Labels {
   return { label, shortLabel: label }
 }
 
 /** Adds the agent's name to the labels if the row is on the lane `agents`, which many agents share. */
-function withAgent({ list, words }: RowContext, event: number, { label, shortLabel }: Texts): Texts {
+function withAgent({ list, words }: RowContext, event: number, { label, shortLabel }: Labels): Labels {
   const gloss = list.participantsOf(event).find((part) => list.laneOf(part) === 'agents')?.program
   const withAgentName = (name: string): string => (gloss === undefined ? name : words.t('glossed', { name, gloss }))
   return { label: withAgentName(label), shortLabel: withAgentName(shortLabel) }
 }
 
-type LabelAndOwner = Texts & Pick<DiagramRow, 'owner'>
+type LabelAndOwner = Labels & Pick<DiagramRow, 'owner'>
 
 const LABEL_CACHE = new WeakMap<RowList, Map<string, LabelAndOwner>>()
 const MAX_LABELS = 500
@@ -55,14 +55,14 @@ const MAX_LABELS = 500
 /** Cached, since a label may need to read the offers of a thousand agents. Only an offer's label changes with time. */
 function labelAndOwner(context: RowContext, sent: number, event: number): LabelAndOwner {
   const { run, list, words, dialect, cursor } = context
-  const labels = getOrAdd(LABEL_CACHE, list, () => new Map<string, LabelAndOwner>())
-  if (labels.size > MAX_LABELS) labels.clear()
-  const moment = run.messageTypeOf(sent).kind === 'offer' ? run.trace.at[cursor] : ''
+  const cache = getOrAdd(LABEL_CACHE, list, () => new Map<string, LabelAndOwner>())
+  if (cache.size > MAX_LABELS) cache.clear()
+  const offerTimeKey = run.messageTypeOf(sent).kind === 'offer' ? run.trace.at[cursor] : ''
   // The request that submits an app has no owner until the trace knows that app.
   const appCount = seriesIndex(run.trace).withTopic('app').length
   const hasSeveralInstances = instanceIndexOf(run.trace).byId.size > 1
-  const key = [sent, event, moment, words.lang, words.hidesCauses, dialect, appCount, hasSeveralInstances].join()
-  return getOrAdd(labels, key, () => ({
+  const key = [sent, event, offerTimeKey, words.lang, words.hidesCauses, dialect, appCount, hasSeveralInstances].join()
+  return getOrAdd(cache, key, () => ({
     ...withAgent(context, sent, messageLabel(context, sent, event)),
     owner: ownerOfMessage(run, sent),
   }))
@@ -87,17 +87,17 @@ function isCrossed({ run, list, cursor }: RowContext, event: number): boolean {
   const { at, from, to } = run.trace
   const sent = run.sentRecordOf(event)
   const k = list.events.lastAtMost(event)
-  const near = list.events.data.subarray(
-    Math.max(0, k - CROSSING_ROWS),
-    Math.min(list.events.length, k + CROSSING_ROWS),
+  const nearbyEvents = list.events.data.subarray(
+    Math.max(0, k - CROSSING_SEARCH_RADIUS),
+    Math.min(list.events.length, k + CROSSING_SEARCH_RADIUS),
   )
   const isAckToExecutor = (i: number): boolean =>
     run.messageTypeOf(i).kind === 'status' && run.to(i).role === 'execdriver'
-  return near.some((end) => {
-    const other = run.sentRecordOf(end)
-    if (other < 0 || end > cursor || from[other] !== to[sent] || to[other] !== from[sent]) return false
+  return nearbyEvents.some((otherArrival) => {
+    const other = run.sentRecordOf(otherArrival)
+    if (other < 0 || otherArrival > cursor || from[other] !== to[sent] || to[other] !== from[sent]) return false
     if (isAckToExecutor(sent) || isAckToExecutor(other)) return false
-    return (at[other] as number) < (at[event] as number) && (at[sent] as number) < (at[end] as number)
+    return (at[other] as number) < (at[event] as number) && (at[sent] as number) < (at[otherArrival] as number)
   })
 }
 
@@ -108,12 +108,13 @@ function buildArrow(context: RowContext, sent: number, event: number, canSlope: 
   const fate = event < 0 ? 'sent' : outcome
   const isSloped =
     canSlope && fate !== 'sent' && (run.delayMsOf(sent) > 0 || (!run.isInternalCall(sent) && isCrossed(context, event)))
+  // A launch's messages are numbered 1 to 12, others 0. Step 3 is a DECLINE, step 5 the offers that led to the launch.
   const step = run.trace.stepOf(sent)
+  const declinesLeftoverOffer = step === 3 && run.trace.stepOf(outerCauseOf(context, sent)) === 5
   return {
     from: list.laneOf(run.from(sent)),
     to: list.laneOf(run.to(sent)),
-    // A launch has twelve numbered steps. A DECLINE (3) of the offers message that led to a launch (5) gets no number.
-    step: step === 0 || (step === 3 && run.trace.stepOf(outerCauseOf(context, sent)) === 5) ? null : step,
+    step: step === 0 || declinesLeftoverOffer ? null : step,
     fate,
     ...(isSloped ? { sentAfter: list.rowAt(sent) } : {}),
   }
@@ -152,6 +153,7 @@ export function messageRow(context: RowContext, sent: number, events: readonly n
   return {
     ...ROW_DEFAULTS,
     ...labelAndOwner(context, sent, event),
+    // A message in flight takes the id of its arrival, if that is simulated, so that the row keeps its id.
     id: rowId(event < 0 ? Math.max(sent, run.arrivalOrLossOf(sent)) : event),
     shape: kind === 'decline' || kind === 'status' ? kind : 'message',
     hops,
@@ -175,7 +177,7 @@ export function eventRow(context: RowContext, event: number, stop: number): Diag
   const lane = part ? list.laneOf(part) : null
   return {
     ...ROW_DEFAULTS,
-    ...withAgent(context, event, texts(eventLabel(context, event))),
+    ...withAgent(context, event, sameLabels(eventLabel(context, event))),
     id: rowId(event),
     shape: run.trace.type[event] === RECORD.timer ? 'timer' : 'note',
     lane,
@@ -190,7 +192,7 @@ export function eventRow(context: RowContext, event: number, stop: number): Diag
 
 /** Returns a row that is only a dotted line across the diagram, with a text. */
 export function labelledPause(id: string, label: string, stop: number): DiagramRow {
-  return { ...ROW_DEFAULTS, ...texts(label), id, shape: 'pause', stop }
+  return { ...ROW_DEFAULTS, ...sameLabels(label), id, shape: 'pause', stop }
 }
 
 function pauseRow(context: RowContext, row: number): DiagramRow {
@@ -211,7 +213,7 @@ function foldRow(context: RowContext, events: Int32Array, isOpen: boolean, stop:
   const count = events.reduce((sum, event) => sum + Number(type[event] !== RECORD.timer), 0) || events.length
   return {
     ...ROW_DEFAULTS,
-    ...texts(foldLabel(context, sample, count, (at[last] as number) - (at[first] as number))),
+    ...sameLabels(foldLabel(context, sample, count, (at[last] as number) - (at[first] as number))),
     id: isOpen ? `fold-${first}` : rowId(first),
     shape: 'fold',
     isTrouble: sample.some((event) => type[event] === RECORD.lost),

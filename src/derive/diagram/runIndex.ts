@@ -20,7 +20,7 @@ export interface MessageType {
   readonly name: string
   readonly entry: MessageEntry | undefined
   readonly kind: MessageKind
-  /** Key of its label in the DC/OS figure, `message.<figure>` in the locales. */
+  /** Key of its label in the DC/OS documentation's figure of a task launch: `message.<figure>` in the locales. */
   readonly figure: string
   /** The lowest depth at which the message has a row: 1 is Messages, 2 Inside, 3 Wire. */
   readonly depth: Depth
@@ -39,9 +39,9 @@ const SHOWN_IN_OVERVIEW =
 const HANDSHAKE = /^(?:(?:Re)?[Rr]egisterExecutor|Executor(?:Re)?[Rr]egistered)Message$|^SUBSCRIBED?$/
 
 /** Depth 1 shows messages between programs, except replies, events for the client and the executor's handshake. */
-function depthOf(name: string, kind: MessageKind, depth: Depth, from: Part, to: Part): Depth {
-  if (from.program === to.program) return depth === 1 ? 2 : depth
-  if (depth !== 2) return SHOWN_IN_OVERVIEW.test(name) ? 1 : depth
+function depthOf(name: string, kind: MessageKind, recordedDepth: Depth, from: Part, to: Part): Depth {
+  if (from.program === to.program) return recordedDepth === 1 ? 2 : recordedDepth
+  if (recordedDepth !== 2) return SHOWN_IN_OVERVIEW.test(name) ? 1 : recordedDepth
   const isHandshake = HANDSHAKE.test(name) && (from.role === 'execdriver' || to.role === 'execdriver')
   return isHandshake || (to.role === 'client' && kind !== 'fault') ? 2 : 1
 }
@@ -63,8 +63,8 @@ export class RunIndex {
   private readonly types = new Map<number, MessageType>()
   /** 1 for a `sent` record whose message has been delivered or lost. */
   private readonly hasEnded = new ByteColumn()
-  /** The first end of each duplicated message; `trace.fate` has the last. */
-  private readonly firstEnds = new Map<number, number>()
+  /** The first `delivered` or `lost` record of each duplicated message; `trace.fate` has the last. */
+  private readonly firstCopyOutcomes = new Map<number, number>()
   /** For each block of records, the latest time at which one of its messages is due. */
   private readonly latestDue: number[] = []
 
@@ -87,11 +87,13 @@ export class RunIndex {
       if (block === this.latestDue.length) this.latestDue.push(0)
       if (type[i] === RECORD.sent) {
         if ((due[i] as number) > (this.latestDue[block] as number)) this.latestDue[block] = due[i] as number
-      } else if (type[i] === RECORD.delivered || type[i] === RECORD.lost) this.noteEnd(link[i] as number)
+      } else if (type[i] === RECORD.delivered || type[i] === RECORD.lost) this.indexArrivalOrLoss(link[i] as number)
       else if (type[i] === RECORD.state) {
         // Only a restart changes a state later than its cause, which is the scheduler's exit.
         const exit = cause[i] as number
-        if (exit >= 0 && at[exit] !== at[i] && cause[i - 1] !== exit) this.restarts.add(i)
+        const isAfterRestart = exit >= 0 && at[exit] !== at[i]
+        const isFirstEffect = cause[i - 1] !== exit
+        if (isAfterRestart && isFirstEffect) this.restarts.add(i)
       } else if (type[i] === RECORD.timer && this.trace.timerEventOf(i) === 'fired') {
         const armed = cause[i] as number
         if ((at[i] as number) - (at[armed] as number) <= SHORT_TIMER_MS) this.shortTimers.set(armed, i)
@@ -99,11 +101,11 @@ export class RunIndex {
     }
   }
 
-  private noteEnd(sent: number): void {
-    if (this.hasEnded.at(sent) === 1 && !this.firstEnds.has(sent)) {
+  private indexArrivalOrLoss(sent: number): void {
+    if (this.hasEnded.at(sent) === 1 && !this.firstCopyOutcomes.has(sent)) {
       let first = sent + 1
       while (this.sentRecordOf(first) !== sent) first += 1
-      this.firstEnds.set(sent, first)
+      this.firstCopyOutcomes.set(sent, first)
     }
     this.hasEnded.data[sent] = 1
   }
@@ -117,7 +119,7 @@ export class RunIndex {
 
   /** The record at which a message arrives or is lost; -1 if the trace does not reach so far. */
   arrivalOrLossOf(sent: number): number {
-    return this.firstEnds.get(sent) ?? (this.trace.fate[sent] as number)
+    return this.firstCopyOutcomes.get(sent) ?? (this.trace.fate[sent] as number)
   }
 
   /** The sender of a message, or the component or machine of another record. */
@@ -174,14 +176,15 @@ export class RunIndex {
   delayMsOf(sent: number): number {
     const { trace, scenario } = this
     const transitMs = (trace.due[sent] as number) - (trace.at[sent] as number)
+    // `latencyMs` is [minimum, maximum]. The negated comparison also returns for NaN.
     if (!(transitMs > scenario.network.latencyMs[1])) return 0
-    const ends = [this.from(sent), this.to(sent)].flatMap(({ component, program, framework }) => [
+    const endpointIds = [this.from(sent), this.to(sent)].flatMap(({ component, program, framework }) => [
       component,
       program,
       framework,
       agentOf(component),
     ])
-    const link = scenario.network.links.findLast(({ between }) => between.every((end) => ends.includes(end)))
+    const link = scenario.network.links.findLast(({ between }) => between.every((end) => endpointIds.includes(end)))
     return link && transitMs <= link.latencyMs[1] ? 0 : transitMs
   }
 
@@ -201,9 +204,9 @@ export class RunIndex {
   }
 }
 
-const indexOf = memoizePerTrace((trace) => new RunIndex(trace))
+const memoizedIndexOf = memoizePerTrace((trace) => new RunIndex(trace))
 
 /** Memoized, and up to date with the trace. */
 export function runIndex(trace: TraceStore, scenario: Scenario): RunIndex {
-  return indexOf(trace).setScenario(scenario)
+  return memoizedIndexOf(trace).setScenario(scenario)
 }

@@ -22,11 +22,9 @@ export interface Section {
 const EVERYTHING: Follow = { kind: 'all' }
 /** Size of the LRU cache of row lists for one trace. */
 const MAX_LISTS = 16
-const LISTS = new WeakMap<RunIndex, Map<string, RowList>>()
+const LIST_CACHE = new WeakMap<RunIndex, Map<string, RowList>>()
 
-/**
- * Whether a chapter is relevant to the followed app. Chapters about the whole cluster have no owner, and always are.
- */
+/** Whether a chapter is relevant to the followed app. Cluster-wide chapters have no owner, and always are. */
 function concerns(followed: Owner | null, { owner }: ChapterStart): boolean {
   return !followed || !owner || ownerIncludes(followed, owner) || ownerIncludes(owner, followed)
 }
@@ -79,8 +77,9 @@ export class Sections {
     const { owner, first } = chapter
     const [instance] = owner ? this.launchedInstances(first, this.endAfter(k, owner), owner, 1) : []
     if (!owner || !instance) return EVERYTHING
+    // The zoom levels that show calls within programs follow the chapter's first instance, if the run has several.
     if (view.depth > 1 && instanceIndexOf(run.trace).byId.size > 1) return { kind: 'instance', id: instance.id }
-    // Of two apps that are submitted together, the first would have no rows of its launch.
+    // If another app's chapter begins before this app's launch, follow this app so that the section reaches it.
     const isCutOff = this.launchedInstances(first, this.endAfter(k, null), owner, 1).length === 0
     return isCutOff ? { kind: 'app', owner } : EVERYTHING
   }
@@ -116,13 +115,13 @@ export class Sections {
 
   /** The rows of a section, up to date with the trace. */
   rowListOf(section: Section): RowList {
-    const plain = this.cachedList(section, [])
+    const regular = this.cachedList(section, [])
     const isMissing = (event: number): boolean =>
-      event >= plain.first && event < section.end && plain.kinds.at(plain.rowOf(event)) !== ROW_KIND.events
-    const known = (this.view.revealed ?? []).filter((record) => record >= 0 && record < this.run.trace.count)
+      event >= regular.first && event < section.end && regular.kinds.at(regular.rowOf(event)) !== ROW_KIND.events
+    const revealed = (this.view.revealed ?? []).filter((record) => record >= 0 && record < this.run.trace.count)
     // Selecting a row reveals its record; the list is rebuilt only for records that have no row yet.
-    const missing = known.map((record) => eventToReveal(this.run, record, this.view.depth)).filter(isMissing)
-    return missing.length === 0 ? plain : this.cachedList(section, missing)
+    const missing = revealed.map((record) => eventToReveal(this.run, record, this.view.depth)).filter(isMissing)
+    return missing.length === 0 ? regular : this.cachedList(section, missing)
   }
 
   private cachedList({ chapter, end, follow }: Section, revealed: readonly number[]): RowList {
@@ -130,16 +129,16 @@ export class Sections {
     const first = chapter === this.chapters[0] ? 0 : chapter.listed
     const openFolds = view.open.filter((ordinal) => ordinal >= first && ordinal < end)
     const key = JSON.stringify([first, view.depth, follow, view.hidden, openFolds, revealed])
-    const lists = LISTS.get(run) ?? new Map<string, RowList>()
-    LISTS.set(run, lists)
+    const lists = LIST_CACHE.get(run) ?? new Map<string, RowList>()
+    LIST_CACHE.set(run, lists)
     const options = (): ListOptions => {
       const owner = followedOwner(run.trace, follow)
       const subject = owner && new FollowFilter(run, follow, owner)
       return { depth: view.depth, subject, hiddenLanes: view.hidden, openFolds, revealed: new Set(revealed) }
     }
-    const known = lists.get(key)
-    // A chapter may be recognised after its first record was read as part of the section before it.
-    const list = known && known.nextRecord <= end ? known : new RowList(run, first, options())
+    const cached = lists.get(key)
+    // Rebuild a list that has read past `end`, which happens when the next chapter is recognised late.
+    const list = cached && cached.nextRecord <= end ? cached : new RowList(run, first, options())
     lists.delete(key)
     lists.set(key, list)
     if (lists.size > MAX_LISTS) lists.delete(lists.keys().next().value as string)

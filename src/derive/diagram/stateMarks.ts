@@ -1,4 +1,8 @@
-/** Chooses and labels the marks on the lifelines: the state changes that a row caused, such as "task staging". */
+/**
+ * Chooses and labels the marks on the sequence diagram's lanes (lifelines): the state changes that a row caused, such
+ * as "task staging". `state` and `ordinal` are indexes of `state` trace records. `run.from` gives such a record's state
+ * machine, whose `key` names its task, offer or agent, and is empty for the machine of a whole component.
+ */
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { Words } from '#content/locales/words.ts'
 import { stateText } from '../text/names.ts'
@@ -29,12 +33,12 @@ const START_OR_END_RANK = 11
 /** Minimum rank for a mark in the Overview, and for giving the causing timer a row at depths 1 and 2. */
 export const MAJOR_RANK = 5
 
-const TROUBLE =
+const TROUBLE_STATES =
   /(?:^|\.)(?:fail(?:ed)?|error|lost|gone|goneByOperator|dropped|\w*unreachable\w*|disconnected|aborted|crashed|abnormal|hung|timeout)$/i
-/** States whose substates only say whether a timer runs or a message is out. */
+/** States whose substates only say whether a timer runs or a message is out. The groups capture the part to keep. */
 const HIDDEN_SUBSTATES = /\b(registering)\.(?:starting|waiting)$|\b(pending)\.sent$/
 
-function shownPath(run: RunIndex, stringId: number): string {
+function shownStatePath(run: RunIndex, stringId: number): string {
   return run.trace.text(stringId).replace(HIDDEN_SUBSTATES, '$1$2')
 }
 
@@ -45,8 +49,8 @@ export function stateChangeRank(run: RunIndex, state: number): number {
   // The allocator passes through `queued` in every round.
   if (kind === 'allocator') return trace.toAt(state) === 'paused' ? 1 : 0
   // In a `state` record, the column `to` holds the new state and `link` the previous one.
-  const to = shownPath(run, trace.to[state] as number)
-  if (to === shownPath(run, trace.link[state] as number) || to === 'absent') return 0
+  const to = shownStatePath(run, trace.to[state] as number)
+  if (to === shownStatePath(run, trace.link[state] as number) || to === 'absent') return 0
   // An empty state means that the machine has ended. That is marked only for a whole program.
   if (to === '' && (key !== '' || !(PROGRAMS.has(role) || role === 'executor'))) return 0
   const isProgram = key === '' && PROGRAMS.has(role)
@@ -65,7 +69,7 @@ export function buildStateMark(
   const { trace } = run
   const { kind, key } = run.from(ordinal)
   const { maybe, t } = words.with(ARROW_TEXTS)
-  const path = shownPath(run, trace.to[ordinal] as number)
+  const path = shownStatePath(run, trace.to[ordinal] as number)
   const isDown = path === '' && kind !== 'executor'
   return {
     lane,
@@ -73,7 +77,7 @@ export function buildStateMark(
     machine: trace.fromAt(ordinal),
     of: kind === 'agent' && key !== '' && !isOneOfMany ? key : maybe(`of.${kind}`, {}, kind),
     state: path === '' ? t(isDown ? 'state.down' : 'state.exited') : stateText(words, path),
-    isTrouble: isDown || TROUBLE.test(path),
+    isTrouble: isDown || TROUBLE_STATES.test(path),
   }
 }
 

@@ -6,22 +6,22 @@
 import type { Chapter, OverviewArrow, OverviewRow, PlaybackStop } from '../overview/chapter.ts'
 import type { Follow } from '../view.ts'
 
-/** The five colours of the DC/OS figure. Source: docs/reference/launch-steps.md#colours. */
+/** Colour groups, as in the DC/OS documentation's launch figure. Source: docs/reference/launch-steps.md#colours. */
 export type LaneGroup = 'client' | 'scheduler' | 'master' | 'agent' | 'executor'
 
 /** One lifeline: a program, or a part of one. */
 export interface Lane {
-  /** As in `view.hidden`: `marathon`, `driver:marathon`, `allocator`, `agent-1`, `execdriver`. */
+  /** Examples: `marathon`, `driver:marathon`, `allocator`, `agent-1`, `execdriver`. */
   readonly id: string
   /** Name of the part, such as "driver". */
   readonly name: string
-  /** As in `view.folded`. The lanes of one program are neighbours. */
+  /** Id of the OS process, such as `master`. The lanes of one program are neighbours. */
   readonly program: string
   readonly programName: string
   readonly role: LaneGroup
   /** The scheduler's framework, which gives the lane its colour; null for other lanes. */
   readonly framework: string | null
-  /** The component whose chart the lane's head opens; of several, the first that takes part. Null if it has none. */
+  /** The component whose state chart a click on the lane's heading opens (the first, if several), or null. */
   readonly component: string | null
   /** Number of the chapter's rows that touch the lane. */
   readonly rows: number
@@ -93,9 +93,9 @@ export interface DiagramBody {
   readonly newest: number
   /** Number of rows that are left out because they are not followed, or their lane is hidden. */
   readonly hidden: number
-  /** From left to right, without hidden lanes. They cover the whole chapter, so that they do not jump. Empty in the Overview. */
+  /** The visible lanes of the whole chapter, so that they do not jump, from left to right. Empty in the Overview. */
   readonly lanes: readonly Lane[]
-  /** Null in the Overview. */
+  /** The Follow menu, which filters the rows by one app or instance. Null in the Overview. */
   readonly follow: { readonly current: FollowChoice; readonly choices: () => readonly FollowChoice[] } | null
 }
 
@@ -105,7 +105,7 @@ export interface DiagramStops {
   readonly previousStop: (cursor: number) => PlaybackStop | null
 }
 
-/** The record at which one of the twelve steps has arrived. */
+/** The record at which one of the twelve numbered messages (steps) of a launch has arrived. */
 export interface LaunchStop {
   readonly ordinal: number
   readonly step: number

@@ -22,7 +22,7 @@ export interface StoryMessage {
   /** Ordinals of the `sent` and the `delivered` record. */
   readonly sent: number
   readonly delivered: number
-  /** Step of the figure, 1 to 12. */
+  /** Step of the launch, 1 to 12. */
   readonly step: number
   readonly from: StoryRole
   readonly to: StoryRole
@@ -30,7 +30,7 @@ export interface StoryMessage {
 }
 
 /** Sender and receiver of each of the twelve steps. */
-const ENDS: readonly (readonly [StoryRole, StoryRole])[] = [
+const SENDER_AND_RECEIVER: readonly (readonly [StoryRole, StoryRole])[] = [
   ['client', 'scheduler'],
   ['master', 'scheduler'],
   ['scheduler', 'master'],
@@ -45,7 +45,7 @@ const ENDS: readonly (readonly [StoryRole, StoryRole])[] = [
   ['scheduler', 'client'],
 ]
 
-/** Kind of each message, which determines colour, dash pattern and arrowhead as in the lab. */
+/** Kind of each message, which determines colour, dash pattern and arrowhead as on the full simulator page. */
 export const KIND_BY_MEANING: Readonly<Record<Meaning['is'], MessageKind>> = {
   finds: 'control',
   offers: 'offer',
@@ -93,7 +93,7 @@ export function storyMessages(trace: TraceStore): readonly StoryMessage[] {
     const step = trace.type[i] === RECORD.sent ? trace.stepOf(i) : 0
     const delivered = trace.fate[i] as number
     if (step === 0 || delivered < 0) continue
-    const [from, to] = ENDS[step - 1] as (typeof ENDS)[number]
+    const [from, to] = SENDER_AND_RECEIVER[step - 1] as (typeof SENDER_AND_RECEIVER)[number]
     const body = (trace.body(i) ?? {}) as Bodies // -- a body is untyped JSON
     app = appIn(body) ?? app
     found.push({ sent: i, delivered, step, from, to, meaning: meaningOf(step, body, app) })
@@ -104,8 +104,8 @@ export function storyMessages(trace: TraceStore): readonly StoryMessage[] {
 /** Messages that are narrated individually, and the later ones that repeat them: the reports of further states. */
 export function storyOf(trace: TraceStore): Readonly<Record<'narrated' | 'laterUpdates', readonly StoryMessage[]>> {
   const messages = storyMessages(trace)
-  const first = messages.find(({ meaning }) => meaning.is === 'reports')?.meaning
+  const firstReport = messages.find(({ meaning }) => meaning.is === 'reports')?.meaning
   const isRepetition = ({ meaning }: StoryMessage): boolean =>
-    meaning.is === 'reports' && first?.is === 'reports' && meaning.state !== first.state
+    meaning.is === 'reports' && firstReport?.is === 'reports' && meaning.state !== firstReport.state
   return { narrated: messages.filter((one) => !isRepetition(one)), laterUpdates: messages.filter(isRepetition) }
 }

@@ -10,6 +10,7 @@ import type { PageApi } from './pageApi.ts'
 
 /** Longest text or document that is accepted, in characters. */
 const MAX_LENGTH = 2 * 1024 * 1024
+const MAX_ID_LENGTH = 200
 /** Upper limit of the records in one answer. */
 export const MAX_LINES = 100_000
 
@@ -27,17 +28,17 @@ export type Answer =
 export function parseCall(data: unknown): Call | null {
   if (!isPlainObject(data) || data['mesoscope'] !== 1) return null
   const { id, call, args = [] } = data
-  const isId = typeof id === 'string' ? id.length <= 200 : typeof id === 'number'
+  const isId = typeof id === 'string' ? id.length <= MAX_ID_LENGTH : typeof id === 'number'
   return isId && typeof call === 'string' ? { id: id as string | number, call, args } : null
 }
 
-function ordinal(value: unknown): number {
+function integer(value: unknown): number {
   if (typeof value !== 'number' || !Number.isSafeInteger(value)) throw new Error('expected a whole number')
   return value
 }
 
 /** Checks a scenario argument. Unlike JSON, a message can contain cycles and dates. */
-function scenario(value: unknown): unknown {
+function checkedScenario(value: unknown): unknown {
   const problem = plainDataError(value)
   if (problem !== null) throw new Error(`/: ${errorText(problem)}`)
   const text = typeof value === 'string' ? value : JSON.stringify(value ?? null)
@@ -47,11 +48,11 @@ function scenario(value: unknown): unknown {
 
 const CALLS = new Map<string, (page: PageApi, args: readonly unknown[]) => unknown>([
   ['getState', (page) => page.getState()],
-  ['goto', (page, [record]) => page.goto(ordinal(record))],
+  ['goto', (page, [record]) => page.goto(integer(record))],
   ['play', (page) => page.play()],
   ['pause', (page) => page.pause()],
-  ['load', (page, [given]) => page.load(scenario(given))],
-  ['lines', (page, [from, to]) => page.lines(ordinal(from), Math.min(ordinal(to), ordinal(from) + MAX_LINES - 1))],
+  ['load', (page, [given]) => page.load(checkedScenario(given))],
+  ['lines', (page, [from, to]) => page.lines(integer(from), Math.min(integer(to), integer(from) + MAX_LINES - 1))],
 ])
 
 function performCall(page: PageApi, { call, args }: Call): unknown {

@@ -1,4 +1,7 @@
-/** `window.mesoscope`: the page's API for programs. Described in docs/embed.md. */
+/**
+ * `window.mesoscope`: the page's API for programs (docs/embed.md). A run is a list of trace records, indexed by
+ * ordinal; the cursor is the record on screen. A branch is one variant of the scenario with its run.
+ */
 import { sameJson } from '#base/json.ts'
 import type { Figure } from '#derive/view.ts'
 import { findLinkFragment } from '#model/link/linkText.ts'
@@ -81,7 +84,7 @@ function stateOf({ writer }: Opener): PageState {
   }
 }
 
-/** Ordinal for a program's number: fractions are cut off, anything else counts as 0. */
+/** Converts a caller's argument to an ordinal: fractions are cut off, and non-numeric values count as 0. */
 function ordinalOf(given: number): number {
   return Math.trunc(Number(given)) || 0
 }
@@ -103,10 +106,11 @@ async function waitForRecord({ writer }: Opener, ordinal: number): Promise<void>
 async function load(opener: Opener, scenario: unknown): Promise<void> {
   const fragment = typeof scenario === 'string' ? findLinkFragment(scenario) : null
   if (fragment !== null) {
-    const before = opener.writer.session.notices.at(-1)?.n ?? 0
+    // `openLink` reports errors as notices (messages to the user), which are numbered by `n`.
+    const lastNoticeNumber = opener.writer.session.notices.at(-1)?.n ?? 0
     await openLink(opener, fragment, { restore: false })
     const linkErrors = opener.writer.session.notices.filter(
-      ({ n, key }) => n > before && key.startsWith('notice.link.'),
+      ({ n, key }) => n > lastNoticeNumber && key.startsWith('notice.link.'),
     )
     if (linkErrors.length > 0)
       throw new Error(linkErrors.map(({ key, params }) => `${key} ${params['about'] ?? ''}`).join('; '))
@@ -129,7 +133,7 @@ export function makePageApi(opener: Opener, playback: Playback): PageApi {
       const ordinal = ordinalOf(record)
       intents.setPlaying(false)
       await waitForRecord(opener, ordinal)
-      // A link that is still on its way to its moment would move the cursor there afterwards.
+      // Cancel a pending jump to the time in an opened link, which would move the cursor again.
       if (typeof writer.session.replayTarget === 'number') writer.set({ replayTarget: null })
       playback.jumpToRecord(ordinal)
     },

@@ -9,10 +9,10 @@ import { openSubmitForm, submittableKinds } from '../session/work.ts'
 
 function openFaultMenu({ panels, store }: App): void {
   const { selection } = store.getState()
-  const middle = { x: Math.round(globalThis.innerWidth / 2), y: Math.round(globalThis.innerHeight / 3) }
-  const open = (what: ContextMenuState['what']): void => panels.setState({ menu: { what, ...middle } })
-  if (selection?.kind === 'record') open({ kind: 'message', ordinal: selection.ordinal })
-  else open(selection?.kind === 'component' ? { kind: 'lane', id: selection.id } : { kind: 'faults' })
+  const menuPosition = { x: Math.round(globalThis.innerWidth / 2), y: Math.round(globalThis.innerHeight / 3) }
+  const openMenu = (what: ContextMenuState['what']): void => panels.setState({ menu: { what, ...menuPosition } })
+  if (selection?.kind === 'record') openMenu({ kind: 'message', ordinal: selection.ordinal })
+  else openMenu(selection?.kind === 'component' ? { kind: 'lane', id: selection.id } : { kind: 'faults' })
 }
 
 function selectedDelivery({ store }: App): Delivery | null {

@@ -1,4 +1,4 @@
-/** Commands for markers, for the panel beside the diagram, and for running until a condition holds. */
+/** Commands for markers (bookmarks), for the panel beside the diagram, and for running until a condition holds. */
 import { toggleDockTab } from '../session/dock.ts'
 import type { App } from '../app.ts'
 import { type Command, hasRun, defineCommands, dialogOpener } from './command.ts'
@@ -21,21 +21,21 @@ export function goToMarker({ store, playback }: App, marker: Marker): void {
 }
 
 /** Goes to the next (1) or previous (-1) marker. */
-function jump(by: 1 | -1): Pick<Command, 'when' | 'run'> {
+function markerJumpCommand(direction: 1 | -1): Pick<Command, 'when' | 'run'> {
   const run = (app: App): void => {
-    const marker = adjacentMarker(app.store.getState(), by)
+    const marker = adjacentMarker(app.store.getState(), direction)
     if (marker) goToMarker(app, marker)
   }
-  return { when: ({ store }) => adjacentMarker(store.getState(), by) !== null, run }
+  return { when: ({ store }) => adjacentMarker(store.getState(), direction) !== null, run }
 }
 
 const DECISION_PANELS = ['capacity', 'shares'] as const
 
 /** Shows or hides the allocator's decisions, and opens the cluster and DRF panels that contain them. */
 function toggleDecisions(app: App): void {
-  const isOpen = DECISION_PANELS.every((name) => isPanelOpen(name, app.store.getState()))
+  const werePanelsOpen = DECISION_PANELS.every((name) => isPanelOpen(name, app.store.getState()))
   for (const name of DECISION_PANELS) if (!isPanelOpen(name, app.store.getState())) togglePanel(app, name)
-  decisionsShownStore.setState((isShown) => !isOpen || !isShown)
+  decisionsShownStore.setState((isShown) => !werePanelsOpen || !isShown)
   if (decisionsShownStore.getState()) app.panels.setState({ sheet: { tab: 'cluster', size: 'high' } })
 }
 
@@ -64,8 +64,8 @@ export const INSPECT_COMMANDS: readonly Command[] = [
         intents.setMarkers(withoutMarker(markersOf(session), session.cursor.ordinal))
       },
     },
-    nextMarker: { keys: ['N'], ...jump(1) },
-    previousMarker: { keys: ['B'], ...jump(-1) },
+    nextMarker: { keys: ['N'], ...markerJumpCommand(1) },
+    previousMarker: { keys: ['B'], ...markerJumpCommand(-1) },
     markers: { when: hasRun, run: dialogOpener('markers') },
     until: { keys: ['r'], when: hasRun, run: dialogOpener('until') },
   }),

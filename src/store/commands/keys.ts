@@ -14,7 +14,7 @@ export interface KeyPress {
 }
 
 /** Full-width characters that a Chinese input method writes for keys of commands. */
-const WIDE_SIGNS: Readonly<Record<string, string>> = {
+const FULL_WIDTH_SIGNS: Readonly<Record<string, string>> = {
   '？': '?',
   '、': '/',
   '／': '/',
@@ -27,18 +27,15 @@ const WIDE_SIGNS: Readonly<Record<string, string>> = {
   '－': '-',
 }
 
-/**
- * Chords that match a key press, the most specific first. Presses with Alt match none: they belong to the browser and
- * the keyboard layout.
- */
+/** Chords that match a key press, most specific first. None with Alt, which the browser and keyboard layout use. */
 export function chordsOf(press: KeyPress): readonly string[] {
   if (press.altKey || press.key === 'Dead' || press.key === 'Process') return []
-  const printed = press.key.length === 1
+  const isPrintable = press.key.length === 1
   const shift = press.shiftKey ? 'Shift+' : ''
-  if (press.ctrlKey || press.metaKey) return [`Mod+${shift}${printed ? press.key.toLowerCase() : press.key}`]
+  if (press.ctrlKey || press.metaKey) return [`Mod+${shift}${isPrintable ? press.key.toLowerCase() : press.key}`]
   if (press.key === ' ') return [`${shift}Space`]
-  if (!printed) return [`${shift}${press.key}`]
-  return [`${shift}code:${press.code}`, WIDE_SIGNS[press.key] ?? letterOf(press)]
+  if (!isPrintable) return [`${shift}${press.key}`]
+  return [`${shift}code:${press.code}`, FULL_WIDTH_SIGNS[press.key] ?? letterOf(press)]
 }
 
 /** The printed character; Caps Lock does not change a Latin letter, so that commands depend on Shift only. */
@@ -53,7 +50,7 @@ export function isSingleKey(chord: string): boolean {
   return chord.includes('code:') || (chord.length === 1 && chord !== ' ')
 }
 
-const NAMES: Readonly<Record<string, string>> = {
+const KEY_CAPS: Readonly<Record<string, string>> = {
   ArrowRight: '→',
   ArrowLeft: '←',
   ArrowUp: '↑',
@@ -61,15 +58,15 @@ const NAMES: Readonly<Record<string, string>> = {
   Escape: 'Esc',
 }
 
-/** Text of a chord as on the key caps; `mac`: with the symbols of macOS. */
+/** Text of a chord or sequence as on the key caps; `mac`: with the symbols of macOS. */
 export function chordText(chord: string, mac: boolean): string {
   return chord
     .split(' ')
-    .map((one) => oneText(one, mac))
+    .map((one) => singleChordText(one, mac))
     .join(' ')
 }
 
-function oneText(chord: string, mac: boolean): string {
+function singleChordText(chord: string, mac: boolean): string {
   const parts = chord.split('+').filter((part) => part !== '')
   if (chord.endsWith('+')) parts.push('+')
   return parts
@@ -77,7 +74,7 @@ function oneText(chord: string, mac: boolean): string {
       if (part === 'Mod') return mac ? '⌘' : 'Ctrl'
       if (part === 'Shift') return '⇧'
       if (part.startsWith('code:')) return part.replace(/^code:(Key|Digit)?/, '').toLowerCase()
-      return NAMES[part] ?? part
+      return KEY_CAPS[part] ?? part
     })
     .join(' ')
 }

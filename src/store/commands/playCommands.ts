@@ -1,6 +1,4 @@
-/**
- * Keyboard and palette commands for playback and for selecting messages. An ordinal is a trace record's index, or -1.
- */
+/** Keyboard and palette commands for playback and selection. An ordinal is a trace record's index, or -1. */
 import { RECORD } from '#model/trace/records.ts'
 import type { App } from '../app.ts'
 import { type Command, hasRun, defineCommands } from './command.ts'
@@ -21,12 +19,13 @@ function selectRecord({ intents }: App, ordinal: number): void {
 
 /** Selects the row below or above the selected one; without a selection, the newest row. */
 function selectNeighbour(app: App, by: 1 | -1): void {
-  const body = diagramCode()?.openChapterRows(app.store.getState())
-  if (!body) return
-  const selected = body.indexOf(selectedOrdinal(app))
-  const direction = selected < 0 ? -1 : by
-  for (let k = selected < 0 ? body.newest : selected + by; k >= 0 && k < body.count; k += direction) {
-    const record = body.slice(k, k + 1).find(({ fold }) => !fold)?.records[0]
+  const rows = diagramCode()?.openChapterRows(app.store.getState())
+  if (!rows) return
+  const selected = rows.indexOf(selectedOrdinal(app))
+  const searchDirection = selected < 0 ? -1 : by
+  // Skip rows that cannot be selected: folds (collapsed repetitions) and rows without a record.
+  for (let k = selected < 0 ? rows.newest : selected + by; k >= 0 && k < rows.count; k += searchDirection) {
+    const record = rows.slice(k, k + 1).find(({ fold }) => !fold)?.records[0]
     if (record !== undefined) return selectRecord(app, record)
   }
 }
@@ -36,14 +35,14 @@ function selectCauseOrEffect(app: App, where: 'cause' | 'effect'): void {
   const { trace } = currentBranch(session)
   const from = selectedOrdinal(app)
   if (from < 0 || from >= trace.count) return
-  const shown = diagramCode()?.hasRowTest(session)
-  const found = where === 'cause' ? findShownCause(trace, from, shown) : findShownEffect(trace, from, shown)
+  const hasRow = diagramCode()?.hasRowTest(session)
+  const found = where === 'cause' ? findShownCause(trace, from, hasRow) : findShownEffect(trace, from, hasRow)
   // If the effect is after the cursor, the cursor moves to it.
   if (found > session.cursor.ordinal) app.playback.pauseAt(cursorAtRecord(trace, found))
   selectRecord(app, found)
 }
 
-const isSelected = (app: App): boolean => selectedOrdinal(app) >= 0
+const hasSelectedRecord = (app: App): boolean => selectedOrdinal(app) >= 0
 
 /** Moves the cursor to the arrival of the selected message. */
 function goToArrival({ store, playback }: App): void {
@@ -52,8 +51,8 @@ function goToArrival({ store, playback }: App): void {
   const { selection } = session
   if (selection?.kind !== 'record') return
   const sent = sentRecordOrSelf(trace, selection.ordinal)
-  const fate = trace.type[sent] === RECORD.sent ? (trace.fate[sent] as number) : sent
-  playback.jumpToRecord(fate < 0 ? sent : fate)
+  const arrivalOrLoss = trace.type[sent] === RECORD.sent ? (trace.fate[sent] as number) : sent
+  playback.jumpToRecord(arrivalOrLoss < 0 ? sent : arrivalOrLoss)
 }
 
 export const PLAY_COMMANDS: readonly Command[] = [
@@ -99,9 +98,9 @@ export const PLAY_COMMANDS: readonly Command[] = [
   ...defineCommands('select', {
     selectNext: { keys: ['ArrowDown', 'j'], when: hasRun, run: (app) => selectNeighbour(app, 1) },
     selectPrevious: { keys: ['ArrowUp', 'k'], when: hasRun, run: (app) => selectNeighbour(app, -1) },
-    effect: { keys: ['l'], when: isSelected, run: (app) => selectCauseOrEffect(app, 'effect') },
-    cause: { keys: ['h'], when: isSelected, run: (app) => selectCauseOrEffect(app, 'cause') },
-    focus: { keys: ['f'], when: isSelected, run: goToArrival },
+    effect: { keys: ['l'], when: hasSelectedRecord, run: (app) => selectCauseOrEffect(app, 'effect') },
+    cause: { keys: ['h'], when: hasSelectedRecord, run: (app) => selectCauseOrEffect(app, 'cause') },
+    focus: { keys: ['f'], when: hasSelectedRecord, run: goToArrival },
   }),
 ]
 

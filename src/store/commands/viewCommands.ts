@@ -30,25 +30,26 @@ function nextOf<T>(list: readonly T[], value: T): T {
 
 const isDetailed = ({ store }: App): boolean => store.getState().view.figure === 'sequence'
 
+/** The zoom level of the diagram: 0 Overview, 1 Messages, 2 Inside, 3 Wire. */
 const levelNow = ({ store }: App): Level => levelOf(store.getState())
 
-/** The lanes of the open chapter; `hidden` are left out. */
+/** The lanes of the open chapter (episode of the run), except those in `hidden`. */
 function lanesOf({ store }: App, hidden: readonly string[] = []): readonly Lane[] {
   return diagramCode()?.openChapterRows(store.getState(), { hidden })?.lanes ?? []
 }
 
-function toggleLane(app: App, n: number): void {
-  const id = lanesOf(app)[n]?.id
+function toggleLane(app: App, laneIndex: number): void {
+  const id = lanesOf(app)[laneIndex]?.id
   const { hidden } = app.store.getState().view
   if (id !== undefined)
     app.intents.setView({ hidden: hidden.includes(id) ? hidden.filter((one) => one !== id) : [...hidden, id] })
 }
 
 /** Hides the lanes that exchange no message with a lane, or shows all again. */
-function soloLane(app: App, n: number): void {
+function soloLane(app: App, laneIndex: number): void {
   const session = app.store.getState()
   const body = diagramCode()?.openChapterRows(session, { hidden: [] })
-  const id = body?.lanes[n]?.id
+  const id = body?.lanes[laneIndex]?.id
   if (!body || id === undefined) return
   const hops = body.slice(body.count - RECENT_ROWS, body.count).flatMap((row) => row.hops)
   const partners = new Set(hops.flatMap(({ from, to }) => (from === id || to === id ? [from, to] : [])))
@@ -57,9 +58,9 @@ function soloLane(app: App, n: number): void {
 }
 
 /** Selects the newest row of a lane; the diagram scrolls to the selection. */
-function goToLane({ store, intents }: App, n: number): void {
+function goToLane({ store, intents }: App, laneIndex: number): void {
   const body = diagramCode()?.openChapterRows(store.getState())
-  const lane = body?.lanes[n]
+  const lane = body?.lanes[laneIndex]
   if (!body || !lane) return
   const rows = body.slice(body.count - RECENT_ROWS, body.count)
   const row = rows.findLast(({ hops }) => hops.some(({ from, to }) => from === lane.id || to === lane.id))
@@ -82,8 +83,8 @@ async function copyLink({ store, intents, panels, opener }: App): Promise<void> 
   const fragment = await linkOf(session, lesson)
   const page = sharedAddress(readPublicAddress(opener.storage), globalThis.location)
   const copied = fragment !== null && (await copyText(`${page}${fragment}`))
-  const done = isRedacted(session, lesson) ? 'notice.copiedRedacted' : 'notice.copied'
-  intents.notify({ key: copied ? done : 'notice.notCopied', params: {}, tone: copied ? 'info' : 'warning' })
+  const copiedNotice = isRedacted(session, lesson) ? 'notice.copiedRedacted' : 'notice.copied'
+  intents.notify({ key: copied ? copiedNotice : 'notice.notCopied', params: {}, tone: copied ? 'info' : 'warning' })
   if (copied && isLocalAddress(page)) intents.notify({ key: 'notice.copiedLocal', params: {}, tone: 'info' })
 }
 
@@ -105,15 +106,17 @@ const PER_LANE = [
   { id: 'goLane', group: 'select', prefix: 'g ', run: goToLane },
 ] as const
 
-const LANE_COMMANDS: readonly Command[] = Array.from({ length: 9 }, (_, n) =>
+const LANE_COMMANDS: readonly Command[] = Array.from({ length: 9 }, (_, laneIndex) =>
   PER_LANE.map(({ id, group, prefix, run }): Command => ({
-    id: `${id}${n + 1}`,
+    id: `${id}${laneIndex + 1}`,
     name: `command.${id}`,
-    lane: n + 1,
+    lane: laneIndex + 1,
     group,
-    keys: [`${prefix}code:Digit${n + 1}`],
-    when: (app) => isDetailed(app) && n < lanesOf(app, id === 'goLane' ? app.store.getState().view.hidden : []).length,
-    run: (app) => run(app, n),
+    keys: [`${prefix}code:Digit${laneIndex + 1}`],
+    // `goLane` numbers only the visible lanes; the other commands count hidden ones too.
+    when: (app) =>
+      isDetailed(app) && laneIndex < lanesOf(app, id === 'goLane' ? app.store.getState().view.hidden : []).length,
+    run: (app) => run(app, laneIndex),
   })),
 ).flat()
 

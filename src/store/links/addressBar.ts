@@ -1,5 +1,5 @@
 /**
- * Keeps the current moment in the address bar. The fragment is rewritten after changes, at most once a second; a new
+ * Keeps the current position in the address bar. The fragment is rewritten after changes, at most once a second; a new
  * history entry is added when the scenario, the branch or the view changed. Back and Forward return to these entries. A
  * workspace is an open scenario with the user's variants of it (branches).
  */
@@ -37,7 +37,7 @@ function needsReplaceState(session: Session, before: Session): boolean {
 }
 
 /** Opens the fragment of a history entry, and the workspace that was open there, if known. */
-type Follow = (fragment: string, workspace: string | null) => void
+type OnNavigate = (fragment: string, workspace: string | null) => void
 
 /** A scenario as the user left it, and whether its position starts a history entry. */
 interface PreviousScenario {
@@ -50,7 +50,7 @@ interface PreviousScenario {
 export class AddressBar {
   private historyKey: readonly unknown[]
   /** Fragment and workspace of the current history entry. */
-  private written = ''
+  private writtenFragment = ''
   private workspace = ''
   private wroteAt = -Infinity
   /** Whether the next fragment is written as a new history entry. */
@@ -60,10 +60,7 @@ export class AddressBar {
   /** The user went back or forward in the history; the entry is being opened. */
   private isNavigating = false
   private timer: ReturnType<typeof setTimeout> | null = null
-  /**
-   * The session of a scenario that the user left before its last position was written; written first, so that Back
-   * leads there.
-   */
+  /** A scenario that the user left before its last position was written. Written first, so that Back leads there. */
   private previous: PreviousScenario | null = null
   /** The lesson in the address, kept for the outgoing history entry: switching scenarios closes the lesson first. */
   private addressLesson: { readonly workspace: string; readonly lesson: PlayingLesson }
@@ -72,13 +69,13 @@ export class AddressBar {
   private readonly unsubscribe: () => void
   private readonly store: SessionStore
   private readonly page: Window
-  private readonly follow: Follow
+  private readonly onNavigate: OnNavigate
 
   /** `since`: the session that the address describes; it may have changed before this class was loaded. */
-  constructor({ store, panels }: App, page: Window, follow: Follow, since: Session = store.getState()) {
+  constructor({ store, panels }: App, page: Window, onNavigate: OnNavigate, since: Session = store.getState()) {
     this.store = store
     this.page = page
-    this.follow = follow
+    this.onNavigate = onNavigate
     this.historyKey = historyKeyOf(store.getState())
     this.addressLesson = { workspace: store.getState().workspace, lesson: lessonForAddressBar(panels.getState()) }
     const listening = new AbortController()
@@ -142,15 +139,15 @@ export class AddressBar {
     const hasLeftWorkspace = session.workspace !== before.workspace && before.branchIds.length > 0
     if (hasLeftWorkspace && this.timer !== null && !this.isNavigating)
       this.previous ??= { session: before, lesson: this.lessonOf(before.workspace), addsEntry: this.addsEntry }
-    const next = historyKeyOf(session)
+    const nextKey = historyKeyOf(session)
     // Element 0 is the workspace id. A new id with the same branches is a save under another id, not a new scenario.
-    this.awaitsNewScenario ||= next[0] !== this.historyKey[0] && session.branches !== before.branches
+    this.awaitsNewScenario ||= nextKey[0] !== this.historyKey[0] && session.branches !== before.branches
     // A newly opened scenario gets its history entry only once its first records have arrived.
     if (session.opening && this.awaitsNewScenario) return
     const { awaitsNewScenario } = this
     this.awaitsNewScenario = false
-    const keyChanged = next.some((part, i) => i > 0 && part !== this.historyKey[i])
-    this.historyKey = next
+    const keyChanged = nextKey.some((part, i) => i > 0 && part !== this.historyKey[i])
+    this.historyKey = nextKey
     if (session.opening || this.isNavigating) return
     this.addsEntry ||= awaitsNewScenario || (keyChanged && !before.opening)
     if (keyChanged || needsReplaceState(session, before)) this.schedule()
@@ -175,36 +172,36 @@ export class AddressBar {
     this.previous = null
     if (previous) {
       const { workspace } = previous.session
-      const last = await addressOf(previous.session, previous.lesson)
+      const previousLink = await addressOf(previous.session, previous.lesson)
       if (thisWrite !== this.writeGeneration) return
       this.addsEntry = previous.addsEntry
-      if (last !== null) this.writeEntry(last, workspace)
+      if (previousLink !== null) this.writeEntry(previousLink, workspace)
       this.addsEntry = true
     }
     const link = await addressOf(session, this.lessonOf(session.workspace))
-    const isNew = link !== this.written || this.workspace !== session.workspace
+    const isNew = link !== this.writtenFragment || this.workspace !== session.workspace
     if (thisWrite === this.writeGeneration && isNew && link !== null) this.writeEntry(link, session.workspace)
   }
 
   private writeEntry(link: string, workspace: string): void {
     const { history, performance } = this.page
-    if (this.addsEntry && link !== this.written) history.pushState({ workspace }, '', link)
+    if (this.addsEntry && link !== this.writtenFragment) history.pushState({ workspace }, '', link)
     else history.replaceState({ workspace }, '', link)
     this.wroteAt = performance.now()
     this.addsEntry = false
-    this.written = link
+    this.writtenFragment = link
     this.workspace = workspace
   }
 
   private onPop(): void {
     const { hash } = this.page.location
     const entryWorkspace = workspaceIdInHistory(this.page.history.state)
-    if (hash === this.written && (entryWorkspace ?? this.workspace) === this.workspace) return
+    if (hash === this.writtenFragment && (entryWorkspace ?? this.workspace) === this.workspace) return
     this.writeGeneration += 1
     this.previous = null
-    this.written = hash
+    this.writtenFragment = hash
     this.workspace = entryWorkspace ?? ''
     this.isNavigating = true
-    this.follow(hash, entryWorkspace)
+    this.onNavigate(hash, entryWorkspace)
   }
 }

@@ -1,4 +1,4 @@
-/** Plays the lesson of a link or a file, or says why it cannot be played. */
+/** Plays the lesson of a link or a file, or reports why it cannot. A lesson is a guided run divided into parts. */
 import '#model/errors/reporting.ts'
 import { sameJson } from '#base/json.ts'
 import type { Result } from '#base/result.ts'
@@ -51,6 +51,7 @@ export async function playLessonFile(app: App, text: string, name: string): Prom
   if (lesson && beginLesson(app, lesson).length === 0) markImported(app.opener.writer)
 }
 
+/** A link holds a whole lesson, the id of a built-in one, or a briefing, which is converted into a lesson. */
 async function lessonIn(app: App, { lesson, briefing, position, scenario }: DecodedLink): Promise<Lesson | null> {
   if (!lesson) return briefing && scenario ? briefingLesson(briefing, position ?? null, scenario.document) : null
   const { source } = lesson
@@ -77,15 +78,15 @@ export async function playLessonOnOpenRun(app: App, lesson: Lesson, part: number
 
 /** Plays a link's lesson. `settled` resolves when the cursor is at the link's position; null if the link has none. */
 export async function playLinkedLesson(app: App, link: DecodedLink, settled: Promise<void> | null): Promise<void> {
+  // A link without a lesson ends the lesson of the previous address.
   if (!link.lesson && !link.briefing) return lessonForAddressBar(app.panels.getState()) ? endLesson(app) : undefined
   const { workspace } = app.store.getState()
   const [lesson] = await Promise.all([lessonIn(app, link), settled])
   if (!lesson || app.store.getState().workspace !== workspace) return
-  // The browser's Back and Forward within a lesson keep the lesson open, with the answers that the learner has
-  // revealed.
+  // Reuse an equal open lesson, so that the browser's Back and Forward keep the answers that the learner revealed.
   const playing = app.panels.getState().lesson
-  const same = playing && sameJson(playing, lesson) ? playing : lesson
+  const lessonToPlay = playing && sameJson(playing, lesson) ? playing : lesson
   const part = link.lesson?.part ?? 0
-  if (settled) await playLessonOnOpenRun(app, same, part)
-  else beginLesson(app, same, { part, keepRun: true })
+  if (settled) await playLessonOnOpenRun(app, lessonToPlay, part)
+  else beginLesson(app, lessonToPlay, { part, keepRun: true })
 }

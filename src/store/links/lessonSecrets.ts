@@ -10,16 +10,17 @@ type Replace = (document: ScenarioDocument) => ScenarioDocument
 /** Applies `replace` to a lesson's scenario, and to each solution and answer, wrapped as a variant of that scenario. */
 function mapDocuments(lesson: Lesson, replace: Replace): Lesson {
   const scenario = replace(lesson.scenario)
-  const actionsOf = (actions: readonly LessonAction[]): readonly LessonAction[] => {
+  const mapActions = (actions: readonly LessonAction[]): readonly LessonAction[] => {
+    // A scenario's actions need a time, which a lesson's lack: add a dummy one and remove it afterwards.
     const timed = actions.map((action) => ({ ...action, atMs: 0 }) as Action)
     const replaced = replace({ ...lesson.scenario, actions: timed }).actions ?? []
     return replaced.map(({ atMs: _atMs, ...action }) => action as LessonAction)
   }
-  const questionOf = (question: Question): Question => {
-    const answers = question.answers?.map((one) => (one.actions ? { ...one, actions: actionsOf(one.actions) } : one))
+  const mapQuestion = (question: Question): Question => {
+    const answers = question.answers?.map((one) => (one.actions ? { ...one, actions: mapActions(one.actions) } : one))
     return answers ? { ...question, answers } : question
   }
-  const goalOf = ({ goal }: Part): Pick<Part, 'goal'> => {
+  const mapGoal = ({ goal }: Part): Pick<Part, 'goal'> => {
     if (!goal?.solution) return {}
     const patched = applyPatch(lesson.scenario, goal.solution.change)
     const { solution, ...unsolved } = goal
@@ -31,11 +32,11 @@ function mapDocuments(lesson: Lesson, replace: Replace): Lesson {
   }
   const parts = lesson.parts.map((part) => ({
     ...part,
-    ...(part.question ? { question: questionOf(part.question) } : {}),
-    ...(part.task ? { task: { ...part.task, solution: actionsOf([part.task.solution])[0] as LessonAction } } : {}),
-    ...goalOf(part),
+    ...(part.question ? { question: mapQuestion(part.question) } : {}),
+    ...(part.task ? { task: { ...part.task, solution: mapActions([part.task.solution])[0] as LessonAction } } : {}),
+    ...mapGoal(part),
   }))
-  return { ...lesson, scenario, parts, ...(lesson.review ? { review: lesson.review.map(questionOf) } : {}) }
+  return { ...lesson, scenario, parts, ...(lesson.review ? { review: lesson.review.map(mapQuestion) } : {}) }
 }
 
 /** Cache for `lessonDocuments`, which is called again whenever the cursor moves. */
@@ -43,10 +44,13 @@ const DOCUMENTS = new WeakMap<Lesson, readonly ScenarioDocument[]>()
 
 /** Every document whose values a lesson contains, its scenario first. */
 export function lessonDocuments(lesson: Lesson): readonly ScenarioDocument[] {
-  const known = DOCUMENTS.get(lesson)
-  if (known) return known
+  const cached = DOCUMENTS.get(lesson)
+  if (cached) return cached
   const documents: ScenarioDocument[] = []
-  mapDocuments(lesson, (document) => (documents.push(document), document))
+  mapDocuments(lesson, (document) => {
+    documents.push(document)
+    return document
+  })
   DOCUMENTS.set(lesson, documents)
   return documents
 }

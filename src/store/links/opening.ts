@@ -26,6 +26,9 @@ import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 import { parseSelection, viewFromLink } from './linkView.ts'
 import { hasVisitedPlayground, preferredFigure } from './preferredView.ts'
 
+/** Passed as the cursor of `openWorkspace` to use the stored one. */
+const STORED_CURSOR = null
+
 export interface Opener {
   readonly writer: SessionWriter
   readonly intents: Intents
@@ -64,13 +67,13 @@ export async function chooseBuiltIn(opener: Opener, id: string): Promise<void> {
 async function restoreOrOpenBuiltIn(opener: Opener, id: string): Promise<void> {
   const document = builtIn(id)
   const stored = document ? await storedWorkspace(opener, document, id) : null
-  if (!stored || !openWorkspace(opener.writer, stored, null)) openLoadedBuiltIn(opener, id)
+  if (!stored || !openWorkspace(opener.writer, stored, STORED_CURSOR)) openLoadedBuiltIn(opener, id)
 }
 
 /** Starts playback if the cursor is still at the very beginning of the run. */
 export function playFromStart({ writer, intents }: Opener): void {
-  const { branchIds: order, cursor } = writer.session
-  if (order.length > 0 && cursor.ordinal < 0 && cursor.at === 0) intents.setPlaying(true)
+  const { branchIds, cursor } = writer.session
+  if (branchIds.length > 0 && cursor.ordinal < 0 && cursor.at === 0) intents.setPlaying(true)
 }
 
 function openLoadedBuiltIn({ writer }: Opener, id: string): boolean {
@@ -102,18 +105,19 @@ export function findBranchByDocument(session: Session, document: ScenarioDocumen
 }
 
 /** Opens the scenario that a fragment refers to. If that fails on an empty page, opens the first built-in one. */
-export async function openLink(opener: Opener, fragment: string, visit: OpenLinkOptions): Promise<void> {
+export async function openLink(opener: Opener, fragment: string, options: OpenLinkOptions): Promise<void> {
   const { writer } = opener
-  const own = workspaceIdInFragment(fragment)
-  if (own !== null) return openWorkspaceAddress(opener, own, fragment, visit)
-  if (/^#?\/?$/.test(fragment)) {
+  const workspaceId = workspaceIdInFragment(fragment)
+  if (workspaceId !== null) return openWorkspaceAddress(opener, workspaceId, fragment, options)
+  const isEmptyFragment = /^#?\/?$/.test(fragment)
+  if (isEmptyFragment) {
     await openDefaultScenario(opener)
-    return visit.plays ? playFromStart(opener) : undefined
+    return options.plays ? playFromStart(opener) : undefined
   }
-  // A link with its own scenario needs no built-in one, unless stored work that is based on one is restored.
+  // A `#/d/` link contains its whole scenario. It needs the built-in ones only to restore work based on them.
   const needsBuiltIn = !fragment.startsWith('#/d/') || opener.persistence.mayHaveWorkspaces()
-  const [{ decodeFragment: decoded }] = await Promise.all([loadCodec(), needsBuiltIn && loadBuiltIn()])
-  const link = await decoded(fragment)
+  const [{ decodeFragment }] = await Promise.all([loadCodec(), needsBuiltIn && loadBuiltIn()])
+  const link = await decodeFragment(fragment)
   for (const { code, about, issues, cause } of link.problems) {
     const details = issues ? { details: issues } : {}
     writer.notify({ key: `notice.link.${code}`, params: { about }, tone: 'error', cause, ...details })
@@ -122,14 +126,12 @@ export async function openLink(opener: Opener, fragment: string, visit: OpenLink
     if (writer.session.branchIds.length === 0) await openDefaultScenario(opener)
     return
   }
-  await applyLink(opener, link, link.scenario, visit)
+  await applyLink(opener, link, link.scenario, options)
 }
 
 function openDefaultScenario(opener: Opener): Promise<void> {
-  return restoreOrOpenBuiltIn(
-    opener,
-    !opener.writer.session.embed && hasVisitedPlayground(opener.storage) ? PLAYGROUND : FIRST_APP_ID,
-  )
+  const prefersPlayground = !opener.writer.session.embed && hasVisitedPlayground(opener.storage)
+  return restoreOrOpenBuiltIn(opener, prefersPlayground ? PLAYGROUND : FIRST_APP_ID)
 }
 
 /** The newest stored workspace that has a branch with this document. */
@@ -146,31 +148,31 @@ async function openWorkspaceAddress(
   opener: Opener,
   id: string,
   fragment: string,
-  visit: OpenLinkOptions,
+  options: OpenLinkOptions,
 ): Promise<void> {
   const { writer, intents } = opener
-  const [{ parseWorkspaceQuery: ownMomentIn }] = await Promise.all([loadCodec(), loadBuiltIn()])
+  const [{ parseWorkspaceQuery }] = await Promise.all([loadCodec(), loadBuiltIn()])
   // Another tab may have changed the workspace, which then has a new id in this one.
-  const currentId = visit.isReload ? id : (await opener.persistence.workspaceStore()).currentIdOf(id)
+  const currentId = options.isReload ? id : (await opener.persistence.workspaceStore()).currentIdOf(id)
   if (!(await openStoredWorkspace(opener, currentId))) {
     writer.notify({ key: 'notice.keep.elsewhere', params: {}, tone: 'error' })
     if (writer.session.branchIds.length === 0) await openDefaultScenario(opener)
     return
   }
-  const { view, position, selection, branch, comparedWith, isDocument } = ownMomentIn(fragment)
+  const { view, position, selection, branch, comparedWith, isDocument } = parseWorkspaceQuery(fragment)
   const isAddressedDocument = (): boolean => isDocument?.(currentBranch(writer.session).document) ?? true
   // After a reload the stored workspace is newer than the address.
-  if (!visit.isReload && branch !== null) switchBranch(writer, branch)
-  if (!visit.isReload && isDocument && !isAddressedDocument()) undoOrRedoTo(writer, isDocument)
+  if (!options.isReload && branch !== null) switchBranch(writer, branch)
+  if (!options.isReload && isDocument && !isAddressedDocument()) undoOrRedoTo(writer, isDocument)
   if (view) {
     intents.setView(view)
     intents.select(selection)
     compareWith(comparedWith)
   }
-  if (!visit.isReload) intents.setPlaying(false)
-  const place = visit.place ?? (isAddressedDocument() || !visit.isReload ? position : null)
+  if (!options.isReload) intents.setPlaying(false)
+  const place = options.place ?? (isAddressedDocument() || !options.isReload ? position : null)
   if (place) void seekToLinkPosition(opener, place)
-  else if (view && !visit.isReload) intents.seek({ ordinal: -1, at: 0 })
+  else if (view && !options.isReload) intents.seek({ ordinal: -1, at: 0 })
 }
 
 /** Opens a stored workspace as it was left; returns false if this browser does not have it. */
@@ -178,7 +180,7 @@ export async function openStoredWorkspace({ writer, persistence }: Opener, id: s
   const workspaceStore = await persistence.workspaceStore()
   if (writer.session.branchIds.length > 0 && writer.session.workspace === id) return true
   const stored = await workspaceStore.open(id)
-  return stored !== null && openWorkspace(writer, stored, null)
+  return stored !== null && openWorkspace(writer, stored, STORED_CURSOR)
 }
 
 type OpenedScenario = NonNullable<DecodedLink['scenario']>
@@ -187,18 +189,18 @@ async function applyLink(
   opener: Opener,
   link: DecodedLink,
   { document, base }: OpenedScenario,
-  visit: OpenLinkOptions,
+  options: OpenLinkOptions,
 ): Promise<void> {
   const { writer, intents } = opener
   const { view } = link
-  const position = visit.place ?? link.position
+  const position = options.place ?? link.position
   const at = position ? { ordinal: position.ordinal, at: Math.max(0, position.at) } : null
-  const { branchIds: order, workspace } = writer.session
-  const isOpen = order.length > 0 && writer.session.base === base && (visit.workspace ?? workspace) === workspace
+  const { branchIds, workspace } = writer.session
+  const isOpen = branchIds.length > 0 && writer.session.base === base && (options.workspace ?? workspace) === workspace
   // The view comes first, so that only the view of the link is loaded.
   intents.setView(viewFromLink(link, preferredFigure(opener.storage, writer.session.embed)))
   if (!isOpen || !switchTo(opener, document, at ?? initialCursorOf(base)))
-    await restoreOrOpenDocument(opener, { document, base, at, visit })
+    await restoreOrOpenDocument(opener, { document, base, at, options })
   if (view.markers !== undefined)
     intents.setMarkers(mergeMarkers(currentBranch(writer.session).markers, parseMarkers(view.markers)))
   const lang = LANGS.find((one) => one === view.lang)
@@ -206,22 +208,22 @@ async function applyLink(
   intents.select(parseSelection(view.selection))
   compareWith(link.compared ? comparedBranchOf(opener, link.compared) : null)
   opener.openLesson(link, position ? seekToLinkPosition(opener, position) : null)
-  const isPlain = !(position ?? link.lesson ?? link.briefing ?? link.compared ?? view.selection)
-  if (visit.plays && isPlain) playFromStart(opener)
+  const isScenarioOnly = !(position ?? link.lesson ?? link.briefing ?? link.compared ?? view.selection)
+  if (options.plays && isScenarioOnly) playFromStart(opener)
 }
 
 /** Id of the branch that a link compares with: an existing one or a new one. Null if it is the current branch. */
 function comparedBranchOf({ writer, intents }: Opener, { document, names: [own, other] }: LinkCompared): string | null {
   const { isNamed, parent, id } = currentBranch(writer.session)
   if (own !== null && parent === null && isNamed !== true) intents.renameBranch(id, own)
-  const known = findBranchByDocument(writer.session, document)
-  return known === id ? null : (known ?? addBranch(writer, document, other))
+  const existingId = findBranchByDocument(writer.session, document)
+  return existingId === id ? null : (existingId ?? addBranch(writer, document, other))
 }
 
 /** Switches to a document within the open workspace: to its branch, or by undo and redo. */
 function switchTo({ writer, intents }: Opener, document: ScenarioDocument, at: Cursor): boolean {
-  const known = findBranchByDocument(writer.session, document)
-  if (known !== null) switchBranch(writer, known)
+  const existingId = findBranchByDocument(writer.session, document)
+  if (existingId !== null) switchBranch(writer, existingId)
   else if (!undoOrRedoTo(writer, (other) => sameDocument(other, document))) return false
   intents.setPlaying(false)
   intents.seek(at)
@@ -231,44 +233,41 @@ function switchTo({ writer, intents }: Opener, document: ScenarioDocument, at: C
 interface DocumentToOpen extends Pick<OpenedScenario, 'document' | 'base'> {
   /** Null if the link names no moment: a stored workspace then opens where the user left it. */
   readonly at: Cursor | null
-  readonly visit: OpenLinkOptions
+  readonly options: OpenLinkOptions
 }
 
-async function restoreOrOpenDocument(opener: Opener, { document, base, at, visit }: DocumentToOpen): Promise<void> {
+async function restoreOrOpenDocument(opener: Opener, { document, base, at, options }: DocumentToOpen): Promise<void> {
   const { writer, persistence } = opener
-  const { workspace, restore, isReload = false } = visit
+  const { workspace, restore, isReload = false } = options
   const fromHistory = workspace ? await (await persistence.workspaceStore()).open(workspace) : null
-  if (fromHistory && openWorkspace(writer, fromHistory, null)) {
-    const isNewer = isReload && !sameDocument(currentBranch(writer.session).document, document)
-    if (isNewer || switchTo(opener, document, at ?? initialCursorOf(base))) return
+  if (fromHistory && openWorkspace(writer, fromHistory, STORED_CURSOR)) {
+    const isStoredNewer = isReload && !sameDocument(currentBranch(writer.session).document, document)
+    if (isStoredNewer || switchTo(opener, document, at ?? initialCursorOf(base))) return
   }
   const stored = restore ? await storedWorkspace(opener, document, base) : null
   if (stored && openWorkspace(writer, stored, at)) return
-  openDocument(writer, document, {
-    name: titleOf(document, writer.session.lang),
-    base,
-    at: at ?? initialCursorOf(base),
-  })
+  const name = titleOf(document, writer.session.lang)
+  openDocument(writer, document, { name, base, at: at ?? initialCursorOf(base) })
 }
 
 /** Seeks to a link's record once it is simulated. Shows a notice if that record has moved or no longer exists. */
 export async function seekToLinkPosition({ writer, intents }: Opener, position: LinkPosition): Promise<void> {
-  const { locateInBranch: momentIn } = await loadCodec()
+  const { locateInBranch } = await loadCodec()
   const id = writer.session.current
   const hasLeftBranch = (): boolean => writer.session.current !== id || !writer.session.branches[id]
-  const findMoment = () => (hasLeftBranch() ? null : momentIn(currentBranch(writer.session), position))
+  const findRecord = () => (hasLeftBranch() ? null : locateInBranch(currentBranch(writer.session), position))
   const isCancelled = (): boolean => hasLeftBranch() || (writer.session.replayTarget ?? null) === null
-  if (findMoment() === null) {
+  if (findRecord() === null) {
     writer.set({ replayTarget: position.ordinal })
-    await waitForSession(writer, () => isCancelled() || findMoment() !== null)
+    await waitForSession(writer, () => isCancelled() || findRecord() !== null)
     const stopped = isCancelled()
     writer.set({ replayTarget: null })
     if (stopped) return
   }
-  const moment = findMoment()
-  if (!moment) return
+  const found = findRecord()
+  if (!found) return
   const { trace } = currentBranch(writer.session)
-  const { ordinal, how } = moment
+  const { ordinal, how } = found
   intents.seek({ ordinal, at: ordinal < 0 ? 0 : (trace.at[ordinal] as number) })
   if (how === 'same') return
   const at = position.at === UNTIMED ? (trace.at[ordinal] ?? 0) : position.at

@@ -29,7 +29,7 @@ export function workspaceAddressOf(session: Session): string {
   const { document, trace } = currentBranch(session)
   const { ordinal } = session.cursor
   const at = trace.at[ordinal]
-  // These three can contain the names of hosts and apps.
+  // These three can contain the names of hosts and apps. Only a selected record (`ev:` and a number) is written.
   const { hidden: _hidden, markers: _markers, selection, ...view } = linkViewOf(session)
   const compared = comparedBranch(session, comparisonStore.getState().with)
   const query = new URLSearchParams({
@@ -46,7 +46,8 @@ export function workspaceAddressOf(session: Session): string {
 export function parseWorkspaceQuery(fragment: string): WorkspaceQuery {
   const params = Object.fromEntries(new URLSearchParams(fragment.split('?')[1] ?? ''))
   const position = readPosition(params)
-  const { b = null, doc, with: comparedWith = null } = params
+  const { b: branch = null, doc, with: comparedWith = null } = params
+  // The second argument collects parse problems, which are ignored here.
   const linkView = readView(params, [])
   const { depth = DEFAULT_VIEW.depth, view, selection } = linkView
   const figure = FIGURES.find((name) => name === view)
@@ -54,7 +55,7 @@ export function parseWorkspaceQuery(fragment: string): WorkspaceQuery {
     position: position && 'ordinal' in position ? position : null,
     view: figure ? { depth, follow: followFromLink(linkView), figure } : null,
     selection: parseSelection(selection),
-    branch: b,
+    branch,
     comparedWith,
     isDocument: doc === undefined ? null : (document) => documentHash(document).toString(36) === doc,
   }

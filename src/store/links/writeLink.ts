@@ -1,4 +1,7 @@
-/** Encodes a moment of the session as a link for others, or as the page's own address. Loaded after the first picture. */
+/**
+ * Encodes the open scenario, position and view as a link for others, or as the page's own address. The position has a
+ * checksum of the trace, to detect a run that has changed. A lesson's `source` is a built-in id or the whole lesson.
+ */
 import { likelySecretsIn, redactForSharing, redactTogether } from '#content/scenarios/redaction.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import { TraceChecksums } from '#model/link/checksum.ts'
@@ -21,8 +24,8 @@ const CHECKSUM_CACHE = new WeakMap<TraceStore, { readonly cuts: number; readonly
 
 /** Cached checksums of a trace; rebuilt when an edit truncates the trace, which increments `cuts`. */
 function checksumsOf(trace: TraceStore): TraceChecksums {
-  const known = CHECKSUM_CACHE.get(trace)
-  if (known?.cuts === trace.cuts) return known.sums
+  const cached = CHECKSUM_CACHE.get(trace)
+  if (cached?.cuts === trace.cuts) return cached.sums
   const sums = new TraceChecksums(trace)
   CHECKSUM_CACHE.set(trace, { cuts: trace.cuts, sums })
   return sums
@@ -71,15 +74,15 @@ async function prepareChecksums(session: Session): Promise<void> {
 function redactedParts(parts: LinkParts): LinkParts {
   const { document, compared, lesson } = parts
   const documents = compared ? [document, compared.document] : [document]
-  const withRuns = ([own = document, other = document]: readonly ScenarioDocument[]): LinkParts => ({
+  const withDocuments = ([own = document, other = document]: readonly ScenarioDocument[]): LinkParts => ({
     ...parts,
     document: own,
     compared: compared ? { ...compared, document: other } : null,
   })
   if (typeof lesson?.source !== 'object')
-    return withRuns(compared ? redactTogether(documents) : [redactForSharing(document).document])
+    return withDocuments(compared ? redactTogether(documents) : [redactForSharing(document).document])
   const { lesson: source, runs } = redactLesson(lesson.source, documents)
-  return { ...withRuns(runs), lesson: { ...lesson, source } }
+  return { ...withDocuments(runs), lesson: { ...lesson, source } }
 }
 
 /** Whether the default link to the session has placeholders. */
@@ -92,36 +95,34 @@ export function sharedDocuments(session: Session, lesson: PlayingLesson): readon
   return [...linkedDocuments(session), ...(typeof lesson?.source === 'object' ? lessonDocuments(lesson.source) : [])]
 }
 
-async function encodeFragment(parts: LinkParts, isOriginal: boolean): Promise<string | null> {
-  const link = await encodeLink(isOriginal ? parts : redactedParts(parts), deflate)
+async function encodeFragment(parts: LinkParts, skipsRedaction: boolean): Promise<string | null> {
+  const link = await encodeLink(skipsRedaction ? parts : redactedParts(parts), deflate)
   return link.ok ? link.value : null
 }
 
-/** The fragment that opens a lesson at its start, or null if it is too large. Redacted unless `isOriginal`. */
-export async function linkOfLesson(lesson: Lesson, isOriginal: boolean): Promise<string | null> {
+/** The fragment that opens a lesson at its start, or null if it is too large. Redacted unless `skipsRedaction`. */
+export async function linkOfLesson(lesson: Lesson, skipsRedaction: boolean): Promise<string | null> {
   const { scenario: document } = lesson
   const base = await findBuiltInOrigin(document)
   const { figure } = viewOfPart(lesson, 0)
   const view = figure ? { view: figure } : {}
-  return encodeFragment({ document, base, view, lesson: { source: lesson, part: 0 } }, isOriginal)
+  return encodeFragment({ document, base, view, lesson: { source: lesson, part: 0 } }, skipsRedaction)
 }
 
-/**
- * The fragment for the current moment, or null if the scenario is too large for a link. It is redacted unless the
- * original is asked for.
- */
+/** The fragment for the current position, or null if the scenario is too large for a link. */
 export async function linkOf(
   session: Session,
   lesson: PlayingLesson = null,
-  isOriginal = false,
+  skipsRedaction = false,
 ): Promise<string | null> {
   await prepareChecksums(session)
-  return encodeFragment(partsOf(session, lesson), isOriginal)
+  return encodeFragment(partsOf(session, lesson), skipsRedaction)
 }
 
 /** The fragment for the address bar. Null: an embedded page stores nothing, so it keeps its address. */
 export async function addressOf(session: Session, lesson: PlayingLesson = null): Promise<string | null> {
   const hasSecrets = lesson !== null && sharedDocuments(session, lesson).some((one) => likelySecretsIn(one).length > 0)
   if (hasSecrets || isPrivate(session)) return session.embed ? null : workspaceAddressOf(session)
-  return (await linkOf(session, lesson, true)) ?? workspaceAddressOf(session)
+  const skipsRedaction = true
+  return (await linkOf(session, lesson, skipsRedaction)) ?? workspaceAddressOf(session)
 }

@@ -17,16 +17,17 @@ const EXTEND_INTERVAL_MS = 1000
 const BEFORE_EDIT_MS = 20
 const RECENT_EDIT_MS = 20_000
 const MAX_REQUESTS = 20
-/** Number of edits after which the document is loaded again, because the server folds repeated calls. */
+/** Number of edits after which the document is loaded again, because the server merges repeated calls. */
 const RELOAD_EDITS = 500
 /** Extending a long session is slow, so the next extension waits this many times the duration of the last one. */
 const BACKOFF_FACTOR = 10
 
 type Clock = Pick<LiveClusterState, 'now' | 'speed' | 'paused' | 'full'>
-type State = Clock & Pick<LiveClusterState, 'talks'> & { readonly edits: number }
+/** `talks`: the latest API requests that the server answered. `edits`: the number of edits so far. */
+type ServerState = Clock & Pick<LiveClusterState, 'talks'> & { readonly edits: number }
 
-/** Whether the server was started with a cluster that is too large for a link. */
-function isShownAtOnce(): boolean {
+/** True if the server was started with a cluster that is too large for a link. */
+function serverAsksToShowCluster(): boolean {
   return document.querySelector<HTMLMetaElement>('meta[name="mesoscope-live"]')?.content === 'shown'
 }
 
@@ -63,11 +64,11 @@ export class LiveLink {
     const source = new EventSource('live/events')
     const onEvent = <T>(name: string, handler: (data: T) => void) =>
       source.addEventListener(name, (event) => handler(JSON.parse((event as MessageEvent<string>).data) as T))
-    onEvent<State>('session', (state) => this.onSession(state))
+    onEvent<ServerState>('session', (state) => this.onSession(state))
     onEvent<Clock>('now', (state) => this.onClock(state))
     onEvent<Action>('edit', (action) => this.onEdit(action))
-    onEvent<LoggedApiRequest>('talk', (talk) =>
-      liveStore.setState({ talks: [...liveStore.getState().talks, talk].slice(-MAX_REQUESTS) }),
+    onEvent<LoggedApiRequest>('talk', (request) =>
+      liveStore.setState({ talks: [...liveStore.getState().talks, request].slice(-MAX_REQUESTS) }),
     )
     onEvent('reset', () => void this.onReset())
     liveStore.setState({ watch: () => void this.watch(), send: (action) => void this.send(action) })
@@ -80,13 +81,13 @@ export class LiveLink {
     })
   }
 
-  private onSession({ now, speed, paused, full, edits, talks }: State): void {
+  private onSession({ now, speed, paused, full, edits, talks }: ServerState): void {
     liveStore.setState({ now, speed, paused, full, talks: talks.slice(-MAX_REQUESTS) })
     this.clockReceivedAt = performance.now()
     // The document may have grown during a reload or a lost connection.
     this.document = null
     if (isLive(this.app.store.getState())) void this.load()
-    else if (edits > 0 || isShownAtOnce()) this.announce()
+    else if (edits > 0 || serverAsksToShowCluster()) this.announce()
   }
 
   private async onReset(): Promise<void> {
@@ -125,7 +126,8 @@ export class LiveLink {
     const { cursor, playing, branchIds, base } = this.app.store.getState()
     // Playback starts and pauses automatically, so neither state shows that the user is at work.
     const isUnattended = cursor.ordinal < 0 || playing || this.app.playback.pace.getState().pause?.cursor === cursor
-    const canSwitch = (isUnattended || base === PLAYGROUND) && branchIds.length === 1 && base !== null
+    const isSingleBuiltInRun = branchIds.length === 1 && base !== null
+    const canSwitch = isSingleBuiltInRun && (isUnattended || base === PLAYGROUND)
     if (canSwitch && !this.hasUserInteracted) return void this.watch()
     const act = { label: 'notice.live.watch', run: () => void this.watch() } as const
     this.app.intents.notify({ key: 'notice.live', params: {}, tone: 'info', act })
@@ -136,11 +138,12 @@ export class LiveLink {
     this.editsInLoad = edits
     try {
       const loaded = (await (await fetch('live')).json()) as ScenarioDocument
-      const later = edits.filter(({ atMs }) => atMs > (loaded.untilMs ?? 0))
+      const laterEdits = edits.filter(({ atMs }) => atMs > (loaded.untilMs ?? 0))
+      // A newer load has started, and will set the document.
       if (this.editsInLoad !== edits) return loaded
-      if (later.some((action) => isOfNewFramework(action, loaded))) return await this.load()
+      if (laterEdits.some((action) => isOfNewFramework(action, loaded))) return await this.load()
       this.editsSinceLoad = 0
-      this.document = withActions(loaded, later)
+      this.document = withActions(loaded, laterEdits)
       return this.document
     } finally {
       if (this.editsInLoad === edits) this.editsInLoad = null
@@ -154,8 +157,8 @@ export class LiveLink {
     for (const { key, n } of store.getState().notices) if (key === 'notice.live') intents.dismiss(n)
     const untilMs = document.untilMs ?? this.now
     if (isLive(store.getState())) {
-      this.extendToPresent(true)
-      return this.follow(untilMs)
+      this.extendToPresent({ isImmediate: true })
+      return this.playFrom(untilMs)
     }
     const read = readScenario(document)
     if (!read.ok) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: read.error })
@@ -163,12 +166,12 @@ export class LiveLink {
     const { workspace, current } = store.getState()
     liveStore.setState({ shownIn: { workspace, branch: current } })
     // If the cluster has no recent edit, playing starts at the present.
-    const newest = document.actions?.at(-1)?.atMs ?? Number.NEGATIVE_INFINITY
-    this.follow(untilMs - newest < RECENT_EDIT_MS ? Math.max(0, newest - BEFORE_EDIT_MS) : untilMs)
+    const newestEditMs = document.actions?.at(-1)?.atMs ?? Number.NEGATIVE_INFINITY
+    this.playFrom(untilMs - newestEditMs < RECENT_EDIT_MS ? Math.max(0, newestEditMs - BEFORE_EDIT_MS) : untilMs)
   }
 
   /** Moves the cursor to a moment and plays from there once the run has reached it. */
-  private follow(atMs: number): void {
+  private playFrom(atMs: number): void {
     const { intents, store } = this.app
     this.stopWaiting?.()
     const isReached = (): boolean => {
@@ -195,7 +198,7 @@ export class LiveLink {
    * large cluster may have none; so the run must first reach the known end. `isImmediate`: the user asked for the
    * present, so the document is extended immediately.
    */
-  private extendToPresent(isImmediate = false): void {
+  private extendToPresent({ isImmediate = false } = {}): void {
     const session = this.app.store.getState()
     const { document } = this
     if (!document || !isLive(session) || globalThis.document.hidden) return

@@ -1,11 +1,11 @@
-/** Saves the open workspace automatically: edits immediately, the cursor's position after a delay. */
+/** Saves the open workspace (a scenario with the user's changes): edits at once, the playback cursor after a delay. */
 import type { Session, SessionStore } from '../session/session.ts'
 import type { WorkspaceStore } from './workspaceStore.ts'
 import { isSameWork, isWorthKeeping, userWork } from './userWork.ts'
 
 const CURSOR_SAVE_MS = 500
 /** Interval while the run plays, as the cursor then moves with every frame. */
-const PLAYING_MS = 5000
+const PLAYING_SAVE_MS = 5000
 /** After a write, the next one waits this many times its duration, so large workspaces are written less often. */
 const BACKOFF_FACTOR = 10
 /** The parts of a session in which the user's work can change. */
@@ -19,14 +19,14 @@ export interface Autosave {
 
 /** Calls `leave` when the page may close; on phones, the only sign is that the page is hidden. */
 function onPageLeave(page: Window, leave: () => void): () => void {
-  const hide = (): void => {
+  const onVisibilityChange = (): void => {
     if (page.document.visibilityState === 'hidden') leave()
   }
   page.addEventListener('pagehide', leave)
-  page.document.addEventListener('visibilitychange', hide)
+  page.document.addEventListener('visibilitychange', onVisibilityChange)
   return () => {
     page.removeEventListener('pagehide', leave)
-    page.document.removeEventListener('visibilitychange', hide)
+    page.document.removeEventListener('visibilitychange', onVisibilityChange)
   }
 }
 
@@ -83,12 +83,12 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
     if (isTouched && !isSameWork(userWork(session), userWork(before))) {
       askToPersist(session)
       schedule(0)
-    } else if (session.cursor !== before.cursor) schedule(session.playing ? PLAYING_MS : CURSOR_SAVE_MS)
+    } else if (session.cursor !== before.cursor) schedule(session.playing ? PLAYING_SAVE_MS : CURSOR_SAVE_MS)
   }
   workspaceStore.recordOpenedState(store.getState())
   if (store.getState().branchIds.length > 0) schedule(0)
   if (store.getState().isImported) askToPersist(store.getState())
-  const unwatch = store.subscribe(onChange)
+  const unsubscribe = store.subscribe(onChange)
   workspaceStore.setFlushBeforeRead(flush)
   const stopListening = onPageLeave(page, () => {
     workspaceStore.backUpOnUnload(store.getState())
@@ -97,7 +97,7 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
   return {
     flush,
     stop: () => {
-      unwatch()
+      unsubscribe()
       clearTimeout(timer)
       stopListening()
     },

@@ -12,10 +12,7 @@ function resultOf<T>(request: IDBRequest<T>): Promise<T> {
   })
 }
 
-/**
- * Opens a new connection for each use, so that a connection closed by the browser or cleared storage causes no later
- * errors.
- */
+/** Connects anew for each use, so that a connection closed by the browser or cleared storage does no harm. */
 async function openDatabase(page: Window): Promise<IDBDatabase> {
   const request = page.indexedDB.open(DATABASE, 1)
   request.onupgradeneeded = () => request.result.createObjectStore(STORE)
@@ -45,11 +42,11 @@ type Transact = <T>(mode: IDBTransactionMode, work: (store: IDBObjectStore) => P
  */
 function transactionsOf(page: Window): Transact {
   const running = new Set<IDBTransaction>()
-  let frozen: Promise<unknown> | null = null
+  let untilUnfrozen: Promise<unknown> | null = null
   page.addEventListener('pagehide', ({ persisted }) => {
     if (!persisted) return
     const shown = new Promise((resolve) => page.addEventListener('pageshow', resolve, { once: true }))
-    frozen = shown.then(() => (frozen = null))
+    untilUnfrozen = shown.then(() => (untilUnfrozen = null))
     for (const transaction of running)
       tryStorage(() => {
         // Throws if the transaction is already being committed or has ended.
@@ -59,13 +56,14 @@ function transactionsOf(page: Window): Transact {
   })
   const transact: Transact = async (mode, work) => {
     const database = await openDatabase(page)
-    await frozen
+    await untilUnfrozen
     const transaction = database.transaction(STORE, mode)
     running.add(transaction)
     try {
       const [, result] = await Promise.all([waitForCommit(transaction), work(transaction.objectStore(STORE))])
       return result
     } catch (error) {
+      // A transaction that is missing from `running` was aborted by `pagehide`, and is retried below.
       if (running.has(transaction)) throw error
     } finally {
       running.delete(transaction)

@@ -1,6 +1,6 @@
 /**
  * Migrates storyboards (captioned pictures of a run) from an earlier release, which kept them all in one `localStorage`
- * entry. That entry is only read; a storyboard found in it is then stored with its branch.
+ * entry. That entry is only read; a storyboard found in it is then stored with its branch (scenario variant).
  */
 import { isPlainObject } from '#base/json.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -33,15 +33,13 @@ function isBoard(value: unknown): value is LegacyStoryboard & Readonly<Record<st
   return isPlainObject(value) && typeof value['hash'] === 'number' && Array.isArray(value['frames'])
 }
 
-/**
- * Finds a storyboard by the branch's scenario, else by the branch's id within the same built-in scenario or cluster.
- */
+/** Finds a storyboard by the branch's scenario, else by its id within the same built-in scenario or cluster. */
 function boardOf(all: readonly LegacyStoryboard[], { id, document, base }: BoardOwner): LegacyStoryboard | undefined {
   const { actions: _, untilMs: __, ...cluster } = document
-  const [hash, start] = [documentHash(document), documentHash(cluster)]
-  const isSameBranch = (board: LegacyStoryboard): boolean =>
-    board.branch === id && board.base === base && (base !== null || board.start === start)
-  return all.find((board) => board.hash === hash) ?? all.find(isSameBranch)
+  const [hash, clusterHash] = [documentHash(document), documentHash(cluster)]
+  const isSameBranch = (storyboard: LegacyStoryboard): boolean =>
+    storyboard.branch === id && storyboard.base === base && (base !== null || storyboard.start === clusterHash)
+  return all.find((storyboard) => storyboard.hash === hash) ?? all.find(isSameBranch)
 }
 
 /** Frames of a branch's storyboard; undefined if the earlier release stored none. */

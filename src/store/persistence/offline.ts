@@ -4,7 +4,7 @@
  */
 import type { Intents } from '../session/intents.ts'
 
-/** Delay of the registration, ms, so that it does not slow down the first picture. */
+/** Delay of the registration, ms, so that it does not slow down the first render. */
 const REGISTER_DELAY_MS = 5000
 /** The registration then waits for a quiet second, but not forever: a live cluster always grows. */
 const QUIET_MS = 1000
@@ -16,7 +16,7 @@ const MAX_TRIES = 10
 
 /**
  * Registers the service worker, which downloads all files of the page, once the run is computed and paused. Without
- * browser support the page works as before. `activityKey` changes while the run grows or the cursor moves.
+ * browser support the page works online only. `activityKey` changes while the run grows or the cursor moves.
  */
 export function enableOfflineUse({ navigator }: Window, intents: Intents, activityKey: () => string): void {
   if (!('serviceWorker' in navigator)) return
@@ -29,15 +29,15 @@ export function enableOfflineUse({ navigator }: Window, intents: Intents, activi
   const register = (): void => {
     tries += 1
     serviceWorker.register('./sw.js', { scope: './' }).then((registration) => {
-      if (!isWatched) watch(registration, serviceWorker, intents)
+      if (!isWatched) watchUpdates(registration, serviceWorker, intents)
       isWatched = true
       whenInstallFails(registration, retry)
     }, retry)
   }
-  const registerWhenQuiet = (before: string, waits: number): void => {
-    const now = activityKey()
-    if (now === before || waits === MAX_WAITS) register()
-    else setTimeout(registerWhenQuiet, QUIET_MS, now, waits + 1)
+  const registerWhenQuiet = (previousKey: string, waits: number): void => {
+    const currentKey = activityKey()
+    if (currentKey === previousKey || waits === MAX_WAITS) register()
+    else setTimeout(registerWhenQuiet, QUIET_MS, currentKey, waits + 1)
   }
   setTimeout(() => setTimeout(registerWhenQuiet, QUIET_MS, activityKey(), 0), REGISTER_DELAY_MS - QUIET_MS)
 }
@@ -50,9 +50,7 @@ function whenInstallFails({ installing, active }: ServiceWorkerRegistration, ret
   })
 }
 
-/**
- * Time within which the new service worker takes over; a tab without a controlling worker receives no event for that.
- */
+/** Time allowed for the new service worker to take over; an uncontrolled tab gets no event for that. */
 const TAKEOVER_TIMEOUT_MS = 3000
 
 /**
@@ -67,7 +65,7 @@ function takeOver(registration: ServiceWorkerRegistration, container: ServiceWor
   setTimeout(() => location.reload(), TAKEOVER_TIMEOUT_MS)
 }
 
-function watch(registration: ServiceWorkerRegistration, container: ServiceWorkerContainer, intents: Intents): void {
+function watchUpdates(registration: ServiceWorkerRegistration, container: ServiceWorkerContainer, intents: Intents) {
   const act = { label: 'notice.fresh.use', run: () => takeOver(registration, container) } as const
   const announceUpdate = (): void => intents.notify({ key: 'notice.fresh', params: {}, tone: 'info', act })
   if (registration.waiting && container.controller) announceUpdate()

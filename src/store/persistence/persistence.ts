@@ -20,7 +20,7 @@ export interface Persistence {
   /** Whether there may be stored workspaces; a first visit does not wait for storage. */
   readonly mayHaveWorkspaces: () => boolean
   /** Notifies the user, once for each kind of problem. */
-  readonly reportProblem: (trouble: StorageProblem, count?: number) => void
+  readonly reportProblem: (problem: StorageProblem, count?: number) => void
 }
 
 export interface PersistenceOptions {
@@ -29,9 +29,9 @@ export interface PersistenceOptions {
   readonly entryStorage?: KeyValueStorage
 }
 
-function buttonFor(trouble: StorageProblem, panels: OpenPanelsStore): Pick<Notice, 'act'> {
-  if (trouble === 'full') return { act: { label: 'notice.keep.runs', run: () => openDialog(panels, 'runs') } }
-  if (trouble === 'refused') return { act: { label: 'notice.keep.share', run: () => openDialog(panels, 'share') } }
+function buttonFor(problem: StorageProblem, panels: OpenPanelsStore): Pick<Notice, 'act'> {
+  if (problem === 'full') return { act: { label: 'notice.keep.runs', run: () => openDialog(panels, 'runs') } }
+  if (problem === 'refused') return { act: { label: 'notice.keep.share', run: () => openDialog(panels, 'share') } }
   return {}
 }
 
@@ -42,11 +42,12 @@ export function makePersistence(
 ): Persistence {
   const { storage } = options
   const reported = new Set<StorageProblem>()
-  const reportProblem = (trouble: StorageProblem, count = 0): void => {
-    if (reported.has(trouble) || writer.session.embed) return
-    reported.add(trouble)
-    const tone = trouble === 'unread' || trouble === 'aside' ? 'info' : 'warning'
-    const notice = { key: `notice.keep.${trouble}`, params: { count }, tone, ...buttonFor(trouble, panels) } as const
+  const reportProblem = (problem: StorageProblem, count = 0): void => {
+    if (reported.has(problem) || writer.session.embed) return
+    reported.add(problem)
+    // No data is lost in these two cases: unreadable branches are kept (`unread`), or an entry is backed up (`aside`).
+    const tone = problem === 'unread' || problem === 'aside' ? 'info' : 'warning'
+    const notice = { key: `notice.keep.${problem}`, params: { count }, tone, ...buttonFor(problem, panels) } as const
     queueMicrotask(() => writer.notify(notice))
   }
   let opened: Promise<KeyValueStorage> | null = null

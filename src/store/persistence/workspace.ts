@@ -1,6 +1,7 @@
 /**
  * A workspace: an open scenario with everything that the user created in it. Stored as one entry with a version;
- * branches that this version cannot read are preserved unchanged.
+ * branches (variants of the scenario) that this version cannot read are preserved unchanged. Markers are bookmarks in
+ * a run, and frames are the captioned pictures of a storyboard. `Branch` in session.ts documents the fields.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { asList, asObject, asObjects, asText, type Fields, isPlainObject } from '#base/json.ts'
@@ -17,6 +18,8 @@ export const WORKSPACE_VERSION = 1
 export const MAX_FRAMES = 24
 /** Limit of a caption, in characters. */
 export const MAX_CAPTION = 300
+const MAX_BRANCH_NAME = 200
+const BRANCH_ID = /^b\d{1,6}$/
 const MAX_FRAME_PX = 20_000
 /** Number of edits that can be undone after a reload. */
 const MAX_UNDO_STEPS = 50
@@ -33,7 +36,7 @@ export interface ClosedBranch extends Pick<BranchStep, 'to' | 'index' | 'edits'>
 
 export interface Workspace {
   readonly id: string
-  /** Increases with each change by the user. A tab overwrites an entry only if it knows the entry's edition. */
+  /** Counts the user's saved changes. A tab overwrites an entry only if this number is the one that it last saw. */
   readonly edition: number
   readonly base: string | null
   readonly savedAtMs: number
@@ -90,8 +93,8 @@ function savedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
 /** The parts of a workspace that come from the session, in their stored form. */
 export function savedWork(session: Session): Omit<Workspace, 'id' | 'edition' | 'savedAtMs' | 'unread'> {
   const { base, current, drafts, branchIds, cursor, isImported = false, branchSteps = [] } = session
-  const open = branchIds.flatMap((id) => session.branches[id] ?? [])
-  const branches = open.map((branch) => savedBranch(branch, branch.id === current ? cursor : branch.cursor))
+  const openBranches = branchIds.flatMap((id) => session.branches[id] ?? [])
+  const branches = openBranches.map((branch) => savedBranch(branch, branch.id === current ? cursor : branch.cursor))
   const closed = branchSteps
     .filter(({ does }) => does === 'reopen')
     .map(({ to, index, edits, branch }) => ({ to, index, edits, branch: savedBranch(branch, branch.cursor) }))
@@ -113,10 +116,7 @@ function isSize(value: unknown): value is number {
   return typeof value === 'number' && value > 0 && value < MAX_FRAME_PX
 }
 
-/**
- * Parses a storyboard frame; returns an empty list if it is invalid. The picture is decompressed when the storyboard is
- * shown.
- */
+/** Parses a storyboard frame; returns an empty list if it is invalid. `z`, its picture, stays compressed. */
 export function parseSavedFrame(value: unknown): SavedFrame[] {
   if (!isPlainObject(value)) return []
   const { caption, ordinal, at, width, height, z } = value
@@ -133,14 +133,14 @@ function parseUndoStack(value: unknown): readonly ScenarioDocument[] {
 function parseBranch(value: unknown): SavedBranch | null {
   if (!isPlainObject(value)) return null
   const { id, name, isNamed, parent, forkedAtMs, document, cursor, seen, markers, frames, undo, redo } = value
-  if (typeof id !== 'string' || !/^b\d{1,6}$/.test(id) || typeof name !== 'string') return null
+  if (typeof id !== 'string' || !BRANCH_ID.test(id) || typeof name !== 'string') return null
   if (!parseScenario(document).ok) return null
   const made = parseGeneratedName(value['made'])
   const place = asObject(cursor) ?? {}
   const ordinal = integerOr(place['ordinal'], -1)
   return {
     id,
-    name: name.slice(0, 200),
+    name: name.slice(0, MAX_BRANCH_NAME),
     isNamed: isNamed === true,
     ...(made ? { made } : {}),
     parent: asText(parent) ?? null,

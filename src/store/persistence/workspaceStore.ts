@@ -29,7 +29,7 @@ import {
 const LEGACY_ID_PREFIX = 'v1-'
 
 /** Storage key for workspaces of pages that closed before their last change was written. */
-const LEAVING_KEY = 'mesoscope.leaving'
+const UNLOAD_BACKUPS_KEY = 'mesoscope.leaving'
 
 /** `unread`: some stored branches cannot be parsed. `aside`: an unreadable entry was copied to a backup key. */
 export type StorageProblem = StorageFailure | 'unread' | 'aside'
@@ -51,7 +51,7 @@ export interface WorkspaceStoreOptions {
   readonly storage: LocalStorage
   readonly nowMs: () => number
   readonly freshId: () => string
-  readonly reportProblem: (trouble: StorageProblem, count: number) => void
+  readonly reportProblem: (problem: StorageProblem, count: number) => void
 }
 
 export class WorkspaceStore {
@@ -60,17 +60,17 @@ export class WorkspaceStore {
   private readonly forkedIds = new Map<string, string>()
   /** Workspaces whose last write failed. */
   private readonly failedWrites = new Map<string, Write>()
-  private writing: Promise<unknown> = Promise.resolve()
+  private queueTail: Promise<unknown> = Promise.resolve()
   private flush: () => Promise<void> = async () => undefined
   private readonly options: WorkspaceStoreOptions
-  private readonly imported: Promise<void>
+  private readonly migration: Promise<void>
   /** Random id that distinguishes writes of this page from those of other tabs. */
   private readonly tab: string
 
   constructor(options: WorkspaceStoreOptions) {
     this.options = options
     this.tab = options.freshId()
-    this.imported = this.migrateLegacyWorkspace()
+    this.migration = this.migrateLegacyWorkspace()
   }
 
   /** Sets a function that writes pending changes; it is called before each read. */
@@ -109,17 +109,14 @@ export class WorkspaceStore {
     return { id, edition, savedAtMs: this.options.nowMs(), unread, ...savedWork(session) }
   }
 
-  /**
-   * Called when the page closes and asynchronous writes may not finish: an unwritten change is stored in
-   * `localStorage`.
-   */
+  /** Copies an unwritten change to `localStorage` as the page closes, when asynchronous writes may not finish. */
   backUpOnUnload(session: Session): void {
     const id = this.currentIdOf(session.workspace)
     const snapshot = this.known.get(id)?.snapshot
     if ((snapshot && isSameWork(snapshot, userWork(session))) || !isWorthKeeping(session)) return
     const entry = { version: WORKSPACE_VERSION, tab: this.tab, ...this.workspaceOf(id, session) }
     try {
-      this.setUnloadBackups([...this.unloadBackups().filter((one) => !this.isOwn(one, id)), entry])
+      this.setUnloadBackups([...this.unloadBackups().filter((one) => !this.isBackupOfThisTab(one, id)), entry])
       this.markHasWorkspaces()
     } catch {
       // Too large for `localStorage`: the pending asynchronous write stores it, if the browser lets it finish.
@@ -127,22 +124,19 @@ export class WorkspaceStore {
   }
 
   private unloadBackups(): readonly unknown[] {
-    return asList(parseOrUndefined(tryStorage(() => this.options.storage.getItem(LEAVING_KEY)) ?? ''))
+    return asList(parseOrUndefined(tryStorage(() => this.options.storage.getItem(UNLOAD_BACKUPS_KEY)) ?? ''))
   }
 
   private setUnloadBackups(all: readonly unknown[]): void {
-    if (all.length === 0) this.options.storage.removeItem(LEAVING_KEY)
-    else this.options.storage.setItem(LEAVING_KEY, JSON.stringify(all))
+    if (all.length === 0) this.options.storage.removeItem(UNLOAD_BACKUPS_KEY)
+    else this.options.storage.setItem(UNLOAD_BACKUPS_KEY, JSON.stringify(all))
   }
 
-  private isOwn(backup: unknown, id: string): boolean {
+  private isBackupOfThisTab(backup: unknown, id: string): boolean {
     return isPlainObject(backup) && backup['tab'] === this.tab && backup['id'] === id
   }
 
-  /**
-   * Moves the last changes of closed pages into their workspaces, or into separate ones if another tab has changed
-   * those since.
-   */
+  /** Moves closed pages' last changes into their workspaces, or into new ones if another tab has changed those. */
   private async recoverUnloadBackups(): Promise<void> {
     for (const backup of this.unloadBackups()) {
       const id = isPlainObject(backup) ? String(backup['id']) : ''
@@ -156,16 +150,16 @@ export class WorkspaceStore {
   private restoreBackup(workspace: Workspace, tab: unknown): Promise<void> {
     const { entryStorage, freshId } = this.options
     return entryStorage.change([`workspace/${workspace.id}`], ([stored]) => {
-      const isOwn = stored === undefined || editionOf(stored) === workspace.edition || tabOf(stored) === tab
-      const id = isOwn ? workspace.id : freshId()
-      return putsOf({ ...workspace, id, edition: (isOwn ? editionOf(stored) : 0) + 1, tab: this.tab })
+      const canOverwrite = stored === undefined || editionOf(stored) === workspace.edition || tabOf(stored) === tab
+      const id = canOverwrite ? workspace.id : freshId()
+      return putsOf({ ...workspace, id, edition: (canOverwrite ? editionOf(stored) : 0) + 1, tab: this.tab })
     })
   }
 
   /** Removes the entry of a page that was only hidden and has since written its change. */
   private dropUnloadBackup(id: string): void {
     const all = this.unloadBackups()
-    const others = all.filter((one) => !this.isOwn(one, id))
+    const others = all.filter((one) => !this.isBackupOfThisTab(one, id))
     if (others.length < all.length) this.setUnloadBackups(others)
   }
 
@@ -186,8 +180,8 @@ export class WorkspaceStore {
   async find(document: ScenarioDocument, base: string | null): Promise<Workspace | null> {
     const hash = documentHash(document)
     const wanted = minimalDocument(document)
-    const likely = (await this.list()).filter((one) => one.base === base && one.hashes.includes(hash))
-    for (const { id } of likely) {
+    const candidates = (await this.list()).filter((one) => one.base === base && one.hashes.includes(hash))
+    for (const { id } of candidates) {
       const found = await this.open(id)
       const same = found?.branches.filter((branch) => sameJson(minimalDocument(branch.document), wanted)) ?? []
       const current = same.find((branch) => branch.id === found?.current) ?? same[0]
@@ -219,14 +213,14 @@ export class WorkspaceStore {
 
   /** Runs reads and writes one after the other, so that reads see all earlier writes. */
   private enqueue<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.writing.then(work)
-    this.writing = done.catch(() => undefined)
+    const done = this.queueTail.then(work)
+    this.queueTail = done.catch(() => undefined)
     return done
   }
 
   /** Runs `read` after the migration, this page's pending writes and the recovery of closed pages' backups. */
   private async afterWrites<T>(read: () => Promise<T>): Promise<T> {
-    await this.imported
+    await this.migration
     await this.flush()
     return this.enqueue(() => this.recoverUnloadBackups().then(read, read))
   }
@@ -247,6 +241,7 @@ export class WorkspaceStore {
       this.options.reportProblem(failureOf(error), 0)
       return
     }
+    // Storage works, so retry the writes that failed earlier.
     for (const [other, failed] of this.failedWrites) {
       await this.put(failed).then(
         () => this.failedWrites.delete(other),
@@ -264,6 +259,7 @@ export class WorkspaceStore {
     const { id } = workspace
     const known = this.known.get(id)
     const isChanged = !known?.snapshot || !isSameWork(known.snapshot, snapshot)
+    // Set inside the transaction, which may run more than once. Null if it writes nothing.
     let saved: Workspace | null = null
     await this.options.entryStorage.change([`workspace/${id}`], ([stored]) => {
       const isConflict =
@@ -278,9 +274,9 @@ export class WorkspaceStore {
     if (saved) this.recordWrite(id, saved, snapshot)
   }
 
-  private recordWrite(before: string, { id, edition, unread }: Workspace, snapshot: UserWork): void {
+  private recordWrite(formerId: string, { id, edition, unread }: Workspace, snapshot: UserWork): void {
     this.known.set(id, { edition, unread, snapshot })
-    if (id !== before) this.forkedIds.set(before, id)
+    if (id !== formerId) this.forkedIds.set(formerId, id)
   }
 
   /** Migrates an earlier release's workspace once. Its entry stays, in case the site is rolled back to that release. */

@@ -1,6 +1,7 @@
 /**
  * After a user's action, plays the run and pauses at the action's outcome (see `derive/outcome.ts`). The outcome is
- * unknown when playback starts, so it is searched again each time the worker delivers records.
+ * unknown when playback starts, so it is searched again each time the worker delivers trace records. An
+ * ordinal is the index of such a record. The overview is the summary diagram, which playback animates row by row.
  */
 import { loadDictionary } from '#content/locales/index.ts'
 import { type Lang, makeWords } from '#content/locales/words.ts'
@@ -10,12 +11,12 @@ import { isLive, liveStore } from '../live/live.ts'
 import { currentBranch } from '../session/session.ts'
 
 async function loadOutcomeCode(lang: Lang) {
-  const [{ overviewOf }, { findOutcomeRecord: outcomeOf }, dictionary] = await Promise.all([
+  const [{ overviewOf }, { findOutcomeRecord }, dictionary] = await Promise.all([
     import('#derive/overview/overview.ts'),
     import('#derive/outcome.ts'),
     loadDictionary(lang),
   ])
-  return { overviewOf, outcomeOf, words: makeWords(lang, dictionary) }
+  return { overviewOf, findOutcomeRecord, words: makeWords(lang, dictionary) }
 }
 
 type OutcomeCode = Awaited<ReturnType<typeof loadOutcomeCode>>
@@ -23,11 +24,9 @@ type OutcomeCode = Awaited<ReturnType<typeof loadOutcomeCode>>
 /** Cached: on a busy page, fast playback could pass the outcome while even a repeated `import()` is pending. */
 let cachedCode: OutcomeCode | null = null
 
-/**
- * Once the outcome is simulated, tells playback to stop there. Unsubscribes when playback stops, or when another edit
- * changes the branch's `epoch`.
- */
-function pauseAtOutcome(app: App, { overviewOf, outcomeOf, words }: OutcomeCode, change: Change, epoch: number): void {
+/** Stops playback at the outcome once that is simulated. Gives up on a pause, or when an edit changes `epoch`. */
+function pauseAtOutcome(app: App, code: OutcomeCode, change: Change, epoch: number): void {
+  const { overviewOf, findOutcomeRecord, words } = code
   const { store, intents, playback } = app
   let stopOrdinal: number | null = null
   let searchedRevision = -1
@@ -38,23 +37,20 @@ function pauseAtOutcome(app: App, { overviewOf, outcomeOf, words }: OutcomeCode,
     const overview = overviewOf(trace, scenario, words)
     if (!session.playing || branch.epoch !== epoch) {
       unsubscribe()
-      const reached = branch.epoch === epoch ? stopOrdinal : null
+      const targetOrdinal = branch.epoch === epoch ? stopOrdinal : null
       // Playback may stop just before it moves the cursor, so read the cursor in a microtask.
       queueMicrotask(() => {
         const { cursor } = store.getState()
         // If a row was being animated when the outcome became known, playback stopped at the end of that row.
-        const stops = reached === null ? [] : [reached, overview.nextStop(reached)?.ordinal]
+        const stops = targetOrdinal === null ? [] : [targetOrdinal, overview.nextStop(targetOrdinal)?.ordinal]
         if (stops.includes(cursor.ordinal)) playback.pace.setState({ pause: { reason: 'outcome', cursor } })
       })
       return
     }
     if (stopOrdinal !== null || branch.revision === searchedRevision) return
     searchedRevision = branch.revision
-    const outcomeOrdinal = outcomeOf(
-      overview,
-      { trace, scenario, at: halted === null ? simulatedUntilMs : Infinity },
-      change,
-    )
+    const simulated = { trace, scenario, at: halted === null ? simulatedUntilMs : Infinity }
+    const outcomeOrdinal = findOutcomeRecord(overview, simulated, change)
     if (outcomeOrdinal === null) return
     stopOrdinal = Math.max(outcomeOrdinal, session.cursor.ordinal)
     intents.playUntil(stopOrdinal)

@@ -12,6 +12,7 @@ import { type Host, RowPlayer } from './rowPlayer.ts'
 import { createStore } from 'zustand/vanilla'
 
 export class Playback {
+  /** What the diagram shows of playback, such as the arrow being animated (`flight`) and why playback paused. */
   readonly pace = createStore<PlaybackStatus>(() => ({ flight: null, pause: null, owner: null }))
   private player: RowPlayer | null = null
   private readonly host: Host
@@ -36,11 +37,11 @@ export class Playback {
   }
 
   /** Moves to the next (1) or previous (-1) row of the diagram, and stops playing. */
-  step(by: 1 | -1): void {
-    this.withPlayer((player) => player.step(by))
+  step(direction: 1 | -1): void {
+    this.withPlayer((player) => player.step(direction))
   }
 
-  /** Plays the last step again. */
+  /** Plays the last row again. */
   replay(): void {
     this.withPlayer((player) => player.replay())
   }
@@ -67,13 +68,14 @@ export class Playback {
   seekTime(atMs: number): void {
     if (atMs <= 0) return this.toStart()
     const { trace, halted, simulatedUntilMs } = currentBranch(this.store.getState())
+    // Time goes on in a run that ended only because nothing was left to do (`quiet`); other ended runs limit it.
     const at = halted === null || halted === 'quiet' ? atMs : Math.min(atMs, simulatedUntilMs)
     this.pauseAt({ ordinal: trace.ordinalAt(halted === null ? Math.min(at, simulatedUntilMs) : at), at })
   }
 
-  /** The stop of the next or previous row that is one of the twelve steps; null if none is simulated. */
-  launchStep(by: 1 | -1) {
-    return diagramCode()?.launchStep(this.store.getState(), by) ?? null
+  /** Where the cursor lands for the next or previous launch step; null if none is simulated. */
+  launchStep(direction: 1 | -1) {
+    return diagramCode()?.launchStep(this.store.getState(), direction) ?? null
   }
 
   /** Plays to the next of the twelve steps and stops there; a second call on the way jumps to it. */

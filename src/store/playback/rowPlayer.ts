@@ -9,7 +9,7 @@ import { isLive, liveStore } from '../live/live.ts'
 import type { DiagramCode } from '../session/diagramCode.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 
-/** Real ms at speed 1 in the Overview: a message travels, then its row rests. */
+/** Real ms at speed 1 in the Overview (the least detailed diagram): an arrow is animated, then playback waits. */
 export const FLIGHT_MS = 700
 export const REST_MS = 350
 /** Speed factor by depth, relative to the Overview: a detailed row has less to read. */
@@ -49,7 +49,8 @@ export class RowPlayer {
   private timer: ReturnType<typeof setTimeout> | null = null
   /** Whether Next was pressed before the next row was simulated. */
   private isStepPending = false
-  private isSeeking = false
+  private isOwnSeek = false
+  /** The cursor for which more records were last requested, so that the worker is asked only once. */
   private searchedFrom: Cursor | null = null
   private readonly app: Host
   private readonly diagram: DiagramCode
@@ -71,11 +72,11 @@ export class RowPlayer {
     }
   }
 
-  step(by: 1 | -1): void {
+  step(direction: 1 | -1): void {
     this.app.intents.setPlaying(false)
     this.finishFlight()
-    this.isStepPending = by === 1
-    if (by === 1) return this.proceed()
+    this.isStepPending = direction === 1
+    if (direction === 1) return this.proceed()
     const session = this.app.store.getState()
     this.seek(this.diagram.stopsIn(session).previousStop(session.cursor.ordinal)?.ordinal ?? -1)
   }
@@ -93,7 +94,7 @@ export class RowPlayer {
 
   /** Ends the current animation if something else has moved the cursor or changed the run, then continues. */
   private onChange(session: Session, before: Session): void {
-    if (this.isSeeking || session.branchIds.length === 0) return
+    if (this.isOwnSeek || session.branchIds.length === 0) return
     const isEdited = !isLive(session) && currentBranch(session).epoch !== before.branches[before.current]?.epoch
     const isOtherDepth = session.view.depth !== before.view.depth || session.view.figure !== before.view.figure
     if (session.cursor !== before.cursor || session.current !== before.current || isEdited) this.cancel()
@@ -122,9 +123,9 @@ export class RowPlayer {
   private seek(ordinal: number, at = 0): void {
     const { trace } = currentBranch(this.app.store.getState())
     const last = Math.min(ordinal, trace.count - 1)
-    this.isSeeking = true
+    this.isOwnSeek = true
     this.app.intents.seek({ ordinal: last, at: Math.max(at, trace.at[last] ?? 0) })
-    this.isSeeking = false
+    this.isOwnSeek = false
   }
 
   private after(ms: number, next: () => void): void {
@@ -159,23 +160,24 @@ export class RowPlayer {
       ordinal < trace.count && (halted !== null || (trace.at[ordinal] as number) <= simulatedUntilMs)
     const found = this.diagram.stopsIn(session).nextStop(cursor.ordinal)
     const stop = found && isSimulated(found.ordinal) ? found : null
+    const hasTarget = playing && playUntil !== null
+    const isDetailed = session.view.figure !== 'overview'
     // `playUntil` lies inside the next row: animate that row, but stop at `playUntil`.
-    const endsInRow = playUntil !== null && playUntil > cursor.ordinal && session.view.figure !== 'overview'
-    if (playing && endsInRow && stop && stop.ordinal > playUntil && trace.at[stop.ordinal] === trace.at[playUntil])
-      return this.animateRow({ ...stop, ordinal: playUntil }, speedFactor(session))
+    if (hasTarget && isDetailed && stop) {
+      const isTargetBeforeStop = cursor.ordinal < playUntil && playUntil < stop.ordinal
+      if (isTargetBeforeStop && trace.at[stop.ordinal] === trace.at[playUntil])
+        return this.animateRow({ ...stop, ordinal: playUntil }, speedFactor(session))
+    }
     // No row comes before `playUntil`, so there is nothing left to animate.
-    if (playing && playUntil !== null && isSimulated(playUntil) && (stop?.ordinal ?? Infinity) > playUntil)
+    if (hasTarget && isSimulated(playUntil) && (stop?.ordinal ?? Infinity) > playUntil)
       return this.app.playback.jumpToRecord(Math.max(playUntil, cursor.ordinal))
     if (isFollowed(session) && playing) return this.followLive(stop)
     if (!stop) return this.handleNoNextRow()
     this.isStepPending = false
     // The Overview never speeds up: it has few rows, and all of them matter.
-    const backlog =
-      playing && playUntil !== null && session.view.figure !== 'overview' ? this.backlog(stop, playUntil) : []
-    this.animateRow(
-      backlog[BACKLOG.jump - 1] ?? stop,
-      speedFactor(session) * Math.max(1, backlog.length / BACKLOG.hurry),
-    )
+    const backlog = hasTarget && isDetailed ? this.backlog(stop, playUntil) : []
+    const catchUpFactor = Math.max(1, backlog.length / BACKLOG.hurry)
+    this.animateRow(backlog[BACKLOG.jump - 1] ?? stop, speedFactor(session) * catchUpFactor)
   }
 
   /** The stops from `stop` up to the ordinal `until`, at most `BACKLOG.jump` of them. */
@@ -198,9 +200,9 @@ export class RowPlayer {
     if (stop && length < BACKLOG.jump)
       return this.animateRow(stop, speedFactor(session) * Math.max(1, length / BACKLOG.hurry))
     // The last record of a live run only marks its present end, and is replaced when the run grows.
-    const present = trace.count - 2
+    const newest = trace.count - 2
     const at = trace.at[trace.count - 1] ?? 0
-    if (halted !== null && (present > session.cursor.ordinal || at > session.cursor.at)) this.seek(present, at)
+    if (halted !== null && (newest > session.cursor.ordinal || at > session.cursor.at)) this.seek(newest, at)
   }
 
   /** No row follows in the simulated part: simulates further, moves on, or pauses because nothing changes any more. */

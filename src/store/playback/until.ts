@@ -13,7 +13,7 @@ const TIME_SLICE_MS = 8
 const RECORDS_PER_REQUEST = 20_000
 
 export interface SearchProgress {
-  /** Number of searched records, and the virtual ms that they reach. */
+  /** Index of the next record to search, and the virtual ms of the one before it. */
   readonly records: number
   readonly at: number
 }
@@ -22,6 +22,7 @@ export type SearchOutcome =
   | { readonly how: 'found'; readonly ordinal: number }
   /** The run ended; `until`: at the end time of its scenario. */
   | { readonly how: 'halted'; readonly why: Halt }
+  /** `MAX_SEARCHED_RECORDS` were searched without a match. */
   | { readonly how: 'bound' }
   /** The user stopped the search or switched to another branch. */
   | { readonly how: 'stopped' }
@@ -40,11 +41,11 @@ export async function searchAhead(
   { condition, from, signal, onLooked }: Search,
 ): Promise<SearchOutcome & SearchProgress> {
   const { store } = app
-  const id = store.getState().current
+  const branchId = store.getState().current
   let next = Math.max(0, from)
   for (;;) {
     const session = store.getState()
-    if (signal.aborted || session.current !== id) return ended({ how: 'stopped' })
+    if (signal.aborted || session.current !== branchId) return ended({ how: 'stopped' })
     const { trace, scenario, halted } = currentBranch(session)
     const deadline = performance.now() + TIME_SLICE_MS
     while (next < trace.count && performance.now() < deadline) {
@@ -80,13 +81,13 @@ function waitForRecords(app: App, count: number, signal: AbortSignal): Promise<v
     const check = (): void => {
       const session = store.getState()
       const branch = session.branches[current]
-      const waits = branch && session.current === current && branch.trace.count <= count && branch.halted === null
-      if (waits && !signal.aborted) return
-      stop()
+      const isWaiting = branch && session.current === current && branch.trace.count <= count && branch.halted === null
+      if (isWaiting && !signal.aborted) return
+      unsubscribe()
       signal.removeEventListener('abort', check)
       resolve()
     }
-    const stop = store.subscribe(check)
+    const unsubscribe = store.subscribe(check)
     signal.addEventListener('abort', check)
     check()
   })

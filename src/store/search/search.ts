@@ -1,7 +1,7 @@
 /**
- * Search over the messages of the current depth, or over all if none of those matches: words in names, labels,
- * components and bodies; filters; patterns of faults. A long run is searched in slices from its start, and the search
- * continues as the run grows.
+ * Searches the messages shown at the diagram's depth (zoom level, 1 to 3), or all if none of those matches. A query has
+ * words, found in names, labels, components and bodies; filters; and presets, which are named patterns of faults. A
+ * long run is searched in slices from its start, and the search continues as the run grows.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { type MessageType, type RunIndex, runIndex } from '#derive/diagram/runIndex.ts'
@@ -18,10 +18,11 @@ type Test = (ordinal: number) => boolean
 /** A message matches if it contains all words, ignoring case, and satisfies all filters. */
 export class Search {
   private readonly matches: number[] = []
+  /** The same record indexes as `matches`, for fast lookup. */
   private readonly hits = new Set<number>()
   private readonly trace: TraceStore
   private readonly tests: readonly Test[]
-  private read = 0
+  private scanned = 0
   private depth: number
 
   /** `label`: returns the label of a message in the diagram. */
@@ -31,10 +32,10 @@ export class Search {
     this.trace = trace
     this.depth = session.view.depth
     const { words, query, presets } = parseSearchText(text)
-    const sets = presets.map((preset) => new Set(presetRecords(trace, preset, session.cursor.ordinal)))
+    const presetMatches = presets.map((preset) => new Set(presetRecords(trace, preset, session.cursor.ordinal)))
     const isAtDepth = (i: number): boolean => run.messageTypeOf(i).depth <= this.depth
     const tests = [
-      ...sets.map((set) => (i: number) => set.has(i)),
+      ...presetMatches.map((set) => (i: number) => set.has(i)),
       ...(Object.keys(query).length > 0 ? [queryMatcher({ trace, scenario }, query)] : []),
       ...(words.length > 0 ? [wordTest(run, words, label)] : []),
     ]
@@ -49,39 +50,39 @@ export class Search {
   /** Scans up to `limit` further records. Returns whether all were scanned. */
   work(limit: number): boolean {
     const { trace } = this
-    const end = Math.min(trace.count, this.read + limit)
-    for (; this.read < end; this.read += 1) {
-      const i = this.read
+    const end = Math.min(trace.count, this.scanned + limit)
+    for (; this.scanned < end; this.scanned += 1) {
+      const i = this.scanned
       if (trace.type[i] !== RECORD.sent || !this.tests.every((test) => test(i))) continue
       this.matches.push(i)
       this.hits.add(i)
     }
-    if (this.read < trace.count) return false
+    if (this.scanned < trace.count) return false
     if (this.matches.length > 0 || this.depth === 3) return true
     // Nothing matches at the shown level of detail: search again at depth 3, which has all messages.
     this.depth = 3
-    this.read = 0
+    this.scanned = 0
     return this.work(limit)
   }
 
   get found(): SearchMatches {
-    const { matches, hits, read, trace } = this
-    return { matches, hits, part: trace.count === 0 ? 1 : read / trace.count }
+    const { matches, hits, scanned, trace } = this
+    return { matches, hits, part: trace.count === 0 ? 1 : scanned / trace.count }
   }
 }
 
 /**
- * Tests a message for words, under its names in all dialects and in the source code. Each name is looked up once;
+ * Tests a message for words, under its names in all APIs and in the source code. Each name is looked up once;
  * bodies are read only for words that no name contains.
  */
 function wordTest(run: RunIndex, words: readonly string[], label: (messageType: MessageType) => string): Test {
   const { trace } = run
-  const lowered: string[] = []
-  const textOf = (number: number): string =>
-    (lowered[number] ??= `${trace.text(number)} ${sourceNameOf(trace.text(number))}`.toLowerCase())
-  const labels = new Map<MessageType, string>()
+  const textCache: string[] = []
+  const textOf = (stringId: number): string =>
+    (textCache[stringId] ??= `${trace.text(stringId)} ${sourceNameOf(trace.text(stringId))}`.toLowerCase())
+  const labelCache = new Map<MessageType, string>()
   const labelOf = (messageType: MessageType): string =>
-    getOrAdd(labels, messageType, () =>
+    getOrAdd(labelCache, messageType, () =>
       [label(messageType), messageType.entry?.driver, messageType.entry?.http].join(' ').toLowerCase(),
     )
   return (i) => {

@@ -14,7 +14,7 @@ import { LOOK_AHEAD_MS, START_CURSOR, type SessionWriter } from './sessionWriter
 import { currentBranch, type Branch, type Cursor, type Session } from './session.ts'
 
 /** If an action lies after `untilMs`, the run is extended to this long after the action. */
-const AFTER_ACT_MS = 30_000
+const AFTER_ACTION_MS = 30_000
 
 type Parsed = Pick<Branch, 'document' | 'scenario'>
 
@@ -55,9 +55,9 @@ export function withActionAfter(
   at: number,
 ): ScenarioDocument {
   const atMs = Math.floor(at) + 1
-  const acted = withAction(document, { ...action, atMs } as Action)
+  const edited = withAction(document, { ...action, atMs } as Action)
   const { untilMs } = document
-  return typeof untilMs === 'number' ? { ...acted, untilMs: Math.max(untilMs, atMs + AFTER_ACT_MS) } : acted
+  return typeof untilMs === 'number' ? { ...edited, untilMs: Math.max(untilMs, atMs + AFTER_ACTION_MS) } : edited
 }
 
 /** How a document is opened. */
@@ -93,7 +93,7 @@ export function replaceBranches(writer: SessionWriter, current: Branch, state: P
 export function openDocument(writer: SessionWriter, document: ScenarioDocument, options: OpenDocumentOptions) {
   const { name, base, at: cursor = START_CURSOR } = options
   const before = writer.session.view
-  // A followed instance and open folds mean nothing in another run.
+  // Reset the diagram's app or instance filter (`follow`) and its expanded rows (`open`): they refer to the old run.
   const view = { ...before, follow: before.follow?.kind === 'all' ? before.follow : null, open: [] }
   return ifValid(document, (parsed) =>
     replaceBranches(writer, createBranch('b0', name, parsed), { view, cursor, base }),
@@ -197,10 +197,7 @@ export function switchToNewChild(writer: SessionWriter, child: Branch, shared: n
   writer.notify({ key: 'notice.branched', params: { name: branch.name }, tone: 'info' })
 }
 
-/**
- * Adds a branch in the background; it is simulated once the user opens it. Returns its id, or null if the document is
- * invalid.
- */
+/** Adds a branch that is simulated only once the user opens it. Returns its id, or null for an invalid document. */
 export function addBranch(writer: SessionWriter, document: ScenarioDocument, name: string | null): string | null {
   const parsed = parseScenario(document)
   if (!parsed.ok) return null
@@ -222,23 +219,23 @@ export function undoOrRedo(writer: SessionWriter, from: 'undo' | 'redo'): void {
   replaceDocument(writer, moved, document)
 }
 
-/** Undoes or redoes edits of any branch until its document satisfies `fits`; returns false if no document does. */
-export function undoOrRedoTo(writer: SessionWriter, fits: (document: ScenarioDocument) => boolean): boolean {
+/** Undoes or redoes edits of any branch until its document satisfies `matches`; returns false if no document does. */
+export function undoOrRedoTo(writer: SessionWriter, matches: (document: ScenarioDocument) => boolean): boolean {
   const { session } = writer
   for (const id of [session.current, ...session.branchIds]) {
     const branch = session.branches[id] as Branch
-    for (const way of ['undo', 'redo'] as const) {
-      const n = branch[way].findLastIndex(fits)
+    for (const direction of ['undo', 'redo'] as const) {
+      const n = branch[direction].findLastIndex(matches)
       if (n < 0) continue
       switchBranch(writer, id)
-      for (let step = branch[way].length; step > n; step -= 1) undoOrRedo(writer, way)
+      for (let step = branch[direction].length; step > n; step -= 1) undoOrRedo(writer, direction)
       return true
     }
   }
   return false
 }
 
-/** Keeps the open workspace out of the address from now on. Call it in the same task as the edit or the opening. */
+/** Keeps the open workspace out of the URL from now on. Call it synchronously with the edit or the opening. */
 export function markImported(writer: SessionWriter): void {
   if (writer.session.isImported !== true) writer.set({ isImported: true })
 }
@@ -259,9 +256,9 @@ export function switchBranch(writer: SessionWriter, id: string): void {
   const { session } = writer
   const target = session.branches[id]
   if (!target || id === session.current) return
-  const left = currentBranch(session)
+  const previous = currentBranch(session)
   writer.set({
-    branches: { ...session.branches, [left.id]: { ...left, cursor: session.cursor } },
+    branches: { ...session.branches, [previous.id]: { ...previous, cursor: session.cursor } },
     current: id,
     cursor: target.cursor,
     ...PAUSED_AND_DESELECTED,
@@ -269,7 +266,7 @@ export function switchBranch(writer: SessionWriter, id: string): void {
   if (target.epoch > 0) return writer.lookAhead()
   const sent = { ...target, epoch: writer.nextEpoch() }
   writer.setBranch(id, sent)
-  writer.sendToWorker(sent, left.id)
+  writer.sendToWorker(sent, previous.id)
 }
 
 export function removeBranch(writer: SessionWriter, id: string): void {

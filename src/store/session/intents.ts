@@ -29,8 +29,10 @@ export const MAX_SPEED = 16
 function seek(writer: SessionWriter, cursor: Cursor): void {
   const { branches } = writer.session
   const branch = currentBranch(writer.session)
-  const seen = cursor.ordinal > branch.seen && { ...branches, [branch.id]: { ...branch, seen: cursor.ordinal } }
-  writer.set({ cursor, branches: seen || branches })
+  // `seen` is the index of the furthest trace record that the user has viewed.
+  const isUnseen = cursor.ordinal > branch.seen
+  const updated = isUnseen ? { ...branches, [branch.id]: { ...branch, seen: cursor.ordinal } } : branches
+  writer.set({ cursor, branches: updated })
   writer.lookAhead()
 }
 
@@ -41,7 +43,7 @@ function stopReplaying(writer: SessionWriter): void {
   seek(writer, cursorAtRecord(trace, trace.count - 1))
 }
 
-/** Choosing a depth leaves the Overview. */
+/** Choosing a depth (level of detail) switches from the Overview to the detailed sequence diagram. */
 function setView(writer: SessionWriter, change: Partial<ViewOptions>): void {
   const { view } = writer.session
   const figure = view.figure === 'overview' && change.depth !== undefined ? 'sequence' : view.figure
@@ -51,8 +53,8 @@ function setView(writer: SessionWriter, change: Partial<ViewOptions>): void {
 /** Replaces generated branch names, given by branch id, after the language has changed. */
 function translateBranches(writer: SessionWriter, names: Readonly<Record<string, string>>, lang: Lang): void {
   for (const [id, name] of Object.entries(names)) {
-    const made = writer.session.branches[id]?.made
-    if (made && name !== '') writer.setBranch(id, { name, made: { ...made, lang } })
+    const generatedName = writer.session.branches[id]?.made
+    if (generatedName && name !== '') writer.setBranch(id, { name, made: { ...generatedName, lang } })
   }
 }
 

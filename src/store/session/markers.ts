@@ -1,4 +1,7 @@
-/** Markers of a branch: moments that the user named. If the run's past has changed, a marker is found by its time. */
+/**
+ * Markers are the user's bookmarks in a run. Each has the index of a trace record (`ordinal`, -1 for the start) and its
+ * virtual ms (`at`). If an edit has changed the earlier records, a marker is found by its time.
+ */
 import type { TraceStore } from '#model/trace/store.ts'
 import { currentBranch, type Branch, type Cursor, type Marker, type Session } from './session.ts'
 
@@ -59,17 +62,14 @@ export function mergeMarkers(markers: readonly Marker[], more: readonly Marker[]
 }
 
 /** Longest text of markers in a link. Source: `model/link/keys.ts`. */
-const LONGEST_TEXT = 2000
+const MAX_TEXT_LENGTH = 2000
 
-/**
- * Markers as a link stores them: `37@12104:name`, joined by `~`. Markers that exceed the length are left out; `~` in
- * names is replaced.
- */
+/** Markers for a link: `37@12104:name`, joined by `~` (replaced in names). Those that do not fit are left out. */
 export function markersText(markers: readonly Marker[]): string {
   let text = ''
   for (const { ordinal, at, name } of markers) {
     const more = `${text === '' ? '' : '~'}${ordinal}@${at}:${name.replaceAll('~', '-')}`
-    if (text.length + more.length > LONGEST_TEXT) break
+    if (text.length + more.length > MAX_TEXT_LENGTH) break
     text += more
   }
   return text

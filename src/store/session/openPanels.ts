@@ -35,7 +35,9 @@ export const SHEET_TABS = ['apps', 'cluster', 'details'] as const
 export type SheetTab = (typeof SHEET_TABS)[number]
 
 export interface OpenPanels {
+  /** `about`: the dialog's argument, such as the message to deliver. */
   readonly dialog: { readonly name: DialogName; readonly about: string | null } | null
+  /** The bottom sheet, which holds the side panels on narrow screens. */
   readonly sheet: { readonly tab: SheetTab; readonly size: 'closed' | 'low' | 'high' }
   readonly find: { readonly open: boolean; readonly text: string }
   /** Position of the open context menu (of a lane, a message or the faults), or null. */

@@ -50,6 +50,7 @@ export function clusterStatusAt(moment: TraceMoment): ClusterStatus {
   }
   const isAway = (state: ComponentState): boolean => state === 'disconnected' || state === 'unreachable'
   for (const { id, kind, steps: all } of components) {
+    // Each step is one change in the component's history; `down` tells why its process is not serving.
     const steps = stepsUntil(all, ordinal)
     const { states = [], down, isMarkedGone } = steps.at(-1) ?? {}
     if (down !== undefined && down !== 'recovering') sets.down.add(id)
@@ -75,7 +76,7 @@ export type NoEffectReason =
   | 'isInactive'
   | 'isActive'
 
-function agentRefusal(draft: ActionDraft, status: ClusterStatus): NoEffectReason | null {
+function agentNoEffectReason(draft: ActionDraft, status: ClusterStatus): NoEffectReason | null {
   if (!('agent' in draft) || typeof draft.agent !== 'string') return null
   const { down, gone, draining, deactivated } = status
   const { agent } = draft
@@ -101,11 +102,11 @@ export function noEffectReason(draft: ActionDraft, status: ClusterStatus): NoEff
     case 'restartScheduler':
       return down.has(draft.framework) || draft.takeover === true ? null : 'isUp'
     case 'healLink':
-      return bothDirections(draft.between).some((way) => cut.has(way)) ? null : 'isWhole'
+      return bothDirections(draft.between).some((direction) => cut.has(direction)) ? null : 'isWhole'
     default: {
-      const ways = blockedDirections(draft)
-      const isCut = ways.length > 0 && ways.every((way) => cut.has(directionKey(way)))
-      return isCut ? 'isCut' : agentRefusal(draft, status)
+      const directions = blockedDirections(draft)
+      const isCut = directions.length > 0 && directions.every((direction) => cut.has(directionKey(direction)))
+      return isCut ? 'isCut' : agentNoEffectReason(draft, status)
     }
   }
 }
@@ -118,10 +119,11 @@ export function executorsAt(trace: TraceStore, ordinal: number): readonly string
   const end = Math.min(ordinal, trace.count - 1)
   for (let i = 0; i <= end; i += 1) {
     if (trace.type[i] !== RECORD.state) continue
-    const of = trace.fromAt(i)
-    if (!of.startsWith('executor:')) continue
-    const id = of.slice('executor:'.length)
-    if (agentOf(of) === null) continue
+    const machineId = trace.fromAt(i)
+    if (!machineId.startsWith('executor:')) continue
+    const id = machineId.slice('executor:'.length)
+    if (agentOf(machineId) === null) continue
+    // An empty new state means that the executor has exited.
     if (trace.toAt(i) === '') alive.delete(id)
     else alive.add(id)
   }

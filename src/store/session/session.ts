@@ -44,9 +44,7 @@ export interface Branch {
   readonly id: string
   /** Name of the action that created the branch; the first branch is named after the scenario. */
   readonly name: string
-  /**
-   * Whether the user named the branch. Otherwise the first branch is shown as the main one, in the user's language.
-   */
+  /** Whether the user named the branch. Otherwise the first branch is shown as the main one, translated. */
   readonly isNamed?: boolean
   /** What a generated name was derived from, so that it can be translated; absent if the user typed the name. */
   readonly made?: GeneratedName | undefined
@@ -78,6 +76,7 @@ export interface Branch {
 
 /** A change of the list of branches that undo or redo can make. */
 export interface BranchStep {
+  /** The command that performs this step. */
   readonly to: 'undo' | 'redo'
   readonly does: 'reopen' | 'close'
   readonly branch: Branch
@@ -89,6 +88,7 @@ export interface BranchStep {
 
 /** A short message at the edge of the page: key of its text and the parameters. */
 export interface Notice {
+  /** Serial number, by which the notice is dismissed. */
   readonly n: number
   readonly key: Key & `notice.${string}`
   readonly params: Readonly<Record<string, string | number>>
@@ -122,7 +122,7 @@ export interface Session {
   readonly workspace: string
   /** Whether the workspace holds imported documents or a live session, which stay out of the address. */
   readonly isImported?: boolean
-  /** Oldest first. */
+  /** Closings and reopenings of branches that undo or redo can perform, oldest first. */
   readonly branchSteps?: readonly BranchStep[]
   /** Unsubmitted text of forms, by form. */
   readonly drafts: Readonly<Record<string, string>>

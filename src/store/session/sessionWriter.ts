@@ -6,16 +6,17 @@ import type { SimClient } from '../simulator/simClient.ts'
 
 /** The worker computes this far ahead of the cursor, so that playing and stepping never wait for it. */
 export const LOOK_AHEAD_MS = 60_000
-const AHEAD_RECORDS = 20_000
+const LOOK_AHEAD_RECORDS = 20_000
 /** Distance of the cursor, ms, after which the worker gets a new look-ahead target. */
 const SLACK_MS = 2000
 const SLACK_RECORDS = 500
+const MAX_OLDER_NOTICES = 3
 
 export const START_CURSOR: Cursor = { ordinal: -1, at: 0 }
 
 /** The cursor is the user's position in the run: the index (`ordinal`) of a trace record, and a virtual time. */
 export class SessionWriter {
-  private epochs = 0
+  private lastEpoch = 0
   private lastSent: {
     readonly current: string
     readonly epoch: number | undefined
@@ -25,7 +26,7 @@ export class SessionWriter {
     readonly isBehindCursor: boolean
   } | null = null
   private readonly required = new Set<{ readonly run: string; readonly records: number }>()
-  private notices = 0
+  private noticeCount = 0
   private readonly store: SessionStore
   private readonly client: () => SimClient
 
@@ -55,13 +56,13 @@ export class SessionWriter {
 
   /** Number for a new request; answers with an older epoch are dropped. */
   nextEpoch(): number {
-    this.epochs += 1
-    return this.epochs
+    this.lastEpoch += 1
+    return this.lastEpoch
   }
 
-  /** Sends the branch's document to the worker. `have`: number of records it shares with the run `from`. */
-  sendToWorker(branch: Branch, from: string | null, have = 0): void {
-    this.client().open(branch.id, branch.epoch, printScenario(branch.document), from, have)
+  /** Sends the branch's document to the worker. `sharedRecords`: number of records it shares with the run `from`. */
+  sendToWorker(branch: Branch, from: string | null, sharedRecords = 0): void {
+    this.client().open(branch.id, branch.epoch, printScenario(branch.document), from, sharedRecords)
     this.lookAhead()
   }
 
@@ -72,7 +73,7 @@ export class SessionWriter {
   /** Simulates at least up to a record, regardless of its virtual time. */
   simulateUpTo(ordinal: number): void {
     this.lastSent = null
-    this.sendGoal(Number.MAX_SAFE_INTEGER, Math.max(ordinal + 1, this.session.cursor.ordinal + AHEAD_RECORDS))
+    this.sendTarget(Number.MAX_SAFE_INTEGER, Math.max(ordinal + 1, this.session.cursor.ordinal + LOOK_AHEAD_RECORDS))
   }
 
   /** Like `simulateUpTo`, and no later target falls short of the record until the returned function is called. */
@@ -83,7 +84,7 @@ export class SessionWriter {
     return () => void this.required.delete(target)
   }
 
-  private sendGoal(untilMs: number, records: number): void {
+  private sendTarget(untilMs: number, records: number): void {
     const { current } = this.session
     const required = [...this.required].flatMap((target) => (target.run === current ? [target.records] : []))
     this.client().goal(current, required.length > 0 ? Number.MAX_SAFE_INTEGER : untilMs, Math.max(records, ...required))
@@ -106,7 +107,7 @@ export class SessionWriter {
     this.lastSent = { current, epoch, at: cursor.at, ordinal, isBehindCursor }
     // The number of records before that time is unknown and may be very large in a big cluster, so it is not limited.
     if (isBehindCursor) this.client().goal(current, cursor.at + SLACK_MS, Number.MAX_SAFE_INTEGER)
-    else this.sendGoal(cursor.at + LOOK_AHEAD_MS, Math.max(0, ordinal) + AHEAD_RECORDS)
+    else this.sendTarget(cursor.at + LOOK_AHEAD_MS, Math.max(0, ordinal) + LOOK_AHEAD_RECORDS)
   }
 
   /** Called on the worker's progress: restores the usual look-ahead once the run has reached the cursor's time. */
@@ -115,10 +116,10 @@ export class SessionWriter {
   }
 
   notify(notice: Omit<Notice, 'n'>): void {
-    this.notices += 1
+    this.noticeCount += 1
     const others = this.session.notices.filter(
       ({ key, params }) => key !== notice.key || !sameJson(params, notice.params),
     )
-    this.set({ notices: [...others.slice(-3), { ...notice, n: this.notices }] })
+    this.set({ notices: [...others.slice(-MAX_OLDER_NOTICES), { ...notice, n: this.noticeCount }] })
   }
 }

@@ -17,8 +17,8 @@ const MAX_STEPS = 10
 function pushBranchStep(writer: SessionWriter, to: Direction, step: Omit<BranchStep, 'edits' | 'to'>): void {
   const { branchIds, branches, branchSteps = [] } = writer.session
   const edits = Object.fromEntries(branchIds.map((id) => [id, branches[id]?.undo.length ?? 0]))
-  const own = [...branchSteps.filter((one) => one.to === to), { ...step, to, edits }].slice(-MAX_STEPS)
-  writer.set({ branchSteps: [...branchSteps.filter((one) => one.to !== to), ...own] })
+  const sameDirection = [...branchSteps.filter((one) => one.to === to), { ...step, to, edits }].slice(-MAX_STEPS)
+  writer.set({ branchSteps: [...branchSteps.filter((one) => one.to !== to), ...sameDirection] })
 }
 
 /** Closes a branch; `to` is the direction that opens it again. */
@@ -55,17 +55,17 @@ function nextBranchStep(session: Session, to: Direction): BranchStep | undefined
   const step = session.branchSteps?.findLast((one) => one.to === to)
   if (!step) return undefined
   // The length of this branch's undo stack when the step was recorded places the step among the branch's edits.
-  const edits = step.edits[id]
-  if (to === 'undo') return edits !== undefined && undo.length <= edits ? step : undefined
-  if (step.does === 'close') return step.branch.id === id && undo.length === edits ? step : undefined
-  return redo.length === 0 || undo.length >= (edits ?? Infinity) ? step : undefined
+  const editsAtStep = step.edits[id]
+  if (to === 'undo') return editsAtStep !== undefined && undo.length <= editsAtStep ? step : undefined
+  if (step.does === 'close') return step.branch.id === id && undo.length === editsAtStep ? step : undefined
+  return redo.length === 0 || undo.length >= (editsAtStep ?? Infinity) ? step : undefined
 }
 
 function hasParent(session: Session): boolean {
   const { parent, id } = currentBranch(session)
   // The id of a closed parent may have gone to a later branch.
-  const at = parent === null ? -1 : session.branchIds.indexOf(parent)
-  return at >= 0 && at < session.branchIds.indexOf(id)
+  const parentIndex = parent === null ? -1 : session.branchIds.indexOf(parent)
+  return parentIndex >= 0 && parentIndex < session.branchIds.indexOf(id)
 }
 
 export function canUndoOrRedo(session: Session, to: Direction): boolean {

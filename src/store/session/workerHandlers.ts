@@ -1,4 +1,4 @@
-/** Applies the simulation worker's messages to the session. The worker calls a branch a run: `run` is a branch id. */
+/** Applies the simulation worker's messages to the session. `run` is the id of a branch (scenario variant). */
 import type { Halt } from '#model/protocol.ts'
 import { jsonLine } from '#model/trace/decode.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -20,10 +20,11 @@ function withBranchChange(session: Session, run: string, change: Partial<Branch>
 function alignCursor(branch: Branch, cursor: Cursor): Cursor {
   const { trace } = branch
   if (branch.simulatedUntilMs <= cursor.at && branch.halted === null) return cursor
-  const at = trace.at[cursor.ordinal]
-  const next = trace.at[cursor.ordinal + 1]
-  const recordIsValid = cursor.ordinal < trace.count && (at === undefined || at <= cursor.at)
-  if (recordIsValid && (cursor.ordinal + 1 >= trace.count || (next as number) >= Math.floor(cursor.at))) return cursor
+  const recordMs = trace.at[cursor.ordinal]
+  const nextRecordMs = trace.at[cursor.ordinal + 1]
+  const recordIsValid = cursor.ordinal < trace.count && (recordMs === undefined || recordMs <= cursor.at)
+  const isLatestRecord = cursor.ordinal + 1 >= trace.count || (nextRecordMs as number) >= Math.floor(cursor.at)
+  if (recordIsValid && isLatestRecord) return cursor
   return { ordinal: trace.ordinalAt(cursor.at), at: cursor.at }
 }
 
@@ -67,9 +68,9 @@ function onProgress(writer: SessionWriter, run: string, simulatedUntilMs: number
   const { cursor, replayTarget } = writer.session
   // A link may name only the record: its time is unknown until the run has reached that record.
   const isReplaying = typeof replayTarget === 'number'
-  const moved = isReplaying ? cursor : alignCursor(branch, cursor)
-  writer.set({ ...change, opening, cursor: moved })
-  if (moved !== cursor && moved.ordinal > branch.seen) writer.setBranch(run, { seen: moved.ordinal })
+  const aligned = isReplaying ? cursor : alignCursor(branch, cursor)
+  writer.set({ ...change, opening, cursor: aligned })
+  if (aligned !== cursor && aligned.ordinal > branch.seen) writer.setBranch(run, { seen: aligned.ordinal })
   writer.onWorkerProgress()
 }
 

@@ -17,7 +17,7 @@ interface PendingRun {
 
 export class OffscreenRuns {
   private readonly worker: Worker
-  private readonly waiting = new Map<string, PendingRun>()
+  private readonly pendingRuns = new Map<string, PendingRun>()
   private count = 0
 
   constructor(makeWorker: () => Worker) {
@@ -30,7 +30,8 @@ export class OffscreenRuns {
     this.count += 1
     const run = `side-${this.count}`
     return new Promise((done) => {
-      this.waiting.set(run, { trace: new TraceStore(), records, done })
+      this.pendingRuns.set(run, { trace: new TraceStore(), records, done })
+      // The first version (`epoch`) of a new run, which reuses no records (`have`) of another run (`from`).
       this.post({ type: 'open', run, epoch: 1, text: printScenario(document), from: null, have: 0 })
       this.post({ type: 'goal', run, untilMs: Number.MAX_SAFE_INTEGER, records })
     })
@@ -39,7 +40,7 @@ export class OffscreenRuns {
   /** Ends the worker and drops pending runs. */
   stop(): void {
     this.worker.terminate()
-    this.waiting.clear()
+    this.pendingRuns.clear()
   }
 
   private post(message: ToWorker): void {
@@ -48,17 +49,17 @@ export class OffscreenRuns {
 
   private onMessage(message: FromWorker): void {
     if (!('run' in message)) return
-    const waiting = this.waiting.get(message.run)
-    if (!waiting) return
-    if (message.type === 'reset') waiting.trace.truncate(message.records, message.strings)
-    else if (message.type === 'chunk') waiting.trace.append(message.chunk)
+    const pending = this.pendingRuns.get(message.run)
+    if (!pending) return
+    if (message.type === 'reset') pending.trace.truncate(message.records, message.strings)
+    else if (message.type === 'chunk') pending.trace.append(message.chunk)
     else if (message.type === 'progress') {
-      if (message.halted !== null || message.records >= waiting.records) this.end(message.run, waiting, waiting.trace)
-    } else this.end(message.run, waiting, null)
+      if (message.halted !== null || message.records >= pending.records) this.end(message.run, pending, pending.trace)
+    } else this.end(message.run, pending, null)
   }
 
   private end(run: string, { done }: PendingRun, trace: TraceStore | null): void {
-    this.waiting.delete(run)
+    this.pendingRuns.delete(run)
     this.post({ type: 'close', run })
     done(trace)
   }
