@@ -24,14 +24,14 @@ import { isStateCondition, judgeState } from './states.ts'
 const SHORTCUT_FINDERS = { editEvents: findEditedEvent, removeWork: findRemovedWork }
 
 function judgeConditions({ conditions }: Goal, run: JudgedRun, original: JudgedRun): readonly ItemVerdict[] {
-  const states = conditions.map((condition) =>
+  const stateVerdicts = conditions.map((condition) =>
     isStateCondition(condition) ? judgeState(condition, run, original) : null,
   )
   // Period conditions are checked until every state condition that was reached has held for `HOLD_MS`.
-  const reached = states.map((state) => (state?.finding?.is === 'reached' ? state.finding.atMs : 0))
+  const reachedTimes = stateVerdicts.map((state) => (state?.finding?.is === 'reached' ? state.finding.atMs : 0))
   return conditions.map((condition, i) => {
-    if (isStateCondition(condition)) return states[i] as ItemVerdict
-    return judgePeriod(condition, run, Math.max(run.lastEventMs, condition.fromMs ?? 0, ...reached) + HOLD_MS)
+    if (isStateCondition(condition)) return stateVerdicts[i] as ItemVerdict
+    return judgePeriod(condition, run, Math.max(run.lastEventMs, condition.fromMs ?? 0, ...reachedTimes) + HOLD_MS)
   })
 }
 

@@ -15,7 +15,7 @@ export interface JudgedRun {
 }
 
 const MAX_RECORDS = 1_000_000
-const EVENTS_PER_STEP = 2000
+const EVENTS_PER_SLICE = 2000
 
 /** Tasks that a batch framework has from the start or is given later. */
 export function batchTaskSpecs({ frameworks, actions }: Scenario, id: string): readonly TaskSpec[] {
@@ -42,7 +42,8 @@ export function* simulateForJudging(scenario: Scenario, endMs: number): Generato
   const trace = new TraceStore()
   for (let hasMore = true; hasMore; yield) {
     const before = run.events
-    hasMore = run.advance({ untilMs: endMs, events: EVENTS_PER_STEP }) && run.events - before === EVENTS_PER_STEP
+    // A slice with fewer events than its limit has reached `endMs`.
+    hasMore = run.advance({ untilMs: endMs, events: EVENTS_PER_SLICE }) && run.events - before === EVENTS_PER_SLICE
     trace.append(run.takeChunk())
     if (trace.count > MAX_RECORDS) return null
   }

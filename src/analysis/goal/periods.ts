@@ -19,9 +19,10 @@ function judgeUptime({ app, count, fromMs }: ConditionOf<'available'>, run: Judg
   const steps = appCounts(run, app, ({ serving }) => serving)
   // Without a time, the period begins when the app first has that many instances.
   const start = fromMs ?? steps.find((step) => (step.count ?? 0) >= count)?.atMs ?? untilMs
+  // A step lasts until the next one, so the step in force at `start` is included.
   const inPeriod = steps.filter(({ atMs }, i) => atMs <= untilMs && (steps[i + 1]?.atMs ?? Infinity) > start)
-  const low = inPeriod.find((step) => (step.count ?? 0) < count)
-  return low ? { met: false, finding: { is: 'dropped', count: low.count ?? 0, atMs: Math.max(low.atMs, start) } } : MET
+  const dip = inPeriod.find((step) => (step.count ?? 0) < count)
+  return dip ? { met: false, finding: { is: 'dropped', count: dip.count ?? 0, atMs: Math.max(dip.atMs, start) } } : MET
 }
 
 function judgeTaskEnds(condition: ConditionOf<'noFailures' | 'noKills'>, run: JudgedRun, untilMs: number): ItemVerdict {
@@ -38,16 +39,17 @@ function judgeTaskEnds(condition: ConditionOf<'noFailures' | 'noKills'>, run: Ju
 
 /** Times at which frameworks decline offers. */
 function declineTimes({ trace }: JudgedRun): readonly number[] {
-  const [name, master] = [trace.numberOf('DECLINE'), trace.numberOf('master')]
+  const [declineId, masterId] = [trace.numberOf('DECLINE'), trace.numberOf('master')]
   const times: number[] = []
-  for (let i = 0; name >= 0 && i < trace.count; i += 1)
-    if (trace.type[i] === RECORD.sent && trace.name[i] === name && trace.to[i] === master)
+  for (let i = 0; declineId >= 0 && i < trace.count; i += 1)
+    if (trace.type[i] === RECORD.sent && trace.name[i] === declineId && trace.to[i] === masterId)
       times.push(trace.at[i] as number)
   return times
 }
 
 function judgeDeclines({ count, fromMs = 0 }: ConditionOf<'declines'>, run: JudgedRun, untilMs: number): ItemVerdict {
   const times = declineTimes(run).filter((atMs) => atMs >= fromMs && atMs <= untilMs)
+  // The start of the first minute that has more than `count` declines.
   const atMs = times.find((first, i) => (times[i + count] ?? Infinity) < first + MINUTE_MS)
   if (atMs === undefined) return MET
   const inMinute = times.filter((time) => time >= atMs && time < atMs + MINUTE_MS)

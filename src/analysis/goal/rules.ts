@@ -11,7 +11,7 @@ import { appSnapshots, type JudgedRun } from './judgedRun.ts'
 
 /** Actions of `scenario` that `original` does not have. */
 export function addedActions(scenario: Scenario, original: Scenario): readonly Action[] {
-  return scenario.actions.filter((action) => !original.actions.some((own) => sameJson(own, action)))
+  return scenario.actions.filter((action) => !original.actions.some((existing) => sameJson(existing, action)))
 }
 
 /** Each size that an agent has at some time. */
@@ -27,10 +27,10 @@ function agentSizes({ agents, actions }: Scenario): readonly { id: string; resou
 function addedOrEnlargedAgent(scenario: Scenario, original: Scenario): Finding | null {
   const allowed = agentSizes(original)
   const grown = agentSizes(scenario).find(({ id, resources }) => {
-    const has = quantities(resources)
+    const amounts = quantities(resources)
     const fits = (size: Resources): boolean =>
-      SCALARS.every((name) => (has.get(name) ?? 0) <= (quantities(size).get(name) ?? 0))
-    return !allowed.some((own) => own.id === id && fits(own.resources))
+      SCALARS.every((name) => (amounts.get(name) ?? 0) <= (quantities(size).get(name) ?? 0))
+    return !allowed.some((limit) => limit.id === id && fits(limit.resources))
   })
   return grown ? { is: allowed.some(({ id }) => id === grown.id) ? 'changed' : 'added', name: grown.id } : null
 }
@@ -73,17 +73,17 @@ function changedSetting(app: string, setting: AppSetting, run: JudgedRun, origin
   const [last, lastOriginal] = [versions.at(-1), originals.at(-1)]
   if (!last || !lastOriginal) return { is: 'missing', name: app }
   const keeps = KEEPS_SETTING[setting]
-  const isKept = keeps(last, lastOriginal) && versions.every((one) => originals.some((own) => keeps(one, own)))
+  const isKept = keeps(last, lastOriginal) && versions.every((one) => originals.some((old) => keeps(one, old)))
   if (!isKept) return { is: 'changed', name: app }
   const isUnguarded = setting === 'healthChecks' && killingChecks(last) < killingChecks(lastOriginal)
   return isUnguarded ? { is: 'unguarded', name: app } : null
 }
 
 function changedQuota(scenario: Scenario, original: Scenario): Finding | null {
-  const set = addedActions(scenario, original).find((action) => action.do === 'setQuota')
+  const quotaAction = addedActions(scenario, original).find((action) => action.do === 'setQuota')
   const differs = (role: string): boolean =>
     !sameJson(scenario.roles[role]?.quota ?? null, original.roles[role]?.quota ?? null)
-  const name = set?.role ?? Object.keys({ ...scenario.roles, ...original.roles }).find(differs)
+  const name = quotaAction?.role ?? Object.keys({ ...scenario.roles, ...original.roles }).find(differs)
   return name === undefined ? null : { is: 'changed', name }
 }
 

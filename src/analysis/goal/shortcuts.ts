@@ -1,6 +1,6 @@
 /**
  * Detects cheating in a challenge: edits that remove the problem or the workload instead of solving the problem.
- * `run` is the learner's attempt. `original` is the run of the unedited lesson, and `own` an item of its scenario.
+ * `run` is the learner's attempt. `original` is the run of the unedited lesson; `given` is an item of it.
  */
 import { isPlainObject, sameJson } from '#base/json.ts'
 import type { Finding } from '#model/lesson/goal.ts'
@@ -10,15 +10,15 @@ import { findAddedFault } from './faults.ts'
 import { appSnapshots, finalApps, type JudgedRun, batchTaskSpecs } from './judgedRun.ts'
 import { addedActions } from './rules.ts'
 
-/** Whether `action` is still the lesson's action `own`. Its payload may differ: the goal's rules judge that. */
-function isSameEvent(own: Action, action: Action): boolean {
-  if (own.do !== action.do || own.atMs !== action.atMs) return false
-  if (own.do === 'submitApp' && action.do === own.do) return own.app['id'] === action.app['id']
-  if (own.do === 'updateApp' && action.do === own.do)
-    return own.app['id'] === action.app['id'] && Object.keys(own.app).every((key) => key in action.app)
-  if (own.do === 'submitGroup' && action.do === own.do) return own.group['id'] === action.group['id']
-  if (own.do === 'submitTasks') return own.framework === action['framework']
-  return sameJson(own, action)
+/** Whether `action` is still the lesson's action `given`. Its payload may differ: the goal's rules judge that. */
+function isSameEvent(given: Action, action: Action): boolean {
+  if (given.do !== action.do || given.atMs !== action.atMs) return false
+  if (given.do === 'submitApp' && action.do === given.do) return given.app['id'] === action.app['id']
+  if (given.do === 'updateApp' && action.do === given.do)
+    return given.app['id'] === action.app['id'] && Object.keys(given.app).every((key) => key in action.app)
+  if (given.do === 'submitGroup' && action.do === given.do) return given.group['id'] === action.group['id']
+  if (given.do === 'submitTasks') return given.framework === action['framework']
+  return sameJson(given, action)
 }
 
 const AGENT_ENVIRONMENT_KEYS = ['startAtMs', 'containerLaunchMs', 'imagePullMs', 'fetchMs', 'tasks'] as const
@@ -33,7 +33,7 @@ function environmentOf({ seed, network, agents, frameworks }: Scenario): Readonl
   ])
 }
 
-/** What an app runs, and the variables that tell the simulator how its process behaves. */
+/** An app's "program": its command, its image, and the variables that tell the simulator how its process behaves. */
 function programOf({ app }: AppPoint): unknown {
   const { cmd = null, args = [], container, env } = isPlainObject(app) ? app : {}
   const { docker } = isPlainObject(container) ? container : {}
@@ -57,9 +57,9 @@ const JITTER_MS = 1000
 /** An app must end with the scenario's program, and get none of its programs early: that would skip an upgrade. */
 function changedProgram(run: JudgedRun, original: JudgedRun): Finding | null {
   const apps = finalApps(run)
-  for (const [name, own] of finalApps(original)) {
+  for (const [name, given] of finalApps(original)) {
     const app = apps.get(name)
-    if (app && !sameJson(programOf(app), programOf(own))) return { is: 'program', name }
+    if (app && !sameJson(programOf(app), programOf(given))) return { is: 'program', name }
     const times = programTimes(run, name)
     for (const [program, atMs] of programTimes(original, name))
       if ((times.get(program) ?? Infinity) < atMs - JITTER_MS) return { is: 'event', atMs }
@@ -69,7 +69,7 @@ function changedProgram(run: JudgedRun, original: JudgedRun): Finding | null {
 
 /** Finds the first change to the problem itself: to the lesson's actions, environment or programs, or a new fault. */
 export function findEditedEvent(run: JudgedRun, original: JudgedRun): Finding | null {
-  const event = original.scenario.actions.find((own) => !run.scenario.actions.some((one) => isSameEvent(own, one)))
+  const event = original.scenario.actions.find((given) => !run.scenario.actions.some((one) => isSameEvent(given, one)))
   if (event) return { is: 'event', atMs: event.atMs }
   const environment = environmentOf(run.scenario)
   for (const [name, value] of environmentOf(original.scenario)) {
@@ -78,27 +78,27 @@ export function findEditedEvent(run: JudgedRun, original: JudgedRun): Finding | 
   const agent = original.scenario.agents.find(({ id }) => !environment.has(id))
   if (agent) return { is: 'removed', name: agent.id }
   const slowed = run.scenario.frameworks.find(({ id, callbackMs }) =>
-    original.scenario.frameworks.some((own) => own.id === id && own.callbackMs < callbackMs),
+    original.scenario.frameworks.some((given) => given.id === id && given.callbackMs < callbackMs),
   )
   if (slowed) return { is: 'changed', name: slowed.id }
   const fault = findAddedFault(run.scenario, original.scenario)
   return fault ? { is: 'used', atMs: fault.atMs } : changedProgram(run, original)
 }
 
-function isAsLarge(task: TaskSpec, own: TaskSpec): boolean {
-  const isSame = task.id === own.id && task.runMs === own.runMs && task.atMs === own.atMs
-  return isSame && (task.count ?? 1) >= (own.count ?? 1) && task.cpus >= own.cpus && task.mem >= own.mem
+function isAsLarge(task: TaskSpec, given: TaskSpec): boolean {
+  const isSame = task.id === given.id && task.runMs === given.runMs && task.atMs === given.atMs
+  return isSame && (task.count ?? 1) >= (given.count ?? 1) && task.cpus >= given.cpus && task.mem >= given.mem
 }
 
 /** Whether the learner removed or stopped a framework. A crash that is followed by a restart does not count. */
 function isStopped({ id, stopAtMs }: FrameworkSpec, scenario: Scenario, original: Scenario): boolean {
   const added = addedActions(scenario, original).filter((action) => action['framework'] === id)
-  const last = scenario.actions.findLast(
+  const lastCrashOrRestart = scenario.actions.findLast(
     (action) => action['framework'] === id && (action.do === 'crashScheduler' || action.do === 'restartScheduler'),
   )
-  const isLeftDown = last?.do === 'crashScheduler' && added.includes(last)
-  const now = scenario.frameworks.find((one) => one.id === id)
-  return now?.stopAtMs !== stopAtMs || isLeftDown || added.some((action) => action.do === 'teardown')
+  const isLeftDown = lastCrashOrRestart?.do === 'crashScheduler' && added.includes(lastCrashOrRestart)
+  const edited = scenario.frameworks.find((one) => one.id === id)
+  return edited?.stopAtMs !== stopAtMs || isLeftDown || added.some((action) => action.do === 'teardown')
 }
 
 /** Finds the first framework, task or app that the learner removed or shrank. */
@@ -107,7 +107,7 @@ export function findRemovedWork(run: JudgedRun, original: JudgedRun): Finding | 
     if (isStopped(framework, run.scenario, original.scenario)) return { is: 'removed', name: framework.id }
     const tasks = batchTaskSpecs(run.scenario, framework.id)
     const lost = batchTaskSpecs(original.scenario, framework.id).find(
-      (own) => !tasks.some((task) => isAsLarge(task, own)),
+      (given) => !tasks.some((task) => isAsLarge(task, given)),
     )
     if (lost) return { is: 'changed', name: lost.id }
   }

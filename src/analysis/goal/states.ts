@@ -13,7 +13,7 @@ import { lessonOwnTasks } from './ownTasks.ts'
 export type StateCondition = Extract<GoalCondition, { kind: 'instances' | 'deployed' | 'tasks' | 'drained' }>
 
 /** A condition that stops holding this soon after the scenario's last event was broken by that event: no relapse. */
-const EFFECT_MS = 5000
+const GRACE_MS = 5000
 
 export function isStateCondition(condition: GoalCondition): condition is StateCondition {
   return ['instances', 'deployed', 'tasks', 'drained'].includes(condition.kind)
@@ -34,18 +34,19 @@ function measureTasks(condition: StateCondition & { kind: 'tasks' }, run: Judged
   const { framework: name, count: wanted, exactly } = condition
   const holds = (count: number): boolean => (exactly ? count === wanted : count >= wanted)
   if (!run.scenario.frameworks.some(({ id }) => id === name)) return { name, steps: null, holds }
-  const all = taskCounts(run, ({ framework }) => framework === name)
-  const own = lessonOwnTasks(name, run, original)
-  if (own.count < wanted) return { name, steps: all, holds }
-  const lessonTaskSteps = taskCounts(run, (task) => task.framework === name && own.includes(task))
+  const totalSteps = taskCounts(run, ({ framework }) => framework === name)
+  const lessonTasks = lessonOwnTasks(name, run, original)
+  // The lesson has too few tasks of its own, so the learner is meant to add some, and all tasks count.
+  if (lessonTasks.count < wanted) return { name, steps: totalSteps, holds }
+  const lessonTaskSteps = taskCounts(run, (task) => task.framework === name && lessonTasks.includes(task))
   // While too few of the lesson's own tasks run, their count replaces the total.
   let k = 0
-  const steps = all.map((step) => {
+  const steps = totalSteps.map((step) => {
     while ((lessonTaskSteps[k + 1]?.atMs ?? Infinity) <= step.atMs) k += 1
     const count = lessonTaskSteps[k]?.count ?? 0
     return count < wanted ? { ...step, count } : step
   })
-  return { name, steps, holds, finding: steps.at(-1)?.count === all.at(-1)?.count ? 'count' : 'ownCount' }
+  return { name, steps, holds, finding: steps.at(-1)?.count === totalSteps.at(-1)?.count ? 'count' : 'ownCount' }
 }
 
 function measure(condition: StateCondition, run: JudgedRun, original: JudgedRun): Measurement {
@@ -105,7 +106,7 @@ export function judgeState(condition: StateCondition, run: JudgedRun, original: 
     return { met: false, finding: { is: 'late', atMs: lasting.fromMs } }
   }
   // The condition never lasted. Report a span that outlived the last event if there is one, else the final count.
-  const brief = spans.find(({ fromMs, untilMs }) => fromMs > run.lastEventMs || untilMs > run.lastEventMs + EFFECT_MS)
+  const brief = spans.find(({ fromMs, untilMs }) => fromMs > run.lastEventMs || untilMs > run.lastEventMs + GRACE_MS)
   if (!brief) return { met: false, finding: { is: finding, count } }
   const isOpen = brief.untilMs === Infinity
   return { met: false, finding: isOpen ? { is: 'late', atMs: brief.fromMs } : { is: 'relapsed', atMs: brief.untilMs } }

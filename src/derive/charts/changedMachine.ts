@@ -26,8 +26,8 @@ export function endOfEvent(trace: TraceStore, ordinal: number): number {
 }
 
 /** Lower is better. A machine that was just created (`before` is '') ranks after all others. */
-function rankOf({ of, before }: StateAt): number {
-  const rank = PREFERRED.findIndex((pattern) => pattern.test(of))
+function rankOf({ of: machineId, before }: StateAt): number {
+  const rank = PREFERRED.findIndex((pattern) => pattern.test(machineId))
   return (rank < 0 ? PREFERRED.length : rank) + (before === '' ? PREFERRED.length + 1 : 0)
 }
 
@@ -44,7 +44,8 @@ export function mainStateChange(trace: TraceStore, ordinal: number): StateAt | n
 /** The change of the event at a record, or else of the latest event before it that changed a state. */
 export function latestChange(trace: TraceStore, ordinal: number): StateAt | null {
   for (let i = endOfEvent(trace, ordinal); i >= Math.max(0, ordinal - MAX_LOOKBACK); i -= 1) {
-    if (trace.typeOf(i) === 'state' && trace.toAt(i) !== '') return mainStateChange(trace, i)
+    const entersState = trace.typeOf(i) === 'state' && trace.toAt(i) !== ''
+    if (entersState) return mainStateChange(trace, i)
   }
   return null
 }

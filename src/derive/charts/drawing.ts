@@ -67,12 +67,12 @@ function foldStates(chart: Chart, plan: Plan, fold: string): readonly string[] {
   return splitNames(plan.folds?.[fold]?.states).flatMap((name) => leafStatesOf(chart, name))
 }
 
-/** The kind and the states of the box in the grid cell `id`. `open`: states of the expanded fold, each its own box. */
-function cellContent(chart: Chart, plan: Plan, id: string, open: readonly string[]): Pick<Box, 'kind' | 'states'> {
-  const member = open.find((path) => pathEndsWith(path, id))
+/** The kind and the states of the box in the grid cell `id`. `unfolded`: the states of the expanded fold. */
+function cellContent(chart: Chart, plan: Plan, id: string, unfolded: readonly string[]): Pick<Box, 'kind' | 'states'> {
+  const member = unfolded.find((path) => pathEndsWith(path, id))
   if (member) return { kind: 'state', states: [member] }
   if (plan.folds?.[id]) return { kind: 'fold', states: foldStates(chart, plan, id) }
-  if (open.length > 0 && plan.frames?.[id]) {
+  if (unfolded.length > 0 && plan.frames?.[id]) {
     const states = splitNames(plan.frames[id]).flatMap((name) => cellContent(chart, plan, name, []).states)
     return { kind: 'frame', states }
   }
@@ -83,7 +83,7 @@ function cellContent(chart: Chart, plan: Plan, id: string, open: readonly string
   }
 }
 
-function boxesInGrid(chart: Chart, plan: Plan, grid: Grid, open: readonly string[]): readonly Box[] {
+function boxesInGrid(chart: Chart, plan: Plan, grid: Grid, unfolded: readonly string[]): readonly Box[] {
   // A name that fills several neighbouring cells makes one box that spans them. `.` is an empty cell.
   const boxes = new Map<string, Box>()
   grid.forEach((cells, row) =>
@@ -92,7 +92,7 @@ function boxesInGrid(chart: Chart, plan: Plan, grid: Grid, open: readonly string
       const first = boxes.get(id)
       boxes.set(id, {
         id,
-        ...cellContent(chart, plan, id, open),
+        ...cellContent(chart, plan, id, unfolded),
         note: (['restores', 'fromAny'] as const).find((note) => plan[note] === id) ?? null,
         rows: [first?.rows[0] ?? row, row],
         columns: [first?.columns[0] ?? column, column],
@@ -124,13 +124,15 @@ interface Link {
   readonly move: Move
 }
 
+/** Whether the link's boxes follow each other in `plan.usual`, a space-separated list of box ids. */
 function isOnUsualPath(plan: Plan, { from, to }: Link): boolean {
   return ` ${plan.usual} `.includes(` ${from.id} ${to.id} `)
 }
 
 /** Whether a box's note or a frame's "any order" title describes the link, which then needs no arrow. */
 function isCoveredByNote(frames: readonly Frame[], { from, to, move }: Link): boolean {
-  if (from.note === 'restores' || (to.note === 'fromAny' && move.transition.from === '')) return true
+  const isDeclaredOnRoot = move.transition.from === ''
+  if (from.note === 'restores' || (to.note === 'fromAny' && isDeclaredOnRoot)) return true
   return frames.some(({ isAnyOrder, boxes }) => isAnyOrder && boxes.includes(from) && boxes.includes(to))
 }
 
@@ -161,14 +163,14 @@ function framesOf(plan: Plan, boxes: readonly Box[]): readonly Frame[] {
 /** The drawing of the whole chart or, given `fold`, of that fold expanded among its neighbours. */
 export function buildDrawing(chart: Chart, fold: string | null = null): Drawing {
   const plan = completePlan(chart)
-  const open = fold === null ? [] : foldStates(chart, plan, fold)
-  const boxes = boxesInGrid(chart, plan, plan.folds?.[fold ?? '']?.grid ?? plan.grid, open)
-  const inside = boxes.filter(({ states }) => states.length === 1 && open.includes(states[0] as string))
+  const unfolded = fold === null ? [] : foldStates(chart, plan, fold)
+  const boxes = boxesInGrid(chart, plan, plan.folds?.[fold ?? '']?.grid ?? plan.grid, unfolded)
+  const inFold = boxes.filter(({ states }) => states.length === 1 && unfolded.includes(states[0] as string))
   const frames =
-    fold === null ? framesOf(plan, boxes) : [{ id: `frame:${fold}`, name: fold, boxes: inside, isAnyOrder: false }]
+    fold === null ? framesOf(plan, boxes) : [{ id: `frame:${fold}`, name: fold, boxes: inFold, isAnyOrder: false }]
   const links = Object.keys(chart.next)
     .flatMap((state) => movesFrom(chart, state))
-    .filter((move) => fold === null || open.includes(move.from) || open.includes(move.to))
+    .filter((move) => fold === null || unfolded.includes(move.from) || unfolded.includes(move.to))
     .flatMap((move): Link[] => {
       const [from, to] = [boxWithState({ boxes }, move.from), boxWithState({ boxes }, move.to)]
       return from && to && from !== to ? [{ from, to, move }] : []

@@ -67,6 +67,7 @@ export function estimateTextWidth(text: string, size: number): number {
 /** Breaks a text after spaces and underscores, and between Chinese characters. A longer word stays whole. */
 export function wrapChartText(text: string, size: number, width: number): readonly string[] {
   const lines = ['']
+  // A word is a Chinese character with its closing punctuation, or other text up to a space or underscore.
   for (const word of text.match(/[\u2e80-\uffff][，、：）]? *|[^ _\u2e80-\uffff]+[ _]*/g) ?? []) {
     const last = lines.at(-1) as string
     if (last !== '' && estimateTextWidth(last + word.trimEnd(), size) > width) lines.push(word)

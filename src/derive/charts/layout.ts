@@ -25,7 +25,7 @@ export interface Size {
 /** The texts of a drawing in one language. */
 export interface ChartTexts {
   readonly name: (box: Box) => string
-  /** The names of the states of a group. */
+  /** The names of the states of a group (a box that stands for several states). */
   readonly members: (box: Box) => string
   readonly title: (frame: Frame) => string
   readonly label: (arrow: Arrow) => string
@@ -53,8 +53,11 @@ export interface Layout {
 }
 
 const MARGIN = 12
+const TITLE_INDENT = 4
+const CLEARANCE = 3
 const FRAME_PADDING = 7
-const BOX_PADDING = 5
+/** Padding plus border. */
+const BOX_INSET = 6
 /** Width factor of bold text, in which visited states are named. */
 const BOLD = 1.04
 const BOX_WIDTH = { min: 84, max: 130 }
@@ -67,7 +70,7 @@ const GROUP_OVERHANG = 14
 /** Line limits for a group's list of states, tried in order until the rows are far enough apart for the arrows. */
 const LIST_LINES = [5, 3, 2, 1]
 
-/** Distance of the outermost arrow channel from the grid. */
+/** Distance of the outermost channel (a free track along which arrows run) from the grid. */
 const OUTER_CHANNEL = 24
 /** Distances of the arrow channels from the middle of their gap. */
 const CHANNEL_OFFSETS = [0, -10, 10, -22, 22]
@@ -83,14 +86,14 @@ function measureBox(
   box: Box,
   texts: ChartTexts,
   width: number,
-  listLines: number,
+  maxListLines: number,
 ): { height: number; isListing: boolean } {
-  const inner = width - 2 * BOX_PADDING - 2
-  const list = box.kind === 'state' ? 0 : wrapChartText(texts.members(box), SMALL_TEXT.size, inner).length
-  const isListing = list > 0 && list <= listLines
-  const small = 1 + (isListing ? list : Math.min(list, 1))
-  const names = wrapChartText(texts.name(box), NAME_TEXT.size * BOLD, inner).length
-  return { height: names * NAME_TEXT.line + small * SMALL_TEXT.line + 2 * BOX_PADDING + 2, isListing }
+  const textWidth = width - 2 * BOX_INSET
+  const memberLines = box.kind === 'state' ? 0 : wrapChartText(texts.members(box), SMALL_TEXT.size, textWidth).length
+  const isListing = memberLines > 0 && memberLines <= maxListLines
+  const smallLines = 1 + (isListing ? memberLines : Math.min(memberLines, 1))
+  const nameLines = wrapChartText(texts.name(box), NAME_TEXT.size * BOLD, textWidth).length
+  return { height: nameLines * NAME_TEXT.line + smallLines * SMALL_TEXT.line + 2 * BOX_INSET, isListing }
 }
 
 interface Placement {
@@ -108,12 +111,12 @@ function arrowChannels(starts: readonly number[], sizes: readonly number[], tota
     let middle = Math.round((start + end) / 2)
     if (k === 0) middle = end - OUTER_CHANNEL
     else if (k === starts.length) middle = start + OUTER_CHANNEL
-    return CHANNEL_OFFSETS.map((by) => middle + by).filter((at) => at > start + 3 && at < end - 3)
+    return CHANNEL_OFFSETS.map((by) => middle + by).filter((at) => at > start + CLEARANCE && at < end - CLEARANCE)
   })
 }
 
 /** Sizes the grid's columns, rows and gaps to fit `area`, centres the grid, and computes each box's rectangle. */
-function placeBoxes({ boxes, frames }: Drawing, area: Size, texts: ChartTexts, listLines: number): Placement {
+function placeBoxes({ boxes, frames }: Drawing, area: Size, texts: ChartTexts, maxListLines: number): Placement {
   const [across, down] = [gridLength(boxes.map((box) => box.columns)), gridLength(boxes.map((box) => box.rows))]
   const isTransposed = area.width / across < NARROW_COLUMN && down < across
   // `x` and `y` are the first and last column and row of each box.
@@ -133,10 +136,10 @@ function placeBoxes({ boxes, frames }: Drawing, area: Size, texts: ChartTexts, l
     box.kind === 'state' || isOuter || columnGap < COLUMN_GAP.wanted ? 0 : GROUP_OVERHANG
   const sizes = cells.map(({ box, x, y }) => {
     const [before, after] = [overhang(box, x[0] === 0), overhang(box, x[1] === columns - 1)]
-    return { before, after, ...measureBox(box, texts, extent(x) + before + after, listLines * (y[1] - y[0] + 1)) }
+    return { before, after, ...measureBox(box, texts, extent(x) + before + after, maxListLines * (y[1] - y[0] + 1)) }
   })
 
-  // A row is as high as its highest box. The gaps share the remaining height.
+  // A row is as high as its highest box. The gaps share the remaining height, with half a gap left as margin.
   const boxHeights = sizes.map(({ height }) => height)
   const rowHeights = Array.from({ length: rows }, (_, row) =>
     Math.max(
@@ -169,12 +172,9 @@ function placeBoxes({ boxes, frames }: Drawing, area: Size, texts: ChartTexts, l
     const spare = y[0] === y[1] ? Math.floor((bottom - top - (boxHeights[k] as number)) / 2) : 0
     return [box.id, { left: left - before, right: left + extent(x) + after, top: top + spare, bottom: bottom - spare }]
   })
+  const columnWidths = lefts.map(() => boxWidth)
   const channels = {
-    x: arrowChannels(
-      lefts,
-      lefts.map(() => boxWidth),
-      size.width,
-    ),
+    x: arrowChannels(lefts, columnWidths, size.width),
     y: arrowChannels(tops, rowHeights, size.height),
   }
   const listing = new Set(boxes.filter((_, k) => sizes[k]?.isListing).map(({ id }) => id))
@@ -198,12 +198,8 @@ function withLinesAsObstacles(ground: RoutingSpace, lines: readonly Line[]): Rou
 type BoxLayout = Pick<Layout, 'rects' | 'ground'>
 
 function candidateRoutes({ rects, ground }: BoxLayout, arrow: Arrow, others: readonly Line[], hasReverse: boolean) {
-  return routesBetween(
-    rects.get(arrow.from) as Rect,
-    rects.get(arrow.to) as Rect,
-    withLinesAsObstacles(ground, others),
-    hasReverse,
-  )
+  const space = withLinesAsObstacles(ground, others)
+  return routesBetween(rects.get(arrow.from) as Rect, rects.get(arrow.to) as Rect, space, hasReverse)
 }
 
 /** Returns the line with `text` as its label. The label is null if the other lines leave no space for it. */
@@ -232,11 +228,11 @@ function routeArrows(base: BoxLayout, arrows: readonly Arrow[], texts: ChartText
     return x + y + (x > 0 && y > 0 ? DIAGONAL_PENALTY : 0)
   }
   // True for the same box or frame, and for a box and the frame around it.
-  const meets = (a: string, b: string): boolean => overlaps(base.rects.get(a) as Rect, base.rects.get(b) as Rect)
+  const rectsOverlap = (a: string, b: string): boolean => overlaps(base.rects.get(a) as Rect, base.rects.get(b) as Rect)
   const lines: Line[] = []
   // Neighbours first: they get the straight lines.
   for (const arrow of arrows.toSorted((a, b) => distance(a) - distance(b))) {
-    const hasReverse = arrows.some(({ from, to }) => meets(from, arrow.to) && meets(to, arrow.from))
+    const hasReverse = arrows.some(({ from, to }) => rectsOverlap(from, arrow.to) && rectsOverlap(to, arrow.from))
     const [points = []] = candidateRoutes(base, arrow, lines, hasReverse)
     lines.push({ arrow, points, label: null })
   }
@@ -260,25 +256,14 @@ export function layOutChart(drawing: Drawing, area: Size, texts: ChartTexts): La
   for (const frame of drawing.frames) {
     const rect = frameAround(frame.boxes.map(({ id }) => rects.get(id) as Rect))
     const lines = wrapChartText(texts.title(frame), SMALL_TEXT.size, size.width - rect.left - MARGIN).slice(0, 1)
-    const [left, top] = [rect.left + 4, rect.top - SMALL_TEXT.line - 1]
-    titles.set(frame.id, {
-      left,
-      top,
-      right: left + estimateTextWidth(lines[0] as string, SMALL_TEXT.size),
-      bottom: rect.top - 1,
-      lines,
-    })
+    const [left, top] = [rect.left + TITLE_INDENT, rect.top - SMALL_TEXT.line - 1]
+    const right = left + estimateTextWidth(lines[0] as string, SMALL_TEXT.size)
+    titles.set(frame.id, { left, top, right, bottom: rect.top - 1, lines })
     rects.set(frame.id, rect)
     outlines.push(...outlineOf(rect))
   }
   const whole = { left: 0, top: 0, right: size.width, bottom: size.height }
   const ground = { area: whole, solids: [...solids, ...titles.values()], lines: outlines, channels }
-  return {
-    size,
-    rects,
-    titles,
-    ground,
-    groupsListingStates: listing,
-    lines: routeArrows({ rects, ground }, drawing.arrows, texts),
-  }
+  const routed = routeArrows({ rects, ground }, drawing.arrows, texts)
+  return { size, rects, titles, ground, groupsListingStates: listing, lines: routed }
 }

@@ -23,7 +23,7 @@ export interface RoutingSpace {
   readonly area: Rect
   /** Boxes, titles and labels: nothing may cross them. */
   readonly solids: readonly Rect[]
-  /** Pieces of arrows and of the outlines of frames: an arrow may cross them, a label may not. */
+  /** Segments of arrows and of the outlines of frames: an arrow may cross them, a label may not. */
   readonly lines: readonly Rect[]
   /** Free columns and rows between the boxes, along which an arrow can run. */
   readonly channels: { readonly x: readonly number[]; readonly y: readonly number[] }
@@ -33,8 +33,8 @@ export interface Label extends Rect {
   readonly lines: readonly string[]
 }
 
-/** Costs of a route, in px of length. */
-const COST = { bend: 45, crossing: 90, offCentre: 0.6, blocked: 5000 }
+/** Costs of a route, in px of length. A route is `blocked` if it runs along another line. */
+const COST = { bend: 45, crossing: 90, offCentre: 0.6, blocked: 5000, throughSolid: 50_000 }
 /** Arrows that run side by side keep this distance. */
 const LINE_SPACING = 9
 /** Minimum length of a segment, so that an arrowhead fits. */
@@ -42,6 +42,11 @@ const MIN_SEGMENT = 12
 /** Ends of arrows keep clear of the round corners. */
 const CORNER = 9
 const PORT_STEP = 7
+/** In port steps from the middle of an edge; sparser further out. */
+const PORT_OFFSETS = [0, -1, 1, -2, 2, -4, 4, -6, 6, -9, 9, -13, 13, -20, 20]
+/** Gap between an arrow and a box or label beside it. */
+const CLEARANCE = 3
+const LABEL_PX = { padding: 2, searchStep: 6, minAlongSegment: 30 }
 const MAX_ROUTES = 30
 const LABEL_WIDTHS = [170, 125, 100, 84, 68, 52]
 const MAX_LABEL_LINES = 3
@@ -62,9 +67,9 @@ const flippedRect = ({ left, top, right, bottom }: Rect): Rect => ({
 /** Returns the ports on an edge between two coordinates, from its middle outwards. */
 function ports(from: number, to: number): readonly number[] {
   const middle = Math.round((from + to) / 2)
-  return [0, -1, 1, -2, 2, -4, 4, -6, 6, -9, 9, -13, 13, -20, 20]
-    .map((steps) => middle + steps * PORT_STEP)
-    .filter((port) => port >= from + CORNER && port <= to - CORNER)
+  return PORT_OFFSETS.map((steps) => middle + steps * PORT_STEP).filter(
+    (port) => port >= from + CORNER && port <= to - CORNER,
+  )
 }
 
 interface Route {
@@ -90,21 +95,21 @@ function straightRoutes(a: Rect, b: Rect, shift: number): readonly Route[] {
 /** Routes that leave `a` sideways, and bend once into the top or bottom of `b` or twice into its side. */
 function bentRoutes(a: Rect, b: Rect, channels: readonly number[]): readonly Route[] {
   const routes: Route[] = []
-  const [sides, tops] = [ports(b.top, b.bottom), ports(b.left, b.right)]
+  const [sidePorts, topPorts] = [ports(b.top, b.bottom), ports(b.left, b.right)]
   // A segment that is too short or starts inside a box makes the cost NaN, so `cost > 0` drops the route.
   const length = (from: number, to: number): number => (Math.abs(to - from) >= MIN_SEGMENT ? Math.abs(to - from) : NaN)
   for (const y of ports(a.top, a.bottom)) {
-    const start = offCentre(y, a.top, a.bottom) + COST.bend
+    const startCost = offCentre(y, a.top, a.bottom) + COST.bend
     const endY = edgeFacing(flippedRect(b), y)
-    for (const x of tops) {
-      const cost = start + length(edgeFacing(a, x), x) + length(y, endY) + offCentre(x, b.left, b.right)
+    for (const x of topPorts) {
+      const cost = startCost + length(edgeFacing(a, x), x) + length(y, endY) + offCentre(x, b.left, b.right)
       if (cost > 0) routes.push({ points: [point(edgeFacing(a, x), y), point(x, y), point(x, endY)], cost })
     }
     for (const x of channels) {
       const [from, to] = [edgeFacing(a, x), edgeFacing(b, x)]
-      for (const end of sides) {
+      for (const end of sidePorts) {
         const cost =
-          start + COST.bend + length(from, x) + length(y, end) + length(x, to) + offCentre(end, b.top, b.bottom)
+          startCost + COST.bend + length(from, x) + length(y, end) + length(x, to) + offCentre(end, b.top, b.bottom)
         if (cost > 0) routes.push({ points: [point(from, y), point(x, y), point(x, end), point(to, end)], cost })
       }
     }
@@ -114,16 +119,16 @@ function bentRoutes(a: Rect, b: Rect, channels: readonly number[]): readonly Rou
 
 function collisionCost(points: readonly Point[], { solids, lines }: RoutingSpace): number {
   let cost = 0
-  for (const piece of segmentsOf(points)) {
+  for (const segment of segmentsOf(points)) {
     // Widened across its direction only, so that it may touch the boxes at its ends.
     const widened = (by: number): Rect =>
-      isHorizontal(piece)
-        ? { ...piece, top: piece.top - by, bottom: piece.bottom + by }
-        : { ...piece, left: piece.left - by, right: piece.right + by }
-    const [narrow, wide] = [widened(3), widened(LINE_SPACING - 1)]
-    if (solids.some((solid) => overlaps(narrow, solid))) return 10 * COST.blocked
+      isHorizontal(segment)
+        ? { ...segment, top: segment.top - by, bottom: segment.bottom + by }
+        : { ...segment, left: segment.left - by, right: segment.right + by }
+    const [narrow, wide] = [widened(CLEARANCE), widened(LINE_SPACING - 1)]
+    if (solids.some((solid) => overlaps(narrow, solid))) return COST.throughSolid
     for (const line of lines) {
-      if (isHorizontal(line) === isHorizontal(piece)) cost += overlaps(wide, inflateRect(line, 1)) ? COST.blocked : 0
+      if (isHorizontal(line) === isHorizontal(segment)) cost += overlaps(wide, inflateRect(line, 1)) ? COST.blocked : 0
       else cost += overlaps(narrow, line) ? COST.crossing : 0
     }
   }
@@ -134,7 +139,7 @@ function collisionCost(points: readonly Point[], { solids, lines }: RoutingSpace
 export function* routesBetween(
   a: Rect,
   b: Rect,
-  ground: RoutingSpace,
+  space: RoutingSpace,
   hasReverse: boolean,
 ): Generator<readonly Point[]> {
   const shift = (isForward: boolean): number => (hasReverse ? (isForward ? -PORT_STEP : PORT_STEP) : 0)
@@ -142,7 +147,7 @@ export function* routesBetween(
   const flipBack = (routes: readonly Route[]): readonly Route[] =>
     routes.map(({ points, cost }) => ({ points: points.map(flipped), cost }))
   const byCost = (one: Route, other: Route): number => one.cost - other.cost
-  const withCollisionCost = ({ points, cost }: Route): Route => ({ points, cost: cost + collisionCost(points, ground) })
+  const withCollisionCost = ({ points, cost }: Route): Route => ({ points, cost: cost + collisionCost(points, space) })
   const straight = [
     ...straightRoutes(a, b, shift(a.left < b.left)),
     ...flipBack(straightRoutes(flippedA, flippedB, shift(a.top < b.top))),
@@ -151,25 +156,25 @@ export function* routesBetween(
     .sort(byCost)
   // Most arrows are straight, so the many bent routes are only made on demand.
   for (const { points, cost } of straight) if (cost < COST.blocked) yield points
-  const bent = [...bentRoutes(a, b, ground.channels.x), ...flipBack(bentRoutes(flippedA, flippedB, ground.channels.y))]
+  const bent = [...bentRoutes(a, b, space.channels.x), ...flipBack(bentRoutes(flippedA, flippedB, space.channels.y))]
   const rest = [...straight.filter(({ cost }) => cost >= COST.blocked), ...bent.map(withCollisionCost)].sort(byCost)
   const clear = rest.filter(({ cost }) => cost < COST.blocked)
   const hasClear = clear.length > 0 || straight.some(({ cost }) => cost < COST.blocked)
   for (const { points } of hasClear ? clear.slice(0, MAX_ROUTES) : rest.slice(0, 1)) yield points
 }
 
-/** Places of a label on both sides of a piece of its arrow, with their distance from the piece's middle. */
-function labelCandidates(piece: Rect, width: number, height: number): readonly (readonly [Rect, number])[] {
-  if (!isHorizontal(piece)) {
-    const sideways = labelCandidates(flippedRect(piece), height, width + 4)
-    return sideways.map(([place, distance]) => [widenRect(flippedRect(place), -2), distance])
+/** Places of a label on both sides of a segment of its arrow, with their distance from the segment's middle. */
+function labelCandidates(segment: Rect, width: number, height: number): readonly (readonly [Rect, number])[] {
+  if (!isHorizontal(segment)) {
+    const sideways = labelCandidates(flippedRect(segment), height, width + 2 * LABEL_PX.padding)
+    return sideways.map(([place, distance]) => [widenRect(flippedRect(place), -LABEL_PX.padding), distance])
   }
-  const reach = Math.max(0, (lengthOf(piece) - Math.min(width, 30)) / 2)
+  const reach = Math.max(0, (lengthOf(segment) - Math.min(width, LABEL_PX.minAlongSegment)) / 2)
   const places: [Rect, number][] = []
-  for (let distance = 0; distance <= reach; distance += 6)
+  for (let distance = 0; distance <= reach; distance += LABEL_PX.searchStep)
     for (const centre of new Set([-distance, distance]))
-      for (const top of [piece.top - 3 - height, piece.top + 3]) {
-        const left = Math.round((piece.left + piece.right - width) / 2 + centre)
+      for (const top of [segment.top - CLEARANCE - height, segment.top + CLEARANCE]) {
+        const left = Math.round((segment.left + segment.right - width) / 2 + centre)
         places.push([{ left, top, right: left + width, bottom: top + height }, distance])
       }
   return places
@@ -177,22 +182,22 @@ function labelCandidates(piece: Rect, width: number, height: number): readonly (
 
 const widenRect = (rect: Rect, by: number): Rect => ({ ...rect, left: rect.left - by, right: rect.right + by })
 
-/** The best free place for a text beside an arrow, or null. `ground` includes the arrow itself. */
-export function labelBeside(points: readonly Point[], text: string, ground: RoutingSpace): Label | null {
+/** The best free place for a text beside an arrow, or null. `space` includes the arrow itself. */
+export function labelBeside(points: readonly Point[], text: string, space: RoutingSpace): Label | null {
   const own = segmentsOf(points)
-  const others = ground.lines.filter((line) => !own.some((piece) => contains(piece, line)))
-  const taken = [...ground.solids, ...ground.lines]
+  const others = space.lines.filter((line) => !own.some((segment) => contains(segment, line)))
+  const taken = [...space.solids, ...space.lines]
   let best: { readonly label: Label; readonly cost: number } | null = null
   for (const maxWidth of LABEL_WIDTHS) {
     const lines = wrapChartText(text, SMALL_TEXT.size, maxWidth)
     if (lines.length > MAX_LABEL_LINES) break
     const width = Math.max(...lines.map((line) => estimateTextWidth(line, SMALL_TEXT.size)))
-    for (const piece of own)
-      for (const [place, distance] of labelCandidates(piece, width, lines.length * SMALL_TEXT.line)) {
-        const lengthBonus = Math.min(lengthOf(piece), LABEL_COST.maxBonusPx) * LABEL_COST.bonusPerPx
+    for (const segment of own)
+      for (const [place, distance] of labelCandidates(segment, width, lines.length * SMALL_TEXT.line)) {
+        const lengthBonus = Math.min(lengthOf(segment), LABEL_COST.maxBonusPx) * LABEL_COST.bonusPerPx
         let cost = lines.length * LABEL_COST.perLine + distance * LABEL_COST.perPxOffCentre - lengthBonus
-        if ((best && cost >= best.cost) || !contains(ground.area, place)) continue
-        const padded = inflateRect(place, 2)
+        if ((best && cost >= best.cost) || !contains(space.area, place)) continue
+        const padded = inflateRect(place, LABEL_PX.padding)
         if (taken.some((rect) => overlaps(padded, rect))) continue
         // Close to another line, it could be taken for that line's label.
         if (others.some((line) => overlaps(inflateRect(place, LINE_SPACING), line))) cost += LABEL_COST.nearOtherLine

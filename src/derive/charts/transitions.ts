@@ -6,7 +6,7 @@ import type { Chart, PictureTransition } from '#model/chart.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { type StateAt, stateIndex } from '../trace/stateIndex.ts'
 
-/** A transition as it acts in one innermost state, with the innermost state that it leads to. */
+/** A transition as it acts in one leaf state, with the leaf state that it leads to. */
 export interface Move {
   readonly from: string
   readonly to: string
@@ -18,7 +18,7 @@ export function isWithin(state: string, outer: string): boolean {
   return state === outer || state.startsWith(`${outer}.`)
 }
 
-/** The innermost state that is entered together with a state; for `''` the one in which the machine starts. */
+/** The leaf state that is entered together with a state; for `''` the one in which the machine starts. */
 export function initialLeafState(chart: Chart, path: string): string {
   const initial = chart.picture.states.find((state) => state.path === path)?.initial
   return initial ? initialLeafState(chart, initial) : path
@@ -52,11 +52,12 @@ const MAX_STEPS = 200
  * The changes of a machine up to a record, oldest first. After a restart only the new life counts. The last has the
  * state `''` if the machine has ended outside a final state.
  */
-export function machineSteps(trace: TraceStore, chart: Chart, of: string, ordinal: number): readonly MachineStep[] {
-  const newestFirst = stateIndex(trace).history(of, ordinal, MAX_STEPS)
+export function machineSteps(trace: TraceStore, chart: Chart, id: string, ordinal: number): readonly MachineStep[] {
+  const newestFirst = stateIndex(trace).history(id, ordinal, MAX_STEPS)
   // A machine's first record has no previous state.
   const birth = newestFirst.findIndex(({ before }) => before === '')
   const [last] = newestFirst
+  // After a final state, the only record is the machine's removal, which is dropped.
   const hasFinished = chart.picture.states.some(({ path, kind }) => kind === 'final' && path === last?.before)
   return newestFirst
     .slice(hasFinished ? 1 : 0, birth < 0 ? undefined : birth + 1)

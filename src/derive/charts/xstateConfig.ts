@@ -1,4 +1,4 @@
-/** Converts a state chart to the JSON configuration that XState's `createMachine` takes. */
+/** Converts a state chart (a `picture`: flat lists of states and transitions) to XState's JSON configuration. */
 import type { ChartPicture, PictureState, PictureTransition } from '#model/chart.ts'
 
 type Config = Readonly<Record<string, unknown>>
@@ -21,6 +21,7 @@ function transitionConfig(picture: ChartPicture, { to, guard, actions, reenter }
 
 /** The states that a machine enters when it starts, if no guard holds. */
 function enteredFirst({ states, transitions }: ChartPicture): ReadonlySet<string> {
+  // Starts at the root, whose path is ''. The loop also visits the paths that it adds.
   const entered = new Set([''])
   for (const path of entered) {
     const state = states.find((one) => one.path === path)
@@ -42,8 +43,8 @@ function startable(picture: ChartPicture, transition: PictureTransition): Pictur
 }
 
 function stateConfig(picture: ChartPicture, state: PictureState): Config {
-  const own = picture.transitions.filter(({ from }) => from === state.path).map((one) => startable(picture, one))
-  const ofKind = (kind: PictureTransition['kind']) => own.filter((transition) => transition.kind === kind)
+  const outgoing = picture.transitions.filter(({ from }) => from === state.path).map((one) => startable(picture, one))
+  const ofKind = (kind: PictureTransition['kind']) => outgoing.filter((transition) => transition.kind === kind)
   const configs = (transitions: readonly PictureTransition[]) =>
     transitions.map((one) => transitionConfig(picture, one))
   const byKey = (transitions: readonly PictureTransition[], keyOf: (one: PictureTransition) => string): Config =>

@@ -58,6 +58,7 @@ export interface ConceptOptions {
 
 /** Maximum number of columns on an unfolded side; beyond it, a group remains. */
 const MAX_COLUMNS = 24
+const ALL_COLUMNS = -1
 
 export class ConceptComponents {
   readonly boxes: readonly Box[]
@@ -69,18 +70,18 @@ export class ConceptComponents {
   constructor(components: Components, { columns, expanded }: ConceptOptions) {
     this.agents = new Set(components.agents)
     const frameworks = components.frameworks.map(({ id }) => id)
-    const registry = components.frameworks.some(({ kind }) => kind === 'bcs')
-    const shares = columnsPerSide(frameworks.length, components.agents.length, columns - (registry ? 1 : 0))
-    const schedulers = columnsOf(frameworks, expanded.includes('schedulers') ? MAX_COLUMNS : shares.control)
-    const agents = columnsOf(components.agents, expanded.includes('agents') ? MAX_COLUMNS : shares.execution)
+    const hasRegistry = components.frameworks.some(({ kind }) => kind === 'bcs')
+    const columnLimits = columnsPerSide(frameworks.length, components.agents.length, columns - (hasRegistry ? 1 : 0))
+    const schedulers = columnsOf(frameworks, expanded.includes('schedulers') ? MAX_COLUMNS : columnLimits.control)
+    const agents = columnsOf(components.agents, expanded.includes('agents') ? MAX_COLUMNS : columnLimits.execution)
     this.controlColumns = Math.max(1, schedulers.length)
-    this.executionColumns = Math.max(1, agents.length) + (registry ? 1 : 0)
+    this.executionColumns = Math.max(1, agents.length) + (hasRegistry ? 1 : 0)
     this.boxes = [
-      singleBox('client', 'client', -1),
+      singleBox('client', 'client', ALL_COLUMNS),
       ...schedulers.map((id, column) => schedulerBox(id, column, frameworks.length - schedulers.length + 1)),
-      singleBox('master', 'master', -1),
+      singleBox('master', 'master', ALL_COLUMNS),
       ...agents.flatMap((id, column) => executionBoxes(id, column, components.agents.length - agents.length + 1)),
-      ...(registry ? [singleBox('registry', 'registry', agents.length)] : []),
+      ...(hasRegistry ? [singleBox('registry', 'registry', agents.length)] : []),
     ]
     this.byId = new Map(this.boxes.map((box) => [box.id, box]))
   }
@@ -96,8 +97,8 @@ export class ConceptComponents {
     const role = roleOf(id, (name) => this.agents.has(name))
     const control = this.controlBoxOf(id, role)
     if (control) return control
-    const ofTask = (): string | null => (role === 'task' ? agentOfTask(id.slice('task:'.length)) : null)
-    const agent = this.hostAgent(id) ?? ofTask() ?? this.hostAgent(ownerOf(other) ?? other)
+    const taskAgent = (): string | null => (role === 'task' ? agentOfTask(id.slice('task:'.length)) : null)
+    const agent = this.hostAgent(id) ?? taskAgent() ?? this.hostAgent(ownerOf(other) ?? other)
     return agent === null ? null : this.executionBoxOf(executionBoxKind(role), agent)
   }
 
@@ -153,6 +154,7 @@ function schedulerBox(id: string | null, column: number, rest: number): Box {
   return { ...singleBox('schedulers', 'schedulers', column), component: null, members: rest }
 }
 
+/** The three boxes of an agent's column. A null `agent` is the group of the `rest` agents, written `*` in ids. */
 function executionBoxes(agent: string | null, column: number, rest: number): Box[] {
   const shared = { agent, members: agent === null ? rest : 0, component: null }
   return [

@@ -64,6 +64,12 @@ const NARROW: Sizes = {
   footerHeight: 8,
 }
 const MIN_ROW_PX = 98
+const SIDE_GAP_SHARE = 0.22
+const BOX_HEIGHT = { min: 62, max: 96, shareOfRow: 0.46 }
+/** A narrow figure has each layer's name above the boxes, which move down by this much. */
+const NARROW_BOX_SHIFT = 6
+const DETOUR = { shareOfSideGap: 0.36, shareOfRowGap: 0.28, maxDepth: 26 }
+const LOOP = { inset: 18, width: 34, height: 18 }
 
 /** Number of columns of both sides together that fit with readable boxes. */
 export function columnsThatFit(width: number): number {
@@ -86,9 +92,10 @@ export function conceptLayout(components: ConceptComponents, widthPx: number, he
   const sizes = narrow ? NARROW : WIDE
   const columns = components.controlColumns + components.executionColumns
   const fixed = sizes.layerNameWidth + 2 * sizes.margin
-  const preferred = Math.min(sizes.maxSideGap, (widthPx - fixed) * 0.22, widthPx - fixed - columns * sizes.minColumn)
+  const freeWidth = widthPx - fixed
+  const preferred = Math.min(sizes.maxSideGap, freeWidth * SIDE_GAP_SHARE, freeWidth - columns * sizes.minColumn)
   const gap = Math.max(sizes.minSideGap, preferred)
-  const column = Math.min(sizes.maxColumn, Math.max(sizes.minColumn, (widthPx - fixed - gap) / columns))
+  const column = Math.min(sizes.maxColumn, Math.max(sizes.minColumn, (freeWidth - gap) / columns))
   const used = fixed + columns * column + gap
   const width = Math.max(widthPx, used)
   // The figure is centred in the room beside the names.
@@ -102,24 +109,17 @@ export function conceptLayout(components: ConceptComponents, widthPx: number, he
     y: i * row,
     height: i === LAYERS.length - 1 ? height - i * row : row,
   }))
-  return {
-    narrow,
-    width,
-    height,
-    bands,
-    rects,
-    wires: wiresOf(components, rects, grid),
-    nameWidth: sizes.layerNameWidth,
-  }
+  const wires = wiresOf(components, rects, grid)
+  return { narrow, width, height, bands, rects, wires, nameWidth: sizes.layerNameWidth }
 }
 
 function rectOf(box: Box, components: ConceptComponents, { sizes, column, gap, left, row }: Grid): Rect {
-  const height = Math.min(96, Math.max(62, row * 0.46))
-  const y = LAYERS.indexOf(box.layer) * row + (row - height) / 2 + (sizes.layerNameWidth === 0 ? 6 : 0)
-  const first = box.side === 'control' ? left : left + components.controlColumns * column + gap
-  const spans = box.column < 0
-  const x = spans ? first : first + box.column * column
-  const width = (spans ? components.controlColumns * column : column) - sizes.boxGap
+  const height = Math.min(BOX_HEIGHT.max, Math.max(BOX_HEIGHT.min, row * BOX_HEIGHT.shareOfRow))
+  const y = LAYERS.indexOf(box.layer) * row + (row - height) / 2 + (sizes.layerNameWidth === 0 ? NARROW_BOX_SHIFT : 0)
+  const sideLeft = box.side === 'control' ? left : left + components.controlColumns * column + gap
+  const spansSide = box.column < 0
+  const x = spansSide ? sideLeft : sideLeft + box.column * column
+  const width = (spansSide ? components.controlColumns * column : column) - sizes.boxGap
   return { x: x + sizes.boxGap / 2, y, width, height }
 }
 
@@ -146,8 +146,8 @@ function horizontalLine(left: Rect, right: Rect): readonly Point[] {
 /** Line to one of several agents: down beside the master, along below the row, and up. */
 function lineBelowRow(master: Rect, agent: Rect, grid: Grid): readonly Point[] {
   const y = master.y + master.height / 2
-  const x = master.x + master.width + grid.gap * 0.36
-  const below = master.y + master.height + Math.min(26, (grid.row - master.height) * 0.28)
+  const x = master.x + master.width + grid.gap * DETOUR.shareOfSideGap
+  const below = master.y + master.height + Math.min(DETOUR.maxDepth, (grid.row - master.height) * DETOUR.shareOfRowGap)
   const up = middle(agent)
   return [
     { x: master.x + master.width, y },
@@ -209,15 +209,15 @@ export function wireLabelPosition({
   return isLevel ? { x, y: y - 26, anchor: 'middle' } : { x: x + 15, y: y - 6, anchor: 'start' }
 }
 
-const NAME_PX = 104
+const WIRE_NAME_WIDTH = 104
 
 /** Areas that labels of messages avoid: boxes, and the names of the interfaces. */
 export function obstacles({ rects, wires, bands, narrow }: ConceptLayout): readonly Rect[] {
   const names = narrow ? [] : wires.filter(({ label }) => label !== null).map(wireLabelPosition)
   const nameRects = names.map(({ x, y, anchor }) => ({
-    x: anchor === 'start' ? x : x - NAME_PX / 2,
+    x: anchor === 'start' ? x : x - WIRE_NAME_WIDTH / 2,
     y: y - 13,
-    width: NAME_PX,
+    width: WIRE_NAME_WIDTH,
     height: 17,
   }))
   // A narrow figure has the name of each band in its corner.
@@ -241,12 +241,12 @@ export function messagePath(layout: ConceptLayout, from: Box, to: Box): readonly
 
 /** Path within one box: out at its upper edge and in again. */
 function loop({ x, y, width }: Rect): readonly Point[] {
-  const right = x + width - 18
+  const right = x + width - LOOP.inset
   return [
     { x: right, y },
-    { x: right, y: y - 18 },
-    { x: right - 34, y: y - 18 },
-    { x: right - 34, y },
+    { x: right, y: y - LOOP.height },
+    { x: right - LOOP.width, y: y - LOOP.height },
+    { x: right - LOOP.width, y },
   ]
 }
 
@@ -259,11 +259,8 @@ function edgeTowards(rect: Rect, to: Point): Point {
   const from = centre(rect)
   const dx = to.x - from.x
   const dy = to.y - from.y
-  const part = Math.min(
-    1,
-    rect.width / 2 / Math.max(1e-9, Math.abs(dx)),
-    rect.height / 2 / Math.max(1e-9, Math.abs(dy)),
-  )
+  const fractionToEdge = (size: number, delta: number): number => size / 2 / Math.max(1e-9, Math.abs(delta))
+  const part = Math.min(1, fractionToEdge(rect.width, dx), fractionToEdge(rect.height, dy))
   return { x: from.x + dx * part, y: from.y + dy * part }
 }
 
@@ -295,17 +292,17 @@ export interface PathPoint extends Point {
 }
 
 /** Position at a fraction, 0..1, of a path's length. */
-export function pointAlongPath(points: readonly Point[], part: number): PathPoint {
+export function pointAlongPath(points: readonly Point[], fraction: number): PathPoint {
   const lengths = points.slice(1).map((q, i) => Math.hypot(q.x - (points[i] as Point).x, q.y - (points[i] as Point).y))
-  let left = Math.min(1, Math.max(0, part)) * lengths.reduce((sum, length) => sum + length, 0)
+  let remaining = Math.min(1, Math.max(0, fraction)) * lengths.reduce((sum, length) => sum + length, 0)
   let i = 0
-  while (i < lengths.length - 1 && left > (lengths[i] as number)) {
-    left -= lengths[i] as number
+  while (i < lengths.length - 1 && remaining > (lengths[i] as number)) {
+    remaining -= lengths[i] as number
     i += 1
   }
   const [p, q] = [points[i] as Point, points[i + 1] as Point]
   const length = lengths[i] || 1
   const [ux, uy] = [(q.x - p.x) / length, (q.y - p.y) / length]
-  const at = { x: p.x + ux * left, y: p.y + uy * left }
+  const at = { x: p.x + ux * remaining, y: p.y + uy * remaining }
   return { ...at, ux, uy, done: [...points.slice(0, i + 1), at] }
 }

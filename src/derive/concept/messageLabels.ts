@@ -25,10 +25,11 @@ export interface PlacedLabel {
 
 export const LABEL_HEIGHT_PX = 26
 const GAP_PX = 13
-const STEP = LABEL_HEIGHT_PX + 4
+const MARGIN = { x: 4, y: 2 }
+const OFFSET_STEP_PX = LABEL_HEIGHT_PX + 4
 
 const NEAR_OFFSETS = [0] as const
-const ALL_OFFSETS = [0, 1, 2, 3, -1, -2, -3].map((steps) => steps * STEP)
+const ALL_OFFSETS = [0, 1, 2, 3, -1, -2, -3].map((steps) => steps * OFFSET_STEP_PX)
 
 interface Area {
   readonly width: number
@@ -41,11 +42,11 @@ export function placeMessageLabels(requests: readonly LabelRequest[], area: Area
   const taken: Rect[] = []
   const labels: PlacedLabel[] = []
   for (const request of requests) {
-    const free = candidates(request, area, request.isOptional ? NEAR_OFFSETS : ALL_OFFSETS).filter((rect) =>
+    const clearOfLabels = candidates(request, area, request.isOptional ? NEAR_OFFSETS : ALL_OFFSETS).filter((rect) =>
       taken.every((other) => !rectsOverlap(rect, other)),
     )
-    const clear = free.find((rect) => area.boxes.every((box) => !rectsOverlap(rect, box)))
-    const found = clear ?? (request.isOptional ? undefined : free[0])
+    const clearOfBoxes = clearOfLabels.find((rect) => area.boxes.every((box) => !rectsOverlap(rect, box)))
+    const found = clearOfBoxes ?? (request.isOptional ? undefined : clearOfLabels[0])
     if (!found) continue
     taken.push(found)
     labels.push({ key: request.key, left: found.x, top: found.y })
@@ -54,22 +55,23 @@ export function placeMessageLabels(requests: readonly LabelRequest[], area: Area
 }
 
 /** Candidate positions: first to the right of the direction, then to the left, then further away. */
-function candidates({ x, y, ux, uy, width }: LabelRequest, area: Area, steps: readonly number[]): Rect[] {
+function candidates({ x, y, ux, uy, width }: LabelRequest, area: Area, offsets: readonly number[]): Rect[] {
   const isVertical = Math.abs(uy) > Math.abs(ux)
+  // `side` is 1 for right and -1 for left. (-uy, ux) is the unit vector to the right of the direction.
   const rectBeside = (side: number, extraOffset: number): Rect => {
     const distance = GAP_PX + (isVertical ? width : LABEL_HEIGHT_PX) / 2
     const cx = x - uy * side * distance
     const cy = y + ux * side * (distance + extraOffset) + (isVertical ? extraOffset * Math.sign(side) : 0)
     return clampToArea({ x: cx - width / 2, y: cy - LABEL_HEIGHT_PX / 2, width, height: LABEL_HEIGHT_PX }, area)
   }
-  return steps.flatMap((extraOffset) => [rectBeside(1, extraOffset), rectBeside(-1, extraOffset)])
+  return offsets.flatMap((extraOffset) => [rectBeside(1, extraOffset), rectBeside(-1, extraOffset)])
 }
 
 function clampToArea(rect: Rect, { width, height }: Area): Rect {
   return {
     ...rect,
-    x: Math.min(Math.max(4, rect.x), Math.max(4, width - rect.width - 4)),
-    y: Math.min(Math.max(2, rect.y), Math.max(2, height - rect.height - 2)),
+    x: Math.min(Math.max(MARGIN.x, rect.x), Math.max(MARGIN.x, width - rect.width - MARGIN.x)),
+    y: Math.min(Math.max(MARGIN.y, rect.y), Math.max(MARGIN.y, height - rect.height - MARGIN.y)),
   }
 }
 

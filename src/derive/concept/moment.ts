@@ -42,11 +42,11 @@ export interface Flights {
 const MAX_FLYING = 14
 /** Maximum number of recently arrived messages. */
 const MAX_ARRIVED = 3
-const LOST_PART = 0.6
+const LOST_AT_PATH_FRACTION = 0.6
 
 /** An arrived message is no longer drawn after this time, unless it is the newest. */
 const RECENT_MS = 200
-/** Number of rows before the cursor that are searched for messages in flight. */
+/** Number of transcript (message list) rows before the cursor that are searched for messages in flight. */
 const MAX_SEARCHED_ROWS = 2000
 
 /** The `sent` records of the last messages up to a record, oldest first. */
@@ -77,7 +77,7 @@ export function flightsAtCursor(transcript: Transcript, components: ConceptCompo
     if (age > 0 && cursor.at - endMs(sent) > RECENT_MS) return []
     const isLost = trace.typeOf(arrivalRecord(sent)) === 'lost'
     const phase = isLost ? 'lost' : 'delivered'
-    return flightOf(transcript, components, { sent, part: isLost ? LOST_PART : 1, phase, age })
+    return flightOf(transcript, components, { sent, part: isLost ? LOST_AT_PATH_FRACTION : 1, phase, age })
   })
   return { flights: [...arrived.toReversed(), ...flying], more: Math.max(0, underWay.length - MAX_FLYING) }
 }
@@ -144,6 +144,7 @@ function boxState(moment: TraceMoment, { role, agent, component }: Box): Partial
   return { ...shared, cpus: cpusOf(moment, agent), waiting: sumAt(moment, [...streams]) }
 }
 
+/** Sums time series at the cursor. An offer's or a task's series is 1 while it is live, so the sum is a count. */
 function sumAt({ trace, ordinal }: Pick<TraceMoment, 'trace' | 'ordinal'>, all: readonly Series[]): number {
   return all.reduce((sum, series) => sum + (series.values[trace.pointAt(series, ordinal)] ?? 0), 0)
 }
@@ -153,11 +154,8 @@ function cpusOf({ trace, ordinal }: TraceMoment, agent: string): BoxState['cpus'
   const series = trace.series.get(agentSeries(agent))
   const point = series && readSeriesAt<AgentPoint>(trace, series, ordinal)
   if (!point?.value) return null
-  const cpusIn = (...texts: string[]): number =>
-    scalarMilli(
-      texts.flatMap((text) => resourcesOf(text)),
-      'cpus',
-    ) / 1000
+  const parseAll = (texts: string[]) => texts.flatMap((text) => resourcesOf(text))
+  const cpusIn = (...texts: string[]): number => scalarMilli(parseAll(texts), 'cpus') / 1000
   return { used: cpusIn(...Object.values(point.body.used)), total: cpusIn(point.body.total) }
 }
 
@@ -167,8 +165,8 @@ function tasksOn(moment: TraceMoment, agent: string): readonly Task[] {
 
 /** The tasks of an agent as the master sees them. */
 function taskState({ trace, ordinal }: TraceMoment, agent: string): Partial<BoxState> {
-  const isOwn = (series: Series) => trace.pointAt(series, ordinal) >= 0 && taskPoint(trace, series, 0).agent === agent
-  const tasks = seriesIndex(trace).withTopic('task').filter(isOwn)
+  const isHere = (series: Series) => trace.pointAt(series, ordinal) >= 0 && taskPoint(trace, series, 0).agent === agent
+  const tasks = seriesIndex(trace).withTopic('task').filter(isHere)
   const newest = tasks.at(-1)
   if (!newest) return {}
   const { task, state } = taskPoint(trace, newest, trace.pointAt(newest, ordinal))

@@ -39,7 +39,7 @@ export function contendersAt(trace: TraceStore, allocation: number): Contenders 
   return { total: amountOf(entries[0], 'total'), frameworks }
 }
 
-/** Lead time of an updated weight: the master stores it in the registry before it informs the allocator. */
+/** A weight must be set this long before an allocation: the master stores it before it informs the allocator. */
 export const WEIGHT_AHEAD_MS = 5
 
 /**
@@ -47,13 +47,13 @@ export const WEIGHT_AHEAD_MS = 5
  * role, or one of them uses nothing. Source: docs/reference/mesos.md#fair-shares.
  */
 export function weightToBeFirst({ frameworks }: Contenders, wanted: string, { roles }: Scenario): number | null {
-  const own = frameworks.find(({ framework }) => framework === wanted)
+  const favoured = frameworks.find(({ framework }) => framework === wanted)
   const others = frameworks.filter(({ framework }) => framework !== wanted)
-  if (!own || others.length === 0 || others.some(({ role }) => role === own.role)) return null
+  if (!favoured || others.length === 0 || others.some(({ role }) => role === favoured.role)) return null
   const lowestShare = Math.min(...others.map(({ share }) => share))
-  if (lowestShare === 0 || own.share < lowestShare) return null
-  const weight = roles[own.role]?.weight ?? 1
-  return Math.floor((weight * own.share) / lowestShare) + 1
+  if (lowestShare === 0 || favoured.share < lowestShare) return null
+  const weight = roles[favoured.role]?.weight ?? 1
+  return Math.floor((weight * favoured.share) / lowestShare) + 1
 }
 
 /** Framework that is offered the agent next after a record; null if the run is not computed that far. */

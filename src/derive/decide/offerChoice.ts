@@ -45,12 +45,12 @@ export function offerChoice(trace: TraceStore, ordinal: number, decision: Decisi
 }
 
 /** Resources of an offer that remain after these launches. */
-export function leftoverResources({ offered: room, waiting }: OfferChoice, launch: LaunchedApps): CpusAndMemory {
-  return launch.reduce((rest, id) => {
+export function leftoverResources({ offered, waiting }: OfferChoice, launched: LaunchedApps): CpusAndMemory {
+  return launched.reduce((rest, id) => {
     const { cpus = 0, memMb = 0 } = waiting.find((one) => one.id === id) ?? {}
     // Mesos counts in thousandths.
     return { cpus: Math.round((rest.cpus - cpus) * 1000) / 1000, memMb: rest.memMb - memMb }
-  }, room)
+  }, offered)
 }
 
 /** The resource that is missing for an app, or null if it fits. */

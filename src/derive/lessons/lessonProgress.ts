@@ -20,6 +20,7 @@ export interface PartPosition {
 export interface LessonProgress {
   /** Index of the part to show. */
   readonly part: number
+  /** Where each part stops, and where its task is done. */
   readonly places: readonly PartPosition[]
   /** `none`: the part has no task; `ahead`: a record after the cursor completes it. */
   readonly task: 'none' | 'open' | 'ahead' | 'done'
@@ -97,10 +98,12 @@ class PartScanner {
   private isCausedBySolution({ solution }: Task, ordinal: number): boolean {
     const action = causingAction(this.trace, ordinal)
     if (action < 0 || this.trace.nameAt(action) !== solution.do) return false
+    // Built-in lessons are stricter: the action must change nothing beyond what the task asks for.
     const isBuiltIn = this.lesson.id !== undefined
     return !isBuiltIn || !hasUnaskedChanges(this.trace, action, solution)
   }
 
+  /** Whether an action comes from the lesson's scenario and not from the user. */
   private isScripted(ordinal: number): boolean {
     const record = recordAt(this.trace, ordinal) as ActionRecord
     return (this.lesson.scenario.actions ?? []).some((action) => action.atMs === record.at && action.do === record.do)
@@ -111,10 +114,10 @@ const SCANNERS = new WeakMap<TraceStore, PartScanner>()
 
 function scanParts(lesson: Lesson, trace: TraceStore): PartScanner {
   const known = SCANNERS.get(trace)
-  const places = known?.lesson === lesson && known.cuts === trace.cuts ? known : new PartScanner(lesson, trace)
-  SCANNERS.set(trace, places)
-  places.scanNewRecords()
-  return places
+  const scanner = known?.lesson === lesson && known.cuts === trace.cuts ? known : new PartScanner(lesson, trace)
+  SCANNERS.set(trace, scanner)
+  scanner.scanNewRecords()
+  return scanner
 }
 
 export function findPartPositions(lesson: Lesson, trace: TraceStore): readonly PartPosition[] {
@@ -128,7 +131,7 @@ export const TASK_EFFECT_MS = 1000
  * Whether to report a stray action. One that the user has just added lies 1 ms after the cursor; it is reported once
  * the simulation is `TASK_EFFECT_MS` past it, and it can no longer complete a task.
  */
-function hasHappened(trace: TraceStore, action: number, ordinal: number): boolean {
+function shouldReportStray(trace: TraceStore, action: number, ordinal: number): boolean {
   const knownMs = trace.at[trace.count - 1] as number
   const actionMs = trace.at[action] as number
   const isJustAdded = action === ordinal + 1 || actionMs <= (trace.at[ordinal] ?? 0) + 1
@@ -165,11 +168,11 @@ export function lessonProgress(lesson: Lesson, trace: TraceStore, position: Less
   const { ordinal, shown, isPinned = false } = position
   const { places, isOrdered, strayActions } = scanParts(lesson, trace)
   // An action cuts the trace at the cursor; a moment given as a time is unknown until the run has passed it again.
-  const isCut = !places[shown]?.stop && ordinal >= trace.count - 1
-  const keepsShownPart = isPinned || isCut || !isOrdered || lesson.parts[shown]?.goal !== undefined
+  const awaitsResimulation = !places[shown]?.stop && ordinal >= trace.count - 1
+  const keepsShownPart = isPinned || awaitsResimulation || !isOrdered || lesson.parts[shown]?.goal !== undefined
   const part = keepsShownPart ? shown : partAt(places, ordinal, shown)
   const task = lesson.parts[part]?.task ? taskState(places[part]?.done ?? null, ordinal) : 'none'
   const isFree = isPinned || isFreePlay(lesson, part)
-  const strays = isFree ? [] : strayActions.filter((action) => hasHappened(trace, action, ordinal))
+  const strays = isFree ? [] : strayActions.filter((action) => shouldReportStray(trace, action, ordinal))
   return { part, places, task, next: places[part + 1]?.stop ?? null, strayActions: strays }
 }

@@ -15,15 +15,15 @@ import { stateIndex } from '../trace/stateIndex.ts'
 import { matchesRecord, matchesValue } from './recordPattern.ts'
 
 /** For a record without a row, its chain of causes is searched this far back (virtual ms) for one that has a row. */
-const CAUSE_MS = 20
+const CAUSE_LOOKBACK_MS = 20
 const MESSAGE_TYPES: readonly string[] = ['sent', 'delivered', 'lost']
 
 /** The newest record up to the cursor that fits a pattern, or -1. `nth` counts backwards. */
 function newestMatch(trace: TraceStore, cursor: number, pattern: RecordPattern): number {
-  let left = pattern.nth ?? 1
+  let matchesLeft = pattern.nth ?? 1
   for (let i = cursor; i >= 0; i -= 1) {
-    if (matchesRecord(trace, i, pattern)) left -= 1
-    if (left === 0) return i
+    if (matchesRecord(trace, i, pattern)) matchesLeft -= 1
+    if (matchesLeft === 0) return i
   }
   return -1
 }
@@ -37,7 +37,7 @@ export interface DisplayedRun {
   readonly cursor: number
 }
 
-/** A record for which the diagram highlights this row. A note may cite the record of another row too. */
+/** A record that identifies the row at `index`. Rows can share records, so prefer one that maps back to this row. */
 export function recordOfRow(body: DiagramBody, index: number): number | undefined {
   const records = body.slice(index, index + 1)[0]?.records ?? []
   return records.findLast((record) => body.indexOf(record) === index) ?? records.at(-1)
@@ -50,16 +50,16 @@ export function recordOfRow(body: DiagramBody, index: number): number | undefine
 function nearestRow({ trace, model, cursor }: DisplayedRun, record: number): number | undefined {
   const chapters = new Set([model.openAt(record), model.chapterOf(record, cursor)])
   const bodies = [...chapters].flatMap((id) => (id === null ? [] : model.bodyAt(id, cursor)))
-  const [open] = bodies
-  if (!open) return undefined
-  const newest = Math.max(0, open.newest)
-  if (open.slice(newest, newest + 1)[0]?.stop === record) return recordOfRow(open, newest)
-  const fromMs = (trace.at[record] ?? 0) - CAUSE_MS
+  const [openBody] = bodies
+  if (!openBody) return undefined
+  const newest = Math.max(0, openBody.newest)
+  if (openBody.slice(newest, newest + 1)[0]?.stop === record) return recordOfRow(openBody, newest)
+  const fromMs = (trace.at[record] ?? 0) - CAUSE_LOOKBACK_MS
   for (let i = record; i >= 0 && (trace.at[i] as number) >= fromMs; i = trace.cause[i] as number) {
     const body = bodies.find((one) => one.indexOf(i) >= 0)
     if (body) return recordOfRow(body, body.indexOf(i))
   }
-  return recordOfRow(open, newest)
+  return recordOfRow(openBody, newest)
 }
 
 /** The record that a `row` subject stands for; undefined if the run lacks it. */
@@ -78,11 +78,11 @@ function recordOfSubject(
   return isDrawnItself ? record : nearestRow(shown, record)
 }
 
-/** The lanes of the open chapter that an id names: `updates` names `updates:agent-1`. The Overview has one for each role. */
+/** The open chapter's lanes for an id: `updates` matches `updates:agent-1`. The Overview has one lane per role. */
 function lanesOfSubject({ model, cursor, scenario, isOverview }: DisplayedRun, wanted: string): readonly string[] {
-  const [role = '', of = role] = wanted.split(':')
+  const [role = '', owner = role] = wanted.split(':')
   if (isOverview) {
-    if (scenario.frameworks.some(({ id }) => id === of)) return [`framework:${of}`]
+    if (scenario.frameworks.some(({ id }) => id === owner)) return [`framework:${owner}`]
     if (/^(exec|task|daemon)/.test(role)) return ['executors']
     return [role === 'client' ? role : /^(master|allocator|registry|observer)$/.test(role) ? 'master' : 'agents']
   }
@@ -102,12 +102,12 @@ export interface DiagramSubjects {
 export function diagramSubjects(shown: DisplayedRun, subjects: readonly Subject[]): DiagramSubjects {
   const { trace, cursor } = shown
   const found = { records: [] as number[], lanes: [] as string[], states: [] as number[] }
-  const chart = subjects.find(({ kind }) => kind === 'chart')
+  const firstChart = subjects.find(({ kind }) => kind === 'chart')
   for (const subject of subjects) {
     if (subject.kind === 'row') found.records.push(...[recordOfSubject(shown, subject) ?? []].flat())
     else if (subject.kind === 'lane') found.lanes.push(...lanesOfSubject(shown, subject.id))
     // Only one chart is open at a time, so a further one is shown as its state.
-    else if (subject.kind === 'state' || (subject.kind === 'chart' && subject !== chart)) {
+    else if (subject.kind === 'state' || (subject.kind === 'chart' && subject !== firstChart)) {
       const state = stateIndex(trace).at(machineOfSubject(trace, cursor, subject.id) ?? '', cursor)
       if (state) found.states.push(state.ordinal)
       else found.lanes.push(...lanesOfSubject(shown, subject.id))

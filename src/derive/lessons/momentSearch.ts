@@ -33,7 +33,8 @@ function byTime(trace: TraceStore, at: number): Cursor | null {
 /** Waits until the trace reaches the saved record; `locatePosition` then locates it by index, time and name. */
 function byOrdinal(trace: TraceStore, { ordinal, atMs, name = '' }: OrdinalMoment): Cursor | null {
   if (ordinal < 0) return RUN_START
-  if (atMs === undefined ? trace.count <= ordinal && !hasEnded(trace) : !isPast(trace, atMs)) return null
+  const isSimulated = atMs === undefined ? trace.count > ordinal || hasEnded(trace) : isPast(trace, atMs)
+  if (!isSimulated) return null
   const found = locatePosition(trace, { ordinal, at: atMs ?? UNTIMED, name, checksum: null })
   // A cursor between two records has the ordinal of the first and a later time.
   if (atMs !== undefined && trace.ordinalAt(atMs) === ordinal && name === '') return { ordinal, at: atMs }

@@ -14,6 +14,7 @@ import { findPartPositions, type PartPosition } from './lessonProgress.ts'
 
 /** Keeps a number and its unit on one line. */
 const NO_BREAK = '\u00a0'
+const MB_PER_TENTH_GB = 102.4
 
 /** `part` is the index of the lesson part whose text is filled in, and `stop` the moment at which that part pauses. */
 interface Context {
@@ -33,9 +34,9 @@ function recordKey({ trace, stop }: Context, key: 'agent' | 'task'): string | un
   return undefined
 }
 
-function used({ trace, stop }: Context, framework: string) {
-  const texts = agentsAt(trace, stop.ordinal, Infinity).map(({ point }) => new Map(Object.entries(point.used)))
-  return sumAmounts(texts.map((byFramework) => parseAmounts(byFramework.get(framework) ?? '')))
+function usedResources({ trace, stop }: Context, framework: string) {
+  const usageByAgent = agentsAt(trace, stop.ordinal, Infinity).map(({ point }) => new Map(Object.entries(point.used)))
+  return sumAmounts(usageByAgent.map((byFramework) => parseAmounts(byFramework.get(framework) ?? '')))
 }
 
 /** The share as the DRF picture shows it: before the latest offer. */
@@ -48,13 +49,14 @@ function share({ words, trace, stop }: Context, framework: string, isWeighted: b
   return words.documentLang === 'en' ? `${percent} %` : `${percent}%`
 }
 
+/** Time since the part with the number `since` (from 1), or since the previous part if `since` is empty. */
 function elapsed({ words, places, part, stop }: Context, since: string): string | undefined {
   const from = places[since === '' ? part - 1 : Number(since) - 1]?.stop
   return from ? words.duration(Math.abs(stop.at - from.at)) : undefined
 }
 
 /** Computes each placeholder. `{cpus:dev}` calls the entry `cpus` with the argument `dev`. `mem` is in GB. */
-const VALUES = new Map<string, (context: Context, of: string) => string | number | undefined>([
+const VALUES = new Map<string, (context: Context, argument: string) => string | number | undefined>([
   ['time', ({ words, stop }) => words.t('time.s', { s: words.number(stop.at / 1000, 1) })],
   ['elapsed', elapsed],
   ['app', ({ trace, stop }) => appsAt(trace, stop.ordinal).at(-1)?.point.id],
@@ -65,8 +67,8 @@ const VALUES = new Map<string, (context: Context, of: string) => string | number
     'tasks',
     ({ trace, stop }, id) => tasksAt(trace, stop.ordinal, Infinity).filter(({ framework }) => framework === id).length,
   ],
-  ['cpus', (context, id) => used(context, id).cpus],
-  ['mem', (context, id) => Math.round(used(context, id).mem / 102.4) / 10],
+  ['cpus', (context, id) => usedResources(context, id).cpus],
+  ['mem', (context, id) => Math.round(usedResources(context, id).mem / MB_PER_TENTH_GB) / 10],
   ['share', (context, id) => share(context, id, false)],
   ['weighted', (context, id) => share(context, id, true)],
 ])
@@ -76,10 +78,10 @@ export function partTextFormatter(words: Words, lesson: Lesson, trace: TraceStor
   const places = findPartPositions(lesson, trace)
   const stop = places[part]?.stop
   return (text: LessonText | undefined): string =>
-    documentText(text, words.lang).replace(/\{(\w+)(?::([^{}\s]+))?\}/g, (whole, name: string, of?: string) => {
+    documentText(text, words.lang).replace(/\{(\w+)(?::([^{}\s]+))?\}/g, (whole, name: string, argument?: string) => {
       const valueOf = VALUES.get(name)
       if (!valueOf) return whole
-      const value = stop ? valueOf({ words, trace, places, part, stop }, of ?? '') : undefined
+      const value = stop ? valueOf({ words, trace, places, part, stop }, argument ?? '') : undefined
       return String(value ?? '…').replaceAll(' ', NO_BREAK)
     })
 }

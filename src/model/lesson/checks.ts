@@ -15,6 +15,7 @@ const MOMENT_FORMS = [['type', 'where', 'fromMs', 'nth'], ['ordinal', 'atMs', 'n
 function checkMoment(moment: Moment, path: string, issues: Issues): void {
   const form: readonly string[] | undefined = MOMENT_FORMS.find(([key]) => key in moment)
   if (!form || Object.keys(moment).some((key) => !form.includes(key))) issues.push(issueAt(path, coded('badMoment')))
+  // `where` maps fields of a trace record to the scalar values that they must have.
   const where: readonly (readonly [string, unknown])[] = Object.entries(('where' in moment && moment.where) || {})
   const max = LESSON_LIMITS.conditions
   if (where.length > max) {
@@ -26,6 +27,7 @@ function checkMoment(moment: Moment, path: string, issues: Issues): void {
       issues.push(issueAt(childPath(`${path}/where`, key), coded('notScalar')))
 }
 
+/** A lesson's action has no time, so it is validated as a scenario's action with a dummy one. */
 function checkAction(action: LessonAction, path: string, issues: Issues): void {
   if ('atMs' in action) issues.push(issueAt(`${path}/atMs`, coded('unknownKey')))
   read(ACTION, { ...action, atMs: 0 }, path, issues)

@@ -28,7 +28,7 @@ export interface DelayMoment {
   readonly afterMs: number
 }
 
-/** A record by its ordinal; -1 is the start. With `atMs` and `name`, it is also found if the run replays differently. */
+/** A record by its index in the trace; -1 is the start. `atMs` and `name` find it if the run replays differently. */
 export interface OrdinalMoment {
   readonly ordinal: number
   readonly atMs?: number
@@ -68,7 +68,7 @@ export interface LessonView {
   /** Labels of the arrows; default: the user's setting. */
   readonly dialect?: 'figure' | 'driver' | 'http'
   readonly scale?: 'gaps' | 'true' | 'order'
-  /** Whose rows the diagram shows; null: at Inside and Wire, the first instance of each chapter. */
+  /** Whose rows the diagram shows; null: at the two detailed depths, the first instance of each section. */
   readonly follow?:
     | { readonly kind: 'all' }
     | { readonly kind: 'app'; readonly owner: { readonly framework: string; readonly app: string | null } }
@@ -114,7 +114,7 @@ export interface Task {
   readonly solution: LessonAction
 }
 
-/** A picture that a storyboard stored: SVG, deflated and base64url-encoded. */
+/** A picture from a storyboard (the older lesson format): SVG, deflated and base64url-encoded. */
 export interface StoredPicture {
   readonly z: string
   readonly width: number
@@ -165,6 +165,6 @@ export interface Lesson extends LessonDocument {
 }
 
 /** Whether a part or an answer has a subject of one of these kinds. */
-export function hasSubjectKind(pointing: HasSubjects | undefined, ...kinds: Subject['kind'][]): boolean {
-  return subjectsOf(pointing).some(({ kind }) => kinds.includes(kind))
+export function hasSubjectKind(partOrAnswer: HasSubjects | undefined, ...kinds: Subject['kind'][]): boolean {
+  return subjectsOf(partOrAnswer).some(({ kind }) => kinds.includes(kind))
 }

@@ -6,7 +6,7 @@ import type { ActionName } from '../actions/actions.ts'
 import type { PatchOperation } from '../patch.ts'
 import type { LessonText } from './text.ts'
 
-/** A state must last until this long after it was reached, and after the last event of the scenario. */
+/** A state must hold this long, counted from when it is reached or from the scenario's last event, if later. */
 export const HOLD_MS = 180_000
 /** Without a deadline, a state must be reached this long after the last event at the latest. */
 export const SETTLE_MS = 300_000
@@ -49,7 +49,8 @@ export type GoalCondition =
 
 /**
  * Settings of an app that a rule can protect. `size`: CPUs, memory, disk and GPUs may grow but not shrink.
- * `ports`, `healthChecks` and `readinessChecks` may be tuned but not removed; `exactHealthChecks` and `constraints` stay the same.
+ * `ports`, `healthChecks` and `readinessChecks` may be tuned but not removed;
+ * `exactHealthChecks` and `constraints` stay the same.
  */
 export const APP_SETTINGS = [
   'size',

@@ -66,7 +66,7 @@ const RULE = byKind<GoalRule>({
 const sentence = text('text', GOAL_LIMITS.text)
 const TEXT = either(sentence, object({ en: required(sentence), zh: required(sentence) }))
 
-/** An operation that does not apply is reported when the solution is shown. */
+/** A JSON Patch operation. Whether it applies is checked only when the solution is shown. */
 const OPERATION = document('op', 'path') as Shape<PatchOperation>
 
 export const GOAL = object({

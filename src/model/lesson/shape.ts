@@ -30,6 +30,7 @@ const TITLE = localized('title')
 const TEXT = localized('text')
 const NAME = text('name', 300)
 
+/** A pattern matches trace records. A moment, where the run pauses, is a pattern, a delay, a time or an index. */
 const PATTERN_KEYS = { where: optional(document()), fromMs: optional(ms()), nth: optional(integer(1, 10_000)) }
 const PATTERN = object({ type: required(choice(...RECORD_TYPES)), ...PATTERN_KEYS })
 const RELATIVE_KEYS = { type: optional(choice(...RECORD_TYPES)), ...PATTERN_KEYS, afterMs: optional(ms()) }
@@ -44,7 +45,7 @@ const SUBJECT = variants('kind', {
   ),
 })
 
-const POINTING = { subject: optional(SUBJECT), subjects: optional(list(SUBJECT, MAX.subjects)) }
+const SUBJECT_KEYS = { subject: optional(SUBJECT), subjects: optional(list(SUBJECT, MAX.subjects)) }
 
 const FOLLOW = variants('kind', {
   all: object({ kind: required(constant('all')) }),
@@ -73,7 +74,7 @@ const ANSWER = object({
   explanation: optional(TEXT),
   actions: optional(list(ACTION, MAX.actions)),
   moment: optional(object(RELATIVE_KEYS)),
-  ...POINTING,
+  ...SUBJECT_KEYS,
 })
 
 const QUESTION = object({
@@ -96,7 +97,7 @@ const PICTURE = object({
 const PART = object({
   moment: optional(MOMENT),
   view: optional(VIEW),
-  ...POINTING,
+  ...SUBJECT_KEYS,
   title: optional(TITLE),
   text: optional(TEXT),
   question: optional(QUESTION),

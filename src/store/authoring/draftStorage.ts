@@ -9,7 +9,7 @@ const VERSION = 1
 
 export interface Draft {
   readonly id: string
-  /** Grows with each save; 0 before the first. A tab overwrites only the edition that it has read. */
+  /** Revision counter: 0 until first saved. A tab overwrites only the edition that it has read. */
   readonly edition: number
   readonly savedAtMs: number
   readonly lesson: Lesson
@@ -43,18 +43,18 @@ export async function loadDraft(storage: KeyValueStorage, id: string): Promise<D
   return entry === undefined ? null : (parseDraft(entry) ?? 'deleted')
 }
 
-/** Stores a draft as its next edition. If another tab has changed or deleted it, it is stored under `spareId`. */
-export async function saveDraft(storage: KeyValueStorage, draft: Draft, spareId: string): Promise<Draft> {
+/** Stores a draft as its next edition. If another tab has changed or deleted it, it is stored under `idOnConflict`. */
+export async function saveDraft(storage: KeyValueStorage, draft: Draft, idOnConflict: string): Promise<Draft> {
   let saved = draft
   await storage.change([PREFIX + draft.id], ([entry]) => {
-    const isOwn = entry === undefined || (isPlainObject(entry) && entry['edition'] === draft.edition)
-    saved = { ...draft, id: isOwn ? draft.id : spareId, edition: draft.edition + 1, savedAtMs: Date.now() }
+    const isUnchanged = entry === undefined || (isPlainObject(entry) && entry['edition'] === draft.edition)
+    saved = { ...draft, id: isUnchanged ? draft.id : idOnConflict, edition: draft.edition + 1, savedAtMs: Date.now() }
     return { [PREFIX + saved.id]: storedDraft(saved) }
   })
   return saved
 }
 
-/** Leaves a tombstone, so that a deleted lesson is not migrated from its storyboard again. */
+/** Leaves a tombstone, so that a deleted lesson is not migrated again from the older storyboard format. */
 export function deleteDraft(storage: KeyValueStorage, id: string): Promise<void> {
   return storage.change([], () => ({ [PREFIX + id]: { version: VERSION } }))
 }

@@ -24,7 +24,7 @@ function copyScenarioToDraft(app: App, session: Session, before: Session): void 
   if (session.workspace !== before.workspace && draft.lesson.parts.length > 0) return closeEditor(app)
   const { document } = currentBranch(session)
   if (run !== 'scenario' || document === currentBranch(before).document) return
-  // A live cluster changes its document every second.
+  // A live cluster changes its document every second. Naming a field merges these changes into one undo step.
   const options = isLive(session) ? { field: 'scenario' } : {}
   // An empty draft is not worth storing yet.
   if (draft.lesson.parts.length > 0) changeLesson(app, (lesson) => ({ ...lesson, scenario: document }), options)
@@ -37,7 +37,8 @@ function subscribeEditor(app: App): () => void {
     app.store.subscribe((session, before) => copyScenarioToDraft(app, session, before)),
     app.panels.subscribe(({ lesson, editor }, before) => {
       if (lesson === before.lesson) return
-      if (lesson !== null && (editor === 'writing' || before.lesson !== null)) closeEditor(app)
+      const isAnotherLesson = lesson !== null && (editor === 'writing' || before.lesson !== null)
+      if (isAnotherLesson) closeEditor(app)
       else if (lesson === null) leavePreview(app, before.part)
     }),
   )
@@ -55,7 +56,8 @@ export async function openDraft(app: App, draft: Draft, part: number | null): Pr
   endLesson(app)
   await openScenario(app, draft.lesson.scenario)
   if (draft.isImported) markImported(app.opener.writer)
-  const saving = draft.edition > 0 ? 'saved' : 'new'
+  const wasSaved = draft.edition > 0
+  const saving = wasSaved ? 'saved' : 'new'
   lessonEditorStore(app).setState({ ...CLOSED_EDITOR, draft, part, saving, run: 'scenario' })
   compareWith(null)
   app.panels.setState({ editor: 'writing', dialog: null })
@@ -88,18 +90,18 @@ export function startNewDraft(app: App): Promise<void> {
 export async function openLessonEditor(app: App): Promise<void> {
   if (app.panels.getState().editor === 'preview') return endLesson(app)
   await lessonEditorStore(app).saves
-  const entries = await app.opener.persistence.entries()
+  const storage = await app.opener.persistence.entries()
   const session = app.store.getState()
-  const board = storyboardLesson(session, app.opener.storage)
-  const migrated = board && (await loadDraft(entries, board.id).catch(() => null))
-  if (board && migrated === null) {
-    await openDraft(app, newDraft(app, board.lesson, board.id), null)
+  const storyboard = storyboardLesson(session, app.opener.storage)
+  const migrated = storyboard && (await loadDraft(storage, storyboard.id).catch(() => null))
+  if (storyboard && migrated === null) {
+    await openDraft(app, newDraft(app, storyboard.lesson, storyboard.id), null)
     return saveOpenDraft(app)
   }
-  const drafts = await listDrafts(entries).catch(() => [])
+  const drafts = await listDrafts(storage).catch(() => [])
   const { document } = currentBranch(session)
-  const own = drafts.find(({ id, lesson }) => id === board?.id || sameDocument(lesson.scenario, document))
-  return own ? openDraft(app, own, null) : startNewDraft(app)
+  const existing = drafts.find(({ id, lesson }) => id === storyboard?.id || sameDocument(lesson.scenario, document))
+  return existing ? openDraft(app, existing, null) : startNewDraft(app)
 }
 
 /** Edits a copy of the lesson that plays; in a preview, the draft itself. */

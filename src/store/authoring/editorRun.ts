@@ -29,6 +29,7 @@ export async function openScenario(app: App, document: ScenarioDocument): Promis
 export function showRunInEditor(app: App, document: ScenarioDocument, run: EditorState['run']): void {
   const editor = lessonEditorStore(app)
   const { writer } = app.opener
+  // While `run` is 'other', the editor does not mistake the switch for an edit of the lesson's scenario.
   editor.setState({ run: 'other' })
   if (!switchToDocument(app, document)) {
     const name = documentText(editor.getState().draft?.lesson.title, writer.session.lang)
@@ -38,47 +39,48 @@ export function showRunInEditor(app: App, document: ScenarioDocument, run: Edito
 }
 
 /** Where a part stops in a run. A part with a fixed moment is found even if an earlier one is not. */
-export function stopOfPart(lesson: Lesson, trace: TraceStore, n: number): Cursor | null {
-  const moment = lesson.parts[n]?.moment
+export function stopOfPart(lesson: Lesson, trace: TraceStore, index: number): Cursor | null {
+  const moment = lesson.parts[index]?.moment
   const isFixed = moment && ('ordinal' in moment || 'atMs' in moment)
-  return isFixed ? searchMoment(trace, moment, RUN_START)() : (findPartPositions(lesson, trace)[n]?.stop ?? null)
+  return isFixed ? searchMoment(trace, moment, RUN_START)() : (findPartPositions(lesson, trace)[index]?.stop ?? null)
 }
 
-/** Returns the lesson's scenario plus the actions that solve the exercises before part `n`. */
+/** Returns the lesson's scenario plus the actions that solve the exercises before part `index`. */
 async function scenarioWithEarlierSolutions(
   { makeWorker }: App,
   lesson: Lesson,
-  n: number,
+  index: number,
 ): Promise<ScenarioDocument | null> {
   const runs = new OffscreenRuns(makeWorker)
-  const played = await simulateLesson(lesson, (document) => runs.run(document), n).finally(() => runs.stop())
+  const played = await simulateLesson(lesson, (document) => runs.run(document), index).finally(() => runs.stop())
   return played?.document ?? null
 }
 
-async function showPart(app: App, lesson: Lesson, n: number): Promise<void> {
+async function showPart(app: App, lesson: Lesson, index: number): Promise<void> {
   const { store, intents } = app
   const editor = lessonEditorStore(app)
-  const isStale = (): boolean => editor.getState().part !== n || app.panels.getState().editor !== 'writing'
-  const withTasksDone = lesson.parts.slice(0, n).some(({ task }) => task)
-    ? await scenarioWithEarlierSolutions(app, lesson, n)
+  const isStale = (): boolean => editor.getState().part !== index || app.panels.getState().editor !== 'writing'
+  const withTasksDone = lesson.parts.slice(0, index).some(({ task }) => task)
+    ? await scenarioWithEarlierSolutions(app, lesson, index)
     : null
   if (isStale()) return
   showRunInEditor(app, withTasksDone ?? lesson.scenario, withTasksDone ? 'afterTask' : 'scenario')
   intents.setPlaying(false)
-  intents.setView({ figure: store.getState().view.figure, ...viewOfPart(lesson, n) })
-  const find = (): Cursor | null => stopOfPart(lesson, currentBranch(store.getState()).trace, n)
-  const stop = await simulateUntil(app, lesson.parts[n]?.moment, find)
+  intents.setView({ figure: store.getState().view.figure, ...viewOfPart(lesson, index) })
+  const find = (): Cursor | null => stopOfPart(lesson, currentBranch(store.getState()).trace, index)
+  const stop = await simulateUntil(app, lesson.parts[index]?.moment, find)
   if (isStale()) return
   if (stop === 'missing') editor.setState({ isMomentMissing: true })
+  // 'left': the user went elsewhere during the search.
   else if (stop !== 'left') jumpTo(app, stop)
 }
 
 /** Opens a part's form and goes to its moment; null closes the form and leaves the cursor. */
-export function openPart(app: App, n: number | null): void {
+export function openPart(app: App, index: number | null): void {
   const editor = lessonEditorStore(app)
   const lesson = editor.getState().draft?.lesson
   if (!lesson) return
-  const part = n !== null && lesson.parts[n] ? n : null
+  const part = index !== null && lesson.parts[index] ? index : null
   editor.setState({ part, picked: null, isMomentMissing: false })
   if (part === null) showRunInEditor(app, lesson.scenario, 'scenario')
   else void showPart(app, lesson, part)
@@ -95,9 +97,9 @@ export function currentMomentAndView(session: Session): Required<Pick<Part, 'mom
   const { figure, depth, dialect, follow = null, hidden, folded } = session.view
   const ordinal = Math.min(session.cursor.ordinal, trace.count - 1)
   const atMs = Math.floor(session.cursor.at)
-  const isBetween = atMs > (trace.at[ordinal] ?? 0) && trace.ordinalAt(atMs) === ordinal
+  const isBetweenRecords = atMs > (trace.at[ordinal] ?? 0) && trace.ordinalAt(atMs) === ordinal
   return {
-    moment: ordinal < 0 ? { ordinal: -1 } : isBetween ? { ordinal, atMs } : momentOfRecord(trace, ordinal),
+    moment: ordinal < 0 ? { ordinal: -1 } : isBetweenRecords ? { ordinal, atMs } : momentOfRecord(trace, ordinal),
     view: figure === 'sequence' ? { figure, depth, dialect, follow, hidden, folded } : { figure },
   }
 }

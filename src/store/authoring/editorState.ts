@@ -51,7 +51,7 @@ export const CLOSED_EDITOR: EditorState = {
 interface Editor extends StoreApi<EditorState> {
   /** Resolves when all changes so far are stored. */
   saves: Promise<void>
-  /** The last stored edition of each draft that this tab opened, by the id that it had then. */
+  /** Each draft's last saved edition (revision), by its id when opened. A conflict between tabs changes the id. */
   readonly stored: Map<string, Draft>
   /** Ends the subscriptions of the draft that was opened last. */
   stopWatching?: () => void
@@ -79,10 +79,10 @@ export function saveOpenDraft(app: App): void {
     if (editor.getState().draft === draft) editor.setState({ saving })
   }
   const save = async (): Promise<void> => {
-    const now = editor.getState().draft
-    if (now !== draft && now?.id === draft.id) return
-    const entries = await app.opener.persistence.entries()
-    editor.stored.set(draft.id, await saveDraft(entries, withStoredEdition(app, draft), randomWorkspaceId()))
+    const latest = editor.getState().draft
+    if (latest !== draft && latest?.id === draft.id) return
+    const storage = await app.opener.persistence.entries()
+    editor.stored.set(draft.id, await saveDraft(storage, withStoredEdition(app, draft), randomWorkspaceId()))
     report('saved')
   }
   report('pending')
@@ -117,18 +117,18 @@ export function changeLesson(app: App, change: (lesson: Lesson) => Lesson, optio
 }
 
 /** Undoes or redoes one change; returns false if there is none. */
-export function undoOrRedoLesson(app: App, way: 'undo' | 'redo'): boolean {
+export function undoOrRedoLesson(app: App, direction: 'undo' | 'redo'): boolean {
   const editor = lessonEditorStore(app)
   const state = editor.getState()
   const { draft } = state
-  const target = state[way].at(-1)
+  const target = state[direction].at(-1)
   if (!draft || !target) return false
-  const other = way === 'undo' ? 'redo' : 'undo'
+  const other = direction === 'undo' ? 'redo' : 'undo'
   editor.setState({
     draft: { ...draft, lesson: target.lesson },
     part: target.part,
     field: null,
-    [way]: state[way].slice(0, -1),
+    [direction]: state[direction].slice(0, -1),
     [other]: [...state[other], { lesson: draft.lesson, part: state.part }],
   })
   saveOpenDraft(app)

@@ -33,7 +33,8 @@ export function subjectKeysFor(subjects: readonly Subject[]): HasSubjects {
 
 /** The parts with their inherited views and moments written out, so that they keep them in another order. */
 function independentParts({ view: first, parts }: Lesson): readonly Part[] {
-  let [view, moment]: [Part['view'], Part['moment']] = [first, { ordinal: -1 }]
+  let view = first
+  let moment: Part['moment'] = { ordinal: -1 } // The start of the run.
   return parts.map((part) => {
     view = part.view ? { ...view, ...part.view } : view
     // Only an absolute moment is copied. A relative one (next matching record, delay) would move on a second time.
@@ -65,12 +66,12 @@ export function withMomentAndView(lesson: Lesson, n: number, place: Pick<Part, '
 /** Undefined for a blank text; a blank translation is replaced by the other one. */
 export function nonBlankText(text: LessonText | undefined): LessonText | undefined {
   if (typeof text !== 'object') return text?.trim() ? text : undefined
-  const [en, zh] = [text.en.trim() !== '', text.zh.trim() !== '']
-  if (en) return zh ? text : text.en
-  return zh ? text.zh : undefined
+  const [hasEnglish, hasChinese] = [text.en.trim() !== '', text.zh.trim() !== '']
+  if (hasEnglish) return hasChinese ? text : text.en
+  return hasChinese ? text.zh : undefined
 }
 
-function finishedQuestion(question: Question): Question {
+function questionWithoutBlanks(question: Question): Question {
   const answers = (question.answers ?? []).flatMap((answer) => {
     const text = nonBlankText(answer.text)
     return text ? [withChangedKeys(answer, { text, explanation: nonBlankText(answer.explanation) })] : []
@@ -82,7 +83,7 @@ function finishedQuestion(question: Question): Question {
   })
 }
 
-function finishedGoal(goal: Goal): Goal {
+function goalWithoutBlanks(goal: Goal): Goal {
   const { solution } = goal
   const hints = (goal.hints ?? []).flatMap((hint) => nonBlankText(hint) ?? [])
   return withChangedKeys(goal, {
@@ -92,14 +93,14 @@ function finishedGoal(goal: Goal): Goal {
   })
 }
 
-function finishedPart(part: Part): Part {
+function partWithoutBlanks(part: Part): Part {
   return withChangedKeys(part, {
     title: nonBlankText(part.title),
     text: nonBlankText(part.text),
     notes: nonBlankText(part.notes),
-    question: part.question && finishedQuestion(part.question),
+    question: part.question && questionWithoutBlanks(part.question),
     task: part.task && withChangedKeys(part.task, { hint: nonBlankText(part.task.hint) }),
-    goal: part.goal && finishedGoal(part.goal),
+    goal: part.goal && goalWithoutBlanks(part.goal),
   })
 }
 
@@ -109,6 +110,6 @@ export function playableLesson(lesson: Lesson): Lesson {
     title: nonBlankText(lesson.title) ?? UNTITLED,
     subtitle: nonBlankText(lesson.subtitle),
     summary: nonBlankText(lesson.summary),
-    parts: lesson.parts.map(finishedPart),
+    parts: lesson.parts.map(partWithoutBlanks),
   })
 }

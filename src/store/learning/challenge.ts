@@ -20,18 +20,18 @@ import { goToPart } from './lessonPlay.ts'
 import { playTo, simulateUntil } from './lessonSearch.ts'
 
 /** Origin of the sample solution's branch. It is stored with the branch, so it is still known after a reload. */
-const SAMPLE = {
+const SAMPLE_ORIGIN = {
   is: 'sentence',
   en: CHALLENGE_TEXTS.en['goal.solution'],
   zh: CHALLENGE_TEXTS.zh['goal.solution'] as string,
 } as const
 
 /** Whether the current branch is the sample solution, or was made from it. */
-export function isSampleSolution({ branches, current, branchIds: order }: Session): boolean {
+export function isSampleSolution({ branches, current, branchIds }: Session): boolean {
   let branch: Branch | undefined = branches[current]
   // The id of a closed parent may have gone to a later branch, so the chain can be a cycle.
-  for (let n = 0; branch && n < order.length; n += 1) {
-    if (sameJson(branch.made?.from, SAMPLE)) return true
+  for (let n = 0; branch && n < branchIds.length; n += 1) {
+    if (sameJson(branch.made?.from, SAMPLE_ORIGIN)) return true
     branch = branch.parent === null ? undefined : branches[branch.parent]
   }
   return false
@@ -45,7 +45,7 @@ export function openSampleSolution(app: App, { scenario }: Lesson, { change }: G
   if (!parseScenario(document).ok) return false
   const { lang } = app.store.getState()
   const atMs = Math.max(0, Math.min(identicalUntilMs(scenario, document), app.store.getState().cursor.at) - 1)
-  openBranch(app, document, { text: CHALLENGE_TEXTS[lang]['goal.solution'], lang, from: SAMPLE }, { atMs })
+  openBranch(app, document, { text: CHALLENGE_TEXTS[lang]['goal.solution'], lang, from: SAMPLE_ORIGIN }, { atMs })
   return true
 }
 
@@ -61,8 +61,8 @@ export async function playToTime(app: App, atMs: number): Promise<void> {
   intents.setPlaying(false)
   if ((document.untilMs ?? Infinity) <= atMs) intents.edit({ ...document, untilMs: null }, name, id)
   const stop = await simulateUntil(app, undefined, () => {
-    const { trace, simulatedUntilMs: aheadMs } = currentBranch(store.getState())
-    return aheadMs > atMs ? { ordinal: trace.ordinalAt(atMs), at: atMs } : null
+    const { trace, simulatedUntilMs } = currentBranch(store.getState())
+    return simulatedUntilMs > atMs ? { ordinal: trace.ordinalAt(atMs), at: atMs } : null
   })
   if (typeof stop !== 'string') playTo(app, stop)
 }
@@ -76,7 +76,7 @@ export async function retryChallenge(app: App, { scenario }: Lesson): Promise<vo
   const { document, name } = currentBranch(store.getState())
   if (!sameJson(document, scenario)) intents.edit(scenario, name, root)
   await goToPart(app, panels.getState().part)
-  // The next action changes this branch instead of making another one.
+  // Mark the rest of the run as unseen, so that the next action changes this branch instead of making another one.
   if (store.getState().current === root) opener.writer.setBranch(root, { seen: store.getState().cursor.ordinal })
 }
 

@@ -1,6 +1,6 @@
 /**
- * A learner's progress, stored in the browser: the steps reached in each lesson. The predictions of earlier
- * releases are no longer shown, but kept. It can be cleared, exported to a file and imported; imported data is validated.
+ * A learner's progress, stored in the browser: the steps reached in each lesson. It can be cleared, exported and
+ * imported. `predicted`, `missed` and `predicting` belong to a quiz of earlier releases; they are kept but not shown.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { asObject, asTexts, isPlainObject, parseOrUndefined } from '#base/json.ts'
@@ -46,7 +46,7 @@ export const NOTHING_LEARNT: Learning = { current: null, lessons: {}, predicted:
 
 const isShort = (id: string): boolean => id.length <= MAX_ID_LENGTH
 
-function count(value: unknown): number {
+function toCount(value: unknown): number {
   return Number.isInteger(value) ? Math.min(1_000_000, Math.max(0, value as number)) : 0
 }
 
@@ -73,14 +73,14 @@ function sanitizeLearning(value: Readonly<Record<string, unknown>>): Learning {
   return {
     current: typeof current === 'string' && isShort(current) ? current : null,
     lessons: entriesOf(lessons, ({ reached, done, run }) => ({
-      reached: count(reached),
+      reached: toCount(reached),
       done: done === true,
       ...(typeof run === 'string' && isShort(run) ? { run } : {}),
     })),
-    predicted: entriesOf(predicted, ({ right, wrong }) => ({ right: count(right), wrong: count(wrong) })),
+    predicted: entriesOf(predicted, ({ right, wrong }) => ({ right: toCount(right), wrong: toCount(wrong) })),
     missed: missedOf(missed),
     predicting: predicting === true,
-    ...(count(cleared) > 0 ? { cleared: count(cleared) } : {}),
+    ...(toCount(cleared) > 0 ? { cleared: toCount(cleared) } : {}),
   }
 }
 
@@ -101,7 +101,7 @@ function read(storage: LocalStorage): Learning {
 
 /**
  * Creates the store of the progress. Each change is merged with the changes of other tabs before it is written;
- * `follow` merges what another tab stored.
+ * `follow` merges what another tab stored. The failure `aside` means that unreadable stored data was backed up.
  */
 export function createLearningStore(storage: LocalStorage, reportFailure: (trouble: StorageFailure | 'aside') => void) {
   let lastMerged = read(storage)

@@ -14,6 +14,8 @@ import type { BranchName } from '../session/branchName.ts'
 import { currentBranch, type Cursor } from '../session/session.ts'
 import { jumpTo, playTo, simulateUntil } from './lessonSearch.ts'
 
+const AFTER_FIRST_SENTENCE = /(\.\s|。).*/s
+
 /** Returns to the branch and the moment at which the question was asked. */
 export function undoAnswer(app: App): void {
   const from = app.panels.getState().answer?.from
@@ -49,7 +51,7 @@ function performAnswerActions(
   // If all answers run the same actions, the learner only predicts the result. Name the branch after the question's
   // first sentence then, because the chosen answer may be wrong.
   const isPrediction = answers.length > 1 && answers.every((other) => sameJson(other.actions, actions))
-  const name = isPrediction ? branchNameFromText(app, asked, /(\.\s|。).*/s) : branchNameFromText(app, text)
+  const name = isPrediction ? branchNameFromText(app, asked, AFTER_FIRST_SENTENCE) : branchNameFromText(app, text)
   intents.branchHere(name)
   // The other answers already lead back to the former run, so the notice about the new branch is redundant.
   for (const { n, key } of store.getState().notices) if (key === 'notice.branched') intents.dismiss(n)
@@ -74,9 +76,9 @@ export async function chooseAnswer(app: App, index: number): Promise<void> {
   if (!answer.moment) return intents.setPlaying(true)
   let search: MomentSearch | undefined
   const find = (): Cursor | null => {
-    const { trace, simulatedUntilMs: aheadMs } = currentBranch(store.getState())
+    const { trace, simulatedUntilMs } = currentBranch(store.getState())
     // Until the actions are simulated, the records after the cursor belong to the former run.
-    if (aheadMs <= cursor.at) return null
+    if (simulatedUntilMs <= cursor.at) return null
     search ??= searchMoment(trace, answer.moment, cursor)
     return search()
   }

@@ -21,14 +21,14 @@ export function loadedLesson(id: string): Lesson | null {
   return LOADED.get(id) ?? null
 }
 
-async function loadIncident(id: string): Promise<Lesson | undefined> {
+async function loadGalleryLesson(id: string): Promise<Lesson | undefined> {
   return (await import('#content/gallery/lessons.ts')).INCIDENT_LESSONS.find((lesson) => lesson.id === id)
 }
 
 export async function loadLesson(id: string): Promise<Lesson | null> {
   const known = LOADED.get(id)
   if (known) return known
-  const lesson = await (LESSONS.find((entry) => entry.id === id)?.load() ?? loadIncident(id))
+  const lesson = await (LESSONS.find((entry) => entry.id === id)?.load() ?? loadGalleryLesson(id))
   if (!lesson) return null
   LOADED.set(id, lesson)
   return lesson
@@ -39,13 +39,13 @@ export async function loadLesson(id: string): Promise<Lesson | null> {
  * an edited copy does not count as its progress.
  */
 export async function resolveLesson(document: LessonDocument): Promise<Lesson | null> {
-  const { id, scenario: named, ...rest } = document
-  if (typeof named !== 'string') {
+  const { id, scenario: scenarioOrId, ...rest } = document
+  if (typeof scenarioOrId !== 'string') {
     const isIntact = id === undefined || sameJson(await loadLesson(id), document)
-    return isIntact ? (document as Lesson) : { ...rest, scenario: named }
+    return isIntact ? (document as Lesson) : { ...rest, scenario: scenarioOrId }
   }
-  if (!builtIn(named)) await loadBuiltIn()
-  const scenario = builtIn(named)
+  if (!builtIn(scenarioOrId)) await loadBuiltIn()
+  const scenario = builtIn(scenarioOrId)
   return scenario ? { ...rest, scenario } : null
 }
 
@@ -55,12 +55,12 @@ function isLessonRunOpen(app: App, lesson: Lesson): boolean {
 }
 
 /** Shows the lesson's text beside the current run. */
-function showLessonCard(app: App, lesson: Lesson, part: number, isSeekingPart: boolean): void {
+function showLessonCard(app: App, lesson: Lesson, part: number, { isSeekingPart = false } = {}): void {
   const { panels, store } = app
   const { workspace } = store.getState()
   learnerProgressStore(app).setState({ current: lesson.id ?? null })
   if (lesson.id !== undefined) saveLessonWorkspace(learnerProgressStore(app), lesson.id, workspace)
-  // A lesson from the address may finish loading after the user has opened a dialog, which then stays open.
+  // A lesson from the URL may finish loading after the user has opened a dialog, which then stays open.
   panels.setState(({ dialog, sheet }) => ({
     lesson,
     part,
@@ -95,7 +95,7 @@ export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {})
   }
   intents.setView({ figure: view.figure, ...viewOfPart(lesson, part) })
   intents.select(null)
-  showLessonCard(app, lesson, part, true)
+  showLessonCard(app, lesson, part, { isSeekingPart: true })
   void goToPart(app, part)
   return []
 }
@@ -105,7 +105,7 @@ export async function resumeLesson(app: App): Promise<void> {
   const { current } = learnerProgressStore(app).getState()
   const lesson = current === null ? null : await loadLesson(current)
   if (current === null || app.panels.getState().lesson) return
-  if (lesson && isLessonRunOpen(app, lesson)) showLessonCard(app, lesson, 0, false)
+  if (lesson && isLessonRunOpen(app, lesson)) showLessonCard(app, lesson, 0)
   else endLesson(app)
 }
 

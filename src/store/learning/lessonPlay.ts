@@ -19,6 +19,8 @@ import { jumpTo, playTo, type SearchResult, simulateUntil } from './lessonSearch
 import { failedNextCount } from './lessonStores.ts'
 import { uncoverSubjects } from './uncover.ts'
 
+const FINAL_FULL_STOP = /[.。]$/
+
 export function currentLessonProgress({ store, panels }: App, lesson: Lesson): LessonProgress {
   const session = store.getState()
   const { part: shown, answer, isSeekingPart } = panels.getState()
@@ -46,7 +48,7 @@ function performSolution(app: App, lesson: Lesson, part: number): void {
   const task = lesson.parts[part]?.task
   if (!task) return
   app.intents.setPlaying(false)
-  performAction(app, task.solution, branchNameFromText(app, task.text, /[.。]$/))
+  performAction(app, task.solution, branchNameFromText(app, task.text, FINAL_FULL_STOP))
 }
 
 /** Solves the open exercises before a part. Returns the part's stop, or a string that says why there is none. */
@@ -88,10 +90,10 @@ export type NextResult = 'moved' | 'task' | 'missing'
 function waitForSeek({ panels }: App): Promise<boolean> {
   const { lesson, part } = panels.getState()
   return new Promise((resolve) => {
-    const stop = panels.subscribe((now) => {
+    const unsubscribe = panels.subscribe((now) => {
       const isSame = now.lesson === lesson && now.part === part
       if (isSame && now.isSeekingPart) return
-      stop()
+      unsubscribe()
       resolve(isSame)
     })
   })
@@ -104,9 +106,9 @@ export async function playToNextPart(app: App): Promise<NextResult> {
   if (!lesson) return 'moved'
   if (isSeekingPart) {
     // Drop the press if the seek ends at a task that the user had not seen when pressing Next.
-    const { task: before } = currentLessonProgress(app, lesson)
+    const { task: taskBefore } = currentLessonProgress(app, lesson)
     const shouldAdvance =
-      (await waitForSeek(app)) && (before === 'open' || currentLessonProgress(app, lesson).task !== 'open')
+      (await waitForSeek(app)) && (taskBefore === 'open' || currentLessonProgress(app, lesson).task !== 'open')
     return shouldAdvance ? playToNextPart(app) : 'moved'
   }
   if (playing && playUntil !== null) {
@@ -160,8 +162,8 @@ export function pressBack(app: App): void {
 /** Whether the run is simulated far enough to show the effect of an action at the cursor. */
 export function isSimulatedPastCursor({ store }: App): boolean {
   const session = store.getState()
-  const { simulatedUntilMs: aheadMs, halted } = currentBranch(session)
-  return halted !== null || aheadMs - session.cursor.at > TASK_EFFECT_MS
+  const { simulatedUntilMs, halted } = currentBranch(session)
+  return halted !== null || simulatedUntilMs - session.cursor.at > TASK_EFFECT_MS
 }
 
 /** The Next button and its key. At an open task, it performs the solution. */

@@ -7,7 +7,7 @@ import type { App } from '../app.ts'
 import { waitForSession } from '../links/opening.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 
-/** Virtual ms in which a pattern is searched: longer than the master's timeouts for an agent. */
+/** Virtual ms to search for a record that matches a pattern: longer than the master's timeouts for an agent. */
 const SEARCH_WINDOW_MS = 1_200_000
 const MAX_RECORDS = 500_000
 /** Records that are requested at a time. */
@@ -36,15 +36,16 @@ export async function simulateUntil(
   const { cursor, current, workspace } = store.getState()
   const { epoch } = currentBranch(store.getState())
   const { lesson } = panels.getState()
-  const endMs = moment && 'type' in moment ? Math.max(cursor.at, moment.fromMs ?? 0) + SEARCH_WINDOW_MS : Infinity
+  const isPattern = moment !== undefined && 'type' in moment
+  const endMs = isPattern ? Math.max(cursor.at, moment.fromMs ?? 0) + SEARCH_WINDOW_MS : Infinity
   const result = (): SearchResult | null => {
     const session = store.getState()
     const branch = currentBranch(session)
     const isSameRun = session.workspace === workspace && session.current === current && branch.epoch === epoch
     if (!isSameRun || hasMoved(session, cursor) || panels.getState().lesson !== lesson) return 'left'
-    const isOver =
+    const isSearchExhausted =
       branch.halted !== null || branch.simulatedUntilMs > endMs || branch.trace.count - cursor.ordinal > MAX_RECORDS
-    return find() ?? (isOver ? 'missing' : null)
+    return find() ?? (isSearchExhausted ? 'missing' : null)
   }
   await waitForSession(opener.writer, () => {
     if (result() !== null) return true

@@ -68,11 +68,11 @@ function HelpList({ shown }: { readonly shown: readonly Help[] }): ReactNode {
 function SolvedButtons({ lesson, atMs }: { readonly lesson: Lesson; readonly atMs: number }): ReactNode {
   const app = useApp()
   const { t } = useWords(CHALLENGE_TEXTS)
-  const isAhead = useSession(({ cursor, playing }) => !playing && cursor.at < atMs)
+  const isResultAhead = useSession(({ cursor, playing }) => !playing && cursor.at < atMs)
   const { id, difficulty } = lesson
   return (
     <>
-      {isAhead ? <Button onClick={() => void playToTime(app, atMs)}>{t('goal.result')}</Button> : null}
+      {isResultAhead ? <Button onClick={() => void playToTime(app, atMs)}>{t('goal.result')}</Button> : null}
       <CommandButton id="copyLink" variant="outline">
         {t('goal.copy')}
       </CommandButton>
@@ -86,21 +86,21 @@ function SolvedButtons({ lesson, atMs }: { readonly lesson: Lesson; readonly atM
 }
 
 /** Returns a function that opens the sample solution. Once the verdict arrives, the run plays up to its result. */
-function useSample({ lesson, goal }: GoalProps, { outcome, verdict }: Attempt): () => boolean {
+function useSampleSolution({ lesson, goal }: GoalProps, { outcome, verdict }: Attempt): () => boolean {
   const app = useApp()
-  const isWanted = useRef(false)
+  const isPlayPending = useRef(false)
   useEffect(() => {
-    if (!isWanted.current || outcome !== 'watched' || !verdict) return
-    isWanted.current = false
+    if (!isPlayPending.current || outcome !== 'watched' || !verdict) return
+    isPlayPending.current = false
     void playToTime(app, resultMs(lesson, verdict))
   }, [app, lesson, outcome, verdict])
   return () => {
-    isWanted.current = goal.solution !== undefined && openSampleSolution(app, lesson, goal.solution)
-    return isWanted.current
+    isPlayPending.current = goal.solution !== undefined && openSampleSolution(app, lesson, goal.solution)
+    return isPlayPending.current
   }
 }
 
-/** Focuses the panel of a challenge, which has no Next button. An embedded page leaves the focus with its host. */
+/** Focuses the panel of a challenge (a lesson with a `difficulty`), which has no Next button. Not when embedded. */
 function useOpeningFocus(lesson: Lesson): Ref<HTMLDivElement> {
   const { store, panels } = useApp()
   const panel = useRef<HTMLDivElement>(null)
@@ -115,6 +115,7 @@ function useOpeningFocus(lesson: Lesson): Ref<HTMLDivElement> {
 function useShownHelp(goal: Goal, revealed: number, isSolved: boolean): readonly Help[] {
   const shown = helpOf(goal).filter(({ kind }, i) => (isSolved ? kind === 'cause' : i < revealed))
   const hasCause = shown.some(({ kind }) => kind === 'cause')
+  // Tells other panels that the cause is revealed. `true` replaces the state instead of merging it.
   useEffect(() => explainedGoal.setState(hasCause ? goal : null, true), [goal, hasCause])
   return shown
 }
@@ -123,7 +124,7 @@ function useShownHelp(goal: Goal, revealed: number, isSolved: boolean): readonly
 export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly children: ReactNode }): ReactNode {
   const { t } = useWords(CHALLENGE_TEXTS)
   const attempt = useAttempt(lesson, goal)
-  const openSolution = useSample({ lesson, goal }, attempt)
+  const openSolution = useSampleSolution({ lesson, goal }, attempt)
   const panel = useOpeningFocus(lesson)
   const canUndo = useSession((session) => canUndoOrRedo(session, 'undo'))
   const [revealed, setRevealed] = useState(() => revealedHelp(goal))
@@ -132,12 +133,12 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
   const help = helpOf(goal)
   const shown = useShownHelp(goal, revealed, outcome === 'solved')
   // The solution can be watched again.
-  const next = help[revealed] ?? help.find(({ kind }) => kind === 'solution')
+  const nextHelp = help[revealed] ?? help.find(({ kind }) => kind === 'solution')
   const reveal = (): void => {
     const count = Math.min(revealed + 1, help.length)
     setRevealed(count)
     saveRevealedHelp(goal, count)
-    if (next?.kind === 'solution') setSolutionInvalid(!openSolution())
+    if (nextHelp?.kind === 'solution') setSolutionInvalid(!openSolution())
   }
   const labels = { cause: t('goal.showCause'), solution: t('goal.watch') }
   const hint = t('goal.hint', { n: revealed + 1, total: goal.hints?.length ?? 0 })
@@ -165,8 +166,8 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
             <CommandButton id="editor" variant="outline">
               {t('goal.edit')}
             </CommandButton>
-            {next && outcome !== 'watched' ? (
-              <Button onClick={reveal}>{next.kind === 'hint' ? hint : labels[next.kind]}</Button>
+            {nextHelp && outcome !== 'watched' ? (
+              <Button onClick={reveal}>{nextHelp.kind === 'hint' ? hint : labels[nextHelp.kind]}</Button>
             ) : null}
           </>
         )}

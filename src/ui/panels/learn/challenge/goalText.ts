@@ -1,4 +1,4 @@
-/** Words a challenge's checklist. An item is a condition or rule; a finding tells when or why it was met or missed. */
+/** Texts of a challenge's checklist. An item is a condition or rule; a finding tells when or why it was (not) met. */
 import { assertNever } from '#base/assert.ts'
 import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -55,7 +55,8 @@ export function findingText(item: GoalItem, finding: Finding, words: Words): str
   if (!('atMs' in finding))
     return item.kind === 'deployed' ? t('found.deploying') : t(`found.${finding.is}`, { count: finding.count })
   const time = timeText(finding.atMs, words)
-  if (finding.is === 'interrupted' && 'count' in item && !('exactly' in item && item.exactly))
+  const needsExactCount = 'exactly' in item && item.exactly
+  if (finding.is === 'interrupted' && 'count' in item && !needsExactCount)
     return t('found.below', { count: item.count, time })
   return 'count' in finding
     ? t(`found.${finding.is}`, { count: finding.count, time })

@@ -98,17 +98,18 @@ function SchedulerQuestion({ onAnswered }: { readonly onAnswered: (answered: Ans
   const decision = useFirstDecision(isOfferToMarathon)
   if (decision === undefined) return <output className={styles.page}>{t('loading')}</output>
   const { trace, document } = currentBranch(app.store.getState())
+  // Index of the trace record just before the scheduler decides.
   const ordinal = (decision?.ordinal ?? 0) - 1
   const choice = decision && offerChoice(trace, ordinal, decision)
   if (!choice || choice.waiting.length === 0) return <p className={styles.page}>{t('failed')}</p>
   const answer = (launch: LaunchedApps, refuseMs?: number): void => {
     const atMs = trace.at[ordinal] as number
-    const theirs = findSchedulerAnswer(trace, ordinal, choice)
+    const schedulerLaunch = findSchedulerAnswer(trace, ordinal, choice)
     const { framework, agent } = choice
     const name = answerBranch(words, launch)
     const filter = refuseMs === undefined ? {} : { refuseMs }
     if (branchWithDecision(app, { atMs, do: 'answerOffer', framework, agent, launch, ...filter }, name))
-      onAnswered({ choice, userLaunch: launch, schedulerLaunch: theirs, atMs, document })
+      onAnswered({ choice, userLaunch: launch, schedulerLaunch, atMs, document })
   }
   return (
     <OfferQuestion choice={choice} onAnswer={answer}>
@@ -120,25 +121,21 @@ function SchedulerQuestion({ onAnswered }: { readonly onAnswered: (answered: Ans
 }
 
 /** Describes the effect of the user's answer in the run, and the scheduler's own launches afterwards. */
-function laterText({ t, list }: DecideWords, { running, waiting }: AppStates, own: LaunchedApps): readonly string[] {
+function laterText({ t, list }: DecideWords, { running, waiting }: AppStates, byUser: LaunchedApps): readonly string[] {
   const s = LATER_MS / 1000
-  const more = running.filter((id) => !own.includes(id))
+  const added = running.filter((id) => !byUser.includes(id))
   const runs = running.length === 1 ? 'later.one' : 'later.running'
   const texts = [running.length === 0 ? t('later.none', { s }) : t(runs, { s, apps: list(running) })]
-  if (more.length > 0) texts.push(own.length > 0 ? t('again', { apps: list(more) }) : t('again.declined'))
+  if (added.length > 0) texts.push(byUser.length > 0 ? t('again', { apps: list(added) }) : t('again.declined'))
   const waits = waiting.length === 1 ? 'later.waiting.one' : 'later.waiting'
   if (waiting.length > 0) texts.push(t(waits, { apps: list(waiting) }))
   return texts
 }
 
 /** The agent after the launches: the user's apps first, then those added by the scheduler. */
-function AgentAfterLaunches({
-  choice,
-  userLaunch: own,
-  running,
-}: AnsweredOffer & Pick<AppStates, 'running'>): ReactNode {
+function AgentAfterLaunches({ choice, userLaunch, running }: AnsweredOffer & Pick<AppStates, 'running'>): ReactNode {
   const { t } = useDecideWords()
-  const launch = [...own, ...running.filter((id) => !own.includes(id))]
+  const launch = [...userLaunch, ...running.filter((id) => !userLaunch.includes(id))]
   const rest = leftoverResources(choice, launch)
   if (launch.length === 0 || rest.cpus < 0 || rest.memMb < 0) return null
   const title = t('agent.later', { agent: choice.agent, s: LATER_MS / 1000 })
@@ -148,17 +145,17 @@ function AgentAfterLaunches({
 function Outcome({ answered, ...navigation }: NavigationProps & { readonly answered: AnsweredOffer }): ReactNode {
   const words = useDecideWords()
   const { t } = words
-  const { choice, userLaunch: own, atMs } = answered
+  const { choice, userLaunch, atMs } = answered
   const trace = useTraceAfter(atMs + LATER_MS)
   const later = trace && appStatesAt(trace, trace.ordinalAt(atMs + LATER_MS), choice.framework)
   return (
     <div className={styles.told} aria-live="polite">
-      <Intro title={t(launchesSameApps(own, answered.schedulerLaunch) ? 'agrees.title' : 'differs.title')}>
+      <Intro title={t(launchesSameApps(userLaunch, answered.schedulerLaunch) ? 'agrees.title' : 'differs.title')}>
         <OfferResult {...answered} />
       </Intro>
       <section className={styles.result}>
         <h3>{t('yours')}</h3>
-        {later ? laterText(words, later, own).map((text) => <p key={text}>{text}</p>) : <p>{t('computing')}</p>}
+        {later ? laterText(words, later, userLaunch).map((text) => <p key={text}>{text}</p>) : <p>{t('computing')}</p>}
         {later ? <AgentAfterLaunches {...answered} running={later.running} /> : null}
         <NextButtons label={t('next')} {...navigation} />
       </section>
@@ -196,15 +193,15 @@ function AllocatorQuestion(navigation: NavigationProps): ReactNode {
   const app = useApp()
   const words = useDecideWords()
   const { t } = words
-  const asked = useAllocation()
+  const allocation = useAllocation()
   const [answer, setAnswer] = useState<string | null>(null)
   const [weight, setWeight] = useState<number | null>(null)
-  if (asked === undefined) return <output className={styles.page}>{t('loading')}</output>
-  if (asked === null) return <p className={styles.page}>{t('failed')}</p>
-  const { decision, contenders, atMs } = asked
+  if (allocation === undefined) return <output className={styles.page}>{t('loading')}</output>
+  if (allocation === null) return <p className={styles.page}>{t('failed')}</p>
+  const { decision, contenders, atMs } = allocation
   const { trace } = currentBranch(app.store.getState())
   const free = freeOnAgent(trace, NEW_AGENT, trace.ordinalAt(atMs)) ?? { cpus: 0, memMb: 0 }
-  const right = frameworkName(decision.framework)
+  const correctName = frameworkName(decision.framework)
   return (
     <div className={styles.told}>
       <Intro title={t('allocator.title')}>
@@ -228,7 +225,7 @@ function AllocatorQuestion(navigation: NavigationProps): ReactNode {
           <>
             <p>
               <strong>
-                {t(answer === decision.framework ? 'allocator.right' : 'allocator.wrong', { framework: right })}
+                {t(answer === decision.framework ? 'allocator.right' : 'allocator.wrong', { framework: correctName })}
               </strong>
               {words.gap + t('allocator.why', { shares: sharesText(words, contenders) })}
             </p>

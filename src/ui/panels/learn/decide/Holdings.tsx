@@ -8,22 +8,22 @@ import { type DecideWords, useDecideWords } from './decideWords.ts'
 const GB = 1024
 
 interface GaugeProps {
-  readonly part: number
+  readonly fraction: number
   readonly text: string
   /** Whether this is the framework's dominant resource; null until the user has answered. */
   readonly isDominant: boolean | null
 }
 
-function Gauge({ part, text, isDominant }: GaugeProps): ReactNode {
+function Gauge({ fraction, text, isDominant }: GaugeProps): ReactNode {
   const { t, number } = useDecideWords()
   return (
     <div>
       <div
         className={styles.gauge}
-        style={{ '--part': part } as CSSProperties}
+        style={{ '--part': fraction } as CSSProperties}
         data-minor={isDominant === false || undefined}
       >
-        {isDominant === null ? null : t('percent', { share: number(part * 100, 0) })}
+        {isDominant === null ? null : t('percent', { share: number(fraction * 100, 0) })}
       </div>
       {text}
     </div>
@@ -47,12 +47,12 @@ export function Holdings({ contenders: { total, frameworks }, first, button }: H
           <h3>{t(framework === first ? 'holds.first' : 'holds', { framework: frameworkName(framework) })}</h3>
           <div className={styles.gauges}>
             <Gauge
-              part={used.cpus / (total.cpus || 1)}
+              fraction={used.cpus / (total.cpus || 1)}
               text={t('holds.cpus', { used: number(used.cpus, 1), total: number(total.cpus, 1) })}
               isDominant={first === null ? null : resource === 'cpus'}
             />
             <Gauge
-              part={used.memMb / (total.memMb || 1)}
+              fraction={used.memMb / (total.memMb || 1)}
               text={t('holds.memory', { used: number(used.memMb / GB, 1), total: number(total.memMb / GB, 1) })}
               isDominant={first === null ? null : resource === 'memMb'}
             />

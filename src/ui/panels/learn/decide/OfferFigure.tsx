@@ -12,22 +12,25 @@ import { useDecideWords } from './decideWords.ts'
 /** Same duration as `--time-moderate-1` in the theme. */
 const SNAP_MS = 150
 
-const GB = 1024
+const MB_PER_GB = 1024
+/** Lower bounds that keep the scale finite. */
+const MIN_CPUS = 0.1
+const MIN_GB = 0.05
 
 /** CSS properties with the width and height of an amount. */
 export function amountSizeStyle({ cpus, memMb }: CpusAndMemory): CSSProperties {
-  return { '--cpus': cpus, '--gb': memMb / GB } as CSSProperties
+  return { '--cpus': cpus, '--gb': memMb / MB_PER_GB } as CSSProperties
 }
 
-/** CSS properties from which the style sheet computes the scale. */
-export function offerScaleStyle({ offered: room, waiting }: OfferChoice): CSSProperties {
+/** CSS properties from which the style sheet computes the scale: the offer (`room`) and the waiting apps. */
+export function offerScaleStyle({ offered, waiting }: OfferChoice): CSSProperties {
   const allCpus = waiting.reduce((sum, { cpus }) => sum + cpus, 0)
   return {
-    '--room-cpus': Math.max(room.cpus, 0.1),
-    '--room-gb': Math.max(room.memMb / GB, 0.05),
-    '--sum-cpus': Math.max(allCpus, 0.1),
-    '--most-cpus': Math.max(...waiting.map(({ cpus }) => cpus), 0.1),
-    '--most-gb': Math.max(...waiting.map(({ memMb }) => memMb / GB), 0.05),
+    '--room-cpus': Math.max(offered.cpus, MIN_CPUS),
+    '--room-gb': Math.max(offered.memMb / MB_PER_GB, MIN_GB),
+    '--sum-cpus': Math.max(allCpus, MIN_CPUS),
+    '--most-cpus': Math.max(...waiting.map(({ cpus }) => cpus), MIN_CPUS),
+    '--most-gb': Math.max(...waiting.map(({ memMb }) => memMb / MB_PER_GB), MIN_GB),
   } as CSSProperties
 }
 
@@ -51,7 +54,7 @@ function Placed({ app, before, from }: PlacedProps): ReactNode {
     const start = { translate: `${from.left - left}px ${from.top - top}px` }
     element.animate([start, { translate: '0 0' }], { duration: SNAP_MS, easing: 'ease-out' })
   }, [from, reducedMotion])
-  const place = { '--x': before.cpus, '--y': before.memMb / GB } as CSSProperties
+  const place = { '--x': before.cpus, '--y': before.memMb / MB_PER_GB } as CSSProperties
   return (
     <div ref={block} className={styles.placed} style={{ ...amountSizeStyle(app), ...place }}>
       <span className={styles.label}>
@@ -79,10 +82,10 @@ interface OfferFigureProps {
 export function OfferFigure({ choice, launch, drops, ref, label }: OfferFigureProps): ReactNode {
   const words = useDecideWords()
   const { t } = words
-  const { offered: room, waiting } = choice
+  const { offered, waiting } = choice
   const rest = leftoverResources(choice, launch)
   return (
-    <figure ref={ref} className={styles.offer} style={amountSizeStyle(room)} aria-label={label}>
+    <figure ref={ref} className={styles.offer} style={amountSizeStyle(offered)} aria-label={label}>
       {rest.cpus > 0 && rest.memMb > 0 ? (
         <div className={styles.rest} style={amountSizeStyle(rest)}>
           <span className={styles.label}>

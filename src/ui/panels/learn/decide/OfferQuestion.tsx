@@ -12,7 +12,7 @@ import { OfferFigure, offerScaleStyle } from './OfferFigure.tsx'
 
 /** Durations of a decline's filter: Mesos' default, Marathon's, and a long one with a noticeable effect. */
 const REFUSE_TIMES_MS = ['5000', '120000', '3600000'] as const
-type Time = (typeof REFUSE_TIMES_MS)[number]
+type RefuseMs = (typeof REFUSE_TIMES_MS)[number]
 
 interface QuestionProps {
   readonly choice: OfferChoice
@@ -24,27 +24,27 @@ interface QuestionProps {
 function Answers({ choice, launch, onAnswer }: QuestionProps & { readonly launch: LaunchedApps }): ReactNode {
   const words = useDecideWords()
   const { t } = words
-  const [time, setTime] = useState<Time>('120000')
+  const [refuseMs, setRefuseMs] = useState<RefuseMs>('120000')
   const rest = leftoverResources(choice, launch)
   const isEmpty = launch.length === 0
   const hasRest = rest.cpus > 0 || rest.memMb > 0
-  const left = { cpus: amountText(words, 'cpus', rest.cpus), memory: amountText(words, 'mem', rest.memMb) }
+  const leftover = { cpus: amountText(words, 'cpus', rest.cpus), memory: amountText(words, 'mem', rest.memMb) }
   return (
     <div className={styles.answers}>
       <Button variant="primary" className={styles.accept} disabled={isEmpty} onClick={() => onAnswer(launch)}>
         {isEmpty ? t('accept.empty') : t('accept', { apps: words.list(launch) })}
       </Button>
-      <p>{isEmpty ? t('accept.first') : hasRest ? t('accept.rest', left) : t('accept.all')}</p>
+      <p>{isEmpty ? t('accept.first') : hasRest ? t('accept.rest', leftover) : t('accept.all')}</p>
       <hr />
       <div className={styles.decline}>
-        <Button onClick={() => onAnswer([], Number(time))}>{t('decline')}</Button>
+        <Button onClick={() => onAnswer([], Number(refuseMs))}>{t('decline')}</Button>
         <span aria-hidden="true">{t('for')}</span>
         <Segmented
           label={t('decline.time')}
-          value={time}
+          value={refuseMs}
           options={REFUSE_TIMES_MS}
           nameOf={(value) => (value === '3600000' ? t('hour') : words.duration(Number(value)))}
-          onChange={setTime}
+          onChange={setRefuseMs}
         />
       </div>
       <p>{t('decline.about', { agent: choice.agent })}</p>
@@ -57,9 +57,10 @@ export function OfferQuestion({ choice, onAnswer, children }: PropsWithChildren<
   const words = useDecideWords()
   const { t } = words
   const [launch, setLaunch] = useState<LaunchedApps>([])
+  // Where each dragged app was dropped, so that the figure can animate it into place.
   const [drops, setDrops] = useState<ReadonlyMap<string, DOMRect>>(new Map())
   const target = useRef<HTMLElement>(null)
-  const { waiting, offered: room } = choice
+  const { waiting, offered } = choice
   const rest = leftoverResources(choice, launch)
   const place = (id: string, from: DOMRect | null): void => {
     setDrops(from ? new Map(drops).set(id, from) : new Map())
@@ -67,16 +68,16 @@ export function OfferQuestion({ choice, onAnswer, children }: PropsWithChildren<
   }
   const count = waiting.length
   // The text `counts` lists the numbers as words, from zero upwards.
-  const number = { count, n: t('counts').split(' ')[count] ?? count }
-  const waits = t('apps.wait', number)
-  const left = t('left.amount', { amount: words.amount(rest) })
-  const announcement = launch.length === 0 ? '' : `${t('isIn')}: ${words.list(launch)}. ${left}`
+  const countParams = { count, n: t('counts').split(' ')[count] ?? count }
+  const waitingText = t('apps.wait', countParams)
+  const leftover = t('left.amount', { amount: words.amount(rest) })
+  const announcement = launch.length === 0 ? '' : `${t('isIn')}: ${words.list(launch)}. ${leftover}`
   return (
     <div className={styles.question} style={offerScaleStyle(choice)}>
-      <fieldset className={styles.shelf} aria-label={waits}>
+      <fieldset className={styles.shelf} aria-label={waitingText}>
         <Layer of="application" />
         <p className={styles.waits}>
-          <b>{waits}</b>
+          <b>{waitingText}</b>
           <span>{t('scale')}</span>
           <span>{t('use')}</span>
         </p>
@@ -94,16 +95,16 @@ export function OfferQuestion({ choice, onAnswer, children }: PropsWithChildren<
       </fieldset>
       {children}
       <div className={styles.card}>
-        <h3>{t('offer', { amount: words.amount(room) })}</h3>
+        <h3>{t('offer', { amount: words.amount(offered) })}</h3>
         <p>{t('offer.of', { agent: choice.agent })}</p>
         <OfferFigure
           ref={target}
           choice={choice}
           launch={launch}
           drops={drops}
-          label={launch.length === 0 ? left : announcement}
+          label={launch.length === 0 ? leftover : announcement}
         />
-        <p className={styles.left}>{launch.length === 0 ? null : `${left}${words.gap}${t('hatched')}`}</p>
+        <p className={styles.left}>{launch.length === 0 ? null : `${leftover}${words.gap}${t('hatched')}`}</p>
       </div>
       <Answers choice={choice} launch={launch} onAnswer={onAnswer} />
       <output className="unseen">{announcement}</output>

@@ -10,6 +10,7 @@ import { type OnChange, useEditorWords } from './useEditor.ts'
 
 interface ConditionFormProps {
   readonly condition: GoalCondition
+  /** Number of the condition, from 1. */
   readonly n: number
   readonly names: RunNames
   readonly onChange: OnChange<GoalCondition>
@@ -39,9 +40,10 @@ function NumberField({ label, placeholder, value, onChange }: NumberFieldProps):
 
 function Fields({ condition, n, names, onChange }: Omit<ConditionFormProps, 'onRemove'>): ReactNode {
   const { t } = useEditorWords()
-
+  // `about` and `time` are keys of the condition, such as 'app' and 'byMs'.
   const { about, isOptional, hasCount, time } = CONDITION_FIELDS[condition.kind]
   const values = condition as Partial<Record<keyof RunNames, string> & Record<'count' | typeof time, number>>
+  // The second argument names the field, so that typing in it is a single undo step.
   const set = (key: string, value: string | number | undefined): void =>
     onChange(withChangedKeys(condition, { [key]: value }), `condition${n} ${key}`)
   const ms = values[time]

@@ -27,13 +27,14 @@ function AddPart({ lesson: { parts }, onForm }: FooterProps): ReactNode {
   const words = useEditorWords()
   const { t } = words
   const moment = useShownMoment()
-  const picked = useEditor((state) => state.picked)
+  const pickedSubject = useEditor((state) => state.picked)
   const isFull = parts.length >= LESSON_LIMITS.parts
   const add = (): void => {
     addPartHere(app, words)
     onForm()
     focusAfterRender('[name=text]')
   }
+  // A command can request a new part. The effect rereads the store so that it handles each request only once.
   const isAddRequested = useOpenPanels(({ addsPart }) => addsPart)
   useEffect(() => {
     if (!isAddRequested || !app.panels.getState().addsPart) return
@@ -42,10 +43,10 @@ function AddPart({ lesson: { parts }, onForm }: FooterProps): ReactNode {
   })
   return (
     <>
-      {picked ? (
+      {pickedSubject ? (
         <p>
           {t('addAbout', {
-            subject: subjectName(words, picked, subjectOptions(words, moment, app.store.getState().view)),
+            subject: subjectName(words, pickedSubject, subjectOptions(words, moment, app.store.getState().view)),
           })}
         </p>
       ) : null}
@@ -68,15 +69,15 @@ export function Footer({ lesson, onForm }: FooterProps): ReactNode {
   const app = useApp()
   const words = useEditorWords()
   const { t } = words
-  const [isChecked, setChecked] = useState(false)
+  const [showsProblems, setShowsProblems] = useState(false)
   const part = useEditor((state) => state.part)
-  const problems = isChecked ? findDraftProblems(words, lesson) : []
+  const problems = showsProblems ? findDraftProblems(words, lesson) : []
   const isEmpty = lesson.parts.length === 0
   const ifValid = (run: () => void) => (): void => {
-    const [first] = findDraftProblems(words, lesson)
-    setChecked(first !== undefined)
-    if (!first) return run()
-    openPart(app, first.part)
+    const [firstProblem] = findDraftProblems(words, lesson)
+    setShowsProblems(firstProblem !== undefined)
+    if (!firstProblem) return run()
+    openPart(app, firstProblem.part)
     onForm()
   }
   return (

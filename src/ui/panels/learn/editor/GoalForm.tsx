@@ -37,7 +37,7 @@ function Rules({ goal, onChange }: GoalProps): ReactNode {
   const words = useEditorWords()
   const { rules = [], allow = [] } = goal
   const [initial] = useState(rules)
-  const orNone = <T,>(list: readonly T[]): readonly T[] | undefined => (list.length > 0 ? list : undefined)
+  const undefinedIfEmpty = <T,>(list: readonly T[]): readonly T[] | undefined => (list.length > 0 ? list : undefined)
   const checkbox = (item: GoalItem, isOn: boolean, toggle: () => void): ReactNode => (
     <CheckField key={keyOf(item)} label={itemText(item, words)} checked={isOn} onChange={toggle} />
   )
@@ -48,14 +48,14 @@ function Rules({ goal, onChange }: GoalProps): ReactNode {
         const others = rules.filter((one) => keyOf(one) !== keyOf(rule))
         const isOn = others.length < rules.length
         return checkbox(rule, isOn, () =>
-          onChange(withChangedKeys(goal, { rules: orNone(isOn ? others : [...rules, rule]) })),
+          onChange(withChangedKeys(goal, { rules: undefinedIfEmpty(isOn ? others : [...rules, rule]) })),
         )
       })}
       {SHORTCUTS.map((kind) => {
         const others = allow.filter((one) => one !== kind)
         const isOn = others.length === allow.length
         return checkbox({ kind }, isOn, () =>
-          onChange(withChangedKeys(goal, { allow: orNone(isOn ? [...allow, kind] : others) })),
+          onChange(withChangedKeys(goal, { allow: undefinedIfEmpty(isOn ? [...allow, kind] : others) })),
         )
       })}
     </details>

@@ -1,4 +1,4 @@
-/** The help that a goal reveals step by step: hints, the root cause, and a solution that the author records. */
+/** Editor form for a challenge's help: hints, the root cause, and a solution that the author records. */
 import type { Goal } from '#model/lesson/goal.ts'
 import { GOAL_LIMITS } from '#model/lesson/goalShape.ts'
 import { lessonEditorStore } from '#store/authoring/editorState.ts'
@@ -15,13 +15,13 @@ export function GoalHelp({ goal, onChange }: { readonly goal: Goal; readonly onC
   const app = useApp()
   const { t } = useEditorWords()
   const { hints = [], solution } = goal
-  const long = { isLong: true, maxLength: GOAL_LIMITS.text }
-  const change: OnChange<Partial<Goal>> = (part, field) => onChange({ ...goal, ...part }, field)
+  const multilineProps = { isLong: true, maxLength: GOAL_LIMITS.text }
+  const change: OnChange<Partial<Goal>> = (changes, field) => onChange({ ...goal, ...changes }, field)
   const addHint = (): void => {
     change({ hints: [...hints, ''] })
     focusAfterRender(`[name=hint${hints.length}]`)
   }
-  const record = (): void => {
+  const startRecording = (): void => {
     lessonEditorStore(app).setState({ run: 'solution' })
     focusAfterRender('[name=cancelSolution]')
   }
@@ -31,7 +31,7 @@ export function GoalHelp({ goal, onChange }: { readonly goal: Goal; readonly onC
       {hints.map((hint, k) => (
         <TextField
           key={k}
-          {...long}
+          {...multilineProps}
           name={`hint${k}`}
           label={t('hint', { n: k + 1 })}
           of={{ text: hint }}
@@ -40,10 +40,10 @@ export function GoalHelp({ goal, onChange }: { readonly goal: Goal; readonly onC
         />
       ))}
       {hints.length < GOAL_LIMITS.hints ? <AddButton name="addHint" label={t('hint.add')} onClick={addHint} /> : null}
-      <TextField {...long} of={goal} field="cause" onChange={change} label={t('goal.cause')} />
+      <TextField {...multilineProps} of={goal} field="cause" onChange={change} label={t('goal.cause')} />
       {solution ? (
         <TextField
-          {...long}
+          {...multilineProps}
           of={solution}
           field="text"
           name="solution"
@@ -52,7 +52,7 @@ export function GoalHelp({ goal, onChange }: { readonly goal: Goal; readonly onC
         />
       ) : null}
       <div className={styles.buttons}>
-        <Button disabled={!goal.conditions.every(isConditionComplete)} onClick={record}>
+        <Button disabled={!goal.conditions.every(isConditionComplete)} onClick={startRecording}>
           {t('solution.record')}
         </Button>
         {solution ? (

@@ -1,4 +1,4 @@
-/** The lesson editor. It takes the place of the left column or the sheet, which stays available as its second tab. */
+/** The lesson editor. It replaces the left column (on phones, the bottom sheet), which is its second tab. */
 import type { Lesson } from '#model/lesson/document.ts'
 import { changeLesson } from '#store/authoring/editorState.ts'
 import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react'
@@ -19,8 +19,8 @@ function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const app = useApp()
   const { t } = useEditorWords()
   const saving = useEditor((state) => state.saving)
-  const change: OnChange<Partial<Lesson>> = (part, field = '') =>
-    changeLesson(app, (now) => ({ ...now, ...part }), { field })
+  const change: OnChange<Partial<Lesson>> = (changes, field = '') =>
+    changeLesson(app, (current) => ({ ...current, ...changes }), { field })
   return (
     <>
       <div className={styles.title}>
@@ -61,6 +61,7 @@ function Editor({ lesson, children }: { readonly lesson: Lesson; readonly childr
   // A part that was added as the editor opened has the focus already.
   useEffect(() => focusAfterRender(':focus', '[data-part][aria-expanded=true]', '[name=addPart]'), [])
   useEffect(() => {
+    // On phones, the run's controls are in the bottom sheet, which is open only while their tab is.
     if (tab === 'run') app.panels.setState({ sheet: { tab: 'apps', size: 'low' } })
     return () => app.panels.setState(({ sheet }) => (tab === 'run' ? { sheet: { ...sheet, size: 'closed' } } : {}))
   }, [app, tab])

@@ -16,22 +16,22 @@ function useDrafts() {
   const app = useApp()
   const [drafts, setDrafts] = useState<readonly Draft[]>([])
   const [deleted, setDeleted] = useState<Draft | null>(null)
-  const { entries } = app.opener.persistence
-  const read = useCallback(async (): Promise<readonly Draft[]> => {
+  const { entries: openStorage } = app.opener.persistence
+  const readDrafts = useCallback(async (): Promise<readonly Draft[]> => {
     await lessonEditorStore(app).saves
     // A browser that stores nothing has no drafts; the editor says so at the first change.
-    return listDrafts(await entries()).catch(() => [])
-  }, [app, entries])
-  useEffect(() => void read().then(setDrafts), [read])
+    return listDrafts(await openStorage()).catch(() => [])
+  }, [app, openStorage])
+  useEffect(() => void readDrafts().then(setDrafts), [readDrafts])
   const remove = async (draft: Draft): Promise<void> => {
     if (lessonEditorStore(app).getState().draft?.id === draft.id) closeEditor(app)
-    await deleteDraft(await entries(), draft.id)
-    setDrafts(await read())
+    await deleteDraft(await openStorage(), draft.id)
+    setDrafts(await readDrafts())
     setDeleted(draft)
   }
   const restore = async (draft: Draft): Promise<void> => {
-    await saveDraft(await entries(), draft, randomWorkspaceId())
-    setDrafts(await read())
+    await saveDraft(await openStorage(), draft, randomWorkspaceId())
+    setDrafts(await readDrafts())
     setDeleted(null)
   }
   return { drafts, deleted, remove, restore }

@@ -34,14 +34,14 @@ interface PartFormProps {
 function MomentControls({ lesson, n, stop }: PartFormProps): ReactNode {
   const app = useApp()
   const { t } = useEditorWords()
-  const isLost = useEditor((state) => state.isMomentMissing)
+  const isMomentMissing = useEditor((state) => state.isMomentMissing)
   const { figure, depth } = viewOfPart(lesson, n)
   const isCursorAtPart = useSession(({ cursor, view }) => {
-    const isSameView =
-      (figure ?? view.figure) === view.figure && (view.figure !== 'sequence' || (depth ?? view.depth) === view.depth)
-    return cursor.ordinal === stop?.ordinal && isSameView
+    const isSameFigure = (figure ?? view.figure) === view.figure
+    const isSameDepth = view.figure !== 'sequence' || (depth ?? view.depth) === view.depth
+    return cursor.ordinal === stop?.ordinal && isSameFigure && isSameDepth
   })
-  const move = (): void => {
+  const movePartToCursor = (): void => {
     app.intents.setPlaying(false)
     changeLesson(app, (now) => withMomentAndView(now, n, currentMomentAndView(app.store.getState())))
     lessonEditorStore(app).setState({ isMomentMissing: false })
@@ -50,10 +50,10 @@ function MomentControls({ lesson, n, stop }: PartFormProps): ReactNode {
   if (isCursorAtPart) return <p className="muted">{t('subject.hint')}</p>
   return (
     <>
-      {isLost ? <p className={styles.warning}>{t('part.lost')}</p> : null}
+      {isMomentMissing ? <p className={styles.warning}>{t('part.lost')}</p> : null}
       <div className={styles.buttons}>
-        {isLost ? null : <Button onClick={() => openPart(app, n)}>{t('part.show')}</Button>}
-        <Button onClick={move}>{t('part.move')}</Button>
+        {isMomentMissing ? null : <Button onClick={() => openPart(app, n)}>{t('part.show')}</Button>}
+        <Button onClick={movePartToCursor}>{t('part.move')}</Button>
       </div>
     </>
   )
@@ -61,7 +61,7 @@ function MomentControls({ lesson, n, stop }: PartFormProps): ReactNode {
 
 function TaskForm({ task, onChange }: { readonly task: Task; readonly onChange: PartChange }): ReactNode {
   const { t } = useEditorWords()
-  const change: OnChange<Partial<Task>> = (part, field) => onChange({ task: { ...task, ...part } }, field)
+  const change: OnChange<Partial<Task>> = (changes, field) => onChange({ task: { ...task, ...changes } }, field)
   return (
     <Section title={t('task')} removeLabel={t('task.remove')} onRemove={() => onChange({ task: undefined })}>
       <TextField of={task} field="text" onChange={change} name="task" label={t('task')} isBare />

@@ -21,14 +21,14 @@ interface PartProps {
 }
 
 function Thumbnail({ picture, alt }: { readonly picture: StoredPicture; readonly alt: string }): ReactNode {
-  const read = useResolved(useCallback(() => unpackPicture(picture), [picture]))
-  return read ? <img className={styles.picture} src={imageUrl(read)} alt={alt} /> : null
+  const unpacked = useResolved(useCallback(() => unpackPicture(picture), [picture]))
+  return unpacked ? <img className={styles.picture} src={imageUrl(unpacked)} alt={alt} /> : null
 }
 
 function MoveAndDeleteButtons({ lesson, n }: PartProps): ReactNode {
   const app = useApp()
   const { t } = useEditorWords()
-  const place = { n: n + 1 }
+  const labelParams = { n: n + 1 }
   const move = (by: 1 | -1): void => {
     changeLesson(app, (now) => movePart(now, n, by), { part: n + by })
     focusAfterRender(`[name=${by < 0 ? 'up' : 'down'}]:enabled`, '[data-part][aria-expanded=true]')
@@ -36,19 +36,20 @@ function MoveAndDeleteButtons({ lesson, n }: PartProps): ReactNode {
   const remove = (): void => {
     changeLesson(app, (now) => removePart(now, n), { part: null })
     openPart(app, null)
-    focusAfterRender(`[data-part="${Math.min(n, lesson.parts.length - 2)}"]`, '[name=addPart]')
+    const lastAfterRemoval = lesson.parts.length - 2
+    focusAfterRender(`[data-part="${Math.min(n, lastAfterRemoval)}"]`, '[name=addPart]')
   }
   return (
     <span className={styles.order}>
-      <IconButton icon="up" name="up" label={t('part.up', place)} disabled={n === 0} onClick={() => move(-1)} />
+      <IconButton icon="up" name="up" label={t('part.up', labelParams)} disabled={n === 0} onClick={() => move(-1)} />
       <IconButton
         icon="down"
         name="down"
-        label={t('part.down', place)}
+        label={t('part.down', labelParams)}
         disabled={n === lesson.parts.length - 1}
         onClick={() => move(1)}
       />
-      <IconButton icon="trash" label={t('part.remove', place)} onClick={remove} />
+      <IconButton icon="trash" label={t('part.remove', labelParams)} onClick={remove} />
     </span>
   )
 }

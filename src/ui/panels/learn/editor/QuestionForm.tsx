@@ -1,4 +1,4 @@
-/** A part's question: its text, the answers with the correct one marked, and the explanation. */
+/** Editor form for a quiz question: its text, the answers with the correct one marked, and the explanation. */
 import type { Answer, Question } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import { withChangedKeys } from '#store/authoring/lessonEdits.ts'
@@ -19,7 +19,7 @@ function AnswerRow({ answers, k, onChange }: AnswersProps & { readonly k: number
   const { t } = useEditorWords()
   const answer = answers[k] as Answer
   const n = k + 1
-  const change: OnChange<Partial<Answer>> = (part, field) => onChange(answers.with(k, { ...answer, ...part }), field)
+  const change: OnChange<Partial<Answer>> = (edit, field) => onChange(answers.with(k, { ...answer, ...edit }), field)
   const remove = (): void => {
     onChange(answers.toSpliced(k, 1))
     focusAfterRender('[name=addAnswer]')
@@ -60,7 +60,7 @@ interface QuestionFormProps {
 export function QuestionForm({ question, onChange }: QuestionFormProps): ReactNode {
   const { t } = useEditorWords()
   const { answers = [] } = question
-  const change: OnChange<Partial<Question>> = (part, field) => onChange({ question: { ...question, ...part } }, field)
+  const change: OnChange<Partial<Question>> = (edit, field) => onChange({ question: { ...question, ...edit } }, field)
   const add = (): void => {
     change({ answers: [...answers, { text: '' }] })
     focusAfterRender(`[name=answer${answers.length}]`)

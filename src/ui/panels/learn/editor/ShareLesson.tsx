@@ -26,21 +26,23 @@ import { useEditorWords } from './useEditor.ts'
 
 type Format = 'svg' | 'png'
 
+const BLANK_PICTURE = { svg: '', width: 860, height: 0 }
+
 interface SaveProps {
   readonly lesson: Lesson
   readonly format: Format
   readonly onDone: () => void
 }
 
-/** Draws the parts, and saves them as one picture. */
+/** Mounts `drawer`, which draws each part (page) of the lesson, and then saves them all as one picture. */
 function SavePicture({ lesson, format, onDone }: SaveProps): ReactNode {
   const words = useEditorWords()
   const { played, pictures, isDone, drawer } = usePictures(lesson)
   const save = useEffectEvent(async () => {
     const frames = lesson.parts.map(({ title, text, picture: stored }, n) => {
-      const say = partTextFormatter(words, lesson, played?.trace ?? new TraceStore(), n)
-      const caption = [say(title), say(text)].filter(Boolean).join(' — ')
-      const picture = pictures[n] ?? { svg: '', width: 860, height: 0 }
+      const formatText = partTextFormatter(words, lesson, played?.trace ?? new TraceStore(), n)
+      const caption = [formatText(title), formatText(text)].filter(Boolean).join(' — ')
+      const picture = pictures[n] ?? BLANK_PICTURE
       return { caption, picture, isStored: Boolean(stored && pictures[n]) }
     })
     const [picture, name] = [sheetPicture(frames), `${lessonFileName(lesson)}.${format}`]
@@ -54,17 +56,17 @@ function SavePicture({ lesson, format, onDone }: SaveProps): ReactNode {
   return drawer
 }
 
-function Shared({ lesson }: { readonly lesson: Lesson }): ReactNode {
+function ShareDialog({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const { t } = useEditorWords()
   const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate))
   const { isOriginal } = sharing
   const [hasNotes, setHasNotes] = useState(false)
   const shared = useMemo(() => (hasNotes ? lesson : withoutNotes(lesson)), [lesson, hasNotes])
   const fragment = useResolved(useCallback(() => linkOfLesson(shared, isOriginal), [shared, isOriginal]))
-  const [format, setFormat] = useState<Format | null>(null)
-  const pictureButton = (one: Format): ReactNode => (
-    <Button aria-disabled={format !== null} onClick={() => setFormat(format ?? one)}>
-      {t(one)}
+  const [saving, setSaving] = useState<Format | null>(null)
+  const pictureButton = (format: Format): ReactNode => (
+    <Button aria-disabled={saving !== null} onClick={() => setSaving(saving ?? format)}>
+      {t(format)}
     </Button>
   )
   return (
@@ -96,8 +98,8 @@ function Shared({ lesson }: { readonly lesson: Lesson }): ReactNode {
         {pictureButton('png')}
         {pictureButton('svg')}
       </p>
-      {format
-        ? createPortal(<SavePicture lesson={lesson} format={format} onDone={() => setFormat(null)} />, document.body)
+      {saving
+        ? createPortal(<SavePicture lesson={lesson} format={saving} onDone={() => setSaving(null)} />, document.body)
         : null}
     </DialogFrame>
   )
@@ -109,5 +111,5 @@ export function ShareLesson(): ReactNode {
     const draft = lessonEditorStore(app).getState().draft
     return draft && playableLesson(draft.lesson)
   })
-  return lesson ? <Shared lesson={lesson} /> : null
+  return lesson ? <ShareDialog lesson={lesson} /> : null
 }

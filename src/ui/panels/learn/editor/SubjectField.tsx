@@ -12,6 +12,9 @@ import styles from './form.module.css'
 import { LISTED_KINDS, subjectKey, subjectName, type SubjectOption, subjectOptions } from './subjects.ts'
 import { focusAfterRender, type PartChange, useEditorWords } from './useEditor.ts'
 
+/** The diagram row at which the part pauses. Its key is ''. */
+const DEFAULT_SUBJECT: Subject = { kind: 'row' }
+
 interface SubjectFieldProps {
   readonly subject: Subject
   /** Its index among the part's subjects. */
@@ -30,15 +33,15 @@ function SubjectField({ subject, n, options, onChange }: SubjectFieldProps): Rea
       label={n === 0 ? t('subject') : t('subject.nth', { n: n + 1 })}
       name={n === 0 ? 'subject' : `subject${n}`}
       value={value}
-      onChange={(key) => onChange(find(key)?.subject ?? { kind: 'row' })}
+      onChange={(key) => onChange(find(key)?.subject ?? DEFAULT_SUBJECT)}
     >
       <option value="">{t('subject.default')}</option>
       {value !== '' && !find(value) ? <option value={value}>{subjectName(words, subject, options)}</option> : null}
       {LISTED_KINDS.map((kind) => {
-        const own = options.filter((option) => option.subject.kind === kind)
-        return own.length === 0 ? null : (
+        const optionsOfKind = options.filter((option) => option.subject.kind === kind)
+        return optionsOfKind.length === 0 ? null : (
           <optgroup key={kind} label={t(`subjects.${kind}`)}>
-            {own.map((option) => (
+            {optionsOfKind.map((option) => (
               <option key={subjectKey(option.subject)} value={subjectKey(option.subject)}>
                 {option.label}
               </option>
@@ -63,7 +66,7 @@ export function SubjectFields({ part, moment, onChange }: SubjectFieldsProps): R
   const subjects = subjectsOf(part)
   const change = (next: readonly Subject[]): void => onChange(subjectKeysFor(next))
   const add = (): void => {
-    change([...subjects, { kind: 'row' }])
+    change([...subjects, DEFAULT_SUBJECT])
     focusAfterRender(`[name=subject${subjects.length}]`)
   }
   const remove = (n: number): void => {

@@ -42,7 +42,8 @@ export function namesInRun({ trace, scenario }: Run): RunNames {
 export function newCondition(kind: ConditionKind, names: RunNames, before: object = {}): GoalCondition {
   const { about, isOptional, hasCount } = CONDITION_FIELDS[kind]
   const values: Partial<Record<string, unknown>> = before
-  const name = about && (values[about] ?? (isOptional ? null : (names[about][0] ?? '')))
+  const defaultName = about && !isOptional ? (names[about][0] ?? '') : null
+  const name = about && (values[about] ?? defaultName)
   return {
     kind,
     ...(about && name !== null ? { [about]: name } : {}),
@@ -50,7 +51,7 @@ export function newCondition(kind: ConditionKind, names: RunNames, before: objec
   } as GoalCondition
 }
 
-/** A goal about the part's subject if possible, or else about the newest app or the first framework. */
+/** A goal about `subject` (what the lesson highlights), or else about the newest app or the first framework. */
 export function newGoal(run: Run, subject: Subject | undefined): Goal {
   const names = namesInRun(run)
   if (subject?.kind === 'agent') return { conditions: [newCondition('drained', names, { agent: subject.id })] }
@@ -64,5 +65,6 @@ export function newGoal(run: Run, subject: Subject | undefined): Goal {
 export function isConditionComplete(condition: GoalCondition): boolean {
   const { about, isOptional, hasCount } = CONDITION_FIELDS[condition.kind]
   const values: Partial<Record<string, unknown>> = { ...condition }
-  return (about === null || isOptional === true || Boolean(values[about])) && (!hasCount || 'count' in values)
+  const isNameValid = about === null || isOptional === true || Boolean(values[about])
+  return isNameValid && (!hasCount || 'count' in values)
 }

@@ -29,7 +29,8 @@ interface TextFieldProps<K extends string> {
 export function TextField<K extends string>(props: TextFieldProps<K>): ReactNode {
   const { of, field, onChange, name = field, label, isBare, isLong, maxLength, placeholder } = props
   const { lang, documentLang } = useWords()
-  const changeOf = (text: LessonText) => ({ [field]: text }) as Record<K, LessonText> // -- a computed key is typed as any string
+  // The cast is needed because TypeScript widens a computed key to `string`.
+  const changeOf = (text: LessonText) => ({ [field]: text }) as Record<K, LessonText>
   return (
     <Field
       {...{ name, label }}

@@ -12,17 +12,17 @@ import { launchStepsIn } from '#store/playback/launchSteps.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { openChapter } from '../../../diagram/openChapter.ts'
 
-const STEPS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
+const LAUNCH_STEPS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
 
 /** One part for each of the twelve steps of a launch: the numbered arrows at the diagram's depth "Messages". */
 export function stepParts(words: Words, trace: TraceStore): readonly Part[] {
-  const arrivals = STEPS.map((step) => launchStepsIn(trace).firstOf(step)).filter((ordinal) => ordinal >= 0)
+  const arrivals = LAUNCH_STEPS.map((step) => launchStepsIn(trace).firstOf(step)).filter((ordinal) => ordinal >= 0)
   return arrivals
     .toSorted((a, b) => a - b)
     .map((ordinal) => ({
       moment: momentOfRecord(trace, ordinal),
       view: { figure: 'sequence', depth: 1 },
-      title: words.t(`step.${trace.stepOf(ordinal) as (typeof STEPS)[number]}.headline`),
+      title: words.t(`step.${trace.stepOf(ordinal) as (typeof LAUNCH_STEPS)[number]}.headline`),
     }))
 }
 
@@ -30,6 +30,7 @@ export function stepParts(words: Words, trace: TraceStore): readonly Part[] {
 function headlineNow(words: Words, session: Session, subject: Subject | null): string {
   const branch = currentBranch(session)
   const ordinal = Math.min(session.cursor.ordinal, branch.trace.count - 1)
+  // The overview diagram is divided into chapters of rows; `openAt` gives the id of the cursor's chapter.
   const overview = overviewOf(branch.trace, branch.scenario, words)
   const record = subject?.kind === 'row' ? subject.ordinal : undefined
   const rows = record === undefined ? [] : overview.bodyAt(overview.openAt(ordinal) ?? '', ordinal).rows
@@ -39,15 +40,15 @@ function headlineNow(words: Words, session: Session, subject: Subject | null): s
   return chapter ? openChapter(overview, chapter, { ordinal }).caption.headline : ''
 }
 
-/** Adds parts after the open one, or at the end, as far as there is room. `opens`: whether the last one is opened. */
-export function addParts(app: App, parts: readonly Part[], opens: boolean): void {
+/** Adds parts after the open one, or at the end, as far as there is room. `opensLast`: show the last one's form. */
+export function addParts(app: App, parts: readonly Part[], opensLast: boolean): void {
   const editor = lessonEditorStore(app)
   const { draft, part } = editor.getState()
   const count = draft?.lesson.parts.length ?? 0
   const added = parts.slice(0, LESSON_LIMITS.parts - count)
   if (added.length === 0) return
   const at = part === null ? count : part + 1
-  changeLesson(app, (lesson) => insertParts(lesson, at, added), { part: opens ? at + added.length - 1 : null })
+  changeLesson(app, (lesson) => insertParts(lesson, at, added), { part: opensLast ? at + added.length - 1 : null })
   editor.setState({ picked: null, isMomentMissing: false })
 }
 

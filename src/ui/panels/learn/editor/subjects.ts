@@ -26,6 +26,7 @@ export interface SubjectOption {
   readonly label: string
 }
 
+/** A subject's value in a drop-down; '' for the default subject, the row at the cursor. */
 export function subjectKey(subject: Subject | undefined): string {
   if (!subject) return ''
   if (subject.kind === 'chart' && subject.state) return `chart ${subject.id} ${subject.state}`
@@ -34,7 +35,7 @@ export function subjectKey(subject: Subject | undefined): string {
   return subject.ordinal === undefined ? '' : `row ${subject.ordinal}`
 }
 
-/** The newest rows of the chapter that is open at a moment. */
+/** The newest rows of the diagram's current chapter (section). Skips rows that no trace record identifies. */
 function rowOptions(
   words: EditorWords,
   { trace, scenario, ordinal }: TraceMoment,

@@ -25,10 +25,10 @@ function highlightedSubject({ task, agent, owner }: Highlight): Subject | null {
 }
 
 /** A press that moves further than this is a drag that zooms the timeline, and not a click. */
-const CLICK_PX = 4
+const MAX_CLICK_MOVE_PX = 4
 
 /** The timeline highlights the same tasks as the cluster picture; a click there means the task's bar. */
-function inTimeline(subject: Subject | null): Subject | null {
+function asTimelineSubject(subject: Subject | null): Subject | null {
   return subject?.kind === 'task' ? { kind: 'bar', id: subject.id } : subject
 }
 
@@ -39,7 +39,8 @@ function trackAt(y: number): Subject | null {
     return top <= y && y <= bottom
   })
   const { track, kind = '' } = row?.dataset ?? {}
-  return track && !['instance', 'rest', 'side'].includes(kind) ? { kind: 'track', id: track } : null
+  const isPickable = !['instance', 'rest', 'side'].includes(kind)
+  return track && isPickable ? { kind: 'track', id: track } : null
 }
 
 /** The subject for a click on a share, a lane's head, or a state in a chart. */
@@ -49,7 +50,7 @@ function clickedSubject(target: Element): Subject | null {
   if (share) return { kind: 'share', id: share }
   const lane = valueOf('data-lane')
   if (lane && !target.closest('button')) return { kind: 'lane', id: lane }
-  // A click on a group opens it.
+  // A group of states is a button: clicking it expands the group and picks nothing.
   return machine && state && !target.closest('button') ? { kind: 'chart', id: machine, state } : null
 }
 
@@ -67,21 +68,22 @@ function selectedSubject(selection: Selection | null): Subject | null {
 function pick(app: App, subject: Subject | null, isAdding: boolean, stop = Infinity): void {
   const editor = lessonEditorStore(app)
   const { draft, part, run } = editor.getState()
+  // Picking is off while the author records a solution or previews the lesson.
   if (!draft || run === 'solution' || run === 'other') return
   const session = app.store.getState()
   const { cursor } = session
   const isAtPart =
     part !== null && stopOfPart(draft.lesson, currentBranch(session).trace, part)?.ordinal === cursor.ordinal
-  const others = isAtPart
+  const keptSubjects = isAtPart
     ? subjectsOf(draft.lesson.parts[part]).slice(0, isAdding ? LESSON_LIMITS.subjects - 1 : -1)
     : []
-  const goesBack = others.length === 0 && stop < cursor.ordinal
-  if (goesBack) app.playback.jumpToRecord(stop)
+  const rewindsToRow = keptSubjects.length === 0 && stop < cursor.ordinal
+  if (rewindsToRow) app.playback.jumpToRecord(stop)
   if (!subject || !isAtPart) return editor.setState({ picked: subject })
-  const subjects = [...others.filter((one) => subjectKey(one) !== subjectKey(subject)), subject]
+  const subjects = [...keptSubjects.filter((one) => subjectKey(one) !== subjectKey(subject)), subject]
   changeLesson(app, (lesson) =>
     withPart(
-      goesBack ? withMomentAndView(lesson, part, currentMomentAndView(app.store.getState())) : lesson,
+      rewindsToRow ? withMomentAndView(lesson, part, currentMomentAndView(app.store.getState())) : lesson,
       part,
       subjectKeysFor(subjects),
     ),
@@ -113,6 +115,7 @@ export function usePicking(): void {
     lessonEditorStore(app).setState({
       picked: selectedSubject(store.getState().selection) ?? highlightedSubject(highlight.getState()),
     })
+    // Facts about the latest press, set by `rememberPress` before the other handlers run.
     let [isInTimeline, pressedX, isAdding] = [false, 0, false]
     // Reads the clicked element, because the store's selection cannot name a DRF share or tell overlapping rows apart.
     const onPress = (event: Event): void => {
@@ -138,12 +141,12 @@ export function usePicking(): void {
     // The ruler is a slider, and the names of the tracks are buttons that unfold them.
     const onTrackClick = ({ target, clientX, clientY }: MouseEvent): void => {
       const isPlot = isInTimeline && target instanceof Element && !target.closest('button, [role]')
-      const track = isPlot && Math.abs(clientX - pressedX) <= CLICK_PX && trackAt(clientY)
+      const track = isPlot && Math.abs(clientX - pressedX) <= MAX_CLICK_MOVE_PX && trackAt(clientY)
       if (track) pick(app, track, isAdding)
     }
     document.addEventListener('click', onTrackClick, { signal })
     const stopHighlight = highlight.subscribe((now) =>
-      pick(app, isInTimeline ? inTimeline(highlightedSubject(now)) : highlightedSubject(now), isAdding),
+      pick(app, isInTimeline ? asTimelineSubject(highlightedSubject(now)) : highlightedSubject(now), isAdding),
     )
     const stopSelection = store.subscribe(({ selection }, before) => {
       if (selection !== before.selection && selection?.kind !== 'record')

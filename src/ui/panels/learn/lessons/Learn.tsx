@@ -1,4 +1,4 @@
-/** Dialog with the lessons, the twelve steps with links into the run, and the glossary. */
+/** Dialog with the lessons, the twelve steps of a task launch with links into the run, and the glossary. */
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { TERMS } from '#content/glossary/terms.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -50,9 +50,9 @@ function Glossary(): ReactNode {
   const { t, lang } = useWords(LESSON_TEXTS)
   const [query, setQuery] = useState('')
   const wanted = query.trim().toLowerCase()
-  const other = lang === 'en' ? 'zh' : 'en'
+  const otherLang = lang === 'en' ? 'zh' : 'en'
   const found = TERMS.filter((term) =>
-    `${term[lang]} ${term[other]} ${term.meaning[lang]} ${term.kubernetes ?? ''}`.toLowerCase().includes(wanted),
+    `${term[lang]} ${term[otherLang]} ${term.meaning[lang]} ${term.kubernetes ?? ''}`.toLowerCase().includes(wanted),
   )
   return (
     <>

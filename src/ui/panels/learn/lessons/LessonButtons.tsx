@@ -1,4 +1,4 @@
-/** Back and Next of a lesson. At a task, Next performs it; at the end, it opens the next built-in lesson. */
+/** A lesson's Back and Next. At an exercise (`task`), Next solves it; at the end it opens the next built-in lesson. */
 import { LESSONS } from '#content/lessons/index.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
@@ -41,33 +41,33 @@ export function LessonButtons({ lesson, progress: { part, task } }: ButtonsProps
   const app = useApp()
   const { t } = useWords(LESSON_TEXTS)
   usePresenterKeys()
-  const next = useRef<HTMLButtonElement>(null)
+  const nextButton = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     // An embedded lesson must not take the focus from its host page.
-    if (!app.store.getState().embed) next.current?.focus({ preventScroll: true })
+    if (!app.store.getState().embed) nextButton.current?.focus({ preventScroll: true })
   }, [app, lesson])
   const isEnd = part === lesson.parts.length - 1 && task !== 'open'
   const endReachedAt = useRef(0)
   useEffect(() => {
     endReachedAt.current = performance.now()
   }, [isEnd])
-  const index = LESSONS.findIndex(({ id }) => id === lesson.id)
-  const following = index < 0 ? undefined : LESSONS[index + 1]
+  const builtInIndex = LESSONS.findIndex(({ id }) => id === lesson.id)
+  const nextLesson = builtInIndex < 0 ? undefined : LESSONS[builtInIndex + 1]
   const leave = (): void => {
     if (performance.now() - endReachedAt.current < LEAVE_GUARD_MS) return
-    if (following) void loadLesson(following.id).then((other) => other && beginLesson(app, other))
-    else if (index >= 0) openDialog(app.panels, 'gallery')
+    if (nextLesson) void loadLesson(nextLesson.id).then((other) => other && beginLesson(app, other))
+    else if (builtInIndex >= 0) openDialog(app.panels, 'gallery')
     else endLesson(app)
   }
-  // The second click of a double click belongs to the former part, so it must not perform a task.
+  // `detail` counts clicks. The second click of a double click must not solve an exercise that has just appeared.
   const advance = ({ detail }: { readonly detail: number }): void => void (detail > 1 ? playToNextPart : pressNext)(app)
-  const endLabel = t(following ? 'lesson.following' : index >= 0 ? 'real' : 'finish')
+  const endLabel = t(nextLesson ? 'lesson.following' : builtInIndex >= 0 ? 'real' : 'finish')
   const nextLabel = task === 'open' ? t('lesson.do') : t('narration.next')
   if (lesson.parts.length === 1 && isEnd) return null
   return (
     <div className={styles.actions}>
       <Button onClick={() => pressBack(app)}>{t('narration.back')}</Button>
-      <Button variant={task === 'open' ? 'outline' : 'primary'} ref={next} onClick={isEnd ? leave : advance}>
+      <Button variant={task === 'open' ? 'outline' : 'primary'} ref={nextButton} onClick={isEnd ? leave : advance}>
         {isEnd ? endLabel : nextLabel}
       </Button>
     </div>

@@ -10,18 +10,18 @@ type Kind = 'offer' | 'decline' | 'launch' | 'status'
 
 const WIDTH = 96
 const HEIGHT = 60
-const EDGE = 12
-const HEAD = 6
+const MARGIN = 12
+const ARROWHEAD = 6
 
 /** `from` and `to`: indices of the sender's and receiver's lanes. */
-function message(kind: Kind, from: number, to: number, lost = false) {
+function message(kind: Kind, from: number, to: number, { lost = false } = {}) {
   return { kind, from, to, lost }
 }
 
 /** Draws a short run, from top to bottom. */
-function run(lanes: readonly Lane[], messages: readonly ReturnType<typeof message>[]): ReactNode {
-  const x = (lane: number): number => EDGE + (lane * (WIDTH - 2 * EDGE)) / (lanes.length - 1)
-  const row = (HEIGHT - 20) / messages.length
+function sequenceDiagram(lanes: readonly Lane[], messages: readonly ReturnType<typeof message>[]): ReactNode {
+  const x = (lane: number): number => MARGIN + (lane * (WIDTH - 2 * MARGIN)) / (lanes.length - 1)
+  const rowHeight = (HEIGHT - 20) / messages.length
   return (
     <>
       {lanes.map((lane, n) => (
@@ -31,16 +31,16 @@ function run(lanes: readonly Lane[], messages: readonly ReturnType<typeof messag
         </g>
       ))}
       {messages.map(({ kind, from, to, lost }, n) => {
-        const y = 18 + n * row
-        const toRight = to > from ? 1 : -1
+        const y = 18 + n * rowHeight
+        const direction = to > from ? 1 : -1
         const end = lost ? (x(from) + x(to)) / 2 : x(to)
         return (
           <g key={`${n} ${kind}`} data-k={kind}>
-            <line x1={x(from)} x2={end - toRight * HEAD} y1={y} y2={y} />
+            <line x1={x(from)} x2={end - direction * ARROWHEAD} y1={y} y2={y} />
             {lost ? (
               <path data-k="cross" d={`M${end - 4} ${y - 4}l8 8m0-8l-8 8`} />
             ) : (
-              <path data-k="head" d={`M${end} ${y}l${-toRight * HEAD} -3.5v7z`} />
+              <path data-k="head" d={`M${end} ${y}l${-direction * ARROWHEAD} -3.5v7z`} />
             )}
           </g>
         )
@@ -60,8 +60,8 @@ const LAUNCH = [message('offer', 1, 0), message('launch', 0, 1), message('launch
 const REFUSAL = [message('offer', 1, 0), message('decline', 0, 1)]
 
 const PICTURES: Readonly<Record<string, ReactNode>> = {
-  'twelve-steps': run(SCHEDULING, [...LAUNCH, message('status', 3, 2)]),
-  'saying-no': run(['scheduler', 'master'], [...REFUSAL, ...REFUSAL]),
+  'twelve-steps': sequenceDiagram(SCHEDULING, [...LAUNCH, message('status', 3, 2)]),
+  'saying-no': sequenceDiagram(['scheduler', 'master'], [...REFUSAL, ...REFUSAL]),
   'who-is-next': [
     block('room', 10, 12, 76, 14),
     block('one', 10, 12, 50, 14),
@@ -75,8 +75,8 @@ const PICTURES: Readonly<Record<string, ReactNode>> = {
     block('held', 50, 32, 32, 14),
     <path key="lid" data-k="lid" d="M10 26h76" />,
   ],
-  'two-acknowledgements': run(SCHEDULING.slice(0, 3), [
-    message('status', 2, 1, true),
+  'two-acknowledgements': sequenceDiagram(SCHEDULING.slice(0, 3), [
+    message('status', 2, 1, { lost: true }),
     message('status', 2, 1),
     message('status', 1, 0),
     message('offer', 0, 1),
@@ -138,7 +138,7 @@ const PICTURES: Readonly<Record<string, ReactNode>> = {
     block('want', 58, 14, 24, 14),
     block('want', 58, 32, 24, 14),
   ],
-  'driver-path': run(SCHEDULING, LAUNCH),
+  'driver-path': sequenceDiagram(SCHEDULING, LAUNCH),
   'bcs-process': [
     block('frame', 8, 20, 22, 20),
     block('frame', 40, 12, 48, 36),

@@ -82,15 +82,16 @@ function useSubjects(lesson: Lesson, { part, places }: LessonProgress): readonly
   return subjects
 }
 
-/** A flag that is cleared when the run is edited or the part changes. */
-function useFlag(): readonly [isSet: boolean, set: () => void] {
+/** A flag that is cleared when the run is edited (which changes its `epoch`) or the part changes. */
+function useFlagForPart(): readonly [isSet: boolean, set: () => void] {
   const { store, panels } = useApp()
-  const [setAt, save] = useState('')
+  const [flaggedKey, setFlaggedKey] = useState('')
   const set = useCallback(
-    () => save(`${currentBranch(store.getState()).epoch} ${panels.getState().part}`),
+    () => setFlaggedKey(`${currentBranch(store.getState()).epoch} ${panels.getState().part}`),
     [store, panels],
   )
-  return [setAt === `${useBranch(({ epoch }) => epoch)} ${useOpenPanels(({ part }) => part)}`, set]
+  const currentKey = `${useBranch(({ epoch }) => epoch)} ${useOpenPanels(({ part }) => part)}`
+  return [flaggedKey === currentKey, set]
 }
 
 export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode {
@@ -101,10 +102,10 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
   const { title, text, task, question, goal } = lesson.parts[part] as Part
   const say = usePartTexts(lesson, part)
   const subjects = useSubjects(lesson, progress)
-  const [isNextPartMissing, onMissing] = useFlag()
+  const [isNextPartMissing, onMissing] = useFlagForPart()
   useEffect(() => failedNextCount.subscribe(onMissing), [onMissing])
   // Set when the learner presses Play while the part's task is still open.
-  const [isHeld, onHeld] = useFlag()
+  const [isHeld, onHeld] = useFlagForPart()
   useEffect(() => syncPlayback(app, lesson, onHeld), [app, lesson, onHeld])
   useEffect(() => {
     const entry = LESSONS.find(({ id }) => id === lesson.id)

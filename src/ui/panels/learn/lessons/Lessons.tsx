@@ -35,9 +35,9 @@ function Progress(): ReactNode {
     const [chosen] = event.target.files ?? []
     event.target.value = ''
     if (!chosen) return
-    const read = chosen.size > MAX_FILE_BYTES ? null : parseLearning(await chosen.text())
-    setRefused(read === null)
-    if (read) learning.setState((own) => withProgress(own, read))
+    const imported = chosen.size > MAX_FILE_BYTES ? null : parseLearning(await chosen.text())
+    setRefused(imported === null)
+    if (imported) learning.setState((current) => withProgress(current, imported))
   }
   return (
     <section className={styles.progress} aria-label={t('learn.progress')}>
@@ -72,7 +72,7 @@ function LessonItem({ lesson, n, record, isNext }: LessonItemProps): ReactNode {
   const title = t('lesson.name', { n, title: documentText(lesson.title, lang) })
   const isBegun = record !== undefined && !record.done
   const withTitle = (name: string): string => `${name}${colon}${title}`
-  const again = t(record ? 'lesson.again' : 'lesson.begin')
+  const startLabel = t(record ? 'lesson.again' : 'lesson.begin')
   const state = record?.done ? 'done' : isNext ? 'next' : 'ahead'
   const notes = [t('minutes', { count: lessonMinutes(lesson) })]
   if (isBegun) notes.push(t('lesson.reached', { n: record.reached, of: lesson.parts.length }))
@@ -102,10 +102,10 @@ function LessonItem({ lesson, n, record, isNext }: LessonItemProps): ReactNode {
         <Button
           variant={isBegun ? 'bare' : isNext ? 'primary' : 'outline'}
           data-first={isNext && !isBegun ? '' : undefined}
-          aria-label={withTitle(again)}
+          aria-label={withTitle(startLabel)}
           onClick={() => void beginLesson(app, lesson)}
         >
-          {again}
+          {startLabel}
         </Button>
         <Button
           variant="bare"

@@ -1,4 +1,4 @@
-/** The learner's task in a lesson, with a button that opens the required form. */
+/** The learner's exercise (`task`, not a Mesos task) in a lesson, with a button that opens the required form. */
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import type { LessonAction, Task } from '#model/lesson/document.ts'
@@ -27,7 +27,7 @@ function formOf(action: LessonAction): readonly [DialogName, string | null] | nu
   }
 }
 
-/** An action as the form "All actions" stores it: the text of each field. */
+/** An action as the dialog `operate`, the generic form for all actions, stores it: the text of each field. */
 function formDraft(action: LessonAction): string {
   const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value, null, 2))
   return JSON.stringify(Object.fromEntries(Object.entries(action).map(([key, value]) => [key, textOf(value)])))
@@ -52,11 +52,12 @@ export function TaskBox({ task, state, isHeld, say }: TaskProps): ReactNode {
   }, [isHeld])
   const form = formOf(task.solution)
   const hint = words.say(say(task.hint), { act: actionLabel(words, task.solution) })
-  const repeated = isOpen ? [t('lesson.goal'), say(task.text), hint].join(words.gap) : null
+  // Published in a store, so that a dialog that covers this box can repeat the task.
+  const reminder = isOpen ? [t('lesson.goal'), say(task.text), hint].join(words.gap) : null
   useEffect(() => {
-    openTaskText.setState(repeated, true)
+    openTaskText.setState(reminder, true)
     return () => openTaskText.setState(null, true)
-  }, [repeated])
+  }, [reminder])
   const openForm = (name: DialogName, about: string | null): void => {
     // A built-in task spells out its action. Another author's task may be a puzzle, which the form must not solve.
     const isBuiltIn = panels.getState().lesson?.id !== undefined

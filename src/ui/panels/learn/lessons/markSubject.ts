@@ -18,13 +18,8 @@ export function displayedRun(session: Session, words: Words): DisplayedRun {
   const { trace, scenario } = currentBranch(session)
   const { view } = session
   const cursor = Math.min(session.cursor.ordinal, trace.count - 1)
-  return {
-    trace,
-    scenario,
-    cursor,
-    model: diagramModelOf(trace, scenario, view, words),
-    isOverview: view.figure === 'overview',
-  }
+  const model = diagramModelOf(trace, scenario, view, words)
+  return { trace, scenario, cursor, model, isOverview: view.figure === 'overview' }
 }
 
 /** Tells the diagram what to highlight. Returns whether it contains any of the subjects. */
@@ -60,28 +55,28 @@ function markElements(selectors: readonly string[], onCount: (count: number) => 
     }
   }
   const unmark = (): void => marked?.forEach((element) => element.removeAttribute('data-subject'))
-  const sizes = new ResizeObserver(reveal)
+  const resizeObserver = new ResizeObserver(reveal)
   const update = (): void => {
     const found = selectors.flatMap((selector) => [...document.querySelectorAll(selector)].find(isVisible) ?? [])
     const isSame = found.length === marked?.length && found.every((element, n) => element === marked?.[n])
     if (!isSame) unmark()
-    // A drawing that reuses an element removes the attributes that it does not know.
+    // Set it even on unchanged elements: redrawing an SVG element removes attributes that the renderer did not set.
     for (const element of found) element.toggleAttribute('data-subject', true)
     if (isSame) return
     marked = found
     // A subject moves when a panel of its column grows.
     for (const element of found)
-      for (const panel of element.closest('aside')?.querySelectorAll('section') ?? []) sizes.observe(panel)
+      for (const panel of element.closest('aside')?.querySelectorAll('section') ?? []) resizeObserver.observe(panel)
     reveal()
     onCount(found.length)
   }
   // Panels load on demand, and draw after the cursor has arrived.
-  const changes = new MutationObserver(update)
-  changes.observe(document.body, { childList: true, subtree: true, attributeFilter: ['data-subject'] })
+  const domObserver = new MutationObserver(update)
+  domObserver.observe(document.body, { childList: true, subtree: true, attributeFilter: ['data-subject'] })
   update()
   return () => {
-    changes.disconnect()
-    sizes.disconnect()
+    domObserver.disconnect()
+    resizeObserver.disconnect()
     unmark()
   }
 }
@@ -98,9 +93,9 @@ export function markSubjects({ store }: App, words: Words, subjects: readonly Su
   const machine = chart && machineOfSubject(shown.trace, shown.cursor, chart.id)
   const hideChart = machine ? showChart(machine) : () => undefined
   const inChart = machine ? [`[data-machine="${CSS.escape(machine)}"] ${stateSelector(chart.state)}`] : []
-  const isAnyShown = showInDiagram(shown, subjects) || targets.length > 0 || inChart.length > 0
+  const isShownOutsidePanels = showInDiagram(shown, subjects) || targets.length > 0 || inChart.length > 0
   const unmark = markElements([...subjects.flatMap((subject) => panelSelector(subject) ?? []), ...inChart], (count) => {
-    if (!isAnyShown) showInDiagram(shown, count > 0 ? [] : [{ kind: 'row' }])
+    if (!isShownOutsidePanels) showInDiagram(shown, count > 0 ? [] : [{ kind: 'row' }])
   })
   return combineCallbacks(
     unmark,
