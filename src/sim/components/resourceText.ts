@@ -12,7 +12,7 @@ import {
   NO_RESOURCES,
 } from '#model/resources.ts'
 
-const LIMIT = 20_000
+const MAX_CACHED_TEXTS = 20_000
 const entriesOf = new Map<string, Resources>()
 const textOf = new WeakMap<Resources, string>()
 /** The last conversion: consecutive calls are mostly for equal agents. */
@@ -47,7 +47,7 @@ export function toResources(text: string): Resources {
 }
 
 function remember(text: string, resources: Resources): void {
-  if (entriesOf.size >= LIMIT) entriesOf.clear()
+  if (entriesOf.size >= MAX_CACHED_TEXTS) entriesOf.clear()
   entriesOf.set(text, resources)
 }
 

@@ -1,6 +1,4 @@
-/**
- * Start-up and shutdown code that the schedulers of all frameworks share. A store is a scheduler's persistent state.
- */
+/** Start-up and shutdown code that all schedulers share. A store is a scheduler's persistent state. */
 import { assert } from '#base/assert.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import type { FrameworkSpec, Scenario } from '#model/scenario/types.ts'
@@ -57,10 +55,11 @@ export function rolesOf(event: SimEvent): readonly string[] {
 export const EXIT_MS = 1
 
 /** Maximum wait of a v1 scheduler for the response to TEARDOWN. */
-const ANSWER_MS = 1000
+const TEARDOWN_TIMEOUT_MS = 1000
 
+/** The actions of `EXIT_STATES`, the last states of a scheduler's state machine. */
 export const EXIT_EFFECTS = {
-  awaitAnswer: (api) => api.startTimer('processExit', ANSWER_MS),
+  awaitAnswer: (api) => api.startTimer('processExit', TEARDOWN_TIMEOUT_MS),
   exitSoon: (api) => api.startTimer('processExit', EXIT_MS),
   exit: (api) => api.endProcess(api.id),
 } satisfies Effects<Pick<SchedulerApi, 'id' | 'startTimer' | 'endProcess'>>

@@ -13,7 +13,7 @@ import { dataOf, instanceOf, type Sim } from './sim.ts'
 import { spawnMachine } from './spawn.ts'
 import { API, type Instance } from './world.ts'
 
-/** One instance per machine, with methods instead of closures: effects run a million times a second. */
+/** One instance per state machine, with methods instead of closures: its actions run a million times a second. */
 class MachineApi implements Api<object> {
   private readonly sim: Sim
   private readonly self: Instance
@@ -82,7 +82,7 @@ class MachineApi implements Api<object> {
 
   spawn(kind: string, id: string, input: unknown, state?: string): void {
     const slash = id.indexOf('/')
-    const owner = slash < 0 ? id : id.slice(0, slash)
+    const owner = slash < 0 ? id : id.slice(0, slash) // `master` owns `master/agent:a1`.
     spawnMachine(this.sim, { kind, id, input, ...(state === undefined ? {} : { state }) }, this.self.process, owner)
   }
 
@@ -163,6 +163,7 @@ class MachineApi implements Api<object> {
     restartProcess(this.sim, plan, delayMs)
   }
 
+  /** All trace records share the columns `from`, `to`, `name` and `link`, whose meaning depends on the type. */
   recordTask({ framework, task, agent, state, seenBy, reason }: TaskEntry): void {
     const { world, recorder, cause } = this.sim
     const link = recorder.intern(agent)

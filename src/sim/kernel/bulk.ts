@@ -1,6 +1,7 @@
 /**
- * Machines, timers and names that exist in tens of thousands (offers, filters). They have no entry in the maps that find
- * others by id or name: a map of that size rehashes again and again. The component keeps the references instead.
+ * State machines, timers and names that exist in tens of thousands (offers, filters). They have no entry in the maps
+ * that find others by id or name: a map of that size rehashes again and again. The component keeps the references
+ * instead. The trace, the run's recording, refers to each name by a number, its string id.
  */
 import type { SimEvent } from './definition.ts'
 import { armAnonymous, cancelTimer, stepInstance } from './machines.ts'
@@ -42,13 +43,13 @@ export class BulkApi {
 
   /** Steps a machine immediately. Returns false if it was removed or ignored the event. */
   step(machine: Machine, event: SimEvent): boolean {
-    const other = machine as Instance
-    return other.gone ? false : stepInstance(this.sim, other, event)
+    const instance = machine as Instance
+    return instance.gone ? false : stepInstance(this.sim, instance, event)
   }
 
   remove(machine: Machine): void {
-    const other = machine as Instance
-    if (!other.gone) removeInstance(this.sim, other)
+    const instance = machine as Instance
+    if (!instance.gone) removeInstance(this.sim, instance)
   }
 
   /** Starts a timer. `name` is the string id of its name in the trace. */

@@ -1,6 +1,7 @@
 /**
- * The interface between kernel and components. A component is an XState machine, which decides, and a table of effects, which
- * carry out the decision on the component's data (ADR 0002). The kernel imports no component: `ClusterDefinition` lists them.
+ * The interface between kernel and components. A component is an XState machine, which decides, and a table of effects,
+ * which carry out the decision on the component's data (ADR 0002). The kernel imports no component: `ClusterDefinition`
+ * lists them.
  */
 import type { ActionRefusal } from '#model/errors/refusal.ts'
 import type { RngState } from '#base/rng.ts'
@@ -70,7 +71,7 @@ export interface AllocationEntry {
   readonly run: number
   readonly trigger: string
   /**
-   * Body of the `recordAllocation` record as JSON text. Serialized at once, because a run may grant ten thousand offers; in
+   * Body of the `allocation` record as JSON text. Serialized at once, because a run may grant ten thousand offers; in
    * pieces, because concatenating a megabyte costs more than writing it.
    */
   readonly json: readonly string[]
@@ -82,8 +83,8 @@ export type TaskEntry = Omit<TaskRecord, 'i' | 'at' | 'type' | 'cause'>
 export type Bodies = Readonly<Record<string, unknown>>
 
 /**
- * Restricts the series of apps to one app. Lists of instances and offers are most of a point's text, so they are
- * written only while more than `serving` instances serve (-1: always), or all wanted instances do.
+ * Restricts the recorded time series of Marathon apps to one app. Lists of instances and offers make samples large, so
+ * they are written only while more than `serving` instances serve (-1: always), or all wanted instances do.
  */
 export interface Focus {
   readonly app: string
@@ -91,17 +92,17 @@ export interface Focus {
 }
 
 /**
- * The kernel's functions for effects, bound to one machine. Calls take effect immediately in the simulated world, in the order in
- * which they are made.
+ * The kernel's functions for effects, bound to one machine. Calls take effect immediately in the simulated world, in
+ * the order in which they are made.
  */
-export interface Api<B, Sent = Bodies> {
+export interface Api<Data, Sent = Bodies> {
   readonly now: SimTime
   /** Id of the machine whose effect runs. */
   readonly id: string
   readonly scenario: Scenario
   /** The mutable data of the component; a child machine gets its owner's. */
-  readonly data: B
-  /** Context of the machine's chart. */
+  readonly data: Data
+  /** The machine's XState context. */
   readonly context: object
   /** Random stream of the component, shared with its child machines. */
   readonly rng: RngState
@@ -111,8 +112,8 @@ export interface Api<B, Sent = Bodies> {
   readonly bulk: BulkApi
 
   /**
-   * Sends a message: over the network to another process, or into the mailbox of the same process in the same instant. A
-   * machine on its owner's data sends under the owner's id.
+   * Sends a message: over the network to another process, or into the mailbox of the same process in the same instant.
+   * A machine on its owner's data sends under the owner's id.
    */
   send<Name extends keyof Sent & string>(to: string, name: Name, body: Sent[Name]): void
   /** Steps another machine of this process immediately. Returns false if it does not exist or ignored the event. */
@@ -147,7 +148,7 @@ export interface Api<B, Sent = Bodies> {
   unlink(to: string): void
   /** Closes the connection of a component that linked to this one; the component receives `exited`. */
   hangUp(watcher: string): void
-  /** Whether the component's process runs. Only for facts that an operating system knows about its own machine. */
+  /** Whether the component's process runs. Only for facts that an operating system knows about its own host. */
   isUp(id: string): boolean
 
   startProcess(plan: ProcessPlan): void
@@ -156,15 +157,15 @@ export interface Api<B, Sent = Bodies> {
   /** Ends a process and starts it again after a delay, as a supervisor such as systemd does. */
   restartProcess(plan: ProcessPlan, delayMs: number): void
 
-  /** Writes a `recordTask` record. */
+  /** Writes a `task` record to the trace. */
   recordTask(entry: TaskEntry): void
-  /** Writes an `recordAllocation` record. */
+  /** Writes an `allocation` record to the trace. */
   recordAllocation(entry: AllocationEntry): void
   /** Whether this run records series. If false, skip computing their points. */
   readonly recordsSeries: boolean
   /** Restriction of the apps' series, or null. */
   readonly focus: Focus | null
-  /** Writes a point of a series (`#model/trace/series.ts`). */
+  /** Writes a point, one sample of a time series (`#model/trace/series.ts`). */
   recordPoint(series: string | number, value: number, body?: unknown): void
   /** Writes a point whose body is JSON already. */
   recordJsonPoint(series: string, value: number, json: string): void
@@ -194,7 +195,7 @@ export type ActionTable<Names extends ActionName, On = ActionApi> = {
   readonly [N in Names]: ActionDefinition<ActionOf<N>, On>
 }
 
-/** A condition on the whole world, checked after an event. `check` returns a sentence that describes the violation, or null. */
+/** A condition on the whole world, checked after an event. `check` describes the violation, or returns null. */
 export interface Invariant {
   readonly name: string
   readonly check: (view: WorldView) => string | null

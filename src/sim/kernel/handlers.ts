@@ -1,5 +1,6 @@
 /**
- * Typed messages for the receiving side: a handler declares the messages that it handles and gets their typed bodies.
+ * Typed messages for the receiving side: a handler declares the messages that it handles and gets their typed bodies. A
+ * chart is a state machine's definition, an effect implements one of its actions, and a role is a kind of component.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { ReceivedBy } from '#model/messages/channels.ts'
@@ -23,8 +24,8 @@ export type Started<Input> = MessageEvent<'start', Input>
 const declared = new WeakMap<object, Set<string>>()
 
 /**
- * An effect for the events that its handler declares: `on('KillTaskMessage', killTask)`. A test checks for every chart that the
- * effect runs at no other event. Returns the handler itself, so that a call costs nothing more.
+ * An effect for the events that its handler declares: `on('KillTaskMessage', killTask)`. A test checks for every chart
+ * that the effect runs at no other event. Returns the handler itself, so that a call costs nothing more.
  */
 export function on<A, E extends MessageEvent<string, unknown>>(
   types: E['type'] | readonly E['type'][],
@@ -34,7 +35,7 @@ export function on<A, E extends MessageEvent<string, unknown>>(
   return handler as unknown as Effect<A>
 }
 
-/** `on` for the messages of one role, whose handlers then need no types: `const on = receiver<DriverApi, 'driver'>()`. */
+/** `on` for one role's messages, whose handlers then need no types: `const on = receiver<DriverApi, 'driver'>()`. */
 export function receiver<A, To extends Role>(): <Name extends keyof ReceivedBy[To] & string>(
   types: Name | readonly Name[],
   handler: (api: A, event: Received<To, Name>) => void,
@@ -59,7 +60,7 @@ export function declaredEvents(effect: object): ReadonlySet<string> | null {
   return declared.get(effect) ?? null
 }
 
-/** Type guard for guards and assignments of a chart: `isMessage(event, 'agent', 'PingSlaveMessage') && event.body.connected`. */
+/** Type guard for use in a chart: `isMessage(event, 'agent', 'PingSlaveMessage') && event.body.connected`. */
 export function isMessage<To extends Role, Name extends keyof ReceivedBy[To] & string>(
   event: SimEvent,
   _to: To,

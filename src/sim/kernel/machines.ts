@@ -1,4 +1,7 @@
-/** Sends events to the components' state machines, and performs the effects and timers that the transitions return. */
+/**
+ * Sends events to the components' state machines, and performs the effects and timers that the transitions return. An
+ * effect is an action of the statechart. `sim.recorder` writes the trace, the run's list of records.
+ */
 import { assert } from '#base/assert.ts'
 import type { ChartEffect, ChartStep, Stepper } from '../charts/stepper.ts'
 import type { Definition, Effect, SimEvent } from './definition.ts'
@@ -22,16 +25,13 @@ export function recordState(sim: Sim, instance: Instance, before: string, event:
   sim.recorder.state(sim.world.now, instance.traceId, before, instance.state.value, name, sim.cause)
 }
 
-/**
- * Name of a timer in the trace. XState names the timer of a delayed transition `xstate.after.DELAY.NODE`; the trace
- * shows DELAY.
- */
+/** Name of a timer in the trace. For XState's delayed transitions, `xstate.after.DELAY.NODE`, it is DELAY. */
 function timerName(sim: Sim, instance: Instance, id: string): string {
   if (!id.startsWith('xstate.after.')) return id
   const machine = kindOf(sim, instance).definition.machine.id
   const rest = id.slice('xstate.after.'.length)
-  const at = rest.indexOf(`.${machine}`)
-  return at < 0 ? rest : rest.slice(0, at)
+  const nodeStart = rest.indexOf(`.${machine}`)
+  return nodeStart < 0 ? rest : rest.slice(0, nodeStart)
 }
 
 export function performEffects(sim: Sim, instance: Instance, step: ChartStep, event: SimEvent): void {
@@ -42,7 +42,7 @@ export function performEffects(sim: Sim, instance: Instance, step: ChartStep, ev
   // Indexed loop: iterating a frozen array allocates an object per element.
   for (let k = 0; k < effects.length; k += 1) {
     const effect = effects[k] as ChartEffect
-    const run = effect === kind.effect ? kind.run : handlerOf(kind, effect)
+    const run = effect === kind.effect ? kind.run : handlerOf(kind, effect) // The last look-up is cached.
     if (run !== null) run(api as never, event)
     else performBuiltIn(sim, instance, effect)
   }
@@ -70,7 +70,8 @@ export function makeKind(definition: Definition, stepper: Stepper): Kind {
 const BUILT_IN = ['chart.arm', 'chart.cancel'] as const
 
 function performBuiltIn(sim: Sim, instance: Instance, effect: ChartEffect): void {
-  if ('delayMs' in effect) armTimer(sim, instance, effect.timer, effect.delayMs, { ...effect.event }, false)
+  if ('delayMs' in effect)
+    armTimer(sim, instance, effect.timer, effect.delayMs, { ...effect.event }, /* periodic */ false)
   else if ('timer' in effect) cancelTimer(sim, instance.timers?.get(effect.timer))
 }
 
@@ -87,22 +88,22 @@ export function armTimer(
     assert(false, `timer ${name} of ${instance.id} waits whole ms, not ${delayMs}`)
   cancelTimer(sim, instance.timers?.get(name))
   const due = world.now + delayMs
-  const number = recorder.intern(timerName(sim, instance, name))
-  recorder.timer(world.now, instance.traceId, number, 'armed', due, sim.cause)
+  const nameNumber = recorder.intern(timerName(sim, instance, name))
+  recorder.timer(world.now, instance.traceId, nameNumber, 'armed', due, sim.cause)
   instance.timers ??= new Map()
-  instance.timers.set(name, enqueueTimer(sim, due, instance, name, number, event, periodic))
+  instance.timers.set(name, enqueueTimer(sim, due, instance, name, nameNumber, event, periodic))
 }
 
-/** Starts a timer without a name (`BulkApi.arm`). */
+/** Starts a timer without a name (`BulkApi.arm`). `number` is the id of the string that labels it in the trace. */
 export function armAnonymous(sim: Sim, instance: Instance, number: number, delayMs: number, event: SimEvent): Timer {
   const { world, recorder } = sim
   const due = world.now + delayMs
   recorder.timer(world.now, instance.traceId, number, 'armed', due, sim.cause)
   instance.anonymousTimers += 1
-  return enqueueTimer(sim, due, instance, null, number, event, false)
+  return enqueueTimer(sim, due, instance, /* name */ null, number, event, /* periodic */ false)
 }
 
-/** Stops a running timer, and returns the ordinal of the record that says so. */
+/** Stops a running timer, and returns the index of the record that says so. */
 function endTimer({ world, recorder }: Sim, timer: Timer, how: 'cancelled' | 'fired', cause: number): number {
   timer.live = false
   if (timer.name === null) timer.of.anonymousTimers -= 1

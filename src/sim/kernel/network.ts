@@ -2,7 +2,7 @@
  * Messages between components. Within a process a message is a dispatch: it arrives at the same instant, after the
  * entries that are queued already. Between processes it takes a latency drawn from the random stream of the ordered
  * pair, and messages of a pair keep their order, as over one TCP connection. Faults lose, delay, duplicate and reorder
- * messages.
+ * messages. A flight is a message under way; `n` is its number among its sender's messages.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { makeRng, nextInt } from '#base/rng.ts'
@@ -71,20 +71,22 @@ export function drawStreamCloseTime(sim: Sim, from: string, to: string): number 
 function takeFaultRule(sim: Sim, from: string, to: string, name: string): MessageFault | null {
   const { next } = sim.world.faults
   if (next.length === 0) return null
-  const at = next.findIndex(
+  const index = next.findIndex(
     (rule) =>
       namesComponent(rule.from, from) &&
       namesComponent(rule.to, to) &&
       (rule.name === null || rule.name === name) &&
       rule.left > 0,
   )
-  const rule = next[at]
+  const rule = next[index]
   if (!rule) return null
   rule.left -= 1
-  if (rule.left === 0) next.splice(at, 1)
+  if (rule.left === 0) next.splice(index, 1)
   return rule
 }
 
+const IDLE_OFFER_STEP = 2
+const WANTED_OFFER_STEP = 5
 const LAUNCH_STEP = 6
 
 /** Whether an ACCEPT launches tasks. It may also only reserve or unreserve resources. */
@@ -102,7 +104,7 @@ function stepNumber(sim: Sim, step: NonNullable<MessageEntry['step']>, to: strin
   if (step !== 'offer') return step
   const scheduler = to.startsWith('driver:') ? to.slice('driver:'.length) : to
   const data = instanceOf(sim, scheduler)?.data as { pending?: number } | null | undefined
-  return (data?.pending ?? 0) > 0 ? 5 : 2
+  return (data?.pending ?? 0) > 0 ? WANTED_OFFER_STEP : IDLE_OFFER_STEP
 }
 
 /** Catalogue entry of a message. Cached, because the same few messages are sent again and again. */
@@ -144,7 +146,7 @@ function newRoute(sim: Sim, from: Instance, to: string, name: string): Route {
   )
   const toNumber = receiver ? receiver.traceId : recorder.intern(to)
   const nameNumber = recorder.intern(name)
-  const depth: Depth = entry?.depth ?? 3
+  const depth: Depth = entry?.depth ?? 3 // Level of detail at which the UI shows the message; 3 is the finest.
   return {
     from: from.id,
     to,
@@ -170,7 +172,7 @@ export function sendMessage(sim: Sim, from: Instance, to: string, name: string, 
   } else sendOverNetwork(sim, from, route, n, body)
 }
 
-/** Writes the `sent` record and returns the message's flight. */
+/** Writes the `sent` record and returns the flight, which arrives at `at`. The record gets `due`: NaN if lost. */
 function recordSent(sim: Sim, route: Route, n: number, at: number, due: number, body: unknown): Flight {
   const { world, recorder, cause } = sim
   const step = route.step === undefined ? 0 : stepNumber(sim, route.step, route.to, body)

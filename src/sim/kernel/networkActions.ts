@@ -9,10 +9,10 @@ import { hasEntry, moveEntry } from './queue.ts'
 import { instanceOf, type Sim } from './sim.ts'
 import { flightId, type MessageFault, type QueueEntry } from './world.ts'
 
-type OnNext = ActionOf<'loseNext' | 'duplicateNext' | 'delayNext'>
+type NextMessageAction = ActionOf<'loseNext' | 'duplicateNext' | 'delayNext'>
 
 /** Definition of an action that adds a rule for the next messages from one component to another. */
-function nextMessageFault(what: MessageFault['what']): ActionDefinition<OnNext, Sim> {
+function nextMessageFault(what: MessageFault['what']): ActionDefinition<NextMessageAction, Sim> {
   return {
     whyNot: (sim, action) => (withinOneProcess(sim, action) ? refuse('sameProcess') : null),
     perform: ({ world }, { from, to, name = null, count = 1, byMs = 0 }) => {
@@ -21,7 +21,7 @@ function nextMessageFault(what: MessageFault['what']): ActionDefinition<OnNext, 
   }
 }
 
-function withinOneProcess(sim: Sim, { from, to }: OnNext): boolean {
+function withinOneProcess(sim: Sim, { from, to }: NextMessageAction): boolean {
   const sender = instanceOf(sim, from)
   return sender !== undefined && sender.process === instanceOf(sim, to)?.process
 }
@@ -34,7 +34,7 @@ function directionsOf({ between: [a, b] }: ActionOf<'cutLink' | 'healLink'>): re
 /** `deliverAt` may name a message that is not sent yet; one that was sent must still be in flight. */
 function deliverAtRefusal(sim: Sim, { message, deliverMs }: ActionOf<'deliverAt'>): ActionRefusal | null {
   if (deliverMs < sim.world.now) return refuse('arrivalInPast')
-  const hash = message.lastIndexOf('#')
+  const hash = message.lastIndexOf('#') // The id `SENDER#n` names the sender's n-th message.
   const wasSent = Number(message.slice(hash + 1)) <= (sim.world.sentBy.get(message.slice(0, hash))?.n ?? 0)
   return wasSent && !hasEntry(sim.world.queue, isFlight(message)) ? refuse('messageNotInFlight') : null
 }
@@ -54,9 +54,9 @@ function connectionOf({ world }: Sim, { of, peer }: ActionOf<'closeConnection'>)
 export const NETWORK_ACTIONS: ActionTable<NetworkAction, Sim> = {
   cutLink: {
     whyNot: ({ world }, action) =>
-      directionsOf(action).every((way) => world.faults.cuts.has(way)) ? refuse('linkCut') : null,
+      directionsOf(action).every((direction) => world.faults.cuts.has(direction)) ? refuse('linkCut') : null,
     perform: ({ world }, action) => {
-      for (const way of directionsOf(action)) world.faults.cuts.add(way)
+      for (const direction of directionsOf(action)) world.faults.cuts.add(direction)
     },
   },
   cutOneWay: {
@@ -66,9 +66,9 @@ export const NETWORK_ACTIONS: ActionTable<NetworkAction, Sim> = {
   },
   healLink: {
     whyNot: ({ world }, action) =>
-      directionsOf(action).some((way) => world.faults.cuts.has(way)) ? null : refuse('linkNotCut'),
+      directionsOf(action).some((direction) => world.faults.cuts.has(direction)) ? null : refuse('linkNotCut'),
     perform: ({ world }, action) => {
-      for (const way of directionsOf(action)) world.faults.cuts.delete(way)
+      for (const direction of directionsOf(action)) world.faults.cuts.delete(direction)
     },
   },
   closeConnection: {
@@ -92,10 +92,7 @@ export const NETWORK_ACTIONS: ActionTable<NetworkAction, Sim> = {
   delayNext: nextMessageFault('delay'),
   deliverAt: {
     whyNot: deliverAtRefusal,
-    /**
-     * Moves a message in flight to the new arrival time. For a message that is not sent yet, the time is stored until
-     * then.
-     */
+    /** Moves a message in flight to the new arrival time, or stores that time until the message is sent. */
     perform: ({ world }, { message, deliverMs }) => {
       if (!moveEntry(world.queue, isFlight(message), deliverMs)) world.faults.deliverAt.set(message, deliverMs)
     },

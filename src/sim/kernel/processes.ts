@@ -1,4 +1,4 @@
-/** Processes: components that start and end together, and the watchers that are notified of their end. */
+/** Simulated processes: components (state machines) that start and end together. Watchers are told of their end. */
 import { getOrAdd } from '#base/collections.ts'
 import type { ProcessPlan } from './definition.ts'
 import { drawArrivalTime, dropFlight, drawStreamCloseTime, directionKey } from './network.ts'
@@ -42,7 +42,7 @@ export function removeInstance(sim: Sim, instance: Instance): void {
   if (instance.timers) for (const timer of instance.timers.values()) if (!timer.periodic) world.pending -= 1
   instance.timers = null
   for (const flight of instance.mail?.inbox?.splice(0) ?? []) dropFlight(sim, flight, 'nobody there')
-  // Machines of a component's state end in a final state; a component itself is just removed.
+  // Only the end of a component (which owns itself) is recorded, as the state ''; that of its child machines is not.
   if (instance.owner === instance.id)
     sim.recorder.state(world.now, instance.traceId, instance.state.value, '', 'gone', sim.cause)
 }
@@ -51,6 +51,7 @@ export function removeInstance(sim: Sim, instance: Instance): void {
 function removeFromProcess(process: Process | undefined, { id, indexInProcess }: Instance): void {
   if (!process) return
   if (indexInProcess < 0) {
+    // A component, not a child machine.
     process.members.delete(id)
     return
   }
@@ -84,7 +85,7 @@ export function hangUp(sim: Sim, peer: string, watcher: string): void {
     of: watcher,
     peer,
     cause: sim.cause,
-    lives: true,
+    lives: true, // The peer still runs.
   })
 }
 
@@ -93,9 +94,7 @@ function noticedAt(sim: Sim, peer: string, watcher: string): number {
   return isStream ? drawStreamCloseTime(sim, peer, watcher) : drawArrivalTime(sim, peer, watcher)
 }
 
-/**
- * Ends a process. Watchers of its components are notified after a latency; watchers inside the process are gone too.
- */
+/** Ends a process. Watchers of its components in other processes are notified after a latency. */
 export function endProcess(sim: Sim, name: string): void {
   const { world } = sim
   world.restarts.delete(name)

@@ -7,10 +7,7 @@ import { type Due, popDue, pushDue } from '#base/heap.ts'
 import type { QueueEntry } from './world.ts'
 
 interface Instant extends Due {
-  /**
-   * Ordered by `seq`. Entries before `head` were taken and are set to null to free them: one instant may have ten
-   * thousand.
-   */
+  /** Ordered by `seq`. Those before `head` were taken, and set to null to free them: there may be ten thousand. */
   readonly entries: (QueueEntry | null)[]
   head: number
 }
@@ -82,9 +79,9 @@ export function hasEntry(queue: DueQueue, matches: (entry: QueueEntry) => boolea
 /** Moves a queued entry to another time. Among the entries of that instant it is ordered by its `seq`. */
 export function moveEntry(queue: DueQueue, matches: (entry: QueueEntry) => boolean, at: number): boolean {
   for (const { entries, head } of queue.heap) {
-    const k = entries.findIndex((entry, index) => index >= head && matches(entry as QueueEntry))
-    if (k < 0) continue
-    const [entry] = entries.splice(k, 1) as [QueueEntry]
+    const found = entries.findIndex((entry, index) => index >= head && matches(entry as QueueEntry))
+    if (found < 0) continue
+    const [entry] = entries.splice(found, 1) as [QueueEntry]
     const instant = instantAt(queue, at)
     let index = instant.entries.length
     while (index > instant.head && entryAt(instant, index - 1).seq > entry.seq) index -= 1

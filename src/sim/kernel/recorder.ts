@@ -8,7 +8,7 @@ import { growColumns, enlargedCopy } from '#base/collections.ts'
 import { FLAG_STEP_SHIFT, FLAG_WHAT_SHIFT, POINT_COLUMNS, RECORD_COLUMNS, type TraceChunk } from '#model/trace/chunk.ts'
 import { RECORD, TIMER_EVENTS, type Depth, type RecordType, type TimerEvent } from '#model/trace/records.ts'
 
-const WHAT_NUMBER = new Map<TimerEvent, number>(TIMER_EVENTS.map((what, n) => [what, n]))
+const TIMER_EVENT_CODES = new Map<TimerEvent, number>(TIMER_EVENTS.map((what, n) => [what, n]))
 
 export interface RecordFields {
   readonly at: number
@@ -21,6 +21,7 @@ export interface RecordFields {
   /** Depends on `type`: for example, the ordinal of a lost message's `sent` record. */
   readonly link?: number
   readonly due?: number | null
+  /** Packed into `flags`: a message's level of detail, its step in the DC/OS launch figure, and a timer's event. */
   readonly depth?: Depth
   readonly step?: number
   readonly what?: TimerEvent
@@ -45,11 +46,12 @@ const offersText = new WeakMap<object, string>()
 function bodyText(body: unknown): string {
   const offers = (body as { readonly offers?: unknown } | null)?.offers
   if (!Array.isArray(offers) || offers.length < MANY_OFFERS) return JSON.stringify(body)
-  let known = offersText.get(offers)
-  if (known === undefined) offersText.set(offers, (known = JSON.stringify(offers)))
+  let offersJson = offersText.get(offers)
+  if (offersJson === undefined) offersText.set(offers, (offersJson = JSON.stringify(offers)))
   const members: string[] = []
   for (const [key, value] of Object.entries(body as object)) {
-    if (value !== undefined) members.push(`${JSON.stringify(key)}:${value === offers ? known : JSON.stringify(value)}`)
+    if (value !== undefined)
+      members.push(`${JSON.stringify(key)}:${value === offers ? offersJson : JSON.stringify(value)}`)
   }
   return `{${members.join(',')}}`
 }
@@ -121,6 +123,7 @@ export class Recorder {
   private points = new PointColumns()
   /** Cache of the last change of state: consecutive changes are mostly equal. */
   private readonly change = { before: '', after: '', event: '', from: -1, to: -1, name: -1 }
+  /** Ordinal of the current chunk's first record, and number of its first string. */
   private first = 0
   private stringsFirst = 0
 
@@ -180,7 +183,7 @@ export class Recorder {
   /** Appends a record and returns its ordinal. */
   add(row: RecordFields): number {
     if (row.json !== undefined) for (const piece of row.json) this.columns.arena.text(piece)
-    const what = row.what === undefined ? 0 : (WHAT_NUMBER.get(row.what) as number)
+    const what = row.what === undefined ? 0 : (TIMER_EVENT_CODES.get(row.what) as number)
     return this.write(
       row.at,
       RECORD[row.type],
@@ -197,7 +200,7 @@ export class Recorder {
 
   /**
    * Appends a `sent` record. Half of all records are written here and in `delivered`, so both take string numbers that
-   * are known already and allocate no object.
+   * are known already and allocate no object. `n` numbers the sender's messages; `due` is the arrival time.
    */
   sent(at: number, route: RouteIds, cause: number, n: number, due: number, step: number, body: unknown): number {
     const flags = route.depth | (step << FLAG_STEP_SHIFT)
@@ -210,6 +213,7 @@ export class Recorder {
     return this.write(at, RECORD.delivered, fromNumber, to, nameNumber, sent, sent, Number.NaN, flags, undefined)
   }
 
+  /** Appends a change of state of the machine `of`. The previous state goes into the column `link`. */
   state(at: number, of: number, before: string, after: string, event: string, cause: number): number {
     const c = this.change
     if (c.before !== before || c.after !== after || c.event !== event) {
@@ -222,10 +226,11 @@ export class Recorder {
   }
 
   timer(at: number, of: number, name: number, what: TimerEvent, due: number, cause: number): number {
-    const flags = (WHAT_NUMBER.get(what) as number) << FLAG_WHAT_SHIFT
+    const flags = (TIMER_EVENT_CODES.get(what) as number) << FLAG_WHAT_SHIFT
     return this.write(at, RECORD.timer, of, -1, name, cause, -1, due, flags, undefined)
   }
 
+  /** Appends one row. An unused column holds -1, or NaN for `due`. */
   private write(
     at: number,
     type: number,

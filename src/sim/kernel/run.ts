@@ -1,6 +1,7 @@
 /**
  * A run of a scenario: handles the next due event until a limit is reached. Pure: the same scenario gives the same
- * trace, byte for byte, in Node and in every browser. The caller limits the work of each `advance` call.
+ * trace, byte for byte, in Node and in every browser. The caller limits the work of each `advance` call. The world is
+ * the simulation's state; the trace is its list of records; a flight is a message under way.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { cloneData } from '#base/platform.ts'
@@ -60,11 +61,11 @@ export interface Limits {
   readonly events?: number
 }
 
-const kindsOf = new WeakMap<ClusterDefinition, Map<MakeStepper, ReadonlyMap<string, Kind>>>()
+const compiledKindsCache = new WeakMap<ClusterDefinition, Map<MakeStepper, ReadonlyMap<string, Kind>>>()
 
-/** Charts are compiled once for each cluster definition. */
-function kinds(cluster: ClusterDefinition, make: MakeStepper): ReadonlyMap<string, Kind> {
-  const known = getOrAdd(kindsOf, cluster, () => new Map<MakeStepper, ReadonlyMap<string, Kind>>())
+/** The compiled statechart of each kind of machine, cached per cluster definition and stepper. */
+function compiledKinds(cluster: ClusterDefinition, make: MakeStepper): ReadonlyMap<string, Kind> {
+  const known = getOrAdd(compiledKindsCache, cluster, () => new Map<MakeStepper, ReadonlyMap<string, Kind>>())
   const kindOf = (definition: Definition): Kind => makeKind(definition, make(definition.machine))
   return getOrAdd(known, make, () => new Map([...cluster.definitions].map(([name, one]) => [name, kindOf(one)])))
 }
@@ -139,14 +140,14 @@ export class Run {
   /** Runs until a limit is reached. Returns false once the run has halted. */
   advance(limits: Limits = {}): boolean {
     const { world, recorder } = this.sim
-    const last = world.events + (limits.events ?? Number.POSITIVE_INFINITY)
+    const eventLimit = world.events + (limits.events ?? Number.POSITIVE_INFINITY)
     const records = limits.records ?? Number.POSITIVE_INFINITY
     const until = limits.untilMs ?? Number.POSITIVE_INFINITY
-    while (world.halted === null && world.events < last && recorder.next < records) {
+    while (world.halted === null && world.events < eventLimit && recorder.next < records) {
       const entry = peekEntry(world.queue)
       const at = this.nextAt(entry)
       if (at > until) break
-      this.next(at, entry)
+      this.handleNextEvent(at, entry)
     }
     return world.halted === null
   }
@@ -206,9 +207,7 @@ export class Run {
     return { at: world.now, records: recorder.next, strings: recorder.stringCount, world: cloneData(world), weight }
   }
 
-  /**
-   * Frees the world of a halted run: a hundred megabytes for a large cluster. Does nothing before the run has halted.
-   */
+  /** Frees the world, a hundred megabytes for a large cluster. Does nothing before the run has halted. */
   release(): void {
     const { world, recorder } = this.sim
     if (world.halted === null) return
@@ -230,11 +229,11 @@ export class Run {
     return world.nextAction < scenario.actions.length ? (scenario.actions[world.nextAction] as Action) : null
   }
 
-  private next(at: number, entry: QueueEntry | undefined): void {
+  private handleNextEvent(at: number, entry: QueueEntry | undefined): void {
     const { world, scenario, recorder } = this.sim
     const until = scenario.untilMs
     if (until !== null && at > until) return this.halt('until', until)
-    if (at === Number.POSITIVE_INFINITY || (until === null && this.quiet(at))) return this.halt('quiet')
+    if (at === Number.POSITIVE_INFINITY || (until === null && this.isQuiet(at))) return this.halt('quiet')
     if (recorder.next >= this.options.budget) return this.halt('budget')
     if (at > world.now && world.pending > 0) world.busyUntil = at
     world.now = at
@@ -247,7 +246,7 @@ export class Run {
     } else {
       assert(entry !== undefined, 'something is due')
       dropFirst(world.queue)
-      if (entry.kind !== 'timer') world.pending -= 1
+      if (entry.kind !== 'timer') world.pending -= 1 // Timers are counted down when they fire or are cancelled.
       if (entry.kind === 'flight') handleArrival(this.sim, entry)
       else if (entry.kind === 'timer') fireTimer(this.sim, entry)
       else handleJob(this.sim, entry.chore)
@@ -260,7 +259,7 @@ export class Run {
    * Whether nothing was pending for two allocation intervals. Freed, revived or no longer filtered resources are
    * offered only by the next batch allocation, which is periodic and therefore not pending.
    */
-  private quiet(at: number): boolean {
+  private isQuiet(at: number): boolean {
     const { world, scenario } = this.sim
     if (world.pending > 0 || world.nextAction < scenario.actions.length) return false
     return at - world.busyUntil > 2 * scenario.master.allocationIntervalMs && !this.awaitsPings(at)
@@ -284,7 +283,7 @@ function makeSim(
   return {
     scenario,
     cluster,
-    kinds: kinds(cluster, options.makeStepper ?? compiledStepper),
+    kinds: compiledKinds(cluster, options.makeStepper ?? compiledStepper),
     world,
     recorder,
     recordsSeries: options.recordsSeries ?? true,
@@ -298,17 +297,17 @@ function makeSim(
   }
 }
 
-function handleJob(sim: Sim, chore: KernelJob): void {
-  switch (chore.kind) {
+function handleJob(sim: Sim, job: KernelJob): void {
+  switch (job.kind) {
     case 'exited':
-      return notifyOfExit(sim, chore)
+      return notifyOfExit(sim, job)
     case 'service':
-      return finishService(sim, chore.of, chore.flight, chore.cause)
+      return finishService(sim, job.of, job.flight, job.cause)
     case 'boot':
-      return startProcess(sim, chore.plan)
+      return startProcess(sim, job.plan)
     case 'restart':
-      sim.cause = chore.cause
-      if (sim.world.restarts.get(chore.plan.process) === sim.world.now) startProcess(sim, chore.plan)
+      sim.cause = job.cause
+      if (sim.world.restarts.get(job.plan.process) === sim.world.now) startProcess(sim, job.plan)
   }
 }
 

@@ -40,9 +40,9 @@ export interface Sim {
   readonly roles: Map<string, Role>
   /** Catalogue entries by roles and name; null if the catalogue has none. */
   readonly entries: Map<Role, Map<Role, Map<string, MessageEntry | null>>>
-  /** Binds an effect to its machine (`api.ts`). Set by the run. */
+  /** Creates the `Api` through which a state machine's actions call the kernel. */
   readonly makeApi: (sim: Sim, self: Instance) => Api<object>
-  /** Ordinal of the record that causes the current changes, or -1. */
+  /** Index of the trace record that causes the current changes, or -1. */
   cause: number
 }
 
@@ -99,15 +99,16 @@ export function componentRole(sim: Sim, id: string): Role {
   return getOrAdd(sim.roles, id, () => roleOf(id, (agent) => sim.agents.has(agent)))
 }
 
-/** Host that a component runs on; an id that does not run now is its own host. */
+/** Host that a component runs on; if it does not run now, the host is derived from its id. */
 export function hostOf(sim: Sim, id: string): string {
   const instance = sim.world.instances.get(id)
   if (instance) return sim.world.processes.get(instance.process)?.host ?? id
   if (id.startsWith('observer:') || id === 'allocator') return 'master'
   if (id.startsWith('driver:')) return id.slice('driver:'.length)
   if (id.startsWith('updates:') || id.startsWith('daemon:')) return id.slice(id.indexOf(':') + 1)
-  const at = id.startsWith('task:') ? -1 : id.lastIndexOf('@')
-  return at < 0 ? id : id.slice(at + 1)
+  // Executors and their drivers have ids that end in `@AGENT`.
+  const atSign = id.startsWith('task:') ? -1 : id.lastIndexOf('@')
+  return atSign < 0 ? id : id.slice(atSign + 1)
 }
 
 export function instanceOf(sim: Sim, id: string): Instance | undefined {

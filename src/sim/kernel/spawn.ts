@@ -25,10 +25,10 @@ export function spawnMachine(sim: Sim, member: MemberPlan, process: string, owne
   const { world } = sim
   const { kind, id, input, serviceMs = 0, state } = member
   if (world.instances.has(id)) assert(false, `${id} is not there twice`)
-  const home = owner === id ? null : (world.instances.get(owner) ?? null)
+  const parent = owner === id ? null : (world.instances.get(owner) ?? null)
   const kindData = kindNamed(sim, kind)
-  const first = firstStep(kindData, input, state)
-  const instance = newInstance(sim, kindData, id, process, owner, home, input, first.state)
+  const initial = firstStep(kindData, input, state)
+  const instance = newInstance(sim, kindData, id, process, owner, parent, input, initial.state)
   instance.traceId = sim.recorder.intern(id)
   if (owner === id) {
     instance.ownerInstance = instance
@@ -36,37 +36,37 @@ export function spawnMachine(sim: Sim, member: MemberPlan, process: string, owne
     instance.mail = { role, sent, serviceMs, busyWith: null, inbox: null, [ROUTE]: null, [ROUTES]: null }
   }
   world.instances.set(id, instance)
-  registerAndEnter(sim, instance, first, input)
+  registerAndEnter(sim, instance, initial, input)
 }
 
 /** Initial step of a machine. With `state` the machine starts there and performs no entry actions. */
 function firstStep({ stepper }: Kind, input: unknown, state: string | undefined): ChartStep {
-  const first = stepper.initial(input)
-  if (state === undefined) return first
-  return { state: { value: state, context: first.state.context }, effects: [], taken: true }
+  const initial = stepper.initial(input)
+  if (state === undefined) return initial
+  return { state: { value: state, context: initial.state.context }, effects: [], taken: true }
 }
 
-/** Starts a child machine of the component `home` that is not registered by id (`BulkApi.spawn`). */
+/** Starts a child machine of `parent` that is not registered by id. Its id is the prefix `family` plus `index`. */
 export function spawnAnonymous(
   sim: Sim,
   kind: string,
   family: string,
   index: number,
-  home: Instance,
+  parent: Instance,
   input: unknown,
 ): Instance {
   const { world, recorder } = sim
   const id = `${family}${index}`
   const kindData = kindNamed(sim, kind)
-  const first = kindData.stepper.initial(input)
-  const instance = newInstance(sim, kindData, id, home.process, home.id, home, input, first.state)
+  const initial = kindData.stepper.initial(input)
+  const instance = newInstance(sim, kindData, id, parent.process, parent.id, parent, input, initial.state)
   instance.unlisted = true
   instance.traceId = numberedNameId(world, family, index)
   if (instance.traceId < 0) {
     instance.traceId = recorder.appendString(id)
     setNumberedNameId(world, family, index, instance.traceId)
   }
-  registerAndEnter(sim, instance, first, input)
+  registerAndEnter(sim, instance, initial, input)
   return instance
 }
 
@@ -76,7 +76,7 @@ function newInstance(
   id: string,
   process: string,
   owner: string,
-  home: Instance | null,
+  parent: Instance | null,
   input: unknown,
   state: ChartState,
 ): Instance {
@@ -87,7 +87,7 @@ function newInstance(
     state,
     gone: false,
     traceId: -1,
-    ownerInstance: home,
+    ownerInstance: parent,
     [KIND]: kindData,
     [API]: null,
     mail: null,
@@ -96,7 +96,7 @@ function newInstance(
     id,
     kind: definition.kind,
     owner,
-    rng: home ? home.rng : componentRng(world, scenario.seed, owner),
+    rng: parent ? parent.rng : componentRng(world, scenario.seed, owner),
     timers: null,
     indexInProcess: -1,
     unlisted: false,
@@ -104,10 +104,7 @@ function newInstance(
   }
 }
 
-/**
- * Registers a machine with its process, records its first state (with an empty previous state) and performs its entry
- * actions.
- */
+/** Adds a machine to its process, records its first state (as a change from '') and performs its entry actions. */
 function registerAndEnter(sim: Sim, instance: Instance, step: ChartStep, input: unknown): void {
   addToProcess(sim.world.processes.get(instance.process), instance)
   recordState(sim, instance, '', START)

@@ -1,7 +1,8 @@
 /**
  * The state of a simulation as plain data, so that a checkpoint is a deep copy of it. A process contains components
  * (such as the master), which exchange messages. A component is a state machine and may own child machines (such as one
- * per offer). An `Instance` is one running machine of either sort.
+ * per offer). An `Instance` is one running machine of either sort. The trace is the run's list of records; an ordinal
+ * is an index in it.
  */
 import { getOrAdd, enlargedCopy } from '#base/collections.ts'
 import { type Due } from '#base/heap.ts'
@@ -19,9 +20,7 @@ import { makeQueue, type DueQueue } from './queue.ts'
 export const API: unique symbol = Symbol('api')
 /** Key of the data shared by all machines of a kind; omitted from copies too. */
 export const KIND: unique symbol = Symbol('kind')
-/**
- * Key of the route of the component's newest message: the next one mostly has the same route. Omitted from copies too.
- */
+/** Key of the cached route of a component's last message, which the next mostly shares. Omitted from copies too. */
 export const ROUTE: unique symbol = Symbol('route')
 /** Key of the routes of the component's newest messages by name. Omitted from copies too. */
 export const ROUTES: unique symbol = Symbol('routes')
@@ -89,20 +88,18 @@ export interface Route {
   readonly receiver: Instance | null
   /** Whether sender and receiver are in the same process. */
   readonly local: boolean
-  /**
-   * Number of the sender's id in the trace's strings; `toNumber` and `nameNumber` are those of the receiver and the
-   * name.
-   */
+  /** Numbers of `from`, `to` and `name` in the trace's table of strings. */
   readonly fromNumber: number
   readonly toNumber: number
   readonly nameNumber: number
+  /** Level of detail at which the UI shows the message. */
   readonly depth: Depth
   /** Step in the DC/OS launch figure; for `offer` it depends on whether the framework has tasks to launch. */
   readonly step: MessageEntry['step']
   pair: Pair | null
 }
 
-/** Latency stream and last arrival of an ordered pair. */
+/** Random stream for latencies, and last arrival time, from one sender to one receiver. */
 export interface Pair {
   readonly rng: RngState
   lastArrival: SimTime
@@ -210,8 +207,8 @@ export class World {
   /** Inverse of `links`: the components that each watcher watches. */
   readonly watching = new Map<string, Set<string>>()
   /**
-   * Links whose end may arrive before the watched component's last message (`Api.linkStream`), by `directionKey` of watched
-   * and watcher.
+   * Links whose end may arrive before the watched component's last message (`Api.linkStream`), by `directionKey` of
+   * watched and watcher.
    */
   readonly streamLinks = new Set<string>()
   /** Random streams of components. They outlive the process, so that a restarted component continues its stream. */

@@ -1,6 +1,6 @@
 /**
- * Performs the `do` steps of a conformance case, a JSON script that tests the allocator. `Harness` is the allocator with
- * its test clock. `step(schema, handler)` defines a command; the handler returns a text only if the step fails.
+ * Performs the `do` steps of a conformance case, a JSON script that tests the allocator. `Harness` is the allocator
+ * with its test clock. `step(schema, handler)` defines a command; the handler returns a text only if the step fails.
  */
 import { isPlainObject } from '#base/json.ts'
 import { type Resources, containsResources, formatResources, withRole } from '#model/resources.ts'
@@ -14,7 +14,7 @@ import { heldRows } from '#sim/allocator/views.ts'
 import { NUMBER, QUANTITIES, RESOURCES, type Step, TEXT, TEXTS, listOf, mapOf, splitStep, step } from './caseShapes.ts'
 import { type Harness, advance, returnResources, settle, toMs } from './harness.ts'
 
-const ABILITIES = Object.keys(ABILITY) as (keyof typeof ABILITY)[]
+const FRAMEWORK_CAPABILITIES = Object.keys(ABILITY) as (keyof typeof ABILITY)[]
 const NAME = required(TEXT)
 const AGENT = {
   attributes: optional(mapOf(TEXT)),
@@ -70,7 +70,7 @@ const doAddAgent = step(
   },
 )
 
-/** Whether the agent was added with these resources in use. Their row is not `counted` until the framework is known. */
+/** Whether the agent was added with these resources in use. They are not `counted` until the framework is known. */
 function isListed(
   harness: Harness,
   framework: string,
@@ -85,7 +85,7 @@ function isListed(
 const doAddFramework = step(
   {
     ...FRAMEWORK,
-    capabilities: withDefault(listOf(choice(...ABILITIES)), []),
+    capabilities: withDefault(listOf(choice(...FRAMEWORK_CAPABILITIES)), []),
     active: withDefault(boolean(), true),
     used: withDefault(listOf(object({ agent: NAME, ...IN_ROLE })), []),
   },
@@ -97,11 +97,11 @@ const doAddFramework = step(
   },
 )
 
-/** Replaces the framework except for its capabilities, which a case cannot change. */
+/** Replaces the framework except for its capabilities, which are read back from the bit mask `abilities`. */
 const doUpdateFramework = step(FRAMEWORK, (harness: Harness, info) =>
   onFramework(harness, info.framework, () => {
     const row = harness.state.frameworkIndex.get(info.framework)
-    const capabilities = ABILITIES.filter((each) => ((row?.abilities ?? 0) & ABILITY[each]) !== 0)
+    const capabilities = FRAMEWORK_CAPABILITIES.filter((each) => ((row?.abilities ?? 0) & ABILITY[each]) !== 0)
     frameworks.updateFramework(harness.state, info.framework, { ...info, capabilities })
   }),
 )
@@ -118,13 +118,13 @@ function heldBy(harness: Harness, framework: string, role?: string, agent?: stri
 
 const doRecoverResources = step(
   { framework: NAME, role: NAME, agent: NAME, resources: required(RESOURCES), refuseSeconds: optional(NUMBER) },
-  (harness: Harness, { refuseSeconds, ...what }) => {
-    if (!knowsFramework(harness, what.framework) || !knowsAgent(harness, what.agent)) return null
-    const held = heldBy(harness, what.framework, what.role, what.agent)[0]?.resources ?? []
-    if (!containsResources(held, what.resources)) {
-      return `${what.framework} holds only '${formatResources(held)}' in ${what.role} on ${what.agent}`
+  (harness: Harness, { refuseSeconds, ...recovery }) => {
+    if (!knowsFramework(harness, recovery.framework) || !knowsAgent(harness, recovery.agent)) return null
+    const held = heldBy(harness, recovery.framework, recovery.role, recovery.agent)[0]?.resources ?? []
+    if (!containsResources(held, recovery.resources)) {
+      return `${recovery.framework} holds only '${formatResources(held)}' in ${recovery.role} on ${recovery.agent}`
     }
-    returnResources(harness, { ...what, refuseMs: refuseSeconds && toMs(refuseSeconds) })
+    returnResources(harness, { ...recovery, refuseMs: refuseSeconds && toMs(refuseSeconds) })
   },
 )
 
@@ -149,9 +149,9 @@ const doUpdateWeights = step({ weights: required(mapOf(NUMBER)) }, (harness: Har
   updateWeights(harness.state, weights)
 })
 
-function outcomeMismatch(done: boolean, fails: boolean): string | null {
-  if (done && fails) return 'there is enough, but the step should fail'
-  return !done && !fails ? 'there is not enough' : null
+function outcomeMismatch(succeeded: boolean, shouldFail: boolean): string | null {
+  if (succeeded && shouldFail) return 'there is enough, but the step should fail'
+  return !succeeded && !shouldFail ? 'there is not enough' : null
 }
 
 /** `reserve` and `unreserve`; both name the resources without their reservation. */

@@ -1,4 +1,4 @@
-/** Checks the `expect` steps of a JSON test script against the allocator (`Harness`), once its queued allocations ran. */
+/** Checks the `expect` steps of a JSON test script against the allocator (`Harness`), after its queued runs. */
 import { type Resources, addResources, equalResources, formatResources } from '#model/resources.ts'
 import { optional, required, nullable, object } from '#model/scenario/shape.ts'
 import { filterCount, heldRows, roleShare, totalResources } from '#sim/allocator/views.ts'
@@ -36,7 +36,7 @@ const expectOneOf = step({ alternatives: required(listOf(OFFERS)) }, (harness: H
   return wanted.includes(got) ? null : `offers ${got}; expected one of ${wanted.join(' | ')}`
 })
 
-/** An error in an alternative is worded like one in the step `offers`. */
+/** Parses each alternative of `oneOf` as an `offers` step, so that its schema errors have the same wording. */
 function alternativesError(alternatives: unknown): string | undefined {
   const parsed = Array.isArray(alternatives)
     ? alternatives.map((offers: unknown) => parseRecord({ offers: required(OFFERS) }, { offers }))
@@ -58,11 +58,11 @@ const expectAllocated = step(
   { framework: optional(TEXT), role: optional(TEXT), agent: optional(TEXT), resources: required(RESOURCES) },
   (harness: Harness, { resources: wanted, ...only }) => {
     const rows = heldRows(harness.state).filter((row) =>
-      (['framework', 'role', 'agent'] as const).every((key) => row[key] === (only[key] ?? row[key])),
+      (['framework', 'role', 'agent'] as const).every((key) => only[key] === undefined || row[key] === only[key]),
     )
+    const wantsOnlyScalars = scalarsOnly(wanted).length === wanted.length
     let sum: Resources = []
-    for (const row of rows)
-      sum = addResources(sum, scalarsOnly(wanted).length === wanted.length ? scalarsOnly(row.resources) : row.resources)
+    for (const row of rows) sum = addResources(sum, wantsOnlyScalars ? scalarsOnly(row.resources) : row.resources)
     const difference = compareResources(sum, wanted)
     return difference === null ? null : `held: ${difference}`
   },

@@ -19,6 +19,7 @@ import {
 } from '#model/scenario/shape.ts'
 import { parseQuantities } from '#sim/allocator/quantities.ts'
 
+// `Infinity` lifts the parser's limits on lengths and values.
 export const listOf = <T>(of: Shape<T>) => list(of, Infinity)
 export const TEXT = text('text', Infinity)
 export const TEXTS = listOf(TEXT)
@@ -37,26 +38,27 @@ type Parsed<K extends Keys> = Present<KeysOut<K>>
 /** Formats the error at `path` below `value`. Programs match these texts, so they must not change. */
 function errorAt(spec: Spec, value: unknown, path: readonly string[], message: string): string {
   const [name, ...rest] = path
-  const below = (inner: Spec): string => errorAt(inner, (value as Record<string, unknown>)[name ?? ''], rest, message)
+  const childError = (inner: Spec): string =>
+    errorAt(inner, (value as Record<string, unknown>)[name ?? ''], rest, message)
   switch (spec.kind) {
     case 'nullable':
       return errorAt(spec.of, value, path, message)
     case 'map':
-      return name === undefined ? 'is not an object' : `'${name}' ${below(spec.of)}`
+      return name === undefined ? 'is not an object' : `'${name}' ${childError(spec.of)}`
     case 'object': {
       if (name === undefined) return 'is not an object'
       const key = Object.hasOwn(spec.keys, name) ? spec.keys[name] : undefined
-      return key ? `'${name}' ${below(key.shape)}` : `has a key '${name}' that means nothing here`
+      return key ? `'${name}' ${childError(key.shape)}` : `has a key '${name}' that means nothing here`
     }
     case 'list':
       if (spec.of.kind === 'object' || spec.of.kind === 'list')
-        return name === undefined ? 'is not a list' : `has an entry that is wrong: ${below(spec.of)}`
+        return name === undefined ? 'is not a list' : `has an entry that is wrong: ${childError(spec.of)}`
       return Array.isArray(value) && value.every((each) => typeof each === 'string')
-        ? below(spec.of)
+        ? childError(spec.of)
         : 'is not a list of texts'
     case 'choice':
       return `names ${String(value)}, which is none`
-    case 'written':
+    case 'written': // A text with a syntax of its own (`parsedText`).
       return typeof value === 'string' ? `'${value}': ${message}` : 'is not a text'
     default:
       return spec.kind === 'boolean' ? 'is not true or false' : `is not a ${spec.kind}`
@@ -68,7 +70,7 @@ function isUnknownKey(error: ErrorParam | undefined): boolean {
   return error.code === 'unknownKey' || (error.code === 'didYouMean' && isUnknownKey(error.params['error']))
 }
 
-/** Parses a record, which may also have a `note`. An invalid value is reported before an unknown key. */
+/** Parses a record, ignoring a comment under the key `note`. An invalid value is reported before an unknown key. */
 export function parseRecord<K extends Keys>(keys: K, value: unknown): Result<Parsed<K>, string> {
   const shape = object(keys)
   const issues: Issues = []

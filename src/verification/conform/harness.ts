@@ -1,6 +1,6 @@
 /**
  * The test harness that conformance cases (JSON test scripts) drive: an allocator with a manual clock. Commands queue
- * allocation runs, `settle` performs them, and only `advance` changes the time. Source: the format's rules 1 to 6.
+ * allocation runs, `settle` performs them, and only `advance` changes the time. Source: the case format's rules 1 to 6.
  */
 import { popDue, pushDue } from '#base/heap.ts'
 import { type RngState, makeRng } from '#base/rng.ts'
@@ -15,7 +15,7 @@ import { type AllocatorOptions, type AllocatorState, makeAllocator } from '#sim/
 interface Timer {
   readonly at: number
   readonly seq: number
-  /** The filter that expires, or null for the batch run. */
+  /** The filter that expires, or null for the periodic allocation (the batch). */
   readonly filter: number | null
 }
 
@@ -33,7 +33,7 @@ export interface Harness {
   offers: Map<string, Offer>
 }
 
-/** Converts seconds to ms, exact for decimal fractions. */
+/** Converts seconds to ms, rounded to whole nanoseconds to remove floating-point error. */
 export function toMs(seconds: number): number {
   return Math.round(seconds * 1e9) / 1e6
 }
@@ -47,8 +47,12 @@ export function makeHarness(options: Partial<AllocatorOptions>, seed: number): H
     armed: 0,
     offers: new Map(),
   }
-  arm(harness, harness.state.options.allocationIntervalMs, null)
+  armNextBatch(harness)
   return harness
+}
+
+function armNextBatch(harness: Harness): void {
+  arm(harness, harness.nowMs + harness.state.options.allocationIntervalMs, null)
 }
 
 function arm(harness: Harness, at: number, filter: number | null): void {
@@ -80,13 +84,13 @@ export function advance(harness: Harness, ms: number): void {
     }
     queueBatch(harness.state)
     settle(harness)
-    arm(harness, harness.nowMs + harness.state.options.allocationIntervalMs, null)
+    armNextBatch(harness)
   }
   harness.nowMs = end
 }
 
 /** Returns resources to the allocator, and arms the timer of the resulting filter. */
-export function returnResources(harness: Harness, what: Recovery): void {
-  const { filter } = recoverResources(harness.state, harness.nowMs, what)
+export function returnResources(harness: Harness, recovery: Recovery): void {
+  const { filter } = recoverResources(harness.state, harness.nowMs, recovery)
   if (filter) arm(harness, filter.untilMs, filter.id)
 }

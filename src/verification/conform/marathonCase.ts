@@ -25,15 +25,16 @@ export const EXPECT_FILE = '_expect.json'
 export function runMarathonFolder(files: Readonly<Record<string, string>>): readonly CaseResult[] {
   const expectations = parseExpectations(files)
   if (typeof expectations === 'string') return [{ name: EXPECT_FILE, difference: expectations }]
-  return expectations.cases.map((each, index) => {
-    if (!isPlainObject(each) || typeof each['file'] !== 'string') {
+  return expectations.cases.map((testCase, index) => {
+    if (!isPlainObject(testCase) || typeof testCase['file'] !== 'string') {
       return { name: `${EXPECT_FILE}(${index})`, difference: 'a case needs a file' }
     }
-    const name = each['file'].replace(/\.json$/, '')
-    const text = Object.hasOwn(files, each['file']) ? files[each['file']] : undefined
+    const name = testCase['file'].replace(/\.json$/, '')
+    const text = Object.hasOwn(files, testCase['file']) ? files[testCase['file']] : undefined
     return {
       name,
-      difference: text === undefined ? `there is no ${each['file']}` : runCase(each, text, expectations.cluster),
+      difference:
+        text === undefined ? `there is no ${testCase['file']}` : runCase(testCase, text, expectations.cluster),
     }
   })
 }
@@ -79,13 +80,14 @@ function runCase(expected: Fields, text: string, cluster: ClusterView): string |
  */
 function appDifference(expect: Fields, app: App): string | null {
   const { backoffSeconds, backoffFactor, maxLaunchDelaySeconds } = app
-  const own: Fields = {
+  const actual: Fields = {
     ...normalisedApp(app),
     hostPorts: hostPorts(app),
     backoff: { backoffSeconds, backoffFactor, maxLaunchDelaySeconds },
   }
   for (const [key, value] of Object.entries(expect)) {
-    if (!sameJson(own[key], value)) return `${key}: ${JSON.stringify(own[key])}, expected ${JSON.stringify(value)}`
+    if (!sameJson(actual[key], value))
+      return `${key}: ${JSON.stringify(actual[key])}, expected ${JSON.stringify(value)}`
   }
   return null
 }

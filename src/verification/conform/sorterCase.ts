@@ -31,7 +31,7 @@ interface Harness {
 const NAME = required(TEXT)
 
 /** Scalars by column; a new name gets a new column. */
-function columns(harness: Harness, resources: Resources): number[] {
+function amountsByColumn(harness: Harness, resources: Resources): number[] {
   const { totals } = harness.sorter
   const amounts = totals.milli.map(() => 0)
   for (const entry of resources) {
@@ -50,8 +50,8 @@ function columns(harness: Harness, resources: Resources): number[] {
 
 function addTotal(harness: Harness, resources: Resources, factor: 1 | -1): void {
   const { totals } = harness.sorter
-  columns(harness, resources).forEach((milli, s) => {
-    totals.milli[s] = (totals.milli[s] as number) + factor * milli
+  amountsByColumn(harness, resources).forEach((milli, column) => {
+    totals.milli[column] = (totals.milli[column] as number) + factor * milli
   })
   totals.version += 1
 }
@@ -99,7 +99,7 @@ const doRemoveClient = clientStep((harness, client) => {
 })
 
 /** The steps `allocated` and `unallocated`. */
-const doMove = (allocates: boolean) =>
+const allocationStep = (allocates: boolean) =>
   step(
     { client: NAME, agent: NAME, resources: required(RESOURCES) },
     (harness: Harness, { client, agent, resources }) => {
@@ -107,14 +107,10 @@ const doMove = (allocates: boolean) =>
       const before = heldOn(harness, client, agent)
       if (!allocates && !containsResources(before, resources))
         return `${client} holds only '${formatResources(before)}'`
-      setHeld(
-        harness,
-        client,
-        agent,
-        allocates ? addResources(before, resources) : subtractResources(before, resources),
-      )
-      if (allocates) allocated(harness.sorter, client, columns(harness, resources))
-      else unallocated(harness.sorter, client, columns(harness, resources))
+      const after = allocates ? addResources(before, resources) : subtractResources(before, resources)
+      setHeld(harness, client, agent, after)
+      if (allocates) allocated(harness.sorter, client, amountsByColumn(harness, resources))
+      else unallocated(harness.sorter, client, amountsByColumn(harness, resources))
       return null
     },
   )
@@ -126,7 +122,7 @@ const doUpdateAllocation = step(
     const before = heldOn(harness, client, agent)
     if (!containsResources(before, from)) return `${client} holds only '${formatResources(before)}'`
     setHeld(harness, client, agent, addResources(subtractResources(before, from), to))
-    reallocated(harness.sorter, client, columns(harness, from), columns(harness, to))
+    reallocated(harness.sorter, client, amountsByColumn(harness, from), amountsByColumn(harness, to))
     return null
   },
 )
@@ -190,8 +186,8 @@ const STEPS: Readonly<Record<string, Step<Harness>>> = {
   'do removeClient': doRemoveClient,
   'do activate': clientStep(({ sorter }, client) => activate(sorter, client)),
   'do deactivate': clientStep(({ sorter }, client) => deactivate(sorter, client)),
-  'do allocated': doMove(true),
-  'do unallocated': doMove(false),
+  'do allocated': allocationStep(true),
+  'do unallocated': allocationStep(false),
   'do updateAllocation': doUpdateAllocation,
   'do updateWeight': doUpdateWeight,
   'expect order': expectOrder,
@@ -202,7 +198,7 @@ const STEPS: Readonly<Record<string, Step<Harness>>> = {
 
 export function runSorterCase(json: Readonly<Record<string, unknown>>): CaseResult {
   if (!Array.isArray(json.steps)) return { ok: false, difference: `'steps' is not a list` }
-  const sorter = new Sorter(makeTotals(), false)
+  const sorter = new Sorter(makeTotals(), /* flat */ false)
   const harness: Harness = { sorter, names: [], clients: [], agents: new Map(), held: new Map() }
   for (const [index, record] of json.steps.entries()) {
     const key = isPlainObject(record) && record.do !== undefined ? 'do' : 'expect'

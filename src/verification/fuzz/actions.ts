@@ -30,8 +30,8 @@ function agents({ document }: FuzzContext): string[] {
 function healthCheck(rng: RngState): Keys {
   const protocol = pick(rng, ['HTTP', 'TCP', 'COMMAND', 'MESOS_HTTP'])
   const timing = { intervalSeconds: 2, gracePeriodSeconds: 2, delaySeconds: 1, timeoutSeconds: 1 }
-  const what = protocol === 'COMMAND' ? { command: { value: 'true' } } : { portIndex: 0 }
-  return { protocol, ...what, ...timing, maxConsecutiveFailures: pick(rng, [0, 1, 3]) }
+  const probe = protocol === 'COMMAND' ? { command: { value: 'true' } } : { portIndex: 0 }
+  return { protocol, ...probe, ...timing, maxConsecutiveFailures: pick(rng, [0, 1, 3]) }
 }
 
 /** An image, or a persistent volume, which Marathon refuses in the role `*`. */
@@ -42,6 +42,7 @@ function container(rng: RngState): Keys {
   return { container: { type: 'MESOS', volumes: [{ containerPath: 'data', mode: 'RW', persistent }] } }
 }
 
+/** App fields that make a task fail: the simulator reads the `MESOSCOPE_…` variables. */
 const FAILURES: readonly Keys[] = [
   { env: { MESOSCOPE_PULL: 'fail' }, container: { type: 'DOCKER', docker: { image: 'nginx' } } },
   { env: { MESOSCOPE_PULL: 'fail' }, container: { type: 'MESOS', docker: { image: 'nginx' } } },
@@ -86,7 +87,8 @@ function movableMessage({ rng, seen, at }: FuzzContext): string | null {
   const inFlight = seen.messages.filter(({ due }) => due >= at)
   if (inFlight.length > 0 && chance(rng, 70)) return pick(rng, inFlight).id
   if (seen.messages.length === 0) return null
-  const { id } = pick(rng, seen.messages.slice(-12))
+  const recentMessages = seen.messages.slice(-12)
+  const { id } = pick(rng, recentMessages)
   const hash = id.lastIndexOf('#')
   const newest = seen.messages.findLast((message) => message.id.startsWith(id.slice(0, hash + 1)))
   const next = Number((newest?.id ?? id).slice(hash + 1)) + nextInt(rng, 1, 5)
@@ -127,7 +129,7 @@ function bcsProcess(rng: RngState): Keys {
 
 function chooserAt(context: FuzzContext): Chooser {
   const { rng, document, seen, at } = context
-  const one = <T>(items: readonly T[]): T | null => (items.length === 0 ? null : pick(rng, items))
+  const pickOrNull = <T>(items: readonly T[]): T | null => (items.length === 0 ? null : pick(rng, items))
   const cuts = (document.actions ?? []).flatMap(blockedDirections)
   return {
     at,
@@ -135,7 +137,7 @@ function chooserAt(context: FuzzContext): Chooser {
     chance: (percent) => chance(rng, percent),
     whole: (low, high) => nextInt(rng, low, high),
     framework: (kind) => {
-      const id = one(
+      const id = pickOrNull(
         kind === undefined ? document.frameworks.map((framework) => framework.id) : frameworkIdsOfKind(document, kind),
       )
       return id === null ? null : { framework: id }
@@ -143,24 +145,21 @@ function chooserAt(context: FuzzContext): Chooser {
     agent: () => ({ agent: pick(rng, agents(context)) }),
     app: () => app(context),
     appId: () => pick(rng, ['/web', '/web', '/db', '/shop/cart']),
-    task: (of) => one(seen.tasks.filter(({ framework }) => of === undefined || framework === of)),
+    task: (of) => pickOrNull(seen.tasks.filter(({ framework }) => of === undefined || framework === of)),
     executor: () => {
-      const driver = one(seen.components.filter((id) => id.startsWith('execdriver:')))
+      const driver = pickOrNull(seen.components.filter((id) => id.startsWith('execdriver:')))
       return driver === null ? null : driver.slice('execdriver:'.length)
     },
     process: () => bcsProcess(rng),
     processName: () => `proc-${nextInt(rng, 0, 1)}`,
     linkEnds: () => randomLinkEnds(context),
-    cutEnds: () => one(cuts),
+    cutEnds: () => pickOrNull(cuts),
     messageRoute: () => randomRoute(context),
     message: () => movableMessage(context),
   }
 }
 
-/**
- * Keys for an action at a moment, or null if the action is not possible. `fixed`: keys that the sequence has already
- * chosen.
- */
+/** Draws an action with its arguments, or null if it is impossible. `fixed`: arguments that are already chosen. */
 export function drawAction(name: ActionName, context: FuzzContext, fixed: Keys = {}): Keys | null {
   const keys = ACTION_GENERATORS[name](chooserAt(context), fixed)
   return keys === null ? null : { atMs: context.at, do: name, ...keys, ...fixed }

@@ -1,7 +1,4 @@
-/**
- * Generates a random small cluster from a seeded stream: all kinds of frameworks, and flags that make rare events
- * occur early.
- */
+/** Generates a small random cluster from a seed: all kinds of frameworks, and flags that hasten rare events. */
 import { nextInt, type RngState } from '#base/rng.ts'
 import type { AgentDocument, FrameworkDocument, ScenarioDocument, TaskDocument } from '#model/scenario/document.ts'
 
@@ -107,7 +104,7 @@ function framework(rng: RngState, k: number): FrameworkDocument {
       declineOfferDurationMs: pick(rng, [120_000, 3000]),
       reconciliationInitialDelayMs: pick(rng, [15_000, 4000]),
       maxRunningDeployments: pick(rng, [100, 100, 1]),
-      localPortMax: chance(rng, 30) ? 10_000 + nextInt(rng, 0, 1) : 20_000,
+      localPortMax: chance(rng, 30) ? 10_000 + nextInt(rng, 0, 1) : 20_000, // Sometimes service ports run out.
     }
     return { id: `marathon-${k}`, kind, role: chance(rng, 25) ? 'prod' : '*', flags }
   }
@@ -115,13 +112,10 @@ function framework(rng: RngState, k: number): FrameworkDocument {
   return { id: `hoarder-${k}`, kind, role: pick(rng, ROLES) }
 }
 
-/**
- * The cluster without actions, which `actions.ts` adds. Runs with BCS are longer, because its executors report every
- * 30 s.
- */
+/** The cluster, still without actions. Runs with BCS are longer, because its executors report every 30 s. */
 export function randomCluster(rng: RngState, seed: number): ScenarioDocument {
   const frameworks = Array.from({ length: nextInt(rng, 1, 3) }, (_, k) => framework(rng, k + 1))
-  const isSlow = frameworks.some(({ kind }) => kind === 'bcs')
+  const hasBcs = frameworks.some(({ kind }) => kind === 'bcs')
   return {
     version: 1,
     title: 'fuzz',
@@ -153,6 +147,6 @@ export function randomCluster(rng: RngState, seed: number): ScenarioDocument {
     agents: Array.from({ length: nextInt(rng, 1, 3) }, (_, k) => agent(rng, k + 1)),
     frameworks,
     actions: [],
-    untilMs: isSlow ? 60_000 : pick(rng, [15_000, 30_000, 60_000]),
+    untilMs: hasBcs ? 60_000 : pick(rng, [15_000, 30_000, 60_000]),
   } as ScenarioDocument
 }

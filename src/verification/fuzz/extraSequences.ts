@@ -1,7 +1,7 @@
 /**
  * Action sequences that make the fuzzer reach the rarest messages. Each needs one kind of framework, and has its own
- * random stream so that the other sequences stay as frequent. `step(rng, [minMs, maxMs], action, args)` is one action
- * after a random delay.
+ * random stream so that it does not change the draws of other sequences. `step(rng, [minMs, maxMs], action, args)` is
+ * one action after a random delay.
  */
 import { makeRng, type RngState } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -23,10 +23,10 @@ const APP = { cmd: 'sleep 600', cpus: 0.1, mem: 32 }
 const reregistration: ExtraSequence['steps'] = (rng, framework, { master, untilMs }) => {
   // A driver finds a new master only through ZooKeeper, and only after the old one's session has expired.
   if (master?.detector !== 'leader' || (untilMs ?? 0) < 30_000) return []
-  const welcome = { from: 'master', to: `driver:${framework}`, name: 'FrameworkRegisteredMessage', count: 1 }
+  const registeredMessage = { from: 'master', to: `driver:${framework}`, name: 'FrameworkRegisteredMessage', count: 1 }
   return [
     step(rng, [3000, 5000], 'crashMaster'),
-    step(rng, [0, 0], 'loseNext', welcome),
+    step(rng, [0, 0], 'loseNext', registeredMessage),
     step(rng, [200, 1000], 'restartMaster'),
   ]
 }
@@ -51,6 +51,7 @@ const recovery: ExtraSequence['steps'] = (rng, framework, { agents }) => {
   ]
 }
 
+/** A BCS process is submitted, then reloaded or restarted. */
 const reload: ExtraSequence['steps'] = (rng, framework) => {
   const commands = { startCmd: './start.sh', stopCmd: './stop.sh', reloadCmd: './reload.sh' }
   const resources = { limits: { cpu: '0.1', memory: '32' } }

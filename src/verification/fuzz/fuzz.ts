@@ -17,7 +17,7 @@ import { findActionTargets } from './seen.ts'
 import { randomTimeline } from './sequences.ts'
 import type { TimedStep } from './sequence.ts'
 
-/** A run that reaches its budget of records has not failed. */
+/** Checks invariants after every event, and stops at `budget` trace records, which is no failure. */
 const OPTIONS = { checkEvery: 1, budget: 60_000 }
 const MAX_SEQUENCES = 7
 
@@ -71,7 +71,7 @@ interface RunInProgress {
   readonly trace: TraceStore
 }
 
-/** Advances the run to `at` and adds an action there; invalid documents are skipped. */
+/** Advances the run to just before the step and adds its action, unless that makes the scenario invalid. */
 function appendRandomAction(current: RunInProgress, rng: RngState, step: TimedStep, cluster: ClusterDefinition): void {
   const { atMs: at, name, keys } = step
   current.run.advance({ untilMs: at - 1 })

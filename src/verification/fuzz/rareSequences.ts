@@ -10,14 +10,15 @@ import { chance, pick, weighted } from './cluster.ts'
 import { forFramework, step, type Step, type Sequence, NOW } from './sequence.ts'
 
 /** Frameworks that use the v0 driver. */
-function v0(document: ScenarioDocument): readonly FrameworkDocument[] {
+function v0Frameworks(document: ScenarioDocument): readonly FrameworkDocument[] {
   return document.frameworks.filter((framework) => framework.kind !== 'batch' || framework.api !== 'v1')
 }
 
 /** The first answer of a new master is lost. Asked again, it reports that the framework is already registered. */
 const lostRegistration: Sequence = (rng, document) => {
   const marathons = frameworkIdsOfKind(document, 'marathon')
-  const framework = chance(rng, 70) && marathons.length > 0 ? pick(rng, marathons) : pick(rng, v0(document))?.id
+  const framework =
+    chance(rng, 70) && marathons.length > 0 ? pick(rng, marathons) : pick(rng, v0Frameworks(document))?.id
   if (framework === undefined) return []
   const lost = {
     from: 'master',
@@ -34,7 +35,7 @@ const lostRegistration: Sequence = (rng, document) => {
 
 /** A second scheduler instance registers while the first runs: the first receives an error, aborts and unregisters. */
 const takeover: Sequence = (rng, document) => {
-  const framework = pick(rng, v0(document))?.id
+  const framework = pick(rng, v0Frameworks(document))?.id
   return framework === undefined ? [] : [step(rng, NOW, 'restartScheduler', { framework, takeover: true })]
 }
 
@@ -49,10 +50,7 @@ const forgottenReservation: Sequence = (rng, document) => {
   ]
 }
 
-/**
- * Time after which the master removes an agent that does not answer its pings, ms, including the phase of the last
- * ping.
- */
+/** Longest time in ms until the master removes a silent agent: the allowed timeouts, plus the wait for a ping. */
 function unreachableAfterMs({ master }: ScenarioDocument): number {
   return (master?.agentPingTimeoutMs ?? 15_000) * ((master?.maxAgentPingTimeouts ?? 5) + 1)
 }
@@ -61,18 +59,19 @@ function unreachableAfterMs({ master }: ScenarioDocument): number {
 const unknownTasks: Sequence = (rng, document) => {
   const ids = frameworkIdsOfKind(document, 'marathon')
   const timeoutMs = unreachableAfterMs(document)
-  if (ids.length === 0 || timeoutMs > 20_000) return []
+  if (ids.length === 0 || timeoutMs > 20_000) return [] // Too long for a fuzzed run.
   const framework = pick(rng, ids)
   const app = { id: '/lost', cmd: 'sleep 600', cpus: 0.1, mem: 32, instances: nextInt(rng, 1, 3) }
   const between = document.agents.map(({ id }: AgentDocument) => ['master', id])
   const [first, ...rest] = between.map((ends) => step(rng, NOW, 'healLink', { between: ends }))
   const cuts = between.map((ends) => step(rng, NOW, 'cutLink', { between: ends }))
+  // Only the first cut and the first heal wait, so that all links change together.
   const timedCuts = cuts.map((cut, k): Step => (k === 0 ? { ...cut, afterMs: nextInt(rng, 4000, 7000) } : cut))
   const heals = first ? [{ ...first, afterMs: nextInt(rng, timeoutMs, timeoutMs + 8000) }, ...rest] : []
   return [step(rng, NOW, 'submitApp', { framework, app }), ...timedCuts, ...heals]
 }
 
-/** Two simultaneous requests: the second is refused because of a lock or of too many deployments. */
+/** Two or three nearly simultaneous requests: a lock or too many deployments may get a later one refused. */
 const simultaneousRequests = forFramework('marathon', (rng, framework) => {
   return ['/one', '/two', '/three'].slice(0, nextInt(rng, 2, 3)).map((id) =>
     step(rng, [0, 400], 'submitApp', {
@@ -127,7 +126,7 @@ const manyChanges = forFramework('marathon', (rng, framework) => {
   ]
 })
 
-/** Requests on an app and a group for which the page has no control. */
+/** An app is submitted, followed by random requests to Marathon's REST API. */
 const requests = forFramework('marathon', (rng, framework) => {
   const app = { id: '/web', cmd: 'sleep 600', cpus: 0.1, mem: 32 }
   const more = Array.from({ length: nextInt(rng, 4, 8) }, () => step(rng, [200, 2000], 'request', { framework }))

@@ -24,7 +24,7 @@ function aFramework(rng: RngState, document: ScenarioDocument): Keys {
   return { framework: pick(rng, document.frameworks).id }
 }
 
-/** A component stops and restarts, after a short or a long time. */
+/** Two actions on the same subject, such as a crash and a restart, a short or a long time apart. */
 function twoSteps(
   first: ActionName,
   second: ActionName,
@@ -36,7 +36,7 @@ function twoSteps(
   }
 }
 
-/** The answer to a returning scheduler is lost, or the master fails in between. */
+/** The answer to a returning scheduler is lost, and sometimes a second instance then takes over. */
 const failover: Sequence = (rng, document) => {
   const { framework } = aFramework(rng, document) as { framework: string }
   const answers = ['FrameworkRegisteredMessage', 'SUBSCRIBED'] as const
@@ -78,9 +78,8 @@ const app = forFramework('marathon', (rng, framework) => {
   ] as const
   const followUps = Array.from({ length: nextInt(rng, 1, 2) }, (): Step => {
     const name = pick(rng, changes)
-    const isTask = name === 'killTask' || name === 'setHealth'
-    const keys = name === 'updateApp' || isTask ? {} : { app: id }
-    return step(rng, LATER, name, isTask ? {} : { framework, ...keys })
+    if (name === 'killTask' || name === 'setHealth') return step(rng, LATER, name, {})
+    return step(rng, LATER, name, name === 'updateApp' ? { framework } : { framework, app: id })
   })
   return [step(rng, NOW, 'submitApp', { framework }), ...followUps]
 })
@@ -89,11 +88,12 @@ const app = forFramework('marathon', (rng, framework) => {
 const unhealthy = forFramework('marathon', (rng, framework, document) => {
   const timing = { intervalSeconds: 1, gracePeriodSeconds: 2, delaySeconds: 1, timeoutSeconds: 1 }
   const protocol = pick(rng, ['HTTP', 'TCP', 'MESOS_HTTP', 'COMMAND'] as const)
-  const what = protocol === 'COMMAND' ? { command: { value: 'true' } } : { portIndex: 0 }
-  const healthChecks = [{ protocol, ...what, ...timing, maxConsecutiveFailures: pick(rng, [1, 2]) }]
+  const probe = protocol === 'COMMAND' ? { command: { value: 'true' } } : { portIndex: 0 }
+  const healthChecks = [{ protocol, ...probe, ...timing, maxConsecutiveFailures: pick(rng, [1, 2]) }]
   const app = { id: '/web', cmd: 'sleep 600', cpus: 0.1, mem: 32, instances: nextInt(rng, 1, 3), healthChecks }
   const cuts = document.agents.map(({ id }) => step(rng, NOW, 'cutLink', { between: [framework, id] }))
   const heals = document.agents.map(({ id }) => step(rng, NOW, 'healLink', { between: [framework, id] }))
+  // `resetDelay` and `revive` provide the delays before the simultaneous cuts and heals.
   const fault = chance(rng, 60)
     ? [step(rng, [6000, 9000], 'resetDelay', { framework, app: '/web' }), ...cuts, step(rng, LATER, 'revive'), ...heals]
     : [step(rng, [6000, 9000], 'setHealth', { healthy: false }), step(rng, LATER, 'setHealth', { healthy: true })]
@@ -168,16 +168,16 @@ const SEQUENCES: readonly Sequence[] = [
 /** Steps of some random sequences with their times, in order. */
 export function randomTimeline(rng: RngState, document: ScenarioDocument, maxSequences: number): readonly TimedStep[] {
   const untilMs = document.untilMs ?? 30_000
-  const found: TimedStep[] = []
+  const timeline: TimedStep[] = []
   let begin = nextInt(rng, 500, 4000)
   for (let k = nextInt(rng, 2, maxSequences); k > 0; k -= 1) {
     let atMs = begin
     for (const one of pick(rng, SEQUENCES)(rng, document)) {
       atMs += one.afterMs
-      if (atMs < untilMs) found.push({ ...one, atMs })
+      if (atMs < untilMs) timeline.push({ ...one, atMs })
     }
     begin = Math.min(begin + nextInt(rng, 1, Math.floor(untilMs / 3)), untilMs - 1)
   }
-  found.push(...extraSteps(document).filter(({ atMs }) => atMs < untilMs))
-  return found.sort((a, b) => a.atMs - b.atMs)
+  timeline.push(...extraSteps(document).filter(({ atMs }) => atMs < untilMs))
+  return timeline.sort((a, b) => a.atMs - b.atMs)
 }

@@ -54,12 +54,12 @@ function filterOf(
   intervalMs: number,
 ): Filter {
   const used = resources(item.launches.map((launch) => launch.resources).join(';'))
-  const left = item.launches.length === 0 ? resources(text) : without(resources(text), used)
+  const left = item.launches.length === 0 ? resources(text) : subtractScalars(resources(text), used)
   const fromMs = effectiveTime(item)
   return { agent, framework, resources: left, fromMs, untilMs: fromMs + Math.max(item.refuseMs ?? 0, intervalMs) }
 }
 
-function without(whole: Resources, part: Resources): Resources {
+function subtractScalars(whole: Resources, part: Resources): Resources {
   return whole
     .map((entry) => {
       const taken = part.find(({ name, role }) => name === entry.name && role === entry.role)
@@ -68,10 +68,10 @@ function without(whole: Resources, part: Resources): Resources {
     .filter(({ milli, ranges }) => ranges !== null || milli > 0)
 }
 
-/** Collects the filters and the releases of resources in a log. `homes`: the agent of each `FRAMEWORK/TASK`. */
+/** Collects the filters and the releases of resources in a log. `taskAgents`: the agent of each `FRAMEWORK/TASK`. */
 export function collectOfferConditions(
   { items }: EventLog,
-  homes: ReadonlyMap<string, string>,
+  taskAgents: ReadonlyMap<string, string>,
   intervalMs: number,
 ): OfferConditions {
   const offersById = new Map<string, OutstandingOffer>()
@@ -92,7 +92,7 @@ export function collectOfferConditions(
     if (ADMISSIONS.has(name)) releases.push({ agent: agentEndpoint(item), framework: null, at })
     const ended = isUpdate(item) && TERMINAL.test(item.latestState ?? item.state ?? '')
     if (ended)
-      releases.push({ agent: homes.get(`${framework ?? ''}/${task ?? ''}`) ?? null, framework: null, at: item.at })
+      releases.push({ agent: taskAgents.get(`${framework ?? ''}/${task ?? ''}`) ?? null, framework: null, at: item.at })
     if (name === 'TEARDOWN' || item.kind === 'broken') releases.push({ agent: null, framework: null, at })
   }
   return { filters, releases }

@@ -23,21 +23,22 @@ export interface Cause {
 /** Follows the causes of record `i` to the nearest record for which `isCompared` is true. */
 export function causeOf(trace: TraceStore, i: number, isCompared: (ordinal: number) => boolean): Cause {
   const timers: string[] = []
-  let at = i
+  let ordinal = i
   let next = trace.cause[i] as number
   while (next >= 0) {
-    at = next
-    const type = trace.type[at]
-    const time = trace.at[at] as number
-    if (type === RECORD.delivered && isCompared(trace.link[at] as number))
-      return { trigger: trace.link[at] as number, at: time, root: '', timers }
-    if (type === RECORD.exited && isCompared(at)) return { trigger: at, at: time, root: '', timers }
-    if (trace.typeOf(at) === 'timer' && trace.timerEventOf(at) === 'fired') timers.push(trace.nameAt(at))
+    ordinal = next
+    const type = trace.type[ordinal]
+    const time = trace.at[ordinal] as number
+    const sentOrdinal = trace.link[ordinal] as number // Only valid for a delivery.
+    if (type === RECORD.delivered && isCompared(sentOrdinal))
+      return { trigger: sentOrdinal, at: time, root: '', timers }
+    if (type === RECORD.exited && isCompared(ordinal)) return { trigger: ordinal, at: time, root: '', timers }
+    if (trace.typeOf(ordinal) === 'timer' && trace.timerEventOf(ordinal) === 'fired') timers.push(trace.nameAt(ordinal))
     if (timers.at(-1) === BATCH_TIMER) return { trigger: null, at: time, root: BATCH_TIMER, timers }
-    next = trace.cause[at] as number
+    next = trace.cause[ordinal] as number
   }
-  const begins = trace.type[at] === RECORD.action ? `action ${at}` : `start of ${trace.fromAt(at)}`
-  return { trigger: null, at: trace.at[at] as number, root: begins, timers }
+  const root = trace.type[ordinal] === RECORD.action ? `action ${ordinal}` : `start of ${trace.fromAt(ordinal)}`
+  return { trigger: null, at: trace.at[ordinal] as number, root, timers }
 }
 
 /**

@@ -4,7 +4,7 @@
  * determine them.
  * Allowed differences: names (`names.ts`), the order of messages that only latencies determine (`topics.ts`),
  * latencies up to `LATENCY_MS`, random waits within their bounds, messages that arrive just before the receiver's
- * end (`lastCall.ts`), the phase of batches, and all messages after the recording's end.
+ * end (`lastCall.ts`), the phase of periodic allocations, and all messages after the recording's end.
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -32,7 +32,8 @@ export function compareRecording(trace: TraceStore, scenario: Scenario, recordin
 
 /**
  * Tries other pairings of equal tasks and agents, and returns the fewest differences: it is random which of several
- * equal tasks ends first, and which of several equal agents gets it.
+ * equal tasks ends first, and which of several equal agents gets it. `byTasks` pairs agents by their tasks; `byEnding`
+ * pairs a framework's tasks in the order of their end. A change is kept if it helps.
  */
 function fewestDifferences(
   frameworks: readonly string[],
@@ -40,14 +41,14 @@ function fewestDifferences(
 ): readonly Difference[] {
   let pairing: Pairing = { byEnding: new Set(), byTasks: false }
   let fewest = differencesBy(pairing)
-  const tryChange = (change: Partial<Pairing>): void => {
+  const keepIfBetter = (change: Partial<Pairing>): void => {
     if (fewest.length === 0) return
     const other = { ...pairing, ...change }
     const differences = differencesBy(other)
     if (differences.length < fewest.length) [fewest, pairing] = [differences, other]
   }
-  tryChange({ byTasks: true })
-  for (const framework of frameworks) tryChange({ byEnding: new Set([...pairing.byEnding, framework]) })
+  keepIfBetter({ byTasks: true })
+  for (const framework of frameworks) keepIfBetter({ byEnding: new Set([...pairing.byEnding, framework]) })
   return fewest
 }
 

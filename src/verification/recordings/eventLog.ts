@@ -64,7 +64,7 @@ export interface EventLog {
   readonly endMs: number
 }
 
-/** An item with default values for the keys that are not given. */
+/** An event with default values for the keys that are not given. */
 export function makeLoggedEvent(
   keys: Pick<LoggedEvent, 'position' | 'kind' | 'at' | 'receivedAt' | 'from' | 'to' | 'name'> & Partial<LoggedEvent>,
 ): LoggedEvent {
@@ -103,7 +103,7 @@ export function isOffers({ name }: Pick<LoggedEvent, 'name'>): boolean {
   return OFFERS.has(name)
 }
 
-/** Time at which an item took effect. */
+/** Time at which an event took effect. */
 export const effectiveTime = ({ receivedAt, at }: LoggedEvent): number => receivedAt ?? at
 
 interface Details {

@@ -11,6 +11,7 @@ interface FirstOffer {
 /** Offers within this time have no order. */
 const SIMULTANEOUS_MS = 2
 
+/** The master's running number of an offer: 17 for `…-O17`. */
 function numberOf(offer: string): number {
   return Number(/O(\d+)$/.exec(offer)?.[1] ?? 0)
 }
@@ -41,12 +42,13 @@ function groupByTime(firsts: readonly FirstOffer[]): readonly (readonly string[]
   return groups.map(({ to }) => to.sort())
 }
 
-/** The same names, split into groups of the same sizes as in `pattern`. */
+/** The offers' receivers as text, in groups of the sizes in `pattern`; the order within a group is ignored. */
 function groupedLike(firsts: readonly FirstOffer[], pattern: readonly (readonly string[])[]): string {
   const names = firsts.map(({ to }) => to)
   return pattern.map(({ length }) => names.splice(0, length).sort().join(' + ')).join(', ')
 }
 
+/** `theirs` is the recording, `ours` the simulation. The orders must agree under either side's grouping by time. */
 export function firstOffersDifference({ theirs, ours }: Sides): readonly Difference[] {
   // `agents` is keyed by resources, so this skips clusters whose agents are not all identical.
   if (theirs.components.agents.size > 1 || ours.components.agents.size > 1) return []

@@ -1,14 +1,15 @@
 /**
  * Fills in the senders of HTTP calls and the receivers of HTTP events where a recording omits them. The answer to
  * SUBSCRIBE identifies the scheduler; the task or the executor's id identifies the executor.
- * A label is the recording's name for a process, such as `agent1`. `at` is the index of a line.
+ * A label is the recording's name for a process, such as `agent1`.
+ * `actorOf(end, otherEnd)` parses one end of a line into a role and a label; only observers need `otherEnd`.
  */
 import { actorOf, type Line, nameOf, text } from './lines.ts'
 
 export interface Labels {
   /** Framework ids by label of the process. */
   readonly frameworks: ReadonlyMap<string, string>
-  /** Labels of agents by agent id, as last registered at that line. */
+  /** Labels of agents by agent id, as last registered. */
   readonly agents: ReadonlyMap<string, string>
   /** State of each update by its uuid. */
   readonly states: ReadonlyMap<string, string>
@@ -24,12 +25,8 @@ export function labelsOf(lines: readonly Line[]): Labels {
     for (const actor of [from, to]) if (id !== null && actor?.role === 'framework') frameworks.set(actor.id, id)
     const agent = text(line['agent'])
     const name = nameOf(line)
-    if (
-      agent !== null &&
-      to?.role === 'agent' &&
-      (name === 'SlaveRegisteredMessage' || name === 'SlaveReregisteredMessage')
-    )
-      agents.set(agent, to.id)
+    const admitsAgent = name === 'SlaveRegisteredMessage' || name === 'SlaveReregisteredMessage'
+    if (admitsAgent && agent !== null && to?.role === 'agent') agents.set(agent, to.id)
     const [uuid, state] = [text(line['uuid']), text(line['state'])]
     if (uuid !== null && state !== null) states.set(uuid, state)
   }
@@ -42,29 +39,28 @@ function isSubscribedEvent(line: Line, id: string | null): boolean {
   return isAnswer && (id === null || (text(line['framework']) ?? id) === id)
 }
 
-/**
- * Label of the process that receives the next SUBSCRIBED from line `at` on, for the framework `id` or for any if it
- * is null.
- */
-function nextSubscribed(lines: readonly Line[], at: number, id: string | null): string | null {
-  const answer = lines.slice(at).find((line) => isSubscribedEvent(line, id))
+/** Label of the receiver of the next SUBSCRIBED from line `index` on, for the framework `id` (null: for any). */
+function nextSubscribed(lines: readonly Line[], index: number, id: string | null): string | null {
+  const answer = lines.slice(index).find((line) => isSubscribedEvent(line, id))
   return (answer && actorOf(answer['to'], null)?.id) ?? null
 }
 
 /** Label of the process that last subscribed for the framework: after a takeover, the new scheduler. */
-function lastSubscribed(lines: readonly Line[], at: number, id: string): string | null {
-  const before = lines.slice(0, at).findLast((line) => text(line['framework']) === id && isSubscribedEvent(line, id))
+function lastSubscribed(lines: readonly Line[], index: number, id: string): string | null {
+  const before = lines.slice(0, index).findLast((line) => text(line['framework']) === id && isSubscribedEvent(line, id))
   return (before && actorOf(before['to'], null)?.id) ?? null
 }
 
-function callerOf(lines: readonly Line[], at: number, { frameworks }: Labels): string | null {
-  const line = lines[at] as Line
-  const id = text(line['framework'])
+/** Label of the calling scheduler: for SUBSCRIBE the one that gets the answer, else the one last subscribed. */
+function callerOf(lines: readonly Line[], index: number, { frameworks }: Labels): string | null {
+  const line = lines[index] as Line
+  const frameworkId = text(line['framework'])
   const name = text(line['fw_name'])
-  const known = [...frameworks].find(([, other]) => other === id)?.[0] ?? null
-  if (nameOf(line) !== 'SUBSCRIBE') return (id === null ? null : lastSubscribed(lines, at, id)) ?? known
-  if (id !== null) return nextSubscribed(lines, at, id) ?? known
-  return name !== null && frameworks.has(name) ? name : (nextSubscribed(lines, at, null) ?? name)
+  const knownLabel = [...frameworks].find(([, other]) => other === frameworkId)?.[0] ?? null
+  if (nameOf(line) !== 'SUBSCRIBE')
+    return (frameworkId === null ? null : lastSubscribed(lines, index, frameworkId)) ?? knownLabel
+  if (frameworkId !== null) return nextSubscribed(lines, index, frameworkId) ?? knownLabel
+  return name !== null && frameworks.has(name) ? name : (nextSubscribed(lines, index, null) ?? name)
 }
 
 function executorOf(line: Line): string | null {
@@ -72,10 +68,10 @@ function executorOf(line: Line): string | null {
   return executor === null ? null : `executor(${executor})`
 }
 
-function withCaller(lines: readonly Line[], at: number, labels: Labels): Line {
-  const line = lines[at] as Line
+function withCaller(lines: readonly Line[], index: number, labels: Labels): Line {
+  const line = lines[index] as Line
   if (line['kind'] !== 'http_call' || actorOf(line['from'], null) !== null) return line
-  const label = callerOf(lines, at, labels)
+  const label = callerOf(lines, index, labels)
   const from = actorOf(line['to'], null)?.role === 'agent' ? executorOf(line) : label && `fw:${label}`
   return from === null ? line : { ...line, from }
 }
@@ -84,12 +80,12 @@ function withCaller(lines: readonly Line[], at: number, labels: Labels): Line {
  * Adds the receiver of an event that names no process: it belongs to its framework's stream, or without a framework
  * to the newest stream.
  */
-function withReceiver(lines: readonly Line[], at: number): Line {
-  const line = lines[at] as Line
+function withReceiver(lines: readonly Line[], index: number): Line {
+  const line = lines[index] as Line
   if (line['kind'] !== 'http_event' || actorOf(line['to'] ?? line['at'], null) !== null) return line
   if (actorOf(line['from'], null)?.role === 'agent') return { ...line, to: executorOf(line) }
   const newest = lines
-    .slice(0, at)
+    .slice(0, index)
     .findLast((other) => other['kind'] === 'http_event' && nameOf(other) === 'SUBSCRIBED')
   const id = text(line['framework']) ?? text(newest?.['framework'])
   return id === null ? line : { ...line, to: `fw:${id}` }
@@ -97,7 +93,7 @@ function withReceiver(lines: readonly Line[], at: number): Line {
 
 /** The same lines with both ends of each call and event, as far as they are known. */
 export function withHttpEndpoints(lines: readonly Line[]): readonly Line[] {
-  const withReceivers = lines.map((_, at) => withReceiver(lines, at))
+  const withReceivers = lines.map((_, index) => withReceiver(lines, index))
   const labels = labelsOf(withReceivers)
-  return withReceivers.map((_, at) => withCaller(withReceivers, at, labels))
+  return withReceivers.map((_, index) => withCaller(withReceivers, index, labels))
 }

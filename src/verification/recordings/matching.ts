@@ -70,9 +70,7 @@ export function describeStrandItem({ strand, key }: StrandItem): string {
   return `${strand}: ${key}`
 }
 
-/**
- * Median delay of the simulated messages relative to the recorded ones; below 0 if the simulated run ends earlier.
- */
+/** Median delay of the simulated messages relative to the recorded ones; below 0 if the simulation is ahead. */
 function medianShiftMs(pairs: readonly Pair[]): number {
   return median(pairs.map(({ theirs, ours }) => ours.item.at - theirs.item.at)) || 0
 }
@@ -98,9 +96,10 @@ function compareStrand(
 function strandDifferences({ theirs, ours }: Unmatched): readonly Difference[] {
   const rest = [...ours]
   const differences = theirs.map((entry): Difference => {
-    const same = rest.findIndex(({ key }) => key === entry.key)
-    const alike = same >= 0 ? same : rest.findIndex(({ item }) => item.name === entry.item.name)
-    const [counterpart] = alike >= 0 ? rest.splice(alike, 1) : []
+    const sameKeyIndex = rest.findIndex(({ key }) => key === entry.key)
+    const counterpartIndex =
+      sameKeyIndex >= 0 ? sameKeyIndex : rest.findIndex(({ item }) => item.name === entry.item.name)
+    const [counterpart] = counterpartIndex >= 0 ? rest.splice(counterpartIndex, 1) : []
     const at = entry.item.at
     const when = `recorded at ${secondsLabel(at)}`
     if (!counterpart) return { at, text: `${describeStrandItem(entry)}: ${when}, missing in ours` }
@@ -154,7 +153,7 @@ function makeIsLate(trace: TraceStore, scenario: Scenario, endMs: number): (entr
   return ({ item }) => {
     if (item.at > endMs - TAIL_MS) return true
     if (item.at <= lastIntervalStartMs) return false
-    const { root, at } = causeOf(trace, item.position, () => false)
+    const { root, at } = causeOf(trace, item.position, () => false) // Follows the causes to their root.
     return root === BATCH_TIMER && at > lastIntervalStartMs
   }
 }
@@ -166,12 +165,15 @@ export function matchLogs(trace: TraceStore, { theirs, ours }: Sides, scenario: 
   const isCompared = ({ messageKind, item }: StrandItem): boolean =>
     recordedKinds.has(messageKind) || (!shortened && !NOISE.has(item.name))
   const strands = [...new Set([...recorded.keys(), ...simulated.keys()])].map((strand) => {
-    const own = (simulated.get(strand) ?? []).filter(isCompared)
-    return { own, ...compareStrand(recorded.get(strand) ?? [], own) }
+    const ourItems = (simulated.get(strand) ?? []).filter(isCompared)
+    return { ourItems, ...compareStrand(recorded.get(strand) ?? [], ourItems) }
   })
   const pairs = strands.flatMap((strand) => strand.pairs)
+  // If the simulation runs ahead of the recording, the recording's end corresponds to an earlier simulated time.
   const isLate = makeIsLate(trace, scenario, theirs.log.endMs + Math.min(0, medianShiftMs(pairs)))
-  const differences = strands.flatMap(({ unmatched, own }) => strandDifferences(withoutTail(unmatched, own, isLate)))
+  const differences = strands.flatMap(({ unmatched, ourItems }) =>
+    strandDifferences(withoutTail(unmatched, ourItems, isLate)),
+  )
   return {
     pairs,
     breaks: matchedBreaks(theirs, ours),
@@ -181,10 +183,10 @@ export function matchLogs(trace: TraceStore, { theirs, ours }: Sides, scenario: 
 
 function matchedBreaks(theirs: ComparedLog, ours: ComparedLog): Matching['breaks'] {
   const simulated = brokenLinksByEnds(ours)
-  return [...brokenLinksByEnds(theirs)].flatMap(([strand, list]) => {
-    const own = simulated.get(strand) ?? []
-    return list.flatMap((item, at): readonly (readonly [LoggedEvent, LoggedEvent])[] => {
-      const counterpart = own[at]
+  return [...brokenLinksByEnds(theirs)].flatMap(([ends, list]) => {
+    const ourItems = simulated.get(ends) ?? []
+    return list.flatMap((item, index): readonly (readonly [LoggedEvent, LoggedEvent])[] => {
+      const counterpart = ourItems[index]
       return counterpart ? [[item, counterpart]] : []
     })
   })

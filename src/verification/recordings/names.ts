@@ -79,23 +79,22 @@ function endingsOf(items: readonly LoggedEvent[], tasks: UniqueLists['map']): Re
 
 /** Sorts executors by the launch of their first task, because it is random which of them starts first. */
 function sortByTask(executors: UniqueLists['map'], tasks: UniqueLists['map'], items: readonly LoggedEvent[]): void {
-  const first = new Map<string, number>()
+  const firstLaunchIndex = new Map<string, number>()
   for (const item of items) {
     const key = executorKey(item)
-    const at = tasks.get(item.framework ?? '')?.indexOf(item.task ?? '') ?? -1
-    if (key !== null && at >= 0) first.set(key, Math.min(first.get(key) ?? at, at))
+    const launchIndex = tasks.get(item.framework ?? '')?.indexOf(item.task ?? '') ?? -1
+    if (key !== null && launchIndex >= 0)
+      firstLaunchIndex.set(key, Math.min(firstLaunchIndex.get(key) ?? launchIndex, launchIndex))
   }
-  const rank = (key: string): number => first.get(key) ?? Number.MAX_SAFE_INTEGER
+  const rank = (key: string): number => firstLaunchIndex.get(key) ?? Number.MAX_SAFE_INTEGER
   for (const list of executors.values()) list.sort((a, b) => rank(a) - rank(b))
 }
 
 export function componentsOf({ items }: EventLog): Components {
-  const [instances, agents, tasks, executors] = [
-    new UniqueLists(),
-    new UniqueLists(),
-    new UniqueLists(),
-    new UniqueLists(),
-  ]
+  const instances = new UniqueLists()
+  const agents = new UniqueLists()
+  const tasks = new UniqueLists()
+  const executors = new UniqueLists()
   const owners = new Map<string, string>()
   for (const item of items) {
     const { framework, from, to, task, name } = item
@@ -110,6 +109,7 @@ export function componentsOf({ items }: EventLog): Components {
   for (const item of items) {
     const key = executorKey(item)
     const owner = key === null ? undefined : owners.get(key)
+    // A command executor has the id of its task, and is paired through that task.
     if (key === null || owner === undefined || tasks.map.get(owner)?.includes(item.executor ?? '')) continue
     executors.add(owner, key)
   }
@@ -165,11 +165,11 @@ export const OWN_NAMES: Names = {
 function pairNames(
   theirs: readonly string[],
   ours: readonly string[],
-  label: (id: string) => readonly string[],
+  aliasesOf: (id: string) => readonly string[],
 ): ReadonlyMap<string, string> {
   const map = new Map<string, string>()
   for (const id of theirs) {
-    const same = label(id).find((name) => ours.includes(name))
+    const same = aliasesOf(id).find((name) => ours.includes(name))
     if (same !== undefined) map.set(id, same)
   }
   const taken = new Set(map.values())
@@ -193,11 +193,11 @@ function pairTasks(
   for (const framework of theirs.tasks.keys()) {
     const listOf = ({ endings, tasks }: Components, id: string) =>
       (byEnding.has(framework) ? endings : tasks).get(id) ?? []
-    const list = listOf(theirs, framework)
-    const own = listOf(ours, frameworks.get(framework) ?? '')
-    const hasSameNames = !byEnding.has(framework) && list.every((task) => own.includes(task))
-    for (const [at, task] of list.entries()) {
-      const ourTask = hasSameNames ? task : own[at]
+    const theirTasks = listOf(theirs, framework)
+    const ourTasks = listOf(ours, frameworks.get(framework) ?? '')
+    const hasSameNames = !byEnding.has(framework) && theirTasks.every((task) => ourTasks.includes(task))
+    for (const [index, task] of theirTasks.entries()) {
+      const ourTask = hasSameNames ? task : ourTasks[index]
       if (ourTask !== undefined) map.set(`${framework}/${task}`, ourTask)
     }
   }
@@ -216,20 +216,23 @@ export interface Pairing {
 function pairAgents(
   theirs: Components,
   ours: Components,
-  taskOf: (key: string) => string,
+  ourTaskKey: (key: string) => string,
   byTasks: boolean,
 ): ReadonlyMap<string, string> {
-  const shared = (agent: string, own: string): number =>
-    [...theirs.taskAgents].filter(([key, home]) => home === agent && ours.taskAgents.get(taskOf(key)) === own).length
+  const sharedTaskCount = (agent: string, ourAgent: string): number =>
+    [...theirs.taskAgents].filter(([key, home]) => home === agent && ours.taskAgents.get(ourTaskKey(key)) === ourAgent)
+      .length
   const map = new Map<string, string>()
   for (const [resources, list] of theirs.agents) {
     const free = ours.agents.get(resources) ?? []
-    const pairs = list.flatMap((agent) => free.map((own) => ({ agent, own, tasks: byTasks ? shared(agent, own) : 0 })))
+    const pairs = list.flatMap((agent) =>
+      free.map((ourAgent) => ({ agent, ourAgent, tasks: byTasks ? sharedTaskCount(agent, ourAgent) : 0 })),
+    )
     const taken = new Set<string>()
-    for (const { agent, own } of pairs.sort((a, b) => b.tasks - a.tasks)) {
-      if (map.has(agent) || taken.has(own)) continue
-      map.set(agent, own)
-      taken.add(own)
+    for (const { agent, ourAgent } of pairs.sort((a, b) => b.tasks - a.tasks)) {
+      if (map.has(agent) || taken.has(ourAgent)) continue
+      map.set(agent, ourAgent)
+      taken.add(ourAgent)
     }
   }
   return map
@@ -238,11 +241,13 @@ function pairAgents(
 export function pairAllNames(theirs: Components, ours: Components, { byEnding, byTasks }: Pairing): Names {
   const frameworks = pairNames(theirs.frameworks, ours.frameworks, (id) => [id, ...(theirs.instances.get(id) ?? [])])
   const tasks = pairTasks(theirs, ours, frameworks, byEnding)
-  const taskOf = (key: string): string => `${frameworks.get(key.split('/', 1)[0] ?? '') ?? ''}/${tasks.get(key) ?? ''}`
-  const agents = pairAgents(theirs, ours, taskOf, byTasks)
+  // Translates both parts of a recorded `FRAMEWORK/TASK`.
+  const ourTaskKey = (key: string): string =>
+    `${frameworks.get(key.split('/', 1)[0] ?? '') ?? ''}/${tasks.get(key) ?? ''}`
+  const agents = pairAgents(theirs, ours, ourTaskKey, byTasks)
   const distinguishesInstances = theirs.frameworks.every((id) => {
-    const own = ours.instances.get(frameworks.get(id) ?? '')
-    return theirs.instances.get(id)?.length === own?.length
+    const ourInstances = ours.instances.get(frameworks.get(id) ?? '')
+    return theirs.instances.get(id)?.length === ourInstances?.length
   })
   return {
     framework: (id) => frameworks.get(id) ?? `?${id}`,

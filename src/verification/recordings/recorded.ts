@@ -1,6 +1,7 @@
 /**
  * Parses a recording of a real cluster into an event log. README.md describes the format: JSON lines, `kind` `meta`,
- * `msg`, `http_call`, `http_event`, `link_broken`, `callback`, `log`, `mark`.
+ * `msg`, `http_call`, `http_event`, `link_broken`, `callback`, `log`, `mark`. In a line, `t` is the time and `at` a
+ * process. `Labels` relates Mesos' ids to the recording's names for processes.
  */
 import { err, ok, type Result } from '#base/result.ts'
 import { formatResources, parseResources } from '#model/resources.ts'
@@ -80,7 +81,7 @@ function executorOf(line: Line, from: Actor, to: Actor): string | null {
 const ANSWERS: ReadonlySet<string> = new Set(['ACCEPT', 'DECLINE'])
 const DEFAULT_REFUSE_S = 5
 
-function itemOf(line: Line, position: number, labels: Labels): LoggedEvent | null {
+function messageEventOf(line: Line, position: number, labels: Labels): LoggedEvent | null {
   const from = actorOf(line['from'] ?? (line['kind'] === 'http_event' ? 'master' : null), line['to'])
   const to = actorOf(line['to'] ?? line['at'], line['from'])
   const name = nameOf(line)
@@ -90,7 +91,7 @@ function itemOf(line: Line, position: number, labels: Labels): LoggedEvent | nul
   const label = [from, to].find(({ role }) => role === 'framework')?.id
   const agent = text(line['agent'])
   const uuid = text(line['uuid'])
-  const refuse = number(line['refuse_s']) ?? (ANSWERS.has(name) ? DEFAULT_REFUSE_S : null)
+  const refuseSeconds = number(line['refuse_s']) ?? (ANSWERS.has(name) ? DEFAULT_REFUSE_S : null)
   return makeLoggedEvent({
     position,
     kind: 'message',
@@ -110,14 +111,14 @@ function itemOf(line: Line, position: number, labels: Labels): LoggedEvent | nul
     latestState: text(line['latest_state']),
     offers: offersOf(line, labels),
     offerIds: offerIdsOf(line),
-    refuseMs: refuse === null ? null : refuse * 1000,
+    refuseMs: refuseSeconds === null ? null : refuseSeconds * 1000,
     launches: launchesOf(line),
     resources: canonical(line['resources']),
     detail: detailOf(line, name),
   })
 }
 
-function brokenOf(line: Line, position: number): LoggedEvent | null {
+function brokenLinkEventOf(line: Line, position: number): LoggedEvent | null {
   const [from, to] = [actorOf(line['from'], line['to']), actorOf(line['to'], line['from'])]
   const at = number(line['t'])
   if (!from || !to || at === null) return null
@@ -135,15 +136,16 @@ export function recordedLog(source: string): Result<EventLog, string> {
   if (!read.ok) return read
   const all = withHttpEndpoints(read.value)
   const labels = labelsOf(all)
-  const cleanup = all.findIndex(isCleanup)
-  const lines = cleanup < 0 ? all : all.slice(0, cleanup)
-  const last = number((cleanup < 0 ? all.at(-1) : all[cleanup])?.['t']) ?? 0
+  const cleanupIndex = all.findIndex(isCleanup)
+  const lines = cleanupIndex < 0 ? all : all.slice(0, cleanupIndex)
+  const endMs = number((cleanupIndex < 0 ? all.at(-1) : all[cleanupIndex])?.['t']) ?? 0
   const items = lines.flatMap((line, position): readonly LoggedEvent[] => {
     const { kind } = line
     const isCompared = kind === 'msg' || ((kind === 'http_call' || kind === 'http_event') && isOfCluster(line))
-    const item = isCompared ? itemOf(line, position, labels) : kind === 'link_broken' ? brokenOf(line, position) : null
+    if (!isCompared && kind !== 'link_broken') return []
+    const item = isCompared ? messageEventOf(line, position, labels) : brokenLinkEventOf(line, position)
     return item ? [item] : []
   })
   if (items.length === 0) return err('the recording tells of no message')
-  return ok({ items, endMs: last })
+  return ok({ items, endMs })
 }

@@ -141,12 +141,12 @@ function statusFieldsOf(scan: ScanState, name: string, body: AnyBody): Partial<L
 
 function subjectsOf(scan: ScanState, from: Actor, to: Actor, body: AnyBody): Partial<LoggedEvent> {
   const { update, status, task } = body
-  const end = [from, to].find(({ role }) => role === 'framework')
+  const frameworkActor = [from, to].find(({ role }) => role === 'framework')
   const frameworkId = body.frameworkId ?? update?.frameworkId ?? body.frameworkInfo?.id
   const frameworkById = frameworkId === undefined ? undefined : scan.frameworks.get(frameworkId)
   const agentId = body.slaveId ?? update?.slaveId ?? status?.slaveId ?? body.slave?.id
   return {
-    framework: end ? frameworkOf(end) : (frameworkById ?? null),
+    framework: frameworkActor ? frameworkOf(frameworkActor) : (frameworkById ?? null),
     task: body.taskId ?? update?.status.taskId ?? status?.taskId ?? task?.taskId ?? null,
     executor: [from, to].find(({ role }) => role === 'executor')?.id ?? body.executorId ?? null,
     agent: agentId === undefined ? null : (scan.agents.get(agentId) ?? agentId),
@@ -165,10 +165,11 @@ function sentItem(scan: ScanState, i: number): LoggedEvent | null {
   const from = actorOf(scan, trace.fromAt(i))
   const to = actorOf(scan, trace.toAt(i))
   const name = trace.nameAt(i)
-  if (!from || !to || /^\d{3}$/.test(name) || (isInMasterProcess(from) && isInMasterProcess(to))) return null
-  const body = devolve<AnyBody>((trace.body(i) ?? {}) as AnyBody)
+  const isHttpStatus = /^\d{3}$/.test(name)
+  if (!from || !to || isHttpStatus || (isInMasterProcess(from) && isInMasterProcess(to))) return null
+  const body = devolve<AnyBody>((trace.body(i) ?? {}) as AnyBody) // From v1 to v0 field names.
   collectIds(scan, to, name, body)
-  const fate = trace.fate[i] as number
+  const fate = trace.fate[i] as number // Index of the record of its delivery or loss; negative if none.
   const delivered = fate >= 0 && trace.type[fate] === RECORD.delivered
   return makeLoggedEvent({
     position: i,
@@ -185,6 +186,7 @@ function sentItem(scan: ScanState, i: number): LoggedEvent | null {
   })
 }
 
+/** The ends are swapped: in an `exited` record, `from` is the one who notices. */
 function brokenItem(scan: ScanState, i: number): LoggedEvent | null {
   const { trace } = scan
   const from = actorOf(scan, trace.toAt(i))
@@ -195,7 +197,7 @@ function brokenItem(scan: ScanState, i: number): LoggedEvent | null {
     : null
 }
 
-/** Creates the log; `position` of an item is the ordinal of its record. */
+/** Creates the log; `position` of an item is the index of its trace record. */
 export function simulatedLog(trace: TraceStore, scenario: Scenario): EventLog {
   const agents = agentIds(scenario)
   const scan: ScanState = {

@@ -14,16 +14,14 @@ import { effectiveTime, type LoggedEvent, type EventLog } from './eventLog.ts'
 import { findHeldBackUpdates } from './heldBack.ts'
 import { type Difference, type Matching, type Pair, type Sides, secondsLabel, describeStrandItem } from './matching.ts'
 
-/**
- * Maximum additional latency of a message, or delay of a timer, in the recorded cluster: a slow build on a busy
- * machine.
- */
+/** Maximum extra delay of a message or a timer in the recorded cluster, a slow build on a busy machine. */
 export const LATENCY_MS = 400
 /** Timers that stand for the test's own script and not for Mesos, so that their times may differ. */
 const SCRIPT_TIMERS: ReadonlySet<string> = new Set(['stopAt'])
 const SCRIPT_MS = 1500
 /** Additional delay of each batch, because the next interval begins when a run is over. */
 const DRIFT_PER_BATCH_MS = 3
+/** Measuring tolerance for the time of a batch. */
 const PHASE_TOLERANCE_MS = 60
 /** Maximum delay of a batch on a busy machine, which never begins early: 45 ms in one of three recordings. */
 const LATE_BATCH_MS = 150
@@ -80,8 +78,8 @@ function waitDifference(wait: Wait, cause: Cause, recorded: DescribedItem): Diff
   const at = recorded.item.at
   if (cause.trigger !== null && theirs < 0)
     return { at, text: `${recorded.label}: recorded at ${secondsLabel(at)}, before what leads to it (${what})` }
-  const script = cause.timers.some((timer) => SCRIPT_TIMERS.has(timer)) ? SCRIPT_MS : 0
-  if (Math.abs(theirs - ours) <= LATENCY_MS + spreadMs + script) return null
+  const scriptToleranceMs = cause.timers.some((timer) => SCRIPT_TIMERS.has(timer)) ? SCRIPT_MS : 0
+  if (Math.abs(theirs - ours) <= LATENCY_MS + spreadMs + scriptToleranceMs) return null
   const by = cause.timers.length > 0 ? `by ${[...new Set(cause.timers)].join(', ')}: ` : ''
   return {
     at,
@@ -96,6 +94,7 @@ function waitDifferences(trace: TraceStore, scenario: Scenario, counterparts: Co
     const cause = causeOf(trace, ordinal, (other) => counterparts.has(other))
     if (cause.timers.includes(BATCH_TIMER)) return []
     const spreadMs = cause.timers.reduce((sum, timer) => sum + randomWaitMs(timer, scenario), 0)
+    // The message's wait since the start of the run.
     const absolute = { theirs: recorded.item.at, ours: trace.at[ordinal] as number, what: recorded.label, spreadMs }
     const wait = waitSinceCause(cause, absolute, counterparts, firstByRoot)
     const difference = wait && waitDifference(wait, cause, recorded)
@@ -121,8 +120,8 @@ function orderDifferences(trace: TraceStore, counterparts: Counterparts, theirs:
     const { at: sentAt, receivedAt, to } = recorded.item
     // For HTTP events only the reception is recorded, and two connections may swap them.
     const connection = sentAt === receivedAt ? ` ${to.id}` : ''
-    const moment = `${trigger} ${trace.from[ordinal] as number} ${trace.at[ordinal] as number}`
-    const key = `${moment}${topicOf(recorded.label)}${connection}`
+    const triggerSenderAndTime = `${trigger} ${trace.from[ordinal] as number} ${trace.at[ordinal] as number}`
+    const key = `${triggerSenderAndTime}${topicOf(recorded.label)}${connection}`
     const before = last.get(key)
     last.set(key, recorded)
     if (!before || before.item.at <= recorded.item.at) return []
@@ -132,18 +131,18 @@ function orderDifferences(trace: TraceStore, counterparts: Counterparts, theirs:
 }
 
 /** An offer of a periodic allocation, and the ms since it became possible in each log; null if unknown. */
-interface Batch {
+interface BatchOffer {
   readonly pair: Pair
   readonly theirs: number | null
   readonly ours: number | null
 }
 
-function waitedFor(openings: OfferConditions, { item, offer }: Pair['ours']): number | null {
-  const since = offer && earliestOfferTime(openings, item, offer)
+function waitedFor(conditions: OfferConditions, { item, offer }: Pair['ours']): number | null {
+  const since = offer && earliestOfferTime(conditions, item, offer)
   return since === null ? null : item.at - since
 }
 
-function batchDifference({ pair, theirs, ours }: Batch, intervalMs: number): Difference | null {
+function batchDifference({ pair, theirs, ours }: BatchOffer, intervalMs: number): Difference | null {
   if (theirs === null || ours === null) return null
   const maxWaitMs = intervalMs + LATENCY_MS / 2
   const inBatch = (wait: number): boolean => wait >= -EARLY_MS && wait <= maxWaitMs
@@ -160,13 +159,13 @@ function batchDifference({ pair, theirs, ours }: Batch, intervalMs: number): Dif
  * Differences in the intervals between batches, which are whole intervals plus a small drift. Offers made as soon as
  * possible are excluded, because they may have come from an allocation of their own.
  */
-function phaseDifferences(batches: readonly Batch[], intervalMs: number): readonly Difference[] {
-  const times = batches
+function phaseDifferences(batches: readonly BatchOffer[], intervalMs: number): readonly Difference[] {
+  const offers = batches
     .filter(({ theirs }) => theirs === null || theirs > PHASE_TOLERANCE_MS)
     .map(({ pair }) => pair.theirs)
     .sort((a, b) => a.item.at - b.item.at)
-  return times.flatMap((recorded, at): readonly Difference[] => {
-    const before = times[at - 1]
+  return offers.flatMap((recorded, index): readonly Difference[] => {
+    const before = offers[index - 1]
     if (!before) return []
     const gap = recorded.item.at - before.item.at
     const phaseErrorMs = gap - Math.round(gap / intervalMs) * intervalMs
@@ -184,14 +183,14 @@ function offerDifferences(
   { pairs }: Matching,
 ): readonly Difference[] {
   const intervalMs = scenario.master.allocationIntervalMs
-  const theirOpenings = collectOfferConditions(theirs.log, theirs.components.taskAgents, intervalMs)
-  const ourOpenings = collectOfferConditions(ours.log, ours.components.taskAgents, intervalMs)
+  const recorded = collectOfferConditions(theirs.log, theirs.components.taskAgents, intervalMs)
+  const simulated = collectOfferConditions(ours.log, ours.components.taskAgents, intervalMs)
   const batches = pairs
     .filter(
       ({ ours: { offer, item } }) =>
         offer !== null && causeOf(trace, item.position, () => false).timers.includes(BATCH_TIMER),
     )
-    .map((pair) => ({ pair, theirs: waitedFor(theirOpenings, pair.theirs), ours: waitedFor(ourOpenings, pair.ours) }))
+    .map((pair) => ({ pair, theirs: waitedFor(recorded, pair.theirs), ours: waitedFor(simulated, pair.ours) }))
   const late = batches.flatMap((batch) => batchDifference(batch, intervalMs) ?? [])
   return [...late, ...phaseDifferences(batches, intervalMs)]
 }

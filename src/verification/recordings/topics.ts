@@ -1,16 +1,15 @@
 /**
- * Splits a log into strands. A strand contains the messages from one actor to another about one subject (a task, an
+ * Splits a log into strands. A strand contains the messages from one actor to another about one topic (a task, an
  * executor, a framework's offers, an agent's registration). Causes determine its order, independently of latencies; the
- * order across strands is random.
- * `matching.ts` compares a real cluster's recording with a simulated run strand by strand. A `ComparedLog` is one of the two
- * logs, with `names` that translate its ids to those of the simulation.
+ * order across strands is random. `matching.ts` compares a real cluster's recording with a simulated run strand by
+ * strand. A `ComparedLog` is one of the two logs, with `names` that translate its ids to those of the simulation.
  */
 import { pushTo } from '#base/collections.ts'
 import { compareText } from '#base/naturalOrder.ts'
 import { agentEndpoint, executorKey, type Components, type ComparedLog } from './names.ts'
 import { isOffers, type Actor, type LoggedEvent, type LoggedOffer } from './eventLog.ts'
 
-/** An item, or one offer of a message with several. */
+/** A logged message, or one offer of a message with several. */
 export interface StrandItem {
   readonly item: LoggedEvent
   readonly offer: LoggedOffer | null
@@ -24,8 +23,8 @@ export interface StrandItem {
 /** Number of a framework's process, if both logs have several. */
 function instanceSuffix({ components, names }: ComparedLog, { role, id }: Actor, framework: string | null): string {
   if (role !== 'framework' || !names.distinguishesInstances || framework === null) return ''
-  const at = components.instances.get(framework)?.indexOf(id) ?? 0
-  return at > 0 ? `(${at + 1})` : ''
+  const index = components.instances.get(framework)?.indexOf(id) ?? 0
+  return index > 0 ? `(${index + 1})` : ''
 }
 
 function route(side: ComparedLog, item: LoggedEvent): string {
@@ -35,18 +34,19 @@ function route(side: ComparedLog, item: LoggedEvent): string {
 }
 
 function taskTopic({ names }: ComparedLog, framework: string | null, task: string): string {
-  const own = framework === null ? '' : names.framework(framework)
-  return `task ${own}/${framework === null ? task : names.task(framework, task)}`
+  const frameworkName = framework === null ? '' : names.framework(framework)
+  return `task ${frameworkName}/${framework === null ? task : names.task(framework, task)}`
 }
 
+/** A command executor has its task's topic; others are numbered from 1 within their framework (0: unknown). */
 function executorTopic(side: ComparedLog, item: LoggedEvent): string | null {
   const key = executorKey(item)
   if (key === null) return null
   const owner = item.framework ?? side.components.executorFrameworks.get(key) ?? null
   const id = item.executor ?? ''
   if (owner !== null && side.components.tasks.get(owner)?.includes(id)) return taskTopic(side, owner, id)
-  const at = owner === null ? -1 : (side.components.executors.get(owner)?.indexOf(key) ?? -1)
-  return `executor ${owner === null ? '' : side.names.framework(owner)}/${at + 1}`
+  const index = owner === null ? -1 : (side.components.executors.get(owner)?.indexOf(key) ?? -1)
+  return `executor ${owner === null ? '' : side.names.framework(owner)}/${index + 1}`
 }
 
 function agentTopic({ names }: ComparedLog, { from, to }: LoggedEvent): string | null {
@@ -63,8 +63,8 @@ function topicOf(side: ComparedLog, item: LoggedEvent): string {
   if (executor !== null) return executor
   const agent = agentTopic(side, item)
   if (framework === null) return agent ?? 'cluster'
-  const own = `${item.name === 'HEARTBEAT' ? 'heartbeats of ' : ''}framework ${side.names.framework(framework)}`
-  return agent === null ? own : `${own} on ${agent}`
+  const frameworkTopic = `${item.name === 'HEARTBEAT' ? 'heartbeats of ' : ''}framework ${side.names.framework(framework)}`
+  return agent === null ? frameworkTopic : `${frameworkTopic} on ${agent}`
 }
 
 /** `on AGENT` if a message about a task involves another agent than the one that launched the task; else empty. */
@@ -72,16 +72,16 @@ function unexpectedAgentText(side: ComparedLog, item: LoggedEvent): string {
   const agent = agentEndpoint(item)
   const id = item.task ?? item.executor
   if (agent === null || id === null) return ''
-  const home = side.components.taskAgents.get(`${item.framework ?? ''}/${id}`)
-  return home === undefined || home === agent ? '' : `on ${side.names.agent(agent)}`
+  const launchAgent = side.components.taskAgents.get(`${item.framework ?? ''}/${id}`)
+  return launchAgent === undefined || launchAgent === agent ? '' : `on ${side.names.agent(agent)}`
 }
 
 const NAMED_RESOURCES: ReadonlySet<string> = new Set(['RegisterSlaveMessage', 'RunTaskMessage'])
 
 function launchText(side: ComparedLog, { framework, launches }: LoggedEvent): string {
   const texts = launches.map(({ task, resources }) => {
-    const own = framework === null ? task : side.names.task(framework, task)
-    return `${own} ${resources}`
+    const taskName = framework === null ? task : side.names.task(framework, task)
+    return `${taskName} ${resources}`
   })
   return texts.sort().join(', ')
 }
@@ -104,7 +104,7 @@ function keyOf(side: ComparedLog, item: LoggedEvent): string {
   return parts.filter((part) => part !== null && part !== '').join(' ')
 }
 
-function topicItemsOf(side: ComparedLog, item: LoggedEvent): readonly StrandItem[] {
+function strandItemsOf(side: ComparedLog, item: LoggedEvent): readonly StrandItem[] {
   const strand = `${route(side, item)} about ${topicOf(side, item)}`
   const { name, from, to, state, acknowledges } = item
   const messageKind = [name, from.role, to.role, state ?? '', acknowledges ?? ''].join('|')
@@ -117,8 +117,9 @@ function topicItemsOf(side: ComparedLog, item: LoggedEvent): readonly StrandItem
       key: `${key} ${offer.role} ${offer.resources}`,
       messageKind,
     }))
-  const times = name === 'DECLINE' ? Math.max(1, item.offerIds.length) : 1
-  return Array.from({ length: times }, () => ({ item, offer: null, strand, key, messageKind }))
+  // A DECLINE of several offers counts as one DECLINE for each.
+  const copies = name === 'DECLINE' ? Math.max(1, item.offerIds.length) : 1
+  return Array.from({ length: copies }, () => ({ item, offer: null, strand, key, messageKind }))
 }
 
 /**
@@ -148,7 +149,7 @@ export function strandsOf(side: ComparedLog): ReadonlyMap<string, readonly Stran
   const strands = new Map<string, StrandItem[]>()
   for (const item of side.log.items) {
     if (item.kind !== 'message') continue
-    for (const entry of topicItemsOf(side, item)) pushTo(strands, entry.strand, entry)
+    for (const entry of strandItemsOf(side, item)) pushTo(strands, entry.strand, entry)
   }
   return new Map([...strands].map(([strand, list]) => [strand, withSortedBursts(list)]))
 }
@@ -156,7 +157,7 @@ export function strandsOf(side: ComparedLog): ReadonlyMap<string, readonly Stran
 /** Broken links by their two ends. */
 export function brokenLinksByEnds(side: ComparedLog): ReadonlyMap<string, readonly LoggedEvent[]> {
   const { components, names } = side
-  const strands = new Map<string, LoggedEvent[]>()
+  const linksByEnds = new Map<string, LoggedEvent[]>()
   const idOf = ({ role, id }: Actor, other: Actor): string => {
     if (role === 'agent') return names.agent(id)
     if (role === 'framework') return names.framework(frameworkOf(components, id))
@@ -165,10 +166,10 @@ export function brokenLinksByEnds(side: ComparedLog): ReadonlyMap<string, readon
   }
   for (const item of side.log.items) {
     if (item.kind !== 'broken') continue
-    const strand = `${idOf(item.from, item.to)} → ${idOf(item.to, item.from)}`
-    pushTo(strands, strand, item)
+    const ends = `${idOf(item.from, item.to)} → ${idOf(item.to, item.from)}`
+    pushTo(linksByEnds, ends, item)
   }
-  return strands
+  return linksByEnds
 }
 
 function frameworkOf({ instances }: Components, process: string): string {

@@ -55,7 +55,7 @@ function tasksOf(operation: Operation): readonly TaskInfo[] {
 /** Reason for refusing the list of offers, or null. Source: validation.cpp, offer::validate. */
 function offersError(api: MasterApi, framework: FrameworkRecord, ids: readonly string[]): string | null {
   if (ids.length === 0) return 'No offers specified'
-  const repeated = ids.find((id, at) => ids.indexOf(id) < at)
+  const repeated = ids.find((id, index) => ids.indexOf(id) < index)
   if (repeated !== undefined) return `Duplicate offer ${repeated} in offer list`
   const offers: OfferRecord[] = []
   for (const id of ids) {
@@ -77,10 +77,7 @@ function offersError(api: MasterApi, framework: FrameworkRecord, ids: readonly s
     : null
 }
 
-/**
- * Discards all offers of the list that still exist, whichever framework has them, and reports every task as dropped or
- * lost.
- */
+/** Discards the listed offers that still exist, whoever has them, and reports every task as dropped or lost. */
 function refuseOffers(api: MasterApi, framework: FrameworkRecord, body: MessageBodies['ACCEPT'], error: string): void {
   for (const id of body.offerIds) {
     const offer = findOffer(api.data, id)
@@ -93,15 +90,15 @@ function refuseOffers(api: MasterApi, framework: FrameworkRecord, body: MessageB
 }
 
 /** Error of an operation with overlapping ranges, or null. Source: resources_utils.cpp, validateAndUpgradeResources. */
-function invalidResources(operation: Operation): string | null {
+function overlappingRangesError(operation: Operation): string | null {
   const executor = operation.type === 'LAUNCH_GROUP' ? operation.executor : undefined
-  const users = [
+  const resourceOwners = [
     executor,
     'resources' in operation ? operation : undefined,
     ...tasksOf(operation).flatMap((task) => [task, task.executor]),
   ]
-  for (const user of users) {
-    const entry = user && overlappingEntry(user.resources)
+  for (const owner of resourceOwners) {
+    const entry = owner && overlappingEntry(owner.resources)
     if (entry)
       return `Resource '${entry.replaceAll(',', ', ')}' is invalid: Invalid ranges resource: overlapping ranges`
   }
@@ -109,12 +106,13 @@ function invalidResources(operation: Operation): string | null {
 }
 
 function perform(api: MasterApi, accept: AcceptState, operation: Operation): void {
-  const invalid = invalidResources(operation)
+  const invalid = overlappingRangesError(operation)
   const reason = operation.type === 'LAUNCH' ? 'REASON_TASK_INVALID' : 'REASON_TASK_GROUP_INVALID'
   // An invalid operation without tasks is dropped in silence.
   if (invalid !== null) for (const task of tasksOf(operation)) refuseTask(api, accept, task, reason, invalid)
   else if (operation.type === 'LAUNCH') for (const task of operation.taskInfos) launchTask(api, accept, task)
   else if (operation.type === 'LAUNCH_GROUP') launchGroup(api, accept, operation.executor, operation.taskGroup.tasks)
+  // The other operations convert resources: RESERVE, UNRESERVE, CREATE and DESTROY.
   else if (conversionError(accept, operation) === null) accept.remaining = convert(api, accept, operation)
 }
 

@@ -67,6 +67,7 @@ function reservationRefusal(data: MasterData, action: ActionOf<'reserve' | 'unre
   const type = action.do === 'reserve' ? 'RESERVE' : 'UNRESERVE'
   const operation = operatorReservation(agent, type, action)
   const volumes = volumesToDestroy(agent, action)
+  // A volume that the action destroys first counts as plain reserved disk.
   const unused = addResources(subtractResources(unusedResources(agent), volumes), withoutVolumes(volumes))
   if (!containsResources(unused, beforeAndAfter(operation).from))
     return refuse('tooFewUnusedResources', { agent: action.agent })
@@ -79,13 +80,14 @@ function teardownRefusal(data: MasterData, { framework, frameworkId }: ActionOf<
   return isKnown ? null : refuse('unknownFramework', { framework: frameworkId ?? framework })
 }
 
-/** Matches the states of drivers and agents without a leader. Others keep the old one until its session expires. */
+/** States of a driver or agent without a leader. The others keep the old one until its ZooKeeper session expires. */
 const LEADERLESS = /\.(noMaster|disconnected)$/
 
 /** Starts the master and notifies all components without a leader, unless there is no ZooKeeper. */
 function restart(api: ActionApi): void {
   api.startProcess(masterProcess(api.scenario))
   if (api.scenario.master.detector === 'standalone') return
+  // A framework may run a second scheduler instance, which has its own driver.
   const drivers = api.scenario.frameworks.flatMap(({ id }) => [`driver:${id}`, `driver:${id}${SECOND_SUFFIX}`])
   for (const id of [...drivers, ...agentIds(api.scenario)])
     if (LEADERLESS.test(api.stateOf(id) ?? '')) api.sendEvent(id, { type: 'detected', leader: 'master' })
@@ -93,7 +95,7 @@ function restart(api: ActionApi): void {
 
 function crash(api: ActionApi): void {
   const { session } = api.dataOf('master') as MasterData
-  if (api.stateOf('master') !== 'contending') session.diedAt = api.now
+  if (api.stateOf('master') !== 'contending') session.diedAt = api.now // Its successor waits for the session's expiry.
   api.endProcess('master')
 }
 

@@ -28,12 +28,12 @@ import { unavailabilityOf } from './schedule.ts'
 import { checkDrained, removeExecutorsOf } from './tasks.ts'
 import { endTaskAndNotify } from './updates.ts'
 
-/** Slave id of the agent whose machine's effect runs. */
+/** Slave id of the agent whose state machine is running the current action. */
 export function ownSlaveId(api: MasterApi): string {
   return (api.context as AgentContext).id
 }
 
-/** Record of a registered agent, whose machine's effect runs. */
+/** Record of the running machine's agent, which must be registered. */
 export function ownAgent(api: MasterApi): AgentRecord {
   const id = ownSlaveId(api)
   return must(api.data.agents.get(id), `the agent ${id} is registered`)
@@ -46,12 +46,12 @@ export function ownAgentKey(api: MasterApi): string {
 
 /**
  * Starts the machine of an agent with an unknown id. The machine of an earlier agent with the same name is removed if
- * that agent has left.
+ * that agent has left. Returns the new machine's key.
  */
 export function spawnAgent(api: MasterApi, name: string, slaveId: string): string {
-  const own = agentMachine({ key: name })
-  const before = api.stateOf(own)
-  if (before !== null && FORMER_AGENT_STATES.has(before)) api.removeMachine(own)
+  const namesakeMachine = agentMachine({ key: name })
+  const namesakeState = api.stateOf(namesakeMachine)
+  if (namesakeState !== null && FORMER_AGENT_STATES.has(namesakeState)) api.removeMachine(namesakeMachine)
   const key = unusedMachineKey(api, 'agent', name, idSuffix(slaveId))
   const input: AgentContext = { id: slaveId, reregisterTimeoutMs: api.scenario.master.agentReregisterTimeoutMs }
   api.data.agentNames.set(slaveId, name)
@@ -69,9 +69,10 @@ export function RegisterSlaveMessage(api: MasterApi, event: Received<'master', '
   if (data.registering.has(name) || rejectIfDown(api, name) || !isAcceptable(api, event.body)) return
   const known = data.agentsByName.get(name)
   if (known) {
-    const resent = isAgentConnected(api, known)
+    // A connected agent only gets its id again. A disconnected one is removed, and the sender gets a new id.
+    const isRetry = isAgentConnected(api, known)
     api.sendEvent(agentMachine(known), event)
-    if (resent) return
+    if (isRetry) return
   }
   const slaveId = `${data.info.id}-S${data.nextAgent}`
   data.nextAgent += 1
@@ -81,8 +82,8 @@ export function RegisterSlaveMessage(api: MasterApi, event: Received<'master', '
 }
 
 /**
- * Whether the agent may register. The master ignores agents older than MINIMUM_AGENT_VERSION, and agents with a domain
- * if it has none itself; they keep trying. Source: master.cpp, _registerSlave, _reregisterSlave.
+ * Whether the agent may register. The master ignores agents older than MINIMUM_AGENT_VERSION (1.0), and agents with a
+ * domain if it has none itself; they keep trying. Source: master.cpp, _registerSlave, _reregisterSlave.
  */
 export function isAcceptable(
   { scenario }: MasterApi,
@@ -91,6 +92,7 @@ export function isAcceptable(
   return Number(version.split('.')[0]) >= 1 && (slave.domain === undefined || scenario.master.domain !== null)
 }
 
+/** Writes the new agent to the registry. `pass` returns in the event `written`, which `admit` handles. */
 export function writeAdmit(api: MasterApi, event: Received<'master', 'RegisterSlaveMessage'>): void {
   const body = event.body
   const slaveId = ownSlaveId(api)
@@ -140,11 +142,11 @@ export function addAgentRecord(api: MasterApi, name: string, body: Registering):
     killed: new Map(),
     operations: new Set(),
     used: new Map(),
-    series: -1,
+    series: -1, // No time series in the trace yet.
     registeredAt: api.now,
     reregisteredAt: null,
   }
-  data.lastOfferedAgents.length = 0
+  data.lastOfferedAgents.length = 0 // Clears a look-up cache.
   data.agents.set(agent.id, agent)
   data.agentsByName.set(name, agent)
   data.agentNames.set(agent.id, name)
@@ -152,7 +154,7 @@ export function addAgentRecord(api: MasterApi, name: string, body: Registering):
   return agent
 }
 
-/** Starts the agent's observer, and links to the agent to be notified of the end of its process. */
+/** Starts the observer that pings the agent, and links to the agent to be notified of the end of its process. */
 export function watchAgent(api: MasterApi, agent: AgentRecord): void {
   const { agentPingTimeoutMs, maxAgentPingTimeouts } = api.scenario.master
   const input = {
@@ -197,10 +199,12 @@ export function loseUncheckpointed(api: MasterApi): void {
 }
 
 function loseFrameworkOn(api: MasterApi, agent: AgentRecord, framework: FrameworkRecord): void {
-  const [reason, message] = ['REASON_SLAVE_DISCONNECTED', `Agent ${agent.info.hostname} disconnected`]
+  const skipAllocator = false
+  const message = `Agent ${agent.info.hostname} disconnected`
+  const outcome = { state: 'TASK_LOST', reason: 'REASON_SLAVE_DISCONNECTED', message }
   for (const task of agent.tasks.values())
-    if (task.frameworkId === framework.id) endTaskAndNotify(api, task, { state: 'TASK_LOST', reason, message }, false)
-  removeExecutorsOf(api, agent, framework.id, false)
+    if (task.frameworkId === framework.id) endTaskAndNotify(api, task, outcome, skipAllocator)
+  removeExecutorsOf(api, agent, framework.id, skipAllocator)
 }
 
 /** Called when a process that the master linked to has ended. */

@@ -1,5 +1,6 @@
 /**
  * The master's data. A crash deletes everything except what the registrar wrote to disk (`registrar.ts`).
+ * A record's `machine` is its state machine. The trace is the run's recording, with time series of samples (points).
  * Source: src/master/master.hpp.
  */
 import type { SentBy } from '#model/messages/channels.ts'
@@ -96,10 +97,7 @@ export interface AgentRecord {
   readonly used: Map<string, Resources>
   /** Whether the agent is registered. */
   registered: boolean
-  /**
-   * Virtual time in ms at which this master registered the agent; `reregisteredAt`: time of its last re-registration,
-   * or null.
-   */
+  /** Virtual times in ms at which the agent registered with this master, and last re-registered (null: never). */
   readonly registeredAt: number
   reregisteredAt: number | null
   /** Interned name of this record's time series in the trace; -1 before the first point. */
@@ -136,10 +134,7 @@ export interface TaskRecord {
   /** State and uuid of the last forwarded update. */
   statusState?: string | undefined
   statusUuid?: string | undefined
-  /**
-   * Statuses seen by this master or by the agent, oldest first. Of consecutive ones with the same state only the newest
-   * is kept.
-   */
+  /** Statuses seen by this master or the agent, oldest first. A repeat of the last state replaces the last status. */
   statuses: readonly StoredStatus[]
 }
 
@@ -179,7 +174,7 @@ export class MasterData {
   session: Session = { diedAt: null }
   /** Set when the master begins to lead, like all fields below. */
   info: MasterInfo = { id: '', hostname: 'master', port: 5050 }
-  /** Virtual ms. */
+  /** Virtual time in ms at which this master was elected. */
   startedAt = 0
   nextFramework = 0
   nextAgent = 0
@@ -211,7 +206,7 @@ export class MasterData {
   lastFoundOffer = -1
   /** Inverse offers by id. */
   readonly inverseOffers = new Map<string, InverseOfferRecord>()
-  /** Maintenance schedule, by the agent on the machine. */
+  /** Maintenance schedule of physical machines, by the name of their agent. */
   readonly machines = new Map<string, MachineRecord>()
   readonly registrar: Registrar = { storing: [], queue: [] }
   /** Registry in memory, set on first use; only with `--registry=in_memory`. */

@@ -1,6 +1,8 @@
 /**
- * Removes agents: unreachable, removed or gone. Each change is first written to the registry. Source: master.cpp,
- * markUnreachable, __removeSlave, removeSlave, markGone.
+ * Removes agents: unreachable, removed or gone. A `write…` function writes the change to the registry; the matching
+ * `become…` function then applies it, and finds the write's `pass` fields in its event. They are actions of a per-agent
+ * state machine, whose agent `ownAgent` returns. Source: master.cpp, markUnreachable, __removeSlave, removeSlave,
+ * markGone.
  */
 import { EPOCH_MS, NANOS_PER_MS } from '#base/units.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
@@ -18,6 +20,8 @@ import { endTaskAndNotify, sendTaskStatus } from './updates.ts'
 import { ownAgentKey, ownAgent, ownSlaveId } from './agents.ts'
 
 const REMOVED = 'REASON_SLAVE_REMOVED'
+/** Resources of single tasks and executors are not returned to the allocator: it removes the agent as a whole. */
+const SKIP_ALLOCATOR = true
 const MARKED_GONE = { message: 'Agent has been marked gone' }
 
 export function writeUnreachable(api: MasterApi, event: SimEvent): void {
@@ -67,14 +71,14 @@ function removeAgent(api: MasterApi, agent: AgentRecord, endTask: (task: TaskRec
   api.unlink(agent.name)
   if (api.hasMachine(observerOf(agent))) api.removeMachine(observerOf(agent))
   for (const task of agent.tasks.values()) endTask(task)
-  for (const frameworkId of agent.executors.keys()) removeExecutorsOf(api, agent, frameworkId, true)
+  for (const frameworkId of agent.executors.keys()) removeExecutorsOf(api, agent, frameworkId, SKIP_ALLOCATOR)
   rescindAllOn(api, agent)
   recordRemovedAgent(api, agent)
   broadcastSlaveLost(api, agent.id)
 }
 
 /**
- * Called when an operator takes the agent's machine down: the agent is shut down and removed at once, without a
+ * Called when an operator takes the agent's host down: the agent is shut down and removed at once, without a
  * timeout. Source: http.cpp, _startMaintenance.
  */
 export function takeDown(api: MasterApi): void {
@@ -97,7 +101,8 @@ export function becomeRemoved(api: MasterApi, event: SimEvent): void {
   const message = `Agent ${agent.info.hostname} removed: ${event['cause'] as string}`
   data.draining.delete(agent.id)
   data.deactivated.delete(agent.id)
-  removeAgent(api, agent, (task) => endTaskAndNotify(api, task, { state: 'TASK_LOST', reason: REMOVED, message }, true))
+  const outcome = { state: 'TASK_LOST', reason: REMOVED, message }
+  removeAgent(api, agent, (task) => endTaskAndNotify(api, task, outcome, SKIP_ALLOCATOR))
 }
 
 export function UnregisterSlaveMessage(api: MasterApi, event: Received<'master', 'UnregisterSlaveMessage'>): void {
@@ -136,12 +141,8 @@ export function becomeGone(api: MasterApi): void {
 function tellTaskGone(api: MasterApi, task: TaskRecord): void {
   const isAware = isPartitionAware(frameworkOf(api, task))
   const state = isAware ? 'TASK_GONE_BY_OPERATOR' : 'TASK_LOST'
-  endTaskAndNotify(
-    api,
-    task,
-    { state, reason: isAware ? 'REASON_SLAVE_REMOVED_BY_OPERATOR' : REMOVED, ...MARKED_GONE },
-    true,
-  )
+  const reason = isAware ? 'REASON_SLAVE_REMOVED_BY_OPERATOR' : REMOVED
+  endTaskAndNotify(api, task, { state, reason, ...MARKED_GONE }, SKIP_ALLOCATOR)
 }
 
 /** Shuts down an agent that was marked gone and registers again. */

@@ -11,19 +11,19 @@ import { isConnected } from './lookUp.ts'
 /** DEFAULT_HEARTBEAT_INTERVAL. Source: master/constants.hpp. */
 export const HEARTBEAT_MS = 15_000
 
-export function sendRegistered(api: MasterApi, framework: FrameworkRecord, again: boolean): void {
+export function sendRegistered(api: MasterApi, framework: FrameworkRecord, isReregistration: boolean): void {
   const body = { frameworkId: framework.id, masterInfo: api.data.info }
   if (framework.v1) {
     api.send(framework.pid, '200', {})
     api.send(framework.pid, 'SUBSCRIBED', { ...body, heartbeatIntervalSeconds: HEARTBEAT_MS / 1000 })
-  } else if (again) api.send(framework.pid, 'FrameworkReregisteredMessage', body)
+  } else if (isReregistration) api.send(framework.pid, 'FrameworkReregisteredMessage', body)
   else api.send(framework.pid, 'FrameworkRegisteredMessage', body)
 }
 
 export function sendOffers(api: MasterApi, framework: FrameworkRecord, offers: readonly Offer[]): void {
   if (framework.v1) api.send(framework.pid, 'OFFERS', { offers: evolve(offers) })
   else {
-    const pids = offers.map(({ hostname }) => hostname)
+    const pids = offers.map(({ hostname }) => hostname) // A simulated agent's address is its host name.
     api.send(framework.pid, 'ResourceOffersMessage', { offers, pids })
   }
 }
@@ -47,10 +47,7 @@ export function sendInverseRescind(api: MasterApi, framework: FrameworkRecord, i
   api.send(framework.pid, framework.v1 ? 'RESCIND_INVERSE_OFFER' : 'RescindInverseOfferMessage', { inverseOfferId })
 }
 
-/**
- * Sends a status update. `pid`: address of the agent if the update must be acknowledged; empty if the master created
- * it.
- */
+/** Sends a status update. `pid`: the agent that awaits the acknowledgement; empty if the master made the update. */
 export function forwardUpdate(api: MasterApi, framework: FrameworkRecord, update: StatusUpdate, pid: string): void {
   if (framework.v1) api.send(framework.pid, 'UPDATE', { status: evolve(v1Status(update, pid)) })
   else api.send(framework.pid, 'StatusUpdateMessage', { update, pid })

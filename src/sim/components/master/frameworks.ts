@@ -1,5 +1,5 @@
 /**
- * Implements the actions of the master's per-framework state machine (`machines/framework.ts`): registration,
+ * Implements the actions (effects) of the master's per-framework state machine (`machines/framework.ts`): registration,
  * disconnection, failover and removal. Source: master.cpp, addFramework, failoverFramework, _exited, disconnect,
  * deactivate, removeFramework.
  */
@@ -15,7 +15,7 @@ import { endOffer } from './offers.ts'
 import { removeTasksOf, dropOldest, removeExecutorsOf } from './tasks.ts'
 import { HEARTBEAT_MS, sendFrameworkError, sendRegistered } from './frameworkMessages.ts'
 
-/** The framework whose machine's effect runs. */
+/** The framework whose state machine is running the current action. */
 function ownFramework(api: MasterApi): FrameworkRecord {
   const { id } = api.context as { readonly id: string }
   return must(api.data.frameworks.get(id), `the master knows the framework ${id}`)
@@ -86,28 +86,23 @@ export function updateInAllocator(api: MasterApi, framework: FrameworkRecord): v
 
 function answerRegistered(api: MasterApi): void {
   const framework = ownFramework(api)
-  sendRegistered(api, framework, false)
+  sendRegistered(api, framework, /* isReregistration */ false)
   if (framework.v1) heartbeat(api)
 }
 
-/**
- * Sends a heartbeat to a v1 scheduler, at once after SUBSCRIBED and then every 15 s. Source: framework.cpp, heartbeat.
- */
+/** Sends a v1 scheduler a heartbeat, right after SUBSCRIBED and then every 15 s. Source: framework.cpp, heartbeat. */
 function heartbeat(api: MasterApi): void {
   api.send(ownFramework(api).pid, 'HEARTBEAT', {})
   api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
 }
 
-/**
- * Sends the scheduler's address to the agents. They store it, and send pending updates again. Source: master.cpp,
- * _subscribe.
- */
+/** Sends the scheduler's address to the agents, which then resend pending updates. Source: master.cpp, _subscribe. */
 export function updateOnAgents(api: MasterApi, { id, pid, info, v1 }: FrameworkRecord): void {
   const body = { frameworkId: id, pid: v1 ? '' : pid, frameworkInfo: info }
   for (const agent of api.data.agents.values()) api.send(agent.name, 'UpdateFrameworkMessage', body)
 }
 
-/** Notifies the old instance that it was taken over, unless the new one has the same address. */
+/** Notifies the old instance that it was taken over, unless it is a v0 driver at the new one's address. */
 function tellFailedOver(api: MasterApi, event: SimEvent): void {
   const { pid, v1 } = ownFramework(api)
   if (pid !== '' && (v1 || pid !== event.from)) sendFrameworkError(api, pid, v1, 'Framework failed over')
@@ -116,7 +111,7 @@ function tellFailedOver(api: MasterApi, event: SimEvent): void {
 function refuseDisconnected(api: MasterApi): void {
   const { pid, v1 } = ownFramework(api)
   if (v1) api.send(pid, '403', { message: 'Framework is not subscribed' })
-  else sendFrameworkError(api, pid, false, 'Framework disconnected')
+  else sendFrameworkError(api, pid, v1, 'Framework disconnected')
 }
 
 /** Notifies a disconnected v0 framework over the broken link, as Mesos does. */
@@ -124,7 +119,7 @@ function tellDisconnected(api: MasterApi): void {
   const { pid, v1 } = ownFramework(api)
   api.cancelTimer('heartbeat')
   api.data.frameworkIdsByPid.delete(pid)
-  if (!v1) sendFrameworkError(api, pid, false, 'Framework disconnected')
+  if (!v1) sendFrameworkError(api, pid, v1, 'Framework disconnected')
 }
 
 function endOffers(api: MasterApi, type: 'rescind' | 'discard'): void {
@@ -143,7 +138,7 @@ function removeFramework(api: MasterApi): void {
   for (const agent of data.agents.values())
     api.send(agent.name, 'ShutdownFrameworkMessage', { frameworkId: framework.id })
   removeTasksOf(api, framework)
-  for (const agent of data.agents.values()) removeExecutorsOf(api, agent, framework.id, false)
+  for (const agent of data.agents.values()) removeExecutorsOf(api, agent, framework.id, /* skipAllocator */ false)
   callAllocator(api, 'pause', {})
   callAllocator(api, 'removeFramework', { frameworkId: framework.id })
   callAllocator(api, 'resume', {})
@@ -154,7 +149,7 @@ function removeFramework(api: MasterApi): void {
   }
   data.frameworks.delete(framework.id)
   framework.unregisteredAt = api.now
-  // The last 50 are kept, so that they cannot subscribe again.
+  // The most recently removed frameworks are kept, so that they cannot subscribe again.
   data.completedFrameworks.set(framework.id, framework)
   dropOldest(data.completedFrameworks, api.scenario.master.maxCompletedFrameworks)
   recordChangedAgents(api)
@@ -179,9 +174,9 @@ export function DeactivateFrameworkMessage(
 
 export const FRAMEWORK_EFFECTS = {
   /** Adds a new framework to the allocator, which then visits all agents. */
-  add: (api) => addToAllocator(api, ownFramework(api), true),
-  /** Adds a framework that is known only from its tasks. It gets no offers before it subscribes, and has no failover timer. */
-  addRecovered: (api) => addToAllocator(api, ownFramework(api), false),
+  add: (api) => addToAllocator(api, ownFramework(api), /* active */ true),
+  /** Adds a framework known only from its tasks. It gets no offers before it subscribes, and has no failover timer. */
+  addRecovered: (api) => addToAllocator(api, ownFramework(api), /* active */ false),
   adopt: on('SUBSCRIBE', storeSubscription),
   take: bindSchedulerAddress,
   update: on('SUBSCRIBE', update),
@@ -189,10 +184,10 @@ export const FRAMEWORK_EFFECTS = {
   activate: (api) => callAllocator(api, 'activateFramework', { frameworkId: ownFramework(api).id }),
   deactivate: (api) => callAllocator(api, 'deactivateFramework', { frameworkId: ownFramework(api).id }),
   answerRegistered,
-  answerReregistered: (api) => sendRegistered(api, ownFramework(api), true),
+  answerReregistered: (api) => sendRegistered(api, ownFramework(api), /* isReregistration */ true),
   tellAgents: (api) => updateOnAgents(api, ownFramework(api)),
   tellFailedOver,
-  refuseNewcomer: (api, event) => sendFrameworkError(api, event.from ?? '', false, 'Framework failed over'),
+  refuseNewcomer: (api, event) => sendFrameworkError(api, event.from ?? '', /* v1 */ false, 'Framework failed over'),
   refuseDisconnected,
   tellDisconnected,
   rescindOffers: (api) => endOffers(api, 'rescind'),

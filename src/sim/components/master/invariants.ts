@@ -17,8 +17,8 @@ function dataOf(view: WorldView): MasterData | null {
 /** Checks that offers, tasks and executors together hold at most the agent's total. */
 function heldError(agent: AgentRecord): string | null {
   const held = addResources(offeredOn(agent), sumResources(agent.used.values()))
-  const isRight = containsResources(agent.total, held)
-  return isRight ? null : `${agent.name} has ${resourceText(agent.total)}, of which ${resourceText(held)} is held`
+  const fits = containsResources(agent.total, held)
+  return fits ? null : `${agent.name} has ${resourceText(agent.total)}, of which ${resourceText(held)} is held`
 }
 
 function usedError(agent: AgentRecord): string | null {
@@ -44,12 +44,12 @@ function allocatorError(allocator: AllocatorData, agent: AgentRecord): string | 
   const usage = agentUsage(allocator.state, agent.name)
   const launched = sumResources(usage.held.map((row) => row.launched))
   const offered = sumResources(usage.held.map((row) => row.offered))
-  const ours = { used: sumResources(agent.used.values()), offered: offeredOn(agent) }
-  if (!equalResources(launched, ours.used))
-    return `${agent.name}: tasks use ${resourceText(ours.used)}, the allocator says ${resourceText(launched)}`
-  if (!equalResources(offered, ours.offered))
-    return `${agent.name}: ${resourceText(ours.offered)} is on offer, the allocator says ${resourceText(offered)}`
-  const free = subtractResources(subtractResources(agent.total, ours.used), ours.offered)
+  const master = { used: sumResources(agent.used.values()), offered: offeredOn(agent) }
+  if (!equalResources(launched, master.used))
+    return `${agent.name}: tasks use ${resourceText(master.used)}, the allocator says ${resourceText(launched)}`
+  if (!equalResources(offered, master.offered))
+    return `${agent.name}: ${resourceText(master.offered)} is on offer, the allocator says ${resourceText(offered)}`
+  const free = subtractResources(subtractResources(agent.total, master.used), master.offered)
   return equalResources(free, usage.free)
     ? null
     : `${agent.name}: ${resourceText(free)} is free, the allocator says ${resourceText(usage.free)}`
@@ -65,10 +65,7 @@ const SAME_SUMS: Invariant = {
   },
 }
 
-/**
- * Every outstanding offer is counted by exactly one framework and one agent, and its machine is in the state
- * `outstanding`.
- */
+/** Every outstanding offer is counted by one framework and one agent, and its state machine is in `outstanding`. */
 const OFFERS: Invariant = {
   name: 'an offer is in exactly one state and offered once',
   check: (view) => {
@@ -89,7 +86,7 @@ const OFFERS: Invariant = {
   },
 }
 
-/** No grant of the newest run matches a filter that was set before the run. */
+/** Nothing that the latest allocation run (`data.last`) granted matches a decline filter set before that run. */
 const FILTERS: Invariant = {
   name: 'no offer is made against a filter',
   check: (view) => {
@@ -100,9 +97,9 @@ const FILTERS: Invariant = {
 }
 
 function filterError(data: AllocatorData, { framework, role, agent, resources }: Grant): string | null {
-  const own = data.filters.get(framework)
-  if (!own) return null
-  for (const filter of windowValues(own)) {
+  const frameworkFilters = data.filters.get(framework)
+  if (!frameworkFilters) return null
+  for (const filter of windowValues(frameworkFilters)) {
     if (filter.agent !== agent || filter.role !== role || filter.run >= data.last.run) continue
     if (containsResources(toResources(filter.resources), resources))
       return `${data.names.get(framework) ?? framework} refused ${filter.resources} of ${agent} and is offered it`

@@ -7,7 +7,7 @@ import type { MasterApi } from './data.ts'
 import { onCall } from './callers.ts'
 import * as departures from './departures.ts'
 import * as frameworks from './frameworks.ts'
-import * as lead from './startup.ts'
+import * as startup from './startup.ts'
 import * as maintenance from './maintenance.ts'
 import * as observers from './observers.ts'
 import * as offers from './offers.ts'
@@ -29,7 +29,7 @@ export const OPERATOR_EFFECTS = {
   scheduleMaintenance: maintenance.scheduleMaintenance,
   cancelMaintenance: maintenance.cancelMaintenance,
   startMaintenance: maintenance.startMaintenance,
-  stopMaintenance: maintenance.cancelMaintenance,
+  stopMaintenance: maintenance.cancelMaintenance, // Both remove the machine from the schedule.
   reserve: (api, event) => operator.changeReservation(api, event, 'RESERVE'),
   unreserve: (api, event) => operator.changeReservation(api, event, 'UNRESERVE'),
   setWeight: operator.setWeight,
@@ -73,7 +73,7 @@ export const LEADING_EFFECTS = {
   storeRegistry: registrar.storeRegistry,
   registryStored: registrar.registryStored,
   settled: operator.applyWrittenOperation,
-  recoveredAgentsTimeout: lead.recoveredAgentsTimeout,
-  registryGcInterval: lead.registryGcInterval,
+  recoveredAgentsTimeout: startup.recoveredAgentsTimeout,
+  registryGcInterval: startup.registryGcInterval,
   ...OPERATOR_EFFECTS,
 } satisfies Effects<MasterApi>

@@ -63,7 +63,7 @@ export function agentKey(api: MasterApi, name: string, slaveId: string): string 
   return [name, `${name}~${idSuffix(slaveId)}`].find((key) => idOf(key) === slaveId)
 }
 
-/** Steps the machine of an agent, which need not be registered. */
+/** Sends an event to the state machine of an agent, which need not be registered. */
 export function stepAgent(api: MasterApi, slaveId: string, event: SimEvent): void {
   const key = agentKey(api, api.data.agentNames.get(slaveId) ?? '', slaveId)
   if (key !== undefined) api.sendEvent(agentMachine({ key }), event)
@@ -72,21 +72,23 @@ export function stepAgent(api: MasterApi, slaveId: string, event: SimEvent): voi
 /** The part of an agent's or framework's id after the id of its master. */
 export const idSuffix = (id: string): string => id.slice(id.lastIndexOf('-') + 1)
 
-/** Outstanding offer by id, or undefined. Ids of another master's offers match none. */
+/** Outstanding offer by id, or undefined. As a fast path, it first tries the offer after the one last found. */
 export function findOffer(data: MasterData, id: string): OfferRecord | undefined {
   const guess = valueAt(data.offers, data.lastFoundOffer + 1)
   const offer = guess?.id === id ? guess : valueAt(data.offers, numberAtEnd(id))
-  if (offer?.id !== id) return undefined
+  if (offer?.id !== id) return undefined // Another master's offer may have the same number.
   data.lastFoundOffer = offer.number
   return offer
 }
+
+const CHAR_CODE_OF_ZERO = 48
 
 /** Number at the end of an id: 17 for `…-O17`. */
 function numberAtEnd(id: string): number {
   let number = 0
   let place = 1
   for (let k = id.length - 1; k >= 0; k -= 1) {
-    const digit = id.charCodeAt(k) - 48
+    const digit = id.charCodeAt(k) - CHAR_CODE_OF_ZERO
     if (digit < 0 || digit > 9) break
     number += digit * place
     place *= 10
@@ -130,7 +132,7 @@ export function isPartitionAware(framework: FrameworkRecord): boolean {
   return framework.info.capabilities.includes('PARTITION_AWARE')
 }
 
-/** Returns `wanted`, with a suffix if the machine `master/KIND:wanted` exists already. */
+/** The first key that no machine of this kind has: `wanted`, `wanted~qualifier`, `wanted~qualifier~3`, and so on. */
 export function unusedMachineKey(api: MasterApi, kind: string, wanted: string, qualifier: string): string {
   let key = wanted
   for (let n = 2; api.hasMachine(`master/${kind}:${key}`); n += 1)

@@ -1,7 +1,8 @@
 /**
- * Maintenance: the schedule of machines that will be down, and inverse offers, which ask frameworks to leave them. An
- * agent stands for its machine. Source: http.cpp, ___updateMaintenanceSchedule, _startMaintenance, _stopMaintenance;
- * master.cpp, updateUnavailability, inverseOffer, acceptInverseOffers, declineInverseOffers, removeInverseOffer.
+ * Maintenance: the schedule of machines that will be down, and inverse offers, which ask frameworks to leave them. A
+ * machine is identified by its agent's name; only `agentMachine` means a state machine. Source: http.cpp,
+ * ___updateMaintenanceSchedule, _startMaintenance, _stopMaintenance; master.cpp, updateUnavailability, inverseOffer,
+ * acceptInverseOffers, declineInverseOffers, removeInverseOffer.
  */
 import { skipNumber } from '#base/window.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
@@ -17,10 +18,7 @@ import type { MachineRecord } from './registry.ts'
 import { unavailability } from './schedule.ts'
 import { sendInverseOffers, sendInverseRescind } from './frameworkMessages.ts'
 
-/**
- * If the agent's machine is down for maintenance, shuts the agent down and returns true. Source: master.cpp,
- * _registerSlave.
- */
+/** Shuts the agent down and returns true if its machine is in the mode DOWN. Source: master.cpp, _registerSlave. */
 export function rejectIfDown(api: MasterApi, agent: string): boolean {
   if (api.data.machines.get(agent)?.mode !== 'DOWN') return false
   api.send(agent, 'ShutdownMessage', { message: 'Machine is `DOWN`' })
@@ -96,7 +94,7 @@ function remove(api: MasterApi, record: InverseOfferRecord): void {
   api.cancelTimer(timerOf(record))
 }
 
-function rescind(api: MasterApi, record: InverseOfferRecord, notify: boolean): void {
+function rescind(api: MasterApi, record: InverseOfferRecord, notify = true): void {
   const { framework, agent } = record
   if (agent.registered) callAllocator(api, 'updateInverseOffer', { frameworkId: framework.id, agent: agent.name })
   remove(api, record)
@@ -105,13 +103,13 @@ function rescind(api: MasterApi, record: InverseOfferRecord, notify: boolean): v
 
 export function inverseOfferTimeout(api: MasterApi, event: SimEvent): void {
   const record = api.data.inverseOffers.get(event['inverseOfferId'] as string)
-  if (record) rescind(api, record, true)
+  if (record) rescind(api, record)
 }
 
 /** Rescinds an agent's offers, whose resources are released, and its inverse offers. */
 export function rescindAllOn(api: MasterApi, agent: AgentRecord): void {
   for (const offer of offersOn(agent)) endOffer(api, offer, 'rescind')
-  for (const record of api.data.inverseOffers.values()) if (record.agent === agent) rescind(api, record, true)
+  for (const record of api.data.inverseOffers.values()) if (record.agent === agent) rescind(api, record)
 }
 
 /** Removes a framework's inverse offers. `notify`: whether the framework is told that they are rescinded. */

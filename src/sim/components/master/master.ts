@@ -12,7 +12,7 @@ import * as departures from './departures.ts'
 import { type MasterApi, MasterData } from './data.ts'
 import { FRAMEWORK_EFFECTS } from './frameworks.ts'
 import { withAgentSeries } from './usage.ts'
-import * as lead from './startup.ts'
+import * as startup from './startup.ts'
 import { LEADING_EFFECTS } from './leading.ts'
 import { agentMachine } from './machines/agent.ts'
 import { frameworkMachine } from './machines/framework.ts'
@@ -28,12 +28,12 @@ import * as reregister from './reregister.ts'
 import { TASK_EFFECTS } from './tasks.ts'
 
 export const MASTER_EFFECTS = {
-  contend: lead.contend,
-  readRegistry: lead.readRegistry,
-  lead: lead.lead,
-  refuse: on('SUBSCRIBE', lead.refuse),
-  redirect: on('SUBSCRIBE', lead.redirect),
-  die: lead.die,
+  contend: startup.contend,
+  readRegistry: startup.readRegistry,
+  lead: startup.lead,
+  refuse: on('SUBSCRIBE', startup.refuse),
+  redirect: on('SUBSCRIBE', startup.redirect),
+  die: startup.die,
   ...LEADING_EFFECTS,
 } satisfies Effects<MasterApi>
 
@@ -86,8 +86,8 @@ const OBSERVER = defineComponent<observers.ObserverApi>({
 })
 
 /**
- * Only the master's own effects are wrapped to write the changed agents' series. Timers of frameworks, offers and
- * agents bypass that wrapper, so their effects write the series themselves.
+ * `withAgentSeries` records the resources of changed agents as time series for the UI. It wraps the effects of
+ * `MASTER`; timers of the child machines bypass it, so their effects record the series themselves.
  */
 export const MASTER_DEFINITIONS: readonly Definition[] = [
   MASTER,

@@ -43,7 +43,7 @@ interface RemovalRequest {
   readonly slaveId: string
   /** Whether the rate limit permits the removal already. */
   readonly permitted?: boolean
-  /** Ignore the request if the agent has reregistered since the failover. */
+  /** Whether the master has been awaiting the agent since a failover. If it has returned, the request is ignored. */
   readonly awaited?: boolean | undefined
 }
 
@@ -54,10 +54,10 @@ interface RemovalRequest {
 export function markUnreachable(api: MasterApi, event: MessageEvent<'markUnreachable', RemovalRequest>): void {
   const { agent, slaveId, permitted, awaited } = event.body
   if (awaited && !api.data.recovered.has(slaveId)) return
-  const wait = permitted ? 0 : waitForPermit(api)
-  if (wait > 0) {
+  const waitMs = permitted ? 0 : reservePermit(api)
+  if (waitMs > 0) {
     const body: RemovalRequest = { agent, slaveId, permitted: true, awaited }
-    api.startTimer(permitTimer(agent), wait, { type: 'markUnreachable', body })
+    api.startTimer(permitTimer(agent), waitMs, { type: 'markUnreachable', body })
   } else stepAgent(api, slaveId, { type: 'markUnreachable' })
 }
 
@@ -66,8 +66,8 @@ export function markUnreachable(api: MasterApi, event: MessageEvent<'markUnreach
  * re-registers before, it is not marked. Source: agentReregisterTimeout.
  */
 export function removeWhenPermitted(api: MasterApi): void {
-  const wait = waitForPermit(api)
-  if (wait > 0) api.startTimer('agentRemovalRateLimit', wait, { type: 'notBack' })
+  const waitMs = reservePermit(api)
+  if (waitMs > 0) api.startTimer('agentRemovalRateLimit', waitMs, { type: 'notBack' })
   else api.sendEvent(api.id, { type: 'notBack' })
 }
 
@@ -75,13 +75,13 @@ function permitTimer(agent: string): string {
   return `agentRemovalRateLimit/${agent}`
 }
 
-/** Time until the next permit, ms. Permits are distributed evenly. Source: libprocess RateLimiter. */
-function waitForPermit(api: MasterApi): number {
+/** Takes the next of the evenly spaced permits, and returns the ms until it. Source: libprocess RateLimiter. */
+function reservePermit(api: MasterApi): number {
   const limit = api.scenario.master.agentRemovalRateLimit
   if (!limit) return 0
-  const at = Math.max(api.now, api.data.nextPermitMs)
-  api.data.nextPermitMs = at + Math.ceil(limit.perMs / limit.count)
-  return at - api.now
+  const permitAtMs = Math.max(api.now, api.data.nextPermitMs)
+  api.data.nextPermitMs = permitAtMs + Math.ceil(limit.perMs / limit.count)
+  return permitAtMs - api.now
 }
 
 export function ponged(api: MasterApi, event: Received<'master', 'ponged'>): void {

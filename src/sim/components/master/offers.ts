@@ -1,7 +1,8 @@
 /**
  * Creates offers from the allocator's grants, and ends them. Each offer has a state machine (`machines/offer.ts`) and a
- * time series in the trace, which is 1 while the offer is outstanding. Source: master.cpp, offer, decline,
- * rescindOffer, discardOffer, offerTimeout.
+ * time series in the trace (the run's recording), which is 1 while the offer is outstanding. A run may make millions of
+ * offers, so this file avoids allocations and uses `api.bulk`, which identifies machines and series by a prefix and a
+ * number. Source: master.cpp, offer, decline, rescindOffer, discardOffer, offerTimeout.
  */
 import { addToWindow, nextNumber, removeFromWindow } from '#base/window.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
@@ -17,28 +18,25 @@ import { callAllocator } from './calls.ts'
 import { unavailabilityOf } from './schedule.ts'
 import { sendOffers, sendRescind } from './frameworkMessages.ts'
 
-/**
- * Handles a callback of the allocator with a run's grants for one framework. Sends one message with one offer for each
- * role and agent.
- */
+/** Sends the allocator's grants for one framework in one message, with one offer for each role and agent. */
 export function offerCallback(api: MasterApi, event: Received<'master', 'offerCallback'>): void {
   const { data } = api
   data.callbacksHandled += 1
   const { frameworkId, offers } = event.body
   const framework = data.frameworks.get(frameworkId)
   const activeFramework = framework && isActive(api, framework) ? framework : null
-  const messages: Offer[] = []
+  const offersToSend: Offer[] = []
   let info: AllocationInfo = { role: '' }
   let index = 0
   for (const { agent: name, role, resources } of offers) {
     const agent = agentNamed(data, index, name)
     index += 1
     if (activeFramework && agent && isAgentActive(api, agent)) {
-      if (info.role !== role) info = { role }
-      messages.push(makeOffer(api, activeFramework, agent, info, resources))
+      if (info.role !== role) info = { role } // Consecutive offers of a role share one object.
+      offersToSend.push(makeOffer(api, activeFramework, agent, info, resources))
     } else callAllocator(api, 'recoverResources', { frameworkId, agent: name, role, resources, isAllocated: false })
   }
-  if (activeFramework && messages.length > 0) sendOffers(api, activeFramework, messages)
+  if (activeFramework && offersToSend.length > 0) sendOffers(api, activeFramework, offersToSend)
 }
 
 type AllocationInfo = Offer['allocationInfo']
@@ -66,16 +64,16 @@ function makeOffer(
   return messageOf(api, record, info)
 }
 
-/** Writes the first point of an offer's series. The name of the series is interned by the offer's number. */
+/** Writes the first point of an offer's series. The name of the series is interned on first use (-1 until then). */
 function writeFirstPoint(api: MasterApi, number: number, offer: OfferRecord): void {
-  const known = api.bulk.nameNumber('offer/O', number)
-  offer.series = known >= 0 ? known : api.bulk.addName('offer/O', number, offerSeries(offer.key))
+  const internedName = api.bulk.nameNumber('offer/O', number)
+  offer.series = internedName >= 0 ? internedName : api.bulk.addName('offer/O', number, offerSeries(offer.key))
   api.recordPoint(offer.series, 1, pointOf(offer))
 }
 
 const NO_EXECUTORS: readonly string[] = []
 
-/** The offer as it is sent to the framework. */
+/** The offer as it is sent to the framework, with its unavailability if maintenance (`data.machines`) is planned. */
 function messageOf(api: MasterApi, offer: OfferRecord, allocationInfo: AllocationInfo): Offer {
   const message = plainMessageOf(offer, allocationInfo)
   return api.data.machines.size === 0 ? message : { ...message, ...unavailabilityOf(api, offer.agent.name) }
@@ -132,8 +130,9 @@ function release(api: MasterApi, { framework, agent, role, text: resources }: Of
 }
 
 /**
- * The effect that ends an offer. Its event contains the offer itself or, for its timer, the offer's id. The unused
- * resources of an accepted offer are released by the launch. Operator endpoints rescind with a filter of 5 s.
+ * Builds the state machine action that ends an offer. Its event contains the offer itself or, for its timer, the
+ * offer's id. The unused resources of an accepted offer are released by the launch. Operator endpoints rescind with a
+ * filter of 5 s.
  */
 function endEffect(end: OfferEnd): Effect<MasterApi> {
   return (api, event) => {

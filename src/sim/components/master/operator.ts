@@ -48,6 +48,7 @@ export function teardownTargets(
   data: MasterApi['data'],
   { framework, frameworkId }: Readonly<Record<string, unknown>>,
 ): readonly FrameworkRecord[] {
+  // A pid is `driver:ID`, where ID is the framework's id in the scenario; a second instance has a suffix after `~`.
   const ownerOf = ({ pid, name }: FrameworkRecord): string => /^driver:([^~]+)/.exec(pid)?.[1] ?? name
   return [...data.frameworks.values()].filter((one) =>
     frameworkId === undefined ? ownerOf(one) === framework : one.id === frameworkId,
@@ -59,7 +60,7 @@ export function teardown(api: MasterApi, event: SimEvent): void {
     api.sendEvent(frameworkMachine(framework), { type: 'remove' })
 }
 
-/** Wraps the effect of a request about an agent, so that it gets the slave id, and does nothing for an unknown agent. */
+/** Wraps the handler of a request about an agent: it gets the slave id, and is skipped for an unknown agent. */
 function withSlaveId(act: (api: MasterApi, slaveId: string, event: SimEvent) => void): Effect<MasterApi> {
   return (api, event) => {
     const slaveId = slaveIdByName(api.data, event['agent'] as string)
@@ -119,7 +120,7 @@ export function applyWrittenOperation(api: MasterApi, event: SimEvent): void {
   }
 }
 
-/** This function and the next two are effects of `master/agent`. */
+/** This function and the next two are actions of the per-agent state machine, whose agent `ownAgent` returns. */
 export function deactivate(api: MasterApi): void {
   const agent = ownAgent(api)
   callAllocator(api, 'deactivateSlave', { agent: agent.name })
@@ -156,15 +157,15 @@ function applyQuota(api: MasterApi, { role, quota }: Extract<RegistryOperation, 
   rescindForQuota(api, role, quota)
 }
 
-type ReservationKeys = Omit<Reservation, 'type'> & { readonly destroyVolumes?: boolean }
+type ReservationRequest = Omit<Reservation, 'type'> & { readonly destroyVolumes?: boolean }
 
 export function changeReservation(api: MasterApi, event: SimEvent, type: Reservation['type']): void {
   const agent = api.data.agentsByName.get(event['agent'] as string)
   if (!agent) return
-  const keys = event as unknown as ReservationKeys
-  const volumes = volumesToDestroy(agent, keys)
+  const request = event as unknown as ReservationRequest
+  const volumes = volumesToDestroy(agent, request)
   if (volumes.length > 0) convertFree(api, agent, { type: 'DESTROY', volumes: resourceText(volumes) })
-  const operation = operatorReservation(agent, type, keys)
+  const operation = operatorReservation(agent, type, request)
   if (
     containsResources(unusedResources(agent), beforeAndAfter(operation).from) &&
     staticReservationError(agent, operation) === null
@@ -173,11 +174,11 @@ export function changeReservation(api: MasterApi, event: SimEvent, type: Reserva
 }
 
 /** Unused persistent volumes of a reservation, if the action destroys them. Source: http.cpp, _destroyVolumes. */
-export function volumesToDestroy(agent: AgentRecord, { role, labels, destroyVolumes }: ReservationKeys): Resources {
+export function volumesToDestroy(agent: AgentRecord, { role, labels, destroyVolumes }: ReservationRequest): Resources {
   if (destroyVolumes !== true) return NO_RESOURCES
-  const text = labelsText(labels ?? {})
+  const wantedLabels = labelsText(labels ?? {})
   return unusedResources(agent).filter(
-    (one) => one.volume !== undefined && one.role === role && (one.labels ?? '') === text,
+    (one) => one.volume !== undefined && one.role === role && (one.labels ?? '') === wantedLabels,
   )
 }
 
@@ -195,15 +196,15 @@ export function operatorReservation(
   type: Reservation['type'],
   { role, resources, labels }: Omit<Reservation, 'type'>,
 ): Reservation {
-  const plain = { type, role, resources }
-  if (type === 'RESERVE' || Object.keys(labels ?? {}).length > 0) return labels ? { ...plain, labels } : plain
-  const empty = { ...plain, labels: {} }
-  return containsResources(unusedResources(agent), beforeAndAfter(empty).from) ? empty : plain
+  const unlabelled = { type, role, resources }
+  if (type === 'RESERVE' || Object.keys(labels ?? {}).length > 0) return labels ? { ...unlabelled, labels } : unlabelled
+  const withEmptyLabels = { ...unlabelled, labels: {} }
+  return containsResources(unusedResources(agent), beforeAndAfter(withEmptyLabels).from) ? withEmptyLabels : unlabelled
 }
 
 /**
- * Converts free resources for an operator. They may be offered at the same moment, so offers that contain requested
- * resources are rescinded, whether or not their resources are needed, until the rescinded ones suffice. Source:
+ * Converts free resources for an operator. Offers that contain any of the requested resources are rescinded until they
+ * cover the request, even if unoffered resources would suffice: the allocator may be about to offer those. Source:
  * http.cpp, _operation; master.cpp, apply.
  */
 function convertFree(api: MasterApi, agent: AgentRecord, operation: Conversion): void {

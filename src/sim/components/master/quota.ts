@@ -22,12 +22,12 @@ export function quotaError(data: MasterData, request: QuotaRequest): string | nu
   if (!guarantees.ok) return errorText(guarantees.error)
   const limits = parseQuantities(request.limits)
   if (!limits.ok) return errorText(limits.error)
-  const invalid = aboveError(guarantees.value, limits.value)
+  const invalid = guaranteeAboveLimitError(guarantees.value, limits.value)
   if (invalid !== null || request.force === true) return invalid
   return capacityError(data, request.role, guarantees.value) ?? consumptionError(data, request.role, limits.value)
 }
 
-function aboveError(guarantees: Quantities, limits: Quantities): string | null {
+function guaranteeAboveLimitError(guarantees: Quantities, limits: Quantities): string | null {
   for (const [name, amount] of guarantees)
     if (amount > (limits.get(name) ?? Number.POSITIVE_INFINITY)) return `the guarantee of ${name} is above its limit`
   return null
@@ -43,8 +43,8 @@ function capacityError(data: MasterData, role: string, guarantees: Quantities): 
   for (const agent of data.agents.values()) add(total, quantities(agent.total))
   const wanted = new Map(guarantees)
   for (const [other, quota] of data.quotas) {
-    const known = parseQuantities(quota.guarantees)
-    if (other !== role && known.ok) add(wanted, known.value)
+    const parsed = parseQuantities(quota.guarantees)
+    if (other !== role && parsed.ok) add(wanted, parsed.value)
   }
   for (const [name, amount] of wanted)
     if (guarantees.has(name) && amount > (total.get(name) ?? 0))
@@ -64,8 +64,8 @@ export function consumedQuota(data: MasterData, role: string): Map<string, numbe
     add(consumed, quantities(agent.total.filter((entry) => isWithin(entry.role, role))))
     for (const part of usageByRole(agent))
       if (isWithin(part.role, role)) {
-        const plain = toResources(part.resources).filter((entry) => entry.role === '*' && !entry.revocable)
-        add(consumed, quantities(plain))
+        const unreserved = toResources(part.resources).filter((entry) => entry.role === '*' && !entry.revocable)
+        add(consumed, quantities(unreserved))
       }
   }
   return consumed

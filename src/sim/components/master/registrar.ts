@@ -1,5 +1,5 @@
 /**
- * The registrar writes operations to the registry in batches, then continues the machines that wait for them. The
+ * The registrar writes operations to the registry in batches, then notifies the state machines that wait for them. The
  * master's data change only after the write. Source: registrar.cpp, apply, update, _update.
  */
 import { nextInt } from '#base/rng.ts'
@@ -9,13 +9,10 @@ import type { MasterApi } from './data.ts'
 import { agentMachine } from './lookUp.ts'
 import { applyOperation, emptyRegistry, type Registry, type RegistryOperation } from './registry.ts'
 
-/** A write to the replicated log takes less than a millisecond on a healthy master (recorded run a: 0.4 ms). */
+/** Shortest and longest duration of a write to the replicated log. A recorded real master took 0.4 ms. */
 const STORE_MS = [0, 1] as const
 
-/**
- * The registry: on disk or, with `--registry=in_memory`, in memory until the master's process ends. Source:
- * master/main.cpp.
- */
+/** The registry: on disk or, with `--registry=in_memory`, lost with the master's process. Source: master/main.cpp. */
 export function registryOf(api: MasterApi): Registry {
   const { disk, data, scenario } = api
   if (scenario.master.registry === 'in_memory') return (data.registry ??= emptyRegistry())
@@ -51,7 +48,7 @@ export function storeRegistry(api: MasterApi): void {
   api.startTimer('registryStoreTimeout', api.scenario.master.registryStoreTimeoutMs)
 }
 
-/** Called when the batch is written: applies its operations to the data. */
+/** Called when the batch is written: applies it to the registry. The notified machines may start the next write. */
 export function registryStored(api: MasterApi): void {
   const { registrar } = api.data
   const stored = registrar.storing
@@ -63,6 +60,7 @@ export function registryStored(api: MasterApi): void {
   if (registrar.queue.length > 0 && registrar.storing.length === 0) storeRegistry(api)
 }
 
+/** Notifies the agent's state machine named by `key`, handing it the fields of `pass`; without a key, the master. */
 function continueAfterWrite(api: MasterApi, operation: RegistryOperation): void {
   if (operation.key === undefined) api.sendEvent(api.id, { type: 'settled', operation })
   else api.sendEvent(agentMachine({ key: operation.key }), { type: 'written', ...operation.pass })

@@ -11,7 +11,7 @@ export interface RegistryAgent {
 
 export interface RegistryLost {
   readonly name: string
-  /** Virtual time in ms. */
+  /** Virtual time in ms at which the agent was marked unreachable or gone. */
   readonly atMs: number
 }
 
@@ -49,8 +49,8 @@ export interface Registry {
 }
 
 /**
- * `key`: short name of the agent's machine, which gets the event `written` when the operation is written. Absent: the
- * master gets `settled`.
+ * Fields of every operation. `key` names the agent's state machine, which gets the event `written` after the write.
+ * Without a key, the master gets the event `settled` instead.
  */
 interface OfKind<K extends string> {
   readonly kind: K

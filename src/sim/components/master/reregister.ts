@@ -30,10 +30,11 @@ export function ReregisterSlaveMessage(api: MasterApi, event: Received<'master',
   const slaveId = slave.id ?? ''
   const name = event.from ?? ''
   if (slaveId === '' || rejectIfDown(api, name) || !agents.isAcceptable(api, event.body)) return
-  const other = data.agents.get(slaveId)
-  if (other && other.name !== name)
+  const registered = data.agents.get(slaveId)
+  if (registered && registered.name !== name)
     return api.send(name, 'ShutdownMessage', { message: 'Agent attempted to reregister with different IP / hostname' })
-  const key = other?.key ?? agentKey(api, name, slaveId) ?? agents.spawnAgent(api, name, slaveId)
+  // The agent's state machine: the current one, one left from before it became unregistered, or a new one.
+  const key = registered?.key ?? agentKey(api, name, slaveId) ?? agents.spawnAgent(api, name, slaveId)
   api.sendEvent(agentMachine({ key }), { ...event, overlay: operatorStateOf(api, slaveId) })
 }
 
@@ -67,27 +68,28 @@ export function readmit(
   const { body } = event
   const slaveId = agents.ownSlaveId(api)
   const name = event.from ?? ''
+  // Schedulers get no updates if the agent merely returns after a failover of the master.
   const reason = data.recovered.has(slaveId) ? null : REREGISTERED
-  if (reason !== null) tellReturned(api, body, data.unreachable.has(slaveId))
+  if (reason !== null) reportReturnedTasks(api, body, data.unreachable.has(slaveId))
   data.recovered.delete(slaveId)
   data.unreachable.delete(slaveId)
   const agent = agents.addAgentRecord(api, name, body)
   agent.reregisteredAt = api.now
-  const unknown = unknownFrameworksOf(api, body)
+  const unknown = addUnknownFrameworks(api, body)
   addReportedTasks(api, agent, body, reason)
   forgetUnreachable(api, slaveId)
   agents.addAgentToAllocator(api, agent)
   sendDrainConfig(api, agent)
   tellReregistered(api, agent, [])
   for (const { id } of body.frameworks) shutDownIfCompleted(api, agent, id)
-  tellFrameworksOf(api, agent, body, unknown)
+  sendFrameworksToAgent(api, agent, body, unknown)
   agents.watchAgent(api, agent)
 }
 
 type UnknownFrameworks = ReadonlyMap<string, FrameworkRecord>
 
 /** Creates records of reported frameworks that are neither known nor completed. */
-function unknownFrameworksOf(api: MasterApi, body: Reregister): UnknownFrameworks {
+function addUnknownFrameworks(api: MasterApi, body: Reregister): UnknownFrameworks {
   const { data } = api
   const unknown = new Map<string, FrameworkRecord>()
   for (const info of body.frameworks) {
@@ -131,7 +133,7 @@ function roleOf(framework: FrameworkRecord, allocation: { readonly role: string 
 }
 
 /** Sends the states of returned tasks to connected schedulers. */
-function tellReturned(api: MasterApi, { tasks }: Reregister, wasUnreachable: boolean): void {
+function reportReturnedTasks(api: MasterApi, { tasks }: Reregister, wasUnreachable: boolean): void {
   for (const { taskId, slaveId, executorId, state, frameworkId, statuses } of tasks) {
     const framework = api.data.frameworks.get(frameworkId)
     const message = wasUnreachable ? 'Unreachable agent re-reregistered' : 'Unknown agent reregistered'
@@ -140,10 +142,7 @@ function tellReturned(api: MasterApi, { tasks }: Reregister, wasUnreachable: boo
   }
 }
 
-/**
- * Shuts down a completed framework on the agent. Called after the registration, because the agent ignores earlier
- * messages.
- */
+/** Shuts down a completed framework on the agent, which ignores this message unless it is registered first. */
 function shutDownIfCompleted(api: MasterApi, agent: AgentRecord, frameworkId: string | undefined): void {
   if (frameworkId !== undefined && api.data.completedFrameworks.has(frameworkId))
     api.send(agent.name, 'ShutdownFrameworkMessage', { frameworkId })
@@ -167,9 +166,9 @@ export function sendDrainConfig(api: MasterApi, agent: AgentRecord): void {
 
 /**
  * Sends the frameworks' data to the agent, which answers with its pending updates. Frameworks that only the agent knew
- * are omitted.
+ * are recovered instead.
  */
-function tellFrameworksOf(api: MasterApi, agent: AgentRecord, body: Reregister, unknown: UnknownFrameworks): void {
+function sendFrameworksToAgent(api: MasterApi, agent: AgentRecord, body: Reregister, unknown: UnknownFrameworks): void {
   for (const { id = '' } of body.frameworks) {
     const unknownFramework = unknown.get(id)
     if (unknownFramework) api.sendEvent(frameworkMachine(unknownFramework), { type: 'recover' })
@@ -181,8 +180,8 @@ function tellFrameworksOf(api: MasterApi, agent: AgentRecord, body: Reregister, 
 }
 
 /**
- * Reconciles a registered agent, connected or not, with the data. Reported states are not applied and unknown tasks
- * are not added, because updates follow for both. Source: ___reregisterSlave, reconcileKnownSlave.
+ * Reconciles a registered agent, connected or not, with the master's records. Reported states are not applied and
+ * unknown tasks are not added, because updates follow for both. Source: ___reregisterSlave, reconcileKnownSlave.
  */
 export function reconcile(api: MasterApi, event: Received<'master', 'ReregisterSlaveMessage'>): void {
   const { body } = event
@@ -200,7 +199,7 @@ export function sendDrainAndFrameworks(api: MasterApi, event: Received<'master',
   const { body } = event
   const agent = agents.ownAgent(api)
   sendDrainConfig(api, agent)
-  tellFrameworksOf(api, agent, body, unknownFrameworksOf(api, body))
+  sendFrameworksToAgent(api, agent, body, addUnknownFrameworks(api, body))
 }
 
 /** Applies a changed SlaveInfo: writes it to the registry and updates the allocator. */
@@ -234,7 +233,8 @@ function dropExecutors(api: MasterApi, agent: AgentRecord, body: Reregister): vo
   const listed = new Set(body.executorInfos.map(({ frameworkId, executorId }) => `${frameworkId}/${executorId}`))
   for (const [frameworkId, executors] of agent.executors)
     for (const executorId of executors.keys())
-      if (!listed.has(`${frameworkId}/${executorId}`)) removeExecutor(api, agent, frameworkId, executorId, false)
+      if (!listed.has(`${frameworkId}/${executorId}`))
+        removeExecutor(api, agent, frameworkId, executorId, /* skipAllocator */ false)
 }
 
 /** Sends kills of tasks again that are alive according to the agent. The kill policy is not stored. */

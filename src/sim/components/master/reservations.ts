@@ -1,5 +1,5 @@
 /**
- * RESERVE, UNRESERVE, CREATE and DESTROY in an ACCEPT, and the first two also by an operator. Source: master.cpp,
+ * Validates and applies conversions of resources: RESERVE, UNRESERVE, CREATE and DESTROY. Source: master.cpp,
  * _accept; http.cpp, reserveResources; validation.cpp, operation::validate.
  */
 import { addResources, containsResources, type Resources, subtractResources } from '#model/resources.ts'
@@ -17,11 +17,9 @@ import { callAllocator } from './calls.ts'
 import { roleError } from './roleNames.ts'
 import type { AcceptContext } from './validate.ts'
 
-/**
- * Returns the reason why a framework's operation is invalid, or null. An invalid operation is ignored without an error.
- */
-export function conversionError(target: AcceptContext, operation: Conversion): string | null {
-  return 'volumes' in operation ? volumeError(target, operation) : reservationError(target, operation)
+/** Returns why a framework's operation is invalid, or null. The master silently ignores an invalid operation. */
+export function conversionError(accept: AcceptContext, operation: Conversion): string | null {
+  return 'volumes' in operation ? volumeError(accept, operation) : reservationError(accept, operation)
 }
 
 /** Source: validation.cpp, resource::validatePersistentVolume, operation::validate. */
@@ -37,10 +35,7 @@ function volumeError({ agent, remaining }: AcceptContext, operation: VolumeOpera
     : 'The offer does not contain the resources'
 }
 
-/**
- * Whether persistence ids are unique. An id names one volume per role and agent. Source: validation.cpp,
- * validateUniquePersistenceID.
- */
+/** Whether an agent's persistence ids are unique per role. Source: validation.cpp, validateUniquePersistenceID. */
 function areUnique(resources: Resources): boolean {
   const names = resources.flatMap(({ role, volume }) =>
     volume === undefined ? [] : [`${role} ${persistenceId(volume)}`],
@@ -48,7 +43,7 @@ function areUnique(resources: Resources): boolean {
   return new Set(names).size === names.length
 }
 
-/** `ID:PATH` */
+/** The ID of a volume that is written as `ID:PATH`. */
 function persistenceId(volume: string): string {
   return volume.slice(0, volume.indexOf(':'))
 }
@@ -66,10 +61,7 @@ function reservationError({ framework, agent, role, remaining }: AcceptContext, 
   return staticReservationError(agent, operation)
 }
 
-/**
- * Static reservations of an agent, which it was started with, cannot be changed. Source: validation.cpp,
- * operation::validate.
- */
+/** The reservations that an agent was started with cannot be changed. Source: validation.cpp, operation::validate. */
 export function staticReservationError(
   agent: Pick<AgentRecord, 'name' | 'reserved'>,
   operation: Reservation,
@@ -78,28 +70,25 @@ export function staticReservationError(
   return `${agent.name} was started with this reservation: it is static`
 }
 
-/**
- * Applies an operation at once, so that a later LAUNCH in the same ACCEPT can use the result. Returns the offer's
- * remaining resources.
- */
-export function convert(api: MasterApi, target: AcceptContext, operation: Conversion): Resources {
+/** Applies an operation at once, for use by a later LAUNCH in the same ACCEPT. Returns the remaining resources. */
+export function convert(api: MasterApi, accept: AcceptContext, operation: Conversion): Resources {
   const { from, to } = beforeAndAfter(operation)
-  applyOnAgent(api, target.agent, operation, target.framework.id)
+  applyOnAgent(api, accept.agent, operation, accept.framework.id)
   callAllocator(api, 'updateAllocation', {
-    frameworkId: target.framework.id,
-    agent: target.agent.name,
-    role: target.role,
+    frameworkId: accept.framework.id,
+    agent: accept.agent.name,
+    role: accept.role,
     from: resourceText(from),
     to: resourceText(to),
   })
-  return addResources(subtractResources(target.remaining, from), to)
+  return addResources(subtractResources(accept.remaining, from), to)
 }
 
 /** Changes the agent's total and reservations, and sends the operation to the agent, which stores it. */
 export function applyOnAgent(api: MasterApi, agent: AgentRecord, operation: Conversion, frameworkId?: string): void {
-  const sides = beforeAndAfter(operation)
-  agent.total = addResources(subtractResources(agent.total, sides.from), sides.to)
-  agent.reserved = checkpointedAfter(agent.reserved, sides)
+  const change = beforeAndAfter(operation)
+  agent.total = addResources(subtractResources(agent.total, change.from), change.to)
+  agent.reserved = checkpointedAfter(agent.reserved, change)
   api.data.changedAgents.add(agent.id)
   const by = frameworkId === undefined ? {} : { frameworkId }
   const operationUuid = api.uuid()

@@ -1,6 +1,6 @@
 /**
  * Calls of schedulers other than SUBSCRIBE, ACCEPT and DECLINE. Source: master.cpp, revive, suppress, kill, shutdown,
- * reconcile, schedulerMessage, resourceRequest, updateFramework.
+ * reconcile, schedulerMessage, resourceRequest, updateFramework. `recordCause` only annotates the run's recording.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
@@ -106,7 +106,8 @@ function reconciledStatus(
     const message = 'Reconciliation: Latest task state'
     return { state: statusState ?? state, slaveId: task.slaveId, executorId, message, ...latestHealthField(statuses) }
   }
-  if (slaveId === undefined ? recovered.size > 0 : recovered.has(slaveId)) return null
+  const agentMayReregister = slaveId === undefined ? recovered.size > 0 : recovered.has(slaveId)
+  if (agentMayReregister) return null
   if (slaveId !== undefined && agents.has(slaveId))
     return { state: isAware ? 'TASK_GONE' : 'TASK_LOST', message: 'Reconciliation: Task is unknown to the agent' }
   const unreachableAgent = unreachable.get(slaveId ?? '')
@@ -123,17 +124,14 @@ function reconciledStatus(
 
 type Update = MessageBodies['UPDATE_FRAMEWORK']
 
-/**
- * Updates a framework. Its roles may change, and offers of roles that it leaves are rescinded. User and checkpoint must
- * not change.
- */
+/** Updates a framework, and rescinds the offers of roles that it leaves. User and checkpoint must not change. */
 export function UPDATE_FRAMEWORK(api: MasterApi, framework: FrameworkRecord, body: Update): void {
   const { frameworkInfo: requested, suppressedRoles, offerConstraints = null } = body
   const error = updateError(api, framework, body)
   if (error !== null)
     return framework.v1
       ? api.send(framework.pid, '400', { message: error })
-      : sendFrameworkError(api, framework.pid, false, error)
+      : sendFrameworkError(api, framework.pid, framework.v1, error)
   const changed = !sameJson({ ...requested, id: framework.id }, framework.info)
   framework.info = { ...requested, id: framework.id }
   framework.suppressed = suppressedRoles
@@ -147,8 +145,8 @@ function updateError(api: MasterApi, framework: FrameworkRecord, body: Update): 
   const requested = { ...body.frameworkInfo, id: framework.id }
   const invalid = infoError(api, requested)
   if (invalid !== null) return `Supplied FrameworkInfo is not valid: ${invalid}`
-  const changed = principalError(api, requested) ?? immutableError(framework.info, requested)
-  if (changed !== null) return `FrameworkInfo update is not valid: ${changed}`
+  const forbiddenChange = principalError(api, requested) ?? immutableError(framework.info, requested)
+  if (forbiddenChange !== null) return `FrameworkInfo update is not valid: ${forbiddenChange}`
   const settingsError = offerSettingsError(body)
   return settingsError === null ? null : `'UpdateFramework' call is not valid: ${settingsError}`
 }

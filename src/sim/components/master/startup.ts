@@ -1,7 +1,7 @@
 /**
  * Start of a master: it creates its id, waits until the session of the previous leader has expired, reads the registry,
- * and leads. Agents of the registry have ten minutes to re-register; quotas and weights apply at once. Source:
- * master.cpp, initialize, _recover, recoveredSlavesTimeout, _doRegistryGc; master/contender/zookeeper.cpp.
+ * and leads. Agents of the registry have ten minutes by default to re-register; quotas and weights apply at once.
+ * Source: master.cpp, initialize, _recover, recoveredSlavesTimeout, _doRegistryGc; master/contender/zookeeper.cpp.
  */
 import { nextInt } from '#base/rng.ts'
 import { formatResources } from '#model/resources.ts'
@@ -14,7 +14,7 @@ import { callAllocator } from './calls.ts'
 import { writeRegistry, registryOf } from './registrar.ts'
 import type { Registry } from './registry.ts'
 
-const FETCH_MS = [0, 1] as const
+const REGISTRY_FETCH_RANGE_MS = [0, 1] as const
 
 /** Time until the session of the last leader expires, ms. */
 function sessionLeft({ data, scenario, now }: MasterApi): number {
@@ -28,12 +28,13 @@ export function contend(api: MasterApi): void {
 }
 
 export function readRegistry(api: MasterApi): void {
+  // The simulated disk stands in for ZooKeeper: it carries the last leader's session over a restart.
   api.disk['session'] ??= api.data.session
   api.data.session = api.disk['session'] as Session
   if (sessionLeft(api) > 0) return void api.sendEvent(api.id, { type: 'outranked' })
   api.data.info = { ...api.data.info, id: api.uuid() }
   api.data.startedAt = api.now
-  api.startTimer('registryFetch', nextInt(api.rng, ...FETCH_MS), { type: 'registryRead' })
+  api.startTimer('registryFetch', nextInt(api.rng, ...REGISTRY_FETCH_RANGE_MS), { type: 'registryRead' })
 }
 
 /** Whether the caller uses the v1 API: only a v0 SUBSCRIBE contains `force`. */
@@ -72,10 +73,7 @@ function armGc(api: MasterApi): void {
   api.startTimer('registryGcInterval', registryGcIntervalMs, { type: 'registryGcInterval' }, { periodic: true })
 }
 
-/**
- * Removes unreachable and gone agents from the registry if they are too old or too many. Source: master.cpp,
- * _doRegistryGc.
- */
+/** Prunes the registry's unreachable and gone agents by age and count. Source: master.cpp, _doRegistryGc. */
 export function registryGcInterval(api: MasterApi): void {
   const { unreachable, gone } = registryOf(api)
   const slaveIds = [...agentsToPrune(api, unreachable), ...agentsToPrune(api, gone)]
@@ -88,7 +86,7 @@ function agentsToPrune(api: MasterApi, lost: Registry['gone']): string[] {
   const { registryMaxAgentAgeMs, registryMaxAgentCount } = api.scenario.master
   const byAge = Object.entries(lost).sort(([, a], [, b]) => a.atMs - b.atMs)
   const surplus = byAge.length - registryMaxAgentCount
-  return byAge.flatMap(([id, { atMs }], n) => (n < surplus || api.now - atMs > registryMaxAgentAgeMs ? [id] : []))
+  return byAge.flatMap(([id, { atMs }], i) => (i < surplus || api.now - atMs > registryMaxAgentAgeMs ? [id] : []))
 }
 
 /** Restores weights and quotas from the registry or, if it has none yet, from the scenario. */

@@ -21,22 +21,19 @@ type Subscribe = Received<'master', 'SUBSCRIBE'>
 export function SUBSCRIBE(api: MasterApi, event: Subscribe): void {
   const body = event.body
   const from = event.from ?? ''
-  const v1 = body.force === undefined
+  const v1 = body.force === undefined // Only a v0 SUBSCRIBE has `force`.
   const error = subscribeError(api, body)
-  // The error is found after parsing, so the stream is opened, gets the error and is closed.
+  // A v1 request that parses gets HTTP 200 even if it is invalid: the error follows as an event on the stream.
   if (error !== null && v1) api.send(from, '200', {})
   if (error !== null) return sendFrameworkError(api, from, v1, error)
   const id = body.frameworkInfo.id ?? ''
   if (id === '') return subscribeNew(api, event, v1)
   // The new properties of a known framework are applied only if the subscription is accepted.
   const known = api.data.frameworks.get(id) ?? recover(api, id, body.frameworkInfo)
-  step(api, known, event, withImmutableFields(known.info, body.frameworkInfo), v1)
+  passOn(api, known, event, withImmutableFields(known.info, body.frameworkInfo), v1)
 }
 
-/**
- * Adds a framework with an id that this master did not create, so that it can subscribe. Source: master.cpp,
- * recoverFramework.
- */
+/** Adds a subscribing framework whose id this master did not create. Source: master.cpp, recoverFramework. */
 function recover(api: MasterApi, id: string, info: FrameworkInfo): FrameworkRecord {
   const framework = addFrameworkRecord(api, id, info)
   api.sendEvent(frameworkMachine(framework), { type: 'recover' })
@@ -51,14 +48,15 @@ function withImmutableFields(before: FrameworkInfo, requested: FrameworkInfo): F
 /** Subscribes a framework without an id: a new one, or one that repeats SUBSCRIBE because the answer was lost. */
 function subscribeNew(api: MasterApi, event: Subscribe, v1: boolean): void {
   const registered = api.data.frameworks.get(api.data.frameworkIdsByPid.get(event.from ?? '') ?? '')
-  if (registered && !v1 && isConnected(api, registered)) return sendRegistered(api, registered, false)
+  if (registered && !v1 && isConnected(api, registered))
+    return sendRegistered(api, registered, /* isReregistration */ false)
   const n = api.data.nextFramework
   api.data.nextFramework += 1
   const id = `${api.data.info.id}-${String(n).padStart(4, '0')}`
-  step(api, addFrameworkRecord(api, id, event.body.frameworkInfo), event, event.body.frameworkInfo, v1)
+  passOn(api, addFrameworkRecord(api, id, event.body.frameworkInfo), event, event.body.frameworkInfo, v1)
 }
 
-/** Creates the record of an unknown framework, and its machine in the state `absent`. */
+/** Creates the record of an unknown framework, and its state machine in the state `absent`. */
 export function addFrameworkRecord(api: MasterApi, id: string, info: FrameworkInfo): FrameworkRecord {
   const { data } = api
   const machineId = `master/framework:${info.name}`
@@ -70,7 +68,8 @@ export function addFrameworkRecord(api: MasterApi, id: string, info: FrameworkIn
   return framework
 }
 
-function step(api: MasterApi, framework: FrameworkRecord, event: Subscribe, info: FrameworkInfo, v1: boolean): void {
+/** Passes the subscription on to the framework's state machine, with the facts that its guards need. */
+function passOn(api: MasterApi, framework: FrameworkRecord, event: Subscribe, info: FrameworkInfo, v1: boolean): void {
   api.sendEvent(frameworkMachine(framework), {
     ...event,
     body: { ...event.body, frameworkInfo: { ...info, id: framework.id } },
@@ -88,8 +87,8 @@ function subscribeError(api: MasterApi, body: SubscribeOptions): string | null {
 
 /** Source: master.cpp, validateFramework; validation.cpp, framework::validate. */
 export function infoError(api: MasterApi, { id = '', roles, failoverTimeout }: FrameworkInfo): string | null {
-  const repeated = roles.filter((role, at) => roles.indexOf(role) < at)
-  if (repeated.length > 0) return `'FrameworkInfo.roles' contains duplicate items: ${setText(repeated)}`
+  const repeated = roles.filter((role, index) => roles.indexOf(role) < index)
+  if (repeated.length > 0) return `'FrameworkInfo.roles' contains duplicate items: ${formatSet(repeated)}`
   for (const role of roles) {
     const error = roleError(role)
     if (error !== null) return `'FrameworkInfo.roles' contains invalid role: ${error}`
@@ -101,7 +100,7 @@ export function infoError(api: MasterApi, { id = '', roles, failoverTimeout }: F
 }
 
 /** A set of texts in Mesos' format. Source: stout, stringify.hpp. */
-function setText(words: Iterable<string>): string {
+function formatSet(words: Iterable<string>): string {
   return `{ ${[...new Set(words)].sort().join(', ')} }`
 }
 
@@ -112,7 +111,7 @@ export function offerSettingsError(options: SubscribeOptions): string | null {
   const { frameworkInfo, suppressedRoles, offerConstraints = {} } = options
   const { roles } = frameworkInfo
   const unknown = suppressedRoles.filter((role) => !roles.includes(role))
-  if (unknown.length > 0) return `Suppressed roles ${setText(unknown)} are not contained in the set of roles`
+  if (unknown.length > 0) return `Suppressed roles ${formatSet(unknown)} are not contained in the set of roles`
   const other = Object.keys(offerConstraints).find((role) => !roles.includes(role))
   if (other !== undefined)
     return `Offer constraints specify \`role_constraints\` for a role '${other}'not contained in the set of roles`

@@ -1,6 +1,7 @@
 /**
  * Task records: created by a launch or from an agent's report, changed by updates, and completed when the terminal
- * update is acknowledged. Source: master.cpp, addTask, updateTask, removeTask; master.hpp, Framework, Slave.
+ * update is acknowledged. Each task has a state machine, whose actions are `TASK_EFFECTS`. Source: master.cpp, addTask,
+ * updateTask, removeTask; master.hpp, Framework, Slave.
  */
 import { secondsAt } from '#base/units.ts'
 import { must } from '#base/assert.ts'
@@ -58,10 +59,7 @@ function setState(api: MasterApi, task: TaskRecord, state: string, reason: strin
   recordTaskChange(api, task, !isTerminal(state))
 }
 
-/**
- * Moves a task from the active to the completed ones: its terminal update was acknowledged, or the master itself ended
- * it.
- */
+/** Moves a task to the completed ones: its terminal update was acknowledged, or the master itself ended it. */
 export function closeTask(api: MasterApi, task: TaskRecord): void {
   api.sendEvent(taskMachine(task), { type: 'acknowledged' })
 }
@@ -76,11 +74,11 @@ function appendMasterStatus(api: MasterApi, task: TaskRecord, state: string, rea
   })
 }
 
-/** Ends a task by decision of the master, regardless of the agent. The allocator is notified unless `silent`. */
-export function endTask(api: MasterApi, task: TaskRecord, state: string, reason: string, silent: boolean): void {
+/** Ends a task by decision of the master, regardless of the agent. A `silent` event skips the allocator. */
+export function endTask(api: MasterApi, task: TaskRecord, state: string, reason: string, skipAllocator: boolean): void {
   appendMasterStatus(api, task, state, reason)
   if (!isTerminal(task.state)) {
-    api.sendEvent(taskMachine(task), { type: state, silent })
+    api.sendEvent(taskMachine(task), { type: state, silent: skipAllocator })
     setState(api, task, state, reason)
   }
   closeTask(api, task)
@@ -96,14 +94,14 @@ export function markTaskUnreachable(api: MasterApi, task: TaskRecord, state: str
   }
   const isUnreachable = isLive && state === 'TASK_UNREACHABLE'
   api.sendEvent(taskMachine(task), { type: isUnreachable ? 'unreachable' : 'lostWithAgent', silent: true })
-  recordTaskChange(api, task, false)
+  recordTaskChange(api, task, /* live */ false)
 }
 
 export function frameworkOf(api: MasterApi, { frameworkId }: TaskInput): FrameworkRecord {
   return must(api.data.frameworks.get(frameworkId), `the master knows the framework ${frameworkId}`)
 }
 
-function ownRecords(api: MasterApi): { framework: FrameworkRecord; task: TaskRecord } {
+function recordsOfRunningMachine(api: MasterApi): { framework: FrameworkRecord; task: TaskRecord } {
   const { taskId } = api.context as TaskInput
   const framework = frameworkOf(api, api.context as TaskInput)
   const task = framework.tasks.get(taskId) ?? framework.unreachable.get(taskId)
@@ -112,7 +110,7 @@ function ownRecords(api: MasterApi): { framework: FrameworkRecord; task: TaskRec
 
 /** Entry action of live states: counts the task's resources as used on its agent. */
 function hold(api: MasterApi): void {
-  const { task } = ownRecords(api)
+  const { task } = recordsOfRunningMachine(api)
   const agent = api.data.agents.get(task.slaveId)
   task.holdsResources = true
   if (agent) addUsedResources(api, agent, task.frameworkId, task.resources)
@@ -123,7 +121,7 @@ function hold(api: MasterApi): void {
  * if the whole agent was removed.
  */
 function release(api: MasterApi, event: SimEvent): void {
-  const { task } = ownRecords(api)
+  const { task } = recordsOfRunningMachine(api)
   const agent = api.data.agents.get(task.slaveId)
   task.holdsResources = false
   if (!agent) return
@@ -138,7 +136,7 @@ function recover(api: MasterApi, agent: AgentRecord, frameworkId: string, role: 
 }
 
 function complete(api: MasterApi): void {
-  const { framework, task } = ownRecords(api)
+  const { framework, task } = recordsOfRunningMachine(api)
   const { maxCompletedTasksPerFramework } = api.scenario.master
   framework.tasks.delete(task.taskId)
   framework.unreachable.delete(task.taskId)
@@ -150,7 +148,7 @@ function complete(api: MasterApi): void {
 }
 
 function keepUnreachable(api: MasterApi): void {
-  const { framework, task } = ownRecords(api)
+  const { framework, task } = recordsOfRunningMachine(api)
   framework.tasks.delete(task.taskId)
   leaveAgent(api, task)
   framework.unreachable.set(task.taskId, task)
@@ -207,23 +205,21 @@ export function removeExecutor(
   agent: AgentRecord,
   frameworkId: string,
   executorId: string,
-  silent: boolean,
+  skipAllocator: boolean,
 ): void {
-  const known = agent.executors.get(frameworkId)
-  const executor = known?.get(executorId)
-  if (!known || !executor) return
-  known.delete(executorId)
-  if (known.size === 0) agent.executors.delete(frameworkId)
+  const executorsById = agent.executors.get(frameworkId)
+  const executor = executorsById?.get(executorId)
+  if (!executorsById || !executor) return
+  executorsById.delete(executorId)
+  if (executorsById.size === 0) agent.executors.delete(frameworkId)
   removeUsedResources(api, agent, frameworkId, executor.resources)
-  if (!silent) recover(api, agent, frameworkId, executor.role, executor.resources)
+  if (!skipAllocator) recover(api, agent, frameworkId, executor.role, executor.resources)
 }
 
-/**
- * Records the tasks of a removed framework as TASK_KILLED, without sending updates. Source: master.cpp,
- * removeFramework.
- */
+/** Records a removed framework's tasks as TASK_KILLED; sends no updates. Source: master.cpp, removeFramework. */
 export function removeTasksOf(api: MasterApi, framework: FrameworkRecord): void {
-  for (const task of framework.tasks.values()) endTask(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED', false)
+  for (const task of framework.tasks.values())
+    endTask(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED', /* skipAllocator */ false)
   for (const task of framework.unreachable.values()) {
     appendMasterStatus(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED')
     if (!isTerminal(task.state)) setState(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED')
@@ -234,8 +230,8 @@ export function removeTasksOf(api: MasterApi, framework: FrameworkRecord): void 
 }
 
 /**
- * Removes unreachable tasks of an agent that has returned or was removed. Tasks that it did not report become neither
- * unreachable nor completed.
+ * Removes unreachable tasks of an agent that has returned or was removed. The master forgets those that the agent did
+ * not report, without listing them as completed.
  */
 export function forgetUnreachable(api: MasterApi, slaveId: string): void {
   for (const framework of api.data.frameworks.values())
@@ -247,6 +243,12 @@ export function forgetUnreachable(api: MasterApi, slaveId: string): void {
       }
 }
 
-export function removeExecutorsOf(api: MasterApi, agent: AgentRecord, frameworkId: string, silent: boolean): void {
-  for (const id of agent.executors.get(frameworkId)?.keys() ?? []) removeExecutor(api, agent, frameworkId, id, silent)
+export function removeExecutorsOf(
+  api: MasterApi,
+  agent: AgentRecord,
+  frameworkId: string,
+  skipAllocator: boolean,
+): void {
+  for (const id of agent.executors.get(frameworkId)?.keys() ?? [])
+    removeExecutor(api, agent, frameworkId, id, skipAllocator)
 }

@@ -31,13 +31,11 @@ export function StatusUpdateMessage(api: MasterApi, event: Received<'master', 'S
   changeTask(api, task, update.latestState ?? status.state, status.reason ?? null)
   if (status.healthy === undefined || isTerminal(task.state)) return
   const result = status.healthy ? 'passed' : 'failed'
+  // Annotates the run's recording with the result of the health check.
   recordCause(api, { note: 'check', framework: framework.name, task: task.taskId, by: 'executor', result })
 }
 
-/**
- * Stores the forwarded state, which reconciliation reports and an acknowledgement must match. Source: master.cpp,
- * forward.
- */
+/** Stores the forwarded state, for reconciliation and to match the acknowledgement. Source: master.cpp, forward. */
 function noteForwarded(task: TaskRecord, { status, uuid }: StatusUpdate): void {
   task.statusState = status.state
   task.statusUuid = uuid ?? status.uuid
@@ -54,9 +52,7 @@ export interface MasterStatus {
   readonly healthy?: boolean
 }
 
-/**
- * Sends an update created by the master: its source is MASTER, and it has no uuid. Disconnected frameworks get none.
- */
+/** Sends an update created by the master, with the source MASTER and no uuid. Disconnected frameworks get none. */
 export function sendMasterStatus(api: MasterApi, framework: FrameworkRecord, fields: MasterStatus): void {
   if (!isConnected(api, framework)) return
   const { taskId, state, reason, message, slaveId, executorId, unreachableTime, healthy } = fields
@@ -73,7 +69,7 @@ export function sendMasterStatus(api: MasterApi, framework: FrameworkRecord, fie
     ...(healthy === undefined ? {} : { healthy }),
     ...(unreachableTime === undefined ? {} : { unreachableTime }),
   }
-  forwardUpdate(api, framework, { frameworkId: framework.id, ...ids, status, timestamp }, '')
+  forwardUpdate(api, framework, { frameworkId: framework.id, ...ids, status, timestamp }, /* agent pid */ '')
 }
 
 type Outcome = Omit<MasterStatus, 'taskId'>
@@ -84,22 +80,19 @@ export function sendTaskStatus(api: MasterApi, task: TaskRecord, outcome: Outcom
   sendMasterStatus(api, frameworkOf(api, task), { taskId, slaveId, executorId, ...outcome })
 }
 
-/** Ends a task by decision of the master and reports that. The allocator is notified unless `silent`. */
-export function endTaskAndNotify(api: MasterApi, task: TaskRecord, outcome: Outcome, silent: boolean): void {
-  endTask(api, task, outcome.state, outcome.reason, silent)
+/** Ends a task by decision of the master and reports that to its framework. */
+export function endTaskAndNotify(api: MasterApi, task: TaskRecord, outcome: Outcome, skipAllocator: boolean): void {
+  endTask(api, task, outcome.state, outcome.reason, skipAllocator)
   sendTaskStatus(api, task, outcome)
 }
 
-/**
- * Forwards an acknowledgement, if the agent is registered and connected. Otherwise the agent sends its update again
- * later.
- */
+/** Forwards an acknowledgement if the agent is connected. Otherwise the agent resends its update later. */
 export function ACKNOWLEDGE(api: MasterApi, _caller: FrameworkRecord, body: MessageBodies['ACKNOWLEDGE']): void {
   const { slaveId, taskId, uuid, frameworkId } = body
   const agent = api.data.agents.get(slaveId)
   if (!agent || !isAgentConnected(api, agent)) return
   const task = agent.tasks.get(taskKey(frameworkId, taskId))
-  if (task && task.statusState === undefined) return
+  if (task && task.statusState === undefined) return // This master has forwarded no update of the task.
   if (task && isTerminal(task.statusState ?? '') && task.statusUuid === uuid) closeTask(api, task)
   api.send(agent.name, 'StatusUpdateAcknowledgementMessage', { slaveId, frameworkId, taskId, uuid })
   checkDrained(api, agent)
@@ -113,7 +106,7 @@ export function ExitedExecutorMessage(api: MasterApi, event: Received<'master', 
   const body = event.body
   const agent = api.data.agents.get(body.slaveId)
   if (!agent?.executors.get(body.frameworkId)?.has(body.executorId)) return
-  removeExecutor(api, agent, body.frameworkId, body.executorId, false)
+  removeExecutor(api, agent, body.frameworkId, body.executorId, /* skipAllocator */ false)
   const framework = api.data.frameworks.get(body.frameworkId)
   if (framework && isConnected(api, framework)) sendExecutorLost(api, framework, body)
 }

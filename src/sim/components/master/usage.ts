@@ -73,7 +73,7 @@ function seriesOf(api: MasterApi, agent: AgentRecord): number {
   return agent.series
 }
 
-/** Writes the series of all agents that the event has changed. */
+/** Writes the series of all agents that the event has changed. The value is 1 if the agent is active, else 0. */
 export function recordChangedAgents(api: MasterApi): void {
   const { changedAgents, agents } = api.data
   if (changedAgents.size === 0) return
@@ -85,7 +85,7 @@ export function recordChangedAgents(api: MasterApi): void {
   changedAgents.clear()
 }
 
-/** Wraps an effect so that the series of the agents that it changed are written once after it. */
+/** Wraps a state machine action so that the series of the agents that it changed are written once after it. */
 export function withAgentSeries(run: Effect<MasterApi>): Effect<MasterApi> {
   return withEventsOf(run, (api, event) => {
     run(api, event)
@@ -107,10 +107,10 @@ export function recordTaskChange(api: MasterApi, task: TaskRecord, live: boolean
   const framework = frameworkName(api, task.frameworkId)
   const agent = api.data.agentNames.get(task.slaveId) ?? task.slaveId
   const { state, reason } = task
-  const current = `${state} ${reason ?? ''}`
-  if (current !== task.recorded)
+  const stateAndReason = `${state} ${reason ?? ''}`
+  if (stateAndReason !== task.recorded)
     api.recordTask({ framework, task: task.taskId, agent, state, seenBy: 'master', reason })
-  task.recorded = current
+  task.recorded = stateAndReason
   const body: TaskPoint = {
     task: task.taskId,
     framework,

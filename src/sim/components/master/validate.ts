@@ -41,13 +41,13 @@ export function idError(id: string): string | null {
 }
 
 /** Returns the error in a task of a LAUNCH, or null. */
-export function taskError(target: AcceptContext, task: TaskInfo): string | null {
+export function taskError(accept: AcceptContext, task: TaskInfo): string | null {
   const { executor } = task
   return (
-    commonError(target, task) ??
-    kindError(task) ??
-    (executor && customExecutorError(target, executor)) ??
-    capacityError(target, task)
+    commonError(accept, task) ??
+    commandOrExecutorError(task) ??
+    (executor && customExecutorError(accept, executor)) ??
+    capacityError(accept, task)
   )
 }
 
@@ -100,15 +100,15 @@ function containerError(container: ContainerInfo): string | null {
   return isBad ? "DockerInfo 'docker' is not set for DOCKER typed ContainerInfo" : null
 }
 
-function kindError(task: TaskInfo): string | null {
+function commandOrExecutorError(task: TaskInfo): string | null {
   const both = task.executor !== undefined && task.command !== undefined
   const none = task.executor === undefined && task.command === undefined
   return both || none ? 'Task should have at least one (but not both) of CommandInfo or ExecutorInfo present' : null
 }
 
 /** Returns the error in the executor of a task, or null. */
-function customExecutorError(target: AcceptContext, executor: ExecutorInfo): string | null {
-  const error = executorError(target, executor)
+function customExecutorError(accept: AcceptContext, executor: ExecutorInfo): string | null {
+  const error = executorError(accept, executor)
   if (error !== null) return error
   if (executor.type === 'DEFAULT') return "'ExecutorInfo.type' must be 'CUSTOM'"
   return executor.command ? null : "'ExecutorInfo.command' must be set"
@@ -145,9 +145,9 @@ export function executorNeeds({ framework, agent }: AcceptContext, executor: Exe
   return toResources(executor.resources)
 }
 
-function capacityError(target: AcceptContext, task: TaskInfo): string | null {
-  const needs = addResources(toResources(task.resources), executorNeeds(target, task.executor))
-  return shortageError(target, needs, 'task and its executor is')
+function capacityError(accept: AcceptContext, task: TaskInfo): string | null {
+  const needs = addResources(toResources(task.resources), executorNeeds(accept, task.executor))
+  return shortageError(accept, needs, 'task and its executor is')
 }
 
 function shortageError({ agent, role, remaining }: AcceptContext, needs: Resources, whose: string): string | null {
@@ -158,27 +158,27 @@ function shortageError({ agent, role, remaining }: AcceptContext, needs: Resourc
 }
 
 /** Returns the error in a task group, or null. An error refuses the whole group. */
-export function groupError(target: AcceptContext, executor: ExecutorInfo, tasks: readonly TaskInfo[]): string | null {
+export function groupError(accept: AcceptContext, executor: ExecutorInfo, tasks: readonly TaskInfo[]): string | null {
   const ids = new Set<string>()
   for (const task of tasks) {
     if (ids.has(task.taskId)) return `Task has duplicate ID: ${task.taskId}`
     ids.add(task.taskId)
-    const docker = task.container?.type === 'DOCKER' ? 'Docker ContainerInfo is not supported on the task' : null
-    const error = commonError(target, task) ?? docker
+    const dockerError = task.container?.type === 'DOCKER' ? 'Docker ContainerInfo is not supported on the task' : null
+    const error = commonError(accept, task) ?? dockerError
     if (error !== null) return `Task '${task.taskId}' is invalid: ${error}`
   }
-  const needs = sumResources([...tasks.map((task) => toResources(task.resources)), executorNeeds(target, executor)])
-  return groupExecutorError(target, executor, tasks) ?? shortageError(target, needs, 'task group and its executor are')
+  const needs = sumResources([...tasks.map((task) => toResources(task.resources)), executorNeeds(accept, executor)])
+  return groupExecutorError(accept, executor, tasks) ?? shortageError(accept, needs, 'task group and its executor are')
 }
 
-function groupExecutorError(target: AcceptContext, executor: ExecutorInfo, tasks: readonly TaskInfo[]): string | null {
+function groupExecutorError(accept: AcceptContext, executor: ExecutorInfo, tasks: readonly TaskInfo[]): string | null {
   const { executorId } = executor
   const resources = toResources(executor.resources)
-  const other = tasks.find((task) => task.executor && !sameExecutor(task.executor, executor))
+  const mismatched = tasks.find((task) => task.executor && !sameExecutor(task.executor, executor))
   return (
-    executorError(target, executor) ??
+    executorError(accept, executor) ??
     (executor.type === undefined ? "'ExecutorInfo.type' must be set" : null) ??
-    (other && `The \`ExecutorInfo\` of task '${other.taskId}' is different from executor '${executorId}'`) ??
+    (mismatched && `The \`ExecutorInfo\` of task '${mismatched.taskId}' is different from executor '${executorId}'`) ??
     minimumError(executorId, 'less CPUs', scalarMilli(resources, 'cpus'), MIN_CPUS_MILLI, '') ??
     minimumError(executorId, 'less memory', scalarMilli(resources, 'mem'), MIN_MEM_MILLI, 'MB') ??
     (scalarMilli(resources, 'disk') > 0 ? null : `Executor '${executorId}' uses no disk`)

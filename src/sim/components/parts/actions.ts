@@ -1,6 +1,7 @@
 /**
- * Faults and all other actions that `CORE` (`../cluster.ts`) lacks, loaded on demand. Those on links and messages are
- * in `kernel/networkActions.ts`. If an action's component depends on the scenario, its table is chosen here.
+ * The scenario actions that are loaded on demand: faults, and all others that the always loaded `CORE` lacks. Those on
+ * links and messages are in `kernel/networkActions.ts`. If an action's component depends on the scenario, its table is
+ * chosen here.
  */
 import '#model/errors/reporting.ts'
 import type { NetworkAction } from '#model/actions/descriptions.ts'
@@ -40,6 +41,7 @@ function callsOf({ scenario }: ActionApi, framework: string): (typeof CALLS)[key
   return CALLS[scenario.frameworks.find(({ id }) => id === framework)?.kind ?? 'batch']
 }
 
+/** A task is BCS's if a BCS process (a state machine) exists for it. */
 function taskActionsOf(api: ActionApi, task: string): typeof MESOS_TASK_ACTIONS {
   return api.hasMachine(processId(task)) ? BCS_TASK_ACTIONS : MESOS_TASK_ACTIONS
 }

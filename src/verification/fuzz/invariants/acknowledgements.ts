@@ -7,7 +7,7 @@
 import type { TraceStore } from '#model/trace/store.ts'
 
 /** Maximum time in virtual ms that a scheduler needs besides its callback: Marathon stores the update first. */
-const TIMEOUT_MS = 2000
+const PROCESSING_MS = 2000
 
 interface Update {
   readonly framework: string
@@ -46,6 +46,7 @@ function statusIn(name: string, body: unknown): { readonly taskId: string; reado
   return { taskId: status.taskId, uuid: status.uuid }
 }
 
+/** Whether a v0 driver or a v1 library, respectively, is connected to the master. */
 function isConnected(state: string | undefined): boolean {
   return state === 'running.connected' || state === 'started.linked.subscribed'
 }
@@ -92,7 +93,7 @@ function trackStateChange(trace: TraceStore, tracking: Tracking, i: number): voi
  * have ended, failed over, or lost its master.
  */
 function overdue(tracking: Tracking, now: number): string | null {
-  const late = tracking.owed.filter(({ at }) => at + CALLBACK_MS + TIMEOUT_MS < now)
+  const late = tracking.owed.filter(({ at }) => at + CALLBACK_MS + PROCESSING_MS < now)
   if (late.length === 0) return null
   const expired = new Set(late)
   tracking.owed = tracking.owed.filter((update) => !expired.has(update))

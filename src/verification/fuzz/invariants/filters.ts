@@ -32,17 +32,14 @@ interface AllocatorInput {
 
 const DEFAULT_REFUSE_SECONDS = 5
 
-/**
- * Calls that end all filters of their framework. UPDATE_FRAMEWORK may end some, so that the remaining ones are not
- * checked.
- */
-const ENDS_FRAMEWORK: ReadonlySet<string> = new Set([
+/** Calls that end all filters of their framework. `updateFramework` may end some, and is treated as ending all. */
+const CLEARS_FRAMEWORK_FILTERS: ReadonlySet<string> = new Set([
   'addFramework',
   'removeFramework',
   'deactivateFramework',
   'updateFramework',
 ])
-const ENDS_AGENT: ReadonlySet<string> = new Set(['addSlave', 'removeSlave', 'updateSlave'])
+const CLEARS_AGENT_FILTERS: ReadonlySet<string> = new Set(['addSlave', 'removeSlave', 'updateSlave'])
 
 /**
  * Whether only one framework has this name. Grants contain names, not ids: if a scheduler was registered twice, the
@@ -60,11 +57,12 @@ function applyCall(input: AllocatorInput, name: string, call: Call, at: number):
   const { frameworkId = '', frameworkInfo, agent, role, roles = [], resources, filters } = call
   if (frameworkInfo) input.names.set(frameworkId, frameworkInfo.name)
   const framework = input.names.get(frameworkId) ?? ''
-  if (ENDS_FRAMEWORK.has(name)) drop(input, (refused) => refused.framework === framework)
-  if (ENDS_AGENT.has(name)) drop(input, (refused) => refused.agent === agent)
+  if (CLEARS_FRAMEWORK_FILTERS.has(name)) drop(input, (refused) => refused.framework === framework)
+  if (CLEARS_AGENT_FILTERS.has(name)) drop(input, (refused) => refused.agent === agent)
   if (name === 'reviveOffers')
     drop(input, (refused) => refused.framework === framework && (roles.length === 0 || roles.includes(refused.role)))
-  if (name !== 'recoverResources' || !filters || agent === undefined || role === undefined || !resources) return
+  if (name !== 'recoverResources' || !filters) return
+  if (agent === undefined || role === undefined || !resources) return
   const untilMs = at + Math.round((filters.refuseSeconds ?? DEFAULT_REFUSE_SECONDS) * 1000)
   if (untilMs > at && hasUniqueName(input, framework))
     input.refused.push({ framework, role, agent, resources: resourcesOf(resources), untilMs })
@@ -91,6 +89,7 @@ export function filterError(trace: TraceStore): string | null {
   for (let i = 0; i < trace.count; i += 1) {
     const type = trace.typeOf(i)
     if (type === 'delivered' && trace.toAt(i) === 'allocator') {
+      // `trace.link` leads from a delivery to its `sent` record, which has the body.
       applyCall(input, trace.nameAt(i), trace.body(trace.link[i] as number) as Call, trace.at[i] as number)
     } else if (type === 'state' && trace.fromAt(i) === 'allocator' && trace.toAt(i) === '') {
       // An empty state means that the allocator has stopped; its filters end with it.

@@ -1,7 +1,4 @@
-/**
- * Frameworks in the format of the master's endpoints. Source: readonly_handler.cpp, FullFrameworkWriter,
- * Summary<Framework>.
- */
+/** Frameworks as the endpoints return them. Source: readonly_handler.cpp, FullFrameworkWriter, Summary<Framework>. */
 import { secondsAt } from '#base/units.ts'
 import type { Json, JsonObject } from '#model/marathon/jsonText.ts'
 import { type Resources, NO_RESOURCES } from '#model/resources.ts'
@@ -39,7 +36,7 @@ export function frameworkSummary(view: MasterView, framework: FrameworkRecord): 
     webui_url: info.webuiUrl ?? '',
     active: state === 'connected.active',
     connected: state.startsWith('connected'),
-    recovered: pid === '' && framework.unregisteredAt === null,
+    recovered: pid === '' && framework.unregisteredAt === null, // Not subscribed since the master's failover.
   }
 }
 

@@ -20,7 +20,7 @@ function gaugePair(inside: string, outside: string, states: readonly (string | n
   return { [`master/${inside}`]: count, [`master/${outside}`]: states.length - count }
 }
 
-function memberMetrics({ data, stateOf }: MasterView): Metrics {
+function agentAndFrameworkMetrics({ data, stateOf }: MasterView): Metrics {
   const agents = [...data.agents.values()].map((agent: AgentRecord) => stateOf(agentMachine(agent)))
   const frameworks = [...data.frameworks.values()].map((one: FrameworkRecord) => stateOf(frameworkMachine(one)))
   return {
@@ -61,7 +61,7 @@ export function metricsAnswer(view: MasterView, now: number): Readonly<Metrics> 
   const metrics: Metrics = {
     'master/elected': 1,
     'master/uptime_secs': (now - view.data.startedAt) / 1000,
-    ...memberMetrics(view),
+    ...agentAndFrameworkMetrics(view),
     ...taskMetrics(view),
     ...Object.assign({}, ...RESOURCE_NAMES.map((name) => resourceMetrics(name, total, used))),
   }

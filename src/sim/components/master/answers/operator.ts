@@ -75,7 +75,7 @@ export function frameworkResponse(view: MasterView, record: FrameworkRecord): ob
     },
     active: state === 'connected.active',
     connected: state.startsWith('connected'),
-    recovered: pid === '' && unregisteredAt === null,
+    recovered: pid === '' && unregisteredAt === null, // Not subscribed since the master's failover.
     registered_time: timeAt(registeredAt),
     ...(registeredAt === reregisteredAt ? {} : { reregistered_time: timeAt(reregisteredAt) }),
     ...(unregisteredAt === null ? {} : { unregistered_time: timeAt(unregisteredAt) }),
@@ -106,8 +106,8 @@ export function rolesResponse(view: MasterView): object {
       name,
       weight,
       frameworks: frameworks.map(wrapId),
-      resources: Object.entries(resources).map(([of, amount]) => ({
-        name: of,
+      resources: Object.entries(resources).map(([resourceName, amount]) => ({
+        name: resourceName,
         type: 'SCALAR',
         scalar: { value: amount },
       })),

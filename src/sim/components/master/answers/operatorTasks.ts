@@ -1,7 +1,4 @@
-/**
- * Tasks and executors in the format of the master's operator API, version 1. Source:
- * include/mesos/v1/master/master.proto, Response.
- */
+/** Tasks and executors in the v1 operator API's format. Source: include/mesos/v1/master/master.proto, Response. */
 import { uuidToBytes } from '#model/scheduler/bytes.ts'
 import { wrapId } from '#model/scheduler/events.ts'
 import { omitUndefined } from '#model/scheduler/reader.ts'
@@ -39,14 +36,14 @@ export function taskResponse(view: MasterView, record: TaskRecord): object {
     state,
     resources: resourcesProtobuf(resources, role),
     statuses: statuses.map((status) => statusResponse(view, record, status)),
-    ...view.served?.detailsOf(frameworkId, taskId).members,
+    ...view.served?.detailsOf(frameworkId, taskId).members, // Labels etc. of the launch; only the live server has them.
     ...(record.statusState === undefined ? {} : { status_update_state: record.statusState }),
   }
 }
 
 export function tasksResponse(view: MasterView): object {
   const renderTasks = (tasksOf: (record: FrameworkRecord) => ReadonlyMap<string, TaskRecord>) =>
-    allFrameworks(view).flatMap((one) => [...tasksOf(one).values()].map((task) => taskResponse(view, task)))
+    allFrameworks(view).flatMap((framework) => [...tasksOf(framework).values()].map((task) => taskResponse(view, task)))
   return {
     tasks: renderTasks(({ tasks }) => tasks),
     unreachable_tasks: renderTasks(({ unreachable }) => unreachable),
@@ -55,8 +52,8 @@ export function tasksResponse(view: MasterView): object {
 }
 
 export function executorsResponse({ data }: MasterView): object {
-  const executors = [...data.agents.values()].flatMap((one) =>
-    [...one.executors.values()].flatMap((byId) =>
+  const executors = [...data.agents.values()].flatMap((agent) =>
+    [...agent.executors.values()].flatMap((byId) =>
       [...byId.values()].map(({ info, resources, role }) => ({
         executor_info: {
           ...(info.type === undefined ? {} : { type: info.type }),
@@ -66,7 +63,7 @@ export function executorsResponse({ data }: MasterView): object {
           ...(info.command?.value === undefined ? {} : { command: { value: info.command.value } }),
           resources: resourcesProtobuf(resources, role),
         },
-        agent_id: wrapId(one.id),
+        agent_id: wrapId(agent.id),
       })),
     ),
   )

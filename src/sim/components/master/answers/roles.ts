@@ -36,30 +36,34 @@ export function quotasOf({ data }: MasterView): ReadonlyMap<string, QuotaRecord>
 }
 
 /** Roles with a framework, a weight, a quota or a reservation, and their ancestors. Source: master.cpp, knownRoles. */
-function knownRoles(view: MasterView, parts: readonly UsedPart[]): readonly string[] {
+function knownRoles(view: MasterView, usages: readonly UsedPart[]): readonly string[] {
   const { data } = view
   const subscribed = [...data.frameworks.values()].flatMap(({ info }) => info.roles)
   const reserved = [...data.agents.values()].flatMap(({ total }) => [...reservedByRole(total).keys()])
-  const used = parts.map(({ role }) => role)
+  const used = usages.map(({ role }) => role)
   const roleNames = [...subscribed, ...used, ...data.weights.keys(), ...quotasOf(view).keys(), ...reserved]
   return [...new Set(roleNames.flatMap(withAncestors))].sort()
 }
 
-/** Amounts include the roles below. Source: master.cpp, RoleResourceBreakdown. */
-function roleJson({ data }: MasterView, parts: readonly UsedPart[], name: string) {
+/**
+ * One role; its amounts include its descendants. `usages`: the used resources per agent, framework and role. Source:
+ * master.cpp, RoleResourceBreakdown.
+ */
+function roleJson({ data }: MasterView, usages: readonly UsedPart[], name: string) {
   const isInside = ({ role }: { readonly role: string }): boolean => isWithin(role, name)
-  const reservedPart = (resources: Resources) => resources.filter((entry) => entry.role !== '*' && isInside(entry))
+  const reservationsIn = (resources: Resources) => resources.filter((entry) => entry.role !== '*' && isInside(entry))
   const frameworks = [...data.frameworks.values()].filter(
-    ({ id, info }) => info.roles.includes(name) || parts.some((part) => part.frameworkId === id && part.role === name),
+    ({ id, info }) =>
+      info.roles.includes(name) || usages.some((usage) => usage.frameworkId === id && usage.role === name),
   )
-  const allocated = sumResources(parts.filter(isInside).map(({ resources }) => toResources(resources)))
+  const allocated = sumResources(usages.filter(isInside).map(({ resources }) => toResources(resources)))
   const offered = sumResources(
     windowValues(data.offers)
       .filter(isInside)
       .map(({ resources }) => resources),
   )
-  const reserved = sumResources([...data.agents.values()].map(({ total }) => reservedPart(total)))
-  const usedReserved = sumResources(parts.map(({ resources }) => reservedPart(toResources(resources))))
+  const reserved = sumResources([...data.agents.values()].map(({ total }) => reservationsIn(total)))
+  const usedReserved = sumResources(usages.map(({ resources }) => reservationsIn(toResources(resources))))
   const quota = data.quotas.get(name)
   return {
     name,
@@ -79,8 +83,8 @@ function roleJson({ data }: MasterView, parts: readonly UsedPart[], name: string
 }
 
 export function rolesAnswer(view: MasterView) {
-  const parts = [...view.data.agents.values()].flatMap((agent) => usageByRole(agent))
-  return { roles: knownRoles(view, parts).map((name) => roleJson(view, parts, name)) }
+  const usages = [...view.data.agents.values()].flatMap((agent) => usageByRole(agent))
+  return { roles: knownRoles(view, usages).map((name) => roleJson(view, usages, name)) }
 }
 
 export interface TaskPage {
@@ -94,7 +98,7 @@ export interface TaskPage {
 }
 
 /** A task without a status counts as the oldest. Source: readonly_handler.cpp, TaskComparator. */
-function firstTime({ statuses }: TaskRecord): number {
+function firstStatusTime({ statuses }: TaskRecord): number {
   return statuses[0]?.timestamp ?? 0
 }
 
@@ -104,6 +108,6 @@ export function tasksAnswer(view: MasterView, page: TaskPage): JsonObject {
     .filter(({ id }) => frameworkId === undefined || id === frameworkId)
     .flatMap(allTasks)
     .filter((task) => taskId === undefined || task.taskId === taskId)
-    .sort((a, b) => (isAscending ? 1 : -1) * (firstTime(a) - firstTime(b)))
+    .sort((a, b) => (isAscending ? 1 : -1) * (firstStatusTime(a) - firstStatusTime(b)))
   return { tasks: tasks.slice(offset, offset + limit).map((task) => taskJson(view, task)) }
 }

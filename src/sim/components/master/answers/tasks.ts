@@ -6,7 +6,7 @@ import type { ExecutorRecord, OfferRecord, TaskRecord } from '../data.ts'
 import { resourcesJson } from './values.ts'
 import type { MasterView } from './view.ts'
 
-/** The member `container_status` in a live cluster. Statuses that the master created have none. */
+/** `container_status`, only if the simulation is `served` over HTTP. Statuses created by the master have none. */
 export function containerStatusOf({ served }: MasterView, task: TaskRecord, { source }: StoredStatus): JsonObject {
   return served && source !== 'SOURCE_MASTER' ? containerStatus(served, task.frameworkId, task.taskId) : {}
 }
@@ -16,7 +16,7 @@ function statusJson(view: MasterView, task: TaskRecord, status: StoredStatus): J
   return { state, timestamp, ...containerStatusOf(view, task, status), ...(healthy === undefined ? {} : { healthy }) }
 }
 
-/** Members from the task's launch. Unlike in the protobuf, labels are a plain list, and the kill policy is omitted. */
+/** Fields of the launched TaskInfo, without the kill policy. The protobuf's `labels.labels` becomes a plain list. */
 function launchJson({ served }: MasterView, { frameworkId, taskId }: TaskRecord): JsonObject {
   const { labels, kill_policy: _killPolicy, ...members } = served?.detailsOf(frameworkId, taskId).members ?? {}
   const list = labels === undefined ? {} : { labels: (labels as JsonObject)['labels'] ?? [] }

@@ -1,7 +1,8 @@
 /**
- * The master's state machine of an agent. The registry is written before the data change, so the states `…ing` wait for
- * the registrar. Deactivated, draining and drained are states of a connected agent; when it re-registers, the event's
- * `overlay` names the one to restore. Source: master.hpp, Slaves; master.cpp, registerSlave … __removeSlave.
+ * The master's state machine of an agent. The registry is written before the data change, so `registering`,
+ * `reregistering`, `marking…` and `removing` wait for the registrar's event `written`. Deactivated, draining and
+ * drained are states of a connected agent; when it re-registers, the event's `overlay` names the one to restore.
+ * Source: master.hpp, Slaves; master.cpp, registerSlave … __removeSlave.
  */
 import { setupMachine } from '../../define.ts'
 import type { AGENT_EFFECTS } from '../master.ts'
@@ -12,6 +13,7 @@ export interface AgentContext {
   readonly reregisterTimeoutMs: number
 }
 
+/** Transitions back to the state that an operator had set. */
 const OVERLAYS = [
   { guard: 'isDrained', target: '#agent.registered.connected.drained' },
   { guard: 'isDraining', target: '#agent.registered.connected.draining' },
@@ -74,6 +76,7 @@ export const agentMachine = agent.createMachine({
           on: {
             drain: { target: '.draining', actions: ['deactivate', 'rescindOffers', 'startDraining'] },
             RegisterSlaveMessage: { actions: 'resendRegistered' },
+            // `tellBack` sends the drain configuration and the frameworks' data to the agent.
             ReregisterSlaveMessage: { actions: ['reconcile', 'tellBack'] },
             exited: { target: 'disconnected', actions: ['disconnect', 'rescindOffers', 'loseUncheckpointed'] },
           },
@@ -81,6 +84,7 @@ export const agentMachine = agent.createMachine({
         disconnected: {
           after: { agentReregisterTimeout: { actions: 'removeWhenPermitted' } },
           on: {
+            // Sent by `removeWhenPermitted`, as soon as the removal rate limit allows.
             notBack: { target: '#agent.markingUnreachable', actions: 'writeUnreachable' },
             RegisterSlaveMessage: { target: '#agent.removing', actions: 'writeReplacement' },
             ReregisterSlaveMessage: [

@@ -1,6 +1,8 @@
 /**
- * The master's state machine of a framework. Its flag *active* is a substate of CONNECTED. Source: master.hpp,
- * Framework::State; master.cpp, _subscribe, failoverFramework, _exited, removeFramework.
+ * The master's state machine of a framework. Its flag *active* is a substate of CONNECTED. Of the actions, `adopt`
+ * stores the subscription's FrameworkInfo, `keepTimeout` its failover timeout and `take` its sender's address; `add`
+ * and `update` inform the allocator. Source: master.hpp, Framework::State; master.cpp, _subscribe, failoverFramework,
+ * _exited, removeFramework.
  */
 import { assign } from 'xstate'
 import { setupMachine } from '../../define.ts'
@@ -15,11 +17,11 @@ interface FrameworkContext {
 
 /**
  * Actions of a failover. They do not include `activate`, which only an inactive framework needs: an active one gets its
- * next offers from the next batch.
+ * next offers from the next allocation run.
  */
 const FAIL_OVER = ['keepTimeout', 'update', 'tellFailedOver', 'take', 'discardOffers'] as const
-/** Actions when the same scheduler subscribes again. `take` stores the sender as the scheduler's address. */
-const RETURN = ['keepTimeout', 'update', 'rescindOffers', 'take'] as const
+/** Actions when the same scheduler subscribes again. */
+const RESUBSCRIBE = ['keepTimeout', 'update', 'rescindOffers', 'take'] as const
 const REGISTERED = ['answerRegistered', 'tellAgents'] as const
 const REREGISTERED = ['answerReregistered', 'tellAgents'] as const
 
@@ -27,7 +29,7 @@ const framework = setupMachine<typeof FRAMEWORK_EFFECTS, FrameworkContext, strin
   delays: { failoverTimeout: ({ context }) => context.failoverTimeoutMs },
   guards: {
     isSameAddress: ({ event }) => event['sameAddress'] === true,
-    takesOver: ({ event }) => event['takesOver'] === true,
+    takesOver: ({ event }) => event['takesOver'] === true, // A v1 SUBSCRIBE, or a v0 one with `force`.
   },
   actions: {
     keepTimeout: assign({
@@ -61,7 +63,7 @@ export const frameworkMachine = framework.createMachine({
           on: {
             SUBSCRIBE: [
               { guard: 'takesOver', actions: [...FAIL_OVER, ...REGISTERED] },
-              { guard: 'isSameAddress', actions: [...RETURN, ...REREGISTERED] },
+              { guard: 'isSameAddress', actions: [...RESUBSCRIBE, ...REREGISTERED] },
               { actions: 'refuseNewcomer' },
             ],
             DeactivateFrameworkMessage: { target: 'inactive', actions: ['deactivate', 'rescindOffers'] },
@@ -79,7 +81,7 @@ export const frameworkMachine = framework.createMachine({
           on: {
             SUBSCRIBE: [
               { guard: 'takesOver', target: 'active', actions: [...FAIL_OVER, 'activate', ...REGISTERED] },
-              { guard: 'isSameAddress', target: 'active', actions: [...RETURN, 'activate', ...REREGISTERED] },
+              { guard: 'isSameAddress', target: 'active', actions: [...RESUBSCRIBE, 'activate', ...REREGISTERED] },
               { actions: 'refuseNewcomer' },
             ],
           },
@@ -103,7 +105,7 @@ export const frameworkMachine = framework.createMachine({
           {
             guard: 'isSameAddress',
             target: 'connected',
-            actions: [...RETURN, 'activate', ...REREGISTERED],
+            actions: [...RESUBSCRIBE, 'activate', ...REREGISTERED],
           },
           { actions: 'refuseNewcomer' },
         ],

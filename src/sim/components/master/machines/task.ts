@@ -28,7 +28,7 @@ const TERMINAL = {
  * Target states when the task's agent is unreachable: `unreachable` for partition-aware frameworks, TASK_LOST for
  * others. The task may return from both.
  */
-const AWAY = {
+const AGENT_UNREACHABLE = {
   unreachable: { target: '#task.unreachable.unreachable', actions: 'keepUnreachable' },
   lostWithAgent: { target: '#task.unreachable.lost', actions: 'keepUnreachable' },
 } as const
@@ -49,7 +49,7 @@ export const taskMachine = setupMachine<typeof TASK_EFFECTS, TaskInput>().create
       exit: 'release',
       initial: 'staging',
       states: { staging: {}, starting: {}, running: {}, killing: {} },
-      on: { ...LIVE, ...TERMINAL, ...AWAY },
+      on: { ...LIVE, ...TERMINAL, ...AGENT_UNREACHABLE },
     },
     unreachable: {
       initial: 'unreachable',
@@ -70,7 +70,7 @@ export const taskMachine = setupMachine<typeof TASK_EFFECTS, TaskInput>().create
       },
       on: {
         acknowledged: { target: 'completed', actions: 'complete' },
-        ...AWAY,
+        ...AGENT_UNREACHABLE,
       },
     },
     completed: { type: 'final' },
