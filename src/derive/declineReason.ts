@@ -45,6 +45,7 @@ const NO_PLACEMENT_INFO = {
   placed: [],
   mastersRegion: null,
 }
+const MILLI_PER_UNIT = 1000
 /** A larger framework gets no reason, because finding it reads all its tasks. */
 const MAX_TASKS = 2000
 
@@ -60,9 +61,9 @@ function shortageFinder(demand: Demand): (offer: DeclinedOffer) => NoMatch | und
 
 function finderByAmounts({ id, demand }: Candidate): Finder {
   if (!demand) return IDLE
-  const lack = shortageFinder(demand)
+  const findShortage = shortageFinder(demand)
   return (offer) => {
-    const found = lack(offer)
+    const found = findShortage(offer)
     return found ? { ...found, kind: 'misfit', subject: id } : null
   }
 }
@@ -71,9 +72,10 @@ function finderByAmounts({ id, demand }: Candidate): Finder {
 function isAboutOlderVersion({ reason, needed }: NoMatch, demand: Demand, newest: NoMatch | undefined): boolean {
   if (reason === 'UnfulfilledRole') return newest?.reason !== reason
   const resource = insufficientResource(reason)
-  return resource !== undefined && demand.scalars[resource] / 1000 !== Number(needed)
+  return resource !== undefined && demand.scalars[resource] / MILLI_PER_UNIT !== Number(needed)
 }
 
+/** Whether the app, as the trace recorded it at one point, has queued instances that no offer has matched yet. */
 function isQueued({ queued, unmatched = queued }: AppPoint): boolean {
   return unmatched > 0
 }
@@ -83,14 +85,14 @@ function finderForApp(point: AppPoint, spec: MarathonSpec, atMs: number): Finder
   const { id: subject, offers = [], tasks, delayUntilMs } = point
   const recorded = new Map(offers.map(({ offer, reasons }) => [offer, reasons[0]]))
   const demand = demandOfApp(point.app, spec.flags)
-  const lack = shortageFinder(demand)
+  const findShortage = shortageFinder(demand)
   const hasQueuedOldInstance = tasks.some(({ leaves, condition }) => leaves && condition === 'Scheduled')
   return (offer) => {
-    const own = recorded.get(offer.id)
-    if (!own && isQueued(point) && (delayUntilMs ?? 0) > atMs) return { kind: 'backoff', subject }
-    const found = own ?? lack(offer)
+    const recordedReason = recorded.get(offer.id)
+    if (!recordedReason && isQueued(point) && (delayUntilMs ?? 0) > atMs) return { kind: 'backoff', subject }
+    const found = recordedReason ?? findShortage(offer)
     if (!found) return isQueued(point) ? null : { kind: 'idle' }
-    const isOldVersion = hasQueuedOldInstance && isAboutOlderVersion(found, demand, lack(offer))
+    const isOldVersion = hasQueuedOldInstance && isAboutOlderVersion(found, demand, findShortage(offer))
     return { ...found, kind: 'misfit', subject, ...(isOldVersion ? { isOldVersion } : {}) }
   }
 }

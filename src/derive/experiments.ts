@@ -22,8 +22,9 @@ import { appAt } from './trace/seriesIndex.ts'
 
 export const MAX_EXPERIMENTS = 3
 const MAX_WEIGHT = 10
+const ROUNDING_TOLERANCE = 1e-9
 
-/** `amount`: the new weight, or the limit in CPUs. */
+/** `action`: any action, despite its type's name. `name`: its target. `amount`: the new weight, or the CPU limit. */
 export type Experiment =
   | { readonly kind: 'repair'; readonly action: Repair }
   | { readonly kind: 'crash'; readonly action: Repair }
@@ -55,7 +56,7 @@ function brokenVersion({ trace, ordinal }: TraceMoment, { id, framework }: Workl
 function higherWeight({ entries }: DrfOrder): Experiment[] {
   const [first, last] = [entries[0], entries.at(-1)]
   if (!first || !last || first.role === last.role || last.share === 0) return []
-  const needed = Math.floor(last.share / (first.share / first.weight) + 1e-9) + 1
+  const needed = Math.floor(last.share / (first.share / first.weight) + ROUNDING_TOLERANCE) + 1
   const weight = needed > last.weight && needed <= MAX_WEIGHT ? needed : 2 * last.weight
   const action = { do: 'setWeight', role: last.role, weight } as const
   return [{ kind: 'weight', name: last.framework, amount: weight, action }]
@@ -121,13 +122,13 @@ function newExperiments(moment: TraceMoment, hasFault: boolean): readonly Experi
 export function experimentsAt(moment: TraceMoment): readonly Experiment[] {
   const [repairs, rollbacks] = [repairsAt(moment), rollbacksAt(moment)]
   // A rollback needs a working Marathon, so restarts and reconnections come before it.
-  const first = [...repairs, ...rollbacks].map((action): Experiment => ({ kind: 'repair', action }))
+  const repairExperiments = [...repairs, ...rollbacks].map((action): Experiment => ({ kind: 'repair', action }))
   const isBlocked = repairs.some((repair) => repair.do === 'restartMaster' || repair.do === 'restartScheduler')
   const latest = stepAt(historyOf(moment).actions, moment.ordinal)?.action
   // Right after an update, its rollback is the only thing to try.
   const awaitsRollback = rollbacks.length > 0 && latest?.do === 'updateApp'
-  const others = isBlocked || awaitsRollback ? [] : newExperiments(moment, first.length > 0)
-  return [...first, ...others].slice(0, MAX_EXPERIMENTS)
+  const others = isBlocked || awaitsRollback ? [] : newExperiments(moment, repairExperiments.length > 0)
+  return [...repairExperiments, ...others].slice(0, MAX_EXPERIMENTS)
 }
 
 /**

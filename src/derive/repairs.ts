@@ -33,18 +33,19 @@ function repairKey(repair: ActionName, target: Fields): string {
 export function repairsAt(moment: TraceMoment): readonly Repair[] {
   const { scenario, ordinal, at } = moment
   const done = stepsUntil(historyOf(moment).actions, ordinal).map(({ action }) => action)
-  const open = new Map<string, Repair>()
+  const todo = new Map<string, Repair>()
   for (const action of done) {
     const target = action.impossible === undefined ? targetOf(action as Action) : null
     const { repair } = TRAITS[action.do]
-    if (target) open.delete(repairKey(repair ?? action.do, target))
-    if (target && repair) open.set(repairKey(repair, target), { do: repair, ...target } as Repair)
+    // A repair removes its entry. A repeated fault removes it too, and adds it again as the newest.
+    if (target) todo.delete(repairKey(repair ?? action.do, target))
+    if (target && repair) todo.set(repairKey(repair, target), { do: repair, ...target } as Repair)
     if (action.do === 'markAgentGone' || (action.do === 'drainAgent' && action.markGone))
-      open.delete(`reactivateAgent ${action.agent}`)
+      todo.delete(`reactivateAgent ${action.agent}`)
   }
   for (const { agent, app } of launchFaultsAt(scenario.actions, at))
-    open.set(`launches ${agent} ${app}`, { do: 'repairLaunches', ...(agent && { agent }), ...(app && { app }) })
-  return [...open.values()].toReversed()
+    todo.set(`launches ${agent} ${app}`, { do: 'repairLaunches', ...(agent && { agent }), ...(app && { app }) })
+  return [...todo.values()].toReversed()
 }
 
 /** Whether an update is being deployed, so that cancelling its deployment brings back the version before. */
@@ -80,6 +81,7 @@ function restoreFormerDefinition(
 ): Repair | null {
   const { trace, ordinal } = moment
   const version = stepAt(versions, ordinal)
+  // Version numbers start at 1, so the previous version has the index `number - 2`.
   const before = version?.cause === 'update' ? versions[version.number - 2] : undefined
   const now = stepAt(counts, ordinal)
   if (kind !== 'app' || !version || !before || now?.presence !== 'present' || revertsChangesOf(version, before))

@@ -63,7 +63,7 @@ const MAX_SKIPPED = 40
 /** A row counts as moved if the lag between the runs has changed by this much since the last equal row. */
 const MOVED_MS = 250
 
-/** The short uuid of a task, and the number of an offer. */
+/** Matches a task's short uuid (the hex digits after the dot in `web.3fa9`) and an offer's number (`O12`). */
 const GENERATED_IDS = /(?<=\.)[0-9a-f]{4,}\b|\bO\d+\b/g
 
 function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: DiagramRow): ComparedRow[] {
@@ -90,22 +90,22 @@ function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: Diag
 }
 
 /** The fewest rows to skip on each side until the rows are equal again; null if no equal rows are near. */
-function rowsToSkipUntilEqual(rows: Both<readonly ComparedRow[]>, at: Both<number>): Both<number> | null {
+function rowsToSkipUntilEqual(rows: Both<readonly ComparedRow[]>, cursor: Both<number>): Both<number> | null {
   for (let total = 0; total <= MAX_SKIPPED; total += 1)
     for (let left = 0; left <= total; left += 1) {
-      const row = rows.left[at.left + left]
-      if (row && row.key === rows.right[at.right + total - left]?.key) return { left, right: total - left }
+      const row = rows.left[cursor.left + left]
+      if (row && row.key === rows.right[cursor.right + total - left]?.key) return { left, right: total - left }
     }
   return null
 }
 
-/** Walks both lists of rows in step, like a text diff. `at` holds the index of the next row on each side. */
+/** Walks both lists of rows in step, like a text diff. `cursor` holds the index of the next row on each side. */
 function diffRows(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): readonly Difference[] {
   const found: Difference[] = []
-  let at = { left: 0, right: 0 }
+  let cursor = { left: 0, right: 0 }
   const add = (left: ComparedRow | null, right: ComparedRow | null, isMoved: boolean): void => {
     const scrollTargets = forBothSides(
-      (side) => ({ left, right })[side] ?? rows[side][at[side]] ?? rows[side].at(-1) ?? null,
+      (side) => ({ left, right })[side] ?? rows[side][cursor[side]] ?? rows[side].at(-1) ?? null,
     )
     found.push({
       scrollTargets,
@@ -117,10 +117,10 @@ function diffRows(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): readon
     })
   }
   let lagMs = 0
-  while (at.left < rows.left.length || at.right < rows.right.length) {
-    const skips = rowsToSkipUntilEqual(rows, at) ?? { left: 1, right: 1 }
+  while (cursor.left < rows.left.length || cursor.right < rows.right.length) {
+    const skips = rowsToSkipUntilEqual(rows, cursor) ?? { left: 1, right: 1 }
     const isEqual = skips.left + skips.right === 0
-    const taken = forBothSides((side) => rows[side].slice(at[side], at[side] + (isEqual ? 1 : skips[side])))
+    const taken = forBothSides((side) => rows[side].slice(cursor[side], cursor[side] + (isEqual ? 1 : skips[side])))
     const [left, right] = [taken.left[0], taken.right[0]]
     if (isEqual && left && right) {
       if (left.isLost !== right.isLost || left.remark !== right.remark) add(left, right, false)
@@ -129,7 +129,7 @@ function diffRows(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): readon
     } else
       for (let k = 0; k < Math.max(taken.left.length, taken.right.length); k += 1)
         add(taken.left[k] ?? null, taken.right[k] ?? null, false)
-    at = { left: at.left + taken.left.length, right: at.right + taken.right.length }
+    cursor = { left: cursor.left + taken.left.length, right: cursor.right + taken.right.length }
   }
   return found
 }
@@ -141,8 +141,8 @@ function diffRows(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): readon
 function groupChapters(pairs: readonly ChapterPair[], isOverview: boolean): readonly (readonly ChapterPair[])[] {
   const groups: ChapterPair[][] = []
   for (const pair of pairs) {
-    const before = isOverview || (pair.left && pair.right) ? undefined : groups.at(-1)
-    if (before) before.push(pair)
+    const groupToJoin = isOverview || (pair.left && pair.right) ? undefined : groups.at(-1)
+    if (groupToJoin) groupToJoin.push(pair)
     else groups.push([pair])
   }
   return groups
@@ -170,11 +170,11 @@ interface Scope {
 export function findRowDifferences(runs: Both<ComparedRun>, pairs: readonly ChapterPair[], scope: Scope): Differences {
   // One run may end earlier, which makes no difference.
   const untilMs = Math.min(runs.left.at, runs.right.at)
-  const isSame = (group: readonly ChapterPair[]): number => Number(group.every(isSameOutcome))
+  const sortRank = (group: readonly ChapterPair[]): number => Number(group.every(isSameOutcome))
   const list: Difference[] = []
   let budget = MAX_ROWS.run
   let isComplete = true
-  for (const group of groupChapters(pairs, scope.isOverview).toSorted((a, b) => isSame(a) - isSame(b))) {
+  for (const group of groupChapters(pairs, scope.isOverview).toSorted((a, b) => sortRank(a) - sortRank(b))) {
     if (budget <= 0) {
       isComplete = false
       break

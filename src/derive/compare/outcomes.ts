@@ -23,8 +23,8 @@ export interface WorkloadOutcome {
 }
 
 /** The ways in which a workload can differ, the most important first. */
-const ASPECTS = ['presence', 'running', 'wanted', 'unconfirmed', 'version', 'failures', 'time', 'agents'] as const
-export type DifferenceKind = (typeof ASPECTS)[number]
+const KINDS = ['presence', 'running', 'wanted', 'unconfirmed', 'version', 'failures', 'time', 'agents'] as const
+export type DifferenceKind = (typeof KINDS)[number]
 
 /** A side is null if the workload does not exist in that run. */
 export interface WorkloadComparison extends Both<WorkloadOutcome | null> {
@@ -78,7 +78,7 @@ function findMainDifference({ left, right }: Both<WorkloadOutcome | null>): Diff
     time: Math.abs((left.shortfallUntilMs ?? 0) - (right.shortfallUntilMs ?? 0)) >= SAME_TIME_MS,
     agents: !sameJson(left.agents, right.agents),
   }
-  return ASPECTS.find((mainDifference) => differs[mainDifference]) ?? null
+  return KINDS.find((kind) => differs[kind]) ?? null
 }
 
 export function compareOutcomes(moments: Both<TraceMoment>): Outcomes {
@@ -93,9 +93,9 @@ export function compareOutcomes(moments: Both<TraceMoment>): Outcomes {
     return sides.left || sides.right ? [{ ...sides, workload, mainDifference: findMainDifference(sides) }] : []
   })
   const rank = ({ mainDifference }: WorkloadComparison): number =>
-    mainDifference ? ASPECTS.indexOf(mainDifference) : ASPECTS.length
-  const troubled = SIDES.flatMap((side) => componentsUntil(histories[side], moments[side].ordinal))
-  const components = [...new Set(troubled.map(({ id }) => id))].map((id) => ({
+    mainDifference ? KINDS.indexOf(mainDifference) : KINDS.length
+  const componentsOfBoth = SIDES.flatMap((side) => componentsUntil(histories[side], moments[side].ordinal))
+  const components = [...new Set(componentsOfBoth.map(({ id }) => id))].map((id) => ({
     id,
     ...forBothSides((side) => stepAt(histories[side].component(id)?.steps ?? [], moments[side].ordinal)?.states ?? []),
   }))

@@ -14,13 +14,14 @@ import { drfOrderAfter } from './order.ts'
 /** How far from the change to search for a moment without open offers, and the step size, in virtual ms. */
 export const OFFER_FREE_SEARCH_MS = 2000
 const STEP_MS = 100
+const ROUNDING_TOLERANCE = 0.001
 
 /** Whether the allocator counts more CPUs or memory for any framework than its tasks use. */
 function hasOpenOffers(moment: TraceMoment): boolean {
   const { usedBy, offeredTo } = sumUsage(agentViews(moment))
   const used = new Map(usedBy)
   const isUnused = (framework: string, resource: string, held: number): boolean =>
-    (resource === 'cpus' || resource === 'mem') && held > (used.get(framework)?.[resource] ?? 0) + 0.001
+    (resource === 'cpus' || resource === 'mem') && held > (used.get(framework)?.[resource] ?? 0) + ROUNDING_TOLERANCE
   const { entries = [] } = drfOrderAfter(moment.trace, moment.ordinal) ?? {}
   return (
     offeredTo.length > 0 ||

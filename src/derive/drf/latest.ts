@@ -35,7 +35,7 @@ function lastOfferOrAnswer(trace: TraceStore, from: number, to: number): { frame
   return null
 }
 
-/** Null if the run granted nothing to the framework. */
+/** Returns null if the allocation run granted nothing to the framework. A null `framework` selects the first grant. */
 function findGrantTo(trace: TraceStore, allocation: number, framework: string | null): LatestOffer | null {
   const round = indexedAllocationAt(trace, allocation)
   if (!round) return null

@@ -23,7 +23,7 @@ export function quotaAt(trace: TraceStore, ordinal: number, role: string): Quota
   return (series && readSeriesAt<QuotaPoint>(trace, series, ordinal)?.body) ?? null
 }
 
-function filteredAgents({ trace, ordinal }: TraceMoment, { framework, role }: RankedFramework): number {
+function countFilteredAgents({ trace, ordinal }: TraceMoment, { framework, role }: RankedFramework): number {
   const prefix = `filter/${framework}/${role}/`
   const active = seriesIndex(trace)
     .withTopic('filter')
@@ -47,19 +47,19 @@ function quotaUse(moment: TraceMoment, { sorterPath: [top] }: RankedFramework, p
 export function nextOffer(moment: TraceMoment): NextOffer | null {
   const order = drfOrderAfter(moment.trace, moment.ordinal)
   if (!order) return null
-  const guaranteed = order.entries.findIndex(
+  const unmetGuaranteeIndex = order.entries.findIndex(
     (entry) => entry.skipped === null && quotaUse(moment, entry, 'guarantees').some(({ isReached }) => !isReached),
   )
-  const winner = guaranteed < 0 ? order.winner : guaranteed
+  const winner = unmetGuaranteeIndex < 0 ? order.winner : unmetGuaranteeIndex
   const next = order.entries[winner]
   return {
     entries: order.entries,
     winner,
-    guaranteedRole: order.entries[guaranteed]?.sorterPath[0]?.name ?? null,
+    guaranteedRole: order.entries[unmetGuaranteeIndex]?.sorterPath[0]?.name ?? null,
     reachedLimits: next ? quotaUse(moment, next, 'limits').filter(({ isReached }) => isReached) : [],
     frameworksAtLimit: order.entries
       .filter((entry) => quotaUse(moment, entry, 'limits').some(({ isReached }) => isReached))
       .map(({ framework }) => framework),
-    filteredAgentCount: next ? filteredAgents(moment, next) : 0,
+    filteredAgentCount: next ? countFilteredAgents(moment, next) : 0,
   }
 }

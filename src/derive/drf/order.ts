@@ -114,11 +114,11 @@ export function drfOrderForGrant(trace: TraceStore, allocation: number, grantInd
   const defaultReason = stage === 1 && round.record.refusalsOmitted === 0 ? 'NoGuarantee' : 'Unrecorded'
   // A role's further frameworks are not visited once nothing is left for the role.
   const exhausted = new Set<string>()
-  for (const [index, place] of entries.slice(0, winner).entries()) {
-    const outcome = round.outcomes.get(outcomeKey(stage, { ...place, agent }))
-    if (outcome === 'NothingAllocatable') exhausted.add(place.role)
-    const skipped = place.skipped ?? outcome ?? (exhausted.has(place.role) ? 'NothingAllocatable' : defaultReason)
-    entries[index] = { ...place, skipped }
+  for (const [index, entry] of entries.slice(0, winner).entries()) {
+    const outcome = round.outcomes.get(outcomeKey(stage, { ...entry, agent }))
+    if (outcome === 'NothingAllocatable') exhausted.add(entry.role)
+    const skipped = entry.skipped ?? outcome ?? (exhausted.has(entry.role) ? 'NothingAllocatable' : defaultReason)
+    entries[index] = { ...entry, skipped }
   }
   return { grant, entries, winner }
 }

@@ -1,7 +1,7 @@
 /**
- * Recovers what each role and framework held before any grant (one offer decision) of an allocation run. The trace
- * records the sorters only at the end of the run, so we subtract the later grants. A grant's turn is its position in
- * the order of granting.
+ * Recovers what each role and framework held before any grant (one offer decision) of an allocation run (round). The
+ * trace records the sorters only at the end of the run, so we subtract the later grants. A grant's turn is its
+ * position in the order of granting. Amounts are in thousandths, with one column per resource.
  *
  * Example: a framework ends with 7 CPUs, and was granted 2 at turn 0 and 4 at turn 3. Before turn 1 it held 7 - 4 = 3.
  */
@@ -43,18 +43,18 @@ export function roleOfPath(path: string): string {
 
 /** For each `ROLE FRAMEWORK`, the entries from the top-level role down to the framework. */
 function sorterPathsByFramework(roles: readonly SorterEntry[]): Map<string, readonly SorterEntry[]> {
-  const chains = new Map<string, readonly SorterEntry[]>()
+  const paths = new Map<string, readonly SorterEntry[]>()
   const visit = (entry: SorterEntry, above: readonly SorterEntry[]): void => {
-    const chain = [...above, entry]
-    if (entry.children) for (const child of entry.children) visit(child, chain)
-    else chains.set(`${roleOfPath(above.at(-1)?.name ?? '')} ${entry.name}`, chain)
+    const path = [...above, entry]
+    if (entry.children) for (const child of entry.children) visit(child, path)
+    else paths.set(`${roleOfPath(above.at(-1)?.name ?? '')} ${entry.name}`, path)
   }
   for (const role of roles) visit(role, [])
-  return chains
+  return paths
 }
 
 function indexRound(record: AllocationRecord, sorters: SortersPoint): IndexedAllocation {
-  const chains = sorterPathsByFramework(sorters.roles)
+  const paths = sorterPathsByFramework(sorters.roles)
   const granted = new Map<SorterEntry, GrantsToEntry>()
   const firstTurns = new Map<string, number>()
   const outcomes = new Map<string, string>()
@@ -66,11 +66,11 @@ function indexRound(record: AllocationRecord, sorters: SortersPoint): IndexedAll
     const amounts =
       amountsByText.get(resources) ?? sorters.resources.map(({ name }) => scalarMilli(resourcesOf(resources), name))
     amountsByText.set(resources, amounts)
-    for (const entry of chains.get(`${role} ${framework}`) ?? []) {
-      const own = granted.get(entry) ?? { turns: [], sums: [amounts.map(() => 0)] }
-      granted.set(entry, own)
-      own.turns.push(turn)
-      own.sums.push((own.sums.at(-1) ?? []).map((sum, column) => sum + (amounts[column] as number)))
+    for (const entry of paths.get(`${role} ${framework}`) ?? []) {
+      const grants = granted.get(entry) ?? { turns: [], sums: [amounts.map(() => 0)] }
+      granted.set(entry, grants)
+      grants.turns.push(turn)
+      grants.sums.push((grants.sums.at(-1) ?? []).map((sum, column) => sum + (amounts[column] as number)))
     }
     if (!firstTurns.has(visitKey(stage, agent))) firstTurns.set(visitKey(stage, agent), turn)
     outcomes.set(outcomeKey(stage, grant), 'Served')
@@ -106,12 +106,12 @@ export interface Holding {
 
 /** What an entry held before the grant with this turn. Entries record the run's end, so later grants are subtracted. */
 export function holdingBefore(round: IndexedAllocation, entry: SorterEntry, turn: number): Holding {
-  const own = round.granted.get(entry)
-  if (!own) return { count: entry.count, held: entry.held, granted: [] }
-  const k = partitionPoint(0, own.turns.length, (i) => (own.turns[i] as number) < turn)
-  const [before = [], all = []] = [own.sums[k], own.sums.at(-1)]
+  const grants = round.granted.get(entry)
+  if (!grants) return { count: entry.count, held: entry.held, granted: [] }
+  const earlierCount = partitionPoint(0, grants.turns.length, (i) => (grants.turns[i] as number) < turn)
+  const [before = [], all = []] = [grants.sums[earlierCount], grants.sums.at(-1)]
   return {
-    count: entry.count - (own.turns.length - k),
+    count: entry.count - (grants.turns.length - earlierCount),
     held: entry.held.map((milli, column) => milli - (all[column] as number) + (before[column] as number)),
     granted: before,
   }

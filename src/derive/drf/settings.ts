@@ -29,9 +29,7 @@ interface RoleState {
   readonly limits: string
 }
 
-/**
- * Replays the weight and quota actions up to a moment, except refused ones. A new action lies 1 ms after the moment.
- */
+/** Replays the weight and quota actions up to a moment, except refused ones. Includes one just added, 1 ms later. */
 function roleAt(moment: TraceMoment, role: string): RoleState {
   const { roles, actions } = moment.scenario
   const { weight = 1, quota = null } = (Object.hasOwn(roles, role) ? roles[role] : undefined) ?? {}

@@ -30,19 +30,19 @@ type Run = Pick<TraceMoment, 'trace' | 'scenario'>
 
 function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'down'> {
   const down = new Map<LaneId, number>()
-  const agents: number[] = []
+  const agentDownOrdinals: number[] = []
   for (const { id, kind, steps } of componentsUntil(historyOf(run), ordinal)) {
     const step = stepAt(steps, ordinal)
     if (!step?.states.includes('down') || step.down === 'recovering') continue
-    if (kind === 'agent') agents.push(step.ordinal)
+    if (kind === 'agent') agentDownOrdinals.push(step.ordinal)
     else down.set(kind === 'master' ? 'master' : `framework:${id}`, step.ordinal)
   }
-  if (agents.length > 0 && agents.length >= componentsOf(run.scenario).agents.length)
+  if (agentDownOrdinals.length > 0 && agentDownOrdinals.length >= componentsOf(run.scenario).agents.length)
     down.set(
       'agents',
-      agents.reduce((a, b) => Math.max(a, b)),
+      agentDownOrdinals.reduce((a, b) => Math.max(a, b)),
     )
-  return { agentsDown: agents.length, down }
+  return { agentsDown: agentDownOrdinals.length, down }
 }
 
 /** Stores the task counts after every change, because counting 50,000 tasks at each move of the cursor is too slow. */
@@ -108,6 +108,7 @@ export function laneFacts(run: Run, ordinal: number): LaneFacts {
   const { joins, leaves } = agentChanges(run.trace)
   const history = historyOf(run)
   return {
+    // The difference of the two indexes is the number of joins minus the number of leaves so far.
     agents: lastAtMost(joins, ordinal) - lastAtMost(leaves, ordinal),
     ...getOrAdd(COUNTS, history, () => new TaskCounts()).at(history, ordinal),
     ...downAt(run, ordinal),

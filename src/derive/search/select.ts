@@ -15,7 +15,7 @@ export interface Query {
   readonly text?: string
   readonly kinds?: readonly MessageKind[]
   readonly types?: readonly RecordType[]
-  /** Ids of programs or of their parts, at least one of which is the sender's or receiver's. */
+  /** Diagram columns (ids of programs or of their parts), one of which must be the sender's or the receiver's. */
   readonly lanes?: readonly string[]
   /** Id of an app, pod, job or process, matched by itself or by the ids of its tasks. */
   readonly app?: string
@@ -47,6 +47,7 @@ export function queryMatcher(run: SearchedRun, query: Query): Matcher {
 
 function laneTest({ trace, scenario }: SearchedRun, ids: ReadonlySet<string>): Matcher {
   const run = runIndex(trace, scenario)
+  // Depth 3 is the most detailed view.
   const isOn = (part: Part): boolean => ids.has(part.program) || ids.has(part.role) || ids.has(laneIdAtDepth(part, 3))
   return (i) => {
     const type = trace.typeOf(i)
@@ -71,11 +72,11 @@ const JSON_STRING = /"((?:[^"\\]|\\.)*)"/g
 function appTest(run: SearchedRun, app: string): Matcher {
   const { trace } = run
   // Every id that belongs to the app contains one of these.
-  const parts = [app, safePath(app)]
-  const mayConcern = (text: string): boolean => parts.some((part) => text.includes(part))
+  const spellings = [app, safePath(app)]
+  const mayConcern = (text: string): boolean => spellings.some((spelling) => text.includes(spelling))
   const isOwn = (id: string): boolean => id === app || (mayConcern(id) && workloadOfId(historyOf(run), id) === app)
-  const isOwnName = (number: number): boolean => {
-    const name = trace.text(number)
+  const isOwnName = (nameId: number): boolean => {
+    const name = trace.text(nameId)
     return mayConcern(name) && isOwn(NAMED_ID.exec(name)?.[1] ?? name)
   }
   return (i) => {
@@ -86,6 +87,7 @@ function appTest(run: SearchedRun, app: string): Matcher {
 }
 
 function fieldTest(trace: TraceStore, field: string): Matcher {
+  // Splits at the first `=` only.
   const [key = '', value = ''] = field.split(/=(.*)/s).map((part) => part.trim().toLowerCase())
   return (i) => {
     const text = trace.bodyText(i)
@@ -106,9 +108,9 @@ function textTest(trace: TraceStore, text: string): Matcher {
   const wanted = text.toLowerCase()
   // The trace interns names as numbers, so each name is tested only once.
   const hits: (boolean | undefined)[] = []
-  const isHit = (number: number): boolean => {
-    if (number < 0) return false
-    return (hits[number] ??= trace.text(number).toLowerCase().includes(wanted))
+  const isHit = (nameId: number): boolean => {
+    if (nameId < 0) return false
+    return (hits[nameId] ??= trace.text(nameId).toLowerCase().includes(wanted))
   }
   return (i) => {
     if (isHit(trace.from[i] as number) || isHit(trace.to[i] as number) || isHit(trace.name[i] as number)) return true

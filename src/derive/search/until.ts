@@ -27,8 +27,8 @@ export const CONDITIONS = [
 ] as const satisfies readonly Condition['kind'][]
 
 /**
- * Ordinal of the first record in [from, to) at which the condition holds, or -1. Call it in slices for long runs;
- * the condition on a share always searches the whole computed run.
+ * Returns the index (ordinal) of the first record in [from, to) at which the condition holds, or -1. Call it in slices
+ * for long runs. A share condition scans the share's whole time series in every call.
  */
 export function findFirstRecordWhere(
   run: SearchedRun,
@@ -70,6 +70,7 @@ function runningMatcher(run: SearchedRun, what: string | null): Matcher {
 
 function declineMatcher(trace: TraceStore, framework: string | null): Matcher {
   const isDecline = recordTypeMatcher(trace, 'sent', 'DECLINE')
+  // Drops the suffix of a later registration: `driver:marathon~2` becomes `driver:marathon`.
   const senderOf = (i: number): string => trace.fromAt(i).replace(/~\d+$/, '')
   return (i) => isDecline(i) && (framework === null || senderOf(i) === `driver:${framework}`)
 }

@@ -35,10 +35,10 @@ export function appsOfGroup(group: unknown, parent: string): string[] {
 }
 
 function appsOfRequest({ method, path, body, list }: Extract<Action, { do: 'request' }>): string[] {
-  const [, route, rest = ''] = /^\/v2\/(apps|pods|groups)(\/.*)?$/.exec(path) ?? []
+  const [, route, idInPath = ''] = /^\/v2\/(apps|pods|groups)(\/.*)?$/.exec(path) ?? []
   if (!route || method === 'DELETE') return []
-  if (route === 'groups') return appsOfGroup(body, canonicalPath(rest))
-  if (canonicalPath(rest) !== '/') return method === 'PUT' ? [canonicalPath(rest)] : []
+  if (route === 'groups') return appsOfGroup(body, canonicalPath(idInPath))
+  if (canonicalPath(idInPath) !== '/') return method === 'PUT' ? [canonicalPath(idInPath)] : []
   return (list ?? [body]).flatMap((app) => canonicalIdOf(app, '/'))
 }
 
@@ -75,11 +75,11 @@ function ownersByAppearance(scenario: Scenario): FirstAppearance[] {
 function assignColors(scenario: Scenario): ReadonlyMap<string, number> {
   const colors = new Map<string, number>()
   const uses = Array.from({ length: OWNER_COLORS }, () => 0)
-  for (const arrival of ownersByAppearance(scenario)) {
-    const key = ownerKey(arrival)
+  for (const owner of ownersByAppearance(scenario)) {
+    const key = ownerKey(owner)
     if (colors.has(key)) continue
     const fewest = Math.min(...uses)
-    const index = arrival.fromEnd ? uses.lastIndexOf(fewest) : uses.indexOf(fewest)
+    const index = owner.fromEnd ? uses.lastIndexOf(fewest) : uses.indexOf(fewest)
     uses[index] = fewest + 1
     colors.set(key, index + 1)
   }

@@ -51,24 +51,24 @@ export interface AppSnapshot {
 }
 
 /** Caches the last definition found for each app, with the range of points for which it is known to hold. */
-const DOCUMENTS = new WeakMap<
+const DEFINITIONS = new WeakMap<
   Series,
   { readonly cuts: number; readonly from: number; readonly to: number; readonly app: unknown }
 >()
 
 /** The app's JSON definition at the k-th point. Only the points at which the definition changed contain it. */
-function documentAt(trace: TraceStore, series: Series, k: number): unknown {
-  const cached = DOCUMENTS.get(series)
+function definitionAt(trace: TraceStore, series: Series, k: number): unknown {
+  const cached = DEFINITIONS.get(series)
   const known = cached?.cuts === trace.cuts ? cached : undefined
   if (known && known.from <= k && k <= known.to) return known.app
   for (let i = k; i >= 0; i -= 1) {
     if (known && i === known.to) {
-      DOCUMENTS.set(series, { ...known, to: k })
+      DEFINITIONS.set(series, { ...known, to: k })
       return known.app
     }
     const app = appDocument(trace, series, i)
     if (app === undefined) continue
-    DOCUMENTS.set(series, { cuts: trace.cuts, from: i, to: k, app })
+    DEFINITIONS.set(series, { cuts: trace.cuts, from: i, to: k, app })
     return app
   }
   return undefined
@@ -89,16 +89,14 @@ function cachedApp(trace: TraceStore, series: Series, ordinal: number): AppSnaps
 function decodeApp(trace: TraceStore, series: Series, k: number): AppSnapshot | null {
   const body = k < 0 ? null : (trace.pointBody(series, k) as AppPoint | null)
   if (!body) return null
-  const app = documentAt(trace, series, k)
+  const app = definitionAt(trace, series, k)
   const framework = series.name.split('/')[1] as string
   return { framework, point: app === undefined ? body : { ...body, app } }
 }
 
 export interface ServingCounts {
   readonly wanted: number
-  /**
-   * Number of serving instances of the newest configuration; if the scheduler does not count them, all running ones.
-   */
+  /** Serving instances of the newest configuration; if the scheduler does not count them, all running ones. */
   readonly serving: number
 }
 
@@ -118,20 +116,22 @@ export function servingSince(
   let since: number | null = null
   for (let k = series ? trace.pointAt(series, ordinal) : -1; series && k >= 0; k -= 1) {
     const served = servingCountsAt(trace, series, k)
-    if (!served || served.serving < served.wanted !== (how === 'tooFew')) break
+    if (!served) break
+    const hasTooFew = served.serving < served.wanted
+    if (hasTooFew !== (how === 'tooFew')) break
     since = series.ordinals[k] as number
   }
   return since
 }
 
-/** Apps that exist at a record, with their documents. The point of a destroyed app has no body. */
+/** Apps that exist at a record, with their definitions. The point of a destroyed app has no body. */
 export function appsAt(trace: TraceStore, ordinal: number): readonly AppSnapshot[] {
   return seriesIndex(trace)
     .withTopic('app')
     .flatMap((series) => cachedApp(trace, series, ordinal) ?? [])
 }
 
-/** One app of a framework with its document, or null if the framework does not have it. */
+/** One app of a framework with its definition, or null if the framework does not have it. */
 export function appAt(trace: TraceStore, framework: string, id: string, ordinal: number): AppSnapshot | null {
   const series = trace.series.get(appSeries(framework, id))
   return series ? cachedApp(trace, series, ordinal) : null

@@ -19,7 +19,7 @@ export interface StateAt {
   readonly ordinal: number
 }
 
-/** Content of a `state` record. */
+/** Decodes a `state` record, which reuses the trace's message columns (`from`, `to`, `link`, `name`). */
 export function readStateRecord(trace: TraceStore, i: number): StateAt {
   return {
     of: trace.fromAt(i),

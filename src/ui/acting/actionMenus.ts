@@ -27,6 +27,7 @@ const MAX_AGENTS = 12
 /** The menu of lost messages has two entries for each link, so it lists fewer. */
 const MAX_LOSSY_AGENTS = 4
 const MAX_DUPLICATING_DIRECTIONS = 4
+const DEFAULT_DELAY_MS = 5000
 
 type MenuItemFactory = (draft: ActionDraft) => MenuAction
 
@@ -73,15 +74,15 @@ export function cutLinkMenu(app: App, words: Words): readonly MenuGroup[] {
 /** One group for each direction of a link that carries messages. */
 export function loseMessageMenu(app: App, words: Words): readonly MenuGroup[] {
   const { scenario, agents, itemFor } = menuContext(app, words)
-  const ways = [
+  const directions = [
     ...scenario.frameworks.map(({ id }) => ({ from: `driver:${id}`, to: 'master' })),
     ...agents.slice(0, MAX_LOSSY_AGENTS).map((agent) => ({ from: 'master', to: agent })),
   ].flatMap((way) => [way, { from: way.to, to: way.from }])
   return [
-    { label: words.t('act.loseHint'), items: ways.map((way) => itemFor({ do: 'loseNext', ...way })) },
+    { label: words.t('act.loseHint'), items: directions.map((way) => itemFor({ do: 'loseNext', ...way })) },
     {
       label: words.t('act.duplicateHint'),
-      items: ways.slice(0, MAX_DUPLICATING_DIRECTIONS).map((way) => itemFor({ do: 'duplicateNext', ...way })),
+      items: directions.slice(0, MAX_DUPLICATING_DIRECTIONS).map((way) => itemFor({ do: 'duplicateNext', ...way })),
     },
   ]
 }
@@ -126,6 +127,7 @@ function schedulerGroups(framework: string, kind: FrameworkKind, itemFor: MenuIt
     ? [itemFor({ do: 'restartScheduler', framework, takeover: true })]
     : []
   return [
+    // The takeover follows the section's first two entries, the crash and the restart.
     { items: [...schedulerItems.slice(0, 2), ...takeover, ...schedulerItems.slice(2)] },
     {
       items: [...sectionEntries('offers', { framework }, itemFor, kind), ...linkEntries(framework, 'master', itemFor)],
@@ -171,7 +173,7 @@ export function messageActionMenu(app: App, words: Words, ordinal: number): read
   const sent = trace.type[ordinal] === RECORD.sent ? ordinal : (trace.link[ordinal] as number)
   const [from, to, name] = [trace.from, trace.to, trace.name].map((column) => trace.text(column[sent] as number))
   if (!from || !to || !name) return []
-  const next = { from, to, name, byMs: 5000 }
+  const next = { from, to, name, byMs: DEFAULT_DELAY_MS }
   const { itemFor } = menuContext(app, words)
   const delivery = deliveryOf(trace, sent)
   const deliveryItem: MenuAction = {

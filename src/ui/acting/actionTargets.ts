@@ -14,6 +14,8 @@ type TargetFinder = (cluster: ActionContext, name: ActionName) => readonly Actio
 
 /** A reservation or quota creates its role, so it is possible in a cluster that has only the default role. */
 const NEW_ROLE = 'new-role'
+const MILLI_PER_CPU = 1000
+const DEFAULT_DELAY_MS = 5000
 
 const frameworks: TargetFinder = ({ scenario, down, at }, name) =>
   scenario.frameworks
@@ -61,6 +63,7 @@ function agentsByLastAction(related: readonly ActionName[], wanted: readonly (Ac
 const MAINTENANCE = ['scheduleMaintenance', 'cancelMaintenance', 'startMaintenance', 'stopMaintenance'] as const
 const DAEMON = ['crashDaemon', 'restartDaemon'] as const
 
+/** Proposes to reserve up to one CPU on each agent that has unused, unreserved CPUs. */
 const agentsWithUnreservedCpus: TargetFinder = (cluster) =>
   cluster.registered.flatMap(({ agent, point }) => {
     const role = rolesOf(cluster).find((name) => name !== '*') ?? NEW_ROLE
@@ -70,7 +73,7 @@ const agentsWithUnreservedCpus: TargetFinder = (cluster) =>
         'cpus',
       )
     const free = Object.values(point.used).reduce((rest, used) => rest - unreserved(used), unreserved(point.total))
-    return free > 0 ? [{ agent, role, resources: `cpus:${Math.min(free, 1000) / 1000}` }] : []
+    return free > 0 ? [{ agent, role, resources: `cpus:${Math.min(free, MILLI_PER_CPU) / MILLI_PER_CPU}` }] : []
   })
 
 const reservations: TargetFinder = ({ scenario, at }) => {
@@ -109,7 +112,7 @@ const FINDERS: Readonly<Partial<Record<ActionName, TargetFinder>>> = {
   suppress: connected,
   revive: connected,
   reconcile: connected,
-  deliverAt: ({ nextMessage, at }) => [{ message: nextMessage, deliverMs: Math.floor(at) + 5000 }],
+  deliverAt: ({ nextMessage, at }) => [{ message: nextMessage, deliverMs: Math.floor(at) + DEFAULT_DELAY_MS }],
   stopProcess: processes,
   reloadProcess: processes,
   restartProcess: processes,

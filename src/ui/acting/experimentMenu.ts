@@ -63,7 +63,8 @@ export function experimentEntries(
 ): readonly MenuAction[] {
   const entries = experiments.map((one) => entryOf(app, words, moment, one))
   const comparison = mayCompare ? comparisonEntries(app, words, moment) : []
-  // After a fix, or once a fault is over, the comparison replaces one experiment if the list is full.
+  // If the list is full, the comparison replaces one experiment: on the original branch once nothing needs repair,
+  // and on a branch that a suggested fix created as long as the user has not edited it.
   const { made: nameOrigin, undo, parent } = currentBranch(app.store.getState())
   const prefersComparison =
     parent === null ? experiments[0]?.kind !== 'repair' : nameOrigin?.from.is === 'fix' && undo.length === 0

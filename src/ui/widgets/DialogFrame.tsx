@@ -19,10 +19,7 @@ interface DialogFrameProps {
   readonly actions?: ReactNode
 }
 
-/**
- * Elements that get the focus when a dialog opens, by priority: the marked one, a text field, the selected option, a
- * button.
- */
+/** What gets the focus when a dialog opens, by priority: the marked element, a field, the chosen option, a button. */
 const INITIAL_FOCUS_SELECTORS = [
   '[data-first]',
   'input:not([type=radio], [type=file]), textarea, select',

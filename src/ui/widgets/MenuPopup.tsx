@@ -51,21 +51,21 @@ export function onMenuKey(event: KeyboardEvent<HTMLElement>): void {
     return event.currentTarget.querySelector<HTMLElement>(sideways)?.click()
   }
   const items = itemsOf(event.currentTarget)
-  const at = items.indexOf(document.activeElement as HTMLElement)
-  const target = itemForKey(event.key, items, at)
+  const focusedIndex = items.indexOf(document.activeElement as HTMLElement)
+  const target = itemForKey(event.key, items, focusedIndex)
   if (!target) return
   event.preventDefault()
   event.stopPropagation()
   target.focus()
 }
 
-function itemForKey(key: string, items: readonly HTMLElement[], at: number): HTMLElement | undefined {
-  if (key === 'ArrowDown') return items[(at + 1) % items.length]
-  if (key === 'ArrowUp') return items[(Math.max(at, 0) - 1 + items.length) % items.length]
+function itemForKey(key: string, items: readonly HTMLElement[], focusedIndex: number): HTMLElement | undefined {
+  if (key === 'ArrowDown') return items[(focusedIndex + 1) % items.length]
+  if (key === 'ArrowUp') return items[(Math.max(focusedIndex, 0) - 1 + items.length) % items.length]
   if (key === 'Home') return items[0]
   if (key === 'End') return items.at(-1)
   if (key.length !== 1 || key === ' ') return undefined
-  const searchOrder = [...items.slice(at + 1), ...items.slice(0, at + 1)]
+  const searchOrder = [...items.slice(focusedIndex + 1), ...items.slice(0, focusedIndex + 1)]
   return searchOrder.find((item) => item.textContent.trim().toLowerCase().startsWith(key.toLowerCase()))
 }
 

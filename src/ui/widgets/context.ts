@@ -57,7 +57,7 @@ export function useGrowingBranch(): Branch {
   return currentBranch(useApp().store.getState())
 }
 
-/** Whether a panel of the lab is open, by the user's choice or automatically. */
+/** Whether a side panel is open, by the user's choice or automatically. */
 export function usePanel(name: SidePanel): boolean {
   return useSession((session) => isPanelOpen(name, session))
 }

@@ -30,7 +30,7 @@ export function focusDiagram(): void {
   document.querySelector<HTMLElement>(DIAGRAM)?.focus({ preventScroll: true })
 }
 
-/** Focuses the caption, whose buttons are then next in the tab order; without a caption, the diagram. */
+/** Focuses the caption (the text that explains the diagram), so that Tab reaches its buttons; else the diagram. */
 function focusCaption(): void {
   const caption = document.querySelector<HTMLElement>('[data-caption]')
   if (caption) caption.focus({ preventScroll: true })

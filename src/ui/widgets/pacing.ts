@@ -11,6 +11,7 @@ const STEP_MS = 400
 const EVERY_MS = { play: 240, drag: 120 }
 /** A panel that takes longer than this does not fit into a frame beside the diagram. */
 const HEAVY_MS = 4
+const SLOW_UPDATES_UNTIL_HEAVY = 2
 /** Heavy panels update together, at multiples of this: one frame is late, not one for each panel. */
 const HEAVY_EVERY_MS = { play: 1000, drag: 2000 }
 /** Light panels update at staggered times, so that they do not all render in the same frame. */
@@ -39,8 +40,9 @@ export class UpdateThrottle {
     const now = performance.now()
     const isStep = movement === 'play' && now - this.movedAt > STEP_MS
     this.movedAt = now
+    // Playback keeps a scheduled update. A drag restarts the timer to detect a rest, unless the update is overdue.
     if (this.dueAt !== null && movement === 'play') return
-    this.dueAt ??= this.nextUpdate(movement, now, this.slowUpdates >= 2 && !isStep)
+    this.dueAt ??= this.nextUpdate(movement, now, this.slowUpdates >= SLOW_UPDATES_UNTIL_HEAVY && !isStep)
     if (this.dueAt <= now && this.timer !== undefined) return
     clearTimeout(this.timer)
     this.timer = setTimeout(() => this.show(), Math.min(this.dueAt - now, movement === 'drag' ? REST_MS : Infinity))

@@ -27,6 +27,7 @@ function offersWords(words: Words, offers: readonly Fields[]): { what: string; a
 
 /** Maximum number of tasks that are listed by name. */
 const MAX_NAMED = 4
+const DEFAULT_REFUSE_SECONDS = 5
 
 /** Names of the launched tasks, single ones or those of a group. */
 function launchedTaskNames(words: Words, body: Fields): string {
@@ -46,10 +47,7 @@ function requestedName(document: unknown): string {
   return text(asked['id']) || text(object(asked['metadata'])['name'])
 }
 
-/**
- * Placeholder values for sentences, from a message's body: the first task, the offers, the state, the duration of a
- * filter.
- */
+/** Placeholder values from a message's body: the first task, the offers, the state, the duration of a filter. */
 function placeholdersOf(words: Words, body: unknown): Readonly<Record<string, string | number>> {
   const fields = object(body)
   const task = object(fields['task'])
@@ -64,7 +62,7 @@ function placeholdersOf(words: Words, body: unknown): Readonly<Record<string, st
     offers: words.list(offerIds.map(shortOffer)),
     task: taskId === '' ? launchedTaskNames(words, fields) : shortTask(taskId),
     state: words.maybe(`task.${state}`, {}, state),
-    refuse: typeof refuse === 'number' ? words.duration(refuse * 1000) : words.duration(5000),
+    refuse: words.duration((typeof refuse === 'number' ? refuse : DEFAULT_REFUSE_SECONDS) * 1000),
     app: text(fields['id']) || text(fields['appId']) || requestedName(fields['body']),
     trigger: text(fields['trigger']),
   }

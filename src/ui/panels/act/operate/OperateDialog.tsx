@@ -36,10 +36,10 @@ function Input({
   const { key, type, isRequired, choices } = field
   const words = useWords(OPERATE_TEXTS)
 
-  const plain = fieldName(words, key)
-  const common = { label: isRequired ? plain : words.t('optional', { key: plain }), value: text, onChange: onText }
+  const label = fieldName(words, key)
+  const common = { label: isRequired ? label : words.t('optional', { key: label }), value: text, onChange: onText }
   if (type === 'boolean')
-    return <CheckField label={plain} checked={text === 'true'} onChange={(on) => onText(String(on))} />
+    return <CheckField label={label} checked={text === 'true'} onChange={(on) => onText(String(on))} />
   if (type === 'json' && text.includes('\n'))
     return <TextField {...common} rows={Math.min(10, text.split('\n').length)} />
   if (choices.length === 0 || !TARGET_KEYS.has(key))
@@ -73,22 +73,22 @@ function parseDraft(draft: string): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(value).map(([key, text]) => [key, String(text)]))
 }
 
-function useActionForm(first: ActionName, cluster: ActionContext) {
+function useActionForm(initialAction: ActionName, cluster: ActionContext) {
   const app = useApp()
   const words = useWords()
-  const say = useWords(OPERATE_TEXTS).t
+  const { t } = useWords(OPERATE_TEXTS)
   const session = app.store.getState()
   const { document } = currentBranch(session)
-  const [name, setName] = useState<ActionName>(first)
+  const [name, setName] = useState<ActionName>(initialAction)
   const { text: draftJson, setText, clear } = useDraft(`operate ${name}`, () => '{}')
   const entered = useMemo(() => parseDraft(draftJson), [draftJson])
   const [issues, setIssues] = useState<readonly ParseIssue[]>([])
-  const draft = useMemo(() => buildActionForm(document, name, cluster, entered), [document, name, cluster, entered])
-  const texts = draft?.texts ?? {}
+  const form = useMemo(() => buildActionForm(document, name, cluster, entered), [document, name, cluster, entered])
+  const texts = form?.texts ?? {}
   const send = (): void => {
-    const read = parseActionForm(name, draft?.fields ?? [], texts)
-    if (!read.ok) return setIssues([{ path: read.key, message: say('notJson') }])
-    const action = read.act as ActionDraft
+    const parsed = parseActionForm(name, form?.fields ?? [], texts)
+    if (!parsed.ok) return setIssues([{ path: parsed.key, message: t('notJson') }])
+    const action = parsed.act as ActionDraft
     const invalid = processErrors(action)
     const found = invalid.length > 0 ? invalid : tryAction(app, words, action)
     if (found.length > 0) return setIssues(found)
@@ -101,7 +101,7 @@ function useActionForm(first: ActionName, cluster: ActionContext) {
       setName(next)
       setIssues([])
     },
-    fields: draft?.fields ?? [],
+    fields: form?.fields ?? [],
     texts,
     write: (key: string, text: string) => {
       setText((before) => JSON.stringify({ ...parseDraft(before), [key]: text }))
@@ -124,7 +124,7 @@ export function OperateDialog({ about }: Props): ReactNode {
 function AllActions({ about }: Props): ReactNode {
   const { store } = useApp()
   const words = useWords()
-  const say = useWords(OPERATE_TEXTS).t
+  const { t } = useWords(OPERATE_TEXTS)
   // Read once, so that the choices stay the same while the dialog is open.
   const [cluster] = useState(() => actionContextAt({ ...currentBranch(store.getState()), ...store.getState().cursor }))
   const groups = supportedActionGroups(cluster.scenario)
@@ -132,13 +132,13 @@ function AllActions({ about }: Props): ReactNode {
   const first = possible.find((one) => one === about) ?? possible[0] ?? 'setWeight'
   const { name, choose, fields, texts, write, issues, send } = useActionForm(first, cluster)
   return (
-    <FormDialog title={say('title')} submitLabel={say('do')} onSubmit={send}>
-      <SelectField label={say('what')} value={name} onChange={choose}>
+    <FormDialog title={t('title')} submitLabel={t('do')} onSubmit={send}>
+      <SelectField label={t('what')} value={name} onChange={choose}>
         {groups.map(({ id, names }) => (
-          <optgroup key={id} label={say(`group.${id}`)}>
+          <optgroup key={id} label={t(`group.${id}`)}>
             {names.map((one) => (
               <option key={one} value={one} disabled={!possible.includes(one)}>
-                {possible.includes(one) ? actionName(words, one) : say('notNow', { name: actionName(words, one) })}
+                {possible.includes(one) ? actionName(words, one) : t('notNow', { name: actionName(words, one) })}
               </option>
             ))}
           </optgroup>
@@ -153,7 +153,7 @@ function AllActions({ about }: Props): ReactNode {
         />
       ))}
       <Errors issues={issues} />
-      <p className="muted">{say('note')}</p>
+      <p className="muted">{t('note')}</p>
     </FormDialog>
   )
 }

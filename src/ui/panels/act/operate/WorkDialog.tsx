@@ -58,8 +58,8 @@ export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
     clear()
     closeDialog(app.panels)
   }
-  const more = (): void => openDialog(app.panels, 'operate', kind === 'job' ? 'submitTasks' : 'submitProcess')
-  const actions = hasFramework && <Button onClick={more}>{t('more')}</Button>
+  const openFullForm = (): void => openDialog(app.panels, 'operate', kind === 'job' ? 'submitTasks' : 'submitProcess')
+  const actions = hasFramework && <Button onClick={openFullForm}>{t('more')}</Button>
   const field = fieldPropsFactory(fields, change)
   const input = (key: Exclude<WorkError, 'taken'>, label: string): ReactNode => {
     const isInvalid = errors.includes(key) || (key === 'name' && errors.includes('taken'))

@@ -66,7 +66,7 @@ export interface ActionFormValues {
   readonly texts: Readonly<Record<string, string>>
 }
 
-/** Builds an action's form. The user's `entered` texts select a subject (a valid target), which prefills the rest. */
+/** Builds an action's form. The user's `entered` texts select one of the valid targets, which prefills the rest. */
 export function buildActionForm(
   document: ScenarioDocument,
   name: ActionName,
@@ -75,22 +75,22 @@ export function buildActionForm(
 ): ActionFormValues | null {
   const sample = newAction(document, name, 0)
   const all = validActionTargets(name, cluster)
-  const narrowByKey = (subjects: readonly ActionTarget[], key: string): readonly ActionTarget[] => {
-    const matching = subjects.filter((subject) => subject[key] === entered[key])
-    return matching.length > 0 ? matching : subjects
+  const narrowByKey = (targets: readonly ActionTarget[], key: string): readonly ActionTarget[] => {
+    const matching = targets.filter((target) => target[key] === entered[key])
+    return matching.length > 0 ? matching : targets
   }
   const ofFramework = 'framework' in ACTIONS[name].keys ? narrowByKey(all, 'framework') : all
-  const [subject] = [...TARGET_KEYS].reduce(narrowByKey, ofFramework)
-  if (!sample || !subject) return null
+  const [target] = [...TARGET_KEYS].reduce(narrowByKey, ofFramework)
+  if (!sample || !target) return null
   const fields = actionKeys(name).map((field): ActionFormField => {
     const { key, type } = field
     const options = OPTIONS[key]
     if (options) return { ...field, type: 'text', choices: options }
     if (type !== 'text') return { ...field, choices: [] }
-    if (!TARGET_KEYS.has(key) || !(key in subject)) return { ...field, choices: suggestionsOf(document, key, cluster) }
+    if (!TARGET_KEYS.has(key) || !(key in target)) return { ...field, choices: suggestionsOf(document, key, cluster) }
     return { ...field, choices: [...new Set((key === 'framework' ? all : ofFramework).map((one) => String(one[key])))] }
   })
-  const values: ActionTarget = { ...sample, ...subject }
+  const values: ActionTarget = { ...sample, ...target }
   const texts = fields.map(({ key, type, choices }) => {
     // A stored choice may name an app or a task that no longer exists.
     const isStale = TARGET_KEYS.has(key) && choices.length > 0 && !choices.includes(entered[key] ?? '')

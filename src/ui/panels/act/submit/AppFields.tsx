@@ -23,14 +23,14 @@ function useFieldText({ field, doc, onChange }: FormFieldProps): readonly [strin
   const [typed, setTyped] = useState<{ readonly text: string; readonly printed: string } | null>(null)
   const printed = field.read(doc)
   const text = typed !== null && typed.printed === printed ? typed.text : printed
-  const type = (next: string): void => {
+  const setText = (next: string): void => {
     setTyped({ text: next, printed: field.read(field.write(doc, next)) })
     onChange((newest) => field.write(newest, next))
   }
-  return [text, type]
+  return [text, setText]
 }
 
-const WIDE = new Set(['id', 'cmd', 'image', 'healthCommand'])
+const WIDE_FIELDS = new Set(['id', 'cmd', 'image', 'healthCommand'])
 
 const WHOLE_NUMBERS = new Set(['gpus', 'instances', 'interval', 'timeout', 'grace', 'failures'])
 
@@ -60,7 +60,7 @@ function FormField(props: FormFieldProps): ReactNode {
             ...errors.map((error) => t('marathonSays', { error: explainErrorKeys(words, error) })),
           ]
         : [],
-    size: kind === 'lines' || WIDE.has(id) ? ('wide' as const) : undefined,
+    size: kind === 'lines' || WIDE_FIELDS.has(id) ? ('wide' as const) : undefined,
   }
   if (kind === 'lines') return <TextField {...field} rows={2} />
   if (kind !== 'choice') return <TextField {...field} inputMode={kind === 'number' ? 'decimal' : 'text'} />

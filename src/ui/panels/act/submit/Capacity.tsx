@@ -25,7 +25,7 @@ export function useForecast(app: App | null, framework: string): Forecast | null
   const now = useMemo(() => {
     const { document } = currentBranch(store.getState())
     const moment = shownMoment(store.getState(), cursor)
-    // The trace grows in place, so its revision is the dependency.
+    // The trace grows in place. `revision` is read here only so that the memo is recomputed when it does.
     return revision < 0 ? null : { moment, document, candidates: forecastCandidates(moment, framework) }
   }, [store, cursor, revision, framework])
   return useMemo(() => {
@@ -48,7 +48,7 @@ export function NoCapacity({ found, framework }: CapacityProps): ReactNode {
   if (fit >= wanted) return null
   // `cause` is set if no instance fits. `rest` explains the instances that do not fit.
   const why = rest ? whyText(words, rest.why, rest.facts, framework) : ''
-  const part = [
+  const partialFitSentences = [
     words.t(most > fit ? 'forecast.between' : 'forecast.part', { fit, most, wanted }),
     ...(rest ? [words.t('forecast.rest', { why })] : []),
   ]
@@ -56,7 +56,7 @@ export function NoCapacity({ found, framework }: CapacityProps): ReactNode {
     <div className={styles.room} aria-live="polite">
       <p>
         <Icon name="warning" />
-        {cause ? words.t('forecast.waits', { why }) : part.join(words.gap)}
+        {cause ? words.t('forecast.waits', { why }) : partialFitSentences.join(words.gap)}
       </p>
       {newAgent && (
         <Button onClick={() => void performUserAction(page, words, { do: 'addAgent', agent: newAgent.agent })}>

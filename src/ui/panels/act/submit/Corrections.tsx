@@ -17,12 +17,12 @@ const MAX_SHOWN = 12
 
 function Line({ problem: { line, path, words, advice } }: { readonly problem: AppError }): ReactNode {
   const say = useWords(IMPORT_TEXTS).t
-  const tell = say as (key: string, params: object) => string
+  const sayUntyped = say as (key: string, params: object) => string
   return (
     <>
       {say('mend.line', { line })}: {path === '' ? '' : `${path}: `}
       {words}
-      {advice ? <strong> {tell(`advice.${advice.key}`, advice.params)}</strong> : null}
+      {advice ? <strong> {sayUntyped(`advice.${advice.key}`, advice.params)}</strong> : null}
     </>
   )
 }
@@ -71,9 +71,10 @@ export function Corrections({ text, setText, cluster, framework, lines }: Correc
   const { doc } = parseAppJson(text)
   const problems = errorsIn(text, cluster)
   if (problems.length === 0) return null
+  // The Marathon settings under which the app would be accepted, if there are any.
   const setting = doc === null ? null : settingsToAccept(doc, cluster)
   const isTemplate = problems.some(({ advice }) => advice?.key === 'placeholder')
-  const change = (): void => {
+  const applySettings = (): void => {
     if (setting === null) return
     const document = withMarathonSettings(currentBranch(store.getState()).document, framework, setting)
     intents.editFrom(document, 0, branchNameFromFeatureText(words, IMPORT_TEXTS, 'mend.settings'))
@@ -84,7 +85,7 @@ export function Corrections({ text, setText, cluster, framework, lines }: Correc
       {lines || doc === null ? <ErrorList errors={listed} /> : null}
       {isRepairable(text) ? <Button onClick={() => setText(repairJson(text))}>{words.t('mend.clean')}</Button> : null}
       {isTemplate ? <Placeholders text={text} setText={setText} /> : null}
-      {setting === null ? null : <Button onClick={change}>{words.t('mend.settings')}</Button>}
+      {setting === null ? null : <Button onClick={applySettings}>{words.t('mend.settings')}</Button>}
     </div>
   )
 }

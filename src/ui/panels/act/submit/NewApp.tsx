@@ -17,10 +17,10 @@ import { type NewAppForm, useNewApp } from './useNewApp.ts'
 interface FieldProps {
   readonly form: NewAppForm
   /** Id of the line that has the error or the forecast. */
-  readonly note: string
+  readonly messageId: string
 }
 
-function AmountField({ form, note, field }: FieldProps & { readonly field: Amount }): ReactNode {
+function AmountField({ form, messageId, field }: FieldProps & { readonly field: Amount }): ReactNode {
   const { t } = useWords(NEW_APP_TEXTS)
   const text = form.fields[field]
   const onStep = (by: 1 | -1): void => form.change({ [field]: stepAmountField(field, text, by) })
@@ -33,15 +33,16 @@ function AmountField({ form, note, field }: FieldProps & { readonly field: Amoun
       steps={{ less: t(`less.${field}`), more: t(`more.${field}`), onStep }}
       unit={field === 'mem' && !/[a-z]/i.test(text) ? t('unit') : undefined}
       aria-invalid={isInvalid}
-      aria-describedby={isInvalid ? note : undefined}
+      aria-describedby={isInvalid ? messageId : undefined}
     />
   )
 }
 
-function ForecastOrError({ form: { error, forecast, framework }, note }: FieldProps): ReactNode {
+function ForecastOrError({ form: { error, forecast, framework }, messageId }: FieldProps): ReactNode {
   const words = useWords(NEW_APP_TEXTS)
   const text = (): string => {
     if (error || !forecast) return error?.text ?? ''
+    // `fit`: how many instances fit. `keepers`: frameworks that may hold on to the offers that the app needs.
     const { fit, wanted, cause, keepers } = forecast
     if (wanted === 0) return words.t('nothing')
     if (fit >= wanted && keepers.length > 0)
@@ -53,7 +54,7 @@ function ForecastOrError({ form: { error, forecast, framework }, note }: FieldPr
   }
   const isGood = !error && (!forecast || forecast.fit >= forecast.wanted)
   return (
-    <p id={note} className={styles.outlook} role={error ? 'alert' : undefined} data-error={!!error || undefined}>
+    <p id={messageId} className={styles.outlook} role={error ? 'alert' : undefined} data-error={!!error || undefined}>
       {text() === '' ? null : <Icon name={isGood ? 'check' : 'warning'} />}
       {text()}
     </p>
@@ -69,7 +70,7 @@ function ignoreSecondClick(event: MouseEvent): boolean {
 function Form(): ReactNode {
   const { t } = useWords(NEW_APP_TEXTS)
   const form = useNewApp()
-  const note = useId()
+  const messageId = useId()
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
     if (form.error) event.currentTarget.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()
@@ -82,12 +83,12 @@ function Form(): ReactNode {
         value={form.fields.name}
         onChange={(name) => form.change({ name, isNamed: true })}
         aria-invalid={form.error?.field === 'name'}
-        aria-describedby={form.error?.field === 'name' ? note : undefined}
+        aria-describedby={form.error?.field === 'name' ? messageId : undefined}
       />
       {AMOUNTS.map((field) => (
-        <AmountField key={field} form={form} note={note} field={field} />
+        <AmountField key={field} form={form} messageId={messageId} field={field} />
       ))}
-      <ForecastOrError form={form} note={note} />
+      <ForecastOrError form={form} messageId={messageId} />
       <div className={styles.buttons}>
         <Button variant="primary" type="submit" data-first onClick={ignoreSecondClick}>
           {t('submit')}

@@ -35,11 +35,13 @@ import { marathonViewAtCursor, predictResponse, parseAppJson, type PredictedResp
 import { Warnings } from './Warnings.tsx'
 import styles from './submit.module.css'
 
+const isAccepted = ({ status }: PredictedResponse): boolean => status < 300
+
 function Verdict({ response }: { readonly response: PredictedResponse }): ReactNode {
   const words = useWords(SUBMIT_TEXTS)
   const { t } = words
   const appErrors = (response.errors.get('') ?? []).map((error) => explainErrorKeys(words, error))
-  const good = response.status < 300
+  const good = isAccepted(response)
   return (
     <div className={styles.verdict} data-good={good || undefined} aria-live="polite">
       <p>
@@ -110,48 +112,47 @@ function MarathonSelect({ marathons, framework, setFramework }: AppDraft): React
   return <SelectField label={label} hidesLabel value={framework} options={marathons} onChange={setFramework} />
 }
 
-function useAppDraft(about: string | null) {
+function useAppDraft(idToUpdate: string | null) {
   const app = useApp()
   const words = useWords()
   const session = app.store.getState()
   const marathons = frameworksOf(currentBranch(session).scenario, 'marathon')
   const [framework, setFramework] = useState(
-    () => (about && findAppAtCursor(session, about)?.framework) || (marathons[0] ?? ''),
+    () => (idToUpdate && findAppAtCursor(session, idToUpdate)?.framework) || (marathons[0] ?? ''),
   )
-  const draft = useDraft(about === null ? 'submit' : `update ${about}`, () =>
-    about === null ? newAppText(session) : appUpdateText(session, about),
+  const draft = useDraft(idToUpdate === null ? 'submit' : `update ${idToUpdate}`, () =>
+    idToUpdate === null ? newAppText(session) : appUpdateText(session, idToUpdate),
   )
   const { text } = draft
   const read = parseAppJson(text)
   const [tab, setTab] = useState<'form' | 'json'>(() => (needsJson(text) ? 'json' : 'form'))
-  const [force, setForce] = useState(() => about !== null && isDeploying(session, about))
+  const [force, setForce] = useState(() => idToUpdate !== null && isDeploying(session, idToUpdate))
   const document = useBranch((branch) => branch.document)
   // Depends on the document, as this dialog can change the cluster's settings.
   const cluster = useMemo(
     () => (document ? marathonViewAtCursor(app.store.getState(), framework) : EMPTY_CLUSTER),
     [app, framework, document],
   )
-  const response = useMemo(() => predictResponse(text, cluster, about), [text, cluster, about])
+  const response = useMemo(() => predictResponse(text, cluster, idToUpdate), [text, cluster, idToUpdate])
   /** A document that Marathon refuses is only sent if the user wants to see the refusal. */
   const send = (): void => {
     const { doc } = read
     if (!doc) return
-    const { status } = response
-    const more = force ? { force: true } : {}
-    const isPod = about === null ? isPodDocument(doc) : cluster.pods.includes(about)
-    const body = about === null || isPod ? doc : withRemovedKeys(app.store.getState(), about, doc)
+    const forceOption = force ? { force: true } : {}
+    const isPod = idToUpdate === null ? isPodDocument(doc) : cluster.pods.includes(idToUpdate)
+    const body = idToUpdate === null || isPod ? doc : withRemovedKeys(app.store.getState(), idToUpdate, doc)
     const request = isPod
-      ? { ...podRequest(doc, about, force), framework }
-      : ({ do: about === null ? 'submitApp' : 'updateApp', framework, app: body, ...more } as const)
+      ? { ...podRequest(doc, idToUpdate, force), framework }
+      : ({ do: idToUpdate === null ? 'submitApp' : 'updateApp', framework, app: body, ...forceOption } as const)
     if (!performUserAction(app, words, request)) return
     // A refused text is kept as a draft, so that it can be corrected.
-    if (status < 300) draft.clear()
+    if (isAccepted(response)) draft.clear()
     closeDialog(app.panels)
     // In a lesson, playing pauses at its next step.
-    if (status < 300 && app.panels.getState().lesson !== null) app.intents.setPlaying(true)
+    if (isAccepted(response) && app.panels.getState().lesson !== null) app.intents.setPlaying(true)
   }
   const choices = { framework, setFramework, marathons, force, setForce, tab, setTab }
-  return { ...draft, ...choices, isNew: about === null, read, cluster, response, send }
+  return { ...draft, ...choices, isNew: idToUpdate === null, read, cluster, response, send }
 }
 
 /** Whether the form cannot show a text. */
@@ -164,7 +165,7 @@ function Content(appDraft: AppDraft): ReactNode {
   const { text, setText, response, cluster, framework, isNew, tab, setTab } = appDraft
   const words = useWords(SUBMIT_TEXTS)
   const { t } = words
-  const lines = tab === 'json' || needsJson(text)
+  const listsErrors = tab === 'json' || needsJson(text)
   const choose = (example: string): void => {
     setText(example)
     if (needsJson(example)) setTab('json')
@@ -173,7 +174,7 @@ function Content(appDraft: AppDraft): ReactNode {
     <div className="stack">
       {isNew ? <Examples choose={choose} /> : null}
       {isNew ? (
-        <Corrections text={text} setText={setText} cluster={cluster} framework={framework} lines={lines} />
+        <Corrections text={text} setText={setText} cluster={cluster} framework={framework} lines={listsErrors} />
       ) : null}
       {tab === 'form' ? (
         <FormTab {...appDraft} />
@@ -184,7 +185,7 @@ function Content(appDraft: AppDraft): ReactNode {
           rows={20}
           value={text}
           onChange={setText}
-          isInvalid={response.status >= 300}
+          isInvalid={!isAccepted(response)}
           errors={isNew ? [] : response.errorTexts.map((error) => explainErrorKeys(words, error))}
         />
       )}
@@ -198,7 +199,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   const { t } = useWords(SUBMIT_TEXTS)
   const appDraft = useAppDraft(about)
   const { text, read, response, force, setForce, framework, tab, setTab } = appDraft
-  const isRefused = response.status >= 300
+  const isRefused = !isAccepted(response)
   const isImported = importPlanStore.getState().refused.some((one) => one.text === text)
   const forecast = useForecast(about === null ? response.app : null, framework)
   const submit = (event: FormEvent<HTMLFormElement>): void => {

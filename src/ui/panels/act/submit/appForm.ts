@@ -40,7 +40,7 @@ function numberOf(text: string): unknown {
   return Number.isFinite(number) ? number : text
 }
 
-function line(id: string, path: Path = [id]): AppFormField {
+function textField(id: string, path: Path = [id]): AppFormField {
   return {
     id,
     paths: [`/${path.filter((key) => typeof key === 'string').join('/')}`],
@@ -50,8 +50,8 @@ function line(id: string, path: Path = [id]): AppFormField {
   }
 }
 
-function number(id: string, path: Path = [id]): AppFormField {
-  return { ...line(id, path), kind: 'number', write: (doc, text) => withValue(doc, path, numberOf(text)) }
+function numberField(id: string, path: Path = [id]): AppFormField {
+  return { ...textField(id, path), kind: 'number', write: (doc, text) => withValue(doc, path, numberOf(text)) }
 }
 
 /** A field with one entry on each line. */
@@ -143,7 +143,7 @@ const ACCEPTED_ROLES: AppFormField = {
 
 /** An image creates a Docker container. Clearing it removes the container unless it has other properties. */
 const IMAGE: AppFormField = {
-  ...line('image', ['container', 'docker', 'image']),
+  ...textField('image', ['container', 'docker', 'image']),
   paths: ['/container'],
   write: (doc, text) => {
     if (text !== '') {
@@ -197,18 +197,18 @@ export interface Section {
 }
 
 export const SECTIONS: readonly Section[] = [
-  { id: 'basics', fields: [line('id'), line('cmd'), ARGS, IMAGE] },
-  { id: 'resources', fields: ['cpus', 'mem', 'disk', 'gpus', 'instances'].map((id) => number(id)) },
-  { id: 'network', fields: [PORTS, REQUIRE_PORTS, line('role'), ACCEPTED_ROLES, CONSTRAINTS] },
+  { id: 'basics', fields: [textField('id'), textField('cmd'), ARGS, IMAGE] },
+  { id: 'resources', fields: ['cpus', 'mem', 'disk', 'gpus', 'instances'].map((id) => numberField(id)) },
+  { id: 'network', fields: [PORTS, REQUIRE_PORTS, textField('role'), ACCEPTED_ROLES, CONSTRAINTS] },
   {
     id: 'behavior',
     fields: [
       FAILING_STEP,
-      line('memoryUse', ['env', FAILURE_VARIABLES.memory]),
-      line('exitAfter', ['env', FAILURE_VARIABLES.exitAfter]),
-      line('exitCode', ['env', FAILURE_VARIABLES.exit]),
-      line('healthyAfter', ['env', BEHAVIOUR_VARIABLES.healthyAfter]),
-      line('shutdown', ['env', BEHAVIOUR_VARIABLES.shutdown]),
+      textField('memoryUse', ['env', FAILURE_VARIABLES.memory]),
+      textField('exitAfter', ['env', FAILURE_VARIABLES.exitAfter]),
+      textField('exitCode', ['env', FAILURE_VARIABLES.exit]),
+      textField('healthyAfter', ['env', BEHAVIOUR_VARIABLES.healthyAfter]),
+      textField('shutdown', ['env', BEHAVIOUR_VARIABLES.shutdown]),
     ],
   },
   // After `behavior`, whose fields set variables: this section then opens without moving the field in use.
@@ -217,22 +217,22 @@ export const SECTIONS: readonly Section[] = [
     id: 'health',
     fields: [
       PROTOCOL,
-      line('path', [...HEALTH, 'path']),
-      line('healthCommand', [...HEALTH, 'command', 'value']),
-      number('interval', [...HEALTH, 'intervalSeconds']),
-      number('timeout', [...HEALTH, 'timeoutSeconds']),
-      number('grace', [...HEALTH, 'gracePeriodSeconds']),
-      number('failures', [...HEALTH, 'maxConsecutiveFailures']),
+      textField('path', [...HEALTH, 'path']),
+      textField('healthCommand', [...HEALTH, 'command', 'value']),
+      numberField('interval', [...HEALTH, 'intervalSeconds']),
+      numberField('timeout', [...HEALTH, 'timeoutSeconds']),
+      numberField('grace', [...HEALTH, 'gracePeriodSeconds']),
+      numberField('failures', [...HEALTH, 'maxConsecutiveFailures']),
     ],
   },
   {
     id: 'upgrade',
     fields: [
-      number('minHealth', ['upgradeStrategy', 'minimumHealthCapacity']),
-      number('maxOver', ['upgradeStrategy', 'maximumOverCapacity']),
-      number('backoff', ['backoffSeconds']),
-      number('backoffFactor'),
-      number('maxDelay', ['maxLaunchDelaySeconds']),
+      numberField('minHealth', ['upgradeStrategy', 'minimumHealthCapacity']),
+      numberField('maxOver', ['upgradeStrategy', 'maximumOverCapacity']),
+      numberField('backoff', ['backoffSeconds']),
+      numberField('backoffFactor'),
+      numberField('maxDelay', ['maxLaunchDelaySeconds']),
     ],
   },
 ]

@@ -1,4 +1,4 @@
-/** State of the short form: its fields, their errors, the forecast, and submitting. */
+/** State of the short form for a new Marathon app: its fields and errors, how many instances would fit, submitting. */
 import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { existingApps } from '#derive/cluster/apps.ts'

@@ -50,7 +50,7 @@ function ShortcutButton({ command }: { readonly command: Command }): ReactNode {
 function Keys(): ReactNode {
   const { t } = useWords(DIALOGS_TEXTS)
   const changed = useSession((session) => session.settings.keys)
-  // Of the commands for lanes 1 to 9 only the first is listed, and those whose keys the user has changed.
+  // Some commands exist for each of the diagram's lanes (columns) 1 to 9. List lane 1, and others only if rebound.
   const isListed = ({ id, lane = 1 }: Command): boolean => lane === 1 || changed[id] !== undefined
   const nameOf = ({ lane, name }: Command): string =>
     lane === undefined ? t(name) : t(lane === 1 ? 'help.lanes' : 'help.lane', { name: t(name), n: lane })

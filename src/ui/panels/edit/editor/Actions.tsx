@@ -1,7 +1,4 @@
-/**
- * Form for the timed actions: submits, faults and operator actions, with the keys that the schema defines for each
- * kind.
- */
+/** Form for the timed actions (submits, faults, operator actions), with the keys that the schema defines for each. */
 import { memberAt } from '#base/json.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import { type ReactNode, useState } from 'react'

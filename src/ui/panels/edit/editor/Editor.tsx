@@ -43,15 +43,15 @@ function Code({ text, write }: Pick<Editing, 'text' | 'write'>): ReactNode {
 /** Moves the focus from the editor's last element to the diagram on Tab. */
 function leaveAtEnd(event: KeyboardEvent<HTMLElement>): void {
   if (event.key !== 'Tab' || event.shiftKey || event.defaultPrevented) return
-  const stops = event.currentTarget.querySelectorAll(
+  const focusable = event.currentTarget.querySelectorAll(
     'button:enabled, a[href], input, select, textarea, summary, [contenteditable=true]',
   )
-  if (stops[stops.length - 1] !== event.target) return
+  if (focusable[focusable.length - 1] !== event.target) return
   event.preventDefault()
   focusDiagram()
 }
 
-/** Height in px of the transport bar from the window's lower edge; the editor is placed above it. */
+/** Height in px of the playback bar from the window's lower edge; the editor is placed above it. */
 function useFooterHeight(): number {
   const [height, setHeight] = useState(0)
   useLayoutEffect(() => {
@@ -75,9 +75,9 @@ export function Editor(): ReactNode {
   const { t } = useWords(EDITOR_TEXTS)
   const editing = useEditing()
   const bottom = useFooterHeight()
-  const [side, setSide] = useState<'json' | 'form'>(panels.getState().lesson ? 'form' : 'json')
+  const [mode, setMode] = useState<'json' | 'form'>(panels.getState().lesson ? 'form' : 'json')
 
-  const opener = useFocusAfterDialog()
+  const focusOnClose = useFocusAfterDialog()
   return (
     <Dialog.Root
       open
@@ -86,18 +86,18 @@ export function Editor(): ReactNode {
       onOpenChange={(open) => (open ? undefined : closeDialog(panels))}
     >
       <Dialog.Portal>
-        <Dialog.Popup className={styles.editor} style={{ bottom }} finalFocus={opener} onKeyDown={leaveAtEnd}>
+        <Dialog.Popup className={styles.editor} style={{ bottom }} finalFocus={focusOnClose} onKeyDown={leaveAtEnd}>
           <DialogHead title={t('editor.title')}>
             <Segmented
               label={t('editor.title')}
-              value={side}
+              value={mode}
               options={['json', 'form']}
               nameOf={(value) => t(`editor.${value}`)}
-              onChange={setSide}
+              onChange={setMode}
             />
           </DialogHead>
-          {side === 'json' ? <Code text={editing.text} write={editing.write} /> : <Form {...editing} />}
-          <Status {...editing} isCode={side === 'json'} />
+          {mode === 'json' ? <Code text={editing.text} write={editing.write} /> : <Form {...editing} />}
+          <Status {...editing} isCode={mode === 'json'} />
         </Dialog.Popup>
       </Dialog.Portal>
     </Dialog.Root>

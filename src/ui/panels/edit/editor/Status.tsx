@@ -20,7 +20,7 @@ import type { Editing } from './useEditing.ts'
 
 const MAX_SHOWN = 5
 
-/** Kinds of pasted text for which the footer says what the text is, instead of listing its errors as a scenario. */
+/** Pasted texts that the footer names instead of listing their errors. `foreign`: a format that is not a scenario. */
 const IMPORT_KINDS: readonly Recognised['kind'][] = ['apps', 'group', 'cluster', 'foreign']
 
 function IssueList({ issues }: { readonly issues: readonly ParseIssue[] }): ReactNode {
@@ -60,9 +60,9 @@ export function Status({
   const importText = useWords(IMPORT_TEXTS).t
   const recognised = issues.length > 0 ? recogniseText(text) : null
   const found = recognised && IMPORT_KINDS.includes(recognised.kind) ? recognised : null
-  const isForeign = found?.kind === 'foreign' && !found.pods
+  const isUnconvertible = found?.kind === 'foreign' && !found.pods
   const verdict = (): string => {
-    if (isForeign) return importText(`foreign.${found.what}`)
+    if (isUnconvertible) return importText(`foreign.${found.what}`)
     if (found) return t(found.kind === 'cluster' ? 'isCluster' : 'isApps')
     return issues.length === 0 ? t('editor.good') : t('editor.bad', { count: issues.length })
   }
@@ -79,7 +79,7 @@ export function Status({
       {isCode && issues.length === 0 ? <p className="muted">{t('keys')}</p> : null}
       {issues.length > 0 ? (
         <div className="flex-wrap">
-          {found && !isForeign ? <Button onClick={convert}>{t('makeScenario')}</Button> : null}
+          {found && !isUnconvertible ? <Button onClick={convert}>{t('makeScenario')}</Button> : null}
           {isRepairable(text) ? (
             <Button onClick={() => write(repairJson(text))}>{importText('mend.clean')}</Button>
           ) : null}

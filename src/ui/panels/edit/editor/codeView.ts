@@ -43,8 +43,8 @@ function option({ label, text, detail, info }: Proposal): Completion {
   return { label, apply: text, detail: detail.slice(0, 40), ...(info === '' ? {} : { info }) }
 }
 
-/** The last valid value of the text determines the variants of the schema. */
-function complete(text: string) {
+/** Creates the completion source. It keeps the last JSON that parsed, which selects among the schema's variants. */
+function completionSource(text: string) {
   let document = parseOrUndefined(text)
   return ({ state, pos, explicit }: CompletionContext): CompletionResult | null => {
     const place = jsonPositionAt(state, pos)
@@ -79,9 +79,7 @@ export interface CodeView {
 }
 
 interface Callbacks {
-  /**
-   * Called when the user changes the text; for long texts after a pause, and before the editor or the page closes.
-   */
+  /** Called when the user changes the text; for long texts after a pause, and before the editor or the page closes. */
   readonly onText: (text: string) => void
   readonly issueText: (issue: ParseIssue) => string
 }
@@ -92,7 +90,7 @@ export function createCodeEditor(
   label: string,
   { onText, issueText }: Callbacks,
 ): CodeView {
-  let isExternal = false
+  let isSettingText = false
   let timer: ReturnType<typeof setTimeout> | null = null
   const check = (): void => view.dispatch(setDiagnostics(view.state, diagnosticsOf(view.state, issueText)))
   const flushPendingText = (): void => {
@@ -105,12 +103,12 @@ export function createCodeEditor(
   const onChange = (doc: Text): void => {
     if (timer !== null) clearTimeout(timer)
     timer = null
-    if (!isExternal && doc.length > LONG_TEXT) {
+    if (!isSettingText && doc.length > LONG_TEXT) {
       timer = setTimeout(flushPendingText, DEBOUNCE_MS)
       return
     }
     queueMicrotask(check)
-    if (!isExternal) onText(doc.toString())
+    if (!isSettingText) onText(doc.toString())
   }
   const view: EditorView = new EditorView({
     parent,
@@ -120,7 +118,7 @@ export function createCodeEditor(
       json(),
       syntaxHighlighting(HIGHLIGHT_STYLE),
       lintGutter(),
-      autocompletion({ override: [complete(text)] }),
+      autocompletion({ override: [completionSource(text)] }),
       EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
       EditorView.lineWrapping,
       EditorView.updateListener.of((update) => {
@@ -136,9 +134,9 @@ export function createCodeEditor(
   const setText = (next: string): void => {
     // The user is typing: the pending text takes precedence.
     if (timer !== null || next === view.state.doc.toString()) return
-    isExternal = true
+    isSettingText = true
     view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next } })
-    isExternal = false
+    isSettingText = false
   }
   const close = (): void => {
     flushPendingText()

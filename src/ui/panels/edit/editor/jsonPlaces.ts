@@ -50,8 +50,8 @@ export function rangeOfJsonPointer(
     found = child
     node = child.name === 'Property' ? (valuesOf(child)[0] ?? null) : child
   }
-  const isOpen = found.name === 'Object' || found.name === 'Array'
-  return { from: found.from, to: isOpen ? Math.min(found.from + 1, state.doc.length) : found.to }
+  const marksOnlyBracket = found.name === 'Object' || found.name === 'Array'
+  return { from: found.from, to: marksOnlyBracket ? Math.min(found.from + 1, state.doc.length) : found.to }
 }
 
 /** Position of the cursor within the JSON structure. */
@@ -68,11 +68,11 @@ export interface JsonPosition {
 
 function pathTo(state: EditorState, node: Node): readonly string[] {
   const path: string[] = []
-  for (let at: Node = node; at.parent; at = at.parent) {
-    const { parent } = at
-    if (at.name === 'Property') path.unshift(keyOf(state, at))
-    else if (parent.name === 'Array' && VALUES.has(at.name)) {
-      path.unshift(String(valuesOf(parent).findIndex(({ from }) => from === at.from)))
+  for (let ancestor: Node = node; ancestor.parent; ancestor = ancestor.parent) {
+    const { parent } = ancestor
+    if (ancestor.name === 'Property') path.unshift(keyOf(state, ancestor))
+    else if (parent.name === 'Array' && VALUES.has(ancestor.name)) {
+      path.unshift(String(valuesOf(parent).findIndex(({ from }) => from === ancestor.from)))
     }
   }
   return path
@@ -87,23 +87,23 @@ export function jsonPositionAt(state: EditorState, pos: number): JsonPosition | 
   const tree = ensureSyntaxTree(state, state.doc.length, MAX_PARSE_MS)
   if (!tree) return null
   const inner = tree.resolveInner(pos, -1)
-  const word = inner.name === 'PropertyName' || inner.name === 'String'
-  const [from, to] = word ? [inner.from, Math.max(pos, inner.to)] : [wordStart(state, pos), pos]
+  const isQuoted = inner.name === 'PropertyName' || inner.name === 'String'
+  const [from, to] = isQuoted ? [inner.from, Math.max(pos, inner.to)] : [wordStart(state, pos), pos]
   if (inner.name === 'PropertyName') {
     const object = inner.parent?.parent
     return object ? { path: pathTo(state, object), what: 'key', from, to, present: keysIn(state, object) } : null
   }
-  for (let at: Node | null = inner; at; at = at.parent) {
-    if (at.name === 'Property') {
-      const hasColon = state.sliceDoc(at.from, pos).includes(':')
-      if (hasColon) return { path: pathTo(state, at), what: 'value', from, to, present: [] }
+  for (let ancestor: Node | null = inner; ancestor; ancestor = ancestor.parent) {
+    if (ancestor.name === 'Property') {
+      const hasColon = state.sliceDoc(ancestor.from, pos).includes(':')
+      if (hasColon) return { path: pathTo(state, ancestor), what: 'value', from, to, present: [] }
     }
-    if (at.name === 'Array') {
-      const index = valuesOf(at).filter((value) => value.to < pos).length
-      return { path: [...pathTo(state, at), String(index)], what: 'value', from, to, present: [] }
+    if (ancestor.name === 'Array') {
+      const index = valuesOf(ancestor).filter((value) => value.to < pos).length
+      return { path: [...pathTo(state, ancestor), String(index)], what: 'value', from, to, present: [] }
     }
-    if (at.name === 'Object') {
-      return { path: pathTo(state, at), what: 'key', from, to, present: keysIn(state, at) }
+    if (ancestor.name === 'Object') {
+      return { path: pathTo(state, ancestor), what: 'key', from, to, present: keysIn(state, ancestor) }
     }
   }
   return null

@@ -1,7 +1,4 @@
-/**
- * Completions that the scenario schema allows at a position: keys with their descriptions and defaults, values of
- * enumerations.
- */
+/** Completions that the scenario schema allows at a position: keys with descriptions and defaults, and enum values. */
 import { asObject, asObjects, memberAt } from '#base/json.ts'
 import { scenarioSchema, type JsonSchema } from '#model/scenario/schema.ts'
 import { replaceAt } from './formEdits.ts'
@@ -10,9 +7,7 @@ const SCHEMA = scenarioSchema()
 
 const asSchema = (value: unknown): JsonSchema | null => asObject(value) ?? null
 
-/**
- * Resolves references, and returns those alternatives of `anyOf` and `oneOf` that the current value does not exclude.
- */
+/** Resolves references, and returns the `anyOf` and `oneOf` alternatives that the current value does not exclude. */
 function alternatives(schema: JsonSchema, value: unknown): readonly JsonSchema[] {
   const name = typeof schema['$ref'] === 'string' ? schema['$ref'].replace('#/$defs/', '') : null
   if (name !== null) {

@@ -27,22 +27,22 @@ export interface Editing {
 
 /** Returns a function that delays its latest argument until a pause; it runs immediately if the editor closes. */
 function useDeferredWork(): (work: (() => void) | null) => void {
-  const waiting = useRef<(() => void) | null>(null)
+  const pendingWork = useRef<(() => void) | null>(null)
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
-  const work = useRef((): void => {
+  const flush = useRef((): void => {
     clearTimeout(timer.current)
-    const now = waiting.current
-    waiting.current = null
-    now?.()
+    const work = pendingWork.current
+    pendingWork.current = null
+    work?.()
   })
   useEffect(() => {
-    const finish = work.current
+    const finish = flush.current
     return () => finish()
   }, [])
   return (next) => {
     clearTimeout(timer.current)
-    waiting.current = next
-    if (next) timer.current = setTimeout(work.current, DEBOUNCE_MS)
+    pendingWork.current = next
+    if (next) timer.current = setTimeout(flush.current, DEBOUNCE_MS)
   }
 }
 
@@ -87,8 +87,8 @@ export function useEditing(): Editing {
     // Stored until it runs, so that an invalid text, or one interrupted by a reload, is restored when the editor opens.
     intents.setDraft(draftKey, next)
     intents.setDraft('scenario', null)
-    const now = readScenarioCached(next)
-    defer(now.ok ? () => run(now.value.document) : null)
+    const parsed = readScenarioCached(next)
+    defer(parsed.ok ? () => run(parsed.value.document) : null)
   }
   return {
     text,
@@ -102,8 +102,8 @@ export function useEditing(): Editing {
       setText(printScenario(branchDocument, 2))
     },
     change: (document) => {
-      const now = readScenario(document)
-      if (!now.ok) return now.error.map((issue) => `${issue.path}: ${translatedError(words, issue)}`).join('; ')
+      const parsed = readScenario(document)
+      if (!parsed.ok) return parsed.error.map((issue) => `${issue.path}: ${translatedError(words, issue)}`).join('; ')
       write(printScenario(document, 2))
       return null
     },

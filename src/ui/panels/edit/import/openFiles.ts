@@ -34,22 +34,24 @@ export interface OpenFilesOptions {
 
 /** Limit for all files that are read, together. */
 const MAX_MB = 64
-/** Limit of the names in one note of a notice. */
+/** Maximum number of file names in one sentence (note) of a notice. */
 const MAX_NAMES = 20
+const MAX_SEPARATE_NOTICES = 3
 const MAX_LINK_LENGTH = 200_000
 
 export async function openSources(
   app: App,
   words: Words,
   sources: readonly Source[],
-  arrival: OpenFilesOptions,
+  options: OpenFilesOptions,
 ): Promise<void> {
+  // `isInside`: the file was found in a folder or an archive, not chosen by itself.
   const isLog = await Promise.all(sources.map(async (one) => !one.isInside && (await isLogFile(one))))
   const others = sources.filter((_, k) => !isLog[k])
   const read = await readFiles(others, MAX_MB)
   const files = sources.map(({ name, isInside, blob }) => ({ name, isInside, blob }))
   const hasLog = isLog.includes(true) || read.unneeded.some(isLogName) || read.files.some(containsLog)
-  openWithLogs(app, words, read, { ...arrival, logs: hasLog ? files : [] })
+  openWithLogs(app, words, read, { ...options, logs: hasLog ? files : [] })
 }
 
 const isLogOnly = ({ found }: ReadFile): boolean => found.kind === 'foreign' && found.what === 'log'
@@ -60,12 +62,12 @@ function openWithLogs(
   app: App,
   words: Words,
   read: ReadFiles,
-  { logs, ...arrival }: OpenFilesOptions & { readonly logs: readonly LogFileRef[] },
+  { logs, ...options }: OpenFilesOptions & { readonly logs: readonly LogFileRef[] },
 ): void {
-  if (logs.length === 0) return openFiles(app, words, read, arrival)
+  if (logs.length === 0) return openFiles(app, words, read, options)
   const run = (): void => openLogs(app, logs)
   if (read.files.every((file) => file.found.kind === 'unknown' || isLogOnly(file))) return run()
-  openFiles(app, words, { ...read, files: read.files.filter((file) => !isLogOnly(file)) }, arrival)
+  openFiles(app, words, { ...read, files: read.files.filter((file) => !isLogOnly(file)) }, options)
   const { t } = words.with(LOGS_TEXTS)
   const offer = (text: string, tone: 'info' | 'warning', act: NonNullable<Notice['act']>): void =>
     app.intents.notify({ key: 'notice.import.said', params: { text }, tone, act })
@@ -77,20 +79,20 @@ function openWithLogs(
     offer(t('postedApp'), 'warning', { label: 'notice.import.show', run: () => openDialog(app.panels, dialog.name) })
 }
 
-export async function openText(app: App, words: Words, text: string, arrival: OpenFilesOptions): Promise<void> {
+export async function openText(app: App, words: Words, text: string, options: OpenFilesOptions): Promise<void> {
   const fragment = fragmentOfBareLink(text)
   if (fragment !== null) return void openLink(app.opener, fragment, { restore: false })
   const name = words.t('import.pasted')
   const read = await readPasted(name, text)
   const logs = read.files.some(containsLog) ? [{ name, isInside: false, blob: new Blob([text]) }] : []
-  openWithLogs(app, words, read, { ...arrival, logs })
+  openWithLogs(app, words, read, { ...options, logs })
 }
 
 function openFiles(
   app: App,
   words: Words,
   { files, unreadable, unneeded }: ReadFiles,
-  arrival: OpenFilesOptions,
+  options: OpenFilesOptions,
 ): void {
   // The notices of the previous import would be taken for those of this one.
   for (const { n, key } of app.store.getState().notices) if (key.startsWith('notice.import.')) app.intents.dismiss(n)
@@ -103,7 +105,7 @@ function openFiles(
   else if (lesson) void playLessonFile(app, lesson.text, lesson.name)
   else if (standalone) openDocument(app, standalone.name, standalone.text)
   else if (files.some(({ found }) => found.kind === 'cluster')) openCluster(app, files, notes)
-  else if (files.length > 0) openApps(app, words, files, { ...arrival, notes })
+  else if (files.length > 0) openApps(app, words, files, { ...options, notes })
   for (const file of standalone ? files : []) if (file !== standalone) notes.add('besideScenario', file.name)
   for (const name of unneeded) notes.add('unneeded', name)
   notePosts(files, notes)
@@ -191,7 +193,7 @@ function openApps(
   const others = files.filter((file) => !hasApps(file))
   const apps = files.filter(hasApps)
   if (apps.length === 0) {
-    if (others.length > 3) for (const { name } of others) notes.add('foreign', name)
+    if (others.length > MAX_SEPARATE_NOTICES) for (const { name } of others) notes.add('foreign', name)
     else for (const file of others) reportUnknownFile(app, words, file)
     return
   }
@@ -230,7 +232,7 @@ function openInDcos(app: App, files: readonly ReadFile[], unknownFiles: readonly
 
 /**
  * Shows the outcome of an import: a single refused app opens in a dialog; several apps, and updated ones, are listed in
- * the plan.
+ * the import's summary dialog (`plan`).
  */
 function showImportResult(
   { intents, panels }: App,

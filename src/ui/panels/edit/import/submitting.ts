@@ -100,9 +100,7 @@ function podOutcome({ name }: ReadFile, pod: ForeignDocument, cluster: ClusterVi
   )
 }
 
-/**
- * Submits a group as a whole if Marathon accepts all its apps; else submits the valid apps separately.
- */
+/** Submits a group as a whole if Marathon accepts all its apps; else submits the valid apps separately. */
 function groupOutcomes({ name, text }: ReadFile, group: ForeignDocument, cluster: ClusterView): readonly Outcome[] {
   const pods = new Set(podsInGroup(group).map(idOf))
   const invalid = validateAppsText(text, cluster).apps.filter(

@@ -35,14 +35,14 @@ interface Props {
 /** Shows the summary, unless the user has selected a record or asked for the cluster of one run. */
 function SummaryColumn({ apps, comparison, navigation }: Props & { readonly navigation: Navigation }): ReactNode {
   const { t } = useWords(COMPARE_TEXTS)
-  const [cluster, setCluster] = useState<SideName | null>(null)
-  const hasLeft = useSession(({ selection }) => selection !== null)
-  const hasRight = useStore(comparisonStore, ({ selection }) => selection !== null)
-  const selected = hasLeft ? 'left' : hasRight ? 'right' : null
-  const side = selected ?? cluster
+  const [clusterSide, setClusterSide] = useState<SideName | null>(null)
+  const hasLeftSelection = useSession(({ selection }) => selection !== null)
+  const hasRightSelection = useStore(comparisonStore, ({ selection }) => selection !== null)
+  const selected = hasLeftSelection ? 'left' : hasRightSelection ? 'right' : null
+  const side = selected ?? clusterSide
   const back = (): void => {
     if (selected) apps[selected].intents.select(null)
-    setCluster(null)
+    setClusterSide(null)
   }
   if (side !== null)
     return (
@@ -64,7 +64,7 @@ function SummaryColumn({ apps, comparison, navigation }: Props & { readonly navi
       <Totals comparison={comparison} />
       <div>
         {SIDES.map((one) => (
-          <Button key={one} variant="bare" onClick={() => setCluster(one)}>
+          <Button key={one} variant="bare" onClick={() => setClusterSide(one)}>
             {t('cluster', { side: t(one) })}
           </Button>
         ))}

@@ -55,8 +55,9 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
   )
   const begun = pairs.slice(0, lastBegun + 1)
   const placeholders = begun.filter((pair) => pair[side] === null).map((pair) => chapterOrPlaceholder(pair, side))
-  const record = navigation.marked?.[side]?.record
-  const marked = navigation.marked ? [record ?? []].flat() : undefined
+  // The record of the highlighted difference. If only the other run has it, the diagram scrolls to a nearby row.
+  const markedRecord = navigation.marked?.[side]?.record
+  const marked = navigation.marked ? [markedRecord ?? []].flat() : undefined
   const remarkOf = (chapter: Chapter): string | undefined => {
     const pair = pairById.get(chapter.id)
     if (pair?.[side] === null) return t('absent', { side: t(side) })
@@ -78,7 +79,7 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
           ordinal={Math.min(ordinal, trace.count - 1)}
           alongside={{ ...runs[otherSide], chapter: navigation.open[otherSide] }}
           chapter={navigation.open[side]}
-          anchor={record === undefined ? navigation.marked?.scrollTargets[side]?.record : undefined}
+          anchor={markedRecord === undefined ? navigation.marked?.scrollTargets[side]?.record : undefined}
           onOpenChapter={({ id }) => {
             const pair = pairById.get(id)
             if (pair) navigation.openChapter(pair)

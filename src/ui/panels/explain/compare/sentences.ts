@@ -116,18 +116,18 @@ export function summaryOf(words: CompareWords, moments: Both<TraceMoment>, outco
 /** Describes the edit by which the documents differ. */
 export function editText(words: CompareWords, edits: Edits): string {
   const { t } = words
-  const first = ([action]: readonly Action[]) => ({
+  const firstActionParams = ([action]: readonly Action[]) => ({
     what: actionLabel(words, action as ActionDraft),
     s: words.seconds(action?.atMs ?? 0),
   })
   const [[a], [b]] = [edits.left, edits.right]
-  const isChanged = edits.left.length === 1 && edits.right.length === 1 && a?.do === b?.do && a?.atMs === b?.atMs
+  const isOneEdited = edits.left.length === 1 && edits.right.length === 1 && a?.do === b?.do && a?.atMs === b?.atMs
   const added = SIDES.filter((side) => edits[side].length > 0).map((side) =>
-    t('edit.actions', { branch: t(side), count: edits[side].length, ...first(edits[side]) }),
+    t('edit.actions', { branch: t(side), count: edits[side].length, ...firstActionParams(edits[side]) }),
   )
   const sentences = [
     ...(edits.keys.length > 0 ? [t('edit.keys', { keys: words.list(edits.keys) })] : []),
-    ...(isChanged ? [t('edit.other', first(edits.left))] : added),
+    ...(isOneEdited ? [t('edit.other', firstActionParams(edits.left))] : added),
   ]
   return sentences.length === 0 ? t('edit.none') : sentences.join(words.gap)
 }

@@ -71,32 +71,35 @@ function useComparisonEndMs(ids: Both<string>): number | null {
   const epochs = useSession(({ branches }) => `${branches[ids.left]?.epoch} ${branches[ids.right]?.epoch}`)
   const [end, setEnd] = useState<{ readonly epochs: string; readonly ms: number } | null>(null)
   useEffect(() => {
-    const first = app.store.getState()
-    const editMs = lastEditMs(branchesOf(first, ids), first.cursor.at)
+    const initialSession = app.store.getState()
+    const editMs = lastEditMs(branchesOf(initialSession, ids), initialSession.cursor.at)
     let untilMs = -1
     let stallTimer: ReturnType<typeof setTimeout> | undefined
     const extendEnd = (isStalled = false): void => {
       const session = app.store.getState()
-      if (session.current !== ids.left || !session.branches[ids.right] || (session.playing && untilMs >= 0)) return
+      const isStillCompared = session.current === ids.left && session.branches[ids.right] !== undefined
+      const hasEnd = untilMs >= 0
+      if (!isStillCompared || (session.playing && hasEnd)) return
       const { left, right } = branchesOf(session, ids)
       const wantedMs = Math.max(editMs + SETTLE_MS, session.cursor.at)
+      // A run that has halted gets no more records, so it does not limit how far both have reached.
       const reachedMs = Math.min(
         wantedMs,
         ...[left, right].map(({ halted, simulatedUntilMs }) => (halted ? Infinity : simulatedUntilMs)),
       )
-      const ms = Math.min(reachedMs, Math.max(simulatedEndMs(left), simulatedEndMs(right)))
+      const newEndMs = Math.min(reachedMs, Math.max(simulatedEndMs(left), simulatedEndMs(right)))
       clearTimeout(stallTimer)
-      if (ms <= untilMs || left.trace.count === 0 || right.trace.count === 0) return
+      if (newEndMs <= untilMs || left.trace.count === 0 || right.trace.count === 0) return
       if (reachedMs < wantedMs && !isStalled) {
         stallTimer = setTimeout(() => extendEnd(true), STALLED_MS)
         return
       }
-      untilMs = ms
-      setEnd({ epochs, ms })
+      untilMs = newEndMs
+      setEnd({ epochs, ms: newEndMs })
       // A comparison that the user has just started moves the cursor to its end, once.
       if (!comparisonStore.getState().seeksOutcome) return
       comparisonStore.setState({ seeksOutcome: false })
-      seekForward(app, left, ms)
+      seekForward(app, left, newEndMs)
     }
     const stop = app.store.subscribe(() => extendEnd())
     extendEnd()

@@ -53,8 +53,8 @@ export function useNavigation(comparison: Comparison): Navigation {
     pair !== null && one.atMs <= cursor.at && (isInChapter(one, pair) || (showsMostDifferent && one.pair === pair))
   const marked = choice?.difference ?? list.find(isPastAndInPair) ?? null
   // The marked row of each run, or the nearest row if the run lacks it, may override which chapter is open.
-  const near = showsMostDifferent || choice?.difference ? marked?.scrollTargets : undefined
-  const open = forBothSides((side) => near?.[side]?.chapter ?? pair?.[side]?.id ?? null)
+  const markedRows = showsMostDifferent || choice?.difference ? marked?.scrollTargets : undefined
+  const open = forBothSides((side) => markedRows?.[side]?.chapter ?? pair?.[side]?.id ?? null)
   const goTo = (difference: Difference | undefined): void => {
     if (!difference) return
     const target = cursorAt(comparison, difference)

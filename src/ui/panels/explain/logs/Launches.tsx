@@ -23,6 +23,7 @@ import { useApp, useWords } from '../../../widgets/context.ts'
 import { LogLines } from './LogLines.tsx'
 import styles from './logs.module.css'
 
+const OWNER_COLOR_INDEX = 7
 const ONE_SCHEDULER = [{ id: 'scheduler', kind: 'marathon' }] as const
 const PROGRAM_BY_LANE: Readonly<Record<string, Program>> = {
   client: 'events',
@@ -60,6 +61,7 @@ function Verdict({ report, logCase }: { readonly report: LogReport; readonly log
 
 function LaunchDiagram({ report, chapters }: { report: LogReport; chapters: readonly LogChapter[] }): ReactNode {
   const { t } = useWords(LOGS_TEXTS)
+  // `id`: the open chapter. `task`: the index of its shown case. `row`: the id of the selected diagram row.
   const [choice, setChoice] = useState({ id: mainChapter(chapters)?.id, task: 0, row: 'cause' })
   const chapter = chapters.find(({ id }) => id === choice.id) as LogChapter
   const logCase = chapter.cases[choice.task] ?? chapter.cases[0]
@@ -78,8 +80,8 @@ function LaunchDiagram({ report, chapters }: { report: LogReport; chapters: read
           name={chapter.title}
           {...{ chapters, lanes }}
           open={chapter.id}
-          colorOf={(owner) => `var(--owner-${owner ? 7 : 'none'})`}
-          timeOf={({ cases }) => printedTime(cases[0].first).slice(0, 8)}
+          colorOf={(owner) => `var(--owner-${owner ? OWNER_COLOR_INDEX : 'none'})`}
+          timeOf={({ cases }) => printedTime(cases[0].first).slice(0, 'HH:MM:SS'.length)}
           onOpenChapter={({ id }) => setChoice({ id, task: 0, row: 'cause' })}
           heads={{ statusOf: ({ id }) => ({ text: logFileOfLane(id) }) }}
           rows={{

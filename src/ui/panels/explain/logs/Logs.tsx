@@ -54,6 +54,7 @@ function PasteLog(): ReactNode {
   const { t } = useWords(LOGS_TEXTS)
   const [text, setText] = useState('')
   const read = (given: string): void => {
+    // A text that also quotes app definitions, such as a forum post, goes through the general import.
     if (documentsInPost(given).length === 0)
       return openLogs(app, [{ name: words.t('import.pasted'), isInside: false, blob: new Blob([given]) }])
     closeDialog(app.panels)

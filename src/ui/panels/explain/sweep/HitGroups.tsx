@@ -91,22 +91,22 @@ function Item({ hitGroup, shown }: { readonly hitGroup: HitGroup; readonly shown
 
 export function HitGroups(): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
-  const now = useStore(searchStore)
-  const hitGroups = now.found?.hitGroups ?? []
+  const search = useStore(searchStore)
+  const hitGroups = search.found?.hitGroups ?? []
   const shown = hitGroups.slice(0, MAX_SHOWN).flatMap((hitGroup) => {
-    const what = representativeRun(now, hitGroup)
-    return what ? [{ hitGroup, what }] : []
+    const run = representativeRun(search, hitGroup)
+    return run ? [{ hitGroup, run }] : []
   })
-  const pictures = useThumbnails(shown.map(({ what }) => what))
+  const pictures = useThumbnails(shown.map(({ run }) => run))
   if (shown.length === 0) return null
   return (
     <section className="stack" aria-label={t('list')}>
       <h3>{t('list')}</h3>
       <ul className="stack">
-        {shown.map(({ hitGroup, what }) => (
+        {shown.map(({ hitGroup, run }) => (
           <li key={hitGroup.hit.seed} className={styles.card}>
-            <Picture moment={pictures.get(what.hit)} />
-            <Item hitGroup={hitGroup} shown={what} />
+            <Picture moment={pictures.get(run.hit)} />
+            <Item hitGroup={hitGroup} shown={run} />
           </li>
         ))}
       </ul>

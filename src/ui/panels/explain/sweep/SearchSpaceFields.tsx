@@ -14,7 +14,7 @@ import styles from './sweep.module.css'
 import { FieldError } from './FieldError.tsx'
 import { NUMERIC } from './SweepConditionFields.tsx'
 
-interface WhereProps extends DraftForm {
+interface SearchSpaceProps extends DraftForm {
   readonly issue: SyntaxIssue | null
   readonly badSeeds: boolean
 }
@@ -64,7 +64,7 @@ function Row({ parameter, names, change }: RowProps): ReactNode {
   )
 }
 
-export function SearchSpaceFields({ draft, choices, issue, badSeeds, change }: WhereProps): ReactNode {
+export function SearchSpaceFields({ draft, choices, issue, badSeeds, change }: SearchSpaceProps): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
 
   const { parameters } = draft

@@ -1,4 +1,4 @@
-/** Form for the condition that a run must satisfy, with the resulting expression. */
+/** Form for the condition that a search over many seeds looks for: a preset, or the user's `own` expression. */
 import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import { MEASURE_SHAPES } from '#model/sweep/measures.ts'
 import type { SyntaxIssue } from '#model/sweep/grammar.ts'
@@ -27,7 +27,7 @@ const STATES = [
 
 export const NUMERIC = { size: 'narrow', inputMode: 'decimal' } as const
 
-function Amounts({ draft, choices, change }: DraftForm): ReactNode {
+function ConditionArguments({ draft, choices, change }: DraftForm): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
   const field = fieldPropsFactory(draft, change)
   switch (draft.kind) {
@@ -84,7 +84,7 @@ export function SweepConditionFields({
           nameOf={(kind) => t(`what.${kind}`)}
           onChange={(kind) => change({ kind, ...(kind === 'own' ? { own: expression } : {}) })}
         />
-        <Amounts draft={draft} choices={choices} change={change} />
+        <ConditionArguments draft={draft} choices={choices} change={change} />
       </FieldRow>
       <TextField
         label={t('expression')}

@@ -1,7 +1,4 @@
-/**
- * “Find me a run where…”: runs many seeds in workers and lists the matching runs, which can be opened, shrunk and
- * shared.
- */
+/** “Find me a run where…”: runs many seeds in workers and lists the matching runs to open, shrink or share. */
 import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { poolSize } from '#store/simulator/workerPool.ts'
@@ -41,14 +38,14 @@ function Progress(): ReactNode {
     ...(impossible > 0 ? [t('impossible', { count: impossible })] : []),
     ...(failed > 0 ? [t('failed', { count: failed })] : []),
   ]
-  const none = !running && !stopped && hits === 0
+  const foundNothing = !running && !stopped && hits === 0
   return (
     <div className="stack" ref={container}>
       <progress aria-label={t('progress')} max={total} value={tried} />
       <output aria-live={running ? 'off' : 'polite'}>
         {parts.join(' · ')}
         {stopped ? ` · ${t('stopped')}` : ''}
-        {none ? ` · ${t('nothing')}` : ''}
+        {foundNothing ? ` · ${t('nothing')}` : ''}
       </output>
     </div>
   )
@@ -68,10 +65,7 @@ function Command({ draft, base }: { readonly draft: SweepDraft; readonly base: s
   )
 }
 
-/**
- * The draft of the search. If it refers to apps or roles that this scenario lacks, a new one replaces it and keeps the
- * seeds.
- */
+/** The form's values. If they name apps or roles that this scenario lacks, they are reset, but keep the seeds. */
 function useSearchDraft(): DraftForm {
   const { store, intents } = useApp()
   const { document } = currentBranch(store.getState())
@@ -79,12 +73,12 @@ function useSearchDraft(): DraftForm {
   const choices = sweepFormChoices(document)
   // Draft that was stored for this scenario before a reload.
   const previous = inMemory ?? parseStoredDraft(store.getState().drafts['find'], defaultSweepDraft(choices))
-  const fits =
+  const suitsScenario =
     previous !== null &&
     (previous.app === '' ? choices.apps.length === 0 : choices.apps.includes(previous.app)) &&
     choices.roles.includes(previous.role) &&
     previous.parameters.every(({ path, name }) => path || choices.parameters.includes(name))
-  const draft = fits
+  const draft = suitsScenario
     ? previous
     : {
         ...defaultSweepDraft(choices),

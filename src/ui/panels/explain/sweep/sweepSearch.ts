@@ -50,6 +50,7 @@ export const searchStore = createStore<SearchState>(() => ({
 let pool: WorkerPool | null = null
 
 export const MAX_RUNS = 10_000
+const MAX_SEED = 0xffffffff
 
 export interface FieldErrors {
   readonly find: SyntaxIssue | null
@@ -69,7 +70,7 @@ export function fieldErrorsOf(draft: SweepDraft, document: ScenarioDocument): Fi
   return {
     find: find.ok ? null : find.error,
     vary: vary.ok ? null : vary.error,
-    seeds: !(from <= to && to - from < MAX_RUNS && to <= 0xffffffff),
+    seeds: !(from <= to && to - from < MAX_RUNS && to <= MAX_SEED),
   }
 }
 
@@ -114,8 +115,8 @@ export function stopSearch(): void {
   searchStore.setState({ stopped: true })
 }
 
-function setShrinkState(seed: number, shrinkBySeed: ShrinkState): void {
-  searchStore.setState((now) => ({ shrinkBySeed: new Map(now.shrinkBySeed).set(seed, shrinkBySeed) }))
+function setShrinkState(seed: number, state: ShrinkState): void {
+  searchStore.setState((now) => ({ shrinkBySeed: new Map(now.shrinkBySeed).set(seed, state) }))
 }
 
 /** Shrinks a hit's scenario in a separate worker, so that a running search continues. */

@@ -69,7 +69,7 @@ function FixButton({ document, cursor, fix }: Baseline & { readonly fix: Fix }):
   )
 }
 
-function FixList({ fixes, ...asked }: Baseline & { readonly fixes: readonly Fix[] }): ReactNode {
+function FixList({ fixes, ...baseline }: Baseline & { readonly fixes: readonly Fix[] }): ReactNode {
   const { t } = useWords(WHY_TEXTS)
   if (fixes.length === 0) return null
   return (
@@ -79,7 +79,7 @@ function FixList({ fixes, ...asked }: Baseline & { readonly fixes: readonly Fix[
       </h3>
       <ul className="stack">
         {fixes.map((fix) => (
-          <FixButton key={JSON.stringify(fix.change)} {...asked} fix={fix} />
+          <FixButton key={JSON.stringify(fix.change)} {...baseline} fix={fix} />
         ))}
       </ul>
     </section>
@@ -96,15 +96,16 @@ function SearchResultNote({
 }): ReactNode {
   const { t, number, gap } = useWords(WHY_TEXTS)
   const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway } = remedies
+  // When it would launch without any fix; null if never, or if `NextChange` already tells of that launch.
   const anywayMs = launchBeyondNext(remedies)
   if (anywayMs !== null) return <output className="muted">{t('byItself', { s: number(anywayMs / 1000, 1) })}</output>
   if (launchesAnywayAtMs !== null) return null
-  const none =
+  const noFixText =
     failsAnyway === undefined || isFailing
       ? t('none', { count: changesTried })
       : t('noneLasts', { message: failsAnyway })
   const notes = [
-    ...(fixes.length === 0 && changesTried > 0 ? [none] : []),
+    ...(fixes.length === 0 && changesTried > 0 ? [noFixText] : []),
     ...(changesSkipped > 0 ? [t('skipped', { count: changesSkipped })] : []),
   ]
   return notes.length === 0 ? null : <output className="muted">{notes.join(gap)}</output>
@@ -140,24 +141,24 @@ function Search({ subject, cursor, document, isOffered }: FixesProps): ReactNode
   const key = JSON.stringify([subject, cursor])
   const [stopped, setStopped] = useState<{ key: string; text: string; fixes: readonly Fix[] } | null>(null)
   const isStopped = stopped?.key === key && stopped.text === text
-  const asked = useWorkerAnswer(isStopped ? null : question)
-  const shown = (fixes: readonly Fix[]): readonly Fix[] => fixes.filter((fix) => !isOffered?.(fix))
+  const request = useWorkerAnswer(isStopped ? null : question)
+  const notYetOffered = (fixes: readonly Fix[]): readonly Fix[] => fixes.filter((fix) => !isOffered?.(fix))
   if (isStopped)
     return (
       <>
-        <FixList fixes={shown(stopped.fixes)} document={document} cursor={cursor} />
+        <FixList fixes={notYetOffered(stopped.fixes)} document={document} cursor={cursor} />
         <output className="muted">{t('stopped')}</output>
       </>
     )
-  if (asked.state === 'failed') return <output className="muted">{t('failed', { why: asked.why })}</output>
+  if (request.state === 'failed') return <output className="muted">{t('failed', { why: request.why })}</output>
   const { why } = diagnose({ trace, scenario, ...cursor }, subject)
-  const remedies = asked.state === 'answered' ? asked.answer : asked.part
+  const remedies = request.state === 'answered' ? request.answer : request.part
   return (
     <>
       {why !== null && remedies?.next !== undefined ? <NextChange next={remedies.next} atMs={cursor.at} /> : null}
-      {remedies ? <FixList fixes={shown(remedies.fixes)} document={document} cursor={cursor} /> : null}
-      {asked.state === 'answered' ? (
-        <SearchResultNote remedies={asked.answer} isFailing={why === 'Backoff'} />
+      {remedies ? <FixList fixes={notYetOffered(remedies.fixes)} document={document} cursor={cursor} /> : null}
+      {request.state === 'answered' ? (
+        <SearchResultNote remedies={request.answer} isFailing={why === 'Backoff'} />
       ) : (
         <Progress part={remedies} onStop={() => setStopped({ key, text, fixes: remedies?.fixes ?? [] })} />
       )}

@@ -34,6 +34,7 @@ function firstOffer({ selection, cursor }: Session, trace: TraceStore): string {
   const chosen = selection?.kind === 'record' ? trace.body(selection.ordinal) : null
   const selectedId = String(memberAt(chosen, ['offers', 0, 'id']) ?? memberAt(chosen, ['offerIds', 0]) ?? '')
   const newest = offersUpTo(trace, cursor.ordinal)
+  // A message has the offer's full id, `MASTER_ID-O3`, of which the list may have only the end.
   const found = newest.find(
     ({ offer }) => selectedId !== '' && (selectedId === offer || selectedId.endsWith(`-${offer}`)),
   )

@@ -82,7 +82,7 @@ export function AppRow({ row, state, cause }: AppRowProps): ReactNode {
   const status = classifyAppStatus(state)
   // A check may never pass, so an app that waits for one has the button too.
   const hasWhyButton = status === 'waits' || status === 'unhealthy' || countInstancesInState(state, 'checking') > 0
-  const [isAsking, showsCause] = [useHasOpenQuestion(), useShowsCause(owner)]
+  const [isLessonAsking, showsCause] = [useHasOpenQuestion(), useShowsCause(owner)]
   const needs = resourcesText(words, point)
   const groups = (): readonly MenuGroup[] => [{ items: appMenuEntries(app, words, row) }]
   return (
@@ -99,7 +99,7 @@ export function AppRow({ row, state, cause }: AppRowProps): ReactNode {
           )}{' '}
           {appStatusLine(words, state, { framework: frameworkName(framework), cause: showsCause ? cause : null })}
         </p>
-        {hasWhyButton && !isAsking ? <WhyButton id={point.id} /> : null}
+        {hasWhyButton && !isLessonAsking ? <WhyButton id={point.id} /> : null}
       </div>
       {isProcess && state.counts.wanted > 0 ? <ProcessButtons row={row} /> : null}
       {isSelected ? (

@@ -23,13 +23,13 @@ const MAX_CAUSES = 12
 function rowsAt(words: Words, moment: TraceMoment): readonly AppRowProps[] {
   const rows = appsAt(moment.trace, moment.ordinal).flatMap((row) => {
     const state = appStateAt(moment, row)
-    return state ? [{ row, state, place: APP_STATUSES.indexOf(classifyAppStatus(state)) }] : []
+    return state ? [{ row, state, statusRank: APP_STATUSES.indexOf(classifyAppStatus(state)) }] : []
   })
   const history = historyOf(moment)
   return rows
-    .sort((a, b) => a.place - b.place)
-    .map(({ row, state, place }, n) => {
-      const hasCause = APP_STATUSES[place] === 'waits' && n < MAX_CAUSES
+    .sort((a, b) => a.statusRank - b.statusRank)
+    .map(({ row, state, statusRank }, n) => {
+      const hasCause = APP_STATUSES[statusRank] === 'waits' && n < MAX_CAUSES
       const cause = hasCause ? causeText(words, moment, history.workload(row.point.id, row.framework)) : null
       return { row, state, cause }
     })
@@ -53,7 +53,7 @@ export function Apps({ only }: { readonly only?: string | undefined }): ReactNod
   const words = useWords()
   const { t } = useWords(APP_TEXTS)
   const now = useShownMoment()
-  const hasApps = now.scenario.frameworks.some(({ kind }) => kind === 'marathon')
+  const hasMarathon = now.scenario.frameworks.some(({ kind }) => kind === 'marathon')
   const rows = rowsAt(words, now)
   // A fix replays its branch from an earlier time, at which the user's app may not exist yet.
   const isReplayingBranch = useSession((session) => session.playing && currentBranch(session).parent !== null)
@@ -61,7 +61,7 @@ export function Apps({ only }: { readonly only?: string | undefined }): ReactNod
   const single = rows.find(({ row }) => row.point.id === only)
   return (
     <section className={styles.apps} data-single={single && ''} aria-label={t('apps.title')}>
-      {hasApps || rows.length > 0 ? <h2 className={styles.title}>{t('apps.title')}</h2> : null}
+      {hasMarathon || rows.length > 0 ? <h2 className={styles.title}>{t('apps.title')}</h2> : null}
       {rows.length === 0 ? null : (
         <ul className={styles.list}>
           {(single ? [single] : rows).map((shown) => (
@@ -69,11 +69,11 @@ export function Apps({ only }: { readonly only?: string | undefined }): ReactNod
           ))}
         </ul>
       )}
-      {hasApps && rows.length === 0 && (isAppOnItsWay || !isReplayingBranch) ? (
+      {hasMarathon && rows.length === 0 && (isAppOnItsWay || !isReplayingBranch) ? (
         <p className={styles.empty}>{t(isAppOnItsWay ? 'onWay' : 'apps.none')}</p>
       ) : null}
       {single ? null : <Frameworks moment={now} />}
-      {hasApps ? null : <p className={styles.empty}>{t('apps.noTasks')}</p>}
+      {hasMarathon ? null : <p className={styles.empty}>{t('apps.noTasks')}</p>}
     </section>
   )
 }

@@ -20,8 +20,9 @@ import { selectTarget, useSceneContext } from './useCluster.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
 
 const MAX_LEGEND = 12
-/** Below this part of the largest agent's CPUs, a block may be too narrow for its name. */
-const NARROW = 0.2
+/** A block below this fraction of the largest agent's CPUs may be too narrow for a name of `SHORT_NAME_LENGTH`. */
+const NARROW_FRACTION = 0.2
+const SHORT_NAME_LENGTH = 5
 
 /** Returns the apps and frameworks that need a legend because their blocks may be too small for a label. */
 function unnamedOwners({ moment, agents, tasksOf }: ClusterModel): readonly Owner[] {
@@ -29,7 +30,8 @@ function unnamedOwners({ moment, agents, tasksOf }: ClusterModel): readonly Owne
     return moment.scenario.frameworks.map(({ id }) => ({ framework: id, app: null }))
   const largest = Math.max(...agents.map(({ total }) => total.cpus))
   const isUnnamed = (cpus: number, owner: Owner): boolean =>
-    agents.length >= MIN_AGENTS_FOR_TILES || cpus / largest < NARROW * Math.max(1, ownerName(owner).length / 5)
+    agents.length >= MIN_AGENTS_FOR_TILES ||
+    cpus / largest < NARROW_FRACTION * Math.max(1, ownerName(owner).length / SHORT_NAME_LENGTH)
   const tasks = agents.flatMap(tasksOf).filter(({ amounts, owner }) => isUnnamed(amounts.cpus, owner))
   return groups(tasks, ({ owner }) => ownerKey(owner))
     .sort(([, a], [, b]) => b.length - a.length)
@@ -62,20 +64,22 @@ function Legend({ model }: { readonly model: ClusterModel }): ReactNode {
 
 export function Cluster(): ReactNode {
   const { highlight, playback } = useApp()
+  // The app or framework of the episode (chapter) that the diagram is playing.
   const chapterOwner = useStore(playback.pace, (pace) => pace.owner)
-  const style = useSceneContext()
-  const { words } = style
+  const context = useSceneContext()
+  const { words } = context
   const { t } = words
   const moment = useShownMoment()
-  const [open, setOpen] = useState<string | null>(null)
-  const diagnosed = clusterModel(moment, style.highlight.owner ?? chapterOwner)
+  const [openGroup, setOpenGroup] = useState<string | null>(null)
+  const diagnosed = clusterModel(moment, context.highlight.owner ?? chapterOwner)
+  // While a lesson asks why an app waits, the notes on whether it fits would give the answer away.
   const model = useHidesCauses() ? { ...diagnosed, fit: null } : diagnosed
   const { agents } = model
   const isMasterDown = machineStateAt(moment, 'master').state === ''
   const present = reachableAgents(agents)
   const [used, total] = [sum(present, (agent) => agent.used.cpus), sum(present, (agent) => agent.total.cpus)]
   const onSelect = (target: Target): void => {
-    if (target.kind === 'group') setOpen(target.key === open ? null : target.key)
+    if (target.kind === 'group') setOpenGroup(target.key === openGroup ? null : target.key)
     else selectTarget(highlight, target)
   }
   return (
@@ -91,8 +95,8 @@ export function Cluster(): ReactNode {
         label={t('agents', { count: agents.length })}
         layout={(width) =>
           agents.length < MIN_AGENTS_FOR_TILES
-            ? cardsScene(model, { ...style, width })
-            : tilesScene(model, { ...style, width }, open)
+            ? cardsScene(model, { ...context, width })
+            : tilesScene(model, { ...context, width }, openGroup)
         }
         onSelect={onSelect}
       />

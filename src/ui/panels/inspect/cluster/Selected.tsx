@@ -27,6 +27,8 @@ import { useShownMoment } from '../../../widgets/moment.ts'
 
 const USUAL_STATES = ['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING']
 const MAX_LISTED = 60
+/** Kill and Fail have buttons; the task's menu is shown only if it has more entries than that. */
+const TASK_BUTTON_COUNT = 2
 
 function Action({ draft, children }: { readonly draft: ActionDraft; readonly children: string }): ReactNode {
   const app = useApp()
@@ -145,7 +147,7 @@ function TaskActions({ launch: { id: task, owner, states } }: { readonly launch:
       {isRunning && isActionSupportedBy('failTask', kind) ? (
         <Action draft={{ do: 'failTask', task }}>{words.t('do.failTask')}</Action>
       ) : null}
-      {items.length > 2 ? (
+      {items.length > TASK_BUTTON_COUNT ? (
         <MenuButton trigger={<IconButton icon="more" label={words.t('do.more')} />} groups={() => [{ items }]} />
       ) : null}
     </div>
@@ -153,8 +155,8 @@ function TaskActions({ launch: { id: task, owner, states } }: { readonly launch:
 }
 
 function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly launch: Launch }): ReactNode {
-  const style = useSceneContext()
-  const { words, highlight } = style
+  const context = useSceneContext()
+  const { words, highlight } = context
   const { t } = words
   const { id: task, owner, phases, progress, reason } = launch
   const isProcess = frameworkKindById(moment.scenario, owner.framework) === 'bcs'
@@ -189,7 +191,10 @@ function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly l
       {isSelected && !hasEnded ? <TaskActions launch={launch} /> : null}
       {isSelected && phases.length > 0 ? <h3>{t(`launch.${progress}`, { time })}</h3> : null}
       {phases.length > 0 ? (
-        <SceneView label={t('launch.title')} layout={(width) => phasesScene(launch, { ...style, width }, isProcess)} />
+        <SceneView
+          label={t('launch.title')}
+          layout={(width) => phasesScene(launch, { ...context, width }, isProcess)}
+        />
       ) : null}
     </section>
   )
@@ -198,12 +203,12 @@ function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly l
 export function Selected(): ReactNode {
   const moment = useShownMoment()
   const { owner, task, agent } = useSceneContext().highlight
-  const ofChapter = useStore(useApp().playback.pace, (pace) => pace.owner)
-  const shown = owner ?? (ofChapter?.app ? ofChapter : null)
+  const ownerInDiagram = useStore(useApp().playback.pace, (pace) => pace.owner)
+  const shownOwner = owner ?? (ownerInDiagram?.app ? ownerInDiagram : null)
   if (agent !== null) return <SelectedAgent moment={moment} id={agent} />
   const launch =
     owner && task !== null
       ? launchOfTask(moment, owner.framework, task)
-      : shown && newestLaunch(moment, (one) => isHighlighted(shown, one))
+      : shownOwner && newestLaunch(moment, (one) => isHighlighted(shownOwner, one))
   return launch ? <Instance moment={moment} launch={launch} /> : null
 }

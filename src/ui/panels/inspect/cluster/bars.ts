@@ -38,6 +38,8 @@ const MIN_BLOCK_PX = 4
 const BOLD_WIDTH_FACTOR = 1.1
 const MAX_ABBREVIATION = 16
 const GAP = 1.5
+const LABEL_PADDING = 4
+const OVERLAY_HEIGHT = 16
 const ROUNDING_ERROR = 0.0005
 
 /** Returns the rectangle of the part of a bar that starts at the amount `from`. */
@@ -46,12 +48,14 @@ export function barSegment({ scale, y, height }: Omit<Bar, 'key' | 'measure'>, f
   return { x: scale(from), y, width: Math.max(1, width - (width > MIN_BLOCK_PX ? GAP : 0)), height }
 }
 
+const labelWidth = (text: string): number => textWidth(text) * BOLD_WIDTH_FACTOR + LABEL_PADDING
+
 /** The first of the texts that fits into a block. */
 export function firstTextThatFits(texts: readonly string[], { width, height }: Rect): string | undefined {
-  return height < LABELLED_HEIGHT ? undefined : texts.find((text) => textWidth(text) * BOLD_WIDTH_FACTOR + 4 <= width)
+  return height < LABELLED_HEIGHT ? undefined : texts.find((text) => labelWidth(text) <= width)
 }
 
-/** Ever shorter forms of a name: `/shop/cart`, `cart`, `car…`. */
+/** Ever shorter forms of a name: `/shop/cart`, `cart`, `car…`. An abbreviation keeps at least three letters. */
 function shortForms(name: string): string[] {
   const last = name.slice(name.lastIndexOf('/') + 1)
   const lengths = range(Math.min(last.length - 1, MAX_ABBREVIATION), 2, -1)
@@ -77,17 +81,16 @@ export function sumOfTaskAmounts(tasks: readonly TaskView[], { measure }: Bar): 
   return sum(tasks, ({ amounts }) => amounts[measure])
 }
 
-function taskBox(model: ClusterModel, style: SceneLayoutContext, bar: Bar, task: TaskView, from: number): Box {
-  const { words, highlight } = style
+function taskBox(model: ClusterModel, context: SceneLayoutContext, bar: Bar, task: TaskView, from: number): Box {
+  const { words, highlight } = context
   const { id, owner, state, amounts } = task
   const marks = taskMarksAt(model.moment, task)
   const [name, remarks] = [ownerName(owner), taskRemarks(words, state, marks)]
   const rect = barSegment(bar, from, amounts[bar.measure])
+  const isReallyRunning = state === 'TASK_RUNNING' && !marks.isStopping && marks.discrepancy !== 'dead'
   const description = words.series([
     name,
-    ...(state === 'TASK_RUNNING' && !marks.isStopping && marks.discrepancy !== 'dead'
-      ? [taskStateLabel(words, state)]
-      : []),
+    ...(isReallyRunning ? [taskStateLabel(words, state)] : []),
     ...remarks,
     nonZeroAmountsText(words, amounts),
   ])
@@ -95,7 +98,7 @@ function taskBox(model: ClusterModel, style: SceneLayoutContext, bar: Bar, task:
     key: `${bar.key} ${ownerKey(owner)} ${id}`,
     ...rect,
     variant: variantOf(state, marks),
-    color: style.color(owner),
+    color: context.color(owner),
     label: firstTextThatFits(
       [words.series([name, ...remarks]), words.series([name, ...remarks.slice(0, 1)]), ...shortForms(name)],
       rect,
@@ -104,7 +107,7 @@ function taskBox(model: ClusterModel, style: SceneLayoutContext, bar: Bar, task:
     name: bar.height < LABELLED_HEIGHT ? undefined : description,
     target: { kind: 'task', task: id, owner },
     isSelected: highlight.task === id,
-    isDimmed: isDimmed(style, owner),
+    isDimmed: isDimmed(context, owner),
     isTrouble: marks.health === 'unhealthy' || marks.discrepancy === 'dead' || marks.discrepancy === 'stillRunning',
     origin: waitingKey(owner, bar.measure),
   }
@@ -113,7 +116,7 @@ function taskBox(model: ClusterModel, style: SceneLayoutContext, bar: Bar, task:
 /** The tasks of one owner and version side by side. If none has room for a label, one label lies across them. */
 function ownerBoxes(
   model: ClusterModel,
-  style: SceneLayoutContext,
+  context: SceneLayoutContext,
   bar: Bar,
   tasks: readonly TaskView[],
   from: number,
@@ -124,29 +127,30 @@ function ownerBoxes(
   const marks = taskMarksAt(model.moment, typical)
   const { version } = marks
   const instances = new Set(tasks.map(({ id }) => parsePodTaskId(id)?.instance ?? id)).size
-  const text = `${ownerName(owner)} × ${instances}`
+  const nameWithCount = `${ownerName(owner)} × ${instances}`
   const variant = variantOf(typical.state, marks)
-  const withVersion = version ? [style.words.series([text, style.words.t(`version.${version}`)])] : []
-  const label = firstTextThatFits([...withVersion, text, ownerName(owner)], whole)
+  const withVersion = version ? [context.words.series([nameWithCount, context.words.t(`version.${version}`)])] : []
+  const label = firstTextThatFits([...withVersion, nameWithCount, ownerName(owner)], whole)
   const sharedProps = {
     key: `${bar.key} ${ownerKey(owner)} ${version}`,
     variant,
-    color: style.color(owner),
+    color: context.color(owner),
     label,
-    isDimmed: isDimmed(style, owner),
+    isDimmed: isDimmed(context, owner),
   }
   if (tasks.length > 1 && whole.width < tasks.length * MIN_BLOCK_PX)
-    return [{ ...sharedProps, ...whole, tip: text, target: { kind: 'owner', owner } }]
+    return [{ ...sharedProps, ...whole, tip: nameWithCount, target: { kind: 'owner', owner } }]
   let endAmount = from
   const boxes = tasks.map((task) => {
     endAmount += task.amounts[bar.measure]
-    return taskBox(model, style, bar, task, endAmount - task.amounts[bar.measure])
+    return taskBox(model, context, bar, task, endAmount - task.amounts[bar.measure])
   })
-  const versionText = version ? style.words.t(`version.${version}`) : ''
-  const isNamed = boxes.some((box) => box.label?.includes(versionText) && !box.label.endsWith('…'))
-  if (label === undefined || isNamed) return boxes
-  const width = textWidth(label) * BOLD_WIDTH_FACTOR + 4
-  const middle = { x: whole.x + (whole.width - width) / 2, y: bar.y + bar.height / 2 - 8, width, height: 16 }
+  const versionText = version ? context.words.t(`version.${version}`) : ''
+  const hasFullLabel = boxes.some((box) => box.label?.includes(versionText) && !box.label.endsWith('…'))
+  if (label === undefined || hasFullLabel) return boxes
+  const width = labelWidth(label)
+  const y = bar.y + bar.height / 2 - OVERLAY_HEIGHT / 2
+  const middle = { x: whole.x + (whole.width - width) / 2, y, width, height: OVERLAY_HEIGHT }
   return [...boxes.map((box) => ({ ...box, label: undefined })), { ...sharedProps, ...middle, isOverlay: true }]
 }
 
@@ -189,7 +193,7 @@ function track(bar: Bar, usage: Usage): Box[] {
   return total > 0 ? [{ key: `${bar.key} track`, ...barSegment(bar, 0, total), variant: 'track' }] : []
 }
 
-export function agentBar(model: ClusterModel, style: SceneLayoutContext, bar: Bar, agent: AgentView): Box[] {
+export function agentBar(model: ClusterModel, context: SceneLayoutContext, bar: Bar, agent: AgentView): Box[] {
   const tasks = model.tasksOf(agent).filter(({ amounts }) => amounts[bar.measure] > 0)
   let from = 0
   const byOwnerAndVersion = groups(
@@ -197,32 +201,32 @@ export function agentBar(model: ClusterModel, style: SceneLayoutContext, bar: Ba
     (task) => `${ownerKey(task.owner)} ${taskMarksAt(model.moment, task).version}`,
   )
   const blocks = byOwnerAndVersion.flatMap(([, same]) => {
-    const boxes = ownerBoxes(model, style, bar, same, from)
+    const boxes = ownerBoxes(model, context, bar, same, from)
     from += sumOfTaskAmounts(same, bar)
     return boxes
   })
   const executorAmount = agent.used[bar.measure] - from
   if (executorAmount > ROUNDING_ERROR) {
-    const tip = style.words.t('executors', { amount: amountText(style.words, bar.measure, executorAmount) })
+    const tip = context.words.t('executors', { amount: amountText(context.words, bar.measure, executorAmount) })
     blocks.push({
       key: `${bar.key} executors`,
       ...barSegment(bar, from, executorAmount),
       variant: 'faded',
-      color: style.color(null),
+      color: context.color(null),
       tip,
     })
   }
-  return [...track(bar, agent), ...blocks, ...unusedBoxes(style, bar, agent, from)]
+  return [...track(bar, agent), ...blocks, ...unusedBoxes(context, bar, agent, from)]
 }
 
 /** A bar of many agents together: one block for each framework. */
-export function summedBar(style: SceneLayoutContext, bar: Bar, usage: Usage): Box[] {
+export function summedBar(context: SceneLayoutContext, bar: Bar, usage: Usage): Box[] {
   let from = 0
   const blocks = nonZeroParts(usage.usedBy, bar.measure).map(([framework, amount]): Box => {
     from += amount
-    const tip = `${frameworkName(framework)}${style.words.colon}${amountText(style.words, bar.measure, amount)}`
-    const color = style.color({ framework, app: null })
+    const tip = `${frameworkName(framework)}${context.words.colon}${amountText(context.words, bar.measure, amount)}`
+    const color = context.color({ framework, app: null })
     return { key: `${bar.key} ${framework}`, ...barSegment(bar, from - amount, amount), variant: 'solid', color, tip }
   })
-  return [...track(bar, usage), ...blocks, ...unusedBoxes(style, bar, usage)]
+  return [...track(bar, usage), ...blocks, ...unusedBoxes(context, bar, usage)]
 }

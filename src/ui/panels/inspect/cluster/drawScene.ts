@@ -32,7 +32,7 @@ function geometryOf({ x, y, width, height }: Rect): string {
   return `${x} ${y} ${width} ${height}`
 }
 
-/** Without `transform`: the browser would handle each box separately in every frame of the diagram. */
+/** Sets x and y, not `transform`, with which the browser would handle each box separately in every animation frame. */
 function moveBox(node: SVGGElement, rect: Rect, durationMs: number): void {
   if (durationMs > 0 && destination.get(node) === geometryOf(rect)) return
   destination.set(node, geometryOf(rect))
@@ -84,8 +84,9 @@ function drawBoxes(layer: Layer, boxes: readonly Box[], { durationMs, id }: Draw
       added.append('rect')
       added.append('text').attr('aria-hidden', true)
       return added.each((box, i, nodes) => {
-        const grows = box.variant === 'hatched' ? { ...box, width: 0 } : box
-        moveBox(nodes[i] as SVGGElement, before.get(box.origin ?? '') ?? grows, 0)
+        // A new box starts at its `origin` box in the previous scene. A hatched box (an offer) grows from zero width.
+        const initialRect = box.variant === 'hatched' ? { ...box, width: 0 } : box
+        moveBox(nodes[i] as SVGGElement, before.get(box.origin ?? '') ?? initialRect, 0)
       })
     })
   const changed = all
@@ -112,8 +113,8 @@ function drawBoxes(layer: Layer, boxes: readonly Box[], { durationMs, id }: Draw
   changed.each((box, i, nodes) => moveBox(nodes[i] as SVGGElement, box, durationMs))
   // The picture is one tab stop; the arrow keys move within it.
   const buttons = all.filter(isButton).nodes()
-  const stop = buttons.find((node) => node.tabIndex === 0) ?? buttons[0]
-  all.attr('tabindex', (box, i, nodes) => (isButton(box) ? (nodes[i] === stop ? 0 : -1) : null))
+  const tabStop = buttons.find((node) => node.tabIndex === 0) ?? buttons[0]
+  all.attr('tabindex', (box, i, nodes) => (isButton(box) ? (nodes[i] === tabStop ? 0 : -1) : null))
 }
 
 function drawLabels(layer: Layer, labels: readonly Label[], durationMs: number): void {

@@ -42,13 +42,13 @@ function misfitText(words: ClusterWords, name: string, { reason, needed = '' }: 
 function fitText(words: ClusterWords, name: string, { standing, misfits }: AgentCapacity): string {
   if (standing === 'unlisted' || standing === 'avoided') return words.t(`fit.${standing}`)
   if (standing === 'maintenance') return words.t('fit.maintenance', { name })
-  const other = misfits.find(({ reason }) => !insufficientResource(reason))
+  const refusal = misfits.find(({ reason }) => !insufficientResource(reason))
   const shortages = misfits.flatMap(({ reason, needed, offered }) => {
     const resource = insufficientResource(reason)
     return resource ? [amountText(words, resource, Math.round((Number(needed) - Number(offered)) * 1000) / 1000)] : []
   })
   // The allocator's refusals and Marathon's checks of role and constraints come before amounts.
-  if (other && (other === misfits[0] || shortages.length === 0)) return misfitText(words, name, other)
+  if (refusal && (refusal === misfits[0] || shortages.length === 0)) return misfitText(words, name, refusal)
   return shortages.length > 0
     ? words.t('fit.short', { amounts: words.list(shortages), name })
     : words.t('fit.room', { name })
@@ -67,7 +67,7 @@ export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView):
   if (!fitsNowhere && (fit.owner.app === null || fitsEverywhere)) return null
   const name = ownerName(fit.owner)
   if (candidate.standing === 'active' && candidate.misfits.length === 0) {
-    if (candidate.heldBy !== undefined) return null
+    if (candidate.heldBy !== undefined) return null // Its resources are on offer, which has its own note.
     if (fit.filtered?.includes(agent.id)) return { text: words.t('fit.filtered', { name }), isTrouble: false }
   }
   return { text: fitText(words, name, candidate), isTrouble: fitsNowhere && fit.owner.app !== null }

@@ -33,8 +33,8 @@ export function BoxButton({ state, rect, naming, narrow, selected, onChoose }: B
   const tight = rect.width < DETAIL_PX
   const detail = tight && !narrow ? '' : detailText
   const place: CSSProperties = { left: rect.x, top: rect.y, width: rect.width, height: rect.height }
-  const group = box.role === 'schedulers' || box.role === 'agents'
-  if (box.members > 0 && !group) return <li className={styles.stack} style={place} aria-hidden="true" />
+  const isGroup = box.role === 'schedulers' || box.role === 'agents'
+  if (box.members > 0 && !isGroup) return <li className={styles.stack} style={place} aria-hidden="true" />
   return (
     <li style={place}>
       <button
@@ -44,8 +44,8 @@ export function BoxButton({ state, rect, naming, narrow, selected, onChoose }: B
         data-layer={box.layer}
         data-tight={tight || undefined}
         data-status={statusOf(state)}
-        aria-pressed={group ? undefined : selected}
-        aria-expanded={group ? false : undefined}
+        aria-pressed={isGroup ? undefined : selected}
+        aria-expanded={isGroup ? false : undefined}
         aria-label={boxLabel(naming, state)}
         onClick={() => onChoose(state)}
       >

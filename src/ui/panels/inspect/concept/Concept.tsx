@@ -51,7 +51,7 @@ export function Concept(): ReactNode {
   const { scenario, components, layout, expanded, setExpanded } = useFigure(width, height)
   const moment = useThrottledCursor('atOnce')
   const { trace } = useGrowingBranch()
-  useSession((session) => session.view)
+  useSession((session) => session.view) // Only to render again when the view's options change.
   const selection = useSession((session) => session.selection)
   const loading = useSession((session) => session.opening)
   const session = app.store.getState()
@@ -114,7 +114,7 @@ function Notes({ naming: { words, docker }, components }: Omit<FigureContext, 'l
   )
 }
 
-/** Id of a box's task or executor if it has one; else the agent that it would run on. */
+/** The id that a click on a box selects: its component, else its newest task or executor, else its agent. */
 function idOf({ box: { role, component, agent }, newest }: BoxState): string {
   if (component !== null || newest === null) return component ?? agent ?? 'master'
   return role === 'task' ? `task:${newest}` : newest
@@ -149,18 +149,18 @@ function useMessageAnimation(figure: FigureContext) {
   useLayoutEffect(() => draw())
   useLayoutEffect(() => {
     let animation: Timer | undefined
-    const stopFlights = playback.pace.subscribe(({ flight }, before) => {
-      if (flight === before.flight) return
+    const stopSteps = playback.pace.subscribe(({ flight: playedStep }, before) => {
+      if (playedStep === before.flight) return
       animation?.stop()
       step.current = null
-      if (!flight) return draw()
+      if (!playedStep) return draw()
       animation = timer((elapsedMs) => {
-        step.current = { stop: flight.stop.ordinal, part: Math.min(1, elapsedMs / flight.durationMs) }
+        step.current = { stop: playedStep.stop.ordinal, part: Math.min(1, elapsedMs / playedStep.durationMs) }
         draw()
       })
     })
     const stopSession = store.subscribe(() => draw())
-    return combineCallbacks(stopFlights, stopSession, () => animation?.stop())
+    return combineCallbacks(stopSteps, stopSession, () => animation?.stop())
   }, [store, playback])
   return { group, chips }
 }

@@ -25,15 +25,15 @@ export interface Picture {
 
 interface PlacedFlight {
   readonly flight: Flight
-  readonly way: readonly Point[]
-  /** The message's position on its route (`way`); `at.done` is the part that it has travelled. */
+  readonly route: readonly Point[]
+  /** The message's position on its route; `at.done` lists the points that it has passed. */
   readonly at: PathPoint
 }
 
 export function drawMessages(group: SVGGElement, chips: HTMLElement, picture: Picture): void {
   const drawn = picture.flights.map((flight): PlacedFlight => {
-    const way = messagePath(picture.layout, flight.from, flight.to)
-    return { flight, way, at: pointAlongPath(way, flight.part) }
+    const route = messagePath(picture.layout, flight.from, flight.to)
+    return { flight, route, at: pointAlongPath(route, flight.part) }
   })
   drawFlights(select(group), drawn, picture.selected)
   drawChips(chips, drawn, picture)
@@ -72,27 +72,30 @@ function drawChips(parent: HTMLElement, drawn: readonly PlacedFlight[], picture:
     .text(String)
 }
 
-function chipRequestOf({ flight, way, at }: PlacedFlight, { label }: Picture): LabelRequest {
+const STEP_NUMBER_GAP = 5
+const CHIP_PADDING = 20
+
+function chipRequestOf({ flight, route, at }: PlacedFlight, { label }: Picture): LabelRequest {
   const widthOf = textMeasurer('500 12px')
-  // Keeps a distance from both ends, so that labels do not cover the boxes.
-  const place = at.done.length > 2 ? at : pointAlongPath(way, 0.2 + 0.6 * flight.part)
-  const step = flight.step > 0 ? widthOf(String(flight.step)) + 5 : 0
-  const width = Math.ceil(widthOf(label(flight)) + step + 20)
+  // Until the message has turned a corner, its label stays within 20 to 80 % of the route, clear of the boxes.
+  const place = at.done.length > 2 ? at : pointAlongPath(route, 0.2 + 0.6 * flight.part)
+  const stepNumberWidth = flight.step > 0 ? widthOf(String(flight.step)) + STEP_NUMBER_GAP : 0
+  const width = Math.ceil(widthOf(label(flight)) + stepNumberWidth + CHIP_PADDING)
   return { ...place, key: flight.sent, width, isOptional: flight.age > 0 }
 }
 
 type Group = Selection<SVGGElement, unknown, null, undefined>
 
 /** The paths of one message: a band if it is selected, the way ahead, the way so far, and the head. */
-function pathsOf({ flight, way, at }: PlacedFlight, selected: number | null) {
+function pathsOf({ flight, route, at }: PlacedFlight, selected: number | null) {
   const isLost = flight.phase === 'lost'
   const { messageType } = flight
   return [
-    { part: styles.band, d: flight.sent === selected ? roundedSvgPath(way) : null },
-    { part: styles.rest, d: flight.phase === 'delivered' ? null : roundedSvgPath(way) },
-    { part: styles.line, d: roundedSvgPath(at.done) },
+    { className: styles.band, d: flight.sent === selected ? roundedSvgPath(route) : null },
+    { className: styles.rest, d: flight.phase === 'delivered' ? null : roundedSvgPath(route) },
+    { className: styles.line, d: roundedSvgPath(at.done) },
     {
-      part: styles.head,
+      className: styles.head,
       d: isLost ? crossAt(at) : headPath(messageType.kind, at),
       isHollow: isLost || !isFilled(messageType),
     },
@@ -112,7 +115,7 @@ function drawFlights(group: Group, drawn: readonly PlacedFlight[], selected: num
     .selectAll('path')
     .data((item) => pathsOf(item, selected))
     .join('path')
-    .attr('class', ({ part }) => part ?? null)
+    .attr('class', ({ className }) => className ?? null)
     .attr('d', ({ d }) => d)
     .attr('data-hollow', ({ isHollow }) => (isHollow ? '' : null))
 }

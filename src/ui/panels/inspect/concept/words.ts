@@ -65,6 +65,7 @@ export function boxDetail(naming: BoxTextContext, { box, newest, alive }: BoxSta
   if (box.role === 'task') return alive > 1 ? t('concept.tasks', { count: alive }) : shortTask(newest)
   if (box.role !== 'executor') return ''
   if (newest.startsWith('daemon:')) return t('lane.daemon')
+  // An executor's id is `executor:TASK@AGENT`.
   const task = newest.slice(newest.indexOf(':') + 1, newest.lastIndexOf('@'))
   if (naming.docker.has(task)) return t('concept.dockerExecutor')
   if (isBcs(naming)) return t('concept.processExecutor')

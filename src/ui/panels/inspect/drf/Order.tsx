@@ -95,8 +95,8 @@ export function Order({ only }: { readonly only?: Tab }): ReactNode {
   const ordinal = Math.min(moment.ordinal, selected)
   // The default tab. Lessons and a selected message are about an offer that was already made.
   const defaultTab = useOpenPanels(({ lesson }) => lesson !== null) || selected !== Infinity ? 'latest' : 'next'
-  const [chosen, setChosen] = useState<{ readonly defaultTab: Tab; readonly time: Tab } | null>(null)
-  const time = only ?? (chosen?.defaultTab === defaultTab ? chosen.time : defaultTab)
+  const [chosen, setChosen] = useState<{ readonly defaultTab: Tab; readonly tab: Tab } | null>(null)
+  const tab = only ?? (chosen?.defaultTab === defaultTab ? chosen.tab : defaultTab)
   return (
     <section className={styles.section} aria-label={t('order.title')}>
       <header>
@@ -104,16 +104,16 @@ export function Order({ only }: { readonly only?: Tab }): ReactNode {
         {only ? null : (
           <Segmented
             label={t('order.time')}
-            value={time}
+            value={tab}
             options={TABS}
             nameOf={(value) => t(`order.${value}`)}
-            onChange={(value) => setChosen({ defaultTab, time: value })}
+            onChange={(value) => setChosen({ defaultTab, tab: value })}
           />
         )}
       </header>
       {only ? null : <FrameworkControls />}
       {only ? null : <OrderChange moment={moment} />}
-      {time === 'next' ? <NextOfferOrder moment={moment} /> : <LatestOfferOrder moment={moment} ordinal={ordinal} />}
+      {tab === 'next' ? <NextOfferOrder moment={moment} /> : <LatestOfferOrder moment={moment} ordinal={ordinal} />}
       <PaperNote moment={moment} />
       {only ? null : <Decisions trace={moment.trace} ordinal={ordinal} />}
     </section>

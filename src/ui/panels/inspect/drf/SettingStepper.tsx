@@ -49,7 +49,7 @@ export function SettingStepper({ setting, label, value, onChange }: StepperProps
     if (shown !== value) onChange(shown)
     setTyped(null)
   }
-  // A text that is empty or ends in a separator is still being typed.
+  // A text such as ``, `0`, `1.` or `1.0` is still being typed: it must end in 1 to 9, or be a positive integer.
   const commitIfComplete = useEffectEvent(
     () => entered !== undefined && /[1-9]$|^[1-9]\d*$/.test(typed ?? '') && commit(),
   )

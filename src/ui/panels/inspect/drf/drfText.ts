@@ -46,15 +46,16 @@ export function weightedText(
 
 /** The share that decides a framework's place: divided by the weight if the framework has its role to itself. */
 export function decidingShare(words: DrfWords, { entries }: DrfOrder, entry: RankedFramework): string {
-  const isAlone =
+  const isAloneInTopLevelRole =
     entry.sorterPath.length === 2 && entries.every((other) => other === entry || other.role !== entry.role)
-  return percent(words, isAlone ? entry.share / entry.weight : entry.share)
+  return percent(words, isAloneInTopLevelRole ? entry.share / entry.weight : entry.share)
 }
 
-const OWN_REASONS = ['Filtered', 'Suppressed', 'Served', 'NoGuarantee', 'Unrecorded'] as const
+const QUOTA_STAGE = 1
+const REASONS_WITH_OWN_TEXT = ['Filtered', 'Suppressed', 'Served', 'NoGuarantee', 'Unrecorded'] as const
 
 export function skipText({ t, maybe }: DrfWords, reason: string): string {
-  const own = OWN_REASONS.find((one) => one === reason)
+  const own = REASONS_WITH_OWN_TEXT.find((one) => one === reason)
   return own ? t(`skip.${own}`) : t('skip.other', { reason: maybe(`check.${reason}`, {}, reason) })
 }
 
@@ -110,7 +111,7 @@ export function explainGrant(words: DrfWords, order: GrantOrder): HeadlineAndRea
   })
   const next = entries.slice(winner + 1).find(({ skipped }) => skipped === null)
   const [entry] = entries.slice(winner)
-  if (grant.stage === 1) return [headline, t('why.guarantee', { role: grant.role })]
+  if (grant.stage === QUOTA_STAGE) return [headline, t('why.guarantee', { role: grant.role })]
   const served = entries.filter(({ skipped }) => skipped === 'Served').length
   const reasons = [
     ...(served > 0 ? [t('why.served')] : []),

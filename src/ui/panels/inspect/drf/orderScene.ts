@@ -33,6 +33,9 @@ const BAR_LEFT = 64
 const MIN_FIGURE_WIDTH = 118
 const MIN_BAR_WIDTH = 20
 const BAR_HEIGHT = 14
+const CARD = { headHeight: 30, headTextY: 16, rowGap: 4, bottomPadding: 6, badgeGap: 8 }
+/** Widths of a card's larger fonts relative to the normal text that `textWidth` measures. */
+const WIDTH_FACTOR = { title: 1.2, share: 1.3 }
 
 /** The part of a framework's allocation that no task uses: it is on offer, or not yet recovered from an offer. */
 function offeredAmount(
@@ -41,9 +44,9 @@ function offeredAmount(
   { resource, held, granted }: HeldResource,
 ): number {
   if (!isMeasure(resource)) return Math.min(held, granted)
-  const of = (parts: NamedAmounts): number => parts.find(([name]) => name === framework)?.[1][resource] ?? 0
-  const unused = Math.round((held - of(usage.usedBy)) * 1000) / 1000
-  return Math.min(held, Math.max(granted + of(usage.offeredTo), unused))
+  const amountIn = (parts: NamedAmounts): number => parts.find(([name]) => name === framework)?.[1][resource] ?? 0
+  const unused = Math.round((held - amountIn(usage.usedBy)) * 1000) / 1000
+  return Math.min(held, Math.max(granted + amountIn(usage.offeredTo), unused))
 }
 
 function shareText(words: DrfWords, { resource, held, total }: HeldResource): string {
@@ -131,9 +134,10 @@ function quotaLines({ words, quotaOf }: OrderView, role: string): string[] {
 function cardTextLines(view: OrderView, entry: RankedFramework): string[] {
   const { words, order } = view
   const { t } = words
+  const isInNestedRole = entry.sorterPath.length > 2
   const roles = entry.sorterPath.filter((level, depth) => {
     const isShared = order.entries.some((other) => other !== entry && other.sorterPath[depth] === level)
-    return level.kind === 'role' && (level.weight !== 1 || isShared || entry.sorterPath.length > 2)
+    return level.kind === 'role' && (level.weight !== 1 || isShared || isInNestedRole)
   })
   const hasOffers = entry.amounts.some((amount) => offeredAmount(view, entry, amount) > 0)
   const dominant =
@@ -160,31 +164,27 @@ function frameworkCard(view: OrderView, entry: RankedFramework, index: number, t
   const shown = shownAmounts(order, entry)
   const skipped = entry.skipped === null ? [] : [skipText(words, entry.skipped)]
   const lines = [...cardTextLines(view, entry), ...skipped]
-  const texts = lines.map((text, n) => (y: number) => {
+  const paragraphs = lines.map((text, n) => (y: number) => {
     const tone = skipped.includes(text) ? 'strong' : undefined
     return paragraph({ key: `${key} line ${n}`, x: CARD_PADDING, text, tone }, width - 2 * CARD_PADDING, y)
   })
   const rows = shown.map((amount) => (y: number) => resourceRow(view, entry, amount, y))
-  const body = stackVertically([...rows, (y) => stackVertically(texts, 0, y)], 4, top + 30)
-  const rect = { key, x: 0, y: top, width, height: 30 + body.height + 6 }
+  const body = stackVertically([...rows, (y) => stackVertically(paragraphs, 0, y)], CARD.rowGap, top + CARD.headHeight)
+  const rect = { key, x: 0, y: top, width, height: CARD.headHeight + body.height + CARD.bottomPadding }
   const title = `${index + 1}. ${frameworkName(entry.framework)}`
   const share = decidingShare(words, order, entry)
   const badge = isWinner ? words.t('grant' in order ? 'winner' : 'winner.next') : ''
-  const parts = shown.map(
+  const heldTexts = shown.map(
     ({ resource, held, total }) => `${resourceName(words, resource)} ${partText(words, resource, held, total)}`,
   )
-  const name = `${title}${words.colon}${[share, badge, ...parts, ...lines].filter(Boolean).join('; ')}`
-  const badgeEnd = width - CARD_PADDING - textWidth(share) * 1.3 - 8
+  const name = `${title}${words.colon}${[share, badge, ...heldTexts, ...lines].filter(Boolean).join('; ')}`
+  const badgeEnd = width - CARD_PADDING - textWidth(share) * WIDTH_FACTOR.share - CARD.badgeGap
+  const headY = top + CARD.headTextY
+  const titleWidth = (badgeEnd - textWidth(badge) - 2 * CARD_PADDING) / WIDTH_FACTOR.title
   const head: Label[] = [
-    {
-      key,
-      x: CARD_PADDING,
-      y: top + 16,
-      text: truncate(title, (badgeEnd - textWidth(badge) - 2 * CARD_PADDING) / 1.2),
-      tone: 'title',
-    },
-    { key: `${key} badge`, x: badgeEnd, y: top + 16, text: badge, anchor: 'end', color },
-    { key: `${key} share`, x: width - CARD_PADDING, y: top + 16, text: share, anchor: 'end', tone: 'figure', color },
+    { key, x: CARD_PADDING, y: headY, text: truncate(title, titleWidth), tone: 'title' },
+    { key: `${key} badge`, x: badgeEnd, y: headY, text: badge, anchor: 'end', color },
+    { key: `${key} share`, x: width - CARD_PADDING, y: headY, text: share, anchor: 'end', tone: 'figure', color },
   ]
   const frame: Box[] = [
     { ...rect, variant: 'card', color: isWinner ? color : undefined, isSelected: isWinner },

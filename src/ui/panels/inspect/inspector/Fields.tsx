@@ -7,6 +7,8 @@ import { CopyButton } from '../../../widgets/CopyButton.tsx'
 import styles from './inspector.module.css'
 
 const MAX_FIELDS = 24
+const MAX_DEPTH = 4
+const MAX_LIST_ITEMS = 4
 /** Maximum length of the JSON text: the JSON of a thousand offers would slow down the page. */
 const MAX_JSON_CHARS = 20_000
 
@@ -26,11 +28,11 @@ function scalarText(value: unknown): string | null {
 function fieldsOf(body: unknown): readonly Field[] {
   const fields: Field[] = []
   const walk = (value: unknown, path: string, depth: number): void => {
-    if (fields.length >= MAX_FIELDS || value === undefined || depth > 4) return
+    if (fields.length >= MAX_FIELDS || value === undefined || depth > MAX_DEPTH) return
     const text = scalarText(value)
     if (text !== null) fields.push([path, text])
     else if (Array.isArray(value)) {
-      for (const [i, item] of value.slice(0, 4).entries()) walk(item, `${path} ${i + 1}`, depth + 1)
+      for (const [i, item] of value.slice(0, MAX_LIST_ITEMS).entries()) walk(item, `${path} ${i + 1}`, depth + 1)
     } else if (typeof value === 'object' && value !== null) {
       for (const [name, item] of Object.entries(value)) walk(item, path === '' ? name : `${path}.${name}`, depth + 1)
     }
@@ -39,15 +41,13 @@ function fieldsOf(body: unknown): readonly Field[] {
   return fields
 }
 
-/**
- * The last two parts of a dotted name, with possible line breaks between words. The complete name is in the JSON below.
- */
+/** The last two parts of a dotted name, which may wrap between words. The complete name is in the JSON below. */
 function ShortName({ name }: { readonly name: string }): ReactNode {
   const words = name
     .split('.')
     .slice(-2)
     .join('.')
-    .split(/(?<=[._])|(?=[A-Z][a-z])/)
+    .split(/(?<=[._])|(?=[A-Z][a-z])/) // After `.` or `_`, and before a capitalized word.
   return words.map((word, k) => (
     // The index is a stable key, as the words of a name never change their order.
     <Fragment key={`${k} ${word}`}>
@@ -57,10 +57,7 @@ function ShortName({ name }: { readonly name: string }): ReactNode {
   ))
 }
 
-/**
- * Shortens ids: the master's uuid at the start of Mesos' ids becomes `…-O0`, and other uuids keep only their first
- * part.
- */
+/** Shortens ids: `MASTER_UUID-O0` becomes `…-O0`, and other uuids keep only their first part. */
 function shortIds(value: string): string {
   return value
     .replace(/\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}-([OS]?\d+)\b/g, '…-$1')

@@ -116,7 +116,7 @@ export function Inspector({ closes = false }: { readonly closes?: boolean }): Re
   const closeLabel = useWords(LAB_TEXTS).t('close', { name: t('command.inspector') })
   const ordinal = Math.min(useThrottledCursor().ordinal, useGrowingBranch().trace.count - 1)
   const selection = useSession((session) => session.selection)
-  useSession((session) => session.view)
+  useSession((session) => session.view) // Only to render again when the view's options change.
   if (selection?.kind === 'component') return <ComponentDetails id={selection.id} ordinal={ordinal} />
   const inspected = inspectRecord(app.store.getState(), words, ordinal)
   return (

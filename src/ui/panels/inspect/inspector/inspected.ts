@@ -43,10 +43,10 @@ export interface InspectedRecord extends RecordWithType {
   readonly isSelected: boolean
 }
 
-/** A row of the Overview may stand for thousands of messages. */
+/** A row of the Overview (the least detailed diagram) may stand for thousands of messages. */
 const MAX_SIBLINGS = 24
 
-/** The row that shows a record, or without a record the newest row of the open chapter. */
+/** The row that shows a record, or without a record the newest row of the chapter (episode) open at the cursor. */
 function rowOf(session: Session, words: Words, cursor: number, record: number | null): DiagramRow | undefined {
   const { trace, scenario } = currentBranch(session)
   const diagram = diagramModelOf(trace, scenario, session.view, words)
@@ -80,15 +80,15 @@ export function inspectRecord(session: Session, words: Words, cursor: number): I
     record: recordAt(trace, i),
     messageType: trace.typeOf(i) === 'sent' ? run.messageTypeOf(i) : null,
   })
-  // For a delivery or loss, `head` is the message's `sent` record; `trace.fate` links back from there, or is negative.
-  const head = sentRecordOrSelf(trace, ordinal)
-  const { record, messageType } = withMessageType(head)
+  // A delivery or loss is shown as its `sent` record. `trace.fate` leads from there to the end, or is negative.
+  const subject = sentRecordOrSelf(trace, ordinal)
+  const { record, messageType } = withMessageType(subject)
   const isMessage = record.type === 'sent'
-  const fate = isMessage ? (trace.fate[head] as number) : -1
-  const end = fate >= 0 ? recordAt(trace, fate) : null
+  const endOrdinal = isMessage ? (trace.fate[subject] as number) : -1
+  const end = endOrdinal >= 0 ? recordAt(trace, endOrdinal) : null
   const lost = end?.type === 'lost' ? end.why : null
-  const cause = findShownCause(trace, head)
-  const changes = (messages.includes(head) ? messages : [head]).flatMap((i) =>
+  const cause = findShownCause(trace, subject)
+  const changes = (messages.includes(subject) ? messages : [subject]).flatMap((i) =>
     trace.typeOf(i) === 'state' ? [i] : statesCausedBy(trace, branch.scenario, i),
   )
   return {
@@ -98,10 +98,10 @@ export function inspectRecord(session: Session, words: Words, cursor: number): I
     endedAt: end ? end.at : isMessage ? record.arrivesAt : null,
     lost,
     droppedByMs: lost === 'lost by an action' ? droppedByMs(branch, record) : null,
-    siblings: messages.length > 1 && messages.includes(head) ? messages.map(withMessageType) : [],
+    siblings: messages.length > 1 && messages.includes(subject) ? messages.map(withMessageType) : [],
     cause: cause < 0 ? null : withMessageType(cause),
     states: [...new Set(changes)].map((i) => readStateRecord(trace, i)),
-    receipts: receiptsOf(record, messageType, () => run.from(head).role),
+    receipts: receiptsOf(record, messageType, () => run.from(subject).role),
     standsFor: (id) => run.shownAs(id, session.view.depth),
     isSelected: chosen !== null,
   }

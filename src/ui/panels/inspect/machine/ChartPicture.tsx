@@ -138,6 +138,7 @@ function SizedChart({ width, height, ...props }: PictureProps & { readonly width
   const layout = useMemo(() => layOutChart(drawing, { width, height }, texts), [drawing, width, height, texts])
   const lines = useMemo(
     () =>
+      // A step without a previous state is labelled as a recovery: the machine began in that state.
       markedLines(chart, drawing, layout, steps, ({ before, event }) => eventText(words, before ? event : 'recover')),
     [chart, drawing, layout, steps, words],
   )

@@ -54,7 +54,7 @@ function stepText(words: Words, { before, state, event, atMs }: MachineStep): st
   if (before === '') return t('machine.began', facts)
   if (state === '') return t('machine.ended', facts)
   const text = eventText(words, event)
-  // A message is also named as the diagram and the logs name it.
+  // A message (its event name starts with a capital) is also named as the diagram and the logs name it.
   return t('machine.last', { ...facts, event: /^[A-Z]/.test(event) && text !== event ? `${text} (${event})` : text })
 }
 

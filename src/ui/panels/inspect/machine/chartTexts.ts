@@ -16,6 +16,7 @@ const MAX_LABEL = 28
 export function eventText(words: Words, event: string): string {
   const { t } = words.with(MACHINE_TEXTS)
   if (event === '') return t('machine.always')
+  // An event `was STATE` restores a saved state.
   if (event.startsWith('was ')) return t('machine.saved')
   if (/^\d+$/.test(event)) return `HTTP ${event}`
   return words.with(CHART_WORDS_TEXTS).maybe(`chartEvent.${event}`, {}, event)

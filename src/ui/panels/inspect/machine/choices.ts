@@ -98,6 +98,7 @@ export function groupMachineChoices(words: Words, ids: readonly string[]): reado
   return [...groups].map(([group, choices]) => ({
     name: group === 'task' ? words.t('lane.task') : componentName(words, group),
     choices: choices.toSorted(
+      // The group's own component comes first, then the others by name.
       (a, b) =>
         Number(b.id === group) - Number(a.id === group) ||
         a.name.localeCompare(b.name, words.locale, { numeric: true }),

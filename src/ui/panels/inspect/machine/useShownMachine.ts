@@ -31,13 +31,13 @@ export interface ShownMachine {
 }
 
 /** The machine that a record changed; for a message without such an effect so far, its receiver. */
-function machineOfRecord(trace: TraceStore, selected: number, now: number): ShownMachine | null {
-  const head = sentRecordOrSelf(trace, selected)
-  const type = trace.typeOf(head)
-  if (type === 'state' || type === 'timer') return { of: trace.fromAt(head), ordinal: now }
-  const arrival = type === 'sent' ? (trace.fate[head] as number) : head
-  const change = arrival >= 0 && arrival <= now ? mainStateChange(trace, arrival) : null
-  return change ?? (type === 'sent' ? { of: trace.toAt(head), ordinal: now } : null)
+function machineOfRecord(trace: TraceStore, selected: number, cursor: number): ShownMachine | null {
+  const record = sentRecordOrSelf(trace, selected)
+  const type = trace.typeOf(record)
+  if (type === 'state' || type === 'timer') return { of: trace.fromAt(record), ordinal: cursor }
+  const arrival = type === 'sent' ? (trace.fate[record] as number) : record
+  const change = arrival >= 0 && arrival <= cursor ? mainStateChange(trace, arrival) : null
+  return change ?? (type === 'sent' ? { of: trace.toAt(record), ordinal: cursor } : null)
 }
 
 function highlightedId(trace: TraceStore, { task, agent, owner }: Highlight, ordinal: number): string | null {
@@ -58,7 +58,7 @@ function useChoice(): Pick<MachineChoice, 'id' | 'pinned'> {
   const { store, highlight } = useApp()
   useEffect(() => {
     const forget = (): void => machineChoice.setState({ id: null, pinned: null })
-    const stops = [
+    const unsubscribers = [
       highlight.subscribe(forget),
       store.subscribe((now, before) => {
         const isNewComponent = now.selection !== before.selection && now.selection?.kind === 'component'
@@ -67,7 +67,7 @@ function useChoice(): Pick<MachineChoice, 'id' | 'pinned'> {
           machineChoice.setState({ pinned: null })
       }),
     ]
-    return () => stops.forEach((stop) => stop())
+    return () => unsubscribers.forEach((stop) => stop())
   }, [store, highlight])
   return { id: useStore(machineChoice, ({ id }) => id), pinned: useStore(machineChoice, ({ pinned }) => pinned) }
 }

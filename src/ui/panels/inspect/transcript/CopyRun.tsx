@@ -27,7 +27,7 @@ function textOf(format: Format, words: Words, session: Session, table: Transcrip
   const to = rows < table.length ? table.ordinals.at(rows) : trace.count
   if (format === 'text') {
     const text = traceText(trace, { depth, components, ordinals: true, to })
-    // Only the lines of actions contain documents.
+    // If the scenario has secrets, cut off the JSON in the lines of actions; no other line contains a document.
     return redactForSharing(document).document === document ? text : text.replace(/( ms {2}action .*?=)[[{].*/g, '$1…')
   }
   if (format === 'mermaid') return sequenceText(format, session, words, to)

@@ -1,4 +1,4 @@
-/** List of the branch's markers: go to one, rename or remove it, add one at the cursor. */
+/** List of the run's markers (named bookmarks in time): go to one, rename or remove it, add one at the cursor. */
 import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import { goToMarker } from '#store/commands/inspectCommands.ts'
 import { markerAtCursor, cursorOfMarker, withoutMarker, withMarker, withMarkerRenamed } from '#store/session/markers.ts'
@@ -18,10 +18,10 @@ export function Markers(): ReactNode {
   const { t, seconds } = useWords(DIALOGS_TEXTS)
   const markers = useBranch((branch) => branch.markers)
   const cursor = useSession((session) => session.cursor)
-  const here = useSession((session) => markerAtCursor(session) !== null)
+  const hasMarkerAtCursor = useSession((session) => markerAtCursor(session) !== null)
   const add = (): void => intents.setMarkers(withMarker(currentBranch(store.getState()), cursor))
   const actions = (
-    <Button variant="primary" disabled={here} onClick={add}>
+    <Button variant="primary" disabled={hasMarkerAtCursor} onClick={add}>
       {t('marker.add', { s: seconds(cursor.at) })}
     </Button>
   )

@@ -17,8 +17,8 @@ function moveFocus(event: KeyboardEvent): void {
   const stops = [
     ...(event.currentTarget.closest('form')?.querySelectorAll<HTMLElement>('[data-first], [data-command]') ?? []),
   ]
-  const at = stops.indexOf(event.currentTarget as HTMLElement)
-  stops[(at + by + stops.length) % stops.length]?.focus()
+  const index = stops.indexOf(event.currentTarget as HTMLElement)
+  stops[(index + by + stops.length) % stops.length]?.focus()
   event.preventDefault()
 }
 

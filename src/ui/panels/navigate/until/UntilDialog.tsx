@@ -1,7 +1,4 @@
-/**
- * Dialog “Run until”: the condition and its subject, the progress of the search, and options if the condition is never
- * met.
- */
+/** The “Run until” dialog: a condition, the progress of the search for it, and options if it is never met. */
 import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import { CONDITIONS, type Condition } from '#derive/search/until.ts'
 import { MESSAGE_KINDS, type MessageKind } from '#model/messages/catalogue.ts'

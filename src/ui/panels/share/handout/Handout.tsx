@@ -25,7 +25,7 @@ import styles from './handout.module.css'
 import { Sheets } from './Sheets.tsx'
 import { usePictures } from './usePictures.tsx'
 
-/** The lesson that plays or is being written; else the run's storyboard, or its twelve steps. */
+/** The lesson that plays or is being written; else one made of the run's saved pictures, or of a launch's steps. */
 function lessonOnPage(app: App, words: EditorWords): Lesson {
   const playing = app.panels.getState().lesson
   if (playing) return playing
@@ -48,19 +48,20 @@ function Paper({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const { panels } = useApp()
   const { t } = useWords(HANDOUT_TEXTS)
   const [hasAnswers, setAnswers] = useState(false)
-  const [isLined, setLined] = useState(lesson.id === undefined)
+  const isUserMade = lesson.id === undefined // Only built-in lessons have an id.
+  const [isLined, setLined] = useState(isUserMade)
   const { played, pictures, isDone, drawer } = usePictures(lesson)
   const address = useAddress()
   const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate))
-  const asks = Boolean(lesson.review?.length) || lesson.parts.some(({ question, goal }) => question ?? goal)
-  const drawing = t('drawingOf', { n: pictures.length + 1, of: lesson.parts.length })
+  const hasQuestions = Boolean(lesson.review?.length) || lesson.parts.some(({ question, goal }) => question ?? goal)
+  const progressText = t('drawingOf', { n: pictures.length + 1, of: lesson.parts.length })
   return (
     <>
       <div className={styles.bar}>
         <Dialog.Title>{t('title')}</Dialog.Title>
-        <output className={styles.progress}>{isDone ? (played ? '' : t('none')) : drawing}</output>
+        <output className={styles.progress}>{isDone ? (played ? '' : t('none')) : progressText}</output>
         <CheckField label={t('lines')} checked={isLined} onChange={setLined} />
-        {asks ? <CheckField label={t('answers')} checked={hasAnswers} onChange={setAnswers} /> : null}
+        {hasQuestions ? <CheckField label={t('answers')} checked={hasAnswers} onChange={setAnswers} /> : null}
         <Button variant="primary" disabled={!isDone} onClick={() => window.print()}>
           {t('print')}
         </Button>
@@ -69,7 +70,7 @@ function Paper({ lesson }: { readonly lesson: Lesson }): ReactNode {
       <div className={styles.desk} aria-busy={!isDone}>
         <div className={styles.form}>
           <PublicAddress {...address} />
-          {sharing.isSensitive && lesson.id === undefined ? <Privacy {...sharing} /> : null}
+          {sharing.isSensitive && isUserMade ? <Privacy {...sharing} /> : null}
         </div>
         <Sheets
           {...{ lesson, played, pictures, hasAnswers, isLined }}

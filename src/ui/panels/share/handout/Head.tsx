@@ -26,15 +26,15 @@ export interface HeadProps {
 function Link({ lesson, page, isOriginal }: HeadProps): ReactNode {
   const { t, colon } = useWords(HANDOUT_TEXTS)
   const { id } = lesson
-  const make = useCallback(
+  const createLinkSuffix = useCallback(
     async () =>
       id === undefined ? linkOfLesson(withoutNotes(lesson), isOriginal) : `?lesson=${encodeURIComponent(id)}`,
     [id, lesson, isOriginal],
   )
-  const tail = useResolved(make)
-  if (!tail) return null
-  const link = `${page}${tail}`
-  // A link that contains a whole lesson needs a finer code.
+  const suffix = useResolved(createLinkSuffix)
+  if (!suffix) return null
+  const link = `${page}${suffix}`
+  // Only built-in lessons have an id. Any other link contains the whole lesson, and needs a larger code.
   const qrPx = id === undefined ? 150 : 96
   const typed = shortLinkForTyping(link)
   return (

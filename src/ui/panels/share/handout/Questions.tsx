@@ -43,12 +43,12 @@ export function PrintedQuestion({
   )
 }
 
-/** The correct answers by their letters, or all of them if they are options, and the explanations. */
+/** The correct answers by their letters, with explanations. If none is marked correct, all explained ones. */
 function solutionOf({ answers = [], explanation }: Question, say: LessonTextFormatter): readonly string[] {
   const hasCorrect = answers.some(({ correct }) => correct)
   const lines = answers.map((answer, k) =>
     (hasCorrect ? answer.correct : answer.explanation)
-      ? [`${String.fromCodePoint(65 + k)}. ${say(answer.text)}`, say(answer.explanation)]
+      ? [`${String.fromCodePoint('A'.charCodeAt(0) + k)}. ${say(answer.text)}`, say(answer.explanation)]
       : [],
   )
   return [...lines.flat(), say(explanation)]

@@ -23,13 +23,13 @@ export async function simulateLessonForPrint(
   session: Session,
   run: RunScenario,
 ): Promise<SimulatedLesson | null> {
-  const open = currentBranch(session)
-  const isOpen = sameDocument(open.document, lesson.scenario)
-  if (isOpen && findPartPositions(lesson, open.trace).every(({ stop }) => stop)) return open
+  const branch = currentBranch(session)
+  const isOpen = sameDocument(branch.document, lesson.scenario)
+  if (isOpen && findPartPositions(lesson, branch.trace).every(({ stop }) => stop)) return branch
   const played = await simulateLesson(lesson, run)
   const parsed = played && parseScenario(played.document)
   if (played && parsed?.ok) return { trace: played.trace, scenario: parsed.value }
-  return isOpen ? open : null
+  return isOpen ? branch : null
 }
 
 /** The picture of part `n`, with the panels that it highlights; null if there is none. `figure`: the default view. */

@@ -27,7 +27,7 @@ export function wrapCaption(text: string, width: number): readonly string[] {
   return lines.map((line) => line.trim()).filter((line) => line !== '')
 }
 
-/** Makes the ids of a frame's patterns unique. */
+/** Prefixes each `id="…"` and `url(#…)` with the picture's number, so that ids stay unique in the combined SVG. */
 function prefixIds(svg: string, n: number): string {
   return svg.replace(
     /(\bid="|url\((?:'|&quot;)?#)([^"'&)]+)/g,

@@ -38,6 +38,7 @@ function Clock({ since }: { readonly since: number }): ReactNode {
   )
 }
 
+/** `here` and `next`: the headlines of this step and of the next. `acts`: the next key press performs an action. */
 function Texts({ here, note, next, acts }: SlideTexts): ReactNode {
   const { t, colon } = useWords(PRESENTATION_TEXTS)
   return (
