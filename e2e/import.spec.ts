@@ -34,7 +34,7 @@ test('forty files dropped together are listed one by one and run in a DC/OS clus
   const list = mesoscope.dialog.getByRole('list', { name: en['plan.title'] })
   await expect(list).toHaveAttribute('aria-busy', 'false', { timeout: 40_000 })
   await expect(rows.filter({ hasText: '/edge' })).toContainText('Running on public')
-  await expect(rows.filter({ hasText: '/huge' })).toContainText('Not met: CPU')
+  await expect(rows.filter({ hasText: '/huge' })).toContainText(/Waiting, 0 of 1 running: .*CPUs/)
   await expect(rows.filter({ hasText: '/pod' })).toContainText('Running on')
   await expect(rows.filter({ hasText: '/short' })).toContainText(en['plan.ends'])
   await expect(mesoscope.notices.getByRole('listitem')).toHaveCount(0)

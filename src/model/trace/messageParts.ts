@@ -70,7 +70,7 @@ export function textsIn(trace: RecordColumns, sent: number, key: Key): readonly 
 
 /** The duration of the filter that a call asks for, in seconds; 0 if it names none. */
 export function refuseSecondsIn(trace: RecordColumns, sent: number): number {
-  return Number(firstCapture(/"refuseSeconds":([\d.e+]+)/, trace.bodyText(sent)) ?? 0)
+  return Number(firstCapture(/"refuseSeconds":(\d[\d.e+-]*)/, trace.bodyText(sent)) ?? 0)
 }
 
 /** Whether the body of a record has exactly this text, under any key. */

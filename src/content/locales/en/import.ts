@@ -103,7 +103,7 @@ export default {
   'plan.sum': '{running} of {count} running. Rejected: {refused}.',
   'plan.runs': 'Running on {where}',
   'plan.stopped': 'Stopped (0 instances)',
-  'plan.waits': 'Waiting, {running} of {wanted} running. Not met: {why}',
+  'plan.waits': 'Waiting, {running} of {wanted} running: {why}',
   'plan.ends': 'Exits soon after each start, and Marathon keeps restarting it',
   'plan.starts': 'Starting, {running} of {wanted} running',
   'plan.stuck': 'Not finished after a minute: {running} of {wanted} running',

@@ -83,7 +83,7 @@ export default {
   'plan.sum': '{running}/{count} 个运行中，{refused} 个被拒绝。',
   'plan.runs': '运行在 {where}',
   'plan.stopped': '已停止（0 个实例）',
-  'plan.waits': '等待中，{running}/{wanted} 个运行中。未满足：{why}',
+  'plan.waits': '等待中，{running}/{wanted} 个运行中：{why}',
   'plan.ends': '每次启动后很快退出，Marathon 不断重启它',
   'plan.starts': '正在启动，{running}/{wanted} 个运行中',
   'plan.stuck': '一分钟后仍未完成：{running}/{wanted} 个运行中',

@@ -3,7 +3,7 @@ import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { type Upgrade, measureUpgrade } from '#derive/history/service.ts'
-import type { AppPoint } from '#model/trace/series.ts'
+import { type AppState, appStateAt, classifyAppStatus } from '#derive/history/appState.ts'
 import { importPlanStore, type RefusedApp } from '#store/links/importPlan.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useEffect } from 'react'
@@ -12,7 +12,7 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useGrowingBranch, useSession, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { Icon } from '../../../widgets/Icon.tsx'
-import { importedAppOutcome } from './outcome.ts'
+import { causeText } from '../../inspect/apps/causeText.ts'
 import styles from './plan.module.css'
 
 /**
@@ -39,44 +39,41 @@ function useSimulatedUntil(horizon: number): boolean {
 
 interface RowProps {
   readonly id: string
-  readonly point: AppPoint | undefined
+  /** Null if Marathon does not know the app. */
+  readonly app: AppState | null
+  /** Why it waits, in a few words, if that is known. */
+  readonly cause: string | null
   /** The upgrade of an app that was already running, else null. */
   readonly upgrade: Upgrade | null
+  /** Whether the simulation has reached the time at which the outcome is read. */
   readonly settled: boolean
 }
 
-function ImportedAppRow({ id, point, upgrade, settled }: RowProps): ReactNode {
+/** Whether all wanted instances of an app run, and its deployment is over. */
+function isRunning({ app }: Pick<RowProps, 'app'>): boolean {
+  return app !== null && !app.counts.deploying && ['runs', 'stopped'].includes(classifyAppStatus(app))
+}
+
+function ImportedAppRow({ id, app, cause, upgrade, settled }: RowProps): ReactNode {
   const { panels } = useApp()
   const words = useWords(IMPORT_TEXTS)
-  const outcome = importedAppOutcome(point)
-  const wanted = point?.wanted ?? 0
-  const state = outcome.kind === 'runs' ? 'runs' : settled ? 'waits' : 'busy'
+  const { running = 0, wanted = 0 } = app?.counts ?? {}
+  const state = isRunning({ app }) ? 'runs' : settled ? 'waits' : 'busy'
   const text = (): string => {
-    switch (outcome.kind) {
-      case 'runs': {
-        const names = outcome.agents.slice(0, MAX_AGENTS)
-        const more = outcome.agents.length > MAX_AGENTS ? [`+${outcome.agents.length - MAX_AGENTS}`] : []
-        return names.length === 0
-          ? words.t('plan.stopped')
-          : words.t('plan.runs', { where: words.series([...names, ...more]) })
-      }
-      case 'waits': {
-        const reasons = outcome.reasons.slice(0, 2).map((reason) => words.maybe(`reason.${reason}`, {}, reason))
-        return words.t('plan.waits', { running: outcome.running, wanted, why: words.series(reasons) })
-      }
-      case 'starts':
-        return words.t(settled ? 'plan.stuck' : 'plan.starts', { running: outcome.running, wanted })
-      case 'ends':
-        return words.t('plan.ends')
-      case 'none':
-        return words.t(settled ? 'plan.none' : 'plan.soon')
-    }
+    if (!app) return words.t(settled ? 'plan.none' : 'plan.soon')
+    if (wanted === 0) return words.t('plan.stopped')
+    if (app.isLooping) return words.t('plan.ends')
+    if (cause !== null) return words.t('plan.waits', { running, wanted, why: cause })
+    if (state !== 'runs') return words.t(settled ? 'plan.stuck' : 'plan.starts', { running, wanted })
+    const agents = [...new Set(app.tasks.filter((task) => task.state === 'running').map(({ agent }) => agent))]
+    const more = agents.length > MAX_AGENTS ? [`+${agents.length - MAX_AGENTS}`] : []
+    return words.t('plan.runs', { where: words.series([...agents.slice(0, MAX_AGENTS), ...more]) })
   }
   const upgradeText = (): string => {
     if (!upgrade) return ''
     const { tookMs, least, most } = upgrade
     if (tookMs !== null) return words.t('plan.upgraded', { seconds: Math.ceil(tookMs / 1000), least, most })
-    return words.t(settled ? 'plan.upgradeStuck' : 'plan.upgrades', { fresh: point?.serving ?? 0, wanted })
+    return words.t(settled ? 'plan.upgradeStuck' : 'plan.upgrades', { fresh: running, wanted })
   }
   return (
     <li className={styles.row} data-state={state}>
@@ -112,19 +109,14 @@ function RefusedAppRow({ app: { id, text, problems } }: { readonly app: RefusedA
   )
 }
 
-/** Whether an app runs; apps with problems are listed first. */
-function isRunning({ point }: Pick<RowProps, 'point'>): boolean {
-  return importedAppOutcome(point).kind === 'runs'
-}
-
 export function Plan(): ReactNode {
-  const { t, maybe } = useWords(IMPORT_TEXTS)
+  const words = useWords()
+  const { t, maybe } = words.with(IMPORT_TEXTS)
   const { apps, refused, unknownFiles, changed, changedAtMs, openInNewCluster } = useStore(importPlanStore)
   const { trace, scenario, document } = useGrowingBranch()
+  const history = historyOf({ trace, scenario })
   const upgrades = new Map(
-    historyOf({ trace, scenario })
-      .workloads.filter(({ id }) => changed.has(id))
-      .map((app) => [app.id, measureUpgrade(app, changedAtMs)]),
+    history.workloads.filter(({ id }) => changed.has(id)).map((app) => [app.id, measureUpgrade(app, changedAtMs)]),
   )
   const last = document.actions?.at(-1)?.atMs ?? 0
   const ends = [...upgrades.values()].map((upgrade) =>
@@ -132,9 +124,15 @@ export function Plan(): ReactNode {
   )
   const horizon = Math.max(last + HORIZON_MS, ...ends)
   // The worker may be far beyond the horizon; the outcome must not depend on its speed.
-  const points = new Map(appsAt(trace, trace.ordinalAt(horizon)).map(({ point }) => [point.id, point]))
-  const rows = apps.map((id) => ({ id, point: points.get(id), upgrade: upgrades.get(id) ?? null }))
+  const at = Math.min(horizon, trace.at[trace.count - 1] ?? 0)
+  const moment = { trace, scenario, at, ordinal: trace.ordinalAt(at) }
+  const states = new Map(appsAt(trace, moment.ordinal).map((app) => [app.point.id, appStateAt(moment, app)]))
   const settled = useSimulatedUntil(horizon)
+  const rows = apps.map((id) => {
+    const app = states.get(id) ?? null
+    const cause = settled && !isRunning({ app }) ? causeText(words, moment, history.workload(id)) : null
+    return { id, app, cause, upgrade: upgrades.get(id) ?? null }
+  })
   const running = rows.filter(isRunning).length
   const inOrder = settled ? rows.toSorted((a, b) => Number(isRunning(a)) - Number(isRunning(b))) : rows
   return (
