@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { simulate } from '#sim/simulate.ts'
-import { importedAppOutcome } from '#ui/panels/edit/plan/outcome.ts'
+import { appStateAt, classifyAppStatus } from '#derive/history/appState.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { waitCauseAt } from '#derive/history/waits.ts'
 import { EMPTY_CLUSTER } from '../marathon/answer.ts'
 import { parseScenario } from '../scenario/parse.ts'
 import { DCOS_CLUSTER, DCOS_FLAGS, DCOS_ROLE } from './dcos.ts'
@@ -22,15 +24,16 @@ it('forty files of apps run in the DC/OS cluster, wait for a reason, or are refu
   const scenario = parseScenario({ ...withSubmits(DCOS_CLUSTER, submits), untilMs: 90_000 })
   if (!scenario.ok) throw new Error(JSON.stringify(scenario.error))
   const { trace } = simulate(scenario.value)
-  const outcomes = appsAt(trace, trace.count - 1).map(({ point }) => [point.id, importedAppOutcome(point)] as const)
-  const waiting = outcomes.filter(([, { kind }]) => kind !== 'runs')
-  const reasons = waiting.map(([id, outcome]) => [id, outcome.kind === 'waits' ? outcome.reasons[0] : outcome.kind])
+  const moment = { trace, scenario: scenario.value, at: 90_000, ordinal: trace.count - 1 }
+  const apps = appsAt(trace, moment.ordinal)
+  const waiting = apps.filter((app) => !['runs', 'stopped'].includes(classifyAppStatus(appStateAt(moment, app))))
+  const reasons = waiting.map(({ point: { id } }) => [id, waitCauseAt(moment, historyOf(moment).workload(id))?.why])
   expect(Object.fromEntries(reasons)).toEqual({
     '/crowded': 'UnfulfilledConstraint',
     '/huge': 'InsufficientCpus',
     '/ml/train': 'InsufficientGpus',
   })
-  expect(outcomes.length - waiting.length).toBeGreaterThanOrEqual(34)
+  expect(apps.length - waiting.length).toBeGreaterThanOrEqual(34)
 
   const cluster = { ...EMPTY_CLUSTER, defaultRole: DCOS_ROLE, features: new Set(DCOS_FLAGS.enableFeatures as string[]) }
   for (const text of Object.values(refused)) {

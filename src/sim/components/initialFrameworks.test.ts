@@ -165,3 +165,14 @@ describe('tasks that run from the start', () => {
     expect(issues([twice, twice])).toEqual(['/agents/0/tasks/1/id'])
   })
 })
+
+it('keeps an idle executor from before the scenario through a restart of its agent', () => {
+  const idle = document([
+    { atMs: 20_000, do: 'crashAgent', agent: 'node-1' },
+    { atMs: 22_000, do: 'restartAgent', agent: 'node-1' },
+  ])
+  idle.agents[0].tasks.shift()
+  const run = startRun(parseScenario(idle).value)
+  run.advance({ untilMs: 50_000 })
+  expect(stateAnswer(run.view()).frameworks.find(({ name }) => name === 'kafka').executors).toHaveLength(1)
+})

@@ -83,7 +83,9 @@ function addRegistered(
   generated: boolean,
 ): ExecutorEntry {
   const executor = addExecutor(api, framework, info, generated)
-  Object.assign(executor, { pid: executor.driver, everSentTask: true, heard: true })
+  executor.pid = executor.driver
+  executor.everSentTask = true
+  executor.hasSentUpdate = true
   checkpointExecutor(api, executor)
   return executor
 }
