@@ -31,6 +31,7 @@ interface Holding {
 /** Key of an app or a batch framework. The prefix separates a framework from a BCS process of the same name. */
 export const ownerKey = (framework: string, app: string | null | undefined): string => app ?? `framework:${framework}`
 
+/** The recorded histories, named `task/<framework>/<task id>`, of the tasks that changed at or after a time. */
 function* taskSeriesOf(trace: TraceStore, changedFromMs = 0) {
   for (const [name, series] of trace.series) {
     if (!name.startsWith('task/') || (series.ats.at(-1) ?? -1) < changedFromMs) continue
@@ -74,8 +75,8 @@ export interface SideEffects extends Pick<Fix, 'displaces' | 'displacesTasksOf'>
 const NO_SIDE_EFFECTS: SideEffects = { displaces: [], displacesTasksOf: [], isRace: false }
 
 /** Marathon matches an offer with its waiting apps in random order, so that the winner could as well have lost. */
-function winsRace({ helped, fromMs }: Comparison, after: ReadonlyMap<string, Holding>, loser: Holding): boolean {
-  const winners = helped.flatMap((app) => after.get(app) ?? []).filter(({ framework }) => framework === loser.framework)
+function winsRace({ helped, fromMs }: Comparison, fixed: ReadonlyMap<string, Holding>, loser: Holding): boolean {
+  const winners = helped.flatMap((app) => fixed.get(app) ?? []).filter(({ framework }) => framework === loser.framework)
   const wonAt = winners.flatMap(({ launches }) => [...launches.values()])
   const lastMs = [...loser.launches.values()].reduce((last, ms) => Math.max(last, ms), 0)
   return loser.app !== null && lastMs >= fromMs && wonAt.some((ms) => lastMs <= ms + SAME_ROUND_MS)
@@ -84,6 +85,7 @@ function winsRace({ helped, fromMs }: Comparison, after: ReadonlyMap<string, Hol
 export function* findSideEffects(comparison: Comparison): Generator<void, SideEffects> {
   const { changed, unchanged, helped, fromMs, atMs, confirmMs } = comparison
   const traces = [changed.replay.trace, unchanged.replay.trace] as const
+  // `suspects` are the owners that may be displaced; each comparison narrows them down.
   let [suspects, sideEffects]: [ReadonlySet<string> | null, SideEffects] = [null, NO_SIDE_EFFECTS]
   for (const laterMs of CONFIRM_AFTER_MS.filter((ms) => ms <= confirmMs)) {
     yield* changed.reach(atMs + laterMs)
@@ -92,21 +94,21 @@ export function* findSideEffects(comparison: Comparison): Generator<void, SideEf
     suspects ??= new Set(traces.flatMap((trace) => [...taskSeriesOf(trace, fromMs)].map(({ owner }) => owner)))
     const others: readonly string[] = [...suspects].filter((owner) => !helped.includes(owner))
     if (others.length === 0) return NO_SIDE_EFFECTS
-    const [after, before] = [holdingsAt(traces[0], atMs + laterMs), holdingsAt(traces[1], atMs + laterMs)]
+    const [fixed, unfixed] = [holdingsAt(traces[0], atMs + laterMs), holdingsAt(traces[1], atMs + laterMs)]
     const losers = others.flatMap((owner) => {
-      const holding = before.get(owner)
+      const holding = unfixed.get(owner)
       if (!holding) return []
       // An upgrade that the change lets finish ends with fewer instances, but none is missing.
       const wanted = holding.app === null ? null : changed.replay.wanted(holding.framework, holding.app)
-      const due = Math.min(holding.launches.size, wanted ?? Infinity)
-      return (after.get(owner)?.launches.size ?? 0) < due ? [holding] : []
+      const expectedCount = Math.min(holding.launches.size, wanted ?? Infinity)
+      return (fixed.get(owner)?.launches.size ?? 0) < expectedCount ? [holding] : []
     })
     if (losers.length === 0) return NO_SIDE_EFFECTS
     suspects = new Set(losers.map(({ framework, app }) => ownerKey(framework, app)))
     sideEffects = {
       displaces: losers.flatMap(({ app }) => app ?? []).sort(),
       displacesTasksOf: losers.flatMap(({ framework, app }) => (app === null ? [framework] : [])).sort(),
-      isRace: losers.some((loser) => winsRace(comparison, after, loser)),
+      isRace: losers.some((loser) => winsRace(comparison, fixed, loser)),
     }
   }
   return sideEffects

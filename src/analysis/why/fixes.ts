@@ -68,8 +68,8 @@ function refusedPendingWorkload({ scenario }: TraceMoment, { why, facts }: Expla
   return spec ? idlePendingWorkload(spec) : null
 }
 
-/** Test case for a subject; for a framework with apps, that of the first waiting app. */
-function caseOf(document: ScenarioDocument, moment: TraceMoment, explanation: Explanation): WaitProblem | null {
+/** The wait to be fixed; for a framework with apps, that of the first waiting app. */
+function problemOf(document: ScenarioDocument, moment: TraceMoment, explanation: Explanation): WaitProblem | null {
   const subject: Subject = 'app' in explanation ? { app: explanation.app } : { framework: explanation.framework }
   const asked = pendingWorkloadOf(moment, subject) ?? refusedPendingWorkload(moment, explanation)
   const pending = asked?.point ? pendingWorkloadOf(moment, { app: asked.point.id }) : asked
@@ -85,10 +85,10 @@ function caseOf(document: ScenarioDocument, moment: TraceMoment, explanation: Ex
   return { document, moment, explanation, pending, source }
 }
 
-/** Test case of the app for which a deployment waits: the deployment continues once that app is helped. */
-function blockingCase({ document, moment, explanation }: WaitProblem): WaitProblem | null {
+/** The problem of the app for which a deployment waits: the deployment continues once that app is helped. */
+function blockingProblem({ document, moment, explanation }: WaitProblem): WaitProblem | null {
   const app = explanation.why === 'DeploymentWaits' ? explanation.facts['app'] : undefined
-  return typeof app === 'string' && app !== '' ? caseOf(document, moment, explain(moment, { app })) : null
+  return typeof app === 'string' && app !== '' ? problemOf(document, moment, explain(moment, { app })) : null
 }
 
 /** A change that launches at `launchesAtMs` is a fix only if the unchanged run launches no earlier than this time. */
@@ -108,7 +108,7 @@ function goalOf(problem: WaitProblem, budget: Budget): Goal {
     // An app that does not exist counts as wanted from the start.
     since: since ?? failures?.atMs ?? 0,
     at,
-    deadlineMs: at + budget.horizonMs + slowLaunchExtraMs(blockingCase(problem) ?? problem),
+    deadlineMs: at + budget.horizonMs + slowLaunchExtraMs(blockingProblem(problem) ?? problem),
     minUptimeMs: requiredUptimeMs(problem),
     stepMs: budget.stepMs,
   }
@@ -117,9 +117,9 @@ function goalOf(problem: WaitProblem, budget: Budget): Goal {
 /** Whether Marathon refused more requests in a test run than the scenario itself can account for. */
 function isRefused({ moment }: WaitProblem, { replay }: Trial): boolean {
   const { trace, scenario, at } = moment
-  const open = scenario.actions.filter(({ atMs }) => Math.abs(atMs - at) <= ANSWER_MS).length
+  const requestsInFlight = scenario.actions.filter(({ atMs }) => Math.abs(atMs - at) <= ANSWER_MS).length
   const refusals = (run: TraceStore, untilMs: number): number => answerTimes(run, '422', run.ordinalAt(untilMs)).length
-  return refusals(replay.trace, at + ANSWER_MS) > refusals(trace, at) + open
+  return refusals(replay.trace, at + ANSWER_MS) > refusals(trace, at) + requestsInFlight
 }
 
 interface Plan {
@@ -151,11 +151,8 @@ function* fixOf(plan: Plan, tried: Candidate, changed: Trial, unchanged: Trial):
   if (launchesAtMs < fromMs) return null
   // Reject the change if the unchanged run launches before this time anyway.
   const thresholdMs = endsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, plan.goal)
-  if (
-    ((yield* unchanged.findLaunchUntil(thresholdMs, () => unchanged.replay.events > MAX_EVENTS)) ?? Infinity) <
-    thresholdMs
-  )
-    return null
+  const unchangedMs = yield* unchanged.findLaunchUntil(thresholdMs, () => unchanged.replay.events > MAX_EVENTS)
+  if ((unchangedMs ?? Infinity) < thresholdMs) return null
   const comparison = comparisonOf(plan, tried.document, launchesAtMs)
   const { isRace, ...sideEffects } = yield* findSideEffects({ ...comparison, changed, unchanged })
   return isRace
@@ -171,13 +168,13 @@ const takesWantedTasks = ({ does, displacesTasksOf }: Fix): boolean =>
 function* tryAll(plan: Plan, runs: TestRuns): Generator<Remedies | void, Remedies> {
   const { problem, goal, tries, skipped } = plan
   const { meter } = runs
-  const last = meter.events + MAX_EVENTS
+  const eventLimit = meter.events + MAX_EVENTS
   const unchangedTrial = new Trial(runs.unchanged(), goal)
-  const isSpent = (): boolean => meter.events > last
+  const isSpent = (): boolean => meter.events > eventLimit
   const isOnItsWay = ON_ITS_WAY.has(problem.explanation.why) && problem.explanation.facts.how !== 'aborts'
-  const soon = isOnItsWay ? yield* unchangedTrial.findLaunchUntil(goal.at + SOON_MS, isSpent) : null
-  if (soon !== null && (soon - goal.at <= SOON_MS || !problem.explanation.waiting))
-    return problem.explanation.waiting ? { ...NO_REMEDIES, launchesAnywayAtMs: soon } : NO_REMEDIES
+  const earlyLaunchMs = isOnItsWay ? yield* unchangedTrial.findLaunchUntil(goal.at + SOON_MS, isSpent) : null
+  if (earlyLaunchMs !== null && (earlyLaunchMs - goal.at <= SOON_MS || !problem.explanation.waiting))
+    return problem.explanation.waiting ? { ...NO_REMEDIES, launchesAnywayAtMs: earlyLaunchMs } : NO_REMEDIES
   const [harmless, costsTasks, costsApps]: [Fix[], Fix[], Fix[]] = [[], [], []]
   const found = (): readonly Fix[] => [...harmless, ...costsTasks, ...costsApps].slice(0, MAX_FIXES)
   let [changesTried, changesSkipped] = [0, skipped]
@@ -218,7 +215,7 @@ function* tryAll(plan: Plan, runs: TestRuns): Generator<Remedies | void, Remedie
 }
 
 function planOf(problem: WaitProblem, budget: Budget): Plan {
-  const helped = blockingCase(problem) ?? problem
+  const helped = blockingProblem(problem) ?? problem
   const all = sortChanges(proposeChanges(helped))
   const possible = budget.fromMoment ? sortChanges(all.flatMap((change) => asActions(helped, change) ?? [])) : all
   const chosen = possible.slice(0, budget.maxRuns)
@@ -247,7 +244,7 @@ function* searchChanges(
   explanation: Explanation,
   { budget = budgetOf(moment.scenario), begun, paused }: SearchOptions,
 ): Generator<Remedies | void, Remedies> {
-  const problem = explanation.waiting || explanation.failures ? caseOf(document, moment, explanation) : null
+  const problem = explanation.waiting || explanation.failures ? problemOf(document, moment, explanation) : null
   // A batch framework does not launch a failed task again.
   if (!problem || (!explanation.waiting && !problem.pending.point)) return NO_REMEDIES
   const plan = planOf(problem, budget)
@@ -270,10 +267,10 @@ export function* searchFixes(
   const { budget = budgetOf(moment.scenario), begun } = options
   const subject: Subject = 'app' in explanation ? { app: explanation.app } : { framework: explanation.framework }
   const paused = options.paused ?? (budget.fromMoment ? yield* runTo(moment.scenario, subject, moment.at) : undefined)
-  const [from, alone] = [paused ?? begun?.replay, withoutLaterActions(moment.scenario, moment.at)]
+  const [from, unattendedScenario] = [paused ?? begun?.replay, withoutLaterActions(moment.scenario, moment.at)]
   const next = explanation.waiting
     ? yield* searchNext(
-        from?.fork(alone, { events: 0, focus: from.meter.focus }) ?? Replay.of(alone),
+        from?.fork(unattendedScenario, { events: 0, focus: from.meter.focus }) ?? Replay.of(unattendedScenario),
         explanation,
         budget,
       )

@@ -1,4 +1,4 @@
-/** Test runs of a large cluster: each continues from the moment of the question, and copies only what it touches. */
+/** Simulates proposed fixes in a large cluster, by forking one run that is paused at the moment the user asks about. */
 import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Explanation, Subject } from '#model/questions.ts'
@@ -12,6 +12,7 @@ import { type SearchMeter, Replay, type TestRuns } from './replay.ts'
 
 /** Runs a scenario up to a moment. With an app as the subject, other apps have series only during deployments. */
 export function* runTo(scenario: Scenario, subject: Subject, atMs: number, bodies = false): Generator<void, Replay> {
+  // With `serving: -1`, the app's instances and offers are recorded however many instances serve.
   const focus = 'app' in subject ? { app: subject.app, serving: -1 } : null
   const run = startRun({ ...scenario, untilMs: Number.MAX_SAFE_INTEGER }, { bodies, focus })
   const replay = new Replay(run, new TraceStore(), scenario, { events: 0, focus })

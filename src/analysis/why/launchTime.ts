@@ -47,19 +47,19 @@ function mayBeImproved({ pending }: Baseline, served: ServingCounts | null): boo
 }
 
 /**
- * The first millisecond, from `fromMs` on, of the improvement that holds at `helpsMs`. The scheduler's counts may have
+ * The first ms, from `fromMs` on, of the improvement that holds at `improvedMs`. The scheduler's counts may have
  * been as high before, with instances on an agent that was cut off, so every change of a component is checked.
  */
-function improvementStart(run: Run, fromMs: number, helpsMs: number, baseline: Baseline): number {
+function improvementStart(run: Run, fromMs: number, improvedMs: number, baseline: Baseline): number {
   // More instances also serve while their scheduler is down for a while.
   const isImprovedAt = (at: number): boolean =>
     isImproved(baseline, { ...run, ordinal: run.trace.ordinalAt(at), at }, false)
   const changes = historyOf(run).components.flatMap(({ steps }) => steps.map(({ atMs }) => atMs - 1))
-  const before = [fromMs, ...changes.filter((ms) => ms > fromMs && ms < helpsMs).sort((a, b) => a - b)]
+  const before = [fromMs, ...changes.filter((ms) => ms > fromMs && ms < improvedMs).sort((a, b) => a - b)]
   const last = before.findLastIndex((ms) => !isImprovedAt(ms))
   return last < 0
     ? fromMs
-    : partitionPoint(before[last] as number, before[last + 1] ?? helpsMs, (ms) => !isImprovedAt(ms))
+    : partitionPoint(before[last] as number, before[last + 1] ?? improvedMs, (ms) => !isImprovedAt(ms))
 }
 
 export function makeImprovementTest(run: Run, baseline: Baseline): (at: number) => boolean {
@@ -73,26 +73,26 @@ function appLaunchTime(run: Run, baseline: Baseline, app: string): number | null
   const end = endOf(run)
   const isImprovedAt = makeImprovementTest(run, baseline)
   const series = trace.series.get(appSeries(baseline.pending.framework, app))
-  const ats = series?.ats ?? []
-  const mayHelpAt = (k: number): boolean =>
+  const pointTimes = series?.ats ?? []
+  const mayBeImprovedAt = (k: number): boolean =>
     series !== undefined && mayBeImproved(baseline, servingCountsAt(trace, series, k))
   // Earlier points matter only if there is an improvement at the moment itself: they then contain its begin.
-  const now = Math.max(0, lastAtMost(ats, questionMs))
+  const questionIndex = Math.max(0, lastAtMost(pointTimes, questionMs))
   let start: number | null = null
-  for (let k = now; k < ats.length; k += 1) {
-    if (!mayHelpAt(k)) {
+  for (let k = questionIndex; k < pointTimes.length; k += 1) {
+    if (!mayBeImprovedAt(k)) {
       start = null
       continue
     }
     let first = k
-    while (start === null && k === now && first > 0 && (ats[first] as number) > since && mayHelpAt(first - 1))
-      first -= 1
-    start ??= Math.max(ats[first] as number, since)
-    const later = Math.max(questionMs, start) + LASTS_MS
-    const lastMs = (ats[k + 1] ?? end) - 1
+    if (k === questionIndex)
+      while (first > 0 && (pointTimes[first] as number) > since && mayBeImprovedAt(first - 1)) first -= 1
+    start ??= Math.max(pointTimes[first] as number, since)
+    const mustLastUntilMs = Math.max(questionMs, start) + LASTS_MS
+    const lastMs = (pointTimes[k + 1] ?? end) - 1
     // A repaired link or agent helps without a point in the app's own series.
-    const helpsAt = lastMs < later ? undefined : [later, lastMs].find(isImprovedAt)
-    if (helpsAt !== undefined) return improvementStart(run, start, helpsAt, baseline)
+    const confirmedMs = lastMs < mustLastUntilMs ? undefined : [mustLastUntilMs, lastMs].find(isImprovedAt)
+    if (confirmedMs !== undefined) return improvementStart(run, start, confirmedMs, baseline)
   }
   return null
 }
@@ -104,11 +104,11 @@ function runningCountChanges({ trace }: Run, framework: string): readonly (reado
   const prefix = taskSeries(key, '')
   for (const [name, series] of trace.series) {
     if (!name.startsWith(prefix)) continue
-    let runs = false
+    let wasRunning = false
     for (const [k, at] of series.ats.entries()) {
-      const now = (trace.pointBody(series, k) as TaskPoint | null)?.state === 'TASK_RUNNING'
-      if (now !== runs) steps.push([at, now ? 1 : -1])
-      runs = now
+      const isRunning = (trace.pointBody(series, k) as TaskPoint | null)?.state === 'TASK_RUNNING'
+      if (isRunning !== wasRunning) steps.push([at, isRunning ? 1 : -1])
+      wasRunning = isRunning
     }
   }
   return steps.sort((a, b) => a[0] - b[0])
@@ -129,8 +129,9 @@ function batchLaunchTime(run: Run, baseline: Baseline): number | null {
     start = running > pending.serving ? (start ?? at) : null
     if (start === null || until < since) continue
     if (first === null && isImprovedAt(Math.max(start, since))) first = Math.max(start, since)
-    const later = Math.max(questionMs, start) + LASTS_MS
-    if (until > later && isImprovedAt(later)) return improvementStart(run, Math.max(start, since), later, baseline)
+    const mustLastUntilMs = Math.max(questionMs, start) + LASTS_MS
+    if (until > mustLastUntilMs && isImprovedAt(mustLastUntilMs))
+      return improvementStart(run, Math.max(start, since), mustLastUntilMs, baseline)
   }
   if (end <= questionMs || !isImprovedAt(end)) return null
   // The number of running tasks does not increase if a scheduler reconnects to its tasks; lost tasks are no longer

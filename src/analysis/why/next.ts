@@ -49,6 +49,7 @@ class WaitObserver {
   /** Time of the last sample, and of the last one that had the cause of the question. */
   private sampledMs: number
   private unchangedMs: number
+  /** Time of the last recorded change that may affect the cause. */
   private changedMs: number
 
   constructor(replay: Replay, asked: Explanation) {
@@ -73,32 +74,32 @@ class WaitObserver {
   }
 
   /** Times in a period at which a cause may have changed, and those at which the subject's instances did. */
-  private changesIn(fromMs: number, toMs: number): { readonly any: number[]; readonly own: number[] } {
+  private changesIn(fromMs: number, toMs: number): { readonly causeTimes: number[]; readonly instanceTimes: number[] } {
     const { trace } = this.replay
     const { subject, asked } = this
     const history = historyOf(this.replay)
-    const any = [...history.maintenance.values()].flatMap((steps) => steps.at(-1)?.window ?? [])
-    const own: number[] = []
+    const causeTimes = [...history.maintenance.values()].flatMap((steps) => steps.at(-1)?.window ?? [])
+    const instanceTimes: number[] = []
     const ownSeries = appSeries(asked.scheduler ?? '', 'app' in subject ? subject.app : '')
     for (const [name, series] of trace.series) {
       const isOwn = 'app' in subject ? name === ownSeries : name.startsWith(ownSeries)
       for (let k = series.ats.length - 1; k >= 0 && (series.ats[k] as number) > fromMs; k -= 1) {
-        any.push(series.ats[k] as number)
+        causeTimes.push(series.ats[k] as number)
         const { serving = Infinity, wanted = 0 } = (isOwn && servingCountsAt(trace, series, k)) || {}
         const mayBeBetter = !('app' in subject) || serving > asked.instances.running || serving >= wanted
-        if (isOwn && mayBeBetter) own.push(series.ats[k] as number)
+        if (isOwn && mayBeBetter) instanceTimes.push(series.ats[k] as number)
       }
     }
     const { events } = history
     for (let k = events.length - 1; k >= 0 && (events[k]?.step.atMs as number) > fromMs; k -= 1) {
       const event = events[k] as HistoryEvent
-      any.push(event.step.atMs)
+      causeTimes.push(event.step.atMs)
       if (event.kind === 'task' ? event.task.workload.framework === asked.scheduler : event.kind === 'component')
-        own.push(event.step.atMs)
+        instanceTimes.push(event.step.atMs)
     }
     const within = (times: number[]): number[] =>
       [...new Set(times)].filter((ms) => ms > fromMs && ms <= toMs).sort((a, b) => a - b)
-    return { any: within(any), own: within(own) }
+    return { causeTimes: within(causeTimes), instanceTimes: within(instanceTimes) }
   }
 
   /** The start of the cause of a sample, if that is another cause and holds for long enough. */
@@ -117,12 +118,12 @@ class WaitObserver {
 
   /** Looks at the run up to a time; the run must have gone on for `LASTING_MS` beyond it. */
   lookTo(toMs: number): number | null {
-    const { any, own } = this.changesIn(this.sampledMs, toMs)
-    const betterMs = own.find(this.isBetter) ?? Infinity
+    const { causeTimes, instanceTimes } = this.changesIn(this.sampledMs, toMs)
+    const betterMs = instanceTimes.find(this.isBetter) ?? Infinity
     for (let k = 0; this.sampledMs < Math.min(toMs, betterMs);) {
       const beforeMs = this.sampledMs
       const sampleMs = (this.sampledMs = Math.min(beforeMs + LASTING_MS, toMs, betterMs))
-      for (; (any[k] ?? Infinity) <= sampleMs; k += 1) this.changedMs = any[k] as number
+      for (; (causeTimes[k] ?? Infinity) <= sampleMs; k += 1) this.changedMs = causeTimes[k] as number
       if (sampleMs - this.changedMs > SETTLE_MS + LASTING_MS) continue
       const fromMs = this.lastingFrom(beforeMs, sampleMs)
       if (fromMs !== null && fromMs < betterMs) return fromMs
@@ -142,8 +143,8 @@ class WaitObserver {
     } = pendingWorkloadOf(this.momentAt(atMs), this.subject) ?? {}
     const { instances, failures } = this.asked
     const progress = why === null ? 'ends' : 'more'
-    const better = failures?.looping || failures?.broken ? 'retries' : progress
-    const outcome = why === null || running > instances.running ? better : 'cause'
+    const improvedOutcome = failures?.looping || failures?.broken ? 'retries' : progress
+    const outcome = why === null || running > instances.running ? improvedOutcome : 'cause'
     return { atMs, why, ...event, outcome, scheduler, running, wanted, facts }
   }
 }
@@ -154,7 +155,7 @@ export function* searchNext(
   asked: Explanation,
   budget: Budget,
 ): Generator<void, Pick<Remedies, 'next'>> {
-  const watch = new WaitObserver(replay, asked)
+  const observer = new WaitObserver(replay, asked)
   const fromMs = Math.floor(asked.at)
   if (budget.nextEvents === 0) return {}
   yield* replay.advance(fromMs)
@@ -165,8 +166,8 @@ export function* searchNext(
     toMs = Math.min(toMs + sliceMs, fromMs + NEXT_HORIZON_MS)
     sliceMs = Math.min(2 * sliceMs, budget.fromMoment ? LASTING_MS : MAX_SLICE_MS)
     const goesOn = yield* replay.advance(toMs + LASTING_MS)
-    const atMs = watch.lookTo(toMs)
-    if (atMs !== null) return { next: watch.nextAt(atMs) }
+    const atMs = observer.lookTo(toMs)
+    if (atMs !== null) return { next: observer.nextAt(atMs) }
     if (!goesOn) return {}
   }
   return { next: null }

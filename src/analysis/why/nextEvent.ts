@@ -42,7 +42,7 @@ function hasGivenUpAgent(moment: TraceMoment, fromMs: number): boolean {
     .some(({ state, since }) => since >= fromMs && /unreachable/i.test(state ?? ''))
 }
 
-/** The newest of the timers above that led to a record of the moment's millisecond. */
+/** Follows each trace record of the moment's millisecond back through its causes, to a fired timer of `TIMERS`. */
 function timerBefore(moment: TraceMoment, afterMs: number): Event | null {
   const { trace, ordinal, at } = moment
   for (let last = ordinal; last >= 0 && trace.at[last] === at; last -= 1)
@@ -60,7 +60,7 @@ function timerBefore(moment: TraceMoment, afterMs: number): Event | null {
   return null
 }
 
-/** `moment`: the first millisecond without the cause; `last`: the cause just before it; `isBetter`: more instances run. */
+/** `moment` is the first ms without the cause; the diagnosis is from 1 ms earlier. `isBetter`: more instances run. */
 export function eventThatEndedCause(
   moment: TraceMoment,
   asked: Explanation,
@@ -78,6 +78,6 @@ export function eventThatEndedCause(
   const timer = how === 'recovers' ? null : timerBefore(moment, asked.at)
   const isReserved = how === 'volume' || why === 'NoCorrespondingReservationFound'
   if (timer) return timer.event === 'launchTimeout' && isReserved ? { ...timer, event: 'reservationTimeout' } : timer
-  const isChecked = (why === 'Unhealthy' || why === 'NotReady') && check !== 'ended' && check !== 'cutOff'
-  return { event: isChecked && isBetter ? 'checkPasses' : 'other', eventAtMs: at }
+  const awaitsCheck = (why === 'Unhealthy' || why === 'NotReady') && check !== 'ended' && check !== 'cutOff'
+  return { event: awaitsCheck && isBetter ? 'checkPasses' : 'other', eventAtMs: at }
 }

@@ -14,6 +14,7 @@ function isGrantOf({ framework, role, agent }: Pick<Grant, 'framework' | 'role' 
   return (grant: Grant): boolean => grant.framework === framework && grant.role === role && grant.agent === agent
 }
 
+/** Searches the trace backwards from the offer's creation for the run that granted it. An ordinal is a record index. */
 function findAllocation(trace: TraceStore, offer: string): { about: WhyOffer; allocation: AllocationRecord } | null {
   const series = trace.series.get(offerSeries(offer))
   const point = series ? (trace.pointBody(series, 0) as OfferPoint | null) : null
@@ -61,11 +62,13 @@ export function whyAgent(trace: TraceStore, offer: string): WhyAgent | null {
     if (framework === about.framework && role === about.role)
       others.set(agent, { agent, granted: resources, reason: null })
   others.delete(about.agent)
+  // Add the active agents that the run neither granted nor refused. An agent's series has the value 1 while active.
   for (const series of trace.series.values()) {
-    const agent = series.name.startsWith('agent/') ? series.name.slice('agent/'.length) : about.agent
+    if (!series.name.startsWith('agent/')) continue
+    const agent = series.name.slice('agent/'.length)
     const k = lastAtMost(series.ordinals, about.ordinal)
-    const isThere = k >= 0 && series.values[k] === 1
-    if (agent !== about.agent && isThere && !others.has(agent))
+    const isActive = k >= 0 && series.values[k] === 1
+    if (agent !== about.agent && isActive && !others.has(agent))
       others.set(agent, { agent, granted: null, reason: null })
   }
   return { ...about, others: [...others.values()].sort((a, b) => (a.agent < b.agent ? -1 : 1)) }

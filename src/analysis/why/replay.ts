@@ -1,6 +1,6 @@
 /**
- * Runs changed documents efficiently. Changes are often late: until then a changed run equals the original one, so
- * it resumes from a checkpoint taken just before the first difference.
+ * Simulates edited scenario documents for the search for fixes. Until an edit takes effect, its run equals the original
+ * one, so it resumes from a checkpoint taken just before the first difference.
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
@@ -73,10 +73,10 @@ export class Replay {
   /** Advances to a virtual time, one slice per step. Returns false at the end of the run. */
   *advance(untilMs: number): Generator<void, boolean> {
     let goesOn = true
-    for (let full = true; full && goesOn; yield) {
+    for (let usedWholeStep = true; usedWholeStep && goesOn; yield) {
       const before = this.run.events
       goesOn = this.run.advance({ untilMs, events: EVENTS_PER_STEP })
-      full = this.run.events - before === EVENTS_PER_STEP
+      usedWholeStep = this.run.events - before === EVENTS_PER_STEP
       this.events += this.run.events - before
       this.meter.events += this.run.events - before
       this.trace.append(this.run.takeChunk())
@@ -136,8 +136,8 @@ export function* prepareTestRuns(
 
   /** Resumes from the last checkpoint before the first difference, or runs from the start. */
   const resumed = (other: ScenarioDocument): Replay | null => {
-    const same = identicalUntilMs(document, other)
-    const last = checkpoints.findLast(({ at }) => at < same)
+    const divergesAtMs = identicalUntilMs(document, other)
+    const last = checkpoints.findLast(({ at }) => at < divergesAtMs)
     if (!last) return Replay.from(other, untilMs, meter)
     const scenario = scenarioOf(other, untilMs)
     if (!scenario) return null

@@ -25,7 +25,8 @@ export class Trial {
   relapse: AppFailures | null = null
   readonly replay: Replay
   private goal: Goal
-  private seenMs = -1
+  /** -1 before the first step, which goes to just after the moment that the user asks about (`goal.at`). */
+  private simulatedUntilMs = -1
   private hasEnded = false
 
   constructor(replay: Replay, goal: Goal) {
@@ -34,14 +35,14 @@ export class Trial {
   }
 
   private get isDecided(): boolean {
-    return this.launchesAtMs !== null || this.hasEnded || this.seenMs >= this.goal.deadlineMs
+    return this.launchesAtMs !== null || this.hasEnded || this.simulatedUntilMs >= this.goal.deadlineMs
   }
 
-  /** Follows the run up to a time, or until `isSpent`. Returns the launch time, or null. */
-  *findLaunchUntil(untilMs: number, isSpent: () => boolean): Generator<void, number | null> {
-    while (!this.isDecided && this.seenMs < untilMs && (this.seenMs < 0 || !isSpent())) {
+  /** Follows the run up to a time, or until `isBudgetSpent`. Returns the launch time, or null. */
+  *findLaunchUntil(untilMs: number, isBudgetSpent: () => boolean): Generator<void, number | null> {
+    while (!this.isDecided && this.simulatedUntilMs < untilMs && (this.simulatedUntilMs < 0 || !isBudgetSpent())) {
       const { at, stepMs } = this.goal
-      yield* this.advance(this.seenMs < 0 ? at + 1 : this.seenMs + stepMs)
+      yield* this.advance(this.simulatedUntilMs < 0 ? at + 1 : this.simulatedUntilMs + stepMs)
       const launch = launchTime(this.replay, this.goal)
       if (launch !== null && (yield* this.lasts(launch))) this.launchesAtMs = launch
     }
@@ -55,8 +56,8 @@ export class Trial {
   }
 
   private *advance(untilMs: number): Generator<void, void> {
-    if (untilMs <= this.seenMs) return
-    this.seenMs = untilMs
+    if (untilMs <= this.simulatedUntilMs) return
+    this.simulatedUntilMs = untilMs
     this.hasEnded = !(yield* this.replay.advance(untilMs))
   }
 
@@ -70,18 +71,19 @@ export class Trial {
     const until = Math.min(from + minUptimeMs, (scripted?.atMs ?? Infinity) - 1)
     yield* this.advance(until)
     const { trace } = replay
-    const lastBy = (ms: number) => appAt(trace, pending.framework, subject.app, trace.ordinalAt(ms))?.point.failures
+    const failureBy = (ms: number) => appAt(trace, pending.framework, subject.app, trace.ordinalAt(ms))?.point.failures
     // A lost task is not the app's own failure, but may hide one.
-    let last = lastBy(until)
-    while (last?.kind === 'lost' && last.atMs > launchMs) last = lastBy(last.atMs - 1)
+    let failure = failureBy(until)
+    while (failure?.kind === 'lost' && failure.atMs > launchMs) failure = failureBy(failure.atMs - 1)
     // After an earlier failure, also check that instances run: a cut-off agent would report no further failure.
-    if (!last || last.atMs <= launchMs) return this.relapse === null || makeImprovementTest(replay, goal)(until)
-    this.relapse = last
+    if (!failure || failure.atMs <= launchMs) return this.relapse === null || makeImprovementTest(replay, goal)(until)
+    this.relapse = failure
+    // Keep the baseline below the wanted count, so that replacing the failed instance counts as a launch.
     const serving = Math.min(pending.serving, Math.max(0, pending.wanted - 1))
     this.goal = {
       ...goal,
-      since: last.atMs,
-      at: Math.max(goal.at, last.atMs),
+      since: failure.atMs,
+      at: Math.max(goal.at, failure.atMs),
       pending: { ...pending, serving },
     }
     return false

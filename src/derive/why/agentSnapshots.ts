@@ -114,7 +114,7 @@ function agentPointAt(
 /** Minimum age of an offer that counts as held; most frameworks answer at once. */
 const ANSWER_MS = 100
 
-/** Offers of an agent that have waited for an answer for at least `ANSWER_MS`, by framework. */
+/** Offers of an agent that have waited for an answer for at least `forMs`, by framework. */
 export function offersAwaitingAnswer(
   { trace, ordinal, at }: TraceMoment,
   agent: string,
@@ -125,6 +125,7 @@ export function offersAwaitingAnswer(
   const offered = (index: number): AgentPoint['offered'] =>
     series ? ((trace.pointBody(series, index) as AgentPoint | null)?.offered ?? {}) : {}
   let held = k < 0 ? [] : Object.entries(offered(k))
+  // Walk back through the last `forMs`, keeping only the offers that were there all the time.
   for (; series && k >= 0 && held.length > 0 && at - (series.ats[k] as number) < forMs; k -= 1) {
     const before = k === 0 ? {} : offered(k - 1)
     held = held.filter(([holder, text]) => before[holder] === text)
@@ -149,7 +150,7 @@ export function frameworksServedFirst(
   isEnough: (offered: Resources) => boolean,
 ): readonly string[] {
   const series = trace.series.get(agentSeries(agent))
-  const asked = new Set<string>()
+  const recipients = new Set<string>()
   let offers = 0
   for (let k = series ? trace.pointAt(series, ordinal) : -1; series && k >= 0; k -= 1) {
     if ((series.ats[k] as number) < at - RECENT_OFFERS_MS) break
@@ -157,9 +158,9 @@ export function frameworksServedFirst(
     if (own !== undefined && isEnough(resourcesOf(own))) return []
     const holders = Object.keys(others)
     offers += holders.length
-    for (const holder of holders) asked.add(holder)
+    for (const holder of holders) recipients.add(holder)
   }
-  return offers < MIN_OFFERS_TO_OTHERS ? [] : [...asked].toSorted()
+  return offers < MIN_OFFERS_TO_OTHERS ? [] : [...recipients].toSorted()
 }
 
 /** Minimum number of offers to others in that period; fewer are coincidence. */
@@ -181,8 +182,8 @@ function heldOffers(
   const offers = Object.entries(offered)
   if (offers.length === 0) return offers
   const waiting = new Set(offersAwaitingAnswer(moment, agent).map(([holder]) => holder))
-  const keepers = offerHoardingFrameworks(moment)
-  return offers.filter(([holder]) => waiting.has(holder) || keepers.includes(holder))
+  const hoarders = offerHoardingFrameworks(moment)
+  return offers.filter(([holder]) => waiting.has(holder) || hoarders.includes(holder))
 }
 
 const SITES = new WeakMap<AgentSpec, Site>()
@@ -247,7 +248,7 @@ export function returningAgent(moment: TraceMoment): string | undefined {
   return usagesAt(moment).find(({ agent, isKnown }) => !isKnown && unreachableSince(moment, agent) === null)?.agent
 }
 
-function candidateOf(
+function snapshotOf(
   moment: TraceMoment,
   usage: ReturnType<typeof usageOf>,
   framework: string,
@@ -281,7 +282,7 @@ function candidateOf(
  * yet.
  */
 export const agentSnapshots = memoizePerMoment((moment, framework: string, unregisteredAs: AgentAvailability | null) =>
-  usagesAt(moment).flatMap((usage) => candidateOf(moment, usage, framework, unregisteredAs) ?? []),
+  usagesAt(moment).flatMap((usage) => snapshotOf(moment, usage, framework, unregisteredAs) ?? []),
 )
 
 /**

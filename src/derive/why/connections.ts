@@ -42,6 +42,7 @@ function schedulersOf(framework: string): readonly string[] {
 /** The running instance of the scheduler, or null. */
 export function runningScheduler(moment: TraceMoment, framework: string): string | null {
   const running = schedulersOf(framework).filter((id) => (machineStateAt(moment, id).state ?? '') !== '')
+  // Prefer the instance whose driver is in the state `connected` or one of its substates.
   const connected = running.find((id) => /(?:^|\.)connected/.test(machineStateAt(moment, `driver:${id}`).state ?? ''))
   return connected ?? running[0] ?? null
 }
@@ -59,30 +60,25 @@ export function stateInMaster({ trace, ordinal }: TraceMoment, kind: 'framework'
 /** The cause for a Marathon that exited because the leading master changed, and waits for its supervisor. */
 function schedulerRestarting(moment: TraceMoment, framework: string): Cause | null {
   const steps = historyOf(moment).component(framework)?.steps ?? []
-  const spec =
-    stepAt(steps, moment.ordinal)?.down === 'restarting' &&
-    moment.scenario.frameworks.find(({ id }) => id === framework)
-  if (!spec || spec.kind !== 'marathon') return null
+  if (stepAt(steps, moment.ordinal)?.down !== 'restarting') return null
+  const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
+  if (spec?.kind !== 'marathon') return null
   const since = Math.max(...schedulersOf(framework).map((one) => machineStateAt(moment, one).since))
   return { why: 'SchedulerGone', facts: { framework, how: 'restarting', untilMs: since + spec.restartDelayMs }, since }
 }
 
 function schedulerGone(moment: TraceMoment, framework: string): Cause | null {
-  const removed = stateInMaster(moment, 'framework', framework)
+  const inMaster = stateInMaster(moment, 'framework', framework)
   const id = runningScheduler(moment, framework)
   if (id === null) {
     const ends = schedulersOf(framework).map((one) => machineStateAt(moment, one))
     const since = Math.max(...ends.map((end) => end.since))
-    if (removed.state === 'completed')
-      return {
-        why: 'SchedulerGone',
-        facts: { framework, how: 'removed' },
-        since: Math.min(since, removed.since),
-      }
+    if (inMaster.state === 'completed')
+      return { why: 'SchedulerGone', facts: { framework, how: 'removed' }, since: Math.min(since, inMaster.since) }
     return schedulerRestarting(moment, framework) ?? { why: 'SchedulerGone', facts: { framework, how: 'ended' }, since }
   }
-  if (removed.state !== 'completed') return null
-  return { why: 'SchedulerGone', facts: { framework, how: 'removed' }, since: removed.since }
+  if (inMaster.state !== 'completed') return null
+  return { why: 'SchedulerGone', facts: { framework, how: 'removed' }, since: inMaster.since }
 }
 
 function masterGone(moment: TraceMoment): Cause | null {
@@ -104,11 +100,11 @@ function masterUnreachable(moment: TraceMoment, framework: string): Cause | null
     const facts = { framework, how: 'cut', ...(direction && direction !== 'both' && { direction }) } as const
     return { why: 'MasterUnreachable', facts, since: trace.at[cut] as number }
   }
-  const seen = stateInMaster(moment, 'framework', framework)
+  const masterView = stateInMaster(moment, 'framework', framework)
   const master = machineStateAt(moment, 'master')
   // A restarted master does not know a framework until it subscribes again.
-  if (seen.state?.startsWith('connected') === true && seen.since >= master.since) return null
-  const since = Math.max(seen.since, machineStateAt(moment, `driver:${id}`).since, master.since)
+  if (masterView.state?.startsWith('connected') === true && masterView.since >= master.since) return null
+  const since = Math.max(masterView.since, machineStateAt(moment, `driver:${id}`).since, master.since)
   return at - since < REGISTRATION_MS ? null : { why: 'MasterUnreachable', facts: { framework, how: 'unheard' }, since }
 }
 
@@ -135,6 +131,6 @@ export function unreachableSince(moment: TraceMoment, agent: string): number | n
   if (process.state === '') return process.since
   const cut = historyOf(moment).links.cutAt([agent], MASTER, ordinal)
   if (cut !== null) return trace.at[cut] as number
-  const seen = stateInMaster(moment, 'agent', agent)
-  return seen.state !== null && OUT_OF_REACH_STATES.test(seen.state) ? seen.since : null
+  const masterView = stateInMaster(moment, 'agent', agent)
+  return masterView.state !== null && OUT_OF_REACH_STATES.test(masterView.state) ? masterView.since : null
 }

@@ -29,7 +29,7 @@ export function misfitsOfAgent(
     : withHeldOffers.misfits
 }
 
-/** Whether an agent would take an instance if no task ran on it; `isSpread`: the app's instances still count. */
+/** Whether an agent would take an instance if no task ran on it. With `isSpread`, UNIQUE and the like still apply. */
 function fitsWhenEmpty({ misfitsOn, demand, pending }: FitSearch, { candidate }: AgentFit, isSpread = false): boolean {
   const constraints = demand.constraints.filter((one) => isSpread || !countsInstances(one))
   return (
@@ -61,10 +61,10 @@ function decisiveReason(search: FitSearch, agentFits: readonly AgentFit[]): NoMa
 
 /** Facts of the agent that has the most of what is missing or, for a constraint or a role, lacks the least else. */
 function factsFor(reason: NoMatchReason, agentFits: readonly AgentFit[]): WhyFacts {
-  const size = (agentFit: AgentFit): number => Number(misfitOf(agentFit, reason)?.offered) || 0
+  const amount = (agentFit: AgentFit): number => Number(misfitOf(agentFit, reason)?.offered) || 0
   const same = agentFits.filter((agentFit) => misfitOf(agentFit, reason))
   const best = same.toSorted(
-    (a, b) => size(b) - size(a) || (insufficientResource(reason) ? 0 : shortfallScore(a) - shortfallScore(b)),
+    (a, b) => amount(b) - amount(a) || (insufficientResource(reason) ? 0 : shortfallScore(a) - shortfallScore(b)),
   )[0]
   const { needed = '', offered = '', disk } = (best && misfitOf(best, reason)) ?? {}
   return best ? { agent: best.candidate.agent, needed, offered, ...(disk === undefined ? {} : { disk }) } : {}
@@ -90,8 +90,8 @@ function takenPort(agentFits: readonly AgentFit[]): WhyFacts | null {
     if (only?.reason !== 'InsufficientPorts' || more.length > 0) continue
     const needed = (only.needed ?? '').split(', ').filter((port) => /^\d+$/.test(port))
     const ranges = portRanges(candidate.total)
-    const isThere = needed.every((port) => ranges.some(([low, high]) => low <= Number(port) && Number(port) <= high))
-    if (needed.length > 0 && isThere) return { agent: candidate.agent, needed: needed.join(', '), how: 'taken' }
+    const hasPorts = needed.every((port) => ranges.some(([low, high]) => low <= Number(port) && Number(port) <= high))
+    if (needed.length > 0 && hasPorts) return { agent: candidate.agent, needed: needed.join(', '), how: 'taken' }
   }
   return null
 }

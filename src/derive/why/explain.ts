@@ -53,6 +53,7 @@ function deploymentWaits(
   const isBeingDeployed = (app: string): boolean =>
     ['scale', 'replace', 'stop'].some((kind) => {
       const found = stateIndex(trace).at(`${framework}/${kind}:${app}`, ordinal)
+      // The deployment step is at work unless it has not begun or is over (the empty state means that it has ended).
       return found !== null && !/^(?:|scaled|replaced|stopped|cancelled|planned)$/.test(found.state)
     })
   if (isBeingDeployed(point.id)) return null
@@ -72,7 +73,7 @@ interface Assessment {
  * Cause if every missing instance runs and lacks only a check that Marathon makes itself, over the network. Such a wait
  * ends without the master.
  */
-function ownCheck(moment: TraceMoment, pending: PendingWorkload): Cause | null {
+function marathonCheckCause(moment: TraceMoment, pending: PendingWorkload): Cause | null {
   const { framework, point, current, wanted } = pending
   if (current < wanted || runningScheduler(moment, framework) === null) return null
   const { healthChecks = [] } = (point?.app ?? {}) as { readonly healthChecks?: readonly { protocol: string }[] }
@@ -84,8 +85,8 @@ function ownCheck(moment: TraceMoment, pending: PendingWorkload): Cause | null {
 
 function causeOf(moment: TraceMoment, pending: PendingWorkload, search: FitSearch | null): Cause {
   const { framework, point } = pending
-  const trouble = schedulerConnectionCause(moment, framework)
-  if (trouble) return (trouble.why !== 'SchedulerGone' && ownCheck(moment, pending)) || trouble
+  const outage = schedulerConnectionCause(moment, framework)
+  if (outage) return (outage.why !== 'SchedulerGone' && marathonCheckCause(moment, pending)) || outage
   if (search && point?.gaveUp && point.queued === 0) {
     const cause = lastingCause(search) ?? { why: 'NotRescheduled', facts: { how: 'gaveUp' } }
     return { ...cause, facts: { ...cause.facts, gaveUp: true } }
@@ -119,7 +120,7 @@ function noOffers(
   search: FitSearch | null,
 ): Cause {
   if (unmatched === 0) return { why: 'NoOffers', facts: { framework, how: 'unscheduled' } }
-  const ready = search?.agentFits.filter(canTakeInstance).map((trial) => trial.candidate) ?? []
+  const ready = search?.agentFits.filter(canTakeInstance).map((agentFit) => agentFit.candidate) ?? []
   const [candidate] = ready
   if (!candidate || !search) return { why: 'NoOffers', facts: {} }
   const { agent } = candidate
@@ -135,7 +136,7 @@ function noOffers(
   )
   if (others.length > 0)
     return { why: 'HeldByOthers', facts: { agent, framework: others.join(', '), how: 'passed', count: others.length } }
-  // BCS keeps its offers, and looks at them only every few seconds.
+  // BCS keeps its offers, and looks at them only every few seconds. Only its apps have a `restartPolicy`.
   const isEarly = point?.restartPolicy && moment.at - (point.delayUntilMs ?? point.since ?? 0) < SILENCE_MS
   const silent = ready.find((one) =>
     offersAwaitingAnswer(moment, one.agent, SILENCE_MS).some(([holder]) => holder === framework),
@@ -223,7 +224,7 @@ function absenceFacts(moment: TraceMoment, id: string): WhyFacts {
 }
 
 /** Returns the explanation for an app or a framework that does not exist at that moment. */
-function missing<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
+function explainMissing<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
   const findings: Findings = {
     at: moment.at,
     scheduler: null,
@@ -277,13 +278,13 @@ export function pendingWorkloadOf(moment: TraceMoment, subject: Subject): Pendin
 
 export function explain<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
   const pending = pendingWorkloadOf(moment, subject)
-  return pending ? explainPending(moment, subject, pending) : missing(moment, subject)
+  return pending ? explainPending(moment, subject, pending) : explainMissing(moment, subject)
 }
 
 /** `why` and `facts` of `explain`, without the work of listing agents and filters. */
 export function diagnose(moment: TraceMoment, subject: Subject): Diagnosis {
   const pending = pendingWorkloadOf(moment, subject)
-  return pending ? diagnosisOf(moment, pending) : missing(moment, subject)
+  return pending ? diagnosisOf(moment, pending) : explainMissing(moment, subject)
 }
 
 /** As `diagnose`; of a batch framework only the tasks of one job count. Nothing is known of other frameworks' wishes. */

@@ -75,31 +75,35 @@ function processBehavior(
   const texts = Object.entries(env).filter((entry): entry is [string, string] => typeof entry[1] === 'string')
   const environment = { MARATHON_APP_ID: id, ...Object.fromEntries(texts) }
   const faults = launchFaultsAt(scenario.actions, at).filter((fault) => fault.app !== undefined)
-  const own = failuresOfLaunch(faults, '', environment)
+  // Only faults injected for an app count here, so no agent is named.
+  const injected = failuresOfLaunch(faults, '', environment)
   const { runMs, exitCode } = parseCommand((cmd ?? args.join(' ')) || 'sleep infinity')
-  const scripted = runMs !== null && runMs <= (own.exit?.afterMs ?? Infinity) ? { afterMs: runMs, exitCode } : null
-  const exit = scripted ?? own.exit
+  const commandExit =
+    runMs !== null && runMs <= (injected.exit?.afterMs ?? Infinity) ? { afterMs: runMs, exitCode } : null
+  const exit = commandExit ?? injected.exit
   const { healthyAfterMs, readyAfterMs } = behaviourInEnvironment(environment)
   return {
-    ...own,
+    ...injected,
     exit,
     startupMs: healthyAfterMs === null || readyAfterMs === null ? null : Math.max(healthyAfterMs, readyAfterMs),
     fragileMs: Math.max(
-      own.memoryMb === null ? 0 : MEMORY_GROWTH_MS,
+      injected.memoryMb === null ? 0 : MEMORY_GROWTH_MS,
       exit && exit.exitCode !== 0 ? exit.afterMs + 1 : 0,
     ),
   }
 }
 
+const OOM_KILL_EXIT_CODE = 137
+
 /** Whether the app fails like this wherever it runs, whatever its resources and timeouts. */
 function isBroken(kind: FailureKind, { steps, exit, memoryMb, startupMs }: Behavior): boolean {
   if (kind === 'exit' || kind === 'finished') return exit !== null
-  if (kind === 'memory') return memoryMb === Infinity || exit?.exitCode === 137
+  if (kind === 'memory') return memoryMb === Infinity || exit?.exitCode === OOM_KILL_EXIT_CODE
   if (kind === 'health') return startupMs === null
   return steps.some((step) => step === kind)
 }
 
-/** Time that an instance must outlive its predecessor's run, beyond twice its length, to count as recovered. */
+/** An app has recovered once it stays up for twice as long as its last failed task ran, plus this time. */
 export const RECOVERY_MS = 10_000
 
 /** Whether an app failed repeatedly and has not stayed up since, also if an instance runs at the moment. */
@@ -136,6 +140,7 @@ function timeoutFacts(
   }
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
   if (kind !== 'overdue' || spec?.kind !== 'marathon') return {}
+  // The failure's message ends with the duration of the timeout, which tells the two timeouts apart.
   const isUnconfirmed = point.failures?.message.endsWith(` ${spec.flags.taskLaunchTimeoutMs / 1000} s`) === false
   const timeout = isUnconfirmed ? 'taskLaunchConfirmTimeoutMs' : 'taskLaunchTimeoutMs'
   return { timeout, timeoutMs: spec.flags[timeout] }

@@ -35,6 +35,7 @@ export interface Forecast {
 function afterLaunches(demand: Demand, free: Resources, candidate: AgentSnapshot, count: number): Resources {
   const needed = new Map<string, number>(SCALARS.map((name) => [name, demand.scalars[name] * count]))
   let anyPorts = demand.anyPorts * count
+  // Each resource entry gives what it can, which counts `needed` and `anyPorts` down. Path and mount disks come last.
   const taken = acceptedResources(demand, free)
     .filter(({ source }) => source === undefined)
     .map((entry) => {
@@ -57,7 +58,7 @@ function afterLaunches(demand: Demand, free: Resources, candidate: AgentSnapshot
   return subtractResources(candidate.unused, normalise([...taken, ...disksTaken(demand, free, count).flat()]))
 }
 
-/** Reason why one more instance does not fit after a packing. */
+/** Reason why one more instance does not fit after those of `packing` (a count per agent) are placed. */
 function causeAfter({ moment, pending, demand, agentFits }: FitSearch, packing: Packing): Cause | null {
   const candidates = agentFits.map(({ candidate, free }) => {
     const count = packing.get(candidate) ?? 0
@@ -76,17 +77,17 @@ function withinQuota(
   most: number,
 ): { count: number; stop: Cause | null } {
   const reserved = agentFits.flatMap(({ free }) => acceptedResources(demand, free).filter(({ role }) => role !== '*'))
-  const stopOf = (count: number): Cause | null => {
+  const blockingQuotaFor = (count: number): Cause | null => {
     const scalars = Object.fromEntries(SCALARS.map((name) => [name, demand.scalars[name] * count]))
     return checkQuota(pending.roles[0] ?? '*', { ...demand, scalars: scalars as Demand['scalars'] }, reserved)
   }
   let [low, high] = [0, most]
   while (low < high) {
     const middle = Math.ceil((low + high) / 2)
-    if (stopOf(middle) === null) low = middle
+    if (blockingQuotaFor(middle) === null) low = middle
     else high = middle - 1
   }
-  return { count: low, stop: low < most ? stopOf(low + 1) : null }
+  return { count: low, stop: low < most ? blockingQuotaFor(low + 1) : null }
 }
 
 /** Agents at a moment, including those that are registering. Can be reused for several forecasts. */

@@ -162,20 +162,21 @@ function hasMissedEnd(moment: TraceMoment, framework: string, task: string): boo
 export function summarizeInstances(moment: TraceMoment, { framework, point }: AppSnapshot): InstanceSummary {
   const all = placedOf(point)
   // Tasks that ended while their scheduler was disconnected count as ended.
-  const isCutOff = schedulerConnectionCause(moment, framework) !== null
-  const seen = masterTaskLookup(moment, framework)
-  const isUnheard = (one: PlacedInstance): boolean =>
-    isCutOff || (isServing(one) && hasMissedEnd(moment, framework, decidingTask(moment, framework, one.task)))
-  const unheard = all.filter((one) => {
-    const known = seen(decidingTask(moment, framework, one.task))
-    return known ? isTerminal(known.state) && isUnheard(one) : isTornDown(moment, framework, one)
+  const isSchedulerCutOff = schedulerConnectionCause(moment, framework) !== null
+  const taskInMaster = masterTaskLookup(moment, framework)
+  const schedulerMissedEnd = (one: PlacedInstance): boolean =>
+    isSchedulerCutOff || (isServing(one) && hasMissedEnd(moment, framework, decidingTask(moment, framework, one.task)))
+  const missedEnds = all.filter((one) => {
+    const known = taskInMaster(decidingTask(moment, framework, one.task))
+    return known ? isTerminal(known.state) && schedulerMissedEnd(one) : isTornDown(moment, framework, one)
   })
-  const ended = new Set(unheard.map(({ task }) => task))
+  const ended = new Set(missedEnds.map(({ task }) => task))
   const agents = [...new Set(all.map(({ agent }) => agent))]
   const cutOff = new Set(agents.filter((agent) => unreachableSince(moment, agent) !== null))
   const dead = all.filter((one) => isServing(one) && !cutOff.has(one.agent) && isDeadUnnoticed(moment, framework, one))
-  const isMissed = (one: PlacedInstance): boolean => ended.has(one.task) || cutOff.has(one.agent) || dead.includes(one)
-  const missed = all.filter((one) => isServing(one) && isMissed(one)).length
+  const isOutOfService = (one: PlacedInstance): boolean =>
+    ended.has(one.task) || cutOff.has(one.agent) || dead.includes(one)
+  const overcounted = all.filter((one) => isServing(one) && isOutOfService(one)).length
   const runs = all.filter(({ stage, isKilled }) => stage === 'running' && !isKilled)
   const running = Math.max(0, point.running - runs.filter(({ task }) => ended.has(task)).length)
   const alive = runs.filter(({ task }) => !ended.has(task))
@@ -183,14 +184,14 @@ export function summarizeInstances(moment: TraceMoment, { framework, point }: Ap
   const unreached = alive.filter((one) => !one.leaves && (cutOff.has(one.agent) || dead.includes(one))).length
   return {
     wanted: point.wanted,
-    serving: Math.max(0, (point.serving ?? point.running) - missed),
+    serving: Math.max(0, (point.serving ?? point.running) - overcounted),
     running,
     current: Math.max(0, running - old - unreached),
     old,
     isStuck: moment.at >= (point.stopSinceMs ?? Infinity) + STUCK_MS,
     // A connected scheduler places further instances by what it believes.
-    placed: isCutOff ? all.filter(({ task }) => !ended.has(task)) : all,
-    ...(!isCutOff && unheard[0] && { missedEnd: unheard[0] }),
+    placed: isSchedulerCutOff ? all.filter(({ task }) => !ended.has(task)) : all,
+    ...(!isSchedulerCutOff && missedEnds[0] && { missedEnd: missedEnds[0] }),
     ...(dead[0] && { unnoticedEnd: dead[0] }),
   }
 }
@@ -225,10 +226,10 @@ export interface BatchTaskSummary extends InstanceSummary {
 
 /** Tasks of a batch framework that are due and have not ended; with `job`, only those with this id. */
 export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, job?: string): BatchTaskSummary {
-  const seen = masterTaskLookup(moment, spec.id)
+  const taskInMaster = masterTaskLookup(moment, spec.id)
   const due = dueTasks(moment, spec)
     .filter(({ id }) => id === (job ?? id))
-    .map((task) => ({ task, points: idsOf(task).map(seen) }))
+    .map((task) => ({ task, points: idsOf(task).map(taskInMaster) }))
   const missing = due.flatMap(({ task, points }) => {
     const count = points.filter((point) => point === null).length
     return count === 0 ? [] : [{ task, count }]
@@ -236,7 +237,9 @@ export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, job?: 
   // The history also has the tasks that ran on agents before the scenario began.
   const launched = job === undefined ? historyOf(moment).workloads.filter(({ framework }) => framework === spec.id) : []
   const dueIds = new Set(launched.length === 0 ? [] : due.flatMap(({ task }) => idsOf(task)))
-  const before = launched.flatMap(({ tasks }) => tasks.flatMap(({ id }) => (dueIds.has(id) ? [] : (seen(id) ?? []))))
+  const before = launched.flatMap(({ tasks }) =>
+    tasks.flatMap(({ id }) => (dueIds.has(id) ? [] : (taskInMaster(id) ?? []))),
+  )
   const known = [...due.flatMap(({ points }) => points), ...before]
   const placed = known.flatMap((point) => (point && !isTerminal(point.state) ? [placedTask(point)] : []))
   const running = placed.filter(({ stage }) => stage === 'running')

@@ -32,21 +32,22 @@ export function leftoversOf(search: FitSearch): readonly Leftover[] {
   const { moment, agentFits, pending, misfitsOn } = search
   if (agentFits.some(canTakeInstance)) return []
   const { frameworks } = moment.scenario
-  const down = frameworks.filter(
+  const downFrameworks = frameworks.filter(
     ({ id }) => id !== pending.framework && hasStarted(moment, id) && isSchedulerGone(moment, id),
   )
-  const roles = frameworks.flatMap((spec) => (down.includes(spec) ? [] : spec.roles))
+  const roles = frameworks.flatMap((spec) => (downFrameworks.includes(spec) ? [] : spec.roles))
   const isOrphaned = (role: string): boolean => !roles.some((own) => own === role || own.startsWith(`${role}/`))
-  const isLeft = ({ role }: Resource): boolean => role !== '*' && isOrphaned(role)
+  const isUnowned = ({ role }: Resource): boolean => role !== '*' && isOrphaned(role)
   const configured = new Map(agentsStartedBy(moment).map(({ id, resources }) => [id, resources]))
+  // Static reservations, which are part of the agent's configuration, cannot be released.
   const orphaned = (candidate: AgentSnapshot, unused: Resources): Resources =>
-    unused.some(isLeft) ? subtractResources(unused, configured.get(candidate.agent) ?? []).filter(isLeft) : []
+    unused.some(isUnowned) ? subtractResources(unused, configured.get(candidate.agent) ?? []).filter(isUnowned) : []
   return agentFits.filter(isAgentOffered).flatMap(({ candidate, withHeldOffers: { free } }): readonly Leftover[] => {
     const { agent } = candidate
     const reserved = orphaned(candidate, candidate.unused)
     if (reserved.length > 0 && misfitsOn(candidate, addResources(free, withRole(reserved, '*'))).length === 0)
       return [{ agent, frameworks: [], reserved }]
-    const owners = down.flatMap(({ id }) => (candidate.used[id] ? [id] : []))
+    const owners = downFrameworks.flatMap(({ id }) => (candidate.used[id] ? [id] : []))
     if (owners.length === 0) return []
     const used = resourcesOf(owners.map((id) => candidate.used[id]).join(';'))
     const all = orphaned(candidate, addResources(candidate.unused, used))
@@ -77,13 +78,13 @@ export function oldInstanceFacts(search: FitSearch): WhyFacts {
   if (old.length === 0 || schedulerThrottleCause(search)) return {}
   const { agentFits } = search
   if (agentFits.some((agentFit) => isAgentOffered(agentFit) && agentFit.withHeldOffers.misfits.length === 0)) return {}
-  const seen = masterTaskLookup(moment, pending.framework)
+  const taskInMaster = masterTaskLookup(moment, pending.framework)
   const found = agentFits.filter(isAgentOffered).find(({ candidate, withHeldOffers }) => {
     const tasks = old.flatMap(({ agent, task }) =>
       agent === candidate.agent ? tasksOfInstance(moment, agent, task) : [],
     )
     const held = tasks
-      .flatMap((task) => seen(task) ?? [])
+      .flatMap((task) => taskInMaster(task) ?? [])
       .flatMap(({ state, resources }) => (isTerminal(state) ? [] : resources))
     return (
       held.length > 0 &&

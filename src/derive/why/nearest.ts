@@ -8,18 +8,18 @@ import { isAgentOffered, shortfallScore, type FitSearch, type AgentFit } from '.
 
 const MAX_AGENTS = 100
 
-/** Misfits of an agent; of one that has room and is not offered, the allocator's refusal. */
+/** The needs that an agent does not meet (misfits). If it meets all, the allocator's reason for not offering it. */
 function misfitsWithRefusal(search: FitSearch, { candidate, withHeldOffers }: AgentFit): readonly Misfit[] {
   const refusal = withHeldOffers.misfits.length === 0 ? search.hardRefusal(candidate.agent) : null
   return refusal ? [{ reason: refusal }] : withHeldOffers.misfits
 }
 
-/** Agents with the best fit, for the picture; those that the cause names come first. */
+/** Agents with the best fit: first those that the cause of the wait names, then active ones, then the rest. */
 export function bestFittingAgents(search: FitSearch, cause: Cause | null): readonly AgentCapacity[] {
   const { agentFits } = search
-  const { agent: first, busy: second } = cause?.facts ?? {}
+  const { agent: namedAgent, busy: busyAgent } = cause?.facts ?? {}
   const rankOf = ({ candidate: { agent, standing } }: AgentFit): number =>
-    [agent === first, agent === second, standing === 'active', true].indexOf(true)
+    [agent === namedAgent, agent === busyAgent, standing === 'active', true].indexOf(true)
   return agentFits
     .toSorted((a, b) => rankOf(a) - rankOf(b) || shortfallScore(a) - shortfallScore(b))
     .slice(0, MAX_AGENTS)
@@ -43,12 +43,12 @@ export function bestFittingAgents(search: FitSearch, cause: Cause | null): reado
  */
 function bestFit(search: FitSearch, { why, facts }: Cause): AgentFit | undefined {
   const { agentFits } = search
-  const isMarathons = NO_MATCH_REASONS.some((reason) => reason === why)
-  const named = isMarathons ? undefined : agentFits.find(({ candidate }) => candidate.agent === facts.agent)
+  const isDeclineReason = NO_MATCH_REASONS.some((reason) => reason === why)
+  const named = isDeclineReason ? undefined : agentFits.find(({ candidate }) => candidate.agent === facts.agent)
   if (named) return named
   const ranked = (agentFits.some(isAgentOffered) ? agentFits.filter(isAgentOffered) : agentFits).map((agentFit) => {
     const misfits = misfitsOfAgent(search, agentFit)
-    const isOther = Number(isMarathons && !misfits.some(({ reason }) => reason === why))
+    const isOther = Number(isDeclineReason && !misfits.some(({ reason }) => reason === why))
     return { agentFit, isOther, count: misfits.length, lack: shortfallScore(agentFit) }
   })
   return ranked.sort((a, b) => a.isOther - b.isOther || a.count - b.count || a.lack - b.lack)[0]?.agentFit
@@ -60,9 +60,9 @@ export function obstaclesAt(search: FitSearch | null, cause: Cause | null): Pick
   const misfits = misfitsOfAgent(search, agentFit)
   // Neither a missing reservation nor maintenance shows in the free resources.
   const unseen = [cause.why, ...(agentFit.candidate.standing === 'maintenance' ? ['AgentMaintenance'] : [])]
-  const holding = new Set([...unseen, ...misfits.map(({ reason }) => reason)])
+  const applicable = new Set([...unseen, ...misfits.map(({ reason }) => reason)])
   return {
-    obstacles: NO_MATCH_REASONS.filter((reason) => holding.has(reason)),
+    obstacles: NO_MATCH_REASONS.filter((reason) => applicable.has(reason)),
     closest: { agent: agentFit.candidate.agent, free: formatResources(agentFit.withHeldOffers.free), misfits },
   }
 }

@@ -33,16 +33,16 @@ export interface Shortage {
 const isHost = (field: string): boolean => field === 'hostname' || field === '@hostname'
 
 /**
- * Number of new agents, and of instances on each: a constraint or a static port may require a separate agent for
+ * Number of new agents, and of instances on `each`: a constraint or a static port may require a separate agent for
  * every instance.
  */
 function spreadOf({ demand, missing }: Shortage): { readonly count: number; each: number } {
   const { constraints, fixedPorts } = demand
-  const most = constraints.flatMap(({ field, operator, value }) => {
+  const hostLimits = constraints.flatMap(({ field, operator, value }) => {
     if (!isHost(field)) return []
     return operator === 'UNIQUE' ? [1] : operator === 'MAX_PER' ? [Number(value)] : []
   })
-  const each = Math.max(1, Math.min(missing, ...most, fixedPorts.length > 0 ? 1 : missing))
+  const each = Math.max(1, Math.min(missing, ...hostLimits, fixedPorts.length > 0 ? 1 : missing))
   return { count: Math.ceil(missing / each), each }
 }
 
@@ -50,6 +50,7 @@ function spreadOf({ demand, missing }: Shortage): { readonly count: number; each
 function valueFor({ field, operator, value }: PreparedConstraint, placed: readonly Site[]): string | null {
   if (operator === 'UNLIKE') return null
   const isNamed = operator === 'CLUSTER' || operator === 'IS' || operator === 'LIKE'
+  // Turns a pattern into a value that matches: its first alternative without regex syntax. "(a.*|b)" gives "a".
   if (isNamed && value !== null && value !== '') return (value.split('|')[0] ?? value).replaceAll(/[()^$\\]|\.\*/g, '')
   const there = operator === 'CLUSTER' && placed[0] ? fieldAttribute(field, placed[0]) : null
   return there ? there.value : NEW_VALUE
@@ -74,11 +75,11 @@ function traitsFor({ demand, placed }: Shortage, { master }: Scenario): Traits {
   )
   const [region, zone] = [wanted.get('@region'), wanted.get('@zone')]
   const home = master.domain
-  const isSomewhere = home !== null || region !== undefined || zone !== undefined
+  const needsDomain = home !== null || region !== undefined || zone !== undefined
   return {
     name: named ?? null,
     attributes: Object.fromEntries([...wanted].filter(([field]) => !field.startsWith('@') && field !== 'hostname')),
-    domain: isSomewhere ? { region: region ?? home?.region ?? NEW_VALUE, zone: zone ?? home?.zone ?? NEW_VALUE } : null,
+    domain: needsDomain ? { region: region ?? home?.region ?? NEW_VALUE, zone: zone ?? home?.zone ?? NEW_VALUE } : null,
   }
 }
 
@@ -146,6 +147,7 @@ export function designAgent(shortage: Shortage, scenario: Scenario, document: Sc
   const many = count === 1 ? {} : { count }
   const specs = new Map(scenario.agents.map((spec) => [spec.id, spec]))
   for (const agentDocument of document.agents) {
+    // An entry with a `count` expands to the agents `<id>-1`, `<id>-2` and so on.
     const one = specs.get(agentDocument.id) ?? specs.get(`${agentDocument.id}-1`)
     if (!one || !copyFits(shortage, each, one, scenario)) continue
     const agent = { id: nextAgentId(scenario, count), ...many, ...copyableFields(agentDocument) }

@@ -53,8 +53,8 @@ function heldByOthers(search: FitSearch): Cause | null {
 
 /** The quota that keeps free resources from the framework in each of its roles. */
 function blockingQuota({ checkQuota, pending, demand }: FitSearch, free: Resources): Cause | null {
-  const stops = pending.roles.map((role) => checkQuota(role, demand, free))
-  return stops.every((stop) => stop !== null) ? (stops[0] ?? null) : null
+  const quotaCauses = pending.roles.map((role) => checkQuota(role, demand, free))
+  return quotaCauses.every((quotaCause) => quotaCause !== null) ? (quotaCauses[0] ?? null) : null
 }
 
 function hiddenByFilter(search: FitSearch): Cause | null {
@@ -113,6 +113,7 @@ function reservationMissing({ pending: { bound, point }, agentFits: [agentFit] }
   return isSeen ? { why: 'NoCorrespondingReservationFound', facts: { agent: bound.agent } } : null
 }
 
+/** Cause if an agent would have room but for reservations of other roles. */
 function otherRole({ agentFits, demand, pending, misfitsOn }: FitSearch): Cause | null {
   if (agentFits.some(canTakeInstance)) return null
   const anyRole = { ...demand, accepted: null, sparesGpus: false, staysInRegion: false }
@@ -127,9 +128,9 @@ function otherRole({ agentFits, demand, pending, misfitsOn }: FitSearch): Cause 
     return candidate.standing === 'active' && !hasEnoughScalars && misfitsOn(candidate, all, anyRole).length === 0
   })
   if (!found) return null
-  const closed = addResources(found.candidate.unused, found.candidate.held)
-  const open = allocatableToRoles(pending.roles, closed)
-  const owners = [...new Set(closed.flatMap((entry) => (open.includes(entry) ? [] : [entry.role])))]
+  const allUnused = addResources(found.candidate.unused, found.candidate.held)
+  const allocatable = allocatableToRoles(pending.roles, allUnused)
+  const owners = [...new Set(allUnused.flatMap((entry) => (allocatable.includes(entry) ? [] : [entry.role])))]
   const facts = { agent: found.candidate.agent, role: pending.roles.join(', '), others: owners.join(', ') }
   return { why: 'OtherRole', facts }
 }
@@ -166,13 +167,13 @@ function refusedByAllocator(search: FitSearch): Cause | null {
     const facts = { agent, framework: pending.framework, ...(site.region !== null && { region: site.region }) }
     const hard = search.hardRefusal(agent)
     if (hard) return { why: hard, facts }
-    const stop = blockingQuota(search, agentFit.withHeldOffers.free)
-    if (stop) return { ...stop, facts: { ...stop.facts, agent } }
+    const quotaCause = blockingQuota(search, agentFit.withHeldOffers.free)
+    if (quotaCause) return { ...quotaCause, facts: { ...quotaCause.facts, agent } }
     if (agentFit.misfits.length === 1 && agentFit.misfits[0]?.reason === 'Region') return { why: 'Region', facts }
   }
   // No agent has room, and the role's limit would not allow its use either.
-  const stop = blockingQuota(search, [])
-  return stop?.why === 'QuotaLimit' ? stop : null
+  const quotaCause = blockingQuota(search, [])
+  return quotaCause?.why === 'QuotaLimit' ? quotaCause : null
 }
 
 /** Causes that remain when the scheduler requests offers again. */

@@ -45,8 +45,8 @@ function isOffered(search: FitSearch, { candidate }: AgentFit): boolean {
   const takesGpus =
     spec?.kind === 'marathon' &&
     (spec.capabilities?.includes('GPU_RESOURCES') ?? spec.flags.enableFeatures.includes('gpu_resources'))
-  const isSpared = master.filterGpuResources && !takesGpus && scalarMilli(candidate.total, 'gpus') > 0
-  return !isSpared && search.hardRefusal(candidate.agent) !== 'OfferConstraints'
+  const isKeptForGpus = master.filterGpuResources && !takesGpus && scalarMilli(candidate.total, 'gpus') > 0
+  return !isKeptForGpus && search.hardRefusal(candidate.agent) !== 'OfferConstraints'
 }
 
 interface Slot {
@@ -77,15 +77,15 @@ function packInOrder({ demand, moment }: FitSearch, slots: readonly Slot[]): Pac
   return packing
 }
 
-/** Agents up to which all orders of offers are tried; of more, only this many starting points. */
-const ALL_ORDERS = 4
-const MAX_STARTS = 6
+/** For a few agents every order of offers is tried; for more, only some evenly spaced rotations of the list. */
+const MAX_PERMUTED_AGENTS = 4
+const MAX_ROTATIONS = 6
 
 function ordersOf(slots: readonly Slot[]): readonly (readonly Slot[])[] {
   if (slots.length <= 1) return [slots]
-  if (slots.length <= ALL_ORDERS)
+  if (slots.length <= MAX_PERMUTED_AGENTS)
     return slots.flatMap((first) => ordersOf(slots.filter((slot) => slot !== first)).map((rest) => [first, ...rest]))
-  const starts = Math.min(slots.length, MAX_STARTS)
+  const starts = Math.min(slots.length, MAX_ROTATIONS)
   return Array.from({ length: starts }, (_, n) => Math.floor((n * slots.length) / starts)).map((k) => [
     ...slots.slice(k),
     ...slots.slice(0, k),

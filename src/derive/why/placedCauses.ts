@@ -30,6 +30,7 @@ const executorState = (moment: TraceMoment, placed: PlacedInstance): string => e
 
 /** A state machine arms the timers of a state within this many trace records of entering it. */
 const NEAR_RECORDS = 12
+const RECENT_STATES = 3
 
 /** Whether the agent's timer for the executor's registration is due before that of the download. */
 function timesOutDuringDownload(moment: TraceMoment, placed: PlacedInstance): boolean {
@@ -37,7 +38,7 @@ function timesOutDuringDownload(moment: TraceMoment, placed: PlacedInstance): bo
   const executor = executorOf(moment, placed)
   if (!executor || !/pulling|fetching/.test(executor.state)) return false
   const due = { timeout: Infinity, download: 0 }
-  for (const { ordinal } of stateIndex(trace).history(executor.of, moment.ordinal, 3))
+  for (const { ordinal } of stateIndex(trace).history(executor.of, moment.ordinal, RECENT_STATES))
     for (let i = Math.max(0, ordinal - NEAR_RECORDS); i < Math.min(trace.count, ordinal + NEAR_RECORDS); i += 1) {
       const timer = trace.typeOf(i) === 'timer' ? (recordAt(trace, i) as TimerRecord) : null
       if (timer?.of !== executor.of || timer.what !== 'armed') continue
@@ -94,7 +95,7 @@ function launching(moment: TraceMoment, pending: PendingWorkload): Cause | null 
   // The offer was rescinded before the scheduler accepted it, or the scheduler has not processed the update that the
   // task runs.
   const slow = slowScheduler(moment, pending.framework)
-  if (slow && /^(?:running)?$/.test(executorState(moment, first))) return slow
+  if (slow && ['', 'running'].includes(executorState(moment, first))) return slow
   return { why: 'Starting', facts: { agent, task, ...(isLost ? { how: 'unheard' } : {}) } }
 }
 

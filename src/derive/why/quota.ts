@@ -10,15 +10,15 @@ import type { Cause } from './connections.ts'
 import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
 import type { AgentSnapshot } from './agentSnapshots.ts'
 
-const PREFIX = quotaSeries('')
+const QUOTA_SERIES_PREFIX = quotaSeries('')
 
 /** Quotas of all roles that have one. */
 export const quotasAt = memoizePerMoment(({ trace, ordinal }): ReadonlyMap<string, QuotaPoint> => {
   const found = new Map<string, QuotaPoint>()
   for (const [name, series] of trace.series) {
-    if (!name.startsWith(PREFIX)) continue
+    if (!name.startsWith(QUOTA_SERIES_PREFIX)) continue
     const k = trace.pointAt(series, ordinal)
-    if (k >= 0) found.set(name.slice(PREFIX.length), trace.pointBody(series, k) as QuotaPoint)
+    if (k >= 0) found.set(name.slice(QUOTA_SERIES_PREFIX.length), trace.pointBody(series, k) as QuotaPoint)
   }
   return found
 })
@@ -50,21 +50,22 @@ export function makeQuotaCheck(moment: TraceMoment, agents: readonly AgentSnapsh
   return (role, { scalars }, free) => {
     const reserved = quantities(free.filter((entry) => entry.role !== '*'))
     for (const name of SCALARS) {
-      const need = scalars[name] - (reserved.get(name) ?? 0)
+      const unreservedNeed = scalars[name] - (reserved.get(name) ?? 0)
       // What a role's own guarantee still lacks is granted whatever the others are owed.
-      if (need <= owedTo(role, name)) continue
+      if (unreservedNeed <= owedTo(role, name)) continue
       const limit = quotas.get(role)?.limits[name] ?? Infinity
       const used = consumedBy(role, name)
       const common = { role, resource: name, needed: formatMilli(scalars[name]) }
-      if (limit - used < need) {
+      if (limit - used < unreservedNeed) {
         const facts = { ...common, limit: formatMilli(limit), used: formatMilli(used) }
-        return { why: 'QuotaLimit', facts: need > limit ? { ...facts, how: 'large' } : facts }
+        return { why: 'QuotaLimit', facts: unreservedNeed > limit ? { ...facts, how: 'large' } : facts }
       }
       const others = [...quotas.keys()].filter((other) => other !== role && owedTo(other, name) > 0)
       if (others[0] === undefined) continue
       const kept = others.reduce((sum, other) => sum + owedTo(other, name), 0)
+      // The headroom is that of the whole cluster, so it can be read from any role's quota.
       const headroom = (quotas.get(others[0])?.headroom[name] ?? 0) + unreservedMilli(joining, name)
-      if (headroom - unreservedMilli(allHeld, name) - kept < need)
+      if (headroom - unreservedMilli(allHeld, name) - kept < unreservedNeed)
         return { why: 'Headroom', facts: { ...common, kept: formatMilli(kept), others: others.join(', ') } }
     }
     return null

@@ -42,6 +42,7 @@ export function filtersOn(moment: TraceMoment, framework: string, role: string, 
   const { trace, ordinal, at } = moment
   const found: FilterPoint[] = []
   const leadsSince = machineStateAt(moment, 'master').since
+  // Simultaneous filters have numbered series in the trace. A point's value is the expiry, and `ats` has its own time.
   for (let n = 0; ; n += 1) {
     const series = trace.series.get(filterSeries(framework, role, agent, n))
     if (!series) return found

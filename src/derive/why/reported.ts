@@ -1,4 +1,4 @@
-/** Evidence that a real Marathon reported, which an import keeps in the app's document (`model/import/evidence.ts`). */
+/** Reads the evidence that an app imported from a real Marathon carries: `lastTaskFailure` and `lastUnusedOffers`. */
 import type { Fields } from '#base/json.ts'
 import { appsInGroup } from '#model/import/apps.ts'
 import { objectAt, objectsAt, textAt, textsAt } from '#model/import/dump/values.ts'
@@ -13,12 +13,12 @@ import type { TraceMoment } from '../trace/moment.ts'
 type Documents = ReadonlyMap<string, readonly (readonly [atMs: number, app: Fields])[]>
 
 /** Cached, with the number of actions: the live cluster appends to them. */
-const DOCUMENTS = new WeakMap<Scenario, { readonly actions: number; readonly documents: Documents }>()
+const DOCUMENT_CACHE = new WeakMap<Scenario, { readonly actions: number; readonly documents: Documents }>()
 
 /** The documents of each app with evidence, from the first that has some. */
 function documentsOf(scenario: Scenario): Documents {
   const { frameworks, actions } = scenario
-  const known = DOCUMENTS.get(scenario)
+  const known = DOCUMENT_CACHE.get(scenario)
   if (known?.actions === actions.length) return known.documents
   const documents = new Map<string, (readonly [number, Fields])[]>()
   const add = (atMs: number, app: Fields): void => {
@@ -36,7 +36,7 @@ function documentsOf(scenario: Scenario): Documents {
     if (pod) add(action.atMs, pod)
     if (action.do === 'submitGroup') for (const app of appsInGroup(action.group)) add(action.atMs, app)
   }
-  DOCUMENTS.set(scenario, { actions: actions.length, documents })
+  DOCUMENT_CACHE.set(scenario, { actions: actions.length, documents })
   return documents
 }
 

@@ -35,11 +35,11 @@ export interface FitSearch {
 }
 
 /** The allocator's reasons that a user can remove; the others follow from calls of the framework itself. */
-const HARD = ['Gpus', 'Region', 'OfferConstraints', 'MinAllocatable', 'AgentCapability', 'Incapable'] as const
+const HARD_REFUSALS = ['Gpus', 'Region', 'OfferConstraints', 'MinAllocatable', 'AgentCapability', 'Incapable'] as const
 
 /** Ignores a refusal for too few resources if a task on the agent has ended since, which may have freed enough. */
 function hardReason(moment: TraceMoment, refusal: Findings['refusals'][number] | undefined): Why | undefined {
-  const why = HARD.find((reason) => reason === refusal?.reason)
+  const why = HARD_REFUSALS.find((reason) => reason === refusal?.reason)
   if (!refusal || why !== 'MinAllocatable') return why
   const steps = historyOf(moment)
     .tasksOn(refusal.agent)
@@ -53,9 +53,9 @@ function onReservation(demand: Demand): Demand {
   return { ...demand, scalars, disks: [], fixedPorts: [], anyPorts: 0, accepted: null, sparesGpus: false }
 }
 
-function trialsOf(
+function agentFitsOf(
   candidates: readonly AgentSnapshot[],
-  { demand, misfitsOn: fit, pending }: FitSearch,
+  { demand, misfitsOn, pending }: FitSearch,
 ): readonly AgentFit[] {
   const { bound, point, roles } = pending
   // Most agents of a large cluster are alike, and share the object of their unused resources.
@@ -64,15 +64,15 @@ function trialsOf(
   return (bound ? candidates.filter(({ agent }) => agent === bound.agent) : candidates).map((one) => {
     const isAvoided = one.standing === 'active' && point?.avoided?.includes(one.agent)
     const candidate: AgentSnapshot = isAvoided ? { ...one, standing: 'avoided' } : one
-    const isPlain = isUnconstrained && candidate.held.length === 0 && candidate.site.region === null
-    const known = isPlain ? alike.get(candidate.unused) : undefined
+    const isCacheable = isUnconstrained && candidate.held.length === 0 && candidate.site.region === null
+    const known = isCacheable ? alike.get(candidate.unused) : undefined
     if (known) return { candidate, free: known.free, misfits: known.misfits, withHeldOffers: known.withHeldOffers }
     const [free, held] = [allocatableToRoles(roles, candidate.unused), allocatableToRoles(roles, candidate.held)]
-    const [misfits, both] = [fit(candidate, free), addResources(free, held)]
-    const withHeldOffers = { free: both, misfits: held.length === 0 ? misfits : fit(candidate, both) }
-    const trial = { candidate, free, misfits, withHeldOffers }
-    if (isPlain) alike.set(candidate.unused, trial)
-    return trial
+    const [misfits, both] = [misfitsOn(candidate, free), addResources(free, held)]
+    const withHeldOffers = { free: both, misfits: held.length === 0 ? misfits : misfitsOn(candidate, both) }
+    const agentFit = { candidate, free, misfits, withHeldOffers }
+    if (isCacheable) alike.set(candidate.unused, agentFit)
+    return agentFit
   })
 }
 
@@ -88,10 +88,11 @@ export function makeFitSearch(
   const placed = once(() => sitesOfAgents(moment, pending.placedOn))
   const mastersRegion = moment.scenario.master.domain?.region ?? null
   const hosts = once(() => hostnamesAt(moment.scenario, moment.at))
+  // Agents that the scheduler itself has ruled out, each with the constraint that it fails.
   const excluded = new Map(Object.entries(pending.point?.excluded ?? {}))
-  const trials = once(() => trialsOf(candidates(), search))
+  const lazyAgentFits = once(() => agentFitsOf(candidates(), search))
   const refusals = once(() => new Map(allocatorRefusals(moment, pending.framework).map((one) => [one.agent, one])))
-  const quotaStop = once(() => makeQuotaCheck(moment, candidates()))
+  const lazyQuotaCheck = once(() => makeQuotaCheck(moment, candidates()))
   const search: FitSearch = {
     moment,
     pending,
@@ -103,9 +104,9 @@ export function makeFitSearch(
       return isNew ? [{ reason: 'UnfulfilledConstraint', needed }, ...misfits] : misfits
     },
     hardRefusal: (agent) => hardReason(moment, refusals().get(agent)),
-    checkQuota: (...args) => quotaStop()(...args),
+    checkQuota: (...args) => lazyQuotaCheck()(...args),
     get agentFits() {
-      return trials()
+      return lazyAgentFits()
     },
   }
   return search
@@ -115,11 +116,11 @@ export const isAgentOffered = ({ candidate }: AgentFit): boolean => candidate.st
 export const fits = ({ misfits }: AgentFit): boolean => misfits.length === 0
 
 /** Whether the next offer of an agent can be used. */
-export const canTakeInstance = (trial: AgentFit): boolean => isAgentOffered(trial) && fits(trial)
+export const canTakeInstance = (agentFit: AgentFit): boolean => isAgentOffered(agentFit) && fits(agentFit)
 
 /** Total lack of an agent: 0 if the instance fits, and up to 1 for each misfit. */
-export function shortfallScore({ withHeldOffers: returned }: AgentFit): number {
-  return returned.misfits.reduce((sum, { needed = '', offered = '' }) => {
+export function shortfallScore({ withHeldOffers }: AgentFit): number {
+  return withHeldOffers.misfits.reduce((sum, { needed = '', offered = '' }) => {
     const share = Number(offered) / Number(needed)
     return sum + (Number.isFinite(share) ? 1 - share : 1)
   }, 0)

@@ -77,8 +77,8 @@ function countTotals(state: AllocatorState, agent: number, factor: 1 | -1): void
   for (const entry of rest) {
     if (entry.ranges !== null || entry.role === '*') continue
     const column = ensureResourceColumn(state, entry.name)
-    const top = roleAt(state, roleAt(state, ensureRoleRow(state, entry.role)).top)
-    top.reserved[column] = (top.reserved[column] ?? 0) + factor * entry.milli
+    const topLevelRole = roleAt(state, roleAt(state, ensureRoleRow(state, entry.role)).top)
+    topLevelRole.reserved[column] = (topLevelRole.reserved[column] ?? 0) + factor * entry.milli
     state.reserved[column] = (state.reserved[column] ?? 0) + factor * entry.milli
   }
 }
@@ -110,8 +110,7 @@ function setInfo(state: AllocatorState, agent: number, spec: Omit<AgentUpdate, '
 export function addAgent(state: AllocatorState, spec: AgentSpec): boolean {
   const { agents } = state
   assert(!agents.index.has(spec.agent), `the allocator does not know the agent ${spec.agent} yet`)
-  splitResources(state, spec.resources)
-  // `splitResources` was called for its side effect: it adds a column for each new resource name.
+  splitResources(state, spec.resources) // Adds a column for each new resource name.
   const row = newRow(state)
   agents.index.set(spec.agent, row)
   agents.id[row] = spec.agent
@@ -197,7 +196,7 @@ export function updateAgent(state: AllocatorState, agent: string, update: AgentU
 
 function replaceTotal(state: AllocatorState, row: number, total: Resources): boolean {
   if (equalResources(total, state.agents.total[row] as Resources)) return false
-  splitResources(state, total)
+  splitResources(state, total) // Adds a column for each new resource name.
   countTotals(state, row, -1)
   setTotal(state, row, total)
   refreshFree(state, row)

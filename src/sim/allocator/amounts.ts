@@ -1,6 +1,7 @@
 /**
  * Resources as columns: a vector of the unreserved scalars that are not revocable ("plain"), which quota limits and
- * most agents consist of, and a short list of everything else ("rest": reserved, revocable, ranges, mount and path disks).
+ * most agents consist of, and a short list of everything else ("rest": reserved, revocable, ranges, mount and path
+ * disks). Vectors are rows of `state.width` numbers in a flat matrix; `base` is the index at which a row starts.
  */
 import {
   NO_RESOURCES,

@@ -29,9 +29,9 @@ function needs(user: DivisionUser, name: string): boolean {
 }
 
 /**
- * Tasks per user. The shares of all users, divided by their weights, rise together. When a resource is exhausted, the
- * users that need it stop and the others continue. A user that needs a missing resource, or nothing at all, has 0
- * tasks.
+ * Tasks per user. The shares of all users, divided by their weights, rise together as one "level". When a resource is
+ * exhausted, the users that need it stop and the others continue. A user that needs a missing resource, or nothing at
+ * all, has 0 tasks.
  */
 export function divide(
   policy: DivisionPolicy,
@@ -44,10 +44,11 @@ export function divide(
   rising = rising.filter((user) => costOfTask(policy, user, capacity) > 0)
   while (rising.length > 0) {
     const rates = rising.map((user) => user.weight / costOfTask(policy, user, capacity))
-    const { step, used } = nextExhausted(left, rising, rates)
-    rising.forEach((user, i) => tasks.set(user.name, (tasks.get(user.name) ?? 0) + step * (rates[i] as number)))
-    for (const [name, amount] of left) left.set(name, name === used ? 0 : amount - step * usage(name, rising, rates))
-    rising = rising.filter((user) => !needs(user, used))
+    const { levelRise, exhausted } = nextExhausted(left, rising, rates)
+    rising.forEach((user, i) => tasks.set(user.name, (tasks.get(user.name) ?? 0) + levelRise * (rates[i] as number)))
+    for (const [name, amount] of left)
+      left.set(name, name === exhausted ? 0 : amount - levelRise * usage(name, rising, rates))
+    rising = rising.filter((user) => !needs(user, exhausted))
   }
   return tasks
 }
@@ -62,15 +63,15 @@ function nextExhausted(
   left: ReadonlyMap<string, number>,
   users: readonly DivisionUser[],
   rates: readonly number[],
-): { readonly step: number; readonly used: string } {
-  let step = Infinity
-  let used = ''
+): { readonly levelRise: number; readonly exhausted: string } {
+  let levelRise = Infinity
+  let exhausted = ''
   for (const [name, amount] of left) {
     const rate = usage(name, users, rates)
-    if (rate > 0 && Math.max(0, amount) / rate < step) {
-      step = Math.max(0, amount) / rate
-      used = name
+    if (rate > 0 && Math.max(0, amount) / rate < levelRise) {
+      levelRise = Math.max(0, amount) / rate
+      exhausted = name
     }
   }
-  return { step, used }
+  return { levelRise, exhausted }
 }

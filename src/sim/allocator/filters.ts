@@ -96,37 +96,37 @@ function newFilterRow(filters: FilterTable): number {
   return filters.rows - 1
 }
 
-/** Returns the start of a block of 4 × 2^size entries: an unused one, or a new one at the end. */
-function newBlock(filters: FilterTable, size: number): number {
-  const reused = filters.unusedBlocks[size]?.pop()
+/** Returns the start of a block of 4 × 2^sizeClass entries: an unused one, or a new one at the end. */
+function newBlock(filters: FilterTable, sizeClass: number): number {
+  const reused = filters.unusedBlocks[sizeClass]?.pop()
   if (reused !== undefined) return reused
   const start = filters.entries
-  filters.entries += 4 << size
+  filters.entries += 4 << sizeClass
   const needed = filters.entries * ENTRY_STRIDE
   if (needed > filters.entry.length) filters.entry = enlargedCopy(filters.entry, Math.max(256, 2 * needed))
   return start
 }
 
-function freeBlock(filters: FilterTable, start: number, size: number): void {
-  while (filters.unusedBlocks.length <= size) filters.unusedBlocks.push([])
-  must(filters.unusedBlocks[size], 'each size has its list').push(start)
+function freeBlock(filters: FilterTable, start: number, sizeClass: number): void {
+  while (filters.unusedBlocks.length <= sizeClass) filters.unusedBlocks.push([])
+  must(filters.unusedBlocks[sizeClass], 'each size has its list').push(start)
 }
 
-/** Returns the slot for a new entry of an agent; a full block is moved to a larger one. */
+/** Returns the slot for a new entry of an agent; a full block is moved to a larger one. Size class -1: no block yet. */
 function newSlot(state: AllocatorState, agent: number): number {
   const { agents, filters } = state
   const slot = agents.filterCount[agent] as number
-  const size = agents.filterBlockSize[agent] as number
+  const sizeClass = agents.filterBlockSize[agent] as number
   agents.filterCount[agent] = slot + 1
-  if (size >= 0 && slot < 4 << size) return slot
-  const start = newBlock(filters, size + 1)
-  if (size >= 0) {
+  if (sizeClass >= 0 && slot < 4 << sizeClass) return slot
+  const start = newBlock(filters, sizeClass + 1)
+  if (sizeClass >= 0) {
     const old = agents.filterBlock[agent] as number
     filters.entry.copyWithin(start * ENTRY_STRIDE, old * ENTRY_STRIDE, (old + slot) * ENTRY_STRIDE)
-    freeBlock(filters, old, size)
+    freeBlock(filters, old, sizeClass)
   }
   agents.filterBlock[agent] = start
-  agents.filterBlockSize[agent] = size + 1
+  agents.filterBlockSize[agent] = sizeClass + 1
   return slot
 }
 

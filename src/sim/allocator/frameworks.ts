@@ -70,8 +70,8 @@ function setInfo(state: AllocatorState, framework: FrameworkRow, info: Framework
 }
 
 function setClient(state: AllocatorState, framework: FrameworkRow, role: number, client: number): void {
-  const isSpecial = framework.minAllocatable.has(role) || framework.constraints.has(role)
-  state.clients.abilities[client] = framework.abilities | (isSpecial ? HAS_OWN_OFFER_RULES : 0)
+  const hasOwnRules = framework.minAllocatable.has(role) || framework.constraints.has(role)
+  state.clients.abilities[client] = framework.abilities | (hasOwnRules ? HAS_OWN_OFFER_RULES : 0)
 }
 
 function subscribe(state: AllocatorState, framework: FrameworkRow, role: number): void {
@@ -159,14 +159,14 @@ export function deactivateFramework(state: AllocatorState, id: string): void {
 export function updateFramework(state: AllocatorState, id: string, info: FrameworkInfo): void {
   const framework = frameworkRow(state, id)
   const suppressed = new Set((info.suppressedRoles ?? []).map((role) => ensureRoleRow(state, role)))
-  const left = new Set(framework.roles)
+  const removedRoles = new Set(framework.roles)
   for (const name of info.roles) {
     const role = ensureRoleRow(state, name)
-    if (!left.delete(role)) subscribe(state, framework, role)
+    if (!removedRoles.delete(role)) subscribe(state, framework, role)
     else if (framework.suppressed.has(role) && !suppressed.has(role))
       dropClientFilters(state, ensureClientRow(state, framework, role))
   }
-  for (const role of left) {
+  for (const role of removedRoles) {
     const client = ensureClientRow(state, framework, role)
     framework.roles.delete(role)
     dropClientFilters(state, client)
@@ -244,9 +244,9 @@ export function recoverResources(state: AllocatorState, nowMs: number, what: Rec
   const amounts = splitResources(state, what.resources)
   if (what.wasAllocated) moveLaunched(state, holdingRow(state, agent, client, true), amounts, -1)
   release(state, agent, client, amounts)
-  const life = what.refuseMs === undefined ? 0 : filterLifeMs(state, what.refuseMs)
-  if (life === 0) return { filter: null }
-  const untilMs = nowMs + life
+  const lifeMs = what.refuseMs === undefined ? 0 : filterLifeMs(state, what.refuseMs)
+  if (lifeMs === 0) return { filter: null }
+  const untilMs = nowMs + lifeMs
   const id = setFilter(state, agent, client, what.resources, untilMs)
   return { filter: { id, framework: what.framework, role: what.role, agent: what.agent, row: agent, untilMs } }
 }

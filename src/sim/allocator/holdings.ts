@@ -62,8 +62,8 @@ export function refreshActivity(state: AllocatorState, client: number): void {
 }
 
 function addRow(matrix: Float64Array, base: number, plain: ArrayLike<number>, factor: 1 | -1): void {
-  for (let s = 0; s < plain.length; s += 1) {
-    matrix[base + s] = (matrix[base + s] as number) + factor * (plain[s] as number)
+  for (let col = 0; col < plain.length; col += 1) {
+    matrix[base + col] = (matrix[base + col] as number) + factor * (plain[col] as number)
   }
 }
 
@@ -73,8 +73,8 @@ function addRow(matrix: Float64Array, base: number, plain: ArrayLike<number>, fa
  */
 export function refreshFree(state: AllocatorState, agent: number): void {
   const { agents, width } = state
-  for (let s = agent * width; s < (agent + 1) * width; s += 1) {
-    agents.freePlain[s] = Math.max(0, (agents.totalPlain[s] as number) - (agents.usedPlain[s] as number))
+  for (let col = agent * width; col < (agent + 1) * width; col += 1) {
+    agents.freePlain[col] = Math.max(0, (agents.totalPlain[col] as number) - (agents.usedPlain[col] as number))
   }
   agents.freeRest[agent] = changeRest(agents.totalRest[agent] as Resources, agents.usedRest[agent] as Resources, -1)
 }
@@ -100,7 +100,7 @@ function newRow(state: AllocatorState): number {
   return holdings.rows - 1
 }
 
-/** Row of the resources that a client holds on an agent, or -1. */
+/** Row of the resources that a client holds on an agent, or -1. `charged`: the row that counts in shares. */
 export function holdingRow(state: AllocatorState, agent: number, client: number, charged: boolean): number {
   const { holdings } = state
   let row = state.agents.firstHolding[agent] as number
@@ -130,8 +130,8 @@ function findOrAddRow(state: AllocatorState, agent: number, client: number, char
 function addLaunched(state: AllocatorState, row: number, column: number, milli: number): void {
   if (milli === 0) return
   const { launchedPlain, charged, client } = state.holdings
-  const at = row * state.width + column
-  launchedPlain[at] = (launchedPlain[at] as number) + milli
+  const cell = row * state.width + column
+  launchedPlain[cell] = (launchedPlain[cell] as number) + milli
   if (charged[row] === 0) return
   const { plainLaunched } = roleAt(state, clientRole(state, client[row] as number).top)
   plainLaunched[column] = (plainLaunched[column] ?? 0) + milli
@@ -140,14 +140,15 @@ function addLaunched(state: AllocatorState, row: number, column: number, milli: 
 function dropRow(state: AllocatorState, agent: number, row: number): void {
   const { agents, clients, holdings, width } = state
   const next = holdings.next[row] as number
-  let at = agents.firstHolding[agent] as number
-  if (at === row) agents.firstHolding[agent] = next
+  let previous = agents.firstHolding[agent] as number
+  if (previous === row) agents.firstHolding[agent] = next
   else {
-    while (holdings.next[at] !== row) at = holdings.next[at] as number
-    holdings.next[at] = next
+    while (holdings.next[previous] !== row) previous = holdings.next[previous] as number
+    holdings.next[previous] = next
   }
   holdings.plain.fill(0, row * width, (row + 1) * width)
-  for (let s = 0; s < width; s += 1) addLaunched(state, row, s, -(holdings.launchedPlain[row * width + s] as number))
+  for (let col = 0; col < width; col += 1)
+    addLaunched(state, row, col, -(holdings.launchedPlain[row * width + col] as number))
   holdings.rest[row] = NO_RESOURCES
   holdings.launchedRest[row] = NO_RESOURCES
   holdings.next[row] = holdings.unused
@@ -159,7 +160,8 @@ function dropRow(state: AllocatorState, agent: number, row: number): void {
 /** Adds (1) or subtracts (-1) held resources in the used quota of a role's top-level role. */
 function countQuota(state: AllocatorState, role: RoleRow, { plain, rest }: Amounts, factor: 1 | -1): void {
   const { plainHeld } = roleAt(state, role.top)
-  for (let s = 0; s < plain.length; s += 1) plainHeld[s] = (plainHeld[s] ?? 0) + factor * (plain[s] as number)
+  for (let col = 0; col < plain.length; col += 1)
+    plainHeld[col] = (plainHeld[col] ?? 0) + factor * (plain[col] as number)
   for (const entry of rest) {
     if (entry.ranges !== null || entry.role === '*') continue
     const column = must(state.columns.get(entry.name), 'a scalar that is held has a column')
@@ -168,12 +170,12 @@ function countQuota(state: AllocatorState, role: RoleRow, { plain, rest }: Amoun
 }
 
 /** Adds resources of a client to the sorters and to the used quota of its top-level role. */
-function charge(state: AllocatorState, client: number, amounts: Amounts, guess: number): void {
+function charge(state: AllocatorState, client: number, amounts: Amounts, indexHint: number): void {
   trackClient(state, client)
   const role = clientRole(state, client)
   const sums = countedScalars(state, amounts)
   allocated(state.roleSorter, role.name, sums)
-  allocated(must(role.sorter, 'a tracked client has a sorter'), clientFramework(state, client).id, sums, guess)
+  allocated(must(role.sorter, 'a tracked client has a sorter'), clientFramework(state, client).id, sums, indexHint)
   countQuota(state, role, amounts, 1)
 }
 
@@ -196,7 +198,7 @@ function changeRow(state: AllocatorState, agent: number, row: number, { plain, r
 
 /**
  * Marks resources of an agent as held by a client. `charged`: whether the framework is known, so that the resources
- * count in shares as one more allocation. `guess`: probable index of the framework in the order of its role.
+ * count in shares as one more allocation. `indexHint`: probable index of the framework in the order of its role.
  */
 export function holdResources(
   state: AllocatorState,
@@ -204,11 +206,11 @@ export function holdResources(
   client: number,
   amounts: Amounts,
   charged: boolean,
-  guess = 0,
+  indexHint = 0,
 ): void {
   changeRow(state, agent, findOrAddRow(state, agent, client, charged), amounts, 1)
   refreshFree(state, agent)
-  if (charged) charge(state, client, amounts, guess)
+  if (charged) charge(state, client, amounts, indexHint)
 }
 
 /** Holds resources that run tasks already. */
@@ -218,8 +220,8 @@ export function holdLaunched(state: AllocatorState, agent: number, client: numbe
 }
 
 function rowContains(holdings: HoldingTable, row: number, width: number, amounts: Amounts): boolean {
-  for (let s = 0; s < width; s += 1) {
-    if ((holdings.plain[row * width + s] as number) < (amounts.plain[s] ?? 0)) return false
+  for (let col = 0; col < width; col += 1) {
+    if ((holdings.plain[row * width + col] as number) < (amounts.plain[col] ?? 0)) return false
   }
   return containsRest(holdings.rest[row] as Resources, amounts.rest)
 }
@@ -261,7 +263,7 @@ export function releaseRow(state: AllocatorState, agent: number, row: number, am
 /** Marks a part of the held resources as running tasks (`factor` 1) or as on offer again (-1). */
 export function moveLaunched(state: AllocatorState, row: number, amounts: Amounts, factor: 1 | -1): void {
   const { holdings, width } = state
-  for (let s = 0; s < width; s += 1) addLaunched(state, row, s, factor * (amounts.plain[s] ?? 0))
+  for (let col = 0; col < width; col += 1) addLaunched(state, row, col, factor * (amounts.plain[col] ?? 0))
   holdings.launchedRest[row] = changeRest(holdings.launchedRest[row] as Resources, amounts.rest, factor)
 }
 

@@ -47,6 +47,7 @@ export function noteRefusal(
 
 /** Notes a refusal for each framework that the role's sorter skips, because it is inactive or suppressed. */
 export function noteSkippedFrameworks(state: AllocatorState, notes: RunDecisions, visit: Visit, role: RoleRow): void {
+  // A leaf's `tag` is the row of its client, which is a framework in one role.
   const idle = role.sorter?.root.idle ?? []
   for (const leaf of idle) {
     const framework = state.frameworks[state.clients.framework[leaf.tag] as number]

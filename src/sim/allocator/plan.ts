@@ -1,4 +1,4 @@
-/** Result of a run: the grants, and the refusals with their reasons. */
+/** Result of an allocation run: the grants (resources picked for offers), and the refusals with their reasons. */
 import type { Resources } from '#model/resources.ts'
 
 /**

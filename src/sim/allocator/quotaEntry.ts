@@ -46,7 +46,7 @@ function availableHeadroom(state: AllocatorState): number[] {
 export function makeRunQuotaState(state: AllocatorState): RunQuotaState {
   const { width } = state
   const consumed = new Map<number, number[]>()
-  let required: number[] = minus([], [], width)
+  let required: number[] = Array.from({ length: width }, () => 0)
   state.roles.forEach((role, row) => {
     if (role.quota === null) return
     const sums = plus(role.reserved, role.plainHeld, width)
@@ -74,15 +74,15 @@ export function unmetGuarantee(visit: Visit, role: number, quota: Quota | null):
  * from the next run on. Source: hierarchical.cpp, __generateOffers.
  */
 export function recordGrant(visit: Visit, candidate: CandidateOffer): void {
-  const { entry } = visit
-  const consumed = entry.consumed.get(visit.role)
+  const runQuota = visit.entry
+  const consumed = runQuota.consumed.get(visit.role)
   for (let col = 0; col < candidate.plain.length; col += 1) {
     const given = candidate.plain[col] as number
     if (consumed) consumed[col] = (consumed[col] ?? 0) + given
-    if (!entry.isRequired) continue
-    entry.available[col] = Math.max(0, (entry.available[col] ?? 0) - given)
+    if (!runQuota.isRequired) continue
+    runQuota.available[col] = Math.max(0, (runQuota.available[col] ?? 0) - given)
     if (visit.stage === 1)
-      entry.required[col] = Math.max(0, (entry.required[col] ?? 0) - (candidate.guaranteed[col] as number))
+      runQuota.required[col] = Math.max(0, (runQuota.required[col] ?? 0) - (candidate.guaranteed[col] as number))
   }
-  if (visit.stage === 1) entry.isRequired = entry.required.some((milli) => milli > 0)
+  if (visit.stage === 1) runQuota.isRequired = runQuota.required.some((milli) => milli > 0)
 }

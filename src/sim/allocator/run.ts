@@ -24,12 +24,12 @@ import { type CandidateOffer, candidateFor, clearVerdicts, evaluate, beginVisit,
 interface FilterLookup {
   /** Number of the agent's turn in which the client's element of `shapes` was written; other turns are outdated. */
   readonly turns: Int32Array
-  /** Shape (row of refused resources, see filters.ts) of the client's filter on the agent; SEVERAL if it has more. */
+  /** Shape (row of refused resources, see filters.ts) of the client's filter on the agent, or `SEVERAL_FILTERS`. */
   readonly shapes: Int32Array
   turn: number
 }
 
-const SEVERAL = -2
+const SEVERAL_FILTERS = -2
 
 interface Run {
   readonly state: AllocatorState
@@ -102,7 +102,7 @@ function lookUpFilters(run: Run, agent: number): void {
   const end = start + (agents.filterCount[agent] as number) * ENTRY_STRIDE
   for (let at = start; at < end; at += ENTRY_STRIDE) {
     const client = entry[at + ENTRY.client] as number
-    shapes[client] = turns[client] === turn ? SEVERAL : (entry[at + ENTRY.shape] as number)
+    shapes[client] = turns[client] === turn ? SEVERAL_FILTERS : (entry[at + ENTRY.shape] as number)
     turns[client] = turn
   }
 }
@@ -120,7 +120,7 @@ function isFiltered(run: Run, client: number, candidate: CandidateOffer): boolea
   const { lookup, state, visit } = run
   if (lookup.turns[client] !== lookup.turn) return false
   const shape = lookup.shapes[client] as number
-  if (shape !== SEVERAL) return hides(state, shape, candidate)
+  if (shape !== SEVERAL_FILTERS) return hides(state, shape, candidate)
   const { entry } = state.filters
   const start = (state.agents.filterBlock[visit.agent] as number) * ENTRY_STRIDE
   const end = start + (state.agents.filterCount[visit.agent] as number) * ENTRY_STRIDE
@@ -161,7 +161,7 @@ function serveFairly(run: Run, agent: number): void {
     beginVisit(state, visit, agent, role)
     const row = roleAt(state, role)
     noteSkippedFrameworks(state, run.notes, visit, row)
-    serveRole(run, row, null)
+    serveRole(run, row)
   }
 }
 
@@ -169,7 +169,7 @@ function serveFairly(run: Run, agent: number): void {
  * Visits each framework of a role once, in the order at the start of the role's turn. The list is live, but a framework
  * that gets resources only moves back in it. `shouldContinue` is called after each grant; false ends the turn.
  */
-function serveRole(run: Run, role: RoleRow, shouldContinue: (() => boolean) | null): void {
+function serveRole(run: Run, role: RoleRow, shouldContinue?: () => boolean): void {
   const { state, visit, notes } = run
   const order = liveOrder(must(role.sorter, 'a role in the order has frameworks'))
   let served: SorterNode[] | null = null
@@ -196,6 +196,7 @@ function serveRole(run: Run, role: RoleRow, shouldContinue: (() => boolean) | nu
 function refusalCode(run: Run, client: number): number {
   const { state, visit } = run
   const abilities = state.clients.abilities[client] as number
+  // `abilities` is a bit set of capabilities, whose highest bit is the flag `HAS_OWN_OFFER_RULES`.
   if (abilities >= HAS_OWN_OFFER_RULES) return uncachedRefusalCode(run, client, abilities - HAS_OWN_OFFER_RULES)
   if (visit.nothing) return REASON_CODE.NothingAllocatable
   const verdict = verdictFor(state, visit, abilities)

@@ -13,6 +13,7 @@ export function setWeight(sorter: Sorter, path: string, weight: number): void {
   sorter.weights.set(path, weight)
   sorter.dirty = true
   const leaf = sorter.leaves.get(path)
+  // A client that also has children is a virtual leaf named `.`, whose weight belongs to its parent.
   const node = leaf?.name === '.' && !sorter.flat ? leaf.parent : leaf
   if (node) node.weight = weight
 }
@@ -30,10 +31,10 @@ function shareIn(sorter: Sorter, node: SorterNode): number {
 export function shareOf(totals: ClusterTotals, alloc: readonly number[], weight: number): number {
   const { milli, counted } = totals
   let share = 0
-  for (let s = 0; s < milli.length; s += 1) {
-    const total = milli[s] as number
-    if (total <= 0 || !counted[s]) continue
-    const fraction = (alloc[s] ?? 0) / 1000 / (total / 1000)
+  for (let col = 0; col < milli.length; col += 1) {
+    const total = milli[col] as number
+    if (total <= 0 || !counted[col]) continue
+    const fraction = (alloc[col] ?? 0) / 1000 / (total / 1000)
     if (fraction > share) share = fraction
   }
   return share / weight
@@ -43,13 +44,13 @@ export function shareOf(totals: ClusterTotals, alloc: readonly number[], weight:
 export function dominantColumn(totals: ClusterTotals, alloc: readonly number[]): number {
   let best = -1
   let share = 0
-  for (let s = 0; s < totals.milli.length; s += 1) {
-    const total = totals.milli[s] as number
-    if (total <= 0 || !totals.counted[s]) continue
-    const fraction = (alloc[s] ?? 0) / 1000 / (total / 1000)
+  for (let col = 0; col < totals.milli.length; col += 1) {
+    const total = totals.milli[col] as number
+    if (total <= 0 || !totals.counted[col]) continue
+    const fraction = (alloc[col] ?? 0) / 1000 / (total / 1000)
     if (fraction > share) {
       share = fraction
-      best = s
+      best = col
     }
   }
   return best
@@ -130,10 +131,10 @@ function lowerBound(children: readonly SorterNode[], node: SorterNode, low: numb
 
 /**
  * Sets the new share and count of a node and moves it back to its place among its sorted siblings; neither value falls.
- * `guess`: probable index of the node.
+ * `indexHint`: probable index of the node.
  */
-function reposition(children: SorterNode[], node: SorterNode, share: number, guess: number): void {
-  let at = children[guess] === node ? guess : lowerBound(children, node, 0, children.length)
+function reposition(children: SorterNode[], node: SorterNode, share: number, indexHint: number): void {
+  let at = children[indexHint] === node ? indexHint : lowerBound(children, node, 0, children.length)
   assert(children[at] === node, 'a sorted node is found where its share puts it')
   assert(share >= node.share, 'what is given makes no share smaller')
   node.share = share
@@ -145,17 +146,18 @@ function reposition(children: SorterNode[], node: SorterNode, share: number, gue
 
 /**
  * Adds an allocation of resources of one agent to a client: increments the count of the client and of every subtree
- * that contains it. A sorted tree stays sorted. O(siblings). `guess`: probable index of the client among its siblings.
+ * that contains it. A sorted tree stays sorted. O(siblings). `indexHint`: the client's likely index among its siblings.
  * Source: sorter.cpp, allocated.
  */
-export function allocated(sorter: Sorter, client: string, amounts: ArrayLike<number>, guess = 0): void {
+export function allocated(sorter: Sorter, client: string, amounts: ArrayLike<number>, indexHint = 0): void {
   const sorted = !isDirty(sorter)
   let node: SorterNode | null = leafOf(sorter, client)
   while (node !== null) {
-    for (let s = 0; s < amounts.length; s += 1) node.alloc[s] = (node.alloc[s] ?? 0) + (amounts[s] as number)
+    for (let col = 0; col < amounts.length; col += 1)
+      node.alloc[col] = (node.alloc[col] ?? 0) + (amounts[col] as number)
     const inOrder: boolean = !node.leaf || node.active
     if (sorted && inOrder && node.parent !== null) {
-      reposition(node.parent.children, node, shareIn(sorter, node), guess)
+      reposition(node.parent.children, node, shareIn(sorter, node), indexHint)
     } else {
       node.count += 1
     }
@@ -173,7 +175,8 @@ export function unallocated(sorter: Sorter, client: string, amounts: ArrayLike<n
 /** Replaces a part of a client's allocation. Counts do not change. Source: sorter.cpp, update. */
 export function reallocated(sorter: Sorter, client: string, from: ArrayLike<number>, to: ArrayLike<number>): void {
   unallocated(sorter, client, from)
-  const added: number[] = []
-  for (let s = 0; s < to.length; s += 1) added.push(-(to[s] as number))
-  unallocated(sorter, client, added)
+  // Adds `to` by subtracting its negation, because `allocated` would increment the counts.
+  const negated: number[] = []
+  for (let col = 0; col < to.length; col += 1) negated.push(-(to[col] as number))
+  unallocated(sorter, client, negated)
 }

@@ -17,7 +17,7 @@ export interface ClusterTotals {
 }
 
 export interface SorterNode {
-  /** Full path; that of a virtual leaf ends in `/.`. */
+  /** Full path. A client `a` that also has children, such as `a/b`, is the "virtual leaf" `a/.`. */
   readonly path: string
   /** The last part of the path. */
   readonly name: string
@@ -50,6 +50,7 @@ export class Sorter {
   readonly leaves = new Map<string, SorterNode>()
   /** All weights set so far, by path, also of nodes that do not exist. */
   readonly weights = new Map<string, number>()
+  /** Whether the tree must be sorted again. It also must if `totals.version` is no longer `sortedFor`. */
   dirty = false
   sortedFor: number
   /** Tags of the active leaves in order; valid unless `stale`. */
@@ -116,14 +117,14 @@ function makeInner(sorter: Sorter, node: SorterNode): void {
   const clientPath = node.path
   node.leaf = false
   node.active = false
-  const own = attach(node, '.', true, node.tag)
-  own.alloc = [...node.alloc]
-  own.count = node.count
-  sorter.leaves.set(clientPath, own)
+  const virtualLeaf = attach(node, '.', true, node.tag)
+  virtualLeaf.alloc = [...node.alloc]
+  virtualLeaf.count = node.count
+  sorter.leaves.set(clientPath, virtualLeaf)
   if (wasActive) {
     node.idle.pop()
-    node.children.push(own)
-    own.active = true
+    node.children.push(virtualLeaf)
+    virtualLeaf.active = true
   }
 }
 

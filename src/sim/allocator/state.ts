@@ -32,7 +32,7 @@ export interface AllocatorOptions {
   readonly region: string | null
 }
 
-/** Defaults of Mesos. Source: flags.cpp, constants.hpp. */
+/** Defaults of Mesos. Amounts are in thousandths: 0.01 CPUs or 32 MB. Source: flags.cpp, constants.hpp. */
 export const DEFAULT_OPTIONS: AllocatorOptions = {
   allocationIntervalMs: 1000,
   minAllocatable: [new Map([['cpus', 10]]), new Map([['mem', 32000]])],
@@ -161,7 +161,7 @@ export function ensureFrameworkRow(state: AllocatorState, id: string): Framework
   })
 }
 
-/** Row of a framework in a role; adds one for a new pair. */
+/** Row of a client, which is a framework in a role; adds one for a new pair. */
 export function ensureClientRow(state: AllocatorState, framework: FrameworkRow, role: number): number {
   const known = framework.clients.get(role)
   if (known !== undefined) return known

@@ -51,7 +51,7 @@ export class AgentTable {
   freeRest: Resources[] = []
   /** First row of the agent's list of holdings, or -1. */
   firstHolding: Int32Array = new Int32Array(0)
-  /** Start of the agent's filter entries, their number, and the size of their block (-1: none). */
+  /** Start of the agent's filter entries, their number, and the size class of their block (-1: none). */
   filterBlock: Int32Array = new Int32Array(0)
   filterCount: Int32Array = new Int32Array(0)
   filterBlockSize: Int32Array = new Int32Array(0)
@@ -131,8 +131,9 @@ export class ClientTable {
   tracked: boolean[] = []
   /** Number of the client's rows in `HoldingTable` that count in the sorters. */
   holdings: number[] = []
-  /** Copy of the framework's abilities, plus `HAS_OWN_OFFER_RULES` if it has constraints or minima of its own for this role. */
+  /** Copy of the framework's abilities, plus `HAS_OWN_OFFER_RULES` where that applies to this role. */
   abilities: number[] = []
+  /** First row of the client's list in `FilterTable` (-1: none), and the length of that list. */
   firstFilter: number[] = []
   filters: number[] = []
 }
@@ -166,7 +167,7 @@ export class ShapeTable {
   newestShape = -1
 }
 
-/** Offsets in a filter's row, and in its entry on its agent. */
+/** Offsets in a filter's row, and in its entry on its agent. `life` counts the reuses of the row. See filters.ts. */
 export const FILTER = { agent: 0, slot: 1, nextOfClient: 2, prevOfClient: 3, life: 4 } as const
 export const FILTER_STRIDE = 5
 export const ENTRY = { client: 0, shape: 1, row: 2 } as const

@@ -30,7 +30,7 @@ export interface CandidateOffer {
   /** Stage 1: the part of `plain` that is for the guarantee. */
   readonly guaranteed: Float64Array
   rest: Resources
-  /** Shape of the filter that the candidate was last compared with (-1: none); `hidden`: the result. */
+  /** Cache: id of the declined resources last compared with this offer (-1: none), and whether they hide it. */
   shape: number
   hidden: boolean
 }

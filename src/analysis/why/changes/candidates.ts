@@ -1,6 +1,6 @@
 /**
- * Lists changes that might help, with those for the cause first. `fixes.ts` tries them and sorts the successful
- * ones.
+ * Lists changes of the scenario that might get a waiting app running. Those that address the diagnosed cause
+ * (`explanation.why`) come before those about capacity. `../fixes.ts` simulates them and sorts the successful ones.
  */
 import type { WaitProblem, Change } from './case.ts'
 import {
@@ -59,8 +59,8 @@ export function proposeChanges(problem: WaitProblem): readonly Change[] {
   const why = problem.explanation.why ?? ''
   if (why === 'NotDeployed')
     return problem.explanation.facts['how'] === 'refused' ? fixRefusedApp(problem) : submitAgain(problem)
-  const special = [...(SCHEDULER_CHANGES[why] ?? []), ...(CLUSTER_CHANGES[why] ?? [])].flatMap((changes) =>
-    changes(problem),
+  const changesForCause = [...(SCHEDULER_CHANGES[why] ?? []), ...(CLUSTER_CHANGES[why] ?? [])].flatMap((propose) =>
+    propose(problem),
   )
   const isWaitingForOffer = problem.pending.unmatched > 0
   const capacityProposers =
@@ -81,7 +81,7 @@ export function proposeChanges(problem: WaitProblem): readonly Change[] {
     ...repairs(problem),
     ...restartAsNewFramework(problem),
     ...forceLockedChange(problem),
-    ...special,
-    ...capacityProposers.flatMap((changes) => changes(problem)),
+    ...changesForCause,
+    ...capacityProposers.flatMap((propose) => propose(problem)),
   ]
 }

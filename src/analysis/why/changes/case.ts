@@ -1,4 +1,4 @@
-/** Input of the search for changes, and helpers that create the operations of a change. */
+/** Input of the search for scenario changes that get a waiting app running, and helpers that build their patches. */
 import { must } from '#base/assert.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { PendingWorkload } from '#derive/why/pendingWorkload.ts'
@@ -14,6 +14,7 @@ export interface Change {
   readonly operations: readonly PatchOperation[]
   /** Relative size of the change; an added or removed part counts 1. */
   readonly size: number
+  /** `does` selects the label that the user sees, `facts` fills it in, and `also` lists further parts of the change. */
   readonly does: FixKind
   readonly facts: FixFacts
   readonly also?: Fix['also']
@@ -65,8 +66,9 @@ export function setValueOps(
   let changed = document
   return paths.map((path, k) => {
     const operation = setValueOp(changed, path, value)
-    const isShared = paths[k + 1]?.slice(0, -1).join() === path.slice(0, -1).join()
-    const patched = isShared ? applyPatch(changed, [operation]) : null
+    const nextHasSameParent = paths[k + 1]?.slice(0, -1).join() === path.slice(0, -1).join()
+    // The next operation must see a parent that this one creates, or it would overwrite that parent.
+    const patched = nextHasSameParent ? applyPatch(changed, [operation]) : null
     if (patched?.ok) changed = patched.value as ScenarioDocument
     return operation
   })

@@ -12,18 +12,21 @@ import { FIX_WITH_ADDED_AGENT } from '#model/questions.ts'
 import { formatMilli } from '#model/resources.ts'
 import { addActionOp, type WaitProblem, type Change, makeChange, setValueOp, combineChanges } from './case.ts'
 
-/** Number of records from which on a run is too long to be repeated from its start. */
-const LONG_RUN = 150_000
+/** Number of trace records from which on a run is too long to be repeated from its start. */
+const LONG_RUN_RECORDS = 150_000
+/** Sizes of the changes that are more drastic than an ordinary one, whose size is 1. */
+const SIZES = { fasterScheduler: 1.2, anotherAgent: 1.5, stopHolders: 2 }
+const MILLI_PER_UNIT = 1000
 
 /**
- * Adds agents with room for all waiting instances. Tasks that end by themselves get it at the moment of the
- * question, so that they run after it; so do the instances of a long run, which is then continued from that moment.
+ * Adds agents with room for all waiting instances. They normally exist from the start. They join at the moment that the
+ * user asks about for batch tasks, which might otherwise be over by then, and in a run that is too long to repeat.
  */
 export function anotherAgent(problem: WaitProblem): readonly Change[] {
   const { document, moment, pending } = problem
   const { demand, unmatched, kind, wanted, serving } = pending
   if (!demand || unmatched === 0) return []
-  // An instance of an older version may wait in addition to the new one.
+  // `unmatched` (waiting for an offer) may include instances of an older version, so cap it at what the app lacks.
   const missing = Math.ceil(Math.min(unmatched, Math.max(1, wanted - serving)) / demand.together)
   const { agent, does, facts } = designAgent(
     { demand, missing, placed: sitesOfAgents(moment, pending.placedOn), roles: pending.roles },
@@ -31,10 +34,10 @@ export function anotherAgent(problem: WaitProblem): readonly Change[] {
     document,
   )
   const operation =
-    kind === 'batch' || moment.trace.count > LONG_RUN
+    kind === 'batch' || moment.trace.count > LONG_RUN_RECORDS
       ? addActionOp(problem, { do: 'addAgent', agent })
       : ({ op: 'add', path: '/agents/-', value: agent } as const)
-  return [makeChange([operation], does, facts, 1.5)]
+  return [makeChange([operation], does, facts, SIZES.anotherAgent)]
 }
 
 /** A change that helps only together with another agent. */
@@ -44,10 +47,10 @@ export function withAgent(first: Change, agent: Change): Change {
 
 /** Path of a role's quota: in the newest `setQuota`, or in the role itself. */
 function quotaPath({ document, moment }: WaitProblem, role: string): readonly (string | number)[] {
-  const acted = (document.actions ?? []).findLastIndex(
+  const actionIndex = (document.actions ?? []).findLastIndex(
     (action) => action.do === 'setQuota' && action.role === role && action.atMs <= moment.at,
   )
-  return acted < 0 ? ['roles', role, 'quota'] : ['actions', acted]
+  return actionIndex < 0 ? ['roles', role, 'quota'] : ['actions', actionIndex]
 }
 
 type Amounts = Readonly<Record<string, number>>
@@ -67,9 +70,9 @@ export function raiseLimit(problem: WaitProblem): readonly Change[] {
   if (!quota || !demand) return []
   const raised = Object.fromEntries(
     Object.entries(quota.limits).flatMap(([name, limit]) => {
-      const each = demand.scalars[name as keyof Demand['scalars']] ?? 0
-      const needed = (quota.allocated[name] ?? 0) + each * unmatched
-      return each > 0 && needed > limit ? [[name, needed]] : []
+      const perInstance = demand.scalars[name as keyof Demand['scalars']] ?? 0
+      const needed = (quota.allocated[name] ?? 0) + perInstance * unmatched
+      return perInstance > 0 && needed > limit ? [[name, needed]] : []
     }),
   ) as Amounts
   const names = Object.keys(raised)
@@ -77,7 +80,7 @@ export function raiseLimit(problem: WaitProblem): readonly Change[] {
   const limits = quantitiesText({ ...quota.limits, ...raised })
   const size = names.reduce((sum, name) => {
     const limit = quota.limits[name] ?? 0
-    return sum + ((raised[name] ?? 0) - limit) / Math.max(limit, 1000)
+    return sum + ((raised[name] ?? 0) - limit) / Math.max(limit, MILLI_PER_UNIT)
   }, 0)
   const operations = [setValueOp(document, [...quotaPath(problem, role), 'limits'], limits)]
   const raise = makeChange(operations, 'raiseLimit', { role, resources: quantitiesText(raised) }, size)
@@ -96,8 +99,8 @@ export function lowerGuarantee(problem: WaitProblem): readonly Change[] {
     if (!quota || !demand) return []
     const lowered = Object.fromEntries(
       Object.entries(quota.guarantees).map(([name, guaranteed]) => {
-        const each = demand.scalars[name as keyof Demand['scalars']] ?? 0
-        return [name, Math.min(guaranteed, Math.max(quota.allocated[name] ?? 0, guaranteed - each * unmatched))]
+        const perInstance = demand.scalars[name as keyof Demand['scalars']] ?? 0
+        return [name, Math.min(guaranteed, Math.max(quota.allocated[name] ?? 0, guaranteed - perInstance * unmatched))]
       }),
     ) as Amounts
     const changed = Object.entries(lowered).filter(([name, milli]) => milli !== quota.guarantees[name])
@@ -109,7 +112,7 @@ export function lowerGuarantee(problem: WaitProblem): readonly Change[] {
   })
 }
 
-/** Extends the offer timeout, so that the scheduler has time to answer. */
+/** Extends the offer timeout to ten times the scheduler's processing time, so that it has time to answer. */
 export function longerOffers({ document, moment, pending, explanation }: WaitProblem): readonly Change[] {
   if (explanation.facts['how'] !== 'expires') return []
   const ms = 10 * callbackMsOf(moment, pending.framework)
@@ -121,9 +124,8 @@ export function fasterScheduler({ document, pending, explanation }: WaitProblem)
   const { framework } = pending
   if (!/^(?:expires|slow)$/.test(String(explanation.facts['how'] ?? ''))) return []
   const index = document.frameworks.findIndex(({ id }) => id === framework)
-  return [
-    makeChange([setValueOp(document, ['frameworks', index, 'callbackMs'], 0)], 'fasterScheduler', { framework }, 1.2),
-  ]
+  const operation = setValueOp(document, ['frameworks', index, 'callbackMs'], 0)
+  return [makeChange([operation], 'fasterScheduler', { framework }, SIZES.fasterScheduler)]
 }
 
 const LONG_DECLINE_MS = 120_000
@@ -155,7 +157,7 @@ export function stopHolders(problem: WaitProblem): readonly Change[] {
   const holders = [...new Set(held)].filter((id) => id !== '' && id !== pending.framework)
   if (holders.length === 0) return []
   const stops = holders.map((framework) => addActionOp(problem, { do: 'teardown', framework }))
-  const stop = makeChange(stops, 'stopHolders', { framework: holders.join(', ') }, 2)
+  const stop = makeChange(stops, 'stopHolders', { framework: holders.join(', ') }, SIZES.stopHolders)
   if (explanation.why === 'HeldByOthers') return [{ ...stop, isLastResort: true }]
   return anotherAgent(problem).map((agent) => withAgent(stop, agent))
 }

@@ -54,7 +54,8 @@ function smallerVolume({ document }: WaitProblem, source: AppSource, missingMb: 
 
 /** Lowers the demand to the free resources of an agent; null if these are too few for the program. */
 function reduceDemand(problem: WaitProblem, source: AppSource, resources: string): Change | null {
-  const free = quantities(resourcesOf(resources).filter(({ source }) => source === undefined))
+  // A resource with a `source` is a path or mount disk. Amounts are in thousandths.
+  const free = quantities(resourcesOf(resources).filter((resource) => resource.source === undefined))
   const { demand } = problem.pending
   if (!demand || demand.disks.length > 0) return null
   const short = SCALARS.filter((name) => demand.scalars[name] > (free.get(name) ?? 0))
@@ -75,11 +76,11 @@ function reduceDemand(problem: WaitProblem, source: AppSource, resources: string
 export function lowerDemands(problem: WaitProblem): readonly Change[] {
   const { source, explanation } = problem
   if (!source) return []
-  const near = explanation.agents.filter(
+  const agentsShortOfScalars = explanation.agents.filter(
     ({ standing, misfits }) =>
       standing === 'active' && misfits.length > 0 && misfits.every(({ reason }) => insufficientResource(reason)),
   )
-  return near.flatMap(({ free }) => reduceDemand(problem, source, free) ?? [])
+  return agentsShortOfScalars.flatMap(({ free }) => reduceDemand(problem, source, free) ?? [])
 }
 
 /** Moves volumes from path and mount disks to the root disk, without the keys that only those disks have. */
@@ -117,7 +118,7 @@ function freeHostPorts({ document }: WaitProblem, source: AppSource): readonly C
   return [makeChange(operations, 'anyPort', { port: fixed.map((one) => one.hostPort).join(', ') })]
 }
 
-function drop(source: AppSource, key: string, does: Change['does']): readonly Change[] {
+function dropKey(source: AppSource, key: string, does: Change['does']): readonly Change[] {
   return key in source.values ? [makeChange([removeValueOp(source.pathOf(key))], does, {})] : []
 }
 
@@ -140,6 +141,9 @@ function dropConstraints(source: AppSource): readonly Change[] {
 }
 
 const MAX_CORRECTIONS = 2
+const CORRECTION_SIZE = 0.1
+/** An app writes a constraint as [field, operator, value]. */
+const VALUE_INDEX = 2
 
 /** Gives a constraint that no agent satisfies the value of an agent with room. */
 function correctConstraints({ document, moment, explanation }: WaitProblem, source: AppSource): readonly Change[] {
@@ -147,27 +151,23 @@ function correctConstraints({ document, moment, explanation }: WaitProblem, sour
   const k = constraintsOf(source).findIndex((one) => one[0] === field && needed.includes(one.join(':')))
   const [, operator] = constraintsOf(source)[k] ?? []
   if (field === undefined || operator === undefined) return []
-  const agentsWithCapacity = new Set(
+  const agentsWithOneMisfit = new Set(
     explanation.agents.flatMap(({ agent, misfits }) => (misfits.length === 1 ? agent : [])),
   )
-  const sites = agentsStartedBy(moment).flatMap((spec) => (agentsWithCapacity.has(spec.id) ? siteOf(spec) : []))
-  const path = [...source.pathOf('constraints'), k, source.podPath ? 'value' : 2]
+  const sites = agentsStartedBy(moment).flatMap((spec) => (agentsWithOneMisfit.has(spec.id) ? siteOf(spec) : []))
+  const path = [...source.pathOf('constraints'), k, source.podPath ? 'value' : VALUE_INDEX]
   return distinctFieldValues(field, sites, hostnamesAt(moment.scenario, moment.at))
     .slice(0, MAX_CORRECTIONS)
-    .map((value) =>
-      makeChange(
-        [setValueOp(document, path, value)],
-        'correctConstraint',
-        { constraint: `${field} ${operator} ${value}` },
-        0.1,
-      ),
-    )
+    .map((value) => {
+      const constraint = `${field} ${operator} ${value}`
+      return makeChange([setValueOp(document, path, value)], 'correctConstraint', { constraint }, CORRECTION_SIZE)
+    })
 }
 
 function otherPorts(problem: WaitProblem, source: AppSource): readonly Change[] {
   return [
     ...freeHostPorts(problem, source),
-    ...drop(source, 'requirePorts', 'anyPort'),
+    ...dropKey(source, 'requirePorts', 'anyPort'),
     ...withoutPorts(problem, source),
   ]
 }
@@ -182,7 +182,7 @@ function otherRoles(problem: WaitProblem, source: AppSource): readonly Change[] 
     const operations = [setValueOp(problem.document, source.pathOf('acceptedResourceRoles'), roles.split(', '))]
     return makeChange(operations, 'takeRole', { role: roles })
   })
-  return [...drop(source, 'acceptedResourceRoles', 'anyRole'), ...taken]
+  return [...dropKey(source, 'acceptedResourceRoles', 'anyRole'), ...taken]
 }
 
 function onGpuAgents({ document, pending }: WaitProblem, source: AppSource): readonly Change[] {

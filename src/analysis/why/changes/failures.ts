@@ -72,12 +72,13 @@ export function longerTimeouts(problem: WaitProblem): readonly Change[] {
       operations: setValueOps(problem.document, paths, ms),
       size: 1,
     }))
+  // Whether a timeout is what makes the launches fail.
   const endsFailures =
     app.failures?.kind === 'register' || app.failures?.kind === 'overdue' || problem.explanation.facts.how === 'aborts'
   return parts.length === 0 ? [] : [{ ...combineChanges(parts), size: 1, endsFailures }]
 }
 
-/** Ends a `failLaunches` of all agents; repairs or avoids a single faulty agent. A fault of one app is the app's own. */
+/** Undoes `failLaunches` actions, or avoids the faulty agent. Faults injected for a single app are left alone. */
 export function repairLaunches(problem: WaitProblem): readonly Change[] {
   const { framework, point: app, kind } = problem.pending
   const faults = launchFaultsAt(problem.moment.scenario.actions, problem.moment.at).filter(
@@ -88,6 +89,7 @@ export function repairLaunches(problem: WaitProblem): readonly Change[] {
   const retry = actionChange(problem, 'resetDelay', { do: 'resetDelay', framework, app: app.id }, 0)
   const withRetry = (change: Change): Change => (kind === 'marathon' ? combineChanges([change, retry]) : change)
   const faulty = faults.map(({ agent }) => agent)
+  // A fault that names no agent applies to all of them.
   if (faulty.includes(undefined)) return [withRetry(actionChange(problem, 'repairLaunches', { do: 'repairLaunches' }))]
   // Of several faulty agents, the one on which the app failed last.
   const agent = faulty.find((id) => id === app.failures?.agent) ?? faulty[0] ?? ''

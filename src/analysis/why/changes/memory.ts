@@ -46,7 +46,7 @@ function processesOf({ source, pending: { demand } }: WaitProblem): readonly Pro
   ]
 }
 
-/** A leak is left out, because no amount is enough for it. */
+/** Processes that use too much. One that leaks (`memoryMb` is infinite) is left out, because no amount is enough. */
 function overusesOf(problem: WaitProblem): readonly Overuse[] {
   const behaviors = problem.pending.point ? behaviorsOf(problem.moment, problem.pending.point) : []
   return processesOf(problem).flatMap((process, k) => {
@@ -66,6 +66,7 @@ function raiseMemory({ document }: WaitProblem, overuses: readonly Overuse[], ro
   const changes = overuses.map(({ container, usedMb, hasLimit, requestPath, limitsPath }): Change => {
     const mb = round(usedMb)
     const operation = setValueOp(document, hasLimit ? [...limitsPath, 'mem'] : requestPath, mb)
+    // Selects the wording of the change's label: '', 'limit', 'container' or 'limit.container'.
     const how = [...(hasLimit ? ['limit'] : []), ...(container === '' ? [] : ['container'])].join('.')
     const facts = { mb, ...(how === '' ? {} : { how }), ...(container === '' ? {} : { container }) }
     return { operations: [operation], size: 1, does: 'moreMemory', facts }
@@ -73,7 +74,7 @@ function raiseMemory({ document }: WaitProblem, overuses: readonly Overuse[], ro
   return { ...combineChanges(changes), size: 1 }
 }
 
-/** The case in which all instances wait for an offer with the higher requests. A higher limit needs no larger offer. */
+/** The problem as if all instances waited for an offer with the higher requests. Limits do not affect offers. */
 function needingMore(problem: WaitProblem, overuses: readonly Overuse[]): WaitProblem {
   const { demand, wanted } = problem.pending
   const requests = overuses.filter(({ hasLimit }) => !hasLimit)

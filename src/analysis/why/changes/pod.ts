@@ -71,9 +71,10 @@ export function shrinkContainers(
 ): readonly PatchOperation[] {
   const containers = containersOf(source).filter((container) => amountOf(container, name) > 0)
   const total = containers.reduce((sum, container) => sum + amountOf(container, name), 0)
-  const unit = name === 'cpus' ? 1000 : 1
+  // Rounds down to 0.001 CPUs or to whole units of the others; 1e-6 absorbs floating-point error.
+  const scale = name === 'cpus' ? 1000 : 1
   return containers.map((container) => {
     const exact = (amountOf(container, name) * (total - missing)) / total
-    return setValueOp(document, [...container.path, 'resources', name], Math.floor(exact * unit + 1e-6) / unit)
+    return setValueOp(document, [...container.path, 'resources', name], Math.floor(exact * scale + 1e-6) / scale)
   })
 }

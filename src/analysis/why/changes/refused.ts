@@ -11,8 +11,11 @@ import {
 } from './case.ts'
 import { gpuSupport } from './scheduler.ts'
 
+/** Pauses between the actions of a change: from a crash to the restart, and from a restart to the submission. */
+const RESTART_DELAY_MS = 1000
+const SUBMIT_DELAY_MS = 2000
 /** Keys that an app cannot do without. */
-const NEEDED: ReadonlySet<string> = new Set(['', 'id', 'cmd', 'args', 'container', 'containers', 'instances'])
+const REQUIRED_KEYS: ReadonlySet<string> = new Set(['', 'id', 'cmd', 'args', 'container', 'containers', 'instances'])
 
 /** The action that submitted the app, without its time; null if none did. */
 function submissionOf({ document, source }: WaitProblem): object | null {
@@ -31,7 +34,7 @@ export function submitAgain(problem: WaitProblem): readonly Change[] {
   if (runningScheduler(problem.moment, framework) !== null)
     return [makeChange([addActionOp(problem, submission)], 'submitAgain', { framework })]
   const restart = addActionOp(problem, { do: 'restartScheduler', framework })
-  return [makeChange([restart, addActionOp(problem, submission, 2000)], 'restartAndSubmit', { framework })]
+  return [makeChange([restart, addActionOp(problem, submission, SUBMIT_DELAY_MS)], 'restartAndSubmit', { framework })]
 }
 
 /**
@@ -41,15 +44,16 @@ export function submitAgain(problem: WaitProblem): readonly Change[] {
 export function restartAsNewFramework(problem: WaitProblem): readonly Change[] {
   const { moment, pending, explanation } = problem
   if (explanation.why !== 'SchedulerGone' || explanation.facts['how'] !== 'removed') return []
-  const { framework, point } = pending
+  const { framework, point: app } = pending
   const crash =
     runningScheduler(moment, framework) === null ? [] : [addActionOp(problem, { do: 'crashScheduler', framework })]
-  const restart = addActionOp(problem, { do: 'restartScheduler', framework, forgets: true }, 1000)
+  const restart = addActionOp(problem, { do: 'restartScheduler', framework, forgets: true }, RESTART_DELAY_MS)
   const facts = { framework }
-  if (!point) return [makeChange([...crash, restart], 'restartAnew', facts)]
+  if (!app) return [makeChange([...crash, restart], 'restartAnew', facts)]
   const submission = submissionOf(problem)
   if (!submission) return []
-  return [makeChange([...crash, restart, addActionOp(problem, submission, 3000)], 'restartAnewAndSubmit', facts)]
+  const submit = addActionOp(problem, submission, RESTART_DELAY_MS + SUBMIT_DELAY_MS)
+  return [makeChange([...crash, restart, submit], 'restartAnewAndSubmit', facts)]
 }
 
 /** Sets a role of its own for the framework, because volumes cannot be reserved for the unreserved role. */
@@ -67,10 +71,11 @@ export function fixRefusedApp(problem: WaitProblem): readonly Change[] {
   if (!source) return []
   if (/gpu_resources/.test(String(message))) return gpuSupport(problem)
   if (/cannot have the role \*/.test(String(message))) return ownRole(problem)
+  // The top-level key of each path in the validation error: "/healthChecks(0)/path" gives "healthChecks".
   const keys = String(paths)
     .split(' ')
     .map((path) => path.replace(/^\//, '').replace(/\(\d+\).*|\/.*/, ''))
   return [...new Set(keys)]
-    .filter((key) => !NEEDED.has(key) && key in source.values)
+    .filter((key) => !REQUIRED_KEYS.has(key) && key in source.values)
     .map((key) => makeChange([removeValueOp(source.pathOf(key))], 'leaveOut', { key }))
 }

@@ -18,6 +18,9 @@ import {
   combineChanges,
 } from './case.ts'
 
+/** Pause between two actions of one repair, such as a crash and the restart. */
+const STEP_DELAY_MS = 1000
+
 /** Heals the cut links, with the names of the action that cut them. */
 function linkRepairs(problem: WaitProblem): readonly Change[] {
   const { document, moment } = problem
@@ -40,11 +43,11 @@ function registerAgain(problem: WaitProblem): readonly Change[] {
   const { framework } = problem.pending
   const spec = problem.moment.scenario.frameworks.find(({ id }) => id === framework)
   const forgets = spec?.kind === 'batch' && spec.failoverTimeoutMs === 0 ? { forgets: true } : {}
-  const cuts = linkRepairs(problem).flatMap(({ operations }) => operations)
+  const healOperations = linkRepairs(problem).flatMap(({ operations }) => operations)
   const crash = addActionOp(problem, { do: 'crashScheduler', framework })
-  const restart = addActionOp(problem, { do: 'restartScheduler', framework, ...forgets }, 1000)
-  const does = cuts.length > 0 ? 'healAndRestart' : 'restartScheduler'
-  return [makeChange([...cuts, crash, restart], does, { framework })]
+  const restart = addActionOp(problem, { do: 'restartScheduler', framework, ...forgets }, STEP_DELAY_MS)
+  const does = healOperations.length > 0 ? 'healAndRestart' : 'restartScheduler'
+  return [makeChange([...healOperations, crash, restart], does, { framework })]
 }
 
 export function restartApp(problem: WaitProblem): Change {
@@ -59,13 +62,13 @@ function relaunches(problem: WaitProblem): readonly Change[] {
   const { agent, how } = facts
   const { kind } = problem.pending
   if (typeof agent !== 'string' || (how !== 'unheard' && how !== 'launching')) return []
-  const cuts = linkRepairs(problem).flatMap(({ operations }) => operations)
+  const healOperations = linkRepairs(problem).flatMap(({ operations }) => operations)
   // The state is '' while the agent's process is not running.
   const isUp = machineStateAt(problem.moment, agent).state !== ''
   const crash = isUp ? [addActionOp(problem, { do: 'crashAgent', agent })] : []
-  const restart = addActionOp(problem, { do: 'restartAgent', agent }, isUp ? 1000 : 0)
-  const does = cuts.length > 0 ? 'healAndRestartAgent' : 'restartAgent'
-  const relaunch = makeChange([...cuts, ...crash, restart], does, { agent })
+  const restart = addActionOp(problem, { do: 'restartAgent', agent }, isUp ? STEP_DELAY_MS : 0)
+  const does = healOperations.length > 0 ? 'healAndRestartAgent' : 'restartAgent'
+  const relaunch = makeChange([...healOperations, ...crash, restart], does, { agent })
   // The master may not know the launch either; it reports this when it is asked to kill the task.
   return kind === 'marathon' && how === 'unheard' ? [relaunch, restartApp(problem)] : [relaunch]
 }
@@ -78,14 +81,14 @@ function maintenanceEnds(problem: WaitProblem, agent: string): readonly Change[]
   const { framework, point } = problem.pending
   const { window, isDown } = maintenanceOf(problem.moment, agent)
   if (isDown && window === null) return [actionChange(problem, 'restartAgent', { do: 'restartAgent', agent })]
-  const ends = addActionOp(problem, { do: isDown ? 'stopMaintenance' : 'cancelMaintenance', agent })
+  const endOp = addActionOp(problem, { do: isDown ? 'stopMaintenance' : 'cancelMaintenance', agent })
   const app = point?.id ?? ''
-  const then = isDown ? { do: 'restartAgent', agent } : { do: 'restartApp', framework, app, force: true }
-  const later = addActionOp(problem, then, 1000)
+  const restartAction = isDown ? { do: 'restartAgent', agent } : { do: 'restartApp', framework, app, force: true }
+  const delayedRestart = addActionOp(problem, restartAction, STEP_DELAY_MS)
   // Marathon cannot restart a pod, which has to wait until the decline filter expires.
-  if (!isDown && embeddedPod(point?.app)) return [makeChange([ends], 'cancelMaintenance', { agent, how: 'only' })]
+  if (!isDown && embeddedPod(point?.app)) return [makeChange([endOp], 'cancelMaintenance', { agent, how: 'only' })]
   const does = isDown ? 'endMaintenance' : 'cancelMaintenance'
-  return [{ operations: [ends, later], size: 1, does, facts: isDown ? { agent } : { agent, app } }]
+  return [{ operations: [endOp, delayedRestart], size: 1, does, facts: isDown ? { agent } : { agent, app } }]
 }
 
 /** Repairs agents that are not offered, or that have instances but are unreachable. */
@@ -130,11 +133,11 @@ export function repairs(problem: WaitProblem): readonly Change[] {
   const { framework } = pending
   // Marathon refuses to register anew while it has instances in its store. Source: MesosSchedulerDriverFactory.scala.
   const isRefused = pending.kind === 'marathon' && explanation.facts['how'] === 'removed'
-  const scheduler = runningScheduler(moment, framework) === null && !isRefused && explanation.why !== 'MasterGone'
+  const canRestart = runningScheduler(moment, framework) === null && !isRefused && explanation.why !== 'MasterGone'
   // The lost message may be the answer: the scheduler then considers the task launched.
   const isUnanswered = explanation.facts['how'] === 'unanswered'
   const restarts = [
-    ...(scheduler ? [actionChange(problem, 'restartScheduler', { do: 'restartScheduler', framework })] : []),
+    ...(canRestart ? [actionChange(problem, 'restartScheduler', { do: 'restartScheduler', framework })] : []),
     ...(explanation.why === 'MasterGone' ? [actionChange(problem, 'restartMaster', { do: 'restartMaster' })] : []),
   ]
   const others = [...linkRepairs(problem), ...agentRepairs(problem)]

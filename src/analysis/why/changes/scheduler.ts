@@ -1,7 +1,8 @@
 /**
  * Proposes changes of a waiting framework (flags, role, capabilities) and of its app's checks, by the cause of the
  * wait. A change is a JSON Patch of the scenario with a label (`does`, `facts`) and a size for sorting; `../fixes.ts`
- * simulates it to see whether it helps.
+ * simulates it to see whether it helps. The size is the last argument of `makeChange`: 1 by default, more for a more
+ * drastic change. `pending.point` is the recorded state of the waiting app, and `source` locates it in the scenario.
  */
 import { behaviorOf } from '#derive/why/failures.ts'
 import {
@@ -19,6 +20,8 @@ import { containersOf } from './pod.ts'
 import { restartApp } from './repairs.ts'
 
 const SHORT_FILTER_MS = 5000
+const SHORT_BATCH_FILTER_MS = 1000
+const SHORT_KILL_GRACE_S = 3
 
 function flagSetting(problem: WaitProblem, flag: string, value: unknown) {
   return setValueOp(problem.document, ['frameworks', waitingFrameworkEntry(problem).index, 'flags', flag], value)
@@ -30,7 +33,7 @@ function shorterDecline(problem: WaitProblem): readonly Change[] {
   const spec = moment.scenario.frameworks.find(({ id }) => id === pending.framework)
   const current =
     spec?.kind === 'marathon' ? spec.flags.declineOfferDurationMs : spec?.kind === 'batch' ? spec.refuseMs : 0
-  const shorter = spec?.kind === 'batch' ? SHORT_FILTER_MS / 5 : SHORT_FILTER_MS
+  const shorter = spec?.kind === 'batch' ? SHORT_BATCH_FILTER_MS : SHORT_FILTER_MS
   if (current <= shorter) return []
   const operation =
     spec?.kind === 'batch'
@@ -57,14 +60,8 @@ function moreTokens(problem: WaitProblem): readonly Change[] {
   const current = spec.flags.launchTokens
   const missing = Math.max(1, pending.wanted - pending.running)
   const facts = { framework: pending.framework, count: current + missing }
-  return [
-    makeChange(
-      [flagSetting(problem, 'launchTokens', current + missing)],
-      'moreTokens',
-      facts,
-      missing / Math.max(1, current),
-    ),
-  ]
+  const operation = flagSetting(problem, 'launchTokens', current + missing)
+  return [makeChange([operation], 'moreTokens', facts, missing / Math.max(1, current))]
 }
 
 function noBackoff(problem: WaitProblem): readonly Change[] {
@@ -103,16 +100,16 @@ export function gpuSupport(problem: WaitProblem): readonly Change[] {
   const own =
     typeof features === 'string' ? features.split(',').filter((name) => name !== '') : (features as readonly string[])
   const withGpus = { ...flags, enableFeatures: [...own, 'gpu_resources'].join(',') }
-  const set = (value: object) =>
+  const setFlags = (value: object) =>
     setValueOp(problem.document, ['frameworks', waitingFrameworkEntry(problem).index, 'flags'], value)
   // By default Marathon reserves agents with GPUs for apps that need them.
   const shared = { ...withGpus, gpuSchedulingBehavior: 'unrestricted' }
   const support =
     kind === 'marathon'
       ? [
-          makeChange([set(withGpus)], 'gpuSupport', { framework }),
+          makeChange([setFlags(withGpus)], 'gpuSupport', { framework }),
           {
-            ...makeChange([set(shared)], 'gpuSupport', { framework }, 1.1),
+            ...makeChange([setFlags(shared)], 'gpuSupport', { framework }, 1.1),
             also: [{ does: 'gpuAgents', facts: { framework } } as const],
           },
         ]
@@ -140,8 +137,8 @@ function smallerOffers(problem: WaitProblem): readonly Change[] {
     'offerFilters' in entry
       ? [makeChange([remove], 'smallerOffers', { framework: problem.pending.framework, how: 'own' })]
       : []
-  const least = setValueOp(problem.document, ['master', 'minAllocatableResources'], ['cpus:0.01', 'mem:32'])
-  return [...own, makeChange([least], 'smallerOffers', {})]
+  const lowerMinimum = setValueOp(problem.document, ['master', 'minAllocatableResources'], ['cpus:0.01', 'mem:32'])
+  return [...own, makeChange([lowerMinimum], 'smallerOffers', {})]
 }
 
 function neverSuppress(problem: WaitProblem): readonly Change[] {
@@ -161,11 +158,8 @@ function ignoreMaintenance(problem: WaitProblem): readonly Change[] {
 export function cancelUpgrade(problem: WaitProblem): readonly Change[] {
   const { framework, point, old } = problem.pending
   if (!point || old === 0 || point.deployments.length === 0) return []
-  return [
-    makeChange([addActionOp(problem, { do: 'cancelDeployment', framework, app: point.id })], 'cancelUpgrade', {
-      app: point.id,
-    }),
-  ]
+  const cancel = addActionOp(problem, { do: 'cancelDeployment', framework, app: point.id })
+  return [makeChange([cancel], 'cancelUpgrade', { app: point.id })]
 }
 
 /** Minimum grace period for a program that starts slowly and would be killed for its health checks. */
@@ -213,8 +207,8 @@ function shorterShutdown({ document, source, explanation }: WaitProblem): readon
   const paths = source.podPath
     ? containersOf(source).map(({ path }) => [...path, 'lifecycle', 'killGracePeriodSeconds'])
     : [source.pathOf('taskKillGracePeriodSeconds')]
-  const operations = paths.map((path) => setValueOp(document, path, 3))
-  return [makeChange(operations, 'shorterShutdown', { ms: 3000 })]
+  const operations = paths.map((path) => setValueOp(document, path, SHORT_KILL_GRACE_S))
+  return [makeChange(operations, 'shorterShutdown', { ms: SHORT_KILL_GRACE_S * 1000 })]
 }
 
 /** Replaces lost instances at once. Not possible with a volume, which binds the instance to its agent. */

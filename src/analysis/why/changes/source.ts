@@ -20,12 +20,12 @@ interface AppDefinition {
 
 /** Apps of a group document, including those of its subgroups. */
 function appsIn(group: Fields, path: Path, base: string, app: string): readonly AppDefinition[] {
-  const at = canonicalPath(String(group['id'] ?? '/'), base)
+  const groupId = canonicalPath(String(group['id'] ?? '/'), base)
   const own = ((group['apps'] ?? []) as readonly Fields[]).flatMap((one, k) =>
-    canonicalPath(String(one['id'] ?? ''), at) === app ? [{ path: [...path, 'apps', k], own: one }] : [],
+    canonicalPath(String(one['id'] ?? ''), groupId) === app ? [{ path: [...path, 'apps', k], own: one }] : [],
   )
   const inner = ((group['groups'] ?? []) as readonly Fields[]).flatMap((one, k) =>
-    appsIn(one, [...path, 'groups', k], at, app),
+    appsIn(one, [...path, 'groups', k], groupId, app),
   )
   return [...own, ...inner]
 }
@@ -44,7 +44,7 @@ function definitionsIn(action: Fields, index: number, app: string): readonly App
 export function sourceOfApp(
   document: ScenarioDocument,
   app: string,
-  at: number,
+  untilMs: number,
   refused: readonly number[] = [],
 ): AppSource | null {
   const stored = document.frameworks.flatMap((framework, index) => {
@@ -55,10 +55,11 @@ export function sourceOfApp(
   })
   const actions = (document.actions ?? []) as readonly Fields[]
   const fromActions = actions.flatMap((action, index) =>
-    Number(action['atMs']) <= at && !refused.includes(index) ? definitionsIn(action, index, app) : [],
+    Number(action['atMs']) <= untilMs && !refused.includes(index) ? definitionsIn(action, index, app) : [],
   )
-  const lastNew = fromActions.findLastIndex(({ path }) => actions[Number(path[1])]?.['do'] !== 'updateApp')
-  const definitions = lastNew < 0 ? [...stored, ...fromActions] : fromActions.slice(lastNew)
+  // A submission replaces all earlier definitions, while an update adds to them. `path[1]` is the action's index.
+  const lastSubmission = fromActions.findLastIndex(({ path }) => actions[Number(path[1])]?.['do'] !== 'updateApp')
+  const definitions = lastSubmission < 0 ? [...stored, ...fromActions] : fromActions.slice(lastSubmission)
   const [first] = definitions
   if (!first) return null
   const lastSetAt = new Map<string, Path>()
@@ -72,7 +73,7 @@ export function sourceOfApp(
   return { values, pathOf: (key) => [...(lastSetAt.get(key) ?? first.path), key] }
 }
 
-/** The first tasks of a batch framework, by id, of which some are not launched. */
+/** Finds the task entry with the id `task`: in the batch framework itself, or else in a `submitTasks` action. */
 export function sourceOfTasks(document: ScenarioDocument, framework: string, task: string): AppSource | null {
   const index = document.frameworks.findIndex(({ id }) => id === framework)
   const spec = document.frameworks[index]
@@ -82,8 +83,8 @@ export function sourceOfTasks(document: ScenarioDocument, framework: string, tas
   for (const [n, action] of ((document.actions ?? []) as readonly Fields[]).entries()) {
     if (action['do'] !== 'submitTasks' || action['framework'] !== framework) continue
     const tasks = action['tasks'] as readonly Fields[]
-    const at = tasks.findIndex(({ id }) => id === task)
-    if (at >= 0) return { values: tasks[at] as Fields, pathOf: (key) => ['actions', n, 'tasks', at, key] }
+    const found = tasks.findIndex(({ id }) => id === task)
+    if (found >= 0) return { values: tasks[found] as Fields, pathOf: (key) => ['actions', n, 'tasks', found, key] }
   }
   return null
 }

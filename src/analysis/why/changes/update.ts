@@ -65,7 +65,7 @@ export function asActions(problem: WaitProblem, change: Change): Change | null {
   const others = change.operations.filter((operation) => actionOf(problem, operation) === null)
   const update = others.length === 0 ? null : updateOf(problem, others)
   if (update === null && others.length > 0) return null
-  // The run has handled the moment's own millisecond.
+  // Each action comes 1 ms later, because the simulation has already processed the millisecond of the question.
   const operations = [...(update ? [update] : []), ...actions].map((action) =>
     addActionOp(problem, { ...action, atMs: Number(action['atMs']) + 1 }),
   )

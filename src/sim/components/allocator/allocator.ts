@@ -34,10 +34,10 @@ function armBatch(api: AllocatorApi): void {
 /** Queues a batch run. The next interval starts when the run is done, or at once while paused. */
 function batch(api: AllocatorApi): void {
   const { data } = api
-  const queued = queueBatch(data.state)
+  const mustDispatch = queueBatch(data.state)
   if (!data.state.queued) return armBatch(api)
   data.batchWaiting = true
-  if (queued) api.sendEvent(api.id, { type: 'queued' })
+  if (mustDispatch) api.sendEvent(api.id, { type: 'queued' })
 }
 
 function run(api: AllocatorApi): void {

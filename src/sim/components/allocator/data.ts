@@ -25,7 +25,7 @@ export interface FilterEntry extends SimEvent {
   readonly run: number
   /** Null until the timer is armed. */
   timer: AnonymousTimer | null
-  /** Number among the filters of its framework; -1 once it has ended. */
+  /** Position in its framework's window in `AllocatorData.filters`; -1 once it has ended. */
   number: number
 }
 

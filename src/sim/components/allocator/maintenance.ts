@@ -64,7 +64,7 @@ export function agentsWithMaintenance({ data }: AllocatorApi): readonly string[]
 /** Sends inverse offers. Called after the offers of a run, so that it includes the resources just offered. */
 export function generateInverseOffers(api: AllocatorApi, agents: readonly string[]): void {
   const { state, maintenance } = api.data
-  const asked = new Map<string, InverseOfferCallback['agents'][number][]>()
+  const agentsByFramework = new Map<string, InverseOfferCallback['agents'][number][]>()
   for (const agent of agents) {
     const known = maintenance.get(agent)
     if (!known) continue
@@ -73,10 +73,10 @@ export function generateInverseOffers(api: AllocatorApi, agents: readonly string
       const isActive = state.frameworkIndex.get(framework)?.active === true
       if (!isActive || outstanding.has(framework) || filtered.has(framework)) continue
       outstanding.add(framework)
-      pushTo(asked, framework, { agent, unavailability })
+      pushTo(agentsByFramework, framework, { agent, unavailability })
     }
   }
-  for (const [frameworkId, list] of asked) {
+  for (const [frameworkId, list] of agentsByFramework) {
     api.data.callbacksToMaster += 1
     api.send('master', 'inverseOfferCallback', {
       framework: scenarioFrameworkId(api, frameworkId),

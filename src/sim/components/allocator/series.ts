@@ -75,7 +75,7 @@ export function writeShares(api: AllocatorApi): void {
 
 function amountsOf(names: readonly string[], milli: readonly number[], isListed = (amount: number) => amount > 0) {
   return Object.fromEntries(
-    names.flatMap((name, s) => (isListed(milli[s] ?? 0) ? [[name, milli[s] ?? 0] as const] : [])),
+    names.flatMap((name, col) => (isListed(milli[col] ?? 0) ? [[name, milli[col] ?? 0] as const] : [])),
   )
 }
 
@@ -85,9 +85,9 @@ export function writeQuotas(api: AllocatorApi): void {
   const { state, quotas } = api.data
   for (const { name, quota, reserved, plainHeld, plainLaunched } of state.roles) {
     if (quota === null && !quotas.has(name)) continue
-    const consumed = state.names.map((_, s) => (reserved[s] ?? 0) + (plainHeld[s] ?? 0))
-    const allocated = state.names.map((_, s) => (reserved[s] ?? 0) + (plainLaunched[s] ?? 0))
-    const headroom = state.names.map((_, s) => (quota?.guarantees[s] ? headroomWithoutOffers(state, s) : 0))
+    const consumed = state.names.map((_, col) => (reserved[col] ?? 0) + (plainHeld[col] ?? 0))
+    const allocated = state.names.map((_, col) => (reserved[col] ?? 0) + (plainLaunched[col] ?? 0))
+    const headroom = state.names.map((_, col) => (quota?.guarantees[col] ? headroomWithoutOffers(state, col) : 0))
     const point: QuotaPoint = {
       guarantees: amountsOf(state.names, quota?.guarantees ?? []),
       limits: quota === null ? {} : amountsOf(state.names, quota.limits, (milli) => milli !== Infinity),
@@ -107,10 +107,10 @@ export function startFilter(api: AllocatorApi, filter: ArmedFilter, resources: s
   const { id, framework, role, agent, untilMs } = filter
   const { data } = api
   let family = familyOf(api, framework, role, 0)
-  let series = filterNumber(api, filter, family)
+  let series = internSeriesName(api, filter, family)
   for (let n = 1; data.filterNamesInUse[series] === 1; n += 1) {
     family = familyOf(api, framework, role, n)
-    series = filterNumber(api, filter, family)
+    series = internSeriesName(api, filter, family)
   }
   const { runs: run } = data.state
   const entry: FilterEntry = {
@@ -134,8 +134,8 @@ export function startFilter(api: AllocatorApi, filter: ArmedFilter, resources: s
 }
 
 /** Interned name of a filter's series. Names are interned by agent, because there are too many to look up by text. */
-function filterNumber(api: AllocatorApi, { agent, row }: ArmedFilter, { names, start, end }: FilterFamily): number {
-  const index = agentNumber(api, row, agent)
+function internSeriesName(api: AllocatorApi, { agent, row }: ArmedFilter, { names, start, end }: FilterFamily): number {
+  const index = internAgentName(api, row, agent)
   const known = api.bulk.nameNumber(names, index)
   return known >= 0 ? known : api.bulk.addName(names, index, `${start}${agent}${end}`)
 }
@@ -147,13 +147,14 @@ function familyOf(api: AllocatorApi, framework: string, role: string, n: number)
   if (known !== null && known.framework === framework && known.role === role && known.n === n) return known
   const name = scenarioFrameworkId(api, framework)
   const end = `/${n}`
+  // A series is named `start` + agent + `end`. `names` is the key under which the family's names are interned.
   const start = filterSeries(name, role, '', n).slice(0, -end.length)
   const names = n === 0 ? start : `${start}${end}`
   data.family = { framework, name, role, filters: filtersOf(api, framework), n, start, end, names }
   return data.family
 }
 
-function agentNumber(api: AllocatorApi, row: number, name: string): number {
+function internAgentName(api: AllocatorApi, row: number, name: string): number {
   const { names, numbers } = api.data.labels
   if (names[row] !== name) {
     names[row] = name

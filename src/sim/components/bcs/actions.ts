@@ -1,4 +1,4 @@
-/** Users' actions on BCS: submit, stop, reload and restart a process; crash and restart daemons; end processes. */
+/** Users' actions on BCS' processes and daemons. `whyNot` returns why an action is impossible now, or null. */
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import type { ActionName, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
@@ -83,10 +83,11 @@ function notRunning(api: ActionApi, { task }: { readonly task: string }): Action
   return state === 'running' || state === 'foreground' ? null : refuse('processNotRunning', { task })
 }
 
-function endProcess(usualCode: number): ActionDefinition<ActionOf<'finishTask' | 'failTask'>> {
+function endProcess(defaultExitCode: number): ActionDefinition<ActionOf<'finishTask' | 'failTask'>> {
   return {
     whyNot: notRunning,
-    perform: (api, { task, exitCode = usualCode }) => void api.sendEvent(processId(task), { type: 'end', exitCode }),
+    perform: (api, { task, exitCode = defaultExitCode }) =>
+      void api.sendEvent(processId(task), { type: 'end', exitCode }),
   }
 }
 

@@ -22,6 +22,7 @@ export interface OsProcessInput {
 
 interface OsContext extends OsProcessInput {
   readonly healthy: boolean
+  /** Exit code, once the process has exited. */
   readonly ended: number | null
 }
 
@@ -94,6 +95,7 @@ type OsApi = Api<object, SentBy['process']>
 
 const contextOf = (api: OsApi): OsContext => api.contextOf(api.id) as OsContext
 
+/** `of` names the script, signal or process that has finished; `gone` says whether the user's process has ended. */
 function reportExitToDaemon(api: OsApi, of: Exit['of'], exitCode: number | null, gone: boolean): void {
   const { id, agent } = contextOf(api)
   api.send(daemonId(agent), 'exit', { id, of, exitCode, gone })

@@ -235,7 +235,7 @@ function appPoint(api: MarathonApi, id: string): AppPoint {
     deployments: deploymentsOf(data, id),
   }
   const failures = failuresOf(data, id)
-  const shown = isCountsOnly(api, point) ? 0 : MAX_TASKS_SHOWN
+  const taskLimit = isCountsOnly(api, point) ? 0 : MAX_TASKS_SHOWN
   return {
     ...point,
     ...(point.serving >= point.wanted && awaitsStop(data, id)
@@ -243,11 +243,11 @@ function appPoint(api: MarathonApi, id: string): AppPoint {
       : {}),
     status: statusOf(point),
     ...(isGone(data, id) ? { gone: true } : {}),
-    ...(shown === 0 ? {} : offerStatistics(data.launchers.get(id))),
-    tasks: firstOf(instances?.values() ?? [], shown).map((instance) => shownTask(api, instance)),
-    tasksOmitted: Math.max(0, total - shown),
+    ...(taskLimit === 0 ? {} : offerStatistics(data.launchers.get(id))),
+    tasks: firstOf(instances?.values() ?? [], taskLimit).map((instance) => shownTask(api, instance)),
+    tasksOmitted: Math.max(0, total - taskLimit),
     ...(failures ? { failures } : {}),
-    ...(shown === 0 ? {} : { ...matchingInputs(data, id), ...excludedByBugs(data, id) }),
+    ...(taskLimit === 0 ? {} : { ...matchingInputs(data, id), ...excludedByBugs(data, id) }),
   }
 }
 
@@ -279,11 +279,12 @@ export function writePoints(api: MarathonApi): void {
     const text = JSON.stringify(point)
     const spec = data.store.apps.get(id)
     const version = spec?.version ?? null
-    const shown = data.writtenPoints.get(id)
-    if (shown?.text === text && shown.version === version) continue
+    const written = data.writtenPoints.get(id)
+    if (written?.text === text && written.version === version) continue
     data.writtenPoints.set(id, { text, version, stopSinceMs: point.stopSinceMs })
-    const isNew = spec && shown?.version !== version
+    const isNew = spec && written?.version !== version
     const app = isNew ? documentOf(spec) : null
+    // Inserts `app` before the closing brace, to avoid serializing the point twice.
     const json = app === null ? text : `${text.slice(0, -1)},"app":${JSON.stringify(app)}}`
     api.recordJsonPoint(appSeries(data.framework, id), point.wanted, json)
   }

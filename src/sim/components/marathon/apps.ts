@@ -94,8 +94,8 @@ function versionAsked(body: unknown): string | null {
 function rollBack(api: MarathonApi, request: Request, before: RunSpec, wanted: string): void {
   const { id } = before.app
   const at = Date.parse(wanted)
-  const then = api.data.store.versions.get(id)?.find((one) => Date.parse(formatIso(one.version)) === at)
-  if (then) deployApp(api, request, before, then.app, true)
+  const earlierSpec = api.data.store.versions.get(id)?.find((one) => Date.parse(formatIso(one.version)) === at)
+  if (earlierSpec) deployApp(api, request, before, earlierSpec.app, true)
   else refuseMissingApp(api, request, id)
 }
 
@@ -103,11 +103,12 @@ export function putApp(api: MarathonApi, request: Request): void {
   const { data } = api
   const id = canonicalPath(appInPath(request, '/v2/apps'))
   const before = appSpec(data.store, id)
-  const view = validationContext(data)
+  const context = validationContext(data)
   const isPartial = request.query?.['partialUpdate'] !== 'false'
   const wanted = before && isPartial ? versionAsked(request.body) : null
   if (before && wanted !== null) return rollBack(api, request, before, wanted)
-  const app = before && isPartial ? mergeAppUpdate(before.app, request.body, view) : replaceApp(id, request.body, view)
+  const app =
+    before && isPartial ? mergeAppUpdate(before.app, request.body, context) : replaceApp(id, request.body, context)
   if (app.ok) deployApp(api, request, before, app.value)
   else answerWithError(api, request, app.error)
 }

@@ -1,9 +1,7 @@
 /** Launch backoff. Source: RateLimiter.scala, NotifyRateLimiterStepImpl.scala; docs/reference/marathon.md#backoff. */
-import { NANOS_PER_MS, type SimTime } from '#base/units.ts'
+import { NANOS_PER_MS, NANOS_PER_SECOND, type SimTime } from '#base/units.ts'
 import type { Delay, MarathonApi, MarathonData } from './data.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
-
-const NS = 1e9
 
 /** Interval of the removal of expired delays (`cleanup`). Source: RateLimiterActor.scala. */
 export const DELAY_CLEANUP_MS = 10_000
@@ -35,7 +33,7 @@ export function isDelayed(data: MarathonData, spec: RunSpec, now: SimTime): bool
  */
 export function addDelay(data: MarathonData, spec: RunSpec, now: SimTime): void {
   const { id, backoffSeconds, backoffFactor, maxLaunchDelaySeconds } = spec.app
-  const maxNs = maxLaunchDelaySeconds * NS
+  const maxNs = maxLaunchDelaySeconds * NANOS_PER_SECOND
   const delay = delayOf(data, spec)
   if (delay) {
     delay.delayNs = Math.min(maxNs, Math.floor(delay.delayNs * backoffFactor))
@@ -45,7 +43,7 @@ export function addDelay(data: MarathonData, spec: RunSpec, now: SimTime): void 
   data.delays.set(keyOf(id, spec.configVersion), {
     app: id,
     maxMs: maxLaunchDelaySeconds * 1000,
-    delayNs: Math.min(backoffSeconds * NS, maxNs),
+    delayNs: Math.min(backoffSeconds * NANOS_PER_SECOND, maxNs),
     reference: now,
   })
 }

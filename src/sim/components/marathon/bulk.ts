@@ -30,9 +30,9 @@ export function putApps(api: MarathonApi, request: Request): void {
     if (isPatch && !target.has(id)) return refuse(api, request, 404, `App '${id}' does not exist`)
     const before = target.get(id)
     // Service ports given to other apps of the same request count as used.
-    const view = validationContext({ spec: api.data.spec, store: { ...api.data.store, apps: target } })
+    const context = validationContext({ spec: api.data.spec, store: { ...api.data.store, apps: target } })
     const isPartial = before && request.query?.['partialUpdate'] !== 'false'
-    const app = isPartial ? mergeAppUpdate(before.app, document, view) : replaceApp(id, document, view)
+    const app = isPartial ? mergeAppUpdate(before.app, document, context) : replaceApp(id, document, context)
     if (!app.ok) return answerWithError(api, request, app.error)
     target.set(id, updatedSpec(before, app.value, version))
   }
@@ -116,5 +116,5 @@ function scaleAll(api: MarathonApi, request: Request, victims: Victims): void {
 
 /** Marathon's only instance is elected again at once. Source: LeaderResource.scala. */
 export function deleteLeader(api: MarathonApi, request: Request): void {
-  refuse(api, request, 200, 'Leadership abdicated')
+  answer(api, request, 200, { message: 'Leadership abdicated' })
 }

@@ -98,10 +98,10 @@ export function deploy(
   const { target, only, version, groups = store.groups, sentenced = [] } = change
   const before = only === undefined ? undefined : store.apps.get(only)
   const original = new Map(only === undefined ? store.apps : before ? [[only, before]] : [])
-  const steps = { original, target, groups, sentenced }
-  const affected = affectedApps(steps)
+  const planInput = { original, target, groups, sentenced }
+  const affected = affectedApps(planInput)
   if (!resolveConflicts(api, change, affected)) return
-  const record = makePlan(api.uuid(), version, steps)
+  const record = makePlan(api.uuid(), version, planInput)
   if (only === undefined) store.apps.clear()
   else if (!target.has(only)) store.apps.delete(only)
   for (const [id, spec] of target) store.apps.set(id, spec)

@@ -15,6 +15,7 @@ export interface Delay {
   readonly maxMs: number
   /** Exact: multiplications use fractions of a millisecond. */
   delayNs: number
+  /** Time from which the delay counts. */
   reference: SimTime
 }
 
@@ -68,7 +69,7 @@ export type OffersWanted = ReadonlyMap<string, number | null>
 export class ReviveEntry {
   /** Time at which the instance snapshot was loaded; null before. Directives are sent only afterwards. */
   loadedAt: SimTime | null = null
-  /** Earliest time at which the limiter takes the next change of an instance. */
+  /** Earliest time at which the rate limiter (`min_revive_offers_interval`) passes the next change of demand. */
   limiterOpensAt: SimTime = 0
   /** Whether a change waits for the limiter. */
   isWaiting = false

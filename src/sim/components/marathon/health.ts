@@ -133,8 +133,8 @@ function probeAll(api: MarathonApi): void {
     const probe = { port: portOf(instance, entry.check), check: api.id }
     if (protocol === 'TCP') api.send(`task:${task}`, 'connect', { path: null, ...probe })
     else api.send(`task:${task}`, 'GET {path}', { path: path ?? '/', ...probe })
-    const free = timeoutNames(entry.check, task).find((name) => api.timerDueAt(name) === null)
-    if (free) api.startTimer(free, timeoutSeconds * 1000, { type: 'probeTimeout', task }, { periodic: true })
+    const timer = timeoutNames(entry.check, task).find((name) => api.timerDueAt(name) === null)
+    if (timer) api.startTimer(timer, timeoutSeconds * 1000, { type: 'probeTimeout', task }, { periodic: true })
   }
 }
 
@@ -179,9 +179,9 @@ export const HEALTH_EFFECTS = {
   noteResult: (api: MarathonApi, event: SimEvent) => {
     const task = event['task'] as string
     const check = entryOf(api)?.check
-    const open = (check ? timeoutNames(check, task) : []).filter((name) => api.timerDueAt(name) !== null)
+    const pendingTimers = (check ? timeoutNames(check, task) : []).filter((name) => api.timerDueAt(name) !== null)
     // Responses carry no probe id, so a response is attributed to the newest open probe.
-    const [newest] = open.sort((a, b) => Number(api.timerDueAt(b)) - Number(api.timerDueAt(a)))
+    const [newest] = pendingTimers.sort((a, b) => Number(api.timerDueAt(b)) - Number(api.timerDueAt(a)))
     if (newest === undefined) return
     api.cancelTimer(newest)
     recordProbeResult(api, task, CAUSES[event['status'] as string] ?? null)

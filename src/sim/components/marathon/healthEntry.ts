@@ -41,7 +41,7 @@ export interface FailureBefore {
 }
 
 /** Whether a failure counts. Failures in the grace period do not count before the first success. */
-function counts(health: CheckHealth, instance: InstanceRecord, check: HealthCheck, now: number): boolean {
+function isFailureCounted(health: CheckHealth, instance: InstanceRecord, check: HealthCheck, now: number): boolean {
   if (instance.condition !== 'Running') return false
   return health.firstSuccess !== null || now - instance.since >= check.gracePeriodSeconds * 1000
 }
@@ -60,7 +60,7 @@ export function applyHealthResult(
   const check = instance.spec.app.healthChecks[index]
   if (!check || !instance.task) return null
   const health = healthOf(data, instance.task.id, index)
-  const before = isAlive(health)
+  const wasAlive = isAlive(health)
   // Only the health of a pod's whole instance is an event.
   const isReported = !instance.spec.app.pod
   let kill: FailureBefore | null = null
@@ -68,7 +68,7 @@ export function applyHealthResult(
     health.firstSuccess ??= now
     health.lastSuccess = now
     health.failures = 0
-  } else if (isMesosLevel(check) || counts(health, instance, check, now)) {
+  } else if (isMesosLevel(check) || isFailureCounted(health, instance, check, now)) {
     if (isReported)
       publish(api, 'failed_health_check_event', {
         appId: instance.spec.app.id,
@@ -83,7 +83,7 @@ export function applyHealthResult(
     health.lastFailureCause = cause
   }
   const alive = isAlive(health)
-  if (isReported && (before !== alive || (cause === null && health.firstSuccess === now))) {
+  if (isReported && (wasAlive !== alive || (cause === null && health.firstSuccess === now))) {
     const { app, version } = instance.spec
     publish(api, 'health_status_changed_event', {
       appId: app.id,

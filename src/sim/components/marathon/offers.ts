@@ -1,6 +1,6 @@
 /**
  * Handles an offer: asks the launchers (one per app) in turn, stores each launch, then sends one ACCEPT or one DECLINE.
- * A `OfferRound` holds the offer's unused resources and the operations so far. Each launch or reservation costs a token.
+ * An `OfferRound` holds its unused resources and the operations so far. A launch or reservation costs a launch token.
  * Source: OfferMatcherManagerActor.scala, OfferProcessor.scala; docs/reference/marathon.md#matching-offers,
  * #answers-to-offers.
  */
@@ -110,12 +110,8 @@ function launch(api: MarathonApi, round: OfferRound, instance: InstanceRecord, {
   if (pod) round.operations.push(round.pods().launchGroup({ pod, instance, task, frameworkId }, taken))
   else {
     const { mesosUser } = data.spec.flags
-    const info = taskInfo({
-      spec: instance.spec,
-      task,
-      resources: requestedResources(instance.spec.app, taken),
-      mesosUser,
-    })
+    const resources = requestedResources(instance.spec.app, taken)
+    const info = taskInfo({ spec: instance.spec, task, resources, mesosUser })
     round.operations.push({ type: 'LAUNCH', taskInfos: [info] })
   }
   round.rest = subtractResources(round.rest, taken)

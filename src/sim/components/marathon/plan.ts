@@ -89,8 +89,8 @@ export function planSteps(change: Change): readonly (readonly DeploymentAction[]
 
 export function makePlan(id: string, version: SimTime, change: Change): DeploymentRecord {
   const affected = affectedApps(change)
-  const of = (apps: Apps) => new Map(affected.map((app) => [app, apps.get(app) ?? null]))
-  const [targets, originals] = [of(change.target), of(change.original)]
+  const specsIn = (apps: Apps) => new Map(affected.map((app) => [app, apps.get(app) ?? null]))
+  const [targets, originals] = [specsIn(change.target), specsIn(change.original)]
   const sentenced = change.sentenced ?? []
   return { id, version, steps: planSteps(change), affectedApps: affected, targets, originals, sentenced }
 }

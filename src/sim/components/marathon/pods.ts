@@ -46,12 +46,8 @@ export function postPod(api: MarathonApi, request: Request): void {
 export function putPod(api: MarathonApi, request: Request): void {
   const { store } = api.data
   const id = podInPath(request)
-  const pod = parsePod(
-    request.body,
-    validationContext(api.data),
-    podSpec(store, id)?.app ?? null,
-    isForced(request, false),
-  )
+  const existing = podSpec(store, id)?.app ?? null
+  const pod = parsePod(request.body, validationContext(api.data), existing, isForced(request, false))
   if (!pod.ok) return answerWithError(api, request, pod.error)
   if (pod.value.id === id) deployPod(api, request, pod.value, false)
   else refuse(api, request, 400, `'${id}' does not match definition's id ('${pod.value.id}')`)

@@ -90,7 +90,7 @@ function checkOf(api: MarathonApi): { instance: InstanceRecord; check: Readiness
   return instance && check && current ? { instance, check } : null
 }
 
-function isDeployed(api: MarathonApi, app: string): boolean {
+function isBeingDeployed(api: MarathonApi, app: string): boolean {
   return [...api.data.actions.values()].some(({ spec }) => spec?.app.id === app)
 }
 
@@ -102,7 +102,7 @@ function declaredPorts({ networks, portDefinitions, container }: App): readonly 
 /** Sends the next probe, or ends the check if no deployment waits for it. */
 function probe(api: MarathonApi): void {
   const found = checkOf(api)
-  if (!found || !isDeployed(api, found.instance.spec.app.id)) return endMachine(api, api.id, 'remove')
+  if (!found || !isBeingDeployed(api, found.instance.spec.app.id)) return endMachine(api, api.id, 'remove')
   const { instance, check } = found
   const index = declaredPorts(instance.spec.app).findIndex(({ name }) => name === check.portName)
   api.send(`task:${machineSubject(api.id)}`, 'GET {path}', {
@@ -122,13 +122,8 @@ function recordResponse(api: MarathonApi, status: number): void {
   const ready = check.httpStatusCodesForReady.includes(status)
   const result = { name: check.name, taskId: machineSubject(api.id), ready }
   data.readiness.set(machineSubject(api.id), { ...result, status: check.preserveLastResponse ? status : null })
-  if (!ready)
-    return api.startTimer(
-      'readinessCheck',
-      check.intervalSeconds * 1000,
-      { type: 'readinessCheck' },
-      { periodic: true },
-    )
+  const intervalMs = check.intervalSeconds * 1000
+  if (!ready) return api.startTimer('readinessCheck', intervalMs, { type: 'readinessCheck' }, { periodic: true })
   data.ready.add(machineSubject(api.id))
   endMachine(api, api.id, 'ready')
   markAppChanged(data, found.instance.spec.app.id)

@@ -145,6 +145,7 @@ function look(api: MarathonApi, event: SimEvent): void {
 /** Handles a change of an old instance. One that ended by itself is not restarted. */
 function onOldChanged(api: MarathonApi, { old }: ActionOnSpec, id: string, instance: InstanceRecord | undefined): void {
   const isWanted = instance?.goal === 'Running'
+  // Keep waiting while its task may still run. One that is unwanted and was never launched counts as ended.
   if (instance && !isEndedOrUnreachable(instance) && (isWanted || instance.condition !== 'Scheduled')) return
   old.delete(id)
   if (instance && isWanted) retire(api, instance, 'upgrade')

@@ -33,13 +33,13 @@ export function frameworkInfo(data: MarathonData, roles = data.spec.roles): Fram
 /** Roles that need offers: those of launchable instances and of reservations to be released. */
 function offersWanted({ launchers, leftovers, revive }: MarathonData): OffersWanted {
   const wanted = new Map<string, number | null>([...revive.roles].map((role) => [role, null]))
-  const note = (role: string, requestNumber: number): void => {
+  const raiseDemand = (role: string, requestNumber: number): void => {
     wanted.set(role, Math.max(wanted.get(role) ?? 0, requestNumber))
   }
   for (const { versions } of launchers.values())
     for (const { spec, isLaunchable, requestNumber } of versions.values())
-      if (isLaunchable) note(spec.app.role, requestNumber)
-  for (const role of leftovers.values()) note(role, revive.releases.get(role) ?? 0)
+      if (isLaunchable) raiseDemand(spec.app.role, requestNumber)
+  for (const role of leftovers.values()) raiseDemand(role, revive.releases.get(role) ?? 0)
   return wanted
 }
 

@@ -39,16 +39,17 @@ function byKillOrder({ app }: RunSpec) {
 class Spread {
   readonly #groupOf = new Map<InstanceRecord, string>()
   readonly #sizes = new Map<string, number>()
-  readonly #before: number
+  readonly #initialDifference: number
 
   constructor(field: string, instances: readonly InstanceRecord[]) {
     for (const instance of instances) {
       const attribute = instance.task && fieldAttribute(field, siteOf(instance.task.placement))
+      // The prefix separates an empty value from a missing attribute.
       const group = attribute ? `=${attribute.value}` : ''
       this.#groupOf.set(instance, group)
       this.#sizes.set(group, (this.#sizes.get(group) ?? 0) + 1)
     }
-    this.#before = this.difference()
+    this.#initialDifference = this.difference()
   }
 
   /** Difference between the largest and the smallest group, optionally as if the instance `without` were killed. */
@@ -60,7 +61,7 @@ class Spread {
 
   isEvenWithout(instance: InstanceRecord): boolean {
     const after = this.difference(instance)
-    return after <= 1 || after < this.#before
+    return after <= 1 || after < this.#initialDifference
   }
 
   isInLargest(instance: InstanceRecord): boolean {

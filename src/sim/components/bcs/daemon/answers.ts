@@ -1,6 +1,6 @@
 /**
- * Executors' requests to the daemon. The response is always an HTTP 200; its body contains the result. Source:
- * docs/reference/bcs.md#daemon.
+ * Handles executors' requests to BCS' per-host daemon. The response is always an HTTP 200 with the result in its body.
+ * `asImplemented`: follow BCS' code, not its design. Source: docs/reference/bcs.md#daemon.
  */
 import type { DaemonAnswer, ProcessInfo } from '#model/messages/bcsBodies.ts'
 import { type Effects } from '../../../kernel/definition.ts'

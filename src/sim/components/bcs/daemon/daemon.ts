@@ -42,19 +42,19 @@ export const daemonMachine = setupMachine<typeof DAEMON_EFFECTS>().createMachine
   },
 })
 
-/** Restores the processes that an earlier daemon stored, and arms the first check at the host's own phase. */
+/** Restores an earlier daemon's stored processes, and arms the periodic check, at an offset if there are none. */
 function readFiles(api: DaemonApi): void {
   const { processes, packages } = daemonDisk(api)
   const { data } = api
   data.packages = packages
-  const isFirst = Object.keys(processes).length === 0
+  const hasNoProcesses = Object.keys(processes).length === 0
   for (const [id, { status, ...stored }] of Object.entries(processes)) {
     data.processes.set(id, { ...stored, stop: null, restarting: null, reloading: null })
     api.spawn('daemon/process', processMachineId(api, id), { id })
     api.sendEvent(processMachineId(api, id), { type: `was ${status}` })
   }
   const phase = data.checkPhaseMs ?? nextInt(api.rng, 1, CHECK_INTERVAL_MS)
-  armCheck(api, isFirst ? phase : undefined)
+  armCheck(api, hasNoProcesses ? phase : undefined)
 }
 
 const EVENT_OF = { StartCmd: 'startCmd', ReloadCmd: 'reloaded', SIGKILL: 'killed' } as const

@@ -20,6 +20,7 @@ export interface ProcessEntry {
   lastStartTime: number
   /** Time of the executor's last heartbeat, in Unix seconds. */
   executorHeartBeatTime: number
+  /** The stop request that is still to be answered; likewise `restarting` and `reloading`. */
   stop: OpenDaemonRequest | null
   /** Timeout of the current stop, in seconds. */
   stopTimeout: number
@@ -41,6 +42,7 @@ export interface DaemonData {
   packages: Record<string, string>
   /** Processes that need a package file; the first one holds the lock. */
   readonly locks: Map<string, string[]>
+  /** Time until the first periodic check of the processes; null: random. */
   readonly checkPhaseMs: number | null
 }
 

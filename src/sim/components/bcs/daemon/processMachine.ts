@@ -13,6 +13,7 @@ const process = setupMachine<typeof PROCESS_EFFECTS, { readonly id: string }>().
     isFound: ({ event }) => event['found'] === true,
     isGone: ({ event }) => event['gone'] === true,
     succeeded: ({ event }) => event['exitCode'] === 0,
+    // BCS' Go code panics on a stop timeout of 0.
     timerPanics: ({ event }) => event['panics'] === true,
   },
   delays: { unpack: ({ event }) => event['unpackMs'] as number },
@@ -106,6 +107,7 @@ export const processMachine = process.createMachine({
           entry: 'startPolling',
           exit: 'stopPolling',
           on: {
+            // `stopLook` is the tick of the polling timer; `stopPoll` reports that the process is gone.
             stopLook: { actions: 'poll' },
             stopPoll: stopped,
             stopTimeout: 'killing',

@@ -16,6 +16,7 @@ import { releaseLock } from './packages.ts'
 
 /** Source: docs/reference/bcs.md#stopping-a-process. */
 const STOP_POLL_MS = 1000
+const COMMAND_NOT_FOUND = 127
 
 /**
  * Whether a command can be run. The code of BCS treats the whole command as a path, so a command with arguments is not
@@ -31,7 +32,7 @@ export function execStart(api: DaemonApi): void {
   const { agent, asImplemented } = api.data
   if (!isFoundCommand(api, info.startCmd)) {
     const message = `fork/exec ${info.startCmd}: no such file or directory`
-    api.sendEvent(api.id, { type: 'startCmd', exitCode: 127, message })
+    api.sendEvent(api.id, { type: 'startCmd', exitCode: COMMAND_NOT_FOUND, message })
     return
   }
   api.startProcess(osProcess({ id: info.id, agent, behaviour: info.behaviour, tellsExit: !asImplemented }))

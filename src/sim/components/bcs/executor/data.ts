@@ -69,7 +69,7 @@ export function isAsImplemented(scenario: Scenario, framework: string): boolean 
   return spec?.kind === 'bcs' && spec.asImplemented
 }
 
-export const taskMachineOf = (code: string, id: string): string => `${code}/task:${id}`
+export const taskMachineOf = (executor: string, id: string): string => `${executor}/task:${id}`
 
 /** The task of the machine whose effect runs. */
 export function ownTask(api: ExecutorApi): TaskEntry {
@@ -77,10 +77,10 @@ export function ownTask(api: ExecutorApi): TaskEntry {
   return must(api.data.tasks.get(id), `${api.id} is in its executor's data`)
 }
 
-/** "DataClass": base64 of JSON. Source: docs/reference/bcs.md#process-data. */
+/** Encodes `TaskInfo.data` as base64 of JSON (BCS' "DataClass"). Source: docs/reference/bcs.md#process-data. */
 export function encodeData(process: ProcessInfo): string {
   const text = JSON.stringify({ procInfo: process })
-  const bytes = new Uint8Array(text.length * 3)
+  const bytes = new Uint8Array(text.length * 3) // UTF-8 needs at most 3 bytes per UTF-16 unit.
   return toBase64(bytes.subarray(0, writeUtf8(bytes, 0, text)))
 }
 

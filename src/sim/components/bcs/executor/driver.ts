@@ -19,7 +19,7 @@ const driver = setupMachine<typeof EFFECTS, { readonly agent: string }, Executor
   guards: { isAgent: ({ context, event }) => event.peer === context.agent },
 })
 
-const again = { target: 'waiting' } as const
+const retryLater = { target: 'waiting' } as const
 
 export const driverMachine = driver.createMachine({
   id: 'processDriver',
@@ -34,10 +34,10 @@ export const driverMachine = driver.createMachine({
       on: {
         SUBSCRIBED: { target: 'subscribed', actions: 'callRegistered' },
         SHUTDOWN: { actions: 'callShutdown' },
-        400: again,
-        403: again,
-        503: again,
-        exited: { guard: 'isAgent', ...again },
+        400: retryLater,
+        403: retryLater,
+        503: retryLater,
+        exited: { guard: 'isAgent', ...retryLater },
       },
     },
     subscribed: {
@@ -49,7 +49,7 @@ export const driverMachine = driver.createMachine({
         HEARTBEAT: {},
         202: {},
         sendStatusUpdate: { actions: 'sendUpdate' },
-        exited: { guard: 'isAgent', ...again },
+        exited: { guard: 'isAgent', ...retryLater },
       },
     },
     stopped: { type: 'final', entry: 'endProcess' },

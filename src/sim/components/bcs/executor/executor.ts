@@ -16,7 +16,7 @@ import { taskMachine } from './taskMachine.ts'
 
 /** Maximum wait for acknowledgements, and interval of the check whether the executor has finished. */
 const ACK_WAIT_MS = 5000
-const EXIT_LOOK_MS = 1000
+const EXIT_POLL_MS = 1000
 
 const STATE_OF: Readonly<Record<string, string>> = {
   starting: 'TASK_STARTING',
@@ -78,8 +78,8 @@ function awaitAcknowledgements(api: ExecutorApi): void {
  * cases.
  */
 function exitSoon(api: ExecutorApi): void {
-  const since = api.now - api.data.startedAt
-  api.startTimer('exitLook', EXIT_LOOK_MS - (since % EXIT_LOOK_MS), { type: 'exitLook' })
+  const uptimeMs = api.now - api.data.startedAt
+  api.startTimer('exitLook', EXIT_POLL_MS - (uptimeMs % EXIT_POLL_MS), { type: 'exitLook' })
 }
 
 export const EXECUTOR_EFFECTS = {

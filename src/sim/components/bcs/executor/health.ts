@@ -56,6 +56,7 @@ function recordResult(api: ExecutorApi, task: TaskEntry, healthy: boolean): void
   const changed = task.healthy !== healthy
   task.healthy = healthy
   task.failures = healthy ? 0 : task.failures + 1
+  // The event `again` makes the task send another status update.
   if (changed) api.sendEvent(taskMachineOf(api.id, task.id), { type: 'again' })
   if (definition.consecutiveFailures > 0 && task.failures === definition.consecutiveFailures)
     api.sendEvent(api.id, { type: 'unhealthy' })

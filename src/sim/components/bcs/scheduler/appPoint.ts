@@ -14,11 +14,11 @@ export function updateAppStatus(api: BcsApi, name: string): void {
   const { store } = api.data
   const app = store.apps.get(name)
   if (!app || !api.hasMachine(appMachineOf(api, name))) return
-  const open = [...store.transactions.values()].filter((one) => one.app === name)
+  const ongoing = [...store.transactions.values()].filter((one) => one.app === name)
   const status = appStatus({
     stopping: app.stopping,
-    launching: open.some(({ kind }) => kind === 'launch'),
-    rescheduling: open.some(({ kind }) => kind === 'reschedule'),
+    launching: ongoing.some(({ kind }) => kind === 'launch'),
+    rescheduling: ongoing.some(({ kind }) => kind === 'reschedule'),
     gaveUp: app.gaveUp,
     groups: taskgroupsOfApp(api.data, name).map((group) => group.status),
   })
@@ -66,9 +66,11 @@ export function recordAppCounts(api: BcsApi, name: string): void {
   if (!app) return
   const groups = taskgroupsOfApp(api.data, name)
   const tasks = groups.flatMap((group) => [...group.tasks].map(([id, state]) => ({ id, group, state })))
-  const open = [...store.transactions.values()].filter((one) => one.app === name)
-  const waiting = open.filter(({ indexesToLaunch: left }) => left.length > 0)
-  const delays = open.filter(({ kind }) => kind === 'reschedule').map(({ createdAt, delayMs }) => createdAt + delayMs)
+  const ongoing = [...store.transactions.values()].filter((one) => one.app === name)
+  const waiting = ongoing.filter(({ indexesToLaunch }) => indexesToLaunch.length > 0)
+  const rescheduleTimes = ongoing
+    .filter(({ kind }) => kind === 'reschedule')
+    .map(({ createdAt, delayMs }) => createdAt + delayMs)
   const count = (...states: readonly string[]): number => groups.filter(({ status }) => states.includes(status)).length
   const { policy, maxtimes } = app.spec.restartPolicy
   const point: AppPoint = {
@@ -79,7 +81,7 @@ export function recordAppCounts(api: BcsApi, name: string): void {
     healthy: 0,
     unhealthy: 0,
     status: app.status.charAt(0).toUpperCase() + app.status.slice(1),
-    queued: open.reduce((sum, { indexesToLaunch: left }) => sum + left.length, 0),
+    queued: ongoing.reduce((sum, { indexesToLaunch }) => sum + indexesToLaunch.length, 0),
     since: waiting.length === 0 ? null : Math.min(...waiting.map(({ createdAt }) => createdAt)),
     tokens: 0,
     deployments: [],
@@ -87,7 +89,7 @@ export function recordAppCounts(api: BcsApi, name: string): void {
     restartPolicy: { policy, maxtimes },
     ...(app.gaveUp ? { gaveUp: true } : {}),
     ...app.passedOver,
-    delayUntilMs: delays.length === 0 ? null : Math.min(...delays),
+    delayUntilMs: rescheduleTimes.length === 0 ? null : Math.min(...rescheduleTimes),
     tasks: tasks.slice(0, MAX_TASKS_SHOWN).map(({ id, group, state }) => ({
       instance: group.id,
       id,

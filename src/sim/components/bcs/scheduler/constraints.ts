@@ -1,6 +1,6 @@
 /**
- * Placement constraints of a BCS taskgroup: lists of alternatives, of which each list must have one that holds. `ConstraintEntry`
- * is BCS' name for one alternative: an attribute, an operator and its values. Source:
+ * Placement constraints of a BCS taskgroup: lists of alternatives, of which each list must have one that holds.
+ * A `ConstraintEntry` is one alternative: an attribute, an operator and its values. Source:
  * docs/reference/bcs.md#process-documents.
  */
 import type { ProcessSpec, ConstraintEntry } from '#model/bcs/process.ts'
@@ -31,14 +31,14 @@ function operandsOf({ set, text }: ConstraintEntry): readonly string[] {
 }
 
 /** Number of the application's groups on hosts with the same value. */
-function countWithValue(union: ConstraintEntry, app: string, value: string, placed: readonly Placed[]): number {
-  return placed.filter((group) => group.app === app && valueOf(group, union.name) === value).length
+function countWithValue(entry: ConstraintEntry, app: string, value: string, placed: readonly Placed[]): number {
+  return placed.filter((group) => group.app === app && valueOf(group, entry.name) === value).length
 }
 
 /** Whether no other value of the set has fewer groups, so that the counts differ by at most 1. */
-function isEven(union: ConstraintEntry, app: string, value: string, placed: readonly Placed[]): boolean {
-  const counts = operandsOf(union).map((one) => countWithValue(union, app, one, placed))
-  return operandsOf(union).includes(value) && countWithValue(union, app, value, placed) <= Math.min(...counts)
+function isEven(entry: ConstraintEntry, app: string, value: string, placed: readonly Placed[]): boolean {
+  const counts = operandsOf(entry).map((one) => countWithValue(entry, app, one, placed))
+  return operandsOf(entry).includes(value) && countWithValue(entry, app, value, placed) <= Math.min(...counts)
 }
 
 function hasLabel({ labels }: Placed, label: string): boolean {
@@ -47,42 +47,42 @@ function hasLabel({ labels }: Placed, label: string): boolean {
 }
 
 function holds(
-  union: ConstraintEntry,
+  entry: ConstraintEntry,
   { name: app }: ProcessSpec,
   place: AgentPlace,
   placed: readonly Placed[],
 ): boolean {
-  if (union.operate === 'EXCLUDE')
+  if (entry.operate === 'EXCLUDE')
     return !placed.some(
-      (group) => group.hostname === place.hostname && operandsOf(union).some((label) => hasLabel(group, label)),
+      (group) => group.hostname === place.hostname && operandsOf(entry).some((label) => hasLabel(group, label)),
     )
-  const value = valueOf(place, union.name)
+  const value = valueOf(place, entry.name)
   if (value === null) return false
-  switch (union.operate) {
+  switch (entry.operate) {
     case 'UNIQUE':
-      return countWithValue(union, app, value, placed) === 0
+      return countWithValue(entry, app, value, placed) === 0
     case 'MAXPER':
-      return countWithValue(union, app, value, placed) < Number(union.text?.value ?? 0)
+      return countWithValue(entry, app, value, placed) < Number(entry.text?.value ?? 0)
     case 'CLUSTER':
-      return operandsOf(union).includes(value)
+      return operandsOf(entry).includes(value)
     case 'LIKE':
-      return operandsOf(union).some((pattern) => matches(pattern, value))
+      return operandsOf(entry).some((pattern) => matches(pattern, value))
     case 'UNLIKE':
-      return !operandsOf(union).some((pattern) => matches(pattern, value))
+      return !operandsOf(entry).some((pattern) => matches(pattern, value))
     case 'GROUPBY':
-      return isEven(union, app, value, placed)
+      return isEven(entry, app, value, placed)
     case 'GREATER':
-      return Number(value) > (union.scalar?.value ?? Number.POSITIVE_INFINITY)
+      return Number(value) > (entry.scalar?.value ?? Number.POSITIVE_INFINITY)
   }
 }
 
-function unionText(union: ConstraintEntry): string {
-  const values = union.scalar ? [union.scalar.value] : operandsOf(union)
-  return [union.name, union.operate, ...(values.length > 0 ? [values.join('|')] : [])].join(':')
+function entryText(entry: ConstraintEntry): string {
+  const values = entry.scalar ? [entry.scalar.value] : operandsOf(entry)
+  return [entry.name, entry.operate, ...(values.length > 0 ? [values.join('|')] : [])].join(':')
 }
 
 /** The first group of constraints of which none is met, as `rack:CLUSTER:a|b`; null if the taskgroup may go there. */
 export function unmetConstraint(spec: ProcessSpec, place: AgentPlace, placed: readonly Placed[]): string | null {
-  const unmet = spec.constraint.find((unions) => !unions.some((union) => holds(union, spec, place, placed)))
-  return unmet?.map(unionText).join(' or ') ?? null
+  const unmet = spec.constraint.find((entries) => !entries.some((entry) => holds(entry, spec, place, placed)))
+  return unmet?.map(entryText).join(' or ') ?? null
 }

@@ -42,6 +42,7 @@ export interface Taskgroup {
 
 export type TransactionKind = 'launch' | 'reschedule' | 'delete'
 
+/** A job that the scheduler retries until it succeeds or expires. */
 export interface Transaction {
   readonly id: string
   readonly kind: TransactionKind
@@ -121,7 +122,7 @@ export function taskgroupsOfApp({ store }: BcsData, app: string): readonly Taskg
 
 export function countPending({ data }: BcsApi): void {
   let pending = 0
-  for (const { kind, indexesToLaunch: left } of data.store.transactions.values())
-    if (kind !== 'delete') pending += left.length
+  for (const { kind, indexesToLaunch } of data.store.transactions.values())
+    if (kind !== 'delete') pending += indexesToLaunch.length
   data.pending = pending
 }

@@ -26,6 +26,7 @@ import { toResources } from '../../resourceText.ts'
 import { encodeData } from '../executor/data.ts'
 import type { BcsApi, Offer } from './data.ts'
 
+const MAX_PORTS_PER_RANGE = 2000
 const EXECUTOR_BINARY = 'file:///data/bcs/mesos/libexec/mesos/bcs-process-executor'
 const EXECUTOR_RESOURCES = 'cpus:0.01;mem:64;disk:64'
 /**
@@ -46,7 +47,9 @@ interface SizedProcess {
 
 function portsIn(offered: Resources): number[] {
   const ranges = offered.flatMap((entry): readonly Range[] => (entry.name === 'ports' ? (entry.ranges ?? []) : []))
-  return ranges.flatMap(([low, high]) => Array.from({ length: Math.min(high - low + 1, 2000) }, (_, i) => low + i))
+  return ranges.flatMap(([low, high]) =>
+    Array.from({ length: Math.min(high - low + 1, MAX_PORTS_PER_RANGE) }, (_, i) => low + i),
+  )
 }
 
 /**

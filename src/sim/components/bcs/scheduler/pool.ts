@@ -76,8 +76,8 @@ function totals(scenario: Scenario): ReadonlyMap<string, Resources> {
 function score(api: BcsApi, { hostname, resources }: Offer): number {
   const total = totals(api.scenario).get(hostname) ?? []
   const offered = toResources(resources)
-  const part = (name: string): number => scalarMilli(offered, name) / Math.max(1, scalarMilli(total, name))
-  return part('cpus') + part('mem')
+  const freeShare = (name: string): number => scalarMilli(offered, name) / Math.max(1, scalarMilli(total, name))
+  return freeShare('cpus') + freeShare('mem')
 }
 
 /** Whether the agent of a host was lost a short while ago. */
@@ -93,14 +93,14 @@ function isUsable(api: BcsApi, { offer, since }: PooledOffer): boolean {
 export function rankedOffers(api: BcsApi): readonly Offer[] {
   const usable = [...api.data.pool.values()].filter((pooled) => isUsable(api, pooled)).map(({ offer }) => offer)
   const scores = new Map(usable.map((offer) => [offer.hostname, score(api, offer)]))
-  const of = ({ hostname }: Offer): number => scores.get(hostname) ?? 0
-  return usable.sort((a, b) => of(b) - of(a) || (a.hostname < b.hostname ? -1 : 1))
+  const scoreOf = ({ hostname }: Offer): number => scores.get(hostname) ?? 0
+  return usable.sort((a, b) => scoreOf(b) - scoreOf(a) || (a.hostname < b.hostname ? -1 : 1))
 }
 
 export function noteFailure(api: BcsApi, event: Received<'driver', 'FAILURE'>): void {
   const { agentId, executorId } = event.body
   if (executorId !== undefined) return
-  const hosts = [...api.data.store.groups.values()].filter(({ slaveId }) => slaveId === agentId)
-  for (const { agent } of hosts) api.data.lost.set(agent, api.now)
+  const groupsOnAgent = [...api.data.store.groups.values()].filter(({ slaveId }) => slaveId === agentId)
+  for (const { agent } of groupsOnAgent) api.data.lost.set(agent, api.now)
   for (const [host, { offer }] of api.data.pool) if (offer.agentId === agentId) api.data.lost.set(host, api.now)
 }

@@ -61,8 +61,8 @@ export function openTransaction(api: BcsApi, request: TransactionRequest): void 
  */
 export function begin(api: BcsApi): void {
   const { kind, createdAt, delayMs } = ownTransaction(api)
-  const first = kind === 'reschedule' ? delayMs : ATTEMPT_INTERVAL_MS[kind]
-  const wait = createdAt === api.now ? first : Math.max(0, createdAt + first - api.now)
+  const firstDelayMs = kind === 'reschedule' ? delayMs : ATTEMPT_INTERVAL_MS[kind]
+  const wait = createdAt === api.now ? firstDelayMs : Math.max(0, createdAt + firstDelayMs - api.now)
   api.startTimer('transactionLook', wait, { type: 'transactionLook' })
   api.startTimer('lifetime', Math.max(0, createdAt + LIFETIME_MS[kind] - api.now), { type: 'lifetime' })
 }
@@ -190,8 +190,8 @@ export function stopApp(api: BcsApi, app: App): void {
   const { name } = app.spec
   app.stopping = true
   noteProcess(api, name, 0, 'deleted')
-  for (const { id, app: of } of store.transactions.values())
-    if (of === name) api.sendEvent(transactionMachineOf(api, id), { type: 'cancelled' })
+  for (const { id, app: owner } of store.transactions.values())
+    if (owner === name) api.sendEvent(transactionMachineOf(api, id), { type: 'cancelled' })
   for (const group of taskgroupsOfApp(api.data, name))
     if (!isFinalStatus(group.status)) calls.shutdown(api, group, 'destroy')
   openTransaction(api, { kind: 'delete', app: name })

@@ -63,7 +63,7 @@ export function queueAnswer(view: MarathonView, embeds: readonly string[]): obje
 
 function deploymentJson(data: MarathonData, plan: DeploymentRecord): object {
   const { id, version, affectedApps, steps } = plan
-  const at = data.progress.get(id)?.step ?? 0
+  const stepIndex = data.progress.get(id)?.step ?? 0
   const isPod = (one: string) => isPodIn(plan, one)
   return {
     id,
@@ -71,11 +71,11 @@ function deploymentJson(data: MarathonData, plan: DeploymentRecord): object {
     affectedApps: affectedApps.filter((one) => !isPod(one)),
     affectedPods: affectedApps.filter(isPod),
     steps: steps.map((actions) => stepBody(plan, actions)),
-    currentActions: (steps[at] ?? []).map((action) => ({
+    currentActions: (steps[stepIndex] ?? []).map((action) => ({
       ...actionBody(plan, action),
       readinessCheckResults: readinessOf(data, action.app),
     })),
-    currentStep: Math.min(at + 1, steps.length),
+    currentStep: Math.min(stepIndex + 1, steps.length),
     totalSteps: steps.length,
   }
 }
