@@ -44,11 +44,12 @@ export interface AgentView extends Usage {
   readonly status: AgentStatus
 }
 
-function partsOf(texts: Readonly<Record<string, string>>): NamedAmounts {
+function parseNamedAmounts(texts: Readonly<Record<string, string>>): NamedAmounts {
   return Object.entries(texts).map(([name, text]) => [name, parseAmounts(text)])
 }
 
 function unusedReservations({ total, used }: AgentPoint): NamedAmounts {
+  // A reserved resource has its role in parentheses, as in `cpus(web):2`.
   if (!total.includes('(')) return []
   const unused = Object.values(used).reduce(
     (rest, text) => subtractResources(rest, resourcesOf(text)),
@@ -59,10 +60,17 @@ function unusedReservations({ total, used }: AgentPoint): NamedAmounts {
 }
 
 function usageOf(point: AgentPoint): Usage {
-  const [total, usedBy] = [parseAmounts(point.total), partsOf(point.used)]
+  const [total, usedBy] = [parseAmounts(point.total), parseNamedAmounts(point.used)]
   const used = sumAmounts(usedBy.map(([, amounts]) => amounts))
   const unused = subtractAmounts(total, used)
-  return { total, used, unused, usedBy, offeredTo: partsOf(point.offered), reservedFor: unusedReservations(point) }
+  return {
+    total,
+    used,
+    unused,
+    usedBy,
+    offeredTo: parseNamedAmounts(point.offered),
+    reservedFor: unusedReservations(point),
+  }
 }
 
 /** The first of these that holds gives the status. */
@@ -86,7 +94,7 @@ function troubleOf(moment: TraceMoment, { id, steps }: Component): AgentStatus |
 
 interface CachedAgent {
   series: Series | undefined
-  /** Index of the point that `view` shows; -1 before the agent has registered. */
+  /** Index of the point (snapshot) of `series` that `view` shows; -1 before the agent has registered. */
   point: number
   view: AgentView
 }
@@ -109,13 +117,15 @@ export const agentViews = memoizePerMoment((moment): readonly AgentView[] => {
     let cached = byId.get(id)
     if (!cached) byId.set(id, (cached = { series: undefined, point: -1, view: unregistered(spec) }))
     const series = (cached.series ??= trace.series.get(agentSeries(id)))
-    const k = series ? trace.pointAt(series, ordinal) : -1
+    const pointIndex = series ? trace.pointAt(series, ordinal) : -1
     const component = history.component(id)
-    const status = (component && troubleOf(moment, component)) ?? (series?.values[k] === 1 ? 'active' : 'joining')
-    if (k !== cached.point) {
-      const usage = series && k >= 0 ? usageOf(trace.pointBody(series, k) as AgentPoint) : unregistered(spec)
+    const status =
+      (component && troubleOf(moment, component)) ?? (series?.values[pointIndex] === 1 ? 'active' : 'joining')
+    if (pointIndex !== cached.point) {
+      const usage =
+        series && pointIndex >= 0 ? usageOf(trace.pointBody(series, pointIndex) as AgentPoint) : unregistered(spec)
       cached.view = { ...usage, id, status }
-      cached.point = k
+      cached.point = pointIndex
     } else if (status !== cached.view.status) cached.view = { ...cached.view, status }
     return cached.view
   })
@@ -128,7 +138,7 @@ export function reachableAgents(agents: readonly AgentView[]): readonly AgentVie
   return agents.filter(({ status }) => !OUT_OF_REACH.has(status))
 }
 
-function sumParts(all: readonly NamedAmounts[]): NamedAmounts {
+function sumByName(all: readonly NamedAmounts[]): NamedAmounts {
   const byName = new Map<string, Amounts[]>()
   for (const parts of all) for (const [name, amounts] of parts) pushTo(byName, name, amounts)
   return [...byName].map(([name, amounts]) => [name, sumAmounts(amounts)] as const).sort(([a], [b]) => (a < b ? -1 : 1))
@@ -141,8 +151,8 @@ export function sumUsage(agents: readonly Usage[]): Usage {
     total,
     used,
     unused: subtractAmounts(total, used),
-    usedBy: sumParts(agents.map(({ usedBy }) => usedBy)),
-    offeredTo: sumParts(agents.map(({ offeredTo }) => offeredTo)),
-    reservedFor: sumParts(agents.map(({ reservedFor }) => reservedFor)),
+    usedBy: sumByName(agents.map(({ usedBy }) => usedBy)),
+    offeredTo: sumByName(agents.map(({ offeredTo }) => offeredTo)),
+    reservedFor: sumByName(agents.map(({ reservedFor }) => reservedFor)),
   }
 }

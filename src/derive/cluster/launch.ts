@@ -1,6 +1,6 @@
 /**
  * Splits a task's launch into timed phases (waiting for an offer, pulling, starting, …) for the cluster panel and the
- * Overview. `moment` is the playback position. `ordinal` and `launched` are indexes of trace records.
+ * Overview. `moment` is the playback position. `ordinal` and `launchOrdinal` are indexes of trace records.
  */
 import { isTerminal } from '#model/taskState.ts'
 import { appHead } from '#model/trace/appPoints.ts'
@@ -71,19 +71,20 @@ function stateRecordsOf({ trace, ordinal }: TraceMoment, { records }: Task): Sta
 }
 
 /** Virtual ms at which the previous task of the same instance ended; 0 if there was none. */
-function previousEnd(task: Task, launched: number): number {
-  const earlier = tasksUntil(task.workload, launched - 1)
+function previousEndMs(task: Task, launchOrdinal: number): number {
+  const earlier = tasksUntil(task.workload, launchOrdinal - 1)
   const isPrevious = ({ instance, steps }: Task): boolean =>
-    instance === task.instance && stepAt(steps, launched)?.state === 'ended'
-  return stepAt(earlier.findLast(isPrevious)?.steps ?? [], launched)?.atMs ?? 0
+    instance === task.instance && stepAt(steps, launchOrdinal)?.state === 'ended'
+  return stepAt(earlier.findLast(isPrevious)?.steps ?? [], launchOrdinal)?.atMs ?? 0
 }
 
 /** Virtual ms at which a batch job's desired task count last rose before the launch. */
-function dueSince({ workload }: Task, launched: number): number | null {
+function dueSince({ workload }: Task, launchOrdinal: number): number | null {
   const isRise = ({ wanted }: InstanceCounts, k: number): boolean => wanted > (workload.counts[k - 1]?.wanted ?? 0)
-  return stepsUntil(workload.counts, launched).findLast(isRise)?.atMs ?? null
+  return stepsUntil(workload.counts, launchOrdinal).findLast(isRise)?.atMs ?? null
 }
 
+/** Virtual ms since which the app has been in its scheduler's launch queue. */
 function queuedSince({ trace }: TraceMoment, { framework, app }: Owner, ordinal: number): number | null {
   const series = app === null ? undefined : trace.series.get(appSeries(framework, app))
   const k = series ? trace.pointAt(series, ordinal) : -1
@@ -91,14 +92,14 @@ function queuedSince({ trace }: TraceMoment, { framework, app }: Owner, ordinal:
 }
 
 /** Virtual ms since which the scheduler wanted to launch the task; null if the trace does not record that. */
-function wantedSince(moment: TraceMoment, task: Task, owner: Owner, launched: number): number | null {
+function wantedSince(moment: TraceMoment, task: Task, owner: Owner, launchOrdinal: number): number | null {
   const { trace } = moment
   if (task.workload.kind === 'tasks') return null
-  if (task.workload.kind === 'job') return dueSince(task, launched)
-  const states = stateIndex(trace).history(`${owner.framework}/instance:${task.instance}`, launched, MAX_HISTORY)
+  if (task.workload.kind === 'job') return dueSince(task, launchOrdinal)
+  const states = stateIndex(trace).history(`${owner.framework}/instance:${task.instance}`, launchOrdinal, MAX_HISTORY)
   const scheduled = states.find(({ state }) => state === 'Scheduled')
-  const since = scheduled ? (trace.at[scheduled.ordinal] as number) : queuedSince(moment, owner, launched)
-  return since === null ? null : Math.max(since, previousEnd(task, launched))
+  const since = scheduled ? (trace.at[scheduled.ordinal] as number) : queuedSince(moment, owner, launchOrdinal)
+  return since === null ? null : Math.max(since, previousEndMs(task, launchOrdinal))
 }
 
 type PhaseStart = readonly [kind: PhaseKind, atMs: number]
@@ -136,27 +137,28 @@ function startsOfWait(
   return starts.slice(-MAX_WAITS)
 }
 
-function startsOnAgent(moment: TraceMoment, machine: string, launched: number): PhaseStart[] {
+function startsOnAgent(moment: TraceMoment, machine: string, launchOrdinal: number): PhaseStart[] {
   return stateIndex(moment.trace)
     .history(machine, moment.ordinal, MAX_HISTORY)
-    .filter(({ ordinal, state }) => ordinal > launched && /(?:^|\.)(?:pulling|fetching|starting)$/.test(state))
+    .filter(({ ordinal, state }) => ordinal > launchOrdinal && /(?:^|\.)(?:pulling|fetching|starting)$/.test(state))
     .map(({ ordinal, state }): PhaseStart => [state.split('.').at(-1) as PhaseKind, moment.trace.at[ordinal] as number])
     .toReversed()
 }
 
 function launchOf(moment: TraceMoment, entry: Task): Launch | null {
-  const seen = masterViewOfTask(moment, entry)
+  const masterView = masterViewOfTask(moment, entry)
   const stateRecords = stateRecordsOf(moment, entry)
   const [first] = stateRecords
-  if (!seen || !first) return null
-  const { agent, reason } = seen
+  if (!masterView || !first) return null
+  const { agent, reason } = masterView
   const own = { id: entry.id, owner: workloadOwner(entry.workload) }
   const task = { ...own, awaited: awaitedTask(moment, agent, own) }
   const byMaster = stateRecords.filter(({ seenBy }) => seenBy === 'master').map(({ state }) => state)
   const states = byMaster.filter((state, k) => state !== byMaster[k - 1])
   // An update carries the task's latest state, so the master may never store a short TASK_STARTING.
-  const hasStarted = stateRecords.some(({ state }) => state === 'TASK_STARTING') && !states.includes('TASK_STARTING')
-  if (hasStarted && states.length > 1) states.splice(1, 0, 'TASK_STARTING')
+  const masterMissedStarting =
+    stateRecords.some(({ state }) => state === 'TASK_STARTING') && !states.includes('TASK_STARTING')
+  if (masterMissedStarting && states.length > 1) states.splice(1, 0, 'TASK_STARTING')
   // A task that ran before the scenario began has no launch.
   if (first.state !== 'TASK_STAGING') return { ...task, agent, states, reason, phases: [], progress: 'done' }
   const running = stateRecords.find(({ state }) => state === 'TASK_RUNNING')

@@ -41,9 +41,9 @@ export function tasksOn(moment: TraceMoment, { id: agent, status }: AgentView): 
     .tasksOn(agent)
     .flatMap((task) => {
       const { state = 'ended', discrepancy } = stepAt(task.steps, moment.ordinal) ?? {}
-      const isThere =
-        (state !== 'ended' && state !== 'unreachable') || (status !== 'active' && discrepancy === 'stillRunning')
-      const seen = isThere && masterViewOfTask(moment, task)
+      const isLive = state !== 'ended' && state !== 'unreachable'
+      const isLostButRunning = status !== 'active' && discrepancy === 'stillRunning'
+      const seen = (isLive || isLostButRunning) && masterViewOfTask(moment, task)
       return seen
         ? { id: task.id, owner: workloadOwner(task.workload), state: seen.state, amounts: parseAmounts(seen.resources) }
         : []
@@ -75,7 +75,7 @@ export function taskMarksAt(moment: TraceMoment, { id, owner }: Pick<TaskView, '
   const step = task && stepAt(task.steps, moment.ordinal)
   // Only the scheduler knows which check is open, and whether there is one.
   const { lacks, healthy } = appPointOf(moment, owner)?.tasks.find((one) => one.id === id) ?? {}
-  const healths = {
+  const healthByState = {
     unhealthy: 'unhealthy',
     checking: lacks === 'readiness' ? 'notReady' : 'unchecked',
     running: healthy ? 'healthy' : null,
@@ -83,7 +83,7 @@ export function taskMarksAt(moment: TraceMoment, { id, owner }: Pick<TaskView, '
   const state = step?.state
   return {
     version: task ? versionOf(task, moment.ordinal) : null,
-    health: state === 'unhealthy' || state === 'checking' || state === 'running' ? healths[state] : null,
+    health: state === 'unhealthy' || state === 'checking' || state === 'running' ? healthByState[state] : null,
     isServing: state === 'running' && step?.discrepancy !== 'dead',
     isStopping: state === 'stopping',
     discrepancy: step?.discrepancy ?? null,
@@ -97,10 +97,15 @@ function executorMachine(moment: TraceMoment, agent: string, task: Pick<TaskView
   const ofPod = parsePodTaskId(task.id)
   if (ofPod) return `${agent}/executor:${podExecutorId(ofPod.instance)}`
   const instance = appPointOf(moment, task.owner)?.tasks.find(({ id }) => id === task.id)?.instance ?? task.id
+  // Drop the app from `APP.instance-UUID`.
   return `${agent}/executor:${instance.replace(/^.+\.(?=instance-)/, '')}`
 }
 
-function nestedOf(moment: TraceMoment, agent: string, task: Pick<TaskView, 'id' | 'owner'>): NestedDownload | null {
+function slowestContainerOf(
+  moment: TraceMoment,
+  agent: string,
+  task: Pick<TaskView, 'id' | 'owner'>,
+): NestedDownload | null {
   const executor = executorMachine(moment, agent, task).slice(`${agent}/executor:`.length)
   return slowestContainer(moment, agent, executor, task.id)
 }
@@ -108,13 +113,13 @@ function nestedOf(moment: TraceMoment, agent: string, task: Pick<TaskView, 'id' 
 /** Ids of the state machines of a task's launch: its executor's and, in a task group, the slowest container's. */
 export function launchMachines(moment: TraceMoment, agent: string, task: Pick<TaskView, 'id' | 'owner'>): string[] {
   const executor = executorMachine(moment, agent, task)
-  const nested = nestedOf(moment, agent, task)
+  const nested = slowestContainerOf(moment, agent, task)
   return nested ? [executor, nested.machine] : [executor]
 }
 
 /** The task whose download holds up this one's launch: itself, or another container of its pod. */
 export function awaitedTask(moment: TraceMoment, agent: string, task: Pick<TaskView, 'id' | 'owner'>): string {
-  return nestedOf(moment, agent, task)?.task ?? task.id
+  return slowestContainerOf(moment, agent, task)?.task ?? task.id
 }
 
 export interface Download {

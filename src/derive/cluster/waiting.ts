@@ -24,17 +24,18 @@ const MAX_BATCH_TASKS = 2000
 
 const queuedCounts = new WeakMap<Series, { readonly point: number | undefined; readonly count: number }>()
 
-/** Reads the count without parsing the point, which may be tens of kilobytes long. */
+/** Reads the count without parsing the point (the app's snapshot in the trace), which may be tens of kilobytes long. */
 function queuedAt({ trace, ordinal }: TraceMoment, series: Series): number {
   const k = trace.pointAt(series, ordinal)
   const point = series.points[k]
-  const known = queuedCounts.get(series)
-  if (known && known.point === point) return known.count
+  const cached = queuedCounts.get(series)
+  if (cached && cached.point === point) return cached.count
   const count = k < 0 ? 0 : (appHead(trace, series, k)?.queued ?? 0)
   queuedCounts.set(series, { point, count })
   return count
 }
 
+/** A demand holds its scalars in thousandths. */
 function needOf({ scalars, anyPorts, fixedPorts }: Demand): Amounts {
   return mapAmounts((measure) => (measure === 'ports' ? anyPorts + fixedPorts.length : scalars[measure] / 1000))
 }
@@ -69,6 +70,7 @@ export function waitingAt(moment: TraceMoment, limit: number): { readonly shown:
   const batches = moment.scenario.frameworks.filter((spec) => spec.kind === 'batch')
   const shown: Waiting[] = []
   while (shown.length < limit && queued.length > 0) {
+    // The series is named `app/FRAMEWORK/APP`, and an app's id may contain slashes.
     const [, framework = '', ...app] = (queued.pop() as Series).name.split('/')
     shown.push(...waitingOfApp(moment, { framework, app: app.join('/') }))
   }

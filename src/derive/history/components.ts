@@ -44,7 +44,7 @@ interface ComponentEntry {
 
 const NO_STATES: readonly ComponentState[] = []
 
-/** Names by which an action may refer to a component's end of its link to the master. */
+/** Names by which an action may refer to a component's end of its link to the master. `~2` is a second process. */
 function linkEndpointsOf({ id, kind }: Component): readonly string[] {
   return kind === 'scheduler' ? [id, `driver:${id}`, `${id}~2`, `driver:${id}~2`] : [id]
 }

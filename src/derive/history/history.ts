@@ -44,8 +44,8 @@ const FRAMEWORK_VIEW = 'master/framework:'
 
 /** The tasks of a list that were launched up to a record. Lists are in order of launch. */
 function launchedUntil(tasks: readonly Task[] = [], ordinal = 0): readonly Task[] {
-  const firstOf = ({ accepted, steps }: Task): number => (accepted < 0 ? (steps[0]?.ordinal ?? 0) : accepted)
-  const count = partitionPoint(0, tasks.length, (k) => firstOf(tasks[k] as Task) <= ordinal)
+  const launchOrdinalOf = ({ accepted, steps }: Task): number => (accepted < 0 ? (steps[0]?.ordinal ?? 0) : accepted)
+  const count = partitionPoint(0, tasks.length, (k) => launchOrdinalOf(tasks[k] as Task) <= ordinal)
   return count === tasks.length ? tasks : tasks.slice(0, count)
 }
 
@@ -60,7 +60,7 @@ class HistoryReader extends HistoryLog implements History {
   /** Cache of `classify`, indexed by the position of a machine's id in the trace's string table. */
   private machineKinds = new Uint8Array(1024)
   /** Batch frameworks that left because all their tasks had ended. That is not an outage. */
-  private readonly done = new Set<string>()
+  private readonly finishedFrameworks = new Set<string>()
   private recordsRead = 0
   private causesRead = 0
 
@@ -214,9 +214,9 @@ class HistoryReader extends HistoryLog implements History {
     return MACHINE_KIND[this.kindOf(id.endsWith('~2') ? baseComponentOf(id) : id) ?? 'other']
   }
 
-  private machineKindOf(number: number): number {
-    if (number >= this.machineKinds.length) this.machineKinds = enlargedCopy(this.machineKinds, 2 * number)
-    return (this.machineKinds[number] ||= this.classify(this.trace.text(number)))
+  private machineKindOf(stringIndex: number): number {
+    if (stringIndex >= this.machineKinds.length) this.machineKinds = enlargedCopy(this.machineKinds, 2 * stringIndex)
+    return (this.machineKinds[stringIndex] ||= this.classify(this.trace.text(stringIndex)))
   }
 
   /** In a `state` record, `from` is the machine, `to` the new state and `link` the old; '' means not running. */
@@ -251,10 +251,10 @@ class HistoryReader extends HistoryLog implements History {
     if (isAlive === ALIVE.has(this.trace.text(this.trace.link[this.ordinal] as number))) return
     const process = isAlive ? 'alive' : 'dead'
     const name = id.slice(id.indexOf(':') + 1)
-    const mark = name.lastIndexOf('~')
-    const framework = mark < 0 ? undefined : name.slice(mark + 1)
+    const tildeIndex = name.lastIndexOf('~')
+    const framework = tildeIndex < 0 ? undefined : name.slice(tildeIndex + 1)
     if (framework !== undefined && this.frameworks.has(framework))
-      this.taskWriter.onProcessChange(name.slice(0, mark), framework, process)
+      this.taskWriter.onProcessChange(name.slice(0, tildeIndex), framework, process)
     else this.taskWriter.onProcessChange(name, undefined, process)
   }
 
@@ -268,8 +268,8 @@ class HistoryReader extends HistoryLog implements History {
 
   private hasLeftWhenDone(framework: string): boolean {
     const hasNoOutage = this.componentWriter.statesOf(framework).length === 0
-    if (hasNoOutage && this.taskWriter.isDone(framework)) this.done.add(framework)
-    return this.done.has(framework)
+    if (hasNoOutage && this.taskWriter.isDone(framework)) this.finishedFrameworks.add(framework)
+    return this.finishedFrameworks.has(framework)
   }
 
   private readScheduler(process: string, state: string): void {
@@ -277,7 +277,7 @@ class HistoryReader extends HistoryLog implements History {
     const before = this.trace.text(this.trace.link[this.ordinal] as number)
     const ended = state === '' ? this.exitCause() : undefined
     const down = ended === 'shutdown' && before === 'abdicating' ? 'restarting' : ended
-    if (before === '') this.done.delete(framework)
+    if (before === '') this.finishedFrameworks.delete(framework)
     if (down === 'shutdown' && this.hasLeftWhenDone(framework)) return
     this.componentWriter.onProcessChange(process, 'scheduler', down)
   }

@@ -26,7 +26,7 @@ export interface Upgrade {
 export function measureUpgrade(workload: Workload, sinceMs: number): Upgrade | null {
   const { counts, versions } = workload
   const version = versions.find(({ atMs }) => atMs >= sinceMs)
-  // A forced change replaces a deployment without a pause.
+  // A forced change replaces a deployment without a pause, so a new instance count or version also marks a start.
   const isStart = ({ atMs, ordinal, deploying, wanted }: InstanceCounts, k: number): boolean =>
     atMs >= sinceMs &&
     deploying &&
@@ -58,6 +58,7 @@ export function periodsBelowWanted(trace: TraceStore, app: string): readonly Per
   for (const series of trace.series.values()) {
     if (!series.name.startsWith('app/') || !series.name.endsWith(`/${app}`)) continue
     let fromMs: number | null = null
+    // One extra pass, without a snapshot of the app, closes a period that lasts to the end of the run.
     for (let k = 0; k <= series.ordinals.length; k += 1) {
       const ordinal = series.ordinals[k] ?? trace.count - 1
       const atMs = series.ats[k] ?? (trace.at[ordinal] as number)

@@ -25,6 +25,7 @@ const SAMPLE_MS = 2000
 const RECHECK_OFFSETS_MS = [650, 1300]
 /** Time after a change by which its messages have arrived and an allocation has run. */
 const SETTLE_MS = 1100
+/** While nothing changes, the time between samples (`quietMs`) doubles up to this limit. */
 const MAX_QUIET_MS = 16_000
 /** Precision of the moment at which a cause ends. */
 const PRECISION_MS = 500
@@ -43,7 +44,7 @@ export interface CauseSampler {
   /** The changes that trigger a sample: those of the workload's counts (`own`), and all in the cluster (`events`). */
   readonly own: readonly RecordStamp[]
   readonly events: readonly { readonly step: RecordStamp }[]
-  /** At least 1: a large cluster is sampled more rarely, unless the workload itself changes. */
+  /** Factor on the time between samples, unless the workload itself changes: 1, or more in a large cluster. */
   readonly scale: number
 }
 
@@ -65,7 +66,7 @@ export class Shortage {
   private finalWait: readonly SampledWait[] | undefined
   private lastSample: CauseSample | null = null
   /** The moment at which the current cause ended, until it returns or another one has lasted. */
-  private changedAt: RecordStamp | null
+  private causeEnd: RecordStamp | null
   /** First sample of a new cause that has not lasted long enough to begin a wait. */
   private candidate: CauseSample | null = null
   private quietMs = SAMPLE_MS
@@ -74,7 +75,7 @@ export class Shortage {
 
   constructor(period: ShortagePeriod, sampler: CauseSampler) {
     this.period = period
-    this.changedAt = period.start
+    this.causeEnd = period.start
     this.sampler = sampler
   }
 
@@ -147,14 +148,14 @@ export class Shortage {
     if (!this.lastSample) return this.period.start.atMs + SAMPLE_MS
     const { own, scale } = this.sampler
     const { atMs } = this.lastSample
-    if (this.changedAt) return atMs + SAMPLE_MS
-    const ownMs =
+    if (this.causeEnd) return atMs + SAMPLE_MS
+    const workloadChangeMs =
       own[partitionPoint(0, own.length, (k) => (own[k] as RecordStamp).atMs <= atMs - SETTLE_MS)]?.atMs ?? Infinity
-    const anyMs = this.firstChangeAfter(atMs - SETTLE_MS)?.atMs ?? Infinity
+    const clusterChangeMs = this.firstChangeAfter(atMs - SETTLE_MS)?.atMs ?? Infinity
     return Math.min(
       atMs + this.quietMs,
-      Math.max(atMs + SAMPLE_MS, ownMs + SETTLE_MS),
-      Math.max(atMs + SAMPLE_MS * scale, anyMs + SETTLE_MS),
+      Math.max(atMs + SAMPLE_MS, workloadChangeMs + SETTLE_MS),
+      Math.max(atMs + SAMPLE_MS * scale, clusterChangeMs + SETTLE_MS),
     )
   }
 
@@ -165,22 +166,22 @@ export class Shortage {
     this.reachedMs = Math.max(this.reachedMs, sample.atMs)
     if (current && sample.why === current.why) {
       if (hasSameCause(current.samples[0] ?? sample, sample)) current.samples.push(sample)
-      this.changedAt = this.candidate = null
+      this.causeEnd = this.candidate = null
       return
     }
-    const isNew = this.changedAt === null
-    const changedAt = (this.changedAt ??= this.findEndOfCause(sample, current?.samples.at(-1)))
-    if (isNew && sample.atMs - changedAt.atMs > LASTING_MS)
-      return this.addSample(this.sampler.sampleAt(changedAt.atMs + SAMPLE_MS))
+    const isChangeJustNoticed = this.causeEnd === null
+    const causeEnd = (this.causeEnd ??= this.findEndOfCause(sample, current?.samples.at(-1)))
+    if (isChangeJustNoticed && sample.atMs - causeEnd.atMs > LASTING_MS)
+      return this.addSample(this.sampler.sampleAt(causeEnd.atMs + SAMPLE_MS))
     const first = this.candidate?.why === sample.why && this.hasHeld(sample) ? this.candidate : sample
     this.candidate = first
-    if (first === sample || sample.atMs - changedAt.atMs < LASTING_MS) {
+    if (first === sample || sample.atMs - causeEnd.atMs < LASTING_MS) {
       // No cause lasts, as in a crash loop.
-      if (sample.atMs - changedAt.atMs >= 2 * LASTING_MS && current?.why) this.beginWait(changedAt, sample, null)
+      if (sample.atMs - causeEnd.atMs >= 2 * LASTING_MS && current?.why) this.beginWait(causeEnd, sample, null)
       return
     }
-    const isDirect = first.atMs - changedAt.atMs <= LASTING_MS || (current?.why ?? null) !== null
-    this.beginWait(isDirect ? changedAt : first, sample, sample.why)
+    const startsAtChange = first.atMs - causeEnd.atMs <= LASTING_MS || (current?.why ?? null) !== null
+    this.beginWait(startsAtChange ? causeEnd : first, sample, sample.why)
   }
 
   /** Samples fall in step with allocations and with crash loops, so a new cause is also looked for between them. */
@@ -191,7 +192,7 @@ export class Shortage {
 
   private beginWait(from: RecordStamp, sample: CauseSample, why: Why | null): void {
     this.waits.push({ from, knownAtMs: this.reachedMs, why, samples: why === sample.why ? [sample] : [] })
-    this.changedAt = this.candidate = null
+    this.causeEnd = this.candidate = null
   }
 
   /** The moment at which the cause of `before` ended: the first step of the history near it, if there is one. */

@@ -17,7 +17,7 @@ import type {
   Workload,
 } from './types.ts'
 
-/** News that has not arrived after this time is lost or held up, and no longer just on its way. */
+/** A status update that has not arrived after this time is lost or held up, and no longer just on its way. */
 export const IN_FLIGHT_MS = 500
 
 /** Number of steps up to a record. */
@@ -50,12 +50,12 @@ export function workloadOwner({ framework, id, kind }: Workload): Owner {
   return { framework, app: kind === 'job' || kind === 'tasks' ? null : id }
 }
 
-/** Whether the process of a task has ended, whoever knows it. */
+/** Whether the process of a task has ended, even if the master does not know. */
 export function hasDied(step: TaskStep | undefined): boolean {
   return step?.discrepancy === 'dead' || (step?.state === 'ended' && step.discrepancy === null)
 }
 
-/** Whether the process of a task runs at a record, whoever knows it. */
+/** Whether the process of a task runs at a record, even if the master does not know. */
 export function isProcessRunning({ steps }: Task, ordinal: number): boolean {
   // A kill changes nothing by itself, and may be aimed at a task that never started.
   const step = steps.findLast((one) => one.ordinal <= ordinal && (one.state !== 'stopping' || one.discrepancy !== null))
@@ -97,13 +97,13 @@ export interface Outage extends Span<ComponentStep> {
 /** Returns the periods in which each state held, ordered by start. They may overlap, as `down` and `unreachable` do. */
 export function outagesOf({ steps }: Component, cursor: Cursor): readonly Outage[] {
   const outages: Outage[] = []
-  const newest = new Map<ComponentState, number>()
+  const lastIndexByState = new Map<ComponentState, number>()
   let before: readonly ComponentState[] = []
   for (const span of stepsToSpans(steps, cursor)) {
     for (const state of span.step.states) {
-      const k = before.includes(state) ? (newest.get(state) as number) : outages.length
+      const k = before.includes(state) ? (lastIndexByState.get(state) as number) : outages.length
       outages[k] = { ...(outages[k] ?? span), state, toMs: span.toMs, open: span.open }
-      newest.set(state, k)
+      lastIndexByState.set(state, k)
     }
     before = span.step.states
   }

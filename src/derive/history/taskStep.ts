@@ -61,17 +61,18 @@ export function findDiscrepancy(
 function causeOf(task: TaskKnowledge, agent: readonly ComponentState[]): EndCause {
   const { status, reason, kill, isKillReceived, endNote } = task
   // BCS reports a process that it has stopped as finished or failed.
-  const isOwnEnd = status === 'TASK_FINISHED' || (status === 'TASK_FAILED' && !/LIMITATION/.test(reason ?? ''))
-  if (isOwnEnd && task.isKilledAlive) return kill ?? 'killed'
+  const looksLikeOwnExit = status === 'TASK_FINISHED' || (status === 'TASK_FAILED' && !/LIMITATION/.test(reason ?? ''))
+  if (looksLikeOwnExit && task.isKilledAlive) return kill ?? 'killed'
   if (status === 'TASK_FINISHED') return 'finished'
   if (status === 'TASK_ERROR') return 'invalid'
   if (reason === 'REASON_FRAMEWORK_REMOVED') return 'teardown'
-  const kind = failureKind({ ...endNote, state: status, reason: endNote?.reason ?? reason })
-  if (task.diedUnattended && (endNote?.reason ?? reason) === 'REASON_EXECUTOR_TERMINATED') return 'lost'
+  const endReason = endNote?.reason ?? reason
+  const kind = failureKind({ ...endNote, state: status, reason: endReason })
+  if (task.diedUnattended && endReason === 'REASON_EXECUTOR_TERMINATED') return 'lost'
   if (status === 'TASK_FAILED') return kind === 'memory' ? 'memory' : 'failed'
   // An executor stops its checks when a kill arrives, so a kill for health came first.
   if (status === 'TASK_KILLED' && endNote?.healthy === false) return 'health'
-  const isDrained = (endNote?.reason ?? reason) === 'REASON_SLAVE_DRAINING'
+  const isDrained = endReason === 'REASON_SLAVE_DRAINING'
   // In a drain, a pod's first container may end before the kill of the next one has arrived.
   if (status === 'TASK_KILLED' && kill !== null && !(isDrained && kill === 'sibling')) return kill
   if (isDrained) return 'drain'
