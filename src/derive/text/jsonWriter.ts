@@ -5,7 +5,7 @@
 import { ByteText } from '#base/byteText.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
 import { recordAt } from '#model/trace/decode.ts'
-import { RECORD, RECORD_TYPES, TIMER_EVENTS } from '#model/trace/records.ts'
+import { RECORD, RECORD_TYPES, TIMER_WHATS } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { ByteNames, ByteLiteral } from './byteNames.ts'
 
@@ -23,7 +23,7 @@ const STEP = new ByteLiteral(',"step":')
 const BODY = new ByteLiteral(',"body":')
 const OF = new ByteLiteral(',"of":')
 const EVENT = new ByteLiteral(',"event":')
-const WHATS = TIMER_EVENTS.map((what) => new ByteLiteral(`,"what":"${what}","dueAt":`))
+const WHATS = TIMER_WHATS.map((what) => new ByteLiteral(`,"what":"${what}","dueAt":`))
 const EMPTY = new ByteLiteral('""')
 const HASH = 35
 const QUOTE = 34
@@ -143,7 +143,7 @@ export class JsonWriter {
     const { out, trace } = this
     this.text(OF, trace.from[i] as number)
     this.text(NAME, trace.name[i] as number)
-    ;(WHATS[TIMER_EVENTS.indexOf(trace.timerEventOf(i))] as ByteLiteral).put(out)
+    ;(WHATS[TIMER_WHATS.indexOf(trace.timerEventOf(i))] as ByteLiteral).put(out)
     out.reserve(RESERVED_BYTES)
     this.orNull(trace.due[i] as number)
   }

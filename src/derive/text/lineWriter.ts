@@ -2,7 +2,7 @@
 import { ByteText } from '#base/byteText.ts'
 import { escapeControls } from '#base/controls.ts'
 import type { RecordColumns } from '#model/trace/readable.ts'
-import { RECORD, TIMER_EVENTS } from '#model/trace/records.ts'
+import { RECORD, TIMER_WHATS } from '#model/trace/records.ts'
 import { ByteNames, ByteLiteral } from './byteNames.ts'
 import { NONE, recordLine, type Widths } from './recordText.ts'
 
@@ -21,7 +21,7 @@ const OF = new ByteLiteral(': ')
 const NO_STATE = new ByteLiteral(NONE)
 const ON = new ByteLiteral('  on ')
 const HAS_TIMER = new ByteLiteral(': timer ')
-const WHATS = TIMER_EVENTS.map((what) => new ByteLiteral(` ${what}, due `))
+const WHATS = TIMER_WHATS.map((what) => new ByteLiteral(` ${what}, due `))
 const MS = new ByteLiteral(' ms')
 const LINE_END = 10
 
@@ -122,7 +122,7 @@ export class LineWriter {
     names.put(out, trace.from[i] as number)
     HAS_TIMER.put(out)
     names.put(out, name)
-    ;(WHATS[TIMER_EVENTS.indexOf(trace.timerEventOf(i))] as ByteLiteral).put(out)
+    ;(WHATS[TIMER_WHATS.indexOf(trace.timerEventOf(i))] as ByteLiteral).put(out)
     out.reserve(32)
     out.number(trace.due[i] as number)
     MS.put(out)

@@ -3,7 +3,7 @@
  * explains these columns. The subclasses are a whole trace (`TraceStore`) and one chunk (`TracePiece`).
  */
 import { FLAG_DEPTH, FLAG_STEP, FLAG_STEP_SHIFT, FLAG_WHAT, FLAG_WHAT_SHIFT } from './chunk.ts'
-import { RECORD_TYPES, TIMER_EVENTS, type Depth, type RecordType, type TimerEvent } from './records.ts'
+import { RECORD_TYPES, TIMER_WHATS, type Depth, type RecordType, type TimerWhat } from './records.ts'
 
 export abstract class RecordColumns {
   declare readonly count: number
@@ -52,7 +52,7 @@ export abstract class RecordColumns {
   }
 
   /** Whether the timer of a `timer` record was armed, fired or cancelled. */
-  timerEventOf(i: number): TimerEvent {
-    return TIMER_EVENTS[((this.flags[i] as number) >> FLAG_WHAT_SHIFT) & FLAG_WHAT] as TimerEvent
+  timerEventOf(i: number): TimerWhat {
+    return TIMER_WHATS[((this.flags[i] as number) >> FLAG_WHAT_SHIFT) & FLAG_WHAT] as TimerWhat
   }
 }

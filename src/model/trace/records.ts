@@ -18,8 +18,8 @@ export type RecordType = keyof typeof RECORD
 /** The record types by their number: `RECORD` lists them in that order. */
 export const RECORD_TYPES = Object.keys(RECORD) as readonly RecordType[]
 
-export const TIMER_EVENTS = ['armed', 'fired', 'cancelled'] as const
-export type TimerEvent = (typeof TIMER_EVENTS)[number]
+export const TIMER_WHATS = ['armed', 'fired', 'cancelled'] as const
+export type TimerWhat = (typeof TIMER_WHATS)[number]
 
 /** The lowest level of detail at which the diagram shows a message. */
 export type Depth = 1 | 2 | 3
@@ -89,7 +89,7 @@ export interface ExitedRecord extends Base<'exited'> {
 export interface TimerRecord extends Base<'timer'> {
   readonly of: string
   readonly name: string
-  readonly what: TimerEvent
+  readonly what: TimerWhat
   readonly dueAt: number | null
 }
 export interface TaskRecord extends Base<'task'> {

@@ -6,9 +6,9 @@ import { assert } from '#base/assert.ts'
 import { ByteText } from '#base/byteText.ts'
 import { growColumns, enlargedCopy } from '#base/collections.ts'
 import { FLAG_STEP_SHIFT, FLAG_WHAT_SHIFT, POINT_COLUMNS, RECORD_COLUMNS, type TraceChunk } from '#model/trace/chunk.ts'
-import { RECORD, TIMER_EVENTS, type Depth, type RecordType, type TimerEvent } from '#model/trace/records.ts'
+import { RECORD, TIMER_WHATS, type Depth, type RecordType, type TimerWhat } from '#model/trace/records.ts'
 
-const TIMER_EVENT_CODES = new Map<TimerEvent, number>(TIMER_EVENTS.map((what, n) => [what, n]))
+const TIMER_EVENT_CODES = new Map<TimerWhat, number>(TIMER_WHATS.map((what, n) => [what, n]))
 
 export interface RecordFields {
   readonly at: number
@@ -24,7 +24,7 @@ export interface RecordFields {
   /** Packed into `flags`: a message's level of detail, its step in the DC/OS launch figure, and a timer's event. */
   readonly depth?: Depth
   readonly step?: number
-  readonly what?: TimerEvent
+  readonly what?: TimerWhat
   readonly body?: unknown
   /** The body as JSON text, in pieces; replaces `body`. */
   readonly json?: readonly string[]
@@ -225,7 +225,7 @@ export class Recorder {
     return this.write(at, RECORD.state, of, c.to, c.name, cause, c.from, Number.NaN, 0, undefined)
   }
 
-  timer(at: number, of: number, name: number, what: TimerEvent, due: number, cause: number): number {
+  timer(at: number, of: number, name: number, what: TimerWhat, due: number, cause: number): number {
     const flags = (TIMER_EVENT_CODES.get(what) as number) << FLAG_WHAT_SHIFT
     return this.write(at, RECORD.timer, of, -1, name, cause, -1, due, flags, undefined)
   }

@@ -1,7 +1,7 @@
 // Measures the first draw of the diagram alone, for runs of any length, in comparison with mermaid and a plain D3 join.
 import { loadDictionary } from '#content/locales/index.ts'
 import { makeWords } from '#content/locales/words.ts'
-import { diagramOf } from '#derive/diagram/diagram.ts'
+import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { sequenceDiagram } from '#derive/text/sequence.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { Diagram } from '#ui/diagram/Diagram.tsx'
@@ -46,7 +46,7 @@ async function repeated(times, once) {
 /** Reads a whole run into the diagram's model, as the page does chunk by chunk. Returns the model and the ms. */
 function modelOf({ trace, scenario }, view) {
   const started = performance.now()
-  const model = diagramOf(trace, scenario, view, words)
+  const model = diagramModelOf(trace, scenario, view, words)
   model.chaptersAt(trace.count - 1)
   model.previousStop(trace.count)
   return { model, ms: performance.now() - started }
