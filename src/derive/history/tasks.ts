@@ -34,7 +34,7 @@ interface FrameworkEntry {
   /** The newest task of each id. */
   readonly tasks: Map<string, TaskEntry>
   /** Notes about tasks that have not reached the master yet. */
-  readonly early: Map<string, Note[]>
+  readonly earlyNotes: Map<string, Note[]>
   /** Tasks whose ACCEPT has not reached the master yet. */
   readonly accepted: Map<string, NewTask>
   readonly launches: Map<string, Launch>
@@ -104,7 +104,13 @@ export class TaskWriter {
   private entryOf(framework: string): FrameworkEntry {
     let entry = this.frameworks.get(framework)
     if (!entry) {
-      entry = { workloads: new Map(), tasks: new Map(), early: new Map(), accepted: new Map(), launches: new Map() }
+      entry = {
+        workloads: new Map(),
+        tasks: new Map(),
+        earlyNotes: new Map(),
+        accepted: new Map(),
+        launches: new Map(),
+      }
       this.frameworks.set(framework, entry)
     }
     return entry
@@ -143,7 +149,7 @@ export class TaskWriter {
     const owner = ownerOfTaskId(id, this.kindOf(framework))
     const kind = this.kindOf(framework) === 'bcs' ? 'process' : owner && 'container' in owner ? 'pod' : 'app'
     const writer = owner ? this.writerOf(framework, owner.app, kind) : this.jobOf(framework, id)
-    const notes = this.entryOf(framework).early.get(id)
+    const notes = this.entryOf(framework).earlyNotes.get(id)
     const task: Appendable<Task> = {
       id,
       agent,
@@ -178,9 +184,9 @@ export class TaskWriter {
     const entry = this.entryOf(framework)
     const { task, writer, launchKey } =
       entry.accepted.get(id) ?? this.create(framework, { ...NOT_ACCEPTED, id, agent, executor: id })
-    const notes = entry.early.get(id) ?? []
+    const notes = entry.earlyNotes.get(id) ?? []
     entry.accepted.delete(id)
-    entry.early.delete(id)
+    entry.earlyNotes.delete(id)
     // An ACCEPT with an invalid offer names no agent.
     if (agent !== '' && agent !== task.agent) Object.assign(task, { agent })
     if (writer.addToHistory().unlaunched > 0) writer.unlaunched -= 1
@@ -259,7 +265,7 @@ export class TaskWriter {
       return writer.recordCounts()
     }
     const known = entry.tasks.get(point.task)
-    if (!known) return pushTo(entry.early, point.task, point)
+    if (!known) return pushTo(entry.earlyNotes, point.task, point)
     applyNote(known, point)
     this.recordStep(known)
   }
@@ -297,7 +303,7 @@ export class TaskWriter {
 
   onMasterChange(hasCrashed: boolean): void {
     if (hasCrashed) this.masterCrashes += 1
-    for (const data of this.onAgent.values()) for (const entry of data) this.recordStep(entry)
+    for (const entries of this.onAgent.values()) for (const entry of entries) this.recordStep(entry)
   }
 
   /** A new master knows no tasks of an agent that has not returned, and so has no records of their fate. */
@@ -316,9 +322,9 @@ export class TaskWriter {
   private recordStep(entry: TaskEntry): void {
     const { task, writer, launch } = entry
     const step = this.stepOf(entry)
-    const isOver = step.state === 'ended' && !mayReturn(entry.status)
+    const hasEndedForGood = step.state === 'ended' && !mayReturn(entry.status)
     const onAgent = getOrAdd(this.onAgent, task.agent, () => new Set())
-    if (isOver) onAgent.delete(entry)
+    if (hasEndedForGood) onAgent.delete(entry)
     else onAgent.add(entry)
     const last = task.steps.at(-1)
     if (last && sameStep(last, step)) return
@@ -349,8 +355,8 @@ export class TaskWriter {
     // The order to drain does not reach an agent that is away.
     const hasDrainOrder = !isAway || (last?.state === 'stopping' && last.stopping === 'drain')
     // The executor of BCS does not handle KILL. Source: docs/reference/bcs.md#executor.
-    const survives = entry.hasSurvivedDrain || workload.kind === 'process'
-    const isDrained = state !== 'unreachable' && states.includes('draining') && hasDrainOrder && !survives
+    const survivesDrain = entry.hasSurvivedDrain || workload.kind === 'process'
+    const isDrained = state !== 'unreachable' && states.includes('draining') && hasDrainOrder && !survivesDrain
     const stopping = entry.kill ?? (isDrained ? 'drain' : entry.isKillReceived ? 'killed' : null)
     return { ordinal, atMs, state: isDrained ? 'stopping' : state, discrepancy, stopping }
   }

@@ -30,7 +30,7 @@ export interface TimelineTask {
   readonly version: number
   readonly spans: readonly TimelineSpan<TaskState>[]
   readonly endedBy: EndCause | null
-  /** Periods in which the fact differs from what the master knows. */
+  /** Periods in which the task's actual state differs from what the master knows. */
   readonly facts: readonly TimelineSpan<Discrepancy>[]
 }
 

@@ -43,10 +43,11 @@ class WaitPeriods {
   /** Reads the changes of the workload's counts and of its scheduler's state, in the order of the trace. */
   readShortages({ counts }: Workload, schedulerSteps: readonly ComponentStep[]): void {
     for (;;) {
-      const [own, other] = [counts[this.countsRead], schedulerSteps[this.schedulerRead]]
-      const step = own && (!other || own.ordinal < other.ordinal) ? own : other
+      const [nextCounts, nextScheduler] = [counts[this.countsRead], schedulerSteps[this.schedulerRead]]
+      const step =
+        nextCounts && (!nextScheduler || nextCounts.ordinal < nextScheduler.ordinal) ? nextCounts : nextScheduler
       if (!step) return
-      if (step === own) this.countsRead += 1
+      if (step === nextCounts) this.countsRead += 1
       else this.schedulerRead += 1
       const last = this.shortages.at(-1)
       const isOpen = last?.end === null

@@ -28,7 +28,7 @@ class Shortages {
   /** Cached waits of the shortages that are over; `finishedCounts[k]` is their number up to shortage k. */
   private readonly finished: Span<Wait>[] = []
   private readonly finishedCounts: number[] = []
-  private cursorSample: CauseSample | null = null
+  private sampleAtCursor: CauseSample | null = null
 
   constructor(run: TraceMoment, workload: Workload, history: History) {
     this.run = run
@@ -46,14 +46,15 @@ class Shortages {
   /** The cause at the cursor. */
   now(moment: TraceMoment): CauseSample {
     const { trace, ordinal, at } = moment
-    const own = stepAt(this.workload.counts, ordinal)
+    const lastCounts = stepAt(this.workload.counts, ordinal)
     const tickMs = at - (at % COARSE_MS) - 1
     const isCoarse =
-      this.sampler.scale > 1 && (own?.atMs ?? at) < tickMs - COARSE_MS && trace.typeOf(ordinal) !== 'halted'
+      this.sampler.scale > 1 && (lastCounts?.atMs ?? at) < tickMs - COARSE_MS && trace.typeOf(ordinal) !== 'halted'
     const stamp = isCoarse ? { ordinal: trace.ordinalAt(tickMs), atMs: tickMs } : { ordinal, atMs: at }
-    if (this.cursorSample?.ordinal === stamp.ordinal && this.cursorSample.atMs === stamp.atMs) return this.cursorSample
+    if (this.sampleAtCursor?.ordinal === stamp.ordinal && this.sampleAtCursor.atMs === stamp.atMs)
+      return this.sampleAtCursor
     const found = diagnoseWorkload({ ...moment, ordinal: stamp.ordinal, at: stamp.atMs }, this.workload)
-    return (this.cursorSample = { ...stamp, ...found })
+    return (this.sampleAtCursor = { ...stamp, ...found })
   }
 
   waits(moment: TraceMoment): readonly Span<Wait>[] {
@@ -86,9 +87,10 @@ class Shortages {
     const { at } = moment
     const { shortages, stuckStops } = waitPeriodsOf(moment, this.workload)
     const periods = stuckStops.filter(({ fromMs, toMs }) => fromMs < Math.min(toMs, at + 1))
+    // Gap k lasts from the end of the previous shortage (or time 0) to the start of shortage k.
     return periods.flatMap((period) =>
-      [0, ...shortages.map(({ end }) => end?.atMs ?? Infinity)].flatMap((enoughMs, k) => {
-        const fromMs = Math.max(period.fromMs, enoughMs)
+      [0, ...shortages.map(({ end }) => end?.atMs ?? Infinity)].flatMap((gapStartMs, k) => {
+        const fromMs = Math.max(period.fromMs, gapStartMs)
         const endMs = Math.min(period.toMs, shortages[k]?.start.atMs ?? Infinity)
         if (fromMs >= Math.min(endMs, at + 1)) return []
         return this.splitAtOutages(moment, fromMs, endMs)
@@ -103,6 +105,7 @@ class Shortages {
     const spans: Span<Wait>[] = []
     for (const toMs of [...new Set(changes), endMs].sort((a, b) => a - b)) {
       const { why, facts, ...seen } = this.sampler.sampleAt(Math.min(toMs - 1, at))
+      // If the previous span has the same cause, this one absorbs it.
       const fromMs = (spans.at(-1)?.step.why === why ? spans.pop()?.fromMs : spans.at(-1)?.toMs) ?? startMs
       const step = { ordinal: trace.ordinalAt(fromMs), atMs: fromMs, why, facts, seen }
       spans.push({ step, fromMs, toMs: Math.min(toMs, at), open: toMs > at })
@@ -112,15 +115,18 @@ class Shortages {
 
   private shortageWaits(moment: TraceMoment): readonly Span<Wait>[] {
     const { shortages, finished, finishedCounts } = this
-    const begun = partitionPoint(
+    const begunCount = partitionPoint(
       0,
       shortages.length,
       (k) => (shortages[k] as Shortage).period.start.ordinal <= moment.ordinal,
     )
-    if (begun === 0) return []
-    for (const shortage of shortages.slice(finishedCounts.length, begun - 1))
+    if (begunCount === 0) return []
+    for (const shortage of shortages.slice(finishedCounts.length, begunCount - 1))
       finishedCounts.push(finished.push(...shortage.spans(moment)))
-    return [...finished.slice(0, finishedCounts[begun - 2] ?? 0), ...(shortages[begun - 1] as Shortage).spans(moment)]
+    return [
+      ...finished.slice(0, finishedCounts[begunCount - 2] ?? 0),
+      ...(shortages[begunCount - 1] as Shortage).spans(moment),
+    ]
   }
 }
 

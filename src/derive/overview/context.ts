@@ -82,6 +82,7 @@ function cachedPerTopic<T>(ask: (moment: TraceMoment, subject: Subject) => T) {
     const moment = toTraceMoment(scan, when)
     const key = `${moment.ordinal} ${moment.at}`
     const found = cache.get(key) ?? ask(moment, explainSubjectOf(topic))
+    // Inserting the key again keeps the map in order of last use.
     cache.delete(key)
     cache.set(key, found)
     if (cache.size > MAX_ANSWERS) cache.delete(cache.keys().next().value as string)

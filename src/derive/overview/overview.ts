@@ -73,11 +73,11 @@ function defaultOpenChapter(scan: Scan, stops: PlaybackStops, at: number): strin
   const action = scan.chapters.findLast(
     ({ origin, listed }) => listed <= at && (origin === 'action' || origin === 'start'),
   )
-  const stopped = stop && scan.byId.get(stop.chapter)
-  if (!action || !stop || !stopped) return action?.id ?? stop?.chapter ?? null
-  const isPast = action.first > stopped.first && scan.timeOf(at) - scan.timeOf(stop.ordinal) >= LINGER_MS
-  const isOver = isPast && (stops.settledAt(stopped) ?? Infinity) <= at
-  return isOver || action.first > stop.ordinal ? action.id : stopped.id
+  const stopChapter = stop && scan.byId.get(stop.chapter)
+  if (!action || !stop || !stopChapter) return action?.id ?? stop?.chapter ?? null
+  const hasLingered = action.first > stopChapter.first && scan.timeOf(at) - scan.timeOf(stop.ordinal) >= LINGER_MS
+  const isOver = hasLingered && (stops.settledAt(stopChapter) ?? Infinity) <= at
+  return isOver || action.first > stop.ordinal ? action.id : stopChapter.id
 }
 
 function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
@@ -98,7 +98,7 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
   }
   let lastChapters: readonly Chapter[] = []
   /** The newest body: the diagram and the caption ask for the same one. */
-  let known: { readonly key: readonly unknown[]; readonly body: ChapterBody } | null = null
+  let cachedBody: { readonly key: readonly unknown[]; readonly body: ChapterBody } | null = null
   return {
     chaptersAt: (cursor) => {
       const { scan, lines } = upToDate()
@@ -114,10 +114,10 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
       const at = clampToTrace(cursor)
       if (!chapter || chapter.listed > at) return NO_BODY
       const key = [chapter, at, trace.count]
-      if (known?.key.every((part, k) => part === key[k])) return known.body
+      if (cachedBody?.key.every((part, k) => part === key[k])) return cachedBody.body
       const rows = buildChapterRows({ scan, phrases, cursor: at }, chapter, stops.ofChapter(chapter).byRow)
-      known = { key, body: { rows, caption: truncateCaption(lines.lineAt(chapter, at).caption()) } }
-      return known.body
+      cachedBody = { key, body: { rows, caption: truncateCaption(lines.lineAt(chapter, at).caption()) } }
+      return cachedBody.body
     },
     captionAt: (id, cursor) => truncateCaption(lineAt(id, cursor)?.caption() ?? NO_BODY.caption),
     detailsAt: (id, cursor) => {
@@ -140,10 +140,10 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
 
 /** Memoized. The result reads new records at each call, and starts again when an edit truncates the trace. */
 export function overviewOf(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
-  const known = OVERVIEWS.get(trace) ?? new Map()
-  OVERVIEWS.set(trace, known)
+  const byWording = OVERVIEWS.get(trace) ?? new Map()
+  OVERVIEWS.set(trace, byWording)
   const key = wordingKey(words)
-  if (known.get(key)?.scenario !== scenario)
-    known.set(key, { scenario, overview: makeOverview(trace, scenario, words) })
-  return known.get(key).overview
+  if (byWording.get(key)?.scenario !== scenario)
+    byWording.set(key, { scenario, overview: makeOverview(trace, scenario, words) })
+  return byWording.get(key).overview
 }

@@ -73,6 +73,7 @@ export function truncateCaption({ headline, sentences }: Caption): Caption {
 
 export class Phrases {
   readonly words: Formats
+  /** Translates a key; the type checks the text's placeholders. */
   readonly t: Say<Counted<Texts>>
   private readonly tables: readonly Readonly<Record<string, Sentence | undefined>>[]
 
@@ -102,8 +103,8 @@ export class Phrases {
 
   /** Begins a label with a capital. Names keep their case. */
   capitalize(label: string): string {
-    const isOwn = SMALL_WORD.test(label) && LOWERCASE_PREFIXES.some((beginning) => label.startsWith(beginning))
-    return isOwn ? label.charAt(0).toUpperCase() + label.slice(1) : label
+    const isOurText = SMALL_WORD.test(label) && LOWERCASE_PREFIXES.some((beginning) => label.startsWith(beginning))
+    return isOurText ? label.charAt(0).toUpperCase() + label.slice(1) : label
   }
 
   sentence(label: string): string {

@@ -68,7 +68,7 @@ export function refusedLine(context: OverviewContext, chapter: ChapterLog): Chap
       : phrases.t('line.refused', { scheduler, message: briefRefusal(context, answer) })
   const title = phrases.paragraph([opening, result])
   const why = () => (chapter.kind === 'launch' && chapter.topic?.id ? 'NotDeployed' : null)
-  const full = answer !== undefined && refusalText(context, answer)
+  const fullRefusal = answer !== undefined && refusalText(context, answer)
   const headline = phrases.t(answer === undefined ? 'head.impossible' : 'head.rejected', { scheduler })
   return {
     label: opening,
@@ -79,8 +79,8 @@ export function refusedLine(context: OverviewContext, chapter: ChapterLog): Chap
     outcome: 'refused',
     why,
     isTrouble: true,
-    caption: () => phrases.caption(headline, phrases.sentence(full || reason)),
-    details: () => [full !== false && !result.includes(full) && full],
+    caption: () => phrases.caption(headline, phrases.sentence(fullRefusal || reason)),
+    details: () => [fullRefusal !== false && !result.includes(fullRefusal) && fullRefusal],
   }
 }
 
@@ -99,12 +99,12 @@ function describeConsequence(
   if (!kind || !isKind(kind, ...kinds) || (kind === 'lost' && chapter.action?.do !== 'loseNext')) return null
   const same = events.filter((event) => event.kind === kind)
   // What repeats, such as a lost health check, is told by its first occurrence.
-  const last = same.find(({ subject }) => subject === newest.subject) as ChapterEvent
+  const occurrence = same.find(({ subject }) => subject === newest.subject) as ChapterEvent
   const subjects = unique(same.flatMap(({ subject }) => subject ?? []))
   const params = {
-    ...clusterEventParams(context, chapter, last, subjects),
+    ...clusterEventParams(context, chapter, occurrence, subjects),
     what: phrases.tasks(same.flatMap(({ task }) => task ?? [])),
-    at: phrases.timestamp(scan.timeOf(last.at)),
+    at: phrases.timestamp(scan.timeOf(occurrence.at)),
   }
   const later = params.ms >= MENTIONED_DELAY_MS && phrases.optional(`result.${kind}.later`, params)
   // After a restart of the master, the news is who has not come back.
@@ -116,9 +116,9 @@ function describeConsequence(
       (params.ms >= MENTIONED_DELAY_MS && phrases.optional(`brief.${kind}.later`, params)) ||
       phrases.optional(isMissed ? 'brief.agentMissed' : `brief.${kind}`, params),
     headline: phrases.optional(`head.${kind}`, params),
-    explanation: eventExplanation(context, last, params),
+    explanation: eventExplanation(context, occurrence, params),
     isTrouble: EVENT_TRAITS[kind].isTrouble ?? false,
-    at: last.at,
+    at: occurrence.at,
   }
 }
 
@@ -152,7 +152,7 @@ function groupLine(
     result,
     isResultTrouble: troubles.length > 0,
     title: phrases.paragraph([request, result]),
-    toMs: lines.reduce((last, { toMs = 0 }) => Math.max(last, toMs), 0),
+    toMs: lines.reduce((latestMs, { toMs = 0 }) => Math.max(latestMs, toMs), 0),
     ...combinedOutcome(lines),
     isMoving: true,
     caption: () =>
@@ -202,8 +202,9 @@ export function actionLine(
   const outcome = events.some(({ kind }) => kind === 'frameworkRemoved') ? 'stopped' : (OUTCOMES[state ?? ''] ?? null)
   const name = action?.do ?? chapter.origin
   const params = action ? actionTextParams(context, chapter, action) : {}
-  const isBcs = (task: Task): boolean => task.workload.kind === 'process' && isServing(taskStepAt(task, chapter.first))
-  const isDrainIgnored = name === 'drainAgent' && scan.history.tasksOn(chapter.subject ?? '').some(isBcs)
+  const isServingBcsTask = (task: Task): boolean =>
+    task.workload.kind === 'process' && isServing(taskStepAt(task, chapter.first))
+  const isDrainIgnored = name === 'drainAgent' && scan.history.tasksOn(chapter.subject ?? '').some(isServingBcsTask)
   const generalNote =
     name !== 'teardown' && phrases.optional(isDrainIgnored ? 'tell.drainIgnored' : `about.${name}`, params)
   const main =
@@ -212,13 +213,14 @@ export function actionLine(
   const others = consequences
     .filter((one) => one !== main && (one.kind !== 'agentBack' || main?.kind !== 'lateKills'))
     .map(({ text }) => phrases.sentence(text))
-  const doubled = () => duplicateProcessSentences(context, events)
+  const duplicateSentences = () => duplicateProcessSentences(context, events)
   const hasJoined =
     (name === 'addAgent' || name === 'join') && events.some(({ kind }) => isKind(kind, 'register', 'subscribe'))
   // Without an action, the first result is what began the chapter.
   const label = opening ?? phrases.capitalize(consequences[0]?.text ?? phrases.framework(chapter.subject ?? ''))
-  const leads = main?.kind === 'agentBack' ? consequences.find(({ kind }) => kind === 'masterLeads') : undefined
-  const headline = (leads ?? main)?.headline ?? phrases.optional(`after.${name}`, params)
+  const masterLeadsAgain =
+    main?.kind === 'agentBack' ? consequences.find(({ kind }) => kind === 'masterLeads') : undefined
+  const headline = (masterLeadsAgain ?? main)?.headline ?? phrases.optional(`after.${name}`, params)
   return {
     label,
     result: main?.brief ?? phrases.optional(hasJoined ? 'brief.joined' : `brief.${name}`, params),
@@ -230,10 +232,10 @@ export function actionLine(
     caption: () =>
       phrases.caption(
         headline || phrases.t('after.other'),
-        ...doubled(),
+        ...duplicateSentences(),
         main?.explanation || generalNote,
         ...others.toReversed(),
       ),
-    details: () => [...doubled(), generalNote],
+    details: () => [...duplicateSentences(), generalNote],
   }
 }

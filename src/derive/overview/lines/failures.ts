@@ -120,10 +120,10 @@ export function describeFailing(context: WorkloadContext): WorkloadLineParts {
   const sentences = () => {
     const summary = explainAt(scan, topic, moment).failures
     const delays = backoffDelaysText(context, chapter)
-    const where = agent !== null && phrases.t('tell.oneAgent', { count, agent })
+    const oneAgentText = agent !== null && phrases.t('tell.oneAgent', { count, agent })
     return [
-      where && where + phrases.words.gap + sameAgentText(context, last),
-      // The message of a kill tells only the signal.
+      oneAgentText && oneAgentText + phrases.words.gap + sameAgentText(context, last),
+      // We do not quote the message of a kill, which names only the signal.
       step?.state === 'ended' &&
         step.end.status !== 'TASK_KILLED' &&
         quoteMesosStatus(context, {

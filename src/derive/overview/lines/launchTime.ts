@@ -14,7 +14,7 @@ import type { WorkloadContext } from './workloadStatus.ts'
 /** A shorter time needs no explanation. */
 export const NOTABLE_DELAY_MS = 2500
 /** Two measurements of one launch differ by less than this. */
-const SAME_MS = 50
+const SAME_LAUNCH_TOLERANCE_MS = 50
 
 /** The running tasks that a chapter has launched, ordered by their latest change of state. */
 export function launchedTasks({ topic, chapter, cursor }: WorkloadContext): readonly Task[] {
@@ -56,7 +56,7 @@ function waitText(context: WorkloadContext, { fromMs, toMs }: Phase): string {
 }
 
 /** The phase of a launch that took more than `ms`, as `pulling nginx`; empty if there is none. */
-function longPhase(context: WorkloadContext, task: Task, ms: number): string {
+function longPhaseText(context: WorkloadContext, task: Task, ms: number): string {
   const { scan, phrases, topic, chapter, moment } = context
   const launch = launchOfTask(toTraceMoment(scan, moment), topic.framework, task.id)
   const phases = launch?.phases.map((one) => ({ ...one, fromMs: Math.max(one.fromMs, scan.timeOf(chapter.first)) }))
@@ -75,11 +75,11 @@ function longPhase(context: WorkloadContext, task: Task, ms: number): string {
 function launchMs({ scan, topic, chapter, moment }: WorkloadContext, last: Task): number {
   const ms = moment.at - scan.timeOf((chapter.root ?? chapter).first)
   if (ms >= NOTABLE_DELAY_MS || scan.scenario.agents.length > SMALL_CLUSTER_AGENTS) return ms
-  // The cluster's panel shows the same launch without the request's way to the scheduler. Both must give one figure.
+  // The cluster's panel shows the same launch without the request's latency. Use its figure, so that both agree.
   const newest = topic.tasks.findLast(({ accepted }) => accepted <= moment.ordinal) ?? last
   const { phases = [] } = launchOfTask(toTraceMoment(scan, moment), topic.framework, newest.id) ?? {}
   const panelMs = (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0)
-  return Math.abs(panelMs - ms) < SAME_MS ? panelMs : ms
+  return Math.abs(panelMs - ms) < SAME_LAUNCH_TOLERANCE_MS ? panelMs : ms
 }
 
 export interface LaunchTime {
@@ -100,7 +100,7 @@ export function describeLaunchTime(context: WorkloadContext): LaunchTime | null 
   const time = phrases.duration(ms)
   if (chapter.root)
     return { time, remark: phrases.t('remark.waited', { time }), sentence: () => phrases.t('tell.waited', { time }) }
-  const phase = (): string => (chapter.failures.length > 0 ? '' : longPhase(context, last, ms / 2))
+  const phase = (): string => (chapter.failures.length > 0 ? '' : longPhaseText(context, last, ms / 2))
   const mostly = ms < NOTABLE_DELAY_MS ? '' : phase()
   const sentence = (): string | false => {
     const text = mostly || phase()

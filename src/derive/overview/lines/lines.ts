@@ -19,7 +19,7 @@ import { workloadLine } from './workloadLine.ts'
  * Above this product of agents and chapters, `explain` is too slow for every step. Lines are then computed when they
  * are read, and time alone changes them once a virtual second.
  */
-const MAX_EAGER = 400
+const MAX_AGENTS_TIMES_CHAPTERS = 400
 
 interface Memo {
   /** The newest record that changed what the line shows. */
@@ -54,7 +54,7 @@ export class ChapterLineCache {
 
   private isLarge(cursor: number): boolean {
     const { scenario, chapters } = this.scan
-    const maxChapters = Math.floor(MAX_EAGER / Math.max(1, scenario.agents.length))
+    const maxChapters = Math.floor(MAX_AGENTS_TIMES_CHAPTERS / Math.max(1, scenario.agents.length))
     return (chapters[maxChapters]?.listed ?? Infinity) <= cursor
   }
 
@@ -66,7 +66,7 @@ export class ChapterLineCache {
     if (refused) return refused
     if (chapter.topic) return workloadLine(context, chapter)
     const line = actionLine(context, chapter, (child) => this.lineAt(child, cursor))
-    // A fault of the network may be the cause that a challenge asks for. The chapter's rows still show it.
+    // In a challenge the user must find the cause, which may be this network fault. Only the line hides it.
     const isWithheld = this.phrases.words.hidesCauses && chapter.action && isNetworkFault(chapter.action)
     return isWithheld ? { ...line, label: this.phrases.t('fault.hidden'), result: this.phrases.t('fault.open') } : line
   }
@@ -76,6 +76,7 @@ export class ChapterLineCache {
     const changed = chapter.marks[lastAtMost(chapter.marks, cursor)] ?? chapter.listed
     const last = this.memos.get(chapter)
     const cached = last?.changed === changed ? last : undefined
+    // `marks` are the records that change the chapter. A line that `isMoving` may also change between them.
     if (cached?.line && !cached.line.isMoving && cached.at <= cursor) return cached
     const isCoarse = this.isLarge(cursor) && trace.typeOf(cursor) !== 'halted'
     const lastWholeSecond = (): number => trace.ordinalAt(Math.floor(this.scan.timeOf(cursor) / 1000) * 1000 - 1)

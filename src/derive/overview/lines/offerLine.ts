@@ -52,6 +52,7 @@ function shareChange(
 function launchOutcome({ scan, cursor }: OverviewContext, tasks: readonly Task[]) {
   if (tasks.every(({ steps: [first] }) => first?.state === 'ended' && first.ordinal <= cursor)) return 'launchRefused'
   const isLost = ({ agent, accepted }: Task): boolean => {
+    // A cut towards the master does not stop a launch, so an intact link is treated like one.
     const { down, cut = 'toMaster' } = stepAt(scan.history.component(agent)?.steps ?? [], accepted) ?? {}
     return down !== undefined || cut !== 'toMaster'
   }

@@ -155,7 +155,9 @@ function duplicateProcessText({ phrases, scan, cursor }: OverviewContext, topic:
   const counts = instanceCountsAt(topic, back)
   const count = oneTaskPerInstance(running).length
   const hasLost = running.some((task) => taskStepAt(task, back)?.discrepancy === 'stillRunning')
-  if (!counts || counts.old > 0 || !hasLost || count <= counts.wanted || counts.wanted === 0) return null
+  if (!counts || !hasLost) return null
+  const hasSurplus = counts.wanted > 0 && count > counts.wanted
+  if (counts.old > 0 || !hasSurplus) return null
   const ordinals = ({ steps }: Task): readonly number[] => steps.map(({ ordinal }) => ordinal)
   const starts = running.map((task) => ordinals(task).find((i) => isProcessRunning(task, i)) ?? back)
   const ends = running.map((task) => ordinals(task).find((i) => i > back && !isProcessRunning(task, i)) ?? cursor)
@@ -188,8 +190,8 @@ export function undeliveredKills({ phrases, scan, topic, moment, cursor, events 
   const awaitsKill = (step: TaskStep | undefined): boolean => step?.state === 'running' && step.stopping !== null
   const count = oneTaskPerInstance(topic.tasks.filter((task) => awaitsKill(taskStepAt(task, cursor)))).length
   const cause = count > 0 && schedulerConnectionCause(toTraceMoment(scan, moment), topic.framework)
-  const lost = events.filter(({ kind, at }) => kind === 'kill' && Number.isNaN(scan.delayMs(at)))
-  if (!cause && (count === 0 || lost.length === 0)) return null
+  const lostKills = events.filter(({ kind, at }) => kind === 'kill' && Number.isNaN(scan.delayMs(at)))
+  if (!cause && (count === 0 || lostKills.length === 0)) return null
   const why = cause ? shortCauseText(phrases, cause, topic) : phrases.t('requestLost')
   return { remark: phrases.t('remark.notKilled', { count }), sentence: phrases.t('tell.undelivered', { why }) }
 }
@@ -199,9 +201,9 @@ export function duplicateProcessSentences(
   context: OverviewContext,
   events: readonly ChapterEvent[],
 ): readonly string[] {
-  const isBack = ({ kind, subject }: ChapterEvent): boolean =>
+  const isAgentReturn = ({ kind, subject }: ChapterEvent): boolean =>
     kind === 'reregister' && events.some((event) => event.kind === 'agentBack' && event.subject === subject)
-  const returns = events.filter(isBack)
+  const returns = events.filter(isAgentReturn)
   const topics = unique(events.flatMap(({ task }) => (task?.app ? [context.scan.taskLog(task).topic] : [])))
   const texts = topics
     .flatMap((topic) => returns.flatMap(({ at }) => duplicateProcessText(context, topic, at) ?? []).slice(0, 1))

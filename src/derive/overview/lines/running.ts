@@ -90,7 +90,8 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
   ]
   const headline = (name: string): string => phrases.t(`head.now.${key}`, { name })
   const common = { outcome: 'running', headline, lead, sentences } as const
-  if (firstFailurePerAttempt(chapter, cursor, 2).length > 1) {
+  const hasFailedRepeatedly = firstFailurePerAttempt(chapter, cursor, 2).length > 1
+  if (hasFailedRepeatedly) {
     const count = eventsUntil(chapter.failures, cursor).length
     const statement = (name: string): string => phrases.t('line.relaunched', { name, places })
     return {
@@ -101,15 +102,15 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
     }
   }
   const agents = phrases.agentsOf(launchedTasks(context))
-  const launched =
+  const launchResult =
     timing &&
     (chapter.root ? phrases.t('brief.runningOn', { agents }) : phrases.t('brief.running', { time: timing.time }))
-  const unchanged =
+  const resultWithoutLaunch =
     key === 'restarted' ? phrases.t('brief.restarted') : phrases.t('brief.count', { count: context.counts.running })
   return {
     ...common,
     statement: (name) => phrases.t(`line.${key}`, { name, places }),
-    result: undelivered?.remark ?? launched ?? unchanged,
+    result: undelivered?.remark ?? launchResult ?? resultWithoutLaunch,
     ...describeReplacement(context),
     remark: undelivered?.remark ?? (endCountsText(context) || (timing?.remark ?? '')),
   }

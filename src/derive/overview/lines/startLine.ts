@@ -32,10 +32,12 @@ function importLine({ phrases, scan: { scenario } }: OverviewContext): ChapterLi
   const agents = scenario.agents.filter(({ startAtMs }) => startAtMs === 0)
   const tasks = agents.flatMap((agent) => agent.tasks.filter(({ state }) => !isTerminal(state)))
   const used = [...tasks, ...agents.flatMap(({ executors }) => executors)]
-  const sum = (all: typeof used | typeof agents, name: string): number =>
+  const sumMilli = (all: typeof used | typeof agents, name: string): number =>
     all.reduce((milli, { resources }) => milli + (quantities(resources).get(name) ?? 0), 0)
   const free = phrases.words.series(
-    ['cpus', 'mem'].map((name) => phrases.amount(name, Math.max(0, sum(agents, name) - sum(used, name)) / 1000)),
+    ['cpus', 'mem'].map((name) =>
+      phrases.amount(name, Math.max(0, sumMilli(agents, name) - sumMilli(used, name)) / 1000),
+    ),
   )
   const result = phrases.words.series([
     phrases.t('agents', { count: agents.length }),
@@ -65,20 +67,20 @@ export function startLine(context: OverviewContext, chapter: ChapterLog): Chapte
   const label = phrases.t('line.start')
   const joinedText = joinText(context, events)
   const round = events.find((event) => event.round && ordinalsUntil(event.round.declines, cursor).length > 0)?.round
-  const declines = round && phrases.t('line.nothingToRun', { scheduler: phrases.framework(round.framework) })
+  const declinesText = round && phrases.t('line.nothingToRun', { scheduler: phrases.framework(round.framework) })
   const heldRound = events.find((event) => scan.frameworks.get(event.round?.framework ?? '')?.kind === 'hoarder')?.round
   const holdsText = heldRound && phrases.t('line.holds', { who: phrases.framework(heldRound.framework), count: 1 })
-  const title = phrases.paragraph([joinedText ?? label, declines, holdsText].filter((part) => part !== undefined))
+  const title = phrases.paragraph([joinedText ?? label, declinesText, holdsText].filter((part) => part !== undefined))
   const [requester] = subjects(events, 'request')
   const requestText = requester !== undefined && phrases.t('tell.asked', { scheduler: phrases.framework(requester) })
   const firstRescind = heldRound && ordinalsUntil(heldRound.rescinds, cursor)[0]
   const rescindText =
     firstRescind !== undefined && phrases.t('tell.takenBack', { at: phrases.timestamp(scan.timeOf(firstRescind)) })
   const lastJoin = events.findLast(({ kind }) => kind === 'register' || kind === 'subscribe')?.at ?? 0
-  const idle = round && phrases.t('brief.nothingToRun', { scheduler: phrases.framework(round.framework) })
+  const idleText = round && phrases.t('brief.nothingToRun', { scheduler: phrases.framework(round.framework) })
   return {
     label,
-    result: holdsText ?? idle ?? joinedText ?? '',
+    result: holdsText ?? idleText ?? joinedText ?? '',
     title,
     toMs: scan.timeOf(Math.max(lastJoin, round?.declines[0] ?? 0, heldRound?.sent ?? 0)),
     caption: () =>

@@ -100,7 +100,7 @@ export function blockedByOldText({ phrases, topic, cursor, counts, found }: Work
   return count > 0 && phrases.t('tell.roomBeside', { count, wanted: counts.wanted })
 }
 
-/** The counts during the replacement that a chapter tells; empty if it tells none, or nothing served before it. */
+/** The counts during the replacement that a chapter covers; empty if it covers none, or nothing served before it. */
 function countsOfReplacement({ topic, chapter, cursor }: WorkloadContext): readonly InstanceCounts[] {
   const { workload } = topic
   const during =

@@ -33,8 +33,8 @@ function waitSentences(context: WorkloadContext): readonly (string | false)[] {
   const { why, facts, filters, agents } = found
   const filterEndMs = filters.reduce((first, { untilMs }) => Math.min(first, untilMs), Infinity)
   const isDeclined = why === 'ClusterFull' || NO_MATCH_REASONS.some((reason) => reason === why)
-  const isDue = !isOver && isDeclined && filterEndMs < Infinity
-  const next = isDue && phrases.t('tell.due', { at: phrases.timestamp(filterEndMs) })
+  const awaitsFilterEnd = !isOver && isDeclined && filterEndMs < Infinity
+  const nextOfferText = awaitsFilterEnd && phrases.t('tell.due', { at: phrases.timestamp(filterEndMs) })
   const isPlainShortage = (facts.near ?? facts.oldOn ?? facts.withheld ?? facts.unaccepted) === undefined
   const resource = isPlainShortage ? insufficientResource(why ?? '') : undefined
   const [free, needed] = [resource === undefined ? 0 : totalFree(context, resource), Number(facts['needed'])]
@@ -46,7 +46,7 @@ function waitSentences(context: WorkloadContext): readonly (string | false)[] {
     blockedByOldText(context),
     why !== null && whyText(phrases.words, why, facts, topic.framework),
     isFragmented && !phrases.words.hidesCauses && phrases.t('tell.scattered', { free: amount(free) }),
-    next,
+    nextOfferText,
   ]
 }
 
@@ -58,11 +58,11 @@ export function describeWaiting(context: WorkloadContext, found: Diagnosis): Wor
   // The cause may be the chapter's own launches, and then did not hold at its start.
   const isPartial = chapter.kind === 'launch' && !chapter.root && running > 0 && launchedTasks(context).length > 0
   const hangs = found.facts.how === 'stuck'
-  const partial = topic.id ? 'restWaits' : 'restOfJobWaits'
-  const state = (isUnmanaged && 'unmanaged') || (hangs && 'hangs') || (isPartial ? partial : 'waiting')
+  const partialKey = topic.id ? 'restWaits' : 'restOfJobWaits'
+  const state = (isUnmanaged && 'unmanaged') || (hangs && 'hangs') || (isPartial ? partialKey : 'waiting')
   const isUnhealthy = found.why === 'Unhealthy' && tasksInStates(context, 'unhealthy').length > 0
   const params = { why, count: running, wanted: counts.wanted }
-  // A row tells the wait for a check, so the line tells how far it has come.
+  // The chapter's diagram already shows a wait for a check, so the line reports the progress instead.
   const progress = phrases.words.hidesCauses
     ? ''
     : phrases.optional(`brief.${found.why}`, { running, wanted: counts.wanted })

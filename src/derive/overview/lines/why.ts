@@ -28,14 +28,14 @@ export function shortCauseText(
   if (phrases.words.hidesCauses) return phrases.t('why.hidden')
   const cause = why ?? 'NoOffers'
   const { needed = '', together, constraint, disk } = facts
-  const needs = together && togetherText(phrases.words, together)
-  if (cause === 'AgentsUnavailable' && facts.how !== 'volume' && (constraint ?? needs)) {
+  const combinedNeed = together && togetherText(phrases.words, together)
+  if (cause === 'AgentsUnavailable' && facts.how !== 'volume' && (constraint ?? combinedNeed)) {
     const key = constraint ? 'why.AgentsUnavailable.constraint' : 'why.AgentsUnavailable.together'
-    return phrases.say(key, { agent: facts.agent ?? '', constraint: constraint ?? '', needed: needs ?? '' })
+    return phrases.say(key, { agent: facts.agent ?? '', constraint: constraint ?? '', needed: combinedNeed ?? '' })
   }
-  if (needs)
+  if (combinedNeed)
     return phrases.say(constraint ? 'why.short.constraint' : 'why.short.offered', {
-      needed: needs,
+      needed: combinedNeed,
       constraint: constraint ?? '',
     })
   if (disk) return phrases.t('why.short.disk', { disk, needed: phrases.amount('mem', Number(needed)) })
@@ -50,6 +50,7 @@ export function shortCauseText(
   if (cause === 'NoOffers' && facts.agent === undefined && facts.how === undefined) return phrases.t('why.noAgent')
   const others = String(facts['framework'] ?? pendingWorkload.framework).split(', ')
   const framework = phrases.names(others, 'frameworks')
+  // All facts except these two may fill placeholders of the text.
   const { gaveUp: _gaveUp, outdated: _outdated, ...rest } = facts
   const params = {
     agent: '',

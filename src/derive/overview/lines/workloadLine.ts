@@ -86,9 +86,9 @@ function launchKey(context: WorkloadContext) {
   const awaitsKill = !isStarting && live.some(isKilled) && oneTaskPerInstance(live).length === counts.wanted
   if (context.isOver) return awaitsKill ? 'notKilled' : 'unfinished'
   if (rootChapterOf(chapter).action?.do === 'restartProcess') return 'restarting'
-  const isAccepted = ({ accepted, steps }: Task): boolean =>
+  const isAcceptInFlight = ({ accepted, steps }: Task): boolean =>
     accepted >= chapter.first && accepted <= cursor && (steps[0]?.ordinal ?? Infinity) > cursor
-  if (counts.running >= counts.wanted || topic.tasks.some(isAccepted)) return 'launching'
+  if (counts.running >= counts.wanted || topic.tasks.some(isAcceptInFlight)) return 'launching'
   if (isStarting) return 'launching'
   if (tasksInStates(context, 'unhealthy').some((task) => !isKilled(task))) return 'failsCheck'
   return awaitsKill ? 'awaitsKill' : 'awaitsOffer'
@@ -186,10 +186,10 @@ export function workloadLine(overview: OverviewContext, chapter: ChapterLog): Ch
     topic.kind === 'job' && chapter.origin === 'loss' && state === 'ended' && name !== phrases.name(topic)
   const pronoun = number === null ? phrases.t('it') : phrases.t('version', { number })
   const subject = opening === null || isOneJob ? name : pronoun
-  const old = state === 'failing' || state === 'waiting' ? oldServesText(context) : null
+  const oldServes = state === 'failing' || state === 'waiting' ? oldServesText(context) : null
   const title = isOpeningOnly
     ? opening
-    : phrases.paragraph([opening, statement(subject), old].filter((part) => part !== null))
+    : phrases.paragraph([opening, statement(subject), oldServes].filter((part) => part !== null))
   const caption = () => {
     if (state === 'asked') return phrases.caption(phrases.t('head.asked', { name }))
     const loss = chapter.origin === 'loss' && state !== 'failing' ? describeLoss(context) : null
@@ -197,7 +197,7 @@ export function workloadLine(overview: OverviewContext, chapter: ChapterLog): Ch
       ...lead(),
       ...sentences().flatMap((one) => (one ? one.replace(LONG_QUOTATION, '“… $1”') : [])),
     ]
-    const background = [loss?.sentence ?? '', old === null ? '' : phrases.sentence(old)]
+    const background = [loss?.sentence ?? '', oldServes === null ? '' : phrases.sentence(oldServes)]
     const text = isUnhealthy && chapter.origin === 'loss' ? phrases.t('head.notServing', { name }) : headline(name)
     return phrases.caption(text, first, ...background, ...others)
   }

@@ -11,14 +11,14 @@ import { endCauseOfStep, taskStepAt } from '../facts.ts'
 import type { TrackedUpdate } from '../scan/types.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
 
-/** Mesos' words about a task. */
+/** What a status update says about a task. */
 interface Report {
   readonly state: string
   readonly reason?: string | null | undefined
   readonly message?: string | undefined
 }
 
-interface Body {
+interface UpdateBody {
   readonly update?: { readonly status: TaskStatus }
   readonly status?: TaskStatus
 }
@@ -27,7 +27,7 @@ interface Body {
 export function statusReportOf({ scan: { trace }, cursor }: OverviewContext, { messages }: TrackedUpdate): Report {
   const { update, status } = trace.body(
     messages.findLast((sent) => sent <= cursor && trace.stepOf(sent) < LAUNCH_STEP.updateToClient) as number,
-  ) as Body
+  ) as UpdateBody
   return (update?.status ?? status) as TaskStatus
 }
 
@@ -51,8 +51,10 @@ function agentText({ scan, phrases }: OverviewContext, { agent }: Task, ordinal:
   const step = steps.at(-1)
   if (step?.states.includes('maintenance')) return phrases.t('end.maintenance')
   // An agent unregisters before its process ends.
-  const left = ordinalsUntil(scan.unregistered.get(agent) ?? [], ordinal).at(-1)
-  const hasLeft = left !== undefined && !steps.some((one) => one.ordinal > left && one.states.length === 0)
+  const unregisteredOrdinal = ordinalsUntil(scan.unregistered.get(agent) ?? [], ordinal).at(-1)
+  const hasLeft =
+    unregisteredOrdinal !== undefined &&
+    !steps.some((one) => one.ordinal > unregisteredOrdinal && one.states.length === 0)
   if (step?.down === 'shutdown' || hasLeft) return phrases.t('end.shutdown')
   return step?.states.includes('unreachable') ? phrases.t('end.unreachable') : ''
 }

@@ -96,15 +96,15 @@ export function offerRows(context: RowContext): readonly RowTexts[] {
   const round = context.first.round as OfferRound
   const offers = roundsOf(context).flatMap((one) => offersOfRound(scan.trace, one))
   const grants = round.allocation < 0 ? [] : grantIndexesOf(context, round)
-  const isSplit = !chapter.topic && chapter.origin !== 'idle' && grants.length <= MAX_GRANT_ROWS
-  const orders = (isSplit ? grants : grants.slice(0, 1)).flatMap(
+  const hasRowPerAgent = !chapter.topic && chapter.origin !== 'idle' && grants.length <= MAX_GRANT_ROWS
+  const orders = (hasRowPerAgent ? grants : grants.slice(0, 1)).flatMap(
     (index) => orderForGrant(context, round.allocation, index) ?? [],
   )
   const rows = orders.flatMap((order): RowTexts[] => {
     const { agent, resources, stage } = order.grant
     const isOffered = offers.some((offer) => offer.agent === agent)
-    if (isSplit && !isOffered) return []
-    const draft = describeOffers(context, round.framework, isSplit ? [{ id: '', agent, resources }] : offers)
+    if (hasRowPerAgent && !isOffered) return []
+    const draft = describeOffers(context, round.framework, hasRowPerAgent ? [{ id: '', agent, resources }] : offers)
     const { clause, sentences } = explainOrder(context, order)
     const caption = { headline: draft.caption.headline, sentences: [phrases.sentence(clause), ...sentences] }
     return [{ ...draft, caption, stage, order: activeOrderEntries(order) }]
@@ -161,9 +161,10 @@ function waitRow(context: RowContext): RowTexts {
   const topic = chapter.topic as Topic
   const ms = scan.timeOf(first.at) - scan.timeOf(first.since ?? first.at)
   const interval = scan.scenario.master.allocationIntervalMs
+  const intervalWithSlackMs = interval * 1.1
   const name = phrases.name(topic)
   // `round`: a wait that an offer has ended. One allocation interval, with 10% slack, needs no diagnosis.
-  if (plan.kind === 'round' && ms <= interval * 1.1) {
+  if (plan.kind === 'round' && ms <= intervalWithSlackMs) {
     const label = phrases.t('row.round', { time: phrases.duration(ms) })
     const headline = phrases.t('head.round', { name })
     return {
@@ -175,7 +176,7 @@ function waitRow(context: RowContext): RowTexts {
   const spec = scan.frameworks.get(topic.framework)
   const lane = `framework:${topic.framework}` as const
   const revive = ordinalsUntil(scan.revives.get(topic.framework) ?? [], first.at).at(-1)
-  const followsRevive = revive !== undefined && scan.timeOf(first.at) - scan.timeOf(revive) <= interval * 1.1
+  const followsRevive = revive !== undefined && scan.timeOf(first.at) - scan.timeOf(revive) <= intervalWithSlackMs
   if (plan.kind === 'round' && spec?.kind === 'marathon' && followsRevive) {
     const params = { time: phrases.duration(ms), scheduler: phrases.framework(spec.id) }
     const rule = phrases.t('tell.reviveInterval', { time: phrases.duration(spec.flags.minReviveOffersIntervalMs) })
@@ -190,10 +191,11 @@ function waitRow(context: RowContext): RowTexts {
   const found = diagnoseAt(scan, topic, ordinal)
   const why = shortCauseText(phrases, found, topic)
   // An obstacle is named by the chapter's line, unless that tells of failures.
-  const isInLine = found.why !== null && isObstacle(found.why) && (chapter.failures[0]?.at ?? Infinity) > first.at
+  const isNamedInSummary =
+    found.why !== null && isObstacle(found.why) && (chapter.failures[0]?.at ?? Infinity) > first.at
   const label =
     plan.kind === 'wait'
-      ? phrases.t(isInLine ? 'row.stalled' : 'row.wait', { why })
+      ? phrases.t(isNamedInSummary ? 'row.stalled' : 'row.wait', { why })
       : phrases.t('row.waited', { why, time: phrases.duration(ms) })
   const sentence = found.why !== null && whyText(phrases.words, found.why, found.facts, topic.framework)
   return {
