@@ -41,7 +41,7 @@ interface ChapterStops {
 
 export class PlaybackStops {
   private readonly scan: Scan
-  private readonly known = new Map<ChapterLog, ChapterStops>()
+  private readonly stopsCache = new Map<ChapterLog, ChapterStops>()
   private readonly settled = new Map<ChapterLog, { readonly count: number; readonly at: number | null }>()
 
   constructor(scan: Scan) {
@@ -58,7 +58,7 @@ export class PlaybackStops {
     const { scan } = this
     const { count } = scan.trace
     const marks = chapter.marks.length
-    const known = this.known.get(chapter)
+    const known = this.stopsCache.get(chapter)
     if (known && (known.count === count || (known.isFinal && known.marks === marks))) return known
     const all = this.rowsOf(chapter, count - 1)
     const { next, listed } = chapter
@@ -85,7 +85,7 @@ export class PlaybackStops {
       ordinals: stoppingRows.map(({ stop }) => stop),
       rows: stoppingRows.map(({ plan }) => `${chapter.id}/${plan.id}`),
     }
-    this.known.set(chapter, chapterStops)
+    this.stopsCache.set(chapter, chapterStops)
     return chapterStops
   }
 
@@ -96,7 +96,7 @@ export class PlaybackStops {
   }
 
   /** Whether a chapter has long been silent at a record, so that it has no stop after it. */
-  private isOver(chapter: ChapterLog, cursor: number): boolean {
+  private isLongSilent(chapter: ChapterLog, cursor: number): boolean {
     return (
       this.scan.timeOf(cursor) - this.scan.timeOf(chapter.marks.at(-1) as number) > MAX_IDLE_MS &&
       !chapter.events.at(-1)?.round
@@ -108,7 +108,7 @@ export class PlaybackStops {
     let best: PlaybackStop | null = null
     for (const chapter of this.scan.chapters) {
       if (best && chapter.first > best.ordinal) break
-      if (cursor >= 0 && this.isOver(chapter, cursor)) continue
+      if (cursor >= 0 && this.isLongSilent(chapter, cursor)) continue
       const { ordinals } = this.ofChapter(chapter)
       const ordinal = ordinals[lastAtMost(ordinals, cursor) + 1]
       if (ordinal !== undefined && ordinal <= (best?.ordinal ?? Infinity)) best = this.stopIn(chapter, ordinal)
@@ -119,7 +119,7 @@ export class PlaybackStops {
   previous(cursor: number): PlaybackStop | null {
     let best: PlaybackStop | null = null
     for (const chapter of this.scan.chapters.toReversed()) {
-      if (chapter.first >= cursor || (best && this.isOver(chapter, best.ordinal))) continue
+      if (chapter.first >= cursor || (best && this.isLongSilent(chapter, best.ordinal))) continue
       const { ordinals } = this.ofChapter(chapter)
       const ordinal = ordinals[lastAtMost(ordinals, cursor - 1)]
       if (ordinal !== undefined && ordinal > (best?.ordinal ?? -1)) best = this.stopIn(chapter, ordinal)
@@ -166,17 +166,18 @@ export class PlaybackStops {
   /** A replacement is over when the old instances have ended too, or when it hangs on one of them. */
   private deploymentOverAt(chapter: ChapterLog): number | null {
     const { topic, ends, next } = chapter
-    const known = ends.at(-1)?.at as number
+    const endOrdinal = ends.at(-1)?.at as number
     const { scan } = this
-    if (!topic || chapterEndAt(chapter)?.state !== 'running' || !instanceCountsAt(topic, known)?.deploying) return known
+    if (!topic || chapterEndAt(chapter)?.state !== 'running' || !instanceCountsAt(topic, endOrdinal)?.deploying)
+      return endOrdinal
     if (next?.chapter.root && next.chapter.wait) return this.settledAt(next.chapter)
-    const done = topic.workload?.counts.find(({ ordinal, deploying }) => ordinal > known && !deploying)?.ordinal
+    const done = topic.workload?.counts.find(({ ordinal, deploying }) => ordinal > endOrdinal && !deploying)?.ordinal
     const at = Math.min(
       done ?? Infinity,
       (next?.at ?? Infinity) - 1,
-      firstOrdinalAtTime(scan, scan.timeOf(known) + MAX_IDLE_MS),
+      firstOrdinalAtTime(scan, scan.timeOf(endOrdinal) + MAX_IDLE_MS),
     )
-    return at < scan.trace.count ? Math.max(at, known) : null
+    return at < scan.trace.count ? Math.max(at, endOrdinal) : null
   }
 
   private workloadSettled(chapter: ChapterLog): number | null {

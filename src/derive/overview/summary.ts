@@ -51,7 +51,7 @@ export function chapterRecords(overview: Overview, cursor: number): readonly Cha
   })
 }
 
-/** A chapter's title with its remark. */
+/** A chapter's title with its remark in parentheses, which are full-width if the remark is Chinese. */
 export function chapterHeading({ title, remark }: Chapter): string {
   if (remark === '') return title
   return /[\u3400-\u9fff]/.test(remark)

@@ -13,7 +13,7 @@ interface Options {
   readonly exact?: boolean
 }
 
-/** 1,280 MB are exactly 1.25 GB; 1,000 MB stay in MB. */
+/** Whole quarters of a GB are shown in GB: 1,280 MB are 1.25 GB; 1,000 MB stay in MB. */
 function isInGb(mb: number, { exact = false }: Options = {}): boolean {
   return mb >= MB_PER_GB && (Number.isInteger((mb / MB_PER_GB) * 4) || (!exact && mb >= ROUNDED_FROM_MB))
 }
@@ -65,6 +65,7 @@ export function resourcesText(words: AmountWords, resources: string): string {
       // Roles, reservations and volumes stand in brackets before the colon.
       const [name = '', value = ''] = part.replace(/\([^)]*\)|\{[^}]*\}|(?<!:)\[[^\]]*\](?=:)/g, '').split(/:(.*)/)
       if (name !== 'ports') return /^[\d.]+$/.test(value) ? amountText(words, name, Number(value)) : part
+      // A range of one port, `80-80`, becomes `80`.
       const ranges = value.replace(/[[\]]/g, '').replace(/(\d+)-\1(?!\d)/g, '$1')
       return words.say(UNIT_TEXTS[words.lang]['unit.portRanges'], { ranges })
     })

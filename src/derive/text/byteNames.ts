@@ -20,21 +20,21 @@ export class ByteNames {
   }
 
   /** Appends the string with an index; -1 stands for the unformatted empty text. Reserves the room itself. */
-  put(to: ByteText, number: number): void {
-    if (number < 0) return
-    const start = (this.starts[number] ?? 0) || this.formatAndStore(number)
-    const length = this.lengths[number] as number
+  put(to: ByteText, index: number): void {
+    if (index < 0) return
+    const start = (this.starts[index] ?? 0) || this.formatAndStore(index)
+    const length = this.lengths[index] as number
     to.reserve(length)
     to.shortRange(this.out.bytes, start - 1, length)
   }
 
-  private formatAndStore(number: number): number {
-    if (number >= this.starts.length) this.grow()
+  private formatAndStore(index: number): number {
+    if (index >= this.starts.length) this.grow()
     const { out } = this
     const start = out.used
-    out.text(this.format(this.strings[number] as string))
-    this.lengths[number] = out.used - start
-    return (this.starts[number] = start + 1)
+    out.text(this.format(this.strings[index] as string))
+    this.lengths[index] = out.used - start
+    return (this.starts[index] = start + 1)
   }
 
   private grow(): void {

@@ -23,7 +23,7 @@ const STEP = new ByteLiteral(',"step":')
 const BODY = new ByteLiteral(',"body":')
 const OF = new ByteLiteral(',"of":')
 const EVENT = new ByteLiteral(',"event":')
-const WHATS = TIMER_WHATS.map((what) => new ByteLiteral(`,"what":"${what}","dueAt":`))
+const TIMER_EVENT_TEXTS = TIMER_WHATS.map((what) => new ByteLiteral(`,"what":"${what}","dueAt":`))
 const EMPTY = new ByteLiteral('""')
 const HASH = 35
 const QUOTE = 34
@@ -39,13 +39,13 @@ export class JsonWriter {
   private readonly trace: TraceStore
   private readonly names: ByteNames
   /** The strings escaped for use inside another JSON text. */
-  private readonly inner: ByteNames
+  private readonly unquotedNames: ByteNames
 
   /** `trace`: the trace that contains the chunks; ids of messages depend on earlier records. */
   constructor(trace: TraceStore) {
     this.trace = trace
     this.names = new ByteNames(trace.strings, (text) => JSON.stringify(text))
-    this.inner = new ByteNames(trace.strings, (text) => JSON.stringify(text).slice(1, -1))
+    this.unquotedNames = new ByteNames(trace.strings, (text) => JSON.stringify(text).slice(1, -1))
   }
 
   /** Writes the line of a record of this chunk, which the trace must already contain. */
@@ -68,7 +68,7 @@ export class JsonWriter {
       AT.put(out)
       out.number(trace.at[i] as number)
       ;(TYPES[type] as ByteLiteral).put(out)
-      this.orNull(trace.cause[i] as number)
+      this.numberOrNull(trace.cause[i] as number)
       this.keys(chunk, type, i)
       out.reserve(2)
       out.byte(CLOSING_BRACE)
@@ -89,7 +89,7 @@ export class JsonWriter {
     const { out, trace } = this
     this.messageHeader(i, i)
     ARRIVES.put(out)
-    this.orNull(trace.due[i] as number)
+    this.numberOrNull(trace.due[i] as number)
     DEPTH.put(out)
     out.number(trace.depthOf(i))
     if (trace.stepOf(i) > 0) {
@@ -114,10 +114,11 @@ export class JsonWriter {
     this.copy(chunk, start + 1, end - 1)
   }
 
+  /** A message's id is `SENDER#N`; the `link` column of its `sent` record holds N. */
   private messageHeader(i: number, sent: number): void {
     const { out, trace, names } = this
     ID.put(out)
-    this.inner.put(out, trace.from[sent] as number)
+    this.unquotedNames.put(out, trace.from[sent] as number)
     out.reserve(RESERVED_BYTES)
     out.byte(HASH)
     out.number(trace.link[sent] as number)
@@ -143,9 +144,9 @@ export class JsonWriter {
     const { out, trace } = this
     this.text(OF, trace.from[i] as number)
     this.text(NAME, trace.name[i] as number)
-    ;(WHATS[TIMER_WHATS.indexOf(trace.timerEventOf(i))] as ByteLiteral).put(out)
+    ;(TIMER_EVENT_TEXTS[TIMER_WHATS.indexOf(trace.timerEventOf(i))] as ByteLiteral).put(out)
     out.reserve(RESERVED_BYTES)
-    this.orNull(trace.due[i] as number)
+    this.numberOrNull(trace.due[i] as number)
   }
 
   private text(key: ByteLiteral, number: number): void {
@@ -155,7 +156,7 @@ export class JsonWriter {
   }
 
   /** Writes an ordinal or a time; -1 and NaN become null. */
-  private orNull(value: number): void {
+  private numberOrNull(value: number): void {
     if (value >= 0) this.out.number(value)
     else NULL.put(this.out)
   }

@@ -17,12 +17,13 @@ const BLANKS = new ByteLiteral('  ')
 const TIME = new ByteLiteral(' ms  ')
 const ARROW = new ByteLiteral(' -> ')
 const DELIVERED_ARROW = new ByteLiteral(' >> ')
-const OF = new ByteLiteral(': ')
+const COLON = new ByteLiteral(': ')
 const NO_STATE = new ByteLiteral(NONE)
 const ON = new ByteLiteral('  on ')
 const HAS_TIMER = new ByteLiteral(': timer ')
-const WHATS = TIMER_WHATS.map((what) => new ByteLiteral(` ${what}, due `))
+const TIMER_EVENT_TEXTS = TIMER_WHATS.map((what) => new ByteLiteral(` ${what}, due `))
 const MS = new ByteLiteral(' ms')
+const SPACE = 32
 const LINE_END = 10
 
 export class LineWriter {
@@ -77,7 +78,7 @@ export class LineWriter {
         this.message(trace, i, DELIVERED_ARROW, name)
         return true
       case RECORD.state:
-        this.change(trace, i, name)
+        this.stateChange(trace, i, name)
         return true
       case RECORD.timer:
         if (Number.isNaN(trace.due[i])) return false
@@ -101,10 +102,10 @@ export class LineWriter {
     ;(this.steps[step] ??= new ByteLiteral(`  ${this.stepText(step).trimEnd()}`)).put(this.out)
   }
 
-  private change(trace: RecordColumns, i: number, name: number): void {
+  private stateChange(trace: RecordColumns, i: number, name: number): void {
     const { out, names } = this
     names.put(out, trace.from[i] as number)
-    OF.put(out)
+    COLON.put(out)
     this.state(trace.link[i] as number)
     ARROW.put(out)
     this.state(trace.to[i] as number)
@@ -122,7 +123,7 @@ export class LineWriter {
     names.put(out, trace.from[i] as number)
     HAS_TIMER.put(out)
     names.put(out, name)
-    ;(WHATS[TIMER_WHATS.indexOf(trace.timerEventOf(i))] as ByteLiteral).put(out)
+    ;(TIMER_EVENT_TEXTS[TIMER_WHATS.indexOf(trace.timerEventOf(i))] as ByteLiteral).put(out)
     out.reserve(32)
     out.number(trace.due[i] as number)
     MS.put(out)
@@ -131,7 +132,7 @@ export class LineWriter {
 
 /** Whether a text is not empty and does not end in a space. */
 function needsNoTrim(text: string): boolean {
-  return text !== '' && text.charCodeAt(text.length - 1) !== 32
+  return text !== '' && text.charCodeAt(text.length - 1) !== SPACE
 }
 
 const plainStep = (step: number): string => `step ${step}`

@@ -63,14 +63,14 @@ function routeText(from: string, arrow: string, to: string, widths: Widths): str
   return `${from.padEnd(widths.from)} ${arrow} ${to.padEnd(widths.to)}`
 }
 
-const GRANTS = '"grants":['
+const GRANTS_PREFIX = '"grants":['
 /** A grant in the JSON of an allocation record, if no text in it is escaped. */
 const GRANT =
   /\{"framework":"([^"\\]*)","role":"([^"\\]*)","agent":"([^"\\]*)","resources":"([^"\\]*)","stage":[12]\},?/y
 
 /** Parses the grants from the text: parsing ten thousand of them as objects takes five times as long. */
 function allocationText(json: string): string {
-  const first = json.indexOf(GRANTS) + GRANTS.length
+  const first = json.indexOf(GRANTS_PREFIX) + GRANTS_PREFIX.length
   const grantTexts: string[] = []
   const addGrant = grantWriter(grantTexts)
   let end = first
@@ -93,14 +93,14 @@ function allocationText(json: string): string {
 function grantWriter(
   grantTexts: string[],
 ): (framework: string, role: string, agent: string, resources: string) => void {
-  let newest = ''
-  let short = ''
+  let lastResources = ''
+  let abbreviated = ''
   return (framework, role, agent, resources) => {
-    if (resources !== newest) {
-      newest = resources
-      short = abbreviateResourceIds(resources)
+    if (resources !== lastResources) {
+      lastResources = resources
+      abbreviated = abbreviateResourceIds(resources)
     }
-    grantTexts.push(`${framework}[${role}] ${agent} ${short}`)
+    grantTexts.push(`${framework}[${role}] ${agent} ${abbreviated}`)
   }
 }
 

@@ -23,10 +23,10 @@ export interface TextOptions extends LineOptions {
 
 /** Lines joined by line ends, without one at the end.  */
 export function traceText(trace: TraceStore, options: TextOptions = {}): string {
-  const text = new RecordSelection(options)
-  text.measure(trace, 0, trace.count)
-  const writer = text.writer(trace.strings)
-  text.write(trace, 0, 0, trace.count, writer)
+  const selection = new RecordSelection(options)
+  selection.measure(trace, 0, trace.count)
+  const writer = selection.writer(trace.strings)
+  selection.write(trace, 0, 0, trace.count, writer)
   return decodeText(writer.out.bytes, 0, Math.max(0, writer.out.used - 1))
 }
 
@@ -44,14 +44,14 @@ const LONG_RUN_WIDTHS = { ordinal: 7, at: 6 } as const
 /** Prints a run chunk by chunk while it is computed, so that a large one is never stored completely. */
 export class TextLog {
   private readonly strings: string[] = []
-  private readonly text: RecordSelection
+  private readonly selection: RecordSelection
   /** Chunks that wait until the column widths are known. */
   private pending: TracePiece[] = []
   private count = 0
   private writer: LineWriter | null = null
 
   constructor(options: TextOptions = {}) {
-    this.text = new RecordSelection(options)
+    this.selection = new RecordSelection(options)
   }
 
   /**
@@ -63,7 +63,7 @@ export class TextLog {
     const piece = new TracePiece(chunk, this.strings)
     const { writer } = this
     if (writer) return yield* this.lines(piece, writer)
-    this.text.measure(piece, piece.first, Math.min(piece.count, WIDTH_SAMPLE_RECORDS - this.count))
+    this.selection.measure(piece, piece.first, Math.min(piece.count, WIDTH_SAMPLE_RECORDS - this.count))
     this.pending.push(piece)
     this.count += piece.count
     if (this.count > WIDTH_SAMPLE_RECORDS) yield* this.flushPending(LONG_RUN_WIDTHS)
@@ -75,7 +75,7 @@ export class TextLog {
   }
 
   private *flushPending(widths: Partial<Widths>): Generator<Uint8Array> {
-    this.writer = this.text.writer(this.strings, widths)
+    this.writer = this.selection.writer(this.strings, widths)
     const pieces = this.pending
     this.pending = []
     for (const piece of pieces) yield* this.lines(piece, this.writer)
@@ -84,7 +84,7 @@ export class TextLog {
   private *lines(piece: TracePiece, writer: LineWriter): Generator<Uint8Array> {
     const { out } = writer
     for (let from = 0; from < piece.count; from += BLOCK) {
-      this.text.write(piece, piece.first, from, Math.min(piece.count, from + BLOCK), writer)
+      this.selection.write(piece, piece.first, from, Math.min(piece.count, from + BLOCK), writer)
       if (out.used > 0) yield out.bytes.subarray(0, out.used)
       out.used = 0
     }
@@ -98,6 +98,7 @@ const MAX_NAME_WIDTH = 28
 class RecordSelection {
   private readonly options: TextOptions
   private readonly roles: (component: string) => Role
+  /** The longest sender and receiver names so far, and the ordinal and time of the last selected record. */
   private from = 0
   private to = 0
   private last = 0

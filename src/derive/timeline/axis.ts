@@ -66,8 +66,8 @@ export function windowBetween({ x, timeAt, endMs }: TimeAxis, left: number, righ
   if (right - left >= x(endMs) - x(0) - 0.5) return null
   const shift = Math.max(0, x(0) - left) - Math.max(0, right - x(endMs))
   const [from, to] = [timeAt(left + shift), timeAt(right + shift)]
-  const lack = Math.max(0, MIN_WINDOW_MS - (to - from))
-  return from < lack ? [from, to + lack] : [from - lack / 2, to + lack / 2]
+  const missingMs = Math.max(0, MIN_WINDOW_MS - (to - from))
+  return from < missingMs ? [from, to + missingMs] : [from - missingMs / 2, to + missingMs / 2]
 }
 
 /** Round times in the visible periods that are not folded, and the step between them. */

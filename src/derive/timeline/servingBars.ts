@@ -108,16 +108,16 @@ function barsOf(
   workload: Workload | null,
   failures: readonly Mark[],
 ): Bar[] {
-  let peak = 0
+  let peakServing = 0
   let k = 0
   return segments.flatMap((segment): Bar[] => {
     const { atMs: fromMs, toMs, ordinal, serving, wanted, unconfirmed, wait } = segment
-    peak = workload?.kind === 'job' ? 0 : Math.min(wanted, Math.max(peak, serving))
+    peakServing = workload?.kind === 'job' ? 0 : Math.min(wanted, Math.max(peakServing, serving))
     // Failures before the last complete segment do not belong to this shortage.
     if (serving >= wanted) while ((failures[k]?.fromMs ?? Infinity) < toMs) k += 1
     if (wanted === 0 && serving === 0) return []
     const isMissing =
-      serving < peak || !NORMAL_LAUNCH_CAUSES.has(wait?.why ?? null) || (failures[k]?.fromMs ?? Infinity) < toMs
+      serving < peakServing || !NORMAL_LAUNCH_CAUSES.has(wait?.why ?? null) || (failures[k]?.fromMs ?? Infinity) < toMs
     const complete: BarVariant = unconfirmed > 0 ? 'unconfirmed' : 'serving'
     const variant = serving >= wanted ? complete : isMissing ? 'missing' : 'starting'
     const text = (durationMs: number): ItemText => segmentText(run, { ...segment, variant }, workload, durationMs)

@@ -65,8 +65,8 @@ export function taskBars(run: SeenRun, task: Task): readonly Bar[] {
 
 /** The step at which the task last changed to `ended`; undefined if the master considers it alive at `ordinal`. */
 export function endStepAt({ steps }: Task, ordinal: number): EndStep | undefined {
-  const alive = steps.findLastIndex((step) => step.ordinal <= ordinal && step.state !== 'ended')
-  const next = steps[alive + 1]
+  const lastAliveIndex = steps.findLastIndex((step) => step.ordinal <= ordinal && step.state !== 'ended')
+  const next = steps[lastAliveIndex + 1]
   return next?.state === 'ended' && next.ordinal <= ordinal ? next : undefined
 }
 

@@ -122,13 +122,13 @@ function mergeKey(
   { kind, status, round, task, subject, at }: ChapterEvent,
   cursor: number,
 ): string {
-  const whose = topic ? '' : (task?.framework ?? (kind === 'compare' ? '' : round?.framework) ?? '')
+  const framework = topic ? '' : (task?.framework ?? (kind === 'compare' ? '' : round?.framework) ?? '')
   const message = EVENT_TRAITS[kind].about === 'message' ? subject : ''
-  const isEnd = task && taskStepAt(task, at) && (kind === 'kill' || /KILL/.test(status?.state ?? ''))
-  const why = isEnd ? `${task.version} ${kind === 'kill' ? endCauseOf(task, at) : ''}` : ''
+  const isKill = task && taskStepAt(task, at) && (kind === 'kill' || /KILL/.test(status?.state ?? ''))
+  const killKey = isKill ? `${task.version} ${kind === 'kill' ? endCauseOf(task, at) : ''}` : ''
   // An offer that is used must not fold into offers that were not: its ACCEPT would have no offer.
   const isUsed = topic && kind === 'offer' && ordinalsUntil(round?.accepts ?? [], cursor).length > 0
-  return `${kind} ${status?.state ?? ''} ${whose} ${message} ${why} ${isUsed ? 'used' : ''}`
+  return `${kind} ${status?.state ?? ''} ${framework} ${message} ${killKey} ${isUsed ? 'used' : ''}`
 }
 
 /** Tells which events belong to launches that failed after the first failure. */
@@ -204,7 +204,7 @@ class Planner {
   }
 
   /** After a failover, Marathon subscribes much later than other frameworks, and gets a row of its own. */
-  private isLate({ events }: RowPlan, event: ChapterEvent): boolean {
+  private isLateSubscribe({ events }: RowPlan, event: ChapterEvent): boolean {
     const pause = this.scan.timeOf(event.at) - this.scan.timeOf((events.at(-1) as ChapterEvent).at)
     return event.kind === 'subscribe' && pause >= NORMAL_WAIT_MS && this.isNewSubject(event)
   }
@@ -217,7 +217,7 @@ class Planner {
 
   private canMerge(plan: RowPlan, event: ChapterEvent): boolean {
     const { kind, round } = event
-    if (EVENT_TRAITS[kind].rows === 'merged') return this.isNewSubject(event) && !this.isLate(plan, event)
+    if (EVENT_TRAITS[kind].rows === 'merged') return this.isNewSubject(event) && !this.isLateSubscribe(plan, event)
     if (isKind(kind, 'round', 'wait', 'compare') || (kind === 'offer' && round && round.allocation >= 0)) return false
     const offerOf = (one: OfferRound | undefined) => one && this.rowsByRound.get(one)?.get('offer')
     if (kind === 'decline' && offerOf(round) !== offerOf(plan.events[0]?.round)) return false
@@ -240,8 +240,8 @@ class Planner {
     const isRetry = this.isRetry(event)
     const repeated = isRetry ? undefined : this.repeated(event)
     const isMerged = last !== undefined && !repeated && this.canMerge(last, event)
-    const isOnce = EVENT_TRAITS[event.kind].rows !== undefined && !(last && this.isLate(last, event))
-    const limit = isOnce || (event.kind === 'compare' && this.chapter.origin === 'idle') ? 1 : MAX_SIMILAR_ROWS
+    const hasSingleRow = EVENT_TRAITS[event.kind].rows !== undefined && !(last && this.isLateSubscribe(last, event))
+    const limit = hasSingleRow || (event.kind === 'compare' && this.chapter.origin === 'idle') ? 1 : MAX_SIMILAR_ROWS
     const exceedsLimit = similarRows.length >= limit && this.chapter.origin !== 'contest'
     let plan = repeated ?? last
     if (plan && isMerged) plan.events.push(event)

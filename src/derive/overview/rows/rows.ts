@@ -84,14 +84,14 @@ function repeatOf(
   const count = Math.max(offer.folded.length, plan.folded.length) + 1
   const declines = ordinalsUntil(offer.folded.at(-1)?.round?.declines ?? [], cursor)
   const last = declines.at(-1)
-  const due = last === undefined ? 0 : scan.timeOf(last) + refuseMs(context, last)
-  const isDue =
-    due > scan.timeOf(cursor) &&
+  const filterEndMs = last === undefined ? 0 : scan.timeOf(last) + refuseMs(context, last)
+  const awaitsFilterEnd =
+    filterEndMs > scan.timeOf(cursor) &&
     chapter.topic !== null &&
     chapter.events.findLast(({ at }) => at <= cursor)?.kind === 'offer' &&
     cursor < (chapter.next?.at ?? Infinity)
-  const label = isDue
-    ? phrases.t('repeat.due', { count, at: phrases.timestamp(due) })
+  const label = awaitsFilterEnd
+    ? phrases.t('repeat.due', { count, at: phrases.timestamp(filterEndMs) })
     : phrases.t('repeat.times', { count })
   return { id: `${chapter.id}/${offer.id}`, count, label }
 }
@@ -182,7 +182,7 @@ function rowsOfPlan(
   }))
 }
 
-/** Leaves off the numbers of steps before the status updates that would look out of order. */
+/** Arrows are numbered by their `LAUNCH_STEP`. Hides the numbers that would look out of order. */
 function hideUnorderedStepNumbers(rows: readonly OverviewRow[], chapter: ChapterLog): readonly OverviewRow[] {
   let highest = 0
   return rows.map((row) => {

@@ -72,10 +72,10 @@ function holdingsSentence(
   { kind, name, dominant, amounts }: SorterNodeShare,
   ranked: RankedFramework,
 ): string {
-  const isOwn =
+  const isFrameworkShare =
     kind === 'framework' ||
     ranked.sorterPath.at(-1)?.share === ranked.sorterPath.find((level) => level.name === name)?.share
-  const who = isOwn ? phrases.framework(ranked.framework) : phrases.t('role', { name })
+  const who = isFrameworkShare ? phrases.framework(ranked.framework) : phrases.t('role', { name })
   if (dominant === null) return phrases.t('share.nothing', { who })
   const resourceName = (resource: string): string => phrases.optional(`resource.${resource}`) || resource
   const parts = amounts
@@ -125,12 +125,12 @@ export function explainOrder(context: OverviewContext, { entries, winner, grant 
   const isWeighted = first.weight !== second.weight
   const figures = `${shareText(context, first, isWeighted)} ${by === 'share' ? '<' : '='} ${shareText(context, second, isWeighted)}`
   const params = { who, figures, other: phrases.framework(rival.framework), own: first.count, others: second.count }
-  const tie = by === 'name' ? (first.kind === 'role' ? 'roleName' : 'frameworkId') : by
+  const decidedBy = by === 'name' ? (first.kind === 'role' ? 'roleName' : 'frameworkId') : by
   const rule = phrases.t(isWeighted ? 'tell.weighted' : 'tell.drf')
   const sentences = [
     holdingsSentence(context, first, ranked),
     holdingsSentence(context, second, rival),
-    tie === 'share' ? rule : phrases.t(`tell.tie.${tie}`, params),
+    decidedBy === 'share' ? rule : phrases.t(`tell.tie.${decidedBy}`, params),
   ]
-  return { clause: phrases.say(`share.by.${tie}`, params), figures, sentences }
+  return { clause: phrases.say(`share.by.${decidedBy}`, params), figures, sentences }
 }

@@ -113,11 +113,11 @@ function pullRow(context: RowContext<'pull' | 'fetch'>): RowTexts {
     count: new Set(tasks.map(({ agent }) => agent)).size,
   }
   const isOver = new Set(next.map(({ task }) => task)).size === tasks.length
-  const ends = [
+  const durationsMs = [
     ...new Map(next.toReversed().map(({ task, at }) => [task, scan.timeOf(at) - scan.timeOf(first.at)])).values(),
   ]
   const label = phrases.t(`row.${context.kind}`, params)
-  const [least, most] = [phrases.duration(Math.min(...ends)), phrases.duration(Math.max(...ends))]
+  const [least, most] = [phrases.duration(Math.min(...durationsMs)), phrases.duration(Math.max(...durationsMs))]
   const time = least === most ? most : phrases.t('range', { least, most })
   const caption = phrases.caption(phrases.t(`head.${context.kind}`), phrases.t(`tell.${context.kind}`))
   return {

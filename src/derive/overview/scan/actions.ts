@@ -188,6 +188,7 @@ function openChildren(scan: Scan, parent: ChapterLog, action: ActionBody, i: num
 
 /** A scheduler's answer to a request. */
 export function scanAnswer(scan: Scan, i: number): void {
+  // The answer's cause is the request's delivery, whose cause is the sending of the request.
   const chapter = scan.requests.get(scan.trace.cause[scan.trace.cause[i] as number] as number)
   if (!chapter?.action) return
   const { topic, action } = chapter

@@ -62,8 +62,8 @@ export function chapterForRegistration(scan: Scan, i: number, key: string): Chap
   // An earlier restart of the master is not why a new component registers.
   if (candidate && scan.timeOf(candidate.first) >= (spec?.startAtMs ?? 0)) return candidate
   if (scan.timeOf(i) <= START_MS) return candidate ?? firstChapter(scan)
-  const isEarly = spec !== undefined && spec.startAtMs <= START_MS
-  return isEarly && (isClusterStarting(scan, i) || firstChapter(scan).kind === 'import')
+  const startsWithCluster = spec !== undefined && spec.startAtMs <= START_MS
+  return startsWithCluster && (isClusterStarting(scan, i) || firstChapter(scan).kind === 'import')
     ? firstChapter(scan)
     : openJoinOrLeave(scan, i, 'join', key)
 }
@@ -159,7 +159,7 @@ function immediateFollowUp(kind: ClusterEventKind): Handler {
 }
 
 /** A call that schedulers also make by themselves; it is shown if an action asked for it, or during the start. */
-function schedulerCall(kind: ClusterEventKind, isInStart = false): Handler {
+function schedulerCall(kind: ClusterEventKind, isShownDuringStart = false): Handler {
   return (scan, i) => {
     const framework = baseComponentOf(scan.from(i))
     const candidate = scan.causingChapter(i)
@@ -168,7 +168,7 @@ function schedulerCall(kind: ClusterEventKind, isInStart = false): Handler {
     const chapter = (name === kind && kind !== 'request') || name === 'call' || isAfterRepair ? candidate : null
     addClusterEvent(
       scan,
-      chapter ?? (isInStart && isClusterStarting(scan, i) ? firstChapter(scan) : null),
+      chapter ?? (isShownDuringStart && isClusterStarting(scan, i) ? firstChapter(scan) : null),
       i,
       kind,
       framework,

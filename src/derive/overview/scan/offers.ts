@@ -160,8 +160,12 @@ export class OfferScan {
     round.contest = this.contest
     if (this.contest) return this.addRound(this.contest, round, isSkippedByNext)
     const action = scan.lastAction?.first ?? -1
-    const joined = scan.chapterAbout.get('join')?.first ?? -1
-    if (!this.idle || (this.idle.first < action && this.idle.first < this.lastContest) || this.idle.first < joined)
+    const lastJoinOrdinal = scan.chapterAbout.get('join')?.first ?? -1
+    if (
+      !this.idle ||
+      (this.idle.first < action && this.idle.first < this.lastContest) ||
+      this.idle.first < lastJoinOrdinal
+    )
       this.idle = scan.openChapter(round.sent, {
         kind: 'offer',
         origin: 'idle',
@@ -264,8 +268,8 @@ export class OfferScan {
     const chapter = chapterActiveNow(scan, i) ?? (cause === scan.newestChapterAbout('allocator') ? cause : null)
     if (chapter) scan.rescindedByAction.add(i)
     if (chapter) scan.addEvent(chapter, { at: i, kind: 'rescind', messages: [i], subject: framework })
-    const isOpen = (round: OfferRound): boolean => offersOfRound(scan.trace, round).some(({ id }) => id === offerId)
-    this.recordAnswer(scan.rounds.get(framework)?.findLast(isOpen), 'rescinds', i)
+    const hasOffer = (round: OfferRound): boolean => offersOfRound(scan.trace, round).some(({ id }) => id === offerId)
+    this.recordAnswer(scan.rounds.get(framework)?.findLast(hasOffer), 'rescinds', i)
   }
 }
 
@@ -285,9 +289,9 @@ function isAnswerTo({ trace, rounds }: Scan, { action, events, first }: ChapterL
  */
 function isSkippedInAppChapter(scan: Scan, chapter: ChapterLog, { contest, sent }: OfferRound): boolean {
   const { lastAction: last } = scan
-  const isElsewhere =
+  const followsOtherApp =
     last?.topic &&
     last.first > (chapter.events.find(({ kind }) => kind === 'offer')?.at ?? sent) &&
     scan.idleMs(last, sent) < AFTER_ACTION_MS
-  return Boolean(isElsewhere) || (contest !== null && rootChapterOf(chapter).origin !== 'action')
+  return Boolean(followsOtherApp) || (contest !== null && rootChapterOf(chapter).origin !== 'action')
 }

@@ -177,8 +177,9 @@ export class ChapterProgress {
   private beginUnannounced(i: number): void {
     for (const [topic, at] of this.changedAfterEnd) {
       const end = topic.chapter && chapterEndAt(topic.chapter)
-      const isOther = end && instanceCountsAt(topic, i - 1)?.wanted !== instanceCountsAt(topic, end.ordinal)?.wanted
-      if (!end || topic.pending || !(isOther || hasTooFewRunning(topic, i - 1))) continue
+      const hasWantedChanged =
+        end && instanceCountsAt(topic, i - 1)?.wanted !== instanceCountsAt(topic, end.ordinal)?.wanted
+      if (!end || topic.pending || !(hasWantedChanged || hasTooFewRunning(topic, i - 1))) continue
       this.scan.addEvent(this.scan.beginChapter(topic, i, 'demand', Math.max(at, end.ordinal + 1)), {
         at: i,
         kind: 'wants',
@@ -317,24 +318,24 @@ export class ChapterProgress {
     const last = waits.at(-1)
     const isWanted = Boolean(instanceCountsAt(current.topic as Topic, i)?.wanted)
     // The workload did not wait at first, so the wait must not be dated from the start of the current chapter.
-    const isLate =
+    const beganLate =
       !current.wait && (isObstacle(why) || isWanted) && last && this.hadNoWait(current, last.fromMs - NORMAL_WAIT_MS)
-    if (!other && !failure && !isLate && (current.wait?.why ?? why) === why) return current
+    if (!other && !failure && !beganLate && (current.wait?.why ?? why) === why) return current
     // The sequel begins when the new cause did, but after the current chapter's start and its last failure.
     const earlier = other?.seen ?? current.wait?.seen
-    const isOther = (one: Moment): boolean => diagnoseAt(scan, current.topic as Topic, one).why !== why
+    const hasOtherCause = (one: Moment): boolean => diagnoseAt(scan, current.topic as Topic, one).why !== why
     const sinceMs =
       last?.why === why && last.isOpen && last.fromMs > (current.wait?.seen.at ?? -1)
         ? last.fromMs
-        : earlier && findLastMomentWhere(scan, earlier, moment, isOther).at + 1
+        : earlier && findLastMomentWhere(scan, earlier, moment, hasOtherCause).at + 1
     const fromMs = Math.max(
       sinceMs ?? moment.at,
       (failure ? failureNoticedMs(scan, current.topic as Topic, failure.at, moment) : scan.timeOf(current.first)) + 1,
     )
     // The history dates a wait by the end of the one before, and its cause may come some seconds later.
     const from = { ordinal: scan.trace.ordinalAt(fromMs + TICK_MS / 2), at: fromMs + TICK_MS / 2 }
-    const isEarly = from.at < moment.at && isObstacle(why) && isOther(from)
-    const otherMs = isEarly ? findLastMomentWhere(scan, from, moment, isOther).at : fromMs - 1
+    const isCauseStillToCome = from.at < moment.at && isObstacle(why) && hasOtherCause(from)
+    const otherMs = isCauseStillToCome ? findLastMomentWhere(scan, from, moment, hasOtherCause).at : fromMs - 1
     return this.beginWait(current, 'sequel', i, otherMs + 1)
   }
 

@@ -23,7 +23,7 @@ type Rule = readonly [names: readonly string[], handler: Handler]
 /** Finds the handler for a name, cached by the name's index in the trace's string table. */
 class HandlerTable {
   private readonly byName: ReadonlyMap<string, Handler>
-  private readonly byNumber: (Handler | null)[] = []
+  private readonly byStringIndex: (Handler | null)[] = []
   private readonly fallback: (name: string) => Handler | null
 
   constructor(rules: readonly Rule[], fallback: (name: string) => Handler | null = () => null) {
@@ -31,11 +31,11 @@ class HandlerTable {
     this.fallback = fallback
   }
 
-  at(trace: TraceStore, number: number): Handler | null {
-    const known = this.byNumber[number]
+  at(trace: TraceStore, stringIndex: number): Handler | null {
+    const known = this.byStringIndex[stringIndex]
     if (known !== undefined) return known
-    const name = trace.text(number)
-    return (this.byNumber[number] = this.byName.get(name) ?? this.fallback(name))
+    const name = trace.text(stringIndex)
+    return (this.byStringIndex[stringIndex] = this.byName.get(name) ?? this.fallback(name))
   }
 }
 
@@ -67,6 +67,7 @@ function messageTable(scan: Scan, offers: OfferScan, statuses: StatusScan): Hand
   const request: Handler = (i) => {
     if (scan.from(i) === 'client') scanRequest(scan, i)
   }
+  // An HTTP answer is named by its status code.
   return new HandlerTable(rules, (name) => (/^\d{3}$/.test(name) ? answer : isRequest(name) ? request : null))
 }
 

@@ -11,10 +11,10 @@ import type { Scan } from './scan.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import type { Topic } from './types.ts'
 
-const MACHINE = /^([^/]+)\/(?:launcher|app):(.+)$/
+const APP_MACHINE_ID = /^([^/]+)\/(?:launcher|app):(.+)$/
 
 function appOf(scan: Scan, i: number): Topic | null {
-  const [, scheduler = '', id] = MACHINE.exec(scan.from(i)) ?? []
+  const [, scheduler = '', id] = APP_MACHINE_ID.exec(scan.from(i)) ?? []
   return id === undefined ? null : scan.appTopic(baseComponentOf(scheduler), id)
 }
 
@@ -80,9 +80,9 @@ export class JobQueue {
     const { scan, jobs } = this
     for (let job = jobs.at(-1); job && job.atMs <= scan.timeOf(i); job = jobs.at(-1)) {
       jobs.pop()
-      // A framework that starts with a job joins first, and that has its outcome with the job's.
-      const isFirst = job.atMs === scan.frameworks.get(job.framework)?.startAtMs
-      const join = isFirst ? chapterForRegistration(scan, i, `framework:${job.framework}`) : null
+      // A framework that starts with a job joins first, and the chapter of that join settles with the job's.
+      const startsWithFramework = job.atMs === scan.frameworks.get(job.framework)?.startAtMs
+      const join = startsWithFramework ? chapterForRegistration(scan, i, `framework:${job.framework}`) : null
       const topic = scan.addJobTopic(job.framework, job.specs)
       scan.setNeedsOffers(topic, true)
       const chapter = scan.beginChapter(topic, i, 'demand')

@@ -31,11 +31,13 @@ export function firstSignOfLoss(scan: Scan, chapter: ChapterLog | null, task: Ta
   )
   let begin = i
   for (let k = (chapter?.events.length ?? 0) - 1; chapter && k >= 0; k -= 1) {
-    const { at, kind, status, task: own } = chapter.events[k] as ChapterLog['events'][number]
+    const { at, kind, status, task: eventTask } = chapter.events[k] as ChapterLog['events'][number]
     if (at <= earliest) break
     const isEnding = kind === 'status' && !/^TASK_(?:STAGING|STARTING|RUNNING)$/.test(status?.state ?? '')
-    const isNow = scan.timeOf(i) - scan.timeOf(at) < SAME_FAULT_MS && isKind(kind, 'healthFails', 'unhealthy')
-    if (own === task && (isEnding || isNow || isKind(kind, 'kill', 'processExits', 'removedWith'))) begin = at
+    const isRecentFailedCheck =
+      scan.timeOf(i) - scan.timeOf(at) < SAME_FAULT_MS && isKind(kind, 'healthFails', 'unhealthy')
+    if (eventTask === task && (isEnding || isRecentFailedCheck || isKind(kind, 'kill', 'processExits', 'removedWith')))
+      begin = at
   }
   return begin
 }
@@ -55,13 +57,13 @@ function chapterForLoss(scan: Scan, task: Task, step: TaskStep, fault: ChapterLo
   const current = scan.currentChapter(topic, i)
   const end = current && chapterEndAt(current)
   if (current && !end && !(current.wait && fault)) return current
-  const isBrief = current && end && step.atMs - end.at < stableAfterMs(scan, current, i)
+  const ranOnlyBriefly = current && end && step.atMs - end.at < stableAfterMs(scan, current, i)
   const isSameLoss = end && current.origin === 'loss' && step.atMs - scan.timeOf(current.first) < SAME_FAULT_MS
   // The executor of a pod stops the other containers before the master hears of the one that failed.
   const followsFailure =
     endCauseOfStep(step) === 'sibling' && !schedulerConnectionCause(toTraceMoment(scan, i), topic.framework)
   const isFailure = followsFailure || isOwnFault(scan, task, step)
-  if (!current || !(isSameLoss || (isBrief && fault === null && isFailure)))
+  if (!current || !(isSameLoss || (ranOnlyBriefly && fault === null && isFailure)))
     return scan.beginChapter(topic, i, 'loss', firstSignOfLoss(scan, current, task, i))
   scan.setEnd(current, i, null)
   scan.touched.add(topic)

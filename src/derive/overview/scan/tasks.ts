@@ -28,8 +28,8 @@ export function findTaskOnAgent(
   const all = scan.history.tasksWithId(id ?? '', i)
   if (all.length <= 1) return all[0]
   const frameworkId = scan.trace.member(i, 'frameworkId')
-  const isThere = (task: Task): boolean => task.agent === agent
-  return all.findLast((task) => isThere(task) && task.frameworkId === frameworkId) ?? all.findLast(isThere)
+  const isOnAgent = (task: Task): boolean => task.agent === agent
+  return all.findLast((task) => isOnAgent(task) && task.frameworkId === frameworkId) ?? all.findLast(isOnAgent)
 }
 
 /** Adds an event of a task's launch to the chapter of its workload, and to that of the offer. */
@@ -37,9 +37,9 @@ export function addLaunchEvent(scan: Scan, task: Task, event: NewEvent): readonl
   const { topic, contest } = scan.taskLog(task)
   const chapter = scan.currentChapter(topic, event.at) ?? scan.beginChapter(topic, event.at, 'demand')
   // `contest` is the chapter of an offer that frameworks competed for. Next stops in only one of the two chapters.
-  const isOwn = contest === null || rootChapterOf(chapter).origin === 'action'
-  scan.addEvent(chapter, event, !isOwn)
-  if (contest) scan.addEvent(contest, event, isOwn)
+  const stopsInWorkloadChapter = contest === null || rootChapterOf(chapter).origin === 'action'
+  scan.addEvent(chapter, event, !stopsInWorkloadChapter)
+  if (contest) scan.addEvent(contest, event, stopsInWorkloadChapter)
   return contest ? [chapter, contest] : [chapter]
 }
 
