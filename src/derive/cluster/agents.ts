@@ -44,7 +44,7 @@ export interface AgentView extends Usage {
   readonly status: AgentStatus
 }
 
-function parseNamedAmounts(texts: Readonly<Record<string, string>>): NamedAmounts {
+function parseAll(texts: Readonly<Record<string, string>>): NamedAmounts {
   return Object.entries(texts).map(([name, text]) => [name, parseAmounts(text)])
 }
 
@@ -60,17 +60,10 @@ function unusedReservations({ total, used }: AgentPoint): NamedAmounts {
 }
 
 function usageOf(point: AgentPoint): Usage {
-  const [total, usedBy] = [parseAmounts(point.total), parseNamedAmounts(point.used)]
+  const [total, usedBy] = [parseAmounts(point.total), parseAll(point.used)]
   const used = sumAmounts(usedBy.map(([, amounts]) => amounts))
   const unused = subtractAmounts(total, used)
-  return {
-    total,
-    used,
-    unused,
-    usedBy,
-    offeredTo: parseNamedAmounts(point.offered),
-    reservedFor: unusedReservations(point),
-  }
+  return { total, used, unused, usedBy, offeredTo: parseAll(point.offered), reservedFor: unusedReservations(point) }
 }
 
 /** The first of these that holds gives the status. */

@@ -101,11 +101,7 @@ function executorMachine(moment: TraceMoment, agent: string, task: Pick<TaskView
   return `${agent}/executor:${instance.replace(/^.+\.(?=instance-)/, '')}`
 }
 
-function slowestContainerOf(
-  moment: TraceMoment,
-  agent: string,
-  task: Pick<TaskView, 'id' | 'owner'>,
-): NestedDownload | null {
+function slowestOf(moment: TraceMoment, agent: string, task: Pick<TaskView, 'id' | 'owner'>): NestedDownload | null {
   const executor = executorMachine(moment, agent, task).slice(`${agent}/executor:`.length)
   return slowestContainer(moment, agent, executor, task.id)
 }
@@ -113,13 +109,13 @@ function slowestContainerOf(
 /** Ids of the state machines of a task's launch: its executor's and, in a task group, the slowest container's. */
 export function launchMachines(moment: TraceMoment, agent: string, task: Pick<TaskView, 'id' | 'owner'>): string[] {
   const executor = executorMachine(moment, agent, task)
-  const nested = slowestContainerOf(moment, agent, task)
+  const nested = slowestOf(moment, agent, task)
   return nested ? [executor, nested.machine] : [executor]
 }
 
 /** The task whose download holds up this one's launch: itself, or another container of its pod. */
 export function awaitedTask(moment: TraceMoment, agent: string, task: Pick<TaskView, 'id' | 'owner'>): string {
-  return slowestContainerOf(moment, agent, task)?.task ?? task.id
+  return slowestOf(moment, agent, task)?.task ?? task.id
 }
 
 export interface Download {

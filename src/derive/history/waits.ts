@@ -28,7 +28,7 @@ class Shortages {
   /** Cached waits of the shortages that are over; `finishedCounts[k]` is their number up to shortage k. */
   private readonly finished: Span<Wait>[] = []
   private readonly finishedCounts: number[] = []
-  private sampleAtCursor: CauseSample | null = null
+  private cursorSample: CauseSample | null = null
 
   constructor(run: TraceMoment, workload: Workload, history: History) {
     this.run = run
@@ -51,10 +51,9 @@ class Shortages {
     const isCoarse =
       this.sampler.scale > 1 && (lastCounts?.atMs ?? at) < tickMs - COARSE_MS && trace.typeOf(ordinal) !== 'halted'
     const stamp = isCoarse ? { ordinal: trace.ordinalAt(tickMs), atMs: tickMs } : { ordinal, atMs: at }
-    if (this.sampleAtCursor?.ordinal === stamp.ordinal && this.sampleAtCursor.atMs === stamp.atMs)
-      return this.sampleAtCursor
+    if (this.cursorSample?.ordinal === stamp.ordinal && this.cursorSample.atMs === stamp.atMs) return this.cursorSample
     const found = diagnoseWorkload({ ...moment, ordinal: stamp.ordinal, at: stamp.atMs }, this.workload)
-    return (this.sampleAtCursor = { ...stamp, ...found })
+    return (this.cursorSample = { ...stamp, ...found })
   }
 
   waits(moment: TraceMoment): readonly Span<Wait>[] {
@@ -115,18 +114,15 @@ class Shortages {
 
   private shortageWaits(moment: TraceMoment): readonly Span<Wait>[] {
     const { shortages, finished, finishedCounts } = this
-    const begunCount = partitionPoint(
+    const begun = partitionPoint(
       0,
       shortages.length,
       (k) => (shortages[k] as Shortage).period.start.ordinal <= moment.ordinal,
     )
-    if (begunCount === 0) return []
-    for (const shortage of shortages.slice(finishedCounts.length, begunCount - 1))
+    if (begun === 0) return []
+    for (const shortage of shortages.slice(finishedCounts.length, begun - 1))
       finishedCounts.push(finished.push(...shortage.spans(moment)))
-    return [
-      ...finished.slice(0, finishedCounts[begunCount - 2] ?? 0),
-      ...(shortages[begunCount - 1] as Shortage).spans(moment),
-    ]
+    return [...finished.slice(0, finishedCounts[begun - 2] ?? 0), ...(shortages[begun - 1] as Shortage).spans(moment)]
   }
 }
 

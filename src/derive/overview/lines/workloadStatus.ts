@@ -68,7 +68,7 @@ function hasDeclined(scan: Scan, chapter: ChapterLog, cursor: number): boolean {
 function lastingWait(scan: Scan, chapter: ChapterLog, now: Moment, isOver: boolean): WorkloadStatus | null {
   const topic = chapter.topic as Topic
   const { why, seen, facts } = chapter.wait as NonNullable<ChapterLog['wait']>
-  const causeHolds = (moment: Moment): boolean => hasSameCause({ why, facts }, diagnoseAt(scan, topic, moment))
+  const holds = (moment: Moment): boolean => hasSameCause({ why, facts }, diagnoseAt(scan, topic, moment))
   const waiting = (moment: Moment) => ({ state: 'waiting', moment, found: diagnoseAt(scan, topic, moment) }) as const
   const lastAction = stepAt(scan.history.actions, now.ordinal)?.ordinal ?? -1
   const hasJustActed =
@@ -79,18 +79,16 @@ function lastingWait(scan: Scan, chapter: ChapterLog, now: Moment, isOver: boole
     // The action that ends a wait changes its facts, such as a quota's limit, before the cause is gone.
     const at = scan.timeOf(lastAction) - 1
     const beforeAction = { ordinal: scan.trace.ordinalAt(at), at }
-    if (at >= seen.at && causeHolds(beforeAction)) return waiting(beforeAction)
+    if (at >= seen.at && holds(beforeAction)) return waiting(beforeAction)
   }
-  if (causeHolds(now)) return waiting(now)
+  if (holds(now)) return waiting(now)
   const currentCause = diagnoseAt(scan, topic, now).why
   if (!isOver && (currentCause === null || isLaunchPhase(currentCause))) return null
   if (!isOver && !hasJustActed) return waiting(now)
   const sampled = lastingWaitsInChapter(scan, chapter, now).findLast((wait) => wait.why === why)?.seen
-  const earlier = [sampled, seen].filter(
-    (one): one is Moment => one !== undefined && one.at < now.at && causeHolds(one),
-  )
+  const earlier = [sampled, seen].filter((one): one is Moment => one !== undefined && one.at < now.at && holds(one))
   const [latest] = earlier.sort((a, b) => b.at - a.at)
-  return latest ? { ...waiting(findLastMomentWhere(scan, latest, now, causeHolds)), isCauseGone: true } : null
+  return latest ? { ...waiting(findLastMomentWhere(scan, latest, now, holds)), isCauseGone: true } : null
 }
 
 /** A wait that is not known to last: offers were declined for an obstacle, a step is slow, or the run has ended. */

@@ -160,12 +160,8 @@ export class OfferScan {
     round.contest = this.contest
     if (this.contest) return this.addRound(this.contest, round, isSkippedByNext)
     const action = scan.lastAction?.first ?? -1
-    const lastJoinOrdinal = scan.chapterAbout.get('join')?.first ?? -1
-    if (
-      !this.idle ||
-      (this.idle.first < action && this.idle.first < this.lastContest) ||
-      this.idle.first < lastJoinOrdinal
-    )
+    const joinAt = scan.chapterAbout.get('join')?.first ?? -1
+    if (!this.idle || (this.idle.first < action && this.idle.first < this.lastContest) || this.idle.first < joinAt)
       this.idle = scan.openChapter(round.sent, {
         kind: 'offer',
         origin: 'idle',
