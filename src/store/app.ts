@@ -147,8 +147,8 @@ export async function startApp(
     restore: true,
     workspace,
     isReload: true,
-    place: readSavedPosition(browser.window),
-    plays,
+    savedPosition: readSavedPosition(browser.window),
+    autoplay: plays,
   })
   const openedSession = store.getState()
   await continueFromStory?.()
@@ -172,7 +172,7 @@ export async function startApp(
     if (isStoryAddress(fragment)) return browser.window.location.reload()
     const visit = { restore: true, workspace: workspace && workspaceStore.currentIdOf(workspace) }
     // An entry of the history has a workspace, and opens as it was left.
-    void openLink(opener, fragment, { ...visit, plays: workspace === null && mayAutoplay(app) }).finally(() =>
+    void openLink(opener, fragment, { ...visit, autoplay: workspace === null && mayAutoplay(app) }).finally(() =>
       addressBar.finishNavigation(),
     )
   }

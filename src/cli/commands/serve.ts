@@ -120,7 +120,7 @@ function originOf(given: string | undefined): string | null {
 /** Serves the page with the named scenario or files; on a terminal it also opens the browser. */
 export async function openPage(names: readonly string[], context: CliContext): Promise<number> {
   const opensBrowser = Boolean(process.stdout.isTTY) && process.env['CI'] !== 'true'
-  return serveUntilStopped(names, context, { host: 'localhost', port: DEFAULT_PORT, isFixed: false, opensBrowser })
+  return serveUntilStopped(names, context, { host: 'localhost', port: DEFAULT_PORT, isPortFixed: false, opensBrowser })
 }
 
 async function serve(args: Args, context: CliContext): Promise<number> {
@@ -128,7 +128,7 @@ async function serve(args: Args, context: CliContext): Promise<number> {
   if (values.length > 1 && !isScenario(values, context)) throw new CliError(`${values[1]}: one word too many`)
   const port = integerOption(args, 'port', 0, null)
   if (port !== null && port > 65_535) throw new CliError(`--port: '${port}' is no port; the last is 65535`)
-  const settings = { host: options.get('host') ?? 'localhost', port: port ?? DEFAULT_PORT, isFixed: port !== null }
+  const settings = { host: options.get('host') ?? 'localhost', port: port ?? DEFAULT_PORT, isPortFixed: port !== null }
   const speed = options.has('speed') ? Number(options.get('speed')) : undefined
   if (speed !== undefined && !(speed > 0 && speed <= 1000))
     throw new CliError(`--speed: '${options.get('speed')}' must be above 0 and at most 1000`)

@@ -15,7 +15,7 @@ export interface ListenOptions {
   readonly host: string
   readonly port: number
   /** Whether the user requested this port, so that no other one may be used. */
-  readonly isFixed: boolean
+  readonly isPortFixed: boolean
 }
 
 /** Number of further ports that are tried. */
@@ -77,7 +77,10 @@ const REASONS: Readonly<Record<string, string>> = {
 }
 
 /** Listens on the requested port, or on the next free one if that is allowed. */
-export async function listen(answer: RequestListener, { host, port, isFixed }: ListenOptions): Promise<Listening> {
+export async function listen(
+  answer: RequestListener,
+  { host, port, isPortFixed: isFixed }: ListenOptions,
+): Promise<Listening> {
   for (let next = port; ; next += 1) {
     try {
       const servers = await listenAll(answer, host, next)

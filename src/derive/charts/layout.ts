@@ -49,7 +49,7 @@ export interface Layout {
   /** Ids of the groups (boxes of several states) that are large enough to list their states. */
   readonly groupsListingStates: ReadonlySet<string>
   /** Obstacles for routing: boxes, titles and frames, without the arrows. */
-  readonly ground: RoutingSpace
+  readonly routingSpace: RoutingSpace
 }
 
 const MARGIN = 12
@@ -187,26 +187,31 @@ function frameAround(rects: readonly Rect[]): Rect {
   return inflateRect({ left, top, right: Math.max(...all('right')), bottom: Math.max(...all('bottom')) }, FRAME_PADDING)
 }
 
-function withLinesAsObstacles(ground: RoutingSpace, lines: readonly Line[]): RoutingSpace {
+function withLinesAsObstacles(routingSpace: RoutingSpace, lines: readonly Line[]): RoutingSpace {
   return {
-    ...ground,
-    solids: [...ground.solids, ...lines.flatMap(({ label }) => label ?? [])],
-    lines: [...ground.lines, ...lines.flatMap(({ points }) => segmentsOf(points))],
+    ...routingSpace,
+    solids: [...routingSpace.solids, ...lines.flatMap(({ label }) => label ?? [])],
+    lines: [...routingSpace.lines, ...lines.flatMap(({ points }) => segmentsOf(points))],
   }
 }
 
-type BoxLayout = Pick<Layout, 'rects' | 'ground'>
+type BoxLayout = Pick<Layout, 'rects' | 'routingSpace'>
 
-function candidateRoutes({ rects, ground }: BoxLayout, arrow: Arrow, others: readonly Line[], hasReverse: boolean) {
-  const space = withLinesAsObstacles(ground, others)
+function candidateRoutes(
+  { rects, routingSpace }: BoxLayout,
+  arrow: Arrow,
+  others: readonly Line[],
+  hasReverse: boolean,
+) {
+  const space = withLinesAsObstacles(routingSpace, others)
   return routesBetween(rects.get(arrow.from) as Rect, rects.get(arrow.to) as Rect, space, hasReverse)
 }
 
 /** Returns the line with `text` as its label. The label is null if the other lines leave no space for it. */
-export function withPlacedLabel({ ground }: BoxLayout, line: Line, text: string, others: readonly Line[]): Line {
+export function withPlacedLabel({ routingSpace }: BoxLayout, line: Line, text: string, others: readonly Line[]): Line {
   return {
     ...line,
-    label: labelBeside(line.points, text, withLinesAsObstacles(ground, [...others, { ...line, label: null }])),
+    label: labelBeside(line.points, text, withLinesAsObstacles(routingSpace, [...others, { ...line, label: null }])),
   }
 }
 
@@ -263,7 +268,7 @@ export function layOutChart(drawing: Drawing, area: Size, texts: ChartTexts): La
     outlines.push(...outlineOf(rect))
   }
   const whole = { left: 0, top: 0, right: size.width, bottom: size.height }
-  const ground = { area: whole, solids: [...solids, ...titles.values()], lines: outlines, channels }
-  const routed = routeArrows({ rects, ground }, drawing.arrows, texts)
-  return { size, rects, titles, ground, groupsListingStates: listing, lines: routed }
+  const routingSpace = { area: whole, solids: [...solids, ...titles.values()], lines: outlines, channels }
+  const routed = routeArrows({ rects, routingSpace }, drawing.arrows, texts)
+  return { size, rects, titles, routingSpace, groupsListingStates: listing, lines: routed }
 }

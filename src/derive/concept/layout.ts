@@ -288,7 +288,7 @@ export interface PathPoint extends Point {
   readonly ux: number
   readonly uy: number
   /** Corners of the part that is already travelled. */
-  readonly done: readonly Point[]
+  readonly travelled: readonly Point[]
 }
 
 /** Position at a fraction, 0..1, of a path's length. */
@@ -304,5 +304,5 @@ export function pointAlongPath(points: readonly Point[], fraction: number): Path
   const length = lengths[i] || 1
   const [ux, uy] = [(q.x - p.x) / length, (q.y - p.y) / length]
   const at = { x: p.x + ux * remaining, y: p.y + uy * remaining }
-  return { ...at, ux, uy, done: [...points.slice(0, i + 1), at] }
+  return { ...at, ux, uy, travelled: [...points.slice(0, i + 1), at] }
 }

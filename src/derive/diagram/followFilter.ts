@@ -1,7 +1,7 @@
 /**
  * Implements the diagram's Follow filter, which shows only the messages about one app or one instance of it. An owner
  * is an app, or a whole framework if `app` is null. `sent` and `record` are indexes of trace records.
- * A `Part` is a parsed sender, receiver or state machine; its `role` is its kind of component, not a Mesos role.
+ * A `TraceParticipant` is a parsed sender, receiver or state machine; its `role` is its kind of component, not a Mesos role.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
@@ -15,7 +15,7 @@ import { memoizePerTrace } from '../trace/perTrace.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
 import type { Follow } from '../view.ts'
 import { rowEventOf } from './effects.ts'
-import { instanceOfId, type Part } from './participants.ts'
+import { instanceOfId, type TraceParticipant } from './participants.ts'
 import { type RunIndex, runIndex } from './runIndex.ts'
 
 /** The most detailed zoom level, at which every message has a row. */
@@ -115,12 +115,12 @@ export class FollowFilter {
     return ownerIncludes(this.owner, { framework: this.owner.framework, app: name })
   }
 
-  private isOtherFramework({ framework }: Part): boolean {
+  private isOtherFramework({ framework }: TraceParticipant): boolean {
     return framework !== null && framework !== baseComponentOf(this.owner.framework)
   }
 
   /** Whether a part is an agent, or its status update manager, that got no task of the followed instance. */
-  private isOtherAgent({ role, program }: Part): boolean {
+  private isOtherAgent({ role, program }: TraceParticipant): boolean {
     if (this.instance === null || (role !== 'agent' && role !== 'updates')) return false
     const { trace } = this.run
     const tasks = instanceIndexOf(trace).byId.get(this.instance)?.tasks ?? []
@@ -128,7 +128,7 @@ export class FollowFilter {
   }
 
   /** Whether the machine of a `state` or `timer` record concerns the followed instance or app. */
-  acceptsParticipant(part: Part): boolean {
+  acceptsParticipant(part: TraceParticipant): boolean {
     if (this.isOtherFramework(part)) return false
     const { instance, key } = part
     if (instance !== null && (appOfId(instance) !== null || instanceIndexOf(this.run.trace).byId.has(instance)))

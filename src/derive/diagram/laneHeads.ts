@@ -7,7 +7,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { Role } from '#model/roles.ts'
 import { frameworkName } from '../text/names.ts'
 import type { LabelContext } from './labels.ts'
-import { type Part, GROUP_BY_ROLE } from './participants.ts'
+import { type TraceParticipant, GROUP_BY_ROLE } from './participants.ts'
 import type { LaneUse } from './rowList.ts'
 import { DRIVER_CLASSES, isBcsExecutor, PROCESS_DAEMON, PROCESS_EXECUTOR } from './sourceNames.ts'
 import type { Lane } from './types.ts'
@@ -27,7 +27,7 @@ const PROGRAM_ORDER: readonly string[] = [
   'registry',
 ]
 
-function programName({ words }: Naming, { role, program, component }: Part): string {
+function programName({ words }: Naming, { role, program, component }: TraceParticipant): string {
   if (GROUP_BY_ROLE[role] === 'scheduler') return frameworkName(program)
   if (GROUP_BY_ROLE[role] === 'agent') return program
   if (program === 'daemon') return PROCESS_DAEMON

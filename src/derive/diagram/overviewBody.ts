@@ -13,7 +13,7 @@ import type { LaneId, OverviewRow } from '../overview/chapter.ts'
 import type { ViewOptions } from '../view.ts'
 import { effectsOf, causingEventOf, rowEventOf } from './effects.ts'
 import type { LabelContext } from './labels.ts'
-import { type Part, GROUP_BY_ROLE } from './participants.ts'
+import { type TraceParticipant, GROUP_BY_ROLE } from './participants.ts'
 import { RowList } from './rowList.ts'
 import { eventRow, labelledPause, messageRow } from './rows.ts'
 import { SHORT_TIMER_MS } from './runIndex.ts'
@@ -34,7 +34,7 @@ const NO_LANES: readonly Lane[] = []
 /** Minimum virtual ms between two rows for a pause to be drawn between them. */
 const PAUSE_MS = 500
 
-function overviewLane({ role, framework }: Part): LaneId {
+function overviewLane({ role, framework }: TraceParticipant): LaneId {
   const group = GROUP_BY_ROLE[role]
   if (group === 'scheduler') return `framework:${framework}`
   return group === 'agent' || group === 'executor' ? `${group}s` : group
@@ -80,9 +80,10 @@ function withMarks(context: Context, source: OverviewRow, revealed: readonly num
   const isAboutState =
     !source.lane || cited.length > 0 || source.records.some((record) => trace.type[record] === RECORD.action)
   const rowApp = source.owner?.app ?? context.app
-  const isOfRowApp = ({ instance }: Part): boolean =>
+  const isOfRowApp = ({ instance }: TraceParticipant): boolean =>
     !rowApp || canonicalPath(appOfId(instance ?? '') ?? rowApp) === canonicalPath(rowApp)
-  const laneOf = (part: Part) => (lanes.includes(overviewLane(part)) && isOfRowApp(part) ? overviewLane(part) : null)
+  const laneOf = (part: TraceParticipant) =>
+    lanes.includes(overviewLane(part)) && isOfRowApp(part) ? overviewLane(part) : null
   const reachedStates = isAboutState ? caused.filter((state) => state <= cursor) : []
   const { row, states } = withLatestState(context, source, reachedStates)
   const marks = chooseStateMarks(run, words, states, { laneOf, minRank: MAJOR_RANK, preferred: revealed })
@@ -119,7 +120,7 @@ function addedRow(context: Context, view: ViewOptions, record: number): DiagramR
   const { run, cursor } = context
   const list = new RowList(run, record, {
     depth: MESSAGES_DEPTH,
-    subject: null,
+    followFilter: null,
     hiddenLanes: [],
     openFolds: [],
     revealed: new Set(),

@@ -30,7 +30,7 @@ export const GROUP_BY_ROLE: Readonly<Record<Role, LaneGroup>> = {
 export const ROLES = Object.keys(GROUP_BY_ROLE) as readonly Role[]
 
 /** For the machine `updates:agent-1/task:web.1`: component `updates:agent-1`, program `agent-1`, kind `update`. */
-export interface Part {
+export interface TraceParticipant {
   readonly component: string
   readonly role: Role
   /** Index of the role in `ROLES`. */
@@ -70,7 +70,7 @@ function instanceIn(role: Role, component: string, kind: string, key: string): s
   return role === 'executor' || role === 'execdriver' ? instanceOfId(id.slice(0, id.lastIndexOf('@'))) : null
 }
 
-export function parseParticipant(id: string, agents: ReadonlySet<string>): Part {
+export function parseParticipant(id: string, agents: ReadonlySet<string>): TraceParticipant {
   const component = ownerOf(id) ?? id
   const role = roleOf(component, (name) => agents.has(name))
   // A machine's id is `COMPONENT/KIND` or `COMPONENT/KIND:KEY`.
@@ -90,7 +90,7 @@ export function parseParticipant(id: string, agents: ReadonlySet<string>): Part 
 }
 
 /** Id of a part's lifeline. Depth 1 has one per program; 2 adds its components; 3 also `observer` and `updates`. */
-export function laneIdAtDepth({ role, program, component }: Part, depth: Depth): string {
+export function laneIdAtDepth({ role, program, component }: TraceParticipant, depth: Depth): string {
   if (depth === 1 || (depth === 2 && (role === 'observer' || role === 'updates'))) return program
   return role === 'observer' || GROUP_BY_ROLE[role] === 'executor' ? role : component
 }

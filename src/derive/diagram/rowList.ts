@@ -11,7 +11,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
 import { ByteColumn, IntColumn } from '../trace/columns.ts'
 import { effectsOf, causingEventOf, isFoldedTimer } from './effects.ts'
-import { laneIdAtDepth, type Part, parseParticipant } from './participants.ts'
+import { laneIdAtDepth, type TraceParticipant, parseParticipant } from './participants.ts'
 import { isClientEvent, Repetitions } from './repetitions.ts'
 import type { RunIndex } from './runIndex.ts'
 import { stateChangeRank, MAJOR_RANK } from './stateMarks.ts'
@@ -32,7 +32,7 @@ const MASTER = parseParticipant('master', new Set())
 export interface ListOptions {
   readonly depth: Depth
   /** The instance or app that the user follows; null if all are shown. */
-  readonly subject: FollowFilter | null
+  readonly followFilter: FollowFilter | null
   readonly hiddenLanes: readonly string[]
   readonly openFolds: readonly number[]
   /** Events that get a row of their own in any case. */
@@ -41,7 +41,7 @@ export interface ListOptions {
 
 export interface LaneUse {
   /** The first part that the lane stands for. */
-  readonly part: Part
+  readonly part: TraceParticipant
   rows: number
 }
 
@@ -91,7 +91,7 @@ export class RowList {
     return this
   }
 
-  laneOf(part: Part): string {
+  laneOf(part: TraceParticipant): string {
     if (part.role !== 'agent' && part.role !== 'updates') return laneIdAtDepth(part, this.options.depth)
     if (this.agentsWithLane.size < MAX_AGENTS) this.agentsWithLane.add(part.program)
     return this.agentsWithLane.has(part.program) ? laneIdAtDepth(part, this.options.depth) : 'agents'
@@ -107,12 +107,12 @@ export class RowList {
     return isLostOrLate || (type.isAcknowledgement && isRetried(run, sent))
   }
 
-  private isLaneHidden(part: Part): boolean {
+  private isLaneHidden(part: TraceParticipant): boolean {
     const { hiddenLanes, depth } = this.options
     return hiddenLanes.length > 0 && (hiddenLanes.includes(laneIdAtDepth(part, depth)) || this.isInHiddenGroup(part))
   }
 
-  private isInHiddenGroup(part: Part): boolean {
+  private isInHiddenGroup(part: TraceParticipant): boolean {
     const isOfAgent = part.role === 'agent' || part.role === 'updates'
     return isOfAgent && this.options.hiddenLanes.includes('agents') && this.laneOf(part) === 'agents'
   }
@@ -120,7 +120,7 @@ export class RowList {
   /** Whether a message passes the user's filters: the hidden lanes, and the followed app or instance. */
   private passesFilter(sent: number): boolean {
     const { run, hidden } = this
-    const { subject, depth, hiddenLanes } = this.options
+    const { followFilter: subject, depth, hiddenLanes } = this.options
     if (this.isLaneHidden(run.from(sent)) || this.isLaneHidden(run.to(sent))) return false
     if (!subject) return true
     // Avoids decoding most bodies: a relayed status or a call to the allocator is hidden if its cause was hidden.
@@ -134,13 +134,13 @@ export class RowList {
   /** Whether a message has a row once it has arrived. */
   showsMessage(sent: number): boolean {
     if (!this.isShownAtDepth(sent)) return false
-    if (!this.options.subject) return this.passesFilter(sent)
+    if (!this.options.followFilter) return this.passesFilter(sent)
     return getOrAdd(this.filterCache, sent, () => this.passesFilter(sent))
   }
 
   /** Whether the changes of a state machine are shown on its lane. */
-  showsStatesOf(part: Part): boolean {
-    return !this.isLaneHidden(part) && (this.options.subject?.acceptsParticipant(part) ?? true)
+  showsStatesOf(part: TraceParticipant): boolean {
+    return !this.isLaneHidden(part) && (this.options.followFilter?.acceptsParticipant(part) ?? true)
   }
 
   /** Handles a message's arrival or loss: hides it, folds it, appends it to the last row, or gives it a new row. */
@@ -231,7 +231,7 @@ export class RowList {
   }
 
   /** The parts on whose lanes the row of an event stands. An action stands on the first program that it changes. */
-  participantsOf(event: number): readonly Part[] {
+  participantsOf(event: number): readonly TraceParticipant[] {
     const { run } = this
     if (run.sentRecordOf(event) >= 0) return [run.from(event), run.to(event)]
     if ((run.trace.from[event] as number) >= 0) return [run.from(event)]
@@ -241,7 +241,7 @@ export class RowList {
     return [candidates.find((one) => !this.isLaneHidden(one)) ?? CLIENT]
   }
 
-  private useLane(part: Part): void {
+  private useLane(part: TraceParticipant): void {
     getOrAdd(this.lanes, this.laneOf(part), () => ({ part, rows: 0 })).rows += 1
   }
 

@@ -13,7 +13,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { ByteColumn } from '../trace/columns.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import { componentsOf } from '../trace/components.ts'
-import { laneIdAtDepth, type Part, parseParticipant, ROLES, GROUP_BY_ROLE } from './participants.ts'
+import { laneIdAtDepth, type TraceParticipant, parseParticipant, ROLES, GROUP_BY_ROLE } from './participants.ts'
 
 /** What all messages with the same name, sender's role and receiver's role have in common. */
 export interface MessageType {
@@ -39,7 +39,13 @@ const SHOWN_IN_OVERVIEW =
 const HANDSHAKE = /^(?:(?:Re)?[Rr]egisterExecutor|Executor(?:Re)?[Rr]egistered)Message$|^SUBSCRIBED?$/
 
 /** Depth 1 shows messages between programs, except replies, events for the client and the executor's handshake. */
-function depthOf(name: string, kind: MessageKind, recordedDepth: Depth, from: Part, to: Part): Depth {
+function depthOf(
+  name: string,
+  kind: MessageKind,
+  recordedDepth: Depth,
+  from: TraceParticipant,
+  to: TraceParticipant,
+): Depth {
   if (from.program === to.program) return recordedDepth === 1 ? 2 : recordedDepth
   if (recordedDepth !== 2) return SHOWN_IN_OVERVIEW.test(name) ? 1 : recordedDepth
   const isHandshake = HANDSHAKE.test(name) && (from.role === 'execdriver' || to.role === 'execdriver')
@@ -59,7 +65,7 @@ export class RunIndex {
   /** The first `state` record of each scheduler that its supervisor starts again, some time after its exit. */
   readonly restarts = new Set<number>()
   private agents: ReadonlySet<string> = new Set()
-  private readonly parts: (Part | undefined)[] = []
+  private readonly parts: (TraceParticipant | undefined)[] = []
   private readonly types = new Map<number, MessageType>()
   /** 1 for a `sent` record whose message has been delivered or lost. */
   private readonly hasEnded = new ByteColumn()
@@ -123,11 +129,11 @@ export class RunIndex {
   }
 
   /** The sender of a message, or the component or machine of another record. */
-  from(i: number): Part {
+  from(i: number): TraceParticipant {
     return this.part(this.trace.from[i] as number)
   }
 
-  to(i: number): Part {
+  to(i: number): TraceParticipant {
     return this.part(this.trace.to[i] as number)
   }
 
@@ -137,7 +143,7 @@ export class RunIndex {
     return GROUP_BY_ROLE[part.role] !== 'executor' && laneIdAtDepth(part, depth) === part.program ? part.program : id
   }
 
-  private part(stringId: number): Part {
+  private part(stringId: number): TraceParticipant {
     // A write far beyond its end would turn the array into a slow dictionary.
     while (this.parts.length <= stringId) this.parts.push(undefined)
     return (this.parts[stringId] ??= parseParticipant(this.trace.text(stringId), this.agents))
@@ -156,7 +162,7 @@ export class RunIndex {
     return this.types.get(key) ?? getOrAdd(this.types, key, () => this.newType(sent, from, to))
   }
 
-  private newType(sent: number, from: Part, to: Part): MessageType {
+  private newType(sent: number, from: TraceParticipant, to: TraceParticipant): MessageType {
     const name = this.trace.text(this.trace.name[sent] as number)
     const entry = messageEntry(name, from.role, to.role)
     const kind = entry?.kind ?? 'control'

@@ -134,7 +134,13 @@ export class Sections {
     const options = (): ListOptions => {
       const owner = followedOwner(run.trace, follow)
       const subject = owner && new FollowFilter(run, follow, owner)
-      return { depth: view.depth, subject, hiddenLanes: view.hidden, openFolds, revealed: new Set(revealed) }
+      return {
+        depth: view.depth,
+        followFilter: subject,
+        hiddenLanes: view.hidden,
+        openFolds,
+        revealed: new Set(revealed),
+      }
     }
     const cached = lists.get(key)
     // Rebuild a list that has read past `end`, which happens when the next chapter is recognised late.

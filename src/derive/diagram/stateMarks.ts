@@ -6,7 +6,7 @@
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { Words } from '#content/locales/words.ts'
 import { stateText } from '../text/names.ts'
-import type { Part } from './participants.ts'
+import type { TraceParticipant } from './participants.ts'
 import type { RunIndex } from './runIndex.ts'
 import type { StateMark } from './types.ts'
 
@@ -83,7 +83,7 @@ export function buildStateMark(
 
 export interface MarkOptions {
   /** The lane on which a machine is marked; null if it is not. */
-  readonly laneOf: (part: Part) => string | null
+  readonly laneOf: (part: TraceParticipant) => string | null
   readonly minRank: number
   /** States that are marked before all others. */
   readonly preferred: readonly number[]

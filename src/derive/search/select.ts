@@ -3,7 +3,7 @@ import { ACKNOWLEDGEMENTS, type MessageKind } from '#model/messages/catalogue.ts
 import { mentions } from '#model/trace/messageParts.ts'
 import type { RecordType } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { laneIdAtDepth, type Part } from '../diagram/participants.ts'
+import { laneIdAtDepth, type TraceParticipant } from '../diagram/participants.ts'
 import { runIndex } from '../diagram/runIndex.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
 import { type Matcher, type SearchedRun, workloadOfId } from './matchers.ts'
@@ -48,7 +48,8 @@ export function queryMatcher(run: SearchedRun, query: Query): Matcher {
 function laneTest({ trace, scenario }: SearchedRun, ids: ReadonlySet<string>): Matcher {
   const run = runIndex(trace, scenario)
   // Depth 3 is the most detailed view.
-  const isOn = (part: Part): boolean => ids.has(part.program) || ids.has(part.role) || ids.has(laneIdAtDepth(part, 3))
+  const isOn = (part: TraceParticipant): boolean =>
+    ids.has(part.program) || ids.has(part.role) || ids.has(laneIdAtDepth(part, 3))
   return (i) => {
     const type = trace.typeOf(i)
     if (type === 'sent' || type === 'delivered' || type === 'lost' || type === 'exited') {

@@ -4,7 +4,7 @@
  */
 import type { Role } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
-import { laneIdAtDepth, type Part, GROUP_BY_ROLE } from '../diagram/participants.ts'
+import { laneIdAtDepth, type TraceParticipant, GROUP_BY_ROLE } from '../diagram/participants.ts'
 import { isBcsExecutor, PROCESS_DAEMON, PROCESS_EXECUTOR } from '../diagram/sourceNames.ts'
 import type { Components } from '../trace/components.ts'
 
@@ -29,7 +29,7 @@ const ORDER =
 const rankOf = (kind: string, place = 0): number => ORDER.indexOf(kind) * 1e6 + place
 
 /** Returns the participant that stands for a component (`part`) at a level of detail (`depth`). */
-export function participantOf(part: Part, { frameworks, agents }: Components, depth: Depth): Participant {
+export function participantOf(part: TraceParticipant, { frameworks, agents }: Components, depth: Depth): Participant {
   const { role, program, component } = part
   const id = role === 'registry' && depth === 1 ? 'daemon' : laneIdAtDepth(part, depth)
   const shared = (kind: Participant['role']): Participant => ({ id: kind, role: kind, rank: rankOf(kind) })

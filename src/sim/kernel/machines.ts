@@ -42,7 +42,7 @@ export function performEffects(sim: Sim, instance: Instance, step: ChartStep, ev
   // Indexed loop: iterating a frozen array allocates an object per element.
   for (let k = 0; k < effects.length; k += 1) {
     const effect = effects[k] as ChartEffect
-    const run = effect === kind.effect ? kind.run : handlerOf(kind, effect) // The last look-up is cached.
+    const run = effect === kind.lastEffect ? kind.lastHandler : handlerOf(kind, effect) // The last look-up is cached.
     if (run !== null) run(api as never, event)
     else performBuiltIn(sim, instance, effect)
   }
@@ -55,8 +55,8 @@ export function performEffects(sim: Sim, instance: Instance, step: ChartStep, ev
 function handlerOf(kind: Kind, effect: ChartEffect): Effect<never> | null {
   const run = kind.handlers.get(effect.type)
   if (run === undefined) assert(false, `${kind.definition.kind} has an effect '${effect.type}'`)
-  kind.effect = effect
-  kind.run = run
+  kind.lastEffect = effect
+  kind.lastHandler = run
   return run
 }
 
@@ -64,7 +64,7 @@ function handlerOf(kind: Kind, effect: ChartEffect): Effect<never> | null {
 export function makeKind(definition: Definition, stepper: Stepper): Kind {
   const handlers = new Map<string, Effect<never> | null>(Object.entries(definition.effects))
   for (const type of BUILT_IN) handlers.set(type, null)
-  return { definition, stepper, handlers, effect: null, run: null }
+  return { definition, stepper, handlers, lastEffect: null, lastHandler: null }
 }
 
 const BUILT_IN = ['chart.arm', 'chart.cancel'] as const

@@ -75,8 +75,8 @@ export interface Kind {
   /** Effects by the type of the chart's action; null: performed by the kernel. */
   readonly handlers: ReadonlyMap<string, Effect<never> | null>
   /** Cache of the last look-up in `handlers`. */
-  effect: ChartEffect | null
-  run: Effect<never> | null
+  lastEffect: ChartEffect | null
+  lastHandler: Effect<never> | null
 }
 
 /** Route of a message: data shared by all messages of one name between two components. */

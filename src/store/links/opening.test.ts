@@ -43,13 +43,13 @@ describe('a link that may play', () => {
     ['the playground, whose cluster has started', '#/s/playground?v=1', false],
   ])('to %s', async (_, fragment, playing) => {
     const { app } = nearApp()
-    await openLink(app.opener, fragment, { restore: false, plays: true })
+    await openLink(app.opener, fragment, { restore: false, autoplay: true })
     expect(app.store.getState().playing).toBe(playing)
   })
 
   it('is paused by `goto`, and `load` does not play', async () => {
     const { app, work } = nearApp()
-    await openLink(app.opener, '#/s/first-app?v=1', { restore: false, plays: true })
+    await openLink(app.opener, '#/s/first-app?v=1', { restore: false, autoplay: true })
     work()
     await app.page.goto(5)
     expect(app.page.getState()).toMatchObject({ record: 5, playing: false })

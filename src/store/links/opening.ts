@@ -47,9 +47,9 @@ export interface OpenLinkOptions {
   /** The page was reloaded: the stored session is newer than the address. */
   readonly isReload?: boolean
   /** Position at which the page was left; it overrides the position in the address. */
-  readonly place?: LinkPosition | null
+  readonly savedPosition?: LinkPosition | null
   /** Whether a scenario that opens at its very start begins to play. */
-  readonly plays?: boolean
+  readonly autoplay?: boolean
 }
 
 /** Opens a built-in scenario by its id; returns false if there is none. */
@@ -112,7 +112,7 @@ export async function openLink(opener: Opener, fragment: string, options: OpenLi
   const isEmptyFragment = /^#?\/?$/.test(fragment)
   if (isEmptyFragment) {
     await openDefaultScenario(opener)
-    return options.plays ? playFromStart(opener) : undefined
+    return options.autoplay ? playFromStart(opener) : undefined
   }
   // A `#/d/` link contains its whole scenario. It needs the built-in ones only to restore work based on them.
   const needsBuiltIn = !fragment.startsWith('#/d/') || opener.persistence.mayHaveWorkspaces()
@@ -170,7 +170,7 @@ async function openWorkspaceAddress(
     compareWith(comparedWith)
   }
   if (!options.isReload) intents.setPlaying(false)
-  const place = options.place ?? (isAddressedDocument() || !options.isReload ? position : null)
+  const place = options.savedPosition ?? (isAddressedDocument() || !options.isReload ? position : null)
   if (place) void seekToLinkPosition(opener, place)
   else if (view && !options.isReload) intents.seek({ ordinal: -1, at: 0 })
 }
@@ -193,7 +193,7 @@ async function applyLink(
 ): Promise<void> {
   const { writer, intents } = opener
   const { view } = link
-  const position = options.place ?? link.position
+  const position = options.savedPosition ?? link.position
   const at = position ? { ordinal: position.ordinal, at: Math.max(0, position.at) } : null
   const { branchIds, workspace } = writer.session
   const isOpen = branchIds.length > 0 && writer.session.base === base && (options.workspace ?? workspace) === workspace
@@ -209,7 +209,7 @@ async function applyLink(
   compareWith(link.compared ? comparedBranchOf(opener, link.compared) : null)
   opener.openLesson(link, position ? seekToLinkPosition(opener, position) : null)
   const isScenarioOnly = !(position ?? link.lesson ?? link.briefing ?? link.compared ?? view.selection)
-  if (options.plays && isScenarioOnly) playFromStart(opener)
+  if (options.autoplay && isScenarioOnly) playFromStart(opener)
 }
 
 /** Id of the branch that a link compares with: an existing one or a new one. Null if it is the current branch. */

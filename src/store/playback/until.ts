@@ -32,13 +32,13 @@ export interface Search {
   /** Ordinal to begin at. */
   readonly from: number
   readonly signal: AbortSignal
-  readonly onLooked: (progress: SearchProgress) => void
+  readonly onProgress: (progress: SearchProgress) => void
 }
 
 /** Searches the run ahead. Returns how the search ended and the position to continue from. */
 export async function searchAhead(
   app: App,
-  { condition, from, signal, onLooked }: Search,
+  { condition, from, signal, onProgress: onLooked }: Search,
 ): Promise<SearchOutcome & SearchProgress> {
   const { store } = app
   const branchId = store.getState().current

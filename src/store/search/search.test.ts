@@ -8,7 +8,7 @@ import { currentBranch, type Session } from '../session/session.ts'
 /** Searches the whole run at once. */
 function searched(session: Session, text: string, label: (messageType: MessageType) => string): readonly number[] {
   const search = new Search(session, text, label)
-  if (!search.isEmpty) search.work(Infinity)
+  if (!search.isEmpty) search.scan(Infinity)
   return search.found.matches
 }
 
@@ -77,7 +77,7 @@ describe('searching the messages of a run', () => {
     const here = session()
     const search = new Search(here, 'refuseseconds kind:decline', label)
     const parts: number[] = []
-    while (!search.work(50)) parts.push(search.found.part)
+    while (!search.scan(50)) parts.push(search.found.part)
     expect(parts.length).toBeGreaterThan(3)
     expect(parts.toSorted((a, b) => a - b)).toEqual(parts)
     expect(search.found.part).toBe(1)
@@ -88,9 +88,9 @@ describe('searching the messages of a run', () => {
   it('continues when the run has grown, and recognizes an empty query', () => {
     const here = session()
     const search = new Search(here, 'decline', label)
-    expect(search.work(Infinity)).toBe(true)
+    expect(search.scan(Infinity)).toBe(true)
     const { length } = search.found.matches
-    expect(search.work(Infinity)).toBe(true)
+    expect(search.scan(Infinity)).toBe(true)
     expect(search.found.matches).toHaveLength(length)
     expect(new Search(here, '   ', label).isEmpty).toBe(true)
   })

@@ -48,7 +48,7 @@ export class Search {
   }
 
   /** Scans up to `limit` further records. Returns whether all were scanned. */
-  work(limit: number): boolean {
+  scan(limit: number): boolean {
     const { trace } = this
     const end = Math.min(trace.count, this.scanned + limit)
     for (; this.scanned < end; this.scanned += 1) {
@@ -62,7 +62,7 @@ export class Search {
     // Nothing matches at the shown level of detail: search again at depth 3, which has all messages.
     this.depth = 3
     this.scanned = 0
-    return this.work(limit)
+    return this.scan(limit)
   }
 
   get found(): SearchMatches {

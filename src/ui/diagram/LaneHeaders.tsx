@@ -102,7 +102,7 @@ function ProgramHead({ head, ...props }: LaneHeadersProps & { readonly head: Hea
   const [firstColumn] = head.columns as [Column]
   return (
     <li
-      style={{ width: columns.step * head.columns.length }}
+      style={{ width: columns.columnWidth * head.columns.length }}
       data-lane={hasOneColumn ? lane.id : undefined}
       data-subject={hasOneColumn ? subjectAttribute(firstColumn) : undefined}
       data-down={status.down}
@@ -143,7 +143,7 @@ function ProgramHead({ head, ...props }: LaneHeadersProps & { readonly head: Hea
 
 export function LaneHeaders(props: LaneHeadersProps): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
-  const { heads, gutter, step } = props.columns
+  const { heads, gutter, columnWidth: step } = props.columns
   return (
     <ul
       className={styles.heads}

@@ -30,7 +30,7 @@ export interface Columns {
   /** The name of a lane's program if it shares its column with other programs. */
   readonly sharedName: (lane: string) => string | undefined
   /** Distance between two columns, px. */
-  readonly step: number
+  readonly columnWidth: number
   /** Width of the time gutter at the left, px. */
   readonly gutter: number
   readonly width: number
@@ -138,5 +138,5 @@ export function fitColumns(lanes: readonly Lane[], fit: Fit): Columns {
     return found && found.head.programs.length > 1 ? found.lane.programName : undefined
   }
   const all = heads.flatMap(({ columns }) => columns)
-  return { heads, all, x: (id) => placementByLane.get(id)?.x, sharedName, step, gutter, width }
+  return { heads, all, x: (id) => placementByLane.get(id)?.x, sharedName, columnWidth: step, gutter, width }
 }

@@ -53,7 +53,7 @@ export interface PlacedHop {
 /** One line if it fits into `maxWidth`; else the subject above the state. */
 function sizeMark(mark: StateMark, x: number, maxWidth: number, { smallWidthOf, columns }: LayoutContext): PlacedMark {
   const { of, state } = mark
-  const wrapLines = (text: string) => (text ? wrap(text, Math.max(MIN_WRAP_PX, columns.step), smallWidthOf) : [])
+  const wrapLines = (text: string) => (text ? wrap(text, Math.max(MIN_WRAP_PX, columns.columnWidth), smallWidthOf) : [])
   const lines =
     smallWidthOf(`${of} ${state}`) + 2 * MARK_PADDING_PX <= maxWidth
       ? [{ of: of && `${of} `, state }]
@@ -91,7 +91,7 @@ function spread(marks: readonly PlacedMark[], lifelines: readonly number[], [min
 
 /** `minX`: the left end of the room for marks. Of several marks in one column, trouble or else the last is shown. */
 export function placeMarks(row: DiagramRow, minX: number, context: LayoutContext): readonly PlacedMark[] {
-  const { x, step: columnWidth, width } = context.columns
+  const { x, columnWidth, width } = context.columns
   const maxReach = columnWidth - CLEARANCE_PX.column
   const byColumn = new Map<number, StateMark>()
   for (const mark of row.marks ?? []) {

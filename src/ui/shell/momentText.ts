@@ -1,6 +1,6 @@
 /** Describes the cursor's position for screen readers: `2.104 s, event 37 of 212, Offer, Master to Marathon`. */
 import type { Words } from '#content/locales/words.ts'
-import { type Part, GROUP_BY_ROLE } from '#derive/diagram/participants.ts'
+import { type TraceParticipant, GROUP_BY_ROLE } from '#derive/diagram/participants.ts'
 import { runIndex } from '#derive/diagram/runIndex.ts'
 import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
 import type { Branch } from '#store/session/session.ts'
@@ -16,7 +16,7 @@ export function eventText(words: Words, branch: Branch, ordinal: number): string
   const message = messageText(words, run.messageTypeOf(sent), 'figure')
   const step = trace.stepOf(sent)
   // The ends of a step are named by their lanes, as in the diagram, without drivers and executor ids.
-  const nameOf = ({ role, program, component }: Part): string =>
+  const nameOf = ({ role, program, component }: TraceParticipant): string =>
     step > 0 && GROUP_BY_ROLE[role] === 'executor'
       ? words.t('lane.executor')
       : componentName(words, step > 0 ? program : component)

@@ -20,7 +20,7 @@ function searchInSlices(search: Search, text: string): () => void {
   const slice = (): void => {
     const began = performance.now()
     let isDone = false
-    while (!isDone && performance.now() - began < SLICE_MS) isDone = search.work(BATCH_SIZE)
+    while (!isDone && performance.now() - began < SLICE_MS) isDone = search.scan(BATCH_SIZE)
     if (isDone || began - reportedAt > REPORT_MS) {
       reportedAt = began
       searchResultsStore.setState({ ...search.found, text }, true)

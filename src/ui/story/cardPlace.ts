@@ -18,7 +18,7 @@ const CORNER = 20
 
 /** Whether the card covers the number of a later message. */
 export function isCovered(message: StoryMessage, grid: Grid, card: Bounds): boolean {
-  const [x, y] = [(grid.lane(message.from) + grid.lane(message.to)) / 2, grid.row(message.step)]
+  const [x, y] = [(grid.laneX(message.from) + grid.laneX(message.to)) / 2, grid.rowY(message.step)]
   const by = grid.radius + CLEARANCE_PX
   return x > card.left - by && x < card.right + by && y > card.top - by && y < card.bottom + by
 }
@@ -31,10 +31,10 @@ export function cardPlace(
   { width, height }: { readonly width: number; readonly height: number },
 ): CardPlace {
   const { from, to } = narrated[n - 1] as StoryMessage
-  const middle = (grid.lane(from) + grid.lane(to)) / 2
+  const middle = (grid.laneX(from) + grid.laneX(to)) / 2
   const gap = grid.isTight ? 20 : 26
-  const isAbove = grid.row(n) + gap + height > sequenceArea.bottom + (isStacked ? 12 : 32)
-  const top = isAbove ? grid.row(n) - gap - (grid.isTight ? 0 : 14) - height : grid.row(n) + gap
+  const isAbove = grid.rowY(n) + gap + height > sequenceArea.bottom + (isStacked ? 12 : 32)
+  const top = isAbove ? grid.rowY(n) - gap - (grid.isTight ? 0 : 14) - height : grid.rowY(n) + gap
   const at = (left: number): Bounds => ({ left, top, right: left + width, bottom: top + height })
   const clampLeft = (left: number): number =>
     Math.max(sequenceArea.left, middle + CORNER - width, Math.min(sequenceArea.right - width, middle - CORNER, left))

@@ -11,7 +11,7 @@ export interface LoopView {
   /** Index of the message in flight or just delivered; -1 before the first. */
   readonly at: number
   /** Whether the last message has arrived. */
-  readonly isDone: boolean
+  readonly hasLastArrived: boolean
 }
 
 export class Loop {
@@ -54,11 +54,11 @@ export class Loop {
     const startsNewRound = isAtLastMessage()
     if (!startsNewRound && this.at + 1 >= count) return this.start(POLL_MS)
     this.at = startsNewRound ? -1 : this.at + 1
-    this.show({ at: this.at, isDone: false })
+    this.show({ at: this.at, hasLastArrived: false })
     if (startsNewRound) return this.start(FIRST_MS)
     if (!isAtLastMessage()) return this.start(ARROW_MS + REST_MS)
     this.timer = setTimeout(() => {
-      this.show({ at: this.at, isDone: true })
+      this.show({ at: this.at, hasLastArrived: true })
       this.start(FINAL_PICTURE_MS)
     }, ARROW_MS)
   }

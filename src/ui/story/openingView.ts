@@ -8,7 +8,7 @@ import type { StoryWords } from './storyWords.ts'
 
 export function openingPicture(
   messages: readonly StoryMessage[],
-  { at, isDone }: LoopView,
+  { at, hasLastArrived: isDone }: LoopView,
   places: StoryLayout,
   words: StoryWords,
 ): readonly SvgNode[] {

@@ -10,8 +10,8 @@ export const LANES: readonly StoryRole[] = ['client', 'scheduler', 'master', 'ag
 
 export interface Grid {
   /** The x of a lane, and the y of a row. */
-  readonly lane: (role: StoryRole) => number
-  readonly row: (n: number) => number
+  readonly laneX: (role: StoryRole) => number
+  readonly rowY: (n: number) => number
   /** Baseline of a lane's name. */
   readonly headY: (role: StoryRole) => number
   /** The y at which lifelines start and end. */
@@ -40,8 +40,8 @@ export function gridOf({ left, right, top, bottom }: Bounds, rows: number, words
   const start = left + headWidth('client', isTight, words) / 2
   const end = right - headWidth('executor', isTight, words) / 2
   return {
-    lane: (role) => start + (LANES.indexOf(role) * (end - start)) / (LANES.length - 1),
-    row: (n) => firstRowY + (n - 1) * rowHeight,
+    laneX: (role) => start + (LANES.indexOf(role) * (end - start)) / (LANES.length - 1),
+    rowY: (n) => firstRowY + (n - 1) * rowHeight,
     headY: () => top + (isSmallArea ? 14 : 32),
     lifeTop: top + (isSmallArea ? 28 : 46),
     lifeEnd: Math.min(bottom, firstRowY + rows * rowHeight + (isTight ? 0 : 24)),
@@ -57,7 +57,7 @@ export function laneNode(
   words: StoryWords,
   lifeline: { until: number; isDimmed: boolean },
 ): SvgNode {
-  const x = grid.lane(role)
+  const x = grid.laneX(role)
   const { isTight } = grid
   const nameX = x - headWidth(role, isTight, words) / 2 + (isTight ? 0 : DOT.room)
   const dot = isTight
@@ -85,11 +85,11 @@ export interface StoryRow {
 }
 
 export function rowNode({ key, message, y, variant, label, number, turn }: StoryRow, grid: Grid): SvgNode {
-  const [x1, x2] = [grid.lane(message.from), grid.lane(message.to)]
+  const [x1, x2] = [grid.laneX(message.from), grid.laneX(message.to)]
   const middleX = (x1 + x2) / 2
   const inset = x1 < x2 ? 5 : -5
   const dots = [message.from, message.to].map((role) =>
-    svgNode('circle', { key: role, class: `dot ${role}`, cx: grid.lane(role), cy: 0, r: grid.isTight ? 3.6 : 4.5 }),
+    svgNode('circle', { key: role, class: `dot ${role}`, cx: grid.laneX(role), cy: 0, r: grid.isTight ? 3.6 : 4.5 }),
   )
   const ends = { from: [x1 + inset, 0], to: [x2 - inset, 0], ...(turn === undefined ? {} : { turn }) } as const
   const shape = arrow({
@@ -110,8 +110,8 @@ export function rowNode({ key, message, y, variant, label, number, turn }: Story
 
 /** A message that has not been sent yet, shown only by its number. */
 export function upcomingNumberNode({ from, to, step: n }: StoryMessage, grid: Grid): SvgNode {
-  const x = (grid.lane(from) + grid.lane(to)) / 2
-  return svgNode('g', { key: `ghost ${n}`, class: 'n ghost', transform: `translate(${x} ${grid.row(n)})` }, [
+  const x = (grid.laneX(from) + grid.laneX(to)) / 2
+  return svgNode('g', { key: `ghost ${n}`, class: 'n ghost', transform: `translate(${x} ${grid.rowY(n)})` }, [
     svgNode('circle', { r: grid.radius }),
     svgNode('text', { y: 4.3 }, String(n)),
   ])

@@ -31,7 +31,7 @@ function narratedRows(view: StepView, words: StoryWords, card: CardPlace | null)
     if (card && i < n - 1 && isCovered(message, grid, card)) return []
     const variant = variantOf(view, i)
     const label = grid.isTight ? '' : variant === 'past' ? words.labelFor(message) : words.term(message)
-    return rowNode({ key: `told ${i}`, message, y: grid.row(i + 1), variant, label, number: i + 1 }, grid)
+    return rowNode({ key: `told ${i}`, message, y: grid.rowY(i + 1), variant, label, number: i + 1 }, grid)
   })
 }
 
@@ -40,7 +40,7 @@ function laterUpdateRows({ grid, laterUpdates }: StepView): readonly SvgNode[] {
   return laterUpdates.map((message, i) => {
     const n = message.step
     return rowNode(
-      { key: `echo ${i}`, message, y: grid.row(n), variant: 'flying', label: '', number: n, turn: i },
+      { key: `echo ${i}`, message, y: grid.rowY(n), variant: 'flying', label: '', number: n, turn: i },
       grid,
     )
   })
@@ -50,7 +50,7 @@ export function stepPicture(view: StepView, layout: StoryLayout, words: StoryWor
   const { narrated, grid, n, laterUpdates } = view
   const current = narrated[n - 1] as StoryMessage
   const isInvolved = (role: string): boolean => laterUpdates.length > 0 || role === current.from || role === current.to
-  const until = grid.row(n) + 16
+  const until = grid.rowY(n) + 16
   const upcoming = narrated.slice(n).filter((message) => !card || !isCovered(message, grid, card))
   return [
     ...narrated.slice(0, n).map((message, i) => mapArrow(message, layout, variantOf(view, i), String(i))),

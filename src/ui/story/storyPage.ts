@@ -50,7 +50,7 @@ export class StoryPage {
   words: StoryWords
   narrated: readonly StoryMessage[] = [FIRST_MESSAGE]
   private laterUpdates: readonly StoryMessage[] = []
-  private loopView: LoopView = { at: -1, isDone: false }
+  private loopView: LoopView = { at: -1, hasLastArrived: false }
   private timer: ReturnType<typeof setTimeout> | null = null
   /** Whether the map (component boxes) is sliding from the opening's layout to the story's; it has no arrows then. */
   private isGliding = false
@@ -90,7 +90,8 @@ export class StoryPage {
     const { narrated, laterUpdates } = storyOf(this.run.trace)
     this.narrated = narrated
     this.laterUpdates = laterUpdates
-    if (this.isMotionReduced) this.loopView = { at: Math.min(STILL_MESSAGE_INDEX, narrated.length - 1), isDone: false }
+    if (this.isMotionReduced)
+      this.loopView = { at: Math.min(STILL_MESSAGE_INDEX, narrated.length - 1), hasLastArrived: false }
     this.render()
   }
 
@@ -187,7 +188,9 @@ export class StoryPage {
   private writeBoxes(): void {
     const { host, state, narrated } = this
     const isOpening = state.phase === 'opening'
-    const arrived = isOpening ? this.loopView.at + (this.loopView.isDone ? 1 : 0) : state.n - (state.isMoving ? 1 : 0)
+    const arrived = isOpening
+      ? this.loopView.at + (this.loopView.hasLastArrived ? 1 : 0)
+      : state.n - (state.isMoving ? 1 : 0)
     const past = narrated.slice(0, Math.max(0, state.phase === 'end' ? narrated.length : arrived))
     const texts = boxTexts({ trace: this.run.trace, agent: 'agent-1', past, isOpening }, this.words)
     const currentMessage = narrated[isOpening ? this.loopView.at : state.n - 1]

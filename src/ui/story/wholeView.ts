@@ -79,8 +79,8 @@ function layoutOf(place: Bounds, messages: readonly StoryMessage[], words: Story
   const { start, end, labelX, bracketX } = columnsOf(place, hasSideLabels, messages, words)
   const row = (n: number): number => first + (n - 1 + (gapsAbove[n - 1] ?? 0)) * rowHeight
   return {
-    lane: (role) => start + (LANES.indexOf(role) * (end - start)) / (LANES.length - 1),
-    row,
+    laneX: (role) => start + (LANES.indexOf(role) * (end - start)) / (LANES.length - 1),
+    rowY: row,
     rowHeight,
     // Neighbouring names would touch, so every second one is lower.
     headY: (role) => top + (hasSideLabels ? 8 + 14 * (LANES.indexOf(role) % 2) : 28),
@@ -95,7 +95,7 @@ function layoutOf(place: Bounds, messages: readonly StoryMessage[], words: Story
 
 function bracket({ kind, first, last }: Bracket, index: number, layout: Layout, words: StoryWords): SvgNode {
   const overhang = Math.min(13, layout.rowHeight / 2 - 4)
-  const [y1, y2] = [layout.row(first + 1) - overhang, layout.row(last + 1) + overhang]
+  const [y1, y2] = [layout.rowY(first + 1) - overhang, layout.rowY(last + 1) + overhang]
   const [wide, gap] = layout.isTight ? [BRACKET.narrow, BRACKET.narrowGap] : [BRACKET.wide, BRACKET.gap]
   const x = layout.bracketX
   const textX = x + wide + gap
@@ -126,7 +126,10 @@ export function wholePicture(
     ...LANES.map((role) => laneNode(role, layout, words, { until: layout.lifeEnd, isDimmed: false })),
     ...messages.map((message, i) => {
       const variant = laterUpdates.includes(message) ? 'past' : 'plain'
-      const row = rowNode({ key: keyOf(message), message, y: layout.row(i + 1), variant, label: '', number: 0 }, layout)
+      const row = rowNode(
+        { key: keyOf(message), message, y: layout.rowY(i + 1), variant, label: '', number: 0 },
+        layout,
+      )
       return { ...row, children: [...row.children, labelNode(message, layout, words)] }
     }),
     ...bracketsOf(messages).map((one, i) => bracket(one, i, layout, words)),
@@ -134,7 +137,7 @@ export function wholePicture(
 }
 
 function labelNode(message: StoryMessage, layout: Layout, words: StoryWords): SvgNode {
-  const middle = (layout.lane(message.from) + layout.lane(message.to)) / 2
+  const middle = (layout.laneX(message.from) + layout.laneX(message.to)) / 2
   const place = layout.isTight ? { x: layout.labelX, y: 4 } : { x: middle, y: -8, 'text-anchor': 'middle' }
   return svgNode('text', { key: 'meaning', class: 'label meaning', ...place }, [
     svgNode('tspan', { class: 'strong' }, String(message.step)),

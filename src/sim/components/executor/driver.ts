@@ -7,9 +7,9 @@ import { defineComponent } from '../define.ts'
 import type { ExecDriverApi } from './driverCommon.ts'
 import * as common from './driverCommon.ts'
 
-export const driverMachine = common.wireChart<typeof EFFECTS>().createMachine({
+export const driverMachine = common.execDriverSetup<typeof EFFECTS>().createMachine({
   id: 'execdriver',
-  context: common.wireContext,
+  context: common.execDriverContext,
   initial: 'registering',
   on: {
     sendStatusUpdate: { actions: 'sendUpdate' },
@@ -133,12 +133,12 @@ const EFFECTS = {
     api.send(agent, 'ExecutorToFrameworkMessage', { slaveId, frameworkId, executorId, data })
   }),
   forgetUpdate: on('StatusUpdateAcknowledgementMessage', noteAcknowledged),
-  ...common.WIRE_EFFECTS,
+  ...common.COMMON_DRIVER_EFFECTS,
 } satisfies Effects<ExecDriverApi>
 
 export const EXEC_DRIVER: Definition = defineComponent<ExecDriverApi>({
   kind: 'execdriver',
   machine: driverMachine,
-  data: common.wireData,
+  data: common.execDriverData,
   effects: EFFECTS,
 })

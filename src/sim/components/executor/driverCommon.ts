@@ -20,7 +20,7 @@ export interface ExecDriverData {
 
 export type ExecDriverApi = Api<ExecDriverData, SentBy['execdriver']>
 
-export function wireData(input: unknown): ExecDriverData {
+export function execDriverData(input: unknown): ExecDriverData {
   return { input: input as ExecutorInput, updates: new Map(), tasks: new Map() }
 }
 
@@ -31,7 +31,7 @@ export interface ExecDriverContext {
 }
 
 /** XState setup with the guards that the driver's and the library's machines share. */
-export function wireChart<Table>() {
+export function execDriverSetup<Table>() {
   return setupMachine<Table, ExecDriverContext, ExecutorInput>().extend({
     guards: {
       isAgent: ({ context, event }) => event.peer === context.agent,
@@ -40,7 +40,7 @@ export function wireChart<Table>() {
   })
 }
 
-export function wireContext({ input }: { input: ExecutorInput }): ExecDriverContext {
+export function execDriverContext({ input }: { input: ExecutorInput }): ExecDriverContext {
   return { agent: input.agent, checkpoint: input.checkpoint }
 }
 
@@ -92,7 +92,7 @@ function callMessage(api: ExecDriverApi, event: Received<'execdriver', 'Framewor
 }
 
 /** Effects shared by the driver and the library. */
-export const WIRE_EFFECTS = {
+export const COMMON_DRIVER_EFFECTS = {
   callShutdown,
   callMessage: on(['FrameworkToExecutorMessage', 'MESSAGE'], callMessage),
   waitForAgent: (api) => api.startTimer('recoveryTimeout', api.data.input.recoveryTimeoutMs),

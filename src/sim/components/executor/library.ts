@@ -17,9 +17,9 @@ const SUBSCRIBE_RETRY_MS = 1000
 /** DEFAULT_HEARTBEAT_CALL_INTERVAL. Source: executor/executor.cpp. */
 const HEARTBEAT_MS = 30 * 60_000
 
-export const libraryMachine = common.wireChart<typeof EFFECTS>().createMachine({
+export const libraryMachine = common.execDriverSetup<typeof EFFECTS>().createMachine({
   id: 'execlibrary',
-  context: common.wireContext,
+  context: common.execDriverContext,
   initial: 'connecting',
   on: { sendStatusUpdate: { actions: 'keepUpdate' }, SHUTDOWN: '.shuttingDown', stop: '.stopped' },
   states: {
@@ -173,12 +173,12 @@ const EFFECTS = {
   armHeartbeat,
   cancelHeartbeat: (api) => api.cancelTimer('heartbeat'),
   sendHeartbeat,
-  ...common.WIRE_EFFECTS,
+  ...common.COMMON_DRIVER_EFFECTS,
 } satisfies Effects<ExecDriverApi>
 
 export const EXEC_LIBRARY: Definition = defineComponent<ExecDriverApi>({
   kind: 'exec-library',
   machine: libraryMachine,
-  data: common.wireData,
+  data: common.execDriverData,
   effects: EFFECTS,
 })

@@ -203,7 +203,7 @@ export class MasterData {
   /** Offers by number: looking up ids is slow, and there may be millions of offers. */
   readonly offers: SlidingWindow<OfferRecord> = makeWindow()
   /** Number of the offer looked up last: the next look-up is mostly for the following one. */
-  lastFoundOffer = -1
+  lastFoundOfferNumber = -1
   /** Inverse offers by id. */
   readonly inverseOffers = new Map<string, InverseOfferRecord>()
   /** Maintenance schedule of physical machines, by the name of their agent. */

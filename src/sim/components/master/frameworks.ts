@@ -10,7 +10,7 @@ import type { FrameworkRecord, MasterApi } from './data.ts'
 import { recordChangedAgents, usageByRole } from './usage.ts'
 import { frameworkMachine, offersOf } from './lookUp.ts'
 import { callAllocator } from './calls.ts'
-import { removeInverseOf } from './maintenance.ts'
+import { removeInverseOffersOf } from './maintenance.ts'
 import { endOffer } from './offers.ts'
 import { removeTasksOf, dropOldest, removeExecutorsOf } from './tasks.ts'
 import { HEARTBEAT_MS, sendFrameworkError, sendRegistered } from './frameworkMessages.ts'
@@ -124,7 +124,7 @@ function tellDisconnected(api: MasterApi): void {
 
 function endOffers(api: MasterApi, type: 'rescind' | 'discard'): void {
   for (const offer of offersOf(api.data, ownFramework(api))) endOffer(api, offer, type)
-  removeInverseOf(api, ownFramework(api), type === 'rescind')
+  removeInverseOffersOf(api, ownFramework(api), type === 'rescind')
 }
 
 /**

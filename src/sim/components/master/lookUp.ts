@@ -64,7 +64,7 @@ export function agentKey(api: MasterApi, name: string, slaveId: string): string 
 }
 
 /** Sends an event to the state machine of an agent, which need not be registered. */
-export function stepAgent(api: MasterApi, slaveId: string, event: SimEvent): void {
+export function sendToAgentMachine(api: MasterApi, slaveId: string, event: SimEvent): void {
   const key = agentKey(api, api.data.agentNames.get(slaveId) ?? '', slaveId)
   if (key !== undefined) api.sendEvent(agentMachine({ key }), event)
 }
@@ -74,10 +74,10 @@ export const idSuffix = (id: string): string => id.slice(id.lastIndexOf('-') + 1
 
 /** Outstanding offer by id, or undefined. As a fast path, it first tries the offer after the one last found. */
 export function findOffer(data: MasterData, id: string): OfferRecord | undefined {
-  const guess = valueAt(data.offers, data.lastFoundOffer + 1)
+  const guess = valueAt(data.offers, data.lastFoundOfferNumber + 1)
   const offer = guess?.id === id ? guess : valueAt(data.offers, numberAtEnd(id))
   if (offer?.id !== id) return undefined // Another master's offer may have the same number.
-  data.lastFoundOffer = offer.number
+  data.lastFoundOfferNumber = offer.number
   return offer
 }
 

@@ -113,7 +113,7 @@ export function rescindAllOn(api: MasterApi, agent: AgentRecord): void {
 }
 
 /** Removes a framework's inverse offers. `notify`: whether the framework is told that they are rescinded. */
-export function removeInverseOf(api: MasterApi, framework: FrameworkRecord, notify: boolean): void {
+export function removeInverseOffersOf(api: MasterApi, framework: FrameworkRecord, notify: boolean): void {
   for (const record of api.data.inverseOffers.values()) if (record.framework === framework) rescind(api, record, notify)
 }
 

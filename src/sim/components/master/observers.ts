@@ -6,7 +6,7 @@ import type { SentBy } from '#model/messages/channels.ts'
 import type { Api } from '../../kernel/definition.ts'
 import type { MessageEvent, Received } from '../../kernel/handlers.ts'
 import type { MasterApi } from './data.ts'
-import { stepAgent } from './lookUp.ts'
+import { sendToAgentMachine } from './lookUp.ts'
 import type { ObserverInput } from './machines/observer.ts'
 
 export interface ObserverData extends ObserverInput {
@@ -58,7 +58,7 @@ export function markUnreachable(api: MasterApi, event: MessageEvent<'markUnreach
   if (waitMs > 0) {
     const body: RemovalRequest = { agent, slaveId, permitted: true, awaited }
     api.startTimer(permitTimer(agent), waitMs, { type: 'markUnreachable', body })
-  } else stepAgent(api, slaveId, { type: 'markUnreachable' })
+  } else sendToAgentMachine(api, slaveId, { type: 'markUnreachable' })
 }
 
 /**

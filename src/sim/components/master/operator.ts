@@ -15,7 +15,7 @@ import type { SimEvent, Effect } from '../../kernel/definition.ts'
 import { beforeAndAfter, type Conversion, type Reservation } from '../operations.ts'
 import { resourceText } from '../resourceText.ts'
 import type { AgentRecord, FrameworkRecord, MasterApi } from './data.ts'
-import { frameworkMachine, offersOn, stepAgent } from './lookUp.ts'
+import { frameworkMachine, offersOn, sendToAgentMachine } from './lookUp.ts'
 import { ownAgentKey, ownAgent } from './agents.ts'
 import { callAllocator } from './calls.ts'
 import { machineChanged } from './maintenance.ts'
@@ -68,7 +68,7 @@ function withSlaveId(act: (api: MasterApi, slaveId: string, event: SimEvent) => 
   }
 }
 
-export const markAgentGone = withSlaveId((api, slaveId) => stepAgent(api, slaveId, { type: 'markGone' }))
+export const markAgentGone = withSlaveId((api, slaveId) => sendToAgentMachine(api, slaveId, { type: 'markGone' }))
 
 /** The following requests are first written to the registry; `applyWrittenOperation` then applies them. */
 export const deactivateAgent = withSlaveId((api, slaveId) => writeRegistry(api, { kind: 'deactivate', slaveId }))
@@ -95,15 +95,15 @@ export function applyWrittenOperation(api: MasterApi, event: SimEvent): void {
   switch (operation.kind) {
     case 'deactivate':
       api.data.deactivated.add(operation.slaveId)
-      return stepAgent(api, operation.slaveId, { type: 'deactivate' })
+      return sendToAgentMachine(api, operation.slaveId, { type: 'deactivate' })
     case 'reactivate':
       api.data.deactivated.delete(operation.slaveId)
       api.data.draining.delete(operation.slaveId)
-      return stepAgent(api, operation.slaveId, { type: 'reactivate' })
+      return sendToAgentMachine(api, operation.slaveId, { type: 'reactivate' })
     case 'drain':
       api.data.deactivated.add(operation.slaveId)
       api.data.draining.set(operation.slaveId, operation.drain)
-      return stepAgent(api, operation.slaveId, { type: 'drain' })
+      return sendToAgentMachine(api, operation.slaveId, { type: 'drain' })
     case 'machine':
       return machineChanged(api, operation.agent, operation.machine)
     case 'weight':

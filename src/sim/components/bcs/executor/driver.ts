@@ -10,7 +10,7 @@ import { receiver } from '../../../kernel/handlers.ts'
 import { setupMachine, defineComponent } from '../../define.ts'
 import type { ExecutorInput } from '../../executor/input.ts'
 import { callAcknowledged, callRegistered, connect } from '../../executor/library.ts'
-import { callExecutor, endProcess, type ExecDriverApi, wireData } from '../../executor/driverCommon.ts'
+import { callExecutor, endProcess, type ExecDriverApi, execDriverData } from '../../executor/driverCommon.ts'
 import { isAsImplemented } from './data.ts'
 
 const SUBSCRIBE_AGAIN_MS = 1000
@@ -86,6 +86,6 @@ const EFFECTS = {
 export const PROCESS_DRIVER = defineComponent<ExecDriverApi>({
   kind: 'process-driver',
   machine: driverMachine,
-  data: wireData,
+  data: execDriverData,
   effects: EFFECTS,
 })

@@ -26,7 +26,7 @@ export interface Picture {
 interface PlacedFlight {
   readonly flight: Flight
   readonly route: readonly Point[]
-  /** The message's position on its route; `at.done` lists the points that it has passed. */
+  /** The message's position on its route; `at.travelled` lists the points that it has passed. */
   readonly at: PathPoint
 }
 
@@ -78,7 +78,7 @@ const CHIP_PADDING = 20
 function chipRequestOf({ flight, route, at }: PlacedFlight, { label }: Picture): LabelRequest {
   const widthOf = textMeasurer('500 12px')
   // Until the message has turned a corner, its label stays within 20 to 80 % of the route, clear of the boxes.
-  const place = at.done.length > 2 ? at : pointAlongPath(route, 0.2 + 0.6 * flight.part)
+  const place = at.travelled.length > 2 ? at : pointAlongPath(route, 0.2 + 0.6 * flight.part)
   const stepNumberWidth = flight.step > 0 ? widthOf(String(flight.step)) + STEP_NUMBER_GAP : 0
   const width = Math.ceil(widthOf(label(flight)) + stepNumberWidth + CHIP_PADDING)
   return { ...place, key: flight.sent, width, isOptional: flight.age > 0 }
@@ -93,7 +93,7 @@ function pathsOf({ flight, route, at }: PlacedFlight, selected: number | null) {
   return [
     { className: styles.band, d: flight.sent === selected ? roundedSvgPath(route) : null },
     { className: styles.rest, d: flight.phase === 'delivered' ? null : roundedSvgPath(route) },
-    { className: styles.line, d: roundedSvgPath(at.done) },
+    { className: styles.line, d: roundedSvgPath(at.travelled) },
     {
       className: styles.head,
       d: isLost ? crossAt(at) : headPath(messageType.kind, at),

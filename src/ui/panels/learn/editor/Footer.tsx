@@ -19,10 +19,10 @@ import { focusAfterRender, useEditor, useEditorWords } from './useEditor.ts'
 interface FooterProps {
   readonly lesson: Lesson
   /** Brings the form of the open part into view. */
-  readonly onForm: () => void
+  readonly onShowForm: () => void
 }
 
-function AddPart({ lesson: { parts }, onForm }: FooterProps): ReactNode {
+function AddPart({ lesson: { parts }, onShowForm: onForm }: FooterProps): ReactNode {
   const app = useApp()
   const words = useEditorWords()
   const { t } = words
@@ -65,7 +65,7 @@ function AddPart({ lesson: { parts }, onForm }: FooterProps): ReactNode {
   )
 }
 
-export function Footer({ lesson, onForm }: FooterProps): ReactNode {
+export function Footer({ lesson, onShowForm: onForm }: FooterProps): ReactNode {
   const app = useApp()
   const words = useEditorWords()
   const { t } = words
@@ -87,7 +87,7 @@ export function Footer({ lesson, onForm }: FooterProps): ReactNode {
           {t('problems')} {problems.map(({ text }) => text).join(words.gap)}
         </div>
       ) : null}
-      <AddPart lesson={lesson} onForm={onForm} />
+      <AddPart lesson={lesson} onShowForm={onForm} />
       <Button
         name="preview"
         disabled={isEmpty}

@@ -90,7 +90,7 @@ function Editor({ lesson, children }: { readonly lesson: Lesson; readonly childr
       {goalBeingSolved && part !== null ? (
         <Recording lesson={lesson} n={part} goal={goalBeingSolved} />
       ) : (
-        <Footer lesson={lesson} onForm={() => setTab('lesson')} />
+        <Footer lesson={lesson} onShowForm={() => setTab('lesson')} />
       )}
     </section>
   )

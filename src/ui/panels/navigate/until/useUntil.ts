@@ -27,7 +27,7 @@ export function useUntil() {
     setEnded(null)
     setLooked(null)
     setRunning(true)
-    const result = await searchAhead(app, { condition, from, signal: controller.signal, onLooked: setLooked })
+    const result = await searchAhead(app, { condition, from, signal: controller.signal, onProgress: setLooked })
     if (activeSearch.current !== controller || controller.signal.aborted) return
     setRunning(false)
     if (result.how !== 'found') return setEnded(result)
