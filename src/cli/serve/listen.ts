@@ -77,17 +77,14 @@ const REASONS: Readonly<Record<string, string>> = {
 }
 
 /** Listens on the requested port, or on the next free one if that is allowed. */
-export async function listen(
-  answer: RequestListener,
-  { host, port, isPortFixed: isFixed }: ListenOptions,
-): Promise<Listening> {
+export async function listen(answer: RequestListener, { host, port, isPortFixed }: ListenOptions): Promise<Listening> {
   for (let next = port; ; next += 1) {
     try {
       const servers = await listenAll(answer, host, next)
       const found = portOf(servers) ?? next
       return { url: urlOf(host, found), port: found, close: () => closeAll(servers) }
     } catch (error) {
-      if (codeOf(error) === 'EADDRINUSE' && !isFixed && next < port + MORE_PORTS) continue
+      if (codeOf(error) === 'EADDRINUSE' && !isPortFixed && next < port + MORE_PORTS) continue
       const reason = REASONS[codeOf(error)] ?? (error instanceof Error ? error.message : String(error))
       throw new CliError(`The page cannot be served on port ${next} of ${host}: ${reason}`)
     }

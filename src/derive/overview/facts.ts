@@ -52,13 +52,14 @@ export const NO_COUNTS: TopicCounts = {
 /** Undefined before the scheduler has stored an app. A job wants its tasks even before its scheduler has heard of them. */
 export function instanceCountsAt({ kind, workload, parts }: Topic, ordinal: number): TopicCounts | undefined {
   if (kind !== 'job') return stepAt(workload?.counts ?? [], ordinal) ?? (kind === 'outside' ? NO_COUNTS : undefined)
-  let [wanted, running] = [0, 0]
+  let [wanted, running, confirmed] = [0, 0, 0]
   for (const { spec, taken } of parts) {
     const counts = taken && taken.ordinal <= ordinal ? stepAt(taken.workload.counts, ordinal) : undefined
     wanted += counts?.wanted ?? spec.count ?? 1
     running += counts?.serving ?? 0
+    confirmed += counts?.confirmed ?? 0
   }
-  return { ...NO_COUNTS, wanted, running, serving: running }
+  return { ...NO_COUNTS, wanted, running, confirmed, serving: running }
 }
 
 /** Whether fewer instances run than are wanted. */

@@ -38,7 +38,7 @@ export interface Search {
 /** Searches the run ahead. Returns how the search ended and the position to continue from. */
 export async function searchAhead(
   app: App,
-  { condition, from, signal, onProgress: onLooked }: Search,
+  { condition, from, signal, onProgress }: Search,
 ): Promise<SearchOutcome & SearchProgress> {
   const { store } = app
   const branchId = store.getState().current
@@ -54,7 +54,7 @@ export async function searchAhead(
       if (ordinal >= 0) return ended({ how: 'found', ordinal })
       next = end
     }
-    onLooked(progress())
+    onProgress(progress())
     if (next - from >= MAX_SEARCHED_RECORDS) return ended({ how: 'bound' })
     if (next < trace.count) await new Promise((resolve) => setTimeout(resolve, 0))
     else if (halted !== null) return ended({ how: 'halted', why: halted })

@@ -105,8 +105,8 @@ export default {
     other: 'Only {count} of {wanted} instances of {name} are running',
   },
   'head.restOfJobWaits': {
-    one: '{count} of {wanted} {name} tasks is running',
-    other: '{count} of {wanted} {name} tasks are running',
+    one: '{name}: {count} of {wanted} tasks is running',
+    other: '{name}: {count} of {wanted} tasks are running',
   },
   'head.notServing': '{name} is unhealthy',
   'head.failed': '{name} has failed',

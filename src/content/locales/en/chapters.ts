@@ -125,8 +125,8 @@ export default {
     other: '{count} of {wanted} instances of {name} are running; the rest are waiting: {why}',
   },
   'line.restOfJobWaits': {
-    one: '{count} of {wanted} {name} tasks is running; the rest are waiting: {why}',
-    other: '{count} of {wanted} {name} tasks are running; the rest are waiting: {why}',
+    one: '{name}: {count} of {wanted} tasks is running; the rest are waiting: {why}',
+    other: '{name}: {count} of {wanted} tasks are running; the rest are waiting: {why}',
   },
   'line.failed': '{name} failed: {cause}',
   'line.failing': '{name} keeps failing: {cause}',
@@ -158,6 +158,7 @@ export default {
   'line.offered': { one: '{who} gets offers', other: '{who} get offers' },
   'line.holds': { one: '{who} holds offers without answering', other: '{who} hold offers without answering' },
   'line.declineAll': { one: '{who} declines {offers}', other: '{who} decline {offers}' },
+  'remark.causeBegan': 'another cause before {at}',
   'remark.took': 'took {time}',
   'remark.times': { one: 'once', other: '{count} times' },
   'remark.notKilled': { one: '{count} instance is not killed yet', other: '{count} instances are not killed yet' },

@@ -146,6 +146,7 @@ export default {
   'line.offered': '{who} 收到邀约',
   'line.holds': '{who} 占着邀约不答复',
   'line.declineAll': '{who} 拒绝了 {offers}',
+  'remark.causeBegan': '{at} 之前另有原因',
   'remark.took': '用时 {time}',
   'remark.times': '{count} 次',
   'remark.notKilled': '{count} 个实例尚未终止',

@@ -59,9 +59,9 @@ export function versionInFocus(context: WorkloadContext): number | null {
 
 /** The instances that run. `explain` does not count those that the master or the scheduler is wrong about. */
 export function runningCount({ scan, topic, moment, state, counts }: WorkloadContext): number {
-  const pending =
-    state === 'waiting' && topic.id ? pendingWorkloadOf(toTraceMoment(scan, moment), explainSubjectOf(topic)) : null
-  return pending?.serving ?? counts.running
+  if (state !== 'waiting') return counts.running
+  if (!topic.id) return counts.confirmed
+  return pendingWorkloadOf(toTraceMoment(scan, moment), explainSubjectOf(topic))?.serving ?? counts.running
 }
 
 /** `2 of 5 replaced`, or else `2 of 5 running`; empty if there is nothing to count. */

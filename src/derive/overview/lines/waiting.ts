@@ -2,14 +2,16 @@
  * Writes the summary line and the caption of an Overview chapter whose app or job (`topic`) waits. `why` is the code of
  * the diagnosed cause, and `facts` are its details. In a list of sentences, `false` omits one.
  */
+import { TRAITS } from '#model/actions/traits.ts'
 import { quantities, resourcesOf } from '#model/resources.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { agentsAt } from '../../trace/seriesIndex.ts'
 import { whyText } from '../../text/whyText.ts'
 import type { Diagnosis } from '../../why/explain.ts'
-import { type OverviewContext, explainAt } from '../context.ts'
+import { type OverviewContext, diagnoseAt, explainAt } from '../context.ts'
 import { unhealthyText } from '../rows/rules.ts'
+import { NORMAL_WAIT_MS } from '../scan/scan.ts'
 import { launchedTasks } from './launchTime.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { tasksInStates } from './tasks.ts'
@@ -50,6 +52,21 @@ function waitSentences(context: WorkloadContext): readonly (string | false)[] {
   ]
 }
 
+/**
+ * A chapter is named after its first lasting cause, which may begin a few seconds after the chapter. If a fault in those
+ * seconds came before the cause, returns a remark with its time; otherwise an empty text.
+ */
+function causeBeganText({ scan, chapter, topic, moment, phrases }: WorkloadContext, found: Diagnosis): string {
+  const startMs = scan.timeOf(chapter.first)
+  const untilMs = Math.min(moment.at, startMs + NORMAL_WAIT_MS)
+  const fault = scan.history.actions.find(
+    ({ action, atMs }) => atMs > startMs && atMs <= untilMs && TRAITS[action.do].kind === 'fault',
+  )
+  if (!fault) return ''
+  const before = diagnoseAt(scan, topic, { ordinal: fault.ordinal - 1, at: fault.atMs })
+  return before.why === found.why ? '' : phrases.t('remark.causeBegan', { at: phrases.timestamp(fault.atMs) })
+}
+
 export function describeWaiting(context: WorkloadContext, found: Diagnosis): WorkloadLineParts {
   const { phrases, chapter, counts, topic } = context
   const why = shortCauseText(phrases, found, topic)
@@ -68,6 +85,7 @@ export function describeWaiting(context: WorkloadContext, found: Diagnosis): Wor
     : phrases.optional(`brief.${found.why}`, { running, wanted: counts.wanted })
   const labelSaysWaiting = chapter.origin === 'sequel' || chapter.events[0]?.kind === 'wait'
   const tense = context.isOver || context.isCauseGone ? 'brief.waited' : 'brief.waiting'
+  const count = isPartial || hangs || counts.wanted === 0 ? '' : progressText(context)
   return {
     result: progress || (labelSaysWaiting ? why : phrases.t(tense, { why })),
     statement: (name) => phrases.t(`line.${state}`, { name, ...params }),
@@ -77,7 +95,7 @@ export function describeWaiting(context: WorkloadContext, found: Diagnosis): Wor
     outcome: 'waiting',
     why: () => found.why,
     isTrouble: true,
-    remark: isPartial || hangs || counts.wanted === 0 ? '' : progressText(context),
+    remark: phrases.words.series([count, causeBeganText(context, found)].filter(Boolean)),
     sentences: () => [
       ...waitSentences(context),
       isUnhealthy && !phrases.words.hidesCauses && unhealthyText(context, topic, context.cursor),

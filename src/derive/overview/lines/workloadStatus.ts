@@ -35,7 +35,7 @@ export interface WorkloadStatus {
 export interface WorkloadContext extends OverviewContext, WorkloadStatus {
   readonly chapter: ChapterLog
   readonly topic: Topic
-  readonly counts: Pick<InstanceCounts, 'wanted' | 'running' | 'old' | 'presence'>
+  readonly counts: Pick<InstanceCounts, 'wanted' | 'running' | 'confirmed' | 'old' | 'presence'>
   /** Whether the chapter has ended, so that its line is final. */
   readonly isOver: boolean
   /** The chapter's events, including those after `moment`. */
