@@ -35,7 +35,7 @@ export const SIMPLIFIED = {
     'from the design: the code has the function, but no route and no caller; it is sent every 30 s and is valid for 600 s',
   bcsNeverRuns: 'from the design: the code never runs it',
   lostOperation:
-    'a lost message is noticed only when the agent registers again; volumes have a name and a size, but no contents',
+    'a lost message is noticed only when the agent registers again, and unlike in Mesos the master then keeps its own view of the reservations; volumes have a name and a size, but no contents',
   shuffles: 'shuffles use a seeded random stream; entries of hash maps are in order of arrival or of ids',
   hostResources: 'the resources of a host come from the scenario, not from the master',
   regexSyntax: "regular expressions have the syntax of Marathon's constraints, not of RE2",

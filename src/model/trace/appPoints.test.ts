@@ -21,7 +21,7 @@ describe.each(Object.entries(SCENARIOS))('in a run of %s', (_name, scenario) => 
     for (const { series, k } of points) {
       const body = trace.pointBody(series, k)
       const { funnel: _a, funnelLastOffers: _b, offers: _c, tasksOmitted: _d, failures: _e, ...rest } = body ?? {}
-      const { tasks = [], app, outdated: _f, ...head } = rest
+      const { tasks = [], app, outdated: _f, placedOn: _g, ...head } = rest
       expect(appHead(trace, series, k)).toEqual(body && head)
       expect(appDocument(trace, series, k)).toEqual(app)
       expect(tasks.map(({ id }) => appTask(trace, series, k, id))).toEqual(tasks)

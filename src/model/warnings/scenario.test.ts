@@ -90,6 +90,8 @@ describe('every key of a scenario', () => {
   const files = readdirSync(folder, { recursive: true }).filter((file) =>
     /(?<!\.test|\.fixture|\.bench)\.ts$/.test(file),
   )
+  // Marathon's offer matcher, which the simulator shares with `explain`.
+  files.push('../model/demand.ts')
   const code = files.map((file) => readFileSync(path.join(folder, file), 'utf8').replace(/\/\*[^]*?\*\/|\/\/.*/g, ''))
   const used = new Set(code.flatMap((text) => text.match(/\w+/g) ?? []))
   const { master, agentFlags, marathonFlags } = NOT_SIMULATED

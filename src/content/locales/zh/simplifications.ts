@@ -27,7 +27,8 @@ export default {
   sandboxSize: '沙盒没有大小，因此只看其存在时间',
   bcsHeartbeat: '出自设计：代码有此函数，却没有路由与调用者；我们每 30 秒发送一次，有效期 600 秒',
   bcsNeverRuns: '出自设计：代码中从不执行',
-  lostOperation: '丢失的操作要等代理重新注册才会被察觉；卷只是一个有名字的数量，没有内容',
+  lostOperation:
+    '丢失的操作要等代理重新注册才会被察觉，而且与 Mesos 不同，主节点此后仍沿用自己记录的预留；卷只是一个有名字的数量，没有内容',
   shuffles: '洗牌取自带种子的随机流；哈希表的顺序就是到达顺序或标识顺序',
   hostResources: '主机的总资源来自场景，而不是向管理节点读取',
   regexSyntax: '正则表达式是 Marathon 约束所用的，而不是 RE2 的',
