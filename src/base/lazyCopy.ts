@@ -52,6 +52,7 @@ class Copier {
       for (const [key, value] of original) (copy as LazyMap).borrow(this.#startCopy(key), value)
     else
       for (const [key, value] of Object.entries(original))
+        // Assigning to this key would set the prototype instead of creating a property.
         if (key === '__proto__')
           Object.defineProperty(copy, key, {
             value: this.#startCopy(value),
@@ -63,14 +64,24 @@ class Copier {
   }
 }
 
-/** Until it is iterated, the map holds only the entries that were used, and looks up the others in its original. */
+/**
+ * A copy of a map whose values are copied when they are first read. It is in one of two modes:
+ *
+ * - Overlay (`#original` is set): it stores only the entries that were read or written, and looks up the others in the
+ *   original. Creating it therefore copies no entry.
+ * - Flat (`#original` is null): it stores every key, and `#borrowed` tells which values are not copied yet.
+ *
+ * Iteration needs all keys in order, so it makes an overlay flat for good. A map with object keys is flat from the
+ * start: its keys are copies, which a lookup in the original would not find.
+ */
 class LazyMap extends Map<unknown, unknown> {
   readonly #copier: Copier
   #original: ReadonlyMap<unknown, unknown> | null = null
-  /** Keys of the original that were deleted, even if they were set again. */
+  /** Overlay mode: deleted keys of the original. One that is set again stays here, so that it moves to the end. */
   readonly #deleted = new Set<unknown>()
+  /** Overlay mode: the number of entries, including those that only the original stores. */
   #size = 0
-  /** Once the map holds all entries: keys whose values still belong to the original. */
+  /** Flat mode: keys whose values are still the original's objects. */
   readonly #borrowed = new Set<unknown>()
 
   constructor(copier: Copier) {

@@ -117,6 +117,7 @@ function bandOf({ row, top, height }: PlacedRow): Band {
   return { y: top + margin, height: height - 2 * margin }
 }
 
+/** A higher rank is a worse state. */
 const rank = ({ variant }: Bar): number => BAR_VARIANTS.indexOf(variant)
 
 const isSliver = ({ width }: Extent): boolean => width < 2 * MIN_PX
@@ -189,6 +190,7 @@ function barLabels(row: TrackRow, boxes: readonly Box[], covers: readonly Extent
     if (box.width < 4 * PAD_PX) return []
     const { variant, fromMs, toMs, level = 0, text } = box.bar
     const { labels } = text(Math.min(toMs, context.seenMs) - fromMs)
+    // `level` is the part of the bar's height that is filled as serving; a partial fill is no even background.
     const ground = level > 0 ? 'pattern' : (GROUNDS[variant] ?? 'plain')
     const [left, right] = freePart(box, [...covers, ...slivers])
     // On a dotted bar, indent the label so that some dots show where the bar begins.
@@ -206,6 +208,7 @@ function newestLabel(bars: readonly Bar[], band: Band, labels: readonly Label[],
   if (!bar || seenMs < axis.window[0]) return []
   const texts = bar.text(seenMs - bar.fromMs).labels
   const last = greatest(labels, ({ x }) => x)
+  // Add nothing if the bar has a label already, or the previous label says the same.
   if (last && (last.x >= axis.x(bar.fromMs) || texts.includes(last.text))) return []
   const at = { x: axis.x(seenMs) + 2 * PAD_PX, y: band.y + band.height / 2, ground: 'plain' } as const
   return firstFittingLabel(texts, axis.width + 4 * PAD_PX - at.x, at, context)

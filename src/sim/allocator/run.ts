@@ -1,7 +1,9 @@
 /**
  * One run of the allocator: two stages over the candidate agents. Stage 1 serves quota guarantees, stage 2 fair shares.
  * A client is a framework in one role. Agents, roles and clients are row numbers, which the sorters call tags. A
- * `CandidateOffer` is the resources that a client would be offered. Source: hierarchical.cpp, __generateOffers.
+ * `CandidateOffer` is the resources that a client would be offered. For speed, resources are split into `plain` (a row
+ * of `width` numbers: unreserved, non-revocable scalars) and `rest` (a list of all others, such as ports).
+ * Source: hierarchical.cpp, __generateOffers.
  */
 import { must } from '#base/assert.ts'
 import { type RngState, shuffle } from '#base/rng.ts'
@@ -33,7 +35,12 @@ const SEVERAL_FILTERS = -2
 
 interface Run {
   readonly state: AllocatorState
+  /** The grants and refusals so far, from which the returned plan is built. */
   readonly notes: RunDecisions
+  /**
+   * The stage, agent and role being served, and what the agent can offer to that role. The run has a single such
+   * object, to avoid garbage: `beginVisit` overwrites it for each agent and role, and again after each grant.
+   */
   readonly visit: Visit
   readonly lookup: FilterLookup
 }
@@ -97,6 +104,7 @@ function lookUpFilters(run: Run, agent: number): void {
   const { agents, filters } = run.state
   run.lookup.turn += 1
   const { turn } = run.lookup
+  // `entry` is a flat array with `ENTRY_STRIDE` numbers per filter. The filters of one agent are adjacent.
   const { entry } = filters
   const start = (agents.filterBlock[agent] as number) * ENTRY_STRIDE
   const end = start + (agents.filterCount[agent] as number) * ENTRY_STRIDE
@@ -198,7 +206,9 @@ function refusalCode(run: Run, client: number): number {
   const abilities = state.clients.abilities[client] as number
   // `abilities` is a bit set of capabilities, whose highest bit is the flag `HAS_OWN_OFFER_RULES`.
   if (abilities >= HAS_OWN_OFFER_RULES) return uncachedRefusalCode(run, client, abilities - HAS_OWN_OFFER_RULES)
+  // `visit.nothing`: the agent has no free resources that this role may use.
   if (visit.nothing) return REASON_CODE.NothingAllocatable
+  // A verdict is the result of all checks but the filters. Clients with equal capabilities share it, so it is cached.
   const verdict = verdictFor(state, visit, abilities)
   if (verdict !== 0) return verdict
   return isFiltered(run, client, candidateFor(visit, abilities)) ? REASON_CODE.Filtered : 0
@@ -211,6 +221,7 @@ function uncachedRefusalCode(run: Run, client: number, abilities: number): numbe
   if (isAgentExcluded(state, visit.agent, framework.constraints.get(visit.role))) return REASON_CODE.OfferConstraints
   if (visit.nothing) return REASON_CODE.NothingAllocatable
   const minima = framework.minAllocatable.get(visit.role) ?? state.options.minAllocatable
+  // `evaluate` overwrites the candidate offer, on which the cached verdicts of other clients rely.
   clearVerdicts(visit)
   const verdict = evaluate(state, visit, abilities, minima)
   if (verdict !== 0) return verdict
@@ -225,5 +236,6 @@ function grant(run: Run, client: number, at: number): void {
   notes.stages.push(visit.stage)
   notes.resources.push(grantedResources(state, visit.agent, candidate))
   recordGrant(visit, candidate)
+  // `true`: the grant counts toward the client's share. `at`, its index in the role's order, saves a search.
   holdResources(state, visit.agent, client, candidate, true, at)
 }

@@ -1,6 +1,9 @@
 /**
  * The frame of a sequence diagram, for a simulated run or an imported log. It has the lane headers on top, and under
  * them a scrolling list of chapters (episodes, such as a launch), of which the open one shows its messages.
+ *
+ * A program (the master, an agent, a scheduler) has one lane for each of its components. A column is a lifeline on the
+ * screen; where the width is short, several lanes or even several programs share one.
  */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { Lane } from '#derive/diagram/types.ts'
@@ -21,7 +24,9 @@ const NOT_FOLDED = {}
 interface SequenceProps<C> extends ChaptersProps<C> {
   readonly name: string
   readonly lanes: readonly Lane[]
+  /** By program: true puts all its lanes into one column, false unfolds them. */
   readonly folded?: Readonly<Record<string, boolean>>
+  /** Props for `LaneHeaders`, such as each lane's status. The layout of the headers is `columns.heads`. */
   readonly heads: Omit<LaneHeadersProps, 'columns' | 'colorOf'>
   /** Null if no chapter is open. */
   readonly rows: Omit<RowsProps, 'title' | 'columns' | 'colorOf' | 'downSince' | 'area' | 'height'> | null
@@ -59,8 +64,10 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
   )
   const { colorOf } = chapterProps
   const title = chapterProps.chapters.find(({ id }) => id === chapterProps.open)?.label ?? t('title')
+  /** The trace record at which the column's program went down, according to its header; undefined if it is up. */
   const downSince = (column: Column): number | undefined => {
     const head = columns.heads.find((one) => one.columns.includes(column))
+    // `programs` has the first lane of each program under this header. More than one means that the header is shared.
     return head && heads.statusOf(head.programs[0] as Lane, head.programs.length > 1).downSince
   }
   // Whenever this key changes, the target rows are scrolled into view again.
@@ -76,6 +83,7 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
       tabIndex={0}
       onKeyDown={enterRows}
       data-diagram
+      // Marks the Overview, the diagram's summary mode without a column of times. The load benchmark waits for it.
       data-overview={!hasGutter || undefined}
       data-narrow={width < NARROW_PX || undefined}
       data-export={fixedWidth === undefined ? undefined : ''}

@@ -53,6 +53,7 @@ const OUTCOMES: Readonly<Record<string, Outcome>> = {
 /** The line of an action that had no effect or was refused; null for any other. */
 export function refusedLine(context: OverviewContext, chapter: ChapterLog): ChapterLine | null {
   const { phrases, cursor, scan } = context
+  // There are three cases: the simulator cannot perform the action, the scheduler refuses it, or the request is lost.
   const impossible = chapter.action ? refusalAt(scan.trace, chapter.first) : null
   const events = eventsUntil(chapter.events.slice(0, 3), cursor)
   const answer = events.find(({ kind }) => kind === 'refusal')?.at
@@ -188,6 +189,7 @@ export function actionLine(
   const { action } = chapter
   const events = eventsUntil(chapter.events, cursor)
   const opening = openingText(context, chapter, events)
+  // A request about a group has a child chapter for each app, which is shown from the record `listed` on.
   const members = chapter.children.filter(({ listed, events: [first] }) => listed <= cursor && first?.kind === 'member')
   const deciding = members.map((member) => decidingChapter(member, cursor))
   const isCancelled = deciding.some((one) => rootChapterOf(one).action?.do === 'cancelDeployment')
@@ -198,6 +200,7 @@ export function actionLine(
     ...taskConsequences(context, chapter, events),
   ].sort((a, b) => a.at - b.at)
   const title = phrases.paragraph([opening ?? [], consequences.map(({ text }) => text)].flat())
+  // If the action is aimed at a task, that task's latest status decides the outcome.
   const state = events[0]?.task ? events.findLast(({ kind }) => kind === 'status')?.status?.state : undefined
   const outcome = events.some(({ kind }) => kind === 'frameworkRemoved') ? 'stopped' : (OUTCOMES[state ?? ''] ?? null)
   const name = action?.do ?? chapter.origin

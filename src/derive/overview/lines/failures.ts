@@ -52,6 +52,7 @@ export function describeLoss(context: WorkloadContext): Loss | null {
   const { phrases, chapter, topic, cursor } = context
   // Replacements that are lost in turn are told as failures.
   const losses = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.accepted < chapter.first)
+  // Prefer the task that caused the loss to a `sibling`, which only ended with the rest of its group.
   const first = losses.find((loss) => endCauseOfStep(lossStep(context, loss)) !== 'sibling') ?? losses[0]
   if (!first) return null
   const step = lossStep(context, first)
@@ -143,6 +144,7 @@ export function describeFailing(context: WorkloadContext): WorkloadLineParts {
     ]
   }
   const exitsCleanly = endCauseOfStep(step) === 'finished'
+  // More failures than instances, or a faulty agent, show that the failure repeats.
   const frequency = agent !== null || count > counts.wanted ? 'failing' : 'failed'
   const variant = exitsCleanly ? 'finishes' : frequency
   const key = agent !== null && !exitsCleanly ? 'line.failingOn' : (`line.${variant}` as const)

@@ -100,6 +100,7 @@ export function describeLaunchTime(context: WorkloadContext): LaunchTime | null 
   const time = phrases.duration(ms)
   if (chapter.root)
     return { time, remark: phrases.t('remark.waited', { time }), sentence: () => phrases.t('tell.waited', { time }) }
+  // "Mostly" means more than half of the time. After failures, the last launch's phases do not explain the total.
   const phase = (): string => (chapter.failures.length > 0 ? '' : longPhaseText(context, last, ms / 2))
   const mostly = ms < NOTABLE_DELAY_MS ? '' : phase()
   const sentence = (): string | false => {

@@ -23,6 +23,7 @@ function unansweredOfferCount({ declines, accepts, rescinds, size }: OfferRound,
   )
 }
 
+/** Whether this kind of scheduler may hold offers instead of answering them at once. */
 function keepsOffers({ frameworks }: Scan, { framework }: OfferRound): boolean {
   return /^(?:hoarder|bcs|external)$/.test(frameworks.get(framework)?.kind ?? '')
 }
@@ -104,6 +105,7 @@ function contestLine(
     agents: phrases.agentsOf(winnerTasks),
   }
   const statement = phrases.say(`line.${outcome}`, params)
+  // Stage 1 of the allocator serves quota. If it served another framework first, the title begins with that.
   const isGuaranteed = first?.grant.stage === 1 && first.entries[first.winner]?.framework !== round.framework
   const guarantee = isGuaranteed && explainOrder(context, first).clause
   const title = phrases.paragraph([guarantee, statement, othersText].filter((part) => part !== false))

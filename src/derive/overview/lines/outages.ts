@@ -190,6 +190,7 @@ export function undeliveredKills({ phrases, scan, topic, moment, cursor, events 
   const awaitsKill = (step: TaskStep | undefined): boolean => step?.state === 'running' && step.stopping !== null
   const count = oneTaskPerInstance(topic.tasks.filter((task) => awaitsKill(taskStepAt(task, cursor)))).length
   const cause = count > 0 && schedulerConnectionCause(toTraceMoment(scan, moment), topic.framework)
+  // The delay of a dropped message is NaN.
   const lostKills = events.filter(({ kind, at }) => kind === 'kill' && Number.isNaN(scan.delayMs(at)))
   if (!cause && (count === 0 || lostKills.length === 0)) return null
   const why = cause ? shortCauseText(phrases, cause, topic) : phrases.t('requestLost')

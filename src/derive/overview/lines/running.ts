@@ -22,6 +22,7 @@ function describeReplacement(context: WorkloadContext): Pick<WorkloadLineParts, 
   const { phrases, chapter, topic, cursor } = context
   const losses = eventsUntil(chapter.losses, cursor)
   const launched = launchedTasks(context)
+  // The loss began the chapter, by itself or through an action on a task. `root` is set if an earlier chapter had it.
   const isLossOnly = chapter.origin === 'loss' || chapter.events[0]?.task !== undefined
   if (!topic.id || !isLossOnly || chapter.root || launched.length === 0) return null
   const isMemory = chapter.action && losses.some((loss) => endCauseOfStep(lossStep(context, loss)) === 'memory')
@@ -86,10 +87,12 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
   const timing = describeLaunchTime(context)
   const lead = () => [
     placesSentence(context, shown),
+    // A caption shows three sentences, so the timing is left out if two others follow.
     sentences().filter(Boolean).length < 2 && (timing?.sentence() ?? false),
   ]
   const headline = (name: string): string => phrases.t(`head.now.${key}`, { name })
   const common = { outcome: 'running', headline, lead, sentences } as const
+  // We fetch at most 2 failed attempts, which is enough to tell.
   const hasFailedRepeatedly = firstFailurePerAttempt(chapter, cursor, 2).length > 1
   if (hasFailedRepeatedly) {
     const count = eventsUntil(chapter.failures, cursor).length

@@ -37,6 +37,7 @@ function waitSentences(context: WorkloadContext): readonly (string | false)[] {
   const isDeclined = why === 'ClusterFull' || NO_MATCH_REASONS.some((reason) => reason === why)
   const awaitsFilterEnd = !isOver && isDeclined && filterEndMs < Infinity
   const nextOfferText = awaitsFilterEnd && phrases.t('tell.due', { at: phrases.timestamp(filterEndMs) })
+  // Each of these facts gives a more specific reason, such as resources that old instances hold (`oldOn`).
   const isPlainShortage = (facts.near ?? facts.oldOn ?? facts.withheld ?? facts.unaccepted) === undefined
   const resource = isPlainShortage ? insufficientResource(why ?? '') : undefined
   const [free, needed] = [resource === undefined ? 0 : totalFree(context, resource), Number(facts['needed'])]

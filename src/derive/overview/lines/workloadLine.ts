@@ -132,6 +132,7 @@ function describeState(context: WorkloadContext): WorkloadLineParts {
   if (state === 'stopped') return describeStopped(context)
   if (state === 'stopping')
     return { result: phrases.t('brief.stopping'), statement: (name) => phrases.t('line.stopping', { name }) }
+  // `found` is the diagnosed cause of a wait, so it is set only in the state `waiting`.
   if (!found) return describeLaunching(context)
   const parts = describeWaiting(context, found)
   return { ...parts, remark: phrases.words.series([parts.remark ?? '', endCountsText(context)].filter(Boolean)) }
@@ -142,6 +143,7 @@ function nameOf({ phrases, scan, topic, chapter }: WorkloadContext, number: numb
   const name = phrases.name(topic)
   if (number !== null) return phrases.t('versionOf', { number, name })
   const spec = scan.frameworks.get(topic.framework)
+  // Count the scenario's other jobs. A job that an action submitted is not in `spec.tasks`, so nothing is subtracted.
   const others =
     spec?.kind === 'batch' ? spec.tasks.length - (rootChapterOf(chapter).action ? 0 : topic.parts.length) : 0
   if (topic.kind !== 'job' || others <= 0) return name

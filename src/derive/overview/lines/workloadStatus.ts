@@ -25,7 +25,7 @@ type State = 'asked' | 'launching' | 'stopping' | 'running' | 'waiting' | 'faili
 export interface WorkloadStatus {
   readonly state: State
   readonly moment: Moment
-  /** Only for `waiting`. */
+  /** The diagnosed cause; only for `waiting`. */
   readonly found?: Diagnosis
   /** Whether that cause held at `moment`, but no longer does. */
   readonly isCauseGone?: boolean
@@ -85,6 +85,7 @@ function lastingWait(scan: Scan, chapter: ChapterLog, now: Moment, isOver: boole
   const currentCause = diagnoseAt(scan, topic, now).why
   if (!isOver && (currentCause === null || isLaunchPhase(currentCause))) return null
   if (!isOver && !hasJustActed) return waiting(now)
+  // The cause is gone. Search for its end, starting from the latest moment at which it was seen.
   const sampled = lastingWaitsInChapter(scan, chapter, now).findLast((wait) => wait.why === why)?.seen
   const earlier = [sampled, seen].filter((one): one is Moment => one !== undefined && one.at < now.at && holds(one))
   const [latest] = earlier.sort((a, b) => b.at - a.at)
@@ -99,6 +100,7 @@ function presentWait(scan: Scan, chapter: ChapterLog, moment: Moment, isOver: bo
   const minMs = isOver && last?.why === 'DeploymentWaits' ? 0 : SLOW_PHASE_MS
   const slowPhase = last?.isOpen && isLaunchPhase(last.why) && last.toMs - last.fromMs >= minMs ? last.why : null
   const isEndOfRun = scan.trace.typeOf(moment.ordinal) === 'halted'
+  // Under load the scan postpones its own diagnosis, so we diagnose here once the wait is longer than normal.
   const isDiagnosisDeferred =
     !isOver &&
     (chapter.diagnoseAfterMs ?? 0) > NORMAL_WAIT_MS &&

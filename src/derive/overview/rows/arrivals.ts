@@ -24,6 +24,7 @@ function arrivalOf(scan: Scan, { events }: RowPlan): number {
     stop = Math.max(stop, at)
     for (const sent of messages) {
       const arrival = scan.arrivalOrLoss(sent)
+      // A message that is dropped when it is sent has no delay (NaN), so we compare the times (`trace.at`) too.
       const isTimely = scan.delayMs(sent) <= LATE_MS || trace.at[arrival] === trace.at[sent]
       stop = Math.max(stop, isTimely ? arrival : sent)
     }

@@ -38,6 +38,7 @@ function declinedOffers(
 ): readonly OfferSummary[] {
   const offers = offersOfRound(context.scan.trace, round)
   if (declines.length === offers.length) return offers
+  // `declinedIds` caches the offer ids of each DECLINE, so that its body is decoded only once.
   for (let k = round.declinedIds.length; k < declines.length; k += 1)
     round.declinedIds.push(bodyOf(context, declines[k] as number).offerIds)
   const ids = new Set(round.declinedIds.slice(0, declines.length).flat())
@@ -53,6 +54,7 @@ function describeReasons(
   if (!first) return { brief: phrases.t('lack.other'), text: phrases.t('lack.other') }
   const idle = phrases.t(topic ? 'lack.placed' : 'lack.idle')
   if (first.kind === 'idle') return { brief: idle, text: idle }
+  // In a challenge, the user must find the cause.
   if (phrases.words.hidesCauses) return { brief: phrases.t('why.hidden'), text: phrases.t('why.hidden') }
   const workloadName = topic ? phrases.name(topic) : first.subject
   if (first.kind === 'backoff')

@@ -50,7 +50,7 @@ function agentText({ scan, phrases }: OverviewContext, { agent }: Task, ordinal:
   const steps = stepsUntil(scan.history.component(agent)?.steps ?? [], ordinal)
   const step = steps.at(-1)
   if (step?.states.includes('maintenance')) return phrases.t('end.maintenance')
-  // An agent unregisters before its process ends.
+  // An agent unregisters before its process ends. A later step without any special state means that it is back.
   const unregisteredOrdinal = ordinalsUntil(scan.unregistered.get(agent) ?? [], ordinal).at(-1)
   const hasLeft =
     unregisteredOrdinal !== undefined &&

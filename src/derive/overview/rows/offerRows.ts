@@ -95,6 +95,7 @@ export function offerRows(context: RowContext): readonly RowTexts[] {
   const { scan, phrases, chapter } = context
   const round = context.first.round as OfferRound
   const offers = roundsOf(context).flatMap((one) => offersOfRound(scan.trace, one))
+  // `allocation` is the record of the allocator's run if frameworks competed in it, and -1 otherwise.
   const grants = round.allocation < 0 ? [] : grantIndexesOf(context, round)
   const hasRowPerAgent = !chapter.topic && chapter.origin !== 'idle' && grants.length <= MAX_GRANT_ROWS
   const orders = (hasRowPerAgent ? grants : grants.slice(0, 1)).flatMap(
@@ -186,6 +187,7 @@ function waitRow(context: RowContext): RowTexts {
       lane,
     }
   }
+  // A wait that an offer has ended is diagnosed at its midpoint, because its cause is gone at its end.
   const ordinal =
     plan.kind === 'wait' ? first.at : Math.min(first.at, firstOrdinalAtTime(scan, scan.timeOf(first.at) - ms / 2))
   const found = diagnoseAt(scan, topic, ordinal)

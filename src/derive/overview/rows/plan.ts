@@ -3,9 +3,11 @@
  *
  * - Parallel messages are merged: three launches at once become one row, "launch /web × 3".
  * - Repetitions are folded: the same offer declined five times becomes one exchange, marked "5 times".
- * - A long wait gets a note.
+ * - A long wait gets a note, which is a row without an arrow.
  *
- * A round is one offers message and its answers. `at` and `cursor` are indexes of trace records.
+ * A round is one offers message and its answers. `at` and `cursor` (the playback position) are indexes of trace
+ * records. `topic` is the chapter's app or job, if any. Where frameworks compete for offers, a chapter's `origin` is
+ * `contest` if one of them can use the offers, and `idle` if none can. Next is the button that steps from row to row.
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
@@ -32,7 +34,7 @@ const REQUEST_BY_ANSWER: Partial<Record<EventKind, EventKind>> = { agentBack: 'r
 /** Why events are folded: declined offers, failed launches, or more of the same. */
 export type FoldReason = 'declines' | 'retries' | 'more'
 
-/** A row without its texts. */
+/** A row without its texts. It shows its merged `events`, and only counts the `folded` ones. */
 export interface RowPlan {
   readonly id: string
   readonly kind: EventKind
@@ -56,12 +58,14 @@ function isDeclined({ declines, accepts, rescinds, size }: OfferRound, cursor: n
   )
 }
 
-/** A note if the workload lacks instances for long after an event. */
+/** A note if the workload still lacks instances `NORMAL_WAIT_MS` after `last`, no later than the record `before`. */
 function longWait(scan: Scan, chapter: ChapterLog, last: ChapterEvent, before: number): ChapterEvent | null {
   const { topic } = chapter
   const at = firstOrdinalAtTime(scan, scan.timeOf(last.at) + NORMAL_WAIT_MS)
   if (!topic || at > before || at < chapter.opened || EVENT_TRAITS[last.kind].explainsPause) return null
+  // The row of the decline already explains this wait.
   if (last.kind === 'offer' && ordinalsUntil(last.round?.declines ?? [], at).length > 0) return null
+  // The note is `unheard` if the wait is for a status update that has not been forwarded to the scheduler.
   const isUpdateOfLiveTask = last.status && last.task && !hasEnded(last.task, last.at)
   const isUnheard = isUpdateOfLiveTask && !scan.isSentToScheduler(last.messages, at)
   const more = { since: last.at, isSkippedByNext: false, ...(isUnheard && last.task ? { task: last.task } : {}) }
@@ -99,13 +103,14 @@ function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: number): rea
   for (const event of chapterEventsUntil(chapter, cursor)) {
     const { kind, at, round } = event
     if (isKind(kind, 'health', 'healthFails')) checkedByMesos.add(event.task)
-    // The status update with the result has a row already.
+    // Skip Marathon's health event if Mesos runs the check: the status update with the result has a row already.
     if (isKind(kind, 'healthy', 'unhealthy') && checkedByMesos.has(event.task)) continue
     const pause = last && pauseNote(scan, chapter, last, event)
     if (pause) all.push(pause)
     // The note `kept` says that a launch uses an old offer, and `compare` shows the allocator's DRF order.
     if (kind === 'accept' && round && chapter.topic && round.sent < chapter.first)
       all.push(derivedEvent('kept', at, event, { round, ...(event.task ? { task: event.task } : {}) }))
+    // `allocation` is the record of the allocator's run if frameworks competed in it, and -1 otherwise.
     const isNewAllocation = round !== undefined && round.allocation >= 0 && last?.round?.allocation !== round.allocation
     if (kind === 'offer' && !chapter.topic && isNewAllocation) all.push(derivedEvent('compare', at, event, { round }))
     all.push(event)
@@ -124,6 +129,7 @@ function mergeKey(
 ): string {
   const framework = topic ? '' : (task?.framework ?? (kind === 'compare' ? '' : round?.framework) ?? '')
   const message = EVENT_TRAITS[kind].about === 'message' ? subject : ''
+  // Kills of different versions, or for different causes, need different labels.
   const isKill = task && taskStepAt(task, at) && (kind === 'kill' || /KILL/.test(status?.state ?? ''))
   const killKey = isKill ? `${task.version} ${kind === 'kill' ? endCauseOf(task, at) : ''}` : ''
   // An offer that is used must not fold into offers that were not: its ACCEPT would have no offer.
@@ -140,6 +146,7 @@ function retryTest(chapter: ChapterLog, cursor: number): (event: ChapterEvent) =
   // The containers of a pod are launched together, and fold together.
   const launchOf = ({ instance, accepted }: Task): string => `${accepted} ${instance}`
   const retries = new Set(failed.map(launchOf))
+  // An event without a task, such as an offer, counts if it lies between the first failure and the last failed launch.
   return ({ task, at, round }) => (task ? retries.has(launchOf(task)) : at > first && (round?.sent ?? at) < last)
 }
 
@@ -157,12 +164,13 @@ function failedAgain(scan: Scan, chapter: ChapterLog, cursor: number): readonly 
 
 class Planner {
   readonly plans: RowPlan[] = []
+  /** The rows so far, by `mergeKey`. */
   private readonly similarRows = new Map<string, RowPlan[]>()
   private readonly scan: Scan
   private readonly chapter: ChapterLog
   private readonly cursor: number
   private readonly isRetry: (event: ChapterEvent) => boolean
-  /** The first declined round with each signature. */
+  /** The first declined round with each signature, which is equal for rounds that offer the same. */
   private readonly declined = new Map<string, OfferRound>()
   /** The kinds of events so far, each with its subject. */
   private readonly seenSubjects = new Set<string>()
@@ -187,7 +195,7 @@ class Planner {
     return first === round ? undefined : this.rowsByRound.get(first)?.get(kind)
   }
 
-  /** Whether a row of offers has an agent of this round already: their amounts must not be added up. */
+  /** Records the round's agents for the row. True if it had one already, whose resources a merge would count twice. */
   private isOffered(plan: RowPlan, round: OfferRound): boolean {
     const { trace } = this.scan
     const agents =
@@ -217,8 +225,11 @@ class Planner {
 
   private canMerge(plan: RowPlan, event: ChapterEvent): boolean {
     const { kind, round } = event
+    // Kinds such as registrations merge however far apart they are, but once per subject (agent or framework).
     if (EVENT_TRAITS[kind].rows === 'merged') return this.isNewSubject(event) && !this.isLateSubscribe(plan, event)
+    // Each wait has its own duration, and each offer among competing frameworks its own DRF order.
     if (isKind(kind, 'round', 'wait', 'compare') || (kind === 'offer' && round && round.allocation >= 0)) return false
+    // Declines share a row only if the offers that they answer do.
     const offerOf = (one: OfferRound | undefined) => one && this.rowsByRound.get(one)?.get('offer')
     if (kind === 'decline' && offerOf(round) !== offerOf(plan.events[0]?.round)) return false
     const pause = this.scan.timeOf(event.at) - this.scan.timeOf((plan.events.at(-1) as ChapterEvent).at)
@@ -242,6 +253,7 @@ class Planner {
     const isMerged = last !== undefined && !repeated && this.canMerge(last, event)
     const hasSingleRow = EVENT_TRAITS[event.kind].rows !== undefined && !(last && this.isLateSubscribe(last, event))
     const limit = hasSingleRow || (event.kind === 'compare' && this.chapter.origin === 'idle') ? 1 : MAX_SIMILAR_ROWS
+    // A contest has no limit, because its purpose is to show each of the allocator's decisions.
     const exceedsLimit = similarRows.length >= limit && this.chapter.origin !== 'contest'
     let plan = repeated ?? last
     if (plan && isMerged) plan.events.push(event)
@@ -253,6 +265,7 @@ class Planner {
       else plan.fold ??= isDecline ? 'declines' : 'more'
     } else {
       plan = { id: `${event.kind}-${event.at}`, kind: event.kind, events: [event], folded: [], fold: null }
+      // One record may start several rows of a kind, whose ids must differ.
       if (this.plans.at(-1)?.id.startsWith(plan.id)) plan = { ...plan, id: `${plan.id}-${this.plans.length}` }
       this.plans.push(plan)
       this.similarRows.set(key, [...similarRows, plan])

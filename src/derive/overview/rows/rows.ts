@@ -35,6 +35,7 @@ function arrowsOf(context: OverviewContext, chapter: ChapterLog, { kind, events 
     const [from, to] = [lane(trace.from[sent] as number), lane(trace.to[sent] as number)]
     const delivery = scan.deliveryAt(sent, cursor)
     const before = hops.get(`${from} ${to}`)?.fate
+    // Among the messages of an arrow, one in flight (`sent`) outranks a lost one, which outranks those that arrived.
     const fate = before === undefined || before === 'arrived' || delivery === 'sent' ? delivery : before
     const step = kind === 'offer' && chapter.origin !== 'start' ? LAUNCH_STEP.offer : trace.stepOf(sent)
     hops.set(`${from} ${to}`, {
@@ -53,6 +54,7 @@ export function backoffDelaysText(context: OverviewContext, chapter: ChapterLog)
   // A timer before the first failure is the rest of an earlier delay.
   const first = chapter.failures[0]?.at ?? Infinity
   const timers = eventsUntil(chapter.events, cursor).filter(({ kind, at }) => kind === 'backoff' && at > first)
+  // Skip a timer if the next one was set before it was due, as when several instances fail together.
   const isLastOfBurst = ({ at }: ChapterEvent, k: number): boolean =>
     scan.timeOf(timers[k + 1]?.at ?? at) >= (scan.trace.due[at] as number) || k === timers.length - 1
   const delays = timers.filter(isLastOfBurst).map(({ at }) => phrases.duration(scan.delayMs(at)))
@@ -78,6 +80,7 @@ function repeatOf(
     const count = plan.folded.length
     return { id: `${chapter.id}/${plan.id}`, count: count + 1, label: phrases.t('repeat.more', { count }) }
   }
+  // Declined offers: the rows of the offer and of its answer share one id, so that they repeat as one exchange.
   const round = plan.events[0]?.round
   const offer =
     plans.find(({ kind, events }) => kind === 'offer' && events.some((event) => event.round === round)) ?? plan
@@ -85,6 +88,7 @@ function repeatOf(
   const declines = ordinalsUntil(offer.folded.at(-1)?.round?.declines ?? [], cursor)
   const last = declines.at(-1)
   const filterEndMs = last === undefined ? 0 : scan.timeOf(last) + refuseMs(context, last)
+  // If the workload (`topic`) still waits behind its last decline's filter, the label says when that expires.
   const awaitsFilterEnd =
     filterEndMs > scan.timeOf(cursor) &&
     chapter.topic !== null &&
@@ -135,6 +139,7 @@ function cachedRowTexts(context: RowContext): readonly RowTexts[] {
     round && isKind(plan.kind, 'decline', 'timeout') ? [round.declines, round.accepts, round.rescinds] : [],
   )
   const hops = first.status ? plan.events.map(({ messages }) => messages) : []
+  // The version changes whenever the row gains an event, an answer to its offers, or a hop of its status updates.
   const version = [plan.events.length, ...[...answers, ...hops].map((list) => lastAtMost(list, cursor))].join()
   const key = `${chapter.id}/${plan.id}`
   if (all.get(key)?.version !== version) all.set(key, { version, rowTexts: describeRow(context) })

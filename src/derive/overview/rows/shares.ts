@@ -72,6 +72,7 @@ function holdingsSentence(
   { kind, name, dominant, amounts }: SorterNodeShare,
   ranked: RankedFramework,
 ): string {
+  // `sorterPath` leads through the roles to the framework. If the role's share equals its own, name the framework.
   const isFrameworkShare =
     kind === 'framework' ||
     ranked.sorterPath.at(-1)?.share === ranked.sorterPath.find((level) => level.name === name)?.share
@@ -100,6 +101,7 @@ export function explainOrder(context: OverviewContext, { entries, winner, grant 
       reason: phrases.optional(`skip.${skipped}`) || phrases.t('skip.other'),
     }),
   )
+  // The allocator's first stage serves quota guarantees, before any fair shares.
   if (grant.stage === 1)
     return {
       clause: phrases.t('share.quota', { who, role: grant.role }),

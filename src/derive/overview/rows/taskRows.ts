@@ -113,6 +113,7 @@ function pullRow(context: RowContext<'pull' | 'fetch'>): RowTexts {
     count: new Set(tasks.map(({ agent }) => agent)).size,
   }
   const isOver = new Set(next.map(({ task }) => task)).size === tasks.length
+  // A pull ends with its task's next event. The list is reversed so that the map keeps the earliest one per task.
   const durationsMs = [
     ...new Map(next.toReversed().map(({ task, at }) => [task, scan.timeOf(at) - scan.timeOf(first.at)])).values(),
   ]
@@ -176,6 +177,7 @@ function statusRow(context: RowContext): RowTexts {
     )
     return { label, shortLabel: phrases.t('row.status', params), caption }
   }
+  // The row may merge thousands of updates, so we look up the causes of only the first 20.
   const causes = new Set(
     plan.events
       .slice(0, 20)
@@ -206,6 +208,7 @@ function failedAgainRow(context: RowContext): RowTexts {
   const delayMs = timer === undefined ? 0 : context.scan.delayMs(timer)
   const offerMs = timer === undefined ? 0 : scan.timeOf(task.accepted) - scan.timeOf(timer) - delayMs
   const times = { time: phrases.duration(delayMs), more: phrases.duration(offerMs) }
+  // `offerMs` is the wait for an offer after the backoff. Below 100 ms it is not worth a mention.
   const waited = delayMs > 0 && phrases.t(offerMs >= 100 ? 'tell.failedAgain.offer' : 'tell.failedAgain', times)
   const report = step?.state === 'ended' && quoteMesosStatus(context, { ...step.end, state: step.end.status })
   const lane = `framework:${task.framework}` as const

@@ -1,6 +1,10 @@
 /**
- * Health checks that BCS' design describes but its code (`asImplemented`) lacks: the executor performs them and reports
- * the result as `healthy` to Mesos. Source: docs/reference/bcs.md#process-documents, #design-and-code.
+ * Health checks of BCS' process executor, which reports the result to Mesos as `healthy`. BCS' design describes them,
+ * but its real code has none, so they are off if the scenario sets `asImplemented` (follow the code, not the design).
+ *
+ * The exported functions are effects of state machines. A task's machine sends `checkFrom` ("begin checking after
+ * `delayMs`") to the executor's machine, which then alternates between `waitToCheck` and `check`. Only a task's first
+ * health check is used. Source: docs/reference/bcs.md#process-documents, #design-and-code.
  */
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { Received } from '../../../kernel/handlers.ts'
@@ -9,7 +13,7 @@ import { type ExecutorApi, ownTask, type TaskEntry, taskMachineOf } from './data
 
 const timerOf = (id: string): string => `healthCheck ${id}`
 
-/** Starts the checks when the task is RUNNING for the first time. The code of BCS has no health checks. */
+/** Runs whenever a task becomes RUNNING, but starts the checks only the first time, when `runningAt` is still 0. */
 export function startChecking(api: ExecutorApi): void {
   const task = ownTask(api)
   const [check] = task.process.healthChecks
@@ -22,6 +26,7 @@ export function startChecking(api: ExecutorApi): void {
   })
 }
 
+/** Handles `checkFrom`: sets the timer that calls `check` after `delayMs` plus one interval. */
 export function waitToCheck(api: ExecutorApi, event: SimEvent): void {
   const task = event['task'] as string
   const interval = (api.data.tasks.get(task)?.process.healthChecks[0]?.intervalSeconds ?? 0) * 1000
@@ -38,6 +43,7 @@ export function check(api: ExecutorApi, event: SimEvent): void {
   waitToCheck(api, { type: 'checkFrom', task: task.id, delayMs: 0 })
 }
 
+/** Handles the process's answer to a check. */
 export function checked(api: ExecutorApi, event: Received<'executor', 'checked'>): void {
   const { id, healthy } = event.body
   const task = api.data.tasks.get(id)
