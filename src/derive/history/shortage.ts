@@ -7,6 +7,17 @@
  *     waits     |A----------------|C--------------
  *
  * Cause B was too brief to get a wait, so the wait for C starts when A ended.
+ *
+ * Example: a shortage begins at 0 s with cause A, which turns into C at 9 s without an event that triggers a sample.
+ *
+ *      2 s   A   becomes the `candidate`
+ *      4 s   A   seen twice and lasting: its wait begins, dated 0 s
+ *      8 s   A   nothing has changed, so the interval doubles
+ *     16 s   C   bisection finds that A ended at 9 s (`causeEnd`), and sampling goes back there
+ *     11 s   C   becomes the `candidate`
+ *     13 s   C   its wait begins, dated 9 s, but is shown only after 16 s (`knownAtMs`)
+ *
+ * `why` is the cause, or null if none is known. An `ordinal` is the index of a trace record.
  */
 import { partitionPoint } from '#base/search.ts'
 import type { Why } from '#model/questions.ts'
@@ -32,6 +43,7 @@ const PRECISION_MS = 500
 
 /** Whether a later diagnosis has the same cause. An offer that is about to come ends any other lack of offers. */
 export function hasSameCause(before: Diagnosis, after: Diagnosis): boolean {
+  // The diagnosis names an agent, and no special reason (`how`) that keeps its offer away.
   const isOfferDue = ({ why, facts }: Diagnosis): boolean => why === 'NoOffers' && !facts.how && Boolean(facts.agent)
   return before.why === after.why && (isOfferDue(before) || !isOfferDue(after))
 }
@@ -70,7 +82,7 @@ export class Shortage {
   /** First sample of a new cause that has not lasted long enough to begin a wait. */
   private candidate: CauseSample | null = null
   private quietMs = SAMPLE_MS
-  /** Time of the latest sample. Sampling goes back to a change that it has noticed late. */
+  /** The furthest time sampled. `lastSample` is earlier after sampling has gone back to a change noticed late. */
   private reachedMs = 0
 
   constructor(period: ShortagePeriod, sampler: CauseSampler) {
@@ -86,6 +98,7 @@ export class Shortage {
     const toMs = end?.atMs ?? Math.max(at, start.atMs)
     if (toMs - start.atMs > (this.sampler.scale > 1 ? BUSY_LAUNCH_MS : LASTING_MS)) this.sampleUntil(toMs)
     const known = this.waits.filter(({ knownAtMs }) => knownAtMs < toMs)
+    // The waits must cover the whole shortage, so one without a cause fills any gap at the start.
     if (known[0]?.from !== start) known.unshift({ from: start, knownAtMs: 0, why: null, samples: [] })
     if (end) known.push(...(this.finalWait ??= this.finalWaitAfter(known.at(-1) as SampledWait, end.atMs)))
     return known.map((wait, k) => {
@@ -149,6 +162,7 @@ export class Shortage {
     const { own, scale } = this.sampler
     const { atMs } = this.lastSample
     if (this.causeEnd) return atMs + SAMPLE_MS
+    // Look back by `SETTLE_MS`: a change just before the last sample had not taken effect in it.
     const workloadChangeMs =
       own[partitionPoint(0, own.length, (k) => (own[k] as RecordStamp).atMs <= atMs - SETTLE_MS)]?.atMs ?? Infinity
     const clusterChangeMs = this.firstChangeAfter(atMs - SETTLE_MS)?.atMs ?? Infinity
@@ -171,15 +185,18 @@ export class Shortage {
     }
     const isChangeJustNoticed = this.causeEnd === null
     const causeEnd = (this.causeEnd ??= this.findEndOfCause(sample, current?.samples.at(-1)))
+    // A whole wait could hide between the end of the old cause and this sample, so go back and sample that gap.
     if (isChangeJustNoticed && sample.atMs - causeEnd.atMs > LASTING_MS)
       return this.addSample(this.sampler.sampleAt(causeEnd.atMs + SAMPLE_MS))
+    // The first sample of the new cause: the candidate if this sample confirms it, or else this sample itself.
     const first = this.candidate?.why === sample.why && this.hasHeld(sample) ? this.candidate : sample
     this.candidate = first
     if (first === sample || sample.atMs - causeEnd.atMs < LASTING_MS) {
-      // No cause lasts, as in a crash loop.
+      // If no new cause lasts, as in a crash loop, a wait without a cause follows, so that the old one is not shown.
       if (sample.atMs - causeEnd.atMs >= 2 * LASTING_MS && current?.why) this.beginWait(causeEnd, sample, null)
       return
     }
+    // Date the wait back to `causeEnd`, unless it would claim a long period for which no cause was known.
     const startsAtChange = first.atMs - causeEnd.atMs <= LASTING_MS || (current?.why ?? null) !== null
     this.beginWait(startsAtChange ? causeEnd : first, sample, sample.why)
   }

@@ -36,8 +36,12 @@ const MAX_NAMES = 3
 const MAX_SHORT_LABEL = 36
 const MAX_SENTENCES = 3
 
+/** Ordinary English words that may begin a label. Any other first word may be a name, which must keep its case. */
 const SMALL_WORD = /^(?:the|a|an|its?|no|one|you|tasks?) /
-/** Prefixes of our texts that begin with a `SMALL_WORD`. Only these get a capital: an agent may be named `a`. */
+/**
+ * Our texts that begin with a `SMALL_WORD`, each up to its first placeholder. A label gets a capital only if it also
+ * starts with one of these, because the word alone proves nothing: an agent may be named `a`.
+ */
 const LOWERCASE_PREFIXES = Object.values<Sentence>({ ...CHAPTERS_TEXTS.en, ...CHAPTER_ROWS_TEXTS.en })
   .flatMap((sentence) => (typeof sentence === 'string' ? [sentence] : Object.values(sentence)))
   .flatMap((text) => (SMALL_WORD.test(text) ? text.split('{', 1) : []))
@@ -56,7 +60,10 @@ export function topicOwner({ framework, id }: Topic): Owner {
   return { framework, app: id === '' ? null : id }
 }
 
-/** One task for each instance. */
+/**
+ * Keeps one task of each launched instance, so that a pod with three containers counts once. A relaunch may reuse the
+ * instance's id, so the key includes `accepted`, the trace record of the task's ACCEPT call.
+ */
 export function oneTaskPerInstance(tasks: readonly Task[]): readonly Task[] {
   return [...new Map(tasks.map((task) => [`${task.framework} ${task.instance} ${task.accepted}`, task])).values()]
 }
@@ -139,13 +146,15 @@ export class Phrases {
     return id || frameworkName(framework)
   }
 
-  /** `/web × 3`, or the ids of a batch scheduler's tasks. `age` tells the old instances of an update from the new. */
+  /** Lists tasks in groups: `/web × 3, job × 2, etl-0`. `age` marks them as the old or new instances of an update. */
   tasks(tasks: readonly Task[], age: 'old' | 'new' | null = null): string {
+    // Group by app. A batch task has no app, so `job-0` and `job-1` are grouped by their id without the number.
     const counts = countBy(
       oneTaskPerInstance(tasks),
       ({ id, app }) =>
         (age ? this.t(`age.${age}`, { name: app }) : app) || (tasks.length > 1 ? id.replace(/-\d+$/, '') : id),
     )
+    // A batch task that is alone in its group gets its full id back.
     const names = [...counts].map(([name, count]) =>
       count > 1
         ? `${name} × ${this.words.number(count)}`
@@ -205,6 +214,7 @@ export class Phrases {
   /** The CPUs, memory and GPUs in the sum of resource texts. */
   totalResources(texts: readonly string[]): string {
     const sums = new Map<string, number>()
+    // Without their ports many texts are equal, and each distinct one is parsed only once.
     for (const [text, times] of countBy(texts, (one) => one.replace(/;?ports[^;]*/g, '')))
       for (const [name, milli] of quantities(resourcesOf(text))) sums.set(name, (sums.get(name) ?? 0) + milli * times)
     const amounts = ['cpus', 'mem', 'gpus'].flatMap((name) =>

@@ -141,6 +141,7 @@ export class PlaybackStops {
   private refusedAt(chapter: ChapterLog): number | null {
     const { scan } = this
     if (chapter.action?.impossible !== undefined) return chapter.first
+    // A request's chapter begins with the action, the HTTP request and, if there is one, the refusal.
     const [, request, answer] = chapter.events
     if (answer?.kind === 'refusal') return scan.deliveryAt(answer.at) === 'sent' ? null : scan.arrivalOrLoss(answer.at)
     return request?.kind === 'action' && scan.deliveryAt(request.at) === 'lost' ? scan.arrivalOrLoss(request.at) : null
@@ -194,6 +195,7 @@ export class PlaybackStops {
       return next.chapter.root ? this.settledAt(next.chapter) : next.at - 1
     const at = stuck ?? (end && this.deploymentOverAt(chapter))
     if (at === null) return null
+    // Include the rows that complete just afterwards, so that playback does not pause in the middle of an update.
     return [...byRow.values()].reduce(
       (newest, stop) => (stop > newest && scan.timeOf(stop) - scan.timeOf(at) <= REPORT_MS ? stop : newest),
       at,
@@ -206,6 +208,7 @@ export class PlaybackStops {
     const name = action?.do
     const traits = name && TRAITS[name]
     const isAgent = subject !== null && subject !== 'master' && !this.scan.frameworks.has(subject)
+    // The master marks a silent agent unreachable only after its pings have timed out.
     if ((name === 'crashAgent' || traits?.fault === 'cut') && isAgent && !seenKinds.has('agentUnreachable'))
       return master.agentPingTimeoutMs * (master.maxAgentPingTimeouts + 1) + QUIET_MS
     const spec = frameworks.find(({ id }) => id === subject)

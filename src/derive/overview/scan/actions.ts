@@ -2,6 +2,17 @@
  * Handles the scenario's actions while the trace is sorted into the Overview's chapters. Each action opens a chapter,
  * which then collects its consequences. An action that sends an HTTP request is followed to the scheduler's answer.
  * `topic` is the app or job that the action is about, and `i` is the index of the trace record being read.
+ *
+ * A topic's events go to its current chapter, `topic.chapter`, which `scan.makeCurrent` replaces. A refused request
+ * must not interrupt that chapter, so a request's chapter first waits in `topic.pending`. For "Scale /web to 5":
+ *
+ *     the action            scanAction           opens the chapter; events of /web still go to the previous one
+ *     the PUT is sent       scanRequest          adds the message to the chapter
+ *     the PUT arrives       scanRequestArrival   the chapter becomes `topic.pending`
+ *     Marathon answers      scanAnswer           200: it becomes `topic.chapter`; 409: it only gets the refusal
+ *
+ * Three types have a `subject`. In `TRAITS` it is the kind of thing that an action acts on ('agent', 'link'). In a
+ * chapter it is the id of what the chapter is about ('agent-1'). In an event it is the name that its text mentions.
  */
 import { fieldOf, listOf } from '#base/json.ts'
 import { actsOn, TRAITS } from '#model/actions/traits.ts'
@@ -35,6 +46,7 @@ function targetedTasks(scan: Scan, { task, executor, framework }: ActionBody, i:
   return all.filter((one) => !hasEnded(one, i) && (framework ?? one.framework) === one.framework)
 }
 
+/** The app or job that an action is about, or null. Submitting batch tasks creates a new job. */
 function topicOf(scan: Scan, action: ActionBody, [task]: readonly Task[]): Topic | null {
   const framework = String(action['framework'])
   if (action.do === 'submitTasks') return scan.addJobTopic(framework, submittedTasks(action as ActionOf<'submitTasks'>))
@@ -47,6 +59,7 @@ function topicOf(scan: Scan, action: ActionBody, [task]: readonly Task[]): Topic
 /** The components at the ends of the link or the message that an action names. */
 export function endpointsOfAction(action: ActionBody): readonly string[] {
   const { from, to, of, peer, message } = action
+  // A message's id is `SENDER#NUMBER`.
   const sender = typeof message === 'string' ? message.slice(0, message.lastIndexOf('#')) : undefined
   return [...listOf(action, 'between'), from, to, of, peer, sender].filter((end) => typeof end === 'string')
 }
@@ -88,6 +101,7 @@ function affectedKeys(scan: Scan, action: ActionBody): readonly string[] {
       const keys = endpointsOfAction(action).map((end) => componentKey(scan, end))
       return [
         linkKey(scan, endpointsOfAction(action)),
+        // A link to the master also explains what happens to its other end, such as an agent becoming unreachable.
         ...(keys.includes('master') ? keys.filter((key) => key !== 'master') : []),
       ]
     }
@@ -96,6 +110,7 @@ function affectedKeys(scan: Scan, action: ActionBody): readonly string[] {
   }
 }
 
+/** The `subject` of a chapter without a topic: `master`, or the id of an agent, framework, group or app. */
 function subjectOf(scan: Scan, action: ActionBody, [task]: readonly Task[]): string | null {
   const { agent, framework, role } = action
   if (actsOn(action, 'master')) return 'master'
@@ -126,6 +141,7 @@ function addIfRoutineCall(scan: Scan, action: ActionBody, i: number): boolean {
   const chapter =
     scan.chapterAbout.get(key) ?? scan.openChapter(i, { kind: 'other', origin: 'action', subject, action })
   scan.chapterAbout.set(key, chapter)
+  // `true` is `isSkippedByNext`: the playback's Next button does not stop at such a routine event.
   scan.addEvent(chapter, { at: i, kind: 'action', subject }, true)
   return true
 }
@@ -136,13 +152,16 @@ export function scanAction(scan: Scan, i: number): void {
   const tasks = targetedTasks(scan, action, i)
   const topic = topicOf(scan, action, tasks)
   const subject = topic ? topic.id || topic.framework : subjectOf(scan, action, tasks)
+  // Updating an app that does not exist yet creates it.
   const isNew = action.do === 'updateApp' && !topic?.chapter && topic?.tasks.length === 0
   const kind = isNew ? 'launch' : TRAITS[action.do].kind
   const chapter =
     sharedChapter(scan, action, i) ?? scan.openChapter(i, { kind, origin: 'action', subject, action, topic })
   scan.addEvent(chapter, { at: i, kind: 'action', ...(tasks[0] ? { task: tasks[0] } : {}) })
   scan.lastAction = chapter
+  // An action that could not be carried out is listed, but has no consequences to collect.
   if (action.impossible !== undefined) return
+  // Independent of topics: this chapter gets the side effects of the same instant, such as a rescinded offer.
   scan.lastActiveChapter = chapter
   if (scan.firstSubmit < 0 && kind === 'launch' && topic?.kind === 'app') scan.firstSubmit = i
   scan.requests.set(i, chapter)
@@ -151,6 +170,8 @@ export function scanAction(scan: Scan, i: number): void {
   if (action.do === 'restartProcess') for (const task of topic?.tasks ?? []) scan.taskLog(task).target = chapter
   for (const key of affectedKeys(scan, action)) scan.chapterAbout.set(key, chapter)
   if (actsOn(action, 'message')) scan.messageFaults.push({ chapter, left: Number(action['count'] ?? 1) })
+  // A request about an app or process, including a kill through Marathon, may be refused, so its chapter is not made
+  // current yet. Any other action on a topic, such as making a task fail, takes effect at once.
   if (!topic || actsOn(action, 'workload') || (action.do === 'killTask' && topic.kind === 'app')) return
   scan.makeCurrent(chapter, i)
   if (topic.kind === 'job') scan.setNeedsOffers(topic, true)
@@ -164,8 +185,10 @@ export function scanRequest(scan: Scan, i: number): void {
   scan.addEvent(chapter, { at: i, kind: 'action', messages: [i] })
 }
 
+/** A request reaches its scheduler, which may act on it before it answers. */
 export function scanRequestArrival(scan: Scan, i: number): void {
   const chapter = scan.requests.get(scan.trace.link[i] as number)
+  // `opened` is the record at which a chapter became current, and Infinity if it never has.
   if (chapter?.topic && chapter.opened === Infinity) chapter.topic.pending = chapter
 }
 
@@ -179,6 +202,7 @@ function openChildren(scan: Scan, parent: ChapterLog, action: ActionBody, i: num
   for (const id of appsOfAction(action, known)) {
     const topic = scan.appTopic(framework, id)
     const kind = topic.tasks.length === 0 ? 'launch' : action['method'] === 'DELETE' ? 'kill' : 'change'
+    // Origin 'demand' marks a chapter without an action of its own. Next stops in the parent, so it skips this event.
     const child = scan.openChapter(i, { kind, origin: 'demand', subject: id, topic })
     scan.addEvent(child, { at: i, kind: 'member', subject: parent.subject ?? '', since: parent.first }, true)
     scan.makeCurrent(child, i)
@@ -199,7 +223,9 @@ export function scanAnswer(scan: Scan, i: number): void {
   }
   scan.markChanged(chapter, i)
   if (!topic) return openChildren(scan, chapter, action, i)
+  // Called for its side effect: it makes the pending chapter current, unless an earlier event of the topic already has.
   scan.currentChapter(topic, i)
+  // A BCS process needs offers from now on. For a Marathon app, the state of its launcher tells that (`scanLauncher`).
   if (topic.kind === 'process') scan.setNeedsOffers(topic, true)
 }
 

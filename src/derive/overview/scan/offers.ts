@@ -161,6 +161,7 @@ export class OfferScan {
     if (this.contest) return this.addRound(this.contest, round, isSkippedByNext)
     const action = scan.lastAction?.first ?? -1
     const joinAt = scan.chapterAbout.get('join')?.first ?? -1
+    // Start a new idle chapter once the situation has changed: after both an action and a contest, or after a join.
     if (!this.idle || (this.idle.first < action && this.idle.first < this.lastContest) || this.idle.first < joinAt)
       this.idle = scan.openChapter(round.sent, {
         kind: 'offer',
@@ -186,6 +187,7 @@ export class OfferScan {
     return chapter
   }
 
+  /** Whether an offer is large enough for a topic, unless the same offers were declined since the last action. */
   private seemsUseful(round: OfferRound, wanting: readonly Topic[]): boolean {
     const { scan } = this
     if (wanting.length === 0) return false
@@ -242,6 +244,7 @@ export class OfferScan {
       return
     }
     this.recordAnswer(round, 'accepts', i)
+    // The launch proves that the round was usable after all, so its allocation gets a contest chapter now.
     if (round && round.allocation >= 0 && !round.contest) {
       const isSibling = (other: OfferRound): boolean => other.allocation === round.allocation
       const all = [...scan.rounds.values()].flatMap((rounds) => rounds.slice(-RECENT_ROUNDS).filter(isSibling))

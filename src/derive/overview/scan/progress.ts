@@ -7,6 +7,14 @@
  *
  * A chapter ends when the workload runs or has stopped. A lasting wait or a crash loop ends its chapter when it is
  * over, and a follow-up chapter (sequel) tells the rest. Each decision uses only the records so far.
+ *
+ * Example: /web is submitted, but no agent has enough CPUs. Once that cause has lasted, `checkWait` stores it in
+ * `chapter.wait`. An agent is added and the last instance is placed, so `endWaitByLaunch` begins a sequel. When all
+ * instances run, `tryFinish` ends the sequel. Without the split, "running" would overwrite the reason for the wait.
+ *
+ * An obstacle is a cause that does not usually end by itself; a launch phase, such as an image pull, does. In a
+ * `Moment` or a chapter's end, `at` is a time in ms. In an event, a failure or a wait, it is a record index.
+ * `topic.id` is empty for batch jobs and for the tasks of outside schedulers.
  */
 import { pushTo } from '#base/collections.ts'
 import type { Why } from '#model/questions.ts'
@@ -133,7 +141,7 @@ export class ChapterProgress {
     if (chapterEndAt(topic.chapter) && !this.changedAfterEnd.has(topic)) this.changedAfterEnd.set(topic, i)
   }
 
-  /** At an action on the cluster, saves the obstacle that each waiting chapter shows, even if it was only brief. */
+  /** An action on the cluster may remove an obstacle, so each waiting chapter saves its own first, even a brief one. */
   private saveObstacles(i: number): void {
     const { scan } = this
     if (scan.lastAction?.first !== i || scan.lastAction.topic || this.diagnosisLoad() > 1) return
@@ -169,6 +177,7 @@ export class ChapterProgress {
     const { chapter } = topic
     const end = chapter && chapterEndAt(chapter)
     if (!chapter || end?.state !== 'running' || instanceCountsAt(topic, i)?.wanted !== 0) return
+    // An end of null reopens the chapter, so that it also tells how the job ended.
     if (scan.timeOf(i) - end.at < stableAfterMs(scan, chapter, i) && !target) scan.setEnd(chapter, i, null)
     else scan.beginChapter(topic, i, 'sequel', firstSignOfLoss(scan, chapter, task, i))
   }
@@ -234,9 +243,11 @@ export class ChapterProgress {
       (task) => scan.taskLog(task).target === chapter && isServing(taskStepAt(task, ordinal)),
     )
     const isDestroyed = chapter.action?.do === 'destroyApp' || chapter.action?.do === 'stopProcess'
+    // Enough instances run, but the outcome is still to come while some of them have yet to stop.
     if ((counts.running > counts.wanted || isDestroyed || (awaitsEffect && chapter.losses.length === 0)) && !isEndOfRun)
       return null
     if (isExplainedAsWaiting(scan, topic, moment)) return null
+    // An app in a crash loop runs briefly between its failures, which must not end the chapter.
     const hasFailedTwice = firstFailurePerAttempt(chapter, ordinal, 2).length > 1
     const app = hasFailedTwice && appAt(scan.trace, topic.framework, topic.id, ordinal)
     if (!app || !isLooping(toTraceMoment(scan, moment), app)) return 'running'
@@ -254,6 +265,7 @@ export class ChapterProgress {
     const isStale = (stepAt(workload?.counts ?? [], ordinal)?.ordinal ?? 0) < chapter.opened
     if (chapter.kind === 'launch' && presence !== 'present' && isStale) return null
     const left = states.filter((state) => state !== 'ended')
+    // Unreachable tasks cannot be killed, so they are not awaited. 'deleted' means that the removal is still going on.
     const isOver = left.length > 0 ? left.every((state) => state === 'unreachable') : presence !== 'deleted'
     return isOver ? 'stopped' : null
   }
@@ -291,13 +303,16 @@ export class ChapterProgress {
     const { scan } = this
     const current = topic.chapter as ChapterLog
 
+    // Shortly before the first diagnosis is due, fix its time: the higher the load, the later it comes.
     if (moment.at - scan.timeOf(current.first) >= NORMAL_WAIT_MS - 2 * TICK_MS)
       current.diagnoseAfterMs ??= NORMAL_WAIT_MS * Math.max(1, this.diagnosisLoad())
     const failure = current.failures.at(-1)
+    // Soon after a failure, a wait may be part of a crash loop, which stays in one chapter.
     if (failure && moment.at - scan.timeOf(failure.at) < stableAfterMs(scan, current, i)) return
     const wait = lastingWaitsInChapter(scan, current, moment).at(-1)
     if (!wait?.isOpen || wait.why === current.wait?.why) return
     const { why } = wait
+    // After a failure only an obstacle is news. Otherwise any cause is, except a launch phase that follows no wait.
     const isPartOfLaunch = failure ? !isObstacle(why) : isLaunchPhase(why) && !current.wait
     if (isPartOfLaunch) return
     const { why: present, facts } = diagnoseAt(scan, topic, moment)
@@ -339,6 +354,7 @@ export class ChapterProgress {
     return this.beginWait(current, 'sequel', i, otherMs + 1)
   }
 
+  /** Begins the topic's next chapter with a wait, dated back to `fromMs`. */
   private beginWait(current: ChapterLog, origin: 'sequel' | 'loss', i: number, fromMs: number): ChapterLog {
     const { scan } = this
     const chapter = scan.beginChapter(current.topic as Topic, i, origin, Math.min(i, firstOrdinalAtTime(scan, fromMs)))

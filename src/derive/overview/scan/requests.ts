@@ -5,6 +5,7 @@ import { podSummary } from '#model/marathon/podDocument.ts'
 import { appsOfGroup, canonicalIdOf } from '../../trace/owners.ts'
 import type { ActionBody } from './types.ts'
 
+/** Splits `/v2/apps/web/tasks/ID` into the route `apps`, the path `/web`, the tail `/tasks/ID` and the task `ID`. */
 const ROUTE = /^\/v2\/(apps|pods|queue)(\/.*?)??(\/restart|\/delay|\/tasks(?:\/([^/]+))?|::instances.*)?\/?$/
 
 /** A `request` about one app as the action that does the same; any other action is returned as it is. */

@@ -59,8 +59,9 @@ export class Scan {
   /** The messages with which each agent has said that it shuts down. */
   readonly unregistered = new Map<string, number[]>()
   private readonly taskLogs = new Map<Task, TaskLog>()
-  /** The newest chapter of an action, and the newest that got an event about the cluster. */
+  /** The chapter of the newest action. */
   lastAction: ChapterLog | null = null
+  /** The chapter of the newest possible action or cluster event. It gets the side effects of the same instant. */
   lastActiveChapter: ChapterLog | null = null
   /** The first request to run an app and the first ACCEPT for one, whose captions introduce terms. */
   firstSubmit = -1
@@ -242,7 +243,7 @@ export class Scan {
     this.touched.add(topic)
   }
 
-  /** The topic's chapter, or null. An event about the topic shows that a pending request was accepted. */
+  /** Returns the topic's chapter, after making a pending one current: an event shows that its request was accepted. */
   currentChapter(topic: Topic, i: number): ChapterLog | null {
     if (topic.pending) this.makeCurrent(topic.pending, i)
     return topic.chapter

@@ -29,6 +29,7 @@ export function addTaskEvent(scan: Scan, task: Task, event: NewEvent, fault: Cha
   // A task that its scheduler has written off belongs in the chapter of the returning agent, not in its app's.
   const isStray = cause && current && chapterEndAt(current) && isKilledOnReturn(task, event.at)
   const workloadChapter = isStray ? null : current
+  // If both chapters get the event, the playback's Next button skips it here and stops in that of the cause.
   if (workloadChapter) scan.addEvent(workloadChapter, event, cause !== null)
   if (cause) scan.addEvent(cause, event)
   return [workloadChapter, cause].filter((chapter) => chapter !== null)

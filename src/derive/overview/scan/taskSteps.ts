@@ -65,6 +65,7 @@ function chapterForLoss(scan: Scan, task: Task, step: TaskStep, fault: ChapterLo
   const isFailure = followsFailure || isOwnFault(scan, task, step)
   if (!current || !(isSameLoss || (ranOnlyBriefly && fault === null && isFailure)))
     return scan.beginChapter(topic, i, 'loss', firstSignOfLoss(scan, current, task, i))
+  // Reopen the chapter: the loss shows that its outcome did not hold.
   scan.setEnd(current, i, null)
   scan.touched.add(topic)
   return current

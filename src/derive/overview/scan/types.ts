@@ -168,7 +168,7 @@ export interface ChapterLog {
   wait: { readonly at: number; readonly why: Why; readonly facts: WhyFacts; readonly seen: Moment } | null
   /** Diagnose waits once the chapter is this old; null in its first seconds. */
   diagnoseAfterMs: number | null
-  /** The record from which the chapter gets its topic's events; Infinity while its request has no answer. */
+  /** The record from which the chapter gets its topic's events; Infinity until `Scan.makeCurrent` sets it. */
   opened: number
   /** The topic's next chapter. It takes over the events from the record `from` on, which is decided at the record `at`. */
   next: { readonly chapter: ChapterLog; readonly from: number; readonly at: number } | null
