@@ -16,11 +16,7 @@ const OTHERS = {
 type Themes = 'all' | 'light' | 'none'
 
 /** Checks all other rules in the light theme. */
-async function check(
-  page: Page,
-  { name, childMachineIds: own }: Pick<View, 'name' | 'within'>,
-  themes: Themes,
-): Promise<void> {
+async function check(page: Page, { name, within: own }: Pick<View, 'name' | 'within'>, themes: Themes): Promise<void> {
   const within = own ?? 'body'
   await page.emulateMedia(LIGHT)
   const run = axeOn(page).include(within)
@@ -90,7 +86,7 @@ for (const [name, viewport] of Object.entries({
         .getByRole('button', { name: mesoscope.word('top.more'), exact: true })
         .click()
       await page.getByRole('menu').waitFor()
-      await check(page, { name: 'menu', childMachineIds: '[role=menu]' }, 'all')
+      await check(page, { name: 'menu', within: '[role=menu]' }, 'all')
     })
   })
 }

@@ -13,12 +13,12 @@ interface Violation {
 
 class AxeRun {
   private readonly page: Page
-  private readonly childMachineIds: string | null
+  private readonly within: string | null
   private readonly options: axe.RunOptions
 
   constructor(page: Page, within: string | null, options: axe.RunOptions) {
     this.page = page
-    this.childMachineIds = within
+    this.within = within
     this.options = options
   }
 
@@ -29,16 +29,16 @@ class AxeRun {
 
   /** Limits the check to some rules. */
   withRules(rules: readonly string[]): AxeRun {
-    return new AxeRun(this.page, this.childMachineIds, { runOnly: [...rules] })
+    return new AxeRun(this.page, this.within, { runOnly: [...rules] })
   }
 
   /** Leaves out the rule for contrast, which takes two thirds of the time. For colours that another test checks. */
   withoutContrast(): AxeRun {
-    return new AxeRun(this.page, this.childMachineIds, { rules: { 'color-contrast': { enabled: false } } })
+    return new AxeRun(this.page, this.within, { rules: { 'color-contrast': { enabled: false } } })
   }
 
   async analyze(): Promise<{ readonly violations: readonly Violation[] }> {
-    const { page, childMachineIds: within, options } = this
+    const { page, within, options } = this
     if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(`${SOURCE};undefined`)
     const violations = await page.evaluate(
       async ([selector, chosen]) => {

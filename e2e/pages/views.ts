@@ -8,7 +8,7 @@ import type { Mesoscope } from './mesoscope.ts'
 export interface View {
   readonly name: string
   /** Element that the view adds to the page; the rest of the page is covered by other views. */
-  readonly childMachineIds?: '[role=dialog]' | '[role=menu]'
+  readonly within?: '[role=dialog]' | '[role=menu]'
   readonly open: (mesoscope: Mesoscope) => Promise<void>
 }
 
@@ -16,7 +16,7 @@ export interface View {
 function dialog(key: Key, then: (mesoscope: Mesoscope) => Promise<void> = async () => undefined): View {
   return {
     name: key,
-    childMachineIds: '[role=dialog]',
+    within: '[role=dialog]',
     open: async (mesoscope) => {
       await mesoscope.run(key)
       await expect(mesoscope.dialog).toBeVisible()
@@ -27,7 +27,7 @@ function dialog(key: Key, then: (mesoscope: Mesoscope) => Promise<void> = async 
 
 const SCALE: View = {
   name: 'apps.scale',
-  childMachineIds: '[role=dialog]',
+  within: '[role=dialog]',
   open: async (mesoscope) => {
     const { page } = mesoscope
     await mesoscope.openSheet()
@@ -43,7 +43,7 @@ const SCALE: View = {
 function faults(key: 'act.crash' | 'act.cut' | 'act.lose' | 'act.drain'): View {
   return {
     name: key,
-    childMachineIds: '[role=menu]',
+    within: '[role=menu]',
     open: async (mesoscope) => {
       await mesoscope.breakIt(key)
       await expect(mesoscope.page.getByRole('menu')).toBeVisible()
@@ -166,7 +166,7 @@ const DATA: readonly View[] = [
   dialog('command.markers'),
   {
     name: 'palette',
-    childMachineIds: '[role=dialog]',
+    within: '[role=dialog]',
     open: async (mesoscope) => {
       await mesoscope.page.keyboard.press('ControlOrMeta+k')
       await expect(mesoscope.dialog).toBeVisible()
@@ -181,7 +181,7 @@ const MENUS: readonly View[] = [
   faults('act.drain'),
   {
     name: 'scenarios',
-    childMachineIds: '[role=menu]',
+    within: '[role=menu]',
     open: async ({ page }) => {
       await page.getByRole('banner').getByRole('button').first().click()
       await expect(page.getByRole('menu')).toBeVisible()
@@ -189,7 +189,7 @@ const MENUS: readonly View[] = [
   },
   {
     name: 'view',
-    childMachineIds: '[role=menu]',
+    within: '[role=menu]',
     open: async (mesoscope) => {
       await mesoscope.viewButton.click()
       await expect(mesoscope.page.getByRole('menu')).toBeVisible()
@@ -197,7 +197,7 @@ const MENUS: readonly View[] = [
   },
   {
     name: 'branches',
-    childMachineIds: '[role=menu]',
+    within: '[role=menu]',
     open: async ({ page }) => {
       await page.keyboard.press('b')
       await page.getByRole('button', { name: /^(Branch|分支)/ }).click()

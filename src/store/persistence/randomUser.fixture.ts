@@ -132,7 +132,7 @@ export class RandomUser {
   }
 
   /** Items that disappear through the user's own action count as deleted on purpose. */
-  private childMachineIds(tab: Tab, act: (app: App) => void): void {
+  private within(tab: Tab, act: (app: App) => void): void {
     const before = madeIn(tab)
     act(tab.app)
     const after = madeIn(tab)
@@ -142,7 +142,7 @@ export class RandomUser {
   private edit(tab: Tab): void {
     const word = this.word()
     const app = { id: `/${word}`, cmd: 'sleep 9' }
-    this.childMachineIds(tab, ({ intents }) => void intents.act({ do: 'submitApp', framework: 'marathon', app }, word))
+    this.within(tab, ({ intents }) => void intents.act({ do: 'submitApp', framework: 'marathon', app }, word))
   }
 
   private seek({ app }: Tab): void {
@@ -167,7 +167,7 @@ export class RandomUser {
       () => intents.redo(),
       () => intents.closeBranch(current),
     ]
-    this.childMachineIds(tab, acts[this.any(acts.length)] as () => void)
+    this.within(tab, acts[this.any(acts.length)] as () => void)
   }
 
   /**
