@@ -150,6 +150,30 @@ it('opens at a later part by performing the tasks before it, once', async () => 
   expect(user.document.actions).toHaveLength(SAYING_NO.parts.filter(({ task }) => task).length)
 })
 
+it.each(['workspace', 'link'])(
+  'keeps a run from a %s whose input fails a task, and goes on beside it',
+  async (source) => {
+    const user = await opened(SAYING_NO)
+    const settle = async () => {
+      for (let n = 0; n < 6; n += 1) await user.watch()
+    }
+    const last = SAYING_NO.parts.length - 1
+    beginLesson(user.app, SAYING_NO, { part: last })
+    await settle()
+    const solved = user.document
+    const app = { id: '/mine', cmd: 'sleep 1' }
+    const actions = user.document.actions.map((action) => (action.do === 'submitApp' ? { ...action, app } : action))
+    const stored = { ...user.document, actions }
+    user.app.intents.openDocument(stored, { name: 'stored', base: null })
+    if (source === 'link') void playLessonOnOpenRun(user.app, SAYING_NO, last)
+    else beginLesson(user.app, SAYING_NO, { part: last, keepRun: true })
+    await settle()
+    expect(user.progress.places[last].stop).not.toBeNull()
+    expect(position(user)).toMatchObject({ part: last, ...user.progress.places[last].stop })
+    expect(Object.values(user.app.store.getState().branches).map(({ document }) => document)).toEqual([stored, solved])
+  },
+)
+
 it('plays a document with a built-in scenario, saves no progress for a copy, and ends with another run', async () => {
   const { app } = await opened(SAYING_NO)
   expect(await resolveLesson({ ...lessonOf({}), scenario: 'nope' })).toBeNull()

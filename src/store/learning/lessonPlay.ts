@@ -4,22 +4,16 @@
  * does it. An `ordinal` is the index of a trace record.
  */
 import { sameJson } from '#base/json.ts'
-import {
-  TASK_EFFECT_MS,
-  findPartPositions,
-  lessonProgress,
-  type LessonProgress,
-} from '#derive/lessons/lessonProgress.ts'
+import { TASK_EFFECT_MS, lessonProgress, type LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
 import { currentBranch } from '../session/session.ts'
-import { branchNameFromText, performAction, undoAnswer } from './lessonAnswer.ts'
-import { jumpTo, playTo, type SearchResult, simulateUntil } from './lessonSearch.ts'
+import { undoAnswer } from './lessonAnswer.ts'
+import { jumpTo, playTo, simulateUntil } from './lessonSearch.ts'
 import { failedNextCount } from './lessonStores.ts'
+import { performSolution, reachPart, simulateToPart } from './reachPart.ts'
 import { uncoverSubjects } from './uncover.ts'
-
-const FINAL_FULL_STOP = /[.。]$/
 
 export function currentLessonProgress({ store, panels }: App, lesson: Lesson): LessonProgress {
   const session = store.getState()
@@ -36,35 +30,6 @@ export function showPart({ panels, intents, store }: App, lesson: Lesson, part: 
   panels.setState({ part, answer: null })
   const view = viewOfPart(lesson, part)
   if (!sameJson(view, viewOfPart(lesson, before))) intents.setView({ figure: store.getState().view.figure, ...view })
-}
-
-function simulateToPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
-  const stop = () => findPartPositions(lesson, currentBranch(app.store.getState()).trace)[part]?.stop ?? null
-  return simulateUntil(app, lesson.parts[part]?.moment, stop)
-}
-
-/** Performs the solution of a part's task at the cursor. */
-function performSolution(app: App, lesson: Lesson, part: number): void {
-  const task = lesson.parts[part]?.task
-  if (!task) return
-  app.intents.setPlaying(false)
-  performAction(app, task.solution, branchNameFromText(app, task.text, FINAL_FULL_STOP))
-}
-
-/** Solves the open exercises before a part. Returns the part's stop, or a string that says why there is none. */
-async function reachPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
-  for (const [n, { task }] of lesson.parts.slice(0, part).entries()) {
-    if (!task) continue
-    const stop = await simulateToPart(app, lesson, n)
-    if (typeof stop === 'string') return stop
-    if (findPartPositions(lesson, currentBranch(app.store.getState()).trace)[n]?.done !== null) continue
-    // Do not add the solution twice: the scenario may already have the action, with its effect not yet simulated.
-    const next = currentBranch(app.store.getState()).document.actions?.find(({ atMs }) => atMs > stop.at)
-    if (next?.do === task.solution.do) continue
-    jumpTo(app, stop)
-    performSolution(app, lesson, n)
-  }
-  return simulateToPart(app, lesson, part)
 }
 
 /** Jumps to a part of the open lesson. If the run lacks its moment, the cursor stays. */

@@ -5,17 +5,14 @@
 import { sameJson } from '#base/json.ts'
 import { RUN_START } from '#derive/lessons/momentSearch.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { App } from '../app.ts'
 import type { BranchName } from '../session/branchName.ts'
 import { currentBranch } from '../session/session.ts'
 import { currentLessonProgress } from './lessonPlay.ts'
 import { jumpTo } from './lessonSearch.ts'
-
-function isScripted({ scenario }: Lesson, { atMs, do: name }: Action): boolean {
-  return (scenario.actions ?? []).some((one) => one.atMs === atMs && one.do === name)
-}
+import { isScripted } from './reachPart.ts'
 
 /** Whether a run uses the lesson's cluster, regardless of the user's actions. An edited cluster does not count. */
 export function usesLessonScenario(lesson: Lesson, document: ScenarioDocument): boolean {

@@ -1,0 +1,69 @@
+/**
+ * Prepares the run for a jump to any part of a lesson. A part stops at a moment of the run (`stop`), which may exist
+ * only if the exercises (`task`) of the earlier parts were done. We do the missing ones with their `solution`.
+ */
+import { findPartPositions, TASK_EFFECT_MS } from '#derive/lessons/lessonProgress.ts'
+import type { Lesson, Task } from '#model/lesson/document.ts'
+import type { Action } from '#model/scenario/document.ts'
+import type { App } from '../app.ts'
+import { currentBranch, type Cursor } from '../session/session.ts'
+import { branchNameFromText, performAction } from './lessonAnswer.ts'
+import { jumpTo, type SearchResult, simulateUntil } from './lessonSearch.ts'
+
+const FINAL_FULL_STOP = /[.。]$/
+
+/** Whether an action comes from the lesson's scenario and not from the user. */
+export function isScripted({ scenario }: Lesson, { atMs, do: name }: Action): boolean {
+  return (scenario.actions ?? []).some((one) => one.atMs === atMs && one.do === name)
+}
+
+export function simulateToPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
+  const stop = () => findPartPositions(lesson, currentBranch(app.store.getState()).trace)[part]?.stop ?? null
+  return simulateUntil(app, lesson.parts[part]?.moment, stop)
+}
+
+/** Performs the solution of a part's task at the cursor. */
+export function performSolution(app: App, lesson: Lesson, part: number): void {
+  const task = lesson.parts[part]?.task
+  if (!task) return
+  app.intents.setPlaying(false)
+  performAction(app, task.solution, branchNameFromText(app, task.text, FINAL_FULL_STOP))
+}
+
+/** Leaves the user's run as it is, and continues on a copy without their actions after `stop`. */
+function branchBeforeAttempt(app: App, lesson: Lesson, task: Task, stop: Cursor): void {
+  const { document } = currentBranch(app.store.getState())
+  const actions = (document.actions ?? []).filter((action) => action.atMs <= stop.at || isScripted(lesson, action))
+  const name = branchNameFromText(app, task.text, FINAL_FULL_STOP)
+  app.intents.branchHere(name)
+  app.intents.edit({ ...document, actions }, name)
+}
+
+/** Solves the open exercises before a part. Returns the part's stop, or a string that says why there is none. */
+export async function reachPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
+  const branch = () => currentBranch(app.store.getState())
+  for (const [n, { task }] of lesson.parts.slice(0, part).entries()) {
+    if (!task) continue
+    const stop = await simulateToPart(app, lesson, n)
+    if (typeof stop === 'string') return stop
+    const isDone = () => findPartPositions(lesson, branch().trace)[n]?.done !== null
+    if (isDone()) continue
+    const { document } = branch()
+    const nextAction = document.actions?.find(({ atMs }) => atMs > stop.at)
+    const isAttempted = nextAction?.do === task.solution.do
+    if (isAttempted) {
+      // Usually the attempt's effect is just not simulated yet. But a stored run of a built-in lesson may have input
+      // that an earlier version accepted, and this one does not.
+      const isBuiltIn = lesson.id !== undefined
+      if (!isBuiltIn) continue
+      const isDecided = () => isDone() || branch().simulatedUntilMs > nextAction.atMs + TASK_EFFECT_MS
+      if ((await simulateUntil(app, undefined, () => (isDecided() ? stop : null))) === 'left') return 'left'
+      const isSolvedByOtherCall = branch().document !== document
+      if (isDone() || isSolvedByOtherCall) continue
+    }
+    jumpTo(app, stop)
+    if (isAttempted) branchBeforeAttempt(app, lesson, task, stop)
+    performSolution(app, lesson, n)
+  }
+  return simulateToPart(app, lesson, part)
+}
