@@ -176,7 +176,7 @@ export class StoryPage {
     const card = find(host, '.say')
     const showsCard = !state.isMoving
     const more = state.isOpen ? words.explain(message) : ''
-    writeCard(card, showsCard ? { message, n: state.n, count: narrated.length, more } : null, words)
+    writeCard(card, showsCard ? { message, n: state.n, count: STEPS, more } : null, words)
     const place = showsCard ? cardPlace(narrated, state.n, layout, grid, fitCard(card)) : null
     if (place) placeCard(card, place)
     renderSvgNodes(
