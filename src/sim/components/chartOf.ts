@@ -1,6 +1,6 @@
 /**
- * Finds the statechart to draw for a machine in the trace. The machine's id (`of`; `OWNER/CHILD:NAME` for a child) and
- * its role in the cluster (not a Mesos role) give candidates; its recorded states and events decide among them.
+ * Finds the statechart to draw for a state machine in the trace. The machine's id and its role in the cluster (not a
+ * Mesos role) give candidate kinds of component; its recorded states and events decide among them.
  */
 import type { Chart, ChartQuestion } from '#model/chart.ts'
 import { ownerOf, type Role } from '#model/roles.ts'
@@ -32,22 +32,32 @@ const BCS_ID = /:\d+\.[^.]+\.[^.]+\.[^.]+\.\d{16,}@/
 /** Marathon names the executor of a pod after its instance. */
 const POD_EXECUTOR = 'executor:instance-'
 
-/** Kinds that the machine may have, likeliest first: BCS' `process-…` kinds lead for an id of BCS, else come last. */
-function candidateKinds(cluster: ClusterDefinition, { of, role, framework }: ChartQuestion): readonly string[] {
-  if (ownerOf(of) === null) {
-    if (role === 'scheduler') return [framework ?? '']
-    if (of.startsWith(POD_EXECUTOR)) return ['default-executor']
-    const isBcs = BCS_ID.test(of)
-    const rank = (kind: string): number => (kind.startsWith('process-') === isBcs ? 0 : 1)
-    return KINDS[role].toSorted((a, b) => rank(a) - rank(b))
-  }
-  const executor = BCS_ID.test(of) ? 'process-executor' : 'default-executor'
-  const ownerKinds: Partial<Record<Role, string | null>> = { scheduler: framework, executor }
-  const owner = ownerKinds[role] ?? role
-  const childKinds = [...cluster.definitions.keys()].filter((kind) => kind.startsWith(`${owner}/`))
-  const childName = of.slice(of.indexOf('/') + 1).split(':')[0]
-  const exact = childKinds.filter((kind) => kind === `${owner}/${childName}`)
-  return exact.length > 0 ? exact : childKinds
+const isBcsKind = (kind: string): boolean => kind.startsWith('process-')
+
+/** Possible kinds of a component such as `executor:web@agent-1`, the likeliest first. */
+function topLevelKinds({ of: machineId, role, framework }: ChartQuestion): readonly string[] {
+  if (role === 'scheduler') return [framework ?? '']
+  if (machineId.startsWith(POD_EXECUTOR)) return ['default-executor']
+  const bcsKinds = KINDS[role].filter(isBcsKind)
+  const mesosKinds = KINDS[role].filter((kind) => !isBcsKind(kind))
+  return BCS_ID.test(machineId) ? [...bcsKinds, ...mesosKinds] : [...mesosKinds, ...bcsKinds]
+}
+
+/** Kind of the component that owns a child machine, as it begins the child's kind. */
+function ownerKind({ of: machineId, role, framework }: ChartQuestion): string {
+  if (role === 'scheduler') return framework ?? role
+  if (role === 'executor') return BCS_ID.test(machineId) ? 'process-executor' : 'default-executor'
+  return role
+}
+
+/** Possible kinds of a child machine: `agent/executor` for `agent-1/executor:web`, else all that its owner has. */
+function childKinds(cluster: ClusterDefinition, question: ChartQuestion): readonly string[] {
+  const machineId = question.of
+  const prefix = `${ownerKind(question)}/`
+  const [childName] = machineId.slice(machineId.indexOf('/') + 1).split(':')
+  const namedKind = `${prefix}${childName}`
+  if (cluster.definitions.has(namedKind)) return [namedKind]
+  return [...cluster.definitions.keys()].filter((kind) => kind.startsWith(prefix))
 }
 
 export function chartFrom(kind: string, machine: AnyStateMachine): Chart {
@@ -70,7 +80,8 @@ function matchesTrace({ picture }: Chart, { states, events }: ChartQuestion): bo
 
 /** Returns the first chart that contains all the states and handles all the events, or null. */
 export function chartOf(cluster: ClusterDefinition, question: ChartQuestion): Chart | null {
-  for (const kind of candidateKinds(cluster, question)) {
+  const kinds = ownerOf(question.of) === null ? topLevelKinds(question) : childKinds(cluster, question)
+  for (const kind of kinds) {
     const definition = cluster.definitions.get(kind)
     if (!definition) continue
     const chart = chartFrom(kind, definition.machine)

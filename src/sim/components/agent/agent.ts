@@ -31,7 +31,7 @@ function replyWith(name: 'PongSlaveMessage' | '202' | '503'): Effect<AgentApi> {
 
 export const AGENT_EFFECTS = {
   watchDisk: sandboxes.watchDisk,
-  scheduleRemoval: sandboxes.scheduleRemoval,
+  scheduleRemoval: sandboxes.startGcTimer,
   removeSandbox: sandboxes.removeSandbox,
   recover: recovery.recover,
   reconnectExecutors: recovery.reconnectExecutors,
@@ -80,10 +80,10 @@ export const AGENT_EFFECTS = {
   executorCallUpdate: on('UPDATE', status.executorCallUpdate),
   // The call was accepted, but not necessarily performed. Source: slave/http.cpp, executor.
   acceptCall: replyWith('202'),
-  forward: on('forward', status.forward),
-  acknowledgeExecutor: on('updated', status.acknowledgeExecutor),
-  acknowledgeUpdate: on('StatusUpdateAcknowledgementMessage', status.acknowledgeUpdate),
-  updateAcknowledged: on('acknowledged', status.updateAcknowledged),
+  forward: on('forward', status.forwardToMaster),
+  acknowledgeExecutor: on('updated', status.onUpdateStored),
+  acknowledgeUpdate: on('StatusUpdateAcknowledgementMessage', status.onSchedulerAck),
+  updateAcknowledged: on('acknowledged', status.onSchedulerAckStored),
 } satisfies Effects<AgentApi>
 
 const AGENT: Definition = defineComponent<AgentApi>({

@@ -11,7 +11,7 @@ import type { ProcessPlan } from '../../kernel/definition.ts'
 import { initialFrameworkInfo } from '../initialFrameworks.ts'
 import type { TaskProcessInput } from '../executor/task.ts'
 import { resourceText } from '../resourceText.ts'
-import { type AgentApi, agentId, type ExecutorEntry, type FrameworkEntry, executorsOf } from './data.ts'
+import { type AgentApi, type ExecutorEntry, type FrameworkEntry, executorsOf } from './data.ts'
 import { containerPlan, executorForCommand, machineInput } from './containers.ts'
 import { agentDisk, checkpointExecutor, checkpointTask } from './disk.ts'
 import { addExecutor, getOrAddFramework } from './launch.ts'
@@ -21,23 +21,15 @@ import { streamFiles, streamKey, type StreamRecord } from './updatesData.ts'
 /** Remaining start-up time of a container that was starting when the scenario began. */
 const STILL_PULLING_MS = 10_000
 
-const STARTED_KEY = 'begun'
-
-/** Whether this is the first start of an agent that ran before the scenario. Later starts read its disk. */
-export function startsAsRegistered(api: AgentApi): boolean {
-  const isFirst = api.disk[STARTED_KEY] === undefined
-  api.disk[STARTED_KEY] = true
-  return isFirst && api.data.spec.agentId !== null
-}
-
 /** Fills the agent's data and disk, and starts the processes of its executors and tasks. */
 export function restoreInitialTasks(api: AgentApi): void {
   const { data } = api
-  const { agentId: slaveId, reserved, tasks, executors } = data.spec
+  const { reserved, tasks, executors } = data.spec
+  const slaveId = must(data.spec.agentId, 'the agent was registered')
   const disk = agentDisk(api)
   disk.slaveId = slaveId
   disk.reserved = resourceText(reserved)
-  data.info = { ...data.info, id: must(slaveId, 'the agent was registered') }
+  data.info = { ...data.info, id: slaveId }
   const listedExecutors = new Map(executors.map((executor) => [`${executor.framework} ${executor.id}`, executor]))
   for (const executor of executors) ensureExecutor(api, executor)
   for (const task of tasks) {
@@ -75,7 +67,7 @@ function ensureExecutor(api: AgentApi, executor: RunningExecutor): ExecutorEntry
   return framework.executors.get(executor.id) ?? addRegistered(api, framework, info, /* generated */ false)
 }
 
-/** Adds an executor that is registered and has received tasks. */
+/** Adds an executor that is registered and has received tasks. `generated`: the agent made it for a command task. */
 function addRegistered(
   api: AgentApi,
   framework: FrameworkEntry,
@@ -130,10 +122,11 @@ function isStarting({ state, executor }: RunningTask): boolean {
   return state === 'TASK_STAGING' && executor === null
 }
 
+/** Starts the agent's state machine for an executor and, if its tasks run, the process of its container. */
 function startExecutor(api: AgentApi, executor: ExecutorEntry): void {
   const input = { ...machineInput(api, executor), pullMs: null, fetchMs: null }
   if (executor.queued.size > 0) {
-    executor.pid = null
+    executor.pid = null // Its container is still starting, so this executor has yet to register.
     api.spawn('agent/executor', executor.machine, { ...input, pullMs: STILL_PULLING_MS })
     return
   }
@@ -149,7 +142,7 @@ function startExecutor(api: AgentApi, executor: ExecutorEntry): void {
 function runningPlan(api: AgentApi, executor: ExecutorEntry): ProcessPlan {
   const running = [...executor.launched.values()].map(({ taskId, name, slaveId, resources }) => ({
     info: { name, taskId, slaveId, resources },
-    // The suffix keeps the id unique if another framework has a task with the same id.
+    // Id of the component that simulates the task's process. Another framework may have a task with the same id.
     process: api.isUp(`task:${taskId}`) ? `task:${taskId}~${executor.key}` : `task:${taskId}`,
   }))
   const plan = containerPlan(api, executor)
@@ -162,9 +155,13 @@ function runningPlan(api: AgentApi, executor: ExecutorEntry): ProcessPlan {
     const input: TaskProcessInput = { taskId, parent: executorMember.id }
     return { kind: 'task', id: process, input, state: 'running' }
   })
+  const driverState = executor.info.api === 'v1' ? 'subscribed' : 'connected'
+  // A generated executor is `running` its only task; a default or custom executor is `serving` any number of tasks.
+  const executorState = executor.generated ? 'running' : 'serving'
+  const agentAddress = api.data.spec.id
   const members = [
-    { ...driver, state: executor.info.api === 'v1' ? 'subscribed' : 'connected', links: [agentId(api)] },
-    { ...executorMember, state: executor.generated ? 'running' : 'serving' },
+    { ...driver, state: driverState, links: [agentAddress] },
+    { ...executorMember, state: executorState },
   ]
   return { ...plan, members: [...members, ...tasks] }
 }

@@ -21,7 +21,7 @@ import { checkpointExecutor, checkpointFramework, checkpointTask } from './disk.
 import { sendExitedExecutor } from './registration.ts'
 import { removeFrameworkIfIdle } from './removal.ts'
 import { hasReservedResources } from './reservations.ts'
-import { unscheduleRemoval } from './sandboxes.ts'
+import { forgetSandbox } from './sandboxes.ts'
 import { makeUpdate, NO_EXECUTOR_PID, recordTaskState, statusUpdate, type AgentStatusFields } from './statusUpdates.ts'
 import { isKnownTask } from './tasks.ts'
 
@@ -191,7 +191,7 @@ export function addExecutor(api: AgentApi, framework: FrameworkEntry, info: Exec
   const key = executorKey(api, framework, info.executorId)
   const executor = new ExecutorEntry(agentId(api), framework, { key, info, generated, containerId: api.uuid() })
   framework.executors.set(info.executorId, executor)
-  unscheduleRemoval(api, key)
+  forgetSandbox(api, key)
   checkpointExecutor(api, executor)
   return executor
 }

@@ -8,7 +8,7 @@ import { drainAll } from './kill.ts'
 import { getOrAddFramework } from './launch.ts'
 import { agentDisk, forgetIdentity, type ExecutorFile, type FrameworkFile } from './disk.ts'
 import type { ExecutorMachineInput } from './executorMachine.ts'
-import { startsAsRegistered, restoreInitialTasks } from './initialTasks.ts'
+import { restoreInitialTasks } from './initialTasks.ts'
 import { recoverSandboxes } from './sandboxes.ts'
 import { taskRecord } from './tasks.ts'
 import { streamFiles, streamKey } from './updatesData.ts'
@@ -83,7 +83,10 @@ function applyRebootOrNewId(api: AgentApi): void {
 /** Reads the disk. Without frameworks to recover, the agent continues at once. */
 export function recover(api: AgentApi): void {
   applyRebootOrNewId(api)
-  if (startsAsRegistered(api)) {
+  const isFirstStart = api.disk['begun'] === undefined
+  api.disk['begun'] = true
+  const ranBeforeScenario = api.data.spec.agentId !== null
+  if (isFirstStart && ranBeforeScenario) {
     restoreInitialTasks(api)
     api.sendEvent(api.id, { type: 'recovered', slaveId: api.data.info.id })
     return

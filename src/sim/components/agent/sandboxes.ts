@@ -1,54 +1,58 @@
 /**
- * Garbage-collects the sandboxes of ended executors after `--gc_delay`, or earlier by `--gc_disk_headroom`. Source:
- * slave.cpp, removeExecutor, gc.cpp. Simplified: one sandbox per executor, and the disk counts as empty.
+ * Garbage-collects the sandboxes of ended executors after `--gc_delay`, or earlier by `--gc_disk_headroom`. A sandbox
+ * is simulated only as an entry of `sandboxes` on the agent's disk: its executor's key, and the time of its removal.
+ * Source: slave.cpp, removeExecutor, gc.cpp. Simplified: one sandbox per executor, and the disk counts as empty.
  */
-import type { SimEvent } from '../../kernel/definition.ts'
+import type { SimEvent, TimerOptions } from '../../kernel/definition.ts'
 import type { AgentApi, ExecutorEntry } from './data.ts'
 import { agentDisk } from './disk.ts'
 
-/** Periodic timers, so that removing sandboxes does not keep a run going. */
-const HOUSEKEEPING = { periodic: true }
+/** Removing sandboxes does not keep an otherwise idle simulation going. */
+const HOUSEKEEPING: TimerOptions = { periodic: true }
 
-const timerOf = (key: string): string => `gcDelay ${key}`
+const timerOf = (executorKey: string): string => `gcDelay ${executorKey}`
 
-function arm(api: AgentApi, key: string, due: number): void {
-  agentDisk(api).sandboxes[key] = due
-  api.sendEvent(api.data.spec.id, { type: 'sandboxLeft', key, delayMs: Math.max(0, due - api.now) })
+/**
+ * Stores when a sandbox is due. A timer ends with the state machine that started it, so the executor's cannot start
+ * this one: the event `sandboxLeft` has the agent's state machine run `startGcTimer`.
+ */
+function scheduleGcAt(api: AgentApi, executorKey: string, dueAt: number): void {
+  agentDisk(api).sandboxes[executorKey] = dueAt
+  api.sendEvent(api.data.spec.id, { type: 'sandboxLeft', executorKey, delayMs: Math.max(0, dueAt - api.now) })
 }
 
 /** Schedules the removal of a removed executor's sandbox. */
-export function scheduleSandboxGc(api: AgentApi, { key }: ExecutorEntry): void {
-  arm(api, key, api.now + api.data.spec.flags.gcDelayMs)
+export function scheduleSandboxGc(api: AgentApi, executor: ExecutorEntry): void {
+  scheduleGcAt(api, executor.key, api.now + api.data.spec.flags.gcDelayMs)
 }
 
-/** Arms the timer on the agent's own machine, whichever machine requested it. */
-export function scheduleRemoval(api: AgentApi, event: SimEvent): void {
-  const key = event['key'] as string
-  api.startTimer(timerOf(key), event['delayMs'] as number, { type: 'gcDelay', key }, HOUSEKEEPING)
+export function startGcTimer(api: AgentApi, event: SimEvent): void {
+  const executorKey = event['executorKey'] as string
+  api.startTimer(timerOf(executorKey), event['delayMs'] as number, { type: 'gcDelay', executorKey }, HOUSEKEEPING)
 }
 
-/** Keeps the sandbox of a new executor with the same key. */
-export function unscheduleRemoval(api: AgentApi, key: string): void {
+/** Drops a sandbox's entry and timer: the sandbox was removed early, or a new executor has its key. */
+export function forgetSandbox(api: AgentApi, executorKey: string): void {
   const { sandboxes } = agentDisk(api)
-  if (sandboxes[key] === undefined) return
-  delete sandboxes[key]
-  api.cancelTimer(timerOf(key))
+  if (sandboxes[executorKey] === undefined) return
+  delete sandboxes[executorKey]
+  api.cancelTimer(timerOf(executorKey))
 }
 
+/** Handles the timer `gcDelay`. */
 export function removeSandbox(api: AgentApi, event: SimEvent): void {
-  delete agentDisk(api).sandboxes[event['key'] as string]
+  delete agentDisk(api).sandboxes[event['executorKey'] as string]
 }
 
 /** Removes sandboxes that are old enough for the free disk space. Source: slave.cpp, _checkDiskUsage, age. */
 export function watchDisk(api: AgentApi): void {
   const { gcDelayMs, gcDiskHeadroom, diskWatchIntervalMs } = api.data.spec.flags
-  const { sandboxes } = agentDisk(api)
-  for (const [key, due] of Object.entries(sandboxes))
-    if (due - api.now <= gcDelayMs * gcDiskHeadroom) unscheduleRemoval(api, key)
+  for (const [executorKey, dueAt] of Object.entries(agentDisk(api).sandboxes))
+    if (dueAt - api.now <= gcDelayMs * gcDiskHeadroom) forgetSandbox(api, executorKey)
   api.startTimer('diskWatchInterval', diskWatchIntervalMs, { type: 'diskWatchInterval' }, HOUSEKEEPING)
 }
 
 /** Schedules the removals again after a restart of the agent. */
 export function recoverSandboxes(api: AgentApi): void {
-  for (const [key, due] of Object.entries(agentDisk(api).sandboxes)) arm(api, key, due)
+  for (const [executorKey, dueAt] of Object.entries(agentDisk(api).sandboxes)) scheduleGcAt(api, executorKey, dueAt)
 }

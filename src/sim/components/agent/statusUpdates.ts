@@ -1,6 +1,10 @@
 /**
- * Routes task status updates through an agent. An update is acknowledged twice: by the agent to the executor once it is
- * stored, and by the scheduler to the agent. `updates:AGENT` is the status-update manager. Source: slave.cpp.
+ * Routes task status updates through an agent and its status-update manager (the component `updates:AGENT`):
+ * 1. `statusUpdate` applies an update to the task and passes it to the manager.
+ * 2. `onUpdateStored`: the manager has stored the update, so the agent acknowledges it to the executor.
+ * 3. `forwardToMaster`: the manager has the update sent, repeatedly until the scheduler acknowledges it.
+ * 4. `onSchedulerAck` passes that acknowledgement to the manager, which confirms it (`onSchedulerAckStored`).
+ * Source: slave.cpp.
  */
 import { secondsAt } from '#base/units.ts'
 import { devolve } from '#model/dialects.ts'
@@ -42,26 +46,42 @@ export function makeUpdate(api: AgentApi, own: AgentStatusFields): StatusUpdate 
   const slaveId = api.data.info.id ?? ''
   const timestamp = secondsAt(api.now)
   const uuid = api.uuid()
-  const by = own.executorId === undefined ? {} : { executorId: own.executorId }
-  const status = { taskId, state, message, source: 'SOURCE_SLAVE', reason, slaveId, ...by, timestamp, uuid } as const
-  return { frameworkId, ...by, slaveId, status, timestamp, uuid }
+  const executorField = own.executorId === undefined ? {} : { executorId: own.executorId }
+  const status = {
+    taskId,
+    state,
+    message,
+    source: 'SOURCE_SLAVE',
+    reason,
+    slaveId,
+    ...executorField,
+    timestamp,
+    uuid,
+  } as const
+  return { frameworkId, ...executorField, slaveId, status, timestamp, uuid }
 }
 
 /** Writes the agent's view of a task's state to the trace. Called only for tasks that the agent has. */
 export function recordTaskState(
   api: AgentApi,
-  framework: string,
+  frameworkName: string,
   status: EndStatus & { readonly taskId: string },
 ): void {
   const { taskId: task, state, reason = null, message, healthy } = status
-  api.recordTask({ framework, task, agent: agentId(api), state, seenBy: 'agent', reason })
+  api.recordTask({ framework: frameworkName, task, agent: agentId(api), state, seenBy: 'agent', reason })
   if (isTerminal(state) && state !== 'TASK_FINISHED')
-    recordCause(api, { note: 'end', framework, task, reason, message, healthy })
+    recordCause(api, { note: 'end', framework: frameworkName, task, reason, message, healthy })
 }
 
 /** Passes an update to the status-update manager. `pid`: the executor to acknowledge it to; empty for none. */
-export function storeUpdate(api: AgentApi, update: StatusUpdate, framework: string, checkpoint = false, pid = '') {
-  api.send(`updates:${agentId(api)}`, 'update', { update, framework, checkpoint, pid })
+export function storeUpdate(
+  api: AgentApi,
+  update: StatusUpdate,
+  frameworkName: string,
+  checkpoint = false,
+  pid = NO_EXECUTOR_PID,
+) {
+  api.send(`updates:${agentId(api)}`, 'update', { update, framework: frameworkName, checkpoint, pid })
 }
 
 /**
@@ -90,14 +110,14 @@ export function statusUpdate(api: AgentApi, given: StatusUpdate, pid: string): v
   if (!executor) return storeUpdate(api, update, name, /* checkpoint */ false, pid)
   if (pid !== NO_EXECUTOR_PID) checkpointFirstUpdate(api, executor)
   const before = stateOfTask(executor, update.status.taskId)
-  if (!updateTaskState(executor, update.status)) return acknowledge(api, update, pid)
+  if (!updateTaskState(executor, update.status)) return sendAckToExecutor(api, update, pid)
   const { state, reason } = update.status
   if (state !== before || reason !== undefined) recordTaskState(api, name, update.status)
   storeUpdate(api, update, name, executor.checkpoint, pid)
 }
 
 /** Acknowledges a stored update, which the executor may then remove. */
-function acknowledge(api: AgentApi, update: StatusUpdate, pid: string): void {
+function sendAckToExecutor(api: AgentApi, update: StatusUpdate, pid: string): void {
   const { uuid, frameworkId, status } = update
   if (pid === NO_EXECUTOR_PID || uuid === undefined) return
   const { taskId } = status
@@ -107,6 +127,7 @@ function acknowledge(api: AgentApi, update: StatusUpdate, pid: string): void {
   api.send(pid, 'StatusUpdateAcknowledgementMessage', { slaveId, frameworkId, taskId, uuid })
 }
 
+/** The executor at an address. `executor.driver` always holds it, `executor.pid` only after the registration. */
 export function executorAt(api: AgentApi, pid: string): ExecutorEntry | undefined {
   for (const executor of executorsOf(api.data)) if (executor.driver === pid) return executor
   return undefined
@@ -115,8 +136,8 @@ export function executorAt(api: AgentApi, pid: string): ExecutorEntry | undefine
 /** Handles an executor's update. Executors must not send TASK_STAGING: one that does is shut down. */
 export function executorUpdate(api: AgentApi, event: Received<'agent', 'StatusUpdateMessage'>): void {
   const { update, pid } = event.body
-  if (update.status.state !== 'TASK_STAGING') return statusUpdate(api, update, pid ?? '')
-  const executor = executorAt(api, pid ?? '')
+  if (update.status.state !== 'TASK_STAGING') return statusUpdate(api, update, pid ?? NO_EXECUTOR_PID)
+  const executor = executorAt(api, pid ?? NO_EXECUTOR_PID)
   if (executor) api.sendEvent(executor.machine, { type: 'shutdown' })
 }
 
@@ -147,13 +168,12 @@ export function updateFromStatus(
   return { frameworkId, executorId, slaveId, status, timestamp, ...(uuid === undefined ? {} : { uuid }) }
 }
 
-/** Called when an update is stored: acknowledges it to the executor. */
-export function acknowledgeExecutor(api: AgentApi, event: Received<'agent', 'updated'>): void {
+export function onUpdateStored(api: AgentApi, event: Received<'agent', 'updated'>): void {
   const { update, pid } = event.body
-  acknowledge(api, update, pid)
+  sendAckToExecutor(api, update, pid)
 }
 
-export function forward(api: AgentApi, event: Received<'agent', 'forward'>): void {
+export function forwardToMaster(api: AgentApi, event: Received<'agent', 'forward'>): void {
   const { update } = event.body
   const framework = api.data.frameworks.get(update.frameworkId)
   const executor = framework && executorWithTask(framework, update.status.taskId)
@@ -164,13 +184,13 @@ export function forward(api: AgentApi, event: Received<'agent', 'forward'>): voi
   })
 }
 
-export function acknowledgeUpdate(api: AgentApi, event: Received<'agent', 'StatusUpdateAcknowledgementMessage'>): void {
+export function onSchedulerAck(api: AgentApi, event: Received<'agent', 'StatusUpdateAcknowledgementMessage'>): void {
   const { frameworkId, taskId, uuid } = event.body
   api.send(`updates:${agentId(api)}`, 'acknowledgement', { frameworkId, taskId, uuid })
 }
 
 /** Removes a task once its terminal update is acknowledged. Source: slave.cpp, _statusUpdateAcknowledgement. */
-export function updateAcknowledged(api: AgentApi, event: Received<'agent', 'acknowledged'>): void {
+export function onSchedulerAckStored(api: AgentApi, event: Received<'agent', 'acknowledged'>): void {
   const { frameworkId, taskId, open: isStreamOpen } = event.body
   const framework = api.data.frameworks.get(frameworkId)
   const executor = framework && executorWithTask(framework, taskId)

@@ -1,7 +1,10 @@
 /**
- * The allocator as a component of the master's process: `#sim/allocator` with messages, timers and series. A run is one
- * allocation cycle, a batch the periodic run, and a grant the resources that a run picks for an offer. Source:
- * hierarchical.cpp.
+ * The allocator as a component of the master's process: `#sim/allocator` with messages, timers and time series. A run
+ * is one allocation cycle, a batch the periodic run, and a grant the resources that a run picks for an offer.
+ *
+ * The state machine (`machine.ts`) calls these effects in order: `batch`, or a call of the master, sends the event
+ * `queued`; `dispatch` starts a timer of 0 ms, so that calls of the same instant share a run; that timer calls `run`.
+ * Source: hierarchical.cpp.
  */
 import type { OfferCallback } from '#model/messages/allocatorBodies.ts'
 import { addResources } from '#model/resources.ts'
@@ -16,15 +19,9 @@ import { type AllocatorApi, AllocatorData, type FilterEntry } from './data.ts'
 import { MASTER_CALL_EFFECTS, recover } from './calls.ts'
 import { allocatorMachine } from './machine.ts'
 import { endInverseFilter, generateInverseOffers, agentsWithMaintenance } from './maintenance.ts'
-import { writeChangedSorters, writeSorters } from './sorters.ts'
-import {
-  endFilter,
-  scenarioFrameworkId,
-  markShareChanged,
-  markAllSharesChanged,
-  writeQuotas,
-  writeShares,
-} from './series.ts'
+import { writeChangedSorters, writeSortersOfRun } from './sorters.ts'
+import { endFilter } from './filterTimers.ts'
+import { scenarioFrameworkId, markShareChanged, markAllSharesChanged, writeQuotas, writeShares } from './series.ts'
 
 function armBatch(api: AllocatorApi): void {
   const { allocationIntervalMs } = api.scenario.master
@@ -35,13 +32,15 @@ function armBatch(api: AllocatorApi): void {
 function batch(api: AllocatorApi): void {
   const { data } = api
   const mustDispatch = queueBatch(data.state)
-  if (!data.state.queued) return armBatch(api)
+  const isSkippedWhilePaused = !data.state.queued
+  if (isSkippedWhilePaused) return armBatch(api)
   data.batchWaiting = true
   if (mustDispatch) api.sendEvent(api.id, { type: 'queued' })
 }
 
 function run(api: AllocatorApi): void {
   const { data } = api
+  // Read first, because the run clears the list of candidate agents.
   const agents = agentsWithMaintenance(api)
   const plan = runAllocation(data.state, api.rng)
   if (plan) publish(api, plan)
@@ -52,7 +51,7 @@ function run(api: AllocatorApi): void {
 }
 
 function publish(api: AllocatorApi, plan: AllocationPlan): void {
-  api.data.last = { run: plan.run, at: api.now, grants: plan.grants }
+  api.data.lastRun = { run: plan.run, at: api.now, grants: plan.grants }
   api.recordAllocation({
     run: plan.run,
     trigger: plan.trigger,
@@ -63,27 +62,31 @@ function publish(api: AllocatorApi, plan: AllocationPlan): void {
   if (plan.trigger.includes('addSlave')) markAllSharesChanged(api)
   writeShares(api)
   writeQuotas(api)
-  writeSorters(api, plan)
-  writeChangedSorters(api)
-  for (const callback of callbacks(api, plan)) {
+  writeSortersOfRun(api, plan)
+  writeChangedSorters(api) // For a run that got no snapshot of its own, such as one without grants.
+  for (const callback of offerCallbacks(api, plan)) {
     api.data.callbacksToMaster += 1
     api.send('master', 'offerCallback', callback)
   }
 }
 
-/** One callback per framework. Grants of both stages for the same role and agent are merged into one offer. */
-function callbacks(api: AllocatorApi, plan: AllocationPlan): OfferCallback[] {
+/**
+ * One callback per framework, from grants that are ordered by framework and then by agent. Grants of the quota stage
+ * and the fair-share stage for the same role and agent are merged into one offer.
+ */
+function offerCallbacks(api: AllocatorApi, plan: AllocationPlan): OfferCallback[] {
   const result: OfferCallback[] = []
   let frameworkId = ''
   let offers: GrantedOffer[] = []
-  for (const { framework, agent, role, resources } of plan.grants) {
-    if (framework !== frameworkId) {
-      frameworkId = framework
+  for (const grant of plan.grants) {
+    const { agent, role, resources } = grant
+    if (grant.framework !== frameworkId) {
+      frameworkId = grant.framework
       offers = []
-      result.push({ framework: scenarioFrameworkId(api, framework), frameworkId, offers })
+      result.push({ framework: scenarioFrameworkId(api, frameworkId), frameworkId, offers })
     }
-    const last = mergeable(offers, agent, role)
-    if (last) last.resources = resourceText(addResources(toResources(last.resources), resources))
+    const sameOffer = findOfferToMerge(offers, agent, role)
+    if (sameOffer) sameOffer.resources = resourceText(addResources(toResources(sameOffer.resources), resources))
     else offers.push({ agent, role, resources: resourceText(resources) })
   }
   return result
@@ -91,15 +94,15 @@ function callbacks(api: AllocatorApi, plan: AllocationPlan): OfferCallback[] {
 
 type GrantedOffer = { readonly agent: string; readonly role: string; resources: string }
 
-/** Finds an offer for the same agent and role. Grants are sorted by agent, so only the last offers can match. */
-function mergeable(offers: readonly GrantedOffer[], agent: string, role: string): GrantedOffer | undefined {
+/** Finds an offer for the same agent and role. The agent's offers are at the end of the list. */
+function findOfferToMerge(offers: readonly GrantedOffer[], agent: string, role: string): GrantedOffer | undefined {
   for (let i = offers.length - 1; i >= 0 && offers[i]?.agent === agent; i -= 1)
     if (offers[i]?.role === role) return offers[i]
   return undefined
 }
 
 function expireDeferred(api: AllocatorApi): void {
-  for (const entry of api.data.deferred.splice(0)) endFilter(api, entry)
+  for (const entry of api.data.filtersExpiringAfterRun.splice(0)) endFilter(api, entry)
 }
 
 function pause(api: AllocatorApi): void {
@@ -120,11 +123,11 @@ function endRecovery(api: AllocatorApi): void {
 export const ALLOCATOR_EFFECTS = {
   initialize: armBatch,
   batch,
-  dispatch: (api) => api.startTimer('allocate', 0, { type: 'allocate' }),
+  dispatch: (api) => api.startTimer('allocate', 0),
   run,
   // A filter ends at its time. If a run is dispatched already, it ends after the run.
   expire: (api, event) => endFilter(api, event as FilterEntry),
-  expireLater: (api, event) => api.data.deferred.push(event as FilterEntry),
+  expireLater: (api, event) => api.data.filtersExpiringAfterRun.push(event as FilterEntry),
   expireDeferred,
   pause,
   resume,

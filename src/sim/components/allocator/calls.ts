@@ -1,6 +1,7 @@
 /**
- * The master's calls to the allocator. Each changes the allocator's state; `queued` says whether that requested an
- * allocation run. `markShareChanged` and `markAllSharesChanged` mark DRF shares to be written to the trace. Source:
+ * The master's calls to the allocator. Each call changes the allocator's state through `#sim/allocator`, whose
+ * functions return whether a new allocation run must be dispatched (`needsRun`). The call then brings the filters'
+ * timers and the trace up to date: `mark…Changed` notes DRF shares for the next `writeShares`. Source:
  * hierarchical.cpp.
  */
 import { AGENT_CAPABILITIES } from '../../allocator/tables.ts'
@@ -17,16 +18,12 @@ import type { AllocatorApi } from './data.ts'
 import { answerInverseOffer, dropInverseFilters, forgetInverseOffers, setUnavailability } from './maintenance.ts'
 import { writeChangedSorters } from './sorters.ts'
 import {
-  dropAgentFilters,
-  dropFilters,
-  forgetFilters,
-  startFilter,
-  markShareChanged,
-  markAllSharesChanged,
-  writeQuotas,
-  writeShares,
-  writeSuppressed,
-} from './series.ts'
+  cancelAgentFilterTimers,
+  cancelFilterTimers,
+  removeFrameworkFilterTimers,
+  startFilterTimer,
+} from './filterTimers.ts'
+import { markShareChanged, markAllSharesChanged, writeQuotas, writeShares, writeSuppressed } from './series.ts'
 
 type Call<Name extends keyof AllocatorCalls> = (api: AllocatorApi, body: AllocatorCalls[Name]) => void
 
@@ -37,14 +34,14 @@ function effect<Name extends keyof AllocatorCalls>(name: Name, run: Call<Name>):
     run(api, body)
     writeShares(api)
     // Declined offers are by far the most frequent calls, and change no role's use.
-    if (!('isAllocated' in body) || body.isAllocated) writeQuotas(api)
+    const isDeclinedOffer = 'isAllocated' in body && !body.isAllocated
+    if (!isDeclinedOffer) writeQuotas(api)
     writeChangedSorters(api)
   })
 }
 
-/** Dispatches the queued run, unless one is dispatched already. */
-function dispatchIf(api: AllocatorApi, queued: boolean): void {
-  if (queued) api.sendEvent(api.id, { type: 'queued' })
+function dispatchRunIf(api: AllocatorApi, needsRun: boolean): void {
+  if (needsRun) api.sendEvent(api.id, { type: 'queued' })
 }
 
 type FrameworkUpdate = AllocatorCalls['updateFramework']
@@ -64,17 +61,21 @@ function writeAllSuppressed(api: AllocatorApi, { frameworkId, frameworkInfo, sup
  * failover.
  */
 function leavePause(api: AllocatorApi): void {
-  if (api.data.state.paused || !(api.stateOf(api.id) ?? '').toLowerCase().includes('paused')) return
+  const machineState = api.stateOf(api.id)
+  const isMachinePaused = machineState === 'paused' || machineState === 'queuedPaused'
+  if (!isMachinePaused || api.data.state.paused) return
   api.cancelTimer('allocatorRecoveryTimeout')
   api.sendEvent(api.id, { type: 'resumed' })
 }
 
-/** Filters.refuse_seconds in whole ms; 5 s by default, -1 if invalid, undefined without filters. */
+const INVALID_REFUSE_MS = -1
+
+/** Filters.refuse_seconds in whole ms; 5 s by default, undefined without filters. */
 function refuseMsOf(filters: AllocatorCalls['recoverResources']['filters']): number | undefined {
   if (!filters) return undefined
   const { refuseSeconds = 5 } = filters
-  if (Number.isNaN(refuseSeconds)) return -1
-  return refuseSeconds > 0 ? Math.max(1, Math.round(refuseSeconds * 1000)) : Math.sign(refuseSeconds)
+  if (Number.isNaN(refuseSeconds) || refuseSeconds < 0) return INVALID_REFUSE_MS
+  return refuseSeconds === 0 ? 0 : Math.max(1, Math.round(refuseSeconds * 1000))
 }
 
 function rolesOrAll(api: AllocatorApi, frameworkId: string, roles: readonly string[]): readonly string[] {
@@ -88,32 +89,32 @@ function rolesOrAll(api: AllocatorApi, frameworkId: string, roles: readonly stri
 export const MASTER_CALL_EFFECTS = {
   addFramework: effect('addFramework', (api, body) => {
     const { frameworkId, frameworkInfo, used, active } = body
-    api.data.names.set(frameworkId, frameworkInfo.name)
+    api.data.scenarioIdByFramework.set(frameworkId, frameworkInfo.name)
     const parts = used.map((part) => ({ ...part, resources: toResources(part.resources) }))
     const spec = { framework: frameworkId, ...infoOf(body), active, used: parts }
-    const queued = frameworks.addFramework(api.data.state, spec)
+    const needsRun = frameworks.addFramework(api.data.state, spec)
     writeAllSuppressed(api, body)
     for (const role of frameworkInfo.roles) markShareChanged(api, role, frameworkId)
     api.data.sortersChanged = true
-    dispatchIf(api, queued)
+    dispatchRunIf(api, needsRun)
   }),
 
   removeFramework: effect('removeFramework', (api, { frameworkId }) => {
     markAllSharesChanged(api)
     frameworks.removeFramework(api.data.state, frameworkId)
-    forgetFilters(api, frameworkId)
+    removeFrameworkFilterTimers(api, frameworkId)
     forgetInverseOffers(api, frameworkId)
   }),
 
   activateFramework: effect('activateFramework', (api, { frameworkId }) => {
     api.data.sortersChanged = true
-    dispatchIf(api, frameworks.activateFramework(api.data.state, frameworkId))
+    dispatchRunIf(api, frameworks.activateFramework(api.data.state, frameworkId))
   }),
 
   deactivateFramework: effect('deactivateFramework', (api, { frameworkId }) => {
     api.data.sortersChanged = true
     frameworks.deactivateFramework(api.data.state, frameworkId)
-    dropFilters(api, frameworkId, () => true)
+    cancelFilterTimers(api, frameworkId, () => true)
     dropInverseFilters(api, frameworkId)
   }),
 
@@ -122,7 +123,7 @@ export const MASTER_CALL_EFFECTS = {
     const { state } = api.data
     const before = new Set(state.frameworkIndex.get(frameworkId)?.suppressed)
     frameworks.updateFramework(state, frameworkId, infoOf(body))
-    dropFilters(api, frameworkId, ({ role }) => {
+    cancelFilterTimers(api, frameworkId, ({ role }) => {
       const wasSuppressed = before.has(state.roleIndex.get(role) ?? -1)
       return !frameworkInfo.roles.includes(role) || (wasSuppressed && !suppressedRoles.includes(role))
     })
@@ -133,7 +134,7 @@ export const MASTER_CALL_EFFECTS = {
   addSlave: effect('addSlave', (api, body) => {
     const { agent, slaveInfo, capabilities, total, used, unavailability } = body
     if (unavailability) setUnavailability(api, agent, unavailability)
-    const queued = agents.addAgent(api.data.state, {
+    const needsRun = agents.addAgent(api.data.state, {
       agent,
       resources: toResources(total),
       hostname: slaveInfo.hostname,
@@ -148,13 +149,13 @@ export const MASTER_CALL_EFFECTS = {
     })
     if (used.length > 0) markAllSharesChanged(api)
     leavePause(api)
-    dispatchIf(api, queued)
+    dispatchRunIf(api, needsRun)
   }),
 
   removeSlave: effect('removeSlave', (api, { agent }) => {
     markAllSharesChanged(api)
     agents.removeAgent(api.data.state, agent)
-    dropAgentFilters(api, agent)
+    cancelAgentFilterTimers(api, agent)
     setUnavailability(api, agent, null)
   }),
 
@@ -163,10 +164,10 @@ export const MASTER_CALL_EFFECTS = {
     const row = state.agents.index.get(agent)
     const before = row === undefined ? {} : state.agents.attributes[row]
     const { hostname, attributes, domain = null } = slaveInfo
-    const queued = agents.updateAgent(state, agent, { resources: toResources(total), hostname, attributes, domain })
-    if (JSON.stringify(before) !== JSON.stringify(attributes)) dropAgentFilters(api, agent)
+    const needsRun = agents.updateAgent(state, agent, { resources: toResources(total), hostname, attributes, domain })
+    if (JSON.stringify(before) !== JSON.stringify(attributes)) cancelAgentFilterTimers(api, agent)
     markAllSharesChanged(api)
-    dispatchIf(api, queued)
+    dispatchRunIf(api, needsRun)
   }),
 
   activateSlave: effect('activateSlave', (api, { agent }) => agents.setAgentActive(api.data.state, agent, true)),
@@ -184,7 +185,7 @@ export const MASTER_CALL_EFFECTS = {
       refuseMs,
       wasAllocated: isAllocated,
     })
-    if (filter) startFilter(api, filter, resources)
+    if (filter) startFilterTimer(api, filter, resources)
     markShareChanged(api, role, frameworkId)
   }),
 
@@ -212,10 +213,10 @@ export const MASTER_CALL_EFFECTS = {
 
   reviveOffers: effect('reviveOffers', (api, { frameworkId, roles }) => {
     const revivedRoles = rolesOrAll(api, frameworkId, roles)
-    const queued = frameworks.reviveOffers(api.data.state, frameworkId, roles)
-    dropFilters(api, frameworkId, ({ role }) => revivedRoles.includes(role))
+    const needsRun = frameworks.reviveOffers(api.data.state, frameworkId, roles)
+    cancelFilterTimers(api, frameworkId, ({ role }) => revivedRoles.includes(role))
     for (const role of revivedRoles) writeSuppressed(api, frameworkId, role, false)
-    dispatchIf(api, queued)
+    dispatchRunIf(api, needsRun)
   }),
 
   /** Does nothing: the built-in allocator only logs the request. */
@@ -236,7 +237,7 @@ export const MASTER_CALL_EFFECTS = {
     const { state } = api.data
     setUnavailability(api, agent, unavailability)
     const row = state.agents.index.get(agent)
-    if (row !== undefined) dispatchIf(api, queueAgent(state, row, 'updateUnavailability'))
+    if (row !== undefined) dispatchRunIf(api, queueAgent(state, row, 'updateUnavailability'))
   }),
 
   updateInverseOffer: effect('updateInverseOffer', (api, { frameworkId, agent, status, filters }) => {
@@ -251,6 +252,6 @@ export const MASTER_CALL_EFFECTS = {
 export const recover = effect('recover', (api, { expectedAgents }) => {
   const { allocatorAgentRecoveryFactor, allocatorRecoveryTimeoutMs } = api.scenario.master
   if (!startRecovery(api.data.state, expectedAgents, allocatorAgentRecoveryFactor)) return
-  api.startTimer('allocatorRecoveryTimeout', allocatorRecoveryTimeoutMs, { type: 'allocatorRecoveryTimeout' })
+  api.startTimer('allocatorRecoveryTimeout', allocatorRecoveryTimeoutMs)
   api.sendEvent(api.id, { type: 'paused' })
 })

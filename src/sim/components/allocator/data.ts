@@ -1,4 +1,7 @@
-/** Data of the allocator component, in addition to the allocator's state. */
+/**
+ * Data of the allocator component. The allocation algorithm has its own (`AllocatorState`); the rest is for timers and
+ * for the trace, the simulation's recording. A run is one allocation cycle.
+ */
 import type { SentBy } from '#model/messages/channels.ts'
 import type { SlidingWindow } from '#base/window.ts'
 import type { Unavailability } from '#model/messages/objects.ts'
@@ -16,33 +19,32 @@ export interface FilterEntry extends SimEvent {
   readonly id: number
   /** Framework id. */
   readonly framework: string
-  /** Interned name (an index into the trace's strings) shared by the filter's time series and its timer. */
-  readonly series: number
+  /** Name of the filter's timer and time series, as an id in the trace's table of strings. */
+  readonly nameId: number
   readonly role: string
   readonly agent: string
   readonly resources: string
   /** Number of runs finished when the filter was set: only later runs must observe it. */
-  readonly run: number
+  readonly setAfterRun: number
   /** Null until the timer is armed. */
   timer: AnonymousTimer | null
   /** Position in its framework's window in `AllocatorData.filters`; -1 once it has ended. */
-  number: number
+  windowIndex: number
 }
 
-/** Data shared by the filters of a framework in a role. A filter's name is `start` + agent + `end`. */
+/** What filters share if their names differ only in the agent, such as `filter/marathon/web/AGENT/0`. */
 export interface FilterFamily {
   /** Framework id. */
   readonly framework: string
   /** The framework's id in the scenario. */
-  readonly name: string
+  readonly scenarioId: string
   readonly role: string
+  /** All active filters of the framework. */
   readonly filters: SlidingWindow<FilterEntry>
   /** Distinguishes simultaneous filters for the same agent: 0 for the first. */
-  readonly n: number
-  readonly start: string
-  readonly end: string
-  /** Key under which the trace interns these filters' names (`BulkApi.nameNumber`). */
-  readonly names: string
+  readonly duplicateIndex: number
+  /** The name without its agent, under which the string ids of the family's names are cached. */
+  readonly key: string
 }
 
 /** Scheduled maintenance of an agent's machine. */
@@ -56,33 +58,41 @@ export interface Maintenance {
 
 export class AllocatorData {
   readonly state: AllocatorState
-  /** Id in the scenario by framework id. */
-  readonly names = new Map<string, string>()
-  /** Filters by framework id. */
-  readonly filters = new Map<string, SlidingWindow<FilterEntry>>()
-  /** Indexed by `FilterEntry.series`: 1 while an active filter uses that name. */
-  filterNamesInUse: Uint8Array = new Uint8Array(0)
-  /** Name of each agent and its interned number, by the agent's row in the allocator. Rows are reused. */
-  readonly labels: { readonly names: string[]; readonly numbers: number[] } = { names: [], numbers: [] }
-  /** Cache of the newest filter's family: consecutive filters mostly share it; null: none. */
-  family: FilterFamily | null = null
-  /** Filters that expired while a run was dispatched. */
-  readonly deferred: FilterEntry[] = []
-  /** Whether the batch timer has fired and its run is not done yet. */
+  /** The id that the scenario gives a framework, by the framework id from the master. */
+  readonly scenarioIdByFramework = new Map<string, string>()
+  /** Whether the allocation interval has passed and its run is not done yet. */
   batchWaiting = false
   /** Maintenance by agent. */
   readonly maintenance = new Map<string, Maintenance>()
-  /** Last written value of each share's timeline. */
-  readonly shares = new Map<string, { readonly share: number; readonly held: readonly number[] }>()
-  /** For each role, framework ids whose shares may have changed since they were written. */
-  readonly dirty = new Map<string, Set<string>>()
-  /** Whether frameworks, agents or weights have changed since the sorters were written. */
+
+  // Offer filters (`filterTimers.ts`).
+  /** Active filters by framework id. */
+  readonly filters = new Map<string, SlidingWindow<FilterEntry>>()
+  readonly filtersExpiringAfterRun: FilterEntry[] = []
+  /** Indexed by `FilterEntry.nameId`: 1 while an active filter uses that name. */
+  filterNamesInUse: Uint8Array = new Uint8Array(0)
+  /** Cache of each agent's name and its string id, by the agent's row in the allocator's tables. */
+  readonly agentNames: string[] = []
+  readonly agentNameIds: number[] = []
+  /** Cache of the newest filter's family. */
+  lastFamily: FilterFamily | null = null
+
+  // For writing only changes to the trace.
+  /** Last DRF share and held amounts of resources, by the name of their time series. */
+  readonly writtenShares = new Map<string, { readonly share: number; readonly held: readonly number[] }>()
+  /** Last quota and its use as JSON, by role. */
+  readonly writtenQuotas = new Map<string, string>()
+  /** For each role, the ids of the frameworks whose shares may have changed since they were written. */
+  readonly changedShares = new Map<string, Set<string>>()
+  /** Whether frameworks, agents or weights have changed since the DRF sorters were written. */
   sortersChanged = false
-  /** Last written point of each role's quota, as text. */
-  readonly quotas = new Map<string, string>()
-  /** The newest run and its grants; for the invariants. */
-  last: { readonly run: number; readonly at: number; readonly grants: readonly Grant[] } = { run: 0, at: 0, grants: [] }
-  /** Number of handled calls, and of callbacks to the master; for the invariants. */
+
+  // For the checks of invariants.
+  lastRun: { readonly run: number; readonly at: number; readonly grants: readonly Grant[] } = {
+    run: 0,
+    at: 0,
+    grants: [],
+  }
   callsHandled = 0
   callbacksToMaster = 0
 

@@ -51,7 +51,7 @@ function sortersOf(api: AllocatorApi): Sorters {
 }
 
 /** Writes the snapshot of an allocation run, if it offered something and there are at least two clients. */
-export function writeSorters(api: AllocatorApi, plan: AllocationPlan): void {
+export function writeSortersOfRun(api: AllocatorApi, plan: AllocationPlan): void {
   if (!api.recordsSeries || plan.grants.length === 0) return
   if (api.data.state.roles.reduce((sum, role) => sum + (role.sorter?.leaves.size ?? 0), 0) < 2) return
   const point: SortersPoint = {

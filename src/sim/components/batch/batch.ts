@@ -184,7 +184,9 @@ function noteUpdate(
   if (done) leave(api, onDone)
 }
 
-/** Sends a message to the framework's own executor. A command executor would ignore it. */
+/**
+ * Messages the framework's own executor at each TASK_RUNNING, also a repeated one. A command executor ignores messages.
+ */
 function messageExecutor(api: BatchApi, slaveId: string): void {
   const { executor, messageToExecutor } = api.data.spec
   if (executor === 'custom' && messageToExecutor !== null)

@@ -1,7 +1,7 @@
 /**
- * A user's process, with the scripts that start and stop it. It is not a child of a Mesos process, so it continues when
- * executor, agent or daemon end. The events `StartCmd`, `StopCmd` and `ReloadCmd` come from BCS' daemon; `startCmd`
- * etc. are the timers that end those scripts. `run` ends the process's run time; `end` is a user's action. Source:
+ * A user's process under Tencent BCS, with the scripts that start, stop and reload it. It is not a child of a Mesos
+ * process, so it continues when executor, agent or daemon end. BCS' daemon runs a script with the message `StartCmd`,
+ * `StopCmd` or `ReloadCmd`. The scenario's `behaviour` says how long the script takes and what it achieves. Source:
  * docs/reference/bcs.md#components, #starting-a-process.
  */
 import type { Exit } from '#model/messages/bcsBodies.ts'
@@ -23,14 +23,21 @@ export interface OsProcessInput {
 interface OsContext extends OsProcessInput {
   readonly healthy: boolean
   /** Exit code, once the process has exited. */
-  readonly ended: number | null
+  readonly exitCode: number | null
 }
+
+// Timers and events. Their values are the names that traces contain.
+const START_SCRIPT_ENDED = 'startCmd'
+const STOP_SCRIPT_ENDED = 'stopCmd'
+const RELOAD_SCRIPT_ENDED = 'reloadCmd'
+const RUN_TIME_ELAPSED = 'run'
+const ENDED_BY_USER = 'end'
 
 const os = setupMachine<typeof EFFECTS, OsContext, OsProcessInput>().extend({
   actions: {
     noteHealth: assign({ healthy: ({ event }) => event['healthy'] === true }),
-    endByItself: assign({ ended: ({ context }) => context.behaviour.exitCode }),
-    endWith: assign({ ended: ({ event }) => event['exitCode'] as number }),
+    endByItself: assign({ exitCode: ({ context }) => context.behaviour.exitCode }),
+    endWith: assign({ exitCode: ({ event }) => event['exitCode'] as number }),
   },
   guards: {
     staysForeground: ({ context }) => context.behaviour.foreground,
@@ -43,7 +50,7 @@ const os = setupMachine<typeof EFFECTS, OsContext, OsProcessInput>().extend({
 
 export const osProcessMachine = os.createMachine({
   id: 'process',
-  context: ({ input }) => ({ ...input, healthy: true, ended: null }),
+  context: ({ input }) => ({ ...input, healthy: true, exitCode: null }),
   initial: 'created',
   states: {
     created: {
@@ -52,34 +59,38 @@ export const osProcessMachine = os.createMachine({
     launching: {
       entry: 'runStartCmd',
       on: {
-        startCmd: [
+        [START_SCRIPT_ENDED]: [
           { guard: 'startFails', target: 'gone', actions: 'startCmdFailed' },
           { target: 'running', actions: 'startCmdDone' },
         ],
         SIGKILL: { target: 'gone', actions: 'killed' },
       },
     },
-    // The start command is the process itself and does not return.
+    // The start command is the process itself and does not return. The daemon waits for it, and never stops it.
     foreground: {
       entry: 'startClock',
       exit: 'stopClock',
       on: {
-        run: { target: 'gone', actions: 'foregroundDone' },
-        end: { target: 'gone', actions: 'foregroundDone' },
+        [RUN_TIME_ELAPSED]: { target: 'gone', actions: 'foregroundDone' },
+        [ENDED_BY_USER]: { target: 'gone', actions: 'foregroundDone' },
       },
     },
     running: {
       entry: 'startClock',
       exit: 'stopClock',
       on: {
-        run: { target: 'exited', actions: 'endByItself' },
-        end: { target: 'exited', actions: 'endWith' },
+        [RUN_TIME_ELAPSED]: { target: 'exited', actions: 'endByItself' },
+        [ENDED_BY_USER]: { target: 'exited', actions: 'endWith' },
         StopCmd: { actions: 'runStopCmd' },
-        stopCmd: [{ guard: 'obeysStop', target: 'gone', actions: 'stopCmdEnded' }, { actions: 'stopCmdDone' }],
+        // The stop script either ends the process, or returns while the process runs on.
+        [STOP_SCRIPT_ENDED]: [
+          { guard: 'obeysStop', target: 'gone', actions: 'stopCmdEnded' },
+          { actions: 'stopCmdDone' },
+        ],
         healthCheck: { actions: 'answerCheck' },
         setHealth: { actions: 'noteHealth' },
         ReloadCmd: { actions: 'runReloadCmd' },
-        reloadCmd: { actions: 'reloadCmdDone' },
+        [RELOAD_SCRIPT_ENDED]: { actions: 'reloadCmdDone' },
         SIGKILL: [
           { guard: 'unkillable', actions: 'survived' },
           { target: 'gone', actions: 'killed' },
@@ -96,31 +107,34 @@ type OsApi = Api<object, SentBy['process']>
 const contextOf = (api: OsApi): OsContext => api.contextOf(api.id) as OsContext
 
 /** `of` names the script, signal or process that has finished; `gone` says whether the user's process has ended. */
-function reportExitToDaemon(api: OsApi, of: Exit['of'], exitCode: number | null, gone: boolean): void {
+function reportExitToDaemon(api: OsApi, of: Exit['of'], { exitCode, gone }: Pick<Exit, 'exitCode' | 'gone'>): void {
   const { id, agent } = contextOf(api)
   api.send(daemonId(agent), 'exit', { id, of, exitCode, gone })
 }
 
 function startClock(api: OsApi): void {
   const { runMs } = contextOf(api).behaviour
-  if (runMs !== null) api.startTimer('run', runMs, { type: 'run' })
+  if (runMs !== null) api.startTimer(RUN_TIME_ELAPSED, runMs)
 }
 
 const EFFECTS = {
-  runStartCmd: (api) => api.startTimer('startCmd', contextOf(api).behaviour.startMs, { type: 'startCmd' }),
-  startCmdDone: (api) => reportExitToDaemon(api, 'StartCmd', 0, false),
-  startCmdFailed: (api) => reportExitToDaemon(api, 'StartCmd', contextOf(api).behaviour.startExitCode, true),
-  foregroundDone: (api) => reportExitToDaemon(api, 'StartCmd', contextOf(api).behaviour.exitCode, true),
+  runStartCmd: (api) => api.startTimer(START_SCRIPT_ENDED, contextOf(api).behaviour.startMs),
+  startCmdDone: (api) => reportExitToDaemon(api, 'StartCmd', { exitCode: 0, gone: false }),
+  startCmdFailed: (api) =>
+    reportExitToDaemon(api, 'StartCmd', { exitCode: contextOf(api).behaviour.startExitCode, gone: true }),
+  foregroundDone: (api) =>
+    reportExitToDaemon(api, 'StartCmd', { exitCode: contextOf(api).behaviour.exitCode, gone: true }),
   startClock,
-  stopClock: (api) => api.cancelTimer('run'),
-  runStopCmd: (api) => api.startTimer('stopCmd', contextOf(api).behaviour.stopMs, { type: 'stopCmd' }),
-  stopCmdDone: (api) => reportExitToDaemon(api, 'StopCmd', 0, false),
-  stopCmdEnded: (api) => reportExitToDaemon(api, 'StopCmd', 0, true),
-  runReloadCmd: (api) => api.startTimer('reloadCmd', contextOf(api).behaviour.stopMs, { type: 'reloadCmd' }),
-  reloadCmdDone: (api) => reportExitToDaemon(api, 'ReloadCmd', 0, false),
-  survived: (api) => reportExitToDaemon(api, 'SIGKILL', null, false),
-  killed: (api) => reportExitToDaemon(api, 'SIGKILL', null, true),
-  tellExit: (api) => reportExitToDaemon(api, 'process', contextOf(api).ended, true),
+  stopClock: (api) => api.cancelTimer(RUN_TIME_ELAPSED),
+  runStopCmd: (api) => api.startTimer(STOP_SCRIPT_ENDED, contextOf(api).behaviour.stopMs),
+  stopCmdDone: (api) => reportExitToDaemon(api, 'StopCmd', { exitCode: 0, gone: false }),
+  stopCmdEnded: (api) => reportExitToDaemon(api, 'StopCmd', { exitCode: 0, gone: true }),
+  // Simplified: the reload script takes as long as the stop script.
+  runReloadCmd: (api) => api.startTimer(RELOAD_SCRIPT_ENDED, contextOf(api).behaviour.stopMs),
+  reloadCmdDone: (api) => reportExitToDaemon(api, 'ReloadCmd', { exitCode: 0, gone: false }),
+  survived: (api) => reportExitToDaemon(api, 'SIGKILL', { exitCode: null, gone: false }),
+  killed: (api) => reportExitToDaemon(api, 'SIGKILL', { exitCode: null, gone: true }),
+  tellExit: (api) => reportExitToDaemon(api, 'process', { exitCode: contextOf(api).exitCode, gone: true }),
   answerCheck: (api, event) => {
     const { id, healthy } = contextOf(api)
     api.send(event.from ?? '', 'checked', { id, healthy })

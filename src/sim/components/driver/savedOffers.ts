@@ -1,6 +1,7 @@
 /**
- * Offers that a driver has forwarded and whose answer is still open, with the addresses of their agents. A scheduler
- * mostly answers in the order of the offers, which needs no search. Plain data. Source: sched.cpp, savedOffers.
+ * Offers that a driver has forwarded and whose answer is still open, with the addresses of their agents. A `Map` would
+ * have to hash millions of new ids in a large simulation. A scheduler mostly answers in the order of the offers, so a
+ * list finds each offer next to the previous one. Source: sched.cpp, savedOffers.
  */
 export interface SavedOffer {
   readonly id: string
@@ -12,13 +13,13 @@ export interface SavedOffer {
 export interface SavedOffers {
   /** Oldest first; null for an answered offer. */
   entries: (SavedOffer | null)[]
-  /** Index after the offer that was looked up last. */
-  next: number
+  /** Index of the offer that was looked up last. */
+  lastFound: number
   size: number
 }
 
 export function makeSavedOffers(): SavedOffers {
-  return { entries: [], next: 0, size: 0 }
+  return { entries: [], lastFound: 0, size: 0 }
 }
 
 export function saveOffer(saved: SavedOffers, offer: SavedOffer): void {
@@ -38,7 +39,7 @@ export function forgetOffer(saved: SavedOffers, id: string): void {
   saved.size -= 1
   if (saved.size > 0 && 2 * saved.size + COMPACTION_SLACK > saved.entries.length) return
   saved.entries = saved.entries.filter((offer) => offer !== null)
-  saved.next = 0
+  saved.lastFound = 0
 }
 
 /** `entries` is compacted once answered offers outnumber the open ones by this many. */
@@ -46,11 +47,11 @@ const COMPACTION_SLACK = 64
 
 /** Searches from the last look-up to the end, then from the start. */
 function indexOf(saved: SavedOffers, id: string): number {
-  const { entries, next } = saved
+  const { entries, lastFound } = saved
   for (let k = 0; k < entries.length; k += 1) {
-    const index = next + k < entries.length ? next + k : next + k - entries.length
+    const index = lastFound + k < entries.length ? lastFound + k : lastFound + k - entries.length
     if (entries[index]?.id !== id) continue
-    saved.next = index + 1
+    saved.lastFound = index
     return index
   }
   return -1

@@ -25,9 +25,9 @@ export class SupervisedTask {
   /** Most health check timers that have run in parallel; a reconnect to the agent can add one (`health.ts`). */
   series = 0
   /** Virtual time of the first SIGTERM, ms. */
-  killedAt = 0
+  sigtermAt = 0
   /** Virtual time at which SIGKILL follows, ms. */
-  killAt = 0
+  sigkillAt = 0
 
   constructor(info: TaskInfo, process: string, group: readonly string[] | null) {
     this.info = info
@@ -38,12 +38,10 @@ export class SupervisedTask {
 
 /** Differences between the built-in executors. */
 export interface ExecutorTraits {
-  /** Whether the executor sends TASK_STARTING first. */
-  readonly starting: boolean
+  readonly sendsTaskStarting: boolean
   /** Whether the executor's task is a Docker container. */
   readonly docker: boolean
-  /** Whether the executor runs task groups. */
-  readonly groups: boolean
+  readonly runsTaskGroups: boolean
   /** Whether the executor runs several tasks at a time, so that timer names must contain the task's id. */
   readonly many: boolean
 }
@@ -58,7 +56,7 @@ export interface ExecutorData {
    * Whether a task was killed because it was unhealthy. An executor of task groups then reports all further ends as
    * unhealthy. Source: default_executor.cpp, waited.
    */
-  unhealthy: boolean
+  hasKilledUnhealthyTask: boolean
   /** Events that wait for the end of `docker inspect`. */
   readonly postponed: SimEvent[]
   /** Number of updates that the agent has not acknowledged. Only the v1 library reports acknowledgements. */
@@ -75,9 +73,9 @@ function dataOf(input: ExecutorInput, traits: ExecutorTraits): ExecutorData {
   const running = input.running ?? []
   // An imported cluster state does not distinguish task groups, so all tasks of a default executor are treated as one
   // group.
-  const group = traits.groups ? running.map(({ info }) => info.taskId) : null
+  const group = traits.runsTaskGroups ? running.map(({ info }) => info.taskId) : null
   const tasks = new Map(running.map(({ info, process }) => [info.taskId, new SupervisedTask(info, process, group)]))
-  return { input, traits, tasks, launching: 0, unhealthy: false, postponed: [], unacknowledged: 0 }
+  return { input, traits, tasks, launching: 0, hasKilledUnhealthyTask: false, postponed: [], unacknowledged: 0 }
 }
 
 /** Defines a built-in executor. `traits`: its differences from the command executor. */
@@ -87,7 +85,7 @@ export function defineExecutor(
   effects: Effects<ExecutorApi>,
   traits: Partial<ExecutorTraits> = {},
 ): Definition {
-  const all = { starting: true, docker: false, groups: false, many: false, ...traits }
+  const all = { sendsTaskStarting: true, docker: false, runsTaskGroups: false, many: false, ...traits }
   return defineComponent<ExecutorApi>({
     kind,
     machine,

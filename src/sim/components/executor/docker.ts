@@ -73,7 +73,7 @@ export const dockerMachine = setupMachine<typeof EFFECTS>().createMachine({
 
 function run(api: ExecutorApi, { body }: Received<'executor', 'launchTask'>): void {
   supervise.sendStatus(api, body.task.taskId, 'TASK_STARTING')
-  supervise.armCompletion(api, supervise.start(api, body.task))
+  supervise.armMaxCompletionTime(api, supervise.forkTask(api, body.task))
   api.startTimer('dockerInspect', INSPECT_MS)
 }
 
@@ -91,7 +91,7 @@ function postponeEnd({ data }: ExecutorApi, event: SimEvent): void {
  */
 function reportRunning(api: ExecutorApi): void {
   const task = onlyTask(api)
-  if (task && !task.overdue) supervise.reportRunningAndCheck(api, task)
+  if (task && !task.overdue) supervise.reportRunningAndStartChecks(api, task)
   for (const event of api.data.postponed.splice(0)) api.sendEvent(api.id, event)
 }
 

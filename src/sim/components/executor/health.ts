@@ -60,7 +60,7 @@ export function runHealthCheck(api: ExecutorApi, task: SupervisedTask, series: n
  * executor is disconnected. Source: default_executor.cpp, disconnected.
  */
 function isPaused(api: ExecutorApi): boolean {
-  return api.data.traits.groups && api.stateOf(api.data.input.driver) !== 'subscribed'
+  return api.data.traits.runsTaskGroups && api.stateOf(api.data.input.driver) !== 'subscribed'
 }
 
 /** The first success is reported, and the first one after failures. */

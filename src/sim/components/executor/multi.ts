@@ -112,8 +112,8 @@ function runGroup(api: ExecutorApi, event: SimEvent): void {
   api.data.launching -= tasks.length
   const ids = tasks.map(({ taskId }) => taskId)
   const errors = event['errors'] as readonly (string | null)[]
-  const started = tasks.flatMap((info, k) => (errors[k] === null ? [supervise.start(api, info, ids)] : []))
-  for (const task of started) supervise.reportRunning(api, task)
+  const started = tasks.flatMap((info, k) => (errors[k] === null ? [supervise.forkTask(api, info, ids)] : []))
+  for (const task of started) supervise.beginSupervising(api, task)
   if (started.length === tasks.length) return
   for (const [k, message] of errors.entries())
     if (message !== null) supervise.sendStatus(api, ids[k] ?? '', 'TASK_FAILED', { message })
@@ -177,7 +177,7 @@ function echo(api: ExecutorApi, event: Received<'executor', 'frameworkMessage'>)
  */
 function killAll(api: ExecutorApi): void {
   const { traits, input } = api.data
-  if (traits.groups && !api.isUp(input.agent)) return void api.sendEvent(api.id, { type: 'lastEnded' })
+  if (traits.runsTaskGroups && !api.isUp(input.agent)) return void api.sendEvent(api.id, { type: 'lastEnded' })
   for (const task of api.data.tasks.values()) supervise.kill(api, task, supervise.selfKillGraceMs(api, task))
   exitIfNoTasks(api)
 }
@@ -201,10 +201,10 @@ const EFFECTS = {
 } satisfies Effects<ExecutorApi>
 
 export const CUSTOM_EXECUTOR = defineExecutor('custom-executor', customMachine, EFFECTS, {
-  starting: false,
+  sendsTaskStarting: false,
   many: true,
 })
 export const DEFAULT_EXECUTOR = defineExecutor('default-executor', defaultMachine, EFFECTS, {
-  groups: true,
+  runsTaskGroups: true,
   many: true,
 })

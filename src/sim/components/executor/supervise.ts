@@ -49,8 +49,8 @@ function commandOf({ command, container, data }: TaskInfo): string {
 const UNTIL_KILLED = 'sleep infinity'
 
 /**
- * Reports a task without a duration as running and ended in one callback, without a process, as a framework's own
- * executor does. Returns false if the task has a duration. Source: examples/test_executor.cpp, launchTask.
+ * Reports a task whose command takes 0 ms as running and ended in one callback, without a process, as a framework's own
+ * executor does. Returns false for any other task. Source: examples/test_executor.cpp, launchTask.
  */
 export function finishAtOnce(api: ExecutorApi, info: TaskInfo): boolean {
   const { runMs, exitCode } = parseCommand(commandOf(info))
@@ -60,7 +60,8 @@ export function finishAtOnce(api: ExecutorApi, info: TaskInfo): boolean {
   return true
 }
 
-export function start(api: ExecutorApi, info: TaskInfo, group: readonly string[] | null = null): SupervisedTask {
+/** Starts a task's process, without a status update. `group`: the ids of all tasks in its task group. */
+export function forkTask(api: ExecutorApi, info: TaskInfo, group: readonly string[] | null = null): SupervisedTask {
   const process = processId(api, info.taskId)
   const task = new SupervisedTask(info, process, group)
   api.data.tasks.set(info.taskId, task)
@@ -74,19 +75,17 @@ export function start(api: ExecutorApi, info: TaskInfo, group: readonly string[]
   return task
 }
 
-/** Reports TASK_RUNNING and starts the health checks. */
-export function reportRunningAndCheck(api: ExecutorApi, task: SupervisedTask): void {
+export function reportRunningAndStartChecks(api: ExecutorApi, task: SupervisedTask): void {
   sendStatus(api, task.info.taskId, 'TASK_RUNNING')
   startChecks(api, task)
 }
 
-export function reportRunning(api: ExecutorApi, task: SupervisedTask): void {
-  reportRunningAndCheck(api, task)
-  armCompletion(api, task)
+export function beginSupervising(api: ExecutorApi, task: SupervisedTask): void {
+  reportRunningAndStartChecks(api, task)
+  armMaxCompletionTime(api, task)
 }
 
-/** Starts the timer of `max_completion_time`. */
-export function armCompletion(api: ExecutorApi, task: SupervisedTask): void {
+export function armMaxCompletionTime(api: ExecutorApi, task: SupervisedTask): void {
   const { taskId, maxCompletionTime } = task.info
   if (maxCompletionTime !== undefined && maxCompletionTime > 0)
     api.startTimer(timerOf(api, task, 'maxCompletionTime'), Math.ceil(maxCompletionTime / NANOS_PER_MS), {
@@ -97,8 +96,8 @@ export function armCompletion(api: ExecutorApi, task: SupervisedTask): void {
 
 /** Launches a task: sends TASK_STARTING if the executor does, then TASK_RUNNING at once. */
 export function launch(api: ExecutorApi, info: TaskInfo): void {
-  if (api.data.traits.starting) sendStatus(api, info.taskId, 'TASK_STARTING')
-  reportRunning(api, start(api, info))
+  if (api.data.traits.sendsTaskStarting) sendStatus(api, info.taskId, 'TASK_STARTING')
+  beginSupervising(api, forkTask(api, info))
 }
 
 /** Source: launcher/executor.cpp, kill; default_executor.cpp, kill. */
@@ -133,7 +132,7 @@ export function wholeSeconds(ms: number): number {
  * Source: default_executor.cpp, kill.
  */
 export function selfKillGraceMs(api: ExecutorApi, task: SupervisedTask): number {
-  return api.data.traits.groups ? KILL_GRACE_MS : killGraceMs(api, task)
+  return api.data.traits.runsTaskGroups ? KILL_GRACE_MS : killGraceMs(api, task)
 }
 
 /**
@@ -149,12 +148,12 @@ export function kill(api: ExecutorApi, task: SupervisedTask, graceMs: number): v
   if (!task.overdue && api.data.input.frameworkInfo.capabilities.includes('TASK_KILLING_STATE'))
     sendStatus(api, taskId, 'TASK_KILLING')
   api.send(task.process, 'SIGTERM', {})
-  task.killedAt = api.now
+  task.sigtermAt = api.now
   armGrace(api, task, graceMs)
 }
 
 function armGrace(api: ExecutorApi, task: SupervisedTask, leftMs: number): void {
-  task.killAt = api.now + leftMs
+  task.sigkillAt = api.now + leftMs
   api.startTimer(timerOf(api, task, 'killGrace'), leftMs, { type: 'killGrace', taskId: task.info.taskId })
 }
 
@@ -163,8 +162,8 @@ function armGrace(api: ExecutorApi, task: SupervisedTask, leftMs: number): void 
  * for another `docker stop`, from now. Source: launcher/executor.cpp, kill; docker/executor.cpp, _killTask.
  */
 export function shortenGrace(api: ExecutorApi, task: SupervisedTask, graceMs: number): void {
-  const since = api.data.traits.docker ? api.now : task.killedAt
-  if (since + graceMs < task.killAt) armGrace(api, task, Math.max(0, since + graceMs - api.now))
+  const since = api.data.traits.docker ? api.now : task.sigtermAt
+  if (since + graceMs < task.sigkillAt) armGrace(api, task, Math.max(0, since + graceMs - api.now))
 }
 
 export function killHard(api: ExecutorApi, task: SupervisedTask): void {
@@ -220,10 +219,12 @@ export function reportEnd(api: ExecutorApi, task: SupervisedTask, end: TaskExit)
   api.data.tasks.delete(taskId)
   api.removeMachine(task.process)
   const { state = stateAtEnd(task, end.exitCode), ...limitation } = limitationOf(task, end)
+  // Once the default executor has killed one unhealthy task, it reports every further end as unhealthy.
+  const isUnhealthy = task.unhealthy || (api.data.traits.runsTaskGroups && api.data.hasKilledUnhealthyTask)
   sendStatus(api, taskId, state, {
     message: api.data.traits.docker ? containerText(end) : commandText(end),
     ...(task.overdue ? { reason: 'REASON_MAX_COMPLETION_TIME_REACHED' } : {}),
-    ...(task.unhealthy || (api.data.unhealthy && api.data.traits.groups) ? { healthy: false } : {}),
+    ...(isUnhealthy ? { healthy: false } : {}),
     ...limitation,
   })
   return state

@@ -14,7 +14,7 @@ export function checkHealth(api: ExecutorApi, task: SupervisedTask, event: SimEv
   sendStatus(api, taskId, 'TASK_RUNNING', { reason: REASON, healthy: verdict === 'healthy' })
   if (verdict !== 'kill') return
   task.unhealthy = true
-  api.data.unhealthy = true
+  api.data.hasKilledUnhealthyTask = true
   kill(api, task, killGraceMs(api, task))
   api.sendEvent(api.id, { type: 'unhealthy', taskId })
 }

@@ -1,25 +1,15 @@
 /**
  * Writes each app's time series to the trace, for the page and for `explain`. A point is the app's state at one time,
- * as Marathon's own page and queue would show it. `api.focus`, if set, restricts the series to one app. Source:
- * docs/reference/marathon.md#appinfo, #queue-and-statistics.
+ * as Marathon's own page and queue would show it. When `explain` simulates ahead, it sets `api.focus` to the one app
+ * that it asks about, so that less is written. Source: docs/reference/marathon.md#appinfo, #queue-and-statistics.
  */
-import { podJson } from '#model/marathon/writePod.ts'
-import { normalisedApp } from '#model/marathon/write.ts'
-import { appSeries, MAX_OFFERS_SHOWN, MAX_TASKS_SHOWN, type AppPoint, type AppTask } from '#model/trace/series.ts'
+import { appSeries, MAX_TASKS_SHOWN, type AppPoint, type AppTask } from '#model/trace/series.ts'
 import { delayedUntil } from './backoff.ts'
-import {
-  type LauncherEntry,
-  type MarathonApi,
-  type MarathonData,
-  eachInstanceOf,
-  instancesOf,
-  isInDeployment,
-} from './data.ts'
-import type { InstanceRecord, RunSpec } from './store.ts'
+import { type MarathonApi, type MarathonData, eachInstanceOf, instancesOf, isInDeployment } from './data.ts'
+import type { InstanceRecord } from './store.ts'
 import { isHealthy, isLive, isEndedOrUnreachable, isScheduled } from './conditions.ts'
 import { failuresOf } from './failures.ts'
-import { instancesForConstraints } from './fit.ts'
-import { funnelSteps, lastOffersFunnel } from './funnel.ts'
+import { documentOf, excludedByGroupByBug, matchingInputs, offerStatistics } from './offerDetails.ts'
 import { isBecomingReady } from './readiness.ts'
 
 /** Members of AppInfo. */
@@ -71,17 +61,18 @@ interface Queued {
 
 function queueOf({ data, now }: MarathonApi, app: string): Queued {
   const scheduled = data.launchers.get(app)?.scheduled
-  const versions = new Map<number, number>()
+  const delayEndByVersion = new Map<number, number>()
   let count = 0
   let since = Infinity
   for (const { id, condition, spec, since: changedAt } of eachInstanceOf(data, app)) {
     if (condition !== 'Provisioned' && !scheduled?.has(id)) continue
     count += 1
     since = Math.min(since, changedAt)
-    if (!versions.has(spec.version)) versions.set(spec.version, delayedUntil(data, spec) ?? 0)
+    if (!delayEndByVersion.has(spec.version)) delayEndByVersion.set(spec.version, delayedUntil(data, spec) ?? now)
   }
-  const first = Math.min(...versions.values())
-  return { count, since: count === 0 ? null : since, delayUntilMs: count > 0 && first > now ? first : null }
+  if (count === 0) return { count, since: null, delayUntilMs: null }
+  const firstDelayEnd = Math.min(...delayEndByVersion.values())
+  return { count, since, delayUntilMs: firstDelayEnd > now ? firstDelayEnd : null }
 }
 
 function statusOf(point: Pick<AppPoint, 'deployments' | 'queued' | 'wanted' | 'running' | 'delayUntilMs'>): string {
@@ -132,11 +123,15 @@ function holdOf(instance: InstanceRecord): Pick<AppTask, 'hold' | 'holdUntilMs'>
 function awaitsStop(data: MarathonData, app: string): boolean {
   if (!isInDeployment(data, app)) return false
   const stopping = instancesOf(data, app).filter((instance) => instance.goal !== 'Running' && isLive(instance))
-  return stopping.length > 0 && [...data.actions.values()].some(({ old }) => stopping.some(({ id }) => old.has(id)))
+  return (
+    stopping.length > 0 &&
+    [...data.deploymentActions.values()].some(({ awaitingEnd }) => stopping.some(({ id }) => awaitingEnd.has(id)))
+  )
 }
 
 function shownTask(api: MarathonApi, instance: InstanceRecord): AppTask {
   const { id, task, condition, healthy, reservation } = instance
+  const volumesMilli = reservation?.volumes.reduce((sum, volume) => sum + volume.sizeMilli, 0)
   const lacks = unpassedCheck(api, instance)
   return {
     ...(isLeaving(api.data, instance) ? { leaves: true } : {}),
@@ -148,43 +143,8 @@ function shownTask(api: MarathonApi, instance: InstanceRecord): AppTask {
     condition,
     healthy,
     ports: task?.hostPorts.filter((port) => port !== null) ?? [],
-    ...(reservation === null
-      ? {}
-      : { keptMb: reservation.volumes.reduce((sum, volume) => sum + volume.sizeMilli, 0) / 1000 }),
+    ...(volumesMilli !== undefined && { keptMb: volumesMilli / 1000 }), // Size of the persistent volumes.
   }
-}
-
-function offerStatistics(entry: LauncherEntry | undefined): Pick<AppPoint, 'funnel' | 'funnelLastOffers' | 'offers'> {
-  if (!entry || entry.funnel.processed === 0) return {}
-  return {
-    funnel: funnelSteps(entry.funnel),
-    funnelLastOffers: funnelSteps(lastOffersFunnel(entry)),
-    offers: [...entry.unused.values()].slice(-MAX_OFFERS_SHOWN).sort((a, b) => (a.agent < b.agent ? -1 : 1)),
-  }
-}
-
-/** Returns what offers are matched with: the agents that count for constraints, and the definition if it is older. */
-function matchingInputs(data: MarathonData, app: string): Pick<AppPoint, 'outdated' | 'placedOn'> {
-  const specs = [...(data.launchers.get(app)?.versions.values() ?? [])].map(({ spec }) => spec)
-  const current = specs.find(({ configVersion }) => configVersion === data.store.apps.get(app)?.configVersion)
-  const spec = current ?? specs[0]
-  if (!spec) return {}
-  const placedOn = instancesForConstraints(data, spec).flatMap(({ task }) => task?.placement.agent ?? [])
-  return { ...(placedOn.length > 0 && { placedOn }), ...(!current && { outdated: { document: documentOf(spec) } }) }
-}
-
-/**
- * The agents that failed a constraint since an instance last changed. Only with the bugs of Marathon's last release can
- * this differ from what the constraints say.
- */
-function excludedByBugs(data: MarathonData, app: string): Pick<AppPoint, 'excluded'> {
-  if (!data.spec.asImplemented) return {}
-  const changedAt = instancesOf(data, app).reduce((last, { since }) => Math.max(last, since), 0)
-  const unmet = [...(data.launchers.get(app)?.unused.values() ?? [])].flatMap(({ agent, at, reasons }) => {
-    const needed = reasons.find(({ reason }) => reason === 'UnfulfilledConstraint')?.needed
-    return at >= changedAt && needed?.includes('GROUP_BY') ? [[agent, needed] as const] : []
-  })
-  return unmet.length === 0 ? {} : { excluded: Object.fromEntries(unmet) }
 }
 
 function firstOf<T>(values: Iterable<T>, limit: number): readonly T[] {
@@ -196,9 +156,11 @@ function firstOf<T>(values: Iterable<T>, limit: number): readonly T[] {
   return first
 }
 
-/** Whether a point omits the lists of tasks and offers: in a focused run, until enough instances serve. */
-function isCountsOnly({ focus }: MarathonApi, { serving = 0, wanted }: Pick<AppPoint, 'serving' | 'wanted'>): boolean {
-  return focus !== null && serving <= focus.serving && serving < wanted
+/** Whether a point lists tasks and offers. A trial of a fix needs them only once the app does better than before. */
+function needsDetails({ focus }: MarathonApi, { serving = 0, wanted }: Pick<AppPoint, 'serving' | 'wanted'>): boolean {
+  if (focus === null) return true
+  const servingBeforeFix = focus.serving
+  return serving > servingBeforeFix || serving >= wanted
 }
 
 /**
@@ -214,8 +176,7 @@ export function isGone(data: MarathonData, id: string): boolean {
 
 function appPoint(api: MarathonApi, id: string): AppPoint {
   const { data } = api
-  const instances = data.byApp.get(id)
-  const total = instances?.size ?? 0
+  const total = data.byApp.get(id)?.size ?? 0
   const counts = appTaskCounts(data, id)
   const queued = queueOf(api, id)
   const spec = data.store.apps.get(id)
@@ -228,49 +189,46 @@ function appPoint(api: MarathonApi, id: string): AppPoint {
     unhealthy: counts.tasksUnhealthy,
     serving: countServing(api, id),
     queued: queued.count,
-    unmatched: data.launchers.get(id)?.scheduled.size ?? 0,
+    unmatched: data.launchers.get(id)?.scheduled.size ?? 0, // Queued instances that still wait for an offer.
     since: queued.since,
     delayUntilMs: queued.delayUntilMs,
     tokens: data.tokens,
     deployments: deploymentsOf(data, id),
   }
   const failures = failuresOf(data, id)
-  const taskLimit = isCountsOnly(api, point) ? 0 : MAX_TASKS_SHOWN
+  const hasDetails = needsDetails(api, point)
+  const shown = hasDetails ? firstOf(eachInstanceOf(data, id), MAX_TASKS_SHOWN) : []
+  const onlyAwaitsStop = point.serving >= point.wanted && awaitsStop(data, id)
   return {
     ...point,
-    ...(point.serving >= point.wanted && awaitsStop(data, id)
-      ? { stopSinceMs: data.writtenPoints.get(id)?.stopSinceMs ?? api.now }
-      : {}),
+    ...(onlyAwaitsStop && { stopSinceMs: data.writtenPoints.get(id)?.stopSinceMs ?? api.now }),
     status: statusOf(point),
-    ...(isGone(data, id) ? { gone: true } : {}),
-    ...(taskLimit === 0 ? {} : offerStatistics(data.launchers.get(id))),
-    tasks: firstOf(instances?.values() ?? [], taskLimit).map((instance) => shownTask(api, instance)),
-    tasksOmitted: Math.max(0, total - taskLimit),
-    ...(failures ? { failures } : {}),
-    ...(taskLimit === 0 ? {} : { ...matchingInputs(data, id), ...excludedByBugs(data, id) }),
+    ...(isGone(data, id) && { gone: true }),
+    ...(hasDetails && offerStatistics(data.launchers.get(id))),
+    tasks: shown.map((instance) => shownTask(api, instance)),
+    tasksOmitted: total - shown.length,
+    ...(failures && { failures }),
+    ...(hasDetails && { ...matchingInputs(data, id), ...excludedByGroupByBug(data, id) }),
   }
 }
 
 /** Marks the apps with waiting instances as changed when the launch tokens are exhausted or available again. */
 export function markAppsAwaitingTokens(data: MarathonData): void {
-  const out = data.tokens <= 0
-  if (out === data.tokensOut) return
-  data.tokensOut = out
+  const areExhausted = data.tokens <= 0
+  if (areExhausted === data.wereTokensExhausted) return
+  data.wereTokensExhausted = areExhausted
   for (const { app, scheduled } of data.launchers.values()) if (scheduled.size > 0) data.changedApps.add(app)
 }
 
-/** Whether an app's series is recorded. `focus.serving < 0` adds deploying apps, which may block the focused one. */
+/** Whether an app's series is recorded. A forecast without a fix adds deploying apps, which may block its app. */
 function isInFocus({ focus, data }: MarathonApi, id: string): boolean {
-  return focus === null || focus.app === id || (focus.serving < 0 && isInDeployment(data, id))
-}
-
-function documentOf(spec: RunSpec): object {
-  const document = normalisedApp(spec.app, { ...spec, lastConfigChangeAt: spec.configVersion })
-  return spec.app.pod ? { ...document, pod: podJson(spec.app) } : document
+  if (focus === null || focus.app === id) return true
+  const isWithoutFix = focus.serving < 0
+  return isWithoutFix && isInDeployment(data, id)
 }
 
 /** Writes the series of changed apps. A point contains the app's document if that is new. */
-export function writePoints(api: MarathonApi): void {
+export function writeAppPoints(api: MarathonApi): void {
   const { data } = api
   if (!api.recordsSeries) return data.changedApps.clear()
   for (const id of data.changedApps) {

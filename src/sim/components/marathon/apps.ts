@@ -9,10 +9,9 @@ import { createdApp, normalisedApp } from '#model/marathon/write.ts'
 import { queuedInstances } from './appPoint.ts'
 import { delayedUntil, dropDelay } from './backoff.ts'
 import { instancesOf, type MarathonApi, nextVersion } from './data.ts'
-import { appSpec, type InstanceRecord, type RunSpec } from './store.ts'
+import { appSpec, type RunSpec } from './store.ts'
 import { deploy, singleAppChange, refuseChange, updatedSpec, appRemovalChange } from './change.ts'
 import { validationContext } from './cluster.ts'
-import { isActive } from './conditions.ts'
 import { publish } from './events.ts'
 import { answer, answerDeployment, appInPath, isForced, refuse, type Request } from './http.ts'
 import { refreshLauncher } from './launcher.ts'
@@ -126,26 +125,12 @@ export function restartApp(api: MarathonApi, request: Request): void {
 export function deleteApp(api: MarathonApi, request: Request): void {
   const id = canonicalPath(appInPath(request, '/v2/apps'))
   if (!appSpec(api.data.store, id)) return refuseMissingApp(api, request, id)
-  deploy(api, { request, ...appRemovalChange(id), version: nextVersion(api), force: isForced(request, true) })
-}
-
-/**
- * The app with one instance less for each victim. Victims that are being killed do not count, so that a repeated
- * request does not scale further. Source: TaskKiller.scala, killAndScale.
- */
-export function withoutVictims(app: App, victims: readonly InstanceRecord[]): App {
-  const count = victims.filter((victim) => isActive(victim) && victim.condition !== 'Killing').length
-  return { ...app, instances: Math.max(0, app.instances - count) }
-}
-
-/** Reduces the number of instances by the number of victims, which are killed first. */
-export function scaleBy(api: MarathonApi, request: Request, id: string, victims: readonly InstanceRecord[]): void {
-  const before = appSpec(api.data.store, id)
-  if (!before) return refuseMissingApp(api, request, id)
-  const version = nextVersion(api)
-  const app = withoutVictims(before.app, victims)
-  const sentenced = victims.map((victim) => victim.id)
-  deploy(api, { request, ...singleAppChange(updatedSpec(before, app, version)), group: '/', version, sentenced })
+  deploy(api, {
+    request,
+    ...appRemovalChange(id),
+    version: nextVersion(api),
+    force: isForced(request, { byDefault: true }),
+  })
 }
 
 /** Ends the backoff of an app with queued instances. */

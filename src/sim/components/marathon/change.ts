@@ -20,10 +20,10 @@ export interface AppsChange {
   readonly request: Request
   /** The innermost group that contains all changed apps. */
   readonly group: string
-  /** All apps after the change or, with `only`, just that app; empty if it is deleted. */
+  /** Limits the scope of the change to this app, which saves copying and comparing the others. Absent: all apps. */
+  readonly onlyApp?: string
+  /** The apps in scope after the change. An app in scope that is missing here is deleted. */
   readonly target: Apps
-  /** Id of the one app that changes, which saves copying and comparing all others. */
-  readonly only?: string
   readonly version: number
   /** Whether running deployments of the same apps are cancelled; absent: only with `?force=true`. */
   readonly force?: boolean
@@ -32,7 +32,7 @@ export interface AppsChange {
   /** New dependencies of groups; absent: unchanged. */
   readonly groups?: ReadonlyMap<string, readonly string[]>
   /** Ids of instances that are killed first. */
-  readonly sentenced?: readonly string[]
+  readonly requestedVictims?: readonly string[]
 }
 
 interface Refusal {
@@ -75,13 +75,31 @@ function limitRefusal({ spec, store }: MarathonData): Refusal | null {
 function resolveConflicts(api: MarathonApi, change: AppsChange, apps: readonly string[]): boolean {
   const { data } = api
   const conflicting = [...new Set(apps.flatMap((app) => deploymentsOf(data, app)))]
-  const isLocked = conflicting.length > 0 && !(change.force ?? isForced(change.request, false))
-  if (isLocked || limitRefusal(data)) {
-    refuseChange(api, change, { status: 409, message: LOCKED, deployments: conflicting.map((id) => ({ id })) })
+  const isLocked = conflicting.length > 0 && !(change.force ?? isForced(change.request))
+  const deployments = conflicting.map((id) => ({ id }))
+  const lockRefusal: Refusal | null = isLocked ? { status: 409, message: LOCKED, deployments } : null
+  const refusal = limitRefusal(data) ?? lockRefusal
+  if (refusal) {
+    refuseChange(api, change, refusal)
     return false
   }
   for (const id of conflicting) cancelDeployment(api, id)
   return true
+}
+
+function currentAppsInScope({ store }: MarathonData, { onlyApp }: AppsChange): Apps {
+  if (onlyApp === undefined) return new Map(store.apps)
+  const spec = store.apps.get(onlyApp)
+  return new Map(spec ? [[onlyApp, spec]] : [])
+}
+
+function storeChange({ store }: MarathonData, { onlyApp, target, groups }: AppsChange): void {
+  if (onlyApp === undefined) store.apps.clear()
+  else if (!target.has(onlyApp)) store.apps.delete(onlyApp)
+  for (const [id, spec] of target) store.apps.set(id, spec)
+  if (!groups) return
+  store.groups.clear()
+  for (const [id, dependencies] of groups) store.groups.set(id, dependencies)
 }
 
 /**
@@ -95,20 +113,13 @@ export function deploy(
 ): void {
   const { data } = api
   const { store } = data
-  const { target, only, version, groups = store.groups, sentenced = [] } = change
-  const before = only === undefined ? undefined : store.apps.get(only)
-  const original = new Map(only === undefined ? store.apps : before ? [[only, before]] : [])
-  const planInput = { original, target, groups, sentenced }
+  const { target, version, groups = store.groups, requestedVictims = [] } = change
+  const original = currentAppsInScope(data, change)
+  const planInput = { original, target, groups, requestedVictims }
   const affected = affectedApps(planInput)
   if (!resolveConflicts(api, change, affected)) return
   const record = makePlan(api.uuid(), version, planInput)
-  if (only === undefined) store.apps.clear()
-  else if (!target.has(only)) store.apps.delete(only)
-  for (const [id, spec] of target) store.apps.set(id, spec)
-  if (change.groups) {
-    store.groups.clear()
-    for (const [id, dependencies] of groups) store.groups.set(id, dependencies)
-  }
+  storeChange(data, change)
   addDeployment(store, record)
   for (const id of affected) {
     noteChange(api, id, original.get(id), change.isRollback === true)
@@ -120,16 +131,16 @@ export function deploy(
   startDeployment(api, record)
 }
 
-type OfOneApp = Pick<AppsChange, 'group' | 'target' | 'only'>
+type OfOneApp = Pick<AppsChange, 'group' | 'target' | 'onlyApp'>
 
 /** The members of a change that creates or replaces one app. */
 export function singleAppChange(spec: RunSpec): OfOneApp {
   const { id } = spec.app
-  return { group: parentGroup(id), target: new Map([[id, spec]]), only: id }
+  return { group: parentGroup(id), target: new Map([[id, spec]]), onlyApp: id }
 }
 
 export function appRemovalChange(id: string): OfOneApp {
-  return { group: parentGroup(id), target: new Map(), only: id }
+  return { group: parentGroup(id), target: new Map(), onlyApp: id }
 }
 
 /**

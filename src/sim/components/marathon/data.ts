@@ -1,4 +1,8 @@
-/** Marathon's data: its store, and data that a crash deletes. Source: docs/reference/marathon.md#launch-path, #deployments. */
+/**
+ * Marathon's data: its store, and data that a crash deletes. An app's version is the time of its change, as in
+ * Marathon. The trace is the simulation's recording; it has a time series of points for each app. Source:
+ * docs/reference/marathon.md#launch-path, #deployments.
+ */
 import type { HealthCheck } from '#model/marathon/shape.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import type { SimTime } from '#base/units.ts'
@@ -7,6 +11,7 @@ import type { UnusedOffer } from '#model/trace/series.ts'
 import type { Api } from '../../kernel/definition.ts'
 import type { OfferAnswers } from '../offerAnswers.ts'
 import { makeFunnel } from './funnel.ts'
+import type { ActionEntry } from './progress.ts'
 import type { RunSpec, InstanceRecord, MarathonStore } from './store.ts'
 
 /** Backoff of one configuration of an app. Source: RateLimiter.scala; docs/reference/marathon.md#backoff. */
@@ -32,7 +37,7 @@ export interface WaitingVersion {
   count: number
   /** Whether the version had no backoff at the last count. */
   isLaunchable: boolean
-  /** Number of the newest request for offers for one of these instances. */
+  /** Number of the newest request for offers for one of these instances (`nextOfferRequest`). */
   requestNumber: number
 }
 
@@ -51,7 +56,7 @@ export class LauncherEntry {
   lastUsedAt: SimTime | null = null
   lastUnusedAt: SimTime | null = null
   /** Newest unmatched offer of each agent, oldest first. */
-  readonly unused = new Map<string, UnusedOffer>()
+  readonly lastUnusedOffers = new Map<string, UnusedOffer>()
 
   constructor(app: string, order: number) {
     this.app = app
@@ -66,26 +71,27 @@ export type OffersWanted = ReadonlyMap<string, number | null>
  * State of suppress and revive: the roles for which offers are needed, and those that Mesos was notified of. Source:
  * ReviveOffersStreamLogic.scala; docs/reference/marathon.md#revive-and-suppress.
  */
-export class ReviveEntry {
+export class ReviveState {
   /** Time at which the instance snapshot was loaded; null before. Directives are sent only afterwards. */
   loadedAt: SimTime | null = null
   /** Earliest time at which the rate limiter (`min_revive_offers_interval`) passes the next change of demand. */
   limiterOpensAt: SimTime = 0
   /** Whether a change waits for the limiter. */
-  isWaiting = false
-  /** Changes taken by the limiter that are not yet compared with `announced`. */
-  readonly passedLimiter: OffersWanted[] = []
+  isThrottled = false
+  /** Changes that passed the limiter; Mesos is notified of them at the end of the event. */
+  readonly toAnnounce: OffersWanted[] = []
+  /** The demand that Mesos was last notified of. */
   announced: OffersWanted = new Map()
   /** All roles that any instance ever had. */
   readonly roles: Set<string>
   /** Number of requests for offers so far. */
   requestCount = 0
   /** Number of the newest request to release a reservation, by role. */
-  readonly releases = new Map<string, number>()
+  readonly releaseRequests = new Map<string, number>()
   /** Ticks until a revive is repeated, by role. */
   readonly repeatIn = new Map<string, number>()
-  /** Last point of each role's timeline `revive`. */
-  readonly planned = new Map<string, number>()
+  /** Time of each role's next revive, as last written to the trace. */
+  readonly writtenForecasts = new Map<string, number>()
 
   constructor(roles: readonly string[]) {
     this.roles = new Set(roles)
@@ -121,25 +127,6 @@ export interface ReadinessResult {
   readonly status: number | null
 }
 
-/** State of a running deployment action for one app. */
-export interface ActionEntry {
-  readonly deployment: string
-  readonly spec: RunSpec | null
-  /** Ids of instances that the request named as victims. */
-  readonly sentenced: readonly string[]
-  /** Ids of old instances that must end: those of older versions in a replacement, the victims in scaling. */
-  readonly old: Set<string>
-  /** Ids of old instances in kill order; only in a replacement. */
-  readonly toKill: string[]
-  /** Number of instances to start (in a replacement: the maximum capacity); `started`: number started so far. */
-  toStart: number
-  started: number
-  /** Ids of new instances that are healthy and ready. */
-  readonly ready: Set<string>
-  /** Ids of new instances that were counted as ready already, or were ready before the action began. */
-  readonly seen: Set<string>
-}
-
 /** The newest point of an app's series. */
 interface WrittenPoint {
   readonly text: string
@@ -161,78 +148,89 @@ export class MarathonData {
   readonly framework: string
   readonly spec: MarathonSpec
   readonly mastersRegion: string | null
+  /** Address of the scheduler driver. */
   driver = ''
   store: MarathonStore
-  /** Number of launchable instances. The trace uses it to tell whether an offer was needed for a launch. */
-  pending = 0
+  startedAt: SimTime = 0
   /** Clients with an open event stream. */
   readonly streams: string[] = []
+
+  // The launch queue and offers.
+  /** Launchers by app. */
   readonly launchers = new Map<string, LauncherEntry>()
   launchersMade = 0
+  /** Number of launchable instances. The trace uses it to tell whether an offer was needed for a launch. */
+  pending = 0
   /** Ids of the apps with a launchable instance, so that an offer need not look at all apps. */
   readonly launchableApps = new Set<string>()
   /** The user's decisions on the next offer (action `answerOffer`), by agent. */
-  readonly answers: OfferAnswers = new Map()
+  readonly manualAnswers: OfferAnswers = new Map()
+  /** Backoffs by app and version of its configuration. */
   readonly delays = new Map<string, Delay>()
-  readonly revive: ReviveEntry
-  /** Whether the kill of a task was issued; it waits while too many are in flight. */
-  readonly kills = new Map<string, boolean>()
+  readonly revive: ReviveState
+  /** Launch tokens left (`--launch_tokens`). */
   tokens: number
-  /** Whether launch tokens were exhausted in the last written series of waiting apps. */
-  tokensOut = false
-  startedAt: SimTime = 0
-  /** Ids of launched instances that do not run yet; `lost`: of abandoned ones (UnreachableInactive). */
+
+  // Instances.
+  /** Instances by app and id, in order of creation. */
+  readonly byApp = new Map<string, Map<string, InstanceRecord>>()
+  /** Ids of launched instances that do not run yet. */
   readonly launchingInstances = new Set<string>()
-  readonly lost = new Set<string>()
+  /** Ids of instances in the condition UnreachableInactive. */
+  readonly inactiveInstances = new Set<string>()
   /** Ids of instances whose reservation has not led to a launch. */
-  readonly reserving = new Set<string>()
-  /** Role of each ended instance whose reservation is still to be released. */
-  readonly leftovers = new Map<string, string>()
+  readonly unusedReservations = new Set<string>()
+  /** Role of each reservation that is still to be released, by the id of its ended instance. */
+  readonly reservationsToFree = new Map<string, string>()
+  /** By task to kill: whether the kill was issued. A kill waits while too many are in flight. */
+  readonly kills = new Map<string, boolean>()
+
+  // Health and readiness.
+  /** Health checks by the id of their state machine. */
+  readonly checks = new Map<string, CheckEntry>()
   /** Results by task and index of the check. */
   readonly health = new Map<string, Map<number, CheckHealth>>()
-  /** Health checks by the id of their machine. */
-  readonly checks = new Map<string, CheckEntry>()
-  /** Tasks whose readiness check succeeded; `readiness`: newest responses by task. */
-  readonly ready = new Set<string>()
-  readonly readiness = new Map<string, ReadinessResult>()
-  /** Instances by app, in order of creation. */
-  readonly byApp = new Map<string, Map<string, InstanceRecord>>()
+  readonly readyTasks = new Set<string>()
+  readonly readinessByTask = new Map<string, ReadinessResult>()
+
+  // Deployments.
   /** Progress by deployment. */
   readonly progress = new Map<string, Progress>()
-  /** Actions of running deployments, by the id of their machine. */
-  readonly actions = new Map<string, ActionEntry>()
-  /** Apps to scale to their target at the end of the event. */
-  readonly toScale = new Set<string>()
-  /** Apps whose timeline is written at the end of the event. */
+  /** Running actions, by the id of their state machine. */
+  readonly deploymentActions = new Map<string, ActionEntry>()
+
+  // Work for the end of the current event, when the number of nested effects returns to 0.
+  effectDepth = 0
+  readonly appsToScale = new Set<string>()
+  /** Apps that get a new point in their time series. */
   readonly changedApps = new Set<string>()
-  /** Last written timeline of each app, to write only changes. */
+
+  // What was last written to the trace, to write only changes. The maps are by app.
   readonly writtenPoints = new Map<string, WrittenPoint>()
-  /** Last note of each app in the timeline `causes`, to write only changes. */
   readonly writtenNotes = new Map<string, string>()
-  /** Number of nested running effects. */
-  depth = 0
+  wereTokensExhausted = false
 
   constructor(spec: MarathonSpec, store: MarathonStore, mastersRegion: string | null) {
     this.framework = spec.id
     this.spec = spec
     this.mastersRegion = mastersRegion
     this.store = store
-    this.revive = new ReviveEntry(spec.roles)
+    this.revive = new ReviveState(spec.roles)
     this.tokens = spec.flags.launchTokens
   }
 }
 
 export type MarathonApi = Api<MarathonData, SentBy['scheduler']>
 
-export function instanceMachine(data: MarathonData, instance: string): string {
+export function instanceMachineId(data: MarathonData, instance: string): string {
   return `${data.id}/instance:${instance}`
 }
 
-export function launcherMachine(data: MarathonData, app: string): string {
+export function launcherMachineId(data: MarathonData, app: string): string {
   return `${data.id}/launcher:${app}`
 }
 
-export function deploymentMachine(data: MarathonData, deployment: string): string {
+export function deploymentMachineId(data: MarathonData, deployment: string): string {
   return `${data.id}/deployment:${deployment}`
 }
 
@@ -283,10 +281,8 @@ export function nextVersion(api: MarathonApi): SimTime {
   return store.lastVersion
 }
 
-export type ActionOnSpec = ActionEntry & { readonly spec: RunSpec }
-
-/** The action of the machine whose effect runs, unless it has no run spec. */
-export function runningAction(api: MarathonApi): ActionOnSpec | null {
-  const action = api.data.actions.get(api.id)
-  return action?.spec ? (action as ActionOnSpec) : null // -- the spec was checked
+/** Numbers a new request for offers. A role whose newest number has changed is revived. */
+export function nextOfferRequest({ revive }: MarathonData): number {
+  revive.requestCount += 1
+  return revive.requestCount
 }

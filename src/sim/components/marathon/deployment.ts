@@ -4,18 +4,18 @@
  */
 import type { SimEvent } from '../../kernel/definition.ts'
 import { setupMachine } from '../define.ts'
-import { type MarathonApi, deploymentMachine, endMachine, machineSubject, markAppChanged } from './data.ts'
+import { type MarathonApi, deploymentMachineId, endMachine, machineSubject, markAppChanged } from './data.ts'
 import { type DeploymentAction, type DeploymentRecord, removeDeployment } from './store.ts'
 import { publishDeployment, publishStep } from './events.ts'
-import { addChecks } from './health.ts'
-import { actionMachine, type ActionMachine } from './progress.ts'
-import { forgetResults } from './readiness.ts'
+import { addHealthChecks } from './health.ts'
+import { actionMachineId, type ActionKind } from './progress.ts'
+import { forgetReadinessResults } from './readiness.ts'
 
 const deployment = setupMachine<typeof DEPLOYMENT_EFFECTS>().extend({
   guards: { isLast: ({ event }) => event['last'] === true },
 })
 
-export const deploymentChart = deployment.createMachine({
+export const deploymentMachine = deployment.createMachine({
   id: 'deployment',
   context: {},
   initial: 'planned',
@@ -37,7 +37,7 @@ export const deploymentChart = deployment.createMachine({
   },
 })
 
-const MACHINES: Readonly<Record<DeploymentAction['action'], ActionMachine | null>> = {
+const ACTION_KINDS: Readonly<Record<DeploymentAction['action'], ActionKind | null>> = {
   /** Exists for compatibility and does nothing. */
   StartApplication: null,
   ScaleApplication: 'scale',
@@ -45,14 +45,16 @@ const MACHINES: Readonly<Record<DeploymentAction['action'], ActionMachine | null
   StopApplication: 'stop',
 }
 
-function planOf(api: MarathonApi): DeploymentRecord | undefined {
-  return api.data.store.deployments.get(machineSubject(api.id))
+/** The plan of the deployment whose state machine, `marathon/deployment:PLAN_ID`, runs the current effect. */
+function ownPlan(api: MarathonApi): DeploymentRecord | undefined {
+  const planId = machineSubject(api.id)
+  return api.data.store.deployments.get(planId)
 }
 
 /** Starts a stored plan from its first step. */
 export function startDeployment(api: MarathonApi, plan: DeploymentRecord): void {
   const { data } = api
-  const id = deploymentMachine(data, plan.id)
+  const id = deploymentMachineId(data, plan.id)
   data.progress.set(plan.id, { step: 0, open: new Set() })
   api.spawn('marathon/deployment', id, null)
   api.sendEvent(id, { type: 'begin', last: plan.steps.length === 0 })
@@ -63,12 +65,12 @@ export function startDeployment(api: MarathonApi, plan: DeploymentRecord): void 
  * DeploymentManagerActor.scala, stopDeployment.
  */
 export function cancelDeployment(api: MarathonApi, id: string): void {
-  api.sendEvent(deploymentMachine(api.data, id), { type: 'cancel', reason: 'The upgrade has been cancelled' })
+  api.sendEvent(deploymentMachineId(api.data, id), { type: 'cancel', reason: 'The upgrade has been cancelled' })
 }
 
 function startStep(api: MarathonApi): void {
   const { data } = api
-  const plan = planOf(api)
+  const plan = ownPlan(api)
   const progress = plan && data.progress.get(plan.id)
   const actions = plan?.steps[progress?.step ?? 0]
   if (!plan || !progress || !actions) return
@@ -79,39 +81,40 @@ function startStep(api: MarathonApi): void {
 
 function startAction(api: MarathonApi, plan: DeploymentRecord, { action, app }: DeploymentAction): void {
   const { data } = api
-  const kind = MACHINES[action]
+  const kind = ACTION_KINDS[action]
   markAppChanged(data, app)
   const spec = plan.targets.get(app) ?? null
-  if (spec) addChecks(api, spec)
+  if (spec) addHealthChecks(api, spec)
   if (kind === null) {
     api.sendEvent(api.id, { type: 'actionDone', app })
     return
   }
-  const id = actionMachine(data, kind, app)
-  data.actions.set(id, {
+  const id = actionMachineId(data, kind, app)
+  data.deploymentActions.set(id, {
     deployment: plan.id,
     spec,
-    sentenced: plan.sentenced,
-    old: new Set(),
-    toKill: [],
-    toStart: 0,
+    requestedVictims: plan.requestedVictims,
+    awaitingEnd: new Set(),
+    killQueue: [],
+    missingAtStart: 0,
+    maxCapacity: 0,
     started: 0,
     ready: new Set(),
-    seen: new Set(),
+    alreadyHandled: new Set(),
   })
   api.spawn(`marathon/${kind}`, id, null)
   api.sendEvent(id, { type: 'begin' })
 }
 
 function noteDone(api: MarathonApi, event: SimEvent): void {
-  const plan = planOf(api)
+  const plan = ownPlan(api)
   const progress = plan && api.data.progress.get(plan.id)
   if (!plan || !progress?.open.delete(event['app'] as string) || progress.open.size > 0) return
   api.sendEvent(api.id, { type: 'stepDone', last: progress.step === plan.steps.length - 1 })
 }
 
 function endStep(api: MarathonApi): void {
-  const plan = planOf(api)
+  const plan = ownPlan(api)
   const progress = plan && api.data.progress.get(plan.id)
   const actions = plan?.steps[progress?.step ?? 0]
   if (!plan || !progress || !actions) return
@@ -120,46 +123,49 @@ function endStep(api: MarathonApi): void {
 }
 
 /** Removes the plan. This happens before the event is published, so that the apps are already free then. */
-function drop(api: MarathonApi): DeploymentRecord | undefined {
+function removePlan(api: MarathonApi): DeploymentRecord | undefined {
   const { data } = api
-  const plan = planOf(api)
+  const plan = ownPlan(api)
   if (!plan) return undefined
   removeDeployment(data.store, plan)
   data.progress.delete(plan.id)
-  forgetResults(data, plan.affectedApps)
-  for (const [id, action] of data.actions) {
+  forgetReadinessResults(data, plan.affectedApps)
+  for (const [id, action] of data.deploymentActions) {
     if (action.deployment !== plan.id) continue
-    data.actions.delete(id)
+    data.deploymentActions.delete(id)
     endMachine(api, id, 'cancel')
   }
   for (const app of plan.affectedApps) {
     markAppChanged(data, app)
-    data.toScale.add(app)
+    data.appsToScale.add(app)
   }
   return plan
 }
 
 function succeed(api: MarathonApi): void {
-  const plan = drop(api)
+  const plan = removePlan(api)
   if (plan) publishDeployment(api, 'deployment_success', plan)
   api.removeMachine(api.id)
 }
 
 /** Called only when the deployment is cancelled: no step fails by itself. */
 function fail(api: MarathonApi, event: SimEvent): void {
-  const plan = drop(api)
+  const plan = removePlan(api)
   if (plan) publishDeployment(api, 'deployment_failed', plan, event['reason'] as string)
   api.removeMachine(api.id)
 }
 
-/** Called when an action is done. Removes its machine before the deployment continues. */
+/**
+ * The last effect of an action's own state machine, such as `marathon/scale:APP_ID`. Removes that state machine, then
+ * notifies the deployment.
+ */
 export function actionDone(api: MarathonApi): void {
   const { data } = api
-  const action = data.actions.get(api.id)
+  const action = data.deploymentActions.get(api.id)
   if (!action) return
-  data.actions.delete(api.id)
+  data.deploymentActions.delete(api.id)
   api.removeMachine(api.id)
-  api.sendEvent(deploymentMachine(data, action.deployment), { type: 'actionDone', app: machineSubject(api.id) })
+  api.sendEvent(deploymentMachineId(data, action.deployment), { type: 'actionDone', app: machineSubject(api.id) })
 }
 
 export const DEPLOYMENT_EFFECTS = { startStep, noteDone, endStep, succeed, fail }

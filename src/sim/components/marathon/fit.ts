@@ -82,7 +82,7 @@ export interface OfferRound {
   decisions: number
   /** Ids of instances that got a reservation from this offer. They are not asked again before it is stored. */
   readonly reserved: Set<string>
-  readonly pods: () => PodCode
+  readonly podCode: () => PodCode
 }
 
 export type Fit = Extract<MatchResult, { readonly fits: true }>

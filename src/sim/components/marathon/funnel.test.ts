@@ -12,7 +12,7 @@ function aLauncher(): LauncherEntry {
     funnel: makeFunnel(),
     lastUsedAt: null,
     lastUnusedAt: null,
-    unused: new Map(),
+    lastUnusedOffers: new Map(),
   }
 }
 

@@ -29,8 +29,8 @@ export function countUsedOffer(entry: LauncherEntry, now: number): void {
 /** Counts an unused offer once, under its first reason. */
 export function countUnusedOffer(entry: LauncherEntry, offer: UnusedOffer): void {
   count(entry.funnel, offer)
-  entry.unused.delete(offer.agent)
-  entry.unused.set(offer.agent, offer)
+  entry.lastUnusedOffers.delete(offer.agent)
+  entry.lastUnusedOffers.set(offer.agent, offer)
   entry.lastUnusedAt = offer.at
 }
 
@@ -40,8 +40,8 @@ function count(funnel: Funnel, { reasons: [first] }: UnusedOffer): void {
 }
 
 /** The funnel of the newest unused offer of each agent. */
-export function lastOffersFunnel({ unused }: LauncherEntry): Funnel {
+export function lastOffersFunnel({ lastUnusedOffers }: LauncherEntry): Funnel {
   const funnel = makeFunnel()
-  for (const offer of unused.values()) count(funnel, offer)
+  for (const offer of lastUnusedOffers.values()) count(funnel, offer)
   return funnel
 }

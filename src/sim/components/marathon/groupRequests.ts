@@ -14,7 +14,10 @@ export function withNewVersions(before: Apps, { apps }: GroupChange, version: nu
   return new Map([...specs, ...[...before].filter(([, { app }]) => app.pod)])
 }
 
-/** The group's apps at an earlier version, if the document requests one; else null. */
+/**
+ * The group's apps at an earlier version, if the document requests one; else null. Simplified: only apps have a
+ * history, so unlike in Marathon an app created since then stays, and a deleted one does not return.
+ */
 function rollbackTarget(api: MarathonApi, { body }: Request, path: string, version: number): Apps | null {
   const { apps, versions } = api.data.store
   const wanted = isPlainObject(body) ? body['version'] : undefined

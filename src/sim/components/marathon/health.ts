@@ -14,7 +14,7 @@ import { type CheckEntry, type MarathonApi, type MarathonData, endMachine, insta
 import { terminate } from './instances.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
 import { publish } from './events.ts'
-import { type FailureBefore, refreshInstanceHealth, applyHealthResult } from './healthEntry.ts'
+import { type HealthResult, type KillOrder, refreshInstanceHealth, applyHealthResult } from './healthResults.ts'
 import { notifyDeployment } from './progress.ts'
 import { noteUnhealthyKill } from './failures.ts'
 
@@ -22,7 +22,7 @@ import { noteUnhealthyKill } from './failures.ts'
 const FIRST_ROUND_MS = 5000
 const MAX_OPEN_PROBES = 100
 
-export const healthChart = setupMachine<typeof HEALTH_EFFECTS>().createMachine({
+export const healthMachine = setupMachine<typeof HEALTH_EFFECTS>().createMachine({
   id: 'health',
   context: {},
   initial: 'added',
@@ -40,7 +40,7 @@ export const healthChart = setupMachine<typeof HEALTH_EFFECTS>().createMachine({
   on: { remove: '.removed' },
 })
 
-function machineOf(data: MarathonData, { app, version }: RunSpec, index: number): string {
+function checkMachineId(data: MarathonData, { app, version }: RunSpec, index: number): string {
   return `${data.id}/health:${app.id}@${version}#${index}`
 }
 
@@ -48,12 +48,12 @@ function machineOf(data: MarathonData, { app, version }: RunSpec, index: number)
  * Starts the health checks of an app's version; their interval begins now. Checks that the executor performs have no
  * rounds.
  */
-export function addChecks(api: MarathonApi, spec: RunSpec): void {
+export function addHealthChecks(api: MarathonApi, spec: RunSpec): void {
   const { data } = api
   // Marathon registers no checks of a pod. Source: DeploymentActor.scala, performStep.
   if (spec.app.pod) return
   for (const [index, check] of spec.app.healthChecks.entries()) {
-    const id = machineOf(data, spec, index)
+    const id = checkMachineId(data, spec, index)
     if (data.checks.has(id)) continue
     data.checks.set(id, { app: spec.app.id, version: spec.version, index, check, rounds: 0 })
     publish(api, 'add_health_check_event', {
@@ -68,7 +68,11 @@ export function addChecks(api: MarathonApi, spec: RunSpec): void {
 }
 
 /** Ends the health checks of an app, or of the versions that `isOver` selects. */
-export function removeChecks(api: MarathonApi, app: string, isOver: (version: number) => boolean = () => true): void {
+export function removeHealthChecks(
+  api: MarathonApi,
+  app: string,
+  isOver: (version: number) => boolean = () => true,
+): void {
   const { data } = api
   for (const [id, check] of data.checks) {
     if (check.app !== app || !isOver(check.version)) continue
@@ -82,16 +86,17 @@ export function removeChecks(api: MarathonApi, app: string, isOver: (version: nu
  * Ends the checks of older versions without instances, and starts those of every version with instances. Source:
  * MarathonHealthCheckManager.scala, reconcile.
  */
-export function reconcileChecks(api: MarathonApi): void {
+export function reconcileHealthChecks(api: MarathonApi): void {
   const { data } = api
   for (const spec of data.store.apps.values()) {
     const specs = new Map(instancesOf(data, spec.app.id).map((instance) => [instance.spec.version, instance.spec]))
-    removeChecks(api, spec.app.id, (version) => version < spec.version && !specs.has(version))
-    for (const one of [spec, ...specs.values()]) addChecks(api, one)
+    removeHealthChecks(api, spec.app.id, (version) => version < spec.version && !specs.has(version))
+    for (const one of [spec, ...specs.values()]) addHealthChecks(api, one)
   }
 }
 
-function entryOf(api: MarathonApi): CheckEntry | undefined {
+/** The health check whose state machine runs the current effect. */
+function ownCheck(api: MarathonApi): CheckEntry | undefined {
   return api.data.checks.get(api.id)
 }
 
@@ -104,7 +109,7 @@ function isIdle({ data }: MarathonApi, { app, version }: CheckEntry): boolean {
 }
 
 function awaitRound(api: MarathonApi): void {
-  const entry = entryOf(api)
+  const entry = ownCheck(api)
   if (!entry || isIdle(api, entry)) return
   const intervalMs = entry.check.intervalSeconds * 1000
   const wait = entry.rounds === 0 ? Math.min(intervalMs, FIRST_ROUND_MS) : intervalMs
@@ -116,7 +121,10 @@ function portOf({ task }: InstanceRecord, check: HealthCheck): number | null {
   return check.port ?? task?.hostPorts[check.portIndex ?? 0] ?? null
 }
 
-/** Names for the timeouts of a task's probes. With a timeout above the interval, several probes wait at once. */
+/**
+ * The timer names for a task's probes: `healthTimeout/TASK`, `healthTimeout/TASK/1`, … A probe is open as long as its
+ * timeout timer runs. With a timeout above the interval several probes are open at once, and each takes a free name.
+ */
 function timeoutNames({ timeoutSeconds, intervalSeconds }: HealthCheck, task: string): readonly string[] {
   const length = Math.min(MAX_OPEN_PROBES, Math.floor(timeoutSeconds / Math.max(1, intervalSeconds)) + 1)
   return Array.from({ length }, (_, k) => `healthTimeout/${task}${k === 0 ? '' : `/${k}`}`)
@@ -124,7 +132,7 @@ function timeoutNames({ timeoutSeconds, intervalSeconds }: HealthCheck, task: st
 
 /** Sends a probe over the network from the leader to each running task of the version. */
 function probeAll(api: MarathonApi): void {
-  const entry = entryOf(api)
+  const entry = ownCheck(api)
   if (!entry) return
   const { protocol, path, timeoutSeconds } = entry.check
   for (const instance of instancesOf(api.data, entry.app)) {
@@ -133,43 +141,39 @@ function probeAll(api: MarathonApi): void {
     const probe = { port: portOf(instance, entry.check), check: api.id }
     if (protocol === 'TCP') api.send(`task:${task}`, 'connect', { path: null, ...probe })
     else api.send(`task:${task}`, 'GET {path}', { path: path ?? '/', ...probe })
-    const timer = timeoutNames(entry.check, task).find((name) => api.timerDueAt(name) === null)
-    if (timer) api.startTimer(timer, timeoutSeconds * 1000, { type: 'probeTimeout', task }, { periodic: true })
+    const freeTimer = timeoutNames(entry.check, task).find((name) => api.timerDueAt(name) === null)
+    if (freeTimer) api.startTimer(freeTimer, timeoutSeconds * 1000, { type: 'probeTimeout', task }, { periodic: true })
   }
 }
 
 function instanceWith(api: MarathonApi, task: string): InstanceRecord | undefined {
-  const entry = entryOf(api)
+  const entry = ownCheck(api)
   return entry && instancesOf(api.data, entry.app).find((instance) => instance.task?.id === task)
 }
 
-/** Records a result. `cause`: reason of the failure, or null for a success. */
-function recordProbeResult(api: MarathonApi, task: string, cause: string | null): void {
-  const entry = entryOf(api)
+function recordProbeResult(api: MarathonApi, task: string, result: HealthResult): void {
+  const entry = ownCheck(api)
   const instance = instanceWith(api, task)
   if (!entry || !instance) return
-  const kill = applyHealthResult(api, instance, { index: entry.index, cause })
+  const killOrder = applyHealthResult(api, instance, entry.index, result)
   if (refreshInstanceHealth(api, instance)) notifyDeployment(api, instance)
-  if (kill) killUnhealthy(api, instance, kill)
+  if (killOrder) killUnhealthy(api, instance, killOrder)
 }
 
-/**
- * Kills an unhealthy task, unless it is unreachable, since it may be healthy. The event contains the failure before the
- * last one.
- */
-function killUnhealthy(api: MarathonApi, instance: InstanceRecord, { cause, at }: FailureBefore): void {
+function killUnhealthy(api: MarathonApi, instance: InstanceRecord, order: KillOrder): void {
+  const reason = order.previousCause ?? 'unknown'
   const { id, spec, task } = instance
   publish(api, 'unhealthy_instance_kill_event', {
     appId: spec.app.id,
     taskId: task?.id,
     instanceId: id,
     version: formatIso(spec.version),
-    reason: cause ?? 'unknown',
+    reason,
     host: task?.placement.agent,
     slaveId: task?.placement.slaveId,
-    timestamp: formatIso(at ?? api.now),
+    timestamp: formatIso(order.previousFailureAt ?? api.now),
   })
-  noteUnhealthyKill(api, instance, cause ?? 'unknown')
+  noteUnhealthyKill(api, instance, reason)
   terminate(api, instance, 'health')
 }
 
@@ -178,17 +182,18 @@ export const HEALTH_EFFECTS = {
   probeAll,
   noteResult: (api: MarathonApi, event: SimEvent) => {
     const task = event['task'] as string
-    const check = entryOf(api)?.check
-    const pendingTimers = (check ? timeoutNames(check, task) : []).filter((name) => api.timerDueAt(name) !== null)
+    const check = ownCheck(api)?.check
+    const openProbes = (check ? timeoutNames(check, task) : []).filter((name) => api.timerDueAt(name) !== null)
     // Responses carry no probe id, so a response is attributed to the newest open probe.
-    const [newest] = pendingTimers.sort((a, b) => Number(api.timerDueAt(b)) - Number(api.timerDueAt(a)))
+    const [newest] = openProbes.sort((a, b) => Number(api.timerDueAt(b)) - Number(api.timerDueAt(a)))
     if (newest === undefined) return
     api.cancelTimer(newest)
-    recordProbeResult(api, task, CAUSES[event['status'] as string] ?? null)
+    const cause = CAUSES[event['status'] as string]
+    recordProbeResult(api, task, cause === undefined ? { passed: true } : { passed: false, cause })
   },
   noteTimeout: (api: MarathonApi, event: SimEvent) => {
     const task = event['task'] as string
-    recordProbeResult(api, task, timeoutText(entryOf(api)?.check, instanceWith(api, task)))
+    recordProbeResult(api, task, { passed: false, cause: timeoutText(ownCheck(api)?.check, instanceWith(api, task)) })
   },
 }
 

@@ -53,7 +53,7 @@ export function answerDeployment(
 }
 
 /** Value of `?force=`, or the route's default. */
-export function isForced({ query }: Request, byDefault: boolean): boolean {
+export function isForced({ query }: Request, { byDefault = false } = {}): boolean {
   const force = query?.['force']
   return force === undefined ? byDefault : force === 'true'
 }

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { compiledStepper } from '../../charts/compile.ts'
 import { instanceMachine } from './instanceMachine.ts'
 import { killMachine } from './kills.ts'
-import { launcherChart } from './launcher.ts'
-import { deploymentChart } from './deployment.ts'
-import { scaleChart } from './scale.ts'
+import { launcherMachine } from './launcher.ts'
+import { deploymentMachine } from './deployment.ts'
+import { scaleMachine } from './scale.ts'
 import { marathonMachine } from './machine.ts'
 
 type Chart = Parameters<typeof compiledStepper>[0]
@@ -96,18 +96,18 @@ describe('a launcher', () => {
   const count = (scheduled: number, launchable: number) => ({ type: 'count', scheduled, launchable })
 
   it('matches offers exactly while an instance may be launched', () => {
-    expect(step(launcherChart, 'idle', count(2, 1))).toEqual(['matching'])
-    expect(step(launcherChart, 'idle', count(2, 0))).toEqual(['backingOff', 'awaitBackoff'])
-    expect(step(launcherChart, 'matching', count(0, 0))).toEqual(['idle', 'forgetStatistics'])
+    expect(step(launcherMachine, 'idle', count(2, 1))).toEqual(['matching'])
+    expect(step(launcherMachine, 'idle', count(2, 0))).toEqual(['backingOff', 'awaitBackoff'])
+    expect(step(launcherMachine, 'matching', count(0, 0))).toEqual(['idle', 'forgetStatistics'])
   })
 
   it('restarts its timer when the backoff changes', () => {
-    expect(step(launcherChart, 'backingOff', count(1, 0))).toEqual([
+    expect(step(launcherMachine, 'backingOff', count(1, 0))).toEqual([
       'backingOff',
       'chart.cancel backoff',
       'awaitBackoff',
     ])
-    expect(step(launcherChart, 'backingOff', { type: 'backoff' })).toEqual(['backingOff', 'backoffOver'])
+    expect(step(launcherMachine, 'backingOff', { type: 'backoff' })).toEqual(['backingOff', 'backoffOver'])
   })
 })
 
@@ -122,22 +122,22 @@ describe('a kill', () => {
 describe('a deployment', () => {
   it('runs its steps in sequence', () => {
     const done = (last: boolean) => ({ type: 'stepDone', last })
-    expect(step(deploymentChart, 'planned', { type: 'begin', last: false })).toEqual(['deploying', 'startStep'])
-    expect(step(deploymentChart, 'deploying', { type: 'actionDone' })).toEqual(['deploying', 'noteDone'])
-    expect(step(deploymentChart, 'deploying', done(false))).toEqual(['deploying', 'endStep', 'startStep'])
-    expect(step(deploymentChart, 'deploying', done(true))).toEqual(['succeeded', 'endStep', 'succeed'])
+    expect(step(deploymentMachine, 'planned', { type: 'begin', last: false })).toEqual(['deploying', 'startStep'])
+    expect(step(deploymentMachine, 'deploying', { type: 'actionDone' })).toEqual(['deploying', 'noteDone'])
+    expect(step(deploymentMachine, 'deploying', done(false))).toEqual(['deploying', 'endStep', 'startStep'])
+    expect(step(deploymentMachine, 'deploying', done(true))).toEqual(['succeeded', 'endStep', 'succeed'])
   })
 
   it('without steps succeeds at once, and fails when it is cancelled', () => {
-    expect(step(deploymentChart, 'planned', { type: 'begin', last: true })).toEqual(['succeeded', 'succeed'])
-    expect(step(deploymentChart, 'deploying', { type: 'cancel' })).toEqual(['failed', 'fail'])
+    expect(step(deploymentMachine, 'planned', { type: 'begin', last: true })).toEqual(['succeeded', 'succeed'])
+    expect(step(deploymentMachine, 'deploying', { type: 'cancel' })).toEqual(['failed', 'fail'])
   })
 
   it('scales down before it scales up', () => {
-    expect(step(scaleChart, 'planned', { type: 'begin' })).toEqual(['killing', 'killSurplus'])
-    expect(step(scaleChart, 'killing', { type: 'noneLeft' })).toEqual(['starting', 'startMissing'])
-    expect(step(scaleChart, 'starting', { type: 'recount' })).toEqual(['starting', 'recount'])
-    expect(step(scaleChart, 'starting', { type: 'allReady' })).toEqual(['scaled', 'chart.cancel recount', 'finish'])
+    expect(step(scaleMachine, 'planned', { type: 'begin' })).toEqual(['killing', 'killSurplus'])
+    expect(step(scaleMachine, 'killing', { type: 'noneLeft' })).toEqual(['starting', 'startMissing'])
+    expect(step(scaleMachine, 'starting', { type: 'recount' })).toEqual(['starting', 'recount'])
+    expect(step(scaleMachine, 'starting', { type: 'allReady' })).toEqual(['scaled', 'chart.cancel recount', 'finish'])
   })
 })
 

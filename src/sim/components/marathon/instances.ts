@@ -1,7 +1,10 @@
 /**
  * Creates, changes and expunges instances. Each stored change is followed, in this order, by updates of health checks,
- * backoff, launch queue, event stream, scale check and deployments. Source: InstanceTracker, InstanceUpdater.scala,
- * InstanceChangedEventsGenerator.scala; docs/reference/marathon.md#status-updates.
+ * backoff, launch queue, event stream, scale check and deployments.
+ *
+ * An instance is live while Mesos has a task of it that can be killed, and active if it is live or Unreachable. It is
+ * lost if it is Unreachable, UnreachableInactive, Gone, Dropped or Unknown. Source: InstanceTracker,
+ * InstanceUpdater.scala, InstanceChangedEventsGenerator.scala; docs/reference/marathon.md#status-updates.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { instanceId, timeBased } from '#model/marathon/ids.ts'
@@ -12,16 +15,17 @@ import {
   type MarathonApi,
   type MarathonData,
   endMachine,
-  instanceMachine,
+  instanceMachineId,
   instancesOf,
   isInDeployment,
   machineSubject,
   markAppChanged,
+  nextOfferRequest,
 } from './data.ts'
 import { type Goal, type InstanceRecord, newInstance, type RunSpec, type TaskRecord } from './store.ts'
 import { isActive, isLive, isLost, isTerminalCondition, unreachableSince } from './conditions.ts'
 import { publishInstanceChanged, publishStatusUpdate } from './events.ts'
-import { applyReportedHealth } from './healthEntry.ts'
+import { applyReportedHealth } from './healthResults.ts'
 import { noteFailure } from './failures.ts'
 import { killTask, finishKill, noteKillReason } from './kills.ts'
 import { requestOffersAgain, dropLauncher, syncLaunchQueue } from './launcher.ts'
@@ -33,7 +37,7 @@ import type { KillReason } from '#model/trace/causes.ts'
 function registerInstance(api: MarathonApi, instance: InstanceRecord): void {
   const { id, spec, condition } = instance
   getOrAdd(api.data.byApp, spec.app.id, () => new Map()).set(id, instance)
-  api.spawn('marathon/instance', instanceMachine(api.data, id), { condition })
+  api.spawn('marathon/instance', instanceMachineId(api.data, id), { condition })
 }
 
 /** Restores an instance from the store with its condition. */
@@ -60,7 +64,7 @@ function isStopped({ goal, condition, reservation }: InstanceRecord): boolean {
 /** Source: InstanceUpdateOperation.scala, RescheduleReserved. */
 function reschedule(api: MarathonApi, instance: InstanceRecord, spec: RunSpec): void {
   Object.assign(instance, { spec, goal: 'Running' satisfies Goal })
-  api.sendEvent(instanceMachine(api.data, instance.id), { type: 'reschedule' })
+  api.sendEvent(instanceMachineId(api.data, instance.id), { type: 'reschedule' })
 }
 
 function add(api: MarathonApi, spec: RunSpec): void {
@@ -107,7 +111,9 @@ export function changed(api: MarathonApi, event: SimEvent): void {
   if (status) storeTaskStatus(api, instance, status)
   if (status?.state === 'TASK_GONE_BY_OPERATOR') instance.reservation = null
   trackForPeriodicChecks(api, instance, status)
-  afterChange(api, instance, before, status)
+  announceChange(api, instance, before !== condition, status)
+  cleanUpEndedTask(api, instance, status)
+  pursueGoal(api, instance)
 }
 
 const LAUNCHING: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Starting'])
@@ -117,42 +123,54 @@ function trackForPeriodicChecks({ data, now }: MarathonApi, instance: InstanceRe
   const { id, condition } = instance
   if (LAUNCHING.has(condition)) data.launchingInstances.add(id)
   else data.launchingInstances.delete(id)
-  const lost = condition === 'Unreachable' || condition === 'UnreachableInactive'
-  instance.lostSince = lost ? (instance.lostSince ?? unreachableSince(status, now)) : null
-  if (condition === 'UnreachableInactive') data.lost.add(id)
-  else data.lost.delete(id)
+  const isUnreachable = condition === 'Unreachable' || condition === 'UnreachableInactive'
+  instance.lostSince = isUnreachable ? (instance.lostSince ?? unreachableSince(status, now)) : null
+  if (condition === 'UnreachableInactive') data.inactiveInstances.add(id)
+  else data.inactiveInstances.delete(id)
   trackReservation(data, instance)
 }
 
 /** Tracks reservations that may expire, and those of ended instances, which are to be released. */
 function trackReservation(data: MarathonData, instance: InstanceRecord): void {
   const { id, reservation, spec } = instance
-  if (reservation !== null && reservation.timeoutAt !== null) data.reserving.add(id)
-  else data.reserving.delete(id)
-  if (!isLeftover(instance, isActive(instance))) data.leftovers.delete(id)
-  else if (!data.leftovers.has(id)) {
-    data.leftovers.set(id, spec.app.role)
-    data.revive.releases.set(spec.app.role, (data.revive.requestCount += 1))
+  if (reservation !== null && reservation.timeoutAt !== null) data.unusedReservations.add(id)
+  else data.unusedReservations.delete(id)
+  if (!isLeftover(instance, isActive(instance))) data.reservationsToFree.delete(id)
+  else if (!data.reservationsToFree.has(id)) {
+    data.reservationsToFree.set(id, spec.app.role)
+    data.revive.releaseRequests.set(spec.app.role, nextOfferRequest(data))
   }
 }
 
-function afterChange(api: MarathonApi, instance: InstanceRecord, before: string, status?: TaskStatus): void {
-  const { data } = api
-  const { condition } = instance
-  const hasNewCondition = before !== condition
+/** Passes a change to health checks, backoff, launch queue and event stream. `status`: the update that caused it. */
+function announceChange(
+  api: MarathonApi,
+  instance: InstanceRecord,
+  hasNewCondition: boolean,
+  status?: TaskStatus,
+): void {
   applyReportedHealth(api, instance, status?.healthy)
   if (hasNewCondition) updateBackoff(api, instance, status?.reason ?? null)
   syncLaunchQueue(api, instance)
-  if (hasNewCondition && PROGRESS_CONDITIONS.has(condition)) requestOffersAgain(api, instance)
+  if (hasNewCondition && PROGRESS_CONDITIONS.has(instance.condition)) requestOffersAgain(api, instance)
   if (status && !instance.spec.app.pod) publishStatusUpdate(api, instance, status)
   if (hasNewCondition) publishChangeAndRefundToken(api, instance)
   if (status) noteFailure(api, instance, status)
-  const ended = isTerminalCondition(condition)
-  const abandoned = condition === 'Scheduled' && status !== undefined
-  if ((ended || abandoned) && instance.task) forgetTask(api, instance.task)
-  if (abandoned) instance.task = null
-  if (ended || condition === 'UnreachableInactive') data.toScale.add(instance.spec.app.id)
-  markAppChanged(data, instance.spec.app.id)
+}
+
+function cleanUpEndedTask(api: MarathonApi, instance: InstanceRecord, status?: TaskStatus): void {
+  const { condition, task } = instance
+  // A status update leads back to Scheduled only if the agent is gone: the instance starts over without its task.
+  const startsOver = condition === 'Scheduled' && status !== undefined
+  if (task && (startsOver || isTerminalCondition(condition))) forgetTask(api, task)
+  if (startsOver) instance.task = null
+}
+
+/** Has a changed instance replaced, killed or expunged, as its condition and goal require. */
+function pursueGoal(api: MarathonApi, instance: InstanceRecord): void {
+  const { condition, spec } = instance
+  if (isTerminalCondition(condition) || condition === 'UnreachableInactive') api.data.appsToScale.add(spec.app.id)
+  markAppChanged(api.data, spec.app.id)
   if (instance.goal !== 'Running' && isLive(instance)) killTask(api, instance)
   if (isReadyToExpunge(instance) || isGivenUp(instance, api.now)) expunge(api, instance)
   else notifyDeployment(api, instance)
@@ -164,8 +182,8 @@ function forgetTask(api: MarathonApi, { id: task, containers = [] }: TaskRecord)
   finishKill(api, task)
   for (const { id } of containers) finishKill(api, id)
   data.health.delete(task)
-  data.ready.delete(task)
-  data.readiness.delete(task)
+  data.readyTasks.delete(task)
+  data.readinessByTask.delete(task)
 }
 
 /**
@@ -203,16 +221,16 @@ export function expunge(api: MarathonApi, instance: InstanceRecord): void {
   const app = instance.spec.app.id
   if (!data.store.instances.has(instance.id)) return
   if (instance.lostSince !== null) noteKillReason(api, instance, 'givenUp')
-  data.leftovers.delete(instance.id)
-  syncLaunchQueue(api, instance, true)
+  data.reservationsToFree.delete(instance.id)
+  syncLaunchQueue(api, instance, /* isExpunged */ true)
   data.store.instances.delete(instance.id)
   data.byApp.get(app)?.delete(instance.id)
   data.launchingInstances.delete(instance.id)
-  data.lost.delete(instance.id)
-  data.reserving.delete(instance.id)
-  endMachine(api, instanceMachine(data, instance.id), 'expunge')
+  data.inactiveInstances.delete(instance.id)
+  data.unusedReservations.delete(instance.id)
+  endMachine(api, instanceMachineId(data, instance.id), 'expunge')
   if (instance.task) forgetTask(api, instance.task)
-  data.toScale.add(app)
+  data.appsToScale.add(app)
   markAppChanged(data, app)
   notifyDeployment(api, instance)
   const isLast = data.byApp.get(app)?.size === 0

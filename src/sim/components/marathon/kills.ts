@@ -76,6 +76,6 @@ export const KILL_EFFECTS = {
   sendKill: (api: MarathonApi) => {
     const { driver, spec } = api.data
     api.send(driver, 'killTask', { taskId: machineSubject(api.id) })
-    api.startTimer('killRetry', spec.flags.killRetryTimeoutMs, { type: 'killRetry' })
+    api.startTimer('killRetry', spec.flags.killRetryTimeoutMs)
   },
 }

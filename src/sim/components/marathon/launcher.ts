@@ -10,11 +10,12 @@ import { delayedUntil, isDelayed } from './backoff.ts'
 import {
   endMachine,
   LauncherEntry,
-  launcherMachine,
+  launcherMachineId,
   type MarathonApi,
   type MarathonData,
   machineSubject,
   markAppChanged,
+  nextOfferRequest,
 } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { isScheduled } from './conditions.ts'
@@ -29,7 +30,7 @@ const launcher = setupMachine<typeof LAUNCHER_EFFECTS>().extend({
 })
 
 /** The state follows the event `count`, which carries the numbers of scheduled and of launchable instances. */
-export const launcherChart = launcher.createMachine({
+export const launcherMachine = launcher.createMachine({
   id: 'launcher',
   context: {},
   initial: 'idle',
@@ -55,18 +56,15 @@ function ensureLauncher(api: MarathonApi, app: string): LauncherEntry {
   if (known) return known
   const entry = new LauncherEntry(app, (data.launchersMade += 1))
   data.launchers.set(app, entry)
-  api.spawn('marathon/launcher', launcherMachine(data, app), null)
+  api.spawn('marathon/launcher', launcherMachineId(data, app), null)
   return entry
 }
 
-/**
- * Adds an instance to the launch queue or removes it, depending on its goal and condition. `gone`: the instance was
- * expunged.
- */
-export function syncLaunchQueue(api: MarathonApi, instance: InstanceRecord, gone = false): void {
+/** Adds an instance to the launch queue or removes it, depending on its goal and condition. */
+export function syncLaunchQueue(api: MarathonApi, instance: InstanceRecord, isExpunged = false): void {
   const { data } = api
   const entry = ensureLauncher(api, instance.spec.app.id)
-  const waits = !gone && isScheduled(instance)
+  const waits = !isExpunged && isScheduled(instance)
   if (!waits || entry.scheduled.get(instance.id) !== instance.spec.version) dequeue(data, entry, instance.id)
   if (waits) enqueue(api, entry, instance)
   refreshLauncher(api, instance.spec.app.id)
@@ -79,7 +77,7 @@ function enqueue({ data, now }: MarathonApi, entry: LauncherEntry, { id, spec }:
   const version = known ?? { spec, count: 0, isLaunchable: !isDelayed(data, spec, now), requestNumber: 0 }
   if (!known) entry.versions.set(spec.version, version)
   version.count += 1
-  version.requestNumber = data.revive.requestCount += 1
+  version.requestNumber = nextOfferRequest(data)
   entry.scheduled.set(id, spec.version)
   setLaunchable(data, entry, id, version.isLaunchable)
 }
@@ -104,12 +102,12 @@ export function refreshLauncher(api: MarathonApi, app: string): void {
     if (isLaunchable === version.isLaunchable) continue
     isChanged = true
     version.isLaunchable = isLaunchable
-    if (isLaunchable) version.requestNumber = data.revive.requestCount += 1
+    if (isLaunchable) version.requestNumber = nextOfferRequest(data)
     for (const [id, instanceVersion] of entry.scheduled)
       if (instanceVersion === versionKey) setLaunchable(data, entry, id, isLaunchable)
   }
   const event = { type: 'count', scheduled: entry.scheduled.size, launchable: entry.launchable.size }
-  api.sendEvent(launcherMachine(data, app), event)
+  api.sendEvent(launcherMachineId(data, app), event)
   if (isChanged) updateOfferDemand(api)
   markAppChanged(data, app)
 }
@@ -119,7 +117,7 @@ export function dropLauncher(api: MarathonApi, app: string): void {
   const { data } = api
   if (!data.launchers.delete(app)) return
   data.byApp.delete(app)
-  endMachine(api, launcherMachine(data, app), 'remove')
+  endMachine(api, launcherMachineId(data, app), 'remove')
 }
 
 /** Updates the app's launchable instances, and Marathon's totals over all apps (`pending`, `launchableApps`). */
@@ -141,7 +139,7 @@ export function requestOffersAgain(api: MarathonApi, { spec }: InstanceRecord): 
   const { data } = api
   if (!data.spec.asImplemented || isDelayed(data, spec, api.now)) return
   for (const version of data.launchers.get(spec.app.id)?.versions.values() ?? [])
-    if (version.spec.configVersion === spec.configVersion) version.requestNumber = data.revive.requestCount += 1
+    if (version.spec.configVersion === spec.configVersion) version.requestNumber = nextOfferRequest(data)
   updateOfferDemand(api)
 }
 
@@ -155,7 +153,7 @@ function awaitBackoff(api: MarathonApi): void {
   const backoffEnds = [...(ownLauncher(api)?.versions.values() ?? [])].map(
     ({ spec }) => delayedUntil(data, spec) ?? now,
   )
-  api.startTimer('backoff', Math.max(0, Math.min(...backoffEnds) - now), { type: 'backoff' })
+  api.startTimer('backoff', Math.max(0, Math.min(...backoffEnds) - now))
 }
 
 export const LAUNCHER_EFFECTS = {
@@ -169,6 +167,6 @@ export const LAUNCHER_EFFECTS = {
     const entry = ownLauncher(api)
     if (!entry) return
     entry.funnel = makeFunnel()
-    entry.unused.clear()
+    entry.lastUnusedOffers.clear()
   },
 }

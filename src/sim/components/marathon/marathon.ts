@@ -16,27 +16,28 @@ import {
   type SchedulerInput,
   startDriver,
 } from '../schedulerLife.ts'
-import { markAppsAwaitingTokens, writePoints } from './appPoint.ts'
+import { markAppsAwaitingTokens, writeAppPoints } from './appPoint.ts'
 import { instancesOf, type MarathonApi, MarathonData, markAppChanged } from './data.ts'
 import { requestEffects } from './routes.ts'
 import type { MarathonStore, RunSpec } from './store.ts'
-import { DEPLOYMENT_EFFECTS, deploymentChart, startDeployment } from './deployment.ts'
+import { DEPLOYMENT_EFFECTS, deploymentMachine, startDeployment } from './deployment.ts'
 import { publish } from './events.ts'
-import { HEALTH_EFFECTS, healthChart, probed, reconcileChecks } from './health.ts'
+import { HEALTH_EFFECTS, healthMachine, probed, reconcileHealthChecks } from './health.ts'
 import { streamEnded } from './http.ts'
-import { instanceMachine as instanceChart } from './instanceMachine.ts'
+import { instanceMachine } from './instanceMachine.ts'
 import { changed, provision, restoreInstance, schedule } from './instances.ts'
 import { KILL_EFFECTS, killMachine } from './kills.ts'
-import { LAUNCHER_EFFECTS, launcherChart } from './launcher.ts'
+import { LAUNCHER_EFFECTS, launcherMachine } from './launcher.ts'
 import { marathonMachine } from './machine.ts'
 import { storeManualAnswer } from '../offerAnswers.ts'
 import { resourceOffers } from './offers.ts'
 import type { PodCode } from './podCode.ts'
-import { READINESS_EFFECTS, readinessChart } from './readiness.ts'
-import { REPLACE_EFFECTS, replaceChart } from './replace.ts'
+import { READINESS_EFFECTS, readinessMachine } from './readiness.ts'
+import { REPLACE_EFFECTS, replaceMachine } from './replace.ts'
 import { sendReviveOrSuppress, frameworkInfo, reviveRepeat, snapshotLoaded, SNAPSHOT_MS } from './revive.ts'
-import { SCALE_EFFECTS, scaleChart } from './scale.ts'
-import { STOP_EFFECTS, stopChart } from './stop.ts'
+import { recordNextRevives } from './reviveForecast.ts'
+import { SCALE_EFFECTS, scaleMachine } from './scale.ts'
+import { STOP_EFFECTS, stopMachine } from './stop.ts'
 import * as timers from './timers.ts'
 import { initialMarathonStore } from './initialStore.ts'
 import { statusUpdate } from './updates.ts'
@@ -44,9 +45,9 @@ import { noteInitialApps, noteChangedApps } from './causes.ts'
 
 type MarathonInput = SchedulerInput<MarathonStore>
 
-function marathonData(input: MarathonInput, scenario: Scenario, pods: () => PodCode): MarathonData {
+function marathonData(input: MarathonInput, scenario: Scenario, podCode: () => PodCode): MarathonData {
   const spec = frameworkSpec('marathon', input, scenario)
-  const store = input.store ?? initialMarathonStore(spec, scenario, pods)
+  const store = input.store ?? initialMarathonStore(spec, scenario, podCode)
   return new MarathonData(spec, store, scenario.master.domain?.region ?? null)
 }
 
@@ -56,20 +57,21 @@ function marathonData(input: MarathonInput, scenario: Scenario, pods: () => PodC
  */
 function start(api: MarathonApi, event: Started<MarathonInput>): void {
   const { data } = api
-  const isFresh = openStore(api, event)
+  const isFirstStart = openStore(api, event) // False if an earlier leader left a store.
   data.id = api.id
   data.driver = `driver:${api.id}`
   data.startedAt = api.now
-  if (isFresh) noteInitialApps(api)
+  if (isFirstStart) noteInitialApps(api)
   for (const instance of data.store.instances.values()) restoreInstance(api, instance)
-  if (isFresh) for (const spec of data.store.apps.values()) scheduleMissing(api, spec)
-  reconcileChecks(api)
+  if (isFirstStart) for (const spec of data.store.apps.values()) scheduleMissing(api, spec)
+  reconcileHealthChecks(api)
   const { suppressedRoles, stopAtMs } = data.spec
   // Marathon acknowledges updates itself, once they are stored.
   const options = { implicitAcknowledgements: false, stopsWhenDisconnected: true }
   startDriver(api, 'driver', { frameworkInfo: frameworkInfo(data), suppressedRoles, ...options })
   timers.armStandingTimers(api)
-  api.startTimer('snapshot', SNAPSHOT_MS, { type: 'snapshot' })
+  // Loading the snapshot of instances takes a while. Marathon suppresses and revives offers only afterwards.
+  api.startTimer('snapshot', SNAPSHOT_MS)
   for (const plan of data.store.deployments.values()) startDeployment(api, plan)
   scheduleStop(api, stopAtMs)
 }
@@ -88,11 +90,12 @@ function settling(effects: MarathonEffects): MarathonEffects {
   const wrapped = Object.entries(effects).map(([name, run]) => {
     const effect: Effect<MarathonApi> = (api, event) => {
       const { data } = api
-      data.depth += 1
+      data.effectDepth += 1
       run(api, event)
-      data.depth -= 1
-      if (data.depth === 0) api.sendEvent(data.id, { type: 'settle' })
+      data.effectDepth -= 1
+      if (data.effectDepth === 0) api.sendEvent(data.id, { type: 'settle' })
     }
+    // The wrapper declares the same messages as the effect that it wraps.
     return [name, withEventsOf(run, effect)] as const
   })
   return Object.fromEntries(wrapped)
@@ -100,14 +103,15 @@ function settling(effects: MarathonEffects): MarathonEffects {
 
 /** The follow-up work of every event: scale checks, revive or suppress, periodic timers, and writing the trace. */
 function settle(api: MarathonApi): void {
-  api.data.depth += 1
+  api.data.effectDepth += 1
   timers.runRequestedScaleChecks(api)
   sendReviveOrSuppress(api)
+  recordNextRevives(api)
   timers.armTimersWithWork(api)
   markAppsAwaitingTokens(api.data)
   noteChangedApps(api)
-  writePoints(api)
-  api.data.depth -= 1
+  writeAppPoints(api)
+  api.data.effectDepth -= 1
 }
 
 /** Exits after the loss of the master. The supervisor starts a new process, which reads the store from the disk. */
@@ -122,16 +126,17 @@ function stopIfDue(api: MarathonApi): void {
   if (api.disk['isStopDue'] === true) scheduleStop(api, api.now)
 }
 
-const onCallback = receiver<MarathonApi, 'scheduler'>()
+/** `on(names, handler)` declares which messages an effect handles. This variant also types a callback's body. */
+const onDriverCallback = receiver<MarathonApi, 'scheduler'>()
 
 const OWN_EFFECTS = {
   start: on('start', start),
-  registered: onCallback('registered', (api, { body: { frameworkId, masterInfo } }) => {
+  registered: onDriverCallback('registered', (api, { body: { frameworkId, masterInfo } }) => {
     api.data.store.frameworkId = frameworkId
     publish(api, 'scheduler_registered_event', { frameworkId, master: masterInfo.hostname })
     stopIfDue(api)
   }),
-  reregistered: onCallback('reregistered', (api, { body }) => {
+  reregistered: onDriverCallback('reregistered', (api, { body }) => {
     publish(api, 'scheduler_reregistered_event', { master: body.masterInfo.hostname })
     stopIfDue(api)
   }),
@@ -139,9 +144,9 @@ const OWN_EFFECTS = {
     publish(api, 'scheduler_disconnected_event', {})
     api.send(api.data.driver, 'stop', { failover: true })
   },
-  answerOffer: (api, event) => storeManualAnswer(api.data.answers, event),
+  answerOffer: (api, event) => storeManualAnswer(api.data.manualAnswers, event),
   statusUpdate: on('statusUpdate', statusUpdate),
-  frameworkMessage: onCallback('frameworkMessage', (api, { body: { executorId, slaveId, data } }) => {
+  frameworkMessage: onDriverCallback('frameworkMessage', (api, { body: { executorId, slaveId, data } }) => {
     publish(api, 'framework_message_event', { executorId, slaveId, message: data })
   }),
   probed: on(['200', '503', 'connected', 'refused'], probed),
@@ -161,17 +166,20 @@ const EFFECTS_WITHOUT_SETTLE = { settle, exitForRestart, ...EXIT_EFFECTS }
 
 export type EffectName = keyof typeof OWN_EFFECTS | keyof typeof EFFECTS_WITHOUT_SETTLE | 'resourceOffers'
 
-/** Defines Marathon with or without its code for pods. */
+/**
+ * Defines Marathon. Its code for pods is downloaded only when a scenario needs it: Marathon is first defined with null,
+ * and `../parts/pods.ts` replaces that definition. Until then, `podCode()` throws.
+ */
 export function marathonWith(code: PodCode | null): Definition {
-  const pods = () => must(code, 'the code for pods is loaded')
+  const podCode = () => must(code, 'the code for pods is loaded')
   const withPods = {
-    resourceOffers: onCallback('resourceOffers', (api, { body }) => resourceOffers(api, body.offers, pods)),
-    ...requestEffects(pods),
+    resourceOffers: onDriverCallback('resourceOffers', (api, { body }) => resourceOffers(api, body.offers, podCode)),
+    ...requestEffects(podCode),
   }
   return defineComponent<MarathonApi>({
     kind: 'marathon',
     machine: marathonMachine,
-    data: (input, scenario) => marathonData(input as MarathonInput, scenario, pods), // -- written by frameworkProcess
+    data: (input, scenario) => marathonData(input as MarathonInput, scenario, podCode), // -- written by frameworkProcess
     effects: { ...settling({ ...OWN_EFFECTS, ...withPods }), ...EFFECTS_WITHOUT_SETTLE },
   })
 }
@@ -185,13 +193,13 @@ function childMachine(kind: string, machine: Definition['machine'], effects: Mar
 
 export const MARATHON_DEFINITIONS: readonly Definition[] = [
   marathonWith(null),
-  childMachine('instance', instanceChart, INSTANCE_EFFECTS),
-  childMachine('launcher', launcherChart, LAUNCHER_EFFECTS),
-  childMachine('deployment', deploymentChart, DEPLOYMENT_EFFECTS),
-  childMachine('scale', scaleChart, SCALE_EFFECTS),
-  childMachine('replace', replaceChart, REPLACE_EFFECTS),
-  childMachine('stop', stopChart, STOP_EFFECTS),
+  childMachine('instance', instanceMachine, INSTANCE_EFFECTS),
+  childMachine('launcher', launcherMachine, LAUNCHER_EFFECTS),
+  childMachine('deployment', deploymentMachine, DEPLOYMENT_EFFECTS),
+  childMachine('scale', scaleMachine, SCALE_EFFECTS),
+  childMachine('replace', replaceMachine, REPLACE_EFFECTS),
+  childMachine('stop', stopMachine, STOP_EFFECTS),
   childMachine('kill', killMachine, KILL_EFFECTS),
-  childMachine('health', healthChart, HEALTH_EFFECTS),
-  childMachine('readiness', readinessChart, READINESS_EFFECTS),
+  childMachine('health', healthMachine, HEALTH_EFFECTS),
+  childMachine('readiness', readinessMachine, READINESS_EFFECTS),
 ]

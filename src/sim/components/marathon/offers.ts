@@ -11,7 +11,7 @@ import { restoreLabels, undedicatedResources, withoutLabels } from '#model/reser
 import { subtractResources } from '#model/resources.ts'
 import { declineFilters, type OfferAnswer, takeManualAnswer } from '../offerAnswers.ts'
 import { toResources, resourceText } from '../resourceText.ts'
-import { type LauncherEntry, type MarathonApi, type MarathonData, instanceMachine, markAppChanged } from './data.ts'
+import { type LauncherEntry, type MarathonApi, type MarathonData, instanceMachineId, markAppChanged } from './data.ts'
 import type { InstanceRecord, TaskRecord } from './store.ts'
 import { type Fit, placementOf, type OfferRound, tryFit } from './fit.ts'
 import { countUnusedOffer, countUsedOffer } from './funnel.ts'
@@ -37,13 +37,13 @@ import { noteLaunch } from './causes.ts'
 function candidates(
   data: MarathonData,
   entry: LauncherEntry,
-  { offer, reserved }: OfferRound,
+  { offer, reserved: justReservedInstances }: OfferRound,
 ): readonly InstanceRecord[] {
   const { role } = offer.allocationInfo
   const found: InstanceRecord[] = []
   for (const id of entry.launchable) {
     const instance = data.store.instances.get(id)
-    if (!instance || instance.spec.app.role !== role || reserved.has(id)) continue
+    if (!instance || instance.spec.app.role !== role || justReservedInstances.has(id)) continue
     const hasSameVersion = found.some(({ spec }) => spec.version === instance.spec.version)
     if (hasSameVersion && !isResident(instance.spec.app)) continue
     found.push(instance)
@@ -56,18 +56,18 @@ function candidates(
 function askLauncher(api: MarathonApi, round: OfferRound, entry: LauncherEntry): boolean {
   const { offer } = round
   const waiting = candidates(api.data, entry, round)
-  const turn = decideOffer(api, round, waiting)
-  if (turn === null) return false
-  if (turn.kind === 'none') {
-    const { reasons } = turn.result
+  const decision = decideOffer(api, round, waiting)
+  if (decision === null) return false
+  if (decision.kind === 'none') {
+    const { reasons } = decision.result
     const resources = resourceText(round.rest)
     countUnusedOffer(entry, { offer: offer.id, agent: offer.hostname, at: api.now, resources, reasons })
     markAppChanged(api.data, entry.app)
     return false
   }
   countUsedOffer(entry, api.now)
-  if (turn.kind === 'launch') launch(api, round, turn.instance, turn.fit)
-  else reserve(api, round, turn.instance, turn.taken)
+  if (decision.kind === 'launch') launch(api, round, decision.instance, decision.fit)
+  else reserve(api, round, decision.instance, decision.taken)
   round.decisions += 1
   api.data.tokens -= 1
   return true
@@ -80,23 +80,25 @@ function askLauncher(api: MarathonApi, round: OfferRound, entry: LauncherEntry):
 function decideOffer(api: MarathonApi, round: OfferRound, waiting: readonly InstanceRecord[]): OfferDecision | null {
   const [first] = waiting
   if (first && isResident(first.spec.app)) return decideResidentOffer(api, round, waiting)
+  // Volumes and the reservations of resident instances are left out. The labels of other reservations are ignored
+  // while matching, and put back on the resources taken, because Mesos expects them in the launch.
   const usable = undedicatedResources(round.rest)
   const offered = withoutLabels(usable)
-  let turn: OfferDecision | null = null
+  let decision: OfferDecision | null = null
   for (const instance of waiting) {
     const result = tryFit(api, round, instance, { offered })
     if (result.fits) return { kind: 'launch', instance, fit: { ...result, taken: restoreLabels(result.taken, usable) } }
-    turn = { kind: 'none', result }
+    decision = { kind: 'none', result }
   }
-  return turn
+  return decision
 }
 
-/** Adds a launch to the answer. The instance is stored as Provisioned before anything is sent. */
+/** Adds a launch to the ACCEPT. The instance is stored as Provisioned before anything is sent. */
 function launch(api: MarathonApi, round: OfferRound, instance: InstanceRecord, { taken, hostPorts }: Fit): void {
   const { data } = api
   const { pod } = instance.spec.app
   const task: TaskRecord = {
-    ...(pod ? round.pods().podTasks(pod, instance) : { id: taskId(instance.id, instance.incarnation + 1) }),
+    ...(pod ? round.podCode().podTasks(pod, instance) : { id: taskId(instance.id, instance.incarnation + 1) }),
     placement: round.placement,
     hostPorts,
     stagedAt: api.now,
@@ -105,9 +107,9 @@ function launch(api: MarathonApi, round: OfferRound, instance: InstanceRecord, {
     mesosHealthy: null,
   }
   noteLaunch(api, instance.spec, task)
-  api.sendEvent(instanceMachine(data, instance.id), { type: 'provision', task })
+  api.sendEvent(instanceMachineId(data, instance.id), { type: 'provision', task })
   const { frameworkId } = data.store
-  if (pod) round.operations.push(round.pods().launchGroup({ pod, instance, task, frameworkId }, taken))
+  if (pod) round.operations.push(round.podCode().launchGroup({ pod, instance, task, frameworkId }, taken))
   else {
     const { mesosUser } = data.spec.flags
     const resources = requestedResources(instance.spec.app, taken)
@@ -151,12 +153,17 @@ function askAppsPickedByUser(api: MarathonApi, round: OfferRound, { launch: appI
   }
 }
 
-function decline(api: MarathonApi, offerId: string, wantsOfferAgain: boolean, answer: OfferAnswer | null = null): void {
+function decline(
+  api: MarathonApi,
+  offerId: string,
+  wantsOfferAgain: boolean,
+  manualAnswer: OfferAnswer | null = null,
+): void {
   const { data } = api
   const refuseSeconds = data.spec.flags.declineOfferDurationMs / 1000
   api.send(data.driver, 'declineOffer', {
     offerId,
-    filters: declineFilters(answer, wantsOfferAgain ? {} : { refuseSeconds }),
+    filters: declineFilters(manualAnswer, wantsOfferAgain ? {} : { refuseSeconds }),
   })
 }
 
@@ -170,7 +177,7 @@ function releaseReservations(api: MarathonApi, round: OfferRound): boolean {
   for (const [instance, resources] of found) {
     round.operations.push(...releaseOperations(data, instance, resources))
     const record = data.store.instances.get(instance)
-    if (record && data.leftovers.has(instance)) forceExpunge(api, record)
+    if (record && data.reservationsToFree.has(instance)) forceExpunge(api, record)
   }
   return found.size > 0
 }
@@ -179,18 +186,18 @@ function releaseReservations(api: MarathonApi, round: OfferRound): boolean {
  * Answers an offer. The filter of an ACCEPT is 0 s, so that the remaining resources are offered again in the next
  * allocation run.
  */
-function processOffer(api: MarathonApi, offer: Offer, pods: () => PodCode): void {
+function processOffer(api: MarathonApi, offer: Offer, podCode: () => PodCode): void {
   const { data } = api
   const rest = toResources(offer.resources)
   const placement = placementOf(offer)
-  const round: OfferRound = { offer, placement, rest, operations: [], decisions: 0, reserved: new Set(), pods }
+  const round: OfferRound = { offer, placement, rest, operations: [], decisions: 0, reserved: new Set(), podCode }
   const isReleased = releaseReservations(api, round)
-  const wanted = !isReleased && data.launchableApps.size > 0
-  const isOutOfTokens = wanted && data.tokens <= 0
-  const answer = takeManualAnswer(data.answers, offer.hostname)
-  if (answer && !isReleased) askAppsPickedByUser(api, round, answer)
-  else if (wanted && !isOutOfTokens) askInTurn(api, round)
-  if (round.operations.length === 0) return decline(api, offer.id, isOutOfTokens, answer)
+  const wantsOffers = !isReleased && data.launchableApps.size > 0
+  const isOutOfTokens = wantsOffers && data.tokens <= 0
+  const manualAnswer = takeManualAnswer(data.manualAnswers, offer.hostname)
+  if (manualAnswer && !isReleased) askAppsPickedByUser(api, round, manualAnswer)
+  else if (wantsOffers && !isOutOfTokens) askInTurn(api, round)
+  if (round.operations.length === 0) return decline(api, offer.id, isOutOfTokens, manualAnswer)
   const { operations } = round
   api.send(data.driver, 'acceptOffers', { offerIds: [offer.id], operations, filters: { refuseSeconds: 0 } })
 }
@@ -204,9 +211,10 @@ export function inOrderOfMatching(offers: readonly Offer[], parallel: number, qu
   return { matched: [...offers.slice(0, parallel), ...waiting], overflow: offers.slice(parallel + queued) }
 }
 
-export function resourceOffers(api: MarathonApi, offers: readonly Offer[], pods: () => PodCode): void {
+/** The driver's callback. `podCode` returns the functions for pods, which are loaded on demand. */
+export function resourceOffers(api: MarathonApi, offers: readonly Offer[], podCode: () => PodCode): void {
   const { maxParallelOffers, maxQueuedOffers } = api.data.spec.flags
   const { matched, overflow } = inOrderOfMatching(offers, maxParallelOffers, maxQueuedOffers)
-  for (const { id } of overflow) decline(api, id, true)
-  for (const offer of matched) processOffer(api, offer, pods)
+  for (const { id } of overflow) decline(api, id, /* wantsOfferAgain */ true)
+  for (const offer of matched) processOffer(api, offer, podCode)
 }

@@ -11,7 +11,7 @@ export interface Change {
   /** New dependencies of groups. */
   readonly groups?: ReadonlyMap<string, readonly string[]>
   /** Ids of instances that scaling down kills first. */
-  readonly sentenced?: readonly string[]
+  readonly requestedVictims?: readonly string[]
 }
 
 /** The plan's action for an app that exists before and after the change, or null if there is none. */
@@ -91,8 +91,8 @@ export function makePlan(id: string, version: SimTime, change: Change): Deployme
   const affected = affectedApps(change)
   const specsIn = (apps: Apps) => new Map(affected.map((app) => [app, apps.get(app) ?? null]))
   const [targets, originals] = [specsIn(change.target), specsIn(change.original)]
-  const sentenced = change.sentenced ?? []
-  return { id, version, steps: planSteps(change), affectedApps: affected, targets, originals, sentenced }
+  const requestedVictims = change.requestedVictims ?? []
+  return { id, version, steps: planSteps(change), affectedApps: affected, targets, originals, requestedVictims }
 }
 
 /** The plan as in events. Source: DeploymentPlanConversion.scala. */

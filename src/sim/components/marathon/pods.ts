@@ -1,5 +1,8 @@
-/** Requests that change pods. Source: PodsResource.scala, PodManagerImpl.scala. */
-import { ValidationErrors, invalidJson, notValid, refusal } from '#model/marathon/errors.ts'
+/**
+ * Marathon's REST requests that change pods. `refuse` answers with a status and a message; `answerWithError` answers
+ * with an error from parsing or validating the request's body. Source: PodsResource.scala, PodManagerImpl.scala.
+ */
+import { ValidationErrors, invalidJson, notValid } from '#model/marathon/errors.ts'
 import { canonicalPath, parentGroup } from '#model/marathon/ids.ts'
 import type { Json } from '#model/marathon/jsonText.ts'
 import { parsePod } from '#model/marathon/pod.ts'
@@ -10,7 +13,7 @@ import type { App } from '#model/marathon/shape.ts'
 import { killedInstanceJson } from './answers/pods.ts'
 import { answerWithError } from './apps.ts'
 import { instancesOf, type MarathonApi, nextVersion } from './data.ts'
-import { deploy, singleAppChange, updatedSpec, appRemovalChange } from './change.ts'
+import { deploy, refuseChange, singleAppChange, updatedSpec, appRemovalChange } from './change.ts'
 import { validationContext } from './cluster.ts'
 import { publish } from './events.ts'
 import { answer, appInPath, isForced, refuse, type Request } from './http.ts'
@@ -21,7 +24,8 @@ function podInPath(request: Request): string {
   return canonicalPath(appInPath(request, '/v2/pods').split('::')[0] ?? '')
 }
 
-function deployPod(api: MarathonApi, request: Request, pod: App, isPost: boolean): void {
+function deployPod(api: MarathonApi, request: Request, pod: App): void {
+  const isPost = request.method === 'POST'
   const { store } = api.data
   const version = nextVersion(api)
   deploy(api, { request, ...singleAppChange(updatedSpec(podSpec(store, pod.id), pod, version)), version }, (plan) => {
@@ -37,9 +41,9 @@ export function postPod(api: MarathonApi, request: Request): void {
   const pod = parsePod(request.body, validationContext(api.data))
   if (!pod.ok) return answerWithError(api, request, pod.error)
   const { id } = pod.value
-  if (podSpec(store, id))
-    answerWithError(api, request, refusal(409, `A pod with id [${id}] already exists.`), parentGroup(id))
-  else deployPod(api, request, pod.value, true)
+  if (!podSpec(store, id)) return deployPod(api, request, pod.value)
+  const change = { request, group: parentGroup(id), version: nextVersion(api) }
+  refuseChange(api, change, { status: 409, message: `A pod with id [${id}] already exists.` })
 }
 
 /** Replaces the whole pod, or creates it. Pods have no partial updates: scaling also sends the whole document. */
@@ -47,9 +51,9 @@ export function putPod(api: MarathonApi, request: Request): void {
   const { store } = api.data
   const id = podInPath(request)
   const existing = podSpec(store, id)?.app ?? null
-  const pod = parsePod(request.body, validationContext(api.data), existing, isForced(request, false))
+  const pod = parsePod(request.body, validationContext(api.data), existing, isForced(request))
   if (!pod.ok) return answerWithError(api, request, pod.error)
-  if (pod.value.id === id) deployPod(api, request, pod.value, false)
+  if (pod.value.id === id) deployPod(api, request, pod.value)
   else refuse(api, request, 400, `'${id}' does not match definition's id ('${pod.value.id}')`)
 }
 
@@ -82,18 +86,22 @@ export function deletePodInstance(api: MarathonApi, request: Request): void {
   answer(api, request, 200, body)
 }
 
+/** Reads a JSON array of unique strings. For other JSON, it adds to the errors and returns undefined. */
+const readUniqueStrings = set(anyText)
+
 const INSTANCE_ID = /^.+\.(?:instance-|marathon-)[^.]+$/
 const BAD_INSTANCE_ID = String.raw`must fully match regular expression '^(.+)\.(instance-|marathon-)([^\.]+)$'`
 
 /** Kills the listed instances and answers with them. Ids of no instance of this pod are skipped. */
 export function deletePodInstances(api: MarathonApi, request: Request): void {
   const { data } = api
-  const ids: unknown = request.body
-  const findings = new ValidationErrors()
-  const wanted = set(anyText)((ids ?? null) as Json, '', findings)
-  if (wanted === undefined) return answerWithError(api, request, invalidJson(findings))
-  wanted.forEach((one, index) => findings.demand(INSTANCE_ID.test(one), `/(${index})`, BAD_INSTANCE_ID))
-  if (findings.any) return answerWithError(api, request, notValid(findings))
+  const json = (request.body ?? null) as Json // -- a request's body is parsed JSON
+  const errors = new ValidationErrors()
+  const wanted = readUniqueStrings(json, /* path */ '', errors)
+  if (wanted === undefined) return answerWithError(api, request, invalidJson(errors))
+  // The JSON has the right shape; now each id that does not match adds a validation error.
+  wanted.forEach((one, index) => errors.demand(INSTANCE_ID.test(one), `/(${index})`, BAD_INSTANCE_ID))
+  if (errors.any) return answerWithError(api, request, notValid(errors))
   const id = podInPath(request)
   if (!podSpec(data.store, id)) return refuse(api, request, 404, `Pod '${id}' does not exist`)
   const victims = instancesOf(data, id).filter((instance) => wanted.includes(instance.id))

@@ -1,18 +1,55 @@
-/** Notifies deployments of every change of an instance of their apps. */
+/** The running actions of deployments. Each scales, replaces or stops one app, and has a state machine of its own. */
 import type { MarathonApi } from './data.ts'
-import type { InstanceRecord } from './store.ts'
+import type { InstanceRecord, RunSpec } from './store.ts'
 
 const ACTIONS = ['scale', 'replace', 'stop'] as const
 
-export type ActionMachine = (typeof ACTIONS)[number]
+export type ActionKind = (typeof ACTIONS)[number]
 
-export function actionMachine(data: { readonly id: string }, kind: ActionMachine, app: string): string {
+export interface ActionEntry {
+  readonly deployment: string
+  /** The app's target; null if the app is stopped. */
+  readonly spec: RunSpec | null
+  /** Ids of the instances that have yet to end: those of older versions, or the victims of scaling down. */
+  readonly awaitingEnd: Set<string>
+  /** Ids of the healthy and ready instances that count towards the action's end. */
+  readonly ready: Set<string>
+  /** Ids of the instances whose readiness is no news: it was handled already, or is older than the action. */
+  readonly alreadyHandled: Set<string>
+
+  // Only for scaling.
+  /** Ids of the instances that the request asked to kill. */
+  readonly requestedVictims: readonly string[]
+  missingAtStart: number
+
+  // Only for replacing.
+  /** Ids of the old instances that are still to be killed. */
+  readonly killQueue: string[]
+  /** Limit of old plus new instances. */
+  maxCapacity: number
+  /** Number of new instances so far. */
+  started: number
+}
+
+export type ActionOnSpec = ActionEntry & { readonly spec: RunSpec }
+
+/** The event that an action sends itself to check whether it is done, before any instance has changed. */
+export const FIRST_CHECK = 'look'
+
+/** The action whose state machine runs the current effect; null if it has ended or stops its app. */
+export function runningAction(api: MarathonApi): ActionOnSpec | null {
+  const action = api.data.deploymentActions.get(api.id)
+  return action?.spec ? (action as ActionOnSpec) : null // -- the spec was checked
+}
+
+export function actionMachineId(data: { readonly id: string }, kind: ActionKind, app: string): string {
   return `${data.id}/${kind}:${app}`
 }
 
+/** Tells the running action of an instance's app, if there is one, that the instance has changed. */
 export function notifyDeployment(api: MarathonApi, { id, spec }: InstanceRecord): void {
   if (api.data.store.deployments.size === 0) return
   for (const kind of ACTIONS) {
-    api.sendEvent(actionMachine(api.data, kind, spec.app.id), { type: 'instanceChanged', instance: id })
+    api.sendEvent(actionMachineId(api.data, kind, spec.app.id), { type: 'instanceChanged', instance: id })
   }
 }

@@ -24,7 +24,7 @@ import { notifyDeployment } from './progress.ts'
 /** Status that stands for a missing response. */
 const NO_ANSWER = 504
 
-export const readinessChart = setupMachine<typeof READINESS_EFFECTS>().createMachine({
+export const readinessMachine = setupMachine<typeof READINESS_EFFECTS>().createMachine({
   id: 'readiness',
   context: {},
   initial: 'added',
@@ -33,7 +33,7 @@ export const readinessChart = setupMachine<typeof READINESS_EFFECTS>().createMac
     checking: {
       on: {
         readinessCheck: { actions: 'probe' },
-        probed: { actions: 'noteResult' },
+        probed: { actions: 'noteResult' }, // The task's response, passed on by `probed` in `health.ts`.
         readinessTimeout: { actions: 'noteTimeout' },
         ready: { target: 'ready' },
       },
@@ -50,48 +50,52 @@ export const readinessChart = setupMachine<typeof READINESS_EFFECTS>().createMac
  */
 export function isHealthyAndReady(data: MarathonData, instance: InstanceRecord): boolean {
   if (!isHealthy(instance)) return false
-  return instance.spec.app.readinessChecks.length === 0 || data.ready.has(instance.task?.id ?? '')
+  return instance.spec.app.readinessChecks.length === 0 || data.readyTasks.has(instance.task?.id ?? '')
 }
 
 /** The results of an app's tasks, which only a running deployment has. Source: DeploymentPlan.scala, DeploymentStepInfo. */
 export function readinessResults(data: MarathonData, app: string): readonly ReadinessResult[] {
-  return [...data.readiness.values()].filter(({ taskId }) => parseTaskId(taskId)?.app === app)
+  return [...data.readinessByTask.values()].filter(({ taskId }) => parseTaskId(taskId)?.app === app)
 }
 
 /** Called at the end of a deployment. */
-export function forgetResults(data: MarathonData, apps: readonly string[]): void {
-  for (const app of apps) for (const { taskId } of readinessResults(data, app)) data.readiness.delete(taskId)
+export function forgetReadinessResults(data: MarathonData, apps: readonly string[]): void {
+  for (const app of apps) for (const { taskId } of readinessResults(data, app)) data.readinessByTask.delete(taskId)
 }
 
-function machineOf(data: MarathonData, task: string): string {
+function readinessMachineId(data: MarathonData, task: string): string {
   return `${data.id}/readiness:${task}`
 }
 
 /** Whether the readiness check of a task is still running. */
 export function isBecomingReady(api: MarathonApi, task: string): boolean {
-  return api.hasMachine(machineOf(api.data, task))
+  return api.hasMachine(readinessMachineId(api.data, task))
 }
 
 /** Called for each instance that is being deployed: starts its readiness checks once it runs. */
 export function watchReadiness(api: MarathonApi, { condition, task, spec }: InstanceRecord): void {
   const { data } = api
-  if (!task || condition !== 'Running' || spec.app.readinessChecks.length === 0 || data.ready.has(task.id)) return
-  const id = machineOf(data, task.id)
+  if (!task || condition !== 'Running' || spec.app.readinessChecks.length === 0 || data.readyTasks.has(task.id)) return
+  const id = readinessMachineId(data, task.id)
   if (api.hasMachine(id)) return
   api.spawn('marathon/readiness', id, null)
   api.sendEvent(id, { type: 'begin' })
 }
 
-function checkOf(api: MarathonApi): { instance: InstanceRecord; check: ReadinessCheck } | null {
-  const name = parseTaskId(machineSubject(api.id))
+/** The task whose state machine runs the current effect. */
+const ownTaskId = (api: MarathonApi): string => machineSubject(api.id)
+
+/** That task's instance and readiness check; null if the task no longer runs. */
+function ownCheck(api: MarathonApi): { instance: InstanceRecord; check: ReadinessCheck } | null {
+  const name = parseTaskId(ownTaskId(api))
   const instance = name ? api.data.store.instances.get(name.instance) : undefined
   const [check] = instance?.spec.app.readinessChecks ?? []
-  const current = instance?.task?.id === machineSubject(api.id) && instance.condition === 'Running'
-  return instance && check && current ? { instance, check } : null
+  const isTaskRunning = instance?.task?.id === ownTaskId(api) && instance.condition === 'Running'
+  return instance && check && isTaskRunning ? { instance, check } : null
 }
 
 function isBeingDeployed(api: MarathonApi, app: string): boolean {
-  return [...api.data.actions.values()].some(({ spec }) => spec?.app.id === app)
+  return [...api.data.deploymentActions.values()].some(({ spec }) => spec?.app.id === app)
 }
 
 /** Declared ports: those of the host or, with container networks, of the container. */
@@ -101,11 +105,12 @@ function declaredPorts({ networks, portDefinitions, container }: App): readonly 
 
 /** Sends the next probe, or ends the check if no deployment waits for it. */
 function probe(api: MarathonApi): void {
-  const found = checkOf(api)
+  const found = ownCheck(api)
   if (!found || !isBeingDeployed(api, found.instance.spec.app.id)) return endMachine(api, api.id, 'remove')
   const { instance, check } = found
+  // `hostPorts` has an entry for each declared port: null for a mapping without a host port.
   const index = declaredPorts(instance.spec.app).findIndex(({ name }) => name === check.portName)
-  api.send(`task:${machineSubject(api.id)}`, 'GET {path}', {
+  api.send(`task:${ownTaskId(api)}`, 'GET {path}', {
     path: check.path,
     port: instance.task?.hostPorts[Math.max(0, index)] ?? null,
     check: api.id,
@@ -116,15 +121,15 @@ function probe(api: MarathonApi): void {
 /** Records a response. The interval until the next probe begins now. */
 function recordResponse(api: MarathonApi, status: number): void {
   const { data } = api
-  const found = checkOf(api)
+  const found = ownCheck(api)
   if (!found) return endMachine(api, api.id, 'remove')
   const { instance, check } = found
   const ready = check.httpStatusCodesForReady.includes(status)
-  const result = { name: check.name, taskId: machineSubject(api.id), ready }
-  data.readiness.set(machineSubject(api.id), { ...result, status: check.preserveLastResponse ? status : null })
+  const result = { name: check.name, taskId: ownTaskId(api), ready }
+  data.readinessByTask.set(ownTaskId(api), { ...result, status: check.preserveLastResponse ? status : null })
   const intervalMs = check.intervalSeconds * 1000
   if (!ready) return api.startTimer('readinessCheck', intervalMs, { type: 'readinessCheck' }, { periodic: true })
-  data.ready.add(machineSubject(api.id))
+  data.readyTasks.add(ownTaskId(api))
   endMachine(api, api.id, 'ready')
   markAppChanged(data, found.instance.spec.app.id)
   notifyDeployment(api, instance)

@@ -1,23 +1,23 @@
 /**
- * RestartApplication replaces old instances with new ones within the limits of the upgrade strategy. In its `action`,
- * `old` holds the old instances yet to end, `toStart` the maximum of old plus new instances, `ready` the new ones that
- * passed their checks, and `seen` those whose readiness must not kill another old one. Source: TaskReplaceActor.scala;
- * docs/reference/marathon.md#rolling-upgrade.
+ * The deployment action RestartApplication replaces old instances with new ones, within the limits of the upgrade
+ * strategy. Each new instance that becomes ready has one old instance killed, and each old instance that ends makes
+ * room for a new one. Source: TaskReplaceActor.scala; docs/reference/marathon.md#rolling-upgrade.
  */
 import type { App } from '#model/marathon/shape.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { setupMachine } from '../define.ts'
 import { dropDelay } from './backoff.ts'
-import { runningAction, type ActionOnSpec, instancesOf, type MarathonApi } from './data.ts'
+import { instancesOf, type MarathonApi } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { countsAsHealthy, isEndedOrUnreachable } from './conditions.ts'
 import { actionDone } from './deployment.ts'
 import { retire, schedule } from './instances.ts'
 import { refreshLauncher } from './launcher.ts'
+import { type ActionOnSpec, FIRST_CHECK, runningAction } from './progress.ts'
 import { isHealthyAndReady, watchReadiness } from './readiness.ts'
 import { isResident } from './resident.ts'
 
-export const replaceChart = setupMachine<typeof REPLACE_EFFECTS>().createMachine({
+export const replaceMachine = setupMachine<typeof REPLACE_EFFECTS>().createMachine({
   id: 'replace',
   context: {},
   initial: 'planned',
@@ -25,7 +25,7 @@ export const replaceChart = setupMachine<typeof REPLACE_EFFECTS>().createMachine
     planned: { on: { begin: 'replacing' } },
     replacing: {
       entry: 'plan',
-      on: { instanceChanged: { actions: 'look' }, look: { actions: 'look' }, allReplaced: 'replaced' },
+      on: { instanceChanged: { actions: 'look' }, [FIRST_CHECK]: { actions: 'look' }, allReplaced: 'replaced' },
     },
     replaced: { type: 'final', entry: 'finish' },
     cancelled: { type: 'final' },
@@ -48,6 +48,7 @@ export function computeRestartStrategy(app: App, healthy: number, current: numbe
   const minHealthy = Math.ceil(n * minimumHealthCapacity)
   let maxCapacity = Math.trunc(n * (1 + maximumOverCapacity))
   let killNow = Math.max(0, healthy - minHealthy)
+  // The limits allow neither a kill nor a start, so one is exceeded. A resident app must free a reservation first.
   if (minHealthy === maxCapacity && maxCapacity <= healthy) {
     if (isResident(app)) killNow = healthy - minHealthy + 1
     else maxCapacity += 1
@@ -85,19 +86,20 @@ function plan(api: MarathonApi): void {
   if (!action) return
   const { app, version } = action.spec
   if (dropDelay(data, action.spec)) refreshLauncher(api, app.id)
-  const isConsideredHealthy = (instance: InstanceRecord): boolean => countsAsHealthy(instance, data.spec.asImplemented)
+  const { asImplemented } = data.spec // Whether the scenario asks for the bugs of Marathon's last release.
+  const isConsideredHealthy = (instance: InstanceRecord): boolean => countsAsHealthy(instance, asImplemented)
   const all = instancesOf(data, app.id)
   const wanted = all.filter(({ goal }) => goal === 'Running')
   const old = wanted.filter(({ spec }) => spec.version !== version)
   const { maxCapacity, killNow } = computeRestartStrategy(app, wanted.filter(isConsideredHealthy).length, all.length)
-  action.toStart = maxCapacity
+  action.maxCapacity = maxCapacity
   action.started = newInstances(api, action).length
-  for (const { id } of old) action.old.add(id)
-  action.toKill.push(...inOrderOfKilling(old, isConsideredHealthy))
+  for (const { id } of old) action.awaitingEnd.add(id)
+  action.killQueue.push(...inOrderOfKilling(old, isConsideredHealthy))
   adoptStartedInstances(api, action)
   startMore(api, action)
   for (let n = 0; n < killNow; n += 1) killNext(api, action)
-  api.sendEvent(api.id, { type: 'look' })
+  api.sendEvent(api.id, { type: FIRST_CHECK })
 }
 
 /**
@@ -108,59 +110,62 @@ function adoptStartedInstances(api: MarathonApi, action: ActionOnSpec): void {
   const { healthChecks, readinessChecks } = action.spec.app
   for (const instance of newInstances(api, action)) {
     const isUp = isHealthyAndReady(api.data, instance)
-    if (isUp) action.seen.add(instance.id)
+    if (isUp) action.alreadyHandled.add(instance.id)
     if (isUp || (healthChecks.length === 0 && readinessChecks.length === 0)) action.ready.add(instance.id)
   }
 }
 
 function startMore(api: MarathonApi, action: ActionOnSpec): void {
-  const count = startableCount(action.spec.app, action.toStart, action.old.size, action.started)
+  const count = startableCount(action.spec.app, action.maxCapacity, action.awaitingEnd.size, action.started)
   action.started += count
   if (count > 0) schedule(api, action.spec, count)
 }
 
-function killNext(api: MarathonApi, { toKill }: ActionOnSpec): void {
-  const next = api.data.store.instances.get(toKill.shift() ?? '')
+function killNext(api: MarathonApi, { killQueue }: ActionOnSpec): void {
+  const next = api.data.store.instances.get(killQueue.shift() ?? '')
   if (next) retire(api, next, 'upgrade')
 }
 
-/**
- * Called when an instance changed. An ended old instance may allow a new one to start; a ready new instance allows an
- * old one to be killed.
- */
-function look(api: MarathonApi, event: SimEvent): void {
+/** Handles `FIRST_CHECK` and `instanceChanged`, then starts more instances or ends the action. */
+function advance(api: MarathonApi, event: SimEvent): void {
   const action = runningAction(api)
   if (!action) return
-  const id = event['instance'] as string | undefined
-  const instance = api.data.store.instances.get(id ?? '')
-  if (id === undefined) for (const one of newInstances(api, action)) watchReadiness(api, one)
-  else if (action.old.has(id)) onOldChanged(api, action, id, instance)
-  else if (instance?.goal === 'Running') onNewChanged(api, action, instance)
-  else replenish(api, action, id)
+  if (event.type === FIRST_CHECK) for (const instance of newInstances(api, action)) watchReadiness(api, instance)
+  else onInstanceChanged(api, action, String(event['instance']))
   startMore(api, action)
-  if (action.old.size === 0 && action.ready.size >= action.spec.app.instances)
+  if (action.awaitingEnd.size === 0 && action.ready.size >= action.spec.app.instances)
     api.sendEvent(api.id, { type: 'allReplaced' })
 }
 
-/** Handles a change of an old instance. One that ended by itself is not restarted. */
-function onOldChanged(api: MarathonApi, { old }: ActionOnSpec, id: string, instance: InstanceRecord | undefined): void {
-  const isWanted = instance?.goal === 'Running'
-  // Keep waiting while its task may still run. One that is unwanted and was never launched counts as ended.
-  if (instance && !isEndedOrUnreachable(instance) && (isWanted || instance.condition !== 'Scheduled')) return
-  old.delete(id)
-  if (instance && isWanted) retire(api, instance, 'upgrade')
+function onInstanceChanged(api: MarathonApi, action: ActionOnSpec, id: string): void {
+  const instance = api.data.store.instances.get(id)
+  if (action.awaitingEnd.has(id)) onOldChanged(api, action, id, instance)
+  else if (instance?.goal === 'Running') onNewChanged(api, action, instance)
+  else replenish(api, action, id)
+}
+
+function mayStillRun(instance: InstanceRecord): boolean {
+  const isRetiredBeforeLaunch = instance.goal !== 'Running' && instance.condition === 'Scheduled'
+  return !isEndedOrUnreachable(instance) && !isRetiredBeforeLaunch
+}
+
+/** Handles a change of an old instance (undefined if expunged). One that ended by itself is not restarted. */
+function onOldChanged(api: MarathonApi, action: ActionOnSpec, id: string, instance?: InstanceRecord): void {
+  if (instance && mayStillRun(instance)) return
+  action.awaitingEnd.delete(id)
+  if (instance?.goal === 'Running') retire(api, instance, 'upgrade')
 }
 
 function onNewChanged(api: MarathonApi, action: ActionOnSpec, instance: InstanceRecord): void {
-  const { ready, seen } = action
+  const { ready, alreadyHandled } = action
   const { id } = instance
   watchReadiness(api, instance)
   if (isEndedOrUnreachable(instance)) {
     ready.delete(id)
-    seen.delete(id)
-  } else if (!seen.has(id) && isHealthyAndReady(api.data, instance)) {
+    alreadyHandled.delete(id)
+  } else if (!alreadyHandled.has(id) && isHealthyAndReady(api.data, instance)) {
     ready.add(id)
-    seen.add(id)
+    alreadyHandled.add(id)
     killNext(api, action)
   }
 }
@@ -171,4 +176,4 @@ function replenish(api: MarathonApi, action: ActionOnSpec, gone: string): void {
   action.started = newInstances(api, action).filter(({ goal }) => goal === 'Running').length
 }
 
-export const REPLACE_EFFECTS = { plan, look, finish: actionDone }
+export const REPLACE_EFFECTS = { plan, look: advance, finish: actionDone }

@@ -38,6 +38,7 @@ export function isResident(app: App): boolean {
   return hasVolumes(app, 'persistent')
 }
 
+/** The labels of an instance's reservation, as operations carry them. Resources carry them as text (`labelsText`). */
 function labelsOf(data: MarathonData, instance: string): Readonly<Record<string, string>> {
   return { [FRAMEWORK_LABEL]: data.store.frameworkId ?? '', [INSTANCE_LABEL]: instance }
 }
@@ -67,8 +68,8 @@ export type OfferDecision =
   | { readonly kind: 'none'; readonly result: Exclude<MatchResult, Fit> }
 
 /**
- * Decides the turn of a resident app: a launch on an offered reservation or, if there is none, a new reservation for an
- * instance without one.
+ * Decides the turn of a resident app. If the volumes of a waiting instance are offered, only its launch is tried, as in
+ * Marathon. Otherwise a reservation is tried for an instance without one.
  */
 export function decideResidentOffer(
   api: MarathonApi,
@@ -109,7 +110,10 @@ function tryLaunch(
   return { kind: 'launch', instance, fit: { ...result, taken } }
 }
 
-/** Reserves only unreserved resources, regardless of the roles that the app accepts. Source: ResourceSelector.reservable. */
+/**
+ * Matches a new reservation. Only unreserved resources fit: `demandOfApp` gives an app with volumes the accepted role
+ * `*`, whatever its definition says. Source: ResourceSelector.reservable.
+ */
 function tryReserve(api: MarathonApi, round: OfferRound, instance: InstanceRecord): OfferDecision {
   const result = tryFit(api, round, instance, { offered: round.rest })
   if (!result.fits) return { kind: 'none', result }
@@ -128,11 +132,15 @@ function makeVolumes(api: MarathonApi, app: App, offered: Resources): readonly L
     prepareRequirements(app, api.data).demand.disks,
     offered.filter(({ role }) => role === '*'),
   )
+  // One path or mount disk for each volume that is not on the root disk, in the order of the volumes.
   const disks = match.fits ? [...match.taken] : []
   return volumesOf(app).map((volume) => {
     const localVolume = makeVolume(api, app, volume)
-    const { source, milli = 0 } = (isOnRoot(volume) ? undefined : disks.shift()) ?? {}
-    return source === undefined ? localVolume : { ...localVolume, source, sizeMilli: milli }
+    if (isOnRoot(volume)) return localVolume
+    const disk = disks.shift()
+    return disk?.source === undefined
+      ? localVolume
+      : { ...localVolume, source: disk.source, sizeMilli: disk.milli ?? 0 }
   })
 }
 
@@ -145,8 +153,8 @@ export function reserve(api: MarathonApi, round: OfferRound, instance: InstanceR
   const { agent, slaveId } = round.placement
   const timeoutAt = api.now + data.spec.flags.taskReservationTimeoutMs
   instance.reservation = { agent, slaveId, labels: labelsText(labels), volumes, timeoutAt }
-  data.reserving.add(instance.id)
-  round.reserved.add(instance.id)
+  data.unusedReservations.add(instance.id) // Watched until the launch or the timeout.
+  round.reserved.add(instance.id) // Not matched with this offer again.
   updateOfferDemandFor(api, instance)
   publishInstanceChanged(api, instance)
   markAppChanged(data, app.id)
@@ -189,7 +197,7 @@ export function reservationsToRelease(
   for (const entry of offered) {
     const instance = reservedFor(data, entry)
     if (instance === null) continue
-    const isKept = data.store.instances.get(instance)?.reservation && !data.leftovers.has(instance)
+    const isKept = data.store.instances.get(instance)?.reservation && !data.reservationsToFree.has(instance)
     if (!isKept) pushTo(groups, instance, entry)
   }
   return groups
@@ -199,11 +207,11 @@ export function reservationsToRelease(
 export function releaseOperations(
   data: MarathonData,
   instance: string,
-  group: readonly Resource[],
+  reservedResources: readonly Resource[],
 ): readonly Operation[] {
-  const volumes = group.filter(({ volume }) => volume !== undefined)
-  const [{ role } = { role: '*' }] = group
-  const resources = formatResources(withRole(withoutVolumes(group), '*'))
+  const volumes = reservedResources.filter(({ volume }) => volume !== undefined)
+  const role = reservedResources[0]?.role ?? '*' // All resources of a reservation have the same role.
+  const resources = formatResources(withRole(withoutVolumes(reservedResources), '*'))
   return [
     ...(volumes.length > 0 ? [{ type: 'DESTROY' as const, volumes: formatResources(volumes) }] : []),
     { type: 'UNRESERVE', resources, role, labels: labelsOf(data, instance) },

@@ -1,4 +1,8 @@
-/** The routes of Marathon's REST interface that its chart handles. Source: docs/reference/marathon.md#rest-interface. */
+/**
+ * The routes of Marathon's REST interface that are simulated as messages. A request is an event of Marathon's state
+ * machine, named after its route (`POST /v2/apps`). The event runs a named effect, which calls the route's handler.
+ * Source: docs/reference/marathon.md#rest-interface.
+ */
 import type { HttpRequest } from '#model/messages/marathonBodies.ts'
 import type { Effects } from '../../kernel/definition.ts'
 import { type MessageEvent, on } from '../../kernel/handlers.ts'
@@ -8,13 +12,14 @@ import * as bulk from './bulk.ts'
 import * as groups from './groupRequests.ts'
 import { getEvents, getInfo, type Request } from './http.ts'
 import type { PodCode } from './podCode.ts'
-import { deleteTask } from './taskKiller.ts'
+import { deleteTask, deleteTasks, deleteTasksOfApp } from './taskKiller.ts'
 
-type Handler = (api: MarathonApi, request: Request, pods: () => PodCode) => void
+/** `podCode` returns the code for pods. It is loaded on demand, so only the routes of pods may ask for it. */
+type Handler = (api: MarathonApi, request: Request, podCode: () => PodCode) => void
 type Route = readonly [effect: string, handler: Handler, ...routes: string[]]
 
 function podRoute(effect: keyof PodCode['requests'], route: string): Route {
-  return [effect, (api, request, pods) => pods().requests[effect](api, request), route]
+  return [effect, (api, request, podCode) => podCode().requests[effect](api, request), route]
 }
 
 const ROUTES: readonly Route[] = [
@@ -28,8 +33,8 @@ const ROUTES: readonly Route[] = [
   ['deleteTask', deleteTask, 'DELETE /v2/apps/{id}/tasks/{taskId}'],
   ['putApps', bulk.putApps, 'PUT /v2/apps', 'PATCH /v2/apps'],
   ['patchApp', apps.patchApp, 'PATCH /v2/apps/{id}'],
-  ['deleteTasksOfApp', bulk.deleteTasksOfApp, 'DELETE /v2/apps/{id}/tasks'],
-  ['deleteTasks', bulk.deleteTasks, 'POST /v2/tasks/delete'],
+  ['deleteTasksOfApp', deleteTasksOfApp, 'DELETE /v2/apps/{id}/tasks'],
+  ['deleteTasks', deleteTasks, 'POST /v2/tasks/delete'],
   ['deleteDeployment', bulk.deleteDeployment, 'DELETE /v2/deployments/{id}'],
   ['changeGroup', groups.putGroup, 'POST /v2/groups', 'PUT /v2/groups'],
   ['deleteGroup', groups.deleteGroup, 'DELETE /v2/groups'],
@@ -41,14 +46,16 @@ const ROUTES: readonly Route[] = [
   ['deleteLeader', bulk.deleteLeader, 'DELETE /v2/leader'],
 ]
 
+/** For the state machine's `on` block: `{ 'POST /v2/apps': { actions: 'postApp' }, … }`. */
 export const REQUEST_TRANSITIONS = Object.fromEntries(
   ROUTES.flatMap(([effect, , ...routes]) => routes.map((route) => [route, { actions: effect }])),
-) as object // -- the chart's type knows no names of effects that are computed
+) as object // -- XState's types accept only literal action names
 
-export function requestEffects(pods: () => PodCode): Effects<MarathonApi> {
+/** The effects that those transitions name: `{ postApp: …, … }`. */
+export function requestEffects(podCode: () => PodCode): Effects<MarathonApi> {
   const entries = ROUTES.map(([effect, handler, ...routes]) => {
     const handle = (api: MarathonApi, { type, from = '', body }: MessageEvent<string, HttpRequest>) =>
-      handler(api, { ...body, from, method: type.slice(0, type.indexOf(' ')) }, pods)
+      handler(api, { ...body, from, method: type.slice(0, type.indexOf(' ')) }, podCode)
     return [effect, on(routes, handle)] as const
   })
   return Object.fromEntries(entries)

@@ -1,17 +1,17 @@
 /**
- * ScaleApplication kills surplus instances first, then starts missing ones. In its `action`, `sentenced` holds the
- * instances that the request named as victims, `old` the victims yet to end, `ready` the instances that passed their
- * checks since the start, and `seen` also those that had before. Source: DeploymentActor.scala, TaskStartActor.scala;
+ * The deployment action ScaleApplication: kills surplus instances and waits for their end, then starts the missing
+ * instances and waits until they are ready. Source: DeploymentActor.scala, TaskStartActor.scala;
  * docs/reference/marathon.md#scaling.
  */
 import { cancel } from 'xstate'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { setupMachine } from '../define.ts'
-import { type ActionEntry, runningAction, instancesOf, type MarathonApi, type MarathonData } from './data.ts'
+import { instancesOf, type MarathonApi, type MarathonData } from './data.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
 import { isActive, isEndedOrUnreachable, isScheduled, isTerminalCondition } from './conditions.ts'
 import { actionDone } from './deployment.ts'
 import { retire, schedule } from './instances.ts'
+import { type ActionEntry, FIRST_CHECK, runningAction } from './progress.ts'
 import { isHealthyAndReady, watchReadiness } from './readiness.ts'
 import { chooseVictims } from './victims.ts'
 
@@ -22,7 +22,7 @@ import { chooseVictims } from './victims.ts'
 const FIRST_RECOUNT_MS = 1000
 const RECOUNT_MS = 5000
 
-export const scaleChart = setupMachine<typeof SCALE_EFFECTS>().createMachine({
+export const scaleMachine = setupMachine<typeof SCALE_EFFECTS>().createMachine({
   id: 'scale',
   context: {},
   initial: 'planned',
@@ -30,14 +30,18 @@ export const scaleChart = setupMachine<typeof SCALE_EFFECTS>().createMachine({
     planned: { on: { begin: 'killing' } },
     killing: {
       entry: 'killSurplus',
-      on: { instanceChanged: { actions: 'lookForSurplus' }, look: { actions: 'lookForSurplus' }, noneLeft: 'starting' },
+      on: {
+        instanceChanged: { actions: 'lookForSurplus' },
+        [FIRST_CHECK]: { actions: 'lookForSurplus' },
+        noneLeft: 'starting',
+      },
     },
     starting: {
       entry: 'startMissing',
       exit: cancel('recount'),
       on: {
         instanceChanged: { actions: 'lookForReady' },
-        look: { actions: 'lookForReady' },
+        [FIRST_CHECK]: { actions: 'lookForReady' },
         recount: { actions: 'recount' },
         allReady: 'scaled',
       },
@@ -63,11 +67,11 @@ export function killSurplusOf(
   api: MarathonApi,
   spec: RunSpec,
   reason: 'scale' | 'surplus',
-  sentenced: readonly string[] = [],
+  requestedVictims: readonly string[] = [],
 ): readonly InstanceRecord[] {
   const instances = activeOrScheduledInstances(api.data, spec.app.id)
-  const requested = instances.filter(({ id }) => sentenced.includes(id))
-  const others = instances.filter(({ id }) => !sentenced.includes(id))
+  const requested = instances.filter(({ id }) => requestedVictims.includes(id))
+  const others = instances.filter(({ id }) => !requestedVictims.includes(id))
   const surplus = Math.max(0, instances.length - spec.app.instances - requested.length)
   const victims = [...requested, ...(surplus === 0 ? [] : chooseVictims(spec, others, surplus))]
   for (const victim of victims) retire(api, victim, requested.includes(victim) ? 'user' : reason)
@@ -82,29 +86,31 @@ export function startMissingOf(api: MarathonApi, spec: RunSpec): void {
 
 function killSurplus(api: MarathonApi): void {
   const action = runningAction(api)
-  if (action) for (const { id } of killSurplusOf(api, action.spec, 'scale', action.sentenced)) action.old.add(id)
-  api.sendEvent(api.id, { type: 'look' })
+  if (action)
+    for (const { id } of killSurplusOf(api, action.spec, 'scale', action.requestedVictims)) action.awaitingEnd.add(id)
+  api.sendEvent(api.id, { type: FIRST_CHECK })
 }
 
 /** Waits until the action's own victims have ended. Instances that a cancelled deployment is killing do not count. */
-function lookForSurplus(api: MarathonApi): void {
-  const old = runningAction(api)?.old ?? new Set<string>()
-  for (const id of old) {
+function checkVictimsEnded(api: MarathonApi): void {
+  const awaitingEnd = runningAction(api)?.awaitingEnd ?? new Set<string>()
+  for (const id of awaitingEnd) {
     const instance = api.data.store.instances.get(id)
-    if (!instance || isEndedOrUnreachable(instance)) old.delete(id)
+    if (!instance || isEndedOrUnreachable(instance)) awaitingEnd.delete(id)
   }
-  if (old.size === 0) api.sendEvent(api.id, { type: 'noneLeft' })
+  if (awaitingEnd.size === 0) api.sendEvent(api.id, { type: 'noneLeft' })
 }
 
 function startMissing(api: MarathonApi): void {
   const action = runningAction(api)
   if (!action) return
   const already = activeOrScheduledInstances(api.data, action.spec.app.id)
-  for (const instance of already) if (isHealthyAndReady(api.data, instance)) action.seen.add(instance.id)
-  action.toStart = Math.max(0, action.spec.app.instances - already.length)
+  // Instances that are ready now must not count as newly ready later.
+  for (const instance of already) if (isHealthyAndReady(api.data, instance)) action.alreadyHandled.add(instance.id)
+  action.missingAtStart = Math.max(0, action.spec.app.instances - already.length)
   startMissingOf(api, action.spec)
-  api.startTimer('recount', FIRST_RECOUNT_MS, { type: 'recount' })
-  api.sendEvent(api.id, { type: 'look' })
+  api.startTimer('recount', FIRST_RECOUNT_MS)
+  api.sendEvent(api.id, { type: FIRST_CHECK })
 }
 
 /** Replaces instances that were lost meanwhile. */
@@ -116,29 +122,40 @@ function recount(api: MarathonApi): void {
 }
 
 /**
- * Waits until as many instances of this version are ready as were missing. Instances that waited for an offer before do
- * not count.
+ * Ends the action once as many instances of this version have become ready as were missing at its start. An instance
+ * that was already waiting for an offer then was not missing. `FIRST_CHECK` names no instance.
  */
-function lookForReady(api: MarathonApi, event: SimEvent): void {
+function checkEnoughReady(api: MarathonApi, event: SimEvent): void {
   const action = runningAction(api)
   if (!action) return
   const id = event['instance'] as string | undefined
   const instance = api.data.store.instances.get(id ?? '')
   if (instance?.spec.version === action.spec.version) updateReadyInstances(api, action, instance)
   else if (id !== undefined && !instance) action.ready.delete(id)
-  if (action.ready.size >= action.toStart) api.sendEvent(api.id, { type: 'allReady' })
+  if (action.ready.size >= action.missingAtStart) api.sendEvent(api.id, { type: 'allReady' })
 }
 
-function updateReadyInstances(api: MarathonApi, { ready, seen }: ActionEntry, instance: InstanceRecord): void {
+function updateReadyInstances(
+  api: MarathonApi,
+  { ready, alreadyHandled }: ActionEntry,
+  instance: InstanceRecord,
+): void {
   const { id, condition } = instance
   watchReadiness(api, instance)
   if (isTerminalCondition(condition)) {
     ready.delete(id)
-    seen.delete(id)
-  } else if (!seen.has(id) && isHealthyAndReady(api.data, instance)) {
+    alreadyHandled.delete(id)
+  } else if (!alreadyHandled.has(id) && isHealthyAndReady(api.data, instance)) {
     ready.add(id)
-    seen.add(id)
+    alreadyHandled.add(id)
   }
 }
 
-export const SCALE_EFFECTS = { killSurplus, lookForSurplus, startMissing, lookForReady, recount, finish: actionDone }
+export const SCALE_EFFECTS = {
+  killSurplus,
+  lookForSurplus: checkVictimsEnded,
+  startMissing,
+  lookForReady: checkEnoughReady,
+  recount,
+  finish: actionDone,
+}

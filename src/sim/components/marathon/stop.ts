@@ -8,11 +8,12 @@ import { eachInstanceOf, type MarathonApi, instancesOf, machineSubject } from '.
 import { isEndedOrUnreachable } from './conditions.ts'
 import { actionDone } from './deployment.ts'
 import { publish } from './events.ts'
-import { removeChecks } from './health.ts'
+import { removeHealthChecks } from './health.ts'
 import { setGoal } from './instances.ts'
 import { dropLauncher } from './launcher.ts'
+import { FIRST_CHECK } from './progress.ts'
 
-export const stopChart = setupMachine<typeof STOP_EFFECTS>().createMachine({
+export const stopMachine = setupMachine<typeof STOP_EFFECTS>().createMachine({
   id: 'stop',
   context: {},
   initial: 'planned',
@@ -20,7 +21,7 @@ export const stopChart = setupMachine<typeof STOP_EFFECTS>().createMachine({
     planned: { on: { begin: 'stopping' } },
     stopping: {
       entry: 'decommissionAll',
-      on: { instanceChanged: { actions: 'look' }, look: { actions: 'look' }, allGone: 'stopped' },
+      on: { instanceChanged: { actions: 'look' }, [FIRST_CHECK]: { actions: 'look' }, allGone: 'stopped' },
     },
     stopped: { type: 'final', entry: 'finish' },
     cancelled: { type: 'final' },
@@ -30,17 +31,17 @@ export const stopChart = setupMachine<typeof STOP_EFFECTS>().createMachine({
 
 /** Ends the app's health checks, then decommissions its instances. */
 function decommissionAll(api: MarathonApi): void {
-  removeChecks(api, machineSubject(api.id))
+  removeHealthChecks(api, machineSubject(api.id))
   for (const instance of instancesOf(api.data, machineSubject(api.id)))
     setGoal(api, instance, 'Decommissioned', 'destroy')
-  api.sendEvent(api.id, { type: 'look' })
+  api.sendEvent(api.id, { type: FIRST_CHECK })
 }
 
 /**
  * Does not wait for the release of reservations, nor for unreachable agents. Source: KillStreamWatcher.scala,
  * watchForDecommissionedInstances.
  */
-function look(api: MarathonApi): void {
+function finishIfAllEnded(api: MarathonApi): void {
   for (const instance of eachInstanceOf(api.data, machineSubject(api.id))) if (!isEndedOrUnreachable(instance)) return
   api.sendEvent(api.id, { type: 'allGone' })
 }
@@ -53,4 +54,4 @@ function finish(api: MarathonApi): void {
   actionDone(api)
 }
 
-export const STOP_EFFECTS = { decommissionAll, look, finish }
+export const STOP_EFFECTS = { decommissionAll, look: finishIfAllEnded, finish }

@@ -10,6 +10,7 @@ export type Goal = 'Running' | 'Stopped' | 'Decommissioned'
 
 /** The agent that an instance was launched on. */
 export interface Placement {
+  /** The agent's id in the scenario, which is also its host name. */
   readonly agent: string
   readonly slaveId: string
   readonly region: string | null
@@ -127,7 +128,7 @@ export interface DeploymentRecord {
   readonly targets: ReadonlyMap<string, RunSpec | null>
   readonly originals: ReadonlyMap<string, RunSpec | null>
   /** Ids of instances that the request named as victims. */
-  readonly sentenced: readonly string[]
+  readonly requestedVictims: readonly string[]
 }
 
 /** The last failed task of an app, as Marathon shows it. Source: TaskFailure.scala. */

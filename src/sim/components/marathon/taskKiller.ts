@@ -1,15 +1,18 @@
 /**
- * Kills one task by request. Source: TaskKiller.scala, AppTasksResource.scala;
+ * REST requests that kill tasks. Their instances are launched again, unless `?scale=true` lowers the app's number of
+ * instances, or `?wipe=true` expunges them. Source: TaskKiller.scala, AppTasksResource.scala, TasksResource.scala;
  * docs/reference/marathon.md#rest-interface.
  */
+import { pushTo } from '#base/collections.ts'
+import type { App } from '#model/marathon/shape.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import { formatIso } from '#base/units.ts'
-import type { MarathonApi } from './data.ts'
+import { instancesOf, type MarathonApi, nextVersion } from './data.ts'
 import { appSpec, type InstanceRecord } from './store.ts'
 import { isActive } from './conditions.ts'
 import { answer, type Request, refuse } from './http.ts'
 import { terminate, wipeOut } from './instances.ts'
-import { scaleBy } from './apps.ts'
+import { deploy, updatedSpec } from './change.ts'
 
 /**
  * The task as in the API. An inactive one has no times, ports or version. Source: docs/reference/marathon.md#task,
@@ -52,11 +55,7 @@ function partsOf({ path }: Request): { readonly app: string; readonly task: stri
   return { app: canonicalPath(path.slice('/v2/apps'.length, at)), task: path.slice(at + '/tasks/'.length) }
 }
 
-/**
- * Kills a task; its instance is launched again. With `scale` the app gets one instance less. With `wipe` the instance
- * is expunged too. The id of an earlier task of the instance means its current one. Source: AppTasksResource.scala,
- * deleteOne.
- */
+/** `DELETE /v2/apps/{id}/tasks/{taskId}`. The id of an earlier task of the instance means its current one. */
 export function deleteTask(api: MarathonApi, request: Request): void {
   const { data } = api
   const { app, task } = partsOf(request)
@@ -66,9 +65,74 @@ export function deleteTask(api: MarathonApi, request: Request): void {
   const name = parseTaskId(task)
   const instance = name ? data.store.instances.get(name.instance) : undefined
   if (!instance?.task || instance.spec.app.id !== app) return refuse(api, request, 404, `Task '${task}' does not exist`)
-  if (scale) return scaleBy(api, request, app, isActive(instance) ? [instance] : [])
+  if (scale) return killAndScale(api, request, new Map([[app, [instance]]]))
   const body = { task: taskBody(instance) }
   if (wipe) wipeOut(api, instance)
   else terminate(api, instance, 'user')
   answer(api, request, 200, body)
+}
+
+/** Instances that a request kills, by app. */
+type Victims = ReadonlyMap<string, readonly InstanceRecord[]>
+
+/** `DELETE /v2/apps/{id}/tasks` */
+export function deleteTasksOfApp(api: MarathonApi, request: Request): void {
+  const app = canonicalPath(request.path.slice('/v2/apps'.length, -'/tasks'.length))
+  if (!appSpec(api.data.store, app)) return refuse(api, request, 404, `App '${app}' does not exist`)
+  const { host = '*' } = request.query ?? {}
+  const victims = instancesOf(api.data, app).filter(({ task }) => host === '*' || task?.placement.agent === host)
+  killAll(api, request, new Map([[app, victims]]))
+}
+
+/** Text of Scala's MatchError for an invalid id. Source: TasksResource.scala, killTasks; Task.scala, parse. */
+function noTaskId(id: string): string {
+  return `taskId ${id} no valid identifier (of class java.lang.String)`
+}
+
+/** `POST /v2/tasks/delete` */
+export function deleteTasks(api: MarathonApi, request: Request): void {
+  const { ids = [] } = (request.body ?? {}) as { readonly ids?: readonly string[] }
+  const victims = new Map<string, InstanceRecord[]>()
+  for (const id of ids) {
+    const name = parseTaskId(id)
+    if (!name) return refuse(api, request, 400, `Invalid task id '${id}'. [${noTaskId(id)}]`)
+    const instance = api.data.store.instances.get(name.instance)
+    if (instance) pushTo(victims, instance.spec.app.id, instance)
+  }
+  killAll(api, request, victims)
+}
+
+function killAll(api: MarathonApi, request: Request, victims: Victims): void {
+  const [scale, wipe] = [request.query?.['scale'] === 'true', request.query?.['wipe'] === 'true']
+  if (scale && wipe) return refuse(api, request, 400, 'You cannot use scale and wipe at the same time.')
+  if (scale) return killAndScale(api, request, victims)
+  const all = [...victims.values()].flat()
+  const tasks = all.filter(({ task }) => task !== null).map(taskBody)
+  for (const instance of all) {
+    if (wipe) wipeOut(api, instance)
+    else if (isActive(instance)) terminate(api, instance, 'user')
+  }
+  answer(api, request, 200, { tasks })
+}
+
+/** Deploys the apps with fewer instances. The deployment kills the victims. */
+function killAndScale(api: MarathonApi, request: Request, victims: Victims): void {
+  const version = nextVersion(api)
+  const target = new Map(api.data.store.apps)
+  for (const [app, instances] of victims) {
+    const before = target.get(app)
+    if (!before) continue
+    target.set(app, updatedSpec(before, withoutVictims(before.app, instances), version))
+  }
+  const requestedVictims = [...victims.values()].flat().flatMap((one) => (isActive(one) ? [one.id] : []))
+  deploy(api, { request, group: '/', target, version, requestedVictims })
+}
+
+/**
+ * The app with one instance less for each victim. Victims that are being killed do not count, so that a repeated
+ * request does not scale further. Source: TaskKiller.scala, killAndScale.
+ */
+function withoutVictims(app: App, victims: readonly InstanceRecord[]): App {
+  const count = victims.filter((victim) => isActive(victim) && victim.condition !== 'Killing').length
+  return { ...app, instances: Math.max(0, app.instances - count) }
 }

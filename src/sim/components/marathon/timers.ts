@@ -7,7 +7,7 @@ import { isInDeployment, type MarathonApi } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { isTerminalCondition } from './conditions.ts'
 import { nextOnGrid } from './grid.ts'
-import { reconcileChecks } from './health.ts'
+import { reconcileHealthChecks } from './health.ts'
 import { forceExpunge, isGivenUp, terminate } from './instances.ts'
 import { refreshLauncher } from './launcher.ts'
 import { isReservationOverdue } from './resident.ts'
@@ -39,9 +39,9 @@ export function armTimersWithWork(api: MarathonApi): void {
   const refreshMs = flags.launchTokenRefreshIntervalMs
   if (data.tokens !== flags.launchTokens) armPeriodic(api, 'launchTokenRefresh', refreshMs, refreshMs)
   if (data.delays.size > 0) armPeriodic(api, 'delayCleanup', DELAY_CLEANUP_MS, DELAY_CLEANUP_MS)
-  if (data.launchingInstances.size > 0 || data.reserving.size > 0)
+  if (data.launchingInstances.size > 0 || data.unusedReservations.size > 0)
     armPeriodic(api, 'overdueTasks', OVERDUE_FIRST_MS, OVERDUE_MS)
-  if (data.lost.size > 0) {
+  if (data.inactiveInstances.size > 0) {
     armPeriodic(api, 'taskLostExpunge', flags.taskLostExpungeInitialDelayMs, flags.taskLostExpungeIntervalMs)
   }
 }
@@ -69,7 +69,7 @@ export function reconcile(api: MarathonApi): void {
   )
   if (known.length > 0) api.send(data.driver, 'reconcileTasks', { statuses: known })
   api.send(data.driver, 'reconcileTasks', { statuses: [] })
-  reconcileChecks(api)
+  reconcileHealthChecks(api)
   armStandingTimers(api)
 }
 
@@ -89,9 +89,9 @@ export function scaleApps(api: MarathonApi): void {
 
 /** Runs the scale checks that the event requested. */
 export function runRequestedScaleChecks(api: MarathonApi): void {
-  const { toScale } = api.data
-  for (const app of toScale) {
-    toScale.delete(app)
+  const { appsToScale } = api.data
+  for (const app of appsToScale) {
+    appsToScale.delete(app)
     scaleApp(api, app)
   }
 }
@@ -112,7 +112,7 @@ export function killOverdue(api: MarathonApi): void {
     noteOverdueKill(api, instance, timeoutMs)
     terminate(api, instance, 'overdue')
   }
-  for (const id of data.reserving) {
+  for (const id of data.unusedReservations) {
     const instance = data.store.instances.get(id)
     if (instance && isReservationOverdue(instance, api.now)) forceExpunge(api, instance)
   }
@@ -124,7 +124,7 @@ export function killOverdue(api: MarathonApi): void {
  */
 export function expungeLost(api: MarathonApi): void {
   const { data, now } = api
-  for (const id of data.lost) {
+  for (const id of data.inactiveInstances) {
     const instance = data.store.instances.get(id)
     if (instance && isGivenUp(instance, now)) forceExpunge(api, instance)
   }

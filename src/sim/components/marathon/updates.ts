@@ -6,7 +6,7 @@ import { parsePodTaskId, parseTaskId } from '#model/marathon/ids.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import { type MarathonApi, instanceMachine } from './data.ts'
+import { type MarathonApi, instanceMachineId } from './data.ts'
 import type { ContainerRecord, InstanceRecord } from './store.ts'
 import { conditionNamed, isAliveState, isTerminalCondition, unreachableSince } from './conditions.ts'
 import { publish, publishStatusUpdate } from './events.ts'
@@ -96,7 +96,7 @@ function applyStatus(api: MarathonApi, instance: InstanceRecord, status: TaskSta
   const { state, reason } = status
   const isInactive = LOST_STATES.has(state) && shouldBecomeInactive(instance, status, api.now)
   if (!changesInstance(instance, status, isInactive)) return
-  api.sendEvent(instanceMachine(api.data, instance.id), {
+  api.sendEvent(instanceMachineId(api.data, instance.id), {
     type: state,
     status,
     reason: reason ?? null,

@@ -1,7 +1,11 @@
 /**
  * Handles the registration and disconnection of agents on the master. The master runs one state machine per agent
- * (`machines/agent.ts`); the `own…` functions refer to the agent of the running machine. Source: master.cpp,
- * registerSlave … __registerSlave, exited. How an agent leaves: `departures.ts`.
+ * (`machines/agent.ts`); in its actions, the `own…` functions return that agent. A registration goes from
+ * `RegisterSlaveMessage` to the action `writeAdmit` and, once the registry is written, to the action `admit`.
+ *
+ * An agent has a `name` (its host and address, `agent-1`), an `id` (the slave id, `MASTER-S3`) and a `key` in the id of
+ * its state machine: the name, or `agent-1~S3` while an earlier agent of that name still has a state machine.
+ * Source: master.cpp, registerSlave … __registerSlave, exited. How an agent leaves: `departures.ts`.
  */
 import { must } from '#base/assert.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
@@ -10,8 +14,8 @@ import type { MessageEvent, Received } from '../../kernel/handlers.ts'
 import { resourceText, toResources, withReserved } from '../resourceText.ts'
 import type { AgentRecord, FrameworkRecord, MasterApi } from './data.ts'
 import {
-  agentMachine,
-  frameworkMachine,
+  agentMachineId,
+  frameworkMachineId,
   unusedMachineKey,
   isAgentConnected,
   observerOf,
@@ -33,29 +37,28 @@ export function ownSlaveId(api: MasterApi): string {
   return (api.context as AgentContext).id
 }
 
-/** Record of the running machine's agent, which must be registered. */
 export function ownAgent(api: MasterApi): AgentRecord {
   const id = ownSlaveId(api)
   return must(api.data.agents.get(id), `the agent ${id} is registered`)
 }
 
-/** The agent's part of the running machine's id, `master/agent:KEY`. */
+/** The agent's part of its state machine's id, `master/agent:KEY`. */
 export function ownAgentKey(api: MasterApi): string {
   return api.id.slice('master/agent:'.length)
 }
 
 /**
- * Starts the machine of an agent with an unknown id. The machine of an earlier agent with the same name is removed if
- * that agent has left. Returns the new machine's key.
+ * Starts the state machine of an agent with an unknown id, and returns its key. The state machine of an earlier agent
+ * with the same name is removed if that agent has left.
  */
 export function spawnAgent(api: MasterApi, name: string, slaveId: string): string {
-  const namesakeMachine = agentMachine({ key: name })
+  const namesakeMachine = agentMachineId({ key: name })
   const namesakeState = api.stateOf(namesakeMachine)
   if (namesakeState !== null && FORMER_AGENT_STATES.has(namesakeState)) api.removeMachine(namesakeMachine)
   const key = unusedMachineKey(api, 'agent', name, idSuffix(slaveId))
   const input: AgentContext = { id: slaveId, reregisterTimeoutMs: api.scenario.master.agentReregisterTimeoutMs }
   api.data.agentNames.set(slaveId, name)
-  api.spawn('master/agent', agentMachine({ key }), input)
+  api.spawn('master/agent', agentMachineId({ key }), input)
   return key
 }
 
@@ -71,14 +74,14 @@ export function RegisterSlaveMessage(api: MasterApi, event: Received<'master', '
   if (known) {
     // A connected agent only gets its id again. A disconnected one is removed, and the sender gets a new id.
     const isRetry = isAgentConnected(api, known)
-    api.sendEvent(agentMachine(known), event)
+    api.sendEvent(agentMachineId(known), event)
     if (isRetry) return
   }
   const slaveId = `${data.info.id}-S${data.nextAgent}`
   data.nextAgent += 1
   data.registering.add(name)
   const key = spawnAgent(api, name, slaveId)
-  api.sendEvent(agentMachine({ key }), { ...event, body: { ...event.body, slave: { ...slave, id: slaveId } } })
+  api.sendEvent(agentMachineId({ key }), { ...event, body: { ...event.body, slave: { ...slave, id: slaveId } } })
 }
 
 /**
@@ -92,12 +95,12 @@ export function isAcceptable(
   return Number(version.split('.')[0]) >= 1 && (slave.domain === undefined || scenario.master.domain !== null)
 }
 
-/** Writes the new agent to the registry. `pass` returns in the event `written`, which `admit` handles. */
+/** Writes the new agent to the registry. `admit` then gets the `eventFields` in the event `written`. */
 export function writeAdmit(api: MasterApi, event: Received<'master', 'RegisterSlaveMessage'>): void {
   const body = event.body
   const slaveId = ownSlaveId(api)
   const agent = { name: event.from ?? '', info: body.slave }
-  writeRegistry(api, { kind: 'admit', key: ownAgentKey(api), slaveId, agent, pass: { body, name: agent.name } })
+  writeRegistry(api, { kind: 'admit', key: ownAgentKey(api), slaveId, agent, eventFields: { body, name: agent.name } })
 }
 
 /**
@@ -118,7 +121,7 @@ type Registering = Pick<
   'slave' | 'agentCapabilities' | 'checkpointedResources'
 >
 
-/** Adds an agent to the master's data. Its machine `master/agent` is registered already, or will be at once. */
+/** Adds an agent to the master's data. Called by an action of the agent's state machine. */
 export function addAgentRecord(api: MasterApi, name: string, body: Registering): AgentRecord {
   const { data } = api
   const { slave: info, agentCapabilities: capabilities, checkpointedResources } = body
@@ -126,8 +129,9 @@ export function addAgentRecord(api: MasterApi, name: string, body: Registering):
   const agent: AgentRecord = {
     registered: true,
     name,
-    machine: null,
+    machine: null, // A cache of the state machine, filled on first use.
     id: ownSlaveId(api),
+    // Outstanding offers: the oldest, and a list only if there are more.
     offer: null,
     furtherOffers: null,
     executors: new Map(),
@@ -212,9 +216,9 @@ export function exited(api: MasterApi, event: SimEvent): void {
   const { data } = api
   const peer = event.peer ?? ''
   for (const framework of data.frameworks.values())
-    if (framework.pid === peer) api.sendEvent(frameworkMachine(framework), event)
+    if (framework.pid === peer) api.sendEvent(frameworkMachineId(framework), event)
   const agent = data.agentsByName.get(peer)
-  if (agent) api.sendEvent(agentMachine(agent), event)
+  if (agent) api.sendEvent(agentMachineId(agent), event)
 }
 
 /**

@@ -8,7 +8,7 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Effect } from '../../kernel/definition.ts'
 import { type MessageEvent, on } from '../../kernel/handlers.ts'
 import type { FrameworkRecord, MasterApi } from './data.ts'
-import { frameworkMachine, isConnected } from './lookUp.ts'
+import { frameworkMachineId, isConnected } from './lookUp.ts'
 
 type FromFramework = { readonly frameworkId: string }
 
@@ -44,7 +44,7 @@ function callerOf(api: MasterApi, event: MessageEvent<string, FromFramework>): F
     if (framework.v1 && event.type !== 'UPDATE_FRAMEWORK') api.send(framework.pid, '202', {})
     return framework
   }
-  api.sendEvent(frameworkMachine(framework), { type: 'call' })
+  api.sendEvent(frameworkMachineId(framework), { type: 'call' })
   return null
 }
 

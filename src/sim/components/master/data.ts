@@ -130,7 +130,7 @@ export interface TaskRecord {
   state: string
   reason: string | null
   /** State and reason last written to the trace, to skip repeats; empty before the first. */
-  recorded: string
+  lastTracedState: string
   /** State and uuid of the last forwarded update. */
   statusState?: string | undefined
   statusUuid?: string | undefined
@@ -150,7 +150,7 @@ export interface OfferRecord {
   readonly role: string
   readonly resources: Resources
   /** `resources` in the text form that messages carry. */
-  readonly text: string
+  readonly resourcesText: string
   /** Interned name of this record's time series in the trace; -1 before the first point. */
   series: number
   /** Null until its machine has started. */

@@ -1,6 +1,6 @@
 /**
  * Removes agents: unreachable, removed or gone. A `write…` function writes the change to the registry; the matching
- * `become…` function then applies it, and finds the write's `pass` fields in its event. They are actions of a per-agent
+ * `become…` function then applies it, and finds the write's `eventFields` fields in its event. They are actions of a per-agent
  * state machine, whose agent `ownAgent` returns. Source: master.cpp, markUnreachable, __removeSlave, removeSlave,
  * markGone.
  */
@@ -9,7 +9,7 @@ import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { durationText } from '../durationText.ts'
 import type { AgentRecord, MasterApi, TaskRecord } from './data.ts'
-import { agentMachine, isPartitionAware, observerOf } from './lookUp.ts'
+import { agentMachineId, isPartitionAware, observerOf } from './lookUp.ts'
 import { callAllocator } from './calls.ts'
 import { recordRemovedAgent } from './usage.ts'
 import { rescindAllOn } from './maintenance.ts'
@@ -32,8 +32,8 @@ export function writeUnreachable(api: MasterApi, event: SimEvent): void {
     event.type === 'notBack'
       ? `agent did not reregister within ${durationText(agentReregisterTimeoutMs)} after disconnecting`
       : 'health check timed out'
-  const pass = { atMs: api.now, cause }
-  writeRegistry(api, { kind: 'markUnreachable', key: ownAgentKey(api), slaveId, name, atMs: api.now, pass })
+  const eventFields = { atMs: api.now, cause }
+  writeRegistry(api, { kind: 'markUnreachable', key: ownAgentKey(api), slaveId, name, atMs: api.now, eventFields })
 }
 
 /**
@@ -88,7 +88,7 @@ export function takeDown(api: MasterApi): void {
 }
 
 export function writeRemoval(api: MasterApi, cause: string): void {
-  writeRegistry(api, { kind: 'remove', key: ownAgentKey(api), slaveId: ownSlaveId(api), pass: { cause } })
+  writeRegistry(api, { kind: 'remove', key: ownAgentKey(api), slaveId: ownSlaveId(api), eventFields: { cause } })
 }
 
 /**
@@ -108,7 +108,7 @@ export function becomeRemoved(api: MasterApi, event: SimEvent): void {
 export function UnregisterSlaveMessage(api: MasterApi, event: Received<'master', 'UnregisterSlaveMessage'>): void {
   const { slaveId } = event.body
   const agent = api.data.agents.get(slaveId)
-  if (agent && agent.name === event.from) api.sendEvent(agentMachine(agent), event)
+  if (agent && agent.name === event.from) api.sendEvent(agentMachineId(agent), event)
 }
 
 export function writeGoneToRegistry(api: MasterApi): void {

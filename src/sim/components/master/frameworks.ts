@@ -8,7 +8,7 @@ import type { SimEvent, Effects } from '../../kernel/definition.ts'
 import { type Received, on } from '../../kernel/handlers.ts'
 import type { FrameworkRecord, MasterApi } from './data.ts'
 import { recordChangedAgents, usageByRole } from './usage.ts'
-import { frameworkMachine, offersOf } from './lookUp.ts'
+import { frameworkMachineId, offersOf } from './lookUp.ts'
 import { callAllocator } from './calls.ts'
 import { removeInverseOffersOf } from './maintenance.ts'
 import { endOffer } from './offers.ts'
@@ -156,7 +156,7 @@ function removeFramework(api: MasterApi): void {
 }
 
 export function TEARDOWN(api: MasterApi, framework: FrameworkRecord): void {
-  api.sendEvent(frameworkMachine(framework), { type: 'remove' })
+  api.sendEvent(frameworkMachineId(framework), { type: 'remove' })
 }
 
 /**
@@ -169,7 +169,7 @@ export function DeactivateFrameworkMessage(
 ): void {
   const { frameworkId } = event.body
   const framework = api.data.frameworks.get(frameworkId)
-  if (framework && framework.pid === event.from) api.sendEvent(frameworkMachine(framework), event)
+  if (framework && framework.pid === event.from) api.sendEvent(frameworkMachineId(framework), event)
 }
 
 export const FRAMEWORK_EFFECTS = {

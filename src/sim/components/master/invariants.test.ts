@@ -97,7 +97,7 @@ function anOffer(agent: AgentRecord, id: string): OfferRecord {
     agent,
     role: '*',
     resources,
-    text: 'cpus:4',
+    resourcesText: 'cpus:4',
     series: -1,
   }
 }
@@ -134,16 +134,23 @@ describe('the invariants', () => {
   it('detect an ignored filter, but not one set by the answer to the offer', () => {
     const { allocator, faults } = aWorld()
     const grant = { framework: 'F', role: '*', agent: 'a', resources: resourcesOf('cpus:2'), stage: 2 as const }
-    const series = 7
-    const of = { framework: 'F', series, role: '*', agent: 'a' }
-    const filter = { type: 'filter' as const, id: 0, ...of, resources: 'cpus:4', run: 1, timer: null, number: 0 }
-    allocator.last = { run: 2, at: 0, grants: [grant] }
+    const of = { framework: 'F', nameId: 7, role: '*', agent: 'a' }
+    const filter = {
+      type: 'filter' as const,
+      id: 0,
+      ...of,
+      resources: 'cpus:4',
+      setAfterRun: 1,
+      timer: null,
+      windowIndex: 0,
+    }
+    allocator.lastRun = { run: 2, at: 0, grants: [grant] }
     const own = makeWindow<FilterEntry>()
     addToWindow(own, filter)
     allocator.filters.set('F', own)
     expect(faults()).toEqual(['F refused cpus:4 of a and is offered it'])
     removeFromWindow(own, 0)
-    addToWindow(own, { ...filter, run: 2 })
+    addToWindow(own, { ...filter, setAfterRun: 2 })
     expect(faults()).toEqual([])
   })
 

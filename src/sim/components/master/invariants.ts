@@ -86,13 +86,13 @@ const OFFERS: Invariant = {
   },
 }
 
-/** Nothing that the latest allocation run (`data.last`) granted matches a decline filter set before that run. */
+/** Nothing that the latest allocation run (`data.lastRun`) granted matches a decline filter set before that run. */
 const FILTERS: Invariant = {
   name: 'no offer is made against a filter',
   check: (view) => {
     const data = view.dataOf('allocator') as AllocatorData | null
-    if (!data || data.last.at !== view.now) return null
-    return firstError(data.last.grants, (grant) => filterError(data, grant))
+    if (!data || data.lastRun.at !== view.now) return null
+    return firstError(data.lastRun.grants, (grant) => filterError(data, grant))
   },
 }
 
@@ -100,9 +100,9 @@ function filterError(data: AllocatorData, { framework, role, agent, resources }:
   const frameworkFilters = data.filters.get(framework)
   if (!frameworkFilters) return null
   for (const filter of windowValues(frameworkFilters)) {
-    if (filter.agent !== agent || filter.role !== role || filter.run >= data.last.run) continue
+    if (filter.agent !== agent || filter.role !== role || filter.setAfterRun >= data.lastRun.run) continue
     if (containsResources(toResources(filter.resources), resources))
-      return `${data.names.get(framework) ?? framework} refused ${filter.resources} of ${agent} and is offered it`
+      return `${data.scenarioIdByFramework.get(framework) ?? framework} refused ${filter.resources} of ${agent} and is offered it`
   }
   return null
 }

@@ -14,19 +14,20 @@ export function taskKey(frameworkId: string, taskId: string): string {
   return `${frameworkId}/${taskId}`
 }
 
-export const frameworkMachine = (framework: { readonly key: string }): string => `master/framework:${framework.key}`
-export const agentMachine = (agent: { readonly key: string }): string => `master/agent:${agent.key}`
-export const taskMachine = (task: { readonly key: string }): string => `master/task:${task.key}`
+export const frameworkMachineId = (framework: { readonly key: string }): string => `master/framework:${framework.key}`
+export const agentMachineId = (agent: { readonly key: string }): string => `master/agent:${agent.key}`
+export const taskMachineId = (task: { readonly key: string }): string => `master/task:${task.key}`
 export const observerOf = (agent: { readonly name: string }): string => `observer:${agent.name}`
 
 /** State of the framework's machine. The reference is cached, because every offer and every call reads it. */
 function frameworkState(api: MasterApi, framework: FrameworkRecord): string {
-  if (framework.machine === null || framework.machine.gone) framework.machine = api.machine(frameworkMachine(framework))
+  if (framework.machine === null || framework.machine.gone)
+    framework.machine = api.machine(frameworkMachineId(framework))
   return framework.machine?.state.value ?? ''
 }
 
 function agentState(api: MasterApi, agent: AgentRecord): string {
-  if (agent.machine === null || agent.machine.gone) agent.machine = api.machine(agentMachine(agent))
+  if (agent.machine === null || agent.machine.gone) agent.machine = api.machine(agentMachineId(agent))
   return agent.machine?.state.value ?? ''
 }
 
@@ -49,7 +50,7 @@ export function isAgentActive(api: MasterApi, agent: AgentRecord): boolean {
 }
 
 /** Finds a registered agent. As a fast path, it first tries the agent at this index of the last offer callback. */
-export function agentNamed(data: MasterData, index: number, name: string): AgentRecord | undefined {
+export function findOfferedAgent(data: MasterData, index: number, name: string): AgentRecord | undefined {
   const guess = data.lastOfferedAgents[index]
   if (guess?.registered && guess.name === name) return guess
   const agent = data.agentsByName.get(name)
@@ -59,14 +60,14 @@ export function agentNamed(data: MasterData, index: number, name: string): Agent
 
 /** Key of the agent's state machine, or undefined: its name, or `NAME~S3` if another agent had that name. */
 export function agentKey(api: MasterApi, name: string, slaveId: string): string | undefined {
-  const idOf = (key: string) => (api.contextOf(agentMachine({ key })) as AgentContext | null)?.id
+  const idOf = (key: string) => (api.contextOf(agentMachineId({ key })) as AgentContext | null)?.id
   return [name, `${name}~${idSuffix(slaveId)}`].find((key) => idOf(key) === slaveId)
 }
 
 /** Sends an event to the state machine of an agent, which need not be registered. */
 export function sendToAgentMachine(api: MasterApi, slaveId: string, event: SimEvent): void {
   const key = agentKey(api, api.data.agentNames.get(slaveId) ?? '', slaveId)
-  if (key !== undefined) api.sendEvent(agentMachine({ key }), event)
+  if (key !== undefined) api.sendEvent(agentMachineId({ key }), event)
 }
 
 /** The part of an agent's or framework's id after the id of its master. */
@@ -110,9 +111,9 @@ export function putOffer(agent: AgentRecord, offer: OfferRecord): void {
 }
 
 export function dropOffer(agent: AgentRecord, offer: OfferRecord): void {
-  const rest = agent.furtherOffers?.filter((other) => other !== offer) ?? []
-  if (agent.offer === offer) agent.offer = rest.shift() ?? null
-  agent.furtherOffers = rest.length === 0 ? null : rest
+  const rest = agent.furtherOffers?.filter((other) => other !== offer)
+  if (agent.offer === offer) agent.offer = rest?.shift() ?? null
+  agent.furtherOffers = rest?.length ? rest : null
 }
 
 export function offeredOn(agent: AgentRecord): Resources {

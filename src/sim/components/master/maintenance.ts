@@ -1,6 +1,6 @@
 /**
  * Maintenance: the schedule of machines that will be down, and inverse offers, which ask frameworks to leave them. A
- * machine is identified by its agent's name; only `agentMachine` means a state machine. Source: http.cpp,
+ * machine is identified by its agent's name; only `agentMachineId` means a state machine. Source: http.cpp,
  * ___updateMaintenanceSchedule, _startMaintenance, _stopMaintenance; master.cpp, updateUnavailability, inverseOffer,
  * acceptInverseOffers, declineInverseOffers, removeInverseOffer.
  */
@@ -10,7 +10,7 @@ import type { InverseOffer } from '#model/messages/objects.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import type { AgentRecord, FrameworkRecord, InverseOfferRecord, MasterApi } from './data.ts'
-import { agentMachine, isActive, isAgentActive, offersOn } from './lookUp.ts'
+import { agentMachineId, isActive, isAgentActive, offersOn } from './lookUp.ts'
 import { callAllocator } from './calls.ts'
 import { endOffer } from './offers.ts'
 import { writeRegistry } from './registrar.ts'
@@ -50,7 +50,7 @@ export function machineChanged(api: MasterApi, name: string, machine: MachineRec
   if (machine) data.machines.set(name, machine)
   else data.machines.delete(name)
   if (!agent) return
-  if (machine?.mode === 'DOWN') return void api.sendEvent(agentMachine(agent), { type: 'machineDown' })
+  if (machine?.mode === 'DOWN') return void api.sendEvent(agentMachineId(agent), { type: 'machineDown' })
   rescindAllOn(api, agent)
   callAllocator(api, 'updateUnavailability', { agent: name, unavailability: machine && unavailability(machine) })
 }

@@ -11,7 +11,7 @@ import * as agents from './agents.ts'
 import * as departures from './departures.ts'
 import { type MasterApi, MasterData } from './data.ts'
 import { FRAMEWORK_EFFECTS } from './frameworks.ts'
-import { withAgentSeries } from './usage.ts'
+import { thenRecordAgentUsage } from './usage.ts'
 import * as startup from './startup.ts'
 import { LEADING_EFFECTS } from './leading.ts'
 import { agentMachine } from './machines/agent.ts'
@@ -41,7 +41,7 @@ const MASTER = defineComponent<MasterApi>({
   kind: 'master',
   machine: masterMachine,
   data: () => new MasterData(),
-  effects: Object.fromEntries(Object.entries(MASTER_EFFECTS).map(([name, run]) => [name, withAgentSeries(run)])),
+  effects: Object.fromEntries(Object.entries(MASTER_EFFECTS).map(([name, run]) => [name, thenRecordAgentUsage(run)])),
 })
 
 export const AGENT_EFFECTS = {
@@ -86,7 +86,7 @@ const OBSERVER = defineComponent<observers.ObserverApi>({
 })
 
 /**
- * `withAgentSeries` records the resources of changed agents as time series for the UI. It wraps the effects of
+ * `thenRecordAgentUsage` records the resources of changed agents as time series for the UI. It wraps the effects of
  * `MASTER`; timers of the child machines bypass it, so their effects record the series themselves.
  */
 export const MASTER_DEFINITIONS: readonly Definition[] = [

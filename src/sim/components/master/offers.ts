@@ -12,8 +12,8 @@ import type { SimEvent, Effect } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { toResources } from '../resourceText.ts'
 import type { AgentRecord, FrameworkRecord, MasterApi, OfferRecord } from './data.ts'
-import { withAgentSeries } from './usage.ts'
-import { agentNamed, dropOffer, isActive, isAgentActive, findOffer, putOffer } from './lookUp.ts'
+import { thenRecordAgentUsage } from './usage.ts'
+import { findOfferedAgent, dropOffer, isActive, isAgentActive, findOffer, putOffer } from './lookUp.ts'
 import { callAllocator } from './calls.ts'
 import { unavailabilityOf } from './schedule.ts'
 import { sendOffers, sendRescind } from './frameworkMessages.ts'
@@ -26,14 +26,14 @@ export function offerCallback(api: MasterApi, event: Received<'master', 'offerCa
   const framework = data.frameworks.get(frameworkId)
   const activeFramework = framework && isActive(api, framework) ? framework : null
   const offersToSend: Offer[] = []
-  let info: AllocationInfo = { role: '' }
-  let index = 0
+  let allocationInfo: AllocationInfo = { role: '' }
+  let positionHint = 0 // Speeds up the look-up: callbacks mostly list the agents in the same order.
   for (const { agent: name, role, resources } of offers) {
-    const agent = agentNamed(data, index, name)
-    index += 1
+    const agent = findOfferedAgent(data, positionHint, name)
+    positionHint += 1
     if (activeFramework && agent && isAgentActive(api, agent)) {
-      if (info.role !== role) info = { role } // Consecutive offers of a role share one object.
-      offersToSend.push(makeOffer(api, activeFramework, agent, info, resources))
+      if (allocationInfo.role !== role) allocationInfo = { role } // Consecutive offers of a role share one object.
+      offersToSend.push(makeOffer(api, activeFramework, agent, allocationInfo, resources))
     } else callAllocator(api, 'recoverResources', { frameworkId, agent: name, role, resources, isAllocated: false })
   }
   if (activeFramework && offersToSend.length > 0) sendOffers(api, activeFramework, offersToSend)
@@ -45,41 +45,58 @@ function makeOffer(
   api: MasterApi,
   framework: FrameworkRecord,
   agent: AgentRecord,
-  info: AllocationInfo,
-  text: string,
+  allocationInfo: AllocationInfo,
+  resourcesText: string,
 ): Offer {
   const { data } = api
-  const { role } = info
+  const { role } = allocationInfo
+  // `data.offers` is a sliding window: a list indexed by offer number, which drops ended offers from its front.
   const number = nextNumber(data.offers)
   const key = `O${number}`
   const id = `${data.info.id}-${key}`
-  const resources = toResources(text)
-  const record: OfferRecord = { id, key, number, framework, agent, role, resources, text, series: -1, machine: null }
+  const resources = toResources(resourcesText)
+  const record: OfferRecord = {
+    id,
+    key,
+    number,
+    framework,
+    agent,
+    role,
+    resources,
+    resourcesText,
+    series: -1,
+    machine: null,
+  }
   addToWindow(data.offers, record)
   framework.offers += 1
   putOffer(agent, record)
   if (api.recordsSeries) data.changedAgents.add(agent.id)
   record.machine = api.bulk.spawn('master/offer', 'master/offer:O', number, id)
-  if (api.recordsSeries) writeFirstPoint(api, number, record)
-  return messageOf(api, record, info)
+  if (api.recordsSeries) writeFirstPoint(api, record)
+  return messageOf(api, record, allocationInfo)
 }
 
-/** Writes the first point of an offer's series. The name of the series is interned on first use (-1 until then). */
-function writeFirstPoint(api: MasterApi, number: number, offer: OfferRecord): void {
-  const internedName = api.bulk.nameNumber('offer/O', number)
-  offer.series = internedName >= 0 ? internedName : api.bulk.addName('offer/O', number, offerSeries(offer.key))
+/** Begins an offer's series, and sets `offer.series` (-1 until now) to the id of its name in the trace's strings. */
+function writeFirstPoint(api: MasterApi, offer: OfferRecord): void {
+  // The name exists already if an earlier master made an offer with this number.
+  const knownId = api.bulk.nameNumber('offer/O', offer.number)
+  offer.series = knownId >= 0 ? knownId : api.bulk.addName('offer/O', offer.number, offerSeries(offer.key))
   api.recordPoint(offer.series, 1, pointOf(offer))
 }
 
 const NO_EXECUTORS: readonly string[] = []
 
-/** The offer as it is sent to the framework, with its unavailability if maintenance (`data.machines`) is planned. */
+/** The offer as it is sent to the framework, with its unavailability if maintenance is planned. */
 function messageOf(api: MasterApi, offer: OfferRecord, allocationInfo: AllocationInfo): Offer {
   const message = plainMessageOf(offer, allocationInfo)
-  return api.data.machines.size === 0 ? message : { ...message, ...unavailabilityOf(api, offer.agent.name) }
+  const isMaintenancePlanned = api.data.machines.size > 0
+  return isMaintenancePlanned ? { ...message, ...unavailabilityOf(api, offer.agent.name) } : message
 }
 
-function plainMessageOf({ id, framework, agent, text: resources }: OfferRecord, allocationInfo: AllocationInfo): Offer {
+function plainMessageOf(
+  { id, framework, agent, resourcesText: resources }: OfferRecord,
+  allocationInfo: AllocationInfo,
+): Offer {
   const { attributes, domain, name: hostname, id: slaveId, executors } = agent
   const frameworkExecutors = executors.size === 0 ? undefined : executors.get(framework.id)
   const executorIds = frameworkExecutors === undefined ? NO_EXECUTORS : [...frameworkExecutors.keys()]
@@ -89,8 +106,8 @@ function plainMessageOf({ id, framework, agent, text: resources }: OfferRecord, 
     : { id, frameworkId, slaveId, hostname, resources, attributes, executorIds, allocationInfo }
 }
 
-function pointOf({ key, framework, role, agent, text }: OfferRecord): OfferPoint {
-  return { offer: key, framework: framework.name, role, agent: agent.name, resources: text }
+function pointOf({ key, framework, role, agent, resourcesText }: OfferRecord): OfferPoint {
+  return { offer: key, framework: framework.name, role, agent: agent.name, resources: resourcesText }
 }
 
 /** Entry action of OUTSTANDING; the event contains the offer's id. Arms the timer if `--offer_timeout` is set. */
@@ -105,8 +122,7 @@ function removeOffer(api: MasterApi, offer: OfferRecord, end: OfferEnd): void {
   const { agent, machine } = offer
   removeFromWindow(data.offers, offer.number)
   offer.framework.offers -= 1
-  if (agent.offer === offer && agent.furtherOffers === null) agent.offer = null
-  else dropOffer(agent, offer)
+  dropOffer(agent, offer)
   if (api.recordsSeries) data.changedAgents.add(agent.id)
   if (end !== 'accepted') recordOfferEnd(api, offer, { end })
   if (machine) api.bulk.remove(machine)
@@ -119,7 +135,11 @@ export function recordOfferEnd(api: MasterApi, offer: OfferRecord, how: Pick<Off
 }
 
 /** Releases an offer's resources in the allocator, unless its agent was removed. */
-function release(api: MasterApi, { framework, agent, role, text: resources }: OfferRecord, filters?: Filters): void {
+function release(
+  api: MasterApi,
+  { framework, agent, role, resourcesText: resources }: OfferRecord,
+  filters?: Filters,
+): void {
   if (!agent.registered) return
   const frameworkId = framework.id
   const isAllocated = false
@@ -152,7 +172,7 @@ export const OFFER_EFFECTS = {
   endDeclined: endEffect('declined'),
   endDiscarded: endEffect('discarded'),
   endRescinded: endEffect('rescinded'),
-  endAtTimeout: withAgentSeries(endEffect('rescinded')),
+  endAtTimeout: thenRecordAgentUsage(endEffect('rescinded')),
 }
 
 type Ending = 'accept' | 'decline' | 'discard' | 'rescind'

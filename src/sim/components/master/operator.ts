@@ -15,7 +15,7 @@ import type { SimEvent, Effect } from '../../kernel/definition.ts'
 import { beforeAndAfter, type Conversion, type Reservation } from '../operations.ts'
 import { resourceText } from '../resourceText.ts'
 import type { AgentRecord, FrameworkRecord, MasterApi } from './data.ts'
-import { frameworkMachine, offersOn, sendToAgentMachine } from './lookUp.ts'
+import { frameworkMachineId, offersOn, sendToAgentMachine } from './lookUp.ts'
 import { ownAgentKey, ownAgent } from './agents.ts'
 import { callAllocator } from './calls.ts'
 import { machineChanged } from './maintenance.ts'
@@ -57,7 +57,7 @@ export function teardownTargets(
 
 export function teardown(api: MasterApi, event: SimEvent): void {
   for (const framework of teardownTargets(api.data, event))
-    api.sendEvent(frameworkMachine(framework), { type: 'remove' })
+    api.sendEvent(frameworkMachineId(framework), { type: 'remove' })
 }
 
 /** Wraps the handler of a request about an agent: it gets the slave id, and is skipped for an unknown agent. */

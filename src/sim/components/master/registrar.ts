@@ -6,7 +6,7 @@ import { nextInt } from '#base/rng.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
 import { AgentData } from '../agent/data.ts'
 import type { MasterApi } from './data.ts'
-import { agentMachine } from './lookUp.ts'
+import { agentMachineId } from './lookUp.ts'
 import { applyOperation, emptyRegistry, type Registry, type RegistryOperation } from './registry.ts'
 
 /** Shortest and longest duration of a write to the replicated log. A recorded real master took 0.4 ms. */
@@ -60,8 +60,8 @@ export function registryStored(api: MasterApi): void {
   if (registrar.queue.length > 0 && registrar.storing.length === 0) storeRegistry(api)
 }
 
-/** Notifies the agent's state machine named by `key`, handing it the fields of `pass`; without a key, the master. */
+/** Notifies the agent's state machine named by `key`, handing it the fields of `eventFields`; without a key, the master. */
 function continueAfterWrite(api: MasterApi, operation: RegistryOperation): void {
   if (operation.key === undefined) api.sendEvent(api.id, { type: 'settled', operation })
-  else api.sendEvent(agentMachine({ key: operation.key }), { type: 'written', ...operation.pass })
+  else api.sendEvent(agentMachineId({ key: operation.key }), { type: 'written', ...operation.eventFields })
 }

@@ -56,7 +56,7 @@ interface OfKind<K extends string> {
   readonly kind: K
   readonly key?: string
   /** Additional properties of the event `written`. */
-  readonly pass?: Readonly<Record<string, unknown>>
+  readonly eventFields?: Readonly<Record<string, unknown>>
 }
 
 export type RegistryOperation =

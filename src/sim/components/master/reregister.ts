@@ -1,6 +1,11 @@
 /**
- * Re-registration of an agent with an id: after its restart, a broken link, a time of being unreachable, or a failover
- * of the master. Source: master.cpp, reregisterSlave … ___reregisterSlave, __reregisterSlave, reconcileKnownSlave.
+ * Re-registration of an agent with an id. `ReregisterSlaveMessage` passes the message to the master's state machine for
+ * that agent (`machines/agent.ts`), whose actions are below; `agents.own…` returns their agent. By the agent's state:
+ * - Unreachable, removed or unknown: `writeReachable` and, once the registry is written, `readmit`.
+ * - Recovered from the registry after a failover of the master: `readmit`.
+ * - Disconnected: `reconcile`, `reconnect`, `activate` (unless an operator deactivated it), `sendDrainAndFrameworks`.
+ * - Connected: `reconcile`, `sendDrainAndFrameworks`.
+ * Source: master.cpp, reregisterSlave … ___reregisterSlave, __reregisterSlave, reconcileKnownSlave.
  */
 import { pushTo } from '#base/collections.ts'
 import { NANOS_PER_MS } from '#base/units.ts'
@@ -11,7 +16,7 @@ import type { MessageEvent, Received } from '../../kernel/handlers.ts'
 import { resourceText, toResources, withReserved } from '../resourceText.ts'
 import { latestHealthField } from '../seenStatuses.ts'
 import type { AgentRecord, FrameworkRecord, MasterApi } from './data.ts'
-import { agentMachine, frameworkMachine, observerOf, taskKey, agentKey, pidOf } from './lookUp.ts'
+import { agentMachineId, frameworkMachineId, observerOf, taskKey, agentKey, pidOf } from './lookUp.ts'
 import * as agents from './agents.ts'
 import { callAllocator } from './calls.ts'
 import { rejectIfDown } from './maintenance.ts'
@@ -35,7 +40,7 @@ export function ReregisterSlaveMessage(api: MasterApi, event: Received<'master',
     return api.send(name, 'ShutdownMessage', { message: 'Agent attempted to reregister with different IP / hostname' })
   // The agent's state machine: the current one, one left from before it became unregistered, or a new one.
   const key = registered?.key ?? agentKey(api, name, slaveId) ?? agents.spawnAgent(api, name, slaveId)
-  api.sendEvent(agentMachine({ key }), { ...event, overlay: operatorStateOf(api, slaveId) })
+  api.sendEvent(agentMachineId({ key }), { ...event, operatorState: operatorStateOf(api, slaveId) })
 }
 
 /** The state that an operator set for the agent, which it re-enters on re-registration; null for an active agent. */
@@ -46,13 +51,14 @@ export function operatorStateOf(api: MasterApi, slaveId: string): 'drained' | 'd
   return deactivated.has(slaveId) ? 'deactivated' : null
 }
 
+/** Marks the agent as reachable in the registry. `readmit` then gets the `eventFields` in the event `written`. */
 export function writeReachable(api: MasterApi, event: Received<'master', 'ReregisterSlaveMessage'>): void {
   const { body } = event
   const slaveId = agents.ownSlaveId(api)
   const name = event.from ?? ''
   const agent = { name, info: body.slave }
-  const pass = { body, from: name, overlay: operatorStateOf(api, slaveId) }
-  writeRegistry(api, { kind: 'markReachable', key: agents.ownAgentKey(api), slaveId, agent, pass })
+  const eventFields = { body, from: name, operatorState: operatorStateOf(api, slaveId) }
+  writeRegistry(api, { kind: 'markReachable', key: agents.ownAgentKey(api), slaveId, agent, eventFields })
 }
 
 /**
@@ -69,14 +75,14 @@ export function readmit(
   const slaveId = agents.ownSlaveId(api)
   const name = event.from ?? ''
   // Schedulers get no updates if the agent merely returns after a failover of the master.
-  const reason = data.recovered.has(slaveId) ? null : REREGISTERED
-  if (reason !== null) reportReturnedTasks(api, body, data.unreachable.has(slaveId))
+  const isRecovered = data.recovered.has(slaveId)
+  if (!isRecovered) reportReturnedTasks(api, body, data.unreachable.has(slaveId))
   data.recovered.delete(slaveId)
   data.unreachable.delete(slaveId)
   const agent = agents.addAgentRecord(api, name, body)
   agent.reregisteredAt = api.now
   const unknown = addUnknownFrameworks(api, body)
-  addReportedTasks(api, agent, body, reason)
+  addReportedTasks(api, agent, body, isRecovered ? null : REREGISTERED)
   forgetUnreachable(api, slaveId)
   agents.addAgentToAllocator(api, agent)
   sendDrainConfig(api, agent)
@@ -171,7 +177,7 @@ export function sendDrainConfig(api: MasterApi, agent: AgentRecord): void {
 function sendFrameworksToAgent(api: MasterApi, agent: AgentRecord, body: Reregister, unknown: UnknownFrameworks): void {
   for (const { id = '' } of body.frameworks) {
     const unknownFramework = unknown.get(id)
-    if (unknownFramework) api.sendEvent(frameworkMachine(unknownFramework), { type: 'recover' })
+    if (unknownFramework) api.sendEvent(frameworkMachineId(unknownFramework), { type: 'recover' })
     const framework = api.data.frameworks.get(id)
     if (!framework || unknownFramework) continue
     const pid = pidOf(framework)

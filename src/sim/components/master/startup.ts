@@ -8,7 +8,7 @@ import { formatResources } from '#model/resources.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import type { MasterApi, Session } from './data.ts'
-import { agentMachine } from './lookUp.ts'
+import { agentMachineId } from './lookUp.ts'
 import { spawnAgent } from './agents.ts'
 import { callAllocator } from './calls.ts'
 import { writeRegistry, registryOf } from './registrar.ts'
@@ -89,7 +89,10 @@ function agentsToPrune(api: MasterApi, lost: Registry['gone']): string[] {
   return byAge.flatMap(([id, { atMs }], i) => (i < surplus || api.now - atMs > registryMaxAgentAgeMs ? [id] : []))
 }
 
-/** Restores weights and quotas from the registry or, if it has none yet, from the scenario. */
+/**
+ * Restores weights and quotas from the registry. The scenario supplies those of roles without an entry; a removed quota
+ * keeps an empty entry, so it does not return.
+ */
 function recoverSettings(api: MasterApi, registry: Registry): void {
   const { data, scenario } = api
   for (const [role, { weight, quota }] of Object.entries(scenario.roles)) {
@@ -135,7 +138,7 @@ function recoverAgents(api: MasterApi, registry: Registry): void {
 
 function recoverAgent(api: MasterApi, name: string, slaveId: string, type: string): void {
   const key = spawnAgent(api, name, slaveId)
-  api.sendEvent(agentMachine({ key }), { type })
+  api.sendEvent(agentMachineId({ key }), { type })
 }
 
 /**

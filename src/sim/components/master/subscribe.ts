@@ -8,7 +8,7 @@ import type { OfferConstraints } from '#model/offerConstraints.ts'
 import { compilePattern } from '#model/pattern.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { FrameworkRecord, type MasterApi } from './data.ts'
-import { frameworkMachine, unusedMachineKey, isConnected, idSuffix } from './lookUp.ts'
+import { frameworkMachineId, unusedMachineKey, isConnected, idSuffix } from './lookUp.ts'
 import { roleError } from './roleNames.ts'
 import { sendFrameworkError, sendRegistered } from './frameworkMessages.ts'
 import { idError } from './validate.ts'
@@ -36,7 +36,7 @@ export function SUBSCRIBE(api: MasterApi, event: Subscribe): void {
 /** Adds a subscribing framework whose id this master did not create. Source: master.cpp, recoverFramework. */
 function recover(api: MasterApi, id: string, info: FrameworkInfo): FrameworkRecord {
   const framework = addFrameworkRecord(api, id, info)
-  api.sendEvent(frameworkMachine(framework), { type: 'recover' })
+  api.sendEvent(frameworkMachineId(framework), { type: 'recover' })
   return framework
 }
 
@@ -64,13 +64,13 @@ export function addFrameworkRecord(api: MasterApi, id: string, info: FrameworkIn
   const key = unusedMachineKey(api, 'framework', info.name, idSuffix(id))
   const framework = new FrameworkRecord(key, id, info, api.now)
   data.frameworks.set(id, framework)
-  api.spawn('master/framework', frameworkMachine(framework), id)
+  api.spawn('master/framework', frameworkMachineId(framework), id)
   return framework
 }
 
 /** Passes the subscription on to the framework's state machine, with the facts that its guards need. */
 function passOn(api: MasterApi, framework: FrameworkRecord, event: Subscribe, info: FrameworkInfo, v1: boolean): void {
-  api.sendEvent(frameworkMachine(framework), {
+  api.sendEvent(frameworkMachineId(framework), {
     ...event,
     body: { ...event.body, frameworkInfo: { ...info, id: framework.id } },
     v1,

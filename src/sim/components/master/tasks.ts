@@ -1,7 +1,13 @@
 /**
- * Task records: created by a launch or from an agent's report, changed by updates, and completed when the terminal
- * update is acknowledged. Each task has a state machine, whose actions are `TASK_EFFECTS`. Source: master.cpp, addTask,
- * updateTask, removeTask; master.hpp, Framework, Slave.
+ * The master's records of tasks and executors. The exported functions update a task's record and send an event to its
+ * state machine (`machines/task.ts`), which at once runs these actions:
+ * - The first live state, such as TASK_STAGING: `hold` counts the task's resources as used.
+ * - A terminal state: `release` frees the resources.
+ * - `acknowledged`: `complete` moves the record to the framework's completed tasks.
+ * - `unreachable` or `lostWithAgent`: `release`, then `keepUnreachable` moves the record to the unreachable tasks.
+ *
+ * `skipAllocator`: the allocator has dropped the whole agent, so no resources are returned to it.
+ * Source: master.cpp, addTask, updateTask, removeTask; master.hpp, Framework, Slave.
  */
 import { secondsAt } from '#base/units.ts'
 import { must } from '#base/assert.ts'
@@ -13,7 +19,7 @@ import type { SimEvent } from '../../kernel/definition.ts'
 import { resourceText, toResources } from '../resourceText.ts'
 import { appendFullStatus } from '../seenStatuses.ts'
 import type { AgentRecord, FrameworkRecord, MasterApi, TaskRecord } from './data.ts'
-import { agentMachine, unusedMachineKey, taskKey, taskMachine } from './lookUp.ts'
+import { agentMachineId, unusedMachineKey, taskKey, taskMachineId } from './lookUp.ts'
 import { callAllocator } from './calls.ts'
 import { addUsedResources, removeUsedResources, recordTaskChange } from './usage.ts'
 import type { TaskInput } from './machines/task.ts'
@@ -28,29 +34,40 @@ export function addTask(api: MasterApi, framework: FrameworkRecord, agent: Agent
   const lost = framework.unreachable.get(newTask.taskId)
   framework.unreachable.delete(newTask.taskId)
   const reused = lost && lost.slaveId === agent.id ? lost : undefined
-  if (lost && !reused) api.removeMachine(taskMachine(lost))
+  if (lost && !reused) api.removeMachine(taskMachineId(lost))
   const task = reused ?? newRecord(api, framework, agent, newTask)
   framework.tasks.set(task.taskId, task)
   agent.tasks.set(taskKey(framework.id, task.taskId), task)
   task.state = newTask.state
   task.reason = newTask.reason ?? null
+  // State and uuid of the last update that was forwarded to the scheduler.
   task.statusState = newTask.statusState
   task.statusUuid = newTask.statusUuid
   task.statuses = newTask.statuses ?? []
-  if (!reused) api.spawn('master/task', taskMachine(task), { frameworkId: framework.id, taskId: task.taskId })
-  api.sendEvent(taskMachine(task), { type: newTask.state })
+  if (!reused) api.spawn('master/task', taskMachineId(task), { frameworkId: framework.id, taskId: task.taskId })
+  api.sendEvent(taskMachineId(task), { type: newTask.state })
   recordTaskChange(api, task, !isTerminal(newTask.state))
 }
 
 function newRecord(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord, newTask: NewTask): TaskRecord {
+  // `key` is the task's part of the id of its state machine.
   const ids = { key: unusedMachineKey(api, 'task', newTask.taskId, framework.key), frameworkId: framework.id }
-  return { ...ids, slaveId: agent.id, holdsResources: false, reason: null, recorded: '', statuses: [], ...newTask }
+  return {
+    ...ids,
+    slaveId: agent.id,
+    holdsResources: false,
+    reason: null,
+    lastTracedState: '',
+    statuses: [],
+    ...newTask,
+  }
 }
 
 /** Changes the state of a task's record. A terminal state does not change. */
-export function changeTask(api: MasterApi, task: TaskRecord, state: string, reason: string | null): void {
-  if (isTerminal(task.state) || !api.sendEvent(taskMachine(task), { type: state })) return
-  setState(api, task, state, reason)
+export function applyReportedState(api: MasterApi, task: TaskRecord, state: string, reason: string | null): void {
+  if (isTerminal(task.state)) return
+  const isAccepted = api.sendEvent(taskMachineId(task), { type: state })
+  if (isAccepted) setState(api, task, state, reason)
 }
 
 function setState(api: MasterApi, task: TaskRecord, state: string, reason: string | null): void {
@@ -60,8 +77,8 @@ function setState(api: MasterApi, task: TaskRecord, state: string, reason: strin
 }
 
 /** Moves a task to the completed ones: its terminal update was acknowledged, or the master itself ended it. */
-export function closeTask(api: MasterApi, task: TaskRecord): void {
-  api.sendEvent(taskMachine(task), { type: 'acknowledged' })
+export function completeTask(api: MasterApi, task: TaskRecord): void {
+  api.sendEvent(taskMachineId(task), { type: 'acknowledged' })
 }
 
 /** Adds a status created by the master to the task's statuses, even if the task has ended. Source: updateTask. */
@@ -74,14 +91,14 @@ function appendMasterStatus(api: MasterApi, task: TaskRecord, state: string, rea
   })
 }
 
-/** Ends a task by decision of the master, regardless of the agent. A `silent` event skips the allocator. */
+/** Ends a task by decision of the master, regardless of the agent. */
 export function endTask(api: MasterApi, task: TaskRecord, state: string, reason: string, skipAllocator: boolean): void {
   appendMasterStatus(api, task, state, reason)
   if (!isTerminal(task.state)) {
-    api.sendEvent(taskMachine(task), { type: state, silent: skipAllocator })
+    api.sendEvent(taskMachineId(task), { type: state, skipAllocator })
     setState(api, task, state, reason)
   }
-  closeTask(api, task)
+  completeTask(api, task)
 }
 
 /** Moves a task of an unreachable agent to the unreachable ones, from which it may return. */
@@ -93,7 +110,7 @@ export function markTaskUnreachable(api: MasterApi, task: TaskRecord, state: str
     task.reason = reason
   }
   const isUnreachable = isLive && state === 'TASK_UNREACHABLE'
-  api.sendEvent(taskMachine(task), { type: isUnreachable ? 'unreachable' : 'lostWithAgent', silent: true })
+  api.sendEvent(taskMachineId(task), { type: isUnreachable ? 'unreachable' : 'lostWithAgent', skipAllocator: true })
   recordTaskChange(api, task, /* live */ false)
 }
 
@@ -101,7 +118,8 @@ export function frameworkOf(api: MasterApi, { frameworkId }: TaskInput): Framewo
   return must(api.data.frameworks.get(frameworkId), `the master knows the framework ${frameworkId}`)
 }
 
-function recordsOfRunningMachine(api: MasterApi): { framework: FrameworkRecord; task: TaskRecord } {
+/** The records of the task whose state machine runs the current action. */
+function ownRecords(api: MasterApi): { framework: FrameworkRecord; task: TaskRecord } {
   const { taskId } = api.context as TaskInput
   const framework = frameworkOf(api, api.context as TaskInput)
   const task = framework.tasks.get(taskId) ?? framework.unreachable.get(taskId)
@@ -110,33 +128,36 @@ function recordsOfRunningMachine(api: MasterApi): { framework: FrameworkRecord; 
 
 /** Entry action of live states: counts the task's resources as used on its agent. */
 function hold(api: MasterApi): void {
-  const { task } = recordsOfRunningMachine(api)
+  const { task } = ownRecords(api)
   const agent = api.data.agents.get(task.slaveId)
   task.holdsResources = true
   if (agent) addUsedResources(api, agent, task.frameworkId, task.resources)
 }
 
-/**
- * Exit action of live states: releases the resources at once, before any acknowledgement. The allocator is not notified
- * if the whole agent was removed.
- */
+/** Exit action of live states: releases the resources at once, before any acknowledgement. */
 function release(api: MasterApi, event: SimEvent): void {
-  const { task } = recordsOfRunningMachine(api)
+  const { task } = ownRecords(api)
   const agent = api.data.agents.get(task.slaveId)
   task.holdsResources = false
   if (!agent) return
   removeUsedResources(api, agent, task.frameworkId, task.resources)
-  if (event['silent'] !== true) recover(api, agent, task.frameworkId, task.role, task.resources)
+  if (event['skipAllocator'] !== true) returnToAllocator(api, agent, task.frameworkId, task.role, task.resources)
 }
 
-function recover(api: MasterApi, agent: AgentRecord, frameworkId: string, role: string, resources: Resources): void {
+function returnToAllocator(
+  api: MasterApi,
+  agent: AgentRecord,
+  frameworkId: string,
+  role: string,
+  resources: Resources,
+): void {
   if (resources.length === 0) return
   const text = resourceText(resources)
   callAllocator(api, 'recoverResources', { frameworkId, agent: agent.name, role, resources: text, isAllocated: true })
 }
 
 function complete(api: MasterApi): void {
-  const { framework, task } = recordsOfRunningMachine(api)
+  const { framework, task } = ownRecords(api)
   const { maxCompletedTasksPerFramework } = api.scenario.master
   framework.tasks.delete(task.taskId)
   framework.unreachable.delete(task.taskId)
@@ -144,16 +165,16 @@ function complete(api: MasterApi): void {
   framework.completed.set(task.taskId, task)
   dropOldest(framework.completed, maxCompletedTasksPerFramework)
   leaveAgent(api, task)
-  api.removeMachine(taskMachine(task))
+  api.removeMachine(taskMachineId(task))
 }
 
 function keepUnreachable(api: MasterApi): void {
-  const { framework, task } = recordsOfRunningMachine(api)
+  const { framework, task } = ownRecords(api)
   framework.tasks.delete(task.taskId)
   leaveAgent(api, task)
   framework.unreachable.set(task.taskId, task)
   const dropped = dropOldest(framework.unreachable, api.scenario.master.maxUnreachableTasksPerFramework)
-  if (dropped) api.removeMachine(taskMachine(dropped))
+  if (dropped) api.removeMachine(taskMachineId(dropped))
 }
 
 /** Removes and returns the oldest entry if there are more than `maxSize`. */
@@ -184,7 +205,7 @@ function leaveAgent(api: MasterApi, task: TaskRecord): void {
 export function checkDrained(api: MasterApi, agent: AgentRecord): void {
   const drain = api.data.draining.get(agent.id)
   if (drain?.state !== 'DRAINING' || agent.tasks.size > 0 || agent.operations.size > 0) return
-  api.sendEvent(agentMachine(agent), { type: 'drained', markGone: drain.markGone })
+  api.sendEvent(agentMachineId(agent), { type: 'drained', markGone: drain.markGone })
 }
 
 export function addExecutor(
@@ -213,7 +234,7 @@ export function removeExecutor(
   executorsById.delete(executorId)
   if (executorsById.size === 0) agent.executors.delete(frameworkId)
   removeUsedResources(api, agent, frameworkId, executor.resources)
-  if (!skipAllocator) recover(api, agent, frameworkId, executor.role, executor.resources)
+  if (!skipAllocator) returnToAllocator(api, agent, frameworkId, executor.role, executor.resources)
 }
 
 /** Records a removed framework's tasks as TASK_KILLED; sends no updates. Source: master.cpp, removeFramework. */
@@ -224,7 +245,7 @@ export function removeTasksOf(api: MasterApi, framework: FrameworkRecord): void 
     appendMasterStatus(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED')
     if (!isTerminal(task.state)) setState(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED')
     framework.completed.set(task.taskId, task)
-    api.removeMachine(taskMachine(task))
+    api.removeMachine(taskMachineId(task))
   }
   framework.unreachable.clear()
 }
@@ -239,7 +260,7 @@ export function forgetUnreachable(api: MasterApi, slaveId: string): void {
       if (task.slaveId === slaveId) {
         recordCause(api, { note: 'dropped', framework: framework.name, task: task.taskId })
         framework.unreachable.delete(task.taskId)
-        api.removeMachine(taskMachine(task))
+        api.removeMachine(taskMachineId(task))
       }
 }
 

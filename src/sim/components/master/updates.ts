@@ -9,7 +9,7 @@ import { isTerminal } from '#model/taskState.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import type { FrameworkRecord, MasterApi, TaskRecord } from './data.ts'
 import { isAgentConnected, isConnected, taskKey } from './lookUp.ts'
-import { changeTask, checkDrained, closeTask, removeExecutor, endTask, frameworkOf } from './tasks.ts'
+import { applyReportedState, checkDrained, completeTask, removeExecutor, endTask, frameworkOf } from './tasks.ts'
 import { appendFullStatus } from '../seenStatuses.ts'
 import { sendExecutorLost, forwardUpdate } from './frameworkMessages.ts'
 import { recordCause } from '../causes.ts'
@@ -28,7 +28,7 @@ export function StatusUpdateMessage(api: MasterApi, event: Received<'master', 'S
   }
   if (!task) return
   task.statuses = appendFullStatus(task.statuses, status)
-  changeTask(api, task, update.latestState ?? status.state, status.reason ?? null)
+  applyReportedState(api, task, update.latestState ?? status.state, status.reason ?? null)
   if (status.healthy === undefined || isTerminal(task.state)) return
   const result = status.healthy ? 'passed' : 'failed'
   // Annotates the run's recording with the result of the health check.
@@ -93,7 +93,7 @@ export function ACKNOWLEDGE(api: MasterApi, _caller: FrameworkRecord, body: Mess
   if (!agent || !isAgentConnected(api, agent)) return
   const task = agent.tasks.get(taskKey(frameworkId, taskId))
   if (task && task.statusState === undefined) return // This master has forwarded no update of the task.
-  if (task && isTerminal(task.statusState ?? '') && task.statusUuid === uuid) closeTask(api, task)
+  if (task && isTerminal(task.statusState ?? '') && task.statusUuid === uuid) completeTask(api, task)
   api.send(agent.name, 'StatusUpdateAcknowledgementMessage', { slaveId, frameworkId, taskId, uuid })
   checkDrained(api, agent)
 }

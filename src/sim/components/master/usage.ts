@@ -86,7 +86,7 @@ export function recordChangedAgents(api: MasterApi): void {
 }
 
 /** Wraps a state machine action so that the series of the agents that it changed are written once after it. */
-export function withAgentSeries(run: Effect<MasterApi>): Effect<MasterApi> {
+export function thenRecordAgentUsage(run: Effect<MasterApi>): Effect<MasterApi> {
   return withEventsOf(run, (api, event) => {
     run(api, event)
     recordChangedAgents(api)
@@ -108,9 +108,9 @@ export function recordTaskChange(api: MasterApi, task: TaskRecord, live: boolean
   const agent = api.data.agentNames.get(task.slaveId) ?? task.slaveId
   const { state, reason } = task
   const stateAndReason = `${state} ${reason ?? ''}`
-  if (stateAndReason !== task.recorded)
+  if (stateAndReason !== task.lastTracedState)
     api.recordTask({ framework, task: task.taskId, agent, state, seenBy: 'master', reason })
-  task.recorded = stateAndReason
+  task.lastTracedState = stateAndReason
   const body: TaskPoint = {
     task: task.taskId,
     framework,

@@ -100,10 +100,10 @@ function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'
     registerTime: now,
     lastStartTime: 0,
     executorHeartBeatTime: now,
-    stop: null,
+    stopRequest: null,
     stopTimeout: process.stopTimeout,
-    restarting: null,
-    reloading: null,
+    restartRequest: null,
+    reloadRequest: null,
     pendingMd5: null,
   }
   processes.set(process.id, entry)
@@ -136,7 +136,7 @@ export const ANSWER_EFFECTS = {
   stopProcess: on('PUT /process/{id}/stop/{timeout}', (api, request) => {
     const { id, timeout } = request.body
     if (findProcessOrFail(api, request, DAEMON_ERROR_CODES.stop))
-      api.sendEvent(processMachineId(api, id), { type: 'stop', timeout, waiting: senderOf(request) })
+      api.sendEvent(processMachineId(api, id), { type: 'stop', timeout, replyTo: senderOf(request) })
   }),
   /** Deletes only a stopped process. For an unknown process it also reports success. */
   deleteProcess: on('DELETE /process/{id}', (api, request) => {
@@ -157,7 +157,7 @@ export const ANSWER_EFFECTS = {
     const { id } = request.body
     if (
       findProcessOrFail(api, request, DAEMON_ERROR_CODES.stop) &&
-      !api.sendEvent(processMachineId(api, id), { type: 'reload', waiting: senderOf(request) })
+      !api.sendEvent(processMachineId(api, id), { type: 'reload', replyTo: senderOf(request) })
     )
       fail(api, senderOf(request), DAEMON_ERROR_CODES.stop, `process ${id} does not run`)
   }),
@@ -168,7 +168,7 @@ export const ANSWER_EFFECTS = {
     if (!entry) return
     if (statusOf(api, id) !== 'running')
       return fail(api, senderOf(request), DAEMON_ERROR_CODES.stop, `process ${id} does not run`)
-    entry.restarting = senderOf(request)
-    api.sendEvent(processMachineId(api, id), { type: 'stop', timeout: entry.info.stopTimeout, waiting: null })
+    entry.restartRequest = senderOf(request)
+    api.sendEvent(processMachineId(api, id), { type: 'stop', timeout: entry.info.stopTimeout, replyTo: null })
   }),
 } satisfies Effects<DaemonApi>

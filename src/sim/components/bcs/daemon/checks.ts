@@ -1,4 +1,7 @@
-/** The daemon's periodic check of all its processes. Source: docs/reference/bcs.md#checking-a-process. */
+/**
+ * The periodic check in which BCS' per-host daemon looks for the users' processes that it started. Source:
+ * docs/reference/bcs.md#checking-a-process.
+ */
 import { processId } from '../info.ts'
 import { type DaemonApi, processMachineId, type ProcessEntry, statusOf, unixSeconds } from './data.ts'
 
@@ -19,7 +22,7 @@ export function isRunning(api: DaemonApi, { info }: ProcessEntry): boolean {
   return !unreadable && api.isUp(processId(info.id))
 }
 
-/** Arms the next check. Without running processes the timer is periodic, so that it does not keep the run going. */
+/** Arms the next check. While all processes are stopped, its timer does not keep the simulation going. */
 export function armCheck(api: DaemonApi, delayMs = CHECK_INTERVAL_MS): void {
   const isIdle = [...api.data.processes.keys()].every((id) => statusOf(api, id) === 'stopped')
   api.startTimer('checkInterval', delayMs, { type: 'checkInterval' }, { periodic: isIdle })
@@ -32,8 +35,8 @@ function hasMissedHeartbeats(api: DaemonApi, entry: ProcessEntry): boolean {
 /** Handles a process whose executor has ended: deletes it if it is stopped, else stops it. */
 function cleanUp(api: DaemonApi, { info }: ProcessEntry): void {
   const machine = processMachineId(api, info.id)
-  if (!api.sendEvent(machine, { type: 'delete' }))
-    api.sendEvent(machine, { type: 'stop', timeout: info.stopTimeout, waiting: null })
+  if (statusOf(api, info.id) === 'stopped') api.sendEvent(machine, { type: 'delete' })
+  else api.sendEvent(machine, { type: 'stop', timeout: info.stopTimeout, replyTo: null })
 }
 
 /** Checks all processes in sequence. */
@@ -45,8 +48,8 @@ export function checkAll(api: DaemonApi): void {
     }
     const inGrace = unixSeconds(api) - entry.lastStartTime < entry.info.startGracePeriod
     const found = isRunning(api, entry)
-    const message = `process ${id} is done`
-    api.sendEvent(processMachineId(api, id), { type: 'check', inGrace, found, message })
+    const messageIfMissing = `process ${id} is done`
+    api.sendEvent(processMachineId(api, id), { type: 'check', inGrace, found, message: messageIfMissing })
   }
   armCheck(api)
 }

@@ -10,9 +10,9 @@ import { setupMachine, defineComponent } from '../../define.ts'
 import { ANSWER_EFFECTS } from './answers.ts'
 import { type DaemonApi, type DaemonData, daemonDisk, processMachineId, store } from './data.ts'
 import { armCheck, CHECK_INTERVAL_MS, checkAll } from './checks.ts'
-import { askMetadata, askPackage, fromRegistry, notePackage, releaseLock, takeLock } from './packages.ts'
-import { processMachine } from './processMachine.ts'
-import * as running from './running.ts'
+import { askMetadata, askPackage, fromRegistry, notePackage, releasePackageLock, takePackageLock } from './packages.ts'
+import { processMachine, START_SCRIPT_ENDED, STOP_SCRIPT_ENDED } from './processMachine.ts'
+import * as startAndStopEffects from './running.ts'
 
 export interface DaemonInput {
   readonly agent: string
@@ -35,7 +35,9 @@ export const daemonMachine = setupMachine<typeof DAEMON_EFFECTS>().createMachine
         'PUT /process/{id}/reload': { actions: 'reloadProcess' },
         'PUT /process/{id}/restart': { actions: 'restartProcess' },
         200: { actions: 'fromRegistry' },
+        // A message: one of a process's scripts, or the process itself, reports its result.
         exit: { actions: 'commandEnded' },
+        // A broken link: a process that the daemon is stopping no longer exists.
         exited: { actions: 'processGone' },
       },
     },
@@ -49,28 +51,34 @@ function readFiles(api: DaemonApi): void {
   data.packages = packages
   const hasNoProcesses = Object.keys(processes).length === 0
   for (const [id, { status, ...stored }] of Object.entries(processes)) {
-    data.processes.set(id, { ...stored, stop: null, restarting: null, reloading: null })
+    data.processes.set(id, { ...stored, stopRequest: null, restartRequest: null, reloadRequest: null })
     api.spawn('daemon/process', processMachineId(api, id), { id })
+    // An event such as `was running` takes the new state machine to the stored status.
     api.sendEvent(processMachineId(api, id), { type: `was ${status}` })
   }
   const phase = data.checkPhaseMs ?? nextInt(api.rng, 1, CHECK_INTERVAL_MS)
   armCheck(api, hasNoProcesses ? phase : undefined)
 }
 
-const EVENT_OF = { StartCmd: 'startCmd', ReloadCmd: 'reloaded', SIGKILL: 'killed' } as const
+/** The event of a process's state machine, by what has finished. */
+const EVENT_AFTER = {
+  StartCmd: START_SCRIPT_ENDED,
+  StopCmd: STOP_SCRIPT_ENDED,
+  ReloadCmd: 'reloaded',
+  SIGKILL: 'killed',
+  process: 'processExit',
+} as const
 
-function commandEnded(api: DaemonApi, event: Received<'daemon', 'exit'>): void {
-  const exit = event.body
-  const machine = processMachineId(api, exit.id)
-  if (exit.of === 'process') api.sendEvent(machine, { type: 'processExit', body: exit })
-  else if (exit.of === 'StopCmd') api.sendEvent(machine, { type: 'stopCmdExit' })
-  else api.sendEvent(machine, { type: EVENT_OF[exit.of], exitCode: exit.exitCode, gone: exit.gone })
+/** Passes a result to the state machine of its process. `gone`: whether the user's process has ended too. */
+function forwardExit(api: DaemonApi, { body }: Received<'daemon', 'exit'>): void {
+  const { id, of: finished, exitCode, gone } = body
+  api.sendEvent(processMachineId(api, id), { type: EVENT_AFTER[finished], exitCode, gone })
 }
 
 /** Ends a stop command whose process has ended. */
 function processGone(api: DaemonApi, event: SimEvent): void {
   const id = (event.peer ?? '').slice('process:'.length)
-  api.sendEvent(processMachineId(api, id), { type: 'stopCmdExit' })
+  api.sendEvent(processMachineId(api, id), { type: STOP_SCRIPT_ENDED })
 }
 
 const DAEMON_EFFECTS = {
@@ -78,7 +86,7 @@ const DAEMON_EFFECTS = {
   checkAll,
   ...ANSWER_EFFECTS,
   fromRegistry: on('200', fromRegistry),
-  commandEnded: on('exit', commandEnded),
+  commandEnded: on('exit', forwardExit),
   processGone,
 } satisfies Effects<DaemonApi>
 
@@ -90,31 +98,14 @@ export const DAEMON = defineComponent<DaemonApi>({
 })
 
 export const PROCESS_EFFECTS = {
-  takeLock,
+  takeLock: takePackageLock,
   askMetadata,
   askPackage,
   notePackage,
-  link: releaseLock,
-  execStart: running.execStart,
-  noteStarted: running.noteStarted,
-  armGrace: running.armGrace,
-  noteRunning: running.noteRunning,
-  noteFailed: running.noteFailed,
-  noteDone: running.noteDone,
-  refuseStop: running.refuseStop,
-  answerStop: running.answerStop,
-  execStop: running.execStop,
-  stopCmdEnded: running.stopCmdEnded,
-  startPolling: running.startPolling,
-  poll: running.poll,
-  stopPolling: running.stopPolling,
-  kill: running.kill,
-  noteSurvived: running.noteSurvived,
-  reload: running.reload,
-  answerReload: running.answerReload,
-  forget: running.forget,
+  // Linking the unpacked package into the work directory is not simulated; only its lock is released.
+  link: releasePackageLock,
+  ...startAndStopEffects,
   stopGrace: (api) => api.cancelTimer('startGracePeriod'),
-  noteExit: on('processExit', running.noteExit),
   store,
 } satisfies Effects<DaemonApi>
 

@@ -20,18 +20,20 @@ export interface ProcessEntry {
   lastStartTime: number
   /** Time of the executor's last heartbeat, in Unix seconds. */
   executorHeartBeatTime: number
-  /** The stop request that is still to be answered; likewise `restarting` and `reloading`. */
-  stop: OpenDaemonRequest | null
+  /** The stop request that is still to be answered; likewise `restartRequest` and `reloadRequest`. */
+  stopRequest: OpenDaemonRequest | null
   /** Timeout of the current stop, in seconds. */
   stopTimeout: number
-  restarting: OpenDaemonRequest | null
-  reloading: OpenDaemonRequest | null
+  restartRequest: OpenDaemonRequest | null
+  reloadRequest: OpenDaemonRequest | null
   /** Package md5 from the registry, until the package is unpacked. */
   pendingMd5: string | null
 }
 
 /** Contents of a process's file. A restarted daemon continues from its `status`. */
-export type StoredProcess = Omit<ProcessEntry, 'stop' | 'restarting' | 'reloading'> & { readonly status: ProcessStatus }
+export type StoredProcess = Omit<ProcessEntry, 'stopRequest' | 'restartRequest' | 'reloadRequest'> & {
+  readonly status: ProcessStatus
+}
 
 export interface DaemonData {
   readonly agent: string
@@ -84,6 +86,6 @@ export function statusInfo(api: DaemonApi, entry: ProcessEntry): StatusInfo {
 
 /** Writes the process's file. Called at every change. */
 export function store(api: DaemonApi): void {
-  const { stop: _stop, restarting: _restarting, reloading: _reloading, ...kept } = ownProcess(api)
+  const { stopRequest: _stop, restartRequest: _restart, reloadRequest: _reload, ...kept } = ownProcess(api)
   daemonDisk(api).processes[kept.info.id] = { ...kept, status: statusOf(api, kept.info.id) }
 }

@@ -20,7 +20,7 @@ function needsRegistry({ data }: DaemonApi, uri: PackageUri): boolean {
 }
 
 /** Takes the lock of the process's package, or waits for other processes with the same package. */
-export function takeLock(api: DaemonApi): void {
+export function takePackageLock(api: DaemonApi): void {
   const { info } = ownProcess(api)
   const [uri] = info.uris
   if (!uri) {
@@ -34,7 +34,7 @@ export function takeLock(api: DaemonApi): void {
 }
 
 /** Releases the lock and passes it to the next process in the queue. */
-export function releaseLock(api: DaemonApi): void {
+export function releasePackageLock(api: DaemonApi): void {
   const { info } = ownProcess(api)
   const { locks, processes } = api.data
   for (const [file, queue] of locks) {

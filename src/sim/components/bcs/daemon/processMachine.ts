@@ -1,9 +1,18 @@
 /**
  * The states of a user's process in BCS' per-host daemon: fetch its package, start it, check it periodically, stop it.
- * The actions are in `packages.ts` and `running.ts`. Source: docs/reference/bcs.md#process-states, #packages.
+ * The actions are in `packages.ts` and `running.ts`; `store` writes the process's status to the daemon's disk.
+ * Source: docs/reference/bcs.md#process-states, #packages.
  */
 import { setupMachine } from '../../define.ts'
 import type { PROCESS_EFFECTS } from './daemon.ts'
+
+// Events. Their values are the names that traces contain.
+export const START_SCRIPT_ENDED = 'startCmd'
+export const STOP_SCRIPT_ENDED = 'stopCmdExit'
+/** The stop script has ended or was skipped, so the daemon now waits for the process to end. */
+export const AWAIT_PROCESS_END = 'stopCmd'
+export const POLL_TICK = 'stopLook'
+export const PROCESS_GONE = 'stopPoll'
 
 const process = setupMachine<typeof PROCESS_EFFECTS, { readonly id: string }>().extend({
   guards: {
@@ -49,6 +58,7 @@ export const processMachine = process.createMachine({
         stop: {},
       },
       states: {
+        // Processes with the same package take turns to fetch it: each waits for the package's lock.
         locking: {
           entry: 'takeLock',
           on: { locked: [{ guard: 'needsRegistry', target: 'metadata' }, { target: 'executing' }] },
@@ -59,10 +69,11 @@ export const processMachine = process.createMachine({
         },
         downloading: { entry: 'askPackage', on: { package: 'unpacking' } },
         unpacking: { after: { unpack: { target: 'executing', actions: 'notePackage' } } },
+        // `link` puts the package in place and releases its lock; `execStart` runs the start script.
         executing: {
           entry: ['link', 'execStart'],
           on: {
-            startCmd: [
+            [START_SCRIPT_ENDED]: [
               { guard: 'succeeded', target: '#daemonProcess.starting', actions: 'noteStarted' },
               { target: '#daemonProcess.stopped', actions: 'noteFailed' },
             ],
@@ -99,17 +110,16 @@ export const processMachine = process.createMachine({
         command: {
           entry: 'execStop',
           on: {
-            stopCmdExit: { actions: 'stopCmdEnded' },
-            stopCmd: [{ guard: 'timerPanics', target: 'hung' }, { target: 'polling' }],
+            [STOP_SCRIPT_ENDED]: { actions: 'stopCmdEnded' },
+            [AWAIT_PROCESS_END]: [{ guard: 'timerPanics', target: 'hung' }, { target: 'polling' }],
           },
         },
         polling: {
           entry: 'startPolling',
           exit: 'stopPolling',
           on: {
-            // `stopLook` is the tick of the polling timer; `stopPoll` reports that the process is gone.
-            stopLook: { actions: 'poll' },
-            stopPoll: stopped,
+            [POLL_TICK]: { actions: 'poll' },
+            [PROCESS_GONE]: stopped,
             stopTimeout: 'killing',
           },
         },

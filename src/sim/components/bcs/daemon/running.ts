@@ -1,18 +1,22 @@
 /**
- * Effects with which BCS' per-host daemon starts, checks and stops a user's process. `asImplemented`: follow the code
- * of BCS where it differs from its design. `OpenDaemonRequest`: an executor's request that is still to be answered.
+ * The effects of `processMachine.ts`, with which BCS' per-host daemon starts and stops a user's process.
+ * - Start: `execStart` runs the start script, then `noteStarted`; a later check leads to `noteRunning` or `noteFailed`.
+ * - Stop: `execStop` runs the stop script, then `stopCmdEnded`; `poll` waits for the process to end (`noteDone`). At
+ *   the timeout `kill` follows, and then `noteDone` or `noteSurvived`. A restart is a stop and a new start.
+ *
+ * An event's `replyTo` is the executor's request that caused it, or null. `asImplemented`: follow the code of BCS where
+ * it differs from its design.
  * Source: docs/reference/bcs.md#starting-a-process, #stopping-a-process.
  */
-import type { Exit } from '#model/messages/bcsBodies.ts'
 import { nextInt } from '#base/rng.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
-import type { MessageEvent } from '../../../kernel/handlers.ts'
 import { DAEMON_ERROR_CODES, processId } from '../info.ts'
 import { osProcess } from '../osProcess.ts'
 import { answer, fail } from './answers.ts'
 import { type DaemonApi, daemonDisk, ownProcess, unixSeconds, type OpenDaemonRequest } from './data.ts'
 import { isRunning } from './checks.ts'
-import { releaseLock } from './packages.ts'
+import { releasePackageLock } from './packages.ts'
+import { AWAIT_PROCESS_END, POLL_TICK, PROCESS_GONE, START_SCRIPT_ENDED } from './processMachine.ts'
 
 /** Source: docs/reference/bcs.md#stopping-a-process. */
 const STOP_POLL_MS = 1000
@@ -32,7 +36,7 @@ export function execStart(api: DaemonApi): void {
   const { agent, asImplemented } = api.data
   if (!isFoundCommand(api, info.startCmd)) {
     const message = `fork/exec ${info.startCmd}: no such file or directory`
-    api.sendEvent(api.id, { type: 'startCmd', exitCode: COMMAND_NOT_FOUND, message })
+    api.sendEvent(api.id, { type: START_SCRIPT_ENDED, exitCode: COMMAND_NOT_FOUND, message })
     return
   }
   api.startProcess(osProcess({ id: info.id, agent, behaviour: info.behaviour, tellsExit: !asImplemented }))
@@ -43,14 +47,14 @@ export function execStart(api: DaemonApi): void {
 export function noteStarted(api: DaemonApi): void {
   const entry = ownProcess(api)
   entry.lastStartTime = unixSeconds(api)
-  const { restarting } = entry
-  if (restarting) answer(api, restarting, { result: true })
-  entry.restarting = null
+  const { restartRequest } = entry
+  if (restartRequest) answer(api, restartRequest, { result: true })
+  entry.restartRequest = null
 }
 
 /** Arms a timer that only shows the start grace period; the check itself compares whole seconds. */
 export function armGrace(api: DaemonApi): void {
-  api.startTimer('startGracePeriod', ownProcess(api).info.startGracePeriod * 1000, { type: 'startGracePeriod' })
+  api.startTimer('startGracePeriod', ownProcess(api).info.startGracePeriod * 1000)
 }
 
 export function noteRunning(api: DaemonApi): void {
@@ -64,37 +68,39 @@ export function noteFailed(api: DaemonApi, event: SimEvent): void {
   const code = event['exitCode'] as number | undefined
   entry.message = (event['message'] as string | undefined) ?? `exit status ${code ?? 1}`
   if (!api.data.asImplemented && code !== undefined) entry.exitCode = code
-  releaseLock(api)
+  releasePackageLock(api)
 }
 
 /** Stores the exit code, which the daemon receives only in the design. The next check changes the state. */
-export function noteExit(api: DaemonApi, event: MessageEvent<'processExit', Exit>): void {
-  ownProcess(api).exitCode = event.body.exitCode
+export function noteExit(api: DaemonApi, event: SimEvent): void {
+  ownProcess(api).exitCode = event['exitCode'] as number | null // -- copied from the message `exit`
 }
 
 export function noteDone(api: DaemonApi): void {
   const entry = ownProcess(api)
   entry.message = `process ${entry.info.id} is done`
-  tellStopped(api, { result: true })
-  if (entry.restarting) api.sendEvent(api.id, { type: 'create' })
+  answerOpenStopRequest(api, { result: true })
+  if (entry.restartRequest) api.sendEvent(api.id, { type: 'create' })
 }
 
-function tellStopped(api: DaemonApi, outcome: Parameters<typeof answer>[2]): void {
+function answerOpenStopRequest(api: DaemonApi, outcome: Parameters<typeof answer>[2]): void {
   const entry = ownProcess(api)
-  if (entry.stop) answer(api, entry.stop, outcome)
-  entry.stop = null
+  if (entry.stopRequest) answer(api, entry.stopRequest, outcome)
+  entry.stopRequest = null
 }
 
+/** Refuses a request to stop a process that is starting or stopping. */
 export function refuseStop(api: DaemonApi, event: SimEvent): void {
-  const waiting = event['waiting'] as OpenDaemonRequest | null
+  const replyTo = event['replyTo'] as OpenDaemonRequest | null
   const { info } = ownProcess(api)
   const message = `process ${info.id} can't be stopped`
-  if (waiting) fail(api, waiting, DAEMON_ERROR_CODES.stop, message)
+  if (replyTo) fail(api, replyTo, DAEMON_ERROR_CODES.stop, message)
 }
 
+/** Answers a request to stop a process that is stopped already. */
 export function answerStop(api: DaemonApi, event: SimEvent): void {
-  const waiting = event['waiting'] as OpenDaemonRequest | null
-  if (waiting) answer(api, waiting, { result: true })
+  const replyTo = event['replyTo'] as OpenDaemonRequest | null
+  if (replyTo) answer(api, replyTo, { result: true })
 }
 
 /**
@@ -104,7 +110,7 @@ export function answerStop(api: DaemonApi, event: SimEvent): void {
 export function execStop(api: DaemonApi, event: SimEvent): void {
   const entry = ownProcess(api)
   const { info } = entry
-  entry.stop = event['waiting'] as OpenDaemonRequest | null
+  entry.stopRequest = event['replyTo'] as OpenDaemonRequest | null
   entry.stopTimeout = event['timeout'] as number
   const id = processId(info.id)
   if (info.stopCmd === '' || !isFoundCommand(api, info.stopCmd) || !api.isUp(id)) return stopCmdEnded(api)
@@ -118,19 +124,19 @@ export function execStop(api: DaemonApi, event: SimEvent): void {
  */
 export function stopCmdEnded(api: DaemonApi): void {
   const panics = api.data.asImplemented && ownProcess(api).stopTimeout === 0
-  if (panics) ownProcess(api).stop = null
-  api.sendEvent(api.id, { type: 'stopCmd', panics })
+  if (panics) ownProcess(api).stopRequest = null
+  api.sendEvent(api.id, { type: AWAIT_PROCESS_END, panics })
 }
 
 export function startPolling(api: DaemonApi): void {
-  api.startTimer('stopTimeout', ownProcess(api).stopTimeout * 1000, { type: 'stopTimeout' })
+  api.startTimer('stopTimeout', ownProcess(api).stopTimeout * 1000)
   poll(api)
 }
 
 /** Checks at once, then every second, whether the process has ended. */
 export function poll(api: DaemonApi): void {
-  if (isRunning(api, ownProcess(api))) api.startTimer('stopPoll', STOP_POLL_MS, { type: 'stopLook' })
-  else api.sendEvent(api.id, { type: 'stopPoll', found: false })
+  if (isRunning(api, ownProcess(api))) api.startTimer('stopPoll', STOP_POLL_MS, { type: POLL_TICK })
+  else api.sendEvent(api.id, { type: PROCESS_GONE })
 }
 
 export function stopPolling(api: DaemonApi): void {
@@ -151,22 +157,22 @@ export function kill(api: DaemonApi): void {
 export function noteSurvived(api: DaemonApi): void {
   const entry = ownProcess(api)
   entry.message = `stop process ${entry.info.id} pid ${entry.pid} failed`
-  tellStopped(api, { result: false, code: DAEMON_ERROR_CODES.stop, message: entry.message })
+  answerOpenStopRequest(api, { result: false, code: DAEMON_ERROR_CODES.stop, message: entry.message })
 }
 
 export function reload(api: DaemonApi, event: SimEvent): void {
   const { info } = ownProcess(api)
-  const waiting = event['waiting'] as OpenDaemonRequest
+  const replyTo = event['replyTo'] as OpenDaemonRequest
   if (info.reloadCmd === '')
-    return fail(api, waiting, DAEMON_ERROR_CODES.stop, `process ${info.id} has no reload command`)
-  ownProcess(api).reloading = waiting
+    return fail(api, replyTo, DAEMON_ERROR_CODES.stop, `process ${info.id} has no reload command`)
+  ownProcess(api).reloadRequest = replyTo
   api.send(processId(info.id), 'ReloadCmd', { command: info.reloadCmd, workDir: info.workDir, envs: info.envs })
 }
 
 export function answerReload(api: DaemonApi): void {
   const entry = ownProcess(api)
-  if (entry.reloading) answer(api, entry.reloading, { result: true })
-  entry.reloading = null
+  if (entry.reloadRequest) answer(api, entry.reloadRequest, { result: true })
+  entry.reloadRequest = null
 }
 
 /** Removes the process from memory. The code of BCS keeps its file, so that a restarted daemon reads it again. */

@@ -18,7 +18,7 @@ export interface Loop {
   /** Tasks left in the current round. */
   queue: readonly string[]
   /** The request whose response the loop waits for. */
-  call: Call | null
+  openRequest: DaemonRequest | null
 }
 
 export interface TaskEntry {
@@ -31,11 +31,11 @@ export interface TaskEntry {
   failures: number
   runningAt: number
   /** Whether the shutdown of the task is complete. */
-  down: boolean
+  isShutDown: boolean
 }
 
-export interface Call {
-  readonly number: number
+export interface DaemonRequest {
+  readonly id: number
   readonly loop: LoopName
   readonly task: string
   readonly name: keyof DaemonCalls
@@ -50,11 +50,11 @@ export class ExecutorData {
   /** For each task, the uuid of its newest update that is not acknowledged. */
   readonly pending = new Map<string, string>()
   readonly loops: Record<LoopName, Loop> = { launch: idleLoop(), inspect: idleLoop(), shutdown: idleLoop() }
-  nextCall = 1
+  nextRequestId = 1
   /** Number of rounds of the inspect loop. */
-  rounds = 0
+  inspectRounds = 0
   /** Whether a scheduler, user or signal requested the shutdown. Tasks that end afterwards count as finished. */
-  asked = false
+  isShutdownRequested = false
 
   constructor(input: ExecutorInput, scenario: Scenario) {
     this.input = input
@@ -92,5 +92,5 @@ export function decodeData({ data = '' }: TaskInfo): ProcessInfo | null {
 }
 
 function idleLoop(): Loop {
-  return { queue: [], call: null }
+  return { queue: [], openRequest: null }
 }

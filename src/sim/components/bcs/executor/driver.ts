@@ -1,6 +1,7 @@
 /**
- * The process-executor's own client of the v1 executor API. Unlike Mesos' libraries it stores no state: it tries to
- * subscribe again without a limit and without unacknowledged updates, and has neither a heartbeat nor a grace period.
+ * The client of Mesos' v1 executor API in the process-executor, with which the framework Tencent BCS runs plain OS
+ * processes. Unlike Mesos' libraries it stores no state: it tries to subscribe again without a limit and without
+ * unacknowledged updates, and has neither a heartbeat nor a grace period. `call…` passes an event on to the executor.
  * Source: docs/reference/bcs.md#connections, #executor.
  */
 import { devolve, evolve } from '#model/dialects.ts'
@@ -25,6 +26,7 @@ export const driverMachine = driver.createMachine({
   id: 'processDriver',
   context: ({ input }) => ({ agent: input.agent }),
   initial: 'connecting',
+  // A status update is dropped in every state but `subscribed`.
   on: { stop: '.stopped', sendStatusUpdate: {} },
   states: {
     connecting: { entry: 'connect', on: { connected: 'subscribing', refused: 'waiting' } },
@@ -64,16 +66,17 @@ const EFFECTS = {
     const { agent, frameworkId, executorId } = api.data.input
     api.send(agent, 'SUBSCRIBE', { frameworkId, executorId, unacknowledgedTasks: [], unacknowledgedUpdates: [] })
   },
-  waitToSubscribe: (api) => api.startTimer('subscribeAgain', SUBSCRIBE_AGAIN_MS, { type: 'subscribeAgain' }),
+  waitToSubscribe: (api) => api.startTimer('subscribeAgain', SUBSCRIBE_AGAIN_MS),
   callRegistered: on('SUBSCRIBED', callRegistered),
   callLaunchGroup: on('LAUNCH_GROUP', (api, { body }) => {
     callExecutor(api, 'launchTaskGroup', { taskGroup: devolve<TaskGroupInfo>(body.taskGroup) })
   }),
   callAcknowledged: on('ACKNOWLEDGED', callAcknowledged),
   callShutdown: (api) => callExecutor(api, 'shutdown', {}),
-  /** The code of BCS does not handle a framework message. */
+  /** BCS' design passes a framework message on, but its real code drops it. The scenario chooses between the two. */
   callMessage: on('MESSAGE', (api, { body: { data } }) => {
-    if (!isAsImplemented(api.scenario, api.data.input.framework)) callExecutor(api, 'frameworkMessage', { data })
+    const followsDesign = !isAsImplemented(api.scenario, api.data.input.framework)
+    if (followsDesign) callExecutor(api, 'frameworkMessage', { data })
   }),
   /** Sends an update once. A lost one is covered by the next report, every 30 s. */
   sendUpdate: on('sendStatusUpdate', (api, { body }) => {

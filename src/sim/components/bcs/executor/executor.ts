@@ -70,7 +70,7 @@ function forgetUpdate(api: ExecutorApi, event: Received<'executor', 'acknowledge
 
 function awaitAcknowledgements(api: ExecutorApi): void {
   if (api.data.pending.size === 0) api.sendEvent(api.id, { type: 'acknowledgedAll' })
-  else api.startTimer('ackWait', ACK_WAIT_MS, { type: 'ackWait' })
+  else api.startTimer('ackWait', ACK_WAIT_MS)
 }
 
 /**
@@ -79,7 +79,7 @@ function awaitAcknowledgements(api: ExecutorApi): void {
  */
 function exitSoon(api: ExecutorApi): void {
   const uptimeMs = api.now - api.data.startedAt
-  api.startTimer('exitLook', EXIT_POLL_MS - (uptimeMs % EXIT_POLL_MS), { type: 'exitLook' })
+  api.startTimer('exitLook', EXIT_POLL_MS - (uptimeMs % EXIT_POLL_MS))
 }
 
 export const EXECUTOR_EFFECTS = {
@@ -89,17 +89,17 @@ export const EXECUTOR_EFFECTS = {
   launch: on('launchTaskGroup', loops.launch),
   startInspecting: loops.startInspecting,
   inspectRound: loops.inspectRound,
-  waitToLook: loops.waitToLook,
+  waitToLook: loops.armShutdownRound,
   shutdownRound: loops.shutdownRound,
-  answered: on('200', loops.answered),
+  answered: on('200', loops.onDaemonAnswer),
   requestTimedOut: loops.requestTimedOut,
   daemonGone: loops.daemonGone,
   noteAsked: (api) => {
-    api.data.asked = true
+    api.data.isShutdownRequested = true
   },
   forgetUpdate: on('acknowledged', forgetUpdate),
-  command: on('frameworkMessage', loops.command),
-  beat: loops.beat,
+  command: on('frameworkMessage', loops.onFrameworkMessage),
+  beat: loops.sendHeartbeats,
   waitToCheck: health.waitToCheck,
   check: health.check,
   checked: on('checked', health.checked),

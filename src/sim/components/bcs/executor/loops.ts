@@ -7,7 +7,15 @@
 import type { DaemonAnswer, ProcessInfo, StatusInfo } from '#model/messages/bcsBodies.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { Received } from '../../../kernel/handlers.ts'
-import { type Call, decodeData, type ExecutorApi, type LoopName, LOOPS, type TaskEntry, taskMachineOf } from './data.ts'
+import {
+  type DaemonRequest,
+  decodeData,
+  type ExecutorApi,
+  type LoopName,
+  LOOPS,
+  type TaskEntry,
+  taskMachineOf,
+} from './data.ts'
 import { requestFromDaemon, finishDaemonRequest, sendToDaemon } from './requests.ts'
 
 const POLL_MS = 1000
@@ -16,12 +24,12 @@ const REPORT_ROUNDS = 30
 /** Simplified: BCS does not define the interval of heartbeats; ours equals that of the reports. */
 const HEARTBEAT_MS = 30_000
 
-const machineOf = (api: ExecutorApi, id: string): string => taskMachineOf(api.id, id)
+const taskMachineId = (api: ExecutorApi, id: string): string => taskMachineOf(api.id, id)
 
-const stateOf = (api: ExecutorApi, id: string): string => api.stateOf(machineOf(api, id)) ?? 'finish'
+const taskState = (api: ExecutorApi, id: string): string | null => api.stateOf(taskMachineId(api, id))
 
 function taskEntry(id: string, process: ProcessInfo, message: string): TaskEntry {
-  return { id, process, message, healthy: null, failures: 0, runningAt: 0, down: false }
+  return { id, process, message, healthy: null, failures: 0, runningAt: 0, isShutDown: false }
 }
 
 /** Parses all tasks of the group first. An executor gets only one group. */
@@ -31,18 +39,18 @@ export function launch(api: ExecutorApi, event: Received<'executor', 'launchTask
   for (const task of taskGroup.tasks) {
     const process = decodeData(task)
     if (process) tasks.set(task.taskId, taskEntry(task.taskId, process, ''))
-    else return refuse(api, task.taskId)
-    api.spawn('process-executor/task', machineOf(api, task.taskId), { id: task.taskId })
+    else return rejectMalformedTask(api, task.taskId)
+    api.spawn('process-executor/task', taskMachineId(api, task.taskId), { id: task.taskId })
   }
   loops.launch.queue = [...tasks.keys()]
   createNext(api)
 }
 
-function refuse(api: ExecutorApi, id: string): void {
+function rejectMalformedTask(api: ExecutorApi, id: string): void {
   const process = { id } as ProcessInfo
   api.data.tasks.set(id, taskEntry(id, process, `task ${id} data is empty`))
-  api.spawn('process-executor/task', machineOf(api, id), { id })
-  api.sendEvent(machineOf(api, id), { type: 'broken' })
+  api.spawn('process-executor/task', taskMachineId(api, id), { id })
+  api.sendEvent(taskMachineId(api, id), { type: 'broken' })
   api.sendEvent(api.id, { type: 'badTask' })
 }
 
@@ -68,38 +76,34 @@ function createNext(api: ExecutorApi): void {
 function createFailed(api: ExecutorApi, id: string, message: string): void {
   const task = api.data.tasks.get(id)
   if (task) task.message = message
-  api.sendEvent(machineOf(api, id), { type: 'createFailed' })
+  api.sendEvent(taskMachineId(api, id), { type: 'createFailed' })
   api.sendEvent(api.id, { type: 'launchFailed' })
 }
 
-function armNextRound(api: ExecutorApi, loop: 'inspect' | 'shutdown'): void {
-  const type = `${loop}Look`
-  api.startTimer(type, POLL_MS, { type })
-}
+const armInspectRound = (api: ExecutorApi): void => api.startTimer('inspectLook', POLL_MS)
+export const armShutdownRound = (api: ExecutorApi): void => api.startTimer('shutdownLook', POLL_MS)
 
 export function startInspecting(api: ExecutorApi): void {
-  armNextRound(api, 'inspect')
-  if (!api.data.asImplemented) api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' })
+  armInspectRound(api)
+  if (!api.data.asImplemented) api.startTimer('heartbeat', HEARTBEAT_MS)
 }
 
-export const waitToLook = (api: ExecutorApi): void => armNextRound(api, 'shutdown')
-
 /** Sends the design's heartbeat. The code of BCS has the function but never calls it. */
-export function beat(api: ExecutorApi): void {
+export function sendHeartbeats(api: ExecutorApi): void {
   for (const id of api.data.tasks.keys()) sendToDaemon(api, 'POST /heartbeat', { id })
-  api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' })
+  api.startTimer('heartbeat', HEARTBEAT_MS)
 }
 
 export function inspectRound(api: ExecutorApi): void {
   const { data } = api
-  data.rounds += 1
+  data.inspectRounds += 1
   data.loops.inspect.queue = [...data.tasks.keys()]
   inspectNext(api)
 }
 
 function inspectNext(api: ExecutorApi): void {
   const id = takeNextTask(api, 'inspect')
-  if (id === null) return armNextRound(api, 'inspect')
+  if (id === null) return armInspectRound(api)
   if (!requestFromDaemon(api, 'inspect', id, 'GET /process/{id}/status', { id })) inspectNext(api)
 }
 
@@ -108,20 +112,21 @@ function applyStatus(api: ExecutorApi, id: string, info: StatusInfo): void {
   const { data } = api
   const task = data.tasks.get(id)
   if (task) task.message = info.message
+  // In the design, a process that started and exited with 0 has finished. The code of BCS reports it as failed.
   const endedWell = !data.asImplemented && info.exitCode === 0 && info.lastStartTime > 0
-  api.sendEvent(machineOf(api, id), { type: info.status, asked: data.asked, endedWell })
+  api.sendEvent(taskMachineId(api, id), { type: info.status, asked: data.isShutdownRequested, endedWell })
 }
 
-function onInspectAnswer(api: ExecutorApi, { task }: Call, { data }: DaemonAnswer): void {
-  if (data) {
-    const before = stateOf(api, task)
-    applyStatus(api, task, data)
-    const after = stateOf(api, task)
-    if (after === before && api.data.rounds % REPORT_ROUNDS === 0)
-      api.sendEvent(machineOf(api, task), { type: 'again' })
-    if (after === 'finish' || after === 'failed') return
-  }
-  inspectNext(api)
+function onInspectAnswer(api: ExecutorApi, { task }: DaemonRequest, { data: status }: DaemonAnswer): void {
+  if (!status) return inspectNext(api)
+  const before = taskState(api, task)
+  applyStatus(api, task, status)
+  const after = taskState(api, task)
+  const mustRepeatUpdate = after === before && api.data.inspectRounds % REPORT_ROUNDS === 0
+  if (mustRepeatUpdate) api.sendEvent(taskMachineId(api, task), { type: 'again' })
+  // The end of a task ends this loop: the shutdown loop takes over (`taskEnded`).
+  const hasEnded = after === 'finish' || after === 'failed'
+  if (!hasEnded) inspectNext(api)
 }
 
 /** Notifies the executor that a task has ended; it then shuts down the whole group. */
@@ -136,8 +141,8 @@ export function taskEnded(api: ExecutorApi): void {
  */
 export function shutdownRound(api: ExecutorApi): void {
   const { asImplemented, loops, tasks } = api.data
-  if (asImplemented) for (const task of tasks.values()) task.down = false
-  loops.shutdown.queue = [...tasks.values()].filter(({ down }) => !down).map(({ id }) => id)
+  if (asImplemented) for (const task of tasks.values()) task.isShutDown = false
+  loops.shutdown.queue = [...tasks.values()].filter(({ isShutDown }) => !isShutDown).map(({ id }) => id)
   shutdownNext(api)
 }
 
@@ -148,35 +153,39 @@ function shutdownNext(api: ExecutorApi): void {
 }
 
 function endShutdownRound(api: ExecutorApi): void {
-  const isDown = [...api.data.tasks.values()].every(({ down }) => down)
-  if (isDown) api.sendEvent(api.id, { type: 'allDown' })
-  else armNextRound(api, 'shutdown')
+  const areAllShutDown = [...api.data.tasks.values()].every(({ isShutDown }) => isShutDown)
+  if (areAllShutDown) api.sendEvent(api.id, { type: 'allDown' })
+  else armShutdownRound(api)
 }
 
 /** Stops a starting or running process. One that is staging, failed or finished counts as stopped and is deleted. */
-function shutdownStep(api: ExecutorApi, { task: id, name }: Call, { data, result }: DaemonAnswer): void {
+function onShutdownAnswer(
+  api: ExecutorApi,
+  { task: id, name }: DaemonRequest,
+  { data: status, result: succeeded }: DaemonAnswer,
+): void {
   if (name !== 'GET /process/{id}/status') return shutdownNext(api)
-  if (!result || !data) return endShutdownRound(api)
-  applyStatus(api, id, data)
+  if (!succeeded || !status) return endShutdownRound(api)
+  applyStatus(api, id, status)
   const task = api.data.tasks.get(id)
-  const state = stateOf(api, id)
+  const state = taskState(api, id)
   if (!task || state === 'killing') return shutdownNext(api)
   if (state === 'starting' || state === 'running') {
     const timeout = task.process.stopTimeout
     if (!requestFromDaemon(api, 'shutdown', id, 'PUT /process/{id}/stop/{timeout}', { id, timeout })) shutdownNext(api)
     return
   }
-  task.down = true // counts even if the daemon does not delete the process
+  task.isShutDown = true // counts even if the daemon does not delete the process
   if (!requestFromDaemon(api, 'shutdown', id, 'DELETE /process/{id}', { id })) shutdownNext(api)
 }
 
-export function answered(api: ExecutorApi, { body: answer }: Received<'executor', '200'>): void {
-  const loop = LOOPS.find((name) => api.data.loops[name].call?.number === answer.call)
+export function onDaemonAnswer(api: ExecutorApi, { body: answer }: Received<'executor', '200'>): void {
+  const loop = LOOPS.find((name) => api.data.loops[name].openRequest?.id === answer.call)
   // The request may have been given up.
   const request = loop && finishDaemonRequest(api, loop)
   if (!request) return
   if (request.loop === 'inspect') return onInspectAnswer(api, request, answer)
-  if (request.loop === 'shutdown') return shutdownStep(api, request, answer)
+  if (request.loop === 'shutdown') return onShutdownAnswer(api, request, answer)
   if (answer.result) createNext(api)
   else createFailed(api, request.task, answer.message)
 }
@@ -199,9 +208,10 @@ export function daemonGone(api: ExecutorApi): void {
   for (const loop of LOOPS) continueAfterFailure(api, loop, 'EOF')
 }
 
-/** Handles the scheduler's RELOAD and RESTART. The code of BCS does not dispatch messages. */
-export function command(api: ExecutorApi, event: Received<'executor', 'frameworkMessage'>): void {
-  const { data } = event.body
-  const name = data === 'RELOAD' ? 'PUT /process/{id}/reload' : data === 'RESTART' ? 'PUT /process/{id}/restart' : null
-  if (name) for (const id of api.data.tasks.keys()) sendToDaemon(api, name, { id })
+/** Handles the scheduler's RELOAD and RESTART. With `asImplemented`, the driver has dropped them. */
+export function onFrameworkMessage(api: ExecutorApi, event: Received<'executor', 'frameworkMessage'>): void {
+  const command = event.body.data
+  if (command !== 'RELOAD' && command !== 'RESTART') return
+  const name = command === 'RELOAD' ? 'PUT /process/{id}/reload' : 'PUT /process/{id}/restart'
+  for (const id of api.data.tasks.keys()) sendToDaemon(api, name, { id })
 }

@@ -1,17 +1,22 @@
 /**
- * The process-executor: runs a single task group, requests its status from the daemon every second, and exits when the
- * group has ended. Events named `…Look` are the ticks of its polling timers. Source:
- * docs/reference/bcs.md#executor-states, #executor.
+ * The states of BCS' process-executor. It has its host's daemon run a single task group, polls the daemon for the
+ * status every second, and exits when the group has ended. Events named `…Look` are the ticks of its polling timers.
+ * Source: docs/reference/bcs.md#executor-states, #executor.
  */
 import { setupMachine } from '../../define.ts'
 import type { EXECUTOR_EFFECTS } from './executor.ts'
 
+const REQUESTED_SHUTDOWN = 'shutdown.busy'
+const SHUTDOWN_AFTER_FAILURE = 'shutdown.free'
+
+/** Polls the daemon for the tasks' status, and sends it heartbeats. */
 const inspecting = {
   inspectLook: { actions: 'inspectRound' },
   heartbeat: { actions: 'beat' },
 } as const
 
-const stopping = {
+/** Stops all processes, then waits until the last updates are acknowledged or the timeout `ackWait` fires. */
+const shutdownSteps = {
   stopping: { on: { allDown: 'waiting' } },
   waiting: {
     entry: 'awaitAcknowledgements',
@@ -26,51 +31,52 @@ export const executorMachine = setupMachine<typeof EXECUTOR_EFFECTS>().createMac
   initial: 'unknown',
   entry: 'noteStart',
   on: {
+    // How a request to the daemon ends: with a response, with a timeout, or because the daemon has exited.
     200: { actions: 'answered' },
     httpTimeout: { actions: 'requestTimedOut' },
     exited: { actions: 'daemonGone' },
     acknowledged: { actions: 'forgetUpdate' },
   },
   states: {
-    unknown: { on: { launchTaskGroup: 'launching', shutdown: 'shutdown.busy' } },
-    // Runs inside the event loop: later events are handled after it.
+    unknown: { on: { launchTaskGroup: 'launching', shutdown: REQUESTED_SHUTDOWN } },
     launching: {
       entry: 'launch',
       on: {
         launched: { target: 'running', actions: 'startInspecting' },
-        launchFailed: 'shutdown.free',
+        launchFailed: SHUTDOWN_AFTER_FAILURE,
         badTask: 'finish',
-        shutdown: 'shutdown.busy',
+        shutdown: REQUESTED_SHUTDOWN,
       },
     },
     running: {
       on: {
         ...inspecting,
-        taskEnded: 'shutdown.free',
+        taskEnded: SHUTDOWN_AFTER_FAILURE,
+        // Health checks: a task has begun to run (`checkFrom`), its check is due, the result arrives.
         checkFrom: { actions: 'waitToCheck' },
         healthCheck: { actions: 'check' },
         checked: { actions: 'checked' },
-        unhealthy: 'shutdown.free',
-        shutdown: 'shutdown.busy',
-        frameworkMessage: { actions: 'command' },
+        unhealthy: SHUTDOWN_AFTER_FAILURE,
+        shutdown: REQUESTED_SHUTDOWN,
+        frameworkMessage: { actions: 'command' }, // RELOAD or RESTART
       },
     },
     shutdown: {
-      entry: 'waitToLook',
+      entry: 'waitToLook', // Starts the timer `shutdownLook`.
       on: { ...inspecting, shutdownLook: { actions: 'shutdownRound' } },
       states: {
         // A requested shutdown blocks the event loop: acknowledgements arrive but are not read.
         busy: {
-          entry: 'noteAsked',
+          entry: 'noteAsked', // Tasks that end from now on count as finished instead of failed.
           initial: 'stopping',
           on: { acknowledged: {} },
-          states: stopping,
+          states: shutdownSteps,
         },
         // After a failure the shutdown runs in parallel with the event loop.
         free: {
           initial: 'stopping',
           on: { shutdown: { actions: 'noteAsked' } },
-          states: stopping,
+          states: shutdownSteps,
         },
       },
       initial: 'free',

@@ -4,7 +4,7 @@
  * docs/reference/bcs.md#scheduler-states.
  */
 import { type AppPoint, type AppTask, appSeries, MAX_TASKS_SHOWN } from '#model/trace/series.ts'
-import { appMachineOf, type BcsApi, groupMachineOf, taskgroupsOfApp, type Taskgroup } from './data.ts'
+import { appMachineId, type BcsApi, groupMachineId, taskgroupsOfApp, type Taskgroup } from './data.ts'
 import { needsOf } from './launch.ts'
 import { appStatus, isFinalStatus } from './status.ts'
 import { recordCause } from '../../causes.ts'
@@ -13,7 +13,7 @@ import type { WorkloadNote } from '#model/trace/causes.ts'
 export function updateAppStatus(api: BcsApi, name: string): void {
   const { store } = api.data
   const app = store.apps.get(name)
-  if (!app || !api.hasMachine(appMachineOf(api, name))) return
+  if (!app || !api.hasMachine(appMachineId(api, name))) return
   const ongoing = [...store.transactions.values()].filter((one) => one.app === name)
   const status = appStatus({
     stopping: app.stopping,
@@ -22,36 +22,37 @@ export function updateAppStatus(api: BcsApi, name: string): void {
     gaveUp: app.gaveUp,
     groups: taskgroupsOfApp(api.data, name).map((group) => group.status),
   })
-  if (status !== app.status) {
-    app.status = status
-    api.sendEvent(appMachineOf(api, name), { type: status })
-  } else recordAppCounts(api, name)
+  if (status === app.status) return recordAppPoint(api, name)
+  app.status = status
+  // The state machine records the point when it enters the new status (`recordOnStatusEntry`).
+  api.sendEvent(appMachineId(api, name), { type: status })
 }
 
 export function forgetGroup(api: BcsApi, id: string): void {
   api.data.store.groups.delete(id)
-  api.removeMachine(groupMachineOf(api, id))
+  api.removeMachine(groupMachineId(api, id))
 }
 
 export function forgetApp(api: BcsApi, name: string): void {
   const { store, framework } = api.data
   for (const { id } of taskgroupsOfApp(api.data, name)) forgetGroup(api, id)
   store.apps.delete(name)
-  api.removeMachine(appMachineOf(api, name))
+  api.removeMachine(appMachineId(api, name))
   api.recordPoint(appSeries(framework, name), 0)
-  noteProcess(api, name, 0, 'gone')
+  recordAppPresence(api, name, 'gone')
 }
 
-/** Records a BCS application in the timeline `causes`. Its definition never changes, so only `present` has one. */
-export function noteProcess(api: BcsApi, id: string, wanted: number, presence: WorkloadNote['presence']): void {
-  const { framework } = api.data
+/** Records in the trace that an application was created (`present`), is being stopped (`deleted`) or is `gone`. */
+export function recordAppPresence(api: BcsApi, id: string, presence: WorkloadNote['presence']): void {
+  const { framework, store } = api.data
+  const wanted = presence === 'present' ? (store.apps.get(id)?.spec.instance ?? 0) : 0
   const created = presence === 'present' ? { definition: { key: api.now, cause: 'created', changes: [] } as const } : {}
   recordCause(api, { note: 'workload', framework, id, kind: 'process', wanted, deploying: false, presence, ...created })
 }
 
-/** Writes the timeline of the application whose machine's effect runs. */
-export function notePoint(api: BcsApi): void {
-  recordAppCounts(api, (api.context as { readonly id: string }).id)
+/** Entry action of every state of an application's state machine, whose context holds the application's name. */
+export function recordOnStatusEntry(api: BcsApi): void {
+  recordAppPoint(api, (api.context as { readonly id: string }).id)
 }
 
 /** Why an ended or lost taskgroup is not replaced: its restarts are used up, or the restart policy excludes it. */
@@ -60,7 +61,8 @@ function holdOf({ status, replaced, isOutOfRestarts }: Taskgroup): Pick<AppTask,
   return { hold: isOutOfRestarts ? 'maxtimes' : 'policy' }
 }
 
-export function recordAppCounts(api: BcsApi, name: string): void {
+/** Writes an application's current state to the trace, in the format of Marathon's apps. */
+export function recordAppPoint(api: BcsApi, name: string): void {
   const { store, framework } = api.data
   const app = store.apps.get(name)
   if (!app) return
@@ -83,12 +85,12 @@ export function recordAppCounts(api: BcsApi, name: string): void {
     status: app.status.charAt(0).toUpperCase() + app.status.slice(1),
     queued: ongoing.reduce((sum, { indexesToLaunch }) => sum + indexesToLaunch.length, 0),
     since: waiting.length === 0 ? null : Math.min(...waiting.map(({ createdAt }) => createdAt)),
-    tokens: 0,
+    tokens: 0, // Only Marathon has launch tokens and deployments.
     deployments: [],
     needs: needsOf(app.spec),
     restartPolicy: { policy, maxtimes },
     ...(app.gaveUp ? { gaveUp: true } : {}),
-    ...app.passedOver,
+    ...app.unusableAgents,
     delayUntilMs: rescheduleTimes.length === 0 ? null : Math.min(...rescheduleTimes),
     tasks: tasks.slice(0, MAX_TASKS_SHOWN).map(({ id, group, state }) => ({
       instance: group.id,

@@ -10,15 +10,15 @@ import type { MessageEvent, Received } from '../../../kernel/handlers.ts'
 import { sendAcknowledge, sendCall } from '../../driver/v1.ts'
 import {
   type App,
-  appMachineOf,
+  appMachineId,
   type BcsApi,
-  groupMachineOf,
+  groupMachineId,
   taskgroupsOfApp,
   ownGroup,
   type Taskgroup,
 } from './data.ts'
 import * as calls from './calls.ts'
-import { noteProcess, recordAppCounts, updateAppStatus } from './appPoint.ts'
+import { recordAppPresence, recordAppPoint, updateAppStatus } from './appPoint.ts'
 import { isFinalStatus, taskState, worstStatus } from './status.ts'
 import { recordUnusableAgents, openTransaction, stopApp } from './transactions.ts'
 
@@ -30,7 +30,7 @@ const RESET_MS = 1_800_000
  * Interval of the check for taskgroups without updates, and the time without updates (4 × 180 s) after which a
  * taskgroup is lost.
  */
-export const SILENCE_CHECK_MS = 1_200_000
+const SILENCE_CHECK_MS = 1_200_000
 const SILENCE_MS = 720_000
 
 /** `POST /processes` with a user's document. The response to an invalid document lists all its errors. */
@@ -47,16 +47,16 @@ export function submitProcess(api: BcsApi, event: HttpEvent): void {
     rescheduleCount: 0,
     lastRescheduleAt: 0,
     gaveUp: false,
-    passedOver: {},
+    unusableAgents: {},
   }
   api.data.store.apps.set(name, newApp)
-  noteProcess(api, name, instance, 'present')
+  recordAppPresence(api, name, 'present')
   openTransaction(api, {
     kind: 'launch',
     app: name,
     indexesToLaunch: Array.from({ length: instance }, (_, index) => index),
   })
-  api.spawn('bcs/app', appMachineOf(api, name), { id: name })
+  api.spawn('bcs/app', appMachineId(api, name), { id: name })
   recordUnusableAgents(api, newApp)
 }
 
@@ -120,8 +120,8 @@ export function noteUpdate(api: BcsApi, event: Received<'driver', 'UPDATE'>): vo
 
 function updateGroupStatus(api: BcsApi, group: Taskgroup): void {
   const worst = worstStatus([...group.tasks.values()])
-  if (worst !== group.status) api.sendEvent(groupMachineOf(api, group.id), { type: worst })
-  else recordAppCounts(api, group.app)
+  if (worst !== group.status) api.sendEvent(groupMachineId(api, group.id), { type: worst })
+  else recordAppPoint(api, group.app)
 }
 
 export function noteStatus(api: BcsApi): void {
@@ -143,7 +143,7 @@ export function reschedule(api: BcsApi, policies: readonly string[]): void {
   if (!policies.includes(policy)) return
   if (maxtimes > 0 && app.rescheduleCount >= maxtimes) {
     group.isOutOfRestarts = true
-    return recordAppCounts(api, group.app)
+    return recordAppPoint(api, group.app)
   }
   const delayMs = api.data.spec.asImplemented ? 0 : (interval + app.rescheduleCount * backoff) * 1000
   app.rescheduleCount += 1
@@ -160,12 +160,16 @@ export function reschedule(api: BcsApi, policies: readonly string[]): void {
 }
 
 /** Marks the tasks of executors without recent updates as lost. */
-export function checkSilence(api: BcsApi): void {
+export function loseSilentTaskgroups(api: BcsApi): void {
   for (const group of api.data.store.groups.values()) {
     const isLive = group.status === 'running' || group.status === 'starting'
     if (!isLive || api.now - group.lastUpdateAt < SILENCE_MS) continue
     for (const task of group.tasks.keys()) group.tasks.set(task, 'lost')
     updateGroupStatus(api, group)
   }
+  armSilentTaskgroupCheck(api)
+}
+
+export function armSilentTaskgroupCheck(api: BcsApi): void {
   api.startTimer('silenceCheck', SILENCE_CHECK_MS, { type: 'silenceCheck' }, { periodic: true })
 }

@@ -20,7 +20,7 @@ export interface App {
   /** Whether a launch found no fitting offer in time. */
   gaveUp: boolean
   /** Why the last attempt to launch passed over agents. */
-  passedOver: Pick<AppPoint, 'excluded' | 'avoided'>
+  unusableAgents: Pick<AppPoint, 'excluded' | 'avoided'>
 }
 
 export interface Taskgroup {
@@ -53,7 +53,7 @@ export interface Transaction {
   /** Delay of a reschedule before its first attempt, ms. */
   readonly delayMs: number
   /** Number of consecutive attempts without a fitting offer. */
-  misses: number
+  failedAttempts: number
   /** Id of the taskgroup that a reschedule replaces, else null. */
   readonly replaces: string | null
 }
@@ -95,9 +95,9 @@ export function makeStore(): BcsStore {
   return { frameworkId: null, apps: new Map(), groups: new Map(), transactions: new Map(), nextTransaction: 1 }
 }
 
-export const appMachineOf = (api: BcsApi, app: string): string => `${schedulerComponentId(api)}/app:${app}`
-export const groupMachineOf = (api: BcsApi, id: string): string => `${schedulerComponentId(api)}/taskgroup:${id}`
-export const transactionMachineOf = (api: BcsApi, id: string): string =>
+export const appMachineId = (api: BcsApi, app: string): string => `${schedulerComponentId(api)}/app:${app}`
+export const groupMachineId = (api: BcsApi, id: string): string => `${schedulerComponentId(api)}/taskgroup:${id}`
+export const transactionMachineId = (api: BcsApi, id: string): string =>
   `${schedulerComponentId(api)}/transaction:${id}`
 
 /** Id of the scheduler component, also if the effect of one of its machines runs. */
@@ -120,7 +120,7 @@ export function taskgroupsOfApp({ store }: BcsData, app: string): readonly Taskg
   return [...store.groups.values()].filter((group) => group.app === app)
 }
 
-export function countPending({ data }: BcsApi): void {
+export function updatePendingCount({ data }: BcsApi): void {
   let pending = 0
   for (const { kind, indexesToLaunch } of data.store.transactions.values())
     if (kind !== 'delete') pending += indexesToLaunch.length

@@ -1,13 +1,18 @@
-/** Child machines of a BCS scheduler. Source: docs/reference/bcs.md#scheduler-states, #scheduler. */
+/**
+ * The state machines that the scheduler of Tencent BCS runs for each taskgroup, application and transaction. The first
+ * two only mirror a status: the scheduler computes it (`status.ts`) and sends it as an event of the same name. Source:
+ * docs/reference/bcs.md#scheduler-states, #scheduler.
+ */
 import { setupMachine } from '../../define.ts'
 import type { APP_EFFECTS, GROUP_EFFECTS, TRANSACTION_EFFECTS } from './scheduler.ts'
 
-export interface EntryInput {
+/** The key of a state machine's record in the scheduler's store. */
+export interface RecordRef {
   readonly id: string
 }
 
-/** A taskgroup has the worst status of its tasks. */
-export const taskgroupMachine = setupMachine<typeof GROUP_EFFECTS, EntryInput>().createMachine({
+/** A taskgroup has the worst status of its tasks. `noteStatus` stores it; the `group…` actions may reschedule. */
+export const taskgroupMachine = setupMachine<typeof GROUP_EFFECTS, RecordRef>().createMachine({
   id: 'taskgroup',
   context: ({ input }) => input,
   initial: 'staging',
@@ -37,8 +42,8 @@ export const taskgroupMachine = setupMachine<typeof GROUP_EFFECTS, EntryInput>()
   },
 })
 
-/** The status of an application depends on all its taskgroups and transactions. */
-export const appMachine = setupMachine<typeof APP_EFFECTS, EntryInput>().createMachine({
+/** An application's status depends on its taskgroups and transactions. `notePoint` writes it to the trace. */
+export const appMachine = setupMachine<typeof APP_EFFECTS, RecordRef>().createMachine({
   id: 'application',
   context: ({ input }) => input,
   initial: 'staging',
@@ -62,25 +67,31 @@ export const appMachine = setupMachine<typeof APP_EFFECTS, EntryInput>().createM
   },
 })
 
-const transaction = setupMachine<typeof TRANSACTION_EFFECTS, EntryInput>().extend({
+// Events of a transaction. Their values are the names that traces contain.
+export const ATTEMPT_DUE = 'transactionLook'
+export const ATTEMPT_ENDED = 'looked'
+export const LIFETIME_EXPIRED = 'lifetime'
+
+const transaction = setupMachine<typeof TRANSACTION_EFFECTS, RecordRef>().extend({
   guards: {
     isDone: ({ event }) => event['done'] === true,
-    hasMissed: ({ event }) => event['missed'] === true,
+    // Too many attempts in a row found no fitting offer.
+    hasMissed: ({ event }) => event['givesUp'] === true,
   },
 })
 
-/** A launch, reschedule or delete that is retried: `look` makes one attempt, and `looked` reports its result. */
+/** A launch, reschedule or delete that is retried. The action `look` makes an attempt; `lookLater` plans the next. */
 export const transactionMachine = transaction.createMachine({
   id: 'transaction',
   context: ({ input }) => input,
   initial: 'init',
-  on: { cancelled: '.finish', lifetime: '.timeout' },
+  on: { cancelled: '.finish', [LIFETIME_EXPIRED]: '.timeout' },
   states: {
-    init: { entry: 'begin', on: { transactionLook: { target: 'operating', actions: 'look' } } },
+    init: { entry: 'begin', on: { [ATTEMPT_DUE]: { target: 'operating', actions: 'look' } } },
     operating: {
       on: {
-        transactionLook: { actions: 'look' },
-        looked: [
+        [ATTEMPT_DUE]: { actions: 'look' },
+        [ATTEMPT_ENDED]: [
           { guard: 'isDone', target: 'finish' },
           { guard: 'hasMissed', target: 'timeout' },
           { actions: 'lookLater' },

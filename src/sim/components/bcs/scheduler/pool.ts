@@ -1,5 +1,6 @@
 /**
- * The scheduler keeps offers instead of declining them: one per host, ranked by free resources. Source:
+ * The scheduler of Tencent BCS keeps offers instead of declining them: one per host, ranked by free resources. In the
+ * simulator, a host's name is also the id that the scenario gives its agent. Source:
  * docs/reference/bcs.md#offers-and-launches.
  */
 import { getOrAdd } from '#base/collections.ts'
@@ -41,11 +42,12 @@ function drop(api: BcsApi, host: string): void {
   api.cancelTimer(timerOf(host))
 }
 
-export function giveBack(api: BcsApi, event: SimEvent): void {
+/** Handles the timer `offerLife`. */
+export function declineExpiredOffer(api: BcsApi, event: SimEvent): void {
   const host = event['host'] as string
   const pooled = api.data.pool.get(host)
   if (!pooled) return
-  api.data.pool.delete(host)
+  drop(api, host)
   calls.decline(api, [pooled.offer.id])
 }
 
@@ -59,22 +61,22 @@ export function clearPool(api: BcsApi): void {
 }
 
 /** Called when a transaction uses the offer of a host. */
-export function taken(api: BcsApi, event: SimEvent): void {
+export function removeUsedOffer(api: BcsApi, event: SimEvent): void {
   drop(api, event['host'] as string)
 }
 
-const totalsOf = new WeakMap<Scenario, ReadonlyMap<string, Resources>>()
+const totalsCache = new WeakMap<Scenario, ReadonlyMap<string, Resources>>()
 
 /** Total resources of each host. Simplified: read from the scenario instead of the master. */
-function totals(scenario: Scenario): ReadonlyMap<string, Resources> {
-  return getOrAdd(totalsOf, scenario, () => {
+function totalsByHost(scenario: Scenario): ReadonlyMap<string, Resources> {
+  return getOrAdd(totalsCache, scenario, () => {
     const added = scenario.actions.flatMap((action) => (action.do === 'addAgent' ? [addedAgent(action)] : []))
     return new Map([...scenario.agents, ...added].map(({ id, resources }) => [id, resources]))
   })
 }
 
 function score(api: BcsApi, { hostname, resources }: Offer): number {
-  const total = totals(api.scenario).get(hostname) ?? []
+  const total = totalsByHost(api.scenario).get(hostname) ?? []
   const offered = toResources(resources)
   const freeShare = (name: string): number => scalarMilli(offered, name) / Math.max(1, scalarMilli(total, name))
   return freeShare('cpus') + freeShare('mem')
@@ -97,10 +99,13 @@ export function rankedOffers(api: BcsApi): readonly Offer[] {
   return usable.sort((a, b) => scoreOf(b) - scoreOf(a) || (a.hostname < b.hostname ? -1 : 1))
 }
 
+/**
+ * Notes when a host's agent was lost. FAILURE has only the agent's Mesos id, so taskgroups and offers give the host.
+ */
 export function noteFailure(api: BcsApi, event: Received<'driver', 'FAILURE'>): void {
   const { agentId, executorId } = event.body
   if (executorId !== undefined) return
   const groupsOnAgent = [...api.data.store.groups.values()].filter(({ slaveId }) => slaveId === agentId)
-  for (const { agent } of groupsOnAgent) api.data.lost.set(agent, api.now)
+  for (const { agent: host } of groupsOnAgent) api.data.lost.set(host, api.now)
   for (const [host, { offer }] of api.data.pool) if (offer.agentId === agentId) api.data.lost.set(host, api.now)
 }

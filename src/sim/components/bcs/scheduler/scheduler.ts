@@ -1,6 +1,7 @@
 /**
- * The BCS scheduler over the v1 library: it keeps offers, works in transactions, and acknowledges updates before it
- * handles them. Source: docs/reference/bcs.md#components, #scheduler-states.
+ * The scheduler of Tencent BCS, on Mesos' v1 library. It keeps offers in a pool, and launches from it in transactions:
+ * jobs that are retried until they succeed. The `…_EFFECTS` tables bind the state machines' action names to functions.
+ * Source: docs/reference/bcs.md#components, #scheduler-states.
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Definition, Effects } from '../../../kernel/definition.ts'
@@ -19,20 +20,20 @@ import {
 } from '../../schedulerLife.ts'
 import * as apps from './apps.ts'
 import {
-  appMachineOf,
+  appMachineId,
   type BcsApi,
   type BcsData,
   type BcsStore,
-  countPending,
-  groupMachineOf,
+  updatePendingCount,
+  groupMachineId,
   makeStore,
-  transactionMachineOf,
+  transactionMachineId,
 } from './data.ts'
 import * as calls from './calls.ts'
 import { appMachine, taskgroupMachine, transactionMachine } from './machines.ts'
 import * as pool from './pool.ts'
-import { notePoint } from './appPoint.ts'
-import { begin, close, giveUp, look, lookLater } from './transactions.ts'
+import { recordOnStatusEntry } from './appPoint.ts'
+import { begin, close, giveUp, attempt, scheduleNextAttempt } from './transactions.ts'
 
 /** Time without an event from the master after which the scheduler reconnects. */
 const SILENT_MASTER_MS = 120_000
@@ -58,7 +59,7 @@ export const bcsMachine = setupMachine<typeof SCHEDULER_EFFECTS>().createMachine
         registered: {
           on: {
             OFFERS: { actions: 'keepOffers' },
-            offerLife: { actions: 'giveBack' },
+            offerLife: { actions: 'giveBack' }, // An offer in the pool has expired.
             killTask: { actions: 'killTask' },
             'DELETE /processes/{name}': { actions: 'stopProcess' },
             'PUT /processes/{name}/reload': { actions: 'commandProcess' },
@@ -74,11 +75,11 @@ export const bcsMachine = setupMachine<typeof SCHEDULER_EFFECTS>().createMachine
         disconnected: { target: '.unregistered', actions: 'clearPool' },
         received: { actions: 'takeEvents' },
         RESCIND: { actions: 'rescinded' },
-        offerTaken: { actions: 'taken' },
+        offerTaken: { actions: 'taken' }, // A transaction has used an offer.
         UPDATE: { actions: 'noteUpdate' },
         FAILURE: { actions: 'noteFailure' },
         'POST /processes': { actions: 'submitProcess' },
-        silenceCheck: { actions: 'checkSilence' },
+        silenceCheck: { actions: 'checkSilence' }, // Looks for taskgroups that send no updates.
         stopAt: { target: 'tearingDown', actions: 'teardown' },
         ERROR: { target: 'leaving' },
       },
@@ -93,22 +94,22 @@ function start(api: BcsApi, event: Started<SchedulerInput<BcsStore>>): void {
   api.data.driver = `driver:${api.id}`
   restore(api)
   startDriver(api, 'library')
-  api.startTimer('silenceCheck', apps.SILENCE_CHECK_MS, { type: 'silenceCheck' }, { periodic: true })
+  apps.armSilentTaskgroupCheck(api)
   scheduleStop(api, api.data.spec.stopAtMs)
 }
 
 function restore(api: BcsApi): void {
   const { store } = api.data
   for (const [id, { status }] of store.groups) {
-    api.spawn('bcs/taskgroup', groupMachineOf(api, id), { id })
-    if (status !== 'staging') api.sendEvent(groupMachineOf(api, id), { type: status })
+    api.spawn('bcs/taskgroup', groupMachineId(api, id), { id })
+    if (status !== 'staging') api.sendEvent(groupMachineId(api, id), { type: status })
   }
   for (const [id, { status }] of store.apps) {
-    api.spawn('bcs/app', appMachineOf(api, id), { id })
-    if (status !== 'staging') api.sendEvent(appMachineOf(api, id), { type: status })
+    api.spawn('bcs/app', appMachineId(api, id), { id })
+    if (status !== 'staging') api.sendEvent(appMachineId(api, id), { type: status })
   }
-  for (const id of store.transactions.keys()) api.spawn('bcs/transaction', transactionMachineOf(api, id), { id })
-  countPending(api)
+  for (const id of store.transactions.keys()) api.spawn('bcs/transaction', transactionMachineId(api, id), { id })
+  updatePendingCount(api)
 }
 
 function noteRegistered(api: BcsApi, event: Received<'driver', 'SUBSCRIBED'>): void {
@@ -126,9 +127,9 @@ function takeEvents(api: BcsApi, event: Received<'scheduler', 'received'>): void
 
 /** Makes the library reconnect after a silence of the master: it drops its connections and detects the leader again. */
 function watchMaster(api: BcsApi): void {
-  const silent = api.now - api.data.lastEventAt
-  if (silent >= SILENT_MASTER_MS) api.sendEvent(api.data.driver, { type: 'detected', leader: 'master' })
-  else api.startTimer('masterSilence', SILENT_MASTER_MS - silent, { type: 'masterSilence' }, { periodic: true })
+  const silentMs = api.now - api.data.lastEventAt
+  if (silentMs >= SILENT_MASTER_MS) api.sendEvent(api.data.driver, { type: 'detected', leader: 'master' })
+  else api.startTimer('masterSilence', SILENT_MASTER_MS - silentMs, { type: 'masterSilence' }, { periodic: true })
 }
 
 function bcsData(input: unknown, scenario: Scenario): BcsData {
@@ -145,9 +146,9 @@ const SCHEDULER_EFFECTS = {
   noteRegistered: on('SUBSCRIBED', noteRegistered),
   takeEvents: on('received', takeEvents),
   keepOffers: on('OFFERS', pool.keepOffers),
-  giveBack: pool.giveBack,
+  giveBack: pool.declineExpiredOffer,
   rescinded: on('RESCIND', pool.rescinded),
-  taken: pool.taken,
+  taken: pool.removeUsedOffer,
   clearPool: pool.clearPool,
   noteUpdate: on('UPDATE', apps.noteUpdate),
   noteFailure: on('FAILURE', pool.noteFailure),
@@ -158,7 +159,7 @@ const SCHEDULER_EFFECTS = {
   suppress: (api, event) => sendCall(api, 'SUPPRESS', { roles: rolesOf(event) }),
   revive: (api, event) => sendCall(api, 'REVIVE', { roles: rolesOf(event) }),
   reconcile: (api) => sendCall(api, 'RECONCILE', { tasks: [] }),
-  checkSilence: apps.checkSilence,
+  checkSilence: apps.loseSilentTaskgroups,
   watchMaster,
   teardown: (api) => sendCall(api, 'TEARDOWN', {}),
   ...EXIT_EFFECTS,
@@ -178,9 +179,15 @@ export const GROUP_EFFECTS = {
   groupFinished: (api) => apps.reschedule(api, ['Always']),
 } satisfies Effects<BcsApi>
 
-export const APP_EFFECTS = { notePoint } satisfies Effects<BcsApi>
+export const APP_EFFECTS = { notePoint: recordOnStatusEntry } satisfies Effects<BcsApi>
 
-export const TRANSACTION_EFFECTS = { begin, look, lookLater, close, giveUp } satisfies Effects<BcsApi>
+export const TRANSACTION_EFFECTS = {
+  begin,
+  look: attempt,
+  lookLater: scheduleNextAttempt,
+  close,
+  giveUp,
+} satisfies Effects<BcsApi>
 
 export const BCS_MACHINES: readonly Definition[] = [
   defineComponent<BcsApi>({ kind: 'bcs/taskgroup', machine: taskgroupMachine, effects: GROUP_EFFECTS }),

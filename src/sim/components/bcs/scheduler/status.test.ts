@@ -73,7 +73,7 @@ describe('a transaction', () => {
     { from: 'operating', event: { type: 'looked' }, to: 'operating', effects: ['lookLater'] },
     { from: 'operating', event: { type: 'transactionLook' }, to: 'operating', effects: ['look'] },
     { from: 'operating', event: { type: 'looked', done: true }, to: 'finish', effects: ['close'] },
-    { from: 'operating', event: { type: 'looked', missed: true }, to: 'timeout', effects: ['giveUp'] },
+    { from: 'operating', event: { type: 'looked', givesUp: true }, to: 'timeout', effects: ['giveUp'] },
     { from: 'init', event: { type: 'lifetime' }, to: 'timeout', effects: ['giveUp'] },
     { from: 'init', event: { type: 'cancelled' }, to: 'finish', effects: ['close'] },
     { from: 'finish', event: { type: 'transactionLook' }, to: 'finish', effects: [] },

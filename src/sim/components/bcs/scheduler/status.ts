@@ -34,7 +34,10 @@ export function isFinalStatus(status: GroupStatus): boolean {
   return TERMINAL.has(status)
 }
 
-/** The worst state among the tasks. Staging counts only if no task has started. Source: update.go, updateTaskgroup. */
+/**
+ * The worst state among the tasks. Simplified: BCS calls a mix of finished, killed and staging tasks Unknown; here it
+ * is staging while a task is, and else finished. Source: update.go, updateTaskgroup.
+ */
 export function worstStatus(states: readonly GroupStatus[]): GroupStatus {
   const some = (state: GroupStatus): boolean => states.includes(state)
   const all = (state: GroupStatus): boolean => states.length > 0 && states.every((one) => one === state)

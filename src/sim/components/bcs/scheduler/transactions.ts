@@ -1,29 +1,30 @@
 /**
  * A transaction is a job that the BCS scheduler retries until it succeeds or expires: launch, reschedule or delete an
- * application's taskgroups (one per instance). `look` is one attempt; `indexesToLaunch` lists the instances still to
- * launch. Source: docs/reference/bcs.md#offers-and-launches, #stopping-a-taskgroup.
+ * application's taskgroups (one per instance). Its state machine runs `begin`, then `attempt` and `scheduleNextAttempt`
+ * in turn, and at last `close` or `giveUp`. Source: docs/reference/bcs.md#offers-and-launches, #stopping-a-taskgroup.
  */
 import { sameJson } from '#base/json.ts'
 import { addedAgent } from '#model/scenario/action.ts'
 import {
   type App,
   type BcsApi,
-  countPending,
-  groupMachineOf,
+  updatePendingCount,
+  groupMachineId,
   taskgroupsOfApp,
   schedulerComponentId,
   ownTransaction,
   type Taskgroup,
   type Transaction,
   type TransactionKind,
-  transactionMachineOf,
+  transactionMachineId,
   type Offer,
 } from './data.ts'
 import * as calls from './calls.ts'
 import { type Placed, unmetConstraint } from './constraints.ts'
 import { fits, newGroup } from './launch.ts'
+import { ATTEMPT_DUE, ATTEMPT_ENDED, LIFETIME_EXPIRED } from './machines.ts'
 import { isAvoided, rankedOffers } from './pool.ts'
-import { forgetApp, forgetGroup, noteProcess, recordAppCounts, updateAppStatus } from './appPoint.ts'
+import { forgetApp, forgetGroup, recordAppPresence, recordAppPoint, updateAppStatus } from './appPoint.ts'
 import { isFinalStatus } from './status.ts'
 
 const ATTEMPT_INTERVAL_MS: Readonly<Record<TransactionKind, number>> = { launch: 1000, reschedule: 3000, delete: 1000 }
@@ -33,7 +34,7 @@ const LIFETIME_MS: Readonly<Record<TransactionKind, number>> = {
   delete: 480_000,
 }
 /** Number of consecutive launch attempts without a fitting offer after which a launch gives up. */
-const MAX_MISSES = 10
+const MAX_FAILED_ATTEMPTS = 10
 
 type TransactionRequest = Pick<Transaction, 'kind' | 'app'> &
   Partial<Pick<Transaction, 'indexesToLaunch' | 'delayMs' | 'replaces'>>
@@ -47,12 +48,12 @@ export function openTransaction(api: BcsApi, request: TransactionRequest): void 
     indexesToLaunch: [],
     createdAt: api.now,
     delayMs: 0,
-    misses: 0,
+    failedAttempts: 0,
     replaces: null,
     ...request,
   })
-  countPending(api)
-  api.spawn('bcs/transaction', transactionMachineOf(api, id), { id })
+  updatePendingCount(api)
+  api.spawn('bcs/transaction', transactionMachineId(api, id), { id })
 }
 
 /**
@@ -62,21 +63,21 @@ export function openTransaction(api: BcsApi, request: TransactionRequest): void 
 export function begin(api: BcsApi): void {
   const { kind, createdAt, delayMs } = ownTransaction(api)
   const firstDelayMs = kind === 'reschedule' ? delayMs : ATTEMPT_INTERVAL_MS[kind]
-  const wait = createdAt === api.now ? firstDelayMs : Math.max(0, createdAt + firstDelayMs - api.now)
-  api.startTimer('transactionLook', wait, { type: 'transactionLook' })
-  api.startTimer('lifetime', Math.max(0, createdAt + LIFETIME_MS[kind] - api.now), { type: 'lifetime' })
+  const wait = Math.max(0, createdAt + firstDelayMs - api.now)
+  api.startTimer(ATTEMPT_DUE, wait)
+  api.startTimer(LIFETIME_EXPIRED, Math.max(0, createdAt + LIFETIME_MS[kind] - api.now))
 }
 
-export function lookLater(api: BcsApi): void {
-  api.startTimer('transactionLook', ATTEMPT_INTERVAL_MS[ownTransaction(api).kind], { type: 'transactionLook' })
+export function scheduleNextAttempt(api: BcsApi): void {
+  api.startTimer(ATTEMPT_DUE, ATTEMPT_INTERVAL_MS[ownTransaction(api).kind])
 }
 
-export function look(api: BcsApi): void {
+export function attempt(api: BcsApi): void {
   const transaction = ownTransaction(api)
   const app = api.data.store.apps.get(transaction.app)
   const isConnected = api.stateOf(schedulerComponentId(api)) === 'running.registered'
   if (!app) api.sendEvent(api.id, { type: 'cancelled' })
-  else if (!isConnected) api.sendEvent(api.id, { type: 'looked' })
+  else if (!isConnected) api.sendEvent(api.id, { type: ATTEMPT_ENDED })
   else if (transaction.kind === 'delete') checkAllEnded(api, transaction)
   else launchMissing(api, transaction, app)
 }
@@ -98,27 +99,32 @@ function placedGroups(api: BcsApi): readonly Placed[] {
     }))
 }
 
-/** Records which agents the application cannot use, however much they offer. */
-export function recordUnusableAgents(api: BcsApi, app: App): void {
-  const placements = app.spec.constraint.length === 0 ? null : placedGroups(api)
-  const unmet = (placements ? agentsSoFar(api) : []).flatMap(({ id, attributes }) => {
-    const constraint = unmetConstraint(app.spec, { hostname: id, attributes }, placements ?? [])
+function unmetConstraintsByAgent(api: BcsApi, { spec }: App) {
+  if (spec.constraint.length === 0) return []
+  const placements = placedGroups(api)
+  return agentsSoFar(api).flatMap(({ id, attributes }) => {
+    const constraint = unmetConstraint(spec, { hostname: id, attributes }, placements)
     return constraint === null ? [] : [[id, constraint] as const]
   })
+}
+
+/** Records which agents the application cannot use, however much they offer. */
+export function recordUnusableAgents(api: BcsApi, app: App): void {
+  const unmet = unmetConstraintsByAgent(api, app)
   const avoided = [...api.data.lost.keys()].filter((host) => isAvoided(api, host))
-  const passedOver = {
+  const unusableAgents = {
     ...(unmet.length > 0 && { excluded: Object.fromEntries(unmet) }),
     ...(avoided.length > 0 && { avoided }),
   }
-  if (sameJson(passedOver, app.passedOver)) return
-  app.passedOver = passedOver
-  recordAppCounts(api, app.spec.name)
+  if (sameJson(unusableAgents, app.unusableAgents)) return
+  app.unusableAgents = unusableAgents
+  recordAppPoint(api, app.spec.name)
 }
 
 /** Launches each missing taskgroup on the best offer that fits and meets the constraints. An offer is used once. */
 function launchMissing(api: BcsApi, transaction: Transaction, app: App): void {
   const { spec } = app
-  const missing: number[] = []
+  const unplaced: number[] = []
   let offers = rankedOffers(api).filter((offer) => fits(spec, offer))
   for (const index of transaction.indexesToLaunch) {
     const placements = spec.constraint.length === 0 ? [] : placedGroups(api)
@@ -126,15 +132,16 @@ function launchMissing(api: BcsApi, transaction: Transaction, app: App): void {
     if (offer) {
       launchOn(api, transaction, spec, index, offer)
       offers = offers.filter((one) => one !== offer)
-    } else missing.push(index)
+    } else unplaced.push(index)
   }
-  transaction.misses = missing.length < transaction.indexesToLaunch.length ? 0 : transaction.misses + 1
-  transaction.indexesToLaunch = missing
-  countPending(api)
+  const hasLaunchedAny = unplaced.length < transaction.indexesToLaunch.length
+  transaction.failedAttempts = hasLaunchedAny ? 0 : transaction.failedAttempts + 1
+  transaction.indexesToLaunch = unplaced
+  updatePendingCount(api)
   // Other transactions of the application may still wait, and an agent may no longer be avoided.
-  if (missing.length > 0 || app.passedOver.avoided) recordUnusableAgents(api, app)
-  const missed = transaction.kind === 'launch' && transaction.misses >= MAX_MISSES
-  api.sendEvent(api.id, { type: 'looked', done: missing.length === 0, missed })
+  if (unplaced.length > 0 || app.unusableAgents.avoided) recordUnusableAgents(api, app)
+  const givesUp = transaction.kind === 'launch' && transaction.failedAttempts >= MAX_FAILED_ATTEMPTS
+  api.sendEvent(api.id, { type: ATTEMPT_ENDED, done: unplaced.length === 0, givesUp })
 }
 
 function launchOn(api: BcsApi, transaction: Transaction, spec: App['spec'], index: number, offer: Offer): void {
@@ -154,18 +161,18 @@ function launchOn(api: BcsApi, transaction: Transaction, spec: App['spec'], inde
   }
   api.data.store.groups.set(id, taskgroup)
   if (transaction.replaces !== null) forgetGroup(api, transaction.replaces)
-  api.spawn('bcs/taskgroup', groupMachineOf(api, id), { id })
+  api.spawn('bcs/taskgroup', groupMachineId(api, id), { id })
 }
 
 function checkAllEnded(api: BcsApi, { app }: Transaction): void {
   const done = taskgroupsOfApp(api.data, app).every(({ status }) => isFinalStatus(status) || status === 'lost')
-  api.sendEvent(api.id, { type: 'looked', done })
+  api.sendEvent(api.id, { type: ATTEMPT_ENDED, done })
 }
 
 function closeOwn(api: BcsApi): Transaction {
   const transaction = ownTransaction(api)
   api.data.store.transactions.delete(transaction.id)
-  countPending(api)
+  updatePendingCount(api)
   api.removeMachine(api.id)
   return transaction
 }
@@ -189,9 +196,9 @@ export function stopApp(api: BcsApi, app: App): void {
   const { store } = api.data
   const { name } = app.spec
   app.stopping = true
-  noteProcess(api, name, 0, 'deleted')
+  recordAppPresence(api, name, 'deleted')
   for (const { id, app: owner } of store.transactions.values())
-    if (owner === name) api.sendEvent(transactionMachineOf(api, id), { type: 'cancelled' })
+    if (owner === name) api.sendEvent(transactionMachineId(api, id), { type: 'cancelled' })
   for (const group of taskgroupsOfApp(api.data, name))
     if (!isFinalStatus(group.status)) calls.shutdown(api, group, 'destroy')
   openTransaction(api, { kind: 'delete', app: name })

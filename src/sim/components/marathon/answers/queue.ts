@@ -25,7 +25,7 @@ function offersSummary(entry: LauncherEntry | undefined): object {
 
 /** The unused offers. The simulated Marathon stores only agent, reasons and time of an offer. */
 function lastUnused(entry: LauncherEntry | undefined): readonly object[] {
-  return [...(entry?.unused.values() ?? [])].map(({ agent, at, reasons }) => ({
+  return [...(entry?.lastUnusedOffers.values() ?? [])].map(({ agent, at, reasons }) => ({
     offer: { hostname: agent },
     reason: reasons.map(({ reason }) => reason),
     timestamp: formatIso(at),

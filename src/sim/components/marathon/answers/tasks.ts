@@ -4,7 +4,7 @@ import { servicePorts } from '#model/marathon/normalise.ts'
 import { taskAddress } from '../../served.ts'
 import { type CheckHealth, instancesOf } from '../data.ts'
 import { appSpec, type InstanceRecord } from '../store.ts'
-import { isAlive } from '../healthEntry.ts'
+import { isAlive } from '../healthResults.ts'
 import { taskBody } from '../taskKiller.ts'
 import type { MarathonView } from './view.ts'
 

@@ -6,7 +6,7 @@ import type { Resources } from '#model/resources.ts'
 import { resourcesProtobuf } from '#model/scheduler/resources.ts'
 import { sumResources } from '../../resourceText.ts'
 import type { AgentRecord } from '../data.ts'
-import { agentMachine, offeredOn } from '../lookUp.ts'
+import { agentMachineId, offeredOn } from '../lookUp.ts'
 import type { RegistryDrain } from '../registry.ts'
 import { attributesJson, domainJson, reservedByRole, resourcesJson, unreservedOf } from './values.ts'
 import { addressOf, type MasterView } from './view.ts'
@@ -56,7 +56,7 @@ export function agentJson(view: MasterView, agent: AgentRecord): JsonObject {
     offered_resources: resourcesJson(offeredOn(agent)),
     reserved_resources: byRole(total, resourcesJson),
     unreserved_resources: resourcesJson(unreservedOf(total)),
-    active: stateOf(agentMachine(agent)) === 'registered.connected.active',
+    active: stateOf(agentMachineId(agent)) === 'registered.connected.active',
     deactivated: data.deactivated.has(id),
     version: MESOS_VERSION,
     capabilities: [...capabilities],

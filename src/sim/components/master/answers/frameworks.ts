@@ -4,7 +4,7 @@ import type { Json, JsonObject } from '#model/marathon/jsonText.ts'
 import { type Resources, NO_RESOURCES } from '#model/resources.ts'
 import { sumResources } from '../../resourceText.ts'
 import type { FrameworkRecord } from '../data.ts'
-import { frameworkMachine, offersOf } from '../lookUp.ts'
+import { frameworkMachineId, offersOf } from '../lookUp.ts'
 import { executorJson, offerJson, taskJson } from './tasks.ts'
 import { resourcesJson } from './values.ts'
 import { addressOf, type MasterView } from './view.ts'
@@ -23,7 +23,7 @@ const SCHEDULER_PORT = 15_101
 export function frameworkSummary(view: MasterView, framework: FrameworkRecord): JsonObject {
   const { data, stateOf } = view
   const { id, name, info, pid } = framework
-  const state = stateOf(frameworkMachine(framework)) ?? ''
+  const state = stateOf(frameworkMachineId(framework)) ?? ''
   const offered = sumResources(offersOf(data, framework).map(({ resources }) => resources))
   return {
     id,

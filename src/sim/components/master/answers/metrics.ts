@@ -5,7 +5,7 @@
 import { type Resources, scalarMilli } from '#model/resources.ts'
 import { sumResources } from '../../resourceText.ts'
 import type { AgentRecord, FrameworkRecord } from '../data.ts'
-import { agentMachine, frameworkMachine } from '../lookUp.ts'
+import { agentMachineId, frameworkMachineId } from '../lookUp.ts'
 import { type MasterView, allFrameworks, allTasks } from './view.ts'
 
 const LIVE = ['STAGING', 'STARTING', 'RUNNING', 'KILLING'] as const
@@ -21,8 +21,8 @@ function gaugePair(inside: string, outside: string, states: readonly (string | n
 }
 
 function agentAndFrameworkMetrics({ data, stateOf }: MasterView): Metrics {
-  const agents = [...data.agents.values()].map((agent: AgentRecord) => stateOf(agentMachine(agent)))
-  const frameworks = [...data.frameworks.values()].map((one: FrameworkRecord) => stateOf(frameworkMachine(one)))
+  const agents = [...data.agents.values()].map((agent: AgentRecord) => stateOf(agentMachineId(agent)))
+  const frameworks = [...data.frameworks.values()].map((one: FrameworkRecord) => stateOf(frameworkMachineId(one)))
   return {
     ...gaugePair('slaves_connected', 'slaves_disconnected', agents, 'registered.connected'),
     ...gaugePair('slaves_active', 'slaves_inactive', agents, 'registered.connected.active'),

@@ -8,7 +8,7 @@ import { attributeJson, masterInfoJson, wrapId } from '#model/scheduler/events.t
 import { resourcesProtobuf } from '#model/scheduler/resources.ts'
 import { toResources, sumResources } from '../../resourceText.ts'
 import type { AgentRecord, FrameworkRecord } from '../data.ts'
-import { agentMachine, frameworkMachine, offersOf, offeredOn } from '../lookUp.ts'
+import { agentMachineId, frameworkMachineId, offersOf, offeredOn } from '../lookUp.ts'
 import { drainJson, MESOS_VERSION } from './agents.ts'
 import { rolesJson, usedBy } from './frameworks.ts'
 import { rolesAnswer } from './roles.ts'
@@ -33,7 +33,7 @@ export function agentResponse(view: MasterView, record: AgentRecord): object {
   const drain = view.data.draining.get(id)
   return {
     agent_info: agentInfo(view, id, info),
-    active: view.stateOf(agentMachine(record)) === 'registered.connected.active',
+    active: view.stateOf(agentMachineId(record)) === 'registered.connected.active',
     deactivated: view.data.deactivated.has(id),
     version: MESOS_VERSION,
     pid: `slave(1)@${addressOf(view, view.hostname(info.hostname), info.port)}`,
@@ -57,7 +57,7 @@ export function agentsResponse(view: MasterView): object {
 
 export function frameworkResponse(view: MasterView, record: FrameworkRecord): object {
   const { id, name, info, pid, registeredAt, reregisteredAt, unregisteredAt } = record
-  const state = view.stateOf(frameworkMachine(record)) ?? ''
+  const state = view.stateOf(frameworkMachineId(record)) ?? ''
   const offers = offersOf(view.data, record)
   return {
     framework_info: {

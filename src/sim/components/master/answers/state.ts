@@ -3,7 +3,7 @@ import { secondsAt } from '#base/units.ts'
 import type { JsonObject } from '#model/marathon/jsonText.ts'
 import type { WorldView } from '../../../kernel/definition.ts'
 import type { LiveServerInfo } from '../../served.ts'
-import { agentMachine } from '../lookUp.ts'
+import { agentMachineId } from '../lookUp.ts'
 import { agentJson, recoveredAgents, VERSION } from './agents.ts'
 import { flagsAnswer } from './flags.ts'
 import { frameworksAnswer } from './frameworks.ts'
@@ -12,7 +12,7 @@ import { addressOf, masterInfoOf, type MasterView, masterView } from './view.ts'
 
 function countsOf({ data, stateOf }: MasterView): JsonObject {
   const agents = [...data.agents.values()]
-  const active = agents.filter((agent) => stateOf(agentMachine(agent)) === 'registered.connected.active').length
+  const active = agents.filter((agent) => stateOf(agentMachineId(agent)) === 'registered.connected.active').length
   return {
     activated_slaves: active,
     deactivated_slaves: agents.length - active,

@@ -1,7 +1,7 @@
 /**
  * The master's state machine of an agent. The registry is written before the data change, so `registering`,
  * `reregistering`, `marking…` and `removing` wait for the registrar's event `written`. Deactivated, draining and
- * drained are states of a connected agent; when it re-registers, the event's `overlay` names the one to restore.
+ * drained are states of a connected agent; when it re-registers, the event's `operatorState` names the one to restore.
  * Source: master.hpp, Slaves; master.cpp, registerSlave … __removeSlave.
  */
 import { setupMachine } from '../../define.ts'
@@ -14,7 +14,7 @@ export interface AgentContext {
 }
 
 /** Transitions back to the state that an operator had set. */
-const OVERLAYS = [
+const TO_OPERATOR_STATE = [
   { guard: 'isDrained', target: '#agent.registered.connected.drained' },
   { guard: 'isDraining', target: '#agent.registered.connected.draining' },
   { guard: 'isDeactivated', target: '#agent.registered.connected.deactivated' },
@@ -23,9 +23,9 @@ const OVERLAYS = [
 const agent = setupMachine<typeof AGENT_EFFECTS, AgentContext>().extend({
   delays: { agentReregisterTimeout: ({ context }) => context.reregisterTimeoutMs },
   guards: {
-    isDrained: ({ event }) => event['overlay'] === 'drained',
-    isDraining: ({ event }) => event['overlay'] === 'draining',
-    isDeactivated: ({ event }) => event['overlay'] === 'deactivated',
+    isDrained: ({ event }) => event['operatorState'] === 'drained',
+    isDraining: ({ event }) => event['operatorState'] === 'draining',
+    isDeactivated: ({ event }) => event['operatorState'] === 'deactivated',
     marksGone: ({ event }) => event['markGone'] === true,
   },
 })
@@ -48,7 +48,7 @@ export const agentMachine = agent.createMachine({
     reregistering: {
       on: {
         written: [
-          ...OVERLAYS.map((overlay) => ({ ...overlay, actions: 'readmit' as const })),
+          ...TO_OPERATOR_STATE.map((transition) => ({ ...transition, actions: 'readmit' as const })),
           { target: 'registered', actions: 'readmit' },
         ],
       },
@@ -88,7 +88,10 @@ export const agentMachine = agent.createMachine({
             notBack: { target: '#agent.markingUnreachable', actions: 'writeUnreachable' },
             RegisterSlaveMessage: { target: '#agent.removing', actions: 'writeReplacement' },
             ReregisterSlaveMessage: [
-              ...OVERLAYS.map((overlay) => ({ ...overlay, actions: ['reconcile', 'reconnect', 'tellBack'] as const })),
+              ...TO_OPERATOR_STATE.map((transition) => ({
+                ...transition,
+                actions: ['reconcile', 'reconnect', 'tellBack'] as const,
+              })),
               { target: 'connected', actions: ['reconcile', 'reconnect', 'activate', 'tellBack'] },
             ],
             drain: { actions: 'startDraining' },
@@ -109,7 +112,7 @@ export const agentMachine = agent.createMachine({
     recovered: {
       on: {
         ReregisterSlaveMessage: [
-          ...OVERLAYS.map((overlay) => ({ ...overlay, actions: 'readmit' as const })),
+          ...TO_OPERATOR_STATE.map((transition) => ({ ...transition, actions: 'readmit' as const })),
           { target: 'registered', actions: 'readmit' },
         ],
         markUnreachable: { target: 'markingUnreachable', actions: 'writeUnreachable' },

@@ -15,7 +15,7 @@ const facts = fc.record(
     sameAddress: fc.boolean(),
     takesOver: fc.boolean(),
     failoverTimeoutMs: fc.nat(9),
-    overlay: fc.constantFrom('drained', 'draining', 'deactivated', null),
+    operatorState: fc.constantFrom('drained', 'draining', 'deactivated', null),
     markGone: fc.boolean(),
   },
   { requiredKeys: [] },

@@ -90,7 +90,7 @@ describe('the machine of an agent', () => {
       ['registering', 'written', on, 'admit'],
       ['reregistering', 'ReregisterSlaveMessage', null, ''],
       ['reregistering', 'written', on, 'readmit'],
-      ['reregistering', { type: 'written', overlay: 'draining' }, 'registered.connected.draining', 'readmit'],
+      ['reregistering', { type: 'written', operatorState: 'draining' }, 'registered.connected.draining', 'readmit'],
       [on, 'RegisterSlaveMessage', on, 'resendRegistered'],
       [on, 'ReregisterSlaveMessage', on, 'reconcile tellBack'],
       [on, 'exited', off, `disconnect rescindOffers loseUncheckpointed chart.arm ${timer}`],
@@ -107,7 +107,7 @@ describe('the machine of an agent', () => {
       [off, 'ReregisterSlaveMessage', on, `chart.cancel ${timer} reconcile reconnect activate tellBack`],
       [
         off,
-        { type: 'ReregisterSlaveMessage', overlay: 'deactivated' },
+        { type: 'ReregisterSlaveMessage', operatorState: 'deactivated' },
         'registered.connected.deactivated',
         `chart.cancel ${timer} reconcile reconnect tellBack`,
       ],

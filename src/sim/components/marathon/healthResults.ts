@@ -1,6 +1,6 @@
 /**
- * Health of tasks and of their instances. Source: Health.scala, HealthCheckManager;
- * docs/reference/marathon.md#health-check-evaluation.
+ * Stores the results of Marathon's health checks, and derives the health of instances from them. Source: Health.scala,
+ * HealthCheckManager; docs/reference/marathon.md#health-check-evaluation.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { isMesosLevel } from '#model/marathon/migrate.ts'
@@ -29,15 +29,12 @@ function aggregate(data: MarathonData, { spec, task }: InstanceRecord): boolean 
   return all.every((health) => health !== undefined && isAlive(health))
 }
 
-export interface HealthResult {
-  readonly index: number
-  /** Reason of the failure; null for a success. */
-  readonly cause: string | null
-}
+export type HealthResult = { readonly passed: true } | { readonly passed: false; readonly cause: string }
 
-export interface FailureBefore {
-  readonly cause: string | null
-  readonly at: number | null
+/** A task has failed a check too often. Marathon's event about the kill names the failure before the fatal one. */
+export interface KillOrder {
+  readonly previousCause: string | null
+  readonly previousFailureAt: number | null
 }
 
 /** Whether a failure counts. Failures in the grace period do not count before the first success. */
@@ -46,53 +43,57 @@ function isFailureCounted(health: CheckHealth, instance: InstanceRecord, check: 
   return health.firstSuccess !== null || now - instance.since >= check.gracePeriodSeconds * 1000
 }
 
-/**
- * Records a result. Returns the previous failure if the task must be killed, else null. The limit is compared with the
- * number of failures before this one, so that with a maximum of 3 the fourth failure kills.
- */
+/** Counts a failure. The limit applies to the failures before this one: with a maximum of 3, the fourth kills. */
+function countFailure(health: CheckHealth, check: HealthCheck, cause: string, now: number): KillOrder | null {
+  const limit = check.maxConsecutiveFailures
+  // The executor itself kills a task that fails a Mesos-level check.
+  const mustKill = !isMesosLevel(check) && limit > 0 && health.failures >= limit
+  const order = mustKill ? { previousCause: health.lastFailureCause, previousFailureAt: health.lastFailure } : null
+  health.failures += 1
+  health.lastFailure = now
+  health.lastFailureCause = cause
+  return order
+}
+
+/** Stores and publishes a result of one of the app's checks. Returns null unless the caller must kill the task. */
 export function applyHealthResult(
   api: MarathonApi,
   instance: InstanceRecord,
+  checkIndex: number,
   result: HealthResult,
-): FailureBefore | null {
+): KillOrder | null {
   const { data, now } = api
-  const { index, cause } = result
-  const check = instance.spec.app.healthChecks[index]
+  const { app, version } = instance.spec
+  const check = app.healthChecks[checkIndex]
   if (!check || !instance.task) return null
-  const health = healthOf(data, instance.task.id, index)
+  const health = healthOf(data, instance.task.id, checkIndex)
   const wasAlive = isAlive(health)
-  // Only the health of a pod's whole instance is an event.
-  const isReported = !instance.spec.app.pod
-  let kill: FailureBefore | null = null
-  if (cause === null) {
+  const publishesEvents = !app.pod // Marathon has no events for the single checks of a pod.
+  let killOrder: KillOrder | null = null
+  if (result.passed) {
     health.firstSuccess ??= now
     health.lastSuccess = now
     health.failures = 0
   } else if (isMesosLevel(check) || isFailureCounted(health, instance, check, now)) {
-    if (isReported)
+    if (publishesEvents)
       publish(api, 'failed_health_check_event', {
-        appId: instance.spec.app.id,
+        appId: app.id,
         taskId: instance.id,
         healthCheck: writeHealthCheck(check),
       })
-    const { maxConsecutiveFailures: limit } = check
-    const isTooMany = !isMesosLevel(check) && limit > 0 && health.failures >= limit
-    if (isTooMany) kill = { cause: health.lastFailureCause, at: health.lastFailure }
-    health.failures += 1
-    health.lastFailure = now
-    health.lastFailureCause = cause
+    killOrder = countFailure(health, check, result.cause, now)
   }
   const alive = isAlive(health)
-  if (isReported && (wasAlive !== alive || (cause === null && health.firstSuccess === now))) {
-    const { app, version } = instance.spec
+  // A first success is published even if a failure in the same millisecond keeps `alive` false.
+  const isFirstSuccess = result.passed && health.firstSuccess === now
+  if (publishesEvents && (wasAlive !== alive || isFirstSuccess))
     publish(api, 'health_status_changed_event', {
       appId: app.id,
       instanceId: instance.id,
       version: formatIso(version),
       alive,
     })
-  }
-  return kill
+  return killOrder
 }
 
 /** Updates the instance's health from its checks. Returns true if it changed. */
@@ -113,6 +114,6 @@ export function applyReportedHealth(
 ): void {
   const index = instance.spec.app.healthChecks.findIndex(isMesosLevel)
   if (reportedHealthy !== undefined && index >= 0)
-    applyHealthResult(api, instance, { index, cause: reportedHealthy ? null : '' })
+    applyHealthResult(api, instance, index, reportedHealthy ? { passed: true } : { passed: false, cause: '' })
   refreshInstanceHealth(api, instance)
 }

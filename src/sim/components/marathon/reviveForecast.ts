@@ -1,0 +1,46 @@
+/**
+ * Writes to the trace when Marathon will next revive each role (`revive.ts`). A revive clears the role's offer filters,
+ * so this tells how long an app will still wait behind a filter.
+ */
+import { reviveSeries } from '#model/trace/series.ts'
+import type { MarathonApi } from './data.ts'
+import { isSuppressed, REPEAT_TICKS, SNAPSHOT_MS, tickMs } from './revive.ts'
+
+const NEVER = Infinity
+
+/**
+ * Time of the first revive after Marathon's start. With suppression enabled, Marathon's first call is an
+ * UPDATE_FRAMEWORK that clears no filter, because the role was not suppressed; only its repetition is a REVIVE.
+ */
+function firstReviveAt({ data }: MarathonApi): number {
+  const firstCallAt = data.startedAt + SNAPSHOT_MS
+  return data.spec.flags.disableSuppressOffers ? firstCallAt : firstCallAt + REPEAT_TICKS * tickMs(data)
+}
+
+/** Time at which the role's last revive is repeated. */
+function repetitionAt(api: MarathonApi, role: string): number {
+  const ticksLeft = api.data.revive.repeatIn.get(role)
+  const nextTickAt = api.timerDueAt('reviveRepeat')
+  if (ticksLeft === undefined || nextTickAt === null || isSuppressed(api.data, role)) return NEVER
+  return nextTickAt + (ticksLeft - 1) * tickMs(api.data)
+}
+
+/** Time at which the rate limiter passes a request for offers that Mesos does not know of yet. */
+function throttledRequestAt({ data: { revive } }: MarathonApi, role: string): number {
+  const announcedRequest = revive.announced.get(role) ?? null
+  const mayBeNew = announcedRequest === null || revive.requestCount > announcedRequest
+  return revive.isThrottled && mayBeNew ? revive.limiterOpensAt : NEVER
+}
+
+/** Writes the forecasts that have changed. In the trace, 0 means that no revive is planned. */
+export function recordNextRevives(api: MarathonApi): void {
+  if (!api.recordsSeries) return
+  const { revive, framework } = api.data
+  const isStarting = revive.loadedAt === null
+  for (const role of revive.roles) {
+    const at = isStarting ? firstReviveAt(api) : Math.min(repetitionAt(api, role), throttledRequestAt(api, role))
+    if (at === revive.writtenForecasts.get(role)) continue
+    revive.writtenForecasts.set(role, at)
+    api.recordPoint(reviveSeries(framework, role), at === NEVER ? 0 : at)
+  }
+}
