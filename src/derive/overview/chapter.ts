@@ -1,7 +1,12 @@
 /**
  * The types of the Overview, the view that summarizes a run as a list of chapters. A chapter is one cause and its
  * outcome ("Submit /api: running after 7.1 s"), and opens into a small sequence diagram of rows. Texts are already
- * translated. Positions, including the playback position (`cursor`), are indexes of trace records.
+ * translated. An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
+ *
+ * A chapter's summary has a short form for the page, and a long form for the command and for exports:
+ *
+ *     label: result     Submit /api: running after 7.1 s
+ *     title (remark)    /api is running: 2 on agent-2, 1 on agent-3 (took 7.1 s, mostly pulling nginx)
  */
 import type { Owner } from '../trace/owners.ts'
 
@@ -30,7 +35,7 @@ export interface OrderEntry {
 export interface OverviewArrow {
   readonly from: LaneId
   readonly to: LaneId
-  /** Number among the twelve steps; null if it has none, or if it would look out of order. */
+  /** Number in the classic twelve-step diagram of a launch; null if it has none, or would look out of order. */
   readonly step: number | null
   /** `lost`: it never arrives. `unseen`: it is assumed, and no record shows it. */
   readonly fate: 'sent' | 'arrived' | 'lost' | 'unseen'
@@ -53,7 +58,7 @@ export interface OverviewRow {
   readonly isTrouble: boolean
   readonly agents: readonly string[]
   readonly tasks: readonly string[]
-  /** Ascending; has the `sent` record of each merged message. */
+  /** The ordinals of the row's messages or events, in ascending order. */
   readonly records: readonly number[]
   /** The record at which the row is complete, where Next stops; Infinity while a message is under way. */
   readonly stop: number
@@ -73,24 +78,26 @@ export interface Chapter {
   /** Its first record, and that record's time. */
   readonly first: number
   readonly fromMs: number
-  /** The moment that its line describes: `explain` at this time agrees with `outcome` and `why`. */
+  /** The time at which the summary, `outcome` and `why` hold: the chapter's end, or the cursor's time before that. */
   readonly toMs: number
-  /** The page's line: what was done, "Submit /api", and what came of it, "running after 7.1 s". `result` may be empty. */
   readonly label: string
+  /** Empty while nothing has come of the cause. */
   readonly result: string
+  /** Whether `result` is bad news. A fault may have a harmless result, such as "running tasks carry on". */
   readonly isResultTrouble: boolean
-  /** The long form, for the command and for exports: "/api is running: 2 on agent-2, 1 on agent-3". */
   readonly title: string
-  /** The end of the long form, or empty: "took 7.1 s, mostly pulling nginx". */
+  /** May be empty. */
   readonly remark: string
   /** Id of the app, framework or agent, `master`, or null. */
   readonly subject: string | null
   readonly owner: Owner | null
   /** Null while it is under way, and where no outcome applies. */
   readonly outcome: Outcome | null
-  /** A cause of `explain`, or null. */
+  /** The code of the cause for which the app waits, such as `InsufficientCpus`. */
   readonly why: string | null
+  /** Whether the chapter as a whole is about a fault, a failure, a refusal or a wait. */
   readonly isTrouble: boolean
+  /** Only for a chapter about offers among competing frameworks. */
   readonly order?: readonly OrderEntry[]
 }
 
@@ -101,7 +108,7 @@ export interface ChapterFacts {
   readonly agents: readonly string[]
   /** Instances of older versions that serve. */
   readonly oldServing: number
-  /** The fewest instances that served during a replacement; null if the chapter tells none. */
+  /** The fewest instances that served during a rolling upgrade; null if the chapter has no upgrade. */
   readonly leastServing: number | null
   /** Instances that the chapter has lost, or that have failed in it. */
   readonly setbacks: number
@@ -116,7 +123,7 @@ export interface ChapterBody {
 }
 
 export interface ChapterStart extends Pick<Chapter, 'id' | 'first' | 'owner'> {
-  /** The record from which the chapter is listed; later than `first` if only later records show that it is one. */
+  /** The record at which the chapter appears in the list. A long wait, for example, appears only once it has lasted. */
   readonly listed: number
 }
 

@@ -3,16 +3,17 @@
  * topic is the app or job that it is about. An ordinal is the index of a trace record.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { partitionPoint, lastAtMost } from '#base/search.ts'
+import { lastAtMost, partitionPoint } from '#base/search.ts'
 import type { Explanation, Subject } from '#model/questions.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
-import { diagnose, explain } from '../why/explain.ts'
+import type { Task } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { appAt } from '../trace/seriesIndex.ts'
+import { diagnose, explain } from '../why/explain.ts'
 import type { Phrases } from './phrases.ts'
 import type { Scan } from './scan/scan.ts'
-import type { ChapterLog, ChapterEvent, Moment, Topic } from './scan/types.ts'
+import type { ChapterEvent, ChapterLog, Moment, OfferRound, Topic } from './scan/types.ts'
 
 export interface OverviewContext {
   /** The trace, sorted into chapters. */
@@ -32,29 +33,81 @@ export function eventsUntil<T extends { readonly at: number }>(events: readonly 
   return count === events.length ? events : events.slice(0, count)
 }
 
-/** The events of a chapter at a cursor, without those that the next chapter has taken over. */
-export function chapterEventsUntil({ events, next }: ChapterLog, cursor: number): readonly ChapterEvent[] {
-  return eventsUntil(events, next && next.at <= cursor && next.from < next.at ? next.from - 1 : cursor)
+export function tasksOf(events: readonly { readonly task?: Task }[]): readonly Task[] {
+  return events.flatMap(({ task }) => task ?? [])
 }
 
-/** The last record that a chapter covers: the cursor, or the record before its workload's next chapter. */
-export function lastCoveredOrdinal({ next }: ChapterLog, cursor: number): number {
-  return next && next.at <= cursor ? next.from - 1 : cursor
+/** The distinct agents, frameworks or messages that some events are about. */
+export function subjectsOf(events: readonly ChapterEvent[]): readonly string[] {
+  return [...new Set(events.flatMap(({ subject }) => subject ?? []))]
+}
+
+/** The tasks that the chapter's ACCEPT calls have launched up to the cursor. */
+export function acceptedTasks({ events }: ChapterLog, cursor: number): readonly Task[] {
+  return tasksOf(eventsUntil(events, cursor).filter(({ kind }) => kind === 'accept'))
+}
+
+/** Whether a chapter continues its topic's previous one, as the launch after a long wait does. */
+export function isSequel({ root }: ChapterLog): boolean {
+  return root !== null
+}
+
+/** The link to the topic's next chapter, if the records up to the cursor show that there is one. */
+export function nextChapterAt({ next }: ChapterLog, cursor: number): ChapterLog['next'] {
+  return next && next.at <= cursor ? next : null
+}
+
+/**
+ * Whether the next chapter begins before the record that revealed it: a launch shows that a wait is over, but the new
+ * chapter begins with the offer before that launch. Such a chapter takes over the events in between.
+ */
+export function isBackdated(next: NonNullable<ChapterLog['next']>): boolean {
+  return next.from < next.at
+}
+
+/** The events of a chapter up to the cursor. It may get events after the next one began, unless that is backdated. */
+export function chapterEventsUntil(chapter: ChapterLog, cursor: number): readonly ChapterEvent[] {
+  const next = nextChapterAt(chapter, cursor)
+  return eventsUntil(chapter.events, next && isBackdated(next) ? next.from - 1 : cursor)
+}
+
+/** The last record at which a chapter is its topic's current one, up to the cursor. */
+export function lastCoveredOrdinal(chapter: ChapterLog, cursor: number): number {
+  const next = nextChapterAt(chapter, cursor)
+  return next ? next.from - 1 : cursor
+}
+
+/** Whether frameworks competed for the offers of one offers message (round). Only then is its allocation recorded. */
+export function isContested({ allocation }: OfferRound): boolean {
+  return allocation >= 0
+}
+
+export function unansweredOfferCount({ declines, accepts, rescinds, size }: OfferRound, cursor: number): number {
+  return [declines, accepts, rescinds].reduce((left, answers) => left - ordinalsUntil(answers, cursor).length, size)
+}
+
+/** Marathon's apps and BCS' processes have an id, versions and instances. Other topics are only sets of tasks. */
+export function isAppOrProcess({ kind }: Topic): boolean {
+  return kind === 'app' || kind === 'process'
 }
 
 export function appSeriesOfTopic({ trace }: Scan, topic: Topic | null): Series | undefined {
-  return topic?.id ? trace.series.get(appSeries(topic.framework, topic.id)) : undefined
+  return topic && isAppOrProcess(topic) ? trace.series.get(appSeries(topic.framework, topic.id)) : undefined
 }
 
 /** Number of instances that wait for an offer at the record that is being scanned. */
-export function unplacedCountAt(
-  { trace }: Scan,
-  { kind, framework, id, parts, tasks }: Topic,
-  ordinal: number,
-): number {
-  if (kind === 'job') return parts.reduce((sum, { spec }) => sum + (spec.count ?? 1), 0) - tasks.length
-  const point = appAt(trace, framework, id, ordinal)?.point
-  return point?.unmatched ?? point?.queued ?? 0
+export function unplacedCountAt({ trace }: Scan, topic: Topic, ordinal: number): number {
+  if (topic.kind === 'job') {
+    const submittedCount = topic.parts.reduce((sum, { spec }) => sum + (spec.count ?? 1), 0)
+    return submittedCount - topic.tasks.length
+  }
+  const report = appAt(trace, topic.framework, topic.id, ordinal)?.point
+  // `unmatched` counts the queued instances that lack an offer. The scheduler omits it if all of them do.
+  return report?.unmatched ?? report?.queued ?? 0
+}
+
+export function isEndOfRun({ trace }: Scan, ordinal: number): boolean {
+  return trace.typeOf(ordinal) === 'halted'
 }
 
 /** The first record at or after a time; the trace's length if it has none. */
@@ -62,14 +115,15 @@ export function firstOrdinalAtTime({ trace }: Scan, ms: number): number {
   return trace.ordinalAt(ms - 1) + 1
 }
 
-/** Converts an ordinal or a `Moment` to the argument that `explain` and the history take. */
-export function toTraceMoment({ trace, scenario }: Scan, moment: number | Moment): TraceMoment {
-  const { ordinal, at } = typeof moment === 'number' ? { ordinal: moment, at: trace.at[moment] as number } : moment
-  return { trace, scenario, ordinal, at }
+/** The argument that `explain` and the history take, for a record or for a moment between two records. */
+export function toTraceMoment(scan: Scan, when: number | Moment): TraceMoment {
+  const { trace, scenario } = scan
+  if (typeof when === 'number') return { trace, scenario, ordinal: when, at: scan.timeOf(when) }
+  return { trace, scenario, ordinal: when.ordinal, at: when.at }
 }
 
-export function explainSubjectOf({ id, framework }: Topic): Subject {
-  return id === '' ? { framework } : { app: id }
+export function explainSubjectOf(topic: Topic): Subject {
+  return isAppOrProcess(topic) ? { app: topic.id } : { framework: topic.framework }
 }
 
 const MAX_ANSWERS = 8
@@ -90,5 +144,12 @@ function cachedPerTopic<T>(ask: (moment: TraceMoment, subject: Subject) => T) {
   }
 }
 
+/** Why a topic waits at a moment, with the details on each agent and on its failures. */
 export const explainAt = cachedPerTopic<Explanation>(explain)
+/** Only the cause of the wait, which is cheaper. */
 export const diagnoseAt = cachedPerTopic(diagnose)
+
+/** The newest event other than an offer. */
+export function lastProgressOrdinal(chapter: ChapterLog, cursor: number): number {
+  return chapter.events.findLast(({ at, kind }) => at <= cursor && kind !== 'offer')?.at ?? chapter.first
+}

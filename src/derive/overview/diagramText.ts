@@ -1,7 +1,7 @@
 /** The Overview as a Mermaid or PlantUML sequence diagram, for documents and tickets. */
-import { assembleDiagram, EXPORT_DIALECTS, type ExportDialect, type ExportFormat } from '../text/dialects.ts'
+import { assembleDiagram, DIAGRAM_SYNTAX, type DiagramSyntax, type ExportFormat } from '../text/dialects.ts'
 import type { Formats } from '../text/whyText.ts'
-import type { OverviewArrow, LaneId, Overview, OverviewRow } from './chapter.ts'
+import type { LaneId, Overview, OverviewArrow, OverviewRow } from './chapter.ts'
 import { Phrases } from './phrases.ts'
 import { chapterHeading, startTimeText } from './summary.ts'
 
@@ -19,26 +19,26 @@ function hopText({ label }: OverviewRow, { step }: OverviewArrow, index: number)
 }
 
 function rowLines(
-  dialect: ExportDialect,
+  syntax: DiagramSyntax,
   rows: readonly OverviewRow[],
   idOf: (lane: LaneId) => string,
 ): readonly string[] {
-  const { escaped } = dialect
+  const { escaped } = syntax
   return rows.flatMap((row, k) => {
     const { repeat, lane, hops, shape } = row
     const opens = repeat && rows[k - 1]?.repeat?.id !== repeat.id ? [`loop ${escaped(repeat.label)}`] : []
     const ends = repeat && rows[k + 1]?.repeat?.id !== repeat.id ? ['end'] : []
     const arrows = hops.map((hop, index) => {
       const look = { isDashed: shape !== 'message', isLost: hop.fate === 'lost' }
-      return dialect.arrow(idOf(hop.from), idOf(hop.to), look, escaped(hopText(row, hop, index)))
+      return syntax.arrow(idOf(hop.from), idOf(hop.to), look, escaped(hopText(row, hop, index)))
     })
-    return [...opens, ...(lane ? [dialect.note(idOf(lane), escaped(row.label))] : arrows), ...ends]
+    return [...opens, ...(lane ? [syntax.note(idOf(lane), escaped(row.label))] : arrows), ...ends]
   })
 }
 
 /** All chapters up to a record, each with its rows. Ends with a line end. */
 export function overviewDiagram(format: ExportFormat, overview: Overview, cursor: number, words: Formats): string {
-  const dialect = EXPORT_DIALECTS[format]
+  const syntax = DIAGRAM_SYNTAX[format]
   const phrases = new Phrases(words)
   const chapters = overview
     .chaptersAt(cursor)
@@ -46,12 +46,12 @@ export function overviewDiagram(format: ExportFormat, overview: Overview, cursor
   const lanes = lanesOf(chapters.flatMap(({ rows }) => rows))
   const idOf = (lane: LaneId): string => `p${lanes.indexOf(lane)}`
   const nameOf = (lane: LaneId): string =>
-    phrases.optional(`lane.${lane}`) || phrases.framework(lane.slice('framework:'.length))
-  return assembleDiagram(dialect, [
-    ...lanes.map((lane) => dialect.lane(idOf(lane), dialect.escaped(nameOf(lane)))),
+    phrases.tOrEmpty(`lane.${lane}`) || phrases.framework(lane.slice('framework:'.length))
+  return assembleDiagram(syntax, [
+    ...lanes.map((lane) => syntax.lane(idOf(lane), syntax.escaped(nameOf(lane)))),
     ...chapters.flatMap(({ chapter, rows }) => [
-      dialect.chapter(dialect.escaped(`${startTimeText(chapter)}: ${chapterHeading(chapter)}`), lanes.map(idOf)),
-      ...rowLines(dialect, rows, idOf),
+      syntax.chapter(syntax.escaped(`${startTimeText(chapter)}: ${chapterHeading(chapter)}`), lanes.map(idOf)),
+      ...rowLines(syntax, rows, idOf),
     ]),
   ])
 }

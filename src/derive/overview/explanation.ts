@@ -2,68 +2,74 @@
  * Formats the output of `mesoscope explain`: an app's status, why it waits, what happens next, and what would fix it.
  */
 import { EXPLAIN_TEXTS } from '#content/locales/features/explain.ts'
-import { maskCredentials } from '#model/secrets/mask.ts'
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { warningSentence } from '#content/locales/warningText.ts'
 import type { Params } from '#content/locales/words.ts'
 import type { Findings, Remedies, Subject } from '#model/questions.ts'
 import type { Scenario } from '#model/scenario/types.ts'
+import { maskCredentials } from '#model/secrets/mask.ts'
 import { hostWarningsAt } from '#model/warnings/hosts.ts'
 import { failureSentences, hasNoTasksLeft } from '../text/failureText.ts'
-import { joinClauses, displacesText, fixText, timingText } from '../text/fixText.ts'
+import { displacesText, fixText, joinClauses, timingText } from '../text/fixText.ts'
+import { frameworkName } from '../text/names.ts'
 import { launchBeyondNext, nextText } from '../text/nextText.ts'
 import { type Formats, obstaclesText, whyText, withoutMessage } from '../text/whyText.ts'
-import { Phrases } from './phrases.ts'
+import { type OptionalTexts, Phrases, presentTexts } from './phrases.ts'
 
-function say({ words }: Phrases, key: keyof typeof EXPLAIN_TEXTS.en, params: Params): string {
+function translate(words: Formats, key: keyof typeof EXPLAIN_TEXTS.en, params: Params): string {
   return maskCredentials(words.say(EXPLAIN_TEXTS[words.lang][key], params))
 }
 
-function statusText(phrases: Phrases, name: string, findings: Findings): string {
-  const { waiting, since, instances, at, why, facts } = findings
-  const { words } = phrases
-  if (hasNoTasksLeft(findings)) return words.say(WHY_TEXTS[words.lang].noTasksLeft, { name })
-  const params = { name, running: instances.running, wanted: instances.wanted, at: phrases.timestamp(at) }
-  if (!waiting) return say(phrases, 'running', params)
-  if (since === null) return say(phrases, 'missing', params)
-  // These two causes count the instances that have not passed their checks themselves.
-  const isCounted = (why === 'Unhealthy' || why === 'NotReady') && facts.count === instances.unready
-  const others = (isCounted ? (['old'] as const) : (['unready', 'old'] as const)).flatMap((key) =>
-    instances[key] ? say(phrases, key, { count: instances[key] }) : [],
-  )
-  return [say(phrases, 'waiting', { ...params, since: phrases.timestamp(since) }), ...others].join(words.gap)
+function timeText(words: Formats, ms: number): string {
+  return new Phrases(words).timestamp(ms)
 }
 
-/** Lists the fixes that helped in a trial run, and says if the wait ends anyway, without a fix. */
-function remedyLines(phrases: Phrases, remedies: Findings & Remedies): readonly string[] {
-  const { fixes, launchesAnywayAtMs, changesTried, changesSkipped, failsAnyway, since, instances } = remedies
-  const laterMs = launchBeyondNext(remedies)
-  const anywayKey = instances.running < instances.wanted ? 'anyway' : 'endsAnyway'
-  const anyway = laterMs === null ? [] : [say(phrases, anywayKey, { at: phrases.timestamp(laterMs) })]
-  const skipped = changesSkipped ? [say(phrases, 'skipped', { count: changesSkipped })] : []
-  if (fixes.length === 0 && (launchesAnywayAtMs !== null || changesTried === 0)) return [...anyway, ...skipped]
-  const fails = failsAnyway === undefined ? [] : [say(phrases, 'failsAnyway', { message: failsAnyway })]
-  if (fixes.length === 0) return [say(phrases, 'noFix', { count: changesTried }), ...fails, ...skipped]
-  const { words } = phrases
-  const items = fixes.map((fix) => {
-    const all = joinClauses(words, [
-      fixText(words, fix),
-      timingText(words, fix, remedies.at),
-      displacesText(words, fix),
-    ])
-    return say(phrases, fix.launchesAtMs === since ? 'fix.avoids' : 'fix', {
-      fix: all,
-      at: phrases.timestamp(fix.launchesAtMs),
-    })
-  })
+function statusText(words: Formats, name: string, findings: Findings): string {
+  const { waiting, since, instances, at, why, facts } = findings
+  const { running, wanted, unready, old } = instances
+  if (hasNoTasksLeft(findings)) return words.say(WHY_TEXTS[words.lang].noTasksLeft, { name })
+  const params = { name, running, wanted, at: timeText(words, at) }
+  if (!waiting) return translate(words, 'running', params)
+  const hasNoWaitStart = since === null
+  if (hasNoWaitStart) return translate(words, 'missing', params)
+  const sentences = [translate(words, 'waiting', { ...params, since: timeText(words, since) })]
+  const causeStatesUnreadyCount = (why === 'Unhealthy' || why === 'NotReady') && facts.count === unready
+  if (unready && !causeStatesUnreadyCount) sentences.push(translate(words, 'unready', { count: unready }))
+  if (old) sentences.push(translate(words, 'old', { count: old }))
+  return sentences.join(words.gap)
+}
+
+/** Says when the wait ends without any fix. Null if it does not, or if the line on what happens next has that time. */
+function endsAnywayText(words: Formats, findings: Findings & Remedies): string | null {
+  const endMs = launchBeyondNext(findings)
+  if (endMs === null) return null
+  const { running, wanted } = findings.instances
+  return translate(words, running < wanted ? 'anyway' : 'endsAnyway', { at: timeText(words, endMs) })
+}
+
+/** Says that none of the changes that were tried has helped, unless the wait ends by itself. */
+function noFixLines(words: Formats, { launchesAnywayAtMs, changesTried, failsAnyway }: Remedies): OptionalTexts {
+  if (launchesAnywayAtMs !== null || changesTried === 0) return []
   return [
-    ...anyway,
-    ...(remedies.why === 'DeploymentWaits' && remedies.facts.app
-      ? [say(phrases, 'ofBlocker', { name: remedies.facts.app })]
-      : []),
-    say(phrases, 'fixes', { count: fixes.length }),
-    ...items.map((item) => `- ${item}`),
-    ...skipped,
+    translate(words, 'noFix', { count: changesTried }),
+    failsAnyway !== undefined && translate(words, 'failsAnyway', { message: failsAnyway }),
+  ]
+}
+
+/** Lists the changes that helped in a trial run. */
+function fixLines(words: Formats, { fixes, why, facts, at, since }: Findings & Remedies): OptionalTexts {
+  const items = fixes.map((fix) => {
+    const description = joinClauses(words, [fixText(words, fix), timingText(words, fix, at), displacesText(words, fix)])
+    const avoidsWholeWait = fix.launchesAtMs === since
+    const params = { fix: description, at: timeText(words, fix.launchesAtMs) }
+    return `- ${translate(words, avoidsWholeWait ? 'fix.avoids' : 'fix', params)}`
+  })
+  // If the deployment waits for another app, the fixes are for that app.
+  const blockingApp = why === 'DeploymentWaits' && facts.app
+  return [
+    blockingApp && translate(words, 'ofBlocker', { name: blockingApp }),
+    translate(words, 'fixes', { count: fixes.length }),
+    ...items,
   ]
 }
 
@@ -74,18 +80,18 @@ export function explanationLines(
   findings: Findings & Remedies,
 ): readonly string[] {
   const framework = findings.scheduler ?? ('framework' in subject ? subject.framework : '')
-  const phrases = new Phrases(words)
-  const name = 'app' in subject ? subject.app : phrases.framework(framework)
+  const name = 'app' in subject ? subject.app : frameworkName(framework)
   const cause = findings.why === null ? null : whyText(words, findings.why, withoutMessage(findings), framework)
   const failures = findings.failures && failureSentences(words, findings.failures, findings.facts).join(words.gap)
-  const lines = [
-    statusText(phrases, name, findings),
+  return presentTexts([
+    statusText(words, name, findings),
     cause,
     obstaclesText(words, findings),
     failures,
     findings.since === null || findings.next === undefined ? null : nextText(words, findings.next),
-    ...remedyLines(phrases, findings),
+    endsAnywayText(words, findings),
+    ...(findings.fixes.length > 0 ? fixLines(words, findings) : noFixLines(words, findings)),
+    findings.changesSkipped ? translate(words, 'skipped', { count: findings.changesSkipped }) : null,
     ...hostWarningsAt(scenario, name, findings.at).map((one) => warningSentence(words.lang, one)),
-  ]
-  return lines.filter((line) => line !== null)
+  ])
 }

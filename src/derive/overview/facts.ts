@@ -1,9 +1,10 @@
 /**
  * Looks up the state of tasks and workloads at one trace record (`ordinal`), for the Overview. A step is one state in a
- * task's history. A topic is the app or job that a chapter of the Overview is about; its `id` is empty for a job.
+ * task's history. A topic is the app or job that a chapter of the Overview is about.
  */
 import { stepAt } from '../history/steps.ts'
-import type { InstanceCounts, EndCause, RecordStamp, Task, TaskStep, Version } from '../history/types.ts'
+import type { EndCause, InstanceCounts, RecordStamp, Task, TaskStep, Version } from '../history/types.ts'
+import { isAppOrProcess } from './context.ts'
 import { rootChapterOf } from './scan/scan.ts'
 import type { ChapterLog, Topic } from './scan/types.ts'
 
@@ -49,17 +50,27 @@ export const NO_COUNTS: TopicCounts = {
   presence: 'present',
 }
 
-/** Undefined before the scheduler has stored an app. A job wants its tasks even before its scheduler has heard of them. */
-export function instanceCountsAt({ kind, workload, parts }: Topic, ordinal: number): TopicCounts | undefined {
-  if (kind !== 'job') return stepAt(workload?.counts ?? [], ordinal) ?? (kind === 'outside' ? NO_COUNTS : undefined)
-  let [wanted, running, confirmed] = [0, 0, 0]
+/**
+ * A job has one part for each kind of task that was submitted. It has no versions, so all serving tasks count as
+ * running.
+ */
+function jobCountsAt({ parts }: Topic, ordinal: number): TopicCounts {
+  let [wanted, serving, confirmed] = [0, 0, 0]
   for (const { spec, taken } of parts) {
-    const counts = taken && taken.ordinal <= ordinal ? stepAt(taken.workload.counts, ordinal) : undefined
+    const isKnownToScheduler = taken !== null && taken.ordinal <= ordinal
+    const counts = isKnownToScheduler ? stepAt(taken.workload.counts, ordinal) : undefined
     wanted += counts?.wanted ?? spec.count ?? 1
-    running += counts?.serving ?? 0
+    serving += counts?.serving ?? 0
     confirmed += counts?.confirmed ?? 0
   }
-  return { ...NO_COUNTS, wanted, running, confirmed, serving: running }
+  return { ...NO_COUNTS, wanted, serving, running: serving, confirmed }
+}
+
+/** Undefined for an app or process that its scheduler has not stored yet. */
+export function instanceCountsAt(topic: Topic, ordinal: number): TopicCounts | undefined {
+  if (topic.kind === 'job') return jobCountsAt(topic, ordinal)
+  const counts = stepAt(topic.workload?.counts ?? [], ordinal)
+  return isAppOrProcess(topic) ? counts : (counts ?? NO_COUNTS)
 }
 
 /** Whether fewer instances run than are wanted. */
@@ -68,24 +79,27 @@ export function hasTooFewRunning(topic: Topic, ordinal: number): boolean {
   return counts !== undefined && counts.running < counts.wanted
 }
 
-export function versionAt({ id, workload }: Topic, ordinal: number): Version | undefined {
-  return id === '' || !workload ? undefined : stepAt(workload.versions, ordinal)
+export function versionAt(topic: Topic, ordinal: number): Version | undefined {
+  return isAppOrProcess(topic) && topic.workload ? stepAt(topic.workload.versions, ordinal) : undefined
 }
 
 /** Returns the app version that the chapter's request created, unless it is the app's first version. */
 export function versionCreatedBy(chapter: ChapterLog, ordinal: number): Version | undefined {
   const { topic, first, opened, origin, events } = rootChapterOf(chapter)
-  if (!topic || origin === 'loss' || opened > ordinal) return undefined
-  // The apps of a group get their chapters with the answer, after their definitions were stored.
-  const since = events[0]?.since ?? first
-  const version = topic.workload?.versions.findLast((one) => one.ordinal >= since && one.ordinal <= ordinal)
-  return topic.id !== '' && version?.cause !== 'created' ? version : undefined
+  const isRequestAccepted = origin !== 'loss' && opened <= ordinal
+  if (!topic || !isAppOrProcess(topic) || !isRequestAccepted) return undefined
+  // An app in a group gets its chapter only after its version was stored. Its first event points back to the request.
+  const requestOrdinal = events[0]?.since ?? first
+  const version = versionAt(topic, ordinal)
+  return version && version.ordinal >= requestOrdinal && version.cause !== 'created' ? version : undefined
 }
 
-/** The tasks of a workload's newest version that run and have passed their checks, without surplus ones. */
+/**
+ * The tasks of a workload's newest version that run and have passed their checks. Tasks that are about to be killed are
+ * left out as surplus, but only if enough instances run.
+ */
 export function runningTasks(topic: Topic, ordinal: number): readonly Task[] {
   const newest = versionAt(topic, ordinal)?.number ?? 0
   const all = topic.tasks.filter((task) => taskStepAt(task, ordinal)?.state === 'running' && task.version >= newest)
-  const staying = all.filter((task) => isServing(taskStepAt(task, ordinal)))
-  return hasTooFewRunning(topic, ordinal) ? all : staying
+  return hasTooFewRunning(topic, ordinal) ? all : all.filter((task) => isServing(taskStepAt(task, ordinal)))
 }

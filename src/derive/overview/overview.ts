@@ -1,7 +1,8 @@
 /**
  * The entry point of the Overview, which summarizes a run as chapters of one cause and its outcome each
  * (docs/overview.md). It connects and caches the parts: `scan/` sorts trace records into chapters, `lines/` writes
- * their summaries, `rows/` builds their diagrams, and `stops.ts` finds where Back and Next stop.
+ * their summaries, `rows/` builds their diagrams, and `stops.ts` finds where Back and Next stop. An ordinal is the
+ * index of a trace record, and `cursor` is the ordinal of the playback position.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -10,21 +11,22 @@ import { historyOf } from '../history/history.ts'
 import type { Formats } from '../text/whyText.ts'
 import type { Chapter, ChapterBody, ChapterStart, Overview } from './chapter.ts'
 import { ChapterLineCache, ownerOfChapter } from './lines/lines.ts'
-import { Phrases, truncateCaption } from './phrases.ts'
+import { Phrases, presentTexts, truncateCaption } from './phrases.ts'
 import { buildChapterRows } from './rows/rows.ts'
-import type { Scan } from './scan/scan.ts'
 import { Scanner } from './scan/scanner.ts'
+import { SettledChapters } from './settled.ts'
 import { PlaybackStops } from './stops.ts'
 
 const NO_BODY: ChapterBody = { rows: [], caption: { headline: '', sentences: [] } }
 
-/** Virtual ms for which an earlier chapter stays open after its outcome, before that of the latest action returns. */
+/** The open chapter stays open for at least this much virtual time after one of its rows. */
 const LINGER_MS = 1000
 
-/** What is known of a trace in any language. */
+/** Everything that is computed from one trace. Only `languages` has texts. */
 interface Index {
   readonly scanner: Scanner
   readonly stops: PlaybackStops
+  readonly settled: SettledChapters
   starts: readonly ChapterStart[]
   readonly languages: Map<string, { readonly phrases: Phrases; readonly lines: ChapterLineCache }>
 }
@@ -32,21 +34,27 @@ interface Index {
 const INDEXES = new WeakMap<TraceStore, Index>()
 const OVERVIEWS = new WeakMap<TraceStore, Map<string, { readonly scenario: Scenario; readonly overview: Overview }>>()
 
-function indexOf(trace: TraceStore, scenario: Scenario): Index {
+/**
+ * Scans the trace's new records. Starts anew if an edit has replaced the trace's history, or the cluster has changed.
+ */
+function updatedIndex(trace: TraceStore, scenario: Scenario): Index {
   const history = historyOf({ trace, scenario })
-  let index = INDEXES.get(trace)
-  if (index?.scanner.scan.history !== history || !index.scanner.scan.adoptScenario(scenario)) {
+  const oldScan = INDEXES.get(trace)?.scanner.scan
+  // A live session appends actions to its scenario. The scan can adopt such a scenario and go on.
+  const wasAdopted = oldScan?.history === history && oldScan.adoptScenario(scenario)
+  if (!wasAdopted) INDEXES.delete(trace)
+  const index = getOrAdd(INDEXES, trace, () => {
     const scanner = new Scanner(trace, scenario, history)
-    index = { scanner, stops: new PlaybackStops(scanner.scan), starts: [], languages: new Map() }
-    INDEXES.set(trace, index)
-  }
+    const stops = new PlaybackStops(scanner.scan)
+    return { scanner, stops, settled: new SettledChapters(scanner.scan, stops), starts: [], languages: new Map() }
+  })
   index.scanner.grow()
   return index
 }
 
-/** All chapters of the trace so far, in the order in which they are listed. */
+/** All chapters of the trace so far, in the order in which they appear during playback. */
 export function chapterStarts(trace: TraceStore, scenario: Scenario): readonly ChapterStart[] {
-  const index = indexOf(trace, scenario)
+  const index = updatedIndex(trace, scenario)
   const { chapters } = index.scanner.scan
   if (index.starts.length !== chapters.length)
     index.starts = chapters
@@ -58,8 +66,8 @@ export function chapterStarts(trace: TraceStore, scenario: Scenario): readonly C
 /** The stops of the Overview, which are the same in every language. */
 export function overviewStops(trace: TraceStore, scenario: Scenario): Pick<Overview, 'nextStop' | 'previousStop'> {
   return {
-    nextStop: (cursor) => indexOf(trace, scenario).stops.next(Math.min(cursor, trace.count - 1)),
-    previousStop: (cursor) => indexOf(trace, scenario).stops.previous(Math.min(cursor, trace.count)),
+    nextStop: (cursor) => updatedIndex(trace, scenario).stops.next(Math.min(cursor, trace.count - 1)),
+    previousStop: (cursor) => updatedIndex(trace, scenario).stops.previous(Math.min(cursor, trace.count)),
   }
 }
 
@@ -67,22 +75,25 @@ function wordingKey({ lang, hidesCauses }: Formats): string {
   return hidesCauses ? `${lang} without causes` : lang
 }
 
-/** The chapter of the last stop, until it has its outcome; then, or after a newer action, that of the newest action. */
-function defaultOpenChapter(scan: Scan, stops: PlaybackStops, at: number): string | null {
-  const stop = stops.previous(at + 1)
-  const action = scan.chapters.findLast(
-    ({ origin, listed }) => listed <= at && (origin === 'action' || origin === 'start'),
+/** Opens the chapter that has completed a row last. If that is an older one, the latest action's chapter follows it. */
+function defaultOpenChapter({ scanner: { scan }, stops, settled }: Index, cursor: number): string | null {
+  const actionChapter = scan.chapters.findLast(
+    ({ origin, listed }) => listed <= cursor && (origin === 'action' || origin === 'start'),
   )
-  const stopChapter = stop && scan.byId.get(stop.chapter)
-  if (!action || !stop || !stopChapter) return action?.id ?? stop?.chapter ?? null
-  const hasLingered = action.first > stopChapter.first && scan.timeOf(at) - scan.timeOf(stop.ordinal) >= LINGER_MS
-  const isOver = hasLingered && (stops.settledAt(stopChapter) ?? Infinity) <= at
-  return isOver || action.first > stop.ordinal ? action.id : stopChapter.id
+  const lastStop = stops.previous(cursor + 1)
+  const stopChapter = lastStop && scan.byId.get(lastStop.chapter)
+  if (!lastStop || !stopChapter) return actionChapter?.id ?? null
+  if (!actionChapter || stopChapter.first >= actionChapter.first) return stopChapter.id
+  if (actionChapter.first > lastStop.ordinal) return actionChapter.id
+  // An older chapter has got a row since the action. It stays open until it has its outcome.
+  const hasLingered = scan.timeOf(cursor) - scan.timeOf(lastStop.ordinal) >= LINGER_MS
+  const isDone = hasLingered && (settled.settledAt(stopChapter) ?? Infinity) <= cursor
+  return isDone ? actionChapter.id : stopChapter.id
 }
 
 function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
   const upToDate = () => {
-    const { scanner, stops, languages } = indexOf(trace, scenario)
+    const { scanner, stops, languages } = updatedIndex(trace, scenario)
     const { scan } = scanner
     const wording = getOrAdd(languages, wordingKey(words), () => {
       const phrases = new Phrases(words)
@@ -96,14 +107,17 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
     const chapter = scan.byId.get(id)
     return chapter && chapter.listed <= clampToTrace(cursor) ? lines.lineAt(chapter, clampToTrace(cursor)) : null
   }
+  /** Returned again while no chapter changes, so that React can skip the list. */
   let lastChapters: readonly Chapter[] = []
   /** The newest body: the diagram and the caption ask for the same one. */
   let cachedBody: { readonly key: readonly unknown[]; readonly body: ChapterBody } | null = null
   return {
     chaptersAt: (cursor) => {
       const { scan, lines } = upToDate()
-      const at = clampToTrace(cursor)
-      const chapters = scan.chapters.filter(({ listed }) => listed <= at).map((chapter) => lines.chapterAt(chapter, at))
+      const ordinal = clampToTrace(cursor)
+      const chapters = scan.chapters
+        .filter(({ listed }) => listed <= ordinal)
+        .map((chapter) => lines.chapterAt(chapter, ordinal))
       if (chapters.length !== lastChapters.length || chapters.some((chapter, k) => chapter !== lastChapters[k]))
         lastChapters = chapters
       return lastChapters
@@ -111,39 +125,34 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
     bodyAt: (id, cursor) => {
       const { scan, lines, phrases, stops } = upToDate()
       const chapter = scan.byId.get(id)
-      const at = clampToTrace(cursor)
-      if (!chapter || chapter.listed > at) return NO_BODY
-      const key = [chapter, at, trace.count]
+      const ordinal = clampToTrace(cursor)
+      if (!chapter || chapter.listed > ordinal) return NO_BODY
+      const key = [chapter, ordinal, trace.count]
       if (cachedBody?.key.every((part, k) => part === key[k])) return cachedBody.body
-      const rows = buildChapterRows({ scan, phrases, cursor: at }, chapter, stops.ofChapter(chapter).byRow)
-      cachedBody = { key, body: { rows, caption: truncateCaption(lines.lineAt(chapter, at).caption()) } }
+      const rows = buildChapterRows({ scan, phrases, cursor: ordinal }, chapter, stops.ofChapter(chapter).byRow)
+      cachedBody = { key, body: { rows, caption: truncateCaption(lines.lineAt(chapter, ordinal).caption()) } }
       return cachedBody.body
     },
     captionAt: (id, cursor) => truncateCaption(lineAt(id, cursor)?.caption() ?? NO_BODY.caption),
     detailsAt: (id, cursor) => {
       const line = lineAt(id, cursor)
-      return (line?.details?.() ?? line?.caption().sentences ?? []).filter((one): one is string => Boolean(one))
+      return presentTexts(line?.details?.() ?? line?.caption().sentences ?? [])
     },
     factsAt: (id, cursor) => lineAt(id, cursor)?.facts?.() ?? null,
-    openAt: (cursor) => {
-      const { scan, stops } = upToDate()
-      return defaultOpenChapter(scan, stops, clampToTrace(cursor))
-    },
+    openAt: (cursor) => defaultOpenChapter(updatedIndex(trace, scenario), clampToTrace(cursor)),
     ...overviewStops(trace, scenario),
     settledAt: (id) => {
-      const { scan, stops } = upToDate()
-      const chapter = scan.byId.get(id)
-      return chapter ? stops.settledAt(chapter) : null
+      const { scanner, settled } = updatedIndex(trace, scenario)
+      const chapter = scanner.scan.byId.get(id)
+      return chapter ? settled.settledAt(chapter) : null
     },
   }
 }
 
 /** Memoized. The result reads new records at each call, and starts again when an edit truncates the trace. */
 export function overviewOf(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
-  const byWording = OVERVIEWS.get(trace) ?? new Map()
-  OVERVIEWS.set(trace, byWording)
+  const byWording = getOrAdd(OVERVIEWS, trace, () => new Map())
   const key = wordingKey(words)
-  if (byWording.get(key)?.scenario !== scenario)
-    byWording.set(key, { scenario, overview: makeOverview(trace, scenario, words) })
-  return byWording.get(key).overview
+  if (byWording.get(key)?.scenario !== scenario) byWording.delete(key)
+  return getOrAdd(byWording, key, () => ({ scenario, overview: makeOverview(trace, scenario, words) })).overview
 }

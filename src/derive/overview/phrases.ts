@@ -1,28 +1,31 @@
 /**
  * Translates the Overview's texts by key, and formats the names, amounts, times and lists that fill their placeholders.
  */
-import { CHAPTER_ACTIONS_TEXTS } from '#content/locales/features/chapterActions.ts'
+import { pushTo } from '#base/collections.ts'
 import { naturalOrder } from '#base/naturalOrder.ts'
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
+import { CHAPTER_ACTIONS_TEXTS } from '#content/locales/features/chapterActions.ts'
 import { CHAPTER_LINES_TEXTS } from '#content/locales/features/chapterLines.ts'
 import { CHAPTER_ROWS_TEXTS } from '#content/locales/features/chapterRows.ts'
 import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
-import type { Params, Say, Sentence } from '#content/locales/words.ts'
 import { translatedRefusal } from '#content/locales/refusalText.ts'
+import type { Params, Say, Sentence } from '#content/locales/words.ts'
 import type { ActionRefusal } from '#model/errors/refusal.ts'
 import { quantities, resourcesOf } from '#model/resources.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
+import type { NoMatchReason } from '#model/trace/series.ts'
 import type { Task } from '../history/types.ts'
 import { amountText } from '../text/amounts.ts'
-import type { NoMatchReason } from '#model/trace/series.ts'
 import { frameworkName } from '../text/names.ts'
 import type { Formats } from '../text/whyText.ts'
-import type { Caption } from './chapter.ts'
 import type { Owner } from '../trace/owners.ts'
+import type { Caption } from './chapter.ts'
 import type { Topic } from './scan/types.ts'
 
-/** A sentence with plural forms takes `count`, also where it does not show it. */
-type Counted<D> = {
+/**
+ * Turns each text with plural forms (`{ one, other }`) into a string type with `{count}`, so that `t` requires a count.
+ */
+type WithCountPlaceholder<D> = {
   readonly [K in keyof D]: D[K] extends { readonly other: infer Text extends string } ? `${Text}{count}` : D[K] & string
 }
 
@@ -36,20 +39,28 @@ const MAX_NAMES = 3
 const MAX_SHORT_LABEL = 36
 const MAX_SENTENCES = 3
 
-/** Ordinary English words that may begin a label. Any other first word may be a name, which must keep its case. */
-const SMALL_WORD = /^(?:the|a|an|its?|no|one|you|tasks?) /
+/** The English words with which our lowercase texts begin. Texts that begin with a name must keep its case. */
+const COMMON_FIRST_WORD = /^(?:the|a|an|its?|no|one|you|tasks?) /
 /**
- * Our texts that begin with a `SMALL_WORD`, each up to its first placeholder. A label gets a capital only if it also
- * starts with one of these, because the word alone proves nothing: an agent may be named `a`.
+ * The beginnings of those texts, up to the first placeholder: `no agent has `. The first word alone would not do,
+ * because in "a crashes" it is the name of an agent.
  */
-const LOWERCASE_PREFIXES = Object.values<Sentence>({ ...CHAPTERS_TEXTS.en, ...CHAPTER_ROWS_TEXTS.en })
+const CAPITALIZABLE_BEGINNINGS = Object.values<Sentence>({ ...CHAPTERS_TEXTS.en, ...CHAPTER_ROWS_TEXTS.en })
   .flatMap((sentence) => (typeof sentence === 'string' ? [sentence] : Object.values(sentence)))
-  .flatMap((text) => (SMALL_WORD.test(text) ? text.split('{', 1) : []))
+  .filter((text) => COMMON_FIRST_WORD.test(text))
+  .map((text) => text.replace(/\{.*/, ''))
 
-export function countBy<T>(items: Iterable<T>, keyOf: (item: T) => string): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>()
-  for (const item of items) counts.set(keyOf(item), (counts.get(keyOf(item)) ?? 0) + 1)
-  return counts
+/** Texts of which some are left out, as in `[first, isLate && second]`. */
+export type OptionalTexts = readonly (string | false | null | undefined)[]
+
+export function presentTexts(texts: OptionalTexts): string[] {
+  return texts.flatMap((text) => text || [])
+}
+
+export function groupBy<T>(items: Iterable<T>, keyOf: (item: T) => string): ReadonlyMap<string, readonly [T, ...T[]]> {
+  const groups = new Map<string, [T, ...T[]]>()
+  for (const item of items) pushTo(groups, keyOf(item), item)
+  return groups
 }
 
 export function unique<T>(items: Iterable<T>): T[] {
@@ -60,28 +71,39 @@ export function topicOwner({ framework, id }: Topic): Owner {
   return { framework, app: id === '' ? null : id }
 }
 
-/**
- * Keeps one task of each launched instance, so that a pod with three containers counts once. A relaunch may reuse the
- * instance's id, so the key includes `accepted`, the trace record of the task's ACCEPT call.
- */
-export function oneTaskPerInstance(tasks: readonly Task[]): readonly Task[] {
-  return [...new Map(tasks.map((task) => [`${task.framework} ${task.instance} ${task.accepted}`, task])).values()]
+/** Equal for the containers of one pod. A relaunch may reuse the instance's id, so the key includes the ACCEPT call. */
+export function launchKey(task: Task): string {
+  return `${task.framework} ${task.instance} ${task.accepted}`
 }
 
-/** Cuts a caption to what the page shows. One text may hold several sentences; a quotation counts as none. */
+/** Keeps one task of each launched instance, so that a pod with three containers counts once. */
+export function oneTaskPerInstance(tasks: readonly Task[]): readonly Task[] {
+  return [...new Map(tasks.map((task) => [launchKey(task), task])).values()]
+}
+
+export function instanceCount(tasks: readonly Task[]): number {
+  return new Set(tasks.map(launchKey)).size
+}
+
+/** Full stops within a quotation do not count. */
+function sentenceCount(text: string): number {
+  return text.replace(/“[^”]*”/g, '').match(/[.?!](?: |$)|[。？！]/g)?.length ?? 1
+}
+
+/** Cuts a caption to what the page shows. An entry may hold several sentences; the first entry is always kept. */
 export function truncateCaption({ headline, sentences }: Caption): Caption {
-  let count = 0
-  const fits = (text: string, k: number): boolean => {
-    count += text.replace(/“[^”]*”/g, '').match(/[.?!](?: |$)|[。？！]/g)?.length ?? 1
-    return k === 0 || count <= MAX_SENTENCES
+  let total = 0
+  for (const [k, text] of sentences.entries()) {
+    total += sentenceCount(text)
+    if (k > 0 && total > MAX_SENTENCES) return { headline, sentences: sentences.slice(0, k) }
   }
-  return { headline, sentences: sentences.filter(fits) }
+  return { headline, sentences }
 }
 
 export class Phrases {
   readonly words: Formats
   /** Translates a key; the type checks the text's placeholders. */
-  readonly t: Say<Counted<Texts>>
+  readonly t: Say<WithCountPlaceholder<Texts>>
   private readonly tables: readonly Readonly<Record<string, Sentence | undefined>>[]
 
   constructor(words: Formats) {
@@ -89,12 +111,12 @@ export class Phrases {
     this.tables = [CHAPTERS_TEXTS, CHAPTER_ACTIONS_TEXTS, CHAPTER_LINES_TEXTS, CHAPTER_ROWS_TEXTS].map(
       (texts) => texts[words.lang],
     )
-    this.t = (key, ...[params]) => this.optional(key, params ?? {})
+    this.t = (key, ...[params]) => this.tOrEmpty(key, params ?? {})
   }
 
-  /** Like `t`, for placeholders that are filled from an action or from facts. */
-  say(key: keyof Texts, params: Params): string {
-    return this.optional(key, params)
+  /** Like `t`, but the placeholders are not type-checked. */
+  tUnchecked(key: keyof Texts, params: Params): string {
+    return this.tOrEmpty(key, params)
   }
 
   /** One of Marathon's reasons, in the words of a row's label: `too few CPUs`. */
@@ -102,15 +124,16 @@ export class Phrases {
     return ARROW_TEXTS[this.words.lang][reason]
   }
 
-  /** For a text that only some kinds have; empty if there is none. Masks secrets: the Overview is shared as a picture. */
-  optional(key: string, params: Params = {}): string {
+  /** Like `t`, but returns an empty text if the key does not exist. Masks secrets, because the Overview gets shared. */
+  tOrEmpty(key: string, params: Params = {}): string {
     const sentence = this.tables.find((table) => key in table)?.[key]
     return sentence === undefined ? '' : maskCredentials(this.words.say(sentence, params))
   }
 
   /** Begins a label with a capital. Names keep their case. */
   capitalize(label: string): string {
-    const isOurText = SMALL_WORD.test(label) && LOWERCASE_PREFIXES.some((beginning) => label.startsWith(beginning))
+    const isOurText =
+      COMMON_FIRST_WORD.test(label) && CAPITALIZABLE_BEGINNINGS.some((beginning) => label.startsWith(beginning))
     return isOurText ? label.charAt(0).toUpperCase() + label.slice(1) : label
   }
 
@@ -120,12 +143,18 @@ export class Phrases {
   }
 
   /** Statements as sentences; a single one stays without its full stop. */
-  paragraph(parts: readonly string[]): string {
+  paragraph(statements: OptionalTexts): string {
+    const parts = presentTexts(statements)
     return parts.length === 1 ? (parts[0] as string) : parts.map((part) => this.sentence(part)).join(this.words.gap)
   }
 
-  caption(headline: string, ...sentences: readonly (string | false)[]): Caption {
-    return { headline: this.capitalize(headline), sentences: sentences.filter((one): one is string => Boolean(one)) }
+  caption(headline: string, ...sentences: OptionalTexts): Caption {
+    return { headline: this.capitalize(headline), sentences: presentTexts(sentences) }
+  }
+
+  /** `label: detail`, or only the label if the detail is empty. */
+  withDetail(label: string, detail: string): string {
+    return detail === '' ? label : label + this.words.colon + detail
   }
 
   truncateLabel(label: string): string {
@@ -142,24 +171,21 @@ export class Phrases {
   }
 
   /** An app or a process by its id; other tasks by their framework. */
-  name({ id, framework }: Topic): string {
+  topicName({ id, framework }: Topic): string {
     return id || frameworkName(framework)
   }
 
   /** Lists tasks in groups: `/web × 3, job × 2, etl-0`. `age` marks them as the old or new instances of an update. */
   tasks(tasks: readonly Task[], age: 'old' | 'new' | null = null): string {
-    // Group by app. A batch task has no app, so `job-0` and `job-1` are grouped by their id without the number.
-    const counts = countBy(
-      oneTaskPerInstance(tasks),
-      ({ id, app }) =>
-        (age ? this.t(`age.${age}`, { name: app }) : app) || (tasks.length > 1 ? id.replace(/-\d+$/, '') : id),
-    )
-    // A batch task that is alone in its group gets its full id back.
-    const names = [...counts].map(([name, count]) =>
-      count > 1
-        ? `${name} × ${this.words.number(count)}`
-        : (tasks.find(({ id, app }) => !app && id.startsWith(`${name}-`))?.id ?? name),
-    )
+    const groupName = ({ id, app }: Task): string => {
+      // A batch task has no app, so `job-0` and `job-1` are grouped as `job`.
+      if (!app) return id.replace(/-\d+$/, '')
+      return age ? this.t(`age.${age}`, { name: app }) : app
+    }
+    const names = [...groupBy(oneTaskPerInstance(tasks), groupName)].map(([name, group]) => {
+      if (group.length > 1) return `${name} × ${this.words.number(group.length)}`
+      return tasks.find(({ id, app }) => !app && id.startsWith(`${name}-`))?.id ?? name
+    })
     return this.truncatedList(names)
   }
 
@@ -181,14 +207,14 @@ export class Phrases {
   }
 
   /** One or two names, or else their number. */
-  names(ids: readonly string[], kind: 'agents' | 'frameworks'): string {
+  namesOrCount(ids: readonly string[], kind: 'agents' | 'frameworks'): string {
     const all = unique(ids)
     if (all.length > 2) return this.t(kind, { count: all.length })
     return this.words.list(all.sort(naturalOrder).map((id) => (kind === 'agents' ? id : frameworkName(id))))
   }
 
   agents(ids: readonly string[]): string {
-    return this.names(ids, 'agents')
+    return this.namesOrCount(ids, 'agents')
   }
 
   agentsOf(tasks: readonly Task[]): string {
@@ -198,12 +224,11 @@ export class Phrases {
   /** `2 on agent-2, 1 on agent-3` */
   placement(all: readonly Task[]): string {
     const tasks = oneTaskPerInstance(all)
-    const counts = [...countBy(tasks, ({ agent }) => agent)].sort(([a], [b]) => naturalOrder(a, b))
-    const unit = tasks[0]?.app ? 'instances' : 'tasks'
-    if (counts.length > 1 && counts.length <= MAX_NAMES)
-      return this.words.series(counts.map(([where, count]) => this.t('onEach', { count, where })))
-    const where = this.agents(counts.map(([agent]) => agent))
-    return this.t('on', { what: this.t(unit, { count: tasks.length }), where })
+    const byAgent = [...groupBy(tasks, ({ agent }) => agent)].sort(([a], [b]) => naturalOrder(a, b))
+    if (byAgent.length > 1 && byAgent.length <= MAX_NAMES)
+      return this.words.series(byAgent.map(([where, group]) => this.t('onEach', { count: group.length, where })))
+    const what = this.t(tasks[0]?.app ? 'instances' : 'tasks', { count: tasks.length })
+    return this.t('on', { what, where: this.agentsOf(tasks) })
   }
 
   /** One resource in its unit: `2 CPUs`, `512 MB`. */
@@ -215,17 +240,19 @@ export class Phrases {
   totalResources(texts: readonly string[]): string {
     const sums = new Map<string, number>()
     // Without their ports many texts are equal, and each distinct one is parsed only once.
-    for (const [text, times] of countBy(texts, (one) => one.replace(/;?ports[^;]*/g, '')))
-      for (const [name, milli] of quantities(resourcesOf(text))) sums.set(name, (sums.get(name) ?? 0) + milli * times)
+    for (const [text, copies] of groupBy(texts, (one) => one.replace(/;?ports[^;]*/g, '')))
+      for (const [name, milli] of quantities(resourcesOf(text)))
+        sums.set(name, (sums.get(name) ?? 0) + milli * copies.length)
     const amounts = ['cpus', 'mem', 'gpus'].flatMap((name) =>
       name === 'cpus' || sums.get(name) ? [this.amount(name, (sums.get(name) ?? 0) / 1000)] : [],
     )
     return this.words.series(amounts)
   }
 
-  /** A duration or a moment, rounded as people say it. */
+  /** `40 ms`, `0.4 s`, `7.1 s`: from 100 ms on, a duration is rounded to tenths of a second. */
   duration(ms: number): string {
     if (ms < 100) return this.words.duration(ms)
+    // Below one second, `words.duration` would print milliseconds.
     return ms < 1000 ? this.timestamp(ms) : this.words.duration(Math.round(ms / 100) * 100)
   }
 

@@ -1,7 +1,7 @@
 /** Exports the chapters of a run (one cause and its outcome each) as the command's text summary and as JSON. */
 import type { Chapter, OrderEntry, Outcome, Overview, OverviewRow } from './chapter.ts'
 
-/** A chapter that tells a longer period prints both its times. */
+/** For a chapter that lasts at least this long, the summary prints the start and the end. */
 const PERIOD_MS = 2500
 
 export interface RowRecord {
@@ -20,17 +20,23 @@ export interface RowRecord {
 
 export interface ChapterRecord {
   readonly fromMs: number
-  /** The moment that the line describes. */
+  /** The time at which the texts, `outcome` and `why` hold. */
   readonly toMs: number
+  /** The summary: `/api is running: 2 on agent-2, 1 on agent-3`. */
   readonly title: string
+  /** Id of the app, framework or agent, or `master`. */
   readonly subject: string | null
+  /** A code such as `running` or `waiting`; null while the chapter is under way, and where no outcome applies. */
   readonly outcome: Outcome | null
+  /** The code of the cause of a wait, such as `InsufficientCpus`. */
   readonly why: string | null
   readonly kind: Chapter['kind']
+  /** Follows the title in parentheses: `took 7.1 s`. */
   readonly remark: string
-  /** The short line of the page. */
+  /** The page's shorter summary says what was done, `Submit /api`, and its result, `running after 7.1 s`. */
   readonly label: string
   readonly result: string
+  /** Sentences that explain the title. */
   readonly details: readonly string[]
   readonly rows: readonly RowRecord[]
   readonly order?: readonly OrderEntry[]
@@ -59,8 +65,8 @@ export function chapterHeading({ title, remark }: Chapter): string {
     : `${title.replace(/\.$/, '')} (${remark})`
 }
 
-function seconds(ms: number): string {
-  return (Math.floor(ms / 100) / 10).toFixed(1)
+function seconds(ms: number, round = Math.floor): string {
+  return (round(ms / 100) / 10).toFixed(1)
 }
 
 /** Virtual time in seconds with one decimal. */
@@ -68,11 +74,19 @@ export function startTimeText({ fromMs }: Chapter): string {
   return `${seconds(fromMs)} s`
 }
 
-/** ` [5.0–90.0 s]`: the line is dated by its start, but its facts are those of its end. */
+/** ` [5.0–90.0 s]`; empty for a brief chapter. */
 function periodOf({ fromMs, toMs, outcome }: Chapter): string {
-  // The end of a launch is rounded like the time that it took. A wait's cause still holds at the printed end.
-  const endMs = outcome === 'running' ? toMs + 50 : toMs
-  return toMs - fromMs < PERIOD_MS ? '' : ` [${seconds(fromMs)}–${seconds(endMs)} s]`
+  if (toMs - fromMs < PERIOD_MS) return ''
+  // We round the end of a launch to match "took 7.1 s". We floor other ends, so that a wait still holds at that time.
+  return ` [${seconds(fromMs)}–${seconds(toMs, outcome === 'running' ? Math.round : Math.floor)} s]`
+}
+
+/**
+ * Guesses whether a sentence states a general rule, such as "Tasks keep running while their agent is unreachable".
+ * Sentences with a number, and those about a launch or a wait, are taken to be facts of their own chapter.
+ */
+function isGeneralRule({ why, kind }: Chapter, sentence: string): boolean {
+  return why === null && kind !== 'launch' && !/\d/.test(sentence)
 }
 
 /** One line for each chapter, and a second one with its cause or explanation; `gap` separates sentences. */
@@ -82,11 +96,9 @@ export function summaryLines(overview: Overview, cursor: number, gap: string): r
   const explained = new Set<string>()
   return chapters.flatMap((chapter) => {
     const details = overview.detailsAt(chapter.id, cursor).filter((sentence) => {
-      // A general rule is explained once.
-      const isRule = chapter.why === null && chapter.kind !== 'launch' && !/\d/.test(sentence)
-      const isKnown = isRule && explained.has(sentence)
+      const isRepeatedRule = explained.has(sentence) && isGeneralRule(chapter, sentence)
       explained.add(sentence)
-      return !isKnown
+      return !isRepeatedRule
     })
     const heading = `${startTimeText(chapter).padStart(width)}  ${chapterHeading(chapter)}${periodOf(chapter)}`
     return details.length === 0 ? [heading] : [heading, ' '.repeat(width + 4) + details.join(gap)]

@@ -1,14 +1,15 @@
 /**
  * Classifies the causes for which an app or job (a topic) waits, so that the Overview opens a chapter only for waits
  * that matter. A cause is a phase of the launch, transient, or an obstacle. Also decides when a crash loop is over.
+ * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  */
 import type { Why } from '#model/questions.ts'
 import { stepAt } from '../history/steps.ts'
 import type { Workload } from '../history/types.ts'
-import { waitCauseAt, lastingWaitsOf } from '../history/waits.ts'
+import { lastingWaitsOf, waitCauseAt } from '../history/waits.ts'
 import type { Diagnosis } from '../why/explain.ts'
 import { eventsUntil, toTraceMoment } from './context.ts'
-import { type Scan, NORMAL_WAIT_MS } from './scan/scan.ts'
+import { NORMAL_WAIT_MS, type Scan } from './scan/scan.ts'
 import type { ChapterLog, Moment, TaskIncident, Topic } from './scan/types.ts'
 
 /** A cause that holds for a shorter time gets no chapter. */
@@ -17,7 +18,7 @@ const LASTING_MS = 3000
 const BRIEF_RUN_MS = 15_000
 /** An instance that lived longer did not fail in a loop. */
 const LONG_LIFE_MS = 120_000
-/** Lines show tenths of a second. */
+/** Times are shown in tenths of a second, so a search need not be more exact. */
 const PRECISION_MS = 100
 
 /** Causes that are phases of a launch. They get no chapter of their own, however long they take. */
@@ -47,34 +48,36 @@ export interface ChapterWait {
   readonly fromMs: number
   readonly toMs: number
   readonly isOpen: boolean
-  /** The last moment at which `explain` gave this cause. */
+  /** The last moment at which this cause was diagnosed. */
   readonly seen: Moment
 }
 
-/** The workload whose waits a topic tells. Of a job's several kinds of tasks, the last to run waits longest. */
+/**
+ * The history's record of a topic. A job has one for each kind of task (part); we take the last that still lacks tasks.
+ */
 function workloadOf({ workload, parts }: Topic, { ordinal }: Moment): Workload | undefined {
   if (workload) return workload
   const all = parts.flatMap(({ taken }) => taken?.workload ?? [])
-  const isShort = ({ counts }: Workload): boolean => {
+  const lacksTasks = ({ counts }: Workload): boolean => {
     const step = stepAt(counts, ordinal)
     return step !== undefined && step.running < step.wanted
   }
-  return all.findLast(isShort) ?? all.at(-1)
+  return all.findLast(lacksTasks) ?? all.at(-1)
 }
 
-/** The obstacle that the list of apps names at a moment, however new it is. */
+/** The obstacle for which a topic waits at a moment, however new it is. */
 export function currentObstacle(scan: Scan, topic: Topic, moment: Moment): Diagnosis | null {
   const workload = workloadOf(topic, moment)
-  const found = workload && waitCauseAt(toTraceMoment(scan, moment), workload)
-  return found?.why && isObstacle(found.why) ? found : null
+  const diagnosis = workload && waitCauseAt(toTraceMoment(scan, moment), workload)
+  return diagnosis?.why && isObstacle(diagnosis.why) ? diagnosis : null
 }
 
 /** The waits within a chapter that have lasted, up to a moment. */
 export function lastingWaitsInChapter(scan: Scan, chapter: ChapterLog, moment: Moment): readonly ChapterWait[] {
   const { topic, first, diagnoseAfterMs } = chapter
   const startMs = scan.timeOf(first)
-  const workload =
-    topic && moment.at - startMs >= (diagnoseAfterMs ?? NORMAL_WAIT_MS) ? workloadOf(topic, moment) : undefined
+  const isDiagnosisDue = moment.at - startMs >= (diagnoseAfterMs ?? NORMAL_WAIT_MS)
+  const workload = topic && isDiagnosisDue ? workloadOf(topic, moment) : undefined
   if (!workload) return []
   return lastingWaitsOf(toTraceMoment(scan, moment), workload).flatMap(({ step, toMs, open, ...span }) => {
     const { why, seen } = step
@@ -86,24 +89,27 @@ export function lastingWaitsInChapter(scan: Scan, chapter: ChapterLog, moment: M
 
 /** How long the instances of a chapter must run before a failure begins a new chapter. */
 export function stableAfterMs(scan: Scan, { failures }: ChapterLog, cursor: number): number {
-  const last = eventsUntil(failures, cursor).at(-1)
-  const lifeMs = last && last.task.accepted >= 0 ? scan.timeOf(last.at) - scan.timeOf(last.task.accepted) : 0
+  const failure = eventsUntil(failures, cursor).at(-1)
+  // An imported task has no ACCEPT call in the trace, so its lifetime is unknown.
+  if (!failure || failure.task.accepted < 0) return BRIEF_RUN_MS
+  const lifeMs = scan.timeOf(failure.at) - scan.timeOf(failure.task.accepted)
+  // An app that crashes after 30 s looks sound for 30 s each time, so it must clearly outlive the failed instance.
   return BRIEF_RUN_MS + (lifeMs > LONG_LIFE_MS ? 0 : 2 * lifeMs)
 }
 
-/** The last moment before `now` at which a condition holds, given an earlier one. */
+/** Bisects for the last moment before `now` at which a condition holds. It must hold at `earlier`. */
 export function findLastMomentWhere(
   { trace }: Scan,
   earlier: Moment,
   now: Moment,
   holds: (moment: Moment) => boolean,
 ): Moment {
-  let [last, after] = [earlier, now.at]
-  while (after - last.at > PRECISION_MS) {
-    const at = Math.floor((last.at + after) / 2)
-    const middle = { ordinal: trace.ordinalAt(at), at }
+  let [last, upperMs] = [earlier, now.at]
+  while (upperMs - last.at > PRECISION_MS) {
+    const middleMs = Math.floor((last.at + upperMs) / 2)
+    const middle: Moment = { ordinal: trace.ordinalAt(middleMs), at: middleMs }
     if (holds(middle)) last = middle
-    else after = at
+    else upperMs = middleMs
   }
   return last
 }
@@ -120,4 +126,8 @@ export function firstFailurePerAttempt(
     if (failure.task.accepted > (firsts.at(-1)?.at ?? -Infinity)) firsts.push(failure)
   }
   return firsts
+}
+
+export function hasFailedRepeatedly(chapter: ChapterLog, cursor: number): boolean {
+  return firstFailurePerAttempt(chapter, cursor, 2).length === 2
 }

@@ -18,7 +18,8 @@ function isInGb(mb: number, { exact = false }: Options = {}): boolean {
   return mb >= MB_PER_GB && (Number.isInteger((mb / MB_PER_GB) * 4) || (!exact && mb >= ROUNDED_FROM_MB))
 }
 
-function sizeText(words: AmountWords, mb: number, options?: Options): string {
+/** `512 MB`, `1.25 GB` */
+export function sizeText(words: AmountWords, mb: number, options?: Options): string {
   const texts = UNIT_TEXTS[words.lang]
   return isInGb(mb, options)
     ? words.say(texts['unit.gb'], { n: words.number(mb / MB_PER_GB, 2) })

@@ -1,7 +1,7 @@
 /** The syntax of sequence diagrams in Mermaid and PlantUML, for documents and tickets. */
 
 /** Texts in a line must be `escaped` first. */
-export interface ExportDialect {
+export interface DiagramSyntax {
   readonly head: readonly string[]
   readonly foot: readonly string[]
   readonly indent: string
@@ -34,7 +34,7 @@ function codePoint(sign: string): string {
   return `<U+${sign.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}>`
 }
 
-const MERMAID: ExportDialect = {
+const MERMAID: DiagramSyntax = {
   head: ['sequenceDiagram'],
   foot: [],
   indent: '  ',
@@ -46,7 +46,7 @@ const MERMAID: ExportDialect = {
     `${from}${isDashed ? '--' : '-'}${isLost ? 'x' : '>>'}${to}: ${text}`,
 }
 
-const PLANTUML: ExportDialect = {
+const PLANTUML: DiagramSyntax = {
   head: ['@startuml', 'hide footbox'],
   foot: ['@enduml'],
   indent: '',
@@ -58,10 +58,10 @@ const PLANTUML: ExportDialect = {
     `${from} ${isDashed ? '-->' : '->'}${isLost ? 'x' : ''} ${to} : ${text}`,
 }
 
-export const EXPORT_DIALECTS = { mermaid: MERMAID, plantuml: PLANTUML } as const
-export type ExportFormat = keyof typeof EXPORT_DIALECTS
+export const DIAGRAM_SYNTAX = { mermaid: MERMAID, plantuml: PLANTUML } as const
+export type ExportFormat = keyof typeof DIAGRAM_SYNTAX
 
 /** A whole diagram with these lines. Ends with a line end. */
-export function assembleDiagram({ head, indent, foot }: ExportDialect, lines: readonly string[]): string {
+export function assembleDiagram({ head, indent, foot }: DiagramSyntax, lines: readonly string[]): string {
   return `${[...head, ...lines.map((line) => indent + line), ...foot].join('\n')}\n`
 }

@@ -1,13 +1,21 @@
 /**
- * Writes trace records as JSON lines, for the command's output. For speed it assembles the bytes by hand from the
- * trace's columns, and copies message bodies, which are already stored as JSON. `i` is a record's index.
+ * Writes trace records as JSON lines, for the command's output:
+ *
+ *     {"i":7,"at":12,"type":"delivered","cause":5,"id":"master#2","from":"master","to":"agent-1","name":"…"}
+ *
+ * For speed it assembles the bytes by hand from the trace's columns, and copies message bodies, which are already
+ * stored as JSON. `i` is a record's index. Columns hold texts as string ids, and their meaning depends on the record's
+ * type.
+ *
+ * `put` and `out.text` make room for themselves. `out.byte`, `out.number` and `out.longRange` do not, so `out.reserve`
+ * must be called between any text of unknown length and them.
  */
 import { ByteText } from '#base/byteText.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { RECORD, RECORD_TYPES, TIMER_WHATS } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { ByteNames, ByteLiteral } from './byteNames.ts'
+import { ByteLiteral, ByteNames } from './byteNames.ts'
 
 const I = new ByteLiteral('{"i":')
 const AT = new ByteLiteral(',"at":')
@@ -51,8 +59,7 @@ export class JsonWriter {
   /** Writes the line of a record of this chunk, which the trace must already contain. */
   line(chunk: TraceChunk, i: number): void {
     const { out, trace } = this
-    const k = i - chunk.first
-    const type = chunk.type[k] as number
+    const type = chunk.type[i - chunk.first] as number
     if (
       type !== RECORD.sent &&
       type !== RECORD.delivered &&
@@ -60,6 +67,7 @@ export class JsonWriter {
       type !== RECORD.timer &&
       type !== RECORD.allocation
     ) {
+      // The other types are rare, and take the slow path.
       out.text(JSON.stringify(recordAt(trace, i)))
     } else {
       out.reserve(RESERVED_BYTES)
@@ -68,8 +76,8 @@ export class JsonWriter {
       AT.put(out)
       out.number(trace.at[i] as number)
       ;(TYPES[type] as ByteLiteral).put(out)
-      this.numberOrNull(trace.cause[i] as number)
-      this.keys(chunk, type, i)
+      this.writeNumberOrNull(trace.cause[i] as number)
+      this.writeFields(chunk, type, i)
       out.reserve(2)
       out.byte(CLOSING_BRACE)
     }
@@ -77,19 +85,19 @@ export class JsonWriter {
     out.byte(LINE_END)
   }
 
-  private keys(chunk: TraceChunk, type: number, i: number): void {
-    if (type === RECORD.sent) this.sent(chunk, i)
-    else if (type === RECORD.delivered) this.messageHeader(i, this.trace.link[i] as number)
-    else if (type === RECORD.state) this.state(i)
-    else if (type === RECORD.timer) this.timer(i)
-    else this.members(chunk, i - chunk.first)
+  private writeFields(chunk: TraceChunk, type: number, i: number): void {
+    if (type === RECORD.sent) this.writeSent(chunk, i)
+    else if (type === RECORD.delivered) this.writeMessageHeader(i)
+    else if (type === RECORD.state) this.writeStateChange(i)
+    else if (type === RECORD.timer) this.writeTimer(i)
+    else this.writeAllocation(chunk, i)
   }
 
-  private sent(chunk: TraceChunk, i: number): void {
+  private writeSent(chunk: TraceChunk, i: number): void {
     const { out, trace } = this
-    this.messageHeader(i, i)
+    this.writeMessageHeader(i)
     ARRIVES.put(out)
-    this.numberOrNull(trace.due[i] as number)
+    this.writeNumberOrNull(trace.due[i] as number)
     DEPTH.put(out)
     out.number(trace.depthOf(i))
     if (trace.stepOf(i) > 0) {
@@ -97,7 +105,7 @@ export class JsonWriter {
       out.number(trace.stepOf(i))
     }
     BODY.put(out)
-    const [start, end] = bodyOf(chunk, i - chunk.first)
+    const [start, end] = bodyRange(chunk, i)
     if (start === end) NULL.put(out)
     else this.copy(chunk, start, end)
   }
@@ -107,21 +115,24 @@ export class JsonWriter {
     this.out.longRange(arena, start, end)
   }
 
-  /** Appends the members of the body to those of the record. */
-  private members(chunk: TraceChunk, k: number): void {
-    const [start, end] = bodyOf(chunk, k)
+  /** The body's fields become fields of the record, so it is copied without its braces. */
+  private writeAllocation(chunk: TraceChunk, i: number): void {
+    const [start, end] = bodyRange(chunk, i)
     this.out.byte(COMMA)
     this.copy(chunk, start + 1, end - 1)
   }
 
-  /** A message's id is `SENDER#N`; the `link` column of its `sent` record holds N. */
-  private messageHeader(i: number, sent: number): void {
+  /** Writes a message's id, which is `SENDER#NUMBER`, and its sender, receiver and name. */
+  private writeMessageHeader(i: number): void {
     const { out, trace, names } = this
+    // A delivery links to the record that sent the message, whose own link is the message's number.
+    const sentIndex = trace.type[i] === RECORD.sent ? i : (trace.link[i] as number)
+    const messageNumber = trace.link[sentIndex] as number
     ID.put(out)
-    this.unquotedNames.put(out, trace.from[sent] as number)
+    this.unquotedNames.put(out, trace.from[sentIndex] as number)
     out.reserve(RESERVED_BYTES)
     out.byte(HASH)
-    out.number(trace.link[sent] as number)
+    out.number(messageNumber)
     out.byte(QUOTE)
     FROM.put(out)
     names.put(out, trace.from[i] as number)
@@ -132,36 +143,40 @@ export class JsonWriter {
     out.reserve(RESERVED_BYTES)
   }
 
-  private state(i: number): void {
+  private writeStateChange(i: number): void {
     const { trace } = this
-    this.text(OF, trace.from[i] as number)
-    this.text(FROM, trace.link[i] as number)
-    this.text(TO, trace.to[i] as number)
-    this.text(EVENT, trace.name[i] as number)
+    const machine = trace.from[i] as number
+    const previousState = trace.link[i] as number
+    this.writeString(OF, machine)
+    this.writeString(FROM, previousState)
+    this.writeString(TO, trace.to[i] as number)
+    this.writeString(EVENT, trace.name[i] as number)
   }
 
-  private timer(i: number): void {
+  private writeTimer(i: number): void {
     const { out, trace } = this
-    this.text(OF, trace.from[i] as number)
-    this.text(NAME, trace.name[i] as number)
+    const owner = trace.from[i] as number
+    this.writeString(OF, owner)
+    this.writeString(NAME, trace.name[i] as number)
     ;(TIMER_EVENT_TEXTS[TIMER_WHATS.indexOf(trace.timerEventOf(i))] as ByteLiteral).put(out)
     out.reserve(RESERVED_BYTES)
-    this.numberOrNull(trace.due[i] as number)
+    this.writeNumberOrNull(trace.due[i] as number)
   }
 
-  private text(key: ByteLiteral, number: number): void {
+  private writeString(key: ByteLiteral, stringId: number): void {
     key.put(this.out)
-    if (number < 0) EMPTY.put(this.out)
-    else this.names.put(this.out, number)
+    if (stringId < 0) EMPTY.put(this.out)
+    else this.names.put(this.out, stringId)
   }
 
   /** Writes an ordinal or a time; -1 and NaN become null. */
-  private numberOrNull(value: number): void {
+  private writeNumberOrNull(value: number): void {
     if (value >= 0) this.out.number(value)
     else NULL.put(this.out)
   }
 }
 
-function bodyOf({ bodyStart }: TraceChunk, k: number): readonly [number, number] {
-  return [bodyStart[k] as number, bodyStart[k + 1] as number]
+/** Where a record's body starts and ends in the chunk's bytes. */
+function bodyRange({ bodyStart, first }: TraceChunk, i: number): readonly [number, number] {
+  return [bodyStart[i - first] as number, bodyStart[i - first + 1] as number]
 }

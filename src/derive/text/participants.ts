@@ -1,10 +1,13 @@
 /**
  * The participants of Mermaid and PlantUML diagrams. Those cannot fold lanes to fit a width, so they differ from the
  * page's lanes: only four agents have their own, and all status update managers share one.
+ *
+ * A component's `program` is the process that contains it: a driver's is its scheduler, and a status update manager's
+ * is its agent. BCS is a framework that runs plain processes through its own executor and a daemon on each agent.
  */
 import type { Role } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
-import { laneIdAtDepth, type TraceParticipant, GROUP_BY_ROLE } from '../diagram/participants.ts'
+import { GROUP_BY_ROLE, laneIdAtDepth, type TraceParticipant } from '../diagram/participants.ts'
 import { isBcsExecutor, PROCESS_DAEMON, PROCESS_EXECUTOR } from '../diagram/sourceNames.ts'
 import type { Components } from '../trace/components.ts'
 
@@ -12,44 +15,77 @@ export interface Participant {
   readonly id: string
   /** `agents` stands for all agents without a participant of their own. */
   readonly role: Role | 'agents'
-  /** Participants stand in ascending order of this. */
-  readonly rank: number
+  /** The position in `ORDER`, followed by numbers that break ties. */
+  readonly sortKey: readonly number[]
   /** The name of a program of BCS. */
   readonly name?: string
 }
 
 export const SHOWN_AGENTS = 4
 /** From left to right. Each scheduler is followed by its driver. */
-const ORDER =
-  `client scheduler master allocator observer agent agents updates execdriver executor task ${PROCESS_EXECUTOR} daemon registry process`.split(
-    ' ',
-  )
+const ORDER = [
+  'client',
+  'scheduler',
+  'master',
+  'allocator',
+  'observer',
+  'agent',
+  'agents',
+  'updates',
+  'execdriver',
+  'executor',
+  'task',
+  PROCESS_EXECUTOR,
+  'daemon',
+  'registry',
+  'process',
+]
 
-/** Sorts by the position of the kind in `ORDER`, and then by `place` among participants of that kind. */
-const rankOf = (kind: string, place = 0): number => ORDER.indexOf(kind) * 1e6 + place
+export function leftToRight(a: Participant, b: Participant): number {
+  const differences = a.sortKey.map((value, k) => value - (b.sortKey[k] ?? 0))
+  return differences.find((difference) => difference !== 0) ?? 0
+}
 
-/** Returns the participant that stands for a component (`part`) at a level of detail (`depth`). */
-export function participantOf(part: TraceParticipant, { frameworks, agents }: Components, depth: Depth): Participant {
-  const { role, program, component } = part
-  const id = role === 'registry' && depth === 1 ? 'daemon' : laneIdAtDepth(part, depth)
-  const shared = (kind: Participant['role']): Participant => ({ id: kind, role: kind, rank: rankOf(kind) })
-  if (GROUP_BY_ROLE[role] === 'scheduler') {
-    const framework = frameworks.findIndex((one) => one.id === part.framework)
-    const [instance, isDriver] = [Number(program.split('~')[1] ?? 1), id !== program]
-    const rank = rankOf(
-      'scheduler',
-      (framework < 0 ? frameworks.length : framework) * 100 + instance * 2 + Number(isDriver),
-    )
-    return { id, role: isDriver ? 'driver' : 'scheduler', rank }
-  }
-  if (GROUP_BY_ROLE[role] === 'agent') {
-    if (id !== program) return shared('updates')
-    const place = agents.slice(0, SHOWN_AGENTS).indexOf(id)
-    return place < 0 ? shared('agents') : { id, role: 'agent', rank: rankOf('agent', place) }
-  }
-  if (id === 'daemon') return { ...shared(id), name: PROCESS_DAEMON }
-  if (id !== 'executor' || !isBcsExecutor(component)) return shared(id as Role)
-  // Beside other frameworks, the executor of BCS is a participant of its own.
-  const own = frameworks.every(({ kind }) => kind === 'bcs') ? id : PROCESS_EXECUTOR
-  return { id: own, role: id, rank: rankOf(own), name: PROCESS_EXECUTOR }
+/** The one participant for all components of a role. */
+function shared(role: Participant['role']): Participant {
+  return { id: role, role, sortKey: [ORDER.indexOf(role)] }
+}
+
+function schedulerParticipant(
+  id: string,
+  { program, framework }: TraceParticipant,
+  { frameworks }: Components,
+): Participant {
+  const knownIndex = frameworks.findIndex((one) => one.id === framework)
+  const frameworkIndex = knownIndex < 0 ? frameworks.length : knownIndex
+  // A second scheduler of the framework `marathon` is named `marathon~2`.
+  const schedulerNumber = Number(program.split('~')[1] ?? 1)
+  const isDriver = id !== program
+  const sortKey = [ORDER.indexOf('scheduler'), frameworkIndex, schedulerNumber, isDriver ? 1 : 0]
+  return { id, role: isDriver ? 'driver' : 'scheduler', sortKey }
+}
+
+function agentParticipant(id: string, { program }: TraceParticipant, { agents }: Components): Participant {
+  const isStatusUpdateManager = id !== program
+  if (isStatusUpdateManager) return shared('updates')
+  const agentIndex = agents.slice(0, SHOWN_AGENTS).indexOf(id)
+  return agentIndex < 0 ? shared('agents') : { id, role: 'agent', sortKey: [ORDER.indexOf('agent'), agentIndex] }
+}
+
+/** Beside other frameworks, the executor of BCS is a participant of its own. */
+function bcsExecutorParticipant({ frameworks }: Components): Participant {
+  const id = frameworks.every(({ kind }) => kind === 'bcs') ? 'executor' : PROCESS_EXECUTOR
+  return { id, role: 'executor', sortKey: [ORDER.indexOf(id)], name: PROCESS_EXECUTOR }
+}
+
+/** Returns the participant that stands for a component (`part`) at a level of detail (`depth`, from 1 to 3). */
+export function exportLaneOf(part: TraceParticipant, components: Components, depth: Depth): Participant {
+  const id = laneIdAtDepth(part, depth)
+  if (GROUP_BY_ROLE[part.role] === 'scheduler') return schedulerParticipant(id, part, components)
+  if (GROUP_BY_ROLE[part.role] === 'agent') return agentParticipant(id, part, components)
+  // `registry` is where BCS downloads packages from. The lowest depth shows it as part of the daemon.
+  if (id === 'daemon' || (part.role === 'registry' && depth === 1)) return { ...shared('daemon'), name: PROCESS_DAEMON }
+  if (id === 'executor' && isBcsExecutor(part.component)) return bcsExecutorParticipant(components)
+  // The ids of all other lanes are roles.
+  return shared(id as Role)
 }

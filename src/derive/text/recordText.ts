@@ -1,6 +1,9 @@
-/** Text of a record after its time, as in the printed trace. */
-import type { AllocationRecord } from '#model/trace/records.ts'
+/**
+ * Prints a trace record without its index and time: `master -> agent-1  RunTaskMessage  step 7`. All types of records
+ * share the trace's columns `from`, `to`, `name` and `link`, so each case below names what they hold for its type.
+ */
 import type { RecordColumns } from '#model/trace/readable.ts'
+import type { AllocationRecord } from '#model/trace/records.ts'
 import { abbreviateResourceIds } from './shortResources.ts'
 
 /** Column widths for the selected records. */
@@ -33,18 +36,22 @@ export function recordLine(
       return `${routeText(from, '>>', to, widths)}  ${name}`
     case 'lost':
       return `${routeText(from, '-x', to, widths)}  ${name}  ${bodyOf<{ why: string }>(trace, i).why}`
-    case 'state':
-      return `${from}: ${trace.text(trace.link[i] as number) || NONE} -> ${to || NONE}  on ${name}`
+    case 'state': {
+      const [machine, oldState, newState, event] = [from, trace.text(trace.link[i] as number), to, name]
+      return `${machine}: ${oldState || NONE} -> ${newState || NONE}  on ${event}`
+    }
     case 'allocation':
       return allocationText(trace.bodyText(i))
-    case 'exited':
-      return `${from}: ${to} exited`
+    case 'exited': {
+      const [observer, peer] = [from, to]
+      return `${observer}: ${peer} exited`
+    }
     case 'timer':
       return `${from}: timer ${name} ${trace.timerEventOf(i)}${Number.isNaN(due) ? '' : `, due ${due} ms`}`
     case 'task': {
       const { seenBy, reason } = bodyOf<{ seenBy: string; reason: string | null }>(trace, i)
-      const agent = trace.text(trace.link[i] as number)
-      return `${from} ${to}: ${name} seen by ${seenBy}, on ${agent}${reason === null ? '' : `, ${reason}`}`
+      const [framework, task, state, agent] = [from, to, name, trace.text(trace.link[i] as number)]
+      return `${framework} ${task}: ${state} seen by ${seenBy}, on ${agent}${reason === null ? '' : `, ${reason}`}`
     }
     case 'action':
       return `action ${actionText(bodyOf<object>(trace, i))}`
@@ -68,40 +75,43 @@ const GRANTS_PREFIX = '"grants":['
 const GRANT =
   /\{"framework":"([^"\\]*)","role":"([^"\\]*)","agent":"([^"\\]*)","resources":"([^"\\]*)","stage":[12]\},?/y
 
-/** Parses the grants from the text: parsing ten thousand of them as objects takes five times as long. */
-function allocationText(json: string): string {
-  const first = json.indexOf(GRANTS_PREFIX) + GRANTS_PREFIX.length
+/** The last resources that were abbreviated: equal agents are granted equal amounts, one after the other. */
+let lastResources = { full: '', abbreviated: '' }
+
+function grantText(framework: string, role: string, agent: string, resources: string): string {
+  if (resources !== lastResources.full)
+    lastResources = { full: resources, abbreviated: abbreviateResourceIds(resources) }
+  return `${framework}[${role}] ${agent} ${lastResources.abbreviated}`
+}
+
+/**
+ * Prints the grants of an allocation record straight from its JSON, which for ten thousand grants is five times as fast
+ * as parsing them. Stops at the first grant that `GRANT` does not match, and returns the JSON without the printed ones.
+ */
+function splitOffGrants(json: string): { readonly grantTexts: string[]; readonly remainingJson: string } {
+  const start = json.indexOf(GRANTS_PREFIX) + GRANTS_PREFIX.length
   const grantTexts: string[] = []
-  const addGrant = grantWriter(grantTexts)
-  let end = first
-  GRANT.lastIndex = first
+  let end = start
+  GRANT.lastIndex = start
   for (let match = GRANT.exec(json); match; match = GRANT.exec(json)) {
-    addGrant(match[1] as string, match[2] as string, match[3] as string, match[4] as string)
+    grantTexts.push(grantText(match[1] as string, match[2] as string, match[3] as string, match[4] as string))
     end = GRANT.lastIndex
   }
-  const rest = JSON.parse(json.slice(0, first) + json.slice(end)) as AllocationRecord
-  for (const { framework, role, agent, resources } of rest.grants) addGrant(framework, role, agent, resources)
+  return { grantTexts, remainingJson: json.slice(0, start) + json.slice(end) }
+}
+
+function allocationText(json: string): string {
+  const { grantTexts, remainingJson } = splitOffGrants(json)
+  const rest = JSON.parse(remainingJson) as AllocationRecord
+  // Grants remain only if one of them has an escaped character.
+  for (const { framework, role, agent, resources } of rest.grants)
+    grantTexts.push(grantText(framework, role, agent, resources))
   const reasons = new Map<string, number>()
   for (const { reason } of rest.refusals) reasons.set(reason, (reasons.get(reason) ?? 0) + 1)
   if (rest.refusalsOmitted > 0) reasons.set('omitted', rest.refusalsOmitted)
   const refused = [...reasons].map(([reason, count]) => `${reason} × ${count}`)
   const what = [...(grantTexts.length > 0 ? grantTexts : ['nothing granted']), ...refused].join(', ')
   return `allocation ${rest.run}, ${rest.trigger}: ${what}`
-}
-
-/** Caches the text of resources: equal agents are granted equal amounts. */
-function grantWriter(
-  grantTexts: string[],
-): (framework: string, role: string, agent: string, resources: string) => void {
-  let lastResources = ''
-  let abbreviated = ''
-  return (framework, role, agent, resources) => {
-    if (resources !== lastResources) {
-      lastResources = resources
-      abbreviated = abbreviateResourceIds(resources)
-    }
-    grantTexts.push(`${framework}[${role}] ${agent} ${abbreviated}`)
-  }
 }
 
 function actionText(body: object): string {

@@ -5,21 +5,24 @@
 import { getOrAdd } from '#base/collections.ts'
 import { messageEntry } from '#model/messages/index.ts'
 import type { Role } from '#model/roles.ts'
-import { RECORD, type Depth } from '#model/trace/records.ts'
+import { type Depth, RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { parseParticipant } from '../diagram/participants.ts'
 import type { Components } from '../trace/components.ts'
 import type { Dialect } from '../view.ts'
-import { assembleDiagram, EXPORT_DIALECTS, type ExportFormat } from './dialects.ts'
-import { type Participant, participantOf } from './participants.ts'
+import { assembleDiagram, DIAGRAM_SYNTAX, type ExportFormat } from './dialects.ts'
+import { exportLaneOf, leftToRight, type Participant } from './participants.ts'
 
 export interface SequenceOptions {
   readonly components: Components
   readonly depth?: Depth
-  /** Dialect of the labels; absent for the names on the wire. */
+  /**
+   * Names messages as in DC/OS' launch diagram (`figure`), the v0 API (`driver`) or v1 (`http`); default: as on the
+   * wire.
+   */
   readonly dialect?: Dialect
-  /** Labels of the figure's dialect by key; without it the keys are printed. */
-  readonly words?: (figure: string) => string
+  /** The names of the dialect `figure` are text keys. Without this function the keys are printed. */
+  readonly words?: (key: string) => string
   readonly laneName?: (lane: Participant) => string
   /** The least depth of a message; by default that of its record. */
   readonly depthOf?: (sent: number) => number
@@ -35,26 +38,28 @@ export interface SequenceOptions {
 export function sequenceDiagram(format: ExportFormat, trace: TraceStore, options: SequenceOptions): string {
   const { components, depth = 3, dialect, words = (key) => key, from = 0, to = trace.count } = options
   const { depthOf = (i: number) => trace.depthOf(i) } = options
-  const syntax = EXPORT_DIALECTS[format]
+  const syntax = DIAGRAM_SYNTAX[format]
   const agents = new Set(components.agents)
-  const ends = new Map<number, { readonly role: Role; readonly lane: Participant }>()
-  const endAt = (column: ArrayLike<number>) => (i: number) =>
-    getOrAdd(ends, column[i] as number, () => {
-      const part = parseParticipant(trace.text(column[i] as number), agents)
-      return { role: part.role, lane: participantOf(part, components, depth) }
+  // The trace's columns hold a sender or receiver as the id of a string.
+  const endpoints = new Map<number, { readonly role: Role; readonly lane: Participant }>()
+  const endpointOf = (stringId: number) =>
+    getOrAdd(endpoints, stringId, () => {
+      const component = parseParticipant(trace.text(stringId), agents)
+      return { role: component.role, lane: exportLaneOf(component, components, depth) }
     })
-  const [sender, receiver] = [endAt(trace.from), endAt(trace.to)]
+  const sender = (i: number) => endpointOf(trace.from[i] as number)
+  const receiver = (i: number) => endpointOf(trace.to[i] as number)
   const messages: number[] = []
   for (let i = from; i < Math.min(to, trace.count); i += 1)
     if (trace.type[i] === RECORD.sent && depthOf(i) <= depth && sender(i).lane.id !== receiver(i).lane.id)
       messages.push(i)
   const used = new Map([...messages.map(sender), ...messages.map(receiver)].map(({ lane }) => [lane.id, lane]))
-  const lanes = [...used.values()].sort((a, b) => a.rank - b.rank)
+  const lanes = [...used.values()].sort(leftToRight)
   // Numbered ids cannot collide with Mermaid's keywords.
   const idOf = ({ id }: Participant): string => `p${lanes.findIndex((lane) => lane.id === id)}`
   const heads = lanes.map((lane) => syntax.lane(idOf(lane), syntax.escaped(options.laneName?.(lane) ?? lane.id)))
   const arrows = messages.map((i) => {
-    const wireName = trace.text(trace.name[i] as number)
+    const wireName = trace.nameAt(i)
     const name = (dialect && messageEntry(wireName, sender(i).role, receiver(i).role)?.[dialect]) ?? wireName
     const text = dialect === 'figure' ? words(name) : name
     const label = syntax.escaped(trace.stepOf(i) > 0 ? `${trace.stepOf(i)} ${text}` : text)

@@ -1,14 +1,14 @@
 /** A trace as text with a line per record, for tests, golden files and the command line. */
 import { getOrAdd } from '#base/collections.ts'
 import { decodeText } from '#base/platform.ts'
-import { roleOf, type Role } from '#model/roles.ts'
+import { type Role, roleOf } from '#model/roles.ts'
+import type { TraceChunk } from '#model/trace/chunk.ts'
 import { TracePiece } from '#model/trace/piece.ts'
 import type { RecordColumns } from '#model/trace/readable.ts'
-import type { TraceChunk } from '#model/trace/chunk.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Components } from '../trace/components.ts'
-import { LineWriter, type LineOptions } from './lineWriter.ts'
+import { type LineOptions, LineWriter } from './lineWriter.ts'
 import { recordDepth } from './recordDepth.ts'
 import type { Widths } from './recordText.ts'
 
@@ -24,9 +24,10 @@ export interface TextOptions extends LineOptions {
 /** Lines joined by line ends, without one at the end.  */
 export function traceText(trace: TraceStore, options: TextOptions = {}): string {
   const selection = new RecordSelection(options)
-  selection.measure(trace, 0, trace.count)
+  const wholeTrace = { records: trace, firstOrdinal: 0, start: 0, end: trace.count }
+  selection.measure(wholeTrace)
   const writer = selection.writer(trace.strings)
-  selection.write(trace, 0, 0, trace.count, writer)
+  selection.write(wholeTrace, writer)
   return decodeText(writer.out.bytes, 0, Math.max(0, writer.out.used - 1))
 }
 
@@ -63,7 +64,8 @@ export class TextLog {
     const piece = new TracePiece(chunk, this.strings)
     const { writer } = this
     if (writer) return yield* this.lines(piece, writer)
-    this.selection.measure(piece, piece.first, Math.min(piece.count, WIDTH_SAMPLE_RECORDS - this.count))
+    const end = Math.min(piece.count, WIDTH_SAMPLE_RECORDS - this.count)
+    this.selection.measure({ records: piece, firstOrdinal: piece.first, start: 0, end })
     this.pending.push(piece)
     this.count += piece.count
     if (this.count > WIDTH_SAMPLE_RECORDS) yield* this.flushPending(LONG_RUN_WIDTHS)
@@ -83,8 +85,9 @@ export class TextLog {
 
   private *lines(piece: TracePiece, writer: LineWriter): Generator<Uint8Array> {
     const { out } = writer
-    for (let from = 0; from < piece.count; from += BLOCK) {
-      this.selection.write(piece, piece.first, from, Math.min(piece.count, from + BLOCK), writer)
+    for (let start = 0; start < piece.count; start += BLOCK) {
+      const end = Math.min(piece.count, start + BLOCK)
+      this.selection.write({ records: piece, firstOrdinal: piece.first, start, end }, writer)
       if (out.used > 0) yield out.bytes.subarray(0, out.used)
       out.used = 0
     }
@@ -94,55 +97,64 @@ export class TextLog {
 /** Maximum column width; longer names do not widen the column. */
 const MAX_NAME_WIDTH = 28
 
+/**
+ * The records from index `start` to before `end` in a piece of the trace. An ordinal is an index in the whole trace.
+ */
+interface RecordRange {
+  readonly records: RecordColumns
+  /** The ordinal of the piece's record 0. */
+  readonly firstOrdinal: number
+  readonly start: number
+  readonly end: number
+}
+
 /** Selected records, and their column widths. */
 class RecordSelection {
   private readonly options: TextOptions
   private readonly roles: (component: string) => Role
-  /** The longest sender and receiver names so far, and the ordinal and time of the last selected record. */
-  private from = 0
-  private to = 0
-  private last = 0
-  private at = 0
+  private senderWidth = 0
+  private receiverWidth = 0
+  private lastOrdinal = 0
+  private lastMs = 0
 
   constructor(options: TextOptions) {
     this.options = options
     this.roles = rolesOf(options.components)
   }
 
-  private has(trace: RecordColumns, i: number, ordinal: number): boolean {
+  private isSelected(trace: RecordColumns, i: number, ordinal: number): boolean {
     const { depth = 3, to = Infinity } = this.options
     return ordinal < to && (depth === 3 || recordDepth(trace, i, this.roles) <= depth)
   }
 
-  /** Updates the widths for the first `count` records. `first`: ordinal of the first one. */
-  measure(trace: RecordColumns, first: number, count: number): void {
-    let { from, to, last } = this
-    for (let i = 0; i < count; i += 1) {
-      if (!this.has(trace, i, first + i)) continue
-      last = first + i
-      if ((trace.type[i] as number) > RECORD.lost) continue // Only messages have a sender and a receiver.
-      from = Math.max(from, trace.fromAt(i).length)
-      to = Math.max(to, trace.toAt(i).length)
+  /** Widens the columns to fit the selected records of a range. */
+  measure({ records, firstOrdinal, start, end }: RecordRange): void {
+    for (let i = start; i < end; i += 1) {
+      if (!this.isSelected(records, i, firstOrdinal + i)) continue
+      this.lastOrdinal = firstOrdinal + i
+      this.lastMs = records.at[i] as number
+      const type = records.type[i]
+      const isMessage = type === RECORD.sent || type === RECORD.delivered || type === RECORD.lost
+      if (!isMessage) continue
+      this.senderWidth = Math.max(this.senderWidth, records.fromAt(i).length)
+      this.receiverWidth = Math.max(this.receiverWidth, records.toAt(i).length)
     }
-    if (last >= first && count > 0) this.at = trace.at[last - first] as number
-    this.from = from
-    this.to = to
-    this.last = last
   }
 
   writer(strings: readonly string[], wider: Partial<Widths> = {}): LineWriter {
     const widths: Widths = {
-      ordinal: String(this.last).length,
-      at: Math.max(1, String(this.at).length),
-      from: Math.min(MAX_NAME_WIDTH, this.from),
-      to: Math.min(MAX_NAME_WIDTH, this.to),
+      ordinal: String(this.lastOrdinal).length,
+      at: String(this.lastMs).length,
+      from: Math.min(MAX_NAME_WIDTH, this.senderWidth),
+      to: Math.min(MAX_NAME_WIDTH, this.receiverWidth),
       ...wider,
     }
     return new LineWriter(strings, widths, this.options)
   }
 
-  write(trace: RecordColumns, first: number, from: number, to: number, writer: LineWriter): void {
-    for (let i = from; i < to; i += 1) if (this.has(trace, i, first + i)) writer.line(trace, i, first + i)
+  write({ records, firstOrdinal, start, end }: RecordRange, writer: LineWriter): void {
+    for (let i = start; i < end; i += 1)
+      if (this.isSelected(records, i, firstOrdinal + i)) writer.line(records, i, firstOrdinal + i)
   }
 }
 

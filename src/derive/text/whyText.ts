@@ -9,9 +9,10 @@
  */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Params, Sentence, Words } from '#content/locales/words.ts'
-import type { Findings, FixFacts, Misfit, Why, WhyFacts } from '#model/questions.ts'
-import { SCALARS, insufficientResource } from '#model/shortages.ts'
-import { amountText, MB_PER_GB } from './amounts.ts'
+import type { Findings, FixFacts, Misfit, Why } from '#model/questions.ts'
+import { insufficientResource, SCALARS } from '#model/shortages.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
+import { amountText, MB_PER_GB, sizeText } from './amounts.ts'
 import { frameworkName } from './names.ts'
 
 /** The formatting functions of a language, without its shared texts. */
@@ -40,7 +41,8 @@ export function capacityText(words: NamingFormats, resources: string): string {
   return parts.length === 0 ? say('nothing') : words.series(parts)
 }
 
-const AMOUNTS: ReadonlySet<string> = new Set(['needed', 'offered', 'limit', 'used', 'kept'])
+/** Facts that hold an amount of the resource that the fact `resource` names. */
+const AMOUNT_FACTS: ReadonlySet<string> = new Set(['needed', 'offered', 'limit', 'used', 'kept'])
 
 /** In English, the second number of CPUs in a sentence has no unit: “may use 2 CPUs, and 2 are in use”. */
 function factAmount(words: NamingFormats, name: string, resource: string, value: number): string {
@@ -50,26 +52,34 @@ function factAmount(words: NamingFormats, name: string, resource: string, value:
     : capacityText(words, `${resource}:${value}`)
 }
 
-/** Converts facts to the placeholder values of a sentence. */
+function exactSizeText(words: NamingFormats, mb: unknown): string {
+  return sizeText(words, Number(mb), { exact: true })
+}
+
+/** Facts that hold an agent's id, and those that hold the two ends of a link. */
+const AGENT_FACTS: ReadonlySet<string> = new Set(['agent', 'busy', 'leftOn'])
+const LINK_END_FACTS: ReadonlySet<string> = new Set(['one', 'other'])
+/** Facts in ms, with the placeholders that show them in seconds. Times are rounded; durations are exact. */
+const TIME_PLACEHOLDERS: Readonly<Record<string, string>> = { fromMs: 'from', untilMs: 'until', revivesAtMs: 'revives' }
+const DURATION_PLACEHOLDERS: Readonly<Record<string, string>> = { ms: 's', timeoutMs: 'timeout' }
+
+/** Converts facts to the placeholder values of a sentence: `{ untilMs: 5000 }` becomes `{ until: '5' }`. */
 export function factsToParams(words: NamingFormats, facts: FixFacts | WhyFacts): Params {
   const { resource, used } = facts
   const shown = Object.entries(facts).map(([name, value]): readonly [string, string | number] => {
-    if (name === 'agent' || name === 'busy' || name === 'leftOn')
-      return [name, words.names?.agent(String(value)) ?? String(value)]
-    if (name === 'framework') return [name, String(value).split(', ').map(frameworkName).join(', ')]
-    if (name === 'one' || name === 'other') return [name, words.names?.component(String(value)) ?? String(value)]
-    if (name === 'resources') return ['amount', capacityText(words, String(value))]
-    if (name === 'mb') return ['amount', capacityText(words, `mem:${value}`)]
-    if (name === 'ms') return ['s', Number(value) / 1000]
-    if (name === 'revivesAtMs') return ['revives', words.number(Number(value) / 1000, 1)]
-    if (name === 'fromMs') return ['from', words.number(Number(value) / 1000, 1)]
-    if (name === 'timeoutMs') return ['timeout', Number(value) / 1000]
-    if (name === 'untilMs') return ['until', words.number(Number(value) / 1000, 1)]
-    if (resource !== undefined && AMOUNTS.has(name))
+    const text = String(value)
+    if (AGENT_FACTS.has(name)) return [name, words.names?.agent(text) ?? text]
+    if (LINK_END_FACTS.has(name)) return [name, words.names?.component(text) ?? text]
+    if (TIME_PLACEHOLDERS[name]) return [TIME_PLACEHOLDERS[name], words.number(Number(value) / 1000, 1)]
+    if (DURATION_PLACEHOLDERS[name]) return [DURATION_PLACEHOLDERS[name], Number(value) / 1000]
+    if (AMOUNT_FACTS.has(name) && resource !== undefined)
       return [name, factAmount(words, name, String(resource), Number(value))]
-    return [name, typeof value === 'number' ? value : String(value)]
+    if (name === 'framework') return [name, text.split(', ').map(frameworkName).join(', ')]
+    if (name === 'resources') return ['amount', capacityText(words, text)]
+    if (name === 'mb') return ['amount', exactSizeText(words, value)]
+    return [name, typeof value === 'number' ? value : text]
   })
-  // “1 CPU is in use”, “2 are in use”.
+  // `count` selects the plural form: “1 CPU is in use”, “2 are in use”.
   const inUnits = Number(used) / (resource === 'mem' || resource === 'disk' ? MB_PER_GB : 1)
   return { ...(used === undefined ? {} : { count: inUnits }), ...Object.fromEntries(shown) }
 }
@@ -92,8 +102,7 @@ export function togetherText(words: NamingFormats, together: string): string {
   const say = translator(words)
   const needs = together.split(';').map((part) => {
     const [name = '', mb] = part.split(':')
-    if (name === 'mount' || name === 'path')
-      return say('needs.disk', { disk: name, size: capacityText(words, `mem:${mb}`) })
+    if (name === 'mount' || name === 'path') return say('needs.disk', { disk: name, size: exactSizeText(words, mb) })
     return part === 'ports' ? say('needs.ports') : capacityText(words, part)
   })
   return needs.length === 1 ? words.list(needs) : say('needs.together', { all: words.list(needs) })
@@ -111,53 +120,45 @@ function nearText(words: NamingFormats, near: string, params: Params): string {
 const OCCUPANTS = ['oldOn', 'orphaned', 'abandoned', 'reservedOn', 'busy'] as const
 const FURTHER_FACTS = ['unaccepted', 'excluded', 'unreachable', 'outdated', 'factor', 'gaveUp', 'reported'] as const
 
+function mainSentences(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): readonly string[] {
+  if (!facts.together) return [causeText(words, why, facts, params)]
+  const say = translator(words)
+  const suffix = facts.constraint === undefined ? '' : '.constraint'
+  const withNeeds = { ...params, needs: togetherText(words, facts.together) }
+  // First the agent that is unavailable, and then what the other agents lack.
+  if (why === 'AgentsUnavailable')
+    return [causeText(words, why, facts, params), say(`why.together.others${suffix}`, withNeeds)]
+  const noAgentHasAll = say(`why.together${suffix}`, withNeeds)
+  return facts.near ? [noAgentHasAll, nearText(words, facts.near, params)] : [noAgentHasAll]
+}
+
 /** A cause in sentences. `framework`: the waiting framework, used if the cause does not name another one. */
 export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, framework: string): string {
-  const say = translator(words)
   const resource = insufficientResource(facts.near ?? why)
   const params = factsToParams(words, { framework, ...(resource && { resource }), ...facts })
   const has = (name: keyof WhyFacts): boolean => facts[name] !== undefined
-  const isUnavailable = why === 'AgentsUnavailable'
-  const together =
-    facts.together &&
-    say(`why.together${isUnavailable ? '.others' : ''}${has('constraint') ? '.constraint' : ''}`, {
-      ...params,
-      needs: togetherText(words, facts.together),
-    })
-  // The `together` sentence replaces the main one, except for unavailable agents, where it follows it.
-  const cause =
-    together && !isUnavailable
-      ? facts.near && nearText(words, facts.near, params)
-      : causeText(words, why, facts, params)
-  const more = [
+  const addedKeys = [
     ...(facts.standing === 'maintenance' && has('untilMs') ? ['maintenanceEnds'] : []),
+    // The values that the agents have for the field of an unmet constraint.
     ...(has('field') ? [facts.values ? 'values' : 'noValues'] : []),
     ...OCCUPANTS.filter(has).slice(0, 1),
     ...FURTHER_FACTS.filter(has),
   ]
-  const first = isUnavailable ? [cause, together] : [together, cause]
   // The added sentences are about the waiting framework; `params.framework` may name those that hold the offers.
-  const own = { ...params, framework: frameworkName(framework) }
-  return [...first, ...more.map((name) => say(`why.${name}`, own))].filter(Boolean).join(words.gap)
+  const ownParams = { ...params, framework: frameworkName(framework) }
+  const added = addedKeys.map((key) => translator(words)(`why.${key}`, ownParams))
+  return [...mainSentences(words, why, facts, params), ...added].join(words.gap)
 }
 
-/** The main sentence: the most specific text that exists for this cause and these facts. */
-function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): string {
-  const say = translator(words)
-  const { how, near, needed = '', offered } = facts
-  if (facts.disk !== undefined && near === undefined)
-    return say('why.InsufficientDisk.typed', { ...params, size: capacityText(words, `mem:${needed}`) })
-  if (near !== undefined) return nearText(words, near, params)
-  if (facts.withheld) return say('why.InsufficientWithheld', params)
-  if (insufficientResource(why))
-    return say(Number(offered ?? 0) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', params)
-  if (why === 'InsufficientPorts')
-    return portText(words, `why.InsufficientPorts${how === 'taken' ? '.taken' : ''}`, params)
-  // Key suffixes by priority. The first with a text `why.CAUSE.SUFFIX` wins; false and undefined match none.
-  const suffixes = [
-    facts.message !== undefined && (how === 'over' ? 'overMessage' : 'message'),
-    (facts.role === '*' || needed === '*') && 'plain',
-    offered === '0' && 'nothing',
+/** The key of the most specific text that exists for a cause: `why.Backoff.message`, say, before `why.Backoff`. */
+function mostSpecificKey(why: Why, facts: WhyFacts): string {
+  const { how, needed = '' } = facts
+  const isBackoffOver = how === 'over'
+  const isDefaultRole = facts.role === '*' || needed === '*'
+  const suffixesByPriority = [
+    facts.message !== undefined && (isBackoffOver ? 'overMessage' : 'message'),
+    isDefaultRole && 'plain',
+    facts.offered === '0' && 'nothing',
     facts.direction,
     facts.check,
     how,
@@ -165,11 +166,25 @@ function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Para
     facts.standing,
     facts.app && 'app',
     facts.agent && 'agent',
-  ]
-  const specificKey = suffixes.map((one) => `why.${why}.${one}`).find((key) => key in WHY_TEXTS.en)
+  ].filter(Boolean)
+  return suffixesByPriority.map((suffix) => `why.${why}.${suffix}`).find((key) => key in WHY_TEXTS.en) ?? `why.${why}`
+}
+
+/** The sentence that states the cause. */
+function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): string {
+  const say = translator(words)
+  const { how, near, needed = '', offered } = facts
+  if (facts.disk !== undefined && near === undefined)
+    return say('why.InsufficientDisk.typed', { ...params, size: exactSizeText(words, needed) })
+  if (near !== undefined) return nearText(words, near, params)
+  if (facts.withheld) return say('why.InsufficientWithheld', params)
+  if (insufficientResource(why))
+    return say(Number(offered ?? 0) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', params)
+  if (why === 'InsufficientPorts')
+    return portText(words, `why.InsufficientPorts${how === 'taken' ? '.taken' : ''}`, params)
   const instances = say('instances', { count: facts.count ?? 1 })
   const standing = how === 'volume' && facts.standing ? say(`standing.${facts.standing}`) : ''
-  return say(specificKey ?? `why.${why}`, { count: 1, ...params, instances, standing })
+  return say(mostSpecificKey(why, facts), { count: 1, ...params, instances, standing })
 }
 
 /** Drops `message` from the facts if there are failures, whose text already quotes Mesos' message. */

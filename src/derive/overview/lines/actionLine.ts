@@ -1,244 +1,149 @@
 /**
- * Writes the summary line of an Overview chapter that is not about a single app: a fault, an operator's action, a
- * refused request or a group of apps. The line names what was done (the opening) and its main consequence, as in "Crash
- * agent-1: unreachable after 75 s". The long title lists all consequences.
+ * Writes the summary (line) of an Overview chapter about the cluster: a fault, a repair, an operator's action, or an
+ * agent or framework (the chapter's `subject`) that joins or leaves.
+ *
+ *     label     what was done           agent-1 crashes
+ *     result    its main consequence    marked unreachable after 75 s
+ *     title     the label and all consequences, as sentences
+ *     caption   a headline and an explanation of the main consequence, and then the other consequences
+ *
+ * Until there is a consequence, the texts of the action itself stand in, where they exist: `brief.ACTION` as the
+ * result, `after.ACTION` as the headline and `about.ACTION` as the explanation.
  */
-import { refusalAt } from '#model/errors/refusal.ts'
 import type { Task } from '../../history/types.ts'
-import type { Outcome } from '../chapter.ts'
-import { type OverviewContext, eventsUntil } from '../context.ts'
+import type { Caption, Outcome } from '../chapter.ts'
+import { eventsUntil, type OverviewContext } from '../context.ts'
 import { isServing, taskStepAt } from '../facts.ts'
-import { unique } from '../phrases.ts'
-import { briefRefusal, eventExplanation, refusalText, clusterEventParams } from '../rows/clusterRows.ts'
 import { isFault } from '../scan/actions.ts'
-import { type ClusterEventKind, type EventKind, isKind, EVENT_TRAITS } from '../scan/eventKinds.ts'
-import { chapterEndAt, rootChapterOf } from '../scan/scan.ts'
-import type { ChapterLog, ChapterEvent } from '../scan/types.ts'
-import { actionText, actionTextParams } from './actionText.ts'
-import type { ChapterLine } from './line.ts'
-import { duplicateProcessSentences, type Consequence, unnoticedConsequences, taskConsequences } from './outages.ts'
+import { isKind } from '../scan/eventKinds.ts'
+import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
+import { actionTextParams } from './actionParams.ts'
+import { actionText } from './actionText.ts'
+import { clusterConsequences } from './clusterConsequences.ts'
+import type { ChapterLine, Consequence } from './line.ts'
+import { duplicateProcessSentences, returnedTaskConsequences, unnoticedConsequences } from './outages.ts'
 import { joinText } from './startLine.ts'
+import { statusConsequences } from './statusConsequences.ts'
 
-/** The events that count as consequences. Of each group, only the newest is reported. */
-const CONSEQUENCE_GROUPS: readonly (readonly (ClusterEventKind | 'sigkill')[])[] = [
-  ['masterLeads'],
-  ['abdicates'],
-  ['agentDisconnected', 'agentUnreachable', 'agentGone', 'agentRemoved'],
-  ['agentDrained', 'agentBack'],
-  ['frameworkDisconnected', 'frameworkBack', 'frameworkRemoved', 'frameworkError'],
-  ['lost', 'late', 'doubled', 'probe', 'readinessProbe', 'inverseDecline', 'sigkill'],
-]
-/** The short line has room for one consequence: the first of these that occurred, or else the newest. */
+/** The result has room for one consequence: the first of these that occurred, or else the newest. */
 const MAIN_CONSEQUENCE_ORDER: readonly Consequence['kind'][] = [
   'frameworkRemoved',
   'frameworkError',
-  'lateKills',
+  'returnedTasksKilled',
   'agentUnreachable',
   'agentGone',
   'agentRemoved',
   'agentDrained',
-  'taskEnds',
-  'dead',
-  'keepRunning',
+  'tasksEnd',
+  'tasksDie',
+  'tasksSurvive',
   'agentBack',
 ]
-/** A consequence that follows its action by at least this time is reported with its delay. */
-const MENTIONED_DELAY_MS = 1000
-const OUTCOMES: Readonly<Record<string, Outcome>> = {
+const OUTCOME_BY_TASK_STATE: Readonly<Record<string, Outcome>> = {
   TASK_KILLED: 'stopped',
   TASK_FINISHED: 'finished',
   TASK_FAILED: 'failing',
 }
 
-/** The line of an action that had no effect or was refused; null for any other. */
-export function refusedLine(context: OverviewContext, chapter: ChapterLog): ChapterLine | null {
-  const { phrases, cursor, scan } = context
-  // There are three cases: the simulator cannot perform the action, the scheduler refuses it, or the request is lost.
-  const impossible = chapter.action ? refusalAt(scan.trace, chapter.first) : null
-  const events = eventsUntil(chapter.events.slice(0, 3), cursor)
-  const answer = events.find(({ kind }) => kind === 'refusal')?.at
-  const request = events.find(({ kind, messages }) => kind === 'action' && messages.length > 0)?.at
-  const isLost = request !== undefined && scan.deliveryAt(request, cursor) === 'lost'
-  if (impossible === null && answer === undefined && !isLost) return null
-  const opening = actionText(context, chapter)
-  const scheduler = phrases.framework(String(chapter.action?.['framework']))
-  const reason = impossible ? phrases.refusal(impossible) : phrases.t('requestLost')
-  const result =
-    answer === undefined
-      ? phrases.t('line.impossible', { reason })
-      : phrases.t('line.refused', { scheduler, message: briefRefusal(context, answer) })
-  const title = phrases.paragraph([opening, result])
-  const why = () => (chapter.kind === 'launch' && chapter.topic?.id ? 'NotDeployed' : null)
-  const fullRefusal = answer !== undefined && refusalText(context, answer)
-  const headline = phrases.t(answer === undefined ? 'head.impossible' : 'head.rejected', { scheduler })
-  return {
-    label: opening,
-    result: phrases.t(answer === undefined ? 'brief.impossible' : 'brief.rejected'),
-    isResultTrouble: true,
-    title,
-    toMs: scan.timeOf(answer ?? (isLost ? scan.arrivalOrLoss(request) : chapter.first)),
-    outcome: 'refused',
-    why,
-    isTrouble: true,
-    caption: () => phrases.caption(headline, phrases.sentence(fullRefusal || reason)),
-    details: () => [fullRefusal !== false && !result.includes(fullRefusal) && fullRefusal],
-  }
+interface ActionContext extends OverviewContext {
+  readonly chapter: ChapterLog
+  /** The chapter's events and their consequences up to the playback position, oldest first. */
+  readonly events: readonly ChapterEvent[]
+  readonly consequences: readonly Consequence[]
 }
 
-function describeConsequence(
-  context: OverviewContext,
-  chapter: ChapterLog,
-  events: readonly ChapterEvent[],
-  kinds: (typeof CONSEQUENCE_GROUPS)[number],
-): Consequence | null {
-  const { phrases, scan } = context
-  // A scheduler that has crashed or left does not get the master's error.
-  const isShown = (kind: EventKind): boolean =>
-    kind !== 'frameworkError' || chapter.kind === 'recovery' || chapter.kind === 'other'
-  const newest = events.findLast(({ kind }) => isKind(kind, ...kinds) && isShown(kind))
-  const kind = newest?.kind
-  if (!kind || !isKind(kind, ...kinds) || (kind === 'lost' && chapter.action?.do !== 'loseNext')) return null
-  const same = events.filter((event) => event.kind === kind)
-  // What repeats, such as a lost health check, is told by its first occurrence.
-  const occurrence = same.find(({ subject }) => subject === newest.subject) as ChapterEvent
-  const subjects = unique(same.flatMap(({ subject }) => subject ?? []))
-  const params = {
-    ...clusterEventParams(context, chapter, occurrence, subjects),
-    what: phrases.tasks(same.flatMap(({ task }) => task ?? [])),
-    at: phrases.timestamp(scan.timeOf(occurrence.at)),
-  }
-  const later = params.ms >= MENTIONED_DELAY_MS && phrases.optional(`result.${kind}.later`, params)
-  // After a restart of the master, the news is who has not come back.
-  const isMissed = kind === 'agentUnreachable' && chapter.action?.do === 'restartMaster'
-  return {
-    kind,
-    text: later || phrases.optional(`result.${kind}`, params) || phrases.say(`row.${kind}`, params),
-    brief:
-      (params.ms >= MENTIONED_DELAY_MS && phrases.optional(`brief.${kind}.later`, params)) ||
-      phrases.optional(isMissed ? 'brief.agentMissed' : `brief.${kind}`, params),
-    headline: phrases.optional(`head.${kind}`, params),
-    explanation: eventExplanation(context, occurrence, params),
-    isTrouble: EVENT_TRAITS[kind].isTrouble ?? false,
-    at: occurrence.at,
-  }
+function mainConsequence({ consequences }: ActionContext): Consequence | undefined {
+  const ranked = MAIN_CONSEQUENCE_ORDER.flatMap((kind) => consequences.filter((one) => one.kind === kind))
+  return ranked[0] ?? consequences.at(-1)
 }
 
-/** The outcome of several apps: the worst one, once all have one. */
-function combinedOutcome(lines: readonly ChapterLine[]): Pick<ChapterLine, 'outcome' | 'why' | 'isTrouble'> {
-  const worst = (['failing', 'waiting'] as const).flatMap(
-    (name) => lines.find(({ outcome }) => outcome === name) ?? [],
-  )[0]
-  if (worst) return { outcome: worst.outcome ?? null, why: () => worst.why?.() ?? null, isTrouble: true }
-  const outcomes = unique(lines.map(({ outcome }) => outcome ?? null))
-  if (outcomes.includes(null)) return { outcome: null }
-  return { outcome: outcomes.includes('running') ? 'running' : 'stopped' }
+/** Empty if the action has no such text. A chapter without an action uses its origin, `join` or `leave`. */
+function textOfAction(context: ActionContext, prefix: 'brief' | 'after' | 'about'): string {
+  const { phrases, chapter } = context
+  const { action, origin } = chapter
+  if (!action) return phrases.tOrEmpty(`${prefix}.${origin}`)
+  return phrases.tOrEmpty(`${prefix}.${action.do}`, actionTextParams(context, chapter, action))
 }
 
-/** The line of a request about several apps, each of which has its own chapters. */
-function groupLine(
-  { phrases }: OverviewContext,
-  request: string,
-  lines: readonly ChapterLine[],
-  isCancelled: boolean,
-): ChapterLine {
-  const done = lines.filter(({ outcome }) => outcome === 'running' || outcome === 'stopped').length
-  const stopped = lines.filter(({ outcome }) => outcome === 'stopped').length
-  const key = stopped > 0 ? 'line.group.stopped' : 'line.group'
-  const params = { done: done - stopped, stopped, count: lines.length }
-  const result = phrases.t(isCancelled && stopped === 0 ? 'line.group.cancelled' : key, params)
-  const troubles = lines.filter(({ isTrouble }) => isTrouble).slice(0, 3)
-  const progress = troubles.length > 0 ? 'stuck' : done < lines.length ? 'underWay' : 'done'
-  return {
-    label: request,
-    result,
-    isResultTrouble: troubles.length > 0,
-    title: phrases.paragraph([request, result]),
-    toMs: lines.reduce((latestMs, { toMs = 0 }) => Math.max(latestMs, toMs), 0),
-    ...combinedOutcome(lines),
-    isMoving: true,
-    caption: () =>
-      phrases.caption(phrases.t(`head.group.${progress}`), ...troubles.map((line) => phrases.sentence(line.title))),
-  }
-}
-
-/** Returns the chapter that has the outcome of a group's app: a follow-up or a later request may have taken over. */
-function decidingChapter(chapter: ChapterLog, cursor: number): ChapterLog {
-  const { next } = chapter
-  const isTakenOver =
-    next && next.at <= cursor && (next.chapter.root || chapterEndAt(chapter, cursor)?.state === 'interrupted')
-  return isTakenOver ? decidingChapter(next.chapter, cursor) : chapter
-}
-
-function openingText(context: OverviewContext, chapter: ChapterLog, events: readonly ChapterEvent[]): string | null {
-  const { phrases } = context
+/** What was done; null if the chapter began with a consequence, such as a framework's timeout. */
+function causeText(context: ActionContext): string | null {
+  const { phrases, chapter, events } = context
   if (chapter.action) return actionText(context, chapter)
-  if (chapter.origin === 'join')
-    return (
-      joinText(context, events) ?? phrases.t('line.join', { who: phrases.framework(chapter.subject ?? ''), count: 1 })
-    )
-  if (events[0]?.kind !== 'teardown') return null
-  return phrases.t('do.teardown', { scheduler: phrases.framework(chapter.subject ?? '') })
+  const who = phrases.framework(chapter.subject ?? '')
+  if (chapter.origin === 'join') return joinText(context, events) ?? phrases.t('line.join', { who, count: 1 })
+  return events[0]?.kind === 'teardown' ? phrases.t('do.teardown', { scheduler: who }) : null
 }
 
-export function actionLine(
-  context: OverviewContext,
-  chapter: ChapterLog,
-  lineOf: (child: ChapterLog) => ChapterLine,
-): ChapterLine {
-  const { phrases, cursor, scan } = context
-  const { action } = chapter
-  const events = eventsUntil(chapter.events, cursor)
-  const opening = openingText(context, chapter, events)
-  // A request about a group has a child chapter for each app, which is shown from the record `listed` on.
-  const members = chapter.children.filter(({ listed, events: [first] }) => listed <= cursor && first?.kind === 'member')
-  const deciding = members.map((member) => decidingChapter(member, cursor))
-  const isCancelled = deciding.some((one) => rootChapterOf(one).action?.do === 'cancelDeployment')
-  if (opening !== null && members.length > 0) return groupLine(context, opening, deciding.map(lineOf), isCancelled)
-  const consequences = [
-    ...unnoticedConsequences(context, chapter),
-    ...CONSEQUENCE_GROUPS.flatMap((kinds) => describeConsequence(context, chapter, events, kinds) ?? []),
-    ...taskConsequences(context, chapter, events),
-  ].sort((a, b) => a.at - b.at)
-  const title = phrases.paragraph([opening ?? [], consequences.map(({ text }) => text)].flat())
-  // If the action is aimed at a task, that task's latest status decides the outcome.
-  const state = events[0]?.task ? events.findLast(({ kind }) => kind === 'status')?.status?.state : undefined
-  const outcome = events.some(({ kind }) => kind === 'frameworkRemoved') ? 'stopped' : (OUTCOMES[state ?? ''] ?? null)
-  const name = action?.do ?? chapter.origin
-  const params = action ? actionTextParams(context, chapter, action) : {}
+function resultWithoutConsequence(context: ActionContext): string {
+  const { phrases, chapter, events } = context
+  const isJoin = chapter.action?.do === 'addAgent' || chapter.origin === 'join'
+  const hasJoined = isJoin && events.some(({ kind }) => isKind(kind, 'register', 'subscribe'))
+  return hasJoined ? phrases.t('brief.joined') : textOfAction(context, 'brief')
+}
+
+function outcomeOf({ events }: ActionContext): Outcome | null {
+  if (events.some(({ kind }) => kind === 'frameworkRemoved')) return 'stopped'
+  const isAimedAtTask = events[0]?.task !== undefined
+  const lastUpdate = events.findLast(({ kind }) => kind === 'status')?.status
+  return isAimedAtTask && lastUpdate ? (OUTCOME_BY_TASK_STATE[lastUpdate.state] ?? null) : null
+}
+
+/** What this kind of action does in general; may be empty. */
+function generalExplanation(context: ActionContext): string {
+  const { phrases, scan, chapter } = context
+  // The explanation of a teardown would only repeat its consequences.
+  if (chapter.action?.do === 'teardown') return ''
+  // The executor of BCS ignores the kills of a drain, so the usual explanation would mislead.
   const isServingBcsTask = (task: Task): boolean =>
     task.workload.kind === 'process' && isServing(taskStepAt(task, chapter.first))
-  const isDrainIgnored = name === 'drainAgent' && scan.history.tasksOn(chapter.subject ?? '').some(isServingBcsTask)
-  const generalNote =
-    name !== 'teardown' && phrases.optional(isDrainIgnored ? 'tell.drainIgnored' : `about.${name}`, params)
-  const main =
-    MAIN_CONSEQUENCE_ORDER.flatMap((kind) => consequences.find((one) => one.kind === kind) ?? [])[0] ??
-    consequences.at(-1)
-  const others = consequences
-    .filter((one) => one !== main && (one.kind !== 'agentBack' || main?.kind !== 'lateKills'))
-    .map(({ text }) => phrases.sentence(text))
-  const duplicateSentences = () => duplicateProcessSentences(context, events)
-  const hasJoined =
-    (name === 'addAgent' || name === 'join') && events.some(({ kind }) => isKind(kind, 'register', 'subscribe'))
-  // Without an action, the first result is what began the chapter.
-  const label = opening ?? phrases.capitalize(consequences[0]?.text ?? phrases.framework(chapter.subject ?? ''))
-  const masterLeadsAgain =
-    main?.kind === 'agentBack' ? consequences.find(({ kind }) => kind === 'masterLeads') : undefined
-  const headline = (masterLeadsAgain ?? main)?.headline ?? phrases.optional(`after.${name}`, params)
+  const isDrainIgnored =
+    chapter.action?.do === 'drainAgent' && scan.history.tasksOn(chapter.subject ?? '').some(isServingBcsTask)
+  return isDrainIgnored ? phrases.t('tell.drainIgnored') : textOfAction(context, 'about')
+}
+
+function headlineOf(context: ActionContext, main: Consequence | undefined): string {
+  // When agents return to a restarted master, the bigger news is that the master leads again.
+  const masterLeads = context.consequences.find(({ kind }) => kind === 'masterLeads')
+  const featured = main?.kind === 'agentBack' && masterLeads ? masterLeads : main
+  const headline = featured?.headline ?? textOfAction(context, 'after')
+  return headline || context.phrases.t('after.other')
+}
+
+function captionOf(context: ActionContext, main: Consequence | undefined): Caption {
+  const { phrases, events, consequences } = context
+  const isImpliedByMain = ({ kind }: Consequence): boolean =>
+    kind === 'agentBack' && main?.kind === 'returnedTasksKilled'
+  // The page cuts a caption after three sentences, so the newest consequences come first.
+  const others = consequences.filter((one) => one !== main && !isImpliedByMain(one)).toReversed()
+  return phrases.caption(
+    headlineOf(context, main),
+    ...duplicateProcessSentences(context, events),
+    main?.explanation || generalExplanation(context),
+    ...others.map(({ text }) => phrases.sentence(text)),
+  )
+}
+
+export function actionLine(overview: OverviewContext, chapter: ChapterLog): ChapterLine {
+  const { phrases, cursor, scan } = overview
+  const events = eventsUntil(chapter.events, cursor)
+  const consequences = [
+    ...unnoticedConsequences(overview, chapter),
+    ...clusterConsequences(overview, chapter, events),
+    ...statusConsequences(overview, chapter, events),
+    ...returnedTaskConsequences(overview, events),
+  ].sort((a, b) => a.ordinal - b.ordinal)
+  const context = { ...overview, chapter, events, consequences }
+  const cause = causeText(context)
+  const main = mainConsequence(context)
   return {
-    label,
-    result: main?.brief ?? phrases.optional(hasJoined ? 'brief.joined' : `brief.${name}`, params),
+    label: cause ?? phrases.capitalize(consequences[0]?.text ?? phrases.framework(chapter.subject ?? '')),
+    result: main ? main.brief : resultWithoutConsequence(context),
     isResultTrouble: main?.isTrouble ?? false,
-    title,
-    toMs: scan.timeOf(consequences.at(-1)?.at ?? chapter.first),
-    outcome,
+    title: phrases.paragraph([cause, ...consequences.map(({ text }) => text)]),
+    toMs: scan.timeOf(consequences.at(-1)?.ordinal ?? chapter.first),
+    outcome: outcomeOf(context),
     isTrouble: isFault(chapter),
-    caption: () =>
-      phrases.caption(
-        headline || phrases.t('after.other'),
-        ...duplicateSentences(),
-        main?.explanation || generalNote,
-        ...others.toReversed(),
-      ),
-    details: () => [...duplicateSentences(), generalNote],
+    caption: () => captionOf(context, main),
+    details: () => [...duplicateProcessSentences(context, events), generalExplanation(context)],
   }
 }

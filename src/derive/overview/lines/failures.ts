@@ -1,75 +1,35 @@
 /**
- * Describes failures and losses for the summary line of an Overview chapter. A failure is an instance that ends by its
- * own fault, as in a crash loop. A loss is a serving instance that stops serving for any reason, such as a lost agent.
- * A step is one state in a task's history.
+ * Writes the summary of an Overview chapter in which the instances of an app (`topic`) end by their own fault: "/web
+ * keeps failing: exited with code 1". A step is one state in a task's history, and an ordinal is the index of a trace
+ * record. `diagnoseAt` finds why the app lacks instances; `explainAt` adds a summary of its failures.
+ *
+ * Text keys begin with their place: `brief.` is the short result, `line.` the long title, `head.` the caption's
+ * headline and `tell.` a sentence under it.
  */
 import { asList, listOf } from '#base/json.ts'
+import { insufficientScalars } from '#model/demand.ts'
+import { isLaunchFailure } from '#model/failureKind.ts'
 import { resourcesOf } from '#model/resources.ts'
-import type { EndCause } from '../../history/types.ts'
 import { brokenText } from '../../text/failureText.ts'
 import { whyText } from '../../text/whyText.ts'
-import { insufficientScalars } from '#model/demand.ts'
 import { diagnoseAt, eventsUntil, explainAt } from '../context.ts'
-import { endCauseOfStep, taskStepAt } from '../facts.ts'
-import { oneTaskPerInstance, unique } from '../phrases.ts'
-import { quoteMesosStatus, notServingReason } from '../rows/endings.ts'
-import { backoffDelaysText } from '../rows/rows.ts'
+import { endCauseOf, endCauseOfStep, taskStepAt } from '../facts.ts'
+import { type OptionalTexts, unique } from '../phrases.ts'
+import { backoffDelaysText } from '../rows/crashLoop.ts'
+import { notServingReason, quoteTaskEnd } from '../rows/endings.ts'
 import { backoffText, definitionOf } from '../rows/rules.ts'
 import { demandAt, offersOfRound } from '../scan/offers.ts'
 import type { TaskIncident } from '../scan/types.ts'
-import { isObstacle, isLaunchPhase } from '../waits.ts'
+import { isLaunchPhase, isObstacle } from '../waits.ts'
 import type { WorkloadLineParts } from './line.ts'
-import { oldGoneText } from './versions.ts'
+import { noOldInstanceLeftText } from './versions.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** From this number on, failures that are all on one agent are no coincidence. */
 const MIN_FAILURES_ON_ONE_AGENT = 3
-/** Ends that a task has not brought about itself. */
-const EXTERNAL_CAUSES: ReadonlySet<EndCause | null> = new Set(['drain', 'maintenance', 'lost', 'teardown', 'sibling'])
-
 /** `exited with code 1` */
 export function failureText(context: WorkloadContext, { task, at }: TaskIncident): string {
   return notServingReason(context, task, taskStepAt(task, at))
-}
-
-/** The step that explains a loss: an unhealthy or stopping task has usually ended since. */
-export function lossStep({ cursor }: WorkloadContext, { task, at }: TaskIncident) {
-  const [first, now] = [taskStepAt(task, at), taskStepAt(task, cursor)]
-  return first?.state !== 'unreachable' && endCauseOfStep(now) !== null ? now : first
-}
-
-interface Loss {
-  /** `/web loses 2 instances on agent-1` */
-  readonly label: string
-  /** Why, for the caption; empty while the instances only fail their health check. */
-  readonly sentence: string
-  /** The label with the cause, for the title. */
-  readonly text: string
-}
-
-/** Null if the chapter has lost nothing. */
-export function describeLoss(context: WorkloadContext): Loss | null {
-  const { phrases, chapter, topic, cursor } = context
-  // Replacements that are lost in turn are told as failures.
-  const losses = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.accepted < chapter.first)
-  // Prefer the task that caused the loss to a `sibling`, which only ended with the rest of its group.
-  const first = losses.find((loss) => endCauseOfStep(lossStep(context, loss)) !== 'sibling') ?? losses[0]
-  if (!first) return null
-  const step = lossStep(context, first)
-  const cause = notServingReason(context, first.task, step)
-  const tasks = losses.flatMap((loss) =>
-    notServingReason(context, loss.task, lossStep(context, loss)) === cause ? [loss.task] : [],
-  )
-  const params = { name: phrases.name(topic), agents: phrases.agentsOf(tasks) }
-  const unhealthy = step?.state === 'unhealthy' && step.stopping === null && phrases.t('line.unhealthy', params)
-  if (unhealthy) return { label: unhealthy, sentence: '', text: unhealthy }
-  const what = phrases.t(topic.id ? 'instances' : 'tasks', { count: oneTaskPerInstance(unique(tasks)).length })
-  const label = phrases.t('line.loss', { ...params, what })
-  const isFromOutside = step?.state === 'unreachable' || EXTERNAL_CAUSES.has(endCauseOfStep(step))
-  const sentence = isFromOutside
-    ? phrases.t('tell.loss', { what, cause, agents: params.agents })
-    : phrases.t('tell.failedBefore', { cause })
-  return { label, sentence, text: label + phrases.words.colon + cause }
 }
 
 /** The one agent on which all launches fail although the app is sound; null if there is no such pattern. */
@@ -78,7 +38,8 @@ function findFaultyAgent(context: WorkloadContext, failures: readonly TaskIncide
   const [agent, ...others] = unique(failures.map(({ task }) => task.agent))
   if (failures.length < MIN_FAILURES_ON_ONE_AGENT || others.length > 0 || scan.scenario.agents.length < 2) return null
   const summary = explainAt(scan, topic, moment).failures
-  return summary && !summary.broken && /^(?:pull|fetch|start|register)$/.test(summary.kind) ? (agent ?? null) : null
+  // `broken`: the app's own program, image or files are the cause, so it would fail on any agent.
+  return agent && summary && !summary.broken && isLaunchFailure(summary.kind) ? agent : null
 }
 
 /** Why the launches keep going to one agent: a constraint, the lack of other offers, or the scheduler's choice. */
@@ -101,61 +62,74 @@ function sameAgentText(context: WorkloadContext, { task }: TaskIncident): string
 /** What comes next for a failing app, unless it is just the next launch. */
 function outlookText(context: WorkloadContext): string | false {
   const { phrases, scan, topic, moment, isOver } = context
-  const { why, facts } = diagnoseAt(scan, topic, moment)
   if (isOver) return false
+  const { why, facts } = diagnoseAt(scan, topic, moment)
   if (why === null) return phrases.t('tell.upForNow')
-  if (why === 'Backoff' && facts['how'] !== 'over')
-    return phrases.t('tell.nextLaunch', { at: phrases.timestamp(Number(facts['untilMs'])) })
+  const isBackoffRunning = why === 'Backoff' && facts.how !== 'over'
+  if (isBackoffRunning) return phrases.t('tell.nextLaunch', { at: phrases.timestamp(Number(facts['untilMs'])) })
   const isWorthMentioning = isObstacle(why) || (isLaunchPhase(why) && why !== 'Starting')
   return isWorthMentioning && whyText(phrases.words, why, facts, topic.framework)
 }
 
+/** Lists Marathon's launch delays and says how they grow. */
+function backoffSentences(context: WorkloadContext): OptionalTexts {
+  const { phrases, chapter, topic, cursor } = context
+  const delays = backoffDelaysText(context, chapter)
+  return delays === '' ? [] : [phrases.t('tell.delays', { delays }), backoffText(context, topic, cursor)]
+}
+
+function lastFailureSentences(context: WorkloadContext, { task, at }: TaskIncident): OptionalTexts {
+  const { phrases, scan, topic, moment } = context
+  const step = taskStepAt(task, at)
+  const summary = explainAt(scan, topic, moment).failures
+  // The message of a kill names only the signal.
+  const isWorthQuoting = step?.state === 'ended' && step.end.status !== 'TASK_KILLED'
+  // A task without an image shares its container, and so its memory limit, with its executor.
+  const hitSharedMemoryLimit = endCauseOfStep(step) === 'memory' && task.workload.kind === 'app' && task.image === null
+  return [
+    isWorthQuoting && quoteTaskEnd(context, { ...step.end, message: step.end.message || (summary?.message ?? '') }),
+    summary?.broken && brokenText(phrases.words, summary),
+    noOldInstanceLeftText(context),
+    outlookText(context),
+    hitSharedMemoryLimit && phrases.t('tell.memoryLimit'),
+  ]
+}
+
+/** Only for a chapter with at least one failure. */
 export function describeFailing(context: WorkloadContext): WorkloadLineParts {
   const { phrases, chapter, cursor, topic, scan, moment, counts } = context
   const failures = eventsUntil(chapter.failures, cursor)
   const last = failures.at(-1) as TaskIncident
-  const step = taskStepAt(last.task, last.at)
-  const agent = findFaultyAgent(context, failures)
   const count = failures.length
   const cause = failureText(context, last)
-  const sentences = () => {
-    const summary = explainAt(scan, topic, moment).failures
-    const delays = backoffDelaysText(context, chapter)
-    const oneAgentText = agent !== null && phrases.t('tell.oneAgent', { count, agent })
-    return [
-      oneAgentText && oneAgentText + phrases.words.gap + sameAgentText(context, last),
-      // We do not quote the message of a kill, which names only the signal.
-      step?.state === 'ended' &&
-        step.end.status !== 'TASK_KILLED' &&
-        quoteMesosStatus(context, {
-          ...step.end,
-          state: step.end.status,
-          message: step.end.message || summary?.message,
-        }),
-      summary !== null && summary.broken && brokenText(phrases.words, summary),
-      oldGoneText(context),
-      outlookText(context),
-      endCauseOfStep(step) === 'memory' &&
-        last.task.workload.kind === 'app' &&
-        last.task.image === null &&
-        phrases.t('tell.memoryLimit'),
-      delays !== '' && count > 1 && phrases.t('tell.delays', { delays }),
-      delays !== '' && count > 1 && backoffText(context, topic, cursor),
-    ]
-  }
-  const exitsCleanly = endCauseOfStep(step) === 'finished'
-  // More failures than instances, or a faulty agent, show that the failure repeats.
-  const frequency = agent !== null || count > counts.wanted ? 'failing' : 'failed'
-  const variant = exitsCleanly ? 'finishes' : frequency
-  const key = agent !== null && !exitsCleanly ? 'line.failingOn' : (`line.${variant}` as const)
-  return {
-    result: phrases.t(exitsCleanly ? 'brief.finishes' : 'brief.failures', { count, cause }),
-    statement: (name) => phrases.t(key, { name, agent: agent ?? '', cause }),
-    headline: (name) => phrases.t(`head.${variant}`, { name }),
+  const agent = findFaultyAgent(context, failures)
+  const shared = {
     outcome: 'failing',
-    why: () => diagnoseAt(scan, topic, moment).why,
     isTrouble: true,
-    remark: phrases.t(exitsCleanly ? 'remark.times' : 'repeat.failures', { count }),
-    sentences,
+    why: () => diagnoseAt(scan, topic, moment).why,
+    sentences: () => [
+      agent && phrases.t('tell.oneAgent', { count, agent }) + phrases.words.gap + sameAgentText(context, last),
+      ...lastFailureSentences(context, last),
+      ...(count > 1 ? backoffSentences(context) : []),
+    ],
+  } as const
+  // An app must run forever, so a clean exit is a failure too.
+  if (endCauseOf(last.task, last.at) === 'finished')
+    return {
+      ...shared,
+      result: phrases.t('brief.finishes', { count }),
+      statement: (name) => phrases.t('line.finishes', { name }),
+      headline: (name) => phrases.t('head.finishes', { name }),
+      remark: phrases.t('remark.times', { count }),
+    }
+  const keepsFailing = agent !== null || count > counts.wanted
+  const key = keepsFailing ? 'failing' : 'failed'
+  return {
+    ...shared,
+    result: phrases.t('brief.failures', { count, cause }),
+    statement: (name) =>
+      agent ? phrases.t('line.failingOn', { name, agent, cause }) : phrases.t(`line.${key}`, { name, cause }),
+    headline: (name) => phrases.t(`head.${key}`, { name }),
+    remark: phrases.t('repeat.failures', { count }),
   }
 }

@@ -1,12 +1,17 @@
 /**
- * Describes how long a launch took and which phase took most of that time: "took 7.1 s, mostly pulling nginx". Used for
- * the summary line of an Overview chapter. If the chapter follows up on a wait, `chapter.root` is where that began.
+ * Describes how long the launch of an app or job (`topic`) took, and which phase took most of that time: "took 7.1 s,
+ * mostly pulling nginx". Used for the summary of an Overview chapter. A sequel is the chapter of a launch after a long
+ * wait, and its root is the chapter in which that wait began.
+ *
+ * `moment` is what the summary describes: a trace record (its index is the `ordinal`, also given as `cursor`) and a
+ * time in ms (`at`).
  */
-import type { Task } from '../../history/types.ts'
 import { launchOfTask, type Phase } from '../../cluster/launch.ts'
+import type { Task } from '../../history/types.ts'
 import { lastingWaitsOf, SMALL_CLUSTER_AGENTS } from '../../history/waits.ts'
-import { toTraceMoment } from '../context.ts'
+import { isSequel, toTraceMoment } from '../context.ts'
 import { runningTasks, taskStepAt } from '../facts.ts'
+import { rootChapterOf } from '../scan/scan.ts'
 import { isObstacle } from '../waits.ts'
 import { isResourceShortage } from './why.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
@@ -19,9 +24,8 @@ const SAME_LAUNCH_TOLERANCE_MS = 50
 /** The running tasks that a chapter has launched, ordered by their latest change of state. */
 export function launchedTasks({ topic, chapter, cursor }: WorkloadContext): readonly Task[] {
   const since = (task: Task): number => taskStepAt(task, cursor)?.ordinal ?? 0
-  const first = (chapter.root ?? chapter).first
   return runningTasks(topic, cursor)
-    .filter(({ accepted }) => accepted >= first)
+    .filter((task) => task.accepted >= rootChapterOf(chapter).first)
     .sort((a, b) => since(a) - since(b))
 }
 
@@ -32,48 +36,56 @@ function waitsSoFar({ scan, topic: { workload }, moment }: WorkloadContext) {
     : []
 }
 
-/** Names a wait of more than `ms` for a deployment or for the launch to reach its agent; else empty. */
-function delayText(context: WorkloadContext, ms: number): string {
+/**
+ * Names a long wait that is no phase of a launch: for the deployment, or for a launch that has not reached its agent.
+ */
+function waitOutsidePhasesText(context: WorkloadContext, minMs: number): string | null {
   const { scan, phrases, chapter } = context
-  const long = waitsSoFar(context).find(({ fromMs, toMs }) => toMs - Math.max(fromMs, scan.timeOf(chapter.first)) > ms)
-  if (long?.step.why === 'DeploymentWaits') return phrases.t('phase.deployment')
-  return long?.step.why === 'Starting' && long.step.facts.how === 'unheard' ? phrases.t('phase.unheard') : ''
+  const startMs = scan.timeOf(chapter.first)
+  const cause = waitsSoFar(context).find(({ fromMs, toMs }) => toMs - Math.max(fromMs, startMs) > minMs)?.step
+  if (cause?.why === 'DeploymentWaits') return phrases.t('phase.deployment')
+  return cause?.why === 'Starting' && cause.facts.how === 'unheard' ? phrases.t('phase.unheard') : null
 }
 
 /** Names what a launch waited for before it got its offer, by the cause in the middle of that phase. */
-function waitText(context: WorkloadContext, { fromMs, toMs }: Phase): string {
+function offerPhaseText(context: WorkloadContext, { fromMs, toMs }: Phase): string | null {
   const { scan, phrases, events } = context
   const middleMs = (fromMs + toMs) / 2
-  const { why = null, facts = {} } = waitsSoFar(context).findLast((wait) => wait.fromMs <= middleMs)?.step ?? {}
+  const { why, facts } = waitsSoFar(context).findLast((wait) => wait.fromMs <= middleMs)?.step ?? {}
   if (why === 'DeploymentWaits') return phrases.t('phase.deployment')
-  if (why !== null && isResourceShortage(why))
-    return phrases.t(facts.oldOn === undefined ? 'phase.room' : 'phase.oldInstances')
-  if (why !== null && isObstacle(why)) return ''
+  const oldInstancesHoldRoom = facts?.oldOn !== undefined
+  if (why && isResourceShortage(why)) return phrases.t(oldInstancesHoldRoom ? 'phase.oldInstances' : 'phase.room')
+  // For other obstacles, such as a master that is down, "waiting for an offer" would mislead.
+  if (why && isObstacle(why)) return null
   const hasDeclined = events.some(
     ({ round }) => round && round.declines.length > 0 && scan.timeOf(round.sent) <= middleMs,
   )
   return phrases.t(hasDeclined ? 'phase.fittingOffer' : 'phase.offer')
 }
 
-/** The phase of a launch that took more than `ms`, as `pulling nginx`; empty if there is none. */
-function longPhaseText(context: WorkloadContext, task: Task, ms: number): string {
+/** What took more than half of the total time, as `pulling nginx`; null if nothing did. */
+function dominantPhaseText(context: WorkloadContext, task: Task, totalMs: number): string | null {
   const { scan, phrases, topic, chapter, moment } = context
+  // After failures, the phases of the last launch do not explain the total.
+  if (chapter.failures.length > 0) return null
+  const minMs = totalMs / 2
   const launch = launchOfTask(toTraceMoment(scan, moment), topic.framework, task.id)
   const phases = launch?.phases.map((one) => ({ ...one, fromMs: Math.max(one.fromMs, scan.timeOf(chapter.first)) }))
-  const phase = phases?.find(({ fromMs, toMs }) => toMs - fromMs > ms)
-  if (!launch || !phase) return delayText(context, ms)
-  const { kind } = phase
-  if (kind === 'offer') return waitText(context, phase)
-  const image = (scan.history.tasksWithId(launch.awaited, moment.ordinal).at(-1) ?? task).image ?? ''
+  const phase = phases?.find(({ fromMs, toMs }) => toMs - fromMs > minMs)
+  if (!launch || !phase) return waitOutsidePhasesText(context, minMs)
+  if (phase.kind === 'offer') return offerPhaseText(context, phase)
+  if (phase.kind === 'starting' && topic.kind === 'process') return phrases.t('phase.process')
+  // In a pod, the launch may have awaited another container, with another image.
+  const awaitedTask = scan.history.tasksWithId(launch.awaited, moment.ordinal).at(-1) ?? task
+  // A backoff, and the phases that only pass messages on, have no text.
   return (
-    phrases.optional(`phase.${kind === 'starting' && topic.kind === 'process' ? 'process' : kind}`, { image }) ||
-    delayText(context, ms)
+    phrases.tOrEmpty(`phase.${phase.kind}`, { image: awaitedTask.image ?? '' }) || waitOutsidePhasesText(context, minMs)
   )
 }
 
 /** The time from the beginning of a chapter, or of the wait that it ends, until its last instance ran. */
 function launchMs({ scan, topic, chapter, moment }: WorkloadContext, last: Task): number {
-  const ms = moment.at - scan.timeOf((chapter.root ?? chapter).first)
+  const ms = moment.at - scan.timeOf(rootChapterOf(chapter).first)
   if (ms >= NOTABLE_DELAY_MS || scan.scenario.agents.length > SMALL_CLUSTER_AGENTS) return ms
   // The cluster's panel shows the same launch without the request's latency. Use its figure, so that both agree.
   const newest = topic.tasks.findLast(({ accepted }) => accepted <= moment.ordinal) ?? last
@@ -88,7 +100,7 @@ export interface LaunchTime {
   /** For the title: `took 7.1 s, mostly pulling nginx`. */
   readonly remark: string
   /** For the caption: `Most of the time went into pulling nginx.` */
-  readonly sentence: () => string | false
+  readonly sentence: () => string | null
 }
 
 /** Null if nothing was launched. */
@@ -98,14 +110,16 @@ export function describeLaunchTime(context: WorkloadContext): LaunchTime | null 
   if (!last) return null
   const ms = launchMs(context, last)
   const time = phrases.duration(ms)
-  if (chapter.root)
+  if (isSequel(chapter))
     return { time, remark: phrases.t('remark.waited', { time }), sentence: () => phrases.t('tell.waited', { time }) }
-  // "Mostly" means more than half of the time. After failures, the last launch's phases do not explain the total.
-  const phase = (): string => (chapter.failures.length > 0 ? '' : longPhaseText(context, last, ms / 2))
-  const mostly = ms < NOTABLE_DELAY_MS ? '' : phase()
-  const sentence = (): string | false => {
-    const text = mostly || phase()
-    return text !== '' && phrases.t('tell.mostly', { mostly: text })
+  // The title names the phase only for a slow launch. The caption always does, but is computed only when it is shown.
+  const slowPhase = ms >= NOTABLE_DELAY_MS ? dominantPhaseText(context, last, ms) : null
+  return {
+    time,
+    remark: slowPhase ? phrases.t('remark.mostly', { time, mostly: slowPhase }) : phrases.t('remark.took', { time }),
+    sentence: () => {
+      const phase = slowPhase ?? dominantPhaseText(context, last, ms)
+      return phase && phrases.t('tell.mostly', { mostly: phase })
+    },
   }
-  return { time, remark: phrases.t(mostly === '' ? 'remark.took' : 'remark.mostly', { time, mostly }), sentence }
 }

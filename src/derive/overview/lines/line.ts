@@ -1,18 +1,20 @@
 /** A line is the summary of an Overview chapter (one cause and its outcome) at the playback position. */
 import type { Caption, Chapter, ChapterFacts } from '../chapter.ts'
+import type { OptionalTexts } from '../phrases.ts'
+import type { EventKind } from '../scan/eventKinds.ts'
 
 type Optional = 'toMs' | 'result' | 'isResultTrouble' | 'remark' | 'outcome' | 'isTrouble' | 'order'
 
-/** The expensive parts are functions, so that they are computed only if shown. `false` omits a sentence. */
+/** The expensive parts are functions, so that they are computed only if shown. */
 export interface ChapterLine extends Pick<Chapter, 'label' | 'title'>, Partial<Pick<Chapter, Optional>> {
   /** Its sentences are ordered by importance: the page shows only the first three. */
   readonly caption: () => Caption
   /** The sentences that follow `title` in the command's summary; by default those of the caption. */
-  readonly details?: () => readonly (string | false)[]
+  readonly details?: () => OptionalTexts
   readonly facts?: () => ChapterFacts
   readonly why?: () => string | null
   /** Set if time alone can change the line. */
-  readonly isMoving?: boolean
+  readonly dependsOnTime?: boolean
 }
 
 /** What the state of a workload adds to its line. */
@@ -23,6 +25,20 @@ export interface WorkloadLineParts extends Pick<ChapterLine, 'remark' | 'outcome
   /** For the caption; by default the statement. */
   readonly headline?: (name: string) => string
   /** Sentences that only the caption needs, because the title has their facts. */
-  readonly lead?: () => readonly (string | false)[]
-  readonly sentences?: () => readonly (string | false)[]
+  readonly captionIntro?: () => OptionalTexts
+  readonly sentences?: () => OptionalTexts
+}
+
+/** One consequence of an action on the cluster. */
+export interface Consequence {
+  readonly kind: EventKind | 'tasksSurvive' | 'tasksDie' | 'returnedTasksKilled' | 'tasksEnd' | 'tasksChangeState'
+  /** A sentence for the title, and a few words for the short result. */
+  readonly text: string
+  readonly brief: string
+  /** For the caption, which must not repeat the line. */
+  readonly headline?: string
+  readonly explanation?: string
+  readonly isTrouble?: boolean
+  /** The index of the trace record at which it happened. */
+  readonly ordinal: number
 }

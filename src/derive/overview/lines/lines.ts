@@ -1,46 +1,58 @@
 /**
- * Caches the summary line of each Overview chapter. The page asks for all lines at every playback position (`cursor`,
- * the index of a trace record), so a line is computed again only if something that it shows has changed.
+ * Turns what the scan has collected about an Overview chapter (`ChapterLog`) into its summary (`ChapterLine`), and into
+ * the object that the page shows (`Chapter`). The page asks for all chapters at every playback position (`cursor`), so
+ * a line is computed again only if something that it shows has changed. An ordinal is the index of a trace record.
  */
 import { lastAtMost } from '#base/search.ts'
 import { isNetworkFault } from '#model/actions/traits.ts'
-import type { Chapter } from '../chapter.ts'
 import type { Owner } from '../../trace/owners.ts'
-import { topicOwner, type Phrases } from '../phrases.ts'
+import type { Chapter } from '../chapter.ts'
+import { isEndOfRun } from '../context.ts'
+import { type Phrases, topicOwner } from '../phrases.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog } from '../scan/types.ts'
-import { actionLine, refusedLine } from './actionLine.ts'
+import { actionLine } from './actionLine.ts'
+import { groupLine } from './groupLine.ts'
 import type { ChapterLine } from './line.ts'
 import { offerLine } from './offerLine.ts'
+import { refusedLine } from './refusedLine.ts'
 import { startLine } from './startLine.ts'
 import { workloadLine } from './workloadLine.ts'
 
 /**
- * Above this product of agents and chapters, `explain` is too slow for every step. Lines are then computed when they
- * are read, and time alone changes them once a virtual second.
+ * Above this product of agents and chapters, diagnosing waits is too slow for every step. Lines are then computed when
+ * they are read, and time alone changes them once a virtual second.
  */
 const MAX_AGENTS_TIMES_CHAPTERS = 400
 
 interface Memo {
-  /** The newest record that changed what the line shows. */
-  readonly changed: number
-  /** The record for which the line is computed. */
-  readonly at: number
+  readonly lastChangeOrdinal: number
+  /** The cursor for which the line is computed. */
+  readonly cursor: number
+  /** Both are null until they are read. */
   line: ChapterLine | null
   chapter: Chapter | null
 }
 
-export function ownerOfChapter({ topic, kind, subject, origin, action }: ChapterLog): Owner | null {
+export function ownerOfChapter({ topic, subject, origin, action }: ChapterLog): Owner | null {
   if (topic) return topicOwner(topic)
-  const framework = kind === 'offer' && origin === 'contest' ? subject : action?.['framework']
+  // In a contest, frameworks compete for offers, and the subject is the one that wins.
+  const framework = origin === 'contest' ? subject : action?.['framework']
   return typeof framework === 'string' ? { framework, app: null } : null
 }
 
-const CHANGING_FIELDS = ['label', 'result', 'title', 'toMs', 'remark', 'outcome', 'why', 'isTrouble'] as const
-
-function isSame(a: Chapter, b: Chapter): boolean {
-  return CHANGING_FIELDS.every((field) => a[field] === b[field])
-}
+/** The other fields, including the allocator's `order`, are fixed when the chapter begins. */
+const CHANGING_FIELDS = [
+  'label',
+  'result',
+  'isResultTrouble',
+  'title',
+  'toMs',
+  'remark',
+  'outcome',
+  'why',
+  'isTrouble',
+] as const
 
 export class ChapterLineCache {
   private readonly scan: Scan
@@ -52,53 +64,63 @@ export class ChapterLineCache {
     this.phrases = phrases
   }
 
-  private isLarge(cursor: number): boolean {
+  private isLargeRunAt(cursor: number): boolean {
     const { scenario, chapters } = this.scan
     const maxChapters = Math.floor(MAX_AGENTS_TIMES_CHAPTERS / Math.max(1, scenario.agents.length))
-    return (chapters[maxChapters]?.listed ?? Infinity) <= cursor
+    const firstExcessChapter = chapters[maxChapters]
+    return firstExcessChapter !== undefined && firstExcessChapter.listed <= cursor
   }
 
-  private compute(chapter: ChapterLog, { at: cursor }: Memo): ChapterLine {
-    const context = { scan: this.scan, phrases: this.phrases, cursor }
-    if (chapter.origin === 'start') return startLine(context, chapter)
-    if (chapter.kind === 'offer') return offerLine(context, chapter)
-    const refused = chapter.action && refusedLine(context, chapter)
+  private compute(log: ChapterLog, { cursor }: Memo): ChapterLine {
+    const { scan, phrases } = this
+    const context = { scan, phrases, cursor }
+    if (log.origin === 'start') return startLine(context, log)
+    if (log.kind === 'offer') return offerLine(context, log)
+    const refused = refusedLine(context, log)
     if (refused) return refused
-    if (chapter.topic) return workloadLine(context, chapter)
-    const line = actionLine(context, chapter, (child) => this.lineAt(child, cursor))
+    if (log.topic) return workloadLine(context, log)
+    const line = groupLine(context, log, (child) => this.lineAt(child, cursor)) ?? actionLine(context, log)
     // In a challenge the user must find the cause, which may be this network fault. Only the line hides it.
-    const isWithheld = this.phrases.words.hidesCauses && chapter.action && isNetworkFault(chapter.action)
-    return isWithheld ? { ...line, label: this.phrases.t('fault.hidden'), result: this.phrases.t('fault.open') } : line
+    const isWithheld = phrases.words.hidesCauses && log.action && isNetworkFault(log.action)
+    return isWithheld ? { ...line, label: phrases.t('fault.hidden'), result: phrases.t('fault.open') } : line
   }
 
-  private memoAt(chapter: ChapterLog, cursor: number): Memo {
-    const { trace } = this.scan
-    const changed = chapter.marks[lastAtMost(chapter.marks, cursor)] ?? chapter.listed
-    const last = this.memos.get(chapter)
-    const cached = last?.changed === changed ? last : undefined
-    // `marks` are the records that change the chapter. A line that `isMoving` may also change between them.
-    if (cached?.line && !cached.line.isMoving && cached.at <= cursor) return cached
-    const isCoarse = this.isLarge(cursor) && trace.typeOf(cursor) !== 'halted'
-    const lastWholeSecond = (): number => trace.ordinalAt(Math.floor(this.scan.timeOf(cursor) / 1000) * 1000 - 1)
-    const at = isCoarse ? Math.max(changed, lastWholeSecond()) : cursor
-    if (cached?.at === at) return cached
-    const memo: Memo = { changed, at, line: null, chapter: null }
-    this.memos.set(chapter, memo)
+  /** In a large run, moves the cursor back to the last whole second, but not before the chapter's last change. */
+  private coarseCursor(cursor: number, lastChangeOrdinal: number): number {
+    const { scan } = this
+    if (!this.isLargeRunAt(cursor) || isEndOfRun(scan, cursor)) return cursor
+    const wholeSecondMs = Math.floor(scan.timeOf(cursor) / 1000) * 1000
+    return Math.max(lastChangeOrdinal, scan.trace.ordinalAt(wholeSecondMs - 1))
+  }
+
+  private memoAt(log: ChapterLog, exactCursor: number): Memo {
+    const lastChangeOrdinal = log.marks[lastAtMost(log.marks, exactCursor)] ?? log.listed
+    const cached = this.memos.get(log)
+    const isUnchanged = cached?.lastChangeOrdinal === lastChangeOrdinal
+    if (isUnchanged && cached.line && !cached.line.dependsOnTime && cached.cursor <= exactCursor) return cached
+    const cursor = this.coarseCursor(exactCursor, lastChangeOrdinal)
+    if (isUnchanged && cached.cursor === cursor) return cached
+    const memo: Memo = { lastChangeOrdinal, cursor, line: null, chapter: null }
+    this.memos.set(log, memo)
     return memo
   }
 
-  lineAt(chapter: ChapterLog, cursor: number): ChapterLine {
-    const memo = this.memoAt(chapter, cursor)
-    return (memo.line ??= this.compute(chapter, memo))
+  lineAt(log: ChapterLog, cursor: number): ChapterLine {
+    const memo = this.memoAt(log, cursor)
+    return (memo.line ??= this.compute(log, memo))
   }
 
   /** Returns the previous object if nothing has changed, so that React can skip the chapter. */
   chapterAt(log: ChapterLog, cursor: number): Chapter {
-    const before = this.memos.get(log)?.chapter
+    const previous = this.memos.get(log)?.chapter
     const memo = this.memoAt(log, cursor)
     if (memo.chapter) return memo.chapter
     const chapter = this.lazyChapter(log, () => (memo.line ??= this.compute(log, memo)))
-    return (memo.chapter = before && !this.isLarge(cursor) && isSame(before, chapter) ? before : chapter)
+    // The comparison calls the getters and thus computes the line, so a large run does without it.
+    const isSame =
+      previous && !this.isLargeRunAt(cursor) && CHANGING_FIELDS.every((field) => previous[field] === chapter[field])
+    memo.chapter = isSame ? previous : chapter
+    return memo.chapter
   }
 
   private lazyChapter(log: ChapterLog, line: () => ChapterLine): Chapter {

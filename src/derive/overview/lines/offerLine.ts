@@ -1,31 +1,28 @@
 /**
  * Writes the summary line of an Overview chapter about offers while several frameworks compete. In a "contest" chapter
  * a framework gets an offer that it can use, and the line says why it came first in DRF order. An "idle" chapter
- * collects the offers that nobody uses. A round is one offers message and the answers to it.
+ * collects the offers that nobody uses. A round is one offers message and the answers to it. A grant gives one agent's
+ * resources to one framework. An ordinal is the index of a trace record, and `cursor` the playback position.
  */
 import { shareSeries } from '#model/trace/series.ts'
-import type { Task } from '../../history/types.ts'
 import { firstGrant, type GrantOrder } from '../../drf/order.ts'
 import { stepAt } from '../../history/steps.ts'
-import { type OverviewContext, eventsUntil, ordinalsUntil } from '../context.ts'
-import { countBy, unique } from '../phrases.ts'
-import { activeOrderEntries, orderForGrant, orderForRound, explainOrder } from '../rows/shares.ts'
+import type { Task } from '../../history/types.ts'
+import { acceptedTasks, eventsUntil, ordinalsUntil, type OverviewContext, unansweredOfferCount } from '../context.ts'
+import { presentTexts, unique } from '../phrases.ts'
+import { activeOrderEntries, explainOrder, orderForGrant, orderForRound } from '../rows/shares.ts'
 import type { Scan } from '../scan/scan.ts'
-import type { OfferRound, ChapterLog } from '../scan/types.ts'
+import type { ChapterLog, OfferRound } from '../scan/types.ts'
 import type { ChapterLine } from './line.ts'
-
-function unansweredOfferCount({ declines, accepts, rescinds, size }: OfferRound, cursor: number): number {
-  return (
-    size -
-    ordinalsUntil(declines, cursor).length -
-    ordinalsUntil(accepts, cursor).length -
-    ordinalsUntil(rescinds, cursor).length
-  )
-}
 
 /** Whether this kind of scheduler may hold offers instead of answering them at once. */
 function keepsOffers({ frameworks }: Scan, { framework }: OfferRound): boolean {
   return /^(?:hoarder|bcs|external)$/.test(frameworks.get(framework)?.kind ?? '')
+}
+
+/** The latest message up to the cursor in any of these lists. */
+function latestOrdinal(lists: readonly (readonly number[])[], cursor: number): number {
+  return lists.reduce((latest, ordinals) => Math.max(latest, ordinalsUntil(ordinals, cursor).at(-1) ?? 0), 0)
 }
 
 /** The winner's share before and after its launch; null until the master has taken back the rest of the offers. */
@@ -35,27 +32,24 @@ function shareChange(
   round: OfferRound,
 ) {
   const { trace } = scan
+  const answerLists = keepsOffers(scan, round) ? [round.accepts] : [round.accepts, round.declines]
+  const arrivalOrdinal = scan.arrivalOrLoss(latestOrdinal(answerLists, cursor))
+  // The new share is final once the millisecond in which the last answer arrived is over.
+  if (arrivalOrdinal > cursor || scan.timeOf(arrivalOrdinal) === scan.timeOf(cursor)) return null
   const series = trace.series.get(shareSeries(grant.role, grant.framework))
-  const answers = [round.accepts, keepsOffers(scan, round) ? [] : round.declines]
-  const arrival = scan.arrivalOrLoss(Math.max(...answers.map((sent) => ordinalsUntil(sent, cursor).at(-1) ?? -1)))
-  const after = arrival === Infinity ? Infinity : trace.ordinalAt(scan.timeOf(arrival))
-  const share = series?.values[trace.pointAt(series, after)]
-  const hasMovedOn = after < cursor && scan.timeOf(cursor) > scan.timeOf(arrival)
-  if (!hasMovedOn || share === undefined) return null
-  return {
-    who: phrases.framework(entries[winner]?.framework ?? ''),
-    before: phrases.percent(entries[winner]?.share ?? 0),
-    after: phrases.percent(share),
-  }
+  const newShare = series?.values[trace.pointAt(series, trace.ordinalAt(scan.timeOf(arrivalOrdinal)))]
+  if (newShare === undefined) return null
+  const { framework = '', share = 0 } = entries[winner] ?? {}
+  return { who: phrases.framework(framework), before: phrases.percent(share), after: phrases.percent(newShare) }
 }
 
 /** A master offers an agent until it marks it unreachable, although no launch arrives there. */
 function launchOutcome({ scan, cursor }: OverviewContext, tasks: readonly Task[]) {
   if (tasks.every(({ steps: [first] }) => first?.state === 'ended' && first.ordinal <= cursor)) return 'launchRefused'
   const isLost = ({ agent, accepted }: Task): boolean => {
-    // A cut towards the master does not stop a launch, so an intact link is treated like one.
-    const { down, cut = 'toMaster' } = stepAt(scan.history.component(agent)?.steps ?? [], accepted) ?? {}
-    return down !== undefined || cut !== 'toMaster'
+    const { down, cut } = stepAt(scan.history.component(agent)?.steps ?? [], accepted) ?? {}
+    const isCutTowardsAgent = cut !== undefined && cut !== 'toMaster'
+    return down !== undefined || isCutTowardsAgent
   }
   return tasks.every(isLost) ? 'launchLost' : 'starts'
 }
@@ -67,71 +61,74 @@ function unusedOfferOutcome({ scan, cursor }: OverviewContext, round: OfferRound
   return hasReserved || unansweredOfferCount(round, cursor) > 0 ? 'gets' : 'declines'
 }
 
-/** `first`: the order for the allocation's first grant, which may go to another framework for its quota. */
+/** `b and c start 3 tasks too` */
+function otherLaunchesText({ phrases }: OverviewContext, tasks: readonly Task[]): string | null {
+  if (tasks.length === 0) return null
+  const frameworks = unique(tasks.map(({ framework }) => framework))
+  const who = phrases.namesOrCount(frameworks, 'frameworks')
+  return phrases.t('line.alsoStart', {
+    who,
+    count: frameworks.length,
+    tasks: phrases.t('tasks', { count: tasks.length }),
+  })
+}
+
+/** Stage 1 of the allocator serves quota. Says so if it served another framework before that of the round. */
+function quotaFirstText(context: OverviewContext, firstOrder: GrantOrder | null, round: OfferRound): string | null {
+  if (firstOrder?.grant.stage !== 1 || firstOrder.entries[firstOrder.winner]?.framework === round.framework) return null
+  return explainOrder(context, firstOrder).clause
+}
+
+function launchParams({ phrases }: OverviewContext, tasks: readonly Task[]) {
+  const names = phrases.tasks(tasks)
+  // Unlike the path of an app, a bare id such as `a-0` does not show what it names.
+  const what = names === tasks[0]?.id ? phrases.t('task', { id: names, count: 1 }) : names
+  return { what, agents: phrases.agentsOf(tasks) }
+}
+
+/** `It is a's turn: starts task a-0; share 0 % → 22 %`. `firstOrder` is the order for the allocation's first grant. */
 function contestLine(
   context: OverviewContext,
   chapter: ChapterLog,
   rounds: readonly OfferRound[],
-  first: GrantOrder | null,
-): Omit<ChapterLine, 'order'> {
+  firstOrder: GrantOrder | null,
+): ChapterLine {
   const { phrases, cursor } = context
-  const tasks = eventsUntil(chapter.events, cursor).flatMap(({ kind, task }) =>
-    kind === 'accept' && task ? [task] : [],
-  )
+  // The chapter's subject is the winner, so there is a round for it.
   const round = rounds.find(({ framework }) => framework === chapter.subject) as OfferRound
   const order = orderForRound(context, round)
   const { clause = '', sentences = [] } = order ? explainOrder(context, order) : {}
-  const counts = countBy(tasks, ({ framework }) => framework)
+
+  const tasks = acceptedTasks(chapter, cursor)
   const winnerTasks = tasks.filter(({ framework }) => framework === round.framework)
-  const others = [...counts].filter(([framework]) => framework !== round.framework)
-  const othersText =
-    others.length > 0 &&
-    phrases.t('line.alsoStart', {
-      who: phrases.names(
-        others.map(([framework]) => framework),
-        'frameworks',
-      ),
-      count: others.length,
-      tasks: phrases.t('tasks', { count: tasks.length - winnerTasks.length }),
-    })
-  const outcome = winnerTasks.length > 0 ? launchOutcome(context, winnerTasks) : unusedOfferOutcome(context, round)
-  const who = phrases.framework(round.framework)
-  const names = phrases.tasks(winnerTasks)
-  const params = {
-    clause,
-    who,
-    // Unlike the path of an app, a bare id such as `a-0` does not show what it names.
-    what: names === winnerTasks[0]?.id ? phrases.t('task', { id: names, count: 1 }) : names,
-    agents: phrases.agentsOf(winnerTasks),
-  }
-  const statement = phrases.say(`line.${outcome}`, params)
-  // Stage 1 of the allocator serves quota. If it served another framework first, the title begins with that.
-  const isGuaranteed = first?.grant.stage === 1 && first.entries[first.winner]?.framework !== round.framework
-  const guarantee = isGuaranteed && explainOrder(context, first).clause
-  const title = phrases.paragraph([guarantee, statement, othersText].filter((part) => part !== false))
-  const change = order && winnerTasks.length > 0 ? shareChange(context, order, round) : null
-  const remark = change ? phrases.t('remark.share', change) : ''
+  const otherTasks = tasks.filter(({ framework }) => framework !== round.framework)
+  const hasLaunched = winnerTasks.length > 0
+  const outcome = hasLaunched ? launchOutcome(context, winnerTasks) : unusedOfferOutcome(context, round)
+  const shares = order && hasLaunched ? shareChange(context, order, round) : null
+
+  const params = { clause, ...launchParams(context, winnerTasks), ...shares }
+  const statement = phrases.tUnchecked(`line.${outcome}`, params)
   return {
-    label: phrases.t('label.offer', { who }),
-    result: phrases.optional(change && outcome === 'starts' ? 'brief.share' : `brief.${outcome}`, {
-      ...params,
-      ...change,
-    }),
+    label: phrases.t('label.offer', { who: phrases.framework(round.framework) }),
+    result: phrases.tUnchecked(shares && outcome === 'starts' ? 'brief.share' : `brief.${outcome}`, params),
     isResultTrouble: outcome === 'launchLost' || outcome === 'launchRefused' || outcome === 'offerLost',
-    title,
-    remark,
-    isMoving: winnerTasks.length > 0 ? remark === '' : unansweredOfferCount(round, cursor) > 0,
+    title: phrases.paragraph([
+      quotaFirstText(context, firstOrder, round),
+      statement,
+      otherLaunchesText(context, otherTasks),
+    ]),
+    remark: shares ? phrases.t('remark.share', shares) : '',
+    // The line is final once it has the new share, or else all answers.
+    dependsOnTime: hasLaunched ? shares === null : unansweredOfferCount(round, cursor) > 0,
     caption: () => phrases.caption(clause || statement, ...sentences),
   }
 }
 
-function idleLine(
-  { phrases, cursor, scan }: OverviewContext,
-  rounds: readonly OfferRound[],
-): Omit<ChapterLine, 'order'> {
+/** `Unused offers: a and b decline 6 offers` */
+function idleLine({ phrases, cursor, scan }: OverviewContext, rounds: readonly OfferRound[]): ChapterLine {
   const names = (some: readonly OfferRound[]) => {
     const frameworks = unique(some.map(({ framework }) => framework))
-    return { who: phrases.names(frameworks, 'frameworks'), count: frameworks.length }
+    return { who: phrases.namesOrCount(frameworks, 'frameworks'), count: frameworks.length }
   }
   const heldRounds = rounds.filter(
     (round) =>
@@ -141,18 +138,17 @@ function idleLine(
   )
   const declined = rounds.filter(({ declines }) => ordinalsUntil(declines, cursor).length > 0)
   const count = declined.reduce((sum, { declines }) => sum + ordinalsUntil(declines, cursor).length, 0)
-  const parts = [
-    ...(heldRounds.length > 0 ? [phrases.t('line.holds', names(heldRounds))] : []),
-    ...(declined.length > 0
-      ? [phrases.t('line.declineAll', { ...names(declined), offers: phrases.t('offers', { count }) })]
-      : []),
-  ]
+  const parts = presentTexts([
+    heldRounds.length > 0 && phrases.t('line.holds', names(heldRounds)),
+    declined.length > 0 && phrases.t('line.declineAll', { ...names(declined), offers: phrases.t('offers', { count }) }),
+  ])
   const title = parts.length === 0 ? phrases.t('line.offered', names(rounds)) : phrases.paragraph(parts)
   const takenBack = rounds.reduce((sum, { rescinds }) => sum + ordinalsUntil(rescinds, cursor).length, 0)
   const remark = takenBack > 0 ? phrases.t('remark.takenBack', { count: takenBack }) : ''
   const use = heldRounds.length > 0 ? 'held' : 'idle'
   return {
     label: phrases.t('label.idle'),
+    // In a challenge the user must find the cause of a wait, so the result only says "open it to find out".
     result: phrases.words.hidesCauses ? phrases.t('fault.open') : (parts[0] ?? title),
     title,
     remark,
@@ -165,11 +161,9 @@ export function offerLine(context: OverviewContext, chapter: ChapterLog): Chapte
   const rounds = eventsUntil(chapter.events, context.cursor).flatMap(({ kind, round }) =>
     kind === 'offer' && round ? [round] : [],
   )
-  const first = orderForGrant(context, chapter.first, firstGrant(trace, chapter.first))
-  const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, chapter, rounds, first)
-  const answers = rounds.flatMap(({ sent, accepts, declines, rescinds }) => [[sent], accepts, declines, rescinds])
-  const toMs = context.scan.timeOf(
-    answers.reduce((last, one) => Math.max(last, ordinalsUntil(one, context.cursor).at(-1) ?? 0), 0),
-  )
-  return { ...line, toMs, ...(first ? { order: activeOrderEntries(first) } : {}) }
+  const firstOrder = orderForGrant(context, chapter.first, firstGrant(trace, chapter.first))
+  const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, chapter, rounds, firstOrder)
+  const messages = rounds.flatMap(({ sent, accepts, declines, rescinds }) => [[sent], accepts, declines, rescinds])
+  const toMs = context.scan.timeOf(latestOrdinal(messages, context.cursor))
+  return { ...line, toMs, ...(firstOrder && { order: activeOrderEntries(firstOrder) }) }
 }

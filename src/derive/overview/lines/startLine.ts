@@ -1,17 +1,20 @@
 /**
- * Writes the summary line of the Overview's first chapter: who joins the new cluster and what happens to the first
- * offers, or what an imported cluster contains. A round is one offers message and the answers to it.
+ * Writes the summary of the Overview's first chapter: who joins the new cluster and what happens to the first offers,
+ * or what an imported cluster contains. A round is one offers message and the answers to it.
+ *
+ *     label: result   The cluster starts: Marathon declines the offers: nothing to run
+ *     title           3 agents and Marathon join. Marathon has nothing to run and declines the offers.
  */
 import { formatResources, quantities } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
-import { type OverviewContext, eventsUntil, ordinalsUntil } from '../context.ts'
-import { unique } from '../phrases.ts'
+import type { Caption } from '../chapter.ts'
+import { eventsUntil, ordinalsUntil, type OverviewContext, subjectsOf } from '../context.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
-import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
+import type { ChapterEvent, ChapterLog, OfferRound } from '../scan/types.ts'
 import type { ChapterLine } from './line.ts'
 
 function subjects(events: readonly ChapterEvent[], ...kinds: readonly EventKind[]): readonly string[] {
-  return unique(events.flatMap(({ kind, subject }) => (kinds.includes(kind) && subject !== undefined ? [subject] : [])))
+  return subjectsOf(events.filter(({ kind }) => kinds.includes(kind)))
 }
 
 /** `3 agents and Marathon join` */
@@ -60,32 +63,44 @@ function importLine({ phrases, scan: { scenario } }: OverviewContext): ChapterLi
   }
 }
 
+function startCaption(
+  { phrases, cursor, scan }: OverviewContext,
+  events: readonly ChapterEvent[],
+  heldRound: OfferRound | undefined,
+): Caption {
+  const hasAgents = subjects(events, 'register').length > 0
+  // A scheduler may ask for resources with Mesos' REQUEST call, which the allocator ignores.
+  const [requester] = subjects(events, 'request')
+  const [firstRescind] = ordinalsUntil(heldRound?.rescinds ?? [], cursor)
+  return phrases.caption(
+    phrases.t(hasAgents ? 'head.cluster' : 'head.noAgents'),
+    requester !== undefined && phrases.t('tell.asked', { scheduler: phrases.framework(requester) }),
+    firstRescind !== undefined && phrases.t('tell.takenBack', { at: phrases.timestamp(scan.timeOf(firstRescind)) }),
+    hasAgents && phrases.t('tell.cluster'),
+  )
+}
+
 export function startLine(context: OverviewContext, chapter: ChapterLog): ChapterLine {
   if (chapter.kind === 'import') return importLine(context)
   const { phrases, cursor, scan } = context
   const events = eventsUntil(chapter.events, cursor)
+  const lastJoin = events.findLast(({ kind }) => kind === 'register' || kind === 'subscribe')
+  const rounds = events.flatMap(({ round }) => round ?? [])
+  const declinedRound = rounds.find(({ declines }) => ordinalsUntil(declines, cursor).length > 0)
+  // A hoarder is a simulated scheduler that holds its offers without answering.
+  const heldRound = rounds.find(({ framework }) => scan.frameworks.get(framework)?.kind === 'hoarder')
+
   const label = phrases.t('line.start')
   const joinedText = joinText(context, events)
-  const round = events.find((event) => event.round && ordinalsUntil(event.round.declines, cursor).length > 0)?.round
-  const declinesText = round && phrases.t('line.nothingToRun', { scheduler: phrases.framework(round.framework) })
-  const heldRound = events.find((event) => scan.frameworks.get(event.round?.framework ?? '')?.kind === 'hoarder')?.round
   const holdsText = heldRound && phrases.t('line.holds', { who: phrases.framework(heldRound.framework), count: 1 })
-  const title = phrases.paragraph([joinedText ?? label, declinesText, holdsText].filter((part) => part !== undefined))
-  const [requester] = subjects(events, 'request')
-  const requestText = requester !== undefined && phrases.t('tell.asked', { scheduler: phrases.framework(requester) })
-  const firstRescind = heldRound && ordinalsUntil(heldRound.rescinds, cursor)[0]
-  const rescindText =
-    firstRescind !== undefined && phrases.t('tell.takenBack', { at: phrases.timestamp(scan.timeOf(firstRescind)) })
-  const lastJoin = events.findLast(({ kind }) => kind === 'register' || kind === 'subscribe')?.at ?? 0
-  const idleText = round && phrases.t('brief.nothingToRun', { scheduler: phrases.framework(round.framework) })
+  const declinesText = (form: 'brief' | 'line') =>
+    declinedRound && phrases.t(`${form}.nothingToRun`, { scheduler: phrases.framework(declinedRound.framework) })
   return {
     label,
-    result: holdsText ?? idleText ?? joinedText ?? '',
-    title,
-    toMs: scan.timeOf(Math.max(lastJoin, round?.declines[0] ?? 0, heldRound?.sent ?? 0)),
-    caption: () =>
-      subjects(events, 'register').length > 0
-        ? phrases.caption(phrases.t('head.cluster'), requestText, rescindText, phrases.t('tell.cluster'))
-        : phrases.caption(phrases.t('head.noAgents'), requestText, rescindText),
+    result: holdsText ?? declinesText('brief') ?? joinedText ?? '',
+    title: phrases.paragraph([joinedText ?? label, declinesText('line'), holdsText]),
+    // The time of the last fact in the title.
+    toMs: scan.timeOf(Math.max(lastJoin?.at ?? 0, declinedRound?.declines[0] ?? 0, heldRound?.sent ?? 0)),
+    caption: () => startCaption(context, events, heldRound),
   }
 }

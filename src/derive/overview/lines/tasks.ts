@@ -1,23 +1,19 @@
 /**
- * Helpers for the summary line of an Overview chapter. They select and count the tasks of the chapter's app or job
- * (`topic`) at the playback position (`cursor`), and describe incidents such as a lost status update.
+ * Selects and counts the tasks of an app or job (`topic`) for the summary of an Overview chapter. A step is one state
+ * in a task's history, and `cursor` is the index of the trace record that the summary describes.
  */
 import type { Task } from '../../history/types.ts'
+import { isAppOrProcess } from '../context.ts'
 import { runningTasks, taskStepAt } from '../facts.ts'
-import { countBy } from '../phrases.ts'
+import { groupBy } from '../phrases.ts'
 import { mesosStateText } from '../rows/endings.ts'
-import { NOTABLE_DELAY_MS } from './launchTime.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
-import { LAUNCH_STEP } from '../launchStep.ts'
-
-/** A status update was resent, an executor destroyed, a process sent SIGKILL, or started after its task had ended. */
-const INCIDENTS = ['resend', 'destroyed', 'sigkill', 'orphan'] as const
 
 export function tasksInStates({ topic, cursor }: WorkloadContext, ...states: readonly string[]): readonly Task[] {
   return topic.tasks.filter((task) => states.includes(taskStepAt(task, cursor)?.state ?? ''))
 }
 
-/** The tasks whose places a line names: without those that have died unnoticed, unless all have. */
+/** The tasks that run as far as the master knows, minus those that have died unnoticed, unless all of them have. */
 export function tasksShownAsRunning({ topic, cursor }: WorkloadContext): readonly Task[] {
   const all = runningTasks(topic, cursor)
   const alive = all.filter((task) => taskStepAt(task, cursor)?.discrepancy !== 'dead')
@@ -31,29 +27,11 @@ export function taskEnds(context: WorkloadContext) {
   })
 }
 
-/** `2 finished, 1 killed`, for a job. */
+/** `2 finished, 1 killed` or `all finished` for a job; empty for an app. */
 export function endCountsText(context: WorkloadContext): string {
   const { phrases, topic, state } = context
-  const counts = [...countBy(topic.id ? [] : taskEnds(context), ({ status }) => mesosStateText(context, status))]
-  const key = counts.length === 1 && state === 'ended' ? 'all' : 'counted'
-  return phrases.words.series(counts.map(([name, count]) => phrases.t(key, { count, state: name })))
-}
-
-/** Events that are worth a sentence even when all went well in the end. */
-export function incidentSentences({ phrases, events, scan, cursor }: WorkloadContext): readonly string[] {
-  const isFromExecutor = (at: number): boolean => scan.trace.stepOf(at) === LAUNCH_STEP.updateToAgent
-  return INCIDENTS.flatMap((name) => {
-    const { task, at, status } = events.find((one) => one.kind === name) ?? {}
-    if (!task || at === undefined) return []
-    // For a resent update, we look up the original to tell how long it was delayed, and whether it was lost.
-    const same = scan.taskLog(task).statuses.filter(({ state }) => state === status?.state)
-    const forwarded = same.findLast(({ messages: [first = at, second = at] }) => second < at && isFromExecutor(first))
-    const hops = (forwarded ?? same[0])?.messages ?? []
-    const [sent = at] = hops
-    const ms = scan.timeOf(at) - scan.timeOf(sent)
-    if (name === 'resend' && (ms < NOTABLE_DELAY_MS || at > cursor)) return []
-    const params = { what: phrases.tasksAsSubject([task]), agents: task.agent, time: phrases.duration(ms) }
-    const isLost = hops.some((hop) => scan.deliveryAt(hop) === 'lost')
-    return [phrases.sentence(phrases.t(isLost ? 'mishap.lostUpdate' : `mishap.${name}`, params))]
-  })
+  if (isAppOrProcess(topic)) return ''
+  const endsByState = [...groupBy(taskEnds(context), ({ status }) => mesosStateText(context, status))]
+  const key = endsByState.length === 1 && state === 'ended' ? 'all' : 'counted'
+  return phrases.words.series(endsByState.map(([name, ends]) => phrases.t(key, { count: ends.length, state: name })))
 }

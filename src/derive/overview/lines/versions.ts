@@ -1,15 +1,16 @@
 /**
  * Describes the rolling replacement of an app's instances for the Overview: what the new version changed, how far the
  * replacement is, and how many instances served meanwhile. `topic` is the app, and `cursor` the playback position.
+ * A step is one state in a task's history. A text is empty if there is nothing to say.
  */
 import { insufficientResource } from '#model/shortages.ts'
 import { changedFields } from '../../history/changes.ts'
-import { countsDuring, confirmedServingCount } from '../../history/service.ts'
+import { confirmedServingCount, countsDuring } from '../../history/service.ts'
 import type { InstanceCounts, Task, Version } from '../../history/types.ts'
 import { pendingWorkloadOf } from '../../why/explain.ts'
-import { type OverviewContext, toTraceMoment, explainSubjectOf } from '../context.ts'
-import { isServing, versionCreatedBy, taskStepAt, versionAt } from '../facts.ts'
-import { oneTaskPerInstance, unique } from '../phrases.ts'
+import { explainSubjectOf, isAppOrProcess, type OverviewContext, toTraceMoment } from '../context.ts'
+import { isServing, taskStepAt, versionAt, versionCreatedBy } from '../facts.ts'
+import { instanceCount, type OptionalTexts, unique } from '../phrases.ts'
 import { rootChapterOf } from '../scan/scan.ts'
 import type { Topic } from '../scan/types.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
@@ -36,11 +37,12 @@ function versionsText({ phrases }: OverviewContext, tasks: readonly Task[]) {
   return { versions: phrases.words.list(numbers.map(String)), count: numbers.length }
 }
 
-/** The tasks of older versions that serve, and that the master can reach. */
 export function oldServingTasks({ topic, cursor }: WorkloadContext): readonly Task[] {
-  return oldTasks(topic, cursor).filter(
-    (task) => isServing(taskStepAt(task, cursor)) && !taskStepAt(task, cursor)?.discrepancy,
-  )
+  return oldTasks(topic, cursor).filter((task) => {
+    const step = taskStepAt(task, cursor)
+    const isCutOffOrDead = Boolean(step?.discrepancy)
+    return isServing(step) && !isCutOffOrDead
+  })
 }
 
 /** The tasks of older versions that had not ended when the chapter's request was made. */
@@ -57,47 +59,51 @@ export function versionInFocus(context: WorkloadContext): number | null {
   return version && version.cause !== 'restart' ? version.number : null
 }
 
-/** The instances that run. `explain` does not count those that the master or the scheduler is wrong about. */
+/**
+ * The number of instances that run. During a wait it must agree with the wait's explanation, which leaves out instances
+ * that are cut off or have died unnoticed. That number is `confirmed` for a job, and `serving` for an app.
+ */
 export function runningCount({ scan, topic, moment, state, counts }: WorkloadContext): number {
   if (state !== 'waiting') return counts.running
-  if (!topic.id) return counts.confirmed
+  if (!isAppOrProcess(topic)) return counts.confirmed
   return pendingWorkloadOf(toTraceMoment(scan, moment), explainSubjectOf(topic))?.serving ?? counts.running
 }
 
 /** `2 of 5 replaced`, or else `2 of 5 running`; empty if there is nothing to count. */
 export function progressText(context: WorkloadContext): string {
   const [running, wanted] = [runningCount(context), context.counts.wanted]
-  if (oneTaskPerInstance(replacedTasks(context)).length >= wanted)
-    return context.phrases.t('remark.replaced', { running, wanted })
+  // With fewer old instances than are wanted, some of the new ones replace nothing.
+  if (instanceCount(replacedTasks(context)) >= wanted) return context.phrases.t('remark.replaced', { running, wanted })
   return running > 0 ? context.phrases.t('remark.running', { running, wanted }) : ''
 }
 
-/** `Version 1 keeps serving` */
-export function oldServesText(context: WorkloadContext): string | null {
+/** `Version 1 keeps serving`, while the new instances fail or wait. */
+export function oldVersionServesText(context: WorkloadContext): string {
+  if (context.state !== 'failing' && context.state !== 'waiting') return ''
   const tasks = oldServingTasks(context)
-  if (tasks.length === 0) return null
-  if (versionInFocus(context) === null)
-    return context.phrases.t('line.oldServe', { count: oneTaskPerInstance(tasks).length })
+  if (tasks.length === 0) return ''
+  if (versionInFocus(context) === null) return context.phrases.t('line.oldServe', { count: instanceCount(tasks) })
   return context.phrases.t('line.oldVersionServes', versionsText(context, tasks))
 }
 
 /** Says when the last old instance was stopped, if the deployment has stopped all of them. */
-export function oldGoneText(context: WorkloadContext): string | false {
+export function noOldInstanceLeftText(context: WorkloadContext): string {
   const steps = replacedTasks(context).flatMap((task) => taskStepAt(task, context.cursor) ?? [])
-  if (steps.length === 0 || !steps.every((step) => step.state === 'ended' && step.end.planned)) return false
+  if (steps.length === 0 || !steps.every((step) => step.state === 'ended' && step.end.planned)) return ''
   const lastMs = steps.reduce((latest, { atMs }) => Math.max(latest, atMs), 0)
   return context.phrases.t('tell.oldGone', { at: context.phrases.timestamp(lastMs) })
 }
 
 /** For a replacement that lacks resources: how many new instances have found room beside the old ones. */
-export function blockedByOldText({ phrases, topic, cursor, counts, found }: WorkloadContext): string | false {
-  if (counts.old === 0 || insufficientResource(found?.why ?? '') === undefined || found?.facts.oldOn === undefined)
-    return false
+export function blockedByOldText({ phrases, topic, cursor, counts, diagnosis }: WorkloadContext): string {
+  const lacksResources = insufficientResource(diagnosis?.why ?? '') !== undefined
+  const oldInstancesHoldRoom = counts.old > 0 && diagnosis?.facts.oldOn !== undefined
+  if (!lacksResources || !oldInstancesHoldRoom) return ''
   const newest = versionAt(topic, cursor)?.number
   const isPlaced = (task: Task): boolean =>
     /^(?:launching|checking|running)$/.test(taskStepAt(task, cursor)?.state ?? '')
-  const count = oneTaskPerInstance(topic.tasks.filter((task) => task.version === newest && isPlaced(task))).length
-  return count > 0 && phrases.t('tell.roomBeside', { count, wanted: counts.wanted })
+  const count = instanceCount(topic.tasks.filter((task) => task.version === newest && isPlaced(task)))
+  return count > 0 ? phrases.t('tell.roomBeside', { count, wanted: counts.wanted }) : ''
 }
 
 /** The counts during the replacement that a chapter covers; empty if it covers none, or nothing served before it. */
@@ -113,19 +119,26 @@ export function minServingCount(context: WorkloadContext): number | null {
   return served.length === 0 ? null : served.reduce((least, one) => Math.min(least, one))
 }
 
+/** The total time for which no instance served. Each entry of the counts holds until the next one. */
+function outageMs(context: WorkloadContext): number {
+  const timeline = countsOfReplacement(context)
+  return timeline.reduce((totalMs, counts, k) => {
+    const untilMs = timeline[k + 1]?.atMs ?? context.moment.at
+    return confirmedServingCount(counts) === 0 ? totalMs + untilMs - counts.atMs : totalMs
+  }, 0)
+}
+
 /** How many instances served during a replacement, or for how long none did. */
-function serviceText(context: WorkloadContext): string | false {
-  const { phrases, topic, moment } = context
-  const [name, count] = [phrases.name(topic), minServingCount(context)]
-  if (count !== 0) return count !== null && phrases.t('tell.keptServing', { name, count })
-  const during = countsOfReplacement(context)
-  const served = during.map(confirmedServingCount)
-  const ms = during.reduce((sum, { atMs }, k) => sum + (served[k] ? 0 : (during[k + 1]?.atMs ?? moment.at) - atMs), 0)
-  return phrases.t('tell.outage', { name, time: phrases.duration(ms) })
+function serviceText(context: WorkloadContext): string {
+  const { phrases, topic } = context
+  const [name, count] = [phrases.topicName(topic), minServingCount(context)]
+  if (count === null) return ''
+  if (count > 0) return phrases.t('tell.keptServing', { name, count })
+  return phrases.t('tell.outage', { name, time: phrases.duration(outageMs(context)) })
 }
 
 /** What a finished replacement did. */
-export function replacementSentences(context: WorkloadContext): readonly (string | false)[] {
+export function replacementSentences(context: WorkloadContext): OptionalTexts {
   const { phrases, chapter, cursor } = context
   const version = versionCreatedBy(chapter, cursor)
   if (!version) return []

@@ -1,21 +1,27 @@
 /**
- * Writes the summary line and the caption of an Overview chapter whose app or job (`topic`) waits. `why` is the code of
- * the diagnosed cause, and `facts` are its details. In a list of sentences, `false` omits one.
+ * Writes the summary of an Overview chapter whose app or job (`topic`) waits: "/web is waiting: no agent has 3 CPUs
+ * free". A diagnosis has the code of the cause (`why`) and its details (`facts`). A sequel is a chapter that continues
+ * an earlier one. `hidesCauses` is set in a challenge, where the user must find the cause.
+ *
+ * Text keys begin with their place: `brief.` is the short result, `line.` the long title, `head.` the caption's
+ * headline and `tell.` a sentence under it.
  */
 import { TRAITS } from '#model/actions/traits.ts'
+import type { Explanation } from '#model/questions.ts'
 import { quantities, resourcesOf } from '#model/resources.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
-import { agentsAt } from '../../trace/seriesIndex.ts'
 import { whyText } from '../../text/whyText.ts'
+import { agentsAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
-import { type OverviewContext, diagnoseAt, explainAt } from '../context.ts'
+import { diagnoseAt, explainAt, isAppOrProcess, isSequel, type OverviewContext } from '../context.ts'
+import { type OptionalTexts, presentTexts } from '../phrases.ts'
 import { unhealthyText } from '../rows/rules.ts'
 import { NORMAL_WAIT_MS } from '../scan/scan.ts'
 import { launchedTasks } from './launchTime.ts'
 import type { WorkloadLineParts } from './line.ts'
-import { tasksInStates } from './tasks.ts'
-import { progressText, blockedByOldText, runningCount } from './versions.ts'
+import { endCountsText, tasksInStates } from './tasks.ts'
+import { blockedByOldText, progressText, runningCount } from './versions.ts'
 import { shortCauseText } from './why.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
@@ -28,36 +34,51 @@ function totalFree({ scan, cursor }: OverviewContext, resource: string): number 
   return free.reduce((sum, milli) => sum + milli, 0) / 1000
 }
 
-/** The sentences that explain a wait. */
-function waitSentences(context: WorkloadContext): readonly (string | false)[] {
-  const { phrases, scan, topic, moment, isOver } = context
-  const found = explainAt(scan, topic, moment)
-  const { why, facts, filters, agents } = found
-  const filterEndMs = filters.reduce((first, { untilMs }) => Math.min(first, untilMs), Infinity)
-  const isDeclined = why === 'ClusterFull' || NO_MATCH_REASONS.some((reason) => reason === why)
-  const awaitsFilterEnd = !isOver && isDeclined && filterEndMs < Infinity
-  const nextOfferText = awaitsFilterEnd && phrases.t('tell.due', { at: phrases.timestamp(filterEndMs) })
-  // Each of these facts gives a more specific reason, such as resources that old instances hold (`oldOn`).
-  const isPlainShortage = (facts.near ?? facts.oldOn ?? facts.withheld ?? facts.unaccepted) === undefined
-  const resource = isPlainShortage ? insufficientResource(why ?? '') : undefined
-  const [free, needed] = [resource === undefined ? 0 : totalFree(context, resource), Number(facts['needed'])]
-  const amount = (value: number): string => phrases.amount(resource ?? '', value)
-  // The cluster has enough in total, but no single agent has.
-  const isFragmented =
-    resource !== undefined && resource !== 'disk' && free >= needed && agents.every(({ closed }) => closed === '')
+/** Says that the cluster has enough of the missing resource in total, although no single agent has. */
+function fragmentationText(context: WorkloadContext, { why, facts, agents }: Explanation): string | false {
+  const { phrases } = context
+  const resource = insufficientResource(why ?? '')
+  // Disks are of different types, so their sum would say little.
+  if (resource === undefined || resource === 'disk' || phrases.words.hidesCauses) return false
+  // An agent has enough but fails another need, or its room is held by old instances, not offered, or of a wrong role.
+  const hasBetterReason = (facts.near ?? facts.oldOn ?? facts.withheld ?? facts.unaccepted) !== undefined
+  const isAnyReservedForOthers = agents.some(({ closed }) => closed !== '')
+  if (hasBetterReason || isAnyReservedForOthers) return false
+  const free = totalFree(context, resource)
+  return free >= Number(facts.needed) && phrases.t('tell.scattered', { free: phrases.amount(resource, free) })
+}
+
+/** Says when the next filter expires, if the workload waits because its scheduler declines the offers. */
+function nextOfferText({ phrases, isOver }: WorkloadContext, { why, filters }: Explanation): string | false {
+  const isDeclining = why === 'ClusterFull' || NO_MATCH_REASONS.some((reason) => reason === why)
+  const filterEndMs = filters.reduce((earliest, { untilMs }) => Math.min(earliest, untilMs), Infinity)
+  return (
+    !isOver && isDeclining && filterEndMs < Infinity && phrases.t('tell.due', { at: phrases.timestamp(filterEndMs) })
+  )
+}
+
+/** The cause `Unhealthy` also covers instances that have only not passed their check yet. */
+function hasFailedCheck(context: WorkloadContext): boolean {
+  return context.diagnosis?.why === 'Unhealthy' && tasksInStates(context, 'unhealthy').length > 0
+}
+
+function waitSentences(context: WorkloadContext): OptionalTexts {
+  const { phrases, scan, topic, moment, cursor } = context
+  const explanation = explainAt(scan, topic, moment)
   return [
     blockedByOldText(context),
-    why !== null && whyText(phrases.words, why, facts, topic.framework),
-    isFragmented && !phrases.words.hidesCauses && phrases.t('tell.scattered', { free: amount(free) }),
-    nextOfferText,
+    explanation.why && whyText(phrases.words, explanation.why, explanation.facts, topic.framework),
+    fragmentationText(context, explanation),
+    nextOfferText(context, explanation),
+    hasFailedCheck(context) && !phrases.words.hidesCauses && unhealthyText(context, topic, cursor),
   ]
 }
 
 /**
- * A chapter is named after its first lasting cause, which may begin a few seconds after the chapter. If a fault in those
- * seconds came before the cause, returns a remark with its time; otherwise an empty text.
+ * A chapter is named after its first lasting cause, which may begin a few seconds after the chapter. If a fault in
+ * those seconds came before the cause, returns a remark with its time; otherwise an empty text.
  */
-function causeBeganText({ scan, chapter, topic, moment, phrases }: WorkloadContext, found: Diagnosis): string {
+function causeBeganText({ scan, chapter, topic, moment, phrases }: WorkloadContext, diagnosis: Diagnosis): string {
   const startMs = scan.timeOf(chapter.first)
   const untilMs = Math.min(moment.at, startMs + NORMAL_WAIT_MS)
   const fault = scan.history.actions.find(
@@ -65,41 +86,62 @@ function causeBeganText({ scan, chapter, topic, moment, phrases }: WorkloadConte
   )
   if (!fault) return ''
   const before = diagnoseAt(scan, topic, { ordinal: fault.ordinal - 1, at: fault.atMs })
-  return before.why === found.why ? '' : phrases.t('remark.causeBegan', { at: phrases.timestamp(fault.atMs) })
+  return before.why === diagnosis.why ? '' : phrases.t('remark.causeBegan', { at: phrases.timestamp(fault.atMs) })
 }
 
-export function describeWaiting(context: WorkloadContext, found: Diagnosis): WorkloadLineParts {
-  const { phrases, chapter, counts, topic } = context
-  const why = shortCauseText(phrases, found, topic)
-  const running = runningCount(context)
-  const isUnmanaged = found.why === 'SchedulerGone' && counts.running >= counts.wanted
-  // The cause may be the chapter's own launches, and then did not hold at its start.
-  const isPartial = chapter.kind === 'launch' && !chapter.root && running > 0 && launchedTasks(context).length > 0
-  const hangs = found.facts.how === 'stuck'
-  const partialKey = topic.id ? 'restWaits' : 'restOfJobWaits'
-  const state = (isUnmanaged && 'unmanaged') || (hangs && 'hangs') || (isPartial ? partialKey : 'waiting')
-  const isUnhealthy = found.why === 'Unhealthy' && tasksInStates(context, 'unhealthy').length > 0
-  const params = { why, count: running, wanted: counts.wanted }
-  // The chapter's diagram already shows a wait for a check, so the line reports the progress instead.
-  const progress = phrases.words.hidesCauses
-    ? ''
-    : phrases.optional(`brief.${found.why}`, { running, wanted: counts.wanted })
-  const labelSaysWaiting = chapter.origin === 'sequel' || chapter.events[0]?.kind === 'wait'
-  const tense = context.isOver || context.isCauseGone ? 'brief.waited' : 'brief.waiting'
-  const count = isPartial || hangs || counts.wanted === 0 ? '' : progressText(context)
+/** Whether the deployment waits for an old instance that does not stop. */
+export function isDeploymentHanging({ diagnosis }: WorkloadContext): boolean {
+  return diagnosis?.facts.how === 'stuck'
+}
+
+/** Whether a first launch has placed some instances. They may be why the rest wait, so the title mentions them. */
+function isPartlyLaunched(context: WorkloadContext): boolean {
+  const { chapter } = context
+  return (
+    chapter.kind === 'launch' && !isSequel(chapter) && runningCount(context) > 0 && launchedTasks(context).length > 0
+  )
+}
+
+function textKeyOf(context: WorkloadContext) {
+  const { diagnosis, counts, topic } = context
+  if (diagnosis?.why === 'SchedulerGone' && counts.running >= counts.wanted) return 'unmanaged'
+  if (isDeploymentHanging(context)) return 'hangs'
+  if (!isPartlyLaunched(context)) return 'waiting'
+  return isAppOrProcess(topic) ? 'restWaits' : 'restOfJobWaits'
+}
+
+/** `waiting: no agent has 3 CPUs free` */
+function resultWithCause({ phrases, chapter, isOver, isCauseGone }: WorkloadContext, causeText: string): string {
+  const labelSaysWaiting = isSequel(chapter) || chapter.events[0]?.kind === 'wait'
+  if (labelSaysWaiting) return causeText
+  return phrases.t(isOver || isCauseGone ? 'brief.waited' : 'brief.waiting', { why: causeText })
+}
+
+function remarkOf(context: WorkloadContext, diagnosis: Diagnosis): string {
+  const titleSaysWhatRuns = isPartlyLaunched(context) || isDeploymentHanging(context)
+  const progress = !titleSaysWhatRuns && context.counts.wanted > 0 && progressText(context)
+  return context.phrases.words.series(
+    presentTexts([progress, causeBeganText(context, diagnosis), endCountsText(context)]),
+  )
+}
+
+export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis): WorkloadLineParts {
+  const { phrases, counts, topic } = context
+  const { why } = diagnosis
+  const [running, wanted] = [runningCount(context), counts.wanted]
+  const causeText = shortCauseText(phrases, diagnosis, topic)
+  const key = textKeyOf(context)
+  // The chapter's diagram already shows a wait for a check, so the result reports the progress: "1 of 3 healthy".
+  const awaitsCheck = (why === 'Unhealthy' || why === 'NotReady') && !phrases.words.hidesCauses
+  const headlineKey = hasFailedCheck(context) ? 'notServing' : awaitsCheck ? why : key
   return {
-    result: progress || (labelSaysWaiting ? why : phrases.t(tense, { why })),
-    statement: (name) => phrases.t(`line.${state}`, { name, ...params }),
-    headline: (name) =>
-      (progress && !isUnhealthy && phrases.optional(`head.${found.why}`, { name })) ||
-      phrases.t(isUnhealthy ? 'head.notServing' : `head.${state}`, { name, ...params }),
+    result: awaitsCheck ? phrases.t(`brief.${why}`, { running, wanted }) : resultWithCause(context, causeText),
+    statement: (name) => phrases.t(`line.${key}`, { name, why: causeText, count: running, wanted }),
+    headline: (name) => phrases.t(`head.${headlineKey}`, { name, count: running, wanted }),
     outcome: 'waiting',
-    why: () => found.why,
+    why: () => why,
     isTrouble: true,
-    remark: phrases.words.series([count, causeBeganText(context, found)].filter(Boolean)),
-    sentences: () => [
-      ...waitSentences(context),
-      isUnhealthy && !phrases.words.hidesCauses && unhealthyText(context, topic, context.cursor),
-    ],
+    remark: remarkOf(context, diagnosis),
+    sentences: () => waitSentences(context),
   }
 }

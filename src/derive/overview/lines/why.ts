@@ -1,68 +1,100 @@
 /**
- * Puts the cause for which a workload waits into a few words, for lines and labels; `whyText.ts` has the full
- * sentences. `why` is the cause's code, and `facts` (see `WhyFacts`) select the most specific text.
+ * Puts the cause for which a workload waits into a few words; `whyText.ts` has the full sentences. `why` is the cause's
+ * code, and `facts` are its details:
+ *
+ * - `needed`: what is not met. Depending on the cause, that is an amount, ports or a constraint.
+ * - `together`: needs that no single agent meets at once, such as `cpus:2;mem:2048`
+ * - `how`, `direction`, `check`: a variant of the cause, of a cut link, or of a failing check
  */
 import type { Why } from '#model/questions.ts'
-import { type INSUFFICIENT, type ScalarName, insufficientResource } from '#model/shortages.ts'
+import { type INSUFFICIENT, insufficientResource, type ScalarName } from '#model/shortages.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
+import { sizeText } from '../../text/amounts.ts'
 import { parsePortDemand, togetherText } from '../../text/whyText.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import type { Phrases } from '../phrases.ts'
 
-export function isResourceShortage(why: Why): why is (typeof INSUFFICIENT)[ScalarName] | 'ClusterFull' {
+type Shortage = (typeof INSUFFICIENT)[ScalarName] | 'ClusterFull'
+
+export function isResourceShortage(why: Why): why is Shortage {
   return why === 'ClusterFull' || insufficientResource(why) !== undefined
 }
 
-/** The resources may be held by old instances, be of a role that the app does not accept, or not be offered. */
-function shortageKey({ oldOn, unaccepted, withheld }: Diagnosis['facts']) {
-  if (oldOn) return 'why.short.old'
-  if (unaccepted) return 'why.short.role'
-  return withheld ? 'why.short.offered' : 'why.short'
+/**
+ * `no agent has 3 CPUs free`. They may be held by old instances, be of a role that the app rejects, or not be offered.
+ */
+function shortageText(phrases: Phrases, why: Shortage, facts: WhyFacts): string {
+  const needed = phrases.amount(insufficientResource(why) ?? String(facts.resource), Number(facts.needed ?? 0))
+  if (facts.oldOn) return phrases.t('why.short.old', { needed })
+  if (facts.unaccepted) return phrases.t('why.short.role', { needed })
+  return phrases.t(facts.withheld ? 'why.short.offered' : 'why.short', { needed })
 }
 
-/** Returns a text such as `no agent has 3 CPUs free`. */
+/** `agent-1 is unavailable, and no other agent offers 2 CPUs and 2 GB together` */
+function unavailableAgentText(phrases: Phrases, why: Why, facts: WhyFacts): string | null {
+  const { agent = '', how, constraint, together } = facts
+  // If the instance's volume is on the unavailable agent, the other agents do not matter.
+  if (why !== 'AgentsUnavailable' || how === 'volume') return null
+  if (constraint) return phrases.t('why.AgentsUnavailable.constraint', { agent, constraint })
+  if (!together) return null
+  return phrases.t('why.AgentsUnavailable.together', { agent, needed: togetherText(phrases.words, together) })
+}
+
+/** `no agent offers 2 CPUs and 2 GB together`, `no agent offers a mount disk of 2 GB` */
+function specialNeedText(phrases: Phrases, facts: WhyFacts): string | null {
+  const { together, constraint, disk } = facts
+  if (together) {
+    const needed = togetherText(phrases.words, together)
+    return constraint
+      ? phrases.t('why.short.constraint', { needed, constraint })
+      : phrases.t('why.short.offered', { needed })
+  }
+  return disk ? phrases.t('why.short.disk', { disk, needed: sizeText(phrases.words, Number(facts.needed ?? 0)) }) : null
+}
+
+/** Three frequent cases that have plainer words than their cause's general text. */
+function commonCaseText(phrases: Phrases, why: Why, { needed = '', how, agent }: WhyFacts): string | null {
+  const fixedPort = why === 'InsufficientPorts' && parsePortDemand(needed).port
+  if (fixedPort) return phrases.t('why.port', { port: fixedPort })
+  if (why === 'UnfulfilledConstraint' && !how && /^hostname\W+UNIQUE$/.test(needed)) return phrases.t('why.unique')
+  return why === 'NoOffers' && !how && agent === undefined ? phrases.t('why.noAgent') : null
+}
+
+/** The text `why.CAUSE.VARIANT` if there is one, and otherwise `why.CAUSE`. The facts fill its placeholders. */
+function generalText(phrases: Phrases, why: Exclude<Why, Shortage>, facts: WhyFacts, ownFramework: string): string {
+  const { agent = '', role = '', others = '', needed = '', policy = '', how = '' } = facts
+  // The cause may name other frameworks, such as those that hold the offers.
+  const frameworks = (facts.framework ?? ownFramework).split(', ')
+  const count = why === 'Unreachable' ? (facts.count ?? 1) : frameworks.length
+  const params = {
+    agent,
+    role,
+    others,
+    needed,
+    policy,
+    count,
+    framework: phrases.namesOrCount(frameworks, 'frameworks'),
+  }
+  // In these variants the scheduler knows that the instance is unreachable, but has not replaced it.
+  const isKnownToScheduler = why === 'Unreachable' && /^(?:strategy|overdue|expunge|forever|volume)$/.test(how)
+  const variant = isKnownToScheduler ? 'known' : (facts.direction ?? facts.check ?? how)
+  return phrases.tOrEmpty(`why.${why}.${variant}`, params) || phrases.tUnchecked(`why.${why}`, params)
+}
+
+/** Returns the most specific text that applies. */
 export function shortCauseText(
   phrases: Phrases,
-  { why, facts }: Diagnosis,
-  pendingWorkload: { readonly framework: string },
+  diagnosis: Diagnosis,
+  workload: { readonly framework: string },
 ): string {
+  // In a challenge, the user must find the cause.
   if (phrases.words.hidesCauses) return phrases.t('why.hidden')
-  const cause = why ?? 'NoOffers'
-  const { needed = '', together, constraint, disk } = facts
-  const combinedNeed = together && togetherText(phrases.words, together)
-  if (cause === 'AgentsUnavailable' && facts.how !== 'volume' && (constraint ?? combinedNeed)) {
-    const key = constraint ? 'why.AgentsUnavailable.constraint' : 'why.AgentsUnavailable.together'
-    return phrases.say(key, { agent: facts.agent ?? '', constraint: constraint ?? '', needed: combinedNeed ?? '' })
-  }
-  if (combinedNeed)
-    return phrases.say(constraint ? 'why.short.constraint' : 'why.short.offered', {
-      needed: combinedNeed,
-      constraint: constraint ?? '',
-    })
-  if (disk) return phrases.t('why.short.disk', { disk, needed: phrases.amount('mem', Number(needed)) })
-  if (isResourceShortage(cause)) {
-    const resource = insufficientResource(cause) ?? String(facts.resource)
-    return phrases.t(shortageKey(facts), { needed: phrases.amount(resource, Number(needed)) })
-  }
-  const { port } = parsePortDemand(needed)
-  if (cause === 'InsufficientPorts' && port !== '') return phrases.t('why.port', { port })
-  if (cause === 'UnfulfilledConstraint' && !facts.how && /^hostname\W+UNIQUE$/.test(needed))
-    return phrases.t('why.unique')
-  if (cause === 'NoOffers' && facts.agent === undefined && facts.how === undefined) return phrases.t('why.noAgent')
-  const others = String(facts['framework'] ?? pendingWorkload.framework).split(', ')
-  const framework = phrases.names(others, 'frameworks')
-  // All facts except these two may fill placeholders of the text.
-  const { gaveUp: _gaveUp, outdated: _outdated, ...rest } = facts
-  const params = {
-    agent: '',
-    role: '',
-    others: '',
-    ...rest,
-    needed,
-    framework,
-    count: cause === 'Unreachable' ? (facts.count ?? 1) : others.length,
-  }
-  const isKnownToScheduler =
-    cause === 'Unreachable' && /^(?:strategy|overdue|expunge|forever|volume)$/.test(facts.how ?? '')
-  const variant = isKnownToScheduler ? 'known' : (facts.direction ?? facts.check ?? facts.how)
-  return phrases.optional(`why.${cause}.${variant}`, params) || phrases.say(`why.${cause}`, params)
+  const why = diagnosis.why ?? 'NoOffers'
+  const { facts } = diagnosis
+  return (
+    unavailableAgentText(phrases, why, facts) ??
+    specialNeedText(phrases, facts) ??
+    commonCaseText(phrases, why, facts) ??
+    (isResourceShortage(why) ? shortageText(phrases, why, facts) : generalText(phrases, why, facts, workload.framework))
+  )
 }

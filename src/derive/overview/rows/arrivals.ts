@@ -1,53 +1,57 @@
-/** Finds the trace record at which each row of the Overview is complete; the Next button stops there. */
+/**
+ * Finds the stop of each row in the Overview's sequence diagram: the trace record at which the row is complete, and at
+ * which the Next button stops. Records are given by their index (ordinal).
+ */
 import { isKind } from '../scan/eventKinds.ts'
 import type { Scan } from '../scan/scan.ts'
-import { NEGLIGIBLE_WAIT_MS, type RowPlan } from './plan.ts'
+import { NEGLIGIBLE_WAIT_MS } from './derivedEvents.ts'
+import type { RowPlan } from './plan.ts'
 
 /** A message that takes longer is drawn under way, and Next does not wait for it. */
 const LATE_MS = 1000
 
-/** The last record that the arrival of a message, an action or a change of state brings about at once. */
-function lastImmediateEffect({ trace }: Scan, i: number): number {
-  const type = trace.typeOf(i)
-  if (type !== 'delivered' && type !== 'action' && type !== 'state') return i
-  const root = type === 'state' ? trace.cause[i] : i
-  let last = i
-  while (last + 1 < trace.count && trace.cause[last + 1] === root && trace.at[last + 1] === trace.at[i]) last += 1
+/** The last of the records that a component writes while it handles one message, action or change of state. */
+function lastImmediateEffect(scan: Scan, ordinal: number): number {
+  const { trace } = scan
+  const type = trace.typeOf(ordinal)
+  if (type !== 'delivered' && type !== 'action' && type !== 'state') return ordinal
+  // A change of state is itself one of the effects, so the others have the same cause as it has.
+  const cause = type === 'state' ? trace.cause[ordinal] : ordinal
+  const atMs = scan.timeOf(ordinal)
+  let last = ordinal
+  while (last + 1 < trace.count && trace.cause[last + 1] === cause && scan.timeOf(last + 1) === atMs) last += 1
   return last
 }
 
 /** The record at which the last message of a row has had its effect, or is lost; Infinity if the trace ends before. */
-function arrivalOf(scan: Scan, { events }: RowPlan): number {
-  const { trace } = scan
-  let stop = -1
+function completionOf(scan: Scan, { events }: RowPlan): number {
+  let last = 0
   for (const { at, messages } of events) {
-    stop = Math.max(stop, at)
+    last = Math.max(last, at)
     for (const sent of messages) {
       const arrival = scan.arrivalOrLoss(sent)
-      // A message that is dropped when it is sent has no delay (NaN), so we compare the times (`trace.at`) too.
-      const isTimely = scan.delayMs(sent) <= LATE_MS || trace.at[arrival] === trace.at[sent]
-      stop = Math.max(stop, isTimely ? arrival : sent)
+      // A message that is dropped when it is sent has no delay (NaN), so we compare the times too.
+      const isTimely = scan.delayMs(sent) <= LATE_MS || scan.timeOf(arrival) === scan.timeOf(sent)
+      last = Math.max(last, isTimely ? arrival : sent)
     }
   }
-  return stop === Infinity ? stop : lastImmediateEffect(scan, stop)
+  return last === Infinity ? last : lastImmediateEffect(scan, last)
 }
 
 /**
- * Returns the record at which Next stops for each row, by the row's id. A scheduler reacts to a status update before it
- * forwards the update to the client; we move such a reaction behind the update, so that the cause comes first.
+ * Pairs each row with its stop. A scheduler reacts to a status update, with a backoff or by waiting for an offer,
+ * before the update reaches the client. We move such a reaction behind the update, so that the cause comes first.
  */
-export function findRowStops(scan: Scan, plans: readonly RowPlan[]): ReadonlyMap<string, number> {
-  const stops = new Map<string, number>()
-  let lastUpdateStop = -1
-  for (const plan of plans) {
-    const arrival = arrivalOf(scan, plan)
-    const isEarly =
+export function withStops(scan: Scan, plans: readonly RowPlan[]): { readonly plan: RowPlan; readonly stop: number }[] {
+  let lastUpdateStop = -Infinity
+  return plans.map((plan) => {
+    const stop = completionOf(scan, plan)
+    if (plan.kind === 'status') lastUpdateStop = stop
+    const reactsBeforeUpdateArrives =
       isKind(plan.kind, 'backoff', 'round') &&
-      lastUpdateStop >= arrival &&
-      scan.timeOf(lastUpdateStop) - scan.timeOf(arrival) < NEGLIGIBLE_WAIT_MS
-    const afterUpdate = lastUpdateStop + 1 < scan.trace.count ? lastUpdateStop + 1 : Infinity
-    stops.set(plan.id, isEarly ? afterUpdate : arrival)
-    if (plan.kind === 'status') lastUpdateStop = arrival
-  }
-  return stops
+      stop <= lastUpdateStop &&
+      scan.timeOf(lastUpdateStop) - scan.timeOf(stop) < NEGLIGIBLE_WAIT_MS
+    if (!reactsBeforeUpdateArrives) return { plan, stop }
+    return { plan, stop: lastUpdateStop + 1 < scan.trace.count ? lastUpdateStop + 1 : Infinity }
+  })
 }

@@ -8,7 +8,7 @@ import { insufficientResource } from '#model/shortages.ts'
 import { type DeclineReason, declineReasonFinder } from '../../declineReason.ts'
 import { type OverviewContext, toTraceMoment } from '../context.ts'
 import { demandAt, offersOfRound } from '../scan/offers.ts'
-import type { OfferSummary, OfferRound, Topic } from '../scan/types.ts'
+import type { OfferRound, OfferSummary, Topic } from '../scan/types.ts'
 
 /** Mesos' filter if a DECLINE names none. */
 const DEFAULT_REFUSE_S = 5
@@ -56,13 +56,13 @@ function describeReasons(
   if (first.kind === 'idle') return { brief: idle, text: idle }
   // In a challenge, the user must find the cause.
   if (phrases.words.hidesCauses) return { brief: phrases.t('why.hidden'), text: phrases.t('why.hidden') }
-  const workloadName = topic ? phrases.name(topic) : first.subject
+  const workloadName = topic ? phrases.topicName(topic) : first.subject
   if (first.kind === 'backoff')
     return { brief: phrases.t('lack.backoff'), text: phrases.t('no.backoff', { name: workloadName }) }
   const name = first.isOldVersion ? phrases.t('no.oldVersion', { name: workloadName }) : workloadName
   const brief = phrases.reason(first.reason)
   const resource = insufficientResource(first.reason)
-  if (resource === undefined) return { brief, text: phrases.optional(`no.${first.reason}`, { name }) || brief }
+  if (resource === undefined) return { brief, text: phrases.tOrEmpty(`no.${first.reason}`, { name }) || brief }
   const largestOffer = reasons.reduce(
     (best, one) => Math.max(best, Number((one?.kind === 'misfit' && one.offered) || 0)),
     0,

@@ -5,11 +5,11 @@
 import { failureKind, isLaunchFailure } from '#model/failureKind.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import { stepsUntil } from '../../history/steps.ts'
-import type { EndCause, Task, TaskStep } from '../../history/types.ts'
-import { type OverviewContext, ordinalsUntil } from '../context.ts'
+import type { EndCause, Task, TaskEnd, TaskStep } from '../../history/types.ts'
+import { ordinalsUntil, type OverviewContext } from '../context.ts'
 import { endCauseOfStep, taskStepAt } from '../facts.ts'
-import type { TrackedUpdate } from '../scan/types.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
+import type { TrackedUpdate } from '../scan/types.ts'
 
 /** What a status update says about a task. */
 interface Report {
@@ -25,8 +25,10 @@ interface UpdateBody {
 
 /** Returns the status from the update's latest hop towards the scheduler, because the agent may add the reason. */
 export function statusReportOf({ scan: { trace }, cursor }: OverviewContext, { messages }: TrackedUpdate): Report {
+  const isMesosMessage = (ordinal: number): boolean => trace.stepOf(ordinal) < LAUNCH_STEP.updateToClient
+  // Every update begins with a Mesos message, and each of those has the status in one of two places.
   const { update, status } = trace.body(
-    messages.findLast((sent) => sent <= cursor && trace.stepOf(sent) < LAUNCH_STEP.updateToClient) as number,
+    ordinalsUntil(messages, cursor).findLast(isMesosMessage) as number,
   ) as UpdateBody
   return (update?.status ?? status) as TaskStatus
 }
@@ -40,23 +42,23 @@ export function taskStepAtUpdate(
   return taskStepAt(task, ordinalsUntil(messages, cursor).at(-1) ?? cursor)
 }
 
-/** `running`, `lost` */
+/** Translates a Mesos task state: `TASK_LOST` becomes `lost`. */
 export function mesosStateText({ phrases }: OverviewContext, state: string): string {
-  return phrases.optional(`state.${state}`) || state
+  return phrases.tOrEmpty(`state.${state}`) || state
 }
 
 /** Says that the task's agent is in maintenance, shut down or unreachable at a record; otherwise empty. */
 function agentText({ scan, phrases }: OverviewContext, { agent }: Task, ordinal: number): string {
-  const steps = stepsUntil(scan.history.component(agent)?.steps ?? [], ordinal)
-  const step = steps.at(-1)
-  if (step?.states.includes('maintenance')) return phrases.t('end.maintenance')
-  // An agent unregisters before its process ends. A later step without any special state means that it is back.
+  const agentHistory = stepsUntil(scan.history.component(agent)?.steps ?? [], ordinal)
+  const current = agentHistory.at(-1)
+  if (current?.states.includes('maintenance')) return phrases.t('end.maintenance')
+  // An agent unregisters before its process ends. A later entry without any special state means that it is back.
   const unregisteredOrdinal = ordinalsUntil(scan.unregistered.get(agent) ?? [], ordinal).at(-1)
   const hasLeft =
     unregisteredOrdinal !== undefined &&
-    !steps.some((one) => one.ordinal > unregisteredOrdinal && one.states.length === 0)
-  if (step?.down === 'shutdown' || hasLeft) return phrases.t('end.shutdown')
-  return step?.states.includes('unreachable') ? phrases.t('end.unreachable') : ''
+    !agentHistory.some((entry) => entry.ordinal > unregisteredOrdinal && entry.states.length === 0)
+  if (current?.down === 'shutdown' || hasLeft) return phrases.t('end.shutdown')
+  return current?.states.includes('unreachable') ? phrases.t('end.unreachable') : ''
 }
 
 /** Whether to hide why a launch failed, because the user is to find that out in a challenge. */
@@ -73,13 +75,15 @@ function reportText(context: OverviewContext, task: Task, report: Report, ordina
   if (isWithheld(phrases, report)) return phrases.t('end.hidden')
   if (isLaunchFailure(kind) || kind === 'memory') return phrases.t(`end.${kind}`, { image: task.image ?? '' })
   const reasonText =
-    (reason === 'REASON_SLAVE_REMOVED' && agentText(context, task, ordinal)) || phrases.optional(`end.${reason}`)
+    (reason === 'REASON_SLAVE_REMOVED' && agentText(context, task, ordinal)) || phrases.tOrEmpty(`end.${reason}`)
   if (reasonText !== '') return reasonText
-  if (state === 'TASK_FAILED' && task.workload.kind === 'process' && message.includes(task.id))
+  // A message that spells out the task's long id, as that of BCS does when a process exits, is unfit for a label.
+  const mentionsTaskId = message.includes(task.id)
+  if (state === 'TASK_FAILED' && task.workload.kind === 'process' && mentionsTaskId)
     return phrases.t('end.processExits')
   const code = /exited with status (\d+)/.exec(message)?.[1]
   if (code !== undefined && state !== 'TASK_KILLED') return phrases.t('end.exit', { code })
-  const hasUsefulMessage = /^TASK_(?:FAILED|ERROR|LOST|DROPPED)$/.test(state) && !message.includes(task.id)
+  const hasUsefulMessage = /^TASK_(?:FAILED|ERROR|LOST|DROPPED)$/.test(state) && !mentionsTaskId
   return hasUsefulMessage ? (message.split('\n')[0] ?? '') : ''
 }
 
@@ -91,12 +95,17 @@ function needsReport(cause: EndCause): boolean {
 /** Why a task does not serve at a step of the history. */
 export function notServingReason(context: OverviewContext, task: Task, step: TaskStep | undefined): string {
   const { phrases } = context
-  if (step?.state === 'unreachable') return phrases.t('end.unreachable')
-  const cause =
-    endCauseOfStep(step) ?? (step?.state === 'unhealthy' || step?.state === 'checking' ? 'health' : 'killed')
-  const end = step?.state === 'ended' && needsReport(cause) ? step.end : null
-  const detail = end && step && reportText(context, task, { ...end, state: end.status }, step.ordinal)
-  return detail || (cause === 'lost' && step && agentText(context, task, step.ordinal)) || phrases.t(`end.${cause}`)
+  if (!step) return phrases.t('end.killed')
+  if (step.state === 'unreachable') return phrases.t('end.unreachable')
+  const cause = endCauseOfStep(step)
+  if (cause === null)
+    return phrases.t(step.state === 'unhealthy' || step.state === 'checking' ? 'end.health' : 'end.killed')
+  if (step.state === 'ended' && needsReport(cause)) {
+    const reported = reportText(context, task, { ...step.end, state: step.end.status }, step.ordinal)
+    if (reported !== '') return reported
+  }
+  if (cause === 'lost') return agentText(context, task, step.ordinal) || phrases.t('end.lost')
+  return phrases.t(`end.${cause}`)
 }
 
 /** Why a status update ends a task; empty if its state says it all. */
@@ -117,4 +126,8 @@ export function quoteMesosStatus({ phrases }: OverviewContext, report: Report): 
   const what = reason ? `${state} (${reason})` : state
   const text = message?.split('\n')[0]
   return text ? phrases.t('mesos.message', { what, message: text }) : phrases.t('mesos.state', { what })
+}
+
+export function quoteTaskEnd(context: OverviewContext, end: TaskEnd): string {
+  return quoteMesosStatus(context, { ...end, state: end.status })
 }

@@ -10,16 +10,18 @@ export interface RowContext<Kind extends EventKind = EventKind> extends Overview
   readonly kind: Kind
   readonly chapter: ChapterLog
   readonly plan: RowPlan
-  readonly first: ChapterEvent
+  readonly firstEvent: ChapterEvent
   /** The tasks of the row's events, without those of repetitions that are only counted. */
   readonly tasks: readonly Task[]
 }
 
-export interface RowTexts extends Partial<
-  Pick<OverviewRow, 'shortLabel' | 'lane' | 'isTrouble' | 'agents' | 'stage' | 'order'>
-> {
+export interface RowTexts extends Partial<Pick<OverviewRow, 'shortLabel' | 'lane' | 'isTrouble' | 'agents'>> {
   readonly label: string
   readonly caption: Caption
+  /** Only for an offer among competing frameworks. */
+  readonly allocatorOrder?: Pick<OverviewRow, 'stage' | 'order'>
+  /** Must be set if events outside the row can still change these texts, which are otherwise cached. */
+  readonly dependsOnLaterEvents?: boolean
 }
 
 /** For each of some kinds, the function that words its rows. */

@@ -36,7 +36,7 @@ export function unhealthyText(context: OverviewContext, topic: Topic, ordinal: n
 
 /** Why the master marks an agent unreachable. A new master does not ping an agent that has not registered with it. */
 export function unreachableText({ scan, phrases }: OverviewContext, ordinal: number): string {
-  const states = stateIndex(scan.trace).history(scan.from(ordinal), ordinal, MAX_STATES)
+  const states = stateIndex(scan.trace).history(scan.trace.fromAt(ordinal), ordinal, MAX_STATES)
   const before = states.find(({ state }) => /^(?:registered|recovered)/.test(state))?.state
   const time = phrases.duration(scan.scenario.master.agentReregisterTimeoutMs)
   return before?.startsWith('recovered') ? phrases.t('tell.agentMissed', { time }) : phrases.t('tell.agentUnreachable')

@@ -6,18 +6,20 @@
 
 import { getOrAdd } from '#base/collections.ts'
 import {
-  explainPrecedence,
-  type SorterNodeShare,
-  type GrantOrder,
   drfOrderForGrant,
+  explainPrecedence,
+  type GrantOrder,
   type RankedFramework,
+  type SorterNodeShare,
 } from '../../drf/order.ts'
 import { indexedAllocationAt } from '../../drf/round.ts'
 import type { OrderEntry } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
 import type { OfferRound } from '../scan/types.ts'
 
+/** A framework that the allocator skips for these reasons does not want offers, and is left out of the order. */
 const IDLE = /^(?:Suppressed|Inactive)$/
+const MAX_EXPLAINED_SKIPS = 2
 
 export function activeOrderEntries({ entries }: GrantOrder): readonly OrderEntry[] {
   return entries
@@ -33,6 +35,7 @@ export function grantIndexesOf({ scan }: OverviewContext, round: OfferRound): re
     const run = indexedAllocationAt(scan.trace, round.allocation)
     const name = scan.history.frameworkName(round.framework)
     const indexes = (run?.record.grants ?? []).flatMap(({ framework }, index) => (framework === name ? [index] : []))
+    // The record does not list the grants in that order. `turns` has the position of each.
     return indexes.sort((a, b) => (run?.sorters.turns[a] ?? 0) - (run?.sorters.turns[b] ?? 0))
   })
 }
@@ -78,7 +81,7 @@ function holdingsSentence(
     ranked.sorterPath.at(-1)?.share === ranked.sorterPath.find((level) => level.name === name)?.share
   const who = isFrameworkShare ? phrases.framework(ranked.framework) : phrases.t('role', { name })
   if (dominant === null) return phrases.t('share.nothing', { who })
-  const resourceName = (resource: string): string => phrases.optional(`resource.${resource}`) || resource
+  const resourceName = (resource: string): string => phrases.tOrEmpty(`resource.${resource}`) || resource
   const parts = amounts
     .filter(({ resource, held }) => resource === dominant || (held > 0 && /^(?:cpus|mem)$/.test(resource)))
     .map(({ resource, held, total }) =>
@@ -87,52 +90,75 @@ function holdingsSentence(
   return phrases.t('share.holds', { who, parts: phrases.words.list(parts), resource: resourceName(dominant) })
 }
 
-export function explainOrder(context: OverviewContext, { entries, winner, grant }: GrantOrder): OrderExplanation {
+/** The winner beat nobody: the allocator skipped the frameworks ahead of it, or it has no rival. */
+function explainUnopposed(
+  context: OverviewContext,
+  winner: RankedFramework,
+  ahead: readonly RankedFramework[],
+): OrderExplanation {
   const { phrases } = context
-  const ranked = entries[winner] as RankedFramework
-  const who = phrases.framework(ranked.framework)
-  const isRival = ({ framework, skipped }: RankedFramework): boolean =>
-    framework !== ranked.framework && !IDLE.test(skipped ?? '')
-  const ahead = entries.slice(0, winner).filter(isRival)
-  const rival = entries.slice(winner + 1).find(isRival)
-  const skips = ahead.slice(0, 2).map(({ framework, skipped }) =>
-    phrases.t('share.skipped', {
-      other: phrases.framework(framework),
-      reason: phrases.optional(`skip.${skipped}`) || phrases.t('skip.other'),
-    }),
-  )
+  const who = phrases.framework(winner.framework)
+  const aheadIds = ahead.map(({ framework }) => framework)
+  const params = { who, others: phrases.namesOrCount(aheadIds, 'frameworks'), count: ahead.length }
+  const skipSentences = ahead.slice(0, MAX_EXPLAINED_SKIPS).map(({ framework, skipped }) => {
+    const reason = phrases.tOrEmpty(`skip.${skipped}`) || phrases.t('skip.other')
+    return phrases.t('share.skipped', { other: phrases.framework(framework), reason })
+  })
+  return {
+    clause: phrases.t(ahead.length > 0 ? 'share.next' : 'share.alone', params),
+    figures: phrases.t('share.isNext', { who }),
+    sentences: [...skipSentences, holdingsSentence(context, winner.sorterPath.at(-1) as SorterNodeShare, winner)],
+  }
+}
+
+/** The winner came before its nearest rival by a lower share or, in a tie, by fewer grants so far or by name. */
+function explainAgainstRival(
+  context: OverviewContext,
+  winner: RankedFramework,
+  rival: RankedFramework,
+): OrderExplanation {
+  const { phrases } = context
+  // `first` and `second` are what the sorter compared for the winner and the rival: their roles, or themselves.
+  const { by, first, second } = explainPrecedence(winner, rival)
+  const isWeighted = first.weight !== second.weight
+  const figures = [first, second]
+    .map((node) => shareText(context, node, isWeighted))
+    .join(by === 'share' ? ' < ' : ' = ')
+  const grantCounts = { own: first.count, others: second.count }
+  const params = {
+    who: phrases.framework(winner.framework),
+    other: phrases.framework(rival.framework),
+    figures,
+    ...grantCounts,
+  }
+  const decidedBy = by === 'name' ? (first.kind === 'role' ? 'roleName' : 'frameworkId') : by
+  const sentences = [
+    holdingsSentence(context, first, winner),
+    holdingsSentence(context, second, rival),
+    decidedBy === 'share'
+      ? phrases.t(isWeighted ? 'tell.weighted' : 'tell.drf')
+      : phrases.t(`tell.tie.${decidedBy}`, params),
+  ]
+  return { clause: phrases.tUnchecked(`share.by.${decidedBy}`, params), figures, sentences }
+}
+
+export function explainOrder(context: OverviewContext, order: GrantOrder): OrderExplanation {
+  const { phrases } = context
+  const { entries, grant } = order
+  const winnerIndex = order.winner
+  const winner = entries[winnerIndex] as RankedFramework
   // The allocator's first stage serves quota guarantees, before any fair shares.
   if (grant.stage === 1)
     return {
-      clause: phrases.t('share.quota', { who, role: grant.role }),
+      clause: phrases.t('share.quota', { who: phrases.framework(winner.framework), role: grant.role }),
       figures: phrases.t('share.quotaFirst'),
       sentences: [phrases.t('tell.quota')],
     }
-  if (ahead.length > 0 || !rival) {
-    const others = phrases.names(
-      ahead.map(({ framework }) => framework),
-      'frameworks',
-    )
-    const clause =
-      ahead.length > 0
-        ? phrases.t('share.next', { who, others, count: ahead.length })
-        : phrases.t('share.alone', { who })
-    return {
-      clause,
-      figures: phrases.t('share.isNext', { who }),
-      sentences: [...skips, holdingsSentence(context, ranked.sorterPath.at(-1) as SorterNodeShare, ranked)],
-    }
-  }
-  const { by, first, second } = explainPrecedence(ranked, rival)
-  const isWeighted = first.weight !== second.weight
-  const figures = `${shareText(context, first, isWeighted)} ${by === 'share' ? '<' : '='} ${shareText(context, second, isWeighted)}`
-  const params = { who, figures, other: phrases.framework(rival.framework), own: first.count, others: second.count }
-  const decidedBy = by === 'name' ? (first.kind === 'role' ? 'roleName' : 'frameworkId') : by
-  const rule = phrases.t(isWeighted ? 'tell.weighted' : 'tell.drf')
-  const sentences = [
-    holdingsSentence(context, first, ranked),
-    holdingsSentence(context, second, rival),
-    decidedBy === 'share' ? rule : phrases.t(`tell.tie.${decidedBy}`, params),
-  ]
-  return { clause: phrases.say(`share.by.${decidedBy}`, params), figures, sentences }
+  const isRival = ({ framework, skipped }: RankedFramework): boolean =>
+    framework !== winner.framework && !IDLE.test(skipped ?? '')
+  const ahead = entries.slice(0, winnerIndex).filter(isRival)
+  const runnerUp = entries.slice(winnerIndex + 1).find(isRival)
+  return ahead.length === 0 && runnerUp
+    ? explainAgainstRival(context, winner, runnerUp)
+    : explainUnopposed(context, winner, ahead)
 }

@@ -1,26 +1,34 @@
 /**
- * Writes the label and the caption of the rows in the Overview's sequence diagram that are about tasks: launches,
- * status updates, kills and failures. A row merges events of one kind (`plan.events`), of which `first` is the
- * earliest. `TASK_ROWS` maps each kind to its function. An event's `at` is the index of its trace record.
+ * Writes the texts for the rows of the Overview's sequence diagram that are about tasks: launches, status updates,
+ * kills and failures. A row merges events of one kind (`plan.events`), and `TASK_ROWS` maps each kind to its function.
+ * A topic is a task's app or job, a step is one state in a task's history, and an ordinal is the index of a trace
+ * record.
+ *
+ * Text keys begin with their place: `row.` is the label, `short.` the label on a phone, `head.` the caption's headline
+ * and `tell.` a sentence under it.
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
-import { type OverviewContext, eventsUntil } from '../context.ts'
-import { endCauseOfStep, instanceCountsAt, versionCreatedBy, taskStepAt } from '../facts.ts'
-import { oneTaskPerInstance } from '../phrases.ts'
-import { type TaskEventKind, EVENT_TRAITS } from '../scan/eventKinds.ts'
-import type { ChapterLog, ChapterEvent, TrackedUpdate } from '../scan/types.ts'
-import type { RowTexts, RowDescribers, RowContext } from './rowTexts.ts'
+import { eventsUntil, ordinalsUntil, type OverviewContext } from '../context.ts'
+import { endCauseOf, endCauseOfStep, instanceCountsAt, taskStepAt, versionCreatedBy } from '../facts.ts'
+import { LAUNCH_STEP } from '../launchStep.ts'
+import { instanceCount, presentTexts, unique } from '../phrases.ts'
+import { EVENT_TRAITS, type TaskEventKind } from '../scan/eventKinds.ts'
+import type { ChapterEvent, ChapterLog, TrackedUpdate } from '../scan/types.ts'
 import {
-  updateCauseText,
-  quoteMesosStatus,
-  statusReportOf,
   mesosStateText,
   notServingReason,
+  quoteMesosStatus,
+  quoteTaskEnd,
+  statusReportOf,
   taskStepAtUpdate,
+  updateCauseText,
 } from './endings.ts'
+import { lastEventOf } from './plan.ts'
+import type { RowContext, RowDescribers, RowTexts } from './rowTexts.ts'
 import { backoffText, unhealthyText } from './rules.ts'
-import { LAUNCH_STEP } from '../launchStep.ts'
+
+const MAX_SAMPLED_UPDATES = 20
 
 /** Kinds whose texts need only the tasks and their agents. */
 type PlainKind = Exclude<
@@ -29,26 +37,26 @@ type PlainKind = Exclude<
 >
 
 /** Whether the tasks of a row are old or new ones, in a chapter that replaces them. */
-function ageOf({ chapter, first: { at, task } }: RowContext): 'old' | 'new' | null {
+function ageOf({ chapter, firstEvent: { at, task } }: RowContext): 'old' | 'new' | null {
   const version = versionCreatedBy(chapter, at)
   if (!version || !task) return null
   return taskStepAt(task, at) && task.version < version.number ? 'old' : 'new'
 }
 
 function textParams(context: RowContext) {
-  const { phrases, tasks, first, scan } = context
+  const { phrases, tasks, firstEvent, scan } = context
   const [task] = tasks
   const isOneOfMany =
     task?.app &&
-    oneTaskPerInstance(tasks).length === 1 &&
-    (instanceCountsAt(scan.taskLog(task).topic, first.at)?.wanted ?? 0) > 1
+    instanceCount(tasks) === 1 &&
+    (instanceCountsAt(scan.taskLog(task).topic, firstEvent.at)?.wanted ?? 0) > 1
   return {
     what: phrases.tasks(tasks, ageOf(context)),
     who: isOneOfMany ? phrases.t('instancesOf', { count: 1, name: task.app }) : phrases.tasksAsSubject(tasks),
     agents: phrases.agentsOf(tasks),
     scheduler: phrases.framework(tasks[0]?.framework ?? ''),
-    count: oneTaskPerInstance(tasks).length,
-    state: first.status ? mesosStateText(context, first.status.state) : '',
+    count: instanceCount(tasks),
+    state: firstEvent.status ? mesosStateText(context, firstEvent.status.state) : '',
   }
 }
 
@@ -58,35 +66,36 @@ function plainRow(context: RowContext<PlainKind>, more: Partial<RowTexts> = {}):
   const label = phrases.t(`row.${kind}`, params)
   const rule =
     kind === 'unhealthy'
-      ? unhealthyText(context, context.scan.taskLog(context.tasks[0] as Task).topic, context.first.at)
-      : phrases.optional(`tell.${kind}`, params)
+      ? unhealthyText(context, context.scan.taskLog(context.tasks[0] as Task).topic, context.firstEvent.at)
+      : phrases.tOrEmpty(`tell.${kind}`, params)
   const caption = phrases.caption(phrases.t(`head.${kind}`, params), rule)
   const isTrouble = EVENT_TRAITS[kind].isTrouble ?? false
-  return { label, shortLabel: phrases.optional(`short.${kind}`, params), caption, isTrouble, ...more }
+  return { label, shortLabel: phrases.tOrEmpty(`short.${kind}`, params), caption, isTrouble, ...more }
 }
 
 /** A kill with its reason; in an upgrade, with the number of new instances that run. */
 function killRow(context: RowContext<'kill'>): RowTexts {
-  const { phrases, first, plan } = context
+  const { phrases, firstEvent, plan } = context
   const draft = plainRow(context)
-  const task = first.task as Task
-  const step = taskStepAt(task, first.at)
-  const cause = endCauseOfStep(step)
+  const task = firstEvent.task as Task
+  const cause = endCauseOf(task, firstEvent.at)
   if (cause === null || cause === 'killed') return draft
-  const { running = 0, wanted = 0 } =
-    instanceCountsAt(context.scan.taskLog(task).topic, (plan.events.at(-1) as ChapterEvent).at) ?? {}
+  const { running = 0, wanted = 0 } = instanceCountsAt(context.scan.taskLog(task).topic, lastEventOf(plan).at) ?? {}
   const reason = phrases.t(`end.${cause}`)
-  const brief = cause === 'upgrade' && running > 0 ? phrases.t('remark.replaced', { running, wanted }) : reason
-  const why = brief !== reason && phrases.sentence(reason)
-  const caption = phrases.caption(draft.caption.headline, why, ...draft.caption.sentences)
-  return { ...draft, label: draft.label + phrases.words.colon + brief, caption }
+  if (cause !== 'upgrade' || running === 0) return { ...draft, label: phrases.withDetail(draft.label, reason) }
+  // The label shows the upgrade's progress, so the reason moves to the caption.
+  return {
+    ...draft,
+    label: phrases.withDetail(draft.label, phrases.t('remark.replaced', { running, wanted })),
+    caption: phrases.caption(draft.caption.headline, phrases.sentence(reason), ...draft.caption.sentences),
+  }
 }
 
 function acceptRow(context: RowContext<'accept'>): RowTexts {
-  const { phrases, tasks, scan, first } = context
+  const { phrases, tasks, scan, firstEvent } = context
   const params = textParams(context)
   const resources = tasks.map((task) => task.resources)
-  const isFirst = first.at === scan.firstAccept
+  const isFirst = firstEvent.at === scan.firstAccept
   return plainRow(context, {
     caption: phrases.caption(
       phrases.t('head.accept', params),
@@ -103,9 +112,10 @@ function progressUntil({ events }: ChapterLog, cursor: number): ChapterLog['even
 
 /** An agent pulls an image or fetches files: with the time that it took, once the tasks have moved on. */
 function pullRow(context: RowContext<'pull' | 'fetch'>): RowTexts {
-  const { phrases, scan, chapter, tasks, first, cursor, plan } = context
+  const { phrases, scan, chapter, tasks, firstEvent, cursor, plan } = context
   const next = progressUntil(chapter, cursor).filter(
-    ({ at, task, kind }) => at > first.at && task && kind !== plan.kind && kind !== 'launch' && tasks.includes(task),
+    ({ at, task, kind }) =>
+      at > firstEvent.at && task && kind !== plan.kind && kind !== 'launch' && tasks.includes(task),
   )
   const params = {
     ...textParams(context),
@@ -115,16 +125,17 @@ function pullRow(context: RowContext<'pull' | 'fetch'>): RowTexts {
   const isOver = new Set(next.map(({ task }) => task)).size === tasks.length
   // A pull ends with its task's next event. The list is reversed so that the map keeps the earliest one per task.
   const durationsMs = [
-    ...new Map(next.toReversed().map(({ task, at }) => [task, scan.timeOf(at) - scan.timeOf(first.at)])).values(),
+    ...new Map(next.toReversed().map(({ task, at }) => [task, scan.timeOf(at) - scan.timeOf(firstEvent.at)])).values(),
   ]
   const label = phrases.t(`row.${context.kind}`, params)
   const [least, most] = [phrases.duration(Math.min(...durationsMs)), phrases.duration(Math.max(...durationsMs))]
   const time = least === most ? most : phrases.t('range', { least, most })
   const caption = phrases.caption(phrases.t(`head.${context.kind}`), phrases.t(`tell.${context.kind}`))
   return {
-    label: isOver ? label + phrases.words.colon + time : label,
+    label: isOver ? phrases.withDetail(label, time) : label,
     caption,
     lane: 'agents',
+    dependsOnLaterEvents: true,
     isTrouble: isOver && next.every(({ status }) => status?.state === 'TASK_FAILED'),
   }
 }
@@ -135,14 +146,14 @@ export function stillPullingText({ phrases, cursor, scan }: OverviewContext, cha
   const newest = new Map(
     progressUntil(chapter, cursor).flatMap((event) => (event.task ? [[event.task, event] as const] : [])),
   )
-  const tasks = [...newest].flatMap(([task, { kind }]) =>
-    kind === 'pull' && taskStepAt(task, cursor)?.state === 'launching' ? [task] : [],
+  const tasks = [...newest].flatMap(([one, { kind }]) =>
+    kind === 'pull' && taskStepAt(one, cursor)?.state === 'launching' ? [one] : [],
   )
   const agents = tasks.map(({ agent }) => agent)
-  const [first] = tasks
-  if (!first) return false
-  const time = phrases.duration(scan.timeOf(cursor) - scan.timeOf(newest.get(first)?.at ?? cursor))
-  const params = { agents: phrases.agents(agents), image: first.image ?? '', count: new Set(agents).size, time }
+  const [task] = tasks
+  if (!task) return false
+  const time = phrases.duration(scan.timeOf(cursor) - scan.timeOf(newest.get(task)?.at ?? cursor))
+  const params = { agents: phrases.agents(agents), image: task.image ?? '', count: new Set(agents).size, time }
   return phrases.t('tell.stillPulling', params)
 }
 
@@ -158,72 +169,87 @@ function isPlanned(context: OverviewContext, { task, status: update }: ChapterEv
   )
 }
 
-function statusRow(context: RowContext): RowTexts {
-  const { phrases, first, plan } = context
-  const update = first.status as TrackedUpdate
-  const { state } = update
+/** An update about a task that is on its way or runs. */
+function activeStatusRow(context: RowContext, { state, messages }: TrackedUpdate): RowTexts {
+  const { phrases, scan, chapter, firstEvent, cursor } = context
   const params = textParams(context)
-  const isPassedOn = context.scan.isSentToScheduler(update.messages, context.cursor)
-  const headline =
-    phrases.optional(`head.${state}`, params) || phrases.t(isPassedOn ? 'head.status' : 'head.reported', params)
-  if (/^TASK_(?:STAGING|STARTING|RUNNING|KILLING)$/.test(state)) {
-    const isFromMaster = context.scan.trace.stepOf(first.at) === LAUNCH_STEP.updateToScheduler
-    const label = phrases.t('row.statusOn', params)
-    const others = state === 'TASK_RUNNING' && stillPullingText(context, context.chapter)
-    const caption = phrases.caption(
-      isPassedOn ? headline : phrases.t('head.reported', params),
-      others,
-      phrases.optional(isFromMaster ? 'tell.back' : `tell.${state}`, params),
-    )
-    return { label, shortLabel: phrases.t('row.status', params), caption }
+  const headline = scan.isSentToScheduler(messages, cursor)
+    ? phrases.tOrEmpty(`head.${state}`, params) || phrases.t('head.status', params)
+    : phrases.t('head.reported', params)
+  // The master itself reports the tasks of an agent that is back.
+  const isFromMaster = scan.trace.stepOf(firstEvent.at) === LAUNCH_STEP.updateToScheduler
+  const explanation = phrases.tOrEmpty(isFromMaster ? 'tell.back' : `tell.${state}`, params)
+  const mentionsSlowerTasks = state === 'TASK_RUNNING'
+  return {
+    label: phrases.t('row.statusOn', params),
+    shortLabel: phrases.t('row.status', params),
+    caption: phrases.caption(headline, mentionsSlowerTasks && stillPullingText(context, chapter), explanation),
+    dependsOnLaterEvents: mentionsSlowerTasks,
   }
-  // The row may merge thousands of updates, so we look up the causes of only the first 20.
-  const causes = new Set(
-    plan.events
-      .slice(0, 20)
-      .map((event) => updateCauseText(context, event.task as Task, event.status as TrackedUpdate)),
+}
+
+/** The distinct causes of a row's updates. A row may merge thousands, so we look at only the first ones. */
+function causesText(context: RowContext): string {
+  const sample = context.plan.events.slice(0, MAX_SAMPLED_UPDATES)
+  const causes = sample.map(({ task, status }) => task && status && updateCauseText(context, task, status))
+  return context.phrases.truncatedList(unique(presentTexts(causes)))
+}
+
+/** An update about a task that has ended or is out of reach. */
+function endStatusRow(context: RowContext, update: TrackedUpdate): RowTexts {
+  const { phrases, scan, firstEvent, cursor } = context
+  const { state, messages } = update
+  const params = textParams(context)
+  const defaultHeadline = phrases.t(scan.isSentToScheduler(messages, cursor) ? 'head.status' : 'head.reported', params)
+  const caption = phrases.caption(
+    phrases.tOrEmpty(`head.${state}`, params) || defaultHeadline,
+    quoteMesosStatus(context, statusReportOf(context, update)),
+    phrases.tOrEmpty(`tell.${state}`, params) || (isTerminal(state) && phrases.t('tell.ended')),
   )
-  const cause = phrases.truncatedList([...causes].filter((one) => one !== ''))
-  const brief = phrases.t('row.status', params)
-  const withCause = (text: string): string => (cause === '' ? text : text + phrases.words.colon + cause)
-  const isTrouble = !isPlanned(context, first)
-  const hint = phrases.optional(`tell.${state}`, params) || (isTerminal(state) && phrases.t('tell.ended'))
-  const caption = phrases.caption(headline, quoteMesosStatus(context, statusReportOf(context, update)), hint)
-  // The row of the kill has told the reason of a planned stop.
-  const label =
-    isTrouble || (context.scan.taskLog(first.task as Task).kill?.[0] ?? Infinity) > first.at ? withCause(brief) : brief
-  return { label, shortLabel: cause === '' || !isTrouble ? brief : cause, caption, isTrouble }
+  const [label, causes] = [phrases.t('row.status', params), causesText(context)]
+  if (!isPlanned(context, firstEvent))
+    return { label: phrases.withDetail(label, causes), shortLabel: causes, caption, isTrouble: true }
+  // The row of an earlier kill has already given the cause.
+  const killMessages = scan.taskLog(firstEvent.task as Task).kill ?? []
+  const hasKillRow = ordinalsUntil(killMessages, firstEvent.at).length > 0
+  return { label: hasKillRow ? label : phrases.withDetail(label, causes), shortLabel: label, caption }
+}
+
+function statusRow(context: RowContext<'status'>): RowTexts {
+  const update = context.firstEvent.status as TrackedUpdate
+  const isActive = /^TASK_(?:STAGING|STARTING|RUNNING|KILLING)$/.test(update.state)
+  return isActive ? activeStatusRow(context, update) : endStatusRow(context, update)
 }
 
 /** A launch that fails after an earlier one, with the time between them. */
 function failedAgainRow(context: RowContext): RowTexts {
-  const { phrases, first, chapter, scan } = context
-  const task = first.task as Task
-  const step = taskStepAt(task, first.at)
+  const { phrases, firstEvent, chapter, scan } = context
+  const task = firstEvent.task as Task
+  const step = taskStepAt(task, firstEvent.at)
   const label = phrases.t('row.failedAgain', {
-    name: phrases.name(scan.taskLog(task).topic),
+    name: phrases.topicName(scan.taskLog(task).topic),
     cause: notServingReason(context, task, step),
   })
-  const timer = eventsUntil(chapter.events, task.accepted).findLast(({ kind }) => kind === 'backoff')?.at
-  const delayMs = timer === undefined ? 0 : context.scan.delayMs(timer)
-  const offerMs = timer === undefined ? 0 : scan.timeOf(task.accepted) - scan.timeOf(timer) - delayMs
+  const timerOrdinal = eventsUntil(chapter.events, task.accepted).findLast(({ kind }) => kind === 'backoff')?.at
+  const delayMs = timerOrdinal === undefined ? 0 : context.scan.delayMs(timerOrdinal)
+  const offerMs = timerOrdinal === undefined ? 0 : scan.timeOf(task.accepted) - scan.timeOf(timerOrdinal) - delayMs
   const times = { time: phrases.duration(delayMs), more: phrases.duration(offerMs) }
   // `offerMs` is the wait for an offer after the backoff. Below 100 ms it is not worth a mention.
   const waited = delayMs > 0 && phrases.t(offerMs >= 100 ? 'tell.failedAgain.offer' : 'tell.failedAgain', times)
-  const report = step?.state === 'ended' && quoteMesosStatus(context, { ...step.end, state: step.end.status })
+  const report = step?.state === 'ended' && quoteTaskEnd(context, step.end)
   const lane = `framework:${task.framework}` as const
   return { label, caption: phrases.caption(phrases.t('head.failedAgain'), waited, report), lane, isTrouble: true }
 }
 
 function backoffRow(context: RowContext): RowTexts {
   const { phrases, plan, chapter } = context
-  const timer = plan.events.findLast(({ at }) => at <= context.cursor)?.at ?? 0
+  const timerOrdinal = lastEventOf(plan).at
   const framework = chapter.topic?.framework ?? ''
   const label = phrases.t('row.backoff', {
     scheduler: phrases.framework(framework),
-    time: phrases.duration(context.scan.delayMs(timer)),
+    time: phrases.duration(context.scan.delayMs(timerOrdinal)),
   })
-  const rule = chapter.topic !== null && backoffText(context, chapter.topic, timer)
+  const rule = chapter.topic !== null && backoffText(context, chapter.topic, timerOrdinal)
   const caption = phrases.caption(
     phrases.t('head.backoff', { scheduler: phrases.framework(framework) }),
     phrases.t('tell.backoff'),
@@ -232,6 +258,7 @@ function backoffRow(context: RowContext): RowTexts {
   return { label, caption, lane: `framework:${framework}` }
 }
 
+// A row without an arrow stands on a lifeline (lane).
 const onScheduler = (context: RowContext<PlainKind>): RowTexts =>
   plainRow(context, { lane: `framework:${context.tasks[0]?.framework ?? ''}` })
 const onAgent = (context: RowContext<PlainKind>): RowTexts => plainRow(context, { lane: 'agents' })
@@ -251,6 +278,7 @@ export const TASK_ROWS: RowDescribers<TaskEventKind> = {
   resend: plainRow,
   report: plainRow,
   confirm: plainRow,
+  // The results of Mesos' health checks are status updates. They use the texts of Marathon's own checks.
   health: (context) => plainRow({ ...context, kind: 'healthy' }),
   healthFails: (context) => plainRow({ ...context, kind: 'unhealthy' }),
   failedAgain: failedAgainRow,

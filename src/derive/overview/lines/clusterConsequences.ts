@@ -1,0 +1,74 @@
+/**
+ * Describes what an action did to the master, agents, frameworks and messages, such as "After 75 s the master marks
+ * agent-1 unreachable". It reads the events of the action's chapter in the Overview. An event's `subject` is the agent,
+ * framework or message that it is about.
+ */
+import { type OverviewContext, subjectsOf, tasksOf } from '../context.ts'
+import { clusterEventParams, eventExplanation } from '../rows/clusterRows.ts'
+import { type ClusterEventKind, EVENT_TRAITS, isKind } from '../scan/eventKinds.ts'
+import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
+import type { Consequence } from './line.ts'
+
+type ReportedKind = ClusterEventKind | 'sigkill'
+
+/** The events that count as consequences. Of each group, only the newest is reported. */
+const CONSEQUENCE_GROUPS: readonly (readonly ReportedKind[])[] = [
+  ['masterLeads'],
+  ['abdicates'],
+  ['agentDisconnected', 'agentUnreachable', 'agentGone', 'agentRemoved'],
+  ['agentDrained', 'agentBack'],
+  ['frameworkDisconnected', 'frameworkBack', 'frameworkRemoved', 'frameworkError'],
+  ['lost', 'late', 'doubled', 'probe', 'readinessProbe', 'inverseDecline', 'sigkill'],
+]
+/** A consequence that follows its action by at least this time is reported with its delay. */
+const MENTIONED_DELAY_MS = 1000
+
+/** Describes all events of one kind together. `event` is the one whose time is reported. */
+function describe(
+  context: OverviewContext,
+  chapter: ChapterLog,
+  event: ChapterEvent,
+  sameKind: readonly ChapterEvent[],
+): Consequence {
+  const { phrases, scan } = context
+  const { kind } = event
+  const params = {
+    ...clusterEventParams(context, chapter, event, subjectsOf(sameKind)),
+    what: phrases.tasks(tasksOf(sameKind)),
+    at: phrases.timestamp(scan.timeOf(event.at)),
+  }
+  // Some texts have a variant `.later`, which mentions the delay.
+  const textWithDelay = (key: string): string =>
+    (params.ms >= MENTIONED_DELAY_MS && phrases.tOrEmpty(`${key}.later`, params)) || phrases.tOrEmpty(key, params)
+  // After a restart of the master, the news is who has not come back.
+  const hasNotReturned = kind === 'agentUnreachable' && chapter.action?.do === 'restartMaster'
+  return {
+    kind,
+    // A kind without a sentence of its own uses the label of its row in the diagram.
+    text: textWithDelay(`result.${kind}`) || phrases.tOrEmpty(`row.${kind}`, params),
+    brief: textWithDelay(hasNotReturned ? 'brief.agentMissed' : `brief.${kind}`),
+    headline: phrases.tOrEmpty(`head.${kind}`, params),
+    explanation: eventExplanation(context, event, params),
+    isTrouble: EVENT_TRAITS[kind].isTrouble ?? false,
+    ordinal: event.at,
+  }
+}
+
+export function clusterConsequences(
+  context: OverviewContext,
+  chapter: ChapterLog,
+  events: readonly ChapterEvent[],
+): readonly Consequence[] {
+  // In other kinds of chapters the scheduler has crashed or left, and does not get the master's error.
+  const canReceiveError = chapter.kind === 'recovery' || chapter.kind === 'other'
+  const reported = canReceiveError ? events : events.filter(({ kind }) => kind !== 'frameworkError')
+  return CONSEQUENCE_GROUPS.flatMap((kinds) => {
+    const newest = reported.findLast(({ kind }) => isKind(kind, ...kinds))
+    // Every fault loses messages. That is news only if the action was to lose one.
+    if (!newest || (newest.kind === 'lost' && chapter.action?.do !== 'loseNext')) return []
+    const sameKind = reported.filter(({ kind }) => kind === newest.kind)
+    // What repeats, such as a lost health check, is dated by its first occurrence.
+    const firstOccurrence = sameKind.find(({ subject }) => subject === newest.subject) ?? newest
+    return describe(context, chapter, firstOccurrence, sameKind)
+  })
+}

@@ -1,0 +1,62 @@
+/**
+ * Writes the summary (line) of an Overview chapter about a request for a group of apps: "Submit the group /shop: 2 of 3
+ * apps are done". Each app has a child chapter, whose lines are combined here. `cursor` is the playback position.
+ */
+import { isSequel, nextChapterAt, type OverviewContext } from '../context.ts'
+import { chapterEndAt, rootChapterOf } from '../scan/scan.ts'
+import type { ChapterLog } from '../scan/types.ts'
+import { actionText } from './actionText.ts'
+import type { ChapterLine } from './line.ts'
+
+const MAX_TROUBLED_APPS_IN_CAPTION = 3
+
+/** The outcome of several apps: the worst one, once all have one. */
+function combinedOutcome(lines: readonly ChapterLine[]): Pick<ChapterLine, 'outcome' | 'why' | 'isTrouble'> {
+  for (const outcome of ['failing', 'waiting'] as const) {
+    const line = lines.find((one) => one.outcome === outcome)
+    if (line) return { outcome, why: () => line.why?.() ?? null, isTrouble: true }
+  }
+  if (lines.some(({ outcome }) => !outcome)) return { outcome: null }
+  return { outcome: lines.some(({ outcome }) => outcome === 'running') ? 'running' : 'stopped' }
+}
+
+/** The chapter that has an app's outcome: a continuation (sequel) or a later request may have taken over. */
+function decidingChapter(chapter: ChapterLog, cursor: number): ChapterLog {
+  const next = nextChapterAt(chapter, cursor)?.chapter
+  const isTakenOver = next && (isSequel(next) || chapterEndAt(chapter, cursor)?.state === 'interrupted')
+  return isTakenOver ? decidingChapter(next, cursor) : chapter
+}
+
+/** Null unless the chapter has group members by the cursor. */
+export function groupLine(
+  context: OverviewContext,
+  chapter: ChapterLog,
+  lineOf: (child: ChapterLog) => ChapterLine,
+): ChapterLine | null {
+  const { phrases, cursor } = context
+  const members = chapter.children
+    .filter(({ listed, events }) => listed <= cursor && events[0]?.kind === 'member')
+    .map((member) => decidingChapter(member, cursor))
+  if (!chapter.action || members.length === 0) return null
+  const lines = members.map(lineOf)
+  const running = lines.filter(({ outcome }) => outcome === 'running').length
+  const stopped = lines.filter(({ outcome }) => outcome === 'stopped').length
+  const troubled = lines.filter(({ isTrouble }) => isTrouble).slice(0, MAX_TROUBLED_APPS_IN_CAPTION)
+  const isCancelled = members.some((member) => rootChapterOf(member).action?.do === 'cancelDeployment')
+  const label = actionText(context, chapter)
+  const resultKey = stopped > 0 ? 'line.group.stopped' : isCancelled ? 'line.group.cancelled' : 'line.group'
+  const result = phrases.t(resultKey, { done: running, stopped, count: lines.length })
+  const progress = troubled.length > 0 ? 'stuck' : running + stopped < lines.length ? 'underWay' : 'done'
+  return {
+    label,
+    result,
+    isResultTrouble: troubled.length > 0,
+    title: phrases.paragraph([label, result]),
+    toMs: lines.reduce((latestMs, { toMs = 0 }) => Math.max(latestMs, toMs), 0),
+    ...combinedOutcome(lines),
+    // The members' lines change without any event in this chapter.
+    dependsOnTime: true,
+    caption: () =>
+      phrases.caption(phrases.t(`head.group.${progress}`), ...troubled.map((line) => phrases.sentence(line.title))),
+  }
+}

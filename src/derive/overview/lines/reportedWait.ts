@@ -1,0 +1,135 @@
+/**
+ * Decides whether the summary of an Overview chapter says that its app or job (`topic`) waits, and for which cause
+ * (`why`). Every launch lacks instances for a while, so only two kinds of waits are reported:
+ *
+ * - A recorded wait (`chapter.wait`), whose cause the scan of the trace has seen to last.
+ * - An unrecorded wait that matters already: its cause is an obstacle (it rarely ends by itself, like a lack of CPUs),
+ *   or a phase of the launch, such as an image pull, takes unusually long.
+ *
+ * A moment is a trace record, given by its index (`ordinal`), and a time in ms (`at`).
+ */
+import type { Why } from '#model/questions.ts'
+import { hasSameCause } from '../../history/shortage.ts'
+import { stepAt } from '../../history/steps.ts'
+import type { Diagnosis } from '../../why/explain.ts'
+import { diagnoseAt, isEndOfRun, lastProgressOrdinal, ordinalsUntil } from '../context.ts'
+import { NORMAL_WAIT_MS, type Scan } from '../scan/scan.ts'
+import type { ChapterLog, Moment, Topic } from '../scan/types.ts'
+import { type ChapterWait, findLastMomentWhere, isLaunchPhase, isObstacle, lastingWaitsInChapter } from '../waits.ts'
+
+/** A phase of the launch that takes this long is reported as a wait. */
+const SLOW_PHASE_MS = 20_000
+
+type RecordedWait = NonNullable<ChapterLog['wait']>
+
+export interface WaitQuery {
+  readonly scan: Scan
+  readonly chapter: ChapterLog
+  readonly topic: Topic
+  /** The chapter's last moment if it is over, and otherwise the playback position. */
+  readonly now: Moment
+  readonly isOver: boolean
+}
+
+interface ReportedWait {
+  readonly moment: Moment
+  readonly diagnosis: Diagnosis
+  /** Whether the cause held at `moment`, but no longer does. */
+  readonly isCauseGone?: boolean
+}
+
+function waitAt({ scan, topic }: WaitQuery, moment: Moment): ReportedWait {
+  return { moment, diagnosis: diagnoseAt(scan, topic, moment) }
+}
+
+function holdsAt({ scan, topic }: WaitQuery, wait: RecordedWait, moment: Moment): boolean {
+  return hasSameCause(wait, diagnoseAt(scan, topic, moment))
+}
+
+/** The time of the user's latest action during the chapter; null unless that may still be taking effect. */
+function recentActionMs({ scan, chapter, now }: WaitQuery): number | null {
+  const action = stepAt(scan.history.actions, now.ordinal)
+  if (!action || action.ordinal <= chapter.first || isEndOfRun(scan, now.ordinal)) return null
+  return scan.timeOf(now.ordinal) - action.atMs < NORMAL_WAIT_MS ? action.atMs : null
+}
+
+/** Reports a cause that is gone at the last moment at which it held; null if no such moment is found. */
+function pastWait(query: WaitQuery, wait: RecordedWait): ReportedWait | null {
+  const { scan, chapter, now } = query
+  const holds = (moment: Moment): boolean => holdsAt(query, wait, moment)
+  // The search starts from the later of two sightings of the cause: the latest periodic sample, and the recording.
+  const sample = lastingWaitsInChapter(scan, chapter, now).findLast(({ why }) => why === wait.why)
+  const sightings = sample ? [sample.seen, wait.seen] : [wait.seen]
+  const start = sightings.sort((a, b) => b.at - a.at).find((moment) => moment.at < now.at && holds(moment))
+  return start ? { ...waitAt(query, findLastMomentWhere(scan, start, now, holds)), isCauseGone: true } : null
+}
+
+/** A chapter that is over keeps reporting its recorded cause. */
+function finalWait(query: WaitQuery, wait: RecordedWait): ReportedWait | null {
+  const { scan, now } = query
+  const actionMs = recentActionMs(query)
+  if (actionMs !== null) {
+    // The action that ends a wait changes its facts, such as a quota's limit. We report the facts from before it.
+    const beforeAction = { ordinal: scan.trace.ordinalAt(actionMs - 1), at: actionMs - 1 }
+    if (beforeAction.at >= wait.seen.at && holdsAt(query, wait, beforeAction)) return waitAt(query, beforeAction)
+  }
+  return holdsAt(query, wait, now) ? waitAt(query, now) : pastWait(query, wait)
+}
+
+/** A chapter that is under way reports the current cause; null once its launch goes ahead. */
+function ongoingWait(query: WaitQuery, wait: RecordedWait): ReportedWait | null {
+  const current = waitAt(query, query.now)
+  if (holdsAt(query, wait, query.now)) return current
+  const { why } = current.diagnosis
+  if (why === null || isLaunchPhase(why)) return null
+  // While an action takes effect, brief causes come and go. We stay with the recorded one.
+  return recentActionMs(query) === null ? current : pastWait(query, wait)
+}
+
+/** Whether the newest offers are answered, and some were declined after the last progress. */
+function hasDeclined(scan: Scan, chapter: ChapterLog, cursor: number): boolean {
+  const round = chapter.events.findLast(({ at, kind }) => at <= cursor && kind === 'offer')?.round
+  if (!round) return false
+  const declines = ordinalsUntil(round.declines, cursor)
+  if (declines.length === 0 || declines.length + ordinalsUntil(round.accepts, cursor).length < round.size) return false
+  const hasArrived = (sent: number): boolean => scan.arrivalOrLoss(sent) <= cursor
+  return declines.every(hasArrived) && round.sent > lastProgressOrdinal(chapter, cursor)
+}
+
+/** The launch phase that is still going on, if it takes unusually long. */
+function slowPhaseOf({ isOver }: WaitQuery, lastWait: ChapterWait | undefined): Why | null {
+  if (!lastWait?.isOpen || !isLaunchPhase(lastWait.why)) return null
+  // An app that only waited for its dependencies has launched nothing, so its final summary must not say "launching".
+  const hasNeverLaunched = isOver && lastWait.why === 'DeploymentWaits'
+  return hasNeverLaunched || lastWait.toMs - lastWait.fromMs >= SLOW_PHASE_MS ? lastWait.why : null
+}
+
+/** Whether the scan would have looked for a cause by now, had it not postponed that because the run is large. */
+function isRecordingOverdue({ scan, chapter, now, isOver }: WaitQuery): boolean {
+  const isPostponed = (chapter.diagnoseAfterMs ?? 0) > NORMAL_WAIT_MS
+  return !isOver && isPostponed && now.at - scan.timeOf(chapter.first) >= NORMAL_WAIT_MS
+}
+
+function unrecordedWait(query: WaitQuery): ReportedWait | null {
+  const { scan, chapter, now, isOver } = query
+  // Unlike `chapter.wait`, these periodic samples include the phases of a launch.
+  const sampledWaits = lastingWaitsInChapter(scan, chapter, now)
+  const slowPhase = slowPhaseOf(query, sampledWaits.at(-1))
+  const hasRunEnded = isEndOfRun(scan, now.ordinal)
+  const isWorthDiagnosing =
+    hasRunEnded || slowPhase !== null || isRecordingOverdue(query) || hasDeclined(scan, chapter, now.ordinal)
+  if (!isWorthDiagnosing) return null
+  const current = waitAt(query, now)
+  const { why } = current.diagnosis
+  if (why === null) return null
+  // A final summary names a cause only if that has held throughout.
+  if (isOver && sampledWaits.some((sample) => sample.why !== why)) return null
+  return hasRunEnded || why === slowPhase || isObstacle(why) ? current : null
+}
+
+/** Null if the summary should not mention a wait. `cursor` is the ordinal of the playback position. */
+export function reportedWait(query: WaitQuery, cursor: number): ReportedWait | null {
+  const { wait } = query.chapter
+  if (!wait || wait.at > cursor) return unrecordedWait(query)
+  return query.isOver ? finalWait(query, wait) : ongoingWait(query, wait)
+}

@@ -1,0 +1,66 @@
+/**
+ * Writes the summary of an Overview chapter whose app (`topic`) is stopping or has stopped, or whose job has ended. A
+ * step is one state in a task's history. `moment` is what the summary describes: a trace record (its index is the
+ * `ordinal`, also given as `cursor`) and a time in ms (`at`).
+ *
+ * Text keys begin with their place: `brief.` is the short result, `line.` the long title, `head.` the caption's
+ * headline and `tell.` a sentence under it.
+ */
+import { isSequel } from '../context.ts'
+import { isServing, taskStepAt } from '../facts.ts'
+import { quoteTaskEnd } from '../rows/endings.ts'
+import { incidentSentences } from './incidents.ts'
+import type { WorkloadLineParts } from './line.ts'
+import { endCountsText, taskEnds, tasksInStates } from './tasks.ts'
+import type { WorkloadContext } from './workloadStatus.ts'
+
+/** Whether the scheduler has restarted without its stored state, so that nobody stops the app's tasks. */
+function isForgotten({ counts, topic, cursor }: WorkloadContext): boolean {
+  return counts.presence === 'gone' && topic.tasks.some((task) => isServing(taskStepAt(task, cursor)))
+}
+
+function textsFor({ phrases }: WorkloadContext, key: 'stopping' | 'stopped' | 'gone' | 'leftRunning' | 'forgotten') {
+  return { result: phrases.t(`brief.${key}`), statement: (name: string) => phrases.t(`line.${key}`, { name }) }
+}
+
+export function describeStopping(context: WorkloadContext): WorkloadLineParts {
+  return textsFor(context, isForgotten(context) ? 'forgotten' : 'stopping')
+}
+
+export function describeStopped(context: WorkloadContext): WorkloadLineParts {
+  const { phrases, scan, chapter, counts, moment, topic, cursor } = context
+  if (isForgotten(context)) return { ...textsFor(context, 'forgotten'), outcome: 'stopped' }
+  const steps = topic.tasks.flatMap((task) => taskStepAt(task, cursor) ?? [])
+  const endedSteps = steps.filter((step) => step.state === 'ended')
+  const hasTasksLeft = endedSteps.length < steps.length
+  const lastEnd = endedSteps.findLast(({ ordinal }) => ordinal >= chapter.first)?.end
+  const time = phrases.duration(moment.at - scan.timeOf(chapter.first))
+  const isOnlyScaledToZero = counts.presence === 'present'
+  return {
+    ...textsFor(context, hasTasksLeft ? 'leftRunning' : isOnlyScaledToZero ? 'stopped' : 'gone'),
+    outcome: 'stopped',
+    remark: lastEnd && !hasTasksLeft ? phrases.t('remark.took', { time }) : '',
+    sentences: () => [
+      lastEnd?.status === 'TASK_FAILED' && quoteTaskEnd(context, lastEnd),
+      ...incidentSentences(context),
+    ],
+  }
+}
+
+export function describeEnded(context: WorkloadContext): WorkloadLineParts {
+  const { phrases, chapter, moment } = context
+  const ends = taskEnds(context)
+  const hasFailed = ends.some(({ status }) => status === 'TASK_FAILED' || status === 'TASK_ERROR')
+  const unplannedEnd = ends.findLast(({ planned }) => !planned)
+  const coversWholeJob = chapter.events.some(({ kind }) => kind === 'accept') && !isSequel(chapter)
+  const params = { places: phrases.placement(tasksInStates(context, 'ended')), ends: endCountsText(context) }
+  return {
+    result: params.ends,
+    statement: (name) => phrases.t(coversWholeJob ? 'line.ended' : 'line.noTasksLeft', { name, ...params }),
+    headline: (name) => phrases.t('head.ended', { name }),
+    outcome: hasFailed ? 'failing' : ends.every(({ cause }) => cause === 'finished') ? 'finished' : 'stopped',
+    remark: coversWholeJob ? phrases.t('remark.ended', { at: phrases.timestamp(moment.at) }) : '',
+    isTrouble: hasFailed,
+    sentences: () => [unplannedEnd && quoteTaskEnd(context, unplannedEnd), ...incidentSentences(context)],
+  }
+}

@@ -1,0 +1,78 @@
+/**
+ * Turns the messages of a row in the Overview's sequence diagram into arrows (`hops`) between lifelines (lanes). An
+ * arrow's `step` is its number in the classic twelve-step diagram of a launch, whose last four steps are a status
+ * update.
+ */
+import { getOrAdd } from '#base/collections.ts'
+import { baseComponentOf } from '#model/roles.ts'
+import type { LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
+import { ordinalsUntil, type OverviewContext } from '../context.ts'
+import { LAUNCH_STEP } from '../launchStep.ts'
+import { EVENT_TRAITS, type EventKind } from '../scan/eventKinds.ts'
+import type { Scan } from '../scan/scan.ts'
+import type { ChapterLog } from '../scan/types.ts'
+import type { RowPlan } from './plan.ts'
+
+export function overviewLaneOf({ scan }: OverviewContext, component: string): LaneId {
+  const role = scan.role(component)
+  if (role === 'client') return 'client'
+  if (role === 'master' || role === 'allocator' || role === 'observer') return 'master'
+  if (role === 'scheduler' || role === 'driver') return `framework:${baseComponentOf(component)}`
+  return role === 'agent' || role === 'updates' ? 'agents' : 'executors'
+}
+
+type Fate = OverviewArrow['fate']
+
+/** An arrow is in flight (`sent`) while any of its messages is. After that it is lost if any of them is. */
+function combinedFate(a: Fate, b: Fate): Fate {
+  if (a === 'sent' || b === 'sent') return 'sent'
+  return a === 'lost' || b === 'lost' ? 'lost' : 'arrived'
+}
+
+function stepNumber({ trace }: Scan, chapter: ChapterLog, kind: EventKind, sentOrdinal: number): number | null {
+  const isMessageFault = EVENT_TRAITS[kind].about === 'message'
+  if (isMessageFault) return null
+  // The diagram has an early offer that is declined and a later one that is used. Only the cluster's start has the
+  // former.
+  if (kind === 'offer' && chapter.origin !== 'start') return LAUNCH_STEP.offer
+  return trace.stepOf(sentOrdinal) || null
+}
+
+/** One arrow for each pair of lanes between which the row has sent messages so far. */
+export function arrowsOf(
+  context: OverviewContext,
+  chapter: ChapterLog,
+  { kind, events }: RowPlan,
+): readonly OverviewArrow[] {
+  const { scan, cursor } = context
+  // A repeated failure is drawn as a note. Its messages only decide when the row is complete.
+  if (kind === 'failedAgain') return []
+  const laneCache = new Map<string, LaneId>()
+  const laneOf = (component: string) => getOrAdd(laneCache, component, () => overviewLaneOf(context, component))
+  const arrows = new Map<string, OverviewArrow>()
+  for (const sentOrdinal of events.flatMap(({ messages }) => ordinalsUntil(messages, cursor))) {
+    const [from, to] = [laneOf(scan.trace.fromAt(sentOrdinal)), laneOf(scan.trace.toAt(sentOrdinal))]
+    const key = `${from} ${to}`
+    const fate = combinedFate(arrows.get(key)?.fate ?? 'arrived', scan.deliveryAt(sentOrdinal, cursor))
+    arrows.set(key, { from, to, step: stepNumber(scan, chapter, kind, sentOrdinal), fate })
+  }
+  return [...arrows.values()]
+}
+
+/** Hides the step numbers that would look out of order: rows with 9, 5, 6, 5, 7, 9, 5 show –, 5, 6, –, 7, 9, 5. */
+export function hideUnorderedStepNumbers(rows: readonly OverviewRow[], chapter: ChapterLog): readonly OverviewRow[] {
+  const mayShowLaunch = chapter.topic !== null || chapter.origin === 'start' || chapter.kind === 'offer'
+  let hasLaunchBegun = false
+  let minNextStep = 0
+  return rows.map((row) => {
+    const step = row.hops[0]?.step ?? null
+    if (step === null) return row
+    const isStatusUpdate = step >= LAUNCH_STEP.updateToAgent
+    const isInOrder = isStatusUpdate ? hasLaunchBegun : step >= minNextStep
+    if (!mayShowLaunch || !isInOrder) return { ...row, hops: row.hops.map((hop) => ({ ...hop, step: null })) }
+    hasLaunchBegun = true
+    // After a status update the next launch may begin.
+    minNextStep = isStatusUpdate ? 0 : step
+    return row
+  })
+}

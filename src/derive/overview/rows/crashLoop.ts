@@ -1,0 +1,61 @@
+/**
+ * How the diagram of an Overview chapter shows a crash loop. The first launch and its failure are drawn in full. Later
+ * launches that fail too (failed retries) are only counted, and the second and third failure get a note each.
+ *
+ * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
+ */
+import { isTerminal } from '#model/taskState.ts'
+import { eventsUntil, ordinalsUntil, type OverviewContext, tasksOf } from '../context.ts'
+import { launchKey } from '../phrases.ts'
+import { NO_MESSAGES, type Scan } from '../scan/scan.ts'
+import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
+import { firstFailurePerAttempt } from '../waits.ts'
+
+/** After this many failed attempts, an app counts as failing for good. */
+export const CRASH_LOOP_FAILURES = 3
+const MAX_LISTED_DELAYS = 4
+
+export function isAfterFirstFailure({ failures: [firstFailure] }: ChapterLog, event: ChapterEvent): boolean {
+  return firstFailure !== undefined && event.at > firstFailure.at
+}
+
+/** Returns a function that tells whether an event belongs to a failed retry. */
+export function failedRetryPredicate(chapter: ChapterLog, cursor: number): (event: ChapterEvent) => boolean {
+  const failures = eventsUntil(chapter.failures, cursor)
+  const [firstFailure] = failures
+  if (!firstFailure) return () => false
+  const retriedTasks = tasksOf(failures).filter((task) => task.accepted > firstFailure.at)
+  const retriedLaunches = new Set(retriedTasks.map(launchKey))
+  const lastRetryOrdinal = retriedTasks.reduce((last, task) => Math.max(last, task.accepted), 0)
+  return (event) => {
+    if (event.task) return retriedLaunches.has(launchKey(event.task))
+    // Other events count if they lie between the first failure and the last retry. A decline counts if its offer does.
+    return event.at > firstFailure.at && (event.round?.sent ?? event.at) < lastRetryOrdinal
+  }
+}
+
+/** The notes on the second and third failure. Each is complete when the failure's status update has arrived. */
+export function failedAgainNotes(scan: Scan, chapter: ChapterLog, cursor: number): readonly ChapterEvent[] {
+  const [, ...laterFailures] = firstFailurePerAttempt(chapter, cursor, CRASH_LOOP_FAILURES)
+  return laterFailures.map(({ at, task }) => {
+    const { statuses } = scan.taskLog(task)
+    const update = statuses.find(({ state, messages }) => isTerminal(state) && ordinalsUntil(messages, at).length > 0)
+    return { at, kind: 'failedAgain', task, messages: update?.messages ?? NO_MESSAGES, isSkippedByNext: false }
+  })
+}
+
+/** `1 s, 1.2 s, … 5.2 s`: Marathon's delays before the launches of a crash loop; empty if it had none. */
+export function backoffDelaysText({ phrases, cursor, scan }: OverviewContext, chapter: ChapterLog): string {
+  // A timer before the first failure is the rest of an earlier delay.
+  const timers = eventsUntil(chapter.events, cursor).filter(
+    (event) => event.kind === 'backoff' && isAfterFirstFailure(chapter, event),
+  )
+  // When several instances fail together, each timer replaces the one before. Only the last of them counts.
+  const effectiveTimers = timers.filter((timer, k) => {
+    const next = timers[k + 1]
+    return !next || scan.timeOf(next.at) - scan.timeOf(timer.at) >= scan.delayMs(timer.at)
+  })
+  const delays = effectiveTimers.map(({ at }) => phrases.duration(scan.delayMs(at)))
+  if (delays.length <= MAX_LISTED_DELAYS) return phrases.words.series(delays)
+  return phrases.words.series([...delays.slice(0, MAX_LISTED_DELAYS - 1), `… ${delays.at(-1)}`])
+}

@@ -1,0 +1,94 @@
+/**
+ * Adds the events that the diagram of an Overview chapter shows although the scan of the trace did not collect them:
+ * the answers to offers, and notes (rows without an arrow) on waits and on the allocator's order.
+ *
+ * A round is one offers message and its answers. `topic` is the chapter's app or job, if any. An ordinal is the index
+ * of a trace record, and `cursor` is the ordinal of the playback position. Next is the button that steps through rows.
+ */
+import type { Task } from '../../history/types.ts'
+import { chapterEventsUntil, firstOrdinalAtTime, isContested, lastCoveredOrdinal, ordinalsUntil } from '../context.ts'
+import { hasEnded, hasTooFewRunning } from '../facts.ts'
+import { EVENT_TRAITS, type EventKind, isKind } from '../scan/eventKinds.ts'
+import { NO_MESSAGES, NORMAL_WAIT_MS, type Scan } from '../scan/scan.ts'
+import type { ChapterEvent, ChapterLog, OfferRound } from '../scan/types.ts'
+
+/** A shorter wait for an offer gets no note. */
+export const NEGLIGIBLE_WAIT_MS = 50
+
+/** A note at the same record as an event. */
+function noteAt(event: ChapterEvent, kind: EventKind, fields: Partial<ChapterEvent>): ChapterEvent {
+  return { at: event.at, kind, messages: NO_MESSAGES, isSkippedByNext: event.isSkippedByNext, ...fields }
+}
+
+/** A note if the workload still lacks instances `NORMAL_WAIT_MS` after an event, and no later than `maxOrdinal`. */
+function longWaitNote(
+  scan: Scan,
+  chapter: ChapterLog,
+  previous: ChapterEvent,
+  maxOrdinal: number,
+): ChapterEvent | null {
+  const { kind, round, status, task, messages } = previous
+  const ordinal = firstOrdinalAtTime(scan, scan.timeOf(previous.at) + NORMAL_WAIT_MS)
+  if (!chapter.topic || ordinal > maxOrdinal || ordinal < chapter.opened) return null
+  const isDeclinedOffer = kind === 'offer' && ordinalsUntil(round?.declines ?? [], ordinal).length > 0
+  const isExplainedByRow = isDeclinedOffer || EVENT_TRAITS[kind].explainsPause
+  if (isExplainedByRow || !hasTooFewRunning(chapter.topic, ordinal)) return null
+  const note = { at: ordinal, since: previous.at, messages: NO_MESSAGES, isSkippedByNext: false }
+  const isUpdateHeldUp = status && task && !hasEnded(task, previous.at) && !scan.isSentToScheduler(messages, ordinal)
+  return isUpdateHeldUp ? { ...note, kind: 'unheard', task } : { ...note, kind: 'wait' }
+}
+
+/** A note on the pause between two events: a long wait, or a wait that an offer has ended. */
+function pauseNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, event: ChapterEvent): ChapterEvent | null {
+  const pauseMs = scan.timeOf(event.at) - scan.timeOf(previous.at)
+  if (pauseMs < NEGLIGIBLE_WAIT_MS) return null
+  const longWait = pauseMs >= NORMAL_WAIT_MS ? longWaitNote(scan, chapter, previous, event.at - 1) : null
+  if (longWait) return longWait
+  const hasAwaitedOffer = chapter.topic && event.kind === 'offer' && !isKind(previous.kind, 'offer', 'backoff', 'wait')
+  return hasAwaitedOffer ? noteAt(event, 'round', { since: previous.at }) : null
+}
+
+/** A note that says where an offer comes from: the scheduler has held it, or it has won it in DRF order. */
+function offerSourceNote(chapter: ChapterLog, previous: ChapterEvent | null, event: ChapterEvent): ChapterEvent | null {
+  const { kind, round, task } = event
+  if (!round) return null
+  if (chapter.topic) {
+    const usesHeldOffer = kind === 'accept' && round.sent < chapter.first
+    return usesHeldOffer ? noteAt(event, 'kept', { round, ...(task && { task }) }) : null
+  }
+  const isFirstOfAllocation = kind === 'offer' && previous?.round?.allocation !== round.allocation
+  return isFirstOfAllocation && isContested(round) ? noteAt(event, 'compare', { round }) : null
+}
+
+/** One event for the declines of a round, and one (`timeout`) for its rescinded offers. */
+function answerEvents(scan: Scan, offer: ChapterEvent, round: OfferRound, cursor: number): readonly ChapterEvent[] {
+  return (['decline', 'timeout'] as const).flatMap((kind) => {
+    const messages = ordinalsUntil(kind === 'decline' ? round.declines : round.rescinds, cursor)
+    const [ordinal] = messages
+    if (ordinal === undefined) return []
+    // If an action caused the rescind, Next stops for it in that action's chapter.
+    const isSkippedByNext = offer.isSkippedByNext || scan.rescindedByAction.has(ordinal)
+    return { at: ordinal, kind, messages, isSkippedByNext, round }
+  })
+}
+
+/** The chapter's own and derived events up to the cursor, in the order of their records. */
+export function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: number): readonly ChapterEvent[] {
+  const events: (ChapterEvent | null)[] = []
+  const tasksCheckedByMesos = new Set<Task | undefined>()
+  let previous: ChapterEvent | null = null
+  for (const event of chapterEventsUntil(chapter, cursor)) {
+    const { kind, round, task } = event
+    // If Mesos runs a health check, its status update has a row, which Marathon's own event would only repeat.
+    const isMesosHealthUpdate = isKind(kind, 'health', 'healthFails')
+    const isMarathonHealthEvent = isKind(kind, 'healthy', 'unhealthy')
+    if (isMesosHealthUpdate) tasksCheckedByMesos.add(task)
+    if (isMarathonHealthEvent && tasksCheckedByMesos.has(task)) continue
+    if (previous) events.push(pauseNote(scan, chapter, previous, event))
+    events.push(offerSourceNote(chapter, previous, event), event)
+    if (kind === 'offer' && round) events.push(...answerEvents(scan, event, round, cursor))
+    previous = event
+  }
+  if (previous) events.push(longWaitNote(scan, chapter, previous, lastCoveredOrdinal(chapter, cursor)))
+  return events.filter((event) => event !== null).sort((a, b) => a.at - b.at)
+}

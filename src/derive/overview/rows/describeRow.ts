@@ -1,0 +1,48 @@
+/**
+ * Finds the function that writes the texts for a row of the Overview's sequence diagram, and caches its result: the
+ * page asks at every playback position (`cursor`), and one row may cover the offers of a thousand agents.
+ */
+import { getOrAdd } from '#base/collections.ts'
+import { lastAtMost } from '#base/search.ts'
+import type { Phrases } from '../phrases.ts'
+import { isClusterKind, isKind } from '../scan/eventKinds.ts'
+import { clusterRow } from './clusterRows.ts'
+import { OFFER_ROWS, offerRows } from './offerRows.ts'
+import { OPENING_ROWS } from './openingRows.ts'
+import type { RowContext, RowTexts } from './rowTexts.ts'
+import { TASK_ROWS } from './taskRows.ts'
+
+const DESCRIBERS = { ...TASK_ROWS, ...OFFER_ROWS, ...OPENING_ROWS }
+
+/** By language (`Phrases`), and then by chapter and row. */
+const CACHE = new WeakMap<Phrases, Map<string, { readonly progress: string; readonly texts: readonly RowTexts[] }>>()
+
+function writeTexts(context: RowContext): readonly RowTexts[] {
+  const { kind } = context
+  if (kind === 'offer') return offerRows(context)
+  if (isClusterKind(kind)) return [clusterRow({ ...context, kind })]
+  // TypeScript cannot see that the function and the context are of the same kind.
+  return [(DESCRIBERS[kind] as (context: RowContext) => RowTexts)(context)]
+}
+
+/** Counts the row's events and their messages so far. Unless they say otherwise, texts depend on nothing else. */
+function progressOf({ plan: { kind, events }, cursor }: RowContext): string {
+  const growingMessageLists = events.flatMap(({ round, status, messages }) => {
+    if (round && isKind(kind, 'decline', 'timeout')) return [round.declines, round.accepts, round.rescinds]
+    // A status update gains a message with each hop.
+    return status ? [messages] : []
+  })
+  return [events.length, ...growingMessageLists.map((ordinals) => lastAtMost(ordinals, cursor))].join()
+}
+
+/** Returns one entry, except for an offer among competing frameworks, which may be split into a row per agent. */
+export function describeRow(context: RowContext): readonly RowTexts[] {
+  const cache = getOrAdd(CACHE, context.phrases, () => new Map())
+  const key = `${context.chapter.id}/${context.plan.id}`
+  const progress = progressOf(context)
+  const cached = cache.get(key)
+  if (cached?.progress === progress) return cached.texts
+  const texts = writeTexts(context)
+  if (!texts.some(({ dependsOnLaterEvents }) => dependsOnLaterEvents)) cache.set(key, { progress, texts })
+  return texts
+}

@@ -1,0 +1,52 @@
+/**
+ * Tells which events of an Overview chapter are similar enough to share a row of its sequence diagram. A round is one
+ * offers message and its answers. `topic` is the chapter's app or job, if any. `cursor` is the playback position.
+ */
+import { ordinalsUntil, unansweredOfferCount } from '../context.ts'
+import { endCauseOf, taskStepAt } from '../facts.ts'
+import { EVENT_TRAITS, type EventKind, isKind } from '../scan/eventKinds.ts'
+import { roundSignature } from '../scan/offers.ts'
+import type { Scan } from '../scan/scan.ts'
+import type { ChapterEvent, ChapterLog, OfferRound } from '../scan/types.ts'
+
+/** Whether events of this kind are an offer, an answer to one, or the note on the DRF order before one. */
+export function isPartOfRound(kind: EventKind): boolean {
+  return isKind(kind, 'offer', 'decline', 'timeout', 'compare')
+}
+
+/** What must be equal for two events of one kind to have the same label. */
+function labelDetail(scan: Scan, chapter: ChapterLog, event: ChapterEvent, cursor: number): string {
+  const { kind, status, round, task, subject, at } = event
+  // Lost, late and duplicated messages are labelled with the message's name.
+  if (EVENT_TRAITS[kind].about === 'message') return subject ?? ''
+  // An offer that is used must not be counted as a repetition of unused ones: its ACCEPT would have no offer.
+  if (kind === 'offer' && chapter.topic) return ordinalsUntil(round?.accepts ?? [], cursor).length > 0 ? 'used' : ''
+  if (!task) return ''
+  // A repeated kill that gets through is no repetition of those that a cut link swallowed.
+  if (kind === 'killAgain')
+    return scan.history.links.cutAt([task.framework, task.agent], ['master'], at) === null ? '' : 'lost'
+  const isKnownToMaster = taskStepAt(task, at) !== undefined
+  if (!isKnownToMaster) return ''
+  // The labels about a kill say whether the instance is an old or a new one.
+  if (kind === 'kill') return `${task.version} ${endCauseOf(task, at)}`
+  return status?.state === 'TASK_KILLING' || status?.state === 'TASK_KILLED' ? String(task.version) : ''
+}
+
+/** Events with the same key may share a row. */
+export function similarityKey(scan: Scan, chapter: ChapterLog, event: ChapterEvent, cursor: number): string {
+  const { kind, status, round, task } = event
+  // A topic has only one framework, and the note on the DRF order is about all of them.
+  const framework = chapter.topic || kind === 'compare' ? '' : (task?.framework ?? round?.framework ?? '')
+  return `${kind} ${status?.state ?? ''} ${framework} ${labelDetail(scan, chapter, event, cursor)}`
+}
+
+/** Unused rounds with the same key are drawn as one exchange that repeats. Null if a round must have its own rows. */
+export function unusedRoundKey(scan: Scan, chapter: ChapterLog, round: OfferRound, cursor: number): string | null {
+  // A chapter about competing frameworks shows each of the allocator's decisions.
+  if (chapter.origin === 'contest') return null
+  // A chapter about offers that nobody needs has one exchange per framework.
+  if (chapter.origin === 'idle') return round.framework
+  const isUnused = ordinalsUntil(round.accepts, cursor).length === 0 && unansweredOfferCount(round, cursor) <= 0
+  // The signature is equal for rounds that offer the same.
+  return isUnused ? roundSignature(scan.trace, round) : null
+}

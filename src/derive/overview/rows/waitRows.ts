@@ -1,0 +1,64 @@
+/**
+ * Writes the texts for the notes on waits in the Overview's sequence diagram. Only chapters about an app or job
+ * (`topic`) have such notes. A note stands on a lifeline (`lane`). An ordinal is the index of a trace record.
+ *
+ * Text keys begin with their place: `row.` is the label, `head.` the caption's headline and `tell.` a sentence under
+ * it.
+ */
+import { whyText } from '../../text/whyText.ts'
+import { diagnoseAt, eventsUntil, firstOrdinalAtTime, ordinalsUntil } from '../context.ts'
+import { shortCauseText } from '../lines/why.ts'
+import type { Topic } from '../scan/types.ts'
+import { isObstacle } from '../waits.ts'
+import type { RowContext, RowTexts } from './rowTexts.ts'
+
+/** An offer counts as that of the next allocation if it comes within this many allocation intervals. */
+const INTERVAL_SLACK = 1.1
+
+/** A wait that is still going on, with its diagnosed cause. */
+export function ongoingWaitRow({ phrases, scan, firstEvent, chapter }: RowContext): RowTexts {
+  const topic = chapter.topic as Topic
+  const diagnosis = diagnoseAt(scan, topic, firstEvent.at)
+  const { why, facts } = diagnosis
+  // The chapter's summary names a cause that does not end by itself (an obstacle), unless it reports failures.
+  const isNamedInSummary = why !== null && isObstacle(why) && eventsUntil(chapter.failures, firstEvent.at).length === 0
+  const headline = phrases.t('head.waiting', { name: phrases.topicName(topic) })
+  return {
+    label: phrases.t(isNamedInSummary ? 'row.stalled' : 'row.wait', { why: shortCauseText(phrases, diagnosis, topic) }),
+    caption: phrases.caption(headline, why && whyText(phrases.words, why, facts, topic.framework)),
+    lane: `framework:${topic.framework}`,
+  }
+}
+
+/** A wait that an offer has ended. It was for the next allocation, for Marathon's next REVIVE, or has another cause. */
+export function endedWaitRow({ phrases, scan, firstEvent, chapter }: RowContext): RowTexts {
+  const topic = chapter.topic as Topic
+  const offerOrdinal = firstEvent.at
+  const offerMs = scan.timeOf(offerOrdinal)
+  const waitedMs = offerMs - scan.timeOf(firstEvent.since ?? offerOrdinal)
+  const [name, time] = [phrases.topicName(topic), phrases.duration(waitedMs)]
+  const { allocationIntervalMs } = scan.scenario.master
+  const isWithinOneInterval = (ms: number): boolean => ms <= allocationIntervalMs * INTERVAL_SLACK
+
+  if (isWithinOneInterval(waitedMs)) {
+    const rule = phrases.t('tell.round', { time: phrases.duration(allocationIntervalMs) })
+    const caption = phrases.caption(phrases.t('head.round', { name }), rule)
+    return { label: phrases.t('row.round', { time }), caption, lane: 'master' }
+  }
+
+  const lane = `framework:${topic.framework}` as const
+  const framework = scan.frameworks.get(topic.framework)
+  const lastRevive = ordinalsUntil(scan.revives.get(topic.framework) ?? [], offerOrdinal).at(-1)
+  const offerFollowsRevive = lastRevive !== undefined && isWithinOneInterval(offerMs - scan.timeOf(lastRevive))
+  if (framework?.kind === 'marathon' && offerFollowsRevive) {
+    const rule = phrases.t('tell.reviveInterval', { time: phrases.duration(framework.flags.minReviveOffersIntervalMs) })
+    const caption = phrases.caption(phrases.t('head.reviveWait', { name }), rule)
+    return { label: phrases.t('row.reviveWait', { time, scheduler: phrases.framework(framework.id) }), caption, lane }
+  }
+
+  // The cause is gone at the end of the wait, so we diagnose its midpoint.
+  const midpoint = Math.min(offerOrdinal, firstOrdinalAtTime(scan, offerMs - waitedMs / 2))
+  const why = shortCauseText(phrases, diagnoseAt(scan, topic, midpoint), topic)
+  const caption = phrases.caption(phrases.t('head.waited', { name }))
+  return { label: phrases.t('row.waited', { why, time }), caption, lane }
+}

@@ -1,0 +1,102 @@
+/**
+ * Finds the trace record at which an Overview chapter about an app or job (`topic`) is settled, so that playback can
+ * pause there. That is the first of these: the workload is stuck, it fails for the third time, or it reaches its goal.
+ *
+ * Records are given by their index (ordinal), and null means "not in the trace so far". A stop is the record that
+ * completes a row of the chapter's diagram. A sequel is a chapter that continues the previous one.
+ */
+import { firstOrdinalAtTime, isSequel, lastProgressOrdinal } from './context.ts'
+import { instanceCountsAt } from './facts.ts'
+import { workloadStatusAt } from './lines/workloadStatus.ts'
+import { unique } from './phrases.ts'
+import { CRASH_LOOP_FAILURES } from './rows/crashLoop.ts'
+import type { Scan } from './scan/scan.ts'
+import type { ChapterLog } from './scan/types.ts'
+import type { PlaybackStops } from './stops.ts'
+import { isLaunchPhase } from './waits.ts'
+
+/**
+ * A launch or a deployment counts as stuck after this time without progress. It outlasts an executor's registration
+ * timeout.
+ */
+const STUCK_AFTER_MS = 70_000
+/** Time for a status update to get from the scheduler to the user. */
+const REPORT_MS = 200
+
+type StopsByRow = ReadonlyMap<string, number>
+
+function thirdFailureAt(rowStops: StopsByRow): number | null {
+  // Each failure from the second on has a row `failedAgain`.
+  const fromSecondOn = [...rowStops].flatMap(([rowId, stop]) => (rowId.startsWith('failedAgain') ? stop : []))
+  const stop = fromSecondOn[CRASH_LOOP_FAILURES - 2]
+  return stop === undefined || stop === Infinity ? null : stop
+}
+
+function stuckTimeoutAfter(scan: Scan, ordinal: number): number {
+  return firstOrdinalAtTime(scan, scan.timeOf(ordinal) + STUCK_AFTER_MS)
+}
+
+/** The first record before `limit` at which the workload waits for a known cause, or has made no progress for long. */
+function stuckAt(scan: Scan, chapter: ChapterLog, rowStops: StopsByRow, limit: number): number | null {
+  const { events, wait } = chapter
+  // `wait` is set once a cause has lasted. A briefer wait that the trace shows to end, as in an upgrade, is no outcome.
+  const areWaitsBrief = wait === null && limit < scan.trace.count
+  const isStuck = (ordinal: number): boolean => {
+    if (scan.timeOf(ordinal) - scan.timeOf(lastProgressOrdinal(chapter, ordinal)) >= STUCK_AFTER_MS) return true
+    if (areWaitsBrief) return false
+    const why = workloadStatusAt(scan, chapter, ordinal).diagnosis?.why
+    return why ? !isLaunchPhase(why) : false
+  }
+  // A diagnosis is costly, so we try only the records at which playback would pause.
+  const timeouts = events.filter(({ kind }) => kind !== 'offer').map(({ at }) => stuckTimeoutAfter(scan, at))
+  const candidates = unique([...rowStops.values(), ...timeouts, ...(wait ? [wait.at] : [])])
+    .filter((ordinal) => ordinal >= chapter.listed && ordinal < limit)
+    .sort((a, b) => a - b)
+  return candidates.find(isStuck) ?? null
+}
+
+/**
+ * The new instances run from `runningOrdinal` on. The deployment is over when the old ones have ended, or when it
+ * hangs.
+ */
+function deploymentOverAt(
+  scan: Scan,
+  stops: PlaybackStops,
+  chapter: ChapterLog,
+  runningOrdinal: number,
+): number | null {
+  const { topic, next } = chapter
+  if (!topic || !instanceCountsAt(topic, runningOrdinal)?.deploying) return runningOrdinal
+  // A deployment that hangs has a sequel which says what it waits for.
+  if (next && isSequel(next.chapter) && next.chapter.wait) return workloadSettledAt(scan, stops, next.chapter)
+  const done = topic.workload?.counts.find(({ ordinal, deploying }) => ordinal > runningOrdinal && !deploying)
+  const beforeNextChapter = next ? next.at - 1 : Infinity
+  const earliest = Math.min(done?.ordinal ?? Infinity, beforeNextChapter, stuckTimeoutAfter(scan, runningOrdinal))
+  return earliest < scan.trace.count ? Math.max(earliest, runningOrdinal) : null
+}
+
+/**
+ * Moves past the rows that complete just after a record, so that playback does not pause in the middle of an update.
+ */
+function afterPendingRows(scan: Scan, rowStops: StopsByRow, ordinal: number): number {
+  const soonStops = [...rowStops.values()].filter((stop) => scan.timeOf(stop) - scan.timeOf(ordinal) <= REPORT_MS)
+  return Math.max(ordinal, ...soonStops)
+}
+
+export function workloadSettledAt(scan: Scan, stops: PlaybackStops, chapter: ChapterLog): number | null {
+  const rowStops = stops.ofChapter(chapter).byRow
+  const { next } = chapter
+  // A failure can reopen a chapter, so only its latest ending counts.
+  const ending = chapter.ends.at(-1)
+  const endOrdinal = ending?.end ? ending.at : scan.trace.count
+  const thirdFailure = thirdFailureAt(rowStops)
+  const stuck = stuckAt(scan, chapter, rowStops, Math.min(endOrdinal, thirdFailure ?? endOrdinal))
+  if (stuck !== null) return afterPendingRows(scan, rowStops, stuck)
+  if (thirdFailure !== null) return thirdFailure
+  if (!ending?.end) return null
+  // The workload's next chapter began before this one had an outcome.
+  if (ending.end.state === 'interrupted' && next)
+    return isSequel(next.chapter) ? workloadSettledAt(scan, stops, next.chapter) : next.at - 1
+  const goal = ending.end.state === 'running' ? deploymentOverAt(scan, stops, chapter, endOrdinal) : endOrdinal
+  return goal === null ? null : afterPendingRows(scan, rowStops, goal)
+}
