@@ -184,7 +184,7 @@ export class Phrases {
     }
     const names = [...groupBy(oneTaskPerInstance(tasks), groupName)].map(([name, group]) => {
       if (group.length > 1) return `${name} × ${this.words.number(group.length)}`
-      return tasks.find(({ id, app }) => !app && id.startsWith(`${name}-`))?.id ?? name
+      return group[0].app ? name : group[0].id
     })
     return this.truncatedList(names)
   }

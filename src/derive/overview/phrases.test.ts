@@ -1,0 +1,9 @@
+import { expect, it } from 'vitest'
+import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
+import { wordsFor } from '#content/locales/words.ts'
+import { Phrases } from './phrases.ts'
+
+it('names a lone batch task by its own id, also if another id begins alike', () => {
+  const tasks = ['job-big-0', 'job-0', 'etl-0', 'etl-1'].map((id) => ({ id, instance: id, app: '' }))
+  expect(new Phrases(wordsFor('en', CHAPTERS_TEXTS)).tasks(tasks)).toBe('job-big-0, job-0, etl × 2')
+})
