@@ -134,14 +134,14 @@ function executorKind({ generated, info }: ExecutorEntry): string {
 }
 
 export function containerPlan(api: AgentApi, executor: ExecutorEntry, pulls: readonly NestedPull[] = []): ProcessPlan {
-  const { key, executorId, frameworkId, checkpoint, info } = executor
+  const { executorId, frameworkId, checkpoint, info } = executor
   const { spec } = api.data
   const { info: frameworkInfo } = frameworkOf(api, executor)
   const input: ExecutorInput = {
     agent: spec.id,
     slaveId: api.data.info.id ?? '',
     driver: executor.driver,
-    executorComponent: `executor:${key}@${spec.id}`,
+    executorComponent: executor.component,
     framework: frameworkInfo.name,
     frameworkId,
     frameworkInfo,

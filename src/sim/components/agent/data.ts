@@ -37,6 +37,8 @@ export class ExecutorEntry {
   readonly machine: string
   readonly driver: string
   readonly process: string
+  /** Id of the component that simulates the executor itself. */
+  readonly component: string
   readonly info: ExecutorInfo
   readonly generated: boolean
   readonly checkpoint: boolean
@@ -67,6 +69,7 @@ export class ExecutorEntry {
     this.machine = executorMachine(identity.key, agent)
     this.driver = driverId(identity.key, agent)
     this.process = containerProcess(identity.key, agent)
+    this.component = `executor:${identity.key}@${agent}`
     this.info = identity.info
     this.generated = identity.generated
     this.checkpoint = framework.info.checkpoint

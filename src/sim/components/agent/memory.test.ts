@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { aTask, anAgent, path, runTask, statuses, tell } from './world.fixture.ts'
+import { aTask, anAgent, path, runGroup, runTask, statuses, tell } from './world.fixture.ts'
 
 const exceed = [{ atMs: 30_000, do: 'exceedMemory', task: 't0' }]
 const docker = { container: { type: 'DOCKER', image: 'web' } } as const
@@ -33,4 +33,10 @@ describe('a task that exceeds the memory limit of its container', () => {
     const refused = records.flatMap((record) => (record.type === 'action' && 'impossible' in record ? [record] : []))
     expect(refused).toMatchObject([{ impossible: 'no agent watches the container of t0 now' }])
   })
+})
+
+it('a task with its own cgroup runs out of memory without its executor', () => {
+  const task = aTask('t0', 'sleep 100', { container: { type: 'MESOS', linuxInfo: { shareCgroups: false } } })
+  const result = tell(anAgent({ actions: exceed, untilMs: 31_000 }), { cues: [runGroup(3000, [task])] })
+  expect(statuses(result, 'executor').at(-1)).toBe('t0 TASK_FAILED REASON_CONTAINER_LIMITATION_MEMORY')
 })

@@ -6,6 +6,7 @@ import { refuse } from '#model/errors/refusal.ts'
 import type { TaskInfo } from '#model/messages/objects.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, SimEvent } from '../../kernel/definition.ts'
+import type { ExecutorData } from '../executor/data.ts'
 import { hasOwnCgroup, KILLED_STATUS, memoryKillMs, memoryLimitationAt, memoryMb } from '../executor/ending.ts'
 import { type AgentApi, agentId, type ExecutorEntry, ownExecutor, type Termination } from './data.ts'
 import { findExecutor } from './lookUp.ts'
@@ -55,9 +56,12 @@ export const exceedMemory: ActionDefinition<ActionOf<'exceedMemory'>> = {
   },
   perform: (api, { task }) => {
     const owner = executorOfTask(api, task)
-    if (owner?.info.container?.type === 'DOCKER')
-      api.sendEvent(`task:${task}`, { type: 'end', exitCode: KILLED_STATUS })
-    else if (hasOwnCgroup(owner?.info.container)) api.sendEvent(`task:${task}`, { type: 'memoryLimit' })
-    else if (owner) api.sendEvent(owner.machine, { type: 'memoryLimit' })
+    if (!owner) return
+    // Only the executor keeps the TaskInfo of a launched task.
+    const executorData = api.dataOf(owner.component) as ExecutorData | null // -- the parent of a `task:` process
+    const taskContainer = executorData?.tasks.get(task)?.info.container
+    if (owner.info.container?.type === 'DOCKER') api.sendEvent(`task:${task}`, { type: 'end', exitCode: KILLED_STATUS })
+    else if (hasOwnCgroup(taskContainer)) api.sendEvent(`task:${task}`, { type: 'memoryLimit' })
+    else api.sendEvent(owner.machine, { type: 'memoryLimit' })
   },
 }
