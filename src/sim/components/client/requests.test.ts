@@ -75,3 +75,10 @@ describe('a connection of the client', () => {
     expect(step('lost', 'connectRetry')).toEqual(['looking', 'stopWaiting', 'askForInfo', 'waitAndRetry'])
   })
 })
+
+it.each([
+  ['/v2/apps/', 'POST /v2/apps'],
+  ['/v2/apps/web/restart/', 'POST /v2/apps/{id}/restart'],
+])('the trailing slash of %s is ignored', (path, name) => {
+  expect(requestFor({ type: 'request', method: 'POST', path })).toEqual({ name, body: { path: path.slice(0, -1) } })
+})

@@ -52,7 +52,7 @@ const TEMPLATES: readonly (readonly [path: RegExp, template: string])[] = [
   [/^\/v2\/apps\/.+\/tasks\/[^/]+$/, '/v2/apps/{id}/tasks/{taskId}'],
   [/^\/v2\/apps\/.+\/tasks$/, '/v2/apps/{id}/tasks'],
   [/^\/v2\/apps\/.+$/, '/v2/apps/{id}'],
-  [/^\/v2\/pods\/?$/, '/v2/pods'],
+  [/^\/v2\/pods$/, '/v2/pods'],
   [/^\/v2\/pods\/.+::instances$/, '/v2/pods/{id}::instances'],
   [/^\/v2\/pods\/.+::instances\/[^/]+$/, '/v2/pods/{id}::instances/{instanceId}'],
   [/^\/v2\/pods\/.+$/, '/v2/pods/{id}'],
@@ -62,7 +62,7 @@ const TEMPLATES: readonly (readonly [path: RegExp, template: string])[] = [
 ]
 
 function customRequest(event: SimEvent): NamedRequest {
-  const path = event['path'] as string
+  const path = String(event['path']).replace(/\/$/, '')
   const template = TEMPLATES.find(([pattern]) => pattern.test(path))?.[1] ?? path
   const name = `${event['method'] as string} ${template}` as RequestName
   return namedRequest(name, path, event['query'] as Query | undefined, event['body'] ?? event['list'])
