@@ -24,7 +24,9 @@ function subscribe(api: DriverApi): void {
   api.send(MASTER, 'SUBSCRIBE', { frameworkInfo: info, suppressedRoles, ...constrained, force: failover })
   const failoverMs = info.failoverTimeout * 1000
   // Waits at most a tenth of the failover timeout, so that several attempts are made before it expires.
-  const bound = failoverMs > 0 ? Math.min(data.backoffMs, Math.floor(failoverMs / 10)) : data.backoffMs
+  // With a limit of 0 ms, the retries would keep virtual time from advancing.
+  const limitMs = failoverMs > 0 ? Math.max(1, Math.floor(failoverMs / 10)) : Infinity
+  const bound = Math.min(data.backoffMs, limitMs)
   api.startTimer('subscribeBackoff', nextInt(api.rng, 0, bound))
   data.backoffMs = Math.min(bound * 2, BACKOFF_CAP_MS)
 }
