@@ -75,6 +75,11 @@ export function emptyRegistry(): Registry {
   return { agents: {}, unreachable: {}, gone: {}, deactivated: {}, draining: {}, machines: {}, weights: {}, quotas: {} }
 }
 
+/** Removes an admitted or unreachable agent. In Mesos, its deactivation and drain are part of its entry. */
+function removeAgent({ agents, unreachable, deactivated, draining }: Registry, slaveId: string): void {
+  for (const entries of [agents, unreachable, deactivated, draining]) delete entries[slaveId]
+}
+
 /** Applies an operation to the registry in place. */
 export function applyOperation(registry: Registry, operation: RegistryOperation): void {
   switch (operation.kind) {
@@ -91,17 +96,11 @@ export function applyOperation(registry: Registry, operation: RegistryOperation)
       registry.unreachable[operation.slaveId] = { name: operation.name, atMs: operation.atMs }
       return
     case 'markGone':
-      delete registry.agents[operation.slaveId]
-      delete registry.unreachable[operation.slaveId]
-      delete registry.deactivated[operation.slaveId]
-      delete registry.draining[operation.slaveId]
+      removeAgent(registry, operation.slaveId)
       registry.gone[operation.slaveId] = { name: operation.name, atMs: operation.atMs }
       return
     case 'remove':
-      delete registry.agents[operation.slaveId]
-      delete registry.deactivated[operation.slaveId]
-      delete registry.draining[operation.slaveId]
-      return
+      return removeAgent(registry, operation.slaveId)
     case 'deactivate':
       registry.deactivated[operation.slaveId] = true
       return
@@ -125,7 +124,7 @@ export function applyOperation(registry: Registry, operation: RegistryOperation)
       return
     case 'prune':
       for (const id of operation.slaveIds) {
-        delete registry.unreachable[id]
+        if (id in registry.unreachable) removeAgent(registry, id)
         delete registry.gone[id]
       }
   }
