@@ -158,13 +158,16 @@ function returnToAllocator(
 
 function complete(api: MasterApi): void {
   const { framework, task } = ownRecords(api)
-  const { maxCompletedTasksPerFramework } = api.scenario.master
+  leaveAgent(api, task)
+  moveToCompleted(api, framework, task)
+}
+
+function moveToCompleted(api: MasterApi, framework: FrameworkRecord, task: TaskRecord): void {
   framework.tasks.delete(task.taskId)
   framework.unreachable.delete(task.taskId)
-  framework.completed.delete(task.taskId)
+  framework.completed.delete(task.taskId) // A reused task id moves to the end.
   framework.completed.set(task.taskId, task)
-  dropOldest(framework.completed, maxCompletedTasksPerFramework)
-  leaveAgent(api, task)
+  dropOldest(framework.completed, api.scenario.master.maxCompletedTasksPerFramework)
   api.removeMachine(taskMachineId(task))
 }
 
@@ -244,10 +247,8 @@ export function removeTasksOf(api: MasterApi, framework: FrameworkRecord): void 
   for (const task of framework.unreachable.values()) {
     appendMasterStatus(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED')
     if (!isTerminal(task.state)) setState(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED')
-    framework.completed.set(task.taskId, task)
-    api.removeMachine(taskMachineId(task))
+    moveToCompleted(api, framework, task)
   }
-  framework.unreachable.clear()
 }
 
 /**
