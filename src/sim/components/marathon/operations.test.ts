@@ -294,3 +294,11 @@ describe('actions on a Marathon', () => {
     ])
   })
 })
+
+it('a task that is named twice in a request to kill and scale counts once', () => {
+  const web = submit(2000, { id: '/web', ...FOREVER, instances: 3 })
+  const [task] = runMarathon({ actions: [web], untilMs: 12_000 }).tasks('web')
+  const request = { method: 'POST', path: '/v2/tasks/delete', query: { scale: 'true' }, body: { ids: [task, task] } }
+  const run = runMarathon({ actions: [web, onMarathon({ atMs: 12_000, do: 'request', ...request })], untilMs: 13_000 })
+  expect(run.app('/web', 13_000).wanted).toBe(2)
+})

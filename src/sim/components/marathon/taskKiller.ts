@@ -92,13 +92,15 @@ function noTaskId(id: string): string {
 /** `POST /v2/tasks/delete` */
 export function deleteTasks(api: MarathonApi, request: Request): void {
   const { ids = [] } = (request.body ?? {}) as { readonly ids?: readonly string[] }
-  const victims = new Map<string, InstanceRecord[]>()
+  const instances = new Set<InstanceRecord>() // Several ids may name the same instance.
   for (const id of ids) {
     const name = parseTaskId(id)
     if (!name) return refuse(api, request, 400, `Invalid task id '${id}'. [${noTaskId(id)}]`)
     const instance = api.data.store.instances.get(name.instance)
-    if (instance) pushTo(victims, instance.spec.app.id, instance)
+    if (instance) instances.add(instance)
   }
+  const victims = new Map<string, InstanceRecord[]>()
+  for (const instance of instances) pushTo(victims, instance.spec.app.id, instance)
   killAll(api, request, victims)
 }
 
