@@ -208,3 +208,11 @@ describe('users’ requests to BCS', () => {
     expect(story.seen('executor').map(([, state]) => state)).toContain('TASK_FAILED')
   })
 })
+
+it('a process in the foreground ends with the exit code of the action', () => {
+  const fail = { atMs: 9000, do: 'failTask', task: '1767225605010000000.0.0.game.play.bcs', exitCode: 3 } as const
+  const { records } = run([fail], 9100, gameProcess({ simulate: { foreground: true } }))
+  expect(records.find((record) => record.type === 'sent' && record.name === 'exit')).toMatchObject({
+    body: { exitCode: 3 },
+  })
+})

@@ -71,8 +71,8 @@ export const osProcessMachine = os.createMachine({
       entry: 'startClock',
       exit: 'stopClock',
       on: {
-        [RUN_TIME_ELAPSED]: { target: 'gone', actions: 'foregroundDone' },
-        [ENDED_BY_USER]: { target: 'gone', actions: 'foregroundDone' },
+        [RUN_TIME_ELAPSED]: { target: 'gone', actions: ['endByItself', 'foregroundDone'] },
+        [ENDED_BY_USER]: { target: 'gone', actions: ['endWith', 'foregroundDone'] },
       },
     },
     running: {
@@ -122,8 +122,7 @@ const EFFECTS = {
   startCmdDone: (api) => reportExitToDaemon(api, 'StartCmd', { exitCode: 0, gone: false }),
   startCmdFailed: (api) =>
     reportExitToDaemon(api, 'StartCmd', { exitCode: contextOf(api).behaviour.startExitCode, gone: true }),
-  foregroundDone: (api) =>
-    reportExitToDaemon(api, 'StartCmd', { exitCode: contextOf(api).behaviour.exitCode, gone: true }),
+  foregroundDone: (api) => reportExitToDaemon(api, 'StartCmd', { exitCode: contextOf(api).exitCode, gone: true }),
   startClock,
   stopClock: (api) => api.cancelTimer(RUN_TIME_ELAPSED),
   runStopCmd: (api) => api.startTimer(STOP_SCRIPT_ENDED, contextOf(api).behaviour.stopMs),
