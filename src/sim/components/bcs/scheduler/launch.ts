@@ -13,13 +13,14 @@ import {
   containsResources,
   formatResources,
   NO_RESOURCES,
-  type Range,
+  normalise,
   ports as portResource,
   type Resources,
   resourcesOf,
   scalarMilli,
   subtractResources,
 } from '#model/resources.ts'
+import { undedicatedResources } from '#model/reservations.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import { take } from '../../batch/fit.ts'
 import { toResources } from '../../resourceText.ts'
@@ -45,8 +46,11 @@ interface SizedProcess {
   readonly ports: Readonly<Record<string, number>>
 }
 
+const usablePorts = (offered: Resources): Resources =>
+  undedicatedResources(offered).filter(({ name }) => name === 'ports')
+
 function portsIn(offered: Resources): number[] {
-  const ranges = offered.flatMap((entry): readonly Range[] => (entry.name === 'ports' ? (entry.ranges ?? []) : []))
+  const ranges = usablePorts(offered).flatMap((entry) => entry.ranges ?? [])
   return ranges.flatMap(([low, high]) =>
     Array.from({ length: Math.min(high - low + 1, MAX_PORTS_PER_RANGE) }, (_, i) => low + i),
   )
@@ -69,9 +73,15 @@ function choosePorts(api: BcsApi, template: ProcessTemplate, free: number[]): Re
   return portsByName
 }
 
-function claimedPorts({ ports }: ProcessTemplate, portsByName: Readonly<Record<string, number>>): Resources {
-  const asked = ports.filter(({ hostPort }) => hostPort === 0).map(({ name }) => portsByName[name] ?? 0)
-  return asked.length === 0 ? NO_RESOURCES : [portResource(asked.sort((a, b) => a - b).map((port) => [port, port]))]
+/** The randomly chosen ports as resources, each with the role and reservation that it was offered with. */
+function claimedPorts({ ports }: ProcessTemplate, portsByName: SizedProcess['ports'], offered: Resources): Resources {
+  const chosen = ports.filter(({ hostPort }) => hostPort === 0).map(({ name }) => portsByName[name] ?? 0)
+  const claims = usablePorts(offered).flatMap((entry) =>
+    chosen
+      .filter((port) => entry.ranges?.some(([low, high]) => low <= port && port <= high))
+      .map((port) => ({ ...entry, ...portResource([[port, port]], entry.role) })),
+  )
+  return normalise(claims)
 }
 
 /** What a taskgroup and its executor take from an offer. */
@@ -106,7 +116,7 @@ function assignResources(api: BcsApi, { processes }: ProcessSpec, offer: Offer):
     const part = take(rest, { ...NO_OTHER_NEEDS, cpus, mem }) ?? NO_RESOURCES
     const ports = choosePorts(api, template, free) ?? {}
     rest = subtractResources(rest, part)
-    return { template, ports, resources: addResources(part, claimedPorts(template, ports)) }
+    return { template, ports, resources: addResources(part, claimedPorts(template, ports, rest)) }
   })
 }
 
