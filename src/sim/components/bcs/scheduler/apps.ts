@@ -164,7 +164,7 @@ export function loseSilentTaskgroups(api: BcsApi): void {
   for (const group of api.data.store.groups.values()) {
     const isLive = group.status === 'running' || group.status === 'starting'
     if (!isLive || api.now - group.lastUpdateAt < SILENCE_MS) continue
-    for (const task of group.tasks.keys()) group.tasks.set(task, 'lost')
+    for (const [task, state] of group.tasks) if (!isFinalStatus(state)) group.tasks.set(task, 'lost')
     updateGroupStatus(api, group)
   }
   armSilentTaskgroupCheck(api)
