@@ -59,6 +59,7 @@ describe("an application's status", () => {
     { facts: { groups: ['running', 'fail'] }, is: 'abnormal' },
     { facts: { groups: ['running'], rescheduling: true }, is: 'abnormal' },
     { facts: { groups: ['finish', 'finish'] }, is: 'finish' },
+    { facts: { groups: ['finish', 'running'] }, is: 'abnormal' },
     { facts: { groups: ['error'] }, is: 'error' },
     { facts: { gaveUp: true }, is: 'error' },
     { facts: { groups: ['running'], stopping: true }, is: 'operating' },

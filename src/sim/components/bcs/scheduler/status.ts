@@ -57,7 +57,7 @@ export interface AppFacts {
   readonly groups: readonly GroupStatus[]
 }
 
-/** Status of an application, as the event of its machine. */
+/** Status of an application, as the event of its machine. Source: update.go, updateApplicationStatus. */
 export function appStatus({ stopping, launching, rescheduling, gaveUp, groups }: AppFacts): string {
   const all = (state: GroupStatus): boolean => groups.length > 0 && groups.every((one) => one === state)
   const some = (...states: readonly GroupStatus[]): boolean => groups.some((one) => states.includes(one))
@@ -67,5 +67,7 @@ export function appStatus({ stopping, launching, rescheduling, gaveUp, groups }:
   if (all('finish')) return 'finish'
   if (some('error')) return 'error'
   if (rescheduling || some('fail', 'lost', 'killed', 'killing')) return 'abnormal'
-  return all('running') ? 'running' : 'deploying'
+  if (all('running')) return 'running'
+  const isPartlyFinished = some('finish') && !some('staging', 'starting')
+  return isPartlyFinished ? 'abnormal' : 'deploying'
 }
