@@ -34,8 +34,8 @@ const PUBLIC = incident({
   id: 'public-agents',
   title: { en: 'Room on public agents only', zh: '只有公共代理节点有空间' },
   story: {
-    en: 'The only agent with room is public. The app waits, and no offer ever comes.',
-    zh: '唯一有空间的代理节点是公共节点。应用一直等待，从未收到邀约。',
+    en: 'The only agent with room is public. The app waits, and no offer is ever large enough.',
+    zh: '唯一有空间的代理节点是公共节点。应用一直等待，从未收到足够大的邀约。',
   },
   rootCause: {
     en: 'All resources of the public agent are reserved for role slave_public. A framework is offered only unreserved resources and those of its own role, and this one has no role.',
