@@ -14,6 +14,7 @@ import { fieldPropsFactory, useFieldsDraft } from '../../../widgets/useDraft.ts'
 /** Upper limit, above the capacity of any scenario. */
 const MAX_INSTANCES = 10_000
 
+/** `about`: id of the app to scale, or null for the first app. */
 export function ScaleDialog({ about }: { readonly about: string | null }): ReactNode {
   const app = useApp()
   const words = useWords(SCALE_TEXTS)
@@ -23,13 +24,15 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
   const apps = existingApps(trace, session.cursor.ordinal).filter(
     ({ framework }) => frameworkKindById(scenario, framework) === 'marathon',
   )
+  const findApp = (id: string) => apps.find(({ point }) => point.id === id)
+  const defaultApp = about === null ? apps[0] : findApp(about)
   const { fields, change, clear } = useFieldsDraft(`scale ${about ?? ''}`, () => {
-    const first = apps.find(({ point }) => point.id === about) ?? apps[0]
-    const { id = '', wanted = 0, deployments = [] } = first?.point ?? {}
-    return { id: about ?? id, count: String(wanted + 1), force: deployments.length > 0 }
+    const { id = '', wanted = 0, deployments = [] } = defaultApp?.point ?? {}
+    return { id, count: String(wanted + 1), force: deployments.length > 0 }
   })
-  const { id, count, force } = fields
-  const chosen = apps.find(({ point }) => point.id === id)
+  const { count, force } = fields
+  // A stored draft may name an app that no longer exists.
+  const chosen = findApp(fields.id) ?? defaultApp
   if (!chosen) {
     return (
       <DialogFrame title={t('scale.title')} size="small">
@@ -37,6 +40,7 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
       </DialogFrame>
     )
   }
+  const { id } = chosen.point
   const send = (): void => {
     const more = force ? { force: true } : {}
     const request = { do: 'scaleApp', framework: chosen.framework, app: id, instances: Number(count), ...more } as const
@@ -50,7 +54,7 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
   const isValid = /^\d+$/.test(count) && Number(count) <= MAX_INSTANCES
   return (
     <FormDialog title={t('scale.title')} submitLabel={t('scale.do')} canSubmit={isValid} onSubmit={send}>
-      <SelectField label={t('scale.app')} {...field('id')} options={apps.map(({ point }) => point.id)} />
+      <SelectField label={t('scale.app')} {...field('id')} value={id} options={apps.map(({ point }) => point.id)} />
       <TextField
         label={t('scale.instances')}
         {...field('count')}

@@ -1,9 +1,11 @@
 // @vitest-environment happy-dom
-import { screen } from '@testing-library/react'
+import { act, screen } from '@testing-library/react'
 import { describe, expect, it } from 'vitest'
 import { GALLERY_LINKS } from '#content/gallery/links.fixture.ts'
 import { descriptionOf, fill, renderInApp } from '../../../render.fixture.tsx'
+import { ScaleDialog } from '../scale/ScaleDialog.tsx'
 import { SubmitDialog } from './SubmitDialog.tsx'
+import { useNewApp } from './useNewApp.ts'
 
 const field = (name: string) => screen.getByRole<HTMLInputElement>('textbox', { name })
 const tab = (name: string) => screen.getByRole('tab', { name })
@@ -83,4 +85,25 @@ it('shows the whole definition for an update, and resets a key that was removed'
   fill(json, JSON.stringify(rest))
   await user.click(screen.getByRole('button', { name: 'Update app' }))
   expect(branch().document.actions.findLast((action) => action.do === 'updateApp').app.readinessChecks).toEqual([])
+})
+
+describe('an earlier draft', () => {
+  it('gives way to the short form’s values, unless the user has edited it', async () => {
+    const More = () => <button onClick={useNewApp().showMore}>More</button>
+    const { app, user } = await renderInApp(<More />)
+    const draftAfterMore = async (form: string, text: string) => {
+      act(() => app.intents.setDraft(form, text))
+      await user.click(screen.getByText('More'))
+      return app.store.getState().drafts['submit']
+    }
+    expect(await draftAfterMore('newApp', '{"cpus":"2"}')).toContain('"cpus": 2')
+    expect(await draftAfterMore('newApp', '{"cpus":"3"}')).toContain('"cpus": 3')
+    expect(await draftAfterMore('submit', '{"id":"/mine"}')).toBe('{"id":"/mine"}')
+  })
+
+  it('does not block the scale dialog when its app is gone', async () => {
+    const { app } = await renderInApp(<ScaleDialog about={null} />, { link: '#/s/first-app?v=1&at=240' })
+    act(() => app.intents.setDraft('scale ', '{"id":"/gone"}'))
+    expect(screen.getByRole<HTMLSelectElement>('combobox').value).toBe('/my-app')
+  })
 })

@@ -39,6 +39,9 @@ interface FormError {
   readonly text: string
 }
 
+/** The text that `showMore` last passed to the full dialog. */
+let passedText: string | undefined
+
 export type NewAppForm = ReturnType<typeof useNewApp>
 
 export function useNewApp() {
@@ -81,9 +84,13 @@ export function useNewApp() {
       const document = exampleAppDocument(example, scenario)
       send({ ...document, id: unusedName(document.id, takenNames(app.store.getState())) })
     },
-    /** Opens the full dialog with the form's values. */
+    /** Opens the full dialog with the form's values, unless it has a draft that the user has edited there. */
     showMore: () => {
-      if (app.store.getState().drafts['submit'] === undefined) app.intents.setDraft('submit', text)
+      const draft = app.store.getState().drafts['submit']
+      if (draft === undefined || draft === passedText) {
+        passedText = text
+        app.intents.setDraft('submit', text)
+      }
       openDialog(app.panels, 'submit')
     },
   }
