@@ -45,6 +45,17 @@ describe('a field', () => {
     })
   })
 
+  it('keeps the commas in the value of a constraint', () => {
+    const { read, write } = field('constraints')
+    const app = {
+      constraints: [
+        ['rack', 'LIKE', 'a{1,3}'],
+        ['hostname', 'UNIQUE'],
+      ],
+    }
+    expect(write({}, read(app))).toEqual(app)
+  })
+
   it('turns requirePorts off explicitly, because an update keeps absent keys', () => {
     expect(field('requirePorts').write({ requirePorts: true }, 'false')).toEqual({ requirePorts: false })
   })

@@ -75,10 +75,17 @@ function linesOf(value: unknown, print: (item: unknown) => string): string {
 
 const ARGS = lines('args', 'args', (texts) => texts)
 
+/** Parses `field, OPERATOR, value`. The value may contain commas, as in the pattern `a{1,3}`. */
+function parseConstraint(text: string): string[] {
+  const parts = text.split(',')
+  const value = parts.length > 2 ? [parts.slice(2).join(',')] : []
+  return [...parts.slice(0, 2), ...value].map((part) => part.trim())
+}
+
 const CONSTRAINTS = lines(
   'constraints',
   'constraints',
-  (texts) => texts.map((text) => text.split(',').map((part) => part.trim())),
+  (texts) => texts.map(parseConstraint),
   (item) => (Array.isArray(item) ? item.map(textOf).join(', ') : textOf(item)),
 )
 
@@ -126,6 +133,7 @@ const REQUIRE_PORTS: AppFormField = {
   paths: ['/requirePorts'],
   kind: 'choice',
   choices: ['false', 'true'],
+  // The default reads as empty, so that it does not open its section. The menu then shows its first choice.
   read: (doc) => (doc['requirePorts'] === true ? 'true' : ''),
   write: (doc, text) => withValue(doc, ['requirePorts'], text === 'true'),
 }

@@ -25,12 +25,10 @@ export function proposedName(taken: ReadonlySet<string>): string {
 
 /** The number in a field, or null. Memory may have a unit; a decimal comma and full-width digits are read. */
 export function parseAmountField(field: Amount, text: string): number | null {
-  const plain = text
-    .normalize('NFKC')
-    .trim()
-    .toLowerCase()
-    .replace(/,(?=\d{3}\b)/g, '')
-    .replace(',', '.')
+  const typed = text.normalize('NFKC').trim().toLowerCase()
+  // "1,024" MB has a thousands separator; "0,125" GB and "1,250" CPUs have a decimal comma.
+  const hasThousands = field !== 'cpus' && /^[1-9]\d*,\d{3}(?!\d|\s*g)/.test(typed)
+  const plain = hasThousands ? typed.replace(/,(?=\d{3})/g, '') : typed.replace(',', '.')
   const [, digits, unit = ''] = /^(\d+\.?\d*|\.\d+)\s*(?:([mg])i?b?)?$/.exec(plain) ?? []
   if (digits === undefined || (unit !== '' && field !== 'mem')) return null
   const value = Number(digits) * (MB_PER_UNIT[unit] as number)
