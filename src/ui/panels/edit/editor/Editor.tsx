@@ -21,12 +21,12 @@ function Code({ text, write }: Pick<Editing, 'text' | 'write'>): ReactNode {
   const code = useRef<CodeView>(null)
   const onText = useEffectEvent(write)
   const issueText = useEffectEvent((issue: ParseIssue) => translatedError(words, issue))
-  const initialText = useRef(text)
+  const currentText = useEffectEvent(() => text)
   const label = words.t('editor.label')
 
   useEffect(() => {
     if (!container.current) return
-    const codeView = createCodeEditor(container.current, initialText.current, label, {
+    const codeView = createCodeEditor(container.current, currentText(), label, {
       onText: (next) => onText(next),
       issueText: (issue) => issueText(issue),
     })

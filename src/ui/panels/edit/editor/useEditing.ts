@@ -1,11 +1,11 @@
 /** State of the edited text: valid text runs immediately, invalid text is kept as a draft. */
-import '#model/errors/reporting.ts'
+import '#model/errors/reporting.ts' // Loads the texts of the parser's errors.
 import { translatedError } from '#content/locales/errorText.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
-import { type Dispatch, type SetStateAction, useEffect, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { branchNameFromKey } from '../../../acting/branchName.ts'
 import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
 import { readScenarioCached } from './readScenarioCached.ts'
@@ -25,49 +25,25 @@ export interface Editing {
   readonly change: (document: ScenarioDocument) => string | null
 }
 
-/** Returns a function that delays its latest argument until a pause; it runs immediately if the editor closes. */
-function useDeferredWork(): (work: (() => void) | null) => void {
-  const pendingWork = useRef<(() => void) | null>(null)
-  const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
-  const flush = useRef((): void => {
-    clearTimeout(timer.current)
-    const work = pendingWork.current
-    pendingWork.current = null
+/** Runs the latest deferred work after a pause, or at once on `flush`. */
+function createDebouncer() {
+  let pendingWork: (() => void) | null = null
+  let timer: ReturnType<typeof setTimeout> | undefined
+  const cancel = (): void => {
+    clearTimeout(timer)
+    pendingWork = null
+  }
+  const flush = (): void => {
+    const work = pendingWork
+    cancel()
     work?.()
-  })
-  useEffect(() => {
-    const finish = flush.current
-    return () => finish()
-  }, [])
-  return (next) => {
-    clearTimeout(timer.current)
-    pendingWork.current = next
-    if (next) timer.current = setTimeout(flush.current, DEBOUNCE_MS)
   }
-}
-
-/** Returns a function that simulates an edited document. Later edits may reuse the branch of the previous one. */
-function useRun(
-  branchDocument: ScenarioDocument,
-  draftKey: string,
-  setText: Dispatch<SetStateAction<string>>,
-): (document: ScenarioDocument) => void {
-  const { intents, store } = useApp()
-  const words = useWords()
-  const lastDocument = useRef(branchDocument)
-  const editorBranch = useRef<string | null>(null)
-  useEffect(() => {
-    if (branchDocument === lastDocument.current) return
-    lastDocument.current = branchDocument
-    // The text follows changes from outside, such as an action, undo or another branch. An invalid text is kept.
-    setText((before) => (readScenarioCached(before).ok ? printScenario(branchDocument, 2) : before))
-  }, [branchDocument, setText])
-  return (document) => {
-    lastDocument.current = document
-    if (intents.edit(document, branchNameFromKey(words, 'editor.branch'), editorBranch.current).length > 0) return
-    editorBranch.current = store.getState().current
-    intents.setDraft(draftKey, null)
+  const defer = (work: () => void): void => {
+    cancel()
+    pendingWork = work
+    timer = setTimeout(flush, DEBOUNCE_MS)
   }
+  return { defer, flush, cancel }
 }
 
 export function useEditing(): Editing {
@@ -79,16 +55,35 @@ export function useEditing(): Editing {
   // Earlier releases had a second dialog for the text, with its own draft.
   const [text, setText] = useState(() => drafts[draftKey] ?? drafts['scenario'] ?? printScenario(branchDocument, 2))
   const read = readScenarioCached(text)
-  const run = useRun(branchDocument, draftKey, setText)
-  const defer = useDeferredWork()
+  const [debouncer] = useState(createDebouncer)
+  useEffect(() => () => debouncer.flush(), [debouncer])
 
+  // A change from outside (an action, undo, another branch) replaces a valid text and cancels its pending run.
+  const lastDocument = useRef(branchDocument)
+  useEffect(() => {
+    if (branchDocument === lastDocument.current) return
+    lastDocument.current = branchDocument
+    debouncer.cancel()
+    setText((before) => (readScenarioCached(before).ok ? printScenario(branchDocument, 2) : before))
+  }, [branchDocument, debouncer])
+
+  // Later edits may reuse the branch of the previous one.
+  const editorBranch = useRef<string | null>(null)
+  const run = (document: ScenarioDocument): void => {
+    lastDocument.current = document
+    const issues = intents.edit(document, branchNameFromKey(words, 'editor.branch'), editorBranch.current)
+    if (issues.length > 0) return
+    editorBranch.current = store.getState().current
+    intents.setDraft(draftKey, null)
+  }
   const write = (next: string): void => {
     setText(next)
     // Stored until it runs, so that an invalid text, or one interrupted by a reload, is restored when the editor opens.
     intents.setDraft(draftKey, next)
     intents.setDraft('scenario', null)
     const parsed = readScenarioCached(next)
-    defer(parsed.ok ? () => run(parsed.value.document) : null)
+    if (parsed.ok) debouncer.defer(() => run(parsed.value.document))
+    else debouncer.cancel()
   }
   return {
     text,
@@ -96,7 +91,7 @@ export function useEditing(): Editing {
     document: read.ok ? read.value.document : null,
     write,
     discard: () => {
-      defer(null)
+      debouncer.cancel()
       intents.setDraft('scenario', null)
       intents.setDraft(draftKey, null)
       setText(printScenario(branchDocument, 2))
