@@ -17,8 +17,8 @@ import {
   withNewFramework,
   withNewRole,
   withRoleName,
+  withRoles,
   withSetting,
-  withValue,
 } from './formEdits.ts'
 import type { Editing } from './useEditing.ts'
 
@@ -49,8 +49,7 @@ function FrameworkRow({ framework, n }: { readonly framework: FrameworkDocument;
   const path = ['frameworks', n]
   const { id, kind, role, roles } = framework
   const setKind = (next: typeof kind) => change(withKind(document, n, next))
-  const setRole = (next: string) =>
-    change(withValue(withValue(document, [...path, 'roles'], undefined), [...path, 'role'], next))
+  const setRole = (text: string) => change(withRoles(document, n, text))
   return (
     <li>
       <FieldRow>

@@ -1,7 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
-import { withAttributes, withKind, withNewAgent, withNewFramework, withSetting, withValue } from './formEdits.ts'
+import {
+  withAttributes,
+  withKind,
+  withNewAgent,
+  withNewFramework,
+  withRoles,
+  withSetting,
+  withValue,
+} from './formEdits.ts'
 
 const DOCUMENT: ScenarioDocument = {
   version: 1,
@@ -48,6 +56,18 @@ describe('the form', () => {
 
   it('adds an agent like the last one, with an unused name', () => {
     expect(withNewAgent(DOCUMENT).agents.at(-1)).toEqual({ id: 'agent-4', resources: 'cpus:4' })
+  })
+
+  it('gives a new agent neither a taken id nor the identity of the last one', () => {
+    const addedTo = (agent) => withNewAgent({ ...DOCUMENT, agents: [agent] }).agents[1]
+    expect(addedTo({ id: 'agent', count: 3 })).toEqual({ id: 'agent-4' })
+    expect(addedTo({ id: 'a', agentId: 'S1', hostname: 'a.example', tasks: [] })).toEqual({ id: 'agent-2' })
+  })
+
+  it('edits a list of roles, and keeps it when the kind changes', () => {
+    const changed = withKind(withRoles(DOCUMENT, 0, 'dev, prod'), 0, 'hoarder')
+    expect(changed.frameworks).toEqual([{ id: 'b', kind: 'hoarder', roles: ['dev', 'prod'] }])
+    expect(withRoles(changed, 0, 'dev').frameworks).toEqual([{ id: 'b', kind: 'hoarder', role: 'dev' }])
   })
 
   it('never creates an invalid document', () => {

@@ -1,5 +1,6 @@
 /** Edits of a document for the form. Pure functions; keys unknown to the form are kept. */
 import { asList, asObject, memberAt } from '#base/json.ts'
+import { expandedIds } from '#model/scenario/agent.ts'
 import type { FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 
 /** Keys of objects and indexes of lists. */
@@ -31,27 +32,48 @@ export function withEntry(document: ScenarioDocument, path: Path, entry: unknown
   return withValue(document, path, [...asList(memberAt(document, path)), entry])
 }
 
-/** An unused name such as `agent-4`. */
-function freeId(taken: readonly { readonly id: string }[], word: string): string {
-  let n = taken.length + 1
-  while (taken.some(({ id }) => id === `${word}-${n}`)) n += 1
-  return `${word}-${n}`
+/** A name such as `agent-4` that no framework or agent has, not even an agent that an action adds. */
+function freeId({ agents, frameworks, actions = [] }: ScenarioDocument, prefix: string, firstNumber: number): string {
+  const addedAgents = actions.flatMap((action) => (action.do === 'addAgent' ? [action.agent] : []))
+  const taken = new Set([
+    ...[...agents, ...addedAgents].flatMap(({ id, count }) => expandedIds(id, count)),
+    ...frameworks.map(({ id }) => id),
+  ])
+  let n = firstNumber
+  while (taken.has(`${prefix}-${n}`)) n += 1
+  return `${prefix}-${n}`
 }
 
-/** Adds an agent with the resources of the last one. */
+const UNCOPIED_AGENT_KEYS = ['count', 'agentId', 'hostname', 'reserved', 'executors', 'tasks']
+
+/** Adds an agent that is configured like the last one, without its identity and what runs on it. */
 export function withNewAgent(document: ScenarioDocument): ScenarioDocument {
-  const { count: _count, ...last } = document.agents.at(-1) ?? { id: '' }
-  return withEntry(document, ['agents'], { ...last, id: freeId(document.agents, 'agent') })
+  const copied = Object.entries(document.agents.at(-1) ?? {}).filter(([key]) => !UNCOPIED_AGENT_KEYS.includes(key))
+  const id = freeId(document, 'agent', document.agents.length + 1)
+  return withEntry(document, ['agents'], { ...Object.fromEntries(copied), id })
 }
 
 export function withNewFramework(document: ScenarioDocument): ScenarioDocument {
-  return withEntry(document, ['frameworks'], { id: freeId(document.frameworks, 'batch'), kind: 'batch' })
+  const id = freeId(document, 'batch', document.frameworks.length + 1)
+  return withEntry(document, ['frameworks'], { id, kind: 'batch' })
 }
 
-/** Changes the kind of a framework. Kinds have different keys, so only the common ones are kept. */
+const KEYS_KEPT_ACROSS_KINDS = ['id', 'kind', 'name', 'role', 'roles', 'startAtMs', 'stopAtMs']
+
+/** Changes the kind of a framework. It keeps its names, roles and lifetime, and gets the new kind's default behaviour. */
 export function withKind(document: ScenarioDocument, n: number, kind: FrameworkDocument['kind']): ScenarioDocument {
-  const { id, role } = document.frameworks[n] ?? {}
-  return withValue(document, ['frameworks', n], { id, kind, ...(role === undefined ? {} : { role }) })
+  const kept = Object.entries(document.frameworks[n] ?? {}).filter(([key]) => KEYS_KEPT_ACROSS_KINDS.includes(key))
+  return withValue(document, ['frameworks', n], { ...Object.fromEntries(kept), kind })
+}
+
+/** Sets a framework's `role`, or its `roles` if the text is a list: `dev, prod`. */
+export function withRoles(document: ScenarioDocument, n: number, text: string): ScenarioDocument {
+  const roles = text.split(',').map((role) => role.trim())
+  const { role: _role, roles: _roles, ...framework } = document.frameworks[n] ?? {}
+  return withValue(document, ['frameworks', n], {
+    ...framework,
+    ...(roles.length > 1 ? { roles } : { role: roles[0] }),
+  })
 }
 
 /** Sets attributes from the text of Mesos' `--attributes`: `rack:a;zone:west`. */
