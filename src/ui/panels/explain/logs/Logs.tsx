@@ -32,14 +32,14 @@ function AddLog(): ReactNode {
   const app = useApp()
   const { t } = useWords(LOGS_TEXTS)
   const field = useRef<HTMLInputElement>(null)
-  const add = (files: FileList | null): void =>
-    openLogs(
-      app,
-      [...(files ?? [])].map((blob) => ({ name: blob.name, isInside: false, blob })),
-    )
+  const add = (input: HTMLInputElement): void => {
+    const files = [...(input.files ?? [])].map((blob) => ({ name: blob.name, isInside: false, blob }))
+    input.value = '' // Otherwise choosing the same file again fires no change event.
+    openLogs(app, files)
+  }
   return (
     <>
-      <input ref={field} type="file" multiple hidden onChange={({ target }) => add(target.files)} />
+      <input ref={field} type="file" multiple hidden onChange={({ target }) => add(target)} />
       <Button title={t('addHow')} onClick={() => field.current?.click()}>
         {t('add')}
       </Button>

@@ -5,10 +5,11 @@ import { readScenario } from '#model/scenario/parse.ts'
 import type { HitFound } from '#model/sweep/answers.ts'
 import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { useStore } from 'zustand'
 import { Diagram } from '../../../diagram/Diagram.tsx'
 import { useApp } from '../../../widgets/context.ts'
 import styles from './sweep.module.css'
-import type { ShownRun } from './sweepSearch.ts'
+import { searchStore, type ShownRun } from './sweepSearch.ts'
 
 const VIEW: ViewOptions = { ...DEFAULT_VIEW, figure: 'sequence', depth: 1, follow: { kind: 'all' } }
 const SIZE = { width: 380, maxRows: 4 }
@@ -25,9 +26,10 @@ export function Picture({ moment }: { readonly moment: TraceMoment | undefined }
 /** Number of thumbnails; later entries of the list have none. */
 const MAX_THUMBNAILS = 12
 
-/** The moments of the listed runs, simulated one after the other in a separate worker. */
+/** The moments of the listed runs, simulated one after the other in a separate worker. A new search starts over. */
 export function useThumbnails(shown: readonly ShownRun[]): ReadonlyMap<HitFound, TraceMoment> {
   const { makeWorker } = useApp()
+  const search = useStore(searchStore, ({ sweep }) => sweep)
   const [moments, setMoments] = useState<ReadonlyMap<HitFound, TraceMoment>>(new Map())
   const runs = useRef<OffscreenRuns | null>(null)
   const startedHits = useRef(new Set<HitFound>())
@@ -38,8 +40,9 @@ export function useThumbnails(shown: readonly ShownRun[]): ReadonlyMap<HitFound,
       runs.current = null
       startedHits.current.clear()
       queue.current = Promise.resolve()
+      setMoments(new Map())
     },
-    [],
+    [search],
   )
   useEffect(() => {
     const simulate = async ({ document, hit }: ShownRun): Promise<void> => {

@@ -6,7 +6,7 @@ import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { FieldRow, SelectField, TextField } from '../../../widgets/Field.tsx'
 import { fieldPropsFactory } from '../../../widgets/useDraft.ts'
-import { type DraftForm, findOptionText, KINDS } from './draft.ts'
+import { chosenState, type DraftForm, findOptionText, KINDS } from './draft.ts'
 import styles from './sweep.module.css'
 import { FieldError } from './FieldError.tsx'
 
@@ -52,7 +52,13 @@ function ConditionArguments({ draft, choices, change }: DraftForm): ReactNode {
     case 'task': {
       const states: readonly string[] = draft.kind === 'task' ? STATES : ['', ...STATES]
       return (
-        <SelectField label={t('state')} {...field('state')} options={states} nameOf={(one) => one || t('anyState')} />
+        <SelectField
+          label={t('state')}
+          {...field('state')}
+          value={chosenState(draft)}
+          options={states}
+          nameOf={(one) => one || t('anyState')}
+        />
       )
     }
     default:

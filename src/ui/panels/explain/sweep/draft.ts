@@ -24,7 +24,7 @@ export interface SweepDraft {
   /** Empty: the whole role. */
   readonly framework: string
   readonly percent: string
-  /** Empty: any state. */
+  /** A task state. Empty means any state; the kind `task` needs one, see `chosenState`. */
   readonly state: string
   /** The expression that the user typed, for the kind `own`. `from` and `to` are the range of seeds. */
   readonly own: string
@@ -103,6 +103,10 @@ export function parseStoredDraft(text: string | undefined, defaults: SweepDraft)
   return { ...parseStoredFields(text ?? '', defaults), kind, parameters }
 }
 
+export function chosenState({ kind, state }: SweepDraft): string {
+  return kind === 'task' && state === '' ? 'TASK_FAILED' : state
+}
+
 /** The condition in the syntax of `mesoscope sweep --find`. */
 export function findOptionText(draft: SweepDraft): string {
   const { kind, app, seconds, role, framework, percent, state, own } = draft
@@ -116,7 +120,7 @@ export function findOptionText(draft: SweepDraft): string {
     case 'share':
       return `share(${framework === '' ? role : `${role},${framework}`}) > ${percent}%`
     case 'task':
-      return `task(${state === '' ? 'TASK_FAILED' : state})`
+      return `task(${chosenState(draft)})`
     case 'own':
       return own
   }

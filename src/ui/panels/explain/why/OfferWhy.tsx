@@ -19,26 +19,27 @@ import styles from './why.module.css'
 /** Upper limit of offers in the list; the newest are kept. */
 const MAX_OFFERS = 60
 
-/** Offers made up to a record, the newest first. */
-function offersUpTo(trace: TraceStore, ordinal: number): readonly OfferPoint[] {
-  const firstOrdinal = ({ ordinals }: Series): number => ordinals[0] ?? Infinity
-  const offerSeries = seriesIndex(trace)
-    .withTopic('offer')
-    .filter((series) => firstOrdinal(series) <= ordinal)
-  const newest = offerSeries.sort((a, b) => firstOrdinal(b) - firstOrdinal(a)).slice(0, MAX_OFFERS)
-  return newest.flatMap((series) => (trace.pointBody(series, 0) as OfferPoint | null) ?? [])
+/** Id of the first offer in the selected message, if it has one. */
+function selectedOfferId({ selection }: Session, trace: TraceStore): string | null {
+  const body = selection?.kind === 'record' ? trace.body(selection.ordinal) : null
+  const id = memberAt(body, ['offers', 0, 'id']) ?? memberAt(body, ['offerIds', 0])
+  return typeof id === 'string' ? id : null
 }
 
-/** Id of the offer in the selected message, or of the newest offer. */
-function firstOffer({ selection, cursor }: Session, trace: TraceStore): string {
-  const chosen = selection?.kind === 'record' ? trace.body(selection.ordinal) : null
-  const selectedId = String(memberAt(chosen, ['offers', 0, 'id']) ?? memberAt(chosen, ['offerIds', 0]) ?? '')
-  const newest = offersUpTo(trace, cursor.ordinal)
-  // A message has the offer's full id, `MASTER_ID-O3`, of which the list may have only the end.
-  const found = newest.find(
-    ({ offer }) => selectedId !== '' && (selectedId === offer || selectedId.endsWith(`-${offer}`)),
-  )
-  return (found ?? newest[0])?.offer ?? ''
+/** The newest offers up to the cursor, and the offer of the selected message, which is listed however old it is. */
+function listOffers(session: Session) {
+  const { trace } = currentBranch(session)
+  const firstOrdinal = ({ ordinals }: Series): number => ordinals[0] ?? Infinity
+  const offerOf = (series: Series) => trace.pointBody(series, 0) as OfferPoint | null
+  const newestFirst = seriesIndex(trace)
+    .withTopic('offer')
+    .filter((series) => firstOrdinal(series) <= session.cursor.ordinal)
+    .sort((a, b) => firstOrdinal(b) - firstOrdinal(a))
+  const id = selectedOfferId(session, trace)
+  // A message has the offer's full id, `MASTER_ID-O3`, of which the series may have only the end.
+  const selected = id === null ? undefined : newestFirst.find((one) => `-${id}`.endsWith(`-${offerOf(one)?.offer}`))
+  const listed = newestFirst.filter((series, index) => index < MAX_OFFERS || series === selected)
+  return { offers: listed.flatMap((series) => offerOf(series) ?? []), selected: selected && offerOf(selected) }
 }
 
 function Order({ why }: { readonly why: WhyFramework }): ReactNode {
@@ -136,10 +137,8 @@ function OfferExplanation({ offer }: { readonly offer: string }): ReactNode {
 export function OfferWhy(): ReactNode {
   const { store } = useApp()
   const { t } = useWords(WHY_TEXTS)
-  const session = store.getState()
-  const { trace } = currentBranch(session)
-  const [offer, setOffer] = useState(() => firstOffer(session, trace))
-  const offers = offersUpTo(trace, session.cursor.ordinal)
+  const { offers, selected } = listOffers(store.getState())
+  const [offer, setOffer] = useState((selected ?? offers[0])?.offer ?? '')
   if (offers.length === 0) return <p>{t('noOffer')}</p>
   return (
     <>
