@@ -30,8 +30,9 @@ function fieldsOf(body: unknown): readonly Field[] {
   const walk = (value: unknown, path: string, depth: number): void => {
     if (fields.length >= MAX_FIELDS || value === undefined || depth > MAX_DEPTH) return
     const text = scalarText(value)
-    if (text !== null) fields.push([path, text])
-    else if (Array.isArray(value)) {
+    if (text !== null) {
+      if (!HIDDEN_FIELDS.test(path)) fields.push([path, text])
+    } else if (Array.isArray(value)) {
       for (const [i, item] of value.slice(0, MAX_LIST_ITEMS).entries()) walk(item, `${path} ${i + 1}`, depth + 1)
     } else if (typeof value === 'object' && value !== null) {
       for (const [name, item] of Object.entries(value)) walk(item, path === '' ? name : `${path}.${name}`, depth + 1)
@@ -66,7 +67,7 @@ function shortIds(value: string): string {
 
 export function Fields({ body }: { readonly body: unknown }): ReactNode {
   const { t } = useWords(INSPECTOR_TEXTS)
-  const fields = fieldsOf(body).filter(([name]) => !HIDDEN_FIELDS.test(name))
+  const fields = fieldsOf(body)
   if (fields.length === 0) return null
   return (
     <section className={styles.section}>

@@ -8,7 +8,10 @@ import { DecisionList } from '../drf/Decisions.tsx'
 import type { InspectedRecord } from './inspected.ts'
 import styles from './inspector.module.css'
 
-/** Results of Marathon's checks, summed over all offers since the launch of an app started. */
+/**
+ * Results of Marathon's checks for the apps that still wait, summed over all offers since their launch started. An
+ * ACCEPT that launches an app's last instance has none: Marathon drops the statistics then (OfferMatchStatistics.scala).
+ */
 function AppChecks({ ordinal, framework }: { readonly ordinal: number; readonly framework: string }): ReactNode {
   const { store } = useApp()
   const { t } = useWords()

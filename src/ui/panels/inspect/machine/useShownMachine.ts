@@ -45,9 +45,10 @@ function highlightedId(trace: TraceStore, { task, agent, owner }: Highlight, ord
   if (agent !== null || owner === null) return agent
   if (owner.app === null) return owner.framework
   // The newest machine of the app: one of its instances, or a BCS process.
-  const idFragments = [`/instance:${owner.app.slice(1).replaceAll('/', '_')}.`, `/app:${owner.app}`]
+  const instancePart = `/instance:${owner.app.slice(1).replaceAll('/', '_')}.`
+  const isOfApp = (id: string): boolean => id.includes(instancePart) || id.endsWith(`/app:${owner.app}`)
   const machines = stateIndex(trace).childMachineStates(owner.framework, ordinal, Infinity)
-  return machines.find(({ of }) => idFragments.some((part) => of.includes(part)))?.of ?? owner.framework
+  return machines.find(({ of }) => isOfApp(of))?.of ?? owner.framework
 }
 
 /**
