@@ -4,7 +4,7 @@
  */
 import { lackingResource, type WaitingApp } from '#derive/decide/offerChoice.ts'
 import type { CpusAndMemory } from '#derive/story/amount.ts'
-import type { ReactNode, RefObject } from 'react'
+import type { MouseEvent, ReactNode, RefObject } from 'react'
 import styles from './decide.module.css'
 import { useDecideWords } from './decideWords.ts'
 import { amountSizeStyle } from './OfferFigure.tsx'
@@ -24,13 +24,13 @@ interface BlockProps {
 export function AppBlock({ app, rest, isIn, target, onPlace, onTake }: BlockProps): ReactNode {
   const { t, amount } = useDecideWords()
   const lack = isIn ? null : lackingResource(app, rest)
-  const { wasDragged, ...handlers } = useDrag(target, (from) => (lack === null && !isIn ? onPlace(from) : undefined))
-  const press = (): void => {
-    if (wasDragged() || lack !== null) return
+  const state = isIn ? 'in' : lack === null ? 'fits' : 'lacks'
+  const { endsDrag, ...handlers } = useDrag(target, state === 'fits' ? onPlace : null)
+  const press = (click: MouseEvent): void => {
+    if (endsDrag(click) || lack !== null) return
     if (isIn) onTake()
     else onPlace(null)
   }
-  const state = isIn ? 'in' : lack === null ? 'fits' : 'lacks'
   return (
     <button
       type="button"
@@ -40,7 +40,7 @@ export function AppBlock({ app, rest, isIn, target, onPlace, onTake }: BlockProp
       aria-pressed={isIn}
       aria-disabled={lack !== null}
       onClick={press}
-      {...(state === 'fits' ? handlers : {})}
+      {...handlers}
     >
       <i aria-hidden="true" />
       <span className={styles.label}>

@@ -1,12 +1,12 @@
 /** Makes a block draggable by mouse, pen or finger; a press without movement is left to the button's click handler. */
-import { type DOMAttributes, type RefObject, useRef } from 'react'
+import { type DOMAttributes, type MouseEvent, type RefObject, useRef } from 'react'
 
 /** Distance up to which a press counts as a click. */
 const SLOP_PX = 6
 
 interface Dragging extends DOMAttributes<HTMLElement> {
-  /** Whether the following click event belongs to a drag. */
-  readonly wasDragged: () => boolean
+  /** Whether a click is only the end of a drag. */
+  readonly endsDrag: (click: MouseEvent) => boolean
 }
 
 function isOver(rect: DOMRect, { left, top, right, bottom }: DOMRect): boolean {
@@ -14,8 +14,8 @@ function isOver(rect: DOMRect, { left, top, right, bottom }: DOMRect): boolean {
   return x > left && x < right && y > top && y < bottom
 }
 
-/** Calls `onDrop` with the block's position when it is dropped over the target. */
-export function useDrag(target: RefObject<HTMLElement | null>, onDrop: (from: DOMRect) => void): Dragging {
+/** Calls `onDrop` with the block's position when it is dropped over the target. Null: it cannot be dragged now. */
+export function useDrag(target: RefObject<HTMLElement | null>, onDrop: ((from: DOMRect) => void) | null): Dragging {
   const start = useRef<{ readonly x: number; readonly y: number } | null>(null)
   const isDragged = useRef(false)
   const end = (element: HTMLElement): void => {
@@ -26,7 +26,7 @@ export function useDrag(target: RefObject<HTMLElement | null>, onDrop: (from: DO
   return {
     onPointerDown: (event) => {
       isDragged.current = false
-      if (event.button !== 0) return
+      if (event.button !== 0 || !onDrop) return
       start.current = { x: event.clientX, y: event.clientY }
       event.currentTarget.setPointerCapture(event.pointerId)
     },
@@ -41,10 +41,11 @@ export function useDrag(target: RefObject<HTMLElement | null>, onDrop: (from: DO
     onPointerUp: ({ currentTarget }) => {
       const from = currentTarget.getBoundingClientRect()
       const place = target.current?.getBoundingClientRect()
-      if (isDragged.current && start.current && place && isOver(from, place)) onDrop(from)
+      if (isDragged.current && start.current && place && isOver(from, place)) onDrop?.(from)
       end(currentTarget)
     },
     onPointerCancel: ({ currentTarget }) => end(currentTarget),
-    wasDragged: () => isDragged.current,
+    // A click from the keyboard has the `detail` 0.
+    endsDrag: ({ detail }) => detail > 0 && isDragged.current,
   }
 }
