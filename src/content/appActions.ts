@@ -7,7 +7,7 @@ export function submitApp(atMs: number, app: ForeignDocument): Action {
 }
 
 /** Health check over HTTP every 5 s, from 5 s after the start on. */
-export function healthCheck(maxConsecutiveFailures: number): ForeignDocument {
+export function healthCheck({ maxConsecutiveFailures }: { readonly maxConsecutiveFailures: number }): ForeignDocument {
   return { protocol: 'HTTP', gracePeriodSeconds: 5, intervalSeconds: 5, timeoutSeconds: 2, maxConsecutiveFailures }
 }
 

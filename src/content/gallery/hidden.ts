@@ -89,7 +89,7 @@ const DEAD_NODE = incident({
         cmd: 'sleep 6000',
         cpus: 1,
         mem: 128,
-        healthChecks: [healthCheck(2)],
+        healthChecks: [healthCheck({ maxConsecutiveFailures: 2 })],
       }),
       { atMs: 20_000, do: 'cutLink', between: ['agent-1', 'master'] },
       { atMs: 20_000, do: 'cutLink', between: ['agent-1', 'marathon'] },

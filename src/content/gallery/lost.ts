@@ -144,7 +144,7 @@ const WATCHMAN = incident({
         cpus: 1,
         mem: 128,
         instances: 6,
-        healthChecks: [healthCheck(3)],
+        healthChecks: [healthCheck({ maxConsecutiveFailures: 3 })],
       }),
       ...['node-1', 'node-2', 'node-3'].map(
         (node) => ({ atMs: 60_000, do: 'cutLink', between: ['marathon', node] }) as const,

@@ -1,5 +1,16 @@
 import { bcsCluster, gameProcess } from '../scenarios/bcs.ts'
-import { acted, arrived, at, both, lesson, prediction, row, sent, task, ROW } from './events.ts'
+import {
+  arrived,
+  both,
+  CURRENT_ROW,
+  highlight,
+  lastRowMatching,
+  lesson,
+  prediction,
+  sent,
+  taskStateSeenBy,
+  userAction,
+} from './events.ts'
 
 const GAME = gameProcess({ process: { startGracePeriod: 1, reloadCmd: './reload.sh' } })
 
@@ -8,7 +19,7 @@ const FAILING = {
   metadata: { name: 'lobby', namespace: 'play' },
 }
 
-const HIDDEN = ['observer', 'updates', 'registry']
+const HIDDEN_LANES = ['observer', 'updates', 'registry']
 
 /** Every method of BCS' interfaces `Executor` and `Manager`. Source: docs/reference/bcs.md#executor, #daemon, #design-and-code. */
 export const BCS_PROCESS = lesson({
@@ -24,12 +35,13 @@ export const BCS_PROCESS = lesson({
     ...bcsCluster({ checkPhaseMs: 4000, shutdownGraceMs: 60_000 }),
     actions: [{ atMs: 4000, do: 'submitProcess', framework: 'bcs', process: GAME }],
   },
-  view: { figure: 'sequence', hidden: HIDDEN, folded: { bcs: true, master: true } },
+  view: { figure: 'sequence', hidden: HIDDEN_LANES, folded: { bcs: true, master: true } },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
       moment: arrived('POST /processes'),
       view: { depth: 2, follow: { kind: 'app', owner: { framework: 'bcs', app: 'game' } } },
-      subjects: [ROW, at('lane', 'executor'), at('lane', 'daemon')],
+      subjects: [CURRENT_ROW, highlight('lane', 'executor'), highlight('lane', 'daemon')],
       title: both('A process is submitted', '提交一个进程'),
       text: both(
         'BCS, Tencent’s BlueKing Container Service, is a framework that also runs plain processes. Two programs on the agent do the work: process-executor, which talks to Mesos, and process-daemon, which manages processes as the Docker daemon manages containers.',
@@ -43,8 +55,8 @@ export const BCS_PROCESS = lesson({
     {
       moment: arrived('launchTaskGroup'),
       // Without the client, a phone has room for the lanes of process-executor and process-daemon.
-      view: { hidden: [...HIDDEN, 'client'] },
-      subjects: [row(sent('LAUNCH_GROUP')), ROW],
+      view: { hidden: [...HIDDEN_LANES, 'client'] },
+      subjects: [lastRowMatching(sent('LAUNCH_GROUP')), CURRENT_ROW],
       title: both('LaunchTaskgroup', 'LaunchTaskgroup：启动任务组'),
       text: both(
         "The scheduler has accepted an offer, and the agent has started process-executor. The event LAUNCH_GROUP becomes the executor's call LaunchTaskgroup. Each task of the group describes one process.",
@@ -66,7 +78,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('GET /process/{id}/status'),
-      subjects: [row(sent('StartCmd')), ROW],
+      subjects: [lastRowMatching(sent('StartCmd')), CURRENT_ROW],
       title: both('InspectProcessStatus', 'InspectProcessStatus：查询状态'),
       text: both(
         'The daemon has run StartCmd, but it never calls back. The executor asks for the status once a second, and reports each change to Mesos as a status update.',
@@ -79,7 +91,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('acknowledged', { to: 'executor:*' }),
-      subjects: [row(sent('UPDATE', { to: 'node-1' })), row(sent('ACKNOWLEDGED')), ROW],
+      subjects: [lastRowMatching(sent('UPDATE', { to: 'node-1' })), lastRowMatching(sent('ACKNOWLEDGED')), CURRENT_ROW],
       title: both('AckTaskStatusMessage', 'AckTaskStatusMessage：确认状态更新'),
       text: both(
         'The agent has stored the update TASK_STARTING and acknowledged it. AckTaskStatusMessage tells the executor that it need not send this update again.',
@@ -99,7 +111,7 @@ export const BCS_PROCESS = lesson({
       ),
       task: {
         text: both('Reload the process game.', '重新加载进程 game。'),
-        event: acted('reloadProcess'),
+        event: userAction('reloadProcess'),
         solution: { do: 'reloadProcess', framework: 'bcs', process: 'game' },
       },
       notes: both(
@@ -109,7 +121,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('frameworkMessage', { to: 'executor:*' }),
-      subjects: [row(sent('MESSAGE', { to: 'master' })), ROW],
+      subjects: [lastRowMatching(sent('MESSAGE', { to: 'master' })), CURRENT_ROW],
       title: both('ReloadTasks', 'ReloadTasks：重新加载'),
       text: both(
         'Mesos has no call for a reload. The scheduler sends a MESSAGE, which master and agent pass on unread, and the executor turns it into ReloadTasks. This too follows the design: the code does not handle such messages.',
@@ -122,7 +134,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('exit', { to: 'daemon:*' }),
-      subjects: [row(sent('ReloadCmd')), row(sent('UPDATE', { to: 'node-1' })), ROW],
+      subjects: [lastRowMatching(sent('ReloadCmd')), lastRowMatching(sent('UPDATE', { to: 'node-1' })), CURRENT_ROW],
       title: both('The reload command has finished', 'ReloadCmd 执行完毕'),
       text: both(
         'The daemon ran ReloadCmd, and this “exit” is the end of that command. The process itself kept running, so Mesos only hears TASK_RUNNING once more.',
@@ -130,7 +142,7 @@ export const BCS_PROCESS = lesson({
       ),
       task: {
         text: both('Restart the process game.', '重启进程 game。'),
-        event: acted('restartProcess'),
+        event: userAction('restartProcess'),
         solution: { do: 'restartProcess', framework: 'bcs', process: 'game' },
       },
       notes: both(
@@ -140,7 +152,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('frameworkMessage', { to: 'executor:*' }),
-      subjects: [row(sent('MESSAGE', { to: 'master' })), ROW],
+      subjects: [lastRowMatching(sent('MESSAGE', { to: 'master' })), CURRENT_ROW],
       title: both('RestartTasks', 'RestartTasks：重启'),
       text: both(
         'Another MESSAGE takes the same path. The daemon will stop the process and start it again. The task keeps its id, its agent and its resources, so no offer is needed.',
@@ -152,8 +164,8 @@ export const BCS_PROCESS = lesson({
       ),
     },
     {
-      moment: task('TASK_RUNNING', 'scheduler'),
-      subjects: [ROW, at('track', 'game')],
+      moment: taskStateSeenBy('TASK_RUNNING', 'scheduler'),
+      subjects: [CURRENT_ROW, highlight('track', 'game')],
       title: both('Running again', '再次运行'),
       text: both(
         'The executor has seen the new process. Its TASK_RUNNING reaches the scheduler. The red gap in the timeline was the restart.',
@@ -161,7 +173,7 @@ export const BCS_PROCESS = lesson({
       ),
       task: {
         text: both('Stop the process game.', '停止进程 game。'),
-        event: acted('stopProcess'),
+        event: userAction('stopProcess'),
         solution: { do: 'stopProcess', framework: 'bcs', process: 'game' },
       },
       notes: both(
@@ -171,7 +183,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('shutdown', { to: 'executor:*' }),
-      subjects: [row(sent('SHUTDOWN', { to: 'master' })), ROW],
+      subjects: [lastRowMatching(sent('SHUTDOWN', { to: 'master' })), CURRENT_ROW],
       title: both('Shutdown', 'Shutdown：关闭执行器'),
       text: both(
         "BCS stops a process by shutting down its executor. This agent allows the executor one minute (executor_shutdown_grace_period) before it kills it; Mesos' default is 5 seconds.",
@@ -184,7 +196,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('StopCmd'),
-      subjects: [row(sent('PUT /process/{id}/stop/{timeout}')), ROW],
+      subjects: [lastRowMatching(sent('PUT /process/{id}/stop/{timeout}')), CURRENT_ROW],
       title: both('StopProcess', 'StopProcess：停止进程'),
       text: both(
         'The daemon runs StopCmd. If the process is still there after the timeout, 10 seconds here, it is killed.',
@@ -216,8 +228,8 @@ export const BCS_PROCESS = lesson({
         correct: 1,
         experiment: {
           actions: [{ do: 'submitProcess', framework: 'bcs', process: FAILING }],
-          moment: task('TASK_FAILED', 'master'),
-          subjects: [row(sent('GET /process/{id}/status')), ROW],
+          moment: taskStateSeenBy('TASK_FAILED', 'master'),
+          subjects: [lastRowMatching(sent('GET /process/{id}/status')), CURRENT_ROW],
         },
         explanation: both(
           'The daemon never calls back. The executor asks, finds that the process has stopped, and reports TASK_FAILED.',

@@ -1,5 +1,5 @@
 import { submitApp } from '../appActions.ts'
-import { acted, arrived, at, both, lesson, row, sent, ROW } from './events.ts'
+import { arrived, both, CURRENT_ROW, highlight, lastRowMatching, lesson, sent, userAction } from './events.ts'
 
 /**
  * Crashes of master and schedulers, and the components that survive them. Source: docs/reference/mesos.md#sequences,
@@ -27,10 +27,11 @@ export const CRASHES = lesson({
     ],
     actions: [submitApp(3000, { id: '/web', cmd: 'sleep infinity', cpus: 1, mem: 128 })],
   },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
       moment: arrived('201'),
-      subjects: [ROW, at('task', 'job')],
+      subjects: [CURRENT_ROW, highlight('task', 'job')],
       title: both('An app and a job', '一个应用和一个作业'),
       text: both(
         'A small framework called batch is running a job, and Marathon has just been given {app}. Once both are running, you will crash the master and the schedulers.',
@@ -43,7 +44,7 @@ export const CRASHES = lesson({
     },
     {
       moment: { atMs: 10_000 },
-      subject: { kind: 'agent', id: 'agent-1' },
+      subjects: [highlight('agent', 'agent-1')],
       title: both('Both are running', '两者都在运行'),
       text: both(
         'All messages between schedulers and agents pass through the master. What happens to the app and the job if it crashes?',
@@ -51,7 +52,7 @@ export const CRASHES = lesson({
       ),
       task: {
         text: both('Crash the master.', '让管理节点崩溃。'),
-        event: acted('crashMaster'),
+        event: userAction('crashMaster'),
         solution: { do: 'crashMaster' },
       },
       notes: both('Let someone from the audience crash the master.', '请一位学员让管理节点崩溃。'),
@@ -59,10 +60,10 @@ export const CRASHES = lesson({
     {
       moment: { type: 'state', where: { of: 'agent-1' } },
       subjects: [
-        row({ type: 'timer', where: { of: 'driver:marathon', name: 'zkSessionTimeout', what: 'fired' } }),
-        row({ type: 'state', where: { of: 'marathon', to: 'abdicating' } }),
-        at('state', 'agent-1'),
-        at('agent', 'agent-1'),
+        lastRowMatching({ type: 'timer', where: { of: 'driver:marathon', name: 'zkSessionTimeout', what: 'fired' } }),
+        lastRowMatching({ type: 'state', where: { of: 'marathon', to: 'abdicating' } }),
+        highlight('state', 'agent-1'),
+        highlight('agent', 'agent-1'),
       ],
       title: both('The tasks keep running', '任务继续运行'),
       text: both(
@@ -71,7 +72,7 @@ export const CRASHES = lesson({
       ),
       task: {
         text: both('Start the master again.', '重新启动管理节点。'),
-        event: acted('restartMaster'),
+        event: userAction('restartMaster'),
         solution: { do: 'restartMaster' },
       },
       notes: both(
@@ -81,7 +82,7 @@ export const CRASHES = lesson({
     },
     {
       moment: arrived('SlaveReregisteredMessage'),
-      subjects: [ROW, at('agent', 'agent-1')],
+      subjects: [CURRENT_ROW, highlight('agent', 'agent-1')],
       title: both('The agent reports its tasks', '代理节点上报任务'),
       text: both(
         'The new master has only stored a list of agents. It learns about tasks when each agent registers again and reports what it is running.',
@@ -94,7 +95,11 @@ export const CRASHES = lesson({
     },
     {
       moment: { type: 'state', where: { of: 'marathon', to: 'leading.registered' } },
-      subjects: [row(sent('SUBSCRIBE', { from: 'driver:marathon' })), at('track', 'marathon'), at('track', '/web')],
+      subjects: [
+        lastRowMatching(sent('SUBSCRIBE', { from: 'driver:marathon' })),
+        highlight('track', 'marathon'),
+        highlight('track', '/web'),
+      ],
       title: both('The app never stopped', '应用从未中断'),
       text: both(
         'Marathon was restarted 15 seconds after its exit, and has subscribed to the new master. {app} ran the whole time. What if Marathon itself crashes and stays down?',
@@ -102,7 +107,7 @@ export const CRASHES = lesson({
       ),
       task: {
         text: both('Crash Marathon.', '让 Marathon 崩溃。'),
-        event: acted('crashScheduler', { framework: 'marathon' }),
+        event: userAction('crashScheduler', { framework: 'marathon' }),
         solution: { do: 'crashScheduler', framework: 'marathon' },
       },
       notes: both(
@@ -112,7 +117,10 @@ export const CRASHES = lesson({
     },
     {
       moment: { afterMs: 5000 },
-      subjects: [row({ type: 'timer', where: { name: 'failoverTimeout', what: 'armed' } }), at('agent', 'agent-1')],
+      subjects: [
+        lastRowMatching({ type: 'timer', where: { name: 'failoverTimeout', what: 'armed' } }),
+        highlight('agent', 'agent-1'),
+      ],
       title: both('A one-week timeout', '一周的超时时间'),
       text: both(
         'The master has lost its connection to Marathon and starts the failover timeout that Marathon asked for: one week. Until it expires, the master keeps the framework and its tasks.',
@@ -120,7 +128,7 @@ export const CRASHES = lesson({
       ),
       task: {
         text: both('Start Marathon again.', '重新启动 Marathon。'),
-        event: acted('restartScheduler', { framework: 'marathon' }),
+        event: userAction('restartScheduler', { framework: 'marathon' }),
         solution: { do: 'restartScheduler', framework: 'marathon' },
       },
       notes: both(
@@ -130,7 +138,7 @@ export const CRASHES = lesson({
     },
     {
       moment: { afterMs: 3000 },
-      subjects: [row(sent('SUBSCRIBE', { from: 'driver:marathon' })), at('app', '/web')],
+      subjects: [lastRowMatching(sent('SUBSCRIBE', { from: 'driver:marathon' })), highlight('app', '/web')],
       title: both('Marathon is back in time', 'Marathon 及时恢复'),
       text: both(
         'Marathon subscribed with its stored framework id, which cancels the timeout, and found {app} running. batch never set a failover timeout, and the default is 0 seconds.',
@@ -138,7 +146,7 @@ export const CRASHES = lesson({
       ),
       task: {
         text: both('Crash the scheduler of batch.', '让 batch 的调度器崩溃。'),
-        event: acted('crashScheduler', { framework: 'batch' }),
+        event: userAction('crashScheduler', { framework: 'batch' }),
         solution: { do: 'crashScheduler', framework: 'batch' },
       },
       notes: both(
@@ -149,9 +157,9 @@ export const CRASHES = lesson({
     {
       moment: { afterMs: 1000 },
       subjects: [
-        row({ type: 'timer', where: { name: 'failoverTimeout', what: 'fired' } }),
-        row(sent('ShutdownFrameworkMessage')),
-        ROW,
+        lastRowMatching({ type: 'timer', where: { name: 'failoverTimeout', what: 'fired' } }),
+        lastRowMatching(sent('ShutdownFrameworkMessage')),
+        CURRENT_ROW,
       ],
       title: both('A zero timeout expires immediately', '零秒的超时立即到期'),
       text: both(
@@ -173,7 +181,7 @@ export const CRASHES = lesson({
             ),
             actions: [{ do: 'crashMaster' }, { do: 'restartMaster' }],
             moment: { type: 'state', where: { of: 'agent-1', to: 'running' } },
-            subjects: [ROW, at('agent', 'agent-1')],
+            subjects: [CURRENT_ROW, highlight('agent', 'agent-1')],
           },
           {
             text: both('Tear Marathon down and reinstall it', '拆除 Marathon 框架，再重新安装'),

@@ -1,5 +1,5 @@
 import { submitApp } from '../appActions.ts'
-import { acted, arrived, at, both, lesson, sent, task, ROW } from './events.ts'
+import { arrived, both, CURRENT_ROW, highlight, lesson, nthSincePreviousPart, sent, userAction } from './events.ts'
 
 /** A machine is drained for repair, and with it both copies of an app. Source: docs/reference/mesos.md#agent-states. */
 export const DRAINING = lesson({
@@ -15,10 +15,11 @@ export const DRAINING = lesson({
     frameworks: [{ id: 'marathon', kind: 'marathon' }],
     actions: [submitApp(2000, { id: '/shop', cmd: 'sleep infinity', cpus: 1, mem: 256, instances: 2 })],
   },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
       moment: { atMs: 1500 },
-      subject: { kind: 'agent', id: 'node-1' },
+      subjects: [highlight('agent', 'node-1')],
       title: both('A machine needs maintenance', '一台机器需要维护'),
       text: both(
         'node-1 has to be shut down today. A shop is about to start with two instances, so that it survives the loss of one.',
@@ -31,7 +32,7 @@ export const DRAINING = lesson({
     },
     {
       moment: { atMs: 10_000 },
-      subjects: [ROW, at('agent', 'node-1')],
+      subjects: [CURRENT_ROW, highlight('agent', 'node-1')],
       title: both('Both instances are on one agent', '两个实例在同一个代理节点上'),
       text: both(
         '{app} is up. The first offer had room for both instances, so Marathon put both on node-1.',
@@ -39,7 +40,7 @@ export const DRAINING = lesson({
       ),
       task: {
         text: both('Drain node-1.', '排空 node-1。'),
-        event: acted('drainAgent', { agent: 'node-1' }),
+        event: userAction('drainAgent', { agent: 'node-1' }),
         solution: { do: 'drainAgent', agent: 'node-1' },
       },
       notes: both(
@@ -48,7 +49,7 @@ export const DRAINING = lesson({
       ),
     },
     {
-      moment: { ...sent('KillTaskMessage'), nth: 2 },
+      moment: nthSincePreviousPart(2, sent('KillTaskMessage')),
       title: both('The agent kills its tasks', '代理节点终止自己的任务'),
       text: both(
         'The master stops offering node-1 and tells it to kill every task. Nobody starts a replacement first.',
@@ -60,8 +61,8 @@ export const DRAINING = lesson({
       ),
     },
     {
-      moment: { ...task('TASK_KILLED', 'client'), nth: 2 },
-      subjects: [ROW, at('track', '/shop')],
+      moment: nthSincePreviousPart(2, task('TASK_KILLED', 'client')),
+      subjects: [CURRENT_ROW, highlight('track', '/shop')],
       title: both('The shop is down', '商店中断服务'),
       text: both(
         'Both bars end at the same moment, and {running:/shop} of 2 instances are running. Two instances only protect you if they run on different machines.',
@@ -70,8 +71,8 @@ export const DRAINING = lesson({
       notes: both('Count the seconds until the shop is back.', '数一数过了几秒商店才重新开张。'),
     },
     {
-      moment: { ...task('TASK_RUNNING', 'client'), nth: 2 },
-      subjects: [at('track', '/shop'), at('agent', 'node-1'), at('agent', 'node-2')],
+      moment: nthSincePreviousPart(2, task('TASK_RUNNING', 'client')),
+      subjects: [highlight('track', '/shop'), highlight('agent', 'node-1'), highlight('agent', 'node-2')],
       title: both('It comes back on the other agent', '在另一个代理节点上恢复'),
       text: both(
         'The gap after the drain is the shop’s downtime. Both instances now run on {agent}; node-1 is empty and can be shut down.',
@@ -93,8 +94,8 @@ export const DRAINING = lesson({
               { do: 'reactivateAgent', agent: 'node-1' },
               { do: 'drainAgent', agent: 'node-2' },
             ],
-            moment: { ...task('TASK_KILLED', 'client'), nth: 2 },
-            subject: { kind: 'track', id: '/shop' },
+            moment: nthSincePreviousPart(2, task('TASK_KILLED', 'client')),
+            subjects: [highlight('track', '/shop')],
           },
           {
             text: both('First put one instance on each machine', '先让每台机器各运行一个实例'),
@@ -117,7 +118,7 @@ export const DRAINING = lesson({
               },
             ],
             moment: arrived('deployment_success'),
-            subjects: [at('agent', 'node-1'), at('agent', 'node-2')],
+            subjects: [highlight('agent', 'node-1'), highlight('agent', 'node-2')],
           },
         ],
       },

@@ -1,4 +1,4 @@
-import { arrived, both, lesson, prediction, row, sent, ROW } from './events.ts'
+import { arrived, both, CURRENT_ROW, lastRowMatching, lesson, prediction, sent } from './events.ts'
 
 /** The path of a task through the two drivers, with the names of the source. Source: sched.cpp, master.cpp, slave.cpp, exec.cpp. */
 export const DRIVER_PATH = lesson({
@@ -26,11 +26,12 @@ export const DRIVER_PATH = lesson({
     ],
   },
   view: { figure: 'sequence', hidden: ['client', 'task'], dialect: 'driver' },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
       moment: arrived('addFramework'),
       view: { depth: 2, follow: { kind: 'instance', id: 'job' } },
-      subjects: [row(sent('SUBSCRIBE')), ROW],
+      subjects: [lastRowMatching(sent('SUBSCRIBE')), CURRENT_ROW],
       title: both('1. An event triggers an allocation', '1. 事件触发资源分配'),
       text: both(
         'The scheduler registers through MesosSchedulerDriver, the Mesos library that talks to the master for it. The master tells its allocator: addFramework. That triggers an allocation, as a new agent would.',
@@ -43,7 +44,7 @@ export const DRIVER_PATH = lesson({
     },
     {
       moment: arrived('ResourceOffersMessage'),
-      subjects: [row(sent('offerCallback')), ROW],
+      subjects: [lastRowMatching(sent('offerCallback')), CURRENT_ROW],
       title: both('2. ResourceOffersMessage reaches the driver', '2. ResourceOffersMessage 到达驱动'),
       text: both(
         'The allocator has chosen this framework: offerCallback. The master sends the offer to MesosSchedulerDriver. There the SchedulerProcess receives it, an actor that handles one message at a time. The circled numbers are the 12 steps of lesson 1.',
@@ -104,7 +105,7 @@ export const DRIVER_PATH = lesson({
     },
     {
       moment: arrived('RunTaskMessage', { to: 'execdriver:*' }),
-      subjects: [row(sent('RegisterExecutorMessage')), ROW],
+      subjects: [lastRowMatching(sent('RegisterExecutorMessage')), CURRENT_ROW],
       title: both('7. The agent passes it to the executor’s driver', '7. 代理节点把它转给执行器的驱动'),
       text: both(
         'MesosExecutorDriver has registered with the agent. Its actor, the ExecutorProcess, now gets the queued RunTaskMessage. An executor on the HTTP API gets the event LAUNCH instead.',
@@ -137,7 +138,11 @@ export const DRIVER_PATH = lesson({
         experiment: {
           actions: [{ do: 'submitTasks', framework: 'batch', tasks: [{ id: 'next', cpus: 1, mem: 128, runMs: null }] }],
           moment: arrived('launchTask'),
-          subjects: [row(sent('ResourceOffersMessage')), row(sent('RunTaskMessage', { from: 'master' })), ROW],
+          subjects: [
+            lastRowMatching(sent('ResourceOffersMessage')),
+            lastRowMatching(sent('RunTaskMessage', { from: 'master' })),
+            CURRENT_ROW,
+          ],
         },
         explanation: both(
           'It needs an offer and goes through the master again. But the executor is registered, so the agent passes RunTaskMessage on at once.',

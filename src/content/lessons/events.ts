@@ -1,8 +1,8 @@
 /**
  * Helpers for writing the built-in lessons. Most build a pattern for a trace record, which says where a part of a
- * lesson pauses or what completes its exercise. `ROW`, `row` and `at` build subjects: what the part highlights.
+ * lesson pauses or what completes its exercise. The others build subjects: what the part highlights.
  */
-import type { Answer, Lesson, Question, RecordPattern, Subject } from '#model/lesson/document.ts'
+import type { Answer, Lesson, Moment, Question, RecordPattern, Subject } from '#model/lesson/document.ts'
 import type { Bilingual } from '#model/lesson/text.ts'
 
 /** A built-in lesson opens in the Overview, unless it has a view of its own. */
@@ -28,7 +28,7 @@ export function sent(name: string, where: Where = {}): RecordPattern {
 }
 
 /** Event: a component learns the state of a task. */
-export function task(state: string, seenBy: string, where: Where = {}): RecordPattern {
+export function taskStateSeenBy(state: string, seenBy: string, where: Where = {}): RecordPattern {
   return { type: 'task', where: { state, seenBy, ...where } }
 }
 
@@ -36,24 +36,37 @@ export function task(state: string, seenBy: string, where: Where = {}): RecordPa
  * Event: a decline has set a filter for a framework, optionally in a role and on an agent. The diagram shows it from
  * this record on.
  */
-export function filtered(framework: string, where = ''): RecordPattern {
+export function filterInstalled(
+  framework: string,
+  on?: { readonly role: string; readonly agent: string },
+): RecordPattern {
+  const where = on ? `${on.role}/${on.agent}` : ''
   return { type: 'timer', where: { of: 'allocator', name: `filter/${framework}/${where}*`, what: 'armed' } }
 }
 
-export function acted(action: string, where: Where = {}): RecordPattern {
+export function userAction(action: string, where: Where = {}): RecordPattern {
   return { type: 'action', where: { do: action, ...where } }
 }
 
+/** Event: the allocator runs because its interval has passed, which Mesos calls a batch allocation. */
+export function periodicAllocation(where: Where = {}): RecordPattern {
+  return { type: 'allocation', where: { trigger: 'batch', ...where } }
+}
+
+export function nthSincePreviousPart(nth: number, event: RecordPattern): Moment {
+  return { ...event, nth }
+}
+
 /** The row of the part's moment. */
-export const ROW: Subject = { kind: 'row' }
+export const CURRENT_ROW: Subject = { kind: 'row' }
 
 /** The row of the newest record that fits. */
-export function row(match: RecordPattern): Subject {
+export function lastRowMatching(match: RecordPattern): Subject {
   return { kind: 'row', match }
 }
 
-/** Highlights something by its id: `at('agent', 'node-1')`. */
-export function at(kind: Exclude<Subject['kind'], 'row'>, id: string): Subject {
+/** Highlights something by its id: `highlight('agent', 'node-1')`. */
+export function highlight(kind: Exclude<Subject['kind'], 'row'>, id: string): Subject {
   return { kind, id }
 }
 

@@ -1,5 +1,16 @@
 import { gameProcess } from '../scenarios/bcs.ts'
-import { acted, arrived, at, both, lesson, row, sent, task, ROW } from './events.ts'
+import {
+  arrived,
+  both,
+  CURRENT_ROW,
+  highlight,
+  lastRowMatching,
+  lesson,
+  nthSincePreviousPart,
+  sent,
+  taskStateSeenBy,
+  userAction,
+} from './events.ts'
 
 /** Command executor, custom executor, BCS process-executor with its daemon, and a stop with grace. Source: docs/reference/bcs.md#shutdown-grace, #timelines. */
 export const EXECUTORS = lesson({
@@ -41,10 +52,11 @@ export const EXECUTORS = lesson({
       { id: 'bcs', kind: 'bcs', role: 'bcs', startAtMs: 6000, flags: { daemonCheckPhaseMs: 4000 } },
     ],
   },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
       moment: arrived('addSlave'),
-      subject: { kind: 'agent', id: 'agent-1' },
+      subjects: [highlight('agent', 'agent-1')],
       title: both('Agents don’t run tasks; executors do', '运行任务的是执行器，不是代理节点'),
       text: both(
         'Three frameworks will share this agent, each with a different kind of executor.',
@@ -57,7 +69,7 @@ export const EXECUTORS = lesson({
     },
     {
       moment: sent('launchTask'),
-      subjects: [row(sent('RegisterExecutorMessage')), ROW],
+      subjects: [lastRowMatching(sent('RegisterExecutorMessage')), CURRENT_ROW],
       title: both('The command executor', '命令执行器'),
       text: both(
         'The task only named a command. So the agent has started a command executor for it, in a container with 0.1 CPU and 32 MB extra, which the master does not count. The task waited until that executor had registered.',
@@ -69,8 +81,8 @@ export const EXECUTORS = lesson({
       ),
     },
     {
-      moment: task('TASK_RUNNING', 'scheduler', { task: 'job' }),
-      subjects: [ROW, at('task', 'job')],
+      moment: taskStateSeenBy('TASK_RUNNING', 'scheduler', { task: 'job' }),
+      subjects: [CURRENT_ROW, highlight('task', 'job')],
       title: both('One executor per task', '一个任务一个执行器'),
       text: both(
         '{task} is running. Its executor exits when the task ends, and the next command gets a new one.',
@@ -79,8 +91,8 @@ export const EXECUTORS = lesson({
       notes: both('A hundred commands mean a hundred executors.', '一对一：一百条命令就有一百个执行器。'),
     },
     {
-      moment: { ...sent('launchTask'), nth: 2 },
-      subjects: [row(sent('RegisterExecutorMessage')), ROW],
+      moment: nthSincePreviousPart(2, sent('launchTask')),
+      subjects: [lastRowMatching(sent('RegisterExecutorMessage')), CURRENT_ROW],
       title: both('A custom executor', '自定义执行器'),
       text: both(
         'The second framework brings its own executor. Both of its tasks were queued on the agent until that one executor had registered.',
@@ -105,7 +117,7 @@ export const EXECUTORS = lesson({
     },
     {
       moment: arrived('OFFERS', { to: 'driver:bcs' }),
-      subjects: [ROW, at('agent', 'agent-1')],
+      subjects: [CURRENT_ROW, highlight('agent', 'agent-1')],
       title: both('BCS holds on to its offers', 'BCS 会留着邀约'),
       text: both(
         'BCS has subscribed and been offered the rest of the agent. Unlike Marathon, it does not decline: it keeps offers for 240 seconds, so that work can start immediately.',
@@ -117,7 +129,7 @@ export const EXECUTORS = lesson({
           '让 BCS 运行名为 game 的进程，它不理会停止命令。',
         ),
         hint: both('The form is already filled in with its definition.', '表单中已填好它的定义。'),
-        event: acted('submitProcess', {
+        event: userAction('submitProcess', {
           'process.metadata.name': 'game',
           'process.killPolicy.gracePeriod': 10,
           'process.spec.instance': 1,
@@ -174,8 +186,8 @@ export const EXECUTORS = lesson({
       notes: both('From here on the executor only polls, once a second.', '从这里起执行器只是查看：每秒询问一次。'),
     },
     {
-      moment: task('TASK_RUNNING', 'scheduler', { framework: 'bcs' }),
-      subjects: [row(sent('StartCmd')), ROW],
+      moment: taskStateSeenBy('TASK_RUNNING', 'scheduler', { framework: 'bcs' }),
+      subjects: [lastRowMatching(sent('StartCmd')), CURRENT_ROW],
       title: both('Running, reported late', '已在运行，但上报较晚'),
       text: both(
         'The daemon checks its processes only every few seconds, so TASK_RUNNING arrives {elapsed} after the start. Now stop the process. This one ignores its stop command.',
@@ -183,7 +195,7 @@ export const EXECUTORS = lesson({
       ),
       task: {
         text: both('Stop the process.', '停止进程。'),
-        event: acted('stopProcess'),
+        event: userAction('stopProcess'),
         solution: { do: 'stopProcess', framework: 'bcs', process: 'game' },
       },
       notes: both(
@@ -193,7 +205,7 @@ export const EXECUTORS = lesson({
     },
     {
       moment: arrived('PUT /process/{id}/stop/{timeout}'),
-      subjects: [row(sent('shutdown')), ROW],
+      subjects: [lastRowMatching(sent('shutdown')), CURRENT_ROW],
       title: both('First, a graceful stop', '先尝试正常停止'),
       text: both(
         'The shutdown has reached the executor through the master and the agent. The executor asks the daemon to stop the process, with a grace period of 10 seconds.',
@@ -205,7 +217,7 @@ export const EXECUTORS = lesson({
       ),
     },
     {
-      moment: task('TASK_FINISHED', 'executor', { framework: 'bcs' }),
+      moment: taskStateSeenBy('TASK_FINISHED', 'executor', { framework: 'bcs' }),
       view: { figure: 'overview' },
       title: both('Then SIGKILL', '然后强制终止'),
       text: both(
@@ -226,7 +238,7 @@ export const EXECUTORS = lesson({
               '只有一个任务失败，即这个执行器负责的那个。',
             ),
             actions: [{ do: 'crashExecutor', executor: 'job@agent-1' }],
-            moment: task('TASK_FAILED', 'scheduler', { task: 'job' }),
+            moment: taskStateSeenBy('TASK_FAILED', 'scheduler', { task: 'job' }),
           },
           {
             text: both('The custom executor', '自定义执行器'),
@@ -235,7 +247,7 @@ export const EXECUTORS = lesson({
               '它的两个任务都失败了。共用一个执行器节省资源，但也要一起承担后果。',
             ),
             actions: [{ do: 'crashExecutor', executor: 'custom@agent-1' }],
-            moment: task('TASK_FAILED', 'scheduler', { task: 'x-1' }),
+            moment: taskStateSeenBy('TASK_FAILED', 'scheduler', { task: 'x-1' }),
           },
         ],
       },

@@ -1,8 +1,21 @@
 import type { FrameworkDocument } from '#model/scenario/document.ts'
-import { acted, arrived, at, both, lesson, row, sent, task, ROW } from './events.ts'
+import {
+  arrived,
+  both,
+  CURRENT_ROW,
+  highlight,
+  lastRowMatching,
+  lesson,
+  nthSincePreviousPart,
+  sent,
+  taskStateSeenBy,
+  userAction,
+} from './events.ts'
 
 /** The newest status update of each framework. */
-const BOTH_UPDATES = ['driver:aware', 'driver:unaware'].map((to) => row(arrived('StatusUpdateMessage', { to })))
+const BOTH_UPDATES = ['driver:aware', 'driver:unaware'].map((to) =>
+  lastRowMatching(arrived('StatusUpdateMessage', { to })),
+)
 
 const PATIENT = {
   kind: 'batch',
@@ -33,10 +46,11 @@ export const LOST_AND_FOUND = lesson({
       { ...PATIENT, id: 'unaware', startAtMs: 3000, tasks: [{ id: 'old', cpus: 1, mem: 64, runMs: null }] },
     ],
   },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
       moment: { atMs: 5000 },
-      subjects: [...BOTH_UPDATES, at('task', 'new'), at('task', 'old')],
+      subjects: [...BOTH_UPDATES, highlight('task', 'new'), highlight('task', 'old')],
       title: both('Two frameworks, one agent', '两个框架，一个代理节点'),
       text: both(
         'The framework “aware” has told the master that it is partition-aware: it can handle a task that is out of reach for a while. The framework “unaware” has not. They run one task each: “new” and “old”, after the new and the old way of handling a partition.',
@@ -48,7 +62,7 @@ export const LOST_AND_FOUND = lesson({
       ),
     },
     {
-      subjects: [row(sent('PingSlaveMessage')), at('agent', 'agent-1')],
+      subjects: [lastRowMatching(sent('PingSlaveMessage')), highlight('agent', 'agent-1')],
       title: both('Everything is fine', '一切正常'),
       text: both(
         'The master pings the agent every 15 seconds. What happens to the two tasks if the network between them fails?',
@@ -56,7 +70,7 @@ export const LOST_AND_FOUND = lesson({
       ),
       task: {
         text: both('Cut the link between master and agent.', '断开管理节点与代理节点之间的链路。'),
-        event: acted('cutLink', { 'between.*': 'agent-1' }),
+        event: userAction('cutLink', { 'between.*': 'agent-1' }),
         solution: { do: 'cutLink', between: ['master', 'agent-1'] },
       },
       notes: both(
@@ -66,7 +80,7 @@ export const LOST_AND_FOUND = lesson({
     },
     {
       moment: { type: 'lost', where: { name: 'PingSlaveMessage' } },
-      subjects: [ROW, at('track', 'agent-1')],
+      subjects: [CURRENT_ROW, highlight('track', 'agent-1')],
       title: both('A ping goes unanswered', '一次 ping 没有回应'),
       text: both(
         'The agent’s track shows the cut, but the master has not noticed: one missed ping means nothing. It waits for five in a row, 15 seconds each, so it will not act for another 75 seconds.',
@@ -79,7 +93,7 @@ export const LOST_AND_FOUND = lesson({
     },
     {
       moment: { type: 'lost', where: { name: 'ReregisterSlaveMessage' } },
-      subjects: [ROW, at('state', 'agent-1'), at('agent', 'agent-1')],
+      subjects: [CURRENT_ROW, highlight('state', 'agent-1'), highlight('agent', 'agent-1')],
       title: both('The agent notices first', '代理节点先发现问题'),
       text: both(
         'The agent has had no ping for 75 seconds. It assumes that the master is gone and tries to register again, but cannot get through. Its tasks keep running.',
@@ -91,8 +105,8 @@ export const LOST_AND_FOUND = lesson({
       ),
     },
     {
-      moment: { ...sent('slaveLost'), nth: 2 },
-      subjects: [...BOTH_UPDATES, at('agent', 'agent-1')],
+      moment: nthSincePreviousPart(2, sent('slaveLost')),
+      subjects: [...BOTH_UPDATES, highlight('agent', 'agent-1')],
       title: both('Lost does not mean dead', '丢失不等于已终止'),
       text: both(
         '{elapsed:2} after the cut, the master gives up on the agent. aware is told TASK_UNREACHABLE, and unaware TASK_LOST. Both only mean “I cannot see it”. Look at the agent: both processes are still alive.',
@@ -105,7 +119,7 @@ export const LOST_AND_FOUND = lesson({
     },
     {
       moment: { afterMs: 1000 },
-      subject: { kind: 'bar', id: 'new' },
+      subjects: [highlight('bar', 'new')],
       title: both('Wait or replace?', '等待还是替换？'),
       text: both(
         'A scheduler that starts replacements now may end up with two copies of each task. The right choice depends on the app, so Marathon lets you configure the wait. Here, just repair the network.',
@@ -113,7 +127,7 @@ export const LOST_AND_FOUND = lesson({
       ),
       task: {
         text: both('Repair the link.', '恢复链路。'),
-        event: acted('healLink', { 'between.*': 'agent-1' }),
+        event: userAction('healLink', { 'between.*': 'agent-1' }),
         solution: { do: 'healLink', between: ['master', 'agent-1'] },
       },
       notes: both(
@@ -122,8 +136,8 @@ export const LOST_AND_FOUND = lesson({
       ),
     },
     {
-      moment: task('TASK_RUNNING', 'scheduler', { task: 'old', reason: 'REASON_SLAVE_REREGISTERED' }),
-      subjects: [...BOTH_UPDATES, at('bar', 'old')],
+      moment: taskStateSeenBy('TASK_RUNNING', 'scheduler', { task: 'old', reason: 'REASON_SLAVE_REREGISTERED' }),
+      subjects: [...BOTH_UPDATES, highlight('bar', 'old')],
       title: both('The lost task is running', '丢失的任务仍在运行'),
       text: both(
         'The agent’s next attempt to register gets through, and it reports both tasks as running. For unaware, TASK_RUNNING follows TASK_LOST.',
@@ -142,7 +156,7 @@ export const LOST_AND_FOUND = lesson({
               '一分多钟里没有人察觉。之后任务变为不可达，框架只能靠猜。',
             ),
             actions: [{ do: 'cutLink', between: ['master', 'agent-1'] }],
-            moment: task('TASK_LOST', 'scheduler'),
+            moment: taskStateSeenBy('TASK_LOST', 'scheduler'),
           },
           {
             text: both('Drain it', '先排空它（drain）'),

@@ -1,6 +1,6 @@
 /** Opened by the story's "Crash the master": its run, with a crash while the first status update is on its way. */
 import { FIRST_APP } from '../scenarios/first-app.ts'
-import { at, lesson, row, ROW } from './events.ts'
+import { CURRENT_ROW, highlight, lastRowMatching, lesson } from './events.ts'
 
 const { untilMs: _untilMs, actions = [], ...cluster } = FIRST_APP
 
@@ -10,10 +10,11 @@ export const LOST_REPORT = lesson({
     ...cluster,
     actions: [...actions, { atMs: 9050, do: 'crashMaster' }, { atMs: 14_050, do: 'restartMaster' }],
   },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
       moment: { type: 'lost', where: { name: 'StatusUpdateMessage', to: 'master' } },
-      subjects: [ROW, at('lane', 'master')],
+      subjects: [CURRENT_ROW, highlight('lane', 'master')],
       title: { en: 'The report is lost', zh: '报告丢了' },
       text: {
         en: 'The master crashes just as the agent reports on /my-app. The process is running, but neither the master nor Marathon knows it, so it is not counted yet. The agent keeps the report until it is acknowledged.',
@@ -22,7 +23,7 @@ export const LOST_REPORT = lesson({
     },
     {
       moment: { type: 'delivered', where: { name: 'SlaveReregisteredMessage' } },
-      subjects: [row({ type: 'state', where: { of: 'marathon', to: 'abdicating' } }), ROW],
+      subjects: [lastRowMatching({ type: 'state', where: { of: 'marathon', to: 'abdicating' } }), CURRENT_ROW],
       title: { en: 'A new master takes over', zh: '新的管理节点接手' },
       text: {
         en: 'The new master knows no tasks. It learns about /my-app from the agent, which registers again. Marathon exits on purpose when the master changes, and is restarted 15 s later.',
@@ -31,7 +32,7 @@ export const LOST_REPORT = lesson({
     },
     {
       moment: { type: 'task', where: { state: 'TASK_RUNNING', seenBy: 'client' } },
-      subjects: [ROW, at('app', '/my-app'), at('track', '/my-app')],
+      subjects: [CURRENT_ROW, highlight('app', '/my-app'), highlight('track', '/my-app')],
       title: { en: 'Late, but not lost', zh: '报告迟到了，但没有丢' },
       text: {
         en: 'The agent sent its reports again, and at {time} Marathon knows that /my-app is running. The process never stopped: the timeline shows it as missing only while no master knew of it.',

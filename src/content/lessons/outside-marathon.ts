@@ -1,7 +1,18 @@
 import { submitApp } from '../appActions.ts'
-import { acted, at, both, filtered, lesson, prediction, row, sent, task, ROW } from './events.ts'
+import {
+  both,
+  CURRENT_ROW,
+  filterInstalled,
+  highlight,
+  lastRowMatching,
+  lesson,
+  nthSincePreviousPart,
+  prediction,
+  sent,
+  userAction,
+} from './events.ts'
 
-const ROOM = 'cpus:8;mem:8192;ports:[31000-32000]'
+const AGENT_RESOURCES = 'cpus:8;mem:8192;ports:[31000-32000]'
 
 /** Causes that Marathon's own counters do not show: a role's limit, an agent that is away. Source: docs/reference/mesos.md#quota-and-reservations; docs/reference/marathon.md#unreachable-instances. */
 export const OUTSIDE_MARATHON = lesson({
@@ -15,16 +26,17 @@ export const OUTSIDE_MARATHON = lesson({
     seed: 11,
     roles: { dev: { quota: { limits: 'cpus:2;mem:4096' } } },
     agents: [
-      { id: 'agent-1', resources: ROOM },
-      { id: 'agent-2', resources: ROOM, startAtMs: 15_000 },
+      { id: 'agent-1', resources: AGENT_RESOURCES },
+      { id: 'agent-2', resources: AGENT_RESOURCES, startAtMs: 15_000 },
     ],
     frameworks: [{ id: 'marathon', kind: 'marathon', role: 'dev' }],
     actions: [submitApp(3000, { id: '/web', cmd: 'sleep infinity', cpus: 1, mem: 128, instances: 3 })],
   },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
       moment: { atMs: 2000 },
-      subjects: [row(sent('ResourceOffersMessage')), at('agent', 'agent-1')],
+      subjects: [lastRowMatching(sent('ResourceOffersMessage')), highlight('agent', 'agent-1')],
       title: both('Eight CPUs are free, three are needed', '八个 CPU 空闲，需要三个'),
       text: both(
         'Marathon runs in the role dev, and an operator has given that role a quota: compare the offer with the agent. An app with three instances of 1 CPU is coming. Will they all run?',
@@ -36,8 +48,8 @@ export const OUTSIDE_MARATHON = lesson({
       ),
     },
     {
-      moment: { ...task('TASK_RUNNING', 'client'), nth: 2 },
-      subjects: [at('app', '/web'), at('agent', 'agent-1')],
+      moment: nthSincePreviousPart(2, task('TASK_RUNNING', 'client')),
+      subjects: [highlight('app', '/web'), highlight('agent', 'agent-1')],
       title: both('Only {running:/web} of 3 are running', '3 个实例只运行了 {running:/web} 个'),
       text: both(
         'So the app is valid and the agent works. The role’s limit blocks the third instance. This page can tell you so, but Marathon cannot.',
@@ -49,8 +61,8 @@ export const OUTSIDE_MARATHON = lesson({
       ),
     },
     {
-      moment: filtered('marathon', 'dev/agent-1'),
-      subjects: [row(sent('ResourceOffersMessage')), ROW, at('agent', 'agent-1')],
+      moment: filterInstalled('marathon', { role: 'dev', agent: 'agent-1' }),
+      subjects: [lastRowMatching(sent('ResourceOffersMessage')), CURRENT_ROW, highlight('agent', 'agent-1')],
       title: both('An offer without CPUs', '没有 CPU 的邀约'),
       text: both(
         'Six CPUs are idle, yet the offer has none: the allocator trims offers to what the role’s limit allows. All Marathon can report is “insufficient CPUs”.',
@@ -58,7 +70,7 @@ export const OUTSIDE_MARATHON = lesson({
       ),
       task: {
         text: both('Raise the limit of role dev to 4 CPUs.', '把角色 dev 的上限提高到 4 个 CPU。'),
-        event: acted('setQuota', { role: 'dev' }),
+        event: userAction('setQuota', { role: 'dev' }),
         solution: { do: 'setQuota', role: 'dev', guarantees: '', limits: 'cpus:4;mem:4096' },
       },
       notes: both(
@@ -68,7 +80,7 @@ export const OUTSIDE_MARATHON = lesson({
     },
     {
       moment: { afterMs: 9000 },
-      subjects: [at('app', '/web'), at('agent', 'agent-2')],
+      subjects: [highlight('app', '/web'), highlight('agent', 'agent-2')],
       title: both('Now {running:/web} of 3 are running', '现在 3 个实例中有 {running:/web} 个在运行'),
       text: both(
         'The filter of that decline did not get in the way: it only hides offers no larger than the declined one. A second agent has joined, too. Now take agent-1 off the network and see who notices.',
@@ -76,7 +88,7 @@ export const OUTSIDE_MARATHON = lesson({
       ),
       task: {
         text: both('Cut the link between agent-1 and the master.', '切断 agent-1 与管理节点之间的连接。'),
-        event: acted('cutLink', { 'between.*': 'agent-1' }),
+        event: userAction('cutLink', { 'between.*': 'agent-1' }),
         solution: { do: 'cutLink', between: ['agent-1', 'master'] },
       },
       notes: both(
@@ -86,7 +98,7 @@ export const OUTSIDE_MARATHON = lesson({
     },
     {
       moment: sent('LostSlaveMessage'),
-      subjects: [ROW, row(sent('LostSlaveMessage')), at('track', '/web')],
+      subjects: [CURRENT_ROW, lastRowMatching(sent('LostSlaveMessage')), highlight('track', '/web')],
       title: both('Marathon is the last to know', 'Marathon 最后才知道'),
       text: both(
         'For {elapsed}, Marathon showed the app as running, because nobody had told it otherwise. Only now does the master give up on the agent, and the news is still on its way.',
@@ -99,7 +111,7 @@ export const OUTSIDE_MARATHON = lesson({
     },
     {
       moment: { afterMs: 3000 },
-      subjects: [ROW, at('agent', 'agent-2')],
+      subjects: [CURRENT_ROW, highlight('agent', 'agent-2')],
       title: both('Replaced on the other agent', '已在另一个代理节点上替换'),
       text: both(
         'Resources on the unreachable agent no longer count toward the limit, so there is room for three new instances on agent-2.',
@@ -118,8 +130,8 @@ export const OUTSIDE_MARATHON = lesson({
         correct: 2,
         experiment: {
           actions: [{ do: 'healLink', between: ['agent-1', 'master'] }],
-          moment: { ...task('TASK_KILLED', 'scheduler'), nth: 3 },
-          subjects: [row(sent('KILL')), ROW],
+          moment: nthSincePreviousPart(3, task('TASK_KILLED', 'scheduler')),
+          subjects: [lastRowMatching(sent('KILL')), CURRENT_ROW],
         },
         explanation: both(
           'They ran all along. Marathon has replaced them, so it kills them as soon as it hears of them again.',

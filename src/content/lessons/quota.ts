@@ -1,4 +1,15 @@
-import { acted, arrived, at, both, lesson, prediction, sent, task, ROW } from './events.ts'
+import {
+  arrived,
+  both,
+  CURRENT_ROW,
+  highlight,
+  lesson,
+  nthSincePreviousPart,
+  prediction,
+  sent,
+  taskStateSeenBy,
+  userAction,
+} from './events.ts'
 
 /**
  * Quota: guarantees are served first, resources are held back for them, and limits are enforced. Source:
@@ -32,10 +43,11 @@ export const QUOTA = lesson({
       },
     ],
   },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
-      moment: { ...arrived('addSlave'), nth: 2 },
-      subjects: [at('agent', 'node-1'), at('agent', 'node-2')],
+      moment: nthSincePreviousPart(2, arrived('addSlave')),
+      subjects: [highlight('agent', 'node-1'), highlight('agent', 'node-2')],
       title: both('Two roles share two agents', '两个角色共享两个代理节点'),
       text: both(
         'Mesos shares resources among roles. The role dev has a queue of 400 tasks that take four seconds each. The role prod will have a few important tasks later.',
@@ -48,7 +60,7 @@ export const QUOTA = lesson({
     },
     {
       moment: { atMs: 950 },
-      subjects: [at('agent', 'node-1'), at('agent', 'node-2')],
+      subjects: [highlight('agent', 'node-1'), highlight('agent', 'node-2')],
       title: both('First come, first served', '先到先得'),
       text: both(
         'No other framework has registered yet, so dev gets every offer. It starts {tasks:dev} tasks, which take all {cpus:dev} CPUs.',
@@ -61,7 +73,7 @@ export const QUOTA = lesson({
     },
     {
       moment: sent('resourceOffers', { to: 'prod' }),
-      subjects: [ROW, at('share', 'prod'), at('share', 'dev')],
+      subjects: [CURRENT_ROW, highlight('share', 'prod'), highlight('share', 'dev')],
       title: both('prod comes too late', 'prod 来晚了'),
       text: both(
         'prod has the lower share, but its offers contain no CPUs: dev is using all {cpus:dev}. An operator can set resources aside for prod with a quota.',
@@ -72,7 +84,7 @@ export const QUOTA = lesson({
           'Give role prod a guarantee and a limit of 4 CPUs and 2 GB.',
           '为角色 prod 保证 4 个 CPU 和 2 GB 内存，并以此为上限。',
         ),
-        event: acted('setQuota', { role: 'prod' }),
+        event: userAction('setQuota', { role: 'prod' }),
         solution: { do: 'setQuota', role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:4;mem:2048' },
       },
       notes: both(
@@ -82,7 +94,7 @@ export const QUOTA = lesson({
     },
     {
       moment: { ...sent('resourceOffers', { to: 'prod' }), fromMs: 4500 },
-      subjects: [ROW, at('share', 'prod')],
+      subjects: [CURRENT_ROW, highlight('share', 'prod')],
       title: both('Guarantees are served first', '先满足保证量'),
       text: both(
         'dev’s tasks have ended. An allocation has two stages: first prod is offered the 4 CPUs that its guarantee lacks, and only then is the rest shared by DRF, which makes it dev’s turn.',
@@ -95,7 +107,7 @@ export const QUOTA = lesson({
     },
     {
       moment: { type: 'allocation', where: { 'refusals.*.reason': 'Headroom' } },
-      subjects: [at('track', 'shares'), at('agent', 'node-1'), at('agent', 'node-2')],
+      subjects: [highlight('track', 'shares'), highlight('agent', 'node-1'), highlight('agent', 'node-2')],
       title: both('Guaranteed resources are held back', '保证的资源会被留出来'),
       text: both(
         'prod has no tasks yet and declines. Even so, dev only gets {cpus:dev} of the 8 CPUs: the allocator keeps enough free to meet the guarantee. This is called headroom, and it can look like waste.',
@@ -120,7 +132,7 @@ export const QUOTA = lesson({
     },
     {
       moment: { ...arrived('DECLINE', { from: 'driver:prod' }), fromMs: 21_000 },
-      subjects: [ROW, at('share', 'prod')],
+      subjects: [CURRENT_ROW, highlight('share', 'prod')],
       title: both('The limit caps the role', '上限封住了角色的用量'),
       text: both(
         'prod has a third task, but with {cpus:prod} CPUs it has reached its limit. It is still offered the memory that its guarantee lacks, but no CPUs, even when some become free.',
@@ -139,8 +151,8 @@ export const QUOTA = lesson({
         correct: 0,
         experiment: {
           actions: [{ do: 'setQuota', role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:6;mem:4096' }],
-          moment: task('TASK_RUNNING', 'scheduler', { task: 'p-2' }),
-          subjects: [ROW, at('track', 'shares')],
+          moment: taskStateSeenBy('TASK_RUNNING', 'scheduler', { task: 'p-2' }),
+          subjects: [CURRENT_ROW, highlight('track', 'shares')],
         },
         explanation: both(
           'It runs, but late. CPUs above the guarantee are not held back for prod, so it competes with dev for those that become free.',

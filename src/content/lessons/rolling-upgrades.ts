@@ -1,5 +1,16 @@
 import { submitApp } from '../appActions.ts'
-import { acted, arrived, at, both, lesson, row, sent, task, ROW } from './events.ts'
+import {
+  arrived,
+  both,
+  CURRENT_ROW,
+  highlight,
+  lastRowMatching,
+  lesson,
+  nthSincePreviousPart,
+  sent,
+  taskStateSeenBy,
+  userAction,
+} from './events.ts'
 
 /** Health, a rolling upgrade, and backoff. Source: docs/reference/marathon.md#apps, #backoff. */
 export const ROLLING_UPGRADES = lesson({
@@ -37,6 +48,7 @@ export const ROLLING_UPGRADES = lesson({
       }),
     ],
   },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
       moment: arrived('201'),
@@ -52,7 +64,7 @@ export const ROLLING_UPGRADES = lesson({
     },
     {
       moment: { afterMs: 1000 },
-      subject: { kind: 'track', id: '/web' },
+      subjects: [highlight('track', '/web')],
       title: both('The deployment begins', '部署开始'),
       text: both(
         'The track of {app} is pale: no instance serves yet. Until this deployment has brought up both, Marathon rejects any other change to the app unless you force it.',
@@ -64,8 +76,8 @@ export const ROLLING_UPGRADES = lesson({
       ),
     },
     {
-      moment: { ...task('TASK_RUNNING', 'client'), nth: 2 },
-      subjects: [ROW, at('app', '/web')],
+      moment: nthSincePreviousPart(2, task('TASK_RUNNING', 'client')),
+      subjects: [CURRENT_ROW, highlight('app', '/web')],
       title: both('Running is not the same as healthy', '运行中不等于健康'),
       text: both(
         'Mesos reports both tasks as running. But neither has passed its health check, so neither counts yet, and the deployment keeps waiting.',
@@ -78,7 +90,7 @@ export const ROLLING_UPGRADES = lesson({
     },
     {
       moment: arrived('deployment_success'),
-      subjects: [ROW, at('track', '/web')],
+      subjects: [CURRENT_ROW, highlight('track', '/web')],
       title: both('Both are healthy', '两个实例都健康'),
       text: both(
         'The pale bars were the wait for the health checks. Both have just passed, which completes the deployment. Now roll out a new release without downtime.',
@@ -87,7 +99,7 @@ export const ROLLING_UPGRADES = lesson({
       task: {
         text: both('Update the app /web: set the variable RELEASE to 2.', '更新应用 /web：把变量 RELEASE 设为 2。'),
         hint: both('Under “Environment”, enter RELEASE=2.', '在“环境”中填入 RELEASE=2。'),
-        event: acted('updateApp', { 'app.env.RELEASE': '*' }),
+        event: userAction('updateApp', { 'app.env.RELEASE': '*' }),
         solution: { do: 'updateApp', framework: 'marathon', app: { id: '/web', env: { RELEASE: '2' } } },
       },
       notes: both(
@@ -97,7 +109,7 @@ export const ROLLING_UPGRADES = lesson({
     },
     {
       moment: { afterMs: 2000 },
-      subject: { kind: 'track', id: '/web' },
+      subjects: [highlight('track', '/web')],
       title: both('Old and new side by side', '新旧版本并存'),
       text: both(
         'Two bars of the new version have begun beside the two old ones. By default Marathon keeps all old instances until the new ones are healthy. That takes spare capacity: on a full cluster, the upgrade would wait forever.',
@@ -110,7 +122,7 @@ export const ROLLING_UPGRADES = lesson({
     },
     {
       moment: { ...sent('killTask', { to: 'executor:*' }), nth: 2 },
-      subjects: [ROW, at('track', '/web')],
+      subjects: [CURRENT_ROW, highlight('track', '/web')],
       title: both('The old instances are killed', '终止旧实例'),
       text: both(
         'For each new instance that becomes healthy, Marathon kills an old one. Like everything else, the kill goes through the master.',
@@ -120,7 +132,7 @@ export const ROLLING_UPGRADES = lesson({
     },
     {
       moment: arrived('deployment_success'),
-      subject: { kind: 'track', id: '/web' },
+      subjects: [highlight('track', '/web')],
       title: both('Upgrade complete', '升级完成'),
       text: both(
         'The old bars end only after the new instances are healthy, so at least two served at every moment. What if the next release is broken?',
@@ -129,7 +141,7 @@ export const ROLLING_UPGRADES = lesson({
       task: {
         text: both('Change the command of /web to “exit 1”.', '把 /web 的命令改为“exit 1”。'),
         hint: both('The command is a field of the same form.', '命令就在同一个表单里。'),
-        event: acted('updateApp', { 'app.cmd': 'exit 1' }),
+        event: userAction('updateApp', { 'app.cmd': 'exit 1' }),
         solution: { do: 'updateApp', framework: 'marathon', app: { id: '/web', cmd: 'exit 1' } },
       },
       notes: both(
@@ -138,8 +150,8 @@ export const ROLLING_UPGRADES = lesson({
       ),
     },
     {
-      moment: { ...task('TASK_FAILED', 'client'), nth: 2 },
-      subjects: [ROW, at('track', '/web')],
+      moment: nthSincePreviousPart(2, task('TASK_FAILED', 'client')),
+      subjects: [CURRENT_ROW, highlight('track', '/web')],
       title: both('The new release fails', '新版本启动失败'),
       text: both(
         'Both new processes started, and exited with code 1. The track of {app} stays solid: the old instances keep serving, because no new one has become healthy.',
@@ -152,7 +164,7 @@ export const ROLLING_UPGRADES = lesson({
     },
     {
       moment: arrived('instance_changed_event'),
-      subject: row({ type: 'timer', where: { name: 'backoff*', what: 'armed' } }),
+      subjects: [lastRowMatching({ type: 'timer', where: { name: 'backoff*', what: 'armed' } })],
       title: both('Marathon backs off', 'Marathon 开始退避'),
       text: both(
         'After a failure, Marathon delays the next launch by 1 second. Each further failure makes the delay 1.15 times as long, up to 300 seconds. Here two instances have failed, which makes 1.15 seconds, shown as 1.2.',
@@ -164,8 +176,8 @@ export const ROLLING_UPGRADES = lesson({
       ),
     },
     {
-      moment: task('TASK_FAILED', 'client'),
-      subject: at('track', '/web'),
+      moment: taskStateSeenBy('TASK_FAILED', 'client'),
+      subjects: [highlight('track', '/web')],
       title: both('It fails again', '再次失败'),
       text: both(
         '{elapsed} later, the same release has failed again. That is longer than the backoff, because Marathon then needs a new offer, and asks for one at most every 5 seconds. This repeats until someone steps in.',
@@ -181,8 +193,8 @@ export const ROLLING_UPGRADES = lesson({
               '它又失败了，只是失败得更早。问题不在延迟。',
             ),
             actions: [{ do: 'resetDelay', framework: 'marathon', app: '/web' }],
-            moment: { ...task('TASK_FAILED', 'client'), nth: 2 },
-            subject: { kind: 'track', id: '/web' },
+            moment: nthSincePreviousPart(2, task('TASK_FAILED', 'client')),
+            subjects: [highlight('track', '/web')],
           },
           {
             text: both('Force an update to the working command', '强制换回可用的命令'),
@@ -195,7 +207,7 @@ export const ROLLING_UPGRADES = lesson({
               { do: 'updateApp', framework: 'marathon', force: true, app: { id: '/web', cmd: 'sleep infinity' } },
             ],
             moment: arrived('deployment_success'),
-            subject: { kind: 'track', id: '/web' },
+            subjects: [highlight('track', '/web')],
           },
         ],
       },

@@ -1,4 +1,14 @@
-import { arrived, at, both, filtered, lesson, row, sent, ROW } from './events.ts'
+import {
+  arrived,
+  both,
+  CURRENT_ROW,
+  filterInstalled,
+  highlight,
+  lastRowMatching,
+  lesson,
+  periodicAllocation,
+  sent,
+} from './events.ts'
 
 /** Declines of 5 s and 120 s, revive and suppress. Source: docs/reference/mesos.md#filters, #misconceptions; docs/reference/marathon.md#rest-interface. */
 export const SAYING_NO = lesson({
@@ -16,10 +26,11 @@ export const SAYING_NO = lesson({
       { id: 'marathon', kind: 'marathon', startAtMs: 30_000 },
     ],
   },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
       moment: arrived('addSlave'),
-      subject: { kind: 'agent', id: 'agent-1' },
+      subjects: [highlight('agent', 'agent-1')],
       title: both('A framework with nothing to run', '没有任务的框架'),
       text: both(
         'There is one idle agent, and a small framework called batch that has no tasks. What will it do with an offer, and what does that cost?',
@@ -32,7 +43,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: sent('resourceOffers'),
-      subjects: [ROW, at('agent', 'agent-1')],
+      subjects: [CURRENT_ROW, highlight('agent', 'agent-1')],
       title: both('The whole agent is offered', '整个代理节点都在一份邀约里'),
       text: both(
         'A new agent triggers an allocation right away, and all of it is offered to batch. While an offer is outstanding, no other framework can be offered these resources.',
@@ -44,8 +55,8 @@ export const SAYING_NO = lesson({
       ),
     },
     {
-      moment: filtered('batch'),
-      subjects: [row(sent('DECLINE')), row(filtered('batch'))],
+      moment: filterInstalled('batch'),
+      subjects: [lastRowMatching(sent('DECLINE')), lastRowMatching(filterInstalled('batch'))],
       title: both('Declining is not free', '拒绝是有代价的'),
       text: both(
         'batch declines without a timeout, so Mesos applies its default: a filter that hides these resources from this framework for 5 seconds.',
@@ -57,8 +68,8 @@ export const SAYING_NO = lesson({
       ),
     },
     {
-      moment: { type: 'allocation', where: { trigger: 'batch', 'refusals.0.reason': 'Filtered' } },
-      subjects: [row(filtered('batch')), at('agent', 'agent-1')],
+      moment: periodicAllocation({ 'refusals.0.reason': 'Filtered' }),
+      subjects: [lastRowMatching(filterInstalled('batch')), highlight('agent', 'agent-1')],
       title: both('The next allocation skips it', '下一次分配跳过了它'),
       text: both(
         'The allocator runs once a second. The agent is idle and nobody else wants it, yet batch gets no offer: its filter is still in force.',
@@ -71,7 +82,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: sent('resourceOffers'),
-      subjects: [row(filtered('batch')), ROW],
+      subjects: [lastRowMatching(filterInstalled('batch')), CURRENT_ROW],
       title: both('The wait is longer than 5 seconds', '等待不止 5 秒'),
       text: both(
         'The next offer arrives about half a second late. The filter expired between two allocations, and nothing is offered until the next one.',
@@ -83,8 +94,8 @@ export const SAYING_NO = lesson({
       ),
     },
     {
-      moment: filtered('batch'),
-      subjects: [row(sent('DECLINE')), row(filtered('batch'))],
+      moment: filterInstalled('batch'),
+      subjects: [lastRowMatching(sent('DECLINE')), lastRowMatching(filterInstalled('batch'))],
       title: both('What if work arrives now?', '如果现在来了任务呢？'),
       text: both(
         'batch still has nothing to run and declines for another 5 seconds. A scheduler that gets work in the meantime doesn’t have to wait: it can revive, which clears its filters.',
@@ -101,8 +112,12 @@ export const SAYING_NO = lesson({
       ),
     },
     {
-      moment: filtered('batch'),
-      subjects: [row(sent('REVIVE')), row(sent('ResourceOffersMessage')), row(sent('DECLINE'))],
+      moment: filterInstalled('batch'),
+      subjects: [
+        lastRowMatching(sent('REVIVE')),
+        lastRowMatching(sent('ResourceOffersMessage')),
+        lastRowMatching(sent('DECLINE')),
+      ],
       title: both('Reviving works immediately', '重新接收邀约立即生效'),
       text: both(
         'REVIVE triggers an allocation of its own: this offer came and was declined within {elapsed}. A framework with nothing to run should stop the offers altogether.',
@@ -119,7 +134,7 @@ export const SAYING_NO = lesson({
       ),
     },
     {
-      moment: { type: 'allocation', where: { trigger: 'batch', 'refusals.0.reason': 'Suppressed' } },
+      moment: periodicAllocation({ 'refusals.0.reason': 'Suppressed' }),
       title: both('No more offers', '不再有邀约'),
       text: both(
         'From now on the allocator skips batch until it revives. That saves the master work and leaves the resources to other frameworks.',
@@ -131,8 +146,8 @@ export const SAYING_NO = lesson({
       ),
     },
     {
-      moment: filtered('marathon'),
-      subjects: [row(sent('DECLINE')), at('agent', 'agent-1')],
+      moment: filterInstalled('marathon'),
+      subjects: [lastRowMatching(sent('DECLINE')), highlight('agent', 'agent-1')],
       title: both('Marathon declines for two minutes', 'Marathon 一次拒绝两分钟'),
       text: both(
         'Marathon has joined. It declines what it cannot use for 120 seconds instead of 5. So how does an app ever get an offer?',
@@ -157,8 +172,9 @@ export const SAYING_NO = lesson({
       ),
     },
     {
+      // The master sends itself `resume` to continue with Marathon's ACCEPT (master.cpp: _accept).
       moment: sent('resume'),
-      subjects: [row(sent('REVIVE')), ROW],
+      subjects: [lastRowMatching(sent('REVIVE')), CURRENT_ROW],
       title: both('The filter is gone', '过滤器已被清除'),
       text: both(
         'After {elapsed}, long before the two minutes are up, Marathon accepts an offer for {app}. It has revived its offers, which cleared the filter. The wait was its own: it revives at most every few seconds.',
@@ -178,7 +194,11 @@ export const SAYING_NO = lesson({
             ),
             actions: [{ do: 'submitTasks', framework: 'batch', tasks: [{ id: 'job', cpus: 1, mem: 64, runMs: null }] }],
             moment: { afterMs: 10_000 },
-            subjects: [row(sent('SUPPRESS', { from: 'driver:batch' })), ROW, at('agent', 'agent-1')],
+            subjects: [
+              lastRowMatching(sent('SUPPRESS', { from: 'driver:batch' })),
+              CURRENT_ROW,
+              highlight('agent', 'agent-1'),
+            ],
           },
           {
             text: both('Revive its offers', '重新接收邀约'),
@@ -193,10 +213,10 @@ export const SAYING_NO = lesson({
             ],
             moment: { afterMs: 500 },
             subjects: [
-              row(sent('REVIVE')),
-              row({ ...sent('ResourceOffersMessage', { to: 'driver:batch' }), fromMs: 30_000 }),
-              row(arrived('StatusUpdateMessage', { to: 'driver:batch' })),
-              at('agent', 'agent-1'),
+              lastRowMatching(sent('REVIVE')),
+              lastRowMatching({ ...sent('ResourceOffersMessage', { to: 'driver:batch' }), fromMs: 30_000 }),
+              lastRowMatching(arrived('StatusUpdateMessage', { to: 'driver:batch' })),
+              highlight('agent', 'agent-1'),
             ],
           },
         ],

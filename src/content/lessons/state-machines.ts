@@ -1,11 +1,11 @@
 import { submitApp } from '../appActions.ts'
 import type { RecordPattern } from '#model/lesson/document.ts'
-import { acted, at, both, lesson, prediction, sent, task, ROW } from './events.ts'
+import { both, CURRENT_ROW, highlight, lesson, prediction, sent, taskStateSeenBy, userAction } from './events.ts'
 
 const IN_MARATHON = 'marathon/instance:*'
 const IN_MASTER = 'master/task:*'
 const ON_AGENT = 'agent-1/executor:*'
-const THREE_VIEWS = [IN_MARATHON, IN_MASTER, ON_AGENT].map((id) => at('state', id))
+const THREE_VIEWS = [IN_MARATHON, IN_MASTER, ON_AGENT].map((id) => highlight('state', id))
 
 function entered(machine: string, state: string): RecordPattern {
   return { type: 'state', where: { of: machine, to: state } }
@@ -38,10 +38,11 @@ export const STATE_MACHINES = lesson({
       }),
     ],
   },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
       moment: { atMs: 10_500 },
-      subjects: [at('chart', IN_MARATHON), at('state', IN_MARATHON)],
+      subjects: [highlight('chart', IN_MARATHON), highlight('state', IN_MARATHON)],
       title: both('A state machine', '状态机'),
       text: both(
         'You have submitted {app}. Marathon tracks its instance in a state machine: the instance is always in one state, the filled box, and only an event moves it along an arrow. “Scheduled” means that it waits for an offer.',
@@ -54,7 +55,7 @@ export const STATE_MACHINES = lesson({
     },
     {
       moment: entered(IN_MARATHON, 'Provisioned'),
-      subjects: [at('chart', IN_MARATHON), at('state', IN_MARATHON)],
+      subjects: [highlight('chart', IN_MARATHON), highlight('state', IN_MARATHON)],
       title: both('Marathon moves first', 'Marathon 先行一步'),
       text: both(
         'An offer matches, and the bold arrow shows that step. “Provisioned” only records Marathon’s decision to launch a task. The master has not heard of it yet, and no process exists.',
@@ -67,7 +68,7 @@ export const STATE_MACHINES = lesson({
     },
     {
       moment: sent('RunTaskMessage'),
-      subjects: [at('chart', IN_MASTER), at('state', IN_MARATHON), at('state', IN_MASTER)],
+      subjects: [highlight('chart', IN_MASTER), highlight('state', IN_MARATHON), highlight('state', IN_MASTER)],
       title: both('The master has its own machine', '管理节点有自己的状态机'),
       text: both(
         'This is another chart: the same task, as the master sees it. It calls the task “staging” as soon as it passes the launch on. From now on it only repeats what the agent reports.',
@@ -77,7 +78,7 @@ export const STATE_MACHINES = lesson({
     },
     {
       moment: entered(ON_AGENT, 'running'),
-      subjects: [at('chart', ON_AGENT), ...THREE_VIEWS],
+      subjects: [highlight('chart', ON_AGENT), ...THREE_VIEWS],
       title: both('The agent does the work', '干活的是代理节点'),
       text: both(
         'The agent has a machine for the executor, the program that runs the task. Follow the blue path: it started a container, and waited until the executor had registered. Nobody else sees these states.',
@@ -90,7 +91,7 @@ export const STATE_MACHINES = lesson({
     },
     {
       moment: entered(IN_MARATHON, 'Running'),
-      subjects: [ROW, ...THREE_VIEWS],
+      subjects: [CURRENT_ROW, ...THREE_VIEWS],
       title: both('All three agree', '三方一致'),
       text: both(
         'Each lifeline is headed by that program’s own view: Marathon’s instance, the master’s task and the agent’s executor are all running. They agree only because the status updates arrived.',
@@ -103,7 +104,7 @@ export const STATE_MACHINES = lesson({
     },
     {
       moment: { afterMs: 2000 },
-      subjects: [at('track', '/web'), ...THREE_VIEWS],
+      subjects: [highlight('track', '/web'), ...THREE_VIEWS],
       title: both('What if messages stop?', '如果消息中断呢？'),
       text: both(
         '{app} is running. No machine can look into another one: each changes only when a message arrives or a timer expires.',
@@ -111,14 +112,14 @@ export const STATE_MACHINES = lesson({
       ),
       task: {
         text: both('Cut the link between master and agent.', '断开管理节点与代理节点之间的链路。'),
-        event: acted('cutLink', { 'between.*': 'agent-1' }),
+        event: userAction('cutLink', { 'between.*': 'agent-1' }),
         solution: { do: 'cutLink', between: ['master', 'agent-1'] },
       },
       notes: both('Ask which of the three machines will change first.', '提问：三个状态机中哪个会先变化？'),
     },
     {
       moment: { type: 'lost', where: { name: 'PingSlaveMessage' }, nth: 3 },
-      subjects: [ROW, ...THREE_VIEWS],
+      subjects: [CURRENT_ROW, ...THREE_VIEWS],
       title: both('A state is a belief', '状态只是一种认定'),
       text: both(
         'The link has been cut for {elapsed}, and master and Marathon still say “running”. That was true when they last heard of the task. They would say the same if the agent had lost power.',
@@ -127,8 +128,8 @@ export const STATE_MACHINES = lesson({
       notes: both('Each state is as old as the last update that arrived.', '每个状态都停留在最后一次送达的更新上。'),
     },
     {
-      moment: task('TASK_UNREACHABLE', 'client'),
-      subjects: [at('chart', IN_MARATHON), ...THREE_VIEWS],
+      moment: taskStateSeenBy('TASK_UNREACHABLE', 'client'),
+      subjects: [highlight('chart', IN_MARATHON), ...THREE_VIEWS],
       title: both('Marathon is told: unreachable', 'Marathon 得知：不可达'),
       text: both(
         'Five pings have timed out. As it sends the sixth, the master gives up on the agent and sends TASK_UNREACHABLE. Marathon’s instance moves into the group “out of reach”. This app is set to wait five minutes before it is replaced.',
@@ -142,7 +143,7 @@ export const STATE_MACHINES = lesson({
     {
       // Under a second, because stored runs have the repair one second after Marathon was told.
       moment: { afterMs: 900 },
-      subjects: [at('agent', 'agent-1'), ...THREE_VIEWS],
+      subjects: [highlight('agent', 'agent-1'), ...THREE_VIEWS],
       title: both('The agent disagrees', '代理节点另有看法'),
       text: both(
         'Marathon and the master say “unreachable”. On the agent, the executor has been “running” since the launch, and so has the process. Only this view is the fact.',
@@ -150,7 +151,7 @@ export const STATE_MACHINES = lesson({
       ),
       task: {
         text: both('Repair the link.', '恢复链路。'),
-        event: acted('healLink', { 'between.*': 'agent-1' }),
+        event: userAction('healLink', { 'between.*': 'agent-1' }),
         solution: { do: 'healLink', between: ['master', 'agent-1'] },
       },
       notes: both(
@@ -159,8 +160,8 @@ export const STATE_MACHINES = lesson({
       ),
     },
     {
-      moment: task('TASK_RUNNING', 'client'),
-      subjects: [ROW, ...THREE_VIEWS],
+      moment: taskStateSeenBy('TASK_RUNNING', 'client'),
+      subjects: [CURRENT_ROW, ...THREE_VIEWS],
       title: both('They agree again', '重新一致'),
       text: both(
         'The agent has registered again and reported its task. The instance is back in “running”, with the same process.',
@@ -180,7 +181,7 @@ export const STATE_MACHINES = lesson({
         experiment: {
           actions: [{ do: 'destroyApp', framework: 'marathon', app: '/web' }],
           moment: entered(IN_MASTER, 'terminal.killed'),
-          subjects: [ROW, ...THREE_VIEWS],
+          subjects: [CURRENT_ROW, ...THREE_VIEWS],
         },
         explanation: both(
           'Asking for a kill changes no state. TASK_KILLED comes from the executor and reaches the master first; Marathon hears last.',

@@ -1,7 +1,19 @@
 import { healthCheck, READINESS, submitApp } from '../appActions.ts'
-import { acted, arrived, at, both, filtered, lesson, prediction, row, sent, task, ROW } from './events.ts'
+import {
+  arrived,
+  both,
+  CURRENT_ROW,
+  filterInstalled,
+  highlight,
+  lastRowMatching,
+  lesson,
+  prediction,
+  sent,
+  taskStateSeenBy,
+  userAction,
+} from './events.ts'
 
-const PUBLIC = 'cpus(slave_public):4;mem(slave_public):4096;ports(slave_public):[80-80,31000-32000]'
+const PUBLIC_AGENT_RESOURCES = 'cpus(slave_public):4;mem(slave_public):4096;ports(slave_public):[80-80,31000-32000]'
 
 /** Times of the scenario's own faults, virtual ms: the dead node is given up before the upgrade begins. */
 const NODE_DIES_MS = 30_000
@@ -26,8 +38,8 @@ export const TICKETS = lesson({
     seed: 12,
     agents: [
       { id: 'private', resources: 'cpus:1;mem:2048;ports:[31000-32000]' },
-      { id: 'public-1', resources: PUBLIC },
-      { id: 'public-2', resources: PUBLIC, startAtMs: 15_000 },
+      { id: 'public-1', resources: PUBLIC_AGENT_RESOURCES },
+      { id: 'public-2', resources: PUBLIC_AGENT_RESOURCES, startAtMs: 15_000 },
     ],
     frameworks: [{ id: 'marathon', kind: 'marathon', role: 'slave_public' }],
     actions: [
@@ -45,7 +57,7 @@ export const TICKETS = lesson({
         cpus: 2,
         mem: 256,
         acceptedResourceRoles: ['*'],
-        healthChecks: [healthCheck(2)],
+        healthChecks: [healthCheck({ maxConsecutiveFailures: 2 })],
       }),
       { atMs: NODE_DIES_MS, do: 'cutLink', between: ['public-1', 'master'] },
       { atMs: NODE_DIES_MS, do: 'cutLink', between: ['public-1', 'marathon'] },
@@ -53,10 +65,11 @@ export const TICKETS = lesson({
       { atMs: FIREWALL_MS + 1000, do: 'restartApp', framework: 'marathon', app: '/api' },
     ],
   },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
       moment: { atMs: 1500 },
-      subjects: [at('agent', 'private'), at('agent', 'public-1')],
+      subjects: [highlight('agent', 'private'), highlight('agent', 'public-1')],
       title: both('Three tickets in one morning', '一上午的三张工单'),
       text: both(
         'This cluster has a private and a public agent. All resources of public agents are reserved for the role slave_public. The three tickets are real reports from Marathon users: try to find each cause before you read it.',
@@ -69,7 +82,7 @@ export const TICKETS = lesson({
     },
     {
       moment: { ...arrived('201'), fromMs: 3000 },
-      subjects: [at('app', '/api'), at('app', '/proxy')],
+      subjects: [highlight('app', '/api'), highlight('app', '/proxy')],
       title: both('Two apps are submitted', '提交两个应用'),
       text: both(
         '/api is small and internal. /proxy needs 2 CPUs and is meant to take public traffic.',
@@ -81,8 +94,8 @@ export const TICKETS = lesson({
       ),
     },
     {
-      moment: filtered('marathon', 'slave_public/public-1'),
-      subjects: [ROW, at('agent', 'public-1')],
+      moment: filterInstalled('marathon', { role: 'slave_public', agent: 'public-1' }),
+      subjects: [CURRENT_ROW, highlight('agent', 'public-1')],
       title: both('“/proxy is waiting, but 4 CPUs are free”', '“/proxy 在等待，可明明有 4 个 CPU 空闲”'),
       text: both(
         'They were offered, and Marathon declined: the app only accepts unreserved resources, and these are reserved for slave_public. The private agent is too small.',
@@ -94,7 +107,11 @@ export const TICKETS = lesson({
           'Enter it under “Accepted resource roles”. The app is still deploying, so force the change.',
           '把它填入“接受的资源角色”。部署还在进行，需要强制执行。',
         ),
-        event: acted('updateApp', { 'app.id': '/proxy', 'app.acceptedResourceRoles.*': 'slave_public', force: true }),
+        event: userAction('updateApp', {
+          'app.id': '/proxy',
+          'app.acceptedResourceRoles.*': 'slave_public',
+          force: true,
+        }),
         solution: {
           do: 'updateApp',
           framework: 'marathon',
@@ -109,7 +126,7 @@ export const TICKETS = lesson({
     },
     {
       moment: { afterMs: 12_000 },
-      subject: { kind: 'agent', id: 'public-1' },
+      subjects: [highlight('agent', 'public-1')],
       title: both('Resolved: /proxy now accepts the role', '已解决：/proxy 接受了这个角色'),
       text: both(
         '/proxy is now running on public-1, and Marathon checks its health every 5 seconds. That node is about to drop off the network, which looks the same as if it had died.',
@@ -134,7 +151,7 @@ export const TICKETS = lesson({
     },
     {
       moment: sent('LostSlaveMessage'),
-      subjects: [ROW, at('track', '/proxy')],
+      subjects: [CURRENT_ROW, highlight('track', '/proxy')],
       title: both('The master gives up on the node', '管理节点放弃这个节点'),
       text: both(
         'Five pings have timed out, and a sixth is lost. Only now, {elapsed} after the kill, can Marathon start a replacement. A health check detects a failure quickly, but cannot prove that a task is dead.',
@@ -147,7 +164,7 @@ export const TICKETS = lesson({
     },
     {
       moment: { afterMs: 3000 },
-      subject: { kind: 'agent', id: 'public-2' },
+      subjects: [highlight('agent', 'public-2')],
       title: both('Resolved: replaced on public-2', '已解决：在 public-2 上替换'),
       text: both(
         'A shorter ping timeout would be faster, but would mistake brief network outages for dead nodes. Next, someone restarts /api.',
@@ -160,7 +177,7 @@ export const TICKETS = lesson({
     },
     {
       moment: { atMs: 175_000 },
-      subjects: [row({ type: 'lost', where: { from: 'marathon' } }), at('app', '/api')],
+      subjects: [lastRowMatching({ type: 'lost', where: { from: 'marathon' } }), highlight('app', '/api')],
       title: both('“The deployment never finishes”', '“部署一直完成不了”'),
       text: both(
         'The new instance of /api is running, but a firewall drops Marathon’s readiness checks. Until one succeeds, the old instance has to stay.',
@@ -169,7 +186,7 @@ export const TICKETS = lesson({
       task: {
         text: both('Let Marathon reach the private agent.', '让 Marathon 能够访问私有代理节点。'),
         hint: both('Repair the link between marathon and private.', '修复 marathon 与 private 之间的连接。'),
-        event: acted('healLink', { 'between.*': 'private' }),
+        event: userAction('healLink', { 'between.*': 'private' }),
         solution: { do: 'healLink', between: ['marathon', 'private'] },
       },
       notes: both(
@@ -179,7 +196,7 @@ export const TICKETS = lesson({
     },
     {
       moment: arrived('deployment_success'),
-      subjects: [row(arrived('200', { from: 'task:api*' })), ROW, at('agent', 'public-1')],
+      subjects: [lastRowMatching(arrived('200', { from: 'task:api*' })), CURRENT_ROW, highlight('agent', 'public-1')],
       title: both('Resolved: the deployment has finished', '已解决：部署完成'),
       text: both(
         'The check passed, and the old instance was killed. Each time, something was waiting for an answer that could not come. So first ask who is waiting for whom.',
@@ -198,8 +215,8 @@ export const TICKETS = lesson({
         correct: 0,
         experiment: {
           actions: [{ do: 'healLink', between: ['public-1', 'master'] }],
-          moment: task('TASK_KILLED', 'scheduler'),
-          subjects: [row(arrived('ReregisterSlaveMessage')), row(sent('KILL')), ROW],
+          moment: taskStateSeenBy('TASK_KILLED', 'scheduler'),
+          subjects: [lastRowMatching(arrived('ReregisterSlaveMessage')), lastRowMatching(sent('KILL')), CURRENT_ROW],
         },
         explanation: both(
           'The first kill is lost for good. The master takes the agent back, Marathon hears of the old instance, and sends a new kill.',

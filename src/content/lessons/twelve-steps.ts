@@ -1,5 +1,16 @@
 import { FIRST_APP } from '../scenarios/first-app.ts'
-import { arrived, at, both, filtered, lesson, prediction, row, sent, task, ROW } from './events.ts'
+import {
+  arrived,
+  both,
+  CURRENT_ROW,
+  filterInstalled,
+  highlight,
+  lastRowMatching,
+  lesson,
+  prediction,
+  sent,
+  taskStateSeenBy,
+} from './events.ts'
 
 const { actions: _, untilMs: __, ...cluster } = FIRST_APP
 
@@ -10,10 +21,11 @@ export const TWELVE_STEPS = lesson({
   subtitle: both('How does a process get started?', '一个进程是怎样启动的？'),
   summary: both('The launch of a process, message by message.', '一个进程如何一步步启动：逐条消息地看。'),
   scenario: { ...cluster, title: both('Lesson 1: the 12 steps', '第 1 课：十二个步骤') },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
       moment: sent('200'),
-      subject: { kind: 'lane', id: 'master' },
+      subjects: [highlight('lane', 'master')],
       title: both('Five columns, one launch', '五列，一次启动'),
       text: both(
         'Time runs down the page. The columns are you (the client), the scheduler (Marathon), the master, the agents, and the executors that run your processes. Every launch goes through the master in the middle.',
@@ -37,7 +49,7 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: sent('resourceOffers'),
-      subjects: [row(sent('SUBSCRIBE')), ROW],
+      subjects: [lastRowMatching(sent('SUBSCRIBE')), CURRENT_ROW],
       title: both('2 · The master offers resources', '2 · 管理节点发出资源邀约'),
       text: both(
         'Marathon has subscribed as a framework, without saying what it needs. The master’s allocator decides which framework is next, and sends it an agent’s free resources as an offer.',
@@ -49,8 +61,8 @@ export const TWELVE_STEPS = lesson({
       ),
     },
     {
-      moment: filtered('marathon'),
-      subjects: [row(sent('DECLINE')), row(filtered('marathon'))],
+      moment: filterInstalled('marathon'),
+      subjects: [lastRowMatching(sent('DECLINE')), lastRowMatching(filterInstalled('marathon'))],
       title: both('3 · With nothing to run, the scheduler declines', '3 · 没有要运行的任务，调度器拒绝邀约'),
       text: both(
         'Nobody has submitted an app yet. The decline sets a filter: for 120 seconds, Marathon is not offered these resources again. Other frameworks can still get them.',
@@ -76,7 +88,7 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: arrived('201'),
-      subjects: [row(filtered('marathon')), ROW],
+      subjects: [lastRowMatching(filterInstalled('marathon')), CURRENT_ROW],
       title: both('4 · You submit an app', '4 · 你提交应用'),
       text: both(
         'Marathon stores {app} and answers right away, but nothing is running yet. It needs an offer that fits, and its own filter is in the way.',
@@ -89,7 +101,7 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: sent('resourceOffers'),
-      subjects: [row(sent('REVIVE')), ROW],
+      subjects: [lastRowMatching(sent('REVIVE')), CURRENT_ROW],
       title: both('5 · The master offers resources again', '5 · 管理节点再次发出资源邀约'),
       text: both(
         'Marathon has sent REVIVE, which clears the filter. It still cannot say what it needs. The offer comes only after {elapsed}, because Marathon throttles such calls.',
@@ -126,7 +138,7 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: sent('launchTask'),
-      subjects: [row(sent('RegisterExecutorMessage')), ROW],
+      subjects: [lastRowMatching(sent('RegisterExecutorMessage')), CURRENT_ROW],
       title: both('8 · The agent starts an executor', '8 · 代理节点启动执行器'),
       text: both(
         'The task needs an executor, so the agent starts one in a container. Once the executor has registered, the agent passes it the task, and the executor starts the actual process.',
@@ -140,8 +152,10 @@ export const TWELVE_STEPS = lesson({
     {
       moment: sent('StatusUpdateAcknowledgementMessage', { to: 'execdriver:*' }),
       subjects: [
-        row(sent('StatusUpdateMessage', { from: 'execdriver:*', 'body.update.status.state': 'TASK_STARTING' })),
-        row(sent('StatusUpdateAcknowledgementMessage')),
+        lastRowMatching(
+          sent('StatusUpdateMessage', { from: 'execdriver:*', 'body.update.status.state': 'TASK_STARTING' }),
+        ),
+        lastRowMatching(sent('StatusUpdateAcknowledgementMessage')),
       ],
       title: both('9 · The executor reports the task’s state', '9 · 执行器上报任务状态'),
       text: both(
@@ -164,7 +178,10 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: sent('ACKNOWLEDGE'),
-      subjects: [row(arrived('StatusUpdateMessage', { to: 'driver:marathon' })), row(sent('ACKNOWLEDGE'))],
+      subjects: [
+        lastRowMatching(arrived('StatusUpdateMessage', { to: 'driver:marathon' })),
+        lastRowMatching(sent('ACKNOWLEDGE')),
+      ],
       title: both('11 · The master forwards it to the scheduler', '11 · 管理节点转发给调度器'),
       text: both(
         'The master updates its own view and passes the update on to the framework that owns the task. The scheduler stores the new state and acknowledges it; the master will pass that on to the agent.',
@@ -176,7 +193,7 @@ export const TWELVE_STEPS = lesson({
       ),
     },
     {
-      moment: task('TASK_STARTING', 'client'),
+      moment: taskStateSeenBy('TASK_STARTING', 'client'),
       title: both('12 · The scheduler tells you', '12 · 调度器通知你'),
       text: both(
         'You see the state through the scheduler: in its UI, by polling, or as an event. This first update only says that {app} is starting. Steps 9 to 12 repeat for every later state.',
@@ -188,8 +205,8 @@ export const TWELVE_STEPS = lesson({
       ),
     },
     {
-      moment: task('TASK_RUNNING', 'client'),
-      subjects: [ROW, at('agent', 'agent-1')],
+      moment: taskStateSeenBy('TASK_RUNNING', 'client'),
+      subjects: [CURRENT_ROW, highlight('agent', 'agent-1')],
       title: both('Your app is running', '你的应用已在运行'),
       text: both(
         '{app} is running on {agent}, and you hear of it last.',
@@ -216,7 +233,7 @@ export const TWELVE_STEPS = lesson({
           ],
           // Early, because the learner's own app may exit and free the CPU.
           moment: { afterMs: 1500 },
-          subjects: [ROW, at('app', '/another'), at('agent', 'agent-1')],
+          subjects: [CURRENT_ROW, highlight('app', '/another'), highlight('agent', 'agent-1')],
         },
         explanation: both(
           'Marathon stores it, but no offer has a whole CPU. Mesos never stops a running task to make room.',

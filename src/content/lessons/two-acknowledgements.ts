@@ -1,4 +1,14 @@
-import { acted, arrived, at, both, lesson, row, sent, task, ROW } from './events.ts'
+import {
+  arrived,
+  both,
+  CURRENT_ROW,
+  highlight,
+  lastRowMatching,
+  lesson,
+  sent,
+  taskStateSeenBy,
+  userAction,
+} from './events.ts'
 
 /** Two loops of acknowledgement, lost news and a lost launch. Source: docs/reference/mesos.md#launch, #status-update-streams. */
 export const TWO_ACKNOWLEDGEMENTS = lesson({
@@ -24,11 +34,12 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     ],
   },
   view: { figure: 'sequence', hidden: ['client', 'allocator', 'observer', 'task'] },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
       moment: arrived('FrameworkRegisteredMessage'),
       view: { depth: 3 },
-      subject: { kind: 'lane', id: 'updates' },
+      subjects: [highlight('lane', 'updates')],
       title: both('Who acknowledges what?', '谁确认什么？'),
       text: both(
         'Three tasks will run, one after the other, and the diagram will follow one at a time. The lane “updates” is the agent’s status update manager, which stores and retries.',
@@ -54,8 +65,10 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     {
       moment: arrived('StatusUpdateAcknowledgementMessage', { to: 'execdriver:first@agent-1' }),
       subjects: [
-        row(sent('StatusUpdateMessage', { from: 'execdriver:*', 'body.update.status.state': 'TASK_STARTING' })),
-        ROW,
+        lastRowMatching(
+          sent('StatusUpdateMessage', { from: 'execdriver:*', 'body.update.status.state': 'TASK_STARTING' }),
+        ),
+        CURRENT_ROW,
       ],
       title: both('First acknowledgement: from the agent', '第一次确认：来自代理节点'),
       text: both(
@@ -69,7 +82,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     },
     {
       moment: arrived('ACKNOWLEDGE', { from: 'driver:batch' }),
-      subjects: [row(sent('statusUpdate')), ROW],
+      subjects: [lastRowMatching(sent('statusUpdate')), CURRENT_ROW],
       title: both('Second acknowledgement: from the scheduler', '第二次确认：来自调度器'),
       text: both(
         'Once the scheduler’s statusUpdate() has returned, its driver sends ACKNOWLEDGE to the master, which will pass it on to the agent. The executor never sees it.',
@@ -83,9 +96,9 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     {
       moment: arrived('StatusUpdateMessage', { from: 'agent-1' }),
       subjects: [
-        row(arrived('StatusUpdateMessage', { to: 'agent-1' })),
-        row(sent('StatusUpdateAcknowledgementMessage', { from: 'master' })),
-        ROW,
+        lastRowMatching(arrived('StatusUpdateMessage', { to: 'agent-1' })),
+        lastRowMatching(sent('StatusUpdateAcknowledgementMessage', { from: 'master' })),
+        CURRENT_ROW,
       ],
       title: both('One update at a time', '一次只发一条更新'),
       text: both(
@@ -98,8 +111,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       ),
     },
     {
-      moment: task('TASK_FINISHED', 'master'),
-      subjects: [ROW, at('agent', 'agent-1')],
+      moment: taskStateSeenBy('TASK_FINISHED', 'master'),
+      subjects: [CURRENT_ROW, highlight('agent', 'agent-1')],
       title: both('The resources are already free', '资源已经释放'),
       text: both(
         'The first task has finished. The master frees its resources as soon as this update arrives, before the scheduler has even seen it.',
@@ -112,7 +125,11 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     },
     {
       moment: arrived('StatusUpdateAcknowledgementMessage', { from: 'master' }),
-      subjects: [row(sent('StatusUpdateMessage', { from: 'agent-1' })), row(sent('ACKNOWLEDGE')), ROW],
+      subjects: [
+        lastRowMatching(sent('StatusUpdateMessage', { from: 'agent-1' })),
+        lastRowMatching(sent('ACKNOWLEDGE')),
+        CURRENT_ROW,
+      ],
       title: both('Only the task’s record had to wait', '等待确认的只是任务记录'),
       text: both(
         'Acknowledging the final state removes the task from the master and closes its update stream on the agent. Now, what if an update gets lost?',
@@ -124,7 +141,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
           'Right-click or long-press the highlighted TASK_FINISHED from agent to master, and choose “{act}”.',
           '右键点击或长按代理节点发给管理节点的那条 TASK_FINISHED，选择“{act}”。',
         ),
-        event: acted('loseNext', { from: 'agent-1', to: 'master', name: 'StatusUpdateMessage' }),
+        event: userAction('loseNext', { from: 'agent-1', to: 'master', name: 'StatusUpdateMessage' }),
         solution: { do: 'loseNext', from: 'agent-1', to: 'master', name: 'StatusUpdateMessage' },
       },
       notes: both('Before you drop it, ask who will notice.', '丢失之前先提问：谁会发现？收集答案。'),
@@ -144,9 +161,9 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     {
       moment: arrived('StatusUpdateMessage', { from: 'agent-1', to: 'master' }),
       subjects: [
-        row(sent('RunTaskMessage', { from: 'master' })),
-        row({ type: 'timer', where: { name: 'statusUpdateRetry*', what: 'fired' } }),
-        ROW,
+        lastRowMatching(sent('RunTaskMessage', { from: 'master' })),
+        lastRowMatching({ type: 'timer', where: { name: 'statusUpdateRetry*', what: 'fired' } }),
+        CURRENT_ROW,
       ],
       title: both('Late, but not lost', '迟到，但没有丢'),
       text: both(
@@ -159,7 +176,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
           'Right-click or long-press the highlighted RunTaskMessage, and choose “{act}”.',
           '右键点击或长按高亮的 RunTaskMessage，选择“{act}”。',
         ),
-        event: acted('loseNext', { from: 'master', to: 'agent-1', name: 'RunTaskMessage' }),
+        event: userAction('loseNext', { from: 'master', to: 'agent-1', name: 'RunTaskMessage' }),
         solution: { do: 'loseNext', from: 'master', to: 'agent-1', name: 'RunTaskMessage' },
       },
       notes: both(
@@ -170,7 +187,11 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     {
       // The last record of the master's handling of the ACCEPT. Until then, the cluster still shows the offer.
       moment: sent('resume'),
-      subjects: [row(sent('ACCEPT')), row({ type: 'lost', where: { name: 'RunTaskMessage' } }), at('agent', 'agent-1')],
+      subjects: [
+        lastRowMatching(sent('ACCEPT')),
+        lastRowMatching({ type: 'lost', where: { name: 'RunTaskMessage' } }),
+        highlight('agent', 'agent-1'),
+      ],
       title: both('Nobody resends a launch', '启动消息不会重发'),
       text: both(
         'After ACCEPT the master counts the third task as staging, but its RunTaskMessage is lost. The scheduler waits for an update that will never come. All it can do is ask.',
@@ -187,8 +208,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       ),
     },
     {
-      moment: task('TASK_STAGING', 'scheduler'),
-      subjects: [row(sent('RECONCILE')), row(sent('StatusUpdateMessage'))],
+      moment: taskStateSeenBy('TASK_STAGING', 'scheduler'),
+      subjects: [lastRowMatching(sent('RECONCILE')), lastRowMatching(sent('StatusUpdateMessage'))],
       title: both('The master only knows what it sent', '管理节点只知道自己发过什么'),
       text: both(
         'The answer is TASK_STAGING: the master sent the launch and never learned that it was lost. A careful scheduler, such as Marathon, puts a timeout on every launch.',
@@ -204,7 +225,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
               '仍是待启动。管理节点只会重复它所知道的，而没有人告诉它消息丢了。',
             ),
             actions: [{ do: 'reconcile', framework: 'batch' }],
-            moment: task('TASK_STAGING', 'scheduler'),
+            moment: taskStateSeenBy('TASK_STAGING', 'scheduler'),
           },
           {
             text: both('Kill it and launch another', '终止它，另启动一个'),
@@ -217,8 +238,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
               { do: 'killTask', framework: 'batch', task: 'third' },
               { do: 'submitTasks', framework: 'batch', tasks: [{ id: 'again', cpus: 1, mem: 64, runMs: null }] },
             ],
-            moment: task('TASK_RUNNING', 'scheduler', { task: 'again' }),
-            subjects: [ROW, at('agent', 'agent-1')],
+            moment: taskStateSeenBy('TASK_RUNNING', 'scheduler', { task: 'again' }),
+            subjects: [CURRENT_ROW, highlight('agent', 'agent-1')],
           },
         ],
       },

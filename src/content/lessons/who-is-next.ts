@@ -1,5 +1,16 @@
 import { TWO_FRAMEWORKS } from '../scenarios/two-frameworks.ts'
-import { acted, arrived, at, both, lesson, prediction, row, sent, ROW } from './events.ts'
+import {
+  arrived,
+  both,
+  CURRENT_ROW,
+  highlight,
+  lastRowMatching,
+  lesson,
+  periodicAllocation,
+  prediction,
+  sent,
+  userAction,
+} from './events.ts'
 
 const { untilMs: _, ...paper } = TWO_FRAMEWORKS
 
@@ -10,10 +21,11 @@ export const WHO_IS_NEXT = lesson({
   subtitle: both('Who gets offered the free resources?', '空闲资源先向谁发出邀约？'),
   summary: both("DRF with the paper's example, ties and weights.", 'DRF：论文中的例子、平局与权重。'),
   scenario: { ...paper, title: both('Lesson 3: who is next', '第 3 课：轮到谁') },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
       moment: arrived('addSlave'),
-      subject: { kind: 'agent', id: 'agent-1' },
+      subjects: [highlight('agent', 'agent-1')],
       title: both('9 CPUs, 18 GB, two frameworks', '9 个 CPU、18 GB、两个框架'),
       text: both(
         'The example from the paper that introduced Dominant Resource Fairness (DRF). memory-hungry (role A) runs tasks of 1 CPU and 4 GB, cpu-hungry (role B) tasks of 3 CPUs and 1 GB. Both have more tasks than fit. How would you split the agent?',
@@ -26,7 +38,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: sent('resourceOffers', { to: 'memory-hungry' }),
-      subjects: [ROW, at('share', 'memory-hungry'), at('share', 'cpu-hungry')],
+      subjects: [CURRENT_ROW, highlight('share', 'memory-hungry'), highlight('share', 'cpu-hungry')],
       title: both('The name breaks the tie', '平局由名字决定'),
       text: both(
         'Both have a dominant share of {share:memory-hungry}, and neither has had an offer yet, so the role’s name decides: A before B. The offer is the whole agent, not one task’s worth. Fairness emerges over many offers.',
@@ -39,7 +51,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: sent('resourceOffers', { to: 'cpu-hungry' }),
-      subjects: [ROW, at('share', 'memory-hungry'), at('share', 'cpu-hungry')],
+      subjects: [CURRENT_ROW, highlight('share', 'memory-hungry'), highlight('share', 'cpu-hungry')],
       title: both('The lower share goes next', '份额低的先得到邀约'),
       text: both(
         'memory-hungry now uses {mem:memory-hungry} of 18 GB but only {cpus:memory-hungry} of 9 CPUs. Memory is its dominant resource, and its share is {share:memory-hungry}. cpu-hungry is at {share:cpu-hungry}, so it gets this offer.',
@@ -52,7 +64,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: sent('resourceOffers', { to: 'memory-hungry' }),
-      subjects: [ROW, at('share', 'memory-hungry'), at('share', 'cpu-hungry')],
+      subjects: [CURRENT_ROW, highlight('share', 'memory-hungry'), highlight('share', 'cpu-hungry')],
       title: both('3 CPUs outweigh 4 GB', '3 个 CPU 比 4 GB 占比更大'),
       text: both(
         'cpu-hungry uses {cpus:cpu-hungry} of 9 CPUs, which is {share:cpu-hungry}. That is more than memory-hungry’s {share:memory-hungry}, so memory-hungry gets this offer.',
@@ -65,7 +77,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: sent('resourceOffers', { to: 'cpu-hungry' }),
-      subjects: [ROW, at('share', 'memory-hungry'), at('share', 'cpu-hungry')],
+      subjects: [CURRENT_ROW, highlight('share', 'memory-hungry'), highlight('share', 'cpu-hungry')],
       title: both('They take turns', '双方轮流'),
       text: both(
         'With {mem:memory-hungry} GB, memory-hungry is at {share:memory-hungry}, so cpu-hungry is lower again at {share:cpu-hungry}. Only the shares at the moment of the allocation count.',
@@ -77,8 +89,9 @@ export const WHO_IS_NEXT = lesson({
       ),
     },
     {
+      // The first offer with no CPU left: its resources begin with the memory.
       moment: { type: 'allocation', where: { 'grants.0.framework': 'cpu-hungry', 'grants.0.resources': 'mem:4096*' } },
-      subjects: [at('track', 'shares'), at('agent', 'agent-1')],
+      subjects: [highlight('track', 'shares'), highlight('agent', 'agent-1')],
       title: both('Three tasks and two', '三个任务对两个任务'),
       text: both(
         'The two shares have climbed in turns and meet at two thirds, as in the paper: memory-hungry has {tasks:memory-hungry} tasks and {mem:memory-hungry} of 18 GB, cpu-hungry {tasks:cpu-hungry} tasks and {cpus:cpu-hungry} of 9 CPUs. No CPU is left, so offers of the remaining memory will be declined.',
@@ -90,8 +103,8 @@ export const WHO_IS_NEXT = lesson({
       ),
     },
     {
-      moment: { type: 'allocation', where: { trigger: 'batch', 'grants.0.framework': 'memory-hungry' } },
-      subject: at('share', 'cpu-hungry'),
+      moment: periodicAllocation({ 'grants.0.framework': 'memory-hungry' }),
+      subjects: [highlight('share', 'cpu-hungry')],
       title: both('Roles can have weights', '角色可以有权重'),
       text: both(
         "A role's share is divided by its weight before the shares are compared. With weight 2, a role can use twice as much as another before it loses its turn.",
@@ -103,7 +116,7 @@ export const WHO_IS_NEXT = lesson({
           'An operator sets weights at the master. Without one, every role has the weight 1.',
           '权重由运维人员在管理节点上设置。未设置时，每个角色的权重都是 1。',
         ),
-        event: acted('setWeight', { role: 'B', weight: 2 }),
+        event: userAction('setWeight', { role: 'B', weight: 2 }),
         solution: { do: 'setWeight', role: 'B', weight: 2 },
       },
       notes: both(
@@ -112,8 +125,12 @@ export const WHO_IS_NEXT = lesson({
       ),
     },
     {
-      moment: { type: 'allocation', where: { trigger: 'batch' } },
-      subjects: [row(acted('setWeight')), at('share', 'cpu-hungry'), at('agent', 'agent-1')],
+      moment: periodicAllocation(),
+      subjects: [
+        lastRowMatching(userAction('setWeight')),
+        highlight('share', 'cpu-hungry'),
+        highlight('agent', 'agent-1'),
+      ],
       title: both('A weight takes nothing away', '权重不会收回资源'),
       text: both(
         'cpu-hungry’s {share:cpu-hungry} now counts as {weighted:cpu-hungry}, but memory-hungry keeps its tasks: Mesos only shares out what is free. The weight matters once there is more room.',
@@ -122,7 +139,7 @@ export const WHO_IS_NEXT = lesson({
       task: {
         text: both('Add a second agent like the first.', '再增加一个同样的代理节点。'),
         hint: both('The form is already filled in with 9 CPUs and 18 GB.', '表单中已填好 9 个 CPU 和 18 GB 内存。'),
-        event: acted('addAgent', { 'agent.resources': 'cpus:9;mem:18432*' }),
+        event: userAction('addAgent', { 'agent.resources': 'cpus:9;mem:18432*' }),
         solution: { do: 'addAgent', agent: { id: 'agent-2', resources: 'cpus:9;mem:18432' } },
       },
       notes: both(
@@ -132,7 +149,11 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: sent('ResourceOffersMessage', { to: 'driver:cpu-hungry', 'body.offers.*.resources': 'cpus:9*' }),
-      subjects: [row(sent('ResourceOffersMessage')), at('share', 'cpu-hungry'), at('share', 'memory-hungry')],
+      subjects: [
+        lastRowMatching(sent('ResourceOffersMessage')),
+        highlight('share', 'cpu-hungry'),
+        highlight('share', 'memory-hungry'),
+      ],
       title: both('Role B goes first', '角色 B 排在前面'),
       text: both(
         'The cluster has doubled, so both shares drop to {share:cpu-hungry}. Divided by its weight, cpu-hungry is at {weighted:cpu-hungry} and is offered the whole new agent.',
@@ -152,7 +173,7 @@ export const WHO_IS_NEXT = lesson({
         experiment: {
           actions: [{ do: 'setWeight', role: 'B', weight: 4 }],
           moment: { afterMs: 8000 },
-          subjects: [at('agent', 'agent-2'), at('track', 'shares')],
+          subjects: [highlight('agent', 'agent-2'), highlight('track', 'shares')],
         },
         explanation: both(
           'Divided by 4, its share stays below memory-hungry’s after each task. So it gets every offer until the CPUs are gone. One launch fails, because a new weight rescinds open offers.',

@@ -1,5 +1,18 @@
 import { submitApp } from '../appActions.ts'
-import { acted, arrived, at, both, filtered, lesson, prediction, row, sent, task, ROW } from './events.ts'
+import {
+  arrived,
+  both,
+  CURRENT_ROW,
+  filterInstalled,
+  highlight,
+  lastRowMatching,
+  lesson,
+  nthSincePreviousPart,
+  prediction,
+  sent,
+  taskStateSeenBy,
+  userAction,
+} from './events.ts'
 
 const ROOM = 'cpus:4;mem:4096;disk:10240;ports:[31000-32000]'
 
@@ -29,10 +42,11 @@ export const WHY_WAITING = lesson({
     ],
     actions: [submitApp(3000, { id: '/web', cmd: 'sleep infinity', cpus: 6, mem: 128 })],
   },
+  // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {
       moment: { atMs: 2000 },
-      subjects: [at('agent', 'agent-1'), at('agent', 'agent-2')],
+      subjects: [highlight('agent', 'agent-1'), highlight('agent', 'agent-2')],
       title: both('Eight CPUs are free', '八个 CPU 空闲'),
       text: both(
         'There are two agents with 4 CPUs each, and an app is about to ask for 6. Will it run?',
@@ -56,8 +70,12 @@ export const WHY_WAITING = lesson({
       ),
     },
     {
-      moment: filtered('marathon', '*/agent-2'),
-      subjects: [row(sent('ResourceOffersMessage')), row(sent('DECLINE')), row(filtered('marathon'))],
+      moment: filterInstalled('marathon', { role: '*', agent: 'agent-2' }),
+      subjects: [
+        lastRowMatching(sent('ResourceOffersMessage')),
+        lastRowMatching(sent('DECLINE')),
+        lastRowMatching(filterInstalled('marathon')),
+      ],
       title: both('An offer covers one agent', '一份邀约只含一个代理节点'),
       text: both(
         'Each offer has 4 CPUs, and a task cannot span two agents. Marathon declines both for 120 seconds, and the app keeps waiting.',
@@ -69,7 +87,7 @@ export const WHY_WAITING = lesson({
           'Its first deployment is still in progress, so you have to force the change.',
           '第一次部署还在进行，修改必须强制执行。',
         ),
-        event: acted('updateApp', { 'app.cpus': 2, force: true }),
+        event: userAction('updateApp', { 'app.cpus': 2, force: true }),
         solution: { do: 'updateApp', framework: 'marathon', force: true, app: { id: '/web', cpus: 2 } },
       },
       notes: both(
@@ -78,8 +96,8 @@ export const WHY_WAITING = lesson({
       ),
     },
     {
-      moment: task('TASK_RUNNING', 'client'),
-      subjects: [row(sent('REVIVE')), ROW],
+      moment: taskStateSeenBy('TASK_RUNNING', 'client'),
+      subjects: [lastRowMatching(sent('REVIVE')), CURRENT_ROW],
       title: both('It runs without waiting for the filters', '无需等过滤器到期就运行了'),
       text: both(
         'The change made Marathon revive its offers, which cleared the 120-second filters. {app} was running on {agent} after {elapsed}.',
@@ -92,7 +110,11 @@ export const WHY_WAITING = lesson({
     },
     {
       moment: sent('resourceOffers', { to: 'hoarder' }),
-      subjects: [row(sent('ResourceOffersMessage')), at('agent', 'agent-1'), at('agent', 'agent-2')],
+      subjects: [
+        lastRowMatching(sent('ResourceOffersMessage')),
+        highlight('agent', 'agent-1'),
+        highlight('agent', 'agent-2'),
+      ],
       title: both('A framework sits on its offers', '有框架占着邀约不放'),
       text: both(
         'hoarder was offered everything that is free, and neither accepts nor declines. While its offers (hatched) are outstanding, no other framework can get these resources.',
@@ -100,7 +122,7 @@ export const WHY_WAITING = lesson({
       ),
       task: {
         text: both('Scale /web to three instances.', '把 /web 扩到三个实例。'),
-        event: acted('scaleApp', { instances: 3 }),
+        event: userAction('scaleApp', { instances: 3 }),
         solution: { do: 'scaleApp', framework: 'marathon', app: '/web', instances: 3 },
       },
       notes: both(
@@ -110,7 +132,7 @@ export const WHY_WAITING = lesson({
     },
     {
       moment: { afterMs: 6000 },
-      subjects: [at('app', '/web'), at('agent', 'agent-2'), at('track', 'shares')],
+      subjects: [highlight('app', '/web'), highlight('agent', 'agent-2'), highlight('track', 'shares')],
       title: both('Nothing left to offer', '没有资源可以邀约'),
       text: both(
         '{elapsed} later, {running:/web} of 3 instances is running. CPUs are idle, but the allocator has nothing to hand out. The offers count toward hoarder’s share, now 100 % in the timeline, and by default they never expire.',
@@ -118,7 +140,7 @@ export const WHY_WAITING = lesson({
       ),
       task: {
         text: both('Tear down hoarder.', '拆除框架 hoarder。'),
-        event: acted('teardown', { framework: 'hoarder' }),
+        event: userAction('teardown', { framework: 'hoarder' }),
         solution: { do: 'teardown', framework: 'hoarder' },
       },
       notes: both(
@@ -127,8 +149,8 @@ export const WHY_WAITING = lesson({
       ),
     },
     {
-      moment: { ...task('TASK_RUNNING', 'client'), nth: 2 },
-      subjects: [ROW, at('agent', 'agent-1'), at('agent', 'agent-2')],
+      moment: nthSincePreviousPart(2, task('TASK_RUNNING', 'client')),
+      subjects: [CURRENT_ROW, highlight('agent', 'agent-1'), highlight('agent', 'agent-2')],
       title: both('Released, and used right away', '资源一释放就被用上'),
       text: both(
         'Removing hoarder returned its offers to the pool, and Marathon launched the missing instances. An offer timeout on the master would have prevented the wait.',
@@ -148,7 +170,7 @@ export const WHY_WAITING = lesson({
         experiment: {
           actions: [{ do: 'scaleApp', framework: 'marathon', app: '/web', instances: 5, force: true }],
           moment: { afterMs: 15_000 },
-          subjects: [at('app', '/web'), at('agent', 'agent-1'), at('agent', 'agent-2')],
+          subjects: [highlight('app', '/web'), highlight('agent', 'agent-1'), highlight('agent', 'agent-2')],
         },
         explanation: both(
           'Marathon launches what fits. Both agents are now full, so the fifth instance keeps waiting.',

@@ -14,8 +14,7 @@ export interface IncidentLesson extends Lesson {
 }
 
 interface ChallengeSource {
-  /** Id of the incident. */
-  readonly id: string
+  readonly incidentId: string
   /** Names the symptom, never the cause. */
   readonly title: Bilingual
   /** What the run shows at `moment`, and the task. */
@@ -23,11 +22,11 @@ interface ChallengeSource {
   readonly moment: Moment
   readonly subject: Subject
   /** Replaces keys of the incident's document. */
-  readonly variant?: (document: ScenarioDocument) => Partial<ScenarioDocument>
+  readonly editScenario?: (document: ScenarioDocument) => Partial<ScenarioDocument>
   /** The root cause and the solution are the incident's. */
   readonly goal: Omit<Goal, 'cause' | 'solution'>
   /** Replaces the incident's cure if that breaks a rule. */
-  readonly change?: readonly PatchOperation[]
+  readonly solutionPatch?: readonly PatchOperation[]
 }
 
 export function incidentOf(id: string): Incident {
@@ -44,17 +43,17 @@ function endless({ untilMs: _untilMs, actions = [], ...document }: ScenarioDocum
 }
 
 export function challenge(difficulty: NonNullable<Lesson['difficulty']>, source: ChallengeSource): IncidentLesson {
-  const { id, title, text, moment, subject, variant, goal } = source
-  const { document, rootCause, cure, cureText, sources } = incidentOf(id)
-  const incidentHelp = { cause: rootCause, solution: { text: cureText, change: source.change ?? cure } }
+  const { incidentId, title, text, moment, subject, editScenario, goal } = source
+  const { document, rootCause, cure, cureText, sources } = incidentOf(incidentId)
+  const incidentHelp = { cause: rootCause, solution: { text: cureText, change: source.solutionPatch ?? cure } }
   return {
     version: 1,
     kind: 'lesson',
-    id,
+    id: incidentId,
     title,
     difficulty,
     sources,
-    scenario: endless({ ...document, ...variant?.(document), title }),
+    scenario: endless({ ...document, ...editScenario?.(document), title }),
     view: { figure: 'overview' },
     parts: [{ moment, subject, text, goal: { ...incidentHelp, ...goal } }],
   }

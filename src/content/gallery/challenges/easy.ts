@@ -3,7 +3,7 @@ import { submitApp } from '../../appActions.ts'
 import { challenge, type IncidentLesson, keepSize, NO_NEW_AGENTS } from './challenge.ts'
 
 const HALF_FREE = challenge('easy', {
-  id: 'half-the-cluster-free',
+  incidentId: 'half-the-cluster-free',
   title: { en: 'Waiting with half the cluster free', zh: '集群空了一半还在等' },
   text: {
     en: '/big is waiting, although 3 of the cluster’s 6 CPUs are free. Get it running on the agents you have.',
@@ -31,7 +31,7 @@ const HALF_FREE = challenge('easy', {
 })
 
 const QUOTA = challenge('easy', {
-  id: 'quota-is-a-limit',
+  incidentId: 'quota-is-a-limit',
   title: { en: 'Stuck at two of four', zh: '四个实例只起来两个' },
   text: {
     en: '/web has 2 of 4 instances running, and 6 CPUs are idle. Get all four running at their full size.',
@@ -56,7 +56,7 @@ const QUOTA = challenge('easy', {
 })
 
 const PORT = challenge('easy', {
-  id: 'port-10000',
+  incidentId: 'port-10000',
   title: { en: 'An empty agent, and no launch', zh: '节点空着，应用却不启动' },
   text: {
     en: '/lb asks for half a CPU and one port. The agent is empty, yet Marathon declines its offer. Get /lb running.',
@@ -81,7 +81,7 @@ const PORT = challenge('easy', {
 })
 
 const ROLE = challenge('easy', {
-  id: 'wrong-role',
+  incidentId: 'wrong-role',
   title: { en: 'Everything is free, nothing fits', zh: '资源全空，却没有一份合用' },
   text: {
     en: 'The agent has 4 CPUs free, and /lb needs one. Marathon declines the offer anyway. Get /lb running.',
@@ -89,7 +89,7 @@ const ROLE = challenge('easy', {
   },
   moment: { atMs: 15_000 },
   subject: { kind: 'app', id: '/lb' },
-  variant: ({ actions = [] }) => ({ actions: actions.filter((action) => action.do !== 'reserve') }),
+  editScenario: ({ actions = [] }) => ({ actions: actions.filter((action) => action.do !== 'reserve') }),
   goal: {
     conditions: [{ kind: 'instances', app: '/lb', count: 1 }],
     hints: [
@@ -106,7 +106,7 @@ const ROLE = challenge('easy', {
 })
 
 const EARLY_REVIVE = challenge('easy', {
-  id: 'early-revive',
+  incidentId: 'early-revive',
   title: { en: 'Two minutes without an offer', zh: '两分钟收不到邀约' },
   text: {
     en: 'The framework “late” got a task at 3 s. The agent is idle, but no offer arrives. Get the task running without the long wait.',
@@ -131,7 +131,7 @@ const EARLY_REVIVE = challenge('easy', {
 })
 
 const TWINS = challenge('easy', {
-  id: 'two-of-the-same',
+  incidentId: 'two-of-the-same',
   title: { en: 'The job runs twice', zh: '同一个作业跑了两份' },
   text: {
     en: 'The task j1 was reported lost, so its framework started j1-again. Now both are running and write the same output. Leave exactly one.',
@@ -152,7 +152,7 @@ const TWINS = challenge('easy', {
 })
 
 const ENDLESS = challenge('easy', {
-  id: 'endless-no',
+  incidentId: 'endless-no',
   title: { en: 'Endless declines', zh: '没完没了的拒绝' },
   text: {
     en: 'Two idle frameworks fill the master’s log with declines. Quiet them down. Marathon must still get offers: it deploys /web at 90 s.',
@@ -160,7 +160,7 @@ const ENDLESS = challenge('easy', {
   },
   moment: { type: 'sent', where: { name: 'DECLINE', from: 'driver:chronos' }, fromMs: 25_000 },
   subject: { kind: 'row' },
-  variant: ({ frameworks }) => ({
+  editScenario: ({ frameworks }) => ({
     frameworks: [...frameworks, { id: 'marathon', kind: 'marathon' }],
     actions: [submitApp(90_000, { id: '/web', cpus: 1, mem: 128 })],
   }),

@@ -2,7 +2,7 @@
 import { challenge, type IncidentLesson, NO_NEW_AGENTS } from './challenge.ts'
 
 const PULL = challenge('hard', {
-  id: 'one-minute-pull',
+  incidentId: 'one-minute-pull',
   title: { en: 'The first launch always fails', zh: '第一次启动总是失败' },
   text: {
     en: 'The first task of /img failed after a minute, without ever running. A retry will work. Change the setup so that the first attempt succeeds.',
@@ -31,7 +31,7 @@ const PULL = challenge('hard', {
 })
 
 const DEAD_NODE = challenge('hard', {
-  id: 'dead-node',
+  incidentId: 'dead-node',
   title: { en: 'Killed, but not replaced', zh: '已发出终止，却迟迟不替换' },
   text: {
     en: 'agent-1 dropped off the network at 20 s and will not come back. Marathon noticed within seconds, but starts no replacement for /web. Shorten the outage.',
@@ -59,7 +59,7 @@ const DEAD_NODE = challenge('hard', {
 })
 
 const WATCHMAN = challenge('hard', {
-  id: 'sick-watchman',
+  incidentId: 'sick-watchman',
   title: { en: 'Six healthy instances, all killed', zh: '六个健康实例全被终止' },
   text: {
     en: 'From 60 s to 100 s Marathon cannot reach the agents. Every process of /shop is fine, yet Marathon kills them all. Make /shop survive this outage.',
@@ -92,7 +92,7 @@ const WATCHMAN = challenge('hard', {
 })
 
 const HUNGRY = challenge('hard', {
-  id: 'many-idle-one-hungry',
+  incidentId: 'many-idle-one-hungry',
   title: { en: 'The only busy framework starves', zh: '唯一干活的框架分不到资源' },
   text: {
     en: '“builder” has needed 2 more CPUs since 20 s. Four are idle and the other twelve frameworks want nothing, but it gets no offer. Get its second task running.',

@@ -1,9 +1,15 @@
-/** Challenges in which the obvious move does not help, or is not allowed. */
+/**
+ * Challenges in which the obvious move does not help, or is not allowed. Each takes its scenario, root cause and solution
+ * from an incident of the gallery, pauses the run at `moment`, highlights `subject`, and sets the learner a goal.
+ */
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { challenge, type IncidentLesson, keepSize, NO_NEW_AGENTS } from './challenge.ts'
 
-/** Upgrades an app where the incident first restarts it: a rollback then does not pass for a finished deployment. */
-function upgraded({ actions = [] }: ScenarioDocument): Partial<ScenarioDocument> {
+/**
+ * Replaces the first restart of an app with an update of its command, and drops later restarts. A restart changes no
+ * setting, so the learner could otherwise reach the goal "deployed" just by rolling it back.
+ */
+function upgradeInsteadOfRestart({ actions = [] }: ScenarioDocument): Partial<ScenarioDocument> {
   const first = actions.find((action) => action.do === 'restartApp')
   const upgrade = (action: Action): readonly Action[] => {
     if (action.do !== 'restartApp') return [action]
@@ -14,7 +20,7 @@ function upgraded({ actions = [] }: ScenarioDocument): Partial<ScenarioDocument>
 }
 
 const SPREAD = challenge('medium', {
-  id: 'impossible-spread',
+  incidentId: 'impossible-spread',
   title: { en: 'The fourth instance never starts', zh: '第四个实例始终不启动' },
   text: {
     en: '/spread has 3 of 4 instances running, while the agent “large” has 6 CPUs free. Get all four running, still spread across the racks.',
@@ -39,7 +45,7 @@ const SPREAD = challenge('medium', {
 })
 
 const NEVER_READY = challenge('medium', {
-  id: 'never-ready',
+  incidentId: 'never-ready',
   title: { en: 'An upgrade that never ends', zh: '永不结束的升级' },
   text: {
     en: 'The upgrade of /web began at 25 s. The new instance is running beside the old one, but the deployment does not finish. Finish it without downtime.',
@@ -47,7 +53,7 @@ const NEVER_READY = challenge('medium', {
   },
   moment: { type: 'lost', fromMs: 40_000 },
   subject: { kind: 'app', id: '/web' },
-  variant: upgraded,
+  editScenario: upgradeInsteadOfRestart,
   goal: {
     conditions: [
       { kind: 'deployed', app: '/web' },
@@ -65,13 +71,13 @@ const NEVER_READY = challenge('medium', {
       },
     ],
   },
-  change: [
+  solutionPatch: [
     { op: 'add', path: '/actions/-', value: { atMs: 46_000, do: 'healLink', between: ['marathon', 'agent-1'] } },
   ],
 })
 
 const SECOND_SEAT = challenge('medium', {
-  id: 'second-seat',
+  incidentId: 'second-seat',
   title: { en: 'It deployed once, but won’t upgrade', zh: '首次部署正常，升级却卡住' },
   text: {
     en: '/one deployed without trouble, but its upgrade at 15 s is stuck. Get the new version running. A short outage is acceptable.',
@@ -79,7 +85,7 @@ const SECOND_SEAT = challenge('medium', {
   },
   moment: { atMs: 30_000 },
   subject: { kind: 'app', id: '/one' },
-  variant: upgraded,
+  editScenario: upgradeInsteadOfRestart,
   goal: {
     conditions: [
       { kind: 'deployed', app: '/one' },
@@ -100,7 +106,7 @@ const SECOND_SEAT = challenge('medium', {
 })
 
 const PUBLIC = challenge('medium', {
-  id: 'public-agents',
+  incidentId: 'public-agents',
   title: { en: 'The big agent is never offered', zh: '大节点的资源从不出现在邀约里' },
   text: {
     en: '/proxy needs 2 CPUs. The agent “public” has 4 and runs nothing, but /proxy keeps waiting. Get it running.',
@@ -125,7 +131,7 @@ const PUBLIC = challenge('medium', {
 })
 
 const HOARDED = challenge('medium', {
-  id: 'hoarded-offers',
+  incidentId: 'hoarded-offers',
   title: { en: 'An idle cluster, and no offers', zh: '集群空闲，却没有邀约' },
   text: {
     en: 'No task runs on either agent, but Marathon gets no offers for /web. The other framework belongs to another team and has to stay. Get /web running.',
@@ -150,7 +156,7 @@ const HOARDED = challenge('medium', {
 })
 
 const FAILOVER = challenge('medium', {
-  id: 'zero-seconds',
+  incidentId: 'zero-seconds',
   title: { en: 'A scheduler restart kills every task', zh: '调度器一重启，任务全没了' },
   text: {
     en: 'The scheduler of “app” crashed at 10 s and was restarted at 15 s. Both of its tasks are gone. Change the setup so that they survive the same crash.',
