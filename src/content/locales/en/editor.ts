@@ -1,6 +1,6 @@
 /** The scenario editor. */
 export default {
-  keys: 'Ctrl+Space suggests keys and values; Tab leaves the editor.',
+  shortcutHint: 'Ctrl+Space suggests keys and values; Tab leaves the editor.',
   discard: 'Revert to the running scenario',
   links: 'Latency per link',
   between: 'Between',

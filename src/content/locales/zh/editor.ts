@@ -1,5 +1,5 @@
 export default {
-  keys: '按 Ctrl+空格补全，按 Tab 离开编辑框。',
+  shortcutHint: '按 Ctrl+空格补全，按 Tab 离开编辑框。',
   discard: '恢复到正在运行的场景',
   links: '各链路的延迟',
   between: '两端',

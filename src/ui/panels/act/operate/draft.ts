@@ -1,6 +1,7 @@
 /**
  * The model of the dialog that can perform any action. It builds an action's form, with a field for each parameter
- * (key) and the valid targets as choices, and parses the typed texts back into an action.
+ * (key) and the valid targets as choices, and parses the typed texts back into an action. A target is something that
+ * the action can apply to now, such as `{ framework: 'marathon', app: '/web' }`.
  */
 import { type ActionGroup, ACTION_GROUPS } from '#model/actions/descriptions.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
@@ -40,12 +41,12 @@ function suggestionsOf(document: ScenarioDocument, key: string, { agents, apps }
   return ['master', ...document.frameworks.flatMap(({ id }) => [`driver:${id}`, id]), ...agents]
 }
 
-const OPTIONS: Readonly<Record<string, readonly string[]>> = {
+const FIXED_CHOICES: Readonly<Record<string, readonly string[]>> = {
   step: LAUNCH_STEPS,
   method: ['POST', 'PUT', 'PATCH', 'DELETE'],
 }
 
-/** Keys whose value must be an existing object. Other keys also accept new names. */
+/** Keys whose value must be an existing object. Other keys also accept new names. The widest scope comes first. */
 export const TARGET_KEYS: ReadonlySet<string> = new Set([
   'framework',
   'agent',
@@ -60,42 +61,64 @@ export interface ActionFormField extends ActionKey {
   readonly choices: readonly string[]
 }
 
+/** The text in each field, by its key. */
+type FormTexts = Readonly<Record<string, string>>
+
 /** The fields of an action's form, and the text in each. */
 export interface ActionFormValues {
   readonly fields: readonly ActionFormField[]
-  readonly texts: Readonly<Record<string, string>>
+  readonly texts: FormTexts
 }
 
-/** Builds an action's form. The user's `entered` texts select one of the valid targets, which prefills the rest. */
+/** The targets that have the entered value for a key; all targets if none has it. */
+function narrowTargets(targets: readonly ActionTarget[], key: string, entered: FormTexts): readonly ActionTarget[] {
+  const matching = targets.filter((target) => target[key] === entered[key])
+  return matching.length > 0 ? matching : targets
+}
+
+/** The target that best matches the entered texts. If they contradict each other, the earlier of `TARGET_KEYS` wins. */
+function selectTarget(targets: readonly ActionTarget[], entered: FormTexts): ActionTarget | undefined {
+  let remaining = targets
+  for (const key of TARGET_KEYS) remaining = narrowTargets(remaining, key, entered)
+  return remaining[0]
+}
+
+/** The values that a key has in the targets. Apps, tasks and so on are listed only for the chosen framework. */
+function targetChoices(name: ActionName, targets: readonly ActionTarget[], key: string, entered: FormTexts): string[] {
+  const dependsOnFramework = key !== 'framework' && 'framework' in ACTIONS[name].keys
+  const listed = dependsOnFramework ? narrowTargets(targets, 'framework', entered) : targets
+  return [...new Set(listed.map((target) => String(target[key])))]
+}
+
+/** The entered text of a field; its default if there is none, or if it names an app or task that no longer exists. */
+function textOfField({ key, type, choices }: ActionFormField, entered: FormTexts, defaults: ActionTarget): string {
+  const text = entered[key]
+  const mustBeChoice = TARGET_KEYS.has(key) && choices.length > 0
+  return text !== undefined && (!mustBeChoice || choices.includes(text)) ? text : fieldText(defaults[key], type)
+}
+
+/**
+ * Builds an action's form. The user's `entered` texts select one of the valid targets, which prefills the rest. Returns
+ * null if the cluster has nothing that the action applies to.
+ */
 export function buildActionForm(
   document: ScenarioDocument,
   name: ActionName,
   cluster: ActionContext,
-  entered: Readonly<Record<string, string>> = {},
+  entered: FormTexts = {},
 ): ActionFormValues | null {
-  const sample = newAction(document, name, 0)
-  const all = validActionTargets(name, cluster)
-  const narrowByKey = (targets: readonly ActionTarget[], key: string): readonly ActionTarget[] => {
-    const matching = targets.filter((target) => target[key] === entered[key])
-    return matching.length > 0 ? matching : targets
-  }
-  const ofFramework = 'framework' in ACTIONS[name].keys ? narrowByKey(all, 'framework') : all
-  const [target] = [...TARGET_KEYS].reduce(narrowByKey, ofFramework)
-  if (!sample || !target) return null
+  const defaultAction = newAction(document, name, 0)
+  const targets = validActionTargets(name, cluster)
+  const target = selectTarget(targets, entered)
+  if (!defaultAction || !target) return null
   const fields = actionKeys(name).map((field): ActionFormField => {
     const { key, type } = field
-    const options = OPTIONS[key]
-    if (options) return { ...field, type: 'text', choices: options }
+    if (FIXED_CHOICES[key]) return { ...field, type: 'text', choices: FIXED_CHOICES[key] }
     if (type !== 'text') return { ...field, choices: [] }
-    if (!TARGET_KEYS.has(key) || !(key in target)) return { ...field, choices: suggestionsOf(document, key, cluster) }
-    return { ...field, choices: [...new Set((key === 'framework' ? all : ofFramework).map((one) => String(one[key])))] }
+    if (TARGET_KEYS.has(key) && key in target) return { ...field, choices: targetChoices(name, targets, key, entered) }
+    return { ...field, choices: suggestionsOf(document, key, cluster) }
   })
-  const values: ActionTarget = { ...sample, ...target }
-  const texts = fields.map(({ key, type, choices }) => {
-    // A stored choice may name an app or a task that no longer exists.
-    const isStale = TARGET_KEYS.has(key) && choices.length > 0 && !choices.includes(entered[key] ?? '')
-    return [key, (isStale ? undefined : entered[key]) ?? fieldText(values[key], type)] as const
-  })
+  const texts = fields.map((field) => [field.key, textOfField(field, entered, { ...defaultAction, ...target })])
   return { fields, texts: Object.fromEntries(texts) }
 }
 
@@ -103,7 +126,7 @@ export function buildActionForm(
 export function parseActionForm(
   name: ActionName,
   fields: readonly ActionFormField[],
-  texts: Readonly<Record<string, string>>,
+  texts: FormTexts,
 ): { readonly ok: true; readonly act: Omit<Action, 'atMs'> } | { readonly ok: false; readonly key: string } {
   const act: Record<string, unknown> = { do: name }
   for (const { key, type, isRequired } of fields) {

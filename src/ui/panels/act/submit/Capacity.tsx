@@ -22,41 +22,43 @@ export function useForecast(app: App | null, framework: string): Forecast | null
   const { store } = useApp()
   const cursor = useThrottledCursor()
   const revision = useBranch((branch) => branch.revision)
-  const now = useMemo(() => {
+  const clusterAtCursor = useMemo(() => {
     const { document } = currentBranch(store.getState())
     const moment = shownMoment(store.getState(), cursor)
     // The trace grows in place. `revision` is read here only so that the memo is recomputed when it does.
     return revision < 0 ? null : { moment, document, candidates: forecastCandidates(moment, framework) }
   }, [store, cursor, revision, framework])
   return useMemo(() => {
-    if (app === null || now === null) return null
-    const asked = { framework, app: normalisedApp(app), candidates: now.candidates }
-    return forecast(now.moment, asked, now.document)
-  }, [app, framework, now])
+    if (app === null || clusterAtCursor === null) return null
+    const request = { framework, app: normalisedApp(app), candidates: clusterAtCursor.candidates }
+    return forecast(clusterAtCursor.moment, request, clusterAtCursor.document)
+  }, [app, framework, clusterAtCursor])
 }
 
 interface CapacityProps {
-  readonly found: Forecast
+  readonly prediction: Forecast
   readonly framework: string
 }
 
+const nothingFits = ({ cause }: Forecast): boolean => cause !== null
+
 /** Note that the app would wait, with the reason and a solution. */
-export function NoCapacity({ found, framework }: CapacityProps): ReactNode {
+export function NoCapacity({ prediction, framework }: CapacityProps): ReactNode {
   const page = useApp()
   const words = useWords(WHY_TEXTS)
-  const { fit, fitAtBest: most, wanted, cause, rest, newAgent } = found
+  const { fit, fitAtBest, wanted, rest: unplacedReason, newAgent } = prediction
   if (fit >= wanted) return null
-  // `cause` is set if no instance fits. `rest` explains the instances that do not fit.
-  const why = rest ? whyText(words, rest.why, rest.facts, framework) : ''
+  const why = unplacedReason ? whyText(words, unplacedReason.why, unplacedReason.facts, framework) : ''
+  // With constraints, the number that fits can depend on the order of the offers; then a range is shown.
   const partialFitSentences = [
-    words.t(most > fit ? 'forecast.between' : 'forecast.part', { fit, most, wanted }),
-    ...(rest ? [words.t('forecast.rest', { why })] : []),
+    words.t(fitAtBest > fit ? 'forecast.between' : 'forecast.part', { fit, most: fitAtBest, wanted }),
+    ...(unplacedReason ? [words.t('forecast.rest', { why })] : []),
   ]
   return (
     <div className={styles.room} aria-live="polite">
       <p>
         <Icon name="warning" />
-        {cause ? words.t('forecast.waits', { why }) : partialFitSentences.join(words.gap)}
+        {nothingFits(prediction) ? words.t('forecast.waits', { why }) : partialFitSentences.join(words.gap)}
       </p>
       {newAgent && (
         <Button onClick={() => void performUserAction(page, words, { do: 'addAgent', agent: newAgent.agent })}>
@@ -67,8 +69,16 @@ export function NoCapacity({ found, framework }: CapacityProps): ReactNode {
   )
 }
 
-export function CapacityPicture({ found, framework, name }: CapacityProps & { readonly name: string }): ReactNode {
+/** Draws the resources that one instance asks for beside what each agent has free. */
+export function CapacityPicture({ prediction, framework, name }: CapacityProps & { readonly name: string }): ReactNode {
   const moment = useShownMoment()
-  if (!found.cause) return null
-  return <FitPicture moment={moment} owner={{ framework, app: name }} asks={found.asks} candidates={found.agents} />
+  if (!nothingFits(prediction)) return null
+  return (
+    <FitPicture
+      moment={moment}
+      owner={{ framework, app: name }}
+      asks={prediction.asks}
+      candidates={prediction.agents}
+    />
+  )
 }

@@ -57,7 +57,7 @@ interface CorrectionsProps {
   readonly cluster: ClusterView
   readonly framework: string
   /** Whether errors are listed; false if each field shows its own. */
-  readonly lines: boolean
+  readonly listsErrors: boolean
 }
 
 function errorsIn(text: string, cluster: ClusterView): readonly AppError[] {
@@ -65,7 +65,7 @@ function errorsIn(text: string, cluster: ClusterView): readonly AppError[] {
   return [...problems, ...apps.flatMap((app) => app.problems)]
 }
 
-export function Corrections({ text, setText, cluster, framework, lines }: CorrectionsProps): ReactNode {
+export function Corrections({ text, setText, cluster, framework, listsErrors }: CorrectionsProps): ReactNode {
   const { store, intents } = useApp()
   const words = useWords(IMPORT_TEXTS)
   const { doc } = parseAppJson(text)
@@ -82,7 +82,7 @@ export function Corrections({ text, setText, cluster, framework, lines }: Correc
   const listed = problems.slice(0, MAX_SHOWN).map((problem, k) => <Line key={k} problem={problem} />)
   return (
     <div className={styles.corrections}>
-      {lines || doc === null ? <ErrorList errors={listed} /> : null}
+      {listsErrors || doc === null ? <ErrorList errors={listed} /> : null}
       {isRepairable(text) ? <Button onClick={() => setText(repairJson(text))}>{words.t('mend.clean')}</Button> : null}
       {isTemplate ? <Placeholders text={text} setText={setText} /> : null}
       {setting === null ? null : <Button onClick={applySettings}>{words.t('mend.settings')}</Button>}

@@ -54,7 +54,7 @@ export function appUpdateText(session: Session, id: string): string {
 }
 
 /** An update keeps absent keys, so a key that the user has removed is sent with its default. */
-export function withRemovedKeys(session: Session, id: string, update: AppJson): AppJson {
+export function withDefaultsForRemovedKeys(session: Session, id: string, update: AppJson): AppJson {
   const found = findAppAtCursor(session, id)
   const defaults = defaultsIn(session, found?.framework ?? '')
   const removed = nonDefaultKeys((found?.point.app ?? {}) as AppJson, defaults).filter(

@@ -97,7 +97,7 @@ export function Editor(): ReactNode {
             />
           </DialogHead>
           {mode === 'json' ? <Code text={editing.text} write={editing.write} /> : <Form {...editing} />}
-          <Status {...editing} isCode={mode === 'json'} />
+          <Status {...editing} isCodeEditor={mode === 'json'} />
         </Dialog.Popup>
       </Dialog.Portal>
     </Dialog.Root>

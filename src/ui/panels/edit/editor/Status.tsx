@@ -23,6 +23,11 @@ const MAX_SHOWN = 5
 /** Pasted texts that the footer names instead of listing their errors. `foreign`: a format that is not a scenario. */
 const IMPORT_KINDS: readonly Recognised['kind'][] = ['apps', 'group', 'cluster', 'foreign']
 
+function recogniseImport(text: string): Recognised | null {
+  const recognised = recogniseText(text)
+  return IMPORT_KINDS.includes(recognised.kind) ? recognised : null
+}
+
 function IssueList({ issues }: { readonly issues: readonly ParseIssue[] }): ReactNode {
   const words = useWords()
   const errors = issues.slice(0, MAX_SHOWN).map((issue) => (
@@ -53,33 +58,34 @@ export function Status({
   issues,
   write,
   discard,
-  isCode,
-}: Editing & { readonly isCode: boolean }): ReactNode {
+  isCodeEditor,
+}: Editing & { readonly isCodeEditor: boolean }): ReactNode {
   const { opener } = useApp()
   const { t } = useWords(EDITOR_TEXTS)
   const importText = useWords(IMPORT_TEXTS).t
-  const recognised = issues.length > 0 ? recogniseText(text) : null
-  const found = recognised && IMPORT_KINDS.includes(recognised.kind) ? recognised : null
-  const isUnconvertible = found?.kind === 'foreign' && !found.pods
+  const importCandidate = issues.length > 0 ? recogniseImport(text) : null
+  // Of the foreign formats, only a file of Marathon pods can be run.
+  const isUnconvertible = importCandidate?.kind === 'foreign' && !importCandidate.pods
   const verdict = (): string => {
-    if (isUnconvertible) return importText(`foreign.${found.what}`)
-    if (found) return t(found.kind === 'cluster' ? 'isCluster' : 'isApps')
+    if (isUnconvertible) return importText(`foreign.${importCandidate.what}`)
+    if (importCandidate) return t(importCandidate.kind === 'cluster' ? 'isCluster' : 'isApps')
     return issues.length === 0 ? t('editor.good') : t('editor.bad', { count: issues.length })
   }
   const convert = (): void => {
+    // Pasted production data may hold secrets; a scenario that is marked as imported stays out of the page's URL.
     markImported(opener.writer)
-    const converted = found && scenarioFromFiles([{ name: '', found }])?.document
+    const converted = importCandidate && scenarioFromFiles([{ name: '', found: importCandidate }])?.document
     if (converted) write(printScenario(converted, 2))
   }
   return (
     <div className={styles.status}>
       <output>{verdict()}</output>
-      {found ? null : <IssueList issues={issues} />}
+      {importCandidate ? null : <IssueList issues={issues} />}
       {document ? <Warnings document={document} /> : null}
-      {isCode && issues.length === 0 ? <p className="muted">{t('keys')}</p> : null}
+      {isCodeEditor && issues.length === 0 ? <p className="muted">{t('shortcutHint')}</p> : null}
       {issues.length > 0 ? (
         <div className="flex-wrap">
-          {found && !isUnconvertible ? <Button onClick={convert}>{t('makeScenario')}</Button> : null}
+          {importCandidate && !isUnconvertible ? <Button onClick={convert}>{t('makeScenario')}</Button> : null}
           {isRepairable(text) ? (
             <Button onClick={() => write(repairJson(text))}>{importText('mend.clean')}</Button>
           ) : null}

@@ -20,7 +20,7 @@ import { keyProposals, type Proposal, valueProposals } from './schemaAt.ts'
 const LONG_TEXT = 100_000
 const DEBOUNCE_MS = 300
 
-/** Syntax is highlighted by weight instead of colour, so that every theme keeps its contrast. */
+/** Replaces CodeMirror's syntax colours with the plain text colour, so that every theme keeps its contrast. */
 const HIGHLIGHT_STYLE = HighlightStyle.define(
   defaultHighlightStyle.specs.map(({ tag }) => ({ tag, color: 'var(--text-1)' })),
 )

@@ -1,13 +1,14 @@
 /**
- * Opens dropped, pasted or selected files: logs, links, lessons, scenarios, cluster dumps or Marathon apps. A file's
- * `found.kind` is its recognized type. Notices report unknown files, and refused apps open in a dialog to be corrected.
+ * Opens dropped, pasted or selected files, in three steps:
+ * 1. `openSources` (files) or `openText` (a paste) reads the input. A file's `found.kind` is its recognized type.
+ * 2. `openWithLogs` sends logs to the log viewer.
+ * 3. `openFiles` opens the rest as a link, lesson, scenario, cluster dump or Marathon apps, and reports what it skipped.
  */
-import '#model/errors/reporting.ts'
+import '#model/errors/reporting.ts' // Loads the texts of the parser's errors.
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Words } from '#content/locales/words.ts'
-import { scenarioFromFiles, type RecognisedFile, submitsOf, withSubmits } from '#model/import/gather.ts'
-import { DCOS_CLUSTER } from '#model/import/dcos.ts'
+import { scenarioFromFiles, type RecognisedFile } from '#model/import/gather.ts'
 import { type ReadFile, type ReadFiles, readFiles, readPasted } from '#model/import/files.ts'
 import { Notes, notePosts } from '#model/import/note.ts'
 import { isLogFile, isLogName } from '#model/logs/readLogs.ts'
@@ -19,13 +20,12 @@ import { titleOf } from '#store/links/builtIn.ts'
 import { isLessonText, playLessonFile } from '#store/links/lessonLink.ts'
 import { fragmentOfBareLink } from '#model/link/linkText.ts'
 import { openScenarioInput, openLink, waitForSession } from '#store/links/opening.ts'
-import { importPlanStore, type ImportPlan, type UnknownFile } from '#store/links/importPlan.ts'
 import { markImported } from '#store/session/edits.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch, type Notice } from '#store/session/session.ts'
 import { openLogs } from '../../explain/logs/openLogs.ts'
+import { openApps, showNotice } from './openApps.ts'
 import { notifyOfWarnings } from './warnings.ts'
-import { submitAll, prepareSubmissions, type Submissions } from './submitting.ts'
 
 /** `alone`: the user has not opened anything yet, so imported apps get a cluster of their own. */
 export interface OpenFilesOptions {
@@ -36,7 +36,6 @@ export interface OpenFilesOptions {
 const MAX_MB = 64
 /** Maximum number of file names in one sentence (note) of a notice. */
 const MAX_NAMES = 20
-const MAX_SEPARATE_NOTICES = 3
 const MAX_LINK_LENGTH = 200_000
 
 export async function openSources(
@@ -50,6 +49,7 @@ export async function openSources(
   const others = sources.filter((_, k) => !isLog[k])
   const read = await readFiles(others, MAX_MB)
   const files = sources.map(({ name, isInside, blob }) => ({ name, isInside, blob }))
+  // `unneeded`: names of the files in folders and archives that hold no document.
   const hasLog = isLog.includes(true) || read.unneeded.some(isLogName) || read.files.some(containsLog)
   openWithLogs(app, words, read, { ...options, logs: hasLog ? files : [] })
 }
@@ -65,18 +65,23 @@ function openWithLogs(
   { logs, ...options }: OpenFilesOptions & { readonly logs: readonly LogFileRef[] },
 ): void {
   if (logs.length === 0) return openFiles(app, words, read, options)
-  const run = (): void => openLogs(app, logs)
-  if (read.files.every((file) => file.found.kind === 'unknown' || isLogOnly(file))) return run()
+  const showLogs = (): void => openLogs(app, logs)
+  if (read.files.every((file) => file.found.kind === 'unknown' || isLogOnly(file))) return showLogs()
   openFiles(app, words, { ...read, files: read.files.filter((file) => !isLogOnly(file)) }, options)
   const { t } = words.with(LOGS_TEXTS)
-  const offer = (text: string, tone: 'info' | 'warning', act: NonNullable<Notice['act']>): void =>
+  const notifyWithButton = (text: string, tone: 'info' | 'warning', act: NonNullable<Notice['act']>): void =>
     app.intents.notify({ key: 'notice.import.said', params: { text }, tone, act })
-  if (!read.files.some(({ post }) => post?.log)) return offer(t('offer'), 'info', { label: 'notice.import.logs', run })
-  // The log of a post tells what really happened to its app, so it comes before any dialog about the app.
+  if (!read.files.some(({ post }) => post?.log))
+    return notifyWithButton(t('offer'), 'info', { label: 'notice.import.logs', run: showLogs })
+  // `openFiles` may have opened a dialog about the post's app. The log tells what really happened, so it replaces that
+  // dialog, and a notice leads back to it.
   const { dialog } = app.panels.getState()
-  run()
+  showLogs()
   if (dialog && dialog.name !== 'logs')
-    offer(t('postedApp'), 'warning', { label: 'notice.import.show', run: () => openDialog(app.panels, dialog.name) })
+    notifyWithButton(t('postedApp'), 'warning', {
+      label: 'notice.import.show',
+      run: () => openDialog(app.panels, dialog.name),
+    })
 }
 
 export async function openText(app: App, words: Words, text: string, options: OpenFilesOptions): Promise<void> {
@@ -88,12 +93,8 @@ export async function openText(app: App, words: Words, text: string, options: Op
   openWithLogs(app, words, read, { ...options, logs })
 }
 
-function openFiles(
-  app: App,
-  words: Words,
-  { files, unreadable, unneeded }: ReadFiles,
-  options: OpenFilesOptions,
-): void {
+function openFiles(app: App, words: Words, read: ReadFiles, options: OpenFilesOptions): void {
+  const { files } = read
   // The notices of the previous import would be taken for those of this one.
   for (const { n, key } of app.store.getState().notices) if (key.startsWith('notice.import.')) app.intents.dismiss(n)
   const notes = new Notes()
@@ -107,13 +108,18 @@ function openFiles(
   else if (files.some(({ found }) => found.kind === 'cluster')) openCluster(app, files, notes)
   else if (files.length > 0) openApps(app, words, files, { ...options, notes })
   for (const file of standalone ? files : []) if (file !== standalone) notes.add('besideScenario', file.name)
+  reportImport(app, words, read, notes)
+}
+
+/** Shows one notice with all `notes` (remarks such as "these files were skipped"), and one for unreadable files. */
+function reportImport(app: App, words: Words, { files, unreadable, unneeded }: ReadFiles, notes: Notes): void {
   for (const name of unneeded) notes.add('unneeded', name)
   notePosts(files, notes)
   const { maybe, gap } = words.with(IMPORT_TEXTS)
   const allNotes = notes.all(MAX_NAMES)
   const isHarmless = files.length > 0 && allNotes.every(({ key }) => key === 'unneeded' || key === 'posted')
-  const remarks = allNotes.map(({ key, params }) => maybe(`note.${key}`, params, key))
-  if (remarks.length > 0) showNotice(app, remarks.join(gap), isHarmless ? 'info' : 'warning')
+  const noteTexts = allNotes.map(({ key, params }) => maybe(`note.${key}`, params, key))
+  if (noteTexts.length > 0) showNotice(app, noteTexts.join(gap), isHarmless ? 'info' : 'warning')
   const errors = unreadable.map(({ name, reason }) => maybe(`unread.${reason.why}`, { name, ...reason }, name))
   if (errors.length > 0) showNotice(app, joinWithLimit(errors, gap), 'error')
 }
@@ -138,11 +144,6 @@ function openDocument(app: App, name: string, source: string | ScenarioDocument)
   return true
 }
 
-/** Shows a notice with a sentence that is already translated. */
-function showNotice(app: App, text: string, tone: 'info' | 'warning' | 'error'): void {
-  app.intents.notify({ key: 'notice.import.said', params: { text }, tone })
-}
-
 /** Virtual ms after which agents and frameworks have registered with the new master, with all running tasks. */
 const SETTLED_MS = 5000
 
@@ -153,10 +154,11 @@ async function seekOnceSimulated({ opener, intents, store }: App, atMs: number):
     const branch = store.getState().branches[current]
     return !branch || branch.halted !== null || branch.simulatedUntilMs >= atMs
   }
-  opener.writer.simulateUpTo(0)
+  opener.writer.simulateUpTo(0) // Lets the worker simulate ahead of the cursor without a limit in virtual time.
   await waitForSession(opener.writer, isSimulated)
-  const { current: now, cursor } = store.getState()
-  if (now !== current || cursor.ordinal >= 0) return
+  const { current: currentNow, cursor } = store.getState()
+  const hasUserMovedOn = currentNow !== current || cursor.ordinal >= 0
+  if (hasUserMovedOn) return
   const ordinal = currentBranch(store.getState()).trace.ordinalAt(atMs)
   intents.seek({ ordinal, at: atMs })
 }
@@ -164,89 +166,4 @@ async function seekOnceSimulated({ opener, intents, store }: App, atMs: number):
 function openCluster(app: App, files: readonly RecognisedFile[], notes: Notes): void {
   const all = scenarioFromFiles(files, notes)
   if (all && openDocument(app, files[0]?.name ?? '', all.document)) void seekOnceSimulated(app, SETTLED_MS)
-}
-
-/** Reports a file that is not an app, with its recognized type. */
-function reportUnknownFile(app: App, { say, lang }: Words, { name, found }: ReadFile): void {
-  if (found.kind === 'foreign')
-    showNotice(app, `${name}: ${say(IMPORT_TEXTS[lang][`foreign.${found.what}`], {})}`, 'error')
-  else if (found.kind === 'run') app.intents.notify({ key: 'notice.import.trace', params: { name }, tone: 'error' })
-  else app.intents.notify({ key: 'notice.import.unknown', params: { name }, tone: 'error' })
-}
-
-function hasApps({ found }: ReadFile): boolean {
-  return ['apps', 'group', 'notJson'].includes(found.kind) || 'pods' in found
-}
-
-function unknownFile({ name, found }: ReadFile): UnknownFile {
-  return { name, what: found.kind === 'foreign' ? found.what : found.kind === 'run' ? 'run' : 'unknown' }
-}
-
-function openApps(
-  app: App,
-  words: Words,
-  files: readonly ReadFile[],
-  { alone, notes }: OpenFilesOptions & { readonly notes: Notes },
-): void {
-  // Only for its notes about empty lists: the apps are checked one by one below.
-  submitsOf(files, notes)
-  const others = files.filter((file) => !hasApps(file))
-  const apps = files.filter(hasApps)
-  if (apps.length === 0) {
-    if (others.length > MAX_SEPARATE_NOTICES) for (const { name } of others) notes.add('foreign', name)
-    else for (const file of others) reportUnknownFile(app, words, file)
-    return
-  }
-  const unknownFiles = others.map(unknownFile)
-  const marathon = currentBranch(app.store.getState()).scenario.frameworks.find(({ kind }) => kind === 'marathon')
-  if (alone) return openInDcos(app, apps, unknownFiles)
-  const act = { label: 'notice.import.dcos', run: () => openInDcos(app, apps, unknownFiles) } as const
-  if (!marathon) return app.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', act })
-  const submissions = prepareSubmissions(app.store.getState(), marathon.id, apps)
-  const { at } = app.store.getState().cursor
-  markImported(app.opener.writer)
-  if (!submitAll(app, words, marathon.id, submissions)) return
-  notifyOfWarnings(app)
-  showImportResult(app, submissions, { openInNewCluster: act.run, changedAtMs: at, unknownFiles })
-  const [only] = submissions.all
-  // Only a single new app gets a notice. `showImportResult` lists updated or several apps in a dialog (Plan.tsx).
-  const itemCount = submissions.all.length + submissions.refused.length + unknownFiles.length
-  if (itemCount === 1 && only && only.ids.length <= 1 && !only.isChange)
-    app.intents.notify({ key: 'notice.import.submitted', params: { name: only.ids[0] ?? '/' }, tone: 'info', act })
-}
-
-const NOTICES_WITH_DCOS_BUTTON: ReadonlySet<string> = new Set(['notice.import.submitted', 'notice.import.noMarathon'])
-
-/** Opens a standard DC/OS cluster and submits the apps one after the other. */
-function openInDcos(app: App, files: readonly ReadFile[], unknownFiles: readonly UnknownFile[]): void {
-  if (openScenarioInput(app.opener, DCOS_CLUSTER).length > 0) return
-  const submissions = prepareSubmissions(app.store.getState(), 'marathon', files)
-  const submits = submissions.all.map(({ submit }) => submit)
-  if (submits.length > 0) openScenarioInput(app.opener, withSubmits(DCOS_CLUSTER, submits))
-  markImported(app.opener.writer)
-  app.intents.setPlaying(submits.length > 0)
-  for (const { n, key } of app.store.getState().notices) if (NOTICES_WITH_DCOS_BUTTON.has(key)) app.intents.dismiss(n)
-  notifyOfWarnings(app)
-  showImportResult(app, submissions, { openInNewCluster: null, changedAtMs: 0, unknownFiles })
-}
-
-/**
- * Shows the outcome of an import: a single refused app opens in a dialog; several apps, and updated ones, are listed in
- * the import's summary dialog (`plan`).
- */
-function showImportResult(
-  { intents, panels }: App,
-  { all, refused }: Submissions,
-  rest: Pick<ImportPlan, 'openInNewCluster' | 'changedAtMs' | 'unknownFiles'>,
-): void {
-  const changed = new Set(all.flatMap(({ ids, isChange }) => (isChange ? ids : [])))
-  const apps = all.flatMap(({ ids }) => ids)
-  importPlanStore.setState({ ...rest, apps, refused, changed })
-  const count = apps.length + refused.length + rest.unknownFiles.length
-  const [first] = refused
-  if (count > 1 || changed.size > 0) openDialog(panels, 'plan')
-  else if (first) {
-    intents.setDraft('submit', first.text)
-    openDialog(panels, 'submit')
-  }
 }

@@ -24,6 +24,16 @@ const UPGRADE_HORIZON_MS = 900_000
 const RECORDS_AT_ONCE = 20_000
 const MAX_AGENTS = 4
 
+/** The virtual time at which the outcome is read. It moves as the simulation finds that an upgrade starts or ends. */
+function outcomeHorizonMs(upgrades: readonly (Upgrade | null)[], changedAtMs: number, lastSubmitMs: number): number {
+  const upgradeEnds = upgrades.map((upgrade) => {
+    if (upgrade === null) return changedAtMs // Not started.
+    if (upgrade.tookMs === null) return lastSubmitMs + UPGRADE_HORIZON_MS // Not finished.
+    return changedAtMs + upgrade.tookMs
+  })
+  return Math.max(lastSubmitMs + HORIZON_MS, ...upgradeEnds)
+}
+
 /** Simulates the run up to the virtual ms `horizon`; returns false until then. */
 function useSimulatedUntil(horizon: number): boolean {
   const { opener } = useApp()
@@ -49,8 +59,8 @@ interface RowProps {
   readonly settled: boolean
 }
 
-/** Whether all wanted instances of an app run, and its deployment is over. */
-function isRunning({ app }: Pick<RowProps, 'app'>): boolean {
+/** Whether all wanted instances of an app run (none, if it is scaled to 0), and its deployment is over. */
+function isDeployed({ app }: Pick<RowProps, 'app'>): boolean {
   return app !== null && !app.counts.deploying && ['runs', 'stopped'].includes(classifyAppStatus(app))
 }
 
@@ -58,11 +68,11 @@ function ImportedAppRow({ id, app, cause, upgrade, settled }: RowProps): ReactNo
   const { panels } = useApp()
   const words = useWords(IMPORT_TEXTS)
   const { running = 0, wanted = 0 } = app?.counts ?? {}
-  const state = isRunning({ app }) ? 'runs' : settled ? 'waits' : 'busy'
+  const state = isDeployed({ app }) ? 'runs' : settled ? 'waits' : 'busy'
   const text = (): string => {
     if (!app) return words.t(settled ? 'plan.none' : 'plan.soon')
     if (wanted === 0) return words.t('plan.stopped')
-    if (app.isLooping) return words.t('plan.ends')
+    if (app.isLooping) return words.t('plan.crashLoop')
     if (cause !== null) return words.t('plan.waits', { running, wanted, why: cause })
     if (state !== 'runs') return words.t(settled ? 'plan.stuck' : 'plan.starts', { running, wanted })
     const agents = [...new Set(app.tasks.filter((task) => task.state === 'running').map(({ agent }) => agent))]
@@ -71,6 +81,7 @@ function ImportedAppRow({ id, app, cause, upgrade, settled }: RowProps): ReactNo
   }
   const upgradeText = (): string => {
     if (!upgrade) return ''
+    // `least` and `most`: the range of the number of instances that served during the upgrade.
     const { tookMs, least, most } = upgrade
     if (tookMs !== null) return words.t('plan.upgraded', { seconds: Math.ceil(tookMs / 1000), least, most })
     return words.t(settled ? 'plan.upgradeStuck' : 'plan.upgrades', { fresh: running, wanted })
@@ -87,24 +98,23 @@ function ImportedAppRow({ id, app, cause, upgrade, settled }: RowProps): ReactNo
 
 function RefusedAppRow({ app: { id, text, problems } }: { readonly app: RefusedApp }): ReactNode {
   const { panels, intents } = useApp()
-  const say = useWords(IMPORT_TEXTS).t
+  const { t, maybe } = useWords(IMPORT_TEXTS)
   const correct = (): void => {
     intents.setDraft('submit', text)
     openDialog(panels, 'submit')
   }
-  const [first] = problems
-  const { path = '', words = '', advice = null } = first ?? {}
-  const verdict = [path === '/' ? '' : path, words].filter(Boolean).join(': ')
-  const adviceText = advice && (say as (key: string, params: object) => string)(`advice.${advice.key}`, advice.params)
+  const { path = '', words: message = '', advice = null } = problems[0] ?? {}
+  const marathonError = [path === '/' ? '' : path, message].filter(Boolean).join(': ')
+  const adviceText = advice && maybe(`advice.${advice.key}`, advice.params, marathonError)
   return (
     <li className={styles.row} data-state="refused">
       <Icon name="warning" />
       <b>{id}</b>
       <span>
-        {say('plan.refused', { words: adviceText ?? verdict })}
-        {adviceText ? <small lang="en">{verdict}</small> : null}
+        {t('plan.refused', { words: adviceText ?? marathonError })}
+        {adviceText ? <small lang="en">{marathonError}</small> : null}
       </span>
-      <Button onClick={correct}>{say('plan.mend')}</Button>
+      <Button onClick={correct}>{t('plan.fix')}</Button>
     </li>
   )
 }
@@ -118,11 +128,7 @@ export function Plan(): ReactNode {
   const upgrades = new Map(
     history.workloads.filter(({ id }) => changed.has(id)).map((app) => [app.id, measureUpgrade(app, changedAtMs)]),
   )
-  const last = document.actions?.at(-1)?.atMs ?? 0
-  const ends = [...upgrades.values()].map((upgrade) =>
-    upgrade?.tookMs === null ? last + UPGRADE_HORIZON_MS : changedAtMs + (upgrade?.tookMs ?? 0),
-  )
-  const horizon = Math.max(last + HORIZON_MS, ...ends)
+  const horizon = outcomeHorizonMs([...upgrades.values()], changedAtMs, document.actions?.at(-1)?.atMs ?? 0)
   // The worker may be far beyond the horizon; the outcome must not depend on its speed.
   const at = Math.min(horizon, trace.at[trace.count - 1] ?? 0)
   const moment = { trace, scenario, at, ordinal: trace.ordinalAt(at) }
@@ -130,11 +136,11 @@ export function Plan(): ReactNode {
   const settled = useSimulatedUntil(horizon)
   const rows = apps.map((id) => {
     const app = states.get(id) ?? null
-    const cause = settled && !isRunning({ app }) ? causeText(words, moment, history.workload(id)) : null
+    const cause = settled && !isDeployed({ app }) ? causeText(words, moment, history.workload(id)) : null
     return { id, app, cause, upgrade: upgrades.get(id) ?? null }
   })
-  const running = rows.filter(isRunning).length
-  const inOrder = settled ? rows.toSorted((a, b) => Number(isRunning(a)) - Number(isRunning(b))) : rows
+  const running = rows.filter(isDeployed).length
+  const problemsFirst = settled ? rows.toSorted((a, b) => Number(isDeployed(a)) - Number(isDeployed(b))) : rows
   return (
     <DialogFrame
       title={t('plan.title')}
@@ -155,7 +161,7 @@ export function Plan(): ReactNode {
             <span>{maybe(`foreign.${what}`, {}, what)}</span>
           </li>
         ))}
-        {inOrder.map((row) => (
+        {problemsFirst.map((row) => (
           <ImportedAppRow key={row.id} {...row} settled={settled} />
         ))}
       </ul>

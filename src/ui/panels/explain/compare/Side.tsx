@@ -37,6 +37,13 @@ function chapterOrPlaceholder(pair: ChapterPair, side: SideName): Chapter {
   return pair[side] ?? { ...other, id: `absent ${other.id}`, owner: null, isTrouble: false, isResultTrouble: false }
 }
 
+/** The diagram's props for a difference: it marks this run's row, or scrolls to a nearby row if the run lacks it. */
+function differenceProps(difference: Navigation['marked'], side: SideName) {
+  if (!difference) return {}
+  const record = difference[side]?.record
+  return record === undefined ? { marked: [], anchor: difference.scrollTargets[side]?.record } : { marked: [record] }
+}
+
 export function Side({ side, ids, comparison, navigation, children }: SideProps): ReactNode {
   const { intents, panels } = useApp()
   const { t } = useWords(COMPARE_TEXTS)
@@ -48,22 +55,22 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
   const selection = useSession((session) => (session.selection?.kind === 'record' ? session.selection.ordinal : null))
   const lastBegun = useSession(({ cursor }) => pairs.findLastIndex((pair) => eitherChapter(pair).fromMs <= cursor.at))
   const isActive = useStore(comparisonStore, (state) => state.side === side)
-  const transition = useStore(machineChoice, (choice) => (isActive ? choice.transition : null))
+  // The transition that the open state chart shows; the active run's diagram highlights it.
+  const chartTransition = useStore(machineChoice, (choice) => (isActive ? choice.transition : null))
   const pairById = useMemo(
     () => new Map(pairs.map((pair) => [chapterOrPlaceholder(pair, side).id, pair])),
     [pairs, side],
   )
   const begun = pairs.slice(0, lastBegun + 1)
   const placeholders = begun.filter((pair) => pair[side] === null).map((pair) => chapterOrPlaceholder(pair, side))
-  // The record of the highlighted difference. If only the other run has it, the diagram scrolls to a nearby row.
-  const markedRecord = navigation.marked?.[side]?.record
-  const marked = navigation.marked ? [markedRecord ?? []].flat() : undefined
   const remarkOf = (chapter: Chapter): string | undefined => {
     const pair = pairById.get(chapter.id)
     if (pair?.[side] === null) return t('absent', { side: t(side) })
-    return pair && chapter.id !== navigation.open[side] && isSameOutcome(pair) ? t('sameInBoth') : undefined
+    return pair && chapter.id !== navigation.openChapterIds[side] && isSameOutcome(pair) ? t('sameInBoth') : undefined
   }
   const otherSide = side === 'left' ? 'right' : 'left'
+  // The diagram needs the other run to give both the same lanes.
+  const otherRun = { ...runs[otherSide], chapter: navigation.openChapterIds[otherSide] }
   const activate = (): void => comparisonStore.setState({ side })
   return (
     <div className={styles.side} data-run onPointerDownCapture={activate} onFocusCapture={activate}>
@@ -74,18 +81,19 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
       </header>
       <div>
         <Diagram
-          {...{ trace, scenario, view, selection, transition, marked, remarkOf, placeholders }}
+          {...{ trace, scenario, view, selection, remarkOf, placeholders }}
+          {...differenceProps(navigation.marked, side)}
+          transition={chartTransition}
           name={t('name', { side: t(side), name })}
           ordinal={Math.min(ordinal, trace.count - 1)}
-          alongside={{ ...runs[otherSide], chapter: navigation.open[otherSide] }}
-          chapter={navigation.open[side]}
-          anchor={markedRecord === undefined ? navigation.marked?.scrollTargets[side]?.record : undefined}
+          alongside={otherRun}
+          chapter={navigation.openChapterIds[side]}
           onOpenChapter={({ id }) => {
             const pair = pairById.get(id)
             if (pair) navigation.openChapter(pair)
           }}
           onSelect={(chosen) => intents.select(chosen === null ? null : { kind: 'record', ordinal: chosen })}
-          onState={({ machine, ordinal: transition }) => openMachine(machine, transition)}
+          onState={(change) => openMachine(change.machine, change.ordinal)}
           onLane={(lane) => openMachine(lane.component ?? lane.id)}
           onView={intents.setView}
           onMenu={(menu) => panels.setState({ menu })}

@@ -1,6 +1,7 @@
 /**
  * Describes a comparison of two runs in words: their outcomes, the edit between them, and one differing row. A workload
- * is an app or a job. Its shortfall is the last period in which it had fewer instances than it wanted.
+ * is an app or a job. Its shortfall is the last period in which it had fewer instances than it wanted. An instance is
+ * `unconfirmed` if the master counts it as running although it is dead or cut off. Texts call the runs A and B.
  */
 import type { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
@@ -33,16 +34,26 @@ function headlineOf(
   const where = (isLeft: boolean) => ({ name, side: t(isLeft ? 'left' : 'right') })
   if (!left || !right) return t('headline.presence', where(left !== null))
   const [a, b] = [left.counts, right.counts]
-  if (mainDifference === 'running' && Math.min(a.running, b.running) === 0)
-    return t('headline.only', where(a.running > 0))
-  if (mainDifference === 'running') return t('headline.running', where(a.running > b.running))
-  if (mainDifference === 'wanted') return t('headline.wanted', where(a.wanted > b.wanted))
-  if (mainDifference === 'unconfirmed') return t('headline.unconfirmed', where(a.unconfirmed > b.unconfirmed))
-  if (mainDifference === 'failures') return t('headline.failures', where(left.failures > right.failures))
-  if (mainDifference !== 'time')
-    return t(mainDifference === 'version' ? 'headline.version' : 'headline.agents', { name })
-  const lagMs = (left.shortfallUntilMs ?? 0) - (right.shortfallUntilMs ?? 0)
-  return t('headline.time', { ...where(lagMs > 0), span: duration(Math.abs(lagMs)) })
+  switch (mainDifference) {
+    case 'running':
+      return t(
+        Math.min(a.running, b.running) === 0 ? 'headline.only' : 'headline.running',
+        where(a.running > b.running),
+      )
+    case 'wanted':
+    case 'unconfirmed':
+      return t(`headline.${mainDifference}`, where(a[mainDifference] > b[mainDifference]))
+    case 'failures':
+      return t('headline.failures', where(left.failures > right.failures))
+    case 'time': {
+      const lagMs = (left.shortfallUntilMs ?? 0) - (right.shortfallUntilMs ?? 0)
+      return t('headline.time', { ...where(lagMs > 0), span: duration(Math.abs(lagMs)) })
+    }
+    case 'version':
+      return t('headline.version', { name })
+    default:
+      return t('headline.agents', { name })
+  }
 }
 
 /** "In B, /big has 0 of 2 instances running. By 60 s it has waited 48 s: no agent has 6 CPUs." */
@@ -55,10 +66,11 @@ function sideSentences(words: CompareWords, moment: TraceMoment, comparison: Wor
   const facts = { ...subject, running: counts.running, count: counts.wanted }
   const untilMs = shortfallUntilMs ?? moment.at
   const wait = { s: number(untilMs / 1000, 1), span: duration(untilMs - shortfallFromMs) }
-  const why = shortfallUntilMs === null ? causeText(words, moment, workload) : null
+  const isStillShort = shortfallUntilMs === null
+  const why = isStillShort ? causeText(words, moment, workload) : null
   const describeCount = () => {
     if (counts.wanted === 0) return [t('outcome.none', subject)]
-    if (shortfallUntilMs === null)
+    if (isStillShort)
       return [t('outcome.short', facts), why === null ? t('outcome.waited', wait) : t('outcome.why', { ...wait, why })]
     return [t('outcome.running', { ...facts, ...wait }), untilMs - shortfallFromMs >= 1000 && t('outcome.took', wait)]
   }
@@ -76,7 +88,9 @@ function namesOf({ t, list }: CompareWords, names: readonly string[]): string {
   return list([...names.slice(0, MAX_LISTED), t('others', { count: names.length - MAX_LISTED })])
 }
 
-function componentSentence(words: CompareWords, { id, left: [a], right: [b] }: ComponentComparison): string {
+/** `left` and `right` list a component's troubles in each run, such as `down`. The sentence names the first of each. */
+function componentSentence(words: CompareWords, { id, left, right }: ComponentComparison): string {
+  const [a, b] = [left[0], right[0]]
   const { t } = words
   const name = componentName(words, id)
   if (a && b) return t('component.both', { name, a: t(`trouble.${a}`), b: t(`trouble.${b}`) })
@@ -98,7 +112,8 @@ export function summaryOf(words: CompareWords, moments: Both<TraceMoment>, outco
     ),
     count: some.length,
   })
-  const [same, unlisted] = [outcomes.workloads.slice(differing.length), differing.slice(MAX_LISTED)]
+  const same = outcomes.workloads.filter(({ mainDifference }) => mainDifference === null)
+  const unlisted = differing.slice(MAX_LISTED)
   const troubles = outcomes.components.slice(0, MAX_LISTED).map((one) => componentSentence(words, one))
   const paragraphs = [
     ...differing
@@ -113,21 +128,24 @@ export function summaryOf(words: CompareWords, moments: Both<TraceMoment>, outco
   return { headline, paragraphs: paragraphs.filter((text) => text !== '') }
 }
 
-/** Describes the edit by which the documents differ. */
+/** Whether each run has one action of its own, and the two differ only in their parameters. */
+function isOneActionEdited({ left, right }: Edits): boolean {
+  return left.length === 1 && right.length === 1 && left[0]?.do === right[0]?.do && left[0]?.atMs === right[0]?.atMs
+}
+
+/** Describes how the scenarios differ: in top-level `keys` such as `seed`, and in actions that only one side has. */
 export function editText(words: CompareWords, edits: Edits): string {
   const { t } = words
   const firstActionParams = ([action]: readonly Action[]) => ({
     what: actionLabel(words, action as ActionDraft),
     s: words.seconds(action?.atMs ?? 0),
   })
-  const [[a], [b]] = [edits.left, edits.right]
-  const isOneEdited = edits.left.length === 1 && edits.right.length === 1 && a?.do === b?.do && a?.atMs === b?.atMs
   const added = SIDES.filter((side) => edits[side].length > 0).map((side) =>
     t('edit.actions', { branch: t(side), count: edits[side].length, ...firstActionParams(edits[side]) }),
   )
   const sentences = [
     ...(edits.keys.length > 0 ? [t('edit.keys', { keys: words.list(edits.keys) })] : []),
-    ...(isOneEdited ? [t('edit.other', firstActionParams(edits.left))] : added),
+    ...(isOneActionEdited(edits) ? [t('edit.other', firstActionParams(edits.left))] : added),
   ]
   return sentences.length === 0 ? t('edit.none') : sentences.join(words.gap)
 }

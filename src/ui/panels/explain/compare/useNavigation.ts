@@ -1,7 +1,8 @@
 /**
  * Navigation in a comparison of two runs. Each diagram has one open chapter (an episode, such as a deployment); a
  * `pair` is the same chapter in both runs. The open pair is the one that the user chose, else the one at the playback
- * cursor, or at the end of the runs the one that differs most. One differing row is highlighted (`marked`).
+ * cursor, or at the end of the runs the one that differs most. One differing row is highlighted (`marked`). The
+ * cursor is a position in the left run.
  */
 import { type Both, forBothSides, type ChapterPair } from '#derive/compare/chapters.ts'
 import { type Difference, isInChapter } from '#derive/compare/differences.ts'
@@ -13,7 +14,7 @@ import type { Comparison } from './useComparison.ts'
 
 export interface Navigation {
   /** Ids of the open chapters. They are a pair, unless the rows of a difference lie in other chapters. */
-  readonly open: Both<string | null>
+  readonly openChapterIds: Both<string | null>
   /** The difference that the user went to, else the first one in the open chapter. */
   readonly marked: Difference | null
   /** Whether the user navigated to `marked`. */
@@ -31,30 +32,52 @@ interface Choice {
   readonly difference: Difference | null
 }
 
-/** The first moment at which both diagrams show the rows of a difference. */
+/** The first moment at which both diagrams show the rows of a difference. A row is complete at its `stop` record. */
 function cursorAt({ runs }: Comparison, { left, right }: Difference): Cursor {
   const at = Math.max(left?.stopMs ?? 0, right?.stopMs ?? 0)
   return { ordinal: left?.stopMs === at ? left.stop : runs.left.trace.ordinalAt(at), at }
 }
 
+type Shown = Pick<Navigation, 'openChapterIds' | 'marked'>
+
+/** Opens a pair, and marks its first difference before the cursor. */
+function showPair({ differences }: Comparison, pair: ChapterPair | undefined, cursor: Cursor): Shown {
+  const marked = pair && differences.list.find((one) => one.atMs <= cursor.at && isInChapter(one, pair))
+  return { marked: marked ?? null, openChapterIds: forBothSides((side) => pair?.[side]?.id ?? null) }
+}
+
+/** Marks a difference, and opens in each run the chapter with its row (or the nearest row), else that of `pair`. */
+function showDifference(marked: Difference | null, pair: ChapterPair | null): Shown {
+  const openChapterIds = forBothSides((side) => marked?.scrollTargets[side]?.chapter ?? pair?.[side]?.id ?? null)
+  return { marked, openChapterIds }
+}
+
+function showMostDifferent({ mostDifferentPair: pair, differences }: Comparison, cursor: Cursor): Shown {
+  // A difference also belongs to a pair if its rows are in a following chapter that only one run has.
+  const belongsToPair = (one: Difference): boolean => pair !== null && (isInChapter(one, pair) || one.pair === pair)
+  return showDifference(differences.list.find((one) => one.atMs <= cursor.at && belongsToPair(one)) ?? null, pair)
+}
+
+function pairAtCursor({ runs, pairs }: Comparison, cursor: Cursor): ChapterPair | undefined {
+  const chapterId = runs.left.diagram.openAt(cursor.ordinal)
+  return pairs.find(({ left }) => left?.id === chapterId)
+}
+
 export function useNavigation(comparison: Comparison): Navigation {
   const { intents } = useApp()
-  const { runs, pairs, mostDifferentPair, differences } = comparison
-  const { list } = differences
+  const { list } = comparison.differences
   const cursor = useSession((session) => session.cursor)
   const [lastChoice, setChoice] = useState<Choice | null>(null)
   const choice = lastChoice?.comparison === comparison && lastChoice.cursor === cursor ? lastChoice : null
-  const isAtEnd = cursor.at >= runs.left.at
-  const chapterAtCursor = isAtEnd ? null : runs.left.diagram.openAt(cursor.ordinal)
-  const pair =
-    choice?.pair ?? (isAtEnd ? mostDifferentPair : (pairs.find(({ left }) => left?.id === chapterAtCursor) ?? null))
-  const showsMostDifferent = isAtEnd && choice === null
-  const isPastAndInPair = (one: Difference): boolean =>
-    pair !== null && one.atMs <= cursor.at && (isInChapter(one, pair) || (showsMostDifferent && one.pair === pair))
-  const marked = choice?.difference ?? list.find(isPastAndInPair) ?? null
-  // The marked row of each run, or the nearest row if the run lacks it, may override which chapter is open.
-  const markedRows = showsMostDifferent || choice?.difference ? marked?.scrollTargets : undefined
-  const open = forBothSides((side) => markedRows?.[side]?.chapter ?? pair?.[side]?.id ?? null)
+  const endMs = comparison.runs.left.at
+  const isAtEnd = cursor.at >= endMs
+  const chooseShown = (): Shown => {
+    if (choice?.difference) return showDifference(choice.difference, choice.pair)
+    if (choice) return showPair(comparison, choice.pair, cursor)
+    if (isAtEnd) return showMostDifferent(comparison, cursor)
+    return showPair(comparison, pairAtCursor(comparison, cursor), cursor)
+  }
+  const { openChapterIds, marked } = chooseShown()
   const goTo = (difference: Difference | undefined): void => {
     if (!difference) return
     const target = cursorAt(comparison, difference)
@@ -65,7 +88,9 @@ export function useNavigation(comparison: Comparison): Navigation {
     setChoice({ comparison, cursor: target, pair: difference.pair, difference })
   }
   const step = (by: 1 | -1): void => {
-    if (marked && (choice || isAtEnd)) goTo(list[list.indexOf(marked) + by] ?? marked)
+    // While the diagrams just follow the cursor, a step starts from the cursor, not from the marked difference.
+    const followsCursor = !choice && !isAtEnd
+    if (marked && !followsCursor) goTo(list[list.indexOf(marked) + by] ?? marked)
     else if (by === 1) goTo(isAtEnd ? list[0] : list.find(({ atMs }) => atMs > cursor.at))
     else goTo(list.findLast(({ atMs }) => atMs < cursor.at))
   }
@@ -75,7 +100,7 @@ export function useNavigation(comparison: Comparison): Navigation {
     return () => comparisonStore.setState({ goToDifference: null })
   }, [])
   return {
-    open,
+    openChapterIds,
     marked,
     isChosen: marked === choice?.difference,
     goTo,

@@ -20,10 +20,11 @@ import { overviewLanes } from '../../../diagram/lanes.ts'
 import { Sequence } from '../../../diagram/Sequence.tsx'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
-import { LogLines } from './LogLines.tsx'
+import { CAUSE_ROW_ID, LogLines } from './LogLines.tsx'
 import styles from './logs.module.css'
 
-const OWNER_COLOR_INDEX = 7
+/** All apps of a log get the same colour of the palette. */
+const APP_COLOR = 'var(--owner-7)'
 const ONE_SCHEDULER = [{ id: 'scheduler', kind: 'marathon' }] as const
 const PROGRAM_BY_LANE: Readonly<Record<string, Program>> = {
   client: 'events',
@@ -37,6 +38,7 @@ function Verdict({ report, logCase }: { readonly report: LogReport; readonly log
   const { t } = useWords(LOGS_TEXTS)
   const { headline, sentences } = buildLogCaption(t, report, logCase)
   const failure = logCase.finding && simulatedFailure(logCase.finding.cause)
+  /** Leaves the logs, and opens and plays a scenario that fails in the same way. */
   const simulate = (): void => {
     closeDialog(app.panels)
     app.intents.setView({ figure: 'overview' })
@@ -61,13 +63,20 @@ function Verdict({ report, logCase }: { readonly report: LogReport; readonly log
 
 function LaunchDiagram({ report, chapters }: { report: LogReport; chapters: readonly LogChapter[] }): ReactNode {
   const { t } = useWords(LOGS_TEXTS)
-  // `id`: the open chapter. `task`: the index of its shown case. `row`: the id of the selected diagram row.
-  const [choice, setChoice] = useState({ id: mainChapter(chapters)?.id, task: 0, row: 'cause' })
-  const chapter = chapters.find(({ id }) => id === choice.id) as LogChapter
-  const logCase = chapter.cases[choice.task] ?? chapter.cases[0]
+  const [chapterId, setChapterId] = useState(mainChapter(chapters)?.id)
+  const [caseIndex, setCaseIndex] = useState(0)
+  const [selectedRowId, setSelectedRowId] = useState(CAUSE_ROW_ID)
+  const openChapter = ({ id }: LogChapter): void => {
+    setChapterId(id)
+    setCaseIndex(0)
+    setSelectedRowId(CAUSE_ROW_ID)
+  }
+  const chapter = chapters.find(({ id }) => id === chapterId) as LogChapter
+  const logCase = chapter.cases[caseIndex] ?? chapter.cases[0]
   const rows = logRows(t, logCase)
   const lanes = overviewLanes(useWords(OVERVIEW_TEXTS), ONE_SCHEDULER, rows)
-  const last = rows.length - 1
+  // The diagram scrolls again when a target's `key` changes; this one never does.
+  const lastRowTarget = { key: '', from: rows.length - 1, to: rows.length - 1, align: 'bottom' } as const
   const logFileOfLane = (lane: string): string =>
     report.files
       .find(({ programs }) => programs.includes(PROGRAM_BY_LANE[lane] ?? 'scheduler'))
@@ -80,25 +89,22 @@ function LaunchDiagram({ report, chapters }: { report: LogReport; chapters: read
           name={chapter.title}
           {...{ chapters, lanes }}
           open={chapter.id}
-          colorOf={(owner) => `var(--owner-${owner ? OWNER_COLOR_INDEX : 'none'})`}
+          colorOf={(owner) => (owner ? APP_COLOR : 'var(--owner-none)')}
           timeOf={({ cases }) => printedTime(cases[0].first).slice(0, 'HH:MM:SS'.length)}
-          onOpenChapter={({ id }) => setChoice({ id, task: 0, row: 'cause' })}
+          onOpenChapter={openChapter}
           heads={{ statusOf: ({ id }) => ({ text: logFileOfLane(id) }) }}
           rows={{
             body: { count: rows.length, slice: (from, to) => rows.slice(from, to) },
             times: 'none',
-            target: { key: '', from: last, to: last, align: 'bottom' },
-            emphasisOf: ({ id }) => ({ selected: id === choice.row }),
-            onRow: ({ id }) => setChoice({ ...choice, row: id }),
-            onSelectRow: ({ id }) => setChoice({ ...choice, row: id }),
+            target: lastRowTarget,
+            emphasisOf: ({ id }) => ({ selected: id === selectedRowId }),
+            onRow: ({ id }) => setSelectedRowId(id), // A click.
+            onSelectRow: ({ id }) => setSelectedRowId(id), // The arrow keys.
           }}
         />
         <Verdict report={report} logCase={logCase} />
       </div>
-      <LogLines
-        {...{ report, rows, cases: chapter.cases, task: choice.task, selected: choice.row }}
-        onTask={(task) => setChoice({ ...choice, task })}
-      />
+      <LogLines {...{ report, rows, caseIndex, selectedRowId }} cases={chapter.cases} onChooseCase={setCaseIndex} />
     </div>
   )
 }

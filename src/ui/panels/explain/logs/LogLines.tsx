@@ -9,34 +9,37 @@ import { useWords } from '../../../widgets/context.ts'
 import { SelectField } from '../../../widgets/Field.tsx'
 import styles from './logs.module.css'
 
-/** Tasks of one chapter that can be chosen. */
+/** The diagram row that says why the launch failed. It is selected until the user chooses another. */
+export const CAUSE_ROW_ID = 'cause'
 const MAX_CHOICES = 500
+const MAX_PHONE_WIDTH_PX = 900
 
 interface LogLinesProps {
   readonly report: LogReport
   readonly rows: readonly LogRow[]
-  readonly selected: string
+  readonly selectedRowId: string
+  /** Similar launches found in the logs; a menu chooses among them by their task ids. */
   readonly cases: readonly LogCase[]
-  readonly task: number
-  readonly onTask: (index: number) => void
+  readonly caseIndex: number
+  readonly onChooseCase: (index: number) => void
 }
 
-export function LogLines({ report, rows, selected, cases, task, onTask }: LogLinesProps): ReactNode {
+export function LogLines({ report, rows, selectedRowId, cases, caseIndex, onChooseCase }: LogLinesProps): ReactNode {
   const { t } = useWords(LOGS_TEXTS)
   const list = useRef<HTMLElement>(null)
   const lines = new Map(rows.flatMap((row) => row.lines).map((line) => [`${line.file} ${line.line}`, line]))
-  const marked = new Set(rows.find(({ id }) => id === selected)?.lines.map(({ file, line }) => `${file} ${line}`))
-  const [first] = marked
+  const marked = new Set(rows.find(({ id }) => id === selectedRowId)?.lines.map(({ file, line }) => `${file} ${line}`))
+  const [firstMarked] = marked
   useEffect(() => {
     // On a phone the lines are below the diagram, which must stay in view until a row is chosen.
-    if (selected !== 'cause' || innerWidth > 900)
+    if (selectedRowId !== CAUSE_ROW_ID || innerWidth > MAX_PHONE_WIDTH_PX)
       list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' })
-  }, [first, selected])
+  }, [firstMarked, selectedRowId])
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
     <section ref={list} className={styles.lines} aria-label={t('lines')} tabIndex={0}>
       {cases[0]?.task ? (
-        <SelectField label={t('task')} hidesLabel value={String(task)} onChange={(k) => onTask(Number(k))}>
+        <SelectField label={t('task')} hidesLabel value={String(caseIndex)} onChange={(k) => onChooseCase(Number(k))}>
           {cases.slice(0, MAX_CHOICES).map((one, k) => (
             <option key={one.task?.id} value={k}>
               {one.task?.id}
