@@ -34,24 +34,29 @@ function AddButtons(): ReactNode {
   )
 }
 
+/** Whether the DRF order (the panel `shares`) is shown. A lesson decides that, unless the user has opened the panel. */
+function useShowsDrfOrder(): boolean {
+  const isOpenedByUser = useSession((session) => panelChoice('shares', session) === true)
+  const isWantedByLesson = useOpenPanels(({ lesson, lessonPanels }) => (lesson ? lessonPanels?.order : undefined))
+  const isOpenOutsideLesson = usePanel('shares')
+  return isOpenedByUser || (isWantedByLesson ?? isOpenOutsideLesson)
+}
+
 export function ClusterColumn(): ReactNode {
   // With more frameworks, the DRF order goes below the cluster, which it would otherwise push out of view.
   const isOrderShort = useBranch(({ scenario }) => scenario.frameworks.length <= 3)
   const { task, agent } = useHighlight()
   const isSelected = task !== null || agent !== null
-  const isOrderOpen = usePanel('shares')
-  const isChosen = useSession((session) => panelChoice('shares', session) === true)
-  // In a lesson, the current part decides whether the DRF order is shown.
-  const lessonChoice = useOpenPanels(({ lesson, lessonPanels }) => (lesson === null ? undefined : lessonPanels?.order))
   const isInLesson = useOpenPanels(({ lessonPanels }) => lessonPanels !== null)
-  const showsShares = isChosen || (lessonChoice ?? isOrderOpen)
+  const showsDrfOrder = useShowsDrfOrder()
   return (
     <div className={styles.column}>
-      {showsShares && isOrderShort ? <Order /> : null}
+      {showsDrfOrder && isOrderShort ? <Order /> : null}
       <Cluster />
       {isSelected ? <Selected /> : null}
-      {showsShares && !isOrderShort ? <Order /> : null}
+      {showsDrfOrder && !isOrderShort ? <Order /> : null}
       <AddButtons />
+      {/* Without a selected task or agent, this panel shows the current app's newest launch, and comes last. */}
       {isSelected || isInLesson ? null : <Selected />}
     </div>
   )

@@ -48,6 +48,16 @@ export function barSegment({ scale, y, height }: Omit<Bar, 'key' | 'measure'>, f
   return { x: scale(from), y, width: Math.max(1, width - (width > MIN_BLOCK_PX ? GAP : 0)), height }
 }
 
+/** Lays items end to end from `start`: the amounts 2 and 3 give the ranges 0 to 2 and 2 to 5. */
+function endToEnd<T>(items: readonly T[], amountOf: (item: T) => number, start = 0) {
+  let to = start
+  return items.map((item) => {
+    const from = to
+    to += amountOf(item)
+    return { item, from, to }
+  })
+}
+
 const labelWidth = (text: string): number => textWidth(text) * BOLD_WIDTH_FACTOR + LABEL_PADDING
 
 /** The first of the texts that fits into a block. */
@@ -113,49 +123,62 @@ function taskBox(model: ClusterModel, context: SceneLayoutContext, bar: Bar, tas
   }
 }
 
-/** The tasks of one owner and version side by side. If none has room for a label, one label lies across them. */
-function ownerBoxes(
-  model: ClusterModel,
-  context: SceneLayoutContext,
-  bar: Bar,
-  tasks: readonly TaskView[],
-  from: number,
-): Box[] {
-  const { owner } = tasks[0] as TaskView
-  const whole = barSegment(bar, from, sumOfTaskAmounts(tasks, bar))
-  const typical = tasks.find((task) => taskMarksAt(model.moment, task).isServing) ?? (tasks[0] as TaskView)
-  const marks = taskMarksAt(model.moment, typical)
-  const { version } = marks
-  const instances = new Set(tasks.map(({ id }) => parsePodTaskId(id)?.instance ?? id)).size
-  const nameWithCount = `${ownerName(owner)} × ${instances}`
-  const variant = variantOf(typical.state, marks)
-  const withVersion = version ? [context.words.series([nameWithCount, context.words.t(`version.${version}`)])] : []
-  const label = firstTextThatFits([...withVersion, nameWithCount, ownerName(owner)], whole)
-  const sharedProps = {
-    key: `${bar.key} ${ownerKey(owner)} ${version}`,
-    variant,
-    color: context.color(owner),
-    label,
-    isDimmed: isDimmed(context, owner),
-  }
-  if (tasks.length > 1 && whole.width < tasks.length * MIN_BLOCK_PX)
-    return [{ ...sharedProps, ...whole, tip: nameWithCount, target: { kind: 'owner', owner } }]
-  let endAmount = from
-  const boxes = tasks.map((task) => {
-    endAmount += task.amounts[bar.measure]
-    return taskBox(model, context, bar, task, endAmount - task.amounts[bar.measure])
-  })
-  const versionText = version ? context.words.t(`version.${version}`) : ''
-  const hasFullLabel = boxes.some((box) => box.label?.includes(versionText) && !box.label.endsWith('…'))
-  if (label === undefined || hasFullLabel) return boxes
-  const width = labelWidth(label)
-  const y = bar.y + bar.height / 2 - OVERLAY_HEIGHT / 2
-  const middle = { x: whole.x + (whole.width - width) / 2, y, width, height: OVERLAY_HEIGHT }
-  return [...boxes.map((box) => ({ ...box, label: undefined })), { ...sharedProps, ...middle, isOverlay: true }]
+/** Tasks of one owner and version, and the amount at which they start in the bar. */
+interface TaskGroup {
+  readonly tasks: readonly TaskView[]
+  readonly from: number
 }
 
-function nonZeroParts(parts: NamedAmounts, measure: Measure): (readonly [string, number])[] {
-  return parts.map(([name, amounts]) => [name, amounts[measure]] as const).filter(([, amount]) => amount > 0)
+/** One block for a whole group, labelled like “/web × 3”. */
+function mergedBox(model: ClusterModel, context: SceneLayoutContext, bar: Bar, { tasks, from }: TaskGroup): Box {
+  const { words } = context
+  const typical = tasks.find((task) => taskMarksAt(model.moment, task).isServing) ?? (tasks[0] as TaskView)
+  const { owner } = typical
+  const marks = taskMarksAt(model.moment, typical)
+  const rect = barSegment(bar, from, sumOfTaskAmounts(tasks, bar))
+  const instances = new Set(tasks.map(({ id }) => parsePodTaskId(id)?.instance ?? id)).size
+  const nameWithCount = `${ownerName(owner)} × ${instances}`
+  const withVersion = marks.version ? [words.series([nameWithCount, words.t(`version.${marks.version}`)])] : []
+  return {
+    key: `${bar.key} ${ownerKey(owner)} ${marks.version}`,
+    ...rect,
+    variant: variantOf(typical.state, marks),
+    color: context.color(owner),
+    label: firstTextThatFits([...withVersion, nameWithCount, ownerName(owner)], rect),
+    tip: nameWithCount,
+    target: { kind: 'owner', owner },
+    isDimmed: isDimmed(context, owner),
+  }
+}
+
+/** Replaces the labels of a group's blocks with that of its merged block, centred across them. */
+function withOverlayLabel(boxes: Box[], { tip: _tip, target: _target, ...merged }: Box): Box[] {
+  if (merged.label === undefined) return boxes
+  const [width, height] = [labelWidth(merged.label), OVERLAY_HEIGHT]
+  const rect = { x: merged.x + (merged.width - width) / 2, y: merged.y + (merged.height - height) / 2, width, height }
+  return [...boxes.map((box) => ({ ...box, label: undefined })), { ...merged, ...rect, isOverlay: true }]
+}
+
+/** A group as one merged block if its tasks are too narrow to tell apart, else as a block for each task. */
+function groupBoxes(model: ClusterModel, context: SceneLayoutContext, bar: Bar, group: TaskGroup): Box[] {
+  const { tasks } = group
+  const merged = mergedBox(model, context, bar, group)
+  if (tasks.length > 1 && merged.width < tasks.length * MIN_BLOCK_PX) return [merged]
+  const placed = endToEnd(tasks, ({ amounts }) => amounts[bar.measure], group.from)
+  const boxes = placed.map(({ item, from }) => taskBox(model, context, bar, item, from))
+  const { version } = taskMarksAt(model.moment, tasks[0] as TaskView)
+  // A label identifies the group if it is not abbreviated and, during an upgrade, names the version.
+  const identifiesGroup = ({ label }: Box): boolean =>
+    label !== undefined && !label.endsWith('…') && (!version || label.includes(context.words.t(`version.${version}`)))
+  return boxes.some(identifiesGroup) ? boxes : withOverlayLabel(boxes, merged)
+}
+
+/** Lays the non-zero amounts of frameworks or roles end to end. */
+function stackParts(parts: NamedAmounts, measure: Measure, start = 0) {
+  const nonZero = parts
+    .map(([name, amounts]) => ({ name, amount: amounts[measure] }))
+    .filter(({ amount }) => amount > 0)
+  return endToEnd(nonZero, ({ amount }) => amount, start).map(({ item, from, to }) => ({ ...item, from, to }))
 }
 
 /**
@@ -165,22 +188,16 @@ function nonZeroParts(parts: NamedAmounts, measure: Measure): (readonly [string,
 function unusedBoxes({ words, color }: SceneLayoutContext, bar: Bar, usage: Usage, drawn = 0): Box[] {
   const { measure } = bar
   const between = (from: number, to: number) => barSegment(bar, Math.max(from, drawn), to - Math.max(from, drawn))
-  let [left, right] = [usage.used[measure], usage.total[measure]]
-  const offers = nonZeroParts(usage.offeredTo, measure).map(([framework, amount]): Box => {
-    left += amount
-    const tip = words.t('offered', { amount: amountText(words, measure, amount), framework: frameworkName(framework) })
-    const rect = between(left - amount, left)
-    return {
-      key: `${bar.key} offer ${framework}`,
-      ...rect,
-      variant: 'hatched',
-      color: color({ framework, app: null }),
-      tip,
-    }
-  })
-  const reservations = nonZeroParts(usage.reservedFor, measure).map(([role, amount]): Box => {
-    right -= amount
-    const rect = between(right, right + amount)
+  const [used, total] = [usage.used[measure], usage.total[measure]]
+  const offers = stackParts(usage.offeredTo, measure, used).map(({ name: framework, amount, from, to }): Box => ({
+    key: `${bar.key} offer ${framework}`,
+    ...between(from, to),
+    variant: 'hatched',
+    color: color({ framework, app: null }),
+    tip: words.t('offered', { amount: amountText(words, measure, amount), framework: frameworkName(framework) }),
+  }))
+  const reservations = stackParts(usage.reservedFor, measure).map(({ name: role, amount, from, to }): Box => {
+    const rect = between(total - to, total - from)
     const tip = words.t('reserved', { amount: amountText(words, measure, amount), role })
     const label = firstTextThatFits([words.t('reservedFor', { role }), role], rect)
     return { key: `${bar.key} reserved ${role}`, ...rect, variant: 'outline', label, tip }
@@ -195,38 +212,33 @@ function track(bar: Bar, usage: Usage): Box[] {
 
 export function agentBar(model: ClusterModel, context: SceneLayoutContext, bar: Bar, agent: AgentView): Box[] {
   const tasks = model.tasksOf(agent).filter(({ amounts }) => amounts[bar.measure] > 0)
-  let from = 0
   const byOwnerAndVersion = groups(
     tasks,
     (task) => `${ownerKey(task.owner)} ${taskMarksAt(model.moment, task).version}`,
   )
-  const blocks = byOwnerAndVersion.flatMap(([, same]) => {
-    const boxes = ownerBoxes(model, context, bar, same, from)
-    from += sumOfTaskAmounts(same, bar)
-    return boxes
-  })
-  const executorAmount = agent.used[bar.measure] - from
+  const placed = endToEnd(byOwnerAndVersion, ([, group]) => sumOfTaskAmounts(group, bar))
+  const blocks = placed.flatMap(({ item: [, group], from }) => groupBoxes(model, context, bar, { tasks: group, from }))
+  const taskAmount = placed.at(-1)?.to ?? 0
+  const executorAmount = agent.used[bar.measure] - taskAmount
   if (executorAmount > ROUNDING_ERROR) {
     const tip = context.words.t('executors', { amount: amountText(context.words, bar.measure, executorAmount) })
     blocks.push({
       key: `${bar.key} executors`,
-      ...barSegment(bar, from, executorAmount),
+      ...barSegment(bar, taskAmount, executorAmount),
       variant: 'faded',
       color: context.color(null),
       tip,
     })
   }
-  return [...track(bar, agent), ...blocks, ...unusedBoxes(context, bar, agent, from)]
+  return [...track(bar, agent), ...blocks, ...unusedBoxes(context, bar, agent, taskAmount)]
 }
 
 /** A bar of many agents together: one block for each framework. */
 export function summedBar(context: SceneLayoutContext, bar: Bar, usage: Usage): Box[] {
-  let from = 0
-  const blocks = nonZeroParts(usage.usedBy, bar.measure).map(([framework, amount]): Box => {
-    from += amount
+  const blocks = stackParts(usage.usedBy, bar.measure).map(({ name: framework, amount, from }): Box => {
     const tip = `${frameworkName(framework)}${context.words.colon}${amountText(context.words, bar.measure, amount)}`
     const color = context.color({ framework, app: null })
-    return { key: `${bar.key} ${framework}`, ...barSegment(bar, from - amount, amount), variant: 'solid', color, tip }
+    return { key: `${bar.key} ${framework}`, ...barSegment(bar, from, amount), variant: 'solid', color, tip }
   })
   return [...track(bar, usage), ...blocks, ...unusedBoxes(context, bar, usage)]
 }

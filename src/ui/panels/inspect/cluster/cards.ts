@@ -1,4 +1,7 @@
-/** Lays out a small cluster as SVG boxes and labels: a card per agent, then the waiting instances at the same scale. */
+/**
+ * Lays out a small cluster as SVG boxes and labels: a card per agent, then the waiting instances at the same scale. A
+ * `ScenePart` is a function of its top y, which `stackVertically` calls once the parts above it are laid out.
+ */
 import type { AgentView } from '#derive/cluster/agents.ts'
 import type { Amounts, Measure } from '#derive/cluster/amounts.ts'
 import type { Waiting } from '#derive/cluster/waiting.ts'
@@ -9,11 +12,21 @@ import { barScale, agentBar, type Bar, firstTextThatFits, isDimmed, barSegment, 
 import { amountsText, nonZeroAmountsText, ownerName } from './clusterText.ts'
 import { type ClusterModel, resourcesToDraw, type SceneLayoutContext } from './model.ts'
 import { isAgentInTrouble, agentCardNotes } from './notes.ts'
-import { type Box, type Label, TEXT_LINE_HEIGHT, type ScenePart, type Scene, stackVertically } from './scene.ts'
+import {
+  type Box,
+  type Label,
+  type Rect,
+  TEXT_LINE_HEIGHT,
+  type ScenePart,
+  type Scene,
+  stackVertically,
+} from './scene.ts'
 import { paragraph } from './paragraph.ts'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 
 export const CARD_PADDING = 10
+const CARD_GAP = 6
+const WAITING = { headHeight: 20, headTextY: 14, gap: 8 }
 const BAR_GAP = 3
 const HEAD_HEIGHT = 28
 const HEAD_TEXT_Y = 15
@@ -47,32 +60,28 @@ export function scalesOf(model: ClusterModel, { words, width }: SceneLayoutConte
   return { measures, of }
 }
 
+interface BarContent {
+  readonly boxes: readonly Box[]
+  readonly labels?: readonly Label[]
+}
+
 /** Returns a labelled bar for each resource (`measure`). The first, for CPUs, is tall enough for task names. */
 function resourceRows(
   { words }: SceneLayoutContext,
   scales: Scales,
   key: string,
   size: Amounts,
-  draw: (bar: Bar) => Box[],
+  draw: (bar: Bar) => BarContent,
 ): ScenePart[] {
-  return scales.measures
-    .filter((measure) => measure === 'cpus' || measure === 'mem' || size[measure] > 0)
-    .map((measure, n) => (y) => {
-      const bar = {
-        key: `${key} ${measure}`,
-        measure,
-        scale: scales.of(measure),
-        y,
-        height: n === 0 ? CPU_BAR_HEIGHT : BAR_HEIGHT,
-      }
-      const label = {
-        key: bar.key,
-        x: CARD_PADDING,
-        y: y + bar.height / 2,
-        text: amountText(words, measure, size[measure]),
-      }
-      return { height: bar.height, boxes: draw(bar), labels: [label] }
-    })
+  const row = (measure: Measure, y: number): Scene => {
+    const height = measure === 'cpus' ? CPU_BAR_HEIGHT : BAR_HEIGHT
+    const bar = { key: `${key} ${measure}`, measure, scale: scales.of(measure), y, height }
+    const amount = { key: bar.key, x: CARD_PADDING, y: y + height / 2, text: amountText(words, measure, size[measure]) }
+    const { boxes, labels = [] } = draw(bar)
+    return { height, boxes, labels: [amount, ...labels] }
+  }
+  const shown = scales.measures.filter((measure) => measure === 'cpus' || measure === 'mem' || size[measure] > 0)
+  return shown.map((measure) => (y) => row(measure, y))
 }
 
 export function agentSummary({ words }: SceneLayoutContext, { status, unused }: AgentView): string {
@@ -91,7 +100,9 @@ export function agentCardScene(
   const { words, width } = context
   const key = `agent ${agent.id}`
   const [name, summary, notes] = [agent.id, agentSummary(context, agent), agentCardNotes(words, model, agent)]
-  const bars = resourceRows(context, scales, key, agent.total, (bar) => agentBar(model, context, bar, agent))
+  const bars = resourceRows(context, scales, key, agent.total, (bar) => ({
+    boxes: agentBar(model, context, bar, agent),
+  }))
   const lines = notes.map((note, n) => (y: number) => {
     const tone = note.isTrouble ? 'trouble' : undefined
     return paragraph({ key: `${key} note ${n}`, x: CARD_PADDING, text: note.text, tone }, width - 2 * CARD_PADDING, y)
@@ -103,17 +114,17 @@ export function agentCardScene(
   const trouble = isAgentInTrouble(agent.status)
   const tone = trouble ? 'trouble' : undefined
   const described = [amountsText(words, agent.total, scales.measures), summary, ...notes.map(({ text }) => text)]
-  const frame: Box[] = [
-    { key, ...rect, variant: 'card', isTrouble: trouble },
-    {
-      key,
-      ...rect,
-      variant: 'area',
-      name: `${name}${words.colon}${described.join('; ')}`,
-      target: { kind: 'agent', agent: agent.id },
-      isSelected: context.highlight.agent === agent.id,
-    },
-  ]
+  const accessibleName = `${name}${words.colon}${described.join('; ')}`
+  // These two are drawn in different layers, so they can have the same key.
+  const background: Box = { key, ...rect, variant: 'card', isTrouble: trouble }
+  const clickArea: Box = {
+    key,
+    ...rect,
+    variant: 'area',
+    name: accessibleName,
+    target: { kind: 'agent', agent: agent.id },
+    isSelected: context.highlight.agent === agent.id,
+  }
   const head: Label[] = [
     {
       key,
@@ -124,7 +135,7 @@ export function agentCardScene(
     },
     { key: `${key} free`, x: width - CARD_PADDING, y: top + HEAD_TEXT_Y, text: summary, anchor: 'end', tone },
   ]
-  return { height: rect.height, boxes: [...frame, ...body.boxes], labels: [...head, ...body.labels] }
+  return { height: rect.height, boxes: [background, clickArea, ...body.boxes], labels: [...head, ...body.labels] }
 }
 
 /** What one waiting instance of an app or framework needs, as bars. A title that does not fit goes beside its bar. */
@@ -138,26 +149,22 @@ function waitingRows(context: SceneLayoutContext, scales: Scales, { owner, count
     ? words.t('waiting.each', { name: nameWithCount, amount: amountText(words, 'mem', need.mem) })
     : nameWithCount
   const tip = words.t('waiting.described', { name: ownerName(owner), count, need: nonZeroAmountsText(words, need) })
-  // `block` adds the title here if it does not fit into the CPU bar.
-  const titlesBesideBar: Label[] = []
-  const block = (bar: Bar): Box[] => {
-    const rect = barSegment(bar, 0, need[bar.measure])
-    const [isCpuBar, label] = [bar.measure === 'cpus', firstTextThatFits([title], rect)]
+  const titleBeside = (rect: Rect): Label => {
     const x = rect.x + rect.width + LABEL_GAP
-    if (isCpuBar && !label) {
-      const text = truncate(textWidth(title) <= width - x ? title : nameWithCount, width - x)
-      titlesBesideBar.push({ key, x, y: bar.y + bar.height / 2, text, tone: 'strong' })
-    }
-    const appearance = { variant: 'pending', color: context.color(owner), isDimmed: isDimmed(context, owner) } as const
-    const texts = { label, tip, name: isCpuBar ? tip : undefined }
-    return [{ key: waitingKey(owner, bar.measure), ...rect, ...appearance, ...texts, target: { kind: 'owner', owner } }]
+    const text = truncate(textWidth(title) <= width - x ? title : nameWithCount, width - x)
+    return { key, x, y: rect.y + rect.height / 2, text, tone: 'strong' }
   }
-  const scene = stackVertically(
-    resourceRows(context, scales, key, need, block).slice(0, isFrameworkQueue ? 1 : undefined),
-    BAR_GAP,
-    top,
-  )
-  return { ...scene, labels: [...scene.labels, ...titlesBesideBar] }
+  const appearance = { variant: 'pending', color: context.color(owner), isDimmed: isDimmed(context, owner) } as const
+  const target = { kind: 'owner', owner } as const
+  const rows = resourceRows(context, scales, key, need, (bar) => {
+    const rect = barSegment(bar, 0, need[bar.measure])
+    const label = firstTextThatFits([title], rect)
+    const box = { key: waitingKey(owner, bar.measure), ...rect, ...appearance, label, tip, target }
+    if (bar.measure !== 'cpus') return { boxes: [box] }
+    // Only the CPU bar has the title and an accessible name.
+    return { boxes: [{ ...box, name: tip }], labels: label ? [] : [titleBeside(rect)] }
+  })
+  return stackVertically(isFrameworkQueue ? rows.slice(0, 1) : rows, BAR_GAP, top)
 }
 
 export function waitingScene(model: ClusterModel, context: SceneLayoutContext, scales: Scales, top: number): Scene {
@@ -165,16 +172,17 @@ export function waitingScene(model: ClusterModel, context: SceneLayoutContext, s
   if (waiting.length === 0) return { height: 0, boxes: [], labels: [] }
   const { t } = context.words
   const head = (y: number): Scene => {
-    const title: Label = { key: 'waiting', x: 0, y: y + 14, text: t('waiting.title'), tone: 'title' }
+    const title: Label = { key: 'waiting', x: 0, y: y + WAITING.headTextY, text: t('waiting.title'), tone: 'title' }
     const text = moreWaiting > 0 ? t('waiting.more', { count: moreWaiting }) : t('waiting.size')
-    const size: Label = { key: 'waiting size', x: context.width, y: y + 14, text, anchor: 'end' }
-    return { height: 20, boxes: [], labels: [title, size] }
+    const size: Label = { key: 'waiting size', x: context.width, y: y + WAITING.headTextY, text, anchor: 'end' }
+    return { height: WAITING.headHeight, boxes: [], labels: [title, size] }
   }
-  return stackVertically([head, ...waiting.map((one) => (y: number) => waitingRows(context, scales, one, y))], 8, top)
+  const rows = waiting.map((one) => (y: number) => waitingRows(context, scales, one, y))
+  return stackVertically([head, ...rows], WAITING.gap, top)
 }
 
 export function cardsScene(model: ClusterModel, context: SceneLayoutContext): Scene {
   const scales = scalesOf(model, context)
   const cards = model.agents.map((agent) => (top: number) => agentCardScene(model, context, scales, agent, top))
-  return stackVertically([...cards, (top) => waitingScene(model, context, scales, top)], 6)
+  return stackVertically([...cards, (top) => waitingScene(model, context, scales, top)], CARD_GAP)
 }

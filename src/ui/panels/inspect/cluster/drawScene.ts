@@ -95,7 +95,7 @@ function drawBoxes(layer: Layer, boxes: readonly Box[], { durationMs, id }: Draw
     .attr('data-kind', ({ target }) => target?.kind ?? null)
     .attr('data-agent', ({ target }) => (target?.kind === 'agent' ? target.agent : null))
     .attr('data-task', ({ target, name }) => (target?.kind === 'task' && name ? target.task : null))
-    .attr('data-share', ({ share }) => share ?? null)
+    .attr('data-share', ({ framework }) => framework ?? null)
     .attr('data-selected', ({ isSelected }) => flag(isSelected))
     .attr('data-dimmed', ({ isDimmed }) => flag(isDimmed))
     .attr('data-trouble', ({ isTrouble }) => flag(isTrouble))

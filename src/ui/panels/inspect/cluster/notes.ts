@@ -16,6 +16,8 @@ export interface Note {
   readonly isTrouble: boolean
 }
 
+const plainNote = (text: string): Note => ({ text, isTrouble: false })
+
 const TROUBLE: ReadonlySet<AgentStatus> = new Set(['cutOff', 'down', 'unreachable', 'gone'])
 
 export function isAgentInTrouble(status: AgentStatus): boolean {
@@ -54,6 +56,8 @@ function fitText(words: ClusterWords, name: string, { standing, misfits }: Agent
     : words.t('fit.room', { name })
 }
 
+const hasRoom = ({ standing, misfits }: AgentCapacity): boolean => standing === 'active' && misfits.length === 0
+
 /**
  * Says whether the waiting instance fits on this agent; red only if an app fits on no agent. A batch framework that
  * fits somewhere gets no note, since it always has more tasks queued.
@@ -61,16 +65,17 @@ function fitText(words: ClusterWords, name: string, { standing, misfits }: Agent
 export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView): Note | null {
   const candidate = fit?.candidates.find((one) => one.agent === agent.id)
   if (!fit || !candidate || agent.status !== 'active') return null
-  const fitsNowhere = fit.candidates.every(({ standing, misfits }) => standing !== 'active' || misfits.length > 0)
+  const isBatch = fit.owner.app === null
+  const fitsSomewhere = fit.candidates.some(hasRoom)
   // An instance that fits on every agent waits for some other reason, so the agents get no note.
   const fitsEverywhere = !fit.filtered?.length && fit.candidates.every(({ misfits }) => misfits.length === 0)
-  if (!fitsNowhere && (fit.owner.app === null || fitsEverywhere)) return null
+  if (fitsSomewhere && (isBatch || fitsEverywhere)) return null
   const name = ownerName(fit.owner)
-  if (candidate.standing === 'active' && candidate.misfits.length === 0) {
+  if (hasRoom(candidate)) {
     if (candidate.heldBy !== undefined) return null // Its resources are on offer, which has its own note.
-    if (fit.filtered?.includes(agent.id)) return { text: words.t('fit.filtered', { name }), isTrouble: false }
+    if (fit.filtered?.includes(agent.id)) return plainNote(words.t('fit.filtered', { name }))
   }
-  return { text: fitText(words, name, candidate), isTrouble: fitsNowhere && fit.owner.app !== null }
+  return { text: fitText(words, name, candidate), isTrouble: !fitsSomewhere && !isBatch }
 }
 
 function downloadText(words: ClusterWords, model: ClusterModel, agent: AgentView): string | null {
@@ -90,33 +95,41 @@ function statusNotes({ t }: ClusterWords, { moment, tasksOf }: ClusterModel, age
   const discrepancies = tasksOf(agent).map((task) => taskMarksAt(moment, task).discrepancy)
   const counted = (['cutOff', 'stillRunning', 'dead'] as const).flatMap((discrepancy) => {
     const count = discrepancies.filter((one) => one === discrepancy).length
-    return count > 0 ? [{ text: t(`tasks.${discrepancy}`, { count }), isTrouble: false }] : []
+    return count > 0 ? [plainNote(t(`tasks.${discrepancy}`, { count }))] : []
   })
   return [{ text: t(`status.${status}.note`), isTrouble: isAgentInTrouble(status) }, ...counted]
 }
 
-export function agentCardNotes(words: ClusterWords, model: ClusterModel, agent: AgentView): readonly Note[] {
-  const { t } = words
-  const count = overdueUpdates(model.moment, agent.id)
-  const updates = count > 0 ? [{ text: t('note.updates', { count }), isTrouble: false }] : []
-  if (agent.status !== 'active') return [...statusNotes(words, model, agent), ...updates]
-  const fit = fitNote(words, model.fit, agent)
-  const offers = agent.offeredTo.map(([framework, amounts]) =>
-    t('note.offered', { amount: offerText(words, amounts), framework: frameworkName(framework) }),
-  )
+/** What happens on an agent right now: a download, or else its open offers. */
+function activityTexts(words: ClusterWords, model: ClusterModel, agent: AgentView): readonly string[] {
   const download = downloadText(words, model, agent)
-  const fitsHere = model.fit?.candidates.some(
-    (candidate) => candidate.agent === agent.id && candidate.misfits.length === 0,
+  if (download !== null) return [download]
+  return agent.offeredTo.map(([framework, amounts]) =>
+    words.t('note.offered', { amount: offerText(words, amounts), framework: frameworkName(framework) }),
   )
-  const hasNoOtherNews = offers.length === 0 && download === null && !fit?.isTrouble && !fitsHere
-  const declined = hasNoOtherNews ? declinedBy(model.moment, agent.id) : null
-  const reserved = agent.reservedFor.length > 0 ? words.list(agent.reservedFor.map(([role]) => role)) : null
-  const texts = [
-    ...(download === null ? offers : [download]),
-    ...(declined === null ? [] : [t('note.declined', { framework: frameworkName(declined), agent: agent.id })]),
-  ]
-  if (reserved !== null && texts.length === 0 && !fit) texts.push(t('note.reserved', { role: reserved }))
-  // A note about an offer or a download replaces the note about the fit, unless that one is red.
-  const isRedundant = fit?.isTrouble === false && (offers.length > 0 || download !== null)
-  return [...(fit && !isRedundant ? [fit] : []), ...texts.map((text) => ({ text, isTrouble: false })), ...updates]
+}
+
+/** Names the framework that has declined the agent, unless the waiting instance fits there. */
+function declineNote({ t }: ClusterWords, { fit, moment }: ClusterModel, { id }: AgentView): Note | null {
+  const fitsHere = fit?.candidates.some(({ agent, misfits }) => agent === id && misfits.length === 0)
+  const framework = fitsHere ? null : declinedBy(moment, id)
+  return framework === null ? null : plainNote(t('note.declined', { framework: frameworkName(framework), agent: id }))
+}
+
+/** The most important notes that apply: an app that fits nowhere, activity, fit and decline, or reservations. */
+function activeAgentNotes(words: ClusterWords, model: ClusterModel, agent: AgentView): readonly Note[] {
+  const aboutFit = fitNote(words, model.fit, agent)
+  const activity = activityTexts(words, model, agent).map(plainNote)
+  if (aboutFit?.isTrouble) return [aboutFit, ...activity]
+  if (activity.length > 0) return activity
+  const fitAndDecline = [aboutFit, declineNote(words, model, agent)].filter((note) => note !== null)
+  if (fitAndDecline.length > 0) return fitAndDecline
+  const roles = agent.reservedFor.map(([role]) => role)
+  return roles.length > 0 ? [plainNote(words.t('note.reserved', { role: words.list(roles) }))] : []
+}
+
+export function agentCardNotes(words: ClusterWords, model: ClusterModel, agent: AgentView): readonly Note[] {
+  const notes = agent.status === 'active' ? activeAgentNotes(words, model, agent) : statusNotes(words, model, agent)
+  const count = overdueUpdates(model.moment, agent.id)
+  return count > 0 ? [...notes, plainNote(words.t('note.updates', { count }))] : notes
 }

@@ -27,7 +27,7 @@ export interface Box extends Rect {
   readonly name?: string | undefined
   readonly target?: Target | undefined
   /** Id of the framework whose share the box shows. */
-  readonly share?: string
+  readonly framework?: string
   readonly isSelected?: boolean
   readonly isDimmed?: boolean
   readonly isTrouble?: boolean

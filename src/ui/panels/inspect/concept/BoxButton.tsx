@@ -4,37 +4,41 @@ import type { BoxState } from '#derive/concept/moment.ts'
 import type { CSSProperties, ReactNode } from 'react'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import styles from './concept.module.css'
-import { boxDetail, boxLabel, DETAIL_PX, boxName, boxStateText, type BoxTextContext } from './words.ts'
+import { boxDetail, boxLabel, boxName, boxPhase, boxStateText, type BoxTextContext } from './words.ts'
+
+/** Minimum width of a box that shows a detail, such as a task's id, with its name. */
+const MIN_DETAIL_WIDTH_PX = 124
 
 interface BoxProps {
   readonly state: BoxState
   readonly rect: Rect
   readonly naming: BoxTextContext
-  readonly narrow: boolean
+  readonly isPhoneLayout: boolean
   readonly selected: boolean
   readonly onChoose: (state: BoxState) => void
 }
 
-/** The box's `data-status`. `state` is null before any of its components has started, and empty once all ended. */
-function statusOf({ box, state, taskState }: BoxState): string | undefined {
-  if (box.members > 0) return 'group'
-  if (state === null) return 'notStarted'
-  if (state !== '') return undefined
-  return taskState === 'TASK_FINISHED' ? 'ended' : 'gone'
+/** The box's `data-status`, for the style sheet. */
+function statusOf(state: BoxState): string | undefined {
+  const ended = state.taskState === 'TASK_FINISHED' ? 'ended' : 'gone'
+  return { collapsed: 'group', notStarted: 'notStarted', alive: undefined, ended }[boxPhase(state)]
 }
 
-export function BoxButton({ state, rect, naming, narrow, selected, onChoose }: BoxProps): ReactNode {
+export function BoxButton({ state, rect, naming, isPhoneLayout, selected, onChoose }: BoxProps): ReactNode {
   const { box, cpus, waiting, offers } = state
   const { t } = naming.words
   const colorOf = useOwnerColor()
   const color = box.role === 'scheduler' ? colorOf({ framework: box.id, app: null }) : `var(${box.color})`
   const text = boxStateText(naming, state)
-  const detailText = boxDetail(naming, state)
-  const tight = rect.width < DETAIL_PX
-  const detail = tight && !narrow ? '' : detailText
+  const isSmall = rect.width < MIN_DETAIL_WIDTH_PX
+  // The phone layout styles its boxes differently, and has room for every detail except the executor's.
+  const showsDetail = isPhoneLayout ? box.role !== 'executor' : !isSmall
+  const detail = showsDetail ? boxDetail(naming, state) : ''
   const place: CSSProperties = { left: rect.x, top: rect.y, width: rect.width, height: rect.height }
   const isGroup = box.role === 'schedulers' || box.role === 'agents'
-  if (box.members > 0 && !isGroup) return <li className={styles.stack} style={place} aria-hidden="true" />
+  // The executors and tasks of collapsed agents are only hinted at, as an empty stack of cards.
+  if (boxPhase(state) === 'collapsed' && !isGroup)
+    return <li className={styles.stack} style={place} aria-hidden="true" />
   return (
     <li style={place}>
       <button
@@ -42,7 +46,7 @@ export function BoxButton({ state, rect, naming, narrow, selected, onChoose }: B
         className={styles.box}
         style={{ '--tone': color } as CSSProperties}
         data-layer={box.layer}
-        data-tight={tight || undefined}
+        data-tight={isSmall || undefined}
         data-status={statusOf(state)}
         aria-pressed={isGroup ? undefined : selected}
         aria-expanded={isGroup ? false : undefined}
@@ -51,7 +55,7 @@ export function BoxButton({ state, rect, naming, narrow, selected, onChoose }: B
       >
         <span className={styles.name}>
           <b>{boxName(naming, state)}</b>
-          {detail === '' || (narrow && box.role === 'executor') ? null : <span className="secondary">{detail}</span>}
+          {detail === '' ? null : <span className="secondary">{detail}</span>}
         </span>
         {text === '' ? null : (
           <span key={text} className={styles.pill}>

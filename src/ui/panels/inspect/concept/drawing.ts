@@ -1,13 +1,16 @@
 /**
  * Draws the moving messages of the concept figure (the architecture diagram) with D3; only this module touches their
- * elements (ADR 0004). Flight: a message, `part` (0 to 1) of the way along its route. Chip: its clickable label.
- * Drawing the same moment twice changes nothing.
+ * elements (ADR 0004). Drawing the same moment twice changes nothing.
+ * - Flight: a message, identified by its `sent` record. `part` is the fraction of its route that it has travelled.
+ * - A flight's `age` is 0 while it travels or has just arrived, and 1 or 2 for the earlier messages that still show.
+ * - A flight's `step` is its number among the twelve steps of a launch, or 0 if it is not one of them.
+ * - Chip: a flight's clickable label.
  */
 import type { Point } from '#derive/charts/geometry.ts'
 import { placeMessageLabels, type PlacedLabel, type LabelRequest } from '#derive/concept/messageLabels.ts'
 import { pointAlongPath, obstacles, messagePath, type PathPoint, type ConceptLayout } from '#derive/concept/layout.ts'
 import type { Flight } from '#derive/concept/moment.ts'
-import { select, type Selection } from 'd3'
+import { select, type Selection, sort } from 'd3'
 import { textMeasurer } from '../../../widgets/textWidth.ts'
 import styles from './concept.module.css'
 import { crossAt, headPath, isFilled } from './heads.ts'
@@ -26,26 +29,31 @@ export interface Picture {
 interface PlacedFlight {
   readonly flight: Flight
   readonly route: readonly Point[]
-  /** The message's position on its route; `at.travelled` lists the points that it has passed. */
-  readonly at: PathPoint
+  /** The message's position on its route; `travelled` lists the points that it has passed. */
+  readonly position: PathPoint
 }
 
 export function drawMessages(group: SVGGElement, chips: HTMLElement, picture: Picture): void {
   const drawn = picture.flights.map((flight): PlacedFlight => {
     const route = messagePath(picture.layout, flight.from, flight.to)
-    return { flight, route, at: pointAlongPath(route, flight.part) }
+    return { flight, route, position: pointAlongPath(route, flight.part) }
   })
   drawFlights(select(group), drawn, picture.selected)
   drawChips(chips, drawn, picture)
 }
 
-/** Places the labels, with the selected and the newest messages first. */
+const isCurrent = ({ age }: Flight): boolean => age === 0
+
+/** Places the labels. The selected message gets the best place, then those in flight, then the newest. */
 function drawChips(parent: HTMLElement, drawn: readonly PlacedFlight[], picture: Picture): void {
   const { layout, selected } = picture
-  const rank = ({ flight }: PlacedFlight): number =>
-    flight.sent === selected ? -1 : flight.phase === 'flying' ? 0 : flight.age + 1
-  const byRank = drawn.toSorted((a, b) => rank(a) - rank(b))
-  const labelled = layout.narrow ? byRank.filter(({ flight }) => flight.age === 0) : byRank
+  const byPriority = sort(
+    drawn,
+    ({ flight }) => flight.sent !== selected,
+    ({ flight }) => flight.phase !== 'flying',
+    ({ flight }) => flight.age,
+  )
+  const labelled = layout.narrow ? byPriority.filter(({ flight }) => isCurrent(flight)) : byPriority
   const requests = labelled.map((item) => chipRequestOf(item, picture))
   const placed = placeMessageLabels(requests, { width: layout.width, height: layout.height, boxes: obstacles(layout) })
   // The buttons stay in the order of sending: one that moved in the document would lose the focus.
@@ -75,28 +83,28 @@ function drawChips(parent: HTMLElement, drawn: readonly PlacedFlight[], picture:
 const STEP_NUMBER_GAP = 5
 const CHIP_PADDING = 20
 
-function chipRequestOf({ flight, route, at }: PlacedFlight, { label }: Picture): LabelRequest {
+function chipRequestOf({ flight, route, position }: PlacedFlight, { label }: Picture): LabelRequest {
   const widthOf = textMeasurer('500 12px')
   // Until the message has turned a corner, its label stays within 20 to 80 % of the route, clear of the boxes.
-  const place = at.travelled.length > 2 ? at : pointAlongPath(route, 0.2 + 0.6 * flight.part)
+  const place = position.travelled.length > 2 ? position : pointAlongPath(route, 0.2 + 0.6 * flight.part)
   const stepNumberWidth = flight.step > 0 ? widthOf(String(flight.step)) + STEP_NUMBER_GAP : 0
   const width = Math.ceil(widthOf(label(flight)) + stepNumberWidth + CHIP_PADDING)
-  return { ...place, key: flight.sent, width, isOptional: flight.age > 0 }
+  return { ...place, key: flight.sent, width, isOptional: !isCurrent(flight) }
 }
 
 type Group = Selection<SVGGElement, unknown, null, undefined>
 
 /** The paths of one message: a band if it is selected, the way ahead, the way so far, and the head. */
-function pathsOf({ flight, route, at }: PlacedFlight, selected: number | null) {
+function pathsOf({ flight, route, position }: PlacedFlight, selected: number | null) {
   const isLost = flight.phase === 'lost'
   const { messageType } = flight
   return [
     { className: styles.band, d: flight.sent === selected ? roundedSvgPath(route) : null },
     { className: styles.rest, d: flight.phase === 'delivered' ? null : roundedSvgPath(route) },
-    { className: styles.line, d: roundedSvgPath(at.travelled) },
+    { className: styles.line, d: roundedSvgPath(position.travelled) },
     {
       className: styles.head,
-      d: isLost ? crossAt(at) : headPath(messageType.kind, at),
+      d: isLost ? crossAt(position) : headPath(messageType.kind, position),
       isHollow: isLost || !isFilled(messageType),
     },
   ]
@@ -126,9 +134,9 @@ const CORNER_PX = 9
 export function roundedSvgPath(points: readonly Point[]): string {
   const segments = points.map((corner, i) => {
     const [before, after] = [points[i - 1], points[i + 1]]
-    const position = `${corner.x} ${corner.y}`
-    if (!before) return `M${position}`
-    return after ? `L${curveEnd(corner, before)}Q${position} ${curveEnd(corner, after)}` : `L${position}`
+    const xy = `${corner.x} ${corner.y}`
+    if (!before) return `M${xy}`
+    return after ? `L${curveEnd(corner, before)}Q${xy} ${curveEnd(corner, after)}` : `L${xy}`
   })
   return segments.join('')
 }

@@ -1,6 +1,7 @@
 /**
  * Texts of the boxes in the architecture diagram. A box may stand for several tasks or executors: `alive` counts them
- * and `newest` is the latest one's id. `state` is null before the first has started, and empty once all have ended.
+ * and `newest` is the latest one's id. Agents or schedulers for which there is no room are collapsed into one box of
+ * `members`.
  */
 import { memberAt } from '#base/json.ts'
 import type { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
@@ -32,9 +33,6 @@ function isBcs({ scenario }: BoxTextContext): boolean {
   return scenario.frameworks.every(({ kind }) => kind === 'bcs')
 }
 
-/** Minimum width of a box with a name and a detail. */
-export const DETAIL_PX = 124
-
 export function boxName(naming: BoxTextContext, { box, newest }: BoxState): string {
   const { words, docker } = naming
   const { t } = words
@@ -65,24 +63,39 @@ export function boxDetail(naming: BoxTextContext, { box, newest, alive }: BoxSta
   if (box.role === 'task') return alive > 1 ? t('concept.tasks', { count: alive }) : shortTask(newest)
   if (box.role !== 'executor') return ''
   if (newest.startsWith('daemon:')) return t('lane.daemon')
-  // An executor's id is `executor:TASK@AGENT`.
+  // An executor's id is `executor:TASK@AGENT`. A framework's own executor has `custom` in place of a task.
   const task = newest.slice(newest.indexOf(':') + 1, newest.lastIndexOf('@'))
   if (naming.docker.has(task)) return t('concept.dockerExecutor')
   if (isBcs(naming)) return t('concept.processExecutor')
   return task === 'custom' ? t('concept.customExecutor') : t('concept.commandExecutor')
 }
 
+/** Where the components of a box are in their life. A collapsed box has no state of its own. */
+export function boxPhase({ box, state }: BoxState): 'collapsed' | 'notStarted' | 'alive' | 'ended' {
+  if (box.members > 0) return 'collapsed'
+  if (state === null) return 'notStarted'
+  return state === '' ? 'ended' : 'alive'
+}
+
 /** Text of the state pill in a box. */
-export function boxStateText({ words }: BoxTextContext, state: BoxState): string {
+export function boxStateText({ words }: BoxTextContext, boxState: BoxState): string {
   const { t, number } = words
-  const { box, cpus, taskState, alive } = state
-  if (box.members > 0) return ''
-  if (state.state === null) return t('state.notStarted')
-  if (taskState !== null && (box.role === 'task' || state.state !== ''))
-    return words.maybe(`task.${taskState}`, {}, taskState)
-  if (state.state === '') return t(box.component === null ? 'state.gone' : 'state.down')
-  if (cpus) return t('stateShort.cpus', { used: number(cpus.used, 1), total: number(cpus.total, 1) })
-  return alive > 1 ? t('state.alive', { count: alive }) : stateText(words, state.state)
+  const { box, state, cpus, taskState, alive } = boxState
+  const taskStateText = taskState && words.maybe(`task.${taskState}`, {}, taskState)
+  switch (boxPhase(boxState)) {
+    case 'collapsed':
+      return ''
+    case 'notStarted':
+      return t('state.notStarted')
+    case 'ended':
+      if (box.role === 'task' && taskStateText) return taskStateText
+      // A fixed component, such as the master, is down and may return. Executors are gone for good.
+      return t(box.component === null ? 'state.gone' : 'state.down')
+    case 'alive':
+      if (taskStateText) return taskStateText
+      if (cpus) return t('stateShort.cpus', { used: number(cpus.used, 1), total: number(cpus.total, 1) })
+      return alive > 1 ? t('state.alive', { count: alive }) : stateText(words, state ?? '')
+  }
 }
 
 /** Accessible name of a box: name, detail and state. */

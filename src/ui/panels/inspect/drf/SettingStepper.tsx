@@ -4,22 +4,28 @@ import { type ReactNode, useEffect, useEffectEvent, useState } from 'react'
 import { Stepper } from '../../../widgets/Stepper.tsx'
 import { useDrfWords } from './drfText.ts'
 
-/** Values that the buttons step through below the first whole step; null is "none". */
-const STEPS: Readonly<Record<Setting, { readonly small: readonly (number | null)[]; readonly step: number }>> = {
+/** The buttons step through the `small` values, then through multiples of `step`: 0.1, 0.25, 0.5, 1, 2, 3… CPUs. */
+const STEPS: Readonly<Record<Setting, { readonly small: readonly number[]; readonly step: number }>> = {
   cpus: { small: [0.1, 0.25, 0.5], step: 1 },
   mem: { small: [32, 64, 128, 256, 512], step: 1024 },
   count: { small: [], step: 1 },
   weight: { small: [0.25, 0.5], step: 1 },
-  guarantee: { small: [null], step: 1 },
-  limit: { small: [null], step: 1 },
+  guarantee: { small: [], step: 1 },
+  limit: { small: [], step: 1 },
 }
 
-/** The next value up or down; undefined at the lower end. */
-function nextValue(setting: Setting, value: number | null, direction: 1 | -1): number | null | undefined {
+/** A quota can be unset: its value is then null, and its field is empty. */
+const isOptional = (setting: Setting): boolean => setting === 'guarantee' || setting === 'limit'
+
+function stepUp(setting: Setting, value: number): number {
   const { small, step } = STEPS[setting]
-  const now = value ?? -1
-  if (direction === 1) return small.find((one) => (one ?? -1) > now) ?? (Math.floor(Math.max(0, now) / step) + 1) * step
-  return now > step ? (Math.ceil(now / step) - 1) * step : small.findLast((one) => (one ?? -1) < now)
+  return small.find((one) => one > value) ?? (Math.floor(value / step) + 1) * step
+}
+
+/** Undefined if there is no lower step. */
+function stepDown(setting: Setting, value: number): number | undefined {
+  const { small, step } = STEPS[setting]
+  return value > step ? (Math.ceil(value / step) - 1) * step : small.findLast((one) => one < value)
 }
 
 interface StepperProps {
@@ -32,46 +38,46 @@ interface StepperProps {
 /** Several clicks or digits within this time make one change. */
 const DEBOUNCE_MS = 600
 
-/** Undefined if the text is no valid value. */
-function parse(setting: Setting, text: string): number | null | undefined {
-  if (text.trim() === '') return STEPS[setting].small.includes(null) ? null : undefined
-  const number = Number(text.replace(',', '.'))
-  const isValid = Number.isFinite(number) && number > 0 && (setting !== 'count' || Number.isInteger(number))
-  return isValid ? number : undefined
+const parse = (text: string): number | null => (text.trim() === '' ? null : Number(text.replace(',', '.')))
+
+function isValid(setting: Setting, value: number | null): boolean {
+  if (value === null) return isOptional(setting)
+  return value > 0 && (setting === 'count' ? Number.isInteger(value) : Number.isFinite(value))
 }
+
+/** False for a text such as ``, `0`, `1.` or `1.0`, which is probably still being typed. */
+const looksComplete = (text: string): boolean => /[1-9]$|^[1-9]\d*$/.test(text)
 
 export function SettingStepper({ setting, label, value, onChange }: StepperProps): ReactNode {
   const { t } = useDrfWords()
-  const [typed, setTyped] = useState<string | null>(null)
-  const entered = typed === null ? value : parse(setting, typed)
-  const shown = entered === undefined ? value : entered
-  const commit = (): void => {
-    if (shown !== value) onChange(shown)
-    setTyped(null)
+  // The field's text while it has a change that is not committed.
+  const [draft, setDraft] = useState<string>()
+  const hasValidDraft = draft !== undefined && isValid(setting, parse(draft))
+  const pendingValue = hasValidDraft ? parse(draft) : value
+  const commit = (next: number | null): void => {
+    if (next !== value) onChange(next)
+    setDraft(undefined)
   }
-  // A text such as ``, `0`, `1.` or `1.0` is still being typed: it must end in 1 to 9, or be a positive integer.
-  const commitIfComplete = useEffectEvent(
-    () => entered !== undefined && /[1-9]$|^[1-9]\d*$/.test(typed ?? '') && commit(),
-  )
+  const commitIfComplete = useEffectEvent(() => hasValidDraft && looksComplete(draft) && commit(pendingValue))
   useEffect(() => {
     const timer = setTimeout(commitIfComplete, DEBOUNCE_MS)
     return () => clearTimeout(timer)
-  }, [typed])
+  }, [draft])
   const onStep = (by: 1 | -1): void => {
-    const next = nextValue(setting, shown, by)
-    if (next !== undefined) setTyped(next === null ? null : String(next))
-    if (next === null && value !== null) onChange(null)
+    const next = by === 1 ? stepUp(setting, pendingValue ?? 0) : stepDown(setting, pendingValue ?? 0)
+    if (next !== undefined) setDraft(String(next))
+    else if (isOptional(setting)) commit(null) // At once, because an empty draft never looks complete.
   }
   return (
     <Stepper
       label={label}
-      value={typed ?? value ?? ''}
-      onChange={setTyped}
+      value={draft ?? value ?? ''}
+      onChange={setDraft}
       steps={{ less: t('set.less', { label }), more: t('set.more', { label }), onStep }}
-      placeholder={parse(setting, '') === null ? t('set.none') : ''}
-      aria-invalid={entered === undefined}
-      onKeyDown={({ key }) => key === 'Enter' && commit()}
-      onBlur={commit}
+      placeholder={isOptional(setting) ? t('set.none') : ''}
+      aria-invalid={draft !== undefined && !hasValidDraft}
+      onKeyDown={({ key }) => key === 'Enter' && commit(pendingValue)}
+      onBlur={() => commit(pendingValue)}
     />
   )
 }

@@ -33,20 +33,26 @@ const BAR_LEFT = 64
 const MIN_FIGURE_WIDTH = 118
 const MIN_BAR_WIDTH = 20
 const BAR_HEIGHT = 14
-const CARD = { headHeight: 30, headTextY: 16, rowGap: 4, bottomPadding: 6, badgeGap: 8 }
+const CARD = { headHeight: 30, headTextY: 16, rowGap: 4, bottomPadding: 6, badgeGap: 8, gap: 6 }
 /** Widths of a card's larger fonts relative to the normal text that `textWidth` measures. */
 const WIDTH_FACTOR = { title: 1.2, share: 1.3 }
 
-/** The part of a framework's allocation that no task uses: it is on offer, or not yet recovered from an offer. */
+/**
+ * The part of a framework's allocation (`held`) that no task uses. `granted` is what the current allocation run has just
+ * given it, which the master's `usage` does not list as an offer yet.
+ */
 function offeredAmount(
   { usage }: OrderView,
   { framework }: RankedFramework,
   { resource, held, granted }: HeldResource,
 ): number {
+  // `usage` covers only the standard resources (measures), not custom ones.
   if (!isMeasure(resource)) return Math.min(held, granted)
   const amountIn = (parts: NamedAmounts): number => parts.find(([name]) => name === framework)?.[1][resource] ?? 0
+  const onOffer = granted + amountIn(usage.offeredTo)
+  // More than `onOffer` while the allocator has not yet recovered the resources of an answered offer.
   const unused = Math.round((held - amountIn(usage.usedBy)) * 1000) / 1000
-  return Math.min(held, Math.max(granted + amountIn(usage.offeredTo), unused))
+  return Math.min(held, Math.max(onOffer, unused))
 }
 
 function shareText(words: DrfWords, { resource, held, total }: HeldResource): string {
@@ -80,7 +86,7 @@ function shownEntries(order: DrfOrder): readonly RankedFramework[] {
 function resourceRow(view: OrderView, entry: RankedFramework, amount: HeldResource, y: number): Scene {
   const { words, width } = view
   const { resource, held, total } = amount
-  const key = `${entry.role} ${entry.framework} ${resource}`
+  const key = `${cardKey(entry)} ${resource}`
   const x = scaleLinear([0, total], [BAR_LEFT, barEnd(view)]).clamp(true)
   const color = view.color({ framework: entry.framework, app: null })
   const isDominant = resource === entry.dominant
@@ -99,14 +105,8 @@ function resourceRow(view: OrderView, entry: RankedFramework, amount: HeldResour
     const milli = quota?.[part][resource]
     if (milli === undefined) return []
     const mark = { x: x(milli / 1000) - 1, y: y - 2, width: 2, height: BAR_HEIGHT + 4 }
-    return [
-      {
-        key: `${key} ${part}`,
-        ...mark,
-        variant: 'solid',
-        color: part === 'limits' ? 'var(--trouble)' : 'var(--text-1)',
-      },
-    ]
+    const markColor = part === 'limits' ? 'var(--trouble)' : 'var(--text-1)'
+    return [{ key: `${key} ${part}`, ...mark, variant: 'solid', color: markColor }]
   })
   const line = { y: y + BAR_HEIGHT / 2, tone: isDominant ? ('strong' as const) : undefined }
   const labels: Label[] = [
@@ -156,41 +156,56 @@ function cardTextLines(view: OrderView, entry: RankedFramework): string[] {
   ]
 }
 
-function frameworkCard(view: OrderView, entry: RankedFramework, index: number, top: number): Scene {
+const cardKey = ({ role, framework }: RankedFramework): string => `${role} ${framework}`
+
+/** A card's first line: rank and name, a badge for the winner, and the share. `texts` are for screen readers. */
+function cardHead(view: OrderView, entry: RankedFramework, index: number, y: number) {
   const { words, width, order } = view
-  const key = `${entry.role} ${entry.framework}`
-  const owner = { framework: entry.framework, app: null }
-  const [color, isWinner] = [view.color(owner), index === order.winner]
-  const shown = shownAmounts(order, entry)
+  const key = cardKey(entry)
+  const color = view.color({ framework: entry.framework, app: null })
+  const title = `${index + 1}. ${frameworkName(entry.framework)}`
+  const share = decidingShare(words, order, entry)
+  // An order either explains an offer that was granted, or predicts the next one.
+  const isGranted = 'grant' in order
+  const badge = index === order.winner ? words.t(isGranted ? 'winner' : 'winner.next') : ''
+  const badgeEnd = width - CARD_PADDING - textWidth(share) * WIDTH_FACTOR.share - CARD.badgeGap
+  const titleWidth = (badgeEnd - textWidth(badge) - 2 * CARD_PADDING) / WIDTH_FACTOR.title
+  const labels: Label[] = [
+    { key, x: CARD_PADDING, y, text: truncate(title, titleWidth), tone: 'title' },
+    { key: `${key} badge`, x: badgeEnd, y, text: badge, anchor: 'end', color },
+    { key: `${key} share`, x: width - CARD_PADDING, y, text: share, anchor: 'end', tone: 'figure', color },
+  ]
+  return { labels, color, title, texts: [share, badge] }
+}
+
+/** A card's bars and text lines. `texts` are for screen readers. */
+function cardBody(view: OrderView, entry: RankedFramework, top: number) {
+  const { words, width, order } = view
+  const amounts = shownAmounts(order, entry)
   const skipped = entry.skipped === null ? [] : [skipText(words, entry.skipped)]
   const lines = [...cardTextLines(view, entry), ...skipped]
   const paragraphs = lines.map((text, n) => (y: number) => {
     const tone = skipped.includes(text) ? 'strong' : undefined
-    return paragraph({ key: `${key} line ${n}`, x: CARD_PADDING, text, tone }, width - 2 * CARD_PADDING, y)
+    return paragraph({ key: `${cardKey(entry)} line ${n}`, x: CARD_PADDING, text, tone }, width - 2 * CARD_PADDING, y)
   })
-  const rows = shown.map((amount) => (y: number) => resourceRow(view, entry, amount, y))
-  const body = stackVertically([...rows, (y) => stackVertically(paragraphs, 0, y)], CARD.rowGap, top + CARD.headHeight)
-  const rect = { key, x: 0, y: top, width, height: CARD.headHeight + body.height + CARD.bottomPadding }
-  const title = `${index + 1}. ${frameworkName(entry.framework)}`
-  const share = decidingShare(words, order, entry)
-  const badge = isWinner ? words.t('grant' in order ? 'winner' : 'winner.next') : ''
-  const heldTexts = shown.map(
+  const rows = amounts.map((amount) => (y: number) => resourceRow(view, entry, amount, y))
+  const heldTexts = amounts.map(
     ({ resource, held, total }) => `${resourceName(words, resource)} ${partText(words, resource, held, total)}`,
   )
-  const name = `${title}${words.colon}${[share, badge, ...heldTexts, ...lines].filter(Boolean).join('; ')}`
-  const badgeEnd = width - CARD_PADDING - textWidth(share) * WIDTH_FACTOR.share - CARD.badgeGap
-  const headY = top + CARD.headTextY
-  const titleWidth = (badgeEnd - textWidth(badge) - 2 * CARD_PADDING) / WIDTH_FACTOR.title
-  const head: Label[] = [
-    { key, x: CARD_PADDING, y: headY, text: truncate(title, titleWidth), tone: 'title' },
-    { key: `${key} badge`, x: badgeEnd, y: headY, text: badge, anchor: 'end', color },
-    { key: `${key} share`, x: width - CARD_PADDING, y: headY, text: share, anchor: 'end', tone: 'figure', color },
-  ]
-  const frame: Box[] = [
-    { ...rect, variant: 'card', color: isWinner ? color : undefined, isSelected: isWinner },
-    { ...rect, variant: 'area', name, share: entry.framework },
-  ]
-  return { height: rect.height, boxes: [...frame, ...body.boxes], labels: [...head, ...body.labels] }
+  const scene = stackVertically([...rows, (y) => stackVertically(paragraphs, 0, y)], CARD.rowGap, top)
+  return { ...scene, texts: [...heldTexts, ...lines] }
+}
+
+function frameworkCard(view: OrderView, entry: RankedFramework, index: number, top: number): Scene {
+  const isWinner = index === view.order.winner
+  const head = cardHead(view, entry, index, top + CARD.headTextY)
+  const body = cardBody(view, entry, top + CARD.headHeight)
+  const height = CARD.headHeight + body.height + CARD.bottomPadding
+  const rect = { key: cardKey(entry), x: 0, y: top, width: view.width, height }
+  const accessibleName = head.title + view.words.colon + [...head.texts, ...body.texts].filter(Boolean).join('; ')
+  const background: Box = { ...rect, variant: 'card', color: isWinner ? head.color : undefined, isSelected: isWinner }
+  const area: Box = { ...rect, variant: 'area', name: accessibleName, framework: entry.framework }
+  return { height, boxes: [background, area, ...body.boxes], labels: [...head.labels, ...body.labels] }
 }
 
 export function orderScene(view: OrderView): Scene {
@@ -201,6 +216,6 @@ export function orderScene(view: OrderView): Scene {
   const cards = shown.map((entry, n) => (top: number) => frameworkCard(view, entry, first + n, top))
   return stackVertically(
     [...omitted('more.ahead', first), ...cards, ...omitted('more.behind', entries.length - first - shown.length)],
-    6,
+    CARD.gap,
   )
 }

@@ -1,4 +1,7 @@
-/** Collects what the inspector shows of a trace record and its diagram row. An ordinal is a record's index. */
+/**
+ * Collects what the inspector shows of a trace record and its diagram row. An ordinal is a record's index. A `Receipt`
+ * is a citation of the real source code, and has nothing to do with receiving a message.
+ */
 import type { Words } from '#content/locales/words.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { statesCausedBy } from '#derive/diagram/effects.ts'
@@ -46,14 +49,15 @@ export interface InspectedRecord extends RecordWithType {
 /** A row of the Overview (the least detailed diagram) may stand for thousands of messages. */
 const MAX_SIBLINGS = 24
 
-/** The row that shows a record, or without a record the newest row of the chapter (episode) open at the cursor. */
-function rowOf(session: Session, words: Words, cursor: number, record: number | null): DiagramRow | undefined {
+/** The diagram row of the selected record; without one, the newest row of the chapter (episode) open at the cursor. */
+function rowOf(session: Session, words: Words, cursor: number, selected: number | null): DiagramRow | undefined {
   const { trace, scenario } = currentBranch(session)
   const diagram = diagramModelOf(trace, scenario, session.view, words)
-  const chapter = record === null ? diagram.openAt(cursor) : diagram.chapterOf(record, cursor)
-  const body = chapter === null ? null : diagram.bodyAt(chapter, cursor)
-  const index = (record === null ? body?.newest : body?.indexOf(record)) ?? -1
-  return index < 0 ? undefined : body?.slice(index, index + 1)[0]
+  const chapter = selected === null ? diagram.openAt(cursor) : diagram.chapterOf(selected, cursor)
+  if (chapter === null) return undefined
+  const rows = diagram.bodyAt(chapter, cursor)
+  const index = selected === null ? rows.newest : rows.indexOf(selected)
+  return index < 0 ? undefined : rows.slice(index, index + 1)[0]
 }
 
 /** Time of the last action that asked to lose a message like this one. */
@@ -65,45 +69,59 @@ function droppedByMs(branch: Branch, sent: TraceRecord): number | null {
   return actions.findLast(({ action }) => action.do === 'loseNext' && fits(action))?.atMs ?? null
 }
 
+/** When a message arrived or will arrive, or when and why it was lost. */
+function fateOf(branch: Branch, record: TraceRecord): Pick<InspectedRecord, 'endedAt' | 'lost' | 'droppedByMs'> {
+  if (record.type !== 'sent') return { endedAt: null, lost: null, droppedByMs: null }
+  // The ordinal of the delivery or loss; negative until that is simulated.
+  const endOrdinal = branch.trace.fate[record.i] as number
+  const end = endOrdinal >= 0 ? recordAt(branch.trace, endOrdinal) : null
+  if (end?.type !== 'lost') return { endedAt: end?.at ?? record.arrivesAt, lost: null, droppedByMs: null }
+  const isDropped = end.why === 'lost by an action'
+  return { endedAt: end.at, lost: end.why, droppedByMs: isDropped ? droppedByMs(branch, record) : null }
+}
+
+/** The ordinal of the record to inspect, and those of the messages in its row; null if there is no record. */
+function findSubject(session: Session, words: Words, cursor: number) {
+  const { trace } = currentBranch(session)
+  const { selection } = session
+  if (selection?.kind === 'record' && selection.ordinal >= trace.count) return null
+  // A delivery or loss is shown as its `sent` record.
+  const selected = selection?.kind === 'record' ? sentRecordOrSelf(trace, selection.ordinal) : null
+  const rowRecords = rowOf(session, words, cursor, selected)?.records ?? []
+  const rowMessages = rowRecords.filter((i) => trace.typeOf(i) === 'sent').slice(0, MAX_SIBLINGS)
+  if (selected !== null) return { ordinal: selected, rowMessages }
+  const atCursor = rowMessages[0] ?? rowRecords[0] ?? cursor
+  const isBeforeRun = atCursor < 0
+  return isBeforeRun ? null : { ordinal: sentRecordOrSelf(trace, atCursor), rowMessages }
+}
+
 /** The selected record, or else the newest row at the cursor. */
 export function inspectRecord(session: Session, words: Words, cursor: number): InspectedRecord | null {
+  const subject = findSubject(session, words, cursor)
+  if (!subject) return null
+  const { ordinal, rowMessages } = subject
   const branch = currentBranch(session)
-  const { trace } = branch
-  const chosen = session.selection?.kind === 'record' ? session.selection.ordinal : null
-  if (chosen !== null && chosen >= trace.count) return null
-  const row = rowOf(session, words, cursor, chosen === null ? null : sentRecordOrSelf(trace, chosen))
-  const messages = (row?.records ?? []).filter((i) => trace.typeOf(i) === 'sent').slice(0, MAX_SIBLINGS)
-  const ordinal = chosen ?? messages[0] ?? row?.records[0] ?? cursor
-  if (ordinal < 0) return null
-  const run = runIndex(trace, branch.scenario)
+  const { trace, scenario } = branch
+  const run = runIndex(trace, scenario)
   const withMessageType = (i: number): RecordWithType => ({
     record: recordAt(trace, i),
     messageType: trace.typeOf(i) === 'sent' ? run.messageTypeOf(i) : null,
   })
-  // A delivery or loss is shown as its `sent` record. `trace.fate` leads from there to the end, or is negative.
-  const subject = sentRecordOrSelf(trace, ordinal)
-  const { record, messageType } = withMessageType(subject)
-  const isMessage = record.type === 'sent'
-  const endOrdinal = isMessage ? (trace.fate[subject] as number) : -1
-  const end = endOrdinal >= 0 ? recordAt(trace, endOrdinal) : null
-  const lost = end?.type === 'lost' ? end.why : null
-  const cause = findShownCause(trace, subject)
-  const changes = (messages.includes(subject) ? messages : [subject]).flatMap((i) =>
-    trace.typeOf(i) === 'state' ? [i] : statesCausedBy(trace, branch.scenario, i),
-  )
+  const { record, messageType } = withMessageType(ordinal)
+  const cause = findShownCause(trace, ordinal)
+  const siblings = rowMessages.includes(ordinal) ? rowMessages : [ordinal]
+  const changes = siblings.flatMap((i) => (trace.typeOf(i) === 'state' ? [i] : statesCausedBy(trace, scenario, i)))
   return {
     record,
     messageType,
-    body: isMessage ? record.body : null,
-    endedAt: end ? end.at : isMessage ? record.arrivesAt : null,
-    lost,
-    droppedByMs: lost === 'lost by an action' ? droppedByMs(branch, record) : null,
-    siblings: messages.length > 1 && messages.includes(subject) ? messages.map(withMessageType) : [],
+    body: record.type === 'sent' ? record.body : null,
+    ...fateOf(branch, record),
+    siblings: siblings.length > 1 ? siblings.map(withMessageType) : [],
     cause: cause < 0 ? null : withMessageType(cause),
     states: [...new Set(changes)].map((i) => readStateRecord(trace, i)),
-    receipts: receiptsOf(record, messageType, () => run.from(subject).role),
+    receipts: receiptsOf(record, messageType, () => run.from(ordinal).role),
     standsFor: (id) => run.shownAs(id, session.view.depth),
-    isSelected: chosen !== null,
+    isSelected: session.selection?.kind === 'record',
   }
 }
 

@@ -10,12 +10,15 @@ import { type CSSProperties, Fragment, type ReactNode, useId, useMemo, useRef } 
 import { useWords } from '../../../widgets/context.ts'
 import { stateText } from '../../../widgets/names.ts'
 import { useSize } from '../../../widgets/useSize.ts'
-import { BETWEEN_STATES, chartTexts, eventText } from './chartTexts.ts'
+import { BETWEEN_STATES, chartTexts, eventText, statesOf } from './chartTexts.ts'
 import styles from './machine.module.css'
 
 interface PictureProps {
+  /** The machine's definition: its states and transitions. */
   readonly chart: Chart
+  /** The boxes and arrows to show, on a grid. A `Layout` gives them positions in pixels. */
   readonly drawing: Drawing
+  /** The transitions that the machine has taken so far. */
   readonly steps: readonly MachineStep[]
   readonly name: string
   /** Opens a fold (a group of states collapsed into one box); null returns to the whole chart. */
@@ -24,7 +27,8 @@ interface PictureProps {
 
 /** Later times have one decimal, so that they fit a box. */
 const PRECISE_UNTIL_MS = 1_000_000
-const NOTES = { restores: 'machine.restores', fromAny: 'machine.fromAny' } as const
+/** The path of the state that contains all others. */
+const ROOT_STATE = ''
 const ARROW_ROLES = ['other', 'next', 'taken', 'last'] as const
 
 function styleOf({ left, top, right, bottom }: Rect): CSSProperties {
@@ -40,21 +44,32 @@ interface BoxProps extends Pick<PictureProps, 'chart' | 'steps' | 'onOpen'> {
   readonly texts: ChartTexts
 }
 
-/** A state or a group of states, with the time of its last visit. `steps`: the machine's transitions so far. */
+/** Says when the machine was last in a box, and how often. */
+function VisitTime({ box: { states }, steps, atMs }: Pick<BoxProps, 'box' | 'steps'> & { readonly atMs: number }) {
+  const words = useWords(MACHINE_TEXTS)
+  const seconds = atMs < PRECISE_UNTIL_MS ? words.seconds(atMs) : words.number(atMs / 1000, 1)
+  if (isCurrent(states, steps)) return words.t('machine.since', { s: seconds })
+  const count = steps.filter(({ before, state }) => states.includes(state) && !states.includes(before)).length
+  return words.t(count > 1 ? 'machine.times' : 'machine.at', { s: seconds, count })
+}
+
+function isCurrent(states: readonly string[], steps: readonly MachineStep[]): boolean {
+  return states.some((state) => state === steps.at(-1)?.state)
+}
+
+/** A box is a `state`, a `fold`, or a `frame`: a part of the chart that is collapsed while a fold is open. */
 function StateBox({ box, chart, steps, layout, texts, onOpen }: BoxProps): ReactNode {
   const words = useWords(MACHINE_TEXTS)
   const { t } = words
   const { kind, states, note } = box
   const visits = steps.filter(({ state }) => states.includes(state))
   const visit = visits.at(-1)
-  const timesEntered = visits.filter(({ before }) => !states.includes(before)).length
-  const isCurrent = visit !== undefined && visit === steps.at(-1)
-  const isStart = states.includes(initialLeafState(chart, ''))
-  const atMs = visit?.atMs ?? 0
-  const s = atMs < PRECISE_UNTIL_MS ? words.seconds(atMs) : words.number(atMs / 1000, 1)
-  const time = isCurrent
-    ? t('machine.since', { s })
-    : t(timesEntered > 1 ? 'machine.times' : 'machine.at', { s, count: timesEntered })
+  const isStart = states.includes(initialLeafState(chart, ROOT_STATE))
+  const footnote = (): ReactNode => {
+    if (visit) return <VisitTime box={box} steps={steps} atMs={visit.atMs} />
+    if (note) return t(`machine.${note}`) // Such as “from any state”, in place of many arrows.
+    return isStart ? t('machine.start') : null
+  }
   const members = states.map((state, k) => (
     <Fragment key={state}>
       {k > 0 ? BETWEEN_STATES : null}
@@ -66,20 +81,26 @@ function StateBox({ box, chart, steps, layout, texts, onOpen }: BoxProps): React
     <>
       <b>{texts.name(box)}</b>
       {kind === 'state' ? null : <span>{layout.groupsListingStates.has(box.id) ? members : summary}</span>}
-      <span className={styles.time}>{visit ? time : note ? t(NOTES[note]) : isStart ? t('machine.start') : null}</span>
+      <span className={styles.time}>{footnote()}</span>
     </>
   )
   const shared = {
     className: styles.box,
     style: styleOf(layout.rects.get(box.id) as Rect),
     'data-chart-state': states.join(' '),
-    'data-kind': chart.picture.states.find(({ path }) => kind === 'state' && path === states[0])?.kind ?? 'group',
     'data-taken': visit !== undefined || (isStart && steps.length > 0) || undefined,
-    'aria-current': isCurrent || undefined,
+    'aria-current': isCurrent(states, steps) || undefined,
   }
-  if (kind === 'state') return <div {...shared}>{content}</div>
+  if (kind === 'state') {
+    const definition = chart.picture.states.find(({ path }) => path === states[0])
+    return (
+      <div {...shared} data-kind={definition?.kind}>
+        {content}
+      </div>
+    )
+  }
   return (
-    <button type="button" {...shared} onClick={() => onOpen(kind === 'fold' ? box.id : null)}>
+    <button type="button" {...shared} data-kind="group" onClick={() => onOpen(kind === 'fold' ? box.id : null)}>
       {content}
     </button>
   )
@@ -179,7 +200,7 @@ export function ChartPicture(props: PictureProps): ReactNode {
   const size = useSize(area)
   const state = props.steps.at(-1)?.state
   const now = state ? words.t('machine.now', { state: stateText(words, state) }) : words.t('machine.gone')
-  const label = words.t('machine.chart', { name: props.name, count: Object.keys(props.chart.next).length, now })
+  const label = words.t('machine.chart', { name: props.name, count: statesOf(props.chart).length, now })
   return (
     <figure ref={area} className={styles.figure} aria-label={label} data-chart>
       {size.width > 0 ? <SizedChart {...props} {...size} /> : null}

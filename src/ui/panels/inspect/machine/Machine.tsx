@@ -1,4 +1,4 @@
-/** The state chart panel. Shows the state machine with the id `of` as it is at the trace record `ordinal`. */
+/** The state chart panel. Shows one state machine as it is at the trace record `ordinal`. */
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import { endOfEvent } from '#derive/charts/changedMachine.ts'
 import { buildDrawing } from '#derive/charts/drawing.ts'
@@ -17,33 +17,33 @@ import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { componentName } from '../../../widgets/names.ts'
 import { SelectField } from '../../../widgets/Field.tsx'
 import { ChartPicture } from './ChartPicture.tsx'
+import { statesOf } from './chartTexts.ts'
 import { groupMachineChoices, machineShortlist } from './choices.ts'
 import styles from './machine.module.css'
 import { AllStates, LastAndNext } from './Transitions.tsx'
 import { useChart } from './useChart.ts'
 import { FOLLOW, type ShownMachine, useShownMachine } from './useShownMachine.ts'
 
-function Picker({ of, ordinal }: ShownMachine): ReactNode {
+function Picker({ machineId, ordinal }: ShownMachine): ReactNode {
   const isFollowing = useStore(machineChoice, ({ id }) => id === FOLLOW)
   const words = useWords(MACHINE_TEXTS)
   const { t } = words
   const trace = useBranch((branch) => branch.trace)
   const scenario = useBranch((branch) => branch.scenario)
   const groups = useMemo(
-    () => groupMachineChoices(words, machineShortlist(trace, new Set(componentsOf(scenario).agents), ordinal, of)),
-    [words, trace, scenario, ordinal, of],
+    () =>
+      groupMachineChoices(words, machineShortlist(trace, new Set(componentsOf(scenario).agents), ordinal, machineId)),
+    [words, trace, scenario, ordinal, machineId],
   )
-  const owner = ownerOf(of)
+  // A machine such as `master/task:web` is one component's view of something else; `owner` is that component.
+  const owner = ownerOf(machineId)
+  // Choosing a machine also releases the past transition to which a click in the diagram has pinned the chart.
+  const choose = (id: string): void => machineChoice.setState({ id, pinned: null })
   return (
     <>
-      <SelectField
-        label={t('machine.choose')}
-        hidesLabel
-        value={isFollowing ? FOLLOW : of}
-        onChange={(id) => machineChoice.setState({ id, pinned: null })}
-      >
+      <SelectField label={t('machine.choose')} hidesLabel value={isFollowing ? FOLLOW : machineId} onChange={choose}>
         <option value={FOLLOW}>
-          {isFollowing ? `${t('machine.follow')}${words.colon}${componentName(words, of)}` : t('machine.follow')}
+          {isFollowing ? `${t('machine.follow')}${words.colon}${componentName(words, machineId)}` : t('machine.follow')}
         </option>
         {groups.map(({ name, choices }) => (
           <optgroup key={choices[0]?.id} label={name}>
@@ -64,33 +64,44 @@ function Picker({ of, ordinal }: ShownMachine): ReactNode {
 
 function ChartOrTable({
   chart,
-  of,
+  machineId,
   ordinal,
   isTable,
 }: ShownMachine & { readonly chart: Chart; readonly isTable: boolean }) {
   const words = useWords(MACHINE_TEXTS)
   const trace = useBranch((branch) => branch.trace)
-  const [fold, setFold] = useState<string | null>(null)
-  const whole = useMemo(() => buildDrawing(chart), [chart])
-  const drawing = useMemo(() => (fold === null ? whole : buildDrawing(chart, fold)), [chart, fold, whole])
-  const changedAt = stateIndex(trace).at(of, ordinal)?.ordinal ?? -1
-  const steps = useMemo(() => machineSteps(trace, chart, of, changedAt), [trace, chart, of, changedAt])
+  // The collapsed group of states that the user has expanded, if any.
+  const [openGroup, setOpenGroup] = useState<string | null>(null)
+  const wholeDrawing = useMemo(() => buildDrawing(chart), [chart])
+  const drawing = useMemo(
+    () => (openGroup === null ? wholeDrawing : buildDrawing(chart, openGroup)),
+    [chart, openGroup, wholeDrawing],
+  )
+  const changedAt = stateIndex(trace).at(machineId, ordinal)?.ordinal ?? -1
+  const steps = useMemo(() => machineSteps(trace, chart, machineId, changedAt), [trace, chart, machineId, changedAt])
+  // Tells the sequence diagram which record the chart shows as its last step, so that the diagram highlights it.
   const transition = steps.at(-1)?.ordinal ?? null
   useLayoutEffect(() => {
     machineChoice.setState({ transition })
     return () => machineChoice.setState({ transition: null })
   }, [transition])
-  if (isTable) return <AllStates chart={chart} drawing={whole} current={steps.at(-1)?.state ?? ''} />
+  if (isTable) return <AllStates chart={chart} drawing={wholeDrawing} current={steps.at(-1)?.state ?? ''} />
   return (
     <>
-      {fold === null ? null : (
+      {openGroup === null ? null : (
         // oxlint-disable-next-line jsx-a11y/no-autofocus -- it replaces the group's button, which had the focus
-        <Button variant="bare" className={styles.back} autoFocus onClick={() => setFold(null)}>
+        <Button variant="bare" className={styles.back} autoFocus onClick={() => setOpenGroup(null)}>
           ◂ {words.t('machine.whole')}
         </Button>
       )}
-      <ChartPicture chart={chart} drawing={drawing} steps={steps} name={componentName(words, of)} onOpen={setFold} />
-      <LastAndNext chart={chart} drawing={whole} last={steps.at(-1)} />
+      <ChartPicture
+        chart={chart}
+        drawing={drawing}
+        steps={steps}
+        name={componentName(words, machineId)}
+        onOpen={setOpenGroup}
+      />
+      <LastAndNext chart={chart} drawing={wholeDrawing} last={steps.at(-1)} />
     </>
   )
 }
@@ -111,10 +122,10 @@ function PastNote({ ordinal }: Pick<ShownMachine, 'ordinal'>): ReactNode {
 export function Machine(): ReactNode {
   const { t } = useWords(MACHINE_TEXTS)
   const subject = useShownMachine()
-  const chart = useChart(subject.of)
+  const chart = useChart(subject.machineId)
   const [isTable, setTable] = useState(false)
   return (
-    <div className={styles.place} data-machine={subject.of}>
+    <div className={styles.place} data-machine={subject.machineId}>
       <div className={styles.bar}>
         <Picker {...subject} />
         {subject.isPast ? <PastNote ordinal={subject.ordinal} /> : null}
@@ -127,7 +138,7 @@ export function Machine(): ReactNode {
       {chart ? (
         <div className={styles.bar}>
           <Button variant="bare" aria-pressed={isTable} onClick={() => setTable(!isTable)}>
-            {t('machine.all', { count: Object.keys(chart.next).length })}
+            {t('machine.all', { count: statesOf(chart).length })}
           </Button>
           <CopyButton
             variant="bare"

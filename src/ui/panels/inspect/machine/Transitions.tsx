@@ -1,4 +1,8 @@
-/** A machine in words: its last step, what can happen next, and a table of all its states. */
+/**
+ * A state machine in words: its last step, what can happen next, and a table of all its states. A move is a transition
+ * from one state to another. In the chart's `drawing`, a box is a state or a group of states, and an arrow stands for
+ * all moves between two boxes.
+ */
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Words } from '#content/locales/words.ts'
 import { boxWithState, type Drawing } from '#derive/charts/drawing.ts'
@@ -9,28 +13,30 @@ import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { stateText } from '../../../widgets/names.ts'
 import { Table } from '../../../widgets/Table.tsx'
-import { arrowText, boxName, eventText, movesText } from './chartTexts.ts'
+import { arrowText, boxName, eventText, movesText, statesOf } from './chartTexts.ts'
 import styles from './machine.module.css'
 
 /** A way out of a state: the events, and the name of the state or group that they lead to. */
 type Exit = readonly [events: string, target: string]
 
-/**
- * The ways out of a state, grouped by target. `isBrief`: the states of another group count as one target. An arrow's
- * hand-written name is preferred to its event and guard: guards are tried in order, so one alone can mislead.
- */
-function exitsOf(words: Words, chart: Chart, state: string, drawing: Drawing, isBrief: boolean): readonly Exit[] {
+/** The ways out of a state, one for each target. `mergesGroups`: all states of another group count as one target. */
+function exitsOf(words: Words, chart: Chart, state: string, drawing: Drawing, { mergesGroups = false } = {}): Exit[] {
   const sourceBox = boxWithState(drawing, state)
   const targetOf = ({ to }: Move): string => {
     const box = boxWithState(drawing, to)
-    return isBrief && box && box !== sourceBox ? boxName(words, box) : stateText(words, to)
+    return mergesGroups && box && box !== sourceBox ? boxName(words, box) : stateText(words, to)
   }
-  return groups(movesFrom(chart, state), targetOf).map(([target, moves]) => {
-    const arrow = drawing.arrows.find((one) => one.moves.some(({ transition }) => transition === moves[0]?.transition))
-    const hasSeveralTargets = new Set(moves.map(({ to }) => to)).size > 1
-    const isNamed = arrow?.name && (isBrief || boxWithState(drawing, moves[0]?.to ?? '')?.kind === 'state')
-    return [arrow && (hasSeveralTargets || isNamed) ? arrowText(words, chart, arrow) : movesText(words, moves), target]
-  })
+  const exitLabel = (moves: readonly Move[]): string => {
+    const [first] = moves
+    const arrow = drawing.arrows.find((one) => one.moves.some(({ transition }) => transition === first?.transition))
+    if (!first || !arrow) return movesText(words, moves)
+    // The moves into several states of a group are too many to list.
+    if (moves.some(({ to }) => to !== first.to)) return arrowText(words, chart, arrow)
+    // Guards are tried in order, so one alone can mislead. A hand-written name is better, if it is about this target.
+    const arrowEndsAtTarget = mergesGroups || boxWithState(drawing, first.to)?.kind === 'state'
+    return arrow.name && arrowEndsAtTarget ? arrowText(words, chart, arrow) : movesText(words, moves)
+  }
+  return groups(movesFrom(chart, state), targetOf).map(([target, moves]) => [exitLabel(moves), target])
 }
 
 function Exits({ exits }: { readonly exits: readonly Exit[] }): ReactNode {
@@ -76,7 +82,7 @@ export function LastAndNext({ chart, drawing, last }: LastAndNextProps): ReactNo
       </dd>
       <dt>{words.t('machine.next')}</dt>
       <dd>
-        <Exits exits={exitsOf(words, chart, last.state, drawing, true)} />
+        <Exits exits={exitsOf(words, chart, last.state, drawing, { mergesGroups: true })} />
       </dd>
     </dl>
   )
@@ -90,14 +96,14 @@ export function AllStates({
   const words = useWords(MACHINE_TEXTS)
   return (
     <Table className={styles.table} columns={[words.t('machine.state'), words.t('machine.leadsTo')]}>
-      {Object.keys(chart.next).map((state) => (
+      {statesOf(chart).map((state) => (
         <tr key={state} aria-current={state === current || undefined}>
           <th scope="row">
             {stateText(words, state)}
             <code>{state}</code>
           </th>
           <td>
-            <Exits exits={exitsOf(words, chart, state, drawing, false)} />
+            <Exits exits={exitsOf(words, chart, state, drawing)} />
           </td>
         </tr>
       ))}

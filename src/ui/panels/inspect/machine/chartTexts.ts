@@ -1,4 +1,7 @@
-/** Labels of a state chart. A move is one transition between two states; an arrow draws one or more moves. */
+/**
+ * Labels of a state chart. A move is one transition between two states; an arrow draws one or more moves. A box is a
+ * state or a group of states; a `fold` is a group that a click expands.
+ */
 import { CHART_WORDS_TEXTS } from '#content/locales/features/chartWords.ts'
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -11,6 +14,9 @@ import { stateText } from '../../../widgets/names.ts'
 
 /** Maximum length of a label that names two events; a longer one names only the first. */
 const MAX_LABEL = 28
+
+/** The dotted paths of a machine's states. */
+export const statesOf = (chart: Chart): readonly string[] => Object.keys(chart.next)
 
 /** Label of an event; '' is an eventless transition. Task states and HTTP statuses keep their original names. */
 export function eventText(words: Words, event: string): string {
@@ -45,7 +51,9 @@ export function movesText(words: Words, moves: readonly Move[]): string {
   const { t } = words.with(MACHINE_TEXTS)
   const nameOf = ({ transition }: Move): string => eventText(words, eventOf(transition))
   const unguarded = new Set(moves.filter(({ transition }) => transition.guard === null).map(nameOf))
-  return groups(moves, (move) => (unguarded.has(nameOf(move)) ? null : move.transition.guard))
+  // A guard is not worth naming if the same event also makes a move without it.
+  const relevantGuard = (move: Move) => (unguarded.has(nameOf(move)) ? null : move.transition.guard)
+  return groups(moves, relevantGuard)
     .map(([guard, same]) => {
       const event = [...new Set(same.map(nameOf))].join(' / ')
       return guard === null ? event : t('machine.guarded', { event, guard: guardText(words, guard) })
@@ -65,15 +73,22 @@ function shortText(words: Words, chart: Chart, move: Move): string {
   return isFork && event === '' ? t('machine.otherwise') : eventText(words, event)
 }
 
+/** The unguarded moves, then the guarded ones whose event has no unguarded move. */
+function movesToName(moves: readonly Move[]): readonly Move[] {
+  const unguarded = moves.filter(({ transition }) => transition.guard === null)
+  const unguardedEvents = new Set(unguarded.map(({ transition }) => eventOf(transition)))
+  return [...unguarded, ...moves.filter(({ transition }) => !unguardedEvents.has(eventOf(transition)))]
+}
+
+/** An arrow's hand-written name, or else its moves: one, two if they are short, or the first and a hint at more. */
 export function arrowText(words: Words, chart: Chart, { name, moves }: Arrow): string {
   if (name !== null) return eventText(words, name)
   const { t } = words.with(MACHINE_TEXTS)
-  const plain = moves.filter(({ transition }) => transition.guard === null)
-  const others = moves.filter((move) => !plain.some(({ transition }) => transition.event === move.transition.event))
-  const [a = '', b, ...rest] = new Set([...plain, ...others].map((move) => shortText(words, chart, move)))
-  if (b === undefined) return a
-  const both = t('machine.or', { a, b })
-  return rest.length === 0 && both.length <= MAX_LABEL ? both : t('machine.more', { a })
+  const labels = new Set(movesToName(moves).map((move) => shortText(words, chart, move)))
+  const [first = '', second] = labels
+  if (second === undefined) return first
+  const both = t('machine.or', { a: first, b: second })
+  return labels.size === 2 && both.length <= MAX_LABEL ? both : t('machine.more', { a: first })
 }
 
 /** Separator of the states of a group; some of their names have commas. */

@@ -22,8 +22,7 @@ import { useHighlight } from '../../../widgets/useHighlight.ts'
 export const FOLLOW = '/follow'
 
 export interface ShownMachine {
-  /** The id of the state machine. */
-  readonly of: string
+  readonly machineId: string
   /** The index of the trace record at which its state is shown. */
   readonly ordinal: number
   /** Whether the chart shows a clicked transition, and the machine is in another state at the cursor. */
@@ -34,10 +33,11 @@ export interface ShownMachine {
 function machineOfRecord(trace: TraceStore, selected: number, cursor: number): ShownMachine | null {
   const record = sentRecordOrSelf(trace, selected)
   const type = trace.typeOf(record)
-  if (type === 'state' || type === 'timer') return { of: trace.fromAt(record), ordinal: cursor }
+  if (type === 'state' || type === 'timer') return { machineId: trace.fromAt(record), ordinal: cursor }
   const arrival = type === 'sent' ? (trace.fate[record] as number) : record
   const change = arrival >= 0 && arrival <= cursor ? mainStateChange(trace, arrival) : null
-  return change ?? (type === 'sent' ? { of: trace.toAt(record), ordinal: cursor } : null)
+  if (change) return { machineId: change.of, ordinal: change.ordinal }
+  return type === 'sent' ? { machineId: trace.toAt(record), ordinal: cursor } : null
 }
 
 function highlightedId(trace: TraceStore, { task, agent, owner }: Highlight, ordinal: number): string | null {
@@ -77,9 +77,9 @@ function useChoice(): Pick<MachineChoice, 'id' | 'pinned'> {
 function useInitialMachine(trace: TraceStore, ordinal: number): string {
   const [opened, setOpened] = useState<string | null>(null)
   const isInRun = opened !== null && stateIndex(trace).at(opened, trace.count) !== null
-  const of = isInRun ? opened : newestTaskMachine(trace, ordinal)
-  if (of !== opened) setOpened(of)
-  return of ?? 'master'
+  const id = isInRun ? opened : newestTaskMachine(trace, ordinal)
+  if (id !== opened) setOpened(id)
+  return id ?? 'master'
 }
 
 export function useShownMachine(): ShownMachine {
@@ -94,14 +94,16 @@ export function useShownMachine(): ShownMachine {
   // `pinned` is the trace index of a transition that the user clicked; the chart shows that moment, not the cursor's.
   if (choice !== null && pinned !== null && pinned < trace.count) {
     const isPast = pinned !== stateIndex(trace).at(choice, ordinal)?.ordinal
-    return { of: choice, ordinal: pinned, isPast }
+    return { machineId: choice, ordinal: pinned, isPast }
   }
   if (choice === FOLLOW) {
     const isRecord = selection?.kind === 'record' && selection.ordinal < trace.count
     const selected = isRecord ? machineOfRecord(trace, selection.ordinal, ordinal) : null
-    return selected ?? latestChange(trace, ordinal) ?? { of: openedWith, ordinal }
+    if (selected) return selected
+    const change = latestChange(trace, ordinal)
+    return { machineId: change?.of ?? openedWith, ordinal: change?.ordinal ?? ordinal }
   }
   const id = choice ?? (selection?.kind === 'component' ? selection.id : highlightedId(trace, highlight, ordinal))
   const agents = new Set([...scenario.agents.map((agent) => agent.id), ...addedAgents(scenario, moment.at)])
-  return { of: machineFor(trace, id ?? openedWith, ordinal, agents), ordinal }
+  return { machineId: machineFor(trace, id ?? openedWith, ordinal, agents), ordinal }
 }

@@ -1,0 +1,81 @@
+/** Animates the messages (`flights`) of the architecture diagram. They are drawn in every frame without React. */
+import { combineCallbacks } from '#base/collections.ts'
+import type { ConceptComponents } from '#derive/concept/components.ts'
+import type { ConceptLayout } from '#derive/concept/layout.ts'
+import { type Flight, flightsAtCursor, cursorDuringStep } from '#derive/concept/moment.ts'
+import { transcriptOf } from '#derive/panels/transcript.ts'
+import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
+import { timer, type Timer } from 'd3'
+import { useEffectEvent, useLayoutEffect, useRef } from 'react'
+import { useApp } from '../../../widgets/context.ts'
+import { messageText } from '../../../widgets/names.ts'
+import { drawMessages } from './drawing.ts'
+import { messageEndpointName, type BoxTextContext } from './words.ts'
+
+export interface FigureContext {
+  readonly components: ConceptComponents
+  readonly layout: ConceptLayout
+  readonly naming: BoxTextContext
+}
+
+/** Redraws when the cursor or the data changes, and while a step is played. Returns refs for the layers to draw in. */
+export function useMessageAnimation(figure: FigureContext) {
+  const { store, intents, playback } = useApp()
+  const arrowLayer = useRef<SVGGElement>(null)
+  const labelLayer = useRef<HTMLElement>(null)
+  const step = useRef<StepUnderWay | null>(null)
+  const draw = useEffectEvent((): void => {
+    const session = store.getState()
+    if (!arrowLayer.current || !labelLayer.current || figure.layout.width === 0 || session.branchIds.length === 0)
+      return
+    const onSelect = (ordinal: number): void => intents.select({ kind: 'record', ordinal })
+    drawMessages(arrowLayer.current, labelLayer.current, { ...pictureOf(figure, session, step.current), onSelect })
+  })
+  useLayoutEffect(() => draw())
+  useLayoutEffect(() => {
+    let animation: Timer | undefined
+    const unsubscribePace = playback.pace.subscribe((pace, before) => {
+      if (pace.flight === before.flight) return
+      const playedStep = pace.flight // The cursor's timed move to its next stop.
+      animation?.stop()
+      step.current = null
+      if (!playedStep) return draw()
+      animation = timer((elapsedMs) => {
+        const progress = Math.min(1, elapsedMs / playedStep.durationMs)
+        step.current = { endOrdinal: playedStep.stop.ordinal, progress }
+        draw()
+      })
+    })
+    const unsubscribeSession = store.subscribe(() => draw())
+    return combineCallbacks(unsubscribePace, unsubscribeSession, () => animation?.stop())
+  }, [store, playback])
+  return { arrowLayer, labelLayer }
+}
+
+/** A step that is being played: the record at which it ends, and how far it is, 0 to 1. */
+interface StepUnderWay {
+  readonly endOrdinal: number
+  readonly progress: number
+}
+
+function pictureOf({ components, layout, naming }: FigureContext, session: Session, step: StepUnderWay | null) {
+  const { selection, view, cursor } = session
+  const { trace, scenario } = currentBranch(session)
+  const transcript = transcriptOf(trace, scenario, view)
+  const { flights } = flightsAtCursor(
+    transcript,
+    components,
+    step ? cursorDuringStep(transcript, cursor, step.endOrdinal, step.progress) : cursor,
+  )
+  const selectedMessage =
+    selection?.kind === 'record' && selection.ordinal < trace.count ? sentRecordOrSelf(trace, selection.ordinal) : null
+  const label = ({ messageType }: Flight): string => messageText(naming.words, messageType, view.dialect)
+  const name = (flight: Flight): string => {
+    const from = messageEndpointName(naming, flight.from)
+    const to = messageEndpointName(naming, flight.to)
+    const description = naming.words.t('message.name', { message: label(flight), from, to })
+    return flight.phase === 'delivered' ? description : `${description}, ${naming.words.t(`phase.${flight.phase}`)}`
+  }
+  return { layout, flights, selected: selectedMessage, label, name }
+}
