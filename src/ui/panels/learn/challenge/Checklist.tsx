@@ -35,16 +35,16 @@ interface ChecklistProps {
   readonly verdict: Verdict | null
 }
 
-/** A narrow card lists the conditions and the broken rules; a button shows the other rules. */
+/** Renders every item. On a phone, the style sheet hides the unbroken rules until the button is `aria-expanded`. */
 export function Checklist({ goal, verdict }: ChecklistProps): ReactNode {
   const { t } = useWords(CHALLENGE_TEXTS)
   const [isOpen, setOpen] = useState(false)
-  const count = goalItems(goal).length - goal.conditions.length
+  const ruleCount = goalItems(goal).length - goal.conditions.length
   return (
     <>
-      {count > 0 ? (
+      {ruleCount > 0 ? (
         <button type="button" className={styles.rules} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-          {t('goal.rules', { count })}
+          {t('goal.rules', { count: ruleCount })}
           <Icon name={isOpen ? 'up' : 'down'} />
         </button>
       ) : null}

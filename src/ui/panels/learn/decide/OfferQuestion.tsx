@@ -7,7 +7,7 @@ import { Segmented } from '../../../widgets/Segmented.tsx'
 import { AppBlock } from './AppBlock.tsx'
 import styles from './decide.module.css'
 import { useDecideWords } from './decideWords.ts'
-import { Layer } from './Layer.tsx'
+import { LayerLabel } from './LayerLabel.tsx'
 import { OfferFigure, offerScaleStyle } from './OfferFigure.tsx'
 
 /** Durations of a decline's filter: Mesos' default, Marathon's, and a long one with a noticeable effect. */
@@ -75,7 +75,7 @@ export function OfferQuestion({ choice, onAnswer, children }: PropsWithChildren<
   return (
     <div className={styles.question} style={offerScaleStyle(choice)}>
       <fieldset className={styles.shelf} aria-label={waitingText}>
-        <Layer of="application" />
+        <LayerLabel layer="application" />
         <p className={styles.waits}>
           <b>{waitingText}</b>
           <span>{t('scale')}</span>

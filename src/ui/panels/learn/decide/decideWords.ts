@@ -10,7 +10,7 @@ import { useWords } from '../../../widgets/context.ts'
 export type DecideWords = ReturnType<typeof useDecideWords>
 
 /** Name of the branch that continues with the user's answer to an offer. */
-export function answerBranch(words: Words, launch: readonly string[]): BranchName {
+export function answerBranchName(words: Words, launch: readonly string[]): BranchName {
   return launch.length > 0
     ? branchNameFromFeatureText(words, DECIDE_TEXTS, 'branch', { apps: launch })
     : branchNameFromFeatureText(words, DECIDE_TEXTS, 'branch.declined')

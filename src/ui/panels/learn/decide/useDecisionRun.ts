@@ -1,10 +1,10 @@
-/** Controls the run of the page “Now you decide”: moves to each decision, and reports its result. */
+/** Hooks of the page “Now you decide”: find a decision of the scheduler or allocator, and await what follows it. */
 import type { Decision } from '#model/questions.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { App } from '#store/app.ts'
 import { waitForSession } from '#store/links/opening.ts'
-import { currentBranch } from '#store/session/session.ts'
+import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
 import { useEffect, useState } from 'react'
 import { useApp, useBranch } from '../../../widgets/context.ts'
 
@@ -18,39 +18,45 @@ async function decisionsOf({ store, client }: App): Promise<readonly Decision[]>
   return reply.ok ? reply.answer : []
 }
 
-/**
- * Moves the run to the first decision for which `wanted` is true. Returns undefined while it is searched, and null if
- * there is none.
- */
-export function useFirstDecision(wanted: (decision: Decision) => boolean): Decision | null | undefined {
+function isSimulatedPast({ halted, simulatedUntilMs }: Branch, atMs: number): boolean {
+  return halted !== null || simulatedUntilMs > atMs
+}
+
+/** Waits for the scenario to open, finds a decision, and waits until the page's trace contains it. */
+async function findDecision(app: App, matches: (decision: Decision) => boolean): Promise<Decision | null> {
+  const waitUntil = (isMet: (session: Session) => boolean) =>
+    waitForSession(app.opener.writer, () => isMet(app.store.getState()))
+  await waitUntil(({ branchIds, opening }) => branchIds.length > 0 && !opening)
+  const decision = (await decisionsOf(app)).find(matches)
+  if (!decision) return null
+  await waitUntil((session) => {
+    const branch = currentBranch(session)
+    const decidedAtMs = decision.ordinal < branch.trace.count ? branch.trace.at[decision.ordinal] : undefined
+    return isSimulatedPast(branch, decidedAtMs ?? Infinity)
+  })
+  return decision
+}
+
+/** Moves the cursor to just before the first matching decision. Undefined during the search, null if there is none. */
+export function useFirstDecision(matches: (decision: Decision) => boolean): Decision | null | undefined {
   const app = useApp()
   const [found, setFound] = useState<Decision | null>()
   useEffect(() => {
-    let isWanted = true
-    const { writer } = app.opener
-    const seekDecision = async (): Promise<void> => {
-      await waitForSession(writer, () => writer.session.branchIds.length > 0 && !writer.session.opening)
-      const decision = (await decisionsOf(app)).find(wanted) ?? null
-      const isSimulated = (): boolean => {
-        const { trace, halted, simulatedUntilMs: aheadMs } = currentBranch(writer.session)
-        const at = decision ? (trace.at[decision.ordinal] ?? Infinity) : 0
-        return halted !== null || (trace.count > (decision?.ordinal ?? 0) && aheadMs > at)
-      }
-      if (decision) await waitForSession(writer, isSimulated)
-      if (!isWanted) return
+    let isCancelled = false
+    void findDecision(app, matches).then((decision) => {
+      if (isCancelled) return
       if (decision) app.playback.jumpToRecord(decision.ordinal - 1)
       setFound(decision)
-    }
-    void seekDecision()
+    })
     return () => {
-      isWanted = false
+      isCancelled = true
     }
-  }, [app, wanted])
+  }, [app, matches])
   return found
 }
 
 /** The growing trace; null until the run has passed a virtual time. */
 export function useTraceAfter(atMs: number): TraceStore | null {
-  useBranch((branch) => branch.revision)
-  return useBranch(({ simulatedUntilMs: aheadMs, halted, trace }) => (halted !== null || aheadMs > atMs ? trace : null))
+  useBranch((branch) => branch.revision) // The trace grows in place; this renders again when it does.
+  return useBranch((branch) => (isSimulatedPast(branch, atMs) ? branch.trace : null))
 }

@@ -1,5 +1,6 @@
-/** Undo, redo, the menu and the close button of the editor. */
-import type { Lesson } from '#model/lesson/document.ts'
+/** Undo, redo, the menu and the close button of the lesson editor. A lesson is a list of parts: stops in a run. */
+import { sameJson } from '#base/json.ts'
+import type { Lesson, Part } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
 import { closeEditor, startNewDraft } from '#store/authoring/editorOpening.ts'
 import { openPart } from '#store/authoring/editorRun.ts'
@@ -11,7 +12,7 @@ import { useApp } from '../../../widgets/context.ts'
 import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
 import styles from './editor.module.css'
 import { chooseLessonFile } from './lessonFiles.ts'
-import { addParts, stepParts } from './newParts.ts'
+import { addParts, launchStepParts } from './newParts.ts'
 import { useEditor, useEditorWords } from './useEditor.ts'
 
 export function undoOrRedo(app: App, way: 'undo' | 'redo'): void {
@@ -19,7 +20,9 @@ export function undoOrRedo(app: App, way: 'undo' | 'redo'): void {
   if (!undoOrRedoLesson(app, way)) return
   const { draft, part } = lessonEditorStore(app).getState()
   const isSamePlace = part === before.part && draft?.lesson.scenario === before.draft?.lesson.scenario
-  if (!isSamePlace || before.run === 'solution') openPart(app, part)
+  // Opening the part reloads its run, which also ends the recording of a challenge's solution.
+  const wasRecording = before.run === 'solution'
+  if (!isSamePlace || wasRecording) openPart(app, part)
 }
 
 export function Toolbar({ lesson }: { readonly lesson: Lesson }): ReactNode {
@@ -28,10 +31,10 @@ export function Toolbar({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const { t } = words
   const [canUndo, canRedo] = [useEditor(({ undo }) => undo.length > 0), useEditor(({ redo }) => redo.length > 0)]
   const groups = (): readonly MenuGroup[] => {
-    const steps = stepParts(words, currentBranch(app.store.getState()).trace).filter(({ moment }) =>
-      lesson.parts.every((part) => JSON.stringify(part.moment) !== JSON.stringify(moment)),
-    )
-    const addSteps = { label: t('addSteps', { count: steps.length }), run: () => addParts(app, steps, false) }
+    // The menu offers a part for each of the twelve steps of a task's launch at which the lesson does not stop yet.
+    const isMissing = ({ moment }: Part): boolean => !lesson.parts.some((part) => sameJson(part.moment, moment))
+    const steps = launchStepParts(words, currentBranch(app.store.getState()).trace).filter(isMissing)
+    const addSteps = { label: t('addSteps', { count: steps.length }), run: () => addParts(app, steps) }
     const items = [
       { label: t('new'), run: () => void startNewDraft(app) },
       { label: t('openFile'), run: () => chooseLessonFile(app) },
@@ -40,6 +43,7 @@ export function Toolbar({ lesson }: { readonly lesson: Lesson }): ReactNode {
   }
   const close = (): void => {
     closeEditor(app)
+    // The focused button disappears with the editor, so the focus goes to the page's Share button.
     requestAnimationFrame(() => document.querySelector<HTMLElement>('[data-command=share]')?.focus())
   }
   return (

@@ -15,7 +15,7 @@ import { openChapter } from '../../../diagram/openChapter.ts'
 const LAUNCH_STEPS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
 
 /** One part for each of the twelve steps of a launch: the numbered arrows at the diagram's depth "Messages". */
-export function stepParts(words: Words, trace: TraceStore): readonly Part[] {
+export function launchStepParts(words: Words, trace: TraceStore): readonly Part[] {
   const arrivals = LAUNCH_STEPS.map((step) => launchStepsIn(trace).firstOf(step)).filter((ordinal) => ordinal >= 0)
   return arrivals
     .toSorted((a, b) => a - b)
@@ -27,27 +27,31 @@ export function stepParts(words: Words, trace: TraceStore): readonly Part[] {
 }
 
 /** Default title of a new part: the caption's headline for the picked diagram row, or else at the cursor. */
-function headlineNow(words: Words, session: Session, subject: Subject | null): string {
+function defaultTitle(words: Words, session: Session, subject: Subject | null): string {
   const branch = currentBranch(session)
   const ordinal = Math.min(session.cursor.ordinal, branch.trace.count - 1)
-  // The overview diagram is divided into chapters of rows; `openAt` gives the id of the cursor's chapter.
+  // The overview diagram is divided into chapters (episodes) of rows. Both have captions.
   const overview = overviewOf(branch.trace, branch.scenario, words)
-  const record = subject?.kind === 'row' ? subject.ordinal : undefined
-  const rows = record === undefined ? [] : overview.bodyAt(overview.openAt(ordinal) ?? '', ordinal).rows
-  const row = rows.findLast(({ records }) => records.includes(record ?? -1))
-  if (row) return row.caption.headline
-  const chapter = overview.chaptersAt(ordinal).find(({ id }) => id === overview.openAt(ordinal))
-  return chapter ? openChapter(overview, chapter, { ordinal }).caption.headline : ''
+  const chapterId = overview.openAt(ordinal)
+  const chapter = overview.chaptersAt(ordinal).find(({ id }) => id === chapterId)
+  if (!chapter) return ''
+  const pickedRecord = subject?.kind === 'row' ? subject.ordinal : undefined
+  if (pickedRecord !== undefined) {
+    const row = overview.bodyAt(chapter.id, ordinal).rows.findLast(({ records }) => records.includes(pickedRecord))
+    if (row) return row.caption.headline
+  }
+  const chapterView = openChapter(overview, chapter, { ordinal }) // Only computes; it changes nothing on the page.
+  return chapterView.caption.headline
 }
 
 /** Adds parts after the open one, or at the end, as far as there is room. `opensLast`: show the last one's form. */
-export function addParts(app: App, parts: readonly Part[], opensLast: boolean): void {
+export function addParts(app: App, parts: readonly Part[], { opensLast = false } = {}): void {
   const editor = lessonEditorStore(app)
-  const { draft, part } = editor.getState()
+  const { draft, part: openIndex } = editor.getState()
   const count = draft?.lesson.parts.length ?? 0
   const added = parts.slice(0, LESSON_LIMITS.parts - count)
   if (added.length === 0) return
-  const at = part === null ? count : part + 1
+  const at = openIndex === null ? count : openIndex + 1
   changeLesson(app, (lesson) => insertParts(lesson, at, added), { part: opensLast ? at + added.length - 1 : null })
   editor.setState({ picked: null, isMomentMissing: false })
 }
@@ -56,10 +60,12 @@ export function addPartHere(app: App, words: Words): void {
   app.intents.setPlaying(false)
   const session = app.store.getState()
   const { picked, draft } = lessonEditorStore(app).getState()
-  const headline = headlineNow(words, session, picked).slice(0, LESSON_LIMITS.title)
+  const headline = defaultTitle(words, session, picked).slice(0, LESSON_LIMITS.title)
   // Leave the title blank if another part already has this headline.
   const title = draft?.lesson.parts.some((part) => part.title === headline) ? '' : headline
-  addParts(app, [{ ...currentMomentAndView(session), ...(picked ? { subject: picked } : {}), title }], true)
+  addParts(app, [{ ...currentMomentAndView(session), ...(picked ? { subject: picked } : {}), title }], {
+    opensLast: true,
+  })
   app.intents.select(null)
   app.highlight.clear()
 }

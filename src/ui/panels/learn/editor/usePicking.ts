@@ -4,7 +4,6 @@
  * being edited, a click sets that part's subject; otherwise it is kept for the next new part.
  */
 import { combineCallbacks } from '#base/collections.ts'
-import type { DisplayedRun } from '#derive/lessons/lessonSubject.ts'
 import { type Subject, subjectsOf } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import type { App } from '#store/app.ts'
@@ -12,60 +11,35 @@ import { currentMomentAndView, stopOfPart } from '#store/authoring/editorRun.ts'
 import { changeLesson, lessonEditorStore } from '#store/authoring/editorState.ts'
 import { subjectKeysFor, withPart, withMomentAndView } from '#store/authoring/lessonEdits.ts'
 import type { Highlight } from '#store/session/highlight.ts'
-import { currentBranch, type Selection } from '#store/session/session.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { useEffect } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { displayedRun } from '../lessons/markSubject.ts'
+import {
+  asTimelineSubject,
+  clickedSubject,
+  highlightedSubject,
+  rowSubject,
+  selectedSubject,
+  trackAt,
+} from './clickedSubjects.ts'
 import { subjectKey } from './subjects.ts'
-
-function highlightedSubject({ task, agent, owner }: Highlight): Subject | null {
-  if (task !== null) return { kind: 'task', id: task }
-  if (agent !== null) return { kind: 'agent', id: agent }
-  return owner && (owner.app === null ? { kind: 'share', id: owner.framework } : { kind: 'app', id: owner.app })
-}
 
 /** A press that moves further than this is a drag that zooms the timeline, and not a click. */
 const MAX_CLICK_MOVE_PX = 4
 
-/** The timeline highlights the same tasks as the cluster picture; a click there means the task's bar. */
-function asTimelineSubject(subject: Subject | null): Subject | null {
-  return subject?.kind === 'task' ? { kind: 'bar', id: subject.id } : subject
-}
-
-/** The track at a viewport y. Found by position, because an overlay receives the timeline's pointer events. */
-function trackAt(y: number): Subject | null {
-  const row = [...document.querySelectorAll<SVGElement>('[data-timeline] [data-track]')].find((one) => {
-    const { top, bottom } = one.getBoundingClientRect()
-    return top <= y && y <= bottom
-  })
-  const { track, kind = '' } = row?.dataset ?? {}
-  const isPickable = !['instance', 'rest', 'side'].includes(kind)
-  return track && isPickable ? { kind: 'track', id: track } : null
-}
-
-/** The subject for a click on a share, a lane's head, or a state in a chart. */
-function clickedSubject(target: Element): Subject | null {
-  const valueOf = (name: string): string | undefined => target.closest(`[${name}]`)?.getAttribute(name) ?? undefined
-  const [share, machine, state] = ['data-share', 'data-machine', 'data-chart-state'].map(valueOf)
-  if (share) return { kind: 'share', id: share }
-  const lane = valueOf('data-lane')
-  if (lane && !target.closest('button')) return { kind: 'lane', id: lane }
-  // A group of states is a button: clicking it expands the group and picks nothing.
-  return machine && state && !target.closest('button') ? { kind: 'chart', id: machine, state } : null
-}
-
-function selectedSubject(selection: Selection | null): Subject | null {
-  return (
-    selection &&
-    (selection.kind === 'record' ? { kind: 'row', ordinal: selection.ordinal } : { kind: 'lane', id: selection.id })
-  )
+/** The latest press of a pointer or key. `isAdding`: it was a Shift-click. */
+interface Press {
+  readonly isInTimeline: boolean
+  readonly isAdding: boolean
+  readonly x: number
 }
 
 /**
  * Replaces the open part's last subject, or appends one on a Shift-click. If a row becomes the only subject, the part
- * moves back to `stop`, the record that completes the row, so that later rows are not shown.
+ * moves back to `rowEnd`, the record that completes the row, so that later rows are not shown.
  */
-function pick(app: App, subject: Subject | null, isAdding: boolean, stop = Infinity): void {
+function pick(app: App, subject: Subject | null, { isAdding }: Press, rowEnd?: number): void {
   const editor = lessonEditorStore(app)
   const { draft, part, run } = editor.getState()
   // Picking is off while the author records a solution or previews the lesson.
@@ -74,20 +48,18 @@ function pick(app: App, subject: Subject | null, isAdding: boolean, stop = Infin
   const { cursor } = session
   const isAtPart =
     part !== null && stopOfPart(draft.lesson, currentBranch(session).trace, part)?.ordinal === cursor.ordinal
-  const keptSubjects = isAtPart
-    ? subjectsOf(draft.lesson.parts[part]).slice(0, isAdding ? LESSON_LIMITS.subjects - 1 : -1)
-    : []
-  const rewindsToRow = keptSubjects.length === 0 && stop < cursor.ordinal
-  if (rewindsToRow) app.playback.jumpToRecord(stop)
+  const oldSubjects = isAtPart ? subjectsOf(draft.lesson.parts[part]) : []
+  const keptCount = isAdding ? LESSON_LIMITS.subjects - 1 : oldSubjects.length - 1
+  const keptSubjects = oldSubjects.slice(0, keptCount)
+  const rewindsToRow = keptSubjects.length === 0 && rowEnd !== undefined && rowEnd < cursor.ordinal
+  if (rewindsToRow) app.playback.jumpToRecord(rowEnd)
   if (!subject || !isAtPart) return editor.setState({ picked: subject })
   const subjects = [...keptSubjects.filter((one) => subjectKey(one) !== subjectKey(subject)), subject]
-  changeLesson(app, (lesson) =>
-    withPart(
-      rewindsToRow ? withMomentAndView(lesson, part, currentMomentAndView(app.store.getState())) : lesson,
-      part,
-      subjectKeysFor(subjects),
-    ),
-  )
+  const partFields = subjectKeysFor(subjects)
+  changeLesson(app, (lesson) => {
+    const moved = rewindsToRow ? withMomentAndView(lesson, part, currentMomentAndView(app.store.getState())) : lesson
+    return withPart(moved, part, partFields)
+  })
   // Clear the selection: the subject has its own highlight, and the inspector would cover the cluster.
   queueMicrotask(() => {
     app.intents.select(null)
@@ -95,18 +67,13 @@ function pick(app: App, subject: Subject | null, isAdding: boolean, stop = Infin
   })
 }
 
-/** The subject for a row's element, and the record at which the row is complete. */
-function rowSubject(
-  { model, cursor }: DisplayedRun,
-  element: Element,
-): { readonly subject: Subject; readonly stop: number } | null {
-  const records = (element.getAttribute('data-records') ?? '').split(' ').filter(Boolean).map(Number)
-  const body = model.bodyAt(element.closest('[data-chapter]')?.getAttribute('data-chapter') ?? '', cursor)
-  const rowOf = (record: number) => body.slice(body.indexOf(record), body.indexOf(record) + 1)[0]
-  const ordinal = records.findLast((record) => rowOf(record)?.id === element.getAttribute('data-row')) ?? records.at(-1)
-  return ordinal === undefined ? null : { subject: { kind: 'row', ordinal }, stop: rowOf(ordinal)?.stop ?? Infinity }
-}
-
+/**
+ * Each kind of subject arrives in its own way:
+ * - diagram rows, lane heads, DRF shares and chart states by their element (`pickElement`);
+ * - timeline tracks by the position of the click (`pickTrack`);
+ * - apps, agents and tasks by the page's highlight (`pickHighlighted`);
+ * - other components by the page's selection.
+ */
 export function usePicking(): void {
   const app = useApp()
   const words = useWords()
@@ -115,43 +82,42 @@ export function usePicking(): void {
     lessonEditorStore(app).setState({
       picked: selectedSubject(store.getState().selection) ?? highlightedSubject(highlight.getState()),
     })
-    // Facts about the latest press, set by `rememberPress` before the other handlers run.
-    let [isInTimeline, pressedX, isAdding] = [false, 0, false]
-    // Reads the clicked element, because the store's selection cannot name a DRF share or tell overlapping rows apart.
-    const onPress = (event: Event): void => {
+    let press: Press = { isInTimeline: false, isAdding: false, x: 0 }
+    const rememberPress = (event: Event): void => {
+      const isInTimeline = event.target instanceof Element && event.target.closest('[data-timeline]') !== null
+      const isPointer = event instanceof PointerEvent
+      press = { isInTimeline, isAdding: isPointer && event.shiftKey, x: isPointer ? event.clientX : press.x }
+    }
+    const pickElement = (event: Event): void => {
       if (event instanceof KeyboardEvent && event.key !== 'Enter' && event.key !== ' ') return
       if (!(event.target instanceof Element)) return
       const subject = clickedSubject(event.target)
-      const row = event.target.closest('main [data-chapter] [data-row]')
-      const picked = subject
-        ? { subject, stop: Infinity }
-        : row && rowSubject(displayedRun(store.getState(), words), row)
-      if (picked) pick(app, picked.subject, isAdding, picked.stop)
+      if (subject) return pick(app, subject, press)
+      const rowElement = event.target.closest('main [data-chapter] [data-row]')
+      const row = rowElement && rowSubject(displayedRun(store.getState(), words), rowElement)
+      if (row) pick(app, row.subject, press, row.stop)
     }
+    const pickTrack = ({ target, clientX, clientY }: MouseEvent): void => {
+      // The ruler is a slider, and the names of the tracks are buttons that unfold them.
+      const isPlot = press.isInTimeline && target instanceof Element && !target.closest('button, [role]')
+      const track = isPlot && Math.abs(clientX - press.x) <= MAX_CLICK_MOVE_PX && trackAt(clientY)
+      if (track) pick(app, track, press)
+    }
+    const pickHighlighted = (highlighted: Highlight): void => {
+      const subject = highlightedSubject(highlighted)
+      pick(app, press.isInTimeline ? asTimelineSubject(subject) : subject, press)
+    }
+
     const listening = new AbortController()
     const { signal } = listening
-    for (const type of ['click', 'keydown']) document.addEventListener(type, onPress, { signal })
-    const rememberPress = (event: Event): void => {
-      isInTimeline = event.target instanceof Element && event.target.closest('[data-timeline]') !== null
-      isAdding = event instanceof PointerEvent && event.shiftKey
-      if (event instanceof PointerEvent) pressedX = event.clientX
-    }
+    // In the capture phase, so that `press` is set before the other handlers run.
     for (const type of ['pointerdown', 'keydown'])
       document.addEventListener(type, rememberPress, { capture: true, signal })
-    // The ruler is a slider, and the names of the tracks are buttons that unfold them.
-    const onTrackClick = ({ target, clientX, clientY }: MouseEvent): void => {
-      const isPlot = isInTimeline && target instanceof Element && !target.closest('button, [role]')
-      const track = isPlot && Math.abs(clientX - pressedX) <= MAX_CLICK_MOVE_PX && trackAt(clientY)
-      if (track) pick(app, track, isAdding)
-    }
-    document.addEventListener('click', onTrackClick, { signal })
-    const stopHighlight = highlight.subscribe((now) =>
-      pick(app, isInTimeline ? asTimelineSubject(highlightedSubject(now)) : highlightedSubject(now), isAdding),
-    )
-    const stopSelection = store.subscribe(({ selection }, before) => {
-      if (selection !== before.selection && selection?.kind !== 'record')
-        pick(app, selectedSubject(selection), isAdding)
+    for (const type of ['click', 'keydown']) document.addEventListener(type, pickElement, { signal })
+    document.addEventListener('click', pickTrack, { signal })
+    const unsubscribe = store.subscribe(({ selection }, before) => {
+      if (selection !== before.selection && selection?.kind !== 'record') pick(app, selectedSubject(selection), press)
     })
-    return combineCallbacks(stopHighlight, stopSelection, () => listening.abort())
+    return combineCallbacks(highlight.subscribe(pickHighlighted), unsubscribe, () => listening.abort())
   }, [app, words])
 }

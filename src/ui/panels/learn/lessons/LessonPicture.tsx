@@ -1,12 +1,20 @@
 /**
  * A small picture for each lesson, in the style of the diagram: lanes as dots, offers blue, declines brown, launches
- * green.
+ * green. The style sheet colours each shape by its `data-paint`.
  */
 import type { ReactNode } from 'react'
 import styles from './picture.module.css'
 
 type Lane = 'scheduler' | 'master' | 'agent' | 'executor'
-type Kind = 'offer' | 'decline' | 'launch' | 'status'
+type Kind = 'offer' | 'decline' | 'launch' | 'status' | 'ack'
+type BlockKind =
+  | 'capacity'
+  | 'task'
+  | 'stoppedTask'
+  | 'guaranteed'
+  | 'shortage'
+  | `${'first' | 'second'}Share`
+  | 'outline'
 
 const WIDTH = 96
 const HEIGHT = 60
@@ -26,8 +34,8 @@ function sequenceDiagram(lanes: readonly Lane[], messages: readonly ReturnType<t
     <>
       {lanes.map((lane, n) => (
         <g key={lane}>
-          <line data-k="lane" x1={x(n)} x2={x(n)} y1={10} y2={HEIGHT - 4} />
-          <circle data-k={lane} cx={x(n)} cy={8} r={3} />
+          <line data-paint="lane" x1={x(n)} x2={x(n)} y1={10} y2={HEIGHT - 4} />
+          <circle data-paint={lane} cx={x(n)} cy={8} r={3} />
         </g>
       ))}
       {messages.map(({ kind, from, to, lost }, n) => {
@@ -35,12 +43,12 @@ function sequenceDiagram(lanes: readonly Lane[], messages: readonly ReturnType<t
         const direction = to > from ? 1 : -1
         const end = lost ? (x(from) + x(to)) / 2 : x(to)
         return (
-          <g key={`${n} ${kind}`} data-k={kind}>
+          <g key={`${n} ${kind}`} data-paint={kind}>
             <line x1={x(from)} x2={end - direction * ARROWHEAD} y1={y} y2={y} />
             {lost ? (
-              <path data-k="cross" d={`M${end - 4} ${y - 4}l8 8m0-8l-8 8`} />
+              <path data-paint="cross" d={`M${end - 4} ${y - 4}l8 8m0-8l-8 8`} />
             ) : (
-              <path data-k="head" d={`M${end} ${y}l${-direction * ARROWHEAD} -3.5v7z`} />
+              <path data-paint="arrowhead" d={`M${end} ${y}l${-direction * ARROWHEAD} -3.5v7z`} />
             )}
           </g>
         )
@@ -49,9 +57,8 @@ function sequenceDiagram(lanes: readonly Lane[], messages: readonly ReturnType<t
   )
 }
 
-/** A rectangle that the style sheet colours by `kind`, such as `room` (capacity), `want` (demand), `lack` (excess). */
-function block(kind: string, x: number, y: number, width: number, height: number): ReactNode {
-  return <rect key={`${kind} ${x} ${y}`} data-k={kind} x={x} y={y} width={width} height={height} rx={2} />
+function block(kind: BlockKind, x: number, y: number, width: number, height: number): ReactNode {
+  return <rect key={`${kind} ${x} ${y}`} data-paint={kind} x={x} y={y} width={width} height={height} rx={2} />
 }
 
 const SCHEDULING: readonly Lane[] = ['scheduler', 'master', 'agent', 'executor']
@@ -62,102 +69,114 @@ const REFUSAL = [message('offer', 1, 0), message('decline', 0, 1)]
 const PICTURES: Readonly<Record<string, ReactNode>> = {
   'twelve-steps': sequenceDiagram(SCHEDULING, [...LAUNCH, message('status', 3, 2)]),
   'saying-no': sequenceDiagram(['scheduler', 'master'], [...REFUSAL, ...REFUSAL]),
+  // Two shares as bars; an arrow points at the lower one.
   'who-is-next': [
-    block('room', 10, 12, 76, 14),
-    block('one', 10, 12, 50, 14),
-    block('room', 10, 34, 76, 14),
-    block('two', 10, 34, 26, 14),
-    <path key="next" data-k="pointer" d="M42 41h12m-8-5l-5 5 5 5" />,
+    block('capacity', 10, 12, 76, 14),
+    block('firstShare', 10, 12, 50, 14),
+    block('capacity', 10, 34, 76, 14),
+    block('secondShare', 10, 34, 26, 14),
+    <path key="next" data-paint="arrow" d="M42 41h12m-8-5l-5 5 5 5" />,
   ],
+  // A used and a guaranteed block below a limit.
   quota: [
-    block('room', 10, 10, 76, 40),
-    block('one', 14, 32, 32, 14),
-    block('held', 50, 32, 32, 14),
-    <path key="lid" data-k="lid" d="M10 26h76" />,
+    block('capacity', 10, 10, 76, 40),
+    block('firstShare', 14, 32, 32, 14),
+    block('guaranteed', 50, 32, 32, 14),
+    <path key="lid" data-paint="limit" d="M10 26h76" />,
   ],
   'two-acknowledgements': sequenceDiagram(SCHEDULING.slice(0, 3), [
     message('status', 2, 1, { lost: true }),
     message('status', 2, 1),
     message('status', 1, 0),
-    message('offer', 0, 1),
-    message('offer', 1, 2),
+    message('ack', 0, 1),
+    message('ack', 1, 2),
   ]),
+  // An agent with three executors: one holds a task, one holds two, and one has its task outside.
   executors: [
-    block('room', 8, 10, 80, 40),
-    block('frame', 13, 18, 20, 24),
-    block('want', 18, 25, 10, 10),
-    block('frame', 38, 18, 20, 24),
-    block('want', 43, 20.5, 10, 8),
-    block('want', 43, 31.5, 10, 8),
-    block('frame', 63, 18, 20, 10),
-    block('want', 68, 32, 10, 10),
+    block('capacity', 8, 10, 80, 40),
+    block('outline', 13, 18, 20, 24),
+    block('task', 18, 25, 10, 10),
+    block('outline', 38, 18, 20, 24),
+    block('task', 43, 20.5, 10, 8),
+    block('task', 43, 31.5, 10, 8),
+    block('outline', 63, 18, 20, 10),
+    block('task', 68, 32, 10, 10),
   ],
+  // The link from the master to an agent is cut; the agent's task runs on.
   'lost-and-found': [
-    <circle key="master" data-k="master" cx={14} cy={30} r={5} />,
-    <path key="way" data-k="way" d="M22 30h12m12 0h10" />,
-    <path key="cut" data-k="cross" d="M36 25l10 10m0-10l-10 10" />,
-    block('room', 58, 14, 30, 32),
-    block('want', 64, 22, 18, 16),
+    <circle key="master" data-paint="master" cx={14} cy={30} r={5} />,
+    <path key="way" data-paint="line" d="M22 30h12m12 0h10" />,
+    <path key="cut" data-paint="cross" d="M36 25l10 10m0-10l-10 10" />,
+    block('capacity', 58, 14, 30, 32),
+    block('task', 64, 22, 18, 16),
   ],
+  // A crossed-out master above two agents whose tasks run on.
   crashes: [
-    <circle key="master" data-k="master" cx={48} cy={14} r={5} />,
-    <path key="crash" data-k="cross" d="M40 6l16 16m0-16l-16 16" />,
-    block('room', 8, 30, 36, 22),
-    block('want', 13, 35, 12, 12),
-    block('want', 28, 35, 12, 12),
-    block('room', 52, 30, 36, 22),
-    block('want', 57, 35, 12, 12),
+    <circle key="master" data-paint="master" cx={48} cy={14} r={5} />,
+    <path key="crash" data-paint="cross" d="M40 6l16 16m0-16l-16 16" />,
+    block('capacity', 8, 30, 36, 22),
+    block('task', 13, 35, 12, 12),
+    block('task', 28, 35, 12, 12),
+    block('capacity', 52, 30, 36, 22),
+    block('task', 57, 35, 12, 12),
   ],
+  // Two old instances give way to two new ones.
   'rolling-upgrades': [
-    block('gone', 12, 12, 16, 14),
-    block('gone', 12, 34, 16, 14),
-    <path key="on" data-k="pointer" d="M36 30h22m-6-6l6 6-6 6" />,
-    block('want', 68, 12, 16, 14),
-    block('want', 68, 34, 16, 14),
+    block('stoppedTask', 12, 12, 16, 14),
+    block('stoppedTask', 12, 34, 16, 14),
+    <path key="on" data-paint="arrow" d="M36 30h22m-6-6l6 6-6 6" />,
+    block('task', 68, 12, 16, 14),
+    block('task', 68, 34, 16, 14),
   ],
+  // A task that is wider than either of two agents.
   'why-waiting': [
-    block('room', 10, 8, 26, 44),
-    block('room', 42, 8, 26, 44),
-    block('want', 10, 32, 26, 20),
-    block('lack', 36, 32, 50, 20),
+    block('capacity', 10, 8, 26, 44),
+    block('capacity', 42, 8, 26, 44),
+    block('task', 10, 32, 26, 20),
+    block('shortage', 36, 32, 50, 20),
   ],
+  // Two tasks below a limit, and a scheduler with a question mark.
   'outside-marathon': [
-    block('room', 10, 10, 40, 40),
-    block('want', 14, 34, 14, 12),
-    block('want', 32, 34, 14, 12),
-    <path key="lid" data-k="lid" d="M10 28h40" />,
-    <circle key="scheduler" data-k="scheduler" cx={76} cy={20} r={5} />,
-    <path key="asks" data-k="pointer" d="M71 34a5 5 0 1 1 7 4.5c-2 1-2 2-2 4m0 5v.5" />,
+    block('capacity', 10, 10, 40, 40),
+    block('task', 14, 34, 14, 12),
+    block('task', 32, 34, 14, 12),
+    <path key="lid" data-paint="limit" d="M10 28h40" />,
+    <circle key="scheduler" data-paint="scheduler" cx={76} cy={20} r={5} />,
+    <path key="asks" data-paint="arrow" d="M71 34a5 5 0 1 1 7 4.5c-2 1-2 2-2 4m0 5v.5" />,
   ],
+  // Two tasks move from one agent to another.
   draining: [
-    block('room', 10, 10, 32, 40),
-    block('gone', 14, 14, 24, 14),
-    block('gone', 14, 32, 24, 14),
-    <path key="moves" data-k="pointer" d="M44 30h8m-4-4l4 4-4 4" />,
-    block('room', 54, 10, 32, 40),
-    block('want', 58, 14, 24, 14),
-    block('want', 58, 32, 24, 14),
+    block('capacity', 10, 10, 32, 40),
+    block('stoppedTask', 14, 14, 24, 14),
+    block('stoppedTask', 14, 32, 24, 14),
+    <path key="moves" data-paint="arrow" d="M44 30h8m-4-4l4 4-4 4" />,
+    block('capacity', 54, 10, 32, 40),
+    block('task', 58, 14, 24, 14),
+    block('task', 58, 32, 24, 14),
   ],
   'driver-path': sequenceDiagram(SCHEDULING, LAUNCH),
+  // The executor calls the daemon, which runs two processes.
   'bcs-process': [
-    block('frame', 8, 20, 22, 20),
-    block('frame', 40, 12, 48, 36),
-    <path key="calls" data-k="pointer" d="M30 30h9m-4-4l4 4-4 4" />,
-    block('want', 46, 23, 16, 14),
-    block('want', 66, 23, 16, 14),
+    block('outline', 8, 20, 22, 20),
+    block('outline', 40, 12, 48, 36),
+    <path key="calls" data-paint="arrow" d="M30 30h9m-4-4l4 4-4 4" />,
+    block('task', 46, 23, 16, 14),
+    block('task', 66, 23, 16, 14),
   ],
+  // Three states in a cycle; the last is filled.
   'state-machines': [
-    block('frame', 6, 22, 20, 16),
-    block('frame', 38, 22, 20, 16),
-    block('want', 70, 22, 20, 16),
-    <path key="moves" data-k="pointer" d="M27 30h9m-4-4l4 4-4 4M59 30h9m-4-4l4 4-4 4M80 40v10H16v-9m-4 4l4-4 4 4" />,
+    block('outline', 6, 22, 20, 16),
+    block('outline', 38, 22, 20, 16),
+    block('task', 70, 22, 20, 16),
+    <path key="moves" data-paint="arrow" d="M27 30h9m-4-4l4 4-4 4M59 30h9m-4-4l4 4-4 4M80 40v10H16v-9m-4 4l4-4 4 4" />,
   ],
+  // Three tickets: two ticked off, one with a cross.
   tickets: [10, 27, 44].map((y, n) => (
     <g key={y}>
-      {block('frame', 12, y - 5, 72, 12)}
-      <path data-k="way" d={`M30 ${y + 1}h${[44, 30, 38][n]}`} />
+      {block('outline', 12, y - 5, 72, 12)}
+      <path data-paint="line" d={`M30 ${y + 1}h${[44, 30, 38][n]}`} />
       <path
-        data-k={n < 2 ? 'tick' : 'cross'}
+        data-paint={n < 2 ? 'tick' : 'cross'}
         d={n < 2 ? `M17 ${y + 1}l2.5 2.5 4.5-5` : `M18 ${y - 1.5}l5 5m0-5l-5 5`}
       />
     </g>

@@ -1,6 +1,7 @@
 /**
  * The card that plays a lesson. A lesson is a list of parts. Each stops the run at one moment, highlights `subjects` on
- * the page, and may have a question, a `task` (one action to perform) or a `goal` (a challenge).
+ * the page, and may have a question, a `task` (one action to perform) or a `goal` (a challenge). The `panels` store
+ * holds the page's UI state, including the index of the current part.
  */
 import { TERMS } from '#content/glossary/terms.ts'
 import { LESSONS } from '#content/lessons/index.ts'
@@ -25,7 +26,7 @@ import { markSubjects } from './markSubject.ts'
 import { QuestionBox } from './QuestionBox.tsx'
 import { SubjectPanels } from './SubjectPanel.tsx'
 import { TaskBox } from './TaskBox.tsx'
-import { usePartTexts, useProgress } from './useLesson.ts'
+import { usePartTexts, usePlayedAnswer, useProgress } from './useLesson.ts'
 
 const GoalPanel = lazily(async () => (await import('../challenge/GoalPanel.tsx')).GoalPanel)
 
@@ -53,6 +54,7 @@ function usePanelsOf({ goal }: Part, subjects: readonly Subject[]): void {
   const keepsWholePage = useOpenPanels(({ presenting }) => goal !== undefined && !presenting)
   useLayoutEffect(() => {
     const has = (...kinds: Subject['kind'][]): boolean => hasSubjectKind({ subjects }, ...kinds)
+    // `order` is the panel with the DRF order, which shows the frameworks' shares.
     const used = { apps: false, order: has('share'), cluster: has('agent', 'task'), timeline: has('track', 'bar') }
     panels.setState({ lessonPanels: keepsWholePage ? null : used })
     return () => panels.setState({ lessonPanels: null })
@@ -60,16 +62,15 @@ function usePanelsOf({ goal }: Part, subjects: readonly Subject[]): void {
 }
 
 /** Marks the subjects of the part, or of the chosen answer's outcome, while the run stands there. Returns them. */
-function useSubjects(lesson: Lesson, { part, places }: LessonProgress): readonly Subject[] {
+function useSubjects(lesson: Lesson, { part, places: partPositions }: LessonProgress): readonly Subject[] {
   const app = useApp()
   const words = useWords()
-  const answer = useOpenPanels((panels) => panels.answer)
+  const answer = usePlayedAnswer()
   const currentPart = lesson.parts[part] as Part
-  // `answer.from` is set once the chosen answer has moved the run on to its own stop.
-  const [stop, subjectSource] = answer?.from
-    ? [answer.stop, currentPart.question?.answers?.[answer.index]]
-    : [places[part]?.stop, currentPart]
+  const stop = answer ? answer.stop : partPositions[part]?.stop
+  const subjectSource = answer ? currentPart.question?.answers?.[answer.index] : currentPart
   const subjects = useMemo(() => subjectsOf(subjectSource), [subjectSource])
+  // Another view draws new elements, which have to be marked again.
   const view = useSession((session) => session.view)
   const ordinal = useSession(({ cursor, playing }) =>
     !playing && cursor.ordinal === stop?.ordinal ? cursor.ordinal : null,
@@ -100,10 +101,11 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
   const progress = useProgress(lesson)
   const { part } = progress
   const { title, text, task, question, goal } = lesson.parts[part] as Part
-  const say = usePartTexts(lesson, part)
+  const partText = usePartTexts(lesson, part)
   const subjects = useSubjects(lesson, progress)
-  const [isNextPartMissing, onMissing] = useFlagForPart()
-  useEffect(() => failedNextCount.subscribe(onMissing), [onMissing])
+  // Set when Next finds no further part in this run; each such press raises `failedNextCount`.
+  const [isNextPartMissing, onNextFailed] = useFlagForPart()
+  useEffect(() => failedNextCount.subscribe(onNextFailed), [onNextFailed])
   // Set when the learner presses Play while the part's task is still open.
   const [isHeld, onHeld] = useFlagForPart()
   useEffect(() => syncPlayback(app, lesson, onHeld), [app, lesson, onHeld])
@@ -112,13 +114,13 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
     if (entry) saveReachedPart(learnerProgressStore(app), entry.id, part, lesson.parts.length)
   }, [app, lesson, part])
   // Once an answer has moved the run on, the part's text no longer describes the picture.
-  const isAnswered = useOpenPanels(({ answer }) => Boolean(answer?.from))
+  const isAnswered = usePlayedAnswer() !== null
   const content = (
     <>
-      {isAnswered || say(title) === '' ? null : <h3 className={styles.headline}>{say(title)}</h3>}
-      {isAnswered || say(text) === '' ? null : <p className={styles.text}>{say(text)}</p>}
-      {task ? <TaskBox task={task} state={progress.task} isHeld={isHeld} say={say} /> : null}
-      {question ? <QuestionBox question={question} say={say} /> : null}
+      {isAnswered || partText(title) === '' ? null : <h3 className={styles.headline}>{partText(title)}</h3>}
+      {isAnswered || partText(text) === '' ? null : <p className={styles.text}>{partText(text)}</p>}
+      {task ? <TaskBox task={task} state={progress.task} isHeld={isHeld} say={partText} /> : null}
+      {question ? <QuestionBox question={question} say={partText} /> : null}
     </>
   )
   return (

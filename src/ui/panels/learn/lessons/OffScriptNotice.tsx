@@ -10,8 +10,9 @@ import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { actionLabel } from '../../../acting/actionLabel.ts'
 import { Button } from '../../../widgets/Button.tsx'
-import { useApp, useBranch, useOpenPanels, useWords } from '../../../widgets/context.ts'
+import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import styles from './lesson.module.css'
+import { usePlayedAnswer } from './useLesson.ts'
 
 interface NoticeProps {
   readonly lesson: Lesson
@@ -20,15 +21,14 @@ interface NoticeProps {
   readonly isNextPartMissing: boolean
 }
 
-export function OffScriptNotice({
-  lesson,
-  progress: { part, task, strayActions },
-  isNextPartMissing,
-}: NoticeProps): ReactNode {
+export function OffScriptNotice({ lesson, progress, isNextPartMissing }: NoticeProps): ReactNode {
   const app = useApp()
   const words = useWords(LESSON_TEXTS)
   const document = useBranch((branch) => branch.document)
-  const mayEdit = useOpenPanels(({ answer }) => Boolean(answer?.from)) || isFreePlay(lesson, part)
+  // `strayActions`: trace indexes of the user's actions that the lesson did not ask for.
+  const { part, strayActions } = progress
+  // Playing the answer to a question may itself change the scenario.
+  const mayEdit = usePlayedAnswer() !== null || isFreePlay(lesson, part)
   const isOtherScenario = useMemo(() => !mayEdit && !usesLessonScenario(lesson, document), [mayEdit, lesson, document])
   const isShown = strayActions.length > 0 || isNextPartMissing || isOtherScenario
   const box = useRef<HTMLOutputElement>(null)
@@ -38,15 +38,16 @@ export function OffScriptNotice({
   if (!isShown) return null
   const { trace } = currentBranch(app.store.getState())
   const list = words.list(strayActions.map((i) => actionLabel(words, recordAt(trace, i) as unknown as ActionDraft)))
-  const isNearMiss =
-    task === 'open' && strayActions.every((i) => trace.nameAt(i) === lesson.parts[part]?.task?.solution.do)
+  // A near miss is the kind of action that the open exercise asks for, with the wrong arguments.
+  const expectedAction = lesson.parts[part]?.task?.solution.do
+  const isNearMiss = progress.task === 'open' && strayActions.every((i) => trace.nameAt(i) === expectedAction)
   return (
     <output ref={box} className={styles.apart}>
-      {isOtherScenario ? <p>{words.t('other')}</p> : null}
+      {isOtherScenario ? <p>{words.t('otherCluster')}</p> : null}
       {strayActions.length > 0 && !isOtherScenario ? (
-        <p>{isNearMiss ? words.t('nearMiss') : words.t('apart', { list })}</p>
+        <p>{isNearMiss ? words.t('nearMiss') : words.t('strayActions', { list })}</p>
       ) : null}
-      {isNextPartMissing && !isOtherScenario ? <p>{words.t('over')}</p> : null}
+      {isNextPartMissing && !isOtherScenario ? <p>{words.t('nextPartMissing')}</p> : null}
       <Button onClick={() => returnToLesson(app, lesson, branchNameFromFeatureText(words, LESSON_TEXTS, 'back'))}>
         {words.t(isOtherScenario ? 'toLesson' : 'takeBack')}
       </Button>

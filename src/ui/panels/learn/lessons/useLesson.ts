@@ -30,3 +30,8 @@ export function usePartTexts(lesson: Lesson, part: number): (text: LessonText | 
   useSession((session) => currentBranch(session).revision)
   return partTextFormatter(useWords(), lesson, currentBranch(useApp().store.getState()).trace, part)
 }
+
+/** The learner's answer to the part's question, once it has moved the run on to show its outcome; else null. */
+export function usePlayedAnswer() {
+  return useOpenPanels(({ answer }) => (answer?.from ? answer : null))
+}

@@ -19,7 +19,7 @@ import { CheckField } from '../../../widgets/Field.tsx'
 import { useLesson } from '../../learn/lessons/useLesson.ts'
 import { Privacy, useSharing } from '../dialog/Privacy.tsx'
 import { PublicAddress, useAddress } from '../dialog/PublicAddress.tsx'
-import { stepParts } from '../../learn/editor/newParts.ts'
+import { launchStepParts } from '../../learn/editor/newParts.ts'
 import { type EditorWords, useEditorWords } from '../../learn/editor/useEditor.ts'
 import styles from './handout.module.css'
 import { Sheets } from './Sheets.tsx'
@@ -39,7 +39,7 @@ function lessonOnPage(app: App, words: EditorWords): Lesson {
   // The steps are drawn at the depth that the user sees.
   const { figure, depth } = session.view
   const view = figure === 'overview' ? { figure } : ({ figure: 'sequence', depth } as const)
-  const steps = stepParts(words, trace).map((part) => ({ ...part, view }))
+  const steps = launchStepParts(words, trace).map((part) => ({ ...part, view }))
   const parts = steps.length > 0 ? steps : [{ moment: { ordinal: session.cursor.ordinal } }]
   return { version: 1, kind: 'lesson', title, scenario, parts }
 }
@@ -94,7 +94,7 @@ export function Handout({ about }: { readonly about: string | null }): ReactNode
     <Dialog.Root open onOpenChange={(open) => (open ? undefined : closeDialog(app.panels))}>
       <Dialog.Portal>
         <Dialog.Popup className={styles.handout}>
-          {lesson ? <Paper lesson={lesson} /> : <output>{words.t('dialog.loading')}</output>}
+          {lesson ? <Paper key={about} lesson={lesson} /> : <output>{words.t('dialog.loading')}</output>}
         </Dialog.Popup>
       </Dialog.Portal>
     </Dialog.Root>

@@ -52,6 +52,7 @@ export interface Pictures {
   readonly drawer: ReactNode
 }
 
+/** `lesson` must stay the same while the caller is mounted. */
 export function usePictures(lesson: Lesson): Pictures {
   const prepared = usePrepared(lesson)
   const [drawn, setDrawn] = useState<readonly (Picture | null)[]>([])

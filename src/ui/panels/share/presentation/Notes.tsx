@@ -38,14 +38,15 @@ function Clock({ since }: { readonly since: number }): ReactNode {
   )
 }
 
-/** `here` and `next`: the headlines of this step and of the next. `acts`: the next key press performs an action. */
-function Texts({ here, note, next, acts }: SlideTexts): ReactNode {
+function Texts({ headline, note, next, nextPerformsAction }: SlideTexts): ReactNode {
   const { t, colon } = useWords(PRESENTATION_TEXTS)
   return (
     <>
-      <h2>{here}</h2>
+      <h2>{headline}</h2>
       <p className={styles.note}>{note ?? t('none')}</p>
-      <p className="secondary">{acts ? t('goal') : next === null ? t('last') : `${t('next')}${colon}${next}`}</p>
+      <p className="secondary">
+        {nextPerformsAction ? t('goal') : next === null ? t('last') : `${t('next')}${colon}${next}`}
+      </p>
     </>
   )
 }

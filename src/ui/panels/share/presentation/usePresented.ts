@@ -15,28 +15,29 @@ export function stepPresentation(app: App, lesson: Lesson | null, way: 'forward'
 }
 
 export interface SlideTexts {
-  readonly here: string
+  readonly headline: string
   readonly note: string | null
   /** Headline of the next part; null at the end. */
   readonly next: string | null
   /** Whether the next key press performs an action. */
-  readonly acts: boolean
+  readonly nextPerformsAction: boolean
 }
 
 /** Notes for the current step of a lesson. */
 export function useLessonTexts(lesson: Lesson): SlideTexts {
   const { part, task } = useProgress(lesson)
-  const [say, sayNext] = [usePartTexts(lesson, part), usePartTexts(lesson, part + 1)]
-  const [here, next] = lesson.parts.slice(part)
+  const [partText, nextPartText] = [usePartTexts(lesson, part), usePartTexts(lesson, part + 1)]
+  const [current, next] = lesson.parts.slice(part)
   return {
-    here: say(here?.title ?? here?.text),
-    note: say(here?.notes) || null,
-    next: next ? sayNext(next.title ?? next.text ?? next.question?.text) : null,
-    acts: task === 'open',
+    headline: partText(current?.title ?? current?.text),
+    note: partText(current?.notes) || null,
+    next: next ? nextPartText(next.title ?? next.text ?? next.question?.text) : null,
+    nextPerformsAction: task === 'open',
   }
 }
 
-const STEPS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
+const FORWARD = 1
+type StepNumber = 0 | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12
 
 /** Without a lesson, the slides are the twelve numbered messages of a task's launch. Step 0 precedes the first. */
 export function useStepTexts(): SlideTexts {
@@ -44,15 +45,17 @@ export function useStepTexts(): SlideTexts {
   const { playback, store } = useApp()
   const { ordinal } = useThrottledCursor('atOnce')
   const { trace } = currentBranch(store.getState())
-  const to = playback.launchStep(1)
-  const launchSteps = launchStepsIn(trace)
-  const sent = launchSteps.at(ordinal)
-  const step = (sent < 0 ? undefined : STEPS[trace.stepOf(sent)]) ?? 0
-  const following = to === null ? undefined : STEPS[to.step ?? trace.stepOf(launchSteps.at(to.ordinal))]
+  const stepNumberAt = (record: number): number => {
+    const lastStepMessage = launchStepsIn(trace).at(record)
+    return lastStepMessage < 0 ? 0 : trace.stepOf(lastStepMessage)
+  }
+  const headlineOf = (step: number): string => t(`step.${step as StepNumber}.headline`) // -- the trace has no others
+  // Where the next key press would take the cursor; this call does not move it.
+  const nextStop = playback.launchStep(FORWARD)
   return {
-    here: t(`step.${step}.headline`),
+    headline: headlineOf(stepNumberAt(ordinal)),
     note: null,
-    next: following === undefined ? null : t(`step.${following}.headline`),
-    acts: false,
+    next: nextStop && headlineOf(nextStop.step ?? stepNumberAt(nextStop.ordinal)),
+    nextPerformsAction: false,
   }
 }

@@ -3,11 +3,11 @@ import type { ReactNode } from 'react'
 import styles from './decide.module.css'
 import { useDecideWords } from './decideWords.ts'
 
-export function Layer({ of }: { readonly of: 'application' | 'service' | 'core' }): ReactNode {
+export function LayerLabel({ layer }: { readonly layer: 'application' | 'service' | 'core' }): ReactNode {
   const { t } = useDecideWords()
   return (
     <span className={styles.layer} aria-hidden="true">
-      {t(`layer.${of}`)}
+      {t(`layer.${layer}`)}
     </span>
   )
 }

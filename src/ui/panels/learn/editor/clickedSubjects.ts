@@ -1,0 +1,62 @@
+/** Translates what a lesson's author has clicked or selected into a subject: the thing that the lesson highlights. */
+import type { DisplayedRun } from '#derive/lessons/lessonSubject.ts'
+import type { Subject } from '#model/lesson/document.ts'
+import type { Highlight } from '#store/session/highlight.ts'
+import type { Selection } from '#store/session/session.ts'
+
+export function highlightedSubject({ task, agent, owner }: Highlight): Subject | null {
+  if (task !== null) return { kind: 'task', id: task }
+  if (agent !== null) return { kind: 'agent', id: agent }
+  return owner && (owner.app === null ? { kind: 'share', id: owner.framework } : { kind: 'app', id: owner.app })
+}
+
+/** The timeline highlights the same tasks as the cluster picture; a click there means the task's bar. */
+export function asTimelineSubject(subject: Subject | null): Subject | null {
+  return subject?.kind === 'task' ? { kind: 'bar', id: subject.id } : subject
+}
+
+/** The track at a viewport y. Found by position, because an overlay receives the timeline's pointer events. */
+export function trackAt(y: number): Subject | null {
+  const row = [...document.querySelectorAll<SVGElement>('[data-timeline] [data-track]')].find((one) => {
+    const { top, bottom } = one.getBoundingClientRect()
+    return top <= y && y <= bottom
+  })
+  const { track, kind = '' } = row?.dataset ?? {}
+  // A lesson cannot name the track of one instance, the sum of the remaining apps, or the heading of a compared run.
+  const isPickable = !['instance', 'rest', 'side'].includes(kind)
+  return track && isPickable ? { kind: 'track', id: track } : null
+}
+
+/** The subject for a click on a share, a lane's head, or a state in a chart. */
+export function clickedSubject(target: Element): Subject | null {
+  const valueOf = (name: string): string | undefined => target.closest(`[${name}]`)?.getAttribute(name) ?? undefined
+  const [share, machine, state] = ['data-share', 'data-machine', 'data-chart-state'].map(valueOf)
+  if (share) return { kind: 'share', id: share }
+  const lane = valueOf('data-lane')
+  if (lane && !target.closest('button')) return { kind: 'lane', id: lane }
+  // A group of states is a button: clicking it expands the group and picks nothing.
+  return machine && state && !target.closest('button') ? { kind: 'chart', id: machine, state } : null
+}
+
+export function selectedSubject(selection: Selection | null): Subject | null {
+  return (
+    selection &&
+    (selection.kind === 'record' ? { kind: 'row', ordinal: selection.ordinal } : { kind: 'lane', id: selection.id })
+  )
+}
+
+/** The subject for a row's element, and the record at which the row is complete. */
+export function rowSubject(
+  { model, cursor }: DisplayedRun,
+  element: Element,
+): { readonly subject: Subject; readonly stop: number | undefined } | null {
+  const records = (element.getAttribute('data-records') ?? '').split(' ').filter(Boolean).map(Number)
+  const body = model.bodyAt(element.closest('[data-chapter]')?.getAttribute('data-chapter') ?? '', cursor)
+  const rowOf = (record: number) => {
+    const rowIndex = body.indexOf(record)
+    return body.slice(rowIndex, rowIndex + 1)[0]
+  }
+  // Rows can share records, so prefer a record that leads back to the clicked row.
+  const ordinal = records.findLast((record) => rowOf(record)?.id === element.getAttribute('data-row')) ?? records.at(-1)
+  return ordinal === undefined ? null : { subject: { kind: 'row', ordinal }, stop: rowOf(ordinal)?.stop }
+}
