@@ -1,8 +1,12 @@
 // @vitest-environment happy-dom
 import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
-import { screen } from '@testing-library/react'
-import { expect, it } from 'vitest'
+import { act, screen } from '@testing-library/react'
+import { expect, it, vi } from 'vitest'
 import { fill, renderInApp } from '../../../render.fixture.tsx'
+import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
+import { useStore } from 'zustand'
+import { useThumbnails } from './Picture.tsx'
+import { searchStore } from './sweepSearch.ts'
 import { SweepDialog } from './SweepDialog.tsx'
 
 const { en } = SWEEP_TEXTS
@@ -24,4 +28,26 @@ it('reports an error in the expression or in a path as plain text, and cannot st
   fill(field(en.path), '/nowhere/at/all')
   expect(screen.getByRole('alert').textContent).toContain('/nowhere/at/all')
   expect(start().disabled).toBe(true)
+})
+
+it('shows the task state that it searches for, after "any state" of another condition', async () => {
+  const { user } = await renderInApp(<SweepDialog about={null} />)
+  const state = () => screen.getByRole<HTMLSelectElement>('combobox', { name: en.state })
+  await user.selectOptions(screen.getAllByRole('combobox')[0], 'lostStatus')
+  await user.selectOptions(state(), '')
+  await user.selectOptions(screen.getAllByRole('combobox')[0], 'task')
+  expect(state().value).toBe('TASK_FAILED')
+})
+
+it('simulates up to twelve thumbnails for each search', async () => {
+  const run = vi.spyOn(OffscreenRuns.prototype, 'run').mockResolvedValue(null)
+  const Thumbnails = () => useThumbnails(useStore(searchStore).sweep?.runs ?? []).size
+  await renderInApp(<Thumbnails />)
+  for (const total of [12, 24]) {
+    const runs = Array.from({ length: 13 }, () => ({ document: {}, hit: {} }))
+    await act(async () => searchStore.setState({ sweep: { runs } }))
+    expect(run).toHaveBeenCalledTimes(total)
+  }
+  run.mockRestore()
+  act(() => searchStore.setState({ sweep: null }))
 })

@@ -1,0 +1,83 @@
+// @vitest-environment happy-dom
+import { SIMPLIFICATIONS_TEXTS } from '#content/locales/features/simplifications.ts'
+import { bcsCluster, gameProcess } from '#content/scenarios/bcs.ts'
+import { openScenarioInput } from '#store/links/opening.ts'
+import { MESSAGE_ENTRIES } from '#model/messages/index.ts'
+import { act, screen } from '@testing-library/react'
+import { expect, it } from 'vitest'
+import { useSession } from '../../../widgets/context.ts'
+import { renderInApp } from '../../../render.fixture.tsx'
+import { OfferWhy } from '../../explain/why/OfferWhy.tsx'
+import { useShownMachine } from '../machine/useShownMachine.ts'
+import { Fields } from './Fields.tsx'
+import { Inspector } from './Inspector.tsx'
+import { Receipt } from './Receipt.tsx'
+
+it('explains in Chinese where the simulation is simpler than Mesos', async () => {
+  const { receipt } = MESSAGE_ENTRIES.find((entry) => entry.receipt.simplified !== undefined)
+  await renderInApp(<Receipt receipt={receipt} />, { lang: 'zh' })
+  const text = screen.getByRole('region').textContent
+  const { en, zh } = SIMPLIFICATIONS_TEXTS
+  expect(text).toContain(zh[Object.keys(en).find((key) => en[key] === receipt.simplified)])
+  expect(text).not.toContain(receipt.simplified)
+})
+
+it('does not count hidden ids towards the limit of fields', async () => {
+  const ids = Object.fromEntries(Array.from({ length: 30 }, (_, n) => [`update${n}`, { uuid: 'u' }]))
+  await renderInApp(<Fields body={{ ...ids, state: 'TASK_LOST' }} />)
+  expect(screen.getByRole('definition').textContent).toBe('TASK_LOST')
+})
+
+/** Renders a panel at the end of a changed `first-app`, with the first message of a name selected. */
+async function renderSelected(panel, message: string, changes: object) {
+  const OnceSelected = () => (useSession(({ selection }) => selection) ? panel : null)
+  const { app, work, branch } = await renderInApp(<OnceSelected />)
+  await act(async () => {
+    expect(openScenarioInput(app.opener, { ...branch().document, ...changes })).toEqual([])
+    work()
+    const { trace } = branch()
+    app.playback.jumpToRecord(trace.count - 1)
+    const ordinal = trace.at.findIndex((_, i) => trace.typeOf(i) === 'sent' && trace.nameAt(i) === message)
+    app.intents.select({ kind: 'record', ordinal })
+  })
+  return app
+}
+
+it.each([
+  [1, false],
+  [2, true],
+])(
+  'shows Marathon’s checks on an ACCEPT only while an instance still waits (%i wanted)',
+  async (instances, isShown) => {
+    const app = { id: '/a', cmd: 'sleep 99', cpus: 1, mem: 128, instances }
+    await renderSelected(<Inspector />, 'ACCEPT', {
+      actions: [{ atMs: 8400, do: 'submitApp', framework: 'marathon', app }],
+    })
+    expect(screen.queryByRole('table') !== null).toBe(isShown)
+  },
+)
+
+it('explains the selected offer, however many newer ones there are', async () => {
+  await renderSelected(<OfferWhy />, 'DECLINE', {
+    agents: [{ id: 'node', count: 4 }],
+    frameworks: [{ id: 'b', kind: 'batch', refuseMs: 0 }],
+    actions: [],
+    untilMs: 20_000,
+  })
+  expect(screen.getByRole<HTMLSelectElement>('combobox').selectedIndex).toBe(60)
+})
+
+it('does not take the state machine of a process with a longer name', async () => {
+  const actions = ['game1', 'game', 'game2'].map((name) => {
+    const process = { ...gameProcess(), metadata: { name, namespace: 'play' } }
+    return { atMs: 4000, do: 'submitProcess', framework: 'bcs', process }
+  })
+  const Shown = () => <output>{useShownMachine().machineId}</output>
+  const app = await renderSelected(<Shown />, 'SUBSCRIBE', {
+    ...bcsCluster({ checkPhaseMs: 0 }),
+    actions,
+    untilMs: 5000,
+  })
+  act(() => app.highlight.setOwner({ framework: 'bcs', app: 'game' }))
+  expect(screen.getByRole('status').textContent).toBe('bcs/app:game')
+})
