@@ -1,16 +1,6 @@
 import { bcsCluster, gameProcess } from '../scenarios/bcs.ts'
-import {
-  arrived,
-  both,
-  CURRENT_ROW,
-  highlight,
-  lastRowMatching,
-  lesson,
-  prediction,
-  sent,
-  taskStateSeenBy,
-  userAction,
-} from './events.ts'
+import { arrived, sent, taskStateSeenBy, userAction } from './events.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 const GAME = gameProcess({ process: { startGracePeriod: 1, reloadCmd: './reload.sh' } })
 
@@ -56,7 +46,7 @@ export const BCS_PROCESS = lesson({
       moment: arrived('launchTaskGroup'),
       // Without the client, a phone has room for the lanes of process-executor and process-daemon.
       view: { hidden: [...HIDDEN_LANES, 'client'] },
-      subjects: [lastRowMatching(sent('LAUNCH_GROUP')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('LAUNCH_GROUP')), CURRENT_ROW],
       title: both('LaunchTaskgroup', 'LaunchTaskgroup：启动任务组'),
       text: both(
         "The scheduler has accepted an offer, and the agent has started process-executor. The event LAUNCH_GROUP becomes the executor's call LaunchTaskgroup. Each task of the group describes one process.",
@@ -78,7 +68,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('GET /process/{id}/status'),
-      subjects: [lastRowMatching(sent('StartCmd')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('StartCmd')), CURRENT_ROW],
       title: both('InspectProcessStatus', 'InspectProcessStatus：查询状态'),
       text: both(
         'The daemon has run StartCmd, but it never calls back. The executor asks for the status once a second, and reports each change to Mesos as a status update.',
@@ -91,7 +81,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('acknowledged', { to: 'executor:*' }),
-      subjects: [lastRowMatching(sent('UPDATE', { to: 'node-1' })), lastRowMatching(sent('ACKNOWLEDGED')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('UPDATE', { to: 'node-1' })), lastRowOf(sent('ACKNOWLEDGED')), CURRENT_ROW],
       title: both('AckTaskStatusMessage', 'AckTaskStatusMessage：确认状态更新'),
       text: both(
         'The agent has stored the update TASK_STARTING and acknowledged it. AckTaskStatusMessage tells the executor that it need not send this update again.',
@@ -121,7 +111,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('frameworkMessage', { to: 'executor:*' }),
-      subjects: [lastRowMatching(sent('MESSAGE', { to: 'master' })), CURRENT_ROW],
+      subjects: [lastRowOf(sent('MESSAGE', { to: 'master' })), CURRENT_ROW],
       title: both('ReloadTasks', 'ReloadTasks：重新加载'),
       text: both(
         'Mesos has no call for a reload. The scheduler sends a MESSAGE, which master and agent pass on unread, and the executor turns it into ReloadTasks. This too follows the design: the code does not handle such messages.',
@@ -134,7 +124,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('exit', { to: 'daemon:*' }),
-      subjects: [lastRowMatching(sent('ReloadCmd')), lastRowMatching(sent('UPDATE', { to: 'node-1' })), CURRENT_ROW],
+      subjects: [lastRowOf(sent('ReloadCmd')), lastRowOf(sent('UPDATE', { to: 'node-1' })), CURRENT_ROW],
       title: both('The reload command has finished', 'ReloadCmd 执行完毕'),
       text: both(
         'The daemon ran ReloadCmd, and this “exit” is the end of that command. The process itself kept running, so Mesos only hears TASK_RUNNING once more.',
@@ -152,7 +142,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('frameworkMessage', { to: 'executor:*' }),
-      subjects: [lastRowMatching(sent('MESSAGE', { to: 'master' })), CURRENT_ROW],
+      subjects: [lastRowOf(sent('MESSAGE', { to: 'master' })), CURRENT_ROW],
       title: both('RestartTasks', 'RestartTasks：重启'),
       text: both(
         'Another MESSAGE takes the same path. The daemon will stop the process and start it again. The task keeps its id, its agent and its resources, so no offer is needed.',
@@ -183,7 +173,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('shutdown', { to: 'executor:*' }),
-      subjects: [lastRowMatching(sent('SHUTDOWN', { to: 'master' })), CURRENT_ROW],
+      subjects: [lastRowOf(sent('SHUTDOWN', { to: 'master' })), CURRENT_ROW],
       title: both('Shutdown', 'Shutdown：关闭执行器'),
       text: both(
         "BCS stops a process by shutting down its executor. This agent allows the executor one minute (executor_shutdown_grace_period) before it kills it; Mesos' default is 5 seconds.",
@@ -196,7 +186,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('StopCmd'),
-      subjects: [lastRowMatching(sent('PUT /process/{id}/stop/{timeout}')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('PUT /process/{id}/stop/{timeout}')), CURRENT_ROW],
       title: both('StopProcess', 'StopProcess：停止进程'),
       text: both(
         'The daemon runs StopCmd. If the process is still there after the timeout, 10 seconds here, it is killed.',
@@ -229,7 +219,7 @@ export const BCS_PROCESS = lesson({
         experiment: {
           actions: [{ do: 'submitProcess', framework: 'bcs', process: FAILING }],
           moment: taskStateSeenBy('TASK_FAILED', 'master'),
-          subjects: [lastRowMatching(sent('GET /process/{id}/status')), CURRENT_ROW],
+          subjects: [lastRowOf(sent('GET /process/{id}/status')), CURRENT_ROW],
         },
         explanation: both(
           'The daemon never calls back. The executor asks, finds that the process has stopped, and reports TASK_FAILED.',

@@ -1,5 +1,6 @@
 import { submitApp } from '../appActions.ts'
-import { arrived, both, CURRENT_ROW, highlight, lastRowMatching, lesson, sent, userAction } from './events.ts'
+import { arrived, sent, userAction } from './events.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson } from './parts.ts'
 
 /**
  * Crashes of master and schedulers, and the components that survive them. Source: docs/reference/mesos.md#sequences,
@@ -60,8 +61,8 @@ export const CRASHES = lesson({
     {
       moment: { type: 'state', where: { of: 'agent-1' } },
       subjects: [
-        lastRowMatching({ type: 'timer', where: { of: 'driver:marathon', name: 'zkSessionTimeout', what: 'fired' } }),
-        lastRowMatching({ type: 'state', where: { of: 'marathon', to: 'abdicating' } }),
+        lastRowOf({ type: 'timer', where: { of: 'driver:marathon', name: 'zkSessionTimeout', what: 'fired' } }),
+        lastRowOf({ type: 'state', where: { of: 'marathon', to: 'abdicating' } }),
         highlight('state', 'agent-1'),
         highlight('agent', 'agent-1'),
       ],
@@ -96,7 +97,7 @@ export const CRASHES = lesson({
     {
       moment: { type: 'state', where: { of: 'marathon', to: 'leading.registered' } },
       subjects: [
-        lastRowMatching(sent('SUBSCRIBE', { from: 'driver:marathon' })),
+        lastRowOf(sent('SUBSCRIBE', { from: 'driver:marathon' })),
         highlight('track', 'marathon'),
         highlight('track', '/web'),
       ],
@@ -118,7 +119,7 @@ export const CRASHES = lesson({
     {
       moment: { afterMs: 5000 },
       subjects: [
-        lastRowMatching({ type: 'timer', where: { name: 'failoverTimeout', what: 'armed' } }),
+        lastRowOf({ type: 'timer', where: { name: 'failoverTimeout', what: 'armed' } }),
         highlight('agent', 'agent-1'),
       ],
       title: both('A one-week timeout', '一周的超时时间'),
@@ -138,7 +139,7 @@ export const CRASHES = lesson({
     },
     {
       moment: { afterMs: 3000 },
-      subjects: [lastRowMatching(sent('SUBSCRIBE', { from: 'driver:marathon' })), highlight('app', '/web')],
+      subjects: [lastRowOf(sent('SUBSCRIBE', { from: 'driver:marathon' })), highlight('app', '/web')],
       title: both('Marathon is back in time', 'Marathon 及时恢复'),
       text: both(
         'Marathon subscribed with its stored framework id, which cancels the timeout, and found {app} running. batch never set a failover timeout, and the default is 0 seconds.',
@@ -157,8 +158,8 @@ export const CRASHES = lesson({
     {
       moment: { afterMs: 1000 },
       subjects: [
-        lastRowMatching({ type: 'timer', where: { name: 'failoverTimeout', what: 'fired' } }),
-        lastRowMatching(sent('ShutdownFrameworkMessage')),
+        lastRowOf({ type: 'timer', where: { name: 'failoverTimeout', what: 'fired' } }),
+        lastRowOf(sent('ShutdownFrameworkMessage')),
         CURRENT_ROW,
       ],
       title: both('A zero timeout expires immediately', '零秒的超时立即到期'),

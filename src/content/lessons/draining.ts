@@ -1,5 +1,6 @@
 import { submitApp } from '../appActions.ts'
-import { arrived, both, CURRENT_ROW, highlight, lesson, nthSincePreviousPart, sent, userAction } from './events.ts'
+import { arrived, nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
+import { both, CURRENT_ROW, highlight, lesson } from './parts.ts'
 
 /** A machine is drained for repair, and with it both copies of an app. Source: docs/reference/mesos.md#agent-states. */
 export const DRAINING = lesson({
@@ -61,7 +62,7 @@ export const DRAINING = lesson({
       ),
     },
     {
-      moment: nthSincePreviousPart(2, task('TASK_KILLED', 'client')),
+      moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_KILLED', 'client')),
       subjects: [CURRENT_ROW, highlight('track', '/shop')],
       title: both('The shop is down', '商店中断服务'),
       text: both(
@@ -71,7 +72,7 @@ export const DRAINING = lesson({
       notes: both('Count the seconds until the shop is back.', '数一数过了几秒商店才重新开张。'),
     },
     {
-      moment: nthSincePreviousPart(2, task('TASK_RUNNING', 'client')),
+      moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_RUNNING', 'client')),
       subjects: [highlight('track', '/shop'), highlight('agent', 'node-1'), highlight('agent', 'node-2')],
       title: both('It comes back on the other agent', '在另一个代理节点上恢复'),
       text: both(
@@ -94,7 +95,7 @@ export const DRAINING = lesson({
               { do: 'reactivateAgent', agent: 'node-1' },
               { do: 'drainAgent', agent: 'node-2' },
             ],
-            moment: nthSincePreviousPart(2, task('TASK_KILLED', 'client')),
+            moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_KILLED', 'client')),
             subjects: [highlight('track', '/shop')],
           },
           {

@@ -1,4 +1,5 @@
-import { arrived, both, CURRENT_ROW, lastRowMatching, lesson, prediction, sent } from './events.ts'
+import { arrived, sent } from './events.ts'
+import { both, CURRENT_ROW, lastRowOf, lesson, prediction } from './parts.ts'
 
 /** The path of a task through the two drivers, with the names of the source. Source: sched.cpp, master.cpp, slave.cpp, exec.cpp. */
 export const DRIVER_PATH = lesson({
@@ -31,7 +32,7 @@ export const DRIVER_PATH = lesson({
     {
       moment: arrived('addFramework'),
       view: { depth: 2, follow: { kind: 'instance', id: 'job' } },
-      subjects: [lastRowMatching(sent('SUBSCRIBE')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('SUBSCRIBE')), CURRENT_ROW],
       title: both('1. An event triggers an allocation', '1. 事件触发资源分配'),
       text: both(
         'The scheduler registers through MesosSchedulerDriver, the Mesos library that talks to the master for it. The master tells its allocator: addFramework. That triggers an allocation, as a new agent would.',
@@ -44,7 +45,7 @@ export const DRIVER_PATH = lesson({
     },
     {
       moment: arrived('ResourceOffersMessage'),
-      subjects: [lastRowMatching(sent('offerCallback')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('offerCallback')), CURRENT_ROW],
       title: both('2. ResourceOffersMessage reaches the driver', '2. ResourceOffersMessage 到达驱动'),
       text: both(
         'The allocator has chosen this framework: offerCallback. The master sends the offer to MesosSchedulerDriver. There the SchedulerProcess receives it, an actor that handles one message at a time. The circled numbers are the 12 steps of lesson 1.',
@@ -105,7 +106,7 @@ export const DRIVER_PATH = lesson({
     },
     {
       moment: arrived('RunTaskMessage', { to: 'execdriver:*' }),
-      subjects: [lastRowMatching(sent('RegisterExecutorMessage')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('RegisterExecutorMessage')), CURRENT_ROW],
       title: both('7. The agent passes it to the executor’s driver', '7. 代理节点把它转给执行器的驱动'),
       text: both(
         'MesosExecutorDriver has registered with the agent. Its actor, the ExecutorProcess, now gets the queued RunTaskMessage. An executor on the HTTP API gets the event LAUNCH instead.',
@@ -139,8 +140,8 @@ export const DRIVER_PATH = lesson({
           actions: [{ do: 'submitTasks', framework: 'batch', tasks: [{ id: 'next', cpus: 1, mem: 128, runMs: null }] }],
           moment: arrived('launchTask'),
           subjects: [
-            lastRowMatching(sent('ResourceOffersMessage')),
-            lastRowMatching(sent('RunTaskMessage', { from: 'master' })),
+            lastRowOf(sent('ResourceOffersMessage')),
+            lastRowOf(sent('RunTaskMessage', { from: 'master' })),
             CURRENT_ROW,
           ],
         },

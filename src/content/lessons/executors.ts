@@ -1,16 +1,6 @@
 import { gameProcess } from '../scenarios/bcs.ts'
-import {
-  arrived,
-  both,
-  CURRENT_ROW,
-  highlight,
-  lastRowMatching,
-  lesson,
-  nthSincePreviousPart,
-  sent,
-  taskStateSeenBy,
-  userAction,
-} from './events.ts'
+import { arrived, nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson } from './parts.ts'
 
 /** Command executor, custom executor, BCS process-executor with its daemon, and a stop with grace. Source: docs/reference/bcs.md#shutdown-grace, #timelines. */
 export const EXECUTORS = lesson({
@@ -69,7 +59,7 @@ export const EXECUTORS = lesson({
     },
     {
       moment: sent('launchTask'),
-      subjects: [lastRowMatching(sent('RegisterExecutorMessage')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('RegisterExecutorMessage')), CURRENT_ROW],
       title: both('The command executor', '命令执行器'),
       text: both(
         'The task only named a command. So the agent has started a command executor for it, in a container with 0.1 CPU and 32 MB extra, which the master does not count. The task waited until that executor had registered.',
@@ -92,7 +82,7 @@ export const EXECUTORS = lesson({
     },
     {
       moment: nthSincePreviousPart(2, sent('launchTask')),
-      subjects: [lastRowMatching(sent('RegisterExecutorMessage')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('RegisterExecutorMessage')), CURRENT_ROW],
       title: both('A custom executor', '自定义执行器'),
       text: both(
         'The second framework brings its own executor. Both of its tasks were queued on the agent until that one executor had registered.',
@@ -104,7 +94,7 @@ export const EXECUTORS = lesson({
       ),
     },
     {
-      moment: { ...task('TASK_RUNNING', 'scheduler', { framework: 'custom' }), nth: 2 },
+      moment: { ...taskStateSeenBy('TASK_RUNNING', 'scheduler', { framework: 'custom' }), nth: 2 },
       title: both('Two tasks in one executor', '一个执行器，两个任务'),
       text: both(
         'Both are running, and neither reported TASK_STARTING: the executor decides which states to report. Next comes BCS, Tencent’s BlueKing Container Service, which goes a step further.',
@@ -187,7 +177,7 @@ export const EXECUTORS = lesson({
     },
     {
       moment: taskStateSeenBy('TASK_RUNNING', 'scheduler', { framework: 'bcs' }),
-      subjects: [lastRowMatching(sent('StartCmd')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('StartCmd')), CURRENT_ROW],
       title: both('Running, reported late', '已在运行，但上报较晚'),
       text: both(
         'The daemon checks its processes only every few seconds, so TASK_RUNNING arrives {elapsed} after the start. Now stop the process. This one ignores its stop command.',
@@ -205,7 +195,7 @@ export const EXECUTORS = lesson({
     },
     {
       moment: arrived('PUT /process/{id}/stop/{timeout}'),
-      subjects: [lastRowMatching(sent('shutdown')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('shutdown')), CURRENT_ROW],
       title: both('First, a graceful stop', '先尝试正常停止'),
       text: both(
         'The shutdown has reached the executor through the master and the agent. The executor asks the daemon to stop the process, with a grace period of 10 seconds.',

@@ -1,21 +1,9 @@
 import type { FrameworkDocument } from '#model/scenario/document.ts'
-import {
-  arrived,
-  both,
-  CURRENT_ROW,
-  highlight,
-  lastRowMatching,
-  lesson,
-  nthSincePreviousPart,
-  sent,
-  taskStateSeenBy,
-  userAction,
-} from './events.ts'
+import { arrived, nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson } from './parts.ts'
 
 /** The newest status update of each framework. */
-const BOTH_UPDATES = ['driver:aware', 'driver:unaware'].map((to) =>
-  lastRowMatching(arrived('StatusUpdateMessage', { to })),
-)
+const BOTH_UPDATES = ['driver:aware', 'driver:unaware'].map((to) => lastRowOf(arrived('StatusUpdateMessage', { to })))
 
 const PATIENT = {
   kind: 'batch',
@@ -62,7 +50,7 @@ export const LOST_AND_FOUND = lesson({
       ),
     },
     {
-      subjects: [lastRowMatching(sent('PingSlaveMessage')), highlight('agent', 'agent-1')],
+      subjects: [lastRowOf(sent('PingSlaveMessage')), highlight('agent', 'agent-1')],
       title: both('Everything is fine', '一切正常'),
       text: both(
         'The master pings the agent every 15 seconds. What happens to the two tasks if the network between them fails?',

@@ -1,6 +1,6 @@
 /** Opened by the story's "Crash the master": its run, with a crash while the first status update is on its way. */
 import { FIRST_APP } from '../scenarios/first-app.ts'
-import { CURRENT_ROW, highlight, lastRowMatching, lesson } from './events.ts'
+import { CURRENT_ROW, highlight, lastRowOf, lesson } from './parts.ts'
 
 const { untilMs: _untilMs, actions = [], ...cluster } = FIRST_APP
 
@@ -23,7 +23,7 @@ export const LOST_REPORT = lesson({
     },
     {
       moment: { type: 'delivered', where: { name: 'SlaveReregisteredMessage' } },
-      subjects: [lastRowMatching({ type: 'state', where: { of: 'marathon', to: 'abdicating' } }), CURRENT_ROW],
+      subjects: [lastRowOf({ type: 'state', where: { of: 'marathon', to: 'abdicating' } }), CURRENT_ROW],
       title: { en: 'A new master takes over', zh: '新的管理节点接手' },
       text: {
         en: 'The new master knows no tasks. It learns about /my-app from the agent, which registers again. Marathon exits on purpose when the master changes, and is restarted 15 s later.',

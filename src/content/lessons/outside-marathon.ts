@@ -1,16 +1,6 @@
 import { submitApp } from '../appActions.ts'
-import {
-  both,
-  CURRENT_ROW,
-  filterInstalled,
-  highlight,
-  lastRowMatching,
-  lesson,
-  nthSincePreviousPart,
-  prediction,
-  sent,
-  userAction,
-} from './events.ts'
+import { filterInstalled, nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 const AGENT_RESOURCES = 'cpus:8;mem:8192;ports:[31000-32000]'
 
@@ -36,7 +26,7 @@ export const OUTSIDE_MARATHON = lesson({
   parts: [
     {
       moment: { atMs: 2000 },
-      subjects: [lastRowMatching(sent('ResourceOffersMessage')), highlight('agent', 'agent-1')],
+      subjects: [lastRowOf(sent('ResourceOffersMessage')), highlight('agent', 'agent-1')],
       title: both('Eight CPUs are free, three are needed', '八个 CPU 空闲，需要三个'),
       text: both(
         'Marathon runs in the role dev, and an operator has given that role a quota: compare the offer with the agent. An app with three instances of 1 CPU is coming. Will they all run?',
@@ -48,7 +38,7 @@ export const OUTSIDE_MARATHON = lesson({
       ),
     },
     {
-      moment: nthSincePreviousPart(2, task('TASK_RUNNING', 'client')),
+      moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_RUNNING', 'client')),
       subjects: [highlight('app', '/web'), highlight('agent', 'agent-1')],
       title: both('Only {running:/web} of 3 are running', '3 个实例只运行了 {running:/web} 个'),
       text: both(
@@ -62,7 +52,7 @@ export const OUTSIDE_MARATHON = lesson({
     },
     {
       moment: filterInstalled('marathon', { role: 'dev', agent: 'agent-1' }),
-      subjects: [lastRowMatching(sent('ResourceOffersMessage')), CURRENT_ROW, highlight('agent', 'agent-1')],
+      subjects: [lastRowOf(sent('ResourceOffersMessage')), CURRENT_ROW, highlight('agent', 'agent-1')],
       title: both('An offer without CPUs', '没有 CPU 的邀约'),
       text: both(
         'Six CPUs are idle, yet the offer has none: the allocator trims offers to what the role’s limit allows. All Marathon can report is “insufficient CPUs”.',
@@ -98,7 +88,7 @@ export const OUTSIDE_MARATHON = lesson({
     },
     {
       moment: sent('LostSlaveMessage'),
-      subjects: [CURRENT_ROW, lastRowMatching(sent('LostSlaveMessage')), highlight('track', '/web')],
+      subjects: [CURRENT_ROW, lastRowOf(sent('LostSlaveMessage')), highlight('track', '/web')],
       title: both('Marathon is the last to know', 'Marathon 最后才知道'),
       text: both(
         'For {elapsed}, Marathon showed the app as running, because nobody had told it otherwise. Only now does the master give up on the agent, and the news is still on its way.',
@@ -130,8 +120,8 @@ export const OUTSIDE_MARATHON = lesson({
         correct: 2,
         experiment: {
           actions: [{ do: 'healLink', between: ['agent-1', 'master'] }],
-          moment: nthSincePreviousPart(3, task('TASK_KILLED', 'scheduler')),
-          subjects: [lastRowMatching(sent('KILL')), CURRENT_ROW],
+          moment: nthSincePreviousPart(3, taskStateSeenBy('TASK_KILLED', 'scheduler')),
+          subjects: [lastRowOf(sent('KILL')), CURRENT_ROW],
         },
         explanation: both(
           'They ran all along. Marathon has replaced them, so it kills them as soon as it hears of them again.',

@@ -1,15 +1,5 @@
-import {
-  arrived,
-  both,
-  CURRENT_ROW,
-  highlight,
-  lesson,
-  nthSincePreviousPart,
-  prediction,
-  sent,
-  taskStateSeenBy,
-  userAction,
-} from './events.ts'
+import { arrived, nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
+import { both, CURRENT_ROW, highlight, lesson, prediction } from './parts.ts'
 
 /**
  * Quota: guarantees are served first, resources are held back for them, and limits are enforced. Source:
@@ -119,7 +109,7 @@ export const QUOTA = lesson({
       ),
     },
     {
-      moment: { ...task('TASK_RUNNING', 'scheduler', { framework: 'prod' }), nth: 2 },
+      moment: { ...taskStateSeenBy('TASK_RUNNING', 'scheduler', { framework: 'prod' }), nth: 2 },
       title: both('prod launches without waiting', 'prod 无需等待即可启动'),
       text: both(
         'prod’s tasks have arrived, and {tasks:prod} of them start right away. No task was killed for them: Mesos does not preempt for quota. It waits until resources are free, then holds them back.',

@@ -1,16 +1,6 @@
 import { submitApp } from '../appActions.ts'
-import {
-  arrived,
-  both,
-  CURRENT_ROW,
-  highlight,
-  lastRowMatching,
-  lesson,
-  nthSincePreviousPart,
-  sent,
-  taskStateSeenBy,
-  userAction,
-} from './events.ts'
+import { arrived, nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson } from './parts.ts'
 
 /** Health, a rolling upgrade, and backoff. Source: docs/reference/marathon.md#apps, #backoff. */
 export const ROLLING_UPGRADES = lesson({
@@ -76,7 +66,7 @@ export const ROLLING_UPGRADES = lesson({
       ),
     },
     {
-      moment: nthSincePreviousPart(2, task('TASK_RUNNING', 'client')),
+      moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_RUNNING', 'client')),
       subjects: [CURRENT_ROW, highlight('app', '/web')],
       title: both('Running is not the same as healthy', '运行中不等于健康'),
       text: both(
@@ -150,7 +140,7 @@ export const ROLLING_UPGRADES = lesson({
       ),
     },
     {
-      moment: nthSincePreviousPart(2, task('TASK_FAILED', 'client')),
+      moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_FAILED', 'client')),
       subjects: [CURRENT_ROW, highlight('track', '/web')],
       title: both('The new release fails', '新版本启动失败'),
       text: both(
@@ -164,7 +154,7 @@ export const ROLLING_UPGRADES = lesson({
     },
     {
       moment: arrived('instance_changed_event'),
-      subjects: [lastRowMatching({ type: 'timer', where: { name: 'backoff*', what: 'armed' } })],
+      subjects: [lastRowOf({ type: 'timer', where: { name: 'backoff*', what: 'armed' } })],
       title: both('Marathon backs off', 'Marathon 开始退避'),
       text: both(
         'After a failure, Marathon delays the next launch by 1 second. Each further failure makes the delay 1.15 times as long, up to 300 seconds. Here two instances have failed, which makes 1.15 seconds, shown as 1.2.',
@@ -193,7 +183,7 @@ export const ROLLING_UPGRADES = lesson({
               '它又失败了，只是失败得更早。问题不在延迟。',
             ),
             actions: [{ do: 'resetDelay', framework: 'marathon', app: '/web' }],
-            moment: nthSincePreviousPart(2, task('TASK_FAILED', 'client')),
+            moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_FAILED', 'client')),
             subjects: [highlight('track', '/web')],
           },
           {

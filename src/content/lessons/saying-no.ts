@@ -1,14 +1,5 @@
-import {
-  arrived,
-  both,
-  CURRENT_ROW,
-  filterInstalled,
-  highlight,
-  lastRowMatching,
-  lesson,
-  periodicAllocation,
-  sent,
-} from './events.ts'
+import { arrived, filterInstalled, periodicAllocation, sent } from './events.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson } from './parts.ts'
 
 /** Declines of 5 s and 120 s, revive and suppress. Source: docs/reference/mesos.md#filters, #misconceptions; docs/reference/marathon.md#rest-interface. */
 export const SAYING_NO = lesson({
@@ -56,7 +47,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: filterInstalled('batch'),
-      subjects: [lastRowMatching(sent('DECLINE')), lastRowMatching(filterInstalled('batch'))],
+      subjects: [lastRowOf(sent('DECLINE')), lastRowOf(filterInstalled('batch'))],
       title: both('Declining is not free', '拒绝是有代价的'),
       text: both(
         'batch declines without a timeout, so Mesos applies its default: a filter that hides these resources from this framework for 5 seconds.',
@@ -69,7 +60,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: periodicAllocation({ 'refusals.0.reason': 'Filtered' }),
-      subjects: [lastRowMatching(filterInstalled('batch')), highlight('agent', 'agent-1')],
+      subjects: [lastRowOf(filterInstalled('batch')), highlight('agent', 'agent-1')],
       title: both('The next allocation skips it', '下一次分配跳过了它'),
       text: both(
         'The allocator runs once a second. The agent is idle and nobody else wants it, yet batch gets no offer: its filter is still in force.',
@@ -82,7 +73,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: sent('resourceOffers'),
-      subjects: [lastRowMatching(filterInstalled('batch')), CURRENT_ROW],
+      subjects: [lastRowOf(filterInstalled('batch')), CURRENT_ROW],
       title: both('The wait is longer than 5 seconds', '等待不止 5 秒'),
       text: both(
         'The next offer arrives about half a second late. The filter expired between two allocations, and nothing is offered until the next one.',
@@ -95,7 +86,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: filterInstalled('batch'),
-      subjects: [lastRowMatching(sent('DECLINE')), lastRowMatching(filterInstalled('batch'))],
+      subjects: [lastRowOf(sent('DECLINE')), lastRowOf(filterInstalled('batch'))],
       title: both('What if work arrives now?', '如果现在来了任务呢？'),
       text: both(
         'batch still has nothing to run and declines for another 5 seconds. A scheduler that gets work in the meantime doesn’t have to wait: it can revive, which clears its filters.',
@@ -113,11 +104,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: filterInstalled('batch'),
-      subjects: [
-        lastRowMatching(sent('REVIVE')),
-        lastRowMatching(sent('ResourceOffersMessage')),
-        lastRowMatching(sent('DECLINE')),
-      ],
+      subjects: [lastRowOf(sent('REVIVE')), lastRowOf(sent('ResourceOffersMessage')), lastRowOf(sent('DECLINE'))],
       title: both('Reviving works immediately', '重新接收邀约立即生效'),
       text: both(
         'REVIVE triggers an allocation of its own: this offer came and was declined within {elapsed}. A framework with nothing to run should stop the offers altogether.',
@@ -147,7 +134,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: filterInstalled('marathon'),
-      subjects: [lastRowMatching(sent('DECLINE')), highlight('agent', 'agent-1')],
+      subjects: [lastRowOf(sent('DECLINE')), highlight('agent', 'agent-1')],
       title: both('Marathon declines for two minutes', 'Marathon 一次拒绝两分钟'),
       text: both(
         'Marathon has joined. It declines what it cannot use for 120 seconds instead of 5. So how does an app ever get an offer?',
@@ -174,7 +161,7 @@ export const SAYING_NO = lesson({
     {
       // The master sends itself `resume` to continue with Marathon's ACCEPT (master.cpp: _accept).
       moment: sent('resume'),
-      subjects: [lastRowMatching(sent('REVIVE')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('REVIVE')), CURRENT_ROW],
       title: both('The filter is gone', '过滤器已被清除'),
       text: both(
         'After {elapsed}, long before the two minutes are up, Marathon accepts an offer for {app}. It has revived its offers, which cleared the filter. The wait was its own: it revives at most every few seconds.',
@@ -195,7 +182,7 @@ export const SAYING_NO = lesson({
             actions: [{ do: 'submitTasks', framework: 'batch', tasks: [{ id: 'job', cpus: 1, mem: 64, runMs: null }] }],
             moment: { afterMs: 10_000 },
             subjects: [
-              lastRowMatching(sent('SUPPRESS', { from: 'driver:batch' })),
+              lastRowOf(sent('SUPPRESS', { from: 'driver:batch' })),
               CURRENT_ROW,
               highlight('agent', 'agent-1'),
             ],
@@ -213,9 +200,9 @@ export const SAYING_NO = lesson({
             ],
             moment: { afterMs: 500 },
             subjects: [
-              lastRowMatching(sent('REVIVE')),
-              lastRowMatching({ ...sent('ResourceOffersMessage', { to: 'driver:batch' }), fromMs: 30_000 }),
-              lastRowMatching(arrived('StatusUpdateMessage', { to: 'driver:batch' })),
+              lastRowOf(sent('REVIVE')),
+              lastRowOf({ ...sent('ResourceOffersMessage', { to: 'driver:batch' }), fromMs: 30_000 }),
+              lastRowOf(arrived('StatusUpdateMessage', { to: 'driver:batch' })),
               highlight('agent', 'agent-1'),
             ],
           },

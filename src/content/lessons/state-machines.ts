@@ -1,6 +1,7 @@
 import { submitApp } from '../appActions.ts'
 import type { RecordPattern } from '#model/lesson/document.ts'
-import { both, CURRENT_ROW, highlight, lesson, prediction, sent, taskStateSeenBy, userAction } from './events.ts'
+import { sent, taskStateSeenBy, userAction } from './events.ts'
+import { both, CURRENT_ROW, highlight, lesson, prediction } from './parts.ts'
 
 const IN_MARATHON = 'marathon/instance:*'
 const IN_MASTER = 'master/task:*'

@@ -1,17 +1,6 @@
 import { healthCheck, READINESS, submitApp } from '../appActions.ts'
-import {
-  arrived,
-  both,
-  CURRENT_ROW,
-  filterInstalled,
-  highlight,
-  lastRowMatching,
-  lesson,
-  prediction,
-  sent,
-  taskStateSeenBy,
-  userAction,
-} from './events.ts'
+import { arrived, filterInstalled, sent, taskStateSeenBy, userAction } from './events.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 const PUBLIC_AGENT_RESOURCES = 'cpus(slave_public):4;mem(slave_public):4096;ports(slave_public):[80-80,31000-32000]'
 
@@ -177,7 +166,7 @@ export const TICKETS = lesson({
     },
     {
       moment: { atMs: 175_000 },
-      subjects: [lastRowMatching({ type: 'lost', where: { from: 'marathon' } }), highlight('app', '/api')],
+      subjects: [lastRowOf({ type: 'lost', where: { from: 'marathon' } }), highlight('app', '/api')],
       title: both('“The deployment never finishes”', '“部署一直完成不了”'),
       text: both(
         'The new instance of /api is running, but a firewall drops Marathon’s readiness checks. Until one succeeds, the old instance has to stay.',
@@ -196,7 +185,7 @@ export const TICKETS = lesson({
     },
     {
       moment: arrived('deployment_success'),
-      subjects: [lastRowMatching(arrived('200', { from: 'task:api*' })), CURRENT_ROW, highlight('agent', 'public-1')],
+      subjects: [lastRowOf(arrived('200', { from: 'task:api*' })), CURRENT_ROW, highlight('agent', 'public-1')],
       title: both('Resolved: the deployment has finished', '已解决：部署完成'),
       text: both(
         'The check passed, and the old instance was killed. Each time, something was waiting for an answer that could not come. So first ask who is waiting for whom.',
@@ -216,7 +205,7 @@ export const TICKETS = lesson({
         experiment: {
           actions: [{ do: 'healLink', between: ['public-1', 'master'] }],
           moment: taskStateSeenBy('TASK_KILLED', 'scheduler'),
-          subjects: [lastRowMatching(arrived('ReregisterSlaveMessage')), lastRowMatching(sent('KILL')), CURRENT_ROW],
+          subjects: [lastRowOf(arrived('ReregisterSlaveMessage')), lastRowOf(sent('KILL')), CURRENT_ROW],
         },
         explanation: both(
           'The first kill is lost for good. The master takes the agent back, Marathon hears of the old instance, and sends a new kill.',

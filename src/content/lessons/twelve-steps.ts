@@ -1,16 +1,6 @@
 import { FIRST_APP } from '../scenarios/first-app.ts'
-import {
-  arrived,
-  both,
-  CURRENT_ROW,
-  filterInstalled,
-  highlight,
-  lastRowMatching,
-  lesson,
-  prediction,
-  sent,
-  taskStateSeenBy,
-} from './events.ts'
+import { arrived, filterInstalled, sent, taskStateSeenBy } from './events.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 const { actions: _, untilMs: __, ...cluster } = FIRST_APP
 
@@ -49,7 +39,7 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: sent('resourceOffers'),
-      subjects: [lastRowMatching(sent('SUBSCRIBE')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('SUBSCRIBE')), CURRENT_ROW],
       title: both('2 · The master offers resources', '2 · 管理节点发出资源邀约'),
       text: both(
         'Marathon has subscribed as a framework, without saying what it needs. The master’s allocator decides which framework is next, and sends it an agent’s free resources as an offer.',
@@ -62,7 +52,7 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: filterInstalled('marathon'),
-      subjects: [lastRowMatching(sent('DECLINE')), lastRowMatching(filterInstalled('marathon'))],
+      subjects: [lastRowOf(sent('DECLINE')), lastRowOf(filterInstalled('marathon'))],
       title: both('3 · With nothing to run, the scheduler declines', '3 · 没有要运行的任务，调度器拒绝邀约'),
       text: both(
         'Nobody has submitted an app yet. The decline sets a filter: for 120 seconds, Marathon is not offered these resources again. Other frameworks can still get them.',
@@ -88,7 +78,7 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: arrived('201'),
-      subjects: [lastRowMatching(filterInstalled('marathon')), CURRENT_ROW],
+      subjects: [lastRowOf(filterInstalled('marathon')), CURRENT_ROW],
       title: both('4 · You submit an app', '4 · 你提交应用'),
       text: both(
         'Marathon stores {app} and answers right away, but nothing is running yet. It needs an offer that fits, and its own filter is in the way.',
@@ -101,7 +91,7 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: sent('resourceOffers'),
-      subjects: [lastRowMatching(sent('REVIVE')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('REVIVE')), CURRENT_ROW],
       title: both('5 · The master offers resources again', '5 · 管理节点再次发出资源邀约'),
       text: both(
         'Marathon has sent REVIVE, which clears the filter. It still cannot say what it needs. The offer comes only after {elapsed}, because Marathon throttles such calls.',
@@ -138,7 +128,7 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: sent('launchTask'),
-      subjects: [lastRowMatching(sent('RegisterExecutorMessage')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('RegisterExecutorMessage')), CURRENT_ROW],
       title: both('8 · The agent starts an executor', '8 · 代理节点启动执行器'),
       text: both(
         'The task needs an executor, so the agent starts one in a container. Once the executor has registered, the agent passes it the task, and the executor starts the actual process.',
@@ -152,10 +142,8 @@ export const TWELVE_STEPS = lesson({
     {
       moment: sent('StatusUpdateAcknowledgementMessage', { to: 'execdriver:*' }),
       subjects: [
-        lastRowMatching(
-          sent('StatusUpdateMessage', { from: 'execdriver:*', 'body.update.status.state': 'TASK_STARTING' }),
-        ),
-        lastRowMatching(sent('StatusUpdateAcknowledgementMessage')),
+        lastRowOf(sent('StatusUpdateMessage', { from: 'execdriver:*', 'body.update.status.state': 'TASK_STARTING' })),
+        lastRowOf(sent('StatusUpdateAcknowledgementMessage')),
       ],
       title: both('9 · The executor reports the task’s state', '9 · 执行器上报任务状态'),
       text: both(
@@ -178,10 +166,7 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: sent('ACKNOWLEDGE'),
-      subjects: [
-        lastRowMatching(arrived('StatusUpdateMessage', { to: 'driver:marathon' })),
-        lastRowMatching(sent('ACKNOWLEDGE')),
-      ],
+      subjects: [lastRowOf(arrived('StatusUpdateMessage', { to: 'driver:marathon' })), lastRowOf(sent('ACKNOWLEDGE'))],
       title: both('11 · The master forwards it to the scheduler', '11 · 管理节点转发给调度器'),
       text: both(
         'The master updates its own view and passes the update on to the framework that owns the task. The scheduler stores the new state and acknowledges it; the master will pass that on to the agent.',

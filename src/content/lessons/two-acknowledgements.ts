@@ -1,14 +1,5 @@
-import {
-  arrived,
-  both,
-  CURRENT_ROW,
-  highlight,
-  lastRowMatching,
-  lesson,
-  sent,
-  taskStateSeenBy,
-  userAction,
-} from './events.ts'
+import { arrived, sent, taskStateSeenBy, userAction } from './events.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson } from './parts.ts'
 
 /** Two loops of acknowledgement, lost news and a lost launch. Source: docs/reference/mesos.md#launch, #status-update-streams. */
 export const TWO_ACKNOWLEDGEMENTS = lesson({
@@ -65,9 +56,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     {
       moment: arrived('StatusUpdateAcknowledgementMessage', { to: 'execdriver:first@agent-1' }),
       subjects: [
-        lastRowMatching(
-          sent('StatusUpdateMessage', { from: 'execdriver:*', 'body.update.status.state': 'TASK_STARTING' }),
-        ),
+        lastRowOf(sent('StatusUpdateMessage', { from: 'execdriver:*', 'body.update.status.state': 'TASK_STARTING' })),
         CURRENT_ROW,
       ],
       title: both('First acknowledgement: from the agent', '第一次确认：来自代理节点'),
@@ -82,7 +71,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     },
     {
       moment: arrived('ACKNOWLEDGE', { from: 'driver:batch' }),
-      subjects: [lastRowMatching(sent('statusUpdate')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('statusUpdate')), CURRENT_ROW],
       title: both('Second acknowledgement: from the scheduler', '第二次确认：来自调度器'),
       text: both(
         'Once the scheduler’s statusUpdate() has returned, its driver sends ACKNOWLEDGE to the master, which will pass it on to the agent. The executor never sees it.',
@@ -96,8 +85,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     {
       moment: arrived('StatusUpdateMessage', { from: 'agent-1' }),
       subjects: [
-        lastRowMatching(arrived('StatusUpdateMessage', { to: 'agent-1' })),
-        lastRowMatching(sent('StatusUpdateAcknowledgementMessage', { from: 'master' })),
+        lastRowOf(arrived('StatusUpdateMessage', { to: 'agent-1' })),
+        lastRowOf(sent('StatusUpdateAcknowledgementMessage', { from: 'master' })),
         CURRENT_ROW,
       ],
       title: both('One update at a time', '一次只发一条更新'),
@@ -126,8 +115,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     {
       moment: arrived('StatusUpdateAcknowledgementMessage', { from: 'master' }),
       subjects: [
-        lastRowMatching(sent('StatusUpdateMessage', { from: 'agent-1' })),
-        lastRowMatching(sent('ACKNOWLEDGE')),
+        lastRowOf(sent('StatusUpdateMessage', { from: 'agent-1' })),
+        lastRowOf(sent('ACKNOWLEDGE')),
         CURRENT_ROW,
       ],
       title: both('Only the task’s record had to wait', '等待确认的只是任务记录'),
@@ -161,8 +150,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     {
       moment: arrived('StatusUpdateMessage', { from: 'agent-1', to: 'master' }),
       subjects: [
-        lastRowMatching(sent('RunTaskMessage', { from: 'master' })),
-        lastRowMatching({ type: 'timer', where: { name: 'statusUpdateRetry*', what: 'fired' } }),
+        lastRowOf(sent('RunTaskMessage', { from: 'master' })),
+        lastRowOf({ type: 'timer', where: { name: 'statusUpdateRetry*', what: 'fired' } }),
         CURRENT_ROW,
       ],
       title: both('Late, but not lost', '迟到，但没有丢'),
@@ -188,8 +177,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       // The last record of the master's handling of the ACCEPT. Until then, the cluster still shows the offer.
       moment: sent('resume'),
       subjects: [
-        lastRowMatching(sent('ACCEPT')),
-        lastRowMatching({ type: 'lost', where: { name: 'RunTaskMessage' } }),
+        lastRowOf(sent('ACCEPT')),
+        lastRowOf({ type: 'lost', where: { name: 'RunTaskMessage' } }),
         highlight('agent', 'agent-1'),
       ],
       title: both('Nobody resends a launch', '启动消息不会重发'),
@@ -209,7 +198,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     },
     {
       moment: taskStateSeenBy('TASK_STAGING', 'scheduler'),
-      subjects: [lastRowMatching(sent('RECONCILE')), lastRowMatching(sent('StatusUpdateMessage'))],
+      subjects: [lastRowOf(sent('RECONCILE')), lastRowOf(sent('StatusUpdateMessage'))],
       title: both('The master only knows what it sent', '管理节点只知道自己发过什么'),
       text: both(
         'The answer is TASK_STAGING: the master sent the launch and never learned that it was lost. A careful scheduler, such as Marathon, puts a timeout on every launch.',

@@ -1,18 +1,9 @@
 import { TWO_FRAMEWORKS } from '../scenarios/two-frameworks.ts'
-import {
-  arrived,
-  both,
-  CURRENT_ROW,
-  highlight,
-  lastRowMatching,
-  lesson,
-  periodicAllocation,
-  prediction,
-  sent,
-  userAction,
-} from './events.ts'
+import { arrived, periodicAllocation, sent, userAction } from './events.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 const { untilMs: _, ...paper } = TWO_FRAMEWORKS
+const BOTH_SHARES = [highlight('share', 'memory-hungry'), highlight('share', 'cpu-hungry')]
 
 /** The example of the paper on dominant resource fairness, then weights. Source: docs/reference/mesos.md#fair-shares, #allocator-examples. */
 export const WHO_IS_NEXT = lesson({
@@ -38,7 +29,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: sent('resourceOffers', { to: 'memory-hungry' }),
-      subjects: [CURRENT_ROW, highlight('share', 'memory-hungry'), highlight('share', 'cpu-hungry')],
+      subjects: [CURRENT_ROW, ...BOTH_SHARES],
       title: both('The name breaks the tie', '平局由名字决定'),
       text: both(
         'Both have a dominant share of {share:memory-hungry}, and neither has had an offer yet, so the role’s name decides: A before B. The offer is the whole agent, not one task’s worth. Fairness emerges over many offers.',
@@ -51,7 +42,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: sent('resourceOffers', { to: 'cpu-hungry' }),
-      subjects: [CURRENT_ROW, highlight('share', 'memory-hungry'), highlight('share', 'cpu-hungry')],
+      subjects: [CURRENT_ROW, ...BOTH_SHARES],
       title: both('The lower share goes next', '份额低的先得到邀约'),
       text: both(
         'memory-hungry now uses {mem:memory-hungry} of 18 GB but only {cpus:memory-hungry} of 9 CPUs. Memory is its dominant resource, and its share is {share:memory-hungry}. cpu-hungry is at {share:cpu-hungry}, so it gets this offer.',
@@ -64,7 +55,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: sent('resourceOffers', { to: 'memory-hungry' }),
-      subjects: [CURRENT_ROW, highlight('share', 'memory-hungry'), highlight('share', 'cpu-hungry')],
+      subjects: [CURRENT_ROW, ...BOTH_SHARES],
       title: both('3 CPUs outweigh 4 GB', '3 个 CPU 比 4 GB 占比更大'),
       text: both(
         'cpu-hungry uses {cpus:cpu-hungry} of 9 CPUs, which is {share:cpu-hungry}. That is more than memory-hungry’s {share:memory-hungry}, so memory-hungry gets this offer.',
@@ -77,7 +68,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: sent('resourceOffers', { to: 'cpu-hungry' }),
-      subjects: [CURRENT_ROW, highlight('share', 'memory-hungry'), highlight('share', 'cpu-hungry')],
+      subjects: [CURRENT_ROW, ...BOTH_SHARES],
       title: both('They take turns', '双方轮流'),
       text: both(
         'With {mem:memory-hungry} GB, memory-hungry is at {share:memory-hungry}, so cpu-hungry is lower again at {share:cpu-hungry}. Only the shares at the moment of the allocation count.',
@@ -126,11 +117,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: periodicAllocation(),
-      subjects: [
-        lastRowMatching(userAction('setWeight')),
-        highlight('share', 'cpu-hungry'),
-        highlight('agent', 'agent-1'),
-      ],
+      subjects: [lastRowOf(userAction('setWeight')), highlight('share', 'cpu-hungry'), highlight('agent', 'agent-1')],
       title: both('A weight takes nothing away', '权重不会收回资源'),
       text: both(
         'cpu-hungry’s {share:cpu-hungry} now counts as {weighted:cpu-hungry}, but memory-hungry keeps its tasks: Mesos only shares out what is free. The weight matters once there is more room.',
@@ -150,7 +137,7 @@ export const WHO_IS_NEXT = lesson({
     {
       moment: sent('ResourceOffersMessage', { to: 'driver:cpu-hungry', 'body.offers.*.resources': 'cpus:9*' }),
       subjects: [
-        lastRowMatching(sent('ResourceOffersMessage')),
+        lastRowOf(sent('ResourceOffersMessage')),
         highlight('share', 'cpu-hungry'),
         highlight('share', 'memory-hungry'),
       ],

@@ -1,18 +1,6 @@
 import { submitApp } from '../appActions.ts'
-import {
-  arrived,
-  both,
-  CURRENT_ROW,
-  filterInstalled,
-  highlight,
-  lastRowMatching,
-  lesson,
-  nthSincePreviousPart,
-  prediction,
-  sent,
-  taskStateSeenBy,
-  userAction,
-} from './events.ts'
+import { arrived, filterInstalled, nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
+import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
 const ROOM = 'cpus:4;mem:4096;disk:10240;ports:[31000-32000]'
 
@@ -72,9 +60,9 @@ export const WHY_WAITING = lesson({
     {
       moment: filterInstalled('marathon', { role: '*', agent: 'agent-2' }),
       subjects: [
-        lastRowMatching(sent('ResourceOffersMessage')),
-        lastRowMatching(sent('DECLINE')),
-        lastRowMatching(filterInstalled('marathon')),
+        lastRowOf(sent('ResourceOffersMessage')),
+        lastRowOf(sent('DECLINE')),
+        lastRowOf(filterInstalled('marathon')),
       ],
       title: both('An offer covers one agent', '一份邀约只含一个代理节点'),
       text: both(
@@ -97,7 +85,7 @@ export const WHY_WAITING = lesson({
     },
     {
       moment: taskStateSeenBy('TASK_RUNNING', 'client'),
-      subjects: [lastRowMatching(sent('REVIVE')), CURRENT_ROW],
+      subjects: [lastRowOf(sent('REVIVE')), CURRENT_ROW],
       title: both('It runs without waiting for the filters', '无需等过滤器到期就运行了'),
       text: both(
         'The change made Marathon revive its offers, which cleared the 120-second filters. {app} was running on {agent} after {elapsed}.',
@@ -111,7 +99,7 @@ export const WHY_WAITING = lesson({
     {
       moment: sent('resourceOffers', { to: 'hoarder' }),
       subjects: [
-        lastRowMatching(sent('ResourceOffersMessage')),
+        lastRowOf(sent('ResourceOffersMessage')),
         highlight('agent', 'agent-1'),
         highlight('agent', 'agent-2'),
       ],
@@ -149,7 +137,7 @@ export const WHY_WAITING = lesson({
       ),
     },
     {
-      moment: nthSincePreviousPart(2, task('TASK_RUNNING', 'client')),
+      moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_RUNNING', 'client')),
       subjects: [CURRENT_ROW, highlight('agent', 'agent-1'), highlight('agent', 'agent-2')],
       title: both('Released, and used right away', '资源一释放就被用上'),
       text: both(

@@ -1,7 +1,8 @@
 /** Incidents without a goal: the symptom, the root cause and the fix, as parts of a lesson. */
 import type { Part } from '#model/lesson/document.ts'
 import type { Bilingual } from '#model/lesson/text.ts'
-import { arrived, highlight, lastRowMatching, lesson } from '../../lessons/events.ts'
+import { arrived } from '../../lessons/events.ts'
+import { highlight, lastRowOf, lesson } from '../../lessons/parts.ts'
 import { type IncidentLesson, incidentOf } from './challenge.ts'
 
 const SYMPTOM = { en: 'Symptom', zh: '现象' }
@@ -27,7 +28,7 @@ const BLOCKED = explained('blocked-callback', { en: 'Offered, but never used', z
   },
   {
     moment: LATE_DECLINE,
-    subjects: [lastRowMatching(LATE_DECLINE), highlight('agent', 'agent-1')],
+    subjects: [lastRowOf(LATE_DECLINE), highlight('agent', 'agent-1')],
     title: CAUSE,
     text: incidentOf('blocked-callback').rootCause,
   },

@@ -78,6 +78,6 @@ it('does not take the state machine of a process with a longer name', async () =
     actions,
     untilMs: 5000,
   })
-  act(() => app.highlight.setOwner({ framework: 'bcs', app: 'game' }))
+  act(() => app.highlight.toggleOwner({ framework: 'bcs', app: 'game' }))
   expect(screen.getByRole('status').textContent).toBe('bcs/app:game')
 })

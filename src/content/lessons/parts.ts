@@ -1,0 +1,41 @@
+/** Helpers for writing the built-in lessons: texts, questions, and subjects (what a part of a lesson highlights). */
+import type { Answer, Lesson, Question, RecordPattern, Subject } from '#model/lesson/document.ts'
+import type { Bilingual } from '#model/lesson/text.ts'
+
+/** A built-in lesson opens in the Overview, unless it has a view of its own. */
+export function lesson(source: Omit<Lesson, 'version' | 'kind'>): Lesson {
+  const { view = { figure: 'overview' }, parts, review, ...head } = source
+  return { version: 1, kind: 'lesson', ...head, view, parts, ...(review && { review }) }
+}
+
+/** A text in English and Chinese. */
+export function both(en: string, zh: string): Bilingual {
+  return { en, zh }
+}
+
+/** The row of the part's moment. */
+export const CURRENT_ROW: Subject = { kind: 'row' }
+
+/** The row of the newest record that fits. */
+export function lastRowOf(match: RecordPattern): Subject {
+  return { kind: 'row', match }
+}
+
+/** Highlights something by its id: `highlight('agent', 'node-1')`. */
+export function highlight(kind: Exclude<Subject['kind'], 'row'>, id: string): Subject {
+  return { kind, id }
+}
+
+interface Prediction {
+  readonly text: Bilingual
+  readonly answers: readonly Bilingual[]
+  /** Index of the correct answer. */
+  readonly correct: number
+  /** Runs after any answer, so that the learner sees what really happens. */
+  readonly experiment: Pick<Answer, 'actions' | 'moment' | 'subjects'>
+  readonly explanation: Bilingual
+}
+
+export function prediction({ text, answers, correct, experiment, explanation }: Prediction): Question {
+  return { text, answers: answers.map((one, n) => ({ text: one, correct: n === correct, ...experiment })), explanation }
+}
