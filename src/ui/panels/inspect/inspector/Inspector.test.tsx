@@ -74,7 +74,7 @@ it('does not take the state machine of a process with a longer name', async () =
   })
   const Shown = () => <output>{useShownMachine().machineId}</output>
   const app = await renderSelected(<Shown />, 'SUBSCRIBE', {
-    ...bcsCluster({ checkPhaseMs: 0 }),
+    ...bcsCluster({ checkPhaseMs: 1 }),
     actions,
     untilMs: 5000,
   })
