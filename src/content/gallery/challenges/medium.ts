@@ -1,6 +1,6 @@
 /**
- * Challenges in which the obvious move does not help, or is not allowed. Each takes its scenario, root cause and solution
- * from an incident of the gallery, pauses the run at `moment`, highlights `subject`, and sets the learner a goal.
+ * Challenges in which the obvious move does not help, or is not allowed. Each takes its scenario, root cause and
+ * solution from an incident of the gallery, pauses the run at `moment`, highlights `subject`, and sets the learner a goal.
  */
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { challenge, type IncidentLesson, keepSize, NO_NEW_AGENTS } from './challenge.ts'

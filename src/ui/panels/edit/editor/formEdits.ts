@@ -60,7 +60,7 @@ export function withNewFramework(document: ScenarioDocument): ScenarioDocument {
 
 const KEYS_KEPT_ACROSS_KINDS = ['id', 'kind', 'name', 'role', 'roles', 'startAtMs', 'stopAtMs']
 
-/** Changes the kind of a framework. It keeps its names, roles and lifetime, and gets the new kind's default behaviour. */
+/** Changes the kind of a framework. It keeps its names, roles and lifetime, and gets the new kind's defaults. */
 export function withKind(document: ScenarioDocument, n: number, kind: FrameworkDocument['kind']): ScenarioDocument {
   const kept = Object.entries(document.frameworks[n] ?? {}).filter(([key]) => KEYS_KEPT_ACROSS_KINDS.includes(key))
   return withValue(document, ['frameworks', n], { ...Object.fromEntries(kept), kind })

@@ -1,5 +1,5 @@
 /**
- * Submits the Marathon apps, groups and pods of imported files, to the open cluster or to a new DC/OS cluster, and shows
+ * Submits the Marathon apps, groups and pods of imported files, to the open cluster or a new DC/OS cluster, and shows
  * the result. A file's `found` is its recognized content: `foreign` is a known format that is not an app, such as a pod
  * or a log, and `run` is a recorded trace.
  */

@@ -2,7 +2,7 @@
  * Opens dropped, pasted or selected files, in three steps:
  * 1. `openSources` (files) or `openText` (a paste) reads the input. A file's `found.kind` is its recognized type.
  * 2. `openWithLogs` sends logs to the log viewer.
- * 3. `openFiles` opens the rest as a link, lesson, scenario, cluster dump or Marathon apps, and reports what it skipped.
+ * 3. `openFiles` opens the rest as a link, lesson, scenario, cluster dump or apps, and reports what it skipped.
  */
 import '#model/errors/reporting.ts' // Loads the texts of the parser's errors.
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'

@@ -38,8 +38,8 @@ const CARD = { headHeight: 30, headTextY: 16, rowGap: 4, bottomPadding: 6, badge
 const WIDTH_FACTOR = { title: 1.2, share: 1.3 }
 
 /**
- * The part of a framework's allocation (`held`) that no task uses. `granted` is what the current allocation run has just
- * given it, which the master's `usage` does not list as an offer yet.
+ * The part of a framework's allocation (`held`) that no task uses. `granted` is what the current allocation run has
+ * just given it, which the master's `usage` does not list as an offer yet.
  */
 function offeredAmount(
   { usage }: OrderView,

@@ -10,7 +10,7 @@ import styles from './inspector.module.css'
 
 /**
  * Results of Marathon's checks for the apps that still wait, summed over all offers since their launch started. An
- * ACCEPT that launches an app's last instance has none: Marathon drops the statistics then (OfferMatchStatistics.scala).
+ * ACCEPT that launches an app's last instance has none: Marathon drops the counts then (OfferMatchStatistics.scala).
  */
 function AppChecks({ ordinal, framework }: { readonly ordinal: number; readonly framework: string }): ReactNode {
   const { store } = useApp()

@@ -22,15 +22,15 @@ export interface AnsweredOffer {
   readonly document: ScenarioDocument
 }
 
-export function OfferResult({ choice, userLaunch: own, schedulerLaunch: theirs }: AnsweredOffer): ReactNode {
+export function OfferResult({ choice, userLaunch, schedulerLaunch }: AnsweredOffer): ReactNode {
   const { t, list, gap } = useDecideWords()
   const framework = frameworkName(choice.framework)
-  const hasAccepted = own.length > 0
-  const you = hasAccepted ? t('you.accepted', { apps: list(own) }) : t('you.declined')
-  if (!theirs) return <p>{you}</p>
-  const schedulerAccepted = theirs.length > 0
-  const apps = list(theirs)
-  const isSameAnswer = launchesSameApps(own, theirs)
+  const hasAccepted = userLaunch.length > 0
+  const you = hasAccepted ? t('you.accepted', { apps: list(userLaunch) }) : t('you.declined')
+  if (!schedulerLaunch) return <p>{you}</p>
+  const schedulerAccepted = schedulerLaunch.length > 0
+  const apps = list(schedulerLaunch)
+  const isSameAnswer = launchesSameApps(userLaunch, schedulerLaunch)
   const they = schedulerAccepted ? t('they.accepted', { framework, apps }) : t('they.declined', { framework })
   const sameText = t(hasAccepted ? 'same.accepted' : 'same.declined')
   const why = t(schedulerAccepted ? 'why.marathon' : 'why.none')
@@ -41,7 +41,7 @@ export function OfferResult({ choice, userLaunch: own, schedulerLaunch: theirs }
         {gap + why}
       </p>
       {schedulerAccepted && !isSameAnswer ? (
-        <OfferCard title={t('theirs', { framework })} choice={choice} launch={theirs} label={they} />
+        <OfferCard title={t('theirs', { framework })} choice={choice} launch={schedulerLaunch} label={they} />
       ) : null}
     </div>
   )

@@ -22,7 +22,7 @@ interface FooterProps {
   readonly onShowForm: () => void
 }
 
-function AddPart({ lesson: { parts }, onShowForm: onForm }: FooterProps): ReactNode {
+function AddPart({ lesson: { parts }, onShowForm }: FooterProps): ReactNode {
   const app = useApp()
   const words = useEditorWords()
   const { t } = words
@@ -31,7 +31,7 @@ function AddPart({ lesson: { parts }, onShowForm: onForm }: FooterProps): ReactN
   const isFull = parts.length >= LESSON_LIMITS.parts
   const add = (): void => {
     addPartHere(app, words)
-    onForm()
+    onShowForm()
     focusAfterRender('[name=text]')
   }
   // A command can request a new part. The effect rereads the store so that it handles each request only once.
@@ -65,7 +65,7 @@ function AddPart({ lesson: { parts }, onShowForm: onForm }: FooterProps): ReactN
   )
 }
 
-export function Footer({ lesson, onShowForm: onForm }: FooterProps): ReactNode {
+export function Footer({ lesson, onShowForm }: FooterProps): ReactNode {
   const app = useApp()
   const words = useEditorWords()
   const { t } = words
@@ -78,7 +78,7 @@ export function Footer({ lesson, onShowForm: onForm }: FooterProps): ReactNode {
     setShowsProblems(firstProblem !== undefined)
     if (!firstProblem) return run()
     openPart(app, firstProblem.part)
-    onForm()
+    onShowForm()
   }
   return (
     <div className={styles.footer}>
@@ -87,7 +87,7 @@ export function Footer({ lesson, onShowForm: onForm }: FooterProps): ReactNode {
           {t('problems')} {problems.map(({ text }) => text).join(words.gap)}
         </div>
       ) : null}
-      <AddPart lesson={lesson} onShowForm={onForm} />
+      <AddPart lesson={lesson} onShowForm={onShowForm} />
       <Button
         name="preview"
         disabled={isEmpty}
