@@ -1,17 +1,22 @@
 /**
  * Entry point for the data of the sequence diagram (docs/diagram.md). A run is divided into chapters, such as a launch.
- * The Overview summarizes each; "below" it, depths 1 to 3 (Messages, Inside, Wire) show single messages and can follow
- * (filter by) one app or instance. `cursor` and `record` are indexes of trace records.
+ * - The Overview summarizes each chapter in a few rows.
+ * - The detailed zoom levels (`view.depth`) show the single messages of a chapter's section: the range of trace records
+ *   up to the next chapter. They can follow (filter by) one app or instance; other apps' chapters then end no section.
+ *
+ * `cursor`, `record` and `event` are indexes of trace records.
  */
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import type { Overview } from '../overview/chapter.ts'
+import type { Overview, OverviewRow } from '../overview/chapter.ts'
 import { chapterStarts, overviewOf, overviewStops } from '../overview/overview.ts'
 import type { Formats } from '../text/whyText.ts'
 import type { Follow, ViewOptions } from '../view.ts'
-import { detailBody, launchStop, nextDetailStop, previousDetailStop } from './detail.ts'
+import { DEPTH } from './depths.ts'
+import { detailBody } from './detail.ts'
+import { launchStop, nextDetailStop, previousDetailStop } from './detailStops.ts'
 import { rowEventOf } from './effects.ts'
 import { overviewBody } from './overviewBody.ts'
 import type { RowList } from './rowList.ts'
@@ -36,7 +41,7 @@ export function diagramStopsOf(trace: TraceStore, scenario: Scenario, view: View
   }
 }
 
-/** Where the cursor goes for the next or previous of the 12 numbered messages of a launch, at depths 1 to 3. */
+/** Where the cursor goes for the next or previous of the 12 numbered messages of a launch, in a detailed view. */
 export function launchStopAt(
   trace: TraceStore,
   scenario: Scenario,
@@ -47,24 +52,25 @@ export function launchStopAt(
   return launchStop(runIndex(trace, scenario), sectionsOf(trace, scenario, view), cursor, direction)
 }
 
-/** What to follow so that the cursor's record has a row at depths 2 and 3. Null leaves the default filter. */
+/** What to follow so that the cursor's record has a row at Inside and Wire. Null leaves the default filter. */
 export function instanceToFollowAt(
   trace: TraceStore,
   scenario: Scenario,
   view: ViewOptions,
   cursor: number,
 ): Follow | null {
-  if (view.figure !== 'sequence' || view.depth === 1 || cursor < 0 || cursor >= trace.count) return null
+  if (view.figure !== 'sequence' || view.depth === DEPTH.messages || cursor < 0 || cursor >= trace.count) return null
   const instanceIds = instancesOfRecord(runIndex(trace, scenario), cursor)
-  const sectionFor = (follow: Follow | null) => sectionsOf(trace, scenario, { ...view, follow }).at(cursor)
-  const showsCursorRecord = (follow?: Follow): boolean => follow?.kind !== 'instance' || instanceIds.includes(follow.id)
+  const filter = sectionsOf(trace, scenario, view).at(cursor)?.follow
+  const isFilteredOut = filter?.kind === 'instance' && !instanceIds.includes(filter.id)
   const [id] = instanceIds
-  if (id === undefined || showsCursorRecord(sectionFor(view.follow ?? null)?.follow)) return view.follow ?? null
-  const chapter = sectionFor({ kind: 'instance', id })?.chapter.id
+  if (id === undefined || !isFilteredOut) return view.follow ?? null
+  // Follow the record's instance, but only in the chapter that then shows the record.
+  const chapter = sectionsOf(trace, scenario, { ...view, follow: { kind: 'instance', id } }).at(cursor)?.chapter.id
   return chapter === undefined ? null : { kind: 'instance', id, chapter }
 }
 
-/** The list of rows that shows a record below the Overview. */
+/** The list of rows that shows a record in a detailed view. */
 export function rowListAt(trace: TraceStore, scenario: Scenario, view: ViewOptions, record: number): RowList | null {
   const sections = sectionsOf(trace, scenario, view)
   const section = sections.at(record)
@@ -82,50 +88,57 @@ function overviewChapterOf(overview: Overview, record: number, cursor: number): 
   return candidates.find(hasRowForRecord) ?? openChapterId
 }
 
+type ModelWords = Words & Pick<Formats, 'hidesCauses'>
+type ChapterQueries = Pick<DiagramModel, 'openAt' | 'chapterOf' | 'bodyAt'>
+
+function contextAt(trace: TraceStore, scenario: Scenario, words: ModelWords, cursor: number) {
+  const rowWords = { ...words.with(ARROW_TEXTS), hidesCauses: words.hidesCauses ?? false }
+  return { run: runIndex(trace, scenario), words: rowWords, cursor: Math.min(cursor, trace.count - 1) }
+}
+
+function overviewQueries(trace: TraceStore, scenario: Scenario, view: ViewOptions, words: ModelWords): ChapterQueries {
+  const overview = overviewOf(trace, scenario, words)
+  const chapterOf = (record: number, cursor: number) => overviewChapterOf(overview, record, cursor)
+  const bodyAt = (chapter: string, requestedCursor: number): DiagramBody => {
+    const context = contextAt(trace, scenario, words, requestedCursor)
+    const { cursor } = context
+    const app = chapterStarts(trace, scenario).find(({ id }) => id === chapter)?.owner?.app
+    // Where the Next button has stopped, hide rows that have not arrived, unless the user asked to see (revealed) them.
+    const isAtStop = overview.previousStop(cursor + 1)?.ordinal === cursor
+    const revealed = view.revealed?.filter((i) => i >= 0 && i <= cursor && chapterOf(i, cursor) === chapter) ?? []
+    const isShown = (row: OverviewRow): boolean =>
+      !isAtStop || row.stop <= cursor || revealed.some((record) => row.records.includes(record))
+    return overviewBody({ ...context, app, revealed }, view, overview.bodyAt(chapter, cursor).rows.filter(isShown))
+  }
+  return { openAt: overview.openAt, chapterOf, bodyAt }
+}
+
+function detailQueries(trace: TraceStore, scenario: Scenario, view: ViewOptions, words: ModelWords): ChapterQueries {
+  const openAt = (record: number): string | null =>
+    record < 0 ? null : (sectionsOf(trace, scenario, view).at(record)?.chapter.id ?? null)
+  const chapterOf = (record: number, cursor: number): string | null => {
+    // A message's row is in the chapter of its arrival.
+    const event = record < trace.count ? rowEventOf(runIndex(trace, scenario), record, view.depth) : record
+    return openAt(Math.min(event, cursor))
+  }
+  const bodyAt = (chapter: string, cursor: number): DiagramBody => {
+    const context = contextAt(trace, scenario, words, cursor)
+    const sections = sectionsOf(trace, scenario, view)
+    const section = cursor < 0 ? null : sections.forChapter(chapter)
+    const emptyBody = () => overviewBody({ ...context, revealed: [] }, view, [])
+    return section ? detailBody(context, view, sections, section) : emptyBody()
+  }
+  return { openAt, chapterOf, bodyAt }
+}
+
 /** Cheap to call: what it reads from the trace is memoized for each trace and chapter. */
 export function diagramModelOf(
   trace: TraceStore,
   scenario: Scenario,
   view: ViewOptions,
-  words: Words & Pick<Formats, 'hidesCauses'>,
+  words: ModelWords,
 ): DiagramModel {
-  const overview = overviewOf(trace, scenario, words)
-  const contextAt = (cursor: number) => ({
-    run: runIndex(trace, scenario),
-    words: { ...words.with(ARROW_TEXTS), hidesCauses: words.hidesCauses ?? false },
-    cursor: Math.min(cursor, trace.count - 1),
-  })
-  const shared = { chaptersAt: overview.chaptersAt, ...diagramStopsOf(trace, scenario, view) }
-  if (view.figure === 'overview') {
-    const chapterOf = (record: number, cursor: number) => overviewChapterOf(overview, record, cursor)
-    const bodyAt = (chapter: string, cursor: number): DiagramBody => {
-      const app = chapterStarts(trace, scenario).find(({ id }) => id === chapter)?.owner?.app
-      const context = { ...contextAt(cursor), app }
-      const { rows } = overview.bodyAt(chapter, cursor)
-      // At a stop of the Next button, hide rows that have not arrived, unless the user asked to see (revealed) them.
-      const isAtStop = overview.previousStop(context.cursor + 1)?.ordinal === context.cursor
-      const revealed =
-        view.revealed?.filter((i) => i >= 0 && i <= context.cursor && chapterOf(i, cursor) === chapter) ?? []
-      const isShown = (row: (typeof rows)[number]): boolean =>
-        !isAtStop || row.stop <= cursor || revealed.some((record) => row.records.includes(record))
-      return overviewBody(context, view, rows.filter(isShown), revealed)
-    }
-    return { ...shared, openAt: overview.openAt, chapterOf, bodyAt }
-  }
-  const sectionAt = (record: number) => (record < 0 ? null : sectionsOf(trace, scenario, view).at(record))
-  return {
-    ...shared,
-    openAt: (cursor) => sectionAt(cursor)?.chapter.id ?? null,
-    chapterOf: (record, cursor) => {
-      const event = record < trace.count ? rowEventOf(runIndex(trace, scenario), record, view.depth) : record
-      return sectionAt(Math.min(event, cursor))?.chapter.id ?? null
-    },
-    bodyAt: (chapter, cursor) => {
-      const sections = sectionsOf(trace, scenario, view)
-      const section = cursor < 0 ? null : sections.forChapter(chapter)
-      if (section) return detailBody(contextAt(cursor), view, sections, section)
-      // An empty diagram.
-      return overviewBody(contextAt(cursor), view, [], [])
-    },
-  }
+  const { chaptersAt } = overviewOf(trace, scenario, words)
+  const queries = view.figure === 'overview' ? overviewQueries : detailQueries
+  return { chaptersAt, ...diagramStopsOf(trace, scenario, view), ...queries(trace, scenario, view, words) }
 }

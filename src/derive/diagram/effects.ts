@@ -11,10 +11,8 @@
 import type { Scenario } from '#model/scenario/types.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { DEPTH } from './depths.ts'
 import { type RunIndex, runIndex } from './runIndex.ts'
-
-const MESSAGES_DEPTH = 1
-const WIRE_DEPTH = 3
 
 export interface Effects {
   /** `state` records. */
@@ -27,63 +25,72 @@ export interface Effects {
 
 /** Whether a message is a call within a program that has no row at a depth. */
 function isHiddenCall(run: RunIndex, sent: number, depth: Depth): boolean {
-  return run.isInternalCall(sent) && run.messageTypeOf(sent).depth > depth && run.trace.due[sent] === run.trace.at[sent]
+  const arrivesAtOnce = run.trace.due[sent] === run.timeOf(sent)
+  return arrivesAtOnce && run.isInternalCall(sent) && run.messageTypeOf(sent).depth > depth
 }
 
-/** Whether a fired timer counts as part of the step that armed it. Wire leaves out only those of 0 ms. */
-export function isFoldedTimer({ trace, shortTimers }: RunIndex, fired: number, depth: Depth): boolean {
-  const armed = trace.cause[fired] as number
-  return shortTimers.get(armed) === fired && (depth < WIRE_DEPTH || trace.at[fired] === trace.at[armed])
+/** Whether a fired timer is so short that it counts as part of the step that armed it. At Wire: only those of 0 ms. */
+export function isHiddenTimer(run: RunIndex, fired: number, depth: Depth): boolean {
+  const armed = run.causeOf(fired)
+  return run.shortTimers.get(armed) === fired && (depth < DEPTH.wire || run.timeOf(fired) === run.timeOf(armed))
+}
+
+/** Whether a record is the loss of the message that the record before it sent. */
+function isLostOnSending(run: RunIndex, i: number): boolean {
+  return run.trace.type[i] === RECORD.lost && run.sentRecordOf(i) === i - 1
+}
+
+/** What an event's effects name as their cause: the event itself or, for a restart, the scheduler's earlier exit. */
+function causeNamedByEffects(run: RunIndex, event: number): number {
+  return run.restarts.has(event) ? run.causeOf(event) : event
 }
 
 export function effectsOf(run: RunIndex, event: number, depth: Depth): Effects {
-  const { type, cause, count } = run.trace
-  const states: number[] = []
+  const { type, count } = run.trace
+  // A restart is a `state` record, and so is its own first effect.
+  const states = type[event] === RECORD.state ? [event] : []
   const sent: number[] = []
-  // A work list: internal calls and short timers that have no row are appended, and their effects count too.
-  const events = [event]
+  // Hidden calls and hidden timers are appended to this list, because their effects count too.
+  const workList = [event]
   let last = event
-  for (const start of events) {
-    const isState = type[start] === RECORD.state
-    if (isState) states.push(start)
-    // A restart is a series of records that all name the scheduler's earlier exit as their cause.
-    const sharedCause = isState && run.restarts.has(start) ? cause[start] : start
-    last = Math.max(last, start)
-    // Effects directly follow their event, interrupted only by the `lost` records of messages dropped on sending.
-    for (let i = start + 1; i < count && (cause[i] === sharedCause || isLostAtOnce(run, i)); i += 1) {
-      if (cause[i] !== sharedCause) continue
+  for (const current of workList) {
+    const cause = causeNamedByEffects(run, current)
+    last = Math.max(last, current)
+    // Effects directly follow their event. Only the losses of messages that are dropped on sending come between.
+    for (let i = current + 1; i < count; i += 1) {
+      if (run.causeOf(i) !== cause) {
+        if (isLostOnSending(run, i)) continue
+        break
+      }
       last = Math.max(last, i)
       if (type[i] === RECORD.state) states.push(i)
       else if (type[i] === RECORD.sent) {
         if (!isHiddenCall(run, i, depth)) sent.push(i)
-        else if (run.arrivalOrLossOf(i) >= 0) events.push(run.arrivalOrLossOf(i))
+        else if (run.arrivalOrLossOf(i) >= 0) workList.push(run.arrivalOrLossOf(i))
       } else if (type[i] === RECORD.timer) {
         const fired = run.shortTimers.get(i)
-        if (fired !== undefined && isFoldedTimer(run, fired, depth)) events.push(fired)
+        if (fired !== undefined && isHiddenTimer(run, fired, depth)) workList.push(fired)
       }
     }
   }
   return { states, sent, last }
 }
 
-function isLostAtOnce({ trace }: RunIndex, i: number): boolean {
-  return trace.type[i] === RECORD.lost && trace.link[i] === i - 1
-}
-
 /** The event in whose effects `effectsOf` lists a record; -1 if the record has no cause. */
 export function causingEventOf(run: RunIndex, record: number, depth: Depth): number {
-  const { type, cause, link } = run.trace
-  let event = cause[record] as number
+  const { type } = run.trace
+  let event = run.causeOf(record)
   // A cause at an earlier time is an exit, so the record belongs to the restart that followed it.
-  if (event >= 0 && run.trace.at[event] !== run.trace.at[record])
-    event = [...run.restarts].find((restart) => cause[restart] === event && restart <= record) ?? event
-  // Go back past events without a row: delivered → sent (`link`) → its cause, or fired → armed → its cause.
+  if (event >= 0 && run.timeOf(event) !== run.timeOf(record))
+    event = [...run.restarts].find((restart) => run.causeOf(restart) === event && restart <= record) ?? event
+  // Go back past the events that have no row.
   for (;;) {
-    if (type[event] === RECORD.delivered && isHiddenCall(run, link[event] as number, depth))
-      event = cause[link[event] as number] as number
-    else if (type[event] === RECORD.timer && isFoldedTimer(run, event, depth))
-      event = cause[cause[event] as number] as number
-    else return event
+    if (type[event] === RECORD.delivered && isHiddenCall(run, run.sentRecordOf(event), depth)) {
+      event = run.causeOf(run.sentRecordOf(event))
+    } else if (type[event] === RECORD.timer && isHiddenTimer(run, event, depth)) {
+      const armed = run.causeOf(event)
+      event = run.causeOf(armed)
+    } else return event
   }
 }
 
@@ -106,5 +113,6 @@ export function eventToReveal(run: RunIndex, record: number, depth: Depth): numb
 /** The `state` records that the row of a record caused in its receiver, inner calls included. */
 export function statesCausedBy(trace: TraceStore, scenario: Scenario, record: number): readonly number[] {
   const run = runIndex(trace, scenario)
-  return effectsOf(run, rowEventOf(run, record, WIRE_DEPTH), MESSAGES_DEPTH).states
+  // Wire finds the nearest event. Messages hides the most inner calls, and so collects the most effects.
+  return effectsOf(run, rowEventOf(run, record, DEPTH.wire), DEPTH.messages).states
 }

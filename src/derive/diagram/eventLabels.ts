@@ -5,17 +5,17 @@
  */
 import { RECORD } from '#model/trace/records.ts'
 import { componentName, timerName } from '../text/names.ts'
+import { DEPTH } from './depths.ts'
 import { effectsOf } from './effects.ts'
 import { type LabelContext, messageNameInDialect } from './labels.ts'
 
-/** The most detailed zoom level, at which calls within a program are listed as messages. */
-const WIRE_DEPTH = 3
+/** A timer's name without the id of a task or filter that may follow it. */
+const baseNameOf = (timer: string): string => timer.split(/[ /]/, 1)[0] ?? ''
 
 function timerLabel({ run, words }: LabelContext, event: number): string {
   const { trace } = run
   const { at, due, cause } = trace
-  // The name of a timer may end in the id of its task, or of its filter.
-  const [name = ''] = trace.nameAt(event).split(/[ /]/, 1)
+  const name = baseNameOf(trace.nameAt(event))
   const [timer, timerEvent] = [timerName(words, name), trace.timerEventOf(event)]
   if (timerEvent !== 'fired') {
     const params = { timer, span: words.duration((due[event] as number) - (at[event] as number)) }
@@ -23,7 +23,7 @@ function timerLabel({ run, words }: LabelContext, event: number): string {
   }
   // The cause of a fired timer is the record that armed it.
   const span = words.duration((at[event] as number) - (at[cause[event] as number] ?? 0))
-  const { sent: messages } = effectsOf(run, event, WIRE_DEPTH)
+  const { sent: messages } = effectsOf(run, event, DEPTH.wire)
   const isLastPing = messages.some((sent) => run.messageTypeOf(sent).name === 'markUnreachable')
   return isLastPing ? words.t('lastPing') : words.maybe(`fired.${name}`, { span }, words.t('fired', { timer, span }))
 }
@@ -51,8 +51,8 @@ export function eventLabel(context: LabelContext, event: number): string {
 /** `next`: the event that ends the pause, and so tells what was waited for. */
 export function pauseLabel({ run, words }: LabelContext, next: number, span: string): string {
   const { trace } = run
-  if (run.sentRecordOf(next) >= 0 && run.delayMsOf(run.sentRecordOf(next)) > 0) return words.t('pause.late', { span })
-  const timer = trace.type[next] === RECORD.timer ? trace.nameAt(next) : ''
+  if (run.isMessage(next) && run.delayMsOf(run.sentRecordOf(next)) > 0) return words.t('pause.late', { span })
+  const timer = trace.type[next] === RECORD.timer ? baseNameOf(trace.nameAt(next)) : ''
   return words.maybe(`pause.${timer}`, { span }, span)
 }
 
@@ -62,7 +62,7 @@ const MAX_NAMES = 3
 /** `sample`: the first events of a fold of `count` messages, which lasts `durationMs`. */
 export function foldLabel(context: LabelContext, sample: readonly number[], count: number, durationMs: number): string {
   const { run, words } = context
-  const messages = sample.filter((event) => run.sentRecordOf(event) >= 0)
+  const messages = sample.filter((event) => run.isMessage(event))
   if (messages.length === 0) return words.t('foldTimers', { what: eventLabel(context, sample[0] as number), count })
   const betweenPrograms = messages.filter((event) => !run.isInternalCall(event))
   const messageName = (event: number): string => {

@@ -6,7 +6,6 @@
 import { getOrAdd } from '#base/collections.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { baseComponentOf } from '#model/roles.ts'
-import type { Scenario } from '#model/scenario/types.ts'
 import { appOfId } from '#model/taskOwner.ts'
 import { appNamesIn, mentions, workIdsIn } from '#model/trace/messageParts.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
@@ -14,12 +13,10 @@ import type { Owner } from '../trace/owners.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
 import type { Follow } from '../view.ts'
+import { DEPTH } from './depths.ts'
 import { rowEventOf } from './effects.ts'
-import { instanceOfId, type TraceParticipant } from './participants.ts'
-import { type RunIndex, runIndex } from './runIndex.ts'
-
-/** The most detailed zoom level, at which every message has a row. */
-const WIRE_DEPTH = 3
+import { toInstanceId, isPartOfAgent, type TraceParticipant } from './participants.ts'
+import type { RunIndex } from './runIndex.ts'
 
 export interface Instance {
   readonly id: string
@@ -39,13 +36,18 @@ class Instances {
     this.trace = trace
   }
 
+  /** An executor that runs many tasks has an id of its own, which names no instance. */
+  isInstanceId(id: string): boolean {
+    return this.byId.has(id) || appOfId(id) !== null
+  }
+
   /** Indexes the tasks added since the last call. Each has a time series named `task/FRAMEWORK/TASK`. */
   grow(): void {
     const tasks = seriesIndex(this.trace).withTopic('task')
     while (this.launches.length < tasks.length) {
       const series = tasks[this.launches.length] as Series
       const [, registration = '', task = ''] = series.name.split('/')
-      const id = instanceOfId(task)
+      const id = toInstanceId(task)
       const owner = { framework: baseComponentOf(registration), app: appOfId(task) }
       const instance = getOrAdd(this.byId, id, () => ({ id, owner, tasks: [] }))
       instance.tasks.push(series)
@@ -54,31 +56,24 @@ class Instances {
   }
 }
 
-export const instanceIndexOf = memoizePerTrace((trace) => new Instances(trace))
+export const knownInstances = memoizePerTrace((trace) => new Instances(trace))
 
 /** The instances that a message names, in the id of its sender or receiver, or else in its body. */
 export function instancesInMessage(run: RunIndex, sent: number): readonly string[] {
-  const { byId } = instanceIndexOf(run.trace)
-  // An executor that runs many tasks has an id of its own, which names no instance.
-  const isInstance = (id: string): boolean => byId.has(id) || appOfId(id) !== null
+  const isInstance = (id: string): boolean => knownInstances(run.trace).isInstanceId(id)
   for (const { instance } of [run.from(sent), run.to(sent)])
     if (instance !== null && isInstance(instance)) return [instance]
   const { kind, isPeriodic } = run.messageTypeOf(sent)
   if (kind === 'offer' || kind === 'decline' || isPeriodic) return []
-  return [...new Set(workIdsIn(run.trace, sent).map(instanceOfId))].filter(isInstance)
+  return [...new Set(workIdsIn(run.trace, sent).map(toInstanceId))].filter(isInstance)
 }
 
 /** The instances that a record is about, or else the message that caused it. */
 export function instancesOfRecord(run: RunIndex, record: number): readonly string[] {
   const machineInstance = ['state', 'timer'].includes(run.trace.typeOf(record)) ? run.from(record).instance : null
-  const sent = run.sentRecordOf(rowEventOf(run, record, WIRE_DEPTH))
+  const sent = run.sentRecordOf(rowEventOf(run, record, DEPTH.wire))
   if (machineInstance !== null) return [machineInstance]
   return sent < 0 ? [] : instancesInMessage(run, sent)
-}
-
-/** The instance that a record is about, for `Follow`; of several the first. Null if it is about none. */
-export function instanceOf(trace: TraceStore, scenario: Scenario, record: number): string | null {
-  return instancesOfRecord(runIndex(trace, scenario), record)[0] ?? null
 }
 
 /** Whether an app belongs to an owner, which may be a whole framework. */
@@ -89,7 +84,7 @@ export function ownerIncludes(owner: Owner, other: Owner): boolean {
 
 /** The app that is followed, directly or through an instance. Null for `all` and for an unknown instance. */
 export function followedOwner(trace: TraceStore, follow: Follow): Owner | null {
-  if (follow.kind === 'instance') return instanceIndexOf(trace).byId.get(instanceOfId(follow.id))?.owner ?? null
+  if (follow.kind === 'instance') return knownInstances(trace).byId.get(toInstanceId(follow.id))?.owner ?? null
   return follow.kind === 'app' ? follow.owner : null
 }
 
@@ -102,12 +97,12 @@ export class FollowFilter {
   constructor(run: RunIndex, follow: Follow, owner: Owner) {
     this.run = run
     this.owner = owner
-    this.instance = follow.kind === 'instance' ? instanceOfId(follow.id) : null
+    this.instance = follow.kind === 'instance' ? toInstanceId(follow.id) : null
   }
 
   private followsInstance(id: string): boolean {
     if (this.instance !== null) return id === this.instance
-    const owner = instanceIndexOf(this.run.trace).byId.get(id)?.owner
+    const owner = knownInstances(this.run.trace).byId.get(id)?.owner
     return ownerIncludes(this.owner, owner ?? { framework: this.owner.framework, app: appOfId(id) })
   }
 
@@ -119,32 +114,37 @@ export class FollowFilter {
     return framework !== null && framework !== baseComponentOf(this.owner.framework)
   }
 
-  /** Whether a part is an agent, or its status update manager, that got no task of the followed instance. */
-  private isOtherAgent({ role, program }: TraceParticipant): boolean {
-    if (this.instance === null || (role !== 'agent' && role !== 'updates')) return false
+  /** Whether a participant is an agent, or its status update manager, that got no task of the followed instance. */
+  private isOtherAgent(participant: TraceParticipant): boolean {
+    if (this.instance === null || !isPartOfAgent(participant)) return false
     const { trace } = this.run
-    const tasks = instanceIndexOf(trace).byId.get(this.instance)?.tasks ?? []
-    return !tasks.some((series) => trace.pointMember(series, 0, 'agent') === program)
+    const tasks = knownInstances(trace).byId.get(this.instance)?.tasks ?? []
+    const agentOf = (task: Series) => trace.pointMember(task, 0, 'agent')
+    return !tasks.some((task) => agentOf(task) === participant.program)
   }
 
   /** Whether the machine of a `state` or `timer` record concerns the followed instance or app. */
-  acceptsParticipant(part: TraceParticipant): boolean {
-    if (this.isOtherFramework(part)) return false
-    const { instance, key } = part
-    if (instance !== null && (appOfId(instance) !== null || instanceIndexOf(this.run.trace).byId.has(instance)))
+  acceptsParticipant(participant: TraceParticipant): boolean {
+    if (this.isOtherFramework(participant)) return false
+    const { instance, key } = participant
+    if (instance !== null && knownInstances(this.run.trace).isInstanceId(instance))
       return this.followsInstance(instance)
     // The key of a per-app state machine is the app's path, such as `/web`.
-    return key.startsWith('/') ? this.followsApp(key) : !this.isOtherAgent(part)
+    return key.startsWith('/') ? this.followsApp(key) : !this.isOtherAgent(participant)
   }
 
+  /** Decides by the most specific thing that the message names: an instance, else a framework, an agent or an app. */
   acceptsMessage(sent: number): boolean {
     const { run, owner } = this
     const [from, to] = [run.from(sent), run.to(sent)]
     if (this.isOtherFramework(from) || this.isOtherFramework(to)) return false
     const instances = instancesInMessage(run, sent)
     if (instances.length > 0) return instances.some((id) => this.followsInstance(id))
+    // The allocator sends all offers to the master, so only the body tells which framework they are for.
     if (from.role === 'allocator') return mentions(run.trace, sent, owner.framework)
-    if (from.role !== 'client' && to.role !== 'client') return !this.isOtherAgent(from) && !this.isOtherAgent(to)
+    const isApiMessage = from.role === 'client' || to.role === 'client'
+    if (!isApiMessage) return !this.isOtherAgent(from) && !this.isOtherAgent(to)
+    // A request, response or event that names no app may concern any.
     const apps = appNamesIn(run.trace, sent).filter((name) => findApp(run, owner.framework, name))
     return apps.length === 0 || apps.some((name) => this.followsApp(name))
   }
@@ -160,7 +160,7 @@ function findApp({ trace }: RunIndex, framework: string, name: string): Owner | 
 export function ownerOfMessage(run: RunIndex, sent: number): Owner | null {
   const [from, to] = [run.from(sent), run.to(sent)]
   const framework = from.framework ?? to.framework ?? ''
-  const { byId } = instanceIndexOf(run.trace)
+  const { byId } = knownInstances(run.trace)
   const instances = instancesInMessage(run, sent)
   const isApiMessage = instances.length === 0 && (from.role === 'client' || to.role === 'client')
   const [first, ...others] = isApiMessage

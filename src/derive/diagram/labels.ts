@@ -1,7 +1,8 @@
 /**
  * Builds the text above a message's arrow in the sequence diagram: the message's name, then details from its body, as
  * in "DECLINE: agent-1, …" followed by the reason and the filter. `sent` is the index of the trace record at which the
- * message was sent. `words.hidesCauses` is set while an exercise asks the learner to find the reason.
+ * message was sent, and `arrival` that of its delivery, or null if it is lost or in flight.
+ * `words.hidesCauses` is set while an exercise asks the learner to find the reason.
  */
 import { fieldOf } from '#base/json.ts'
 import type { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
@@ -20,7 +21,7 @@ import type { Dialect } from '../view.ts'
 import type { RunIndex } from './runIndex.ts'
 import { bcsCallOf } from './sourceNames.ts'
 import { acknowledgedState, forwardedState, isQueued, isRetried } from './statusUpdates.ts'
-import { instancesInMessage, instanceIndexOf } from './followFilter.ts'
+import { instancesInMessage, knownInstances } from './followFilter.ts'
 
 export type RowWords = FeatureWords<typeof ARROW_TEXTS.en> & { readonly hidesCauses: boolean }
 
@@ -39,14 +40,21 @@ const MAX_NAMES = 3
 const OPEN_OFFER_MS = 500
 const DRIVER_ROLES: ReadonlySet<string> = new Set(['driver', 'execdriver'])
 
+const hasPathParameter = (name: string): boolean => name.includes('{')
+
 /** `GET {path}` becomes `GET /health`, `PUT /v2/apps/{id}` `PUT /v2/apps/web`. A route whose body has no path stays. */
 function fillInPath({ trace }: RunIndex, sent: number, name: string): string {
-  const path = name.includes('{') ? fieldOf(trace.body(sent), 'path') : undefined
+  const path = hasPathParameter(name) ? fieldOf(trace.body(sent), 'path') : undefined
   if (typeof path !== 'string') return name
-  return name.slice(0, name.indexOf(name.endsWith('{path}') ? '{' : '/')) + maskCredentials(path)
+  const routeStart = name.endsWith('{path}') ? name.indexOf('{') : name.indexOf('/')
+  const method = name.slice(0, routeStart)
+  return method + maskCredentials(path)
 }
 
-/** A message's name in the user's naming scheme (`dialect`): the driver's, the HTTP API's or the trace's (`figure`). */
+/**
+ * A message's name in the user's naming scheme: `driver` is the v0 API, `http` the v1 API, and `figure` the default, as
+ * in the DC/OS documentation's figure of a launch. The message's `entry` in the catalogue has the first two names.
+ */
 export function messageNameInDialect({ run, dialect }: Pick<LabelContext, 'run' | 'dialect'>, sent: number): string {
   const { name, entry } = run.messageTypeOf(sent)
   const bcsCall = dialect === 'http' ? undefined : bcsCallOf(run.trace, sent)
@@ -84,8 +92,7 @@ function offerDetails(context: LabelContext, sent: number): string[] {
   const { trace } = run
   const hosts = textsIn(trace, sent, 'hostname')
   const agents = agentsText(context, hosts.length > 0 ? hosts : textsIn(trace, sent, 'agent'))
-  if (run.to(sent).role !== 'driver' || (trace.at[cursor] as number) - (trace.at[sent] as number) < OPEN_OFFER_MS)
-    return agents
+  if (run.to(sent).role !== 'driver' || run.timeOf(cursor) - run.timeOf(sent) < OPEN_OFFER_MS) return agents
   const isOpen = (series?: Series): boolean => series?.values[trace.pointAt(series, cursor)] === 1
   const count = textsIn(trace, sent, 'id').filter((id) => isOpen(seriesOfOffer(run, id))).length
   return count > 0 ? [...agents, words.t('openOffers', { count })] : agents
@@ -104,7 +111,7 @@ function answerDetails(context: LabelContext, sent: number, id: string): string[
   if (!offerHistory) return []
   const { agent, framework, resources } = trace.pointBody(offerHistory, 0) as OfferPoint
   if (run.messageTypeOf(sent).kind !== 'decline' || run.isInternalCall(sent)) return [agent]
-  const moment = { trace, scenario, ordinal: sent, at: trace.at[sent] as number }
+  const moment = { trace, scenario, ordinal: sent, at: run.timeOf(sent) }
   const reason = words.hidesCauses ? null : declineReasonFinder(moment, framework)({ id, resources })
   return [agent, ...(reason ? [reasonText(words, reason)] : []), ...filterText(context, sent)]
 }
@@ -133,23 +140,18 @@ function instanceDetails({ run, words, isOneInstance }: LabelContext, sent: numb
   const ids = instancesInMessage(run, sent)
   if (ids.length > 1)
     return [words.t(appOfId(ids[0] as string) === null ? 'tasks' : 'instances', { count: ids.length })]
-  return isOneInstance || instanceIndexOf(run.trace).byId.size === 1 ? [] : ids.map(shortTask)
+  return isOneInstance || knownInstances(run.trace).byId.size === 1 ? [] : ids.map(shortTask)
 }
 
-/** `event`: the message's `delivered` or `lost` record, or -1 while it is in flight. */
-function statusDetails({ run, words, cursor }: LabelContext, sent: number, event: number): string[] {
+/** The queued update that an acknowledgement releases on the agent, or else the state that it acknowledges. */
+function acknowledgementDetails({ run, words }: LabelContext, sent: number, arrival: number | null): string[] {
+  const released = arrival !== null && run.to(sent).role === 'agent' ? forwardedState(run, arrival) : undefined
+  const text = released === undefined ? acknowledgedState(run, sent) : words.t('releases', { state: released })
+  return text === undefined ? [] : [text]
+}
+
+function updateDetails({ run, words }: LabelContext, sent: number, arrival: number | null): string[] {
   const { trace } = run
-  const hasArrived = event >= 0 && event <= cursor && trace.typeOf(event) === 'delivered'
-  if (run.messageTypeOf(sent).isAcknowledgement) {
-    const nextQueuedState = hasArrived && run.to(sent).role === 'agent' ? forwardedState(run, event) : undefined
-    if (nextQueuedState !== undefined) return [words.t('releases', { state: nextQueuedState })]
-    return [acknowledgedState(run, sent) ?? []].flat()
-  }
-  // The agent acknowledges to the executor the update that its stream has just stored.
-  const storedUpdate =
-    run.to(sent).role === 'execdriver' && !run.isInternalCall(sent) ? run.sentRecordOf(trace.cause[sent] as number) : -1
-  if (storedUpdate >= 0) return [reportedState(trace, storedUpdate) ?? []].flat()
-  if (!run.messageTypeOf(sent).isStatusUpdate) return []
   const { role } = run.from(sent)
   const [latest] = role === 'agent' ? textsIn(trace, sent, 'latestState') : []
   const reason = words.hidesCauses ? undefined : trace.member(sent, 'reason')
@@ -160,27 +162,39 @@ function statusDetails({ run, words, cursor }: LabelContext, sent: number, event
     health !== undefined && words.t(health ? 'healthy' : 'unhealthy'),
     role === 'agent' && isRetried(run, sent) && words.t('retry'),
     latest !== undefined && latest !== reportedState(trace, sent) && words.t('latestState', { state: latest }),
-    role === 'execdriver' && hasArrived && isQueued(run, event) && words.t('queued'),
+    role === 'execdriver' && arrival !== null && isQueued(run, arrival) && words.t('queued'),
   ].filter((text) => text !== false)
 }
 
-function detailsOf(context: LabelContext, sent: number, event: number): string[] {
+function statusDetails(context: LabelContext, sent: number, arrival: number | null): string[] {
+  const { run } = context
+  const { isAcknowledgement, isStatusUpdate } = run.messageTypeOf(sent)
+  if (isAcknowledgement) return acknowledgementDetails(context, sent, arrival)
+  if (isStatusUpdate) return updateDetails(context, sent, arrival)
+  // The agent acknowledges to the executor the update that it has just stored.
+  const cause = run.causeOf(sent)
+  const isAckToExecutor = run.to(sent).role === 'execdriver' && !run.isInternalCall(sent) && run.isMessage(cause)
+  const state = isAckToExecutor ? reportedState(run.trace, run.sentRecordOf(cause)) : undefined
+  return state === undefined ? [] : [state]
+}
+
+function detailsOf(context: LabelContext, sent: number, arrival: number | null): string[] {
   const { run } = context
   const { kind, name } = run.messageTypeOf(sent)
   if (run.to(sent).role === 'allocator') return allocatorDetails(context, sent)
   if (name === 'UPDATE_FRAMEWORK') return [suppressionText(context, sent)]
   // The path of such a request names its subject already.
-  if (run.from(sent).role === 'client' && name.includes('{')) return []
+  if (run.from(sent).role === 'client' && hasPathParameter(name)) return []
   if (run.from(sent).role === 'client') return appNamesIn(run.trace, sent).slice(0, 1).map(maskCredentials)
   const offer = kind === 'control' || kind === 'status' ? undefined : answeredOffer(run.trace, sent)
   if (offer !== undefined)
     return [...answerDetails(context, sent, offer), ...launchedApps(run, sent), ...instanceDetails(context, sent)]
   if (kind === 'offer') return offerDetails(context, sent)
-  return [...instanceDetails(context, sent), ...(kind === 'status' ? statusDetails(context, sent, event) : [])]
+  return [...instanceDetails(context, sent), ...(kind === 'status' ? statusDetails(context, sent, arrival) : [])]
 }
 
 /** Returns "name (gloss): details", where the gloss explains the name in plain words. `shortLabel` omits the gloss. */
-export function messageLabel(context: LabelContext, sent: number, event: number) {
+export function messageLabel(context: LabelContext, sent: number, arrival: number | null) {
   const { run, words, dialect } = context
   const { entry, kind, isStatusUpdate } = run.messageTypeOf(sent)
   const name = messageNameInDialect(context, sent)
@@ -193,7 +207,7 @@ export function messageLabel(context: LabelContext, sent: number, event: number)
       ? words.maybe(`message.${entry.figure}`, {}, '')
       : ''
   const head = isNamedByState ? (state as string) : name
-  const details = [...(isNamedByState ? [] : states), ...detailsOf(context, sent, event)]
+  const details = [...(isNamedByState ? [] : states), ...detailsOf(context, sent, arrival)]
   const withDetails = (text: string): string => (details.length > 0 ? text + words.colon + words.series(details) : text)
   // "ACCEPT (accept offer)" would say nothing new.
   const glossed = gloss === '' || gloss.toUpperCase().startsWith(name) ? head : words.t('glossed', { name, gloss })

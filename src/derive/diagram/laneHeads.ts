@@ -1,6 +1,9 @@
 /**
- * Names and orders the sequence diagram's lanes (lifelines). Each is a program (the master) or a part of one (its
- * allocator); the lane `agents` is shared by all agents without their own. A role here is a kind of component.
+ * Names and orders the sequence diagram's lanes (lifelines). A lane's id is one of
+ * - a program, which stands for all its components without a lane: `master`, `marathon`, `agent-1`;
+ * - a component of a program: `allocator`, `driver:marathon`;
+ * - a role (a kind of component, not a Mesos role), for all such components: `execdriver`, `task`;
+ * - `agents`, for all agents without a lane of their own.
  */
 import { naturalOrder } from '#base/naturalOrder.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -34,45 +37,43 @@ function programName({ words }: Naming, { role, program, component }: TraceParti
   return isBcsExecutor(component) ? PROCESS_EXECUTOR : words.maybe(`lane.${program}`, {}, program)
 }
 
-function buildLane(naming: Naming, id: string, { part, rows }: LaneUse): Lane {
+/** The name key and the state chart of a lane that stands for a whole program: those of its main component. */
+function mainComponentOf({ role, program, component }: TraceParticipant) {
+  const group = GROUP_BY_ROLE[role]
+  if (group !== 'executor') return { nameKey: group, component: program }
+  return { nameKey: program, component: component.replace(/^execdriver:/, 'executor:') }
+}
+
+function buildLane(naming: Naming, id: string, { participant, rows }: LaneUse): Lane {
   const { words, dialect } = naming
-  const group = GROUP_BY_ROLE[part.role]
-  if (id === 'agents') {
-    const name = words.t('otherAgents')
-    return { id, name: '', program: id, programName: name, role: group, framework: null, component: null, rows }
-  }
-  // A lane that stands for a whole program has the name and the chart of its main part.
-  const isProgram = id === part.program
-  // The BCS daemon and the registry are in the colour group `executor`, but keep their own names.
-  const mainRole = part.program === 'daemon' || part.role === 'registry' ? id : group
-  const role = isProgram ? mainRole : part.role
-  const mainComponent = group === 'executor' ? part.component.replace(/^execdriver:/, 'executor:') : id
-  const component = isProgram ? mainComponent : part.component
-  const driverClassName = dialect === 'driver' ? DRIVER_CLASSES[role] : undefined
+  const { role, program, framework } = participant
+  const common = { id, role: GROUP_BY_ROLE[role], framework, rows }
+  if (id === 'agents') return { ...common, name: '', program: id, programName: words.t('otherAgents'), component: null }
+  const { nameKey, component } =
+    id === program ? mainComponentOf(participant) : { nameKey: role, component: participant.component }
+  const driverClassName = dialect === 'driver' ? DRIVER_CLASSES[nameKey] : undefined
   return {
-    id,
-    name: driverClassName ?? words.maybe(`part.${role}`, {}, role),
-    program: part.program,
-    programName: programName(naming, part),
-    role: group,
-    framework: part.framework,
-    component: WITHOUT_CHART.has(part.role) ? null : component,
-    rows,
+    ...common,
+    name: driverClassName ?? words.maybe(`part.${nameKey}`, {}, nameKey),
+    program,
+    programName: programName(naming, participant),
+    component: WITHOUT_CHART.has(role) ? null : component,
   }
 }
 
-/** The lanes from left to right: programs as a launch passes them, and within a program its parts likewise. */
+/** The lanes from left to right: programs as a launch passes them, and within a program its components likewise. */
 export function buildLanes(naming: Naming, scenario: Scenario, uses: ReadonlyMap<string, LaneUse>): readonly Lane[] {
+  // `PROGRAM_ORDER` lists colour groups, but `agents` and the programs of the group `executor` by their own ids.
   const kindRank = ({ role, program }: Lane): number =>
     PROGRAM_ORDER.indexOf(program === 'agents' || role === 'executor' ? program : role)
   const frameworkRank = ({ framework }: Lane): number => scenario.frameworks.findIndex(({ id }) => id === framework)
   const byProgram = (a: Lane, b: Lane): number =>
     kindRank(a) - kindRank(b) || frameworkRank(a) - frameworkRank(b) || naturalOrder(a.program, b.program)
-  const partRank = ({ id, program, role }: Lane): number => {
+  const componentRank = ({ id, program, role }: Lane): number => {
     if (role === 'executor') return ['execdriver', 'executor', 'task', 'daemon', 'process'].indexOf(id)
-    return id === program ? 0 : (uses.get(id) as LaneUse).part.roleIndex
+    return id === program ? 0 : (uses.get(id) as LaneUse).participant.roleIndex
   }
   return [...uses]
     .map(([id, use]) => buildLane(naming, id, use))
-    .sort((a, b) => byProgram(a, b) || partRank(a) - partRank(b))
+    .sort((a, b) => byProgram(a, b) || componentRank(a) - componentRank(b))
 }

@@ -2,10 +2,20 @@
  * Parses the id of a component or state machine in the trace into a participant of the sequence diagram. A program is
  * an OS process, such as the master. Its components, such as the allocator, share its lane (lifeline) until the user
  * zooms in. A component may contain one state machine for each task or offer.
+ *
+ * A component's id is a name or `ROLE:NAME`. A machine's id is `COMPONENT/KIND` or `COMPONENT/KIND:KEY`:
+ *
+ *     id                        role      program    kind      key
+ *     driver:marathon           driver    marathon   driver
+ *     master/task:T             master    master     task      T
+ *     updates:agent-1/task:T    updates   agent-1    update    T     (the agent's status update manager)
+ *     executor:E@agent-1        executor  executor   executor
+ *     task:T                    task      executor   process         (the task's OS process)
  */
 import { appOfId, ownerOfTaskId } from '#model/taskOwner.ts'
 import { baseComponentOf, ownerOf, type Role, roleOf } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
+import { DEPTH } from './depths.ts'
 import type { LaneGroup } from './types.ts'
 
 /** The colour group of each role. A role here is a kind of component, not a Mesos role. */
@@ -29,7 +39,6 @@ export const GROUP_BY_ROLE: Readonly<Record<Role, LaneGroup>> = {
 /** The order of the lanes, from left to right. */
 export const ROLES = Object.keys(GROUP_BY_ROLE) as readonly Role[]
 
-/** For the machine `updates:agent-1/task:web.1`: component `updates:agent-1`, program `agent-1`, kind `update`. */
 export interface TraceParticipant {
   readonly component: string
   readonly role: Role
@@ -43,7 +52,7 @@ export interface TraceParticipant {
   readonly kind: string
   /** What follows the kind in a machine's id; empty for a component. */
   readonly key: string
-  /** The instance that the id names, if any. */
+  /** The app instance (one replica of an app or pod) that the id names, if any. */
   readonly instance: string | null
 }
 
@@ -51,46 +60,61 @@ export interface TraceParticipant {
 const POD_EXECUTOR = /^instance-(.+)\.([0-9a-f-]{36})$/
 
 /** The instance of a task or executor. A task of another framework than Marathon or BCS is its own instance. */
-export function instanceOfId(id: string): string {
+export function toInstanceId(id: string): string {
   return ownerOfTaskId(id)?.instance ?? id.replace(POD_EXECUTOR, '$1.instance-$2')
 }
 
+/** The NAME of a component `ROLE:NAME`. */
+const nameAfterRole = (component: string, role: Role): string => component.slice(role.length + 1)
+
 function programOf(role: Role, component: string): string {
-  if (role === 'driver' || role === 'updates') return component.slice(role.length + 1)
+  if (role === 'driver' || role === 'updates') return nameAfterRole(component, role)
   if (role === 'allocator' || role === 'observer') return 'master'
   if (role === 'execdriver' || role === 'executor' || role === 'task') return 'executor'
   return role === 'daemon' || role === 'process' ? 'daemon' : component
 }
 
-/** Reads the instance from a machine's key, or from a component id such as `task:ID` or `executor:ID@AGENT`. */
-function instanceIn(role: Role, component: string, kind: string, key: string): string | null {
-  if (key !== '') return kind === 'task' || kind === 'executor' || appOfId(key) !== null ? instanceOfId(key) : null
-  const id = component.slice(role.length + 1)
-  if (role === 'task' || role === 'process') return instanceOfId(id)
-  return role === 'executor' || role === 'execdriver' ? instanceOfId(id.slice(0, id.lastIndexOf('@'))) : null
+function instanceOfMachine(kind: string, key: string): string | null {
+  const keyNamesInstance = kind === 'task' || kind === 'executor' || appOfId(key) !== null
+  return keyNamesInstance ? toInstanceId(key) : null
+}
+
+function instanceOfComponent(role: Role, component: string): string | null {
+  const name = nameAfterRole(component, role)
+  if (role === 'task' || role === 'process') return toInstanceId(name)
+  if (role === 'executor' || role === 'execdriver') return toInstanceId(name.slice(0, name.lastIndexOf('@')))
+  return null
+}
+
+/** A task's process and its stream of updates both have `task` in their ids, but states of their own. */
+function kindOf(role: Role, kindInId: string | undefined): string {
+  if (kindInId === undefined) return role === 'task' ? 'process' : role
+  return role === 'updates' && kindInId === 'task' ? 'update' : kindInId
 }
 
 export function parseParticipant(id: string, agents: ReadonlySet<string>): TraceParticipant {
+  // A machine is owned by the component that contains it.
   const component = ownerOf(id) ?? id
   const role = roleOf(component, (name) => agents.has(name))
-  // A machine's id is `COMPONENT/KIND` or `COMPONENT/KIND:KEY`.
-  const [, kind = role, key = ''] = /^\/([^:]+):?(.*)$/.exec(id.slice(component.length)) ?? []
-  const isTaskProcess = id === component && role === 'task'
-  const machineKind = role === 'updates' && key !== '' ? 'update' : kind
+  const [, kindInId, key = ''] = /^\/([^:]+):?(.*)$/.exec(id.slice(component.length)) ?? []
   return {
     component,
     role,
     roleIndex: ROLES.indexOf(role),
     program: programOf(role, component),
     framework: GROUP_BY_ROLE[role] === 'scheduler' ? baseComponentOf(component) : null,
-    kind: isTaskProcess ? 'process' : machineKind,
+    kind: kindOf(role, kindInId),
     key,
-    instance: instanceIn(role, component, kind, key),
+    instance: kindInId && key ? instanceOfMachine(kindInId, key) : instanceOfComponent(role, component),
   }
 }
 
-/** Id of a part's lifeline. Depth 1 has one per program; 2 adds its components; 3 also `observer` and `updates`. */
+export const isPartOfAgent = ({ role }: TraceParticipant): boolean => role === 'agent' || role === 'updates'
+
+/** Messages has one lane for each program. Inside adds its components, except two that only Wire adds. */
 export function laneIdAtDepth({ role, program, component }: TraceParticipant, depth: Depth): string {
-  if (depth === 1 || (depth === 2 && (role === 'observer' || role === 'updates'))) return program
+  if (depth === DEPTH.messages || (depth === DEPTH.inside && (role === 'observer' || role === 'updates')))
+    return program
+  // These components exist once for each agent or task, so all of one role share a lane.
   return role === 'observer' || GROUP_BY_ROLE[role] === 'executor' ? role : component
 }

@@ -3,11 +3,13 @@
  * must be passed in order. A round is a burst of equal messages less than `ROUND_MS` apart. A repetition is
  * - a ping or a heartbeat that arrives;
  * - an event for the client, except a status update or a fault;
- * - a message or timer in its third or a later round since a task, an agent or a framework last changed its state;
+ * - a message in its third or a later round since a user's action or a significant change of state;
+ * - a timer that only sends such messages;
  * - within one round, the sixth or a later one of its type among declines, calls to the allocator, and the messages
  *   and timers by which agents register.
  */
-import { RECORD } from '#model/trace/records.ts'
+import { type Depth, RECORD } from '#model/trace/records.ts'
+import { effectsOf } from './effects.ts'
 import type { MessageType, RunIndex } from './runIndex.ts'
 import { stateChangeRank, MAJOR_RANK } from './stateMarks.ts'
 
@@ -23,11 +25,16 @@ interface Counter {
 
 /** Whether a record is of one of the many events that Marathon sends its client besides status updates. */
 export function isClientEvent(run: RunIndex, event: number): boolean {
-  if (run.sentRecordOf(event) < 0 || run.trace.type[event] === RECORD.lost || run.to(event).role !== 'client')
-    return false
+  if (!run.isMessage(event) || run.trace.type[event] === RECORD.lost || run.to(event).role !== 'client') return false
   const { name, kind, isStatusUpdate } = run.messageTypeOf(event)
   // Marathon's events are named in snake case, such as `deployment_info`.
   return name.includes('_') && kind !== 'fault' && !isStatusUpdate
+}
+
+/** Whether an arrival or loss is that of a delayed message, or of the second copy of a duplicated one. */
+export function isLateOrCopy(run: RunIndex, event: number): boolean {
+  const sent = run.sentRecordOf(event)
+  return run.delayMsOf(sent) > 0 || run.arrivalOrLossOf(sent) !== event
 }
 
 export class Repetitions {
@@ -39,23 +46,45 @@ export class Repetitions {
     this.run = run
   }
 
-  /** Whether a `state` record restarts the counting of rounds. Offers do not: they come and go in every round. */
-  isSignificantChange(state: number): boolean {
-    const { kind } = this.run.from(state)
-    return (
-      kind === 'health' || (kind !== 'offer' && kind !== 'allocator' && stateChangeRank(this.run, state) >= MAJOR_RANK)
-    )
+  /** Call this first for every record. An action or a significant change restarts the counting of rounds. */
+  observeRecord(record: number): void {
+    const type = this.run.trace.type[record]
+    const isNews = type === RECORD.action || (type === RECORD.state && this.isSignificantChange(record))
+    if (isNews && this.roundsByMessage.size > 0) this.roundsByMessage.clear()
   }
 
-  reset(): void {
-    if (this.roundsByMessage.size > 0) this.roundsByMessage.clear()
+  /** Counts a message's arrival or loss, and returns whether to fold it. A late message or a copy is never folded. */
+  observeMessage(event: number, depth: Depth): boolean {
+    const { run } = this
+    const isLaterRound = this.countRound(event) > SHOWN_ROUNDS
+    if (isLateOrCopy(run, event)) return false
+    if (isLaterRound && !effectsOf(run, event, depth).states.some(this.isSignificantChange)) return true
+    if (run.trace.type[event] === RECORD.lost) return false
+    return isClientEvent(run, event) || this.countWithinRound(event) > SHOWN_PER_ROUND
   }
 
-  /** `event`: a `delivered` or `lost` record. Asking twice about one event gives the same answer. */
-  isRepeated(event: number): boolean {
+  /** Counts a fired timer, given the `sent` and `state` records that it visibly caused. Returns whether to fold it. */
+  observeTimer(event: number, messages: readonly number[], states: readonly number[]): boolean {
+    const isLaterRound = (sent: number): boolean => {
+      const arrival = this.run.arrivalOrLossOf(sent)
+      return arrival >= 0 && this.countRound(arrival) > SHOWN_ROUNDS
+    }
+    const onlyRepeats = !states.some(this.isSignificantChange) && messages.length > 0 && messages.every(isLaterRound)
+    return onlyRepeats || this.countWithinRound(event) > SHOWN_PER_ROUND
+  }
+
+  /** Changes of offers are not significant: offers come and go in every round. */
+  private readonly isSignificantChange = (stateRecord: number): boolean => {
+    const machine = this.run.from(stateRecord)
+    if (machine.kind === 'offer') return false
+    return machine.kind === 'health' || stateChangeRank(this.run, stateRecord) >= MAJOR_RANK
+  }
+
+  /** Counts an arrival or loss (twice does no harm), and returns the number of its round; Infinity for a ping. */
+  private countRound(event: number): number {
     const { trace } = this.run
     const isLost = trace.type[event] === RECORD.lost
-    if (!isLost && this.isPeriodic(event)) return true
+    if (!isLost && this.isPeriodic(event)) return Infinity
     // Hashes sender, receiver, name and loss into a 30-bit integer. A collision only folds a row early.
     const hash = Math.imul(trace.from[event] as number, 0x9e3779b1) ^ Math.imul(trace.to[event] as number, 0x85ebca6b)
     const key = (hash + (trace.name[event] as number) * 2 + Number(isLost)) & 0x3fffffff
@@ -64,38 +93,37 @@ export class Repetitions {
     if (rounds.count === 0) this.roundsByMessage.set(key, rounds)
     if (now - rounds.lastMs >= ROUND_MS) rounds.count += 1
     rounds.lastMs = now
-    return rounds.count > SHOWN_ROUNDS
+    return rounds.count
   }
 
   /** Whether a message is a ping or heartbeat, or the call by which a driver passes one on to its scheduler. */
   private isPeriodic(event: number): boolean {
     const { run } = this
     if (run.messageTypeOf(event).isPeriodic) return true
-    const cause =
-      run.from(event).role === 'driver' ? run.sentRecordOf(run.trace.cause[run.sentRecordOf(event)] as number) : -1
+    const cause = run.from(event).role === 'driver' ? run.sentRecordOf(run.causeOf(run.sentRecordOf(event))) : -1
     return cause >= 0 && run.messageTypeOf(cause).isPeriodic
   }
 
   /** The key under which a `delivered` or `timer` record is counted in its round; null if it is not counted. */
   private inRoundKeyOf(event: number): MessageType | number | null {
     const { run } = this
-    if (run.sentRecordOf(event) < 0)
+    if (!run.isMessage(event))
       return run.trace.nameAt(event) === 'registrationBackoff' ? (run.trace.name[event] as number) : null
     const type = run.messageTypeOf(event)
-    return type.kind === 'decline' || run.to(event).role === 'allocator' || type.name.includes('Slave') ? type : null
+    const isAgentRegistration = type.name.includes('Slave')
+    return type.kind === 'decline' || run.to(event).role === 'allocator' || isAgentRegistration ? type : null
   }
 
-  /** Counts a `delivered` or `timer` record, and returns whether it is folded as one of too many in its round. */
-  isOneOfMany(event: number): boolean {
+  /** Counts an arrival or timer, and returns how many of its type the round has so far; 0 for an unlimited type. */
+  private countWithinRound(event: number): number {
     const { run } = this
-    if (isClientEvent(run, event)) return true
     const key = this.inRoundKeyOf(event)
-    if (key === null) return false
-    const now = run.trace.at[event] as number
+    if (key === null) return 0
+    const now = run.timeOf(event)
     const inRound = this.countsInRound.get(key) ?? { count: 0, lastMs: now }
     this.countsInRound.set(key, inRound)
     inRound.count = now - inRound.lastMs >= ROUND_MS ? 1 : inRound.count + 1
     inRound.lastMs = now
-    return inRound.count > SHOWN_PER_ROUND
+    return inRound.count
   }
 }

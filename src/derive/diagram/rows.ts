@@ -1,18 +1,18 @@
 /**
- * Builds the visible rows of the sequence diagram from a `RowList`, the index of one chapter (an episode of the run).
- * Lane: a lifeline. Hop: one arrow. Mark: a state change shown on a lane. Fold: collapsed repetitions. `sent`, `event`,
- * `cursor` and `stop` are indexes of trace records: a message's sending; its arrival or loss (or a timer, an action);
- * the user's position; and where the Next button lands for the row.
+ * Builds the rows of the detailed sequence diagram, with their labels, arrows (hops) and state changes (marks). A
+ * `RowList` has already decided which events get a row: arrivals and losses of messages, timers, and user actions.
+ * Trace records are passed by index: `sent` is a message's sending, and `stop` where the Next button lands for a row.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { RECORD } from '#model/trace/records.ts'
+import { DEPTH } from './depths.ts'
 import { effectsOf } from './effects.ts'
 import { eventLabel, foldLabel, pauseLabel } from './eventLabels.ts'
 import { type LabelContext, messageLabel } from './labels.ts'
 import { isClientEvent } from './repetitions.ts'
-import { ROW_KIND, type RowList } from './rowList.ts'
-import { chooseStateMarks } from './stateMarks.ts'
-import { instanceIndexOf, ownerOfMessage } from './followFilter.ts'
+import { ROW_KIND, RowList } from './rowList.ts'
+import { chooseStateMarks, MINOR_RANK } from './stateMarks.ts'
+import { knownInstances, ownerOfMessage } from './followFilter.ts'
 import type { DiagramHop, DiagramRow, StateMark } from './types.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
 
@@ -25,10 +25,15 @@ export interface RowContext extends LabelContext {
 }
 
 const ROW_DEFAULTS = { hops: [], lane: null, owner: null, isTrouble: false, records: [], repeat: null } as const
-/** Maximum number of a fold's events that are read for its label. */
+/** Stands for the arrival of a message in flight. */
+const NOT_ARRIVED = -1
+/** A fold is a row of collapsed repetitions. Maximum number of its events that are read for its label. */
 const FOLD_SAMPLE = 60
 /** Number of events before and after a message that are searched for a message that crosses it. */
 const CROSSING_SEARCH_RADIUS = 8
+
+/** Two of the twelve numbered steps of a launch. Messages that are no such step have the number 0. */
+const STEP = { declineBeforeRequest: 3, offersForLaunch: 5 }
 
 export function rowId(event: number): string {
   return `row-${event}`
@@ -42,8 +47,8 @@ function sameLabels(label: string): Labels {
 
 /** Adds the agent's name to the labels if the row is on the lane `agents`, which many agents share. */
 function withAgent({ list, words }: RowContext, event: number, { label, shortLabel }: Labels): Labels {
-  const gloss = list.participantsOf(event).find((part) => list.laneOf(part) === 'agents')?.program
-  const withAgentName = (name: string): string => (gloss === undefined ? name : words.t('glossed', { name, gloss }))
+  const agent = list.participantsOf(event).find((participant) => list.laneOf(participant) === 'agents')?.program
+  const withAgentName = (name: string): string => (agent ? words.t('glossed', { name, gloss: agent }) : name)
   return { label: withAgentName(label), shortLabel: withAgentName(shortLabel) }
 }
 
@@ -60,10 +65,11 @@ function labelAndOwner(context: RowContext, sent: number, event: number): LabelA
   const offerTimeKey = run.messageTypeOf(sent).kind === 'offer' ? run.trace.at[cursor] : ''
   // The request that submits an app has no owner until the trace knows that app.
   const appCount = seriesIndex(run.trace).withTopic('app').length
-  const hasSeveralInstances = instanceIndexOf(run.trace).byId.size > 1
+  const hasSeveralInstances = knownInstances(run.trace).byId.size > 1
   const key = [sent, event, offerTimeKey, words.lang, words.hidesCauses, dialect, appCount, hasSeveralInstances].join()
+  const arrival = run.trace.type[event] === RECORD.delivered ? event : null
   return getOrAdd(cache, key, () => ({
-    ...withAgent(context, sent, messageLabel(context, sent, event)),
+    ...withAgent(context, sent, messageLabel(context, sent, arrival)),
     owner: ownerOfMessage(run, sent),
   }))
 }
@@ -73,8 +79,8 @@ function marksAt(context: RowContext, event: number, lane: string | null): reado
   const { run, words, list, cursor, revealed } = context
   const states = effectsOf(run, event, list.options.depth).states.filter((state) => state <= cursor)
   return chooseStateMarks(run, words, states, {
-    laneOf: (part) => (list.laneOf(part) === lane && list.showsStatesOf(part) ? lane : null),
-    minRank: 1,
+    laneOf: (participant) => (list.laneOf(participant) === lane && list.showsStatesOf(participant) ? lane : null),
+    minRank: MINOR_RANK,
     preferred: revealed,
   })
 }
@@ -84,12 +90,12 @@ function marksAt(context: RowContext, event: number, lane: string | null): reado
  * wait for acknowledgements, so those race with nothing.
  */
 function isCrossed({ run, list, cursor }: RowContext, event: number): boolean {
-  const { at, from, to } = run.trace
+  const { from, to } = run.trace
   const sent = run.sentRecordOf(event)
-  const k = list.events.lastAtMost(event)
+  const position = list.events.lastAtMost(event)
   const nearbyEvents = list.events.data.subarray(
-    Math.max(0, k - CROSSING_SEARCH_RADIUS),
-    Math.min(list.events.length, k + CROSSING_SEARCH_RADIUS),
+    Math.max(0, position - CROSSING_SEARCH_RADIUS),
+    Math.min(list.events.length, position + CROSSING_SEARCH_RADIUS),
   )
   const isAckToExecutor = (i: number): boolean =>
     run.messageTypeOf(i).kind === 'status' && run.to(i).role === 'execdriver'
@@ -97,33 +103,29 @@ function isCrossed({ run, list, cursor }: RowContext, event: number): boolean {
     const other = run.sentRecordOf(otherArrival)
     if (other < 0 || otherArrival > cursor || from[other] !== to[sent] || to[other] !== from[sent]) return false
     if (isAckToExecutor(sent) || isAckToExecutor(other)) return false
-    return (at[other] as number) < (at[event] as number) && (at[sent] as number) < (at[otherArrival] as number)
+    return run.timeOf(other) < run.timeOf(event) && run.timeOf(sent) < run.timeOf(otherArrival)
   })
 }
 
-/** `event` is -1 in flight. With `canSlope`, a late or crossing arrow slants down from the row where it was sent. */
-function buildArrow(context: RowContext, sent: number, event: number, canSlope: boolean): DiagramHop {
+function buildArrow(context: RowContext, sent: number, event: number): DiagramHop {
   const { run, list } = context
   const outcome = run.trace.type[event] === RECORD.lost ? 'lost' : 'arrived'
-  const fate = event < 0 ? 'sent' : outcome
-  const isSloped =
-    canSlope && fate !== 'sent' && (run.delayMsOf(sent) > 0 || (!run.isInternalCall(sent) && isCrossed(context, event)))
-  // A launch's messages are numbered 1 to 12, others 0. Step 3 is a DECLINE, step 5 the offers that led to the launch.
   const step = run.trace.stepOf(sent)
-  const declinesLeftoverOffer = step === 3 && run.trace.stepOf(outerCauseOf(context, sent)) === 5
+  // Declining the offers that a launch leaves over gets no number: a 3 after a 5 would look out of order.
+  const declinesLeftoverOffer =
+    step === STEP.declineBeforeRequest && run.trace.stepOf(outerCauseOf(context, sent)) === STEP.offersForLaunch
   return {
     from: list.laneOf(run.from(sent)),
     to: list.laneOf(run.to(sent)),
     step: step === 0 || declinesLeftoverOffer ? null : step,
-    fate,
-    ...(isSloped ? { sentAfter: list.rowAt(sent) } : {}),
+    fate: event === NOT_ARRIVED ? 'sent' : outcome,
   }
 }
 
 /** The record that caused a message, skipping calls within one program. For a DECLINE: the arrival of the offers. */
 function outerCauseOf({ run }: RowContext, sent: number): number {
-  let i = run.trace.cause[sent] as number
-  while (run.sentRecordOf(i) >= 0 && run.isInternalCall(i)) i = run.trace.cause[i] as number
+  let i = run.causeOf(sent)
+  while (run.isMessage(i) && run.isInternalCall(i)) i = run.causeOf(i)
   return i
 }
 
@@ -136,56 +138,73 @@ function remarkOf({ run, words }: RowContext, sent: number, event: number): stri
       ? words.t('lost')
       : words.t('lostWhy', { why: words.maybe(`lost.${why}`, {}, why) })
   }
-  if (event >= 0 && run.arrivalOrLossOf(sent) !== event) return words.t('duplicate')
+  if (event !== NOT_ARRIVED && run.arrivalOrLossOf(sent) !== event) return words.t('duplicate')
   return run.delayMsOf(sent) > 0 ? words.t('delayed', { span: words.duration(run.delayMsOf(sent)) }) : ''
 }
 
-/** The row of a message. `events`: its arrival or loss; one per hop for a relayed status update; none in flight. */
-export function messageRow(context: RowContext, sent: number, events: readonly number[], stop: number): DiagramRow {
-  const { run } = context
-  const [event = -1] = events
+function shapeOf({ run }: RowContext, sent: number): DiagramRow['shape'] {
   const { kind } = run.messageTypeOf(sent)
-  const hops =
-    event < 0
-      ? [buildArrow(context, sent, -1, false)]
-      : events.map((i) => buildArrow(context, run.sentRecordOf(i), i, events.length === 1))
+  return kind === 'decline' || kind === 'status' ? kind : 'message'
+}
+
+/** The parts that the row of a message has both in flight and after its arrival or loss (`event`). */
+function messageParts(context: RowContext, sent: number, event: number) {
+  const { run } = context
   const remark = remarkOf(context, sent, event)
   return {
     ...ROW_DEFAULTS,
     ...labelAndOwner(context, sent, event),
-    // A message in flight takes the id of its arrival, if that is simulated, so that the row keeps its id.
-    id: rowId(event < 0 ? Math.max(sent, run.arrivalOrLossOf(sent)) : event),
-    shape: kind === 'decline' || kind === 'status' ? kind : 'message',
-    hops,
-    isTrouble: kind === 'fault' || hops[0]?.fate === 'lost',
-    // The second copy of a duplicated message has no `sent` record of its own.
-    records:
-      event < 0
-        ? [sent]
-        : events.map((i) => (run.arrivalOrLossOf(run.sentRecordOf(i)) === i ? run.sentRecordOf(i) : i)),
-    stop,
-    marks: events.flatMap((i, k) => (hops[k]?.fate === 'arrived' ? marksAt(context, i, hops[k].to) : [])),
-    ...(event < 0 ? {} : { atMs: run.trace.at[event] as number }),
+    shape: shapeOf(context, sent),
+    isTrouble: run.messageTypeOf(sent).kind === 'fault' || run.trace.type[event] === RECORD.lost,
     ...(remark === '' ? {} : { remark }),
   }
 }
 
-/** The row of a timer, an action or a broken connection. */
-export function eventRow(context: RowContext, event: number, stop: number): DiagramRow {
+export function inFlightRow(context: RowContext, sent: number): DiagramRow {
+  // The row takes the id of its arrival, if that is simulated, so that it keeps its id when it arrives.
+  const id = rowId(Math.max(sent, context.run.arrivalOrLossOf(sent)))
+  const hops = [buildArrow(context, sent, NOT_ARRIVED)]
+  return { ...messageParts(context, sent, NOT_ARRIVED), id, hops, records: [sent], stop: Infinity, marks: [] }
+}
+
+/** `events`: the message's arrival or loss; for a relayed status update, one for each hop. */
+function messageRow(context: RowContext, events: readonly number[], stop: number): DiagramRow {
   const { run, list } = context
-  const [part] = list.participantsOf(event)
-  const lane = part ? list.laneOf(part) : null
+  const [first = NOT_ARRIVED] = events
+  const sent = run.sentRecordOf(first)
+  // A single arrow that is late, or crosses another, slants down from the row where it was sent.
+  const isSloped =
+    events.length === 1 && (run.delayMsOf(sent) > 0 || (!run.isInternalCall(sent) && isCrossed(context, first)))
+  const slope = isSloped ? { sentAfter: list.rowAt(sent) } : {}
+  const hops = events.map((event) => ({ ...buildArrow(context, run.sentRecordOf(event), event), ...slope }))
+  return {
+    ...messageParts(context, sent, first),
+    id: rowId(first),
+    hops,
+    // The second copy of a duplicated message has no `sent` record of its own.
+    records: events.map((i) => (run.arrivalOrLossOf(run.sentRecordOf(i)) === i ? run.sentRecordOf(i) : i)),
+    stop,
+    marks: events.flatMap((i, k) => (hops[k]?.fate === 'arrived' ? marksAt(context, i, hops[k].to) : [])),
+    atMs: run.timeOf(first),
+  }
+}
+
+/** The row of a timer, an action or a broken connection. */
+function eventRow(context: RowContext, event: number, stop: number): DiagramRow {
+  const { run, list } = context
+  const [participant] = list.participantsOf(event)
+  const lane = participant ? list.laneOf(participant) : null
   return {
     ...ROW_DEFAULTS,
     ...withAgent(context, event, sameLabels(eventLabel(context, event))),
     id: rowId(event),
     shape: run.trace.type[event] === RECORD.timer ? 'timer' : 'note',
     lane,
-    owner: instanceIndexOf(run.trace).byId.get(part?.instance ?? '')?.owner ?? null,
+    owner: knownInstances(run.trace).byId.get(participant?.instance ?? '')?.owner ?? null,
     isTrouble: run.trace.type[event] === RECORD.exited,
     records: [event],
     stop,
-    atMs: run.trace.at[event] as number,
+    atMs: run.timeOf(event),
     marks: marksAt(context, event, lane),
   }
 }
@@ -197,29 +216,27 @@ export function labelledPause(id: string, label: string, stop: number): DiagramR
 
 function pauseRow(context: RowContext, row: number): DiagramRow {
   const { run, words, list } = context
-  const { at } = run.trace
-  const k = list.starts.at(row)
-  const next = list.events.at(k)
-  const span = words.duration((at[next] as number) - (at[k > 0 ? list.events.at(k - 1) : list.first] as number))
+  const [previous, next] = [list.eventBefore(list.starts.at(row)), list.firstEventOf(row)]
+  const span = words.duration(run.timeOf(next) - run.timeOf(previous))
   return { ...labelledPause(`pause-${next}`, span, next), label: pauseLabel(context, next, span) }
 }
 
 function foldRow(context: RowContext, events: Int32Array, isOpen: boolean, stop: number): DiagramRow {
   const { run } = context
-  const { at, type } = run.trace
+  const { type } = run.trace
   const [first, last] = [events[0] as number, events.at(-1) as number]
   const sample = [...events.subarray(0, FOLD_SAMPLE)]
   // Count the messages; in a fold of timers only, count the timers.
   const count = events.reduce((sum, event) => sum + Number(type[event] !== RECORD.timer), 0) || events.length
   return {
     ...ROW_DEFAULTS,
-    ...sameLabels(foldLabel(context, sample, count, (at[last] as number) - (at[first] as number))),
+    ...sameLabels(foldLabel(context, sample, count, run.timeOf(last) - run.timeOf(first))),
     id: isOpen ? `fold-${first}` : rowId(first),
     shape: 'fold',
     isTrouble: sample.some((event) => type[event] === RECORD.lost),
-    records: isOpen ? [] : sample.map((event) => (run.sentRecordOf(event) < 0 ? event : run.sentRecordOf(event))),
+    records: isOpen ? [] : sample.map((event) => (run.isMessage(event) ? run.sentRecordOf(event) : event)),
     stop,
-    atMs: at[first] as number,
+    atMs: run.timeOf(first),
     fold: { ordinal: first, count, isOpen },
   }
 }
@@ -230,16 +247,26 @@ export function buildRow(context: RowContext, row: number): DiagramRow {
   const kind = list.kinds.at(row)
   if (kind === ROW_KIND.pause) return pauseRow(context, row)
   const last = Math.min(cursor, end - 1)
-  if (kind === ROW_KIND.heading) {
-    const start = list.starts.at(row)
-    const first = list.events.at(start)
+  const first = list.firstEventOf(row)
+  if (kind === ROW_KIND.foldHeading) {
     const after = list.events.lastAtMost(Math.min(last, list.foldEnds.get(first) as number)) + 1
-    return foldRow(context, list.events.data.subarray(start, after), true, first)
+    return foldRow(context, list.events.data.subarray(list.starts.at(row), after), true, first)
   }
   const events = list.eventsOf(row, last)
   const stop = list.stopOf(row, end)
-  const isSingleClientEvent = events.length === 1 && isClientEvent(run, events[0] as number)
+  const isSingleClientEvent = events.length === 1 && isClientEvent(run, first)
   if (kind === ROW_KIND.fold && !isSingleClientEvent) return foldRow(context, events, false, stop)
-  const sent = run.sentRecordOf(events[0] as number)
-  return sent < 0 ? eventRow(context, events[0] as number, stop) : messageRow(context, sent, [...events], stop)
+  return run.isMessage(first) ? messageRow(context, [...events], stop) : eventRow(context, first, stop)
+}
+
+/** Builds the row of one message (by its `sent` record), timer or restart as at Messages, outside any chapter. */
+export function standaloneRow(labels: LabelContext, record: number): DiagramRow {
+  const { run, cursor } = labels
+  const noFilters = { followFilter: null, hiddenLanes: [], openFolds: [], revealed: new Set<number>() }
+  // The list stays empty, and only assigns the lanes.
+  const list = new RowList(run, record, { depth: DEPTH.messages, ...noFilters })
+  const context = { ...labels, list, end: Infinity, revealed: [] }
+  const stop = run.isMessage(record) ? run.arrivalOrLossOf(record) : record
+  if (!run.isMessage(record)) return eventRow(context, record, stop)
+  return run.hasEndedBy(record, cursor) ? messageRow(context, [stop], stop) : inFlightRow(context, record)
 }

@@ -2,6 +2,7 @@
  * An index over a trace that answers the sequence diagram's questions quickly: who sent a message, when it arrived,
  * what is in flight. The trace is stored in columns, so a record is an index `i`, and `trace.at[i]` is its time. A
  * message has a `sent` record, and later a `delivered` or `lost` record whose `link` points back to it.
+ * A program is an OS process, such as the master. A role is a kind of component, not a Mesos role.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { MessageEntry, MessageKind } from '#model/messages/catalogue.ts'
@@ -13,6 +14,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { ByteColumn } from '../trace/columns.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import { componentsOf } from '../trace/components.ts'
+import { DEPTH } from './depths.ts'
 import { laneIdAtDepth, type TraceParticipant, parseParticipant, ROLES, GROUP_BY_ROLE } from './participants.ts'
 
 /** What all messages with the same name, sender's role and receiver's role have in common. */
@@ -30,26 +32,30 @@ export interface MessageType {
   readonly isAcknowledgement: boolean
 }
 
-const PERIODIC = /^(?:P[io]ngSlaveMessage|ponged|HEARTBEAT|POST \/heartbeat)$/
-const ACKNOWLEDGEMENT = /^(?:ACKNOWLEDGE|StatusUpdateAcknowledgementMessage)$/
-/** The trace gives these messages depth 3, but the Overview shows them, so depth 1 must show them too. */
-const SHOWN_IN_OVERVIEW =
-  /^(?:(?:Re|Un)?[Rr]egisterSlave|Slave(?:Re)?[Rr]egistered|ExitedExecutor|FrameworkToExecutor)Message$|^(?:MESSAGE|RECONCILE)$/
-/** An executor's registration: it passes between programs, but is shown only from depth 2 on. */
-const HANDSHAKE = /^(?:(?:Re)?[Rr]egisterExecutor|Executor(?:Re)?[Rr]egistered)Message$|^SUBSCRIBED?$/
+const PERIODIC = new Set(['PingSlaveMessage', 'PongSlaveMessage', 'ponged', 'HEARTBEAT', 'POST /heartbeat'])
+const ACKNOWLEDGEMENTS = new Set(['ACKNOWLEDGE', 'StatusUpdateAcknowledgementMessage'])
+const AGENT_REGISTRATION = /^((Register|Reregister|Unregister)Slave|Slave(Registered|Reregistered))Message$/
+const EXECUTOR_REGISTRATION = /^((Register|Reregister)Executor|Executor(Registered|Reregistered))Message$|^SUBSCRIBED?$/
+const SHOWN_IN_OVERVIEW = new Set(['ExitedExecutorMessage', 'FrameworkToExecutorMessage', 'MESSAGE', 'RECONCILE'])
 
-/** Depth 1 shows messages between programs, except replies, events for the client and the executor's handshake. */
+/** The lowest zoom level at which the diagram shows a message. It differs from the depth recorded in the trace. */
 function depthOf(
   name: string,
   kind: MessageKind,
-  recordedDepth: Depth,
+  recorded: Depth,
   from: TraceParticipant,
   to: TraceParticipant,
 ): Depth {
-  if (from.program === to.program) return recordedDepth === 1 ? 2 : recordedDepth
-  if (recordedDepth !== 2) return SHOWN_IN_OVERVIEW.test(name) ? 1 : recordedDepth
-  const isHandshake = HANDSHAKE.test(name) && (from.role === 'execdriver' || to.role === 'execdriver')
-  return isHandshake || (to.role === 'client' && kind !== 'fault') ? 2 : 1
+  // At Messages a program has a single lane, so calls within it need at least Inside.
+  if (from.program === to.program) return recorded === DEPTH.wire ? DEPTH.wire : DEPTH.inside
+  if (recorded === DEPTH.inside) {
+    // Messages between programs move up to Messages, except for two kinds that would clutter it.
+    const isHandshake = EXECUTOR_REGISTRATION.test(name) && (from.role === 'execdriver' || to.role === 'execdriver')
+    const isNewsForClient = to.role === 'client' && kind !== 'fault'
+    return isHandshake || isNewsForClient ? DEPTH.inside : DEPTH.messages
+  }
+  // What the Overview (the summary above Messages) shows must not vanish when the user zooms in.
+  return AGENT_REGISTRATION.test(name) || SHOWN_IN_OVERVIEW.has(name) ? DEPTH.messages : recorded
 }
 
 /** A timer of up to this many ms only defers work, and may count as part of the step that armed it. */
@@ -65,7 +71,7 @@ export class RunIndex {
   /** The first `state` record of each scheduler that its supervisor starts again, some time after its exit. */
   readonly restarts = new Set<number>()
   private agents: ReadonlySet<string> = new Set()
-  private readonly parts: (TraceParticipant | undefined)[] = []
+  private readonly participants: (TraceParticipant | undefined)[] = []
   private readonly types = new Map<number, MessageType>()
   /** 1 for a `sent` record whose message has been delivered or lost. */
   private readonly hasEnded = new ByteColumn()
@@ -84,7 +90,7 @@ export class RunIndex {
     return this
   }
 
-  /** Indexes the records that were appended since the last call. */
+  /** Indexes the records that were appended since the last call. `memoizePerTrace` calls this on every access. */
   grow(): void {
     const { type, at, due, link, cause, count } = this.trace
     for (let i = this.hasEnded.length; i < count; i += 1) {
@@ -128,25 +134,52 @@ export class RunIndex {
     return this.firstCopyOutcomes.get(sent) ?? (this.trace.fate[sent] as number)
   }
 
+  /** Whether a message has arrived or was lost at or before the record `cursor`. */
+  hasEndedBy(sent: number, cursor: number): boolean {
+    const end = this.arrivalOrLossOf(sent)
+    return end >= 0 && end <= cursor
+  }
+
+  isSent(i: number): boolean {
+    return this.trace.type[i] === RECORD.sent
+  }
+
+  /** Whether a record is the sending, arrival or loss of a message. */
+  isMessage(i: number): boolean {
+    return this.sentRecordOf(i) >= 0
+  }
+
+  /** Virtual ms. */
+  timeOf(i: number): number {
+    return this.trace.at[i] as number
+  }
+
+  /** The record that caused another, or -1. */
+  causeOf(i: number): number {
+    return this.trace.cause[i] as number
+  }
+
   /** The sender of a message, or the component or machine of another record. */
   from(i: number): TraceParticipant {
-    return this.part(this.trace.from[i] as number)
+    return this.participant(this.trace.from[i] as number)
   }
 
   to(i: number): TraceParticipant {
-    return this.part(this.trace.to[i] as number)
+    return this.participant(this.trace.to[i] as number)
   }
 
   /** The component whose lane shows another at a depth: at Messages, a scheduler stands for its driver. */
   shownAs(id: string, depth: Depth): string {
-    const part = parseParticipant(id, this.agents)
-    return GROUP_BY_ROLE[part.role] !== 'executor' && laneIdAtDepth(part, depth) === part.program ? part.program : id
+    const participant = parseParticipant(id, this.agents)
+    // All executors count as one program, whose id names no component.
+    if (GROUP_BY_ROLE[participant.role] === 'executor') return id
+    return laneIdAtDepth(participant, depth) === participant.program ? participant.program : id
   }
 
-  private part(stringId: number): TraceParticipant {
+  private participant(stringId: number): TraceParticipant {
     // A write far beyond its end would turn the array into a slow dictionary.
-    while (this.parts.length <= stringId) this.parts.push(undefined)
-    return (this.parts[stringId] ??= parseParticipant(this.trace.text(stringId), this.agents))
+    while (this.participants.length <= stringId) this.participants.push(undefined)
+    return (this.participants[stringId] ??= parseParticipant(this.trace.text(stringId), this.agents))
   }
 
   /** Whether a message stays within one program. */
@@ -159,6 +192,7 @@ export class RunIndex {
     const from = this.from(sent)
     const to = this.to(sent)
     const key = ((trace.name[sent] as number) * ROLES.length + from.roleIndex) * ROLES.length + to.roleIndex
+    // The plain lookup comes first, so that this hot path allocates no closure.
     return this.types.get(key) ?? getOrAdd(this.types, key, () => this.newType(sent, from, to))
   }
 
@@ -172,9 +206,9 @@ export class RunIndex {
       kind,
       figure: entry?.figure ?? name,
       depth: depthOf(name, kind, this.trace.depthOf(sent), from, to),
-      isPeriodic: PERIODIC.test(name),
+      isPeriodic: PERIODIC.has(name),
       isStatusUpdate: entry?.figure === 'statusUpdate' && from.program !== to.program,
-      isAcknowledgement: ACKNOWLEDGEMENT.test(name) && to.role !== 'execdriver',
+      isAcknowledgement: ACKNOWLEDGEMENTS.has(name) && to.role !== 'execdriver',
     }
   }
 
@@ -182,8 +216,8 @@ export class RunIndex {
   delayMsOf(sent: number): number {
     const { trace, scenario } = this
     const transitMs = (trace.due[sent] as number) - (trace.at[sent] as number)
-    // `latencyMs` is [minimum, maximum]. The negated comparison also returns for NaN.
-    if (!(transitMs > scenario.network.latencyMs[1])) return 0
+    const maxLatencyMs = scenario.network.latencyMs[1]
+    if (Number.isNaN(transitMs) || transitMs <= maxLatencyMs) return 0
     const endpointIds = [this.from(sent), this.to(sent)].flatMap(({ component, program, framework }) => [
       component,
       program,
@@ -202,8 +236,8 @@ export class RunIndex {
     for (let block = 0; block * BLOCK_SIZE <= cursor; block += 1) {
       if ((this.latestDue[block] as number) < now) continue
       for (let i = block * BLOCK_SIZE; i <= Math.min(cursor, (block + 1) * BLOCK_SIZE - 1); i += 1) {
-        if (type[i] !== RECORD.sent || !((due[i] as number) >= now) || due[i] === at[i]) continue
-        if (this.arrivalOrLossOf(i) < 0 || this.arrivalOrLossOf(i) > cursor) found.push(i)
+        const mayBeInNetwork = type[i] === RECORD.sent && (due[i] as number) >= now && due[i] !== at[i]
+        if (mayBeInNetwork && !this.hasEndedBy(i, cursor)) found.push(i)
       }
     }
     return found

@@ -1,6 +1,6 @@
 /**
  * Chooses and labels the marks on the sequence diagram's lanes (lifelines): the state changes that a row caused, such
- * as "task staging". `state` and `ordinal` are indexes of `state` trace records. `run.from` gives such a record's state
+ * as "task staging". An `ordinal` is the index of a `state` trace record. `run.from` gives such a record's state
  * machine, whose `key` names its task, offer or agent, and is empty for the machine of a whole component.
  */
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
@@ -26,11 +26,12 @@ const RANKS: Readonly<Record<string, number>> = {
   driver: 3,
   execdriver: 3,
 }
+export const MINOR_RANK = 1
 const DEFAULT_RANK = 2
 const PROGRAMS: ReadonlySet<string> = new Set(['master', 'agent', 'scheduler'])
 const PROGRAM_STATE_RANK = 7
 const START_OR_END_RANK = 11
-/** Minimum rank for a mark in the Overview, and for giving the causing timer a row at depths 1 and 2. */
+/** Minimum rank for a mark in the Overview, the diagram's summary. */
 export const MAJOR_RANK = 5
 
 const TROUBLE_STATES =
@@ -43,19 +44,22 @@ function shownStatePath(run: RunIndex, stringId: number): string {
 }
 
 /** Importance of a `state` record; 0 if the change is not marked. */
-export function stateChangeRank(run: RunIndex, state: number): number {
-  const { kind, key, role } = run.from(state)
+export function stateChangeRank(run: RunIndex, ordinal: number): number {
+  const { kind, key, role } = run.from(ordinal)
   const { trace } = run
   // The allocator passes through `queued` in every round.
-  if (kind === 'allocator') return trace.toAt(state) === 'paused' ? 1 : 0
+  if (kind === 'allocator') return trace.toAt(ordinal) === 'paused' ? MINOR_RANK : 0
   // In a `state` record, the column `to` holds the new state and `link` the previous one.
-  const to = shownStatePath(run, trace.to[state] as number)
-  if (to === shownStatePath(run, trace.link[state] as number) || to === 'absent') return 0
-  // An empty state means that the machine has ended. That is marked only for a whole program.
-  if (to === '' && (key !== '' || !(PROGRAMS.has(role) || role === 'executor'))) return 0
-  const isProgram = key === '' && PROGRAMS.has(role)
-  if (!isProgram) return RANKS[kind] ?? DEFAULT_RANK
-  return to === '' || trace.text(trace.link[state] as number) === '' ? START_OR_END_RANK : PROGRAM_STATE_RANK
+  const newState = shownStatePath(run, trace.to[ordinal] as number)
+  const oldState = shownStatePath(run, trace.link[ordinal] as number)
+  if (newState === oldState || newState === 'absent') return 0
+  const hasStarted = oldState === ''
+  const hasEnded = newState === ''
+  const isComponent = key === ''
+  if (isComponent && PROGRAMS.has(role)) return hasStarted || hasEnded ? START_OR_END_RANK : PROGRAM_STATE_RANK
+  // Of the other machines, only an executor has its end marked.
+  const isExecutor = isComponent && role === 'executor'
+  return hasEnded && !isExecutor ? 0 : (RANKS[kind] ?? DEFAULT_RANK)
 }
 
 /** `isOneOfMany`: whether the row changes several such machines, so that the mark names none of them. */
@@ -83,7 +87,7 @@ export function buildStateMark(
 
 export interface MarkOptions {
   /** The lane on which a machine is marked; null if it is not. */
-  readonly laneOf: (part: TraceParticipant) => string | null
+  readonly laneOf: (participant: TraceParticipant) => string | null
   readonly minRank: number
   /** States that are marked before all others. */
   readonly preferred: readonly number[]
@@ -93,20 +97,21 @@ export interface MarkOptions {
 export function chooseStateMarks(
   run: RunIndex,
   words: Words,
-  states: readonly number[],
+  ordinals: readonly number[],
   options: MarkOptions,
 ): StateMark[] {
-  const best = new Map<string, { readonly state: number; readonly rank: number }>()
-  for (const state of states) {
-    const rank = options.preferred.includes(state) ? Infinity : stateChangeRank(run, state)
-    const lane = rank < options.minRank ? null : options.laneOf(run.from(state))
+  const bestByLane = new Map<string, { readonly ordinal: number; readonly rank: number }>()
+  const isSameMachine = (a: number, b: number): boolean => run.from(a) === run.from(b)
+  for (const ordinal of ordinals) {
+    const rank = options.preferred.includes(ordinal) ? Infinity : stateChangeRank(run, ordinal)
+    const lane = rank < options.minRank ? null : options.laneOf(run.from(ordinal))
     if (lane === null) continue
-    const rival = best.get(lane)
-    const isSameMachine =
-      rival !== undefined && rival.rank < Infinity && run.trace.from[state] === run.trace.from[rival.state]
-    if (!rival || rank > rival.rank || isSameMachine) best.set(lane, { state, rank: Math.max(rank, rival?.rank ?? 0) })
+    const best = bestByLane.get(lane)
+    if (best && options.preferred.includes(best.ordinal)) continue
+    if (!best || rank > best.rank) bestByLane.set(lane, { ordinal, rank })
+    else if (isSameMachine(ordinal, best.ordinal)) bestByLane.set(lane, { ordinal, rank: best.rank })
   }
-  const hasPeers = (state: number): boolean =>
-    states.some((other) => run.from(other) !== run.from(state) && run.from(other).kind === run.from(state).kind)
-  return [...best].map(([lane, { state }]) => buildStateMark(run, words, state, lane, hasPeers(state)))
+  const hasPeers = (ordinal: number): boolean =>
+    ordinals.some((other) => !isSameMachine(other, ordinal) && run.from(other).kind === run.from(ordinal).kind)
+  return [...bestByLane].map(([lane, { ordinal }]) => buildStateMark(run, words, ordinal, lane, hasPeers(ordinal)))
 }

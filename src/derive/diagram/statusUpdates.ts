@@ -5,6 +5,7 @@
  */
 import { reportedState } from '#model/trace/messageParts.ts'
 import { RECORD } from '#model/trace/records.ts'
+import { DEPTH } from './depths.ts'
 import { effectsOf } from './effects.ts'
 import type { RunIndex } from './runIndex.ts'
 
@@ -14,7 +15,7 @@ function* causesOf(run: RunIndex, sent: number): Generator<number> {
   for (let i = cause[sent] as number; i >= 0; i = cause[i] as number) {
     yield i
     if (type[i] === RECORD.timer || (type[i] === RECORD.delivered && run.to(i).role === 'updates')) return
-    if (run.sentRecordOf(i) >= 0 && run.messageTypeOf(i).kind !== 'status' && !run.isInternalCall(i)) return
+    if (run.isMessage(i) && run.messageTypeOf(i).kind !== 'status' && !run.isInternalCall(i)) return
   }
 }
 
@@ -26,18 +27,20 @@ export function isRetried(run: RunIndex, sent: number): boolean {
 
 /** The state of the update that an acknowledgement answers. */
 export function acknowledgedState(run: RunIndex, sent: number): string | undefined {
-  const update = [...causesOf(run, sent)].find((i) => run.sentRecordOf(i) === i && run.messageTypeOf(i).isStatusUpdate)
+  const update = [...causesOf(run, sent)].find((i) => run.isSent(i) && run.messageTypeOf(i).isStatusUpdate)
   return update === undefined ? undefined : reportedState(run.trace, update)
 }
 
 /** The state of the update that the agent sends to the master because of an event; undefined if it sends none. */
 export function forwardedState(run: RunIndex, event: number): string | undefined {
-  const update = effectsOf(run, event, 1).sent.find((i) => run.messageTypeOf(i).isStatusUpdate)
+  const update = effectsOf(run, event, DEPTH.messages).sent.find((i) => run.messageTypeOf(i).isStatusUpdate)
   return update === undefined ? undefined : reportedState(run.trace, update)
 }
 
 /** Whether the executor's update that arrives at an event enters the stream, but does not leave it. */
 export function isQueued(run: RunIndex, event: number): boolean {
-  const enters = effectsOf(run, event, 3).sent.some((i) => run.to(i).role === 'updates' && run.arrivalOrLossOf(i) >= 0)
+  const enters = effectsOf(run, event, DEPTH.wire).sent.some(
+    (i) => run.to(i).role === 'updates' && run.arrivalOrLossOf(i) >= 0,
+  )
   return enters && forwardedState(run, event) === undefined
 }

@@ -1,10 +1,12 @@
 /**
  * The sequence diagram as data, with translated texts (docs/diagram.md). A run is divided into chapters, such as a
- * launch. A chapter has rows, and a row has hops: arrows between lanes. An ordinal is the index of a trace record, and
- * the cursor is the ordinal that the user is at. Rows of the Overview, the coarsest level, lack the optional members.
+ * launch. A chapter has rows, and a row has hops: arrows between lanes. The coarsest zoom level is the Overview.
  */
 import type { Chapter, OverviewArrow, OverviewRow, PlaybackStop } from '../overview/chapter.ts'
 import type { Follow } from '../view.ts'
+
+/** The index of a trace record. The cursor is the record that the user is at. */
+type Ordinal = number
 
 /** Colour groups, as in the DC/OS documentation's launch figure. Source: docs/reference/launch-steps.md#colours. */
 export type LaneGroup = 'client' | 'scheduler' | 'master' | 'agent' | 'executor'
@@ -39,10 +41,10 @@ export interface DiagramHop extends Omit<OverviewArrow, 'from' | 'to'> {
 export interface StateMark {
   readonly lane: string
   /** Ordinal of the `state` record. */
-  readonly ordinal: number
+  readonly ordinal: Ordinal
   /** Id of the machine, such as `master/task:ID`. */
   readonly machine: string
-  /** What has the state: "task". */
+  /** What has the state, such as "task". */
   readonly of: string
   readonly state: string
   readonly isTrouble: boolean
@@ -50,16 +52,19 @@ export interface StateMark {
 
 /** Repetitions in one row. If the fold is open, that row is a heading without records, and the repetitions follow. */
 export interface Fold {
-  /** Identifies the fold in `view.open`. */
-  readonly ordinal: number
+  /** The fold's first record, by which the view's settings list the open folds. */
+  readonly ordinal: Ordinal
   readonly count: number
   readonly isOpen: boolean
 }
 
-export interface DiagramRow extends Pick<
-  OverviewRow,
-  'id' | 'label' | 'owner' | 'isTrouble' | 'records' | 'stop' | 'repeat'
-> {
+export interface DiagramRow extends Pick<OverviewRow, 'id' | 'label' | 'owner' | 'isTrouble'> {
+  /** The records that the row stands for; of a message, its `sent` record. */
+  readonly records: readonly Ordinal[]
+  /** The record at which the row is complete, and the Next button stops. Infinity while its message is in flight. */
+  readonly stop: Ordinal
+  /** The Overview has no folds. It draws a repeating exchange once, in a frame with a count. */
+  readonly repeat: OverviewRow['repeat']
   /** `timer` and `note` stand on `lane`; `pause` and `fold` are lines across all lanes. */
   readonly shape: OverviewRow['shape'] | 'timer' | 'pause' | 'fold'
   readonly shortLabel: string
@@ -86,9 +91,9 @@ export interface DiagramBody {
   /** Builds only the rows from `from` to before `to`. */
   readonly slice: (from: number, to: number) => readonly DiagramRow[]
   /** Index of the row that shows a record (`sent`, `delivered`, `lost`, `state`, `timer`, `action`), or -1. */
-  readonly indexOf: (record: number) => number
-  /** The mark of any `state` record, on the lane that its machine has at this depth. */
-  readonly markOf: (state: number) => StateMark
+  readonly indexOf: (record: Ordinal) => number
+  /** The mark of any `state` record, on the lane that its machine has at this zoom level. */
+  readonly markOf: (state: Ordinal) => StateMark
   /** Index of the last row that has arrived, or -1. */
   readonly newest: number
   /** Number of rows that are left out because they are not followed, or their lane is hidden. */
@@ -101,22 +106,22 @@ export interface DiagramBody {
 
 /** Where Next and Back go: one row of what is followed. Null if the trace has no such row so far. */
 export interface DiagramStops {
-  readonly nextStop: (cursor: number) => PlaybackStop | null
-  readonly previousStop: (cursor: number) => PlaybackStop | null
+  readonly nextStop: (cursor: Ordinal) => PlaybackStop | null
+  readonly previousStop: (cursor: Ordinal) => PlaybackStop | null
 }
 
 /** The record at which one of the twelve numbered messages (steps) of a launch has arrived. */
 export interface LaunchStop {
-  readonly ordinal: number
+  readonly ordinal: Ordinal
   readonly step: number
 }
 
 /** One run in one view. It reads records as the trace grows. */
 export interface DiagramModel extends DiagramStops {
-  readonly chaptersAt: (cursor: number) => readonly Chapter[]
+  readonly chaptersAt: (cursor: Ordinal) => readonly Chapter[]
   /** Id of the chapter that is open unless the user opens another. */
-  readonly openAt: (cursor: number) => string | null
+  readonly openAt: (cursor: Ordinal) => string | null
   /** Id of the chapter whose rows show a record. */
-  readonly chapterOf: (record: number, cursor: number) => string | null
-  readonly bodyAt: (chapter: string, cursor: number) => DiagramBody
+  readonly chapterOf: (record: Ordinal, cursor: Ordinal) => string | null
+  readonly bodyAt: (chapter: string, cursor: Ordinal) => DiagramBody
 }

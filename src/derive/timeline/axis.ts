@@ -3,9 +3,12 @@
  *
  *     0 s    10 s    20 s ╱╱ 59 min ╱╱  3,590 s    3,600 s    3,610 s
  */
+import { clamp } from '#base/clamp.ts'
 import { pairs, range, scaleLinear, sum } from 'd3'
 
 export type Period = readonly [fromMs: number, toMs: number]
+
+const lengthOf = ([fromMs, toMs]: Period): number => toMs - fromMs
 
 /** Shorter quiet periods are never folded: a user who waits for a timeout should see how long that is. */
 const MIN_QUIET_MS = 300_000
@@ -14,6 +17,11 @@ const MAX_FOLDS = 4
 const FOLD_SHARE = 0.09
 /** Time that stays unfolded at each side of a fold, so that the bars there have room for their labels. */
 const MIN_MARGIN_MS = 15_000
+/** In a longer run the margin is the unfolded time divided by this. */
+const MARGIN_DIVISOR = 10
+const DAY_MS = 86_400_000
+/** Tolerances for rounding errors. */
+const EPSILON = { px: 0.5, ms: 0.001 }
 const MIN_WINDOW_MS = 10
 const TICK_PX = 76
 const TICK_STEPS_MS = [1, 2, 5, 10, 20, 50, 100, 200, 500].concat(
@@ -22,17 +30,15 @@ const TICK_STEPS_MS = [1, 2, 5, 10, 20, 50, 100, 200, 500].concat(
 
 /** The quiet periods to fold: at least `MIN_QUIET_MS`, and at least half as long as the unfolded time. */
 export function findFoldedPeriods(changesMs: readonly number[], endMs: number): readonly Period[] {
-  const quiet = pairs([0, ...changesMs, endMs])
-    .filter(([from, to]) => to - from >= MIN_QUIET_MS)
-    .sort((a, b) => b[1] - b[0] - (a[1] - a[0]))
+  const folded = pairs([0, ...changesMs, endMs])
+    .filter((period) => lengthOf(period) >= MIN_QUIET_MS)
+    .sort((a, b) => lengthOf(b) - lengthOf(a))
     .slice(0, MAX_FOLDS)
-  const unfoldedMs = (count: number): number => endMs - sum(quiet.slice(0, count), ([from, to]) => to - from)
-  const count = quiet.findLastIndex(([from, to], k) => to - from >= unfoldedMs(k + 1) / 2) + 1
-  const marginMs = Math.max(MIN_MARGIN_MS, unfoldedMs(count) / 10)
-  return quiet
-    .slice(0, count)
-    .map(([from, to]): Period => [from + marginMs, to - marginMs])
-    .sort((a, b) => a[0] - b[0])
+  const unfoldedMs = (): number => endMs - sum(folded, lengthOf)
+  // Unfold the shortest period until all that remain are long enough.
+  while (folded.some((period) => lengthOf(period) < unfoldedMs() / 2)) folded.pop()
+  const marginMs = Math.max(MIN_MARGIN_MS, unfoldedMs() / MARGIN_DIVISOR)
+  return folded.map(([from, to]): Period => [from + marginMs, to - marginMs]).sort(([a], [b]) => a - b)
 }
 
 export interface TimeAxis {
@@ -47,23 +53,23 @@ export interface TimeAxis {
   readonly timeAt: (x: number) => number
 }
 
-export function timeAxis(endMs: number, folds: readonly Period[], width: number, zoom: Period | null): TimeAxis {
+export function timeAxis(endMs: number, folds: readonly Period[], width: number, zoom?: Period | null): TimeAxis {
   // A piecewise linear scale whose segments alternate: even ones are normal time, odd ones are folds.
   const breakpointsMs = [0, ...folds.flat(), endMs]
-  const sharePerMs = (1 - folds.length * FOLD_SHARE) / (endMs - sum(folds, ([from, to]) => to - from))
+  const sharePerMs = (1 - folds.length * FOLD_SHARE) / (endMs - sum(folds, lengthOf))
   const fractions = [0]
   for (const [k, [from, to]] of pairs(breakpointsMs).entries())
     fractions.push((fractions[k] as number) + (k % 2 === 1 ? FOLD_SHARE : (to - from) * sharePerMs))
-  const whole = scaleLinear(breakpointsMs, fractions)
+  const msToFraction = scaleLinear(breakpointsMs, fractions)
   const window: Period = zoom && zoom[0] < endMs ? [zoom[0], Math.min(zoom[1], endMs)] : [0, endMs]
-  const scale = scaleLinear(breakpointsMs, fractions.map(scaleLinear([whole(window[0]), whole(window[1])], [0, width])))
-  const timeAt = (x: number): number => Math.min(endMs, Math.max(0, scale.invert(x)))
-  return { endMs, width, window, folds, x: (ms) => scale(ms), timeAt }
+  const fractionToPx = scaleLinear([msToFraction(window[0]), msToFraction(window[1])], [0, width])
+  const msToPx = scaleLinear(breakpointsMs, fractions.map(fractionToPx))
+  return { endMs, width, window, folds, x: (ms) => msToPx(ms), timeAt: (x) => clamp(msToPx.invert(x), 0, endMs) }
 }
 
 /** The window between two positions, moved into the run if it reaches beyond; null if it is the whole run. */
 export function windowBetween({ x, timeAt, endMs }: TimeAxis, left: number, right: number): Period | null {
-  if (right - left >= x(endMs) - x(0) - 0.5) return null
+  if (right - left >= x(endMs) - x(0) - EPSILON.px) return null
   const shift = Math.max(0, x(0) - left) - Math.max(0, right - x(endMs))
   const [from, to] = [timeAt(left + shift), timeAt(right + shift)]
   const missingMs = Math.max(0, MIN_WINDOW_MS - (to - from))
@@ -76,7 +82,7 @@ export function ticksOf({ x, endMs, folds, window }: TimeAxis): readonly (readon
     const [from, to] = [Math.max(start, window[0]), Math.min(end, window[1])]
     if (k % 2 === 1 || from >= to) return []
     const minStepMs = ((to - from) * TICK_PX) / (x(to) - x(from))
-    const step = TICK_STEPS_MS.find((ms) => ms >= minStepMs) ?? Math.ceil(minStepMs / 86_400_000) * 86_400_000
-    return range(Math.ceil(from / step) * step, to + 0.001, step).map((ms) => [ms, step] as const)
+    const step = TICK_STEPS_MS.find((ms) => ms >= minStepMs) ?? Math.ceil(minStepMs / DAY_MS) * DAY_MS
+    return range(Math.ceil(from / step) * step, to + EPSILON.ms, step).map((ms) => [ms, step] as const)
   })
 }

@@ -38,7 +38,7 @@ export interface Extent {
 }
 
 /** `runs`: both sides of a comparison share the axis. */
-export function extentOf(runs: readonly SeenRun[], isLiveRun: boolean): Extent {
+export function extentOf(runs: readonly SeenRun[], isLiveRun = false): Extent {
   const endMs = max(runs, (run) => axisEndMs(run, isLiveRun)) ?? 1
   const firstMs = min(runs, firstActivityMs) ?? 0
   const isIdleLong = firstMs > MAX_IDLE_SHARE * endMs && firstMs < endMs

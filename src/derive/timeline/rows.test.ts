@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest'
 import { userRun } from '../history/userRuns.fixture.ts'
 import { timeAxis } from './axis.ts'
 import { FOLDED, buildTimelineRows } from './rows.ts'
-import { totalRowsHeight, placeRows, rowScene, rowsBetween, type RowScene } from './scene.ts'
+import { bottomOfRows, placeRows, rowScene, rowsBetween, type RowScene } from './scene.ts'
 import { CUT_OFF, FAILED_UPGRADE, submit, threeAgents } from './stories.fixture.ts'
 import { timelineTableRows } from './table.ts'
 import { seenRun, seenUntil } from './timeline.fixture.ts'
 import type { SeenRun } from './types.ts'
 
-const ROOMY = { ...FOLDED, spareRows: 10 }
+const ROOMY = { ...FOLDED, instanceRowBudget: 10 }
 
 function scenesOf(run: SeenRun, unfolding = ROOMY, width = 1034): readonly RowScene[] {
   const axis = timeAxis(run.scenario.untilMs ?? run.at, [], width, null)
@@ -75,7 +75,7 @@ describe('the rows of the timeline', () => {
   })
 
   it('are folded to 42 px while one app is launched', () => {
-    expect(totalRowsHeight(scenesOf(seenUntil(upgrade, 25_000)))).toBe(42)
+    expect(bottomOfRows(scenesOf(seenUntil(upgrade, 25_000)))).toBe(42)
   })
 
   it('unfold for a selection, and stay folded if the user says so', () => {
@@ -86,11 +86,14 @@ describe('the rows of the timeline', () => {
   })
 
   it('unfold by themselves only if all instances fit', () => {
-    expect([5, 6].map((spareRows) => buildTimelineRows(upgrade, { ...FOLDED, spareRows }).length)).toEqual([2, 8])
+    expect(
+      [5, 6].map((instanceRowBudget) => buildTimelineRows(upgrade, { ...FOLDED, instanceRowBudget }).length),
+    ).toEqual([2, 8])
   })
 
   it('put an outage that is over below the apps when they overflow', () => {
-    const tracks = (run: SeenRun) => buildTimelineRows(run, { ...FOLDED, spareRows: -1 }).map(({ track }) => track)
+    const tracks = (run: SeenRun) =>
+      buildTimelineRows(run, { ...FOLDED, isOverflowing: true }).map(({ track }) => track)
     expect(tracks(seenUntil(cutOff, 100_000))).toEqual(['actions', 'agent-1', '/shop', '/cache'])
     expect(tracks(cutOff)).toEqual(['actions', '/shop', '/cache', 'agent-1'])
   })

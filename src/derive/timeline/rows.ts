@@ -14,20 +14,23 @@ import { endMark, taskBars } from './taskBars.ts'
 import type { TrackRow, RowContent, SeenRun, TimelineTarget } from './types.ts'
 
 const USUAL_WORKLOAD_ROWS = 3
-const REST_KEY = 'rest rest'
+const rowKey = (kind: TrackRow['kind'], id: string): string => `${kind} ${id}`
+const REST_KEY = rowKey('rest', 'rest')
 /** A workload that lacks instances for so long counts as in trouble. */
 const LASTING_MS = 10_000
 
 export interface Unfolding {
-  /** The user's choices, by `Row.key`. They win over everything else. */
+  /** Whether the user has unfolded or folded a row, by its key. This wins over everything else. */
   readonly chosen: Readonly<Record<string, boolean>>
   /** Whether a workload is selected, or a lesson points at it. */
   readonly isSelected: (workload: Workload) => boolean
-  /** Number of instance rows that may unfold by themselves, for an upgrade or a fault. Negative if the tracks overflow. */
-  readonly spareRows: number
+  /** Number of instance rows that may unfold by themselves, for an upgrade or a fault. */
+  readonly instanceRowBudget: number
+  /** Whether the rows do not fit into the view even without instance rows. */
+  readonly isOverflowing?: boolean
 }
 
-export const FOLDED: Unfolding = { chosen: {}, isSelected: () => false, spareRows: 0 }
+export const FOLDED: Unfolding = { chosen: {}, isSelected: () => false, instanceRowBudget: 0 }
 
 /** Returns whether a workload is one of the targets, or has its task. */
 export function matchesTargets(
@@ -40,8 +43,9 @@ export function matchesTargets(
     )
 }
 
+/** `track` is the id by which a lesson points at the row. */
 function plainRow(kind: TrackRow['kind'], track: string, name: string, content: () => RowContent): TrackRow {
-  return { key: `${kind} ${track}`, kind, track, name, owner: null, content: once(content) }
+  return { key: rowKey(kind, track), kind, track, name, owner: null, content: once(content) }
 }
 
 /** A framework's only job has the framework's name, as in the diagram and the cluster. */
@@ -61,7 +65,7 @@ function keyOf({ framework, id }: Workload): string {
 function instanceRows(run: SeenRun, workload: Workload): readonly TrackRow[] {
   const [key, owner] = [keyOf(workload), workloadOwner(workload)]
   return timelineIndexOf(run.history)
-    .lanesUntil(workload, run.ordinal)
+    .tasksByRowUntil(workload, run.ordinal)
     .map((tasks, k) => {
       const content = once(() => {
         const seen = tasksUntil({ ...workload, tasks }, run.ordinal)
@@ -83,60 +87,72 @@ function namedAndRest(run: SeenRun, { isSelected, chosen }: Unfolding): readonly
   const all = workloadsUntil(run.history, run.ordinal)
   if (all.length <= USUAL_WORKLOAD_ROWS) return [[...all], []]
   const index = timelineIndexOf(run.history)
-  const named = new Set(all.filter((workload) => isInTrouble(run, workload)))
-  for (const workload of all) if (index.isEventful(workload, run.ordinal)) named.add(workload)
+  // The order of insertion is the order of the rows: trouble first, then upgrades.
+  const named = new Set([
+    ...all.filter((workload) => isInTrouble(run, workload)),
+    ...all.filter((workload) => index.hadTroubleOrUpgrade(workload, run.ordinal)),
+  ])
+  // The oldest workloads fill up the usual number of rows.
   for (const workload of all) if (named.size < USUAL_WORKLOAD_ROWS) named.add(workload)
-  if (!chosen[REST_KEY]) for (const workload of all) if (isSelected(workload)) named.add(workload)
-  if (all.length - named.size === 1) for (const workload of all) named.add(workload)
-  return [[...named], all.filter((workload) => !named.has(workload))]
+  // A selected workload needs a row, and has one already if the rest is unfolded.
+  if (!chosen[REST_KEY]) for (const workload of all.filter(isSelected)) named.add(workload)
+  const rest = all.filter((workload) => !named.has(workload))
+  // A sum of one workload would save no row.
+  return rest.length === 1 ? [[...named, ...rest], []] : [[...named], rest]
 }
 
-/** Splits components into rows above and below the workloads. On overflow only the last current outage is above. */
-function splitComponents({ history, ordinal }: SeenRun, { spareRows }: Unfolding): readonly (readonly Component[])[] {
-  const all = componentsUntil(history, ordinal)
-  if (spareRows >= 0) return [all, []]
-  const above = all.filter(({ steps }) => stepAt(steps, ordinal)?.states.length).slice(-1)
-  return [above, all.filter((component) => !above.includes(component))]
+/** The rows of outages, above and below the workloads. On overflow only the last current outage is above. */
+function componentRows(run: SeenRun, { isOverflowing }: Unfolding) {
+  const all = componentsUntil(run.history, run.ordinal)
+  const isInOutage = ({ steps }: Component): boolean => (stepAt(steps, run.ordinal)?.states.length ?? 0) > 0
+  const above = isOverflowing ? all.filter(isInOutage).slice(-1) : all
+  const below = isOverflowing ? all.filter((one) => !above.includes(one)) : []
+  const rowOf = (one: Component): TrackRow =>
+    plainRow('component', one.id, run.names.component(one.id), () => ({ bars: componentBars(run, one) }))
+  return { above: above.map(rowOf), below: below.map(rowOf) }
+}
+
+/** For each workload: its row, followed by its instance rows if it is unfolded. Earlier ones use the budget first. */
+function workloadRows(run: SeenRun, workloads: readonly Workload[], unfolding: Unfolding): readonly TrackRow[][] {
+  const index = timelineIndexOf(run.history)
+  const groups: TrackRow[][] = []
+  let budget = unfolding.instanceRowBudget
+  for (const workload of workloads) {
+    const key = keyOf(workload)
+    const unfoldsByItself =
+      index.hadTroubleOrUpgrade(workload, run.ordinal) && index.tasksByRowUntil(workload, run.ordinal).length <= budget
+    const isOpen = unfolding.chosen[key] ?? (unfolding.isSelected(workload) || unfoldsByItself)
+    const instances = isOpen ? instanceRows(run, workload) : []
+    budget -= instances.length
+    const row = plainRow('workload', workload.id, nameOf(run, workload), () => workloadContent(run, workload))
+    groups.push([{ ...row, key, owner: workloadOwner(workload), isOpen }, ...instances])
+  }
+  return groups
 }
 
 export function buildTimelineRows(run: SeenRun, unfolding: Unfolding): readonly TrackRow[] {
-  const { history, ordinal, words, names } = run
-  const index = timelineIndexOf(history)
+  const { words } = run
   const [named, rest] = namedAndRest(run, unfolding)
-  let { spareRows } = unfolding
-  const workloadRows = (workload: Workload): readonly TrackRow[] => {
-    const key = keyOf(workload)
-    const fits = (): boolean => index.lanesUntil(workload, ordinal).length <= spareRows
-    const isOpen =
-      unfolding.chosen[key] ?? (unfolding.isSelected(workload) || (index.isEventful(workload, ordinal) && fits()))
-    const instances = isOpen ? instanceRows(run, workload) : []
-    spareRows -= instances.length
-    const row = plainRow('workload', workload.id, nameOf(run, workload), () => workloadContent(run, workload))
-    return [{ ...row, key, owner: workloadOwner(workload), isOpen }, ...instances]
-  }
-  const sum = plainRow('rest', 'rest', words.t('track.rest', { count: rest.length }), () => sumContent(run, rest))
   const isRestOpen = unfolding.chosen[REST_KEY] ?? false
+  const workloads = workloadRows(run, isRestOpen ? [...named, ...rest] : named, unfolding)
+  const sum = plainRow('rest', 'rest', words.t('track.rest', { count: rest.length }), () => sumContent(run, rest))
   const shares = plainRow('shares', 'shares', words.t('track.shares'), () => ({ lines: shareLines(run) }))
-  const [above = [], below = []] = splitComponents(run, unfolding).map((components) =>
-    components.map((one) =>
-      plainRow('component', one.id, names.component(one.id), () => ({ bars: componentBars(run, one) })),
-    ),
-  )
+  const { above, below } = componentRows(run, unfolding)
   return [
     plainRow('actions', 'actions', words.t('track.actions'), () => ({ marks: actionMarks(run) })),
     ...above,
-    ...named.flatMap(workloadRows),
+    ...workloads.slice(0, named.length).flat(),
     ...(rest.length > 0 ? [{ ...sum, isOpen: isRestOpen }] : []),
-    ...(isRestOpen ? rest.flatMap(workloadRows) : []),
+    ...workloads.slice(named.length).flat(),
     ...below,
     ...(run.hasShares ? [shares] : []),
   ]
 }
 
 /** The rows of one side of a comparison, under its name. Both sides unfold together: they have the same choices. */
-export function sideRows(run: SeenRun, unfolding: Unfolding, side: string, name: string): readonly TrackRow[] {
+export function sideRows(run: SeenRun, unfolding: Unfolding, branchId: string, name: string): readonly TrackRow[] {
   const [actions, ...others] = buildTimelineRows(run, unfolding) as readonly [TrackRow, ...TrackRow[]]
-  return [{ ...actions, kind: 'side' as const, name }, ...others].map((row) => ({ ...row, side }))
+  return [{ ...actions, kind: 'side' as const, name }, ...others].map((row) => ({ ...row, branchId }))
 }
 
 /** Every row, unfolded, for the table. */

@@ -1,4 +1,5 @@
 /** Timeline bars for one workload, or the sum of several: serving instances out of the desired number. */
+import { partitionPoint } from '#base/search.ts'
 import type { Why } from '#model/questions.ts'
 import { countStepsUntil, stepsToSpans, tasksUntil } from '../history/steps.ts'
 import type { InstanceCounts, Span, RecordStamp, Wait, Workload } from '../history/types.ts'
@@ -8,7 +9,10 @@ import { endMark, endStepAt } from './taskBars.ts'
 import { lengthText } from './times.ts'
 import type { Bar, BarVariant, ItemText, Mark, RowContent, SeenRun } from './types.ts'
 
-/** Instances. `serving`: of any version; `running`: of the newest; `unconfirmed`: counted, but cut off or dead. */
+/**
+ * Numbers of instances from one moment on. `serving`: of any version; `running`: of the newest; `old`: of earlier
+ * versions; `unconfirmed`: counted, but cut off or dead.
+ */
 type CountsStep = RecordStamp & Pick<InstanceCounts, 'wanted' | 'running' | 'serving' | 'unconfirmed' | 'old'>
 
 /** A period with the same numbers and the same cause. */
@@ -31,6 +35,19 @@ function isSame(a: Segment, b: Segment): boolean {
   return (['wanted', 'running', 'serving', 'unconfirmed', 'wait'] as const).every((key) => a[key] === b[key])
 }
 
+/** An open span has not ended yet. */
+const endOf = ({ open, toMs }: Pick<Span<Wait>, 'open' | 'toMs'>): number => (open ? Infinity : toMs)
+
+const NO_WAIT = { wait: null, untilMs: Infinity }
+
+/** Why instances wait at a time (null if that is not known), and until when this answer holds. */
+function waitAt(waits: readonly Span<Wait>[], atMs: number): { wait: Wait | null; untilMs: number } {
+  const next = waits[partitionPoint(0, waits.length, (k) => endOf(waits[k] as Span<Wait>) <= atMs)]
+  if (!next) return NO_WAIT
+  if (next.fromMs > atMs) return { wait: null, untilMs: next.fromMs }
+  return { wait: next.step.why === null ? null : next.step, untilMs: endOf(next) }
+}
+
 /** Splits the counts into periods wherever the cause of a shortage changes, and merges equal neighbours. */
 function splitIntoSegments(
   run: SeenRun,
@@ -38,15 +55,12 @@ function splitIntoSegments(
   waits: readonly Span<Wait>[],
 ): readonly Segment[] {
   const segments: Segment[] = []
-  let k = 0
-  for (const { step, fromMs, toMs, open } of stepsToSpans(countSteps, run)) {
-    for (let atMs = fromMs, endMs = open ? Infinity : toMs; atMs < endMs;) {
-      while (waits[k]?.open === false && (waits[k] as Span<Wait>).toMs <= atMs) k += 1
-      const next = step.serving < step.wanted ? waits[k] : undefined
-      const isWaiting = next !== undefined && next.fromMs <= atMs
-      const changeMs = isWaiting ? (next.open ? Infinity : next.toMs) : (next?.fromMs ?? Infinity)
-      const wait = isWaiting && next.step.why !== null ? next.step : null
-      const segment = { ...step, atMs, toMs: Math.min(endMs, changeMs), wait }
+  for (const span of stepsToSpans(countSteps, run)) {
+    const counts = span.step
+    let atMs = span.fromMs
+    while (atMs < endOf(span)) {
+      const { wait, untilMs } = counts.serving < counts.wanted ? waitAt(waits, atMs) : NO_WAIT
+      const segment = { ...counts, atMs, toMs: Math.min(endOf(span), untilMs), wait }
       const last = segments.at(-1)
       if (last && isSame(last, segment)) segments[segments.length - 1] = { ...last, toMs: segment.toMs }
       else segments.push(segment)
@@ -63,39 +77,45 @@ function causeTexts({ names, words }: SeenRun, wait: Wait | null, workload: Work
   return /^hostname\W+UNIQUE$/.test(String(wait?.facts['needed'])) ? [cause, words.t('count.unique')] : [cause]
 }
 
-function segmentText(
-  run: SeenRun,
-  segment: Segment & Pick<Bar, 'variant'>,
-  workload: Workload | null,
-  durationMs: number,
-): ItemText {
+/** The alternative labels of a job's bar, longest first. */
+function jobLabels({ words: { t, colon } }: SeenRun, { serving, wanted }: Segment, causes: readonly string[]) {
+  const onlyRunning = t('count.running', { serving })
+  const counts = serving < wanted ? t('count.job', { serving, waiting: wanted - serving }) : onlyRunning
+  return [...causes.map((cause) => counts + colon + cause), counts, onlyRunning, String(serving)]
+}
+
+/** The alternative labels of an app's bar, longest first. */
+function appLabels(run: SeenRun, segment: Segment, variant: BarVariant, causes: readonly string[], durationMs: number) {
   const { t, colon } = run.words
-  const { serving, running: newest, wanted, unconfirmed: count, variant } = segment
-  const short = t('count.short', { serving, wanted })
-  const texts = (detail: string, ...shorter: string[]): ItemText => ({ detail, labels: [detail, ...shorter] })
-  const causes = causeTexts(run, segment.wait, workload)
-  if (workload?.kind === 'job' || workload?.kind === 'tasks') {
-    const running = t('count.running', { serving })
-    const counted = serving < wanted ? t('count.job', { serving, waiting: wanted - serving }) : running
-    const [detail = counted, ...shorter] = causes.map((cause) => counted + colon + cause)
-    return texts(detail, ...shorter, counted, running, String(serving))
-  }
-  if (count > 0) {
-    const params = { counted: short, count, who: whoCountsAsRunning(run, segment.toMs) }
-    return texts(t('count.doubted', params), t('count.doubtedShort', params))
+  const { serving, running, wanted, unconfirmed, old } = segment
+  const counts = t('count.short', { serving, wanted })
+  if (unconfirmed > 0) {
+    const params = { counted: counts, count: unconfirmed, who: whoCountsAsRunning(run, segment.toMs) }
+    return [t('count.doubted', params), t('count.doubtedShort', params)]
   }
   // The list of apps counts only the newest version.
-  const versions = { old: serving - newest, running: newest, wanted }
-  if (serving > newest && segment.old > 0) return texts(t('count.old', versions), t('count.oldShort', versions))
-  if (serving > Math.min(newest, wanted)) return texts(t('count.surplus', { serving, wanted }))
-  if (serving === wanted) return texts(t('count.serving', { serving, wanted }), short)
+  const versions = { old: serving - running, running, wanted }
+  if (serving > running && old > 0) return [t('count.old', versions), t('count.oldShort', versions)]
+  if (serving > Math.min(running, wanted)) return [t('count.surplus', { serving, wanted })]
+  if (serving === wanted) return [t('count.serving', { serving, wanted }), counts]
   // A past bar labelled “0 of 4” would seem to contradict the list of apps, which says “4 of 4” by now.
-  if (serving === 0 && variant === 'starting') return texts(t('count.starting'))
-  const lasting = durationMs < 1000 ? short : t('lasting', { what: short, time: lengthText(run.words, durationMs) })
-  const [detail = lasting, ...shorter] = causes.map((cause) => lasting + colon + cause)
+  if (serving === 0 && variant === 'starting') return [t('count.starting')]
+  const time = lengthText(run.words, durationMs)
+  const countsAndTime = durationMs < 1000 ? counts : t('lasting', { what: counts, time })
   // Without the duration, which the bar's length shows too, the cause may still fit.
-  const brief = causes.slice(-1).map((cause) => short + colon + cause)
-  return texts(detail, ...shorter, ...brief, lasting, short)
+  const countsAndCause = causes.slice(-1).map((cause) => counts + colon + cause)
+  return [...causes.map((cause) => countsAndTime + colon + cause), ...countsAndCause, countsAndTime, counts]
+}
+
+function barOf(run: SeenRun, segment: Segment, variant: BarVariant, workload: Workload | null): Bar {
+  const { atMs, toMs, ordinal, serving, wanted, wait } = segment
+  const text = (durationMs: number): ItemText => {
+    const causes = causeTexts(run, wait, workload)
+    const isJob = workload?.kind === 'job' || workload?.kind === 'tasks'
+    const labels = isJob ? jobLabels(run, segment, causes) : appLabels(run, segment, variant, causes, durationMs)
+    return { labels, detail: labels[0] ?? '' }
+  }
+  return { variant, fromMs: atMs, toMs, ordinal, text, level: serving < wanted ? serving / wanted : 0 }
 }
 
 /**
@@ -108,21 +128,25 @@ function barsOf(
   workload: Workload | null,
   failures: readonly Mark[],
 ): Bar[] {
+  const failuresBefore = (ms: number) => partitionPoint(0, failures.length, (k) => (failures[k] as Mark).fromMs < ms)
+  const bars: Bar[] = []
   let peakServing = 0
-  let k = 0
-  return segments.flatMap((segment): Bar[] => {
-    const { atMs: fromMs, toMs, ordinal, serving, wanted, unconfirmed, wait } = segment
-    peakServing = workload?.kind === 'job' ? 0 : Math.min(wanted, Math.max(peakServing, serving))
-    // Failures before the last complete segment do not belong to this shortage.
-    if (serving >= wanted) while ((failures[k]?.fromMs ?? Infinity) < toMs) k += 1
-    if (wanted === 0 && serving === 0) return []
-    const isMissing =
-      serving < peakServing || !NORMAL_LAUNCH_CAUSES.has(wait?.why ?? null) || (failures[k]?.fromMs ?? Infinity) < toMs
-    const complete: BarVariant = unconfirmed > 0 ? 'unconfirmed' : 'serving'
-    const variant = serving >= wanted ? complete : isMissing ? 'missing' : 'starting'
-    const text = (durationMs: number): ItemText => segmentText(run, { ...segment, variant }, workload, durationMs)
-    return [{ variant, fromMs, toMs, ordinal, text, level: serving < wanted ? serving / wanted : 0 }]
-  })
+  let shortageStartMs = 0
+  for (const segment of segments) {
+    const { toMs, serving, wanted, unconfirmed, wait } = segment
+    peakServing = Math.min(wanted, Math.max(peakServing, serving))
+    if (serving >= wanted) {
+      shortageStartMs = toMs
+      if (serving > 0) bars.push(barOf(run, segment, unconfirmed > 0 ? 'unconfirmed' : 'serving', workload))
+      continue
+    }
+    // The tasks of a job are meant to end.
+    const hasLost = serving < peakServing && workload?.kind !== 'job'
+    const hasFailed = failuresBefore(toMs) > failuresBefore(shortageStartMs)
+    const isStuck = !NORMAL_LAUNCH_CAUSES.has(wait?.why ?? null)
+    bars.push(barOf(run, segment, hasLost || hasFailed || isStuck ? 'missing' : 'starting', workload))
+  }
+  return bars
 }
 
 /** `6 killed: health check (v2)`; with the version if all failures have the same one. */

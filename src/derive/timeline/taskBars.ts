@@ -1,4 +1,8 @@
-/** Timeline bars of a task: one for each state in the master's view, marked where the actual state differs. */
+/**
+ * Timeline bars of a task: one for each state in the master's view. A step's `discrepancy` says how the actual state
+ * differs. A bar's `labels` are alternatives, longest first, of which the first that fits is drawn; `detail` is its
+ * tooltip. `SeenRun` is the run up to the furthest moment that the user has seen.
+ */
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { stepsToSpans } from '../history/steps.ts'
 import type { EndStep, Task, TaskState, TaskStep } from '../history/types.ts'
@@ -19,7 +23,7 @@ function variantOf(step: TaskStep): BarVariant | null {
   return step.discrepancy !== null && step.state === 'running' ? 'unconfirmed' : VARIANTS[step.state]
 }
 
-/** Longest first. */
+/** The state, longest text first. The texts `fact.*` describe a discrepancy, and who still counts the task. */
 function stateTexts(run: SeenRun, { state, discrepancy }: TaskStep, toMs: number): readonly [string, ...string[]] {
   const { t } = run.words
   if (state === 'ended') return [t('fact.lost'), t('fact.short.stillRunning')]
@@ -41,24 +45,25 @@ function barText(run: SeenRun, task: Task, step: TaskStep, durationMs: number): 
   const states = stateTexts(run, step, step.atMs + durationMs)
   const version = versionLabel(run, task)
   const stateLabels = variantOf(step) === 'serving' ? [] : states
-  // A short text would hide the pattern, and the bar before has named the version.
+  // These bars are hatched or dotted. A bare "v2" would hide that, and the task's previous bar names the version.
+  const isPatterned = step.state === 'unhealthy' || step.discrepancy !== null
   const labels =
-    version === null || step.state === 'unhealthy' || step.discrepancy !== null
-      ? stateLabels
-      : [...stateLabels.map((state) => `${version} · ${state}`), version]
+    version === null || isPatterned ? stateLabels : [...stateLabels.map((state) => `${version} · ${state}`), version]
   return { labels, detail: detailOf(run, task, states[0]) }
 }
 
 export function taskBars(run: SeenRun, task: Task): readonly Bar[] {
   const bars: Bar[] = []
-  for (const [k, { step, fromMs, toMs: untilMs, open }] of stepsToSpans(task.steps, run).entries()) {
-    const before = task.steps[k - 1]
+  for (const [k, span] of stepsToSpans(task.steps, run).entries()) {
+    const { step, fromMs } = span
     const variant = variantOf(step)
-    const toMs = open ? Infinity : untilMs
-    const isSame = before?.state === step.state && before.discrepancy === step.discrepancy
-    if (variant && isSame) bars.push({ ...(bars.pop() as Bar), toMs })
-    else if (variant)
-      bars.push({ variant, fromMs, toMs, ordinal: step.ordinal, task, text: (ms) => barText(run, task, step, ms) })
+    if (!variant) continue
+    const toMs = span.open ? Infinity : span.toMs
+    const before = task.steps[k - 1]
+    const extendsLastBar = before?.state === step.state && before.discrepancy === step.discrepancy
+    const text = (durationMs: number): ItemText => barText(run, task, step, durationMs)
+    if (extendsLastBar) bars.push({ ...(bars.pop() as Bar), toMs })
+    else bars.push({ variant, fromMs, toMs, ordinal: step.ordinal, task, text })
   }
   return bars
 }
@@ -70,7 +75,7 @@ export function endStepAt({ steps }: Task, ordinal: number): EndStep | undefined
   return next?.state === 'ended' && next.ordinal <= ordinal ? next : undefined
 }
 
-/** Why a task ended; for a failure with Mesos' message. */
+/** Why a task ended; for a failure with Mesos' message, unless an exercise asks the learner to find the cause. */
 export function endText({ words, names }: Pick<SeenRun, 'words' | 'names'>, { end }: EndStep): string {
   const cause = words.t(`end.${end.cause}`)
   const hasMessage = end.message !== '' && (end.cause === 'failed' || end.cause === 'invalid')

@@ -80,12 +80,12 @@ class TimelineIndex {
   }
 
   /** Whether the workload had trouble or planned replacements, so that its instance rows are worth unfolding. */
-  isEventful(workload: Workload, ordinal: number): boolean {
+  hadTroubleOrUpgrade(workload: Workload, ordinal: number): boolean {
     return this.hadTrouble(workload, ordinal) || (this.firstReplacement.get(workload) ?? Infinity) <= ordinal
   }
 
   /** The rows that have begun up to a record. A task's row depends on no later record. */
-  lanesUntil(workload: Workload, ordinal: number): readonly TaskLane[] {
+  tasksByRowUntil(workload: Workload, ordinal: number): readonly TaskLane[] {
     const lanes = getOrAdd(this.lanes, workload, () => new Lanes())
     lanes.grow(workload.tasks)
     const { all } = lanes

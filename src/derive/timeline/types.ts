@@ -1,4 +1,4 @@
-/** What the timeline shows, in virtual time. `scene.ts` turns it into pixels. */
+/** What the timeline, a Gantt chart of the run, shows, in virtual time. `scene.ts` turns it into pixels. */
 import type { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import type { Action } from '#model/scenario/document.ts'
@@ -13,17 +13,17 @@ export const BAR_VARIANTS = [
   'serving',
   'starting',
   'stopping',
-  'planned',
-  'unconfirmed',
-  'missing',
-  'unnoticed',
+  'planned', // A component is in maintenance, or was shut down on purpose.
+  'unconfirmed', // A task counts as running, but is cut off or dead.
+  'missing', // Instances were lost, have failed or cannot be placed.
+  'unnoticed', // A component is down or cut off, and the master does not know yet.
   'unreachable',
   'unhealthy',
   'outage',
 ] as const
 export type BarVariant = (typeof BAR_VARIANTS)[number]
 
-/** Symbols for moments, in the same order. */
+/** Symbols for instants. Where marks share a place, the later one of this list is drawn. */
 export const MARK_VARIANTS = ['finished', 'stopped', 'failed', 'action', 'marker'] as const
 export type MarkVariant = (typeof MARK_VARIANTS)[number]
 
@@ -39,8 +39,6 @@ interface Item {
   /** Ordinal of the record at which the bar or mark begins. */
   readonly ordinal: number
   readonly task?: Task
-  /** A function, because most bars of a long run are too narrow for a text. */
-  readonly text: (durationMs: number) => ItemText
 }
 
 export interface Bar extends Item {
@@ -49,10 +47,13 @@ export interface Bar extends Item {
   readonly toMs: number
   /** Part of the height, 0 to 1, that is filled as serving. */
   readonly level?: number
+  /** A function, because most bars of a long run are too narrow for a text. */
+  readonly text: (durationMs: number) => ItemText
 }
 
 export interface Mark extends Item {
   readonly variant: MarkVariant
+  readonly text: () => ItemText
 }
 
 export interface ShareLine {
@@ -71,17 +72,17 @@ export interface RowContent {
 }
 
 export interface TrackRow {
-  /** Unique on its side. */
+  /** Unique among the rows of one run. */
   readonly key: string
-  /** In a comparison, the id of its branch. */
-  readonly side?: string
-  /** `side`: the actions of one side of a comparison, under its name. `rest`: the workloads without a row of their own. */
+  /** Set while two runs (branches) are compared: the one that the row belongs to. */
+  readonly branchId?: string
+  /** `side` replaces `actions` in a comparison, and names its run. `rest` sums the workloads without their own row. */
   readonly kind: 'side' | 'actions' | 'component' | 'shares' | 'workload' | 'instance' | 'rest'
-  /** Id of its workload or component, else its kind. */
+  /** The id by which a lesson points at the row: `/web` (also for its instance rows), `agent-1`, `actions`. */
   readonly track: string
   readonly name: string
   readonly owner: Owner | null
-  /** Present if the row unfolds. */
+  /** Whether the rows under this one are shown. Absent if the row cannot be expanded. */
   readonly isOpen?: boolean
   /** The tasks of an instance row. */
   readonly tasks?: readonly Task[]

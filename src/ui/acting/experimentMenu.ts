@@ -21,8 +21,9 @@ function entryOf(app: App, words: Words, moment: TraceMoment, experiment: Experi
   const { t } = words.with(CAPTION_TEXTS)
   switch (experiment.kind) {
     case 'repair':
-    case 'crash':
       return repairEntry(app, words, experiment.action)
+    case 'crash':
+      return actionMenuEntry(app, words, experiment.action)
     case 'addFramework':
       return { label: t('addFramework'), run: () => addFramework(app, words, 'batch') }
     case 'brokenVersion': {
@@ -46,33 +47,35 @@ function comparisonEntries(app: App, words: Words, moment: TraceMoment): readonl
   const { t } = words.with(CAPTION_TEXTS)
   const session = app.store.getState()
   const { parent, document } = currentBranch(session)
-  const before = comparedBranch(session, parent)
-  if (before !== null) return [{ label: t('compare'), run: () => startComparison(app, before) }]
+  const existingParent = comparedBranch(session, parent)
+  if (existingParent !== null) return [{ label: t('compare'), run: () => startComparison(app, existingParent) }]
   const faults = (document.actions ?? []).filter((action) => ['fault', 'recovery'].includes(TRAITS[action.do].kind))
   if (!faults.some(({ atMs = 0 }) => atMs <= moment.at) || isLive(session)) return []
   return [{ label: t('compareWithout'), run: () => compareWithout(app, faults, t('withoutFaults')) }]
 }
 
-/** Returns the buttons for the experiments, and one for a comparison if it is allowed and there is room. */
+/** Whether a comparison matters more than one of the experiments. */
+function prefersComparison(app: App, experiments: readonly Experiment[]): boolean {
+  const branch = currentBranch(app.store.getState())
+  const isOriginalRun = branch.parent === null
+  const needsRepair = experiments.some(({ kind }) => kind === 'repair')
+  const wasMadeByFix = branch.made?.from.is === 'fix'
+  const isEdited = branch.undo.length > 0
+  return isOriginalRun ? !needsRepair : wasMadeByFix && !isEdited
+}
+
+/** Returns the buttons for the experiments and a comparison. In a full list, the comparison may replace one of them. */
 export function experimentEntries(
   app: App,
   words: Words,
   moment: TraceMoment,
   experiments: readonly Experiment[],
-  mayCompare: boolean,
+  { mayCompare }: { readonly mayCompare: boolean },
 ): readonly MenuAction[] {
-  const entries = experiments.map((one) => entryOf(app, words, moment, one))
+  const entriesOf = (list: readonly Experiment[]) => list.map((one) => entryOf(app, words, moment, one))
   const comparison = mayCompare ? comparisonEntries(app, words, moment) : []
-  // If the list is full, the comparison replaces one experiment: on the original branch once nothing needs repair,
-  // and on a branch that a suggested fix created as long as the user has not edited it.
-  const { made: nameOrigin, undo, parent } = currentBranch(app.store.getState())
-  const prefersComparison =
-    parent === null ? experiments[0]?.kind !== 'repair' : nameOrigin?.from.is === 'fix' && undo.length === 0
-  const isFull = entries.length + comparison.length > MAX_EXPERIMENTS
-  const droppedIndex =
-    prefersComparison && isFull
-      ? experiments.findLastIndex(({ kind }) => kind !== 'addFramework' && kind !== 'repair')
-      : -1
-  const remaining = entries.filter((_, n) => n !== droppedIndex)
-  return [...remaining, ...comparison].slice(0, MAX_EXPERIMENTS)
+  if (experiments.length + comparison.length <= MAX_EXPERIMENTS) return [...entriesOf(experiments), ...comparison]
+  const replaceable = experiments.findLast(({ kind }) => kind !== 'addFramework' && kind !== 'repair')
+  if (!replaceable || !prefersComparison(app, experiments)) return entriesOf(experiments)
+  return [...entriesOf(experiments.filter((one) => one !== replaceable)), ...comparison]
 }

@@ -23,21 +23,24 @@ import { actionLabel } from './actionLabel.ts'
 import { branchNameFromAction } from './branchName.ts'
 
 /** Plays to the outcome of the user's action at `atMs`. Closes a small screen's bottom sheet if that would hide it. */
-export function showOutcome(app: App, atMs: number, showsInOfferOrder = false): void {
+export function showOutcome(app: App, atMs: number, { isInSharesPanel = false } = {}): void {
   const { sheet, editor, dialog } = app.panels.getState()
   if (dialog !== null) focusResultAfterDialog()
+  // The lesson editor lives in the sheet, so a half-open sheet stays while a lesson is being edited.
   const sheetCoversDiagram = sheet.size === 'high' || (sheet.size === 'low' && editor === null && isPhone())
-  if (sheetCoversDiagram && !(showsInOfferOrder && sheet.tab === 'cluster'))
-    app.panels.setState({ sheet: { ...sheet, size: 'closed' } })
+  // The sheet has the shares panel in its Cluster tab.
+  const sheetShowsOutcome = isInSharesPanel && sheet.tab === 'cluster'
+  if (sheetCoversDiagram && !sheetShowsOutcome) app.panels.setState({ sheet: { ...sheet, size: 'closed' } })
   playToOutcome(app, { atMs })
 }
 
-/** Opens the order of offers in the right column, where a new weight or quota shows, and plays to the outcome. */
-function showOrder(app: App, atMs: number): void {
+/** Opens the panel of DRF shares in the right column, where a new weight or quota shows, and plays to the outcome. */
+function showOutcomeInShares(app: App, atMs: number): void {
+  // Close the inspector and the docked panel, which would take the column.
   app.intents.select(null)
   openDockTab(null)
   if (!isPanelOpen('shares', app.store.getState())) togglePanel(app, 'shares')
-  showOutcome(app, atMs, true)
+  showOutcome(app, atMs, { isInSharesPanel: true })
 }
 
 /** Waits until the run has reached an action that was just added at `atMs`, and tells the user if it is refused. */
@@ -67,13 +70,15 @@ async function reportRefusal(app: App, words: Words, draft: ActionDraft, atMs: n
 export function tryAction(app: App, words: Words, draft: ActionDraft): readonly ParseIssue[] {
   const atMs = Math.floor(app.store.getState().cursor.at) + 1
   const issues = app.intents.act(draft as Omit<Action, 'atMs'>, branchNameFromAction(words, draft))
+  if (issues.length > 0) return issues
+  const { dialog, lesson } = app.panels.getState()
   // The form of an app predicts Marathon's response and reports it itself.
   const isAppRequest = draft.do === 'submitApp' || draft.do === 'updateApp' || podOfAction(draft) !== null
-  if (issues.length === 0 && !(isAppRequest && app.panels.getState().dialog?.name === 'submit'))
-    void reportRefusal(app, words, draft, atMs)
-  const show = TRAITS[draft.do].subject === 'role' && app.panels.getState().lesson === null ? showOrder : showOutcome
-  if (issues.length === 0) show(app, atMs)
-  return issues
+  const formReportsRefusal = isAppRequest && dialog?.name === 'submit'
+  if (!formReportsRefusal) void reportRefusal(app, words, draft, atMs)
+  if (TRAITS[draft.do].subject === 'role' && lesson === null) showOutcomeInShares(app, atMs)
+  else showOutcome(app, atMs)
+  return []
 }
 
 /** Returns false if the scenario cannot contain the action; a notice then says why. */

@@ -1,6 +1,7 @@
 /** Context menu entries that change only the view: fold or hide a lane (a diagram column), trace a message's cause. */
 import type { Words } from '#content/locales/words.ts'
-import { instanceOf } from '#derive/diagram/followFilter.ts'
+import { instancesOfRecord } from '#derive/diagram/followFilter.ts'
+import { runIndex } from '#derive/diagram/runIndex.ts'
 import type { App } from '#store/app.ts'
 import { openChapterRows, hasRowTest } from '#store/session/shownDiagram.ts'
 import { findShownCause, findShownEffect } from '#store/playback/causeAndEffect.ts'
@@ -12,6 +13,8 @@ export function laneViewMenu(app: App, { t }: Words, id: string): readonly MenuG
   const lanes = openChapterRows(app.store.getState())?.lanes ?? []
   const lane = lanes.find((other) => other.id === id)
   if (!lane) return []
+  // A program, such as the master, has a lane for each of its components; folding merges them into one column.
+  // `folded` is undefined until the user has chosen: the width decides then, and both entries are offered.
   const { [lane.program]: folded, ...others } = view.folded
   const fold = (value: boolean): void => app.intents.setView({ folded: { ...others, [lane.program]: value } })
   const select = (): void => app.intents.select({ kind: 'component', id: lane.component ?? lane.id })
@@ -28,16 +31,16 @@ export function laneViewMenu(app: App, { t }: Words, id: string): readonly MenuG
 export function followMessageMenu(app: App, { t }: Words, ordinal: number): readonly MenuGroup[] {
   const { trace, scenario } = currentBranch(app.store.getState())
   const select = (i: number): void => app.intents.select({ kind: 'record', ordinal: i })
-  const shown = hasRowTest(app.store.getState())
-  const cause = findShownCause(trace, ordinal, shown)
-  const effect = findShownEffect(trace, ordinal, shown)
-  const id = instanceOf(trace, scenario, ordinal)
+  const hasRow = hasRowTest(app.store.getState())
+  const cause = findShownCause(trace, ordinal, hasRow)
+  const effect = findShownEffect(trace, ordinal, hasRow)
+  const [id] = instancesOfRecord(runIndex(trace, scenario), ordinal)
   const follow = {
     label: t('laneMenu.follow'),
     run: () => id && app.intents.setView({ follow: { kind: 'instance', id } }),
   }
   const items = [
-    ...(id !== null && app.store.getState().view.figure === 'sequence' ? [follow] : []),
+    ...(id !== undefined && app.store.getState().view.figure === 'sequence' ? [follow] : []),
     { label: t('inspector.goTo'), run: () => app.playback.jumpToRecord(ordinal) },
     { label: t('command.cause'), disabledReason: cause < 0 ? t('refusal.noCause') : null, run: () => select(cause) },
     {

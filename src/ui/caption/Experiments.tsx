@@ -1,7 +1,8 @@
 /**
- * The buttons under the caption, the text that explains a chapter (an episode of the run, such as a deployment).
- * They offer experiments, which are suggested next actions; a repair is an experiment that undoes a fault. They also
- * offer fixes: edits of the scenario, tested by simulation, that let a waiting app or job (`subject`) launch.
+ * The buttons under the caption, the text that explains a chapter (an episode of the run, such as a deployment):
+ * - An experiment is a suggested next action, such as "crash an agent".
+ * - A repair is an experiment that undoes a fault, such as "restart the agent".
+ * - A fix is an edit of the scenario, tested by simulation, that lets a waiting app or job (`subject`) launch.
  */
 import { asObject, sameJson } from '#base/json.ts'
 import { CAPTION_TEXTS } from '#content/locales/features/caption.ts'
@@ -53,6 +54,15 @@ function TestedFixes({ subject, repairs }: { readonly subject: Subject; readonly
   )
 }
 
+/** The number of experiments that are shown besides the repairs. */
+function otherExperimentCount(subject: Subject | null, hasRepairs: boolean): number {
+  if (subject === null) return Infinity
+  // A waiting app with nothing to repair gets only fixes. A batch job keeps an experiment, since its queue is normal.
+  if ('app' in subject && !hasRepairs) return 0
+  // Fixes and more than one experiment would push the apps out of sight.
+  return 1
+}
+
 interface ExperimentsProps {
   readonly chapter: Chapter
   /** Whether the caption explains one row instead of the whole chapter. */
@@ -66,18 +76,16 @@ export function Experiments({ chapter, isAtRow }: ExperimentsProps): ReactNode {
   const controls = useRef<HTMLDivElement>(null)
   // A click starts playback, which unmounts these buttons; the focus must not be lost with them.
   useRefocusOnRemoval(controls)
-  // Smaller screens have the roles' DRF order in the bottom sheet. While that hides it, its last change is shown here.
+  // On smaller screens, the last change of the DRF order is shown here unless the bottom sheet shows the order.
   const sheetShowsDrfOrder = useOpenPanels(({ sheet }) => sheet.tab === 'cluster' && sheet.size !== 'closed')
   const showsDrfOrder = useScreenSize() !== 'desktop' && !sheetShowsDrfOrder && latestRoleChange(moment) !== null
   const captionSumsUp = !isAtRow || chapter.outcome !== null
   const subject = isAtRow ? null : subjectToFix(moment, chapter)
   const all = experimentsAt(moment)
   const repairs = all.filter((experiment) => experiment.kind === 'repair')
-  // A waiting app with nothing to repair gets only fixes. A batch job keeps an experiment, since its queue is normal.
-  const isOnlyRepairs = !captionSumsUp || (subject !== null && 'app' in subject && repairs.length === 0)
-  // Fixes and more than one experiment would push the apps out of sight.
-  const shown = isOnlyRepairs ? repairs : subject ? all.slice(0, repairs.length + 1) : all
-  const entries = experimentEntries(app, words, moment, shown, captionSumsUp && !subject)
+  const others = captionSumsUp ? all.filter((experiment) => experiment.kind !== 'repair') : []
+  const shown = [...repairs, ...others.slice(0, otherExperimentCount(subject, repairs.length > 0))]
+  const entries = experimentEntries(app, words, moment, shown, { mayCompare: captionSumsUp && !subject })
   return (
     <div ref={controls} className={styles.controls} data-controls>
       {showsDrfOrder ? <OrderChange moment={moment} /> : null}

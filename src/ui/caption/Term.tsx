@@ -1,4 +1,7 @@
-/** Terms of the glossary that explain themselves on hover, focus or touch. */
+/**
+ * Terms of the glossary that explain themselves on hover, focus or touch.
+ * Base UI's component would add too much to the first download (docs/adr/0006-widgets.md).
+ */
 import { type ReactNode, useId, useState } from 'react'
 import { lazily } from '../widgets/lazily.tsx'
 import styles from './term.module.css'

@@ -1,7 +1,10 @@
 /**
- * The headers above the sequence diagram's lifelines. Each names a program, such as the master, and under it shows its
- * components or its state. If the diagram is too narrow, a program's components, or several agents, share one column,
- * and the header offers to unfold it (see `columns.ts`).
+ * The headers above the sequence diagram's lifelines. A head names a program and spans its columns. A lane is one
+ * component of a program; where the width is short, several lanes share a column (see `columns.ts`):
+ *
+ *     head     | Marathon           | Master    | 2 agents | agent-1
+ *     columns  | scheduler | driver | 3 parts ▸ | choose ▾ | running
+ *     kind       unfolded             folded      shared     single
  */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { Lane, StateMark } from '#derive/diagram/types.ts'
@@ -10,9 +13,9 @@ import { Fragment, type MouseEvent, type ReactNode } from 'react'
 import { Term } from '../caption/Term.tsx'
 import { useWords } from '../widgets/context.ts'
 import { MenuButton } from '../widgets/Menu.tsx'
-import type { Column, Columns, Head } from './columns.ts'
+import { type Column, type Columns, type Head, isAmong } from './columns.ts'
 import styles from './heads.module.css'
-import type { LaneStatus } from './lanes.ts'
+import type { LaneStatus } from './laneStatus.ts'
 import { nameParts } from './wrap.ts'
 
 /** Entries in the menu of a shared lane. */
@@ -23,7 +26,7 @@ const TIGHT_COLUMN_PX = 84
 
 export interface LaneHeadersProps {
   readonly columns: Columns
-  readonly statusOf: (lane: Lane, isShared: boolean) => LaneStatus
+  readonly statusOf: (lane: Lane, kind: Head['kind']) => LaneStatus
   readonly colorOf: (owner: Owner | null) => string
   /** Lanes that a lesson points at. */
   readonly subjects?: readonly string[] | undefined
@@ -57,21 +60,18 @@ function ColumnLabel({
   const { t } = useWords(OVERVIEW_TEXTS)
   const { onLaneMenu, onUnfold } = props
   const lane = column.lanes[0] as Lane
-  if (head.programs.length > 1 && onUnfold) {
-    const items = head.programs.map(({ program, programName }) => ({
-      label: programName,
-      run: () => onUnfold(program),
-    }))
+  if (head.kind === 'shared' && onUnfold) {
+    const items = head.programs.map(({ id, name }) => ({ label: name, run: () => onUnfold(id) }))
     const trigger = <button type="button">{`${t('lane.choose')} ▾`}</button>
     return <MenuButton trigger={trigger} groups={() => [{ items: items.slice(0, MAX_CHOICES) }]} />
   }
-  if (head.programs.length === 1 && column.lanes.length > 1) {
+  if (head.kind === 'folded') {
     const parts = t('lane.parts', { count: column.lanes.length })
     const label = `${parts}: ${t('lane.unfold', { name: lane.programName })}`
     const unfold = (): void => onUnfold?.(lane.program)
     return onUnfold ? <button type="button" aria-label={label} onClick={unfold}>{`${parts}\u00a0▸`}</button> : parts
   }
-  const text = head.columns.length > 1 ? lane.name : status
+  const text = head.kind === 'unfolded' ? lane.name : status
   if (!onLaneMenu) return <BreakableName text={text} />
   const openMenu = ({ currentTarget }: MouseEvent): void => {
     const { left, bottom } = currentTarget.getBoundingClientRect()
@@ -87,28 +87,29 @@ function ColumnLabel({
 
 function ProgramHead({ head, ...props }: LaneHeadersProps & { readonly head: Head }): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
-  const { columns, statusOf, colorOf, subjects, onLane } = props
-  const lane = head.programs[0] as Lane
+  const { columns, statusOf, colorOf, subjects = [], onLane } = props
+  const { kind, lane } = head
   const { role, framework } = lane
-  const isShared = head.programs.length > 1
-  const status = statusOf(lane, isShared)
+  const status = statusOf(lane, kind)
   const color = role === 'scheduler' ? colorOf({ framework: framework ?? '', app: null }) : `var(--lane-${role})`
-  const name = isShared ? t(`lane.shared.${role as 'agent'}`, { count: head.programs.length }) : lane.programName
-  const subjectAttribute = ({ lanes }: Column) =>
-    lanes.some(({ id, component }) => subjects?.includes(id) || subjects?.includes(component ?? id)) || undefined
-  const hasParts = !isShared && head.columns.flatMap(({ lanes }) => lanes).length > 1
-  const hasOneColumn = head.columns.length === 1
-  const showsStatusByName = hasParts && (status.down || (!hasOneColumn && role !== 'executor'))
+  const name =
+    kind === 'shared' ? t(`lane.shared.${role as 'agent'}`, { count: head.programs.length }) : lane.programName
+  const subjectAttribute = ({ lanes }: Column) => lanes.some((one) => isAmong(subjects, one)) || undefined
+  const hasOneColumn = kind !== 'unfolded'
+  // Where the components take the second line, the status moves beside the name. One column has room only for an
+  // outage, and the status of the executors is only a count of tasks.
+  const hasStatusBesideName =
+    kind === 'unfolded' ? role !== 'executor' : kind === 'folded' && status.outage !== undefined
   const [firstColumn] = head.columns as [Column]
   return (
     <li
       style={{ width: columns.columnWidth * head.columns.length }}
       data-lane={hasOneColumn ? lane.id : undefined}
       data-subject={hasOneColumn ? subjectAttribute(firstColumn) : undefined}
-      data-down={status.down}
+      data-down={status.outage}
     >
       <i
-        style={{ background: status.down === 'all' ? 'var(--trouble)' : color }}
+        style={{ background: status.outage === 'all' ? 'var(--trouble)' : color }}
         data-wide={!hasOneColumn || undefined}
       />
       <div className={styles.program}>
@@ -117,7 +118,7 @@ function ProgramHead({ head, ...props }: LaneHeadersProps & { readonly head: Hea
             <BreakableName text={name} />
           </b>
         </Term>
-        {showsStatusByName ? <small>{status.text}</small> : null}
+        {hasStatusBesideName ? <small>{status.text}</small> : null}
       </div>
       <div className={styles.parts}>
         {head.columns.map((column) => (
@@ -143,16 +144,16 @@ function ProgramHead({ head, ...props }: LaneHeadersProps & { readonly head: Hea
 
 export function LaneHeaders(props: LaneHeadersProps): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
-  const { heads, gutter, columnWidth: step } = props.columns
+  const { heads, gutter, columnWidth } = props.columns
   return (
     <ul
       className={styles.heads}
       style={{ paddingLeft: gutter }}
       aria-label={t('lanes')}
-      data-tight={(step < TIGHT_COLUMN_PX && gutter === 0) || undefined}
+      data-tight={(columnWidth < TIGHT_COLUMN_PX && gutter === 0) || undefined}
     >
       {heads.map((head) => (
-        <ProgramHead key={head.programs[0]?.program} {...props} head={head} />
+        <ProgramHead key={head.lane.program} {...props} head={head} />
       ))}
     </ul>
   )

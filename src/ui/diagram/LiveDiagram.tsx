@@ -3,10 +3,7 @@
  * `ordinal` is the last trace record shown: the cursor's or, while a message is animated (`flight`), its arrival.
  */
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
-import type { DiagramModel } from '#derive/diagram/types.ts'
-import type { Chapter } from '#derive/overview/chapter.ts'
 import { allEffectsOf, causeChainOf } from '#derive/search/causality.ts'
-import { ownerKey } from '#derive/trace/owners.ts'
 import { diagramSubjectsStore } from '#store/learning/lessonStores.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { machineChoice, openMachine } from '#store/session/machineChoice.ts'
@@ -19,6 +16,7 @@ import { markerName } from '../widgets/names.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
 import { useSize } from '../widgets/useSize.ts'
+import { useUserChapter } from './useUserChapter.ts'
 import { NARROW_PX } from './columns.ts'
 import { Diagram, type DiagramProps } from './Diagram.tsx'
 import styles from './diagram.module.css'
@@ -27,6 +25,7 @@ import { useCaptionState, useChaptersAt, usePauseReason, useSelectedRecord } fro
 
 /** Publishes the caption's state, and the open chapter's app or framework for the cluster picture. */
 function PublishedCaption(state: CaptionState): null {
+  // `pace` is the playback's store for what is being played: the chapter's owner, and the message in flight.
   const { pace } = useApp().playback
   const { framework, app = null } = state.open?.chapter.owner ?? {}
   usePublishedCaption(state)
@@ -39,38 +38,11 @@ function PublishedCaption(state: CaptionState): null {
 
 /** The caption needs the rows of the Overview, the coarsest view. They cost extra in finer views, so throttle it. */
 const ThrottledCaption = memo(
-  ({ opened, flight }: Pick<CaptionState, 'flight'> & { readonly opened: string | undefined }) => {
-    const { open, pause } = useCaptionState(opened)
+  ({ chapterId, flight }: Pick<CaptionState, 'flight'> & { readonly chapterId: string | undefined }) => {
+    const { open, pause } = useCaptionState(chapterId)
     return <PublishedCaption open={open} pause={flight ? null : pause} flight={flight} />
   },
 )
-
-/**
- * The chapter that the user opened: by a click, or by selecting its app or one of its records. It stays open until the
- * cursor moves; in the Overview, a launch or a change stays open until it has its outcome.
- */
-function useOpenedChapter(model: DiagramModel, chapters: readonly Chapter[], ordinal: number, isOverview: boolean) {
-  const { owner } = useHighlight()
-  const selected = { owner: owner && ownerKey(owner), record: useSelectedRecord() }
-  const [opened, setOpened] = useState<typeof selected & { id?: string | null | undefined; ordinal?: number }>({
-    ...selected,
-    record: null,
-  })
-  const chapter = chapters.find(({ id }) => id === opened.id)
-  const isUnderWay = chapter?.outcome === null && (chapter.kind === 'launch' || chapter.kind === 'change')
-  const stillOpen = opened.ordinal === ordinal || (isUnderWay && isOverview) ? chapter : undefined
-  const open = (id: string | null | undefined): void => setOpened({ ...selected, id, ordinal })
-  const { record } = selected
-  // `opened` remembers the selection of its time. If that has changed since, open the new selection's chapter.
-  if (opened.owner !== selected.owner)
-    open(chapters.findLast((one) => one.owner && ownerKey(one.owner) === selected.owner)?.id)
-  else if (opened.record !== record) {
-    const isInOtherChapter =
-      record !== null && record <= ordinal && !(stillOpen && model.bodyAt(stillOpen.id, ordinal).indexOf(record) >= 0)
-    open(isInOtherChapter ? model.chapterOf(record, ordinal) : stillOpen?.id)
-  }
-  return [stillOpen, open] as const
-}
 
 /** What stands out because of the selection, the search, a lesson, the open chart or a marker. */
 function useHighlights(ordinal: number, isOverview: boolean) {
@@ -87,6 +59,7 @@ function useHighlights(ordinal: number, isOverview: boolean) {
     related,
     subjects: useStore(diagramSubjectsStore),
     matches: useStore(searchResultsStore).hits,
+    // The state change that the open chart shows. If the user opened the chart by a click on it, its row stays in view.
     transition: useStore(machineChoice, ({ transition }) => transition),
     anchor: useStore(machineChoice, ({ pinned, transition }) => (transition === null ? null : pinned)),
     markers: markers.map((marker, n) => ({ ...marker, name: markerName(words, marker, n) })),
@@ -109,32 +82,34 @@ export function LiveDiagram(): ReactNode {
   const { overview, ordinal, chapters } = useChaptersAt(flight?.stop.ordinal ?? cursor)
   const model = diagramModelOf(trace, scenario, view, useWords())
   const highlights = useHighlights(ordinal, isOverview)
-  const [userChapter, setUserChapter] = useOpenedChapter(model, chapters, ordinal, isOverview)
-  const requestedChapter = userChapter ?? chapters.find(({ id }) => id === highlights.subjects.chapter)
+  const [userChapter, setUserChapter] = useUserChapter(model, chapters, ordinal, isOverview)
+  const lessonChapter = chapters.find(({ id }) => id === highlights.subjects.chapter)
+  // Without a chapter, `Diagram` chooses one. The Overview's is chosen here, because its caption needs it too.
+  const chapter = userChapter ?? lessonChapter ?? (isOverview ? defaultChapter(overview, chapters, ordinal) : undefined)
   const pauseReason = usePauseReason()
   const pause = flight ? null : pauseReason
   const [clickedRow, setClickedRow] = useState<string | null>(null)
+  const isLoadingRun = useSession(({ opening, replayTarget }) => opening || typeof replayTarget === 'number')
   const position = { ordinal, clickedRow, selectedRecord: highlights.selection }
-  const chapter = isOverview ? (requestedChapter ?? defaultChapter(overview, chapters, ordinal)) : requestedChapter
-  const explained =
+  const captioned =
     isOverview && chapter
       ? openChapter(overview, chapter, { ...position, isFlying: flight !== null, isPaused: pause !== null })
       : null
   return (
     <div ref={element} className={styles.live} data-drawing>
       {isOverview ? (
-        <PublishedCaption open={explained} {...{ pause, flight }} />
+        <PublishedCaption open={captioned} {...{ pause, flight }} />
       ) : (
-        <ThrottledCaption opened={requestedChapter?.id} flight={flight} />
+        <ThrottledCaption chapterId={chapter?.id} flight={flight} />
       )}
       <Diagram
         {...{ trace, scenario, ordinal, view, flight }}
         {...highlights}
         chapter={chapter?.id}
-        selectedRow={explained?.selected?.id}
+        selectedRow={captioned?.selected?.id}
         rowsInView={(height - HEIGHT_PX.frame) / (width < NARROW_PX ? HEIGHT_PX.narrowRow : HEIGHT_PX.row)}
         hidesCauses={useHidesCauses()}
-        isBusy={useSession(({ opening, replayTarget }) => opening || typeof replayTarget === 'number')}
+        isBusy={isLoadingRun}
         onOpenChapter={({ id }) => setUserChapter(id)}
         onSelect={(record, row) => {
           setClickedRow(row.id)

@@ -9,7 +9,8 @@ import type { DiagramWords } from './lanes.ts'
 import { layoutRows, type RowLayoutContext } from './rowLayout.ts'
 import styles from './rows.module.css'
 import { type RowHandlers, useRowEvents } from './useRowEvents.ts'
-import { type ScrollTarget, useRowWindow, useScrolling } from './useRowWindow.ts'
+import { type ScrollTarget, useRowWindow } from './useRowWindow.ts'
+import { useScrolling } from './useScrolling.ts'
 
 export interface RowsProps
   extends Omit<Scene, 'layout' | 'first' | 'nameOf'>, Pick<RowLayoutContext, 'times' | 'fromMs'>, RowHandlers {

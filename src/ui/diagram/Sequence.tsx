@@ -16,7 +16,7 @@ import { type Column, fitColumns, NARROW_PX } from './columns.ts'
 import styles from './diagram.module.css'
 import { LaneHeaders, type LaneHeadersProps } from './LaneHeaders.tsx'
 import { Rows, type RowsProps } from './Rows.tsx'
-import { enterRows } from './useRowEvents.ts'
+import { focusRowsOnArrowKey } from './useRowEvents.ts'
 
 const NO_LANES = [] as const
 const NOT_FOLDED = {}
@@ -26,12 +26,11 @@ interface SequenceProps<C> extends ChaptersProps<C> {
   readonly lanes: readonly Lane[]
   /** By program: true puts all its lanes into one column, false unfolds them. */
   readonly folded?: Readonly<Record<string, boolean>>
-  /** Props for `LaneHeaders`, such as each lane's status. The layout of the headers is `columns.heads`. */
   readonly heads: Omit<LaneHeadersProps, 'columns' | 'colorOf'>
   /** Null if no chapter is open. */
   readonly rows: Omit<RowsProps, 'title' | 'columns' | 'colorOf' | 'downSince' | 'area' | 'height'> | null
-  /** Whether there is a column of times at the left. */
-  readonly hasGutter?: boolean
+  /** Whether single messages are shown, with a column of times (the gutter), rather than a summary (the Overview). */
+  readonly isDetailed?: boolean
   /** For a picture: its width. It is then as high as its rows, and nothing scrolls. */
   readonly fixedWidth?: number | undefined
   readonly isBusy?: boolean | undefined
@@ -44,34 +43,32 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
     name,
     lanes,
     folded = NOT_FOLDED,
-    heads,
+    heads: headers,
     rows,
-    hasGutter = false,
+    isDetailed = false,
     fixedWidth,
     isBusy,
     children,
-    ...chapterProps
   } = props
   const { t } = useWords(OVERVIEW_TEXTS)
   const area = useRef<HTMLDivElement>(null)
   const size = useSize(area)
   const width = fixedWidth ?? size.width
   // The lanes that a lesson points at keep a column of their own.
-  const kept = heads.subjects ?? NO_LANES
+  const highlighted = headers.subjects ?? NO_LANES
   const columns = useMemo(
-    () => fitColumns(lanes, { width, hasGutter, folded, kept }),
-    [lanes, width, hasGutter, folded, kept],
+    () => fitColumns(lanes, { width, hasGutter: isDetailed, folded, highlighted }),
+    [lanes, width, isDetailed, folded, highlighted],
   )
-  const { colorOf } = chapterProps
-  const title = chapterProps.chapters.find(({ id }) => id === chapterProps.open)?.label ?? t('title')
+  const { colorOf } = props
+  const title = props.chapters.find(({ id }) => id === props.open)?.label ?? t('title')
   /** The trace record at which the column's program went down, according to its header; undefined if it is up. */
   const downSince = (column: Column): number | undefined => {
     const head = columns.heads.find((one) => one.columns.includes(column))
-    // `programs` has the first lane of each program under this header. More than one means that the header is shared.
-    return head && heads.statusOf(head.programs[0] as Lane, head.programs.length > 1).downSince
+    return head && headers.statusOf(head.lane, head.kind).downSince
   }
   // Whenever this key changes, the target rows are scrolled into view again.
-  const key = `${chapterProps.open} ${rows?.target.key} ${width} ${size.height}`
+  const key = `${props.open} ${rows?.target.key} ${width} ${size.height}`
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- the keys lead to the rows
     <section
@@ -81,16 +78,16 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
       aria-busy={isBusy || width === 0}
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a closing dialog gives the focus to a tab stop
       tabIndex={0}
-      onKeyDown={enterRows}
+      onKeyDown={focusRowsOnArrowKey}
       data-diagram
-      // Marks the Overview, the diagram's summary mode without a column of times. The load benchmark waits for it.
-      data-overview={!hasGutter || undefined}
+      // The load benchmark waits for this attribute.
+      data-overview={!isDetailed || undefined}
       data-narrow={width < NARROW_PX || undefined}
       data-export={fixedWidth === undefined ? undefined : ''}
     >
-      <LaneHeaders {...heads} {...{ columns, colorOf }} />
+      <LaneHeaders {...headers} {...{ columns, colorOf }} />
       <div className={styles.area} ref={area}>
-        <Chapters {...chapterProps}>
+        <Chapters {...props}>
           {rows && width > 0 ? (
             <Rows
               {...rows}

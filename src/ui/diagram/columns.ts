@@ -17,8 +17,11 @@ export interface Column {
 
 /** The columns under one name: those of a program, or the one that several programs share. */
 export interface Head {
-  /** The first lane of each program. */
-  readonly programs: readonly Lane[]
+  /** Several programs in one column; one program's lanes in one column or in one each; a program with one lane. */
+  readonly kind: 'shared' | 'folded' | 'unfolded' | 'single'
+  /** The first lane under the head, which gives it its colour and status. */
+  readonly lane: Lane
+  readonly programs: readonly Program[]
   readonly columns: readonly Column[]
 }
 
@@ -41,12 +44,13 @@ export interface Fit {
   readonly hasGutter: boolean
   /** By program: true folds it, false unfolds it. A later entry outranks an earlier one. */
   readonly folded: Readonly<Record<string, boolean>>
-  /** Lanes that need a column of their own, such as the subjects of a lesson. */
-  readonly kept: readonly string[]
+  /** Ids of the lanes, or of their components, that need a column of their own because a lesson points at them. */
+  readonly highlighted: readonly string[]
 }
 
 interface Program {
   readonly id: string
+  readonly name: string
   readonly role: LaneGroup
   readonly lanes: readonly Lane[]
   readonly rows: number
@@ -63,48 +67,65 @@ const MAX_CANDIDATES = 32
 function programsOf(lanes: readonly Lane[]): readonly Program[] {
   return [...group(lanes, ({ program }) => program)].map(([id, parts]) => ({
     id,
+    name: (parts[0] as Lane).programName,
     role: (parts[0] as Lane).role,
     lanes: parts,
     rows: sum(parts, ({ rows }) => rows),
   }))
 }
 
-/** The number of columns of each program that does not share one. */
-function allotColumns(programs: readonly Program[], maxPx: number, { width, folded, kept }: Fit): Map<Program, number> {
-  const byRole = group(programs, ({ role }) => role)
-  const allotted = new Map<Program, number>()
-  const columnCount = (): number =>
-    sum(allotted.values()) + sum(byRole.values(), (members) => Number(members.some((member) => !allotted.has(member))))
-  // Raises a program's columns to `count`, and undoes that if columns would then be closer than `step` px.
-  const tryAllot = (program: Program, count: number, step: number): void => {
-    const before = allotted.get(program)
-    if (count <= (before ?? 0)) return
-    allotted.set(program, count)
-    if (columnCount() <= Math.max(byRole.size, maxPx / step)) return
-    if (before === undefined) allotted.delete(program)
-    else allotted.set(program, before)
-  }
-  const step = width < NARROW_PX ? STEP_PX.narrow : STEP_PX.wide
-  const separate = (program: Program): void => tryAllot(program, 1, step)
-  const unfold = (program: Program): void => tryAllot(program, folded[program.id] ? 1 : program.lanes.length, step)
-  const unfolded = Object.keys(folded).filter((id) => folded[id] === false)
-  const requested = [
-    ...programs.filter(({ lanes }) =>
-      lanes.some(({ id, component }) => kept.includes(id) || kept.includes(component ?? id)),
-    ),
-    ...unfolded.toReversed().flatMap((id) => programs.filter((program) => program.id === id)),
+export const isAmong = (ids: readonly string[], { id, component }: Lane): boolean =>
+  ids.includes(id) || (component !== null && ids.includes(component))
+
+/** The programs that a lesson points at, then those that the user has unfolded, the latest first. */
+function requestedPrograms(programs: readonly Program[], { folded, highlighted }: Fit): readonly Program[] {
+  const unfoldedIds = Object.keys(folded).filter((id) => folded[id] === false)
+  return [
+    ...programs.filter(({ lanes }) => lanes.some((lane) => isAmong(highlighted, lane))),
+    ...unfoldedIds.toReversed().flatMap((id) => programs.filter((program) => program.id === id)),
   ]
-  for (const program of requested)
-    for (const count of [1, program.lanes.length]) tryAllot(program, count, STEP_PX.requested)
-  // After the requested programs, serve all non-agents and the busiest agent, then the other agents.
+}
+
+/** A program's wish for `count` columns. It is granted if all columns stay at least `minStepPx` apart. */
+interface Claim {
+  readonly program: Program
+  readonly count: number
+  readonly minStepPx: number
+}
+
+/** All claims by priority: the requested programs; all non-agents and the busiest agent; the other agents. */
+function claimsOf(programs: readonly Program[], fit: Fit): readonly Claim[] {
+  const separateThenUnfold = (candidates: readonly Program[], minStepPx: number): Claim[] => [
+    ...candidates.map((program) => ({ program, count: 1, minStepPx })),
+    ...candidates.map((program) => ({ program, count: program.lanes.length, minStepPx })),
+  ]
+  const requested = requestedPrograms(programs, fit).flatMap((one) => separateThenUnfold([one], STEP_PX.requested))
   const busiest = programs.toSorted((a, b) => b.rows - a.rows).slice(0, MAX_CANDIDATES)
-  const hasPriority = (program: Program): boolean =>
-    program.role !== 'agent' || busiest.find(({ role }) => role === program.role) === program
-  for (const candidates of [busiest.filter(hasPriority), busiest]) {
-    candidates.forEach(separate)
-    candidates.forEach(unfold)
+  const busiestAgent = busiest.find(({ role }) => role === 'agent')
+  const main = busiest.filter((program) => program.role !== 'agent' || program === busiestAgent)
+  const stepPx = fit.width < NARROW_PX ? STEP_PX.narrow : STEP_PX.wide
+  const automatic = [...separateThenUnfold(main, stepPx), ...separateThenUnfold(busiest, stepPx)]
+  return [...requested, ...automatic.filter(({ program, count }) => count === 1 || !fit.folded[program.id])]
+}
+
+/** The number of columns of each program that does not share one. */
+function allotColumns(programs: readonly Program[], availablePx: number, fit: Fit): Map<Program, number> {
+  const roles = [...group(programs, ({ role }) => role).values()]
+  const allotted = new Map<Program, number>()
+  for (const { program, count, minStepPx } of claimsOf(programs, fit)) {
+    const added = count - (allotted.get(program) ?? 0)
+    const wouldShare = (other: Program): boolean => other !== program && !allotted.has(other)
+    const sharedColumns = roles.filter((members) => members.some(wouldShare)).length
+    const maxColumns = Math.max(roles.length, availablePx / minStepPx)
+    if (added > 0 && sum(allotted.values()) + added + sharedColumns <= maxColumns) allotted.set(program, count)
   }
   return allotted
+}
+
+function headKind(programCount: number, laneCount: number, columnCount: number): Head['kind'] {
+  if (programCount > 1) return 'shared'
+  if (laneCount === 1) return 'single'
+  return columnCount === 1 ? 'folded' : 'unfolded'
 }
 
 export function fitColumns(lanes: readonly Lane[], fit: Fit): Columns {
@@ -112,22 +133,20 @@ export function fitColumns(lanes: readonly Lane[], fit: Fit): Columns {
   const gutter = fit.hasGutter && width >= NARROW_PX ? GUTTER_PX : 0
   const programs = programsOf(lanes)
   const allotted = allotColumns(programs, width - gutter, fit)
-  const groups = [...group(programs, (program) => (allotted.has(program) ? program : program.role)).values()]
-  const count = sum(groups, ([first]) => allotted.get(first as Program) ?? 1)
-  const step = (width - gutter) / Math.max(1, count)
-  let columnsPlaced = 0
-  const columnOf = (members: readonly Lane[]): Column => ({
-    lanes: members,
-    x: Math.round(gutter + step * ((columnsPlaced += 1) - 0.5)),
-  })
-  const heads = groups.map((members) => {
-    const parts = members.flatMap((program) => program.lanes)
-    const isUnfolded = (allotted.get(members[0] as Program) ?? 1) > 1
-    return {
-      programs: members.map((program) => program.lanes[0] as Lane),
-      columns: isUnfolded ? parts.map((lane) => columnOf([lane])) : [columnOf(parts)],
-    }
-  })
+  const programsByHead = [...group(programs, (program) => (allotted.has(program) ? program : program.role)).values()]
+  const columnCountOf = ([first]: readonly Program[]): number => (first && allotted.get(first)) ?? 1
+  const columnWidth = (width - gutter) / Math.max(1, sum(programsByHead, columnCountOf))
+  const centreOf = (index: number): number => Math.round(gutter + columnWidth * (index + 0.5))
+  const heads: Head[] = []
+  const all: Column[] = []
+  for (const members of programsByHead) {
+    const headLanes = members.flatMap((program) => program.lanes)
+    const kind = headKind(members.length, headLanes.length, columnCountOf(members))
+    const lanesByColumn = kind === 'unfolded' ? headLanes.map((lane) => [lane]) : [headLanes]
+    const columns = lanesByColumn.map((own, k) => ({ lanes: own, x: centreOf(all.length + k) }))
+    heads.push({ kind, lane: headLanes[0] as Lane, programs: members, columns })
+    all.push(...columns)
+  }
   const placementByLane = new Map(
     heads.flatMap((head) =>
       head.columns.flatMap((column) => column.lanes.map((lane) => [lane.id, { head, lane, x: column.x }] as const)),
@@ -135,8 +154,7 @@ export function fitColumns(lanes: readonly Lane[], fit: Fit): Columns {
   )
   const sharedName = (id: string): string | undefined => {
     const found = placementByLane.get(id)
-    return found && found.head.programs.length > 1 ? found.lane.programName : undefined
+    return found?.head.kind === 'shared' ? found.lane.programName : undefined
   }
-  const all = heads.flatMap(({ columns }) => columns)
-  return { heads, all, x: (id) => placementByLane.get(id)?.x, sharedName, columnWidth: step, gutter, width }
+  return { heads, all, x: (id) => placementByLane.get(id)?.x, sharedName, columnWidth, gutter, width }
 }

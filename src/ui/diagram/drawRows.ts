@@ -7,10 +7,11 @@ import type { Owner } from '#derive/trace/owners.ts'
 import type { Flight } from '#store/playback/pace.ts'
 import { easeSinInOut, local, select, type Selection } from 'd3'
 import { stopTween, tween } from '../widgets/tween.ts'
+import { sideOfMark } from './markLayout.ts'
 import type { Column, Columns } from './columns.ts'
 import { renderSvgNodes, type SvgNode, svgNode, setAttributes } from './nodes.ts'
 import type { PlacedRow, RowLayout } from './rowLayout.ts'
-import { HEAD_PX, labelShapes, type MarkStates, type NamedRow, rowShapes } from './rowShapes.ts'
+import { HEAD_PX, labelShapes, type MarkHighlights, type PaintedRow, rowShapes } from './rowShapes.ts'
 
 /** Why a row is highlighted or dimmed. */
 export interface Emphasis {
@@ -28,7 +29,7 @@ export interface Emphasis {
   readonly dimmed?: boolean
 }
 
-export interface Scene extends MarkStates {
+export interface Scene extends MarkHighlights {
   readonly layout: RowLayout
   readonly columns: Columns
   /** Index of the first placed row among all rows of the chapter. */
@@ -44,8 +45,15 @@ export interface Scene extends MarkStates {
 
 type Root = Selection<SVGSVGElement, unknown, null, undefined>
 
-/** The flight that a row's element animates, and how far it is. */
-const flights = local<{ readonly flight: Flight; progress: number; paint: () => void }>()
+interface RowAnimation {
+  readonly flight: Flight
+  /** From 0 to 1. */
+  progress: number
+  /** Replaced at each redraw, so that a running animation paints the newest layout. */
+  paint: (progress: number) => void
+}
+
+const animations = local<RowAnimation>()
 
 /** What a row's element shows, so that a step paints only the rows that have changed. */
 const paintedContent = local<string>()
@@ -72,22 +80,25 @@ function lifelines({ columns, layout, downSince }: Scene): readonly SvgNode[] {
   })
 }
 
+/** A slope starts at the sender's mark in `row`, or else under that row; at the top if the row is not drawn. */
+function slopeStart(row: PlacedRow | undefined, senderX: number, direction: number): readonly [x: number, y: number] {
+  if (!row) return [senderX, 0]
+  const mark = row.marks.find(({ x }) => x === senderX)
+  return mark ? [sideOfMark(mark, direction), row.top + row.y] : [senderX, row.top + row.height + 1]
+}
+
 /** A late or crossing message slopes from the row after which it was sent to the row of its arrival. */
 function slopes(scene: Scene): readonly SvgNode[] {
   const { rows } = scene.layout
   return rows.flatMap(({ row, top, y, hops }) =>
-    hops.flatMap(({ hop, from, to, end }) => {
+    hops.flatMap(({ hop, senderX, tipX, direction }) => {
       if (hop.sentAfter === undefined || hop.fate !== 'arrived') return []
-      const sender = rows[hop.sentAfter - scene.first]
-      // The slope starts at the sender's state mark in that row, or else under the row.
-      const mark = sender?.marks.find(({ x }) => x === from)
-      const x0 = mark ? mark.left + (to > from ? mark.width : 0) : from
-      const [y0, y1] = [sender ? sender.top + (mark ? sender.y : sender.height + 1) : 0, top + y]
-      const x1 = end - Math.sign(to - from) * HEAD_PX
+      const [x0, y0] = slopeStart(rows[hop.sentAfter - scene.first], senderX, direction)
+      const [x1, y1] = [tipX - direction * HEAD_PX, top + y]
       const middle = (x0 + x1) / 2
       const line = svgNode('path', { class: 'line', d: `M${x0},${y0}C${middle},${y0} ${middle},${y1} ${x1},${y1}` })
       const start = svgNode('circle', { class: 'tip', cx: x0, cy: y0, r: 3 })
-      const attributes = { key: `${row.id} ${from}`, class: `slope ${row.shape}` }
+      const attributes = { key: `${row.id} ${senderX}`, class: `slope ${row.shape}` }
       return [svgNode('g', { ...attributes, style: `--kind: ${colorOfRow(row, scene)}` }, [line, start])]
     }),
   )
@@ -112,30 +123,32 @@ function backgroundShapes(scene: Scene, emphases: readonly Emphasis[]): readonly
   )
 }
 
-/** Paints a row, animated while its message travels. A redraw during the same flight continues the animation. */
-function paintRow(element: SVGGElement, placed: NamedRow, scene: Scene): void {
-  const paintAt = (progress: number): void => renderSvgNodes(element, rowShapes(placed, scene.columns, progress, scene))
-  const flight = scene.flight?.stop.row === placed.row.id ? scene.flight : null
-  if (!flight) {
-    stopTween(element)
-    flights.remove(element)
-    // `top` is left out: a row that only moves needs no repaint.
-    const { row, top: _, ...parts } = placed
-    const { width, gutter } = scene.columns
-    const content = JSON.stringify([parts, row.shape, row.hops[0], width, gutter, scene.transition, scene.subjects])
-    if (paintedContent.get(element) !== content) paintAt(1)
-    return void paintedContent.set(element, content)
-  }
+function paintStaticRow(element: SVGGElement, placed: PaintedRow, scene: Scene): void {
+  stopTween(element)
+  animations.remove(element)
+  // A row that only moves (`top`) needs no repaint. Of `row`, the shapes read only the shape and a self-call's hop.
+  const { row, top: _, ...parts } = placed
+  const { width, gutter } = scene.columns
+  const content = JSON.stringify([parts, row.shape, row.hops[0], width, gutter, scene.transition, scene.subjects])
+  if (paintedContent.get(element) !== content) renderSvgNodes(element, rowShapes(placed, scene.columns, 1, scene))
+  paintedContent.set(element, content)
+}
+
+/** Starts a row's animation. A redraw during the same flight continues it. */
+function animateRow(element: SVGGElement, placed: PaintedRow, scene: Scene, flight: Flight): void {
   paintedContent.remove(element)
-  const running = flights.get(element)
-  const animation = running?.flight === flight ? running : { flight, progress: 0, paint: () => undefined }
-  animation.paint = () => void paintAt(animation.progress)
-  animation.paint()
-  if (animation === running) return
-  flights.set(element, animation)
-  tween(element, flight.durationMs, (progress) => {
-    animation.progress = easeSinInOut(progress)
-    animation.paint()
+  const paint = (progress: number): void => renderSvgNodes(element, rowShapes(placed, scene.columns, progress, scene))
+  const running = animations.get(element)
+  if (running?.flight === flight) {
+    running.paint = paint
+    return paint(running.progress)
+  }
+  const animation = { flight, progress: 0, paint }
+  animations.set(element, animation)
+  paint(0)
+  tween(element, flight.durationMs, (elapsed) => {
+    animation.progress = easeSinInOut(elapsed)
+    animation.paint(animation.progress)
   })
 }
 
@@ -162,7 +175,8 @@ function attributesOf({ row, top }: PlacedRow, emphasis: Emphasis, scene: Scene)
 }
 
 export function drawRows(svg: SVGSVGElement, scene: Scene): void {
-  const { layout, columns, first } = scene
+  const { layout, columns, first, flight } = scene
+  const animatedRowId = flight?.stop.row
   const root = select(svg)
   setAttributes(svg, { width: columns.width, height: layout.height })
   const emphases = layout.rows.map(({ row }, k) => scene.emphasisOf(row, first + k))
@@ -183,7 +197,8 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): void {
     .each((placed, k, elements) => {
       const [element, emphasis = {}] = [elements[k] as SVGGElement, emphases[k]]
       setAttributes(element, { ...attributesOf(placed, emphasis, scene), tabindex: k === tabStop ? 0 : -1 })
-      const label = isBold(emphasis) ? { ...placed.label, plainWidth: placed.label.width } : placed.label
-      paintRow(element, { ...placed, label, name: scene.nameOf(placed.row) }, scene)
+      const named = { ...placed, isBold: isBold(emphasis), name: scene.nameOf(placed.row) }
+      if (flight && placed.row.id === animatedRowId) animateRow(element, named, scene, flight)
+      else paintStaticRow(element, named, scene)
     })
 }

@@ -1,7 +1,11 @@
 /**
  * Horizontal layout of one row of the sequence diagram, in px. A mark is a pill on a lifeline that names a new state
  * ("task staging"). A hop is an arrow between lifelines; it may start with a round badge that holds its step number.
+ *
+ *           senderX      tailX       tipX      receiverX
+ *     ( task running )(11)────────────▶( instance running )
  */
+import { clamp } from '#base/clamp.ts'
 import type { DiagramHop, DiagramRow, StateMark } from '#derive/diagram/types.ts'
 import type { WidthOf } from '../widgets/textWidth.ts'
 import type { Columns } from './columns.ts'
@@ -9,16 +13,19 @@ import { wrap } from './wrap.ts'
 
 export const BADGE_RADIUS = 9
 export const MARK_LINE_PX = 13
-const MARK_PADDING_PX = 7
+/** Padding of a mark: at each side of one line or of several, and above and below together. */
+const PADDING_PX = { oneLine: 7, wrapped: 5, vertical: 5 }
+/** From the middle of a badge to whatever stands next to it. */
+const BADGE_REACH_PX = BADGE_RADIUS + 1
 /** From the middle of a step's number to the tip of its arrow: the least length, and the one that marks try to leave. */
 const NUMBERED_ARROW_PX = { least: 18, wanted: 30 }
 /** Between two marks there is room for an arrow with its number. */
-const MARK_GAP_PX = NUMBERED_ARROW_PX.least + BADGE_RADIUS + 2
+const MARK_GAP_PX = NUMBERED_ARROW_PX.least + BADGE_REACH_PX + 1
 /** How far a mark may stand beside the middle of its lifeline to stay on one line. */
 const MAX_OFFSET_PX = 14
 const MIN_WRAP_PX = 84
-/** What a mark leaves free before the next column, the midpoint to the next mark, an arrow's far end, and the edge. */
-const CLEARANCE_PX = { column: 10, midpoint: 18, arrowEnd: 32, edge: 2 }
+/** The distance that a mark keeps. */
+const CLEARANCE_PX = { toNextColumn: 10, toMiddleBetweenMarks: 18, toFarEndOfArrow: 32, toBorder: 2 }
 
 export interface LayoutContext {
   readonly columns: Columns
@@ -35,64 +42,75 @@ export interface PlacedMark {
   readonly left: number
   readonly width: number
   readonly height: number
-  /** `of` names what has the state ("task"), and is drawn lighter than `state` ("staging"). */
-  readonly lines: readonly { readonly of: string; readonly state: string }[]
+  /** `subject` names what has the state ("task"), and is drawn lighter than `state` ("staging"). */
+  readonly lines: readonly { readonly subject: string; readonly state: string }[]
 }
 
 export interface PlacedHop {
   readonly hop: DiagramHop
-  /** Positions of the lifelines, and of the line's ends, which leave room for marks. */
-  readonly from: number
-  readonly to: number
-  readonly start: number
-  readonly end: number
+  /** Positions of the two lifelines. */
+  readonly senderX: number
+  readonly receiverX: number
+  /** 1 to the right, -1 to the left. */
+  readonly direction: number
+  /** The ends of the drawn arrow, which leave room for marks. */
+  readonly tailX: number
+  readonly tipX: number
   /** The step's number; null if it has none or there is no room. */
   readonly step: number | null
 }
 
 /** One line if it fits into `maxWidth`; else the subject above the state. */
 function sizeMark(mark: StateMark, x: number, maxWidth: number, { smallWidthOf, columns }: LayoutContext): PlacedMark {
-  const { of, state } = mark
+  const { state } = mark
+  const subject = mark.of === '' ? '' : `${mark.of} `
   const wrapLines = (text: string) => (text ? wrap(text, Math.max(MIN_WRAP_PX, columns.columnWidth), smallWidthOf) : [])
   const lines =
-    smallWidthOf(`${of} ${state}`) + 2 * MARK_PADDING_PX <= maxWidth
-      ? [{ of: of && `${of} `, state }]
+    smallWidthOf(`${mark.of} ${state}`) + 2 * PADDING_PX.oneLine <= maxWidth
+      ? [{ subject, state }]
       : [
-          ...wrapLines(`${of} `.trimStart()).map((line) => ({ of: line, state: '' })),
-          ...wrapLines(state).map((line) => ({ of: '', state: line })),
+          ...wrapLines(subject).map((line) => ({ subject: line, state: '' })),
+          ...wrapLines(state).map((line) => ({ subject: '', state: line })),
         ]
-  const padding = lines.length > 1 ? MARK_PADDING_PX - 2 : MARK_PADDING_PX
-  const width = Math.max(...lines.map((line) => smallWidthOf((line.of + line.state).trim()))) + 2 * padding
-  return { mark, x, lines, width, left: x - width / 2, height: lines.length * MARK_LINE_PX + 5 }
+  const padding = lines.length > 1 ? PADDING_PX.wrapped : PADDING_PX.oneLine
+  const width = Math.max(...lines.map((line) => smallWidthOf((line.subject + line.state).trim()))) + 2 * padding
+  return { mark, x, lines, width, left: x - width / 2, height: lines.length * MARK_LINE_PX + PADDING_PX.vertical }
+}
+
+/** The left side at which a mark leaves room for a numbered arrow to both neighbouring lifelines, if there is one. */
+function preferredLeft(mark: PlacedMark, lifelines: readonly number[]): number {
+  const minLeft = (lifelines.findLast((x) => x < mark.x) ?? -Infinity) + NUMBERED_ARROW_PX.wanted
+  const maxLeft = (lifelines.find((x) => x > mark.x) ?? Infinity) - NUMBERED_ARROW_PX.wanted - mark.width
+  return minLeft > maxLeft ? mark.left : clamp(mark.left, minLeft, maxLeft)
 }
 
 /** Separates marks in two passes: pushes them right to leave room for arrows, then back left to end before `maxX`. */
-function spread(marks: readonly PlacedMark[], lifelines: readonly number[], [minX, maxX]: readonly [number, number]) {
-  let edge = minX
-  const pushedRight = marks.map((mark) => {
-    const [before, after] = [lifelines.findLast((x) => x < mark.x), lifelines.find((x) => x > mark.x)]
-    const minLeft = before === undefined ? -Infinity : before + NUMBERED_ARROW_PX.wanted
-    const maxLeft = after === undefined ? Infinity : after - NUMBERED_ARROW_PX.wanted - mark.width
-    const wanted = minLeft > maxLeft ? mark.left : Math.max(minLeft, Math.min(maxLeft, mark.left))
-    const left = Math.max(edge, wanted)
-    edge = left + mark.width + MARK_GAP_PX
-    return { ...mark, left }
-  })
-  edge = maxX
-  return pushedRight
-    .toReversed()
-    .map((mark) => {
-      const left = Math.max(CLEARANCE_PX.edge, Math.min(mark.left, edge - mark.width))
-      edge = left - MARK_GAP_PX
-      return { ...mark, left }
-    })
-    .toReversed()
+function spread(marks: readonly PlacedMark[], lifelines: readonly number[], minX: number, maxX: number): PlacedMark[] {
+  const moved = marks.map((mark) => ({ ...mark, left: preferredLeft(mark, lifelines) }))
+  let freeFromX = minX
+  for (const mark of moved) {
+    mark.left = Math.max(freeFromX, mark.left)
+    freeFromX = mark.left + mark.width + MARK_GAP_PX
+  }
+  let freeUntilX = maxX
+  for (const mark of moved.toReversed()) {
+    mark.left = clamp(mark.left, CLEARANCE_PX.toBorder, freeUntilX - mark.width)
+    freeUntilX = mark.left - MARK_GAP_PX
+  }
+  return moved
+}
+
+/** The widest mark that fits into the room at both sides of its lifeline, at most `MAX_OFFSET_PX` off centre. */
+function maxMarkWidth(roomLeft: number, roomRight: number): number {
+  const maxHalfWidth = Math.min(roomLeft, roomRight) + MAX_OFFSET_PX
+  return Math.min(roomLeft + roomRight, 2 * maxHalfWidth)
 }
 
 /** `minX`: the left end of the room for marks. Of several marks in one column, trouble or else the last is shown. */
 export function placeMarks(row: DiagramRow, minX: number, context: LayoutContext): readonly PlacedMark[] {
   const { x, columnWidth, width } = context.columns
-  const maxReach = columnWidth - CLEARANCE_PX.column
+  const maxReach = columnWidth - CLEARANCE_PX.toNextColumn
+  const maxX = width - CLEARANCE_PX.toBorder
   const byColumn = new Map<number, StateMark>()
   for (const mark of row.marks ?? []) {
     const lifelineX = x(mark.lane)
@@ -100,23 +118,23 @@ export function placeMarks(row: DiagramRow, minX: number, context: LayoutContext
   }
   const ends = row.hops.flatMap(({ from, to }) => [x(from) ?? [], x(to) ?? []].flat())
   const lifelines = [...new Set([...ends, ...byColumn.keys()])].toSorted((a, b) => a - b)
-  const maxMarkWidthAt = (lifelineX: number): number => {
-    // Free px on one side: up to the edge, halfway to a neighbouring mark, or to a bare lifeline, less arrow space.
-    const freePx = (next: number | undefined, edge: number): number => {
-      if (next === undefined) return Math.min(maxReach, Math.abs(edge - lifelineX))
-      return byColumn.has(next)
-        ? Math.abs(next - lifelineX) / 2 - CLEARANCE_PX.midpoint
-        : Math.min(maxReach, Math.abs(next - lifelineX) - CLEARANCE_PX.arrowEnd)
-    }
-    const place = lifelines.indexOf(lifelineX)
-    const [left, right] = [freePx(lifelines[place - 1], minX), freePx(lifelines[place + 1], width - CLEARANCE_PX.edge)]
-    return Math.min(left + right, 2 * Math.min(left, right) + MAX_OFFSET_PX * 2)
+  // The room from a lifeline towards the next one that the row uses, or else towards the border.
+  const roomTowards = (ownX: number, nextX: number | undefined, borderX: number): number => {
+    const distance = Math.abs((nextX ?? borderX) - ownX)
+    if (nextX === undefined) return Math.min(maxReach, distance)
+    if (byColumn.has(nextX)) return distance / 2 - CLEARANCE_PX.toMiddleBetweenMarks
+    return Math.min(maxReach, distance - CLEARANCE_PX.toFarEndOfArrow)
   }
-  const marks = [...byColumn]
-    .map(([lifelineX, mark]) => sizeMark(mark, lifelineX, maxMarkWidthAt(lifelineX), context))
-    .toSorted((a, b) => a.x - b.x)
-  return spread(marks, lifelines, [minX, width - CLEARANCE_PX.edge])
+  const marks = lifelines.flatMap((ownX, k) => {
+    const mark = byColumn.get(ownX)
+    const maxWidth = maxMarkWidth(roomTowards(ownX, lifelines[k - 1], minX), roomTowards(ownX, lifelines[k + 1], maxX))
+    return mark ? [sizeMark(mark, ownX, maxWidth, context)] : []
+  })
+  return spread(marks, lifelines, minX, maxX)
 }
+
+export const sideOfMark = ({ left, width }: PlacedMark, direction: number): number =>
+  direction > 0 ? left + width : left
 
 /** The arrows between different columns. */
 export function placeHops(
@@ -124,25 +142,19 @@ export function placeHops(
   marks: readonly PlacedMark[],
   { columns }: LayoutContext,
 ): readonly PlacedHop[] {
-  const crossing = row.hops.flatMap((hop) => {
-    const [from, to] = [columns.x(hop.from), columns.x(hop.to)]
-    return from === undefined || to === undefined || from === to ? [] : [{ hop, from, to }]
+  const placed = row.hops.flatMap((hop): PlacedHop[] => {
+    const [senderX, receiverX] = [columns.x(hop.from), columns.x(hop.to)]
+    if (senderX === undefined || receiverX === undefined || senderX === receiverX) return []
+    const direction = Math.sign(receiverX - senderX)
+    const senderMark = marks.find(({ x }) => x === senderX)
+    const receiverMark = marks.find(({ x }) => x === receiverX)
+    const startX = senderMark ? sideOfMark(senderMark, direction) : senderX
+    const tipX = receiverMark ? sideOfMark(receiverMark, -direction) : receiverX
+    const badgeX = senderMark ? startX + direction * BADGE_REACH_PX : senderX
+    const step = (tipX - badgeX) * direction >= NUMBERED_ARROW_PX.least ? hop.step : null
+    return [{ hop, senderX, receiverX, direction, tailX: step === null ? startX : badgeX, tipX, step }]
   })
-  const edgeOf = (x: number, direction: number): number | undefined => {
-    const mark = marks.find((one) => one.x === x)
-    return mark && (direction > 0 ? mark.left + mark.width : mark.left)
-  }
-  const placed = crossing.map(({ hop, from, to }) => {
-    const direction = Math.sign(to - from)
-    const [edge, end] = [edgeOf(from, direction), edgeOf(to, -direction) ?? to]
-    const badgeX = edge === undefined ? from : edge + direction * (BADGE_RADIUS + 1)
-    const step = (end - badgeX) * direction >= NUMBERED_ARROW_PX.least ? hop.step : null
-    return { hop, from, to, start: step === null ? (edge ?? from) : badgeX, end, step }
-  })
-  // An arrow ends before the number of the next one.
-  return placed.map((one) =>
-    placed.some(({ start, step }) => step !== null && start === one.end)
-      ? { ...one, end: one.end - Math.sign(one.to - one.from) * (BADGE_RADIUS + 1) }
-      : one,
-  )
+  // An arrow ends before the badge of the next one.
+  const hasBadgeAt = (x: number): boolean => placed.some(({ tailX, step }) => step !== null && tailX === x)
+  return placed.map((one) => (hasBadgeAt(one.tipX) ? { ...one, tipX: one.tipX - one.direction * BADGE_REACH_PX } : one))
 }

@@ -17,12 +17,12 @@ const LANES = [
   ...program('agent-3', 'agent', ['agent', 'updates'], 1),
   ...program('Executor', 'executor', ['driver', 'executor', 'task'], 2),
 ]
-const FIT = { width: 700, hasGutter: true, folded: {}, kept: [] }
+const FIT = { width: 700, hasGutter: true, folded: {}, highlighted: [] }
 const widthOf = (text: string): number => text.length * 7
 
 function headsOf(fit: object): readonly string[] {
   const { heads } = fitColumns(LANES, { ...FIT, ...fit })
-  return heads.map(({ programs, columns }) => `${programs.map((lane) => lane.program).join('+')} ${columns.length}`)
+  return heads.map(({ programs, columns }) => `${programs.map(({ id }) => id).join('+')} ${columns.length}`)
 }
 
 describe('columns', () => {
@@ -47,7 +47,7 @@ describe('columns', () => {
   })
 
   it('gives a lane that a lesson names a column of its own', () => {
-    expect(headsOf({ width: 390, kept: ['Master allocator'] })).toContain('Master 3')
+    expect(headsOf({ width: 390, highlighted: ['Master allocator'] })).toContain('Master 3')
   })
 })
 
@@ -127,7 +127,8 @@ it('keeps labels and marks inside their row and apart, and arrows pointing at th
           expect(boxes.filter(meets)).toEqual([box])
         }
         expect(label.lines.map((line) => line.text).join('')).toContain(row.label)
-        for (const { from, to, start, end } of hops) expect(Math.sign(end - start)).toBe(Math.sign(to - from))
+        for (const { senderX, receiverX, tailX, tipX } of hops)
+          expect(Math.sign(tipX - tailX)).toBe(Math.sign(receiverX - senderX))
         expect(top + height).toBeLessThanOrEqual(layout.rows[k + 1]?.top ?? layout.height)
       })
     }),

@@ -7,8 +7,9 @@
  *
  * A row without an arrow has its label beside its symbol, if there is room.
  */
+import { clamp } from '#base/clamp.ts'
 import type { DiagramRow } from '#derive/diagram/types.ts'
-import { extent, group, max } from 'd3'
+import { extent, max } from 'd3'
 import {
   BADGE_RADIUS,
   type PlacedHop,
@@ -22,11 +23,14 @@ import { wrap } from './wrap.ts'
 export const LINE_PX = 16
 export const SYMBOL_PX = 18
 /** Space that a label leaves to the edges. */
-const EDGE_PX = 8
+export const EDGE_PX = 8
 /** A label is further from the row above it than from its own arrow. */
 const LABEL_TOP_PX = 4
 const MAX_LABEL_PX = 640
 const MIN_SIDE_LABEL_PX = 100
+const MAX_SIDE_LABEL_LINES = 2
+const HALF_ARROWHEAD_PX = 5
+const GAP_PX = { tight: 2, normal: 4, besideSymbol: 7, besideText: 6, aroundText: 10, aroundFrame: 8, inFrame: 14 }
 /** A label that would fill more lines than this is replaced by its short form. */
 const MAX_LABEL_LINES = 2.8
 /** Without a gutter, only a row that comes this long after the one above it has a time, virtual ms. */
@@ -87,145 +91,167 @@ export interface RowLayoutContext extends LayoutContext {
 
 type Range = readonly [left: number, right: number]
 
+type LabelText = { readonly text: string; readonly remark?: string }
+
+const textHeight = ({ lines }: Label): number => lines.length * LINE_PX
+const bottomOf = (label: Label): number => label.top + textHeight(label)
+const unwrappedWidth = ({ text, remark = '' }: LabelText, ctx: LayoutContext) => ctx.widthOf(`${text} ${remark}`)
+
 /** Wraps a label to fit between two x positions, and centres it as near to `middle` as they allow. */
-function placeLabel([from, to]: Range, middle: number, [text, remark]: readonly string[], ctx: LayoutContext): Label {
+function placeLabel([from, to]: Range, middle: number, { text, remark = '' }: LabelText, ctx: LayoutContext): Label {
   const { widthOf, plainWidthOf } = ctx
   const maxWidth = Math.min(MAX_LABEL_PX, to - from)
-  const [main, red] = [remark ? `${text} · ` : (text ?? ''), remark ?? '']
+  const main = remark ? `${text} · ` : text
   const lines =
-    widthOf(main + red) <= maxWidth
-      ? [{ text: main, remark: red }]
+    widthOf(main + remark) <= maxWidth
+      ? [{ text: main, remark }]
       : [
           ...wrap(main, maxWidth, widthOf).map((line) => ({ text: line, remark: '' })),
-          ...(red ? wrap(red, maxWidth, widthOf) : []).map((line) => ({ text: '', remark: line })),
+          ...(remark ? wrap(remark, maxWidth, widthOf) : []).map((line) => ({ text: '', remark: line })),
         ]
   const widest = (measure: typeof widthOf): number =>
     max(lines, (line) => measure((line.text + line.remark).trim())) ?? 0
   const width = widest(widthOf)
-  return {
-    lines,
-    width,
-    plainWidth: widest(plainWidthOf),
-    top: LABEL_TOP_PX,
-    left: Math.max(from, Math.min(to - width, middle - width / 2)),
-  }
+  const left = clamp(middle - width / 2, from, to - width)
+  return { lines, width, plainWidth: widest(plainWidthOf), top: LABEL_TOP_PX, left }
 }
 
 /** The label and the remark. A column that several programs share does not tell which one is meant, so the label does. */
-function textsOf(row: DiagramRow, { columns, widthOf }: LayoutContext): readonly string[] {
+function textsOf(row: DiagramRow, { columns, widthOf }: LayoutContext): LabelText {
   const label = widthOf(row.label) > MAX_LABEL_LINES * columns.width ? row.shortLabel : row.label
   const lanes = [row.lane ?? '', ...row.hops.flatMap(({ from, to }) => [from, to])]
   const names = [...new Set(lanes.flatMap((lane) => columns.sharedName(lane) ?? []))]
   const missing = names.filter((name) => !label.includes(name)).slice(0, 2)
   const fold = row.fold ? (row.fold.isOpen ? '▾ ' : '▸ ') : ''
-  return [`${fold}${[label, ...missing].join(' · ')}`, row.remark ?? '']
+  return { text: fold + [label, ...missing].join(' · '), remark: row.remark ?? '' }
 }
 
-function labelAbove(label: Label, marks: readonly PlacedMark[], minPx: number) {
-  const half = Math.max(minPx, ...marks.map(({ height }) => height / 2))
-  const y = label.top + label.lines.length * LINE_PX + half
-  return { label, y, height: y + half + 1 }
+function labelAbove(label: Label, marks: readonly PlacedMark[], minHalfHeight: number) {
+  const halfHeight = Math.max(minHalfHeight, ...marks.map(({ height }) => height / 2))
+  const y = bottomOf(label) + halfHeight
+  return { label, y, height: y + halfHeight + 1 }
 }
 
-function labelOnLine(label: Label, minPx: number) {
-  const height = Math.max(minPx, label.lines.length * LINE_PX) + 10
-  return { label: { ...label, top: (height - label.lines.length * LINE_PX) / 2 }, y: height / 2, height }
+function labelOnLine(label: Label, minHeight = 0) {
+  const height = Math.max(minHeight, textHeight(label)) + GAP_PX.aroundText
+  return { label: { ...label, top: (height - textHeight(label)) / 2 }, y: height / 2, height }
 }
 
-function layoutArrowRow(
-  texts: readonly string[],
-  range: Range,
-  parts: Pick<RowParts, 'marks' | 'hops'>,
-  ctx: LayoutContext,
-) {
-  const { marks, hops } = parts
-  const [left, right] = extent(hops.flatMap(({ start, end }) => [start, end])) as Range
+/** What the layouts of a row start from. `range` is the room for the label, to the right of the time. */
+interface RowInput extends Pick<PlacedRow, 'row' | 'time' | 'marks' | 'hops'> {
+  readonly texts: LabelText
+  readonly range: Range
+}
+
+function layoutArrowRow({ texts, range, marks, hops }: RowInput, ctx: LayoutContext): RowParts {
+  const [left, right] = extent(hops.flatMap(({ tailX, tipX }) => [tailX, tipX])) as Range
   const late = hops.find(({ hop }) => hop.sentAfter !== undefined)
   // A late message is drawn as a curve from an earlier row, which would cross a centred label.
-  const pastArrowTip = late && late.end + (Math.sign(late.to - late.from) * ctx.widthOf(texts.join(' '))) / 2
+  const pastArrowTip = late && late.tipX + (late.direction * unwrappedWidth(texts, ctx)) / 2
   const label = placeLabel(range, pastArrowTip ?? (left + right) / 2, texts, ctx)
-  return { ...parts, ...labelAbove(label, marks, hops.some(({ step }) => step !== null) ? BADGE_RADIUS : 5) }
+  const hasBadge = hops.some(({ step }) => step !== null)
+  return { marks, hops, ...labelAbove(label, marks, hasBadge ? BADGE_RADIUS : HALF_ARROWHEAD_PX) }
 }
 
-/** A timer, a loop, or a note with a mark: the label stands on the side that has more room. */
-function layoutSingleLaneRow(
-  row: DiagramRow,
-  x: number,
-  [minX, end]: Range,
-  marks: readonly PlacedMark[],
-  ctx: LayoutContext,
-) {
-  const texts = textsOf(row, ctx)
-  const overhang = row.shape === 'timer' ? SYMBOL_PX / 2 : 0
-  const [left, right] = extent([
-    x - overhang,
-    x + overhang,
-    ...marks.flatMap((one) => [one.left, one.left + one.width]),
-  ]) as Range
-  const direction = end - right >= Math.min(left - minX, ctx.widthOf(texts.join(' ')) + 2 * SYMBOL_PX) ? 1 : -1
-  const edge = direction > 0 ? right : left
-  const hasSymbol = row.shape !== 'note'
-  const symbol = { x: marks.length === 0 ? x - direction * overhang : edge + direction * 2, direction }
-  const from = (hasSymbol ? symbol.x + direction * SYMBOL_PX : edge) + direction * 7
-  const range: Range = direction > 0 ? [from, end] : [minX, from]
-  const parts = { marks, hops: [], ...(hasSymbol ? { symbol } : {}) }
-  const beside = range[1] - range[0] >= MIN_SIDE_LABEL_PX ? placeLabel(range, from, texts, ctx) : null
-  if (beside && beside.lines.length <= 2)
-    return { ...parts, ...labelOnLine(beside, Math.max(SYMBOL_PX, ...marks.map(({ height }) => height - 4))) }
-  return { ...parts, ...labelAbove(placeLabel([minX, end], x, texts, ctx), marks, SYMBOL_PX / 2) }
+/**
+ * Lines up mark, symbol and label from the lifeline at `x`: to the right, unless the label does not fit there and the
+ * left has more room. Returns the symbol (a note has none), and where the label begins.
+ *
+ *     ( task lost ) ◷ label          label ◷ ( task lost )
+ */
+function lineUp({ row, texts, range: [minX, maxX], marks }: RowInput, x: number, ctx: LayoutContext) {
+  // Without a mark, a clock is centred on the lifeline, and a loop begins there.
+  const halfClock = row.shape === 'timer' ? SYMBOL_PX / 2 : 0
+  const left = Math.min(x - halfClock, ...marks.map((mark) => mark.left))
+  const right = Math.max(x + halfClock, ...marks.map((mark) => mark.left + mark.width))
+  const [roomLeft, roomRight] = [left - minX, maxX - right]
+  const fitsRight = roomRight >= unwrappedWidth(texts, ctx) + 2 * SYMBOL_PX
+  const direction = fitsRight || roomRight >= roomLeft ? 1 : -1
+  const afterMarks = direction > 0 ? right : left
+  if (row.shape === 'note') return { direction, labelX: afterMarks + direction * GAP_PX.besideSymbol }
+  const symbol = {
+    x: marks.length === 0 ? x - direction * halfClock : afterMarks + direction * GAP_PX.tight,
+    direction,
+  }
+  return { direction, symbol, labelX: symbol.x + direction * (SYMBOL_PX + GAP_PX.besideSymbol) }
+}
+
+/** A timer, a loop, or a note with a mark, on the lifeline at `x`. One line if that fits, else the label is on top. */
+function layoutSingleLaneRow(input: RowInput, x: number, ctx: LayoutContext): RowParts {
+  const { texts, range, time, marks, hops } = input
+  const [minX, maxX] = range
+  const { direction, symbol, labelX } = lineUp(input, x, ctx)
+  const parts = { marks, hops, ...(symbol && { symbol }) }
+  const timeEndX = minX - GAP_PX.normal
+  const symbolCoversTime = ctx.columns.gutter === 0 && time !== '' && x - SYMBOL_PX < timeEndX
+  const coversTime = symbolCoversTime || marks.some(({ left }) => left < timeEndX)
+  const [from, to] = direction > 0 ? [labelX, maxX] : [minX, labelX]
+  const beside = !coversTime && to - from >= MIN_SIDE_LABEL_PX ? placeLabel([from, to], labelX, texts, ctx) : null
+  if (!beside || beside.lines.length > MAX_SIDE_LABEL_LINES)
+    return { ...parts, ...labelAbove(placeLabel(range, x, texts, ctx), marks, SYMBOL_PX / 2) }
+  return { ...parts, ...labelOnLine(beside, Math.max(SYMBOL_PX, ...marks.map(({ height }) => height - GAP_PX.normal))) }
 }
 
 /** Chooses one of three layouts: arrows between columns, a symbol on one lifeline, or only a text. */
 function layoutRow(row: DiagramRow, time: string, ctx: LayoutContext): RowParts {
   const { columns } = ctx
   const { gutter, width } = columns
-  const afterTime = Math.max(gutter, time === '' ? 0 : ctx.smallWidthOf(time) + 4) + EDGE_PX
-  const range: Range = [afterTime, width - EDGE_PX]
-  const marks = placeMarks(row, gutter > 0 ? afterTime - 4 : 2, ctx)
+  const timeWidth = time === '' ? 0 : ctx.smallWidthOf(time) + GAP_PX.normal
+  const [minX, maxX] = [Math.max(gutter, timeWidth) + EDGE_PX, width - EDGE_PX]
+  // Without a gutter the time stands on the label's line, so marks may use the whole width.
+  const marks = placeMarks(row, gutter > 0 ? minX - GAP_PX.normal : GAP_PX.tight, ctx)
   const hops = placeHops(row, marks, ctx)
-  if (hops.length > 0) return layoutArrowRow(textsOf(row, ctx), range, { marks, hops }, ctx)
+  const input: RowInput = { row, time, marks, hops, texts: textsOf(row, ctx), range: [minX, maxX] }
+  if (hops.length > 0) return layoutArrowRow(input, ctx)
   const x = columns.x(row.lane ?? row.hops[0]?.to ?? '') ?? columns.x(row.hops[0]?.from ?? '')
-  const isTextOnly = row.shape === 'note' && marks.length === 0
-  if (x !== undefined && !isTextOnly && row.shape !== 'pause' && row.shape !== 'fold') {
-    const singleLane = layoutSingleLaneRow(row, x, range, marks, ctx)
-    const leftEdges = [...marks.map(({ left }) => left), ...(gutter === 0 && time !== '' ? [x - SYMBOL_PX] : [])]
-    const overlapsTime =
-      singleLane.label.top + singleLane.label.lines.length * LINE_PX > singleLane.y &&
-      leftEdges.some((left) => left < afterTime - 4)
-    if (!overlapsTime) return singleLane
-    // Move the symbol and the marks to a line of their own, under the time and the label.
-    return { ...singleLane, ...labelAbove(placeLabel(range, x, textsOf(row, ctx), ctx), marks, SYMBOL_PX / 2) }
-  }
-  const label = placeLabel([afterTime + 6, width - EDGE_PX - 6], x ?? (gutter + width) / 2, textsOf(row, ctx), ctx)
-  return { marks: [], hops, ...labelOnLine(label, 0) }
+  const isTextOnly = row.shape === 'pause' || row.shape === 'fold' || (row.shape === 'note' && marks.length === 0)
+  if (x !== undefined && !isTextOnly) return layoutSingleLaneRow(input, x, ctx)
+  const range: Range = [minX + GAP_PX.besideText, maxX - GAP_PX.besideText]
+  return { marks: [], hops, ...labelOnLine(placeLabel(range, x ?? (gutter + width) / 2, input.texts, ctx)) }
 }
 
 function frameAround(rows: readonly PlacedRow[], text: string, ctx: LayoutContext): RowGroupFrame {
   const { width } = ctx.columns
   const edges = rows.flatMap(({ label, hops, marks }) => [
     ...[label, ...marks].flatMap((box) => [box.left, box.left + box.width]),
-    ...hops.flatMap(({ from, to }) => [from, to]),
+    ...hops.flatMap(({ senderX, receiverX }) => [senderX, receiverX]),
   ])
   const [from, to] = extent(edges) as Range
   const last = rows.at(-1) as PlacedRow
   const label = {
-    ...placeLabel([EDGE_PX, width - EDGE_PX], (from + to) / 2, [text], ctx),
-    top: last.top + last.height + 2,
+    ...placeLabel([EDGE_PX, width - EDGE_PX], (from + to) / 2, { text }, ctx),
+    top: last.top + last.height + GAP_PX.tight,
   }
   return {
     label,
-    left: Math.max(2, Math.min(from, label.left) - 14),
-    right: Math.min(width - 2, Math.max(to, label.left + label.width) + 14),
-    top: (rows[0] as PlacedRow).top - 4,
-    bottom: label.top + label.lines.length * LINE_PX + 4,
+    left: Math.max(GAP_PX.tight, Math.min(from, label.left) - GAP_PX.inFrame),
+    right: Math.min(width - GAP_PX.tight, Math.max(to, label.left + label.width) + GAP_PX.inFrame),
+    top: (rows[0] as PlacedRow).top - GAP_PX.normal,
+    bottom: bottomOf(label) + GAP_PX.normal,
   }
 }
 
-export function layoutRows(rows: readonly DiagramRow[], ctx: RowLayoutContext): RowLayout {
+/** A line across the diagram, with the marker's name at its right end. */
+function markerLine(name: string, top: number, ctx: LayoutContext): RowGroupFrame {
   const { width } = ctx.columns
+  const label = { ...placeLabel([EDGE_PX, width - EDGE_PX], width, { text: `⚑ ${name}` }, ctx), top }
+  const y = top + LINE_PX / 2
+  return { label, left: EDGE_PX, right: label.left - GAP_PX.normal, top: y, bottom: y }
+}
+
+/** Groups consecutive rows of the same repeated exchange, which share a frame. Any other row is a group of its own. */
+function groupsOf(rows: readonly DiagramRow[]): readonly DiagramRow[][] {
+  const groups: DiagramRow[][] = []
+  for (const [k, row] of rows.entries())
+    if (row.repeat && rows[k - 1]?.repeat?.id === row.repeat.id) groups.at(-1)?.push(row)
+    else groups.push([row])
+  return groups
+}
+
+export function layoutRows(rows: readonly DiagramRow[], ctx: RowLayoutContext): RowLayout {
   const placed: PlacedRow[] = []
   const frames: RowGroupFrame[] = []
-  let [top, groupNumber] = [4, 0]
+  let top = GAP_PX.normal
   let lastMs: number | undefined
   const timeOf = ({ atMs }: DiagramRow): string => {
     if (atMs === undefined || ctx.times === 'none') return ''
@@ -234,28 +260,22 @@ export function layoutRows(rows: readonly DiagramRow[], ctx: RowLayoutContext): 
     lastMs = atMs
     return isShown ? ctx.timeText(atMs) : ''
   }
-  const addFrame = (frame: RowGroupFrame): void => {
+  const addFrameAndAdvance = (frame: RowGroupFrame): void => {
     frames.push(frame)
-    top = frame.label.top + frame.label.lines.length * LINE_PX + 8
+    top = bottomOf(frame.label) + GAP_PX.aroundFrame
   }
-  // Group consecutive rows of the same repeated exchange, which share a frame. Any other row is a group of its own.
-  const groups = group(rows, (row, k) =>
-    row.repeat && rows[k - 1]?.repeat?.id === row.repeat.id ? groupNumber : (groupNumber += 1),
-  )
-  for (const members of groups.values()) {
+  for (const members of groupsOf(rows)) {
     const { repeat } = members.at(-1) as DiagramRow
-    top += repeat ? 8 : 0
+    if (repeat) top += GAP_PX.aroundFrame
     for (const row of members) {
       const time = timeOf(row)
       const parts = layoutRow(row, time, ctx)
       placed.push({ ...parts, row, top, time })
       top += parts.height
     }
-    if (repeat) addFrame(frameAround(placed.slice(-members.length), repeat.label, ctx))
-    for (const name of members.flatMap((row) => ctx.markersAfter?.(row) ?? [])) {
-      const label = { ...placeLabel([EDGE_PX, width - EDGE_PX], width, [`⚑ ${name}`], ctx), top: top + 2 }
-      addFrame({ label, left: EDGE_PX, right: label.left - 4, top: top + 10, bottom: top + 10 })
-    }
+    if (repeat) addFrameAndAdvance(frameAround(placed.slice(-members.length), repeat.label, ctx))
+    for (const name of members.flatMap((row) => ctx.markersAfter?.(row) ?? []))
+      addFrameAndAdvance(markerLine(name, top + GAP_PX.tight, ctx))
   }
-  return { rows: placed, frames, height: top + 4 }
+  return { rows: placed, frames, height: top + GAP_PX.normal }
 }

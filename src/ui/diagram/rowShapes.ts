@@ -2,26 +2,30 @@
  * Builds the SVG elements of one row of the sequence diagram, at any point of its animation. A hop is an arrow, and its
  * `fate` says whether the message arrived. A mark is a pill on a lifeline that names a new state.
  */
+import { clamp } from '#base/clamp.ts'
 import type { DiagramHop } from '#derive/diagram/types.ts'
 import type { Columns } from './columns.ts'
 import { BADGE_RADIUS, MARK_LINE_PX, type PlacedHop, type PlacedMark } from './markLayout.ts'
 import { type SvgNode, svgNode } from './nodes.ts'
-import { type Label, LINE_PX, type PlacedRow, SYMBOL_PX } from './rowLayout.ts'
+import { EDGE_PX, type Label, LINE_PX, type PlacedRow, SYMBOL_PX } from './rowLayout.ts'
 
-/** Fraction of an arrow's length that is drawn, by the fate of its message. */
+/** Drawn fraction of an arrow's length. `sent` is still in flight; `unseen` is assumed, as no record shows it. */
 const DRAWN_FRACTION: Readonly<Record<DiagramHop['fate'], number>> = { arrived: 1, unseen: 1, lost: 0.6, sent: 0.55 }
 /** The fraction of a row's animation in which the arrows travel; in the rest, the last state appears. */
 const ARROW_PHASE = 0.75
 export const HEAD_PX = 9
 const MIN_ARROW_PX = 20
+const TIME_WIDTH_PX = 60
+const BASELINE_PX = 12
 const HALF_SPACE_PX = 1.7
 
-/** A placed row with its name for screen readers. */
-export type NamedRow = PlacedRow & { readonly name: string }
+/** A placed row with its name for screen readers. A highlighted row is bold. */
+export type PaintedRow = PlacedRow & { readonly name: string; readonly isBold: boolean }
 
-export interface MarkStates {
-  /** Ordinals of the `state` records whose chart is open, and that a lesson points at. */
+export interface MarkHighlights {
+  /** Index in the trace of the state change that the open state chart shows. */
   readonly transition?: number | null | undefined
+  /** Indexes of the state changes that a lesson points at. */
   readonly subjects?: readonly number[] | undefined
 }
 
@@ -31,22 +35,18 @@ const middleOf = (line: string, x: number): number => (line.endsWith(' ') ? x + 
 /** A label on an opaque rectangle, so that no lifeline shows between its words. */
 export function labelShapes(
   { lines, left, top, width, plainWidth }: Label,
-  attributes: SvgNode['attributes'] = {},
+  { isBold = false, attributes = {} } = {},
 ): readonly SvgNode[] {
   const spans = lines.flatMap(({ text, remark }, k) => {
-    const start = { x: middleOf(text + remark, left + width / 2), y: top + 12 + k * LINE_PX }
+    const start = { x: middleOf(text + remark, left + width / 2), y: top + BASELINE_PX + k * LINE_PX }
     return [
       ...(text ? [svgNode('tspan', start, text)] : []),
       ...(remark ? [svgNode('tspan', { class: 'remark', ...(text ? {} : start) }, remark)] : []),
     ]
   })
-  const plate = {
-    x: left + (width - plainWidth) / 2 - 4,
-    y: top,
-    width: plainWidth + 8,
-    height: lines.length * LINE_PX,
-    rx: 3,
-  }
+  // `width` is the text's width in bold. The rectangle is 4 px wider than the text on each side.
+  const plateWidth = (isBold ? width : plainWidth) + 8
+  const plate = { x: left + (width - plateWidth) / 2, y: top, width: plateWidth, height: lines.length * LINE_PX, rx: 3 }
   return [
     svgNode('rect', { key: 'plate', class: 'plate', ...plate }),
     svgNode('text', { key: 'label', class: 'label', ...attributes }, spans),
@@ -68,35 +68,39 @@ function badgeShape(x: number, y: number, step: number): SvgNode {
 }
 
 /** `flown`: fraction of the way. A late message gets only its tip here; `drawRows.ts` draws its sloping line. */
-function hopShape({ hop, from, to, start, end, step }: PlacedHop, index: number, y: number, flown: number): SvgNode {
-  const direction = Math.sign(to - from)
+function hopShape({ hop, direction, tailX, tipX, step }: PlacedHop, index: number, y: number, flown: number): SvgNode {
   const isSloped = hop.sentAfter !== undefined && hop.fate === 'arrived'
-  const shortestEnd = start + direction * Math.min(MIN_ARROW_PX, Math.abs(end - start))
-  const x = isSloped ? end : shortestEnd + (end - shortestEnd) * flown * DRAWN_FRACTION[hop.fate]
+  const firstTipX = tailX + direction * Math.min(MIN_ARROW_PX, Math.abs(tipX - tailX))
+  const x = isSloped ? tipX : firstTipX + (tipX - firstTipX) * flown * DRAWN_FRACTION[hop.fate]
   // A lost message keeps an ordinary tip until it stops moving.
   const fate = hop.fate === 'lost' && flown < 1 ? 'arrived' : hop.fate
-  const line = `M${start},${y}H${fate === 'lost' ? x : x - direction * HEAD_PX}`
+  const line = `M${tailX},${y}H${fate === 'lost' ? x : x - direction * HEAD_PX}`
   return svgNode('g', { key: `hop ${index}`, class: hop.fate === 'unseen' ? 'hop assumed' : 'hop' }, [
     ...(isSloped ? [] : [svgNode('path', { key: 'line', class: 'line', d: line })]),
     tipShape(x, y, direction, fate),
-    ...(step === null || isSloped ? [] : [badgeShape(start, y, step)]),
+    ...(step === null || isSloped ? [] : [badgeShape(tailX, y, step)]),
   ])
 }
 
-function markShape({ mark, left, width, height, lines }: PlacedMark, y: number, opacity: number, states: MarkStates) {
+function markShape(
+  { mark, left, width, height, lines }: PlacedMark,
+  y: number,
+  opacity: number,
+  highlights: MarkHighlights,
+) {
   const top = y - height / 2
-  const spans = lines.flatMap(({ of, state }, k) => {
-    const start = { x: middleOf(of + state, left + width / 2), y: top + 13 + k * MARK_LINE_PX }
+  const spans = lines.flatMap(({ subject, state }, k) => {
+    const start = { x: middleOf(subject + state, left + width / 2), y: top + 13 + k * MARK_LINE_PX }
     return [
-      ...(of ? [svgNode('tspan', { class: 'of', ...start }, of)] : []),
-      ...(state ? [svgNode('tspan', of ? {} : start, state)] : []),
+      ...(subject ? [svgNode('tspan', { class: 'of', ...start }, subject)] : []),
+      ...(state ? [svgNode('tspan', subject ? {} : start, state)] : []),
     ]
   })
   const attributes = {
-    class: `mark${mark.isTrouble ? ' bad' : ''}${mark.ordinal === states.transition ? ' open' : ''}`,
+    class: `mark${mark.isTrouble ? ' bad' : ''}${mark.ordinal === highlights.transition ? ' open' : ''}`,
     'data-transition': mark.ordinal,
     ...(opacity < 1 ? { opacity } : {}),
-    ...(states.subjects?.includes(mark.ordinal) ? { 'data-subject': '', 'data-phase': 'delivered' } : {}),
+    ...(highlights.subjects?.includes(mark.ordinal) ? { 'data-subject': '', 'data-phase': 'delivered' } : {}),
   }
   return svgNode('g', attributes, [
     svgNode('rect', { x: left, y: top, width, height, rx: 9 }),
@@ -104,6 +108,7 @@ function markShape({ mark, left, width, height, lines }: PlacedMark, y: number, 
   ])
 }
 
+/** A timer's clock, or the loop of a call from a lifeline to itself. */
 function symbolShapes({ row, symbol, y }: PlacedRow): readonly SvgNode[] {
   if (!symbol) return []
   const { x, direction } = symbol
@@ -117,38 +122,49 @@ function symbolShapes({ row, symbol, y }: PlacedRow): readonly SvgNode[] {
   return [svgNode('g', { key: 'loop', class: 'hop' }, [svgNode('path', { class: 'line', d: loop }), tip])]
 }
 
+/** How far a part of the animation has come, from 0 to 1, that lasts from `start` for `length`. */
+const progressOfPart = (progress: number, start: number, length: number): number =>
+  clamp((progress - start) / length, 0, 1)
+
+/** The hops of a row travel one after the other. */
+function arrowShapes({ hops, y }: PlacedRow, progress: number): readonly SvgNode[] {
+  const timePerHop = ARROW_PHASE / hops.length
+  return hops.flatMap((placed, k) => {
+    const flown = progressOfPart(progress, k * timePerHop, timePerHop)
+    const awaitsItsTurn = flown === 0 && k > 0
+    const followsHopInFlight = hops.slice(0, k).some(({ hop }) => hop.fate === 'sent')
+    return awaitsItsTurn || followsHopInFlight ? [] : [hopShape(placed, k, y, flown)]
+  })
+}
+
+/** A mark fades in when the hop to its lifeline has arrived; without such a hop, at once. */
+function markOpacity({ x }: PlacedMark, hops: readonly PlacedHop[], progress: number): number {
+  const k = hops.findIndex(({ receiverX }) => receiverX === x)
+  const arrival = k < 0 ? 0 : (ARROW_PHASE * (k + 1)) / hops.length
+  return progressOfPart(progress, arrival, 1 - ARROW_PHASE)
+}
+
 /** `progress`: 0 when the message leaves, 1 when it has arrived and its state is shown. */
 export function rowShapes(
-  placed: NamedRow,
+  placed: PaintedRow,
   columns: Columns,
   progress: number,
-  states: MarkStates,
+  highlights: MarkHighlights,
 ): readonly SvgNode[] {
   const { row, label, height, y, hops, marks, time } = placed
   const { width, gutter } = columns
-  // Hops travel one after the other. This is the `progress` at which hop k arrives; 0 for k = -1 or without hops.
-  const arrivalOf = (k: number): number => (ARROW_PHASE * (k + 1)) / hops.length || 0
-  const progressIn = (from: number, to: number): number => Math.max(0, Math.min(1, (progress - from) / (to - from)))
-  const firstInFlight = hops.findIndex(({ hop }) => hop.fate === 'sent')
-  const arrows = hops.flatMap((hop, k) => {
-    const flown = progress === 1 ? 1 : progressIn(arrivalOf(k - 1), arrivalOf(k))
-    return (flown === 0 && k > 0) || (firstInFlight >= 0 && k > firstInFlight) ? [] : [hopShape(hop, k, y, flown)]
-  })
-  const opacityOf = ({ x }: PlacedMark): number => {
-    const arrival = arrivalOf(hops.findIndex(({ to }) => to === x))
-    return progress === 1 ? 1 : progressIn(arrival, arrival + 1 - ARROW_PHASE)
-  }
+  // A pause, or a row of collapsed repetitions (a fold), is a dotted line that begins after the column of times.
   const hasRule = row.shape === 'pause' || row.shape === 'fold'
-  const ruleStart = time === '' ? 8 : Math.max(gutter, 60) + 8
-  const timeY = gutter > 0 ? Math.min(y + 4, height - 5) : label.top + 12
+  const ruleStart = time === '' ? EDGE_PX : Math.max(gutter, TIME_WIDTH_PX) + EDGE_PX
+  const timeY = gutter > 0 ? Math.min(y + 4, height - 5) : label.top + BASELINE_PX
   const clickTarget = { key: 'target', class: 'target', x: 3, width: Math.max(0, width - 6), height, rx: 6 }
   const shapes = [
-    ...(hasRule ? [svgNode('path', { key: 'rule', class: 'rule', d: `M${ruleStart},${y}H${width - 8}` })] : []),
-    ...(time === '' ? [] : [svgNode('text', { key: 'time', class: 'time', x: 8, y: timeY }, time)]),
-    ...labelShapes(label, { 'data-row-label': '' }),
-    ...arrows,
+    ...(hasRule ? [svgNode('path', { key: 'rule', class: 'rule', d: `M${ruleStart},${y}H${width - EDGE_PX}` })] : []),
+    ...(time === '' ? [] : [svgNode('text', { key: 'time', class: 'time', x: EDGE_PX, y: timeY }, time)]),
+    ...labelShapes(label, { isBold: placed.isBold, attributes: { 'data-row-label': '' } }),
+    ...arrowShapes(placed, progress),
     ...symbolShapes(placed),
-    ...marks.map((mark) => markShape(mark, y, opacityOf(mark), states)),
+    ...marks.map((mark) => markShape(mark, y, markOpacity(mark, hops, progress), highlights)),
   ]
   // Screen readers get one sentence instead of the scattered texts.
   return [

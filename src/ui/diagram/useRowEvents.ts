@@ -26,7 +26,7 @@ const rowOf = (element: Element | null): DiagramRow | undefined =>
   element ? select<Element, PlacedRow>(element).datum().row : undefined
 
 /** While the diagram itself has the focus, ↑ or ↓ selects the newest row, or goes on from the selected one. */
-export function enterRows(event: KeyboardEvent<HTMLElement>): void {
+export function focusRowsOnArrowKey(event: KeyboardEvent<HTMLElement>): void {
   if (event.target !== event.currentTarget || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return
   const row = event.currentTarget.querySelector<SVGGElement>('[data-row][tabindex="0"]')
   row?.focus()

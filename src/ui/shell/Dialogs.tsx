@@ -69,7 +69,7 @@ export function Dialogs(): ReactNode {
   if (!open) return null
   const Shown = DIALOGS[open.name]
   return (
-    <ErrorBoundary key={`${open.name} ${open.about ?? ''}`} onLeave={() => closeDialog(panels)}>
+    <ErrorBoundary key={`${open.name} ${open.about ?? ''}`} onDismiss={() => closeDialog(panels)}>
       <Suspense fallback={<Loading />}>
         <Shown about={open.about} fallback={<Loading />} />
       </Suspense>

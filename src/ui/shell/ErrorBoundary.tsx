@@ -1,6 +1,6 @@
 /**
  * Error boundary: a part of the page that throws shows the error and a button to try again. A part whose files cannot be
- * loaded stays empty, and `gone.js` shows its card.
+ * loaded stays empty, and the event `vite:preloadError` makes the page ask the user to reload (see `gone.js`).
  */
 import { Component, type ContextType, type ReactNode } from 'react'
 import { WordsContext } from '../widgets/context.ts'
@@ -12,7 +12,8 @@ const MODULE_LOAD_ERROR = /dynamically imported module|Importing a module script
 
 interface ErrorBoundaryProps {
   readonly children: ReactNode
-  readonly onLeave?: () => void
+  /** Called when the user retries, or the part's files cannot be loaded. A broken dialog uses this to close. */
+  readonly onDismiss?: () => void
 }
 
 export class ErrorBoundary extends Component<ErrorBoundaryProps, { readonly message: string | null }> {
@@ -24,11 +25,11 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, { readonly mess
     return { message: error instanceof Error ? error.message : String(error) }
   }
 
-  /** Shows the card at each try, because browsers do not request a failed module again. */
+  /** Raises the event at every failure, because browsers do not request a failed module again. */
   override componentDidCatch(error: unknown): void {
     if (!MODULE_LOAD_ERROR.test(String(error))) return
     dispatchEvent(new Event('vite:preloadError'))
-    this.props.onLeave?.()
+    this.props.onDismiss?.()
   }
 
   override render(): ReactNode {
@@ -38,7 +39,7 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, { readonly mess
     if (MODULE_LOAD_ERROR.test(message)) return null
     const retry = (): void => {
       this.setState({ message: null })
-      this.props.onLeave?.()
+      this.props.onDismiss?.()
     }
     return (
       <div className={styles.broken} role="alert">

@@ -34,17 +34,22 @@ export function LeftColumn(): ReactNode {
   const { t } = useWords()
   const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
   const hasApps = useOpenPanels(({ lessonPanels }) => lessonPanels?.apps ?? true)
-  const works = useSubmittableWork()
-  const hasForm = useBranch(({ scenario }) => isUnused(scenario)) && works[0] === 'app' && !isInLesson
+  const workloadKinds = useSubmittableWork()
+  const showsNewAppForm = useBranch(({ scenario }) => isUnused(scenario)) && workloadKinds[0] === 'app' && !isInLesson
+  // The form replaces the button that submits an app.
+  const buttonKinds = showsNewAppForm ? workloadKinds.slice(1) : workloadKinds
   return (
-    <aside className={styles.left} aria-label={t('shell.left')} data-form={hasForm || undefined}>
+    <aside className={styles.left} aria-label={t('shell.left')} data-form={showsNewAppForm || undefined}>
       <CaptionOrLesson />
       <AfterDiagram>
-        {hasForm || hasApps ? <div className={styles.apps}>{hasForm ? <NewApp /> : <Apps />}</div> : null}
+        {showsNewAppForm || hasApps ? (
+          <div className={styles.apps}>{showsNewAppForm ? <NewApp /> : <Apps />}</div>
+        ) : null}
         <section className={styles.actions} aria-label={t('act.title')}>
-          {works.slice(hasForm ? 1 : 0).map((work) => (
-            <SubmitButton key={work} work={work} isMain={work === works[0] && !isInLesson} />
+          {buttonKinds.map((work) => (
+            <SubmitButton key={work} work={work} isMain={work === workloadKinds[0] && !isInLesson} />
           ))}
+          {/* The menu of faults. An empty element holds its place while its code loads. */}
           <BreakMenu fallback={<span />} />
         </section>
       </AfterDiagram>

@@ -11,11 +11,13 @@ export function RightColumn(): ReactNode {
   const { t } = useWords()
   const tab = useBeside((state) => state.tab)
   const hasInspector = usePanel('inspector')
-  const lessonChoice = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster)
-  const hasCluster = usePanel('capacity')
+  const lessonShowsCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster)
+  // `capacity` is the stored name of the cluster panel.
+  const userShowsCluster = usePanel('capacity')
   // The run up to a link's moment arrives in many chunks; drawing the cluster for each would block the page.
   const isClusterHidden = useSession(isReplaying)
-  const isWriting = useOpenPanels(({ editor }) => editor === 'writing')
+  // The lesson editor takes the left column, so the list of apps moves here.
+  const isEditingLesson = useOpenPanels(({ editor }) => editor === 'writing')
   const inspector = (
     <aside className={styles.right} aria-label={t('inspector.title')}>
       <ErrorBoundary>
@@ -23,19 +25,19 @@ export function RightColumn(): ReactNode {
       </ErrorBoundary>
     </aside>
   )
-  // A row of the transcript is selected in order to read its details.
   if (tab !== null)
     return (
       <div className={styles.wideRight}>
         <BesidePanel tab={tab} />
+        {/* A row of the transcript is selected in order to read its details. */}
         {tab === 'transcript' && hasInspector ? inspector : null}
       </div>
     )
   if (hasInspector) return inspector
-  if (!hasCluster && lessonChoice !== true) return null
+  if (!userShowsCluster && !lessonShowsCluster) return null
   return (
     <aside key="cluster" className={styles.right} aria-label={t('shell.right')}>
-      {isWriting ? (
+      {isEditingLesson ? (
         <div data-editor-apps>
           <Apps />
         </div>

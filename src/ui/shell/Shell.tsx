@@ -20,10 +20,10 @@ import {
   DropOverlay,
   LessonEditor,
   LiveBar,
-  PlaceMenu,
+  ContextMenu,
   Presentation,
   Sheet,
-  Speaker,
+  ScreenReaderAnnouncer,
   Tips,
 } from './later.tsx'
 import { LeftColumn, CaptionOrLesson } from './LeftColumn.tsx'
@@ -77,17 +77,17 @@ interface CentreProps {
   /** Id of the branch that is compared with the current one. */
   readonly compared: string | null
   readonly hasStrip: boolean
-  /** Without the columns, a chart or the transcript takes the place of the diagram. */
-  readonly hasColumns: boolean
+  /** Without that column, a chart or the transcript takes the place of the diagram. */
+  readonly hasRightColumn: boolean
 }
 
-function Centre({ compared, hasStrip, hasColumns }: CentreProps): ReactNode {
+function Centre({ compared, hasStrip, hasRightColumn }: CentreProps): ReactNode {
   const hasContextMenu = useOpenPanels((s) => s.menu !== null)
-  const shownIn = useStore(liveStore, (state) => state.shownIn)
-  const isShownLive = useSession((session) => shownIn !== null && isLive(session))
+  const hasLiveCluster = useStore(liveStore, (state) => state.shownIn !== null)
+  const isShownLive = useSession((session) => hasLiveCluster && isLive(session))
   const tab = useBeside((state) => state.tab)
   const { t } = useWords()
-  const coveringTab = hasColumns || compared !== null ? null : tab
+  const coveringTab = hasRightColumn || compared !== null ? null : tab
   return (
     <main className={styles.main} aria-label={t('diagram.title')}>
       {hasStrip ? (
@@ -103,9 +103,28 @@ function Centre({ compared, hasStrip, hasColumns }: CentreProps): ReactNode {
         <Notices />
       </div>
       {isShownLive ? <LiveBar /> : null}
-      {hasContextMenu ? <PlaceMenu /> : null}
+      {hasContextMenu ? <ContextMenu /> : null}
     </main>
   )
+}
+
+/** The regions around the diagram. The strip is a compact picture of the cluster above it. */
+const NO_REGIONS = { hasLeftColumn: false, hasRightColumn: false, hasSheet: false, hasStrip: false }
+
+function useRegions(mode: { embed: boolean; presenting: boolean; isSingleRun: boolean }): typeof NO_REGIONS {
+  const isDesktop = useScreenSize() === 'desktop'
+  // Undefined outside a lesson.
+  const lessonUsesCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster)
+  const lessonUsesDrfOrder = useOpenPanels(({ lessonPanels }) => lessonPanels?.order === true)
+  const hasStateChart = useBeside(({ tab }) => tab === 'machine')
+  if (!mode.isSingleRun) return { ...NO_REGIONS, hasLeftColumn: isDesktop && !mode.embed && !mode.presenting }
+  if (mode.presenting) {
+    const hasRightColumn = isDesktop && (hasStateChart || lessonUsesDrfOrder)
+    const columnShowsCluster = hasRightColumn && !hasStateChart
+    return { ...NO_REGIONS, hasRightColumn, hasStrip: lessonUsesCluster === true && !columnShowsCluster }
+  }
+  if (isDesktop) return mode.embed ? NO_REGIONS : { ...NO_REGIONS, hasLeftColumn: true, hasRightColumn: true }
+  return { ...NO_REGIONS, hasSheet: !mode.embed, hasStrip: lessonUsesCluster ?? true }
 }
 
 export function Shell(): ReactNode {
@@ -118,16 +137,7 @@ export function Shell(): ReactNode {
   const isSingleRun = compared === null
   // A comparison has its own caption.
   const hasCaptionOrLesson = useOpenPanels(({ lesson }) => lesson !== null || isSingleRun) && !presenting
-  const hasColumns = screenSize === 'desktop' && !embed && !presenting
-  const hasSheet = screenSize !== 'desktop' && !embed && !presenting && isSingleRun
-  // Without the side columns, the cluster is shown only if the lesson's current part highlights something in it.
-  const lessonUsesCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster)
-  const lessonUsesDrfOrder = useOpenPanels(({ lessonPanels }) => lessonPanels?.order === true)
-  const hasStateChart = useBeside(({ tab }) => tab === 'machine')
-  const hasRightColumn = hasColumns || (presenting && screenSize === 'desktop' && (hasStateChart || lessonUsesDrfOrder))
-  // The strip is a compact cluster picture above the diagram, for layouts that show the cluster nowhere else.
-  const isClusterElsewhere = hasRightColumn ? !hasStateChart || hasColumns : screenSize === 'desktop' && !presenting
-  const hasStrip = isSingleRun && !isClusterElsewhere && (lessonUsesCluster ?? !presenting)
+  const { hasLeftColumn, hasRightColumn, hasSheet, hasStrip } = useRegions({ embed, presenting, isSingleRun })
   if (hasNoRun) return <Opening />
   return (
     <>
@@ -139,19 +149,19 @@ export function Shell(): ReactNode {
         data-compare={compared !== null || undefined}
       >
         {embed || presenting ? null : <TopBar screenSize={screenSize} />}
-        {hasColumns && hasCaptionOrLesson ? (
+        {hasLeftColumn && hasCaptionOrLesson ? (
           <LessonEditorOr>
             <LeftColumn />
           </LessonEditorOr>
         ) : null}
-        <Centre compared={compared} hasStrip={hasStrip} hasColumns={hasRightColumn} />
-        {hasCaptionOrLesson && !hasColumns ? <CaptionOrLesson /> : null}
+        <Centre compared={compared} hasStrip={hasStrip} hasRightColumn={hasRightColumn} />
+        {hasCaptionOrLesson && !hasLeftColumn ? <CaptionOrLesson /> : null}
         <AfterDiagram>
-          {hasRightColumn && isSingleRun ? <RightColumn /> : null}
+          {hasRightColumn ? <RightColumn /> : null}
           {hasSheet ? <BottomSheet isPhone={screenSize === 'phone'} /> : null}
         </AfterDiagram>
         {presenting ? <Presentation /> : <Transport screenSize={screenSize} hasSheet={hasSheet} />}
-        <Speaker />
+        <ScreenReaderAnnouncer />
         {embed ? null : <DropOverlay />}
         <Dialogs />
       </div>

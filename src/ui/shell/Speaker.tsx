@@ -38,6 +38,6 @@ function EventSpeaker(): ReactNode {
 }
 
 /** Silent in the Overview, where the caption already announces each row. */
-export function Speaker(): ReactNode {
+export function ScreenReaderAnnouncer(): ReactNode {
   return useSession(({ view }) => view.figure === 'overview') ? null : <EventSpeaker />
 }

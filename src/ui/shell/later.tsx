@@ -19,7 +19,7 @@ export const Timeline = lazilyAfterDiagram(async () => (await import('../timelin
 export const InlineKey = lazilyAfterDiagram(async () => (await import('../timeline/Timeline.tsx')).InlineKey)
 export const NewApp = lazilyAfterDiagram(async () => (await import('../panels/act/submit/NewApp.tsx')).NewApp)
 export const BreakMenu = lazilyAfterDiagram(async () => (await import('../panels/act/buttons/BreakMenu.tsx')).BreakMenu)
-export const PlaceMenu = lazily(async () => (await import('../acting/ContextMenu.tsx')).ContextMenu)
+export const ContextMenu = lazily(async () => (await import('../acting/ContextMenu.tsx')).ContextMenu)
 export const Sheet = lazily(async () => (await import('./Sheet.tsx')).Sheet)
 export const DropOverlay = lazilyAfterDiagram(async () => (await import('./DropOverlay.tsx')).DropOverlay)
 export const Replaying = lazily(async () => (await import('./Replaying.tsx')).Replaying)
@@ -27,7 +27,9 @@ export const SearchBar = lazily(async () => (await import('./SearchBar.tsx')).Se
 export const Concept = lazily(async () => (await import('../panels/inspect/concept/Concept.tsx')).Concept)
 export const Compare = lazily(async () => (await import('../panels/explain/compare/Compare.tsx')).Compare)
 export const LiveBar = lazily(async () => (await import('./LiveBar.tsx')).LiveBar)
-export const Speaker = lazilyAfterDiagram(async () => (await import('./Speaker.tsx')).Speaker)
+export const ScreenReaderAnnouncer = lazilyAfterDiagram(
+  async () => (await import('./Speaker.tsx')).ScreenReaderAnnouncer,
+)
 export const Tips = lazilyAfterDiagram(async () => (await import('../widgets/Tip.tsx')).Tips)
 export const LessonEditor = lazily(async () => (await import('../panels/learn/editor/LessonEditor.tsx')).LessonEditor)
 export const PreviewBar = lazily(async () => (await import('../panels/learn/editor/PreviewBar.tsx')).PreviewBar)

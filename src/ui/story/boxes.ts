@@ -9,12 +9,17 @@ export type BoxRole = StoryRole | 'task'
 /** Of the twelve numbered steps of a launch, this one goes from agent to executor. */
 export const LAUNCH_STEP = 8
 
+/** The task's first status update reaches the client. */
+const LAST_STEP = 12
+/** The size of the scenario's agent, shown until the simulation has registered it. */
+const PLACEHOLDER_RESOURCES = { cpus: 1, memMb: 128 }
+
 export interface BoxInputs {
   readonly trace: TraceStore
   readonly agent: string
   /** Delivered messages. */
   readonly past: readonly StoryMessage[]
-  /** Whether the opening is shown, in which an app is already being requested. */
+  /** Whether the start screen's looping animation is shown, in which an app is already being requested. */
   readonly isOpening: boolean
 }
 
@@ -25,30 +30,29 @@ function appOf(past: readonly StoryMessage[]): string {
 }
 
 function agentText({ trace, agent, past, isOpening }: BoxInputs, { say, amount, cpus }: StoryWords): string {
-  const free = freeOnAgent(trace, agent, past.at(-1)?.delivered ?? -1) ?? freeOnAgent(trace, agent, trace.count - 1)
-  const initial = freeOnAgent(trace, agent, trace.series.get(`agent/${agent}`)?.ordinals[0] ?? -1)
-  if (!free || !initial) return say('at.agent', { amount: amount({ cpus: 1, memMb: 128 }) })
-  if (isOpening) return say('at.agent', { amount: amount(initial) })
-  const wasOffered = past.some(({ meaning }) => meaning.is === 'offers')
-  if (!wasOffered) return say('at.agent.free', { amount: amount(initial) })
+  const registration = trace.series.get(`agent/${agent}`)?.ordinals[0]
+  const initial = registration === undefined ? null : freeOnAgent(trace, agent, registration)
+  if (isOpening || !initial) return say('at.agent', { amount: amount(initial ?? PLACEHOLDER_RESOURCES) })
+  const lastMessage = past.at(-1)
+  const free = (lastMessage && freeOnAgent(trace, agent, lastMessage.delivered)) ?? initial
   return free.cpus > 0
     ? say('at.agent.free', { amount: amount(free) })
     : say('at.agent.taken', { cpus: cpus(initial.cpus), app: appOf(past) })
 }
 
-export function boxTexts(moment: BoxInputs, words: StoryWords): Readonly<Record<BoxRole, string>> {
-  const { past, isOpening } = moment
+export function boxTexts(inputs: BoxInputs, words: StoryWords): Readonly<Record<BoxRole, string>> {
+  const { past, isOpening } = inputs
   const { say } = words
   const isAsked = past.some(({ meaning }) => meaning.is === 'asks')
   const app = appOf(past)
   const isLaunched = past.some(({ step }) => step === LAUNCH_STEP)
   // The process already runs when its first report reaches the client, in the last step.
-  const isRunning = past.some(({ step }) => step === 12)
+  const isRunning = past.some(({ step }) => step === LAST_STEP)
   return {
     client: isAsked || isOpening ? say('at.client', { app }) : say('at.client.idle'),
     scheduler: say('at.scheduler'),
     master: say('at.master'),
-    agent: agentText(moment, words),
+    agent: agentText(inputs, words),
     executor: say(isLaunched ? 'at.executor' : 'at.executor.none'),
     task: isLaunched ? say(isRunning ? 'at.task.running' : 'at.task.starting', { app }) : say('at.task.none'),
   }

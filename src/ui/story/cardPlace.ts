@@ -1,4 +1,8 @@
-/** Places the landing page's explanation card below or above the arrow of message `n`, within the area `sequenceArea`. */
+/**
+ * Places the landing page's explanation card below or above the arrow of message `n` (from 1), within `sequenceArea`.
+ * Each arrow has a badge with its number in the middle. The card avoids the badges of later messages.
+ */
+import { clamp } from '#base/clamp.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
 import type { Bounds, StoryLayout } from './places.ts'
 import type { Grid } from './sequence.ts'
@@ -9,14 +13,19 @@ export interface CardPlace extends Bounds {
   readonly isAbove: boolean
 }
 
-/** Minimum distance between the card and a number. */
+/** Minimum distance between the card and a badge. */
 const CLEARANCE_PX = 8
-/** Maximum sideways shift of the card that is accepted to uncover another number, px. */
-const SHIFT_PER_NUMBER_PX = 72
+/** Covering a badge is as bad as shifting the card sideways by so much. */
+const COVERED_BADGE_COST_PX = 72
+const SEARCH_PX = { maxShift: 144, step: 4 }
+/** Distance from the arrow to the card. In the roomy layout, the arrow has its label above it. */
+const GAP_PX = { tight: { below: 20, above: 20 }, roomy: { below: 26, above: 40 } }
+/** How far the card may reach below the area. */
+const OVERHANG_PX = { stacked: 12, sideBySide: 32 }
 /** Distance of the pointer from the card's round corners, px. */
 const CORNER = 20
 
-/** Whether the card covers the number of a later message. */
+/** Whether the card covers the badge of a message. */
 export function isCovered(message: StoryMessage, grid: Grid, card: Bounds): boolean {
   const [x, y] = [(grid.laneX(message.from) + grid.laneX(message.to)) / 2, grid.rowY(message.step)]
   const by = grid.radius + CLEARANCE_PX
@@ -32,19 +41,20 @@ export function cardPlace(
 ): CardPlace {
   const { from, to } = narrated[n - 1] as StoryMessage
   const middle = (grid.laneX(from) + grid.laneX(to)) / 2
-  const gap = grid.isTight ? 20 : 26
-  const isAbove = grid.rowY(n) + gap + height > sequenceArea.bottom + (isStacked ? 12 : 32)
-  const top = isAbove ? grid.rowY(n) - gap - (grid.isTight ? 0 : 14) - height : grid.rowY(n) + gap
+  const gap = grid.isTight ? GAP_PX.tight : GAP_PX.roomy
+  const maxBottom = sequenceArea.bottom + (isStacked ? OVERHANG_PX.stacked : OVERHANG_PX.sideBySide)
+  const isAbove = grid.rowY(n) + gap.below + height > maxBottom
+  const top = isAbove ? grid.rowY(n) - gap.above - height : grid.rowY(n) + gap.below
   const at = (left: number): Bounds => ({ left, top, right: left + width, bottom: top + height })
-  const clampLeft = (left: number): number =>
-    Math.max(sequenceArea.left, middle + CORNER - width, Math.min(sequenceArea.right - width, middle - CORNER, left))
-  // Tries sideways shifts, weighing the distance from the arrow against the later messages' numbers that are covered.
-  const cost = (left: number): number =>
-    Math.abs(left - (middle - width / 2)) +
-    SHIFT_PER_NUMBER_PX * narrated.slice(n).filter((message) => isCovered(message, grid, at(left))).length
-  let best = clampLeft(middle - width / 2)
-  for (let by = -SHIFT_PER_NUMBER_PX * 2; by <= SHIFT_PER_NUMBER_PX * 2; by += 4) {
-    const left = clampLeft(middle - width / 2 + by)
+  // The card stays inside the area, and its pointer, at the arrow's middle, stays clear of its corners.
+  const minLeft = Math.max(sequenceArea.left, middle + CORNER - width)
+  const maxLeft = Math.min(sequenceArea.right - width, middle - CORNER)
+  const centredLeft = middle - width / 2
+  const coveredBadges = (left: number) => narrated.slice(n).filter((later) => isCovered(later, grid, at(left))).length
+  const cost = (left: number): number => Math.abs(left - centredLeft) + COVERED_BADGE_COST_PX * coveredBadges(left)
+  let best = clamp(centredLeft, minLeft, maxLeft)
+  for (let shift = -SEARCH_PX.maxShift; shift <= SEARCH_PX.maxShift; shift += SEARCH_PX.step) {
+    const left = clamp(centredLeft + shift, minLeft, maxLeft)
     if (cost(left) < cost(best)) best = left
   }
   return { ...at(best), tip: middle - best, isAbove }

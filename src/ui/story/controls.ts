@@ -45,5 +45,5 @@ export function translate(host: HTMLElement, { say }: StoryWords): void {
 export function setControls(host: HTMLElement, state: StoryState, count: number, words: StoryWords): void {
   setDots(find(host, '.foot .dots'), count, state.n)
   setPausable(find(host, '[data-do="play"]'), state.isPlaying, words)
-  find(host, '[data-do="more"]').setAttribute('aria-expanded', String(state.isOpen))
+  find(host, '[data-do="more"]').setAttribute('aria-expanded', String(state.isCardExpanded))
 }

@@ -4,6 +4,10 @@ import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { TraceStore } from '#model/trace/store.ts'
 
 const RUN = 'story'
+/** The run is never edited, so it stays in its first epoch, and it is no branch of another run. */
+const EPOCH = 1
+const PARENT_RUN = null
+const NO_LIMIT = Number.MAX_SAFE_INTEGER
 
 export interface StoryRun {
   readonly trace: TraceStore
@@ -40,8 +44,9 @@ export function startRun(makeWorker: () => Worker): StoryRun {
     onRestart: () => undefined,
   })
   client.start()
-  client.open(RUN, 1, JSON.stringify(FIRST_APP), null)
-  client.goal(RUN, Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)
+  client.open(RUN, EPOCH, JSON.stringify(FIRST_APP), PARENT_RUN)
+  // Simulate to the end: neither virtual time nor the number of records is limited.
+  client.goal(RUN, NO_LIMIT, NO_LIMIT)
   return {
     trace,
     ready: ready.promise,

@@ -1,7 +1,7 @@
 /** Timer of the landing page's opening animation, which shows the messages of a launch one by one, in a loop. */
 
 /** Delay of the first message after the first paint, or after the end of a round. */
-export const FIRST_MS = 600
+export const LOOP_DELAY_MS = 600
 const ARROW_MS = 1200
 const REST_MS = 1050
 const FINAL_PICTURE_MS = 3000
@@ -9,13 +9,13 @@ const POLL_MS = 100
 
 export interface LoopView {
   /** Index of the message in flight or just delivered; -1 before the first. */
-  readonly at: number
+  readonly index: number
   /** Whether the last message has arrived. */
   readonly hasLastArrived: boolean
 }
 
 export class Loop {
-  private at = -1
+  private index = -1
   private timer: ReturnType<typeof setTimeout> | null = null
   private readonly count: () => number
   private readonly show: (view: LoopView) => void
@@ -30,7 +30,7 @@ export class Loop {
     return this.timer !== null
   }
 
-  start(delayMs = FIRST_MS): void {
+  start(delayMs = LOOP_DELAY_MS): void {
     this.stop()
     this.timer = setTimeout(() => this.step(), delayMs)
   }
@@ -43,22 +43,22 @@ export class Loop {
   /** Makes the next start begin with the first message. */
   reset(): void {
     this.stop()
-    this.at = -1
+    this.index = -1
   }
 
   private step(): void {
     const count = this.count()
     // Only the first message is known before the run is simulated.
     const isSimulated = count > 1
-    const isAtLastMessage = (): boolean => isSimulated && this.at === count - 1
+    const isAtLastMessage = (): boolean => isSimulated && this.index === count - 1
     const startsNewRound = isAtLastMessage()
-    if (!startsNewRound && this.at + 1 >= count) return this.start(POLL_MS)
-    this.at = startsNewRound ? -1 : this.at + 1
-    this.show({ at: this.at, hasLastArrived: false })
-    if (startsNewRound) return this.start(FIRST_MS)
+    if (!startsNewRound && this.index + 1 >= count) return this.start(POLL_MS)
+    this.index = startsNewRound ? -1 : this.index + 1
+    this.show({ index: this.index, hasLastArrived: false })
+    if (startsNewRound) return this.start(LOOP_DELAY_MS)
     if (!isAtLastMessage()) return this.start(ARROW_MS + REST_MS)
     this.timer = setTimeout(() => {
-      this.show({ at: this.at, hasLastArrived: true })
+      this.show({ index: this.index, hasLastArrived: true })
       this.start(FINAL_PICTURE_MS)
     }, ARROW_MS)
   }

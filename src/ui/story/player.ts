@@ -12,10 +12,10 @@ export interface StoryState {
   /** Whether the story continues automatically, at reading speed. */
   readonly isPlaying: boolean
   /** Whether the explanation below the sentence is open. */
-  readonly isOpen: boolean
+  readonly isCardExpanded: boolean
 }
 
-export const OPENING: StoryState = { phase: 'opening', n: 0, isMoving: false, isPlaying: false, isOpen: false }
+export const OPENING: StoryState = { phase: 'opening', n: 0, isMoving: false, isPlaying: false, isCardExpanded: false }
 
 /** `arrive` ends an animation, `more` toggles the explanation, `whole` skips to the end, `leave` to the opening. */
 export type StoryEvent =
@@ -23,11 +23,11 @@ export type StoryEvent =
   | { readonly do: 'go'; readonly n: number }
 
 function atMessage(state: StoryState, n: number, isMoving: boolean): StoryState {
-  return { ...state, phase: 'told', n, isMoving, isOpen: false }
+  return { ...state, phase: 'told', n, isMoving, isCardExpanded: false }
 }
 
 function atEnd(isMoving: boolean, n: number): StoryState {
-  return { phase: 'end', n, isMoving, isPlaying: false, isOpen: false }
+  return { phase: 'end', n, isMoving, isPlaying: false, isCardExpanded: false }
 }
 
 function next(state: StoryState, count: number): StoryState {
@@ -57,7 +57,7 @@ export function reduceStory(state: StoryState, event: StoryEvent, count: number)
     case 'pause':
       return { ...state, isPlaying: false }
     case 'more':
-      return { ...state, isOpen: !state.isOpen, isPlaying: false, isMoving: false }
+      return { ...state, isCardExpanded: !state.isCardExpanded, isPlaying: false, isMoving: false }
     case 'whole':
       return atEnd(false, count)
     case 'leave':

@@ -1,6 +1,7 @@
 /**
- * Controller of the landing page: an animated opening, then the story (phase `told`), which explains one launch.
- * `narrated` are the twelve explained messages. `laterUpdates` report TASK_RUNNING, and are only animated.
+ * Controller of the landing page, which has three phases. `opening` loops an animation over a map of component boxes.
+ * `told` explains one launch message by message, on a card; `state.n` is that message's number, from 1. `end` shows the
+ * whole launch. `narrated` are the twelve explained messages. `laterUpdates` report TASK_RUNNING, and are only animated.
  */
 import { type StoryMessage, storyOf } from '#derive/story/messages.ts'
 import type { LabHandover } from '#store/session/handover.ts'
@@ -10,7 +11,7 @@ import { cardPlace } from './cardPlace.ts'
 import { find, setControls, setDots, setPausable, translate } from './controls.ts'
 import { writeEnd } from './endView.ts'
 import type { StoryRun } from './engine.ts'
-import { FIRST_MS, Loop, type LoopView } from './loop.ts'
+import { LOOP_DELAY_MS, Loop, type LoopView } from './loop.ts'
 import { renderSvgNodes } from '../diagram/nodes.ts'
 import { openingPicture } from './openingView.ts'
 import { type StoryLayout, measureStoryLayout } from './places.ts'
@@ -45,12 +46,16 @@ const STILL_MESSAGE_INDEX = 5
 /** Same duration as `--time-slow-2` in the theme. */
 const GLIDE_MS = 700
 
+/** The end begins with the animation of the later updates, which still uses the layout of `told`. */
+const showsLaterUpdates = ({ phase, isMoving }: StoryState): boolean => phase === 'end' && isMoving
+const displayedPhase = (state: StoryState): StoryState['phase'] => (showsLaterUpdates(state) ? 'told' : state.phase)
+
 export class StoryPage {
   state: StoryState = OPENING
   words: StoryWords
   narrated: readonly StoryMessage[] = [FIRST_MESSAGE]
   private laterUpdates: readonly StoryMessage[] = []
-  private loopView: LoopView = { at: -1, hasLastArrived: false }
+  private loopView: LoopView = { index: -1, hasLastArrived: false }
   private timer: ReturnType<typeof setTimeout> | null = null
   /** Whether the map (component boxes) is sliding from the opening's layout to the story's; it has no arrows then. */
   private isGliding = false
@@ -68,7 +73,7 @@ export class StoryPage {
     this.loop = new Loop(
       () => this.narrated.length,
       (view) => {
-        if (this.loopView.at < 0) performance.mark('first message')
+        if (this.loopView.index < 0) performance.mark('first message')
         this.loopView = view
         this.render()
       },
@@ -80,7 +85,7 @@ export class StoryPage {
     if (phase !== 'opening') this.host.dataset['phase'] = phase
     else {
       const firstPaintMs = performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? performance.now()
-      if (!this.isMotionReduced) this.loop.start(Math.max(0, FIRST_MS - (performance.now() - firstPaintMs)))
+      if (!this.isMotionReduced) this.loop.start(Math.max(0, LOOP_DELAY_MS - (performance.now() - firstPaintMs)))
       this.render()
     }
   }
@@ -91,7 +96,7 @@ export class StoryPage {
     this.narrated = narrated
     this.laterUpdates = laterUpdates
     if (this.isMotionReduced)
-      this.loopView = { at: Math.min(STILL_MESSAGE_INDEX, narrated.length - 1), hasLastArrived: false }
+      this.loopView = { index: Math.min(STILL_MESSAGE_INDEX, narrated.length - 1), hasLastArrived: false }
     this.render()
   }
 
@@ -111,11 +116,14 @@ export class StoryPage {
     const { host, state: before } = this
     const next = reduceStory(before, event, STEPS)
     this.state = this.isMotionReduced ? { ...next, isMoving: false } : next
-    this.isGliding = before.phase === 'opening' && this.state.isMoving && event.do === 'next'
-    if (this.state.phase === 'opening' && before.phase !== 'opening' && !this.isMotionReduced) this.loop.start()
-    if (this.state.phase !== 'opening') this.loop.reset()
+    const { phase, isMoving } = this.state
+    const wasOpening = before.phase === 'opening'
+    this.isGliding = wasOpening && isMoving && event.do === 'next'
+    if (phase !== 'opening') this.loop.reset()
+    else if (!wasOpening && !this.isMotionReduced) this.loop.start()
     // Skips the rest of the end's entrance animation if the user continues during it.
-    host.toggleAttribute('data-settled', before.phase === 'end' && this.state.phase === 'end' && !before.isMoving)
+    const staysAtEnd = displayedPhase(before) === 'end' && phase === 'end'
+    host.toggleAttribute('data-settled', staysAtEnd)
     this.render()
     this.scheduleNext()
   }
@@ -142,27 +150,26 @@ export class StoryPage {
 
   render(): void {
     const { host, state, words } = this
-    const showsLaterUpdates = state.phase === 'end' && state.isMoving
-    const phase = showsLaterUpdates ? 'told' : state.phase
+    const phase = displayedPhase(state)
     if (host.dataset['phase'] !== phase) host.dataset['phase'] = phase
     host.dataset['moving'] = String(state.isMoving)
     host.dataset['gliding'] = String(this.isGliding)
     host.dataset['loop'] = String(this.loop.isRunning)
     setControls(host, state, STEPS, words)
-    setDots(find(host, '.loop .dots'), STEPS, this.loopView.at + 1)
+    setDots(find(host, '.loop .dots'), STEPS, this.loopView.index + 1)
     setPausable(find(host, '[data-do="loop"]'), this.loop.isRunning, words)
     this.writeBoxes()
     if (phase === 'end') writeEnd(find(host, '.end'), [...this.narrated, ...this.laterUpdates], words)
-    this.drawPicture(phase, showsLaterUpdates)
+    this.drawPicture(phase)
   }
 
-  private drawPicture(phase: StoryState['phase'], showsLaterUpdates: boolean): void {
+  private drawPicture(phase: StoryState['phase']): void {
     const { host, words, narrated } = this
     const picture = host.querySelector('.picture') as SVGSVGElement
     const layout = measureStoryLayout(host)
     if (phase === 'told' && !this.isGliding)
-      return this.drawStep(picture, layout, showsLaterUpdates ? this.laterUpdates : [])
-    writeCard(find(host, '.say'), null, words)
+      return this.drawStep(picture, layout, showsLaterUpdates(this.state) ? this.laterUpdates : [])
+    writeCard(find(host, '.step-card'), null, words)
     if (this.isGliding) renderSvgNodes(picture, [])
     else if (phase === 'opening') renderSvgNodes(picture, openingPicture(narrated, this.loopView, layout, words))
     else renderSvgNodes(picture, wholePicture(narrated, this.laterUpdates, layout, words))
@@ -173,9 +180,9 @@ export class StoryPage {
     const message = narrated[state.n - 1]
     if (!message) return
     const grid = gridOf(layout.sequenceArea, narrated.length, words)
-    const card = find(host, '.say')
+    const card = find(host, '.step-card')
     const showsCard = !state.isMoving
-    const more = state.isOpen ? words.explain(message) : ''
+    const more = state.isCardExpanded ? words.explain(message) : ''
     writeCard(card, showsCard ? { message, n: state.n, count: narrated.length, more } : null, words)
     const place = showsCard ? cardPlace(narrated, state.n, layout, grid, fitCard(card)) : null
     if (place) placeCard(card, place)
@@ -188,24 +195,22 @@ export class StoryPage {
   private writeBoxes(): void {
     const { host, state, narrated } = this
     const isOpening = state.phase === 'opening'
-    const arrived = isOpening
-      ? this.loopView.at + (this.loopView.hasLastArrived ? 1 : 0)
-      : state.n - (state.isMoving ? 1 : 0)
-    const past = narrated.slice(0, Math.max(0, state.phase === 'end' ? narrated.length : arrived))
+    const currentIndex = isOpening ? this.loopView.index : state.n - 1
+    const hasCurrentArrived = isOpening ? this.loopView.hasLastArrived : !state.isMoving || state.phase === 'end'
+    const past = narrated.slice(0, hasCurrentArrived ? currentIndex + 1 : Math.max(0, currentIndex))
     const texts = boxTexts({ trace: this.run.trace, agent: 'agent-1', past, isOpening }, this.words)
-    const currentMessage = narrated[isOpening ? this.loopView.at : state.n - 1]
+    const currentMessage = narrated[currentIndex]
     for (const box of host.querySelectorAll<HTMLElement>('.box')) {
       const text = find(box, 'small')
+      // In story.html, `data-at` names the component that a box's text is about.
       const role = text.dataset['at'] as keyof typeof texts
       if (text.textContent !== texts[role]) text.textContent = texts[role]
-      box.toggleAttribute('data-unborn', (role === 'executor' || role === 'task') && past.length < LAUNCH_STEP)
-      box.toggleAttribute('data-acts', role === currentMessage?.from)
+      box.toggleAttribute('data-not-started', (role === 'executor' || role === 'task') && past.length < LAUNCH_STEP)
+      box.toggleAttribute('data-sending', role === currentMessage?.from)
       const isRunningTask = role === 'task' && past.length === STEPS
-      box.toggleAttribute('data-up', isRunningTask)
-      box.toggleAttribute(
-        'data-dim',
-        state.phase === 'told' && !isRunningTask && role !== currentMessage?.from && role !== currentMessage?.to,
-      )
+      box.toggleAttribute('data-running', isRunningTask)
+      const isInvolved = isRunningTask || role === currentMessage?.from || role === currentMessage?.to
+      box.toggleAttribute('data-dim', state.phase === 'told' && !isInvolved)
     }
   }
 

@@ -1,6 +1,7 @@
 /**
  * The landing page's final sequence diagram of a whole launch, with brackets for offer, decision, launch and report.
  * `narrated`: the messages that were explained; `laterUpdates`: the reports of TASK_RUNNING.
+ * Labels stand above their arrows. In the tight layout, for small areas and low rows, they stand right of the lanes.
  */
 import { bracketsOf, type Bracket } from '#derive/story/brackets.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
@@ -16,8 +17,13 @@ interface Layout extends Grid {
   readonly bracketX: number
 }
 
-/** Width of a bracket and the space after it, px. */
-const BRACKET = { wide: 8, gap: 10, narrow: 5, narrowGap: 6 }
+/** Sizes of the two layouts, px. `headStagger` lowers every second lane's name, where neighbours would touch. */
+const ROOMY = { headY: 28, headStagger: 0, lifeTop: 40, radius: 10, bracketWidth: 8, afterBracket: 10 }
+const TIGHT = { headY: 8, headStagger: 14, lifeTop: 36, radius: 9, bracketWidth: 5, afterBracket: 6 }
+const MIN_ROOMY_PX = { width: 640, height: 520, row: 34 }
+const ROWS_PX = { smallArea: { firstY: 60, maxHeight: 40 }, largeArea: { firstY: 70, maxHeight: 43 } }
+const BELOW_LAST_ROW_PX = 14
+const BRACKET_PX = { afterLanes: 34, maxOverhang: 13, clearance: 4, textLine: 18, baseline: 5 }
 
 const GAP_ROWS = { beforeRequest: 0.36, beforeReport: 0.2 }
 
@@ -39,29 +45,29 @@ function widest(texts: readonly string[], font: string): number {
   return Math.max(...texts.map((text) => widthOf(text, font)))
 }
 
-/** Labels of the brackets; in the narrow layout, both decisions have the same label. */
+/** Labels of the brackets; in the tight layout, both decisions have the same label. */
 const BRACKET_LABELS = ['bracket.offer', 'bracket.no', 'bracket.yes', 'bracket.launch', 'bracket.report'] as const
 const SHORT_BRACKET_LABELS = ['bracket.offer', 'bracket.decision', 'bracket.launch', 'bracket.report'] as const
 
 /** Horizontal positions of lanes, labels and brackets, depending on the widths of their texts. */
 function columnsOf(
   { left, right }: Bounds,
-  hasSideLabels: boolean,
+  isTight: boolean,
   messages: readonly StoryMessage[],
   words: StoryWords,
 ): Pick<Layout, 'labelX' | 'bracketX'> & { readonly start: number; readonly end: number } {
   const { say, labelFor } = words
-  const start = left + headWidth('client', hasSideLabels, words) / 2
-  if (!hasSideLabels) {
+  const start = left + headWidth('client', isTight, words) / 2
+  if (!isTight) {
     const subtitle = [say('bracket.launch.by'), ...say('bracket.report.twice').split('\n')]
     const names = BRACKET_LABELS.map((key) => say(key))
     const textWidth = Math.max(widest(names, '600 15px'), widest(subtitle, '400 13px'))
-    const bracketX = right - textWidth - BRACKET.wide - BRACKET.gap
-    return { start, end: bracketX - 34, labelX: 0, bracketX }
+    const bracketX = right - textWidth - ROOMY.bracketWidth - ROOMY.afterBracket
+    return { start, end: bracketX - BRACKET_PX.afterLanes, labelX: 0, bracketX }
   }
   const names = SHORT_BRACKET_LABELS.map((key) => say(key))
   const labels = messages.map((message) => labelFor(message, true))
-  const bracketX = right - widest(names, '600 12px') - BRACKET.narrow - BRACKET.narrowGap
+  const bracketX = right - widest(names, '600 12px') - TIGHT.bracketWidth - TIGHT.afterBracket
   const labelWidth = widest(labels, '500 13px') + widthOf('12', '600 13px')
   const labelX = bracketX - SIDE_LABEL.beforeBracket - SIDE_LABEL.afterNumber - labelWidth
   return { start, end: labelX - SIDE_LABEL.afterLane, labelX, bracketX }
@@ -69,46 +75,48 @@ function columnsOf(
 
 function layoutOf(place: Bounds, messages: readonly StoryMessage[], words: StoryWords): Layout {
   const { left, top, right, bottom } = place
-  const width = right - left
-  const isNarrow = width < 640 || bottom - top < 520
+  const isSmallArea = right - left < MIN_ROOMY_PX.width || bottom - top < MIN_ROOMY_PX.height
+  const { firstY, maxHeight } = isSmallArea ? ROWS_PX.smallArea : ROWS_PX.largeArea
   const gapsAbove = cumulativeGaps(messages)
   const rows = messages.length - 1 + (gapsAbove.at(-1) ?? 0)
-  const first = top + (isNarrow ? 60 : 70)
-  const rowHeight = Math.min(isNarrow ? 40 : 43, (bottom - first - 14) / rows)
-  const hasSideLabels = isNarrow || rowHeight < 34
-  const { start, end, labelX, bracketX } = columnsOf(place, hasSideLabels, messages, words)
-  const row = (n: number): number => first + (n - 1 + (gapsAbove[n - 1] ?? 0)) * rowHeight
+  const rowHeight = Math.min(maxHeight, (bottom - top - firstY - BELOW_LAST_ROW_PX) / rows)
+  const isTight = isSmallArea || rowHeight < MIN_ROOMY_PX.row
+  const sizes = isTight ? TIGHT : ROOMY
+  const { start, end, labelX, bracketX } = columnsOf(place, isTight, messages, words)
+  // Rows are numbered from 1.
+  const rowY = (n: number): number => top + firstY + (n - 1 + (gapsAbove[n - 1] ?? 0)) * rowHeight
   return {
     laneX: (role) => start + (LANES.indexOf(role) * (end - start)) / (LANES.length - 1),
-    rowY: row,
+    rowY,
     rowHeight,
-    // Neighbouring names would touch, so every second one is lower.
-    headY: (role) => top + (hasSideLabels ? 8 + 14 * (LANES.indexOf(role) % 2) : 28),
-    lifeTop: top + (hasSideLabels ? 36 : 40),
-    lifeEnd: row(messages.length) + 14,
-    isTight: hasSideLabels,
-    radius: hasSideLabels ? 9 : 10,
+    headY: (role) => top + sizes.headY + sizes.headStagger * (LANES.indexOf(role) % 2),
+    lifeTop: top + sizes.lifeTop,
+    lifeEnd: rowY(messages.length) + BELOW_LAST_ROW_PX,
+    isTight,
+    radius: sizes.radius,
     labelX,
     bracketX,
   }
 }
 
 function bracket({ kind, first, last }: Bracket, index: number, layout: Layout, words: StoryWords): SvgNode {
-  const overhang = Math.min(13, layout.rowHeight / 2 - 4)
+  const overhang = Math.min(BRACKET_PX.maxOverhang, layout.rowHeight / 2 - BRACKET_PX.clearance)
   const [y1, y2] = [layout.rowY(first + 1) - overhang, layout.rowY(last + 1) + overhang]
-  const [wide, gap] = layout.isTight ? [BRACKET.narrow, BRACKET.narrowGap] : [BRACKET.wide, BRACKET.gap]
+  const { bracketWidth, afterBracket } = layout.isTight ? TIGHT : ROOMY
   const x = layout.bracketX
-  const textX = x + wide + gap
+  const textX = x + bracketWidth + afterBracket
   const isDecision = kind === 'yes' || kind === 'no'
   const name = words.say(layout.isTight && isDecision ? 'bracket.decision' : `bracket.${kind}`)
   const subtitle: StoryKey | null =
     kind === 'launch' ? 'bracket.launch.by' : kind === 'report' ? 'bracket.report.twice' : null
   const lines = subtitle === null || layout.isTight ? [] : words.say(subtitle).split('\n')
-  const y = (y1 + y2) / 2 + 5 - lines.length * 9
+  const y = (y1 + y2) / 2 - (lines.length * BRACKET_PX.textLine) / 2 + BRACKET_PX.baseline
   return svgNode('g', { key: `bracket ${first}`, class: 'bracket', style: `--turn: ${index}` }, [
-    svgNode('path', { d: `M${x} ${y1}h${wide}V${y2}h${-wide}` }),
+    svgNode('path', { d: `M${x} ${y1}h${bracketWidth}V${y2}h${-bracketWidth}` }),
     svgNode('text', { x: textX, y, class: layout.isTight ? 'name small' : 'name' }, name),
-    ...lines.map((line, i) => svgNode('text', { x: textX, y: y + 18 * (i + 1), class: 'about' }, line)),
+    ...lines.map((line, i) =>
+      svgNode('text', { x: textX, y: y + BRACKET_PX.textLine * (i + 1), class: 'about' }, line),
+    ),
   ])
 }
 

@@ -31,9 +31,7 @@ function Lines({ item, row, run: { words, at } }: PointedItem): ReactNode {
       .slice(0, MAX_MARKS + 1)
       .map(({ ordinal, fromMs, text }, k) => (
         <p key={`${ordinal} ${k}`}>
-          {k === MAX_MARKS
-            ? `+${item.marks.length - k}`
-            : `${periodText(words, fromMs)}${words.colon}${text(0).detail}`}
+          {k === MAX_MARKS ? `+${item.marks.length - k}` : `${periodText(words, fromMs)}${words.colon}${text().detail}`}
         </p>
       ))
   const { fromMs, toMs, text, task } = item.bar
@@ -69,7 +67,8 @@ export function ItemCard({ pointed, onClose }: ItemCardProps): ReactNode {
   const jumpToItem = (): void => {
     const start = 'bar' in item ? item.bar : item.mark
     // Record indexes of the compared run mean nothing in the current one, so go by time there.
-    if (row.side !== undefined && row.side !== store.getState().current) playback.seekTime(end?.atMs ?? start.fromMs)
+    if (row.branchId !== undefined && row.branchId !== store.getState().current)
+      playback.seekTime(end?.atMs ?? start.fromMs)
     else playback.jumpToRecord((end ?? start).ordinal)
     onClose?.()
   }

@@ -1,7 +1,7 @@
 /** The timeline without its controls, for the page and for paper. React owns the `<svg>`, D3 its two groups. */
-import type { Area, PlacedRow, RowScene, SceneContext } from '#derive/timeline/scene.ts'
+import { type Area, bottomOfRows, type PlacedRow, type RowScene, type SceneContext } from '#derive/timeline/scene.ts'
 import type { TimelineTarget } from '#derive/timeline/types.ts'
-import { extent } from 'd3'
+import { max, min } from 'd3'
 import { memo, type ReactNode, useId, useLayoutEffect, useRef } from 'react'
 import { useOwnerColor } from '../widgets/useOwnerColor.ts'
 import { drawRows, drawRuler } from './draw.ts'
@@ -29,46 +29,55 @@ export function holdsTarget({ row }: PlacedRow, target: TimelineTarget): boolean
   return 'track' in target ? row.track === target.track : (row.tasks?.some(({ id }) => id === target.task) ?? false)
 }
 
+const FRAME_PX = { nameMargin: 6, before: 2, after: 6 }
+
 /** Returns the rectangle around a track or task that a lesson points at; null if it is not in view. */
-function highlightFrame(scenes: readonly RowScene[], target: TimelineTarget, left: number, width: number): Area | null {
-  const targetRows = scenes.filter((scene) => holdsTarget(scene, target))
-  const [y, bottom = 0] = extent(targetRows.flatMap(({ top, height }) => [top, top + height]))
-  const boxes =
-    'task' in target ? targetRows.flatMap((it) => it.boxes).filter(({ bar }) => bar.task?.id === target.task) : []
+function targetArea(
+  scenes: readonly RowScene[],
+  target: TimelineTarget,
+  namesWidth: number,
+  width: number,
+): Area | null {
+  const rows = scenes.filter((scene) => holdsTarget(scene, target))
+  if (!rows[0]) return null
+  const boxes = rows.flatMap((row) => row.boxes).filter(({ bar }) => 'task' in target && bar.task?.id === target.task)
   // Without a task's bars, the frame spans the whole row, including its name at the left of the plot (negative x).
-  const [x = 6 - left, right = width] = extent(boxes.flatMap((box) => [box.x, box.x + box.width]))
-  return y === undefined ? null : { x: x - 2, y, width: right - x + 8, height: bottom - y }
+  const x = (min(boxes, (box) => box.x) ?? FRAME_PX.nameMargin - namesWidth) - FRAME_PX.before
+  const right = (max(boxes, (box) => box.x + box.width) ?? width) + FRAME_PX.after
+  return { x, y: rows[0].top, width: right - x, height: bottomOfRows(rows) - rows[0].top }
 }
 
 interface PictureProps {
+  /** The visible rows, laid out. */
   readonly scenes: readonly RowScene[]
   readonly context: SceneContext
-  readonly left: number
+  readonly namesWidth: number
   readonly width: number
   /** Of the tracks, without the ruler. */
   readonly height: number
   readonly scrollTop: number
-  readonly selected: string | null
+  readonly selectedTask: string | null
   readonly targets: readonly TimelineTarget[]
 }
 
 export const Picture = memo(function Picture(props: PictureProps): ReactNode {
-  const { scenes, context, left, width, height, scrollTop, selected, targets } = props
+  const { scenes, context, namesWidth, width, height, scrollTop, selectedTask, targets } = props
   const ruler = useRef<SVGGElement>(null)
   const rows = useRef<SVGGElement>(null)
-  const patterns = useId()
+  const patternIdPrefix = useId()
   const color = useOwnerColor()
   useLayoutEffect(() => void (ruler.current && drawRuler(ruler.current, context, height)), [context, height])
   useLayoutEffect(() => {
-    const subjects = targets.flatMap((target) => highlightFrame(scenes, target, left, context.axis.width) ?? [])
-    if (rows.current) drawRows(rows.current, { ...context, scenes, left, patterns, color, selected, subjects })
-  }, [scenes, context, left, patterns, color, selected, targets])
+    const targetAreas = targets.flatMap((target) => targetArea(scenes, target, namesWidth, context.axis.width) ?? [])
+    if (rows.current)
+      drawRows(rows.current, { ...context, scenes, namesWidth, patternIdPrefix, color, selectedTask, targetAreas })
+  }, [scenes, context, namesWidth, patternIdPrefix, color, selectedTask, targets])
   return (
     <svg className={styles.picture} width={width} height={RULER_PX + height} aria-hidden="true" data-picture>
-      <Patterns id={patterns} />
-      <g ref={ruler} data-ruler transform={`translate(${left},0)`} />
+      <Patterns id={patternIdPrefix} />
+      <g ref={ruler} data-ruler transform={`translate(${namesWidth},0)`} />
       <svg y={RULER_PX} width={width} height={height}>
-        <g ref={rows} data-rows transform={`translate(${left},${-scrollTop})`} />
+        <g ref={rows} data-rows transform={`translate(${namesWidth},${-scrollTop})`} />
       </svg>
     </svg>
   )

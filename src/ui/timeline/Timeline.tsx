@@ -82,7 +82,7 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
       {screenSize === 'desktop' ? <ResizeEdge height={height} /> : null}
       <Tools isNarrow={screenSize !== 'desktop'} />
       <Slider axis={axis} left={left} onHold={(isHeld) => setFrozenExtent(isHeld ? extent : null)} />
-      <Tracks {...{ rows, sides, context, left, width, height }} />
+      <Tracks {...{ rows, sides, context, width, height }} namesWidth={left} />
       <MovingCursor {...{ axis, left, width, seenMs }} />
     </section>
   )

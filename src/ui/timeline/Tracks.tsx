@@ -1,9 +1,10 @@
 /**
  * The rows of the timeline, a Gantt chart with a track for each app or outage. Only the visible rows are drawn. A
  * transparent element lies over them and handles scrolling, zooming by drag, and the tooltips of bars and marks.
+ * A scene is a row with its shapes laid out. A target is a track or task that a lesson or the selection points at.
  */
 import {
-  totalRowsHeight,
+  bottomOfRows,
   itemAt,
   legendVariants,
   type PlacedRow,
@@ -28,6 +29,7 @@ import { flushSync } from 'react-dom'
 import { useStore } from 'zustand'
 import { useApp } from '../widgets/context.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
+import { isExpandable } from './draw.ts'
 import { RULER_PX } from './height.ts'
 import { ItemCard, type PointedItem, taskOf } from './ItemCard.tsx'
 import { holdsTarget, Picture } from './Picture.tsx'
@@ -43,24 +45,25 @@ interface TracksProps {
   /** The current run and, in a comparison, the other one. */
   readonly sides: readonly TimelineBranch[]
   readonly context: SceneContext
-  readonly left: number
+  readonly namesWidth: number
   readonly width: number
   readonly height: number
 }
 
 /** A track that unfolds scrolls to the top, so that its instances are in view. */
 function toggle({ key, isOpen }: TrackRow, button: HTMLElement): void {
+  // `chosen` holds the user's choices, by row: unfolded or not.
   flushSync(() => timelineView.setState(({ chosen }) => ({ chosen: { ...chosen, [key]: !isOpen } })))
   if (!isOpen) button.parentElement?.scrollTo({ top: button.offsetTop })
 }
 
-function Toggles({ rows, context, left }: Pick<TracksProps, 'rows' | 'context' | 'left'>): ReactNode {
+function Toggles({ rows, context, namesWidth }: Pick<TracksProps, 'rows' | 'context' | 'namesWidth'>): ReactNode {
   return rows.map(({ row, top, height }) =>
-    row.isOpen === undefined ? null : (
+    !isExpandable(row) ? null : (
       <button
-        key={`${row.side} ${row.key}`}
+        key={`${row.branchId} ${row.key}`}
         type="button"
-        style={{ top, height, width: left - 8 }}
+        style={{ top, height, width: namesWidth - 8 }}
         aria-label={row.kind === 'rest' ? row.name : context.words.t('instancesOf', { name: row.name })}
         aria-expanded={row.isOpen}
         onClick={(event) => toggle(row, event.currentTarget)}
@@ -69,7 +72,7 @@ function Toggles({ rows, context, left }: Pick<TracksProps, 'rows' | 'context' |
   )
 }
 
-/** Scrolls to the rows of a target when it becomes one, or when they appear; to the first ones if not all fit. */
+/** Scrolls the targets' rows into view whenever those rows change; the first ones if not all fit. */
 function useScrollToTargets(
   area: RefObject<HTMLElement | null>,
   rows: readonly PlacedRow[],
@@ -80,7 +83,7 @@ function useScrollToTargets(
     const view = area.current
     if (!view || !targetRows[0]) return
     view.scrollTo({
-      top: Math.min(targetRows[0].top, Math.max(view.scrollTop, totalRowsHeight(targetRows) - view.clientHeight)),
+      top: Math.min(targetRows[0].top, Math.max(view.scrollTop, bottomOfRows(targetRows) - view.clientHeight)),
     })
   })
   const key = `${targetRows[0]?.row.key} ${targetRows.length}`
@@ -98,18 +101,19 @@ function selectionTargets(task: string | null, track: string | null): readonly T
   return track ? [{ track }] : []
 }
 
-export function Tracks({ rows, sides, context, left, width, height }: TracksProps): ReactNode {
+export function Tracks({ rows, sides, context, namesWidth, width, height }: TracksProps): ReactNode {
   const { highlight } = useApp()
-  const { task: selected, owner, agent } = useHighlight()
+  const { task: selectedTask, owner, agent } = useHighlight()
   const targets = useStore(timelineView, (view) => view.targets)
   const area = useRef<HTMLDivElement>(null)
   const [scrolled, setScrolled] = useState(0)
-  const scrollTop = Math.max(0, Math.min(scrolled, totalRowsHeight(rows) - height))
+  const scrollTop = Math.max(0, Math.min(scrolled, bottomOfRows(rows) - height))
   const scenes = useMemo(
     () => rowsBetween(rows, scrollTop, scrollTop + height).map((row) => clippedScene(scrollTop + height, row, context)),
     [rows, scrollTop, height, context],
   )
-  useScrollToTargets(area, rows, targets.length > 0 ? targets : selectionTargets(selected, owner?.app ?? agent))
+  useScrollToTargets(area, rows, targets.length > 0 ? targets : selectionTargets(selectedTask, owner?.app ?? agent))
+  // Tells the legend which patterns and symbols are in view. As a string, an equal list causes no update.
   const variants = legendVariants(scenes).join(' ')
   useEffect(() => timelineView.setState({ variants }), [variants])
   const [hovered, setHovered] = useState<PointedItem | null>(null)
@@ -119,19 +123,19 @@ export function Tracks({ rows, sides, context, left, width, height }: TracksProp
   const itemUnderPointer = ({ clientX, clientY, currentTarget }: PointerEvent): PointedItem | null => {
     const box = currentTarget.getBoundingClientRect()
     const scene = scenes.find((one) => clientY - box.top + scrollTop < one.top + one.height)
-    const item = scene && itemAt(scene, clientX - box.left - left)
-    const run = (sides.find(({ id }) => id === scene?.row.side) ?? sides[0])?.run
+    const item = scene && itemAt(scene, clientX - box.left - namesWidth)
+    const run = (sides.find(({ id }) => id === scene?.row.branchId) ?? sides[0])?.run
     return item && run ? { item, run, row: scene.row, x: clientX, y: box.top + scene.top - scrollTop - 4 } : null
   }
-  const { dragged, onPointerMove, ...drag } = useDragZoom(context.axis, left, (event) => {
+  const { dragged, onPointerMove, ...drag } = useDragZoom(context.axis, namesWidth, (event) => {
     const pointed = itemUnderPointer(event)
     const task = pointed && taskOf(pointed.item)
     setClicked(pointed)
-    if (task && pointed.row.owner && task.id !== selected) highlight.toggleTask(task.id, pointed.row.owner)
+    if (task && pointed.row.owner && task.id !== selectedTask) highlight.toggleTask(task.id, pointed.row.owner)
   })
   return (
     <>
-      <Picture {...{ scenes, context, left, width, height, scrollTop, selected, targets }} />
+      <Picture {...{ scenes, context, namesWidth, width, height, scrollTop, selectedTask, targets }} />
       <div
         ref={area}
         className={styles.tracks}
@@ -144,14 +148,14 @@ export function Tracks({ rows, sides, context, left, width, height }: TracksProp
         onPointerLeave={() => setHovered(null)}
         {...drag}
       >
-        <div style={{ height: totalRowsHeight(rows) }} />
+        <div style={{ height: bottomOfRows(rows) }} />
         <Toggles
           rows={rowsBetween(rows, scrollTop - OVERSCAN_PX, scrollTop + height + OVERSCAN_PX)}
-          {...{ context, left }}
+          {...{ context, namesWidth }}
         />
       </div>
       {dragged ? (
-        <div className={styles.dragged} style={{ left: left + dragged[0], width: dragged[1] - dragged[0] }} />
+        <div className={styles.dragged} style={{ left: namesWidth + dragged[0], width: dragged[1] - dragged[0] }} />
       ) : null}
       {isCurrent(clicked) ? <ItemCard pointed={clicked} onClose={() => setClicked(null)} /> : null}
       {isCurrent(hovered) && !isCurrent(clicked) ? <ItemCard pointed={hovered} /> : null}

@@ -2,18 +2,22 @@
  * Draws the timeline, a Gantt chart of the run, as SVG: the time ruler and the visible rows. `derive/timeline/scene.ts`
  * has computed all positions. An element's `variant` selects its style in `picture.module.css`. A fold is a quiet
  * period that the time axis compresses, and a plate is an opaque background. The cursor is drawn separately.
+ * x is 0 at the left edge of the plot, so the column of row names has negative positions.
  */
 import type { Task } from '#derive/history/types.ts'
 import { ticksOf } from '#derive/timeline/axis.ts'
-import { type Area, type Label, type RowScene, type SceneContext } from '#derive/timeline/scene.ts'
+import { type Area, type RowScene, type SceneContext } from '#derive/timeline/scene.ts'
+import type { Label } from '#derive/timeline/sceneLabels.ts'
 import { lengthText, tickText } from '#derive/timeline/times.ts'
-import type { BarVariant, MarkVariant } from '#derive/timeline/types.ts'
+import type { BarVariant, MarkVariant, TrackRow } from '#derive/timeline/types.ts'
 import { textWidth, truncate } from '../widgets/textWidth.ts'
 import { renderSvgNodes, type SvgNode, svgNode } from '../diagram/nodes.ts'
 import type { OwnerColor } from '../widgets/useOwnerColor.ts'
 import { RULER_PX } from './height.ts'
 
-const CHEVRON_PX = 14
+const CHEVRON_PX = { width: 14, centreToName: 10 }
+const PLATE_PX = { height: 15, padding: 3 }
+const TEXT_GAP_PX = { nameToNote: 8, tickToFold: 6 }
 /** Successive versions of an app cycle through this many shades. */
 const VERSION_SHADES = 3
 const BOLD_SCALE = 1.1
@@ -41,14 +45,13 @@ interface StyledRect extends Area {
 
 export interface Drawing extends SceneContext {
   readonly scenes: readonly RowScene[]
-  /** Left edge of the plot. */
-  readonly left: number
-  /** Prefix of the patterns' ids. */
-  readonly patterns: string
+  /** Width of the column of row names. */
+  readonly namesWidth: number
+  readonly patternIdPrefix: string
   readonly color: OwnerColor
-  /** The selected task, and the areas that a lesson points at. */
-  readonly selected: string | null
-  readonly subjects: readonly Area[]
+  readonly selectedTask: string | null
+  /** The areas that a lesson points at. */
+  readonly targetAreas: readonly Area[]
 }
 
 interface Text extends Pick<Label, 'x' | 'y' | 'text'> {
@@ -62,6 +65,8 @@ interface Shape {
   readonly at?: readonly [number, number]
   readonly color?: string
 }
+
+export const isExpandable = (row: TrackRow): boolean => row.isOpen !== undefined
 
 const layer = (name: string, children: readonly SvgNode[]): SvgNode => svgNode('g', { 'data-layer': name }, children)
 
@@ -82,7 +87,7 @@ function pathNode({ variant, path, at, color }: Shape): SvgNode {
 export function barRectangles(
   area: Area,
   bar: { variant: BarVariant; level?: number; task?: Pick<Task, 'version'> },
-  patterns: string,
+  patternIdPrefix: string,
 ): StyledRect[] {
   const { variant, level = 0, task } = bar
   const shade = variant === 'serving' || variant === 'unconfirmed' ? ((task?.version ?? 1) - 1) % VERSION_SHADES : 0
@@ -92,36 +97,41 @@ export function barRectangles(
     { ...area, variant },
     ...(shade > 0 ? [{ ...area, variant: `shade${shade}` }] : []),
     ...(PATTERNED.some((one) => one === variant)
-      ? [{ ...area, variant: 'pattern', fill: `url(#${patterns}${variant})` }]
+      ? [{ ...area, variant: 'pattern', fill: `url(#${patternIdPrefix}${variant})` }]
       : []),
     ...(level > 0 ? [{ ...area, variant: 'serving', y: area.y + area.height - servingPx, height: servingPx }] : []),
   ]
 }
 
-function rowRectangles({ row, boxes, labels }: RowScene, { patterns, selected }: Drawing): readonly StyledRect[] {
-  const plates = labels.filter(({ ground }) => ground === 'pattern' || ground === 'dots')
-  // Round corners between two levels of a workload would look like a gap in its service.
-  const radius = row.isOpen === undefined ? 2 : 0
+function rowRectangles(
+  { row, boxes, labels }: RowScene,
+  { patternIdPrefix, selectedTask }: Drawing,
+): readonly StyledRect[] {
+  const plates = labels.filter(({ background }) => background === 'pattern' || background === 'dots')
+  // An app's bars touch where its number of instances changes. Round corners would look like a gap in its service.
+  const radius = isExpandable(row) ? 0 : 2
   return [
-    ...boxes.flatMap(({ bar, ...area }) => barRectangles(area, bar, patterns)).map((patch) => ({ ...patch, radius })),
-    ...plates.map(({ x, y, width, ground }) => {
-      // Dots above and below a text would blur it.
-      const [variant, height] = ground === 'dots' ? ['serving', boxes[0]?.height ?? 0] : ['plate', 15]
-      return { x: x - 3, y: y - height / 2, width: width + 6, height, variant }
+    ...boxes
+      .flatMap(({ bar, ...area }) => barRectangles(area, bar, patternIdPrefix))
+      .map((patch) => ({ ...patch, radius })),
+    ...plates.map(({ x, y, width, background }) => {
+      // On a dotted bar the plate has the bar's own colour and height: dots above and below a text would blur it.
+      const [variant, height] = background === 'dots' ? ['serving', boxes[0]?.height ?? 0] : ['plate', PLATE_PX.height]
+      return { x: x - PLATE_PX.padding, y: y - height / 2, width: width + 2 * PLATE_PX.padding, height, variant }
     }),
-    ...boxes.filter(({ bar }) => bar.task?.id === selected).map((box) => ({ ...box, variant: 'selected' })),
+    ...boxes.filter(({ bar }) => bar.task?.id === selectedTask).map((box) => ({ ...box, variant: 'selected' })),
   ]
 }
 
 /** Margin at both sides of the column of names, which is narrow on a phone. */
-function nameMargin({ left }: Drawing): number {
-  return left < 100 ? 6 : 16
+function nameMargin({ namesWidth }: Drawing): number {
+  return namesWidth < 100 ? 6 : 16
 }
 
 /** Where the row's name begins. */
 function namePosition({ row, top, height }: RowScene, drawing: Drawing): readonly [number, number] {
-  const indent = row.isOpen === undefined ? 0 : CHEVRON_PX
-  return [nameMargin(drawing) + indent - drawing.left, top + height / 2]
+  const indent = isExpandable(row) ? CHEVRON_PX.width : 0
+  return [nameMargin(drawing) + indent - drawing.namesWidth, top + height / 2]
 }
 
 function nameTexts(scene: RowScene, drawing: Drawing): readonly Text[] {
@@ -133,16 +143,22 @@ function nameTexts(scene: RowScene, drawing: Drawing): readonly Text[] {
     return [{ x, y, text: truncate(row.name, right - x), variant: 'heading' }]
   // Bold letters are wider than the measured ones.
   const name = truncate(row.name, (right - x) / BOLD_SCALE)
-  const note = row.content().notes?.find((text) => textWidth(text) <= right - x - BOLD_SCALE * textWidth(name) - 8)
+  const note = row
+    .content()
+    .notes?.find((text) => textWidth(text) <= right - x - BOLD_SCALE * textWidth(name) - TEXT_GAP_PX.nameToNote)
   return [{ x, y, text: name, variant: 'name' }, ...(note ? [{ x: right, y, text: note, variant: 'note' }] : [])]
 }
 
 function rowShapes(scene: RowScene, drawing: Drawing): readonly Shape[] {
   const { row, glyphs } = scene
   const [x, y] = namePosition(scene, drawing)
-  const chevron = { path: SYMBOLS[row.isOpen ? 'open' : 'closed'], variant: 'chevron', at: [x - 10, y] } as const
+  const chevron = {
+    path: SYMBOLS[row.isOpen ? 'open' : 'closed'],
+    variant: 'chevron',
+    at: [x - CHEVRON_PX.centreToName, y],
+  } as const
   return [
-    ...(row.isOpen === undefined ? [] : [chevron]),
+    ...(isExpandable(row) ? [chevron] : []),
     ...glyphs.map(({ mark: { variant }, ...area }): Shape => {
       return { path: SYMBOLS[variant], variant, at: [area.x + area.width / 2, area.y + area.height / 2] }
     }),
@@ -160,7 +176,10 @@ export function drawRuler(ruler: Element, { axis, words }: SceneContext, height:
     }))
   const ticks = ticksOf(axis).map(([ms, step]) => ({ x: axis.x(ms), text: tickText(words, ms, step, axis.endMs) }))
   const clearsFoldLabels = (tick: (typeof ticks)[number]): boolean =>
-    folds.every(({ middle, text }) => Math.abs(middle - tick.x) > (textWidth(text) + textWidth(tick.text)) / 2 + 6)
+    folds.every(
+      ({ middle, text }) =>
+        Math.abs(middle - tick.x) > (textWidth(text) + textWidth(tick.text)) / 2 + TEXT_GAP_PX.tickToFold,
+    )
   const y = RULER_PX / 2
   const lines = ticks.map(({ x }) => ({ path: `M${x},${RULER_PX - 4}v${height + 4}`, variant: 'grid' }))
   const bands = folds.map(({ x, right }) => ({ x, y: 2, width: right - x, height: RULER_PX + height, variant: 'fold' }))
@@ -191,15 +210,19 @@ export function hideRulerLabels(picture: Element, from: number, to: number): voi
 
 function trackNode(scene: RowScene, drawing: Drawing): SvgNode {
   const { row, top, curves, labels } = scene
-  const { color, left, axis } = drawing
+  const { color, namesWidth, axis } = drawing
   const lines = [
-    ...(row.kind === 'side' ? [{ path: `M${-left},${top + 0.5}H${axis.width}`, variant: 'grid' }] : []),
+    ...(row.kind === 'side' ? [{ path: `M${-namesWidth},${top + 0.5}H${axis.width}`, variant: 'grid' }] : []),
     ...curves.map(({ path, owner }) => ({ path, variant: 'share', color: color(owner) })),
   ]
   const texts = labels.map(({ owner, ...label }) =>
-    owner ? { ...label, variant: 'owned', color: color(owner) } : { ...label, variant: label.ground },
+    owner ? { ...label, variant: 'owned', color: color(owner) } : { ...label, variant: label.background },
   )
-  const ids = { key: `${row.side} ${row.key}`, 'data-kind': row.kind, ...(row.track && { 'data-track': row.track }) }
+  const ids = {
+    key: `${row.branchId} ${row.key}`,
+    'data-kind': row.kind,
+    ...(row.track && { 'data-track': row.track }),
+  }
   return svgNode('g', { ...ids, color: color(row.owner) }, [
     layer('lines', lines.map(pathNode)),
     layer('bars', rowRectangles(scene, drawing).map(rectNode)),
@@ -208,11 +231,10 @@ function trackNode(scene: RowScene, drawing: Drawing): SvgNode {
   ])
 }
 
-/** The origin of `group` is the left edge of the plot. */
 export function drawRows(group: Element, drawing: Drawing): void {
-  const { scenes, subjects } = drawing
+  const { scenes, targetAreas } = drawing
   const tracks = scenes.map((scene) => trackNode(scene, drawing))
-  const frames = subjects.map((area) =>
+  const frames = targetAreas.map((area) =>
     svgNode('rect', { ...area, rx: 2, 'data-subject': '', 'data-variant': 'subject', 'data-timeline-subject': '' }),
   )
   renderSvgNodes(group, [layer('tracks', tracks), layer('subject', frames)])

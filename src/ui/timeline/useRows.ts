@@ -5,10 +5,11 @@
 import { workloadOwner } from '#derive/history/steps.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
 import { matchesTargets, buildTimelineRows, sideRows, type Unfolding } from '#derive/timeline/rows.ts'
-import { totalRowsHeight, INSTANCE_PX, type PlacedRow, placeRows } from '#derive/timeline/scene.ts'
+import { INSTANCE_PX, type PlacedRow, placeRows } from '#derive/timeline/scene.ts'
 import type { TrackRow, SeenRun } from '#derive/timeline/types.ts'
 import { comparisonStore } from '#store/compare/comparing.ts'
 import { timelineView } from '#store/session/timelineView.ts'
+import { sum } from 'd3'
 import { useMemo } from 'react'
 import { useStore } from 'zustand'
 import { useOpenPanels, useSession } from '../widgets/context.ts'
@@ -38,22 +39,23 @@ export function useRows(
   // Where room is scarce, nothing unfolds until the user asks for it.
   const canAutoUnfold = screenSize === 'desktop' && !embed && !hasLesson && sides.length === 1
   return useMemo(() => {
+    // An embedded page has no room to unfold the selected workload.
     const selectedKey = owner && !embed ? ownerKey(owner) : null
-    const layOut = (spareRows: number): readonly PlacedRow[] => {
+    const layOut = (room: Pick<Unfolding, 'instanceRowBudget' | 'isOverflowing'>): readonly PlacedRow[] => {
       const unfolding = (run: SeenRun): Unfolding => ({
         chosen,
-        spareRows,
+        ...room,
         isSelected: (workload) =>
           ownerKey(workloadOwner(workload)) === selectedKey || matchesTargets(targets, run)(workload),
       })
       return placeRows(rowsOfSides(isReversed ? sides.toReversed() : sides, unfolding))
     }
     if (height === 0) return []
-    // Lay out once without automatic unfolding to see how many instance rows fit. A negative number means overflow:
-    // the second layout then moves all outage rows but a current one below the workloads.
-    const baseLayout = layOut(0)
-    const openInstanceRows = baseLayout.filter(({ row }) => row.kind === 'instance').length
-    const spareRows = Math.floor((height - totalRowsHeight(baseLayout)) / INSTANCE_PX + openInstanceRows)
-    return spareRows < 0 || (canAutoUnfold && spareRows > 0) ? layOut(spareRows) : baseLayout
+    // Lay out once without automatic unfolding, to see how many instance rows fit beside all other rows.
+    const baseLayout = layOut({ instanceRowBudget: 0 })
+    const otherRowsPx = sum(baseLayout, (placed) => (placed.row.kind === 'instance' ? 0 : placed.height))
+    if (otherRowsPx > height) return layOut({ instanceRowBudget: 0, isOverflowing: true })
+    const instanceRowBudget = Math.floor((height - otherRowsPx) / INSTANCE_PX)
+    return canAutoUnfold && instanceRowBudget > 0 ? layOut({ instanceRowBudget }) : baseLayout
   }, [sides, isReversed, chosen, targets, owner, embed, height, canAutoUnfold])
 }

@@ -58,9 +58,8 @@ interface CommandProps {
   readonly id: string
   readonly icon?: IconName
   readonly variant?: Variant
-  /** Text shown instead of the command's name, which stays the accessible name. */
+  /** Text shown instead of the command's name. */
   readonly children?: ReactNode
-
   /** Whether the command has no effect now. The button stays in place and focusable. */
   readonly isOff?: boolean
 }

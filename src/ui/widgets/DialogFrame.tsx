@@ -75,7 +75,7 @@ export function DialogFrame({ title, size = 'medium', isStack, children, actions
   )
 }
 
-interface FormDialogProps extends DialogFrameProps {
+interface FormDialogProps extends Omit<DialogFrameProps, 'size' | 'isStack'> {
   readonly submitLabel: string
   readonly canSubmit?: boolean
   readonly onSubmit: () => void

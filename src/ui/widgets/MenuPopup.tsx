@@ -1,4 +1,7 @@
-/** The entries of a menu and their keyboard navigation: arrows, Home, End, first letters. */
+/**
+ * The entries of a menu and their keyboard navigation: arrows, Home, End, first letters.
+ * Base UI's component would add too much to the first download (docs/adr/0006-widgets.md).
+ */
 import { type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { Kbd } from './Button.tsx'
 import { useWords } from './context.ts'

@@ -1,4 +1,7 @@
-/** Tabs: a single tab stop, in which arrow keys change the tab. Only the selected panel is rendered. */
+/**
+ * Tabs: a single tab stop, in which arrow keys change the tab. Only the selected panel is rendered.
+ * Base UI's component would add too much to the first download (docs/adr/0006-widgets.md).
+ */
 import { type KeyboardEvent, type ReactNode, useId } from 'react'
 import type { ChoiceProps } from './Segmented.tsx'
 import styles from './tabs.module.css'
@@ -10,12 +13,12 @@ interface TabsProps<T extends string> extends ChoiceProps<T> {
 }
 
 export function Tabs<T extends string>(props: TabsProps<T>): ReactNode {
-  const { label, value, options: tabs, nameOf, onChange, aside, children } = props
+  const { label, value, options, nameOf, onChange, aside, children } = props
   const id = useId()
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
-    const at = tabs.indexOf(value)
-    const to = { ArrowRight: (at + 1) % tabs.length, ArrowLeft: at - 1, Home: 0, End: -1 }[event.key]
-    const next = to === undefined ? undefined : tabs.at(to)
+    const at = options.indexOf(value)
+    const to = { ArrowRight: (at + 1) % options.length, ArrowLeft: at - 1, Home: 0, End: -1 }[event.key]
+    const next = to === undefined ? undefined : options.at(to)
     if (!next) return
     event.preventDefault()
     event.stopPropagation()
@@ -26,7 +29,7 @@ export function Tabs<T extends string>(props: TabsProps<T>): ReactNode {
     <div className={styles.tabs}>
       <div className={styles.row}>
         <div role="tablist" aria-label={label} className={styles.list}>
-          {tabs.map((tab) => (
+          {options.map((tab) => (
             <button
               key={tab}
               id={`${id}${tab}`}

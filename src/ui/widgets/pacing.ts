@@ -1,6 +1,6 @@
 /** Throttles the updates of panels while the cursor moves, so that the diagram drops no frames. Used by moment.ts. */
 
-/** `drag`: seeks by the slider or a held key. */
+/** A seek is a jump of the cursor. `drag`: a series of seeks, by the slider or a held key. */
 type Movement = 'play' | 'drag'
 
 /** After this long without a move the cursor rests. */
@@ -11,7 +11,7 @@ const STEP_MS = 400
 const EVERY_MS = { play: 240, drag: 120 }
 /** A panel that takes longer than this does not fit into a frame beside the diagram. */
 const HEAVY_MS = 4
-const SLOW_UPDATES_UNTIL_HEAVY = 2
+const MIN_HEAVY_UPDATES = 2
 /** Heavy panels update together, at multiples of this: one frame is late, not one for each panel. */
 const HEAVY_EVERY_MS = { play: 1000, drag: 2000 }
 /** Light panels update at staggered times, so that they do not all render in the same frame. */
@@ -27,8 +27,8 @@ export class UpdateThrottle {
   private dueAt: number | null = null
   private shownAt = -Infinity
   private movedAt = -Infinity
-  /** Number of slow updates in a row: a single one may be a pause of the machine. */
-  private slowUpdates = 0
+  /** Number of heavy updates in a row: a single one may be a pause of the machine. */
+  private heavyUpdates = 0
 
   /** `render` updates the panel before it returns. */
   constructor(render: () => void) {
@@ -38,14 +38,26 @@ export class UpdateThrottle {
   /** Called when the cursor moves. Even a heavy panel updates promptly when a drag pauses or playback steps slowly. */
   scheduleUpdate(movement: Movement): void {
     const now = performance.now()
-    const isStep = movement === 'play' && now - this.movedAt > STEP_MS
+    const isHeavy = this.heavyUpdates >= MIN_HEAVY_UPDATES
+    if (movement === 'play') this.scheduleWhilePlaying(now, isHeavy)
+    else this.scheduleWhileDragging(now, isHeavy)
     this.movedAt = now
-    // Playback keeps a scheduled update. A drag restarts the timer to detect a rest, unless the update is overdue.
-    if (this.dueAt !== null && movement === 'play') return
-    this.dueAt ??= this.nextUpdate(movement, now, this.slowUpdates >= SLOW_UPDATES_UNTIL_HEAVY && !isStep)
-    if (this.dueAt <= now && this.timer !== undefined) return
+  }
+
+  private scheduleWhilePlaying(now: number, isHeavy: boolean): void {
+    if (this.dueAt !== null) return
+    const isSingleStep = now - this.movedAt > STEP_MS
+    this.dueAt = this.nextUpdate('play', now, isHeavy && !isSingleStep)
+    this.timer = setTimeout(() => this.show(), this.dueAt - now)
+  }
+
+  /** Each move restarts the timer, so that it fires when the update is due or when the drag rests. */
+  private scheduleWhileDragging(now: number, isHeavy: boolean): void {
+    const isOverdue = this.dueAt !== null && this.dueAt <= now
+    if (isOverdue) return
+    this.dueAt ??= this.nextUpdate('drag', now, isHeavy)
     clearTimeout(this.timer)
-    this.timer = setTimeout(() => this.show(), Math.min(this.dueAt - now, movement === 'drag' ? REST_MS : Infinity))
+    this.timer = setTimeout(() => this.show(), Math.min(this.dueAt - now, REST_MS))
   }
 
   private nextUpdate(movement: Movement, now: number, isHeavy: boolean): number {
@@ -54,37 +66,37 @@ export class UpdateThrottle {
     return (Math.floor(now / everyMs) + 1) * everyMs
   }
 
-  /** Drops the scheduled update, because the panel was updated or removed. */
+  /** Drops the scheduled update, because the panel was updated or removed. The next interval starts now. */
   cancel(): void {
     clearTimeout(this.timer)
-    this.timer = undefined
     this.dueAt = null
     this.shownAt = performance.now()
   }
 
   private show(): void {
     this.cancel()
+    const startedAt = performance.now()
     this.render()
-    this.slowUpdates = performance.now() - this.shownAt > HEAVY_MS ? this.slowUpdates + 1 : 0
+    this.heavyUpdates = performance.now() - startedAt > HEAVY_MS ? this.heavyUpdates + 1 : 0
   }
 }
 
 /** Seeks at shorter intervals count as one movement. */
-const SCRUB_MS = 90
-/** A panel that takes longer than this would visibly delay the diagram after a jump. */
-const SLOW_MS = 50
+const SEEK_SERIES_MS = 90
+/** A panel that takes longer than this would visibly delay the diagram after a seek. */
+const SLOW_SEEK_MS = 50
 
-/** Decides whether a panel follows a jump of the cursor together with the diagram, or after it as in a drag. */
+/** Decides whether a panel follows a seek of the cursor together with the diagram, or after it as in a drag. */
 export class SeekTracker {
-  private busyUntil = -Infinity
+  private lastBusyAt = -Infinity
   private renderingSince: number | null = null
   private isSlow = false
 
-  /** Called at each jump. Returns whether the panel updates later, because it is slow or jumps come in a series. */
+  /** Called at each seek. Returns whether the panel updates later, because it is slow or seeks come in a series. */
   shouldDeferUpdate(): boolean {
     const now = performance.now()
-    const isSeries = now - this.busyUntil < SCRUB_MS
-    this.busyUntil = now
+    const isSeries = now - this.lastBusyAt < SEEK_SERIES_MS
+    this.lastBusyAt = now
     return isSeries || this.isSlow
   }
 
@@ -92,11 +104,11 @@ export class SeekTracker {
     this.renderingSince = performance.now()
   }
 
-  /** The pause between two jumps starts here: otherwise slow panels would make every series look like single jumps. */
+  /** The pause between two seeks starts here: otherwise slow panels would make every series look like single seeks. */
   markRenderEnd(): void {
     if (this.renderingSince === null) return
-    this.busyUntil = performance.now()
-    this.isSlow = this.busyUntil - this.renderingSince > SLOW_MS
+    this.lastBusyAt = performance.now()
+    this.isSlow = this.lastBusyAt - this.renderingSince > SLOW_SEEK_MS
     this.renderingSince = null
   }
 }

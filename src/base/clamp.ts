@@ -1,0 +1,2 @@
+/** Limits a value to a range. If the range is empty, `min` wins. */
+export const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value))

@@ -1,0 +1,75 @@
+/**
+ * Finds where the Next and Back buttons land in the detailed sequence diagram. A stop is the trace record at which a
+ * row is complete; `cursor` is the user's current record. The trace is divided into sections, each with a list of
+ * rows, which are searched one after the other. A fold is a row of collapsed repetitions.
+ */
+import type { PlaybackStop } from '../overview/chapter.ts'
+import { effectsOf } from './effects.ts'
+import { ROW_KIND, type RowList } from './rowList.ts'
+import { rowId } from './rows.ts'
+import type { RunIndex } from './runIndex.ts'
+import type { Section, Sections } from './sections.ts'
+import type { LaunchStop } from './types.ts'
+
+/** Null for a pause, a heading, and a fold that may still grow, so that an idle cluster has no further stops. */
+function stopAt(list: RowList, row: number, { chapter }: Section, end: number): PlaybackStop | null {
+  const kind = list.kinds.at(row)
+  const first = list.firstEventOf(row)
+  if (first >= end || kind === ROW_KIND.pause || kind === ROW_KIND.foldHeading) return null
+  if (kind === ROW_KIND.fold && row === list.starts.length - 1 && end === Infinity) return null
+  return { ordinal: list.stopOf(row, end), chapter: chapter.id, row: rowId(first) }
+}
+
+export function nextDetailStop(sections: Sections, cursor: number): PlaybackStop | null {
+  for (let start = Math.max(0, cursor); start < Infinity;) {
+    const section = sections.at(start)
+    if (!section) return null
+    const end = Math.min(section.end, sections.nextStart(start))
+    const list = sections.rowListOf(section)
+    // A row that is drawn whole at the cursor is passed, even if its stop lies a few records later.
+    const lastDrawnRow = list.rowAt(cursor)
+    const isFullyDrawn = lastDrawnRow >= 0 && (list.eventsOf(lastDrawnRow, end - 1).at(-1) as number) <= cursor
+    const firstCandidate = isFullyDrawn ? lastDrawnRow + 1 : Math.max(0, lastDrawnRow)
+    for (let row = firstCandidate; row < list.starts.length; row += 1) {
+      if (list.firstEventOf(row) >= end) break
+      const stop = stopAt(list, row, section, end)
+      if (stop && stop.ordinal > cursor) return stop
+    }
+    start = end
+  }
+  return null
+}
+
+export function previousDetailStop(sections: Sections, cursor: number): PlaybackStop | null {
+  for (let start = cursor - 1; start >= 0;) {
+    const section = sections.at(start)
+    if (!section) return null
+    const end = Math.min(section.end, sections.nextStart(start))
+    const list = sections.rowListOf(section)
+    for (let row = list.rowAt(start); row >= 0; row -= 1) {
+      const stop = stopAt(list, row, section, end)
+      if (stop && stop.ordinal < cursor) return stop
+    }
+    start = list.first - 1
+  }
+  return null
+}
+
+/** Maximum number of records that `launchStop` searches. */
+const MAX_SEARCHED = 100_000
+
+/** The stop at the next or previous of a launch's 12 numbered messages (steps), before the following one is sent. */
+export function launchStop(run: RunIndex, sections: Sections, cursor: number, direction: 1 | -1): LaunchStop | null {
+  const { trace } = run
+  const start = Math.min(cursor + direction, trace.count - 1)
+  for (let i = start; i >= 0 && i < trace.count && Math.abs(i - start) < MAX_SEARCHED; i += direction) {
+    const section = trace.typeOf(i) === 'delivered' && trace.stepOf(i) > 0 ? sections.at(i) : null
+    const list = section && sections.rowListOf(section)
+    if (!list?.hasOwnRow(i)) continue
+    const { last: lastEffect, sent } = effectsOf(run, i, list.options.depth)
+    const nextStepSent = sent.find((record) => trace.stepOf(record) > 0) ?? Infinity
+    const ordinal = Math.min(lastEffect, nextStepSent - 1, list.eventAfter(i) - 1)
+    if ((ordinal - cursor) * direction > 0) return { ordinal, step: trace.stepOf(i) }
+  }
+  return null
+}

@@ -1,0 +1,45 @@
+/**
+ * Builds the Follow menu, which filters the sequence diagram by one instance or app. It lists those that are launched
+ * in a section, the range of trace records on screen. An owner is an app, or a whole framework if `app` is null.
+ */
+import { once } from '#base/once.ts'
+import { frameworkName, shortTask } from '../text/names.ts'
+import { ownerKey } from '../trace/owners.ts'
+import type { Follow } from '../view.ts'
+import { followedOwner } from './followFilter.ts'
+import type { LabelContext } from './labels.ts'
+import { toInstanceId } from './participants.ts'
+import type { Section, Sections } from './sections.ts'
+import type { FollowChoice } from './types.ts'
+
+/** Maximum number of instances, and of apps, in the menu. Others can be followed from a row's menu. */
+const MAX_CHOICES = 20
+
+export function followMenuOf(
+  { run, words }: Pick<LabelContext, 'run' | 'words'>,
+  sections: Sections,
+  section: Section,
+) {
+  const { chapter, end, follow } = section
+  const shownOwner = followedOwner(run.trace, follow) ?? chapter.owner
+  const instances = once(() => sections.launchedInstances(chapter.first, end, { owner: shownOwner }))
+  const choiceOf = (value: Follow): FollowChoice => {
+    if (value.kind === 'all') return { value, label: words.t('follow.all') }
+    if (value.kind === 'app') return { value, label: value.owner.app ?? frameworkName(value.owner.framework) }
+    const id = toInstanceId(value.id)
+    const n = instances().findIndex((instance) => instance.id === id) + 1
+    return { value, label: n > 0 ? words.t('follow.instance', { n, count: instances().length }) : shortTask(id) }
+  }
+  const choices = (): readonly FollowChoice[] => {
+    const owners = sections.launchedInstances(chapter.first, end).map(({ owner }) => owner)
+    if (chapter.owner) owners.unshift(chapter.owner)
+    const distinctOwners = [...new Map(owners.map((owner) => [ownerKey(owner), owner])).values()]
+    const listedInstances = instances().slice(0, MAX_CHOICES)
+    return [
+      ...listedInstances.map(({ id }) => choiceOf({ kind: 'instance', id })),
+      ...distinctOwners.slice(0, MAX_CHOICES).map((owner) => choiceOf({ kind: 'app', owner })),
+      choiceOf({ kind: 'all' }),
+    ]
+  }
+  return { current: choiceOf(follow), choices }
+}

@@ -1,0 +1,101 @@
+/**
+ * Adds marks to a row of the Overview, the least detailed sequence diagram. A mark shows on a lane (lifeline) a state
+ * change that the row caused, such as "task staging". A row is a message with hops (arrows), or a note on one `lane`.
+ * It summarizes the trace records whose indexes are in `records`; `cursor` is the last record that the user sees.
+ */
+import { canonicalPath } from '#model/marathon/ids.ts'
+import { appOfId } from '#model/taskOwner.ts'
+import { reportedState, textsIn } from '#model/trace/messageParts.ts'
+import { RECORD } from '#model/trace/records.ts'
+import type { LaneId } from '../overview/chapter.ts'
+import { DEPTH } from './depths.ts'
+import { effectsOf, rowEventOf } from './effects.ts'
+import type { LabelContext } from './labels.ts'
+import { type TraceParticipant, GROUP_BY_ROLE } from './participants.ts'
+import { chooseStateMarks, MAJOR_RANK } from './stateMarks.ts'
+import type { DiagramRow } from './types.ts'
+
+export interface OverviewContext extends Pick<LabelContext, 'run' | 'words' | 'cursor'> {
+  /** The app that the rows are about. An offer may also launch instances of others, which are not marked. */
+  readonly app?: string | null | undefined
+  /** Records that the user or a lesson asked to see. */
+  readonly revealed: readonly number[]
+}
+
+/** Number of records read from each end of a row: one row may cover a thousand agents. */
+const SAMPLE_SIZE = 40
+
+export function overviewLane({ role, framework }: TraceParticipant): LaneId {
+  const group = GROUP_BY_ROLE[role]
+  if (group === 'scheduler') return `framework:${framework}`
+  return group === 'agent' || group === 'executor' ? `${group}s` : group
+}
+
+/** The first and the last records of a row, since a status lists its later hops after all its first ones. */
+function sampledRecords({ records }: DiagramRow): readonly number[] {
+  return records.length <= 2 * SAMPLE_SIZE
+    ? records
+    : [...records.slice(0, SAMPLE_SIZE), ...records.slice(-SAMPLE_SIZE)]
+}
+
+/** The `sent` records in the sample of a row. */
+export function sampledMessages({ run }: OverviewContext, row: DiagramRow): readonly number[] {
+  return sampledRecords(row).filter((record) => run.isSent(record))
+}
+
+/** The `state` records that a row may mark: those that a note cites, or else the effects of a message or an action. */
+function stateChangesOf({ run, cursor }: OverviewContext, row: DiagramRow): readonly number[] {
+  const { type } = run.trace
+  const isNote = row.lane !== null
+  if (isNote) {
+    const cited = sampledRecords(row).filter((record) => type[record] === RECORD.state)
+    if (cited.length > 0) return cited
+    if (!row.records.some((record) => type[record] === RECORD.action)) return []
+  }
+  // For a message, `rowEventOf` gives its arrival, or its `sent` record if it has not arrived.
+  return sampledRecords(row)
+    .map((record) => rowEventOf(run, record, DEPTH.messages))
+    .filter((event) => event <= cursor && !run.isSent(event))
+    .flatMap((event) => effectsOf(run, event, DEPTH.messages).states)
+}
+
+/** Marks the most important of `states` on each lane that the row reaches. */
+function marksOf({ run, words, app, revealed }: OverviewContext, row: DiagramRow, states: readonly number[]) {
+  const reachedLanes = row.lane ? [row.lane] : row.hops.filter(({ fate }) => fate === 'arrived').map(({ to }) => to)
+  const rowApp = row.owner?.app ?? app
+  const laneOf = (machine: TraceParticipant): LaneId | null => {
+    const lane = overviewLane(machine)
+    if (!reachedLanes.includes(lane)) return null
+    const machineApp = machine.instance && appOfId(machine.instance)
+    const isOtherApp = rowApp && machineApp && canonicalPath(machineApp) !== canonicalPath(rowApp)
+    return isOtherApp ? null : lane
+  }
+  return chooseStateMarks(run, words, states, { laneOf, minRank: MAJOR_RANK, preferred: revealed })
+}
+
+/**
+ * The master gives a task the `latestState` of an agent's update, which may be ahead of the status that the update
+ * reports: a row "starting" would be marked "task running". If all the row's updates are ahead, its label says so.
+ * If only some are, their states are not marked.
+ */
+function withStatusMarks(context: OverviewContext, row: DiagramRow, states: readonly number[]): DiagramRow {
+  const { run, words } = context
+  const status = reportedState(run.trace, row.records[0] as number)
+  const latestStateOf = (update: number) => textsIn(run.trace, update, 'latestState')[0] ?? status
+  const updates = sampledMessages(context, row).filter((sent) => run.from(sent).role === 'agent')
+  const ahead = updates.filter((update) => status !== undefined && latestStateOf(update) !== status)
+  if (ahead[0] !== undefined && ahead.length === updates.length) {
+    const gloss = words.t('latestState', { state: words.maybe(`task.${latestStateOf(ahead[0])}`, {}, '') })
+    const glossed = (name: string): string => words.t('glossed', { name, gloss })
+    const labels = { label: glossed(row.label), shortLabel: glossed(row.shortLabel) }
+    return { ...row, ...labels, marks: marksOf(context, row, states) }
+  }
+  const matchingStates = states.filter((state) => !ahead.includes(run.sentRecordOf(run.causeOf(state))))
+  return { ...row, marks: marksOf(context, row, matchingStates) }
+}
+
+export function withMarks(context: OverviewContext, row: DiagramRow): DiagramRow {
+  const states = stateChangesOf(context, row).filter((state) => state <= context.cursor)
+  if (row.shape === 'status') return withStatusMarks(context, row, states)
+  return { ...row, marks: marksOf(context, row, states) }
+}

@@ -1,0 +1,98 @@
+/**
+ * Shows the passing of time in the Overview, the least detailed sequence diagram: the order of rows, pauses between
+ * them, and delays. `row.records` and `row.stop` are indexes of trace records: those that the row summarizes, and the
+ * one at which it is complete. While its message is in flight, `stop` is Infinity and `atMs` is absent.
+ */
+import { DEPTH } from './depths.ts'
+import { causingEventOf } from './effects.ts'
+import { labelledPause } from './rows.ts'
+import { isQueued } from './statusUpdates.ts'
+import type { DiagramRow } from './types.ts'
+import { type OverviewContext, sampledMessages } from './overviewMarks.ts'
+
+/** Shorter waits are not shown, virtual ms. */
+const PAUSE_MS = 500
+
+/** How long a row's status update waited on the agent behind an unacknowledged one; 0 if it did not. */
+function queuedMsOf({ run }: OverviewContext, messages: readonly number[]): number {
+  const toAgent = messages.find((sent) => run.from(sent).role === 'execdriver')
+  const fromAgent = messages.find((sent) => run.from(sent).role === 'agent')
+  if (toAgent === undefined || fromAgent === undefined) return 0
+  const arrival = run.arrivalOrLossOf(toAgent)
+  return isQueued(run, arrival) ? run.timeOf(fromAgent) - run.timeOf(arrival) : 0
+}
+
+/** Adds a remark to the row of a lost, delayed or queued message. A delayed one is complete only when it arrives. */
+function withMishap(context: OverviewContext, row: DiagramRow): DiagramRow {
+  const { run, words, cursor } = context
+  const isStatus = row.shape === 'status'
+  if (isStatus && row.hops.some(({ fate }) => fate === 'lost')) return { ...row, remark: words.t('lost') }
+  const messages = sampledMessages(context, row)
+  const delayed = messages.findLast((sent) => run.delayMsOf(sent) > 0)
+  if (delayed !== undefined) {
+    const stop = run.hasEndedBy(delayed, cursor) ? Math.max(row.stop, run.arrivalOrLossOf(delayed)) : Infinity
+    return { ...row, stop, remark: words.t('delayed', { span: words.duration(run.delayMsOf(delayed)) }) }
+  }
+  const queuedMs = isStatus ? queuedMsOf(context, messages) : 0
+  return queuedMs >= PAUSE_MS ? { ...row, remark: words.t('queuedFor', { span: words.duration(queuedMs) }) } : row
+}
+
+const hadMishap = (row: DiagramRow): boolean => row.remark !== undefined
+
+export function withArrival(context: OverviewContext, source: DiagramRow): DiagramRow {
+  const row = withMishap(context, source)
+  return row.stop <= context.cursor ? { ...row, atMs: context.run.timeOf(row.stop) } : row
+}
+
+/** Whether a row is the note on the wait for the next allocation round, which has `/round-` in its id. */
+const isOfferWait = (row: DiagramRow): boolean => row.shape === 'note' && row.id.includes('/round-')
+
+/** Sorts rows by `stop`. The wait for an offer moves above the extra rows that come late in it, such as a REVIVE. */
+export function sortedByArrival(regularRows: readonly DiagramRow[], extraRows: readonly DiagramRow[]): DiagramRow[] {
+  const positionOf = (row: DiagramRow): number => {
+    const waitStartMs = isOfferWait(row) ? regularRows[regularRows.indexOf(row) - 1]?.atMs : undefined
+    if (waitStartMs === undefined) return row.stop
+    const lateRows = extraRows.filter(({ atMs }) => atMs !== undefined && atMs >= waitStartMs + PAUSE_MS)
+    return Math.min(row.stop, ...lateRows.map(({ stop }) => stop))
+  }
+  return [...regularRows, ...extraRows].sort((a, b) =>
+    positionOf(a) === positionOf(b) ? 0 : positionOf(a) - positionOf(b),
+  )
+}
+
+/** Inserts a pause, labelled with its duration, wherever at least `PAUSE_MS` pass between two rows. */
+export function withPauses({ run, words }: OverviewContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
+  let offerWaitEndMs = 0
+  return rows.flatMap((row, k): readonly DiagramRow[] => {
+    if (isOfferWait(row)) {
+      // This note names its duration, so it becomes the pause, and its time is not counted again.
+      offerWaitEndMs = row.atMs ?? 0
+      return [{ ...row, shape: 'pause', marks: [] }]
+    }
+    const above = rows[k - 1]
+    // Repeated rows are drawn in a frame, with no pause next to them.
+    if (above?.atMs === undefined || row.repeat || above.repeat) return [row]
+    // A pause normally ends when the row begins. After a mishap it includes the time that the message was held up.
+    const pauseEnd = hadMishap(row) ? row.stop : (row.records[0] ?? above.stop)
+    if (pauseEnd === Infinity) return [row]
+    const pauseMs = run.timeOf(pauseEnd) - Math.max(above.atMs, offerWaitEndMs)
+    if (pauseMs < PAUSE_MS) return [row]
+    return [labelledPause(`pause-${row.id}`, words.duration(Math.round(pauseMs / 100) * 100), row.stop), row]
+  })
+}
+
+/** Sets `sentAfter` on each delayed message, so that its arrow (hop) slants down from the row after which it left. */
+export function withSlopes({ run }: OverviewContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
+  return rows.map((row, k) => {
+    const [hop] = row.hops
+    const [sent] = row.records
+    const isOneFinishedArrow = hop !== undefined && row.hops.length === 1 && hop.fate !== 'sent'
+    const isDelayed = sent !== undefined && run.isSent(sent) && run.delayMsOf(sent) > 0
+    if (!isOneFinishedArrow || !isDelayed) return row
+    const causingMessage = run.sentRecordOf(causingEventOf(run, sent, DEPTH.messages))
+    const above = rows.slice(0, k)
+    const causeRow = above.findLastIndex(({ records }) => records.includes(causingMessage))
+    const lastEarlierRow = above.findLastIndex(({ atMs }) => atMs !== undefined && atMs <= run.timeOf(sent))
+    return { ...row, hops: [{ ...hop, sentAfter: causeRow >= 0 ? causeRow : lastEarlierRow }] }
+  })
+}

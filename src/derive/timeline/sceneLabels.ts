@@ -1,0 +1,192 @@
+/**
+ * Places the texts in a row of the timeline, a Gantt chart, in px. A `Box` is a drawn bar, and a `Glyph` the symbol of
+ * one or more marks (instants). Each offers several texts, longest first, of which the first that fits is drawn.
+ * Bars end at `seenMs`, the furthest time that the user has seen.
+ */
+import { greatest, pairs } from 'd3'
+import type { Owner } from '../trace/owners.ts'
+import type { Area, Band, Box, Glyph, SceneContext } from './scene.ts'
+import { shareText } from './shareLines.ts'
+import type { Bar, BarVariant, Mark, TrackRow, ShareLine, TimelineWords } from './types.ts'
+
+export interface Label {
+  readonly x: number
+  readonly y: number
+  readonly width: number
+  readonly text: string
+  /** What is behind the text: a filled bar, a dotted bar, nothing, or a pattern or line that a plate must cover. */
+  readonly background: 'solid' | 'dots' | 'pattern' | 'plain'
+  readonly owner?: Owner
+}
+
+type Extent = Pick<Area, 'x' | 'width'>
+
+interface RowShapes {
+  readonly band: Band
+  readonly boxes: readonly Box[]
+  readonly glyphs: readonly Glyph[]
+  /** The very thin boxes, which are painted over the others. */
+  readonly slivers: readonly Box[]
+}
+
+const GAP_PX = { tight: 2, normal: 4, wide: 8, afterDots: 12 }
+/** How far a label may reach beyond the plot's right edge. */
+const OVERHANG_PX = { mark: 8, newest: 16 }
+const MIN_LABELLED_PX = { bar: 16, share: 24 }
+/** An action with less room than this before the next one is named in that one's label. */
+const CLOSE_ACTIONS_PX = 16
+const TEXT_PX = { line: 16, belowMiddle: 6 }
+const MAX_NAMED_ACTIONS = 3
+
+const BACKGROUNDS: Readonly<Partial<Record<BarVariant, Label['background']>>> = {
+  serving: 'solid',
+  outage: 'solid',
+  unconfirmed: 'dots',
+  missing: 'pattern',
+  unhealthy: 'pattern',
+}
+
+function firstFittingLabel(
+  texts: readonly string[],
+  freePx: number,
+  at: Omit<Label, 'text' | 'width'>,
+  context: SceneContext,
+): Label[] {
+  const text = texts.find((one) => context.measure(one) <= freePx)
+  return text === undefined ? [] : [{ ...at, text, width: context.measure(text) }]
+}
+
+/** The widest part of a box that nothing is drawn over. */
+function freePart({ x, width }: Extent, covers: readonly Extent[]): readonly [number, number] {
+  const inside = covers.filter((it) => it.x + it.width > x && it.x < x + width).sort((a, b) => a.x - b.x)
+  const edges = [{ x, width: 0 }, ...inside, { x: x + width, width: 0 }]
+  const gaps = pairs(edges, (a, b) => [a.x + a.width, b.x] as const)
+  return greatest(gaps, ([left, right]) => right - left) as readonly [number, number]
+}
+
+function barLabels(row: TrackRow, boxes: readonly Box[], covers: readonly Extent[], context: SceneContext): Label[] {
+  const found = boxes.flatMap((box) => {
+    if (box.width < MIN_LABELLED_PX.bar) return []
+    const { variant, fromMs, toMs, level = 0, text } = box.bar
+    const { labels } = text(Math.min(toMs, context.seenMs) - fromMs)
+    // `level` is the part of the bar's height that is filled as serving; a partial fill is no even background.
+    const background = level > 0 ? 'pattern' : (BACKGROUNDS[variant] ?? 'plain')
+    const [left, right] = freePart(box, covers)
+    // On a dotted bar, indent the label so that some dots show where the bar begins.
+    const x = left + (background === 'dots' ? GAP_PX.afterDots : GAP_PX.normal)
+    return firstFittingLabel(labels, right - x - GAP_PX.tight, { x, y: box.y + box.height / 2, background }, context)
+  })
+  const sorted = found.toSorted((a, b) => a.x - b.x)
+  // A crash loop would repeat its label for every launch.
+  return row.kind === 'instance' ? sorted : sorted.filter(({ text }, k) => text !== sorted[k - 1]?.text)
+}
+
+/** The newest numbers of a workload, to the right of a bar that is still too short for them. */
+function newestLabel(bars: readonly Bar[], band: Band, labels: readonly Label[], context: SceneContext): Label[] {
+  const { axis, seenMs } = context
+  const bar = bars.find(({ toMs }) => toMs > seenMs)
+  if (!bar || seenMs < axis.window[0]) return []
+  const texts = bar.text(seenMs - bar.fromMs).labels
+  const last = greatest(labels, ({ x }) => x)
+  // Add nothing if the bar has a label already, or the previous label says the same.
+  if (last && (last.x >= axis.x(bar.fromMs) || texts.includes(last.text))) return []
+  const at = { x: axis.x(seenMs) + GAP_PX.wide, y: band.y + band.height / 2, background: 'plain' } as const
+  return firstFittingLabel(texts, axis.width + OVERHANG_PX.newest - at.x, at, context)
+}
+
+/** `Crash the master` gives `Crash the…` and `Crash…`. */
+function truncations(text: string): readonly string[] {
+  return [...text.matchAll(/ /g)].map(({ index }) => `${text.slice(0, index)}…`).reverse()
+}
+
+/** The labels of actions that share one place, longest first. */
+function actionTexts(marks: readonly Mark[], { t }: TimelineWords): readonly string[] {
+  const count = marks.length
+  if (count > MAX_NAMED_ACTIONS) return [t('actions', { count })]
+  const labels = marks.map((mark) => mark.text().labels)
+  const [long, short] = [labels.map((one) => one[0] ?? ''), labels.map((one) => one.at(-1) ?? '')]
+  if (count === 1) return [...long, ...short, ...long.flatMap(truncations)]
+  return [
+    long.join(t('mark.separator')),
+    new Set(short).size === 1 ? t('times', { what: short[0] ?? '', count }) : short.join(t('mark.separator')),
+    t('actions', { count }),
+  ]
+}
+
+/** The room to the right of a glyph, up to the next one. */
+type Slot = Pick<Glyph, 'x' | 'y' | 'mark' | 'marks'> & { readonly freePx: number }
+
+/** On a workload's bar, a failure is labelled with the failed task's version. */
+function versionLabel({ x, y, mark, freePx }: Slot, context: SceneContext): Label[] {
+  const version = mark.task?.version ?? 1
+  return version > 1 ? firstFittingLabel([`v${version}`], freePx, { x, y, background: 'pattern' }, context) : []
+}
+
+/** Why a task ended, in the gap before the row's next bar. */
+function taskEndLabel({ x, y, mark, freePx }: Slot, boxes: readonly Box[], context: SceneContext): Label[] {
+  const nextBarX = boxes.reduce((least, box) => (box.x + box.width > x ? Math.min(least, box.x) : least), Infinity)
+  return firstFittingLabel(mark.text().labels, Math.min(freePx, nextBarX - x), { x, y, background: 'plain' }, context)
+}
+
+function actionLabels(slots: readonly Slot[], context: SceneContext): Label[] {
+  const labels: Label[] = []
+  let unnamed: Mark[] = []
+  for (const { x, y, marks, freePx } of slots) {
+    unnamed = unnamed.concat(marks)
+    // The pattern behind the text may be the zigzag of a collapsed period.
+    const [label] = firstFittingLabel(
+      actionTexts(unnamed, context.words),
+      freePx,
+      { x, y, background: 'pattern' },
+      context,
+    )
+    if (label) labels.push(label)
+    if (label || freePx >= CLOSE_ACTIONS_PX) unnamed = []
+  }
+  return labels
+}
+
+function markLabels({ kind }: TrackRow, { glyphs, boxes }: RowShapes, context: SceneContext): Label[] {
+  const slots = glyphs.map((glyph, k): Slot => {
+    const x = glyph.x + glyph.width + GAP_PX.tight
+    const endX = glyphs[k + 1]?.x ?? context.axis.width + OVERHANG_PX.mark
+    return { ...glyph, x, y: glyph.y + glyph.height / 2, freePx: endX - x - GAP_PX.normal }
+  })
+  if (kind === 'workload') return slots.flatMap((slot) => versionLabel(slot, context))
+  if (kind === 'instance') return slots.flatMap((slot) => taskEndLabel(slot, boxes, context))
+  return actionLabels(slots, context)
+}
+
+/** All labels of a row with bars or marks. Those of the marks have priority. */
+export function rowLabels(row: TrackRow, shapes: RowShapes, context: SceneContext): readonly Label[] {
+  const ofMarks = markLabels(row, shapes, context)
+  const taken = ofMarks.map(({ x, width }) => ({ x, width: width + GAP_PX.normal }))
+  const labels = [...ofMarks, ...barLabels(row, shapes.boxes, [...shapes.glyphs, ...taken, ...shapes.slivers], context)]
+  if (row.kind !== 'workload' && row.kind !== 'component') return labels
+  return [...labels, ...newestLabel(row.content().bars ?? [], shapes.band, labels, context)]
+}
+
+/** Name and value on each level of a DRF share that lasts long enough, where they hide no other label. */
+export function shareLabels(
+  lines: readonly ShareLine[],
+  band: Band,
+  yOf: (share: number) => number,
+  context: SceneContext,
+): readonly Label[] {
+  const { axis, seenMs, words } = context
+  const labels: Label[] = []
+  for (const { owner, name, steps } of lines)
+    for (const [k, [fromMs, share]] of steps.entries()) {
+      const right = Math.min(axis.width, axis.x(steps[k + 1]?.[0] ?? seenMs))
+      const left = Math.max(0, axis.x(fromMs))
+      if (right - left < MIN_LABELLED_PX.share || share === 0) continue
+      const y = Math.min(yOf(share), band.y + band.height - TEXT_PX.belowMiddle)
+      const [from, to] = freePart(
+        { x: left, width: right - left },
+        labels.filter((it) => Math.abs(it.y - y) < TEXT_PX.line),
+      )
+      const [value, at] = [shareText(words, share), { x: from + GAP_PX.wide, y, background: 'pattern', owner } as const]
+      labels.push(...firstFittingLabel([`${name} ${value}`, value], to - at.x - GAP_PX.normal, at, context))
+    }
+  return labels
+}

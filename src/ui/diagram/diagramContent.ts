@@ -1,0 +1,121 @@
+/**
+ * Chooses what the sequence diagram shows: its chapters (episodes of the run, such as a launch), the rows of the open
+ * one (`body`), and the lanes (lifelines). Subjects are what a lesson points at. Ordinals and records are indexes into
+ * the trace.
+ */
+import { diagramModelOf } from '#derive/diagram/diagram.ts'
+import type { DiagramBody, DiagramModel, DiagramRow, Lane } from '#derive/diagram/types.ts'
+import type { Chapter } from '#derive/overview/chapter.ts'
+import type { ViewOptions } from '#derive/view.ts'
+import type { Highlights } from './emphasis.ts'
+import { gatheredRows } from './gatheredRows.ts'
+import { type DiagramWords, mergedLanes, overviewLanes, type Run } from './lanes.ts'
+
+export interface ContentRequest extends Run, Pick<Highlights, 'selection' | 'subjects' | 'marked'> {
+  /** The last record that is shown. */
+  readonly ordinal: number
+  readonly view: ViewOptions
+  /** The open chapter; null: none. By default that of the last subject, or else the one at `ordinal`. */
+  readonly chapter?: string | null | undefined
+  /** The other run of a comparison, so that both diagrams have the same lanes. */
+  readonly alongside?: (Run & { readonly ordinal?: number; readonly chapter?: string | null }) | undefined
+  /** For a static image: only the open chapter, with the rows up to the subjects or the newest one, and no controls. */
+  readonly still?: { readonly width: number; readonly maxRows: number } | undefined
+  /** Number of rows that fit into the view. Between subjects that are further apart, rows are left out. */
+  readonly rowsInView?: number | undefined
+  /** Whether texts leave out the causes, because an exercise asks the user to find them. */
+  readonly hidesCauses?: boolean | undefined
+}
+
+/** An image may have this many times its `maxRows` in order to show all highlighted rows. */
+const MAX_STRETCH = 3
+
+/** The rows, at the record `ordinal`, of the chapter that a record belongs to. */
+function bodyAround(model: DiagramModel, record: number, ordinal: number): DiagramBody | null {
+  const chapter = model.chapterOf(record, ordinal)
+  return chapter === null ? null : model.bodyAt(chapter, ordinal)
+}
+
+/** The diagram's model, in which the selected record and the subjects have rows even if the view leaves them out. */
+function modelOf(request: ContentRequest, words: DiagramWords): DiagramModel {
+  const { trace, scenario, ordinal, view, selection, subjects, hidesCauses } = request
+  const textOptions = hidesCauses ? { ...words, hidesCauses } : words
+  const model = diagramModelOf(trace, scenario, view, textOptions)
+  const hasRow = (record: number): boolean => (bodyAround(model, record, ordinal)?.indexOf(record) ?? -1) >= 0
+  const wanted = [...(subjects?.records ?? []), ...(typeof selection === 'number' ? [selection] : [])]
+  const missing = wanted.filter((record) => record <= ordinal && !hasRow(record))
+  if (missing.length === 0) return model
+  return diagramModelOf(trace, scenario, { ...view, revealed: [...(view.revealed ?? []), ...missing] }, textOptions)
+}
+
+function openRows(model: DiagramModel, request: ContentRequest, words: DiagramWords) {
+  const { ordinal } = request
+  const subjects = request.subjects?.records ?? []
+  const lastSubject = subjects.findLast((record) => record <= ordinal)
+  const subjectChapter = lastSubject === undefined ? null : model.chapterOf(lastSubject, ordinal)
+  const openId = request.chapter === undefined ? (subjectChapter ?? model.openAt(ordinal)) : request.chapter
+  const chapters = model.chaptersAt(ordinal)
+  if (openId === null || !chapters.some(({ id }) => id === openId)) return { chapters, openId: null, body: null }
+  // Brings the subjects' rows into one view, unless the user has opened another chapter than theirs.
+  const body = gatheredRows(model.bodyAt(openId, ordinal), {
+    records: openId === subjectChapter ? subjects : [],
+    maxRows: request.still?.maxRows ?? request.rowsInView ?? Infinity,
+    bodyOf: (record) => bodyAround(model, record, ordinal),
+    gapLabel: (count) => words.t('row.leftOut', { count }),
+  })
+  return { chapters, openId, body }
+}
+
+function lanesOf({ scenario, view }: ContentRequest, body: DiagramBody | null, words: DiagramWords): readonly Lane[] {
+  if (body && body.lanes.length > 0) return body.lanes
+  return overviewLanes(words, scenario.frameworks, view.figure === 'overview' && body ? body.slice(0, body.count) : [])
+}
+
+/** Returns the lanes to draw. In a comparison they include those of the other run, so that both sides line up. */
+function sharedLanes(request: ContentRequest, body: DiagramBody | null, openId: string | null, words: DiagramWords) {
+  const { alongside, view } = request
+  const own = lanesOf(request, body, words)
+  if (!alongside) return own
+  const ordinal = Math.min(alongside.trace.count - 1, alongside.ordinal ?? Infinity)
+  const other = { chapter: openId, ...alongside, ordinal, view }
+  const theirs = openRows(modelOf(other, words), other, words).body
+  if (!theirs) return own
+  const lanes = lanesOf(other, theirs, words)
+  return body ? mergedLanes(own, lanes) : lanes
+}
+
+/** Keeps `maxRows` rows. They end one row after the last highlighted row, or else at the newest row. */
+function cropForImage(body: DiagramBody, { subjects, marked = [] }: ContentRequest, maxRows: number): DiagramBody {
+  const highlighted = [...(subjects?.records ?? []), ...marked].map(body.indexOf).filter((index) => index >= 0)
+  const lastRow = highlighted.length > 0 ? Math.max(maxRows - 1, Math.max(...highlighted) + 1) : body.newest
+  const end = Math.min(body.count, lastRow + 1)
+  const wantedFirst = Math.min(end - maxRows, ...highlighted)
+  const first = Math.max(0, end - MAX_STRETCH * maxRows, wantedFirst)
+  // `sentAfter` is the index of the row at which a slanted arrow begins.
+  const shifted = (row: DiagramRow): DiagramRow => ({
+    ...row,
+    hops: row.hops.map((hop) => (hop.sentAfter === undefined ? hop : { ...hop, sentAfter: hop.sentAfter - first })),
+  })
+  return {
+    ...body,
+    count: end - first,
+    newest: body.newest - first,
+    slice: (from, to) => body.slice(first + from, first + to).map(shifted),
+    indexOf: (record) => body.indexOf(record) - first,
+  }
+}
+
+export function diagramContent(request: ContentRequest, words: DiagramWords) {
+  const model = modelOf(request, words)
+  const { chapters, openId, body } = openRows(model, request, words)
+  // While the causes are hidden, a fault's chapter shows its real title only when it is open.
+  const revealFault = (one: Chapter): Chapter =>
+    one.id === openId && one.kind === 'fault' ? { ...one, label: one.title, result: '' } : one
+  return {
+    model,
+    openId,
+    chapters: request.hidesCauses ? chapters.map(revealFault) : chapters,
+    body: body && request.still ? cropForImage(body, request, request.still.maxRows) : body,
+    lanes: sharedLanes(request, body, openId, words),
+  }
+}
