@@ -37,7 +37,9 @@ export function actionContextAt(moment: TraceMoment): ActionContext {
     ...clusterStatusAt(moment),
     at,
     apps: existingApps(trace, ordinal),
-    tasks: tasksAt(trace, ordinal, MAX_LISTED).filter(({ state }) => !isTerminal(state)),
+    tasks: tasksAt(trace, ordinal, Infinity)
+      .filter(({ state }) => !isTerminal(state))
+      .slice(0, MAX_LISTED),
     connected: scenario.frameworks.map(({ id }) => id).filter(isConnected),
     nextMessage: nextMessageOfMaster(moment),
     executors: executorsAt(trace, ordinal),

@@ -3,7 +3,17 @@ import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
-import { labelsText, resourcesOf, scalarMilli } from '#model/resources.ts'
+import {
+  addResources,
+  containsResources,
+  formatResources,
+  labelsText,
+  parseResources,
+  type Resources,
+  resourcesOf,
+  scalarMilli,
+  subtractResources,
+} from '#model/resources.ts'
 import { type ActionDraft, noEffectReason } from '#store/session/possible.ts'
 import { canHaveQuota } from '#derive/drf/settings.ts'
 import type { ActionContext } from './actionContext.ts'
@@ -76,16 +86,22 @@ const agentsWithUnreservedCpus: TargetFinder = (cluster) =>
     return free > 0 ? [{ agent, role, resources: `cpus:${Math.min(free, MILLI_PER_CPU) / MILLI_PER_CPU}` }] : []
   })
 
+/** What the scenario's actions have reserved and not yet unreserved, by agent, role and labels. */
 const reservations: TargetFinder = ({ scenario, at }) => {
-  const held = new Map<string, ActionTarget>()
+  const held = new Map<string, { readonly target: ActionTarget; readonly amount: Resources }>()
   for (const action of scenario.actions) {
     if (action.atMs > at || (action.do !== 'reserve' && action.do !== 'unreserve')) continue
     const { agent, role, resources, labels } = action
     const key = `${agent} ${role} ${labelsText(labels ?? {})}`
-    if (action.do === 'reserve') held.set(key, { agent, role, resources, ...(labels ? { labels } : {}) })
-    else held.delete(key)
+    const parsed = parseResources(resources)
+    const before = held.get(key)?.amount ?? []
+    const isRefused = !parsed.ok || (action.do === 'unreserve' && !containsResources(before, parsed.value))
+    if (isRefused) continue
+    const amount = (action.do === 'reserve' ? addResources : subtractResources)(before, parsed.value)
+    if (amount.length === 0) held.delete(key)
+    else held.set(key, { target: { agent, role, ...(labels ? { labels } : {}) }, amount })
   }
-  return [...held.values()]
+  return [...held.values()].map(({ target, amount }) => ({ ...target, resources: formatResources(amount) }))
 }
 
 /** The roles of the frameworks, and the roles above them. */
