@@ -32,6 +32,7 @@ export function startRun(makeWorker: () => Worker): StoryRun {
   const trace = new TraceStore()
   const ready = deferred()
   const finished = deferred()
+  const fail = (message?: string): void => [ready, finished].forEach(({ reject }) => reject(new Error(message)))
   const client = new SimClient(makeWorker, {
     onReset: (_, records, strings) => trace.truncate(records, strings),
     onChunk: (_, chunk) => trace.append(chunk),
@@ -39,8 +40,8 @@ export function startRun(makeWorker: () => Worker): StoryRun {
       if (trace.count > 0) ready.resolve()
       if (halted !== null) finished.resolve()
     },
-    onIssues: (_, issues) => finished.reject(new Error(issues.map(({ message }) => message).join('\n'))),
-    onCrash: (_, message) => finished.reject(new Error(message)),
+    onIssues: (_, issues) => fail(issues.map(({ message }) => message).join('\n')),
+    onCrash: (_, message) => fail(message),
     onRestart: () => undefined,
   })
   client.start()
