@@ -35,8 +35,11 @@ export function setAttributes(element: Element, attributes: Readonly<Record<stri
 function update(element: Element, { attributes, children, text }: SvgNode): void {
   for (const name of element.getAttributeNames()) if (!(name in attributes)) element.removeAttribute(name)
   setAttributes(element, attributes)
-  if (children.length > 0 || element.firstElementChild) renderSvgNodes(element, children)
-  else if (element.textContent !== text) element.textContent = text
+  const isLeaf = children.length === 0
+  const wasLeaf = element.firstElementChild === null
+  // Setting the text also removes the content of the other kind: old children, or an old text.
+  if (isLeaf !== wasLeaf || (isLeaf && element.textContent !== text)) element.textContent = text
+  if (!isLeaf) renderSvgNodes(element, children)
 }
 
 const keyOf = (child: SvgNode | undefined, place: number): string => child?.key || `${child?.tag} ${place}`

@@ -79,6 +79,7 @@ export function useRowEvents(handlers: RowHandlers): DOMAttributes<SVGSVGElement
     onKeyDown: (event) => onKey(event, handlers),
     onContextMenu: openMenu,
     onPointerDown: (event) => {
+      cancelPress()
       const timer = event.pointerType === 'touch' ? window.setTimeout(() => openMenu(event), LONG_PRESS_MS) : 0
       press.current = { timer, hasOpened: false }
     },
