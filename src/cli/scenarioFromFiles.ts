@@ -7,7 +7,8 @@ import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import { wordsFor } from '#content/locales/words.ts'
 import { logChapters, mainChapter } from '#derive/logs/cases.ts'
 import type { ReadFile, ReadFiles } from '#model/import/files.ts'
-import { scenarioFromFiles, type RecognisedFile } from '#model/import/gather.ts'
+import { scenarioFromFiles } from '#model/import/gather.ts'
+import type { RecognisedFile } from '#model/import/recognise.ts'
 import { Notes, notePosts } from '#model/import/note.ts'
 import { LogCollector } from '#model/logs/collector.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -39,8 +40,7 @@ function refusal({ name, found }: RecognisedFile): string {
 function printPostedLog({ name, post }: ReadFile): void {
   if (!post?.log) return
   const collector = new LogCollector()
-  const addText = collector.addFile(name)
-  addText(post.log, /* isLast */ true)
+  collector.addFile(name).end(post.log)
   const sayLogs = wordsFor('en', LOGS_TEXTS).t
   const title = mainChapter(logChapters(sayLogs, collector.report()))?.title
   printNote(`${name} also has a log${title ? ` (${title})` : ''}. \`mesoscope logs ${name}\` tells more.`)

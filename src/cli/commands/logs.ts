@@ -15,9 +15,9 @@ import { type CliContext, print } from '../io.ts'
 
 function reportJson({ files, tasks, cause, evidence, unexplained }: LogReport): unknown {
   const position = ({ line }: { readonly line: LogLine }) => ({ file: files[line.file]?.name, line: line.line })
-  const states = tasks.map(({ id, updates, last, finding }) => [
+  const states = tasks.map(({ id, updates, lastState, finding }) => [
     id,
-    { states: updates.map(({ state }) => state), last, cause: finding?.cause ?? null },
+    { states: updates.map(({ state }) => state), last: lastState, cause: finding?.cause ?? null },
   ])
   return {
     tasks: Object.fromEntries(states),
@@ -29,23 +29,28 @@ function reportJson({ files, tasks, cause, evidence, unexplained }: LogReport): 
   }
 }
 
-/** Formats a chapter (a group of launches with the same outcome) as a heading with the details of its first case. */
-function chapterText(
-  say: SayLogs,
-  report: LogReport,
-  { title, remark, isTrouble, cases: [first] }: LogChapter,
-): string {
-  const { headline, sentences } = buildLogCaption(say, report, first)
-  const task = [first.task?.app ? first.task.id : '', remark].filter((part) => part !== '').join(' ')
-  const repeatsTitle = headline.startsWith(title)
-  const details = [task, repeatsTitle ? '' : headline, ...sentences].filter((line) => line !== '')
-  const lines = isTrouble ? [title, ...details] : [headline, ...details.filter((line) => line !== headline)]
-  return lines.join('\n  ')
+/**
+ * Formats a chapter (a group of launches with the same outcome) with the details of its first launch. For a failure:
+ *
+ *     /shop: CAUSE                              the chapter's title
+ *       shop.0a1b2c3d-…                         the task, and a remark on how many are like it
+ *       The launch stopped at step 8: CAUSE.    the caption's headline, unless it only repeats the title
+ *       agent.log, line 2: “…”                  the caption's sentences
+ *
+ * Without a failure, the headline says more than the title, and takes its place.
+ */
+function chapterText(say: SayLogs, report: LogReport, { title, remark, isTrouble, cases }: LogChapter): string {
+  const { headline, sentences } = buildLogCaption(say, report, cases[0])
+  const { task } = cases[0]
+  // The heading already has the id of a task that belongs to no app.
+  const taskLine = task?.app ? `${task.id} ${remark}`.trim() : remark
+  const opening = isTrouble ? [title, taskLine, headline.startsWith(title) ? '' : headline] : [headline, taskLine]
+  return [...opening, ...sentences].filter((line) => line !== '').join('\n  ')
 }
 
 /** The report as text. The chapter with the main failure and the unexplained errors come first. */
-function reportText(say: SayLogs, read: ReadLogsResult): string {
-  const { report } = read
+function reportText(say: SayLogs, result: ReadLogsResult): string {
+  const { report } = result
   const chapters = logChapters(say, report)
   const main = report.cause === null ? undefined : mainChapter(chapters)
   const texts = chapters
@@ -56,18 +61,18 @@ function reportText(say: SayLogs, read: ReadLogsResult): string {
   const lines = [
     ...(texts.length > 0 ? texts : [say('nothing')]),
     ...logSideNotes(say, report),
-    ...readingSummary(say, read),
+    ...readingSummary(say, result),
   ]
   return lines.flatMap((text) => text.split('\n').map(escapeControls)).join('\n')
 }
 
 /** Error lines for input that is not a log, with a summary of what it contains instead. */
-function notALogError(say: SayLogs, read: ReadLogsResult, name: string): readonly string[] {
-  const errors = unexplainedSummary(say, read.report)
+function notALogError(say: SayLogs, result: ReadLogsResult, name: string): readonly string[] {
+  const errors = unexplainedSummary(say, result.report)
   return [
     say('notLog', { name }),
     ...(errors ? [errors.headline, ...errors.quotes] : []),
-    ...describePostedDocuments(say, read),
+    ...describePostedDocuments(say, result),
   ]
 }
 
@@ -77,16 +82,16 @@ async function printLogs(args: Args, context: CliContext): Promise<number> {
   const say = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), LOGS_TEXTS).t
   const progress = new Progress()
   const onProgress = (part: number): void => progress.show(() => `reading: ${Math.floor(part * 100)} %`)
-  const read = await readLogs([...openInputFiles(args.values, context)], onProgress).finally(() => progress.clear())
-  const errors = read.unreadable.map(unreadFileError)
-  const hasLog = read.report.files.some(({ isLog }) => isLog)
+  const result = await readLogs([...openInputFiles(args.values, context)], onProgress).finally(() => progress.clear())
+  const errors = result.unreadable.map(unreadFileError)
+  const hasLog = result.report.files.some(({ isLog }) => isLog)
   // An unreadable file is fatal if the user named it, but not if it was found inside a folder or an archive.
-  if (read.unreadable.some(({ isInside }) => !isInside)) throw new CliError(errors)
-  if (!hasLog) throw new CliError([...errors, ...notALogError(say, read, args.values.join(', '))])
+  if (result.unreadable.some(({ isInside }) => !isInside)) throw new CliError(errors)
+  if (!hasLog) throw new CliError([...errors, ...notALogError(say, result, args.values.join(', '))])
   for (const line of errors) printNote(line)
   // The summary's first line has the line counts, which the JSON already contains.
-  if (format === 'json') for (const line of readingSummary(say, read).slice(1)) printNote(`note: ${line}`)
-  await print(`${format === 'json' ? JSON.stringify(reportJson(read.report), null, 2) : reportText(say, read)}\n`)
+  if (format === 'json') for (const line of readingSummary(say, result).slice(1)) printNote(`note: ${line}`)
+  await print(`${format === 'json' ? JSON.stringify(reportJson(result.report), null, 2) : reportText(say, result)}\n`)
   return 0
 }
 

@@ -2,22 +2,15 @@
  * Turns the analysis of real logs (`LogReport`) into what the page and `mesoscope logs` show. A finding is a diagnosed
  * problem. A case is one task, or one finding without a task; it gets a sequence diagram and a caption. A chapter is an
  * entry in the list of results: it groups the cases of one app that have the same outcome. A step is one of the
- * numbered messages of a launch (`STEP`). `say` returns the translated text for a key.
+ * numbered messages of a launch (`STEP`): 1 to 8 lead from SUBSCRIBE to the executor, and 9 to 12 carry a status
+ * update back to the client. `say` returns the translated text for a key.
  */
 import type { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Say } from '#content/locales/words.ts'
 import { adviceFor, nextLogFor } from '#model/logs/patterns/advice.ts'
 import { findOfferShortage } from '#model/logs/quotedOffer.ts'
-import {
-  CAUSES,
-  type Finding,
-  findingRank,
-  type LoggedTask,
-  type LogLine,
-  type LogReport,
-  STEP,
-  type StepLines,
-} from '#model/logs/report.ts'
+import { CAUSES, STEP, type Step, byPriority } from '#model/logs/causes.ts'
+import type { Finding, LoggedTask, LogLine, LogReport, StepLines } from '#model/logs/report.ts'
 import type { Caption, Chapter } from '../overview/chapter.ts'
 import { quoteLogLine } from './quotes.ts'
 
@@ -29,6 +22,7 @@ export interface LogCase {
   readonly task: LoggedTask | null
   readonly finding: Finding | null
   readonly steps: StepLines
+  /** The first log line about the case. */
   readonly first: LogLine
 }
 
@@ -42,21 +36,25 @@ export function printedTime({ text }: LogLine): string {
   return (own ?? /(\d\d:\d\d:\d\d)/.exec(text))?.[1]?.replace(',', '.') ?? ''
 }
 
-/** The step at which the case's finding stopped the launch; 0 if there is no finding or it did not stop the launch. */
-export function failedLaunchStep({ finding, task }: LogCase): number {
-  const step = finding ? CAUSES[finding.cause].step : 0
-  const hasStarted = task?.updates.some(({ state }) => state === 'TASK_RUNNING' || state === 'TASK_STARTING')
-  const exitedAfterGettingTask = finding?.cause === 'executor-exited' && task?.steps[STEP.taskToExecutor]
-  return step === STEP.taskToExecutor && (hasStarted || exitedAfterGettingTask) ? 0 : step
+/** The step at which the case's finding stopped the launch; null if it has no finding, or the launch succeeded. */
+export function failedLaunchStep({ finding, task }: LogCase): Step | null {
+  if (!finding) return null
+  const { step } = CAUSES[finding.cause]
+  if (step !== STEP.taskToExecutor || !task) return step
+  // Containers and executors can also fail later. The step has succeeded if the logs show that the task arrived.
+  const hasStarted = task.updates.some(({ state }) => state === 'TASK_RUNNING' || state === 'TASK_STARTING')
+  const exitedAfterGettingTask = finding.cause === 'executor-exited' && task.steps[STEP.taskToExecutor]
+  return hasStarted || exitedAfterGettingTask ? null : step
 }
+
+const loggedSteps = (lines: StepLines): readonly number[] => Object.keys(lines).map(Number)
 
 /** The furthest step that the logs show: of the task's last status update if it has one, else of the launch. */
 function lastStep({ task, steps }: LogCase): number {
-  const update = task?.updates.find(({ state }) => state === task.last)
-  return Math.max(
-    update?.origin ?? (task ? STEP.taskToAgent : STEP.subscribe),
-    ...Object.keys(update?.steps ?? steps).map(Number),
-  )
+  const update = task?.updates.find(({ state }) => state === task.lastState)
+  if (update) return Math.max(update.firstStep, ...loggedSteps(update.steps))
+  // A task that a log names has at least been sent to its agent.
+  return Math.max(task ? STEP.taskToAgent : STEP.subscribe, ...loggedSteps(steps))
 }
 
 export function formatLogLocation(say: SayLogs, report: LogReport, { file, line }: LogLine): string {
@@ -79,7 +77,7 @@ export function buildLogCaption(say: SayLogs, report: LogReport, logCase: LogCas
   const { name, finding, task } = logCase
   if (!finding) {
     const step = lastStep(logCase)
-    const state = task?.last
+    const state = task?.lastState
     const headline = state ? say('seen.state', { name, state, step }) : say('seen.step', { name, step })
     const next = step === STEP.taskToExecutor ? 'log.sandbox' : step === STEP.taskToAgent ? 'log.agent' : 'log.marathon'
     const verdict = report.unexplained.length > 0 ? 'seen.errors' : task?.isKilled ? 'seen.killed' : 'seen.fine'
@@ -90,7 +88,7 @@ export function buildLogCaption(say: SayLogs, report: LogReport, logCase: LogCas
   // If Marathon's own log gives no reason, only the sandbox can: skip the advice and point there.
   const isInMarathon = cause === 'reason-not-logged' && report.files[line.file]?.programs.includes('scheduler')
   return {
-    headline: step > 0 ? say('stopped.at', { step, trouble }) : say('stopped.later', { name, trouble }),
+    headline: step !== null ? say('stopped.at', { step, trouble }) : say('stopped.later', { name, trouble }),
     sentences: [
       say('quote', { place: formatLogLocation(say, report, line), quote: quoteLogLine(finding) }),
       ...(isGuess ? [say('guess')] : []),
@@ -104,14 +102,15 @@ function buildChapter(say: SayLogs, cases: LogChapter['cases'], index: number): 
   const [logCase] = cases
   const { name, task, finding } = logCase
   const app = task?.app ?? finding?.app ?? null
-  const progressTitle = task?.last
-    ? say('title.state', { name, state: task.last })
+  const progressTitle = task?.lastState
+    ? say('title.state', { name, state: task.lastState })
     : say('title.step', { name, step: lastStep(logCase) })
   const title = finding ? say('title.trouble', { name, trouble: describeLogFinding(say, finding) }) : progressTitle
   const remark = cases.length > 1 ? say('alike', { count: cases.length - 1 }) : ''
   return {
     id: `log-${index}`,
     kind: 'launch',
+    // The list is shared with simulated runs. Logs have no trace records and no common clock, so these are placeholders.
     first: index,
     fromMs: 0,
     toMs: 0,
@@ -129,39 +128,49 @@ function buildChapter(say: SayLogs, cases: LogChapter['cases'], index: number): 
   }
 }
 
-/** Chapters are sorted by file and line, not by time: the clocks of different hosts cannot be compared. */
-export function logChapters(say: SayLogs, report: LogReport): readonly LogChapter[] {
+/** The cases of all tasks, grouped by app and outcome. */
+function groupTaskCases(say: SayLogs, { tasks }: LogReport): LogChapter['cases'][] {
   const groups = new Map<string, [LogCase, ...LogCase[]]>()
-  for (const task of report.tasks) {
-    const { app, id, finding, steps, first, last } = task
-    const logCase = { name: app ?? say('taskName', { id }), task, finding, steps, first }
-    const stepIfNoState = last === null && lastStep(logCase)
-    const outcomeKey = JSON.stringify([app, finding?.cause, finding && adviceFor(finding), last, stepIfNoState])
+  for (const task of tasks) {
+    const { app, id, finding, steps, firstLine, lastState } = task
+    const logCase = { name: app ?? say('taskName', { id }), task, finding, steps, first: firstLine }
+    const outcomeKey = JSON.stringify([
+      app,
+      finding?.cause,
+      finding && adviceFor(finding),
+      lastState ?? lastStep(logCase),
+    ])
     const group = groups.get(outcomeKey)
     if (group) group.push(logCase)
     else groups.set(outcomeKey, [logCase])
   }
-  const withoutTask = report.findings.map((finding): LogChapter['cases'] => {
-    const { step: failedStep, isOfCluster, isDecline } = CAUSES[finding.cause]
-    const steps = Object.fromEntries(Object.entries(report.steps).filter(([step]) => Number(step) < failedStep))
-    const isAboutCluster = failedStep === STEP.subscribe || failedStep === STEP.firstOffer || isOfCluster
-    const appOrTask = isDecline || failedStep === STEP.submitApp ? 'someApp' : 'someTask'
-    const name = finding.app ?? say(isAboutCluster ? 'cluster' : appOrTask)
-    return [{ name, task: null, finding, steps, first: finding.line }]
-  })
+  return [...groups.values()]
+}
+
+function caseWithoutTask(say: SayLogs, report: LogReport, finding: Finding): LogCase {
+  const { step: failedStep, isOfCluster, isDecline } = CAUSES[finding.cause]
+  const stepsBefore = Object.entries(report.steps).filter(([step]) => failedStep !== null && Number(step) < failedStep)
+  const appOrTask = isDecline || failedStep === STEP.submitApp ? 'someApp' : 'someTask'
+  const name = finding.app ?? say(isOfCluster ? 'cluster' : appOrTask)
+  return { name, task: null, finding, steps: Object.fromEntries(stepsBefore), first: finding.line }
+}
+
+/** Chapters are sorted by file and line, not by time: the clocks of different hosts cannot be compared. */
+export function logChapters(say: SayLogs, report: LogReport): readonly LogChapter[] {
+  const groups = groupTaskCases(say, report)
+  for (const finding of report.findings) groups.push([caseWithoutTask(say, report, finding)])
+  // Logs without tasks and findings may still show subscriptions and offers.
   const [firstStepLine] = Object.values(report.steps)
-  if (groups.size + withoutTask.length === 0 && firstStepLine)
-    withoutTask.push([{ name: say('cluster'), task: null, finding: null, steps: report.steps, first: firstStepLine }])
-  return [...groups.values(), ...withoutTask]
+  if (groups.length === 0 && firstStepLine)
+    groups.push([{ name: say('cluster'), task: null, finding: null, steps: report.steps, first: firstStepLine }])
+  return groups
     .sort(([a], [b]) => a.first.file - b.first.file || a.first.line - b.first.line)
     .map((cases, index) => buildChapter(say, cases, index))
 }
 
-/** The chapter whose finding ranks first (lowest). Of equal ones, or without findings, the last. */
+/** The chapter whose finding has the highest priority. Of equal ones, or without findings, the last. */
 export function mainChapter(chapters: readonly LogChapter[]): LogChapter | undefined {
-  const rank = ({ cases: [{ finding }] }: LogChapter): number => (finding ? findingRank(finding) : Infinity)
-  return chapters.reduce<LogChapter | undefined>(
-    (best, chapter) => (best && rank(best) < rank(chapter) ? best : chapter),
-    undefined,
-  )
+  const findings = chapters.flatMap(({ cases }) => cases[0].finding ?? [])
+  const [main = null] = findings.toReversed().sort(byPriority)
+  return chapters.findLast(({ cases }) => cases[0].finding === main)
 }

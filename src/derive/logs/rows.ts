@@ -2,7 +2,8 @@
  * Builds the sequence diagram of a task from real logs. Rows follow the numbered messages of a launch (`STEP`), not the
  * printed times, which come from different clocks. A row's `hops` are its arrows; `say` translates a text key.
  */
-import { CAUSES, FAILED_STATES, type LoggedUpdate, type LogLine, stateRank, STEP } from '#model/logs/report.ts'
+import { CAUSES, STEP, type Step } from '#model/logs/causes.ts'
+import { FAILED_STATES, type LoggedUpdate, type LogLine, stateRank, type Finding } from '#model/logs/report.ts'
 import type { OverviewArrow, LaneId, OverviewRow } from '../overview/chapter.ts'
 import { failedLaunchStep, type LogCase, printedTime, type SayLogs, describeLogFinding } from './cases.ts'
 
@@ -11,29 +12,37 @@ export interface LogRow extends OverviewRow {
 }
 
 const SCHEDULER = 'framework:scheduler'
-/** `STEP.subscribe` to `STEP.taskToExecutor`. */
-const LAUNCH_STEPS = [1, 2, 3, 4, 5, 6, 7, 8] as const
+const LAUNCH_STEPS = [
+  STEP.subscribe,
+  STEP.firstOffer,
+  STEP.decline,
+  STEP.submitApp,
+  STEP.offer,
+  STEP.accept,
+  STEP.taskToAgent,
+  STEP.taskToExecutor,
+]
 const UPDATE_STEPS = [STEP.updateToAgent, STEP.updateToMaster, STEP.updateToScheduler, STEP.updateToClient]
 
-/** The sender and the receiver of each step, in the order of `STEP`. */
-const STEP_ENDPOINTS: readonly (readonly [LaneId, LaneId])[] = [
-  [SCHEDULER, 'master'],
-  ['master', SCHEDULER],
-  [SCHEDULER, 'master'],
-  ['client', SCHEDULER],
-  ['master', SCHEDULER],
-  [SCHEDULER, 'master'],
-  ['master', 'agents'],
-  ['agents', 'executors'],
-  ['executors', 'agents'],
-  ['agents', 'master'],
-  ['master', SCHEDULER],
-  [SCHEDULER, 'client'],
-]
+/** The sender and the receiver of each step. */
+const STEP_ENDPOINTS: Readonly<Record<Step, readonly [from: LaneId, to: LaneId]>> = {
+  [STEP.subscribe]: [SCHEDULER, 'master'],
+  [STEP.firstOffer]: ['master', SCHEDULER],
+  [STEP.decline]: [SCHEDULER, 'master'],
+  [STEP.submitApp]: ['client', SCHEDULER],
+  [STEP.offer]: ['master', SCHEDULER],
+  [STEP.accept]: [SCHEDULER, 'master'],
+  [STEP.taskToAgent]: ['master', 'agents'],
+  [STEP.taskToExecutor]: ['agents', 'executors'],
+  [STEP.updateToAgent]: ['executors', 'agents'],
+  [STEP.updateToMaster]: ['agents', 'master'],
+  [STEP.updateToScheduler]: ['master', SCHEDULER],
+  [STEP.updateToClient]: [SCHEDULER, 'client'],
+}
 
 /** Returns the arrow of a step. Its fate is `unseen` if no log line shows the message. */
-function stepArrow(step: number, fate: OverviewArrow['fate']): OverviewArrow {
-  const [from, to] = STEP_ENDPOINTS[step - 1] as (typeof STEP_ENDPOINTS)[number]
+function stepArrow(step: Step, fate: OverviewArrow['fate']): OverviewArrow {
+  const [from, to] = STEP_ENDPOINTS[step]
   return { from, to, step, fate }
 }
 
@@ -50,57 +59,77 @@ function buildRow(
   return { ...empty, label, shortLabel: label, caption: { headline: text, sentences: [] }, ...parts }
 }
 
-function statusRow(say: SayLogs, { state, steps, origin, first }: LoggedUpdate): LogRow {
-  const travelledSteps = UPDATE_STEPS.filter((step) => step >= origin)
+function statusRow(say: SayLogs, { state, steps, firstStep, firstLine }: LoggedUpdate): LogRow {
+  const travelledSteps = UPDATE_STEPS.filter((step) => step >= firstStep)
   const lines = travelledSteps.flatMap((step) => steps[step] ?? [])
   const hops = travelledSteps.map((step) => stepArrow(step, steps[step] ? 'arrived' : 'unseen'))
   return buildRow(say, state, {
     id: state,
     shape: 'status',
     hops,
-    lines: lines.length > 0 ? lines : [first],
+    lines: lines.length > 0 ? lines : [firstLine],
     isTrouble: FAILED_STATES.has(state),
   })
+}
+
+type LaunchStep = (typeof LAUNCH_STEPS)[number]
+
+/** `name`: the app or task that is launched. */
+function ordinaryStepRow(say: SayLogs, name: string, step: LaunchStep, line: LogLine | undefined): LogRow {
+  return buildRow(say, say(`step.${step}`, { name }), {
+    id: `step ${step}`,
+    shape: step === STEP.decline ? 'decline' : 'message',
+    hops: [stepArrow(step, line ? 'arrived' : 'unseen')],
+    lines: line ? [line] : [],
+  })
+}
+
+/** The message of a failed step is drawn as lost, unless Marathon has sent a DECLINE in its place. */
+function failedStepRow(say: SayLogs, name: string, step: LaunchStep, { cause, line }: Finding): LogRow {
+  const parts = { id: `step ${step}`, lines: [line], isTrouble: true }
+  if (CAUSES[cause].isDecline)
+    return buildRow(say, say(`step.${STEP.decline}`), {
+      ...parts,
+      shape: 'decline',
+      hops: [stepArrow(step, 'arrived')],
+    })
+  const label = cause === 'backoff' ? say('step.waits') : say(`step.${step}`, { name })
+  return buildRow(say, label, { ...parts, shape: 'message', hops: [stepArrow(step, 'lost')] })
+}
+
+/** A note with the cause, at the sender of the failed step, or else at the agent. */
+function causeRow(say: SayLogs, finding: Finding, failedStep: Step | null): LogRow {
+  const lane = failedStep === null ? 'agents' : STEP_ENDPOINTS[failedStep][0]
+  const label = describeLogFinding(say, finding)
+  return buildRow(say, label, { id: 'cause', shape: 'note', hops: [], lane, lines: [finding.line], isTrouble: true })
+}
+
+/** The status updates, with the cause among them. */
+function outcomeRows(say: SayLogs, { task, finding }: LogCase, failedStep: Step | null): readonly LogRow[] {
+  const failedBeforeUpdates = failedStep !== null && failedStep <= STEP.taskToExecutor
+  const updates = (task?.updates ?? []).toSorted((a, b) => stateRank(a.state) - stateRank(b.state))
+  const rows = updates.map((update) => statusRow(say, update))
+  if (rows.length === 0 && !failedBeforeUpdates) {
+    const hops = UPDATE_STEPS.map((step) => stepArrow(step, 'unseen'))
+    rows.push(buildRow(say, say('step.status'), { id: 'status', shape: 'status', hops, lines: [] }))
+  }
+  if (!finding) return rows
+  const cause = causeRow(say, finding, failedStep)
+  const firstEnding = updates.findIndex(({ state }) => stateRank(state) >= stateRank('TASK_KILLING'))
+  if (firstEnding >= 0) return rows.toSpliced(firstEnding, 0, cause)
+  return failedBeforeUpdates ? [cause, ...rows] : [...rows, cause]
 }
 
 export function logRows(say: SayLogs, logCase: LogCase): readonly LogRow[] {
   const { task, finding, steps } = logCase
   const app = task?.app ?? finding?.app
   const name = app ?? task?.id ?? say('theApp')
-  const failedStep = failedLaunchStep(logCase) // 0 if no step failed
-  const failedBeforeUpdates = failedStep > 0 && failedStep <= STEP.taskToExecutor
-  const launchRows = LAUNCH_STEPS.filter((step) => failedStep === 0 || step <= failedStep).map((step) => {
-    const line = step === failedStep ? finding?.line : steps[step]
-    const failedByDecline = step === failedStep && finding && CAUSES[finding.cause].isDecline
-    const isDecline = step === STEP.decline || (step === STEP.accept && failedByDecline)
-    const hops = [stepArrow(step, step === failedStep && !isDecline ? 'lost' : line ? 'arrived' : 'unseen')]
-    const parts = { id: `step ${step}`, hops, lines: line ? [line] : [], isTrouble: step === failedStep }
-    const label = isDecline
-      ? say(`step.${STEP.decline}`)
-      : step === failedStep && finding?.cause === 'backoff'
-        ? say('step.waits')
-        : say(`step.${step}`, { name })
-    return buildRow(say, label, { ...parts, shape: isDecline ? 'decline' : 'message' })
-  })
-  const updates = (task?.updates ?? []).toSorted((a, b) => stateRank(a.state) - stateRank(b.state))
-  const statuses = updates.map((update) => statusRow(say, update))
-  if (statuses.length === 0 && !failedBeforeUpdates) {
-    const hops = UPDATE_STEPS.map((step) => stepArrow(step, 'unseen'))
-    statuses.push(buildRow(say, say('step.status'), { id: 'status', shape: 'status', hops, lines: [] }))
-  }
-  if (finding) {
-    const lane = STEP_ENDPOINTS[failedStep - 1]?.[0] ?? 'agents'
-    const causeRow = buildRow(say, describeLogFinding(say, finding), {
-      id: 'cause',
-      shape: 'note',
-      hops: [],
-      lane,
-      lines: [finding.line],
-      isTrouble: true,
-    })
-    // The cause goes before TASK_KILLING or a later state; else first if the launch itself broke; else last.
-    const firstEnding = updates.findIndex(({ state }) => stateRank(state) >= stateRank('TASK_KILLING'))
-    statuses.splice(firstEnding >= 0 ? firstEnding : failedBeforeUpdates ? 0 : statuses.length, 0, causeRow)
-  }
-  return [...launchRows, ...statuses].map((row) => ({ ...row, owner: app ? { framework: 'scheduler', app } : null }))
+  const failedStep = failedLaunchStep(logCase)
+  const launchRows = LAUNCH_STEPS.filter((step) => failedStep === null || step <= failedStep).map((step) =>
+    finding && step === failedStep
+      ? failedStepRow(say, name, step, finding)
+      : ordinaryStepRow(say, name, step, steps[step]),
+  )
+  const owner = app ? { framework: 'scheduler', app } : null
+  return [...launchRows, ...outcomeRows(say, logCase, failedStep)].map((row) => ({ ...row, owner }))
 }

@@ -3,7 +3,7 @@
  * recognises each text. Every file ends up in exactly one list of the result.
  * A post is a mail or issue with embedded documents. `isInside` marks files from a folder or an archive.
  */
-import { looksLikeLog } from '../logs/matchLine.ts'
+import { looksLikeLog } from '../logs/looksLikeLog.ts'
 import { textOfBytes } from './bytes.ts'
 import { gunzip } from './gzip.ts'
 import { type Input, type Unreadable, UnreadableFile } from './input.ts'
@@ -73,7 +73,7 @@ async function readText(name: string, text: string): Promise<readonly ReadFile[]
   const found = recogniseText(text)
   if (found.kind !== 'unknown' && found.kind !== 'notJson') return [{ name, text, found }]
   const posted = documentsInPost(text)
-  const isLog = looksLikeLog(text, posted.length > 0)
+  const isLog = looksLikeLog(text, { mayFollowDocument: posted.length > 0 })
   if (posted.length > 0) return Promise.all(posted.map((one) => readPosted(name, one, isLog ? text : null)))
   if (isLog) return [{ name, text, found: { kind: 'foreign', what: 'log' } }]
   // Only a file with a YAML name or a known top-level key is parsed as YAML.

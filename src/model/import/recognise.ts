@@ -27,6 +27,12 @@ export type Recognised =
   | { readonly kind: 'notJson'; readonly fault: string; readonly near: JsonDeviations }
   | { readonly kind: 'unknown' }
 
+export interface RecognisedFile {
+  readonly name: string
+  /** The file's kind and content. */
+  readonly found: Recognised
+}
+
 export function recogniseText(given: string): Recognised {
   const text = given.startsWith('\uFEFF') ? given.slice(1) : given
   const value = parseOrUndefined(text)

@@ -26,6 +26,6 @@ export const MASTER_LOG = [
 /** The report on files, each a line or a list of lines. */
 export function report(...files: (string | readonly string[])[]) {
   const collector = new LogCollector()
-  files.forEach((text, k) => collector.addFile(`${k}.log`)([text].flat().join('\n'), true))
+  files.forEach((text, k) => collector.addFile(`${k}.log`).end([text].flat().join('\n')))
   return collector.report()
 }

@@ -10,13 +10,15 @@
  * 3. Only that expression is run, anchored at that offset.
  */
 import { encodeText } from '#base/platform.ts'
+import { getOrAdd } from '#base/collections.ts'
 import { ERROR_PATTERNS } from './patterns/errors.ts'
 import type { LinePattern } from './patterns/pattern.ts'
 import { STEP_PATTERNS } from './patterns/steps.ts'
-import { TROUBLE_PATTERNS } from './patterns/troubles.ts'
+import { CAUSE_PATTERNS } from './patterns/causes.ts'
 import { MAX_ENTRY_LENGTH } from './report.ts'
+import { literalPrefixes } from './patterns/literalPrefixes.ts'
 
-const TABLES = { step: STEP_PATTERNS, cause: TROUBLE_PATTERNS, error: ERROR_PATTERNS }
+const TABLES = { step: STEP_PATTERNS, cause: CAUSE_PATTERNS, error: ERROR_PATTERNS }
 type Kind = keyof typeof TABLES
 
 const KEY_LENGTH = 4
@@ -24,25 +26,13 @@ const SLOT_BITS = 16
 /** Depth of the prefix tree; this many characters tell nearly all patterns apart. */
 const MAX_DEPTH = 20
 const NO_GROUPS = {}
-/** The line that was matched last, one byte for each character: these are read several times faster than a text. */
-export const LINE_BYTES = new Uint8Array(3 * MAX_ENTRY_LENGTH + KEY_LENGTH)
+/** A buffer into which `matchLine` copies its line: bytes are read several times faster than a string's characters. */
+const LINE_BYTES = new Uint8Array(3 * MAX_ENTRY_LENGTH + KEY_LENGTH)
 const LINE_VIEW = new DataView(LINE_BYTES.buffer)
 
 /** `key`: four characters as one number, the first in the highest byte. */
 const hashSlot = (key: number): number => Math.imul(key, 0x9e37_79b1) >>> (32 - SLOT_BITS)
 const packKey = (codes: readonly number[]): number => codes.reduce((key, code) => (key << 8) | code, 0)
-
-/** The fixed texts with which a pattern's matches begin: `Got (?:it|one) \d` gives "Got it " and "Got one ". */
-export function literalPrefixes(source: string): readonly string[] {
-  // Take the literal prefix, less its last character if a quantifier follows; then expand a required `(?:a|b)`.
-  const [, escaped = '', rest = ''] = /^((?:[^\\()[\]{}.*+?|^$]|\\\W)*)(.*)$/.exec(source) ?? []
-  const fixed = escaped.replace(/\\(.)/g, '$1')
-  if (/^[?*{]/.test(rest)) return [fixed.slice(0, -1)]
-  const [, choices, after] = /^\(\?:((?:[^()\\]|\\.|\(\?:[^()]*\))*)\)(?![?*{])(.*)$/.exec(rest) ?? []
-  if (choices === undefined) return [fixed]
-  const parts = choices.match(/(?:\(\?:[^()]*\)|\\.|[^|])+/g) ?? []
-  return parts.flatMap((choice) => literalPrefixes(choice + after).map((more) => fixed + more))
-}
 
 interface Candidate {
   readonly kind: Kind
@@ -64,7 +54,8 @@ interface TreeNode {
 const ROOTS = new Map<number, TreeNode>()
 /** By slot: whether a pattern may begin at these four characters, or one before them. */
 const START_FLAGS = new Uint8Array(2 ** SLOT_BITS)
-const [HERE, BEFORE] = [1, 2]
+const HERE = 0b01
+const BEFORE = 0b10
 const ANY_CODE = Array.from({ length: 128 }, (_, code) => code)
 
 function setStartFlag(codes: readonly number[], where: number): void {
@@ -78,6 +69,11 @@ function findChild(parent: TreeNode, code: number): TreeNode | null {
   return node
 }
 
+function addChild(parent: TreeNode, code: number): TreeNode {
+  parent.child = { code, child: null, sibling: parent.child, candidates: null }
+  return parent.child
+}
+
 function addPrefix(prefix: string, candidate: Candidate): void {
   const codes = Array.from(prefix.slice(0, MAX_DEPTH), (letter) => letter.charCodeAt(0))
   const first = codes.slice(0, KEY_LENGTH)
@@ -85,10 +81,8 @@ function addPrefix(prefix: string, candidate: Candidate): void {
   // Only even offsets are scanned, so also flag characters 2 to 5, for a match at an odd offset.
   const fifth = codes[KEY_LENGTH]
   for (const code of fifth === undefined ? ANY_CODE : [fifth]) setStartFlag([...first.slice(1), code], BEFORE)
-  let node: TreeNode = ROOTS.get(packKey(first)) ?? { code: 0, child: null, sibling: null, candidates: null }
-  ROOTS.set(packKey(first), node)
-  for (const code of codes)
-    node = findChild(node, code) ?? (node.child = { code, child: null, sibling: node.child, candidates: null })
+  let node = getOrAdd(ROOTS, packKey(first), () => ({ code: 0, child: null, sibling: null, candidates: null }))
+  for (const code of codes) node = findChild(node, code) ?? addChild(node, code)
   if (!node.candidates?.includes(candidate)) node.candidates = [...(node.candidates ?? []), candidate]
 }
 
@@ -98,21 +92,24 @@ for (const kind of ['step', 'cause', 'error'] as const)
     for (const prefix of literalPrefixes(rule.pattern.source)) addPrefix(prefix, candidate)
   }
 
-export interface LineMatch {
-  readonly rule: LinePattern
+export interface LineMatch<Rule = LinePattern> {
+  readonly rule: Rule
   /** `rank`: the pattern's position in its table; lower wins. `index`: the offset of the match in the line. */
   readonly rank: number
   readonly index: number
   readonly groups: Readonly<Partial<Record<string, string>>>
 }
 
-type LineMatches = Record<Kind, LineMatch | null>
+type AnyMatches = Record<Kind, LineMatch | null>
+export type LineMatches = { readonly [K in Kind]: LineMatch<(typeof TABLES)[K][number]> | null }
 
-function matchAt(text: string, index: number, before: LineMatches | null): LineMatches | null {
-  let matches = before
-  const root = ROOTS.get(LINE_VIEW.getInt32(index)) ?? null
-  for (let k = index, node: TreeNode | null = root; node; node = findChild(node, LINE_BYTES[k++] as number)) {
-    if (!node.candidates) continue
+/** Steps 2 and 3: adds the matches that begin at `index` to the best ones so far. `LINE_BYTES` must hold `text`. */
+function matchAt(text: string, index: number, bestSoFar: AnyMatches | null): AnyMatches | null {
+  let matches = bestSoFar
+  let node = ROOTS.get(LINE_VIEW.getInt32(index)) ?? null
+  for (let offset = index; node; offset += 1) {
+    node = findChild(node, LINE_BYTES[offset] as number)
+    if (!node?.candidates) continue
     for (const { kind, rank, rule } of node.candidates) {
       if ((matches?.[kind]?.rank ?? Infinity) <= rank) continue
       rule.pattern.lastIndex = index
@@ -127,7 +124,7 @@ function matchAt(text: string, index: number, before: LineMatches | null): LineM
 
 /** The first pattern of each table that matches anywhere; null if none does. */
 export function matchLine(text: string): LineMatches | null {
-  let matches: LineMatches | null = null
+  let matches: AnyMatches | null = null
   const line = text.slice(0, MAX_ENTRY_LENGTH)
   // Replace non-ASCII characters if there are any, so that byte offsets equal string offsets.
   if (encodeText(LINE_BYTES, 0, line) !== line.length) encodeText(LINE_BYTES, 0, line.replace(/[^ -~]/g, '?'))
@@ -138,37 +135,5 @@ export function matchLine(text: string): LineMatches | null {
     if (startFlags & BEFORE && k > 0) matches = matchAt(text, k - 1, matches)
     if (startFlags & HERE) matches = matchAt(text, k, matches)
   }
-  return matches
-}
-
-const STATES = 'STAGING STARTING RUNNING KILLING KILLED FINISHED FAILED LOST ERROR DROPPED GONE UNREACHABLE'
-/** The words of the patterns, without escapes such as `\d`. They help to rejoin a word that a line break has split. */
-const WORDS: ReadonlySet<string> = new Set([
-  ...STATES.split(' ').map((state) => `TASK_${state}`),
-  ...[...STEP_PATTERNS, ...TROUBLE_PATTERNS].flatMap(
-    ({ pattern: { source } }) =>
-      `${literalPrefixes(source).join(' ')} ${source}`.match(/(?<![\\\w])[A-Za-z_]{2,}/g) ?? [],
-  ),
-])
-
-export const isPatternWord = (word: string): boolean => WORDS.has(word)
-
-const MESOS_OR_MARATHON_LINE =
-  /\b(?:master|slave|sched|exec|executor|hierarchical|containerizer|fetcher)\.[ch]pp:\d+\]|\b[IWEF]\d{4,8} [\d:.]{15} +\d+ \w+\.[ch]pp:\d+\]|mesosphere\.(?:marathon|chaos)\.|akka:\/\/marathon|\d\d:\d\d:\d\d.{1,80}(?:org\.apache\.mesos\.|(?:mesos-(?:master|slave|agent)|marathon)\[\d+\]: )/
-
-/**
- * Whether a text begins with log lines of Mesos, Marathon or the kernel's OOM killer. A JSON or YAML document is no
- * log, even if it quotes such lines. `isPost`: the text is a mail or issue, in which a log may follow a document.
- */
-export function looksLikeLog(text: string, isPost = false): boolean {
-  const head = text.slice(0, 65_536)
-  const isJsonLog = /^.{0,4000}"(?:eventType|log|MESSAGE|@timestamp)"/.test(head.trimStart())
-  if (!isPost && /^\s*(?:\[\s*)?\{\s*["/}]/.test(head) && !isJsonLog) return false
-  if (MESOS_OR_MARATHON_LINE.test(head)) return true
-  if (!isPost && /^[ -]{0,20}(?:id|agents|apps): /m.test(head.slice(0, 2000)) && !head.includes('"eventType"'))
-    return false
-  return head.split('\n').some((one) => {
-    const { step, cause } = matchLine(one) ?? {}
-    return Boolean(cause ?? (step && !step.rule.confirms))
-  })
+  return matches as LineMatches | null // Each match is stored under the name of its own table.
 }

@@ -7,14 +7,14 @@ import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { LogCollector } from './collector.ts'
 import { AGENT_LOG, F, marathon, MASTER_LOG, report, status, T } from './logs.fixture.ts'
-import { looksLikeLog } from './matchLine.ts'
+import { looksLikeLog } from './looksLikeLog.ts'
 import { readLogs } from './readLogs.ts'
 
 const say = wordsFor('en', LOGS_TEXTS).t
 
 const essence = ({ tasks, cause }) => [
   cause,
-  tasks.map(({ id, updates, last }) => [id, updates.map((u) => u.state), last]),
+  tasks.map(({ id, updates, lastState }) => [id, updates.map((u) => u.state), lastState]),
 ]
 const input = (bytes, name = 'a.log') => ({
   name,
@@ -127,9 +127,9 @@ describe('logs as people have them', () => {
           )
           const text = ['```', ...lines, '```', ''].join('\n').replaceAll('\n', end)
           const collector = new LogCollector()
-          const write = collector.addFile('a')
-          for (let at = 0; at < text.length; at += size) write(text.slice(at, at + size), false)
-          write('', true)
+          const file = collector.addFile('a')
+          for (let at = 0; at < text.length; at += size) file.write(text.slice(at, at + size))
+          file.end()
           expect(essence(collector.report())).toEqual(clean)
         },
       ),

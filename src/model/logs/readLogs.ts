@@ -1,4 +1,7 @@
-/** Reads log files piece by piece: plain, gzipped or in a zip archive, in UTF-8 or UTF-16. */
+/**
+ * Reads log files piece by piece: plain, gzipped or in a zip archive, in UTF-8 or UTF-16. A small file may also be a
+ * post: a mail or an issue that mixes prose and log lines with documents, such as app definitions.
+ */
 import { type Decoder, decoderOf } from '#base/platform.ts'
 import { textOfBytes, detectUtf16 } from '../import/bytes.ts'
 import type { UnreadFile } from '../import/files.ts'
@@ -6,7 +9,7 @@ import { gunzipped } from '../import/gzip.ts'
 import { type Input, UnreadableFile } from '../import/input.ts'
 import { documentsInPost, MAX_POST } from '../import/post.ts'
 import { LogCollector } from './collector.ts'
-import { looksLikeLog } from './matchLine.ts'
+import { looksLikeLog } from './looksLikeLog.ts'
 import type { LogReport } from './report.ts'
 
 const MB = 1024 * 1024
@@ -14,6 +17,8 @@ const MB = 1024 * 1024
 export const MAX_LOGS_MB = 1024
 /** A file in a zip archive is unpacked as a whole. */
 const MAX_ZIPPED_MB = 256
+/** Number of characters from which `isLogFile` decides. */
+const HEAD_LENGTH = 32_768
 
 /** Names of the files in a folder or a bundle that may be logs of a launch. */
 const LOG_NAME =
@@ -36,11 +41,11 @@ function detectEncoding(head: Uint8Array): string {
 }
 
 /** Decodes a file, reading `size` bytes at a time. */
-async function* readTextChunks(input: Input, size: number, onBytes: (count: number) => void): AsyncGenerator<string> {
+async function* readTextChunks(input: Input, size: number, onBytes?: (count: number) => void): AsyncGenerator<string> {
   async function* stored(): AsyncGenerator<Uint8Array> {
     for await (const bytes of readChunks(input, size)) {
       yield bytes
-      onBytes(bytes.length)
+      onBytes?.(bytes.length)
     }
   }
   const [a, b] = await input.bytes(0, Math.min(2, input.size))
@@ -56,7 +61,10 @@ async function* readTextChunks(input: Input, size: number, onBytes: (count: numb
 export async function isLogFile(input: Input): Promise<boolean> {
   let head = ''
   try {
-    for await (const text of readTextChunks(input, 65_536, () => undefined)) if ((head += text).length >= 32_768) break
+    for await (const text of readTextChunks(input, 2 * HEAD_LENGTH)) {
+      head += text
+      if (head.length >= HEAD_LENGTH) break
+    }
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error
   }
@@ -68,7 +76,7 @@ export interface ReadLogsResult {
   readonly unreadable: readonly UnreadFile[]
   /** Number of files in folders and archives whose names are not those of logs. */
   readonly skipped: number
-  /** JSON or YAML documents found in posts: mails or issues that mix prose, documents and logs. */
+  /** JSON or YAML documents found in posts. */
   readonly posted: readonly { readonly file: string; readonly line: number; readonly id: string }[]
 }
 
@@ -83,70 +91,76 @@ function withUniqueNames(inputs: readonly Input[]): readonly Input[] {
   })
 }
 
-/** The files to read, with those of archives unpacked on first use. `attempt` catches and lists unreadable files. */
-async function logInputs(
-  inputs: readonly Input[],
-  attempt: (input: Input, read: () => Promise<void>) => Promise<void>,
-) {
-  const all: Input[] = []
-  const withCachedBytes = (file: Input): Input => {
-    let whole: Promise<Uint8Array> | null = null
-    const bytes: Input['bytes'] = async (from, to) => {
-      if (file.size > MAX_ZIPPED_MB * MB) throw new UnreadableFile({ why: 'tooLarge', limit: MAX_ZIPPED_MB })
-      const part = (await (whole ??= file.bytes(0, file.size))).subarray(from, to)
-      // Free the unpacked file after its last piece, but not after the two-byte check for gzip's signature.
-      if (to === file.size && to > 2) whole = null
-      return part
-    }
-    return { ...file, bytes }
+/** Unpacks a zipped file once, on first use, and not for each piece that is read. */
+function withCachedBytes(file: Input): Input {
+  let whole: Promise<Uint8Array> | null = null
+  const bytes: Input['bytes'] = async (from, to) => {
+    if (file.size > MAX_ZIPPED_MB * MB) throw new UnreadableFile({ why: 'tooLarge', limit: MAX_ZIPPED_MB })
+    whole ??= file.bytes(0, file.size)
+    const part = (await whole).subarray(from, to)
+    // Free the unpacked file after its last piece, but not after the two-byte check for gzip's signature.
+    if (to === file.size && to > 2) whole = null
+    return part
   }
-  for (const input of inputs)
-    await attempt(input, async () => {
-      const [a, b, c] = await input.bytes(0, Math.min(4, input.size))
-      const isZip = a === 0x50 && b === 0x4b && (c === 3 || c === 5) // "PK", then 5 if the archive is empty.
-      if (!isZip) all.push(input)
-      else all.push(...(await (await import('../import/archives.ts')).filesInZip(input)).map(withCachedBytes))
-    })
-  const logs = all.filter(({ isInside, name }) => !isInside || isLogName(name))
-  return { logs: withUniqueNames(logs), skipped: all.length - logs.length }
+  return { ...file, bytes }
+}
+
+/** The files in a zip archive, or else the input itself. */
+async function filesOf(input: Input): Promise<readonly Input[]> {
+  const [a, b, c] = await input.bytes(0, Math.min(4, input.size))
+  const isZip = a === 0x50 && b === 0x4b && (c === 3 || c === 5) // "PK", then 5 if the archive is empty.
+  if (!isZip) return [input]
+  const { filesInZip } = await import('../import/archives.ts')
+  return (await filesInZip(input)).map(withCachedBytes)
+}
+
+/** Feeds files to a collector, up to `MAX_LOGS_MB` in all. */
+class LimitedReader {
+  readonly collector = new LogCollector()
+  readonly posted: ReadLogsResult['posted'][number][] = []
+  private unpackedSize = 0
+
+  async read(input: Input, onBytes: (count: number) => void): Promise<void> {
+    const tooLarge = new UnreadableFile({ why: this.unpackedSize === 0 ? 'tooLarge' : 'noRoom', limit: MAX_LOGS_MB })
+    if (this.unpackedSize + input.size > MAX_LOGS_MB * MB) throw tooLarge
+    const file = this.collector.addFile(input.name)
+    const mayBePost = !input.isInside && input.size <= MAX_POST
+    let postText = ''
+    try {
+      for await (const text of readTextChunks(input, MB, onBytes)) {
+        this.unpackedSize += text.length
+        if (this.unpackedSize > MAX_LOGS_MB * MB) throw tooLarge
+        file.write(text)
+        if (mayBePost && postText.length <= MAX_POST) postText += text
+      }
+    } finally {
+      file.end()
+    }
+    for (const { line, id } of documentsInPost(postText)) this.posted.push({ file: input.name, line, id })
+  }
 }
 
 /** `onProgress`: the part of the files that was read, 0 to 1. Files past the limit are listed as unreadable. */
 export async function readLogs(inputs: readonly Input[], onProgress?: (part: number) => void): Promise<ReadLogsResult> {
-  const collector = new LogCollector()
   const unreadable: UnreadFile[] = []
-  const posted: ReadLogsResult['posted'][number][] = []
-  const attempt = async ({ name, isInside }: Input, read: () => Promise<void>): Promise<void> => {
-    try {
-      await read()
-    } catch (error) {
-      if (!(error instanceof UnreadableFile)) throw error
-      unreadable.push({ name, isInside, reason: error.reason })
-    }
+  const noteUnreadable = ({ name, isInside }: Input, error: unknown): void => {
+    if (!(error instanceof UnreadableFile)) throw error
+    unreadable.push({ name, isInside, reason: error.reason })
   }
-  const { logs, skipped } = await logInputs(inputs, attempt)
-  const total = logs.reduce((sum, { size }) => sum + size, 0)
-  let [bytesRead, bytesLeft] = [0, MAX_LOGS_MB * MB]
-  for (const input of logs)
-    await attempt(input, async () => {
-      const tooLarge = new UnreadableFile({
-        why: bytesLeft === MAX_LOGS_MB * MB ? 'tooLarge' : 'noRoom',
-        limit: MAX_LOGS_MB,
-      })
-      if (input.size > bytesLeft) throw tooLarge
-      const write = collector.addFile(input.name)
-      // A small file may be a mail or an issue, so we keep its text to look for app definitions in it.
-      let post = input.isInside || input.size > MAX_POST ? null : ''
-      try {
-        for await (const text of readTextChunks(input, MB, (count) => onProgress?.((bytesRead += count) / total))) {
-          if ((bytesLeft -= text.length) < 0) throw tooLarge
-          write(text, false)
-          if (post !== null && post.length <= MAX_POST) post += text
-        }
-      } finally {
-        write('', true)
-      }
-      for (const { line, id } of documentsInPost(post ?? '')) posted.push({ file: input.name, line, id })
-    })
-  return { report: collector.report(), unreadable, skipped, posted }
+  const files: Input[] = []
+  for (const input of inputs) {
+    const unpacked = await filesOf(input).catch((error) => noteUnreadable(input, error))
+    if (unpacked) files.push(...unpacked)
+  }
+  // A file that the user has picked is always read; one inside a folder or an archive only if it is named like a log.
+  const logs = withUniqueNames(files.filter(({ isInside, name }) => !isInside || isLogName(name)))
+  const totalBytes = logs.reduce((sum, { size }) => sum + size, 0)
+  let bytesRead = 0
+  const onBytes = (count: number): void => {
+    bytesRead += count
+    onProgress?.(bytesRead / totalBytes)
+  }
+  const reader = new LimitedReader()
+  for (const log of logs) await reader.read(log, onBytes).catch((error) => noteUnreadable(log, error))
+  return { report: reader.collector.report(), unreadable, skipped: files.length - logs.length, posted: reader.posted }
 }

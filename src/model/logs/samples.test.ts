@@ -6,7 +6,7 @@ import { logRows } from '#derive/logs/rows.ts'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { F, glog, marathon, report, T } from './logs.fixture.ts'
-import { looksLikeLog } from './matchLine.ts'
+import { looksLikeLog } from './looksLikeLog.ts'
 import { adviceFor } from './patterns/advice.ts'
 import { findOfferShortage } from './quotedOffer.ts'
 

@@ -1,5 +1,6 @@
 /** Chooses advice for a finding by the wording of its log line. Without a match, only the cause is explained. */
-import { CAUSES, type Finding, type LogCause } from '../report.ts'
+import { CAUSES, type LogCause } from '../causes.ts'
+import type { Finding } from '../report.ts'
 
 const START = ['container-start-failed'] as const
 const DOWNLOAD = ['image-pull-failed', 'fetch-failed'] as const

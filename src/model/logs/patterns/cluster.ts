@@ -1,9 +1,19 @@
-/** Log patterns for failures of masters, agents and schedulers. A row is [pattern, source file, example line]. */
-import { guessedCause, guessedCauseAfter, provenCause, type TroublePattern } from './pattern.ts'
+/**
+ * Log patterns for failures of masters, agents and schedulers.
+ *
+ * A row is [pattern, source file, example line]. Its group says how a matching line is reported:
+ * - `provenCause`: as certain, unless a later line shows recovery (recoveries.ts).
+ * - `guessedCause`: likewise, but as a guess. `guessedCauseAfter(n, …)` needs n such lines.
+ *
+ * `<SUBJECT>` captures the agent or framework that has failed. A later line then shows recovery only if it contains that
+ * subject: "Re-registered agent S1" says nothing about agent S2.
+ */
+import { guessedCause, guessedCauseAfter, provenCause, type CausePattern } from './pattern.ts'
 
 /** Each group names a cause and the program that logs it (null: unspecified). See pattern.ts for `<NAME>`. */
-export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
-  // With `subject`, only the registrar's recovery ends these, not an election: masters without a quorum lead in turn.
+export const CLUSTER_PATTERNS: readonly CausePattern[] = [
+  // These get the fixed subject "registrar", so that "Successfully recovered registrar" shows recovery, and the election
+  // of a new leader does not: masters without a quorum keep being elected and exiting.
   ...provenCause('master-exited', 'master', [
     [
       'Recovery failed: ',
@@ -85,7 +95,11 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
     ],
     ["Flag 'work_dir' is required", 'flags.hpp', "Flag 'work_dir' is required, but it was not provided"],
     ['Failed to detect a master: ', 'slave.cpp', 'Failed to detect a master: Failed to parse data of unknown label'],
-    ['egistered but got wrong id', 'slave.cpp', 'Registered but got wrong id: S2 (expected: S1). Committing suicide'],
+    [
+      '(?:Registered|registered) but got wrong id',
+      'slave.cpp',
+      'Registered but got wrong id: S2 (expected: S1). Committing suicide',
+    ],
     [
       'Failed to (?:sync checkpointed|checkpoint) resources',
       'slave.cpp',
@@ -256,7 +270,6 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
     ],
     ['KeeperErrorCode = ConnectionLoss', 'ZooKeeper’s Java client', 'KeeperErrorCode = ConnectionLoss for /marathon'],
   ]),
-  // The number is how many such lines it takes to report the cause.
   ...guessedCauseAfter(2, 'no-quorum', 'master', [
     [
       'Unable to finish the recover protocol',

@@ -1,5 +1,5 @@
 /** Patterns that mark any line as an error or a warning, and the harmless errors that healthy clusters print too. */
-import { line, type LinePattern } from './pattern.ts'
+import { linePattern, type LinePattern } from './pattern.ts'
 
 /** Month and day; newer versions of glog put the year first. */
 const GLOG_DATE = '(?:(?:01|02|03|04|05|06|07|08|09|10|11|12)(?:0|1|2|3)\\d|20(?:1|2|3)\\d{5}) \\d\\d:\\d\\d:'
@@ -28,4 +28,4 @@ export const ERROR_PATTERNS: readonly LinePattern[] = [
   'WARN(?:ING)?\\b(?!: Logging before)',
   // Before 1.0, Mesos prints the reason of an exit without a header: at most syslog's or Compose's prefix is before it.
   '(?:Failed to |Error: )(?<=(?:^|\\d\\]: |\\| )(?:Failed to |Error: ))',
-].map((source) => line(null, source))
+].map((source) => linePattern(null, source))

@@ -1,8 +1,8 @@
 /** Log patterns for failures from task validation to executor registration. Rows: [pattern, source file, example]. */
-import { guessedCause, provenCause, type TroublePattern } from './pattern.ts'
+import { guessedCause, provenCause, type CausePattern } from './pattern.ts'
 
 /** Each group names a cause and the program that logs it (null: unspecified). See pattern.ts for `<NAME>`. */
-export const LAUNCH_TROUBLES: readonly TroublePattern[] = [
+export const LAUNCH_PATTERNS: readonly CausePattern[] = [
   ...provenCause('stale-offer', null, [
     [
       'ACCEPT call used invalid offers',

@@ -1,7 +1,7 @@
 /** Log patterns for Marathon refusing an app or declining offers. A row is [pattern, source file, example line]. */
-import { guessedCause, provenCause, type TroublePattern } from './pattern.ts'
+import { guessedCause, provenCause, type CausePattern } from './pattern.ts'
 
-export const OFFER_TROUBLES: readonly TroublePattern[] = [
+export const OFFER_PATTERNS: readonly CausePattern[] = [
   ...provenCause('app-refused', 'scheduler', [
     [
       // An access log line with a 4xx status. `subject` captures the id in the path, if there is one.

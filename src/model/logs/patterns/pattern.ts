@@ -1,9 +1,10 @@
 /**
  * Types and constructors for the tables of log patterns in this folder. A pattern is searched anywhere in a line, so
  * prefixes such as syslog's do not matter. `matchLine` needs it to begin with at least four literal characters, or with
- * alternatives that each do. A trouble is a problem that a line reveals; its `cause` is the diagnosis shown to the user.
+ * alternatives that each do. A finding is a cause of failure together with the line that shows it.
  */
-import type { LogCause, Program } from '../report.ts'
+import type { LogCause } from '../causes.ts'
+import type { Program } from '../report.ts'
 import type { Recovery } from './recoveries.ts'
 
 export interface LinePattern {
@@ -11,39 +12,43 @@ export interface LinePattern {
   /** Without named groups, a match is only tested, which is faster. */
   readonly hasGroups: boolean
   readonly program: Program | null
-  /** The launch step, 1 to 12, that the line belongs to (docs/reference/launch-steps.md). */
-  readonly step?: number
-  /** The recovery that this line shows, such as `agentRegistered`. It ends earlier troubles. */
-  readonly shows?: Recovery
-  /** Whether the line tells the reason of a trouble that follows it. */
-  readonly isContext?: true
-  /** Guessed causes that this line makes more likely; without such a guess it means nothing. */
-  readonly confirms?: readonly LogCause[]
-  /** Whether someone asked for a kill, so that the process's end is no failure. */
-  readonly isKill?: true
-  /** Whether Marathon skips the kill of an unhealthy task, which can then become healthy again. */
-  readonly skipsKill?: true
-  readonly cause?: LogCause
+}
+
+/** What a line of normal operation says. A `recovery`, such as `agentRegistered`, resolves earlier findings. */
+type Meaning =
+  /** A launch or the cluster makes progress. `step`: the line's place in a launch (`STEP`). */
+  | { readonly kind: 'progress'; readonly step?: number; readonly recovery?: Recovery }
+  /** A known task has passed a health check, has ended, or had its update acknowledged. */
+  | { readonly kind: 'taskRecovery'; readonly recovery: Recovery }
+  /** Someone asked for a task's kill, so that the end of its process is no failure. */
+  | { readonly kind: 'kill'; readonly recovery?: Recovery }
+  /** Marathon skips the kill of an unhealthy task, which can then become healthy again. */
+  | { readonly kind: 'killSkipped' }
+  /** The scheduler has lost its master, which explains a later exit. */
+  | { readonly kind: 'schedulerDisconnected' }
+  /** The line makes earlier guesses of these causes more likely; without such a guess it means nothing. */
+  | { readonly kind: 'confirmation'; readonly causes: readonly LogCause[] }
+
+export type StepPattern = LinePattern & Meaning
+
+export interface CausePattern extends LinePattern {
+  readonly cause: LogCause
   /** A fixed subject, for a pattern without `<SUBJECT>`. */
   readonly subject?: string
   /** Whether the line only suggests its cause. */
   readonly isGuess?: true
-  /** Whether no later line ends this trouble, although others of its cause can be over. */
+  /** Whether the finding stays even if a later line shows recovery. */
   readonly isFinal?: true
   /** Number of matching or confirming lines from which the guess is reported: healthy clusters print fewer. */
   readonly minLines?: number
-}
-
-export interface TroublePattern extends LinePattern {
-  readonly cause: LogCause
   /** The source file that prints the line; with a version, if the last release no longer has the text. */
   readonly source: string
   readonly example: string
 }
 
 /**
- * Placeholders that a pattern may contain. The subject is the agent or framework that a trouble is about; only a line
- * that names it ends the trouble.
+ * Placeholders that a pattern may contain. The subject is the agent or framework that a finding is about; only a line
+ * that names it resolves the finding.
  */
 const PLACEHOLDERS: Readonly<Record<string, string>> = {
   '<TASK>': `'?(?<task>[^\\s',]+?)'?(?=[\\s,]|$)`,
@@ -58,11 +63,13 @@ const PLACEHOLDERS: Readonly<Record<string, string>> = {
   '<NONZERO>': `[1-9]\\d*`,
 }
 
-type PatternOptions = Omit<LinePattern, 'pattern' | 'hasGroups' | 'program' | 'cause'>
-
-export function line(program: Program | null, source: string, options: PatternOptions = {}): LinePattern {
+export function linePattern(program: Program | null, source: string): LinePattern {
   const filled = source.replace(/<[A-Z_]+>/g, (name) => PLACEHOLDERS[name] as string)
-  return { pattern: new RegExp(filled, 'y'), hasGroups: /\(\?<\w/.test(filled), program, ...options }
+  return { pattern: new RegExp(filled, 'y'), hasGroups: /\(\?<\w/.test(filled), program }
+}
+
+export function stepPattern(program: Program | null, source: string, meaning: Meaning): StepPattern {
+  return { ...linePattern(program, source), ...meaning }
 }
 
 type PatternRow = readonly [pattern: string, source: string, example: string]
@@ -72,27 +79,18 @@ export function provenCause(
   cause: LogCause,
   program: Program | null,
   rows: readonly PatternRow[],
-): readonly TroublePattern[] {
-  return rows.map(([pattern, source, example]) => ({ ...line(program, pattern), cause, source, example }))
+): readonly CausePattern[] {
+  return rows.map(([pattern, source, example]) => ({ ...linePattern(program, pattern), cause, source, example }))
 }
 
-export function guessedCause(
-  cause: LogCause,
-  program: Program | null,
-  rows: readonly PatternRow[],
-): readonly TroublePattern[] {
-  return guessedCauseAfter(1, cause, program, rows)
-}
+export const guessedCause: typeof provenCause = (...table) => guessedCauseAfter(1, ...table)
 
-/** Troubles after which the task is killed or the agent is removed. */
-export function irreversibleCause(...table: Parameters<typeof provenCause>): readonly TroublePattern[] {
+/** Like `provenCause`, for lines after which the task is killed or the agent is removed. */
+export function irreversibleCause(...table: Parameters<typeof provenCause>): readonly CausePattern[] {
   return provenCause(...table).map((row) => ({ ...row, isFinal: true }))
 }
 
 /** Patterns that only suggest their cause, which is reported after `minLines` matching or confirming lines. */
-export function guessedCauseAfter(
-  minLines: number,
-  ...table: Parameters<typeof provenCause>
-): readonly TroublePattern[] {
+export function guessedCauseAfter(minLines: number, ...table: Parameters<typeof provenCause>): readonly CausePattern[] {
   return provenCause(...table).map((row) => ({ ...row, isGuess: true, minLines }))
 }

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { glog, marathon, report } from '../logs.fixture.ts'
 import { ENDED_BY } from './recoveries.ts'
-import { TROUBLE_PATTERNS } from './troubles.ts'
+import { CAUSE_PATTERNS } from './causes.ts'
 
 /** Lines of a healthy cluster about the examples' agent S1, framework F1 and task t. */
 const HEALTHY = {
@@ -40,7 +40,7 @@ const HEALTHY = {
 
 const SUBSCRIBE = "Received SUBSCRIBE call for framework 'shop'"
 
-describe.each(TROUBLE_PATTERNS)('$cause: $example', ({ cause, example, minLines = 1, isFinal, subject }) => {
+describe.each(CAUSE_PATTERNS)('$cause: $example', ({ cause, example, minLines = 1, isFinal, subject }) => {
   const trouble = [...(cause === 'no-agents' ? [SUBSCRIBE] : []), ...Array(minLines).fill(example)]
   const causeAfter = (...lines) => report([...trouble, ...lines].map((line) => glog('main', line))).cause
   // A refusal in the master's log is not followed by lines of the refused program's own log.

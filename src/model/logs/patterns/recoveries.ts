@@ -1,6 +1,6 @@
 /** For each cause of failure, the later log events that show recovery. `Findings` then drops the finding. */
 import { pushTo } from '#base/collections.ts'
-import { LOG_CAUSES, type LogCause } from '../report.ts'
+import { LOG_CAUSES, type LogCause } from '../causes.ts'
 
 /** A sign that something works again. `steps.ts` has the log lines; a `task…` one can also come from a task status. */
 export type Recovery =

@@ -1,8 +1,18 @@
-/** Log patterns for failures of a task after its launch. A row is [pattern, source file, example line]. */
-import { irreversibleCause, guessedCause, guessedCauseAfter, provenCause, type TroublePattern } from './pattern.ts'
+/**
+ * Log patterns for failures of a task after its launch.
+ *
+ * A row is [pattern, source file, example line]. Its group says how a matching line is reported:
+ * - `provenCause`: as certain, unless a later line shows recovery (recoveries.ts).
+ * - `irreversibleCause`: as certain, whatever follows. A disconnected agent can return, but one that is marked gone cannot.
+ * - `guessedCause`: as a guess. `guessedCauseAfter(n, …)` needs n such lines.
+ *
+ * A pattern must begin with literal text, by which it is indexed. A condition on the text before that, such as the name
+ * of the source file, is therefore written as a lookbehind at the pattern's end.
+ */
+import { irreversibleCause, guessedCause, guessedCauseAfter, provenCause, type CausePattern } from './pattern.ts'
 
 /** Each group names a cause and the program that logs it (null: unspecified). See pattern.ts for `<NAME>`. */
-export const RUNNING_TROUBLES: readonly TroublePattern[] = [
+export const RUNNING_PATTERNS: readonly CausePattern[] = [
   ...provenCause('out-of-memory', null, [
     ['Memory limit exceeded', 'memory.cpp', 'Memory limit exceeded: Requested: 96MB Maximum Used: 96MB'],
     ['OOM detected for container', 'memory.cpp', 'OOM detected for container c'],
@@ -232,8 +242,8 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
   ]),
 ]
 
-/** A failed state in a line whose form and message are unknown, as other schedulers print it after a time. */
-export const FAILED_STATE: readonly TroublePattern[] = provenCause('task-failed', null, [
+/** The fallback for the logs of other schedulers: any line with a timestamp and then a failed state. */
+export const FAILED_STATE: readonly CausePattern[] = provenCause('task-failed', null, [
   [
     'TASK_(?:FAILED|LOST|ERROR|DROPPED|GONE|UNREACHABLE)(?<=\\d\\d:\\d\\d:\\d\\d.{1,400})',
     'mesos.proto',

@@ -1,112 +1,172 @@
 /**
  * Patterns for the normal log lines of Mesos 0.20 to 1.11 and Marathon 0.8 to 1.11. Each row has the program that prints
- * the line, a regular expression and what the line means: `step` is its place in a launch (`STEP` in ../report.ts), and
- * `shows` names a recovery, which ends earlier problems. pattern.ts defines the placeholders, such as `<TASK>`.
+ * the line (null: unspecified), a regular expression, and what the line means. `step` is its place in a launch, and a
+ * `recovery` resolves problems that earlier lines have shown. pattern.ts defines placeholders such as `<TASK>`.
+ *
+ * A pattern must begin with literal text, by which it is indexed. A condition on the text before that is therefore
+ * written as a lookbehind at the pattern's end.
  */
-import { line, type LinePattern } from './pattern.ts'
+import { STEP } from '../causes.ts'
+import type { Program } from '../report.ts'
+import { type StepPattern, stepPattern } from './pattern.ts'
+import type { Recovery } from './recoveries.ts'
+
+/** Without a `meaning`, the line only tells which program wrote the log, and which tasks and executors exist. */
+function progress(program: Program | null, source: string, meaning: { step?: number; recovery?: Recovery } = {}) {
+  return stepPattern(program, source, { kind: 'progress', ...meaning })
+}
 
 /** The first pattern that matches counts. */
-export const STEP_PATTERNS: readonly LinePattern[] = [
-  line('agent', 'Handling status update <UPDATE>', { step: 9 }),
-  line('agent', 'Forwarding the update <UPDATE>', { step: 10 }),
-  line('master', 'Status update <UPDATE>.{0,200}from <AGENT_WORD>', { step: 10 }),
-  line('master', 'Forwarding status update <UPDATE>', { step: 11 }),
-  line('master', "Sending status update <UPDATE>[^']{0,300}(?:'(?<message>.*))?", { step: 11 }),
-  line('scheduler', 'status update for task (?<task>\\S+?): (?<state>TASK_[A-Z_]+)(?: \\((?<message>.*))?', {
-    step: 11,
+export const STEP_PATTERNS: readonly StepPattern[] = [
+  // Status updates.
+  progress('agent', 'Handling status update <UPDATE>', { step: STEP.updateToAgent }),
+  progress('agent', 'Forwarding the update <UPDATE>', { step: STEP.updateToMaster }),
+  progress('master', 'Status update <UPDATE>.{0,200}from <AGENT_WORD>', { step: STEP.updateToMaster }),
+  progress('master', 'Forwarding status update <UPDATE>', { step: STEP.updateToScheduler }),
+  progress('master', "Sending status update <UPDATE>[^']{0,300}(?:'(?<message>.*))?", { step: STEP.updateToScheduler }),
+  progress('scheduler', 'status update for task (?<task>\\S+?): (?<state>TASK_[A-Z_]+)(?: \\((?<message>.*))?', {
+    step: STEP.updateToScheduler,
   }),
-  line('scheduler', "Received status update (?<state>TASK_[A-Z_]+) for task '(?<task>[^']+)'", { step: 11 }),
-  line('events', '"taskStatus": ?"(?<state>TASK_[A-Z_]+)"', { step: 12 }),
-  line(null, 'status update <UPDATE>'),
-  line('master', 'Launching task group \\{ (?<tasks>[^}]{1,2000}) \\} of framework', { step: 7 }),
-  line('master', 'Launching task <TASK> of framework', { step: 7 }),
-  line('agent', 'Got assigned <TASK_OR_GROUP>', { step: 7 }),
-  line('agent', 'Launching <TASK_OR_GROUP> for framework', { step: 7 }),
-  line('agent', 'Queuing <TASK_OR_GROUP> for executor <EXECUTOR>'),
-  line('agent', 'Queued <TASK_OR_GROUP> for executor <EXECUTOR>'),
-  line(
+  progress('scheduler', "Received status update (?<state>TASK_[A-Z_]+) for task '(?<task>[^']+)'", {
+    step: STEP.updateToScheduler,
+  }),
+  progress('events', '"taskStatus": ?"(?<state>TASK_[A-Z_]+)"', { step: STEP.updateToClient }),
+  progress(null, 'status update <UPDATE>'),
+
+  // A task on its way to the executor.
+  progress('master', 'Launching task group \\{ (?<tasks>[^}]{1,2000}) \\} of framework', { step: STEP.taskToAgent }),
+  progress('master', 'Launching task <TASK> of framework', { step: STEP.taskToAgent }),
+  progress('agent', 'Got assigned <TASK_OR_GROUP>', { step: STEP.taskToAgent }),
+  progress('agent', 'Launching <TASK_OR_GROUP> for framework', { step: STEP.taskToAgent }),
+  progress('agent', 'Queuing <TASK_OR_GROUP> for executor <EXECUTOR>'),
+  progress('agent', 'Queued <TASK_OR_GROUP> for executor <EXECUTOR>'),
+  progress(
     'agent',
     'Sending (?:queued task|task)(?: group containing tasks \\[ (?<tasks>[^\\]]{1,2000}) \\]| <TASK>) to executor <EXECUTOR>',
-    { step: 8 },
+    { step: STEP.taskToExecutor },
   ),
-  line('agent', 'Flushing queued task <TASK> for executor <EXECUTOR>', { step: 8 }),
-  line('executor', 'Starting task <TASK>\\s*$', { step: 8 }),
-  line('executor', '(?:Finished launching|Successfully launched) tasks \\[ (?<tasks>[^\\]]{1,2000}) \\]', { step: 8 }),
-  line('executor', 'completed in state TASK_KILLED', { isKill: true, shows: 'taskEnded' }),
-  // After "failed: ", the command is that of a health check, and the task still runs.
-  line(null, '(?:Command|Container) (?:exited with status |terminated with signal)(?<!failed: Command .{19,22})', {
-    shows: 'taskEnded',
+  progress('agent', 'Flushing queued task <TASK> for executor <EXECUTOR>', { step: STEP.taskToExecutor }),
+  progress('executor', 'Starting task <TASK>\\s*$', { step: STEP.taskToExecutor }),
+  progress('executor', '(?:Finished launching|Successfully launched) tasks \\[ (?<tasks>[^\\]]{1,2000}) \\]', {
+    step: STEP.taskToExecutor,
   }),
-  line('executor', '(?:Received killTask|Received kill for task|Killing docker task)', { isKill: true }),
-  line('executor', '(?:Sending SIGTERM to process tree|Executor asked to shutdown)', { isKill: true }),
-  line(null, '(?:Asked to kill|to kill|Processing KILL call for|Killing) task <TASK_OR_INSTANCE>', { isKill: true }),
-  line('scheduler', '(?:Send kill request for|Process kill for) <TASK_OR_INSTANCE>', { isKill: true }),
-  line('scheduler', 'Performing no kill(?<=\\[(?<task>[^\\s[\\]]+)\\] on host .{0,400})', { skipsKill: true }),
-  line('executor', "Received task health update(?:, healthy: true| for task '(?<task>[^']+)', task is healthy)", {
-    shows: 'taskHealthy',
+
+  // Exits, kills and health checks.
+  stepPattern('executor', 'completed in state TASK_KILLED', { kind: 'kill', recovery: 'taskEnded' }),
+  // But not "… failed: Command exited with status 1": that is a health check, and the task still runs.
+  stepPattern(
+    null,
+    '(?:Command|Container) (?:exited with status |terminated with signal)(?<!failed: Command (?:exited with status |terminated with signal))',
+    {
+      kind: 'taskRecovery',
+      recovery: 'taskEnded',
+    },
+  ),
+  stepPattern('executor', '(?:Received killTask|Received kill for task|Killing docker task)', { kind: 'kill' }),
+  stepPattern('executor', '(?:Sending SIGTERM to process tree|Executor asked to shutdown)', { kind: 'kill' }),
+  stepPattern(null, '(?:Asked to kill|to kill|Processing KILL call for|Killing) task <TASK_OR_INSTANCE>', {
+    kind: 'kill',
   }),
-  line(null, 'health check for task <TASK_OR_INSTANCE>. passed', { shows: 'taskHealthy' }),
-  line('scheduler', 'Received health result.{0,300}?: \\[Healthy\\(<TASK_OR_INSTANCE>', { shows: 'taskHealthy' }),
-  line('agent', 'Launching executor <EXECUTOR>'),
-  line('agent', 'Got registration for executor <EXECUTOR>'),
-  line('agent', 'Received Subscribe request for HTTP executor <EXECUTOR>'),
-  line('executor', 'Executor registered on <AGENT_WORD>'),
-  line(
+  stepPattern('scheduler', '(?:Send kill request for|Process kill for) <TASK_OR_INSTANCE>', { kind: 'kill' }),
+  // "… [TASK] on host h … Performing no kill": the task is unhealthy, but unreachable.
+  stepPattern('scheduler', 'Performing no kill(?<=\\[(?<task>[^\\s[\\]]+)\\] on host .{0,400})', {
+    kind: 'killSkipped',
+  }),
+  stepPattern(
+    'executor',
+    "Received task health update(?:, healthy: true| for task '(?<task>[^']+)', task is healthy)",
+    {
+      kind: 'taskRecovery',
+      recovery: 'taskHealthy',
+    },
+  ),
+  stepPattern(null, 'health check for task <TASK_OR_INSTANCE>. passed', {
+    kind: 'taskRecovery',
+    recovery: 'taskHealthy',
+  }),
+  stepPattern('scheduler', 'Received health result.{0,300}?: \\[Healthy\\(<TASK_OR_INSTANCE>', {
+    kind: 'taskRecovery',
+    recovery: 'taskHealthy',
+  }),
+
+  // An executor starts.
+  progress('agent', 'Launching executor <EXECUTOR>'),
+  progress('agent', 'Got registration for executor <EXECUTOR>'),
+  progress('agent', 'Received Subscribe request for HTTP executor <EXECUTOR>'),
+  progress('executor', 'Executor registered on <AGENT_WORD>'),
+
+  // A scheduler subscribes.
+  progress(
     'master',
     'Received (?:SUBSCRIBE call|subscription request|registration request|re-registration request) (?:for|from (?:scheduler|framework))',
-    { step: 1 },
+    { step: STEP.subscribe },
   ),
-  line('scheduler', '(?:Registered as \\S+ to master|Re-registered to id: )', {
-    step: 1,
-    shows: 'schedulerSubscribed',
+  progress('scheduler', '(?:Registered as \\S+ to master|Re-registered to id: )', {
+    step: STEP.subscribe,
+    recovery: 'schedulerSubscribed',
   }),
-  line('scheduler', 'Framework (?:registered|re-registered|reregistered) with', {
-    step: 1,
-    shows: 'schedulerSubscribed',
+  progress('scheduler', 'Framework (?:registered|re-registered|reregistered) with', {
+    step: STEP.subscribe,
+    recovery: 'schedulerSubscribed',
   }),
-  line('master', 'Framework \\S+ .{0,300}failed over\\s*$', { shows: 'frameworkReconnected' }),
-  line('master', '(?:Activated framework |Allowing framework )', { shows: 'frameworkReconnected' }),
-  line('scheduler', 'Disconnected \\(mesosphere\\.marathon\\.MarathonScheduler', { isContext: true }),
-  line('scheduler', 'Task launch delay for .{1,300} reset to zero', { shows: 'delayReset' }),
-  line('master', '(?:Added|Adding|Subscribing|Registering) framework \\S', { shows: 'frameworkAdded' }),
-  line('master', 'Sending (?:\\d+ )?offers ', { step: 5, shows: 'offersSent' }),
-  line('scheduler', 'Processing offer: ', { step: 5, shows: 'schedulerSubscribed' }),
-  line('master', 'Processing DECLINE call', { step: 3, shows: 'schedulerCalled' }),
-  line('scheduler', 'No match for:', { step: 3 }),
-  line('scheduler', 'Decline with default filter', { step: 3 }),
-  line('scheduler', 'POST /v2/(?:apps|pods|groups)\\S* HTTP/[\\d.]+" 20', { step: 4, shows: 'requestAccepted' }),
-  line('scheduler', '(?:POST|PUT) (?:/v2/|//)\\S{0,200}?(?:apps|pods|groups)\\S* HTTP/[\\d.]+" 20', {
-    shows: 'requestAccepted',
+  progress('master', 'Framework \\S+ .{0,300}failed over\\s*$', { recovery: 'frameworkReconnected' }),
+  progress('master', '(?:Activated framework |Allowing framework )', { recovery: 'frameworkReconnected' }),
+  stepPattern('scheduler', 'Disconnected \\(mesosphere\\.marathon\\.MarathonScheduler', {
+    kind: 'schedulerDisconnected',
   }),
-  line('scheduler', 'Computed new deployment plan', { step: 4, shows: 'requestAccepted' }),
-  line('master', 'Processing (?:ACCEPT call|reply) for offers', { step: 6, shows: 'schedulerCalled' }),
-  line('scheduler', 'Processing \\w+(?:\\(.{0,2000}\\))? for instance', { step: 6 }),
-  line('master', 'Processing (?:SUPPRESS|REVIVE) call', { shows: 'schedulerCalled' }),
-  line('master', 'Processing ACKNOWLEDGE call', { shows: 'acknowledged' }),
-  line(
+  progress('scheduler', 'Task launch delay for .{1,300} reset to zero', { recovery: 'delayReset' }),
+  progress('master', '(?:Added|Adding|Subscribing|Registering) framework \\S', { recovery: 'frameworkAdded' }),
+
+  // Offers, requests to Marathon, and calls to the master.
+  progress('master', 'Sending (?:\\d+ )?offers ', { step: STEP.offer, recovery: 'offersSent' }),
+  progress('scheduler', 'Processing offer: ', { step: STEP.offer, recovery: 'schedulerSubscribed' }),
+  progress('master', 'Processing DECLINE call', { step: STEP.decline, recovery: 'schedulerCalled' }),
+  progress('scheduler', 'No match for:', { step: STEP.decline }),
+  progress('scheduler', 'Decline with default filter', { step: STEP.decline }),
+  progress('scheduler', 'POST /v2/(?:apps|pods|groups)\\S* HTTP/[\\d.]+" 20', {
+    step: STEP.submitApp,
+    recovery: 'requestAccepted',
+  }),
+  progress('scheduler', '(?:POST|PUT) (?:/v2/|//)\\S{0,200}?(?:apps|pods|groups)\\S* HTTP/[\\d.]+" 20', {
+    recovery: 'requestAccepted',
+  }),
+  progress('scheduler', 'Computed new deployment plan', { step: STEP.submitApp, recovery: 'requestAccepted' }),
+  progress('master', 'Processing (?:ACCEPT call|reply) for offers', { step: STEP.accept, recovery: 'schedulerCalled' }),
+  progress('scheduler', 'Processing \\w+(?:\\(.{0,2000}\\))? for instance', { step: STEP.accept }),
+  progress('master', 'Processing (?:SUPPRESS|REVIVE) call', { recovery: 'schedulerCalled' }),
+  stepPattern('master', 'Processing ACKNOWLEDGE call', { kind: 'taskRecovery', recovery: 'acknowledged' }),
+  stepPattern(
     'agent',
     'status update acknowledgement(?<!(?:Ignoring|Dropping|Failed to handle) status update acknowledgement)',
-    { shows: 'acknowledged' },
+    { kind: 'taskRecovery', recovery: 'acknowledged' },
   ),
-  line('master', 'Elected as the leading master', { shows: 'masterElected' }),
-  line('master', 'The newly elected leader is master@', { shows: 'leaderFound' }),
-  line('master', 'Successfully recovered registrar', { shows: 'registryRead' }),
-  line('master', 'Successfully joined the Paxos group', { shows: 'quorumReached' }),
-  line(null, '(?:connected to ZooKeeper|ession establishment complete)', { shows: 'zookeeperConnected' }),
-  line('agent', '(?:Registered|Re-registered) with master', { shows: 'agentRegistered' }),
+
+  // Masters and agents join the cluster.
+  progress('master', 'Elected as the leading master', { recovery: 'masterElected' }),
+  progress('master', 'The newly elected leader is master@', { recovery: 'leaderFound' }),
+  progress('master', 'Successfully recovered registrar', { recovery: 'registryRead' }),
+  progress('master', 'Successfully joined the Paxos group', { recovery: 'quorumReached' }),
+  progress(null, '(?:connected to ZooKeeper|Session establishment complete|session establishment complete)', {
+    recovery: 'zookeeperConnected',
+  }),
+  progress('agent', '(?:Registered|Re-registered) with master', { recovery: 'agentRegistered' }),
   // An agent that was only disconnected is reactivated; before 1.5 the master logs only that it begins to do so.
-  line(
+  progress(
     'master',
     '(?:Registered|Re-registered|Reregistered|Reactivating re-registered|Re-registering) <AGENT_WORD> \\S',
-    { shows: 'agentAdmitted' },
+    { recovery: 'agentAdmitted' },
   ),
-  line('master', 'Received update of <AGENT_WORD> \\S', { shows: 'agentCalled' }),
-  line('agent', 'Finished recovery', { shows: 'agentRecovered' }),
-  line('events', '"eventType": ?"'),
-  line(null, '(?:Failed to shutdown socket|Shutdown failed on fd)', {
-    confirms: ['scheduler-not-registered', 'agent-not-registered'],
+  progress('master', 'Received update of <AGENT_WORD> \\S', { recovery: 'agentCalled' }),
+  progress('agent', 'Finished recovery', { recovery: 'agentRecovered' }),
+  progress('events', '"eventType": ?"'),
+
+  // Harmless alone, but they confirm an earlier guess that a registration got no answer.
+  stepPattern(null, '(?:Failed to shutdown socket|Shutdown failed on fd)', {
+    kind: 'confirmation',
+    causes: ['scheduler-not-registered', 'agent-not-registered'],
   }),
-  line('master', 'Master (?:attempted|attempting) to send message to disconnected', {
-    confirms: ['scheduler-not-registered'],
+  stepPattern(null, 'Master (?:attempted|attempting) to send message to disconnected', {
+    kind: 'confirmation',
+    causes: ['scheduler-not-registered'],
   }),
 ]

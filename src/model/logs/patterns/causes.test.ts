@@ -3,20 +3,22 @@ import { wordsFor } from '#content/locales/words.ts'
 import { buildLogCaption, logChapters } from '#derive/logs/cases.ts'
 import { expect, it } from 'vitest'
 import { glog, report } from '../logs.fixture.ts'
-import { literalPrefixes, looksLikeLog, matchLine } from '../matchLine.ts'
+import { looksLikeLog } from '../looksLikeLog.ts'
+import { matchLine } from '../matchLine.ts'
 import { adviceFor, nextLogFor } from './advice.ts'
 import { ERROR_PATTERNS } from './errors.ts'
+import { literalPrefixes } from './literalPrefixes.ts'
 import { STEP_PATTERNS } from './steps.ts'
-import { TROUBLE_PATTERNS } from './troubles.ts'
+import { CAUSE_PATTERNS } from './causes.ts'
 
 const say = wordsFor('en', LOGS_TEXTS).t
 
 it('begins every pattern with four fixed characters', () => {
-  const all = [...STEP_PATTERNS, ...TROUBLE_PATTERNS, ...ERROR_PATTERNS]
+  const all = [...STEP_PATTERNS, ...CAUSE_PATTERNS, ...ERROR_PATTERNS]
   expect(all.flatMap(({ pattern }) => literalPrefixes(pattern.source)).filter(({ length }) => length < 4)).toEqual([])
 })
 
-it.each(TROUBLE_PATTERNS)('$cause, from $source: $example', (rule) => {
+it.each(CAUSE_PATTERNS)('$cause, from $source: $example', (rule) => {
   const { cause, example, minLines = 1 } = rule
   expect(matchLine(example).cause.rule).toBe(rule)
   expect(looksLikeLog(example)).toBe(true)

@@ -1,0 +1,83 @@
+/** Merges the saved responses of Mesos masters (`/state`, `/slaves`, GET_STATE, `/roles`, …) among imported files. */
+import type { ForeignDocument, RoleDocument } from '../scenario/document.ts'
+import { parseMasterResponse } from './dump/read.ts'
+import type { DumpedAgent, DumpedCluster } from './dump/types.ts'
+import { objectAt, objectsAt, numberOf, textAt } from './dump/values.ts'
+import type { Notes } from './note.ts'
+import type { ClusterPart, RecognisedFile } from './recognise.ts'
+
+export function responsesOfKind(
+  files: readonly RecognisedFile[],
+  ...parts: readonly ClusterPart[]
+): readonly ForeignDocument[] {
+  const found = files.flatMap(({ found: one }) => (one.kind === 'cluster' ? [one] : []))
+  return parts.flatMap((part) => found.filter((one) => one.part === part).map(({ value }) => value))
+}
+
+/** The responses that describe agents or frameworks, the most complete kinds first. */
+function stateResponses(files: readonly RecognisedFile[]): readonly ForeignDocument[] {
+  const ofOperatorApi = responsesOfKind(files, 'getState')
+  const complete = ofOperatorApi.filter((response) => 'get_state' in response)
+  // GET_AGENTS, GET_FRAMEWORKS and GET_TASKS that were saved separately make one response together.
+  const partial = ofOperatorApi.filter((response) => !complete.includes(response))
+  if (partial.length > 0) complete.push(Object.assign({}, ...partial))
+  return [...responsesOfKind(files, 'state'), ...complete, ...responsesOfKind(files, 'summary', 'slaves', 'frameworks')]
+}
+
+/**
+ * The response with the most agents takes precedence, because masters that are not leading know none; others fill in
+ * missing data. A file with further agents gets a note, since those are left out.
+ */
+export function clusterIn(files: readonly RecognisedFile[], notes: Notes): DumpedCluster | null {
+  const byResponse = new Map(stateResponses(files).map((response) => [response, parseMasterResponse(response)]))
+  const [primary, ...others] = [...byResponse.values()].sort(
+    (a, b) => b.agents.length - a.agents.length || countTasks(b) - countTasks(a),
+  )
+  if (!primary) return null
+  const known = new Set(primary.agents.map(({ id }) => id))
+  for (const { name, found } of files) {
+    const cluster = found.kind === 'cluster' ? byResponse.get(found.value) : undefined
+    if (cluster?.agents.some(({ id }) => !known.has(id))) notes.add('otherAgents', name)
+  }
+  return others.reduce(mergeClusters, primary)
+}
+
+function countTasks({ frameworks }: DumpedCluster): number {
+  return frameworks.reduce((sum, { tasks }) => sum + tasks.length, 0)
+}
+
+function mergeClusters(primary: DumpedCluster, other: DumpedCluster): DumpedCluster {
+  const known = new Map(other.agents.map((agent) => [agent.id, agent]))
+  const agents = primary.agents.map((agent): DumpedAgent => {
+    const sameAgent = known.get(agent.id)
+    return sameAgent && agent.reserved.length === 0 && sameAgent.reserved.length > 0
+      ? { ...agent, total: sameAgent.total, reserved: sameAgent.reserved }
+      : agent
+  })
+  const frameworks = countTasks(primary) === 0 && countTasks(other) > 0 ? other.frameworks : primary.frameworks
+  return {
+    ...primary,
+    agents: agents.length === 0 ? other.agents : agents,
+    frameworks: frameworks.length === 0 ? other.frameworks : frameworks,
+    flags: { ...other.flags, ...primary.flags },
+    domain: primary.domain ?? other.domain,
+  }
+}
+
+/** Weights and quotas from `GET /roles`. */
+export function rolesIn(responses: readonly ForeignDocument[]): Readonly<Record<string, RoleDocument>> {
+  const roles: Record<string, RoleDocument> = {}
+  for (const role of responses.flatMap((response) => objectsAt(response, 'roles'))) {
+    const weight = Number(role['weight'] ?? 1)
+    const [guarantees, limits] = ['guarantee', 'limit'].map((key) => quantities(objectAt(role['quota'], key)))
+    const quota = guarantees || limits ? { quota: { guarantees: guarantees ?? '', limits: limits ?? '' } } : {}
+    if (weight !== 1 || 'quota' in quota)
+      roles[textAt(role, 'name')] = { ...(weight === 1 ? {} : { weight }), ...quota }
+  }
+  return roles
+}
+
+function quantities(amounts: Readonly<Record<string, unknown>>): string {
+  const entries = Object.entries(amounts).filter(([, amount]) => numberOf(amount) !== null)
+  return entries.map(([name, amount]) => `${name}:${String(amount)}`).join(';')
+}

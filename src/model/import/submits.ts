@@ -1,0 +1,101 @@
+/** Turns imported apps, groups and pods into submits: the requests that post them to a scenario's Marathon. */
+import { isPlainObject } from '#base/json.ts'
+import { canonicalPath } from '../marathon/ids.ts'
+import { isPodDocument, podRequest } from '../marathon/podDocument.ts'
+import type { Action, ForeignDocument, ScenarioDocument } from '../scenario/document.ts'
+import { appsInGroup, withoutStatusFields, podsInGroup } from './apps.ts'
+import { objectsAt, textAt } from './dump/values.ts'
+import type { Notes } from './note.ts'
+import type { Recognised, RecognisedFile } from './recognise.ts'
+
+/** Time at which the first imported app is submitted: Marathon is registered and has received offers by then. */
+const FIRST_SUBMIT_MS = 3000
+const BETWEEN_SUBMITS_MS = 10
+/** Many apps follow each other faster, so that all are submitted well before a run's default end. */
+const ALL_SUBMITS_MS = 15_000
+/** Source: MarathonConf.scala, max_running_deployments. */
+const DEFAULT_MAX_DEPLOYMENTS = 100
+/** Marathon's 100 launch tokens would not launch many more apps within a run's default minute. */
+const MAX_WITH_DEFAULT_TOKENS = 1000
+
+export type Submit =
+  | ReturnType<typeof podRequest>
+  | { readonly do: 'submitApp'; readonly app: ForeignDocument }
+  | { readonly do: 'submitGroup'; readonly group: ForeignDocument }
+
+/** The apps or the pod that a request submits. */
+export function appsOfSubmit(submit: Submit): readonly ForeignDocument[] {
+  if (submit.do === 'request') return [submit.body]
+  return submit.do === 'submitApp' ? [submit.app] : appsInGroup(submit.group)
+}
+
+/** The pods of a group, or of a file of pods, which is recognised as a `foreign` format with `pods`. */
+export function podsOf(found: Recognised): readonly ForeignDocument[] {
+  const pods = found.kind === 'group' ? podsInGroup(found.group) : found.kind === 'foreign' ? found.pods : []
+  return pods?.map(withoutStatusFields) ?? []
+}
+
+export function submitOf(document: ForeignDocument): Submit {
+  return isPodDocument(document) ? podRequest(document) : { do: 'submitApp', app: document }
+}
+
+/** Requests to Marathon that submit the imported apps, groups and pods, in the order of the documents. */
+export function submitsOf(files: readonly RecognisedFile[], notes: Notes): readonly Submit[] {
+  return files.flatMap(({ name, found }): readonly Submit[] => {
+    if (found.kind === 'apps' && found.apps.length === 0) notes.add('noApps', name)
+    if (found.kind === 'apps') return found.apps.map((app) => ({ do: 'submitApp', app: withoutStatusFields(app) }))
+    // Marathon ignores the pods in a group's document, so each gets a request of its own.
+    const pods = podsOf(found).map(submitOf)
+    return found.kind === 'group' ? [...groupSubmits(groupWithoutStatusFields(found.group)), ...pods] : pods
+  })
+}
+
+/**
+ * Requests for a group. The root group always exists and cannot be submitted, so its members are submitted
+ * separately.
+ */
+export function groupSubmits(group: ForeignDocument): readonly Submit[] {
+  const id = canonicalPath(textAt(group, 'id') || '/')
+  if (id !== '/') return [{ do: 'submitGroup', group }]
+  const groups = objectsAt(group, 'groups').map((inner): Submit => ({ do: 'submitGroup', group: inner }))
+  return [...groups, ...objectsAt(group, 'apps').map((app): Submit => ({ do: 'submitApp', app }))]
+}
+
+export function groupWithoutStatusFields(group: ForeignDocument): ForeignDocument {
+  const { version: _version, pods: _pods, ...rest } = group
+  const apps = Array.isArray(group['apps'])
+    ? { apps: group['apps'].filter(isPlainObject).map(withoutStatusFields) }
+    : {}
+  const groups = Array.isArray(group['groups'])
+    ? { groups: group['groups'].filter(isPlainObject).map(groupWithoutStatusFields) }
+    : {}
+  return { ...rest, ...apps, ...groups }
+}
+
+/**
+ * Raises a Marathon's limit of running deployments if the scenario's submits could exceed it. Waiting between submits
+ * would not do: the deployment of an app that finds no room never ends.
+ */
+export function withCapacityForDeployments(document: ScenarioDocument, id: string): ScenarioDocument {
+  const needed = (document.actions ?? []).filter((action) => action['framework'] === id).length
+  const frameworks = document.frameworks.map((framework) => {
+    if (framework.kind !== 'marathon' || framework.id !== id) return framework
+    const limit = framework.flags?.maxRunningDeployments ?? DEFAULT_MAX_DEPLOYMENTS
+    if (needed <= limit) return framework
+    // With room for the user's own changes afterwards.
+    const maxRunningDeployments = needed + DEFAULT_MAX_DEPLOYMENTS
+    const tokens = needed > MAX_WITH_DEFAULT_TOKENS ? { launchTokens: needed } : {}
+    return { ...framework, flags: { ...tokens, ...framework.flags, maxRunningDeployments } }
+  })
+  return frameworks.every((one, i) => one === document.frameworks[i]) ? document : { ...document, frameworks }
+}
+
+/** Adds the submits to the scenario, shortly one after the other, to the first Marathon. */
+export function withSubmits(document: ScenarioDocument, submits: readonly Submit[]): ScenarioDocument {
+  const framework = document.frameworks.find(({ kind }) => kind === 'marathon')?.id ?? 'marathon'
+  const gapMs = Math.min(BETWEEN_SUBMITS_MS, ALL_SUBMITS_MS / submits.length)
+  const actions = submits.map(
+    (submit, n) => ({ atMs: FIRST_SUBMIT_MS + Math.floor(n * gapMs), framework, ...submit }) as unknown as Action,
+  )
+  return withCapacityForDeployments({ ...document, actions: [...(document.actions ?? []), ...actions] }, framework)
+}

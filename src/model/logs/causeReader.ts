@@ -1,0 +1,149 @@
+/**
+ * Turns the lines of one log file that state a cause of failure, such as "Memory limit exceeded", into findings: it
+ * works out which tasks and which app each line is about. `StepReader` knows what the file's normal lines have said.
+ */
+import { canResultFromKill, CAUSES, STEP } from './causes.ts'
+import type { LineMatch } from './matchLine.ts'
+import { quotesOffer, findOfferShortage } from './quotedOffer.ts'
+import {
+  copyOutOfChunk,
+  FAILED_STATES,
+  type Finding,
+  type LoggedTask,
+  MAX_ENTRY_LENGTH,
+  type LogEntry,
+  appOfMarathonId,
+} from './report.ts'
+import type { SharedState, StepReader } from './stepReader.ts'
+import { idNamedBy } from './taskTable.ts'
+import type { CausePattern } from './patterns/pattern.ts'
+
+/** The master prints at most this many lines about a subscription and its first offers. */
+const SUBSCRIPTION_LINES = 12
+/** Matches the rest of a status line that has no message. */
+const NO_MESSAGE = /^(?:Reconciliation: Latest task state)?(?:, healthy: \w*)?(?:[)']|\s*$)/
+/** A line of a printed protocol buffer, after any prefix. */
+const OFFER_LINE = /(?:[{}]|(?:^|\s)[a-z_]+: (?:".*"|[\w.]+))\s*$/
+
+/** A log entry that matches the pattern of a cause. */
+interface CauseEntry {
+  readonly match: LineMatch<CausePattern>
+  readonly entry: LogEntry
+  /** If the entry is also a normal line, such as a status update: its tasks, and the state that it reports. */
+  readonly tasks: readonly LoggedTask[]
+  readonly state: string | undefined
+}
+
+/** Marathon kills a task after its last allowed health check failure, or if its launch is overdue ("Should kill"). */
+function announcesKill({ cause, isFinal, line, offset }: Finding): boolean {
+  return (cause === 'health-check-failed' && isFinal === true) || line.text.startsWith('Should kill', offset)
+}
+
+export class CauseReader {
+  /** Old versions of Marathon print a declined offer in the lines after the decline. They are collected here. */
+  private pendingDecline: { readonly decline: CauseEntry; offerText: string } | null = null
+  /** For patterns with `minLines`: the number of matching lines so far, by pattern and task. */
+  private readonly matchCounts = new Map<string, number>()
+  private readonly shared: SharedState
+  private readonly stepReader: StepReader
+
+  constructor(shared: SharedState, stepReader: StepReader) {
+    this.shared = shared
+    this.stepReader = stepReader
+  }
+
+  read(causeEntry: CauseEntry): void {
+    const { match, entry } = causeEntry
+    const offerFollows = match.rule.cause === 'insufficient-resources' && quotesOffer(entry.text)
+    if (offerFollows) this.pendingDecline = { decline: causeEntry, offerText: entry.text }
+    else this.addFinding(causeEntry)
+  }
+
+  /** Reads a status update with a failed state, whose message matches no known cause. */
+  readFailedStatus(task: LoggedTask, state: string, message: string, { text, toLine }: LogEntry): void {
+    const hasMessage = !NO_MESSAGE.test(message)
+    const offset = hasMessage ? text.lastIndexOf(message) : text.indexOf(state)
+    this.shared.findings.addFailure(task, state, { line: toLine(), offset, hasMessage })
+  }
+
+  /** Collects a line of a declined offer. Returns false if the line belongs to none. */
+  continueOffer(text: string): boolean {
+    const pending = this.pendingDecline
+    if (!pending || pending.offerText.length >= MAX_ENTRY_LENGTH || !OFFER_LINE.test(text)) return false
+    pending.offerText += `\n${text}`
+    return true
+  }
+
+  /** Reports the pending decline. If the offer's amounts show a shortage, the cause is no longer a guess. */
+  endOffer(): void {
+    if (!this.pendingDecline) return
+    const { decline, offerText } = this.pendingDecline
+    this.pendingDecline = null
+    this.addFinding(decline, findOfferShortage(offerText) ? { isGuess: false, context: copyOutOfChunk(offerText) } : {})
+  }
+
+  private addFinding(causeEntry: CauseEntry, overrides?: Partial<Finding>): void {
+    const { match, entry } = causeEntry
+    const { rule, groups } = match
+    const { findings } = this.shared
+    const { disconnectedLine } = this.stepReader
+    const { id, tasks } = this.findTasks(causeEntry)
+    const finding: Finding = {
+      cause: rule.cause,
+      isGuess: rule.isGuess === true,
+      isFinal: rule.isFinal === true,
+      app: groups['app'] ? copyOutOfChunk(groups['app']) : (tasks[0]?.app ?? appOfMarathonId(id ?? '')),
+      offset: match.index,
+      line: entry.toLine(),
+      ...(disconnectedLine && { context: disconnectedLine }),
+      ...overrides,
+    }
+    if (canResultFromKill(finding) && this.isDeliberateEnd(causeEntry, tasks)) return
+    findings.hasResentUpdate ||= rule.cause === 'update-unacknowledged'
+    for (const task of tasks) {
+      if (this.countTowardsMinLines(match, task)) findings.addToTask(task, finding)
+      task.isKilled ||= announcesKill(finding)
+    }
+    if (tasks.length > 0) return
+    const subject = rule.subject ?? groups['subject'] ?? id
+    findings.addUnattributed(
+      this.reclassifyEarlyDisconnect(finding),
+      subject ? copyOutOfChunk(subject) : null,
+      rule.minLines,
+    )
+  }
+
+  /** The known tasks that an entry is about, and the id in its text by which they were looked up. */
+  private findTasks({ match, entry, tasks }: CauseEntry): { id?: string; tasks: readonly LoggedTask[] } {
+    const { cause } = match.rule
+    // `task-failed` matches lines of unknown schedulers, in which we cannot tell what is an id.
+    if (tasks.length > 0 || cause === 'task-failed') return { tasks }
+    const id = idNamedBy(entry.text, match.groups)
+    if (id !== undefined) return { id, tasks: this.shared.tasks.resolve(id) }
+    return { tasks: CAUSES[cause].isInSandbox ? this.stepReader.sandboxTasks : [] }
+  }
+
+  /** A process that ends because someone asked for its kill has not failed. */
+  private isDeliberateEnd({ entry, state }: CauseEntry, tasks: readonly LoggedTask[]): boolean {
+    if (tasks.some((task) => task.isKilled) || entry.text.includes('TASK_KILLED')) return true
+    if (state !== undefined) return !FAILED_STATES.has(state)
+    return this.stepReader.isExecutorKilling && !entry.text.includes('TASK_FAILED')
+  }
+
+  /** Counts a match of the pattern for this task, and returns whether the pattern's `minLines` is reached. */
+  private countTowardsMinLines({ rule: { minLines = 1 }, rank }: LineMatch<CausePattern>, { id }: LoggedTask): boolean {
+    if (minLines === 1) return true
+    const count = (this.matchCounts.get(`${rank} ${id}`) ?? 0) + 1
+    this.matchCounts.set(`${rank} ${id}`, count)
+    return count >= minLines
+  }
+
+  /** A scheduler that is disconnected right after it subscribed, without any call, did not get the master's answer. */
+  private reclassifyEarlyDisconnect(finding: Finding): Finding {
+    const { [STEP.subscribe]: subscribe, [STEP.decline]: decline, [STEP.accept]: accept } = this.stepReader.recentSteps
+    if (finding.cause !== 'scheduler-disconnected' || !subscribe) return finding
+    const isRightAfter = finding.line.line - subscribe.line <= SUBSCRIPTION_LINES
+    const hasCalledMaster = [decline, accept].some((call) => call && call.line > subscribe.line)
+    return isRightAfter && !hasCalledMaster ? { ...finding, cause: 'scheduler-not-registered', isGuess: true } : finding
+  }
+}

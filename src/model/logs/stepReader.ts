@@ -1,0 +1,166 @@
+/**
+ * Reads the lines of normal operation in one log file, such as "Launching task t", and stores them with their tasks.
+ * A step is one of the twelve messages of a launch (`STEP`). A finding is a problem that an earlier line has shown, and a
+ * recovery is a sign that such a problem is over.
+ */
+import type { Findings } from './findings.ts'
+import type { LineMatch } from './matchLine.ts'
+import {
+  copyOutOfChunk,
+  FAILED_STATES,
+  type LoggedTask,
+  type LogLine,
+  stateRank,
+  type StepLines,
+  type LogEntry,
+  type LoggedUpdate,
+} from './report.ts'
+import { STEP } from './causes.ts'
+import type { Recovery } from './patterns/recoveries.ts'
+import type { StepPattern } from './patterns/pattern.ts'
+import { idNamedBy, type TaskTable } from './taskTable.ts'
+
+/** What all files of one report add to. */
+export interface SharedState {
+  readonly tasks: TaskTable
+  readonly findings: Findings
+  /** The last line of each step that names no task, such as an offer. */
+  readonly steps: StepLines
+}
+
+type Groups = LineMatch['groups']
+type ProgressPattern = Extract<StepPattern, { kind: 'progress' }>
+
+// Details in the line of a status update.
+const isReconciliation = ({ text }: LogEntry): boolean => text.includes('Reconciliation')
+const isCreatedByAgent = ({ text }: LogEntry): boolean => text.includes('from @0.0.0.0:0')
+const isCreatedByMaster = ({ text }: LogEntry): boolean => text.includes('Sending status update')
+const saysHealthy = ({ text }: LogEntry): boolean =>
+  text.includes('health state healthy') || text.includes('healthy: true')
+
+/** Stores the line of a status update under its step, and notes which program created the update. */
+function addUpdateStep(update: LoggedUpdate, step: number, entry: LogEntry): void {
+  const { steps } = update
+  if (step === STEP.updateToAgent && isCreatedByAgent(entry) && !steps[STEP.updateToAgent])
+    update.firstStep = STEP.updateToMaster
+  else steps[step] ??= entry.toLine()
+  const cameFromAgent = steps[STEP.updateToAgent] ?? steps[STEP.updateToMaster]
+  if (step === STEP.updateToScheduler && !cameFromAgent && isCreatedByMaster(entry))
+    update.firstStep = STEP.updateToScheduler
+}
+
+export class StepReader {
+  /** Like `SharedState.steps`, for this file alone. */
+  readonly recentSteps: StepLines = {}
+  /** In an executor's log: the single task that it has started, if any. Its later lines often omit the id. */
+  sandboxTasks: readonly LoggedTask[] = []
+  /** In an executor's log: whether it was asked to kill its task. */
+  isExecutorKilling = false
+  /** Marathon's line "Disconnected", until it subscribes again. */
+  disconnectedLine: string | undefined
+  private readonly lastStates = new Map<LoggedTask, string>()
+  private readonly shared: SharedState
+
+  constructor(shared: SharedState) {
+    this.shared = shared
+  }
+
+  /** Reads an entry from which `rule` has captured `groups`. Returns the tasks that the entry is about. */
+  read(rule: StepPattern, groups: Groups, entry: LogEntry): readonly LoggedTask[] {
+    const { findings } = this.shared
+    switch (rule.kind) {
+      case 'progress':
+        return this.readProgress(rule, groups, entry)
+      case 'taskRecovery':
+        // Acknowledgements are frequent, and matter only after an agent has resent an update.
+        if (rule.recovery === 'acknowledged' && !findings.hasResentUpdate) return []
+        return this.readAboutKnownTasks(groups, entry, rule.recovery)
+      case 'kill': {
+        const tasks = this.readAboutKnownTasks(groups, entry, rule.recovery)
+        for (const task of tasks) task.isKilled ||= !task.updates.some(({ state }) => FAILED_STATES.has(state))
+        this.isExecutorKilling ||= rule.program === 'executor'
+        return tasks
+      }
+      case 'killSkipped': {
+        const tasks = this.readAboutKnownTasks(groups, entry)
+        findings.noteKillSkipped(entry.text, tasks)
+        return tasks
+      }
+      case 'schedulerDisconnected':
+        this.disconnectedLine = entry.toLine().text
+        return []
+      case 'confirmation':
+        findings.confirm(rule.causes)
+        return []
+    }
+  }
+
+  /** Files come in any order, so a task's last state in this file counts only if no other file has a further one. */
+  end(): void {
+    for (const [task, state] of this.lastStates)
+      if (stateRank(state) >= stateRank(task.lastState)) task.lastState = state
+  }
+
+  /** Finds the known tasks that an entry is about, and applies its recovery to them. */
+  private readAboutKnownTasks(groups: Groups, { file, text }: LogEntry, recovery?: Recovery): readonly LoggedTask[] {
+    const id = idNamedBy(text, groups)
+    const tasks = id === undefined ? this.sandboxTasks : this.shared.tasks.resolve(id)
+    if (recovery) this.shared.findings.applyRecovery(recovery, { file, text: id ?? null }, tasks)
+    return tasks
+  }
+
+  private readProgress(rule: ProgressPattern, groups: Groups, entry: LogEntry): readonly LoggedTask[] {
+    const { step, recovery, program } = rule
+    const { task: taskId, tasks: taskIds, state, executor } = groups
+    if (recovery) this.shared.findings.applyRecovery(recovery, entry, [])
+    if (recovery === 'schedulerSubscribed') this.disconnectedLine = undefined
+    if (step !== undefined && step <= STEP.accept) this.addStepWithoutTask(step, entry.toLine())
+    const ids = taskIds?.split(/,\s*/) ?? (taskId === undefined ? [] : [taskId])
+    const tasks = ids.flatMap((id) => this.shared.tasks.byId.get(id) ?? this.addTask(id, entry) ?? [])
+    for (const task of tasks) {
+      this.inheritRecentSteps(task, rule, entry)
+      if (state !== undefined) this.addUpdate(task, state, step, entry)
+      else if (step !== undefined) task.steps[step] ??= entry.toLine()
+      if (executor !== undefined) this.shared.tasks.setExecutor(task, executor)
+    }
+    if (program === 'executor') {
+      this.sandboxTasks = tasks.length === 1 ? tasks : []
+      this.isExecutorKilling = false
+    }
+    return tasks
+  }
+
+  private addStepWithoutTask(step: number, line: LogLine): void {
+    this.recentSteps[step] = line
+    this.shared.steps[step] = line
+    // Every offer is stored as `STEP.offer`. Only a DECLINE shows that it was the unused `STEP.firstOffer`.
+    const offer = this.recentSteps[STEP.offer]
+    if (step === STEP.decline && offer) this.addStepWithoutTask(STEP.firstOffer, offer)
+  }
+
+  private addTask(id: string, entry: LogEntry): LoggedTask | null {
+    const task = this.shared.tasks.add(id, entry)
+    if (task) this.shared.findings.attachEarlierFindings(task)
+    if (task && !isReconciliation(entry)) this.shared.findings.resolveForApp('taskLaunched', task.app)
+    return task
+  }
+
+  /** Lines up to `STEP.accept` name no task, so a task gets the last ones before its launch in the same file. */
+  private inheritRecentSteps(task: LoggedTask, { program, step }: ProgressPattern, entry: LogEntry): void {
+    const isLaunch = program === 'master' && step === STEP.taskToAgent
+    const isFirstUpdate = program === 'scheduler' && !this.lastStates.has(task) && !isReconciliation(entry)
+    if (!isLaunch && !isFirstUpdate) return
+    for (const [number, line] of Object.entries(this.recentSteps)) task.steps[Number(number)] ??= line
+  }
+
+  private addUpdate(task: LoggedTask, state: string, step: number | undefined, entry: LogEntry): void {
+    let update = task.updates.find((one) => one.state === state)
+    if (!update) {
+      update = { state: copyOutOfChunk(state), firstLine: entry.toLine(), steps: {}, firstStep: STEP.updateToAgent }
+      task.updates.push(update)
+    }
+    this.lastStates.set(task, update.state)
+    if (step !== undefined) addUpdateStep(update, step, entry)
+    this.shared.findings.noteTaskState(task, state, { file: entry.file, isHealthy: saysHealthy(entry) })
+  }
+}
