@@ -24,7 +24,7 @@ export const MAX_EXPERIMENTS = 3
 const MAX_WEIGHT = 10
 const ROUNDING_TOLERANCE = 1e-9
 
-/** `action`: any action, despite its type's name. `name`: its target. `amount`: the new weight, or the CPU limit. */
+/** `name`: the action's target. `amount`: the new weight, or the CPU limit. */
 export type Experiment =
   | { readonly kind: 'repair'; readonly action: Repair }
   | { readonly kind: 'crash'; readonly action: Repair }
@@ -56,6 +56,7 @@ function brokenVersion({ trace, ordinal }: TraceMoment, { id, framework }: Workl
 function higherWeight({ entries }: DrfOrder): Experiment[] {
   const [first, last] = [entries[0], entries.at(-1)]
   if (!first || !last || first.role === last.role || last.share === 0) return []
+  // DRF sorts by `share / weight`, so the weight must exceed `last.share` divided by that value of the first.
   const needed = Math.floor(last.share / (first.share / first.weight) + ROUNDING_TOLERANCE) + 1
   const weight = needed > last.weight && needed <= MAX_WEIGHT ? needed : 2 * last.weight
   const action = { do: 'setWeight', role: last.role, weight } as const
@@ -102,7 +103,8 @@ function newExperiments(moment: TraceMoment, hasFault: boolean): readonly Experi
     const now = stepAt(counts, ordinal)
     return kind === 'app' && now !== undefined && now.wanted > 0 && now.running >= now.wanted && !now.deploying
   })
-  const hadNoRollback = stableApp && !stepsUntil(stableApp.versions, ordinal).some(({ cause }) => cause === 'rollback')
+  const wasRolledBack = ({ versions }: Workload) =>
+    stepsUntil(versions, ordinal).some(({ cause }) => cause === 'rollback')
   const order = scenario.frameworks.length > 1 ? drfOrderAfter(trace, ordinal) : null
   const crashMaster: Experiment = { kind: 'crash', action: { do: 'crashMaster' } }
   const faults: readonly Experiment[] = [
@@ -114,7 +116,7 @@ function newExperiments(moment: TraceMoment, hasFault: boolean): readonly Experi
   if (hasFault) return [crashMaster, ...addFramework].filter(isNew)
   return [
     ...(order ? [...higherWeight(order), ...cpuLimit(moment, order)].filter(isNew) : []),
-    ...(hadNoRollback ? [brokenVersion(moment, stableApp)] : []),
+    ...(stableApp && !wasRolledBack(stableApp) ? [brokenVersion(moment, stableApp)] : []),
     ...[{ kind: 'crash', action: { do: 'crashAgent', agent } } as const, ...addFramework, ...faults].filter(isNew),
   ]
 }
@@ -136,9 +138,14 @@ export function experimentsAt(moment: TraceMoment): readonly Experiment[] {
  * For a chapter about an outage, which has no owner, it is the newest app that waits.
  */
 export function subjectToFix(moment: TraceMoment, { owner, outcome }: Chapter): Subject | null {
-  if (owner ? outcome !== 'waiting' && outcome !== 'failing' : repairsAt(moment).length === 0) return null
+  if (owner) {
+    if (outcome !== 'waiting' && outcome !== 'failing') return null
+    return owner.app ? { app: owner.app } : { framework: owner.framework }
+  }
+  const hasOutage = repairsAt(moment).length > 0
+  if (!hasOutage) return null
   const isWaiting = (one: Workload): boolean =>
     workloadOwner(one).app !== null && waitsOf(moment, one).at(-1)?.open === true
-  const app = owner ? owner.app : workloadsUntil(historyOf(moment), moment.ordinal).findLast(isWaiting)?.id
-  return app ? { app } : owner && { framework: owner.framework }
+  const app = workloadsUntil(historyOf(moment), moment.ordinal).findLast(isWaiting)
+  return app ? { app: app.id } : null
 }

@@ -11,7 +11,7 @@ import { type Grid, type Plan, PLANS } from './plans.ts'
 import { isWithin, initialLeafState, type Move, movesFrom, type MachineStep } from './transitions.ts'
 
 /** First and last of the rows or columns that a box takes. */
-export type Span = readonly [first: number, last: number]
+export type Span = { readonly first: number; readonly last: number }
 
 export interface Box {
   /** Cell name in the hand-written layout (plans.ts). */
@@ -54,48 +54,51 @@ const EXTRA_ROW_COLUMNS = 4
 const MIN_MERGED = { wholeChart: 2, openFold: 3 }
 
 const splitNames = (text: string | undefined): readonly string[] => text?.split(' ') ?? []
+const allLeafStates = (chart: Chart): readonly string[] => Object.keys(chart.next)
 const pathEndsWith = (path: string, name: string): boolean => path === name || path.endsWith(`.${name}`)
 
 /** The leaf states for a name in a plan: all within the state with that path, or else those whose path ends in it. */
 function leafStatesOf(chart: Chart, name: string): readonly string[] {
-  const leaves = Object.keys(chart.next)
-  const outer = chart.picture.states.find(({ path }) => path === name)
-  return leaves.filter((path) => (outer ? isWithin(path, name) : pathEndsWith(path, name)))
+  const isFullPath = chart.picture.states.some(({ path }) => path === name)
+  return allLeafStates(chart).filter((path) => (isFullPath ? isWithin(path, name) : pathEndsWith(path, name)))
 }
 
 function foldStates(chart: Chart, plan: Plan, fold: string): readonly string[] {
   return splitNames(plan.folds?.[fold]?.states).flatMap((name) => leafStatesOf(chart, name))
 }
 
-/** The kind and the states of the box in the grid cell `id`. `unfolded`: the states of the expanded fold. */
-function cellContent(chart: Chart, plan: Plan, id: string, unfolded: readonly string[]): Pick<Box, 'kind' | 'states'> {
-  const member = unfolded.find((path) => pathEndsWith(path, id))
-  if (member) return { kind: 'state', states: [member] }
+type CellContent = Pick<Box, 'kind' | 'states'>
+
+/** In the whole chart, a grid cell names a fold, or else a state that is in no fold. */
+function wholeChartCell(chart: Chart, plan: Plan, id: string): CellContent {
   if (plan.folds?.[id]) return { kind: 'fold', states: foldStates(chart, plan, id) }
-  if (unfolded.length > 0 && plan.frames?.[id]) {
-    const states = splitNames(plan.frames[id]).flatMap((name) => cellContent(chart, plan, name, []).states)
-    return { kind: 'frame', states }
-  }
   const folded = Object.keys(plan.folds ?? {}).flatMap((fold) => foldStates(chart, plan, fold))
-  return {
-    kind: 'state',
-    states: Object.keys(chart.next).filter((path) => pathEndsWith(path, id) && !folded.includes(path)),
-  }
+  const states = allLeafStates(chart).filter((path) => pathEndsWith(path, id) && !folded.includes(path))
+  return { kind: 'state', states }
 }
 
-function boxesInGrid(chart: Chart, plan: Plan, grid: Grid, unfolded: readonly string[]): readonly Box[] {
+/** In an open fold, a cell names one of the `unfolded` states, or else a neighbour: a frame or box of the whole chart. */
+function openFoldCell(chart: Chart, plan: Plan, id: string, unfolded: readonly string[]): CellContent {
+  const state = unfolded.find((path) => pathEndsWith(path, id))
+  if (state) return { kind: 'state', states: [state] }
+  const frame = plan.frames?.[id]
+  if (!frame) return wholeChartCell(chart, plan, id)
+  return { kind: 'frame', states: splitNames(frame).flatMap((name) => wholeChartCell(chart, plan, name).states) }
+}
+
+function boxesInGrid(plan: Plan, grid: Grid, contentOf: (id: string) => CellContent): readonly Box[] {
   // A name that fills several neighbouring cells makes one box that spans them. `.` is an empty cell.
   const boxes = new Map<string, Box>()
   grid.forEach((cells, row) =>
     splitNames(cells).forEach((id, column) => {
       if (id === '.') return
-      const first = boxes.get(id)
+      const earlier = boxes.get(id)
       boxes.set(id, {
         id,
-        ...cellContent(chart, plan, id, unfolded),
+        ...contentOf(id),
         note: (['restores', 'fromAny'] as const).find((note) => plan[note] === id) ?? null,
-        rows: [first?.rows[0] ?? row, row],
-        columns: [first?.columns[0] ?? column, column],
+        rows: { first: earlier?.rows.first ?? row, last: row },
+        columns: { first: earlier?.columns.first ?? column, last: column },
       })
     }),
   )
@@ -105,8 +108,9 @@ function boxesInGrid(chart: Chart, plan: Plan, grid: Grid, unfolded: readonly st
 /** The machine's plan, with extra rows for any states that the plan omits, so that no state is ever missing. */
 function completePlan(chart: Chart): Plan {
   const plan = PLANS[chart.kind] ?? { grid: [] }
-  const placed = boxesInGrid(chart, plan, plan.grid, []).flatMap(({ states }) => states)
-  const unplaced = Object.keys(chart.next).filter((path) => !placed.includes(path))
+  const boxes = boxesInGrid(plan, plan.grid, (id) => wholeChartCell(chart, plan, id))
+  const placed = boxes.flatMap(({ states }) => states)
+  const unplaced = allLeafStates(chart).filter((path) => !placed.includes(path))
   const rows = Array.from({ length: Math.ceil(unplaced.length / EXTRA_ROW_COLUMNS) }, (_, row) =>
     unplaced.slice(row * EXTRA_ROW_COLUMNS, (row + 1) * EXTRA_ROW_COLUMNS).join(' '),
   )
@@ -160,25 +164,17 @@ function framesOf(plan: Plan, boxes: readonly Box[]): readonly Frame[] {
   }))
 }
 
-/** The drawing of the whole chart or, given `fold`, of that fold expanded among its neighbours. */
-export function buildDrawing(chart: Chart, fold: string | null = null): Drawing {
-  const plan = completePlan(chart)
-  const unfolded = fold === null ? [] : foldStates(chart, plan, fold)
-  const boxes = boxesInGrid(chart, plan, plan.folds?.[fold ?? '']?.grid ?? plan.grid, unfolded)
-  const inFold = boxes.filter(({ states }) => states.length === 1 && unfolded.includes(states[0] as string))
-  const frames =
-    fold === null ? framesOf(plan, boxes) : [{ id: `frame:${fold}`, name: fold, boxes: inFold, isAnyOrder: false }]
-  const links = Object.keys(chart.next)
-    .flatMap((state) => movesFrom(chart, state))
-    .filter((move) => fold === null || unfolded.includes(move.from) || unfolded.includes(move.to))
-    .flatMap((move): Link[] => {
-      const [from, to] = [boxWithState({ boxes }, move.from), boxWithState({ boxes }, move.to)]
-      return from && to && from !== to ? [{ from, to, move }] : []
-    })
-    .filter((link) => fold !== null || isOnUsualPath(plan, link) || !isCoveredByNote(frames, link))
+function linksBetween(chart: Chart, boxes: readonly Box[]): readonly Link[] {
+  const moves = allLeafStates(chart).flatMap((state) => movesFrom(chart, state))
+  return moves.flatMap((move) => {
+    const [from, to] = [boxWithState({ boxes }, move.from), boxWithState({ boxes }, move.to)]
+    return from && to && from !== to ? [{ from, to, move }] : []
+  })
+}
+
+function bundleIntoArrows(plan: Plan, links: readonly Link[], frames: readonly Frame[], minMerged: number): Arrow[] {
   const arrows = new Map<string, Arrow>()
   for (const link of links) {
-    const minMerged = fold === null ? MIN_MERGED.wholeChart : MIN_MERGED.openFold
     const [from, to] = isOnUsualPath(plan, link)
       ? [link.from.id, link.to.id]
       : arrowEnds(link, links, frames, minMerged)
@@ -186,7 +182,33 @@ export function buildDrawing(chart: Chart, fold: string | null = null): Drawing 
     const name = plan.names?.[key.replaceAll('frame:', '')] ?? null
     arrows.set(key, { from, to, name, moves: [...(arrows.get(key)?.moves ?? []), link.move] })
   }
-  return { boxes, frames, arrows: [...arrows.values()] }
+  return [...arrows.values()]
+}
+
+function drawWholeChart(chart: Chart, plan: Plan): Drawing {
+  const boxes = boxesInGrid(plan, plan.grid, (id) => wholeChartCell(chart, plan, id))
+  const frames = framesOf(plan, boxes)
+  const links = linksBetween(chart, boxes).filter((link) => isOnUsualPath(plan, link) || !isCoveredByNote(frames, link))
+  return { boxes, frames, arrows: bundleIntoArrows(plan, links, frames, MIN_MERGED.wholeChart) }
+}
+
+/** Draws a fold's states in a frame, among their neighbours, with only the arrows from and to those states. */
+function drawOpenFold(chart: Chart, plan: Plan, fold: string): Drawing {
+  const unfolded = foldStates(chart, plan, fold)
+  const boxes = boxesInGrid(plan, plan.folds?.[fold]?.grid ?? plan.grid, (id) =>
+    openFoldCell(chart, plan, id, unfolded),
+  )
+  const inFold = boxes.filter(({ states }) => states.length === 1 && unfolded.includes(states[0] as string))
+  const frames = [{ id: `frame:${fold}`, name: fold, boxes: inFold, isAnyOrder: false }]
+  const links = linksBetween(chart, boxes).filter(
+    ({ move }) => unfolded.includes(move.from) || unfolded.includes(move.to),
+  )
+  return { boxes, frames, arrows: bundleIntoArrows(plan, links, frames, MIN_MERGED.openFold) }
+}
+
+export function buildDrawing(chart: Chart, openFold: string | null = null): Drawing {
+  const plan = completePlan(chart)
+  return openFold === null ? drawWholeChart(chart, plan) : drawOpenFold(chart, plan, openFold)
 }
 
 /**

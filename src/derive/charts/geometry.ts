@@ -5,6 +5,11 @@ export interface Point {
   readonly y: number
 }
 
+export interface Size {
+  readonly width: number
+  readonly height: number
+}
+
 export interface Rect {
   readonly left: number
   readonly top: number

@@ -1,8 +1,8 @@
 /**
  * Routes the arrows of a state chart and places their labels, for layout.ts. Both work by listing candidates and taking
- * the cheapest. A route has right angles and at most two bends. Its cost is its length plus penalties: a straight 100
- * px route that crosses a line (190) loses to a free 130 px route with one bend (175). A port is a position on a box's
- * edge where an arrow can end.
+ * the cheapest. A route has right angles and at most two bends. Its cost is its length plus penalties: 100 px with a
+ * bend and a crossing (235) lose to 130 px with two bends (220). A straight route wins whenever it is not blocked.
+ * A port is a position on a box's edge where an arrow can end.
  */
 import {
   contains,
@@ -24,7 +24,7 @@ export interface RoutingSpace {
   /** Boxes, titles and labels: nothing may cross them. */
   readonly solids: readonly Rect[]
   /** Segments of arrows and of the outlines of frames: an arrow may cross them, a label may not. */
-  readonly lines: readonly Rect[]
+  readonly segments: readonly Rect[]
   /** Free columns and rows between the boxes, along which an arrow can run. */
   readonly channels: { readonly x: readonly number[]; readonly y: readonly number[] }
 }
@@ -117,7 +117,7 @@ function bentRoutes(a: Rect, b: Rect, channels: readonly number[]): readonly Rou
   return routes
 }
 
-function collisionCost(points: readonly Point[], { solids, lines }: RoutingSpace): number {
+function collisionCost(points: readonly Point[], { solids, segments }: RoutingSpace): number {
   let cost = 0
   for (const segment of segmentsOf(points)) {
     // Widened across its direction only, so that it may touch the boxes at its ends.
@@ -127,7 +127,7 @@ function collisionCost(points: readonly Point[], { solids, lines }: RoutingSpace
         : { ...segment, left: segment.left - by, right: segment.right + by }
     const [narrow, wide] = [widened(CLEARANCE), widened(LINE_SPACING - 1)]
     if (solids.some((solid) => overlaps(narrow, solid))) return COST.throughSolid
-    for (const line of lines) {
+    for (const line of segments) {
       if (isHorizontal(line) === isHorizontal(segment)) cost += overlaps(wide, inflateRect(line, 1)) ? COST.blocked : 0
       else cost += overlaps(narrow, line) ? COST.crossing : 0
     }
@@ -135,7 +135,7 @@ function collisionCost(points: readonly Point[], { solids, lines }: RoutingSpace
   return cost
 }
 
-/** Yields routes from `a` to `b`, best first. If all run along a line or through a box, yields only the least bad. */
+/** Yields the straight routes from `a` to `b`, then the bent ones, each by cost. If all are blocked, yields only the least bad. */
 export function* routesBetween(
   a: Rect,
   b: Rect,
@@ -185,8 +185,8 @@ const widenRect = (rect: Rect, by: number): Rect => ({ ...rect, left: rect.left 
 /** The best free place for a text beside an arrow, or null. `space` includes the arrow itself. */
 export function labelBeside(points: readonly Point[], text: string, space: RoutingSpace): Label | null {
   const own = segmentsOf(points)
-  const others = space.lines.filter((line) => !own.some((segment) => contains(segment, line)))
-  const taken = [...space.solids, ...space.lines]
+  const others = space.segments.filter((line) => !own.some((segment) => contains(segment, line)))
+  const taken = [...space.solids, ...space.segments]
   let best: { readonly label: Label; readonly cost: number } | null = null
   for (const maxWidth of LABEL_WIDTHS) {
     const lines = wrapChartText(text, SMALL_TEXT.size, maxWidth)

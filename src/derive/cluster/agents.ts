@@ -93,7 +93,7 @@ interface CachedAgent {
 }
 
 /** The last view of each agent: most agents do not change between two frames. */
-const agentCache = memoizePerTrace(() => ({ byId: new Map<string, CachedAgent>(), grow: () => undefined }))
+const agentCache = memoizePerTrace(() => ({ byId: new Map<string, CachedAgent>() }))
 
 function unregistered({ id, resources }: AgentSpec): AgentView {
   const total = amountsOf(resources)

@@ -1,6 +1,7 @@
 /**
  * Splits a task's launch into timed phases (waiting for an offer, pulling, starting, …) for the cluster panel and the
  * Overview. `moment` is the playback position. `ordinal` and `launchOrdinal` are indexes of trace records.
+ * A scheduler records snapshots (points) of each app in a time series; `appHead` reads the scalar fields of one.
  */
 import { isTerminal } from '#model/taskState.ts'
 import { appHead } from '#model/trace/appPoints.ts'
@@ -13,7 +14,7 @@ import type { Owner } from '../trace/owners.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { checkWait } from './checks.ts'
-import { awaitedTask, launchMachines, masterViewOfTask } from './tasks.ts'
+import { awaitedTask, launchStateMachineIds, masterViewOfTask } from './tasks.ts'
 
 export type PhaseKind =
   | 'backoff'
@@ -47,6 +48,7 @@ export interface Launch {
   readonly progress: 'underWay' | 'done' | 'failed'
 }
 
+/** A state of the task, such as `TASK_RUNNING`, at the time when one component learned of it. */
 interface StateRecord {
   readonly ordinal: number
   readonly at: number
@@ -96,93 +98,110 @@ function wantedSince(moment: TraceMoment, task: Task, owner: Owner, launchOrdina
   const { trace } = moment
   if (task.workload.kind === 'tasks') return null
   if (task.workload.kind === 'job') return dueSince(task, launchOrdinal)
-  const states = stateIndex(trace).history(`${owner.framework}/instance:${task.instance}`, launchOrdinal, MAX_HISTORY)
-  const scheduled = states.find(({ state }) => state === 'Scheduled')
+  const stateMachine = `${owner.framework}/instance:${task.instance}`
+  const newestFirst = stateIndex(trace).history(stateMachine, launchOrdinal, MAX_HISTORY)
+  const scheduled = newestFirst.find(({ state }) => state === 'Scheduled')
   const since = scheduled ? (trace.at[scheduled.ordinal] as number) : queuedSince(moment, owner, launchOrdinal)
   return since === null ? null : Math.max(since, previousEndMs(task, launchOrdinal))
 }
 
 type PhaseStart = readonly [kind: PhaseKind, atMs: number]
 
-/**
- * The wait before a launch: for an offer, and for Marathon's delays after failures. Any launch of the app renews the
- * delay, so that the two may alternate.
- */
-function startsOfWait(
-  { trace }: TraceMoment,
-  { framework, app }: Owner,
-  wantedMs: number,
-  launch: StateRecord,
-): PhaseStart[] {
-  const series = app === null ? undefined : trace.series.get(appSeries(framework, app))
-  const last = series ? trace.pointAt(series, launch.ordinal) : -1
-  const starts: PhaseStart[] = [['offer', wantedMs]]
-  const begin = (kind: PhaseKind, atMs: number): void => {
-    if (atMs - (starts.at(-1)?.[1] ?? 0) < MIN_PHASE_MS) starts.push([kind, starts.pop()?.[1] ?? atMs])
-    else starts.push([kind, atMs])
-    if (starts.at(-2)?.[0] === kind) starts.pop()
-  }
-  const first = series ? Math.max(0, last - MAX_HISTORY, trace.pointAt(series, trace.ordinalAt(wantedMs - 1))) : 0
-  for (let k = first; series && k <= last; k += 1) {
+type Interval = Pick<Phase, 'fromMs' | 'toMs'>
+
+/** The app's launch delays (Marathon's backoff) between `wantedMs` and the launch, at most one for each snapshot. */
+function backoffsBefore({ trace }: TraceMoment, owner: Owner, wantedMs: number, launch: StateRecord): Interval[] {
+  const series = owner.app === null ? undefined : trace.series.get(appSeries(owner.framework, owner.app))
+  if (!series) return []
+  const last = trace.pointAt(series, launch.ordinal)
+  const first = Math.max(0, last - MAX_HISTORY, trace.pointAt(series, trace.ordinalAt(wantedMs - 1)))
+  const backoffs: Interval[] = []
+  for (let k = first; k <= last; k += 1) {
     const fromMs = Math.max(wantedMs, series.ats[k] as number)
-    // A delay also ends if it is reset, at the next point. One that has not ended belongs to later launches.
-    const toMs = Math.min(
-      appHead(trace, series, k)?.delayUntilMs ?? 0,
-      k < last ? (series.ats[k + 1] as number) : Infinity,
-    )
-    if (toMs <= fromMs || toMs > launch.at) continue
-    begin('backoff', fromMs)
-    starts.push(['offer', toMs])
+    const nextSnapshotMs = k < last ? (series.ats[k + 1] as number) : Infinity
+    const toMs = Math.min(appHead(trace, series, k)?.delayUntilMs ?? 0, nextSnapshotMs)
+    // A delay that outlasts the launch belongs to later launches.
+    if (fromMs < toMs && toMs <= launch.at) backoffs.push({ fromMs, toMs })
   }
+  return backoffs
+}
+
+/** The wait before a launch. Any launch of the app renews its delay, so backoff and waiting for an offer may alternate. */
+function startsOfWait(wantedMs: number, backoffs: readonly Interval[]): PhaseStart[] {
+  const starts: PhaseStart[] = []
+  let mayLaunchMs = wantedMs
+  for (const { fromMs, toMs } of backoffs) {
+    const hasWaitedForOffer = fromMs - mayLaunchMs >= MIN_PHASE_MS
+    if (hasWaitedForOffer) starts.push(['offer', mayLaunchMs], ['backoff', fromMs])
+    else if (starts.length === 0) starts.push(['backoff', wantedMs])
+    mayLaunchMs = toMs
+  }
+  starts.push(['offer', mayLaunchMs])
   return starts.slice(-MAX_WAITS)
 }
 
-function startsOnAgent(moment: TraceMoment, machine: string, launchOrdinal: number): PhaseStart[] {
-  return stateIndex(moment.trace)
-    .history(machine, moment.ordinal, MAX_HISTORY)
-    .filter(({ ordinal, state }) => ordinal > launchOrdinal && /(?:^|\.)(?:pulling|fetching|starting)$/.test(state))
-    .map(({ ordinal, state }): PhaseStart => [state.split('.').at(-1) as PhaseKind, moment.trace.at[ordinal] as number])
-    .toReversed()
+const AGENT_PHASES = ['pulling', 'fetching', 'starting'] as const
+
+/** The phases on the agent are named after states of its state machine for the executor or container. */
+function startsOnAgent(moment: TraceMoment, stateMachine: string, launchOrdinal: number): PhaseStart[] {
+  const oldestFirst = stateIndex(moment.trace).history(stateMachine, moment.ordinal, MAX_HISTORY).toReversed()
+  return oldestFirst.flatMap(({ ordinal, state }): PhaseStart[] => {
+    const kind = AGENT_PHASES.find((phase) => phase === state.split('.').at(-1))
+    return kind && ordinal > launchOrdinal ? [[kind, moment.trace.at[ordinal] as number]] : []
+  })
 }
 
-function launchOf(moment: TraceMoment, entry: Task): Launch | null {
-  const masterView = masterViewOfTask(moment, entry)
-  const stateRecords = stateRecordsOf(moment, entry)
-  const [first] = stateRecords
-  if (!masterView || !first) return null
-  const { agent, reason } = masterView
-  const own = { id: entry.id, owner: workloadOwner(entry.workload) }
-  const task = { ...own, awaited: awaitedTask(moment, agent, own) }
-  const byMaster = stateRecords.filter(({ seenBy }) => seenBy === 'master').map(({ state }) => state)
-  const states = byMaster.filter((state, k) => state !== byMaster[k - 1])
+/** The starts of all phases before the task's checks. */
+function phaseStarts(moment: TraceMoment, task: Task, agent: string, records: readonly StateRecord[]): PhaseStart[] {
+  const [launch] = records
+  if (!launch) return []
+  const owner = workloadOwner(task.workload)
+  const since = wantedSince(moment, task, owner, launch.ordinal)
+  const wantedMs = since === null ? null : Math.min(since, launch.at)
+  const starts = wantedMs === null ? [] : startsOfWait(wantedMs, backoffsBefore(moment, owner, wantedMs, launch))
+  const stateMachines = launchStateMachineIds(moment, agent, { id: task.id, owner })
+  const onAgent = stateMachines.flatMap((id) => startsOnAgent(moment, id, launch.ordinal))
+  starts.push(['sending', launch.at], ...onAgent)
+  const arrived = records.find(({ seenBy }) => seenBy === 'agent')
+  if (arrived && onAgent.length === 0) starts.push(['starting', arrived.at])
+  const running = records.find(({ state }) => state === 'TASK_RUNNING')
+  if (running) starts.push(['reporting', running.at])
+  return starts
+}
+
+function masterStates(records: readonly StateRecord[]): readonly string[] {
+  const seen = records.filter(({ seenBy }) => seenBy === 'master').map(({ state }) => state)
+  const states = seen.filter((state, k) => state !== seen[k - 1])
   // An update carries the task's latest state, so the master may never store a short TASK_STARTING.
-  const masterMissedStarting =
-    stateRecords.some(({ state }) => state === 'TASK_STARTING') && !states.includes('TASK_STARTING')
-  if (masterMissedStarting && states.length > 1) states.splice(1, 0, 'TASK_STARTING')
+  const missedStarting = records.some(({ state }) => state === 'TASK_STARTING') && !states.includes('TASK_STARTING')
+  return missedStarting && states.length > 1 ? states.toSpliced(1, 0, 'TASK_STARTING') : states
+}
+
+function phasesUntil(starts: readonly PhaseStart[], endMs: number): readonly Phase[] {
+  const begun = starts.filter(([, atMs]) => atMs <= endMs).map(([kind, fromMs]) => ({ kind, fromMs }))
+  return begun.map((phase, k) => ({ ...phase, toMs: begun[k + 1]?.fromMs ?? endMs }))
+}
+
+function launchOf(moment: TraceMoment, task: Task): Launch | null {
+  const masterView = masterViewOfTask(moment, task)
+  if (!masterView) return null
+  const { agent, reason } = masterView
+  const [id, owner] = [task.id, workloadOwner(task.workload)]
+  const records = stateRecordsOf(moment, task)
+  const awaited = awaitedTask(moment, agent, { id, owner })
+  const summary = { id, owner, awaited, agent, states: masterStates(records), reason }
   // A task that ran before the scenario began has no launch.
-  if (first.state !== 'TASK_STAGING') return { ...task, agent, states, reason, phases: [], progress: 'done' }
-  const running = stateRecords.find(({ state }) => state === 'TASK_RUNNING')
-  const confirmed = stateRecords.find(({ state, seenBy }) => state === 'TASK_RUNNING' && seenBy === 'scheduler')
-  const end = confirmed ?? stateRecords.find(({ state }) => isTerminal(state))
-  const checks = confirmed && checkWait(moment, task.owner, entry.id, confirmed.ordinal)
-  const endMs = checks?.endMs ?? end?.at ?? moment.at
-  const wanted = wantedSince(moment, entry, task.owner, first.ordinal)
-  const onAgent = launchMachines(moment, agent, task).flatMap((machine) =>
-    startsOnAgent(moment, machine, first.ordinal),
-  )
-  const arrived = stateRecords.find(({ seenBy }) => seenBy === 'agent')
-  const starts: PhaseStart[] = [
-    ...(wanted === null ? [] : startsOfWait(moment, task.owner, Math.min(wanted, first.at), first)),
-    ['sending', first.at],
-    ...(onAgent.length === 0 && arrived ? [['starting', arrived.at] as const] : onAgent),
-    ...(running ? [['reporting', running.at] as const] : []),
-    ...(checks?.starts ?? []),
-  ]
-  const phases = starts
-    .filter(([, atMs]) => atMs <= endMs)
-    .map(([kind, fromMs], k, all) => ({ kind, fromMs, toMs: all[k + 1]?.[1] ?? endMs }))
-  const progress = checks?.progress ?? (confirmed ? 'done' : end ? 'failed' : 'underWay')
-  return { ...task, agent, states, reason, phases, progress }
+  if (records[0]?.state !== 'TASK_STAGING') return { ...summary, phases: [], progress: 'done' }
+
+  const starts = phaseStarts(moment, task, agent, records)
+  const confirmed = records.find(({ state, seenBy }) => state === 'TASK_RUNNING' && seenBy === 'scheduler')
+  if (!confirmed) {
+    const end = records.find(({ state }) => isTerminal(state))
+    return { ...summary, phases: phasesUntil(starts, end?.at ?? moment.at), progress: end ? 'failed' : 'underWay' }
+  }
+  const checks = checkWait(moment, owner, id, confirmed.ordinal)
+  const phases = phasesUntil([...starts, ...(checks?.starts ?? [])], checks?.endMs ?? confirmed.at)
+  return { ...summary, phases, progress: checks?.progress ?? 'done' }
 }
 
 export function launchOfTask(moment: TraceMoment, framework: string, id: string): Launch | null {

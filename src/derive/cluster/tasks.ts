@@ -1,6 +1,12 @@
-/** The tasks on an agent at a moment, and what the agent is doing for them. */
+/**
+ * The tasks on an agent at a moment of the run, and what the agent is doing for them. An ordinal is the index of a trace
+ * record. There are three sources:
+ * - The run's history has each task's `steps` through stages such as `checking`, `running` and `ended`.
+ * - A point is a recorded snapshot: the master's of a task (with a state such as `TASK_RUNNING`), or a scheduler's of an app.
+ * - The agent has a state machine for each executor and nested container, with states such as `pulling`.
+ */
 import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
-import { type TaskPoint, taskSeries } from '#model/trace/series.ts'
+import { type AppTask, type TaskPoint, taskSeries } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
 import { workloadOwner, stepAt, taskAt } from '../history/steps.ts'
 import type { Task, Discrepancy } from '../history/types.ts'
@@ -12,7 +18,7 @@ import { machineStateAt } from '../why/connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { AgentView } from './agents.ts'
 import { type Amounts, parseAmounts } from './amounts.ts'
-import { type NestedDownload, slowestContainer } from '../why/nested.ts'
+import { slowestContainer } from '../why/nested.ts'
 import { appPointOf } from './apps.ts'
 
 export interface TaskView {
@@ -23,6 +29,8 @@ export interface TaskView {
   readonly amounts: Amounts
 }
 
+type TaskRef = Pick<TaskView, 'id' | 'owner'>
+
 /** The master's view of a task at a moment; undefined if the master has not seen the task yet. */
 export function masterViewOfTask(
   { trace, ordinal }: TraceMoment,
@@ -30,9 +38,14 @@ export function masterViewOfTask(
 ): TaskPoint | undefined {
   const last = records.findLast((i) => i <= ordinal && trace.seenBy(i) === 'master')
   if (last === undefined) return undefined
+  // A framework that has registered anew has several entries in the master, each with its own key.
   const key = registrationAt(trace, 'framework', workload.framework, last)?.key ?? workload.framework
   const series = trace.series.get(taskSeries(key, id))
   return series && taskPoint(trace, series, trace.pointAt(series, last))
+}
+
+function schedulerViewOfTask(moment: TraceMoment, { id, owner }: TaskRef): AppTask | undefined {
+  return appPointOf(moment, owner)?.tasks.find((task) => task.id === id)
 }
 
 /** In order of launch. Includes tasks that the master has lost, as long as their processes run. */
@@ -40,8 +53,8 @@ export function tasksOn(moment: TraceMoment, { id: agent, status }: AgentView): 
   return historyOf(moment)
     .tasksOn(agent)
     .flatMap((task) => {
-      const { state = 'ended', discrepancy } = stepAt(task.steps, moment.ordinal) ?? {}
-      const isLive = state !== 'ended' && state !== 'unreachable'
+      const { state: stage = 'ended', discrepancy } = stepAt(task.steps, moment.ordinal) ?? {}
+      const isLive = stage !== 'ended' && stage !== 'unreachable'
       const isLostButRunning = status !== 'active' && discrepancy === 'stillRunning'
       const seen = (isLive || isLostButRunning) && masterViewOfTask(moment, task)
       return seen
@@ -69,53 +82,50 @@ function versionOf({ workload, version }: Task, ordinal: number): TaskMarks['ver
   return (stepAt(workload.counts, ordinal)?.old ?? 0) > 0 ? 'new' : null
 }
 
+/** Only the scheduler knows whether a task has checks, and which of them it still `lacks`. */
+function healthOf(moment: TraceMoment, task: TaskRef, stage: string | undefined): TaskMarks['health'] {
+  const { lacks, healthy } = schedulerViewOfTask(moment, task) ?? {}
+  if (stage === 'checking') return lacks === 'readiness' ? 'notReady' : 'unchecked'
+  if (stage === 'running') return healthy ? 'healthy' : null
+  return stage === 'unhealthy' ? 'unhealthy' : null
+}
+
 /** What is known about a task beyond the master's state. */
-export function taskMarksAt(moment: TraceMoment, { id, owner }: Pick<TaskView, 'id' | 'owner'>): TaskMarks {
+export function taskMarksAt(moment: TraceMoment, { id, owner }: TaskRef): TaskMarks {
   const task = taskAt(historyOf(moment), owner.framework, id, moment.ordinal)
   const step = task && stepAt(task.steps, moment.ordinal)
-  // Only the scheduler knows which check is open, and whether there is one.
-  const { lacks, healthy } = appPointOf(moment, owner)?.tasks.find((one) => one.id === id) ?? {}
-  const healthByState = {
-    unhealthy: 'unhealthy',
-    checking: lacks === 'readiness' ? 'notReady' : 'unchecked',
-    running: healthy ? 'healthy' : null,
-  } as const
-  const state = step?.state
+  const stage = step?.state
   return {
     version: task ? versionOf(task, moment.ordinal) : null,
-    health: state === 'unhealthy' || state === 'checking' || state === 'running' ? healthByState[state] : null,
-    isServing: state === 'running' && step?.discrepancy !== 'dead',
-    isStopping: state === 'stopping',
+    health: healthOf(moment, { id, owner }, stage),
+    isServing: stage === 'running' && step?.discrepancy !== 'dead',
+    isStopping: stage === 'stopping',
     discrepancy: step?.discrepancy ?? null,
   }
 }
 
-/** Id of the agent's state machine for the executor of a task. The tasks of a pod share their instance's. */
-function executorMachine(moment: TraceMoment, agent: string, task: Pick<TaskView, 'id' | 'owner'>): string {
-  const own = `${agent}/executor:${task.id}`
-  if (stateIndex(moment.trace).at(own, moment.ordinal)) return own
-  const ofPod = parsePodTaskId(task.id)
-  if (ofPod) return `${agent}/executor:${podExecutorId(ofPod.instance)}`
-  const instance = appPointOf(moment, task.owner)?.tasks.find(({ id }) => id === task.id)?.instance ?? task.id
-  // Drop the app from `APP.instance-UUID`.
-  return `${agent}/executor:${instance.replace(/^.+\.(?=instance-)/, '')}`
-}
+const executorStateMachineId = (agent: string, executor: string): string => `${agent}/executor:${executor}`
 
-function slowestOf(moment: TraceMoment, agent: string, task: Pick<TaskView, 'id' | 'owner'>): NestedDownload | null {
-  const executor = executorMachine(moment, agent, task).slice(`${agent}/executor:`.length)
-  return slowestContainer(moment, agent, executor, task.id)
+function executorIdOf(moment: TraceMoment, agent: string, task: TaskRef): string {
+  // A command or Docker executor has the id of its task.
+  if (stateIndex(moment.trace).at(executorStateMachineId(agent, task.id), moment.ordinal)) return task.id
+  // The tasks of a pod share one executor.
+  const podTask = parsePodTaskId(task.id)
+  if (podTask) return podExecutorId(podTask.instance)
+  // So do those of a BCS taskgroup, whose id the scheduler lists as their instance.
+  return schedulerViewOfTask(moment, task)?.instance ?? task.id
 }
 
 /** Ids of the state machines of a task's launch: its executor's and, in a task group, the slowest container's. */
-export function launchMachines(moment: TraceMoment, agent: string, task: Pick<TaskView, 'id' | 'owner'>): string[] {
-  const executor = executorMachine(moment, agent, task)
-  const nested = slowestOf(moment, agent, task)
-  return nested ? [executor, nested.machine] : [executor]
+export function launchStateMachineIds(moment: TraceMoment, agent: string, task: TaskRef): string[] {
+  const executor = executorIdOf(moment, agent, task)
+  const nested = slowestContainer(moment, agent, executor, task.id)
+  return [executorStateMachineId(agent, executor), ...(nested ? [nested.machine] : [])]
 }
 
 /** The task whose download holds up this one's launch: itself, or another container of its pod. */
-export function awaitedTask(moment: TraceMoment, agent: string, task: Pick<TaskView, 'id' | 'owner'>): string {
-  return slowestOf(moment, agent, task)?.task ?? task.id
+export function awaitedTask(moment: TraceMoment, agent: string, task: TaskRef): string {
+  return slowestContainer(moment, agent, executorIdOf(moment, agent, task), task.id)?.task ?? task.id
 }
 
 export interface Download {
@@ -128,7 +138,7 @@ export interface Download {
 export function downloadOn(moment: TraceMoment, agent: string, tasks: readonly TaskView[]): Download | null {
   for (const task of tasks) {
     if (task.state !== 'TASK_STAGING' && task.state !== 'TASK_STARTING') continue
-    for (const machine of launchMachines(moment, agent, task)) {
+    for (const machine of launchStateMachineIds(moment, agent, task)) {
       const { state, since } = machineStateAt(moment, machine)
       const kind = (['pulling', 'fetching'] as const).find((one) => state?.endsWith(one))
       if (kind) return { kind, owner: task.owner, sinceMs: since }

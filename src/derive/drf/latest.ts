@@ -1,6 +1,7 @@
 /**
- * Finds the allocation run behind the latest offer, so that the DRF panel can explain it. A grant is the allocator's
- * decision to offer one agent's resources to one framework. An ordinal is the index of a trace record.
+ * Finds the allocation (one pass of the allocator over the agents) behind the latest offer, so that the DRF panel can
+ * explain it. A grant is the decision to offer one agent's resources to one framework. An ordinal is the index of a trace
+ * record.
  */
 import { RECORD } from '#model/trace/records.ts'
 import { sortersSeries } from '#model/trace/series.ts'
@@ -12,13 +13,13 @@ export interface LatestOffer {
   readonly allocation: number
   /** Indexes of the record's grants in the order of granting. */
   readonly grants: readonly number[]
-  /** Position in `grants` of the first grant to the framework that the latest offer or answer concerns. */
+  /** Position in that order of the first grant to the framework that the latest offer or answer concerns. */
   readonly turn: number
 }
 
 const MAX_RECORDS_BACK = 2000
-/** Further allocation runs may take place while an offer is on its way. */
-const MAX_RUNS_BACK = 6
+/** Further allocations may take place while an offer is on its way. */
+const MAX_ALLOCATIONS_BACK = 6
 const OFFER_OR_ANSWER = /^(?:ResourceOffersMessage|OFFERS|ACCEPT|DECLINE)$/
 
 /** The newest offer or answer in the records after `from`: its framework and its `sent` record. */
@@ -35,26 +36,33 @@ function lastOfferOrAnswer(trace: TraceStore, from: number, to: number): { frame
   return null
 }
 
-/** Returns null if the allocation run granted nothing to the framework. A null `framework` selects the first grant. */
-function findGrantTo(trace: TraceStore, allocation: number, framework: string | null): LatestOffer | null {
-  const round = indexedAllocationAt(trace, allocation)
-  if (!round) return null
-  const { turns } = round.sorters
-  const grants = [...turns.keys()].sort((a, b) => (turns[a] as number) - (turns[b] as number))
-  const turn = framework === null ? 0 : grants.findIndex((index) => round.record.grants[index]?.framework === framework)
-  return turn < 0 ? null : { allocation, grants, turn }
+/** Returns null if the allocation granted nothing to the framework. A null `framework` selects the first grant. */
+function findGrantTo(trace: TraceStore, allocationOrdinal: number, framework: string | null): LatestOffer | null {
+  const allocation = indexedAllocationAt(trace, allocationOrdinal)
+  if (!allocation) return null
+  const { grantOrder, record } = allocation
+  const turn = framework === null ? 0 : grantOrder.findIndex((index) => record.grants[index]?.framework === framework)
+  return turn < 0 ? null : { allocation: allocationOrdinal, grants: grantOrder, turn }
+}
+
+/** Ordinals of the last allocations up to a record, newest first, in which frameworks competed. */
+function recentAllocations(trace: TraceStore, ordinal: number): readonly number[] {
+  // The time series of the DRF sorters has one point for each such allocation.
+  const series = trace.series.get(sortersSeries())
+  if (!series) return []
+  const lastPoint = trace.pointAt(series, ordinal)
+  return series.ordinals.slice(Math.max(0, lastPoint - MAX_ALLOCATIONS_BACK), lastPoint + 1).toReversed()
 }
 
 /** The latest offer among competing frameworks at or before a record; null if there is none. */
 export function latestOffer(trace: TraceStore, ordinal: number): LatestOffer | null {
-  const series = trace.series.get(sortersSeries())
-  const newest = series?.ordinals[trace.pointAt(series, ordinal)]
-  if (!series || newest === undefined) return null
-  // Prefer the allocation run behind the offer or answer that the user saw last; else take the newest run.
-  const exchange = lastOfferOrAnswer(trace, newest, ordinal)
-  const last = exchange ? trace.pointAt(series, exchange.sent) : -1
-  for (let k = last; exchange && k >= Math.max(0, last - MAX_RUNS_BACK); k -= 1) {
-    const offer = findGrantTo(trace, series.ordinals[k] as number, exchange.framework)
+  const [newest] = recentAllocations(trace, ordinal)
+  if (newest === undefined) return null
+  const message = lastOfferOrAnswer(trace, newest, ordinal)
+  if (!message) return findGrantTo(trace, newest, null)
+  // Prefer the allocation behind the offer or answer that the user saw last.
+  for (const allocationOrdinal of recentAllocations(trace, message.sent)) {
+    const offer = findGrantTo(trace, allocationOrdinal, message.framework)
     if (offer) return offer
   }
   return findGrantTo(trace, newest, null)

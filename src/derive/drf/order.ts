@@ -1,20 +1,22 @@
 /**
- * Ranks the frameworks as the allocator's DRF sorters do, either at a moment of the run or for one past grant (the
- * decision to offer an agent's resources to a framework). Source: hierarchical.cpp, sorter.hpp (compareDRF).
+ * Ranks the frameworks as the allocator's DRF sorters do, either at a moment of the run or for one past grant.
+ * An allocation is one pass of the allocator over the agents, and a grant its decision to offer an agent's resources to
+ * a framework. A grant's turn is its position in the order of granting. An ordinal is the index of a trace record.
+ * Source: hierarchical.cpp, sorter.hpp (compareDRF).
  */
 import type { Grant } from '#model/trace/records.ts'
 import type { SorterEntry, Sorters } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { OrderEntry } from '../overview/chapter.ts'
 import { sortersAt } from './current.ts'
-import { type Holding, holdingBefore, outcomeKey, roleOfPath, indexedAllocationAt, visitKey } from './round.ts'
+import { type Holding, holdingBefore, outcomeKey, roleOfPath, indexedAllocationAt, stageAndAgentKey } from './round.ts'
 
 /** A resource in CPUs, MB or its own unit. */
 export interface HeldResource {
   readonly resource: string
   /** Used and offered. */
   readonly held: number
-  /** The part of `held` that this allocation run has offered so far. */
+  /** The part of `held` that this allocation has offered so far. */
   readonly granted: number
   readonly total: number
 }
@@ -89,6 +91,7 @@ function rankFrameworks(
   entries: readonly SorterEntry[] = sorters.roles,
   above: readonly SorterNodeShare[] = [],
 ): RankedFramework[] {
+  // The entries come in the order of their names, so the stable sort breaks the last tie.
   return entries
     .map((entry) => ({ entry, own: computeShare(sorters, entry, holdingOf(entry)) }))
     .sort((a, b) => weightedShare(a.own) - weightedShare(b.own) || a.own.count - b.own.count)
@@ -96,6 +99,7 @@ function rankFrameworks(
       const sorterPath = [...above, own]
       if (entry.children) return rankFrameworks(sorters, holdingOf, entry.children, sorterPath)
       const role = above.at(-1)?.name ?? ''
+      // A role with child roles is in the path twice, as `a` and as `a/.`. The outer entry has its weight.
       const weight = above.find(({ name }) => name === role)?.weight ?? 1
       const { name: framework, share, dominant, amounts } = own
       return [{ framework, role, weight, share, dominant, amounts, sorterPath, skipped: entry.idle ?? null }]
@@ -103,19 +107,20 @@ function rankFrameworks(
 }
 
 /** The order for the grant with this index in an `allocation` record; null if no frameworks competed. */
-export function drfOrderForGrant(trace: TraceStore, allocation: number, grantIndex: number): GrantOrder | null {
-  const round = indexedAllocationAt(trace, allocation)
-  const grant = round?.record.grants[grantIndex]
-  if (!round || !grant) return null
+export function drfOrderForGrant(trace: TraceStore, allocationOrdinal: number, grantIndex: number): GrantOrder | null {
+  const allocation = indexedAllocationAt(trace, allocationOrdinal)
+  const grant = allocation?.record.grants[grantIndex]
+  if (!allocation || !grant) return null
   const { stage, agent } = grant
-  const turn = round.firstTurns.get(visitKey(stage, agent)) ?? 0
-  const entries = rankFrameworks(round.sorters, (entry) => holdingBefore(round, entry, turn))
+  // The allocator sorts the roles once for each agent in each stage, before its first grant there.
+  const turn = allocation.firstTurns.get(stageAndAgentKey(stage, agent)) ?? 0
+  const entries = rankFrameworks(allocation.sorters, (entry) => holdingBefore(allocation, entry, turn))
   const winner = entries.findIndex(({ framework, role }) => framework === grant.framework && role === grant.role)
-  const defaultReason = stage === 1 && round.record.refusalsOmitted === 0 ? 'NoGuarantee' : 'Unrecorded'
+  const defaultReason = stage === 1 && allocation.record.refusalsOmitted === 0 ? 'NoGuarantee' : 'Unrecorded'
   // A role's further frameworks are not visited once nothing is left for the role.
   const exhausted = new Set<string>()
   for (const [index, entry] of entries.slice(0, winner).entries()) {
-    const outcome = round.outcomes.get(outcomeKey(stage, { ...entry, agent }))
+    const outcome = allocation.outcomes.get(outcomeKey(stage, { ...entry, agent }))
     if (outcome === 'NothingAllocatable') exhausted.add(entry.role)
     const skipped = entry.skipped ?? outcome ?? (exhausted.has(entry.role) ? 'NothingAllocatable' : defaultReason)
     entries[index] = { ...entry, skipped }
@@ -131,9 +136,9 @@ export function drfOrderAfter(trace: TraceStore, ordinal: number): DrfOrder | nu
   return { entries, winner: entries.findIndex(({ skipped }) => skipped === null) }
 }
 
-/** Index of the grant that an allocation run made first; -1 if no frameworks competed. */
-export function firstGrant(trace: TraceStore, allocation: number): number {
-  return indexedAllocationAt(trace, allocation)?.sorters.turns.indexOf(0) ?? -1
+/** Index of the grant that an allocation made first; -1 if no frameworks competed. */
+export function firstGrant(trace: TraceStore, allocationOrdinal: number): number {
+  return indexedAllocationAt(trace, allocationOrdinal)?.grantOrder[0] ?? -1
 }
 
 /** Why `first` precedes `second` in one order: the comparison at the level where their paths part. */

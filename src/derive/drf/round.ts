@@ -1,10 +1,14 @@
 /**
- * Recovers what each role and framework held before any grant (one offer decision) of an allocation run (round). The
- * trace records the sorters only at the end of the run, so we subtract the later grants. A grant's turn is its
- * position in the order of granting. Amounts are in thousandths, with one column per resource.
+ * Recovers what each role and framework held before any grant of an allocation.
+ * - An allocation is one pass of the allocator over the agents, in two stages: quota guarantees, then fair shares.
+ * - A grant is its decision to offer an agent's resources to a framework.
+ * - A grant's turn is its position in the order of granting. The trace lists the grants in another order.
  *
- * Example: a framework ends with 7 CPUs, and was granted 2 at turn 0 and 4 at turn 3. Before turn 1 it held 7 - 4 = 3.
+ * The trace records the DRF sorters only at the end of an allocation, so we subtract the later grants. Example: a
+ * framework ends with 7 CPUs, and was granted 2 at turn 0 and 4 at turn 3. Before turn 1 it held 7 - 4 = 3.
+ * Amounts are in thousandths, with one column per resource.
  */
+import { getOrAdd } from '#base/collections.ts'
 import { partitionPoint } from '#base/search.ts'
 import { resourcesOf, scalarMilli } from '#model/resources.ts'
 import type { AllocationRecord, Grant } from '#model/trace/records.ts'
@@ -12,7 +16,7 @@ import { type SorterEntry, type SortersPoint, sortersSeries } from '#model/trace
 import type { TraceStore } from '#model/trace/store.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 
-/** Grants to one sorter entry: their turns (positions in the order of granting) and prefix sums of their amounts. */
+/** Grants to one sorter entry: their turns, and in `sums[n]` the total amounts of the first n. */
 interface GrantsToEntry {
   readonly turns: number[]
   readonly sums: (readonly number[])[]
@@ -21,14 +25,16 @@ interface GrantsToEntry {
 export interface IndexedAllocation {
   readonly record: AllocationRecord
   readonly sorters: SortersPoint
-  readonly granted: ReadonlyMap<SorterEntry, GrantsToEntry>
-  /** By `visitKey`: the turn of the first grant. The roles are sorted once for each agent in each stage. */
+  /** For each turn, the index of its grant in `record.grants`. */
+  readonly grantOrder: readonly number[]
+  readonly grantsByEntry: ReadonlyMap<SorterEntry, GrantsToEntry>
+  /** By `stageAndAgentKey`: the turn of the first grant. The roles are sorted once for each agent in each stage. */
   readonly firstTurns: ReadonlyMap<string, number>
   /** By `outcomeKey`: the reason of a refusal, or `Served`. */
   readonly outcomes: ReadonlyMap<string, string>
 }
 
-export function visitKey(stage: number, agent: string): string {
+export function stageAndAgentKey(stage: number, agent: string): string {
   return `${stage} ${agent}`
 }
 
@@ -53,60 +59,74 @@ function sorterPathsByFramework(roles: readonly SorterEntry[]): Map<string, read
   return paths
 }
 
-function indexRound(record: AllocationRecord, sorters: SortersPoint): IndexedAllocation {
+/** A grant counts for its framework and for every role above it. */
+function groupByEntry(grantsByTurn: readonly Grant[], sorters: SortersPoint): Map<SorterEntry, GrantsToEntry> {
   const paths = sorterPathsByFramework(sorters.roles)
-  const granted = new Map<SorterEntry, GrantsToEntry>()
-  const firstTurns = new Map<string, number>()
-  const outcomes = new Map<string, string>()
-  const amountsByText = new Map<string, readonly number[]>()
-  const byTurn = [...record.grants]
-  for (const [index, grant] of record.grants.entries()) byTurn[sorters.turns[index] as number] = grant
-  for (const [turn, grant] of byTurn.entries()) {
-    const { stage, agent, role, framework, resources } = grant
-    const amounts =
-      amountsByText.get(resources) ?? sorters.resources.map(({ name }) => scalarMilli(resourcesOf(resources), name))
-    amountsByText.set(resources, amounts)
+  const byEntry = new Map<SorterEntry, GrantsToEntry>()
+  const parsed = new Map<string, readonly number[]>()
+  const parse = (resources: string) => sorters.resources.map(({ name }) => scalarMilli(resourcesOf(resources), name))
+  for (const [turn, { role, framework, resources }] of grantsByTurn.entries()) {
+    const amounts = getOrAdd(parsed, resources, () => parse(resources))
     for (const entry of paths.get(`${role} ${framework}`) ?? []) {
-      const grants = granted.get(entry) ?? { turns: [], sums: [amounts.map(() => 0)] }
-      granted.set(entry, grants)
-      grants.turns.push(turn)
-      grants.sums.push((grants.sums.at(-1) ?? []).map((sum, column) => sum + (amounts[column] as number)))
+      const { turns, sums } = getOrAdd(byEntry, entry, () => ({ turns: [], sums: [amounts.map(() => 0)] }))
+      turns.push(turn)
+      sums.push((sums.at(-1) ?? []).map((sum, column) => sum + (amounts[column] as number)))
     }
-    if (!firstTurns.has(visitKey(stage, agent))) firstTurns.set(visitKey(stage, agent), turn)
-    outcomes.set(outcomeKey(stage, grant), 'Served')
   }
-  for (const [index, refusal] of record.refusals.entries())
-    outcomes.set(outcomeKey(index < sorters.firstStageRefusals ? 1 : 2, refusal), refusal.reason)
-  return { record, sorters, granted, firstTurns, outcomes }
+  return byEntry
 }
 
-const MAX_CACHED_ROUNDS = 8
-const cacheOf = memoizePerTrace(() => ({ rounds: new Map<number, IndexedAllocation>(), grow: () => undefined }))
+function outcomesOf({ grants, refusals }: AllocationRecord, { firstStageRefusals }: SortersPoint): Map<string, string> {
+  const outcomes = new Map(grants.map((grant) => [outcomeKey(grant.stage, grant), 'Served']))
+  for (const [index, refusal] of refusals.entries()) {
+    const stage = index < firstStageRefusals ? 1 : 2
+    outcomes.set(outcomeKey(stage, refusal), refusal.reason)
+  }
+  return outcomes
+}
 
-/** Null unless the record is an allocation with grants among competing frameworks, in a trace with series. */
-export function indexedAllocationAt(trace: TraceStore, allocation: number): IndexedAllocation | null {
-  const { rounds } = cacheOf(trace)
-  const known = rounds.get(allocation)
+function indexAllocation(record: AllocationRecord, sorters: SortersPoint): IndexedAllocation {
+  const turnOf = (grantIndex: number): number => sorters.turns[grantIndex] ?? 0
+  const grantOrder = [...record.grants.keys()].sort((a, b) => turnOf(a) - turnOf(b))
+  const grantsByTurn = grantOrder.flatMap((index) => record.grants[index] ?? [])
+  const firstTurns = new Map<string, number>()
+  for (const [turn, { stage, agent }] of grantsByTurn.entries())
+    getOrAdd(firstTurns, stageAndAgentKey(stage, agent), () => turn)
+  const grantsByEntry = groupByEntry(grantsByTurn, sorters)
+  return { record, sorters, grantOrder, grantsByEntry, firstTurns, outcomes: outcomesOf(record, sorters) }
+}
+
+const MAX_CACHED = 8
+const cacheOf = memoizePerTrace(() => new Map<number, IndexedAllocation>())
+
+/** Null unless the trace has the sorters for this record: only allocations among competing frameworks do. */
+export function indexedAllocationAt(trace: TraceStore, ordinal: number): IndexedAllocation | null {
+  const cache = cacheOf(trace)
+  const known = cache.get(ordinal)
   if (known) return known
   const series = trace.series.get(sortersSeries())
-  const k = series ? trace.pointAt(series, allocation) : -1
-  if (series?.ordinals[k] !== allocation) return null
-  const round = indexRound(trace.body(allocation) as AllocationRecord, trace.pointBody(series, k) as SortersPoint)
-  if (rounds.size >= MAX_CACHED_ROUNDS) rounds.delete(rounds.keys().next().value as number)
-  rounds.set(allocation, round)
-  return round
+  const point = series ? trace.pointAt(series, ordinal) : -1
+  if (series?.ordinals[point] !== ordinal) return null
+  const indexed = indexAllocation(
+    trace.body(ordinal) as AllocationRecord,
+    trace.pointBody(series, point) as SortersPoint,
+  )
+  if (cache.size >= MAX_CACHED) cache.delete(cache.keys().next().value as number)
+  cache.set(ordinal, indexed)
+  return indexed
 }
 
 export interface Holding {
+  /** Number of grants that the entry has ever had, which breaks ties between equal shares. */
   readonly count: number
   readonly held: readonly number[]
-  /** The part of `held` that this run has granted. */
+  /** The part of `held` that this allocation has granted. */
   readonly granted: readonly number[]
 }
 
-/** What an entry held before the grant with this turn. Entries record the run's end, so later grants are subtracted. */
-export function holdingBefore(round: IndexedAllocation, entry: SorterEntry, turn: number): Holding {
-  const grants = round.granted.get(entry)
+/** What an entry held before the grant with this turn. */
+export function holdingBefore(allocation: IndexedAllocation, entry: SorterEntry, turn: number): Holding {
+  const grants = allocation.grantsByEntry.get(entry)
   if (!grants) return { count: entry.count, held: entry.held, granted: [] }
   const earlierCount = partitionPoint(0, grants.turns.length, (i) => (grants.turns[i] as number) < turn)
   const [before = [], all = []] = [grants.sums[earlierCount], grants.sums.at(-1)]

@@ -1,6 +1,7 @@
 /**
- * Tracks progress through a lesson, which is a list of parts. Each part stops at a moment of the run and may set the
- * user an exercise (`task`, not a Mesos task) or an open-ended `goal`. An ordinal is the index of a trace record.
+ * Tracks progress through a lesson, which is a list of parts. A part's `moment` describes where the run should pause,
+ * and its stop is where the trace matches that description. A part may set the user an exercise (`task`, not a Mesos
+ * task) or an open-ended `goal`. An ordinal is the index of a trace record.
  */
 import type { Lesson, Task } from '#model/lesson/document.ts'
 import { recordAt } from '#model/trace/decode.ts'
@@ -39,25 +40,25 @@ function causingAction(trace: TraceStore, ordinal: number): number {
 
 /** Scans a growing trace for each part in turn: first for its moment, then for the record that completes its task. */
 class PartScanner {
-  readonly places: { stop: Cursor | null; done: number | null }[]
+  readonly positions: PartPosition[]
   readonly lesson: Lesson
   /** How often edits had truncated the trace when the scan began. Another truncation invalidates the scan. */
   readonly cuts: number
-  /** Whether no part stops before the one that precedes it. */
+  /** Whether the stops are in the order of their parts. */
   isOrdered = true
   private readonly trace: TraceStore
   private readonly userActions: number[] = []
   private readonly taskActions = new Set<number>()
   private scanned = 0
-  private part = 0
-  private search: MomentSearch
+  /** The search under way, and what to do with its result. It returns null until the trace has a match. */
+  private pending: { readonly search: MomentSearch; readonly onFound: (found: Cursor) => void } | null = null
 
   constructor(lesson: Lesson, trace: TraceStore) {
     this.lesson = lesson
     this.trace = trace
     this.cuts = trace.cuts
-    this.places = lesson.parts.map(() => ({ stop: null, done: null }))
-    this.search = searchMoment(trace, lesson.parts[0]?.moment, RUN_START)
+    this.positions = lesson.parts.map(() => ({ stop: null, done: null }))
+    this.searchStop(0, RUN_START)
   }
 
   get strayActions(): readonly number[] {
@@ -68,31 +69,33 @@ class PartScanner {
     const { trace } = this
     for (; this.scanned < trace.count; this.scanned += 1)
       if (trace.typeOf(this.scanned) === 'action' && !this.isScripted(this.scanned)) this.userActions.push(this.scanned)
-    while (this.part < this.places.length) {
-      const found = this.search()
+    while (this.pending) {
+      const found = this.pending.search()
       if (!found) return
-      this.advance(found)
+      this.pending.onFound(found)
     }
   }
 
-  /** Stores the result of the current search, and starts the next: for this part's task, or the next part's moment. */
-  private advance(found: Cursor): void {
-    const { lesson, trace, part } = this
-    const place = this.places[part] as PartScanner['places'][number]
-    const task = lesson.parts[part]?.task
-    if (place.stop) {
-      place.done = found.ordinal
-      this.taskActions.add(causingAction(trace, found.ordinal))
-    } else {
-      place.stop = found
-      if (found.ordinal < (this.places[part - 1]?.stop?.ordinal ?? -1)) this.isOrdered = false
+  private searchStop(index: number, from: Cursor): void {
+    const part = this.lesson.parts[index]
+    const onFound = (stop: Cursor): void => {
+      this.positions[index] = { stop, done: null }
+      const previous = this.positions[index - 1]?.stop
+      if (previous && stop.ordinal < previous.ordinal) this.isOrdered = false
+      if (part?.task) this.searchCompletion(index, part.task, stop)
+      else this.searchStop(index + 1, stop)
     }
-    if (task && place.done === null) {
-      this.search = searchPattern(trace, task.event, found, (ordinal) => this.isCausedBySolution(task, ordinal))
-      return
+    this.pending = part ? { search: searchMoment(this.trace, part.moment, from), onFound } : null
+  }
+
+  private searchCompletion(index: number, task: Task, stop: Cursor): void {
+    const search = searchPattern(this.trace, task.event, stop, (ordinal) => this.isCausedBySolution(task, ordinal))
+    const onFound = (completion: Cursor): void => {
+      this.positions[index] = { stop, done: completion.ordinal }
+      this.taskActions.add(causingAction(this.trace, completion.ordinal))
+      this.searchStop(index + 1, completion)
     }
-    this.part += 1
-    this.search = searchMoment(trace, lesson.parts[this.part]?.moment, found)
+    this.pending = { search, onFound }
   }
 
   private isCausedBySolution({ solution }: Task, ordinal: number): boolean {
@@ -121,7 +124,7 @@ function scanParts(lesson: Lesson, trace: TraceStore): PartScanner {
 }
 
 export function findPartPositions(lesson: Lesson, trace: TraceStore): readonly PartPosition[] {
-  return scanParts(lesson, trace).places
+  return scanParts(lesson, trace).positions
 }
 
 /** Maximum time between an action and the record that completes its task, virtual ms. */
@@ -131,18 +134,20 @@ export const TASK_EFFECT_MS = 1000
  * Whether to report a stray action. One that the user has just added lies 1 ms after the cursor; it is reported once
  * the simulation is `TASK_EFFECT_MS` past it, and it can no longer complete a task.
  */
-function shouldReportStray(trace: TraceStore, action: number, ordinal: number): boolean {
-  const knownMs = trace.at[trace.count - 1] as number
-  const actionMs = trace.at[action] as number
-  const isJustAdded = action === ordinal + 1 || actionMs <= (trace.at[ordinal] ?? 0) + 1
-  return action <= ordinal || (isJustAdded && knownMs - actionMs > TASK_EFFECT_MS)
+function shouldReportStray(trace: TraceStore, actionOrdinal: number, cursorOrdinal: number): boolean {
+  if (actionOrdinal <= cursorOrdinal) return true
+  const msOf = (ordinal: number): number => trace.at[ordinal] ?? 0
+  const isNextRecord = actionOrdinal === cursorOrdinal + 1
+  const isInNextMs = msOf(actionOrdinal) <= msOf(cursorOrdinal) + 1
+  const simulatedSinceMs = msOf(trace.count - 1) - msOf(actionOrdinal)
+  return (isNextRecord || isInNextMs) && simulatedSinceMs > TASK_EFFECT_MS
 }
 
 /** The last part that stops at or before a record. Of several at the same record: the shown one, else the first. */
-function partAt(places: readonly PartPosition[], ordinal: number, shown: number): number {
-  const last = places.findLast(({ stop }) => stop !== null && stop.ordinal <= ordinal)?.stop?.ordinal
+function partAt(positions: readonly PartPosition[], ordinal: number, shown: number): number {
+  const last = positions.findLast(({ stop }) => stop !== null && stop.ordinal <= ordinal)?.stop?.ordinal
   if (last === undefined) return 0
-  return places[shown]?.stop?.ordinal === last ? shown : places.findIndex(({ stop }) => stop?.ordinal === last)
+  return positions[shown]?.stop?.ordinal === last ? shown : positions.findIndex(({ stop }) => stop?.ordinal === last)
 }
 
 /** Whether the user may change the run at a part: at the last one, and from the first goal on. */
@@ -150,12 +155,12 @@ export function isFreePlay({ parts }: Lesson, part: number): boolean {
   return part === parts.length - 1 || parts.slice(0, part + 1).some(({ goal }) => goal)
 }
 
-function taskState(doneAt: number | null, cursor: number): LessonProgress['task'] {
-  if (doneAt === null) return 'open'
-  return doneAt <= cursor ? 'done' : 'ahead'
+function taskState(doneOrdinal: number | null, cursor: number): LessonProgress['task'] {
+  if (doneOrdinal === null) return 'open'
+  return doneOrdinal <= cursor ? 'done' : 'ahead'
 }
 
-export interface LessonPosition {
+export interface ScreenState {
   /** Ordinal of the cursor's record; -1 before the first record. */
   readonly ordinal: number
   /** The part that is on the screen. */
@@ -164,15 +169,15 @@ export interface LessonPosition {
   readonly isPinned?: boolean
 }
 
-export function lessonProgress(lesson: Lesson, trace: TraceStore, position: LessonPosition): LessonProgress {
-  const { ordinal, shown, isPinned = false } = position
-  const { places, isOrdered, strayActions } = scanParts(lesson, trace)
+export function lessonProgress(lesson: Lesson, trace: TraceStore, screen: ScreenState): LessonProgress {
+  const { ordinal, shown, isPinned = false } = screen
+  const { positions, isOrdered, strayActions } = scanParts(lesson, trace)
   // An action cuts the trace at the cursor; a moment given as a time is unknown until the run has passed it again.
-  const awaitsResimulation = !places[shown]?.stop && ordinal >= trace.count - 1
+  const awaitsResimulation = !positions[shown]?.stop && ordinal >= trace.count - 1
   const keepsShownPart = isPinned || awaitsResimulation || !isOrdered || lesson.parts[shown]?.goal !== undefined
-  const part = keepsShownPart ? shown : partAt(places, ordinal, shown)
-  const task = lesson.parts[part]?.task ? taskState(places[part]?.done ?? null, ordinal) : 'none'
+  const part = keepsShownPart ? shown : partAt(positions, ordinal, shown)
+  const task = lesson.parts[part]?.task ? taskState(positions[part]?.done ?? null, ordinal) : 'none'
   const isFree = isPinned || isFreePlay(lesson, part)
   const strays = isFree ? [] : strayActions.filter((action) => shouldReportStray(trace, action, ordinal))
-  return { part, places, task, next: places[part + 1]?.stop ?? null, strayActions: strays }
+  return { part, places: positions, task, next: positions[part + 1]?.stop ?? null, strayActions: strays }
 }

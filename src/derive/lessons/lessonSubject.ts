@@ -37,9 +37,11 @@ export interface DisplayedRun {
   readonly cursor: number
 }
 
+const rowAt = (body: DiagramBody, index: number) => body.slice(index, index + 1)[0]
+
 /** A record that identifies the row at `index`. Rows can share records, so prefer one that maps back to this row. */
 export function recordOfRow(body: DiagramBody, index: number): number | undefined {
-  const records = body.slice(index, index + 1)[0]?.records ?? []
+  const records = rowAt(body, index)?.records ?? []
   return records.findLast((record) => body.indexOf(record) === index) ?? records.at(-1)
 }
 
@@ -48,12 +50,14 @@ export function recordOfRow(body: DiagramBody, index: number): number | undefine
  * record, then the rows of the record's causes, and falls back to the newest row.
  */
 function nearestRow({ trace, model, cursor }: DisplayedRun, record: number): number | undefined {
-  const chapters = new Set([model.openAt(record), model.chapterOf(record, cursor)])
+  const openChapter = model.openAt(record)
+  const chapters = new Set([openChapter, model.chapterOf(record, cursor)])
   const bodies = [...chapters].flatMap((id) => (id === null ? [] : model.bodyAt(id, cursor)))
   const [openBody] = bodies
   if (!openBody) return undefined
   const newest = Math.max(0, openBody.newest)
-  if (openBody.slice(newest, newest + 1)[0]?.stop === record) return recordOfRow(openBody, newest)
+  const endOfNewestRow = rowAt(openBody, newest)?.stop
+  if (endOfNewestRow === record) return recordOfRow(openBody, newest)
   const fromMs = (trace.at[record] ?? 0) - CAUSE_LOOKBACK_MS
   for (let i = record; i >= 0 && (trace.at[i] as number) >= fromMs; i = trace.cause[i] as number) {
     const body = bodies.find((one) => one.indexOf(i) >= 0)
@@ -78,20 +82,27 @@ function recordOfSubject(
   return isDrawnItself ? record : nearestRow(shown, record)
 }
 
-/** The open chapter's lanes for an id: `updates` matches `updates:agent-1`. The Overview has one lane per role. */
-function lanesOfSubject({ model, cursor, scenario, isOverview }: DisplayedRun, wanted: string): readonly string[] {
-  const [role = '', owner = role] = wanted.split(':')
-  if (isOverview) {
-    if (scenario.frameworks.some(({ id }) => id === owner)) return [`framework:${owner}`]
-    if (/^(exec|task|daemon)/.test(role)) return ['executors']
-    return [role === 'client' ? role : /^(master|allocator|registry|observer)$/.test(role) ? 'master' : 'agents']
-  }
-  const chapter = model.openAt(cursor)
-  const ids = chapter === null ? [] : model.bodyAt(chapter, cursor).lanes.map(({ id }) => id)
-  return ids.filter((id) => matchesValue(wanted, id) || id === role || id.startsWith(`${wanted}:`))
+const EXECUTOR_PREFIXES = ['exec', 'task', 'daemon']
+const MASTER_KINDS = ['master', 'allocator', 'registry', 'observer']
+
+/** The Overview has one lane for each framework, and one each for the client, the master, all agents and all executors. */
+function overviewLane(scenario: Scenario, kind: string, name: string): string {
+  if (scenario.frameworks.some(({ id }) => id === name)) return `framework:${name}`
+  if (EXECUTOR_PREFIXES.some((prefix) => kind.startsWith(prefix))) return 'executors'
+  if (MASTER_KINDS.includes(kind)) return 'master'
+  return kind === 'client' ? 'client' : 'agents'
 }
 
-/** What the diagram highlights. It adds a row for each record that its depth would hide. */
+/** The lanes for an id, which is `KIND:NAME` (`driver:marathon`) or one word. `updates` matches `updates:agent-1`. */
+function lanesOfSubject({ model, cursor, scenario, isOverview }: DisplayedRun, wanted: string): readonly string[] {
+  const [kind = '', name] = wanted.split(':')
+  if (isOverview) return [overviewLane(scenario, kind, name ?? wanted)]
+  const openChapter = model.openAt(cursor)
+  const ids = openChapter === null ? [] : model.bodyAt(openChapter, cursor).lanes.map(({ id }) => id)
+  return ids.filter((id) => matchesValue(wanted, id) || id === kind || id.startsWith(`${wanted}:`))
+}
+
+/** What the diagram highlights. Each of the records gets a row, even if the current level of detail has none for it. */
 export interface DiagramSubjects {
   readonly records: readonly number[]
   readonly lanes: readonly string[]
@@ -104,8 +115,10 @@ export function diagramSubjects(shown: DisplayedRun, subjects: readonly Subject[
   const found = { records: [] as number[], lanes: [] as string[], states: [] as number[] }
   const firstChart = subjects.find(({ kind }) => kind === 'chart')
   for (const subject of subjects) {
-    if (subject.kind === 'row') found.records.push(...[recordOfSubject(shown, subject) ?? []].flat())
-    else if (subject.kind === 'lane') found.lanes.push(...lanesOfSubject(shown, subject.id))
+    if (subject.kind === 'row') {
+      const record = recordOfSubject(shown, subject)
+      if (record !== undefined) found.records.push(record)
+    } else if (subject.kind === 'lane') found.lanes.push(...lanesOfSubject(shown, subject.id))
     // Only one chart is open at a time, so a further one is shown as its state.
     else if (subject.kind === 'state' || (subject.kind === 'chart' && subject !== firstChart)) {
       const state = stateIndex(trace).at(machineOfSubject(trace, cursor, subject.id) ?? '', cursor)

@@ -17,7 +17,7 @@ import { seriesIndex } from '../trace/seriesIndex.ts'
 export interface LaneFacts {
   /** Registered and active agents, as the master knows them. */
   readonly agents: number
-  /** Tasks whose processes run, whatever the master believes. */
+  /** Tasks whose processes run, also on agents that the master has lost. */
   readonly runningTasks: number
   /** Running tasks that the master has given up. */
   readonly outOfContact: number
@@ -45,40 +45,52 @@ function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'down
   return { agentsDown: agentDownOrdinals.length, down }
 }
 
+function setMembership(tasks: Set<Task>, task: Task, isMember: boolean): void {
+  if (isMember) tasks.add(task)
+  else tasks.delete(task)
+}
+
 /** Stores the task counts after every change, because counting 50,000 tasks at each move of the cursor is too slow. */
 class TaskCounts {
   private readonly ordinals = new IntColumn()
   private readonly columns = { running: new IntColumn(), outOfContact: new IntColumn() }
   private readonly running = new Set<Task>()
   private readonly outOfContact = new Set<Task>()
+  /** Tasks whose process has started and not exited. */
   private readonly alive = new Set<Task>()
   private eventsRead = 0
   private changesRead = 0
 
   at(history: History, ordinal: number): Pick<LaneFacts, 'runningTasks' | 'outOfContact'> {
-    for (let event; (event = history.events[this.eventsRead]) && event.step.ordinal <= ordinal; this.eventsRead += 1) {
-      this.readProcesses(history, event.step.ordinal)
-      if (event.kind === 'task') this.count(event.task, event.step.ordinal)
-    }
-    this.readProcesses(history, ordinal)
+    this.readUntil(history, ordinal)
     const k = this.ordinals.lastAtMost(ordinal)
     if (k < 0) return { runningTasks: 0, outOfContact: 0 }
     return { runningTasks: this.columns.running.at(k), outOfContact: this.columns.outOfContact.at(k) }
   }
 
-  /** Applies real process starts and exits. A task's steps are the master's view, which lags if an update is lost. */
-  private readProcesses({ processChanges }: History, ordinal: number): void {
-    for (let change; (change = processChanges[this.changesRead]) && change.ordinal <= ordinal; this.changesRead += 1) {
-      this.alive[change.isAlive ? 'add' : 'delete'](change.task)
-      this.count(change.task, change.ordinal)
+  /** Merges two lists in the order of the trace: the master's view of the tasks, and the starts and exits of processes. */
+  private readUntil({ events, processChanges }: History, ordinal: number): void {
+    for (;;) {
+      const event = events[this.eventsRead]
+      const change = processChanges[this.changesRead]
+      const eventOrdinal = event?.step.ordinal ?? Infinity
+      if (change && change.ordinal <= Math.min(eventOrdinal, ordinal)) {
+        this.changesRead += 1
+        setMembership(this.alive, change.task, change.isAlive)
+        this.count(change.task, change.ordinal)
+      } else if (event && eventOrdinal <= ordinal) {
+        this.eventsRead += 1
+        if (event.kind === 'task') this.count(event.task, eventOrdinal)
+      } else return
     }
   }
 
   private count(task: Task, ordinal: number): void {
     const { state, discrepancy } = stepAt(task.steps, ordinal) ?? {}
-    const runs = (this.alive.has(task) && state !== 'ended') || isProcessRunning(task, ordinal)
-    this.running[runs ? 'add' : 'delete'](task)
-    this.outOfContact[discrepancy === 'stillRunning' ? 'add' : 'delete'](task)
+    // `isProcessRunning` misses a process whose TASK_RUNNING has not reached the master, so those are added.
+    const mayBeUnreported = this.alive.has(task) && state !== 'ended'
+    setMembership(this.running, task, mayBeUnreported || isProcessRunning(task, ordinal))
+    setMembership(this.outOfContact, task, discrepancy === 'stillRunning')
     this.ordinals.push(ordinal)
     this.columns.running.push(this.running.size)
     this.columns.outOfContact.push(this.outOfContact.size)
@@ -88,21 +100,27 @@ class TaskCounts {
 const COUNTS = new WeakMap<History, TaskCounts>()
 
 /** The ordinals at which an agent becomes active, and those at which one stops being so; both ascending. */
-const agentChanges = memoizePerTrace((trace) => ({
-  pointsRead: 0,
-  joins: [] as number[],
-  leaves: [] as number[],
-  grow(): void {
-    if (this.pointsRead === trace.pointCount) return
-    // An agent's time series has the value 1 while it is active. Only the points since the last call are read.
-    for (const { points, ordinals, values } of seriesIndex(trace).withTopic('agent'))
-      for (let k = points.length - 1; (points[k] ?? -1) >= this.pointsRead; k -= 1)
-        if ((values[k] === 1) !== (values[k - 1] === 1))
-          this[values[k] === 1 ? 'joins' : 'leaves'].push(ordinals[k] as number)
-    for (const list of [this.joins, this.leaves]) list.sort((a, b) => a - b)
-    this.pointsRead = trace.pointCount
-  },
-}))
+const agentChanges = memoizePerTrace((trace) => {
+  const joins: number[] = []
+  const leaves: number[] = []
+  // Each agent has a time series, whose `points` are numbered across the whole trace.
+  let pointsRead = 0
+  /** Reads the new points. `memoizePerTrace` calls it at every access. */
+  function grow(): void {
+    if (pointsRead === trace.pointCount) return
+    for (const { points, ordinals, values } of seriesIndex(trace).withTopic('agent')) {
+      const firstUnread = lastAtMost(points, pointsRead - 1) + 1
+      for (let k = firstUnread; k < points.length; k += 1) {
+        const [wasActive, isActive] = [values[k - 1] === 1, values[k] === 1]
+        if (isActive && !wasActive) joins.push(ordinals[k] as number)
+        if (wasActive && !isActive) leaves.push(ordinals[k] as number)
+      }
+    }
+    for (const list of [joins, leaves]) list.sort((a, b) => a - b)
+    pointsRead = trace.pointCount
+  }
+  return { joins, leaves, grow }
+})
 
 export function laneFacts(run: Run, ordinal: number): LaneFacts {
   const { joins, leaves } = agentChanges(run.trace)

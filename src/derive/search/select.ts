@@ -19,7 +19,7 @@ export interface Query {
   readonly lanes?: readonly string[]
   /** Id of an app, pod, job or process, matched by itself or by the ids of its tasks. */
   readonly app?: string
-  /** A key of the body with this value, such as `agentId=S0`. */
+  /** A key of the body with this value, such as `agentId=S0`. The key is never empty. */
   readonly field?: string
 }
 

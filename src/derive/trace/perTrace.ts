@@ -2,23 +2,25 @@
 import type { TraceStore } from '#model/trace/store.ts'
 
 interface Growing {
-  /** Reads the new records of the trace. */
-  grow(): void
+  /** Reads the new records of the trace. A plain cache needs no such method. */
+  grow?(): void
 }
 
 /**
  * Returns a function that memoizes an index per trace and extends it at each call. The index is rebuilt when an edit
  * truncates the trace, which changes `trace.cuts`.
  */
-export function memoizePerTrace<T extends Growing>(createIndex: (trace: TraceStore) => T): (trace: TraceStore) => T {
-  const cache = new WeakMap<TraceStore, { readonly index: T; readonly cuts: number }>()
+export function memoizePerTrace<T extends object>(
+  createIndex: (trace: TraceStore) => T & Growing,
+): (trace: TraceStore) => T {
+  const cache = new WeakMap<TraceStore, { readonly index: T & Growing; readonly cuts: number }>()
   return (trace) => {
     let cached = cache.get(trace)
     if (cached?.cuts !== trace.cuts) {
       cached = { index: createIndex(trace), cuts: trace.cuts }
       cache.set(trace, cached)
     }
-    cached.index.grow()
+    cached.index.grow?.()
     return cached.index
   }
 }

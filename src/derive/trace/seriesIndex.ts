@@ -1,7 +1,7 @@
 /**
  * Looks up apps, tasks and agents at a trace record (`ordinal` is its index). Besides its records, a trace holds time
  * series with names such as `agent/agent-1`, whose first part is the topic. Each sample (point) of a series has a
- * numeric value and a JSON body. `trace.cuts` rises when an edit truncates the trace, and invalidates the caches.
+ * numeric value and a JSON body. A `pointIndex` is a position within one series.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { type AgentPoint, type AppPoint, appSeries, type TaskPoint } from '#model/trace/series.ts'
@@ -24,6 +24,7 @@ export class SeriesIndex {
     this.unread = trace.series.values()
   }
 
+  /** Reads the new series. `memoizePerTrace` calls it at every access. */
   grow(): void {
     for (; this.seen < this.trace.series.size; this.seen += 1) {
       const series = this.unread.next().value as Series
@@ -39,10 +40,21 @@ export class SeriesIndex {
 /** Memoized index of a trace; rebuilt when an edit truncates the trace. */
 export const seriesIndex = memoizePerTrace((trace) => new SeriesIndex(trace))
 
+/** Decoded bodies, because several panels list all apps and tasks at every step. Emptied when the trace is truncated. */
+const cachesOf = memoizePerTrace(() => ({
+  /** The last definition found for each app, with the range of point indexes for which it is known to hold. */
+  definitions: new Map<Series, { readonly from: number; readonly to: number; readonly app: unknown }>(),
+  /** Each app at the point that was read last. */
+  apps: new Map<Series, { readonly pointIndex: number; readonly app: AppSnapshot | null }>(),
+  taskPoints: new Map<Series, TaskPoint[]>(),
+}))
+
 /** Value and body of a series at a record, or null before its first point. */
 export function readSeriesAt<T>(trace: TraceStore, series: Series, ordinal: number): { value: number; body: T } | null {
-  const k = trace.pointAt(series, ordinal)
-  return k < 0 ? null : { value: series.values[k] as number, body: trace.pointBody(series, k) as T }
+  const pointIndex = trace.pointAt(series, ordinal)
+  return pointIndex < 0
+    ? null
+    : { value: series.values[pointIndex] as number, body: trace.pointBody(series, pointIndex) as T }
 }
 
 export interface AppSnapshot {
@@ -50,46 +62,38 @@ export interface AppSnapshot {
   readonly point: AppPoint
 }
 
-/** Caches the last definition found for each app, with the range of points for which it is known to hold. */
-const DEFINITIONS = new WeakMap<
-  Series,
-  { readonly cuts: number; readonly from: number; readonly to: number; readonly app: unknown }
->()
-
-/** The app's JSON definition at the k-th point. Only the points at which the definition changed contain it. */
-function definitionAt(trace: TraceStore, series: Series, k: number): unknown {
-  const cached = DEFINITIONS.get(series)
-  const known = cached?.cuts === trace.cuts ? cached : undefined
-  if (known && known.from <= k && k <= known.to) return known.app
-  for (let i = k; i >= 0; i -= 1) {
+/** The app's JSON definition at a point. Only the points at which the definition changed contain it. */
+function definitionAt(trace: TraceStore, series: Series, pointIndex: number): unknown {
+  const { definitions } = cachesOf(trace)
+  const known = definitions.get(series)
+  if (known && known.from <= pointIndex && pointIndex <= known.to) return known.app
+  for (let i = pointIndex; i >= 0; i -= 1) {
     if (known && i === known.to) {
-      DEFINITIONS.set(series, { ...known, to: k })
+      definitions.set(series, { ...known, to: pointIndex })
       return known.app
     }
     const app = appDocument(trace, series, i)
     if (app === undefined) continue
-    DEFINITIONS.set(series, { cuts: trace.cuts, from: i, to: k, app })
+    definitions.set(series, { from: i, to: pointIndex, app })
     return app
   }
   return undefined
 }
 
-/** Caches each app at the point that was read last: several panels list all apps at every step. */
-const APPS = new WeakMap<Series, { readonly k: number; readonly cuts: number; readonly app: AppSnapshot | null }>()
-
 function cachedApp(trace: TraceStore, series: Series, ordinal: number): AppSnapshot | null {
-  const k = trace.pointAt(series, ordinal)
-  const known = APPS.get(series)
-  if (known?.k === k && known.cuts === trace.cuts) return known.app
-  const app = decodeApp(trace, series, k)
-  APPS.set(series, { k, cuts: trace.cuts, app })
+  const pointIndex = trace.pointAt(series, ordinal)
+  const { apps } = cachesOf(trace)
+  const known = apps.get(series)
+  if (known?.pointIndex === pointIndex) return known.app
+  const app = decodeApp(trace, series, pointIndex)
+  apps.set(series, { pointIndex, app })
   return app
 }
 
-function decodeApp(trace: TraceStore, series: Series, k: number): AppSnapshot | null {
-  const body = k < 0 ? null : (trace.pointBody(series, k) as AppPoint | null)
+function decodeApp(trace: TraceStore, series: Series, pointIndex: number): AppSnapshot | null {
+  const body = pointIndex < 0 ? null : (trace.pointBody(series, pointIndex) as AppPoint | null)
   if (!body) return null
-  const app = definitionAt(trace, series, k)
+  const app = definitionAt(trace, series, pointIndex)
   const framework = series.name.split('/')[1] as string
   return { framework, point: app === undefined ? body : { ...body, app } }
 }
@@ -101,8 +105,9 @@ export interface ServingCounts {
 }
 
 /** Wanted and serving instances at a point of an app; null if the app does not exist. */
-export function servingCountsAt(trace: TraceStore, series: Series, k: number): ServingCounts | null {
-  const head = appHead(trace, series, k)
+export function servingCountsAt(trace: TraceStore, series: Series, pointIndex: number): ServingCounts | null {
+  // `appHead` decodes only the counts and flags at the start of the body.
+  const head = appHead(trace, series, pointIndex)
   return head && head.gone !== true ? { wanted: head.wanted, serving: head.serving ?? head.running } : null
 }
 
@@ -113,18 +118,19 @@ export function servingSince(
   ordinal: number,
   how: 'all' | 'tooFew',
 ): number | null {
+  if (!series) return null
   let since: number | null = null
-  for (let k = series ? trace.pointAt(series, ordinal) : -1; series && k >= 0; k -= 1) {
-    const served = servingCountsAt(trace, series, k)
+  for (let pointIndex = trace.pointAt(series, ordinal); pointIndex >= 0; pointIndex -= 1) {
+    const served = servingCountsAt(trace, series, pointIndex)
     if (!served) break
     const hasTooFew = served.serving < served.wanted
     if (hasTooFew !== (how === 'tooFew')) break
-    since = series.ordinals[k] as number
+    since = series.ordinals[pointIndex] as number
   }
   return since
 }
 
-/** Apps that exist at a record, with their definitions. The point of a destroyed app has no body. */
+/** The apps at a record. A destroyed Marathon app is listed with `gone` set; a deleted BCS process is not listed. */
 export function appsAt(trace: TraceStore, ordinal: number): readonly AppSnapshot[] {
   return seriesIndex(trace)
     .withTopic('app')
@@ -137,22 +143,17 @@ export function appAt(trace: TraceStore, framework: string, id: string, ordinal:
   return series ? cachedApp(trace, series, ordinal) : null
 }
 
-/** Decoded points of each task by their number in the trace: lists read all tasks several times a second. */
-const TASK_POINTS = new WeakMap<Series, Map<number, TaskPoint>>()
-
-/** The k-th point of a task's series. */
-export function taskPoint(trace: TraceStore, series: Series, k: number): TaskPoint {
-  const decoded = getOrAdd(TASK_POINTS, series, () => new Map<number, TaskPoint>())
-  const number = series.points[k] as number
-  return getOrAdd(decoded, number, () => trace.pointBody(series, k) as TaskPoint)
+export function taskPoint(trace: TraceStore, series: Series, pointIndex: number): TaskPoint {
+  const decoded = getOrAdd(cachesOf(trace).taskPoints, series, () => [])
+  return (decoded[pointIndex] ??= trace.pointBody(series, pointIndex) as TaskPoint)
 }
 
 /** Tasks of all frameworks as the master sees them, newest first; at most `limit`. */
 export function tasksAt(trace: TraceStore, ordinal: number, limit: number): readonly TaskPoint[] {
   const all = seriesIndex(trace).withTopic('task')
   const tasks: TaskPoint[] = []
-  for (let k = all.length - 1; k >= 0 && tasks.length < limit; k -= 1) {
-    const series = all[k] as Series
+  for (let i = all.length - 1; i >= 0 && tasks.length < limit; i -= 1) {
+    const series = all[i] as Series
     const last = trace.pointAt(series, ordinal)
     if (last >= 0) tasks.push(taskPoint(trace, series, last))
   }

@@ -1,0 +1,150 @@
+/**
+ * Turns the grid positions of a state chart's boxes into pixel rectangles: first the columns, then the height of each
+ * box, then the rows. A box shows one state, or a group of states, which it lists if there is space.
+ */
+import type { Box, Drawing, Span } from './drawing.ts'
+import { NAME_TEXT, type Rect, SMALL_TEXT, wrapChartText, type Size } from './geometry.ts'
+
+export interface BoxTexts {
+  readonly name: (box: Box) => string
+  /** The names of the states of a group. */
+  readonly members: (box: Box) => string
+}
+
+export const MARGIN = 12
+const CLEARANCE = 3
+/** Padding plus border. */
+const BOX_INSET = 6
+/** Width factor of bold text, in which visited states are named. */
+const BOLD = 1.04
+const BOX_WIDTH = { min: 84, max: 130 }
+const COLUMN_GAP = { min: 36, wanted: 104, max: 170 }
+const ROW_GAP = { min: 32, wanted: 40, max: 84 }
+/** If a column would be narrower than this, a wide grid is transposed. */
+const NARROW_COLUMN = 140
+/** A group extends this far beyond its cells on each side, to fit the list of its states. */
+const GROUP_OVERHANG = 14
+/** Line limits for a group's list of states, tried in order until the rows are far enough apart for the arrows. */
+const LIST_LINES = [5, 3, 2]
+
+/** Distance of the outermost channel (a free track along which arrows run) from the grid. */
+const OUTER_CHANNEL = 24
+/** Distances of the arrow channels from the middle of their gap. */
+const CHANNEL_OFFSETS = [0, -10, 10, -22, 22]
+
+type Extent = { readonly start: number; readonly end: number }
+
+/** The columns or the rows, in px. `length` is the width or the height of the whole picture. */
+type Axis = { readonly cells: readonly Extent[]; readonly gap: number; readonly length: number }
+
+type SizedBox = Box & Pick<Rect, 'left' | 'right'> & ReturnType<typeof measureBox>
+
+const wholePxWithin = (px: number, { min, max }: { min: number; max: number }): number =>
+  Math.floor(Math.min(max, Math.max(min, px)))
+const gridLength = (boxes: readonly Box[], axis: 'rows' | 'columns'): number =>
+  Math.max(...boxes.map((box) => box[axis].last)) + 1
+const cellCount = ({ first, last }: Span): number => last - first + 1
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
+
+/** Height of a box: its name, a line for the time, and in a group its states or else one line with their number. */
+function measureBox(
+  box: Box,
+  texts: BoxTexts,
+  width: number,
+  maxListLines: number,
+): { height: number; isListing: boolean } {
+  const textWidth = width - 2 * BOX_INSET
+  const memberLines = box.kind === 'state' ? 0 : wrapChartText(texts.members(box), SMALL_TEXT.size, textWidth).length
+  const isListing = memberLines > 0 && memberLines <= maxListLines
+  const smallLines = 1 + (isListing ? memberLines : Math.min(memberLines, 1))
+  const nameLines = wrapChartText(texts.name(box), NAME_TEXT.size * BOLD, textWidth).length
+  return { height: nameLines * NAME_TEXT.line + smallLines * SMALL_TEXT.line + 2 * BOX_INSET, isListing }
+}
+
+/** Centres cells of these sizes, and `spaceBefore` them, in the available length. The axis grows if they do not fit. */
+function centredAxis(sizes: readonly number[], gap: number, available: number, spaceBefore = 0): Axis {
+  const used = spaceBefore + sum(sizes) + (sizes.length - 1) * gap
+  const length = Math.max(available, Math.ceil(used) + 2 * MARGIN)
+  const cells = sizes.map((size, k) => {
+    const start = Math.round((length - used) / 2 + spaceBefore + sum(sizes.slice(0, k)) + k * gap)
+    return { start, end: start + size }
+  })
+  return { cells, gap, length }
+}
+
+function extentOf({ first, last }: Span, { cells }: Axis): Extent {
+  return { start: cells[first]?.start ?? 0, end: Math.round(cells[last]?.end ?? 0) }
+}
+
+/** Coordinates on one axis along which arrows can run: up to five in each gap between cells and in both margins. */
+function arrowChannels({ cells, length }: Axis): readonly number[] {
+  const gapEnds = [...cells.map((cell) => cell.start), length]
+  return gapEnds.flatMap((end, k) => {
+    const start = cells[k - 1]?.end ?? 0
+    let middle = Math.round((start + end) / 2)
+    if (k === 0) middle = end - OUTER_CHANNEL
+    else if (k === cells.length) middle = start + OUTER_CHANNEL
+    return CHANNEL_OFFSETS.map((by) => middle + by).filter((at) => at > start + CLEARANCE && at < end - CLEARANCE)
+  })
+}
+
+/** Swaps rows and columns if the grid is too wide for the area. */
+function orientedBoxes(boxes: readonly Box[], area: Size): readonly Box[] {
+  const [columns, rows] = [gridLength(boxes, 'columns'), gridLength(boxes, 'rows')]
+  const isTooWide = area.width / columns < NARROW_COLUMN && rows < columns
+  return isTooWide ? boxes.map((box) => ({ ...box, rows: box.columns, columns: box.rows })) : boxes
+}
+
+/** All columns have the same width. Boxes shrink before the gaps do, because the gaps hold the arrows' labels. */
+function placeColumns(count: number, areaWidth: number): Axis {
+  const freeWidth = areaWidth - 2 * MARGIN
+  const width = wholePxWithin((freeWidth - (count - 1) * COLUMN_GAP.wanted) / count, BOX_WIDTH)
+  const gap = wholePxWithin((freeWidth - count * width) / Math.max(1, count - 1), COLUMN_GAP)
+  const widths = Array.from({ length: count }, () => width)
+  return centredAxis(widths, gap, areaWidth)
+}
+
+function sizeBox(box: Box, columns: Axis, texts: BoxTexts, listLinesPerRow: number): SizedBox {
+  const overhang = box.kind !== 'state' && columns.gap >= COLUMN_GAP.wanted ? GROUP_OVERHANG : 0
+  const { start, end } = extentOf(box.columns, columns)
+  const left = box.columns.first > 0 ? start - overhang : start
+  const right = box.columns.last < columns.cells.length - 1 ? end + overhang : end
+  return { ...box, left, right, ...measureBox(box, texts, right - left, listLinesPerRow * cellCount(box.rows)) }
+}
+
+/** A row is as high as its highest box. The gaps share the remaining height, with half a gap left as margin. */
+function placeRows(boxes: readonly SizedBox[], areaHeight: number, titleHeight: number): Axis {
+  const heights = Array.from({ length: gridLength(boxes, 'rows') }, (_, row) => {
+    const inRow = boxes.filter(({ rows }) => rows.first <= row && row <= rows.last)
+    return Math.max(0, ...inRow.map(({ height, rows }) => height / cellCount(rows)))
+  })
+  const freeHeight = areaHeight - 2 * MARGIN - titleHeight - sum(heights)
+  const gap = wholePxWithin(freeHeight / Math.max(1, heights.length - 0.5), ROW_GAP)
+  return centredAxis(heights, gap, areaHeight, titleHeight)
+}
+
+/** A box in a single row is centred in it. One that spans several rows fills them. */
+function rectOf(box: SizedBox, rows: Axis): Rect {
+  const { start, end } = extentOf(box.rows, rows)
+  const spare = cellCount(box.rows) === 1 ? Math.floor((end - start - box.height) / 2) : 0
+  return { left: box.left, right: box.right, top: start + spare, bottom: end - spare }
+}
+
+export function placeBoxes(drawing: Drawing, area: Size, texts: BoxTexts) {
+  const boxes = orientedBoxes(drawing.boxes, area)
+  const columns = placeColumns(gridLength(boxes, 'columns'), area.width)
+  // A frame (an outline around related boxes) in the top row needs space for its title.
+  const framedIds = drawing.frames.flatMap((frame) => frame.boxes.map(({ id }) => id))
+  const titleHeight = boxes.some((box) => box.rows.first === 0 && framedIds.includes(box.id)) ? SMALL_TEXT.line : 0
+  const tryListLines = (listLines: number) => {
+    const sized = boxes.map((box) => sizeBox(box, columns, texts, listLines))
+    return { sized, rows: placeRows(sized, area.height, titleHeight) }
+  }
+  const { sized, rows } = LIST_LINES.map(tryListLines).find((one) => one.rows.gap >= ROW_GAP.wanted) ?? tryListLines(1)
+  return {
+    size: { width: columns.length, height: rows.length },
+    rects: new Map(sized.map((box) => [box.id, rectOf(box, rows)])),
+    channels: { x: arrowChannels(columns), y: arrowChannels(rows) },
+    groupsListingStates: new Set(sized.filter(({ isListing }) => isListing).map(({ id }) => id)),
+  }
+}

@@ -1,0 +1,103 @@
+/**
+ * The state of each box in the concept figure, an animated architecture diagram, at the playback cursor. A box stands
+ * for one component, or for all tasks or all executors of an agent. The trace has a time series for each offer, task and
+ * agent, whose points each have a number (`value`) and a JSON `body`. An ordinal is the index of a trace record.
+ */
+import { resourcesOf, scalarMilli } from '#model/resources.ts'
+import { agentSeries, updatesSeries, type AgentPoint } from '#model/trace/series.ts'
+import type { Series } from '#model/trace/store.ts'
+import { historyOf } from '../history/history.ts'
+import { tasksUntil } from '../history/steps.ts'
+import type { Task } from '../history/types.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { readSeriesAt, seriesIndex, taskPoint } from '../trace/seriesIndex.ts'
+import { stateIndex } from '../trace/stateIndex.ts'
+import type { Box, ConceptComponents } from './components.ts'
+
+/** The state that the trace records for a component that has ended. */
+const ENDED = ''
+
+export interface BoxState {
+  readonly box: Box
+  /** Dotted path of the state; null if no component of the box has started, `ENDED` if all have ended. */
+  readonly state: string | null
+  /** State of the newest task, TASK_…; null for other boxes. */
+  readonly taskState: string | null
+  /** Number of live components that the box represents. */
+  readonly alive: number
+  /** Id of the newest task or executor in the box. */
+  readonly newest: string | null
+  readonly cpus: { readonly used: number; readonly total: number } | null
+  /** Number of status updates in the agent's streams that wait for an acknowledgement. */
+  readonly waiting: number
+  /** Number of outstanding offers of the master. */
+  readonly offers: number
+}
+
+const EMPTY_BOX = { state: null, taskState: null, alive: 0, newest: null, cpus: null, waiting: 0, offers: 0 } as const
+
+export function boxStates(moment: TraceMoment, components: ConceptComponents): BoxState[] {
+  return components.boxes.map((box) => ({ ...EMPTY_BOX, box, ...boxState(moment, box) }))
+}
+
+function boxState(moment: TraceMoment, { role, agent, component }: Box): Partial<BoxState> {
+  const { trace, ordinal } = moment
+  if (agent !== null && role === 'task') return taskState(moment, agent)
+  if (agent !== null && role === 'executor') return executorState(moment, agent)
+  const found = component !== null && stateIndex(trace).at(component, ordinal)
+  if (!found) return {}
+  const shared = { state: found.state, alive: found.state === ENDED ? 0 : 1 }
+  if (role === 'master') return { ...shared, offers: sumAt(moment, seriesIndex(trace).withTopic('offer')) }
+  return agent === null ? shared : { ...shared, ...agentState(moment, agent) }
+}
+
+function agentState(moment: TraceMoment, agent: string): Partial<BoxState> {
+  const { trace } = moment
+  const streams = new Set(
+    tasksLaunchedOn(moment, agent).flatMap(({ id }) => trace.series.get(updatesSeries(agent, id)) ?? []),
+  )
+  return { cpus: cpusOf(moment, agent), waiting: sumAt(moment, [...streams]) }
+}
+
+/** Sums time series at the cursor. An offer's or a task's series is 1 while it is live, so the sum is a count. */
+function sumAt({ trace, ordinal }: Pick<TraceMoment, 'trace' | 'ordinal'>, all: readonly Series[]): number {
+  return all.reduce((sum, series) => sum + (series.values[trace.pointAt(series, ordinal)] ?? 0), 0)
+}
+
+/** The CPUs of an agent as the master counts them; null unless the agent is registered and active. */
+function cpusOf({ trace, ordinal }: TraceMoment, agent: string): BoxState['cpus'] {
+  const series = trace.series.get(agentSeries(agent))
+  const point = series && readSeriesAt<AgentPoint>(trace, series, ordinal)
+  const isActive = point && point.value > 0
+  if (!isActive) return null
+  const parseAll = (texts: string[]) => texts.flatMap((text) => resourcesOf(text))
+  const cpusIn = (...texts: string[]): number => scalarMilli(parseAll(texts), 'cpus') / 1000
+  return { used: cpusIn(...Object.values(point.body.used)), total: cpusIn(point.body.total) }
+}
+
+function tasksLaunchedOn(moment: TraceMoment, agent: string): readonly Task[] {
+  const tasksOfWholeRun = historyOf(moment).tasksOn(agent)
+  return tasksUntil({ tasks: tasksOfWholeRun }, moment.ordinal)
+}
+
+/** The tasks of an agent as the master sees them. */
+function taskState({ trace, ordinal }: TraceMoment, agent: string): Partial<BoxState> {
+  const isLaunched = (series: Series) => trace.pointAt(series, ordinal) >= 0
+  const firstPoint = (series: Series) => taskPoint(trace, series, 0)
+  const allTasks = seriesIndex(trace).withTopic('task')
+  const tasks = allTasks.filter((series) => isLaunched(series) && firstPoint(series).agent === agent)
+  const newest = tasks.at(-1)
+  if (!newest) return {}
+  const { task, state } = taskPoint(trace, newest, trace.pointAt(newest, ordinal))
+  const alive = sumAt({ trace, ordinal }, tasks)
+  return { state: alive > 0 ? 'running' : ENDED, taskState: state, alive, newest: task }
+}
+
+/** BCS' daemon shares the box of the executors. */
+function executorState(moment: TraceMoment, agent: string): Partial<BoxState> {
+  const ids = new Set(tasksLaunchedOn(moment, agent).map(({ executor }) => `executor:${executor}@${agent}`))
+  const started = [`daemon:${agent}`, ...ids].flatMap((id) => stateIndex(moment.trace).at(id, moment.ordinal) ?? [])
+  const alive = started.filter(({ state }) => state !== ENDED)
+  const newest = alive.at(-1) ?? started.at(-1)
+  return newest ? { state: newest.state, alive: alive.length, newest: newest.of } : {}
+}
