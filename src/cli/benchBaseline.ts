@@ -18,7 +18,7 @@ function sharePackages(root: string, checkout: string): void {
   const [from, to] = [path.join(root, 'node_modules'), path.join(checkout, 'node_modules')]
   mkdirSync(to)
   cpSync(path.join(from, '.package-lock.json'), path.join(to, '.package-lock.json'))
-  // The other names with a dot are build caches, which must not be shared.
+  // The other names with a dot are build caches, which must not be shared, and `.bin`, which no benchmark uses.
   for (const name of readdirSync(from).filter((entry) => !entry.startsWith('.')))
     symlinkSync(path.join(from, name), path.join(to, name), 'junction')
 }

@@ -30,7 +30,7 @@ interface MessageBody {
 
 export class Launches {
   /** Id of each external scheduler in the scenario, by the framework id that the master assigned. Newest last. */
-  readonly schedulers = new Map<string, string>()
+  readonly scenarioIdByMesosId = new Map<string, string>()
   private readonly run: LiveRun
   private readonly details = new Map<string, TaskDetails>()
   /** Tasks of ACCEPT calls that the master has not sent to an agent. */
@@ -59,7 +59,7 @@ export class Launches {
     // The component's id is `driver:<framework>`, with a suffix such as `~2` for a further instance.
     const framework = /^driver:([^~]+)/.exec(component)?.[1]
     const spec = this.run.view().scenario.frameworks.find(({ id }) => id === framework)
-    if (spec?.kind === 'external') this.schedulers.set((JSON.parse(body) as MessageBody).frameworkId, spec.id)
+    if (spec?.kind === 'external') this.scenarioIdByMesosId.set((JSON.parse(body) as MessageBody).frameworkId, spec.id)
   }
 
   /** Keeps the TaskInfos of the LAUNCH and LAUNCH_GROUP operations of an ACCEPT call. */

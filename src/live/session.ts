@@ -1,7 +1,8 @@
 /**
  * A running simulation that accepts new actions. Each action is also appended to the session's scenario document. The
  * simulation is deterministic, so that document is all we need to save the session or to replay it in the page.
- * To save space, a repeated scheduler call is stored as a "repetition" of the first one (`actionLog.ts`).
+ * To save space, a repeated scheduler call is folded into the `repeats` of the first one (`actionLog.ts`).
+ * `LiveRun` provides the clock (`now`, `advance`), and `isOver` once the trace has reached its maximum size.
  */
 import { must } from '#base/assert.ts'
 import { type Result, err, ok } from '#base/result.ts'
@@ -20,7 +21,7 @@ const MIN_CAPACITY = 200
 
 export const SESSION_FULL_MESSAGE = 'this session is as long as it may get; POST /live/reset begins a new one'
 
-/** An action as a program sends it, without a time: it is performed immediately. */
+/** An action as a program sends it, without `atMs`: it is performed immediately. */
 export type ActionRequest = Readonly<Record<string, unknown>> & { readonly do: string }
 
 export interface PerformedAction {
@@ -49,10 +50,11 @@ export class Session extends LiveRun {
   /** Called for each performed action. */
   onAction: (action: Action) => void = () => undefined
   private readonly sessionDocument: SessionDocument
-  /** Times of the initial document's actions. A repetition at such a time would be sorted before them. */
+  /** Times of the initial document's actions. A folded call at such a time would be sorted before them. */
   private readonly plannedAt: ReadonlySet<number>
+  /** Whether an action was refused for lack of space, and none has been accepted since. */
   private hitSizeLimit = false
-  /** The requests that `recordImpossible` has recorded since the last performed action, as JSON. */
+  /** The requests that `recordImpossible` has recorded, as JSON, so that it can skip their retries. */
   private readonly failedRequests = new Set<string>()
 
   private constructor(sessionDocument: SessionDocument, scenario: Scenario) {
@@ -96,52 +98,58 @@ export class Session extends LiveRun {
    * millisecond.
    */
   perform(request: ActionRequest, watch?: RecordWatcher): Result<PerformedAction, Refusal> {
-    const action = this.stampAction(request)
+    const action = this.stampForNextMs(request)
     const entry = this.plannedAt.has(action.atMs) ? { action } : this.sessionDocument.log.entryFor(action)
-    // A repetition is valid, because the call that it repeats was.
-    const parsed = 'repeat' in entry ? ok([action]) : this.parseAction(action)
+    // A folded call is valid, because the call that it repeats was.
+    const isFolded = 'repeat' in entry
+    const parsed = isFolded ? ok([action]) : this.parseAction(action)
     if (!parsed.ok) return parsed
-    const refusal = this.refusalIfFull([entry]) ?? this.refusalIfImpossible(parsed.value)
+    const refusal = this.enforceSizeLimit([entry]) ?? this.refusalIfImpossible(parsed.value)
     if (refusal) return err(refusal)
     this.hitSizeLimit = false
+    // After a change, a failure is worth recording again. Schedulers send calls all the time, so those do not count.
     if (action.do !== 'call') this.failedRequests.clear()
-    return ok(this.commit(entry, action, parsed.value, watch))
+    this.sessionDocument.add(entry)
+    return ok(this.simulate(action, parsed.value, watch))
   }
 
   /**
-   * Records an action that is impossible now, so that the page can say why it failed. We skip repetitions, because a
+   * Records an action that is impossible now, so that the page can say why it failed. We skip retries, because a
    * client that retries in a loop would fill the session.
    */
   recordImpossible(request: ActionRequest): void {
-    const action = this.stampAction(request)
+    const action = this.stampForNextMs(request)
     const parsed = this.parseAction(action)
     if (!parsed.ok || !this.refusalIfImpossible(parsed.value)) return
     const json = JSON.stringify(request)
-    if (this.failedRequests.has(json) || this.refusalIfFull([{ action }])) return
+    if (this.failedRequests.has(json) || this.enforceSizeLimit([{ action }])) return
     this.failedRequests.add(json)
-    this.commit({ action }, action, parsed.value)
+    this.sessionDocument.add({ action })
+    this.simulate(action, parsed.value)
   }
 
-  /** Why a list of actions is invalid or does not fit, or null. Performs none of them. */
-  whyInvalid(requests: readonly ActionRequest[]): Refusal | null {
-    const actions = requests.map((request) => this.stampAction(request))
+  /** Admits or refuses a batch before any of it is performed: each action must be valid, and all must fit. */
+  checkBatch(requests: readonly ActionRequest[]): Refusal | null {
+    const actions = requests.map((request) => this.stampForNextMs(request))
     for (const action of actions) {
       const parsed = this.parseAction(action)
       if (!parsed.ok) return parsed.error
     }
-    return this.refusalIfFull(actions.map((action) => ({ action })))
+    return this.enforceSizeLimit(actions.map((action) => ({ action })))
   }
 
-  /** Why an action would be refused now, or null. */
+  /** Why an action is invalid, or impossible in the cluster's present state; or null. */
   whyRefused(request: ActionRequest): Refusal | null {
-    const parsed = this.parseAction(this.stampAction(request))
+    const parsed = this.parseAction(this.stampForNextMs(request))
     return parsed.ok ? this.refusalIfImpossible(parsed.value) : parsed.error
   }
 
   /** Records that an external scheduler has lost its connection. A full session accepts this too. */
   disconnect(framework: string): void {
-    const action = this.stampAction({ do: 'crashScheduler', framework })
-    if (!this.isOver && !this.refusalIfImpossible([action])) this.commit({ action }, action, [action])
+    const action = this.stampForNextMs({ do: 'crashScheduler', framework })
+    if (this.isOver || this.refusalIfImpossible([action])) return
+    this.sessionDocument.add({ action })
+    this.simulate(action, [action])
   }
 
   /**
@@ -157,13 +165,14 @@ export class Session extends LiveRun {
     return ok(null)
   }
 
-  /** Completes the current millisecond, and returns the action for the next one. */
-  private stampAction(request: ActionRequest): Action {
+  /** Runs the events that are still due in the current millisecond, and gives the request the next one as its time. */
+  private stampForNextMs(request: ActionRequest): Action {
     this.advance(this.now)
     return { atMs: this.now + 1, ...request } as unknown as Action
   }
 
-  private refusalIfFull(entries: readonly LogEntry[]): Refusal | null {
+  /** Refuses entries that do not fit, and then marks the session as full. */
+  private enforceSizeLimit(entries: readonly LogEntry[]): Refusal | null {
     if (!this.isOver && this.sessionDocument.fits(entries)) return null
     // An action that is too large even for an empty session does not mark this session as full.
     if (entries.every((entry) => entryLength(entry) <= MAX_GROWTH)) this.hitSizeLimit = true
@@ -175,27 +184,29 @@ export class Session extends LiveRun {
     return message === undefined ? null : { why: 'impossible', message }
   }
 
-  private commit(entry: LogEntry, action: Action, expanded: readonly Action[], watch?: RecordWatcher): PerformedAction {
-    this.sessionDocument.add(entry)
+  /** `expanded`: the action as `parseAction` returns it. */
+  private simulate(action: Action, expanded: readonly Action[], watch?: RecordWatcher): PerformedAction {
     for (const one of expanded) this.run.append(one)
-    const record = this.records
+    const nextOrdinal = this.records
     this.advance(action.atMs, undefined, watch)
     this.onAction(action)
-    return { atMs: action.atMs, record }
+    return { atMs: action.atMs, record: nextOrdinal }
   }
 
   /** Validates an action by parsing a scenario that contains it. An `addAgent` with a count expands to several. */
   private parseAction(action: Action): Result<readonly Action[], Refusal> {
+    // Only the session itself may fold calls.
     if ('repeats' in action)
       return err({
         why: 'invalid',
         issues: [{ path: '/repeats', message: 'a live cluster takes one call at a time' }],
       })
     const { frameworks, addedAgents } = this.sessionDocument
-    const earlier = addedAgents.filter(({ atMs }) => atMs !== action.atMs)
-    const parsed = readScenario({ ...this.start, frameworks, actions: [...earlier, action] })
+    // The action may name an agent that another action adds. It is found again by its time, which no other may share.
+    const additions = addedAgents.filter(({ atMs }) => atMs !== action.atMs)
+    const parsed = readScenario({ ...this.start, frameworks, actions: [...additions, action] })
     if (parsed.ok) return ok(parsed.value.scenario.actions.filter(({ atMs }) => atMs === action.atMs))
-    const pathPrefix = `/actions/${earlier.length}`
+    const pathPrefix = `/actions/${additions.length}`
     const issues = parsed.error.map(({ path, message }) => ({ path: path.replace(pathPrefix, '') || '/', message }))
     return err({ why: 'invalid', issues })
   }

@@ -40,7 +40,7 @@ export interface ProcessBehaviour {
   readonly shutdownMs: number
 }
 
-/** Variables of an app's `env` that set the behaviour: seconds, or `never`. */
+/** Variables of an app's `env` that set the behaviour, in seconds. The first two can also be `never`. */
 export const BEHAVIOUR_VARIABLES = {
   healthyAfter: 'MESOSCOPE_HEALTHY_AFTER',
   readyAfter: 'MESOSCOPE_READY_AFTER',

@@ -358,7 +358,7 @@ function readResources(text: string, { allowsOverlap }: { allowsOverlap: boolean
   return ok(normalise(entries))
 }
 
-/** The first entry of a message's resources whose ranges overlap, such as `ports:[53-53,53-53]`. */
+/** The first entry whose ranges overlap, such as `ports:[53-53,53-53]`, in a text that `formatResources` has printed. */
 export function overlappingEntry(text: string): string | undefined {
   return text.includes(',') ? text.split(';').find((part) => !parseEntry(part).ok) : undefined
 }

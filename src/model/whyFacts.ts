@@ -5,7 +5,8 @@
 
 /**
  * `maintenance`: the maintenance window has begun or is near, and the framework avoids the agent; `down`: the agent
- * was shut down for maintenance; `avoided`: BCS does not use an agent for three minutes after it was lost.
+ * was shut down for maintenance; `unlisted`: it is not on the master's whitelist;
+ * `avoided`: BCS does not use an agent for three minutes after it was lost.
  */
 export type AgentAvailability =
   | 'active'
@@ -19,37 +20,66 @@ export type AgentAvailability =
 
 /** Possible values of `WhyFacts.how`, for each cause that has several variants. */
 interface Cases {
-  NotDeployed: 'refused' | 'unheard' | 'deleted'
-  SchedulerGone: 'ended' | 'removed' | 'restarting'
-  MasterUnreachable: 'cut' | 'unheard' | 'missed'
-  NotRescheduled: 'policy' | 'maxtimes' | 'gaveUp'
-  Backoff: 'over'
-  OffersSuppressed: 'revives' | 'lost'
-  Filtered: 'revives'
-  HeldByOthers: 'passed'
-  AgentsUnavailable: 'volume' | 'soon'
-  UnfulfilledConstraint: 'volume'
-  QuotaLimit: 'large'
-  InsufficientPorts: 'taken'
-  Pulling: 'aborts'
-  Starting: 'unheard' | 'restarts'
+  NotDeployed:
+    | 'refused' // Marathon rejected the app.
+    | 'unheard' // Marathon was not running when the app was submitted.
+    | 'deleted'
+  SchedulerGone:
+    | 'ended' // Its process is not running.
+    | 'removed' // The master has removed the framework.
+    | 'restarting' // It exited when the leading master changed, and will be restarted.
+  MasterUnreachable:
+    | 'cut' // The link is cut.
+    | 'unheard' // The master has lost contact, and the scheduler must register again.
+    | 'missed' // The status update of an ended task has not reached the scheduler.
+  NotRescheduled:
+    | 'policy' // The restart policy of BCS forbids it.
+    | 'maxtimes' // The policy's restarts are used up.
+    | 'gaveUp' // BCS has stopped looking for offers.
+  Backoff: 'over' // The delay has passed, and the next offer is awaited.
+  OffersSuppressed:
+    | 'revives' // The scheduler will send REVIVE at `revivesAtMs`.
+    | 'lost' // Its REVIVE was lost.
+  Filtered: 'revives' // A REVIVE at `revivesAtMs` will end the filter early.
+  HeldByOthers: 'passed' // The resources keep being offered to other frameworks first.
+  AgentsUnavailable:
+    | 'volume' // The instance's persistent volume is on that agent.
+    | 'soon' // The agent's maintenance is about to begin.
+  UnfulfilledConstraint: 'volume' // The instance's reservation is on an agent that violates the constraint.
+  QuotaLimit: 'large' // A single instance needs more than the whole limit.
+  InsufficientPorts: 'taken' // A required port is in use.
+  Pulling: 'aborts' // The executor registration timeout will end the download.
+  Starting:
+    | 'unheard' // The launch has not reached the agent.
+    | 'restarts' // The process is being stopped and started again.
   Unreachable:
-    | 'launching'
-    | 'volume'
-    | 'forever'
-    | 'strategy'
-    | 'overdue'
-    | 'expunge'
-    | 'justLost'
-    | 'unreported'
-    | 'lost'
-    | 'missed'
-  KillUnanswered: 'slow' | 'stuck'
-  NoOffers: 'recovers' | 'returning' | 'unscheduled' | 'expires' | 'slow' | 'unanswered'
+    | 'launching' // A task was sent to an agent that the master cannot reach.
+    | 'justLost' // The master has just given up on the agent.
+    | 'unreported' // It gave up earlier, but the scheduler has not been told.
+    | 'strategy' // Marathon waits for `inactiveAfterSeconds`.
+    | 'expunge' // During a deployment, it waits for `expungeAfterSeconds`.
+    | 'overdue' // That time has passed, but Marathon has not checked yet.
+    | 'forever' // The app's unreachable strategy is disabled.
+    | 'volume' // The instance's persistent volume is on the lost agent.
+    | 'lost' // The scheduler never launches a lost task again.
+    | 'missed' // A process has ended, and the news has not come through the master yet.
+  KillUnanswered:
+    | 'slow' // The old instance has not ended yet.
+    | 'stuck' // It has not ended, and the deployment has been hanging since `fromMs`.
+  NoOffers:
+    | 'recovers' // A restarted master makes no offers until enough agents are back.
+    | 'returning' // The agent has not registered with the restarted master yet.
+    | 'unscheduled' // The scheduler is not looking for offers yet.
+    | 'expires' // The master rescinds offers before the scheduler answers.
+    | 'slow' // The scheduler handles its messages late.
+    | 'unanswered' // The master has had no answer to an earlier offer.
 }
 
 /** Times are virtual ms, amounts as Mesos prints them. Several names are joined by commas. */
-export type WhyFacts = Readonly<{
+export type WhyFacts = Readonly<GeneralFacts & FitFacts & RoleFacts & FailureFacts>
+
+/** Who is involved, and when the wait began or will end. */
+type GeneralFacts = {
   how?: Cases[keyof Cases]
   /** The agent that the cause is about, or that fits best. */
   agent?: string
@@ -63,8 +93,13 @@ export type WhyFacts = Readonly<{
   task?: string
   /** The broken direction of a link that is cut one way only. */
   direction?: 'toMaster' | 'fromMaster'
-  /** What is known of an instance that does not serve; `ended`: its scheduler waits for a task that has ended. */
-  check?: 'cutOff' | 'ended' | 'unseen' | 'fails' | 'silent'
+  /** For `Unhealthy` and `NotReady`: why the check has not passed. */
+  check?:
+    | 'cutOff' // The master cannot reach the agent.
+    | 'ended' // The process has ended, and the scheduler does not know yet.
+    | 'unseen' // The scheduler cannot reach the agent.
+    | 'fails' // The health check has failed.
+    | 'silent' // It has had no result yet.
   /** Start of the maintenance window or of the stop; the time at which the master gave up on the agent. */
   fromMs?: number
   /** End of the delay, the decline filter, the maintenance window or the unreachable strategy's time. */
@@ -83,7 +118,10 @@ export type WhyFacts = Readonly<{
   outdated?: true
   /** BCS has stopped looking for offers. */
   gaveUp?: true
+}
 
+/** For causes such as `InsufficientCpus`, `UnfulfilledConstraint` and `ClusterFull`: why no agent fits. */
+type FitFacts = {
   resource?: string
   /** An amount, or the ports, roles or constraints that are not met. */
   needed?: string
@@ -91,9 +129,9 @@ export type WhyFacts = Readonly<{
   /** Type of the missing disk. */
   disk?: string
   region?: string
-  /** Marathon's reason for the agent that fits best, if it differs from the cause. */
+  /** Marathon's reason for declining the agent that is nearest to fitting, if it differs from the cause. */
   near?: string
-  /** Resources of which every offered agent lacks at least one, as Mesos prints them; also `ports`, and `mount:MB` or `path:MB` for a disk. */
+  /** The resources that no agent offers together, such as `cpus:2;mem:2048`. May include `ports`, `mount:MB`, `path:MB`. */
   together?: string
   /** An agent that has more of the missing resource, but does not offer it to this workload. */
   withheld?: string
@@ -108,12 +146,16 @@ export type WhyFacts = Readonly<{
   oldOn?: string
   /** An agent that has room, but only in a role that the app does not accept. */
   unaccepted?: string
-  /** An agent that has room, and the constraint that excludes it or, with `together`, any agent that has enough. */
+  /** An agent that has room, but violates a constraint. */
   excluded?: string
+  /** The constraint that rules out the agents with enough resources. */
   constraint?: string
   /** An agent on which the instance would fit, but which the master cannot reach. */
   unreachable?: string
+}
 
+/** For `OtherRole`, `QuotaLimit` and `Headroom`, and for resources that another role or framework has left behind. */
+type RoleFacts = {
   role?: string
   /** Other roles. */
   others?: string
@@ -125,7 +167,10 @@ export type WhyFacts = Readonly<{
   orphaned?: string
   abandoned?: string
   leftOn?: string
+}
 
+/** For a rejected app (`NotDeployed`), and for one whose tasks fail. */
+type FailureFacts = {
   /** Error message of the refused request, or of the task failure that caused the backoff. */
   message?: string
   /** Paths of the refused values, joined by spaces. */
@@ -137,4 +182,4 @@ export type WhyFacts = Readonly<{
   timeoutMs?: number
   /** Reasons for which the real Marathon declined its last offers. */
   reported?: string
-}>
+}

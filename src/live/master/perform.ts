@@ -21,7 +21,7 @@ export function refusalReply(refusal: Refusal, impossible = 400): Reply {
 
 /** Performs actions whose order and preconditions the caller has checked. */
 export function performChecked({ session, view }: Master, requests: readonly ActionRequest[], status = 200): Reply {
-  const invalid = session.whyInvalid(requests)
+  const invalid = session.checkBatch(requests)
   if (invalid) return refusalReply(invalid)
   const isWritten = () => view.data.registrar.storing.length + view.data.registrar.queue.length === 0
   for (const request of requests) {

@@ -36,15 +36,29 @@ export function quotaStatus(view: MasterView): object {
 }
 
 const invalidConfig = (error: string) => textReply(400, `Invalid QuotaConfig: ${error}`)
+const firstError = (errors: readonly (string | null)[]) => errors.find((error) => error !== null) ?? null
 const USE_FORCE = "(use 'force' flag to bypass this check)"
 
+// The master's `quotaError` makes three checks at once, but Mesos answers each in its own way. Each of the next three
+// functions selects one check, by passing a config that cannot fail the others.
+
+/** Why a config is invalid in itself, such as a guarantee above its limit; or null. */
+function configError({ data }: MasterView, configs: readonly QuotaConfig[]): string | null {
+  return firstError(configs.map((config) => quotaError(data, { ...config, force: true })))
+}
+
+/** Why a role already uses more than its new limit; or null. */
+function limitBelowUsageError({ data }: MasterView, configs: readonly QuotaConfig[]): string | null {
+  return firstError(configs.map((config) => quotaError(data, { ...config, guarantees: '' })))
+}
+
 /** Why the guarantees of all roles, with these configs, exceed the cluster; or null. */
-function overcommitment({ data }: MasterView, configs: readonly QuotaConfig[]): string | null {
+function capacityError({ data }: MasterView, configs: readonly QuotaConfig[]): string | null {
   const quotas = new Map([...data.quotas, ...configs.map((config) => [config.role, config] as const)])
   const errors = [...quotas].map(([role, { guarantees }]) =>
     quotaError({ ...data, quotas }, { role, guarantees, limits: '' }),
   )
-  return errors.find((error) => error !== null) ?? null
+  return firstError(errors)
 }
 
 /** Sets all quotas, unless one is invalid or `check` refuses them. */
@@ -52,18 +66,18 @@ function applyConfigs(master: Master, configs: readonly QuotaConfig[], check: ()
   const { session, view } = master
   if (new Set(configs.map(({ role }) => role)).size < configs.length)
     return invalidConfig('a role appears more than once')
-  const invalid = session.whyInvalid(configs.map((config) => ({ do: 'setQuota', ...config })))
+  const invalid = session.checkBatch(configs.map((config) => ({ do: 'setQuota', ...config })))
   if (invalid) return refusalReply(invalid)
-  // With `force`, `quotaError` checks only the config itself, not the cluster's capacity or the role's usage.
-  const error = configs.map((config) => quotaError(view.data, { ...config, force: true })).find((one) => one !== null)
-  const refusal = error === undefined ? check() : invalidConfig(error)
+  const error = configError(view, configs)
+  const refusal = error === null ? check() : invalidConfig(error)
   if (refusal) return refusal
-  // Mesos checks a request as a whole; on its own, an action of an accepted request may need `force`.
-  const requests = configs.map((config) => {
+  // The request is accepted, and becomes one action per role. The master would check each action again, with the other
+  // roles still unchanged, so we force those that it might refuse.
+  const actions = configs.map((config) => {
     const isForced = configs.length > 1 || quotaError(view.data, config) !== null
     return { do: 'setQuota', ...config, ...(isForced ? { force: true } : {}) }
   })
-  return performChecked(master, requests)
+  return performChecked(master, actions)
 }
 
 /** Converts a protobuf map of scalars to text: `cpus:2;mem:512`. */
@@ -80,8 +94,7 @@ export function updateQuota(master: Master, { force, quota_configs }: Fields): R
   }))
   return applyConfigs(master, configs, () => {
     if (force === true) return null
-    const limitErrors = configs.map((config) => quotaError(master.view.data, { ...config, guarantees: '' }))
-    const error = limitErrors.find((one) => one !== null) ?? overcommitment(master.view, configs)
+    const error = limitBelowUsageError(master.view, configs) ?? capacityError(master.view, configs)
     return error === null ? null : invalidConfig(`${error} ${USE_FORCE}`)
   })
 }
@@ -100,7 +113,7 @@ export function requestQuota(master: Master, request: unknown): Reply {
   const amounts = [...quantities(resources)].map(([name, milli]) => `${name}:${formatMilli(milli)}`).join(';')
   const configs = [{ role, guarantees: amounts, limits: amounts }]
   return applyConfigs(master, configs, () => {
-    const error = force === true ? null : overcommitment(master.view, configs)
+    const error = force === true ? null : capacityError(master.view, configs)
     return error === null ? null : textReply(409, `Quota guarantees overcommit the cluster ${USE_FORCE}: ${error}`)
   })
 }

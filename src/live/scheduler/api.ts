@@ -1,7 +1,9 @@
 /**
- * The master's v1 scheduler API in JSON, for real schedulers. Each connection is a component of the simulation, whose
- * state is null once it has ended. `framework` is an id in the scenario, not the one that the master assigns; during a
- * failover, `ID~2` names its second scheduler instance. Source: master/http.cpp, scheduler.
+ * The master's v1 scheduler API in JSON, for real schedulers. Source: master/http.cpp, scheduler. It uses four ids:
+ * - `mesosId`: the framework id that the master assigns.
+ * - `scenarioId`: the framework's id in the scenario, such as `spark`.
+ * - `instance`: one scheduler process of the framework: `spark`, or `spark~2` for the second one during a failover.
+ * - `component`: the simulated connection of an instance. Its state is null once it has ended.
  */
 import { parseOrUndefined } from '#base/json.ts'
 import { makeRng, nextUuid, type RngState } from '#base/rng.ts'
@@ -27,6 +29,8 @@ const DETECT_CLOSE_MS = 100
 
 type Subscribe = Extract<SchedulerCall, { readonly type: 'SUBSCRIBE' }>
 
+const instancesOf = (scenarioId: string): readonly string[] => [`${scenarioId}~2`, scenarioId]
+
 export class SchedulerApi {
   private readonly session: Session
   private readonly connections = new Set<Connection>()
@@ -49,7 +53,7 @@ export class SchedulerApi {
     const call = readCall(json)
     if (!call.ok) return textReply(400, call.error)
     const callJson = withoutNulls(json)
-    if (call.value?.type === 'SUBSCRIBE') return this.subscribe(request, this.frameworkFor(call.value, data), callJson)
+    if (call.value?.type === 'SUBSCRIBE') return this.subscribe(request, this.scenarioIdFor(call.value, data), callJson)
     return this.call(request, callJson, data)
   }
 
@@ -79,21 +83,20 @@ export class SchedulerApi {
     this.connections.clear()
   }
 
-  private connectionState(instance: string): string | null {
-    return this.session.view().stateOf(connectionOf(instance))
-  }
+  private readonly isConnected = (instance: string): boolean =>
+    this.session.view().stateOf(connectionOf(instance)) !== null
 
   /** Ends the connections of a resumed session, whose programs have lost their streams. */
   disconnectAll(): void {
     for (const { id, kind } of this.session.view().scenario.frameworks)
-      if (kind === 'external') for (const instance of [`${id}~2`, id]) this.disconnect(id, connectionOf(instance))
+      if (kind === 'external') for (const instance of instancesOf(id)) this.disconnect(id, connectionOf(instance))
   }
 
   /** The master detects a closed connection at once, even if the clock is paused. */
-  private disconnect(framework: string, component: string): void {
+  private disconnect(scenarioId: string, component: string): void {
     const state = this.session.view().stateOf(component)
     if (state === null || state === 'closed') return
-    this.session.disconnect(framework)
+    this.session.disconnect(scenarioId)
     this.session.advanceUntil(() => !(this.masterData()?.frameworkIdsByPid.has(component) ?? false), DETECT_CLOSE_MS)
   }
 
@@ -101,47 +104,46 @@ export class SchedulerApi {
     return masterView(this.session.view())?.data
   }
 
-  /** True during a failover. */
-  private hasTwoConnections(framework: string): boolean {
-    return this.connectionState(framework) !== null && this.connectionState(`${framework}~2`) !== null
+  /** Several frameworks can have the same scenario id, one after the other. This is the Mesos id of the last. */
+  private latestMesosId(scenarioId: string): string | undefined {
+    const { scenarioIdByMesosId } = this.session.launches
+    return [...scenarioIdByMesosId.keys()].findLast((mesosId) => scenarioIdByMesosId.get(mesosId) === scenarioId)
   }
 
-  /**
-   * Scenario id of the framework: the known id of a returning scheduler, else a new one derived from the framework's
-   * name. An id is free again once the master has removed the last framework that had it.
-   */
-  private frameworkFor({ body: { frameworkInfo } }: Subscribe, { completedFrameworks }: MasterData): string {
-    const { schedulers } = this.session.launches
-    const latestMesosIds = new Map([...schedulers].map(([frameworkId, id]) => [id, frameworkId]))
-    const known = schedulers.get(frameworkInfo.id ?? '')
-    if (known !== undefined && latestMesosIds.get(known) === frameworkInfo.id) return known
+  /** An external framework's id is free again once the master has removed that framework. */
+  private isIdTaken(scenarioId: string, { completedFrameworks }: MasterData): boolean {
     const { frameworks, agents } = this.session.view().scenario
-    const isTaken = (id: string): boolean => {
-      const existing = frameworks.find((one) => one.id === id)
-      if (existing?.kind !== 'external')
-        return existing !== undefined || agents.some((agent) => agent.id === id) || this.connectionState(id) !== null
-      const mesosId = latestMesosIds.get(id)
-      const mayReturn = mesosId !== undefined && !completedFrameworks.has(mesosId)
-      return mayReturn || this.connectionState(id) !== null || this.connectionState(`${id}~2`) !== null
-    }
-    return frameworkIdFor(frameworkInfo.name, isTaken)
+    const simulated = [...agents, ...frameworks.filter(({ kind }) => kind !== 'external')]
+    const mesosId = this.latestMesosId(scenarioId)
+    const mayReturn = mesosId !== undefined && !completedFrameworks.has(mesosId)
+    return mayReturn || simulated.some(({ id }) => id === scenarioId) || instancesOf(scenarioId).some(this.isConnected)
   }
 
-  private subscribe(request: HttpRequest, framework: string, json: unknown): Response {
+  /** A returning scheduler keeps its scenario id. Any other gets a free one, derived from the framework's name. */
+  private scenarioIdFor(call: Subscribe, data: MasterData): string {
+    const { id: mesosId, name } = call.body.frameworkInfo
+    const scenarioId = this.session.launches.scenarioIdByMesosId.get(mesosId ?? '')
+    const isReturning = scenarioId !== undefined && this.latestMesosId(scenarioId) === mesosId
+    return isReturning ? scenarioId : frameworkIdFor(name, (id) => this.isIdTaken(id, data))
+  }
+
+  private subscribe(request: HttpRequest, scenarioId: string, json: unknown): Response {
     if (request.headers['mesos-stream-id'] !== undefined)
       return textReply(400, "Subscribe calls should not include the 'Mesos-Stream-Id' header")
     if (!acceptsJson(request)) return textReply(406, JSON_ONLY_MESSAGE)
-    const instance = nextInstance((one) => this.connectionState(one) !== null, framework)
+    const instance = nextInstance(this.isConnected, scenarioId)
     if (instance === null) return textReply(503, 'This framework is being failed over already')
-    if (!this.session.view().scenario.frameworks.some(({ id }) => id === framework)) {
+    if (!this.session.view().scenario.frameworks.some(({ id }) => id === scenarioId)) {
       if (this.session.isFull) return textReply(507, SESSION_FULL_MESSAGE)
-      const added = this.session.addFramework({ id: framework, kind: 'external' })
+      const added = this.session.addFramework({ id: scenarioId, kind: 'external' })
       if (!added.ok) return textReply(400, added.error.map(({ message }) => message).join('; '))
     }
     const served = serverInfoFor(request, this.session)
-    const connection = new Connection(framework, connectionOf(instance), nextUuid(this.streamIdRng), served)
+    const connection = new Connection(scenarioId, connectionOf(instance), nextUuid(this.streamIdRng), served)
     const stopListening = this.session.listen(connection.component, connection.onEvent)
-    const reply = replyTo(sendRequest(this.session, { do: 'call', framework, call: json }, connection.component))
+    const reply = replyTo(
+      sendRequest(this.session, { do: 'call', framework: scenarioId, call: json }, connection.component),
+    )
     if (reply.status !== 200) {
       stopListening()
       return reply
@@ -149,7 +151,7 @@ export class SchedulerApi {
     // The master's first event, SUBSCRIBED or ERROR, arrives a millisecond after its HTTP status.
     this.session.advanceUntil(() => connection.hasReceivedEvent, MAX_WAIT_MS)
     // A connection that was taken over ends before the new one sends its calls.
-    this.session.advanceUntil(() => !this.hasTwoConnections(framework), DETECT_CLOSE_MS)
+    this.session.advanceUntil(() => !instancesOf(scenarioId).every(this.isConnected), DETECT_CLOSE_MS)
     this.closeStaleStreams()
     return {
       status: 200,
@@ -158,6 +160,7 @@ export class SchedulerApi {
     }
   }
 
+  /** Starts sending events to the HTTP response. Returns the function to call when the client closes it. */
   private attachStream(connection: Connection, sink: Sink, stopListening: () => void): () => void {
     this.connections.add(connection)
     connection.open(sink)
@@ -168,10 +171,10 @@ export class SchedulerApi {
   }
 
   private call(request: HttpRequest, json: unknown, data: MasterData): Reply {
-    const id = (json as { readonly framework_id: { readonly value: string } }).framework_id.value
-    if (!data.frameworks.has(id)) return textReply(400, 'Framework cannot be found')
+    const mesosId = (json as { readonly framework_id: { readonly value: string } }).framework_id.value
+    if (!data.frameworks.has(mesosId)) return textReply(400, 'Framework cannot be found')
     const connection = [...this.connections].find(
-      (one) => one.frameworkId === id && this.session.view().stateOf(one.component) === 'subscribed',
+      (one) => one.frameworkId === mesosId && this.session.view().stateOf(one.component) === 'subscribed',
     )
     if (!connection) return textReply(403, 'Framework is not subscribed')
     const stream = request.headers['mesos-stream-id']
@@ -180,7 +183,7 @@ export class SchedulerApi {
     if (stream !== connection.streamId)
       return textReply(
         400,
-        `The stream ID '${stream}' included in this request didn't match the stream ID currently associated with framework ID ${id}`,
+        `The stream ID '${stream}' included in this request didn't match the stream ID currently associated with framework ID ${mesosId}`,
       )
     const read = readCall(json)
     // A valid call that the simulation does not model is accepted and ignored.

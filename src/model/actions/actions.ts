@@ -14,11 +14,12 @@ import { MAX_REPEAT_NUMBERS } from '../scenario/repeats.ts'
 import {
   boolean,
   choice,
-  document,
-  either,
+  anyObject,
+  textOr,
   type Key,
-  type KeysIn,
+  type WrittenKeys,
   list,
+  nonEmptyList,
   map,
   MAX_MS,
   optional,
@@ -31,7 +32,7 @@ import {
 } from '../scenario/shape.ts'
 
 /** Keys of each action besides `atMs` and `do`, in the document's form: keys with a default may be absent. */
-export type ActionKeys = { readonly [A in ActionName]: KeysIn<(typeof TABLE)[A]['keys']> }
+export type ActionKeys = { readonly [A in ActionName]: WrittenKeys<(typeof TABLE)[A]['keys']> }
 
 export type ActionName = keyof typeof TABLE
 
@@ -54,7 +55,7 @@ const someRoles = optional(list(role(), 100))
 /** Name of a message; absent for the next message of any name. */
 const name = optional(nonEmptyText('messageName'))
 const exitCode = optional(integer(0, 255))
-const repeats = list(list(integer(-MAX_MS, MAX_MS), MAX_REPEAT_NUMBERS, 1), MAX_REPEAT_NUMBERS)
+const repeats = list(nonEmptyList(integer(-MAX_MS, MAX_MS), MAX_REPEAT_NUMBERS), MAX_REPEAT_NUMBERS)
 /** Launches on an agent, of an app, or both; without either key, all launches. */
 const launchScope = { agent: optional(nonEmptyText('agentId')), app: optional(nonEmptyText('appId')) }
 const labels = optional(map(nonEmptyText('name'), text('value', 1000), 100))
@@ -74,9 +75,9 @@ function frameworkAction<K>(
 }
 
 const TABLE = {
-  submitApp: frameworkAction(['marathon'], { app: required(document()), force }),
-  updateApp: frameworkAction(['marathon'], { app: required(document('id')), force }),
-  submitGroup: frameworkAction(['marathon'], { group: required(document()), force }),
+  submitApp: frameworkAction(['marathon'], { app: required(anyObject()), force }),
+  updateApp: frameworkAction(['marathon'], { app: required(anyObject({ requires: ['id'] })), force }),
+  submitGroup: frameworkAction(['marathon'], { group: required(anyObject()), force }),
   scaleApp: frameworkAction(['marathon'], { app, instances: required(integer(0, 1_000_000)), force }),
   restartApp: frameworkAction(['marathon'], { app, force }),
   /** The only route on which `force` is true by default (docs/reference/marathon.md#rest-interface). */
@@ -87,15 +88,18 @@ const TABLE = {
     method: required(choice('POST', 'PUT', 'PATCH', 'DELETE')),
     path: required(text('path', 1000, (path) => (path.startsWith('/v2/') ? null : coded('badPath')))),
     query: optional(map(nonEmptyText('name'), text('value', 1000), 100)),
-    body: optional(document()),
-    list: optional(list(either(text(), document()), 10_000)),
+    body: optional(anyObject()),
+    list: optional(list(textOr(text(), anyObject()), 10_000)),
   }),
   /** A call of an external scheduler, in the JSON of the scheduler API. */
-  call: frameworkAction(['external'], { call: required(document('type')), repeats: optional(repeats) }),
+  call: frameworkAction(['external'], {
+    call: required(anyObject({ requires: ['type'] })),
+    repeats: optional(repeats),
+  }),
   /** `force`: cancels without a deployment that restores the former state. */
   cancelDeployment: frameworkAction(['marathon'], { app, force }),
   submitTasks: frameworkAction(['batch'], { tasks: required(TASKS) }),
-  submitProcess: frameworkAction(['bcs'], { process: required(document()) }),
+  submitProcess: frameworkAction(['bcs'], { process: required(anyObject()) }),
   stopProcess: frameworkAction(['bcs'], { process: required(nonEmptyText('processName')) }),
   reloadProcess: frameworkAction(['bcs'], { process: required(nonEmptyText('processName')) }),
   restartProcess: frameworkAction(['bcs'], { process: required(nonEmptyText('processName')) }),

@@ -4,12 +4,13 @@
  */
 import { type CodedError, coded } from '../errors/coded.ts'
 import {
-  type KeysOut,
+  type ParsedKeys,
   boolean,
   choice,
   constant,
-  either,
+  textOr,
   list,
+  nonEmptyList,
   map,
   optional,
   ms,
@@ -33,7 +34,7 @@ const nameText = () => text('name', 100, badName)
 function badAmount(value: string): CodedError | null {
   return /^\d+(\.\d+)?$/.test(value) ? null : coded('badAmountText')
 }
-const amount = () => either(text('amount', 20, badAmount), number(0, 1e6))
+const amount = () => textOr(text('amount', 20, badAmount), number(0, 1e6))
 
 const PORT = object({
   name: required(nameText()),
@@ -148,11 +149,11 @@ const CONSTRAINT_ENTRY = object({
   type: optional(integer(1, 4)),
   scalar: optional(object({ value: required(number(-1e9, 1e9)) })),
   text: optional(object({ value: required(shortText()) })),
-  set: optional(object({ item: required(list(shortText(), 1000, 1)) })),
+  set: optional(object({ item: required(nonEmptyList(shortText(), 1000)) })),
 })
 
 const CONSTRAINT = object({
-  intersectionItem: withDefault(list(object({ unionData: required(list(CONSTRAINT_ENTRY, 100, 1)) }), 100), []),
+  intersectionItem: withDefault(list(object({ unionData: required(nonEmptyList(CONSTRAINT_ENTRY, 100)) }), 100), []),
 })
 
 const LABELS = withDefault(map(shortText(), shortText()), {})
@@ -179,7 +180,7 @@ export const DOCUMENT = object({
       template: required(
         object({
           metadata: optional(object({ name: optional(shortText()), labels: LABELS })),
-          spec: required(object({ processes: required(list(object(PROCESS_KEYS), 20, 1)) })),
+          spec: required(object({ processes: required(nonEmptyList(object(PROCESS_KEYS), 20)) })),
         }),
       ),
     }),
@@ -199,8 +200,8 @@ export const SHORT_DOCUMENT = object({
   ),
 })
 
-export type DocumentRead = KeysOut<typeof DOCUMENT.keys>
-export type ShortRead = KeysOut<typeof SHORT_DOCUMENT.keys>
-export type ProcessRead = KeysOut<typeof PROCESS_KEYS>
-export type RestartPolicy = KeysOut<typeof RESTART_POLICY.keys>
-export type ConstraintEntry = KeysOut<typeof CONSTRAINT_ENTRY.keys>
+export type DocumentRead = ParsedKeys<typeof DOCUMENT.keys>
+export type ShortRead = ParsedKeys<typeof SHORT_DOCUMENT.keys>
+export type ProcessRead = ParsedKeys<typeof PROCESS_KEYS>
+export type RestartPolicy = ParsedKeys<typeof RESTART_POLICY.keys>
+export type ConstraintEntry = ParsedKeys<typeof CONSTRAINT_ENTRY.keys>

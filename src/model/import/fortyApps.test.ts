@@ -8,10 +8,10 @@ import { EMPTY_CLUSTER } from '../marathon/answer.ts'
 import { parseScenario } from '../scenario/parse.ts'
 import { DCOS_CLUSTER, DCOS_FLAGS, DCOS_ROLE } from './dcos.ts'
 import { FORTY } from './fortyApps.fixture.ts'
-import { type RecognisedFile, submitsOf, withSubmits } from './gather.ts'
+import { type RecognisedFile, recogniseText } from './recognise.ts'
+import { submitsOf, withSubmits } from './submits.ts'
 import { validateAppsText } from './validateApps.ts'
 import { Notes } from './note.ts'
-import { recogniseText } from './recognise.ts'
 
 function filesOf(texts: Readonly<Record<string, string>>): readonly RecognisedFile[] {
   return Object.entries(texts).map(([name, text]) => ({ name, found: recogniseText(text) }))

@@ -29,18 +29,27 @@ const PROSE = /^[ \t]*(?:\p{L}[^\s"]* +\S|\p{L}+[,:]\s*$|[^\p{ASCII}\s]|\[?\d{4}
 /** Before the first document, even one word, a mention or the number of a list item is prose. */
 const GREETING = /^\s*(?:[@*]*\p{L}{2}|\d+[.)] )/u
 
+/** A key, or a list item with a key, after any comments and `---`. */
+const YAML_START = /^\s*(?:(?:#|---).*\n\s*)*(?:- +)?\w+:/
+const YAML_MAIN_KEY = /^[ -]*(?:id|apps|agents):/m
+/** A bracket or a comment. */
+const JSON_FILE_START = /^\s*[{[/]/
+/** Captures the value of the first `id`, in JSON or YAML. */
+const ID = /(?:"id"\s*|^[ -]*id):\s*["']?([^\s"',]+)/m
+
 /** Removes `> ` prefixes, straightens curly quotes if keys have them, and replaces no-break spaces outside strings. */
 function undoMailFormatting(post: string): string {
   const lines = post.replace(/\r\n?/g, '\n').replace(/^(?:> ?)+/gm, '')
   const quoted = /[{,]\s*“\w+”\s*:/.test(lines) ? lines.replace(/[“”]/g, '"') : lines
-  return quoted.replace(/"(?:[^"\\\n]|\\.)*"|\u00A0/g, (part) => (part.length === 1 ? ' ' : part))
+  return quoted.replace(/"(?:[^"\\\n]|\\.)*"|\u00A0/g, (part) => (part === '\u00A0' ? ' ' : part))
 }
 
 /** End of the JSON value that begins at an offset; the text's end if its brackets do not close. */
 function endOfJson(text: string, from: number): number {
   STRING_OR_BRACKET.lastIndex = from
   for (let depth = 0, token = STRING_OR_BRACKET.exec(text); token; token = STRING_OR_BRACKET.exec(text)) {
-    if (token[0].length === 1) depth += '{['.includes(token[0]) ? 1 : -1
+    if (token[0] === '{' || token[0] === '[') depth += 1
+    if (token[0] === '}' || token[0] === ']') depth -= 1
     if (depth === 0) return STRING_OR_BRACKET.lastIndex
   }
   return text.length
@@ -55,7 +64,9 @@ function jsonRanges(text: string): readonly Range[] {
   for (let start = JSON_START.exec(text); start; start = JSON_START.exec(text)) {
     const before = text.slice(Math.max(0, start.index - 500), start.index).split('\n')
     if (LOG_LINE.test(before.at(-1) ?? '')) {
-      JSON_START.lastIndex = text.indexOf('\n', start.index) + 1 || text.length
+      const lineEnd = text.indexOf('\n', start.index)
+      if (lineEnd < 0) break
+      JSON_START.lastIndex = lineEnd
       continue
     }
     JSON_START.lastIndex = endOfJson(text, start.index)
@@ -67,44 +78,53 @@ function jsonRanges(text: string): readonly Range[] {
 const isDocument = (json: string): boolean => JSON_KEY.test(json) && !json.includes('"eventType"')
 
 /** Whether a block of a post is an app in YAML, not prose that begins with `word:`. */
-const isYaml = (block: string): boolean =>
-  /^\s*(?:(?:#|---).*\n\s*)*(?:- +)?\w+:/.test(block) &&
-  /^[ -]*(?:id|apps|agents):/m.test(block) &&
-  YAML_KEY.test(block)
+const isYaml = (block: string): boolean => YAML_START.test(block) && YAML_MAIN_KEY.test(block) && YAML_KEY.test(block)
+
+type Segment = { readonly kind: 'json' | 'yaml' | 'other'; readonly text: string }
+
+/** Splits the text between two fences into documents and the text around them, without losing a character. */
+function segmentsOf(block: string): readonly Segment[] {
+  if (isYaml(block)) return [{ kind: 'yaml', text: block }]
+  const segments: Segment[] = []
+  let at = 0
+  for (const [from, to] of jsonRanges(block)) {
+    if (!isDocument(block.slice(from, to))) continue
+    segments.push({ kind: 'other', text: block.slice(at, from) }, { kind: 'json', text: block.slice(from, to) })
+    at = to
+  }
+  return [...segments, { kind: 'other', text: block.slice(at) }]
+}
+
+const countLineBreaks = (text: string): number => text.split('\n').length - 1
+
+function documentsIn(segments: readonly Segment[]): readonly PostedDocument[] {
+  const documents: PostedDocument[] = []
+  let lastLine = 1
+  for (const segment of segments) {
+    lastLine += countLineBreaks(segment.text)
+    if (segment.kind === 'other') continue
+    const text = segment.text.replace(/^\n+/, '')
+    const line = lastLine - countLineBreaks(text)
+    documents.push({ text, line, id: ID.exec(text)?.[1] ?? '', isYaml: segment.kind === 'yaml' })
+  }
+  return documents
+}
 
 /** The documents embedded in a post. Empty if the whole text is itself a document, even a malformed one. */
 export function documentsInPost(given: string): readonly PostedDocument[] {
   if (given.length > MAX_POST) return []
   const post = undoMailFormatting(given)
   const blocks = post.split(FENCE)
-  if (blocks.length === 1 && isYaml(post)) return []
-  const documents: PostedDocument[] = []
-  let [line, hasProse] = [1, blocks.length > 1]
-  /** Takes the next part of the post, in order, and keeps `line` at the end of that part. */
-  const consume = (text: string, kind: 'prose' | 'json' | 'yaml'): void => {
-    const id = /(?:"id"\s*|^[ -]*id):\s*["']?([^\s"',]+)/m.exec(text)?.[1] ?? ''
-    const trimmed = text.replace(/^\n+/, '')
-    if (kind === 'prose') hasProse ||= PROSE.test(text)
-    else documents.push({ text: trimmed, line: line + text.length - trimmed.length, id, isYaml: kind === 'yaml' })
-    line += text.split('\n').length - 1
-  }
-  for (const block of blocks) {
-    let at = 0
-    for (const [from, to] of isYaml(block) ? [] : jsonRanges(block)) {
-      if (!isDocument(block.slice(from, to))) continue
-      hasProse ||= at === 0 && GREETING.test(block)
-      consume(block.slice(at, from), 'prose')
-      consume(block.slice(from, to), 'json')
-      at = to
-    }
-    consume(block.slice(at), isYaml(block) ? 'yaml' : 'prose')
-  }
-  return hasProse ? documents : []
+  const hasFences = blocks.length > 1
+  if (!hasFences && isYaml(post)) return []
+  const segments = blocks.flatMap(segmentsOf)
+  const isProse = ({ kind, text }: Segment): boolean => kind === 'other' && PROSE.test(text)
+  return hasFences || GREETING.test(post) || segments.some(isProse) ? documentsIn(segments) : []
 }
 
 /** Whether a text is too long to be searched, and seems to have a document between other lines. */
 export function isOversizedPost(text: string): boolean {
   if (text.length <= MAX_POST) return false
   const hasDocument = JSON_KEY.test(text) || (text.includes('```') && YAML_KEY.test(text))
-  return hasDocument && (!/^\s*[{[/]/.test(text) || documentsInPost(text.slice(0, MAX_POST)).length > 0)
+  return hasDocument && (!JSON_FILE_START.test(text) || documentsInPost(text.slice(0, MAX_POST)).length > 0)
 }

@@ -34,7 +34,7 @@ export interface ValidatedApp {
   /** The parsed app, or null if it is refused. */
   readonly app: App | null
   readonly problems: readonly AppError[]
-  readonly member: LocatedDefinition
+  readonly definition: LocatedDefinition
 }
 
 export interface ValidatedText {
@@ -99,19 +99,19 @@ function validateApps(text: string, cluster: ClusterView): readonly ValidatedApp
   const acceptedApps: App[] = [...cluster.apps]
   const pods = [...cluster.pods]
   const offsetOf = createOffsetFinder(text)
-  const members = listDefinitions(JSON.parse(text)).filter(({ kind }) => kind !== 'group')
-  return members.map((member): ValidatedApp => {
-    const { document: app, path } = member
+  const definitions = listDefinitions(JSON.parse(text)).filter(({ kind }) => kind !== 'group')
+  return definitions.map((definition): ValidatedApp => {
+    const { document: app, path } = definition
     const read = parseRunSpec(withoutStatusFields(app), { ...cluster, apps: acceptedApps, pods })
     if (read.ok && read.value.pod) pods.push(read.value.id)
     else if (read.ok) acceptedApps.push(read.value)
     const id = typeof app['id'] === 'string' ? app['id'] : ''
-    if (read.ok) return { id: read.value.id, app: read.value, problems: [], member }
+    if (read.ok) return { id: read.value.id, app: read.value, problems: [], definition }
     const problems = appErrorsOf(read.error, app, cluster).map(({ parts, ...problem }) => {
       const offset = offsetOf([...(pointerParts(path) ?? []), ...parts])
       return { ...problem, offset, line: lineNumberAt(text, offset) }
     })
-    return { id, app: null, problems, member }
+    return { id, app: null, problems, definition }
   })
 }
 

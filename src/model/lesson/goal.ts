@@ -27,8 +27,8 @@ export type GoalCondition =
   /** The app exists, and no deployment of it is in progress. */
   | ({ readonly kind: 'deployed'; readonly app: string } & Deadline)
   /**
-   * At least `count` tasks of the framework run, or with `exactly` no more than that either. If the lesson's scenario
-   * gives it that many, tasks that the learner adds do not make up for them.
+   * At least `count` tasks of the framework run, or with `exactly` just that many. If the lesson's own jobs have enough
+   * tasks, only those count: five large tasks that wait cannot be replaced by submitting five small ones.
    */
   | ({
       readonly kind: 'tasks'
@@ -107,16 +107,22 @@ export function goalItems({ conditions, rules = [], allow = [] }: Goal): readonl
 
 /** What the judge found about an item; each kind has a sentence on the page. */
 export type Finding =
-  | {
-      readonly is: 'reached' | 'late' | 'interrupted' | 'relapsed' | 'failed' | 'killed' | 'event' | 'used'
-      readonly atMs: number
-    }
+  /** The state holds from `atMs` on, in time or too late. */
+  | { readonly is: 'reached' | 'late'; readonly atMs: number }
+  /** The state stops holding at `atMs`. It later returns for good (`interrupted`), or does not (`relapsed`). */
+  | { readonly is: 'interrupted' | 'relapsed'; readonly atMs: number }
+  /** The state is never reached. The final count is of all tasks, of the lesson's own, or of the newest version. */
   | { readonly is: 'count' | 'ownCount' | 'newCount'; readonly count: number }
+  /** A task fails or is killed. */
+  | { readonly is: 'failed' | 'killed'; readonly atMs: number }
+  /** The available instances drop to `count`, or `count` offers are declined in a minute. */
   | { readonly is: 'dropped' | 'declined'; readonly count: number; readonly atMs: number }
-  | {
-      readonly is: 'missing' | 'added' | 'changed' | 'removed' | 'shrunk' | 'program' | 'unguarded'
-      readonly name: string
-    }
+  /** The learner has changed an `event` of the scenario, or `used` a forbidden action. */
+  | { readonly is: 'event' | 'used'; readonly atMs: number }
+  /** The named app, agent, framework or setting is not in the run, or the learner has done this to it. */
+  | { readonly is: 'missing' | 'added' | 'changed' | 'removed' | 'shrunk'; readonly name: string }
+  /** The learner has changed the app's `program`, or left it `unguarded` by setting `maxConsecutiveFailures` to 0. */
+  | { readonly is: 'program' | 'unguarded'; readonly name: string }
 
 export interface ItemVerdict {
   readonly met: boolean

@@ -6,10 +6,11 @@ import {
   boolean,
   choice,
   constant,
-  document,
-  either,
+  anyObject,
+  textOr,
   type Key,
   list,
+  nonEmptyList,
   optional,
   ms,
   required,
@@ -64,16 +65,16 @@ const RULE = byKind<GoalRule>({
 })
 
 const sentence = text('text', GOAL_LIMITS.text)
-const TEXT = either(sentence, object({ en: required(sentence), zh: required(sentence) }))
+const TEXT = textOr(sentence, object({ en: required(sentence), zh: required(sentence) }))
 
 /** A JSON Patch operation. Whether it applies is checked only when the solution is shown. */
-const OPERATION = document('op', 'path') as Shape<PatchOperation>
+const OPERATION = anyObject({ requires: ['op', 'path'] }) as Shape<PatchOperation>
 
 export const GOAL = object({
-  conditions: required(list(CONDITION, GOAL_LIMITS.items, 1)),
+  conditions: required(nonEmptyList(CONDITION, GOAL_LIMITS.items)),
   rules: optional(list(RULE, GOAL_LIMITS.items)),
   allow: optional(list(choice(...SHORTCUTS), SHORTCUTS.length)),
   hints: optional(list(TEXT, GOAL_LIMITS.hints)),
   cause: optional(TEXT),
-  solution: optional(object({ text: required(TEXT), change: required(list(OPERATION, MAX_OPERATIONS, 1)) })),
+  solution: optional(object({ text: required(TEXT), change: required(nonEmptyList(OPERATION, MAX_OPERATIONS)) })),
 }) as Shape<Goal>

@@ -1,11 +1,15 @@
-/** Shape of a lesson document, for the parser and the JSON Schema. `checks.ts` has the rules that span keys. */
+/**
+ * Shape of a lesson document, for the parser and the JSON Schema. `checks.ts` has the rules that span keys.
+ * In `text(noun, maxLength)`, the noun names the value in error messages. A list's second argument is its maximum length.
+ */
 import {
   boolean,
   choice,
   constant,
-  document,
-  either,
+  anyObject,
+  textOr,
   list,
+  nonEmptyList,
   map,
   optional,
   ms,
@@ -23,7 +27,7 @@ import { LESSON_LIMITS as MAX } from './limits.ts'
 
 function localized(what: 'title' | 'text') {
   const one = text(what, MAX[what])
-  return either(one, object({ en: required(one), zh: required(one) }))
+  return textOr(one, object({ en: required(one), zh: required(one) }))
 }
 
 const TITLE = localized('title')
@@ -31,11 +35,19 @@ const TEXT = localized('text')
 const NAME = text('name', 300)
 
 /** A pattern matches trace records. A moment, where the run pauses, is a pattern, a delay, a time or an index. */
-const PATTERN_KEYS = { where: optional(document()), fromMs: optional(ms()), nth: optional(integer(1, 10_000)) }
+const PATTERN_KEYS = { where: optional(anyObject()), fromMs: optional(ms()), nth: optional(integer(1, 10_000)) }
 const PATTERN = object({ type: required(choice(...RECORD_TYPES)), ...PATTERN_KEYS })
-const RELATIVE_KEYS = { type: optional(choice(...RECORD_TYPES)), ...PATTERN_KEYS, afterMs: optional(ms()) }
-const MOMENT = object({ ...RELATIVE_KEYS, atMs: optional(ms()), ordinal: optional(integer(-1)), name: optional(NAME) })
+/** A moment that is searched from the previous one on. */
+const RELATIVE_MOMENT_KEYS = { type: optional(choice(...RECORD_TYPES)), ...PATTERN_KEYS, afterMs: optional(ms()) }
+const BEFORE_FIRST_RECORD = -1
+const MOMENT = object({
+  ...RELATIVE_MOMENT_KEYS,
+  atMs: optional(ms()),
+  ordinal: optional(integer(BEFORE_FIRST_RECORD)),
+  name: optional(NAME),
+})
 
+/** A subject is something that a part highlights. These kinds need only an id. */
 const NAMED_SUBJECTS = ['task', 'agent', 'app', 'share', 'lane', 'state', 'track', 'bar'] as const
 const SUBJECT = variants('kind', {
   row: object({ kind: required(constant('row')), ordinal: optional(integer()), match: optional(PATTERN) }),
@@ -66,14 +78,14 @@ const VIEW = object({
   folded: optional(map(NAME, boolean())),
 })
 
-const ACTION = document('do')
+const ACTION = anyObject({ requires: ['do'] })
 
 const ANSWER = object({
   text: required(TITLE),
   correct: optional(boolean()),
   explanation: optional(TEXT),
   actions: optional(list(ACTION, MAX.actions)),
-  moment: optional(object(RELATIVE_KEYS)),
+  moment: optional(object(RELATIVE_MOMENT_KEYS)),
   ...SUBJECT_KEYS,
 })
 
@@ -89,6 +101,7 @@ const TASK = object({
   solution: required(ACTION),
 })
 const PICTURE = object({
+  /** SVG, deflated and base64url-encoded. */
   z: required(text('text', MAX.picture)),
   width: required(number()),
   height: required(number()),
@@ -114,9 +127,9 @@ export const LESSON = object({
   title: required(TITLE),
   subtitle: optional(TITLE),
   summary: optional(TEXT),
-  scenario: required(either(text('id', 100), document())),
+  scenario: required(textOr(text('id', 100), anyObject())),
   view: optional(VIEW),
-  parts: required(list(PART, MAX.parts, 1)),
+  parts: required(nonEmptyList(PART, MAX.parts)),
   review: optional(list(QUESTION, MAX.review)),
   difficulty: optional(choice('easy', 'medium', 'hard')),
   sources: optional(list(NAME, MAX.sources)),

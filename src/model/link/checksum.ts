@@ -8,7 +8,10 @@ import { FLAG_WHAT, FLAG_WHAT_SHIFT } from '../trace/chunk.ts'
 import { RECORD } from '../trace/records.ts'
 import type { TraceStore } from '../trace/store.ts'
 
-/** Record types whose `link` column is the index of a string. */
+/**
+ * Record types whose `link` column is hashed as a string. That of a refused action is a string index too, but is hashed
+ * as a number: existing links have checksums that were computed that way.
+ */
 const LINK_IS_TEXT = new Set<number>([RECORD.state, RECORD.task])
 
 /** Number of records between two cached sums. */

@@ -1,50 +1,36 @@
 /**
- * Evaluates Marathon constraints on `hostname`. An agent's host name is its id, unless the scenario sets `hostname`.
+ * Evaluates Marathon constraints on `hostname`. An agent's host name is its id, unless the scenario sets `hostname`;
+ * `Hosts` maps the ids of such agents to their names. A `Site` is the place of an instance: host, zone and attributes.
  * For compatibility with older scenarios, a constraint that matches no host name but an agent's id is checked by id.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { addedAgent } from '../scenario/action.ts'
-import type { Scenario } from '../scenario/types.ts'
 import { fieldAttribute, meetsConstraint, type PreparedConstraint, type Site } from './constraints.ts'
+import type { Hosts } from './hostnames.ts'
 
-/** Host names by agent id, of the agents whose host name is not their id. */
-export type Hosts = ReadonlyMap<string, string>
+export * from './hostnames.ts'
 
 const NO_HOSTS: Hosts = new Map()
-const HOSTS_CACHE = new WeakMap<Scenario, Map<number, Hosts>>()
-const ADDITION_TIMES_CACHE = new WeakMap<Scenario, { readonly actions: number; readonly times: readonly number[] }>()
 
-/** Times at which named hosts are added. Cached by the number of actions, which grows in a live cluster. */
-function additionTimes(scenario: Scenario): readonly number[] {
-  const { actions } = scenario
-  const cached = ADDITION_TIMES_CACHE.get(scenario)
-  if (cached?.actions === actions.length) return cached.times
-  const times = actions.flatMap((action) => (action.do === 'addAgent' && action.agent.hostname ? [action.atMs] : []))
-  ADDITION_TIMES_CACHE.set(scenario, { actions: actions.length, times })
-  return times
-}
+/** The simulation's own sites have the agent's id in `hostname`. `withRealHostname` converts them. */
+type SiteByAgentId = Site
 
-/** The host names at a virtual time. Called for every offer, so cached by the number of agents added until then. */
-export function hostnamesAt(scenario: Scenario, atMs: number): Hosts {
-  const count = additionTimes(scenario).filter((time) => time <= atMs).length
-  const cache = getOrAdd(HOSTS_CACHE, scenario, () => new Map<number, Hosts>())
-  const cached = cache.get(count)
-  if (cached) return cached
-  const added = scenario.actions.flatMap((action) =>
-    action.do === 'addAgent' && action.atMs <= atMs ? [addedAgent(action)] : [],
-  )
-  const withHost = [...scenario.agents, ...added].flatMap(({ id, hostname }) =>
-    hostname === null || hostname === id ? [] : [[id, hostname] as const],
-  )
-  const hosts = new Map(withHost)
-  cache.set(count, hosts)
-  return hosts
+function withRealHostname(site: SiteByAgentId, hosts: Hosts): Site {
+  const agentId = site.hostname
+  return { ...site, hostname: hosts.get(agentId) ?? agentId }
 }
 
 const MATCHERS: ReadonlySet<string> = new Set(['CLUSTER', 'IS', 'LIKE', 'UNLIKE'])
 
+/** Whether a constraint compares the host name with a given name or pattern, and not with other instances. */
 function selectsHosts({ field, operator, value }: PreparedConstraint): boolean {
   return (field === 'hostname' || field === '@hostname') && MATCHERS.has(operator) && value !== null && value !== ''
+}
+
+/** Whether a name fits the value of a constraint that selects hosts, be it to require or to exclude that host. */
+function matchesValue(constraint: PreparedConstraint, hostname: string): boolean {
+  const site = { hostname, region: null, zone: null, attributes: {} }
+  const isMet = meetsConstraint(constraint, site, /* placed */ [], /* instances */ 1)
+  return constraint.operator === 'UNLIKE' ? !isMet : isMet
 }
 
 const NAMED_ID_CACHE = new WeakMap<Hosts, Map<string, string | null>>()
@@ -53,37 +39,30 @@ const NAMED_ID_CACHE = new WeakMap<Hosts, Map<string, string | null>>()
 export function agentIdUsedAsHostname(constraint: PreparedConstraint, hosts: Hosts): string | null {
   if (hosts.size === 0 || !selectsHosts(constraint)) return null
   const cache = getOrAdd(NAMED_ID_CACHE, hosts, () => new Map<string, string | null>())
-  const key = `${constraint.operator} ${constraint.value}`
-  if (!cache.has(key)) {
-    // Test the name alone, with no placed instances. UNLIKE is met if the name does not match, so invert it.
-    const matchesValue = (hostname: string): boolean =>
-      meetsConstraint(constraint, { hostname, region: null, zone: null, attributes: {} }, [], 1) !==
-      (constraint.operator === 'UNLIKE')
-    cache.set(key, [...hosts.values()].some(matchesValue) ? null : ([...hosts.keys()].find(matchesValue) ?? null))
-  }
-  return cache.get(key) ?? null
+  return getOrAdd(cache, `${constraint.operator} ${constraint.value}`, () => {
+    if ([...hosts.values()].some((hostname) => matchesValue(constraint, hostname))) return null
+    return [...hosts.keys()].find((agentId) => matchesValue(constraint, agentId)) ?? null
+  })
 }
 
-/** The distinct values that agents have for the field of a constraint. The `hostname` of the sites is the agent's id. */
-export function distinctFieldValues(field: string, sites: readonly Site[], hosts: Hosts): readonly string[] {
-  const values = sites.map((site) =>
-    fieldAttribute(field, { ...site, hostname: hosts.get(site.hostname) ?? site.hostname }),
-  )
+/** The distinct values that agents have for the field of a constraint. */
+export function distinctFieldValues(field: string, sites: readonly SiteByAgentId[], hosts: Hosts): readonly string[] {
+  const values = sites.map((site) => fieldAttribute(field, withRealHostname(site, hosts)))
   return [...new Set(values.flatMap((attribute) => attribute?.value ?? []))]
 }
 
-/** The constraints that one more instance at `site` would violate. The `hostname` of the given sites is the agent's id. */
+/** The constraints that one more instance at `site` would violate. `placed`: the app's other instances. */
 export function unmetConstraints(
   constraints: readonly PreparedConstraint[],
-  { site, placed, hosts = NO_HOSTS }: { readonly site: Site; readonly placed: readonly Site[]; readonly hosts?: Hosts },
+  { site, placed, hosts = NO_HOSTS }: { site: SiteByAgentId; placed: readonly SiteByAgentId[]; hosts?: Hosts },
   instances: number,
 ): readonly PreparedConstraint[] {
-  const withHost = (one: Site): Site => ({ ...one, hostname: hosts.get(one.hostname) ?? one.hostname })
   return constraints.filter((constraint) => {
     const usesHostnames =
       hosts.size > 0 && constraint.field.endsWith('hostname') && agentIdUsedAsHostname(constraint, hosts) === null
-    return usesHostnames
-      ? !meetsConstraint(constraint, withHost(site), selectsHosts(constraint) ? [] : placed.map(withHost), instances)
-      : !meetsConstraint(constraint, site, placed, instances)
+    if (!usesHostnames) return !meetsConstraint(constraint, site, placed, instances)
+    // A constraint that selects hosts ignores the other instances, so converting them would only cost time.
+    const others = selectsHosts(constraint) ? [] : placed.map((other) => withRealHostname(other, hosts))
+    return !meetsConstraint(constraint, withRealHostname(site, hosts), others, instances)
   })
 }

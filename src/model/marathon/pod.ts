@@ -56,10 +56,15 @@ function total({ executorResources, containers }: Pod, name: keyof PodResources)
   return parts.reduce((sum, part) => sum + Math.round(part[name] * 1000), 0) / 1000
 }
 
-/** An app document with the members that pods and apps validate alike. `cmd` is a dummy that makes the app valid. */
-function sharedMembers({ id, role, scheduling }: Pod): Json {
+/** A pod's id and roles follow the rules for apps, so we validate a stub app that has only these and a dummy `cmd`. */
+function resolveIdAndRoles({ id, role, scheduling }: Pod, old: App | null, cluster: ClusterView) {
   const { acceptedResourceRoles: roles } = scheduling.placement
-  return withoutNulls({ id, role, acceptedResourceRoles: roles.length > 0 ? roles : null, cmd: 'pod' }) as Json // -- texts and a list of them
+  const stub = withoutNulls({ id, role, acceptedResourceRoles: roles.length > 0 ? roles : null, cmd: 'pod' })
+  const rawApp = readApp(stub as Json) // `withoutNulls` loses the type.
+  if (!rawApp.ok) return rawApp
+  // Pods have their own rules for changed volumes and for conflicting ids, so both are hidden from the rules for apps.
+  const oldWithoutVolumes = old && { ...old, container: null }
+  return validateAndNormalise(rawApp.value, oldWithoutVolumes, { ...cluster, apps: [], groups: [], pods: [] })
 }
 
 /** The executor holds a pod's persistent volumes, under their names. */
@@ -89,14 +94,15 @@ function portMembers(pod: Pod): Pick<App, 'container' | 'networks' | 'portDefini
     ? { image: image.id, forcePullImage: image.forcePull ?? false, privileged: false, parameters: [], pullConfig: null }
     : null
   const container: Container = { type: 'MESOS', docker, portMappings, volumes, linuxInfo: null }
+  // Port mappings need a container network, so the app gets a dummy one. The real networks stay in `App.pod`.
   return { container, networks: [{ mode: 'container', name: 'pod', labels: {} }], portDefinitions: [] }
 }
 
-function runSpecOf(shared: App, pod: Pod, instances: number): App {
+function runSpecOf(stubApp: App, pod: Pod, instances: number): App {
   const { labels, user, secrets, environment, scheduling, containers } = pod
   const { backoff, backoffFactor, maxLaunchDelay } = scheduling.backoff
   return {
-    ...shared,
+    ...stubApp,
     ...portMembers(pod),
     labels,
     user,
@@ -105,8 +111,8 @@ function runSpecOf(shared: App, pod: Pod, instances: number): App {
     env: environment,
     cmd: containers.map(({ name, exec }) => `${name}: ${exec ? commandText(exec.command) : 'entrypoint'}`).join('; '),
     constraints: scheduling.placement.constraints.map(constraintList),
-    upgradeStrategy: scheduling.upgrade ?? shared.upgradeStrategy,
-    unreachableStrategy: scheduling.unreachableStrategy ?? shared.unreachableStrategy,
+    upgradeStrategy: scheduling.upgrade ?? stubApp.upgradeStrategy,
+    unreachableStrategy: scheduling.unreachableStrategy ?? stubApp.unreachableStrategy,
     killSelection: scheduling.killSelection,
     gpus: total(pod, 'gpus'),
     cpus: total(pod, 'cpus'),
@@ -116,15 +122,15 @@ function runSpecOf(shared: App, pod: Pod, instances: number): App {
     backoffSeconds: backoff,
     backoffFactor,
     maxLaunchDelaySeconds: maxLaunchDelay,
-    // An instance has one health result, which combines those of its containers.
+    // Marathon gets one combined health result for an instance, so the first check stands for all of them here.
     healthChecks: pod.containers.flatMap((container) => healthCheckOf(container, pod) ?? []).slice(0, 1),
-    pod: { ...pod, id: shared.id, role: shared.role },
+    pod: { ...pod, id: stubApp.id, role: stubApp.role },
   }
 }
 
 /**
- * Parses a document as `POST` and `PUT /v2/pods` do: it is validated as written, and again with its defaults. `old`: the
- * pod that it replaces. `isForced`: whether a resident pod may change its role.
+ * Parses a document as `POST` and `PUT /v2/pods` do: validates it, adds defaults, then checks it against the cluster.
+ * `old`: the pod that it replaces. `isForced`: whether a resident pod may change its role.
  */
 export function parsePod(
   document: unknown,
@@ -138,14 +144,9 @@ export function parsePod(
   checkPod(read.value.pod, cluster, errors)
   if (errors.any) return err(notValid(errors))
   const pod = normalised(read.value.pod, cluster)
-  const rawApp = readApp(sharedMembers(pod))
-  // Only the old role counts here: the rules for updates of a resident pod are not those of an app.
-  const oldWithoutVolumes = old && { ...old, container: null }
-  const shared = rawApp.ok
-    ? validateAndNormalise(rawApp.value, oldWithoutVolumes, { ...cluster, apps: [], groups: [], pods: [] })
-    : rawApp
-  if (!shared.ok) return shared
-  const spec = runSpecOf(shared.value, pod, read.value.instances)
+  const stubApp = resolveIdAndRoles(pod, old, cluster)
+  if (!stubApp.ok) return stubApp
+  const spec = runSpecOf(stubApp.value, pod, read.value.instances)
   if (isResidentPod(pod)) checkResidentRole(spec.role, isForced ? null : (old?.role ?? null), errors)
   if (!errors.any) checkPodInTree(spec.id, cluster, errors)
   if (old && !errors.any) checkPodUpdate(old, spec, errors)

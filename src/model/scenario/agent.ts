@@ -63,7 +63,7 @@ export const EXECUTOR = object({
 })
 
 /** States that a task may have when the scenario begins, terminal ones included. */
-export const RUNNING_STATES = [
+export const INITIAL_TASK_STATES = [
   'TASK_RUNNING',
   'TASK_STAGING',
   'TASK_STARTING',
@@ -83,7 +83,7 @@ export const RUNNING = object({
   resources: withDefault(resources(), ''),
   role: withDefault(nullable(role()), null),
   executor: withDefault(nullable(nonEmptyText('executorId')), null),
-  state: withDefault(choice(...RUNNING_STATES), 'TASK_RUNNING'),
+  state: withDefault(choice(...INITIAL_TASK_STATES), 'TASK_RUNNING'),
   image: withDefault(nullable(text('imageName', 500)), null),
 })
 

@@ -20,11 +20,11 @@ export function canonical(spec: Spec, value: unknown): unknown {
       const one = variantOf(spec, value)
       return one && isPlainObject(value) ? canonicalObject(one, value) : value
     }
-    case 'written':
+    case 'parsedText':
       return typeof value === 'string' ? spec.write(value) : value
-    case 'either':
+    case 'textOr':
       return canonical(typeof value === 'string' ? spec.text : spec.other, value)
-    case 'whole':
+    case 'integer':
     case 'number':
       return typeof value === 'number' ? value + 0 : value
     case 'span':

@@ -13,7 +13,7 @@ import {
   withRole,
 } from '../resources.ts'
 import { isTerminal } from '../taskState.ts'
-import { DEFAULT_AGENT_RESOURCES, RUNNING_STATES } from './agent.ts'
+import { DEFAULT_AGENT_RESOURCES, INITIAL_TASK_STATES } from './agent.ts'
 import { parseBoundedResources, parseAgentResources } from './leaves.ts'
 import { type Issues, report } from './read.ts'
 import type { AgentSpec, FrameworkSpec, Scenario } from './types.ts'
@@ -41,27 +41,28 @@ export function withEarlierIds<S extends Pick<Scenario, 'agents' | 'frameworks'>
   return { ...scenario, agents, frameworks }
 }
 
-function resourcesAt(entry: unknown, key: string, otherwise: string, parse = parseBoundedResources): Resources | null {
-  const text = isPlainObject(entry) ? (entry[key] ?? otherwise) : null
+/** Parses the resources under a key of unvalidated JSON. Null if they are invalid, which is reported elsewhere. */
+function resourcesAt(json: unknown, key: string, otherwise: string, parse = parseBoundedResources): Resources | null {
+  const text = isPlainObject(json) ? (json[key] ?? otherwise) : null
   const read = typeof text === 'string' ? parse(text) : null
   return read?.ok === true ? read.value : null
 }
 
-const ENDED: readonly unknown[] = RUNNING_STATES.filter(isTerminal)
+const TERMINAL_STATES: readonly unknown[] = INITIAL_TASK_STATES.filter(isTerminal)
 
 /**
- * Checks that runtime reservations fit into the agent's unreserved resources, and that the running tasks and
- * executors fit into its total.
+ * Checks an agent of the document, before parsing: its dynamic reservations must fit into its unreserved resources,
+ * and its tasks and executors into its total. With `count` it stands for several agents, and can have no tasks.
  */
-export function checkRunning(entry: Fields, path: string, issues: Issues): void {
+export function checkInitialResources(rawAgent: Fields, path: string, issues: Issues): void {
   const running = (['executors', 'tasks'] as const).flatMap((key) =>
-    listOf(entry, key).map((taskOrExecutor, i) => ({ taskOrExecutor, path: `${path}/${key}/${i}` })),
+    listOf(rawAgent, key).map((taskOrExecutor, i) => ({ taskOrExecutor, path: `${path}/${key}/${i}` })),
   )
-  if (running.length === 0 && entry['reserved'] === undefined) return
-  if (entry['count'] !== undefined && running.length > 0)
+  if (running.length === 0 && rawAgent['reserved'] === undefined) return
+  if (rawAgent['count'] !== undefined && running.length > 0)
     return report(issues, `${path}/count`, coded('countWithTasks'))
-  const total = resourcesAt(entry, 'resources', DEFAULT_AGENT_RESOURCES, parseAgentResources)
-  const reserved = resourcesAt(entry, 'reserved', '')
+  const total = resourcesAt(rawAgent, 'resources', DEFAULT_AGENT_RESOURCES, parseAgentResources)
+  const reserved = resourcesAt(rawAgent, 'reserved', '')
   if (!total || !reserved) return
   const asUnreserved = withRole(reserved, '*')
   if (!containsResources(total, asUnreserved)) return report(issues, `${path}/reserved`, coded('reservedTooMuch'))
@@ -69,7 +70,7 @@ export function checkRunning(entry: Fields, path: string, issues: Issues): void 
   for (const { taskOrExecutor, path: at } of running) {
     const wanted = resourcesAt(taskOrExecutor, 'resources', '') ?? NO_RESOURCES
     // A task that has ended uses no resources.
-    if (!isPlainObject(taskOrExecutor) || ENDED.includes(taskOrExecutor['state'])) continue
+    if (!isPlainObject(taskOrExecutor) || TERMINAL_STATES.includes(taskOrExecutor['state'])) continue
     if (!containsResources(free, wanted)) return report(issues, `${at}/resources`, coded('runningTooMuch'))
     free = subtractResources(free, wanted)
   }

@@ -11,6 +11,7 @@ import {
   boolean,
   choice,
   list,
+  nonEmptyList,
   map,
   optional,
   ms,
@@ -23,7 +24,7 @@ import {
   variants,
   integer,
   constant,
-  document,
+  anyObject,
 } from './shape.ts'
 
 export const CAPABILITIES = [
@@ -86,7 +87,7 @@ export const MARATHON_FLAGS = object({
 const COMMON = {
   id: required(componentId()),
   role: optional(role()),
-  roles: optional(list(role(), 100, 1)),
+  roles: optional(nonEmptyList(role(), 100)),
   suppressedRoles: withDefault(list(role(), 100), []),
   capabilities: withDefault(nullable(list(choice(...CAPABILITIES), 20)), null),
   startAtMs: withDefault(ms(), 0),
@@ -128,8 +129,8 @@ const MARATHON = object({
   /** Source: RestartSec in Marathon's systemd unit on DC/OS. */
   restartDelayMs: withDefault(ms(), 15_000),
   flags: withDefault(MARATHON_FLAGS, {}),
-  apps: withDefault(list(document('id'), 10_000), []),
-  pods: withDefault(list(document('id'), 10_000), []),
+  apps: withDefault(list(anyObject({ requires: ['id'] }), 10_000), []),
+  pods: withDefault(list(anyObject({ requires: ['id'] }), 10_000), []),
 })
 
 /**

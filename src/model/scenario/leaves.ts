@@ -14,7 +14,7 @@ import {
 import {
   numberAbove,
   type TextValidator,
-  either,
+  textOr,
   list,
   map,
   required,
@@ -207,11 +207,11 @@ type TextOrList = Shape<readonly string[], string | readonly string[]>
 
 /** `cpus:0.01|mem:32`, or the equivalent list. */
 export const allocatable = (): TextOrList =>
-  either(parsedText('allocatable', readAllocatable), list(oneQuantity(), 100))
+  textOr(parsedText('allocatable', readAllocatable), list(oneQuantity(), 100))
 
 /** A flag with a list of names: `gpus,disk`, or the equivalent list. */
 export const names = (what: 'resourceNames' | 'featureNames'): TextOrList =>
-  either(
+  textOr(
     parsedText<readonly string[]>(`${what}Joined`, (original) => ok(parts(original, ','))),
     list(nonEmptyText(what)),
   )
@@ -231,7 +231,7 @@ function readRate(input: string): Result<Rate, CodedError> {
 
 /** `1/10mins`, or `{ "count": 1, "perMs": 600000 }`. */
 export const rate = (): Shape<Rate, Rate | string> =>
-  either(parsedText('rate', readRate), object({ count: required(integer(1)), perMs: required(integer(1)) }))
+  textOr(parsedText('rate', readRate), object({ count: required(integer(1)), perMs: required(integer(1)) }))
 
 function readPercent(input: string): Result<number, CodedError> {
   const match = /^\s*(\d+(?:\.\d+)?)%\s*$/.exec(input)
@@ -246,7 +246,7 @@ export const domain = () => object({ region: required(nonEmptyText('region')), z
 
 /** A title in one language or in both. */
 export const localText = () =>
-  either(text('title', 500), object({ en: required(text('title', 500)), zh: required(text('title', 500)) }))
+  textOr(text('title', 500), object({ en: required(text('title', 500)), zh: required(text('title', 500)) }))
 
 export const attributes = (): Plain<Readonly<Record<string, string>>> =>
   map(nonEmptyText('attributeName'), text('attributeValue'), 100)

@@ -64,7 +64,7 @@ export function read<T>(shape: Shape<T>, value: unknown, path: string, issues: I
 function readSpec(spec: Spec, value: unknown, path: string, issues: Issues): unknown {
   const wrong = (what: ErrorParam): Nothing => reportWrongType(what, value, path, issues)
   switch (spec.kind) {
-    case 'whole':
+    case 'integer':
     case 'number':
       return isNumberOf(spec, value) ? value + 0 : wrong(describeRange(spec))
     case 'boolean':
@@ -87,42 +87,43 @@ function readSpec(spec: Spec, value: unknown, path: string, issues: Issues): unk
       return readObject(spec, value, path, issues)
     case 'variants':
       return readVariants(spec, value, path, issues)
-    case 'written':
-      return readWritten(spec, value, path, issues)
-    case 'document':
+    case 'parsedText':
+      return readParsedText(spec, value, path, issues)
+    case 'anyObject':
       return readDocument(spec.required, value, path, issues)
-    case 'either':
-      return readEither(spec, value, path, issues)
+    case 'textOr':
+      return readTextOr(spec, value, path, issues)
     default:
       return assertNever(spec)
   }
 }
 
 /** Parses a value that is a text or has another form. A non-object in place of an object is reported as a bad text. */
-function readEither(spec: SpecOfKind<'either'>, value: unknown, path: string, issues: Issues): unknown {
+function readTextOr(spec: SpecOfKind<'textOr'>, value: unknown, path: string, issues: Issues): unknown {
   if (typeof value === 'string') return readSpec(spec.text, value, path, issues)
   const mayBeOtherForm = spec.other.kind !== 'object' || (typeof value === 'object' && value !== null)
   if (mayBeOtherForm) return readSpec(spec.other, value, path, issues)
   return reportWrongType(noun('what' in spec.text ? spec.text.what : 'text'), value, path, issues)
 }
 
-type NumberSpec = SpecOfKind<'whole' | 'number'>
+type NumberSpec = SpecOfKind<'integer' | 'number'>
 
 function isNumberOf(spec: NumberSpec, value: unknown): value is number {
   if (typeof value !== 'number' || !Number.isFinite(value) || value > spec.max) return false
-  if (spec.kind === 'whole') return Number.isInteger(value) && value >= spec.min
+  if (spec.kind === 'integer') return Number.isInteger(value) && value >= spec.min
   return spec.aboveMin ? value > spec.min : value >= spec.min
 }
 
 function describeRange(spec: NumberSpec): CodedError {
   const { min, max } = spec
-  if (spec.kind === 'whole') return coded('wholeRange', { min, max })
+  if (spec.kind === 'integer') return coded('wholeRange', { min, max })
   return coded(spec.aboveMin ? 'numberAbove' : 'numberRange', { min, max })
 }
 
 function readText(spec: SpecOfKind<'text'>, value: unknown, path: string, issues: Issues): unknown {
   if (typeof value !== 'string') return reportWrongType(noun(spec.what), value, path, issues)
-  const bad = value.length > spec.max ? coded('tooLong', { what: noun(spec.what), max: spec.max }) : spec.bad(value)
+  const bad =
+    value.length > spec.max ? coded('tooLong', { what: noun(spec.what), max: spec.max }) : spec.validate(value)
   report(issues, path, bad)
   return value
 }
@@ -223,7 +224,7 @@ function readVariants(spec: SpecOfKind<'variants'>, value: unknown, path: string
   return tag === undefined ? report(issues, at, coded('missingKey')) : readChoice(Object.keys(spec.of), tag, at, issues)
 }
 
-function readWritten(spec: SpecOfKind<'written'>, value: unknown, path: string, issues: Issues): unknown {
+function readParsedText(spec: SpecOfKind<'parsedText'>, value: unknown, path: string, issues: Issues): unknown {
   if (typeof value !== 'string') return reportWrongType(noun(spec.what), value, path, issues)
   const parsed = value.length > MAX_WRITTEN ? err(coded('tooManyCharacters', { max: MAX_WRITTEN })) : spec.read(value)
   return parsed.ok ? parsed.value : report(issues, path, parsed.error)

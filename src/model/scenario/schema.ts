@@ -48,7 +48,7 @@ function schemaOf(defs: Definitions, spec: Spec, path: string, { isInlined = fal
   const definition = defs.get(spec)
   if (definition !== undefined && !isInlined) return { $ref: `#/$defs/${definition}` }
   switch (spec.kind) {
-    case 'whole':
+    case 'integer':
       return { type: 'integer', minimum: spec.min, maximum: spec.max }
     case 'number':
       return { type: 'number', [spec.aboveMin ? 'exclusiveMinimum' : 'minimum']: spec.min, maximum: spec.max }
@@ -81,11 +81,11 @@ function schemaOf(defs: Definitions, spec: Spec, path: string, { isInlined = fal
       return {
         oneOf: Object.entries(spec.of).map(([name, one]) => ({ title: name, ...variant(defs, one, name, path) })),
       }
-    case 'written':
+    case 'parsedText':
       return { type: 'string', description: errorText(noun(spec.what)) }
-    case 'document':
+    case 'anyObject':
       return { type: 'object', required: spec.required }
-    case 'either':
+    case 'textOr':
       return { anyOf: [schemaOf(defs, spec.text, path), schemaOf(defs, spec.other, path)] }
     default:
       return assertNever(spec)

@@ -2,18 +2,21 @@
  * A small schema library: a shape describes a JSON value. The parser (`read.ts`), the canonical form (`canonical.ts`)
  * and the JSON Schema (`schema.ts`) use the same shapes, from which the types of the written and the parsed document
  * are inferred too, so that they cannot disagree.
+ *
+ * Example: `object({ cpus: withDefault(number(), 1) })` is written as `{ cpus?: number }`, and parsed to
+ * `{ cpus: number }`. A `Spec` is a shape's data at run time; a `Shape` adds those two types to it.
  */
 import { fieldOf } from '#base/json.ts'
 import type { Result } from '#base/result.ts'
 import type { CodedError, Noun } from '../errors/coded.ts'
 
-/** A shape without its inferred types. `whole` is an integer; `what` names the value in error messages. */
+/** Each kind is named after the function below that builds it. `what` names the value in error messages. */
 export type Spec =
-  | { readonly kind: 'whole'; readonly min: number; readonly max: number }
+  | { readonly kind: 'integer'; readonly min: number; readonly max: number }
   | { readonly kind: 'number'; readonly min: number; readonly max: number; readonly aboveMin: boolean }
   | { readonly kind: 'boolean' }
   | { readonly kind: 'constant'; readonly value: number | string }
-  | { readonly kind: 'text'; readonly what: Noun; readonly max: number; readonly bad: TextValidator }
+  | { readonly kind: 'text'; readonly what: Noun; readonly max: number; readonly validate: TextValidator }
   | { readonly kind: 'choice'; readonly of: readonly string[] }
   | { readonly kind: 'nullable'; readonly of: Spec }
   | { readonly kind: 'list'; readonly of: Spec; readonly min: number; readonly max: number }
@@ -21,9 +24,9 @@ export type Spec =
   | { readonly kind: 'map'; readonly key: Spec; readonly of: Spec; readonly max: number }
   | ObjectSpec
   | VariantsSpec
-  | WrittenSpec
-  | { readonly kind: 'document'; readonly required: readonly string[] }
-  | { readonly kind: 'either'; readonly text: Spec; readonly other: Spec }
+  | ParsedTextSpec
+  | { readonly kind: 'anyObject'; readonly required: readonly string[] }
+  | { readonly kind: 'textOr'; readonly text: Spec; readonly other: Spec }
 
 export type SpecOfKind<K extends Spec['kind']> = Extract<Spec, { readonly kind: K }>
 
@@ -40,8 +43,8 @@ export interface ObjectSpec {
 }
 
 /** A text with its own grammar, such as resources. `write` returns its canonical text. */
-export interface WrittenSpec {
-  readonly kind: 'written'
+export interface ParsedTextSpec {
+  readonly kind: 'parsedText'
   readonly what: Noun
   readonly read: (text: string) => Result<unknown, CodedError>
   readonly write: (text: string) => string
@@ -50,7 +53,7 @@ export interface WrittenSpec {
 /** Returns the error in a text, or null. */
 export type TextValidator = (text: string) => CodedError | null
 
-/** A shape that parses an `In` of the document to a `T`. `in` and `out` exist only for the type checker. */
+/** A shape that is written as an `In` and parsed to a `T`. `in` and `out` exist only for the type checker. */
 export type Shape<T, In = unknown> = Spec & { readonly out?: T; readonly in?: In }
 
 /** A shape whose values are the same in the document and after parsing. */
@@ -65,19 +68,19 @@ export interface Key<T, In = unknown, Need = 'required' | 'optional'> {
 
 type Keys = Readonly<Record<string, Key<unknown>>>
 
-export type KeysOut<K> = { readonly [P in keyof K]: K[P] extends Key<infer T> ? T : never }
+export type ParsedKeys<K> = { readonly [P in keyof K]: K[P] extends Key<infer T> ? T : never }
 
-type KeyIn<K> = K extends Key<unknown, infer In> ? In : never
+type WrittenKey<K> = K extends Key<unknown, infer In> ? In : never
 
-export type KeysIn<K> = {
-  readonly [P in keyof K as K[P] extends { readonly need: 'required' } ? P : never]: KeyIn<K[P]>
-} & { readonly [P in keyof K as K[P] extends { readonly need: 'required' } ? never : P]?: KeyIn<K[P]> }
+export type WrittenKeys<K> = {
+  readonly [P in keyof K as K[P] extends { readonly need: 'required' } ? P : never]: WrittenKey<K[P]>
+} & { readonly [P in keyof K as K[P] extends { readonly need: 'required' } ? never : P]?: WrittenKey<K[P]> }
 
 /** Type of an object after parsing, with its defaults. */
-export type Parsed<S extends ObjectSpec> = S extends unknown ? KeysOut<S['keys']> : never
+export type Parsed<S extends ObjectSpec> = S extends unknown ? ParsedKeys<S['keys']> : never
 
 /** Type of an object as the user writes it. */
-export type Written<S extends ObjectSpec> = S extends unknown ? KeysIn<S['keys']> : never
+export type Written<S extends ObjectSpec> = S extends unknown ? WrittenKeys<S['keys']> : never
 
 export function required<T, In>(shape: Shape<T, In>): Key<T, In, 'required'> {
   return { shape, need: 'required' }
@@ -92,7 +95,7 @@ export function withDefault<T, In>(shape: Shape<T, In>, value: unknown): Key<T, 
   return { shape, need: 'optional', default: value }
 }
 
-export const integer = (min = 0, max = 1_000_000_000): Plain<number> => ({ kind: 'whole', min, max })
+export const integer = (min = 0, max = 1_000_000_000): Plain<number> => ({ kind: 'integer', min, max })
 /** Maximum time in a scenario: about 31 years, far above the 365 days to which Mesos limits a filter. */
 export const MAX_MS = 1_000_000_000_000
 
@@ -109,13 +112,15 @@ export const constant = <T extends number | string>(value: T): Plain<T> => ({ ki
 export const choice = <T extends string>(...of: readonly T[]): Plain<T> => ({ kind: 'choice', of })
 export const nullable = <T, In>(of: Shape<T, In>): Shape<T | null, In | null> => ({ kind: 'nullable', of })
 
-export function text(what: Noun = 'text', max = 1000, bad: TextValidator = () => null): Plain<string> {
-  return { kind: 'text', what, max, bad }
+export function text(what: Noun = 'text', max = 1000, validate: TextValidator = () => null): Plain<string> {
+  return { kind: 'text', what, max, validate }
 }
 
 export function list<T, In>(of: Shape<T, In>, max = 1000, min = 0): Shape<readonly T[], readonly In[]> {
   return { kind: 'list', of, min, max }
 }
+
+export const nonEmptyList = <T, In>(of: Shape<T, In>, max: number) => list(of, max, 1)
 
 /** Range from which a duration is drawn uniformly, both ends included. */
 export type Span = readonly [low: number, high: number]
@@ -132,8 +137,8 @@ export function map<T, In>(key: Shape<string>, of: Shape<T, In>, max = 1000): Sh
 /** An object with a fixed set of keys. */
 export interface ObjectShape<K extends Keys> extends ObjectSpec {
   readonly keys: K
-  readonly out?: KeysOut<K>
-  readonly in?: KeysIn<K>
+  readonly out?: ParsedKeys<K>
+  readonly in?: WrittenKeys<K>
 }
 
 export const object = <K extends Keys>(keys: K): ObjectShape<K> => ({ kind: 'object', keys })
@@ -143,14 +148,17 @@ export function parsedText<T>(
   read: (text: string) => Result<T, CodedError>,
   write: (text: string) => string = (same) => same,
 ): Shape<T, string> {
-  return { kind: 'written', what, read, write }
+  return { kind: 'parsedText', what, read, write }
 }
 
-/** Any JSON object, copied unchanged; `keys` must exist as texts. */
-export const document = (...keys: readonly string[]): Plain<ByName<unknown>> => ({ kind: 'document', required: keys })
+/** Any JSON object, copied unchanged. It `requires` a text under each of these keys. */
+export function anyObject({ requires = [] }: { requires?: readonly string[] } = {}): Plain<ByName<unknown>> {
+  return { kind: 'anyObject', required: requires }
+}
 
-export function either<A, B, InA, InB>(ofText: Shape<A, InA>, other: Shape<B, InB>): Shape<A | B, InA | InB> {
-  return { kind: 'either', text: ofText, other }
+/** A string is parsed as `ofText`, and any other value as `other`. */
+export function textOr<A, B, InA, InB>(ofText: Shape<A, InA>, other: Shape<B, InB>): Shape<A | B, InA | InB> {
+  return { kind: 'textOr', text: ofText, other }
 }
 
 export function variants<T, In = T>(by: string, of: ByName<ObjectSpec>): VariantsSpec & Shape<T, In> {

@@ -2,7 +2,7 @@
 import { asList, asObject, fieldOf, type Fields, isPlainObject } from '#base/json.ts'
 import { coded } from '../errors/coded.ts'
 import { scalarMilli } from '../resources.ts'
-import { checkRunning } from './earlier.ts'
+import { checkInitialResources } from './earlier.ts'
 import { parseQuantities } from './leaves.ts'
 import { childPath, type Issues, report } from './read.ts'
 import { MAX_REPEAT_NUMBERS, countRepeatNumbers, repeatsError } from './repeats.ts'
@@ -60,7 +60,7 @@ function checkFramework(entry: unknown, path: string, issues: Issues): void {
 }
 
 function checkAgent(entry: unknown, path: string, issues: Issues): void {
-  if (isPlainObject(entry)) checkRunning(entry, path, issues)
+  if (isPlainObject(entry)) checkInitialResources(entry, path, issues)
   const { authenticationTimeoutMinMs: low = 5000, authenticationTimeoutMaxMs: high = 60_000 } = objectAt(entry, 'flags')
   if (typeof low === 'number' && typeof high === 'number' && low > high)
     report(issues, `${path}/flags/authenticationTimeoutMinMs`, coded('aboveMaximum', { low, high }))

@@ -4,12 +4,34 @@ import { isUri } from '../marathon/rulesDeprecated.ts'
 import { parseCommand } from '../process.ts'
 
 const PLACEHOLDER = /redacted-(\d{1,9})/g
+/** A placeholder may end in slashes and spaces, which make it as invalid as the value that it replaced. */
+const WHOLE_PLACEHOLDER = /^redacted-\d{1,9}[/ ]*$/
+const SCHEME = /^[A-Za-z][\w+.:-]{0,40}:\/\//
+const IPV6_ADDRESS = /\[[^[]*\]/
+const COLON_WITHOUT_PORT = /:(?!\d+$)/
+const QUERY_AND_FRAGMENT = /(?<=[?#]).+/s
 
 /** The command of a task whose real command an import does not know. It runs until it is killed. */
 export const UNKNOWN_COMMAND = '# the command is not in the dump'
 
 function isSimulated(step: string): boolean {
   return parseCommand(step).runMs !== null || /^sleep\s+infinity$/.test(step)
+}
+
+/**
+ * The user and password at the start of an address without its scheme, or '':
+ *
+ *     ann:secret@host/a?b@c   ann:secret
+ *     ann:se/cret@host/a      ann:se/cret, although an unescaped `/`, `?` or `#` should end the authority
+ *     host:80/a@b             none
+ */
+function userInfoOf(address: string): string {
+  const beforeLastAt = (text: string): string => text.slice(0, Math.max(0, text.lastIndexOf('@')))
+  const [beforeQuery = ''] = address.split(/[?#]/, 1)
+  const [authority = ''] = beforeQuery.split('/', 1)
+  if (authority.includes('@')) return beforeLastAt(beforeQuery)
+  const endsWithinPassword = COLON_WITHOUT_PORT.test(authority.replace(IPV6_ADDRESS, ''))
+  return endsWithinPassword ? beforeLastAt(address) : ''
 }
 
 /**
@@ -32,9 +54,9 @@ export class Placeholders {
     return [...this.#numbers.keys()]
   }
 
-  /** Replaces an entire value. An existing placeholder stays, also with the `/` or spaces that keep it invalid. */
+  /** Replaces an entire value. An existing placeholder stays. */
   whole(value: string): string {
-    if (value === '' || /^redacted-\d{1,9}[/ ]*$/.test(value) || this.#publicValues.has(value)) return value
+    if (value === '' || WHOLE_PLACEHOLDER.test(value) || this.#publicValues.has(value)) return value
     const number = this.#numbers.get(value) ?? this.#firstNumber + this.#numbers.size
     this.#numbers.set(value, number)
     return `redacted-${number}`
@@ -59,24 +81,16 @@ export class Placeholders {
     const line = words.join(' ')
     if (line.split(/;|&&/).every((step) => isSimulated(step.trim()))) return words
     const replaced = words.map((word) => this.command(word))
+    // A simulated step can span words, as in `['exit', '1;', 'secret']`. Such a list is replaced as one command.
     return sameJson(parseCommand(replaced.join(' ')), parseCommand(line)) ? replaced : [this.command(line)]
   }
 
-  /** Replaces the user, password, query and fragment of an address. An address that Marathon refuses stays invalid. */
+  /** Replaces the user, password, query and fragment of an address. An address that Marathon refuses stays invalid, by a space. */
   uri(uri: string): string {
-    const [, scheme = '', rest = ''] = /^([A-Za-z][\w+.:-]{0,40}:\/\/)?(.*)$/s.exec(uri) ?? []
-    const queryStart = rest.search(/[?#]/)
-    const authority = rest.split(/[/?#]/, 1)[0] ?? ''
-    const withoutIpv6 = authority.replace(/\[[^[]*\]/, '')
-    // A `:` that starts no port, and no `@`: a password with `/`, `?` or `#` in it has cut `authority` short.
-    const isPasswordCut = /:(?!\d+$)/.test(withoutIpv6) && !authority.includes('@')
-    const userEnd = (isPasswordCut ? rest : rest.slice(0, queryStart < 0 ? undefined : queryStart)).lastIndexOf('@')
-    const hasUser = userEnd >= 0 && (isPasswordCut || authority.includes('@'))
-    const user = hasUser ? `${this.whole(rest.slice(0, userEnd))}@` : ''
-    const place = rest
-      .slice(hasUser ? userEnd + 1 : 0)
-      .replace(/([?#])(.+)/s, (_, mark, tail) => mark + this.whole(tail))
-    const replaced = scheme + user + place
+    const [scheme = ''] = SCHEME.exec(uri) ?? []
+    const userInfo = userInfoOf(uri.slice(scheme.length))
+    const rest = uri.slice(scheme.length + userInfo.length)
+    const replaced = scheme + this.whole(userInfo) + rest.replace(QUERY_AND_FRAGMENT, (text) => this.whole(text))
     return isUri(replaced) && !isUri(uri) ? `${replaced} ` : replaced
   }
 

@@ -31,7 +31,7 @@ export class TextRule {
   }
 }
 
-/** Where a value is. */
+/** What a rule may depend on, besides the value itself. */
 export interface ValueContext {
   readonly key: string
   /** The innermost object around the value. */
@@ -40,11 +40,14 @@ export interface ValueContext {
   readonly constraints: string
 }
 
-/** Picks the rule by the value or its place. */
-export type RuleSelector = (value: unknown, place: ValueContext) => Rule
+/** Picks the rule by the value or its context. */
+export type RuleSelector = (value: unknown, context: ValueContext) => Rule
 
-/** The key `*` of an object's rules stands for all other keys. */
+/** `[rule]` applies to each item of a list. In the rules of an object, the key `*` stands for all other keys. */
 export type Rule = TextRule | RuleSelector | readonly [Rule] | { readonly [key: string]: Rule | undefined }
+
+/** The key, unless its value is `unknown`, as in an index signature that would allow any misspelt key. */
+type TypedKey<T, K extends keyof T> = unknown extends T[K] ? never : K
 
 /** An allowlist for documents of type `T`: it can name only keys that `T` has. */
 export type Allowlist<T> =
@@ -53,9 +56,15 @@ export type Allowlist<T> =
   | (T extends readonly (infer Item)[]
       ? readonly [Allowlist<Item>]
       : T extends object
-        ? { readonly [K in keyof T as unknown extends T[K] ? never : K]?: Allowlist<T[K]> }
+        ? { readonly [K in keyof T as TypedKey<T, K>]?: Allowlist<T[K]> }
         : never)
 
+/** Lets an allowlist use a rule whose keys are not checked against a type, such as that for an embedded document. */
+export function untyped(rule: Rule): RuleSelector {
+  return () => rule
+}
+
+/** `true` if `T` has a string at any depth, else `never`. */
 type HasText<T> = T extends string
   ? true
   : T extends readonly (infer Item)[]
@@ -76,7 +85,7 @@ export function redactAs(kind: SecretKind): TextRule {
 export const REDACT = redactAs('other')
 export const CREDENTIAL = redactAs('credential')
 export const COMMAND = new TextRule('command', (text, placeholders) => placeholders.command(text))
-/** The words of a program that runs without a shell. They are replaced together, because `sleep 5` has two. */
+/** A program's argv. redact.ts recognises this very rule and treats the list as one command, so `['sleep', '5']` stays. */
 export const ARGUMENTS: readonly [TextRule] = [COMMAND]
 
 const withoutCredentials: Clean = (text, placeholders) => placeholders.urisIn(text)
@@ -88,7 +97,11 @@ export const IMAGE = new TextRule('credential', (text, placeholders) => placehol
 
 /** Keeps a text that passes the test; otherwise `rule` applies. */
 export function keepIf(test: (text: string) => boolean, rule: TextRule = REDACT): TextRule {
-  return new TextRule(rule.kind, (text, placeholders) => (test(text) ? text : rule.clean(text, placeholders)))
+  return new TextRule(
+    rule.kind,
+    (text, placeholders) => (test(text) ? text : rule.clean(text, placeholders)),
+    rule.listedAs,
+  )
 }
 
 /** Keeps a text that is one of the words, in any case. */
@@ -100,11 +113,14 @@ export function oneOf(...words: readonly string[]): TextRule {
 export const NUMBER = keepIf((text) => Number.isFinite(Number(text)))
 export const BOOLEAN = oneOf('true', 'false')
 
-/** Appends `// ` to make the replacement of an invalid string invalid too: a rejected document stays rejected. */
+/** Names allow neither slashes nor spaces, and an executor's path allows no empty segment. */
+const INVALID_SUFFIX = '// '
+
+/** Makes the replacement of an invalid string invalid too, so that a rejected document stays rejected. */
 export function preserveInvalidity(isValid: (text: string) => boolean, rule: TextRule): TextRule {
   const clean: Clean = (text, placeholders) => {
     const cleaned = rule.clean(text, placeholders)
-    return cleaned !== text && isValid(cleaned) && !isValid(text) ? `${cleaned}// ` : cleaned
+    return cleaned !== text && isValid(cleaned) && !isValid(text) ? cleaned + INVALID_SUFFIX : cleaned
   }
   return new TextRule(rule.kind, clean, rule.listedAs)
 }
@@ -118,8 +134,8 @@ export function preserveTooLong(length: number, rule: TextRule): TextRule {
   return new TextRule(rule.kind, clean, rule.listedAs)
 }
 
-/** Picks the rule for a variable's or label's value by its name: kept if the name passes the test, else redacted. */
-function valuesOf(kind: SecretKind, stays: (name: string) => boolean): (name: unknown) => TextRule {
+/** Makes a function from the name of a variable or label to the rule for its value. */
+function ruleByName(kind: SecretKind, stays: (name: string) => boolean): (name: unknown) => TextRule {
   const rule = redactAs(kind)
   return (name) => (typeof name === 'string' && stays(name) ? KEEP : rule)
 }
@@ -135,8 +151,8 @@ const MARATHON_LABELS: ReadonlySet<string> = new Set([
   INSTANCE_LABEL,
 ])
 
-export const variableValueRule = valuesOf('environment', (name) => name.startsWith('MESOSCOPE_'))
-export const labelValueRule = valuesOf('label', (name) => MARATHON_LABELS.has(name))
+export const variableValueRule = ruleByName('environment', (name) => name.startsWith('MESOSCOPE_'))
+export const labelValueRule = ruleByName('label', (name) => MARATHON_LABELS.has(name))
 
 /** Rule for a map of the user's own names. Anything else in its place is replaced as `kind`. */
 export function mapOf(kind: SecretKind, member: RuleSelector): RuleSelector {

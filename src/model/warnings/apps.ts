@@ -1,5 +1,5 @@
 /** Warnings about the apps in a scenario: Marathon refuses them, ignores a key, or a `MESOSCOPE_*` variable is wrong. */
-import { asList, isPlainObject } from '#base/json.ts'
+import { asList, asText, isPlainObject } from '#base/json.ts'
 import { objectAt, objectsAt } from '../import/dump/values.ts'
 import { appErrorsOf } from '../import/validateApps.ts'
 import { listGroupDefinitions, listDefinitions } from '../import/members.ts'
@@ -13,7 +13,7 @@ import type { App } from '../marathon/shape.ts'
 import { pointer } from '../pointer.ts'
 import { BEHAVIOUR_VARIABLES } from '../process.ts'
 import { closestName } from '../scenario/closest.ts'
-import type { ForeignDocument, ScenarioDocument } from '../scenario/document.ts'
+import type { Action, ForeignDocument, ScenarioDocument } from '../scenario/document.ts'
 import type { MarathonSpec, Scenario } from '../scenario/types.ts'
 import { prefixPaths, definitionWarnings, dependencyWarnings, keyWarnings, knownIds } from './definition.ts'
 import { hostWarnings } from './hosts.ts'
@@ -52,23 +52,26 @@ function* missingStepWarnings(env: unknown, path: string, step: 'pull' | 'fetch'
     yield warning('needs', path + pointer(FAILURE_VARIABLES[step]), { key })
 }
 
-/** `old` is as in `singleAppWarnings`. Yields warnings, and returns the app that Marathon then stores, or null. */
-function* validationWarnings(
-  app: ForeignDocument,
-  path: string,
-  settings: ClusterView,
-  old?: App | null,
-): Generator<Warning, App | null> {
-  const read = old ? mergeAppUpdate(old, app, settings) : parseRunSpec(app, settings)
-  yield* prefixPaths(path, definitionWarnings(app, read.ok ? read.value : null))
-  if (read.ok) return read.value
-  // A refused update leaves the old app in place; `run.ts` warns of it during the simulation.
-  if (old !== undefined) return old
+/** The settings of a Marathon, and the host names in its cluster. */
+interface Target {
+  readonly settings: ClusterView
+  readonly hosts: Hosts
+}
+
+/** `stored`: the app that Marathon has after the request; null if it has none, or we cannot know it. */
+type CheckedApp = { readonly warnings: readonly Warning[]; readonly stored: App | null }
+
+/** Validates a new app or pod by Marathon's rules. */
+function validate(app: ForeignDocument, path: string, settings: ClusterView): CheckedApp {
+  const read = parseRunSpec(app, settings)
+  const stored = read.ok ? read.value : null
+  const warnings = prefixPaths(path, definitionWarnings(app, stored))
+  if (read.ok) return { warnings, stored }
   const errors = appErrorsOf(read.error, app, settings).map((error) =>
     [error.path, error.words].filter(Boolean).join(': '),
   )
-  yield warning('appRefused', path, { id: typeof app['id'] === 'string' ? app['id'] : '', errors: errors.join('; ') })
-  return null
+  const refusal = warning('appRefused', path, { id: asText(app['id']) ?? '', errors: errors.join('; ') })
+  return { warnings: [...warnings, refusal], stored }
 }
 
 /** Keys of a pod that Marathon validates and stores, but that change nothing in the simulation. */
@@ -83,8 +86,9 @@ function* unsimulatedKeys(pod: ForeignDocument): Generator<readonly (string | nu
   }
 }
 
-function* podWarnings(pod: ForeignDocument, path: string, settings: ClusterView, hosts: Hosts): Generator<Warning> {
-  yield* validationWarnings({ containers: [], ...pod }, path, settings)
+function* podWarnings(pod: ForeignDocument, path: string, { settings, hosts }: Target): Generator<Warning> {
+  // Without the key `containers`, the document would be taken for an app.
+  yield* validate({ containers: [], ...pod }, path, settings).warnings
   yield* prefixPaths(path, keyWarnings(pod, 'pod'))
   for (const keys of unsimulatedKeys(pod)) yield warning('notSimulated', path + pointer(...keys))
   yield* variableWarnings(pod['environment'], `${path}/environment`)
@@ -97,31 +101,43 @@ function* podWarnings(pod: ForeignDocument, path: string, settings: ClusterView,
   yield* prefixPaths(path, hostWarnings(pod, hosts))
 }
 
-/** `old`: undefined for a new app; for an update, the stored app, or null if that is not known. */
-function* singleAppWarnings(
+function* appKeyWarnings(
   app: ForeignDocument,
   path: string,
-  settings: ClusterView,
   hosts: Hosts,
-  old?: App | null,
-): Generator<Warning, App | null> {
-  const stored = yield* validationWarnings(app, path, settings, old)
+  request: 'new' | 'update',
+): Generator<Warning> {
   yield* prefixPaths(path, keyWarnings(app, 'app'))
   yield* variableWarnings(app['env'], `${path}/env`)
-  if (old === undefined && !objectAt(app, 'container')['docker'])
+  // An update may leave out the image and the files that the app already has.
+  if (request === 'new' && !objectAt(app, 'container')['docker'])
     yield* missingStepWarnings(app['env'], `${path}/env`, 'pull', 'container.docker.image')
-  if (old === undefined && [...asList(app['fetch']), ...asList(app['uris'])].length === 0)
+  if (request === 'new' && [...asList(app['fetch']), ...asList(app['uris'])].length === 0)
     yield* missingStepWarnings(app['env'], `${path}/env`, 'fetch', 'fetch')
   yield* prefixPaths(path, hostWarnings(app, hosts))
-  return stored
 }
 
-function* groupWarnings(group: ForeignDocument, path: string, settings: ClusterView, hosts: Hosts): Generator<Warning> {
+function checkNewApp(app: ForeignDocument, path: string, { settings, hosts }: Target): CheckedApp {
+  const { warnings, stored } = validate(app, path, settings)
+  return { warnings: [...warnings, ...appKeyWarnings(app, path, hosts, 'new')], stored }
+}
+
+/** A refused update leaves the old app in place; `run.ts` warns of it during the simulation. */
+function checkUpdate(update: ForeignDocument, path: string, { settings, hosts }: Target, old: App | null): CheckedApp {
+  const read = old ? mergeAppUpdate(old, update, settings) : parseRunSpec(update, settings)
+  const updated = read.ok ? read.value : null
+  const warnings = prefixPaths(path, definitionWarnings(update, updated))
+  return { warnings: [...warnings, ...appKeyWarnings(update, path, hosts, 'update')], stored: updated ?? old }
+}
+
+function* groupWarnings(group: ForeignDocument, path: string, target: Target): Generator<Warning> {
   for (const { kind, id, document, path: memberPath } of listGroupDefinitions(group, path)) {
     if (kind === 'group') yield* prefixPaths(memberPath, keyWarnings(document, kind))
     if (kind !== 'app') continue
+    // An id is relative to its group. A missing id stays missing, so that it is reported.
+    const withAbsoluteId = 'id' in document ? { ...document, id } : document
     // One invalid app makes Marathon refuse the whole group.
-    for (const one of singleAppWarnings('id' in document ? { ...document, id } : document, memberPath, settings, hosts))
+    for (const one of checkNewApp(withAbsoluteId, memberPath, target).warnings)
       yield one.code === 'appRefused' ? { ...one, path } : one
   }
 }
@@ -141,34 +157,51 @@ function settingsOf({ roles, flags }: MarathonSpec): ClusterView {
   return { ...EMPTY_CLUSTER, defaultRole: roles[0] ?? '*', features: new Set(flags.enableFeatures) }
 }
 
+/** A Marathon with the ids that it has been sent so far, and the app that it stores for each. */
+type Marathon = Target & { readonly apps: Map<string, App | null> }
+
+const idOf = (app: ForeignDocument): string => canonicalPath(String(app['id']))
+
+/** Checks the apps and pods with which a Marathon starts. */
+function* initialWarnings(spec: MarathonSpec, specPath: string, marathon: Marathon): Generator<Warning> {
+  for (const key of ['apps', 'pods'] as const)
+    for (const [n, app] of spec[key].entries()) {
+      const [path, id] = [`${specPath}/${key}/${n}`, idOf(app)]
+      if (marathon.apps.has(id)) yield warning('appRepeated', path, { id })
+      const { warnings, stored } =
+        key === 'apps' ? checkNewApp(app, path, marathon) : { warnings: podWarnings(app, path, marathon), stored: null }
+      marathon.apps.set(id, stored)
+      yield* warnings
+    }
+}
+
+function actionWarnings(action: Action, path: string, marathon: Marathon): Iterable<Warning> {
+  const pod = podOfAction(action)
+  if (pod) return podWarnings(pod, `${path}/body`, marathon)
+  if (action.do === 'submitGroup') return groupWarnings(action.group, `${path}/group`, marathon)
+  if (action.do !== 'submitApp' && action.do !== 'updateApp') return []
+  const id = idOf(action.app)
+  const { warnings, stored } =
+    action.do === 'submitApp'
+      ? checkNewApp(action.app, `${path}/app`, marathon)
+      : checkUpdate(action.app, `${path}/app`, marathon, marathon.apps.get(id) ?? null)
+  marathon.apps.set(id, stored)
+  return warnings
+}
+
 /** Each app is checked by itself, in linear time. Conflicts between apps show in the run. */
 export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Generator<Warning> {
-  const { frameworks } = scenario
   const hosts = hostnamesAt(scenario, Infinity)
-  const marathons = new Map<unknown, { settings: ClusterView; apps: Map<string, App | null> }>()
-  const idOf = (app: ForeignDocument): string => canonicalPath(String(app['id']))
-  for (const [i, spec] of frameworks.entries()) {
+  const marathons = new Map<unknown, Marathon>()
+  for (const [i, spec] of scenario.frameworks.entries()) {
     if (spec.kind !== 'marathon') continue
-    const [settings, apps] = [settingsOf(spec), new Map<string, App | null>()]
-    marathons.set(spec.id, { settings, apps })
-    for (const key of ['apps', 'pods'] as const)
-      for (const [n, app] of spec[key].entries()) {
-        const [path, id] = [`/frameworks/${i}/${key}/${n}`, idOf(app)]
-        if (apps.has(id)) yield warning('appRepeated', path, { id })
-        if (key === 'pods') yield* podWarnings(app, path, settings, hosts)
-        apps.set(id, key === 'pods' ? null : yield* singleAppWarnings(app, path, settings, hosts))
-      }
+    const marathon: Marathon = { settings: settingsOf(spec), hosts, apps: new Map() }
+    marathons.set(spec.id, marathon)
+    yield* initialWarnings(spec, `/frameworks/${i}`, marathon)
     yield* dependenciesIn(document, spec, `/frameworks/${i}`)
   }
   for (const [i, action] of (document.actions ?? []).entries()) {
     const marathon = marathons.get(action['framework'])
-    if (!marathon) continue
-    const { settings, apps } = marathon
-    const pod = podOfAction(action)
-    if (pod) yield* podWarnings(pod, `/actions/${i}/body`, settings, hosts)
-    if (action.do === 'submitGroup') yield* groupWarnings(action.group, `/actions/${i}/group`, settings, hosts)
-    if (action.do !== 'submitApp' && action.do !== 'updateApp') continue
-    const old = action.do === 'updateApp' ? (apps.get(idOf(action.app)) ?? null) : undefined
-    apps.set(idOf(action.app), yield* singleAppWarnings(action.app, `/actions/${i}/app`, settings, hosts, old))
+    if (marathon) yield* actionWarnings(action, `/actions/${i}`, marathon)
   }
 }

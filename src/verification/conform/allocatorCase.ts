@@ -7,14 +7,14 @@ import { boolean, withDefault } from '#model/scenario/shape.ts'
 import { performCommand } from './allocatorCommands.ts'
 import { checkExpectation } from './allocatorExpectations.ts'
 import { type CaseResult, failureAtStep } from './caseResult.ts'
-import { NUMBER, QUANTITIES, TEXTS, listOf, parseRecord } from './caseShapes.ts'
+import { NUMBER, QUANTITIES, TEXTS, unlimitedList, parseRecord } from './caseShapes.ts'
 import { runDivisionCase } from './divisionCase.ts'
 import { makeHarness, settle, toMs } from './harness.ts'
 import { runSorterCase } from './sorterCase.ts'
 
 const CONFIG = {
   allocationInterval: withDefault(NUMBER, 1),
-  minAllocatable: withDefault(listOf(QUANTITIES), ['cpus:0.01', 'mem:32']),
+  minAllocatable: withDefault(unlimitedList(QUANTITIES), ['cpus:0.01', 'mem:32']),
   excludeFromFairShare: withDefault(TEXTS, []),
   filterGpuResources: withDefault(boolean(), true),
 }

@@ -11,14 +11,25 @@ import { updateWhitelist } from '#sim/allocator/queue.ts'
 import { updateQuota, updateWeights } from '#sim/allocator/roles.ts'
 import { ABILITY, AGENT_CAPABILITIES } from '#sim/allocator/tables.ts'
 import { heldRows } from '#sim/allocator/views.ts'
-import { NUMBER, QUANTITIES, RESOURCES, type Step, TEXT, TEXTS, listOf, mapOf, splitStep, step } from './caseShapes.ts'
+import {
+  NUMBER,
+  QUANTITIES,
+  RESOURCES,
+  type Step,
+  TEXT,
+  TEXTS,
+  unlimitedList,
+  unlimitedMap,
+  splitStep,
+  step,
+} from './caseShapes.ts'
 import { type Harness, advance, returnResources, settle, toMs } from './harness.ts'
 
 const FRAMEWORK_CAPABILITIES = Object.keys(ABILITY) as (keyof typeof ABILITY)[]
 const NAME = required(TEXT)
 const AGENT = {
-  attributes: optional(mapOf(TEXT)),
-  capabilities: optional(listOf(choice(...AGENT_CAPABILITIES))),
+  attributes: optional(unlimitedMap(TEXT)),
+  capabilities: optional(unlimitedList(choice(...AGENT_CAPABILITIES))),
   resources: optional(RESOURCES),
   agent: NAME,
 }
@@ -26,7 +37,7 @@ const FRAMEWORK = {
   framework: NAME,
   roles: required(TEXTS),
   suppressedRoles: withDefault(TEXTS, []),
-  minAllocatable: withDefault(mapOf(listOf(QUANTITIES)), {}),
+  minAllocatable: withDefault(unlimitedMap(unlimitedList(QUANTITIES)), {}),
 }
 const IN_ROLE = { role: NAME, resources: required(RESOURCES) }
 const ROLES = { roles: withDefault(TEXTS, []), framework: NAME }
@@ -63,7 +74,11 @@ const rolesStep = (act: (state: Harness['state'], framework: string, roles: read
   )
 
 const doAddAgent = step(
-  { ...AGENT, resources: required(RESOURCES), used: withDefault(listOf(object({ framework: NAME, ...IN_ROLE })), []) },
+  {
+    ...AGENT,
+    resources: required(RESOURCES),
+    used: withDefault(unlimitedList(object({ framework: NAME, ...IN_ROLE })), []),
+  },
   (harness: Harness, spec) => {
     if (knowsAgent(harness, spec.agent)) return `${spec.agent} is there already`
     agents.addAgent(harness.state, spec)
@@ -85,9 +100,9 @@ function isListed(
 const doAddFramework = step(
   {
     ...FRAMEWORK,
-    capabilities: withDefault(listOf(choice(...FRAMEWORK_CAPABILITIES)), []),
+    capabilities: withDefault(unlimitedList(choice(...FRAMEWORK_CAPABILITIES)), []),
     active: withDefault(boolean(), true),
-    used: withDefault(listOf(object({ agent: NAME, ...IN_ROLE })), []),
+    used: withDefault(unlimitedList(object({ agent: NAME, ...IN_ROLE })), []),
   },
   (harness: Harness, info) => {
     if (knowsFramework(harness, info.framework)) return `${info.framework} is there already`
@@ -144,7 +159,7 @@ const doUpdateQuota = step(
   },
 )
 
-const doUpdateWeights = step({ weights: required(mapOf(NUMBER)) }, (harness: Harness, { weights }) => {
+const doUpdateWeights = step({ weights: required(unlimitedMap(NUMBER)) }, (harness: Harness, { weights }) => {
   if (Object.values(weights).some((weight) => weight <= 0)) return 'a weight is not above 0'
   updateWeights(harness.state, weights)
 })
@@ -190,8 +205,8 @@ const COMMANDS: Readonly<Record<string, Step<Harness>>> = {
   recoverAll: doRecoverAll,
   updateWeights: doUpdateWeights,
   updateQuota: doUpdateQuota,
-  updateWhitelist: step({ agents: required(nullable(TEXTS)) }, (harness: Harness, keys) =>
-    updateWhitelist(harness.state, keys.agents),
+  updateWhitelist: step({ agents: required(nullable(TEXTS)) }, (harness: Harness, fields) =>
+    updateWhitelist(harness.state, fields.agents),
   ),
   reserve: doReserve(true),
   unreserve: doReserve(false),
@@ -211,8 +226,11 @@ function attributesOf(value: unknown): Readonly<Record<string, string>> {
 
 /** Performs a `do` step. Returns an error text or null. */
 export function performCommand(harness: Harness, record: unknown): string | null {
-  const { name, keys } = splitStep(record, 'do')
+  const { name, fields } = splitStep(record, 'do')
   const perform = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined
   if (perform === undefined) return `'${name}' is not a command`
-  return perform(harness, keys.attributes === undefined ? keys : { ...keys, attributes: attributesOf(keys.attributes) })
+  return perform(
+    harness,
+    fields.attributes === undefined ? fields : { ...fields, attributes: attributesOf(fields.attributes) },
+  )
 }

@@ -3,10 +3,20 @@ import { type Resources, addResources, equalResources, formatResources } from '#
 import { optional, required, nullable, object } from '#model/scenario/shape.ts'
 import { filterCount, heldRows, roleShare, totalResources } from '#sim/allocator/views.ts'
 import { isNear, sortedListText } from './caseResult.ts'
-import { NUMBER, RESOURCES, type Step, TEXT, listOf, mapOf, parseRecord, splitStep, step } from './caseShapes.ts'
+import {
+  NUMBER,
+  RESOURCES,
+  type Step,
+  TEXT,
+  unlimitedList,
+  unlimitedMap,
+  parseRecord,
+  splitStep,
+  step,
+} from './caseShapes.ts'
 import type { Offer, Harness } from './harness.ts'
 
-const OFFERS = listOf(
+const OFFERS = unlimitedList(
   object({ framework: required(TEXT), role: required(TEXT), agent: required(TEXT), resources: required(RESOURCES) }),
 )
 
@@ -31,7 +41,7 @@ const expectOffers = step({ offers: required(OFFERS) }, (harness: Harness, { off
   return got === wanted ? null : `offers ${got}; expected ${wanted}`
 })
 
-const expectOneOf = step({ alternatives: required(listOf(OFFERS)) }, (harness: Harness, { alternatives }) => {
+const expectOneOf = step({ alternatives: required(unlimitedList(OFFERS)) }, (harness: Harness, { alternatives }) => {
   const [got, wanted] = [takeOffers(harness), alternatives.map((offers) => sortedListText(offerTexts(offers)))]
   return wanted.includes(got) ? null : `offers ${got}; expected one of ${wanted.join(' | ')}`
 })
@@ -69,7 +79,7 @@ const expectAllocated = step(
 )
 
 const expectShares = step(
-  { shares: required(mapOf(nullable(NUMBER))), tolerance: required(NUMBER) },
+  { shares: required(unlimitedMap(nullable(NUMBER))), tolerance: required(NUMBER) },
   (harness: Harness, { shares: wanted, tolerance }) => {
     for (const [role, share] of Object.entries(wanted)) {
       const actual = roleShare(harness.state, role)?.share ?? null
@@ -80,14 +90,14 @@ const expectShares = step(
   },
 )
 
-const expectFilters = step({ counts: required(mapOf(NUMBER)) }, (harness: Harness, { counts: wanted }) => {
+const expectFilters = step({ counts: required(unlimitedMap(NUMBER)) }, (harness: Harness, { counts: wanted }) => {
   const wrong = Object.entries(wanted).find(([role, count]) => filterCount(harness.state, role) !== count)
   return wrong ? `${filterCount(harness.state, wrong[0])} filters in ${wrong[0]}; expected ${wrong[1]}` : null
 })
 
 const EXPECTATIONS: Readonly<Record<string, Step<Harness>>> = {
   offers: expectOffers,
-  oneOf: (harness, keys) => alternativesError(keys.alternatives) ?? expectOneOf(harness, keys),
+  oneOf: (harness, fields) => alternativesError(fields.alternatives) ?? expectOneOf(harness, fields),
   allocated: expectAllocated,
   total: step({ resources: required(RESOURCES) }, (harness: Harness, { resources }) =>
     compareResources(totalResources(harness.state), resources),
@@ -101,7 +111,7 @@ const EXPECTATIONS: Readonly<Record<string, Step<Harness>>> = {
 
 /** Checks an `expect` step. Returns the difference, or the error in the step, or null. */
 export function checkExpectation(harness: Harness, record: unknown): string | null {
-  const { name, keys } = splitStep(record, 'expect')
+  const { name, fields } = splitStep(record, 'expect')
   const check = Object.hasOwn(EXPECTATIONS, name) ? EXPECTATIONS[name] : undefined
-  return check ? check(harness, keys) : `'${name}' is not an expectation`
+  return check ? check(harness, fields) : `'${name}' is not an expectation`
 }

@@ -7,7 +7,7 @@ import { parseResources } from '#model/resources.ts'
 import { type Issues, read } from '#model/scenario/read.ts'
 import {
   type Key,
-  type KeysOut,
+  type ParsedKeys,
   type Shape,
   type Spec,
   list,
@@ -20,22 +20,27 @@ import {
 import { parseQuantities } from '#sim/allocator/quantities.ts'
 
 // `Infinity` lifts the parser's limits on lengths and values.
-export const listOf = <T>(of: Shape<T>) => list(of, Infinity)
+export const unlimitedList = <T>(of: Shape<T>) => list(of, Infinity)
 export const TEXT = text('text', Infinity)
-export const TEXTS = listOf(TEXT)
+export const TEXTS = unlimitedList(TEXT)
 export const NUMBER = number(-Infinity, Infinity)
 export const RESOURCES = parsedText('resources', parseResources)
 export const QUANTITIES = parsedText('quantities', parseQuantities)
-export const mapOf = <T>(of: Shape<T>) => map(TEXT, of, Infinity)
+export const unlimitedMap = <T>(of: Shape<T>) => map(TEXT, of, Infinity)
 
-type Keys = Readonly<Record<string, Key<unknown>>>
+type Schema = Readonly<Record<string, Key<unknown>>>
 /** The parser leaves out optional keys that are absent. */
 type Present<T> = { [P in keyof T as undefined extends T[P] ? never : P]: T[P] } & {
   [P in keyof T as undefined extends T[P] ? P : never]?: Exclude<T[P], undefined>
 }
-type Parsed<K extends Keys> = Present<KeysOut<K>>
+type Parsed<K extends Schema> = Present<ParsedKeys<K>>
 
-/** Formats the error at `path` below `value`. Programs match these texts, so they must not change. */
+const isListOfTexts = (value: unknown) => Array.isArray(value) && value.every((item) => typeof item === 'string')
+
+/**
+ * Words the parser's error at `path` below `value`, such as "'shares' 'a' is not a number". `mesoscope conform` prints
+ * these texts, and users' scripts may match them, so they must not change.
+ */
 function errorAt(spec: Spec, value: unknown, path: readonly string[], message: string): string {
   const [name, ...rest] = path
   const childError = (inner: Spec): string =>
@@ -50,15 +55,15 @@ function errorAt(spec: Spec, value: unknown, path: readonly string[], message: s
       const key = Object.hasOwn(spec.keys, name) ? spec.keys[name] : undefined
       return key ? `'${name}' ${childError(key.shape)}` : `has a key '${name}' that means nothing here`
     }
-    case 'list':
-      if (spec.of.kind === 'object' || spec.of.kind === 'list')
-        return name === undefined ? 'is not a list' : `has an entry that is wrong: ${childError(spec.of)}`
-      return Array.isArray(value) && value.every((each) => typeof each === 'string')
-        ? childError(spec.of)
-        : 'is not a list of texts'
+    case 'list': {
+      // Cases have lists of objects, of lists and of texts, but none of numbers or booleans.
+      const expectsTexts = spec.of.kind !== 'object' && spec.of.kind !== 'list'
+      if (expectsTexts) return isListOfTexts(value) ? childError(spec.of) : 'is not a list of texts'
+      return name === undefined ? 'is not a list' : `has an entry that is wrong: ${childError(spec.of)}`
+    }
     case 'choice':
       return `names ${String(value)}, which is none`
-    case 'written': // A text with a syntax of its own (`parsedText`).
+    case 'parsedText':
       return typeof value === 'string' ? `'${value}': ${message}` : 'is not a text'
     default:
       return spec.kind === 'boolean' ? 'is not true or false' : `is not a ${spec.kind}`
@@ -71,29 +76,31 @@ function isUnknownKey(error: ErrorParam | undefined): boolean {
 }
 
 /** Parses a record, ignoring a comment under the key `note`. An invalid value is reported before an unknown key. */
-export function parseRecord<K extends Keys>(keys: K, value: unknown): Result<Parsed<K>, string> {
-  const shape = object(keys)
+export function parseRecord<K extends Schema>(schema: K, value: unknown): Result<Parsed<K>, string> {
+  const shape = object(schema)
   const issues: Issues = []
   const parsed: unknown = read(shape, value, '', issues)
-  const issue = issues.find((one) => !isUnknownKey(one.cause)) ?? issues.find(({ path }) => !path.endsWith('/note'))
+  const invalidValue = issues.find(({ cause }) => !isUnknownKey(cause))
+  const unknownKey = issues.find(({ cause, path }) => isUnknownKey(cause) && !path.endsWith('/note'))
+  const issue = invalidValue ?? unknownKey
   return issue ? err(errorAt(shape, value, pointerParts(issue.path) ?? [], issue.message)) : ok(parsed as Parsed<K>)
 }
 
-/** Parses the keys of a step and performs it. Returns the difference, or the error in the step, or null. */
-export type Step<Harness> = (harness: Harness, keys: Readonly<Record<string, unknown>>) => string | null
+/** Performs a step. Returns null if it passes; else why its fields are invalid, or how the result is not as expected. */
+export type Step<Harness> = (harness: Harness, fields: Readonly<Record<string, unknown>>) => string | null
 
-export function step<Harness, K extends Keys>(
-  keys: K,
+export function step<Harness, K extends Schema>(
+  schema: K,
   act: (harness: Harness, parsed: Parsed<K>) => string | null | void,
 ): Step<Harness> {
-  return (harness, record) => {
-    const parsed = parseRecord(keys, record)
+  return (harness, fields) => {
+    const parsed = parseRecord(schema, fields)
     return parsed.ok ? (act(harness, parsed.value) ?? null) : parsed.error
   }
 }
 
-/** Splits a step into the text under `key`, which names it, and its other keys. */
+/** Splits a step into the text under `key`, which names it, and its other fields. */
 export function splitStep(record: unknown, key: 'do' | 'expect') {
-  const { [key]: name, ...keys } = isPlainObject(record) ? record : {}
-  return { name: typeof name === 'string' ? name : '', keys }
+  const { [key]: name, ...fields } = isPlainObject(record) ? record : {}
+  return { name: typeof name === 'string' ? name : '', fields }
 }

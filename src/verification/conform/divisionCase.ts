@@ -2,18 +2,18 @@
 import { required, object, withDefault } from '#model/scenario/shape.ts'
 import { type DivisionPolicy, divide } from '#sim/allocator/division.ts'
 import { type CaseResult, failureAtStep, isNear } from './caseResult.ts'
-import { NUMBER, QUANTITIES, TEXT, listOf, mapOf, parseRecord, splitStep } from './caseShapes.ts'
+import { NUMBER, QUANTITIES, TEXT, unlimitedList, unlimitedMap, parseRecord, splitStep } from './caseShapes.ts'
 
 const CASE = {
   capacity: required(QUANTITIES),
   users: required(
-    listOf(object({ name: required(TEXT), demand: required(QUANTITIES), weight: withDefault(NUMBER, 1) })),
+    unlimitedList(object({ name: required(TEXT), demand: required(QUANTITIES), weight: withDefault(NUMBER, 1) })),
   ),
 }
 const STEP = {
   expect: required(TEXT),
   policy: required(TEXT),
-  tasks: required(mapOf(NUMBER)),
+  tasks: required(unlimitedMap(NUMBER)),
   tolerance: required(NUMBER),
 }
 

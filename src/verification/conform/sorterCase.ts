@@ -15,7 +15,7 @@ import { boolean, optional, required, withDefault } from '#model/scenario/shape.
 import { allocated, reallocated, setWeight, shareOf, sortedTags, unallocated } from '#sim/allocator/sorter.ts'
 import { activate, addClient, deactivate, makeTotals, removeClient, Sorter } from '#sim/allocator/sorterTree.ts'
 import { type CaseResult, failureAtStep, isNear, sortedListText } from './caseResult.ts'
-import { NUMBER, RESOURCES, type Step, TEXT, TEXTS, mapOf, splitStep, step } from './caseShapes.ts'
+import { NUMBER, RESOURCES, type Step, TEXT, TEXTS, unlimitedMap, splitStep, step } from './caseShapes.ts'
 
 interface Harness {
   readonly sorter: Sorter
@@ -141,7 +141,7 @@ const expectOrder = step(
 )
 
 const expectShares = step(
-  { shares: required(mapOf(NUMBER)), tolerance: required(NUMBER) },
+  { shares: required(unlimitedMap(NUMBER)), tolerance: required(NUMBER) },
   (harness: Harness, { shares: wanted, tolerance }) => {
     for (const [client, share] of Object.entries(wanted)) {
       const leaf = harness.sorter.leaves.get(client)
@@ -202,9 +202,9 @@ export function runSorterCase(json: Readonly<Record<string, unknown>>): CaseResu
   const harness: Harness = { sorter, names: [], clients: [], agents: new Map(), held: new Map() }
   for (const [index, record] of json.steps.entries()) {
     const key = isPlainObject(record) && record.do !== undefined ? 'do' : 'expect'
-    const { name, keys } = splitStep(record, key)
+    const { name, fields } = splitStep(record, key)
     const perform = Object.hasOwn(STEPS, `${key} ${name}`) ? STEPS[`${key} ${name}`] : undefined
-    const difference = perform ? perform(harness, keys) : 'is not a step of a sorter'
+    const difference = perform ? perform(harness, fields) : 'is not a step of a sorter'
     if (difference !== null) return failureAtStep(index, name, difference)
   }
   return { ok: true }

@@ -2,11 +2,11 @@
  * Computes the earliest time at which an offer was possible. The offer follows at most one batch interval later: a
  * filter of 5 s lasts 5 to 6 s, because only the batch run offers the resources again. Source: hierarchical.cpp,
  * recoverResources, expire.
- * A batch is the allocator's periodic run. `times.ts` uses this to compare real and simulated offers.
+ * A batch is the allocator's periodic run. `offerTimes.ts` uses this to compare real and simulated offers.
  */
 import { containsResources, parseResources, type Resources } from '#model/resources.ts'
 import { effectiveTime, isUpdate, type LoggedEvent, type EventLog, type LoggedOffer } from './eventLog.ts'
-import { agentEndpoint } from './names.ts'
+import { agentEndpoint, taskKey } from './nameIndex.ts'
 
 type OutstandingOffer = LoggedOffer & { readonly framework: string }
 
@@ -49,14 +49,14 @@ function resources(text: string): Resources {
 
 /** The filter of an answer to an offer, on the resources that it does not use. It lasts at least one interval. */
 function filterOf(
-  item: LoggedEvent,
+  event: LoggedEvent,
   { agent, framework, resources: text }: OutstandingOffer,
   intervalMs: number,
 ): Filter {
-  const used = resources(item.launches.map((launch) => launch.resources).join(';'))
-  const left = item.launches.length === 0 ? resources(text) : subtractScalars(resources(text), used)
-  const fromMs = effectiveTime(item)
-  return { agent, framework, resources: left, fromMs, untilMs: fromMs + Math.max(item.refuseMs ?? 0, intervalMs) }
+  const used = resources(event.launches.map((launch) => launch.resources).join(';'))
+  const left = event.launches.length === 0 ? resources(text) : subtractScalars(resources(text), used)
+  const fromMs = effectiveTime(event)
+  return { agent, framework, resources: left, fromMs, untilMs: fromMs + Math.max(event.refuseMs ?? 0, intervalMs) }
 }
 
 function subtractScalars(whole: Resources, part: Resources): Resources {
@@ -77,23 +77,22 @@ export function collectOfferConditions(
   const offersById = new Map<string, OutstandingOffer>()
   const filters: Filter[] = []
   const releases: Release[] = []
-  for (const item of items) {
-    const { framework, name, task } = item
-    const at = effectiveTime(item)
-    for (const offer of item.offers) offersById.set(offer.id, { ...offer, framework: framework ?? '' })
-    for (const id of item.offerIds) {
+  for (const event of items) {
+    const { framework, name, task } = event
+    const at = effectiveTime(event)
+    for (const offer of event.offers) offersById.set(offer.id, { ...offer, framework: framework ?? '' })
+    for (const id of event.offerIds) {
       const offer = offersById.get(id)
       if (!offer) continue
       const isRescinded = name === 'RescindResourceOfferMessage' || name === 'RESCIND'
-      if (item.refuseMs && !isRescinded) filters.push(filterOf(item, offer, intervalMs))
+      if (event.refuseMs && !isRescinded) filters.push(filterOf(event, offer, intervalMs))
       releases.push({ agent: offer.agent, framework: null, at })
     }
     if (SUBSCRIPTIONS.has(name)) releases.push({ agent: null, framework, at })
-    if (ADMISSIONS.has(name)) releases.push({ agent: agentEndpoint(item), framework: null, at })
-    const ended = isUpdate(item) && TERMINAL.test(item.latestState ?? item.state ?? '')
-    if (ended)
-      releases.push({ agent: taskAgents.get(`${framework ?? ''}/${task ?? ''}`) ?? null, framework: null, at: item.at })
-    if (name === 'TEARDOWN' || item.kind === 'broken') releases.push({ agent: null, framework: null, at })
+    if (ADMISSIONS.has(name)) releases.push({ agent: agentEndpoint(event), framework: null, at })
+    const ended = isUpdate(event) && TERMINAL.test(event.latestState ?? event.state ?? '')
+    if (ended) releases.push({ agent: taskAgents.get(taskKey(framework, task)) ?? null, framework: null, at: event.at })
+    if (name === 'TEARDOWN' || event.kind === 'broken') releases.push({ agent: null, framework: null, at })
   }
   return { filters, releases }
 }
@@ -101,10 +100,10 @@ export function collectOfferConditions(
 /** Earliest time at which the offer was possible, or null if unknown. */
 export function earliestOfferTime(
   { filters, releases }: OfferConditions,
-  item: LoggedEvent,
+  event: LoggedEvent,
   offer: LoggedOffer,
 ): number | null {
-  const { framework, at } = item
+  const { framework, at } = event
   const offered = resources(offer.resources)
   let since: number | null = null
   let filtersClearedAt = 0

@@ -41,6 +41,9 @@ export function causeOf(trace: TraceStore, i: number, isCompared: (ordinal: numb
   return { trigger: null, at: trace.at[ordinal] as number, root, timers }
 }
 
+/** Follows the causes of a record to an action, the start of a component, or a periodic allocation. */
+export const rootCauseOf = (trace: TraceStore, ordinal: number): Cause => causeOf(trace, ordinal, () => false)
+
 /**
  * Maximum random part of a timer's duration, ms; 0 for a fixed duration. Source: slave/constants.hpp,
  * sched/constants.hpp.

@@ -10,21 +10,25 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { withoutLastCall, withoutLateShutdowns } from './lastCall.ts'
 import { matchLogs, type Difference, type Sides } from './matching.ts'
-import { componentsOf, type Pairing, OWN_NAMES, pairAllNames, withOwners } from './names.ts'
+import { indexNames, withExecutorFrameworks } from './nameIndex.ts'
+import { type Pairing, OWN_NAMES, pairAllNames } from './names.ts'
 import { recordedLog } from './recorded.ts'
 import { simulatedLog } from './simulated.ts'
 import type { EventLog } from './eventLog.ts'
 import { timeDifferences } from './times.ts'
 import { firstOffersDifference } from './firstOffers.ts'
+import { offerDifferences } from './offerTimes.ts'
 
 /** Differences as text, sorted by time; empty if the run matches. */
 export function compareRecording(trace: TraceStore, scenario: Scenario, recording: string): readonly string[] {
   const read = recordedLog(recording)
   if (!read.ok) return [read.error]
   // Throughout this folder, `theirs` is the recording and `ours` the simulated run.
-  const theirs = withOwners(withoutLateShutdowns(withoutLastCall(read.value)))
-  const ours = withOwners(withoutLateShutdowns(withoutLastCall(simulatedLog(trace, scenario), theirs.endMs)))
-  const differences = fewestDifferences([...componentsOf(theirs).tasks.keys()], (pairing) =>
+  const theirs = withExecutorFrameworks(withoutLateShutdowns(withoutLastCall(read.value)))
+  const ours = withExecutorFrameworks(
+    withoutLateShutdowns(withoutLastCall(simulatedLog(trace, scenario), theirs.endMs)),
+  )
+  const differences = fewestDifferences([...indexNames(theirs).tasksByFramework.keys()], (pairing) =>
     differencesOf(trace, scenario, sidesOf(theirs, ours, pairing)),
   )
   return [...differences].sort((a, b) => a.at - b.at).map(({ text }) => text)
@@ -53,13 +57,13 @@ function fewestDifferences(
 }
 
 function sidesOf(theirs: EventLog, ours: EventLog, pairing: Pairing): Sides {
-  const theirComponents = componentsOf(theirs)
-  const ourComponents = componentsOf(ours)
-  const translated = pairAllNames(theirComponents, ourComponents, pairing)
-  const ownNames = { ...OWN_NAMES, distinguishesInstances: translated.distinguishesInstances }
+  const theirIndex = indexNames(theirs)
+  const ourIndex = indexNames(ours)
+  const translated = pairAllNames(theirIndex, ourIndex, pairing)
+  const ownNames = { ...OWN_NAMES, distinguishesSchedulers: translated.distinguishesSchedulers }
   return {
-    theirs: { log: theirs, components: theirComponents, names: translated },
-    ours: { log: ours, components: ourComponents, names: ownNames },
+    theirs: { log: theirs, index: theirIndex, names: translated },
+    ours: { log: ours, index: ourIndex, names: ownNames },
   }
 }
 
@@ -69,6 +73,7 @@ function differencesOf(trace: TraceStore, scenario: Scenario, sides: Sides): rea
     ...matching.differences,
     ...firstOffersDifference(sides),
     ...timeDifferences(trace, scenario, sides, matching),
+    ...offerDifferences(trace, scenario, sides, matching),
   ]
 }
 

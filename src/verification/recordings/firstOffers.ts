@@ -19,11 +19,11 @@ function numberOf(offer: string): number {
 function firstOffersOf({ log, names }: ComparedLog): readonly FirstOffer[] {
   const seen = new Set<string>()
   const firsts: (FirstOffer & { readonly n: number })[] = []
-  for (const item of log.items.filter(isOffers)) {
-    for (const { id, agent, role } of item.offers) {
+  for (const event of log.items.filter(isOffers)) {
+    for (const { id, agent, role } of event.offers) {
       if (seen.has(agent)) continue
       seen.add(agent)
-      firsts.push({ at: item.at, to: `${names.framework(item.framework ?? '')} (${role})`, n: numberOf(id) })
+      firsts.push({ at: event.at, to: `${names.framework(event.framework ?? '')} (${role})`, n: numberOf(id) })
     }
   }
   return firsts.sort((a, b) => a.n - b.n)
@@ -50,8 +50,8 @@ function groupedLike(firsts: readonly FirstOffer[], pattern: readonly (readonly 
 
 /** `theirs` is the recording, `ours` the simulation. The orders must agree under either side's grouping by time. */
 export function firstOffersDifference({ theirs, ours }: Sides): readonly Difference[] {
-  // `agents` is keyed by resources, so this skips clusters whose agents are not all identical.
-  if (theirs.components.agents.size > 1 || ours.components.agents.size > 1) return []
+  // Skips clusters whose agents are not all identical.
+  if (theirs.index.agentsByResources.size > 1 || ours.index.agentsByResources.size > 1) return []
   const recorded = firstOffersOf(theirs)
   const simulated = firstOffersOf(ours).slice(0, recorded.length)
   const recordedGroups = groupByTime(recorded)

@@ -1,8 +1,11 @@
 /**
- * Fills in the senders of HTTP calls and the receivers of HTTP events where a recording omits them. The answer to
- * SUBSCRIBE identifies the scheduler; the task or the executor's id identifies the executor.
- * A label is the recording's name for a process, such as `agent1`.
- * `actorOf(end, otherEnd)` parses one end of a line into a role and a label; only observers need `otherEnd`.
+ * Fills in the senders of HTTP calls and the receivers of HTTP events where a real cluster's recording omits them:
+ *
+ *     { "kind": "http_call", "from": "http-client", "to": "master", "call": "SUBSCRIBE" }
+ *     { "kind": "http_event", "from": "master", "to": "fw:shop", "event": "SUBSCRIBED", "framework": "F0000" }
+ *
+ * The answer shows that the call is from `fw:shop`. An executor is identified by its own id or by its task.
+ * A label is the recording's name for a process: `shop` for that scheduler, or `agent1`.
  */
 import { actorOf, type Line, nameOf, text } from './lines.ts'
 
@@ -15,18 +18,21 @@ export interface Labels {
   readonly states: ReadonlyMap<string, string>
 }
 
+const roleOf = (end: unknown) => actorOf(end, null)?.role ?? null
+const labelOf = (end: unknown): string | null => actorOf(end, null)?.id ?? null
+
 export function labelsOf(lines: readonly Line[]): Labels {
   const frameworks = new Map<string, string>()
   const agents = new Map<string, string>()
   const states = new Map<string, string>()
   for (const line of lines) {
-    const [from, to] = [actorOf(line['from'], line['to']), actorOf(line['to'], line['from'])]
-    const id = text(line['framework'])
-    for (const actor of [from, to]) if (id !== null && actor?.role === 'framework') frameworks.set(actor.id, id)
+    const frameworkId = text(line['framework'])
+    for (const end of [line['from'], line['to']])
+      if (frameworkId !== null && roleOf(end) === 'framework') frameworks.set(labelOf(end) ?? '', frameworkId)
     const agent = text(line['agent'])
     const name = nameOf(line)
     const admitsAgent = name === 'SlaveRegisteredMessage' || name === 'SlaveReregisteredMessage'
-    if (admitsAgent && agent !== null && to?.role === 'agent') agents.set(agent, to.id)
+    if (admitsAgent && agent !== null && roleOf(line['to']) === 'agent') agents.set(agent, labelOf(line['to']) ?? '')
     const [uuid, state] = [text(line['uuid']), text(line['state'])]
     if (uuid !== null && state !== null) states.set(uuid, state)
   }
@@ -34,33 +40,42 @@ export function labelsOf(lines: readonly Line[]): Labels {
 }
 
 /** Whether a line is the SUBSCRIBED event of a scheduler, not of an executor. */
-function isSubscribedEvent(line: Line, id: string | null): boolean {
-  const isAnswer = nameOf(line) === 'SUBSCRIBED' && actorOf(line['to'], null)?.role === 'framework'
-  return isAnswer && (id === null || (text(line['framework']) ?? id) === id)
+function isSubscribedEvent(line: Line, frameworkId: string | null): boolean {
+  const isAnswer = nameOf(line) === 'SUBSCRIBED' && roleOf(line['to']) === 'framework'
+  return isAnswer && (frameworkId === null || (text(line['framework']) ?? frameworkId) === frameworkId)
 }
 
-/** Label of the receiver of the next SUBSCRIBED from line `index` on, for the framework `id` (null: for any). */
-function nextSubscribed(lines: readonly Line[], index: number, id: string | null): string | null {
-  const answer = lines.slice(index).find((line) => isSubscribedEvent(line, id))
-  return (answer && actorOf(answer['to'], null)?.id) ?? null
+/** Label of the receiver of the next SUBSCRIBED from line `index` on, for `frameworkId` (null: for any). */
+function nextSubscribed(lines: readonly Line[], index: number, frameworkId: string | null): string | null {
+  const answer = lines.slice(index).find((line) => isSubscribedEvent(line, frameworkId))
+  return labelOf(answer?.['to'])
 }
 
 /** Label of the process that last subscribed for the framework: after a takeover, the new scheduler. */
-function lastSubscribed(lines: readonly Line[], index: number, id: string): string | null {
-  const before = lines.slice(0, index).findLast((line) => text(line['framework']) === id && isSubscribedEvent(line, id))
-  return (before && actorOf(before['to'], null)?.id) ?? null
+function lastSubscribed(lines: readonly Line[], index: number, frameworkId: string): string | null {
+  const before = lines
+    .slice(0, index)
+    .findLast((line) => text(line['framework']) === frameworkId && isSubscribedEvent(line, frameworkId))
+  return labelOf(before?.['to'])
 }
 
-/** Label of the calling scheduler: for SUBSCRIBE the one that gets the answer, else the one last subscribed. */
+/** Label of the scheduler that makes the call in line `index`. */
 function callerOf(lines: readonly Line[], index: number, { frameworks }: Labels): string | null {
   const line = lines[index] as Line
   const frameworkId = text(line['framework'])
-  const name = text(line['fw_name'])
-  const knownLabel = [...frameworks].find(([, other]) => other === frameworkId)?.[0] ?? null
-  if (nameOf(line) !== 'SUBSCRIBE')
-    return (frameworkId === null ? null : lastSubscribed(lines, index, frameworkId)) ?? knownLabel
-  if (frameworkId !== null) return nextSubscribed(lines, index, frameworkId) ?? knownLabel
-  return name !== null && frameworks.has(name) ? name : (nextSubscribed(lines, index, null) ?? name)
+  const isSubscribe = nameOf(line) === 'SUBSCRIBE'
+  if (frameworkId !== null) {
+    const subscriber = isSubscribe
+      ? nextSubscribed(lines, index, frameworkId)
+      : lastSubscribed(lines, index, frameworkId)
+    // If no SUBSCRIBED was recorded, take any process of that framework.
+    return subscriber ?? [...frameworks.keys()].find((label) => frameworks.get(label) === frameworkId) ?? null
+  }
+  if (!isSubscribe) return null
+  // A first SUBSCRIBE has no id yet. Its framework's name may be a known label; else the next answer tells the caller.
+  const frameworkName = text(line['fw_name'])
+  if (frameworkName !== null && frameworks.has(frameworkName)) return frameworkName
+  return nextSubscribed(lines, index, null) ?? frameworkName
 }
 
 function executorOf(line: Line): string | null {
@@ -70,9 +85,9 @@ function executorOf(line: Line): string | null {
 
 function withCaller(lines: readonly Line[], index: number, labels: Labels): Line {
   const line = lines[index] as Line
-  if (line['kind'] !== 'http_call' || actorOf(line['from'], null) !== null) return line
+  if (line['kind'] !== 'http_call' || roleOf(line['from']) !== null) return line
   const label = callerOf(lines, index, labels)
-  const from = actorOf(line['to'], null)?.role === 'agent' ? executorOf(line) : label && `fw:${label}`
+  const from = roleOf(line['to']) === 'agent' ? executorOf(line) : label && `fw:${label}`
   return from === null ? line : { ...line, from }
 }
 
@@ -82,13 +97,15 @@ function withCaller(lines: readonly Line[], index: number, labels: Labels): Line
  */
 function withReceiver(lines: readonly Line[], index: number): Line {
   const line = lines[index] as Line
-  if (line['kind'] !== 'http_event' || actorOf(line['to'] ?? line['at'], null) !== null) return line
-  if (actorOf(line['from'], null)?.role === 'agent') return { ...line, to: executorOf(line) }
+  const receiver = line['to'] ?? line['at'] // `at` is the process at which a line was recorded.
+  if (line['kind'] !== 'http_event' || roleOf(receiver) !== null) return line
+  if (roleOf(line['from']) === 'agent') return { ...line, to: executorOf(line) }
   const newest = lines
     .slice(0, index)
     .findLast((other) => other['kind'] === 'http_event' && nameOf(other) === 'SUBSCRIBED')
-  const id = text(line['framework']) ?? text(newest?.['framework'])
-  return id === null ? line : { ...line, to: `fw:${id}` }
+  const frameworkId = text(line['framework']) ?? text(newest?.['framework'])
+  // The process has no label in the recording, so the framework's id serves as one.
+  return frameworkId === null ? line : { ...line, to: `fw:${frameworkId}` }
 }
 
 /** The same lines with both ends of each call and event, as far as they are known. */

@@ -6,10 +6,11 @@ import { median } from '#base/collections.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { align } from './align.ts'
-import { BATCH_TIMER, causeOf } from './causes.ts'
+import { BATCH_TIMER, rootCauseOf } from './causes.ts'
 import type { ComparedLog } from './names.ts'
 import type { LoggedEvent } from './eventLog.ts'
-import { brokenLinksByEnds, strandsOf, type StrandItem } from './topics.ts'
+import { strandsOf, type StrandItem } from './topics.ts'
+import { pairBrokenLinks } from './brokenLinks.ts'
 
 /** `theirs`: the recording of a real cluster. `ours`: the simulated run. */
 export interface Sides {
@@ -31,7 +32,7 @@ export interface Pair {
 export interface Matching {
   readonly pairs: readonly Pair[]
   /** Broken links that occur in both. */
-  readonly breaks: readonly (readonly [theirs: LoggedEvent, ours: LoggedEvent])[]
+  readonly brokenLinks: readonly (readonly [theirs: LoggedEvent, ours: LoggedEvent])[]
   readonly differences: readonly Difference[]
 }
 
@@ -66,13 +67,13 @@ export function secondsLabel(ms: number): string {
   return `${(ms / 1000).toFixed(3)} s`
 }
 
-export function describeStrandItem({ strand, key }: StrandItem): string {
-  return `${strand}: ${key}`
+export function describeMessage({ strand, signature }: StrandItem): string {
+  return `${strand}: ${signature}`
 }
 
 /** Median delay of the simulated messages relative to the recorded ones; below 0 if the simulation is ahead. */
 function medianShiftMs(pairs: readonly Pair[]): number {
-  return median(pairs.map(({ theirs, ours }) => ours.item.at - theirs.item.at)) || 0
+  return median(pairs.map(({ theirs, ours }) => ours.event.at - theirs.event.at)) || 0
 }
 
 interface Unmatched {
@@ -84,7 +85,7 @@ function compareStrand(
   theirs: readonly StrandItem[],
   ours: readonly StrandItem[],
 ): { readonly pairs: readonly Pair[]; readonly unmatched: Unmatched } {
-  const keysOf = (items: readonly StrandItem[]) => items.map(({ key }) => key)
+  const keysOf = (items: readonly StrandItem[]) => items.map(({ signature }) => signature)
   const indexes = align(keysOf(theirs), keysOf(ours))
   const pairs = indexes.map(([a, b]) => ({ theirs: theirs[a] as StrandItem, ours: ours[b] as StrandItem }))
   const paired = new Set(pairs.flatMap((pair) => [pair.theirs, pair.ours]))
@@ -95,27 +96,27 @@ function compareStrand(
 /** One difference for each message without a counterpart; two with the same name count as one difference. */
 function strandDifferences({ theirs, ours }: Unmatched): readonly Difference[] {
   const rest = [...ours]
-  const differences = theirs.map((entry): Difference => {
-    const sameKeyIndex = rest.findIndex(({ key }) => key === entry.key)
+  const differences = theirs.map((item): Difference => {
+    const equalIndex = rest.findIndex(({ signature }) => signature === item.signature)
     const counterpartIndex =
-      sameKeyIndex >= 0 ? sameKeyIndex : rest.findIndex(({ item }) => item.name === entry.item.name)
+      equalIndex >= 0 ? equalIndex : rest.findIndex(({ event }) => event.name === item.event.name)
     const [counterpart] = counterpartIndex >= 0 ? rest.splice(counterpartIndex, 1) : []
-    const at = entry.item.at
+    const at = item.event.at
     const when = `recorded at ${secondsLabel(at)}`
-    if (!counterpart) return { at, text: `${describeStrandItem(entry)}: ${when}, missing in ours` }
-    if (counterpart.key === entry.key)
+    if (!counterpart) return { at, text: `${describeMessage(item)}: ${when}, missing in ours` }
+    if (counterpart.signature === item.signature)
       return {
         at,
-        text: `${describeStrandItem(entry)}: in another order (${when}, ours at ${secondsLabel(counterpart.item.at)})`,
+        text: `${describeMessage(item)}: in another order (${when}, ours at ${secondsLabel(counterpart.event.at)})`,
       }
     return {
       at,
-      text: `${describeStrandItem(entry)}: ${when}, ours is ${counterpart.key} at ${secondsLabel(counterpart.item.at)}`,
+      text: `${describeMessage(item)}: ${when}, ours is ${counterpart.signature} at ${secondsLabel(counterpart.event.at)}`,
     }
   })
-  const extra = rest.map((entry) => ({
-    at: entry.item.at,
-    text: `${describeStrandItem(entry)}: ours at ${secondsLabel(entry.item.at)}, not recorded`,
+  const extra = rest.map((item) => ({
+    at: item.event.at,
+    text: `${describeMessage(item)}: ours at ${secondsLabel(item.event.at)}, not recorded`,
   }))
   return [...differences, ...extra]
 }
@@ -124,23 +125,23 @@ function strandDifferences({ theirs, ours }: Unmatched): readonly Difference[] {
 function withoutTail(
   unmatched: Unmatched,
   strand: readonly StrandItem[],
-  isLate: (entry: StrandItem) => boolean,
+  isLate: (item: StrandItem) => boolean,
 ): Unmatched {
   const late = new Set<StrandItem>()
-  for (const entry of [...strand].reverse()) {
-    if (!unmatched.ours.includes(entry) || !isLate(entry)) break
-    late.add(entry)
+  for (const item of [...strand].reverse()) {
+    if (!unmatched.ours.includes(item) || !isLate(item)) break
+    late.add(item)
   }
-  return { theirs: unmatched.theirs, ours: unmatched.ours.filter((entry) => !late.has(entry)) }
+  return { theirs: unmatched.theirs, ours: unmatched.ours.filter((item) => !late.has(item)) }
 }
 
 function receptionDifferences(pairs: readonly Pair[], endMs: number, ourEndMs: number): readonly Difference[] {
   return pairs.flatMap(({ theirs, ours }): readonly Difference[] => {
-    const [their, our] = [theirs.item, ours.item]
+    const [their, our] = [theirs.event, ours.event]
     const isUnderWay = their.at > endMs - TAIL_MS || our.at > ourEndMs - TAIL_MS
     if ((their.receivedAt === null) === (our.receivedAt === null) || isUnderWay) return []
     const what = their.receivedAt === null ? 'never received there, received in ours' : 'received there, lost in ours'
-    return [{ at: their.at, text: `${describeStrandItem(theirs)}: recorded at ${secondsLabel(their.at)}: ${what}` }]
+    return [{ at: their.at, text: `${describeMessage(theirs)}: recorded at ${secondsLabel(their.at)}: ${what}` }]
   })
 }
 
@@ -148,12 +149,12 @@ function receptionDifferences(pairs: readonly Pair[], endMs: number, ourEndMs: n
  * Makes a test of whether a simulated message may fall after the recording's end. The real cluster's periodic
  * allocation (batch) may be up to an interval later, and so may all its effects.
  */
-function makeIsLate(trace: TraceStore, scenario: Scenario, endMs: number): (entry: StrandItem) => boolean {
+function makeIsLate(trace: TraceStore, scenario: Scenario, endMs: number): (item: StrandItem) => boolean {
   const lastIntervalStartMs = endMs - scenario.master.allocationIntervalMs
-  return ({ item }) => {
-    if (item.at > endMs - TAIL_MS) return true
-    if (item.at <= lastIntervalStartMs) return false
-    const { root, at } = causeOf(trace, item.position, () => false) // Follows the causes to their root.
+  return ({ event }) => {
+    if (event.at > endMs - TAIL_MS) return true
+    if (event.at <= lastIntervalStartMs) return false
+    const { root, at } = rootCauseOf(trace, event.position)
     return root === BATCH_TIMER && at > lastIntervalStartMs
   }
 }
@@ -162,8 +163,8 @@ export function matchLogs(trace: TraceStore, { theirs, ours }: Sides, scenario: 
   const [recorded, simulated] = [strandsOf(theirs), strandsOf(ours)]
   const recordedKinds = new Set([...recorded.values()].flat().map(({ messageKind }) => messageKind))
   const shortened = isShortened(theirs.log.items)
-  const isCompared = ({ messageKind, item }: StrandItem): boolean =>
-    recordedKinds.has(messageKind) || (!shortened && !NOISE.has(item.name))
+  const isCompared = ({ messageKind, event }: StrandItem): boolean =>
+    recordedKinds.has(messageKind) || (!shortened && !NOISE.has(event.name))
   const strands = [...new Set([...recorded.keys(), ...simulated.keys()])].map((strand) => {
     const ourItems = (simulated.get(strand) ?? []).filter(isCompared)
     return { ourItems, ...compareStrand(recorded.get(strand) ?? [], ourItems) }
@@ -176,18 +177,7 @@ export function matchLogs(trace: TraceStore, { theirs, ours }: Sides, scenario: 
   )
   return {
     pairs,
-    breaks: matchedBreaks(theirs, ours),
+    brokenLinks: pairBrokenLinks(theirs, ours),
     differences: [...differences, ...receptionDifferences(pairs, theirs.log.endMs, ours.log.endMs)],
   }
-}
-
-function matchedBreaks(theirs: ComparedLog, ours: ComparedLog): Matching['breaks'] {
-  const simulated = brokenLinksByEnds(ours)
-  return [...brokenLinksByEnds(theirs)].flatMap(([ends, list]) => {
-    const ourItems = simulated.get(ends) ?? []
-    return list.flatMap((item, index): readonly (readonly [LoggedEvent, LoggedEvent])[] => {
-      const counterpart = ourItems[index]
-      return counterpart ? [[item, counterpart]] : []
-    })
-  })
 }

@@ -6,30 +6,33 @@
  */
 import { pushTo } from '#base/collections.ts'
 import { compareText } from '#base/naturalOrder.ts'
-import { agentEndpoint, executorKey, type Components, type ComparedLog } from './names.ts'
+import { agentEndpoint, executorKey, taskKey } from './nameIndex.ts'
+import type { ComparedLog } from './names.ts'
 import { isOffers, type Actor, type LoggedEvent, type LoggedOffer } from './eventLog.ts'
 
 /** A logged message, or one offer of a message with several. */
 export interface StrandItem {
-  readonly item: LoggedEvent
+  readonly event: LoggedEvent
   readonly offer: LoggedOffer | null
+  readonly topic: string
+  /** `SENDER → RECEIVER about TOPIC`. */
   readonly strand: string
-  /** Equal in both logs for corresponding items. */
-  readonly key: string
+  /** The compared content of the message, such as `StatusUpdateMessage TASK_RUNNING`. */
+  readonly signature: string
   /** Kind of message, used to detect which kinds a shortened recording contains. */
   readonly messageKind: string
 }
 
-/** Number of a framework's process, if both logs have several. */
-function instanceSuffix({ components, names }: ComparedLog, { role, id }: Actor, framework: string | null): string {
-  if (role !== 'framework' || !names.distinguishesInstances || framework === null) return ''
-  const index = components.instances.get(framework)?.indexOf(id) ?? 0
-  return index > 0 ? `(${index + 1})` : ''
+/** `(2)` for a scheduler that took over, if both logs tell it from its predecessor. */
+function schedulerSuffix({ index, names }: ComparedLog, { role, id }: Actor, framework: string | null): string {
+  if (role !== 'framework' || !names.distinguishesSchedulers || framework === null) return ''
+  const position = index.schedulersByFramework.get(framework)?.indexOf(id) ?? 0
+  return position > 0 ? `(${position + 1})` : ''
 }
 
-function route(side: ComparedLog, item: LoggedEvent): string {
-  const { from, to, framework } = item
-  const end = (actor: Actor): string => `${actor.role}${instanceSuffix(side, actor, framework)}`
+function route(side: ComparedLog, event: LoggedEvent): string {
+  const { from, to, framework } = event
+  const end = (actor: Actor): string => `${actor.role}${schedulerSuffix(side, actor, framework)}`
   return `${end(from)} → ${end(to)}`
 }
 
@@ -39,14 +42,15 @@ function taskTopic({ names }: ComparedLog, framework: string | null, task: strin
 }
 
 /** A command executor has its task's topic; others are numbered from 1 within their framework (0: unknown). */
-function executorTopic(side: ComparedLog, item: LoggedEvent): string | null {
-  const key = executorKey(item)
+function executorTopic(side: ComparedLog, event: LoggedEvent): string | null {
+  const key = executorKey(event)
   if (key === null) return null
-  const owner = item.framework ?? side.components.executorFrameworks.get(key) ?? null
-  const id = item.executor ?? ''
-  if (owner !== null && side.components.tasks.get(owner)?.includes(id)) return taskTopic(side, owner, id)
-  const index = owner === null ? -1 : (side.components.executors.get(owner)?.indexOf(key) ?? -1)
-  return `executor ${owner === null ? '' : side.names.framework(owner)}/${index + 1}`
+  const framework = event.framework ?? side.index.frameworkByExecutorKey.get(key) ?? null
+  const id = event.executor ?? ''
+  if (framework !== null && side.index.tasksByFramework.get(framework)?.includes(id))
+    return taskTopic(side, framework, id)
+  const position = framework === null ? -1 : (side.index.executorsByFramework.get(framework)?.indexOf(key) ?? -1)
+  return `executor ${framework === null ? '' : side.names.framework(framework)}/${position + 1}`
 }
 
 function agentTopic({ names }: ComparedLog, { from, to }: LoggedEvent): string | null {
@@ -56,27 +60,27 @@ function agentTopic({ names }: ComparedLog, { from, to }: LoggedEvent): string |
   return `${observed ? 'ping' : 'agent'} ${names.agent(agent.id)}`
 }
 
-function topicOf(side: ComparedLog, item: LoggedEvent): string {
-  const { framework, task } = item
+function topicOf(side: ComparedLog, event: LoggedEvent): string {
+  const { framework, task } = event
   if (task !== null) return taskTopic(side, framework, task)
-  const executor = executorTopic(side, item)
+  const executor = executorTopic(side, event)
   if (executor !== null) return executor
-  const agent = agentTopic(side, item)
+  const agent = agentTopic(side, event)
   if (framework === null) return agent ?? 'cluster'
-  const frameworkTopic = `${item.name === 'HEARTBEAT' ? 'heartbeats of ' : ''}framework ${side.names.framework(framework)}`
+  const frameworkTopic = `${event.name === 'HEARTBEAT' ? 'heartbeats of ' : ''}framework ${side.names.framework(framework)}`
   return agent === null ? frameworkTopic : `${frameworkTopic} on ${agent}`
 }
 
 /** `on AGENT` if a message about a task involves another agent than the one that launched the task; else empty. */
-function unexpectedAgentText(side: ComparedLog, item: LoggedEvent): string {
-  const agent = agentEndpoint(item)
-  const id = item.task ?? item.executor
+function unexpectedAgentText(side: ComparedLog, event: LoggedEvent): string {
+  const agent = agentEndpoint(event)
+  const id = event.task ?? event.executor
   if (agent === null || id === null) return ''
-  const launchAgent = side.components.taskAgents.get(`${item.framework ?? ''}/${id}`)
+  const launchAgent = side.index.agentByTaskKey.get(taskKey(event.framework, id))
   return launchAgent === undefined || launchAgent === agent ? '' : `on ${side.names.agent(agent)}`
 }
 
-const NAMED_RESOURCES: ReadonlySet<string> = new Set(['RegisterSlaveMessage', 'RunTaskMessage'])
+const MESSAGES_WITH_RESOURCES: ReadonlySet<string> = new Set(['RegisterSlaveMessage', 'RunTaskMessage'])
 
 function launchText(side: ComparedLog, { framework, launches }: LoggedEvent): string {
   const texts = launches.map(({ task, resources }) => {
@@ -86,8 +90,8 @@ function launchText(side: ComparedLog, { framework, launches }: LoggedEvent): st
   return texts.sort().join(', ')
 }
 
-function keyOf(side: ComparedLog, item: LoggedEvent): string {
-  const { name, state, reason, source, acknowledges, refuseMs, resources, detail } = item
+function signatureOf(side: ComparedLog, event: LoggedEvent): string {
+  const { name, state, reason, source, acknowledges, refuseMs, resources, detail } = event
   const parts = [
     name,
     state,
@@ -95,31 +99,31 @@ function keyOf(side: ComparedLog, item: LoggedEvent): string {
     source,
     acknowledges === null ? null : `of ${acknowledges}`,
     refuseMs === null ? null : `refuse ${refuseMs} ms`,
-    NAMED_RESOURCES.has(name) ? resources : null,
-    launchText(side, item),
-    name === 'LostSlaveMessage' && item.agent !== null ? side.names.agent(item.agent) : null,
+    MESSAGES_WITH_RESOURCES.has(name) ? resources : null,
+    launchText(side, event),
+    name === 'LostSlaveMessage' && event.agent !== null ? side.names.agent(event.agent) : null,
     detail,
-    unexpectedAgentText(side, item),
+    unexpectedAgentText(side, event),
   ]
   return parts.filter((part) => part !== null && part !== '').join(' ')
 }
 
-function strandItemsOf(side: ComparedLog, item: LoggedEvent): readonly StrandItem[] {
-  const strand = `${route(side, item)} about ${topicOf(side, item)}`
-  const { name, from, to, state, acknowledges } = item
+function strandItemsOf(side: ComparedLog, event: LoggedEvent): readonly StrandItem[] {
+  const topic = topicOf(side, event)
+  const strand = `${route(side, event)} about ${topic}`
+  const { name, from, to, state, acknowledges } = event
   const messageKind = [name, from.role, to.role, state ?? '', acknowledges ?? ''].join('|')
-  const key = keyOf(side, item)
-  if (isOffers(item))
-    return item.offers.map((offer) => ({
-      item,
+  const signature = signatureOf(side, event)
+  const whole = { event, offer: null, topic, strand, signature, messageKind }
+  if (isOffers(event))
+    return event.offers.map((offer) => ({
+      ...whole,
       offer,
-      strand,
-      key: `${key} ${offer.role} ${offer.resources}`,
-      messageKind,
+      signature: `${signature} ${offer.role} ${offer.resources}`,
     }))
   // A DECLINE of several offers counts as one DECLINE for each.
-  const copies = name === 'DECLINE' ? Math.max(1, item.offerIds.length) : 1
-  return Array.from({ length: copies }, () => ({ item, offer: null, strand, key, messageKind }))
+  const copies = name === 'DECLINE' ? Math.max(1, event.offerIds.length) : 1
+  return Array.from({ length: copies }, () => ({ ...whole }))
 }
 
 /**
@@ -130,56 +134,26 @@ const BURST_MS = 150
 const SHUFFLED: ReadonlySet<string> = new Set(['ResourceOffersMessage', 'OFFERS', 'ACCEPT', 'DECLINE'])
 
 function inBurst(before: StrandItem | undefined, next: StrandItem): boolean {
-  if (!before || !SHUFFLED.has(before.item.name) || !SHUFFLED.has(next.item.name)) return false
-  return next.item.at - before.item.at <= BURST_MS
+  if (!before || !SHUFFLED.has(before.event.name) || !SHUFFLED.has(next.event.name)) return false
+  return next.event.at - before.event.at <= BURST_MS
 }
 
 function withSortedBursts(list: readonly StrandItem[]): readonly StrandItem[] {
   const bursts: StrandItem[][] = []
-  for (const entry of list) {
+  for (const item of list) {
     const burst = bursts.at(-1)
-    if (burst && inBurst(burst.at(-1), entry)) burst.push(entry)
-    else bursts.push([entry])
+    if (burst && inBurst(burst.at(-1), item)) burst.push(item)
+    else bursts.push([item])
   }
-  return bursts.flatMap((burst) => burst.sort((a, b) => compareText(a.key, b.key)))
+  return bursts.flatMap((burst) => burst.sort((a, b) => compareText(a.signature, b.signature)))
 }
 
 /** Messages of an event log by strand, each sorted by time of sending. */
 export function strandsOf(side: ComparedLog): ReadonlyMap<string, readonly StrandItem[]> {
   const strands = new Map<string, StrandItem[]>()
-  for (const item of side.log.items) {
-    if (item.kind !== 'message') continue
-    for (const entry of strandItemsOf(side, item)) pushTo(strands, entry.strand, entry)
+  for (const event of side.log.items) {
+    if (event.kind !== 'message') continue
+    for (const item of strandItemsOf(side, event)) pushTo(strands, item.strand, item)
   }
   return new Map([...strands].map(([strand, list]) => [strand, withSortedBursts(list)]))
-}
-
-/** Broken links by their two ends. */
-export function brokenLinksByEnds(side: ComparedLog): ReadonlyMap<string, readonly LoggedEvent[]> {
-  const { components, names } = side
-  const linksByEnds = new Map<string, LoggedEvent[]>()
-  const idOf = ({ role, id }: Actor, other: Actor): string => {
-    if (role === 'agent') return names.agent(id)
-    if (role === 'framework') return names.framework(frameworkOf(components, id))
-    const executor = executorNamed(side, id, other)
-    return role === 'executor' ? executor : role
-  }
-  for (const item of side.log.items) {
-    if (item.kind !== 'broken') continue
-    const ends = `${idOf(item.from, item.to)} → ${idOf(item.to, item.from)}`
-    pushTo(linksByEnds, ends, item)
-  }
-  return linksByEnds
-}
-
-function frameworkOf({ instances }: Components, process: string): string {
-  return [...instances].find(([, list]) => list.includes(process))?.[0] ?? process
-}
-
-function executorNamed({ components, names }: ComparedLog, id: string, other: Actor): string {
-  const key = `${id}@${other.id}`
-  const owner = components.executorFrameworks.get(key)
-  if (owner === undefined) return `executor ${id}`
-  const isTask = components.tasks.get(owner)?.includes(id) ?? false
-  return isTask ? `executor ${names.task(owner, id)}` : `executor ${names.framework(owner)}`
 }

@@ -14,7 +14,7 @@ import {
   subtractResources,
   withRole,
 } from '../../resources.ts'
-import { RUNNING_STATES } from '../../scenario/agent.ts'
+import { INITIAL_TASK_STATES } from '../../scenario/agent.ts'
 import type {
   Action,
   AgentDocument,
@@ -142,7 +142,7 @@ function isTaskId(id: string): boolean {
 }
 
 function assignTask(owner: FrameworkSlot, task: DumpedTask, slot: AgentSlot, notes: Notes): void {
-  const state = RUNNING_STATES.find((one) => one === task.state)
+  const state = INITIAL_TASK_STATES.find((one) => one === task.state)
   const role = task.role || owner.role
   if (state === undefined || !isTaskId(task.id)) return notes.add('taskUnreadable', task.id)
   // A task that has ended and waits for its acknowledgement uses no resources.

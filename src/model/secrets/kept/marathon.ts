@@ -1,4 +1,13 @@
-/** Redaction allowlist for apps, pods and groups: strings without a rule (`../rules.ts`) become placeholders. */
+/**
+ * Says which strings of an app, pod or group stay when a scenario is shared. All others become `redacted-N`.
+ *
+ * The rules mirror the document. `[rule]` applies to each item of a list, and the key `'*'` to all other keys. A function
+ * picks a rule by the value, its `key`, or the object that holds it (`holder`). `keepIf(test, otherwise)` and
+ * `oneOf(…)` keep only the expected values.
+ *
+ * Marathon must accept or reject the redacted document just as it did the original. `preserveInvalidity` and
+ * `preserveTooLong` therefore give an invalid string an invalid placeholder.
+ */
 import { isPlainObject } from '#base/json.ts'
 import { isExecutorText, isName } from '../../marathon/ids.ts'
 import { isTimeText } from '../../marathon/read.ts'
@@ -27,6 +36,7 @@ import {
   redactAs,
   type Rule,
   TextRule,
+  untyped,
   URI,
   preserveInvalidity,
   variableValueRule,
@@ -35,12 +45,14 @@ import {
 const MAX_PATH = 1024
 const PATH = preserveTooLong(MAX_PATH, REDACT)
 const ADDRESS = preserveTooLong(MAX_PATH, URI)
+const REDACTED_NAME = preserveInvalidity(isName, REDACT)
 /** A name by which one part of a document refers to another, such as that of a port. */
-const SHORT_NAME = keepIf(isName, preserveInvalidity(isName, REDACT))
+const SHORT_NAME = keepIf(isName, REDACTED_NAME)
 const PROTOCOL = oneOf('tcp', 'udp', 'udp,tcp')
 const SCHEME = oneOf('HTTP', 'HTTPS')
 const KILL_SELECTION = oneOf('YOUNGEST_FIRST', 'OLDEST_FIRST')
 const UNREACHABLE = oneOf('disabled')
+/** Each constraint is a list, such as `["hostname", "UNIQUE"]`. */
 const CONSTRAINTS = [[KEEP]] as const
 const LIMITS = { cpus: oneOf('unlimited'), mem: oneOf('unlimited') }
 
@@ -66,22 +78,20 @@ const PERSISTENT: Allowlist<Marathon.PersistentVolume> = {
   constraints: CONSTRAINTS,
 }
 
-/** Keeps a known CSI access mode. Of others, keeps only `MULTI_NODE_` and `_READER_ONLY`, which validation reads. */
-const ACCESS_MODE = keepIf(
-  (mode) => /^(?:SINGLE|MULTI)_NODE_(?:READER_ONLY|(?:SINGLE_|MULTI_)?WRITER)$/.test(mode),
-  new TextRule('other', (mode, placeholders) =>
-    mode.replace(
-      /^(MULTI_NODE_)?(.*?)(?=(?:_READER_ONLY)?$)/s,
-      (_, start = '', rest) => start + placeholders.whole(rest),
-    ),
-  ),
-)
+const isCsiAccessMode = (mode: string) => /^(?:SINGLE|MULTI)_NODE_(?:READER_ONLY|(?:SINGLE_|MULTI_)?WRITER)$/.test(mode)
+
+/** Keeps only the prefix and the suffix that validation reads. The replacement is reported in the category `other`. */
+const UNKNOWN_ACCESS_MODE = new TextRule('other', (mode, placeholders) => {
+  const [, prefix = '', middle = '', suffix = ''] = /^(MULTI_NODE_)?(.*?)(_READER_ONLY)?$/s.exec(mode) ?? []
+  return prefix + placeholders.whole(middle) + suffix
+})
+const ACCESS_MODE = keepIf(isCsiAccessMode, UNKNOWN_ACCESS_MODE)
 
 /** The options of both providers of external volumes. */
 const VOLUME_OPTIONS: Rule = {
   'dvdi/driver': SHORT_NAME,
-  'dvdi/volumetype': preserveInvalidity(isName, REDACT),
-  'dvdi/newfstype': preserveInvalidity(isName, REDACT),
+  'dvdi/volumetype': REDACTED_NAME,
+  'dvdi/newfstype': REDACTED_NAME,
   'dvdi/iops': NUMBER,
   'dvdi/overwritefs': BOOLEAN,
   capability: { accessType: oneOf('mount', 'block'), accessMode: ACCESS_MODE, mountFlags: [CREDENTIAL] },
@@ -109,7 +119,7 @@ const CONTAINER: CompleteAllowlist<Marathon.RawContainer> = {
     portMappings: [PORT],
   },
   portMappings: [PORT],
-  volumes: [() => VOLUME],
+  volumes: [untyped(VOLUME)],
   linuxInfo: LINUX,
 }
 
@@ -211,6 +221,7 @@ const POD_MEMBERS = {
 
 export const POD: Rule = { ...POD_MEMBERS, ...EVIDENCE, version: VERSION, scaling: { kind: oneOf('fixed') } }
 
+/** A function, because `GROUP` refers to itself. */
 const subgroup: RuleSelector = () => GROUP
 export const GROUP: Rule = {
   id: APP_ID,

@@ -1,8 +1,15 @@
-/** Redaction allowlist (`../rules.ts`) for a scenario: plain keys by their type, embedded documents by their path. */
+/**
+ * Says which strings of a scenario stay when it is shared. All others become `redacted-N`. Most are decided by their kind
+ * in the scenario's schema; the allowlists here add exceptions, and the rules for embedded documents such as apps.
+ *
+ * The rules mirror the document. `[rule]` applies to each item of a list, and the key `'*'` to all other keys. A function
+ * picks a rule by the value, its `key`, or the object that holds it (`holder`).
+ */
 import type { ActionKeys, ActionName } from '../../actions/actions.ts'
 import type { Noun } from '../../errors/coded.ts'
 import { parseLabels, labelsText } from '../../resources.ts'
 import type { AgentDocument, FrameworkDocument } from '../../scenario/document.ts'
+import type { SpecOfKind } from '../../scenario/shape.ts'
 import { SCENARIO } from '../../scenario/table.ts'
 import {
   type RuleSelector,
@@ -14,6 +21,7 @@ import {
   type Rule,
   taskNameRule,
   TextRule,
+  untyped,
   URI,
 } from '../rules.ts'
 import { BCS_PROCESS } from './bcs.ts'
@@ -21,8 +29,8 @@ import { CALL } from './calls.ts'
 import { APP, requestBodyRule, GROUP, POD, QUERY } from './marathon.ts'
 import { rulesFromSchema } from './shapes.ts'
 
-/** Texts that name a part of the cluster or decide where a task runs. */
-const NAMES: ReadonlySet<Noun> = new Set<Noun>([
+/** Texts that name a part of the cluster or decide where a task runs, by the noun (`what`) that the schema has for them. */
+const KEPT_TEXT_KINDS: ReadonlySet<Noun> = new Set<Noun>([
   'title',
   'id',
   'agentId',
@@ -66,25 +74,25 @@ const label: RuleSelector = (_, { key }) => labelValueRule(key)
 const RESERVATION = { labels: { '*': label } }
 const body: RuleSelector = (_, { holder }) => requestBodyRule(holder['path'])
 
-const FRAMEWORKS: { readonly [F in FrameworkDocument as F['kind']]: Allowlist<F> } = {
-  marathon: { name: KEEP, apps: [() => APP], pods: [() => POD] },
+const FRAMEWORK_BY_KIND: { readonly [F in FrameworkDocument as F['kind']]: Allowlist<F> } = {
+  marathon: { name: KEEP, apps: [untyped(APP)], pods: [untyped(POD)] },
   batch: { name: KEEP, tasks: TASKS, offerConstraints: KEEP },
   hoarder: { name: KEEP },
   bcs: { name: KEEP },
   external: { name: KEEP },
 }
 
-const ACTIONS: { readonly [A in ActionName]?: Allowlist<ActionKeys[A]> } = {
-  submitApp: { app: () => APP },
-  updateApp: { app: () => APP },
-  submitGroup: { group: () => GROUP },
+const ACTION_BY_NAME: { readonly [A in ActionName]?: Allowlist<ActionKeys[A]> } = {
+  submitApp: { app: untyped(APP) },
+  updateApp: { app: untyped(APP) },
+  submitGroup: { group: untyped(GROUP) },
   request: {
     path: URI,
     query: { '*': (_, { key }) => (Object.hasOwn(QUERY, key) ? QUERY[key] : undefined) ?? REDACT },
     body,
     list: [body],
   },
-  call: { call: () => CALL },
+  call: { call: untyped(CALL) },
   submitTasks: { tasks: TASKS },
   submitProcess: { process: BCS_PROCESS },
   teardown: { frameworkId: KEEP },
@@ -93,12 +101,13 @@ const ACTIONS: { readonly [A in ActionName]?: Allowlist<ActionKeys[A]> } = {
   unreserve: RESERVATION,
 }
 
-export const SCENARIO_RULES: Rule = rulesFromSchema(
-  SCENARIO,
-  { agents: [AGENT], frameworks: [FRAMEWORKS], actions: [ACTIONS] },
-  (spec) => {
-    // The default for strings not listed above. A `written` string has its own grammar, such as resources or a rate.
-    if (spec.kind === 'written') return spec.what === 'resources' ? RESOURCES : KEEP
-    return NAMES.has(spec.what) ? KEEP : REDACT
-  },
-)
+/** The rule for a string that no allowlist names. A `parsedText` has its own grammar, such as resources or a rate. */
+function defaultRule({ kind, what }: SpecOfKind<'text' | 'parsedText'>): TextRule {
+  if (kind === 'parsedText') return what === 'resources' ? RESOURCES : KEEP
+  return KEPT_TEXT_KINDS.has(what) ? KEEP : REDACT
+}
+
+/** Frameworks and actions have variants, and `rulesFromSchema` picks the allowlist by their `kind` or `do`. */
+const ALLOWLIST: Rule = { agents: [AGENT], frameworks: [FRAMEWORK_BY_KIND], actions: [ACTION_BY_NAME] }
+
+export const SCENARIO_RULES = rulesFromSchema(SCENARIO, ALLOWLIST, defaultRule)

@@ -7,7 +7,7 @@ import type { Spec, SpecOfKind } from '../../scenario/shape.ts'
 import { preserveTooLong, KEEP, oneOf, REDACT, type Rule, TextRule, preserveInvalidity } from '../rules.ts'
 
 /** Rule for a string that the allowlist does not name. */
-type DefaultRule = (spec: SpecOfKind<'text' | 'written'>) => TextRule
+type DefaultRule = (spec: SpecOfKind<'text' | 'parsedText'>) => TextRule
 
 function childRule(allowlist: Rule | undefined, key: string): Rule | undefined {
   return allowlist instanceof TextRule ? allowlist : (allowlist as Readonly<Record<string, Rule>> | undefined)?.[key]
@@ -30,10 +30,10 @@ export function rulesFromSchema(
       const rule = allowlist instanceof TextRule ? allowlist : defaultRule(spec)
       return preserveTooLong(
         spec.max,
-        rule === KEEP ? rule : preserveInvalidity((text) => spec.bad(text) === null, rule),
+        rule === KEEP ? rule : preserveInvalidity((text) => spec.validate(text) === null, rule),
       )
     }
-    case 'written': // a string with its own grammar, such as resources
+    case 'parsedText': // a string with its own grammar, such as resources
       return defaultRule(spec)
     case 'choice':
       return oneOf(...spec.of)
@@ -51,13 +51,13 @@ export function rulesFromSchema(
       const variants = mapValues(spec.of, (variant, name) => recurse(variant, childRule(allowlist, name)))
       return (value) => (isPlainObject(value) ? variants[String(value[spec.by])] : undefined) ?? REDACT
     }
-    case 'either': {
+    case 'textOr': {
       const [text, other] = [recurse(spec.text, allowlist), recurse(spec.other, allowlist)]
       return (value) => (typeof value === 'string' ? text : other)
     }
-    case 'document':
+    case 'anyObject':
       return allowlist ?? REDACT
-    case 'whole':
+    case 'integer':
     case 'number':
     case 'boolean':
     case 'span':

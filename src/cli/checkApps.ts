@@ -1,0 +1,127 @@
+/**
+ * `mesoscope app --check`: prints the errors and warnings of app definitions, each with its file and line.
+ * A file's `found` is the kind of document that it was recognised as. A YAML file's `text` is its conversion to JSON, and
+ * its `lineAt` maps an offset in that JSON to a line of the original.
+ */
+import { escapeControls } from '#base/controls.ts'
+import { parseOrUndefined } from '#base/json.ts'
+import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
+import { wordsFor } from '#content/locales/words.ts'
+import { warningText } from '#content/locales/warningText.ts'
+import type { ReadFile } from '#model/import/files.ts'
+import { type ValidatedApp, validateAppsText, type AppError } from '#model/import/validateApps.ts'
+import { type LocatedDefinition, listDefinitions } from '#model/import/members.ts'
+import { lineNumberAt, createOffsetFinder } from '#model/import/places.ts'
+import { releaseBugs } from '#model/marathon/releaseBugs.ts'
+import type { ClusterView } from '#model/marathon/answer.ts'
+import { pointerParts } from '#model/pointer.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import { appWarnings } from '#model/warnings/apps.ts'
+import {
+  prefixPaths,
+  definitionWarnings,
+  dependencyWarnings,
+  keyWarnings,
+  type KnownIds,
+  knownIds,
+} from '#model/warnings/definition.ts'
+import type { Warning } from '#model/warnings/warning.ts'
+import type { Args } from './args.ts'
+import { readNamedFiles, unreadFileError } from './namedFiles.ts'
+import { printNotes } from './scenarioFromFiles.ts'
+import { printNote } from './cliError.ts'
+import { print, type CliContext } from './io.ts'
+
+const { t: say, maybe: sayOrFallback } = wordsFor('en', IMPORT_TEXTS)
+
+/** Formats `file:line: path: message; advice`. */
+function errorLine(
+  { name: file, lineAt }: ReadFile,
+  { line: jsonLine, offset, path, words, advice }: AppError,
+): string {
+  const line = lineAt?.(offset) ?? jsonLine
+  const where = path === '' ? '' : `${path}: `
+  const hint = advice ? `; ${sayOrFallback(`advice.${advice.key}`, advice.params, advice.key)}` : ''
+  return `${file}:${line}: ${where}${words}${hint}`
+}
+
+/** The error for a file without Marathon documents. Of the `foreign` formats, only pods can be checked. */
+function formatErrors({ name, found }: ReadFile): readonly string[] {
+  if (found.kind === 'foreign' && !found.pods) return [`${name}:1: ${say(`foreign.${found.what}`)}`]
+  return found.kind === 'unknown' ? [`${name}:1: this is no app, group or list of apps`] : []
+}
+
+/** A service port warning points to the port's number after a "port" or "ports" key. Null for other warnings. */
+function servicePortOffset(text: string, { code, params }: Warning): number | null {
+  if (code !== 'servicePort') return null
+  return new RegExp(`"ports?"[^"]*?\\b${params['port']}\\b`).exec(text)?.index ?? null
+}
+
+/** Makes a function that prints a warning with its line. The warning's path is relative to `app`, if one is given. */
+function warningPrinter({ name, text, lineAt }: ReadFile): (warning: Warning, app?: ValidatedApp) => void {
+  const offsetOfPath = createOffsetFinder(text)
+  return (warning, app) => {
+    const pathInFile = (app?.definition.path ?? '') + warning.path
+    const offset = servicePortOffset(text, warning) ?? offsetOfPath(pointerParts(pathInFile) ?? [])
+    const line = lineAt?.(offset) ?? lineNumberAt(text, offset)
+    printNote(`${name}:${line}: warning: ${warning.path || (app?.id ?? '')}: ${warningText('en')(warning)}`)
+  }
+}
+
+/** A group's `pods` causes no warning: saved answers of Marathon have that key, and an import submits those pods. */
+function groupKeyWarnings({ kind, path, document }: LocatedDefinition): readonly Warning[] {
+  const { pods: _pods, ...otherKeys } = document
+  return kind === 'group' ? prefixPaths(path, keyWarnings(otherKeys, kind)) : []
+}
+
+/** Warns of values that Marathon accepts but that are probably mistakes: in each app, then in the file as a whole. */
+function printWarnings(file: ReadFile, apps: readonly ValidatedApp[], known: KnownIds): void {
+  const printWarning = warningPrinter(file)
+  for (const validated of apps) {
+    const { id, app, definition } = validated
+    for (const warning of keyWarnings(definition.document, definition.kind)) printWarning(warning, validated)
+    for (const warning of definitionWarnings(definition.document, app)) printWarning(warning, validated)
+    for (const bug of app ? releaseBugs(app) : []) printNote(`${file.name}: note: ${id}: ${say(`release.${bug}`)}`)
+  }
+  const definitions = definitionsIn(file)
+  for (const warning of definitions.flatMap(groupKeyWarnings)) printWarning(warning)
+  for (const warning of dependencyWarnings(definitions, known)) printWarning(warning)
+  for (const warning of scenarioAppWarnings(file)) printWarning(warning)
+}
+
+function scenarioAppWarnings({ found }: ReadFile): Iterable<Warning> {
+  if (found.kind !== 'scenario') return []
+  const scenario = parseScenario(found.value)
+  return scenario.ok ? appWarnings(found.value as unknown as ScenarioDocument, scenario.value) : []
+}
+
+function definitionsIn({ text, found }: ReadFile): readonly LocatedDefinition[] {
+  return found.kind === 'apps' || found.kind === 'group'
+    ? listDefinitions(parseOrUndefined(text.replace(/^\uFEFF/, '')))
+    : []
+}
+
+export async function checkApps(args: Args, cluster: ClusterView, context: CliContext): Promise<number> {
+  const input = await readNamedFiles(args.values, context)
+  const errors = input.unreadable.map(unreadFileError)
+  const known = knownIds(input.files.flatMap(definitionsIn))
+  let checked = 0
+  for (const file of input.files) {
+    const { name, text, found } = file
+    const { apps, problems: syntaxErrors } =
+      found.kind === 'unknown' ? { apps: [], problems: [] } : validateAppsText(text, cluster)
+    const problems = [...syntaxErrors, ...apps.flatMap((app) => app.problems)].sort((a, b) => a.line - b.line)
+    for (const line of new Set([...formatErrors(file), ...problems.map((one) => errorLine(file, one))]))
+      errors.push(line)
+    printWarnings(file, apps, known)
+    if (['scenario', 'cluster', 'run'].includes(found.kind))
+      printNote(`${name}: note: not checked for errors, since it is no app or group`)
+    checked += apps.length
+  }
+  printNotes(input)
+  if (checked === 0 && errors.length === 0 && input.files.every(({ found }) => found.kind !== 'scenario'))
+    printNote('note: no app was found, so nothing was checked')
+  for (const line of errors) await print(`${escapeControls(line)}\n`)
+  return errors.length === 0 ? 0 : 1
+}

@@ -1,0 +1,147 @@
+/**
+ * The result of the search for fixes: changes to a scenario with which a waiting app or framework (the subject) gets
+ * more instances. Each change is tried by simulating it. The keys are public: `mesoscope explain` prints them.
+ */
+import type { Next } from './next.ts'
+import type { PatchOperation } from './patch.ts'
+
+/** Names and amounts that are inserted into the label of a change. */
+export type FixFacts = Readonly<Record<string, string | number>>
+
+/** Kinds of fixes (`Fix.does`); `derive/text/fixText.ts` words their labels. */
+export const FIX_KINDS = [
+  'ask', // Request fewer resources.
+  'smallerVolume',
+  'anyPort',
+  'noPorts',
+  'dropConstraint',
+  'correctConstraint',
+  'anyRole', // Let the app accept resources of any role.
+  'takeRole', // Let the app accept resources of one role.
+  'joinRole', // Give the framework a role.
+  'gpuAgentsForApp', // Let the app run on agents with GPUs.
+  'gpuAgents', // The same for all apps.
+  'gpuSupport', // Enable GPUs in the framework.
+  'gpuOffers', // Offer agents with GPUs to every framework.
+  'regionSupport',
+  'allowRegion',
+  'raiseLimit', // Of a quota. For the kinds that end in `AndAdd`, see `FIX_WITH_ADDED_AGENT`.
+  'raiseAndAdd',
+  'lowerGuarantee',
+  'addAgent',
+  'addAgentLike', // An empty copy of an existing agent.
+  'addAgentWith', // With what a constraint asks for.
+  'addAgentWithPort',
+  'addAgentFor', // With resources for a role.
+  'addAgentNamed',
+  'oldFirst', // Let upgrades stop all old instances first.
+  'noBackoff',
+  'resetDelay',
+  'moreTokens', // Raise Marathon's `launch_tokens`.
+  'neverSuppress',
+  'revive',
+  'restartApp',
+  'shorterDecline', // Shorten the framework's own decline filters.
+  'offerTimeout', // Make the master rescind unanswered offers.
+  'longerOffers', // Raise that timeout.
+  'longerDeclines', // Lengthen the decline filters of idle frameworks.
+  'fasterScheduler',
+  'stopHolders', // Remove the frameworks that hold the resources.
+  'stopAndAdd',
+  'restartScheduler',
+  'restartMaster',
+  'restartAgent',
+  'restartDaemon',
+  'reactivateAgent',
+  'cancelMaintenance',
+  'endMaintenance',
+  'ignoreMaintenance',
+  'listAgent', // Add it to the master's whitelist.
+  'healLink',
+  'healAndRestart', // Repair a cut link, and restart the scheduler.
+  'healAndRestartAgent',
+  'dropOfferConstraints',
+  'smallerOffers', // Lower `min_allocatable_resources`.
+  'leaveOut', // Remove a key for which Marathon rejects the app.
+  'submitAgain',
+  'restartAndSubmit',
+  'restartAnew', // Restart the scheduler with an empty store.
+  'restartAnewAndSubmit',
+  'cancelUpgrade',
+  'longerGrace', // Of the health check.
+  'dropHealthChecks',
+  'dropReadiness',
+  'longerGraceAndAdd',
+  'dropHealthChecksAndAdd',
+  'dropReadinessAndAdd',
+  'shorterShutdown',
+  'replaceAtOnce', // Replace unreachable instances immediately.
+  'force', // Force a change that Marathon has rejected.
+  'moreMemory',
+  'moreMemoryAndAdd',
+  'longerRegistration', // Raise `executor_registration_timeout`.
+  'longerLaunch', // Raise `task_launch_timeout`.
+  'repairAgent', // End the fault that makes launches fail on one agent.
+  'repairLaunches', // The same on all agents.
+  'avoidAgent', // Deactivate it.
+  'unreserve',
+  'removeAbandoned', // Tear down a framework that has no scheduler.
+  'rootVolume', // Put the volume on the root disk.
+  'addAgentWithDisk',
+] as const
+export type FixKind = (typeof FIX_KINDS)[number]
+
+/** Maps a kind of fix to the combined kind that does the same and also adds an agent. */
+export const FIX_WITH_ADDED_AGENT: Readonly<Partial<Record<FixKind, FixKind>>> = {
+  raiseLimit: 'raiseAndAdd',
+  stopHolders: 'stopAndAdd',
+  longerGrace: 'longerGraceAndAdd',
+  dropHealthChecks: 'dropHealthChecksAndAdd',
+  dropReadiness: 'dropReadinessAndAdd',
+  moreMemory: 'moreMemoryAndAdd',
+}
+
+interface FixPart {
+  readonly does: FixKind
+  readonly facts: FixFacts
+}
+
+/** The values from which the label of a fix is worded. */
+export interface FixLabel extends FixPart {
+  /** The further parts of a change that has several. */
+  readonly also?: readonly FixPart[] | undefined
+}
+
+export interface Fix extends FixLabel {
+  readonly change: readonly PatchOperation[]
+  /** Virtual time at which additional instances start. */
+  readonly launchesAtMs: number
+  /** Virtual time from which the change acts; 0 for a change of the cluster's definition. */
+  readonly fromMs: number
+  /** Ids of the apps that have fewer instances because of it. */
+  readonly displaces: readonly string[]
+  /** Ids of the batch frameworks that run fewer tasks because of it. */
+  readonly displacesTasksOf: readonly string[]
+}
+
+export interface Remedies {
+  /**
+   * What happens next without any change. Null if the subject does not wait, or nothing happens within an hour; absent
+   * if the search ran out of its budget of simulated events first.
+   */
+  readonly next?: Next | null
+  readonly fixes: readonly Fix[]
+  /**
+   * Virtual time at which additional instances start without any change, or null if none start within the simulated
+   * time.
+   */
+  readonly launchesAnywayAtMs: number | null
+  /** Number of changes that were tried. */
+  readonly changesTried: number
+  /** Mesos' message if no change helps because the app fails after each launch that a change brings about. */
+  readonly failsAnyway?: string
+  /** Number of changes that were not tried, or not to the end, because the budget of work was spent; absent if none. */
+  readonly changesSkipped?: number
+  /** Number of changes that the search may try; only in an answer that is not complete yet. */
+  readonly changesPlanned?: number
+}
