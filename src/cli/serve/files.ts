@@ -4,6 +4,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
+import { hashText } from '#base/rng.ts'
 
 const TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
@@ -55,11 +56,13 @@ function withHeadElement(bytes: Buffer, headTag: string): Buffer {
  */
 export function serveFiles(folder: string, headTag = ''): RequestHandler {
   const cache = new Map<string, CachedFile>()
+  // After a restart with another tag, a browser must not keep its copy of the page.
+  const tagHash = hashText(headTag).toString(36)
 
   async function loadFile(file: string): Promise<CachedFile | null> {
     const found = await disk.stat(file).catch(() => null)
     if (!found?.isFile()) return null
-    const etag = `"${found.size.toString(36)}-${Math.trunc(found.mtimeMs).toString(36)}"`
+    const etag = `"${found.size.toString(36)}-${Math.trunc(found.mtimeMs).toString(36)}-${tagHash}"`
     const old = cache.get(file)
     if (old?.etag === etag) return old
     const isIndex = path.relative(folder, file) === 'index.html'
