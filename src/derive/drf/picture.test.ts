@@ -81,3 +81,13 @@ describe('the settings of a framework', () => {
     expect(changed(['guarantee', 3], ['limit', 1])).toMatchObject({ guarantee: 1, limit: 1 })
   })
 })
+
+it('shows a quota although that of another role was refused at the same time', () => {
+  const frameworks = [{ id: 'f', kind: 'batch', role: 'a' }]
+  const quota = (role, guarantees) => ({ atMs: 3000, do: 'setQuota', role, guarantees, limits: '' })
+  const actions = [quota('b', 'cpus:999'), quota('a', 'cpus:1')]
+  const scenario = scenarioOf({ version: 1, agents: [{ id: 'n' }], frameworks, actions, untilMs: 4000 })
+  const { trace } = simulate(scenario)
+  const moment = { trace, scenario, ordinal: trace.count - 1, at: 4000 }
+  expect(frameworkSettingsAt(moment, scenario.frameworks[0]).guarantee).toBe(1)
+})

@@ -33,7 +33,9 @@ interface RoleState {
 function roleAt(moment: TraceMoment, role: string): RoleState {
   const { roles, actions } = moment.scenario
   const { weight = 1, quota = null } = (Object.hasOwn(roles, role) ? roles[role] : undefined) ?? {}
-  const refused = historyOf(moment).actions.filter(({ action }) => action.impossible !== undefined)
+  const refused = historyOf(moment).actions.filter(
+    ({ action }) => action.impossible !== undefined && 'role' in action && action.role === role,
+  )
   let state = {
     weight,
     guarantees: formatResources(quota?.guarantees ?? []),
