@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { markdownTable, visibleRowWindow, scrollOffsetForRow } from './transcript.ts'
+import { simulate } from '#sim/simulate.ts'
+import { SCENARIO } from '../trace.fixture.ts'
+import { DEFAULT_VIEW } from '../view.ts'
+import { transcriptOf, markdownTable, visibleRowWindow, scrollOffsetForRow } from './transcript.ts'
 
 describe('the visible rows', () => {
   it('are exact to the pixel while the table is short', () => {
@@ -27,4 +30,14 @@ describe('a table in Markdown', () => {
   it('escapes bars and line ends in cells', () => {
     expect(markdownTable(['a', 'b'], [['x|y', 'two\nlines']])).toBe('| a | b |\n| --- | --- |\n| x\\|y | two lines |\n')
   })
+})
+
+it('has no messages to a hidden lane', () => {
+  const { trace } = simulate({ ...SCENARIO, untilMs: 3000 })
+  const receivers = (hidden) => {
+    const { length, ordinals } = transcriptOf(trace, SCENARIO, { ...DEFAULT_VIEW, hidden })
+    return Array.from({ length }, (_, row) => trace.toAt(ordinals.at(row)))
+  }
+  expect(receivers([])).toContain('master')
+  expect(receivers(['master'])).not.toContain('master')
 })

@@ -46,6 +46,7 @@ export class Transcript {
     return (
       from !== to &&
       !view.hidden.includes(from) &&
+      !view.hidden.includes(to) &&
       (type === RECORD.sent ? run.messageTypeOf(i).depth : 2) <= view.depth // `exited` records show from depth 2.
     )
   }
