@@ -33,9 +33,9 @@ export class Mailbox {
     const type = piece.type[i]
     if (type !== RECORD.sent && type !== RECORD.delivered && type !== RECORD.lost) return
     const listeners = this.listeners.get(piece.toAt(i))
-    if (!listeners || listeners.size === 0) return
+    if (!listeners) return
     if (type === RECORD.sent) {
-      this.bodies.set(piece.first + i, piece.bodyText(i))
+      if (listeners.size > 0) this.bodies.set(piece.first + i, piece.bodyText(i))
       return
     }
     const sent = piece.link[i] as number

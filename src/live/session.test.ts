@@ -75,3 +75,20 @@ describe('a session', () => {
     expect(lost).toMatchObject({ value: null })
   })
 })
+
+it('is not full after a batch that no session could hold', () => {
+  const live = session()
+  const request = { do: 'submitApp', framework: 'marathon', app: { id: '/web', cmd: 'x'.repeat(50_000) } }
+  expect([live.checkBatch(Array(41).fill(request)).why, live.isFull]).toEqual(['full', false])
+})
+
+it('forgets a message whose listener leaves while it is in flight', () => {
+  const live = session()
+  live.advance(3000)
+  const stop = live.listen('marathon', () => undefined)
+  live.perform({ do: 'restartApp', framework: 'marathon', app: '/web' })
+  expect(live.mail.bodies.size).toBe(1)
+  stop()
+  live.advance(4000)
+  expect(live.mail.bodies.size).toBe(0)
+})

@@ -174,8 +174,8 @@ export class Session extends LiveRun {
   /** Refuses entries that do not fit, and then marks the session as full. */
   private enforceSizeLimit(entries: readonly LogEntry[]): Refusal | null {
     if (!this.isOver && this.sessionDocument.fits(entries)) return null
-    // An action that is too large even for an empty session does not mark this session as full.
-    if (entries.every((entry) => entryLength(entry) <= MAX_GROWTH)) this.hitSizeLimit = true
+    // A request that is too large even for an empty session does not mark this session as full.
+    if (entries.reduce((sum, entry) => sum + entryLength(entry), 0) <= MAX_GROWTH) this.hitSizeLimit = true
     return { why: 'full', message: SESSION_FULL_MESSAGE }
   }
 
