@@ -122,5 +122,7 @@ describe('a Process document', () => {
     const document = structuredClone(FULL)
     document.spec.template.spec.processes[0]!.ports[1]!.name = 'http'
     expect(issues(document)).toEqual(['/spec/template/spec/processes/0/ports/1/name: the port "http" is named twice'])
+    const short = { ...document, spec: document.spec.template.spec.processes[0] }
+    expect(issues(short)).toEqual(['/spec/ports/1/name: the port "http" is named twice'])
   })
 })

@@ -87,14 +87,16 @@ function specOf(shared: SharedFields, instance: number, processes: readonly Proc
   }
 }
 
-function duplicatePortIssues(spec: ProcessSpec): Issues {
-  return spec.processes.flatMap(({ ports }, processIndex) => {
+/** Refuses a process with two ports of the same name. `pathOf` gives the path of a process in the document. */
+function checkPortNames(spec: ProcessSpec, pathOf: (index: number) => string): Result<ProcessSpec, Issues> {
+  const issues = spec.processes.flatMap(({ ports }, processIndex) => {
     const names = ports.map(({ name }) => name)
     const duplicateIndex = names.findIndex((name, i) => names.indexOf(name) < i)
     if (duplicateIndex < 0) return []
-    const path = `/spec/template/spec/processes/${processIndex}/ports/${duplicateIndex}/name`
+    const path = `${pathOf(processIndex)}/ports/${duplicateIndex}/name`
     return [issueAt(path, coded('duplicatePort', { name: names[duplicateIndex] ?? '' }))]
   })
+  return issues.length > 0 ? err(issues) : ok(spec)
 }
 
 /** Parses the user's document. Returns the spec with defaults, or all errors with their paths. */
@@ -108,11 +110,10 @@ export function parseProcess(input: unknown): Result<ProcessSpec, readonly Parse
     const short = read<ShortRead>(SHORT_DOCUMENT, input, '', issues)
     if (issues.length > 0) return err(issues)
     const { instance, restartPolicy = short.restartPolicy, constraint = short.constraint, ...process } = short.spec
-    return ok(specOf({ ...short, restartPolicy, constraint }, instance, [process]))
+    return checkPortNames(specOf({ ...short, restartPolicy, constraint }, instance, [process]), () => '/spec')
   }
   const long = read<DocumentRead>(DOCUMENT, input, '', issues)
   if (issues.length > 0) return err(issues)
   const fullSpec = specOf(long, long.spec.instance, long.spec.template.spec.processes)
-  const portIssues = duplicatePortIssues(fullSpec)
-  return portIssues.length > 0 ? err(portIssues) : ok(fullSpec)
+  return checkPortNames(fullSpec, (index) => `/spec/template/spec/processes/${index}`)
 }
