@@ -95,7 +95,7 @@ export function adviceFor(path: string, error: string, value: unknown): Advice |
   if (missing !== undefined) return advice('missing', { name: missing })
   if (error === 'error.path.missing') return advice('missing', { name: path.split('/').at(-1) ?? '' })
   const phraseKey = BY_PHRASE.find(([part]) => error.includes(part))?.[1]
-  if (phraseKey !== undefined && isPlainObject(value) && 'cmd' in value && 'args' in value) return advice('oneCommand')
+  if (phraseKey === 'command' && isPlainObject(value) && 'cmd' in value && 'args' in value) return advice('oneCommand')
   if (phraseKey !== undefined) return advice(phraseKey)
   if (path.endsWith('/timeoutSeconds') && error.startsWith('got ')) return advice('checkTimeout')
   const isUnquoted = typeof value === 'number' || typeof value === 'boolean'

@@ -1,7 +1,6 @@
 /**
  * Finds deviations from JSON that people commonly write: comments, commas before a closing bracket, template
- * placeholders. One pass over the text. Removed parts are replaced by blanks, so that all offsets and lines stay
- * valid.
+ * placeholders. One pass over the text.
  */
 import { parseOrUndefined } from '#base/json.ts'
 
@@ -65,11 +64,16 @@ function blankOut(text: string, ranges: readonly { readonly from: number; readon
   return out + text.slice(at)
 }
 
-/** Text without comments and without commas before a closing bracket. */
-export function repairJson(text: string): string {
+/** Replaces comments and commas before a closing bracket by blanks, so that all offsets stay valid. */
+export function blankOutDeviations(text: string): string {
   const { commas, comments } = findJsonDeviations(text)
-  const plain = blankOut(text, [...comments, ...commas.map((from) => ({ from, to: from + 1 }))])
-  return plain.replace(/[^\S\n]+$/gm, '')
+  return blankOut(text, [...comments, ...commas.map((from) => ({ from, to: from + 1 }))])
+}
+
+/** The same without trailing blanks, for the user to edit further. */
+export function repairJson(text: string): string {
+  const lines = blankOutDeviations(text).split('\n')
+  return lines.map((line) => line.trimEnd()).join('\n')
 }
 
 /** Unique names of the placeholders, in the order of the text. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { EMPTY_CLUSTER } from '../marathon/answer.ts'
+import { adviceFor } from './advice.ts'
 import { DCOS_FLAGS, DCOS_ROLE } from './dcos.ts'
 import { validateAppsText, settingsToAccept } from './validateApps.ts'
 
@@ -62,4 +63,16 @@ describe('a refusal that depends only on settings', () => {
     const dcos = { ...EMPTY_CLUSTER, defaultRole: DCOS_ROLE, features }
     for (const app of [edge, gpu]) expect(validateAppsText(JSON.stringify(app), dcos).apps[0]?.problems).toEqual([])
   })
+})
+
+it('gives no advice that belongs to another error', () => {
+  const app = { id: '/a', cmd: 'run' }
+  expect(described(JSON.stringify([app, app]))).toEqual(['1 : '])
+  const gpuError = 'GPU resources only work with the Mesos containerizer'
+  expect(adviceFor('/', gpuError, { ...app, args: [] }).key).toBe('gpuContainer')
+})
+
+it('locates an error after a comment', () => {
+  const text = '{ // the cart of the shop\n"id": "/a", "cmd": "run", "cpus": "1"}'
+  expect(validateAppsText(text).apps[0].problems[0].offset).toBeGreaterThanOrEqual(text.indexOf('"cpus"'))
 })

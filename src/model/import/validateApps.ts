@@ -13,7 +13,7 @@ import type { ForeignDocument } from '../scenario/document.ts'
 import { type Advice, adviceFor } from './advice.ts'
 import { withoutStatusFields } from './apps.ts'
 import { DCOS_FEATURES } from './dcos.ts'
-import { findJsonDeviations, repairJson, type JsonDeviations } from './jsonDeviations.ts'
+import { findJsonDeviations, blankOutDeviations, type JsonDeviations } from './jsonDeviations.ts'
 import { type LocatedDefinition, listDefinitions } from './members.ts'
 import { lineNumberAt, createOffsetFinder, pathParts } from './places.ts'
 import { type Recognised, recogniseText } from './recognise.ts'
@@ -77,7 +77,7 @@ function validateInvalidJson(
     words,
     advice,
   }))
-  const repaired = repairJson(text)
+  const repaired = blankOutDeviations(text)
   return { found, problems, apps: hasRunSpecs(recogniseText(repaired)) ? validateApps(repaired, cluster) : [] }
 }
 
@@ -102,12 +102,13 @@ function validateApps(text: string, cluster: ClusterView): readonly ValidatedApp
   const definitions = listDefinitions(JSON.parse(text)).filter(({ kind }) => kind !== 'group')
   return definitions.map((definition): ValidatedApp => {
     const { document: app, path } = definition
-    const read = parseRunSpec(withoutStatusFields(app), { ...cluster, apps: acceptedApps, pods })
+    const clusterSoFar = { ...cluster, apps: acceptedApps, pods }
+    const read = parseRunSpec(withoutStatusFields(app), clusterSoFar)
     if (read.ok && read.value.pod) pods.push(read.value.id)
     else if (read.ok) acceptedApps.push(read.value)
     const id = typeof app['id'] === 'string' ? app['id'] : ''
     if (read.ok) return { id: read.value.id, app: read.value, problems: [], definition }
-    const problems = appErrorsOf(read.error, app, cluster).map(({ parts, ...problem }) => {
+    const problems = appErrorsOf(read.error, app, clusterSoFar).map(({ parts, ...problem }) => {
       const offset = offsetOf([...(pointerParts(path) ?? []), ...parts])
       return { ...problem, offset, line: lineNumberAt(text, offset) }
     })
@@ -183,5 +184,5 @@ function neededFeatures(app: ForeignDocument, cluster: ClusterView, role: string
 /** Whether the text is valid JSON without its comments and stray commas. */
 export function isRepairable(text: string): boolean {
   const { commas, comments } = findJsonDeviations(text)
-  return commas.length + comments.length > 0 && parseJson(repairJson(text)).ok
+  return commas.length + comments.length > 0 && parseJson(blankOutDeviations(text)).ok
 }
