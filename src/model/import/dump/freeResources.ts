@@ -38,25 +38,28 @@ export class FreeResources {
   /** Takes amounts for a role and returns the resources that were taken, or null if too little is left. */
   take(wanted: Resources, role: string): Resources | null {
     const taken: Resource[] = []
-    for (const entry of wanted) {
-      const part = this.#findFree(entry, role)
-      if (!part) return null
-      taken.push(...part)
+    let left = this.#left
+    // Entries that name a role go first, so that the others do not use up its reservation.
+    for (const entry of wanted.toSorted((a, b) => Number(a.role === '*') - Number(b.role === '*'))) {
+      const parts = this.#findFree(left, entry, role)
+      if (!parts) return null
+      taken.push(...parts)
+      left = subtractResources(left, parts)
     }
-    const all = normalise(taken)
-    this.#left = subtractResources(this.#left, all)
-    return all
+    this.#left = left
+    return normalise(taken)
   }
 
   /** The free resources that cover `wanted`, one part per role, or null if they do not suffice. */
-  #findFree(wanted: Resource, role: string): readonly Resource[] | null {
+  #findFree(available: Resources, wanted: Resource, role: string): readonly Resource[] | null {
     // An entry with a role comes from a protobuf and is exact; amounts of a summary have the role `*`.
     const roles = wanted.role === '*' ? [...ownAndAbove(role), '*'] : [wanted.role]
     let { milli } = wanted
     let ranges = wanted.ranges
     const parts: Resource[] = []
     for (const sourceRole of new Set(roles)) {
-      const free = this.#left.find(
+      // Of several disks this finds the root disk: a dump does not say which disk a task uses.
+      const free = available.find(
         (left) => left.name === wanted.name && left.role === sourceRole && left.revocable === wanted.revocable,
       )
       if (!free) continue

@@ -167,10 +167,11 @@ function executorOf(executor: Fields): DumpedExecutor {
   }
 }
 
-/** Text of an attribute in protobuf form: a scalar, a text or ranges. */
-function attributeText({ scalar, text, ranges }: Fields): string {
+/** Text of an attribute in protobuf form: a scalar, a text, a set or ranges. */
+function attributeText({ scalar, text, set, ranges }: Fields): string {
   if (isPlainObject(scalar)) return String(scalar['value'])
   if (isPlainObject(text)) return String(text['value'])
+  if (isPlainObject(set)) return `{${textsAt(set, 'item').join(', ')}}`
   return `[${objectsAt(ranges, 'range')
     .map(({ begin, end }) => `${String(begin)}-${String(end)}`)
     .join(', ')}]`
