@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib'
 import fc from 'fast-check'
 import { afterEach, expect, it, vi } from 'vitest'
-import { gunzipped } from './gzip.ts'
+import { gunzip, gunzipped } from './gzip.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
@@ -33,4 +33,9 @@ it('refuses a padded file with a wrong checksum', async () => {
     for await (const chunk of gunzipped(bytes.map((byte) => Uint8Array.of(byte)))) void chunk
   }
   await expect(readAll()).rejects.toThrow('damaged')
+})
+
+it('calls a truncated file damaged, even if its last bytes look like a large size', async () => {
+  const truncated = gzipSync(Uint8Array.of(0, 16, 0, 0), { level: 0 }).subarray(0, -8)
+  await expect(gunzip(truncated, 1000)).rejects.toThrow('damaged')
 })

@@ -18,8 +18,6 @@ interface Platform {
 
 /** A browser unpacks each piece at once, and a piece can grow a thousandfold. */
 const PIECE_BYTES = 1 << 14
-/** The highest compression ratio that deflate can reach. */
-const MAX_RATIO = 1032
 
 type ZlibError = { readonly code?: string; readonly cause?: ZlibError }
 
@@ -101,9 +99,7 @@ export async function* gunzipped(source: Source): AsyncGenerator<Uint8Array> {
 
 /** The unpacked bytes, or null if there are more than `limit`. */
 export async function gunzip(bytes: Uint8Array, limit: number): Promise<Uint8Array | null> {
-  // The last four bytes state the size of the last member. Trust it only if plausible: the file may be truncated.
-  const stated = readUint32(bytes.subarray(-4))
-  if (stated > limit && stated <= bytes.length * MAX_RATIO) return null
+  // The size at the end of the file cannot be trusted: in a truncated file, those bytes are random.
   const chunks: Uint8Array[] = []
   let size = 0
   for await (const chunk of gunzipped([bytes])) {
