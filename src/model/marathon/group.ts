@@ -40,7 +40,12 @@ function collect(update: GroupUpdate, group: string, collected: CollectedUpdate)
   for (const app of update.apps ?? []) collected.placed.push({ app, group })
   if (update.apps === null) collected.keeps.push((app) => parentGroup(app) === group)
   if (update.groups === null) collected.keeps.push((app) => isBelow(app, group) && parentGroup(app) !== group)
-  else for (const known of collected.known.keys()) if (isBelow(known, group)) collected.dependencies.delete(known)
+  // A list of groups drops the dependencies of everything below. A listed group without such a list restores its own part.
+  for (const [subgroup, known] of collected.known) {
+    if (!isBelow(subgroup, group)) continue
+    if (update.groups === null) collected.dependencies.set(subgroup, known)
+    else collected.dependencies.delete(subgroup)
+  }
   const dependencies = update.dependencies?.map((path) => canonicalPath(path, group))
   collected.dependencies.set(group, dependencies ?? collected.known.get(group) ?? [])
   for (const inner of update.groups ?? []) collect(inner, canonicalPath(inner.id ?? '', group), collected)
