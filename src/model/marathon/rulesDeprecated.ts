@@ -45,13 +45,9 @@ function checkPorts(app: RawApp, errors: ValidationErrors): void {
  * hexadecimal digits.
  */
 export function isUri(text: string): boolean {
-  if (
-    /[\s"<>\\^`{|}]/.test(text) ||
-    /%(?![\dA-Fa-f]{2})/.test(text) ||
-    text.includes('#', text.indexOf('#') + 1 || text.length)
-  )
-    return false
+  const hasTwoFragments = text.indexOf('#') !== text.lastIndexOf('#')
+  if (/[\s\p{Cc}"<>\\^`{|}]/u.test(text) || /%(?![\dA-Fa-f]{2})/.test(text) || hasTwoFragments) return false
   const scheme = /^([^/?#:]*):/.exec(text)
   if (scheme === null) return true
-  return /^[A-Za-z][\w+.-]*$/.test(scheme[1] ?? '') && text.length > scheme[0].length
+  return /^[A-Za-z][A-Za-z\d+.-]*$/.test(scheme[1] ?? '') && text.length > scheme[0].length
 }
