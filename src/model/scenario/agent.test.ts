@@ -22,6 +22,11 @@ describe('the initial state of an agent', () => {
     parseScenario({ version: 1, agents: [{ id: 'a', ...agent }], frameworks: [{ id: 'f', kind: 'batch' }] })
   const tasks = (resources: string) => [{ id: 't', framework: 'f', resources }]
 
+  it('has one error for each task without an id', () => {
+    const task = { framework: 'f', resources: 'cpus:0.1' }
+    expect(parse({ tasks: [task, task] }).error).toHaveLength(2)
+  })
+
   it('must fit into the default resources if the agent names none', () => {
     expect(parse({ tasks: tasks('cpus:1') }).ok).toBe(true)
     expect(parse({ reserved: 'cpus(prod):1' }).ok).toBe(true)

@@ -195,9 +195,10 @@ function checkRunning({ entry, path }: AgentEntry, known: KnownIds, seenTasks: S
       report(issues, `${at}/framework`, frameworkIssue(id, known))
       if (kind && !KINDS_WITH_INITIAL_TASKS.includes(kind))
         report(issues, `${at}/framework`, coded('startsWithoutTasks', { id, kind }))
-      const taskKey = `${id} ${textOf(running, 'id')}`
-      if (key === 'tasks' && seenTasks.has(taskKey)) report(issues, `${at}/id`, coded('duplicateRunningTask', { id }))
-      if (key === 'tasks') seenTasks.add(taskKey)
+      const taskId = textOf(running, 'id')
+      if (key !== 'tasks' || !taskId) return
+      if (seenTasks.has(`${id} ${taskId}`)) report(issues, `${at}/id`, coded('duplicateRunningTask', { id }))
+      seenTasks.add(`${id} ${taskId}`)
     })
 }
 
