@@ -110,8 +110,8 @@ describe('the comparison of a run with a recording', () => {
     expect(compareRecording({} as never, {} as never, '{}\n{"t":1')).toEqual([
       "the recording's line 2 is no JSON object",
     ])
-    expect(compareRecording({} as never, {} as never, '{"t":2}\n{"t":1}')).toEqual([
-      "the recording's line 2 is earlier than the line before it",
+    expect(compareRecording({} as never, {} as never, '{"t":2}\n\n{"t":1}')).toEqual([
+      "the recording's line 3 is earlier than the line before it",
     ])
   })
 })

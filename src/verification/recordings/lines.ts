@@ -43,9 +43,10 @@ export function readLines(source: string): Result<readonly Line[], string> {
     if (row.trim() === '') continue
     const line = parseOrUndefined(row)
     if (!isPlainObject(line)) return err(`the recording's line ${at + 1} is no JSON object`)
+    const previous = lines.at(-1)
+    if (previous && (number(line['t']) ?? 0) < (number(previous['t']) ?? 0))
+      return err(`the recording's line ${at + 1} is earlier than the line before it`)
     lines.push(line)
   }
-  const outOfOrder = lines.findIndex((line, at) => (number(line['t']) ?? 0) < (number(lines[at - 1]?.['t']) ?? 0))
-  if (outOfOrder > 0) return err(`the recording's line ${outOfOrder + 1} is earlier than the line before it`)
   return lines.length === 0 ? err('the recording is empty') : ok(lines)
 }
