@@ -166,9 +166,18 @@ const expectClients = step(
   },
 )
 
+/** The sorter keeps only a client's sums, so expectations by agent read `held`, which must add up to those sums. */
+function sorterAgreesOn(harness: Harness, client: string): boolean {
+  const held = [...(harness.held.get(client)?.values() ?? [])].flat()
+  const sums = harness.sorter.leaves.get(client)?.alloc
+  return amountsByColumn(harness, held).every((milli, column) => milli === (sums?.[column] ?? 0))
+}
+
 const expectAllocation = step(
   { client: optional(TEXT), agent: optional(TEXT), resources: required(RESOURCES) },
   (harness: Harness, { client, agent, resources: wanted }) => {
+    const miscounted = [...harness.held.keys()].find((name) => !sorterAgreesOn(harness, name))
+    if (miscounted !== undefined) return `the sorter's sums for ${miscounted} differ from its allocations`
     let sum: Resources = []
     for (const [name, byAgent] of harness.held) {
       for (const [on, resources] of byAgent) {

@@ -63,7 +63,7 @@ const partitionAllAgents: Sequence = (rng, document) => {
   return [...cuts, ...(first ? [first] : []), ...rest.map((one) => ({ ...one, afterMs: nextInt(rng, 0, 500) }))]
 }
 
-/** An app is submitted, followed by one or two changes. */
+/** An app is submitted, followed by one or two changes. Ids are drawn separately, so a change may name a missing app. */
 const app = forFramework('marathon', (rng, framework) => {
   const id = pick(rng, ['/web', '/db', '/shop/cart'])
   const changes = [

@@ -53,6 +53,7 @@ function filterOf(
   { agent, framework, resources: text }: OutstandingOffer,
   intervalMs: number,
 ): Filter {
+  // Simplified: of several offers that are accepted together, each is charged with all launches. Ports are not subtracted.
   const used = resources(event.launches.map((launch) => launch.resources).join(';'))
   const left = event.launches.length === 0 ? resources(text) : subtractScalars(resources(text), used)
   const fromMs = effectiveTime(event)

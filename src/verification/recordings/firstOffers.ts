@@ -53,6 +53,7 @@ export function firstOffersDifference({ theirs, ours }: Sides): readonly Differe
   // Skips clusters whose agents are not all identical.
   if (theirs.index.agentsByResources.size > 1 || ours.index.agentsByResources.size > 1) return []
   const recorded = firstOffersOf(theirs)
+  // Only the order counts here. matching.ts reports the offers that one side lacks.
   const simulated = firstOffersOf(ours).slice(0, recorded.length)
   const recordedGroups = groupByTime(recorded)
   const simulatedGroups = groupByTime(simulated)
