@@ -18,7 +18,7 @@ export type ToWorker =
    */
   | (OfEpoch & { readonly type: 'open'; readonly text: string; readonly from: string | null; readonly have: number })
   /**
-   * The run advances until it has reached both `untilMs` and `records`, or halts. `beside` marks a background run,
+   * The run advances until it has reached either `untilMs` or `records`, or halts. `beside` marks a background run,
    * which advances only while the main run (that of the last goal without `beside`) is idle.
    */
   | {
