@@ -12,7 +12,7 @@ export interface Measurement {
   readonly value: number
   /** Ordinal of the record at which the value was reached, or the last one of the run. */
   readonly ordinal: number
-  /** Ordinal of the first record at which the value was above a bound; absent if `ordinal` always applies. */
+  /** Ordinal of the first record at which the value was above a bound, or else `ordinal`. Absent for counts. */
   readonly firstOrdinalAbove?: (bound: number) => number
 }
 

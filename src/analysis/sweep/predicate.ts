@@ -49,7 +49,8 @@ function evaluate(expression: Expression, trace: TraceStore): Verdict {
       const left = measure(expression.left, trace)
       const right = measure(expression.right, trace)
       const holds = COMPARE[expression.operator](left.value, right.value)
-      // For `measure > number`, point to the record where the bound was first exceeded, not to the maximum.
+      // For `measure > number`, point to the record where the bound was first exceeded, not to the maximum. If `>=`
+      // holds only by equality, `firstOrdinalAbove` falls back to the maximum.
       const exceedsBound = holds && expression.right.kind === 'number' && isAbove(expression.operator)
       return {
         holds,

@@ -1,6 +1,6 @@
 /**
- * Finds likely typos in a sweep's predicate: names that occur in none of the runs. Names from the message catalogue and
- * task states are never reported.
+ * Finds likely typos in the condition (predicate) that a sweep looks for in many runs. In `waits(/wbe) > 5s`, the
+ * measure `waits` has an argument that occurs in none of the runs. Known messages and task states are never reported.
  */
 import { MESSAGE_ENTRIES } from '#model/messages/index.ts'
 import { closestName } from '#model/scenario/closest.ts'
@@ -9,20 +9,24 @@ import { readPredicate } from '#model/sweep/measures.ts'
 import { TASK_STATES } from '#model/taskState.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
-const NAMES: readonly string[] = [...new Set(MESSAGE_ENTRIES.map(({ name }) => name)), ...TASK_STATES]
+const KNOWN_NAMES: readonly string[] = [...new Set(MESSAGE_ENTRIES.map(({ name }) => name)), ...TASK_STATES]
 
 interface NameUse {
   /** Such as `waits(/web)`. */
   readonly call: string
-  readonly word: string
+  readonly argument: string
   readonly isIn: (trace: TraceStore) => boolean
 }
 
-function uncheckedNameIn({ name, words: [word] }: Call): NameUse | [] {
-  if (word === undefined || name === 'share' || NAMES.includes(word)) return []
-  const isIn = (trace: TraceStore): boolean => (name === 'waits' ? hasApp(trace, word) : trace.numberOf(word) >= 0)
-  return { call: `${name}(${word})`, word, isIn }
+function argumentToCheck({ name: measure, words: [argument] }: Call): NameUse | [] {
+  // The arguments of `share` are the path of a series, and need not occur as strings of their own.
+  if (argument === undefined || measure === 'share' || KNOWN_NAMES.includes(argument)) return []
+  const contains = measure === 'waits' ? hasApp : hasString
+  return { call: `${measure}(${argument})`, argument, isIn: (trace) => contains(trace, argument) }
 }
+
+/** `numberOf` returns the index in the trace's table of strings, or -1. */
+const hasString = (trace: TraceStore, text: string): boolean => trace.numberOf(text) >= 0
 
 function hasApp({ series }: TraceStore, app: string): boolean {
   return [...series.keys()].some((name) => name.startsWith('app/') && name.endsWith(`/${app}`))
@@ -33,7 +37,7 @@ export class TypoFinder {
 
   constructor(predicate: string) {
     const read = readPredicate(predicate)
-    this.missing = read.ok ? callsIn(read.value).flatMap(uncheckedNameIn) : []
+    this.missing = read.ok ? callsIn(read.value).flatMap(argumentToCheck) : []
   }
 
   /** Call with the trace of each run: the names that occur in it are no longer missing. */
@@ -43,9 +47,9 @@ export class TypoFinder {
 
   /** Descriptions of the names that were in no run, with a similar known one. */
   unknownNames(): readonly string[] {
-    return this.missing.map(({ call, word }) => {
-      const suggestion = word.startsWith('/') ? null : closestName(word, NAMES)
-      return `${word}, named in ${call}${suggestion === null ? '' : `; did you mean ${suggestion}?`}`
+    return this.missing.map(({ call, argument }) => {
+      const suggestion = argument.startsWith('/') ? null : closestName(argument, KNOWN_NAMES)
+      return `${argument}, named in ${call}${suggestion === null ? '' : `; did you mean ${suggestion}?`}`
     })
   }
 }

@@ -5,13 +5,13 @@ export interface Budget {
   /** Whether test runs begin at the moment of the question, so that only changes made by actions can be tried. */
   readonly fromMoment: boolean
   readonly maxRuns: number
-  /** Virtual ms from the moment to a launch, beyond the time of a slow pull or start. */
+  /** How long after the moment a test run waits for a launch, in virtual ms. A slow pull or start extends it. */
   readonly horizonMs: number
   /** Virtual ms between two checks of a test run. */
   readonly stepMs: number
   /** Virtual ms after a launch at which other apps are compared, so that kills and launches under way are over. */
   readonly settleMs: number
-  /** Maximum number of events of the run that finds `next`. */
+  /** Maximum number of events simulated to tell what happens next if nobody acts (`next.ts`). */
   readonly nextEvents: number
 }
 
@@ -25,7 +25,7 @@ export const FULL_BUDGET: Budget = {
   nextEvents: 3_000_000,
 }
 /** In a large cluster each test run costs a round of offers of all agents, and a run from the start far more. */
-const SMALL_BUDGET: Budget = {
+const LARGE_CLUSTER_BUDGET: Budget = {
   fromMoment: true,
   maxRuns: 3,
   horizonMs: 20_000,
@@ -40,6 +40,8 @@ export const MAX_EVENTS_OF_ONE = 500_000
 
 const LARGE_AGENTS = 500
 const LARGE_TASKS = 1000
+/** With fewer agents, a cluster is not large however many instances are submitted. */
+const MEDIUM_AGENTS = 100
 
 export function budgetOf({ agents, actions }: Scenario): Budget {
   const running = agents.reduce((sum, { tasks }) => sum + tasks.length, 0)
@@ -48,6 +50,8 @@ export function budgetOf({ agents, actions }: Scenario): Budget {
     0,
   )
   const isLarge =
-    agents.length >= LARGE_AGENTS || running >= LARGE_TASKS || (agents.length >= 100 && submitted >= LARGE_TASKS)
-  return isLarge ? SMALL_BUDGET : FULL_BUDGET
+    agents.length >= LARGE_AGENTS ||
+    running >= LARGE_TASKS ||
+    (agents.length >= MEDIUM_AGENTS && submitted >= LARGE_TASKS)
+  return isLarge ? LARGE_CLUSTER_BUDGET : FULL_BUDGET
 }

@@ -9,11 +9,11 @@ import type { TraceStore } from '#model/trace/store.ts'
 import type { Trial } from './trial.ts'
 
 /**
- * Times after the first comparison at which an app must still have fewer instances. An app that is only late, or fails
- * again and again, does not; the last is beyond Marathon's filter of 120 s.
+ * The runs are compared at these offsets, and an app is displaced only if it has fewer instances every time. That rules
+ * out an app that is merely late or keeps restarting. The last offset outlasts Marathon's decline filter of 120 s.
  */
 const CONFIRM_AFTER_MS = [0, 5000, 20_000, 60_000, 130_000]
-/** Launches this close together come from the same round of offers. */
+/** Duration of one round of offers. */
 const SAME_ROUND_MS = 1000
 const PLACED: ReadonlySet<string> = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING'])
 /** A batch framework launches each task once, so that one which ran to its end counts too. */
@@ -74,42 +74,55 @@ export interface SideEffects extends Pick<Fix, 'displaces' | 'displacesTasksOf'>
 
 const NO_SIDE_EFFECTS: SideEffects = { displaces: [], displacesTasksOf: [], isRace: false }
 
-/** Marathon matches an offer with its waiting apps in random order, so that the winner could as well have lost. */
-function winsRace({ helped, fromMs }: Comparison, fixed: ReadonlyMap<string, Holding>, loser: Holding): boolean {
-  const winners = helped.flatMap((app) => fixed.get(app) ?? []).filter(({ framework }) => framework === loser.framework)
+/**
+ * Whether the loser was already waiting when a helped app launched: without the fix, it launches in that round of
+ * offers or before it. Marathon matches an offer with its waiting apps in random order, so either could have won.
+ */
+function winsRace({ helped, fromMs }: Comparison, inChanged: ReadonlyMap<string, Holding>, loser: Holding): boolean {
+  const winners = helped.flatMap((app) => inChanged.get(app) ?? []).filter((one) => one.framework === loser.framework)
   const wonAt = winners.flatMap(({ launches }) => [...launches.values()])
-  const lastMs = [...loser.launches.values()].reduce((last, ms) => Math.max(last, ms), 0)
-  return loser.app !== null && lastMs >= fromMs && wonAt.some((ms) => lastMs <= ms + SAME_ROUND_MS)
+  const lastLaunchMs = [...loser.launches.values()].reduce((last, ms) => Math.max(last, ms), 0)
+  return loser.app !== null && lastLaunchMs >= fromMs && wonAt.some((ms) => lastLaunchMs <= ms + SAME_ROUND_MS)
+}
+
+/** The keys of the other apps and frameworks whose tasks have changed in either run since the runs diverged. */
+function affectedOwners({ changed, unchanged, helped, fromMs }: Comparison): readonly string[] {
+  const tasks = [changed, unchanged].flatMap(({ replay }) => [...taskSeriesOf(replay.trace, fromMs)])
+  return [...new Set(tasks.map(({ owner }) => owner))].filter((owner) => !helped.includes(owner))
+}
+
+/** Those of the suspects that have fewer instances in the changed run at a time, as they are in the unchanged run. */
+function losersAt({ changed, unchanged }: Comparison, suspects: readonly string[], atMs: number): readonly Holding[] {
+  // Most changes affect nobody else, and then nothing needs to be counted.
+  if (suspects.length === 0) return []
+  const inChanged = holdingsAt(changed.replay.trace, atMs)
+  const inUnchanged = holdingsAt(unchanged.replay.trace, atMs)
+  return suspects.flatMap((owner) => {
+    const holding = inUnchanged.get(owner)
+    if (!holding) return []
+    // An upgrade that the change lets finish ends with fewer instances, but none is missing.
+    const wanted = holding.app === null ? null : changed.replay.wanted(holding.framework, holding.app)
+    const expectedCount = Math.min(holding.launches.size, wanted ?? Infinity)
+    return (inChanged.get(owner)?.launches.size ?? 0) < expectedCount ? [holding] : []
+  })
 }
 
 export function* findSideEffects(comparison: Comparison): Generator<void, SideEffects> {
-  const { changed, unchanged, helped, fromMs, atMs, confirmMs } = comparison
-  const traces = [changed.replay.trace, unchanged.replay.trace] as const
-  // `suspects` are the owners that may be displaced; each comparison narrows them down.
-  let [suspects, sideEffects]: [ReadonlySet<string> | null, SideEffects] = [null, NO_SIDE_EFFECTS]
-  for (const laterMs of CONFIRM_AFTER_MS.filter((ms) => ms <= confirmMs)) {
-    yield* changed.reach(atMs + laterMs)
-    yield* unchanged.reach(atMs + laterMs)
-    // Most changes touch nobody else, and then nothing needs to be counted.
-    suspects ??= new Set(traces.flatMap((trace) => [...taskSeriesOf(trace, fromMs)].map(({ owner }) => owner)))
-    const others: readonly string[] = [...suspects].filter((owner) => !helped.includes(owner))
-    if (others.length === 0) return NO_SIDE_EFFECTS
-    const [fixed, unfixed] = [holdingsAt(traces[0], atMs + laterMs), holdingsAt(traces[1], atMs + laterMs)]
-    const losers = others.flatMap((owner) => {
-      const holding = unfixed.get(owner)
-      if (!holding) return []
-      // An upgrade that the change lets finish ends with fewer instances, but none is missing.
-      const wanted = holding.app === null ? null : changed.replay.wanted(holding.framework, holding.app)
-      const expectedCount = Math.min(holding.launches.size, wanted ?? Infinity)
-      return (fixed.get(owner)?.launches.size ?? 0) < expectedCount ? [holding] : []
-    })
+  const { changed, unchanged, atMs, confirmMs } = comparison
+  const times = CONFIRM_AFTER_MS.filter((ms) => ms <= confirmMs).map((ms) => atMs + ms)
+  let losers: readonly Holding[] = []
+  for (const ms of times) {
+    yield* changed.reach(ms)
+    yield* unchanged.reach(ms)
+    const isFirst = ms === atMs
+    const suspects = isFirst ? affectedOwners(comparison) : losers.map(({ framework, app }) => ownerKey(framework, app))
+    losers = losersAt(comparison, suspects, ms)
     if (losers.length === 0) return NO_SIDE_EFFECTS
-    suspects = new Set(losers.map(({ framework, app }) => ownerKey(framework, app)))
-    sideEffects = {
-      displaces: losers.flatMap(({ app }) => app ?? []).sort(),
-      displacesTasksOf: losers.flatMap(({ framework, app }) => (app === null ? [framework] : [])).sort(),
-      isRace: losers.some((loser) => winsRace(comparison, fixed, loser)),
-    }
   }
-  return sideEffects
+  const inChanged = holdingsAt(changed.replay.trace, Math.max(...times))
+  return {
+    displaces: losers.flatMap(({ app }) => app ?? []).sort(),
+    displacesTasksOf: losers.flatMap(({ framework, app }) => (app === null ? [framework] : [])).sort(),
+    isRace: losers.some((loser) => winsRace(comparison, inChanged, loser)),
+  }
 }

@@ -11,6 +11,7 @@ import type { Budget } from './budget.ts'
 import { sourceOfApp } from './changes/source.ts'
 import { findFixes } from './fixes.ts'
 
+/** Merges both answers. The details come last, so that a reader of the printed JSON sees the fixes before them. */
 export function withFixes<S extends Subject>(explanation: Explanation<S>, remedies: Remedies) {
   const { facts, asks, agents, ...rest } = explanation
   return { ...rest, ...remedies, facts, asks, agents }
@@ -38,11 +39,14 @@ export function appSubject(id: string, { actions = [] }: ScenarioDocument): { re
 export function isKnown(subject: Subject, document: ScenarioDocument, { series }: TraceStore): boolean {
   const { frameworks } = document
   if ('framework' in subject) return frameworks.some(({ id }) => id === subject.framework)
-  const isThere = frameworks.some(({ id }) => series.has(appSeries(id, subject.app)))
-  return isThere || !subject.app.startsWith('/') || sourceOfApp(document, subject.app, Infinity) !== null
+  // `appSubject` leaves a name without a slash only if the scenario submits a BCS process of that name.
+  const isBcsProcess = !subject.app.startsWith('/')
+  const isInTrace = frameworks.some(({ id }) => series.has(appSeries(id, subject.app)))
+  const untilMs = Infinity
+  return isBcsProcess || isInTrace || sourceOfApp(document, subject.app, untilMs) !== null
 }
 
-/** Refusal of an unknown app or framework. */
+/** The error message for an unknown app or framework. */
 export function unknownSubject(subject: Subject): string {
   return 'app' in subject
     ? `no scheduler of this scenario ever has an app ${subject.app}`

@@ -1,21 +1,23 @@
-/** Simulates proposed fixes in a large cluster, by forking one run that is paused at the moment the user asks about. */
+/**
+ * Simulates proposed fixes in a large cluster, by forking one run that is paused at the moment the user asks about. The
+ * generators yield between slices of the simulation, so that the caller stays responsive.
+ */
 import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Explanation, Subject } from '#model/questions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import { TraceStore } from '#model/trace/store.ts'
 import type { Focus } from '#sim/kernel/definition.ts'
-import { startRun } from '#sim/simulate.ts'
-import { type SearchMeter, Replay, type TestRuns } from './replay.ts'
+import { Replay, type TestRuns } from './replay.ts'
 
-/** Runs a scenario up to a moment. With an app as the subject, other apps have series only during deployments. */
-export function* runTo(scenario: Scenario, subject: Subject, atMs: number, bodies = false): Generator<void, Replay> {
-  // With `serving: -1`, the app's instances and offers are recorded however many instances serve.
-  const focus = 'app' in subject ? { app: subject.app, serving: -1 } : null
-  const run = startRun({ ...scenario, untilMs: Number.MAX_SAFE_INTEGER }, { bodies, focus })
-  const replay = new Replay(run, new TraceStore(), scenario, { events: 0, focus })
+/** A `Focus` records an app's details while more than `serving` instances serve, so with this value it always does. */
+const ALWAYS = -1
+
+/** Runs a scenario up to a moment. To save time, the recording focuses on the subject, if that is an app. */
+export function* runTo(scenario: Scenario, subject: Subject, atMs: number, { bodies = false } = {}) {
+  const focus = 'app' in subject ? { app: subject.app, serving: ALWAYS } : null
+  const replay = Replay.start({ ...scenario, untilMs: Number.MAX_SAFE_INTEGER }, { bodies, focus })
   yield* replay.advance(atMs)
   return replay
 }
@@ -26,7 +28,7 @@ export interface Paused<S extends Subject> {
   readonly explanation: Explanation<S>
 }
 
-/** Explains a moment of a large scenario. Messages are recorded only if the subject is missing, for Marathon's refusal. */
+/** Explains a moment of a large scenario. Also returns the paused run, for `forkedTestRuns`. */
 export function* explainLarge<S extends Subject>(
   scenario: Scenario,
   subject: S,
@@ -34,7 +36,9 @@ export function* explainLarge<S extends Subject>(
 ): Generator<void, Paused<S>> {
   const momentOf = ({ trace }: Replay): TraceMoment => ({ trace, scenario, ordinal: trace.ordinalAt(at), at })
   let replay = yield* runTo(scenario, subject, at)
-  if (pendingWorkloadOf(momentOf(replay), subject) === null) replay = yield* runTo(scenario, subject, at, true)
+  // If the app does not exist, run again with the bodies of messages, to quote why Marathon rejected it.
+  if (pendingWorkloadOf(momentOf(replay), subject) === null)
+    replay = yield* runTo(scenario, subject, at, { bodies: true })
   return { replay, moment: momentOf(replay), explanation: explain(momentOf(replay), subject) }
 }
 
@@ -48,14 +52,15 @@ function actionsOf(document: ScenarioDocument): Scenario['actions'] | null {
 
 /** `paused` must not advance any more. Changed documents may differ only by actions after its moment. */
 export function forkedTestRuns(paused: Replay, untilMs: number, focus: Focus | null): TestRuns {
-  const meter: SearchMeter = { events: 0, focus }
+  // Counts the events of all forks, for the budget of the search.
+  const meter = { events: 0 }
   const scenario = { ...paused.scenario, untilMs }
   return {
     meter,
-    unchanged: () => paused.fork(scenario, meter),
+    unchanged: () => paused.fork(scenario, { meter, focus }),
     changed: (document) => {
       const actions = actionsOf(document)
-      return actions && paused.fork({ ...scenario, actions }, meter)
+      return actions && paused.fork({ ...scenario, actions }, { meter, focus })
     },
   }
 }

@@ -1,5 +1,8 @@
-/** Computes how long the test run of a proposed fix waits for a launch, and how long the launched task must stay up. */
-import { behaviorOf } from '#derive/why/failures.ts'
+/**
+ * Computes how long the test run of a proposed fix waits for a launch (its horizon), and how long the launched task
+ * must stay up. `appState` is what the scheduler recorded about the waiting app; it is null for batch tasks.
+ */
+import { instanceBehavior } from '#derive/why/failures.ts'
 import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { MEMORY_GROWTH_MS } from '#model/launchFailures.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
@@ -10,7 +13,7 @@ import type { WaitProblem } from './changes/case.ts'
 
 /** Upper limit of the time that is added for a slow launch, and of the time that a launch has to last. */
 const MAX_EXTRA_MS = 1_800_000
-/** No test run goes further beyond the moment. */
+/** Test runs end this long after the question: the horizon, a slow launch, the uptime, and as much again to spare. */
 export const MAX_LOOK_MS = FULL_BUDGET.horizonMs + 3 * MAX_EXTRA_MS
 /** Launches that take less than this fit into the horizon as it is. */
 const QUICK_MS = 10_000
@@ -22,29 +25,33 @@ interface AppDocument {
   readonly fetch?: readonly unknown[]
 }
 
-/** Longest time until the executor of an app starts on an agent. */
+/** Longest time until the executor of an app starts on an agent, whose durations are ranges. */
 export function containerStartMs({ app }: AppPoint, { imagePullMs, fetchMs, containerLaunchMs }: AgentSpec): number {
   const { container, fetch = [] } = (app ?? {}) as AppDocument
-  return (container?.docker ? imagePullMs[1] : 0) + fetch.length * fetchMs[1] + containerLaunchMs[1]
+  const pullMs = container?.docker ? Math.max(...imagePullMs) : 0
+  return pullMs + fetch.length * Math.max(...fetchMs) + Math.max(...containerLaunchMs)
 }
 
-export function slowestContainerMs(moment: WaitProblem['moment'], point: AppPoint): number {
-  return agentsStartedBy(moment).reduce((most, agent) => Math.max(most, containerStartMs(point, agent)), 0)
+export function slowestContainerMs(moment: WaitProblem['moment'], appState: AppPoint): number {
+  return agentsStartedBy(moment).reduce((most, agent) => Math.max(most, containerStartMs(appState, agent)), 0)
 }
 
 /** Time that a slow pull, fetch or start adds to the horizon of a search. */
-export function slowLaunchExtraMs({ moment, pending: { point } }: WaitProblem): number {
-  if (!point) return 0
-  const slowMs = slowestContainerMs(moment, point) + (behaviorOf(moment, point).startupMs ?? 0)
+export function slowLaunchExtraMs({ moment, pending: { appState } }: WaitProblem): number {
+  if (!appState) return 0
+  const slowMs = slowestContainerMs(moment, appState) + (instanceBehavior(moment, appState).startupMs ?? 0)
   return slowMs < QUICK_MS ? 0 : Math.min(slowMs, MAX_EXTRA_MS)
 }
 
 /** Longer than any time after which the app's process can fail by itself; 0 if it cannot. */
-export function requiredUptimeMs({ moment, pending: { point } }: WaitProblem): number {
-  if (!point) return 0
-  const { fragileMs } = behaviorOf(moment, point)
+export function requiredUptimeMs({ moment, pending: { appState } }: WaitProblem): number {
+  if (!appState) return 0
+  const { failsWithinMs } = instanceBehavior(moment, appState)
+  // An injected fault may concern only some agents. Allow for the slow kind, a process that outgrows its memory.
   const faultMs = launchFaultsAt(moment.scenario.actions, moment.at).length > 0 ? MEMORY_GROWTH_MS : 0
-  const finishMs = point.failures?.kind === 'finished' ? point.failures.ranMs + 1 : 0
-  const longest = Math.max(fragileMs > MAX_EXTRA_MS ? 0 : fragileMs, faultMs, finishMs)
+  // For Marathon, a task that finishes has failed too.
+  const finishMs = appState.failures?.kind === 'finished' ? appState.failures.ranMs + 1 : 0
+  // A process that ends only after more than `MAX_EXTRA_MS` counts as staying up, so there is nothing to wait for.
+  const longest = Math.max(failsWithinMs > MAX_EXTRA_MS ? 0 : failsWithinMs, faultMs, finishMs)
   return longest === 0 ? 0 : longest + REPORT_MS
 }

@@ -11,18 +11,21 @@ import { searchFixes } from './fixes.ts'
 import { explainLarge, forkedTestRuns, runTo } from './forks.ts'
 import { cluster, momentOf, submit } from './incidents.fixture.ts'
 
-const SMALL_BUDGET = budgetOf(parseScenario(cluster([{ id: 'n', count: 500 }], [])).value)
+const LARGE_CLUSTER_BUDGET = budgetOf(parseScenario(cluster([{ id: 'n', count: 500 }], [])).value)
 const AGENTS = [{ id: 'n', count: 3, resources: 'cpus:2;mem:2048' }]
 const web = { app: '/web' }
 
 function search(document, at) {
   const { replay, moment, explanation } = runToCompletion(explainLarge(parseScenario(document).value, web, at))
-  return { explanation, steps: searchFixes(document, moment, explanation, { budget: SMALL_BUDGET, paused: replay }) }
+  return {
+    explanation,
+    steps: searchFixes(document, moment, explanation, { budget: LARGE_CLUSTER_BUDGET, paused: replay }),
+  }
 }
 
 describe('the search in a large cluster', () => {
   it('applies from 500 agents on', () => {
-    expect(SMALL_BUDGET).toMatchObject({ fromMoment: true, maxRuns: 3 })
+    expect(LARGE_CLUSTER_BUDGET).toMatchObject({ fromMoment: true, maxRuns: 3 })
     expect(budgetOf(parseScenario(cluster(AGENTS, [])).value)).toBe(FULL_BUDGET)
   })
 

@@ -2,10 +2,13 @@
  * Finds the time from which a proposed fix takes effect in its test run. The baseline is the original run at the moment
  * that the user asks about (the question). The test run is improved while more instances serve than in the baseline. If
  * 1 of 3 served at 60 s, and with the fix a second one serves from 12 s until after 60 s, the result is 12 s.
+ *
+ * The exact test for an improvement is slow. So the recorded counts first give candidate periods, the exact test then
+ * confirms one of them, and a bisection finds its first millisecond.
  */
 import { partitionPoint, lastAtMost } from '#base/search.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { type ServingCounts, servingCountsAt } from '#derive/trace/seriesIndex.ts'
+import { servingCountsAt } from '#derive/trace/seriesIndex.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
 import { isSchedulerGone } from '#derive/why/connections.ts'
 import { isWaiting } from '#derive/why/instances.ts'
@@ -14,91 +17,79 @@ import { registrationAt } from '#derive/why/registrations.ts'
 import type { PendingWorkload } from '#derive/why/pendingWorkload.ts'
 import type { Subject } from '#model/questions.ts'
 import { appSeries, taskSeries, type TaskPoint } from '#model/trace/series.ts'
+import type { Replay } from './replay.ts'
 
 export interface Baseline {
   readonly subject: Subject
+  /** The subject's instances at the question. */
   readonly pending: PendingWorkload
   /** Virtual ms of the begin of the wait, and of the question. */
   readonly since: number
   readonly at: number
 }
 
-type Run = Pick<TraceMoment, 'trace' | 'scenario'>
+/** A period in which the recorded counts suggest an improvement. It excludes `endMs`. */
+interface Period {
+  readonly startMs: number
+  readonly endMs: number
+}
 
-/** Minimum duration of additional instances after the moment of the question, or after the launch. */
+/** An improvement must still hold this long after the question, and after its own start. */
 const LASTS_MS = 10
 
-function endOf({ trace }: Run): number {
-  return trace.at[trace.count - 1] as number
-}
+const endOf = ({ trace }: Replay): number => trace.at[trace.count - 1] as number
 
-function isImproved({ subject, pending: before }: Baseline, moment: TraceMoment, needsScheduler = true): boolean {
-  const now = pendingWorkloadOf(moment, subject)
-  // A repair beside the cause is no fix while the scheduler stays down.
-  if (now === null || (needsScheduler && now.isDone !== true && isSchedulerGone(moment, now.framework))) return false
-  // An app that is destroyed or scaled to nothing does not wait any more, and nothing runs.
+/** The exact test. Returns the subject's instances if more serve than in the baseline or the wait is over, else null. */
+function improvementAt(moment: TraceMoment, baseline: Baseline): PendingWorkload | null {
+  const now = pendingWorkloadOf(moment, baseline.subject)
+  if (now === null) return null
+  // An app that is scaled to nothing does not wait any more either, but that is no improvement.
   const isWanted = now.wanted > 0 || now.isDone === true
-  return now.serving > before.serving || (isWanted && !isWaiting(moment, now.framework, now))
+  return now.serving > baseline.pending.serving || (isWanted && !isWaiting(moment, now.framework, now)) ? now : null
 }
 
-/** Whether the scheduler's counts can mean an improvement; only then the details are computed. */
-function mayBeImproved({ pending }: Baseline, served: ServingCounts | null): boolean {
-  return served !== null && (served.serving > pending.serving || served.serving >= served.wanted)
+/** Whether the run is improved and has a scheduler. Only a batch framework that is done needs none. */
+export function isFixedAt(run: Replay, baseline: Baseline, atMs: number): boolean {
+  const moment = run.momentAt(atMs)
+  const now = improvementAt(moment, baseline)
+  return now !== null && (now.isDone === true || !isSchedulerGone(moment, now.framework))
 }
 
 /**
- * The first ms, from `fromMs` on, of the improvement that holds at `improvedMs`. The scheduler's counts may have
- * been as high before, with instances on an agent that was cut off, so every change of a component is checked.
+ * The first ms, from `fromMs` on, of the improvement that holds at `improvedMs`. An outage may have interrupted it
+ * without changing the recorded counts, so the last ms before each change of a component is tested first.
  */
-function improvementStart(run: Run, fromMs: number, improvedMs: number, baseline: Baseline): number {
-  // More instances also serve while their scheduler is down for a while.
-  const isImprovedAt = (at: number): boolean =>
-    isImproved(baseline, { ...run, ordinal: run.trace.ordinalAt(at), at }, false)
-  const changes = historyOf(run).components.flatMap(({ steps }) => steps.map(({ atMs }) => atMs - 1))
-  const before = [fromMs, ...changes.filter((ms) => ms > fromMs && ms < improvedMs).sort((a, b) => a - b)]
-  const last = before.findLastIndex((ms) => !isImprovedAt(ms))
-  return last < 0
-    ? fromMs
-    : partitionPoint(before[last] as number, before[last + 1] ?? improvedMs, (ms) => !isImprovedAt(ms))
+function improvementStart(run: Replay, baseline: Baseline, fromMs: number, improvedMs: number): number {
+  const isNotImproved = (ms: number): boolean => improvementAt(run.momentAt(ms), baseline) === null
+  const beforeChanges = historyOf(run).components.flatMap(({ steps }) => steps.map(({ atMs }) => atMs - 1))
+  const samples = [fromMs, ...beforeChanges.filter((ms) => ms > fromMs && ms < improvedMs).sort((a, b) => a - b)]
+  const lastBadMs = samples.findLast(isNotImproved)
+  if (lastBadMs === undefined) return fromMs
+  const firstGoodMs = samples.find((ms) => ms > lastBadMs) ?? improvedMs
+  return partitionPoint(lastBadMs, firstGoodMs, isNotImproved)
 }
 
-export function makeImprovementTest(run: Run, baseline: Baseline): (at: number) => boolean {
-  return (at) => isImproved(baseline, { ...run, ordinal: run.trace.ordinalAt(at), at })
-}
-
-/** Begin of the first period with more instances that lasts beyond the moment of the question. */
-function appLaunchTime(run: Run, baseline: Baseline, app: string): number | null {
-  const { since, at: questionMs } = baseline
-  const { trace } = run
-  const end = endOf(run)
-  const isImprovedAt = makeImprovementTest(run, baseline)
-  const series = trace.series.get(appSeries(baseline.pending.framework, app))
-  const pointTimes = series?.ats ?? []
-  const mayBeImprovedAt = (k: number): boolean =>
-    series !== undefined && mayBeImproved(baseline, servingCountsAt(trace, series, k))
-  // Earlier points matter only if there is an improvement at the moment itself: they then contain its begin.
-  const questionIndex = Math.max(0, lastAtMost(pointTimes, questionMs))
-  let start: number | null = null
-  for (let k = questionIndex; k < pointTimes.length; k += 1) {
-    if (!mayBeImprovedAt(k)) {
-      start = null
-      continue
-    }
-    let first = k
-    if (k === questionIndex)
-      while (first > 0 && (pointTimes[first] as number) > since && mayBeImprovedAt(first - 1)) first -= 1
-    start ??= Math.max(pointTimes[first] as number, since)
-    const mustLastUntilMs = Math.max(questionMs, start) + LASTS_MS
-    const lastMs = (pointTimes[k + 1] ?? end) - 1
-    // A repaired link or agent helps without a point in the app's own series.
-    const confirmedMs = lastMs < mustLastUntilMs ? undefined : [mustLastUntilMs, lastMs].find(isImprovedAt)
-    if (confirmedMs !== undefined) return improvementStart(run, start, confirmedMs, baseline)
+/** One period for each record of an app with high counts, from the question on. Consecutive ones share their start. */
+function* appPeriods(run: Replay, { pending, since, at }: Baseline, app: string): Generator<Period> {
+  const series = run.trace.series.get(appSeries(pending.framework, app))
+  if (!series) return
+  const timeOf = (k: number): number => series.ats[k] ?? endOf(run)
+  const isHigh = (k: number): boolean => {
+    const counts = servingCountsAt(run.trace, series, k)
+    return counts !== null && (counts.serving > pending.serving || counts.serving >= counts.wanted)
   }
-  return null
+  const questionIndex = Math.max(0, lastAtMost(series.ats, at))
+  // The counts may have been high since before the question.
+  let startIndex = questionIndex
+  while (startIndex > 0 && timeOf(startIndex) > since && isHigh(startIndex - 1)) startIndex -= 1
+  for (let k = questionIndex; k < series.ats.length; k += 1) {
+    if (isHigh(k)) yield { startMs: Math.max(timeOf(startIndex), since), endMs: timeOf(k + 1) }
+    else startIndex = k + 1
+  }
 }
 
 /** Changes of the number of a framework's running tasks, from the master's series. */
-function runningCountChanges({ trace }: Run, framework: string): readonly (readonly [at: number, by: number])[] {
+function runningCountChanges({ trace }: Replay, framework: string): readonly (readonly [at: number, by: number])[] {
   const steps: (readonly [at: number, by: number])[] = []
   const key = registrationAt(trace, 'framework', framework, trace.count - 1)?.key ?? framework
   const prefix = taskSeries(key, '')
@@ -114,39 +105,50 @@ function runningCountChanges({ trace }: Run, framework: string): readonly (reado
   return steps.sort((a, b) => a[0] - b[0])
 }
 
-/** Like `appLaunchTime` for a batch framework. Tasks that have all ended by then ran earlier. */
-function batchLaunchTime(run: Run, baseline: Baseline): number | null {
-  const { pending, since, at: questionMs } = baseline
-  const steps = runningCountChanges(run, pending.framework)
-  const end = endOf(run)
-  const isImprovedAt = makeImprovementTest(run, baseline)
+/** Like `appPeriods` for a batch framework, from the begin of the wait on. */
+function* batchPeriods(run: Replay, { pending, since }: Baseline): Generator<Period> {
+  const changes = runningCountChanges(run, pending.framework)
   let running = 0
-  let start: number | null = null
-  let first: number | null = null
-  for (const [k, [at, by]] of steps.entries()) {
+  let highSinceMs: number | null = null
+  for (const [k, [atMs, by]] of changes.entries()) {
     running += by
-    const until = steps[k + 1]?.[0] ?? end
-    start = running > pending.serving ? (start ?? at) : null
-    if (start === null || until < since) continue
-    if (first === null && isImprovedAt(Math.max(start, since))) first = Math.max(start, since)
-    const mustLastUntilMs = Math.max(questionMs, start) + LASTS_MS
-    if (until > mustLastUntilMs && isImprovedAt(mustLastUntilMs))
-      return improvementStart(run, Math.max(start, since), mustLastUntilMs, baseline)
+    highSinceMs = running > pending.serving ? (highSinceMs ?? atMs) : null
+    const endMs = changes[k + 1]?.[0] ?? endOf(run)
+    if (highSinceMs !== null && endMs >= since) yield { startMs: Math.max(highSinceMs, since), endMs }
   }
-  if (end <= questionMs || !isImprovedAt(end)) return null
-  // The number of running tasks does not increase if a scheduler reconnects to its tasks; lost tasks are no longer
-  // wanted.
-  const now = pendingWorkloadOf({ ...run, ordinal: run.trace.count - 1, at: end }, baseline.subject)
-  return (
-    first ??
-    ((now?.serving ?? 0) > 0 && now?.wanted === pending.wanted
-      ? improvementStart(run, questionMs, end, baseline)
-      : null)
-  )
+}
+
+/** The start of the first improvement that the exact test confirms after the question. */
+function firstConfirmedStart(run: Replay, baseline: Baseline, periods: Iterable<Period>): number | null {
+  for (const { startMs, endMs } of periods) {
+    const earliestMs = Math.max(baseline.at, startMs) + LASTS_MS
+    const lastMs = endMs - 1
+    if (lastMs < earliestMs) continue
+    // The last ms is tested too, because a repaired link or agent helps without changing the recorded counts.
+    const samples = 'app' in baseline.subject ? [earliestMs, lastMs] : [earliestMs]
+    const confirmedMs = samples.find((ms) => isFixedAt(run, baseline, ms))
+    if (confirmedMs !== undefined) return improvementStart(run, baseline, startMs, confirmedMs)
+  }
+  return null
+}
+
+/** For a batch framework that is fixed at the end of the run, although no more tasks ran after the question. */
+function startWithoutMoreTasks(run: Replay, baseline: Baseline, periods: readonly Period[]): number | null {
+  const endMs = endOf(run)
+  if (endMs <= baseline.at || !isFixedAt(run, baseline, endMs)) return null
+  // Either the fix let the tasks run and finish before the question,
+  const earlier = periods.find(({ startMs }) => isFixedAt(run, baseline, startMs))
+  if (earlier) return earlier.startMs
+  // or the scheduler has reconnected to its running tasks. A wait that ended because tasks were lost is not fixed.
+  const now = pendingWorkloadOf(run.momentAt(endMs), baseline.subject)
+  const hasKeptTasks = now !== null && now.serving > 0 && now.wanted === baseline.pending.wanted
+  return hasKeptTasks ? improvementStart(run, baseline, baseline.at, endMs) : null
 }
 
 /** Launch time, or null if it is not within the run so far. */
-export function launchTime(run: Run, baseline: Baseline): number | null {
+export function launchTime(run: Replay, baseline: Baseline): number | null {
   const { subject } = baseline
-  return 'app' in subject ? appLaunchTime(run, baseline, subject.app) : batchLaunchTime(run, baseline)
+  if ('app' in subject) return firstConfirmedStart(run, baseline, appPeriods(run, baseline, subject.app))
+  const periods = [...batchPeriods(run, baseline)]
+  return firstConfirmedStart(run, baseline, periods) ?? startWithoutMoreTasks(run, baseline, periods)
 }

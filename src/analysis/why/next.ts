@@ -1,8 +1,10 @@
 /**
- * Finds what happens to a wait if nobody acts, by running the scenario on without its later actions.
+ * Finds what happens next to a waiting app or framework if nobody acts, by running the scenario on without its later
+ * actions. Either there is progress (one more instance serves, or the wait is over), or the cause of the wait changes,
+ * say from Backoff to InsufficientCpus. `asked` is the explanation at the moment that the user asks about.
  *
- * A cause needs a look at every agent, so it is sampled: every 4 s while anything has changed lately, which finds every
- * cause that holds for longer. Its first millisecond is then found by bisection.
+ * Diagnosing the cause needs a look at every agent, so it is sampled: every 4 s while anything has changed lately,
+ * which finds every cause that holds for longer. Its first millisecond is then found by bisection.
  *
  *     samples     A     A     B     A     C     C
  *     causes      AAAAAAAAAAABBBAAAAAAAxCCCCCCCCCC
@@ -10,20 +12,16 @@
  *
  * B did not last. The event is what ended A; its effect, C, may follow a few seconds later.
  */
-import { partitionPoint } from '#base/search.ts'
-import { historyOf } from '#derive/history/history.ts'
-import type { HistoryEvent } from '#derive/history/types.ts'
-import { servingCountsAt } from '#derive/trace/seriesIndex.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+import { lastAtMost, partitionPoint } from '#base/search.ts'
 import { type Diagnosis, diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
 import { isWaiting } from '#derive/why/instances.ts'
 import type { Next } from '#model/next.ts'
-import type { Explanation, Remedies, Subject } from '#model/questions.ts'
+import type { Explanation, Remedies } from '#model/questions.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import { appSeries } from '#model/trace/series.ts'
 import type { Budget } from './budget.ts'
+import { timesOfAnyChange, timesOfPossibleProgress } from './changeTimes.ts'
 import { eventThatEndedCause } from './nextEvent.ts'
-import type { Replay } from './replay.ts'
+import { Replay } from './replay.ts'
 
 export const NEXT_HORIZON_MS = 3_600_000
 /** Another cause counts if it holds for longer than this. */
@@ -36,139 +34,136 @@ const SETTLE_MS = 12_000
 const MAX_SLICE_MS = 256_000
 
 /** The scenario in which nobody acts after a moment, long enough to find `next`. */
-export function withoutLaterActions(scenario: Scenario, atMs: number): Scenario {
+function withoutLaterActions(scenario: Scenario, atMs: number): Scenario {
   const actions = scenario.actions.filter((action) => action.atMs <= atMs)
   return { ...scenario, actions, untilMs: atMs + NEXT_HORIZON_MS + 2 * LASTING_MS }
 }
 
-/** Follows a run until more instances serve or the cause changes. `asked` is the explanation that it starts from. */
+type TimeTest = (ms: number) => boolean
+
+/** The first ms after `afterMs` from which a cause `holds` until `sampleMs`: walks back in steps, then bisects. */
+function startOfCause(holds: TimeTest, afterMs: number, sampleMs: number): number {
+  let seenMs = sampleMs
+  while (seenMs - CONFIRM_MS > afterMs && holds(seenMs - CONFIRM_MS)) seenMs -= CONFIRM_MS
+  return partitionPoint(Math.max(afterMs + 1, seenMs - CONFIRM_MS), seenMs, (ms) => !holds(ms))
+}
+
+/** The last time within `LASTING_MS` of its start at which a cause does not hold; null if it holds throughout. */
+function lastGap(holds: TimeTest, startMs: number): number | null {
+  for (let ms = startMs + LASTING_MS; ms > startMs; ms -= CONFIRM_MS) if (!holds(ms)) return ms
+  return null
+}
+
+/** The start of the cause that holds at `sampleMs`; null if that cause ends too soon to count. */
+function startIfLasting(holds: TimeTest, afterMs: number, sampleMs: number): number | null {
+  const startMs = startOfCause(holds, afterMs, sampleMs)
+  const gapMs = lastGap(holds, startMs)
+  if (gapMs === null) return startMs
+  if (gapMs > sampleMs) return null
+  // The walk back has stepped over a short gap, so the cause really starts after that gap.
+  return startIfLasting(holds, gapMs, sampleMs)
+}
+
+/** Only the 'cause' changes, a failing app merely 'retries', the wait 'ends', or 'more' instances serve but not all. */
+function outcomeOf(asked: Explanation, isWaitOver: boolean, serving: number): Next['outcome'] {
+  if (!isWaitOver && serving <= asked.instances.running) return 'cause'
+  if (asked.failures?.looping || asked.failures?.broken) return 'retries'
+  return isWaitOver ? 'ends' : 'more'
+}
+
+/** Examines a run, one slice after the other. */
 class WaitObserver {
   private readonly replay: Replay
-  private readonly subject: Subject
   private readonly asked: Explanation
-  /** Time of the last sample, and of the last one that had the cause of the question. */
-  private sampledMs: number
-  private unchangedMs: number
-  /** Time of the last recorded change that may affect the cause. */
-  private changedMs: number
+  /** Time of the last sample that still had the original cause. */
+  private originalCauseSeenMs: number
+  /** Time of the last recorded change up to the last sample. */
+  private lastChangeMs: number
 
   constructor(replay: Replay, asked: Explanation) {
     this.replay = replay
     this.asked = asked
-    this.subject = 'app' in asked ? { app: asked.app } : { framework: asked.framework }
-    this.sampledMs = this.unchangedMs = this.changedMs = Math.floor(asked.at)
+    this.originalCauseSeenMs = this.lastChangeMs = Math.floor(asked.at)
   }
 
-  private momentAt(at: number): TraceMoment {
-    const { trace, scenario } = this.replay
-    return { trace, scenario, ordinal: trace.ordinalAt(at), at }
+  private causeAt(atMs: number): Diagnosis {
+    return diagnose(this.replay.momentAt(atMs), this.asked)
   }
 
-  private readonly causeAt = (atMs: number): Diagnosis => diagnose(this.momentAt(atMs), this.subject)
-
-  /** Whether one more instance runs, or the wait is over. */
-  private readonly isBetter = (atMs: number): boolean => {
-    const moment = this.momentAt(atMs)
-    const now = pendingWorkloadOf(moment, this.subject)
+  private hasProgressAt(atMs: number): boolean {
+    const moment = this.replay.momentAt(atMs)
+    const now = pendingWorkloadOf(moment, this.asked)
     return now !== null && (now.serving > this.asked.instances.running || !isWaiting(moment, now.framework, now))
   }
 
-  /** Times in a period at which a cause may have changed, and those at which the subject's instances did. */
-  private changesIn(fromMs: number, toMs: number): { readonly causeTimes: number[]; readonly instanceTimes: number[] } {
-    const { trace } = this.replay
-    const { subject, asked } = this
-    const history = historyOf(this.replay)
-    const causeTimes = [...history.maintenance.values()].flatMap((steps) => steps.at(-1)?.window ?? [])
-    const instanceTimes: number[] = []
-    const ownSeries = appSeries(asked.scheduler ?? '', 'app' in subject ? subject.app : '')
-    for (const [name, series] of trace.series) {
-      const isOwn = 'app' in subject ? name === ownSeries : name.startsWith(ownSeries)
-      for (let k = series.ats.length - 1; k >= 0 && (series.ats[k] as number) > fromMs; k -= 1) {
-        causeTimes.push(series.ats[k] as number)
-        const { serving = Infinity, wanted = 0 } = (isOwn && servingCountsAt(trace, series, k)) || {}
-        const mayBeBetter = !('app' in subject) || serving > asked.instances.running || serving >= wanted
-        if (isOwn && mayBeBetter) instanceTimes.push(series.ats[k] as number)
+  /** The start of the first other cause that lasts, or null if none starts in this period. */
+  private findNewCause(afterMs: number, untilMs: number): number | null {
+    const changes = timesOfAnyChange(this.replay, afterMs, untilMs)
+    for (let previousMs = afterMs; previousMs < untilMs; previousMs += LASTING_MS) {
+      const sampleMs = Math.min(previousMs + LASTING_MS, untilMs)
+      this.lastChangeMs = changes[lastAtMost(changes, sampleMs)] ?? this.lastChangeMs
+      const isQuiet = sampleMs - this.lastChangeMs > SETTLE_MS + LASTING_MS
+      if (isQuiet) continue
+      const { why } = this.causeAt(sampleMs)
+      if (why === this.asked.why) {
+        this.originalCauseSeenMs = sampleMs
+        continue
       }
+      const startMs = startIfLasting((ms) => this.causeAt(ms).why === why, previousMs, sampleMs)
+      if (startMs !== null) return startMs
     }
-    const { events } = history
-    for (let k = events.length - 1; k >= 0 && (events[k]?.step.atMs as number) > fromMs; k -= 1) {
-      const event = events[k] as HistoryEvent
-      causeTimes.push(event.step.atMs)
-      if (event.kind === 'task' ? event.task.workload.framework === asked.scheduler : event.kind === 'component')
-        instanceTimes.push(event.step.atMs)
-    }
-    const within = (times: number[]): number[] =>
-      [...new Set(times)].filter((ms) => ms > fromMs && ms <= toMs).sort((a, b) => a - b)
-    return { causeTimes: within(causeTimes), instanceTimes: within(instanceTimes) }
+    return null
   }
 
-  /** The start of the cause of a sample, if that is another cause and holds for long enough. */
-  private lastingFrom(beforeMs: number, sampleMs: number): number | null {
-    const { why } = this.causeAt(sampleMs)
-    if (why === this.asked.why) this.unchangedMs = sampleMs
-    if (why === this.asked.why) return null
-    const holds = (ms: number): boolean => this.causeAt(ms).why === why
-    let seenMs = sampleMs
-    while (seenMs - CONFIRM_MS > beforeMs && holds(seenMs - CONFIRM_MS)) seenMs -= CONFIRM_MS
-    const fromMs = partitionPoint(Math.max(beforeMs + 1, seenMs - CONFIRM_MS), seenMs, (ms) => !holds(ms))
-    for (let ms = fromMs + LASTING_MS; ms > fromMs; ms -= CONFIRM_MS)
-      if (!holds(ms)) return ms > sampleMs ? null : this.lastingFrom(ms, sampleMs)
-    return fromMs
+  /** The time of the first progress or new cause in a slice, or null. The run must be `LASTING_MS` beyond the slice. */
+  findChange(afterMs: number, untilMs: number): number | null {
+    const candidates = timesOfPossibleProgress(this.replay, this.asked, afterMs, untilMs)
+    const progressMs = candidates.find((ms) => this.hasProgressAt(ms)) ?? null
+    return this.findNewCause(afterMs, progressMs ?? untilMs) ?? progressMs
   }
 
-  /** Looks at the run up to a time; the run must have gone on for `LASTING_MS` beyond it. */
-  lookTo(toMs: number): number | null {
-    const { causeTimes, instanceTimes } = this.changesIn(this.sampledMs, toMs)
-    const betterMs = instanceTimes.find(this.isBetter) ?? Infinity
-    for (let k = 0; this.sampledMs < Math.min(toMs, betterMs);) {
-      const beforeMs = this.sampledMs
-      const sampleMs = (this.sampledMs = Math.min(beforeMs + LASTING_MS, toMs, betterMs))
-      for (; (causeTimes[k] ?? Infinity) <= sampleMs; k += 1) this.changedMs = causeTimes[k] as number
-      if (sampleMs - this.changedMs > SETTLE_MS + LASTING_MS) continue
-      const fromMs = this.lastingFrom(beforeMs, sampleMs)
-      if (fromMs !== null && fromMs < betterMs) return fromMs
-    }
-    return betterMs < Infinity ? betterMs : null
-  }
-
-  nextAt(atMs: number): Next {
+  describeChange(atMs: number): Next {
+    const { replay, asked } = this
+    const hasOriginalCause = (ms: number): boolean => this.causeAt(ms).why === asked.why
+    const endMs = partitionPoint(Math.min(this.originalCauseSeenMs + 1, atMs), atMs, hasOriginalCause)
+    const event = eventThatEndedCause(replay.momentAt(endMs), asked, this.causeAt(endMs - 1), this.hasProgressAt(endMs))
     const { why, facts } = this.causeAt(atMs)
-    const isUnchanged = (ms: number): boolean => ms < atMs && this.causeAt(ms).why === this.asked.why
-    const endMs = partitionPoint(Math.min(this.unchangedMs + 1, atMs), atMs, isUnchanged)
-    const event = eventThatEndedCause(this.momentAt(endMs), this.asked, this.causeAt(endMs - 1), this.isBetter(endMs))
-    const {
-      framework: scheduler = null,
-      serving: running = 0,
-      wanted = 0,
-    } = pendingWorkloadOf(this.momentAt(atMs), this.subject) ?? {}
-    const { instances, failures } = this.asked
-    const progress = why === null ? 'ends' : 'more'
-    const improvedOutcome = failures?.looping || failures?.broken ? 'retries' : progress
-    const outcome = why === null || running > instances.running ? improvedOutcome : 'cause'
-    return { atMs, why, ...event, outcome, scheduler, running, wanted, facts }
+    const { framework = null, serving = 0, wanted = 0 } = pendingWorkloadOf(replay.momentAt(atMs), asked) ?? {}
+    const outcome = outcomeOf(asked, why === null, serving)
+    return { atMs, why, ...event, outcome, scheduler: framework, running: serving, wanted, facts }
   }
 }
 
-/** `replay`: a run of `withoutLaterActions`. The result has no `next` if the budget ends first. */
+/**
+ * `next` is null if nothing waits or nothing changes within an hour, and absent if the budget ends first. A given
+ * `runAtQuestion` is forked, which saves running from the start. Yields between the steps of the simulation.
+ */
 export function* searchNext(
-  replay: Replay,
+  scenario: Scenario,
   asked: Explanation,
   budget: Budget,
+  runAtQuestion?: Replay,
 ): Generator<void, Pick<Remedies, 'next'>> {
-  const observer = new WaitObserver(replay, asked)
-  const fromMs = Math.floor(asked.at)
+  if (!asked.waiting) return { next: null }
   if (budget.nextEvents === 0) return {}
-  yield* replay.advance(fromMs)
-  const lastEvent = replay.events + budget.nextEvents
-  let [toMs, sliceMs] = [fromMs, LASTING_MS]
-  while (toMs < fromMs + NEXT_HORIZON_MS) {
-    if (replay.events > lastEvent) return {}
-    toMs = Math.min(toMs + sliceMs, fromMs + NEXT_HORIZON_MS)
-    sliceMs = Math.min(2 * sliceMs, budget.fromMoment ? LASTING_MS : MAX_SLICE_MS)
-    const goesOn = yield* replay.advance(toMs + LASTING_MS)
-    const atMs = observer.lookTo(toMs)
-    if (atMs !== null) return { next: observer.nextAt(atMs) }
-    if (!goesOn) return {}
+  const unattended = withoutLaterActions(scenario, asked.at)
+  const replay = runAtQuestion?.fork(unattended, { focus: runAtQuestion.focus }) ?? Replay.start(unattended)
+  const observer = new WaitObserver(replay, asked)
+  let examinedMs = Math.floor(asked.at)
+  yield* replay.advance(examinedMs)
+  const horizonMs = examinedMs + NEXT_HORIZON_MS
+  const eventLimit = replay.events + budget.nextEvents
+  // In a large cluster, a long slice would overshoot the budget by far.
+  const isLargeCluster = budget.fromMoment
+  const maxSliceMs = isLargeCluster ? LASTING_MS : MAX_SLICE_MS
+  for (let sliceMs = LASTING_MS; examinedMs < horizonMs; sliceMs = Math.min(2 * sliceMs, maxSliceMs)) {
+    if (replay.events > eventLimit) return {}
+    const untilMs = Math.min(examinedMs + sliceMs, horizonMs)
+    const canContinue = yield* replay.advance(untilMs + LASTING_MS)
+    const changeMs = observer.findChange(examinedMs, untilMs)
+    if (changeMs !== null) return { next: observer.describeChange(changeMs) }
+    if (!canContinue) return {}
+    examinedMs = untilMs
   }
   return { next: null }
 }

@@ -3,6 +3,7 @@ import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { stateInMaster } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Diagnosis } from '#derive/why/explain.ts'
+import { canStillPassCheck } from '#derive/why/placedCauses.ts'
 import type { Next, NextEvent } from '#model/next.ts'
 import type { Explanation } from '#model/questions.ts'
 import { recordAt } from '#model/trace/decode.ts'
@@ -60,24 +61,33 @@ function timerBefore(moment: TraceMoment, afterMs: number): Event | null {
   return null
 }
 
-/** `moment` is the first ms without the cause; the diagnosis is from 1 ms earlier. `isBetter`: more instances run. */
+/**
+ * `moment` is the first ms without the cause, and the diagnosis is from 1 ms earlier. `asked` is the explanation at the
+ * earlier moment that the user asks about. `hasProgress`: more instances serve than then.
+ */
 export function eventThatEndedCause(
   moment: TraceMoment,
   asked: Explanation,
   { why, facts }: Diagnosis,
-  isBetter: boolean,
+  hasProgress: boolean,
 ): Event {
   const { at } = moment
-  const { untilMs = Infinity, standing, how, check } = facts
+  // The end that the cause has announced: of its delay, its decline filter or its maintenance window.
+  const { untilMs = Infinity } = facts
+  const isAgentInMaintenance = facts.standing === 'maintenance'
   // Further failures set further delays, which are not the delay that the explanation names.
   if (why === 'Backoff' && untilMs === asked.facts.untilMs && untilMs > asked.at && untilMs <= at)
     return { event: 'backoffEnds', eventAtMs: untilMs }
   if (why === 'Filtered' && untilMs <= at) return { event: 'filterEnds', eventAtMs: untilMs }
-  if (standing === 'maintenance' && untilMs <= at) return { event: 'maintenanceEnds', eventAtMs: untilMs }
-  // The allocator's own timeout falls in the same millisecond as the master's for the missing agents.
-  const timer = how === 'recovers' ? null : timerBefore(moment, asked.at)
-  const isReserved = how === 'volume' || why === 'NoCorrespondingReservationFound'
-  if (timer) return timer.event === 'launchTimeout' && isReserved ? { ...timer, event: 'reservationTimeout' } : timer
-  const awaitsCheck = (why === 'Unhealthy' || why === 'NotReady') && check !== 'ended' && check !== 'cutOff'
-  return { event: awaitsCheck && isBetter ? 'checkPasses' : 'other', eventAtMs: at }
+  if (isAgentInMaintenance && untilMs <= at) return { event: 'maintenanceEnds', eventAtMs: untilMs }
+  // After a master's restart, the allocator's pause ends in the same ms as the timeout for the missing agents. That
+  // timer would be found, although it is not what ends the pause.
+  const isAllocatorRecovering = facts.how === 'recovers'
+  const timer = isAllocatorRecovering ? null : timerBefore(moment, asked.at)
+  // Marathon's timer for overdue tasks also times out reservations.
+  const awaitsReservation = facts.how === 'volume' || why === 'NoCorrespondingReservationFound'
+  if (timer?.event === 'launchTimeout' && awaitsReservation) return { ...timer, event: 'reservationTimeout' }
+  if (timer) return timer
+  const awaitsCheck = (why === 'Unhealthy' || why === 'NotReady') && canStillPassCheck(facts)
+  return { event: awaitsCheck && hasProgress ? 'checkPasses' : 'other', eventAtMs: at }
 }

@@ -4,7 +4,7 @@ import { jsonLine } from '#model/trace/decode.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { cluster, submit } from './incidents.fixture.ts'
-import { type Replay, prepareTestRuns } from './replay.ts'
+import { Replay, prepareTestRuns } from './replay.ts'
 
 const DOCUMENT = cluster(
   [{ id: 'a', resources: 'cpus:2;mem:2048' }],
@@ -45,7 +45,8 @@ const change = (n: number, cpus: number): ScenarioDocument =>
 
 describe('a replay of a changed document', () => {
   const changed = [change(1, 1), change(0, 0.5), { ...DOCUMENT, seed: 9 }]
-  const from = (documents: readonly ScenarioDocument[]) => done(prepareTestRuns(DOCUMENT, documents, 30_000, 60_000))
+  const from = (documents: readonly ScenarioDocument[]) =>
+    done(prepareTestRuns(DOCUMENT, documents, { questionMs: 30_000, untilMs: 60_000 }))
 
   it.each([
     ['late', 0],
@@ -53,14 +54,14 @@ describe('a replay of a changed document', () => {
     ['from the start', 2],
   ])('has the same records as a separate run: %s', (_, n) => {
     const document = changed[n] as ScenarioDocument
-    const alone = done(prepareTestRuns(document, [], 0, 60_000))?.unchanged() ?? null
+    const alone = done(prepareTestRuns(document, [], { questionMs: 0, untilMs: 60_000 }))?.unchanged() ?? null
     expect(described(from(changed)?.changed(document) ?? null)).toEqual(described(alone))
   })
 
   it('does not affect the original run', () => {
     const replays = from(changed)
     for (const document of changed) described(replays?.changed(document) ?? null)
-    const alone = done(prepareTestRuns(DOCUMENT, [], 0, 60_000))?.unchanged() ?? null
+    const alone = done(prepareTestRuns(DOCUMENT, [], { questionMs: 0, untilMs: 60_000 }))?.unchanged() ?? null
     expect(described(replays?.unchanged() ?? null)).toEqual(described(alone))
   })
 
@@ -70,12 +71,20 @@ describe('a replay of a changed document', () => {
     expect(trace.at[trace.count - 1]).toBeGreaterThan(15_000)
   })
 
+  it('counts the events of an existing run towards the budget', () => {
+    const existing = done(Replay.upTo(DOCUMENT, 1000, 60_000))
+    const runs = done(prepareTestRuns(DOCUMENT, [], { questionMs: 1000, untilMs: 60_000, existing }))
+    const before = runs.meter.events
+    done(runs.unchanged().advance(5000))
+    expect(runs.meter.events).toBeGreaterThan(before)
+  })
+
   it('is null for an invalid document', () => {
     expect(from([])?.changed({ ...DOCUMENT, agents: [{ id: '' }] })).toBeNull()
   })
 
   it('has series of the app in focus only, with its instances where more of them serve', () => {
-    const steps = prepareTestRuns(DOCUMENT, [], 0, 60_000, null, { app: '/one', serving: 0 })
+    const steps = prepareTestRuns(DOCUMENT, [], { questionMs: 0, untilMs: 60_000, focus: { app: '/one', serving: 0 } })
     const replay = done(steps)?.unchanged() ?? null
     described(replay)
     const { trace } = replay as Replay

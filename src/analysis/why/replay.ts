@@ -2,6 +2,7 @@
  * Simulates edited scenario documents for the search for fixes. Until an edit takes effect, its run equals the original
  * one, so it resumes from a checkpoint taken just before the first difference.
  */
+import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
@@ -13,13 +14,20 @@ import type { Focus } from '#sim/kernel/definition.ts'
 import { Run, type Checkpoint } from '#sim/kernel/run.ts'
 import { startRun } from '#sim/simulate.ts'
 
-/** Shared by all runs of a search: the count of simulated events, and the app to which series are restricted. */
-export interface SearchMeter {
+/** Counts the simulated events of all runs that share it, for the budget of a search. */
+interface EventMeter {
   events: number
-  readonly focus: Focus | null
 }
 
-/** A run that has been looked at up to a moment, with a checkpoint just before it. */
+interface ReplayOptions {
+  readonly meter?: EventMeter
+  /** Restricts the recorded states of apps to one app, which is faster. */
+  readonly focus?: Focus | null
+  /** Whether to record the bodies of messages; by default not. */
+  readonly bodies?: boolean
+}
+
+/** A run up to the moment that the user asks about (the question), with a checkpoint 1 ms before it. */
 export interface RunAtQuestion {
   readonly replay: Replay
   readonly before: Checkpoint
@@ -27,7 +35,7 @@ export interface RunAtQuestion {
 
 /** Source of the runs of a search. */
 export interface TestRuns {
-  readonly meter: SearchMeter
+  readonly meter: EventMeter
   unchanged(): Replay
   /** Null if the document is invalid. */
   changed(document: ScenarioDocument): Replay | null
@@ -40,48 +48,49 @@ export class Replay {
   private readonly run: Run
   /** Events of this run alone. */
   events = 0
-  readonly meter: SearchMeter
+  readonly meter: EventMeter
+  readonly focus: Focus | null
 
-  constructor(run: Run, trace: TraceStore, scenario: Scenario, meter: SearchMeter) {
+  private constructor(run: Run, trace: TraceStore, scenario: Scenario, { meter, focus }: ReplayOptions) {
     this.run = run
     this.trace = trace
     this.scenario = scenario
-    this.meter = meter
+    this.meter = meter ?? { events: 0 }
+    this.focus = focus ?? null
   }
 
-  /** A run from the start; the search needs no bodies of messages. Null: the document cannot be read. */
-  static from(document: ScenarioDocument, untilMs: number, meter: SearchMeter, bodies = false): Replay | null {
+  /** A run at time 0. */
+  static start(scenario: Scenario, options: ReplayOptions = {}): Replay {
+    return new Replay(startRun(scenario, recordingOf(options)), new TraceStore(), scenario, options)
+  }
+
+  /** Runs a document up to the question, and records everything. Null if the document is invalid. */
+  static *upTo(document: ScenarioDocument, questionMs: number, untilMs: number): Generator<void, RunAtQuestion | null> {
     const scenario = scenarioOf(document, untilMs)
-    return scenario && new Replay(startRun(scenario, { bodies, focus: meter.focus }), new TraceStore(), scenario, meter)
-  }
-
-  /** A run from the start with the series of all apps, and without bodies of messages. */
-  static of(scenario: Scenario): Replay {
-    return new Replay(startRun(scenario, { bodies: false }), new TraceStore(), scenario, { events: 0, focus: null })
-  }
-
-  /** Runs up to the time of the question, `atMs`, and records all series and message bodies. */
-  static *upTo(document: ScenarioDocument, atMs: number, untilMs: number): Generator<void, RunAtQuestion | null> {
-    const replay = Replay.from(document, untilMs, { events: 0, focus: null }, true)
-    if (!replay) return null
-    yield* replay.advance(atMs - 1)
+    if (!scenario) return null
+    const replay = Replay.start(scenario, { bodies: true })
+    yield* replay.advance(questionMs - 1)
     const before = replay.checkpoint()
-    yield* replay.advance(atMs)
+    yield* replay.advance(questionMs)
     return { replay, before }
   }
 
-  /** Advances to a virtual time, one slice per step. Returns false at the end of the run. */
+  /** Advances to a virtual time, and yields after each step so that the caller stays responsive. False at the run's end. */
   *advance(untilMs: number): Generator<void, boolean> {
-    let goesOn = true
-    for (let usedWholeStep = true; usedWholeStep && goesOn; yield) {
-      const before = this.run.events
-      goesOn = this.run.advance({ untilMs, events: EVENTS_PER_STEP })
-      usedWholeStep = this.run.events - before === EVENTS_PER_STEP
-      this.events += this.run.events - before
-      this.meter.events += this.run.events - before
+    for (;;) {
+      const eventsBefore = this.run.events
+      const canContinue = this.run.advance({ untilMs, events: EVENTS_PER_STEP })
+      const events = this.run.events - eventsBefore
+      this.events += events
+      this.meter.events += events
       this.trace.append(this.run.takeChunk())
+      yield
+      if (!canContinue || events !== EVENTS_PER_STEP) return canContinue
     }
-    return goesOn
+  }
+
+  momentAt(at: number): TraceMoment {
+    return { trace: this.trace, scenario: this.scenario, ordinal: this.trace.ordinalAt(at), at }
   }
 
   /** Checkpoint from which another run can resume; the trace contains everything before it. */
@@ -90,61 +99,74 @@ export class Replay {
   }
 
   /** A run that continues from here with other future actions. This one must not advance while it is in use. */
-  fork(scenario: Scenario, meter: SearchMeter): Replay {
-    const run = this.run.fork(scenario, { bodies: false, focus: meter.focus })
-    return new Replay(run, this.trace.fork(this.trace.count), scenario, meter)
+  fork(scenario: Scenario, options: ReplayOptions): Replay {
+    const run = this.run.fork(scenario, recordingOf(options))
+    return new Replay(run, this.trace.fork(this.trace.count), scenario, options)
+  }
+
+  /** A run of an edited scenario that continues from an earlier checkpoint of this run. */
+  resumeFrom(checkpoint: Checkpoint, scenario: Scenario, options: ReplayOptions): Replay {
+    const run = Run.resume(scenario, CLUSTER, checkpoint, this.run.strings, recordingOf(options))
+    return new Replay(run, this.trace.fork(checkpoint.records, checkpoint.strings), scenario, options)
   }
 
   /** Number of instances that a Marathon wants of an app now; null if none leads, or it has no such app. */
   wanted(framework: string, app: string): number | null {
     return marathonView(this.run.view(), framework)?.data.store.apps.get(app)?.app.instances ?? null
   }
-
-  get strings(): readonly string[] {
-    return this.run.strings
-  }
 }
+
+const recordingOf = ({ bodies = false, focus = null }: ReplayOptions) => ({ bodies, focus })
 
 const EVENTS_PER_STEP = 2000
 /** Maximum number of checkpoints, each of which is a copy of the world. */
 const MAX_CHECKPOINTS = 6
 
-/**
- * Runs the document itself and takes a checkpoint just before the first difference of each changed document, or
- * before `atMs` if that is earlier. `begun` is a run of the document up to `atMs`, if there is one. Null if the
- * document is invalid.
- */
+interface TestRunOptions {
+  readonly questionMs: number
+  /** End of all runs. */
+  readonly untilMs: number
+  readonly focus?: Focus | null
+  readonly existing?: RunAtQuestion | undefined
+}
+
+/** The unchanged run, with a checkpoint just before each of the last `times`. Null if the document is invalid. */
+function* runWithCheckpoints(document: ScenarioDocument, times: readonly number[], options: TestRunOptions) {
+  const { existing, questionMs, untilMs, focus = null } = options
+  // An existing run has only the checkpoint before the question, so it is of no use for an earlier edit.
+  if (existing && times.every((ms) => ms === questionMs))
+    return { replay: existing.replay, checkpoints: [existing.before] }
+  const scenario = scenarioOf(document, untilMs)
+  if (!scenario) return null
+  const replay = Replay.start(scenario, { focus })
+  const checkpoints: Checkpoint[] = []
+  for (const ms of times.slice(-MAX_CHECKPOINTS)) {
+    if (!(yield* replay.advance(ms - 1))) break
+    checkpoints.push(replay.checkpoint())
+  }
+  return { replay, checkpoints }
+}
+
+/** Takes a checkpoint before each edit takes effect, at the question at the latest. Null if the document is invalid. */
 export function* prepareTestRuns(
   document: ScenarioDocument,
-  changed: readonly ScenarioDocument[],
-  atMs: number,
-  untilMs: number,
-  begun: RunAtQuestion | null = null,
-  focus: Focus | null = null,
+  editedDocuments: readonly ScenarioDocument[],
+  options: TestRunOptions,
 ): Generator<void, TestRuns | null> {
-  const meter = { events: 0, focus }
-  const divergenceTimes = new Set(changed.map((one) => Math.min(identicalUntilMs(document, one), atMs)))
-  const times = [...divergenceTimes].filter((time) => time > 0).sort((a, b) => a - b)
-  const reused = times.every((time) => time === atMs) ? begun : null
-  const base = reused?.replay ?? Replay.from(document, untilMs, meter)
+  const { questionMs, untilMs, focus = null } = options
+  const divergenceTimes = new Set(editedDocuments.map((one) => Math.min(identicalUntilMs(document, one), questionMs)))
+  const times = [...divergenceTimes].filter((ms) => ms > 0).sort((a, b) => a - b)
+  const base = yield* runWithCheckpoints(document, times, options)
   if (!base) return null
-  const checkpoints = reused ? [reused.before] : []
-  for (const time of reused ? [] : times.slice(-MAX_CHECKPOINTS)) {
-    if (!(yield* base.advance(time - 1))) break
-    checkpoints.push(base.checkpoint())
-  }
-
-  /** Resumes from the last checkpoint before the first difference, or runs from the start. */
-  const resumed = (other: ScenarioDocument): Replay | null => {
-    const divergesAtMs = identicalUntilMs(document, other)
-    const last = checkpoints.findLast(({ at }) => at < divergesAtMs)
-    if (!last) return Replay.from(other, untilMs, meter)
-    const scenario = scenarioOf(other, untilMs)
+  const { meter } = base.replay
+  const changed = (edited: ScenarioDocument): Replay | null => {
+    const scenario = scenarioOf(edited, untilMs)
     if (!scenario) return null
-    const run = Run.resume(scenario, CLUSTER, last, base.strings, { bodies: false, focus })
-    return new Replay(run, base.trace.fork(last.records, last.strings), scenario, meter)
+    const divergesAtMs = identicalUntilMs(document, edited)
+    const last = base.checkpoints.findLast(({ at }) => at < divergesAtMs)
+    return last ? base.replay.resumeFrom(last, scenario, { meter, focus }) : Replay.start(scenario, { meter, focus })
   }
-  return { meter, unchanged: () => base, changed: resumed }
+  return { meter, unchanged: () => base.replay, changed }
 }
 
 function scenarioOf(document: ScenarioDocument, untilMs: number): Scenario | null {

@@ -3,9 +3,10 @@ import { appAt } from '#derive/trace/seriesIndex.ts'
 import { actsOn, takesDown } from '#model/actions/traits.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { AppFailures } from '#model/trace/series.ts'
-import { type Baseline, makeImprovementTest, launchTime } from './launchTime.ts'
+import { type Baseline, isFixedAt, launchTime } from './launchTime.ts'
 import type { Replay } from './replay.ts'
 
+/** A launch counts if it comes after `since` (the begin of the wait) and still holds after `at` (the user's question). */
 export interface Goal extends Baseline {
   /** Virtual time by which the launch must happen. */
   readonly deadlineMs: number
@@ -15,18 +16,18 @@ export interface Goal extends Baseline {
   readonly stepMs: number
 }
 
-/** No change prevents a failure that the scenario itself causes. A launch has to last only until the next one. */
+/** Whether an action of the scenario kills a task or makes launches fail. */
 const endsTasks = (action: Action): boolean => takesDown(action) && actsOn(action, 'task', 'launches')
 
 export class Trial {
   /** Null if there is no lasting launch as far as the run has been followed. */
   launchesAtMs: number | null = null
   /** The last failure that followed a launch. */
-  relapse: AppFailures | null = null
+  failureAfterLaunch: AppFailures | null = null
   readonly replay: Replay
   private goal: Goal
-  /** -1 before the first step, which goes to just after the moment that the user asks about (`goal.at`). */
-  private simulatedUntilMs = -1
+  /** 0 before the first step, which goes to just after the question. */
+  private simulatedUntilMs = 0
   private hasEnded = false
 
   constructor(replay: Replay, goal: Goal) {
@@ -38,20 +39,17 @@ export class Trial {
     return this.launchesAtMs !== null || this.hasEnded || this.simulatedUntilMs >= this.goal.deadlineMs
   }
 
-  /** Follows the run up to a time, or until `isBudgetSpent`. Returns the launch time, or null. */
-  *findLaunchUntil(untilMs: number, isBudgetSpent: () => boolean): Generator<void, number | null> {
-    while (!this.isDecided && this.simulatedUntilMs < untilMs && (this.simulatedUntilMs < 0 || !isBudgetSpent())) {
-      const { at, stepMs } = this.goal
-      yield* this.advance(this.simulatedUntilMs < 0 ? at + 1 : this.simulatedUntilMs + stepMs)
-      const launch = launchTime(this.replay, this.goal)
-      if (launch !== null && (yield* this.lasts(launch))) this.launchesAtMs = launch
-    }
+  /** Continues the run until a lasting launch, and returns its time or null. The first step ignores the budget. */
+  *findLaunch(isBudgetSpent: () => boolean, untilMs = Infinity): Generator<void, number | null> {
+    if (this.simulatedUntilMs === 0) yield* this.stepTo(this.goal.at + 1)
+    while (!this.isDecided && this.simulatedUntilMs < untilMs && !isBudgetSpent())
+      yield* this.stepTo(this.simulatedUntilMs + this.goal.stepMs)
     return this.launchesAtMs
   }
 
   /** Continues the run to a time, also if its launch is known. */
   *reach(untilMs: number): Generator<void, void> {
-    yield* this.findLaunchUntil(untilMs, () => false)
+    yield* this.findLaunch(() => false, untilMs)
     yield* this.advance(untilMs)
   }
 
@@ -61,31 +59,43 @@ export class Trial {
     this.hasEnded = !(yield* this.replay.advance(untilMs))
   }
 
-  /** Whether no task fails soon after a launch. After a failure, the search continues from it. */
-  private *lasts(launchMs: number): Generator<void, boolean> {
+  private *stepTo(untilMs: number): Generator<void, void> {
+    yield* this.advance(untilMs)
+    const launchMs = launchTime(this.replay, this.goal)
+    if (launchMs === null) return
+    const { subject, minUptimeMs } = this.goal
+    if (minUptimeMs > 0 && 'app' in subject) yield* this.acceptIfItStaysUp(subject.app, launchMs)
+    else this.launchesAtMs = launchMs
+  }
+
+  private *acceptIfItStaysUp(app: string, launchMs: number): Generator<void, void> {
     const { goal, replay } = this
-    const { subject, pending, minUptimeMs } = goal
-    if (minUptimeMs === 0 || !('app' in subject)) return true
-    const from = Math.max(launchMs, goal.at)
-    const scripted = replay.scenario.actions.find((action) => action.atMs > from && endsTasks(action))
-    const until = Math.min(from + minUptimeMs, (scripted?.atMs ?? Infinity) - 1)
-    yield* this.advance(until)
-    const { trace } = replay
-    const failureBy = (ms: number) => appAt(trace, pending.framework, subject.app, trace.ordinalAt(ms))?.point.failures
-    // A lost task is not the app's own failure, but may hide one.
-    let failure = failureBy(until)
-    while (failure?.kind === 'lost' && failure.atMs > launchMs) failure = failureBy(failure.atMs - 1)
-    // After an earlier failure, also check that instances run: a cut-off agent would report no further failure.
-    if (!failure || failure.atMs <= launchMs) return this.relapse === null || makeImprovementTest(replay, goal)(until)
-    this.relapse = failure
+    const fromMs = Math.max(launchMs, goal.at)
+    // No change prevents a failure that the scenario itself causes, so a launch has to last only until the next one.
+    const scripted = replay.scenario.actions.find((action) => action.atMs > fromMs && endsTasks(action))
+    const untilMs = Math.min(fromMs + goal.minUptimeMs, (scripted?.atMs ?? Infinity) - 1)
+    yield* this.advance(untilMs)
+    const failure = this.lastFailureBetween(app, launchMs, untilMs)
+    if (failure) return this.restartSearchAfter(failure)
+    // An app that has failed before may only seem to stay up, because a cut-off agent reports no failures.
+    const needsProof = this.failureAfterLaunch !== null
+    if (!needsProof || isFixedAt(replay, goal, untilMs)) this.launchesAtMs = launchMs
+  }
+
+  private lastFailureBetween(app: string, afterMs: number, untilMs: number): AppFailures | null {
+    const { trace } = this.replay
+    const failure = appAt(trace, this.goal.pending.framework, app, trace.ordinalAt(untilMs))?.point.failures
+    if (!failure || failure.atMs <= afterMs) return null
+    // A lost task is not the app's own failure, but may hide an earlier one.
+    return failure.kind === 'lost' ? this.lastFailureBetween(app, afterMs, failure.atMs - 1) : failure
+  }
+
+  /** Treats a failure as the begin of a new wait, as if the user had asked about that one. */
+  private restartSearchAfter(failure: AppFailures): void {
+    const { pending, at } = this.goal
+    this.failureAfterLaunch = failure
     // Keep the baseline below the wanted count, so that replacing the failed instance counts as a launch.
     const serving = Math.min(pending.serving, Math.max(0, pending.wanted - 1))
-    this.goal = {
-      ...goal,
-      since: failure.atMs,
-      at: Math.max(goal.at, failure.atMs),
-      pending: { ...pending, serving },
-    }
-    return false
+    this.goal = { ...this.goal, since: failure.atMs, at: Math.max(at, failure.atMs), pending: { ...pending, serving } }
   }
 }

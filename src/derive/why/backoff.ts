@@ -13,10 +13,10 @@ const BCS_RETRY_MS = 3000
 /** End of the newest delay of instances that wait for an offer. One that ended before `fromMs` may be missed. */
 function delayEnd(
   { trace, ordinal }: TraceMoment,
-  { framework, point }: PendingWorkload,
+  { framework, appState }: PendingWorkload,
   fromMs: number,
 ): number | null {
-  const series = point ? trace.series.get(appSeries(framework, point.id)) : undefined
+  const series = appState ? trace.series.get(appSeries(framework, appState.id)) : undefined
   for (let k = series ? trace.pointAt(series, ordinal) : -1; series && k >= 0; k -= 1) {
     const { delayUntilMs = null, unmatched } = appHead(trace, series, k) ?? {}
     if (delayUntilMs !== null) return delayUntilMs
@@ -26,14 +26,14 @@ function delayEnd(
 }
 
 /** Cause for a delay that continues. `isOver`: for one that ended so recently that no offer could arrive yet. */
-export function backoffCause(moment: TraceMoment, pending: PendingWorkload, isOver = false): Cause | null {
+export function backoffCause(moment: TraceMoment, pending: PendingWorkload, { isOver = false } = {}): Cause | null {
   const { at, scenario } = moment
   const spec = scenario.frameworks.find(({ id }) => id === pending.framework)
   const reviveMs = spec?.kind === 'marathon' ? spec.flags.minReviveOffersIntervalMs : BCS_RETRY_MS
   const fromMs = isOver ? at - reviveMs - OFFER_ROUND_MS : Infinity
   const untilMs = delayEnd(moment, pending, fromMs)
   if (untilMs === null || untilMs > at === isOver || (isOver && untilMs < fromMs)) return null
-  const { failures, app } = pending.point ?? {}
+  const { failures, app } = pending.appState ?? {}
   const { backoffFactor: factor = 1 } = (app ?? {}) as { readonly backoffFactor?: number }
   const history = failures && {
     ...(failures.message && { message: failures.message }),

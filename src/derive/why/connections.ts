@@ -34,6 +34,9 @@ export function machineStateAt({ trace, ordinal }: TraceMoment, id: string): Sta
   return found ? { state: found.state, since: trace.at[found.ordinal] as number } : { state: null, since: 0 }
 }
 
+/** Whether a component's process has started and is no longer running. */
+export const hasExited = (moment: TraceMoment, id: string): boolean => machineStateAt(moment, id).state === ''
+
 /** Instances of a framework's scheduler; the second one takes over (`restartScheduler`). */
 function schedulersOf(framework: string): readonly string[] {
   return [`${framework}~2`, framework]
@@ -53,8 +56,8 @@ export function hasStarted(moment: TraceMoment, framework: string): boolean {
 
 /** State of a framework or an agent in the master. */
 export function stateInMaster({ trace, ordinal }: TraceMoment, kind: 'framework' | 'agent', name: string): StateSince {
-  const now = registrationAt(trace, kind, name, ordinal)?.now
-  return now ? { state: now.state, since: trace.at[now.ordinal] as number } : { state: null, since: 0 }
+  const last = registrationAt(trace, kind, name, ordinal)?.lastChange
+  return last ? { state: last.state, since: trace.at[last.ordinal] as number } : { state: null, since: 0 }
 }
 
 /** The cause for a Marathon that exited because the leading master changed, and waits for its supervisor. */

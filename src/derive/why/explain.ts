@@ -1,26 +1,24 @@
 /**
- * Explains why an app or a framework waits at a moment: the first cause that a user would have to remove, and the
- * evidence for it. Used by the page and the command `explain`.
+ * Explains why an app or a framework (the subject) waits at a moment: the cause from `waitCause.ts`, and the evidence
+ * for it. Used by the page and the command `explain`. An instance serves if it runs, is healthy and is ready.
+ * `appState` is what the scheduler recorded about the app; it is null for batch tasks.
  */
 import type { Explanation, Findings, Subject, WhyFacts } from '#model/questions.ts'
 import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { appSeries, type FunnelStep, NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { appAt, type AppSnapshot, appsAt, servingSince } from '../trace/seriesIndex.ts'
-import { stateIndex } from '../trace/stateIndex.ts'
 import { formatDemand } from '#model/demand.ts'
 import { failureFacts, failuresAt } from './failures.ts'
 import { isWaiting, STUCK_MS } from './instances.ts'
 import { leftoverFacts, oldInstanceFacts } from './leftovers.ts'
-import { type Cause, hasStarted, runningScheduler, schedulerConnectionCause } from './connections.ts'
+import { type Cause, hasStarted } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { bestFittingAgents, obstaclesAt } from './nearest.ts'
-import { lastingCause, offerCause } from './offerCauses.ts'
-import { notRescheduled, pendingCheck, placedCause, stuckStop } from './placedCauses.ts'
 import { filtersOn, allocatorRefusals } from './refusals.ts'
 import { rejectedSubmissionFacts } from './rejectedSubmission.ts'
-import { agentsStartedBy, offersAwaitingAnswer, frameworksServedFirst } from './agentSnapshots.ts'
-import { canTakeInstance, type FitSearch, makeFitSearch } from './search.ts'
-import { slowScheduler } from './slow.ts'
+import { agentsStartedBy } from './agentSnapshots.ts'
+import { type FitSearch, makeFitSearch } from './search.ts'
+import { waitCause } from './waitCause.ts'
 import { taskFailuresAt } from './taskFailures.ts'
 import {
   appPendingWorkload,
@@ -34,7 +32,7 @@ import type { Workload } from '../history/types.ts'
 
 const EMPTY_FUNNEL: readonly FunnelStep[] = NO_MATCH_REASONS.map((reason) => ({ reason, processed: 0, declined: 0 }))
 
-/** The app in its scheduler's timeline; null if no scheduler has it. */
+/** The newest recorded state of an app; null if no scheduler has it. */
 function appOf({ trace, scenario, ordinal }: TraceMoment, id: string): AppSnapshot | null {
   for (const { id: framework } of scenario.frameworks) {
     const found = appAt(trace, framework, id, ordinal)
@@ -43,145 +41,50 @@ function appOf({ trace, scenario, ordinal }: TraceMoment, id: string): AppSnapsh
   return null
 }
 
-/** Cause for missing instances that are not scheduled, because the deployment has not reached them. */
-function deploymentWaits(
-  { trace, ordinal }: TraceMoment,
-  { framework, point, wanted, placed, unmatched }: PendingWorkload,
-): Cause | null {
-  if (!point || point.deployments.length === 0 || unmatched > 0) return null
-  if (placed.filter(({ leaves }) => !leaves).length + point.tasksOmitted >= wanted) return null
-  const isBeingDeployed = (app: string): boolean =>
-    ['scale', 'replace', 'stop'].some((kind) => {
-      const found = stateIndex(trace).at(`${framework}/${kind}:${app}`, ordinal)
-      // The deployment step is at work unless it has not begun or is over (the empty state means that it has ended).
-      return found !== null && !/^(?:|scaled|replaced|stopped|cancelled|planned)$/.test(found.state)
-    })
-  if (isBeingDeployed(point.id)) return null
-  const others = appsAt(trace, ordinal).filter(
-    (other) => other.framework === framework && other.point.deployments.some((id) => point.deployments.includes(id)),
-  )
-  const first = others.find((other) => other.point.id !== point.id && isBeingDeployed(other.point.id))
-  return { why: 'DeploymentWaits', facts: { app: first?.point.id ?? '' } }
-}
-
-interface Assessment {
-  readonly cause: Cause
-  readonly search: FitSearch | null
-}
-
-/**
- * Cause if every missing instance runs and lacks only a check that Marathon makes itself, over the network. Such a wait
- * ends without the master.
- */
-function marathonCheckCause(moment: TraceMoment, pending: PendingWorkload): Cause | null {
-  const { framework, point, current, wanted } = pending
-  if (current < wanted || runningScheduler(moment, framework) === null) return null
-  const { healthChecks = [] } = (point?.app ?? {}) as { readonly healthChecks?: readonly { protocol: string }[] }
-  const isOwn = healthChecks.every(({ protocol }) => /^(?:HTTPS?|TCP)$/.test(protocol))
-  const cause = pendingCheck(moment, pending)
-  const { check } = cause?.facts ?? {}
-  return (isOwn || cause?.why === 'NotReady') && check !== 'cutOff' && check !== 'ended' ? cause : null
-}
-
-function causeOf(moment: TraceMoment, pending: PendingWorkload, search: FitSearch | null): Cause {
-  const { framework, point } = pending
-  const outage = schedulerConnectionCause(moment, framework)
-  if (outage) return (outage.why !== 'SchedulerGone' && marathonCheckCause(moment, pending)) || outage
-  if (search && point?.gaveUp && point.queued === 0) {
-    const cause = lastingCause(search) ?? { why: 'NotRescheduled', facts: { how: 'gaveUp' } }
-    return { ...cause, facts: { ...cause.facts, gaveUp: true } }
-  }
-  return (
-    deploymentWaits(moment, pending) ??
-    (pending.serving < pending.wanted ? notRescheduled(pending) : stuckStop(moment, pending)) ??
-    (search && offerCause(search)) ??
-    placedCause(moment, pending) ??
-    noOffers(moment, pending, search)
-  )
-}
-
-/** Null if the workload does not wait. */
-function assess(moment: TraceMoment, pending: PendingWorkload): Assessment | null {
-  if (!isWaiting(moment, pending.framework, pending)) return null
-  const search = pending.unmatched > 0 && pending.demand ? makeFitSearch(moment, pending, pending.demand) : null
-  return { cause: causeOf(moment, pending, search), search }
-}
-
-/** Maximum time for an answer to an offer; Marathon needs at most 3 s. */
-const SILENCE_MS = 5000
-
-/**
- * Cause if nothing prevents the next offer from being used, unless the scheduler is so slow that the offer is
- * rescinded first.
- */
-function noOffers(
-  moment: TraceMoment,
-  { framework, unmatched, point }: PendingWorkload,
-  search: FitSearch | null,
-): Cause {
-  if (unmatched === 0) return { why: 'NoOffers', facts: { framework, how: 'unscheduled' } }
-  const ready = search?.agentFits.filter(canTakeInstance).map((agentFit) => agentFit.candidate) ?? []
-  const [candidate] = ready
-  if (!candidate || !search) return { why: 'NoOffers', facts: {} }
-  const { agent } = candidate
-  const slow = slowScheduler(moment, framework)
-  // Slowness is the cause only while the master waits for the scheduler's answer to an offer that fits.
-  const isAnswerDue = ready.some(({ offered }) => offered !== '')
-  if (slow && (isAnswerDue || slow.facts.how === 'expires')) return { ...slow, facts: { ...slow.facts, agent } }
-  const others = frameworksServedFirst(
-    moment,
-    agent,
-    framework,
-    (offered) => search.misfitsOn(candidate, offered).length === 0,
-  )
-  if (others.length > 0)
-    return { why: 'HeldByOthers', facts: { agent, framework: others.join(', '), how: 'passed', count: others.length } }
-  // BCS keeps its offers, and looks at them only every few seconds. Only its apps have a `restartPolicy`.
-  const isEarly = point?.restartPolicy && moment.at - (point.delayUntilMs ?? point.since ?? 0) < SILENCE_MS
-  const silent = ready.find((one) =>
-    offersAwaitingAnswer(moment, one.agent, SILENCE_MS).some(([holder]) => holder === framework),
-  )
-  return {
-    why: 'NoOffers',
-    facts: silent && !isEarly ? { agent: silent.agent, framework, how: 'unanswered' } : { agent },
-  }
+/** The cause is null if the workload does not wait. The search for room is null unless it waits for an offer. */
+function assess(moment: TraceMoment, pending: PendingWorkload): { cause: Cause | null; search: FitSearch | null } {
+  if (!isWaiting(moment, pending.framework, pending)) return { cause: null, search: null }
+  const search = pending.awaitingOffer > 0 && pending.demand ? makeFitSearch(moment, pending, pending.demand) : null
+  return { cause: waitCause(moment, pending, search), search }
 }
 
 /** Start of the current wait according to the history; if that has none, according to the scheduler's counts. */
-function sinceOf(moment: TraceMoment, { framework, point, isStuck }: PendingWorkload, cause: Cause): number {
+function sinceOf(moment: TraceMoment, { framework, appState, isStuck }: PendingWorkload, cause: Cause): number {
   const { trace, ordinal, at } = moment
   const history = historyOf(moment)
-  const own = history.workloads.filter((one) => one.framework === framework && one.id === (point?.id ?? one.id))
+  const own = history.workloads.filter((one) => one.framework === framework && (!appState || one.id === appState.id))
   const starts = own.flatMap((workload) => waitingSinceMs(moment, workload) ?? [])
   if (starts.length > 0) return Math.min(...starts)
-  if (isStuck && point?.stopSinceMs !== undefined) return point.stopSinceMs + STUCK_MS
-  const series = point ? trace.series.get(appSeries(framework, point.id)) : undefined
-  return Math.min(trace.at[servingSince(trace, series, ordinal, 'tooFew') ?? -1] ?? at, cause.since ?? at)
+  if (isStuck && appState?.stopSinceMs !== undefined) return appState.stopSinceMs + STUCK_MS
+  const series = appState ? trace.series.get(appSeries(framework, appState.id)) : undefined
+  const tooFewSince = servingSince(trace, series, ordinal, 'tooFew')
+  const tooFewSinceMs = tooFewSince === null ? undefined : trace.at[tooFewSince]
+  return Math.min(tooFewSinceMs ?? at, cause.since ?? at)
 }
 
 /** The cause of a wait without its evidence. */
 export type Diagnosis = Pick<Findings, 'why' | 'facts'>
 
 function diagnosisOf(moment: TraceMoment, pending: PendingWorkload, assessment = assess(moment, pending)): Diagnosis {
-  const { framework, point } = pending
-  const { cause, search } = assessment ?? {}
+  const { framework, appState } = pending
+  const { cause, search } = assessment
   const facts = {
-    ...(point && failureFacts(moment, { framework, point })),
+    ...(appState && failureFacts(moment, framework, appState)),
     ...cause?.facts,
     ...(search && { ...leftoverFacts(search), ...oldInstanceFacts(search) }),
-    ...(search && point?.outdated && ({ outdated: true } as const)),
+    ...(search && appState?.outdated && ({ outdated: true } as const)),
   }
   return { why: cause?.why ?? null, facts }
 }
 
 function explainPending<S extends Subject>(moment: TraceMoment, subject: S, pending: PendingWorkload): Explanation<S> {
-  const { wanted, serving, current, old, framework, roles, point, kind, demand } = pending
+  const { wanted, serving, runningNewest, runningOld, framework, roles, appState, kind, demand } = pending
   const assessment = assess(moment, pending)
-  const { cause = null, search = null } = assessment ?? {}
+  const { cause, search } = assessment
   const agents = agentsStartedBy(moment).map(({ id }) => id)
   const { why, facts } = diagnosisOf(moment, pending, assessment)
   // Only Marathon counts failures itself.
-  const ofTasks = kind === 'marathon' ? null : taskFailuresAt(moment, framework, point?.id)
+  const taskFailures = kind === 'marathon' ? null : taskFailuresAt(moment, framework, appState?.id)
   const findings: Findings = {
     at: moment.at,
     scheduler: framework,
@@ -189,17 +92,18 @@ function explainPending<S extends Subject>(moment: TraceMoment, subject: S, pend
     since: cause && sinceOf(moment, pending, cause),
     instances: {
       wanted,
+      // In the answer, only instances that serve count as running.
       running: serving,
-      ...(current > serving ? { unready: current - serving } : {}),
-      ...(old > 0 ? { old } : {}),
+      ...(runningNewest > serving ? { unready: runningNewest - serving } : {}),
+      ...(runningOld > 0 ? { old: runningOld } : {}),
     },
     why,
-    facts: { ...facts, ...ofTasks?.facts },
+    facts: { ...facts, ...taskFailures?.facts },
     ...obstaclesAt(search, cause),
-    failures: ofTasks?.failures ?? (point && failuresAt(moment, { framework, point })),
-    funnel: point?.funnel ?? EMPTY_FUNNEL,
-    funnelLastOffers: point?.funnelLastOffers ?? EMPTY_FUNNEL,
-    offers: (point?.offers ?? []).map(({ agent, at, reasons }) => ({
+    failures: taskFailures?.failures ?? (appState && failuresAt(moment, framework, appState)),
+    funnel: appState?.funnel ?? EMPTY_FUNNEL,
+    funnelLastOffers: appState?.funnelLastOffers ?? EMPTY_FUNNEL,
+    offers: (appState?.offers ?? []).map(({ agent, at, reasons }) => ({
       agent,
       at,
       reasons: reasons.map(({ reason }) => reason),
@@ -214,13 +118,17 @@ function explainPending<S extends Subject>(moment: TraceMoment, subject: S, pend
   return { ...subject, ...findings }
 }
 
+/** Why no scheduler has an app: its submission was rejected, it was deleted, or (no facts) it was never submitted. */
 function absenceFacts(moment: TraceMoment, id: string): WhyFacts {
   const { trace, scenario, ordinal } = moment
-  const ends = scenario.frameworks.flatMap(({ id: framework }) => {
+  // The last record of an app that no longer exists is its deletion.
+  const deletions = scenario.frameworks.flatMap(({ id: framework }) => {
     const series = trace.series.get(appSeries(framework, id))
     return series?.ordinals[trace.pointAt(series, ordinal)] ?? []
   })
-  return rejectedSubmissionFacts(moment, id, Math.max(0, ...ends)) ?? (ends.length > 0 ? { how: 'deleted' } : {})
+  return (
+    rejectedSubmissionFacts(moment, id, Math.max(0, ...deletions)) ?? (deletions.length > 0 ? { how: 'deleted' } : {})
+  )
 }
 
 /** Returns the explanation for an app or a framework that does not exist at that moment. */
@@ -248,20 +156,22 @@ function explainMissing<S extends Subject>(moment: TraceMoment, subject: S): Exp
 }
 
 /** A framework with apps: the cause of its first waiting or failing app, and the instances of all. */
-function appsPendingWorkload(moment: TraceMoment, spec: FrameworkSpec): PendingWorkload {
+function sumOfApps(moment: TraceMoment, spec: FrameworkSpec): PendingWorkload {
   const all = appsAt(moment.trace, moment.ordinal)
-    .filter(({ framework, point }) => framework === spec.id && point.gone !== true)
+    .filter((app) => app.framework === spec.id && app.point.gone !== true)
     .map((app) => appPendingWorkload(moment, app))
   const total = (of: (pending: PendingWorkload) => number): number => all.reduce((sum, pending) => sum + of(pending), 0)
   const first =
-    all.find((pending) => isWaiting(moment, spec.id, pending)) ?? all.find(({ point }) => point?.failures) ?? all[0]
+    all.find((pending) => isWaiting(moment, spec.id, pending)) ??
+    all.find(({ appState }) => appState?.failures) ??
+    all[0]
   return {
     ...(first ?? idlePendingWorkload(spec)),
     wanted: total(({ wanted }) => wanted),
     serving: total(({ serving }) => serving),
     running: total(({ running }) => running),
-    current: total(({ current }) => current),
-    old: total(({ old }) => old),
+    runningNewest: total(({ runningNewest }) => runningNewest),
+    runningOld: total(({ runningOld }) => runningOld),
   }
 }
 
@@ -273,7 +183,7 @@ export function pendingWorkloadOf(moment: TraceMoment, subject: Subject): Pendin
   }
   const spec = moment.scenario.frameworks.find(({ id }) => id === subject.framework)
   if (!spec || !hasStarted(moment, spec.id)) return null
-  return spec.kind === 'batch' ? batchPendingWorkload(moment, spec) : appsPendingWorkload(moment, spec)
+  return spec.kind === 'batch' ? batchPendingWorkload(moment, spec) : sumOfApps(moment, spec)
 }
 
 export function explain<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
@@ -287,7 +197,7 @@ export function diagnose(moment: TraceMoment, subject: Subject): Diagnosis {
   return pending ? diagnosisOf(moment, pending) : explainMissing(moment, subject)
 }
 
-/** As `diagnose`; of a batch framework only the tasks of one job count. Nothing is known of other frameworks' wishes. */
+/** As `diagnose`; of a batch framework only the tasks of one job count. Other kinds of frameworks get no cause. */
 export function diagnoseWorkload(moment: TraceMoment, { id, framework, kind }: Workload): Diagnosis {
   const spec = moment.scenario.frameworks.find((one) => one.id === framework)
   if (spec?.kind === 'batch' && kind === 'job') return diagnosisOf(moment, batchPendingWorkload(moment, spec, id))

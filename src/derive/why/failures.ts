@@ -8,7 +8,7 @@ import type { Failures, WhyFacts } from '#model/questions.ts'
 import { type AppFailures, type AppPoint, appSeries } from '#model/trace/series.ts'
 import { type AppSnapshot, servingSince } from '../trace/seriesIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { reportedFacts, reportedFailure } from './reported.ts'
+import { importedFacts, importedFailure } from './reported.ts'
 import { agentsStartedBy } from './agentSnapshots.ts'
 
 interface AppDocument {
@@ -22,8 +22,8 @@ interface AppDocument {
 export interface Behavior extends LaunchFailures {
   /** Ms from the start until the process is healthy and ready; null for never. */
   readonly startupMs: number | null
-  /** Ms from the start within which the process may end by itself; 0 if it does not. */
-  readonly fragileMs: number
+  /** Ms from the start within which the process may fail by itself; 0 if it does not. */
+  readonly failsWithinMs: number
 }
 
 type ScenarioTime = Pick<TraceMoment, 'scenario' | 'at'>
@@ -41,37 +41,36 @@ interface PodDocument {
 }
 
 /** One for each process: that of an app, or those of a pod's containers. */
-export function behaviorsOf(moment: ScenarioTime, { id, app }: AppPoint): readonly Behavior[] {
+export function behaviorPerProcess(moment: ScenarioTime, { id, app }: AppPoint): readonly Behavior[] {
   const pod = embeddedPod(app) as PodDocument | null
-  if (!pod) return [processBehavior(moment, id, app ?? {})]
+  if (!pod) return [readProcess(moment, id, app ?? {})]
   return pod.containers.map(({ environment, exec, image }) => {
     const { shell = null, argv = [] } = exec?.command ?? {}
     // Without an image, Mesos runs `argv` only with `overrideEntrypoint`.
     const cmd = shell ?? (image || exec?.overrideEntrypoint ? null : 'exit 1')
-    return processBehavior(moment, id, { cmd, args: argv, env: { ...pod.environment, ...environment } })
+    return readProcess(moment, id, { cmd, args: argv, env: { ...pod.environment, ...environment } })
   })
 }
 
 /** A pod fails with the first container that fails, and finishes with the last. */
-export function behaviorOf(moment: ScenarioTime, point: AppPoint): Behavior {
-  const all = behaviorsOf(moment, point)
+export function instanceBehavior(moment: ScenarioTime, appState: AppPoint): Behavior {
+  const all = behaviorPerProcess(moment, appState)
   const exits = all.flatMap(({ exit }) => exit ?? []).sort((a, b) => a.afterMs - b.afterMs)
   const memory = all.flatMap(({ memoryMb }) => memoryMb ?? [])
   const startups = all.flatMap(({ startupMs }) => startupMs ?? [])
+  const firstFailure = exits.find(({ exitCode }) => exitCode !== 0)
+  const lastFinish = exits.length === all.length ? exits.at(-1) : undefined
   return {
     steps: [...new Set(all.flatMap(({ steps }) => steps))],
-    exit: exits.find(({ exitCode }) => exitCode !== 0) ?? (exits.length === all.length ? exits.at(-1) : null) ?? null,
+    exit: firstFailure ?? lastFinish ?? null,
     memoryMb: memory.length > 0 ? Math.max(...memory) : null,
     startupMs: startups.length === all.length ? Math.max(...startups) : null,
-    fragileMs: Math.max(...all.map(({ fragileMs }) => fragileMs)),
+    failsWithinMs: Math.max(...all.map(({ failsWithinMs }) => failsWithinMs)),
   }
 }
 
-function processBehavior(
-  { scenario, at }: ScenarioTime,
-  id: string,
-  { cmd, args = [], env = {} }: AppDocument,
-): Behavior {
+/** Reads the command, the variables that script a simulated process, and the scenario's `failLaunches` actions. */
+function readProcess({ scenario, at }: ScenarioTime, id: string, { cmd, args = [], env = {} }: AppDocument): Behavior {
   const texts = Object.entries(env).filter((entry): entry is [string, string] => typeof entry[1] === 'string')
   const environment = { MARATHON_APP_ID: id, ...Object.fromEntries(texts) }
   const faults = launchFaultsAt(scenario.actions, at).filter((fault) => fault.app !== undefined)
@@ -86,7 +85,7 @@ function processBehavior(
     ...injected,
     exit,
     startupMs: healthyAfterMs === null || readyAfterMs === null ? null : Math.max(healthyAfterMs, readyAfterMs),
-    fragileMs: Math.max(
+    failsWithinMs: Math.max(
       injected.memoryMb === null ? 0 : MEMORY_GROWTH_MS,
       exit && exit.exitCode !== 0 ? exit.afterMs + 1 : 0,
     ),
@@ -112,14 +111,17 @@ export function isLooping(moment: TraceMoment, app: AppSnapshot): boolean {
   if (!failures || failures.count < 2 || failures.kind === 'lost' || wanted === 0) return false
   const { trace, ordinal, at } = moment
   const since = servingSince(trace, trace.series.get(appSeries(app.framework, app.point.id)), ordinal, 'all')
-  return at - (trace.at[since ?? -1] ?? at) < 2 * failures.ranMs + RECOVERY_MS
+  const uptimeMs = since === null ? 0 : at - (trace.at[since] ?? at)
+  return uptimeMs < 2 * failures.ranMs + RECOVERY_MS
 }
 
-export function failuresAt(moment: TraceMoment, app: AppSnapshot): Failures | null {
-  const failures = app.point.failures ?? reportedFailure(moment, app.point.id)
+/** The failures in this run, or else the one that a real Marathon `reported` in the imported app (`lastTaskFailure`). */
+export function failuresAt(moment: TraceMoment, framework: string, appState: AppPoint): Failures | null {
+  const failures = appState.failures ?? importedFailure(moment, appState.id)
   if (!failures) return null
-  const broken = !failures.reported && !failures.wasHealthy && isBroken(failures.kind, behaviorOf(moment, app.point))
-  return { ...failures, looping: isLooping(moment, app), broken }
+  const broken =
+    !failures.reported && !failures.wasHealthy && isBroken(failures.kind, instanceBehavior(moment, appState))
+  return { ...failures, looping: isLooping(moment, { framework, point: appState }), broken }
 }
 
 export function registrationTimeoutFacts(moment: TraceMoment, agent: string): WhyFacts {
@@ -128,32 +130,25 @@ export function registrationTimeoutFacts(moment: TraceMoment, agent: string): Wh
 }
 
 /** The timeout that ended the last attempt, by the name of its setting. */
-function timeoutFacts(
-  moment: TraceMoment,
-  { framework, point }: AppSnapshot,
-  { kind, agent, wasHealthy }: AppFailures,
-): WhyFacts {
+function timeoutFacts(moment: TraceMoment, framework: string, appState: AppPoint, failures: AppFailures): WhyFacts {
+  const { kind, agent, wasHealthy, message } = failures
   if (kind === 'register') return registrationTimeoutFacts(moment, agent)
   if (kind === 'health' && !wasHealthy) {
-    const [check] = ((point.app ?? {}) as AppDocument).healthChecks ?? []
+    const [check] = ((appState.app ?? {}) as AppDocument).healthChecks ?? []
     return { timeout: 'gracePeriodSeconds', timeoutMs: (check?.gracePeriodSeconds ?? 0) * 1000 }
   }
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
   if (kind !== 'overdue' || spec?.kind !== 'marathon') return {}
-  // The failure's message ends with the duration of the timeout, which tells the two timeouts apart.
-  const isUnconfirmed = point.failures?.message.endsWith(` ${spec.flags.taskLaunchTimeoutMs / 1000} s`) === false
-  const timeout = isUnconfirmed ? 'taskLaunchConfirmTimeoutMs' : 'taskLaunchTimeoutMs'
+  // Marathon has two timeouts for an overdue task. The trace tells them apart only by the duration in the message.
+  const namesLaunchTimeout = message.endsWith(` ${spec.flags.taskLaunchTimeoutMs / 1000} s`)
+  const timeout = namesLaunchTimeout ? 'taskLaunchTimeoutMs' : 'taskLaunchConfirmTimeoutMs'
   return { timeout, timeoutMs: spec.flags[timeout] }
 }
 
-export function failureFacts(moment: TraceMoment, app: AppSnapshot): WhyFacts {
-  const { failures } = app.point
-  const reported = reportedFacts(moment, app.point.id)
-  if (!failures) return reported
-  return {
-    failures: failures.count,
-    lastFailure: failures.message,
-    ...timeoutFacts(moment, app, failures),
-    ...reported,
-  }
+export function failureFacts(moment: TraceMoment, framework: string, appState: AppPoint): WhyFacts {
+  const { failures } = appState
+  const imported = importedFacts(moment, appState.id)
+  if (!failures) return imported
+  const timeout = timeoutFacts(moment, framework, appState, failures)
+  return { failures: failures.count, lastFailure: failures.message, ...timeout, ...imported }
 }

@@ -1,17 +1,18 @@
 /** Predicts whether an app would find room before it is submitted, and describes a missing agent. */
+import { partitionPoint } from '#base/search.ts'
 import type { AgentCapacity } from '#model/questions.ts'
 import { normalise, ports, portRanges, type Resources, subtractResources } from '#model/resources.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { SCALARS } from '#model/shortages.ts'
 import { formatDemand, type Demand, demandOfApp, acceptedResources } from '#model/demand.ts'
 import type { Cause } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { designAgent, type NewAgent } from './newAgent.ts'
 import { bestFittingAgents } from './nearest.ts'
-import { lastingCause } from './offerCauses.ts'
-import { disksTaken, type Packing, packings, packedInstanceCount } from './packing.ts'
-import { type FitSearch, makeFitSearch } from './search.ts'
-import { offerHoardingFrameworks, type AgentSnapshot, agentSnapshots } from './agentSnapshots.ts'
+import { noRoomCause } from './offerCauses.ts'
+import { demandOfMany, disksTaken, type Packing, packings, packedInstanceCount } from './packing.ts'
+import { type AgentFit, type FitSearch, makeFitSearch } from './search.ts'
+import { offerHoardingFrameworks } from './offerHistory.ts'
+import { type AgentSnapshot, agentSnapshots } from './agentSnapshots.ts'
 import { idlePendingWorkload, type PendingWorkload } from './pendingWorkload.ts'
 
 export interface Forecast {
@@ -24,6 +25,7 @@ export interface Forecast {
   readonly cause: Cause | null
   /** Reason why the instances beyond `fit` do not fit, or null if all do. */
   readonly rest: Cause | null
+  /** The resources of one instance, as Mesos prints them. */
   readonly asks: string
   readonly agents: readonly AgentCapacity[]
   readonly newAgent: NewAgent | null
@@ -31,68 +33,64 @@ export interface Forecast {
   readonly keepers: readonly string[]
 }
 
-/** Unused resources of an agent after `count` instances have taken theirs. */
-function afterLaunches(demand: Demand, free: Resources, candidate: AgentSnapshot, count: number): Resources {
-  const needed = new Map<string, number>(SCALARS.map((name) => [name, demand.scalars[name] * count]))
-  let anyPorts = demand.anyPorts * count
-  // Each resource entry gives what it can, which counts `needed` and `anyPorts` down. Path and mount disks come last.
-  const taken = acceptedResources(demand, free)
-    .filter(({ source }) => source === undefined)
-    .map((entry) => {
-      if (entry.ranges === null) {
-        const milli = Math.min(entry.milli, needed.get(entry.name) ?? 0)
-        needed.set(entry.name, (needed.get(entry.name) ?? 0) - milli)
-        return { ...entry, milli }
-      }
-      const fixed = ports(
-        demand.fixedPorts.map((port) => [port, port]),
-        entry.role,
-      )
-      const ranges = portRanges(subtractResources([entry], [fixed])).flatMap(([low, high]) => {
-        const size = Math.min(anyPorts, high - low + 1)
-        anyPorts -= size
-        return size > 0 ? [[low, low + size - 1] as const] : []
-      })
-      return { ...entry, ranges: portRanges([fixed, ports(ranges)]) }
-    })
-  return subtractResources(candidate.unused, normalise([...taken, ...disksTaken(demand, free, count).flat()]))
+/** Takes the scalars from the entries in turn, until the demand is met. */
+function takeScalars({ scalars }: Demand, entries: Resources): Resources {
+  const missing = new Map(Object.entries(scalars))
+  return entries.map((entry) => {
+    const needed = missing.get(entry.name) ?? 0
+    missing.set(entry.name, Math.max(0, needed - entry.milli))
+    return { ...entry, milli: Math.min(entry.milli, needed) }
+  })
+}
+
+/** Takes the static ports, and the lowest other ports as the dynamic ones. */
+function takePorts({ fixedPorts, anyPorts }: Demand, entries: Resources): Resources {
+  const fixedRanges = fixedPorts.map((port) => [port, port] as const)
+  let missing = anyPorts
+  return entries.map((entry) => {
+    const taken = [...fixedRanges]
+    for (const [low, high] of portRanges(subtractResources([entry], [ports(fixedRanges, entry.role)]))) {
+      const count = Math.min(missing, high - low + 1)
+      if (count > 0) taken.push([low, low + count - 1])
+      missing -= count
+    }
+    return { ...entry, ranges: portRanges(taken.map((range) => ports([range]))) }
+  })
+}
+
+/** An agent after `count` instances have taken their resources from `free`, the part that is open to their role. */
+function afterLaunches(demand: Demand, { snapshot, free }: AgentFit, count: number): AgentSnapshot {
+  if (count === 0) return snapshot
+  const total = demandOfMany(demand, count)
+  // An entry with a `source` is a path or mount disk.
+  const entries = acceptedResources(demand, free).filter(({ source }) => source === undefined)
+  const scalars = entries.filter((entry) => entry.ranges === null)
+  const ranges = entries.filter((entry) => entry.ranges !== null)
+  const taken = [...takeScalars(total, scalars), ...takePorts(total, ranges), ...disksTaken(demand, free, count).flat()]
+  return { ...snapshot, freeInAnyRole: subtractResources(snapshot.freeInAnyRole, normalise(taken)) }
 }
 
 /** Reason why one more instance does not fit after those of `packing` (a count per agent) are placed. */
 function causeAfter({ moment, pending, demand, agentFits }: FitSearch, packing: Packing): Cause | null {
-  const candidates = agentFits.map(({ candidate, free }) => {
-    const count = packing.get(candidate) ?? 0
-    return count === 0 ? candidate : { ...candidate, unused: afterLaunches(demand, free, candidate, count) }
-  })
+  const candidates = agentFits.map((fit) => afterLaunches(demand, fit, packing.get(fit.snapshot) ?? 0))
   const placedOn = [...packing].flatMap(([{ agent }, count]) => Array.from({ length: count }, () => agent))
-  const cause = lastingCause(makeFitSearch(moment, { ...pending, placedOn }, demand, candidates))
+  const cause = noRoomCause(makeFitSearch(moment, { ...pending, placedOn }, demand, candidates))
   // The agent is busy with the app's own instances, which is not worth a sentence.
   const { busy: _busy, ...facts } = cause?.facts ?? {}
   return cause && { ...cause, facts }
 }
 
 /** Number of instances, up to `most`, that the quotas allow, and the quota that stops the next one. */
-function withinQuota(
-  { checkQuota, pending, demand, agentFits }: FitSearch,
-  most: number,
-): { count: number; stop: Cause | null } {
+function withinQuota({ checkQuota, pending, demand, agentFits }: FitSearch, most: number) {
   const reserved = agentFits.flatMap(({ free }) => acceptedResources(demand, free).filter(({ role }) => role !== '*'))
-  const blockingQuotaFor = (count: number): Cause | null => {
-    const scalars = Object.fromEntries(SCALARS.map((name) => [name, demand.scalars[name] * count]))
-    return checkQuota(pending.roles[0] ?? '*', { ...demand, scalars: scalars as Demand['scalars'] }, reserved)
-  }
-  let [low, high] = [0, most]
-  while (low < high) {
-    const middle = Math.ceil((low + high) / 2)
-    if (blockingQuotaFor(middle) === null) low = middle
-    else high = middle - 1
-  }
-  return { count: low, stop: low < most ? blockingQuotaFor(low + 1) : null }
+  const quotaAgainst = (count: number) => checkQuota(pending.roles[0] ?? '*', demandOfMany(demand, count), reserved)
+  const allowed = partitionPoint(0, most, (count) => quotaAgainst(count + 1) === null)
+  return { allowed, quotaCause: allowed < most ? quotaAgainst(allowed + 1) : null }
 }
 
 /** Agents at a moment, including those that are registering. Can be reused for several forecasts. */
 export const forecastCandidates = (moment: TraceMoment, framework: string) =>
-  agentSnapshots(moment, framework, 'active')
+  agentSnapshots(moment, framework, 'alsoRegistering')
 
 export interface ForecastRequest {
   readonly framework: string
@@ -115,20 +113,33 @@ export function forecast(
     ...idlePendingWorkload(spec),
     roles: role === undefined ? spec.roles : [role],
     wanted,
-    unmatched: wanted,
+    awaitingOffer: wanted,
     demand,
   }
   const search = makeFitSearch(moment, pending, demand, candidates)
   const { worst, best } = packings(search)
-  const { count: fitAtBest, stop } = withinQuota(search, packedInstanceCount(best))
+  const { allowed: fitAtBest, quotaCause } = withinQuota(search, packedInstanceCount(best))
   const fit = Math.min(fitAtBest, packedInstanceCount(worst))
-  const rest = fit >= wanted ? null : fit < packedInstanceCount(worst) ? stop : causeAfter(search, worst)
-  const cause = fit === 0 && wanted > 0 ? (lastingCause(search) ?? rest) : null
+  const isQuotaLimited = fit < packedInstanceCount(worst)
+  let causeOfRest: Cause | null = null
+  if (fit < wanted) causeOfRest = isQuotaLimited ? quotaCause : causeAfter(search, worst)
+  const cause = fit === 0 && wanted > 0 ? (noRoomCause(search) ?? causeOfRest) : null
   const placed = [...worst].flatMap(([{ site }, count]) => Array.from({ length: count }, () => site))
   const shortage = { demand, missing: wanted - fit, placed, roles: pending.roles }
   // A framework that holds all offers would hold those of a new agent too.
-  const newAgent =
-    fit >= wanted || rest?.why === 'HeldByOthers' ? null : designAgent(shortage, moment.scenario, document)
-  const [agents, keepers] = [bestFittingAgents(search, cause), offerHoardingFrameworks(moment)]
-  return { wanted, fit, fitAtBest, cause, rest, asks: formatDemand(demand), agents, newAgent, keepers }
+  const wouldAgentHelp = fit < wanted && causeOfRest?.why !== 'HeldByOthers'
+  const newAgent = wouldAgentHelp ? designAgent(shortage, moment.scenario, document) : null
+  const agents = bestFittingAgents(search, cause)
+  const hoarders = offerHoardingFrameworks(moment)
+  return {
+    wanted,
+    fit,
+    fitAtBest,
+    cause,
+    rest: causeOfRest,
+    asks: formatDemand(demand),
+    agents,
+    newAgent,
+    keepers: hoarders,
+  }
 }

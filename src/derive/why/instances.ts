@@ -1,7 +1,7 @@
 /**
  * Counts the instances of an app, or the tasks of a batch framework, that really serve (run, healthy and ready). It
- * starts from what the scheduler recorded (`point`), and subtracts the instances that have died or been cut off
- * unnoticed.
+ * starts from what the scheduler recorded (an `AppPoint`), and corrects that by the run's history, which has the steps
+ * of each task. If Marathon counts 3 serving instances and the agent of one has just crashed, 2 serve.
  */
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { BatchSpec, TaskSpec } from '#model/scenario/types.ts'
@@ -15,7 +15,7 @@ import { registrationStartOrdinal, registrationAt } from './registrations.ts'
 import { isSchedulerGone, schedulerConnectionCause, unreachableSince } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
-/** An instance that has an agent. */
+/** An instance that has an agent. `hold` is the scheduler's reason for not replacing it, if it is unreachable. */
 export interface PlacedInstance extends Pick<AppTask, 'hold' | 'holdUntilMs'> {
   readonly task: string
   /** Id of the instance that the task belongs to; the executor of a task group has the same id. */
@@ -23,51 +23,47 @@ export interface PlacedInstance extends Pick<AppTask, 'hold' | 'holdUntilMs'> {
   readonly agent: string
   /** `stopping`: BCS stops its process, and keeps the state until a restarted one is up. */
   readonly stage: 'launching' | 'running' | 'stopping' | 'lost'
+  /** The check that a running instance has not passed yet. */
   readonly lacks?: 'health' | 'readiness'
   /** Set if a health check failed; absent if it passed or has no result. */
   readonly failedHealthCheck?: true
   /** Set if the scheduler knows that the task is ending. */
   readonly isKilled?: true
-  /** Whether the instance does not count towards the wanted number. */
-  readonly leaves: boolean
+  /** Whether the instance has an older version or is being stopped, and so does not count as a wanted one. */
+  readonly isOutgoing: boolean
 }
 
 export interface InstanceSummary {
   readonly wanted: number
   /** Number of instances that are running, healthy and ready on reachable agents. */
   readonly serving: number
-  /**
-   * Number of running instances as the scheduler counts them, including older versions and those on unreachable
-   * agents.
-   */
+  /** Number of running instances of any version, including those on unreachable agents. */
   readonly running: number
   /** Number of running instances of the newest version on reachable agents. */
-  readonly current: number
+  readonly runningNewest: number
   /** Number of running instances that have an older version or are no longer wanted. */
-  readonly old: number
+  readonly runningOld: number
   readonly placed: readonly PlacedInstance[]
   /** Whether all wanted instances serve, but the deployment hangs because another one does not stop. */
   readonly isStuck?: boolean
   /** Whether all tasks of a batch framework have finished successfully. */
   readonly isDone?: boolean
   /** An instance that the scheduler counts as serving, because the news of its end did not reach the scheduler. */
-  readonly missedEnd?: PlacedInstance
+  readonly endMissedByScheduler?: PlacedInstance | undefined
   /** The same, where the master has missed the news too. */
-  readonly unnoticedEnd?: PlacedInstance
+  readonly endMissedByMaster?: PlacedInstance | undefined
 }
 
 /** A deployment that has waited this long for nothing but a stop counts as a wait. */
 export const STUCK_MS = 10_000
 
-const LAUNCHING: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Starting', 'staging', 'starting'])
-const LOST: ReadonlySet<string> = new Set(['Unreachable', 'UnreachableInactive', 'lost'])
-const RUNNING: ReadonlySet<string> = new Set(['Running', 'running'])
-
+/** The stage for each condition of a task. Marathon's conditions are capitalized, and those of BCS are not. */
 function stageOf({ condition }: AppTask): PlacedInstance['stage'] | null {
-  if (LAUNCHING.has(condition)) return 'launching'
-  if (condition === 'killing') return 'stopping'
-  if (LOST.has(condition)) return 'lost'
-  return RUNNING.has(condition) || condition === 'Killing' ? 'running' : null
+  if (['Provisioned', 'Staging', 'Starting', 'staging', 'starting'].includes(condition)) return 'launching'
+  // Marathon's task runs on during the grace period of a kill.
+  if (['Running', 'Killing', 'running'].includes(condition)) return 'running'
+  if (['Unreachable', 'UnreachableInactive', 'lost'].includes(condition)) return 'lost'
+  return condition === 'killing' ? 'stopping' : null
 }
 
 /** A BCS taskgroup is listed with each of its tasks; one that does not run stands for the group. */
@@ -83,7 +79,7 @@ function placedOf({ tasks }: AppPoint): readonly PlacedInstance[] {
       instance,
       agent,
       stage,
-      leaves: task.leaves === true,
+      isOutgoing: task.leaves === true,
       ...(healthy === false && { failedHealthCheck: true }),
       ...(condition === 'Killing' && { isKilled: true }),
     })
@@ -123,15 +119,16 @@ function decidingTask(moment: TraceMoment, framework: string, task: string): str
   return unfinished?.id ?? task
 }
 
-/** Whether the processes of an instance have ended, and the master does not know. One container of a pod may finish. */
+/** Whether the processes of an instance have ended without the master's knowledge (the discrepancy 'dead'). */
 function isDeadUnnoticed(moment: TraceMoment, framework: string, { task }: PlacedInstance): boolean {
   const own = historyOf(moment).task(decidingTask(moment, framework, task), framework)
   const [last, before] = stepsUntil(own?.steps ?? [], moment.ordinal).toReversed()
   // The master has just heard of the end, and its update is on the way to the scheduler.
   if (last?.state === 'ended') return before?.discrepancy === 'dead'
   if (!own || last?.discrepancy !== 'dead') return false
-  const tasks =
-    own.workload.kind === 'pod' ? own.workload.tasks.filter(({ instance }) => instance === own.instance) : []
+  if (own.workload.kind !== 'pod') return true
+  // A pod lives as long as one of its containers does.
+  const tasks = own.workload.tasks.filter(({ instance }) => instance === own.instance)
   const steps = tasks.flatMap((one) => stepAt(one.steps, moment.ordinal) ?? [])
   return steps.every(({ state, discrepancy }) => state === 'ended' || discrepancy === 'dead')
 }
@@ -142,9 +139,10 @@ function isTornDown(moment: TraceMoment, framework: string, placed: PlacedInstan
   return step?.state === 'ended' && step.end.cause === 'teardown'
 }
 
-function isServing({ stage, leaves, lacks }: PlacedInstance): boolean {
-  return stage === 'running' && !leaves && lacks === undefined
-}
+/** As the scheduler sees an instance. */
+const isRunning = ({ stage, isKilled }: PlacedInstance): boolean => stage === 'running' && !isKilled
+const isServing = ({ stage, isOutgoing, lacks }: PlacedInstance): boolean =>
+  stage === 'running' && !isOutgoing && !lacks
 
 /** Whether the scheduler has missed an end that the master knows: it was disconnected then, or the update is overdue. */
 function hasMissedEnd(moment: TraceMoment, framework: string, task: string): boolean {
@@ -154,45 +152,51 @@ function hasMissedEnd(moment: TraceMoment, framework: string, task: string): boo
   return moment.at - step.atMs > IN_FLIGHT_MS || schedulerConnectionCause(then, framework) !== null
 }
 
-/**
- * Instances of an app. Only those in the timeline, the first hundred, are compared with the master's view. A
- * scheduler that is connected to its master learns about ended tasks by itself; after a repair of its link, only
- * when the agent repeats the update, which can take minutes.
- */
-export function summarizeInstances(moment: TraceMoment, { framework, point }: AppSnapshot): InstanceSummary {
-  const all = placedOf(point)
-  // Tasks that ended while their scheduler was disconnected count as ended.
-  const isSchedulerCutOff = schedulerConnectionCause(moment, framework) !== null
+/** The truth about an instance that its scheduler lists. The master knows of an 'ended' one, but not of a 'dead' one. */
+type Reality = 'asListed' | 'ended' | 'agentUnreachable' | 'dead'
+
+function makeRealityCheck(moment: TraceMoment, framework: string, isSchedulerConnected: boolean) {
   const taskInMaster = masterTaskLookup(moment, framework)
-  const schedulerMissedEnd = (one: PlacedInstance): boolean =>
-    isSchedulerCutOff || (isServing(one) && hasMissedEnd(moment, framework, decidingTask(moment, framework, one.task)))
-  const missedEnds = all.filter((one) => {
-    const known = taskInMaster(decidingTask(moment, framework, one.task))
-    return known ? isTerminal(known.state) && schedulerMissedEnd(one) : isTornDown(moment, framework, one)
-  })
-  const ended = new Set(missedEnds.map(({ task }) => task))
-  const agents = [...new Set(all.map(({ agent }) => agent))]
-  const cutOff = new Set(agents.filter((agent) => unreachableSince(moment, agent) !== null))
-  const dead = all.filter((one) => isServing(one) && !cutOff.has(one.agent) && isDeadUnnoticed(moment, framework, one))
-  const isOutOfService = (one: PlacedInstance): boolean =>
-    ended.has(one.task) || cutOff.has(one.agent) || dead.includes(one)
-  const overcounted = all.filter((one) => isServing(one) && isOutOfService(one)).length
-  const runs = all.filter(({ stage, isKilled }) => stage === 'running' && !isKilled)
-  const running = Math.max(0, point.running - runs.filter(({ task }) => ended.has(task)).length)
-  const alive = runs.filter(({ task }) => !ended.has(task))
-  const old = alive.filter(({ leaves }) => leaves).length
-  const unreached = alive.filter((one) => !one.leaves && (cutOff.has(one.agent) || dead.includes(one))).length
+  const hasEnded = (one: PlacedInstance): boolean => {
+    const task = decidingTask(moment, framework, one.task)
+    const inMaster = taskInMaster(task)
+    if (!inMaster) return isTornDown(moment, framework, one)
+    if (!isTerminal(inMaster.state)) return false
+    // A connected scheduler is about to get the update, so its count stands unless it has missed that update.
+    return !isSchedulerConnected || (isServing(one) && hasMissedEnd(moment, framework, task))
+  }
+  return (one: PlacedInstance): Reality => {
+    if (hasEnded(one)) return 'ended'
+    if (unreachableSince(moment, one.agent) !== null) return 'agentUnreachable'
+    return isServing(one) && isDeadUnnoticed(moment, framework, one) ? 'dead' : 'asListed'
+  }
+}
+
+/** The scheduler records its totals, but lists at most 100 instances. So this subtracts from the totals. */
+export function summarizeInstances(moment: TraceMoment, { framework, point }: AppSnapshot): InstanceSummary {
+  const listed = placedOf(point)
+  const isSchedulerConnected = schedulerConnectionCause(moment, framework) === null
+  const realities = listed.map(makeRealityCheck(moment, framework, isSchedulerConnected))
+  const thatAre = (...kinds: Reality[]) => listed.filter((_, k) => kinds.some((kind) => kind === realities[k]))
+  const ended = thatAre('ended')
+  const notEnded = thatAre('asListed', 'agentUnreachable', 'dead')
+  const outOfService = thatAre('agentUnreachable', 'dead')
+
+  const running = Math.max(0, point.running - ended.filter(isRunning).length)
+  const runningOld = notEnded.filter((one) => isRunning(one) && one.isOutgoing).length
+  const newestOutOfService = outOfService.filter((one) => isRunning(one) && !one.isOutgoing).length
+  const wronglyServing = [...ended, ...outOfService].filter(isServing).length
   return {
     wanted: point.wanted,
-    serving: Math.max(0, (point.serving ?? point.running) - overcounted),
+    serving: Math.max(0, (point.serving ?? point.running) - wronglyServing),
     running,
-    current: Math.max(0, running - old - unreached),
-    old,
-    isStuck: moment.at >= (point.stopSinceMs ?? Infinity) + STUCK_MS,
+    runningNewest: Math.max(0, running - runningOld - newestOutOfService),
+    runningOld,
+    isStuck: point.stopSinceMs !== undefined && moment.at >= point.stopSinceMs + STUCK_MS,
     // A connected scheduler places further instances by what it believes.
-    placed: isSchedulerCutOff ? all.filter(({ task }) => !ended.has(task)) : all,
-    ...(!isSchedulerCutOff && missedEnds[0] && { missedEnd: missedEnds[0] }),
-    ...(dead[0] && { unnoticedEnd: dead[0] }),
+    placed: isSchedulerConnected ? listed : notEnded,
+    endMissedByScheduler: isSchedulerConnected ? ended[0] : undefined,
+    endMissedByMaster: thatAre('dead')[0],
   }
 }
 
@@ -215,12 +219,12 @@ function idsOf({ id, count }: TaskSpec): readonly string[] {
 
 function placedTask({ task, agent, state }: TaskPoint): PlacedInstance {
   const isLost = state === 'TASK_UNREACHABLE' || state === 'TASK_UNKNOWN'
-  const isRunning = state === 'TASK_RUNNING' || state === 'TASK_KILLING'
-  return { task, agent, leaves: false, stage: isLost ? 'lost' : isRunning ? 'running' : 'launching' }
+  const hasStarted = state === 'TASK_RUNNING' || state === 'TASK_KILLING'
+  return { task, agent, isOutgoing: false, stage: isLost ? 'lost' : hasStarted ? 'running' : 'launching' }
 }
 
 export interface BatchTaskSummary extends InstanceSummary {
-  /** Tasks that are not launched, by kind. */
+  /** Tasks that are not launched yet, for each entry of the scenario. */
   readonly missing: readonly { readonly task: TaskSpec; readonly count: number }[]
 }
 
@@ -228,7 +232,7 @@ export interface BatchTaskSummary extends InstanceSummary {
 export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, job?: string): BatchTaskSummary {
   const taskInMaster = masterTaskLookup(moment, spec.id)
   const due = dueTasks(moment, spec)
-    .filter(({ id }) => id === (job ?? id))
+    .filter(({ id }) => job === undefined || id === job)
     .map((task) => ({ task, points: idsOf(task).map(taskInMaster) }))
   const missing = due.flatMap(({ task, points }) => {
     const count = points.filter((point) => point === null).length
@@ -237,10 +241,10 @@ export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, job?: 
   // The history also has the tasks that ran on agents before the scenario began.
   const launched = job === undefined ? historyOf(moment).workloads.filter(({ framework }) => framework === spec.id) : []
   const dueIds = new Set(launched.length === 0 ? [] : due.flatMap(({ task }) => idsOf(task)))
-  const before = launched.flatMap(({ tasks }) =>
+  const preexisting = launched.flatMap(({ tasks }) =>
     tasks.flatMap(({ id }) => (dueIds.has(id) ? [] : (taskInMaster(id) ?? []))),
   )
-  const known = [...due.flatMap(({ points }) => points), ...before]
+  const known = [...due.flatMap(({ points }) => points), ...preexisting]
   const placed = known.flatMap((point) => (point && !isTerminal(point.state) ? [placedTask(point)] : []))
   const running = placed.filter(({ stage }) => stage === 'running')
   const waiting = missing.reduce((sum, { count }) => sum + count, 0)
@@ -251,11 +255,11 @@ export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, job?: 
     wanted: waiting + placed.length,
     serving,
     running: running.length,
-    current: serving,
-    old: 0,
+    runningNewest: serving,
+    runningOld: 0,
     placed,
     missing,
-    ...(dead[0] && { unnoticedEnd: dead[0] }),
+    endMissedByMaster: dead[0],
     isDone: known.length > 0 && known.every((point) => point?.state === 'TASK_FINISHED'),
   }
 }

@@ -1,20 +1,20 @@
 /**
- * Resources that are left over: reservations of roles without a framework, tasks of a scheduler that is down, and the
- * waiting app's own old instances.
+ * Finds leftovers that take the room of a waiting instance: reservations of roles without a framework, tasks of a
+ * scheduler that is down, and the app's own old instances. None is named while the scheduler itself delays the launch.
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { WhyFacts } from '#model/questions.ts'
-import {
-  addResources,
-  type Resource,
-  type Resources,
-  resourcesOf,
-  subtractResources,
-  withRole,
-} from '#model/resources.ts'
+import { addResources, type Resources, resourcesOf, subtractResources, withRole } from '#model/resources.ts'
 import { hasStarted, isSchedulerGone } from './connections.ts'
-import { agentsStartedBy, type AgentSnapshot } from './agentSnapshots.ts'
-import { isAgentOffered, canTakeInstance, type FitSearch } from './search.ts'
+import { agentsStartedBy } from './agentSnapshots.ts'
+import {
+  isActive,
+  canTakeInstance,
+  fitsIfOffersReturn,
+  isOpenToRoles,
+  type AgentFit,
+  type FitSearch,
+} from './search.ts'
 import { tasksOfInstance } from './nested.ts'
 import { masterTaskLookup } from './instances.ts'
 import { schedulerThrottleCause } from './offerCauses.ts'
@@ -28,40 +28,45 @@ export interface Leftover {
   readonly reserved: Resources
 }
 
+/** Whether the instance would fit on an agent if `released` became free there. */
+function fitsWith({ misfitsOn }: FitSearch, { snapshot, ifOffersReturn }: AgentFit, released: Resources): boolean {
+  return misfitsOn(snapshot, addResources(ifOffersReturn.free, released)).length === 0
+}
+
 export function leftoversOf(search: FitSearch): readonly Leftover[] {
-  const { moment, agentFits, pending, misfitsOn } = search
+  const { moment, agentFits, pending } = search
   if (agentFits.some(canTakeInstance)) return []
   const { frameworks } = moment.scenario
   const downFrameworks = frameworks.filter(
     ({ id }) => id !== pending.framework && hasStarted(moment, id) && isSchedulerGone(moment, id),
   )
-  const roles = frameworks.flatMap((spec) => (downFrameworks.includes(spec) ? [] : spec.roles))
-  const isOrphaned = (role: string): boolean => !roles.some((own) => own === role || own.startsWith(`${role}/`))
-  const isUnowned = ({ role }: Resource): boolean => role !== '*' && isOrphaned(role)
+  const liveRoles = frameworks.flatMap((spec) => (downFrameworks.includes(spec) ? [] : spec.roles))
+  const isOrphaned = ({ role }: Resources[number]): boolean => !isOpenToRoles(liveRoles, role)
   const configured = new Map(agentsStartedBy(moment).map(({ id, resources }) => [id, resources]))
   // Static reservations, which are part of the agent's configuration, cannot be released.
-  const orphaned = (candidate: AgentSnapshot, unused: Resources): Resources =>
-    unused.some(isUnowned) ? subtractResources(unused, configured.get(candidate.agent) ?? []).filter(isUnowned) : []
-  return agentFits.filter(isAgentOffered).flatMap(({ candidate, withHeldOffers: { free } }): readonly Leftover[] => {
-    const { agent } = candidate
-    const reserved = orphaned(candidate, candidate.unused)
-    if (reserved.length > 0 && misfitsOn(candidate, addResources(free, withRole(reserved, '*'))).length === 0)
-      return [{ agent, frameworks: [], reserved }]
-    const owners = downFrameworks.flatMap(({ id }) => (candidate.used[id] ? [id] : []))
-    if (owners.length === 0) return []
-    const used = resourcesOf(owners.map((id) => candidate.used[id]).join(';'))
-    const all = orphaned(candidate, addResources(candidate.unused, used))
-    const freed = addResources(
-      withRole(all, '*'),
-      used.filter(({ role }) => role === '*'),
-    )
-    return misfitsOn(candidate, addResources(free, freed)).length === 0
-      ? [{ agent, frameworks: owners, reserved: all }]
-      : []
-  })
+  const releasable = (agent: string, resources: Resources): Resources =>
+    resources.some(isOrphaned) ? subtractResources(resources, configured.get(agent) ?? []).filter(isOrphaned) : []
+
+  const byUnreserving = (fit: AgentFit): Leftover | null => {
+    const { agent, freeInAnyRole } = fit.snapshot
+    const reserved = releasable(agent, freeInAnyRole)
+    const helps = reserved.length > 0 && fitsWith(search, fit, withRole(reserved, '*'))
+    return helps ? { agent, frameworks: [], reserved } : null
+  }
+  const byTeardown = (fit: AgentFit): Leftover | null => {
+    const { agent, freeInAnyRole, used } = fit.snapshot
+    const owners = downFrameworks.map(({ id }) => id).filter((id) => used[id])
+    if (owners.length === 0) return null
+    const ofTasks = resourcesOf(owners.map((id) => used[id]).join(';'))
+    const reserved = releasable(agent, addResources(freeInAnyRole, ofTasks))
+    const unreserved = ofTasks.filter(({ role }) => role === '*')
+    const helps = fitsWith(search, fit, addResources(withRole(reserved, '*'), unreserved))
+    return helps ? { agent, frameworks: owners, reserved } : null
+  }
+  return agentFits.filter(isActive).flatMap((fit) => byUnreserving(fit) ?? byTeardown(fit) ?? [])
 }
 
-/** Names the leftovers of the agent that is easiest to free. */
+/** Names the agent that is easiest to free (`leftOn`), and its `abandoned` frameworks or `orphaned` roles. */
 export function leftoverFacts(search: FitSearch): WhyFacts {
   const all = schedulerThrottleCause(search) ? [] : leftoversOf(search)
   const first = all.find(({ frameworks }) => frameworks.length === 0) ?? all[0]
@@ -73,23 +78,19 @@ export function leftoverFacts(search: FitSearch): WhyFacts {
 
 /** Names an agent on which the waiting instance fits once the app's own old instances there have ended. */
 export function oldInstanceFacts(search: FitSearch): WhyFacts {
-  const { moment, pending, misfitsOn } = search
-  const old = pending.placed.filter(({ leaves, stage }) => leaves && stage !== 'lost')
+  const { moment, pending } = search
+  const old = pending.placed.filter(({ isOutgoing, stage }) => isOutgoing && stage !== 'lost')
   if (old.length === 0 || schedulerThrottleCause(search)) return {}
-  const { agentFits } = search
-  if (agentFits.some((agentFit) => isAgentOffered(agentFit) && agentFit.withHeldOffers.misfits.length === 0)) return {}
+  const active = search.agentFits.filter(isActive)
+  if (active.some(fitsIfOffersReturn)) return {}
   const taskInMaster = masterTaskLookup(moment, pending.framework)
-  const found = agentFits.filter(isAgentOffered).find(({ candidate, withHeldOffers }) => {
-    const tasks = old.flatMap(({ agent, task }) =>
-      agent === candidate.agent ? tasksOfInstance(moment, agent, task) : [],
-    )
-    const held = tasks
+  const found = active.find((fit) => {
+    const inUse = old
+      .filter(({ agent }) => agent === fit.snapshot.agent)
+      .flatMap(({ agent, task }) => tasksOfInstance(moment, agent, task))
       .flatMap((task) => taskInMaster(task) ?? [])
-      .flatMap(({ state, resources }) => (isTerminal(state) ? [] : resources))
-    return (
-      held.length > 0 &&
-      misfitsOn(candidate, held.map(resourcesOf).reduce(addResources, withHeldOffers.free)).length === 0
-    )
+      .flatMap(({ state, resources }) => (isTerminal(state) ? [] : [resourcesOf(resources)]))
+    return inUse.length > 0 && fitsWith(search, fit, inUse.reduce(addResources))
   })
-  return found ? { oldOn: found.candidate.agent } : {}
+  return found ? { oldOn: found.snapshot.agent } : {}
 }

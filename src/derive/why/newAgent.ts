@@ -8,7 +8,9 @@ import type { AgentSpec, Scenario } from '#model/scenario/types.ts'
 import { SCALARS } from '#model/shortages.ts'
 import { nextAgentId } from '../cluster/additions.ts'
 import { type Demand, misfitsOf } from '#model/demand.ts'
-import { allocatableToRoles, siteOf } from './agentSnapshots.ts'
+import { siteOf } from './agentSnapshots.ts'
+import { demandOfMany } from './packing.ts'
+import { allocatableToRoles } from './search.ts'
 
 /** A value of an attribute that no other agent has. */
 const NEW_VALUE = 'new'
@@ -16,6 +18,7 @@ const PORTS = [31_000, 32_000] as const
 
 export interface NewAgent {
   readonly agent: AgentDocument
+  /** `does` selects the label that the user sees, and `facts` fill it in. */
   readonly does: FixKind
   readonly facts: FixFacts
 }
@@ -32,18 +35,14 @@ export interface Shortage {
 
 const isHost = (field: string): boolean => field === 'hostname' || field === '@hostname'
 
-/**
- * Number of new agents, and of instances on `each`: a constraint or a static port may require a separate agent for
- * every instance.
- */
-function spreadOf({ demand, missing }: Shortage): { readonly count: number; each: number } {
+/** A constraint or a static port may limit the number of instances on one agent. */
+function instancesPerAgent({ demand, missing }: Shortage): number {
   const { constraints, fixedPorts } = demand
   const hostLimits = constraints.flatMap(({ field, operator, value }) => {
     if (!isHost(field)) return []
     return operator === 'UNIQUE' ? [1] : operator === 'MAX_PER' ? [Number(value)] : []
   })
-  const each = Math.max(1, Math.min(missing, ...hostLimits, fixedPorts.length > 0 ? 1 : missing))
-  return { count: Math.ceil(missing / each), each }
+  return Math.max(1, Math.min(missing, ...hostLimits, fixedPorts.length > 0 ? 1 : missing))
 }
 
 /** A value of a constraint's field that allows one more instance; null if any value does. */
@@ -52,8 +51,9 @@ function valueFor({ field, operator, value }: PreparedConstraint, placed: readon
   const isNamed = operator === 'CLUSTER' || operator === 'IS' || operator === 'LIKE'
   // Turns a pattern into a value that matches: its first alternative without regex syntax. "(a.*|b)" gives "a".
   if (isNamed && value !== null && value !== '') return (value.split('|')[0] ?? value).replaceAll(/[()^$\\]|\.\*/g, '')
-  const there = operator === 'CLUSTER' && placed[0] ? fieldAttribute(field, placed[0]) : null
-  return there ? there.value : NEW_VALUE
+  // CLUSTER without a value asks for the value that the placed instances have.
+  const shared = operator === 'CLUSTER' && placed[0] ? fieldAttribute(field, placed[0]) : null
+  return shared ? shared.value : NEW_VALUE
 }
 
 interface Traits {
@@ -83,19 +83,18 @@ function traitsFor({ demand, placed }: Shortage, { master }: Scenario): Traits {
   }
 }
 
-/** Scalars of the new agent: at least those of the existing agents, without GPUs. */
-function scalarsFor({ scalars }: Demand, each: number, first: AgentSpec | undefined): readonly string[] {
+/** The needed scalars, but no fewer CPUs and no less memory than the cluster's first agent has. */
+function scalarsFor({ scalars }: Demand, first: AgentSpec | undefined): readonly string[] {
   const usual = quantities(first?.resources ?? [])
   return SCALARS.flatMap((name) => {
-    const needed = scalars[name] * each
+    const needed = scalars[name]
     const milli = name === 'cpus' || name === 'mem' ? Math.max(needed, usual.get(name) ?? 0) : needed
     return milli === 0 ? [] : [`${name}:${formatMilli(milli)}`]
   })
 }
 
-function disksFor({ disks }: Demand, each: number): readonly string[] {
-  const all = Array.from({ length: disks.length === 0 ? 0 : each }, () => disks).flat()
-  return all.map(({ type, size }, k) => `disk[${type.toUpperCase()}:/dcos/volume${k}]:${size}`)
+function disksFor({ disks }: Demand): readonly string[] {
+  return disks.map(({ type, size }, k) => `disk[${type.toUpperCase()}:/dcos/volume${k}]:${size}`)
 }
 
 function portsFor({ fixedPorts }: Demand): string {
@@ -104,34 +103,22 @@ function portsFor({ fixedPorts }: Demand): string {
   return `ports:[${ranges.join(',')}]`
 }
 
-/**
- * Whether an empty copy of an agent with another id would be offered to the framework and have room for `each`
- * instances. Agents with GPUs or in another region may be excluded.
- */
-function copyFits({ demand, placed, roles }: Shortage, each: number, agent: AgentSpec, scenario: Scenario): boolean {
-  const many = Object.fromEntries(SCALARS.map((name) => [name, demand.scalars[name] * each])) as Demand['scalars']
-  const sparesGpus = demand.scalars.gpus === 0
-  const asked = {
-    ...demand,
-    scalars: many,
-    disks: Array.from({ length: demand.disks.length === 0 ? 0 : each }, () => demand.disks).flat(),
-    anyPorts: demand.anyPorts * each,
-    sparesGpus,
-    staysInRegion: true,
-  }
+/** Whether an empty copy of an agent, with another host name, would be offered and have room for `demand`. */
+function copyFits({ placed, roles }: Shortage, demand: Demand, agent: AgentSpec, scenario: Scenario): boolean {
+  // An agent with GPUs that the app does not need, or in another region, might not be offered, so it is ruled out.
+  const strict = { ...demand, sparesGpus: demand.scalars.gpus === 0, staysInRegion: true }
   const mastersRegion = scenario.master.domain?.region ?? null
   const hosts = hostnamesAt(scenario, Infinity)
   const site = { ...siteOf(agent), hostname: NEW_VALUE }
-  return (
-    misfitsOf(asked, allocatableToRoles(roles, agent.resources), { site, placed, hosts, mastersRegion }).length === 0
-  )
+  const free = allocatableToRoles(roles, agent.resources)
+  return misfitsOf(strict, free, { site, placed, hosts, mastersRegion }).length === 0
 }
 
 /** Keys of an agent's document that a copy of it has too. */
 function copyableFields(agent: AgentDocument): Partial<AgentDocument> {
   const { resources, attributes, domain, containerLaunchMs, imagePullMs, fetchMs } = agent
   const copy = { resources, attributes, domain, containerLaunchMs, imagePullMs, fetchMs }
-  return JSON.parse(JSON.stringify(copy)) as Partial<AgentDocument>
+  return Object.fromEntries(Object.entries(copy).filter(([, value]) => value !== undefined))
 }
 
 /** A host name that is not a valid id, such as one with dots, or that another agent has, is given as `hostname`. */
@@ -142,20 +129,22 @@ function identityOf(scenario: Scenario, count: number, name: string | null): Pic
 
 /** Returns a copy of an existing agent if it is sufficient for all waiting instances, else a custom one. */
 export function designAgent(shortage: Shortage, scenario: Scenario, document: ScenarioDocument): NewAgent {
-  const { demand } = shortage
-  const { count, each } = spreadOf(shortage)
-  const many = count === 1 ? {} : { count }
+  const perAgent = instancesPerAgent(shortage)
+  const demand = demandOfMany(shortage.demand, perAgent)
+  const count = Math.ceil(shortage.missing / perAgent)
+  const countField = count === 1 ? {} : { count }
   const specs = new Map(scenario.agents.map((spec) => [spec.id, spec]))
   for (const agentDocument of document.agents) {
     // An entry with a `count` expands to the agents `<id>-1`, `<id>-2` and so on.
     const one = specs.get(agentDocument.id) ?? specs.get(`${agentDocument.id}-1`)
-    if (!one || !copyFits(shortage, each, one, scenario)) continue
-    const agent = { id: nextAgentId(scenario, count), ...many, ...copyableFields(agentDocument) }
+    if (!one || !copyFits(shortage, demand, one, scenario)) continue
+    const agent = { id: nextAgentId(scenario, count), ...countField, ...copyableFields(agentDocument) }
     return { agent, does: 'addAgentLike', facts: { agent: one.id, count } }
   }
+  // If the app accepts no unreserved resources, the agent's resources are reserved for a role that it accepts.
   const role = demand.accepted?.includes('*') === false ? (demand.accepted[0] ?? null) : null
-  const scalars = scalarsFor(demand, each, scenario.agents[0])
-  const plain = [...scalars, ...disksFor(demand, each), portsFor(demand)]
+  const scalars = scalarsFor(demand, scenario.agents[0])
+  const plain = [...scalars, ...disksFor(demand), portsFor(demand)]
   const resources = plain
     .map((one) => (role === null ? one : one.replace(/^\w+/, (name) => `${name}(${role})`)))
     .join(';')
@@ -163,12 +152,12 @@ export function designAgent(shortage: Shortage, scenario: Scenario, document: Sc
   const { attributes, domain, name } = traits
   const agent = {
     ...identityOf(scenario, count, name),
-    ...many,
+    ...countField,
     resources,
     ...(Object.keys(attributes).length === 0 ? {} : { attributes }),
     ...(domain === null ? {} : { domain }),
   }
-  return { agent, ...describeAgent(shortage, { scalars, traits, role }, count) }
+  return { agent, ...describeAgent(demand, { scalars, traits, role }, count) }
 }
 
 interface AgentDesign {
@@ -177,28 +166,24 @@ interface AgentDesign {
   readonly role: string | null
 }
 
-/** The facts name everything that the new agent has; its kind is the most unusual of these. */
-function describeAgent(
-  { demand }: Shortage,
-  { scalars, traits, role }: AgentDesign,
-  count: number,
-): Omit<NewAgent, 'agent'> {
+/** The facts name everything that the new agent has; the first entry of `kinds` that applies selects the label. */
+function describeAgent(demand: Demand, { scalars, traits, role }: AgentDesign, count: number): Omit<NewAgent, 'agent'> {
   const { attributes, domain, name } = traits
   const places = demand.constraints.flatMap(({ field }): readonly string[] => {
     if (field === '@region') return [`region ${domain?.region ?? ''}`]
     return field === '@zone' ? [`zone ${domain?.zone ?? ''}`] : []
   })
-  const what = [...Object.entries(attributes).map(([key, value]) => `${key} ${value}`), ...places].join(', ')
+  const traitsText = [...Object.entries(attributes).map(([key, value]) => `${key} ${value}`), ...places].join(', ')
   const [disk] = demand.disks
   const port = [...new Set(demand.fixedPorts)].join(', ')
   const kinds: readonly (readonly [FixKind, FixFacts | null])[] = [
     ['addAgentNamed', name === null ? null : { name }],
-    ['addAgentWith', what === '' ? null : { what }],
+    ['addAgentWith', traitsText === '' ? null : { what: traitsText }],
     ['addAgentWithDisk', disk ? { disk: disk.type, mb: disk.size } : null],
     ['addAgentFor', role === null ? null : { role }],
     ['addAgentWithPort', port === '' ? null : { port }],
   ]
-  const own = kinds.filter(([, facts]) => facts !== null)
-  const facts = own.reduce<FixFacts>((all, [, more]) => ({ ...all, ...more }), { resources: scalars.join(';'), count })
-  return { does: own[0]?.[0] ?? 'addAgent', facts }
+  const [does] = kinds.find(([, ofKind]) => ofKind !== null) ?? (['addAgent'] as const)
+  const facts: FixFacts = Object.assign({ resources: scalars.join(';'), count }, ...kinds.map(([, ofKind]) => ofKind))
+  return { does, facts }
 }

@@ -11,6 +11,14 @@ import { canTakeInstance, type FitSearch, type AgentFit } from './search.ts'
 /** Number of instances on each agent. */
 export type Packing = ReadonlyMap<AgentSnapshot, number>
 
+/** What several instances on one agent need together, apart from static ports. */
+export function demandOfMany(demand: Demand, count: number): Demand {
+  const { cpus, mem, disk, gpus } = demand.scalars
+  const scalars = { cpus: cpus * count, mem: mem * count, disk: disk * count, gpus: gpus * count }
+  const disks = demand.disks.length === 0 ? [] : Array.from({ length: count }, () => demand.disks).flat()
+  return { ...demand, scalars, disks, anyPorts: demand.anyPorts * count }
+}
+
 /** The path and mount disks of each instance that finds some, up to `most` instances. */
 export function disksTaken(demand: Demand, free: Resources, most: number): readonly Resources[] {
   const all: Resources[] = []
@@ -39,18 +47,18 @@ function capacityOf(demand: Demand, free: Resources): number {
 }
 
 /** Whether the allocator offers the agent to the framework. Source: hierarchical.cpp, isCapableOfReceivingAgent. */
-function isOffered(search: FitSearch, { candidate }: AgentFit): boolean {
+function isOffered(search: FitSearch, { snapshot }: AgentFit): boolean {
   const { master, frameworks } = search.moment.scenario
   const spec = frameworks.find(({ id }) => id === search.pending.framework)
   const takesGpus =
     spec?.kind === 'marathon' &&
     (spec.capabilities?.includes('GPU_RESOURCES') ?? spec.flags.enableFeatures.includes('gpu_resources'))
-  const isKeptForGpus = master.filterGpuResources && !takesGpus && scalarMilli(candidate.total, 'gpus') > 0
-  return !isKeptForGpus && search.hardRefusal(candidate.agent) !== 'OfferConstraints'
+  const isKeptForGpus = master.filterGpuResources && !takesGpus && scalarMilli(snapshot.total, 'gpus') > 0
+  return !isKeptForGpus && search.hardRefusal(snapshot.agent) !== 'OfferConstraints'
 }
 
 interface Slot {
-  readonly candidate: AgentSnapshot
+  readonly snapshot: AgentSnapshot
   readonly capacity: number
 }
 
@@ -68,10 +76,10 @@ function packInOrder({ demand, moment }: FitSearch, slots: readonly Slot[]): Pac
   // An agent that a constraint refused may be allowed after instances were placed elsewhere.
   for (let before = -1; placed.length > before && placed.length < demand.instances;) {
     before = placed.length
-    for (const { candidate, capacity } of slots)
-      while ((packing.get(candidate) ?? 0) < capacity && placed.length < demand.instances && allows(candidate.site)) {
-        packing.set(candidate, (packing.get(candidate) ?? 0) + 1)
-        placed.push(candidate.site)
+    for (const { snapshot, capacity } of slots)
+      while ((packing.get(snapshot) ?? 0) < capacity && placed.length < demand.instances && allows(snapshot.site)) {
+        packing.set(snapshot, (packing.get(snapshot) ?? 0) + 1)
+        placed.push(snapshot.site)
       }
   }
   return packing
@@ -104,7 +112,7 @@ export function packings(search: FitSearch): { readonly worst: Packing; readonly
   const { agentFits, demand } = search
   const slots = agentFits
     .filter((agentFit) => canTakeInstance(agentFit) && isOffered(search, agentFit))
-    .map(({ candidate, free }) => ({ candidate, capacity: capacityOf(demand, free) }))
+    .map(({ snapshot, free }) => ({ snapshot, capacity: capacityOf(demand, free) }))
   const orders = demand.constraints.some(countsInstances) ? ordersOf(slots) : [slots]
   const all = orders
     .map((order) => packInOrder(search, order))

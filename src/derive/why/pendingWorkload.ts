@@ -1,5 +1,5 @@
 /** Describes an app, a BCS process or a batch framework's tasks in one form, for the diagnosis of waits. */
-import type { BatchSpec, FrameworkSpec } from '#model/scenario/types.ts'
+import type { BatchSpec, FrameworkSpec, MarathonSpec } from '#model/scenario/types.ts'
 import type { AppPoint, AppTask } from '#model/trace/series.ts'
 import type { AppSnapshot } from '../trace/seriesIndex.ts'
 import { type Demand, demandOfApp, demandOfTask } from '#model/demand.ts'
@@ -12,47 +12,59 @@ export interface PendingWorkload extends InstanceSummary {
   readonly kind: FrameworkSpec['kind']
   readonly roles: readonly string[]
   /** Number of instances that wait for an offer; `demand` is that of each. */
-  readonly unmatched: number
+  readonly awaitingOffer: number
   readonly demand: Demand | null
   /** Id of the batch framework's tasks with this `demand`. */
   readonly firstTask: string | null
-  /** An instance that waits for its own reservation, if all that wait for an offer do. */
-  readonly bound?: AppTask
-  /** The agent of each instance that counts for the constraints of the next one. */
+  /** Set if every waiting instance needs an offer of its own reservation, and not just any room: the first of them. */
+  readonly awaitingReservation?: AppTask | undefined
+  /** The agents that constraints such as UNIQUE count as taken, once for each instance on them. */
   readonly placedOn?: readonly string[] | undefined
-  /** Newest point of the app's timeline; null for a batch framework. */
-  readonly point: AppPoint | null
+  /** What the scheduler last recorded about the app; null for a batch framework. */
+  readonly appState: AppPoint | null
 }
 
 /** A framework without tasks. */
 export function idlePendingWorkload({ id, kind, roles }: FrameworkSpec): PendingWorkload {
-  const instances = { wanted: 0, serving: 0, running: 0, current: 0, old: 0, placed: [] }
-  return { ...instances, framework: id, kind, roles, unmatched: 0, demand: null, firstTask: null, point: null }
+  const instances = { wanted: 0, serving: 0, running: 0, runningNewest: 0, runningOld: 0, placed: [] }
+  return { ...instances, framework: id, kind, roles, awaitingOffer: 0, demand: null, firstTask: null, appState: null }
 }
 
+function marathonNeeds({ flags, roles }: MarathonSpec, { outdated, app }: AppPoint) {
+  // Instances that were queued before an update of the app still ask for what its outdated definition says.
+  const document = (outdated?.document ?? app) as { readonly role?: string } | undefined
+  return { roles: document?.role === undefined ? roles : [document.role], demand: demandOfApp(document, flags) }
+}
+
+function countAwaitingOffer({ unmatched, queued, gaveUp, wanted, tasks }: AppPoint): number {
+  // A scheduler may record how many of its queued instances are not matched with an offer yet.
+  if (unmatched !== undefined) return unmatched
+  // BCS gives up a launch after a while. Those instances count too, because what they lacked may still be the cause.
+  const givenUp = gaveUp ? wanted - new Set(tasks.map(({ instance }) => instance)).size : 0
+  return queued + givenUp
+}
+
+/** An app or a pod of Marathon, or a process of BCS. */
 export function appPendingWorkload(moment: TraceMoment, app: AppSnapshot): PendingWorkload {
-  const { framework, point } = app
+  const { framework, point: appState } = app
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
-  const document = (point.outdated?.document ?? point.app) as { readonly role?: string } | undefined
-  const instances = summarizeInstances(moment, app)
-  // BCS gives up a launch after a while; what was missing then may still be the cause.
-  const givenUp = point.gaveUp ? point.wanted - new Set(point.tasks.map(({ instance }) => instance)).size : 0
-  const unmatched = point.unmatched ?? point.queued + givenUp
-  const bound = point.tasks.filter(({ hold }) => hold === 'reservation')
+  const { roles, demand } =
+    spec?.kind === 'marathon'
+      ? marathonNeeds(spec, appState)
+      : { roles: spec?.roles ?? ['*'], demand: demandOfProcess(moment, framework, appState.id) }
+  const awaitingOffer = countAwaitingOffer(appState)
+  const withReservation = appState.tasks.filter(({ hold }) => hold === 'reservation')
   return {
-    ...instances,
+    ...summarizeInstances(moment, app),
     framework,
     kind: spec?.kind ?? 'marathon',
-    roles: spec?.kind === 'marathon' && document?.role !== undefined ? [document.role] : (spec?.roles ?? ['*']),
-    unmatched,
-    ...(bound[0] && bound.length >= unmatched && { bound: bound[0] }),
-    demand:
-      spec?.kind === 'bcs'
-        ? demandOfProcess(moment, framework, point.id)
-        : demandOfApp(document, spec?.kind === 'marathon' ? spec.flags : null),
+    roles,
+    awaitingOffer,
+    awaitingReservation: withReservation.length >= awaitingOffer ? withReservation[0] : undefined,
+    demand,
     firstTask: null,
-    placedOn: point.placedOn,
-    point,
+    placedOn: appState.placedOn,
+    appState,
   }
 }
 
@@ -61,13 +73,10 @@ export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, job?:
   const { missing, ...instances } = summarizeBatchTasks(moment, spec, job)
   const [first] = missing
   return {
+    ...idlePendingWorkload(spec),
     ...instances,
-    framework: spec.id,
-    kind: 'batch',
-    roles: spec.roles,
-    unmatched: missing.reduce((sum, { count }) => sum + count, 0),
+    awaitingOffer: missing.reduce((sum, { count }) => sum + count, 0),
     demand: first ? demandOfTask(first.task, first.count) : null,
     firstTask: first?.task.id ?? null,
-    point: null,
   }
 }

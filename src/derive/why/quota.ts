@@ -4,7 +4,7 @@
  */
 import { formatMilli, quantities, type Resources } from '#model/resources.ts'
 import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
-import { SCALARS } from '#model/shortages.ts'
+import { SCALARS, type ScalarName } from '#model/shortages.ts'
 import type { Demand } from '#model/demand.ts'
 import type { Cause } from './connections.ts'
 import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
@@ -30,43 +30,53 @@ function unreservedMilli(resources: Resources, name: string): number {
   return resources.reduce((sum, entry) => (entry.name === name && entry.role === '*' ? sum + entry.milli : sum), 0)
 }
 
-/** Offers count as used only while another framework holds them unanswered. */
-export function makeQuotaCheck(moment: TraceMoment, agents: readonly AgentSnapshot[]): QuotaCheck {
+/** The accounts of one resource, such as `cpus`, in thousandths. Offers count as used while others hold them. */
+function accountsOf(moment: TraceMoment, agents: readonly AgentSnapshot[], resource: ScalarName) {
   const quotas = quotasAt(moment)
-  if (quotas.size === 0) return () => null
-  const withOffers = agents.filter(({ held }) => held.length > 0)
-  const allHeld = withOffers.flatMap(({ held }) => held)
-  // A forecast also counts on the agents that are about to register.
-  const joining = agents.flatMap(({ hasRegistered, unused }) => (hasRegistered ? [] : unused))
-  const consumedBy = (role: string, name: string): number => {
+  const withHeldOffers = agents.filter(({ held }) => held.length > 0)
+  const heldOn = (some: typeof agents) => some.reduce((sum, { held }) => sum + unreservedMilli(held, resource), 0)
+  const byRole = [...quotas].map(([role, { allocated, guarantees, limits }]) => {
     const members = moment.scenario.frameworks.filter(({ roles }) => roles.some((own) => own.split('/')[0] === role))
-    const offers = withOffers.flatMap(({ held, holders }) =>
-      members.some(({ id }) => holders.includes(id)) ? held : [],
-    )
-    return (quotas.get(role)?.allocated[name] ?? 0) + unreservedMilli(offers, name)
+    const heldByRole = withHeldOffers.filter(({ holders }) => members.some(({ id }) => holders.includes(id)))
+    const used = (allocated[resource] ?? 0) + heldOn(heldByRole)
+    return { role, used, limit: limits[resource], unmetGuarantee: Math.max(0, (guarantees[resource] ?? 0) - used) }
+  })
+  // A forecast also counts on the agents that are about to register.
+  const registering = agents.flatMap(({ hasRegistered, freeInAnyRole }) => (hasRegistered ? [] : freeInAnyRole))
+  // Each quota with a guarantee records the same `headroom`: what the cluster has neither reserved nor in use.
+  const availableFor = (role: string): number =>
+    (quotas.get(role)?.headroom[resource] ?? 0) + unreservedMilli(registering, resource) - heldOn(withHeldOffers)
+  return { resource, byRole, availableFor }
+}
+
+/** The role's own limit, or the guarantees of other roles, if they forbid the role another `neededMilli`. */
+function quotaCause(accounts: ReturnType<typeof accountsOf>, role: string, neededMilli: number): Cause | null {
+  const { byRole, availableFor } = accounts
+  const { used = 0, limit = Infinity, unmetGuarantee = 0 } = byRole.find((one) => one.role === role) ?? {}
+  // What a role's own guarantee still lacks is granted whatever the others are owed.
+  if (neededMilli <= unmetGuarantee) return null
+  if (used + neededMilli > limit) {
+    const facts = { limit: formatMilli(limit), used: formatMilli(used) }
+    const isLargerThanLimit = neededMilli > limit
+    return { why: 'QuotaLimit', facts: isLargerThanLimit ? { ...facts, how: 'large' } : facts }
   }
-  const owedTo = (role: string, name: string): number =>
-    Math.max(0, (quotas.get(role)?.guarantees[name] ?? 0) - consumedBy(role, name))
+  const owed = byRole.filter((one) => one.role !== role && one.unmetGuarantee > 0)
+  const keptForOthers = owed.reduce((sum, one) => sum + one.unmetGuarantee, 0)
+  if (!owed[0] || availableFor(owed[0].role) - keptForOthers >= neededMilli) return null
+  const others = owed.map((one) => one.role).join(', ')
+  return { why: 'Headroom', facts: { kept: formatMilli(keptForOthers), others } }
+}
+
+export function makeQuotaCheck(moment: TraceMoment, agents: readonly AgentSnapshot[]): QuotaCheck {
+  if (quotasAt(moment).size === 0) return () => null
+  const allAccounts = SCALARS.map((resource) => accountsOf(moment, agents, resource))
   return (role, { scalars }, free) => {
+    // Reservations are charged to the quota already, so only the rest of the demand is checked.
     const reserved = quantities(free.filter((entry) => entry.role !== '*'))
-    for (const name of SCALARS) {
-      const unreservedNeed = scalars[name] - (reserved.get(name) ?? 0)
-      // What a role's own guarantee still lacks is granted whatever the others are owed.
-      if (unreservedNeed <= owedTo(role, name)) continue
-      const limit = quotas.get(role)?.limits[name] ?? Infinity
-      const used = consumedBy(role, name)
-      const common = { role, resource: name, needed: formatMilli(scalars[name]) }
-      if (limit - used < unreservedNeed) {
-        const facts = { ...common, limit: formatMilli(limit), used: formatMilli(used) }
-        return { why: 'QuotaLimit', facts: unreservedNeed > limit ? { ...facts, how: 'large' } : facts }
-      }
-      const others = [...quotas.keys()].filter((other) => other !== role && owedTo(other, name) > 0)
-      if (others[0] === undefined) continue
-      const kept = others.reduce((sum, other) => sum + owedTo(other, name), 0)
-      // The headroom is that of the whole cluster, so it can be read from any role's quota.
-      const headroom = (quotas.get(others[0])?.headroom[name] ?? 0) + unreservedMilli(joining, name)
-      if (headroom - unreservedMilli(allHeld, name) - kept < unreservedNeed)
-        return { why: 'Headroom', facts: { ...common, kept: formatMilli(kept), others: others.join(', ') } }
+    for (const accounts of allAccounts) {
+      const { resource } = accounts
+      const cause = quotaCause(accounts, role, scalars[resource] - (reserved.get(resource) ?? 0))
+      if (cause) return { ...cause, facts: { role, resource, needed: formatMilli(scalars[resource]), ...cause.facts } }
     }
     return null
   }

@@ -1,6 +1,6 @@
 /**
- * Registrations of frameworks and agents in the master. A component that returns without its id gets a new one, and
- * the master then has `F~0003` in addition to `F`, or `A~S7` in addition to `A`.
+ * Finds the registrations of frameworks and agents, each of which is a state machine in the master. A component that
+ * returns without its id gets a second one: `master/agent:A~S7` in addition to the base id `master/agent:A`.
  */
 import { pushTo } from '#base/collections.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -9,16 +9,16 @@ import { memoizePerTrace } from '../trace/perTrace.ts'
 
 type Kind = 'framework' | 'agent'
 
-const MACHINE = /^master\/(?:framework|agent):[^~]+/
+const BASE_ID = /^master\/(?:framework|agent):[^~]+/
 
-/** The master's machines of each component, by the id of the first. */
+/** The ids of the state machines, by base id. `memoizePerTrace` calls `grow` at each use, to read the new ids. */
 const registrationIndex = memoizePerTrace((trace) => {
   const machines = new Map<string, string[]>()
-  let read = 0
+  let idsRead = 0
   const grow = (): void => {
-    for (const { ids } = stateIndex(trace); read < ids.length; read += 1) {
-      const [first] = MACHINE.exec(ids[read] as string) ?? []
-      if (first !== undefined) pushTo(machines, first, ids[read] as string)
+    for (const { ids } = stateIndex(trace); idsRead < ids.length; idsRead += 1) {
+      const [baseId] = BASE_ID.exec(ids[idsRead] as string) ?? []
+      if (baseId !== undefined) pushTo(machines, baseId, ids[idsRead] as string)
     }
   }
   return { machines, grow }
@@ -27,7 +27,8 @@ const registrationIndex = memoizePerTrace((trace) => {
 export interface Registration {
   /** Name of the registration in the series of a framework's tasks. */
   readonly key: string
-  readonly now: StateAt
+  readonly machine: string
+  readonly lastChange: StateAt
 }
 
 const CONNECTED = /^(?:registered\.)?connected/
@@ -37,10 +38,10 @@ export function registrationAt(trace: TraceStore, kind: Kind, name: string, ordi
   const prefix = `master/${kind}:`
   let newest: Registration | null = null
   for (const machine of registrationIndex(trace).machines.get(prefix + name) ?? []) {
-    const now = stateIndex(trace).at(machine, ordinal)
-    if (!now) continue
-    newest = { key: machine.slice(prefix.length), now }
-    if (CONNECTED.test(now.state)) break
+    const lastChange = stateIndex(trace).at(machine, ordinal)
+    if (!lastChange) continue
+    newest = { key: machine.slice(prefix.length), machine, lastChange }
+    if (CONNECTED.test(lastChange.state)) break
   }
   return newest
 }
@@ -48,10 +49,10 @@ export function registrationAt(trace: TraceStore, kind: Kind, name: string, ordi
 const MAX_STATES_SEARCHED = 10_000
 
 /**
- * Ordinal at which the registration began if an earlier one with the same name was completed; the master's older
- * records are then about the earlier one's tasks.
+ * A framework that registers after its removal ('completed') may get the same state machine again. Returns the index of
+ * the trace record at which that last happened, or 0 if it never did. Older records are about the removed one's tasks.
  */
-export function registrationStartOrdinal(trace: TraceStore, { now }: Registration): number {
-  const newestFirst = stateIndex(trace).history(now.of, now.ordinal, MAX_STATES_SEARCHED)
+export function registrationStartOrdinal(trace: TraceStore, { machine, lastChange }: Registration): number {
+  const newestFirst = stateIndex(trace).history(machine, lastChange.ordinal, MAX_STATES_SEARCHED)
   return newestFirst.find((_, k) => newestFirst[k + 1]?.state === 'completed')?.ordinal ?? 0
 }

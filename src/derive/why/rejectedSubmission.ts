@@ -7,16 +7,16 @@ import type { WhyFacts } from '#model/questions.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { appsOfGroup, canonicalIdOf } from '../trace/owners.ts'
+import { appsOfGroup } from '../trace/owners.ts'
 
-/** Whether a document contains an app: as the app itself or within a group. */
+/** Whether a document contains an app: it is read both as an app and as a group of apps. */
 function containsApp(document: unknown, app: string): boolean {
-  return [...canonicalIdOf(document, '/'), ...appsOfGroup(document, '/')].includes(app)
+  return appsOfGroup({ apps: [document], groups: [document] }, '/').includes(app)
 }
 
 /** The errors in a scheduler's answer, or else its message, and the paths of the fields that they are about. */
-export function errorsOf(trace: TraceStore, answer: number): { readonly message: string; readonly paths: string } {
-  const body = fieldOf(trace.body(answer), 'body')
+export function errorsOf(trace: TraceStore, responseOrdinal: number): { message: string; paths: string } {
+  const body = fieldOf(trace.body(responseOrdinal), 'body')
   const details = listOf(body, 'details').flatMap((detail) =>
     listOf(detail, 'errors').map((error) => ({ path: String(fieldOf(detail, 'path') ?? '/'), error: String(error) })),
   )
@@ -27,18 +27,22 @@ export function errorsOf(trace: TraceStore, answer: number): { readonly message:
   }
 }
 
-/** Facts of a record that refuses the app, or null. */
-function refusedAt({ trace }: TraceMoment, i: number, app: string): WhyFacts | null {
-  if (!/^[45]\d\d$/.test(trace.strings[trace.name[i] as number] ?? '')) return null
-  const heard = trace.cause[i] as number
-  const asked = heard < 0 ? -1 : (trace.link[heard] as number)
-  if (asked < 0 || trace.type[asked] !== RECORD.sent) return null
-  if (!containsApp(fieldOf(trace.body(asked), 'body'), app)) return null
-  const framework = trace.strings[trace.from[i] as number] ?? ''
-  return { framework, how: 'refused', ...errorsOf(trace, i) }
+/** The ordinal (record index) at which a request was sent. Its delivery links to it, and is the cause of the response. */
+export function requestOf(trace: TraceStore, responseOrdinal: number): number | null {
+  const delivery = trace.cause[responseOrdinal] ?? -1
+  const request = trace.link[delivery] ?? -1
+  return trace.type[request] === RECORD.sent ? request : null
 }
 
-/** Facts of an action that submits the app while no scheduler is running, or null. */
+/** Facts of a response that refuses the app, or null. A response is named after its HTTP status. */
+function refusedAt({ trace }: TraceMoment, i: number, app: string): WhyFacts | null {
+  if (!/^[45]\d\d$/.test(trace.nameAt(i))) return null
+  const request = requestOf(trace, i)
+  if (request === null || !containsApp(fieldOf(trace.body(request), 'body'), app)) return null
+  return { framework: trace.fromAt(i), how: 'refused', ...errorsOf(trace, i) }
+}
+
+/** Facts of an action that submits the app while no scheduler is running (it is marked `impossible`), or null. */
 function unheardAt({ trace }: TraceMoment, i: number, app: string): WhyFacts | null {
   const action = trace.body(i)
   const document = fieldOf(action, 'group') ?? fieldOf(action, 'app')

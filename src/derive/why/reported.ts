@@ -49,7 +49,7 @@ function documentAt({ scenario, at }: TraceMoment, app: string): Fields {
   )
 }
 
-export function reportedFailure(moment: TraceMoment, app: string): AppFailures | null {
+export function importedFailure(moment: TraceMoment, app: string): AppFailures | null {
   const failure = objectAt(documentAt(moment, app), 'lastTaskFailure')
   const [state, message, agent] = [textAt(failure, 'state'), textAt(failure, 'message'), textAt(failure, 'host')]
   if (state === '') return null
@@ -58,7 +58,7 @@ export function reportedFailure(moment: TraceMoment, app: string): AppFailures |
 }
 
 /** `reported`: the reasons for which the real Marathon declined its last offers. */
-export function reportedFacts(moment: TraceMoment, app: string): WhyFacts {
+export function importedFacts(moment: TraceMoment, app: string): WhyFacts {
   const reasons = objectsAt(documentAt(moment, app), 'lastUnusedOffers').flatMap((offer) => textsAt(offer, 'reason'))
   return reasons.length === 0 ? {} : { reported: [...new Set(reasons)].join(', ') }
 }

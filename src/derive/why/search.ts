@@ -1,7 +1,9 @@
 /** Tests on each agent whether one more waiting instance would fit. A misfit is a need that an agent does not meet. */
+import { getOrAdd } from '#base/collections.ts'
 import { once } from '#base/once.ts'
 import { hostnamesAt } from '#model/marathon/hosts.ts'
 import type { Findings, Misfit, Why } from '#model/questions.ts'
+import { undedicatedResources } from '#model/reservations.ts'
 import { addResources, type Resources } from '#model/resources.ts'
 import { type Demand, misfitsOf } from '#model/demand.ts'
 import { historyOf } from '../history/history.ts'
@@ -9,17 +11,17 @@ import { stepAt } from '../history/steps.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type QuotaCheck, makeQuotaCheck } from './quota.ts'
 import { allocatorRefusals } from './refusals.ts'
-import { allocatableToRoles, type AgentSnapshot, agentSnapshots, sitesOfAgents } from './agentSnapshots.ts'
+import { type AgentSnapshot, agentSnapshots, sitesOfAgents } from './agentSnapshots.ts'
 import { type PendingWorkload } from './pendingWorkload.ts'
 
 /** An agent, and whether one more instance would fit into its free resources. */
 export interface AgentFit {
-  readonly candidate: AgentSnapshot
+  readonly snapshot: AgentSnapshot
   /** Unused resources that the framework's roles may use. */
   readonly free: Resources
   readonly misfits: readonly Misfit[]
   /** Free resources and misfits once other frameworks have answered their offers. */
-  readonly withHeldOffers: { readonly free: Resources; readonly misfits: readonly Misfit[] }
+  readonly ifOffersReturn: { readonly free: Resources; readonly misfits: readonly Misfit[] }
 }
 
 export interface FitSearch {
@@ -31,7 +33,17 @@ export interface FitSearch {
   readonly hardRefusal: (agent: string) => Why | undefined
   readonly checkQuota: QuotaCheck
   /** Reasons why an instance does not fit into resources of an agent. */
-  readonly misfitsOn: (candidate: AgentSnapshot, free: Resources, demand?: Demand) => readonly Misfit[]
+  readonly misfitsOn: (snapshot: AgentSnapshot, free: Resources, demand?: Demand) => readonly Misfit[]
+}
+
+/** Roles may use what is unreserved, or reserved for them or an ancestor. Source: docs/reference/mesos.md#allocation-run. */
+export function isOpenToRoles(roles: readonly string[], reservedFor: string): boolean {
+  return reservedFor === '*' || roles.some((role) => role === reservedFor || role.startsWith(`${reservedFor}/`))
+}
+
+/** The resources that roles may use for a new instance: not volumes, nor what is reserved for another instance. */
+export function allocatableToRoles(roles: readonly string[], resources: Resources): Resources {
+  return undedicatedResources(resources).filter(({ role, revocable }) => isOpenToRoles(roles, role) && !revocable)
 }
 
 /** The allocator's reasons that a user can remove; the others follow from calls of the framework itself. */
@@ -50,77 +62,96 @@ function hardReason(moment: TraceMoment, refusal: Findings['refusals'][number] |
 /** An instance with a reservation has its resources already; only its constraints are checked again. */
 function onReservation(demand: Demand): Demand {
   const scalars = { cpus: 0, mem: 0, disk: 0, gpus: 0 }
-  return { ...demand, scalars, disks: [], fixedPorts: [], anyPorts: 0, accepted: null, sparesGpus: false }
+  return { ...acceptingAnyRole(demand), scalars, disks: [], fixedPorts: [], anyPorts: 0, sparesGpus: false }
 }
 
-function agentFitsOf(
-  candidates: readonly AgentSnapshot[],
-  { demand, misfitsOn, pending }: FitSearch,
-): readonly AgentFit[] {
-  const { bound, point, roles } = pending
-  // Most agents of a large cluster are alike, and share the object of their unused resources.
-  const alike = new Map<Resources, AgentFit>()
-  const isUnconstrained = demand.constraints.length === 0 && point?.excluded === undefined
-  return (bound ? candidates.filter(({ agent }) => agent === bound.agent) : candidates).map((one) => {
-    const isAvoided = one.standing === 'active' && point?.avoided?.includes(one.agent)
-    const candidate: AgentSnapshot = isAvoided ? { ...one, standing: 'avoided' } : one
-    const isCacheable = isUnconstrained && candidate.held.length === 0 && candidate.site.region === null
-    const known = isCacheable ? alike.get(candidate.unused) : undefined
-    if (known) return { candidate, free: known.free, misfits: known.misfits, withHeldOffers: known.withHeldOffers }
-    const [free, held] = [allocatableToRoles(roles, candidate.unused), allocatableToRoles(roles, candidate.held)]
-    const [misfits, both] = [misfitsOn(candidate, free), addResources(free, held)]
-    const withHeldOffers = { free: both, misfits: held.length === 0 ? misfits : misfitsOn(candidate, both) }
-    const agentFit = { candidate, free, misfits, withHeldOffers }
-    if (isCacheable) alike.set(candidate.unused, agentFit)
-    return agentFit
+type FitTest = Pick<FitSearch, 'pending' | 'demand' | 'misfitsOn'>
+
+function fitOf(snapshot: AgentSnapshot, { pending, misfitsOn }: FitTest): AgentFit {
+  const free = allocatableToRoles(pending.roles, snapshot.freeInAnyRole)
+  const held = allocatableToRoles(pending.roles, snapshot.held)
+  const misfits = misfitsOn(snapshot, free)
+  const both = addResources(free, held)
+  const ifOffersReturn = { free: both, misfits: held.length === 0 ? misfits : misfitsOn(snapshot, both) }
+  return { snapshot, free, misfits, ifOffersReturn }
+}
+
+/** An instance with a reservation is bound to its agent, and BCS avoids the agents that it has lost recently. */
+function asSchedulerSees(snapshots: readonly AgentSnapshot[], { awaitingReservation, appState }: PendingWorkload) {
+  const eligible = awaitingReservation
+    ? snapshots.filter(({ agent }) => agent === awaitingReservation.agent)
+    : snapshots
+  const isAvoided = (one: AgentSnapshot) => one.availability === 'active' && appState?.avoided?.includes(one.agent)
+  return eligible.map((one): AgentSnapshot => (isAvoided(one) ? { ...one, availability: 'avoided' } : one))
+}
+
+function agentFitsOf(snapshots: readonly AgentSnapshot[], test: FitTest): readonly AgentFit[] {
+  // Most agents of a large cluster are alike, and share the object of their free resources.
+  const fitByResources = new Map<Resources, AgentFit>()
+  const isUnconstrained = test.demand.constraints.length === 0 && test.pending.appState?.excluded === undefined
+  return asSchedulerSees(snapshots, test.pending).map((snapshot) => {
+    const dependsOnlyOnResources = isUnconstrained && snapshot.held.length === 0 && snapshot.site.region === null
+    if (!dependsOnlyOnResources) return fitOf(snapshot, test)
+    return { ...getOrAdd(fitByResources, snapshot.freeInAnyRole, () => fitOf(snapshot, test)), snapshot }
   })
 }
 
-/** The agents are looked at only when a cause needs them: a suppressed role or a backoff does not. */
+/** The agents are looked at only when a cause needs them. A forecast passes `assumedAgents` in place of the real ones. */
 export function makeFitSearch(
   moment: TraceMoment,
   pending: PendingWorkload,
-  asks: Demand,
-  given?: readonly AgentSnapshot[],
+  fullDemand: Demand,
+  assumedAgents?: readonly AgentSnapshot[],
 ): FitSearch {
-  const demand = pending.bound ? onReservation(asks) : asks
-  const candidates = once(() => given ?? agentSnapshots(moment, pending.framework, null))
+  const demand = pending.awaitingReservation ? onReservation(fullDemand) : fullDemand
+  const snapshots = once(() => assumedAgents ?? agentSnapshots(moment, pending.framework, 'registered'))
   const placed = once(() => sitesOfAgents(moment, pending.placedOn))
   const mastersRegion = moment.scenario.master.domain?.region ?? null
   const hosts = once(() => hostnamesAt(moment.scenario, moment.at))
   // Agents that the scheduler itself has ruled out, each with the constraint that it fails.
-  const excluded = new Map(Object.entries(pending.point?.excluded ?? {}))
-  const lazyAgentFits = once(() => agentFitsOf(candidates(), search))
+  const excluded = new Map(Object.entries(pending.appState?.excluded ?? {}))
+  const misfitsOn: FitSearch['misfitsOn'] = ({ agent, site }, free, testedDemand = demand) => {
+    const misfits = misfitsOf(testedDemand, free, { site, placed: placed(), hosts: hosts(), mastersRegion })
+    const needed = excluded.get(agent)
+    if (needed === undefined || misfits.some(({ reason }) => reason === 'UnfulfilledConstraint')) return misfits
+    return [{ reason: 'UnfulfilledConstraint', needed }, ...misfits]
+  }
+  const lazyAgentFits = once(() => agentFitsOf(snapshots(), { pending, demand, misfitsOn }))
   const refusals = once(() => new Map(allocatorRefusals(moment, pending.framework).map((one) => [one.agent, one])))
-  const lazyQuotaCheck = once(() => makeQuotaCheck(moment, candidates()))
-  const search: FitSearch = {
+  const lazyQuotaCheck = once(() => makeQuotaCheck(moment, snapshots()))
+  return {
     moment,
     pending,
     demand,
-    misfitsOn: ({ agent, site }, free, asked = demand) => {
-      const misfits = misfitsOf(asked, free, { site, placed: placed(), hosts: hosts(), mastersRegion })
-      const needed = excluded.get(agent)
-      const isNew = needed !== undefined && misfits.every(({ reason }) => reason !== 'UnfulfilledConstraint')
-      return isNew ? [{ reason: 'UnfulfilledConstraint', needed }, ...misfits] : misfits
-    },
+    misfitsOn,
     hardRefusal: (agent) => hardReason(moment, refusals().get(agent)),
     checkQuota: (...args) => lazyQuotaCheck()(...args),
     get agentFits() {
       return lazyAgentFits()
     },
   }
-  return search
 }
 
-export const isAgentOffered = ({ candidate }: AgentFit): boolean => candidate.standing === 'active'
-export const fits = ({ misfits }: AgentFit): boolean => misfits.length === 0
+export const isActive = ({ snapshot }: AgentFit): boolean => snapshot.availability === 'active'
+export const fitsIfOffersReturn = ({ ifOffersReturn }: AgentFit): boolean => ifOffersReturn.misfits.length === 0
 
 /** Whether the next offer of an agent can be used. */
-export const canTakeInstance = (agentFit: AgentFit): boolean => isAgentOffered(agentFit) && fits(agentFit)
+export const canTakeInstance = (agentFit: AgentFit): boolean => isActive(agentFit) && agentFit.misfits.length === 0
+
+export function activeOrElseAll(agentFits: readonly AgentFit[]): readonly AgentFit[] {
+  return agentFits.some(isActive) ? agentFits.filter(isActive) : agentFits
+}
+
+/** Whether an agent would take an instance if no task used its resources. */
+export function fitsWhenEmpty(search: FitSearch, { snapshot }: AgentFit, demand = search.demand): boolean {
+  return search.misfitsOn(snapshot, allocatableToRoles(search.pending.roles, snapshot.total), demand).length === 0
+}
+
+export const acceptingAnyRole = (demand: Demand): Demand => ({ ...demand, accepted: null })
 
 /** Total lack of an agent: 0 if the instance fits, and up to 1 for each misfit. */
-export function shortfallScore({ withHeldOffers }: AgentFit): number {
-  return withHeldOffers.misfits.reduce((sum, { needed = '', offered = '' }) => {
+export function shortfallScore({ ifOffersReturn }: AgentFit): number {
+  return ifOffersReturn.misfits.reduce((sum, { needed = '', offered = '' }) => {
     const share = Number(offered) / Number(needed)
     return sum + (Number.isFinite(share) ? 1 - share : 1)
   }, 0)

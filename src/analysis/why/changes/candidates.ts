@@ -5,12 +5,12 @@
 import type { WaitProblem, Change } from './case.ts'
 import {
   anotherAgent,
-  expiringOffers,
+  rescindLostOffers,
   fasterScheduler,
   longerDeclines,
-  longerOffers,
+  extendOfferTimeout,
   lowerGuarantee,
-  offerTimeout,
+  setOfferTimeout,
   raiseLimit,
   stopHolders,
   withAgent,
@@ -18,17 +18,17 @@ import {
 import { longerTimeouts, repairLaunches } from './failures.ts'
 import { releaseLeftovers } from './leftovers.ts'
 import { forceLockedChange } from './locked.ts'
-import { allObstacles, lowerDemands, otherDemands } from './demands.ts'
+import { removeAllObstacles, lowerDemands, removeOneObstacle } from './demands.ts'
 import { moreMemory } from './memory.ts'
 import { fixRefusedApp, restartAsNewFramework, submitAgain } from './refused.ts'
 import { repairs } from './repairs.ts'
-import { cancelUpgrade, otherChecks, SCHEDULER_CHANGES, withoutReadiness } from './scheduler.ts'
+import { cancelUpgrade, relaxHealthChecks, SCHEDULER_CHANGES, withoutReadiness } from './scheduler.ts'
 
 const CLUSTER_CHANGES: Readonly<Record<string, readonly ((problem: WaitProblem) => readonly Change[])[]>> = {
-  HeldByOthers: [offerTimeout, longerDeclines, stopHolders],
+  HeldByOthers: [setOfferTimeout, longerDeclines, stopHolders],
   QuotaLimit: [raiseLimit],
   Headroom: [lowerGuarantee],
-  NoOffers: [longerOffers, fasterScheduler, expiringOffers],
+  NoOffers: [extendOfferTimeout, fasterScheduler, rescindLostOffers],
 }
 
 /**
@@ -39,7 +39,7 @@ const NOT_ABOUT_CAPACITY: ReadonlySet<string> = new Set(['Backoff', 'LaunchToken
 
 /** Adds an agent and changes the checks, for an app that would not pass them on the new agent either. */
 function capacityWithoutChecks(problem: WaitProblem): readonly Change[] {
-  const checks = [...otherChecks(problem), ...withoutReadiness(problem)]
+  const checks = [...relaxHealthChecks(problem), ...withoutReadiness(problem)]
   return anotherAgent(problem).flatMap((agent) => checks.map((check) => withAgent(check, agent)))
 }
 
@@ -51,25 +51,25 @@ function failureFixes(problem: WaitProblem): readonly Change[] {
     ...longerTimeouts(problem),
     ...repairLaunches(problem),
     ...(failures ? cancelUpgrade(problem) : []),
-    ...(failures?.kind === 'health' ? otherChecks(problem) : []),
+    ...(failures?.kind === 'health' ? relaxHealthChecks(problem) : []),
   ]
 }
 
 export function proposeChanges(problem: WaitProblem): readonly Change[] {
   const why = problem.explanation.why ?? ''
   if (why === 'NotDeployed')
-    return problem.explanation.facts['how'] === 'refused' ? fixRefusedApp(problem) : submitAgain(problem)
+    return problem.explanation.facts.how === 'refused' ? fixRefusedApp(problem) : submitAgain(problem)
   const changesForCause = [...(SCHEDULER_CHANGES[why] ?? []), ...(CLUSTER_CHANGES[why] ?? [])].flatMap((propose) =>
     propose(problem),
   )
-  const isWaitingForOffer = problem.pending.unmatched > 0
+  const isWaitingForOffer = problem.pending.awaitingOffer > 0
   const capacityProposers =
     isWaitingForOffer && !NOT_ABOUT_CAPACITY.has(why)
       ? [
           releaseLeftovers,
           lowerDemands,
-          otherDemands,
-          allObstacles,
+          removeOneObstacle,
+          removeAllObstacles,
           anotherAgent,
           raiseLimit,
           capacityWithoutChecks,

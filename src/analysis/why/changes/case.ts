@@ -3,7 +3,7 @@ import { must } from '#base/assert.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { PendingWorkload } from '#derive/why/pendingWorkload.ts'
 import type { ActionName } from '#model/actions/actions.ts'
-import type { FixKind, Explanation, Fix, FixFacts } from '#model/questions.ts'
+import type { FixKind, Explanation, FixFacts, FixLabel } from '#model/questions.ts'
 import { applyPatch, type PatchOperation } from '#model/patch.ts'
 import { pointer } from '#model/pointer.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -12,18 +12,16 @@ import type { AppSource } from './source.ts'
 /** A change that might help, as a JSON Patch on the scenario. */
 export interface Change {
   readonly operations: readonly PatchOperation[]
-  /** Relative size of the change; an added or removed part counts 1. */
-  readonly size: number
-  /** `does` selects the label that the user sees, `facts` fills it in, and `also` lists further parts of the change. */
-  readonly does: FixKind
-  readonly facts: FixFacts
-  readonly also?: Fix['also']
+  /** How drastic the change is, for sorting. Adding or removing one thing costs 1, and halving an amount 0.5. */
+  readonly cost: number
+  /** `does` selects the text that the user sees, `facts` fill it in, and `also` lists further parts of the change. */
+  readonly label: FixLabel
   /** Set if the change is omitted when the app starts by itself after a while. */
   readonly isLastResort?: true
   /** Set if the change is worth making without an earlier launch, because the attempts before it no longer fail. */
   readonly endsFailures?: boolean
   /** Kind of change that makes this one unnecessary if it helps. */
-  readonly unless?: FixKind
+  readonly supersededBy?: FixKind
 }
 
 /** The wait to be fixed: the scenario, the moment that the user asks about, the diagnosis, and what waits. */
@@ -57,7 +55,7 @@ export function setValueOp(document: ScenarioDocument, path: Path, value: unknow
 
 export const removeValueOp = (path: Path): PatchOperation => ({ op: 'remove', path: pointer(...path) })
 
-/** Operations that set one value at several paths, which may share a missing parent. */
+/** Operations that set one value at several paths. Only consecutive paths may share a missing parent. */
 export function setValueOps(
   document: ScenarioDocument,
   paths: readonly Path[],
@@ -80,8 +78,23 @@ export function addActionOp({ document, moment }: WaitProblem, action: object, a
   return document.actions ? { op: 'add', path: '/actions/-', value } : { op: 'add', path: '/actions', value: [value] }
 }
 
-export function makeChange(operations: Change['operations'], does: FixKind, facts: FixFacts, size = 1): Change {
-  return { operations, size, does, facts }
+/**
+ * In a document without actions, each `addActionOp` creates the list and would overwrite the one before. This turns
+ * `add /actions [a], add /actions [b]` into `add /actions [a], add /actions/- b`.
+ */
+export function appendLaterActions(operations: readonly PatchOperation[]): readonly PatchOperation[] {
+  const first = operations.findIndex(({ path }) => path === '/actions')
+  return operations.map((operation, k) =>
+    k > first && operation.op === 'add' && operation.path === '/actions'
+      ? { op: 'add', path: '/actions/-', value: (operation.value as readonly unknown[])[0] }
+      : operation,
+  )
+}
+
+type ChangeOptions = Partial<Omit<Change, 'operations' | 'label'>>
+
+export function makeChange(patch: Change['operations'], does: FixKind, facts: FixFacts, more?: ChangeOptions): Change {
+  return { operations: appendLaterActions(patch), label: { does, facts }, cost: 1, ...more }
 }
 
 /** A change that adds one action. The action's keys are the facts of its label. */
@@ -89,19 +102,30 @@ export function actionChange(
   problem: WaitProblem,
   does: FixKind,
   action: FixFacts & { readonly do: ActionName },
-  size = 1,
+  options?: ChangeOptions,
 ): Change {
   const { do: _, ...facts } = action
-  return makeChange([addActionOp(problem, action)], does, facts, size)
+  return makeChange([addActionOp(problem, action)], does, facts, options)
 }
 
 /** Makes one change of several. It goes by the first one's kind, and its label names them all. */
 export function combineChanges(changes: readonly Change[]): Change {
   const first = must(changes[0], 'a change has a part')
-  const also = changes.flatMap(({ does, facts, also: more = [] }) => [{ does, facts }, ...more]).slice(1)
-  const operations = changes.flatMap((part) => part.operations)
-  const size = changes.reduce((sum, part) => sum + part.size, 0)
-  return { ...first, operations, size, ...(also.length === 0 ? {} : { also }) }
+  const parts = changes.flatMap(({ label: { does, facts, also = [] } }) => [{ does, facts }, ...also])
+  const label = parts.length > 1 ? { ...first.label, also: parts.slice(1) } : first.label
+  const operations = appendLaterActions(changes.flatMap((part) => part.operations))
+  return { ...first, operations, label, cost: changes.reduce((sum, part) => sum + part.cost, 0) }
+}
+
+/** The names in a fact of an explanation, such as "web, batch". */
+export const namesIn = (list = ''): readonly string[] => (list === '' ? [] : list.split(', '))
+
+/** The id of the waiting app; empty for batch tasks. */
+export const appIdOf = ({ appState }: PendingWorkload): string => appState?.id ?? ''
+
+/** Operation that sets a value in the waiting framework's entry of the scenario. */
+export function setInFrameworkOp(problem: WaitProblem, path: Path, value: unknown): PatchOperation {
+  return setValueOp(problem.document, ['frameworks', waitingFrameworkEntry(problem).index, ...path], value)
 }
 
 /** The waiting framework in the document: its index, its entry as written (`entry`), and its flags. */

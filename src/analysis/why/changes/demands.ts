@@ -1,19 +1,24 @@
 /**
- * Proposes to ask for less, so that a waiting instance fits: fewer resources, other ports, other constraints. A misfit
- * is a need that an agent does not meet, and `source` locates the app in the scenario. A change is a JSON Patch of the
- * scenario with a label (`does`, `facts`) and a size for sorting; `../fixes.ts` simulates it to see whether it helps.
+ * Proposes to ask for less, so that a waiting instance fits: fewer resources, other ports, other constraints. A change
+ * is a JSON Patch of the scenario, with a label for the user (a kind, and facts that fill it in) and a cost for sorting
+ * (default 1). `../fixes.ts` simulates it to see whether it helps.
+ *
+ * A misfit is a need that an agent does not meet. `source` has the app's settings (`values`) and their paths in the
+ * scenario; `podPath` is set only for a pod.
  */
 import { agentsStartedBy, siteOf } from '#derive/why/agentSnapshots.ts'
 import { hostnamesAt, distinctFieldValues } from '#model/marathon/hosts.ts'
 import { objectsAt } from '#model/import/dump/values.ts'
 import type { DiskNeed } from '#model/marathon/disks.ts'
-import type { Misfit } from '#model/questions.ts'
+import type { FixKind, Misfit } from '#model/questions.ts'
 import { formatMilli, quantities, resourcesOf } from '#model/resources.ts'
 import { SCALARS, type ScalarName, insufficientResource } from '#model/shortages.ts'
 import {
   type WaitProblem,
   type Change,
+  appIdOf,
   makeChange,
+  namesIn,
   type Path,
   removeValueOp,
   setValueOp,
@@ -42,35 +47,35 @@ function volumesOf({ values, pathOf, podPath }: AppSource): readonly PersistentV
   })
 }
 
-/** Shrinks the largest volume until all fit; null if that is not enough. */
-function smallerVolume({ document }: WaitProblem, source: AppSource, missingMb: number): Change | null {
+/** Shrinks the largest volume until all fit, unless too little of it would be left. */
+function smallerVolume({ document }: WaitProblem, source: AppSource, missingMb: number): readonly Change[] {
   const [largest] = volumesOf(source).toSorted((a, b) => b.size - a.size)
   const value = Math.floor((largest?.size ?? 0) - missingMb)
-  if (!largest || value < largest.size * MIN_SHARES.disk) return null
+  if (!largest || value < largest.size * MIN_SHARES.disk) return []
   const path = [...largest.path, 'size']
-  const size = (largest.size - value) / largest.size
-  return makeChange([setValueOp(document, path, value)], 'smallerVolume', { mb: value }, size)
+  const cost = (largest.size - value) / largest.size
+  return [makeChange([setValueOp(document, path, value)], 'smallerVolume', { mb: value }, { cost })]
 }
 
-/** Lowers the demand to the free resources of an agent; null if these are too few for the program. */
-function reduceDemand(problem: WaitProblem, source: AppSource, resources: string): Change | null {
+/** Lowers the demand to the free resources of an agent, unless these are too few for the program. */
+function reduceDemand(problem: WaitProblem, source: AppSource, resources: string): readonly Change[] {
   // A resource with a `source` is a path or mount disk. Amounts are in thousandths.
   const free = quantities(resourcesOf(resources).filter((resource) => resource.source === undefined))
   const { demand } = problem.pending
-  if (!demand || demand.disks.length > 0) return null
+  if (!demand || demand.disks.length > 0) return []
   const short = SCALARS.filter((name) => demand.scalars[name] > (free.get(name) ?? 0))
   const freeMilli = (name: ScalarName): number => free.get(name) ?? 0
   if (short.length === 1 && short[0] === 'disk' && volumesOf(source).length > 0)
     return smallerVolume(problem, source, (demand.scalars.disk - freeMilli('disk')) / 1000)
-  if (short.length === 0 || short.some((name) => freeMilli(name) < demand.scalars[name] * MIN_SHARES[name])) return null
+  if (short.length === 0 || short.some((name) => freeMilli(name) < demand.scalars[name] * MIN_SHARES[name])) return []
   const operations = short.flatMap((name) =>
     source.podPath
       ? shrinkContainers(problem.document, source, name, (demand.scalars[name] - freeMilli(name)) / 1000)
       : [setValueOp(problem.document, source.pathOf(name), freeMilli(name) / 1000)],
   )
-  const size = short.reduce((sum, name) => sum + 1 - freeMilli(name) / demand.scalars[name], 0)
+  const cost = short.reduce((sum, name) => sum + 1 - freeMilli(name) / demand.scalars[name], 0)
   const asked = short.map((name) => `${name}:${formatMilli(freeMilli(name))}`).join(';')
-  return makeChange(operations, 'ask', { resources: asked }, size)
+  return [makeChange(operations, 'ask', { resources: asked }, { cost })]
 }
 
 export function lowerDemands(problem: WaitProblem): readonly Change[] {
@@ -80,7 +85,7 @@ export function lowerDemands(problem: WaitProblem): readonly Change[] {
     ({ standing, misfits }) =>
       standing === 'active' && misfits.length > 0 && misfits.every(({ reason }) => insufficientResource(reason)),
   )
-  return agentsShortOfScalars.flatMap(({ free }) => reduceDemand(problem, source, free) ?? [])
+  return agentsShortOfScalars.flatMap(({ free }) => reduceDemand(problem, source, free))
 }
 
 /** Moves volumes from path and mount disks to the root disk, without the keys that only those disks have. */
@@ -88,7 +93,7 @@ function onRootDisk({ document, pending }: WaitProblem, source: AppSource): read
   const operations = volumesOf(source).flatMap(({ path, type, size }) =>
     type === 'path' || type === 'mount' ? [setValueOp(document, path, { type: 'root', size })] : [],
   )
-  return operations.length === 0 ? [] : [makeChange(operations, 'rootVolume', { app: pending.point?.id ?? '' })]
+  return operations.length === 0 ? [] : [makeChange(operations, 'rootVolume', { app: appIdOf(pending) })]
 }
 
 interface PortDocument {
@@ -118,7 +123,7 @@ function freeHostPorts({ document }: WaitProblem, source: AppSource): readonly C
   return [makeChange(operations, 'anyPort', { port: fixed.map((one) => one.hostPort).join(', ') })]
 }
 
-function dropKey(source: AppSource, key: string, does: Change['does']): readonly Change[] {
+function dropKey(source: AppSource, key: string, does: FixKind): readonly Change[] {
   return key in source.values ? [makeChange([removeValueOp(source.pathOf(key))], does, {})] : []
 }
 
@@ -131,17 +136,23 @@ function withoutPorts({ document }: WaitProblem, source: AppSource): readonly Ch
   return [makeChange([setValueOp(document, source.pathOf('portDefinitions'), [])], 'noPorts', {})]
 }
 
+/** Each as [field, operator, value]; `values` has those of a pod in this form too. */
 const constraintsOf = ({ values }: AppSource) => (values['constraints'] ?? []) as readonly (readonly string[])[]
+
+/** Whether a list such as "hostname:UNIQUE, rack:IS:a" has a constraint. It is not split: a value may contain commas. */
+function isListed(constraint: readonly string[], list: string): boolean {
+  return `, ${list}, `.toLowerCase().includes(`, ${constraint.join(':')}, `.toLowerCase())
+}
 
 function dropConstraints(source: AppSource): readonly Change[] {
   return constraintsOf(source).map((constraint, k, all) => {
     const operations = [removeValueOp([...source.pathOf('constraints'), k])]
-    return makeChange(operations, 'dropConstraint', { constraint: constraint.join(' ') }, 1 / all.length)
+    return makeChange(operations, 'dropConstraint', { constraint: constraint.join(' ') }, { cost: 1 / all.length })
   })
 }
 
 const MAX_CORRECTIONS = 2
-const CORRECTION_SIZE = 0.1
+const CORRECTION_COST = 0.1
 /** An app writes a constraint as [field, operator, value]. */
 const VALUE_INDEX = 2
 
@@ -160,7 +171,12 @@ function correctConstraints({ document, moment, explanation }: WaitProblem, sour
     .slice(0, MAX_CORRECTIONS)
     .map((value) => {
       const constraint = `${field} ${operator} ${value}`
-      return makeChange([setValueOp(document, path, value)], 'correctConstraint', { constraint }, CORRECTION_SIZE)
+      return makeChange(
+        [setValueOp(document, path, value)],
+        'correctConstraint',
+        { constraint },
+        { cost: CORRECTION_COST },
+      )
     })
 }
 
@@ -179,7 +195,7 @@ function otherRoles(problem: WaitProblem, source: AppSource): readonly Change[] 
     .map((misfit) => misfit.offered ?? '')
     .filter((role) => role !== '' && role !== '*')
   const taken = [...new Set(offered)].map((roles): Change => {
-    const operations = [setValueOp(problem.document, source.pathOf('acceptedResourceRoles'), roles.split(', '))]
+    const operations = [setValueOp(problem.document, source.pathOf('acceptedResourceRoles'), namesIn(roles))]
     return makeChange(operations, 'takeRole', { role: roles })
   })
   return [...dropKey(source, 'acceptedResourceRoles', 'anyRole'), ...taken]
@@ -187,7 +203,7 @@ function otherRoles(problem: WaitProblem, source: AppSource): readonly Change[] 
 
 function onGpuAgents({ document, pending }: WaitProblem, source: AppSource): readonly Change[] {
   const path = [...source.pathOf('labels'), 'GPU_SCHEDULING_BEHAVIOR']
-  const facts = { app: pending.point?.id ?? '' }
+  const facts = { app: appIdOf(pending) }
   return [makeChange([setValueOp(document, path, 'unrestricted')], 'gpuAgentsForApp', facts)]
 }
 
@@ -211,8 +227,8 @@ function oldOnesFirst({ document, pending }: WaitProblem, source: AppSource): re
   return [makeChange([setValueOp(document, source.pathOf('upgradeStrategy'), value)], 'oldFirst', {})]
 }
 
-/** Changes of an app that waits for an offer. */
-export function otherDemands(problem: WaitProblem): readonly Change[] {
+/** One change for each obstacle on any agent, other than a lack of scalars. */
+export function removeOneObstacle(problem: WaitProblem): readonly Change[] {
   const { source, pending, explanation } = problem
   if (!source || pending.kind !== 'marathon') return []
   const reasons = new Set(explanation.agents.flatMap(({ misfits }) => misfits.map(({ reason }) => reason)))
@@ -224,23 +240,21 @@ export function otherDemands(problem: WaitProblem): readonly Change[] {
       : []),
     ...(reasons.has('UnfulfilledRole') || explanation.facts.unaccepted ? otherRoles(problem, source) : []),
     ...(reasons.has('DeclinedScarceResources') ? onGpuAgents(problem, source) : []),
-    ...(reasons.has('Region') ? otherRegion(problem, source, String(explanation.facts['region'] ?? '')) : []),
+    ...(reasons.has('Region') ? otherRegion(problem, source, explanation.facts.region ?? '') : []),
     ...oldOnesFirst(problem, source),
   ]
 }
 
-/** The constraints that a misfit names, the last one first: each removal moves the later ones. */
+/** Drops the constraints that a misfit names, the last one first: each removal moves the later ones. */
 function dropUnmet(source: AppSource, unmet: string): readonly Change[] {
-  const isUnmet = constraintsOf(source).map((one) =>
-    `, ${unmet}, `.toLowerCase().includes(`, ${one.join(':')}, `.toLowerCase()),
-  )
+  const isUnmet = constraintsOf(source).map((one) => isListed(one, unmet))
   return dropConstraints(source)
     .filter((_, k) => isUnmet[k])
     .toReversed()
 }
 
 /** The changes of the app that remove one obstacle other than a lack of scalars; empty if there is none. */
-function removalOf(
+function changesAgainst(
   problem: WaitProblem,
   source: AppSource,
   { reason, needed = '', offered = '' }: Misfit,
@@ -256,16 +270,17 @@ function removalOf(
 const isScalar = ({ reason, disk }: Misfit): boolean => insufficientResource(reason) !== undefined && disk === undefined
 
 /** Removes all obstacles on the agent that fits best, if it has several and the app can avoid each. */
-export function allObstacles(problem: WaitProblem): readonly Change[] {
+export function removeAllObstacles(problem: WaitProblem): readonly Change[] {
   const { source, pending, explanation } = problem
   const { closest } = explanation
   if (!source || !closest || pending.kind !== 'marathon') return []
   // A new region rewrites the list of constraints, and so comes before their removal.
   const others = closest.misfits.filter((misfit) => !isScalar(misfit))
   const ordered = others.toSorted((a, b) => Number(b.reason === 'Region') - Number(a.reason === 'Region'))
+  // One list of changes for each obstacle; an empty list means that the app cannot avoid it.
   const removals = [
-    ...(closest.misfits.some(isScalar) ? [[reduceDemand(problem, source, closest.free) ?? []].flat()] : []),
-    ...ordered.map((misfit) => removalOf(problem, source, misfit)),
+    ...(closest.misfits.some(isScalar) ? [reduceDemand(problem, source, closest.free)] : []),
+    ...ordered.map((misfit) => changesAgainst(problem, source, misfit)),
   ]
   const parts = removals.flat()
   return parts.length < 2 || removals.some(({ length }) => length === 0) ? [] : [combineChanges(parts)]

@@ -1,4 +1,9 @@
-/** Changes against launches that fail before the process starts: longer timeouts, and the repair of agents. */
+/**
+ * Proposes changes against launches that fail before the process starts: longer timeouts, and the repair of agents. A
+ * change is a JSON Patch of the scenario, with a label for the user (a kind, and facts that fill it in) and a cost for
+ * sorting (default 1). `../fixes.ts` simulates it to see whether it helps. `appState` is what the scheduler recorded
+ * about the waiting app.
+ */
 import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
@@ -11,6 +16,7 @@ import {
   type WaitProblem,
   type Change,
   waitingFrameworkEntry,
+  makeChange,
   type Path,
   setValueOps,
   combineChanges,
@@ -30,11 +36,11 @@ function agentEntries({ document }: WaitProblem) {
 }
 
 /** Paths of the registration timeouts that end before the app's container has started on their agent. */
-function shortAgentTimeouts(problem: WaitProblem, app: AppPoint): readonly Path[] {
+function shortAgentTimeouts(problem: WaitProblem, appState: AppPoint): readonly Path[] {
   // The executor of a pod registers before its images are pulled.
-  if (embeddedPod(app.app) !== null) return []
+  if (embeddedPod(appState.app) !== null) return []
   const agents = agentsStartedBy(problem.moment).filter(
-    (one) => one.flags.executorRegistrationTimeoutMs <= containerStartMs(app, one),
+    (one) => one.flags.executorRegistrationTimeoutMs <= containerStartMs(appState, one),
   )
   const ids = new Set(agents.map(({ id }) => id))
   // The agents of an entry with a `count` are equal, so the first stands for all.
@@ -55,46 +61,42 @@ function shortMarathonTimeouts(problem: WaitProblem, { flags }: MarathonSpec, wi
  * least to the usual one. For a pull of 200 s, the agents' 1 minute becomes 7, and Marathon's 5 minutes stay.
  */
 export function longerTimeouts(problem: WaitProblem): readonly Change[] {
-  const { point: app, framework } = problem.pending
+  const { appState, framework } = problem.pending
   const marathon = problem.moment.scenario.frameworks.find(({ id }) => id === framework)
-  if (!app || marathon?.kind !== 'marathon') return []
-  const slowestMs = slowestContainerMs(problem.moment, app)
+  if (!appState || marathon?.kind !== 'marathon') return []
+  const slowestMs = slowestContainerMs(problem.moment, appState)
   const ms = Math.max(USUAL_TIMEOUT_MS, Math.ceil((2 * slowestMs) / MINUTE_MS) * MINUTE_MS)
   const timeouts = [
-    { does: 'longerRegistration', paths: shortAgentTimeouts(problem, app) },
-    { does: 'longerLaunch', paths: shortMarathonTimeouts(problem, marathon, slowestMs) },
+    { kind: 'longerRegistration', paths: shortAgentTimeouts(problem, appState) },
+    { kind: 'longerLaunch', paths: shortMarathonTimeouts(problem, marathon, slowestMs) },
   ] as const
   const parts = timeouts
     .filter(({ paths }) => paths.length > 0)
-    .map(({ does, paths }) => ({
-      does,
-      facts: { ms, framework },
-      operations: setValueOps(problem.document, paths, ms),
-      size: 1,
-    }))
-  // Whether a timeout is what makes the launches fail.
-  const endsFailures =
-    app.failures?.kind === 'register' || app.failures?.kind === 'overdue' || problem.explanation.facts.how === 'aborts'
-  return parts.length === 0 ? [] : [{ ...combineChanges(parts), size: 1, endsFailures }]
+    .map(({ kind, paths }) => makeChange(setValueOps(problem.document, paths, ms), kind, { ms, framework }))
+  if (parts.length === 0) return []
+  const hasTimedOut = appState.failures?.kind === 'register' || appState.failures?.kind === 'overdue'
+  const willPullTimeOut = problem.explanation.facts.how === 'aborts'
+  // Raising both kinds of timeout is no more drastic than raising one.
+  return [{ ...combineChanges(parts), cost: 1, endsFailures: hasTimedOut || willPullTimeOut }]
 }
 
 /** Undoes `failLaunches` actions, or avoids the faulty agent. Faults injected for a single app are left alone. */
 export function repairLaunches(problem: WaitProblem): readonly Change[] {
-  const { framework, point: app, kind } = problem.pending
+  const { framework, appState, kind } = problem.pending
   const faults = launchFaultsAt(problem.moment.scenario.actions, problem.moment.at).filter(
     (fault) => fault.app === undefined,
   )
-  if (!app || faults.length === 0) return []
+  if (!appState || faults.length === 0) return []
   // After many failures, Marathon would wait for minutes before it tries the repaired agent.
-  const retry = actionChange(problem, 'resetDelay', { do: 'resetDelay', framework, app: app.id }, 0)
+  const retry = actionChange(problem, 'resetDelay', { do: 'resetDelay', framework, app: appState.id }, { cost: 0 })
   const withRetry = (change: Change): Change => (kind === 'marathon' ? combineChanges([change, retry]) : change)
   const faulty = faults.map(({ agent }) => agent)
   // A fault that names no agent applies to all of them.
   if (faulty.includes(undefined)) return [withRetry(actionChange(problem, 'repairLaunches', { do: 'repairLaunches' }))]
   // Of several faulty agents, the one on which the app failed last.
-  const agent = faulty.find((id) => id === app.failures?.agent) ?? faulty[0] ?? ''
+  const agent = faulty.find((id) => id === appState.failures?.agent) ?? faulty[0] ?? ''
   return [
     actionChange(problem, 'repairAgent', { do: 'repairLaunches', agent }),
-    actionChange(problem, 'avoidAgent', { do: 'deactivateAgent', agent }, 2),
+    actionChange(problem, 'avoidAgent', { do: 'deactivateAgent', agent }, { cost: 2 }),
   ].map(withRetry)
 }

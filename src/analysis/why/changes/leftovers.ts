@@ -1,6 +1,11 @@
-/** Proposes to release what a service has left behind: its reservations, and the tasks of its dead scheduler. */
+/**
+ * Proposes to release what a service has left behind: its reservations, and the tasks of its dead scheduler. A change
+ * is a JSON Patch of the scenario, with a label for the user (a kind, and facts that fill it in) and a cost for sorting
+ * (default 1). `../fixes.ts` simulates it to see whether it helps.
+ */
 import { type Leftover, leftoversOf } from '#derive/why/leftovers.ts'
 import { makeFitSearch } from '#derive/why/search.ts'
+import type { FixFacts } from '#model/questions.ts'
 import { splitByReservation } from '#model/reservations.ts'
 import { formatResources, type Resources, withRole } from '#model/resources.ts'
 import { addActionOp, type WaitProblem, type Change, makeChange } from './case.ts'
@@ -12,11 +17,11 @@ const MAX_AGENTS = 10
 const hasVolumes = (resources: Resources): boolean => resources.some(({ volume }) => volume !== undefined)
 
 /** Marks a change that destroys data, so that its label says so. */
-function lossOf(leftovers: readonly Leftover[]): Change['facts'] {
+function dataLossFacts(leftovers: readonly Leftover[]): FixFacts {
   return leftovers.some(({ reserved }) => hasVolumes(reserved)) ? { how: 'volumes' } : {}
 }
 
-function unreserving(problem: WaitProblem, leftovers: readonly Leftover[], afterMs: number): Change['operations'] {
+function unreserveOps(problem: WaitProblem, leftovers: readonly Leftover[], afterMs = 0) {
   const atMs = Math.ceil(problem.moment.at) + afterMs
   return leftovers.flatMap(({ agent, reserved }) =>
     splitByReservation(reserved).map(({ role, labels = {}, amounts }) =>
@@ -35,17 +40,21 @@ function unreserving(problem: WaitProblem, leftovers: readonly Leftover[], after
 
 export function releaseLeftovers(problem: WaitProblem): readonly Change[] {
   const { moment, pending, explanation } = problem
-  if (!pending.demand || explanation.facts['leftOn'] === undefined) return []
+  const agentWithLeftovers = explanation.facts.leftOn
+  if (!pending.demand || agentWithLeftovers === undefined) return []
   const all = leftoversOf(makeFitSearch(moment, pending, pending.demand))
-  const count = Math.min(pending.unmatched, MAX_AGENTS)
-  const idle = all.filter(({ frameworks }) => frameworks.length === 0).slice(0, count)
-  if (idle.length > 0) {
-    const role = [...new Set(idle.flatMap(({ reserved }) => reserved.map((entry) => entry.role)))].join(', ')
-    return [makeChange(unreserving(problem, idle, 0), 'unreserve', { role, ...lossOf(idle) })]
+  const count = Math.min(pending.awaitingOffer, MAX_AGENTS)
+  // Prefer the agents on which unreserving is enough, because no task has to end there.
+  const withoutTasks = all.filter(({ frameworks }) => frameworks.length === 0).slice(0, count)
+  if (withoutTasks.length > 0) {
+    const role = [...new Set(withoutTasks.flatMap(({ reserved }) => reserved.map((entry) => entry.role)))].join(', ')
+    return [makeChange(unreserveOps(problem, withoutTasks), 'unreserve', { role, ...dataLossFacts(withoutTasks) })]
   }
-  const used = all.slice(0, count)
-  const frameworks = [...new Set(used.flatMap((one) => one.frameworks))]
+  // Otherwise tear down the abandoned frameworks, and unreserve once their tasks have ended.
+  const withTasks = all.slice(0, count)
+  const frameworks = [...new Set(withTasks.flatMap((one) => one.frameworks))]
   const teardowns = frameworks.map((framework) => addActionOp(problem, { do: 'teardown', framework }))
-  const operations = [...teardowns, ...unreserving(problem, used, TEARDOWN_MS)]
-  return [makeChange(operations, 'removeAbandoned', { framework: frameworks.join(', '), ...lossOf(used) }, 2)]
+  const operations = [...teardowns, ...unreserveOps(problem, withTasks, TEARDOWN_MS)]
+  const facts = { framework: frameworks.join(', '), ...dataLossFacts(withTasks) }
+  return [makeChange(operations, 'removeAbandoned', facts, { cost: 2 })]
 }

@@ -1,8 +1,8 @@
 /** Proposes more memory for processes that use more than they may. */
 import type { Fields } from '#base/json.ts'
-import { behaviorsOf } from '#derive/why/failures.ts'
+import { behaviorPerProcess } from '#derive/why/failures.ts'
 import { objectAt, textAt } from '#model/import/dump/values.ts'
-import { type WaitProblem, type Change, type Path, setValueOp, combineChanges } from './case.ts'
+import { type WaitProblem, type Change, type Path, makeChange, setValueOp, combineChanges } from './case.ts'
 import { anotherAgent, withAgent } from './cluster.ts'
 import { amountOf, containersOf } from './pod.ts'
 
@@ -48,7 +48,7 @@ function processesOf({ source, pending: { demand } }: WaitProblem): readonly Pro
 
 /** Processes that use too much. One that leaks (`memoryMb` is infinite) is left out, because no amount is enough. */
 function overusesOf(problem: WaitProblem): readonly Overuse[] {
-  const behaviors = problem.pending.point ? behaviorsOf(problem.moment, problem.pending.point) : []
+  const behaviors = problem.pending.appState ? behaviorPerProcess(problem.moment, problem.pending.appState) : []
   return processesOf(problem).flatMap((process, k) => {
     const usedMb = behaviors[k]?.memoryMb ?? 0
     const limit = process.limits['mem']
@@ -69,9 +69,9 @@ function raiseMemory({ document }: WaitProblem, overuses: readonly Overuse[], ro
     // Selects the wording of the change's label: '', 'limit', 'container' or 'limit.container'.
     const how = [...(hasLimit ? ['limit'] : []), ...(container === '' ? [] : ['container'])].join('.')
     const facts = { mb, ...(how === '' ? {} : { how }), ...(container === '' ? {} : { container }) }
-    return { operations: [operation], size: 1, does: 'moreMemory', facts }
+    return makeChange([operation], 'moreMemory', facts)
   })
-  return { ...combineChanges(changes), size: 1 }
+  return { ...combineChanges(changes), cost: 1 }
 }
 
 /** The problem as if all instances waited for an offer with the higher requests. Limits do not affect offers. */
@@ -82,7 +82,7 @@ function needingMore(problem: WaitProblem, overuses: readonly Overuse[]): WaitPr
   const larger = demand && { ...demand, scalars: { ...demand.scalars, mem: demand.scalars.mem + addedMb * 1000 } }
   return {
     ...problem,
-    pending: { ...problem.pending, demand: larger, unmatched: wanted, serving: 0, placedOn: [] },
+    pending: { ...problem.pending, demand: larger, awaitingOffer: wanted, serving: 0, placedOn: [] },
   }
 }
 
@@ -95,7 +95,7 @@ export function moreMemory(problem: WaitProblem): readonly Change[] {
   const elsewhere = anotherAgent(needingMore(problem, overuses)).map((agent) => withAgent(generous, agent))
   return [
     generous,
-    { ...exact, size: 2, unless: 'moreMemory' },
-    ...elsewhere.map((change): Change => ({ ...change, size: 3, unless: 'moreMemory' })),
+    { ...exact, cost: 2, supersededBy: 'moreMemory' },
+    ...elsewhere.map((change): Change => ({ ...change, cost: 3, supersededBy: 'moreMemory' })),
   ]
 }

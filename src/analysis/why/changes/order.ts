@@ -1,5 +1,4 @@
-/** Sorts the proposed fixes for a wait, the least invasive first. `does` names the kind of a change. */
-import type { PatchOperation } from '#model/patch.ts'
+/** Sorts the proposed fixes for a wait, the least invasive first. */
 import type { FixKind } from '#model/questions.ts'
 import type { Change } from './case.ts'
 
@@ -22,17 +21,7 @@ const RANKS: Readonly<Partial<Record<FixKind, number>>> = {
   dropReadinessAndAdd: 1,
 }
 
-const rankOf = ({ does }: Change): number => RANKS[does] ?? 0
-
-/** Each action of a change creates the list of actions if the document has none; only the first may. */
-function withOneList(operations: readonly PatchOperation[]): readonly PatchOperation[] {
-  const first = operations.findIndex(({ path }) => path === '/actions')
-  return operations.map((operation, k) =>
-    k > first && operation.op === 'add' && operation.path === '/actions'
-      ? { op: 'add', path: '/actions/-', value: (operation.value as readonly unknown[])[0] }
-      : operation,
-  )
-}
+const rankOf = ({ label }: Change): number => RANKS[label.does] ?? 0
 
 /** 0 if a change only adds actions, which begin at the moment of the question; 1 if it rewrites the past. */
 function rewrites({ operations }: Change): number {
@@ -40,18 +29,16 @@ function rewrites({ operations }: Change): number {
 }
 
 /**
- * Sorts by rank, number of operations and relative size; of equal ones, that which acts now comes first. Removes
+ * Sorts by rank, number of operations and cost; among equals, a change that leaves the past alone comes first. Removes
  * duplicates: three equal agents lead to the same change.
  */
 export function sortChanges(changes: readonly Change[]): readonly Change[] {
   const distinct = new Map(changes.map((change) => [JSON.stringify(change.operations), change]))
-  return [...distinct.values()]
-    .map((change) => ({ ...change, operations: withOneList(change.operations) }))
-    .sort(
-      (a, b) =>
-        rankOf(a) - rankOf(b) ||
-        a.operations.length - b.operations.length ||
-        a.size - b.size ||
-        rewrites(a) - rewrites(b),
-    )
+  return [...distinct.values()].sort(
+    (a, b) =>
+      rankOf(a) - rankOf(b) ||
+      a.operations.length - b.operations.length ||
+      a.cost - b.cost ||
+      rewrites(a) - rewrites(b),
+  )
 }

@@ -1,14 +1,6 @@
 /** Proposes changes of an app that its scheduler refused or never received. */
 import { runningScheduler } from '#derive/why/connections.ts'
-import {
-  addActionOp,
-  type WaitProblem,
-  type Change,
-  makeChange,
-  waitingFrameworkEntry,
-  removeValueOp,
-  setValueOp,
-} from './case.ts'
+import { addActionOp, type WaitProblem, type Change, makeChange, removeValueOp, setInFrameworkOp } from './case.ts'
 import { gpuSupport } from './scheduler.ts'
 
 /** Pauses between the actions of a change: from a crash to the restart, and from a restart to the submission. */
@@ -43,13 +35,13 @@ export function submitAgain(problem: WaitProblem): readonly Change[] {
  */
 export function restartAsNewFramework(problem: WaitProblem): readonly Change[] {
   const { moment, pending, explanation } = problem
-  if (explanation.why !== 'SchedulerGone' || explanation.facts['how'] !== 'removed') return []
-  const { framework, point: app } = pending
+  if (explanation.why !== 'SchedulerGone' || explanation.facts.how !== 'removed') return []
+  const { framework, appState } = pending
   const crash =
     runningScheduler(moment, framework) === null ? [] : [addActionOp(problem, { do: 'crashScheduler', framework })]
   const restart = addActionOp(problem, { do: 'restartScheduler', framework, forgets: true }, RESTART_DELAY_MS)
   const facts = { framework }
-  if (!app) return [makeChange([...crash, restart], 'restartAnew', facts)]
+  if (!appState) return [makeChange([...crash, restart], 'restartAnew', facts)]
   const submission = submissionOf(problem)
   if (!submission) return []
   const submit = addActionOp(problem, submission, RESTART_DELAY_MS + SUBMIT_DELAY_MS)
@@ -60,7 +52,7 @@ export function restartAsNewFramework(problem: WaitProblem): readonly Change[] {
 function ownRole(problem: WaitProblem): readonly Change[] {
   const { framework } = problem.pending
   const role = 'apps'
-  const operations = [setValueOp(problem.document, ['frameworks', waitingFrameworkEntry(problem).index, 'role'], role)]
+  const operations = [setInFrameworkOp(problem, ['role'], role)]
   return [makeChange(operations, 'joinRole', { framework, role })]
 }
 
@@ -69,12 +61,10 @@ export function fixRefusedApp(problem: WaitProblem): readonly Change[] {
   const { explanation, source } = problem
   const { message = '', paths = '' } = explanation.facts
   if (!source) return []
-  if (/gpu_resources/.test(String(message))) return gpuSupport(problem)
-  if (/cannot have the role \*/.test(String(message))) return ownRole(problem)
+  if (/gpu_resources/.test(message)) return gpuSupport(problem)
+  if (/cannot have the role \*/.test(message)) return ownRole(problem)
   // The top-level key of each path in the validation error: "/healthChecks(0)/path" gives "healthChecks".
-  const keys = String(paths)
-    .split(' ')
-    .map((path) => path.replace(/^\//, '').replace(/\(\d+\).*|\/.*/, ''))
+  const keys = paths.split(' ').map((path) => path.replace(/^\//, '').replace(/\(\d+\).*|\/.*/, ''))
   return [...new Set(keys)]
     .filter((key) => !REQUIRED_KEYS.has(key) && key in source.values)
     .map((key) => makeChange([removeValueOp(source.pathOf(key))], 'leaveOut', { key }))

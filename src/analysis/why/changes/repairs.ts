@@ -1,16 +1,18 @@
 /**
  * Proposes what an operator could do at the moment that the user asks about: restart, reactivate, heal a link. A change
- * is a JSON Patch of the scenario with a label (`does`, `facts`) and a size for sorting; `../fixes.ts` simulates it to
- * see whether it helps.
+ * is a JSON Patch of the scenario, with a label for the user (a kind, and facts that fill it in) and a cost for sorting
+ * (default 1). `../fixes.ts` simulates it to see whether it helps. `explanation.why` is the diagnosed cause, and
+ * `facts.how` its variant.
  */
 import { historyOf } from '#derive/history/history.ts'
-import { stateInMaster, runningScheduler, machineStateAt } from '#derive/why/connections.ts'
+import { stateInMaster, runningScheduler, hasExited } from '#derive/why/connections.ts'
 import { maintenanceOf } from '#derive/why/maintenance.ts'
 import { agentsStartedBy, hasLeftCluster, agentSnapshots } from '#derive/why/agentSnapshots.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
 import {
   addActionOp,
   actionChange,
+  appIdOf,
   type WaitProblem,
   type Change,
   makeChange,
@@ -46,106 +48,115 @@ function registerAgain(problem: WaitProblem): readonly Change[] {
   const healOperations = linkRepairs(problem).flatMap(({ operations }) => operations)
   const crash = addActionOp(problem, { do: 'crashScheduler', framework })
   const restart = addActionOp(problem, { do: 'restartScheduler', framework, ...forgets }, STEP_DELAY_MS)
-  const does = healOperations.length > 0 ? 'healAndRestart' : 'restartScheduler'
-  return [makeChange([...healOperations, crash, restart], does, { framework })]
+  const kind = healOperations.length > 0 ? 'healAndRestart' : 'restartScheduler'
+  return [makeChange([...healOperations, crash, restart], kind, { framework })]
 }
 
 export function restartApp(problem: WaitProblem): Change {
-  const { framework, point } = problem.pending
-  const app = point?.id ?? ''
+  const { framework } = problem.pending
+  const app = appIdOf(problem.pending)
   return makeChange([addActionOp(problem, { do: 'restartApp', framework, app, force: true })], 'restartApp', { app })
 }
 
 /** Restarts an agent, which then reports its tasks to the master: a launch that never arrived is detected as lost. */
 function relaunches(problem: WaitProblem): readonly Change[] {
-  const { facts } = problem.explanation
-  const { agent, how } = facts
-  const { kind } = problem.pending
-  if (typeof agent !== 'string' || (how !== 'unheard' && how !== 'launching')) return []
+  const { agent, how } = problem.explanation.facts
+  const isLaunchUndelivered = how === 'unheard'
+  const isAgentLostDuringLaunch = how === 'launching'
+  if (agent === undefined || !(isLaunchUndelivered || isAgentLostDuringLaunch)) return []
   const healOperations = linkRepairs(problem).flatMap(({ operations }) => operations)
-  // The state is '' while the agent's process is not running.
-  const isUp = machineStateAt(problem.moment, agent).state !== ''
+  const isUp = !hasExited(problem.moment, agent)
   const crash = isUp ? [addActionOp(problem, { do: 'crashAgent', agent })] : []
   const restart = addActionOp(problem, { do: 'restartAgent', agent }, isUp ? STEP_DELAY_MS : 0)
-  const does = healOperations.length > 0 ? 'healAndRestartAgent' : 'restartAgent'
-  const relaunch = makeChange([...healOperations, ...crash, restart], does, { agent })
+  const kind = healOperations.length > 0 ? 'healAndRestartAgent' : 'restartAgent'
+  const relaunch = makeChange([...healOperations, ...crash, restart], kind, { agent })
   // The master may not know the launch either; it reports this when it is asked to kill the task.
-  return kind === 'marathon' && how === 'unheard' ? [relaunch, restartApp(problem)] : [relaunch]
+  return problem.pending.kind === 'marathon' && isLaunchUndelivered ? [relaunch, restartApp(problem)] : [relaunch]
 }
 
-/**
- * Ends the maintenance. Marathon has declined the agent for minutes, and requests it again only when a new app is
- * submitted.
- */
-function maintenanceEnds(problem: WaitProblem, agent: string): readonly Change[] {
-  const { framework, point } = problem.pending
-  const { window, isDown } = maintenanceOf(problem.moment, agent)
-  if (isDown && window === null) return [actionChange(problem, 'restartAgent', { do: 'restartAgent', agent })]
-  const endOp = addActionOp(problem, { do: isDown ? 'stopMaintenance' : 'cancelMaintenance', agent })
-  const app = point?.id ?? ''
-  const restartAction = isDown ? { do: 'restartAgent', agent } : { do: 'restartApp', framework, app, force: true }
-  const delayedRestart = addActionOp(problem, restartAction, STEP_DELAY_MS)
-  // Marathon cannot restart a pod, which has to wait until the decline filter expires.
-  if (!isDown && embeddedPod(point?.app)) return [makeChange([endOp], 'cancelMaintenance', { agent, how: 'only' })]
-  const does = isDown ? 'endMaintenance' : 'cancelMaintenance'
-  return [{ operations: [endOp, delayedRestart], size: 1, does, facts: isDown ? { agent } : { agent, app } }]
+function restartAgent(problem: WaitProblem, agent: string): Change {
+  return actionChange(problem, 'restartAgent', { do: 'restartAgent', agent })
+}
+
+/** Brings back an agent that was shut down for maintenance. */
+function endMaintenance(problem: WaitProblem, agent: string): Change {
+  const isOver = maintenanceOf(problem.moment, agent).window === null
+  if (isOver) return restartAgent(problem, agent)
+  const stop = addActionOp(problem, { do: 'stopMaintenance', agent })
+  const restart = addActionOp(problem, { do: 'restartAgent', agent }, STEP_DELAY_MS)
+  return makeChange([stop, restart], 'endMaintenance', { agent })
+}
+
+/** Cancels a scheduled maintenance. Marathon has declined the agent for minutes; a restart of the app makes it revive. */
+function cancelMaintenance(problem: WaitProblem, agent: string): Change {
+  const { framework, appState } = problem.pending
+  const cancel = addActionOp(problem, { do: 'cancelMaintenance', agent })
+  // Marathon cannot restart a pod, which has to wait until the decline filter expires. The label names 'only' the cancel.
+  if (embeddedPod(appState?.app)) return makeChange([cancel], 'cancelMaintenance', { agent, how: 'only' })
+  const app = appIdOf(problem.pending)
+  const restart = addActionOp(problem, { do: 'restartApp', framework, app, force: true }, STEP_DELAY_MS)
+  return makeChange([cancel, restart], 'cancelMaintenance', { agent, app })
 }
 
 /** Repairs agents that are not offered, or that have instances but are unreachable. */
 function agentRepairs(problem: WaitProblem): readonly Change[] {
   const { moment, pending, document } = problem
   const used = new Set(pending.placed.map(({ agent }) => agent))
-  return agentSnapshots(moment, pending.framework, null).flatMap(({ agent, standing }): readonly Change[] => {
-    if (pending.unmatched === 0 && !used.has(agent)) return []
-    if (standing === 'deactivated' || standing === 'draining')
-      return [actionChange(problem, 'reactivateAgent', { do: 'reactivateAgent', agent })]
-    if (standing === 'maintenance' || standing === 'down') return maintenanceEnds(problem, agent)
-    if (standing === 'unreachable' && machineStateAt(moment, agent).state === '')
-      return [actionChange(problem, 'restartAgent', { do: 'restartAgent', agent })]
-    if (standing !== 'unlisted') return []
-    const listed = [...(moment.scenario.master.whitelist ?? []), agent]
-    return [makeChange([setValueOp(document, ['master', 'whitelist'], listed)], 'listAgent', { agent })]
-  })
+  return agentSnapshots(moment, pending.framework, 'registered').flatMap(
+    ({ agent, availability }): readonly Change[] => {
+      if (pending.awaitingOffer === 0 && !used.has(agent)) return []
+      if (availability === 'deactivated' || availability === 'draining')
+        return [actionChange(problem, 'reactivateAgent', { do: 'reactivateAgent', agent })]
+      if (availability === 'maintenance') return [cancelMaintenance(problem, agent)]
+      if (availability === 'down') return [endMaintenance(problem, agent)]
+      if (availability === 'unreachable' && hasExited(moment, agent)) return [restartAgent(problem, agent)]
+      if (availability !== 'unlisted') return []
+      const listed = [...(moment.scenario.master.whitelist ?? []), agent]
+      return [makeChange([setValueOp(document, ['master', 'whitelist'], listed)], 'listAgent', { agent })]
+    },
+  )
 }
 
 /** Restarts agents that were shut down; those marked gone cannot return. */
 function agentRestarts(problem: WaitProblem): readonly Change[] {
   const { moment, pending } = problem
-  if (pending.unmatched === 0) return []
+  if (pending.awaitingOffer === 0) return []
   return agentsStartedBy(moment).flatMap(({ id }) => {
     const isGone = /[gG]one$/.test(stateInMaster(moment, 'agent', id).state ?? '')
     const comesBack = hasLeftCluster(moment, id) && !isGone
-    return comesBack ? [actionChange(problem, 'restartAgent', { do: 'restartAgent', agent: id })] : []
+    return comesBack ? [restartAgent(problem, id)] : []
   })
 }
 
 /** Restarts the crashed daemons of BCS, without which no process starts on their agents. */
 function daemonRestarts(problem: WaitProblem): readonly Change[] {
   const down = agentsStartedBy(problem.moment).filter(
-    ({ id }) => problem.pending.kind === 'bcs' && machineStateAt(problem.moment, `daemon:${id}`).state === '',
+    ({ id }) => problem.pending.kind === 'bcs' && hasExited(problem.moment, `daemon:${id}`),
   )
   return down.map(({ id }) => actionChange(problem, 'restartDaemon', { do: 'restartDaemon', agent: id }))
 }
 
-/** All repairs, which are tried before other changes. */
-export function repairs(problem: WaitProblem): readonly Change[] {
+/** Restarts the master or the scheduler, if one is down. */
+function controlPlaneRestart(problem: WaitProblem): Change | null {
   const { moment, pending, explanation } = problem
   const { framework } = pending
+  if (explanation.why === 'MasterGone') return actionChange(problem, 'restartMaster', { do: 'restartMaster' })
   // Marathon refuses to register anew while it has instances in its store. Source: MesosSchedulerDriverFactory.scala.
-  const isRefused = pending.kind === 'marathon' && explanation.facts['how'] === 'removed'
-  const canRestart = runningScheduler(moment, framework) === null && !isRefused && explanation.why !== 'MasterGone'
-  // The lost message may be the answer: the scheduler then considers the task launched.
-  const isUnanswered = explanation.facts['how'] === 'unanswered'
-  const restarts = [
-    ...(canRestart ? [actionChange(problem, 'restartScheduler', { do: 'restartScheduler', framework })] : []),
-    ...(explanation.why === 'MasterGone' ? [actionChange(problem, 'restartMaster', { do: 'restartMaster' })] : []),
-  ]
+  const isRemovedMarathon = pending.kind === 'marathon' && explanation.facts.how === 'removed'
+  if (isRemovedMarathon || runningScheduler(moment, framework) !== null) return null
+  return actionChange(problem, 'restartScheduler', { do: 'restartScheduler', framework })
+}
+
+export function repairs(problem: WaitProblem): readonly Change[] {
+  const { why, facts } = problem.explanation
+  // An offer stays unanswered if the ACCEPT was lost. The scheduler then believes in its launch until it registers again.
+  const isOutOfSync = why === 'MasterUnreachable' || facts.how === 'unanswered'
+  const restart = controlPlaneRestart(problem)
   const others = [...linkRepairs(problem), ...agentRepairs(problem)]
   return [
-    ...restarts,
-    // With overlapping faults, the restart only uncovers the next one; without it, no repair removes the cause.
-    ...others.map((other) => (restarts[0] ? combineChanges([restarts[0], other]) : other)),
-    ...(explanation.why === 'MasterUnreachable' || isUnanswered ? registerAgain(problem) : []),
+    // No other repair helps while the master or the scheduler is down, so each is combined with the restart.
+    ...(restart ? [restart, ...others.map((other) => combineChanges([restart, other]))] : others),
+    ...(isOutOfSync ? registerAgain(problem) : []),
     ...relaunches(problem),
     ...agentRestarts(problem),
     ...daemonRestarts(problem),

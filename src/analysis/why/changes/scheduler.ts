@@ -1,11 +1,16 @@
 /**
  * Proposes changes of a waiting framework (flags, role, capabilities) and of its app's checks, by the cause of the
- * wait. A change is a JSON Patch of the scenario with a label (`does`, `facts`) and a size for sorting; `../fixes.ts`
- * simulates it to see whether it helps. The size is the last argument of `makeChange`: 1 by default, more for a more
- * drastic change. `pending.point` is the recorded state of the waiting app, and `source` locates it in the scenario.
+ * wait. A change is a JSON Patch of the scenario, with a label for the user (a kind, and facts that fill it in) and a
+ * cost for sorting (default 1). `../fixes.ts` simulates it to see whether it helps. `appState` is what the scheduler
+ * recorded about the waiting app. `source` locates the app's settings in the scenario.
  */
-import { behaviorOf } from '#derive/why/failures.ts'
+import { instanceBehavior } from '#derive/why/failures.ts'
+import type { FixKind, WhyFacts } from '#model/questions.ts'
 import {
+  appIdOf,
+  combineChanges,
+  namesIn,
+  setInFrameworkOp,
   addActionOp,
   actionChange,
   type WaitProblem,
@@ -23,8 +28,8 @@ const SHORT_FILTER_MS = 5000
 const SHORT_BATCH_FILTER_MS = 1000
 const SHORT_KILL_GRACE_S = 3
 
-function flagSetting(problem: WaitProblem, flag: string, value: unknown) {
-  return setValueOp(problem.document, ['frameworks', waitingFrameworkEntry(problem).index, 'flags', flag], value)
+function setFlagOp(problem: WaitProblem, flag: string, value: unknown) {
+  return setInFrameworkOp(problem, ['flags', flag], value)
 }
 
 /** Shortens the declines: a batch framework has a key for this, Marathon a flag. */
@@ -37,18 +42,18 @@ function shorterDecline(problem: WaitProblem): readonly Change[] {
   if (current <= shorter) return []
   const operation =
     spec?.kind === 'batch'
-      ? setValueOp(problem.document, ['frameworks', waitingFrameworkEntry(problem).index, 'refuseMs'], shorter)
-      : flagSetting(problem, 'declineOfferDurationMs', shorter)
+      ? setInFrameworkOp(problem, ['refuseMs'], shorter)
+      : setFlagOp(problem, 'declineOfferDurationMs', shorter)
   const facts = { framework: pending.framework, ms: shorter }
-  return [makeChange([operation], 'shorterDecline', facts, (current - shorter) / current)]
+  return [makeChange([operation], 'shorterDecline', facts, { cost: (current - shorter) / current })]
 }
 
-/** Adds a revive. Marathon revives by itself when a new app is submitted. */
+/** Makes the scheduler send REVIVE. Marathon has no call for that, but revives when an app is restarted. */
 function revive(problem: WaitProblem): readonly Change[] {
   const { framework, kind } = problem.pending
   return [
     kind === 'marathon'
-      ? { ...restartApp(problem), size: 2 }
+      ? { ...restartApp(problem), cost: 2 }
       : actionChange(problem, 'revive', { do: 'revive', framework }),
   ]
 }
@@ -60,14 +65,14 @@ function moreTokens(problem: WaitProblem): readonly Change[] {
   const current = spec.flags.launchTokens
   const missing = Math.max(1, pending.wanted - pending.running)
   const facts = { framework: pending.framework, count: current + missing }
-  const operation = flagSetting(problem, 'launchTokens', current + missing)
-  return [makeChange([operation], 'moreTokens', facts, missing / Math.max(1, current))]
+  const operation = setFlagOp(problem, 'launchTokens', current + missing)
+  return [makeChange([operation], 'moreTokens', facts, { cost: missing / Math.max(1, current) })]
 }
 
 function noBackoff(problem: WaitProblem): readonly Change[] {
   const { source, pending } = problem
   if (!source) return []
-  const app = pending.point?.id ?? ''
+  const app = appIdOf(pending)
   return [
     makeChange([addActionOp(problem, { do: 'resetDelay', framework: pending.framework, app })], 'resetDelay', { app }),
     makeChange([setValueOp(problem.document, source.pathOf('backoffSeconds'), 0)], 'noBackoff', { app }),
@@ -76,51 +81,48 @@ function noBackoff(problem: WaitProblem): readonly Change[] {
 
 /** Moves the framework to the role for which the agents are reserved. */
 function joinRole(problem: WaitProblem): readonly Change[] {
-  const { explanation, pending, document } = problem
-  const { index, entry } = waitingFrameworkEntry(problem)
-  const others = String(explanation.facts['others'] ?? '').split(', ')
-  return others.map((role) => {
-    const path = ['frameworks', index, ...('roles' in entry ? ['roles'] : ['role'])]
-    const value = 'roles' in entry ? [role] : role
-    return makeChange([setValueOp(document, path, value)], 'joinRole', { framework: pending.framework, role })
+  const { framework } = problem.pending
+  const isMultiRole = 'roles' in waitingFrameworkEntry(problem).entry
+  const rolesWithRoom = namesIn(problem.explanation.facts.others)
+  return rolesWithRoom.map((role) => {
+    const join = isMultiRole ? setInFrameworkOp(problem, ['roles'], [role]) : setInFrameworkOp(problem, ['role'], role)
+    return makeChange([join], 'joinRole', { framework, role })
   })
 }
 
-function withCapability(problem: WaitProblem, capability: string, does: Change['does']): readonly Change[] {
-  const { index, entry } = waitingFrameworkEntry(problem)
-  const own = (entry['capabilities'] ?? []) as readonly string[]
-  const operation = setValueOp(problem.document, ['frameworks', index, 'capabilities'], [...own, capability])
-  return [makeChange([operation], does, { framework: problem.pending.framework })]
+function withCapability(problem: WaitProblem, capability: string, kind: FixKind): readonly Change[] {
+  const existing = (waitingFrameworkEntry(problem).entry['capabilities'] ?? []) as readonly string[]
+  const operation = setInFrameworkOp(problem, ['capabilities'], [...existing, capability])
+  return [makeChange([operation], kind, { framework: problem.pending.framework })]
 }
 
-export function gpuSupport(problem: WaitProblem): readonly Change[] {
-  const { framework, kind } = problem.pending
+/** Enables Marathon's GPU feature. A second, slightly costlier change also lets apps without GPUs use those agents. */
+function enableGpuFeature(problem: WaitProblem): readonly Change[] {
+  const facts = { framework: problem.pending.framework }
   const { flags } = waitingFrameworkEntry(problem)
-  const features = flags['enableFeatures'] ?? []
-  const own =
-    typeof features === 'string' ? features.split(',').filter((name) => name !== '') : (features as readonly string[])
-  const withGpus = { ...flags, enableFeatures: [...own, 'gpu_resources'].join(',') }
-  const setFlags = (value: object) =>
-    setValueOp(problem.document, ['frameworks', waitingFrameworkEntry(problem).index, 'flags'], value)
-  // By default Marathon reserves agents with GPUs for apps that need them.
-  const shared = { ...withGpus, gpuSchedulingBehavior: 'unrestricted' }
-  const support =
-    kind === 'marathon'
-      ? [
-          makeChange([setFlags(withGpus)], 'gpuSupport', { framework }),
-          {
-            ...makeChange([setFlags(shared)], 'gpuSupport', { framework }, 1.1),
-            also: [{ does: 'gpuAgents', facts: { framework } } as const],
-          },
-        ]
-      : withCapability(problem, 'GPU_RESOURCES', 'gpuSupport')
-  const offers = setValueOp(problem.document, ['master', 'filterGpuResources'], false)
-  return [...support, makeChange([offers], 'gpuOffers', {})]
+  // The flag is a list, or a text with commas.
+  const features = String(flags['enableFeatures'] ?? '').split(',')
+  const enableFeatures = [...features.filter((name) => name !== ''), 'gpu_resources'].join(',')
+  const enableWith = (more: object) => [setInFrameworkOp(problem, ['flags'], { ...flags, enableFeatures, ...more })]
+  const forAllApps = combineChanges([
+    makeChange(enableWith({ gpuSchedulingBehavior: 'unrestricted' }), 'gpuSupport', facts),
+    // This part only adds to the label and the cost.
+    makeChange([], 'gpuAgents', facts, { cost: 0.1 }),
+  ])
+  return [makeChange(enableWith({}), 'gpuSupport', facts), forAllApps]
+}
+
+/** Gets the framework offers of agents with GPUs: by its own capability, or by turning off the master's filter. */
+export function gpuSupport(problem: WaitProblem): readonly Change[] {
+  const isMarathon = problem.pending.kind === 'marathon'
+  const inFramework = isMarathon ? enableGpuFeature(problem) : withCapability(problem, 'GPU_RESOURCES', 'gpuSupport')
+  const turnOffFilter = setValueOp(problem.document, ['master', 'filterGpuResources'], false)
+  return [...inFramework, makeChange([turnOffFilter], 'gpuOffers', {})]
 }
 
 function gpuAgents(problem: WaitProblem): readonly Change[] {
   const { framework } = problem.pending
-  return [makeChange([flagSetting(problem, 'gpuSchedulingBehavior', 'unrestricted')], 'gpuAgents', { framework })]
+  return [makeChange([setFlagOp(problem, 'gpuSchedulingBehavior', 'unrestricted')], 'gpuAgents', { framework })]
 }
 
 function dropOfferConstraints(problem: WaitProblem): readonly Change[] {
@@ -144,22 +146,24 @@ function smallerOffers(problem: WaitProblem): readonly Change[] {
 function neverSuppress(problem: WaitProblem): readonly Change[] {
   const { framework, kind } = problem.pending
   if (kind !== 'marathon') return []
-  return [makeChange([flagSetting(problem, 'disableSuppressOffers', true)], 'neverSuppress', { framework })]
+  return [makeChange([setFlagOp(problem, 'disableSuppressOffers', true)], 'neverSuppress', { framework })]
 }
 
 function ignoreMaintenance(problem: WaitProblem): readonly Change[] {
   const { framework } = problem.pending
-  if (problem.explanation.facts['standing'] !== 'maintenance') return []
-  // Another agent is preferable, because this one may be shut down at any time.
-  return [makeChange([flagSetting(problem, 'maintenanceMode', false)], 'ignoreMaintenance', { framework }, 1.6)]
+  const isAgentInMaintenance = problem.explanation.facts.standing === 'maintenance'
+  if (!isAgentInMaintenance) return []
+  // This costs more than adding an agent, because the agent may be shut down at any time.
+  const operation = setFlagOp(problem, 'maintenanceMode', false)
+  return [makeChange([operation], 'ignoreMaintenance', { framework }, { cost: 1.6 })]
 }
 
 /** Cancels an upgrade, so that the old version continues while the new one does not work. */
 export function cancelUpgrade(problem: WaitProblem): readonly Change[] {
-  const { framework, point, old } = problem.pending
-  if (!point || old === 0 || point.deployments.length === 0) return []
-  const cancel = addActionOp(problem, { do: 'cancelDeployment', framework, app: point.id })
-  return [makeChange([cancel], 'cancelUpgrade', { app: point.id })]
+  const { framework, appState, runningOld } = problem.pending
+  if (!appState || runningOld === 0 || appState.deployments.length === 0) return []
+  const cancel = addActionOp(problem, { do: 'cancelDeployment', framework, app: appState.id })
+  return [makeChange([cancel], 'cancelUpgrade', { app: appState.id })]
 }
 
 /** Minimum grace period for a program that starts slowly and would be killed for its health checks. */
@@ -178,12 +182,13 @@ function checksOf(source: AppSource) {
   )
 }
 
-export function otherChecks({ document, moment, source, pending }: WaitProblem): readonly Change[] {
+/** Lengthens the grace period of the health checks or, as a last resort, removes them. */
+export function relaxHealthChecks({ document, moment, source, pending }: WaitProblem): readonly Change[] {
   const checks = source ? checksOf(source) : []
   if (!source || checks.length === 0) return []
   const paths = source.podPath ? checks.map(({ path }) => path) : [source.pathOf('healthChecks')]
-  const app = pending.point?.id ?? ''
-  const startupMs = pending.point ? (behaviorOf(moment, pending.point).startupMs ?? 0) : 0
+  const app = appIdOf(pending)
+  const startupMs = pending.appState ? (instanceBehavior(moment, pending.appState).startupMs ?? 0) : 0
   // Half as much again as the start takes, in whole minutes.
   const seconds = Math.max(LONG_GRACE_S, Math.ceil((1.5 * startupMs) / 60_000) * 60)
   const graceOperations = checks.flatMap(({ gracePeriodSeconds = LONG_GRACE_S, path }) =>
@@ -191,19 +196,20 @@ export function otherChecks({ document, moment, source, pending }: WaitProblem):
   )
   return [
     ...(graceOperations.length > 0 ? [makeChange(graceOperations, 'longerGrace', { app, ms: seconds * 1000 })] : []),
-    { ...makeChange(paths.map(removeValueOp), 'dropHealthChecks', { app }, 2), isLastResort: true },
+    makeChange(paths.map(removeValueOp), 'dropHealthChecks', { app }, { cost: 2, isLastResort: true }),
   ]
 }
 
 export function withoutReadiness({ source, pending }: WaitProblem): readonly Change[] {
   if (!source || !('readinessChecks' in source.values)) return []
   const remove = removeValueOp(source.pathOf('readinessChecks'))
-  const facts = { app: pending.point?.id ?? '' }
-  return [{ ...makeChange([remove], 'dropReadiness', facts, 2), isLastResort: true }]
+  const facts = { app: appIdOf(pending) }
+  return [makeChange([remove], 'dropReadiness', facts, { cost: 2, isLastResort: true })]
 }
 
 function shorterShutdown({ document, source, explanation }: WaitProblem): readonly Change[] {
-  if (!source || !/^(?:slow|stuck)$/.test(explanation.facts.how ?? '')) return []
+  const isTaskSlowToStop = explanation.facts.how === 'slow' || explanation.facts.how === 'stuck'
+  if (!source || !isTaskSlowToStop) return []
   const paths = source.podPath
     ? containersOf(source).map(({ path }) => [...path, 'lifecycle', 'killGracePeriodSeconds'])
     : [source.pathOf('taskKillGracePeriodSeconds')]
@@ -211,12 +217,15 @@ function shorterShutdown({ document, source, explanation }: WaitProblem): readon
   return [makeChange(operations, 'shorterShutdown', { ms: SHORT_KILL_GRACE_S * 1000 })]
 }
 
+/** The variants of the cause Unreachable in which the app's `unreachableStrategy` delays or forbids a replacement. */
+const WAITS_FOR_STRATEGY = new Set<WhyFacts['how']>(['strategy', 'overdue', 'expunge', 'forever'])
+
 /** Replaces lost instances at once. Not possible with a volume, which binds the instance to its agent. */
 function replaceAtOnce({ document, source, explanation, pending }: WaitProblem): readonly Change[] {
-  if (!source || !/^(?:strategy|overdue|expunge|forever)$/.test(String(explanation.facts['how'] ?? ''))) return []
+  if (!source || !WAITS_FOR_STRATEGY.has(explanation.facts.how)) return []
   const value = { inactiveAfterSeconds: 0, expungeAfterSeconds: 0 }
   const operation = setValueOp(document, source.pathOf('unreachableStrategy'), value)
-  return [makeChange([operation], 'replaceAtOnce', { app: pending.point?.id ?? '' })]
+  return [makeChange([operation], 'replaceAtOnce', { app: appIdOf(pending) })]
 }
 
 /** Changes by cause. */
@@ -234,7 +243,7 @@ export const SCHEDULER_CHANGES: Readonly<Record<string, readonly ((problem: Wait
   OfferConstraints: [dropOfferConstraints],
   MinAllocatable: [smallerOffers],
   DeclinedScarceResources: [gpuAgents],
-  Unhealthy: [cancelUpgrade, otherChecks],
+  Unhealthy: [cancelUpgrade, relaxHealthChecks],
   NotReady: [cancelUpgrade, withoutReadiness],
   KillUnanswered: [shorterShutdown],
   Unreachable: [replaceAtOnce],

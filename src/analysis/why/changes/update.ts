@@ -1,61 +1,62 @@
 /**
  * Turns a proposed edit of the scenario's past into actions at the moment that the user asks about. An edit of an app's
  * `cpus`, for example, becomes a forced `updateApp`. A large cluster can then test it without running from the start.
+ * `source` has the app's current settings (`values`), and the path of each in the scenario (`pathOf`).
  */
 import { type Fields, sameJson } from '#base/json.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import { applyPatch, type PatchOperation } from '#model/patch.ts'
 import { pointer, valueAt } from '#model/pointer.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { addActionOp, type WaitProblem, type Change, type Path } from './case.ts'
+import { addActionOp, appendLaterActions, appIdOf, type WaitProblem, type Change, type Path } from './case.ts'
 import { sourceOfApp } from './source.ts'
 
-/** Values with which an update removes a key. */
-const REMOVED: Fields = { constraints: [], healthChecks: [], readinessChecks: [], requirePorts: false }
+/** An update cannot remove a key; it resets the key to one of these values. */
+const RESET_VALUES: Fields = { constraints: [], healthChecks: [], readinessChecks: [], requirePorts: false }
 
 /** The action that an operation adds, or null. */
 function actionOf(problem: WaitProblem, operation: PatchOperation): Fields | null {
   if (operation.op !== 'add') return null
   if (operation.path === '/agents/-')
     return { atMs: Math.ceil(problem.moment.at), do: 'addAgent', agent: operation.value }
+  // In a document without actions, `addActionOp` creates the list with its one action.
   if (operation.path === '/actions') return (operation.value as readonly Fields[])[0] ?? null
   return operation.path === '/actions/-' ? (operation.value as Fields) : null
 }
 
+/** Whether an operation changes the value at a path, or something inside it. */
+const isWithin = (operation: PatchOperation, path: Path) => `${operation.path}/`.startsWith(`${pointer(...path)}/`)
+
 /** A forced replacement of the pod by its changed document; null if the operations change anything else. */
-function replacementOf(
-  { document, moment, pending }: WaitProblem,
-  podPath: Path,
-  operations: readonly PatchOperation[],
-) {
-  const isOwn = operations.every(({ path }) => path.startsWith(`${pointer(...podPath)}/`))
-  const patched = isOwn ? applyPatch(document, operations) : null
-  if (!patched?.ok) return null
+function podReplacement({ document, moment, pending }: WaitProblem, podPath: Path, operations: Change['operations']) {
+  if (!operations.every((operation) => isWithin(operation, podPath))) return null
+  const patched = applyPatch(document, operations)
+  if (!patched.ok) return null
   const pod = valueAt(patched.value, podPath.map(String)) as Fields
   const body = { ...pod, scaling: { kind: 'fixed', instances: pending.wanted } }
-  return {
-    atMs: Math.ceil(moment.at),
-    framework: pending.framework,
-    ...podRequest(body, pending.point?.id, true),
-  }
+  const force = true
+  return { atMs: Math.ceil(moment.at), framework: pending.framework, ...podRequest(body, appIdOf(pending), force) }
 }
 
 /** A forced update with the effect of operations on the app's document; null if they change anything else. */
-function updateOf(problem: WaitProblem, operations: readonly PatchOperation[]): Fields | null {
+function updateOf(problem: WaitProblem, operations: Change['operations']): Fields | null {
   const { document, moment, pending, source } = problem
-  const id = pending.point?.id
-  if (!source || id === undefined || pending.kind !== 'marathon') return null
-  if (source.podPath) return replacementOf(problem, source.podPath, operations)
+  const id = appIdOf(pending)
+  if (!source || !id || pending.kind !== 'marathon') return null
+  if (source.podPath) return podReplacement(problem, source.podPath, operations)
   const patched = applyPatch(document, operations)
-  const after = patched.ok ? sourceOfApp(patched.value as ScenarioDocument, id, moment.at)?.values : undefined
-  const keys = Object.keys({ ...source.values, ...after }).filter((key) => !sameJson(source.values[key], after?.[key]))
-  const isOwn = ({ path }: PatchOperation): boolean =>
-    keys.some((key) => `${path}/`.startsWith(`${pointer(...source.pathOf(key))}/`))
-  if (!after || !operations.every(isOwn)) return null
-  const removed: Fields = { ...REMOVED, acceptedResourceRoles: [...new Set(['*', ...pending.roles])] }
-  const values = keys.map((key) => [key, after[key] ?? removed[key]] as const)
-  if (values.some(([, value]) => value === undefined)) return null
-  const app = { id, ...Object.fromEntries(values) }
+  const before = source.values
+  const after = patched.ok && sourceOfApp(patched.value as ScenarioDocument, id, moment.at)?.values
+  if (!after) return null
+
+  const changedKeys = Object.keys({ ...before, ...after }).filter((key) => !sameJson(before[key], after[key]))
+  const changesOnlyApp = operations.every((one) => changedKeys.some((key) => isWithin(one, source.pathOf(key))))
+  if (!changesOnlyApp) return null
+
+  const resetValues: Fields = { ...RESET_VALUES, acceptedResourceRoles: [...new Set(['*', ...pending.roles])] }
+  const app = { id, ...Object.fromEntries(changedKeys.map((key) => [key, after[key] ?? resetValues[key]])) }
+  const lacksResetValue = Object.values(app).some((value) => value === undefined)
+  if (lacksResetValue) return null
   return { atMs: Math.ceil(moment.at), do: 'updateApp', framework: pending.framework, app, force: true }
 }
 
@@ -69,5 +70,5 @@ export function asActions(problem: WaitProblem, change: Change): Change | null {
   const operations = [...(update ? [update] : []), ...actions].map((action) =>
     addActionOp(problem, { ...action, atMs: Number(action['atMs']) + 1 }),
   )
-  return { ...change, operations }
+  return { ...change, operations: appendLaterActions(operations) }
 }

@@ -1,0 +1,59 @@
+/**
+ * Lists the times at which a run recorded a change, so that `next.ts` has to examine a wait only around them. `asked`
+ * is the explanation of that wait, and names the app or the framework. A series has the recorded states of one thing.
+ */
+import { lastAtMost } from '#base/search.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { servingCountsAt } from '#derive/trace/seriesIndex.ts'
+import type { Explanation } from '#model/questions.ts'
+import { appSeries } from '#model/trace/series.ts'
+import type { Series } from '#model/trace/store.ts'
+import type { Replay } from './replay.ts'
+
+function sortedWithin(times: readonly number[], afterMs: number, untilMs: number): readonly number[] {
+  return [...new Set(times)].filter((ms) => ms > afterMs && ms <= untilMs).sort((a, b) => a - b)
+}
+
+function historyEventsAfter(run: Replay, afterMs: number) {
+  const { events } = historyOf(run)
+  return events.slice(events.findLastIndex(({ step }) => step.atMs <= afterMs) + 1)
+}
+
+/** The times of a series' entries after `afterMs`; with `accepts`, only of the entries whose index it accepts. */
+function timesAfter({ ats }: Series, afterMs: number, accepts?: (index: number) => boolean): readonly number[] {
+  const first = lastAtMost(ats, afterMs) + 1
+  return accepts ? ats.slice(first).filter((_, k) => accepts(first + k)) : ats.slice(first)
+}
+
+/** When anything was recorded, or a maintenance window began or ended. */
+export function timesOfAnyChange(run: Replay, afterMs: number, untilMs: number): readonly number[] {
+  const times = historyEventsAfter(run, afterMs).map(({ step }) => step.atMs)
+  for (const steps of historyOf(run).maintenance.values()) times.push(...(steps.at(-1)?.window ?? []))
+  for (const { ats } of run.trace.series.values())
+    for (let k = ats.length - 1; k >= 0 && (ats[k] ?? 0) > afterMs; k -= 1) times.push(ats[k] ?? 0)
+  return sortedWithin(times, afterMs, untilMs)
+}
+
+/** When the scheduler counted more serving instances of the app, or all. For a framework: when any app changed. */
+function timesOfHigherCounts({ trace }: Replay, asked: Explanation, afterMs: number): readonly number[] {
+  if (!('app' in asked)) {
+    const prefix = appSeries(asked.scheduler ?? '', '')
+    const apps = [...trace.series.values()].filter(({ name }) => name.startsWith(prefix))
+    return apps.flatMap((series) => timesAfter(series, afterMs))
+  }
+  const series = trace.series.get(appSeries(asked.scheduler ?? '', asked.app))
+  if (!series) return []
+  return timesAfter(series, afterMs, (index) => {
+    const counts = servingCountsAt(trace, series, index)
+    return !counts || counts.serving > asked.instances.running || counts.serving >= counts.wanted
+  })
+}
+
+/** When more instances may have begun to serve: by the scheduler's counts, or because a task or a component changed. */
+export function timesOfPossibleProgress(run: Replay, asked: Explanation, afterMs: number, untilMs: number) {
+  const events = historyEventsAfter(run, afterMs).filter((event) =>
+    event.kind === 'task' ? event.task.workload.framework === asked.scheduler : event.kind === 'component',
+  )
+  const times = [...events.map(({ step }) => step.atMs), ...timesOfHigherCounts(run, asked, afterMs)]
+  return sortedWithin(times, afterMs, untilMs)
+}

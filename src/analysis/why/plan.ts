@@ -1,0 +1,122 @@
+/**
+ * Plans the search for fixes of a wait: which changes of the scenario to try, and what a test run has to achieve.
+ * `pending` describes what waits, and its `appState` is null unless that is an app which a scheduler has.
+ */
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
+import { idlePendingWorkload, type PendingWorkload } from '#derive/why/pendingWorkload.ts'
+import { embeddedPod } from '#model/marathon/podDocument.ts'
+import { applyPatch } from '#model/patch.ts'
+import type { Explanation, Subject } from '#model/questions.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { Budget } from './budget.ts'
+import { proposeChanges } from './changes/candidates.ts'
+import type { WaitProblem, Change } from './changes/case.ts'
+import { actionsRefusedByLock } from './changes/locked.ts'
+import { sortChanges } from './changes/order.ts'
+import { sourceOfPod } from './changes/pod.ts'
+import { type AppSource, sourceOfApp, sourceOfTasks } from './changes/source.ts'
+import { asActions } from './changes/update.ts'
+import { ownerKey } from './displaced.ts'
+import { requiredUptimeMs, slowLaunchExtraMs } from './goal.ts'
+import type { Goal } from './trial.ts'
+
+/** A proposed change, and the scenario with that change applied. */
+export interface Candidate {
+  readonly change: Change
+  readonly document: ScenarioDocument
+}
+
+export interface Plan {
+  readonly problem: WaitProblem
+  readonly goal: Goal
+  readonly budget: Budget
+  /** The waiting app or batch framework, and the app that its deployment waits for, by `ownerKey`. */
+  readonly helped: readonly string[]
+  /** The least invasive first. */
+  readonly candidates: readonly Candidate[]
+  /** Number of changes that the budget excludes. */
+  readonly skipped: number
+}
+
+/** Workload of an app that its scheduler refused, without instances. */
+function refusedPendingWorkload({ scenario }: TraceMoment, { why, facts }: Explanation): PendingWorkload | null {
+  if (why !== 'NotDeployed') return null
+  const spec = scenario.frameworks.find(({ id }) => id === facts.framework)
+  return spec ? idlePendingWorkload(spec) : null
+}
+
+/** The app that was asked about, or the first waiting app of the framework that was; undefined for batch tasks. */
+function waitingAppId(asked: Subject, pending: PendingWorkload): string | undefined {
+  return 'app' in asked ? asked.app : pending.appState?.id
+}
+
+/** The place in the scenario that defines the waiting app, pod or batch tasks. */
+function sourceOf({ document, moment, explanation, pending }: Omit<WaitProblem, 'source'>): AppSource | null {
+  const { framework, firstTask, appState } = pending
+  const app = waitingAppId(explanation, pending)
+  if (!app) return firstTask === null ? null : sourceOfTasks(document, framework, firstTask)
+  const refused = actionsRefusedByLock(document, moment)
+  const mayBePod = !appState || embeddedPod(appState.app) !== null
+  const pod = mayBePod ? sourceOfPod(document, app, moment.at, refused) : null
+  return pod ?? sourceOfApp(document, app, moment.at, refused)
+}
+
+function problemOf(document: ScenarioDocument, moment: TraceMoment, explanation: Explanation): WaitProblem | null {
+  const asked = pendingWorkloadOf(moment, explanation) ?? refusedPendingWorkload(moment, explanation)
+  // A framework's counts are sums over its apps, but only its first waiting app is to be fixed.
+  const pending = asked?.appState ? pendingWorkloadOf(moment, { app: asked.appState.id }) : asked
+  if (!pending) return null
+  const problem = { document, moment, explanation, pending }
+  return { ...problem, source: sourceOf(problem) }
+}
+
+/** If a deployment waits for another app, the changes have to help that app. Otherwise returns the problem itself. */
+function rootProblemOf(problem: WaitProblem): WaitProblem {
+  const { document, moment, explanation } = problem
+  const { app } = explanation.facts
+  if (explanation.why !== 'DeploymentWaits' || !app) return problem
+  return problemOf(document, moment, explain(moment, { app })) ?? problem
+}
+
+function goalOf(problem: WaitProblem, root: WaitProblem, budget: Budget): Goal {
+  const { explanation, pending } = problem
+  const { at, since, failures } = explanation
+  const app = waitingAppId(explanation, pending)
+  return {
+    subject: app === undefined ? { framework: pending.framework } : { app },
+    pending,
+    // An app that does not exist counts as wanted from the start.
+    since: since ?? failures?.atMs ?? 0,
+    at,
+    deadlineMs: at + budget.horizonMs + slowLaunchExtraMs(root),
+    minUptimeMs: requiredUptimeMs(problem),
+    stepMs: budget.stepMs,
+  }
+}
+
+/** Null if there is nothing to fix. */
+export function planSearch(
+  document: ScenarioDocument,
+  moment: TraceMoment,
+  explanation: Explanation,
+  budget: Budget,
+): Plan | null {
+  const problem = explanation.waiting || explanation.failures ? problemOf(document, moment, explanation) : null
+  // Failures without a wait matter only for an app: a batch framework does not launch a failed task again.
+  if (!problem || (!explanation.waiting && !problem.pending.appState)) return null
+  const root = rootProblemOf(problem)
+  const all = sortChanges(proposeChanges(root))
+  // Test runs that begin at the moment of the question cannot change the past; they can only add actions.
+  const possible = budget.fromMoment ? sortChanges(all.flatMap((change) => asActions(root, change) ?? [])) : all
+  const chosen = possible.slice(0, budget.maxRuns)
+  const candidates = chosen.flatMap((change) => {
+    const patched = applyPatch(document, change.operations)
+    return patched.ok ? { change, document: patched.value as ScenarioDocument } : []
+  })
+  const helped = [problem, root].map((one) =>
+    ownerKey(one.pending.framework, waitingAppId(one.explanation, one.pending)),
+  )
+  const goal = goalOf(problem, root, budget)
+  return { problem, goal, budget, helped, candidates, skipped: all.length - chosen.length }
+}

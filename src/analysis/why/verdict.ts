@@ -1,0 +1,62 @@
+/**
+ * Decides whether a change of the scenario is a fix, by comparing its test run (trial) with the unchanged run. It is
+ * one if Marathon accepts it, and it launches an instance clearly earlier, and not just by luck.
+ */
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { Fix } from '#model/questions.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { MAX_EVENTS } from './budget.ts'
+import { responsesWithStatus } from './changes/locked.ts'
+import { findSideEffects } from './displaced.ts'
+import type { Candidate, Plan } from './plan.ts'
+import type { Trial } from './trial.ts'
+
+/** A fix must shorten the wait by one allocation interval, and by a tenth. */
+const MIN_GAIN_MS = 1000
+const MIN_GAIN_SHARE = 0.1
+/** Maximum time between a request and Marathon's answer. */
+const ANSWER_MS = 1000
+
+/** A launch after 90 s of waiting, for example, gains enough only if the unchanged run waits for at least 100 s. */
+function minUnchangedLaunchMs(launchesAtMs: number, waitsSinceMs: number): number {
+  return Math.max(launchesAtMs + MIN_GAIN_MS, (launchesAtMs - waitsSinceMs * MIN_GAIN_SHARE) / (1 - MIN_GAIN_SHARE))
+}
+
+/** Whether Marathon rejected more requests as invalid in a test run than the original run can account for. */
+function isRejected({ trace, scenario, at }: TraceMoment, { replay }: Trial): boolean {
+  const requestsInFlight = scenario.actions.filter(({ atMs }) => Math.abs(atMs - at) <= ANSWER_MS).length
+  const rejectionsBy = (run: TraceStore, ms: number): number =>
+    responsesWithStatus(run, '422', run.ordinalAt(ms)).length
+  return rejectionsBy(replay.trace, at + ANSWER_MS) > rejectionsBy(trace, at) + requestsInFlight
+}
+
+/** Other apps are compared after the question, the launch, and the scenario's actions that follow soon. */
+function comparisonTime({ problem, goal, budget }: Plan, launchesAtMs: number): number {
+  const lastAction = problem.moment.scenario.actions.findLast(({ atMs }) => atMs <= goal.at + budget.horizonMs)
+  return Math.max(goal.at, launchesAtMs, lastAction?.atMs ?? 0) + budget.settleMs
+}
+
+/** Returns null if the candidate is no fix. Continues both runs as far as needed, and yields between their steps. */
+export function* fixOf(
+  plan: Plan,
+  candidate: Candidate,
+  changed: Trial,
+  unchanged: Trial,
+): Generator<void, Fix | null> {
+  const { problem, goal, budget, helped } = plan
+  const { operations, label, endsFailures } = candidate.change
+  const { launchesAtMs } = changed
+  if (launchesAtMs === null || isRejected(problem.moment, changed)) return null
+  const fromMs = identicalUntilMs(problem.document, candidate.document)
+  // A launch before the change took effect was not caused by the change.
+  if (launchesAtMs < fromMs) return null
+  // A change that ends failed attempts is worth making even if it gains no time.
+  const thresholdMs = endsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, goal.since)
+  const unchangedMs = yield* unchanged.findLaunch(() => unchanged.replay.events > MAX_EVENTS, thresholdMs)
+  if (unchangedMs !== null && unchangedMs < thresholdMs) return null
+  const atMs = comparisonTime(plan, launchesAtMs)
+  const comparison = { changed, unchanged, helped, fromMs, atMs, confirmMs: budget.horizonMs }
+  const { isRace, ...sideEffects } = yield* findSideEffects(comparison)
+  return isRace ? null : { change: operations, launchesAtMs, fromMs, ...sideEffects, ...label }
+}

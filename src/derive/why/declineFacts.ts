@@ -1,0 +1,138 @@
+/**
+ * Collects the facts (names and amounts) for the sentence that says why offers are declined, such as "2 CPUs needed,
+ * agent-1 has 1.5". A misfit is one need that an agent does not meet; lists in it and in facts are joined by ', '.
+ * `fits` are the agents that the sentence is about, usually the active ones, while `search.agentFits` has all agents.
+ */
+import { constraintText, ordinaryMilli, insufficientScalars } from '#model/demand.ts'
+import { hostnamesAt, distinctFieldValues } from '#model/marathon/hosts.ts'
+import type { Misfit, WhyFacts } from '#model/questions.ts'
+import { portRanges, toMilli } from '#model/resources.ts'
+import { type ScalarName, insufficientResource } from '#model/shortages.ts'
+import { NO_MATCH_REASONS, type NoMatchReason } from '#model/trace/series.ts'
+import { acceptingAnyRole, fitsWhenEmpty, isActive, shortfallScore, type FitSearch, type AgentFit } from './search.ts'
+
+const MAX_VALUES = 5
+
+/** Offers that other frameworks hold count as free in this file. */
+const misfitsOf = (fit: AgentFit): readonly Misfit[] => fit.ifOffersReturn.misfits
+const misfitFor = (fit: AgentFit, reason: NoMatchReason) => misfitsOf(fit).find((one) => one.reason === reason)
+const hasOneMisfit = (fit: AgentFit): boolean => misfitsOf(fit).length === 1
+const unmetConstraintsOf = (fit: AgentFit) => misfitFor(fit, 'UnfulfilledConstraint')?.needed?.split(', ') ?? []
+const byShortfall = (a: AgentFit, b: AgentFit): number => shortfallScore(a) - shortfallScore(b)
+
+/** The agent that has the most of the missing resource or, for a constraint or a role, lacks the least else. */
+function bestAgentFacts(reason: NoMatchReason, fits: readonly AgentFit[]): WhyFacts {
+  const amount = (fit: AgentFit): number => Number(misfitFor(fit, reason)?.offered) || 0
+  const [best] = fits
+    .filter((fit) => misfitFor(fit, reason))
+    .sort((a, b) => amount(b) - amount(a) || (insufficientResource(reason) ? 0 : byShortfall(a, b)))
+  if (!best) return {}
+  const { needed = '', offered = '', disk } = misfitFor(best, reason) ?? {}
+  return { agent: best.snapshot.agent, needed, offered, ...(disk && { disk }) }
+}
+
+/** The closest agent among those that have enough of the missing resource. `near` is what that agent lacks instead. */
+function nearMissFacts(missing: NoMatchReason, fits: readonly AgentFit[]): WhyFacts | null {
+  const [closest] = fits
+    .filter((fit) => !misfitFor(fit, missing) && !misfitFor(fit, 'UnfulfilledRole'))
+    .sort(byShortfall)
+  const misfit = closest && misfitsOf(closest)[0]
+  if (!misfit) return null
+  const { reason, ...amounts } = misfit
+  return { agent: closest.snapshot.agent, near: reason, needed: '', offered: '', ...amounts }
+}
+
+/** An agent that lacks only static ports, which it has, but which are in use. */
+function takenPortFacts(fits: readonly AgentFit[], { demand: { fixedPorts } }: FitSearch): WhyFacts | null {
+  const hasPorts = ({ snapshot }: AgentFit): boolean =>
+    fixedPorts.every((port) => portRanges(snapshot.total).some(([low, high]) => low <= port && port <= high))
+  const found = fits.find((fit) => hasOneMisfit(fit) && misfitFor(fit, 'InsufficientPorts') && hasPorts(fit))
+  if (!found || fixedPorts.length === 0) return null
+  return { agent: found.snapshot.agent, needed: fixedPorts.join(', '), how: 'taken' }
+}
+
+/** `busy`: an agent that would have room without its running tasks. */
+function busyAgentFacts(search: FitSearch, fits: readonly AgentFit[]): WhyFacts {
+  const isLarge = ({ snapshot }: AgentFit): boolean => insufficientScalars(search.demand, snapshot.total).length === 0
+  const found = fits.find((fit) => isActive(fit) && isLarge(fit) && fitsWhenEmpty(search, fit))
+  return found ? { busy: found.snapshot.agent } : {}
+}
+
+/** `unaccepted`: an agent on which the instance would fit if the app accepted the role of its resources. */
+function unacceptedRoleFacts({ misfitsOn, demand }: FitSearch, fits: readonly AgentFit[]): WhyFacts {
+  const found = fits.find(({ snapshot, ifOffersReturn: { free } }) => {
+    const hasRefusedRole = free.some(({ role }) => demand.accepted?.includes(role) === false)
+    return hasRefusedRole && misfitsOn(snapshot, free, acceptingAnyRole(demand)).length === 0
+  })
+  return found ? { unaccepted: found.snapshot.agent } : {}
+}
+
+/**
+ * The fewest needs that together rule out all of these agents. If A lacks CPUs, B lacks memory and ports, and C only
+ * fails a constraint, the result is `{ together: 'cpus:2;mem:2048', constraint: 'rack:IS:a' }`.
+ */
+export function jointShortageFacts(fits: readonly AgentFit[]): WhyFacts {
+  const shortages = new Map<string, Misfit>()
+  const constraints = new Set<string>()
+  for (const fit of fits.toSorted((a, b) => misfitsOf(a).length - misfitsOf(b).length)) {
+    const isRuledOut = misfitsOf(fit).some(({ reason }) => shortages.has(reason))
+    if (isRuledOut) continue
+    const shortage = misfitsOf(fit).find(({ reason }) => reason.startsWith('Insufficient'))
+    if (shortage) shortages.set(shortage.reason, shortage)
+    else for (const one of unmetConstraintsOf(fit)) constraints.add(one)
+  }
+  const amounts = NO_MATCH_REASONS.flatMap((reason) => shortages.get(reason) ?? []).map(({ reason, disk, needed }) =>
+    reason === 'InsufficientPorts' ? 'ports' : `${disk ?? insufficientResource(reason)}:${needed}`,
+  )
+  return {
+    ...(amounts.length > 0 && { together: amounts.join(';') }),
+    ...(constraints.size > 0 && { constraint: [...constraints].join(', ') }),
+  }
+}
+
+/** `withheld`: an agent with more of a resource than the best offer, but inactive or (`reservedOn`) reserved for others. */
+export function withheldFacts(search: FitSearch, resource: ScalarName, bestOffer: string): WhyFacts {
+  const milliIn = (resources: AgentFit['free']): number => ordinaryMilli(resources, resource)
+  const most = toMilli(Number(bestOffer))
+  const found = search.agentFits.find(({ snapshot }) => milliIn(snapshot.freeInAnyRole) + milliIn(snapshot.held) > most)
+  if (!found) return {}
+  const { agent, freeInAnyRole } = found.snapshot
+  const isReserved = isActive(found) && milliIn(freeInAnyRole) > milliIn(found.free)
+  return { withheld: agent, ...(isReserved && { reservedOn: agent }) }
+}
+
+/** If a constraint asks for a value that no agent has: its field, and the values that the agents do have. */
+function missingValueFacts({ demand, moment, agentFits }: FitSearch): WhyFacts {
+  const unmetByAll = demand.constraints
+    .filter(({ operator, value }) => value && ['CLUSTER', 'IS', 'LIKE'].includes(operator))
+    .find((one) =>
+      agentFits.every((fit) => misfitFor(fit, 'UnfulfilledConstraint')?.needed?.includes(constraintText(one))),
+    )
+  if (!unmetByAll) return {}
+  const sites = agentFits.map(({ snapshot }) => snapshot.site)
+  const values = distinctFieldValues(unmetByAll.field, sites, hostnamesAt(moment.scenario, moment.at))
+  const shown = values.length > MAX_VALUES ? [...values.slice(0, MAX_VALUES), '…'] : values
+  return { field: unmetByAll.field, values: shown.join(', ') }
+}
+
+/** Keeps "no agent has enough" true: names what the other agents lack, or an agent that has more and withholds it. */
+function otherAgentsFacts(search: FitSearch, why: NoMatchReason, fits: readonly AgentFit[], best: WhyFacts): WhyFacts {
+  if (!fits.every((fit) => misfitFor(fit, why))) return jointShortageFacts(fits)
+  const scalar = insufficientResource(why)
+  return scalar && !best.disk ? withheldFacts(search, scalar, best.offered ?? '0') : {}
+}
+
+export function declineFacts(search: FitSearch, why: NoMatchReason, fits: readonly AgentFit[]): WhyFacts {
+  const best = bestAgentFacts(why, fits)
+  if (why === 'UnfulfilledConstraint') {
+    // `needed` lists every constraint that excludes an agent with room, not only those of the best agent.
+    const { constraint } = jointShortageFacts(fits.filter(hasOneMisfit))
+    return { ...best, ...(constraint && { needed: constraint }), ...missingValueFacts(search) }
+  }
+  if (!why.startsWith('Insufficient')) return best
+  const takenPort = why === 'InsufficientPorts' ? takenPortFacts(fits, search) : null
+  // A taken port or a near miss tells the user more, so its agent and amounts replace those of `best`.
+  const example = { ...best, ...(takenPort ?? nearMissFacts(why, fits)) }
+  const busy = insufficientResource(why) ? busyAgentFacts(search, fits) : {}
+  return { ...example, ...otherAgentsFacts(search, why, fits, best), ...busy, ...unacceptedRoleFacts(search, fits) }
+}

@@ -1,0 +1,90 @@
+/**
+ * Finds out why an instance that was launched on a reachable agent does not run yet. In the cause, `why` is its code,
+ * `facts` fill in its sentence, and `facts.how` selects a variant of the sentence.
+ */
+import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
+import { recordAt } from '#model/trace/decode.ts'
+import type { TimerRecord } from '#model/trace/records.ts'
+import { historyOf } from '../history/history.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { stateIndex } from '../trace/stateIndex.ts'
+import { registrationTimeoutFacts } from './failures.ts'
+import { type Cause, machineStateAt, unreachableSince } from './connections.ts'
+import type { PlacedInstance } from './instances.ts'
+import type { PendingWorkload } from './pendingWorkload.ts'
+import { slowestContainer } from './nested.ts'
+import { slowScheduler } from './slow.ts'
+
+/** State of a task's executor in its agent. An executor runs one task, a task group, or all tasks of a framework. */
+function executorOf({ trace, ordinal }: TraceMoment, { agent, task, instance = task }: PlacedInstance) {
+  const ids = [task, instance, podExecutorId(instance), 'custom']
+  return ids.flatMap((id) => stateIndex(trace).at(`${agent}/executor:${id}`, ordinal) ?? [])[0]
+}
+
+const DOWNLOAD_STATES = /pulling|fetching/
+/** The trace has no index of timers, but a state's timers are armed within this many records of the change of state. */
+const NEAR_RECORDS = 12
+/** Enough states of a downloading executor to reach back to its start. */
+const RECENT_STATES = 3
+
+function* recentlyArmedTimers({ trace, ordinal }: TraceMoment, machine: string): Generator<TimerRecord> {
+  for (const change of stateIndex(trace).history(machine, ordinal, RECENT_STATES)) {
+    const end = Math.min(trace.count, change.ordinal + NEAR_RECORDS)
+    for (let i = Math.max(0, change.ordinal - NEAR_RECORDS); i < end; i += 1) {
+      const timer = trace.typeOf(i) === 'timer' ? (recordAt(trace, i) as TimerRecord) : null
+      if (timer?.of === machine && timer.what === 'armed') yield timer
+    }
+  }
+}
+
+/** Whether the executor's registration will time out first. Its only other timers so far simulate the downloads. */
+function timesOutDuringDownload(moment: TraceMoment, placed: PlacedInstance): boolean {
+  const executor = executorOf(moment, placed)
+  if (!executor || !DOWNLOAD_STATES.test(executor.state)) return false
+  const timers = [...recentlyArmedTimers(moment, executor.of)]
+  const isTimeout = ({ name }: TimerRecord): boolean => name === 'executorRegistrationTimeout'
+  const timeoutAtMs = timers.findLast(isTimeout)?.dueAt ?? Infinity
+  return timers.some((timer) => !isTimeout(timer) && (timer.dueAt ?? 0) >= timeoutAtMs)
+}
+
+/** Whether a download is under way: for the executor, by BCS' process daemon, or for one of a pod's containers. */
+function isDownloading(moment: TraceMoment, placed: PlacedInstance): boolean {
+  const { agent, task } = placed
+  if (DOWNLOAD_STATES.test(executorOf(moment, placed)?.state ?? '')) return true
+  if (/download|unpack/.test(machineStateAt(moment, `daemon:${agent}/process:${task}`).state ?? '')) return true
+  const pod = parsePodTaskId(task)
+  const slowest = pod && slowestContainer(moment, agent, podExecutorId(pod.instance), task)
+  return slowest !== null && DOWNLOAD_STATES.test(machineStateAt(moment, slowest.machine).state ?? '')
+}
+
+/** A launch that takes longer than this to reach its agent is worth telling. */
+const DELIVERY_MS = 1000
+
+/** Whether the agent has not heard of a task that was launched a while ago. */
+function isLaunchUndelivered(moment: TraceMoment, framework: string, task: string): boolean {
+  const { trace, ordinal, at } = moment
+  const own = historyOf(moment)
+    .tasksWithId(task, ordinal)
+    .findLast((one) => one.framework === framework)
+  if (!own || at - (trace.at[own.accepted] ?? at) <= DELIVERY_MS) return false
+  return !own.records.some((i) => i <= ordinal && trace.seenBy(i) === 'agent')
+}
+
+export function launchCause(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
+  const starting = placed.filter(
+    ({ stage, isOutgoing, agent }) => stage === 'launching' && !isOutgoing && unreachableSince(moment, agent) === null,
+  )
+  const downloading = starting.find((one) => isDownloading(moment, one))
+  const instance = downloading ?? starting[0]
+  if (!instance) return null
+  const { agent, task } = instance
+  if (timesOutDuringDownload(moment, instance))
+    return { why: 'Pulling', facts: { agent, task, how: 'aborts', ...registrationTimeoutFacts(moment, agent) } }
+  if (downloading) return { why: 'Pulling', facts: { agent, task } }
+  // A slow scheduler accepts an offer too late, so that no executor starts, or has yet to read that the task runs.
+  const executorState = executorOf(moment, instance)?.state
+  const slow = slowScheduler(moment, framework)
+  if (slow && (!executorState || executorState === 'running')) return slow
+  const isUndelivered = isLaunchUndelivered(moment, framework, task)
+  return { why: 'Starting', facts: { agent, task, ...(isUndelivered && { how: 'unheard' }) } }
+}

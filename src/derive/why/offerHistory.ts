@@ -1,0 +1,51 @@
+/** Reads an agent's recent offers from the trace: who leaves them unanswered, and who gets them again and again. */
+import { type Resources, resourcesOf } from '#model/resources.ts'
+import { agentSeries, type AgentPoint } from '#model/trace/series.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+
+/** Yields the agent's outstanding offers (resources by framework) after each change of the agent, newest first. */
+function* offersBackFrom({ trace, ordinal }: TraceMoment, agent: string) {
+  const series = trace.series.get(agentSeries(agent))
+  if (!series) return
+  for (let k = trace.pointAt(series, ordinal); k >= 0; k -= 1)
+    yield { atMs: series.ats[k] as number, offers: (trace.pointBody(series, k) as AgentPoint | null)?.offered ?? {} }
+}
+
+/** The frameworks that have left an offer of the agent unanswered for at least `forMs`. */
+export function frameworksNotAnswering(moment: TraceMoment, agent: string, forMs: number): readonly string[] {
+  let unchanged: (readonly [framework: string, resources: string])[] | undefined
+  for (const { atMs, offers } of offersBackFrom(moment, agent)) {
+    unchanged = (unchanged ?? Object.entries(offers)).filter(([framework, text]) => offers[framework] === text)
+    if (unchanged.length === 0 || moment.at - atMs >= forMs) return unchanged.map(([framework]) => framework)
+  }
+  return []
+}
+
+/** Period in which past offers are searched: twice the default duration of a decline filter. */
+const RECENT_OFFERS_MS = 10_000
+/** Minimum number of offers to others in that period; fewer are coincidence. */
+const MIN_OFFERS_TO_OTHERS = 5
+
+/** The frameworks to which an agent is offered repeatedly, while `framework` gets no offer that `isEnough`. */
+export function frameworksServedFirst(
+  moment: TraceMoment,
+  agent: string,
+  framework: string,
+  isEnough: (offered: Resources) => boolean,
+): readonly string[] {
+  const recipients: string[] = []
+  for (const { atMs, offers } of offersBackFrom(moment, agent)) {
+    if (atMs < moment.at - RECENT_OFFERS_MS) break
+    const { [framework]: own, ...others } = offers
+    if (own !== undefined && isEnough(resourcesOf(own))) return []
+    recipients.push(...Object.keys(others))
+  }
+  return recipients.length < MIN_OFFERS_TO_OTHERS ? [] : [...new Set(recipients)].toSorted()
+}
+
+/** Frameworks that have started and keep every offer: BCS and a hoarder. */
+export function offerHoardingFrameworks({ scenario, at }: TraceMoment): readonly string[] {
+  return scenario.frameworks.flatMap(({ id, kind, startAtMs }) =>
+    (kind === 'bcs' || kind === 'hoarder') && startAtMs <= at ? [id] : [],
+  )
+}

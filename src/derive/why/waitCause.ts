@@ -1,0 +1,89 @@
+/**
+ * Picks the one cause that is reported for a waiting workload; `waitCause` has the order. `appState` is what the
+ * scheduler recorded about the app (null for batch tasks). In a cause, `why` is its code, `facts` fill in its sentence,
+ * and `facts.how` selects a variant of the sentence.
+ */
+import type { TraceMoment } from '../trace/moment.ts'
+import { appsAt } from '../trace/seriesIndex.ts'
+import { stateIndex } from '../trace/stateIndex.ts'
+import { type Cause, runningScheduler, schedulerConnectionCause } from './connections.ts'
+import { noRoomCause, offerCause } from './offerCauses.ts'
+import { frameworksNotAnswering, frameworksServedFirst } from './offerHistory.ts'
+import type { PendingWorkload } from './pendingWorkload.ts'
+import { canStillPassCheck, notRescheduled, pendingCheck, placedCause, stuckStop } from './placedCauses.ts'
+import { canTakeInstance, type FitSearch } from './search.ts'
+import { slowScheduler } from './slow.ts'
+
+/** Cause for missing instances that are not scheduled, because the deployment has not reached them. */
+function deploymentWaits({ trace, ordinal }: TraceMoment, pending: PendingWorkload): Cause | null {
+  const { framework, appState, wanted, placed, awaitingOffer } = pending
+  if (!appState || appState.deployments.length === 0 || awaitingOffer > 0) return null
+  if (placed.filter(({ isOutgoing }) => !isOutgoing).length + appState.tasksOmitted >= wanted) return null
+  const isBeingDeployed = (app: string): boolean =>
+    ['scale', 'replace', 'stop'].some((kind) => {
+      const found = stateIndex(trace).at(`${framework}/${kind}:${app}`, ordinal)
+      // The deployment step is at work unless it has not begun or is over (the empty state means that it has ended).
+      return found !== null && !/^(?:|scaled|replaced|stopped|cancelled|planned)$/.test(found.state)
+    })
+  if (isBeingDeployed(appState.id)) return null
+  const others = appsAt(trace, ordinal).filter(
+    (other) => other.framework === framework && other.point.deployments.some((id) => appState.deployments.includes(id)),
+  )
+  const first = others.find((other) => other.point.id !== appState.id && isBeingDeployed(other.point.id))
+  return { why: 'DeploymentWaits', facts: { app: first?.point.id ?? '' } }
+}
+
+/** Cause if every missing instance runs and lacks only a check that Marathon makes itself, without the master. */
+function marathonCheckCause(moment: TraceMoment, pending: PendingWorkload): Cause | null {
+  const { framework, appState, runningNewest, wanted } = pending
+  if (runningNewest < wanted || runningScheduler(moment, framework) === null) return null
+  const cause = pendingCheck(moment, pending)
+  if (!cause || !canStillPassCheck(cause.facts)) return null
+  const { healthChecks = [] } = (appState?.app ?? {}) as { readonly healthChecks?: readonly { protocol: string }[] }
+  const checksHealthItself = healthChecks.every(({ protocol }) => ['HTTP', 'HTTPS', 'TCP'].includes(protocol))
+  return checksHealthItself || cause.why === 'NotReady' ? cause : null
+}
+
+/** Maximum time for an answer to an offer; Marathon needs at most 3 s. */
+const SILENCE_MS = 5000
+
+/** An agent has room, but the scheduler is slow, others get the offers, an offer is unanswered, or it is yet to come. */
+function unusedRoomCause({ moment, pending, agentFits, misfitsOn }: FitSearch): Cause | null {
+  const { framework, kind, appState } = pending
+  const withRoom = agentFits.filter(canTakeInstance).map(({ snapshot }) => snapshot)
+  const [first] = withRoom
+  if (!first) return null
+  const { agent } = first
+  const slow = slowScheduler(moment, framework)
+  // Slowness is the cause only while the master waits for an answer, or if every offer expires before its answer.
+  const isAnswerDue = withRoom.some(({ ownOffer }) => ownOffer !== '')
+  if (slow && (isAnswerDue || slow.facts.how === 'expires')) return { ...slow, facts: { ...slow.facts, agent } }
+  const others = frameworksServedFirst(moment, agent, framework, (offered) => misfitsOn(first, offered).length === 0)
+  if (others.length > 0)
+    return { why: 'HeldByOthers', facts: { agent, framework: others.join(', '), how: 'passed', count: others.length } }
+  // BCS keeps its offers, and looks at them only every few seconds.
+  const hasBcsYetToLook = kind === 'bcs' && moment.at - (appState?.delayUntilMs ?? appState?.since ?? 0) < SILENCE_MS
+  const unanswered = withRoom.find((one) => frameworksNotAnswering(moment, one.agent, SILENCE_MS).includes(framework))
+  if (!unanswered || hasBcsYetToLook) return { why: 'NoOffers', facts: { agent } }
+  return { why: 'NoOffers', facts: { agent: unanswered.agent, framework, how: 'unanswered' } }
+}
+
+/** `search` tests the agents for room; it is null if no instance waits for an offer. */
+export function waitCause(moment: TraceMoment, pending: PendingWorkload, search: FitSearch | null): Cause {
+  const { framework, appState, awaitingOffer } = pending
+  const outage = schedulerConnectionCause(moment, framework)
+  if (outage?.why === 'SchedulerGone') return outage
+  if (outage) return marathonCheckCause(moment, pending) ?? outage
+  // BCS has stopped looking for offers. What it lacked is the better cause, if that is still missing.
+  if (search && appState?.gaveUp && appState.queued === 0) {
+    const cause = noRoomCause(search) ?? { why: 'NotRescheduled', facts: { how: 'gaveUp' } }
+    return { ...cause, facts: { ...cause.facts, gaveUp: true } }
+  }
+  const cause =
+    deploymentWaits(moment, pending) ??
+    (pending.serving < pending.wanted ? notRescheduled(pending) : stuckStop(moment, pending)) ??
+    (search && offerCause(search)) ??
+    placedCause(moment, pending) ??
+    (search && unusedRoomCause(search))
+  return cause ?? { why: 'NoOffers', facts: awaitingOffer === 0 ? { framework, how: 'unscheduled' } : {} }
+}
