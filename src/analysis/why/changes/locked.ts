@@ -1,13 +1,13 @@
 /** Proposes to force changes that Marathon refused because a deployment had locked the app. */
 import type { TraceMoment } from '#derive/trace/moment.ts'
+import { fieldOf } from '#base/json.ts'
+import { requestOf } from '#derive/why/rejectedSubmission.ts'
+import { canonicalPath } from '#model/marathon/ids.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { type WaitProblem, type Change, makeChange, setValueOp } from './case.ts'
-
-/** Maximum time between a request and Marathon's answer. */
-const ANSWER_MS = 1000
+import { appIdOf, type WaitProblem, type Change, makeChange, setValueOp } from './case.ts'
 
 /** The ordinals (record indexes) of the responses with an HTTP status, up to a record. */
 export function responsesWithStatus(trace: TraceStore, status: string, lastOrdinal: number): readonly number[] {
@@ -19,23 +19,38 @@ export function responsesWithStatus(trace: TraceStore, status: string, lastOrdin
   return ordinals
 }
 
-/** Indexes of the refused changes among the document's actions. */
+/** The id of the app or pod that an action is about, or null. An action has either the id or the whole document. */
+function targetIdOf(action: object): string | null {
+  const target = fieldOf(action, 'app') ?? podOfAction(action)
+  const id = typeof target === 'string' ? target : fieldOf(target, 'id')
+  return typeof id === 'string' ? canonicalPath(id) : null
+}
+
+/** The action that led to a response, found by following the causes of its request; null if there is none. */
+function actionBehind(trace: TraceStore, response: number) {
+  for (let i = requestOf(trace, response) ?? -1; i >= 0; i = trace.cause[i] ?? -1) {
+    if (trace.type[i] !== RECORD.action) continue
+    return { atMs: trace.at[i], name: trace.nameAt(i), target: targetIdOf(trace.body(i) ?? {}) }
+  }
+  return null
+}
+
+/** Indexes of the document's actions that were not forced, and got 409 Conflict. */
 export function actionsRefusedByLock({ actions = [] }: ScenarioDocument, moment: TraceMoment): readonly number[] {
-  const times = responsesWithStatus(moment.trace, '409', moment.ordinal).map((i) => moment.trace.at[i] ?? 0)
+  const { trace, ordinal } = moment
+  const refused = responsesWithStatus(trace, '409', ordinal).flatMap((response) => actionBehind(trace, response) ?? [])
   return actions.flatMap((action, index) => {
-    const isRefused = times.some((at) => at >= action.atMs && at < action.atMs + ANSWER_MS)
-    return isRefused && 'framework' in action && !('force' in action && action.force === true) ? [index] : []
+    const isRefused = refused.some(
+      ({ atMs, name, target }) => atMs === action.atMs && name === action.do && target === targetIdOf(action),
+    )
+    return isRefused && fieldOf(action, 'force') !== true ? [index] : []
   })
 }
 
-/** Sends the newest refused change of the app again, with `force`. */
+/** Patches the scenario so that the newest refused change of the waiting app (`pending`) is sent with `force`. */
 export function forceLockedChange({ document, moment, pending }: WaitProblem): readonly Change[] {
-  const app = pending.appState?.id
-  const index = actionsRefusedByLock(document, moment).findLast((k) => {
-    const action = document.actions?.[k] ?? {}
-    const { app: own = podOfAction(action) ?? '' } = action as { readonly app?: string | { readonly id?: string } }
-    return (typeof own === 'object' ? own.id : own) === app
-  })
+  const isAboutApp = (k: number): boolean => targetIdOf(document.actions?.[k] ?? {}) === appIdOf(pending)
+  const index = actionsRefusedByLock(document, moment).findLast(isAboutApp)
   if (index === undefined) return []
   const operation =
     document.actions?.[index]?.do === 'request'

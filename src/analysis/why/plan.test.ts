@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest'
+import { runToCompletion } from '#base/steps.ts'
+import { explain } from '#derive/why/explain.ts'
+import { FULL_BUDGET } from './budget.ts'
+import { actionsRefusedByLock } from './changes/locked.ts'
+import { runTo } from './forks.ts'
+import { cluster, momentOf, submit } from './incidents.fixture.ts'
+import { planSearch } from './plan.ts'
+
+const AGENTS = [{ id: 'a', resources: 'cpus:2;mem:2048' }]
+const WEB = { app: '/web' }
+
+it('forces only the change that Marathon refused, also if its id has no slash', () => {
+  const update = (id: string) => ({ atMs: 2500, do: 'updateApp', framework: 'marathon', app: { id, cpus: 1 } })
+  const document = cluster(AGENTS, [submit(2000, { id: 'web', cpus: 3 }), update('web'), submit(2500, { id: 'db' })], {
+    untilMs: 9000,
+  })
+  const moment = momentOf(document, 9000)
+  const withoutBodies = runToCompletion(runTo(moment.scenario, WEB, 9000)).momentAt(9000)
+  expect([moment, withoutBodies].map((one) => actionsRefusedByLock(document, one))).toEqual([[1], [1]])
+  const { candidates } = planSearch(document, moment, explain(moment, WEB), FULL_BUDGET)
+  expect(candidates[0].change.operations).toEqual([{ op: 'add', path: '/actions/1/force', value: true }])
+})
