@@ -52,6 +52,6 @@ export function requiredUptimeMs({ moment, pending: { appState } }: WaitProblem)
   // For Marathon, a task that finishes has failed too.
   const finishMs = appState.failures?.kind === 'finished' ? appState.failures.ranMs + 1 : 0
   // A process that ends only after more than `MAX_EXTRA_MS` counts as staying up, so there is nothing to wait for.
-  const longest = Math.max(failsWithinMs > MAX_EXTRA_MS ? 0 : failsWithinMs, faultMs, finishMs)
+  const longest = Math.max(...[failsWithinMs, faultMs, finishMs].filter((ms) => ms <= MAX_EXTRA_MS))
   return longest === 0 ? 0 : longest + REPORT_MS
 }

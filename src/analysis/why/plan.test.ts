@@ -4,6 +4,7 @@ import { explain } from '#derive/why/explain.ts'
 import { FULL_BUDGET } from './budget.ts'
 import { actionsRefusedByLock } from './changes/locked.ts'
 import { runTo } from './forks.ts'
+import { requiredUptimeMs } from './goal.ts'
 import { cluster, momentOf, submit } from './incidents.fixture.ts'
 import { planSearch } from './plan.ts'
 
@@ -20,4 +21,12 @@ it('forces only the change that Marathon refused, also if its id has no slash', 
   expect([moment, withoutBodies].map((one) => actionsRefusedByLock(document, one))).toEqual([[1], [1]])
   const { candidates } = planSearch(document, moment, explain(moment, WEB), FULL_BUDGET)
   expect(candidates[0].change.operations).toEqual([{ op: 'add', path: '/actions/1/force', value: true }])
+})
+
+it.each([
+  [5000, 8001],
+  [7_200_000, 0],
+])('asks an app that finished after %i ms to stay up for %i ms', (ranMs, expected) => {
+  const appState = { id: '/web', failures: { kind: 'finished', ranMs } }
+  expect(requiredUptimeMs({ moment: { scenario: { actions: [] }, at: 0 }, pending: { appState } })).toBe(expected)
 })
