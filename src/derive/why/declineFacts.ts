@@ -17,8 +17,12 @@ const MAX_VALUES = 5
 const misfitsOf = (fit: AgentFit): readonly Misfit[] => fit.ifOffersReturn.misfits
 const misfitFor = (fit: AgentFit, reason: NoMatchReason) => misfitsOf(fit).find((one) => one.reason === reason)
 const hasOneMisfit = (fit: AgentFit): boolean => misfitsOf(fit).length === 1
-const unmetConstraintsOf = (fit: AgentFit) => misfitFor(fit, 'UnfulfilledConstraint')?.needed?.split(', ') ?? []
+const unmetConstraintsOf = (fit: AgentFit) => misfitFor(fit, 'UnfulfilledConstraint')?.needed ?? ''
 const byShortfall = (a: AgentFit, b: AgentFit): number => shortfallScore(a) - shortfallScore(b)
+
+/** Whether a list such as "hostname:UNIQUE, rack:IS:a" has a constraint, whose value may itself contain commas. */
+export const listsConstraint = (list: string, constraint: string): boolean =>
+  `, ${list}, `.includes(`, ${constraint}, `)
 
 /** The agent that has the most of the missing resource or, for a constraint or a role, lacks the least else. */
 function bestAgentFacts(reason: NoMatchReason, fits: readonly AgentFit[]): WhyFacts {
@@ -79,7 +83,7 @@ export function jointShortageFacts(fits: readonly AgentFit[]): WhyFacts {
     if (isRuledOut) continue
     const shortage = misfitsOf(fit).find(({ reason }) => reason.startsWith('Insufficient'))
     if (shortage) shortages.set(shortage.reason, shortage)
-    else for (const one of unmetConstraintsOf(fit)) constraints.add(one)
+    else for (const one of unmetConstraintsOf(fit).split(', ').filter(Boolean)) constraints.add(one)
   }
   const amounts = NO_MATCH_REASONS.flatMap((reason) => shortages.get(reason) ?? []).map(({ reason, disk, needed }) =>
     reason === 'InsufficientPorts' ? 'ports' : `${disk ?? insufficientResource(reason)}:${needed}`,
@@ -105,9 +109,7 @@ export function withheldFacts(search: FitSearch, resource: ScalarName, bestOffer
 function missingValueFacts({ demand, moment, agentFits }: FitSearch): WhyFacts {
   const unmetByAll = demand.constraints
     .filter(({ operator, value }) => value && ['CLUSTER', 'IS', 'LIKE'].includes(operator))
-    .find((one) =>
-      agentFits.every((fit) => misfitFor(fit, 'UnfulfilledConstraint')?.needed?.includes(constraintText(one))),
-    )
+    .find((one) => agentFits.every((fit) => listsConstraint(unmetConstraintsOf(fit), constraintText(one))))
   if (!unmetByAll) return {}
   const sites = agentFits.map(({ snapshot }) => snapshot.site)
   const values = distinctFieldValues(unmetByAll.field, sites, hostnamesAt(moment.scenario, moment.at))

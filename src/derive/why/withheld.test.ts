@@ -140,3 +140,10 @@ describe('a cause agrees with those who decide:', () => {
     expect(explainAt(9000, [cut, { atMs: 3000, do: 'markAgentGone', agent: 'agent-1' }, web()]).agents).toEqual([])
   })
 })
+
+it('does not blame a met constraint whose text is part of an unmet one', () => {
+  const agent = { id: 'a', resources: 'cpus:2;mem:2048', attributes: { rack: 'a', subrack: 'b' } }
+  const constraints = ['rack', 'subrack'].map((field) => [field, 'LIKE', 'a'])
+  const moment = momentOf(cluster([agent], [submit(2000, { id: '/web', constraints })], { untilMs: 9000 }), 9000)
+  expect(explain(moment, { app: '/web' }).facts).toMatchObject({ field: 'subrack', values: 'b' })
+})

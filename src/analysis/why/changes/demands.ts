@@ -7,6 +7,7 @@
  * scenario; `podPath` is set only for a pod.
  */
 import { agentsStartedBy, siteOf } from '#derive/why/agentSnapshots.ts'
+import { listsConstraint } from '#derive/why/declineFacts.ts'
 import { hostnamesAt, distinctFieldValues } from '#model/marathon/hosts.ts'
 import { objectsAt } from '#model/import/dump/values.ts'
 import type { DiskNeed } from '#model/marathon/disks.ts'
@@ -139,11 +140,6 @@ function withoutPorts({ document }: WaitProblem, source: AppSource): readonly Ch
 /** Each as [field, operator, value]; `values` has those of a pod in this form too. */
 const constraintsOf = ({ values }: AppSource) => (values['constraints'] ?? []) as readonly (readonly string[])[]
 
-/** Whether a list such as "hostname:UNIQUE, rack:IS:a" has a constraint. It is not split: a value may contain commas. */
-function isListed(constraint: readonly string[], list: string): boolean {
-  return `, ${list}, `.toLowerCase().includes(`, ${constraint.join(':')}, `.toLowerCase())
-}
-
 function dropConstraints(source: AppSource): readonly Change[] {
   return constraintsOf(source).map((constraint, k, all) => {
     const operations = [removeValueOp([...source.pathOf('constraints'), k])]
@@ -159,7 +155,7 @@ const VALUE_INDEX = 2
 /** Gives a constraint that no agent satisfies the value of an agent with room. */
 function correctConstraints({ document, moment, explanation }: WaitProblem, source: AppSource): readonly Change[] {
   const { field, needed = '' } = explanation.facts
-  const k = constraintsOf(source).findIndex((one) => one[0] === field && needed.includes(one.join(':')))
+  const k = constraintsOf(source).findIndex((one) => one[0] === field && listsConstraint(needed, one.join(':')))
   const [, operator] = constraintsOf(source)[k] ?? []
   if (field === undefined || operator === undefined) return []
   const agentsWithOneMisfit = new Set(
@@ -247,7 +243,7 @@ export function removeOneObstacle(problem: WaitProblem): readonly Change[] {
 
 /** Drops the constraints that a misfit names, the last one first: each removal moves the later ones. */
 function dropUnmet(source: AppSource, unmet: string): readonly Change[] {
-  const isUnmet = constraintsOf(source).map((one) => isListed(one, unmet))
+  const isUnmet = constraintsOf(source).map((one) => listsConstraint(unmet.toLowerCase(), one.join(':').toLowerCase()))
   return dropConstraints(source)
     .filter((_, k) => isUnmet[k])
     .toReversed()
