@@ -34,11 +34,15 @@ export function frameworksServedFirst(
   isEnough: (offered: Resources) => boolean,
 ): readonly string[] {
   const recipients: string[] = []
+  let newerOffers: AgentPoint['offered'] = {}
   for (const { atMs, offers } of offersBackFrom(moment, agent)) {
     if (atMs < moment.at - RECENT_OFFERS_MS) break
     const { [framework]: own, ...others } = offers
     if (own !== undefined && isEnough(resourcesOf(own))) return []
-    recipients.push(...Object.keys(others))
+    // An offer that stays outstanding over several changes of the agent counts once.
+    for (const [other, resources] of Object.entries(others))
+      if (resources !== newerOffers[other]) recipients.push(other)
+    newerOffers = others
   }
   return recipients.length < MIN_OFFERS_TO_OTHERS ? [] : [...new Set(recipients)].toSorted()
 }
