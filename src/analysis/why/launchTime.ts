@@ -124,9 +124,8 @@ function firstConfirmedStart(run: Replay, baseline: Baseline, periods: Iterable<
     const earliestMs = Math.max(baseline.at, startMs) + LASTS_MS
     const lastMs = endMs - 1
     if (lastMs < earliestMs) continue
-    // The last ms is tested too, because a repaired link or agent helps without changing the recorded counts.
-    const samples = 'app' in baseline.subject ? [earliestMs, lastMs] : [earliestMs]
-    const confirmedMs = samples.find((ms) => isFixedAt(run, baseline, ms))
+    // The last ms is tested too, because a healed link or a restart helps without changing the recorded counts.
+    const confirmedMs = [earliestMs, lastMs].find((ms) => isFixedAt(run, baseline, ms))
     if (confirmedMs !== undefined) return improvementStart(run, baseline, startMs, confirmedMs)
   }
   return null

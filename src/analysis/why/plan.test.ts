@@ -3,6 +3,7 @@ import { runToCompletion } from '#base/steps.ts'
 import { explain } from '#derive/why/explain.ts'
 import { FULL_BUDGET } from './budget.ts'
 import { actionsRefusedByLock } from './changes/locked.ts'
+import { explainWithFixes } from './explainWithFixes.ts'
 import { runTo } from './forks.ts'
 import { requiredUptimeMs } from './goal.ts'
 import { cluster, momentOf, submit } from './incidents.fixture.ts'
@@ -29,4 +30,16 @@ it.each([
 ])('asks an app that finished after %i ms to stay up for %i ms', (ranMs, expected) => {
   const appState = { id: '/web', failures: { kind: 'finished', ranMs } }
   expect(requiredUptimeMs({ moment: { scenario: { actions: [] }, at: 0 }, pending: { appState } })).toBe(expected)
+})
+
+it.each([
+  [{ do: 'crashMaster' }, 40_000, ['restartMaster']],
+  [{ do: 'crashScheduler', framework: 'batch' }, 15_000, ['restartScheduler', 'addAgent']],
+])('restarts what %j took from a queue of batch tasks', (crash, at, parts) => {
+  const tasks = [{ id: 'job', count: 12, cpus: 1, mem: 64, runMs: 25_000 }]
+  const frameworks = [{ id: 'batch', kind: 'batch', failoverTimeoutMs: 600_000, tasks }]
+  const document = cluster(AGENTS, [{ atMs: 12_000, ...crash }], { frameworks })
+  const budget = { ...FULL_BUDGET, horizonMs: 15_000, nextEvents: 0 }
+  const [fix] = explainWithFixes(document, momentOf(document, at), { framework: 'batch' }, budget).fixes
+  expect([fix, ...(fix.also ?? [])].map(({ does }) => does)).toEqual(parts)
 })

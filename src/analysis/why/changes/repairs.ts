@@ -19,6 +19,7 @@ import {
   setValueOp,
   combineChanges,
 } from './case.ts'
+import { anotherAgent } from './cluster.ts'
 
 /** Pause between two actions of one repair, such as a crash and the restart. */
 const STEP_DELAY_MS = 1000
@@ -153,6 +154,8 @@ export function repairs(problem: WaitProblem): readonly Change[] {
   const isOutOfSync = why === 'MasterUnreachable' || facts.how === 'unanswered'
   const restart = controlPlaneRestart(problem)
   const others = [...linkRepairs(problem), ...agentRepairs(problem)]
+  // A queue of batch tasks that fills the cluster runs no more of them after the restart alone.
+  if (restart && problem.pending.kind === 'batch') others.push(...anotherAgent(problem))
   return [
     // No other repair helps while the master or the scheduler is down, so each is combined with the restart.
     ...(restart ? [restart, ...others.map((other) => combineChanges([restart, other]))] : others),
