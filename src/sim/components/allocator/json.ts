@@ -1,16 +1,18 @@
 /** JSON body of a run's record. Grants are concatenated from a few parts, because a run may have tens of thousands. */
 import type { AllocationPlan } from '../../allocator/plan.ts'
-import type { Grant, Refusal } from '#model/trace/records.ts'
+import type { Grant } from '#model/trace/records.ts'
 import { resourceText } from '../resourceText.ts'
 
 /** `nameOf` returns a framework's id in the scenario. */
 export function allocationJson(plan: AllocationPlan, nameOf: (framework: string) => string): string[] {
   const { run, trigger, refusalsOmitted } = plan
-  const refusals = plan.refusals.map(({ framework, role, agent, reason }): Refusal => {
-    return { framework: nameOf(framework), role, agent, reason }
-  })
-  const head = `{"run":${run},"trigger":${JSON.stringify(trigger)},"grants":[`
-  const tail = `],"refusals":${JSON.stringify(refusals)},"refusalsOmitted":${refusalsOmitted}}`
+  // An idle cluster records refusals every second, and `JSON.stringify` takes longer for them.
+  const refusals = plan.refusals.map(
+    ({ framework, role, agent, reason }) =>
+      `{"framework":${quoted(nameOf(framework))},"role":${quoted(role)},"agent":${quoted(agent)},"reason":"${reason}"}`,
+  )
+  const head = `{"run":${run},"trigger":${quoted(trigger)},"grants":[`
+  const tail = `],"refusals":[${refusals.join(',')}],"refusalsOmitted":${refusalsOmitted}}`
   return [head, ...grantsJson(plan.grants, nameOf), tail]
 }
 
@@ -40,7 +42,7 @@ function grantsJson(grants: AllocationPlan['grants'], nameOf: (framework: string
   return pieces
 }
 
-const PLAIN = /^[\w.:@-]*$/
+const PLAIN = /^[\w.:@*-]*$/
 
 /** A name as JSON. Most names need no escaping, so a fast test comes first. */
 function quoted(name: string): string {
