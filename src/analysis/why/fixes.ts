@@ -120,13 +120,18 @@ export interface SearchOptions {
   readonly paused?: Replay | undefined
 }
 
-function* testRunsFor({ problem, goal, candidates }: Plan, { begun, paused }: SearchOptions) {
+function* testRunsFor({ problem, goal, candidates }: Plan, { begun: runAtQuestion, paused }: SearchOptions) {
   const untilMs = goal.at + MAX_LOOK_MS
   // To save time, test runs record only the waiting app, and its details only once more instances serve.
   const focus = 'app' in goal.subject ? { app: goal.subject.app, serving: problem.pending.serving } : null
   if (paused) return forkedTestRuns(paused, untilMs, focus)
   const edited = candidates.map(({ document }) => document)
-  return yield* prepareTestRuns(problem.document, edited, { questionMs: goal.at, untilMs, focus, existing: begun })
+  return yield* prepareTestRuns(problem.document, edited, {
+    questionMs: goal.at,
+    untilMs,
+    focus,
+    existing: runAtQuestion,
+  })
 }
 
 /** Finds what happens next if nobody acts, and then the changes that help. */
@@ -134,14 +139,14 @@ export function* searchFixes(
   document: ScenarioDocument,
   moment: TraceMoment,
   explanation: Explanation,
-  { budget = budgetOf(moment.scenario), begun, paused }: SearchOptions = {},
+  { budget = budgetOf(moment.scenario), begun: runAtQuestion, paused }: SearchOptions = {},
 ): Generator<Remedies | void, Remedies> {
   // The budget of a large cluster allows no test runs from the start.
   if (budget.fromMoment) paused ??= yield* runTo(moment.scenario, explanation, moment.at)
-  const next = yield* searchNext(moment.scenario, explanation, budget, paused ?? begun?.replay)
+  const next = yield* searchNext(moment.scenario, explanation, budget, paused ?? runAtQuestion?.replay)
   const known = { ...next, ...NO_REMEDIES }
   const plan = planSearch(document, moment, explanation, budget)
-  const runs = plan && (yield* testRunsFor(plan, { begun, paused }))
+  const runs = plan && (yield* testRunsFor(plan, { begun: runAtQuestion, paused }))
   if (!plan || !runs) return known
   const eventLimit = runs.meter.events + MAX_EVENTS
   const isBudgetSpent = (): boolean => runs.meter.events > eventLimit

@@ -3,6 +3,7 @@
  * starts from what the scheduler recorded (an `AppPoint`), and corrects that by the run's history, which has the steps
  * of each task. If Marathon counts 3 serving instances and the agent of one has just crashed, 2 serve.
  */
+import { getOrAdd } from '#base/collections.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { BatchSpec, TaskSpec } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
@@ -57,13 +58,22 @@ export interface InstanceSummary {
 /** A deployment that has waited this long for nothing but a stop counts as a wait. */
 export const STUCK_MS = 10_000
 
-/** The stage for each condition of a task. Marathon's conditions are capitalized, and those of BCS are not. */
-function stageOf({ condition }: AppTask): PlacedInstance['stage'] | null {
-  if (['Provisioned', 'Staging', 'Starting', 'staging', 'starting'].includes(condition)) return 'launching'
-  // Marathon's task runs on during the grace period of a kill.
-  if (['Running', 'Killing', 'running'].includes(condition)) return 'running'
-  if (['Unreachable', 'UnreachableInactive', 'lost'].includes(condition)) return 'lost'
-  return condition === 'killing' ? 'stopping' : null
+/** The stage for each condition of a task; a task in any other condition is not placed. */
+const STAGES: Readonly<Record<string, PlacedInstance['stage']>> = {
+  // Marathon. A task runs on during the grace period of a kill.
+  Provisioned: 'launching',
+  Staging: 'launching',
+  Starting: 'launching',
+  Running: 'running',
+  Killing: 'running',
+  Unreachable: 'lost',
+  UnreachableInactive: 'lost',
+  // BCS
+  staging: 'launching',
+  starting: 'launching',
+  running: 'running',
+  killing: 'stopping',
+  lost: 'lost',
 }
 
 /** A BCS taskgroup is listed with each of its tasks; one that does not run stands for the group. */
@@ -71,8 +81,8 @@ function placedOf({ tasks }: AppPoint): readonly PlacedInstance[] {
   const placed = new Map<string, PlacedInstance>()
   for (const task of tasks) {
     const { id, instance, agent, condition, healthy, ...rest } = task
-    const stage = stageOf(task)
-    if (stage === null || agent === null || (stage === 'running' && placed.has(instance))) continue
+    const stage = STAGES[condition]
+    if (!stage || agent === null || (stage === 'running' && placed.has(instance))) continue
     placed.set(instance, {
       ...rest,
       task: id,
@@ -165,9 +175,11 @@ function makeRealityCheck(moment: TraceMoment, framework: string, isSchedulerCon
     // A connected scheduler is about to get the update, so its count stands unless it has missed that update.
     return !isSchedulerConnected || (isServing(one) && hasMissedEnd(moment, framework, task))
   }
+  const isUnreachable = new Map<string, boolean>()
   return (one: PlacedInstance): Reality => {
     if (hasEnded(one)) return 'ended'
-    if (unreachableSince(moment, one.agent) !== null) return 'agentUnreachable'
+    if (getOrAdd(isUnreachable, one.agent, () => unreachableSince(moment, one.agent) !== null))
+      return 'agentUnreachable'
     return isServing(one) && isDeadUnnoticed(moment, framework, one) ? 'dead' : 'asListed'
   }
 }

@@ -87,12 +87,13 @@ function asSchedulerSees(snapshots: readonly AgentSnapshot[], { awaitingReservat
 
 function agentFitsOf(snapshots: readonly AgentSnapshot[], test: FitTest): readonly AgentFit[] {
   // Most agents of a large cluster are alike, and share the object of their free resources.
-  const fitByResources = new Map<Resources, AgentFit>()
+  const cache = new Map<Resources, AgentFit>()
   const isUnconstrained = test.demand.constraints.length === 0 && test.pending.appState?.excluded === undefined
   return asSchedulerSees(snapshots, test.pending).map((snapshot) => {
     const dependsOnlyOnResources = isUnconstrained && snapshot.held.length === 0 && snapshot.site.region === null
     if (!dependsOnlyOnResources) return fitOf(snapshot, test)
-    return { ...getOrAdd(fitByResources, snapshot.freeInAnyRole, () => fitOf(snapshot, test)), snapshot }
+    const { free, misfits, ifOffersReturn } = getOrAdd(cache, snapshot.freeInAnyRole, () => fitOf(snapshot, test))
+    return { snapshot, free, misfits, ifOffersReturn }
   })
 }
 
