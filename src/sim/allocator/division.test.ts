@@ -64,4 +64,9 @@ describe('fair division', () => {
       }),
     )
   })
+
+  it('ignores a demand of 0 for a resource that the cluster lacks', () => {
+    const demand = new Map([...quantitiesOf('cpus:1'), ['gpus', 0]])
+    expect(divide('drf', capacity, [{ name: 'A', demand, weight: 1 }]).get('A')).toBeCloseTo(9, 9)
+  })
 })

@@ -18,6 +18,7 @@ export type DivisionPolicy = 'drf' | 'asset'
 function costOfTask(policy: DivisionPolicy, user: DivisionUser, capacity: ReadonlyMap<string, number>): number {
   let cost = 0
   for (const [name, amount] of user.demand) {
+    if (amount === 0) continue
     const share = amount / (capacity.get(name) ?? 0)
     cost = policy === 'drf' ? Math.max(cost, share) : cost + share
   }
