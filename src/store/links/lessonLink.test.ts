@@ -132,3 +132,12 @@ describe('secrets in a lesson', () => {
     expect(await address([{ text: 'Harmless' }])).toMatch(/&l=/)
   })
 })
+
+it('addresses a lesson that is too large for a link by its workspace, except in an embedded page', async () => {
+  const { app } = nearApp()
+  await openLink(app.opener, '#/s/playground?v=1', { restore: false })
+  const text = Array.from({ length: 30_000 }, (_, n) => Math.sin(n)).join(' ')
+  const address = (embed) => addressOf({ ...app.store.getState(), embed }, { source: lessonOf([{ text }]), part: 0 })
+  expect(await address(false)).toMatch(/^#\/kept\//)
+  expect(await address(true)).toBeNull()
+})

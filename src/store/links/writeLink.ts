@@ -119,10 +119,15 @@ export async function linkOf(
   return encodeFragment(partsOf(session, lesson), skipsRedaction)
 }
 
-/** The fragment for the address bar. Null: an embedded page stores nothing, so it keeps its address. */
+/**
+ * The fragment for the address bar. It must reopen the exact scenario, so it is never redacted. A scenario that is
+ * private or too large is addressed by its id in the browser's storage instead. An embedded page stores nothing, so it
+ * then gets null and keeps its address.
+ */
 export async function addressOf(session: Session, lesson: PlayingLesson = null): Promise<string | null> {
-  const hasSecrets = lesson !== null && sharedDocuments(session, lesson).some((one) => likelySecretsIn(one).length > 0)
-  if (hasSecrets || isPrivate(session)) return session.embed ? null : workspaceAddressOf(session)
-  const skipsRedaction = true
-  return (await linkOf(session, lesson, skipsRedaction)) ?? workspaceAddressOf(session)
+  // `isPrivate` checks the session's own documents: imported, live, or with likely secrets. A lesson brings further ones.
+  const hasLessonSecrets =
+    lesson !== null && sharedDocuments(session, lesson).some((one) => likelySecretsIn(one).length > 0)
+  const link = isPrivate(session) || hasLessonSecrets ? null : await linkOf(session, lesson, /* skipsRedaction */ true)
+  return link ?? (session.embed ? null : workspaceAddressOf(session))
 }
