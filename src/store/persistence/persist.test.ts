@@ -51,6 +51,16 @@ describe('settings', () => {
     expect(readSettings(store).theme).toBe('light')
   })
 
+  it('are not written over an unreadable entry whose backup fails', () => {
+    const store = storage({ 'mesoscope.settings': '{' })
+    const setItem = (key: string, value: string): void => {
+      if (store.getItem(key) === null) throw new DOMException('', 'QuotaExceededError')
+      store.setItem(key, value)
+    }
+    expect(writeSettings({ ...store, setItem }, DEFAULT_SETTINGS)).toBe('full')
+    expect(store.getItem('mesoscope.settings')).toBe('{')
+  })
+
   it('are backed up if they cannot be read, before their key is written', () => {
     const kept = new Map([['mesoscope.settings', '{"version":1,"theme":']])
     const store: LocalStorage = {

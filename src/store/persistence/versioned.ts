@@ -24,16 +24,12 @@ export function readVersioned(store: LocalStorage, key: string, version: number)
   return value?.['version'] === version ? value : null
 }
 
-/** Copies an unreadable text to a backup key; returns false if that copy already exists or storage fails. */
+/** Copies an unreadable text to a backup key. Returns false if that copy already exists. Throws if storage fails. */
 export function backUpUnreadable(store: LocalStorage, key: string, text: string): boolean {
   const backupKey = `${key}.unread-${hashText(text).toString(36)}`
-  try {
-    if (store.getItem(backupKey) !== null) return false
-    store.setItem(backupKey, text)
-    return true
-  } catch {
-    return false
-  }
+  if (store.getItem(backupKey) !== null) return false
+  store.setItem(backupKey, text)
+  return true
 }
 
 /** Writes an entry. Returns the reason of a failure, `aside` if an unreadable entry was backed up, else null. */

@@ -289,7 +289,8 @@ export class WorkspaceStore {
     const read = parseWorkspace(value, id)
     const workspace = read && withLegacyStoryboards(read, storage)
     if (!workspace) {
-      if (!isFromNewerVersion(value) && backUpUnreadable(storage, LEGACY_WORKSPACE_KEY, text)) reportProblem('aside', 1)
+      if (!isFromNewerVersion(value) && tryStorage(() => backUpUnreadable(storage, LEGACY_WORKSPACE_KEY, text)))
+        reportProblem('aside', 1)
       return
     }
     const puts = putsOf({ ...workspace, savedAtMs: nowMs() })
