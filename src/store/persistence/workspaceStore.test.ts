@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { nearApp } from '../nearApp.fixture.ts'
 import { WorkspaceStore } from './workspaceStore.ts'
 import { memoryStorage } from './storage.fixture.ts'
 
@@ -10,18 +11,19 @@ function branch(id: string, document: unknown) {
   return { id, name: id, parent: null, forkedAtMs: null, document, cursor: { ordinal: 3, at: 5 }, markers: [marker] }
 }
 
-function storeWith(released: string) {
+function storeWith(released: string, entries = new Map<string, unknown>()) {
+  let ids = 0
   const quick = new Map([['mesoscope.branches', released]])
   const troubles: string[] = []
   const workspaceStore = new WorkspaceStore({
-    entryStorage: memoryStorage(),
+    entryStorage: memoryStorage(entries),
     storage: {
       getItem: (key) => quick.get(key) ?? null,
       setItem: (key, text) => void quick.set(key, text),
       removeItem: (key) => void quick.delete(key),
     },
     nowMs: () => 1,
-    freshId: () => 'fresh',
+    freshId: () => `fresh${(ids += 1)}`,
     reportProblem: (trouble) => void troubles.push(trouble),
   })
   return { workspaceStore, quick, troubles }
@@ -51,4 +53,18 @@ describe('branches stored by the released version', () => {
     expect([...quick.values()]).toEqual(['{"version":1,"bran', '{"version":1,"bran'])
     expect(troubles).toEqual(['aside'])
   })
+})
+
+it('finds a workspace by its first id after two conflicts with other tabs', async () => {
+  const entries = new Map<string, unknown>()
+  const { workspaceStore } = storeWith('', entries)
+  const { app } = nearApp()
+  app.intents.openDocument(DOCUMENT, { name: '', base: null })
+  const session = app.store.getState()
+  const key = () => `workspace/${workspaceStore.currentIdOf(session.workspace)}`
+  for (const form of ['first', 'second']) {
+    entries.set(key(), { edition: 9 })
+    await workspaceStore.save({ ...session, drafts: { form } })
+  }
+  expect(entries.get(key())).toMatchObject({ drafts: { form: 'second' } })
 })

@@ -85,7 +85,8 @@ export class WorkspaceStore {
 
   /** The current id of a workspace in this tab. */
   currentIdOf(id: string): string {
-    return this.forkedIds.get(id) ?? id
+    const forkedId = this.forkedIds.get(id)
+    return forkedId === undefined ? id : this.currentIdOf(forkedId)
   }
 
   /** Records the state of a workspace that was just opened; later changes are compared with it. */
