@@ -75,4 +75,12 @@ describe('a pool of workers', () => {
     expect((await Promise.all(asked)).map(({ ok }) => ok)).toEqual([false, false])
     expect(await pool.ask(CHART)).toMatchObject({ ok: false })
   })
+
+  it('does not replace a worker that fails while no question waits', async () => {
+    const { pool, workers } = aPool(1)
+    await pool.ask(CHART)
+    workers[0]?.onerror?.()
+    expect(workers.map(({ ended }) => ended)).toEqual([true])
+    pool.stop()
+  })
 })

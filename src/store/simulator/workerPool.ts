@@ -13,7 +13,7 @@ interface Job {
 }
 
 interface Slot {
-  worker: Worker
+  readonly worker: Worker
   job: Job | null
   /** Pings since the worker's last message. */
   missedPings: number
@@ -32,7 +32,7 @@ export function poolSize(hardwareConcurrency: number | undefined): number {
 }
 
 export class WorkerPool {
-  private readonly slots: Slot[] = []
+  private slots: Slot[] = []
   private readonly waiting: Job[] = []
   private timer: ReturnType<typeof setInterval> | null = null
   private readonly makeWorker: () => Worker
@@ -108,17 +108,16 @@ export class WorkerPool {
       done(data)
       this.dispatch()
     }
-    worker.onerror = () => this.replace(slot)
-    worker.onmessageerror = () => this.replace(slot)
+    worker.onerror = () => this.discard(slot)
+    worker.onmessageerror = () => this.discard(slot)
   }
 
-  private replace(slot: Slot): void {
+  /** Ends a failed worker and retries its question. `dispatch` starts another worker only if a question waits. */
+  private discard(slot: Slot): void {
     const { job } = slot
     slot.worker.terminate()
     slot.job = null
-    slot.missedPings = 0
-    slot.worker = this.makeWorker()
-    this.listen(slot)
+    this.slots = this.slots.filter((other) => other !== slot)
     if (!job) return
     if (job.tries < MAX_TRIES) this.waiting.unshift(job)
     else job.done({ ok: false, answer: 'the simulator stopped on it twice' })
@@ -128,7 +127,7 @@ export class WorkerPool {
   private watchdogTick(): void {
     for (const slot of this.slots) {
       if (!slot.job) continue
-      if (slot.missedPings >= MAX_MISSED_PINGS) this.replace(slot)
+      if (slot.missedPings >= MAX_MISSED_PINGS) this.discard(slot)
       else {
         slot.missedPings += 1
         slot.worker.postMessage({ type: 'ping', n: 0 } satisfies ToWorker)
