@@ -61,7 +61,8 @@ export const INSPECT_COMMANDS: readonly Command[] = [
       when: ({ store }) => markerAtCursor(store.getState()) !== null,
       run: ({ store, intents }) => {
         const session = store.getState()
-        intents.setMarkers(withoutMarker(markersOf(session), session.cursor.ordinal))
+        const marker = markerAtCursor(session)
+        if (marker) intents.setMarkers(withoutMarker(markersOf(session), marker.ordinal))
       },
     },
     nextMarker: { keys: ['N'], ...markerJumpCommand(1) },

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { TraceStore } from '#model/trace/store.ts'
 import {
+  markerAtCursor,
   parseMarkers,
   markersText,
   cursorOfMarker,
@@ -11,7 +12,9 @@ import {
 } from './markers.ts'
 import type { Branch, Marker } from './session.ts'
 
-const branch = (markers: readonly Marker[]): Branch => ({ markers }) as Branch
+/** One record every 10 ms. */
+const trace = { count: 10, at: Array.from({ length: 10 }, (_, n) => 10 * n), ordinalAt: (ms) => Math.floor(ms / 10) }
+const branch = (markers: readonly Marker[]): Branch => ({ markers, trace }) as Branch
 const A = { ordinal: 3, at: 40, name: 'a' }
 const B = { ordinal: 9, at: 90, name: '' }
 
@@ -47,5 +50,12 @@ describe('markers', () => {
   it('are dropped if their text in a link is invalid', () => {
     expect(parseMarkers(undefined)).toEqual([])
     expect(parseMarkers('x~3@~3@40:a~-7@1:~1e9@2:q')).toEqual([A])
+  })
+
+  it('stay at the cursor after an edit has shifted their record', () => {
+    const cursor = { ordinal: 4, at: 40 }
+    expect(markerAtCursor({ branchIds: ['b0'], current: 'b0', branches: { b0: branch([A]) }, cursor })).toBe(A)
+    expect(withMarker(branch([A]), cursor)).toEqual([A])
+    expect(withMarker(branch([A]), { ordinal: 3, at: 30 }).map(({ ordinal }) => ordinal)).toEqual([3, 4])
   })
 })

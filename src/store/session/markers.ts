@@ -26,15 +26,19 @@ export function markersOf(session: Session): readonly Marker[] {
 
 /** The marker on the cursor's record, or null. */
 export function markerAtCursor(session: Session): Marker | null {
-  const { ordinal } = session.cursor
-  return markersOf(session).find((marker) => marker.ordinal === ordinal) ?? null
+  const isAtCursor = (marker: Marker): boolean =>
+    cursorOfMarker(currentBranch(session).trace, marker).ordinal === session.cursor.ordinal
+  return markersOf(session).find(isAtCursor) ?? null
 }
 
 /** Adds a marker at the cursor. Returns the same array if the record has a marker or the limit is reached. */
-export function withMarker({ markers }: Branch, cursor: Cursor, name = ''): readonly Marker[] {
+export function withMarker({ markers, trace }: Branch, cursor: Cursor, name = ''): readonly Marker[] {
   const { ordinal } = cursor
-  if (markers.length >= MAX_MARKERS || markers.some((marker) => marker.ordinal === ordinal)) return markers
-  return sorted([...markers, { ordinal, at: Math.floor(cursor.at), name: name.slice(0, MAX_MARKER_NAME) }])
+  const isMarked = markers.some((marker) => cursorOfMarker(trace, marker).ordinal === ordinal)
+  if (isMarked || markers.length >= MAX_MARKERS) return markers
+  // The ordinal identifies a marker. An older marker that still has this one moves to its present record.
+  const others = markers.map((one) => (one.ordinal === ordinal ? { ...one, ...cursorOfMarker(trace, one) } : one))
+  return sorted([...others, { ordinal, at: Math.floor(cursor.at), name: name.slice(0, MAX_MARKER_NAME) }])
 }
 
 export function withMarkerRenamed(markers: readonly Marker[], ordinal: number, name: string): readonly Marker[] {
