@@ -94,4 +94,23 @@ describe('searching the messages of a run', () => {
     expect(search.found.matches).toHaveLength(length)
     expect(new Search(here, '   ', label).isEmpty).toBe(true)
   })
+
+  it('finds the matches of a preset in records that arrive later', () => {
+    const { app, work } = nearApp()
+    const { scenario } = DRIVER_PATH
+    const lose = {
+      atMs: 0,
+      do: 'loseNext',
+      from: 'master',
+      to: scenario.agents[0].id,
+      name: 'StatusUpdateAcknowledgementMessage',
+    }
+    const document = { ...scenario, actions: [lose, ...(scenario.actions ?? [])], untilMs: 8000 }
+    expect(app.intents.openDocument(document, { name: '', base: null })).toEqual([])
+    const search = new Search(app.store.getState(), 'is:lostAck', label)
+    search.scan(Infinity)
+    work()
+    search.scan(Infinity)
+    expect(search.found.matches).toHaveLength(1)
+  })
 })

@@ -17,11 +17,16 @@ type Test = (ordinal: number) => boolean
 
 /** A message matches if it contains all words, ignoring case, and satisfies all filters. */
 export class Search {
-  private readonly matches: number[] = []
+  private matches: number[] = []
   /** The same record indexes as `matches`, for fast lookup. */
-  private readonly hits = new Set<number>()
+  private hits = new Set<number>()
   private readonly trace: TraceStore
   private readonly tests: readonly Test[]
+  /** Computes the matches of each preset, which a later record can change: a message may be lost after it was sent. */
+  private readonly matchPresets: () => readonly ReadonlySet<number>[]
+  private presetMatches: readonly ReadonlySet<number>[] = []
+  /** Length of the trace for which `presetMatches` was computed. */
+  private presetsMatchedUpTo = 0
   private scanned = 0
   private depth: number
 
@@ -32,10 +37,10 @@ export class Search {
     this.trace = trace
     this.depth = session.view.depth
     const { words, query, presets } = parseSearchText(text)
-    const presetMatches = presets.map((preset) => new Set(presetRecords(trace, preset, session.cursor.ordinal)))
+    this.matchPresets = () => presets.map((preset) => new Set(presetRecords(trace, preset, session.cursor.ordinal)))
     const isAtDepth = (i: number): boolean => run.messageTypeOf(i).depth <= this.depth
     const tests = [
-      ...presetMatches.map((set) => (i: number) => set.has(i)),
+      ...(presets.length > 0 ? [(i: number) => this.presetMatches.every((set) => set.has(i))] : []),
       ...(Object.keys(query).length > 0 ? [queryMatcher({ trace, scenario }, query)] : []),
       ...(words.length > 0 ? [wordTest(run, words, label)] : []),
     ]
@@ -47,9 +52,21 @@ export class Search {
     return this.tests.length === 0
   }
 
+  /** Starts a search with presets again if the run has grown. */
+  private refreshPresets(): void {
+    if (this.presetsMatchedUpTo === this.trace.count) return
+    this.presetsMatchedUpTo = this.trace.count
+    this.presetMatches = this.matchPresets()
+    if (this.presetMatches.length === 0) return
+    this.matches = []
+    this.hits = new Set()
+    this.scanned = 0
+  }
+
   /** Scans up to `limit` further records. Returns whether all were scanned. */
   scan(limit: number): boolean {
     const { trace } = this
+    this.refreshPresets()
     const end = Math.min(trace.count, this.scanned + limit)
     for (; this.scanned < end; this.scanned += 1) {
       const i = this.scanned
@@ -59,7 +76,8 @@ export class Search {
     }
     if (this.scanned < trace.count) return false
     if (this.matches.length > 0 || this.depth === 3) return true
-    // Nothing matches at the shown level of detail: search again at depth 3, which has all messages.
+    // Nothing matches at the shown level of detail: search again at depth 3, which has all messages. The search
+    // stays there, so that matches do not vanish as the run grows.
     this.depth = 3
     this.scanned = 0
     return this.scan(limit)
