@@ -83,4 +83,14 @@ describe('a page that follows a live cluster', () => {
     expect(opened).toHaveBeenCalledTimes(4)
     expect(branch().halted).toBe('until')
   })
+
+  it('loads the document again after a failed download', async () => {
+    const { tell } = await beside()
+    const fetch = vi.fn(() => Promise.reject(new TypeError('Failed to fetch')))
+    vi.stubGlobal('fetch', fetch)
+    tell('edit', { atMs: 3001, do: 'call', framework: 'newcomer' })
+    await new Promise((resolve) => setTimeout(resolve))
+    vi.advanceTimersByTime(1000)
+    expect(fetch).toHaveBeenCalledTimes(2)
+  })
 })

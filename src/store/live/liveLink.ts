@@ -72,7 +72,10 @@ export class LiveLink {
     )
     onEvent('reset', () => void this.onReset())
     liveStore.setState({ watch: () => void this.watch(), send: (action) => void this.send(action) })
-    setInterval(() => this.extendToPresent(), EXTEND_INTERVAL_MS)
+    setInterval(() => {
+      if (isLive(this.app.store.getState()) && !this.document && !this.editsInLoad) this.reload()
+      this.extendToPresent()
+    }, EXTEND_INTERVAL_MS)
     for (const name of ['pointerdown', 'keydown'])
       window.addEventListener(name, () => (this.hasUserInteracted = true), { once: true, capture: true })
     this.app.store.subscribe((session, before) => {
@@ -86,7 +89,7 @@ export class LiveLink {
     this.clockReceivedAt = performance.now()
     // The document may have grown during a reload or a lost connection.
     this.document = null
-    if (isLive(this.app.store.getState())) void this.load()
+    if (isLive(this.app.store.getState())) this.reload()
     else if (edits > 0 || serverAsksToShowCluster()) this.announce()
   }
 
@@ -113,7 +116,7 @@ export class LiveLink {
       this.editsSinceLoad += 1
       const isAppendable = this.editsSinceLoad < RELOAD_EDITS && !isOfNewFramework(action, document)
       if (isAppendable) this.document = withActions(document, [action])
-      else void this.load()
+      else this.reload()
     }
     if (isLive(this.app.store.getState())) this.extendToPresent()
     else this.announce()
@@ -131,6 +134,10 @@ export class LiveLink {
     if (canSwitch && !this.hasUserInteracted) return void this.watch()
     const act = { label: 'notice.live.watch', run: () => void this.watch() } as const
     this.app.intents.notify({ key: 'notice.live', params: {}, tone: 'info', act })
+  }
+
+  private reload(): void {
+    this.load().catch(() => (this.document = null))
   }
 
   private async load(): Promise<ScenarioDocument> {
