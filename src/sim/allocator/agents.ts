@@ -1,7 +1,8 @@
 /**
- * The master's calls to the allocator about agents. An agent is a row in parallel arrays. `plain`: its unreserved,
- * non-revocable scalars, `width` numbers per row; `rest`: its other resources. A "run" is an allocation cycle. Source:
- * hierarchical.cpp, addSlave, removeSlave, updateSlave.
+ * The master's calls to the allocator about agents. An agent is a row in parallel arrays. Resources are split into
+ * `plain` (unreserved, non-revocable scalars: `width` numbers per row, one column per resource name) and `rest` (a list
+ * of all others, such as ports). A "run" is an allocation cycle, a client is a framework in one role, and a holding is
+ * what one client has on one agent. Source: hierarchical.cpp, addSlave, removeSlave, updateSlave.
  */
 import { assert } from '#base/assert.ts'
 import { growColumns } from '#base/collections.ts'
@@ -14,17 +15,17 @@ import {
   equalResources,
   subtractResources,
 } from '#model/resources.ts'
-import { joinResources, scalarVector, splitResources } from './amounts.ts'
+import { ensureColumnsFor, joinResources, scalarVector, splitResources } from './amounts.ts'
 import { dropAgentFilters } from './filters.ts'
-import { convertHeldResources, refreshFree, releaseRow, holdLaunched } from './holdings.ts'
+import { CHARGED, UNCHARGED, convertHeldResources, refreshFree, releaseHolding, holdLaunched } from './holdings.ts'
 import { dropCandidate, queueAgent } from './queue.ts'
 import {
   type AllocatorState,
-  agentRow,
+  requireAgentRow,
   ensureClientRow,
   ensureResourceColumn,
-  ensureFrameworkRow,
-  frameworkRow,
+  ensureFramework,
+  requireFramework,
   ensureRoleRow,
   roleAt,
 } from './state.ts'
@@ -53,25 +54,29 @@ export interface AgentSpec {
 
 function newRow(state: AllocatorState): number {
   const { agents, width } = state
-  const reused = agents.unused.pop()
+  const reused = agents.freeRows.pop()
   if (reused !== undefined) return reused
-  if (agents.rows === agents.active.length) {
-    const capacity = Math.max(16, 2 * agents.rows)
+  if (agents.rowCount === agents.active.length) {
+    const capacity = Math.max(16, 2 * agents.rowCount)
     growColumns(agents, ['active', 'candidate', 'gpu', 'remote', 'multiRole', 'hierarchicalRole'], capacity)
     growColumns(agents, ['totalPlain', 'usedPlain', 'freePlain'], capacity * width)
-    growColumns(agents, ['firstHolding', 'filterBlock', 'filterCount', 'filterBlockSize', 'rank', 'after'], capacity)
+    growColumns(
+      agents,
+      ['firstHolding', 'filterBlock', 'filterCount', 'filterSizeClass', 'rank', 'nextLookedUp'],
+      capacity,
+    )
   }
-  agents.rows += 1
-  return agents.rows - 1
+  agents.rowCount += 1
+  return agents.rowCount - 1
 }
 
 /** Adds (1) or subtracts (-1) an agent's scalars in the cluster's totals, and its reservations in the roles'. */
-function countTotals(state: AllocatorState, agent: number, factor: 1 | -1): void {
-  const { agents, totals, width } = state
-  const rest = agents.totalRest[agent] as Resources
-  const sums = scalarVector(state, agents.totalPlain, agent * width, rest)
-  for (let s = 0; s < totals.milli.length; s += 1) {
-    totals.milli[s] = (totals.milli[s] as number) + factor * (sums[s] ?? 0)
+function countTotals(state: AllocatorState, row: number, factor: 1 | -1): void {
+  const { agents, totals } = state
+  const rest = agents.totalRest[row] as Resources
+  const sums = scalarVector(state, agents.totalPlain, row, rest)
+  for (let col = 0; col < totals.milli.length; col += 1) {
+    totals.milli[col] = (totals.milli[col] as number) + factor * (sums[col] ?? 0)
   }
   totals.version += 1
   for (const entry of rest) {
@@ -83,45 +88,51 @@ function countTotals(state: AllocatorState, agent: number, factor: 1 | -1): void
   }
 }
 
-function setTotal(state: AllocatorState, agent: number, total: Resources): void {
+function setTotal(state: AllocatorState, row: number, total: Resources): void {
   const { agents } = state
   const { plain, rest } = splitResources(state, total)
-  agents.total[agent] = total
-  agents.totalPlain.set(plain, agent * state.width)
-  agents.totalRest[agent] = rest
-  agents.gpu[agent] = Number(total.some((entry) => entry.name === 'gpus' && entry.milli > 0))
-  countTotals(state, agent, 1)
+  agents.total[row] = total
+  agents.totalPlain.set(plain, row * state.width)
+  agents.totalRest[row] = rest
+  agents.gpu[row] = Number(total.some((entry) => entry.name === 'gpus' && entry.milli > 0))
+  countTotals(state, row, 1)
 }
 
-function setInfo(state: AllocatorState, agent: number, spec: Omit<AgentUpdate, 'resources'>): void {
+function setInfo(state: AllocatorState, row: number, spec: Omit<AgentUpdate, 'resources'>): void {
   const { agents } = state
-  if (spec.hostname !== undefined) agents.hostname[agent] = spec.hostname
-  if (spec.attributes !== undefined) agents.attributes[agent] = spec.attributes
-  if (spec.domain !== undefined) agents.domain[agent] = spec.domain
-  const domain = agents.domain[agent] ?? null
-  agents.remote[agent] = Number(domain !== null && domain.region !== state.options.region)
+  if (spec.hostname !== undefined) agents.hostname[row] = spec.hostname
+  if (spec.attributes !== undefined) agents.attributes[row] = spec.attributes
+  if (spec.domain !== undefined) agents.domain[row] = spec.domain
+  const domain = agents.domain[row] ?? null
+  agents.remote[row] = Number(domain !== null && domain.region !== state.options.region)
   if (spec.capabilities === undefined) return
-  agents.capabilities[agent] = spec.capabilities
-  agents.multiRole[agent] = Number(spec.capabilities.includes('MULTI_ROLE'))
-  agents.hierarchicalRole[agent] = Number(spec.capabilities.includes('HIERARCHICAL_ROLE'))
+  agents.capabilities[row] = spec.capabilities
+  agents.multiRole[row] = Number(spec.capabilities.includes('MULTI_ROLE'))
+  agents.hierarchicalRole[row] = Number(spec.capabilities.includes('HIERARCHICAL_ROLE'))
 }
 
-/** Adds an active agent and queues a run for it. Returns true if a run must be dispatched now. */
-export function addAgent(state: AllocatorState, spec: AgentSpec): boolean {
+/** Makes a new or reused row that of an active agent without holdings and offer filters (-1: none). */
+function resetRow(state: AllocatorState, row: number): void {
   const { agents } = state
-  assert(!agents.index.has(spec.agent), `the allocator does not know the agent ${spec.agent} yet`)
-  splitResources(state, spec.resources) // Adds a column for each new resource name.
-  const row = newRow(state)
-  agents.index.set(spec.agent, row)
-  agents.id[row] = spec.agent
   agents.active[row] = 1
   agents.candidate[row] = 0
   agents.usedPlain.fill(0, row * state.width, (row + 1) * state.width)
   agents.usedRest[row] = NO_RESOURCES
   agents.firstHolding[row] = -1
   agents.filterCount[row] = 0
-  agents.filterBlockSize[row] = -1
-  agents.ranked = false
+  agents.filterSizeClass[row] = -1
+}
+
+/** Adds an active agent and queues a run for it. Returns true if a run must be dispatched now. */
+export function addAgent(state: AllocatorState, spec: AgentSpec): boolean {
+  const { agents } = state
+  assert(!agents.index.has(spec.agent), `the agent ${spec.agent} must not be added twice`)
+  ensureColumnsFor(state, spec.resources)
+  const row = newRow(state)
+  agents.index.set(spec.agent, row)
+  agents.id[row] = spec.agent
+  resetRow(state, row)
+  agents.areRanksValid = false
   const { hostname = spec.agent, attributes = NO_ATTRIBUTES, domain = null, capabilities = AGENT_CAPABILITIES } = spec
   setInfo(state, row, { hostname, attributes, domain, capabilities })
   setTotal(state, row, spec.resources)
@@ -131,10 +142,12 @@ export function addAgent(state: AllocatorState, spec: AgentSpec): boolean {
   return queueAgent(state, row, 'addSlave')
 }
 
-function addUse(state: AllocatorState, agent: number, use: AgentUse): void {
-  const framework = ensureFrameworkRow(state, use.framework)
+function addUse(state: AllocatorState, row: number, use: AgentUse): void {
+  const framework = ensureFramework(state, use.framework)
   const client = ensureClientRow(state, framework, ensureRoleRow(state, use.role))
-  holdLaunched(state, agent, client, splitResources(state, use.resources), framework.known)
+  // After a failover, an agent may report a framework that has not subscribed yet. That use counts in no share.
+  const charging = framework.known ? CHARGED : UNCHARGED
+  holdLaunched(state, row, client, splitResources(state, use.resources), charging)
 }
 
 /** Ends the pause after a failover once enough agents have re-registered. Source: hierarchical.cpp, addSlave. */
@@ -145,21 +158,21 @@ function endRecovery(state: AllocatorState): void {
 }
 
 /** Removes an agent with all resources held on it and all filters on it. Queues nothing. */
-export function removeAgent(state: AllocatorState, agent: string): void {
+export function removeAgent(state: AllocatorState, agentId: string): void {
   const { agents } = state
-  const row = agentRow(state, agent)
-  while ((agents.firstHolding[row] as number) >= 0) releaseRow(state, row, agents.firstHolding[row] as number)
+  const row = requireAgentRow(state, agentId)
+  while ((agents.firstHolding[row] as number) >= 0) releaseHolding(state, row, agents.firstHolding[row] as number)
   dropAgentFilters(state, row)
   countTotals(state, row, -1)
-  agents.index.delete(agent)
+  agents.index.delete(agentId)
   agents.id[row] = ''
-  agents.ranked = false
+  agents.areRanksValid = false
   dropCandidate(state, row)
   agents.total[row] = NO_RESOURCES
   agents.totalRest[row] = NO_RESOURCES
   agents.totalPlain.fill(0, row * state.width, (row + 1) * state.width)
   refreshFree(state, row)
-  agents.unused.push(row)
+  agents.freeRows.push(row)
 }
 
 export type AgentUpdate = Partial<Omit<AgentSpec, 'agent' | 'used'>>
@@ -181,9 +194,9 @@ function changesInfo(state: AllocatorState, row: number, update: AgentUpdate): b
  * Replaces the given properties. The total may fall below the held resources; new attributes drop all filters on the
  * agent. If anything changed, a run is queued for the agent. Returns true if a run must be dispatched now.
  */
-export function updateAgent(state: AllocatorState, agent: string, update: AgentUpdate): boolean {
+export function updateAgent(state: AllocatorState, agentId: string, update: AgentUpdate): boolean {
   const { agents } = state
-  const row = agentRow(state, agent)
+  const row = requireAgentRow(state, agentId)
   let changed = changesInfo(state, row, update)
   if (update.attributes !== undefined && !sameJson(agents.attributes[row] ?? {}, update.attributes)) {
     changed = true
@@ -196,7 +209,7 @@ export function updateAgent(state: AllocatorState, agent: string, update: AgentU
 
 function replaceTotal(state: AllocatorState, row: number, total: Resources): boolean {
   if (equalResources(total, state.agents.total[row] as Resources)) return false
-  splitResources(state, total) // Adds a column for each new resource name.
+  ensureColumnsFor(state, total)
   countTotals(state, row, -1)
   setTotal(state, row, total)
   refreshFree(state, row)
@@ -204,8 +217,8 @@ function replaceTotal(state: AllocatorState, row: number, total: Resources): boo
 }
 
 /** Sets whether an agent is offered. Totals, shares and filters of an inactive agent stay. Queues nothing. */
-export function setAgentActive(state: AllocatorState, agent: string, active: boolean): void {
-  state.agents.active[agentRow(state, agent)] = Number(active)
+export function setAgentActive(state: AllocatorState, agentId: string, active: boolean): void {
+  state.agents.active[requireAgentRow(state, agentId)] = Number(active)
 }
 
 /**
@@ -218,19 +231,19 @@ export function updateAllocation(
   from: Resources,
   to: Resources,
 ): void {
-  const agent = agentRow(state, what.agent)
-  const client = ensureClientRow(state, frameworkRow(state, what.framework), ensureRoleRow(state, what.role))
-  convertHeldResources(state, agent, client, splitResources(state, from), splitResources(state, to))
-  replaceTotal(state, agent, addResources(subtractResources(state.agents.total[agent] as Resources, from), to))
-  refreshFree(state, agent)
+  const row = requireAgentRow(state, what.agent)
+  const client = ensureClientRow(state, requireFramework(state, what.framework), ensureRoleRow(state, what.role))
+  convertHeldResources(state, row, client, splitResources(state, from), splitResources(state, to))
+  replaceTotal(state, row, addResources(subtractResources(state.agents.total[row] as Resources, from), to))
+  refreshFree(state, row)
 }
 
 /**
  * The operator's RESERVE or UNRESERVE of free resources. Returns false and changes nothing if not all of `from` is
  * free.
  */
-export function updateAvailable(state: AllocatorState, agent: string, from: Resources, to: Resources): boolean {
-  const row = agentRow(state, agent)
+export function updateAvailable(state: AllocatorState, agentId: string, from: Resources, to: Resources): boolean {
+  const row = requireAgentRow(state, agentId)
   if (!containsResources(freeResources(state, row), from)) return false
   replaceTotal(state, row, addResources(subtractResources(state.agents.total[row] as Resources, from), to))
   return true

@@ -21,16 +21,21 @@ function isPlain(entry: Resource): boolean {
   return entry.ranges === null && entry.role === '*' && !entry.revocable && entry.source === undefined
 }
 
+/** Adds a column for each new scalar name, which may change `state.width`. */
+export function ensureColumnsFor(state: AllocatorState, resources: Resources): void {
+  for (const entry of resources) if (entry.ranges === null) ensureResourceColumn(state, entry.name)
+}
+
 /**
  * Splits resources into plain and rest. The last result is cached, because consecutive calls often pass the same
  * object. Equal agents then share one rest, which is compared by reference.
  */
 export function splitResources(state: AllocatorState, resources: Resources): Amounts {
-  const { newestSplit } = state
-  if (newestSplit !== null && newestSplit.resources === resources) return newestSplit.amounts
-  for (const entry of resources) if (entry.ranges === null) ensureResourceColumn(state, entry.name)
+  const { lastSplit } = state
+  if (lastSplit !== null && lastSplit.resources === resources) return lastSplit.amounts
+  ensureColumnsFor(state, resources)
   const amounts = split(state, resources)
-  state.newestSplit = { resources, amounts }
+  state.lastSplit = { resources, amounts }
   return amounts
 }
 
@@ -77,9 +82,9 @@ export function joinResources(
 }
 
 /** All scalars by column: the sum of plain, reserved and revocable ones. Shares are computed from it. */
-export function scalarVector(state: AllocatorState, plain: ArrayLike<number>, base: number, rest: Resources): number[] {
+export function scalarVector(state: AllocatorState, plain: ArrayLike<number>, row: number, rest: Resources): number[] {
   const sums: number[] = []
-  for (let s = 0; s < state.width; s += 1) sums.push(plain[base + s] ?? 0)
+  for (let s = 0; s < state.width; s += 1) sums.push(plain[row * state.width + s] ?? 0)
   for (const entry of rest) {
     if (entry.ranges !== null) continue
     const column = ensureResourceColumn(state, entry.name)

@@ -13,7 +13,14 @@ import { addFramework, recoverResources } from './frameworks.ts'
 import type { AllocationPlan } from './plan.ts'
 import { queueBatch } from './queue.ts'
 import { runAllocation } from './run.ts'
-import { type AllocatorState, agentRow, ensureClientRow, frameworkRow, makeAllocator, ensureRoleRow } from './state.ts'
+import {
+  type AllocatorState,
+  requireAgentRow,
+  ensureClientRow,
+  requireFramework,
+  makeAllocator,
+  ensureRoleRow,
+} from './state.ts'
 
 const AGENTS = [1000, 5000, 10_000, 50_000]
 const FRAMEWORKS = [50, 200]
@@ -48,9 +55,9 @@ export function giveBackAll(state: AllocatorState, plan: AllocationPlan): void {
  */
 export function declineEverything({ state, agents, frameworks }: BenchCluster): void {
   const role = ensureRoleRow(state, '*')
-  const rows = agents.map((agent) => agentRow(state, agent))
+  const rows = agents.map((agent) => requireAgentRow(state, agent))
   for (const framework of frameworks) {
-    const client = ensureClientRow(state, frameworkRow(state, framework), role)
+    const client = ensureClientRow(state, requireFramework(state, framework), role)
     for (const agent of rows) setFilter(state, agent, client, TOTAL, LONGEST_REFUSE_MS)
   }
 }

@@ -3,7 +3,7 @@ import type { OfferConstraint } from '#model/offerConstraints.ts'
 import { resourcesOf } from '#model/resources.ts'
 import { addAgent } from './agents.ts'
 import { isAgentExcluded } from './constraints.ts'
-import { agentRow, makeAllocator } from './state.ts'
+import { requireAgentRow, makeAllocator } from './state.ts'
 
 const state = makeAllocator()
 addAgent(state, {
@@ -16,7 +16,7 @@ addAgent(state, {
 addAgent(state, { agent: 'bare', resources: resourcesOf('cpus:1') })
 
 function admits(attribute: string, test: Omit<OfferConstraint, 'attribute'>, agent = 'a1'): boolean {
-  return !isAgentExcluded(state, agentRow(state, agent), [[{ attribute, ...test }]])
+  return !isAgentExcluded(state, requireAgentRow(state, agent), [[{ attribute, ...test }]])
 }
 
 const rack = 'rack'
@@ -52,7 +52,7 @@ describe('offer constraints', () => {
   it('require all constraints of one of the groups', () => {
     const yes = { attribute: rack, predicate: 'exists' } as const
     const no = { attribute: rack, predicate: 'notExists' } as const
-    const row = agentRow(state, 'a1')
+    const row = requireAgentRow(state, 'a1')
     expect(isAgentExcluded(state, row, [[yes, no], [yes]])).toBe(false)
     expect(isAgentExcluded(state, row, [[yes, no], [no]])).toBe(true)
     expect(isAgentExcluded(state, row, undefined)).toBe(false)

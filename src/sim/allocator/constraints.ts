@@ -46,7 +46,10 @@ function matches(regex: string, text: string): boolean {
   return pattern.ok && matchesWhole(pattern.value, text)
 }
 
-/** Whether every group has an unsatisfied constraint. Without groups no agent is excluded. */
+/**
+ * Whether every group has an unsatisfied constraint. `groups` is undefined for a role without constraints. Simplified:
+ * Mesos refuses a framework whose list of groups is empty; here such a list excludes every agent.
+ */
 export function isAgentExcluded(state: AllocatorState, agent: number, groups?: OfferConstraints[string]): boolean {
   if (groups === undefined) return false
   return !groups.some((group) => group.every((one) => satisfies(one, valueOf(state, agent, one.attribute))))

@@ -3,7 +3,14 @@ import { resourcesOf } from '#model/resources.ts'
 import { addAgent, removeAgent, updateAgent } from './agents.ts'
 import { dropClientFilters, expireFilter, filterLifeMs, setFilter } from './filters.ts'
 import { addFramework } from './frameworks.ts'
-import { type AllocatorState, agentRow, ensureClientRow, frameworkRow, makeAllocator, ensureRoleRow } from './state.ts'
+import {
+  type AllocatorState,
+  requireAgentRow,
+  ensureClientRow,
+  requireFramework,
+  makeAllocator,
+  ensureRoleRow,
+} from './state.ts'
 import { filtersInForce, filtersOn } from './views.fixture.ts'
 import { filterCount } from './views.ts'
 
@@ -15,8 +22,8 @@ function aCluster(): AllocatorState {
 }
 
 function filter(state: AllocatorState, framework: string, agent: string, refused: string): number {
-  const client = ensureClientRow(state, frameworkRow(state, framework), ensureRoleRow(state, 'r'))
-  return setFilter(state, agentRow(state, agent), client, resourcesOf(refused), 5000)
+  const client = ensureClientRow(state, requireFramework(state, framework), ensureRoleRow(state, 'r'))
+  return setFilter(state, requireAgentRow(state, agent), client, resourcesOf(refused), 5000)
 }
 
 describe('the duration of a filter', () => {
@@ -44,7 +51,7 @@ describe('filters', () => {
   it('expire once: the id of a dropped filter never names a later one', () => {
     const state = aCluster()
     const first = filter(state, 'f1', 'a1', 'cpus:1')
-    dropClientFilters(state, ensureClientRow(state, frameworkRow(state, 'f1'), ensureRoleRow(state, 'r')))
+    dropClientFilters(state, ensureClientRow(state, requireFramework(state, 'f1'), ensureRoleRow(state, 'r')))
     const second = filter(state, 'f1', 'a2', 'cpus:1')
     expect(second).not.toBe(first)
     expect(expireFilter(state, first)).toBe(false)
@@ -86,10 +93,10 @@ describe('filters', () => {
 
   it('keep the refused resources after an equal filter expired', () => {
     const state = aCluster()
-    const client = ensureClientRow(state, frameworkRow(state, 'f1'), ensureRoleRow(state, 'r'))
+    const client = ensureClientRow(state, requireFramework(state, 'f1'), ensureRoleRow(state, 'r'))
     const refused = resourcesOf('cpus:3')
-    expireFilter(state, setFilter(state, agentRow(state, 'a1'), client, refused, 5000))
-    setFilter(state, agentRow(state, 'a1'), client, refused, 5000)
+    expireFilter(state, setFilter(state, requireAgentRow(state, 'a1'), client, refused, 5000))
+    setFilter(state, requireAgentRow(state, 'a1'), client, refused, 5000)
     filter(state, 'f2', 'a2', 'cpus:1')
     expect(filtersOn(state, 'a1')).toMatchObject([{ resources: refused }])
     expect(filtersOn(state, 'a2')).toMatchObject([{ resources: resourcesOf('cpus:1') }])

@@ -4,12 +4,14 @@
  * - a row, in a doubly linked list per client, so that a REVIVE finds all filters of the client;
  * - an entry, in a contiguous block per agent, because an allocation run reads all filters of an agent together;
  * - a shape, the declined resources, which equal filters share.
+ * Rows and entries are fixed-size records of integers; `FILTER` and `ENTRY` name their fields. A slot is an entry's
+ * index within its block.
  * Source: hierarchical.cpp, recoverResources, expire, _expire, removeFilters.
  */
 import { assert, must } from '#base/assert.ts'
 import { enlargedCopy } from '#base/collections.ts'
-import { type Resources, formatResources } from '#model/resources.ts'
-import { containsRest, splitResources } from './amounts.ts'
+import type { Resources } from '#model/resources.ts'
+import { releaseShape, takeShape } from './shapes.ts'
 import type { AllocatorState } from './state.ts'
 import { ENTRY, ENTRY_STRIDE, FILTER, FILTER_STRIDE, type FilterTable } from './tables.ts'
 
@@ -31,102 +33,54 @@ export function filterLifeMs(state: AllocatorState, refuseMs: number): number {
   return Math.max(state.options.allocationIntervalMs, asked)
 }
 
-function newShapeRow(state: AllocatorState): number {
-  const { shapes } = state
-  const reused = shapes.unused.pop()
-  if (reused !== undefined) return reused
-  const needed = (shapes.rows + 1) * state.width
-  if (shapes.plain.length < needed) shapes.plain = enlargedCopy(shapes.plain, Math.max(16 * state.width, 2 * needed))
-  shapes.rows += 1
-  return shapes.rows - 1
-}
-
-/** Returns the shared row ("shape") of these refused resources, and increments its reference count. */
-function takeShape(state: AllocatorState, resources: Resources): number {
-  const { shapes } = state
-  if (shapes.newest === resources) return retainShape(state, shapes.newestShape)
-  const text = formatResources(resources)
-  const known = shapes.index.get(text)
-  const shape = known === undefined ? addShape(state, resources, text) : retainShape(state, known)
-  shapes.newest = resources
-  shapes.newestShape = shape
-  return shape
-}
-
-function retainShape(state: AllocatorState, shape: number): number {
-  state.shapes.uses[shape] = (state.shapes.uses[shape] as number) + 1
-  return shape
-}
-
-function addShape(state: AllocatorState, resources: Resources, text: string): number {
-  const { plain, rest } = splitResources(state, resources)
-  const shape = newShapeRow(state)
-  const { shapes } = state
-  shapes.plain.set(plain, shape * state.width)
-  shapes.rest[shape] = rest
-  shapes.text[shape] = text
-  shapes.uses[shape] = 1
-  shapes.index.set(text, shape)
-  return shape
-}
-
-function releaseShape(state: AllocatorState, shape: number): void {
-  const { shapes } = state
-  shapes.uses[shape] = (shapes.uses[shape] as number) - 1
-  if (shapes.uses[shape] !== 0) return
-  shapes.index.delete(shapes.text[shape] as string)
-  shapes.rest[shape] = []
-  shapes.unused.push(shape)
-  if (shapes.newestShape === shape) shapes.newest = null
-}
-
+/** Takes a row from the free list, which is linked through `nextOfClient`, or else appends one. */
 function newFilterRow(filters: FilterTable): number {
-  const reused = filters.unused
+  const reused = filters.firstFreeRow
   if (reused >= 0) {
-    filters.unused = filters.row[reused * FILTER_STRIDE + FILTER.nextOfClient] as number
+    filters.firstFreeRow = filters.rowData[reused * FILTER_STRIDE + FILTER.nextOfClient] as number
     return reused
   }
-  if (filters.rows === filters.untilMs.length) {
-    const capacity = Math.max(64, 2 * filters.rows)
+  if (filters.rowCount === filters.untilMs.length) {
+    const capacity = Math.max(64, 2 * filters.rowCount)
     assert(capacity <= MAX_ROWS, 'there are fewer than 67 million filters')
-    filters.row = enlargedCopy(filters.row, capacity * FILTER_STRIDE)
+    filters.rowData = enlargedCopy(filters.rowData, capacity * FILTER_STRIDE)
     filters.untilMs = enlargedCopy(filters.untilMs, capacity)
   }
-  filters.rows += 1
-  return filters.rows - 1
+  filters.rowCount += 1
+  return filters.rowCount - 1
 }
 
 /** Returns the start of a block of 4 × 2^sizeClass entries: an unused one, or a new one at the end. */
 function newBlock(filters: FilterTable, sizeClass: number): number {
-  const reused = filters.unusedBlocks[sizeClass]?.pop()
+  const reused = filters.freeBlocks[sizeClass]?.pop()
   if (reused !== undefined) return reused
-  const start = filters.entries
-  filters.entries += 4 << sizeClass
-  const needed = filters.entries * ENTRY_STRIDE
-  if (needed > filters.entry.length) filters.entry = enlargedCopy(filters.entry, Math.max(256, 2 * needed))
+  const start = filters.entryCount
+  filters.entryCount += 4 << sizeClass
+  const needed = filters.entryCount * ENTRY_STRIDE
+  if (needed > filters.entryData.length) filters.entryData = enlargedCopy(filters.entryData, Math.max(256, 2 * needed))
   return start
 }
 
 function freeBlock(filters: FilterTable, start: number, sizeClass: number): void {
-  while (filters.unusedBlocks.length <= sizeClass) filters.unusedBlocks.push([])
-  must(filters.unusedBlocks[sizeClass], 'each size has its list').push(start)
+  while (filters.freeBlocks.length <= sizeClass) filters.freeBlocks.push([])
+  must(filters.freeBlocks[sizeClass], 'each size has its list').push(start)
 }
 
 /** Returns the slot for a new entry of an agent; a full block is moved to a larger one. Size class -1: no block yet. */
 function newSlot(state: AllocatorState, agent: number): number {
   const { agents, filters } = state
   const slot = agents.filterCount[agent] as number
-  const sizeClass = agents.filterBlockSize[agent] as number
+  const sizeClass = agents.filterSizeClass[agent] as number
   agents.filterCount[agent] = slot + 1
   if (sizeClass >= 0 && slot < 4 << sizeClass) return slot
   const start = newBlock(filters, sizeClass + 1)
   if (sizeClass >= 0) {
     const old = agents.filterBlock[agent] as number
-    filters.entry.copyWithin(start * ENTRY_STRIDE, old * ENTRY_STRIDE, (old + slot) * ENTRY_STRIDE)
+    filters.entryData.copyWithin(start * ENTRY_STRIDE, old * ENTRY_STRIDE, (old + slot) * ENTRY_STRIDE)
     freeBlock(filters, old, sizeClass)
   }
   agents.filterBlock[agent] = start
-  agents.filterBlockSize[agent] = sizeClass + 1
+  agents.filterSizeClass[agent] = sizeClass + 1
   return slot
 }
 
@@ -138,11 +92,11 @@ function entryAt(state: AllocatorState, agent: number, slot: number): number {
 function linkToClient(state: AllocatorState, row: number, client: number): void {
   const { clients, filters } = state
   const next = clients.firstFilter[client] as number
-  filters.row[row * FILTER_STRIDE + FILTER.nextOfClient] = next
-  filters.row[row * FILTER_STRIDE + FILTER.prevOfClient] = -1
-  if (next >= 0) filters.row[next * FILTER_STRIDE + FILTER.prevOfClient] = row
+  filters.rowData[row * FILTER_STRIDE + FILTER.nextOfClient] = next
+  filters.rowData[row * FILTER_STRIDE + FILTER.prevOfClient] = -1
+  if (next >= 0) filters.rowData[next * FILTER_STRIDE + FILTER.prevOfClient] = row
   clients.firstFilter[client] = row
-  clients.filters[client] = (clients.filters[client] as number) + 1
+  clients.filterCount[client] = (clients.filterCount[client] as number) + 1
 }
 
 /** Sets a filter and returns its id. */
@@ -158,15 +112,15 @@ export function setFilter(
   const row = newFilterRow(filters)
   const slot = newSlot(state, agent)
   const entry = entryAt(state, agent, slot)
-  filters.entry[entry + ENTRY.client] = client
-  filters.entry[entry + ENTRY.shape] = shape
-  filters.entry[entry + ENTRY.row] = row
-  filters.row[row * FILTER_STRIDE + FILTER.agent] = agent
-  filters.row[row * FILTER_STRIDE + FILTER.slot] = slot
+  filters.entryData[entry + ENTRY.client] = client
+  filters.entryData[entry + ENTRY.shape] = shape
+  filters.entryData[entry + ENTRY.row] = row
+  filters.rowData[row * FILTER_STRIDE + FILTER.agent] = agent
+  filters.rowData[row * FILTER_STRIDE + FILTER.slot] = slot
   filters.untilMs[row] = untilMs
   filters.count += 1
   linkToClient(state, row, client)
-  return (filters.row[row * FILTER_STRIDE + FILTER.life] as number) * MAX_ROWS + row
+  return (filters.rowData[row * FILTER_STRIDE + FILTER.life] as number) * MAX_ROWS + row
 }
 
 /** Removes an entry of an agent. The last entry takes its slot: the order of entries does not matter. */
@@ -174,38 +128,38 @@ function dropEntry(state: AllocatorState, agent: number, slot: number): void {
   const { agents, filters } = state
   const last = (agents.filterCount[agent] as number) - 1
   const from = entryAt(state, agent, last)
-  const moved = filters.entry[from + ENTRY.row] as number
-  filters.entry.copyWithin(entryAt(state, agent, slot), from, from + ENTRY_STRIDE)
-  filters.row[moved * FILTER_STRIDE + FILTER.slot] = slot
+  const moved = filters.entryData[from + ENTRY.row] as number
+  filters.entryData.copyWithin(entryAt(state, agent, slot), from, from + ENTRY_STRIDE)
+  filters.rowData[moved * FILTER_STRIDE + FILTER.slot] = slot
   agents.filterCount[agent] = last
   if (last > 0) return
-  freeBlock(filters, agents.filterBlock[agent] as number, agents.filterBlockSize[agent] as number)
-  agents.filterBlockSize[agent] = -1
+  freeBlock(filters, agents.filterBlock[agent] as number, agents.filterSizeClass[agent] as number)
+  agents.filterSizeClass[agent] = -1
 }
 
 function unlinkFromClient(state: AllocatorState, row: number, client: number): void {
   const { clients, filters } = state
-  const next = filters.row[row * FILTER_STRIDE + FILTER.nextOfClient] as number
-  const prev = filters.row[row * FILTER_STRIDE + FILTER.prevOfClient] as number
-  if (next >= 0) filters.row[next * FILTER_STRIDE + FILTER.prevOfClient] = prev
-  if (prev >= 0) filters.row[prev * FILTER_STRIDE + FILTER.nextOfClient] = next
+  const next = filters.rowData[row * FILTER_STRIDE + FILTER.nextOfClient] as number
+  const prev = filters.rowData[row * FILTER_STRIDE + FILTER.prevOfClient] as number
+  if (next >= 0) filters.rowData[next * FILTER_STRIDE + FILTER.prevOfClient] = prev
+  if (prev >= 0) filters.rowData[prev * FILTER_STRIDE + FILTER.nextOfClient] = next
   else clients.firstFilter[client] = next
-  clients.filters[client] = (clients.filters[client] as number) - 1
+  clients.filterCount[client] = (clients.filterCount[client] as number) - 1
 }
 
 function dropRow(state: AllocatorState, row: number): void {
   const { filters } = state
   const base = row * FILTER_STRIDE
-  const agent = filters.row[base + FILTER.agent] as number
-  const slot = filters.row[base + FILTER.slot] as number
+  const agent = filters.rowData[base + FILTER.agent] as number
+  const slot = filters.rowData[base + FILTER.slot] as number
   const entry = entryAt(state, agent, slot)
-  unlinkFromClient(state, row, filters.entry[entry + ENTRY.client] as number)
-  releaseShape(state, filters.entry[entry + ENTRY.shape] as number)
+  unlinkFromClient(state, row, filters.entryData[entry + ENTRY.client] as number)
+  releaseShape(state, filters.entryData[entry + ENTRY.shape] as number)
   dropEntry(state, agent, slot)
-  filters.row[base + FILTER.life] = (filters.row[base + FILTER.life] as number) + 1
-  filters.row[base + FILTER.nextOfClient] = filters.unused
-  filters.row[base + FILTER.agent] = -1
-  filters.unused = row
+  filters.rowData[base + FILTER.life] = (filters.rowData[base + FILTER.life] as number) + 1
+  filters.rowData[base + FILTER.nextOfClient] = filters.firstFreeRow
+  filters.rowData[base + FILTER.agent] = -1
+  filters.firstFreeRow = row
   filters.count -= 1
 }
 
@@ -214,8 +168,8 @@ export function expireFilter(state: AllocatorState, id: number): boolean {
   const row = id % MAX_ROWS
   const life = Math.floor(id / MAX_ROWS)
   const base = row * FILTER_STRIDE
-  const isThere = row < state.filters.rows && state.filters.row[base + FILTER.agent] !== -1
-  if (!isThere || state.filters.row[base + FILTER.life] !== life) return false
+  const isThere = row < state.filters.rowCount && state.filters.rowData[base + FILTER.agent] !== -1
+  if (!isThere || state.filters.rowData[base + FILTER.life] !== life) return false
   dropRow(state, row)
   return true
 }
@@ -229,22 +183,6 @@ export function dropClientFilters(state: AllocatorState, client: number): void {
 /** Drops all filters on an agent. */
 export function dropAgentFilters(state: AllocatorState, agent: number): void {
   for (let slot = (state.agents.filterCount[agent] as number) - 1; slot >= 0; slot -= 1) {
-    dropRow(state, state.filters.entry[entryAt(state, agent, slot) + ENTRY.row] as number)
+    dropRow(state, state.filters.entryData[entryAt(state, agent, slot) + ENTRY.row] as number)
   }
-}
-
-/**
- * Whether a filter of this shape hides an offer: every scalar of the offer is at most as large, every set is a subset.
- * Source: RefusedOfferFilter.
- */
-export function shapeContains(
-  state: AllocatorState,
-  shape: number,
-  plain: ArrayLike<number>,
-  rest: Resources,
-): boolean {
-  const { shapes, width } = state
-  const base = shape * width
-  for (let s = 0; s < width; s += 1) if ((shapes.plain[base + s] as number) < (plain[s] as number)) return false
-  return containsRest(shapes.rest[shape] as Resources, rest)
 }

@@ -1,6 +1,7 @@
 /**
  * The master's calls to the allocator about frameworks. A client is a framework in one role; a "run" is an allocation
- * cycle. Source: hierarchical.cpp, addFramework, removeFramework, activateFramework, deactivateFramework,
+ * cycle. A holding is what one client has been offered or uses on one agent; if it is charged, it counts in shares.
+ * Source: hierarchical.cpp, addFramework, removeFramework, activateFramework, deactivateFramework,
  * updateFramework, suppressOffers, reviveOffers, recoverResources.
  */
 import { assert } from '#base/assert.ts'
@@ -9,13 +10,15 @@ import type { Resources } from '#model/resources.ts'
 import { splitResources } from './amounts.ts'
 import { dropClientFilters, filterLifeMs, setFilter } from './filters.ts'
 import {
-  holdingRow,
-  moveLaunched,
+  CHARGED,
+  UNCHARGED,
+  findHolding,
+  changeLaunched,
   refreshActivity,
   refreshFree,
-  release,
-  releaseRow,
-  takeFromRow,
+  releaseFromClient,
+  releaseHolding,
+  subtractFromHolding,
   trackClient,
   tryUntrack,
   holdLaunched,
@@ -24,15 +27,15 @@ import type { Quantities } from './quantities.ts'
 import { queueAll } from './queue.ts'
 import {
   type AllocatorState,
-  agentRow,
+  requireAgentRow,
   clientNamed,
   ensureClientRow,
-  ensureFrameworkRow,
-  frameworkRow,
+  ensureFramework,
+  requireFramework,
   ensureRoleRow,
-  rowOfAgent,
+  findAgentRow,
 } from './state.ts'
-import { ABILITY, HAS_OWN_OFFER_RULES, type FrameworkRow } from './tables.ts'
+import { ABILITY, HAS_OWN_OFFER_RULES, type FrameworkState } from './tables.ts'
 
 /** Framework properties of a SUBSCRIBE or UPDATE_FRAMEWORK; absent ones are empty. */
 export interface FrameworkInfo {
@@ -62,33 +65,33 @@ function abilitiesOf(capabilities: readonly string[]): number {
   return Object.entries(ABILITY).reduce((bits, [name, bit]) => (capabilities.includes(name) ? bits | bit : bits), 0)
 }
 
-function setInfo(state: AllocatorState, framework: FrameworkRow, info: FrameworkInfo): void {
+function setInfo(state: AllocatorState, framework: FrameworkState, info: FrameworkInfo): void {
   framework.abilities = abilitiesOf(info.capabilities ?? [])
   framework.minAllocatable = byRole(state, info.minAllocatable)
   framework.constraints = byRole(state, info.offerConstraints)
   for (const [role, client] of framework.clients) setClient(state, framework, role, client)
 }
 
-function setClient(state: AllocatorState, framework: FrameworkRow, role: number, client: number): void {
+function setClient(state: AllocatorState, framework: FrameworkState, role: number, client: number): void {
   const hasOwnRules = framework.minAllocatable.has(role) || framework.constraints.has(role)
   state.clients.abilities[client] = framework.abilities | (hasOwnRules ? HAS_OWN_OFFER_RULES : 0)
 }
 
-function subscribe(state: AllocatorState, framework: FrameworkRow, role: number): void {
+function subscribe(state: AllocatorState, framework: FrameworkState, role: number): void {
   const client = ensureClientRow(state, framework, role)
   framework.roles.add(role)
   setClient(state, framework, role, client)
   trackClient(state, client)
 }
 
-function refreshAll(state: AllocatorState, framework: FrameworkRow): void {
+function refreshAll(state: AllocatorState, framework: FrameworkState): void {
   for (const client of framework.clients.values()) refreshActivity(state, client)
 }
 
 /** Adds a framework. An active one queues a run for all agents. Returns true if a run must be dispatched now. */
 export function addFramework(state: AllocatorState, spec: FrameworkSpec): boolean {
-  const framework = ensureFrameworkRow(state, spec.framework)
-  assert(!framework.known, `the allocator does not know the framework ${spec.framework} yet`)
+  const framework = ensureFramework(state, spec.framework)
+  assert(!framework.known, `the framework ${spec.framework} must not be added twice`)
   framework.known = true
   framework.active = spec.active ?? true
   framework.suppressed = new Set((spec.suppressedRoles ?? []).map((role) => ensureRoleRow(state, role)))
@@ -101,32 +104,33 @@ export function addFramework(state: AllocatorState, spec: FrameworkSpec): boolea
 
 type Use = NonNullable<FrameworkSpec['used']>[number]
 
-/** Counts resources that the agent reported as used in the framework's shares. */
-function chargeUse(state: AllocatorState, framework: FrameworkRow, use: Use): void {
+/** Moves resources that an agent reported before the framework subscribed to the framework's charged holding. */
+function chargeUse(state: AllocatorState, framework: FrameworkState, use: Use): void {
   const agent = state.agents.index.get(use.agent)
   if (agent === undefined) return
   const client = ensureClientRow(state, framework, ensureRoleRow(state, use.role))
-  const row = holdingRow(state, agent, client, false)
+  const row = findHolding(state, agent, client, UNCHARGED)
   assert(row >= 0, 'what a framework is said to use is in use on its agent')
   const amounts = splitResources(state, use.resources)
-  takeFromRow(state, agent, row, amounts)
-  holdLaunched(state, agent, client, amounts, true)
+  subtractFromHolding(state, agent, row, amounts)
+  holdLaunched(state, agent, client, amounts, CHARGED)
 }
 
 /** Removes a framework and frees all its resources. Queues nothing. */
 export function removeFramework(state: AllocatorState, id: string): void {
   const { agents, holdings, clients } = state
-  const framework = frameworkRow(state, id)
-  for (let agent = 0; agent < agents.rows; agent += 1) {
+  const framework = requireFramework(state, id)
+  for (let agent = 0; agent < agents.rowCount; agent += 1) {
     let holding = agents.firstHolding[agent] as number
     while (holding >= 0) {
       const next = holdings.next[holding] as number
-      if (clients.framework[holdings.client[holding] as number] === framework.row) releaseRow(state, agent, holding)
+      if (clients.framework[holdings.client[holding] as number] === framework.row) releaseHolding(state, agent, holding)
       holding = next
     }
   }
   framework.known = false
-  state.newestClient = null
+  // The cache of `clientNamed` may hold a client of this framework.
+  state.lastClient = null
   framework.active = false
   framework.roles = new Set()
   framework.suppressed = new Set()
@@ -138,7 +142,7 @@ export function removeFramework(state: AllocatorState, id: string): void {
 
 /** Resumes offers to a reconnected framework in its unsuppressed roles. Queues a run for all agents. */
 export function activateFramework(state: AllocatorState, id: string): boolean {
-  const framework = frameworkRow(state, id)
+  const framework = requireFramework(state, id)
   framework.active = true
   refreshAll(state, framework)
   return queueAll(state, 'activateFramework')
@@ -146,7 +150,7 @@ export function activateFramework(state: AllocatorState, id: string): boolean {
 
 /** Stops offers to a framework and drops its filters; its resources stay held. Queues nothing. */
 export function deactivateFramework(state: AllocatorState, id: string): void {
-  const framework = frameworkRow(state, id)
+  const framework = requireFramework(state, id)
   framework.active = false
   for (const client of framework.clients.values()) dropClientFilters(state, client)
   refreshAll(state, framework)
@@ -157,7 +161,7 @@ export function deactivateFramework(state: AllocatorState, id: string): void {
  * that role until they are released; a role that is no longer suppressed loses its filters. Queues nothing.
  */
 export function updateFramework(state: AllocatorState, id: string, info: FrameworkInfo): void {
-  const framework = frameworkRow(state, id)
+  const framework = requireFramework(state, id)
   const suppressed = new Set((info.suppressedRoles ?? []).map((role) => ensureRoleRow(state, role)))
   const removedRoles = new Set(framework.roles)
   for (const name of info.roles) {
@@ -178,14 +182,14 @@ export function updateFramework(state: AllocatorState, id: string, info: Framewo
 }
 
 /** The given roles that the framework is subscribed to; all its roles if none are given. */
-function rolesOf(state: AllocatorState, framework: FrameworkRow, roles: readonly string[]): readonly number[] {
+function rolesOf(state: AllocatorState, framework: FrameworkState, roles: readonly string[]): readonly number[] {
   if (roles.length === 0) return [...framework.roles]
   return roles.map((role) => ensureRoleRow(state, role)).filter((role) => framework.roles.has(role))
 }
 
 /** Stops offers for these roles, or for all roles of the framework if none are given. Filters stay. Queues nothing. */
 export function suppressOffers(state: AllocatorState, id: string, roles: readonly string[] = []): void {
-  const framework = frameworkRow(state, id)
+  const framework = requireFramework(state, id)
   for (const role of rolesOf(state, framework, roles)) {
     framework.suppressed.add(role)
     refreshActivity(state, ensureClientRow(state, framework, role))
@@ -197,7 +201,7 @@ export function suppressOffers(state: AllocatorState, id: string, roles: readonl
  * run for all agents.
  */
 export function reviveOffers(state: AllocatorState, id: string, roles: readonly string[] = []): boolean {
-  const framework = frameworkRow(state, id)
+  const framework = requireFramework(state, id)
   for (const role of rolesOf(state, framework, roles)) {
     const client = ensureClientRow(state, framework, role)
     framework.suppressed.delete(role)
@@ -232,18 +236,18 @@ export interface ArmedFilter {
 }
 
 /**
- * Releases resources. If a filter was set, the caller starts its timer: at `untilMs`, one hop later, it calls
- * `expireFilter`; timers of the same instant fire in the order in which they were armed. Does nothing if the framework
- * or the agent was removed. Throws if the resources are not held. Queues nothing.
+ * Releases resources. If a filter is returned, the caller must call `expireFilter` at its `untilMs`, after the events
+ * that are already queued for that instant. Does nothing if the framework or the agent was removed. Throws if the
+ * resources are not held. Queues nothing.
  */
 export function recoverResources(state: AllocatorState, nowMs: number, what: Recovery): { filter: ArmedFilter | null } {
-  const agent = rowOfAgent(state, what.agent)
+  const agent = findAgentRow(state, what.agent)
   if (agent === undefined || what.resources.length === 0) return { filter: null }
   const client = clientNamed(state, what.framework, what.role)
   if (client < 0) return { filter: null }
   const amounts = splitResources(state, what.resources)
-  if (what.wasAllocated) moveLaunched(state, holdingRow(state, agent, client, true), amounts, -1)
-  release(state, agent, client, amounts)
+  if (what.wasAllocated) changeLaunched(state, findHolding(state, agent, client, CHARGED), amounts, /* factor */ -1)
+  releaseFromClient(state, agent, client, amounts)
   const lifeMs = what.refuseMs === undefined ? 0 : filterLifeMs(state, what.refuseMs)
   if (lifeMs === 0) return { filter: null }
   const untilMs = nowMs + lifeMs
@@ -256,10 +260,10 @@ export function recoverResources(state: AllocatorState, nowMs: number, what: Rec
  * transitionOfferedToAllocated.
  */
 export function transitionOfferedToAllocated(state: AllocatorState, what: Use & { readonly framework: string }): void {
-  const agent = agentRow(state, what.agent)
-  const client = ensureClientRow(state, frameworkRow(state, what.framework), ensureRoleRow(state, what.role))
-  const row = holdingRow(state, agent, client, true)
+  const agent = requireAgentRow(state, what.agent)
+  const client = ensureClientRow(state, requireFramework(state, what.framework), ensureRoleRow(state, what.role))
+  const row = findHolding(state, agent, client, CHARGED)
   assert(row >= 0, 'what runs a task was on offer')
-  moveLaunched(state, row, splitResources(state, what.resources), 1)
+  changeLaunched(state, row, splitResources(state, what.resources), /* factor */ 1)
   refreshFree(state, agent)
 }

@@ -1,9 +1,10 @@
 /**
- * Resources held by frameworks on agents. Resources are held from the moment at which they are offered until they are
- * released, and count in the shares of role and framework. A client is a framework in one role. Each agent has a linked
- * list of rows that say what its clients hold. `plain`: unreserved, non-revocable scalars, `width` numbers per row;
- * `rest`: all other resources. Source: hierarchical.cpp, trackAllocatedResources, untrackAllocatedResources,
- * trackFrameworkUnderRole, tryUntrackFrameworkUnderRole.
+ * Resources held by frameworks on agents, from the moment at which they are offered until they are released. A client
+ * is a framework in one role. A holding is a row that says what one client holds on one agent; each agent has a linked
+ * list of them. Its "launched" part runs tasks. Resources are split into `plain` (unreserved, non-revocable scalars:
+ * `width` numbers per row, one column per resource name) and `rest` (a list of all others, such as ports).
+ * Source: hierarchical.cpp, trackAllocatedResources, untrackAllocatedResources, trackFrameworkUnderRole,
+ * tryUntrackFrameworkUnderRole.
  */
 import { assert, must } from '#base/assert.ts'
 import { growColumns } from '#base/collections.ts'
@@ -12,13 +13,21 @@ import { containsRest, isEmptyRow, countedScalars } from './amounts.ts'
 import { allocated, reallocated, unallocated } from './sorter.ts'
 import { activate, addClient, deactivate, removeClient, Sorter } from './sorterTree.ts'
 import { type AllocatorState, roleAt } from './state.ts'
-import type { Amounts, FrameworkRow, HoldingTable, RoleRow } from './tables.ts'
+import type { Amounts, FrameworkState, HoldingTable, RoleState } from './tables.ts'
 
-export function clientFramework(state: AllocatorState, client: number): FrameworkRow {
+/**
+ * A charged holding counts in the shares and the quota of its role and framework. A holding is uncharged if an agent
+ * reported it before the framework subscribed, as after a failover.
+ */
+export const CHARGED = 1
+export const UNCHARGED = 0
+type Charging = typeof CHARGED | typeof UNCHARGED
+
+export function clientFramework(state: AllocatorState, client: number): FrameworkState {
   return must(state.frameworks[state.clients.framework[client] as number], 'a client has a framework')
 }
 
-export function clientRole(state: AllocatorState, client: number): RoleRow {
+export function clientRole(state: AllocatorState, client: number): RoleState {
   return must(state.roles[state.clients.role[client] as number], 'a client has a role')
 }
 
@@ -27,7 +36,7 @@ export function trackClient(state: AllocatorState, client: number): void {
   if (state.clients.tracked[client]) return
   const role = clientRole(state, client)
   if (role.sorter === null) {
-    role.sorter = new Sorter(state.totals, true)
+    role.sorter = new Sorter(state.totals, /* flat */ true)
     addClient(state.roleSorter, role.name, state.clients.role[client] as number)
     activate(state.roleSorter, role.name)
   }
@@ -37,7 +46,7 @@ export function trackClient(state: AllocatorState, client: number): void {
 
 /** Removes a client without resources from the sorters. The last client of a role removes the role too. */
 export function tryUntrack(state: AllocatorState, client: number): void {
-  if (!state.clients.tracked[client] || (state.clients.holdings[client] as number) > 0) return
+  if (!state.clients.tracked[client] || (state.clients.holdingCount[client] as number) > 0) return
   const role = clientRole(state, client)
   const sorter = must(role.sorter, 'a tracked client has a sorter')
   removeClient(sorter, clientFramework(state, client).id)
@@ -61,7 +70,7 @@ export function refreshActivity(state: AllocatorState, client: number): void {
   else deactivate(sorter, framework.id)
 }
 
-function addRow(matrix: Float64Array, base: number, plain: ArrayLike<number>, factor: 1 | -1): void {
+function addVectorAt(matrix: Float64Array, base: number, plain: ArrayLike<number>, factor: 1 | -1): void {
   for (let col = 0; col < plain.length; col += 1) {
     matrix[base + col] = (matrix[base + col] as number) + factor * (plain[col] as number)
   }
@@ -86,43 +95,43 @@ function changeRest(rest: Resources, by: Resources, factor: 1 | -1): Resources {
 
 function newRow(state: AllocatorState): number {
   const { holdings, width } = state
-  if (holdings.unused >= 0) {
-    const reused = holdings.unused
-    holdings.unused = holdings.next[reused] as number
+  if (holdings.firstFreeRow >= 0) {
+    const reused = holdings.firstFreeRow
+    holdings.firstFreeRow = holdings.next[reused] as number
     return reused
   }
-  if (holdings.rows === holdings.next.length) {
-    const capacity = Math.max(64, 2 * holdings.rows)
+  if (holdings.rowCount === holdings.next.length) {
+    const capacity = Math.max(64, 2 * holdings.rowCount)
     growColumns(holdings, ['next', 'client', 'charged'], capacity)
     growColumns(holdings, ['plain', 'launchedPlain'], capacity * width)
   }
-  holdings.rows += 1
-  return holdings.rows - 1
+  holdings.rowCount += 1
+  return holdings.rowCount - 1
 }
 
-/** Row of the resources that a client holds on an agent, or -1. `charged`: the row that counts in shares. */
-export function holdingRow(state: AllocatorState, agent: number, client: number, charged: boolean): number {
+/** Row of the resources that a client holds on an agent, or -1. */
+export function findHolding(state: AllocatorState, agent: number, client: number, charging: Charging): number {
   const { holdings } = state
   let row = state.agents.firstHolding[agent] as number
   while (row >= 0) {
-    if (holdings.client[row] === client && holdings.charged[row] === Number(charged)) return row
+    if (holdings.client[row] === client && holdings.charged[row] === charging) return row
     row = holdings.next[row] as number
   }
   return -1
 }
 
-function findOrAddRow(state: AllocatorState, agent: number, client: number, charged: boolean): number {
-  const known = holdingRow(state, agent, client, charged)
+function findOrAddRow(state: AllocatorState, agent: number, client: number, charging: Charging): number {
+  const known = findHolding(state, agent, client, charging)
   if (known >= 0) return known
   const { agents, holdings } = state
   const row = newRow(state)
   holdings.next[row] = agents.firstHolding[agent] as number
   holdings.client[row] = client
-  holdings.charged[row] = Number(charged)
+  holdings.charged[row] = charging
   holdings.rest[row] = NO_RESOURCES
   holdings.launchedRest[row] = NO_RESOURCES
   agents.firstHolding[agent] = row
-  if (charged) state.clients.holdings[client] = (state.clients.holdings[client] as number) + 1
+  if (charging === CHARGED) state.clients.holdingCount[client] = (state.clients.holdingCount[client] as number) + 1
   return row
 }
 
@@ -132,7 +141,7 @@ function addLaunched(state: AllocatorState, row: number, column: number, milli: 
   const { launchedPlain, charged, client } = state.holdings
   const cell = row * state.width + column
   launchedPlain[cell] = (launchedPlain[cell] as number) + milli
-  if (charged[row] === 0) return
+  if (charged[row] === UNCHARGED) return
   const { plainLaunched } = roleAt(state, clientRole(state, client[row] as number).top)
   plainLaunched[column] = (plainLaunched[column] ?? 0) + milli
 }
@@ -151,14 +160,14 @@ function dropRow(state: AllocatorState, agent: number, row: number): void {
     addLaunched(state, row, col, -(holdings.launchedPlain[row * width + col] as number))
   holdings.rest[row] = NO_RESOURCES
   holdings.launchedRest[row] = NO_RESOURCES
-  holdings.next[row] = holdings.unused
-  holdings.unused = row
+  holdings.next[row] = holdings.firstFreeRow
+  holdings.firstFreeRow = row
   const client = holdings.client[row] as number
-  if (holdings.charged[row] === 1) clients.holdings[client] = (clients.holdings[client] as number) - 1
+  if (holdings.charged[row] === CHARGED) clients.holdingCount[client] = (clients.holdingCount[client] as number) - 1
 }
 
-/** Adds (1) or subtracts (-1) held resources in the used quota of a role's top-level role. */
-function countQuota(state: AllocatorState, role: RoleRow, { plain, rest }: Amounts, factor: 1 | -1): void {
+/** Adds (1) or subtracts (-1) held resources in the used quota of a top-level role, and in the held reservations. */
+function countQuota(state: AllocatorState, role: RoleState, { plain, rest }: Amounts, factor: 1 | -1): void {
   const { plainHeld } = roleAt(state, role.top)
   for (let col = 0; col < plain.length; col += 1)
     plainHeld[col] = (plainHeld[col] ?? 0) + factor * (plain[col] as number)
@@ -190,33 +199,36 @@ function uncharge(state: AllocatorState, client: number, amounts: Amounts): void
 /** Adds (1) or subtracts (-1) resources in a row. The caller updates the agent's free resources. */
 function changeRow(state: AllocatorState, agent: number, row: number, { plain, rest }: Amounts, factor: 1 | -1): void {
   const { agents, holdings, width } = state
-  addRow(holdings.plain, row * width, plain, factor)
+  addVectorAt(holdings.plain, row * width, plain, factor)
   holdings.rest[row] = changeRest(holdings.rest[row] as Resources, rest, factor)
-  addRow(agents.usedPlain, agent * width, plain, factor)
+  addVectorAt(agents.usedPlain, agent * width, plain, factor)
   agents.usedRest[agent] = changeRest(agents.usedRest[agent] as Resources, rest, factor)
 }
 
-/**
- * Marks resources of an agent as held by a client. `charged`: whether the framework is known, so that the resources
- * count in shares as one more allocation. `indexHint`: probable index of the framework in the order of its role.
- */
+/** Adds resources to a client's holding. `indexHint`: probable index of the framework in the order of its role. */
 export function holdResources(
   state: AllocatorState,
   agent: number,
   client: number,
   amounts: Amounts,
-  charged: boolean,
+  charging: Charging,
   indexHint = 0,
 ): void {
-  changeRow(state, agent, findOrAddRow(state, agent, client, charged), amounts, 1)
+  changeRow(state, agent, findOrAddRow(state, agent, client, charging), amounts, 1)
   refreshFree(state, agent)
-  if (charged) charge(state, client, amounts, indexHint)
+  if (charging === CHARGED) charge(state, client, amounts, indexHint)
 }
 
 /** Holds resources that run tasks already. */
-export function holdLaunched(state: AllocatorState, agent: number, client: number, amounts: Amounts, charged: boolean) {
-  holdResources(state, agent, client, amounts, charged)
-  moveLaunched(state, holdingRow(state, agent, client, charged), amounts, 1)
+export function holdLaunched(
+  state: AllocatorState,
+  agent: number,
+  client: number,
+  amounts: Amounts,
+  charging: Charging,
+) {
+  holdResources(state, agent, client, amounts, charging)
+  changeLaunched(state, findHolding(state, agent, client, charging), amounts, 1)
 }
 
 function rowContains(holdings: HoldingTable, row: number, width: number, amounts: Amounts): boolean {
@@ -227,20 +239,20 @@ function rowContains(holdings: HoldingTable, row: number, width: number, amounts
 }
 
 /** Subtracts resources from a row, and drops the row once it is empty. The caller must call `refreshFree`. */
-export function takeFromRow(state: AllocatorState, agent: number, row: number, amounts: Amounts): void {
+export function subtractFromHolding(state: AllocatorState, agent: number, row: number, amounts: Amounts): void {
   const { holdings, width } = state
   assert(rowContains(holdings, row, width, amounts), 'what is given back was held')
   changeRow(state, agent, row, amounts, -1)
-  if (holdings.charged[row] === 1) uncharge(state, holdings.client[row] as number, amounts)
+  if (holdings.charged[row] === CHARGED) uncharge(state, holdings.client[row] as number, amounts)
   const empty = (holdings.rest[row] as Resources).length === 0 && isEmptyRow(holdings.plain, row * width, width)
   if (empty) dropRow(state, agent, row)
 }
 
 /** Releases resources of a client on an agent. Throws if the client does not hold them. */
-export function release(state: AllocatorState, agent: number, client: number, amounts: Amounts): void {
-  const row = holdingRow(state, agent, client, true)
+export function releaseFromClient(state: AllocatorState, agent: number, client: number, amounts: Amounts): void {
+  const row = findHolding(state, agent, client, CHARGED)
   assert(row >= 0, 'what is given back was held')
-  releaseRow(state, agent, row, amounts)
+  releaseHolding(state, agent, row, amounts)
 }
 
 function rowAmounts({ holdings, width }: AllocatorState, row: number): Amounts {
@@ -251,17 +263,22 @@ function rowAmounts({ holdings, width }: AllocatorState, row: number): Amounts {
 }
 
 /** Releases resources of a row, by default all. */
-export function releaseRow(state: AllocatorState, agent: number, row: number, amounts = rowAmounts(state, row)): void {
+export function releaseHolding(
+  state: AllocatorState,
+  agent: number,
+  row: number,
+  amounts = rowAmounts(state, row),
+): void {
   const client = state.holdings.client[row] as number
-  const isCharged = state.holdings.charged[row] === 1
-  takeFromRow(state, agent, row, amounts)
+  const isCharged = state.holdings.charged[row] === CHARGED
+  subtractFromHolding(state, agent, row, amounts)
   refreshFree(state, agent)
   const framework = clientFramework(state, client)
   if (isCharged && !framework.roles.has(state.clients.role[client] as number)) tryUntrack(state, client)
 }
 
 /** Marks a part of the held resources as running tasks (`factor` 1) or as on offer again (-1). */
-export function moveLaunched(state: AllocatorState, row: number, amounts: Amounts, factor: 1 | -1): void {
+export function changeLaunched(state: AllocatorState, row: number, amounts: Amounts, factor: 1 | -1): void {
   const { holdings, width } = state
   for (let col = 0; col < width; col += 1) addLaunched(state, row, col, factor * (amounts.plain[col] ?? 0))
   holdings.launchedRest[row] = changeRest(holdings.launchedRest[row] as Resources, amounts.rest, factor)
@@ -275,7 +292,7 @@ export function convertHeldResources(
   from: Amounts,
   to: Amounts,
 ): void {
-  const row = holdingRow(state, agent, client, true)
+  const row = findHolding(state, agent, client, CHARGED)
   assert(row >= 0 && rowContains(state.holdings, row, state.width, from), 'what is converted is held')
   changeRow(state, agent, row, from, -1)
   changeRow(state, agent, row, to, 1)

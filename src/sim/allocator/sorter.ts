@@ -1,6 +1,9 @@
 /**
- * The order of a DRF sorter: clients by dominant share within each subtree, and the allocations that change it. Source:
- * sorter/drf/sorter.cpp and sorter.hpp.
+ * The order of a DRF sorter: clients by dominant share within each subtree, and the allocations that change it. Clients
+ * are the leaves of a tree of paths such as `eng/web`; a `flat` sorter, that of a role's frameworks, has only one
+ * level. A leaf's `tag` is the caller's number for the client. Inactive leaves are not among their parent's `children`,
+ * and so not in the order. Amounts are thousandths, one column per resource name.
+ * Source: sorter/drf/sorter.cpp and sorter.hpp.
  */
 import { assert } from '#base/assert.ts'
 import { type ClusterTotals, type SorterNode, type Sorter, leafOf, subtractFrom } from './sorterTree.ts'
@@ -11,15 +14,16 @@ import { type ClusterTotals, type SorterNode, type Sorter, leafOf, subtractFrom 
  */
 export function setWeight(sorter: Sorter, path: string, weight: number): void {
   sorter.weights.set(path, weight)
-  sorter.dirty = true
+  sorter.needsSort = true
   const leaf = sorter.leaves.get(path)
   // A client that also has children is a virtual leaf named `.`, whose weight belongs to its parent.
   const node = leaf?.name === '.' && !sorter.flat ? leaf.parent : leaf
   if (node) node.weight = weight
 }
 
-function shareIn(sorter: Sorter, node: SorterNode): number {
-  if (node.weight === 0) node.weight = sorter.weights.get(node.path) ?? 1
+function weightedShareOfNode(sorter: Sorter, node: SorterNode): number {
+  const isWeightLookedUp = node.weight !== 0
+  if (!isWeightLookedUp) node.weight = sorter.weights.get(node.path) ?? 1
   return shareOf(sorter.totals, node.alloc, node.weight)
 }
 
@@ -64,13 +68,13 @@ export function compareNodes(a: SorterNode, b: SorterNode): number {
 }
 
 function sortTree(sorter: Sorter, node: SorterNode): void {
-  for (const child of node.children) child.share = shareIn(sorter, child)
+  for (const child of node.children) child.share = weightedShareOfNode(sorter, child)
   node.children.sort(compareNodes)
   for (const child of node.children) if (!child.leaf) sortTree(sorter, child)
 }
 
-function isDirty(sorter: Sorter): boolean {
-  return sorter.dirty || sorter.sortedFor !== sorter.totals.version
+function isUnsorted(sorter: Sorter): boolean {
+  return sorter.needsSort || sorter.sortedTotalsVersion !== sorter.totals.version
 }
 
 /** Appends the tags of the leaves to the first `count` elements of `order`. Returns the new number of elements. */
@@ -87,11 +91,11 @@ function listLeaves(node: SorterNode, order: number[], count: number): number {
 
 /** Sorts the tree if something changed. O(n log n) when dirty, else O(1). */
 export function refresh(sorter: Sorter): void {
-  if (!isDirty(sorter)) return
+  if (!isUnsorted(sorter)) return
   sortTree(sorter, sorter.root)
-  sorter.dirty = false
-  sorter.sortedFor = sorter.totals.version
-  sorter.stale = true
+  sorter.needsSort = false
+  sorter.sortedTotalsVersion = sorter.totals.version
+  sorter.isOrderListOutdated = true
 }
 
 /**
@@ -100,11 +104,11 @@ export function refresh(sorter: Sorter): void {
  */
 export function sortedTags(sorter: Sorter): readonly number[] {
   refresh(sorter)
-  if (sorter.stale) {
+  if (sorter.isOrderListOutdated) {
     // Overwrites the old elements: an emptied array would be allocated again for each grant.
     const count = listLeaves(sorter.root, sorter.order, 0)
     if (count < sorter.order.length) sorter.order.length = count
-    sorter.stale = false
+    sorter.isOrderListOutdated = false
   }
   return sorter.order
 }
@@ -150,26 +154,26 @@ function reposition(children: SorterNode[], node: SorterNode, share: number, ind
  * Source: sorter.cpp, allocated.
  */
 export function allocated(sorter: Sorter, client: string, amounts: ArrayLike<number>, indexHint = 0): void {
-  const sorted = !isDirty(sorter)
+  const sorted = !isUnsorted(sorter)
   let node: SorterNode | null = leafOf(sorter, client)
   while (node !== null) {
     for (let col = 0; col < amounts.length; col += 1)
       node.alloc[col] = (node.alloc[col] ?? 0) + (amounts[col] as number)
     const inOrder: boolean = !node.leaf || node.active
     if (sorted && inOrder && node.parent !== null) {
-      reposition(node.parent.children, node, shareIn(sorter, node), indexHint)
+      reposition(node.parent.children, node, weightedShareOfNode(sorter, node), indexHint)
     } else {
       node.count += 1
     }
     node = node.parent
   }
-  sorter.stale = true
+  sorter.isOrderListOutdated = true
 }
 
 /** Subtracts released resources of a client. Counts do not change. */
 export function unallocated(sorter: Sorter, client: string, amounts: ArrayLike<number>): void {
   for (let node: SorterNode | null = leafOf(sorter, client); node; node = node.parent) subtractFrom(node, amounts)
-  sorter.dirty = true
+  sorter.needsSort = true
 }
 
 /** Replaces a part of a client's allocation. Counts do not change. Source: sorter.cpp, update. */

@@ -35,7 +35,7 @@ export interface SorterNode {
   count: number
   /** Thousandths by column, over the subtree; a missing column is 0. */
   alloc: number[]
-  /** Inner nodes and active leaves; sorted while the sorter is not dirty. */
+  /** Inner nodes and active leaves; sorted unless the sorter needs a sort. */
   children: SorterNode[]
   /** Inactive leaves, in no order. */
   idle: SorterNode[]
@@ -50,17 +50,17 @@ export class Sorter {
   readonly leaves = new Map<string, SorterNode>()
   /** All weights set so far, by path, also of nodes that do not exist. */
   readonly weights = new Map<string, number>()
-  /** Whether the tree must be sorted again. It also must if `totals.version` is no longer `sortedFor`. */
-  dirty = false
-  sortedFor: number
-  /** Tags of the active leaves in order; valid unless `stale`. */
+  /** Whether the tree must be sorted again. It also must if `totals.version` is no longer `sortedTotalsVersion`. */
+  needsSort = false
+  sortedTotalsVersion: number
+  /** Tags of the active leaves in order; valid unless `isOrderListOutdated`. */
   order: number[] = []
-  stale = true
+  isOrderListOutdated = true
 
   constructor(totals: ClusterTotals, flat: boolean) {
     this.flat = flat
     this.totals = totals
-    this.sortedFor = totals.version
+    this.sortedTotalsVersion = totals.version
   }
 }
 
@@ -142,7 +142,7 @@ export function addClient(sorter: Sorter, client: string, tag: number): void {
     else node = last ? attach(child, '.', true, tag) : child
   }
   sorter.leaves.set(client, node)
-  sorter.dirty = true
+  sorter.needsSort = true
 }
 
 export function subtractFrom(node: SorterNode, amounts: ArrayLike<number>): void {
@@ -190,7 +190,7 @@ export function removeClient(sorter: Sorter, client: string): void {
     else collapse(sorter, node)
     node = parent
   }
-  sorter.dirty = true
+  sorter.needsSort = true
 }
 
 export function activate(sorter: Sorter, client: string): void {
@@ -199,7 +199,7 @@ export function activate(sorter: Sorter, client: string): void {
   detach(leaf)
   leaf.active = true
   must(leaf.parent, 'a leaf has a parent').children.push(leaf)
-  sorter.dirty = true
+  sorter.needsSort = true
 }
 
 export function deactivate(sorter: Sorter, client: string): void {
@@ -208,5 +208,5 @@ export function deactivate(sorter: Sorter, client: string): void {
   detach(leaf)
   leaf.active = false
   must(leaf.parent, 'a leaf has a parent').idle.push(leaf)
-  sorter.stale = true
+  sorter.isOrderListOutdated = true
 }

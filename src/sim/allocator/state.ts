@@ -1,6 +1,8 @@
 /**
  * The allocator's state: columns and integers, plain data throughout (typed arrays, arrays, maps, sets), so that the
  * kernel can copy it for a checkpoint. Every function of this folder that takes a state changes it in place.
+ * Agents, roles and clients (a framework in one role) are referred to by their row number in a table. The `plain`
+ * columns of the tables are matrices of unreserved scalars, with `width` numbers per row.
  * Layout and invariants: README.md; why columns: docs/adr/0005-allocator-columns.md.
  */
 import { assert, must } from '#base/assert.ts'
@@ -13,9 +15,9 @@ import {
   type Amounts,
   ClientTable,
   FilterTable,
-  FrameworkRow,
+  FrameworkState,
   HoldingTable,
-  type RoleRow,
+  type RoleState,
   ShapeTable,
 } from './tables.ts'
 
@@ -61,19 +63,21 @@ export class AllocatorState {
   readonly columns = new Map<string, number>()
   readonly totals: ClusterTotals = makeTotals()
   /** Cache of the last call of `clientNamed`. */
-  newestClient: { readonly framework: string; readonly role: string; readonly client: number } | null = null
+  lastClient: { readonly framework: string; readonly role: string; readonly client: number } | null = null
   /** Cache of the last call of `splitResources`. */
-  newestSplit: { readonly resources: Resources; readonly amounts: Amounts } | null = null
+  lastSplit: { readonly resources: Resources; readonly amounts: Amounts } | null = null
   readonly agents = new AgentTable()
   readonly clients = new ClientTable()
+  /** What each client has been offered or uses on each agent. */
   readonly holdings = new HoldingTable()
+  /** The distinct sets of declined resources, which offer filters share. */
   readonly shapes = new ShapeTable()
   readonly filters = new FilterTable()
-  readonly frameworks: FrameworkRow[] = []
-  readonly frameworkIndex = new Map<string, FrameworkRow>()
-  readonly roles: RoleRow[] = []
+  readonly frameworks: FrameworkState[] = []
+  readonly frameworkIndex = new Map<string, FrameworkState>()
+  readonly roles: RoleState[] = []
   readonly roleIndex = new Map<string, number>()
-  readonly roleSorter = new Sorter(this.totals, false)
+  readonly roleSorter = new Sorter(this.totals, /* flat */ false)
   /** Reserved scalars of all agents; `reservedHeld`: the part held by known frameworks. */
   reserved: number[] = []
   reservedHeld: number[] = []
@@ -133,7 +137,7 @@ function widen(state: AllocatorState, to: number): void {
   holdings.launchedPlain = withRowWidth(holdings.launchedPlain, width, to)
   shapes.plain = withRowWidth(shapes.plain, width, to)
   state.width = to
-  state.newestSplit = null
+  state.lastSplit = null
 }
 
 /** Row of a role; adds one for a new name. Rows are never removed. */
@@ -148,21 +152,21 @@ export function ensureRoleRow(state: AllocatorState, name: string): number {
   return row
 }
 
-export function roleAt(state: AllocatorState, row: number): RoleRow {
+export function roleAt(state: AllocatorState, row: number): RoleState {
   return must(state.roles[row], 'a role has a row')
 }
 
 /** The framework with this id, which the allocator need not know yet. */
-export function ensureFrameworkRow(state: AllocatorState, id: string): FrameworkRow {
+export function ensureFramework(state: AllocatorState, id: string): FrameworkState {
   return getOrAdd(state.frameworkIndex, id, () => {
-    const framework = new FrameworkRow(id, state.frameworks.length)
+    const framework = new FrameworkState(id, state.frameworks.length)
     state.frameworks.push(framework)
     return framework
   })
 }
 
-/** Row of a client, which is a framework in a role; adds one for a new pair. */
-export function ensureClientRow(state: AllocatorState, framework: FrameworkRow, role: number): number {
+/** Row of a client, which is a framework in a role; adds one, not yet tracked by a sorter, for a new pair. */
+export function ensureClientRow(state: AllocatorState, framework: FrameworkState, role: number): number {
   const known = framework.clients.get(role)
   if (known !== undefined) return known
   const { clients } = state
@@ -170,50 +174,49 @@ export function ensureClientRow(state: AllocatorState, framework: FrameworkRow, 
   clients.framework.push(framework.row)
   clients.role.push(role)
   clients.tracked.push(false)
-  clients.holdings.push(0)
+  clients.holdingCount.push(0)
   clients.abilities.push(framework.abilities)
   clients.firstFilter.push(-1)
-  clients.filters.push(0)
+  clients.filterCount.push(0)
   framework.clients.set(role, client)
   return client
 }
 
 /** Client of a known framework in a role, or -1 if the framework is unknown. Caches the last result. */
 export function clientNamed(state: AllocatorState, framework: string, role: string): number {
-  const { newestClient } = state
-  if (newestClient !== null && newestClient.framework === framework && newestClient.role === role)
-    return newestClient.client
+  const { lastClient } = state
+  if (lastClient !== null && lastClient.framework === framework && lastClient.role === role) return lastClient.client
   const row = state.frameworkIndex.get(framework)
   if (!row?.known) return -1
   const client = ensureClientRow(state, row, ensureRoleRow(state, role))
-  state.newestClient = { framework, role, client }
+  state.lastClient = { framework, role, client }
   return client
 }
 
 /** Row of an agent, or undefined if it is unknown. */
-export function rowOfAgent({ agents }: AllocatorState, agent: string): number | undefined {
+export function findAgentRow({ agents }: AllocatorState, agent: string): number | undefined {
   // Agents are mostly looked up in the same order as last time, so try that successor before the hash map.
-  const guess = agents.after[agents.newest]
+  const guess = agents.nextLookedUp[agents.lastLookedUp]
   if (guess !== undefined && agents.id[guess] === agent) {
-    agents.newest = guess
+    agents.lastLookedUp = guess
     return guess
   }
   const row = agents.index.get(agent)
   if (row === undefined) return undefined
-  agents.after[agents.newest] = row
-  agents.newest = row
+  agents.nextLookedUp[agents.lastLookedUp] = row
+  agents.lastLookedUp = row
   return row
 }
 
 /** Row of a known agent. Throws if it is unknown. */
-export function agentRow(state: AllocatorState, agent: string): number {
-  const row = rowOfAgent(state, agent)
+export function requireAgentRow(state: AllocatorState, agent: string): number {
+  const row = findAgentRow(state, agent)
   if (row === undefined) assert(false, `the allocator knows the agent ${agent}`)
   return row
 }
 
-/** Row of a known framework. Throws if it is unknown. */
-export function frameworkRow(state: AllocatorState, framework: string): FrameworkRow {
+/** Throws if the framework has not been added, or was removed. */
+export function requireFramework(state: AllocatorState, framework: string): FrameworkState {
   const row = state.frameworkIndex.get(framework)
   if (!row?.known) assert(false, `the allocator knows the framework ${framework}`)
   return row

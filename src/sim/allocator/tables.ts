@@ -7,7 +7,6 @@ import type { Resources } from '#model/resources.ts'
 import type { Quantities } from './quantities.ts'
 import type { Sorter } from './sorterTree.ts'
 
-/** Resources as columns: see amounts.ts. */
 export interface Amounts {
   /** Unreserved scalars that are not revocable, thousandths by column. */
   readonly plain: ArrayLike<number>
@@ -25,8 +24,8 @@ export interface AgentDomain {
 
 /** Agents by row. Rows of removed agents are reused. Vectors have `width` columns per row. */
 export class AgentTable {
-  rows = 0
-  unused: number[] = []
+  rowCount = 0
+  freeRows: number[] = []
   readonly index = new Map<string, number>()
   id: string[] = []
   hostname: string[] = []
@@ -51,31 +50,31 @@ export class AgentTable {
   freeRest: Resources[] = []
   /** First row of the agent's list of holdings, or -1. */
   firstHolding: Int32Array = new Int32Array(0)
-  /** Start of the agent's filter entries, their number, and the size class of their block (-1: none). */
+  /** Start of the agent's filter entries, their number, and the size class of their block (-1: no block). */
   filterBlock: Int32Array = new Int32Array(0)
   filterCount: Int32Array = new Int32Array(0)
-  filterBlockSize: Int32Array = new Int32Array(0)
+  filterSizeClass: Int32Array = new Int32Array(0)
   /**
-   * For each row, the row that was looked up after it last time; `newest`: the last look-up. Calls mostly repeat their
-   * order.
+   * Predicts look-ups by id, which mostly come in the same order as last time, to save hashing the id. For each row: the
+   * row that was looked up after it.
    */
-  after: Int32Array = new Int32Array(0)
-  newest = 0
-  /** Ranks of the ids in byte order, for the order of grants; valid while `ranked`. */
+  nextLookedUp: Int32Array = new Int32Array(0)
+  lastLookedUp = 0
+  /** Ranks of the ids in byte order, for the order of grants; valid while `areRanksValid`. */
   rank: Int32Array = new Int32Array(0)
-  ranked = false
+  areRanksValid = false
 }
 
 /** Capabilities that the allocator uses, as bits. */
 export const ABILITY = { GPU_RESOURCES: 1, REVOCABLE_RESOURCES: 2, REGION_AWARE: 4, MULTI_ROLE: 8 } as const
 
 /**
- * Flag next to the abilities: the client has constraints or minima of its own, so verdicts are not shared with other
- * clients.
+ * Flag next to the abilities: the client has constraints or minima of its own, so it cannot share the cached results
+ * of the offer checks with other clients.
  */
 export const HAS_OWN_OFFER_RULES = 16
 
-export class FrameworkRow {
+export class FrameworkState {
   readonly id: string
   /** Index in `frameworks` of the state. */
   readonly row: number
@@ -108,7 +107,7 @@ export interface Quota {
   readonly hasLimits: boolean
 }
 
-export interface RoleRow {
+export interface RoleState {
   readonly name: string
   /** Row of the role's top-level ancestor, or of the role itself. */
   readonly top: number
@@ -130,41 +129,42 @@ export class ClientTable {
   /** Whether the client is in the sorters: it is subscribed, or still holds resources. */
   tracked: boolean[] = []
   /** Number of the client's rows in `HoldingTable` that count in the sorters. */
-  holdings: number[] = []
+  holdingCount: number[] = []
   /** Copy of the framework's abilities, plus `HAS_OWN_OFFER_RULES` where that applies to this role. */
   abilities: number[] = []
   /** First row of the client's list in `FilterTable` (-1: none), and the length of that list. */
   firstFilter: number[] = []
-  filters: number[] = []
+  filterCount: number[] = []
 }
 
 /** Resources that a client holds on an agent. The rows of one agent are a linked list. */
 export class HoldingTable {
-  rows = 0
-  unused = -1
+  rowCount = 0
+  /** Free rows are linked by `next`. -1: none. */
+  firstFreeRow = -1
   next: Int32Array = new Int32Array(0)
   client: Int32Array = new Int32Array(0)
   /** 0 if the framework was unknown, so that the row does not count in the sorters. */
   charged: Uint8Array = new Uint8Array(0)
   plain: Float64Array = new Float64Array(0)
   rest: Resources[] = []
-  /** The part that runs tasks; the rest is on offer. */
+  /** The part that runs tasks; the remainder is on offer. */
   launchedPlain: Float64Array = new Float64Array(0)
   launchedRest: Resources[] = []
 }
 
 /** A shape is a distinct set of refused resources. Filters share shapes; `uses` is the reference count. */
 export class ShapeTable {
-  rows = 0
-  unused: number[] = []
+  rowCount = 0
+  freeRows: number[] = []
   readonly index = new Map<string, number>()
   text: string[] = []
   uses: number[] = []
   plain: Float64Array = new Float64Array(0)
   rest: Resources[] = []
   /** Cache of the last call of `takeShape`: the refused resources and their shape. */
-  newest: Resources | null = null
-  newestShape = -1
+  lastResources: Resources | null = null
+  lastShape = -1
 }
 
 /** Offsets in a filter's row, and in its entry on its agent. `life` counts the reuses of the row. See filters.ts. */
@@ -173,18 +173,20 @@ export const FILTER_STRIDE = 5
 export const ENTRY = { client: 0, shape: 1, row: 2 } as const
 export const ENTRY_STRIDE = 3
 
+/** A filter has a row, which never moves, and an entry in its agent's block, which keeps an agent's filters adjacent. */
 export class FilterTable {
-  rows = 0
+  rowCount = 0
   /** First unused row; unused rows are linked by `nextOfClient`. -1: none. */
-  unused = -1
+  firstFreeRow = -1
+  /** Number of filters in force. */
   count = 0
   /** `FILTER_STRIDE` integers per row. */
-  row: Int32Array = new Int32Array(0)
+  rowData: Int32Array = new Int32Array(0)
   untilMs: Float64Array = new Float64Array(0)
   /** Number of entries in all blocks so far. */
-  entries = 0
+  entryCount = 0
   /** `ENTRY_STRIDE` integers per entry. */
-  entry: Int32Array = new Int32Array(0)
-  /** Unused blocks by size. */
-  readonly unusedBlocks: number[][] = []
+  entryData: Int32Array = new Int32Array(0)
+  /** Starts of unused blocks, by size class. */
+  readonly freeBlocks: number[][] = []
 }

@@ -4,7 +4,7 @@ import { joinResources } from './amounts.ts'
 import { clientFramework, clientRole } from './holdings.ts'
 import { refresh } from './sorter.ts'
 import type { Sorter, SorterNode } from './sorterTree.ts'
-import { type AllocatorState, agentRow } from './state.ts'
+import { type AllocatorState, requireAgentRow } from './state.ts'
 import { ENTRY, ENTRY_STRIDE } from './tables.ts'
 
 export interface OrderRow {
@@ -64,21 +64,21 @@ export interface FilterView {
 
 function filterView(state: AllocatorState, agent: string, entry: number): FilterView {
   const { filters, shapes } = state
-  const client = filters.entry[entry + ENTRY.client] as number
-  const shape = filters.entry[entry + ENTRY.shape] as number
+  const client = filters.entryData[entry + ENTRY.client] as number
+  const shape = filters.entryData[entry + ENTRY.shape] as number
   return {
     framework: clientFramework(state, client).id,
     role: clientRole(state, client).name,
     agent,
     resources: joinResources(state, shapes.plain, shape, shapes.rest[shape] as Resources),
-    untilMs: filters.untilMs[filters.entry[entry + ENTRY.row] as number] as number,
+    untilMs: filters.untilMs[filters.entryData[entry + ENTRY.row] as number] as number,
   }
 }
 
 /** All active filters on an agent, in no order. */
 export function filtersOn(state: AllocatorState, agent: string): FilterView[] {
   const { agents } = state
-  const row = agentRow(state, agent)
+  const row = requireAgentRow(state, agent)
   const start = agents.filterBlock[row] as number
   const count = agents.filterCount[row] as number
   return Array.from({ length: count }, (_, slot) => filterView(state, agent, (start + slot) * ENTRY_STRIDE))

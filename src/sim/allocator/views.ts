@@ -5,7 +5,7 @@ import { joinResources } from './amounts.ts'
 import { clientFramework, clientRole } from './holdings.ts'
 import { dominantColumn, shareOf } from './sorter.ts'
 import type { SorterNode } from './sorterTree.ts'
-import { type AllocatorState, agentRow } from './state.ts'
+import { type AllocatorState, requireAgentRow } from './state.ts'
 
 export interface HeldRow {
   readonly framework: string
@@ -23,7 +23,7 @@ export interface HeldRow {
 export function heldOn(state: AllocatorState, agent: string): HeldRow[] {
   const { holdings } = state
   const rows: HeldRow[] = []
-  let row = state.agents.firstHolding[agentRow(state, agent)] as number
+  let row = state.agents.firstHolding[requireAgentRow(state, agent)] as number
   while (row >= 0) {
     const client = holdings.client[row] as number
     rows.push({
@@ -59,7 +59,7 @@ export interface AgentUsage {
 
 /** An agent's total and free resources, and for each framework and role its offered and its used resources. */
 export function agentUsage(state: AllocatorState, agent: string): AgentUsage {
-  const row = agentRow(state, agent)
+  const row = requireAgentRow(state, agent)
   return {
     total: state.agents.total[row] as Resources,
     free: freeResources(state, row),
@@ -107,7 +107,7 @@ export function frameworkShare(state: AllocatorState, framework: string, role: s
 /** Number of active filters in a role, over all frameworks and agents. O(clients). */
 export function filterCount(state: AllocatorState, role: string): number {
   const row = state.roleIndex.get(role)
-  return state.clients.filters.reduce((sum, count, i) => (state.clients.role[i] === row ? sum + count : sum), 0)
+  return state.clients.filterCount.reduce((sum, count, i) => (state.clients.role[i] === row ? sum + count : sum), 0)
 }
 
 /** Returns the thousandths of a resource that could serve guarantees if all outstanding offers came back. */

@@ -3,7 +3,7 @@
  * quota guarantees, and stage 2 fair shares. Amounts are split into `plain` (unreserved scalars, one column per
  * resource name) and `rest` (everything else).
  *
- * A verdict is 0, or the code of the check that refuses the offer. It depends only on a framework's abilities (four
+ * A verdict is `GRANTED`, or the code of the check that refuses the offer. It depends only on a framework's abilities (four
  * capabilities, as bits), so it is cached for each of the 16 combinations. `run.ts` checks filters and constraints.
  * Source: hierarchical.cpp, __generateOffers.
  */
@@ -14,14 +14,16 @@ import type { Quantities } from './quantities.ts'
 import type { AllocatorState } from './state.ts'
 import { ABILITY, type Quota } from './tables.ts'
 
+export const GRANTED = REASON_CODE.Granted
+
 /** Headroom and consumed quota of one run; vectors by column, in thousandths. Source: hierarchical.cpp. */
 export interface RunQuotaState {
   /** Consumed quota by role; only roles with quota. */
   readonly consumed: ReadonlyMap<number, number[]>
-  readonly required: number[]
-  readonly available: number[]
+  readonly requiredHeadroom: number[]
+  readonly availableHeadroom: number[]
   /** Whether some guarantee is not met yet, so that headroom must be kept. */
-  isRequired: boolean
+  needsHeadroom: boolean
 }
 
 /** Resources that a framework would be offered. */
@@ -30,9 +32,12 @@ export interface CandidateOffer {
   /** Stage 1: the part of `plain` that is for the guarantee. */
   readonly guaranteed: Float64Array
   rest: Resources
-  /** Cache: id of the declined resources last compared with this offer (-1: none), and whether they hide it. */
-  shape: number
-  hidden: boolean
+  /**
+   * Most offer filters decline the same set of resources (a "shape"). `run.ts` caches here the id of the shape that it
+   * last compared with this offer (-1: none), and the result.
+   */
+  lastShape: number
+  isHiddenByLastShape: boolean
 }
 
 export class Visit {
@@ -45,22 +50,28 @@ export class Visit {
   /** The rest (see amounts.ts) of the free resources that the role may use. */
   rest: Resources = []
   /** Whether there are no free resources that the role may use. */
-  nothing = true
-  readonly entry: RunQuotaState
+  hasNoFreeResources = true
+  readonly runQuota: RunQuotaState
   /** Reason code (see `REASONS`) for each set of abilities, or -1 if not computed yet. */
   readonly verdicts: Int8Array = new Int8Array(16).fill(-1)
   /** Candidate without and candidate with revocable resources. */
   readonly candidates: readonly [CandidateOffer, CandidateOffer]
 
-  constructor({ width }: AllocatorState, entry: RunQuotaState) {
+  constructor({ width }: AllocatorState, runQuota: RunQuotaState) {
     this.unmet = new Float64Array(width)
-    this.entry = entry
+    this.runQuota = runQuota
     this.candidates = [makeCandidate(width), makeCandidate(width)]
   }
 }
 
 function makeCandidate(width: number): CandidateOffer {
-  return { plain: new Float64Array(width), guaranteed: new Float64Array(width), rest: [], shape: -1, hidden: false }
+  return {
+    plain: new Float64Array(width),
+    guaranteed: new Float64Array(width),
+    rest: [],
+    lastShape: -1,
+    isHiddenByLastShape: false,
+  }
 }
 
 /** Sets the agent and role of the visit and reads the free resources. Called again after each grant. */
@@ -70,7 +81,8 @@ export function beginVisit(state: AllocatorState, visit: Visit, agent: number, r
   visit.role = role
   visit.quota = row?.quota ?? null
   visit.rest = allocatableRest(state.agents.freeRest[agent] as Resources, row?.name ?? '')
-  visit.nothing = visit.rest.length === 0 && isEmptyRow(state.agents.freePlain, agent * state.width, state.width)
+  visit.hasNoFreeResources =
+    visit.rest.length === 0 && isEmptyRow(state.agents.freePlain, agent * state.width, state.width)
   clearVerdicts(visit)
 }
 
@@ -83,60 +95,62 @@ export function candidateFor(visit: Visit, abilities: number): CandidateOffer {
   return visit.candidates[abilities & ABILITY.REVOCABLE_RESOURCES ? 1 : 0]
 }
 
-/** Verdict for frameworks with these abilities, without filters and constraints: 0 if the candidate may be offered. */
-export function verdictFor(state: AllocatorState, visit: Visit, abilities: number): number {
+/** Verdict for frameworks with these abilities, without filters and constraints. */
+export function cachedVerdict(state: AllocatorState, visit: Visit, abilities: number): number {
   const known = visit.verdicts[abilities] as number
   if (known >= 0) return known
-  const verdict = evaluate(state, visit, abilities, state.options.minAllocatable)
+  const verdict = buildAndCheckOffer(state, visit, abilities, state.options.minAllocatable)
   visit.verdicts[abilities] = verdict
   return verdict
 }
 
-/** Computes the candidate. Returns the code of the first check that refuses it, or 0. */
-export function evaluate(
+/** Overwrites the visit's candidate offer for these abilities, and returns the verdict on it. */
+export function buildAndCheckOffer(
   state: AllocatorState,
   visit: Visit,
   abilities: number,
   minima: readonly Quantities[],
 ): number {
   const { agents, width, options } = state
+  if (visit.hasNoFreeResources) return REASON_CODE.NothingAllocatable
   const base = visit.agent * width
   if (!isAllocatable(state, minima, agents.freePlain, base, visit.rest)) return REASON_CODE.MinAllocatable
   if (options.filterGpuResources && agents.gpu[visit.agent] === 1 && !(abilities & ABILITY.GPU_RESOURCES))
     return REASON_CODE.Gpus
   if (agents.remote[visit.agent] === 1 && !(abilities & ABILITY.REGION_AWARE)) return REASON_CODE.Region
   const candidate = candidateFor(visit, abilities)
-  candidate.shape = -1
+  candidate.lastShape = -1
   candidate.rest = abilities & ABILITY.REVOCABLE_RESOURCES ? visit.rest : withoutRevocable(visit.rest)
   for (let col = 0; col < width; col += 1) candidate.plain[col] = agents.freePlain[base + col] as number
   const refused = applyQuota(state, visit, candidate, minima)
-  if (refused !== 0) return refused
+  if (refused !== GRANTED) return refused
   if (abilities & ABILITY.MULTI_ROLE && agents.multiRole[visit.agent] === 0) return REASON_CODE.AgentCapability
   const isNested = state.roles[visit.role]?.top !== visit.role
-  return isNested && agents.hierarchicalRole[visit.agent] === 0 ? REASON_CODE.AgentCapability : 0
+  return isNested && agents.hierarchicalRole[visit.agent] === 0 ? REASON_CODE.AgentCapability : GRANTED
 }
 
-/** Reduces the candidate as quota requires. Returns the code of the reduction that left too little, or 0. */
+/** Reduces the candidate as quota requires. Returns the code of the reduction that left too little, or `GRANTED`. */
 function applyQuota(
   state: AllocatorState,
   visit: Visit,
   candidate: CandidateOffer,
   minima: readonly Quantities[],
 ): number {
-  const { entry, quota } = visit
+  const { runQuota, quota } = visit
   const isEnough = () => isAllocatable(state, minima, candidate.plain, 0, candidate.rest)
-  if (candidate.rest !== visit.rest && !isEnough()) return REASON_CODE.Incapable
+  const wereRevocableRemoved = candidate.rest !== visit.rest
+  if (wereRevocableRemoved && !isEnough()) return REASON_CODE.Incapable
   if (visit.stage === 1 && !computeGuaranteed(visit, candidate)) return REASON_CODE.GuaranteeUnserved
   if (quota?.hasLimits) {
-    const consumed = entry.consumed.get(visit.role) ?? []
+    const consumed = runQuota.consumed.get(visit.role) ?? []
     applyLimits(visit, candidate, (col) => (quota.limits[col] ?? Infinity) - (consumed[col] ?? 0))
     if (!isEnough()) return REASON_CODE.QuotaLimit
   }
-  if (entry.isRequired) {
+  if (runQuota.needsHeadroom) {
     applyHeadroom(visit, candidate)
     if (!isEnough()) return REASON_CODE.Headroom
   }
-  return 0
+  return GRANTED
 }
 
 /**
@@ -167,10 +181,10 @@ function applyLimits(visit: Visit, candidate: CandidateOffer, allowed: (column: 
 
 /** Applies the headroom: reduces the part above the guarantee to the surplus, available minus required. */
 function applyHeadroom(visit: Visit, candidate: CandidateOffer): void {
-  const { required, available } = visit.entry
+  const { requiredHeadroom, availableHeadroom } = visit.runQuota
   for (let col = 0; col < candidate.plain.length; col += 1) {
     const guaranteedPart = visit.stage === 1 ? (candidate.guaranteed[col] as number) : 0
-    const surplus = Math.max(0, (available[col] ?? 0) - (required[col] ?? 0))
+    const surplus = Math.max(0, (availableHeadroom[col] ?? 0) - (requiredHeadroom[col] ?? 0))
     candidate.plain[col] = guaranteedPart + Math.min((candidate.plain[col] as number) - guaranteedPart, surplus)
   }
 }

@@ -8,11 +8,18 @@ import type { AllocationPlan } from './plan.ts'
 import { quantitiesOf } from './quantities.ts'
 import { updateQuota } from './roles.ts'
 import { runAllocation } from './run.ts'
-import { type AllocatorState, agentRow, ensureClientRow, frameworkRow, makeAllocator, ensureRoleRow } from './state.ts'
+import {
+  type AllocatorState,
+  requireAgentRow,
+  ensureClientRow,
+  requireFramework,
+  makeAllocator,
+  ensureRoleRow,
+} from './state.ts'
 
 function filter(state: AllocatorState, framework: string, role: string, agent: string, refused: string): void {
-  const client = ensureClientRow(state, frameworkRow(state, framework), ensureRoleRow(state, role))
-  setFilter(state, agentRow(state, agent), client, resourcesOf(refused), 1e9)
+  const client = ensureClientRow(state, requireFramework(state, framework), ensureRoleRow(state, role))
+  setFilter(state, requireAgentRow(state, agent), client, resourcesOf(refused), 1e9)
 }
 
 function run(state: AllocatorState, seed = 1): AllocationPlan {

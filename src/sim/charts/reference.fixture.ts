@@ -9,7 +9,7 @@ import {
 import { nestedValue } from './bench.ts'
 import { checkShape } from './check.ts'
 import {
-  assertSteppable,
+  rejectReservedEvent,
   MAX_MICROSTEPS,
   type ChartEffect,
   type ChartEvent,
@@ -42,7 +42,7 @@ export function oracleStepper(machine: AnyStateMachine): Stepper {
 }
 
 function oracleStep(machine: AnyStateMachine, state: ChartState, event: ChartEvent): ChartStep {
-  assertSteppable(machine, event.type)
+  rejectReservedEvent(machine, event.type)
   const before = machine.resolveState({ value: nestedValue(state.value), context: state.context }) as AnyMachineSnapshot
   if (before.status !== 'active') return { state, effects: [], taken: false }
   const [after, actions] = transition(machine, before, event) as [AnyMachineSnapshot, ExecutableActionObject[]]

@@ -65,7 +65,7 @@ export function isReservedEvent(type: string): boolean {
   return type === '*' || type === 'xstate.stop' || type === 'xstate.init' || type.startsWith('xstate.error')
 }
 
-export function assertSteppable(machine: AnyStateMachine, type: string): void {
+export function rejectReservedEvent(machine: AnyStateMachine, type: string): void {
   if (isReservedEvent(type))
     throw new Error(`Machine '${machine.id}' was sent '${type}', which is no event of the world.`)
 }

@@ -12,7 +12,7 @@ export interface Candidate {
   readonly program: Program
   readonly next: Leaf
   /** False for a forbidden event: no target, no actions. */
-  readonly hasEffect: boolean
+  readonly hasTargetOrActions: boolean
   /** Cache of the last result, if the effects are constant: machines without a context all get the same one. */
   cachedStep: ChartStep | null
 }
@@ -49,7 +49,7 @@ export function compileTables(machine: AnyStateMachine) {
       guard: edge.guard ? compileGuard(machine, edge.guard, where) : null,
       program: makeProgram([...exits.flatMap(onExit), ...compileAll(edge.actions, where), ...entries.flatMap(onEntry)]),
       next: leafOf(entries.at(-1) ?? from),
-      hasEffect: edge.target !== undefined || edge.actions.length > 0,
+      hasTargetOrActions: edge.target !== undefined || edge.actions.length > 0,
       cachedStep: null,
     }
   }

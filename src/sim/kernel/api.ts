@@ -8,7 +8,7 @@ import { BulkApi, type Machine } from './bulk.ts'
 import type { AllocationEntry, Api, TimerOptions, Focus, ProcessPlan, SimEvent, TaskEntry } from './definition.ts'
 import { armTimer, cancelTimer, stepInstance } from './machines.ts'
 import { sendMessage, directionKey } from './network.ts'
-import { addLink, endProcess, removeInstance, hangUp, restartProcess, startProcess } from './processes.ts'
+import { addLink, endProcess, removeInstance, removeLink, hangUp, restartProcess, startProcess } from './processes.ts'
 import { dataOf, instanceOf, type Sim } from './sim.ts'
 import { spawnMachine } from './spawn.ts'
 import { API, type Instance } from './world.ts'
@@ -137,10 +137,7 @@ class MachineApi implements Api<object> {
   }
 
   unlink(to: string): void {
-    const { links, watching, streamLinks } = this.sim.world
-    links.get(to)?.delete(this.self.owner)
-    watching.get(this.self.owner)?.delete(to)
-    streamLinks.delete(directionKey(to, this.self.owner))
+    removeLink(this.sim.world, this.self.owner, to)
   }
 
   hangUp(watcher: string): void {
@@ -190,6 +187,6 @@ class MachineApi implements Api<object> {
 }
 
 /** The machine's `Api`, made at its first use. A machine belongs to one run, so the object can stay with it. */
-export function makeApi(sim: Sim, self: Instance): Api<object> {
+export function apiOf(sim: Sim, self: Instance): Api<object> {
   return (self[API] ??= new MachineApi(sim, self))
 }

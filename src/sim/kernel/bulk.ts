@@ -21,7 +21,7 @@ export interface Machine {
 
 /** Reference to a running timer without a name. A component may store it in its data. */
 export interface AnonymousTimer {
-  readonly nameNumber: number
+  readonly nameId: number
 }
 
 export class BulkApi {
@@ -71,7 +71,7 @@ export class BulkApi {
 
   /** Interns `text` as the name `index` of a family and returns its string id. */
   addName(family: string, index: number, text: string): number {
-    const number = this.sim.recorder.appendString(text)
+    const number = this.sim.recorder.strings.append(text)
     setNumberedNameId(this.sim.world, family, index, number)
     return number
   }

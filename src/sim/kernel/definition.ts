@@ -2,6 +2,10 @@
  * The interface between kernel and components. A component is an XState machine, which decides, and a table of effects,
  * which carry out the decision on the component's data (ADR 0002). The kernel imports no component: `ClusterDefinition`
  * lists them.
+ *
+ *     host > process > components (the process's "members") > child machines (the component is their "owner")
+ *
+ * "Machine" means a component or a child machine. Only components have data and exchange messages.
  */
 import type { ActionRefusal } from '#model/errors/refusal.ts'
 import type { RngState } from '#base/rng.ts'
@@ -40,7 +44,9 @@ export interface Definition<A extends Api<unknown> = never> {
   readonly data?: (input: unknown, scenario: Scenario) => A['data']
 }
 
+/** How to start one machine. */
 export interface MemberPlan {
+  /** The `kind` of its `Definition`. */
   readonly kind: string
   readonly id: string
   readonly input: unknown
@@ -82,12 +88,13 @@ export type TaskEntry = Omit<TaskRecord, 'i' | 'at' | 'type' | 'cause'>
 /** Bodies by message name. `SentBy[ROLE]` types the messages of a component; the default accepts every message. */
 export type Bodies = Readonly<Record<string, unknown>>
 
-/**
- * Restricts the recorded time series of Marathon apps to one app. Lists of instances and offers make samples large, so
- * they are written only while more than `serving` instances serve (-1: always), or all wanted instances do.
- */
+/** Makes trial runs cheaper: the time series of Marathon apps are recorded only for the app in question. */
 export interface Focus {
   readonly app: string
+  /**
+   * Number of serving instances that the trial tries to exceed. Samples omit their large lists of instances and offers
+   * until the app exceeds it or has all its instances. With -1 they never omit them.
+   */
   readonly serving: number
 }
 
@@ -143,7 +150,9 @@ export interface Api<Data, Sent = Bodies> {
 
   /** Subscribes this component to the end of the process of `to`: it receives `exited`. */
   link(to: string): void
-  /** As `link`, over a connection that carries no messages of `to`: its end may arrive before the last of them. */
+  /**
+   * As `link`, for the event stream of an HTTP scheduler. Its calls use other connections, so `exited` may overtake them.
+   */
   linkStream(to: string): void
   unlink(to: string): void
   /** Closes the connection of a component that linked to this one; the component receives `exited`. */

@@ -3,10 +3,10 @@
  * effect is an action of the statechart. `sim.recorder` writes the trace, the run's list of records.
  */
 import { assert } from '#base/assert.ts'
-import type { ChartEffect, ChartStep, Stepper } from '../charts/stepper.ts'
-import type { Definition, Effect, SimEvent } from './definition.ts'
-import { enqueueTimer, kindOf, type Sim } from './sim.ts'
-import { API, type Instance, type Kind, type Timer } from './world.ts'
+import type { ChartArm, ChartCancel, ChartEffect, ChartStep, Stepper } from '../charts/stepper.ts'
+import type { Definition, SimEvent } from './definition.ts'
+import { addToQueue, kindOf, type Sim } from './sim.ts'
+import type { Handler, Instance, Kind, Timer } from './world.ts'
 
 /** Applies an event, records a change of state and performs the effects. False if the machine ignored the event. */
 export function stepInstance(sim: Sim, instance: Instance, event: SimEvent): boolean {
@@ -21,12 +21,12 @@ export function stepInstance(sim: Sim, instance: Instance, event: SimEvent): boo
 }
 
 export function recordState(sim: Sim, instance: Instance, before: string, event: SimEvent): void {
-  const name = timerName(sim, instance, event.type)
-  sim.recorder.state(sim.world.now, instance.traceId, before, instance.state.value, name, sim.cause)
+  const name = traceNameOf(sim, instance, event.type)
+  sim.recorder.state(sim.world.now, instance.nameId, before, instance.state.value, name, sim.cause)
 }
 
-/** Name of a timer in the trace. For XState's delayed transitions, `xstate.after.DELAY.NODE`, it is DELAY. */
-function timerName(sim: Sim, instance: Instance, id: string): string {
+/** Name of an event or timer in the trace. For XState's delayed transitions, `xstate.after.DELAY.NODE`, it is DELAY. */
+function traceNameOf(sim: Sim, instance: Instance, id: string): string {
   if (!id.startsWith('xstate.after.')) return id
   const machine = kindOf(sim, instance).definition.machine.id
   const rest = id.slice('xstate.after.'.length)
@@ -37,79 +37,95 @@ function timerName(sim: Sim, instance: Instance, id: string): string {
 export function performEffects(sim: Sim, instance: Instance, step: ChartStep, event: SimEvent): void {
   if (step.effects.length === 0) return
   const kind = kindOf(sim, instance)
-  const api = instance[API] ?? sim.makeApi(sim, instance)
+  const api = sim.apiOf(sim, instance)
   const { effects } = step
   // Indexed loop: iterating a frozen array allocates an object per element.
   for (let k = 0; k < effects.length; k += 1) {
     const effect = effects[k] as ChartEffect
-    const run = effect === kind.lastEffect ? kind.lastHandler : handlerOf(kind, effect) // The last look-up is cached.
-    if (run !== null) run(api as never, event)
-    else performBuiltIn(sim, instance, effect)
+    const handler = handlerOf(kind, effect)
+    if (handler !== null) handler(api, event)
+    else performTimerEffect(sim, instance, effect)
   }
 }
 
-/**
- * The component's function for an effect, or null for an effect that the kernel performs. Caches the last look-up:
- * consecutive effects are usually of the same type.
- */
-function handlerOf(kind: Kind, effect: ChartEffect): Effect<never> | null {
-  const run = kind.handlers.get(effect.type)
-  if (run === undefined) assert(false, `${kind.definition.kind} has an effect '${effect.type}'`)
-  kind.lastEffect = effect
-  kind.lastHandler = run
-  return run
+/** The component's function for an effect, or null. Caches the last look-up: consecutive effects are usually equal. */
+function handlerOf(kind: Kind, effect: ChartEffect): Handler | null {
+  if (effect !== kind.lastEffect) {
+    kind.lastEffect = effect
+    kind.lastHandler = kind.handlers.get(effect.type) ?? null
+  }
+  return kind.lastHandler
 }
 
 /** Shared data of all machines of a kind. */
 export function makeKind(definition: Definition, stepper: Stepper): Kind {
-  const handlers = new Map<string, Effect<never> | null>(Object.entries(definition.effects))
-  for (const type of BUILT_IN) handlers.set(type, null)
-  return { definition, stepper, handlers, lastEffect: null, lastHandler: null }
+  // Each component types its `Api` with its own data and messages, which the kernel cannot name. The cast holds because
+  // a machine's `Api` returns the data that its own definition, or its owner's, has created.
+  const effects = definition.effects as Readonly<Record<string, Handler>>
+  return { definition, stepper, handlers: new Map(Object.entries(effects)), lastEffect: null, lastHandler: null }
 }
 
-const BUILT_IN = ['chart.arm', 'chart.cancel'] as const
+const startsTimer = (effect: ChartEffect): effect is ChartArm => effect.type === 'chart.arm'
+const cancelsTimer = (effect: ChartEffect): effect is ChartCancel => effect.type === 'chart.cancel'
 
-function performBuiltIn(sim: Sim, instance: Instance, effect: ChartEffect): void {
-  if ('delayMs' in effect)
-    armTimer(sim, instance, effect.timer, effect.delayMs, { ...effect.event }, /* periodic */ false)
-  else if ('timer' in effect) cancelTimer(sim, instance.timers?.get(effect.timer))
+/** The kernel itself performs the effects of a chart's delayed transitions. */
+function performTimerEffect(sim: Sim, instance: Instance, effect: ChartEffect): void {
+  if (startsTimer(effect)) armTimer(sim, instance, effect.timer, effect.delayMs, { ...effect.event })
+  else if (cancelsTimer(effect)) cancelTimer(sim, instance.timers?.get(effect.timer))
+  else assert(false, `${instance.kind} must implement the effect '${effect.type}'`)
 }
 
+/** Starts a timer that fires once. A background timer, such as that of a heartbeat, does not keep the run from ending. */
 export function armTimer(
   sim: Sim,
   instance: Instance,
   name: string,
   delayMs: number,
   event: SimEvent,
-  periodic: boolean,
+  isBackground = false,
 ): void {
-  const { world, recorder } = sim
   if (!(Number.isInteger(delayMs) && delayMs >= 0))
-    assert(false, `timer ${name} of ${instance.id} waits whole ms, not ${delayMs}`)
+    assert(false, `timer ${name} of ${instance.id} must wait whole ms, not ${delayMs}`)
   cancelTimer(sim, instance.timers?.get(name))
-  const due = world.now + delayMs
-  const nameNumber = recorder.intern(timerName(sim, instance, name))
-  recorder.timer(world.now, instance.traceId, nameNumber, 'armed', due, sim.cause)
+  const nameId = sim.recorder.intern(traceNameOf(sim, instance, name))
+  const timer = enqueueTimer(sim, instance, nameId, delayMs, event, isBackground)
+  timer.name = name
   instance.timers ??= new Map()
-  instance.timers.set(name, enqueueTimer(sim, due, instance, name, nameNumber, event, periodic))
+  instance.timers.set(name, timer)
 }
 
-/** Starts a timer without a name (`BulkApi.arm`). `number` is the id of the string that labels it in the trace. */
-export function armAnonymous(sim: Sim, instance: Instance, number: number, delayMs: number, event: SimEvent): Timer {
-  const { world, recorder } = sim
-  const due = world.now + delayMs
-  recorder.timer(world.now, instance.traceId, number, 'armed', due, sim.cause)
+/** Starts a timer that cannot be looked up by name: the caller keeps the reference. */
+export function armAnonymous(sim: Sim, instance: Instance, nameId: number, delayMs: number, event: SimEvent): Timer {
   instance.anonymousTimers += 1
-  return enqueueTimer(sim, due, instance, /* name */ null, number, event, /* periodic */ false)
+  return enqueueTimer(sim, instance, nameId, delayMs, event)
+}
+
+/** Records the start of a timer and queues it. `nameId` is its label in the trace's table of strings. */
+function enqueueTimer(
+  sim: Sim,
+  instance: Instance,
+  nameId: number,
+  delayMs: number,
+  event: SimEvent,
+  isBackground = false,
+): Timer {
+  const { world, recorder } = sim
+  const at = world.now + delayMs
+  const cause = recorder.timer(world.now, instance.nameId, nameId, 'armed', at, sim.cause)
+  const { seq } = world
+  const timer: Timer = { kind: 'timer', instance, name: null, nameId, event, cause, isBackground, live: true, at, seq }
+  if (!isBackground) world.foregroundEntries += 1
+  addToQueue(world, timer)
+  return timer
 }
 
 /** Stops a running timer, and returns the index of the record that says so. */
 function endTimer({ world, recorder }: Sim, timer: Timer, how: 'cancelled' | 'fired', cause: number): number {
   timer.live = false
-  if (timer.name === null) timer.of.anonymousTimers -= 1
-  else timer.of.timers?.delete(timer.name)
-  if (!timer.periodic) world.pending -= 1
-  return recorder.timer(world.now, timer.of.traceId, timer.nameNumber, how, timer.at, cause)
+  if (timer.name === null) timer.instance.anonymousTimers -= 1
+  else timer.instance.timers?.delete(timer.name)
+  if (!timer.isBackground) world.foregroundEntries -= 1
+  return recorder.timer(world.now, timer.instance.nameId, timer.nameId, how, timer.at, cause)
 }
 
 export function cancelTimer(sim: Sim, timer: Timer | undefined): void {
@@ -117,7 +133,7 @@ export function cancelTimer(sim: Sim, timer: Timer | undefined): void {
 }
 
 export function fireTimer(sim: Sim, timer: Timer): void {
-  if (!timer.live || timer.of.gone) return
+  if (!timer.live || timer.instance.gone) return
   sim.cause = endTimer(sim, timer, 'fired', timer.cause)
-  stepInstance(sim, timer.of, timer.event)
+  stepInstance(sim, timer.instance, timer.event)
 }

@@ -16,7 +16,7 @@ import {
   flightId,
   ROUTE,
   ROUTES,
-  sentBy,
+  sentCounterOf,
   type Flight,
   type Instance,
   type MessageFault,
@@ -39,10 +39,10 @@ function isCut(sim: Sim, from: string, to: string): boolean {
 
 function latencyOf(sim: Sim, from: string, to: string): Span {
   const { faults } = sim.world
-  if (faults.links.length === 0) return faults.latency
+  if (faults.linkLatencies.length === 0) return faults.latency
   const isEnd = (name: string, id: string): boolean => name === id || name === hostOf(sim, id)
   const connects = (x: string, y: string): boolean => isEnd(x, from) && isEnd(y, to)
-  const rule = faults.links.findLast(({ between: [x, y] }) => connects(x, y) || connects(y, x))
+  const rule = faults.linkLatencies.findLast(({ between: [x, y] }) => connects(x, y) || connects(y, x))
   return rule ? rule.latency : faults.latency
 }
 
@@ -109,8 +109,8 @@ function stepNumber(sim: Sim, step: NonNullable<MessageEntry['step']>, to: strin
 
 /** Catalogue entry of a message. Cached, because the same few messages are sent again and again. */
 function entryOf(sim: Sim, name: string, from: Role, to: Role): MessageEntry | undefined {
-  let byTo = sim.entries.get(from)
-  if (!byTo) sim.entries.set(from, (byTo = new Map()))
+  let byTo = sim.catalogueCache.get(from)
+  if (!byTo) sim.catalogueCache.set(from, (byTo = new Map()))
   let byName = byTo.get(to)
   if (!byName) byTo.set(to, (byName = new Map()))
   let entry = byName.get(name)
@@ -144,8 +144,8 @@ function newRoute(sim: Sim, from: Instance, to: string, name: string): Route {
     from.mail?.role ?? componentRole(sim, from.id),
     receiver?.mail?.role ?? componentRole(sim, to),
   )
-  const toNumber = receiver ? receiver.traceId : recorder.intern(to)
-  const nameNumber = recorder.intern(name)
+  const toId = receiver ? receiver.nameId : recorder.intern(to)
+  const nameId = recorder.intern(name)
   const depth: Depth = entry?.depth ?? 3 // Level of detail at which the UI shows the message; 3 is the finest.
   return {
     from: from.id,
@@ -153,9 +153,9 @@ function newRoute(sim: Sim, from: Instance, to: string, name: string): Route {
     name,
     receiver,
     local: receiver?.process === from.process,
-    fromNumber: from.traceId,
-    toNumber,
-    nameNumber,
+    fromId: from.nameId,
+    toId,
+    nameId,
     depth,
     step: entry?.step,
     pair: null,
@@ -163,7 +163,7 @@ function newRoute(sim: Sim, from: Instance, to: string, name: string): Route {
 }
 
 export function sendMessage(sim: Sim, from: Instance, to: string, name: string, body: unknown): void {
-  const count = from.mail?.sent ?? sentBy(sim.world, from.id)
+  const count = from.mail?.sent ?? sentCounterOf(sim.world, from.id)
   const n = (count.n += 1)
   const route = routeOf(sim, from, to, name)
   if (route.local) {
@@ -236,11 +236,11 @@ export function handleArrival(sim: Sim, flight: Flight): void {
 }
 
 function deliver(sim: Sim, receiver: Instance, flight: Flight): void {
-  const delivered = sim.recorder.delivered(sim.world.now, flight.route, receiver.traceId, flight.sent, flight.step)
+  const delivered = sim.recorder.delivered(sim.world.now, flight.route, receiver.nameId, flight.sent, flight.step)
   const { mail } = receiver
   if (mail === null || mail.serviceMs === 0) return handleMessage(sim, receiver, flight, delivered)
   mail.busyWith = flightId(flight)
-  enqueue(sim, sim.world.now + mail.serviceMs, { kind: 'service', of: receiver.id, flight, cause: delivered })
+  enqueue(sim, sim.world.now + mail.serviceMs, { kind: 'service', receiver: receiver.id, flight, cause: delivered })
 }
 
 function handleMessage(sim: Sim, receiver: Instance, flight: Flight, cause: number): void {

@@ -47,7 +47,7 @@ function isFlight(id: string): (queued: QueueEntry) => boolean {
 function connectionOf({ world }: Sim, { of, peer }: ActionOf<'closeConnection'>): readonly [string, string] | null {
   const ends = (id: string): readonly string[] => [id, `driver:${id}`]
   for (const watched of ends(peer))
-    for (const watcher of ends(of)) if (world.links.get(watched)?.has(watcher)) return [watched, watcher]
+    for (const watcher of ends(of)) if (world.watchersByPeer.get(watched)?.has(watcher)) return [watched, watcher]
   return null
 }
 
@@ -83,7 +83,7 @@ export const NETWORK_ACTIONS: ActionTable<NetworkAction, Sim> = {
     whyNot: () => null,
     perform: ({ world }, { between, latencyMs }) => {
       const latency: Span = typeof latencyMs === 'number' ? [latencyMs, latencyMs] : latencyMs
-      if (between) world.faults.links.push({ between, latency })
+      if (between) world.faults.linkLatencies.push({ between, latency })
       else world.faults.latency = latency
     },
   },

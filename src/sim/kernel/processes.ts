@@ -1,17 +1,21 @@
-/** Simulated processes: components (state machines) that start and end together. Watchers are told of their end. */
+/**
+ * Starts and ends simulated processes. A process contains components (such as the master), and a component may own
+ * child machines (such as one per offer). An `Instance` is one running state machine of either sort. As in libprocess,
+ * a component (the watcher) can link to another (the peer), and receives `exited` when the peer's process ends.
+ */
 import { getOrAdd } from '#base/collections.ts'
 import type { ProcessPlan } from './definition.ts'
 import { drawArrivalTime, dropFlight, drawStreamCloseTime, directionKey } from './network.ts'
 import { enqueue, type Sim } from './sim.ts'
 import { spawnMachine } from './spawn.ts'
-import type { Instance, Process, World } from './world.ts'
+import { type Instance, isComponent, type Process, type World } from './world.ts'
 
 export function startProcess(sim: Sim, plan: ProcessPlan): void {
   const { world } = sim
   if (world.processes.has(plan.process)) return
   world.restarts.delete(plan.process)
   if (plan.wiped === true) world.disks.delete(plan.process)
-  world.processes.set(plan.process, { name: plan.process, host: plan.host, members: new Set(), machines: [] })
+  world.processes.set(plan.process, { name: plan.process, host: plan.host, components: new Set(), childMachines: [] })
   for (const member of plan.members) {
     for (const to of member.links ?? []) addLink(world, member.id, to)
     spawnMachine(sim, member, plan.process, member.id)
@@ -26,69 +30,63 @@ export function restartProcess(sim: Sim, plan: ProcessPlan, delayMs: number): vo
   enqueue(sim, at, { kind: 'restart', plan, cause: sim.cause })
 }
 
-/** Subscribes `watcher` to the end of the process of `to`. */
-export function addLink({ links, watching }: World, watcher: string, to: string): void {
-  getOrAdd(links, to, () => new Set()).add(watcher)
-  getOrAdd(watching, watcher, () => new Set()).add(to)
+/** Subscribes `watcher` to the end of the process of `peer`. */
+export function addLink(world: World, watcher: string, peer: string): void {
+  getOrAdd(world.watchersByPeer, peer, () => new Set()).add(watcher)
+  getOrAdd(world.peersByWatcher, watcher, () => new Set()).add(peer)
+}
+
+export function removeLink(world: World, watcher: string, peer: string): void {
+  world.watchersByPeer.get(peer)?.delete(watcher)
+  world.peersByWatcher.get(watcher)?.delete(peer)
+  world.streamLinks.delete(directionKey(peer, watcher))
 }
 
 /** Removes a machine and its timers without notifying any component. */
 export function removeInstance(sim: Sim, instance: Instance): void {
   const { world } = sim
-  if (!instance.unlisted) world.instances.delete(instance.id)
+  // Anonymous machines are not registered by id.
+  if (!instance.isAnonymous) world.instances.delete(instance.id)
   instance.gone = true
   removeFromProcess(world.processes.get(instance.process), instance)
-  world.pending -= instance.anonymousTimers
-  if (instance.timers) for (const timer of instance.timers.values()) if (!timer.periodic) world.pending -= 1
+  // The machine's timers stay in the queue, but the run no longer waits for them.
+  world.foregroundEntries -= instance.anonymousTimers
+  if (instance.timers)
+    for (const timer of instance.timers.values()) if (!timer.isBackground) world.foregroundEntries -= 1
   instance.timers = null
   for (const flight of instance.mail?.inbox?.splice(0) ?? []) dropFlight(sim, flight, 'nobody there')
-  // Only the end of a component (which owns itself) is recorded, as the state ''; that of its child machines is not.
-  if (instance.owner === instance.id)
-    sim.recorder.state(world.now, instance.traceId, instance.state.value, '', 'gone', sim.cause)
+  // Only the end of a component is recorded, as the state ''; that of its child machines is not.
+  if (isComponent(instance)) sim.recorder.state(world.now, instance.nameId, instance.state.value, '', 'gone', sim.cause)
 }
 
 /** Removes a machine from its process. The last machine of the list takes its place. */
-function removeFromProcess(process: Process | undefined, { id, indexInProcess }: Instance): void {
+function removeFromProcess(process: Process | undefined, instance: Instance): void {
   if (!process) return
-  if (indexInProcess < 0) {
-    // A component, not a child machine.
-    process.members.delete(id)
-    return
-  }
-  const last = process.machines.pop() as Instance
+  if (isComponent(instance)) return void process.components.delete(instance.id)
+  const { indexInProcess } = instance
+  const last = process.childMachines.pop() as Instance
   if (last.indexInProcess === indexInProcess) return
-  process.machines[indexInProcess] = last
+  process.childMachines[indexInProcess] = last
   last.indexInProcess = indexInProcess
 }
 
 /** Removes all links from and to a component. The cost depends only on the number of its links. */
-function unlink({ links, watching, streamLinks }: World, id: string): void {
-  for (const watcher of links.get(id) ?? []) {
-    watching.get(watcher)?.delete(id)
-    streamLinks.delete(directionKey(id, watcher))
-  }
-  for (const watched of watching.get(id) ?? []) {
-    links.get(watched)?.delete(id)
-    streamLinks.delete(directionKey(watched, id))
-  }
-  links.delete(id)
-  watching.delete(id)
+function removeAllLinks(world: World, id: string): void {
+  for (const watcher of world.watchersByPeer.get(id) ?? []) removeLink(world, watcher, id)
+  for (const peer of world.peersByWatcher.get(id) ?? []) removeLink(world, id, peer)
+  world.watchersByPeer.delete(id)
+  world.peersByWatcher.delete(id)
 }
 
 /** Closes the connection of `watcher` to `peer`. The watcher receives `exited`, as at the end of the peer's process. */
 export function hangUp(sim: Sim, peer: string, watcher: string): void {
-  const { links, watching } = sim.world
-  if (links.get(peer)?.delete(watcher) !== true) return
-  watching.get(watcher)?.delete(peer)
-  enqueue(sim, drawArrivalTime(sim, peer, watcher), {
-    kind: 'exited',
-    of: watcher,
-    peer,
-    cause: sim.cause,
-    lives: true, // The peer still runs.
-  })
+  if (!sim.world.watchersByPeer.get(peer)?.has(watcher)) return
+  removeLink(sim.world, watcher, peer)
+  const at = drawArrivalTime(sim, peer, watcher)
+  enqueue(sim, at, { kind: 'exited', watcher, peer, cause: sim.cause, isPeerAlive: true })
 }
 
+/** When `exited` arrives: after the peer's last message, unless the link is a separate HTTP stream. */
 function noticedAt(sim: Sim, peer: string, watcher: string): number {
   const isStream = sim.world.streamLinks.has(directionKey(peer, watcher))
   return isStream ? drawStreamCloseTime(sim, peer, watcher) : drawArrivalTime(sim, peer, watcher)
@@ -101,18 +99,22 @@ export function endProcess(sim: Sim, name: string): void {
   const process = world.processes.get(name)
   if (!process) return
   const cause = sim.cause
-  const members = new Set(process.members)
-  const arrivals = [...members].flatMap((peer) =>
-    [...(world.links.get(peer) ?? [])].map((watcher) => ({ watcher, peer, at: noticedAt(sim, peer, watcher) })),
+  const components = new Set(process.components)
+  const arrivals = [...components].flatMap((peer) =>
+    [...(world.watchersByPeer.get(peer) ?? [])].map((watcher) => ({
+      watcher,
+      peer,
+      at: noticedAt(sim, peer, watcher),
+    })),
   )
-  for (const id of members) {
+  for (const id of components) {
     const instance = world.instances.get(id)
     if (instance) removeInstance(sim, instance)
-    unlink(world, id)
+    removeAllLinks(world, id)
   }
-  while (process.machines.length > 0) removeInstance(sim, process.machines.at(-1) as Instance)
+  while (process.childMachines.length > 0) removeInstance(sim, process.childMachines.at(-1) as Instance)
   world.processes.delete(name)
   for (const { watcher, peer, at } of arrivals) {
-    if (!members.has(watcher)) enqueue(sim, at, { kind: 'exited', of: watcher, peer, cause, lives: false })
+    if (!components.has(watcher)) enqueue(sim, at, { kind: 'exited', watcher, peer, cause, isPeerAlive: false })
   }
 }

@@ -5,7 +5,7 @@ import type { QueueEntry } from './world.ts'
 
 function queueOf(...times: readonly number[]) {
   const queue = makeQueue()
-  times.forEach((at, seq) => putEntry(queue, { kind: 'chore', at, seq } as QueueEntry))
+  times.forEach((at, seq) => putEntry(queue, { kind: 'job', at, seq } as QueueEntry))
   return queue
 }
 

@@ -1,12 +1,19 @@
 /**
  * Writes the simulation's trace as typed-array columns, which `take` hands out in chunks. A record is one event; its
- * ordinal is its index in the run. A point is one sample of a time series. Strings are interned over the whole run.
+ * ordinal is its index in the run. A point is one sample of a time series. Strings are stored as ids in a
+ * `StringTable`. All types of record share the same columns; the most frequent use them as follows:
+ *
+ *     type       from     to         name     link                       due
+ *     sent       sender   receiver   message  sender's message counter   arrival time
+ *     delivered  sender   receiver   message  ordinal of `sent`
+ *     state      machine  new state  event    previous state
+ *     timer      machine             timer                               firing time
  */
-import { assert } from '#base/assert.ts'
 import { ByteText } from '#base/byteText.ts'
 import { growColumns, enlargedCopy } from '#base/collections.ts'
 import { FLAG_STEP_SHIFT, FLAG_WHAT_SHIFT, POINT_COLUMNS, RECORD_COLUMNS, type TraceChunk } from '#model/trace/chunk.ts'
 import { RECORD, TIMER_WHATS, type Depth, type RecordType, type TimerWhat } from '#model/trace/records.ts'
+import { StringTable } from './stringTable.ts'
 
 const TIMER_EVENT_CODES = new Map<TimerWhat, number>(TIMER_WHATS.map((what, n) => [what, n]))
 
@@ -32,9 +39,9 @@ export interface RecordFields {
 
 /** Columns common to the `sent`, `delivered` and `lost` records of one message. */
 interface RouteIds {
-  readonly fromNumber: number
-  readonly toNumber: number
-  readonly nameNumber: number
+  readonly fromId: number
+  readonly toId: number
+  readonly nameId: number
   readonly depth: Depth
 }
 
@@ -110,74 +117,38 @@ function drainColumns<C extends Columns | PointColumns, K extends keyof C>(colum
 
 export class Recorder {
   /** Ordinal of the next record. */
-  next = 0
-  /** All strings of the run. If `keepsStrings` is false, only those of the current chunk. */
-  strings: string[] = []
-  private readonly keepsStrings: boolean
-  /** Number of strings dropped with earlier chunks. */
-  private forgotten = 0
-  private readonly numbers = new Map<string, number>()
-  /** String numbers of the run that this run was forked from. */
-  private inherited: ReadonlyMap<string, number> | null = null
+  next: number
+  readonly strings: StringTable
   private columns = new Columns()
   private points = new PointColumns()
   /** Cache of the last change of state: consecutive changes are mostly equal. */
-  private readonly change = { before: '', after: '', event: '', from: -1, to: -1, name: -1 }
-  /** Ordinal of the current chunk's first record, and number of its first string. */
-  private first = 0
-  private stringsFirst = 0
+  private readonly lastChange = { before: '', after: '', event: '', beforeId: -1, afterId: -1, eventId: -1 }
 
-  constructor(keepsStrings = true) {
-    this.keepsStrings = keepsStrings
-  }
-
-  get stringCount(): number {
-    return this.forgotten + this.strings.length
+  constructor(strings = new StringTable(), next = 0) {
+    this.strings = strings
+    this.next = next
   }
 
   /** Creates the recorder of a resumed run: it continues after `next` records, with the earlier run's strings. */
   static resumed(next: number, strings: readonly string[]): Recorder {
-    const recorder = new Recorder()
-    recorder.next = next
-    recorder.first = next
-    for (const text of strings) recorder.intern(text)
-    recorder.stringsFirst = strings.length
-    return recorder
+    return new Recorder(StringTable.continuing(strings), next)
   }
 
-  /**
-   * Creates the recorder of a fork, which shares this recorder's string numbers. This recorder must not write while
-   * the fork is in use.
-   */
+  /** Creates the recorder of a copy of the run. This recorder must not write while the fork is in use. */
   fork(): Recorder {
-    if (this.inherited) return Recorder.resumed(this.next, this.strings)
-    const recorder = Recorder.resumed(this.next, [])
-    recorder.strings = [...this.strings]
-    recorder.stringsFirst = this.strings.length
-    recorder.inherited = this.numbers
-    return recorder
+    return new Recorder(this.strings.fork(), this.next)
   }
 
   /** Frees all buffers once nothing is recorded any more. Only `strings` remains readable. */
   close(): void {
-    this.numbers.clear()
+    this.strings.close()
     this.columns = new Columns()
     this.points = new PointColumns()
   }
 
-  /** Interns a string and returns its number in the trace's string table. */
+  /** Returns the id of a string. */
   intern(text: string): number {
-    let n = this.numbers.get(text) ?? this.inherited?.get(text)
-    if (n === undefined) {
-      n = this.appendString(text)
-      this.numbers.set(text, n)
-    }
-    return n
-  }
-
-  /** Appends a new string without indexing it. The caller must keep the returned number: `intern` cannot find it. */
-  appendString(text: string): number {
-    return this.forgotten + this.strings.push(text) - 1
+    return this.strings.intern(text)
   }
 
   /** Appends a record and returns its ordinal. */
@@ -199,35 +170,35 @@ export class Recorder {
   }
 
   /**
-   * Appends a `sent` record. Half of all records are written here and in `delivered`, so both take string numbers that
+   * Appends a `sent` record. Half of all records are written here and in `delivered`, so both take string ids that
    * are known already and allocate no object. `n` numbers the sender's messages; `due` is the arrival time.
    */
   sent(at: number, route: RouteIds, cause: number, n: number, due: number, step: number, body: unknown): number {
     const flags = route.depth | (step << FLAG_STEP_SHIFT)
-    return this.write(at, RECORD.sent, route.fromNumber, route.toNumber, route.nameNumber, cause, n, due, flags, body)
+    return this.write(at, RECORD.sent, route.fromId, route.toId, route.nameId, cause, n, due, flags, body)
   }
 
   /** Appends a `delivered` record. `to`: the component that has the receiver's id when the message arrives. */
-  delivered(at: number, { fromNumber, nameNumber, depth }: RouteIds, to: number, sent: number, step: number): number {
+  delivered(at: number, { fromId, nameId, depth }: RouteIds, to: number, sent: number, step: number): number {
     const flags = depth | (step << FLAG_STEP_SHIFT)
-    return this.write(at, RECORD.delivered, fromNumber, to, nameNumber, sent, sent, Number.NaN, flags, undefined)
+    return this.write(at, RECORD.delivered, fromId, to, nameId, sent, sent, Number.NaN, flags, undefined)
   }
 
-  /** Appends a change of state of the machine `of`. The previous state goes into the column `link`. */
-  state(at: number, of: number, before: string, after: string, event: string, cause: number): number {
-    const c = this.change
-    if (c.before !== before || c.after !== after || c.event !== event) {
-      Object.assign(c, { before, after, event })
-      c.to = this.intern(after)
-      c.name = this.intern(event)
-      c.from = this.intern(before)
+  state(at: number, machine: number, before: string, after: string, event: string, cause: number): number {
+    const change = this.lastChange
+    if (change.before !== before || change.after !== after || change.event !== event) {
+      Object.assign(change, { before, after, event })
+      change.afterId = this.intern(after)
+      change.eventId = this.intern(event)
+      change.beforeId = this.intern(before)
     }
-    return this.write(at, RECORD.state, of, c.to, c.name, cause, c.from, Number.NaN, 0, undefined)
+    const { beforeId, afterId, eventId } = change
+    return this.write(at, RECORD.state, machine, afterId, eventId, cause, beforeId, Number.NaN, 0, undefined)
   }
 
-  timer(at: number, of: number, name: number, what: TimerWhat, due: number, cause: number): number {
+  timer(at: number, machine: number, name: number, what: TimerWhat, due: number, cause: number): number {
     const flags = (TIMER_EVENT_CODES.get(what) as number) << FLAG_WHAT_SHIFT
-    return this.write(at, RECORD.timer, of, -1, name, cause, -1, due, flags, undefined)
+    return this.write(at, RECORD.timer, machine, -1, name, cause, -1, due, flags, undefined)
   }
 
   /** Appends one row. An unused column holds -1, or NaN for `due`. */
@@ -281,20 +252,11 @@ export class Recorder {
 
   /** Returns the records written since the last call. */
   take(): TraceChunk {
-    assert(this.first + this.columns.count === this.next, 'a chunk holds the records since the last one')
-    const chunk: TraceChunk = {
-      first: this.first,
+    return {
+      first: this.next - this.columns.count,
       ...drainColumns(this.columns, RECORD_COLUMNS),
-      stringsFirst: this.stringsFirst,
-      strings: this.strings.slice(this.stringsFirst - this.forgotten),
+      ...this.strings.takeNew(),
       points: drainColumns(this.points, POINT_COLUMNS),
     }
-    this.first = this.next
-    if (!this.keepsStrings) {
-      this.forgotten += this.strings.length
-      this.strings = []
-    }
-    this.stringsFirst = this.stringCount
-    return chunk
   }
 }

@@ -13,12 +13,13 @@ import type { Action, FrameworkSpec, Scenario } from '#model/scenario/types.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
 import { compiledStepper } from '../charts/compile.ts'
 import { performAction, whyNot } from './actions.ts'
-import { makeApi } from './api.ts'
+import { apiOf } from './api.ts'
 import type { ClusterDefinition, Focus, WorldView, Definition } from './definition.ts'
 import { fireTimer, makeKind, stepInstance } from './machines.ts'
 import { handleArrival, finishService } from './network.ts'
 import { startProcess } from './processes.ts'
 import { Recorder } from './recorder.ts'
+import { StringTable } from './stringTable.ts'
 import { dropFirst, peekEntry } from './queue.ts'
 import { agentIds, enqueue, instanceOf, viewOf, type MakeStepper, type Sim } from './sim.ts'
 import { type KernelJob, type Kind, type QueueEntry, releaseWorld, World } from './world.ts'
@@ -84,7 +85,8 @@ export class Run {
   static start(scenario: Scenario, cluster: ClusterDefinition, options: RunOptions = {}): Run {
     const links = scenario.network.links.map(({ between, latencyMs }) => ({ between, latency: latencyMs }))
     const world = new World(scenario.network.latencyMs, links)
-    const run = new Run(makeSim(scenario, cluster, options, world, new Recorder(options.strings ?? true)), options)
+    const recorder = new Recorder(new StringTable(options.strings ?? true))
+    const run = new Run(makeSim(scenario, cluster, options, world, recorder), options)
     for (const { startAtMs, ...plan } of cluster.boot(scenario)) {
       enqueue(run.sim, startAtMs, { kind: 'boot', plan })
     }
@@ -126,7 +128,7 @@ export class Run {
   }
 
   get strings(): readonly string[] {
-    return this.sim.recorder.strings
+    return this.sim.recorder.strings.texts
   }
 
   get halted(): World['halted'] {
@@ -203,8 +205,8 @@ export class Run {
   checkpoint(): Checkpoint {
     const { world, recorder } = this.sim
     let weight = world.instances.size
-    for (const { machines } of world.processes.values()) weight += machines.length
-    return { at: world.now, records: recorder.next, strings: recorder.stringCount, world: cloneData(world), weight }
+    for (const { childMachines: machines } of world.processes.values()) weight += machines.length
+    return { at: world.now, records: recorder.next, strings: recorder.strings.count, world: cloneData(world), weight }
   }
 
   /** Frees the world, a hundred megabytes for a large cluster. Does nothing before the run has halted. */
@@ -235,7 +237,7 @@ export class Run {
     if (until !== null && at > until) return this.halt('until', until)
     if (at === Number.POSITIVE_INFINITY || (until === null && this.isQuiet(at))) return this.halt('quiet')
     if (recorder.next >= this.options.budget) return this.halt('budget')
-    if (at > world.now && world.pending > 0) world.busyUntil = at
+    if (at > world.now && world.foregroundEntries > 0) world.busyUntil = at
     world.now = at
     world.events += 1
     this.sim.cause = -1
@@ -246,10 +248,10 @@ export class Run {
     } else {
       assert(entry !== undefined, 'something is due')
       dropFirst(world.queue)
-      if (entry.kind !== 'timer') world.pending -= 1 // Timers are counted down when they fire or are cancelled.
+      if (entry.kind !== 'timer') world.foregroundEntries -= 1 // Timers are counted down when they fire or are cancelled.
       if (entry.kind === 'flight') handleArrival(this.sim, entry)
       else if (entry.kind === 'timer') fireTimer(this.sim, entry)
-      else handleJob(this.sim, entry.chore)
+      else handleJob(this.sim, entry.job)
     }
     const every = this.options.checkEvery
     if (every > 0 && world.events % every === 0) checkInvariants(this.sim)
@@ -261,7 +263,7 @@ export class Run {
    */
   private isQuiet(at: number): boolean {
     const { world, scenario } = this.sim
-    if (world.pending > 0 || world.nextAction < scenario.actions.length) return false
+    if (world.foregroundEntries > 0 || world.nextAction < scenario.actions.length) return false
     return at - world.busyUntil > 2 * scenario.master.allocationIntervalMs && !this.awaitsPings(at)
   }
 
@@ -291,8 +293,8 @@ function makeSim(
     bodies: options.bodies ?? true,
     agents: agentIds(scenario),
     roles: new Map(),
-    entries: new Map(),
-    makeApi,
+    catalogueCache: new Map(),
+    apiOf,
     cause: -1,
   }
 }
@@ -302,7 +304,7 @@ function handleJob(sim: Sim, job: KernelJob): void {
     case 'exited':
       return notifyOfExit(sim, job)
     case 'service':
-      return finishService(sim, job.of, job.flight, job.cause)
+      return finishService(sim, job.receiver, job.flight, job.cause)
     case 'boot':
       return startProcess(sim, job.plan)
     case 'restart':
@@ -311,11 +313,14 @@ function handleJob(sim: Sim, job: KernelJob): void {
   }
 }
 
-function notifyOfExit(sim: Sim, { of, peer, cause, lives }: Extract<KernelJob, { readonly kind: 'exited' }>): void {
-  const instance = instanceOf(sim, of)
+function notifyOfExit(
+  sim: Sim,
+  { watcher, peer, cause, isPeerAlive }: Extract<KernelJob, { readonly kind: 'exited' }>,
+): void {
+  const instance = instanceOf(sim, watcher)
   if (!instance) return
-  sim.cause = sim.recorder.add({ at: sim.world.now, type: 'exited', from: of, to: peer, cause })
-  stepInstance(sim, instance, { type: 'exited', peer, lives })
+  sim.cause = sim.recorder.add({ at: sim.world.now, type: 'exited', from: watcher, to: peer, cause })
+  stepInstance(sim, instance, { type: 'exited', peer, lives: isPeerAlive })
 }
 
 function checkInvariants(sim: Sim): void {

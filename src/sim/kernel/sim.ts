@@ -1,6 +1,9 @@
 /**
  * `Sim` is the context that all functions of the discrete-event kernel receive: the mutable world, the trace recorder
- * and the component definitions. This file also has the helpers that queue events and look up machines.
+ * and the component definitions. This file also has the helpers that queue events and look up machines. A process
+ * contains components (such as the master), and a component may own child machines (such as one per offer). An
+ * `Instance` is one running state machine of either sort. A `Role` is a type of component, such as master or agent, and
+ * not a Mesos role.
  */
 import { assert } from '#base/assert.ts'
 import { getOrAdd } from '#base/collections.ts'
@@ -9,19 +12,10 @@ import type { MessageEntry } from '#model/messages/catalogue.ts'
 import { roleOf, type Role } from '#model/roles.ts'
 import type { AnyStateMachine } from 'xstate'
 import type { Stepper } from '../charts/stepper.ts'
-import type { Api, ClusterDefinition, Focus, SimEvent, WorldView } from './definition.ts'
+import type { Api, ClusterDefinition, Focus, WorldView } from './definition.ts'
 import { putEntry } from './queue.ts'
 import type { Recorder } from './recorder.ts'
-import {
-  KIND,
-  type KernelJob,
-  type Flight,
-  type Instance,
-  type Kind,
-  type QueueEntry,
-  type Timer,
-  type World,
-} from './world.ts'
+import { KIND, type KernelJob, type Flight, type Instance, type Kind, type QueueEntry, type World } from './world.ts'
 
 export type MakeStepper = (machine: AnyStateMachine) => Stepper
 
@@ -31,54 +25,40 @@ export interface Sim {
   readonly kinds: ReadonlyMap<string, Kind>
   readonly world: World
   readonly recorder: Recorder
-  /** Whether series are recorded. */
+  /** Whether time series, such as the frameworks' shares, are recorded. */
   readonly recordsSeries: boolean
+  /** Restricts the apps' time series to one app. */
   readonly focus: Focus | null
   /** Whether bodies of messages are recorded. */
   readonly bodies: boolean
+  /** Ids of all agents. */
   readonly agents: Set<string>
+  /** Cache of `componentRole`. */
   readonly roles: Map<string, Role>
-  /** Catalogue entries by roles and name; null if the catalogue has none. */
-  readonly entries: Map<Role, Map<Role, Map<string, MessageEntry | null>>>
-  /** Creates the `Api` through which a state machine's actions call the kernel. */
-  readonly makeApi: (sim: Sim, self: Instance) => Api<object>
+  /** Descriptions of messages by sender, receiver and name; null if the catalogue of messages has none. */
+  readonly catalogueCache: Map<Role, Map<Role, Map<string, MessageEntry | null>>>
+  /** Returns the `Api` through which a state machine's actions call the kernel. */
+  readonly apiOf: (sim: Sim, self: Instance) => Api<object>
   /** Index of the trace record that causes the current changes, or -1. */
   cause: number
 }
 
-/** Queues a `KernelJob` after all entries that are due at the same instant. */
-export function enqueue({ world }: Sim, at: number, chore: KernelJob): void {
-  world.pending += 1
-  addToQueue(world, { kind: 'chore', at, seq: world.seq, chore })
+/** Queues a job of the kernel, such as the start of a process, after all entries that are due at the same instant. */
+export function enqueue({ world }: Sim, at: number, job: KernelJob): void {
+  world.foregroundEntries += 1
+  addToQueue(world, { kind: 'job', at, seq: world.seq, job })
 }
 
 /** Queues a message after all entries that are due at the same instant. */
 export function enqueueFlight(sim: Sim, flight: Flight): void {
   const { world } = sim
-  world.pending += 1
+  world.foregroundEntries += 1
   flight.seq = world.seq
   addToQueue(world, flight)
 }
 
-/** Queues a timer, caused by the newest record. */
-export function enqueueTimer(
-  sim: Sim,
-  at: number,
-  of: Instance,
-  name: string | null,
-  nameNumber: number,
-  event: SimEvent,
-  periodic: boolean,
-): Timer {
-  const { world, recorder } = sim
-  if (!periodic) world.pending += 1
-  const cause = recorder.next - 1
-  const timer: Timer = { kind: 'timer', of, name, nameNumber, event, cause, periodic, live: true, at, seq: world.seq }
-  addToQueue(world, timer)
-  return timer
-}
-
-function addToQueue(world: World, entry: QueueEntry): void {
+/** `seq` orders the entries of one instant. The caller counts the entry in `foregroundEntries` if the run must wait for it. */
+export function addToQueue(world: World, entry: QueueEntry): void {
   world.seq += 1
   if (entry.at < world.now) assert(false, `nothing is queued in the past (${entry.at} < ${world.now})`)
   putEntry(world.queue, entry)

@@ -1,4 +1,9 @@
-/** Creates the instances of state machines, adds them to their process and performs their entry actions. */
+/**
+ * Creates state machines, adds them to their process and performs their entry actions. A process contains components
+ * (such as the master), and a component may own child machines (such as one per offer). An `Instance` is one running
+ * state machine of either sort. A `Kind` is what all machines of one definition share. Members with symbol keys are
+ * caches, which checkpoints do not copy.
+ */
 import { assert } from '#base/assert.ts'
 import type { ChartState, ChartStep } from '../charts/stepper.ts'
 import type { MemberPlan } from './definition.ts'
@@ -10,11 +15,13 @@ import {
   ROUTE,
   ROUTES,
   numberedNameId,
-  sentBy,
+  sentCounterOf,
   setNumberedNameId,
   componentRng,
   type Instance,
+  isComponent,
   type Kind,
+  type Mailbox,
   type Process,
 } from './world.ts'
 
@@ -23,20 +30,25 @@ const START = { type: 'start' } as const
 /** Starts a machine under its id. If `owner` is that id, it is a component with a mailbox; else a child of one. */
 export function spawnMachine(sim: Sim, member: MemberPlan, process: string, owner: string): void {
   const { world } = sim
-  const { kind, id, input, serviceMs = 0, state } = member
-  if (world.instances.has(id)) assert(false, `${id} is not there twice`)
-  const parent = owner === id ? null : (world.instances.get(owner) ?? null)
-  const kindData = kindNamed(sim, kind)
-  const initial = firstStep(kindData, input, state)
-  const instance = newInstance(sim, kindData, id, process, owner, parent, input, initial.state)
-  instance.traceId = sim.recorder.intern(id)
-  if (owner === id) {
+  const { id, input, state } = member
+  if (world.instances.has(id)) assert(false, `${id} must not be started twice`)
+  const kind = kindNamed(sim, member.kind)
+  const initial = firstStep(kind, input, state)
+  const ownerInstance = world.instances.get(owner) ?? null
+  const instance = newInstance(sim, kind, id, input, initial.state, { process, owner, ownerInstance })
+  instance.nameId = sim.recorder.intern(id)
+  if (isComponent(instance)) {
     instance.ownerInstance = instance
-    const [role, sent] = [componentRole(sim, id), sentBy(world, id)]
-    instance.mail = { role, sent, serviceMs, busyWith: null, inbox: null, [ROUTE]: null, [ROUTES]: null }
+    instance.mail = newMailbox(sim, member)
   }
   world.instances.set(id, instance)
   registerAndEnter(sim, instance, initial, input)
+}
+
+/** `serviceMs` is the time that the component takes for each message. */
+function newMailbox(sim: Sim, { id, serviceMs = 0 }: MemberPlan): Mailbox {
+  const sent = sentCounterOf(sim.world, id)
+  return { role: componentRole(sim, id), sent, serviceMs, busyWith: null, inbox: null, [ROUTE]: null, [ROUTES]: null }
 }
 
 /** Initial step of a machine. With `state` the machine starts there and performs no entry actions. */
@@ -46,49 +58,54 @@ function firstStep({ stepper }: Kind, input: unknown, state: string | undefined)
   return { state: { value: state, context: initial.state.context }, effects: [], taken: true }
 }
 
-/** Starts a child machine of `parent` that is not registered by id. Its id is the prefix `family` plus `index`. */
+/**
+ * Starts a child machine with a numbered name, such as `master/offer:O` + 7. There are too many of these for hash maps:
+ * the machine is not registered by id, and the trace's id of its name is found by prefix and index.
+ */
 export function spawnAnonymous(
   sim: Sim,
-  kind: string,
-  family: string,
+  kindName: string,
+  prefix: string,
   index: number,
-  parent: Instance,
+  owner: Instance,
   input: unknown,
 ): Instance {
   const { world, recorder } = sim
-  const id = `${family}${index}`
-  const kindData = kindNamed(sim, kind)
-  const initial = kindData.stepper.initial(input)
-  const instance = newInstance(sim, kindData, id, parent.process, parent.id, parent, input, initial.state)
-  instance.unlisted = true
-  instance.traceId = numberedNameId(world, family, index)
-  if (instance.traceId < 0) {
-    instance.traceId = recorder.appendString(id)
-    setNumberedNameId(world, family, index, instance.traceId)
+  const id = `${prefix}${index}`
+  const kind = kindNamed(sim, kindName)
+  const initial = kind.stepper.initial(input)
+  const instance = newInstance(sim, kind, id, input, initial.state, owner)
+  instance.isAnonymous = true
+  instance.nameId = numberedNameId(world, prefix, index)
+  if (instance.nameId < 0) {
+    instance.nameId = recorder.strings.append(id)
+    setNumberedNameId(world, prefix, index, instance.nameId)
   }
   registerAndEnter(sim, instance, initial, input)
   return instance
 }
 
+/** Where a machine lives. A component owns itself, so its children have the same placement as the component. */
+type Placement = Pick<Instance, 'process' | 'owner' | 'ownerInstance'>
+
 function newInstance(
   sim: Sim,
-  kindData: Kind,
+  kind: Kind,
   id: string,
-  process: string,
-  owner: string,
-  parent: Instance | null,
   input: unknown,
   state: ChartState,
+  placement: Placement,
 ): Instance {
+  const { process, owner, ownerInstance } = placement
   const { world, scenario } = sim
-  const { definition } = kindData
+  const { definition } = kind
   // Field order matters: the fields of every step come first, because ten thousand machines exceed the CPU cache.
   return {
     state,
     gone: false,
-    traceId: -1,
-    ownerInstance: parent,
-    [KIND]: kindData,
+    nameId: -1,
+    ownerInstance,
+    [KIND]: kind,
     [API]: null,
     mail: null,
     process,
@@ -96,10 +113,10 @@ function newInstance(
     id,
     kind: definition.kind,
     owner,
-    rng: parent ? parent.rng : componentRng(world, scenario.seed, owner),
+    rng: ownerInstance?.rng ?? componentRng(world, scenario.seed, owner),
     timers: null,
     indexInProcess: -1,
-    unlisted: false,
+    isAnonymous: false,
     anonymousTimers: 0,
   }
 }
@@ -113,6 +130,6 @@ function registerAndEnter(sim: Sim, instance: Instance, step: ChartStep, input: 
 
 function addToProcess(process: Process | undefined, instance: Instance): void {
   if (!process) return
-  if (instance.owner === instance.id) process.members.add(instance.id)
-  else instance.indexInProcess = process.machines.push(instance) - 1
+  if (isComponent(instance)) process.components.add(instance.id)
+  else instance.indexInProcess = process.childMachines.push(instance) - 1
 }

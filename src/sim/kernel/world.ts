@@ -2,7 +2,7 @@
  * The state of a simulation as plain data, so that a checkpoint is a deep copy of it. A process contains components
  * (such as the master), which exchange messages. A component is a state machine and may own child machines (such as one
  * per offer). An `Instance` is one running machine of either sort. The trace is the run's list of records; an ordinal
- * is an index in it.
+ * is an index in it. The trace stores each string once, and refers to it by a number, its string id.
  */
 import { getOrAdd, enlargedCopy } from '#base/collections.ts'
 import { type Due } from '#base/heap.ts'
@@ -37,23 +37,25 @@ export interface Instance {
   /** The component's mutable data. Null for child machines, which use their owner's. */
   readonly data: object | null
   readonly rng: RngState
-  /** Number of the id in the trace's strings. */
-  traceId: number
+  /** String id of `id`. */
+  nameId: number
   /** Null for child machines: they send under their owner's id and receive no messages. */
   mail: Mailbox | null
   /** Running timers by name; null until the first one. */
   timers: Map<string, Timer> | null
-  /** Index in `Process.machines`; -1 for a component. */
+  /** Index in `Process.childMachines`; -1 for a component. */
   indexInProcess: number
   /** Whether the machine was removed. */
   gone: boolean
   /** Whether the machine is not registered by id (`BulkApi.spawn`). */
-  unlisted: boolean
+  isAnonymous: boolean
   /** Number of running timers without a name (`BulkApi.arm`). */
   anonymousTimers: number
   [API]?: Api<object> | null
   [KIND]?: Kind | null
 }
+
+export const isComponent = ({ id, owner }: Instance): boolean => owner === id
 
 /** Mail of a component: its role, its inbox and the number of messages it sent. */
 export interface Mailbox {
@@ -68,15 +70,18 @@ export interface Mailbox {
   [ROUTES]?: Map<string, Route> | null
 }
 
+/** A component's function that performs an action of its state chart. */
+export type Handler = Effect<Api<object>>
+
 /** Data shared by all machines of one kind. */
 export interface Kind {
   readonly definition: Definition
   readonly stepper: Stepper
-  /** Effects by the type of the chart's action; null: performed by the kernel. */
-  readonly handlers: ReadonlyMap<string, Effect<never> | null>
+  /** By the type of the chart's action. */
+  readonly handlers: ReadonlyMap<string, Handler>
   /** Cache of the last look-up in `handlers`. */
   lastEffect: ChartEffect | null
-  lastHandler: Effect<never> | null
+  lastHandler: Handler | null
 }
 
 /** Route of a message: data shared by all messages of one name between two components. */
@@ -88,10 +93,10 @@ export interface Route {
   readonly receiver: Instance | null
   /** Whether sender and receiver are in the same process. */
   readonly local: boolean
-  /** Numbers of `from`, `to` and `name` in the trace's table of strings. */
-  readonly fromNumber: number
-  readonly toNumber: number
-  readonly nameNumber: number
+  /** String ids of `from`, `to` and `name`. */
+  readonly fromId: number
+  readonly toId: number
+  readonly nameId: number
   /** Level of detail at which the UI shows the message. */
   readonly depth: Depth
   /** Step in the DC/OS launch figure; for `offer` it depends on whether the framework has tasks to launch. */
@@ -113,9 +118,9 @@ export interface Process {
   readonly name: string
   readonly host: string
   /** Ids of the components, in starting order. */
-  readonly members: Set<string>
+  readonly components: Set<string>
   /** The child machines of these components, in no order. */
-  readonly machines: Instance[]
+  readonly childMachines: Instance[]
 }
 
 /** A message in flight. It is an entry of the queue itself, because most entries are messages. */
@@ -139,33 +144,35 @@ export interface Flight {
 /** A running timer and its entry in the queue. Once `live` is false, the entry is ignored. */
 export interface Timer extends Due {
   readonly kind: 'timer'
-  readonly of: Instance
+  readonly instance: Instance
   /** Null for a timer without a name (`BulkApi.arm`). */
-  readonly name: string | null
-  /** Number of the timer's name in the trace's strings. */
-  readonly nameNumber: number
+  name: string | null
+  /** String id of the timer's label in the trace. */
+  readonly nameId: number
   readonly event: SimEvent
   readonly cause: number
-  readonly periodic: boolean
+  /** A background timer, such as that of a heartbeat, does not keep the run from ending. */
+  readonly isBackground: boolean
   live: boolean
 }
 
 /** Queue entries other than messages and timers. */
 export type KernelJob =
-  /** `lives`: only the connection ended; the peer still runs. */
+  /** `isPeerAlive`: only the connection ended; the peer still runs. */
   | {
       readonly kind: 'exited'
-      readonly of: string
+      readonly watcher: string
       readonly peer: string
       readonly cause: number
-      readonly lives: boolean
+      readonly isPeerAlive: boolean
     }
-  | { readonly kind: 'service'; readonly of: string; readonly flight: Flight; readonly cause: number }
+  /** A component has finished processing a message. */
+  | { readonly kind: 'service'; readonly receiver: string; readonly flight: Flight; readonly cause: number }
   | { readonly kind: 'boot'; readonly plan: ProcessPlan }
   | { readonly kind: 'restart'; readonly plan: ProcessPlan; readonly cause: number }
 
 /** Only three object shapes, so that the engine reads members of queued entries fast. */
-export type QueueEntry = Flight | Timer | (Due & { readonly kind: 'chore'; readonly chore: KernelJob })
+export type QueueEntry = Flight | Timer | (Due & { readonly kind: 'job'; readonly job: KernelJob })
 
 /** A fault that applies to the next `left` matching messages. A null `name` matches every message. */
 export interface MessageFault {
@@ -184,7 +191,7 @@ export interface Faults {
   /** Message id to the virtual time at which it is delivered. */
   readonly deliverAt: Map<string, SimTime>
   latency: Span
-  readonly links: { between: readonly [string, string]; latency: Span }[]
+  readonly linkLatencies: { between: readonly [string, string]; latency: Span }[]
 }
 
 export class World {
@@ -203,40 +210,42 @@ export class World {
   /** Latency stream and last arrival, per ordered pair: sender, then receiver. */
   readonly pairs = new Map<string, Map<string, Pair>>()
   /** Watchers of each component, notified when its process ends. */
-  readonly links = new Map<string, Set<string>>()
-  /** Inverse of `links`: the components that each watcher watches. */
-  readonly watching = new Map<string, Set<string>>()
+  readonly watchersByPeer = new Map<string, Set<string>>()
+  /** Inverse of `watchersByPeer`: the components that each watcher watches. */
+  readonly peersByWatcher = new Map<string, Set<string>>()
   /**
    * Links whose end may arrive before the watched component's last message (`Api.linkStream`), by `directionKey` of
    * watched and watcher.
    */
   readonly streamLinks = new Set<string>()
   /** Random streams of components. They outlive the process, so that a restarted component continues its stream. */
-  readonly streams = new Map<string, RngState>()
+  readonly rngs = new Map<string, RngState>()
   readonly faults: Faults
   /** Index of the next action of the scenario. */
   nextAction = 0
-  /** Number of queue entries that are not periodic timers. At 0 the run may be quiet. */
-  pending = 0
+  /** Number of queue entries that are not background timers. At 0 the run may end as `quiet`. */
+  foregroundEntries = 0
   /** The last time at which something was pending. */
   busyUntil: SimTime = 0
+  /** Number of events processed so far. */
   events = 0
   /** Names of violated invariants, so that each is recorded only once. */
   readonly brokenSeen = new Set<string>()
-  /** String ids plus 1 of numbered names, by prefix and number (`BulkApi.nameNumber`); 0: not interned yet. */
-  readonly families = new Map<string, Int32Array>()
+  /**
+   * String ids of numbered names, by prefix: that of `master/offer:O7` is at index 7 under `master/offer:O`. The arrays
+   * hold the id plus 1, so that their initial 0 means none.
+   */
+  readonly numberedNameIds = new Map<string, Int32Array>()
   halted: 'until' | 'quiet' | 'budget' | null = null
 
-  constructor(latency: Span, links: Faults['links']) {
-    this.faults = { cuts: new Set(), next: [], deliverAt: new Map(), latency, links }
+  constructor(latency: Span, linkLatencies: Faults['linkLatencies']) {
+    this.faults = { cuts: new Set(), next: [], deliverAt: new Map(), latency, linkLatencies }
   }
 }
 
 /** Empties all collections that only a continuing run needs. */
 export function releaseWorld({ queue, ...world }: World): void {
-  const { instances, processes, disks, sentBy, pairs, links, watching, streamLinks, streams, families } = world
-  const all = [instances, processes, disks, sentBy, pairs, links, watching, streamLinks, streams, families]
-  for (const held of all) held.clear()
+  for (const member of Object.values(world)) if (member instanceof Map || member instanceof Set) member.clear()
   queue.heap.length = 0
   queue.instants.clear()
   queue.newest = null
@@ -245,7 +254,7 @@ export function releaseWorld({ queue, ...world }: World): void {
 
 /** Random stream of a component, created at first use from the scenario's seed and the component's id. */
 export function componentRng(world: World, seed: number, id: string): RngState {
-  return getOrAdd(world.streams, id, () => makeRng(seed, id))
+  return getOrAdd(world.rngs, id, () => makeRng(seed, id))
 }
 
 /** Id of a message in the trace: the sender's id and the number of messages it had sent by then. */
@@ -254,20 +263,20 @@ export function flightId({ route, n }: Flight): string {
 }
 
 /** Number of messages sent under an id; it continues when the process restarts. */
-export function sentBy(world: World, id: string): Count {
+export function sentCounterOf(world: World, id: string): Count {
   return getOrAdd(world.sentBy, id, () => ({ n: 0 }))
 }
 
-/** String id of the name with the prefix `family` and the number `index`, or -1. */
-export function numberedNameId({ families }: World, family: string, index: number): number {
-  return (families.get(family)?.[index] ?? 0) - 1
+/** String id of the name `prefix` + `index`, or -1. */
+export function numberedNameId(world: World, prefix: string, index: number): number {
+  return (world.numberedNameIds.get(prefix)?.[index] ?? 0) - 1
 }
 
-export function setNumberedNameId({ families }: World, family: string, index: number, number: number): void {
-  let numbers = families.get(family)
-  if (numbers === undefined || numbers.length <= index) {
-    numbers = enlargedCopy(numbers ?? new Int32Array(0), Math.max(64, 2 * index))
-    families.set(family, numbers)
+export function setNumberedNameId(world: World, prefix: string, index: number, stringId: number): void {
+  let ids = world.numberedNameIds.get(prefix)
+  if (ids === undefined || ids.length <= index) {
+    ids = enlargedCopy(ids ?? new Int32Array(0), Math.max(64, 2 * index))
+    world.numberedNameIds.set(prefix, ids)
   }
-  numbers[index] = number + 1
+  ids[index] = stringId + 1
 }

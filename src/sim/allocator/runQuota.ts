@@ -1,6 +1,8 @@
 /**
  * Tracks consumed quota and headroom during one allocation run. Headroom is what must stay free so that all guarantees
- * can still be met. A vector has `width` amounts, one per resource name. Source: hierarchical.cpp, __generateOffers.
+ * can still be met. A vector has `width` amounts in thousandths, one per resource name. "Plain" resources are
+ * unreserved, non-revocable scalars; the "rest" are all others. A `Visit` is the agent and role that the run is
+ * serving, in stage 1 for guarantees and in stage 2 for fair shares. Source: hierarchical.cpp, __generateOffers.
  */
 import type { Resources } from '#model/resources.ts'
 import type { AllocatorState } from './state.ts'
@@ -9,9 +11,9 @@ import type { CandidateOffer, RunQuotaState, Visit } from './visit.ts'
 
 /** Difference, at least 0. Source: resource_quantities.cpp. */
 function minus(from: readonly number[], taken: readonly number[], width: number): number[] {
-  const rest: number[] = []
-  for (let col = 0; col < width; col += 1) rest.push(Math.max(0, (from[col] ?? 0) - (taken[col] ?? 0)))
-  return rest
+  const difference: number[] = []
+  for (let col = 0; col < width; col += 1) difference.push(Math.max(0, (from[col] ?? 0) - (taken[col] ?? 0)))
+  return difference
 }
 
 function plus(a: readonly number[], b: readonly number[], width: number): number[] {
@@ -20,7 +22,6 @@ function plus(a: readonly number[], b: readonly number[], width: number): number
   return sums
 }
 
-/** Like all vectors here, the result has one element per scalar resource name, in thousandths. */
 function freeRevocable(state: AllocatorState): number[] {
   const sums: number[] = []
   for (const rest of state.agents.freeRest) {
@@ -33,10 +34,12 @@ function freeRevocable(state: AllocatorState): number[] {
 }
 
 /** Free resources that can serve guarantees: the total minus held, unheld reserved, and free revocable ones. */
-function availableHeadroom(state: AllocatorState): number[] {
+function computeAvailableHeadroom(state: AllocatorState): number[] {
   const { width, totals, roleSorter, reserved, reservedHeld } = state
   const free = minus(totals.milli, roleSorter.root.alloc, width)
-  return minus(minus(free, minus(reserved, reservedHeld, width), width), freeRevocable(state), width)
+  const freeReserved = minus(reserved, reservedHeld, width)
+  const freeUnreserved = minus(free, freeReserved, width)
+  return minus(freeUnreserved, freeRevocable(state), width)
 }
 
 /**
@@ -46,20 +49,25 @@ function availableHeadroom(state: AllocatorState): number[] {
 export function makeRunQuotaState(state: AllocatorState): RunQuotaState {
   const { width } = state
   const consumed = new Map<number, number[]>()
-  let required: number[] = Array.from({ length: width }, () => 0)
+  let requiredHeadroom: number[] = Array.from({ length: width }, () => 0)
   state.roles.forEach((role, row) => {
     if (role.quota === null) return
     const sums = plus(role.reserved, role.plainHeld, width)
     consumed.set(row, sums)
-    required = plus(required, minus(role.quota.guarantees, sums, width), width)
+    requiredHeadroom = plus(requiredHeadroom, minus(role.quota.guarantees, sums, width), width)
   })
-  const isRequired = required.some((milli) => milli > 0)
-  return { consumed, required, available: isRequired ? availableHeadroom(state) : [], isRequired }
+  const needsHeadroom = requiredHeadroom.some((milli) => milli > 0)
+  return {
+    consumed,
+    requiredHeadroom,
+    availableHeadroom: needsHeadroom ? computeAvailableHeadroom(state) : [],
+    needsHeadroom,
+  }
 }
 
 /** Computes into `visit.unmet` the resources that the role's guarantee still lacks. Returns false if it lacks none. */
-export function unmetGuarantee(visit: Visit, role: number, quota: Quota | null): boolean {
-  const consumed = visit.entry.consumed.get(role) ?? []
+export function updateUnmetGuarantee(visit: Visit, role: number, quota: Quota | null): boolean {
+  const consumed = visit.runQuota.consumed.get(role) ?? []
   let lacks = false
   for (let col = 0; col < visit.unmet.length; col += 1) {
     const milli = Math.max(0, (quota?.guarantees[col] ?? 0) - (consumed[col] ?? 0))
@@ -74,15 +82,18 @@ export function unmetGuarantee(visit: Visit, role: number, quota: Quota | null):
  * from the next run on. Source: hierarchical.cpp, __generateOffers.
  */
 export function recordGrant(visit: Visit, candidate: CandidateOffer): void {
-  const runQuota = visit.entry
+  const { runQuota } = visit
   const consumed = runQuota.consumed.get(visit.role)
   for (let col = 0; col < candidate.plain.length; col += 1) {
     const given = candidate.plain[col] as number
     if (consumed) consumed[col] = (consumed[col] ?? 0) + given
-    if (!runQuota.isRequired) continue
-    runQuota.available[col] = Math.max(0, (runQuota.available[col] ?? 0) - given)
+    if (!runQuota.needsHeadroom) continue
+    runQuota.availableHeadroom[col] = Math.max(0, (runQuota.availableHeadroom[col] ?? 0) - given)
     if (visit.stage === 1)
-      runQuota.required[col] = Math.max(0, (runQuota.required[col] ?? 0) - (candidate.guaranteed[col] as number))
+      runQuota.requiredHeadroom[col] = Math.max(
+        0,
+        (runQuota.requiredHeadroom[col] ?? 0) - (candidate.guaranteed[col] as number),
+      )
   }
-  if (visit.stage === 1) runQuota.isRequired = runQuota.required.some((milli) => milli > 0)
+  if (visit.stage === 1) runQuota.needsHeadroom = runQuota.requiredHeadroom.some((milli) => milli > 0)
 }

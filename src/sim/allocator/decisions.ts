@@ -1,4 +1,8 @@
-/** Collects the grants and refusals of an allocation run, and turns them into its `AllocationPlan`. */
+/**
+ * Collects the grants and refusals of an allocation run, and turns them into its `AllocationPlan`. Agents, roles and
+ * clients (a framework in one role) are row numbers in the allocator's tables. A `Visit` is the agent and role that the
+ * run is serving.
+ */
 import type { Resources } from '#model/resources.ts'
 import { joinResources } from './amounts.ts'
 import { clientFramework } from './holdings.ts'
@@ -12,7 +16,7 @@ import {
   REASON_CODE,
 } from './plan.ts'
 import type { AllocatorState, Trigger } from './state.ts'
-import type { RoleRow } from './tables.ts'
+import type { RoleState } from './tables.ts'
 import type { CandidateOffer, Visit } from './visit.ts'
 
 /** The first four arrays are parallel, with one element per grant. A grant's index in them is its "turn". */
@@ -27,16 +31,16 @@ export class RunDecisions {
 
 export function noteRefusal(
   state: AllocatorState,
-  notes: RunDecisions,
+  decisions: RunDecisions,
   visit: Visit,
   client: number,
   code: number,
 ): void {
-  if (notes.refusals.length >= MAX_REFUSALS) {
-    notes.omitted += 1
+  if (decisions.refusals.length >= MAX_REFUSALS) {
+    decisions.omitted += 1
     return
   }
-  notes.refusals.push({
+  decisions.refusals.push({
     framework: clientFramework(state, client).id,
     role: state.roles[visit.role]?.name ?? '',
     agent: state.agents.id[visit.agent] ?? '',
@@ -46,28 +50,41 @@ export function noteRefusal(
 }
 
 /** Notes a refusal for each framework that the role's sorter skips, because it is inactive or suppressed. */
-export function noteSkippedFrameworks(state: AllocatorState, notes: RunDecisions, visit: Visit, role: RoleRow): void {
-  // A leaf's `tag` is the row of its client, which is a framework in one role.
+export function noteSkippedFrameworks(
+  state: AllocatorState,
+  decisions: RunDecisions,
+  visit: Visit,
+  role: RoleState,
+): void {
+  // A leaf's `tag` is the row of its client.
   const idle = role.sorter?.root.idle ?? []
   for (const leaf of idle) {
     const framework = state.frameworks[state.clients.framework[leaf.tag] as number]
     if (!framework?.roles.has(visit.role)) continue
-    noteRefusal(state, notes, visit, leaf.tag, framework.active ? REASON_CODE.Suppressed : REASON_CODE.Inactive)
+    noteRefusal(state, decisions, visit, leaf.tag, framework.active ? REASON_CODE.Suppressed : REASON_CODE.Inactive)
   }
+}
+
+/** `plain` has the unreserved scalars, `width` columns per agent; `rest` lists all other resources. */
+function isWholeAgent({ agents, width }: AllocatorState, agent: number, { plain, rest }: CandidateOffer): boolean {
+  for (let col = 0; col < width; col += 1) if (plain[col] !== agents.totalPlain[agent * width + col]) return false
+  return rest === agents.totalRest[agent]
 }
 
 /** Resources of an offer. Most offers contain the whole agent, and then share the agent's `total` object. */
 export function grantedResources(state: AllocatorState, agent: number, candidate: CandidateOffer): Resources {
-  const { agents, width } = state
-  let isAll = candidate.rest === agents.totalRest[agent]
-  for (let s = 0; s < width && isAll; s += 1) isAll = candidate.plain[s] === agents.totalPlain[agent * width + s]
-  return isAll ? (agents.total[agent] as Resources) : joinResources(state, candidate.plain, 0, candidate.rest)
+  if (isWholeAgent(state, agent, candidate)) return state.agents.total[agent] as Resources
+  return joinResources(state, candidate.plain, /* row */ 0, candidate.rest)
+}
+
+function sortedByName(names: readonly string[], rows: Iterable<number>): number[] {
+  return [...rows].sort((a, b) => ((names[a] as string) < (names[b] as string) ? -1 : 1))
 }
 
 /** Ranks of some rows by their names, indexed by row. */
-function ranksOf(names: readonly string[], rows: Iterable<number>, ranks: Record<number, number> = []) {
-  const sorted = [...rows].sort((a, b) => ((names[a] as string) < (names[b] as string) ? -1 : 1))
-  sorted.forEach((row, rank) => (ranks[row] = rank))
+function ranksOf(names: readonly string[], rows: Iterable<number>): number[] {
+  const ranks: number[] = []
+  sortedByName(names, rows).forEach((row, rank) => (ranks[row] = rank))
   return ranks
 }
 
@@ -77,8 +94,10 @@ const RANK_ALL_THRESHOLD = 64
 /** Ranks of the agents by id, indexed by row. For few grants only the granted agents are ranked. */
 function agentRanks({ agents }: AllocatorState, granted: readonly number[]): Record<number, number> {
   if (granted.length < RANK_ALL_THRESHOLD) return ranksOf(agents.id, new Set(granted))
-  if (!agents.ranked) ranksOf(agents.id, agents.index.values(), agents.rank)
-  agents.ranked = true
+  // The ranks of all agents are cached until one is added or removed.
+  if (!agents.areRanksValid)
+    sortedByName(agents.id, agents.index.values()).forEach((row, rank) => (agents.rank[row] = rank))
+  agents.areRanksValid = true
   return agents.rank
 }
 
@@ -90,8 +109,8 @@ function frameworkRanks(state: AllocatorState, granted: readonly number[]): Reco
 }
 
 /** Turns of the grants by framework id, then agent id, then turn. Mesos does not define the order; ours is by id. */
-function sortedTurns(state: AllocatorState, notes: RunDecisions): number[] {
-  const { clients, agents } = notes
+function sortedTurns(state: AllocatorState, decisions: RunDecisions): number[] {
+  const { clients, agents } = decisions
   const count = clients.length
   const frameworkRank = frameworkRanks(state, clients)
   const agentRank = agentRanks(state, agents)
@@ -100,7 +119,7 @@ function sortedTurns(state: AllocatorState, notes: RunDecisions): number[] {
   for (let i = 0; i < count; i += 1) {
     const framework = frameworkRank[state.clients.framework[clients[i] as number] as number] as number
     const agent = agentRank[agents[i] as number] as number
-    keys[i] = (framework * state.agents.rows + agent) * count + i
+    keys[i] = (framework * state.agents.rowCount + agent) * count + i
   }
   keys.sort()
   const turns: number[] = []
@@ -108,25 +127,29 @@ function sortedTurns(state: AllocatorState, notes: RunDecisions): number[] {
   return turns
 }
 
-function grantAt(state: AllocatorState, notes: RunDecisions, i: number): Grant {
-  const client = notes.clients[i] as number
+function grantAt(state: AllocatorState, decisions: RunDecisions, i: number): Grant {
+  const client = decisions.clients[i] as number
   return {
     framework: clientFramework(state, client).id,
     role: state.roles[state.clients.role[client] as number]?.name ?? '',
-    agent: state.agents.id[notes.agents[i] as number] ?? '',
-    resources: notes.resources[i] as Resources,
-    stage: notes.stages[i] as 1 | 2,
+    agent: state.agents.id[decisions.agents[i] as number] ?? '',
+    resources: decisions.resources[i] as Resources,
+    stage: decisions.stages[i] as 1 | 2,
   }
 }
 
-export function finishPlan(state: AllocatorState, notes: RunDecisions, triggers: readonly Trigger[]): AllocationPlan {
-  const turns = sortedTurns(state, notes)
+export function finishPlan(
+  state: AllocatorState,
+  decisions: RunDecisions,
+  triggers: readonly Trigger[],
+): AllocationPlan {
+  const turns = sortedTurns(state, decisions)
   return {
     run: state.runs,
     trigger: triggers.join(' + '),
-    grants: turns.map((turn) => grantAt(state, notes, turn)),
+    grants: turns.map((turn) => grantAt(state, decisions, turn)),
     turns,
-    refusals: notes.refusals,
-    refusalsOmitted: notes.omitted,
+    refusals: decisions.refusals,
+    refusalsOmitted: decisions.omitted,
   }
 }

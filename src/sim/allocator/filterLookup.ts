@@ -1,0 +1,65 @@
+/**
+ * Tells an allocation run in O(1) whether a client (a framework in one role) has an offer filter that hides an offer.
+ * It indexes the filters of one agent at a time. A "shape" is the id of the set of resources that a filter declines.
+ */
+import { shapeContains } from './shapes.ts'
+import type { AllocatorState } from './state.ts'
+import { ENTRY, ENTRY_STRIDE } from './tables.ts'
+import type { CandidateOffer } from './visit.ts'
+
+/** Stands in place of the shape for a client with more than one filter on the agent. */
+const SEVERAL_FILTERS = -2
+
+export class FilterLookup {
+  private readonly state: AllocatorState
+  private readonly shapeByClient: Int32Array
+  /** A client's shape is valid only if it was written in the current generation, which saves clearing the array. */
+  private readonly generationByClient: Int32Array
+  private generation = 0
+  /** Range of the agent's filters in the flat array of entries, which has `ENTRY_STRIDE` numbers per filter. */
+  private start = 0
+  private end = 0
+
+  constructor(state: AllocatorState) {
+    const clientCount = state.clients.framework.length
+    this.state = state
+    this.shapeByClient = new Int32Array(clientCount)
+    this.generationByClient = new Int32Array(clientCount)
+  }
+
+  indexAgent(agent: number): void {
+    const { agents, filters } = this.state
+    this.generation += 1
+    this.start = (agents.filterBlock[agent] as number) * ENTRY_STRIDE
+    this.end = this.start + (agents.filterCount[agent] as number) * ENTRY_STRIDE
+    const { shapeByClient, generationByClient, generation, start, end } = this
+    const entries = filters.entryData
+    for (let at = start; at < end; at += ENTRY_STRIDE) {
+      const client = entries[at + ENTRY.client] as number
+      const isFirstOfClient = generationByClient[client] !== generation
+      shapeByClient[client] = isFirstOfClient ? (entries[at + ENTRY.shape] as number) : SEVERAL_FILTERS
+      generationByClient[client] = generation
+    }
+  }
+
+  isFiltered(client: number, candidate: CandidateOffer): boolean {
+    if (this.generationByClient[client] !== this.generation) return false
+    const shape = this.shapeByClient[client] as number
+    if (shape !== SEVERAL_FILTERS) return this.hides(shape, candidate)
+    const entries = this.state.filters.entryData
+    for (let at = this.start; at < this.end; at += ENTRY_STRIDE) {
+      if (entries[at + ENTRY.client] === client && this.hides(entries[at + ENTRY.shape] as number, candidate))
+        return true
+    }
+    return false
+  }
+
+  /** Whether the declined resources contain the offer. Caches the last result: most filters share a shape. */
+  private hides(shape: number, candidate: CandidateOffer): boolean {
+    if (shape !== candidate.lastShape) {
+      candidate.lastShape = shape
+      candidate.isHiddenByLastShape = shapeContains(this.state, shape, candidate.plain, candidate.rest)
+    }
+    return candidate.isHiddenByLastShape
+  }
+}

@@ -1,0 +1,74 @@
+/**
+ * A shape is a set of declined resources. Most offer filters decline the same resources, so they share one
+ * reference-counted row of `state.shapes`. Resources are split into `plain` (unreserved, non-revocable scalars: `width`
+ * numbers per row, one column per resource name) and `rest` (a list of all others, such as ports).
+ */
+import { enlargedCopy } from '#base/collections.ts'
+import { type Resources, formatResources } from '#model/resources.ts'
+import { containsRest, splitResources } from './amounts.ts'
+import type { AllocatorState } from './state.ts'
+
+function newShapeRow(state: AllocatorState): number {
+  const { shapes } = state
+  const reused = shapes.freeRows.pop()
+  if (reused !== undefined) return reused
+  const needed = (shapes.rowCount + 1) * state.width
+  if (shapes.plain.length < needed) shapes.plain = enlargedCopy(shapes.plain, Math.max(16 * state.width, 2 * needed))
+  shapes.rowCount += 1
+  return shapes.rowCount - 1
+}
+
+/** Returns the shared row ("shape") of these refused resources, and increments its reference count. */
+export function takeShape(state: AllocatorState, resources: Resources): number {
+  const { shapes } = state
+  if (shapes.lastResources === resources) return retainShape(state, shapes.lastShape)
+  const text = formatResources(resources)
+  const known = shapes.index.get(text)
+  const shape = known === undefined ? addShape(state, resources, text) : retainShape(state, known)
+  shapes.lastResources = resources
+  shapes.lastShape = shape
+  return shape
+}
+
+function retainShape(state: AllocatorState, shape: number): number {
+  state.shapes.uses[shape] = (state.shapes.uses[shape] as number) + 1
+  return shape
+}
+
+function addShape(state: AllocatorState, resources: Resources, text: string): number {
+  const { plain, rest } = splitResources(state, resources)
+  const shape = newShapeRow(state)
+  const { shapes } = state
+  shapes.plain.set(plain, shape * state.width)
+  shapes.rest[shape] = rest
+  shapes.text[shape] = text
+  shapes.uses[shape] = 1
+  shapes.index.set(text, shape)
+  return shape
+}
+
+export function releaseShape(state: AllocatorState, shape: number): void {
+  const { shapes } = state
+  shapes.uses[shape] = (shapes.uses[shape] as number) - 1
+  if (shapes.uses[shape] !== 0) return
+  shapes.index.delete(shapes.text[shape] as string)
+  shapes.rest[shape] = []
+  shapes.freeRows.push(shape)
+  if (shapes.lastShape === shape) shapes.lastResources = null
+}
+
+/**
+ * Whether a filter of this shape hides an offer: every scalar of the offer is at most as large, every set is a subset.
+ * Source: RefusedOfferFilter.
+ */
+export function shapeContains(
+  state: AllocatorState,
+  shape: number,
+  plain: ArrayLike<number>,
+  rest: Resources,
+): boolean {
+  const { shapes, width } = state
+  const base = shape * width
+  for (let s = 0; s < width; s += 1) if ((shapes.plain[base + s] as number) < (plain[s] as number)) return false
+  return containsRest(shapes.rest[shape] as Resources, rest)
+}
