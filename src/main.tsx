@@ -1,4 +1,10 @@
-/** Composition root of the lab: worker, store, address bar, storage, React. */
+/**
+ * Starts the lab, the full simulator page. (The "story" is the introductory page.) The order of the downloads gets the
+ * diagram on the screen early:
+ * 1. the run's first trace records, if the build has precomputed them for this link, and the diagram's code;
+ * 2. the simulation worker;
+ * 3. code that the first paint does not need: error texts, the live cluster, offline use.
+ */
 import { loadDictionary } from '#content/locales/index.ts'
 import { idleUntilMs } from '#model/scenario/idleStart.ts'
 import { parseFirstRecords } from '#model/trace/firstRecords.ts'
@@ -23,7 +29,7 @@ function storage(): LocalStorage {
   }
 }
 
-/** With first records, the worker's download waits for the diagram's: the user sees nothing without that. */
+/** Precomputed records can be drawn without the worker, so the worker then starts after the diagram has loaded. */
 async function startSimulator({ client }: App, records: Promise<string | null> | null): Promise<void> {
   const text = await records
   if (!text) return client.start()
@@ -31,26 +37,31 @@ async function startSimulator({ client }: App, records: Promise<string | null> |
 }
 
 /**
- * Holds back the records about workloads until the code that tells about them is loaded. If the run opens with an idle
- * cluster, that download waits for the first chapter.
+ * The code that describes apps and tasks loads lazily, and the worker's records are held back until it is there. A run
+ * that opens at its start first shows an idle cluster, which can be drawn without that code.
  */
-function loadWorkloadCode({ client, store, firstDiagramDrawn: drawn }: App): void {
+function loadWorkloadCode({ client, store, firstDiagramDrawn }: App): void {
+  // If the download fails, the page's handler of `vite:preloadError` offers a reload.
   const load = (): void => void import('#derive/overview/workloadCode.ts').then(() => client.releaseRecords())
-  const isAtStart = 'atStart' in document.documentElement.dataset
-  client.holdRecords((run, { first, at, count }) => {
-    const scenario = store.getState().branches[run]?.scenario
-    const isIdle = isAtStart && scenario !== undefined && (at[count - 1] as number) < idleUntilMs(scenario)
-    if (!isIdle && first === 0) load()
-    return !isIdle
+  // Set from the link by the inline script `early.js`.
+  const opensAtStart = 'atStart' in document.documentElement.dataset
+  client.holdRecords((branchId, chunk) => {
+    const scenario = store.getState().branches[branchId]?.scenario
+    const chunkEndMs = chunk.at[chunk.count - 1] ?? Infinity
+    const mustHold = !opensAtStart || !scenario || chunkEndMs >= idleUntilMs(scenario)
+    // If even the first chunk is held, no diagram is drawn, so the download cannot wait for that.
+    const isFirstChunk = chunk.first === 0
+    if (mustHold && isFirstChunk) load()
+    return mustHold
   })
-  if (isAtStart) void drawn.then(load)
+  if (opensAtStart) void firstDiagramDrawn.then(load)
   else load()
 }
 
 /** Ms after which a frame is no longer awaited: a tab in the background has none. */
 const MAX_FRAME_MS = 500
 
-async function nextPicture(): Promise<void> {
+async function waitForDiagramFrame(): Promise<void> {
   // The diagram reports its own failure to load.
   await import('./ui/diagram/LiveDiagram.tsx').catch(() => null)
   await new Promise((resolve) => {
@@ -59,11 +70,17 @@ async function nextPicture(): Promise<void> {
   })
 }
 
-async function run(app: App, world: BrowserEnvironment, arrival: LabHandover | null): Promise<void> {
+/** A text that changes while the run grows or the cursor moves. Files for offline use are fetched once it is stable. */
+function activityKey({ store }: App): string {
+  const { branches, current, cursor } = store.getState()
+  return `${branches[current]?.trace.count} ${cursor.at}`
+}
+
+async function showPage(app: App, browser: BrowserEnvironment, handover: LabHandover | null): Promise<void> {
   const { lang, embed } = app.store.getState()
-  const arriving = async (from: LabHandover): Promise<void> =>
-    (await import('#store/session/handover.ts')).applyHandover(app, from)
-  const started = startApp(app, world, arrival && (() => arriving(arrival)))
+  const continueFromStory =
+    handover && (async () => (await import('#store/session/handover.ts')).applyHandover(app, handover))
+  const started = startApp(app, browser, continueFromStory)
   const dictionary = await loadDictionary(lang)
   const root = document.getElementById('root')
   if (root) createRoot(root).render(<Root app={app} first={{ lang, dictionary }} />)
@@ -73,24 +90,19 @@ async function run(app: App, world: BrowserEnvironment, arrival: LabHandover | n
   if (embed) void import('#store/api/embed.ts').then((it) => it.serveParent(window, app.page))
   else if (import.meta.env.PROD)
     void import('#store/persistence/offline.ts').then((it) =>
-      it.enableOfflineUse(window, app.intents, () => {
-        const { branches, current, cursor } = app.store.getState()
-        return `${branches[current]?.trace.count} ${cursor.at}`
-      }),
+      it.enableOfflineUse(window, app.intents, () => activityKey(app)),
     )
 }
 
-/**
- * Opens the lab. `arrival` is set if the user comes from the story, `records` if the build has the first records of the
- * link. Loading this file has no effect.
- */
-export function openLab(arrival: LabHandover | null, records: Promise<string | null> | null = null): PageApi {
-  const world: BrowserEnvironment = { makeWorker: takeSimulator, storage: storage(), window, nextPicture }
-  const app = makeApp(world)
+/** `handover`: where the user left the story, if they come from there. `records`: the precomputed first records. */
+export function openLab(handover: LabHandover | null, records: Promise<string | null> | null = null): PageApi {
+  const browser: BrowserEnvironment = { makeWorker: takeSimulator, storage: storage(), window, waitForDiagramFrame }
+  const app = makeApp(browser)
   // Extends the object of the first script, because programs may already hold a reference to it.
   window.mesoscope = Object.assign(window.mesoscope ?? {}, app.page)
   loadWorkloadCode(app)
+  // Loading this module gives the scenario parser its error texts.
   void app.firstDiagramDrawn.then(() => import('#model/errors/reporting.ts'))
-  void startSimulator(app, records).then(() => run(app, world, arrival))
+  void startSimulator(app, records).then(() => showPage(app, browser, handover))
   return app.page
 }

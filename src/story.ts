@@ -1,4 +1,7 @@
-/** Composition root of the story, which opens the lab on request. */
+/**
+ * Starts the story, the introductory page that shows the launch of one app step by step. On request it hands over to
+ * the lab, the full simulator page. A `LabHandover` says where the lab continues.
+ */
 import type { PageApi } from '#store/api/pageApi.ts'
 import type { LabHandover } from '#store/session/handover.ts'
 import { giveSimulator, takeSimulator } from './simulator.ts'
@@ -14,9 +17,7 @@ import { StoryPage } from './ui/story/storyPage.ts'
 /** Delay before the lab's files are loaded, so that they do not slow down the first messages. */
 const LAB_AFTER_MS = 4000
 
-/**
- * A moment of the story opens at Messages, which has the same arrows. A run that the user starts opens in the Overview.
- */
+/** A step of the story opens in the sequence diagram, which has the same arrows; an action or lesson in the overview. */
 function labAddress({ isPlayground, record, actionAtMs, lesson }: LabHandover): string {
   if (isPlayground) return '#/s/playground?v=1&view=overview'
   const view = record !== undefined ? '&view=sequence' : actionAtMs !== undefined || lesson ? '&view=overview' : ''
@@ -24,42 +25,46 @@ function labAddress({ isPlayground, record, actionAtMs, lesson }: LabHandover): 
 }
 
 /** Opens the lab. Its address is a new entry in the browser's history, so that Back returns to the story. */
-async function leave(story: StoryPage, deaf: () => void, arrival: LabHandover): Promise<PageApi> {
+async function leave(story: StoryPage, removeListeners: () => void, handover: LabHandover): Promise<PageApi> {
   story.stopTimers()
   const { openLab } = await import('./main.tsx')
-  deaf()
-  if (!isStoryAddress(location.hash)) writeStoryAddress('', false)
-  history.pushState(null, '', labAddress(arrival))
+  removeListeners()
+  if (!isStoryAddress(location.hash)) writeStoryAddress('', /* isNewEntry */ false)
+  history.pushState(null, '', labAddress(handover))
   const worker = story.run.release()
   if (worker) giveSimulator(worker)
   document.documentElement.dataset['opens'] = 'lab'
   story.host.remove()
-  const page = openLab(arrival)
+  const page = openLab(handover)
   // A program may be waiting for the story's `ready`.
   void page.ready.then(story.run.markReady)
   return page
 }
 
-/** Phase of the story that the address names. It is shown without messages until the run is computed. */
-function askedPhase(): 'opening' | 'told' | 'end' {
-  const { is } = parseStoryAddress(location.hash)
-  return is === 'step' ? 'told' : is === 'end' ? 'end' : 'opening'
+/** `opening` is the title screen, `told` one of the numbered steps, and `end` the whole run. */
+function phaseInAddress(): 'opening' | 'told' | 'end' {
+  const addressedPage = parseStoryAddress(location.hash).is
+  if (addressedPage === 'step') return 'told'
+  return addressedPage === 'end' ? 'end' : 'opening'
 }
 
 /** Opens the story. Loading this file has no effect, because the lab imports parts of it. */
 export function openStory(): PageApi {
   const host = document.getElementById('story')
   if (!host) throw new Error('Broken assumption: index.html has the opening')
-  const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches || 'still' in document.documentElement.dataset
+  const isMotionReduced =
+    matchMedia('(prefers-reduced-motion: reduce)').matches || 'still' in document.documentElement.dataset
   const run = startRun(takeSimulator)
-  const story = new StoryPage(host, run, currentLang(), isStill)
+  const story = new StoryPage(host, run, currentLang(), isMotionReduced)
   let lab: Promise<PageApi> | null = null
-  const openLab = (arrival: LabHandover): Promise<PageApi> => (lab ??= leave(story, deaf, arrival))
-  const deaf = addStoryListeners(story, openLab)
+  // The listeners open the lab, which in turn removes them.
+  const openLab = (handover: LabHandover): Promise<PageApi> => (lab ??= leave(story, removeListeners, handover))
+  const removeListeners = addStoryListeners(story, openLab)
   const page = storyApi(story, () => openLab(story.handoverHere()))
   window.mesoscope = Object.assign(window.mesoscope ?? {}, page)
-  story.start(askedPhase())
-  if (askedPhase() === 'opening') onFirstEdit(() => void openLab({}))
+  story.start(phaseInAddress())
+  // Under `mesoscope serve`, the first API request that changes the cluster opens the lab.
+  if (phaseInAddress() === 'opening') onFirstEdit(() => void openLab({}))
   void run.finished.then(() => {
     story.onRunFinished()
     if (story.state.phase === 'opening' && parseStoryAddress(location.hash).is !== 'opening')

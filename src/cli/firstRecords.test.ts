@@ -18,7 +18,7 @@ function continued(text: string, first: ReturnType<typeof parseFirstRecords>['pa
     },
   })
   worker.open({ type: 'open', run: 'b0', epoch: 1, text, from: null, have: trace.count })
-  worker.goal('b0', 20_000, 600)
+  worker.setGoal('b0', 20_000, 600)
   while (worker.busy) worker.work()
   return trace
 }

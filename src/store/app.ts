@@ -8,7 +8,8 @@ import { SessionWriter, START_CURSOR } from './session/sessionWriter.ts'
 import { makeHighlight, type HighlightStore } from './session/highlight.ts'
 import { makeIntents, type Intents } from './session/intents.ts'
 import { clearSavedPosition, readSavedPosition, savePositionOnUnload } from './links/reloadPosition.ts'
-import { openLink, type Opener } from './links/opening.ts'
+import { type Opener } from './links/opening.ts'
+import { openLink } from './links/openLink.ts'
 import { workspaceIdInHistory } from './links/workspaceAddress.ts'
 import { PLAYGROUND } from './links/builtIn.ts'
 import { preferredFigure, saveLabVisit, savePlaygroundVisit } from './links/preferredView.ts'
@@ -28,10 +29,14 @@ export interface App {
   readonly store: SessionStore
   readonly panels: OpenPanelsStore
   readonly highlight: HighlightStore
+  /** The changes that the UI may make to the session. */
   readonly intents: Intents
   readonly playback: Playback
+  /** The connection to the simulation worker. */
   readonly client: SimClient
+  /** What the functions that open links and scenarios need. */
   readonly opener: Opener
+  /** The API for scripts, `window.mesoscope`. */
   readonly page: PageApi
   /** Resolves when the diagram is first drawn. Downloads that can wait start then. */
   readonly firstDiagramDrawn: Promise<void>
@@ -49,7 +54,7 @@ export interface BrowserEnvironment {
   readonly entryStorage?: KeyValueStorage
   readonly window: Window
   /** Resolves when the diagram is loaded and has had a frame to draw in. */
-  readonly nextPicture?: () => Promise<void>
+  readonly waitForDiagramFrame?: () => Promise<void>
 }
 
 /** Media query for screens, such as an upright tablet, that fit both the diagram and the open bottom sheet. */
@@ -88,28 +93,28 @@ export function makeApp(browser: BrowserEnvironment): App {
   const client: SimClient = new SimClient(browser.makeWorker, makeWorkerHandlers(writer))
   const intents = makeIntents(writer)
   const persistence = makePersistence(writer, panels, browser)
-  const openLesson: Opener['openLesson'] = (link, settled) => {
-    if (link.lesson ?? link.briefing ?? panels.getState().lesson)
-      void import('./links/lessonLink.ts').then((it) => it.playLinkedLesson(app, link, settled))
+  const openLesson: Opener['openLesson'] = (link, positionReached) => {
+    const startsOrEndsLesson = link.lesson ?? link.briefing ?? panels.getState().lesson
+    if (startsOrEndsLesson)
+      void import('./links/lessonLink.ts').then((it) => it.playLinkedLesson(app, link, positionReached))
   }
   const opener: Opener = { writer, intents, storage: browser.storage, persistence, openLesson }
   const reducedMotionQuery = browser.window.matchMedia('(prefers-reduced-motion: reduce)')
   const reducedMotion = (): boolean => store.getState().settings.reducedMotion ?? reducedMotionQuery.matches
   const playback = new Playback({ store, intents, opener, reducedMotion })
   const page = makePageApi(opener, playback)
-  const firstDiagramDrawn = page.ready.then(browser.nextPicture)
-  const [highlight, { makeWorker }] = [makeHighlight(store), browser]
+  const firstDiagramDrawn = page.ready.then(browser.waitForDiagramFrame)
   const app = {
     store,
     panels,
-    highlight,
+    highlight: makeHighlight(store),
     intents,
     playback,
     client,
     opener,
     page,
     firstDiagramDrawn,
-    makeWorker,
+    makeWorker: browser.makeWorker,
     reducedMotion,
   }
   return app
@@ -118,6 +123,36 @@ export function makeApp(browser: BrowserEnvironment): App {
 /** Whether a scenario that the user opens may start without a press of Play. */
 export function mayAutoplay({ store, reducedMotion }: App): boolean {
   return !store.getState().embed && !reducedMotion()
+}
+
+/** Remembers which pages the user has seen, which decides what an empty address opens next time. */
+function recordVisits(store: SessionStore, storage: LocalStorage): void {
+  saveLabVisit(storage)
+  store.subscribe(({ base }, before) => {
+    if (base === PLAYGROUND && before.base !== base) savePlaygroundVisit(storage)
+  })
+}
+
+function openInitialLink(app: App, window: Window, isFromStory: boolean): Promise<void> {
+  const { hash, search } = window.location
+  savePositionOnUnload(window, app.store)
+  void app.page.ready.then(() => clearSavedPosition(window))
+  return openLink(app.opener, hash, {
+    restore: true,
+    workspace: workspaceIdInHistory(window.history.state),
+    isPageLoad: true,
+    savedPosition: readSavedPosition(window),
+    // The story and lessons position the cursor themselves.
+    autoplay: mayAutoplay(app) && !isFromStory && !new URLSearchParams(search).has('lesson'),
+  })
+}
+
+function saveSettingsOnChange({ store, opener }: App): void {
+  store.subscribe((session, before) => {
+    if (session.settings === before.settings) return
+    const problem = writeSettings(opener.storage, session.settings)
+    if (problem) opener.persistence.reportProblem(problem)
+  })
 }
 
 /**
@@ -130,56 +165,39 @@ export async function startApp(
   continueFromStory: (() => Promise<void>) | null = null,
 ): Promise<void> {
   const { store, opener, client } = app
-  if (!store.getState().embed) {
-    saveLabVisit(browser.storage)
-    store.subscribe(({ base }, before) => {
-      if (base === PLAYGROUND && before.base !== base) savePlaygroundVisit(browser.storage)
-    })
-  }
+  const { history, location } = browser.window
+  if (!store.getState().embed) recordVisits(store, browser.storage)
   reportCursorStops(store, client)
-  const { hash, search } = browser.window.location
-  const workspace = workspaceIdInHistory(browser.window.history.state)
-  savePositionOnUnload(browser.window, store)
-  void app.page.ready.then(() => clearSavedPosition(browser.window))
-  // No autoplay for a lesson or on arrival from the story: both position the cursor themselves.
-  const plays = mayAutoplay(app) && continueFromStory === null && !new URLSearchParams(search).has('lesson')
-  await openLink(opener, hash, {
-    restore: true,
-    workspace,
-    isReload: true,
-    savedPosition: readSavedPosition(browser.window),
-    autoplay: plays,
-  })
+  const openedHash = location.hash
+  await openInitialLink(app, browser.window, continueFromStory !== null)
   const openedSession = store.getState()
   await continueFromStory?.()
-  store.subscribe((session, before) => {
-    if (session.settings === before.settings) return
-    const problem = writeSettings(browser.storage, session.settings)
-    if (problem) opener.persistence.reportProblem(problem)
-  })
+  saveSettingsOnChange(app)
+
   // Loaded after the diagram is drawn: nothing has to be stored before the user does something.
   await app.firstDiagramDrawn
-  const [{ AddressBar }, { startAutosave }, { keepThroughReload }, workspaceStore] = await Promise.all([
+  const [{ AddressBar }, { startAutosave }, { keepLessonThroughReload }, workspaceStore] = await Promise.all([
     import('./links/addressBar.ts'),
     import('./persistence/autosave.ts'),
     import('./authoring/leaving.ts'),
     opener.persistence.workspaceStore(),
   ])
   startAutosave(store, workspaceStore, browser.window)
-  keepThroughReload(app, browser.window)
+  keepLessonThroughReload(app, browser.window)
+
   const onNavigate = (fragment: string, workspace: string | null): void => {
     // The user went back to the story, which is a separate page.
-    if (isStoryAddress(fragment)) return browser.window.location.reload()
+    if (isStoryAddress(fragment)) return location.reload()
     const visit = { restore: true, workspace: workspace && workspaceStore.currentIdOf(workspace) }
     // An entry of the history has a workspace, and opens as it was left.
     void openLink(opener, fragment, { ...visit, autoplay: workspace === null && mayAutoplay(app) }).finally(() =>
       addressBar.finishNavigation(),
     )
   }
-  const { history, location } = browser.window
-  const missed = location.hash === hash ? null : { to: location.hash, workspace: workspaceIdInHistory(history.state) }
+  // Read first, because `AddressBar` overwrites the state of the history entry.
+  const entryWorkspace = workspaceIdInHistory(history.state)
   const addressBar = new AddressBar(app, browser.window, onNavigate, openedSession)
-  // The user went back or forward while the page was loading, before anything listened to the address.
-  if (missed) onNavigate(missed.to, missed.workspace)
+  const hasNavigatedWhileLoading = location.hash !== openedHash
+  if (hasNavigatedWhileLoading) onNavigate(location.hash, entryWorkspace)
   else if (continueFromStory) addressBar.rewrite()
 }

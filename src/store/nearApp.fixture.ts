@@ -53,7 +53,7 @@ export function nearApp(browser: Browser = FORGETFUL): NearApp {
   const work = (): void => {
     for (const message of said.splice(0)) {
       if (message.type === 'open') runManager.open(message)
-      if (message.type === 'goal') runManager.goal(message.run, message.untilMs, message.records)
+      if (message.type === 'goal') runManager.setGoal(message.run, message.untilMs, message.records)
     }
     while (runManager.busy) runManager.work()
   }

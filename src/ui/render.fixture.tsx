@@ -1,7 +1,7 @@
 /** Renders a part of the page for a component test, with the real store and the simulator in the same thread. */
 import { loadDictionary } from '#content/locales/index.ts'
 import { type Lang, makeWords } from '#content/locales/words.ts'
-import { openLink } from '#store/links/opening.ts'
+import { openLink } from '#store/links/openLink.ts'
 import { nearApp } from '#store/nearApp.fixture.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { act, cleanup, configure, fireEvent, render } from '@testing-library/react'

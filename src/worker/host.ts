@@ -10,6 +10,7 @@ import type { Questions } from './questions.ts'
 
 const scope = globalThis as unknown as DedicatedWorkerGlobalScope
 
+/** Downloads the definitions of the components that a scenario needs beyond those in `CORE`. */
 const componentLoader = new LoadingCluster()
 const runManager = new RunManager(CORE, {
   nowMs: () => performance.now(),
@@ -30,6 +31,7 @@ const loadQuestions = async (): Promise<Questions> => {
   questions ??= new Loaded(
     () => performance.now(),
     (n, reply) => scope.postMessage({ type: 'answer', n, ...reply } satisfies FromWorker),
+    // A partial answer, while the work goes on.
     (n, answer) => scope.postMessage({ type: 'part', n, answer } satisfies FromWorker),
   )
   return questions
@@ -62,12 +64,15 @@ async function ask(n: number, question: Question): Promise<void> {
   }
 }
 
+/** Starts a run, or starts it again after an edit. `epoch` numbers the edits, so that the page can drop old replies. */
 async function open(request: Open): Promise<void> {
   const parsed = parseScenario(request.text)
-  const cluster = parsed.ok ? await componentLoader.loadFor(parsed.value).catch(() => null) : runManager.cluster
-  const { run, epoch } = request
-  if (!cluster) return scope.postMessage({ type: 'crashed', run, epoch } satisfies FromWorker)
-  runManager.cluster = cluster
+  try {
+    if (parsed.ok) runManager.cluster = await componentLoader.loadFor(parsed.value)
+  } catch {
+    return scope.postMessage({ type: 'crashed', run: request.run, epoch: request.epoch } satisfies FromWorker)
+  }
+  // For an invalid scenario, this reports the issues.
   runManager.open(request, parsed)
 }
 
@@ -77,10 +82,12 @@ async function handle(message: ToWorker): Promise<void> {
       await open(message)
       break
     case 'goal':
-      runManager.goal(message.run, message.untilMs, message.records, message.beside)
+      // How far to simulate. `beside` marks the second run of a comparison, which has the lower priority.
+      runManager.setGoal(message.run, message.untilMs, message.records, message.beside)
       break
     case 'rest':
-      runManager.rest(message.run, message.atMs)
+      // Playback has paused, so the user may edit the run at this time.
+      runManager.prepareCheckpointAt(message.run, message.atMs)
       break
     case 'close':
       runManager.close(message.run)

@@ -31,9 +31,9 @@ import { whyAgent, whyFramework } from '#analysis/why/offer.ts'
 import { Replay } from '#analysis/why/replay.ts'
 
 /** A computation in steps. It may yield partial answers, and returns the complete one. */
-type Work<T> = Generator<T | void, T>
+type Steps<T> = Generator<T | void, T>
 
-/** A question as it arrives. Each key is checked before use. */
+/** A question as it arrives. Each key is checked before use. `text` is the scenario's JSON, `at` a virtual time. */
 type RawQuestion = Readonly<Record<string, unknown>>
 type AnswerTo<Kind extends QuestionKind> = QuestionMap[Kind]['answer']
 
@@ -68,16 +68,16 @@ function parseOrThrow(text: string): Pick<SimulatedRun, 'scenario' | 'document'>
   return { scenario: parsed.value, document: JSON.parse(text) as ScenarioDocument }
 }
 
-/** Runs a scenario up to a virtual time and yields after every slice. */
+/** Runs a scenario up to a virtual time, or else to its end, and yields after every slice. */
 function* simulateUntil(text: string, untilMs: number | null): Generator<void, SimulatedRun> {
   const { scenario, document } = parseOrThrow(text)
+  // The scenario's own end is part of the run, so it stays; `untilMs` only says where to stop simulating.
   const end = scenario.untilMs ?? untilMs ?? DEFAULT_END_MS
   const run = startRun({ ...scenario, untilMs: end }, { budget: MAX_RECORDS })
   const trace = new TraceStore()
-  const limit = untilMs ?? end
   for (;;) {
     const before = run.events
-    const canContinue = run.advance({ untilMs: limit, events: EVENTS_PER_STEP })
+    const canContinue = run.advance({ untilMs: untilMs ?? end, events: EVENTS_PER_STEP })
     trace.append(run.takeChunk())
     if (!canContinue || run.events - before < EVENTS_PER_STEP) break
     yield
@@ -92,7 +92,8 @@ function subjectOf(question: RawQuestion): Subject {
   return { app: textOf(subject, 'app') }
 }
 
-function* fixes(question: RawQuestion): Work<AnswerTo<'fixes'>> {
+/** Which changes would help the waiting app or framework? `record` is the index of the trace record at the cursor. */
+function* answerFixes(question: RawQuestion): Steps<AnswerTo<'fixes'>> {
   const at = integerOf(question, 'at')
   const subject = subjectOf(question)
   const { document, scenario: parsedScenario } = parseOrThrow(textOf(question, 'text'))
@@ -101,20 +102,23 @@ function* fixes(question: RawQuestion): Work<AnswerTo<'fixes'>> {
     const large = yield* explainLarge(parsedScenario, subject, at)
     return yield* searchFixes(document, large.moment, large.explanation, { paused: large.replay })
   }
-  const begun = yield* Replay.upTo(document, at, at + MAX_LOOK_MS)
-  if (!begun) throw new InvalidQuestion('the scenario has mistakes')
-  const { trace, scenario } = begun.replay
+  // The run pauses at `at`. Trials of fixes may continue it for at most `MAX_LOOK_MS`.
+  const pausedRun = yield* Replay.upTo(document, at, at + MAX_LOOK_MS)
+  if (!pausedRun) throw new InvalidQuestion('the scenario has mistakes')
+  const { trace, scenario } = pausedRun.replay
   const ordinal = Math.min(integerOf(question, 'record', trace.ordinalAt(at)), trace.count - 1)
   const moment = { trace, scenario, ordinal, at }
-  return yield* searchFixes(document, moment, explain(moment, subject), { begun })
+  return yield* searchFixes(document, moment, explain(moment, subject), { begun: pausedRun })
 }
 
-function* offer(question: RawQuestion): Work<AnswerTo<'offer'>> {
+/** Why did an offer go to this framework, and why was it for this agent? */
+function* answerOffer(question: RawQuestion): Steps<AnswerTo<'offer'>> {
   const id = textOf(question, 'offer')
   const { trace } = yield* simulateUntil(textOf(question, 'text'), integerOf(question, 'at'))
   return { framework: whyFramework(trace, id), agent: whyAgent(trace, id) }
 }
 
+/** `find` is the condition that a wanted run satisfies. */
 function predicateOf(question: RawQuestion): Predicate {
   const compiled = makePredicate(textOf(question, 'find'))
   if (!compiled.ok) throw new InvalidQuestion(`find: at ${compiled.error.at + 1}: ${compiled.error.message}`)
@@ -140,11 +144,12 @@ function seedsOf(question: RawQuestion): readonly number[] {
 }
 
 function toHitFound(hit: Hit): HitFound {
-  const { seed, groupKey: likeness, trace, ordinal } = hit
+  const { seed, groupKey, trace, ordinal } = hit
   const sentOrdinal = sentOrdinalOf(trace, ordinal)
   return {
     seed,
-    likeness,
+    // Hits that are alike are shown as one group.
+    likeness: groupKey,
     position: positionOfHit(hit),
     record: recordAt(trace, ordinal),
     body: sentOrdinal < 0 ? null : trace.body(sentOrdinal),
@@ -160,7 +165,7 @@ function sentOrdinalOf(trace: TraceStore, ordinal: number): number {
 }
 
 /** Runs each seed. A hit is a run that satisfies the predicate; `impossible` counts invalid scenarios. */
-function* trials(question: RawQuestion): Work<AnswerTo<'trials'>> {
+function* answerTrials(question: RawQuestion): Steps<AnswerTo<'trials'>> {
   const predicate = predicateOf(question)
   const variant = variantsOf(question)
   const seeds = seedsOf(question)
@@ -175,7 +180,8 @@ function* trials(question: RawQuestion): Work<AnswerTo<'trials'>> {
   return { tried: seeds.length, impossible, hits }
 }
 
-function* shrink(question: RawQuestion): Work<AnswerTo<'shrink'>> {
+/** Which smaller scenario still satisfies the predicate that this seed's run satisfies? */
+function* answerShrink(question: RawQuestion): Steps<AnswerTo<'shrink'>> {
   const predicate = predicateOf(question)
   const hit = yield* runTrial(variantsOf(question)(integerOf(question, 'seed')), predicate)
   if (typeof hit !== 'object') throw new InvalidQuestion('seed: this run does not show it')
@@ -183,13 +189,15 @@ function* shrink(question: RawQuestion): Work<AnswerTo<'shrink'>> {
   return { document: shrunk.document, hit: toHitFound(shrunk) }
 }
 
-function* decisionsOfRun(question: RawQuestion): Work<AnswerTo<'decisions'>> {
+/** Which decisions about offers does the run contain? */
+function* answerDecisions(question: RawQuestion): Steps<AnswerTo<'decisions'>> {
   const at = question['at'] === undefined ? null : integerOf(question, 'at')
   const { trace } = yield* simulateUntil(textOf(question, 'text'), at)
   return decisions(trace)
 }
 
-function* verdict(question: RawQuestion): Work<AnswerTo<'goal'>> {
+/** Does the learner's scenario, an edit of `original`, reach the goal of an exercise? */
+function* answerGoal(question: RawQuestion): Steps<AnswerTo<'goal'>> {
   const issues: Issues = []
   const goal = read(GOAL, question['goal'], '/goal', issues)
   if (issues[0]) throw new InvalidQuestion(`${issues[0].path}: ${issues[0].message}`)
@@ -197,7 +205,8 @@ function* verdict(question: RawQuestion): Work<AnswerTo<'goal'>> {
   return yield* judge(goal, original.scenario, parseOrThrow(textOf(question, 'text')).scenario)
 }
 
-function* chart(question: RawQuestion): Work<AnswerTo<'chart'>> {
+/** What is the state chart of the machine with the id `of`? `states` and `events` are those seen in the trace. */
+function* answerChart(question: RawQuestion): Steps<AnswerTo<'chart'>> {
   const { states, events } = question
   if (!Array.isArray(states) || !Array.isArray(events)) throw new InvalidQuestion('states, events: lists are needed')
   const role = textOf(question, 'role') as Role
@@ -207,17 +216,17 @@ function* chart(question: RawQuestion): Work<AnswerTo<'chart'>> {
   return chartOf(CLUSTER, { kind: 'chart', of: textOf(question, 'of'), role, framework, ...seen })
 }
 
-const ANSWERS: { readonly [Kind in QuestionKind]: (question: RawQuestion) => Work<AnswerTo<Kind>> } = {
-  fixes,
-  offer,
-  trials,
-  shrink,
-  decisions: decisionsOfRun,
-  goal: verdict,
-  chart,
+const ANSWERS: { readonly [Kind in QuestionKind]: (question: RawQuestion) => Steps<AnswerTo<Kind>> } = {
+  fixes: answerFixes,
+  offer: answerOffer,
+  trials: answerTrials,
+  shrink: answerShrink,
+  decisions: answerDecisions,
+  goal: answerGoal,
+  chart: answerChart,
 }
 
-function work(question: Question): Work<AnswerTo<QuestionKind>> {
+function startAnswer(question: Question): Steps<AnswerTo<QuestionKind>> {
   if (!Object.hasOwn(ANSWERS, question.kind)) throw new InvalidQuestion(`unknown question '${String(question.kind)}'`)
   return ANSWERS[question.kind]({ ...question })
 }
@@ -225,7 +234,7 @@ function work(question: Question): Work<AnswerTo<QuestionKind>> {
 interface QueuedQuestion {
   readonly n: number
   readonly question: Question
-  working: Work<AnswerTo<QuestionKind>> | null
+  steps: Steps<AnswerTo<QuestionKind>> | null
 }
 
 /** Queue of questions; they are answered one after the other. */
@@ -247,7 +256,7 @@ export class Questions {
   }
 
   ask(n: number, question: Question): void {
-    this.waiting.push({ n, question, working: null })
+    this.waiting.push({ n, question, steps: null })
   }
 
   get busy(): boolean {
@@ -262,8 +271,8 @@ export class Questions {
 
   private step(queued: QueuedQuestion): void {
     try {
-      queued.working ??= work(queued.question)
-      const { done, value } = queued.working.next()
+      queued.steps ??= startAnswer(queued.question)
+      const { done, value } = queued.steps.next()
       if (done === true) this.answer(queued, { ok: true, answer: value })
       else if (value !== undefined) this.postPart(queued.n, value)
     } catch (error) {

@@ -60,13 +60,13 @@ describe('RunManager', () => {
     const page = aPage()
     page.runManager.open(open('main', 1, textOf(600_000)))
     for (let n = 1; n <= 100; n += 1) {
-      page.runManager.goal('main', n * 1000, 1_000_000)
+      page.runManager.setGoal('main', n * 1000, 1_000_000)
       page.finish()
       const trace = page.traces.get('main') as TraceStore
       page.traces.set('copy', trace.fork(trace.count))
       page.aheadMs.delete('copy')
       page.runManager.open(open('copy', n + 1, textOf(600_000), 'main', trace.count))
-      page.runManager.goal('copy', 500, 1_000_000)
+      page.runManager.setGoal('copy', 500, 1_000_000)
       page.finish()
       expect(page.aheadMs.get('copy'), `after ${n} s`).toBeGreaterThan(500)
     }
@@ -76,7 +76,7 @@ describe('RunManager', () => {
     const page = aPage()
     page.runManager.open(open('main', 1, textOf(60_000)))
     expect(page.runManager.busy).toBe(false)
-    page.runManager.goal('main', 5_000, 1_000_000)
+    page.runManager.setGoal('main', 5_000, 1_000_000)
     page.finish()
     const trace = page.traces.get('main') as TraceStore
     expect(trace.at[trace.count - 1]).toBeGreaterThan(4_000)
@@ -88,14 +88,14 @@ describe('RunManager', () => {
     const page = aPage()
     page.runManager.open(open('other', 1, textOf(20_000)))
     page.runManager.open(open('main', 1, textOf(20_000)))
-    page.runManager.goal('main', 5_000, 1_000_000)
-    page.runManager.goal('other', 5_000, 1_000_000, true)
+    page.runManager.setGoal('main', 5_000, 1_000_000)
+    page.runManager.setGoal('other', 5_000, 1_000_000, true)
     page.runManager.work()
     expect(page.traces.get('main')?.count).toBeGreaterThan(0)
     expect(page.traces.get('other')?.count).toBe(0)
     page.finish()
     expect(page.lines('other')).toEqual(page.lines('main'))
-    page.runManager.goal('main', 9_000, 1_000_000)
+    page.runManager.setGoal('main', 9_000, 1_000_000)
     page.finish()
     expect(page.traces.get('other')?.count).toBeLessThan(page.traces.get('main')?.count as number)
     page.runManager.close('other')
@@ -105,16 +105,16 @@ describe('RunManager', () => {
   it('resumes from a checkpoint after an edit, with the same records as a run from the start', () => {
     const page = aPage()
     page.runManager.open(open('main', 1, textOf(20_000)))
-    page.runManager.goal('main', 30_000, 1_000_000)
+    page.runManager.setGoal('main', 30_000, 1_000_000)
     page.finish()
     expect(page.halted()).toBe('until')
     const known = page.traces.get('main') as TraceStore
     page.runManager.open(open('main', 2, textOf(20_000, [SLOW]), 'main', known.ordinalAt(SLOW.atMs - 1) + 1))
-    page.runManager.goal('main', 30_000, 1_000_000)
+    page.runManager.setGoal('main', 30_000, 1_000_000)
     page.finish()
     const fresh = aPage()
     fresh.runManager.open(open('main', 1, textOf(20_000, [SLOW])))
-    fresh.runManager.goal('main', 30_000, 1_000_000)
+    fresh.runManager.setGoal('main', 30_000, 1_000_000)
     fresh.finish()
     expect(page.lines('main')).toEqual(fresh.lines('main'))
     expect(page.resets.map(({ records }) => records)).toEqual([
@@ -128,12 +128,12 @@ describe('RunManager', () => {
     const post = (message: FromWorker): void => void (message.type === 'chunk' && chunks.push(message.chunk.count))
     const runManager = new RunManager(TOY, { nowMs: () => 0, post })
     runManager.open(open('main', 1, textOf(20_000)))
-    runManager.goal('main', 10_000, 1_000_000)
+    runManager.setGoal('main', 10_000, 1_000_000)
     runManager.work()
     const have = chunks.reduce((sum, count) => sum + count, 0)
     chunks.length = 0
     runManager.open(open('main', 2, textOf(20_000, [SLOW]), 'main', have))
-    runManager.goal('main', 20_000, 1_000_000)
+    runManager.setGoal('main', 20_000, 1_000_000)
     const { advance } = Run.prototype
     let isSilent = true
     const spy = vi.spyOn(Run.prototype, 'advance').mockImplementation(function (this: Run, limits) {
@@ -154,7 +154,7 @@ describe('RunManager', () => {
       JSON.stringify({ version: 1, seed: 3, agents, frameworks: [], actions, untilMs: 40_000 })
     const finished = (page: ReturnType<typeof aPage>, text: string, epoch = 1, have = 0) => {
       page.runManager.open(open('main', epoch, text, epoch === 1 ? null : 'main', have))
-      page.runManager.goal('main', 41_000, 1_000_000)
+      page.runManager.setGoal('main', 41_000, 1_000_000)
       page.finish()
       return page.lines('main')
     }
@@ -175,12 +175,12 @@ describe('RunManager', () => {
   it('restarts from the beginning if the page holds no records of the run before an edit', () => {
     const page = aPage()
     page.runManager.open(open('main', 1, textOf(20_000)))
-    page.runManager.goal('main', 30_000, 1_000_000)
+    page.runManager.setGoal('main', 30_000, 1_000_000)
     page.finish()
     const before = page.lines('main')
     page.runManager.open(open('main', 2, textOf(20_000), 'main'))
     expect(page.resets.map(({ records }) => records)).toEqual([0, 0])
-    page.runManager.goal('main', 30_000, 1_000_000)
+    page.runManager.setGoal('main', 30_000, 1_000_000)
     page.finish()
     expect(page.lines('main')).toEqual(before)
   })
@@ -188,7 +188,7 @@ describe('RunManager', () => {
   it("leaves the page's trace as it is until the position of the cut is known", () => {
     const page = aPage()
     page.runManager.open(open('main', 1, textOf(20_000)))
-    page.runManager.goal('main', 30_000, 1_000_000)
+    page.runManager.setGoal('main', 30_000, 1_000_000)
     page.finish()
     const before = page.lines('main')
     const have = page.traces.get('main')?.ordinalAt(SLOW.atMs - 1) as number
@@ -200,13 +200,13 @@ describe('RunManager', () => {
   it("copies the shared beginning of a branch and leaves the parent's trace unchanged", () => {
     const page = aPage()
     page.runManager.open(open('main', 1, textOf(20_000)))
-    page.runManager.goal('main', 30_000, 1_000_000)
+    page.runManager.setGoal('main', 30_000, 1_000_000)
     page.finish()
     const before = page.lines('main')
     page.traces.set('b1', (page.traces.get('main') as TraceStore).fork(before.length))
     const have = page.traces.get('main')?.ordinalAt(SLOW.atMs - 1) as number
     page.runManager.open(open('b1', 2, textOf(20_000, [SLOW]), 'main', have + 1))
-    page.runManager.goal('b1', 30_000, 1_000_000)
+    page.runManager.setGoal('b1', 30_000, 1_000_000)
     page.finish()
     expect(page.lines('main')).toEqual(before)
     expect(page.lines('b1').slice(0, 1_000)).toEqual(before.slice(0, 1_000))
@@ -216,19 +216,19 @@ describe('RunManager', () => {
   it('sends only the missing records to a page that already holds the beginning', () => {
     const first = aPage()
     first.runManager.open(open('main', 1, textOf(20_000)))
-    first.runManager.goal('main', 5_000, 1_000_000)
+    first.runManager.setGoal('main', 5_000, 1_000_000)
     first.finish()
     const known = first.traces.get('main') as TraceStore
     const second = aPage()
     second.traces.set('main', known)
     const have = known.count
     second.runManager.open(open('main', 1, textOf(20_000), null, have))
-    second.runManager.goal('main', 30_000, 1_000_000)
+    second.runManager.setGoal('main', 30_000, 1_000_000)
     second.finish()
     expect(second.resets).toMatchObject([{ records: have }])
     const whole = aPage()
     whole.runManager.open(open('main', 1, textOf(20_000)))
-    whole.runManager.goal('main', 30_000, 1_000_000)
+    whole.runManager.setGoal('main', 30_000, 1_000_000)
     whole.finish()
     expect(second.lines('main')).toEqual(whole.lines('main'))
   })
@@ -247,13 +247,13 @@ describe('an edit after a rest of the cursor', () => {
     const page = aPage()
     const compute = (request: ReturnType<typeof open>): void => {
       page.runManager.open(request)
-      page.runManager.goal(request.run, 30_000, 1_000_000)
+      page.runManager.setGoal(request.run, 30_000, 1_000_000)
       page.finish()
     }
     compute(open('fresh', 1, textOf(20_000, [SLOW])))
     compute(open('other', 1, textOf(20_000, [{ ...SLOW, atMs: 10 }])))
     compute(open('main', 1, textOf(20_000)))
-    if (restMs !== null) page.runManager.rest(restsIn, restMs)
+    if (restMs !== null) page.runManager.prepareCheckpointAt(restsIn, restMs)
     page.finish()
     const have = (page.traces.get('main') as TraceStore).ordinalAt(SLOW.atMs - 1) + 1
     const resume = vi.spyOn(Run, 'resume')

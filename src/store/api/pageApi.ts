@@ -8,9 +8,10 @@ import { findLinkFragment } from '#model/link/linkText.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { Depth } from '#model/trace/records.ts'
-import { traceAsJsonLines } from '../session/workerHandlers.ts'
+import { traceAsJsonLines } from './jsonLines.ts'
 import { builtIn } from '../links/builtIn.ts'
-import { openBuiltIn, openLink, waitForSession, type Opener } from '../links/opening.ts'
+import { openBuiltIn, waitForSession, type Opener } from '../links/opening.ts'
+import { openLink } from '../links/openLink.ts'
 import { comparedBranch, comparisonStore } from '../compare/comparing.ts'
 import { currentBranch, type Lang, type Session } from '../session/session.ts'
 import type { Playback } from '../playback/playback.ts'
@@ -98,7 +99,7 @@ async function waitForRecord({ writer }: Opener, ordinal: number): Promise<void>
     // After an edit, records beyond `simulatedUntilMs` belong to the former run.
     return branch.trace.count > ordinal && (branch.trace.at[ordinal] as number) <= branch.simulatedUntilMs
   }
-  const release = isSimulated() ? null : writer.requireRecord(Math.min(ordinal, Number.MAX_SAFE_INTEGER - 1))
+  const release = isSimulated() ? null : writer.lookAhead.requireRecord(Math.min(ordinal, Number.MAX_SAFE_INTEGER - 1))
   await waitForSession(writer, isSimulated)
   release?.()
 }

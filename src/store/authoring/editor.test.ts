@@ -5,7 +5,7 @@ import { parseLesson } from '#model/lesson/parse.ts'
 import { describe, expect, it, vi } from 'vitest'
 import { endLesson } from '../learning/lessonOpening.ts'
 import { decodeFragment } from '../links/link.ts'
-import { openLink } from '../links/opening.ts'
+import { openLink } from '../links/openLink.ts'
 import { linkOfLesson } from '../links/writeLink.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import RELEASED from '../persistence/released.fixture.json' with { type: 'json' }

@@ -1,6 +1,11 @@
 /**
  * Opens and closes the lesson editor, and previews its draft in the lesson player. A draft is a lesson being written: a
- * scenario, and parts (pages) that each pause its run at one moment.
+ * scenario, and parts (pages) that each pause its run at one moment. `panels.editor` is the editor's state:
+ *
+ *     null -- openDraft --> 'writing' -- previewLesson --> 'preview' -- the lesson ends --> 'writing'
+ *
+ * Opening another lesson or scenario closes the editor. The draft itself is in `lessonEditorStore`, whose run mode is
+ * 'scenario' while edits of the run on the screen also change the draft.
  */
 import { combineCallbacks } from '#base/collections.ts'
 import type { Lesson } from '#model/lesson/document.ts'
@@ -21,6 +26,7 @@ import { storyboardLesson } from './storyboardLesson.ts'
 function copyScenarioToDraft(app: App, session: Session, before: Session): void {
   const { draft, run } = lessonEditorStore(app).getState()
   if (!draft || session.branches === before.branches) return
+  // Parts refer to moments of their scenario, so only a draft without parts can move on to another one.
   if (session.workspace !== before.workspace && draft.lesson.parts.length > 0) return closeEditor(app)
   const { document } = currentBranch(session)
   if (run !== 'scenario' || document === currentBranch(before).document) return
@@ -39,10 +45,13 @@ function subscribeEditor(app: App): () => void {
       if (lesson === before.lesson) return
       const isAnotherLesson = lesson !== null && (editor === 'writing' || before.lesson !== null)
       if (isAnotherLesson) closeEditor(app)
-      else if (lesson === null) leavePreview(app, before.part)
+      else if (lesson === null) resumeWriting(app, before.part)
     }),
   )
 }
+
+/** Ends the previewed lesson. The subscription above then returns to writing. */
+const endPreview = (app: App): void => endLesson(app)
 
 export function closeEditor(app: App): void {
   lessonEditorStore(app).stopWatching?.()
@@ -56,8 +65,8 @@ export async function openDraft(app: App, draft: Draft, part: number | null): Pr
   endLesson(app)
   await openScenario(app, draft.lesson.scenario)
   if (draft.isImported) markImported(app.opener.writer)
-  const wasSaved = draft.edition > 0
-  const saving = wasSaved ? 'saved' : 'new'
+  // `edition` counts how often the draft was saved.
+  const saving = draft.edition > 0 ? 'saved' : 'new'
   lessonEditorStore(app).setState({ ...CLOSED_EDITOR, draft, part, saving, run: 'scenario' })
   compareWith(null)
   app.panels.setState({ editor: 'writing', dialog: null })
@@ -88,13 +97,14 @@ export function startNewDraft(app: App): Promise<void> {
 
 /** Edits the open run's lesson: its storyboard (an older format), or else its newest draft, or else a new one. */
 export async function openLessonEditor(app: App): Promise<void> {
-  if (app.panels.getState().editor === 'preview') return endLesson(app)
+  if (app.panels.getState().editor === 'preview') return endPreview(app)
   await lessonEditorStore(app).saves
   const storage = await app.opener.persistence.entries()
   const session = app.store.getState()
   const storyboard = storyboardLesson(session, app.opener.storage)
-  const migrated = storyboard && (await loadDraft(storage, storyboard.id).catch(() => null))
-  if (storyboard && migrated === null) {
+  const hasDraft = async (id: string): Promise<boolean> => (await loadDraft(storage, id).catch(() => null)) !== null
+  // A storyboard becomes a draft with the same id when it is first opened.
+  if (storyboard && !(await hasDraft(storyboard.id))) {
     await openDraft(app, newDraft(app, storyboard.lesson, storyboard.id), null)
     return saveOpenDraft(app)
   }
@@ -107,7 +117,7 @@ export async function openLessonEditor(app: App): Promise<void> {
 /** Edits a copy of the lesson that plays; in a preview, the draft itself. */
 export async function editPlayingLesson(app: App): Promise<void> {
   const { lesson, part, editor } = app.panels.getState()
-  if (editor === 'preview') endLesson(app)
+  if (editor === 'preview') endPreview(app)
   else if (lesson) await editLesson(app, lesson, { part })
 }
 
@@ -126,7 +136,7 @@ export async function presentDraft(app: App): Promise<void> {
   const stop = app.panels.subscribe(({ presenting, editor }) => {
     if (presenting) return
     stop()
-    if (editor === 'preview') endLesson(app)
+    if (editor === 'preview') endPreview(app)
   })
 }
 
@@ -138,7 +148,7 @@ export function previewLesson(app: App, lesson: Lesson, part: number): void {
 }
 
 /** Deferred until all store listeners have run: if another scenario ended the preview, the editor closes instead. */
-function leavePreview(app: App, part: number): void {
+function resumeWriting(app: App, part: number): void {
   queueMicrotask(() => {
     if (app.panels.getState().editor !== 'preview') return
     app.panels.setState({ editor: 'writing' })

@@ -51,7 +51,10 @@ export const CLOSED_EDITOR: EditorState = {
 interface Editor extends StoreApi<EditorState> {
   /** Resolves when all changes so far are stored. */
   saves: Promise<void>
-  /** Each draft's last saved edition (revision), by its id when opened. A conflict between tabs changes the id. */
+  /**
+   * The draft as last saved, by the id that it has in the editor. Each save raises its `edition`. If another tab has
+   * changed the draft meanwhile, it is saved under a new id.
+   */
   readonly stored: Map<string, Draft>
   /** Ends the subscriptions of the draft that was opened last. */
   stopWatching?: () => void
@@ -82,7 +85,8 @@ export function saveOpenDraft(app: App): void {
     const latest = editor.getState().draft
     if (latest !== draft && latest?.id === draft.id) return
     const storage = await app.opener.persistence.entries()
-    editor.stored.set(draft.id, await saveDraft(storage, withStoredEdition(app, draft), randomWorkspaceId()))
+    const idOnConflict = randomWorkspaceId()
+    editor.stored.set(draft.id, await saveDraft(storage, withStoredEdition(app, draft), idOnConflict))
     report('saved')
   }
   report('pending')
@@ -107,6 +111,7 @@ export function changeLesson(app: App, change: (lesson: Lesson) => Lesson, optio
   if (lesson === draft.lesson) return
   const field = options.field === undefined ? null : `${part} ${options.field}`
   editor.setState({
+    // Imported data must stay out of the URL, also when the draft is opened again later.
     draft: { ...draft, lesson, isImported: draft.isImported || app.store.getState().isImported === true },
     part: options.part === undefined ? part : options.part,
     undo: field !== null && field === lastField ? undo : [...undo, { lesson: draft.lesson, part }].slice(-MAX_UNDO),

@@ -19,7 +19,7 @@ function snapshotOf(app: App, page: Window): object | null {
 }
 
 /** Restores the saved draft or lesson if this page load is a reload, and saves it again on `pagehide`. */
-export function keepThroughReload(app: App, page: Window): void {
+export function keepLessonThroughReload(app: App, page: Window): void {
   page.addEventListener('pagehide', () => {
     const snapshot = snapshotOf(app, page)
     // If `sessionStorage` is full, the draft is still in the list of the user's lessons.

@@ -4,7 +4,7 @@ import type { App } from '../app.ts'
 import { type Command, hasRun, defineCommands } from './command.ts'
 import { findShownCause, findShownEffect, sentRecordOrSelf } from '../playback/causeAndEffect.ts'
 import { currentBranch, cursorAtRecord } from '../session/session.ts'
-import { diagramCode } from '../session/diagramCode.ts'
+import { diagramModuleIfLoaded } from '../session/diagramCode.ts'
 import { startAgain } from '../session/startAgain.ts'
 import { MAX_SPEED, MIN_SPEED } from '../session/intents.ts'
 
@@ -19,13 +19,15 @@ function selectRecord({ intents }: App, ordinal: number): void {
 
 /** Selects the row below or above the selected one; without a selection, the newest row. */
 function selectNeighbour(app: App, by: 1 | -1): void {
-  const rows = diagramCode()?.openChapterRows(app.store.getState())
-  if (!rows) return
-  const selected = rows.indexOf(selectedOrdinal(app))
-  const searchDirection = selected < 0 ? -1 : by
-  // Skip rows that cannot be selected: folds (collapsed repetitions) and rows without a record.
-  for (let k = selected < 0 ? rows.newest : selected + by; k >= 0 && k < rows.count; k += searchDirection) {
-    const record = rows.slice(k, k + 1).find(({ fold }) => !fold)?.records[0]
+  const chapter = diagramModuleIfLoaded()?.openChapterRows(app.store.getState())
+  if (!chapter) return
+  // `indexOf` finds the row that shows a record.
+  const selectedRow = chapter.indexOf(selectedOrdinal(app))
+  const [firstRow, direction] = selectedRow < 0 ? [chapter.newest, -1] : [selectedRow + by, by]
+  for (let index = firstRow; index >= 0 && index < chapter.count; index += direction) {
+    const [row] = chapter.slice(index, index + 1)
+    // Folds (collapsed repetitions) and rows without a record cannot be selected.
+    const record = row?.fold ? undefined : row?.records[0]
     if (record !== undefined) return selectRecord(app, record)
   }
 }
@@ -35,7 +37,7 @@ function selectCauseOrEffect(app: App, where: 'cause' | 'effect'): void {
   const { trace } = currentBranch(session)
   const from = selectedOrdinal(app)
   if (from < 0 || from >= trace.count) return
-  const hasRow = diagramCode()?.hasRowTest(session)
+  const hasRow = diagramModuleIfLoaded()?.hasRowTest(session)
   const found = where === 'cause' ? findShownCause(trace, from, hasRow) : findShownEffect(trace, from, hasRow)
   // If the effect is after the cursor, the cursor moves to it.
   if (found > session.cursor.ordinal) app.playback.pauseAt(cursorAtRecord(trace, found))
@@ -55,6 +57,7 @@ function goToArrival({ store, playback }: App): void {
   playback.jumpToRecord(arrivalOrLoss < 0 ? sent : arrivalOrLoss)
 }
 
+/** Users' key bindings are stored under these ids. A "beat" is one of the numbered steps of a task's launch. */
 export const PLAY_COMMANDS: readonly Command[] = [
   ...defineCommands('play', {
     play: {

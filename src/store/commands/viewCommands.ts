@@ -10,7 +10,7 @@ import { preferredFigure } from '../links/preferredView.ts'
 import { copyText } from '../session/clipboard.ts'
 import { chooseLevel, type Level, levelOf } from '../session/level.ts'
 import { closeDialog } from '../session/openPanels.ts'
-import { diagramCode } from '../session/diagramCode.ts'
+import { diagramModuleIfLoaded } from '../session/diagramCode.ts'
 import { togglePanel } from '../session/sidePanels.ts'
 
 /** Number of the newest rows in which the commands for a lane look for its messages. */
@@ -35,7 +35,7 @@ const levelNow = ({ store }: App): Level => levelOf(store.getState())
 
 /** The lanes of the open chapter (episode of the run), except those in `hidden`. */
 function lanesOf({ store }: App, hidden: readonly string[] = []): readonly Lane[] {
-  return diagramCode()?.openChapterRows(store.getState(), { hidden })?.lanes ?? []
+  return diagramModuleIfLoaded()?.openChapterRows(store.getState(), { hidden })?.lanes ?? []
 }
 
 function toggleLane(app: App, laneIndex: number): void {
@@ -48,10 +48,10 @@ function toggleLane(app: App, laneIndex: number): void {
 /** Hides the lanes that exchange no message with a lane, or shows all again. */
 function soloLane(app: App, laneIndex: number): void {
   const session = app.store.getState()
-  const body = diagramCode()?.openChapterRows(session, { hidden: [] })
+  const body = diagramModuleIfLoaded()?.openChapterRows(session, { hidden: [] })
   const id = body?.lanes[laneIndex]?.id
   if (!body || id === undefined) return
-  const hops = body.slice(body.count - RECENT_ROWS, body.count).flatMap((row) => row.hops)
+  const hops = body.slice(Math.max(0, body.count - RECENT_ROWS), body.count).flatMap((row) => row.hops)
   const partners = new Set(hops.flatMap(({ from, to }) => (from === id || to === id ? [from, to] : [])))
   const others = body.lanes.map((lane) => lane.id).filter((other) => other !== id && !partners.has(other))
   app.intents.setView({ hidden: others.join() === session.view.hidden.join() ? [] : others })
@@ -59,10 +59,10 @@ function soloLane(app: App, laneIndex: number): void {
 
 /** Selects the newest row of a lane; the diagram scrolls to the selection. */
 function goToLane({ store, intents }: App, laneIndex: number): void {
-  const body = diagramCode()?.openChapterRows(store.getState())
+  const body = diagramModuleIfLoaded()?.openChapterRows(store.getState())
   const lane = body?.lanes[laneIndex]
   if (!body || !lane) return
-  const rows = body.slice(body.count - RECENT_ROWS, body.count)
+  const rows = body.slice(Math.max(0, body.count - RECENT_ROWS), body.count)
   const row = rows.findLast(({ hops }) => hops.some(({ from, to }) => from === lane.id || to === lane.id))
   const ordinal = row?.records[0]
   intents.select(

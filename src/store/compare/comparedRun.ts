@@ -1,7 +1,7 @@
 /** While two branches (variants of a scenario) are compared, has the worker simulate the second as far as the first. */
 import { printScenario } from '#model/scenario/print.ts'
 import type { App } from '../app.ts'
-import { LOOK_AHEAD_MS } from '../session/sessionWriter.ts'
+import { LOOK_AHEAD_MS } from '../session/lookAhead.ts'
 import { currentBranch } from '../session/session.ts'
 
 const AHEAD_RECORDS = 20_000

@@ -49,7 +49,7 @@ export async function simulateUntil(
   }
   await waitForSession(opener.writer, () => {
     if (result() !== null) return true
-    opener.writer.simulateUpTo(currentBranch(store.getState()).trace.count + BATCH)
+    opener.writer.lookAhead.simulateUpTo(currentBranch(store.getState()).trace.count + BATCH)
     return false
   })
   return result() ?? 'left'

@@ -1,6 +1,7 @@
 /**
  * Returns to a lesson after the user has left its script, by editing the cluster or by stray actions: those that no
- * exercise (`task`) of the lesson asked for.
+ * exercise of the lesson asked for. A lesson consists of parts (pages). Each part pauses the run at its `stop`, the
+ * index (`ordinal`) and time of a trace record.
  */
 import { sameJson } from '#base/json.ts'
 import { RUN_START } from '#derive/lessons/momentSearch.ts'
@@ -9,7 +10,7 @@ import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { App } from '../app.ts'
 import type { BranchName } from '../session/branchName.ts'
-import { currentBranch } from '../session/session.ts'
+import { currentBranch, cursorAtRecord } from '../session/session.ts'
 import { currentLessonProgress } from './lessonPlay.ts'
 import { jumpTo } from './lessonSearch.ts'
 
@@ -25,30 +26,36 @@ export function usesLessonScenario(lesson: Lesson, document: ScenarioDocument): 
   return sameJson(minimalDocument({ ...lesson.scenario, untilMs }), minimalDocument({ ...document, actions, untilMs }))
 }
 
+/** The stop to return to, and the time from which the user's actions are undone. */
+function returnPoint(app: App, lesson: Lesson) {
+  const { strayActions: strayOrdinals, places: parts } = currentLessonProgress(app, lesson)
+  const [firstStray] = strayOrdinals
+  if (firstStray !== undefined) {
+    const { trace } = currentBranch(app.store.getState())
+    const partBeforeStray = parts.findLast(({ stop }) => stop && stop.ordinal < firstStray)
+    return { stop: partBeforeStray?.stop ?? RUN_START, undoFromMs: cursorAtRecord(trace, firstStray).at }
+  }
+  const lastSolvedExercise = parts.findLast(({ stop, done }) => stop && done !== null)
+  const stop = lastSolvedExercise?.stop ?? RUN_START
+  return { stop, undoFromMs: stop.ordinal < 0 ? 0 : stop.at + 1 }
+}
+
 /**
- * Returns to the part at which the user deviated from the lesson: undoes the user's own actions, or else the last task.
+ * Returns to the part at which the user deviated from the lesson: undoes the stray actions, or else the last exercise.
  * The run with these actions stays as a branch.
  */
 export function returnToLesson(app: App, lesson: Lesson, name: BranchName): void {
   const session = app.store.getState()
-  const { trace, document } = currentBranch(session)
+  const { document } = currentBranch(session)
   if (!usesLessonScenario(lesson, document)) {
     const lessonBranch = session.branchIds.find((id) =>
       usesLessonScenario(lesson, session.branches[id]?.document as ScenarioDocument),
     )
     if (lessonBranch !== undefined) return app.intents.switchBranch(lessonBranch)
   }
-  const { strayActions, places } = currentLessonProgress(app, lesson)
-  const [firstStray] = strayActions
-  // Find the last part before the first action that departs from the lesson, or else the last solved exercise.
-  const place = places.findLast(
-    ({ stop, done }) => stop && (firstStray === undefined ? done !== null : stop.ordinal < firstStray),
-  )
-  const to = place?.stop ?? RUN_START
-  const afterPartMs = to.ordinal < 0 ? 0 : to.at + 1
-  const sinceMs = firstStray === undefined ? afterPartMs : (trace.at[firstStray] as number)
-  const actions = (document.actions ?? []).filter((one) => one.atMs < sinceMs || isScripted(lesson, one))
-  jumpTo(app, to)
-  const details = app.intents.edit({ ...lesson.scenario, actions }, name)
-  if (details.length > 0) app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
+  const { stop, undoFromMs } = returnPoint(app, lesson)
+  const actions = (document.actions ?? []).filter((one) => one.atMs < undoFromMs || isScripted(lesson, one))
+  jumpTo(app, stop)
+  const issues = app.intents.edit({ ...lesson.scenario, actions }, name)
+  if (issues.length > 0) app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
 }

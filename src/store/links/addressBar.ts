@@ -7,7 +7,7 @@ import { combineCallbacks } from '#base/collections.ts'
 import type { App } from '../app.ts'
 import { lessonForAddressBar } from './playingLesson.ts'
 import { isPrivate } from './privacy.ts'
-import { addressOf, type PlayingLesson } from './writeLink.ts'
+import { addressBarFragment, type PlayingLesson } from './writeLink.ts'
 import { workspaceIdInFragment, workspaceIdInHistory } from './workspaceAddress.ts'
 import { isLive } from '../live/live.ts'
 import { comparedBranch, comparisonStore } from '../compare/comparing.ts'
@@ -18,14 +18,21 @@ import { currentBranch, type Session, type SessionStore } from '../session/sessi
 const MIN_INTERVAL_MS = 1000
 const DEBOUNCE_MS = 250
 
-/** Parts of the session that start a new history entry when they change. */
-function historyKeyOf(session: Session): readonly unknown[] {
+/** What starts a new history entry when it changes: the workspace, or one of the `shown` things in it. */
+interface HistoryKey {
+  readonly workspace: string
+  readonly shown: readonly unknown[]
+}
+
+function historyKeyOf(session: Session): HistoryKey {
   const { view, current } = session
   // The document of a live cluster grows every second.
   const document = isLive(session) ? null : currentBranch(session).document
   const compared = comparedBranch(session, comparisonStore.getState().with)
-  const viewParts = [view.depth, view.figure, view.hidden.join()]
-  return [session.workspace, current, document, compared, ...viewParts]
+  return {
+    workspace: session.workspace,
+    shown: [current, document, compared, view.depth, view.figure, view.hidden.join()],
+  }
 }
 
 const REPLACE_STATE_KEYS = ['workspace', 'cursor', 'lang', 'selection', 'isImported'] as const
@@ -48,18 +55,19 @@ interface PreviousScenario {
 
 /** Writes the session's links into the address bar and the history. */
 export class AddressBar {
-  private historyKey: readonly unknown[]
+  private historyKey: HistoryKey
   /** Fragment and workspace of the current history entry. */
   private writtenFragment = ''
-  private workspace = ''
+  private writtenWorkspace = ''
   private wroteAt = -Infinity
   /** Whether the next fragment is written as a new history entry. */
   private addsEntry = false
-  /** Whether another scenario was opened whose first records have not arrived. */
-  private awaitsNewScenario = false
-  /** The user went back or forward in the history; the entry is being opened. */
-  private isNavigating = false
-  private timer: ReturnType<typeof setTimeout> | null = null
+  /**
+   * `tracking`: changes are written. `loadingScenario`: another scenario was opened, and gets its history entry when its
+   * first records arrive. `navigating`: Back or Forward is opening an entry, and the resulting changes are not written.
+   */
+  private phase: 'tracking' | 'loadingScenario' | 'navigating' = 'tracking'
+  private pendingWrite: ReturnType<typeof setTimeout> | null = null
   /** A scenario that the user left before its last position was written. Written first, so that Back leads there. */
   private previous: PreviousScenario | null = null
   /** The lesson in the address, kept for the outgoing history entry: switching scenarios closes the lesson first. */
@@ -97,17 +105,16 @@ export class AddressBar {
 
   stop(): void {
     this.unsubscribe()
-    if (this.timer !== null) clearTimeout(this.timer)
+    if (this.pendingWrite !== null) clearTimeout(this.pendingWrite)
   }
 
   /** Called after a scenario was opened from the address: it needs no new history entry. */
   finishNavigation(): void {
     const session = this.store.getState()
     this.addsEntry = false
-    this.awaitsNewScenario = false
-    this.isNavigating = false
+    this.phase = 'tracking'
     this.historyKey = historyKeyOf(session)
-    this.workspace = session.workspace
+    this.writtenWorkspace = session.workspace
     this.page.history.replaceState({ workspace: session.workspace }, '')
     this.hidePrivate()
   }
@@ -126,7 +133,7 @@ export class AddressBar {
     const { workspace } = this.store.getState()
     if (lesson === null && this.lessonOf(workspace) === null) return
     this.addressLesson = { workspace, lesson }
-    if (!this.isNavigating) this.schedule()
+    if (this.phase !== 'navigating') this.schedule()
   }
 
   private lessonOf(workspace: string): PlayingLesson {
@@ -135,35 +142,44 @@ export class AddressBar {
 
   /** Schedules a new history entry, a rewrite of the current one, or nothing (while loading or navigating). */
   private onSessionChange(session: Session, before: Session): void {
-    if (session.branchIds.length === 0) return
-    const hasLeftWorkspace = session.workspace !== before.workspace && before.branchIds.length > 0
-    if (hasLeftWorkspace && this.timer !== null && !this.isNavigating)
-      this.previous ??= { session: before, lesson: this.lessonOf(before.workspace), addsEntry: this.addsEntry }
-    const nextKey = historyKeyOf(session)
-    // Element 0 is the workspace id. A new id with the same branches is a save under another id, not a new scenario.
-    this.awaitsNewScenario ||= nextKey[0] !== this.historyKey[0] && session.branches !== before.branches
-    // A newly opened scenario gets its history entry only once its first records have arrived.
-    if (session.opening && this.awaitsNewScenario) return
-    const { awaitsNewScenario } = this
-    this.awaitsNewScenario = false
-    const keyChanged = nextKey.some((part, i) => i > 0 && part !== this.historyKey[i])
-    this.historyKey = nextKey
-    if (session.opening || this.isNavigating) return
-    this.addsEntry ||= awaitsNewScenario || (keyChanged && !before.opening)
-    if (keyChanged || needsReplaceState(session, before)) this.schedule()
+    if (session.branchIds.length === 0 || this.phase === 'navigating') return
+    if (session.workspace !== before.workspace) this.rememberIfUnwritten(before)
+    // A new id with the same branches is a save under another id, not a new scenario.
+    const isNewScenario = session.workspace !== this.historyKey.workspace && session.branches !== before.branches
+    if (isNewScenario) this.phase = 'loadingScenario'
+    const awaitsFirstRecords = session.opening
+    if (!awaitsFirstRecords) this.scheduleIfChanged(session, before)
+    // What changes while the page's first scenario loads comes from the address itself.
+    else if (this.phase === 'tracking') this.historyKey = historyKeyOf(session)
   }
 
+  private rememberIfUnwritten(left: Session): void {
+    if (this.pendingWrite === null || left.branchIds.length === 0) return
+    this.previous ??= { session: left, lesson: this.lessonOf(left.workspace), addsEntry: this.addsEntry }
+  }
+
+  private scheduleIfChanged(session: Session, before: Session): void {
+    const key = historyKeyOf(session)
+    const isKeyChanged = key.shown.some((part, i) => part !== this.historyKey.shown[i])
+    const isChangedByUser = isKeyChanged && !before.opening
+    if (this.phase === 'loadingScenario' || isChangedByUser) this.addsEntry = true
+    this.phase = 'tracking'
+    this.historyKey = key
+    if (isKeyChanged || needsReplaceState(session, before)) this.schedule()
+  }
+
+  /** A new history entry is written at once; a rewrite of the current one is throttled. */
   private schedule(): void {
-    if (this.timer !== null) {
+    if (this.pendingWrite !== null) {
       if (!this.addsEntry) return
-      clearTimeout(this.timer)
+      clearTimeout(this.pendingWrite)
     }
     const delayMs = Math.max(DEBOUNCE_MS, this.wroteAt + MIN_INTERVAL_MS - this.page.performance.now())
-    this.timer = setTimeout(() => void this.write(), this.addsEntry ? 0 : delayMs)
+    this.pendingWrite = setTimeout(() => void this.write(), this.addsEntry ? 0 : delayMs)
   }
 
   private async write(): Promise<void> {
-    this.timer = null
+    this.pendingWrite = null
     this.writeGeneration += 1
     const thisWrite = this.writeGeneration
     const session = this.store.getState()
@@ -172,36 +188,37 @@ export class AddressBar {
     this.previous = null
     if (previous) {
       const { workspace } = previous.session
-      const previousLink = await addressOf(previous.session, previous.lesson)
+      const previousLink = await addressBarFragment(previous.session, previous.lesson)
       if (thisWrite !== this.writeGeneration) return
-      this.addsEntry = previous.addsEntry
-      if (previousLink !== null) this.writeEntry(previousLink, workspace)
+      if (previousLink !== null) this.writeEntry(previousLink, workspace, previous.addsEntry)
+      // The open scenario follows in an entry of its own.
       this.addsEntry = true
     }
-    const link = await addressOf(session, this.lessonOf(session.workspace))
-    const isNew = link !== this.writtenFragment || this.workspace !== session.workspace
-    if (thisWrite === this.writeGeneration && isNew && link !== null) this.writeEntry(link, session.workspace)
+    const link = await addressBarFragment(session, this.lessonOf(session.workspace))
+    const isNew = link !== this.writtenFragment || this.writtenWorkspace !== session.workspace
+    if (thisWrite === this.writeGeneration && isNew && link !== null)
+      this.writeEntry(link, session.workspace, this.addsEntry)
   }
 
-  private writeEntry(link: string, workspace: string): void {
+  private writeEntry(link: string, workspace: string, addsEntry: boolean): void {
     const { history, performance } = this.page
-    if (this.addsEntry && link !== this.writtenFragment) history.pushState({ workspace }, '', link)
+    if (addsEntry && link !== this.writtenFragment) history.pushState({ workspace }, '', link)
     else history.replaceState({ workspace }, '', link)
     this.wroteAt = performance.now()
     this.addsEntry = false
     this.writtenFragment = link
-    this.workspace = workspace
+    this.writtenWorkspace = workspace
   }
 
   private onPop(): void {
     const { hash } = this.page.location
     const entryWorkspace = workspaceIdInHistory(this.page.history.state)
-    if (hash === this.writtenFragment && (entryWorkspace ?? this.workspace) === this.workspace) return
+    if (hash === this.writtenFragment && (entryWorkspace ?? this.writtenWorkspace) === this.writtenWorkspace) return
     this.writeGeneration += 1
     this.previous = null
     this.writtenFragment = hash
-    this.workspace = entryWorkspace ?? ''
-    this.isNavigating = true
+    this.writtenWorkspace = entryWorkspace ?? ''
+    this.phase = 'navigating'
     this.onNavigate(hash, entryWorkspace)
   }
 }

@@ -7,9 +7,9 @@ import { describe, expect, it, vi } from 'vitest'
 import { nearApp } from '../nearApp.fixture.ts'
 import { isLessonText, playLessonFile } from './lessonLink.ts'
 import { decodeFragment } from './link.ts'
-import { openLink } from './opening.ts'
+import { openLink } from './openLink.ts'
 import { lessonForAddressBar, lessonForSharedLink } from './playingLesson.ts'
-import { addressOf, linkOfLesson } from './writeLink.ts'
+import { addressBarFragment, linkOfLesson } from './writeLink.ts'
 
 const submit = (id, password) => ({
   do: 'submitApp',
@@ -127,7 +127,7 @@ describe('secrets in a lesson', () => {
   it('stay out of the address', async () => {
     const { app } = nearApp()
     await openLink(app.opener, '#/s/playground?v=1', { restore: false })
-    const address = (own) => addressOf(app.store.getState(), { source: lessonOf(own), part: 0 })
+    const address = (own) => addressBarFragment(app.store.getState(), { source: lessonOf(own), part: 0 })
     expect(await address(parts.slice(0, 1))).toMatch(/^#\/kept\//)
     expect(await address([{ text: 'Harmless' }])).toMatch(/&l=/)
   })
@@ -137,7 +137,8 @@ it('addresses a lesson that is too large for a link by its workspace, except in 
   const { app } = nearApp()
   await openLink(app.opener, '#/s/playground?v=1', { restore: false })
   const text = Array.from({ length: 30_000 }, (_, n) => Math.sin(n)).join(' ')
-  const address = (embed) => addressOf({ ...app.store.getState(), embed }, { source: lessonOf([{ text }]), part: 0 })
+  const address = (embed) =>
+    addressBarFragment({ ...app.store.getState(), embed }, { source: lessonOf([{ text }]), part: 0 })
   expect(await address(false)).toMatch(/^#\/kept\//)
   expect(await address(true)).toBeNull()
 })

@@ -1,9 +1,15 @@
-/** Converts between the page's view and the view part of a link. */
+/**
+ * Converts between the page's view options and the view keys of a link. Defaults are left out of links.
+ * - `figure`, which links call `view`, is the kind of diagram: `overview`, `sequence` or `concept`;
+ * - `depth` is the sequence diagram's level of detail, 1 to 3, and `hidden` lists its hidden lanes;
+ * - `follow` says whose messages it shows: those of one app instance, or all.
+ */
 import { DEFAULT_VIEW, type Figure, FIGURES, type Follow, type ViewOptions } from '#derive/view.ts'
 import type { LinkView, DecodedLink } from '#model/link/types.ts'
 import { markersOf, markersText } from '../session/markers.ts'
 import type { Selection, Session } from '../session/session.ts'
 
+/** `ev:37` selects the event (trace record) with index 37, and `of:master` a component. */
 export function selectionText(selection: Selection | null): string | undefined {
   if (selection === null) return undefined
   return selection.kind === 'record' ? `ev:${selection.ordinal}` : `of:${selection.id}`
@@ -26,6 +32,7 @@ export function linkViewOf(session: Session): LinkView {
     ...(settings.lang === null ? {} : { lang }),
     // A link with a moment opens `sequence` without naming that view.
     ...(view.figure === 'sequence' && session.cursor.ordinal >= 0 ? {} : { view: view.figure }),
+    // Only the depths above 1 follow a single instance by default.
     ...(view.follow?.kind === 'all' && view.depth > 1 ? { follow: 'all' } : {}),
     ...(selected === undefined ? {} : { selection: selected }),
     ...(view.hidden.length === 0 ? {} : { hidden: view.hidden }),
@@ -33,7 +40,7 @@ export function linkViewOf(session: Session): LinkView {
   }
 }
 
-/** Whether a link has a key that implies the view `sequence`: a moment, a depth, lanes, a selection, a comparison. */
+/** Whether a link has a key that implies the figure `sequence`. A `briefing` is the sender's note about the run. */
 function isDetailed({ view, position, compared, briefing }: DecodedLink): boolean {
   const parts = [position, compared, briefing, view.depth, view.timeScale, view.hidden, view.selection, view.markers]
   return parts.some((part) => part !== undefined && part !== null)
@@ -46,10 +53,10 @@ export function followFromLink({ follow }: LinkView): Follow | null {
 
 /** The view of a link, completed with defaults; invalid values are ignored. */
 export function viewFromLink(
-  opened: DecodedLink,
+  link: DecodedLink,
   preferred: Figure,
 ): Pick<ViewOptions, 'depth' | 'follow' | 'hidden' | 'figure'> {
-  const link = opened.view
-  const figure = FIGURES.find((name) => name === link.view) ?? (isDetailed(opened) ? 'sequence' : preferred)
-  return { depth: link.depth ?? DEFAULT_VIEW.depth, follow: followFromLink(link), hidden: link.hidden ?? [], figure }
+  const { view: figureName, depth = DEFAULT_VIEW.depth, hidden = [] } = link.view
+  const figure = FIGURES.find((name) => name === figureName) ?? (isDetailed(link) ? 'sequence' : preferred)
+  return { depth, follow: followFromLink(link.view), hidden, figure }
 }

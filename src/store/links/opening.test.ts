@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import { nearApp } from '../nearApp.fixture.ts'
-import { openLink } from './opening.ts'
+import { openLink } from './openLink.ts'
 
 async function opened(fragment: string) {
   const { app, work } = nearApp()

@@ -7,7 +7,7 @@ import { currentBranch, type Session } from '../session/session.ts'
 import { builtIn } from './builtIn.ts'
 
 /** The documents that a link to the session contains: the current one, and the one that it is compared with. */
-export function linkedDocuments(session: Session): readonly ScenarioDocument[] {
+export function documentsOnScreen(session: Session): readonly ScenarioDocument[] {
   const other = session.branches[comparedBranch(session, comparisonStore.getState().with) ?? '']
   return [currentBranch(session).document, ...(other ? [other.document] : [])]
 }
@@ -16,7 +16,7 @@ export function linkedDocuments(session: Session): readonly ScenarioDocument[] {
 export function isPrivate(session: Session): boolean {
   const isOwn = session.isImported === true || liveStore.getState().shownIn?.workspace === session.workspace
   const original = session.base === null ? undefined : builtIn(session.base)
-  return linkedDocuments(session).some(
+  return documentsOnScreen(session).some(
     (document) => document !== original && (isOwn || likelySecretsIn(document).length > 0),
   )
 }

@@ -18,9 +18,9 @@ export function isStoryAddress(hash: string): boolean {
  * Writes the address of a story page. Moving on within the story replaces the history entry, so that Back leaves the
  * story at once.
  */
-export function writeStoryAddress(part: string, isNew: boolean): void {
+export function writeStoryAddress(part: string, isNewEntry: boolean): void {
   const to = part === '' ? '#/story' : `#/story/${part}`
   if (to === location.hash || (part === '' && location.hash === '')) return
-  if (isNew) history.pushState(null, '', to)
+  if (isNewEntry) history.pushState(null, '', to)
   else history.replaceState(null, '', to)
 }

@@ -21,8 +21,8 @@ export interface WorkspaceQuery {
   /** Ids of the branch, and of the branch that it is compared with. */
   readonly branch: string | null
   readonly comparedWith: string | null
-  /** Whether a document is the one of the address; null if the address names none. */
-  readonly isDocument: ((document: ScenarioDocument) => boolean) | null
+  /** Whether a document is the one of the address; always true if the address names none. */
+  readonly matchesDocument: (document: ScenarioDocument) => boolean
 }
 
 export function workspaceAddressOf(session: Session): string {
@@ -57,6 +57,6 @@ export function parseWorkspaceQuery(fragment: string): WorkspaceQuery {
     selection: parseSelection(selection),
     branch,
     comparedWith,
-    isDocument: doc === undefined ? null : (document) => documentHash(document).toString(36) === doc,
+    matchesDocument: (document) => doc === undefined || documentHash(document).toString(36) === doc,
   }
 }

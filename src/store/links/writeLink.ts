@@ -2,6 +2,7 @@
  * Encodes the open scenario, position and view as a link for others, or as the page's own address. The position has a
  * checksum of the trace, to detect a run that has changed. A lesson's `source` is a built-in id or the whole lesson.
  */
+import { must } from '#base/assert.ts'
 import { likelySecretsIn, redactForSharing, redactTogether } from '#content/scenarios/redaction.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import { TraceChecksums } from '#model/link/checksum.ts'
@@ -18,7 +19,7 @@ import { deflate } from './deflate.ts'
 import { lessonDocuments, redactLesson } from './lessonSecrets.ts'
 import { linkViewOf } from './linkView.ts'
 import { workspaceAddressOf } from './workspaceQuery.ts'
-import { isPrivate, linkedDocuments } from './privacy.ts'
+import { isPrivate, documentsOnScreen } from './privacy.ts'
 
 const CHECKSUM_CACHE = new WeakMap<TraceStore, { readonly cuts: number; readonly sums: TraceChecksums }>()
 
@@ -70,19 +71,29 @@ async function prepareChecksums(session: Session): Promise<void> {
   }
 }
 
-/** The parts with placeholders for values that can hold secrets. The run is the same, so the position stays. */
+/** Whether the link contains the whole lesson, and not only the id of a built-in one. */
+function isCustomLesson(lesson: LinkParts['lesson']): lesson is LinkLesson<Lesson> & { readonly source: Lesson } {
+  return typeof lesson?.source === 'object'
+}
+
+/** Replaces the link's own document and, if there is one, the compared document. */
+function withDocuments(parts: LinkParts, [own, other]: readonly ScenarioDocument[]): LinkParts {
+  const compared = parts.compared && other ? { ...parts.compared, document: other } : null
+  return { ...parts, document: must(own, 'a link has a document'), compared }
+}
+
+/**
+ * Puts placeholders for values that can hold secrets. All documents of a link are redacted together, so that equal
+ * values get equal placeholders. The run is the same, so the position stays.
+ */
 function redactedParts(parts: LinkParts): LinkParts {
   const { document, compared, lesson } = parts
   const documents = compared ? [document, compared.document] : [document]
-  const withDocuments = ([own = document, other = document]: readonly ScenarioDocument[]): LinkParts => ({
-    ...parts,
-    document: own,
-    compared: compared ? { ...compared, document: other } : null,
-  })
-  if (typeof lesson?.source !== 'object')
-    return withDocuments(compared ? redactTogether(documents) : [redactForSharing(document).document])
-  const { lesson: source, runs } = redactLesson(lesson.source, documents)
-  return { ...withDocuments(runs), lesson: { ...lesson, source } }
+  if (isCustomLesson(lesson)) {
+    const redacted = redactLesson(lesson.source, documents)
+    return { ...withDocuments(parts, redacted.runs), lesson: { ...lesson, source: redacted.lesson } }
+  }
+  return withDocuments(parts, compared ? redactTogether(documents) : [redactForSharing(document).document])
 }
 
 /** Whether the default link to the session has placeholders. */
@@ -92,7 +103,7 @@ export function isRedacted(session: Session, lesson: PlayingLesson): boolean {
 
 /** Every document whose values a link to the session contains. */
 export function sharedDocuments(session: Session, lesson: PlayingLesson): readonly ScenarioDocument[] {
-  return [...linkedDocuments(session), ...(typeof lesson?.source === 'object' ? lessonDocuments(lesson.source) : [])]
+  return [...documentsOnScreen(session), ...(isCustomLesson(lesson) ? lessonDocuments(lesson.source) : [])]
 }
 
 async function encodeFragment(parts: LinkParts, skipsRedaction: boolean): Promise<string | null> {
@@ -124,7 +135,7 @@ export async function linkOf(
  * private or too large is addressed by its id in the browser's storage instead. An embedded page stores nothing, so it
  * then gets null and keeps its address.
  */
-export async function addressOf(session: Session, lesson: PlayingLesson = null): Promise<string | null> {
+export async function addressBarFragment(session: Session, lesson: PlayingLesson = null): Promise<string | null> {
   // `isPrivate` checks the session's own documents: imported, live, or with likely secrets. A lesson brings further ones.
   const hasLessonSecrets =
     lesson !== null && sharedDocuments(session, lesson).some((one) => likelySecretsIn(one).length > 0)

@@ -2,13 +2,17 @@
  * Mirrors the live cluster of `mesoscope serve` in the page. The server sends only its clock and its edits, which are
  * actions such as a submitted app. We append them to a local copy of the scenario document and move its end time to the
  * present. The simulation is deterministic, so the page's worker then produces the same trace as the server.
+ *
+ * `liveStore.follows` says that the cursor stays at the cluster's present. A run is `halted` once the worker has
+ * simulated it to the document's end, or to the limit of records (`budget`).
  */
-import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
+import type { Action } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import type { App } from '../app.ts'
 import { PLAYGROUND } from '../links/builtIn.ts'
 import { applyLiveDocument } from '../session/edits.ts'
 import { currentBranch } from '../session/session.ts'
+import { DocumentMirror } from './documentMirror.ts'
 import { isLive, liveStore, type LiveClusterState, type LoggedApiRequest } from './live.ts'
 
 /** Interval at which the document is extended to the present. */
@@ -17,40 +21,29 @@ const EXTEND_INTERVAL_MS = 1000
 const BEFORE_EDIT_MS = 20
 const RECENT_EDIT_MS = 20_000
 const MAX_REQUESTS = 20
-/** Number of edits after which the document is loaded again, because the server merges repeated calls. */
-const RELOAD_EDITS = 500
 /** Extending a long session is slow, so the next extension waits this many times the duration of the last one. */
 const BACKOFF_FACTOR = 10
 
+/** `full`: the session is too large for further edits. */
 type Clock = Pick<LiveClusterState, 'now' | 'speed' | 'paused' | 'full'>
 /** `talks`: the latest API requests that the server answered. `edits`: the number of edits so far. */
 type ServerState = Clock & Pick<LiveClusterState, 'talks'> & { readonly edits: number }
 
 /** True if the server was started with a cluster that is too large for a link. */
 function serverAsksToShowCluster(): boolean {
-  return document.querySelector<HTMLMetaElement>('meta[name="mesoscope-live"]')?.content === 'shown'
-}
-
-function withActions(document: ScenarioDocument, added: readonly Action[]): ScenarioDocument {
-  return added.length === 0 ? document : { ...document, actions: [...(document.actions ?? []), ...added] }
-}
-
-/** Whether an action comes from a scheduler that has subscribed since the document was loaded. */
-function isOfNewFramework(action: Action, { frameworks }: ScenarioDocument): boolean {
-  return action.do === 'call' && !frameworks.some(({ id }) => id === action.framework)
+  return globalThis.document.querySelector<HTMLMetaElement>('meta[name="mesoscope-live"]')?.content === 'shown'
 }
 
 export class LiveLink {
   private readonly app: App
-  private document: ScenarioDocument | null = null
+  private readonly mirror = new DocumentMirror()
   private isAnnounced = false
   private hasUserInteracted = false
+  /** Two times of `performance.now()`. */
   private clockReceivedAt = 0
-  private extendedToMs = 0
   private nextExtensionAt = 0
-  private editsSinceLoad = 0
-  /** Edits that arrived while the document is being loaded; null at other times. */
-  private editsInLoad: Action[] | null = null
+  /** The end, in virtual ms, that the last extension gave the document. */
+  private extendedToMs = 0
   /** Whether the run has not reached the document's end; the document is extended as soon as it has. */
   private isBehind = false
   /** Cancels the wait for the moment from which playing starts. */
@@ -73,7 +66,7 @@ export class LiveLink {
     onEvent('reset', () => void this.onReset())
     liveStore.setState({ watch: () => void this.watch(), send: (action) => void this.send(action) })
     setInterval(() => {
-      if (isLive(this.app.store.getState()) && !this.document && !this.editsInLoad) this.reload()
+      if (isLive(this.app.store.getState())) this.mirror.loadIfMissing()
       this.extendToPresent()
     }, EXTEND_INTERVAL_MS)
     for (const name of ['pointerdown', 'keydown'])
@@ -88,13 +81,13 @@ export class LiveLink {
     liveStore.setState({ now, speed, paused, full, talks: talks.slice(-MAX_REQUESTS) })
     this.clockReceivedAt = performance.now()
     // The document may have grown during a reload or a lost connection.
-    this.document = null
-    if (isLive(this.app.store.getState())) this.reload()
+    this.mirror.document = null
+    if (isLive(this.app.store.getState())) this.mirror.loadInBackground()
     else if (edits > 0 || serverAsksToShowCluster()) this.announce()
   }
 
   private async onReset(): Promise<void> {
-    this.document = null
+    this.mirror.document = null
     if (isLive(this.app.store.getState())) await this.watch()
   }
 
@@ -110,14 +103,7 @@ export class LiveLink {
   }
 
   private onEdit(action: Action): void {
-    const { document } = this
-    this.editsInLoad?.push(action)
-    if (document && !this.editsInLoad) {
-      this.editsSinceLoad += 1
-      const isAppendable = this.editsSinceLoad < RELOAD_EDITS && !isOfNewFramework(action, document)
-      if (isAppendable) this.document = withActions(document, [action])
-      else this.reload()
-    }
+    this.mirror.addEdit(action)
     if (isLive(this.app.store.getState())) this.extendToPresent()
     else this.announce()
   }
@@ -128,7 +114,7 @@ export class LiveLink {
     this.isAnnounced = true
     const { cursor, playing, branchIds, base } = this.app.store.getState()
     // Playback starts and pauses automatically, so neither state shows that the user is at work.
-    const isUnattended = cursor.ordinal < 0 || playing || this.app.playback.pace.getState().pause?.cursor === cursor
+    const isUnattended = cursor.ordinal < 0 || playing || this.app.playback.isAutoPaused
     const isSingleBuiltInRun = branchIds.length === 1 && base !== null
     const canSwitch = isSingleBuiltInRun && (isUnattended || base === PLAYGROUND)
     if (canSwitch && !this.hasUserInteracted) return void this.watch()
@@ -136,30 +122,9 @@ export class LiveLink {
     this.app.intents.notify({ key: 'notice.live', params: {}, tone: 'info', act })
   }
 
-  private reload(): void {
-    this.load().catch(() => (this.document = null))
-  }
-
-  private async load(): Promise<ScenarioDocument> {
-    const edits: Action[] = []
-    this.editsInLoad = edits
-    try {
-      const loaded = (await (await fetch('live')).json()) as ScenarioDocument
-      const laterEdits = edits.filter(({ atMs }) => atMs > (loaded.untilMs ?? 0))
-      // A newer load has started, and will set the document.
-      if (this.editsInLoad !== edits) return loaded
-      if (laterEdits.some((action) => isOfNewFramework(action, loaded))) return await this.load()
-      this.editsSinceLoad = 0
-      this.document = withActions(loaded, laterEdits)
-      return this.document
-    } finally {
-      if (this.editsInLoad === edits) this.editsInLoad = null
-    }
-  }
-
   /** Opens the live cluster in the page, or returns to its present if it is open. */
   private async watch(): Promise<void> {
-    const document = await this.load()
+    const document = await this.mirror.load()
     const { intents, store } = this.app
     for (const { key, n } of store.getState().notices) if (key === 'notice.live') intents.dismiss(n)
     const untilMs = document.untilMs ?? this.now
@@ -192,9 +157,11 @@ export class LiveLink {
     seek()
     if (isReached()) return intents.setPlaying(true)
     this.stopWaiting = store.subscribe((session) => {
-      if (isLive(session) && session.cursor.at === atMs && !isReached()) return
+      const canPlay = isLive(session) && isReached()
+      const hasUserLeft = !isLive(session) || session.cursor.at !== atMs
+      if (!canPlay && !hasUserLeft) return
       this.stopWaiting?.()
-      if (!isLive(session) || !isReached()) return liveStore.setState({ follows: false })
+      if (!canPlay) return liveStore.setState({ follows: false })
       seek()
       intents.setPlaying(true)
     })
@@ -207,7 +174,7 @@ export class LiveLink {
    */
   private extendToPresent({ isImmediate = false } = {}): void {
     const session = this.app.store.getState()
-    const { document } = this
+    const { document } = this.mirror
     if (!document || !isLive(session) || globalThis.document.hidden) return
     const startedAt = performance.now()
     if (!isImmediate && startedAt < this.nextExtensionAt) return
@@ -215,7 +182,9 @@ export class LiveLink {
     this.isBehind = halted === null && !isImmediate
     if (this.isBehind || halted === 'budget') return
     const untilMs = Math.max(this.now, document.actions?.at(-1)?.atMs ?? 0)
-    if (untilMs <= this.extendedToMs && currentBranch(session).document.untilMs === this.extendedToMs) return
+    // The page shows another end if the cluster was opened anew since the last extension.
+    const showsLastExtension = currentBranch(session).document.untilMs === this.extendedToMs
+    if (showsLastExtension && untilMs <= this.extendedToMs) return
     this.extendedToMs = untilMs
     applyLiveDocument(this.app.opener.writer, { ...document, untilMs })
     this.nextExtensionAt = startedAt + (performance.now() - startedAt) * BACKOFF_FACTOR

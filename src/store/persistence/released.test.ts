@@ -1,6 +1,6 @@
 /** `released.fixture.json` is the storage of a browser after a user used the build of dd6b857. */
 import { expect, it } from 'vitest'
-import { openLink } from '../links/opening.ts'
+import { openLink } from '../links/openLink.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { createLearningStore } from '../learning/learning.ts'
 import RELEASED from './released.fixture.json' with { type: 'json' }

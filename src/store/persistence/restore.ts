@@ -15,7 +15,7 @@ function restoreBranch(saved: SavedBranch): Branch[] {
 }
 
 /** Replaces the open workspace. `at`: cursor instead of the stored one. Returns false if no branch can be opened. */
-export function openWorkspace(writer: SessionWriter, workspace: Workspace, at: Cursor | null): boolean {
+export function restoreWorkspace(writer: SessionWriter, workspace: Workspace, at: Cursor | null = null): boolean {
   const { id, base, drafts, isImported = false, closed = [] } = workspace
   const branches = workspace.branches.flatMap(restoreBranch)
   const current = branches.find((branch) => branch.id === workspace.current) ?? branches[0]

@@ -1,7 +1,7 @@
 /**
  * A workspace: an open scenario with everything that the user created in it. Stored as one entry with a version;
  * branches (variants of the scenario) that this version cannot read are preserved unchanged. Markers are bookmarks in
- * a run, and frames are the captioned pictures of a storyboard. `Branch` in session.ts documents the fields.
+ * a run, and frames are the captioned pictures of a storyboard. The field names are part of the stored format.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { asList, asObject, asObjects, asText, type Fields, isPlainObject } from '#base/json.ts'
@@ -11,7 +11,8 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { parseGeneratedName } from '../session/branchName.ts'
 import { MAX_MARKER_NAME, MAX_MARKERS } from '../session/markers.ts'
-import type { Branch, BranchStep, Cursor, Marker, SavedFrame, Session } from '../session/session.ts'
+import type { Branch, Cursor, Marker, SavedFrame, Session } from '../session/session.ts'
+import type { Puts } from './storage.ts'
 
 export const WORKSPACE_VERSION = 1
 /** Limit of frames in a storyboard: many programs cannot open the picture of a longer one. */
@@ -26,11 +27,22 @@ const MAX_UNDO_STEPS = 50
 
 type SavedAsIs = 'id' | 'name' | 'isNamed' | 'made' | 'parent' | 'forkedAtMs' | 'document' | 'markers' | 'frames'
 
-/** The parts of a branch that a run cannot compute again. Entries of the first release lack some of them. */
+/**
+ * The parts of a branch that a run cannot compute again. Entries of the first release lack some of them.
+ * - `isNamed`: the user typed the name. `made`: what a generated name was made from, so that it can be translated.
+ * - `cursor`: the user's position, as the index (`ordinal`) and time of a trace record.
+ * - `seen`: the highest ordinal that the cursor has reached.
+ */
 export type SavedBranch = Pick<Branch, SavedAsIs | 'cursor'> & Partial<Pick<Branch, 'seen' | 'undo' | 'redo'>>
 
 /** A closed branch that undo or redo can bring back. */
-export interface ClosedBranch extends Pick<BranchStep, 'to' | 'index' | 'edits'> {
+export interface ClosedBranch {
+  /** The command that reopens the branch. */
+  readonly to: 'undo' | 'redo'
+  /** Its former position in the list of branches. */
+  readonly index: number
+  /** Length of each other branch's undo stack when it was closed. */
+  readonly edits: Readonly<Record<string, number>>
   readonly branch: SavedBranch
 }
 
@@ -38,6 +50,7 @@ export interface Workspace {
   readonly id: string
   /** Counts the user's saved changes. A tab overwrites an entry only if this number is the one that it last saw. */
   readonly edition: number
+  /** Id of the built-in scenario that the workspace started from. */
   readonly base: string | null
   readonly savedAtMs: number
   readonly current: string
@@ -96,7 +109,7 @@ export function savedWork(session: Session): Omit<Workspace, 'id' | 'edition' | 
   const openBranches = branchIds.flatMap((id) => session.branches[id] ?? [])
   const branches = openBranches.map((branch) => savedBranch(branch, branch.id === current ? cursor : branch.cursor))
   const closed = branchSteps
-    .filter(({ does }) => does === 'reopen')
+    .filter((step) => step.does === 'reopen')
     .map(({ to, index, edits, branch }) => ({ to, index, edits, branch: savedBranch(branch, branch.cursor) }))
   return { base, current, branches, drafts, isImported, closed }
 }
@@ -158,6 +171,7 @@ function parseBranch(value: unknown): SavedBranch | null {
 function parseClosedBranch(value: Fields): ClosedBranch[] {
   const branch = parseBranch(value['branch'])
   const counts = Object.entries(asObject(value['edits']) ?? {})
+  // The stored undo stacks are cut to `MAX_UNDO_STEPS`, so their recorded lengths must be too.
   const edits = Object.fromEntries(counts.map(([id, count]) => [id, Math.min(integerOr(count, 0), MAX_UNDO_STEPS)]))
   const to = value['to'] === 'redo' ? 'redo' : 'undo'
   return branch ? [{ branch, to, index: integerOr(value['index'], 0), edits }] : []
@@ -192,4 +206,15 @@ export function parseWorkspace(value: unknown, id: string): Workspace | null {
     closed: asObjects(value['closed']).flatMap(parseClosedBranch),
     unread: [...asList(value['unread']), ...read.flatMap((one) => (one.branch ? [] : [one.value]))],
   }
+}
+
+/** The two storage entries of a workspace, by key. `tab`: id of the browser tab that writes them. */
+export function entriesOf(workspace: Workspace & { readonly tab?: string }): Puts {
+  const { id } = workspace
+  return { [`workspace/${id}`]: { version: WORKSPACE_VERSION, ...workspace }, [`summary/${id}`]: summaryOf(workspace) }
+}
+
+/** The edition of a stored entry; 0 if there is no entry. */
+export function editionOf(stored: unknown): number {
+  return stored === undefined ? 0 : Number(asObject(stored)?.['edition'] ?? 1)
 }

@@ -3,39 +3,39 @@
  * only if its `edition`, a change counter, is the one that this tab knows; otherwise this tab's version is stored under
  * a new id. If the browser denies storage, workspaces last as long as the page.
  */
-import { asList, isPlainObject, parseOrUndefined, sameJson } from '#base/json.ts'
+import { parseOrUndefined, sameJson } from '#base/json.ts'
 import { hashText } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { Session } from '../session/session.ts'
 import { HAS_WORKSPACES_KEY, LEGACY_WORKSPACE_KEY } from './persistence.ts'
-import type { KeyValueStorage, Puts } from './storage.ts'
+import type { KeyValueStorage } from './storage.ts'
 import { isSameWork, isWorthKeeping, type UserWork, userWork } from './userWork.ts'
 import { type StorageFailure, failureOf, tryStorage } from './failure.ts'
 import { withLegacyStoryboards } from './legacyStoryboards.ts'
+import { UnloadBackups } from './unloadBackups.ts'
 import { backUpUnreadable, type LocalStorage } from './versioned.ts'
 import {
   documentHash,
+  editionOf,
+  entriesOf,
   isFromNewerVersion,
   parseWorkspace,
   savedWork,
   type WorkspaceSummary,
   summaryOf,
   type Workspace,
-  WORKSPACE_VERSION,
 } from './workspace.ts'
 
 /** Id prefix of a workspace migrated from an earlier release. A hash follows, so a changed entry is imported again. */
 const LEGACY_ID_PREFIX = 'v1-'
-
-/** Storage key for workspaces of pages that closed before their last change was written. */
-const UNLOAD_BACKUPS_KEY = 'mesoscope.leaving'
 
 /** `unread`: some stored branches cannot be parsed. `aside`: an unreadable entry was copied to a backup key. */
 export type StorageProblem = StorageFailure | 'unread' | 'aside'
 
 interface KnownEdition {
   readonly edition: number
+  /** Stored branches that this version cannot parse; they are written back unchanged. */
   readonly unread: readonly unknown[]
   /** The user's work as last opened or saved, for detecting changes. Null until the workspace is open. */
   readonly snapshot: UserWork | null
@@ -47,11 +47,12 @@ interface Write {
 }
 
 export interface WorkspaceStoreOptions {
+  /** IndexedDB, which holds the workspaces. */
   readonly entryStorage: KeyValueStorage
   readonly storage: LocalStorage
   readonly nowMs: () => number
   readonly freshId: () => string
-  readonly reportProblem: (problem: StorageProblem, count: number) => void
+  readonly reportProblem: (problem: StorageProblem, count?: number) => void
 }
 
 export class WorkspaceStore {
@@ -66,10 +67,12 @@ export class WorkspaceStore {
   private readonly migration: Promise<void>
   /** Random id that distinguishes writes of this page from those of other tabs. */
   private readonly tab: string
+  private readonly unloadBackups: UnloadBackups
 
   constructor(options: WorkspaceStoreOptions) {
     this.options = options
     this.tab = options.freshId()
+    this.unloadBackups = new UnloadBackups(options.storage, this.tab)
     this.migration = this.migrateLegacyWorkspace()
   }
 
@@ -101,7 +104,7 @@ export class WorkspaceStore {
     return this.enqueue(async () => {
       const id = this.currentIdOf(session.workspace)
       if (!this.known.has(id) && !isWorthKeeping(session)) return
-      await this.write({ workspace: this.workspaceOf(id, session), snapshot })
+      await this.commitOrKeepForRetry({ workspace: this.workspaceOf(id, session), snapshot })
     })
   }
 
@@ -115,53 +118,12 @@ export class WorkspaceStore {
     const id = this.currentIdOf(session.workspace)
     const snapshot = this.known.get(id)?.snapshot
     if ((snapshot && isSameWork(snapshot, userWork(session))) || !isWorthKeeping(session)) return
-    const entry = { version: WORKSPACE_VERSION, tab: this.tab, ...this.workspaceOf(id, session) }
     try {
-      this.setUnloadBackups([...this.unloadBackups().filter((one) => !this.isBackupOfThisTab(one, id)), entry])
+      this.unloadBackups.add(this.workspaceOf(id, session))
       this.markHasWorkspaces()
     } catch {
       // Too large for `localStorage`: the pending asynchronous write stores it, if the browser lets it finish.
     }
-  }
-
-  private unloadBackups(): readonly unknown[] {
-    return asList(parseOrUndefined(tryStorage(() => this.options.storage.getItem(UNLOAD_BACKUPS_KEY)) ?? ''))
-  }
-
-  private setUnloadBackups(all: readonly unknown[]): void {
-    if (all.length === 0) this.options.storage.removeItem(UNLOAD_BACKUPS_KEY)
-    else this.options.storage.setItem(UNLOAD_BACKUPS_KEY, JSON.stringify(all))
-  }
-
-  private isBackupOfThisTab(backup: unknown, id: string): boolean {
-    return isPlainObject(backup) && backup['tab'] === this.tab && backup['id'] === id
-  }
-
-  /** Moves closed pages' last changes into their workspaces, or into new ones if another tab has changed those. */
-  private async recoverUnloadBackups(): Promise<void> {
-    for (const backup of this.unloadBackups()) {
-      const id = isPlainObject(backup) ? String(backup['id']) : ''
-      const workspace = parseWorkspace(backup, id)
-      if (workspace) await this.restoreBackup(workspace, tabOf(backup))
-      const text = JSON.stringify(backup)
-      this.setUnloadBackups(this.unloadBackups().filter((one) => JSON.stringify(one) !== text))
-    }
-  }
-
-  private restoreBackup(workspace: Workspace, tab: unknown): Promise<void> {
-    const { entryStorage, freshId } = this.options
-    return entryStorage.change([`workspace/${workspace.id}`], ([stored]) => {
-      const canOverwrite = stored === undefined || editionOf(stored) === workspace.edition || tabOf(stored) === tab
-      const id = canOverwrite ? workspace.id : freshId()
-      return putsOf({ ...workspace, id, edition: (canOverwrite ? editionOf(stored) : 0) + 1, tab: this.tab })
-    })
-  }
-
-  /** Removes the entry of a page that was only hidden and has since written its change. */
-  private dropUnloadBackup(id: string): void {
-    const all = this.unloadBackups()
-    const others = all.filter((one) => !this.isBackupOfThisTab(one, id))
-    if (others.length < all.length) this.setUnloadBackups(others)
   }
 
   /** The stored workspace with an id; null if this browser does not have it. */
@@ -223,28 +185,29 @@ export class WorkspaceStore {
   private async afterWrites<T>(read: () => Promise<T>): Promise<T> {
     await this.migration
     await this.flush()
-    return this.enqueue(() => this.recoverUnloadBackups().then(read, read))
+    const { entryStorage, freshId } = this.options
+    return this.enqueue(() => this.unloadBackups.recoverInto(entryStorage, freshId).then(read, read))
   }
 
   private read(key: string): Promise<unknown> {
-    return this.options.entryStorage.get(key).catch((error: unknown) => this.options.reportProblem(failureOf(error), 0))
+    return this.options.entryStorage.get(key).catch((error: unknown) => this.options.reportProblem(failureOf(error)))
   }
 
-  private async write(write: Write): Promise<void> {
+  private async commitOrKeepForRetry(write: Write): Promise<void> {
     const { id } = write.workspace
     try {
-      await this.put(write)
+      await this.commit(write)
       this.failedWrites.delete(id)
       this.markHasWorkspaces()
-      this.dropUnloadBackup(id)
+      this.unloadBackups.remove(id)
     } catch (error) {
       this.failedWrites.set(id, write)
-      this.options.reportProblem(failureOf(error), 0)
+      this.options.reportProblem(failureOf(error))
       return
     }
     // Storage works, so retry the writes that failed earlier.
     for (const [other, failed] of this.failedWrites) {
-      await this.put(failed).then(
+      await this.commit(failed).then(
         () => this.failedWrites.delete(other),
         () => undefined,
       )
@@ -256,28 +219,30 @@ export class WorkspaceStore {
     tryStorage(() => this.options.storage.setItem(HAS_WORKSPACES_KEY, '1'))
   }
 
-  private async put({ workspace, snapshot }: Write): Promise<void> {
-    const { id } = workspace
-    const known = this.known.get(id)
-    const isChanged = !known?.snapshot || !isSameWork(known.snapshot, snapshot)
-    // Set inside the transaction, which may run more than once. Null if it writes nothing.
-    let saved: Workspace | null = null
-    await this.options.entryStorage.change([`workspace/${id}`], ([stored]) => {
-      const isConflict =
-        stored !== undefined && (isFromNewerVersion(stored) || editionOf(stored) !== (known?.edition ?? 0))
-      saved = null
-      // If only the cursor has moved, no separate workspace is created.
-      if (isConflict && !isChanged) return {}
-      const edition = isConflict ? 1 : (known?.edition ?? 0) + (isChanged ? 1 : 0)
-      saved = { ...workspace, id: isConflict ? this.options.freshId() : id, edition }
-      return putsOf({ ...saved, tab: this.tab })
-    })
-    if (saved) this.recordWrite(id, saved, snapshot)
+  /** The workspace with the id and edition to write, given the entry that is stored now. Null: nothing is written. */
+  private resolveConflict({ workspace, snapshot }: Write, stored: unknown): Workspace | null {
+    const known = this.known.get(workspace.id)
+    const edition = known?.edition ?? 0
+    const isEdited = !known?.snapshot || !isSameWork(known.snapshot, snapshot)
+    const isConflict = stored !== undefined && (isFromNewerVersion(stored) || editionOf(stored) !== edition)
+    if (!isConflict) return { ...workspace, edition: isEdited ? edition + 1 : edition }
+    // If only the cursor has moved, no separate workspace is created.
+    return isEdited ? { ...workspace, id: this.options.freshId(), edition: 1 } : null
   }
 
-  private recordWrite(formerId: string, { id, edition, unread }: Workspace, snapshot: UserWork): void {
-    this.known.set(id, { edition, unread, snapshot })
-    if (id !== formerId) this.forkedIds.set(formerId, id)
+  private async commit(write: Write): Promise<void> {
+    const formerId = write.workspace.id
+    // The transaction may run more than once; its last attempt counts.
+    const attempts: (Workspace | null)[] = []
+    await this.options.entryStorage.change([`workspace/${formerId}`], ([stored]) => {
+      const resolved = this.resolveConflict(write, stored)
+      attempts.push(resolved)
+      return resolved ? entriesOf({ ...resolved, tab: this.tab }) : {}
+    })
+    const saved = attempts.at(-1)
+    if (!saved) return
+    this.known.set(saved.id, { edition: saved.edition, unread: saved.unread, snapshot: write.snapshot })
+    if (saved.id !== formerId) this.forkedIds.set(formerId, saved.id)
   }
 
   /** Migrates an earlier release's workspace once. Its entry stays, in case the site is rolled back to that release. */
@@ -294,23 +259,10 @@ export class WorkspaceStore {
         reportProblem('aside', 1)
       return
     }
-    const puts = putsOf({ ...workspace, savedAtMs: nowMs() })
+    const puts = entriesOf({ ...workspace, savedAtMs: nowMs() })
     await entryStorage
       .change([`workspace/${id}`, `forgotten/${id}`], ([known, forgotten]) => (known || forgotten ? {} : puts))
+      // The empty snapshot equals no session's work, so the next save counts as an edit.
       .catch(() => void this.failedWrites.set(id, { workspace, snapshot: [] }))
   }
-}
-
-/** The two entries of a workspace. `tab`: the page that writes them. */
-function putsOf(workspace: Workspace & { readonly tab?: string }): Puts {
-  const { id } = workspace
-  return { [`workspace/${id}`]: { version: WORKSPACE_VERSION, ...workspace }, [`summary/${id}`]: summaryOf(workspace) }
-}
-
-function editionOf(stored: unknown): number {
-  return stored === undefined ? 0 : Number((stored as { readonly edition?: unknown }).edition ?? 1)
-}
-
-function tabOf(stored: unknown): unknown {
-  return (stored as { readonly tab?: unknown }).tab
 }

@@ -8,9 +8,9 @@ import { type Lang, makeWords } from '#content/locales/words.ts'
 import type { Change } from '#derive/outcome.ts'
 import type { App } from '../app.ts'
 import { isLive, liveStore } from '../live/live.ts'
-import { currentBranch } from '../session/session.ts'
+import { type Branch, currentBranch } from '../session/session.ts'
 
-async function loadOutcomeCode(lang: Lang) {
+async function loadSearchModules(lang: Lang) {
   const [{ overviewOf }, { findOutcomeRecord }, dictionary] = await Promise.all([
     import('#derive/overview/overview.ts'),
     import('#derive/outcome.ts'),
@@ -19,43 +19,54 @@ async function loadOutcomeCode(lang: Lang) {
   return { overviewOf, findOutcomeRecord, words: makeWords(lang, dictionary) }
 }
 
-type OutcomeCode = Awaited<ReturnType<typeof loadOutcomeCode>>
+type SearchModules = Awaited<ReturnType<typeof loadSearchModules>>
 
 /** Cached: on a busy page, fast playback could pass the outcome while even a repeated `import()` is pending. */
-let cachedCode: OutcomeCode | null = null
+let cachedModules: SearchModules | null = null
 
-/** Stops playback at the outcome once that is simulated. Gives up on a pause, or when an edit changes `epoch`. */
-function pauseAtOutcome(app: App, code: OutcomeCode, change: Change, epoch: number): void {
-  const { overviewOf, findOutcomeRecord, words } = code
-  const { store, intents, playback } = app
-  let stopOrdinal: number | null = null
-  let searchedRevision = -1
-  const onSessionChange = (): void => {
-    const session = store.getState()
-    const branch = currentBranch(session)
-    const { trace, scenario, halted, simulatedUntilMs } = branch
-    const overview = overviewOf(trace, scenario, words)
-    if (!session.playing || branch.epoch !== epoch) {
-      unsubscribe()
-      const targetOrdinal = branch.epoch === epoch ? stopOrdinal : null
-      // Playback may stop just before it moves the cursor, so read the cursor in a microtask.
-      queueMicrotask(() => {
-        const { cursor } = store.getState()
-        // If a row was being animated when the outcome became known, playback stopped at the end of that row.
-        const stops = targetOrdinal === null ? [] : [targetOrdinal, overview.nextStop(targetOrdinal)?.ordinal]
-        if (stops.includes(cursor.ordinal)) playback.pace.setState({ pause: { reason: 'outcome', cursor } })
-      })
-      return
-    }
-    if (stopOrdinal !== null || branch.revision === searchedRevision) return
-    searchedRevision = branch.revision
-    const simulated = { trace, scenario, at: halted === null ? simulatedUntilMs : Infinity }
-    const outcomeOrdinal = findOutcomeRecord(overview, simulated, change)
-    if (outcomeOrdinal === null) return
-    stopOrdinal = Math.max(outcomeOrdinal, session.cursor.ordinal)
-    intents.playUntil(stopOrdinal)
+/** Has the diagram say why playback paused, if it paused at the outcome and not at the user's request. */
+function explainPause({ store, playback }: App, { overviewOf, words }: SearchModules, outcome: number): void {
+  const session = store.getState()
+  const { cursor } = session
+  const { trace, scenario } = currentBranch(session)
+  // If a row was being animated when the outcome became known, playback stopped at the end of that row.
+  const endOfRow = overviewOf(trace, scenario, words).nextStop(outcome)?.ordinal
+  if (cursor.ordinal === outcome || cursor.ordinal === endOfRow)
+    playback.pace.setState({ pause: { reason: 'outcome', cursor } })
+}
+
+/** Ordinal of the outcome's record, or null if it is not simulated yet. */
+function searchOutcome(modules: SearchModules, branch: Branch, change: Change): number | null {
+  const { trace, scenario, halted, simulatedUntilMs } = branch
+  const simulated = { trace, scenario, at: halted === null ? simulatedUntilMs : Infinity }
+  return modules.findOutcomeRecord(modules.overviewOf(trace, scenario, modules.words), simulated, change)
+}
+
+/** Stops playback at the outcome. A branch's `epoch` changes with each edit, and its `revision` with new records. */
+function pauseAtOutcome(app: App, modules: SearchModules, change: Change, epoch: number): void {
+  let outcome: number | null = null
+  let searchedRevision: number | null = null
+  const onPause = (): void => {
+    unsubscribe()
+    // Playback may stop just before it moves the cursor, so read the cursor in a microtask.
+    queueMicrotask(() => {
+      if (outcome !== null) explainPause(app, modules, outcome)
+    })
   }
-  const unsubscribe = store.subscribe(onSessionChange)
+  const onSessionChange = (): void => {
+    const session = app.store.getState()
+    const branch = currentBranch(session)
+    const isEditedAgain = branch.epoch !== epoch
+    if (isEditedAgain) return unsubscribe()
+    if (!session.playing) return onPause()
+    if (outcome !== null || branch.revision === searchedRevision) return
+    searchedRevision = branch.revision
+    const found = searchOutcome(modules, branch, change)
+    if (found === null) return
+    outcome = Math.max(found, session.cursor.ordinal)
+    app.intents.playUntil(outcome)
+  }
+  const unsubscribe = app.store.subscribe(onSessionChange)
   onSessionChange()
 }
 
@@ -73,9 +84,9 @@ export function playToOutcome(
   if (isLive(store.getState())) return liveStore.setState({ follows: true })
   const { epoch } = currentBranch(store.getState())
   const { lang } = store.getState()
-  if (cachedCode?.words.lang === lang) return pauseAtOutcome(app, cachedCode, change, epoch)
-  void loadOutcomeCode(lang).then((code) => {
-    cachedCode = code
-    pauseAtOutcome(app, code, change, epoch)
+  if (cachedModules?.words.lang === lang) return pauseAtOutcome(app, cachedModules, change, epoch)
+  void loadSearchModules(lang).then((modules) => {
+    cachedModules = modules
+    pauseAtOutcome(app, modules, change, epoch)
   })
 }

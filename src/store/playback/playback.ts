@@ -4,7 +4,7 @@
  * messages of the DC/OS launch diagram. `halted` is null while the worker can still extend the run.
  */
 import { plannedEndMs } from '#derive/timeline/runEnd.ts'
-import { diagramCode, withDiagram } from '../session/diagramCode.ts'
+import { diagramModuleIfLoaded, whenDiagramLoaded } from '../session/diagramCode.ts'
 import type { Intents } from '../session/intents.ts'
 import { currentBranch, type Cursor, cursorAtRecord, type SessionStore } from '../session/session.ts'
 import type { PlaybackStatus } from './pace.ts'
@@ -25,8 +25,14 @@ export class Playback {
     this.host = { ...host, playback: this }
   }
 
+  /** Whether playback paused by itself, and the cursor has not moved since. */
+  get isAutoPaused(): boolean {
+    return this.pace.getState().pause?.cursor === this.store.getState().cursor
+  }
+
+  /** The player needs the diagram's lazily loaded module. Calls that come earlier wait for it, and keep their order. */
   private withPlayer(run: (player: RowPlayer) => void): void {
-    withDiagram((diagram) => run((this.player ??= new RowPlayer(this.host, diagram))))
+    whenDiagramLoaded((diagram) => run((this.player ??= new RowPlayer(this.host, diagram))))
   }
 
   /** Starts the player, which advances while `session.playing` is set. Returns a function that stops it. */
@@ -68,14 +74,15 @@ export class Playback {
   seekTime(atMs: number): void {
     if (atMs <= 0) return this.toStart()
     const { trace, halted, simulatedUntilMs } = currentBranch(this.store.getState())
+    if (halted === null) return this.pauseAt({ ordinal: trace.ordinalAt(Math.min(atMs, simulatedUntilMs)), at: atMs })
     // Time goes on in a run that ended only because nothing was left to do (`quiet`); other ended runs limit it.
-    const at = halted === null || halted === 'quiet' ? atMs : Math.min(atMs, simulatedUntilMs)
-    this.pauseAt({ ordinal: trace.ordinalAt(halted === null ? Math.min(at, simulatedUntilMs) : at), at })
+    const at = halted === 'quiet' ? atMs : Math.min(atMs, simulatedUntilMs)
+    this.pauseAt({ ordinal: trace.ordinalAt(at), at })
   }
 
   /** Where the cursor lands for the next or previous launch step; null if none is simulated. */
   launchStep(direction: 1 | -1) {
-    return diagramCode()?.launchStep(this.store.getState(), direction) ?? null
+    return diagramModuleIfLoaded()?.launchStep(this.store.getState(), direction) ?? null
   }
 
   /** Plays to the next of the twelve steps and stops there; a second call on the way jumps to it. */
@@ -90,14 +97,14 @@ export class Playback {
 
   previousLaunchStep(): void {
     if (this.store.getState().view.figure === 'overview') this.step(-1)
-    else withDiagram(() => this.jumpToRecord(this.launchStep(-1)?.ordinal ?? -1))
+    else whenDiagramLoaded(() => this.jumpToRecord(this.launchStep(-1)?.ordinal ?? -1))
   }
 
   /** Moves the cursor to a record and stops playing. */
   jumpToRecord(ordinal: number): void {
     const { trace } = currentBranch(this.store.getState())
     this.pauseAt(cursorAtRecord(trace, Math.max(-1, Math.min(ordinal, trace.count - 1))))
-    diagramCode()?.followInstanceAtCursor(this.store.getState(), this.intents)
+    diagramModuleIfLoaded()?.followInstanceAtCursor(this.store.getState(), this.intents)
   }
 
   /** Returns to the start if the cursor is at the end of a finished run, so that Play replays it. */

@@ -1,44 +1,44 @@
 /**
- * Plays and steps through a run by the rows of the sequence diagram. A row's "stop" is the trace record (by index,
- * `ordinal`) on which the cursor lands. A "flight" is the animation of the row's arrow, after which the cursor moves.
- * The worker simulates concurrently: it has reached `simulatedUntilMs`, and `halted` is set once the run has ended.
+ * Plays and steps through a run by the rows of the sequence diagram; `nextMove.ts` decides where to go. A row's "stop"
+ * is the trace record (by index, `ordinal`) on which the cursor lands. Playing repeats these phases:
+ *
+ *     idle -> flying (the row's arrow is animated) -> the cursor moves to the stop -> resting -> idle
+ *
+ * The Next button plays one row, starting from `stepRequested`. That phase and `idle` last until a row is simulated.
  */
 import type { PlaybackStop } from '#derive/overview/chapter.ts'
 import type { App } from '../app.ts'
-import { isLive, liveStore } from '../live/live.ts'
-import type { DiagramCode } from '../session/diagramCode.ts'
+import { isLive } from '../live/live.ts'
+import type { DiagramModule } from '../session/diagramCode.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
+import { type Move, nextMove } from './nextMove.ts'
 
 /** Real ms at speed 1 in the Overview (the least detailed diagram): an arrow is animated, then playback waits. */
 export const FLIGHT_MS = 700
 export const REST_MS = 350
 /** Speed factor by depth, relative to the Overview: a detailed row has less to read. */
 const SPEED_BY_DEPTH = { 1: 1.25, 2: 2, 3: 2 } as const
-/** Records after the cursor in which the next row is searched. */
-const SEARCH_RECORDS = 20_000
-/** A run without a new row for so many virtual ms has become quiet; Play then skips `SKIP_MS` at a time. */
-const QUIET_MS = 600_000
-const SKIP_MS = 120_000
-/** Rows left until a live run's present or `playUntil`: above `hurry` playback speeds up, at `jump` it skips. */
-const BACKLOG = { hurry: 15, jump: 60 }
+/** Virtual ms that each press of Play skips in a run in which nothing happens any more. */
+const QUIET_SKIP_MS = 120_000
 
 export type Host = Pick<App, 'store' | 'intents' | 'playback' | 'opener' | 'reducedMotion'>
 
-/** Whether the user follows a live run: its end moves on, so playing waits there instead of stopping. */
-export function isFollowed(session: Session): boolean {
-  return liveStore.getState().follows && isLive(session)
+type Timer = ReturnType<typeof setTimeout>
+
+type Phase =
+  | { readonly name: 'idle' | 'stepRequested' }
+  | { readonly name: 'flying'; readonly timer: Timer; readonly stop: PlaybackStop }
+  | { readonly name: 'resting'; readonly timer: Timer }
+
+/** Whether the cursor has moved, or the run was switched or edited. The constant growth of a live run is no edit. */
+function isInterrupted(session: Session, before: Session): boolean {
+  const isEdited = !isLive(session) && currentBranch(session).epoch !== before.branches[before.current]?.epoch
+  return session.cursor !== before.cursor || session.current !== before.current || isEdited
 }
 
-/**
- * Whether the run has not been simulated beyond the cursor. After an edit, later records belong to the former run, so
- * the cursor waits. A large cluster writes more records within one millisecond than are simulated ahead: the cursor
- * moves on through them.
- */
-function isSimulationBehind(session: Session): boolean {
-  const { simulatedUntilMs, halted, trace } = currentBranch(session)
-  if (halted !== null || simulatedUntilMs > session.cursor.at) return false
-  const next = session.cursor.ordinal + 1
-  return next >= trace.count || (trace.at[next] as number) > simulatedUntilMs
+/** Whether a new run's first records have arrived, or the wait for a link's record has begun or ended. */
+function hasLoadingProgressed(session: Session, before: Session): boolean {
+  return (before.opening && !session.opening) || (before.replayTarget ?? null) !== (session.replayTarget ?? null)
 }
 
 function speedFactor({ speed, view }: Session): number {
@@ -46,41 +46,42 @@ function speedFactor({ speed, view }: Session): number {
 }
 
 export class RowPlayer {
-  private timer: ReturnType<typeof setTimeout> | null = null
-  /** Whether Next was pressed before the next row was simulated. */
-  private isStepPending = false
+  private phase: Phase = { name: 'idle' }
+  /** Set while the player itself moves the cursor, which is no interruption. */
   private isOwnSeek = false
   /** The cursor for which more records were last requested, so that the worker is asked only once. */
   private searchedFrom: Cursor | null = null
   private readonly app: Host
-  private readonly diagram: DiagramCode
+  private readonly diagram: DiagramModule
 
-  constructor(app: Host, diagram: DiagramCode) {
+  constructor(app: Host, diagram: DiagramModule) {
     this.app = app
     this.diagram = diagram
   }
 
   /** Advances the cursor whenever `session.playing` is set, until the returned function is called. */
   start(): () => void {
-    const { store, intents } = this.app
-    const unsubscribe = store.subscribe((session, before) => this.onChange(session, before))
-    this.diagram.followInstanceAtCursor(store.getState(), intents)
+    const unsubscribe = this.app.store.subscribe((session, before) => this.onChange(session, before))
+    this.showInstanceAtCursor()
     this.proceed()
     return () => {
       unsubscribe()
-      this.cancel()
+      this.enter({ name: 'idle' })
     }
   }
 
   step(direction: 1 | -1): void {
     this.app.intents.setPlaying(false)
     this.finishFlight()
-    this.isStepPending = direction === 1
-    if (direction === 1) return this.proceed()
+    if (direction === 1) {
+      this.enter({ name: 'stepRequested' })
+      return this.proceed()
+    }
     const session = this.app.store.getState()
     this.seek(this.diagram.stopsIn(session).previousStop(session.cursor.ordinal)?.ordinal ?? -1)
   }
 
+  /** Animates the row at the cursor again. */
   replay(): void {
     this.app.intents.setPlaying(false)
     this.finishFlight()
@@ -95,141 +96,113 @@ export class RowPlayer {
   /** Ends the current animation if something else has moved the cursor or changed the run, then continues. */
   private onChange(session: Session, before: Session): void {
     if (this.isOwnSeek || session.branchIds.length === 0) return
-    const isEdited = !isLive(session) && currentBranch(session).epoch !== before.branches[before.current]?.epoch
-    const isOtherDepth = session.view.depth !== before.view.depth || session.view.figure !== before.view.figure
-    if (session.cursor !== before.cursor || session.current !== before.current || isEdited) this.cancel()
-    else if ((before.playing && !session.playing) || isOtherDepth) this.finishFlight()
-    const hasOpened =
-      (before.opening && !session.opening) || (before.replayTarget ?? null) !== (session.replayTarget ?? null)
-    if (isOtherDepth || hasOpened) this.diagram.followInstanceAtCursor(this.app.store.getState(), this.app.intents)
-    // Let other subscribers run first: a lesson may pause playback, or set `playUntil` from the new records.
-    if (session.cursor === before.cursor && session.playing) queueMicrotask(() => this.proceed())
+    const isViewChanged = session.view.depth !== before.view.depth || session.view.figure !== before.view.figure
+    const hasPaused = before.playing && !session.playing
+    if (isInterrupted(session, before)) this.enter({ name: 'idle' })
+    else if (hasPaused || isViewChanged) this.finishFlight()
+    if (isViewChanged || hasLoadingProgressed(session, before)) this.showInstanceAtCursor()
+    // When records arrive during playback, other subscribers go first: a lesson may pause at one of the new records.
+    if (session.playing && session.cursor === before.cursor) queueMicrotask(() => this.proceed())
     else this.proceed()
   }
 
-  private cancel(): void {
-    if (this.timer !== null) clearTimeout(this.timer)
-    this.timer = null
-    this.isStepPending = false
-    if (this.app.playback.pace.getState().flight) this.app.playback.pace.setState({ flight: null })
+  /** A detailed diagram shows the rows of one app instance. Chooses the instance that the cursor's record is about. */
+  private showInstanceAtCursor(): void {
+    this.diagram.followInstanceAtCursor(this.app.store.getState(), this.app.intents)
+  }
+
+  /** Changes the phase, and stops the timer and the animation of the previous one. */
+  private enter(phase: Phase): void {
+    const previous = this.phase
+    this.phase = phase
+    if ('timer' in previous) clearTimeout(previous.timer)
+    if (previous.name === 'flying') this.app.playback.pace.setState({ flight: null })
   }
 
   private finishFlight(): void {
-    const { flight } = this.app.playback.pace.getState()
-    if (flight) this.seek(flight.stop.ordinal)
-    this.cancel()
+    if (this.phase.name === 'flying') this.seek(this.phase.stop.ordinal)
+    this.enter({ name: 'idle' })
   }
 
-  private seek(ordinal: number, at = 0): void {
+  private seek(ordinal: number, notBeforeMs = 0): void {
     const { trace } = currentBranch(this.app.store.getState())
     const last = Math.min(ordinal, trace.count - 1)
     this.isOwnSeek = true
-    this.app.intents.seek({ ordinal: last, at: Math.max(at, trace.at[last] ?? 0) })
+    this.app.intents.seek({ ordinal: last, at: Math.max(notBeforeMs, trace.at[last] ?? 0) })
     this.isOwnSeek = false
   }
 
-  private after(ms: number, next: () => void): void {
-    this.timer = setTimeout(() => {
-      this.timer = null
-      next()
-    }, ms)
+  private rest(ms: number): void {
+    const resume = (): void => {
+      this.enter({ name: 'idle' })
+      this.proceed()
+    }
+    this.enter({ name: 'resting', timer: setTimeout(resume, ms) })
   }
 
   private animateRow(stop: PlaybackStop, speed: number): void {
-    const isMotionReduced = this.app.reducedMotion()
-    const arrive = (): void => {
-      this.seek(stop.ordinal)
-      this.cancel()
-      const { playing, playUntil } = this.app.store.getState()
-      if (playUntil !== null && stop.ordinal >= playUntil) this.app.intents.setPlaying(false)
-      else if (playing) this.after((isMotionReduced ? FLIGHT_MS + REST_MS : REST_MS) / speed, () => this.proceed())
-    }
-    if (isMotionReduced) return arrive()
-    this.after(FLIGHT_MS / speed, arrive)
-    this.app.playback.pace.setState({ flight: { stop, durationMs: FLIGHT_MS / speed } })
+    if (this.app.reducedMotion()) return this.arrive(stop, (FLIGHT_MS + REST_MS) / speed)
+    const durationMs = FLIGHT_MS / speed
+    this.enter({ name: 'flying', stop, timer: setTimeout(() => this.arrive(stop, REST_MS / speed), durationMs) })
+    this.app.playback.pace.setState({ flight: { stop, durationMs } })
   }
 
-  /** Starts the next row, if one is wanted and known. Called again whenever the run grows. */
+  /** Moves the cursor to a record. Then pauses if that is playback's target, or else rests. */
+  private arrive({ ordinal }: PlaybackStop, restMs: number): void {
+    this.seek(ordinal)
+    this.enter({ name: 'idle' })
+    const { playing, playUntil } = this.app.store.getState()
+    if (playUntil !== null && ordinal >= playUntil) this.app.intents.setPlaying(false)
+    else if (playing) this.rest(restMs)
+  }
+
+  /** Makes the next move, if one is wanted. Called again whenever the run grows. */
   private proceed(): void {
     const session = this.app.store.getState()
-    const { playing, playUntil, cursor } = session
-    const wantsNextRow = (playing || this.isStepPending) && this.timer === null
-    if (!wantsNextRow || session.branchIds.length === 0 || isSimulationBehind(session)) return
-    const { trace, halted, simulatedUntilMs } = currentBranch(session)
-    const isSimulated = (ordinal: number): boolean =>
-      ordinal < trace.count && (halted !== null || (trace.at[ordinal] as number) <= simulatedUntilMs)
-    const found = this.diagram.stopsIn(session).nextStop(cursor.ordinal)
-    const stop = found && isSimulated(found.ordinal) ? found : null
-    const hasTarget = playing && playUntil !== null
-    const isDetailed = session.view.figure !== 'overview'
-    // `playUntil` lies inside the next row: animate that row, but stop at `playUntil`.
-    if (hasTarget && isDetailed && stop) {
-      const isTargetBeforeStop = cursor.ordinal < playUntil && playUntil < stop.ordinal
-      if (isTargetBeforeStop && trace.at[stop.ordinal] === trace.at[playUntil])
-        return this.animateRow({ ...stop, ordinal: playUntil }, speedFactor(session))
-    }
-    // No row comes before `playUntil`, so there is nothing left to animate.
-    if (hasTarget && isSimulated(playUntil) && (stop?.ordinal ?? Infinity) > playUntil)
-      return this.app.playback.jumpToRecord(Math.max(playUntil, cursor.ordinal))
-    if (isFollowed(session) && playing) return this.followLive(stop)
-    if (!stop) return this.handleNoNextRow()
-    this.isStepPending = false
-    // The Overview never speeds up: it has few rows, and all of them matter.
-    const backlog = hasTarget && isDetailed ? this.backlog(stop, playUntil) : []
-    const catchUpFactor = Math.max(1, backlog.length / BACKLOG.hurry)
-    this.animateRow(backlog[BACKLOG.jump - 1] ?? stop, speedFactor(session) * catchUpFactor)
+    const wantsMove = this.phase.name === 'stepRequested' || (this.phase.name === 'idle' && session.playing)
+    if (!wantsMove || session.branchIds.length === 0) return
+    const move = nextMove(session, this.diagram.stopsIn)
+    const awaitsRecords = move.kind === 'wait' || move.kind === 'simulateUpTo'
+    // Any other move answers a requested step.
+    if (!awaitsRecords) this.enter({ name: 'idle' })
+    this.perform(move, session)
   }
 
-  /** The stops from `stop` up to the ordinal `until`, at most `BACKLOG.jump` of them. */
-  private backlog(stop: PlaybackStop | null, until: number): readonly PlaybackStop[] {
-    const stops = this.diagram.stopsIn(this.app.store.getState())
-    const found: PlaybackStop[] = []
-    for (
-      let next = stop;
-      next && next.ordinal <= until && found.length < BACKLOG.jump;
-      next = stops.nextStop(next.ordinal)
-    )
-      found.push(next)
-    return found
-  }
-
-  private followLive(stop: PlaybackStop | null): void {
-    const session = this.app.store.getState()
+  private perform(move: Move, session: Session): void {
+    const { intents, playback, opener } = this.app
+    const { cursor } = session
     const { trace, halted } = currentBranch(session)
-    const { length } = this.backlog(stop, Infinity)
-    if (stop && length < BACKLOG.jump)
-      return this.animateRow(stop, speedFactor(session) * Math.max(1, length / BACKLOG.hurry))
-    // The last record of a live run only marks its present end, and is replaced when the run grows.
-    const newest = trace.count - 2
-    const at = trace.at[trace.count - 1] ?? 0
-    if (halted !== null && (newest > session.cursor.ordinal || at > session.cursor.at)) this.seek(newest, at)
+    switch (move.kind) {
+      case 'wait':
+        return
+      case 'simulateUpTo':
+        if (this.searchedFrom !== cursor) opener.writer.lookAhead.simulateUpTo(move.ordinal)
+        this.searchedFrom = cursor
+        return
+      case 'animateRow':
+        return this.animateRow(move.stop, speedFactor(session) * move.speedUp)
+      case 'pauseAtTarget':
+        return playback.jumpToRecord(move.ordinal)
+      case 'jumpToPresent':
+        return this.seek(move.cursor.ordinal, move.cursor.at)
+      case 'skipRecordsWithoutRows':
+        this.seek(trace.count - 1)
+        if (session.playing) this.rest(REST_MS)
+        return
+      case 'pauseInQuietRun':
+        // The user has pressed Play again after such a pause.
+        if (playback.isAutoPaused) this.seek(trace.ordinalAt(cursor.at + QUIET_SKIP_MS), cursor.at + QUIET_SKIP_MS)
+        return this.pauseAsQuiet()
+      case 'pauseAtEnd':
+        this.seek(trace.count - 1, cursor.at)
+        return halted === 'quiet' ? this.pauseAsQuiet() : intents.setPlaying(false)
+    }
   }
 
-  /** No row follows in the simulated part: simulates further, moves on, or pauses because nothing changes any more. */
-  private handleNoNextRow(): void {
-    const { store, intents, playback, opener } = this.app
-    const { cursor, playing } = store.getState()
-    const { trace, halted, scenario } = currentBranch(store.getState())
-    const last = trace.count - 1
-    if (halted === null && last < cursor.ordinal + SEARCH_RECORDS - 1) {
-      if (this.searchedFrom !== cursor) opener.writer.simulateUpTo(cursor.ordinal + SEARCH_RECORDS)
-      this.searchedFrom = cursor
-      return
-    }
-    this.isStepPending = false
-    const endMs = trace.at[last] ?? 0
-    const isQuiet = endMs - cursor.at >= QUIET_MS && scenario.actions.every(({ atMs }) => atMs <= endMs)
-    if (halted === null && !isQuiet) {
-      this.seek(last)
-      if (playing) this.after(REST_MS, () => this.proceed())
-      return
-    }
-    // Pause with the reason `quiet`. If playback had already paused itself at this cursor, skip ahead first.
-    const isPausedHere = playback.pace.getState().pause?.cursor === cursor
-    if (halted !== null) this.seek(last, cursor.at)
-    else if (isPausedHere) this.seek(trace.ordinalAt(cursor.at + SKIP_MS), cursor.at + SKIP_MS)
+  /** Pauses, and has the diagram say that nothing happens any more. */
+  private pauseAsQuiet(): void {
+    const { store, intents, playback } = this.app
     intents.setPlaying(false)
-    if (halted === null || halted === 'quiet')
-      playback.pace.setState({ pause: { reason: 'quiet', cursor: store.getState().cursor } })
+    playback.pace.setState({ pause: { reason: 'quiet', cursor: store.getState().cursor } })
   }
 }

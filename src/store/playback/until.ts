@@ -76,7 +76,7 @@ export async function searchAhead(
 function waitForRecords(app: App, count: number, signal: AbortSignal): Promise<void> {
   const { store, opener } = app
   const { current } = store.getState()
-  opener.writer.simulateUpTo(count + RECORDS_PER_REQUEST)
+  opener.writer.lookAhead.simulateUpTo(count + RECORDS_PER_REQUEST)
   return new Promise((resolve) => {
     const check = (): void => {
       const session = store.getState()

@@ -20,26 +20,37 @@ function isEdit(session: Session, before: Session): boolean {
   return now?.document !== earlier?.document && session.cursor === before.cursor && !isLive(session)
 }
 
+/** Whether the worker has just reported (which raises `revision`) that the run has ended or passed the cursor. */
+function haveRecordsArrived({ branches, current, cursor }: Session, before: Session): boolean {
+  const branch = branches[current]
+  if (!branch || current !== before.current || branch.revision === before.branches[current]?.revision) return false
+  return branch.halted !== null || branch.simulatedUntilMs > cursor.at
+}
+
 export function withDeferredUpdates(store: SessionStore): SessionStore {
   const listeners = new Set<(session: Session, before: Session) => void>()
   let lastNotified = store.getState()
-  let wait: { readonly timer: ReturnType<typeof setTimeout>; readonly hasRecords: boolean } | null = null
+  let phase: 'idle' | 'awaitingRecords' | 'settling' = 'idle'
+  let timer: ReturnType<typeof setTimeout> | undefined
   const notify = (): void => {
     const before = lastNotified
-    clearTimeout(wait?.timer)
-    wait = null
+    clearTimeout(timer)
+    phase = 'idle'
     lastNotified = store.getState()
     for (const listener of listeners) listener(lastNotified, before)
   }
+  const defer = (nextPhase: typeof phase, delayMs: number): void => {
+    phase = nextPhase
+    clearTimeout(timer)
+    timer = setTimeout(notify, delayMs)
+  }
   store.subscribe((session, before) => {
-    if (!keepsPast(session, before) || !(wait || isEdit(session, before))) return notify()
-    const { halted, simulatedUntilMs = 0, revision } = session.branches[session.current] ?? {}
-    const isAnswer = session.current === before.current && revision !== before.branches[before.current]?.revision
-    const hasRecords = isAnswer && (halted !== null || simulatedUntilMs > session.cursor.at)
-    // The timer is set at most twice: at the edit, and again when the first new records arrive.
-    if (wait && (wait.hasRecords || !hasRecords)) return
-    clearTimeout(wait?.timer)
-    wait = { timer: setTimeout(notify, hasRecords ? AFTER_RECORDS_MS : MAX_WAIT_MS), hasRecords }
+    const belongsToEdit = phase !== 'idle' || isEdit(session, before)
+    const canDefer = belongsToEdit && keepsPast(session, before)
+    if (!canDefer) return notify()
+    if (phase === 'settling') return
+    if (haveRecordsArrived(session, before)) defer('settling', AFTER_RECORDS_MS)
+    else if (phase === 'idle') defer('awaitingRecords', MAX_WAIT_MS)
   })
   const subscribe: SessionStore['subscribe'] = (listener) => {
     listeners.add(listener)

@@ -35,7 +35,7 @@ describe('a delivery', () => {
     const lose = { atMs: 0, do: 'loseNext', from: 'master', to: 'a', name: 'RunTaskMessage' }
     const lost = runOf({ ...DOCUMENT, actions: [lose] } as unknown as ScenarioDocument)
     const at = Array.from({ length: lost.count }, (_, i) => i).find((i) => lost.type[i] === 2) as number
-    expect(deliveryOf(lost, at)).toMatchObject({ arrivesAt: null, refusal: 'isLost' })
+    expect(deliveryOf(lost, at)).toMatchObject({ arrivesAt: null })
   })
 
   it('is moved by an action at the time of sending, and the message arrives at the requested time', () => {

@@ -5,15 +5,22 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { sentRecordOrSelf } from '../playback/causeAndEffect.ts'
 
 export interface Delivery {
-  /** Ordinal of its `sent` record. */
+  /** Index (ordinal) of its `sent` record in the trace. */
   readonly sent: number
   /** `SENDER#n` */
   readonly message: string
   readonly sentAt: number
   /** Virtual ms of the past or future arrival; null if the message is lost. */
   readonly arrivesAt: number | null
-  /** Reason why the delivery cannot be moved, or null. */
-  readonly refusal: 'isLost' | null
+}
+
+function arrivalMs(trace: TraceStore, sent: number): number | null {
+  const dueMs = trace.due[sent] ?? Number.NaN
+  const wasLostWhenSent = Number.isNaN(dueMs)
+  if (wasLostWhenSent) return null
+  // `fate` is the index of the message's `delivered` or `lost` record, or -1 while it is in flight.
+  const outcome = trace.fate[sent] ?? -1
+  return outcome < 0 ? dueMs : (trace.at[outcome] as number)
 }
 
 /** The delivery of the message that a record belongs to; null if the record belongs to no message. */
@@ -21,17 +28,7 @@ export function deliveryOf(trace: TraceStore, ordinal: number): Delivery | null 
   if (ordinal < 0 || ordinal >= trace.count) return null
   const sent = sentRecordOrSelf(trace, ordinal)
   if (trace.type[sent] !== RECORD.sent) return null
-  const fate = trace.fate[sent] as number
-  const due = trace.due[sent] as number
-  // The message was lost when it was sent: it has no arrival time, and none can be set.
-  const arrivesAt = Number.isNaN(due) ? null : fate >= 0 ? (trace.at[fate] as number) : due
-  return {
-    sent,
-    message: trace.messageId(sent),
-    sentAt: trace.at[sent] as number,
-    arrivesAt,
-    refusal: arrivesAt === null ? 'isLost' : null,
-  }
+  return { sent, message: trace.messageId(sent), sentAt: trace.at[sent] as number, arrivesAt: arrivalMs(trace, sent) }
 }
 
 type DeliverAt = Extract<Action, { readonly do: 'deliverAt' }>

@@ -1,21 +1,21 @@
 /** Lazy access to `shownDiagram.ts`, which is too large for the lab's entry chunk and loads with the diagram. */
 import type * as shownDiagram from './shownDiagram.ts'
 
-export type DiagramCode = typeof shownDiagram
+export type DiagramModule = typeof shownDiagram
 
-let loaded: DiagramCode | null = null
+let loaded: DiagramModule | null = null
 
-export function setDiagramCode(code: DiagramCode): void {
+export function setDiagramCode(code: DiagramModule): void {
   loaded = code
 }
 
 /** Null until it is loaded. */
-export function diagramCode(): DiagramCode | null {
+export function diagramModuleIfLoaded(): DiagramModule | null {
   return loaded
 }
 
 /** Calls `run` at once if the code is loaded, and otherwise as soon as it is. */
-export function withDiagram(run: (code: DiagramCode) => void): void {
+export function whenDiagramLoaded(run: (code: DiagramModule) => void): void {
   if (loaded) return run(loaded)
   import('./shownDiagram.ts').then(
     (code) => {

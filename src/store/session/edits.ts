@@ -10,7 +10,8 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { type BranchName, branchNameFields } from './branchName.ts'
-import { LOOK_AHEAD_MS, START_CURSOR, type SessionWriter } from './sessionWriter.ts'
+import { LOOK_AHEAD_MS } from './lookAhead.ts'
+import { START_CURSOR, type SessionWriter } from './sessionWriter.ts'
 import { currentBranch, type Branch, type Cursor, type Session } from './session.ts'
 
 /** If an action lies after `untilMs`, the run is extended to this long after the action. */
@@ -86,7 +87,7 @@ export function replaceBranches(writer: SessionWriter, current: Branch, state: P
     current: branch.id,
     opening: true,
   })
-  writer.sendToWorker(branch, null)
+  writer.sendToWorker(branch)
 }
 
 /** Closes all branches and opens a document. An invalid document changes nothing; its issues are returned. */
@@ -101,12 +102,17 @@ export function openDocument(writer: SessionWriter, document: ScenarioDocument, 
 }
 
 /**
- * Replaces the document, in place or in a new branch. `own`: branch created by this editing session; it is edited in
- * place even if later records were already viewed. An invalid document changes nothing; its issues are returned.
+ * Replaces the document, in place or in a new branch. The branch `inPlaceId` is edited in place even if later records
+ * were already viewed: an open editor passes the branch that it has created. Returns the validation issues.
  */
-export function edit(writer: SessionWriter, document: ScenarioDocument, name: BranchName, own: string | null = null) {
+export function edit(
+  writer: SessionWriter,
+  document: ScenarioDocument,
+  name: BranchName,
+  inPlaceId: string | null = null,
+) {
   const { id, seen } = currentBranch(writer.session)
-  return applyEdit(writer, document, name, id === own || seen <= writer.session.cursor.ordinal)
+  return applyEdit(writer, document, name, id === inPlaceId || seen <= writer.session.cursor.ordinal)
 }
 
 /**
@@ -142,7 +148,7 @@ function replaceDocument(writer: SessionWriter, branch: Branch, document: Scenar
     const simulatedUntilMs = Math.min(branch.simulatedUntilMs, Math.max(0, sameUntilMs - 1))
     const changed = { ...branch, ...parsed, epoch: writer.nextEpoch(), halted: null, simulatedUntilMs }
     writer.setBranch(branch.id, changed)
-    writer.sendToWorker(changed, branch.id, sharedRecords(branch.trace, sameUntilMs))
+    writer.sendToWorker(changed, { resumeFrom: branch.id, validRecords: sharedRecords(branch.trace, sameUntilMs) })
   })
 }
 
@@ -168,22 +174,27 @@ function forkAtCursor(writer: SessionWriter, parent: Branch, parsed: Parsed, nam
   const { cursor } = writer.session
   const sameUntilMs = identicalUntilMs(parent.document, parsed.document)
   const sharedCount = sharedRecords(parent.trace, sameUntilMs)
-  // Outdated records before the cursor stay on the screen until the worker replaces them.
-  const copy = parent.trace.fork(sharedCount > cursor.ordinal ? sharedCount : parent.trace.count)
+  // An edit of the past copies the outdated records too: they stay on the screen until the worker replaces them.
+  const changesPast = sharedCount <= cursor.ordinal
   const branch: Branch = {
     ...createBranch(unusedBranchId(writer), name, parsed),
-    trace: copy,
+    trace: parent.trace.fork(changesPast ? parent.trace.count : sharedCount),
     forkedAtMs: Math.min(Math.floor(cursor.at), sameUntilMs),
     seen: cursor.ordinal,
     // Records after the fork belong to the parent's future.
     markers: parent.markers.filter(({ ordinal }) => ordinal <= cursor.ordinal),
     cursor,
   }
-  switchToNewChild(writer, branch, sharedCount, { selection: null })
+  switchToNewChild(writer, branch, { selection: null }, sharedCount)
 }
 
-/** Adds a child of the current branch and shows it. Its first `shared` records are known to equal the parent's. */
-export function switchToNewChild(writer: SessionWriter, child: Branch, shared: number, state: Partial<Session>): void {
+/** Adds a child of the current branch and shows it. Its first `validRecords` records are known to equal the parent's. */
+export function switchToNewChild(
+  writer: SessionWriter,
+  child: Branch,
+  state: Partial<Session>,
+  validRecords = 0,
+): void {
   const { cursor, branchIds, branches, current } = writer.session
   const branch = { ...child, parent: current, epoch: writer.nextEpoch() }
   writer.set({
@@ -193,11 +204,14 @@ export function switchToNewChild(writer: SessionWriter, child: Branch, shared: n
     current: branch.id,
     cursor: branch.cursor,
   })
-  writer.sendToWorker(branch, current, shared)
+  writer.sendToWorker(branch, { resumeFrom: current, validRecords })
   writer.notify({ key: 'notice.branched', params: { name: branch.name }, tone: 'info' })
 }
 
-/** Adds a branch that is simulated only once the user opens it. Returns its id, or null for an invalid document. */
+/**
+ * Adds a branch that is simulated only once the user opens it. Returns its id, or null for an invalid document. With a
+ * name it is a child of the current branch. Without one it has no parent, and so is shown as the main branch.
+ */
 export function addBranch(writer: SessionWriter, document: ScenarioDocument, name: string | null): string | null {
   const parsed = parseScenario(document)
   if (!parsed.ok) return null
@@ -210,7 +224,7 @@ export function addBranch(writer: SessionWriter, document: ScenarioDocument, nam
 }
 
 /** Undoes or redoes the last edit of the current branch. */
-export function undoOrRedo(writer: SessionWriter, from: 'undo' | 'redo'): void {
+export function undoOrRedoEdit(writer: SessionWriter, from: 'undo' | 'redo'): void {
   const branch = currentBranch(writer.session)
   const document = branch[from].at(-1)
   if (!document) return
@@ -228,14 +242,14 @@ export function undoOrRedoTo(writer: SessionWriter, matches: (document: Scenario
       const n = branch[direction].findLastIndex(matches)
       if (n < 0) continue
       switchBranch(writer, id)
-      for (let step = branch[direction].length; step > n; step -= 1) undoOrRedo(writer, direction)
+      for (let step = branch[direction].length; step > n; step -= 1) undoOrRedoEdit(writer, direction)
       return true
     }
   }
   return false
 }
 
-/** Keeps the open workspace out of the URL from now on. Call it synchronously with the edit or the opening. */
+/** Imported data may be private, so this mark keeps it out of the URL. Call it synchronously with the edit or opening. */
 export function markImported(writer: SessionWriter): void {
   if (writer.session.isImported !== true) writer.set({ isImported: true })
 }
@@ -263,10 +277,10 @@ export function switchBranch(writer: SessionWriter, id: string): void {
     cursor: target.cursor,
     ...PAUSED_AND_DESELECTED,
   })
-  if (target.epoch > 0) return writer.lookAhead()
+  if (target.epoch > 0) return writer.lookAhead.update()
   const sent = { ...target, epoch: writer.nextEpoch() }
   writer.setBranch(id, sent)
-  writer.sendToWorker(sent, previous.id)
+  writer.sendToWorker(sent, { resumeFrom: previous.id })
 }
 
 export function removeBranch(writer: SessionWriter, id: string): void {

@@ -33,7 +33,7 @@ function seek(writer: SessionWriter, cursor: Cursor): void {
   const isUnseen = cursor.ordinal > branch.seen
   const updated = isUnseen ? { ...branches, [branch.id]: { ...branch, seen: cursor.ordinal } } : branches
   writer.set({ cursor, branches: updated })
-  writer.lookAhead()
+  writer.lookAhead.update()
 }
 
 /** Stops waiting for a link's record, and puts the cursor on the last record that is simulated. */

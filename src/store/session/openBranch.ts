@@ -5,26 +5,29 @@ import { identicalUntilMs } from '#model/scenario/edit.ts'
 import type { App } from '../app.ts'
 import type { BranchName } from './branchName.ts'
 import { unusedBranchId, createBranch, ifValid, PAUSED_AND_DESELECTED, switchToNewChild } from './edits.ts'
-import { seekToLinkPosition } from '../links/opening.ts'
+import { seekToLinkPosition } from '../links/linkPosition.ts'
 import { playToOutcome } from '../playback/outcome.ts'
 import { currentBranch, type Branch, type Cursor } from './session.ts'
 
 /** A record of the branch's own run, or the virtual time at which its change takes effect. */
 export type BranchPosition = { readonly position: LinkPosition } | { readonly atMs: number }
 
+/** A cursor with only a time. Its record (`ordinal`) is filled in once the worker has simulated that far. */
+const cursorAtTime = (at: number): Cursor => ({ ordinal: -1, at })
+
 function cursorOf(moment: BranchPosition): Cursor {
-  if ('atMs' in moment) return { ordinal: -1, at: moment.atMs }
-  return { ordinal: moment.position.ordinal, at: moment.position.at }
+  return 'atMs' in moment ? cursorAtTime(moment.atMs) : { ordinal: moment.position.ordinal, at: moment.position.at }
 }
 
 /** For a change in the past, playback starts this long before its effect, to include the offer for the launch. */
 const LEAD_MS = 1200
 
-/** Where playback starts: just before the runs diverge at `sameUntilMs`, or for a past change near its effect. */
-function playbackStart(parent: Branch, cursor: Cursor, sameUntilMs: number, effectMs: number): Cursor {
-  const at = Math.max(0, sameUntilMs - 1)
-  if (sameUntilMs < cursor.at && effectMs - LEAD_MS > at) return { ordinal: -1, at: effectMs - LEAD_MS }
-  return { ordinal: sameUntilMs === 0 ? -1 : parent.trace.ordinalAt(at), at }
+/** Playback starts just before the runs diverge; for a change in the past, shortly before the change works. */
+function playbackStart(parent: Branch, cursor: Cursor, divergesAtMs: number, worksAtMs: number): Cursor {
+  const lastSharedMs = Math.max(0, divergesAtMs - 1)
+  const isPastChange = divergesAtMs < cursor.at
+  if (isPastChange && worksAtMs - LEAD_MS > lastSharedMs) return cursorAtTime(worksAtMs - LEAD_MS)
+  return divergesAtMs === 0 ? cursorAtTime(0) : { ordinal: parent.trace.ordinalAt(lastSharedMs), at: lastSharedMs }
 }
 
 /**
@@ -40,11 +43,12 @@ export function openBranch(app: App, document: ScenarioDocument, name: BranchNam
     const cursor = playsToEffect ? playbackStart(parent, session.cursor, divergesAtMs, moment.atMs) : cursorOf(moment)
     const branch: Branch = {
       ...createBranch(unusedBranchId(writer), name, parsed),
+      // The parent's records stay on the screen until the worker replaces them.
       trace: parent.trace.fork(parent.trace.count),
       forkedAtMs: Math.min(Math.floor(cursor.at), divergesAtMs),
       cursor,
     }
-    switchToNewChild(writer, branch, 0, PAUSED_AND_DESELECTED)
+    switchToNewChild(writer, branch, PAUSED_AND_DESELECTED)
     if ('position' in moment) void seekToLinkPosition(app.opener, moment.position)
     if (playsToEffect) playToOutcome(app, { worksAtMs: moment.atMs })
   })

@@ -2,7 +2,7 @@
 import { TWO_FRAMEWORKS } from '#content/scenarios/two-frameworks.ts'
 import { describe, expect, it } from 'vitest'
 import { nearApp } from '../nearApp.fixture.ts'
-import { openWorkspace } from '../persistence/restore.ts'
+import { restoreWorkspace } from '../persistence/restore.ts'
 import { parseWorkspace, savedWork } from '../persistence/workspace.ts'
 import { currentBranch } from './session.ts'
 import { canUndoOrRedo } from './undo.ts'
@@ -78,7 +78,7 @@ describe('undo', () => {
     intents.closeBranch('b1')
     const stored = JSON.parse(JSON.stringify({ version: 1, ...savedWork(store.getState()) }))
     const { app } = nearApp()
-    openWorkspace(app.opener.writer, parseWorkspace(stored, 'w'), null)
+    restoreWorkspace(app.opener.writer, parseWorkspace(stored, 'w'))
     app.intents.undo()
     expect(currentBranch(app.store.getState())).toMatchObject({ name: 'crash', markers: MARKERS, frames: FRAMES })
   })

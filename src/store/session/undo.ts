@@ -1,11 +1,12 @@
 /**
  * Undo and redo. Each branch (a variant of the scenario) has its own stack of documents. If an edit created the branch,
- * undoing that edit closes it. Closing a branch can be undone too: a `BranchStep` keeps the closed branch.
+ * undoing that edit closes it. Closing a branch can be undone too: a `BranchStep` keeps the closed branch. Its `to`
+ * is the command that performs the step, and `does` says whether the step reopens or closes the branch.
  *
  *     crash an agent (creates branch B), scale an app, undo, undo (closes B), redo (reopens B)
  */
 import { TraceStore } from '#model/trace/store.ts'
-import { unusedBranchId, removeBranch, switchBranch, undoOrRedo } from './edits.ts'
+import { unusedBranchId, removeBranch, switchBranch, undoOrRedoEdit } from './edits.ts'
 import { type Branch, type BranchStep, currentBranch, type Session } from './session.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 
@@ -14,15 +15,18 @@ type Direction = 'undo' | 'redo'
 /** Limit of closed branches that can be brought back, in each direction. */
 const MAX_STEPS = 10
 
-function pushBranchStep(writer: SessionWriter, to: Direction, step: Omit<BranchStep, 'edits' | 'to'>): void {
+function pushBranchStep(writer: SessionWriter, direction: Direction, step: Omit<BranchStep, 'edits' | 'to'>): void {
   const { branchIds, branches, branchSteps = [] } = writer.session
-  const edits = Object.fromEntries(branchIds.map((id) => [id, branches[id]?.undo.length ?? 0]))
-  const sameDirection = [...branchSteps.filter((one) => one.to === to), { ...step, to, edits }].slice(-MAX_STEPS)
-  writer.set({ branchSteps: [...branchSteps.filter((one) => one.to !== to), ...sameDirection] })
+  const undoDepths = Object.fromEntries(branchIds.map((id) => [id, branches[id]?.undo.length ?? 0]))
+  const sameDirection = [
+    ...branchSteps.filter((one) => one.to === direction),
+    { ...step, to: direction, edits: undoDepths },
+  ].slice(-MAX_STEPS)
+  writer.set({ branchSteps: [...branchSteps.filter((one) => one.to !== direction), ...sameDirection] })
 }
 
-/** Closes a branch; `to` is the direction that opens it again. */
-function close(writer: SessionWriter, id: string, to: Direction): void {
+/** Closes a branch; `direction` is the command that opens it again. */
+function close(writer: SessionWriter, id: string, direction: Direction): void {
   const { branchIds, branches, current, cursor } = writer.session
   const branch = branches[id]
   if (!branch || branchIds.length < 2) return
@@ -31,8 +35,8 @@ function close(writer: SessionWriter, id: string, to: Direction): void {
   // The trace is dropped and simulated again if the branch comes back.
   const dormant = { epoch: 0, trace: new TraceStore(), simulatedUntilMs: 0, halted: null }
   const closed = { ...branch, ...dormant, cursor: id === current ? cursor : branch.cursor }
-  pushBranchStep(writer, to, { does: 'reopen', branch: closed, index: branchIds.indexOf(id) })
-  writer.notify({ key: `notice.closed.${to}`, params: { name: branch.name }, tone: 'info' })
+  pushBranchStep(writer, direction, { does: 'reopen', branch: closed, index: branchIds.indexOf(id) })
+  writer.notify({ key: `notice.closed.${direction}`, params: { name: branch.name }, tone: 'info' })
 }
 
 export function closeBranch(writer: SessionWriter, id: string): void {
@@ -49,16 +53,21 @@ function reopen(writer: SessionWriter, step: BranchStep): void {
   if (step.to === 'undo') pushBranchStep(writer, 'redo', { does: 'close', branch, index: step.index })
 }
 
-/** The newest step of a direction, unless an edit of the current branch comes first. */
-function nextBranchStep(session: Session, to: Direction): BranchStep | undefined {
-  const { id, undo, redo } = currentBranch(session)
-  const step = session.branchSteps?.findLast((one) => one.to === to)
-  if (!step) return undefined
-  // The length of this branch's undo stack when the step was recorded places the step among the branch's edits.
-  const editsAtStep = step.edits[id]
-  if (to === 'undo') return editsAtStep !== undefined && undo.length <= editsAtStep ? step : undefined
-  if (step.does === 'close') return step.branch.id === id && undo.length === editsAtStep ? step : undefined
-  return redo.length === 0 || undo.length >= (editsAtStep ?? Infinity) ? step : undefined
+/** Whether a step comes before the branch's own edits. `step.edits` has each branch's undo depth at the time of the step. */
+function isStepDue(step: BranchStep, { id, undo, redo }: Branch): boolean {
+  const depthAtStep = step.edits[id]
+  const didBranchExist = depthAtStep !== undefined
+  const areLaterEditsUndone = didBranchExist && undo.length <= depthAtStep
+  const areEarlierEditsRedone = didBranchExist && undo.length >= depthAtStep
+  if (step.to === 'undo') return areLaterEditsUndone
+  if (step.does === 'reopen') return areEarlierEditsRedone || redo.length === 0
+  // Redo closes a reopened branch again only while that branch is shown and unchanged.
+  return step.branch.id === id && undo.length === depthAtStep
+}
+
+function nextBranchStep(session: Session, direction: Direction): BranchStep | undefined {
+  const newest = session.branchSteps?.findLast((one) => one.to === direction)
+  return newest && isStepDue(newest, currentBranch(session)) ? newest : undefined
 }
 
 function hasParent(session: Session): boolean {
@@ -68,19 +77,19 @@ function hasParent(session: Session): boolean {
   return parentIndex >= 0 && parentIndex < session.branchIds.indexOf(id)
 }
 
-export function canUndoOrRedo(session: Session, to: Direction): boolean {
-  const isEdited = currentBranch(session)[to].length > 0
-  return isEdited || nextBranchStep(session, to) !== undefined || (to === 'undo' && hasParent(session))
+export function canUndoOrRedo(session: Session, direction: Direction): boolean {
+  const isEdited = currentBranch(session)[direction].length > 0
+  return isEdited || nextBranchStep(session, direction) !== undefined || (direction === 'undo' && hasParent(session))
 }
 
 /** Undoes or redoes the last edit, the closing of a branch, or the action that made the current one. */
-export function undoOrRedoOneStep(writer: SessionWriter, to: Direction): void {
+export function undoOrRedoOneStep(writer: SessionWriter, direction: Direction): void {
   const { session } = writer
-  const step = nextBranchStep(session, to)
+  const step = nextBranchStep(session, direction)
   if (step) {
     writer.set({ branchSteps: (session.branchSteps ?? []).filter((one) => one !== step) })
     if (step.does === 'reopen') reopen(writer, step)
     else close(writer, step.branch.id, 'undo')
-  } else if (currentBranch(session)[to].length > 0) undoOrRedo(writer, to)
-  else if (to === 'undo' && hasParent(session)) close(writer, session.current, 'redo')
+  } else if (currentBranch(session)[direction].length > 0) undoOrRedoEdit(writer, direction)
+  else if (direction === 'undo' && hasParent(session)) close(writer, session.current, 'redo')
 }

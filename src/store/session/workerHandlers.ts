@@ -1,9 +1,12 @@
-/** Applies the simulation worker's messages to the session. `run` is the id of a branch (scenario variant). */
+/**
+ * Applies the simulation worker's messages to the session. `run` is the id of a branch (scenario variant). The cursor
+ * has a virtual time and the index (`ordinal`) of a trace record, -1 before the first. A branch's `seen` is the highest
+ * ordinal that the cursor has reached. The session is `opening` until its first records arrive.
+ */
 import type { Halt } from '#model/protocol.ts'
-import { jsonLine } from '#model/trace/decode.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { SessionWriter } from './sessionWriter.ts'
-import type { Branch, Cursor, Session } from './session.ts'
+import { type Branch, type Cursor, isReplaying, type Session } from './session.ts'
 import type { SimHandlers } from '../simulator/simClient.ts'
 
 function withBranchChange(session: Session, run: string, change: Partial<Branch>): Partial<Session> {
@@ -13,6 +16,11 @@ function withBranchChange(session: Session, run: string, change: Partial<Branch>
     : {}
 }
 
+/** Infinity for a record beyond the end of the trace. */
+function timeOfRecord(trace: TraceStore, ordinal: number): number {
+  return ordinal < trace.count ? (trace.at[ordinal] as number) : Infinity
+}
+
 /**
  * Moves the cursor to an existing record once the trace covers the cursor's time again: to the same record if the past
  * is unchanged, else to the last record before that time. Until then the cursor is kept.
@@ -20,11 +28,10 @@ function withBranchChange(session: Session, run: string, change: Partial<Branch>
 function alignCursor(branch: Branch, cursor: Cursor): Cursor {
   const { trace } = branch
   if (branch.simulatedUntilMs <= cursor.at && branch.halted === null) return cursor
-  const recordMs = trace.at[cursor.ordinal]
-  const nextRecordMs = trace.at[cursor.ordinal + 1]
-  const recordIsValid = cursor.ordinal < trace.count && (recordMs === undefined || recordMs <= cursor.at)
-  const isLatestRecord = cursor.ordinal + 1 >= trace.count || (nextRecordMs as number) >= Math.floor(cursor.at)
-  if (recordIsValid && isLatestRecord) return cursor
+  const recordMs = cursor.ordinal < 0 ? 0 : timeOfRecord(trace, cursor.ordinal)
+  const nextRecordMs = timeOfRecord(trace, cursor.ordinal + 1)
+  // Records have whole ms, and several may share one. The cursor may stand on any record of its ms.
+  if (recordMs <= cursor.at && Math.floor(cursor.at) <= nextRecordMs) return cursor
   return { ordinal: trace.ordinalAt(cursor.at), at: cursor.at }
 }
 
@@ -65,18 +72,10 @@ function onProgress(writer: SessionWriter, run: string, simulatedUntilMs: number
   if (run !== writer.session.current) return writer.set(change)
   const branch = change.branches?.[run] as Branch
   const opening = writer.session.opening && branch.trace.count === 0
-  const { cursor, replayTarget } = writer.session
-  // A link may name only the record: its time is unknown until the run has reached that record.
-  const isReplaying = typeof replayTarget === 'number'
-  const aligned = isReplaying ? cursor : alignCursor(branch, cursor)
+  const { cursor } = writer.session
+  // While the run replays up to a link's record, the cursor may have only that record and no time.
+  const aligned = isReplaying(writer.session) ? cursor : alignCursor(branch, cursor)
   writer.set({ ...change, opening, cursor: aligned })
   if (aligned !== cursor && aligned.ordinal > branch.seen) writer.setBranch(run, { seen: aligned.ordinal })
-  writer.onWorkerProgress()
-}
-
-/** JSON lines of the records `from` to `to`, inclusive, each with a line break. */
-export function traceAsJsonLines(trace: TraceStore, from: number, to: number): string {
-  let text = ''
-  for (let i = Math.max(0, from); i <= Math.min(to, trace.count - 1); i += 1) text += `${jsonLine(trace, i)}\n`
-  return text
+  writer.lookAhead.onWorkerProgress()
 }

@@ -178,7 +178,7 @@ export function messageActionMenu(app: App, words: Words, ordinal: number): read
   const delivery = deliveryOf(trace, sent)
   const deliveryItem: MenuAction = {
     label: words.t('act.deliver'),
-    disabledReason: delivery?.refusal ? words.t(`refusal.${delivery.refusal}`) : null,
+    disabledReason: delivery?.arrivesAt === null ? words.t('refusal.isLost') : null,
     run: () => openDialog(app.panels, 'deliver', String(sent)),
   }
   return [

@@ -19,7 +19,8 @@ import type { App } from '#store/app.ts'
 import { titleOf } from '#store/links/builtIn.ts'
 import { isLessonText, playLessonFile } from '#store/links/lessonLink.ts'
 import { fragmentOfBareLink } from '#model/link/linkText.ts'
-import { openScenarioInput, openLink, waitForSession } from '#store/links/opening.ts'
+import { openScenarioInput, waitForSession } from '#store/links/opening.ts'
+import { openLink } from '#store/links/openLink.ts'
 import { markImported } from '#store/session/edits.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch, type Notice } from '#store/session/session.ts'
@@ -154,7 +155,7 @@ async function seekOnceSimulated({ opener, intents, store }: App, atMs: number):
     const branch = store.getState().branches[current]
     return !branch || branch.halted !== null || branch.simulatedUntilMs >= atMs
   }
-  opener.writer.simulateUpTo(0) // Lets the worker simulate ahead of the cursor without a limit in virtual time.
+  opener.writer.lookAhead.simulateUpTo(0) // Lets the worker simulate ahead of the cursor without a limit in virtual time.
   await waitForSession(opener.writer, isSimulated)
   const { current: currentNow, cursor } = store.getState()
   const hasUserMovedOn = currentNow !== current || cursor.ordinal >= 0

@@ -42,7 +42,7 @@ function useSimulatedUntil(horizon: number): boolean {
   // Each move of the cursor replaces the worker's target with a nearer one, so the request is repeated.
   const cursor = useSession((session) => (settled ? null : session.cursor))
   useEffect(() => {
-    if (!settled) opener.writer.simulateUpTo(trace.count + RECORDS_AT_ONCE)
+    if (!settled) opener.writer.lookAhead.simulateUpTo(trace.count + RECORDS_AT_ONCE)
   }, [opener, trace, settled, revision, cursor])
   return settled
 }

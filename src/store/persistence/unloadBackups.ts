@@ -1,0 +1,65 @@
+/**
+ * A closing page may not finish its asynchronous write to IndexedDB. So it copies its workspace (the user's scenario
+ * and changes) to `localStorage`, and the next page that reads workspaces moves the copy to IndexedDB.
+ */
+import { asObject, asObjects, type Fields, parseOrUndefined, sameJson } from '#base/json.ts'
+import { tryStorage } from './failure.ts'
+import type { KeyValueStorage } from './storage.ts'
+import type { LocalStorage } from './versioned.ts'
+import { editionOf, entriesOf, parseWorkspace, type Workspace, WORKSPACE_VERSION } from './workspace.ts'
+
+const KEY = 'mesoscope.leaving'
+
+export class UnloadBackups {
+  private readonly storage: LocalStorage
+  /** Id of this browser tab. */
+  private readonly tab: string
+
+  constructor(storage: LocalStorage, tab: string) {
+    this.storage = storage
+    this.tab = tab
+  }
+
+  /** Replaces this tab's backup of the workspace. Throws if it is too large for `localStorage`. */
+  add(workspace: Workspace): void {
+    const others = this.read().filter((backup) => !this.isOwn(backup, workspace.id))
+    this.write([...others, { version: WORKSPACE_VERSION, tab: this.tab, ...workspace }])
+  }
+
+  /** Removes this tab's backup: the page was only hidden, and has since written its change. */
+  remove(workspaceId: string): void {
+    const all = this.read()
+    const others = all.filter((backup) => !this.isOwn(backup, workspaceId))
+    if (others.length < all.length) this.write(others)
+  }
+
+  /** Moves each backup into its workspace, or into a new one if another tab has changed that workspace. */
+  async recoverInto(database: KeyValueStorage, freshId: () => string): Promise<void> {
+    for (const backup of this.read()) {
+      const workspace = parseWorkspace(backup, String(backup['id']))
+      if (workspace) {
+        await database.change([`workspace/${workspace.id}`], ([stored]) => {
+          const isUnchanged = stored === undefined || editionOf(stored) === workspace.edition
+          const isChangedBySameTab = asObject(stored)?.['tab'] === backup['tab']
+          const identity =
+            isUnchanged || isChangedBySameTab ? { edition: editionOf(stored) + 1 } : { id: freshId(), edition: 1 }
+          return entriesOf({ ...workspace, ...identity, tab: this.tab })
+        })
+      }
+      this.write(this.read().filter((other) => !sameJson(other, backup)))
+    }
+  }
+
+  private isOwn(backup: Fields, workspaceId: string): boolean {
+    return backup['tab'] === this.tab && backup['id'] === workspaceId
+  }
+
+  private read(): readonly Fields[] {
+    return asObjects(parseOrUndefined(tryStorage(() => this.storage.getItem(KEY)) ?? ''))
+  }
+
+  private write(backups: readonly Fields[]): void {
+    if (backups.length === 0) this.storage.removeItem(KEY)
+    else this.storage.setItem(KEY, JSON.stringify(backups))
+  }
+}
