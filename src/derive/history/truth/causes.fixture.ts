@@ -265,7 +265,7 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
         ? /^(?:Provisioned|Staging|Starting)$/.test(instanceWith(world, task)?.condition ?? '')
         : world.registration?.tasks.get(task ?? '')?.state !== 'TASK_RUNNING' || world.bcs !== null)),
   Unhealthy: (world, facts) => instanceWith(world, facts.task)?.healthy !== true && isTrueCheck(world, facts),
-  NotReady: (world, facts) => world.marathon?.ready.has(facts.task ?? '') === false && isTrueCheck(world, facts),
+  NotReady: (world, facts) => world.marathon?.readyTasks.has(facts.task ?? '') === false && isTrueCheck(world, facts),
   Unreachable: isUnreachable,
   KillUnanswered: (world, { task, how }) => {
     const instance = instanceWith(world, task)
