@@ -3,7 +3,7 @@
  * both the actual state (down, cut off) and what the master believes (disconnected, unreachable, removed), and appends
  * a step to the component's history whenever either changes.
  */
-import { pushTo } from '#base/collections.ts'
+import { getOrAdd, pushTo } from '#base/collections.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import type { Appendable, HistoryLog } from './log.ts'
 import type { Component, ComponentState, ComponentStep, UserAction } from './types.ts'
@@ -33,10 +33,12 @@ interface ComponentEntry {
   readonly component: Appendable<Component>
   /** Ids of its running processes; a scheduler may have two. */
   readonly processes: Set<string>
-  down: ComponentStep['down']
-  cut: ComponentStep['cut']
+  /** Undefined while a process runs. */
+  downReason: ComponentStep['down']
+  /** Undefined while the link to the master works. */
+  cutDirection: ComponentStep['cut']
   isInMaintenance: boolean
-  /** The master's keys for the component. It gets a new one if it returns without its id; the last one counts. */
+  /** The master's registrations of the component. Only the last one determines `view`. */
   readonly registrations: string[]
   view: MasterView
   isMarkedGone: boolean
@@ -49,12 +51,30 @@ function linkEndpointsOf({ id, kind }: Component): readonly string[] {
   return kind === 'scheduler' ? [id, `driver:${id}`, `${id}~2`, `driver:${id}~2`] : [id]
 }
 
+/** A component that returns without its Mesos id is registered anew: as `agent-1`, then `agent-1~2`, and so on. */
+export function componentOfRegistration(registration: string): string {
+  return registration.replace(/~.*/, '')
+}
+
+/** The states that hold, in the order in which `ComponentState` declares them, with `removed` last. */
+function currentStates({ downReason, cutDirection, view, isInMaintenance }: ComponentEntry): readonly ComponentState[] {
+  const states: ComponentState[] = []
+  if (downReason) states.push('down')
+  if (cutDirection) states.push('cutOff')
+  if (view !== null && view !== 'removed') states.push(view)
+  if (isInMaintenance) states.push('maintenance')
+  if (view === 'removed') states.push(view)
+  return states
+}
+
 export class ComponentWriter {
   private readonly log: HistoryLog
+  private readonly onStep: (component: Component, step: ComponentStep) => void
   private readonly entries = new Map<string, ComponentEntry>()
 
-  constructor(log: HistoryLog) {
+  constructor(log: HistoryLog, onStep: (component: Component, step: ComponentStep) => void) {
     this.log = log
+    this.onStep = onStep
   }
 
   /** Undefined for a component that has had no outage so far. */
@@ -67,6 +87,10 @@ export class ComponentWriter {
     return this.entries.get(id)?.component.steps.at(-1)?.states ?? NO_STATES
   }
 
+  hasOutage(id: string): boolean {
+    return this.statesOf(id).length > 0
+  }
+
   /** Whether a component is down, or was restarted in this millisecond. */
   wasDownUntilNow(id: string): boolean {
     const steps = this.entries.get(id)?.component.steps ?? []
@@ -75,59 +99,76 @@ export class ComponentWriter {
   }
 
   private entryOf(id: string, kind: Component['kind']): ComponentEntry {
-    let entry = this.entries.get(id)
-    if (!entry) {
-      const component = { id, kind, steps: [] }
-      const healthy = { down: undefined, cut: undefined, isInMaintenance: false, view: null, isMarkedGone: false }
-      this.entries.set(id, (entry = { component, processes: new Set(), registrations: [], ...healthy }))
-    }
-    return entry
+    return getOrAdd(this.entries, id, () => ({
+      component: { id, kind, steps: [] },
+      processes: new Set<string>(),
+      downReason: undefined,
+      cutDirection: undefined,
+      isInMaintenance: false,
+      registrations: [],
+      view: null,
+      isMarkedGone: false,
+    }))
   }
 
-  /** A process starts (`down` is undefined) or stops. Returns whether that changed the component's state. */
-  onProcessChange(process: string, kind: Component['kind'], down: ComponentStep['down']): boolean {
+  onProcessUp(process: string, kind: Component['kind']): void {
     const entry = this.entryOf(kind === 'scheduler' ? baseComponentOf(process) : process, kind)
-    if (down === undefined) entry.processes.add(process)
-    else entry.processes.delete(process)
-    entry.down = entry.processes.size > 0 ? undefined : down
-    return this.recordStep(entry)
+    entry.processes.add(process)
+    entry.downReason = undefined
+    this.recordStep(entry)
   }
 
-  /** The master's view changes. `registration` is `ID`, or `ID~N` for a later one. Returns whether a step was added. */
-  onMasterViewChange(registration: string, kind: Component['kind'], state: string): boolean {
-    const entry = this.entryOf(registration.replace(/~.*/, ''), kind)
-    const view = MASTER_VIEW_BY_STATE[state]
-    const isConnected = state.includes('connected.')
-    if (isConnected || !entry.registrations.includes(registration)) {
-      if (entry.registrations.at(-1) !== registration) entry.registrations.push(registration)
+  onProcessDown(process: string, kind: Component['kind'], reason: NonNullable<ComponentStep['down']>): void {
+    const entry = this.entryOf(kind === 'scheduler' ? baseComponentOf(process) : process, kind)
+    entry.processes.delete(process)
+    if (entry.processes.size === 0) entry.downReason = reason
+    this.recordStep(entry)
+  }
+
+  /** The master's state machine for one registration of an agent or a framework enters a state. */
+  onMasterViewChange(registration: string, kind: Component['kind'], state: string): void {
+    const entry = this.entryOf(componentOfRegistration(registration), kind)
+    if (registration !== entry.registrations.at(-1)) {
+      // A replaced registration lingers until it times out. It counts again only if the component reconnects with it.
+      const isReplaced = entry.registrations.includes(registration)
+      const isConnected = state.includes('connected.')
+      if (isReplaced && !isConnected) return
+      entry.registrations.push(registration)
     }
-    if (view === undefined || entry.registrations.at(-1) !== registration) return false
+    const view = MASTER_VIEW_BY_STATE[state]
+    if (view === undefined) return
     entry.view = view
     entry.isMarkedGone = state === 'gone'
-    return this.recordStep(entry)
+    this.recordStep(entry)
   }
 
-  /** Returns the components that the action has changed. `kindOf` gives null for other ids, such as the client. */
-  applyAction(step: UserAction, kindOf: (id: string) => Component['kind'] | null): readonly Component[] {
-    const { action } = step
-    this.addMaintenance(step)
+  onAction(userAction: UserAction): void {
+    const { action } = userAction
+    this.recordMaintenance(userAction)
+    if (action.do === 'cutLink' || action.do === 'healLink') this.onLinkChange(userAction, ...action.between)
+    if (action.do === 'cutOneWay') this.onLinkChange(userAction, action.from, action.to)
+    // A scheduler that waits for its restart has no process whose exit would show the crash.
+    if (action.do === 'crashScheduler' && this.entries.get(action.framework)?.downReason === 'restarting')
+      this.onProcessDown(action.framework, 'scheduler', 'crash')
     if (action.do === 'startMaintenance' || action.do === 'stopMaintenance') {
       const entry = this.entryOf(action.agent, 'agent')
       entry.isInMaintenance = action.do === 'startMaintenance'
-      return this.recordStep(entry) ? [entry.component] : []
+      this.recordStep(entry)
     }
-    if (action.do !== 'cutLink' && action.do !== 'healLink' && action.do !== 'cutOneWay') return []
-    this.log.links.add(step)
-    const [from, to] = action.do === 'cutOneWay' ? [action.from, action.to] : action.between
-    const id = baseComponentOf(from === 'master' ? to : from)
-    const kind = kindOf(id)
-    if (kind === null || kind === 'master') return []
-    const entry = this.entryOf(id, kind)
-    entry.cut = this.log.links.directionAt(linkEndpointsOf(entry.component), step.ordinal)
-    return this.recordStep(entry) ? [entry.component] : []
   }
 
-  private addMaintenance({ action, ordinal, atMs }: UserAction): void {
+  private onLinkChange(userAction: UserAction, from: string, to: string): void {
+    const { log } = this
+    log.links.add(userAction)
+    const id = baseComponentOf(from === 'master' ? to : from)
+    const kind = log.componentKind(id)
+    if (kind !== 'agent' && kind !== 'scheduler') return
+    const entry = this.entryOf(id, kind)
+    entry.cutDirection = log.links.directionAt(linkEndpointsOf(entry.component), log.ordinal)
+    this.recordStep(entry)
+  }
+
+  private recordMaintenance({ action, ordinal, atMs }: UserAction): void {
     if (!('agent' in action) || typeof action.agent !== 'string') return
     const { agent } = action
     const before = this.log.maintenance.get(agent)?.at(-1) ?? { window: null, isDown: false }
@@ -137,31 +178,29 @@ export class ComponentWriter {
       add({ window: [action.startMs, action.startMs + (action.durationMs ?? Infinity)] })
     else if (action.do === 'startMaintenance') add({ isDown: true })
     else if (action.do === 'cancelMaintenance' || action.do === 'stopMaintenance') add({ window: null })
-    // An agent on a machine in maintenance is shut down again.
+    // A restart brings the agent back only after the maintenance; until then the master shuts it down again.
     else if (action.do === 'restartAgent' && before.window === null) add({ isDown: false })
   }
 
-  private recordStep({ component, down, cut, view, isInMaintenance, isMarkedGone }: ComponentEntry): boolean {
+  /** Appends a step if the component has changed. */
+  private recordStep(entry: ComponentEntry): void {
     const { log } = this
+    const { component, downReason, cutDirection, isMarkedGone } = entry
     const last = component.steps.at(-1)
-    const states: ComponentState[] = []
-    if (down) states.push('down')
-    if (cut) states.push('cutOff')
-    if (view !== null && view !== 'removed') states.push(view)
-    if (isInMaintenance) states.push('maintenance')
-    if (view === 'removed') states.push(view)
-    if (states.join() === (last?.states.join() ?? '') && down === last?.down && cut === last?.cut) return false
+    const states = currentStates(entry)
+    const hasSameStates = states.join() === (last?.states ?? NO_STATES).join()
+    if (hasSameStates && downReason === last?.down && cutDirection === last?.cut) return
     const step = {
       ordinal: log.ordinal,
       atMs: log.atMs,
       states,
-      ...(down && { down }),
-      ...(cut && { cut }),
+      ...(downReason && { down: downReason }),
+      ...(cutDirection && { cut: cutDirection }),
       ...(isMarkedGone && { isMarkedGone }),
     }
     if (!last) log.components.push(component)
     component.steps.push(step)
     log.events.push({ kind: 'component', step, component })
-    return true
+    this.onStep(component, step)
   }
 }

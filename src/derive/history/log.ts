@@ -1,4 +1,5 @@
 /** The mutable storage behind a `History` (types.ts). The writers in this folder append to it as the trace is read. */
+import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { CutLinks } from './links.ts'
 import type {
   Component,
@@ -22,6 +23,9 @@ export class HistoryLog {
   readonly byId = new Map<string, Task[]>()
   /** Without the executors that have the id of their task. */
   readonly byExecutor = new Map<string, Task[]>()
+  /** The scenario's agents and frameworks, by id. */
+  readonly agentIds = new Set<string>()
+  readonly frameworkKinds = new Map<string, FrameworkSpec['kind']>()
   /** Names of outside schedulers' frameworks, by id. */
   readonly names = new Map<string, string>()
   readonly components: Component[] = []
@@ -35,7 +39,25 @@ export class HistoryLog {
   ordinal = 0
   atMs = 0
 
+  /** The master knows an outside scheduler's framework by the name that it subscribed with, and any other by its id. */
   frameworkName(id: string): string {
     return this.names.get(id) ?? id
+  }
+
+  /** The inverse of `frameworkName`. */
+  frameworkWithName(name: string): string {
+    if (this.frameworkKinds.has(name)) return name
+    return [...this.names.keys()].findLast((id) => this.names.get(id) === name) ?? name
+  }
+
+  frameworkKind(name: string): FrameworkSpec['kind'] {
+    return this.frameworkKinds.get(name) ?? 'external'
+  }
+
+  /** Null for any other id, such as that of the client. */
+  componentKind(id: string): Component['kind'] | null {
+    if (id === 'master') return 'master'
+    if (this.agentIds.has(id)) return 'agent'
+    return this.frameworkKinds.has(id) ? 'scheduler' : null
   }
 }

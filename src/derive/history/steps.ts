@@ -1,6 +1,9 @@
 /**
  * Queries on the history of a run. The history stores everything that changes as a list of steps, each valid from one
  * trace record (`ordinal`) until the next step. These functions never return anything later than the given ordinal.
+ *
+ * The `state` of a task's step is the master's view. Its `discrepancy` is null if that view is right. Otherwise it tells
+ * the truth: the process is `dead`, or it lives, either `cutOff` from the master or `stillRunning` although given up.
  */
 import { partitionPoint } from '#base/search.ts'
 import type { Owner } from '../trace/owners.ts'
@@ -57,8 +60,9 @@ export function hasDied(step: TaskStep | undefined): boolean {
 
 /** Whether the process of a task runs at a record, even if the master does not know. */
 export function isProcessRunning({ steps }: Task, ordinal: number): boolean {
-  // A kill changes nothing by itself, and may be aimed at a task that never started.
-  const step = steps.findLast((one) => one.ordinal <= ordinal && (one.state !== 'stopping' || one.discrepancy !== null))
+  // `stopping` says nothing about the process: a kill takes time, and may be aimed at a task that never started.
+  const tellsOfProcess = (step: TaskStep): boolean => step.state !== 'stopping' || step.discrepancy !== null
+  const step = steps.findLast((one) => one.ordinal <= ordinal && tellsOfProcess(one))
   if (step?.discrepancy) return step.discrepancy !== 'dead'
   return step?.state === 'checking' || step?.state === 'running' || step?.state === 'unhealthy'
 }
@@ -78,7 +82,7 @@ export function tasksUntil({ tasks }: Pick<Workload, 'tasks'>, ordinal: number):
   return begunUntil(tasks, ({ steps }) => steps[0], ordinal)
 }
 
-/** The task that has an id at a record. */
+/** The task that has an id at a record. A framework may use the id again for a later task. */
 export function taskAt(history: History, framework: string, id: string, ordinal: number): Task | undefined {
   const newest = history.task(id, framework)
   if (!newest || stepAt(newest.steps, ordinal)) return newest
@@ -97,15 +101,14 @@ export interface Outage extends Span<ComponentStep> {
 /** Returns the periods in which each state held, ordered by start. They may overlap, as `down` and `unreachable` do. */
 export function outagesOf({ steps }: Component, cursor: Cursor): readonly Outage[] {
   const outages: Outage[] = []
-  const lastIndexByState = new Map<ComponentState, number>()
-  let before: readonly ComponentState[] = []
+  let ongoing: Outage[] = []
   for (const span of stepsToSpans(steps, cursor)) {
-    for (const state of span.step.states) {
-      const k = before.includes(state) ? (lastIndexByState.get(state) as number) : outages.length
-      outages[k] = { ...(outages[k] ?? span), state, toMs: span.toMs, open: span.open }
-      lastIndexByState.set(state, k)
-    }
-    before = span.step.states
+    ongoing = ongoing.filter(({ state }) => span.step.states.includes(state))
+    for (const outage of ongoing) Object.assign(outage, { toMs: span.toMs, open: span.open })
+    const newStates = span.step.states.filter((state) => !ongoing.some((outage) => outage.state === state))
+    const begun = newStates.map((state) => ({ ...span, state }))
+    ongoing.push(...begun)
+    outages.push(...begun)
   }
   return outages
 }

@@ -1,111 +1,84 @@
-/** Derives a task's step in the history: its state, why it ended, and whether the master's view is wrong. */
-import { failureKind } from '#model/failureKind.ts'
-import { isTerminal } from '#model/taskState.ts'
-import type { CheckResult, EndNote } from '#model/trace/causes.ts'
-import type { ComponentState, EndCause, TaskEnd, Discrepancy, TaskState, WorkloadKind } from './types.ts'
+/**
+ * Derives the next step of a task. A step is one entry of a task's history. It has the state that the user sees, the
+ * reason why the task stops or has ended, and the discrepancy, which says how the master's view differs from reality:
+ *
+ *     the master has the task as   the process is                       discrepancy
+ *     staging, running, killing    alive, its agent down or cut off     cutOff
+ *     staging, running, killing    dead, and the master has missed it   dead
+ *     unreachable, lost            alive                                stillRunning
+ *     unreachable                  dead                                 dead
+ */
+import { isEndStatus } from './records.ts'
+import { deriveTaskEnd } from './taskEnd.ts'
+import { mayReturn, type TaskKnowledge } from './taskKnowledge.ts'
+import type { ComponentState, Discrepancy, RecordStamp, Task, TaskState, TaskStep } from './types.ts'
 
-/** Everything that the trace has revealed about a task so far. `tasks.ts` collects it. */
-export interface TaskKnowledge {
-  /** Whether its process ended more than `IN_FLIGHT_MS` ago, so that the master should have heard of it. */
-  isEndOverdue: boolean
-  /** The master's last state and reason. */
-  status: string
-  reason: string | null
-  /** Results of the checks by the executor and by the scheduler; `passed` if there is none. */
-  executor: CheckResult
-  scheduler: CheckResult
-  /** The first reason for its kill. */
-  kill: EndCause | null
-  /** Whether the master has received a KILL for the task, or drains the task's agent. */
-  isKillReceived: boolean
-  /** Whether that kill came before its process had ended. */
-  isKilledAlive: boolean
-  /** Details of its end on the agent. */
-  endNote: EndNote | null
-  process: 'notStarted' | 'alive' | 'dead'
-  /** Whether the executor ignored the kill of a drain, because it was still launching the pod's containers. */
-  hasSurvivedDrain: boolean
-  /** Whether its process ended while its agent was down, or with the reboot of its host. */
-  diedUnattended: boolean
+/** A task and its surroundings at the trace record that is being read. */
+interface Situation extends RecordStamp {
+  readonly task: Task
+  readonly known: TaskKnowledge
+  readonly agentStates: readonly ComponentState[]
+  readonly isMasterDown: boolean
 }
 
-export function deriveTaskState({ status, executor, scheduler, isKillReceived }: TaskKnowledge): TaskState | 'ended' {
-  if (isTerminal(status) || status === 'TASK_UNKNOWN') return 'ended'
+function isAgentAway({ agentStates }: Situation): boolean {
+  return agentStates.includes('down') || agentStates.includes('cutOff')
+}
+
+/** Whether the process has ended and the news is held up, as opposed to just being on its way to the master. */
+function hasMasterMissedExit(now: Situation): boolean {
+  const { process } = now.known
+  if (process.state !== 'dead') return false
+  // The end of an outage does not inform the master; only the status update does.
+  const wasMissedBefore = now.task.steps.at(-1)?.discrepancy === 'dead'
+  return isAgentAway(now) || now.isMasterDown || process.wasAgentDown || process.isUpdateOverdue || wasMissedBefore
+}
+
+function discrepancyOf(now: Situation): Discrepancy | null {
+  const { status, process } = now.known
+  if (status === 'TASK_UNREACHABLE' && process.state === 'dead') return 'dead'
+  if (status === 'TASK_UNREACHABLE' || isEndStatus(status))
+    return process.state === 'alive' && mayReturn(now.known) ? 'stillRunning' : null
+  if (hasMasterMissedExit(now)) return 'dead'
+  return process.state === 'alive' && isAgentAway(now) ? 'cutOff' : null
+}
+
+/** The state of a task that has not ended. */
+function liveStateOf({ status, checks, isKillReceived }: TaskKnowledge): TaskState {
   if (status === 'TASK_UNREACHABLE') return 'unreachable'
   if (status === 'TASK_KILLING' || isKillReceived) return 'stopping'
   if (status !== 'TASK_RUNNING') return 'launching'
-  if (executor === 'failed' || scheduler === 'failed') return 'unhealthy'
-  return executor === 'pending' || scheduler === 'pending' ? 'checking' : 'running'
+  if (checks.executor === 'failed' || checks.scheduler === 'failed') return 'unhealthy'
+  return checks.executor === 'pending' || checks.scheduler === 'pending' ? 'checking' : 'running'
 }
 
-/** The master's states of a task whose process may live on, and which may therefore return. */
-export function mayReturn(status: string): boolean {
-  return /^TASK_(?:UNREACHABLE|LOST|UNKNOWN|GONE_BY_OPERATOR)$/.test(status)
+function isStoppedByDrain(now: Situation): boolean {
+  const { task, known, agentStates } = now
+  if (!agentStates.includes('draining') || known.status === 'TASK_UNREACHABLE' || known.hasIgnoredDrain) return false
+  // The executor of a BCS process does not handle KILL. Source: docs/reference/bcs.md#executor.
+  if (task.workload.kind === 'process') return false
+  // The order to drain does not reach an agent that is away, but one that arrived earlier stays in force.
+  const last = task.steps.at(-1)
+  return !isAgentAway(now) || (last?.state === 'stopping' && last.stopping === 'drain')
 }
 
-/** `isAgentAway`: the agent is down or cut off. `isUnheard`: the master is down, or has missed the end of the process. */
-export function findDiscrepancy(
-  { status, process }: TaskKnowledge,
-  isAgentAway: boolean,
-  isUnheard: boolean,
-): Discrepancy | null {
-  if (status !== 'TASK_RUNNING' && mayReturn(status)) {
-    if (process === 'alive') return 'stillRunning'
-    return process === 'dead' && status === 'TASK_UNREACHABLE' ? 'dead' : null
+/** Returns the step to append to the task's history, or null if the last step still holds. */
+export function nextTaskStep(now: Situation): TaskStep | null {
+  const { ordinal, atMs, task, known, agentStates } = now
+  const last = task.steps.at(-1)
+  const discrepancy = discrepancyOf(now)
+  if (isEndStatus(known.status)) {
+    // The cause of an end is decided once; what happens to the agent afterwards must not change it.
+    const isSameEnd = last?.state === 'ended' && last.end.status === known.status
+    if (isSameEnd && last.discrepancy === discrepancy) return null
+    const end = isSameEnd ? last.end : deriveTaskEnd(known, task.workload.kind, agentStates)
+    return { ordinal, atMs, state: 'ended', discrepancy, end }
   }
-  if (isTerminal(status)) return null
-  if (process === 'dead' && (isAgentAway || isUnheard)) return 'dead'
-  return isAgentAway && process === 'alive' ? 'cutOff' : null
-}
-
-function causeOf(task: TaskKnowledge, agent: readonly ComponentState[]): EndCause {
-  const { status, reason, kill, isKillReceived, endNote } = task
-  // BCS reports a process that it has stopped as finished or failed.
-  const looksLikeOwnExit = status === 'TASK_FINISHED' || (status === 'TASK_FAILED' && !/LIMITATION/.test(reason ?? ''))
-  if (looksLikeOwnExit && task.isKilledAlive) return kill ?? 'killed'
-  if (status === 'TASK_FINISHED') return 'finished'
-  if (status === 'TASK_ERROR') return 'invalid'
-  if (reason === 'REASON_FRAMEWORK_REMOVED') return 'teardown'
-  const endReason = endNote?.reason ?? reason
-  const kind = failureKind({ ...endNote, state: status, reason: endReason })
-  if (task.diedUnattended && endReason === 'REASON_EXECUTOR_TERMINATED') return 'lost'
-  if (status === 'TASK_FAILED') return kind === 'memory' ? 'memory' : 'failed'
-  // An executor stops its checks when a kill arrives, so a kill for health came first.
-  if (status === 'TASK_KILLED' && endNote?.healthy === false) return 'health'
-  const isDrained = endReason === 'REASON_SLAVE_DRAINING'
-  // In a drain, a pod's first container may end before the kill of the next one has arrived.
-  if (status === 'TASK_KILLED' && kill !== null && !(isDrained && kill === 'sibling')) return kill
-  if (isDrained) return 'drain'
-  if (status === 'TASK_KILLED' && isKillReceived) return 'killed'
-  return agent.includes('maintenance') ? 'maintenance' : 'lost'
-}
-
-const IS_PLANNED: Readonly<Record<EndCause, boolean>> = {
-  upgrade: true,
-  scale: true,
-  surplus: true,
-  destroy: true,
-  user: true,
-  givenUp: true,
-  drain: true,
-  maintenance: true,
-  teardown: true,
-  killed: true,
-  finished: true,
-  health: false,
-  overdue: false,
-  failed: false,
-  memory: false,
-  lost: false,
-  sibling: false,
-  invalid: false,
-}
-
-/** `agent`: the states of its agent. */
-export function deriveTaskEnd(task: TaskKnowledge, kind: WorkloadKind, agent: readonly ComponentState[]): TaskEnd {
-  const { status, reason, endNote } = task
-  const cause = causeOf(task, agent)
-  // An app is meant to run for ever.
-  const planned = IS_PLANNED[cause] && !(cause === 'finished' && kind === 'app')
-  return { cause, planned, status, reason: endNote?.reason ?? reason, message: endNote?.message ?? '' }
+  const isDrained = isStoppedByDrain(now)
+  const state = isDrained ? 'stopping' : liveStateOf(known)
+  let stopping = known.killCause
+  if (isDrained) stopping ??= 'drain'
+  if (known.isKillReceived) stopping ??= 'killed'
+  const isUnchanged = last?.state === state && last.discrepancy === discrepancy && last.stopping === stopping
+  return isUnchanged ? null : { ordinal, atMs, state, discrepancy, stopping }
 }

@@ -5,7 +5,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import { appHead } from '#model/trace/appPoints.ts'
 import { appSeries } from '#model/trace/series.ts'
-import type { TraceStore } from '#model/trace/store.ts'
+import type { Series, TraceStore } from '#model/trace/store.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { STUCK_MS } from '../why/instances.ts'
 import { historyOf } from './history.ts'
@@ -18,7 +18,7 @@ export interface ShortagePeriod {
   end: RecordStamp | null
 }
 
-interface Period {
+export interface Period {
   readonly fromMs: number
   /** Infinity while the period lasts. */
   toMs: number
@@ -31,44 +31,68 @@ function lacksInstances(counts: InstanceCounts | undefined, scheduler: Component
   return isGone || counts.confirmed < counts.wanted
 }
 
+/**
+ * The time from which the stop that a deployment waits for counts as stuck, according to one of the snapshots that
+ * Marathon records of an app. Null if the deployment waits for no stop.
+ */
+function stuckFromMs(trace: TraceStore, workload: Workload, snapshots: Series, index: number): number | null {
+  const counts = stepAt(workload.counts, snapshots.ordinals[index] as number)
+  // Most snapshots are those of a launch, and need not be parsed.
+  if (!counts?.deploying || counts.running < counts.wanted) return null
+  const snapshot = appHead(trace, snapshots, index)
+  return snapshot?.stopSinceMs === undefined ? null : snapshot.stopSinceMs + STUCK_MS
+}
+
 /** Each call of a `read…` method continues where the last one stopped. */
 class WaitPeriods {
   readonly shortages: ShortagePeriod[] = []
+  /** The last one may begin in the future. It is taken back if its instance stops in time. */
   readonly stuckStops: Period[] = []
-  private openStop: Period | null = null
   private countsRead = 0
-  private schedulerRead = 0
-  private pointsRead = 0
+  private schedulerStepsRead = 0
+  private snapshotsRead = 0
 
-  /** Reads the changes of the workload's counts and of its scheduler's state, in the order of the trace. */
   readShortages({ counts }: Workload, schedulerSteps: readonly ComponentStep[]): void {
     for (;;) {
-      const [nextCounts, nextScheduler] = [counts[this.countsRead], schedulerSteps[this.schedulerRead]]
-      const step =
-        nextCounts && (!nextScheduler || nextCounts.ordinal < nextScheduler.ordinal) ? nextCounts : nextScheduler
-      if (!step) return
-      if (step === nextCounts) this.countsRead += 1
-      else this.schedulerRead += 1
+      const change = this.takeNextChange(counts, schedulerSteps)
+      if (!change) return
+      const isLacking = lacksInstances(counts[this.countsRead - 1], schedulerSteps[this.schedulerStepsRead - 1])
       const last = this.shortages.at(-1)
-      const isOpen = last?.end === null
-      if (isOpen === lacksInstances(counts[this.countsRead - 1], schedulerSteps[this.schedulerRead - 1])) continue
-      if (isOpen) last.end = step
-      else this.shortages.push({ start: step, end: null })
+      const wasLacking = last?.end === null
+      if (isLacking && !wasLacking) this.shortages.push({ start: change, end: null })
+      if (wasLacking && !isLacking) last.end = change
     }
   }
 
-  /** Reads the snapshots (points) that Marathon records for the app. */
-  readStuckStops({ framework, id, counts }: Workload, trace: TraceStore): void {
-    const series = trace.series.get(appSeries(framework, id))
-    for (; series && this.pointsRead < series.ats.length; this.pointsRead += 1) {
-      const { deploying, running = 0, wanted = 0 } = stepAt(counts, series.ordinals[this.pointsRead] as number) ?? {}
-      // Most points are those of a launch, and need not be parsed.
-      const sinceMs = deploying && running >= wanted ? appHead(trace, series, this.pointsRead)?.stopSinceMs : undefined
-      const fromMs = sinceMs === undefined ? undefined : sinceMs + STUCK_MS
-      if (fromMs === this.openStop?.fromMs) continue
-      if (this.openStop) this.openStop.toMs = series.ats[this.pointsRead] as number
-      this.openStop = fromMs === undefined ? null : { fromMs, toMs: Infinity }
-      if (this.openStop) this.stuckStops.push(this.openStop)
+  /** Merges two lists in the order of the trace: consumes and returns the earlier of their next entries. */
+  private takeNextChange(
+    counts: readonly RecordStamp[],
+    schedulerSteps: readonly RecordStamp[],
+  ): RecordStamp | undefined {
+    const nextCounts = counts[this.countsRead]
+    const nextSchedulerStep = schedulerSteps[this.schedulerStepsRead]
+    if (nextCounts && nextCounts.ordinal < (nextSchedulerStep?.ordinal ?? Infinity)) {
+      this.countsRead += 1
+      return nextCounts
+    }
+    if (nextSchedulerStep) this.schedulerStepsRead += 1
+    return nextSchedulerStep
+  }
+
+  readStuckStops(workload: Workload, trace: TraceStore): void {
+    const snapshots = trace.series.get(appSeries(workload.framework, workload.id))
+    for (; snapshots && this.snapshotsRead < snapshots.ordinals.length; this.snapshotsRead += 1) {
+      const snapshotMs = snapshots.ats[this.snapshotsRead] as number
+      const fromMs = stuckFromMs(trace, workload, snapshots, this.snapshotsRead)
+      const last = this.stuckStops.at(-1)
+      if (last?.toMs === Infinity) {
+        const isSameStop = last.fromMs === fromMs
+        if (isSameStop) continue
+        const hasStoppedInTime = snapshotMs < last.fromMs
+        if (hasStoppedInTime) this.stuckStops.pop()
+        else last.toMs = snapshotMs
+      }
+      if (fromMs !== null) this.stuckStops.push({ fromMs, toMs: Infinity })
     }
   }
 }
@@ -90,6 +114,7 @@ export function waitingSinceMs(moment: TraceMoment, workload: Workload): number 
     .filter(({ start }) => start.ordinal <= moment.ordinal)
     .map(({ start, end }) => ({ fromMs: start.atMs, toMs: end?.atMs ?? Infinity }))
     .concat(stuckStops.filter(({ fromMs }) => fromMs <= moment.at))
+  // Walk back in time, for as long as each period reaches the start of the one after it.
   let sinceMs: number | null = null
   for (const { fromMs, toMs } of periods.sort((a, b) => b.fromMs - a.fromMs))
     if (toMs >= (sinceMs ?? moment.at)) sinceMs = fromMs

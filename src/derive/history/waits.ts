@@ -1,150 +1,126 @@
 /**
- * Lists the waits of a workload, for the timeline and the Overview. A wait is a period in which the workload lacks
- * instances, or its deployment hangs, for one cause. Waits are computed on demand and cached, because diagnosing a
- * cause means checking every agent. The cursor (`moment`) is the playback position.
+ * Lists the waits of a workload, for the timeline and the Overview. A wait is a period with one cause (`why`) in which
+ * the workload lacks instances (a shortage), or an old instance does not stop (a stuck stop). Waits are computed on
+ * demand and cached, because a diagnosis checks every agent.
+ *
+ * The cursor is the playback position: a trace record (`ordinal`) and a time in ms (`at`). A `Span<Wait>` is a wait
+ * (`step`) with its period, and is `open` if the wait still lasts at the cursor.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { partitionPoint } from '#base/search.ts'
-import { type Diagnosis, diagnoseWorkload } from '../why/explain.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { historyOf } from './history.ts'
-import { type CauseSampler, type CauseSample, Shortage } from './shortage.ts'
+import type { Diagnosis } from '../why/explain.ts'
+import { type CauseSample, CauseSampler } from './causeSampler.ts'
+import { describeWait, Shortage } from './shortage.ts'
 import { stepAt } from './steps.ts'
+import { stuckStopWaits } from './stuckStops.ts'
+import type { RecordStamp, Span, Wait, Workload } from './types.ts'
 import { waitPeriodsOf } from './waitPeriods.ts'
-import type { History, Span, Wait, Workload } from './types.ts'
 
 /** Number of agents up to which a cause is sampled after every change in the cluster. */
 export const SMALL_CLUSTER_AGENTS = 100
-/** In a larger cluster, time alone changes the cause at the cursor only this often, not at every frame. */
-const COARSE_MS = 1000
+const SECOND_MS = 1000
 
-/** The periods in which one workload has too few instances. Each period is split into waits, one per cause. */
-class Shortages {
-  private readonly shortages: Shortage[] = []
-  private readonly workload: Workload
-  private readonly history: History
-  private readonly sampler: CauseSampler
-  private run: TraceMoment
-  /** Cached waits of the shortages that are over; `finishedCounts[k]` is their number up to shortage k. */
-  private readonly finished: Span<Wait>[] = []
-  private readonly finishedCounts: number[] = []
-  private cursorSample: CauseSample | null = null
-
-  constructor(run: TraceMoment, workload: Workload, history: History) {
-    this.run = run
-    this.workload = workload
-    this.history = history
-    const sampleAt: CauseSampler['sampleAt'] = (atMs) => {
-      const { trace, scenario } = this.run
-      const ordinal = trace.ordinalAt(atMs)
-      return { ordinal, atMs, ...diagnoseWorkload({ trace, scenario, ordinal, at: atMs }, workload) }
-    }
-    const scale = Math.max(1, Math.ceil(run.scenario.agents.length / SMALL_CLUSTER_AGENTS))
-    this.sampler = { sampleAt, own: workload.counts, events: history.events, scale }
-  }
-
-  /** The cause at the cursor. */
-  now(moment: TraceMoment): CauseSample {
-    const { trace, ordinal, at } = moment
-    const lastCounts = stepAt(this.workload.counts, ordinal)
-    const tickMs = at - (at % COARSE_MS) - 1
-    const isCoarse =
-      this.sampler.scale > 1 && (lastCounts?.atMs ?? at) < tickMs - COARSE_MS && trace.typeOf(ordinal) !== 'halted'
-    const stamp = isCoarse ? { ordinal: trace.ordinalAt(tickMs), atMs: tickMs } : { ordinal, atMs: at }
-    if (this.cursorSample?.ordinal === stamp.ordinal && this.cursorSample.atMs === stamp.atMs) return this.cursorSample
-    const found = diagnoseWorkload({ ...moment, ordinal: stamp.ordinal, at: stamp.atMs }, this.workload)
-    return (this.cursorSample = { ...stamp, ...found })
-  }
-
-  waits(moment: TraceMoment): readonly Span<Wait>[] {
-    const lasting = this.lasting(moment)
-    const last = lasting.at(-1)
-    if (!last?.open || last.step.why === null) return lasting
-    const now = this.now(moment)
-    const shortage = this.shortages.findLast(({ period }) => period.start.ordinal <= moment.ordinal)
-    if (!shortage || last.step.facts.how === 'stuck' || now.atMs <= last.step.seen.atMs) return lasting
-    return [...lasting.slice(0, -1), ...shortage.untilNow(last, now)]
-  }
-
-  cause(moment: TraceMoment): Diagnosis | undefined {
-    if (this.sampler.scale === 1) return this.now(moment)
-    // Hundreds of launches may be under way, and those that are short are not worth a look at every agent.
-    const last = this.waits(moment).at(-1)
-    return last?.open ? last.step : undefined
-  }
-
-  lasting(moment: TraceMoment): readonly Span<Wait>[] {
-    this.run = moment
-    for (const period of waitPeriodsOf(moment, this.workload).shortages.slice(this.shortages.length))
-      this.shortages.push(new Shortage(period, this.sampler))
-    const [short, stuck] = [this.shortageWaits(moment), this.stuckStopWaits(moment)]
-    return stuck.length === 0 ? short : [...short, ...stuck].sort((a, b) => a.fromMs - b.fromMs)
-  }
-
-  /** Waits for an old instance that does not stop, clipped to the periods in which enough instances run. */
-  private stuckStopWaits(moment: TraceMoment): readonly Span<Wait>[] {
-    const { at } = moment
-    const { shortages, stuckStops } = waitPeriodsOf(moment, this.workload)
-    const periods = stuckStops.filter(({ fromMs, toMs }) => fromMs < Math.min(toMs, at + 1))
-    // Gap k lasts from the end of the previous shortage (or time 0) to the start of shortage k.
-    return periods.flatMap((period) =>
-      [0, ...shortages.map(({ end }) => end?.atMs ?? Infinity)].flatMap((gapStartMs, k) => {
-        const fromMs = Math.max(period.fromMs, gapStartMs)
-        const endMs = Math.min(period.toMs, shortages[k]?.start.atMs ?? Infinity)
-        if (fromMs >= Math.min(endMs, at + 1)) return []
-        return this.splitAtOutages(moment, fromMs, endMs)
-      }),
-    )
-  }
-
-  /** The waits of a stop that hangs. Its cause changes only with an outage of the master or the scheduler. */
-  private splitAtOutages({ trace, at }: TraceMoment, startMs: number, endMs: number): readonly Span<Wait>[] {
-    const steps = ['master', this.workload.framework].flatMap((id) => this.history.component(id)?.steps ?? [])
-    const changes = steps.map(({ atMs }) => atMs).filter((ms) => ms > startMs && ms < Math.min(endMs, at))
-    const spans: Span<Wait>[] = []
-    for (const toMs of [...new Set(changes), endMs].sort((a, b) => a - b)) {
-      const { why, facts, ...seen } = this.sampler.sampleAt(Math.min(toMs - 1, at))
-      // If the previous span has the same cause, this one absorbs it.
-      const fromMs = (spans.at(-1)?.step.why === why ? spans.pop()?.fromMs : spans.at(-1)?.toMs) ?? startMs
-      const step = { ordinal: trace.ordinalAt(fromMs), atMs: fromMs, why, facts, seen }
-      spans.push({ step, fromMs, toMs: Math.min(toMs, at), open: toMs > at })
-    }
-    return spans
-  }
-
-  private shortageWaits(moment: TraceMoment): readonly Span<Wait>[] {
-    const { shortages, finished, finishedCounts } = this
-    const begun = partitionPoint(
-      0,
-      shortages.length,
-      (k) => (shortages[k] as Shortage).period.start.ordinal <= moment.ordinal,
-    )
-    if (begun === 0) return []
-    for (const shortage of shortages.slice(finishedCounts.length, begun - 1))
-      finishedCounts.push(finished.push(...shortage.spans(moment)))
-    return [...finished.slice(0, finishedCounts[begun - 2] ?? 0), ...(shortages[begun - 1] as Shortage).spans(moment)]
-  }
+interface WaitCache {
+  readonly sampler: CauseSampler
+  /** All shortages in the trace so far. */
+  readonly shortages: Shortage[]
+  /** The waits of the shortages that are over, under the same indexes. */
+  readonly finalWaits: (readonly Span<Wait>[])[]
+  cursorSample: CauseSample | null
 }
 
-const SHORTAGES = new WeakMap<Workload, Shortages>()
+const CACHES = new WeakMap<Workload, WaitCache>()
 
-function shortagesOf(moment: TraceMoment, workload: Workload): Shortages {
-  const history = historyOf(moment)
-  return getOrAdd(SHORTAGES, workload, () => new Shortages(moment, workload, history))
+function updatedCache(cursor: TraceMoment, workload: Workload): WaitCache {
+  const cache = getOrAdd(CACHES, workload, () => {
+    const intervalFactor = Math.max(1, Math.ceil(cursor.scenario.agents.length / SMALL_CLUSTER_AGENTS))
+    const sampler = new CauseSampler(cursor, workload, intervalFactor)
+    return { sampler, shortages: [], finalWaits: [], cursorSample: null }
+  })
+  cache.sampler.scenario = cursor.scenario
+  const newPeriods = waitPeriodsOf(cursor, workload).shortages.slice(cache.shortages.length)
+  for (const period of newPeriods) cache.shortages.push(new Shortage(period, cache.sampler))
+  return cache
 }
 
-/** Waits up to the cursor, in order of time. A cause begins a wait once it has lasted for a few seconds. */
-export function lastingWaitsOf(moment: TraceMoment, workload: Workload): readonly Span<Wait>[] {
-  return shortagesOf(moment, workload).lasting(moment)
+function countBegunShortages({ shortages }: WaitCache, cursor: TraceMoment): number {
+  return partitionPoint(0, shortages.length, (k) => (shortages[k] as Shortage).period.start.ordinal <= cursor.ordinal)
 }
 
-/** As `lastingWaitsOf`, but a wait that is open names no other cause than the one at the cursor. */
-export function waitsOf(moment: TraceMoment, workload: Workload): readonly Span<Wait>[] {
-  return shortagesOf(moment, workload).waits(moment)
+function shortageWaits(cache: WaitCache, cursor: TraceMoment): Span<Wait>[] {
+  const waits: Span<Wait>[] = []
+  const begun = cache.shortages.slice(0, countBegunShortages(cache, cursor))
+  begun.forEach((shortage, k) => {
+    // Only the last shortage may still go on at the cursor.
+    if (k < begun.length - 1) waits.push(...(cache.finalWaits[k] ??= shortage.waitsUntil(cursor)))
+    else waits.push(...shortage.waitsUntil(cursor))
+  })
+  return waits
 }
 
-/** The cause for which a workload waits at the cursor, as `explain` gives it; null if it has none. */
-export function waitCauseAt(moment: TraceMoment, workload: Workload): Diagnosis | null {
-  const found = shortagesOf(moment, workload).cause(moment)
-  return found?.why ? found : null
+/**
+ * A large cluster is not diagnosed at every frame: the end of the previous second stands in for the cursor. Returns null
+ * if that would be outdated, because the workload has just changed or no further second follows.
+ */
+function roundedCursor({ trace, ordinal, at }: TraceMoment, workload: Workload): RecordStamp | null {
+  const previousSecondEndMs = at - (at % SECOND_MS) - 1
+  const lastChangeMs = stepAt(workload.counts, ordinal)?.atMs ?? at
+  const hasJustChanged = lastChangeMs >= previousSecondEndMs - SECOND_MS
+  const isEndOfRun = trace.typeOf(ordinal) === 'halted'
+  if (hasJustChanged || isEndOfRun) return null
+  return { ordinal: trace.ordinalAt(previousSecondEndMs), atMs: previousSecondEndMs }
+}
+
+function sampleAtCursor(cache: WaitCache, cursor: TraceMoment, workload: Workload): CauseSample {
+  const rounded = cache.sampler.isLargeCluster ? roundedCursor(cursor, workload) : null
+  const { ordinal, atMs } = rounded ?? { ordinal: cursor.ordinal, atMs: cursor.at }
+  if (cache.cursorSample?.ordinal !== ordinal || cache.cursorSample.atMs !== atMs)
+    cache.cursorSample = cache.sampler.sampleAt(atMs, ordinal)
+  return cache.cursorSample
+}
+
+/** Updates an open wait with a fresh sample. Another cause splits the wait in two. */
+function refreshOpenWait(span: Span<Wait>, fresh: CauseSample, sampler: CauseSampler): readonly Span<Wait>[] {
+  const wait = span.step
+  const lastSample = { ...wait.seen, why: wait.why, facts: wait.facts }
+  if (fresh.atMs <= lastSample.atMs) return [span]
+  if (fresh.why === wait.why) return [{ ...span, step: describeWait(wait, wait.why, fresh) }]
+  const change = sampler.findEndOfCause(lastSample, fresh)
+  return [
+    { ...span, toMs: change.atMs, open: false },
+    { ...span, fromMs: change.atMs, step: describeWait(change, fresh.why, fresh) },
+  ]
+}
+
+/** The waits up to the cursor, in order of time. A cause begins a wait only once it has lasted for a few seconds. */
+export function lastingWaitsOf(cursor: TraceMoment, workload: Workload): readonly Span<Wait>[] {
+  const cache = updatedCache(cursor, workload)
+  const waits = shortageWaits(cache, cursor)
+  const stuck = stuckStopWaits(cursor, workload, cache.sampler)
+  return stuck.length === 0 ? waits : [...waits, ...stuck].sort((a, b) => a.fromMs - b.fromMs)
+}
+
+/** As `lastingWaitsOf`, but an open wait has the cause at the cursor, however new that cause is. */
+export function waitsOf(cursor: TraceMoment, workload: Workload): readonly Span<Wait>[] {
+  const waits = lastingWaitsOf(cursor, workload)
+  const last = waits.at(-1)
+  if (!last?.open || last.step.why === null) return waits
+  const cache = updatedCache(cursor, workload)
+  // `stuckStopWaits` has already diagnosed its open wait at the cursor.
+  const isStuckStop = last.step.facts.how === 'stuck' || countBegunShortages(cache, cursor) === 0
+  if (isStuckStop) return waits
+  return [...waits.slice(0, -1), ...refreshOpenWait(last, sampleAtCursor(cache, cursor, workload), cache.sampler)]
+}
+
+/** The cause for which a workload waits at the cursor; null if it has none. */
+export function waitCauseAt(cursor: TraceMoment, workload: Workload): Diagnosis | null {
+  const cache = updatedCache(cursor, workload)
+  if (cache.sampler.isLargeCluster) {
+    // Hundreds of launches may be under way, so only those that already have a lasting wait are diagnosed.
+    const last = waitsOf(cursor, workload).at(-1)
+    return last?.open && last.step.why ? last.step : null
+  }
+  const sample = sampleAtCursor(cache, cursor, workload)
+  return sample.why ? sample : null
 }

@@ -1,23 +1,52 @@
-/** Records the versions and instance counts of a workload in the history. `TaskWriter` (tasks.ts) calls it. */
+/**
+ * Records the versions and instance counts of a workload in the history of a run. The counts are running sums: when a
+ * task changes, the old tally of its instance is subtracted and the new one added.
+ */
 import type { DefinitionNote, WorkloadNote } from '#model/trace/causes.ts'
 import type { Appendable, HistoryLog } from './log.ts'
-import type { InstanceCounts, Workload, WorkloadKind } from './types.ts'
+import type { InstanceCounts, Task, Workload, WorkloadKind } from './types.ts'
 
 /** What one instance adds to the counts of its workload. */
-export interface Tally {
+interface Tally {
   /** Whether any task of the instance has not ended. */
   readonly open: boolean
   /** Whether the instance is open, reachable and not being stopped. */
   readonly active: boolean
   /** Whether all tasks that have not finished are running and have passed their checks. */
   readonly serving: boolean
-  /** Whether the master takes the instance for serving, although a task is cut off or dead. */
+  /** Whether the master is wrong about a task, which is in fact cut off or dead, for example. */
   readonly unconfirmed: boolean
   /** Whether a kill or a drain of the instance has been decided. */
   readonly leaving: boolean
 }
 
-export const NO_TALLY: Tally = { open: false, active: false, serving: false, unconfirmed: false, leaving: false }
+const NO_TALLY: Tally = { open: false, active: false, serving: false, unconfirmed: false, leaving: false }
+
+/** The tasks of one launch of an instance: one task, the containers of a pod, or a BCS taskgroup. */
+export interface Instance {
+  readonly tasks: Task[]
+  tally: Tally
+}
+
+export function newInstance(): Instance {
+  return { tasks: [], tally: NO_TALLY }
+}
+
+function tallyOf(tasks: readonly Task[]): Tally {
+  const tally = { open: false, active: true, serving: true, unconfirmed: false, leaving: false }
+  for (const { steps } of tasks) {
+    const step = steps.at(-1)
+    // A pod goes on without a container that has finished.
+    if (!step || (step.state === 'ended' && step.end.cause === 'finished')) continue
+    if (step.state !== 'running') tally.serving = false
+    if (step.state === 'stopping' || step.state === 'unreachable' || step.state === 'ended') tally.active = false
+    if (step.state === 'ended') continue
+    tally.open = true
+    if (step.discrepancy !== null) tally.unconfirmed = true
+    if (step.stopping !== null) tally.leaving = true
+  }
+  return tally.open ? tally : NO_TALLY
+}
 
 function sameCounts(a: InstanceCounts, b: InstanceCounts): boolean {
   const sameInstances = a.wanted === b.wanted && a.running === b.running && a.serving === b.serving && a.old === b.old
@@ -32,10 +61,10 @@ function sameCounts(a: InstanceCounts, b: InstanceCounts): boolean {
 
 export class WorkloadWriter {
   readonly workload: Appendable<Workload>
-  /** Undefined until `addToHistory` is called, then the same object as `workload`. */
-  listed: Workload | undefined
+  /** Whether the history lists the workload. An ACCEPT alone does not list it: the master may never get that call. */
+  isListed = false
   /** Tasks of a job that are due and not launched. */
-  unlaunched = 0
+  private unlaunched = 0
   private readonly log: HistoryLog
   private desiredState: Pick<WorkloadNote, 'wanted' | 'deploying' | 'presence'> = {
     wanted: 0,
@@ -44,36 +73,60 @@ export class WorkloadWriter {
   }
   /** Maps the scheduler's key for a definition to the version number, which counts from 1. */
   private readonly versionByKey = new Map<number, number>()
-  private readonly sums = { open: 0, active: 0, serving: 0, unconfirmed: 0 }
-  /** Sums over the instances of the newest version. */
-  private newest = { active: 0, running: 0, confirmed: 0 }
+  private readonly allVersions = { open: 0, active: 0, serving: 0, servingUnconfirmed: 0 }
+  /** Sums over the newest version only. An instance is staying if it serves and is not leaving. */
+  private newest = { active: 0, staying: 0, stayingConfirmed: 0 }
 
   constructor(log: HistoryLog, framework: string, id: string, kind: WorkloadKind) {
     this.log = log
     this.workload = { id, framework, kind, since: { ordinal: 0, atMs: 0 }, versions: [], counts: [], tasks: [] }
   }
 
-  /** Adds the workload to the history. An ACCEPT alone does not: the master may never hear of its tasks. */
-  addToHistory(): this {
-    if (this.listed) return this
+  /** Only Marathon and BCS declare versions and a number of instances; batch jobs and loose tasks have neither. */
+  private get hasDefinition(): boolean {
+    return this.workload.kind !== 'job' && this.workload.kind !== 'tasks'
+  }
+
+  /** At least 1, because a task may be known before any definition. */
+  get newestVersion(): number {
+    return Math.max(1, this.workload.versions.length)
+  }
+
+  versionWithKey(key: number | undefined): number | undefined {
+    return key === undefined ? undefined : this.versionByKey.get(key)
+  }
+
+  private ensureListed(): void {
+    if (this.isListed) return
+    this.isListed = true
     const { ordinal, atMs, workloads } = this.log
-    this.listed = Object.assign(this.workload, { since: { ordinal, atMs } })
+    Object.assign(this.workload, { since: { ordinal, atMs } })
     workloads.push(this.workload)
-    // Only Marathon and BCS name their definitions.
-    if (this.isCountedByTasks) this.addVersion({ key: 0, cause: 'created', changes: [] })
-    return this
+    if (!this.hasDefinition) this.addVersion({ key: 0, cause: 'created', changes: [] })
   }
 
-  private get isCountedByTasks(): boolean {
-    return this.workload.kind === 'job' || this.workload.kind === 'tasks'
+  addTask(task: Task, instance: Instance): void {
+    this.ensureListed()
+    if (this.unlaunched > 0) this.unlaunched -= 1
+    this.workload.tasks.push(task)
+    instance.tasks.push(task)
   }
 
-  /** Number of the version with a scheduler's key, else of the newest. A task may be known before any definition. */
-  versionOf(key?: number): number {
-    return (key === undefined ? undefined : this.versionByKey.get(key)) ?? Math.max(1, this.workload.versions.length)
+  setUnlaunched(count: number): void {
+    this.ensureListed()
+    this.unlaunched = count
+    this.recordCounts()
+  }
+
+  /** The scheduler has lost its state, and no longer wants any instances. */
+  clearDesiredState(): void {
+    if (this.workload.versions.length === 0) return
+    if (this.hasDefinition) this.setDesiredState({ wanted: 0, deploying: false, presence: 'gone' })
+    else this.setUnlaunched(0)
   }
 
   setDesiredState({ wanted, deploying, presence, definition }: Omit<WorkloadNote, 'note' | 'id' | 'kind'>): void {
+    this.ensureListed()
     this.desiredState = { wanted, deploying, presence }
     if (definition) this.addVersion(definition)
     this.recordCounts()
@@ -82,39 +135,47 @@ export class WorkloadWriter {
   private addVersion({ key, cause, changes, restores: restoredKey }: DefinitionNote): void {
     const { workload, log } = this
     const number = workload.versions.length + 1
-    const restores = restoredKey === undefined ? undefined : this.versionByKey.get(restoredKey)
+    const restores = this.versionWithKey(restoredKey)
     const step = { ordinal: log.ordinal, atMs: log.atMs, number, cause, changes, ...(restores && { restores }) }
     this.versionByKey.set(key, number)
-    if (number > 1) this.newest = { active: 0, running: 0, confirmed: 0 }
+    if (number > 1) this.newest = { active: 0, staying: 0, stayingConfirmed: 0 }
     workload.versions.push(step)
     log.events.push({ kind: 'version', step, workload })
   }
 
-  /** Adds an instance to the sums, or with the sign -1 takes it out. */
-  addTally({ open, active, serving, unconfirmed, leaving }: Tally, version: number, sign: 1 | -1): void {
-    const { sums, newest } = this
-    if (open) sums.open += sign
-    if (active) sums.active += sign
-    if (serving) sums.serving += sign
-    if (unconfirmed) sums.unconfirmed += sign
-    if (version !== this.versionOf()) return
-    if (active) newest.active += sign
-    if (serving && !leaving) newest.running += sign
-    if (serving && !leaving && !unconfirmed) newest.confirmed += sign
+  /** Updates the counts after a task of an instance has changed. */
+  recount(instance: Instance, version: number): void {
+    this.addTally(instance.tally, version, -1)
+    instance.tally = tallyOf(instance.tasks)
+    this.addTally(instance.tally, version, 1)
+    this.recordCounts()
   }
 
-  /** Appends a step if a count has changed. */
-  recordCounts(): void {
-    const { workload, log, sums, newest, desiredState } = this
+  private addTally({ open, active, serving, unconfirmed, leaving }: Tally, version: number, sign: 1 | -1): void {
+    const { allVersions, newest } = this
+    if (open) allVersions.open += sign
+    if (active) allVersions.active += sign
+    if (serving) allVersions.serving += sign
+    if (serving && unconfirmed) allVersions.servingUnconfirmed += sign
+    if (version !== this.newestVersion) return
+    if (active) newest.active += sign
+    if (serving && !leaving) newest.staying += sign
+    if (serving && !leaving && !unconfirmed) newest.stayingConfirmed += sign
+  }
+
+  /** Appends the counts to the history if any has changed. */
+  private recordCounts(): void {
+    const { workload, log, allVersions, newest, desiredState } = this
     const step: InstanceCounts = {
       ordinal: log.ordinal,
       atMs: log.atMs,
-      wanted: this.isCountedByTasks ? this.unlaunched + sums.open : desiredState.wanted,
-      running: newest.running,
-      serving: sums.serving,
-      unconfirmed: sums.unconfirmed,
-      confirmed: newest.confirmed,
-      old: sums.active - newest.active,
+      wanted: this.hasDefinition ? desiredState.wanted : this.unlaunched + allVersions.open,
+      // The first number of "3 of 5 running", which shows the progress towards the newest version.
+      running: newest.staying,
+      serving: allVersions.serving,
+      unconfirmed: allVersions.servingUnconfirmed,
+      confirmed: newest.stayingConfirmed,
+      old: allVersions.active - newest.active,
       deploying: desiredState.deploying,
       presence: desiredState.presence,
     }

@@ -1,25 +1,34 @@
 /**
  * Lists the kinds of events that a chapter of the Overview collects, and how the events of each kind are grouped into
- * the rows of the chapter's sequence diagram.
+ * the rows of the chapter's sequence diagram. A kind's name is also the key of its text, `row.KIND`.
  */
 
 interface Traits {
-  /** `merged`: one row, however far apart the events are. `once`: one row, into which later events fold. */
+  /**
+   * By default, events of a kind share a row only if they happen at about the same time: "launch /web × 3".
+   *
+   * - `merged`: they also do if they are far apart, as in "agent-1, agent-2 and agent-3 register"
+   * - `once`: only the first gets a row, and repetitions are counted on it, as for a ping that is lost 5 times
+   */
   readonly rows?: 'merged' | 'once'
   /** Whether a pause after it needs no note of its own. */
   readonly explainsPause?: true
-  /** What `subject` names, if not an agent. */
+  /** What the event's text names (its `subject`), if not an agent. */
   readonly about?: 'framework' | 'message' | 'other'
+  /** Whether its row is highlighted as a problem. */
   readonly isTrouble?: true
 }
 
 /** Events that have a `task`, or belong to a workload's launch. */
 const TASK_EVENTS = {
   accept: {},
+  /** The master sends a task to its agent. */
   launch: {},
+  /** The agent sends a task to its executor. */
   start: {},
   pull: { explainsPause: true },
   fetch: { explainsPause: true },
+  /** The BCS daemon downloads the package of a process. */
   download: { explainsPause: true },
   status: {},
   /** An executor reports an unchanged state, as that of BCS does periodically. */
@@ -27,26 +36,30 @@ const TASK_EVENTS = {
   resend: { rows: 'once', explainsPause: true },
   /** The master repeats a known state, as in a reconciliation. */
   confirm: { rows: 'merged' },
-  /** Status updates with the result of a check by Mesos; `healthy` and `unhealthy` are Marathon's events. */
+  /** A status update with a passed or a failed check of Mesos. */
   health: { rows: 'once' },
   healthFails: { rows: 'once', explainsPause: true },
+  /** Marathon's event for a passed or a failed health check. */
   healthy: {},
   unhealthy: { rows: 'once', explainsPause: true, isTrouble: true },
   /** A status update has not been passed on to the scheduler for long. */
   unheard: { isTrouble: true },
   kill: {},
   killAgain: { rows: 'once', explainsPause: true, isTrouble: true },
+  /** An agent destroys an executor that did not shut down in time. */
   destroyed: { isTrouble: true },
   /** A task is removed with its framework. */
   removedWith: { isTrouble: true },
   backoff: { rows: 'once', explainsPause: true },
   failedAgain: { isTrouble: true },
+  /** BCS: a command goes from the scheduler to the executor, which asks the daemon, which acts on the process. */
   reloadCommand: {},
   restartCommand: {},
   daemonAsked: {},
   daemonStarts: {},
   daemonStops: {},
   daemonReloads: {},
+  /** The daemon starts a process although its task has ended. */
   orphan: { isTrouble: true },
   processExits: { isTrouble: true },
   sigkill: { isTrouble: true },
@@ -57,9 +70,11 @@ const OFFER_EVENTS = {
   offer: {},
   decline: {},
   timeout: {},
-  /** Notes: the allocator's DRF order, a launch on an offer held from before, a wait for the next allocation. */
+  /** The allocator compares the frameworks' DRF shares. */
   compare: {},
+  /** A scheduler launches on an offer that it has held for a while. */
   kept: {},
+  /** A scheduler waits for the next allocation. */
   round: {},
   wait: { explainsPause: true },
 } as const satisfies Record<string, Traits>
@@ -68,6 +83,7 @@ const OFFER_EVENTS = {
 const OPENING_EVENTS = {
   action: { rows: 'merged' },
   refusal: { explainsPause: true },
+  /** A scheduler wants to run tasks without a request. */
   wants: {},
   /** A workload runs again without a launch. */
   runsAgain: {},
@@ -84,6 +100,7 @@ const CLUSTER_EVENTS = {
   unregister: {},
   shutdown: { isTrouble: true },
   drain: {},
+  /** The master tells an agent of an operator's reservation. */
   operation: {},
   agentDisconnected: { isTrouble: true },
   agentUnreachable: { isTrouble: true },
@@ -94,16 +111,20 @@ const CLUSTER_EVENTS = {
   agentDeactivated: {},
   agentDraining: {},
   agentDrained: {},
+  /** A ping, a health check or a readiness check is lost. */
   ping: { rows: 'once', isTrouble: true },
   probe: { rows: 'once', isTrouble: true },
   readinessProbe: { rows: 'once', isTrouble: true },
+  /** A new weight or quota reaches the allocator. */
   applied: { rows: 'merged', about: 'other' },
   masterLeads: { about: 'other' },
+  /** The client finds Marathon, with `GET /v2/info`. */
   find: { rows: 'merged', about: 'framework' },
   subscribe: { rows: 'merged', about: 'framework' },
   teardown: { about: 'framework' },
   reconcile: { rows: 'merged', about: 'framework' },
   revive: { about: 'framework' },
+  /** A scheduler's REQUEST call. */
   request: { about: 'framework' },
   suppress: { rows: 'once', about: 'framework' },
   rescind: { rows: 'once', about: 'framework' },

@@ -1,4 +1,7 @@
-/** Cheap tests of whether the full diagnosis (`explain`) would report an app (`topic`) as waiting. */
+/**
+ * Cheap tests of whether the full diagnosis (`explain`) would report an app (`topic`) as waiting. They read the snapshots
+ * that a scheduler records of each app. A moment is a time together with the index (`ordinal`) of a trace record.
+ */
 import { partitionPoint } from '#base/search.ts'
 import { appHead } from '#model/trace/appPoints.ts'
 import { componentsUntil } from '../../history/steps.ts'
@@ -8,39 +11,48 @@ import { isWaiting, STUCK_MS } from '../../why/instances.ts'
 import { toTraceMoment, appSeriesOfTopic, explainSubjectOf } from '../context.ts'
 import { instanceCountsAt } from '../facts.ts'
 import type { Scan } from './scan.ts'
+import { isLongRunning } from './topics.ts'
 import type { Moment, Topic } from './types.ts'
 
-/** The time since which a deployment hangs because an old instance does not stop; null if it does not hang. */
-export function deploymentHangsSinceMs(scan: Scan, topic: Topic, { ordinal, at }: Moment): number | null {
-  const series = instanceCountsAt(topic, ordinal)?.deploying ? appSeriesOfTopic(scan, topic) : undefined
-  const sinceMs = series && appHead(scan.trace, series, scan.trace.pointAt(series, ordinal))?.stopSinceMs
-  return sinceMs !== undefined && sinceMs + STUCK_MS <= at ? sinceMs + STUCK_MS : null
-}
-
-/** `explain` follows the scheduler, which learns later than the master that instances run. */
-export function isExplainedAsWaiting(scan: Scan, topic: Topic, when: Moment | number): boolean {
-  if (topic.id === '') return false
-  const moment = toTraceMoment(scan, when)
-  // Without trouble in the cluster the scheduler's counts decide, which are read without parsing its instances.
-  const series = componentsUntil(scan.history, moment.ordinal).length === 0 ? appSeriesOfTopic(scan, topic) : undefined
-  const k = series ? scan.trace.pointAt(series, moment.ordinal) : -1
-  const served = series && k >= 0 ? servingCountsAt(scan.trace, series, k) : null
-  if (served) return served.serving < served.wanted || deploymentHangsSinceMs(scan, topic, moment) !== null
-  const pendingWorkload = pendingWorkloadOf(moment, explainSubjectOf(topic))
-  return pendingWorkload === null || isWaiting(moment, topic.framework, pendingWorkload)
-}
-
 /** Time within which a status update gets from the master to a connected scheduler. */
-const IN_FLIGHT_MS = 50
+const DELIVERY_MS = 50
 
-/** The time at which a failure makes `explain` say that an app waits; the failure's own if that does not follow at once. */
-export function failureNoticedMs(scan: Scan, topic: Topic, failure: number, now: Moment): number {
-  const fromMs = scan.timeOf(failure)
-  const toMs = Math.min(fromMs + IN_FLIGHT_MS, now.at)
-  const found = partitionPoint(
-    fromMs,
-    toMs,
-    (at) => !isExplainedAsWaiting(scan, topic, { ordinal: scan.trace.ordinalAt(at), at }),
-  )
-  return found < toMs ? found : fromMs
+/** The time since which a deployment hangs because an old instance does not stop; null if it does not hang. */
+export function deploymentHangsSinceMs(scan: Scan, topic: Topic, moment: Moment): number | null {
+  if (!instanceCountsAt(topic, moment.ordinal)?.deploying) return null
+  const snapshots = appSeriesOfTopic(scan, topic)
+  const snapshot = snapshots && appHead(scan.trace, snapshots, scan.trace.pointAt(snapshots, moment.ordinal))
+  if (snapshot?.stopSinceMs === undefined) return null
+  const hangsFromMs = snapshot.stopSinceMs + STUCK_MS
+  return hangsFromMs <= moment.at ? hangsFromMs : null
+}
+
+/** The instance counts in the scheduler's newest snapshot, read without parsing the instances; null without one. */
+function schedulerCountsAt(scan: Scan, topic: Topic, ordinal: number) {
+  const snapshots = appSeriesOfTopic(scan, topic)
+  if (!snapshots) return null
+  const index = scan.trace.pointAt(snapshots, ordinal)
+  return index < 0 ? null : servingCountsAt(scan.trace, snapshots, index)
+}
+
+/** `explain` follows the scheduler, which learns later than the master that instances run. Always false for a job. */
+export function isExplainedAsWaiting(scan: Scan, topic: Topic, moment: Moment): boolean {
+  if (!isLongRunning(topic)) return false
+  // After an outage, the scheduler may count instances that are cut off or dead.
+  const hasHadOutage = componentsUntil(scan.history, moment.ordinal).length > 0
+  const counts = hasHadOutage ? null : schedulerCountsAt(scan, topic, moment.ordinal)
+  if (counts) return counts.serving < counts.wanted || deploymentHangsSinceMs(scan, topic, moment) !== null
+  const traceMoment = toTraceMoment(scan, moment)
+  const app = pendingWorkloadOf(traceMoment, explainSubjectOf(topic))
+  const isUnknownToScheduler = app === null
+  return isUnknownToScheduler || isWaiting(traceMoment, topic.framework, app)
+}
+
+/** The time at which the scheduler notices a task's failure. If that takes unusually long, the time of the failure. */
+export function failureNoticedMs(scan: Scan, topic: Topic, failureOrdinal: number, now: Moment): number {
+  const failureMs = scan.timeOf(failureOrdinal)
+  const limitMs = Math.min(failureMs + DELIVERY_MS, now.at)
+  const isUnnoticedAt = (atMs: number): boolean => !isExplainedAsWaiting(scan, topic, scan.momentAtTime(atMs))
+  const noticedMs = partitionPoint(failureMs, limitMs, isUnnoticedAt)
+  return noticedMs < limitMs ? noticedMs : failureMs
 }

@@ -1,48 +1,74 @@
 /**
- * Finds the Overview chapter of the fault or operator's action that is behind an event of a task: a TASK_UNREACHABLE
- * update, for example, belongs to the chapter "Crash agent-1". `i` is the index of the event's trace record.
+ * Finds the Overview chapter of the fault, repair or operator's call that is behind an event of a task: a
+ * TASK_UNREACHABLE update, for example, belongs to the chapter "Crash agent-1". `scan.latest` has the latest chapter
+ * about each part of the cluster, so the rules here only decide which part is to blame. They return null if the task has
+ * reasons of its own. `ordinal` is the index of the event's trace record.
  */
 import type { Task } from '../../history/types.ts'
-import { stepAt } from '../../history/steps.ts'
-import { endCauseOfStep, taskStepAt } from '../facts.ts'
+import { endCauseOf, isKilledOnReturn, taskStepAt } from '../facts.ts'
+import { LAUNCH_STEP } from '../launchStep.ts'
+import { newestOf } from './latestChapters.ts'
 import type { Scan } from './scan.ts'
 import type { ChapterLog } from './types.ts'
-import { LAUNCH_STEP } from '../launchStep.ts'
 
 /** Reasons with which an agent that has restarted reports what became of its tasks. */
 const AFTER_RESTART = /^REASON_(?:(?:SLAVE|AGENT)_RESTARTED|EXECUTOR_REREGISTRATION_TIMEOUT)$/
 
-/** The repair or the call after which a scheduler asks for the state of its tasks; null if it asks by routine. */
-function reconciliationTrigger(scan: Scan, i: number): ChapterLog | null {
-  const chapter = scan.causingChapter(i)
-  const name = chapter?.action?.do
-  return chapter?.kind === 'recovery' || name === 'reconcile' || name === 'call' ? chapter : null
+export function findFaultChapter(scan: Scan, task: Task, ordinal: number): ChapterLog | null {
+  const { latest, trace } = scan
+  const endCause = endCauseOf(task, ordinal)
+  const isStoppingOrEnded = endCause !== null
+
+  // First, the deliberate stops. All events of such a task go to the same chapter.
+  if (endCause === 'teardown') return latest.aboutMasterOr('framework', task.framework)
+  if (endCause === 'drain') return latest.operatorCallOn(task.agent)
+  if (isKilledOnReturn(task, ordinal)) return chapterOfReturn(scan, task)
+  const repair = isStoppingOrEnded ? repairThatDeliversKill(scan, task) : null
+  if (repair) return repair
+
+  // Next, what the master concludes by itself.
+  const isMessage = trace.typeOf(ordinal) === 'sent'
+  if (isMessage && trace.stepOf(ordinal) === LAUNCH_STEP.updateToScheduler)
+    return causeOfMasterUpdate(scan, task, ordinal)
+  const isLostWithAgent =
+    endCause === 'lost' || endCause === 'maintenance' || taskStepAt(task, ordinal)?.state === 'unreachable'
+  if (isLostWithAgent) return latest.aboutMasterOr('agent', task.agent)
+
+  // Last, what the agent reports while the master still has the task as running.
+  return isMessage && !isStoppingOrEnded ? causeOfAgentUpdate(scan, task, ordinal) : null
 }
 
-/** The chapter of the fault, repair or order that causes a record about a task; null if the task has its own reasons. */
-export function findFaultChapter(scan: Scan, task: Task, i: number): ChapterLog | null {
-  const [agent, framework] = [`agent:${task.agent}`, `framework:${task.framework}`]
-  const step = taskStepAt(task, i)
-  const cause = endCauseOfStep(step)
-  if (cause === 'teardown') return scan.newestChapterAbout(framework, 'master')
-  if (cause === 'drain') return scan.newestChapterAbout(`operator:${task.agent}`)
-  if (cause === 'givenUp' || cause === 'surplus') return scan.newestChapterAbout(agent, framework, 'master', 'returned')
-  // A kill that was decided while the agent was away is carried out at its return.
-  const repair = cause === null ? null : scan.newestChapterAbout(agent)
-  const before = repair?.kind === 'recovery' ? taskStepAt(task, repair.first) : undefined
-  if (before?.state === 'unreachable' && before.stopping !== null) return repair
-  const { trace } = scan
-  const isMessage = trace.typeOf(i) === 'sent'
-  const [state = '', reason = ''] = isMessage ? [trace.member(i, 'state'), trace.member(i, 'reason')] : []
-  const isFromMaster = isMessage && trace.stepOf(i) === LAUNCH_STEP.updateToScheduler
-  if (isFromMaster && reason === 'REASON_RECONCILIATION') return reconciliationTrigger(scan, i)
-  if (isFromMaster || cause === 'lost' || cause === 'maintenance' || step?.state === 'unreachable')
-    return state === 'TASK_ERROR' || reason === 'REASON_INVALID_OFFERS'
-      ? null
-      : scan.newestChapterAbout(agent, 'master')
-  if (cause !== null || !isMessage) return null
-  const agentStates = stepAt(scan.history.component(task.agent)?.steps ?? [], i)?.states ?? []
-  if (agentStates.includes('draining') && state.startsWith('TASK_KILL'))
-    return scan.newestChapterAbout(`operator:${task.agent}`)
-  return agentStates.includes('down') || AFTER_RESTART.test(reason) ? scan.newestChapterAbout(agent) : null
+/**
+ * A scheduler kills a task because one that it had given up or replaced is back. Whatever restored the contact last is
+ * the cause. That may be the return of another agent, since the scheduler may kill the replacement instead.
+ */
+function chapterOfReturn({ latest }: Scan, { agent, framework }: Task): ChapterLog | null {
+  return newestOf(latest.about('agent', agent), latest.aboutMasterOr('framework', framework), latest.agentReturn)
+}
+
+/** A kill that was decided while the task was unreachable is carried out when its agent is repaired. */
+function repairThatDeliversKill({ latest }: Scan, task: Task): ChapterLog | null {
+  const repair = latest.about('agent', task.agent)
+  if (repair?.kind !== 'recovery') return null
+  const atRepair = taskStepAt(task, repair.first)
+  return atRepair?.state === 'unreachable' && atRepair.stopping !== null ? repair : null
+}
+
+/** The master creates a status update to answer a reconciliation, to refuse a launch, or because of the task's agent. */
+function causeOfMasterUpdate({ trace, latest, causes }: Scan, task: Task, ordinal: number): ChapterLog | null {
+  const reason = trace.member(ordinal, 'reason')
+  if (reason === 'REASON_RECONCILIATION') {
+    const trigger = causes.chapterBehind(ordinal)
+    const isAskedByUser = trigger?.action?.do === 'reconcile' || trigger?.action?.do === 'call'
+    return isAskedByUser || trigger?.kind === 'recovery' ? trigger : null
+  }
+  const isRefusedLaunch = trace.member(ordinal, 'state') === 'TASK_ERROR' || reason === 'REASON_INVALID_OFFERS'
+  return isRefusedLaunch ? null : latest.aboutMasterOr('agent', task.agent)
+}
+
+function causeOfAgentUpdate(scan: Scan, { agent }: Task, ordinal: number): ChapterLog | null {
+  const isKill = scan.trace.member(ordinal, 'state')?.startsWith('TASK_KILL')
+  if (isKill && scan.isAgentInState(agent, 'draining', ordinal)) return scan.latest.operatorCallOn(agent)
+  const followsRestart = AFTER_RESTART.test(scan.trace.member(ordinal, 'reason') ?? '')
+  return followsRestart || scan.isAgentInState(agent, 'down', ordinal) ? scan.latest.about('agent', agent) : null
 }

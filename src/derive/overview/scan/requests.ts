@@ -2,23 +2,37 @@
 import { fieldOf, listOf } from '#base/json.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import { podSummary } from '#model/marathon/podDocument.ts'
-import { appsOfGroup, canonicalIdOf } from '../../trace/owners.ts'
+import { appsOfGroup } from '../../trace/owners.ts'
 import type { ActionBody } from './types.ts'
 
-/** Splits `/v2/apps/web/tasks/ID` into the route `apps`, the path `/web`, the tail `/tasks/ID` and the task `ID`. */
-const ROUTE = /^\/v2\/(apps|pods|queue)(\/.*?)??(\/restart|\/delay|\/tasks(?:\/([^/]+))?|::instances.*)?\/?$/
+/** The collection and the rest of a path: `apps` and `/web/tasks/ID` for `/v2/apps/web/tasks/ID`. */
+const APP_ROUTE = /^\/v2\/(apps|pods|queue)(\/.*)?$/
+/** What may follow the id of an app or a pod. It captures the id of a task. */
+const SUBRESOURCE = /(?:\/restart|\/delay|\/tasks(?:\/([^/]+))?|::instances.*)$/
 
-/** A `request` about one app as the action that does the same; any other action is returned as it is. */
+/** The absolute id in the definition of an app or a group; null if it has none. */
+function idOfDefinition(definition: unknown, parentGroup = '/'): string | null {
+  const id = fieldOf(definition, 'id')
+  return typeof id === 'string' ? canonicalPath(id, parentGroup) : null
+}
+
+/**
+ * The action `request` sends any POST, PUT, PATCH or DELETE to Marathon. If it is about one app, this returns the
+ * dedicated action that does the same. Any other action is returned as it is.
+ */
 export function normalizeRequestAction(action: ActionBody): ActionBody {
-  const [, route, path = '', tail, task] = (action.do === 'request' && ROUTE.exec(String(action['path']))) || []
-  if (route === undefined) return action
+  if (action.do !== 'request') return action
+  const [, collection, path = ''] = APP_ROUTE.exec(String(action['path']).replace(/\/$/, '')) ?? []
+  if (collection === undefined) return action
   const { method } = action
-  const body = (route === 'pods' ? podSummary(action['body']) : null) ?? action['body']
-  const app = canonicalPath(path)
+  const body = (collection === 'pods' ? podSummary(action['body']) : null) ?? action['body']
+  const [subresource, taskId] = SUBRESOURCE.exec(path) ?? []
+  const app = canonicalPath(path.replace(SUBRESOURCE, ''))
   if (app === '/') return method === 'POST' && body ? { ...action, do: 'submitApp', app: body } : action
-  if (tail === '/restart') return { ...action, do: 'restartApp', app }
-  if (tail === '/delay') return { ...action, do: 'resetDelay', app }
-  if (tail !== undefined) return { ...action, do: 'killTask', app, task: task ?? app }
+  if (subresource === '/restart') return { ...action, do: 'restartApp', app }
+  if (subresource === '/delay') return { ...action, do: 'resetDelay', app }
+  // `killTask` also takes the id of an app in place of a task's.
+  if (subresource !== undefined) return { ...action, do: 'killTask', app, task: taskId ?? app }
   if (method === 'DELETE') return { ...action, do: 'destroyApp', app }
   const { id: _id, instances, ...rest } = (body ?? {}) as Readonly<Record<string, unknown>>
   if (typeof instances === 'number' && Object.keys(rest).length === 0)
@@ -29,7 +43,7 @@ export function normalizeRequestAction(action: ActionBody): ActionBody {
 /** Id of the one app or process that an action names, or null. */
 export function appOfAction({ app, process, task, framework }: ActionBody): string | null {
   if (typeof app === 'string') return canonicalPath(app)
-  if (app !== undefined) return canonicalIdOf(app, '/')[0] ?? null
+  if (app !== undefined) return idOfDefinition(app)
   if (typeof process === 'string') return process
   const name = fieldOf(fieldOf(process, 'metadata'), 'name')
   if (typeof name === 'string') return name
@@ -38,19 +52,24 @@ export function appOfAction({ app, process, task, framework }: ActionBody): stri
 
 /** Id of the group that an action names, or null. */
 export function groupOfAction(action: ActionBody): string | null {
-  if (action.do === 'submitGroup') return canonicalIdOf(action['group'], '/')[0] ?? '/'
+  if (action.do === 'submitGroup') return idOfDefinition(action['group']) ?? '/'
   const [whole, path = ''] = /^\/v2\/groups(\/.*)?$/.exec(String(action['path'])) ?? []
-  return whole === undefined ? null : (canonicalIdOf(action['body'], canonicalPath(path))[0] ?? canonicalPath(path))
+  return whole === undefined ? null : (idOfDefinition(action['body'], canonicalPath(path)) ?? canonicalPath(path))
 }
 
-/** Ids of the apps that a request about several apps changes. `known` lists the apps so far. */
-export function appsOfAction(action: ActionBody, known: () => readonly string[]): readonly string[] {
+/** Ids of the apps that a request about several apps changes. */
+export function appsOfAction(action: ActionBody, listRunningApps: () => readonly string[]): readonly string[] {
   const { path, body, group } = action
-  const root = groupOfAction(action)
-  if (root === null) {
-    const ofTasks = listOf(body, 'ids').flatMap((id) => parseTaskId(String(id))?.app ?? [])
-    return [...new Set([...listOf(action, 'list').flatMap((app) => canonicalIdOf(app, '/')), ...ofTasks])]
+  const groupId = groupOfAction(action)
+  if (groupId === null) {
+    // PUT or PATCH /v2/apps has an array of definitions as its body, which the action holds in `list`.
+    const updated = listOf(action, 'list').flatMap((app) => idOfDefinition(app) ?? [])
+    // POST /v2/tasks/delete has the ids of tasks.
+    const withKills = listOf(body, 'ids').flatMap((id) => parseTaskId(String(id))?.app ?? [])
+    return [...new Set([...updated, ...withKills])]
   }
-  const named = appsOfGroup(group ?? body, canonicalPath(String(path ?? '').slice('/v2/groups'.length)))
-  return named.length > 0 ? named : known().filter((id) => root === '/' || id.startsWith(`${root}/`))
+  const defined = appsOfGroup(group ?? body, canonicalPath(String(path ?? '').slice('/v2/groups'.length)))
+  if (defined.length > 0) return defined
+  // A request that deletes, scales or rolls back a group defines no apps, and affects all that the group has.
+  return listRunningApps().filter((id) => groupId === '/' || id.startsWith(`${groupId}/`))
 }

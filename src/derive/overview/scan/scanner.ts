@@ -1,157 +1,176 @@
 /**
- * Reads each record of a trace once and dispatches it to the handler that sorts it into the Overview's chapters.
- * Handlers are found by the name of the message, state or timer, so most records are skipped without parsing their
- * bodies. A handler gets the record's index, `i`, and must not look at later records.
+ * Reads each record of a trace once, and passes it to the handlers that sort it into the Overview's chapters. They
+ * collect their results in a `Scan`. Handlers are found by the name of the message, state or timer, so most records are
+ * skipped without parsing their bodies. A handler gets the record's index, `ordinal`, and must not look at later records.
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { History } from '../../history/types.ts'
-import { scanAction, scanAnswer, scanRequest, scanRequestArrival, scanInterceptedMessage } from './actions.ts'
-import { CLUSTER_MESSAGES, CLUSTER_STATES, scanClusterState, scanLost, scanSetting } from './cluster.ts'
+import { scanAction } from './actions.ts'
+import { openChapter } from './chapters.ts'
+import { CLUSTER_MESSAGES, type Handler, scanRoleChangeArrival } from './clusterMessages.ts'
+import { MASTER_VIEW_STATES, scanAbdication, scanMasterLeads, scanMasterView } from './clusterStates.ts'
+import {
+  scanDownload,
+  scanExecutorDestroyed,
+  scanFrameworkMessage,
+  scanKill,
+  scanProcessEvent,
+  scanProcessGone,
+} from './commands.ts'
 import type { TaskEventKind } from './eventKinds.ts'
-import { Scan } from './scan.ts'
-import { OfferScan } from './offers.ts'
+import { scanContainerPull, scanExecutorPull, scanRunTask } from './launches.ts'
+import { MessageFaults, scanLostMessage } from './lostMessages.ts'
+import { OfferScan } from './offerScan.ts'
 import { ChapterProgress } from './progress.ts'
-import { JobQueue, scanBackoff, scanHealth, scanLauncher } from './schedulers.ts'
+import { scanAnswer, scanRequest, scanRequestArrival } from './requestScan.ts'
+import { Scan } from './scan.ts'
+import { JobQueue, scanBackoffTimer, scanHealthEvent, scanLauncher } from './schedulers.ts'
 import { StatusScan } from './statuses.ts'
-import { scanNestedPull, scanPull, scanRunTask } from './tasks.ts'
 
-type Handler = (i: number) => void
-type Rule = readonly [names: readonly string[], handler: Handler]
+type Rule = readonly [names: readonly string[] | RegExp, handler: Handler]
 
-/** Finds the handler for a name, cached by the name's index in the trace's string table. */
+const HTTP_REQUEST = /^(?:POST|PUT|PATCH|DELETE) /
+/** An HTTP answer is named by its status code. */
+const HTTP_ANSWER = /^\d{3}$/
+
 class HandlerTable {
-  private readonly byName: ReadonlyMap<string, Handler>
-  private readonly byStringIndex: (Handler | null)[] = []
-  private readonly fallback: (name: string) => Handler | null
+  private readonly rules: readonly Rule[]
+  /** The handlers for each name, cached by the name's index in the trace's string table. */
+  private readonly cache: (readonly Handler[])[] = []
 
-  constructor(rules: readonly Rule[], fallback: (name: string) => Handler | null = () => null) {
-    this.byName = new Map(rules.flatMap(([names, handler]) => names.map((name) => [name, handler] as const)))
-    this.fallback = fallback
+  constructor(rules: readonly Rule[]) {
+    this.rules = rules
   }
 
-  at(trace: TraceStore, stringIndex: number): Handler | null {
-    const known = this.byStringIndex[stringIndex]
-    if (known !== undefined) return known
-    const name = trace.text(stringIndex)
-    return (this.byStringIndex[stringIndex] = this.byName.get(name) ?? this.fallback(name))
+  /** Calls the handlers for the name that a record has in one of the trace's columns. */
+  dispatch(scan: Scan, column: Int32Array, ordinal: number): void {
+    const nameIndex = column[ordinal] as number
+    const handlers = (this.cache[nameIndex] ??= this.handlersFor(scan.trace.text(nameIndex)))
+    for (const handler of handlers) handler(scan, ordinal)
+  }
+
+  private handlersFor(name: string): readonly Handler[] {
+    const matching = this.rules.filter(([names]) => (names instanceof RegExp ? names.test(name) : names.includes(name)))
+    return matching.map(([, handler]) => handler)
   }
 }
 
-function messageTable(scan: Scan, offers: OfferScan, statuses: StatusScan): HandlerTable {
-  const toProcess = (kind: TaskEventKind) => (i: number) => statuses.addNote(i, scan.to(i), kind)
-  const rules: readonly Rule[] = [
-    ...Object.entries(CLUSTER_MESSAGES).map(([name, handler]): Rule => [[name], (i) => handler(scan, i)]),
-    [['ResourceOffersMessage', 'OFFERS'], (i) => offers.onOffers(i)],
-    [['DECLINE'], (i) => offers.onDecline(i)],
-    [['ACCEPT'], (i) => offers.onAccept(i)],
-    [['RescindResourceOfferMessage', 'RESCIND'], (i) => offers.onRescind(i)],
-    [['RunTaskMessage', 'RunTaskGroupMessage', 'LAUNCH', 'LAUNCH_GROUP'], (i) => scanRunTask(scan, i)],
-    [['StatusUpdateMessage', 'UPDATE', 'status_update_event'], (i) => statuses.onStatusMessage(i)],
-    [['KILL', 'KillTaskMessage', 'SHUTDOWN', 'ShutdownExecutorMessage'], (i) => statuses.onKill(i)],
-    [['health_status_changed_event', 'failed_health_check_event'], (i) => scanHealth(scan, i)],
-    [['StartCmd'], toProcess('daemonStarts')],
-    [['StopCmd'], toProcess('daemonStops')],
+function messageToProcess(kind: TaskEventKind): Handler {
+  return (scan, ordinal) => scanProcessEvent(scan, ordinal, scan.receiverOf(ordinal), kind)
+}
+
+function sentMessageRules(offers: OfferScan, statuses: StatusScan): readonly Rule[] {
+  return [
+    ...Object.entries(CLUSTER_MESSAGES).map(([name, handler]): Rule => [[name], handler]),
+    [HTTP_REQUEST, scanRequest],
+    [HTTP_ANSWER, scanAnswer],
+    [['ResourceOffersMessage', 'OFFERS'], (_, ordinal) => offers.onOffers(ordinal)],
+    [['DECLINE'], (_, ordinal) => offers.onDecline(ordinal)],
+    [['ACCEPT'], (_, ordinal) => offers.onAccept(ordinal)],
+    [['RescindResourceOfferMessage', 'RESCIND'], (_, ordinal) => offers.onRescind(ordinal)],
+    [['RunTaskMessage', 'RunTaskGroupMessage', 'LAUNCH', 'LAUNCH_GROUP'], scanRunTask],
+    [['StatusUpdateMessage', 'UPDATE', 'status_update_event'], (_, ordinal) => statuses.onStatusMessage(ordinal)],
+    [['KILL', 'KillTaskMessage', 'SHUTDOWN', 'ShutdownExecutorMessage'], scanKill],
+    [['SIGKILL'], messageToProcess('sigkill')],
+    [['health_status_changed_event', 'failed_health_check_event'], scanHealthEvent],
+    // BCS: from the scheduler to the executor, from there to the daemon, and from the daemon to the process.
+    [['MESSAGE', 'FrameworkToExecutorMessage'], scanFrameworkMessage],
     [
       ['PUT /process/{id}/reload', 'PUT /process/{id}/restart'],
-      (i) => statuses.addNote(i, scan.trace.member(i, 'id') ?? '', 'daemonAsked'),
+      (scan, ordinal) => scanProcessEvent(scan, ordinal, scan.trace.member(ordinal, 'id') ?? '', 'daemonAsked'),
     ],
-    [['ReloadCmd'], toProcess('daemonReloads')],
-    [['MESSAGE', 'FrameworkToExecutorMessage'], (i) => statuses.onCommand(i)],
-    [['SIGKILL'], toProcess('sigkill')],
+    [['StartCmd'], messageToProcess('daemonStarts')],
+    [['StopCmd'], messageToProcess('daemonStops')],
+    [['ReloadCmd'], messageToProcess('daemonReloads')],
   ]
-  const answer: Handler = (i) => {
-    if (scan.to(i) === 'client') scanAnswer(scan, i)
-  }
-  const request: Handler = (i) => {
-    if (scan.from(i) === 'client') scanRequest(scan, i)
-  }
-  // An HTTP answer is named by its status code.
-  return new HandlerTable(rules, (name) => (/^\d{3}$/.test(name) ? answer : isRequest(name) ? request : null))
 }
 
-function isRequest(name: string): boolean {
-  return /^(?:POST|PUT|PATCH|DELETE) /.test(name)
-}
+const ARRIVAL_RULES: readonly Rule[] = [
+  [HTTP_REQUEST, scanRequestArrival],
+  [['updateWeights', 'updateQuota'], scanRoleChangeArrival],
+]
 
-/** Handlers of `state` records by the new state. */
-function stateTable(scan: Scan, offers: OfferScan, statuses: StatusScan): HandlerTable {
-  const cluster: Handler = (i) => {
-    const isExit = scan.name(i) === 'run' && scan.from(i).startsWith('process:')
-    if (isExit) statuses.addNote(i, scan.from(i), 'processExits')
-    else scanClusterState(scan, i)
-  }
-  return new HandlerTable([
-    [CLUSTER_STATES, cluster],
-    [['outstanding'], () => offers.onOfferCreated()],
-    [['matching'], (i) => scanLauncher(scan, i)],
-    [['staging.downloading'], (i) => statuses.addNote(i, scan.from(i).replace(/^.*\//, ''), 'download')],
-    [['terminating.destroyed'], (i) => statuses.onExecutorDestroyed(i)],
-    [['registering.pulling', 'registering.fetching'], (i) => scanPull(scan, i)],
-    [['pulling', 'fetching'], (i) => scanNestedPull(scan, i)],
-  ])
+/** By the state that one of the simulator's state machines enters. The comments name that machine. */
+function enteredStateRules(offers: OfferScan): readonly Rule[] {
+  return [
+    [['leading'], scanMasterLeads], // the master
+    [MASTER_VIEW_STATES, scanMasterView], // an agent or a framework in the master
+    [['outstanding'], () => offers.onOfferCreated()], // an offer in the master
+    [['abdicating'], scanAbdication], // Marathon
+    [['matching'], scanLauncher], // Marathon's launcher for an app
+    [['registering.pulling', 'registering.fetching'], scanExecutorPull], // an executor in its agent
+    [['terminating.destroyed'], scanExecutorDestroyed], // an executor in its agent
+    [['pulling', 'fetching'], scanContainerPull], // a container of a pod
+    [['staging.downloading'], scanDownload], // a process in the BCS daemon
+    [['gone'], scanProcessGone], // a BCS process
+  ]
 }
 
 export class Scanner {
   readonly scan: Scan
   private readonly offers: OfferScan
-  private readonly statuses: StatusScan
   private readonly jobs: JobQueue
   private readonly progress: ChapterProgress
-  private readonly messages: HandlerTable
-  private readonly arrivals: HandlerTable
+  private readonly messageFaults = new MessageFaults()
+  private readonly sentMessages: HandlerTable
+  private readonly arrivals = new HandlerTable(ARRIVAL_RULES)
   private readonly enteredStates: HandlerTable
-  private readonly exitedStates: HandlerTable
-  private readonly timers: HandlerTable
+  private readonly exitedStates = new HandlerTable([[['matching'], scanLauncher]])
+  private readonly timers = new HandlerTable([[['backoff'], scanBackoffTimer]])
   private recordsRead = 0
 
   constructor(trace: TraceStore, scenario: Scenario, history: History) {
-    const scan = new Scan(trace, scenario, history)
-    this.scan = scan
-    this.offers = new OfferScan(scan)
-    this.statuses = new StatusScan(scan)
-    this.jobs = new JobQueue(scan)
-    this.progress = new ChapterProgress(scan)
-    this.messages = messageTable(scan, this.offers, this.statuses)
-    this.arrivals = new HandlerTable([[['updateWeights', 'updateQuota'], (i) => scanSetting(scan, i)]], (name) =>
-      isRequest(name) ? (i) => scanRequestArrival(scan, i) : null,
-    )
-    this.enteredStates = stateTable(scan, this.offers, this.statuses)
-    this.exitedStates = new HandlerTable([[['matching'], (i) => scanLauncher(scan, i)]])
-    this.timers = new HandlerTable([[['backoff'], (i) => scanBackoff(scan, i)]])
+    this.scan = new Scan(trace, scenario, history)
+    this.offers = new OfferScan(this.scan)
+    this.jobs = new JobQueue(this.scan)
+    this.progress = new ChapterProgress(this.scan)
+    this.sentMessages = new HandlerTable(sentMessageRules(this.offers, new StatusScan(this.scan)))
+    this.enteredStates = new HandlerTable(enteredStateRules(this.offers))
   }
 
+  /** Reads the records that the trace has gained since the last call. */
   grow(): void {
     const { scan, jobs, progress } = this
     const { trace, scenario } = scan
     if (this.recordsRead === trace.count) return
-    progress.resume(this.recordsRead)
+    progress.onTraceGrown(this.recordsRead)
     if (this.recordsRead === 0) {
       const isImport = scenario.agents.some(({ agentId, tasks }) => agentId !== null || tasks.length > 0)
-      scan.openChapter(0, { kind: isImport ? 'import' : 'start', origin: 'start', subject: null })
+      openChapter(scan, 0, { kind: isImport ? 'import' : 'start', origin: 'start', subject: null })
     }
-    for (let i = this.recordsRead; i < trace.count; i += 1) {
-      progress.beforeRecord(i)
-      if ((trace.at[i] as number) >= jobs.nextMs) jobs.release(i)
-      this.dispatch(trace, i)
-      progress.afterRecord(i)
+    for (let ordinal = this.recordsRead; ordinal < trace.count; ordinal += 1) {
+      progress.beforeRecord(ordinal)
+      jobs.beginDueJobs(ordinal)
+      this.readRecord(ordinal)
+      progress.afterRecord(ordinal)
     }
     this.recordsRead = trace.count
   }
 
-  private dispatch(trace: TraceStore, i: number): void {
-    const type = trace.type[i]
-    if (type === RECORD.sent) {
-      this.messages.at(trace, trace.name[i] as number)?.(i)
-      if (this.scan.messageFaults.length > 0) scanInterceptedMessage(this.scan, i)
-    } else if (type === RECORD.delivered) this.arrivals.at(trace, trace.name[i] as number)?.(i)
-    else if (type === RECORD.state) {
-      this.exitedStates.at(trace, trace.link[i] as number)?.(i)
-      this.enteredStates.at(trace, trace.to[i] as number)?.(i)
-    } else if (type === RECORD.timer) this.timers.at(trace, trace.name[i] as number)?.(i)
-    else if (type === RECORD.allocation) this.offers.onAllocation(i)
-    else if (type === RECORD.action) scanAction(this.scan, i)
-    else if (type === RECORD.lost) scanLost(this.scan, i)
+  private readRecord(ordinal: number): void {
+    const { scan } = this
+    // The columns `link` and `to` have these meanings only in a `state` record.
+    const { type: types, name: names, link: oldStates, to: newStates } = scan.trace
+    switch (types[ordinal]) {
+      case RECORD.sent:
+        this.sentMessages.dispatch(scan, names, ordinal)
+        return this.messageFaults.onMessageSent(scan, ordinal)
+      case RECORD.delivered:
+        return this.arrivals.dispatch(scan, names, ordinal)
+      case RECORD.lost:
+        return scanLostMessage(scan, ordinal)
+      case RECORD.state:
+        this.exitedStates.dispatch(scan, oldStates, ordinal)
+        return this.enteredStates.dispatch(scan, newStates, ordinal)
+      case RECORD.timer:
+        return this.timers.dispatch(scan, names, ordinal)
+      case RECORD.allocation:
+        return this.offers.onAllocation(ordinal)
+      case RECORD.action:
+        scanAction(scan, ordinal)
+        return this.messageFaults.onAction(scan, ordinal)
+    }
   }
 }

@@ -1,94 +1,107 @@
 /**
  * Sorts the schedulers' own activity into the Overview's chapters: Marathon's launch queue, backoff and health checks,
- * and batch jobs that become due. A topic is the app or job that a chapter is about; `i` is a trace record's index.
+ * and batch jobs that become due. A topic is an app or job, and `topic.chapter` its current chapter. The `children` of a
+ * chapter are the chapters that follow from it. `ordinal` is the index of the trace record being read.
  */
-
 import { pushTo } from '#base/collections.ts'
-import type { TaskSpec } from '#model/scenario/types.ts'
-import { hasEnded, versionAt } from '../facts.ts'
-import { chapterForRegistration } from './cluster.ts'
-import type { Scan } from './scan.ts'
 import { baseComponentOf } from '#model/roles.ts'
+import type { TaskSpec } from '#model/scenario/types.ts'
+import { stateChangeAt } from '../../history/records.ts'
+import { hasEnded, versionAt } from '../facts.ts'
+import { addEvent, beginChapter, markChanged, promotePendingChapter } from './chapters.ts'
+import { ensureRegistrationChapter } from './cluster.ts'
+import type { Scan } from './scan.ts'
+import { addMinorTaskEvent } from './taskEvents.ts'
 import type { Topic } from './types.ts'
 
-const APP_MACHINE_ID = /^([^/]+)\/(?:launcher|app):(.+)$/
+/** Marathon's state machines for one app: `marathon/launcher:/web` and `marathon/app:/web`. */
+const APP_MACHINE = /^([^/]+)\/(?:launcher|app):(.+)$/
 
-function appOf(scan: Scan, i: number): Topic | null {
-  const [, scheduler = '', id] = APP_MACHINE_ID.exec(scan.from(i)) ?? []
-  return id === undefined ? null : scan.appTopic(baseComponentOf(scheduler), id)
+function appOfMachine(scan: Scan, machine: string): Topic | null {
+  const [, scheduler = '', id] = APP_MACHINE.exec(machine) ?? []
+  return id === undefined ? null : scan.topics.ensure(baseComponentOf(scheduler), id)
 }
 
-/** A launcher of Marathon begins or ceases to look at offers. */
-export function scanLauncher(scan: Scan, i: number): void {
-  const topic = appOf(scan, i)
+/** Marathon's launcher for an app begins or ceases to match offers. */
+export function scanLauncher(scan: Scan, ordinal: number): void {
+  const { machine, newState } = stateChangeAt(scan.trace, ordinal)
+  const topic = appOfMachine(scan, machine)
   if (!topic) return
-  const wants = scan.to(i) === 'matching'
-  scan.setNeedsOffers(topic, wants)
-  if (!wants) return
-  const current = scan.currentChapter(topic, i)
-  if (current) return scan.markChanged(current, i)
-  const chapter = scan.beginChapter(topic, i, 'demand')
-  scan.addEvent(chapter, { at: i, kind: 'wants' })
-  scan.causingChapter(i)?.children.push(chapter)
+  const needsOffers = newState === 'matching'
+  scan.topics.setNeedsOffers(topic, needsOffers)
+  if (!needsOffers) return
+  promotePendingChapter(scan, topic, ordinal)
+  if (topic.chapter) return markChanged(topic.chapter, ordinal)
+  // No request has named this app: Marathon may have had it from the start.
+  const chapter = beginChapter(scan, topic, ordinal, { origin: 'demand' })
+  addEvent(chapter, { at: ordinal, kind: 'wants' })
+  scan.causes.chapterBehind(ordinal)?.children.push(chapter)
 }
 
-export function scanBackoff(scan: Scan, i: number): void {
-  const topic = scan.trace.timerEventOf(i) === 'armed' ? appOf(scan, i) : null
-  const chapter = topic && scan.currentChapter(topic, i)
-  if (!chapter) return
-  // Each version has its own delay, and that of a replaced version delays nothing.
-  const newest = versionAt(topic, i)?.number
-  const isOfNewestVersion = topic.tasks.findLast((task) => task.version === newest && hasEnded(task, i)) !== undefined
-  if (isOfNewestVersion) scan.addEvent(chapter, { at: i, kind: 'backoff' })
+export function scanBackoffTimer(scan: Scan, ordinal: number): void {
+  if (scan.trace.timerEventOf(ordinal) !== 'armed') return
+  const timerOwner = scan.trace.fromAt(ordinal)
+  const topic = appOfMachine(scan, timerOwner)
+  if (!topic) return
+  promotePendingChapter(scan, topic, ordinal)
+  // Each version has its own backoff, and only that of the newest version delays a launch.
+  const newestVersion = versionAt(topic, ordinal)?.number
+  const endedOfNewest = topic.tasks.findLast((task) => task.version === newestVersion && hasEnded(task, ordinal))
+  if (topic.chapter && endedOfNewest) addEvent(topic.chapter, { at: ordinal, kind: 'backoff' })
 }
 
-/** A result of one of Marathon's health checks. */
-export function scanHealth(scan: Scan, i: number): void {
+/** Marathon's `health_status_changed_event` or `failed_health_check_event`. Failures are taken from the latter only. */
+export function scanHealthEvent(scan: Scan, ordinal: number): void {
   const { trace } = scan
-  const framework = baseComponentOf(scan.from(i))
-  const topic = scan.appTopic(framework, trace.member(i, 'appId') ?? '')
+  const isHealthy = trace.flag(ordinal, 'alive') === true
+  if (!isHealthy && trace.nameAt(ordinal) !== 'failed_health_check_event') return
+  const topic = scan.topics.ensure(scan.sendingFramework(ordinal), trace.member(ordinal, 'appId') ?? '')
   // Marathon calls the id of the instance `taskId` in the event of a failed check.
-  const instance = trace.member(i, 'instanceId') ?? trace.member(i, 'taskId') ?? ''
+  const instance = trace.member(ordinal, 'instanceId') ?? trace.member(ordinal, 'taskId') ?? ''
   const task = topic.tasks.findLast(({ id }) => id.startsWith(instance))
-  const isHealthy = trace.flag(i, 'alive') === true
-  if (!task || (!isHealthy && scan.name(i) !== 'failed_health_check_event')) return
-  const chapter = scan.currentChapter(topic, i)
-  if (chapter) scan.addEvent(chapter, { at: i, kind: isHealthy ? 'healthy' : 'unhealthy', task })
+  if (task) addMinorTaskEvent(scan, { at: ordinal, kind: isHealthy ? 'healthy' : 'unhealthy', task })
 }
 
-/** The jobs that the scenario gives to batch schedulers: the tasks of a framework that are due at the same time. */
+/** The tasks that the scenario gives to a batch scheduler at one time. */
+interface Job {
+  readonly dueMs: number
+  readonly framework: string
+  readonly specs: readonly TaskSpec[]
+}
+
+function beginJob(scan: Scan, { dueMs, framework, specs }: Job, ordinal: number): void {
+  // If the framework starts with this job, the chapter in which it joins must come before the job's.
+  const startsWithJob = dueMs === scan.frameworks.get(framework)?.startAtMs
+  const registration = startsWithJob ? ensureRegistrationChapter(scan, ordinal, 'framework', framework) : null
+  const topic = scan.topics.addJob(framework, specs)
+  scan.topics.setNeedsOffers(topic, true)
+  const chapter = beginChapter(scan, topic, ordinal, { origin: 'demand' })
+  // At time 0, the playback's Next button follows the start of the cluster instead.
+  addEvent(chapter, { at: ordinal, kind: 'wants', isSkippedByNext: dueMs === 0 })
+  if (registration?.origin === 'join') registration.children.push(chapter)
+}
+
 export class JobQueue {
   private readonly scan: Scan
-  /** Latest first. */
-  private readonly jobs: { readonly atMs: number; readonly framework: string; readonly specs: TaskSpec[] }[] = []
-  nextMs = Infinity
+  /** The jobs that have no chapter yet, earliest first. */
+  private readonly jobs: Job[] = []
 
   constructor(scan: Scan) {
     this.scan = scan
-    for (const spec of scan.scenario.frameworks) {
-      if (spec.kind !== 'batch') continue
+    for (const framework of scan.scenario.frameworks) {
+      if (framework.kind !== 'batch') continue
       const byTime = new Map<number, TaskSpec[]>()
-      for (const task of spec.tasks) pushTo(byTime, Math.max(task.atMs, spec.startAtMs), task)
-      for (const [atMs, specs] of byTime) this.jobs.push({ atMs, framework: spec.id, specs })
+      for (const spec of framework.tasks) pushTo(byTime, Math.max(spec.atMs, framework.startAtMs), spec)
+      for (const [dueMs, specs] of byTime) this.jobs.push({ dueMs, framework: framework.id, specs })
     }
-    this.jobs.sort((a, b) => a.atMs - b.atMs).reverse()
-    this.nextMs = this.jobs.at(-1)?.atMs ?? Infinity
+    this.jobs.sort((a, b) => a.dueMs - b.dueMs)
   }
 
-  /** Begins the chapters of the jobs that are due at a record. */
-  release(i: number): void {
+  beginDueJobs(ordinal: number): void {
     const { scan, jobs } = this
-    for (let job = jobs.at(-1); job && job.atMs <= scan.timeOf(i); job = jobs.at(-1)) {
-      jobs.pop()
-      // A framework that starts with a job joins first, and the chapter of that join settles with the job's.
-      const startsWithFramework = job.atMs === scan.frameworks.get(job.framework)?.startAtMs
-      const join = startsWithFramework ? chapterForRegistration(scan, i, `framework:${job.framework}`) : null
-      const topic = scan.addJobTopic(job.framework, job.specs)
-      scan.setNeedsOffers(topic, true)
-      const chapter = scan.beginChapter(topic, i, 'demand')
-      scan.addEvent(chapter, { at: i, kind: 'wants' }, job.atMs === 0)
-      if (join?.origin === 'join') join.children.push(chapter)
+    while (jobs[0] && jobs[0].dueMs <= scan.timeOf(ordinal)) {
+      beginJob(scan, jobs[0], ordinal)
+      jobs.shift()
     }
-    this.nextMs = jobs.at(-1)?.atMs ?? Infinity
   }
 }

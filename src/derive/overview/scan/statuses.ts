@@ -1,194 +1,131 @@
 /**
- * Sorts status updates, kills and BCS commands into the Overview's chapters: that of the task's app or job (its topic),
- * and that of the fault that caused them. `i` is the index of the trace record being read. All hops of one update
- * become a single event, whose kind says what is new about it:
+ * Sorts status updates into the Overview's chapters. All messages (hops) of one update become a single event, whose kind
+ * says what is new about the update:
  *
- *     executor → agent → master → scheduler   TASK_RUNNING                `status`: the first with this state
- *                agent → master → scheduler   TASK_RUNNING                `resend`: no acknowledgement came
- *     executor → agent → master → scheduler   TASK_RUNNING, healthy       `health`: the result of a check
- *                        master → scheduler   TASK_RUNNING                `confirm`: the answer to a reconciliation
+ *     executor → agent → master → scheduler   TASK_RUNNING            `status`: the first with this state
+ *     executor → agent → master → scheduler   TASK_RUNNING, healthy   `health`, `healthFails`: a check's result
+ *     executor → agent → master → scheduler   TASK_RUNNING            `report`: the executor repeats itself
+ *                agent → master → scheduler   TASK_RUNNING            `resend`: no acknowledgement came
+ *                        master → scheduler   TASK_RUNNING            `confirm`: the answer to a reconciliation
+ *
+ * `ordinal` is the index of the trace record that sends the hop being read.
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
-import { findFaultChapter } from './faults.ts'
-import { endCauseOf, hasEnded, isKilledOnReturn } from '../facts.ts'
-import type { TaskEventKind } from './eventKinds.ts'
-import { chapterEndAt, type Scan, type NewEvent } from './scan.ts'
-import { baseComponentOf } from '#model/roles.ts'
-import { addLaunchEvent, addressedTasks, findTaskOnAgent, findFrameworkTask, tasksOfMachine } from './tasks.ts'
-import type { ChapterLog, TrackedUpdate } from './types.ts'
+import { endCauseOf, hasEnded } from '../facts.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
+import { addEvent, markChanged } from './chapters.ts'
+import type { TaskEventKind } from './eventKinds.ts'
+import { findFaultChapter } from './faults.ts'
+import type { Scan } from './scan.ts'
+import { addLaunchEvent, addMinorTaskEvent, addTaskEvent, isLaunchState, type TaskEvent } from './taskEvents.ts'
+import { findFrameworkTask, findTaskOnAgent } from './tasks.ts'
+import type { ChapterLog, TrackedUpdate, UpdateHop } from './types.ts'
 
-const LAUNCH_STATES: ReadonlySet<string> = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING'])
+/** By the number with which the trace labels a message. The hop to the client is Marathon's `status_update_event`. */
+const HOPS: Readonly<Record<number, UpdateHop>> = {
+  [LAUNCH_STEP.updateToAgent]: 'toAgent',
+  [LAUNCH_STEP.updateToMaster]: 'toMaster',
+  [LAUNCH_STEP.updateToScheduler]: 'toScheduler',
+  [LAUNCH_STEP.updateToClient]: 'toClient',
+}
+const PREVIOUS_HOP = { toMaster: 'toAgent', toScheduler: 'toMaster', toClient: 'toScheduler' } as const
 
-/** Adds news of a task to the chapter of its workload, and to that of the action or fault that caused it. */
-export function addTaskEvent(scan: Scan, task: Task, event: NewEvent, fault: ChapterLog | null): ChapterLog[] {
-  const { topic, target } = scan.taskLog(task)
-  const cause = target && !target.topic ? target : fault
-  const current = scan.currentChapter(topic, event.at) ?? (cause ? null : scan.beginChapter(topic, event.at, 'loss'))
-  // A task that its scheduler has written off belongs in the chapter of the returning agent, not in its app's.
-  const isStray = cause && current && chapterEndAt(current) && isKilledOnReturn(task, event.at)
-  const workloadChapter = isStray ? null : current
-  // If both chapters get the event, the playback's Next button skips it here and stops in that of the cause.
-  if (workloadChapter) scan.addEvent(workloadChapter, event, cause !== null)
-  if (cause) scan.addEvent(cause, event)
-  return [workloadChapter, cause].filter((chapter) => chapter !== null)
+function taskOfHop(scan: Scan, hop: UpdateHop, ordinal: number): Task | undefined {
+  const id = scan.trace.member(ordinal, 'taskId') ?? ''
+  if (hop === 'toScheduler') return findFrameworkTask(scan, ordinal, scan.receivingFramework(ordinal), id)
+  return findTaskOnAgent(scan, ordinal, hop === 'toAgent' ? scan.receiverOf(ordinal) : scan.senderOf(ordinal), id)
+}
+
+/** Compares a new update with the earlier updates of its task. */
+function classifyUpdate(scan: Scan, { task, state, firstHop }: TrackedUpdate, ordinal: number): TaskEventKind {
+  const { statuses: earlier, reportedState } = scan.taskLog(task)
+  // A scheduler knows without an update that a task it has launched is staging.
+  if (firstHop === 'toScheduler') return state === reportedState || state === 'TASK_STAGING' ? 'confirm' : 'status'
+  if (!earlier.some((update) => update.state === state)) return 'status'
+  const hasAgentSentIt = earlier.some((update) => update.state === state && update.firstHop !== 'toScheduler')
+  if (firstHop === 'toMaster' && hasAgentSentIt) return 'resend'
+  // BCS reports a process that it restarts as being killed, and then as running again.
+  if (firstHop === 'toAgent' && state === 'TASK_RUNNING' && earlier.at(-1)?.state === 'TASK_KILLING') return 'status'
+  const isHealthy = scan.trace.flag(ordinal, 'healthy')
+  if (isHealthy !== undefined) return isHealthy ? 'health' : 'healthFails'
+  return firstHop === 'toAgent' ? 'report' : 'resend'
+}
+
+/** A confirmation is shown only in the chapter of the repair or the call that prompted it. */
+function addConfirmation(scan: Scan, event: TaskEvent, { task, state }: TrackedUpdate): readonly ChapterLog[] {
+  const chapter = findFaultChapter(scan, task, event.at)
+  if (!chapter) return []
+  // An agent that returns also lists the tasks that had ended before.
+  const isOldNews = chapter.subject === task.agent && isTerminal(state) && hasEnded(task, chapter.first)
+  if (isOldNews) return []
+  addEvent(chapter, event)
+  return [chapter]
+}
+
+/** Returns the chapters that got the event. */
+function addToChapters(scan: Scan, event: TaskEvent, update: TrackedUpdate): readonly ChapterLog[] {
+  const { task, state, firstHop } = update
+  if (event.kind === 'confirm') return addConfirmation(scan, event, update)
+  const isNewState = event.kind === 'status'
+  const isAliveOnAgent = isLaunchState(state) && firstHop !== 'toScheduler'
+  if (isAliveOnAgent && isNewState) return addLaunchEvent(scan, event)
+  const isUntroubled = isAliveOnAgent && endCauseOf(task, event.at) === null
+  const fault = isUntroubled ? null : findFaultChapter(scan, task, event.at)
+  const isBadNews = isNewState && !isLaunchState(state)
+  return isBadNews ? addTaskEvent(scan, event, fault) : addMinorTaskEvent(scan, event, fault)
 }
 
 export class StatusScan {
   private readonly scan: Scan
-  /** By the ordinal of its newest message. */
-  private readonly updatesInFlight = new Map<number, { readonly task: Task; readonly status: TrackedUpdate }>()
-  /** The messages of each task's newest command. */
-  private readonly commands = new Map<Task, number[]>()
+  /** The updates that may still be forwarded, by the ordinal of their newest hop. */
+  private readonly inFlight = new Map<number, TrackedUpdate>()
 
   constructor(scan: Scan) {
     this.scan = scan
   }
 
-  /** Adds one hop of a status update to the update that it forwards, or begins a new update. */
-  onStatusMessage(i: number): void {
+  onStatusMessage(ordinal: number): void {
     const { scan } = this
-    const step = scan.trace.stepOf(i)
-    if (step < LAUNCH_STEP.updateToAgent) return
-    const before = step > LAUNCH_STEP.updateToAgent ? scan.findInCauses(i, this.updatesInFlight) : undefined
-    if (before && before.status.step === step - 1) return this.addHop(before.task, before.status, i, step)
-    if (step === LAUNCH_STEP.updateToClient) return
-    const [id = '', state = ''] = [scan.trace.member(i, 'taskId'), scan.trace.member(i, 'state')]
-    const task =
-      step === LAUNCH_STEP.updateToScheduler
-        ? findFrameworkTask(scan, i, baseComponentOf(scan.to(i)), id)
-        : findTaskOnAgent(scan, i, step === LAUNCH_STEP.updateToAgent ? scan.to(i) : scan.from(i), id)
+    const hop = HOPS[scan.trace.stepOf(ordinal)]
+    if (!hop) return
+    const forwarded = this.findForwardedUpdate(hop, ordinal)
+    if (forwarded) return this.addHop(forwarded, hop, ordinal)
+    if (hop === 'toClient') return
+    const task = taskOfHop(scan, hop, ordinal)
     if (!task) return
-    // An agent holds an update back until the one before is acknowledged, and repeats one that is not.
-    const isSame = (status: TrackedUpdate): boolean =>
-      status.state === state && scan.trace.stepOf(status.messages[0] as number) < LAUNCH_STEP.updateToScheduler
-    const same = step === LAUNCH_STEP.updateToMaster ? scan.taskLog(task).statuses.filter(isSame) : []
-    const held = same.find((status) => status.step === LAUNCH_STEP.updateToAgent)
-    const isResent =
-      same.at(-1)?.messages.some((sent) => scan.trace.stepOf(sent) === LAUNCH_STEP.updateToMaster) ?? false
-    if (held) this.addHop(task, held, i, step)
-    else this.beginUpdate(task, state, i, isResent)
+    const state = scan.trace.member(ordinal, 'state') ?? ''
+    // An agent queues an update until the previous one is acknowledged, which breaks the chain of causes.
+    const isQueued = (update: TrackedUpdate): boolean => update.state === state && update.lastHop === 'toAgent'
+    const queued = hop === 'toMaster' ? scan.taskLog(task).statuses.find(isQueued) : undefined
+    if (queued) this.addHop(queued, hop, ordinal)
+    else this.beginUpdate({ task, state, firstHop: hop, lastHop: hop, messages: [], chapters: [] }, ordinal)
   }
 
-  private addHop(task: Task, status: TrackedUpdate, i: number, step: number): void {
-    this.updatesInFlight.delete(status.messages.at(-1) as number)
-    if (step < LAUNCH_STEP.updateToClient) this.updatesInFlight.set(i, { task, status })
-    status.messages.push(i)
-    status.step = step
-    if (step === LAUNCH_STEP.updateToScheduler) this.scan.taskLog(task).reportedState = status.state
-    for (const chapter of status.chapters) this.scan.markChanged(chapter, i)
+  /** The update whose previous hop caused this one. */
+  private findForwardedUpdate(hop: UpdateHop, ordinal: number): TrackedUpdate | null {
+    if (hop === 'toAgent') return null
+    const update = this.scan.causes.findNearest(ordinal, this.inFlight)
+    return update?.lastHop === PREVIOUS_HOP[hop] ? update : null
   }
 
-  private beginUpdate(task: Task, state: string, i: number, isResent: boolean): void {
-    const step = this.scan.trace.stepOf(i)
-    const isFromMaster = step === LAUNCH_STEP.updateToScheduler
-    const { statuses, reportedState } = this.scan.taskLog(task)
-    // BCS reports a process that it restarts as being killed, and then as running.
-    const isRestarted =
-      step === LAUNCH_STEP.updateToAgent && state === 'TASK_RUNNING' && statuses.at(-1)?.state === 'TASK_KILLING'
-    const isNewState = isFromMaster
-      ? state !== reportedState && state !== 'TASK_STAGING'
-      : isRestarted || !statuses.some((one) => one.state === state)
-    const kind = isNewState ? 'status' : this.repetitionKind(i)
-    const status: TrackedUpdate = { state, messages: [], step, chapters: [] }
-    statuses.push(status)
-    this.addHop(task, status, i, step)
-    const event: NewEvent = { at: i, kind: isResent ? 'resend' : kind, messages: status.messages, task, status }
-
-    status.chapters.push(...this.addToChapters(task, event, status))
-  }
-
-  /** An update that repeats a state is the result of a health check only if it says so. */
-  private repetitionKind(i: number): TaskEventKind {
-    const step = this.scan.trace.stepOf(i)
-    if (step === LAUNCH_STEP.updateToScheduler) return 'confirm'
-    const isHealthy = this.scan.trace.flag(i, 'healthy')
-    if (isHealthy === undefined) return step === LAUNCH_STEP.updateToAgent ? 'report' : 'resend'
-    return isHealthy ? 'health' : 'healthFails'
-  }
-
-  private addToChapters(task: Task, event: NewEvent, { state, step }: TrackedUpdate): readonly ChapterLog[] {
+  private beginUpdate(update: TrackedUpdate, ordinal: number): void {
     const { scan } = this
-    const { kind, at } = event
-    const isLaunch = LAUNCH_STATES.has(state) && step !== LAUNCH_STEP.updateToScheduler
-    if (kind === 'status' && isLaunch) return addLaunchEvent(scan, task, event)
-    const fault = isLaunch && endCauseOf(task, at) === null ? null : findFaultChapter(scan, task, at)
-    if (kind === 'status' && !LAUNCH_STATES.has(state)) return addTaskEvent(scan, task, event, fault)
-    // An agent that returns also lists the tasks that had ended before it left.
-    if (kind === 'confirm' && fault && fault.subject === task.agent && isTerminal(state) && hasEnded(task, fault.first))
-      return []
-    // The rest repeats a state, or tells that a task is back. Neither begins a chapter.
-    const current = kind === 'confirm' ? null : scan.currentChapter(scan.taskLog(task).topic, at)
-    const workloadChapter = current && fault && chapterEndAt(current) ? null : current
-    if (workloadChapter) scan.addEvent(workloadChapter, event, fault !== null)
-    if (fault) scan.addEvent(fault, event)
-    return [workloadChapter, fault].filter((chapter) => chapter !== null)
+    const { task, messages } = update
+    const kind = classifyUpdate(scan, update, ordinal)
+    scan.taskLog(task).statuses.push(update)
+    this.addHop(update, update.firstHop, ordinal)
+    // The event shares the list of messages with the update, and so also gets the later hops.
+    update.chapters = addToChapters(scan, { at: ordinal, kind, messages, task, status: update }, update)
   }
 
-  /** Adds a message to those that it passes on, if it is their next hop. */
-  private passOn(messages: number[] | null | undefined, i: number): void {
-    const last = messages?.at(-1)
-    if (last !== undefined && this.scan.to(last) === this.scan.from(i)) messages?.push(i)
-  }
-
-  /** A KILL or a SHUTDOWN: from the scheduler to the master, to the agent, to the executor. */
-  onKill(i: number): void {
-    const { scan } = this
-    for (const task of addressedTasks(scan, i)) {
-      const log = scan.taskLog(task)
-      if (scan.to(i) !== 'master') {
-        this.passOn(log.kill, i)
-        continue
-      }
-      const messages = [i]
-      addTaskEvent(
-        scan,
-        task,
-        { at: i, kind: log.kill ? 'killAgain' : 'kill', messages, task },
-        findFaultChapter(scan, task, i),
-      )
-      log.kill = messages
-    }
-  }
-
-  /** BCS' RELOAD or RESTART, on the same way as a kill. */
-  onCommand(i: number): void {
-    const { scan, commands } = this
-    const data = scan.trace.member(i, 'data')
-    if (data !== 'RELOAD' && data !== 'RESTART') return
-    for (const task of addressedTasks(scan, i)) {
-      if (scan.to(i) !== 'master') {
-        this.passOn(commands.get(task), i)
-        continue
-      }
-      const messages = [i]
-      commands.set(task, messages)
-      addTaskEvent(
-        scan,
-        task,
-        { at: i, kind: data === 'RELOAD' ? 'reloadCommand' : 'restartCommand', messages, task },
-        null,
-      )
-    }
-  }
-
-  /** An agent destroys an executor that it had told to shut down. */
-  onExecutorDestroyed(i: number): void {
-    const { scan } = this
-    if (scan.trace.text(scan.trace.link[i] as number) !== 'terminating.asked') return
-    for (const task of tasksOfMachine(scan, i))
-      if (scan.taskLog(task).kill) addTaskEvent(scan, task, { at: i, kind: 'destroyed', task }, null)
-  }
-
-  /** A note on a task whose id follows the prefix of a component: `task:ID`, `process:ID`. */
-  addNote(i: number, component: string, kind: TaskEventKind): void {
-    const { scan } = this
-    const tasks = scan.history.tasksWithId(component.slice(component.indexOf(':') + 1), i)
-    const task = tasks.findLast((one) => scan.taskLog(one).kill !== null) ?? tasks.at(-1)
-    if (!task) return
-    if (kind === 'daemonStarts' && hasEnded(task, i)) addTaskEvent(scan, task, { at: i, kind: 'orphan', task }, null)
-    else if (kind === 'daemonStarts' || kind === 'download') addLaunchEvent(scan, task, { at: i, kind, task })
-    else addTaskEvent(scan, task, { at: i, kind, task }, findFaultChapter(scan, task, i))
+  private addHop(update: TrackedUpdate, hop: UpdateHop, ordinal: number): void {
+    const previousOrdinal = update.messages.at(-1)
+    if (previousOrdinal !== undefined) this.inFlight.delete(previousOrdinal)
+    if (hop !== 'toClient') this.inFlight.set(ordinal, update)
+    update.messages.push(ordinal)
+    update.lastHop = hop
+    if (hop === 'toScheduler') this.scan.taskLog(update.task).reportedState = update.state
+    for (const chapter of update.chapters) markChanged(chapter, ordinal)
   }
 }

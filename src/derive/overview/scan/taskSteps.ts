@@ -1,7 +1,11 @@
 /**
- * Records losses and failures in the Overview's chapters when a task changes its state (gets a new step). A loss is a
- * task that stops serving; a failure is one that ends by its own fault. `topic` is the task's app, or its job if
- * `topic.id` is empty. `fault` is the chapter of an outage, and `target` that of an action aimed at the task.
+ * Records losses and failures in the Overview's chapters when a task gets a new step (an entry of its history).
+ *
+ * - A loss is a task that stops serving although no change of its app asked for that. It usually begins a chapter.
+ * - A failure is a task that ends by its own fault, whether or not it has served. Failures add up to a crash loop.
+ *
+ * `topic` is the task's app or job, and `topic.chapter` its current chapter. `fault` is the chapter of the outage behind
+ * a loss, and `targetedBy` that of an action aimed at the task. An ordinal is the index of a trace record.
  */
 import { stepAt } from '../../history/steps.ts'
 import type { EndCause, Task, TaskStep } from '../../history/types.ts'
@@ -9,121 +13,162 @@ import { schedulerConnectionCause } from '../../why/connections.ts'
 import { firstOrdinalAtTime, toTraceMoment } from '../context.ts'
 import { endCauseOfStep, isServing, versionAt } from '../facts.ts'
 import { stableAfterMs } from '../waits.ts'
+import { beginChapter, isOver, markChanged, promotePendingChapter, reopenChapter } from './chapters.ts'
 import { isKind } from './eventKinds.ts'
 import { findFaultChapter } from './faults.ts'
+import { linkIdOf } from './latestChapters.ts'
 import { chapterEndAt, type Scan, NORMAL_WAIT_MS } from './scan.ts'
-import { addTaskEvent } from './statuses.ts'
-
-import type { ChapterLog, TaskIncident } from './types.ts'
+import { addTaskEvent, isLaunchState } from './taskEvents.ts'
+import { isLongRunning } from './topics.ts'
+import type { ChapterEvent, ChapterLog, TaskIncident, Topic } from './types.ts'
 
 /** What one fault does to the tasks of an agent happens within this time. */
 export const SAME_FAULT_MS = 1000
 
-/** Ends that a request brings about; the request has its own chapter. */
+/** Kills that the chapter of a request, or of a returning agent, already tells. */
 const REQUESTED: ReadonlySet<EndCause | null> = new Set(['upgrade', 'scale', 'destroy', 'user', 'givenUp', 'surplus'])
-const FAILURES: ReadonlySet<EndCause | null> = new Set(['failed', 'memory', 'health', 'overdue', 'invalid', 'finished'])
+/** `finished` is among them because the task of an app is meant to run for ever. */
+const OWN_FAULTS: ReadonlySet<EndCause | null> = new Set([
+  'failed',
+  'memory',
+  'health',
+  'overdue',
+  'invalid',
+  'finished',
+])
 
-/** The first record that tells of a task's end or failed check. The master, and so the history, hears of it later. */
-export function firstSignOfLoss(scan: Scan, chapter: ChapterLog | null, task: Task, i: number): number {
-  const earliest = Math.max(
-    firstOrdinalAtTime(scan, scan.timeOf(i) - NORMAL_WAIT_MS),
-    chapter?.ends.at(-1)?.at ?? chapter?.first ?? 0,
-  )
-  let begin = i
-  for (let k = (chapter?.events.length ?? 0) - 1; chapter && k >= 0; k -= 1) {
-    const { at, kind, status, task: eventTask } = chapter.events[k] as ChapterLog['events'][number]
-    if (at <= earliest) break
-    const isEnding = kind === 'status' && !/^TASK_(?:STAGING|STARTING|RUNNING)$/.test(status?.state ?? '')
-    const isRecentFailedCheck =
-      scan.timeOf(i) - scan.timeOf(at) < SAME_FAULT_MS && isKind(kind, 'healthFails', 'unhealthy')
-    if (eventTask === task && (isEnding || isRecentFailedCheck || isKind(kind, 'kill', 'processExits', 'removedWith')))
-      begin = at
+export function scanTaskStep(scan: Scan, task: Task, step: TaskStep): void {
+  const { topic, contestChapter, targetedBy } = scan.taskLog(task)
+  const { ordinal } = step
+  const previous = task.steps[task.steps.lastIndexOf(step) - 1]
+  if (step.discrepancy !== (previous?.discrepancy ?? null)) recordDiscrepancy(scan, task, step, previous)
+  if (previous && isLoss(scan, task, step, previous)) recordLoss(scan, task, step)
+  if (step.state === 'ended' && previous?.state !== 'ended') {
+    // No status update tells that a task is removed with its framework.
+    if (step.end.cause === 'teardown')
+      addTaskEvent(scan, { at: ordinal, kind: 'removedWith', task }, findFaultChapter(scan, task, ordinal))
+    if (isLongRunning(topic) && isOwnFault(scan, task, step)) recordFailure(scan, task, ordinal)
   }
-  return begin
+  const chaptersShowingTask = [topic.chapter, contestChapter, targetedBy]
+  for (const chapter of chaptersShowingTask) if (chapter) markChanged(chapter, ordinal)
 }
 
-/** Whether a task that should run has ended by itself, or fails its check. */
+/** A discrepancy means that the master is wrong about a task. The chapter of the agent's fault tells of it. */
+function recordDiscrepancy(scan: Scan, task: Task, { ordinal, atMs }: TaskStep, previous: TaskStep | undefined): void {
+  const fault = scan.latest.about('agent', task.agent)
+  if (fault?.kind !== 'fault' || !fault.action) return
+  const agentChange = stepAt(scan.history.component(task.agent)?.steps ?? [], ordinal)
+  const isHitByFault = previous?.discrepancy === null && agentChange?.atMs === atMs
+  if (isHitByFault) fault.losses.push({ at: ordinal, task })
+  markChanged(fault, ordinal)
+}
+
+function isLoss(scan: Scan, task: Task, step: TaskStep, previous: TaskStep): boolean {
+  // A state that did not last a millisecond was only a step of the master's bookkeeping.
+  const hasServed = isServing(previous) && previous.atMs !== step.atMs
+  if (!hasServed || isServing(step)) return false
+  const hasCompletedWork = step.state === 'ended' && step.end.cause === 'finished' && step.end.planned
+  const isRequested = REQUESTED.has(endCauseOfStep(step)) && scan.taskLog(task).targetedBy === null
+  return !hasCompletedWork && !isRequested
+}
+
+/** Whether a task of the newest version has ended by itself although it should run, or fails its check. */
 function isOwnFault(scan: Scan, task: Task, step: TaskStep): boolean {
-  const { topic, target } = scan.taskLog(task)
-  if (target !== null || task.version < (versionAt(topic, step.ordinal)?.number ?? 0)) return false
+  const { topic, targetedBy } = scan.taskLog(task)
+  if (targetedBy !== null || task.version < (versionAt(topic, step.ordinal)?.number ?? 0)) return false
   if (step.state === 'ended' && step.end.planned) return false
-  return step.state === 'unhealthy' || FAILURES.has(endCauseOfStep(step))
+  return step.state === 'unhealthy' || OWN_FAULTS.has(endCauseOfStep(step))
 }
 
-/** The chapter that tells a loss: the current one while it is under way or has run only briefly, else a new one. */
-function chapterForLoss(scan: Scan, task: Task, step: TaskStep, fault: ChapterLog | null): ChapterLog {
-  const { topic } = scan.taskLog(task)
-  const i = step.ordinal
-  const current = scan.currentChapter(topic, i)
-  const end = current && chapterEndAt(current)
-  if (current && !end && !(current.wait && fault)) return current
-  const ranOnlyBriefly = current && end && step.atMs - end.at < stableAfterMs(scan, current, i)
-  const isSameLoss = end && current.origin === 'loss' && step.atMs - scan.timeOf(current.first) < SAME_FAULT_MS
+function isSchedulerAway(scan: Scan, { framework }: Topic, ordinal: number): boolean {
+  return Boolean(schedulerConnectionCause(toTraceMoment(scan, ordinal), framework))
+}
+
+function faultBehindLoss(scan: Scan, task: Task, step: TaskStep): ChapterLog | null {
+  // Marathon's own health checks fail when its link to the agent is cut.
+  const linkId = linkIdOf({ kind: 'agent', id: task.agent }, { kind: 'framework', id: task.framework })
+  const link = scan.latest.about('link', linkId)
+  return step.state === 'unhealthy' && link?.kind === 'fault' ? link : findFaultChapter(scan, task, step.ordinal)
+}
+
+/** Whether a loss is part of the story that the topic's current chapter tells. */
+function belongsToChapter(
+  scan: Scan,
+  chapter: ChapterLog,
+  task: Task,
+  step: TaskStep,
+  fault: ChapterLog | null,
+): boolean {
+  const end = chapterEndAt(chapter)
+  // A chapter under way takes any loss, but an outage must not overwrite the lasting wait that it tells.
+  if (!end) return chapter.wait === null || fault === null
+  const isSameIncident = chapter.origin === 'loss' && step.atMs - scan.timeOf(chapter.first) < SAME_FAULT_MS
+  if (isSameIncident) return true
+  // A failure soon after the chapter's end shows that its launch did not succeed after all.
+  const hasRunOnlyBriefly = step.atMs - end.at < stableAfterMs(scan, chapter, step.ordinal)
+  if (!hasRunOnlyBriefly || fault !== null) return false
   // The executor of a pod stops the other containers before the master hears of the one that failed.
-  const followsFailure =
-    endCauseOfStep(step) === 'sibling' && !schedulerConnectionCause(toTraceMoment(scan, i), topic.framework)
-  const isFailure = followsFailure || isOwnFault(scan, task, step)
-  if (!current || !(isSameLoss || (ranOnlyBriefly && fault === null && isFailure)))
-    return scan.beginChapter(topic, i, 'loss', firstSignOfLoss(scan, current, task, i))
-  // Reopen the chapter: the loss shows that its outcome did not hold.
-  scan.setEnd(current, i, null)
-  scan.touched.add(topic)
-  return current
+  if (endCauseOfStep(step) === 'sibling' && !isSchedulerAway(scan, scan.taskLog(task).topic, step.ordinal)) return true
+  return isOwnFault(scan, task, step)
 }
 
-function scanLoss(scan: Scan, task: Task, step: TaskStep): void {
-  const { topic, target } = scan.taskLog(task)
-  const i = step.ordinal
-  const link =
-    step.state === 'unhealthy' ? scan.newestChapterAbout(`link:agent:${task.agent} framework:${topic.framework}`) : null
-  const fault = link?.kind === 'fault' ? link : findFaultChapter(scan, task, i)
-  // A batch task is not replaced, so the chapter of the action or the fault tells all there is.
-  if (topic.id === '' && (target !== null || (fault !== null && !topic.chapter))) return
-  const chapter = chapterForLoss(scan, task, step, fault)
-  chapter.losses.push({ at: i, task })
-  scan.markChanged(chapter, i)
-  if (fault && topic.id !== '' && !fault.children.includes(chapter)) fault.children.push(chapter)
+function recordLoss(scan: Scan, task: Task, step: TaskStep): void {
+  const { topic, targetedBy } = scan.taskLog(task)
+  const { ordinal } = step
+  const fault = faultBehindLoss(scan, task, step)
+  // The task of a job is not replaced, so there is no recovery to add to the chapter of the action or the fault.
+  const isToldElsewhere = targetedBy !== null || (fault !== null && topic.chapter === null)
+  if (!isLongRunning(topic) && isToldElsewhere) return
+
+  promotePendingChapter(scan, topic, ordinal)
+  let { chapter } = topic
+  if (!chapter || !belongsToChapter(scan, chapter, task, step, fault))
+    chapter = beginChapter(scan, topic, ordinal, { origin: 'loss', fromOrdinal: firstSignOfLoss(scan, task, ordinal) })
+  else if (isOver(chapter)) reopenChapter(chapter, ordinal)
+  chapter.losses.push({ at: ordinal, task })
+  markChanged(chapter, ordinal)
+  if (fault && isLongRunning(topic) && !fault.children.includes(chapter)) fault.children.push(chapter)
 }
 
-function scanFailure(scan: Scan, task: Task, i: number): void {
+function recordFailure(scan: Scan, task: Task, ordinal: number): void {
   const { topic } = scan.taskLog(task)
-  const current = scan.currentChapter(topic, i)
+  promotePendingChapter(scan, topic, ordinal)
+  let { chapter } = topic
   // While the scheduler is down or cut off, that outage is the app's problem, not the failure.
-  if (!current || chapterEndAt(current) || schedulerConnectionCause(toTraceMoment(scan, i), topic.framework)) return
-  const chapter = current.wait
-    ? scan.beginChapter(topic, i, 'sequel', firstSignOfLoss(scan, current, task, i))
-    : current
+  if (!chapter || isOver(chapter) || isSchedulerAway(scan, topic, ordinal)) return
+  // A chapter that tells a lasting wait keeps to that; the failure goes into a follow-up chapter.
+  if (chapter.wait)
+    chapter = beginChapter(scan, topic, ordinal, {
+      origin: 'sequel',
+      fromOrdinal: firstSignOfLoss(scan, task, ordinal),
+    })
   // The containers of a pod that fail together are one failure.
   const isSibling = ({ task: other }: TaskIncident): boolean =>
     other.instance === task.instance && other.accepted === task.accepted
-  if (task.workload.kind !== 'pod' || !chapter.failures.some(isSibling)) chapter.failures.push({ at: i, task })
-  scan.markChanged(chapter, i)
+  if (task.workload.kind !== 'pod' || !chapter.failures.some(isSibling)) chapter.failures.push({ at: ordinal, task })
+  markChanged(chapter, ordinal)
 }
 
-/** A task goes out of contact, dies unnoticed or is heard of again. This belongs to the fault that hit its agent. */
-function scanDiscrepancy(scan: Scan, task: Task, { ordinal, atMs }: TaskStep, before: TaskStep | undefined): void {
-  const fault = scan.newestChapterAbout(`agent:${task.agent}`)
-  if (fault?.kind !== 'fault' || !fault.action) return
-  const trouble = stepAt(scan.history.component(task.agent)?.steps ?? [], ordinal)
-  if (before?.discrepancy === null && trouble?.atMs === atMs) fault.losses.push({ at: ordinal, task })
-  scan.markChanged(fault, ordinal)
+function isSignOfLoss({ kind, status }: ChapterEvent, ageMs: number): boolean {
+  if (kind === 'status' && status) return !isLaunchState(status.state)
+  if (isKind(kind, 'healthFails', 'unhealthy')) return ageMs < SAME_FAULT_MS
+  return isKind(kind, 'kill', 'processExits', 'removedWith')
 }
 
-export function scanTaskStep(scan: Scan, task: Task, step: TaskStep): void {
-  const { topic, contest, target } = scan.taskLog(task)
-  const i = step.ordinal
-  const before = task.steps[task.steps.lastIndexOf(step) - 1]
-  const cause = endCauseOfStep(step)
-  const endsNow = step.state === 'ended' && before?.state !== 'ended'
-
-  if (step.discrepancy !== (before?.discrepancy ?? null)) scanDiscrepancy(scan, task, step, before)
-  const isDone = step.state === 'ended' && cause === 'finished' && step.end.planned
-  const isRequested = REQUESTED.has(cause) && target === null
-  // A state that did not last a millisecond was only a step of the master's bookkeeping.
-  const hasServed = isServing(before) && before?.atMs !== step.atMs
-  if (hasServed && !isServing(step) && !isRequested && !isDone) scanLoss(scan, task, step)
-  if (endsNow && cause === 'teardown')
-    addTaskEvent(scan, task, { at: i, kind: 'removedWith', task }, findFaultChapter(scan, task, i))
-  if (endsNow && topic.id !== '' && isOwnFault(scan, task, step)) scanFailure(scan, task, i)
-  for (const chapter of [topic.chapter, contest, target]) if (chapter) scan.markChanged(chapter, i)
+/**
+ * The master hears of a loss at `ordinal`, after the kill or the status update that led to it. Returns the first such
+ * record of the last few seconds, so that a new chapter can take those events over from the current one.
+ */
+export function firstSignOfLoss(scan: Scan, task: Task, ordinal: number): number {
+  const { chapter } = scan.taskLog(task).topic
+  if (!chapter) return ordinal
+  const nowMs = scan.timeOf(ordinal)
+  // The current chapter keeps the events up to its own end.
+  const lastKeptOrdinal = Math.max(
+    firstOrdinalAtTime(scan, nowMs - NORMAL_WAIT_MS),
+    chapter.ends.at(-1)?.at ?? chapter.first,
+  )
+  const recentEvents = chapter.events.slice(chapter.events.findLastIndex((event) => event.at <= lastKeptOrdinal) + 1)
+  const sign = recentEvents.find((event) => event.task === task && isSignOfLoss(event, nowMs - scan.timeOf(event.at)))
+  return sign?.at ?? ordinal
 }

@@ -1,6 +1,7 @@
 /**
  * What one pass over a trace collects for the Overview, which tells a run as chapters: one cause and its outcome each.
- * Messages and positions are ordinals (indexes of trace records). Lists only grow, in ordinal order.
+ * An ordinal is the index of a trace record, and a message is given by the ordinal at which it is sent. Lists only grow,
+ * in ordinal order. Tasks and workloads come from the run's history (../../history), which all views share.
  */
 import type { ActionName } from '#model/actions/actions.ts'
 import type { Why, WhyFacts } from '#model/questions.ts'
@@ -33,11 +34,11 @@ export interface Topic {
   /** The tasks that its chapters tell about, in order of launch. */
   readonly tasks: Task[]
   /** The chapter that gets new events. */
-  chapter: ChapterLog | null
+  chapter: TopicChapter | null
   /** The chapter of a request that has arrived and is not answered yet. */
-  pending: ChapterLog | null
+  pendingChapter: TopicChapter | null
   /** What one more instance needs, cached until the next request. */
-  demand: Demand | null
+  cachedDemand: Demand | null
 }
 
 export interface JobPart {
@@ -51,22 +52,29 @@ export interface TaskLog {
   readonly topic: Topic
   readonly statuses: TrackedUpdate[]
   /** The newest state that was sent to the scheduler. */
-  reportedState: string
+  reportedState: string | null
   /** The messages of the newest kill. */
   kill: number[] | null
+  /** The messages of the newest RELOAD or RESTART of a BCS process. */
+  commandMessages: number[] | null
   /** The chapter of the offer among competing frameworks that launched the task. */
-  contest: ChapterLog | null
+  contestChapter: ChapterLog | null
   /** The chapter of an action that is aimed at the task. */
-  target: ChapterLog | null
+  targetedBy: ChapterLog | null
 }
+
+/** One message on the way of a status update, by its receiver. */
+export type UpdateHop = 'toAgent' | 'toMaster' | 'toScheduler' | 'toClient'
 
 /** A status update on its way. */
 export interface TrackedUpdate {
+  readonly task: Task
   readonly state: string
   readonly messages: number[]
-  /** The `LAUNCH_STEP` of its newest message. */
-  step: number
-  readonly chapters: ChapterLog[]
+  readonly firstHop: UpdateHop
+  lastHop: UpdateHop
+  /** The chapters that show it. */
+  chapters: readonly ChapterLog[]
 }
 
 export interface OfferSummary {
@@ -81,26 +89,28 @@ export interface OfferRound {
   readonly sent: number
   /** The `allocation` record, if frameworks competed in it; else -1. */
   readonly allocation: number
+  /** The number of offers. */
   readonly size: number
   readonly declines: number[]
   readonly accepts: number[]
   readonly rescinds: number[]
-  contest: ChapterLog | null
+  /** The chapter about that competition, once an offer of the allocation has seemed usable. */
+  contestChapter: ChapterLog | null
   /** Chapters without a workload that show it. */
   readonly chapters: ChapterLog[]
-  /** Decoded on demand. */
+  /** Caches of `offersOfRound`, of `roundSignature`, and of the offer ids in each of `declines`. */
   offers: readonly OfferSummary[] | null
   signature: string | null
   readonly declinedIds: (readonly string[])[]
 }
 
-/** Something that happened in a chapter. `at` is the ordinal of its trace record, not a time. */
+/** Something that happened in a chapter. */
 export interface ChapterEvent {
   readonly at: number
   readonly kind: EventKind
-  /** `sent` records; empty for a note. */
+  /** Empty for an event within one component. */
   readonly messages: readonly number[]
-  /** Set if Next stops for this event in another chapter, or nowhere. */
+  /** Set if the playback's Next button stops for this event in another chapter, or nowhere. */
   readonly isSkippedByNext: boolean
   /** The agent, framework or message that it is about. */
   readonly subject?: string
@@ -128,7 +138,7 @@ export interface Moment {
   readonly at: number
 }
 
-/** The moment that the line of a finished chapter describes. `interrupted`: the next chapter began before an outcome. */
+/** The moment that a finished chapter's summary describes. `interrupted`: the next chapter began before an outcome. */
 export interface ChapterEnd extends Moment {
   readonly state: 'running' | 'stopped' | 'ended' | 'interrupted'
 }
@@ -139,22 +149,32 @@ export interface TaskIncident {
   readonly task: Task
 }
 
-/** The events of one chapter, and what the scan has concluded about it. */
+/**
+ * The events of one chapter, and what the scan has concluded about it. Playback must not reveal the future, so each
+ * conclusion has the ordinal from which it is known. For example, the chapter "Scale /web to 5":
+ *
+ *     100   the action                        `firstOrdinal` and `listedOrdinal`
+ *     104   Marathon accepts the request      `openedOrdinal`
+ *     180   five instances run                an entry of `ends`
+ *     300   an executor reports a failure     `next.fromOrdinal`; the next chapter's `firstOrdinal`
+ *     305   the master hears of the failure   `next.decidedOrdinal`; the next chapter's `listedOrdinal`
+ */
 export interface ChapterLog {
   readonly id: string
   readonly kind: ChapterKind
   readonly origin: ChapterOrigin
   /** Its first record. */
   readonly first: number
-  /** The record from which it is listed; later than `first` if only later records show that it is a chapter. */
+  /** The record from which it is listed; later than its first if the chapter was dated back. */
   readonly listed: number
   readonly action: ActionBody | null
+  /** The id of the app, group, agent or framework that it is about, or `master`. */
   readonly subject: string | null
   readonly topic: Topic | null
   /** For a sequel, the first chapter of its series: the launch, change or loss that it continues. */
   readonly root: ChapterLog | null
   readonly events: ChapterEvent[]
-  /** The records at which the chapter's line may change. */
+  /** The records at which the chapter's one-line summary may change. */
   readonly marks: number[]
   /** The chapters of the apps that it changes or harms. */
   readonly children: ChapterLog[]
@@ -164,12 +184,19 @@ export interface ChapterLog {
   readonly losses: TaskIncident[]
   /** Each end, with the record from which it is known. Null reopens the chapter: the app ran for only a few seconds. */
   readonly ends: { readonly at: number; readonly end: ChapterEnd | null }[]
-  /** The lasting cause for which its workload waits, from the record `at` on. A chapter has one at most. */
+  /** The lasting cause for which its topic waits, as diagnosed at the moment `seen`. A chapter has one at most. */
   wait: { readonly at: number; readonly why: Why; readonly facts: WhyFacts; readonly seen: Moment } | null
+  /** Whether all instances have run at some time, but only between repeated failures. */
+  hadCrashLoop: boolean
   /** Diagnose waits once the chapter is this old; null in its first seconds. */
   diagnoseAfterMs: number | null
-  /** The record from which the chapter gets its topic's events; Infinity until `Scan.makeCurrent` sets it. */
+  /** The record from which the chapter gets its topic's events; Infinity until `makeCurrent` sets it. */
   opened: number
-  /** The topic's next chapter. It takes over the events from the record `from` on, which is decided at the record `at`. */
+  /** The topic's next chapter, which takes over the events from `fromOrdinal` on. */
   next: { readonly chapter: ChapterLog; readonly from: number; readonly at: number } | null
+}
+
+/** A chapter about an app or job. */
+export interface TopicChapter extends ChapterLog {
+  readonly topic: Topic
 }

@@ -1,0 +1,98 @@
+/**
+ * Finds out why a workload waits at chosen times. A sample is one diagnosis: the cause (`why`, null if none is known)
+ * and its details (`facts`). A diagnosis checks every agent, so a large cluster is sampled less precisely.
+ */
+import { partitionPoint } from '#base/search.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { type Diagnosis, diagnoseWorkload } from '../why/explain.ts'
+import { historyOf } from './history.ts'
+import type { History, RecordStamp, Workload } from './types.ts'
+
+/** In a small cluster, the end of a cause is dated to within this time. */
+export const PRECISION_MS = 500
+/** How long before a sample `hasHeld` checks the cause again. */
+const RECHECK_OFFSETS_MS = [650, 1300]
+
+/** A diagnosis with its time, and the index (`ordinal`) of the last trace record up to that time. */
+export interface CauseSample extends RecordStamp, Diagnosis {}
+
+/** Whether a lack of offers is about to end: the diagnosis names an agent, and no reason (`how`) against its offer. */
+function isOfferDue({ why, facts }: Diagnosis): boolean {
+  return why === 'NoOffers' && !facts.how && Boolean(facts.agent)
+}
+
+/** Whether an earlier cause still holds. Stricter than an equal `why`: an offer that becomes due ends a lack of offers. */
+export function hasSameCause(earlier: Diagnosis, later: Diagnosis): boolean {
+  const hasOfferBecomeDue = isOfferDue(later) && !isOfferDue(earlier)
+  return earlier.why === later.why && !hasOfferBecomeDue
+}
+
+export class CauseSampler {
+  /** To be replaced when a live session extends its scenario. */
+  scenario: Scenario
+  /** The factor by which samples are further apart than in a small cluster. */
+  readonly intervalFactor: number
+  readonly isLargeCluster: boolean
+  private readonly trace: TraceStore
+  private readonly history: History
+  private readonly workload: Workload
+
+  constructor(moment: TraceMoment, workload: Workload, intervalFactor: number) {
+    this.trace = moment.trace
+    this.scenario = moment.scenario
+    this.history = historyOf(moment)
+    this.workload = workload
+    this.intervalFactor = intervalFactor
+    this.isLargeCluster = intervalFactor > 1
+  }
+
+  /** The cause at the end of a millisecond, or at a given record. */
+  sampleAt(atMs: number, ordinal = this.trace.ordinalAt(atMs)): CauseSample {
+    const { trace, scenario, workload } = this
+    return { ordinal, atMs, ...diagnoseWorkload({ trace, scenario, ordinal, at: atMs }, workload) }
+  }
+
+  /**
+   * Whether a sample's cause also held shortly before. Regular samples can fall in step with allocations or a crash
+   * loop, and so make a recurring cause look constant. A large cluster does without this check.
+   */
+  hasHeld({ atMs, why }: CauseSample): boolean {
+    return this.isLargeCluster || RECHECK_OFFSETS_MS.every((ms) => this.sampleAt(atMs - ms).why === why)
+  }
+
+  /** Bisects for the last sample with the cause of `known`, given that this cause is over at `overAtMs`. */
+  lastSampleWithCause(known: CauseSample, overAtMs: number): CauseSample {
+    let [last, upperMs] = [known, overAtMs]
+    while (upperMs - last.atMs > PRECISION_MS * this.intervalFactor) {
+      const middle = this.sampleAt(Math.floor((last.atMs + upperMs) / 2))
+      if (hasSameCause(known, middle)) last = middle
+      else upperMs = middle.atMs
+    }
+    return last
+  }
+
+  /** Dates the end of the cause of `earlier`, given a later sample with another cause. */
+  findEndOfCause(earlier: CauseSample, later: CauseSample): RecordStamp {
+    if (earlier.why === null) return later
+    const lowerMs = this.lastSampleWithCause(earlier, later.atMs).atMs
+    const upperMs = Math.min(later.atMs, lowerMs + PRECISION_MS * this.intervalFactor)
+    // A change in the cluster between the two bounds is most likely what ended the cause.
+    const change = this.clusterChangeAfter(lowerMs)
+    if (change && change.atMs <= upperMs && change.ordinal <= later.ordinal) return change
+    return upperMs === later.atMs ? later : this.sampleAt(upperMs)
+  }
+
+  /** The first change of any task, workload or component after a time. */
+  clusterChangeAfter(atMs: number): RecordStamp | undefined {
+    const { events } = this.history
+    return events[partitionPoint(0, events.length, (k) => (events[k]?.step.atMs as number) <= atMs)]?.step
+  }
+
+  /** The first change of this workload's instance counts after a time. */
+  workloadChangeAfter(atMs: number): RecordStamp | undefined {
+    const { counts } = this.workload
+    return counts[partitionPoint(0, counts.length, (k) => (counts[k]?.atMs as number) <= atMs)]
+  }
+}

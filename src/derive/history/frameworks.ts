@@ -1,0 +1,145 @@
+/**
+ * Creates the workloads (apps, pods, jobs) and the tasks of each framework in the history of a run. A task is created
+ * when its scheduler sends the ACCEPT, but is listed only when the master hears of it, because the ACCEPT may be lost.
+ * A note is an entry in the trace in which a component records what no Mesos message tells.
+ */
+import { getOrAdd, pushTo } from '#base/collections.ts'
+import { ownerOfTaskId } from '#model/taskOwner.ts'
+import type { Note } from '#model/trace/causes.ts'
+import type { LaunchRequest } from './launches.ts'
+import type { Appendable, HistoryLog } from './log.ts'
+import { applyNote, initialKnowledge, type TaskKnowledge, type TaskProcess } from './taskKnowledge.ts'
+import type { Task, WorkloadKind } from './types.ts'
+import { type Instance, newInstance, WorkloadWriter } from './workloads.ts'
+
+interface CreatedTask {
+  readonly task: Appendable<Task>
+  readonly workloadWriter: WorkloadWriter
+  readonly instance: Instance
+}
+
+/** A task that the master has heard of. */
+export interface TrackedTask extends CreatedTask {
+  readonly known: TaskKnowledge
+  /** How often the master had crashed when it last reported the task. */
+  masterEpoch: number
+}
+
+/** Stands in for the ACCEPT of a task that ran before the scenario began. */
+const WITHOUT_ACCEPT = { accepted: -1, frameworkId: '', resources: '', image: null }
+
+class FrameworkWriter {
+  readonly workloads = new Map<string, WorkloadWriter>()
+  /** The newest task with each id; a framework may use an id again. */
+  readonly tasks = new Map<string, TrackedTask>()
+  /** Notes about tasks that the master has not heard of yet, by task id. */
+  readonly earlyNotes = new Map<string, Note[]>()
+  /** Tasks whose ACCEPT has not reached the master yet, by task id. */
+  private readonly tasksInFlight = new Map<string, CreatedTask>()
+  /** The instances that several tasks share: those of pods, and BCS taskgroups. */
+  private readonly sharedInstances = new Map<string, Instance>()
+  private readonly log: HistoryLog
+  private readonly name: string
+
+  constructor(log: HistoryLog, name: string) {
+    this.log = log
+    this.name = name
+  }
+
+  ensureWorkload(id: string, kind: WorkloadKind): WorkloadWriter {
+    return getOrAdd(this.workloads, id, () => new WorkloadWriter(this.log, this.name, id, kind))
+  }
+
+  /** Whether this is a batch or an outside framework that has had tasks, all of which have ended. */
+  isDone(): boolean {
+    const kind = this.log.frameworkKind(this.name)
+    if ((kind !== 'batch' && kind !== 'external') || this.workloads.size === 0) return false
+    return [...this.workloads.values()].every(({ workload }) => workload.counts.at(-1)?.wanted === 0)
+  }
+
+  /** The scheduler sends the ACCEPT for a task. */
+  onAccept(request: LaunchRequest): void {
+    const created = this.createTask(request)
+    this.tasksInFlight.set(request.id, created)
+    pushTo(this.log.byAccept, request.accepted, created.task)
+  }
+
+  /** Lists a task that the master has just heard of. `agent` is empty if the master names none. */
+  listTask(id: string, agent: string, process: TaskProcess): TrackedTask {
+    const { task, workloadWriter, instance } =
+      this.tasksInFlight.get(id) ?? this.createTask({ ...WITHOUT_ACCEPT, id, agent, executor: id })
+    this.tasksInFlight.delete(id)
+    // An ACCEPT with an invalid offer names no agent, so the master's word counts.
+    if (agent !== '' && agent !== task.agent) Object.assign(task, { agent })
+    const known = initialKnowledge(process)
+    for (const note of this.earlyNotes.get(id) ?? []) applyNote(known, note)
+    this.earlyNotes.delete(id)
+
+    const tracked = { task, workloadWriter, instance, known, masterEpoch: 0 }
+    this.tasks.set(id, tracked)
+    workloadWriter.addTask(task, instance)
+    this.log.tasks.push(task)
+    pushTo(this.log.byAgent, task.agent, task)
+    return tracked
+  }
+
+  private createTask({ id, agent, accepted, frameworkId, resources, image, executor }: LaunchRequest): CreatedTask {
+    const { log, name } = this
+    // The task ids of Marathon and BCS name their owner: the app, the instance, and the container of a pod.
+    const owner = ownerOfTaskId(id, log.frameworkKind(name))
+    const marathonKind = owner && 'container' in owner ? 'pod' : 'app'
+    const kind = log.frameworkKind(name) === 'bcs' ? 'process' : marathonKind
+    const workloadWriter = owner ? this.ensureWorkload(owner.app, kind) : this.workloadOfBatchTask(id)
+    const launchNote = this.earlyNotes.get(id)?.find((note) => note.note === 'launch')
+    const task: Appendable<Task> = {
+      id,
+      agent,
+      accepted,
+      frameworkId,
+      resources,
+      image,
+      executor,
+      workload: workloadWriter.workload,
+      framework: log.frameworkWithName(name),
+      app: owner?.app ?? '',
+      instance: owner?.instance ?? id,
+      version: workloadWriter.versionWithKey(launchNote?.key) ?? workloadWriter.newestVersion,
+      steps: [],
+      records: [],
+    }
+    pushTo(log.byId, id, task)
+    if (executor !== id) pushTo(log.byExecutor, executor, task)
+    if (!owner || kind === 'app') return { task, workloadWriter, instance: newInstance() }
+    const instance = getOrAdd(this.sharedInstances, `${owner.instance} ${owner.incarnation}`, newInstance)
+    return { task, workloadWriter, instance }
+  }
+
+  /** The tasks `build` and `build-3` belong to the job `build`. All tasks without a job share one workload. */
+  private workloadOfBatchTask(taskId: string): WorkloadWriter {
+    const job = this.workloads.get(taskId) ?? this.workloads.get(taskId.replace(/-\d+$/, ''))
+    return job ?? this.ensureWorkload(this.name, 'tasks')
+  }
+}
+
+/** All frameworks, by the name under which the master knows them. */
+export class Frameworks {
+  readonly byName = new Map<string, FrameworkWriter>()
+  private readonly log: HistoryLog
+
+  constructor(log: HistoryLog) {
+    this.log = log
+  }
+
+  ensure(name: string): FrameworkWriter {
+    return getOrAdd(this.byName, name, () => new FrameworkWriter(this.log, name))
+  }
+
+  /** Looks something up in the named framework or, without a name, in each framework until it is found. */
+  find<T>(name: string | undefined, lookUp: (framework: FrameworkWriter) => T | undefined): T | undefined {
+    for (const framework of name === undefined ? this.byName.values() : [this.byName.get(name)]) {
+      const found = framework && lookUp(framework)
+      if (found) return found
+    }
+    return undefined
+  }
+}

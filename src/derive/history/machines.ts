@@ -1,0 +1,143 @@
+/**
+ * Reads the transitions of the simulator's state machines for the history of a run: which components and task processes
+ * run, and what the master believes about agents and frameworks. A machine's id tells what it stands for:
+ *
+ *     master, agent-1, marathon      the process of a component; `marathon~2` is a second process of that scheduler
+ *     driver:spark                   the connection of an outside scheduler, whose process is not simulated
+ *     master/agent:agent-1           the master's view of an agent
+ *     master/framework:marathon      the master's view of a framework
+ *     task:ID, process:ID            the process of a task (the second form is BCS')
+ */
+import { enlargedCopy } from '#base/collections.ts'
+import { TRAITS } from '#model/actions/traits.ts'
+import { baseComponentOf } from '#model/roles.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { componentOfRegistration, type ComponentWriter } from './components.ts'
+import type { Frameworks } from './frameworks.ts'
+import type { HistoryLog } from './log.ts'
+import type { ProcessId, ProcessTracker } from './processes.ts'
+import { NOT_RUNNING, type StateChange, stateChangeAt } from './records.ts'
+
+/** Numbered from 1, so that a typed array can cache them and 0 means "not classified yet". */
+const KIND = { other: 1, master: 2, agent: 3, scheduler: 4, agentView: 5, frameworkView: 6, taskProcess: 7 }
+const AGENT_VIEW = 'master/agent:'
+const FRAMEWORK_VIEW = 'master/framework:'
+
+/** The states in which the process of a task lives. Only BCS has the last two. */
+const ALIVE_STATES: ReadonlySet<string> = new Set(['running', 'launching', 'foreground'])
+
+interface Writers {
+  readonly components: ComponentWriter
+  readonly frameworks: Frameworks
+  readonly processes: ProcessTracker
+}
+
+export class MachineReader {
+  private readonly trace: TraceStore
+  private readonly log: HistoryLog
+  private readonly writers: Writers
+  /** Cache of `classify`, indexed by the position of a machine's id in the trace's string table. */
+  private kinds = new Uint8Array(1024)
+  /** Frameworks that left because all their tasks had ended. That is not an outage. */
+  private readonly finishedFrameworks = new Set<string>()
+
+  constructor(trace: TraceStore, log: HistoryLog, writers: Writers) {
+    this.trace = trace
+    this.log = log
+    this.writers = writers
+  }
+
+  /** Reads the `state` record with this index. */
+  read(ordinal: number): void {
+    const kind = this.kindAt(ordinal)
+    if (kind === KIND.other) return
+    const change = stateChangeAt(this.trace, ordinal)
+    if (kind === KIND.taskProcess) this.readTaskProcess(change)
+    else if (kind === KIND.master) this.readMaster(change)
+    else if (kind === KIND.agent) this.readAgent(change)
+    else if (kind === KIND.scheduler) this.readScheduler(change)
+    else if (kind === KIND.frameworkView) this.readFrameworkView(change)
+    else if (kind === KIND.agentView)
+      this.writers.components.onMasterViewChange(change.machine.slice(AGENT_VIEW.length), 'agent', change.newState)
+  }
+
+  private kindAt(ordinal: number): number {
+    const idIndex = this.trace.from[ordinal] as number
+    if (idIndex >= this.kinds.length) this.kinds = enlargedCopy(this.kinds, 2 * idIndex)
+    return (this.kinds[idIndex] ||= this.classify(this.trace.text(idIndex)))
+  }
+
+  private classify(machine: string): number {
+    if (machine.startsWith('task:') || machine.startsWith('process:')) return KIND.taskProcess
+    if (machine.startsWith(AGENT_VIEW)) return KIND.agentView
+    if (machine.startsWith(FRAMEWORK_VIEW)) return KIND.frameworkView
+    if (machine.includes('/')) return KIND.other
+    if (machine.startsWith('driver:'))
+      return this.log.frameworkKinds.get(baseComponentOf(machine)) === 'external' ? KIND.scheduler : KIND.other
+    const component = machine.endsWith('~2') ? baseComponentOf(machine) : machine
+    return KIND[this.log.componentKind(component) ?? 'other']
+  }
+
+  private readTaskProcess({ machine, oldState, newState }: StateChange): void {
+    const wasAlive = ALIVE_STATES.has(oldState)
+    const isAlive = ALIVE_STATES.has(newState)
+    if (isAlive && !wasAlive) this.writers.processes.onStart(this.parseProcessId(machine))
+    if (wasAlive && !isAlive) this.writers.processes.onExit(this.parseProcessId(machine))
+  }
+
+  /** The machine is `task:ID`, or `task:ID~FRAMEWORK` if two frameworks use the id. The id itself may contain a `~`. */
+  private parseProcessId(machine: string): ProcessId {
+    const name = machine.slice(machine.indexOf(':') + 1)
+    const tildeIndex = name.lastIndexOf('~')
+    const framework = name.slice(tildeIndex + 1)
+    const hasFramework = tildeIndex >= 0 && this.log.frameworkKinds.has(framework)
+    return hasFramework ? { taskId: name.slice(0, tildeIndex), framework } : { taskId: name }
+  }
+
+  /** A master that does not lead yet counts as recovering only after a crash, not at its first start. */
+  private readMaster({ machine, newState }: StateChange): void {
+    const { components } = this.writers
+    if (newState === NOT_RUNNING) components.onProcessDown(machine, 'master', 'crash')
+    else if (newState !== 'leading' && components.hasOutage(machine))
+      components.onProcessDown(machine, 'master', 'recovering')
+    else components.onProcessUp(machine, 'master')
+  }
+
+  private readAgent({ machine, newState }: StateChange): void {
+    const { components } = this.writers
+    if (newState !== NOT_RUNNING) components.onProcessUp(machine, 'agent')
+    else components.onProcessDown(machine, 'agent', this.isCausedByCrashAction() ? 'crash' : 'shutdown')
+  }
+
+  private readScheduler({ machine, oldState, newState }: StateChange): void {
+    const { components } = this.writers
+    const framework = baseComponentOf(machine)
+    if (oldState === NOT_RUNNING) this.finishedFrameworks.delete(framework)
+    if (newState !== NOT_RUNNING) return components.onProcessUp(machine, 'scheduler')
+    if (this.isCausedByCrashAction()) return components.onProcessDown(machine, 'scheduler', 'crash')
+    // Marathon exits when the leading master changes, and its supervisor starts it again.
+    if (oldState === 'abdicating') return components.onProcessDown(machine, 'scheduler', 'restarting')
+    if (this.isFinished(framework)) this.finishedFrameworks.add(framework)
+    else components.onProcessDown(machine, 'scheduler', 'shutdown')
+  }
+
+  private readFrameworkView({ machine, newState }: StateChange): void {
+    const registration = machine.slice(FRAMEWORK_VIEW.length)
+    const framework = componentOfRegistration(registration)
+    const isLeaving = newState === 'completed' || newState === 'disconnected' || newState === 'connected.inactive'
+    if (isLeaving && this.isFinished(framework)) this.finishedFrameworks.add(framework)
+    else this.writers.components.onMasterViewChange(registration, 'scheduler', newState)
+  }
+
+  private isFinished(framework: string): boolean {
+    if (this.finishedFrameworks.has(framework)) return true
+    return !this.writers.components.hasOutage(framework) && this.writers.frameworks.ensure(framework).isDone()
+  }
+
+  /** Only an action of the scenario crashes an agent or a scheduler; any other exit is orderly. */
+  private isCausedByCrashAction(): boolean {
+    const last = this.log.actions.at(-1)
+    if (!last || this.trace.cause[this.log.ordinal] !== last.ordinal) return false
+    return TRAITS[last.action.do].fault === 'crash'
+  }
+}

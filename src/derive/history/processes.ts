@@ -1,0 +1,99 @@
+/**
+ * Follows the real processes of tasks while a trace is read, so that the history can tell where the master is wrong: a
+ * task may be dead while the master has it as running, and the other way round.
+ */
+import type { ComponentWriter } from './components.ts'
+import type { Frameworks, TrackedTask } from './frameworks.ts'
+import type { HistoryLog } from './log.ts'
+import { IN_FLIGHT_MS } from './steps.ts'
+import { hasEndedForGood, type TaskProcess } from './taskKnowledge.ts'
+
+export interface ProcessId {
+  readonly taskId: string
+  /** Given only if two frameworks use the task id. */
+  readonly framework?: string
+}
+
+const ALIVE: TaskProcess = { state: 'alive' }
+const NOT_STARTED: TaskProcess = { state: 'notStarted' }
+
+export class ProcessTracker {
+  private readonly log: HistoryLog
+  private readonly components: ComponentWriter
+  private readonly frameworks: Frameworks
+  private readonly onChange: (tracked: TrackedTask) => void
+  /** Task ids of processes that started before the master knew their task, as in an imported cluster. */
+  private readonly unclaimed = new Set<string>()
+  /** The times of the exits whose status update may still be on its way to the master, oldest first. */
+  private readonly recentExits = new Map<TrackedTask, number>()
+
+  constructor(
+    log: HistoryLog,
+    components: ComponentWriter,
+    frameworks: Frameworks,
+    onChange: (tracked: TrackedTask) => void,
+  ) {
+    this.log = log
+    this.components = components
+    this.frameworks = frameworks
+    this.onChange = onChange
+  }
+
+  /** Hands over the process of a task that the master has just heard of. */
+  claim(taskId: string): TaskProcess {
+    const hasStarted = this.unclaimed.delete(taskId)
+    return hasStarted ? ALIVE : NOT_STARTED
+  }
+
+  onStart(id: ProcessId): void {
+    const tracked = this.findTask(id, (process) => process.state !== 'alive')
+    if (!tracked) {
+      this.unclaimed.add(id.taskId)
+      return
+    }
+    const { agent, workload } = tracked.task
+    // A pod's executor ignores kills while it launches containers, so one that starts during a drain keeps running.
+    tracked.known.hasIgnoredDrain = workload.kind === 'pod' && this.components.statesOf(agent).includes('draining')
+    this.recentExits.delete(tracked)
+    this.setProcess(tracked, ALIVE)
+  }
+
+  onExit(id: ProcessId): void {
+    const tracked = this.findTask(id, (process) => process.state === 'alive')
+    if (!tracked) {
+      this.unclaimed.delete(id.taskId)
+      return
+    }
+    const wasAgentDown = this.components.wasDownUntilNow(tracked.task.agent)
+    this.recentExits.set(tracked, this.log.atMs)
+    this.setProcess(tracked, { state: 'dead', wasAgentDown, isUpdateOverdue: false })
+  }
+
+  /** Marks the tasks that the master still has as running although their processes ended a while ago. */
+  onTimePassed(): void {
+    for (const [tracked, exitMs] of this.recentExits) {
+      if (this.log.atMs - exitMs <= IN_FLIGHT_MS) return
+      this.recentExits.delete(tracked)
+      const { status, process } = tracked.known
+      if (status !== 'TASK_RUNNING' || process.state !== 'dead') continue
+      process.isUpdateOverdue = true
+      this.onChange(tracked)
+    }
+  }
+
+  private findTask(
+    { taskId, framework }: ProcessId,
+    matches: (process: TaskProcess) => boolean,
+  ): TrackedTask | undefined {
+    return this.frameworks.find(framework, ({ tasks }) => {
+      const tracked = tasks.get(taskId)
+      return tracked && matches(tracked.known.process) && !hasEndedForGood(tracked.known) ? tracked : undefined
+    })
+  }
+
+  private setProcess(tracked: TrackedTask, process: TaskProcess): void {
+    tracked.known.process = process
+    this.log.processChanges.push({ ordinal: this.log.ordinal, task: tracked.task, isAlive: process.state === 'alive' })
+    this.onChange(tracked)
+  }
+}

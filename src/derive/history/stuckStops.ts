@@ -1,0 +1,54 @@
+/**
+ * Lists the waits of a workload whose deployment hangs because an old instance does not stop. All periods include
+ * `fromMs` and exclude `toMs`. The cursor is the playback position, and `cursor.at` its time in ms.
+ */
+import type { TraceMoment } from '../trace/moment.ts'
+import type { CauseSampler } from './causeSampler.ts'
+import { historyOf } from './history.ts'
+import { describeWait } from './shortage.ts'
+import type { Span, Wait, Workload } from './types.ts'
+import { type Period, type ShortagePeriod, waitPeriodsOf } from './waitPeriods.ts'
+
+/** The parts of a period that lie before, between and after the shortages. */
+function partsOutside(period: Period, shortages: readonly ShortagePeriod[]): readonly Period[] {
+  const parts: Period[] = []
+  let { fromMs } = period
+  for (const { start, end } of shortages) {
+    parts.push({ fromMs, toMs: Math.min(period.toMs, start.atMs) })
+    fromMs = Math.max(fromMs, end?.atMs ?? Infinity)
+  }
+  parts.push({ fromMs, toMs: period.toMs })
+  return parts.filter((part) => part.fromMs < part.toMs)
+}
+
+/** Divides a period into one wait per cause. `changesMs` are the times at which the cause may change. */
+function splitByCause(
+  cursor: TraceMoment,
+  period: Period,
+  changesMs: readonly number[],
+  sampler: CauseSampler,
+): readonly Span<Wait>[] {
+  const innerChangesMs = new Set(changesMs.filter((ms) => ms > period.fromMs && ms < Math.min(period.toMs, cursor.at)))
+  const endsMs = [...innerChangesMs, period.toMs].sort((a, b) => a - b)
+  // Each piece is diagnosed in its last millisecond.
+  const pieces = endsMs.map((toMs) => ({ toMs, sample: sampler.sampleAt(Math.min(toMs - 1, cursor.at)) }))
+  const lastOfEachCause = pieces.filter(({ sample }, k) => sample.why !== pieces[k + 1]?.sample.why)
+  return lastOfEachCause.map(({ toMs, sample }, k) => {
+    const fromMs = lastOfEachCause[k - 1]?.toMs ?? period.fromMs
+    const step = describeWait({ ordinal: cursor.trace.ordinalAt(fromMs), atMs: fromMs }, sample.why, sample)
+    return { step, fromMs, toMs: Math.min(toMs, cursor.at), open: toMs > cursor.at }
+  })
+}
+
+/** Leaves out the shortages, the periods with too few instances, because those have waits of their own. */
+export function stuckStopWaits(cursor: TraceMoment, workload: Workload, sampler: CauseSampler): readonly Span<Wait>[] {
+  const { shortages, stuckStops } = waitPeriodsOf(cursor, workload)
+  if (stuckStops.length === 0) return []
+  // Why a stop hangs changes only with an outage of the master or the scheduler.
+  const outageSteps = ['master', workload.framework].flatMap((id) => historyOf(cursor).component(id)?.steps ?? [])
+  const changesMs = outageSteps.map(({ atMs }) => atMs)
+  return stuckStops
+    .flatMap((stop) => partsOutside(stop, shortages))
+    .filter(({ fromMs }) => fromMs <= cursor.at)
+    .flatMap((period) => splitByCause(cursor, period, changesMs, sampler))
+}

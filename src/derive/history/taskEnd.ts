@@ -1,0 +1,88 @@
+/** Decides why a task has ended, from the master's final status and what else the trace has revealed (`known`). */
+import { failureKind } from '#model/failureKind.ts'
+import type { TaskKnowledge } from './taskKnowledge.ts'
+import type { ComponentState, EndCause, TaskEnd, WorkloadKind } from './types.ts'
+
+/** Whether somebody wanted an end with this cause. */
+const IS_PLANNED: Readonly<Record<EndCause, boolean>> = {
+  upgrade: true,
+  scale: true,
+  surplus: true,
+  destroy: true,
+  user: true,
+  givenUp: true,
+  drain: true,
+  maintenance: true,
+  teardown: true,
+  killed: true,
+  finished: true,
+  health: false,
+  overdue: false,
+  failed: false,
+  memory: false,
+  lost: false,
+  sibling: false,
+  invalid: false,
+}
+
+/** Mesos' reason for the end. The agent's note on the end is closer to the event than the master's status. */
+function endReasonOf({ endNote, reason }: TaskKnowledge): string | null {
+  return endNote?.reason ?? reason
+}
+
+/** Whether a killed task is reported as finished or failed, as BCS does for a process that it has stopped. */
+function isKillReportedAsExit({ status, reason, wasKillBeforeExit }: TaskKnowledge): boolean {
+  const hasExceededLimit = reason?.includes('LIMITATION')
+  return wasKillBeforeExit && (status === 'TASK_FINISHED' || (status === 'TASK_FAILED' && !hasExceededLimit))
+}
+
+/** Whether a restarted agent found that the task's executor had died while the agent was down. */
+function hasDiedWithAgent(known: TaskKnowledge): boolean {
+  const { process } = known
+  return process.state === 'dead' && process.wasAgentDown && endReasonOf(known) === 'REASON_EXECUTOR_TERMINATED'
+}
+
+function causeOfFailed(known: TaskKnowledge): EndCause {
+  const kind = failureKind({ ...known.endNote, state: known.status, reason: endReasonOf(known) })
+  return kind === 'memory' ? 'memory' : 'failed'
+}
+
+/** The cause of an end that neither the task nor its scheduler brought about. */
+function causeOnAgent(known: TaskKnowledge, agentStates: readonly ComponentState[]): EndCause {
+  if (endReasonOf(known) === 'REASON_SLAVE_DRAINING') return 'drain'
+  return agentStates.includes('maintenance') ? 'maintenance' : 'lost'
+}
+
+function causeOfKilled(known: TaskKnowledge, agentStates: readonly ComponentState[]): EndCause {
+  const { killCause, endNote, isKillReceived } = known
+  // An executor stops its checks when a kill arrives, so a failed check came before any other kill.
+  if (endNote?.healthy === false) return 'health'
+  const agentCause = causeOnAgent(known, agentStates)
+  // In a drain, a pod's first container may end, and take its siblings along, before their own kills arrive.
+  if (agentCause === 'drain' && (killCause === null || killCause === 'sibling')) return 'drain'
+  return killCause ?? (isKillReceived ? 'killed' : agentCause)
+}
+
+function causeOf(known: TaskKnowledge, agentStates: readonly ComponentState[]): EndCause {
+  const { status } = known
+  if (isKillReportedAsExit(known)) return known.killCause ?? 'killed'
+  if (status === 'TASK_FINISHED') return 'finished'
+  if (status === 'TASK_ERROR') return 'invalid'
+  // These two causes would otherwise pass for a plain kill or failure. Only the master knows of the first.
+  if (known.reason === 'REASON_FRAMEWORK_REMOVED') return 'teardown'
+  if (hasDiedWithAgent(known)) return 'lost'
+  if (status === 'TASK_FAILED') return causeOfFailed(known)
+  if (status === 'TASK_KILLED') return causeOfKilled(known, agentStates)
+  return causeOnAgent(known, agentStates)
+}
+
+export function deriveTaskEnd(
+  known: TaskKnowledge,
+  kind: WorkloadKind,
+  agentStates: readonly ComponentState[],
+): TaskEnd {
+  const cause = causeOf(known, agentStates)
+  // An app is meant to run for ever.
+  const planned = IS_PLANNED[cause] && !(cause === 'finished' && kind === 'app')
+  return { cause, planned, status: known.status, reason: endReasonOf(known), message: known.endNote?.message ?? '' }
+}

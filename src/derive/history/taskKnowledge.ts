@@ -1,0 +1,74 @@
+/**
+ * What the trace has revealed about one task so far. It has three sources: the master's task states, the task's real
+ * process, and notes. A note is an entry in the trace in which a component records what no Mesos message tells, such as
+ * a scheduler's reason for a kill.
+ */
+import type { CheckResult, EndNote, Note } from '#model/trace/causes.ts'
+import { isEndStatus } from './records.ts'
+import type { EndCause } from './types.ts'
+
+/** The real process of a task, whatever the master believes. processes.ts keeps it up to date. */
+export type TaskProcess =
+  | { readonly state: 'notStarted' | 'alive' }
+  | {
+      readonly state: 'dead'
+      /** Whether the process ended while its agent was down, or with the reboot of its host. */
+      readonly wasAgentDown: boolean
+      /** Whether the master still had the task as running when the status update should have arrived. */
+      isUpdateOverdue: boolean
+    }
+
+export interface TaskKnowledge {
+  /** The master's last state of the task, such as `TASK_RUNNING`, and the reason that came with it. */
+  status: string
+  reason: string | null
+  process: TaskProcess
+  /** Whether the executor ignored the kill of a drain, because it was still launching the pod's containers. */
+  hasIgnoredDrain: boolean
+  /** The results of health and readiness checks, by who runs them; `passed` if there is no check. */
+  readonly checks: Record<'executor' | 'scheduler', CheckResult>
+  /** The first reason for which somebody decided to kill the task. */
+  killCause: EndCause | null
+  /** Whether the master has received a KILL for the task, or drains the task's agent. */
+  isKillReceived: boolean
+  /** Whether the master received such a kill before the task had ended on its agent. */
+  wasKillBeforeExit: boolean
+  /** Details of the task's end on the agent. */
+  endNote: EndNote | null
+}
+
+export function initialKnowledge(process: TaskProcess): TaskKnowledge {
+  return {
+    status: '',
+    reason: null,
+    process,
+    hasIgnoredDrain: false,
+    checks: { executor: 'passed', scheduler: 'passed' },
+    killCause: null,
+    isKillReceived: false,
+    wasKillBeforeExit: false,
+    endNote: null,
+  }
+}
+
+export function applyNote(known: TaskKnowledge, note: Note): void {
+  if (note.note === 'launch') for (const checker of note.checkers) known.checks[checker] = 'pending'
+  if (note.note === 'check') known.checks[note.by] = note.result
+  if (note.note === 'kill') known.killCause ??= note.reason
+  if (note.note === 'end') known.endNote ??= note
+  if (note.note === 'killReceived') {
+    known.isKillReceived = true
+    if (known.process.state !== 'dead' && known.endNote === null) known.wasKillBeforeExit = true
+  }
+  // The master forgets an unreachable task without a status update.
+  if (note.note === 'dropped' && known.status === 'TASK_UNREACHABLE') known.status = 'TASK_UNKNOWN'
+}
+
+/** Whether the master has only lost track of the task: its process may live on, and the task may return. */
+export function mayReturn({ status }: TaskKnowledge): boolean {
+  return /^TASK_(?:UNREACHABLE|LOST|UNKNOWN|GONE_BY_OPERATOR)$/.test(status)
+}
+
+export function hasEndedForGood(known: TaskKnowledge): boolean {
+  return isEndStatus(known.status) && !mayReturn(known)
+}

@@ -1,0 +1,136 @@
+/**
+ * Detects the lasting causes for which a workload lacks instances; each of them begins a wait. A diagnosis is expensive,
+ * so the cause (`why`, null if none is known) is only sampled: soon after a change, and ever more rarely without one.
+ * The detector has two states:
+ *
+ * - steady: the samples have the cause of the newest wait
+ * - in transition: that cause has ended, or there is no wait yet, and no other cause has lasted so far
+ *
+ * Example: the cause is A from 0 s, and turns into B at 9 s.
+ *
+ *      2 s   A   in transition since 0 s; A is the candidate
+ *      4 s   A   the candidate is confirmed: a wait for A begins, dated 0 s
+ *      8 s   A   steady, so the interval doubles
+ *     16 s   B   bisection finds that A ended at 9 s: in transition since then, and sampling resumes there
+ *     11 s   B   B is the candidate
+ *     13 s   B   the candidate is confirmed: a wait for B begins, dated 9 s, and known from 16 s on
+ */
+import type { Why } from '#model/questions.ts'
+import { type CauseSample, type CauseSampler, hasSameCause } from './causeSampler.ts'
+import type { RecordStamp } from './types.ts'
+
+/** Time for which a cause must hold to get a wait of its own. */
+export const LASTING_MS = 4000
+/** If no cause has lasted after this time, as in a crash loop, a wait without a cause replaces the outdated one. */
+const MAX_TRANSITION_MS = 2 * LASTING_MS
+/** The shortest time between samples. */
+const SAMPLE_MS = 2000
+/** While nothing changes, the time between samples doubles from the first value up to the second. */
+const MIN_QUIET_MS = 4000
+const MAX_QUIET_MS = 16_000
+/** Time after a change by which its messages have arrived and an allocation has run. */
+const SETTLE_MS = 1100
+
+export interface DetectedWait {
+  readonly start: RecordStamp
+  /** The latest time that had been sampled when the wait was detected. Playback must not show the wait earlier. */
+  readonly knownAtMs: number
+  readonly why: Why | null
+  /** The samples whose details describe the wait. */
+  readonly samples: CauseSample[]
+}
+
+interface Transition {
+  readonly start: RecordStamp
+  /** The first sample of the cause that may begin the next wait. */
+  candidate: CauseSample | null
+}
+
+export class WaitDetector {
+  readonly waits: DetectedWait[] = []
+  private readonly sampler: CauseSampler
+  /** Null in the steady state. */
+  private transition: Transition | null
+  /** The time from which sampling goes on. It is before `furthestMs` after sampling has gone back. */
+  private positionMs: number
+  private furthestMs = 0
+  private quietMs = MIN_QUIET_MS
+
+  constructor(start: RecordStamp, sampler: CauseSampler) {
+    this.sampler = sampler
+    this.transition = { start, candidate: null }
+    this.positionMs = start.atMs
+  }
+
+  /** The times of samples depend only on earlier records, so it does not matter in which portions a run is sampled. */
+  sampleUntil(endMs: number): void {
+    const maxQuietMs = MAX_QUIET_MS * this.sampler.intervalFactor
+    for (let atMs = this.nextSampleMs(); atMs < endMs; atMs = this.nextSampleMs()) {
+      const wasQuiet = atMs - this.positionMs >= this.quietMs
+      this.quietMs = wasQuiet ? Math.min(2 * this.quietMs, maxQuietMs) : MIN_QUIET_MS
+      const sample = this.moveTo(atMs)
+      if (this.transition) this.onSampleInTransition(sample, this.transition)
+      else this.onSteadySample(sample)
+    }
+  }
+
+  private nextSampleMs(): number {
+    const { sampler, positionMs } = this
+    if (this.transition) return positionMs + SAMPLE_MS
+    // A change just before the last sample had not taken effect in that sample.
+    const settledMs = positionMs - SETTLE_MS
+    const workloadChangeMs = sampler.workloadChangeAfter(settledMs)?.atMs ?? Infinity
+    const clusterChangeMs = sampler.clusterChangeAfter(settledMs)?.atMs ?? Infinity
+    return Math.min(
+      positionMs + this.quietMs,
+      Math.max(positionMs + SAMPLE_MS, workloadChangeMs + SETTLE_MS),
+      Math.max(positionMs + SAMPLE_MS * sampler.intervalFactor, clusterChangeMs + SETTLE_MS),
+    )
+  }
+
+  private moveTo(atMs: number): CauseSample {
+    this.positionMs = atMs
+    this.furthestMs = Math.max(this.furthestMs, atMs)
+    return this.sampler.sampleAt(atMs)
+  }
+
+  private onSteadySample(sample: CauseSample): void {
+    const wait = this.waits.at(-1)
+    if (wait?.why === sample.why) return this.continueWait(wait, sample)
+    const previous = wait?.samples.at(-1)
+    const start = previous ? this.sampler.findEndOfCause(previous, sample) : sample
+    this.transition = { start, candidate: null }
+    const mayHaveSkippedWait = sample.atMs - start.atMs > LASTING_MS
+    const firstSample = mayHaveSkippedWait ? this.moveTo(start.atMs + SAMPLE_MS) : sample
+    this.onSampleInTransition(firstSample, this.transition)
+  }
+
+  private onSampleInTransition(sample: CauseSample, transition: Transition): void {
+    const oldWait = this.waits.at(-1)
+    if (oldWait?.why === sample.why) return this.continueWait(oldWait, sample)
+    const { start, candidate } = transition
+    const elapsedMs = sample.atMs - start.atMs
+    const hadCause = Boolean(oldWait?.why)
+    const isConfirmed = candidate?.why === sample.why && this.sampler.hasHeld(sample)
+    if (!isConfirmed) {
+      transition.candidate = sample
+      if (hadCause && elapsedMs >= MAX_TRANSITION_MS) this.beginWait(start, null, sample)
+    } else if (elapsedMs >= LASTING_MS) {
+      // The new wait absorbs the transition, unless it would claim a long period for which no cause was known.
+      const wasLongUnknown = !hadCause && candidate.atMs - start.atMs > LASTING_MS
+      this.beginWait(wasLongUnknown ? candidate : start, sample.why, sample)
+    }
+  }
+
+  private continueWait(wait: DetectedWait, sample: CauseSample): void {
+    this.transition = null
+    // A sample with the same `why` may only say that the awaited offer is due, which does not describe the wait.
+    const [first] = wait.samples
+    if (!first || hasSameCause(first, sample)) wait.samples.push(sample)
+  }
+
+  private beginWait(start: RecordStamp, why: Why | null, sample: CauseSample): void {
+    this.transition = null
+    this.waits.push({ start, knownAtMs: this.furthestMs, why, samples: why === sample.why ? [sample] : [] })
+  }
+}

@@ -1,0 +1,147 @@
+/**
+ * Sorts the messages between the master, agents and schedulers, apart from those about offers and tasks, into the
+ * Overview's chapters. Each handler picks the chapter that explains its message; a message that no chapter explains is
+ * routine and is not shown. `ordinal` is the index of the message's trace record.
+ */
+import { pushTo } from '#base/collections.ts'
+import { listOf } from '#base/json.ts'
+import type { ActionName } from '#model/actions/actions.ts'
+import { addEvent } from './chapters.ts'
+import {
+  chapterActiveNow,
+  ensureRegistrationChapter,
+  isClusterStarting,
+  openLeaveChapter,
+  roleChangeBehind,
+  showIfExplained,
+} from './cluster.ts'
+import type { ClusterEventKind } from './eventKinds.ts'
+import type { Scan } from './scan.ts'
+import type { ChapterLog } from './types.ts'
+
+export type Handler = (scan: Scan, ordinal: number) => void
+
+/** The chapter of the action that made a scheduler send a call: the named action, or `call`, which sends any call. */
+function orderingChapter(scan: Scan, ordinal: number, actionName: ActionName = 'call'): ChapterLog | null {
+  const cause = scan.causes.chapterBehind(ordinal)
+  return cause?.action?.do === actionName || cause?.action?.do === 'call' ? cause : null
+}
+
+function startChapterIfStarting(scan: Scan, ordinal: number): ChapterLog | null {
+  return isClusterStarting(scan, ordinal) ? scan.startChapter : null
+}
+
+function showFromScheduler(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter: ChapterLog | null): void {
+  showIfExplained(scan, chapter, ordinal, kind, scan.sendingFramework(ordinal))
+}
+
+function showToScheduler(scan: Scan, ordinal: number, kind: ClusterEventKind, chapter: ChapterLog | null): void {
+  showIfExplained(scan, chapter, ordinal, kind, scan.receivingFramework(ordinal))
+}
+
+function scanAgentRegistration(scan: Scan, ordinal: number, kind: 'register' | 'reregister' | 'unregister'): void {
+  const agent = scan.senderOf(ordinal)
+  if (kind === 'unregister') pushTo(scan.unregistered, agent, ordinal)
+  showIfExplained(scan, ensureRegistrationChapter(scan, ordinal, 'agent', agent), ordinal, kind, agent)
+}
+
+/** The master tells the schedulers at once when it loses an agent. */
+function scanAgentLost(scan: Scan, ordinal: number): void {
+  showToScheduler(scan, ordinal, 'agentLost', chapterActiveNow(scan, ordinal))
+}
+
+function scanFrameworkError(scan: Scan, ordinal: number): void {
+  if (scan.senderOf(ordinal) !== 'master') return
+  const chapter = ensureRegistrationChapter(scan, ordinal, 'framework', scan.receivingFramework(ordinal))
+  showToScheduler(scan, ordinal, 'frameworkError', chapter)
+}
+
+function scanSuppress(scan: Scan, ordinal: number): void {
+  const chapter = orderingChapter(scan, ordinal, 'suppress') ?? startChapterIfStarting(scan, ordinal)
+  showFromScheduler(scan, ordinal, 'suppress', chapter)
+}
+
+function scanInverseOffer(scan: Scan, ordinal: number): void {
+  const chapter = scan.chapters.findLast(({ action }) => action?.do === 'scheduleMaintenance')
+  showToScheduler(scan, ordinal, 'inverseOffer', chapter ?? null)
+}
+
+/** Handlers by the name of the message. Some messages have two names: the driver's, and that of the HTTP API. */
+export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
+  // Between the master and an agent
+  RegisterSlaveMessage: (scan, ordinal) => scanAgentRegistration(scan, ordinal, 'register'),
+  ReregisterSlaveMessage: (scan, ordinal) => scanAgentRegistration(scan, ordinal, 'reregister'),
+  UnregisterSlaveMessage: (scan, ordinal) => scanAgentRegistration(scan, ordinal, 'unregister'),
+  ShutdownMessage(scan, ordinal) {
+    const agent = scan.receiverOf(ordinal)
+    showIfExplained(scan, scan.latest.about('agent', agent), ordinal, 'shutdown', agent)
+  },
+  DrainSlaveMessage(scan, ordinal) {
+    const agent = scan.receiverOf(ordinal)
+    showIfExplained(scan, scan.latest.operatorCallOn(agent), ordinal, 'drain', agent)
+  },
+  ApplyOperationMessage(scan, ordinal) {
+    const agent = scan.receiverOf(ordinal)
+    const chapter = scan.latest.operatorCallOn(agent)
+    const isReservation = chapter?.action?.do === 'reserve' || chapter?.action?.do === 'unreserve'
+    if (isReservation) showIfExplained(scan, chapter, ordinal, 'operation', agent)
+  },
+
+  // To a scheduler
+  'GET /v2/info': (scan, ordinal) => showToScheduler(scan, ordinal, 'find', startChapterIfStarting(scan, ordinal)),
+  LostSlaveMessage: scanAgentLost,
+  FAILURE(scan, ordinal) {
+    const isAboutAgent = scan.trace.member(ordinal, 'executorId') === undefined
+    if (isAboutAgent) scanAgentLost(scan, ordinal)
+  },
+  FrameworkErrorMessage: scanFrameworkError,
+  ERROR: scanFrameworkError,
+  InverseOffersMessage: scanInverseOffer,
+  INVERSE_OFFERS: scanInverseOffer,
+
+  // From a scheduler
+  SUBSCRIBE(scan, ordinal) {
+    // Executors subscribe too, but to their agent.
+    if (scan.receiverOf(ordinal) !== 'master') return
+    const chapter = ensureRegistrationChapter(scan, ordinal, 'framework', scan.sendingFramework(ordinal))
+    showFromScheduler(scan, ordinal, 'subscribe', chapter)
+  },
+  TEARDOWN(scan, ordinal) {
+    const ordered = orderingChapter(scan, ordinal, 'teardown')
+    const chapter = ordered ?? openLeaveChapter(scan, ordinal, 'framework', scan.sendingFramework(ordinal))
+    showFromScheduler(scan, ordinal, 'teardown', chapter)
+  },
+  RECONCILE(scan, ordinal) {
+    const cause = scan.causes.chapterBehind(ordinal)
+    const followsRepair = cause?.kind === 'recovery'
+    showFromScheduler(scan, ordinal, 'reconcile', followsRepair ? cause : orderingChapter(scan, ordinal, 'reconcile'))
+  },
+  REVIVE(scan, ordinal) {
+    pushTo(scan.revives, scan.sendingFramework(ordinal), ordinal)
+    showFromScheduler(scan, ordinal, 'revive', orderingChapter(scan, ordinal, 'revive'))
+  },
+  REQUEST: (scan, ordinal) =>
+    showFromScheduler(
+      scan,
+      ordinal,
+      'request',
+      orderingChapter(scan, ordinal) ?? startChapterIfStarting(scan, ordinal),
+    ),
+  SUPPRESS: scanSuppress,
+  // Marathon revives and suppresses offers by updating its list of suppressed roles.
+  UPDATE_FRAMEWORK(scan, ordinal) {
+    const isRevive = listOf(scan.trace.body(ordinal), 'suppressedRoles').length === 0
+    if (isRevive) pushTo(scan.revives, scan.sendingFramework(ordinal), ordinal)
+    else if (isClusterStarting(scan, ordinal)) scanSuppress(scan, ordinal)
+  },
+  ACCEPT_INVERSE_OFFERS: (scan, ordinal) =>
+    showFromScheduler(scan, ordinal, 'inverseAccept', scan.causes.chapterBehind(ordinal)),
+  DECLINE_INVERSE_OFFERS: (scan, ordinal) =>
+    showFromScheduler(scan, ordinal, 'inverseDecline', scan.causes.chapterBehind(ordinal)),
+}
+
+/** A new weight or quota has reached the allocator. */
+export function scanRoleChangeArrival(scan: Scan, ordinal: number): void {
+  const chapter = roleChangeBehind(scan, ordinal)
+  if (chapter) addEvent(chapter, { at: ordinal, kind: 'applied' })
+}

@@ -1,0 +1,133 @@
+/**
+ * Writes the Overview's chapters about frameworks that compete for offers. An allocation (one run of the allocator) is
+ * contested if several frameworks want offers. Its rounds (its messages with offers, one per framework) go to:
+ *
+ * - a contest chapter for that allocation, if an app or job (a topic) can use one of the offers;
+ * - otherwise an idle chapter, which collects the fruitless rounds of many allocations.
+ *
+ * The playback's Next button stops at each event that is not marked `isSkippedByNext`. An ordinal is the index of a
+ * trace record.
+ */
+import { insufficientScalars } from '#model/demand.ts'
+import { resourcesOf } from '#model/resources.ts'
+import { type SorterEntry, type SortersPoint, sortersSeries } from '#model/trace/series.ts'
+import { addEvent, isBegunByUser, openChapter } from './chapters.ts'
+import { demandAt, offersOfRound, roundSignature } from './offers.ts'
+import type { Scan } from './scan.ts'
+import type { ChapterLog, OfferRound, Topic } from './types.ts'
+
+/** For this long the user is taken to follow an action, and Next does not stop for unrelated offers. */
+export const ATTENTION_MS = 15_000
+
+/** The frameworks that want offers, below an entry of the allocator's tree of roles. */
+function contendersIn({ name, children, idle }: SorterEntry): readonly string[] {
+  if (children) return children.flatMap(contendersIn)
+  return idle ? [] : [name]
+}
+
+/** Reads the snapshot of its DRF sorters that the allocator records with an allocation. */
+export function isContested({ trace, frameworks }: Scan, allocationOrdinal: number): boolean {
+  const snapshots = frameworks.size > 1 ? trace.series.get(sortersSeries()) : undefined
+  if (!snapshots) return false
+  const index = trace.pointAt(snapshots, allocationOrdinal)
+  if (snapshots.ordinals[index] !== allocationOrdinal) return false
+  const { roles } = trace.pointBody(snapshots, index) as SortersPoint
+  return new Set(roles.flatMap(contendersIn)).size > 1
+}
+
+/** Shows a round in a chapter that is about the offers themselves, and so also follows the answers. */
+export function showRound(chapter: ChapterLog, round: OfferRound, { isSkippedByNext = false } = {}): void {
+  round.chapters.push(chapter)
+  addEvent(chapter, { at: round.sent, kind: 'offer', messages: [round.sent], round, isSkippedByNext })
+}
+
+export class Contests {
+  private readonly scan: Scan
+  /** The rounds of each contested allocation, by the allocation's ordinal. */
+  private readonly roundsByAllocation = new Map<number, readonly OfferRound[]>()
+  private lastContestChapter: ChapterLog | null = null
+  private idleChapter: ChapterLog | null = null
+  /** For offers that were all declined in a contest, by their signature: the chapter of the latest action then. */
+  private readonly declinedAfterAction = new Map<string, ChapterLog | null>()
+
+  constructor(scan: Scan) {
+    this.scan = scan
+  }
+
+  /** Files a round of a contested allocation. `topics` are those of its framework that need offers. */
+  addRound(round: OfferRound, topics: readonly Topic[]): void {
+    const earlierRounds = this.roundsByAllocation.get(round.allocation) ?? []
+    round.contestChapter = earlierRounds[0]?.contestChapter ?? null
+    if (!round.contestChapter && this.seemsUsable(round, topics))
+      round.contestChapter = this.openContest(round, round.sent)
+    this.roundsByAllocation.set(round.allocation, [...earlierRounds, round])
+
+    // Next stops for the offer in the chapter of the user's request, if there is one.
+    const isAwaitedByUser = topics.some(({ chapter }) => chapter && isBegunByUser(chapter))
+    if (round.contestChapter) return showRound(round.contestChapter, round, { isSkippedByNext: isAwaitedByUser })
+    const isSkippedByNext = isAwaitedByUser || this.isSoonAfterAction(round)
+    showRound(this.ensureIdleChapter(round), round, { isSkippedByNext })
+  }
+
+  /** A launch proves that a round was usable, even if it did not seem so. */
+  onLaunch(round: OfferRound, ordinal: number): void {
+    if (this.roundsByAllocation.has(round.allocation) && !round.contestChapter) this.openContest(round, ordinal)
+  }
+
+  onDecline(round: OfferRound): void {
+    if (!round.contestChapter || round.declines.length !== round.size) return
+    this.declinedAfterAction.set(roundSignature(this.scan.trace, round), this.scan.latest.action)
+  }
+
+  /** Opens the chapter for the allocation of a usable round, with the rounds that have been filed so far. */
+  private openContest(usable: OfferRound, ordinal: number): ChapterLog {
+    const chapter = this.openOfferChapter('contest', usable, ordinal)
+    this.lastContestChapter = chapter
+    for (const round of this.roundsByAllocation.get(usable.allocation) ?? []) {
+      round.contestChapter = chapter
+      // The idle chapter has shown this round already.
+      showRound(chapter, round, { isSkippedByNext: true })
+    }
+    return chapter
+  }
+
+  private ensureIdleChapter(round: OfferRound): ChapterLog {
+    if (!this.idleChapter || this.hasSituationChangedSince(this.idleChapter))
+      this.idleChapter = this.openOfferChapter('idle', round, round.sent)
+    return this.idleChapter
+  }
+
+  private openOfferChapter(origin: 'contest' | 'idle', round: OfferRound, ordinal: number): ChapterLog {
+    return openChapter(this.scan, ordinal, { kind: 'offer', origin, subject: round.framework, first: round.allocation })
+  }
+
+  /** Whether an agent or a framework has joined, or there has been both an action and a contest. */
+  private hasSituationChangedSince(chapter: ChapterLog): boolean {
+    const { join, action } = this.scan.latest
+    const isLater = (other: ChapterLog | null): boolean => other !== null && other.first > chapter.first
+    return isLater(join) || (isLater(action) && isLater(this.lastContestChapter))
+  }
+
+  private isSoonAfterAction(round: OfferRound): boolean {
+    const { scan } = this
+    const { action } = scan.latest
+    return action !== null && scan.timeOf(round.sent) - scan.timeOf(action.first) < ATTENTION_MS
+  }
+
+  /** Whether an offer is large enough for a topic. Constraints are not checked, but a repeated refusal is foreseen. */
+  private seemsUsable(round: OfferRound, topics: readonly Topic[]): boolean {
+    const { scan } = this
+    if (topics.length === 0 || this.wasDeclinedSinceLastAction(round)) return false
+    const offers = offersOfRound(scan.trace, round)
+    return topics.some((topic) => {
+      const demand = (topic.cachedDemand ??= demandAt(scan, topic, round.sent))
+      return demand && offers.some(({ resources }) => insufficientScalars(demand, resourcesOf(resources)).length === 0)
+    })
+  }
+
+  private wasDeclinedSinceLastAction(round: OfferRound): boolean {
+    const { scan, declinedAfterAction } = this
+    if (declinedAfterAction.size === 0) return false
+    return declinedAfterAction.get(roundSignature(scan.trace, round)) === scan.latest.action
+  }
+}

@@ -1,0 +1,77 @@
+/**
+ * Remembers the latest Overview chapter about each part of the cluster while a trace is read. That chapter gets the
+ * part's later events: "agent-1 is unreachable" goes to "Crash agent-1", although more than a minute lies between them.
+ */
+import { agentOf, baseComponentOf } from '#model/roles.ts'
+import type { RunReader } from './runReader.ts'
+import type { ChapterLog } from './types.ts'
+
+/** The two kinds of components that register with the master. */
+export type MemberKind = 'agent' | 'framework'
+
+/** One end of a network link. */
+interface LinkEnd {
+  readonly kind: MemberKind | 'master' | 'client'
+  readonly id: string
+}
+
+/** Where a simulated component runs: the allocator in the master, an executor on its agent, and so on. */
+export function linkEndOf(run: RunReader, component: string): LinkEnd {
+  const role = run.role(component)
+  if (role === 'master' || role === 'allocator' || role === 'observer') return { kind: 'master', id: 'master' }
+  if (role === 'scheduler' || role === 'driver') return { kind: 'framework', id: baseComponentOf(component) }
+  if (role === 'client') return { kind: 'client', id: 'client' }
+  return { kind: 'agent', id: agentOf(component) ?? component }
+}
+
+/** The same for both directions. */
+export function linkIdOf(...ends: readonly LinkEnd[]): string {
+  const names = ends.map(({ kind, id }) => `${kind}:${id}`)
+  return names.sort().join(' ')
+}
+
+/** The chapter that began last. */
+export function newestOf(...chapters: readonly (ChapterLog | null)[]): ChapterLog | null {
+  let newest: ChapterLog | null = null
+  for (const chapter of chapters) if (chapter && (!newest || chapter.first > newest.first)) newest = chapter
+  return newest
+}
+
+export class LatestChapters {
+  /** The chapter of the latest action of any kind. */
+  action: ChapterLog | null = null
+  /** The chapter that last got an action with an effect, or an event of the master, an agent or a framework. */
+  active: ChapterLog | null = null
+  /** The latest action on the master, such as a crash or a restart. */
+  masterAction: ChapterLog | null = null
+  /** The latest change of a role's weight or quota. */
+  roleChange: ChapterLog | null = null
+  /** The latest chapter in which agents or frameworks joined without an action. */
+  join: ChapterLog | null = null
+  /** The chapter in which an agent last came back from an outage. */
+  agentReturn: ChapterLog | null = null
+  /** By framework: an action that answers an offer by hand, until that offer is made. */
+  readonly manualAnswers = new Map<string, ChapterLog>()
+  /** By call type and framework: the chapter that collects an outside scheduler's routine calls. */
+  readonly routineCalls = new Map<string, ChapterLog>()
+  /** By agent: the latest call of an operator, such as a drain. It is kept apart from the agent's outages. */
+  readonly operatorCalls = new Map<string, ChapterLog>()
+  private readonly byPart = new Map<string, ChapterLog>()
+
+  setAbout(kind: LinkEnd['kind'] | 'link', id: string, chapter: ChapterLog): void {
+    this.byPart.set(`${kind}:${id}`, chapter)
+  }
+
+  about(kind: MemberKind | 'link', id: string): ChapterLog | null {
+    return this.byPart.get(`${kind}:${id}`) ?? null
+  }
+
+  /** What happens between the master and an agent or a framework may be due to either side. */
+  aboutMasterOr(kind: MemberKind, id: string): ChapterLog | null {
+    return newestOf(this.about(kind, id), this.masterAction)
+  }
+
+  operatorCallOn(agent: string): ChapterLog | null {
+    return this.operatorCalls.get(agent) ?? null
+  }
+}

@@ -1,0 +1,116 @@
+/**
+ * Sorts the steps of a launch into the Overview's chapters, from the ACCEPT until the executor gets the task. `ordinal`
+ * is the index of the trace record being read, `topic` a task's app or job, and `round` the message with the accepted
+ * offer. If several chapters show an event, the playback's Next button skips it in all but one (`isSkippedByNext`).
+ */
+import type { MessageBodies } from '#model/messages/bodies.ts'
+import type { Operation } from '#model/messages/objects.ts'
+import { appOfId } from '#model/taskOwner.ts'
+import { stateChangeAt } from '../../history/records.ts'
+import { unplacedCountAt } from '../context.ts'
+import { LAUNCH_STEP } from '../launchStep.ts'
+import { addEvent, beginChapter, isOver, type NewEvent } from './chapters.ts'
+import { offersOfRound } from './offers.ts'
+import type { Scan } from './scan.ts'
+import { addLaunchEvent, type TaskEvent } from './taskEvents.ts'
+import { findTaskOnAgent, tasksOfExecutorMachine } from './tasks.ts'
+import type { ChapterLog, OfferRound, Topic } from './types.ts'
+
+/** The id of a Marathon instance, such as `db.instance-UUID`. */
+const INSTANCE_ID = /[\w.-]+\.(?:instance|marathon)-[0-9a-f-]{36}/
+/** The state machine of a pod's container: `…@AGENT/container:TASK`. */
+const CONTAINER_MACHINE = /@([^@/]+)\/container:(.+)$/
+
+/** Marathon writes the id of an instance into the labels of its reservations and the ids of its volumes. */
+function appOfReservation(operations: readonly Operation[]): string | null {
+  const texts = operations.flatMap((operation) => {
+    if ('volumes' in operation) return operation.volumes
+    return 'role' in operation ? Object.values(operation.labels ?? {}) : []
+  })
+  const instanceId = INSTANCE_ID.exec(texts.join(' '))?.[0]
+  return instanceId === undefined ? null : appOfId(instanceId)
+}
+
+/** An ACCEPT that launches nothing, but reserves resources or gives them back. */
+export function scanReservation(
+  scan: Scan,
+  ordinal: number,
+  accept: MessageBodies['ACCEPT'],
+  round?: OfferRound,
+): void {
+  const { operations, offerIds } = accept
+  const app = appOfReservation(operations)
+  const appChapter = app === null ? null : scan.topics.ensure(scan.sendingFramework(ordinal), app).chapter
+  const kind = operations.some(({ type }) => type === 'RESERVE' || type === 'CREATE') ? 'reserve' : 'unreserve'
+  const offer = round && offersOfRound(scan.trace, round).find(({ id }) => id === offerIds[0])
+  const event: NewEvent = { at: ordinal, kind, messages: [ordinal], subject: offer?.agent ?? '' }
+  if (appChapter) addEvent(appChapter, event)
+  for (const chapter of round?.chapters ?? []) addEvent(chapter, { ...event, isSkippedByNext: appChapter !== null })
+}
+
+/** The chapters of the actions with which the user has sent this ACCEPT, or has answered its offer by hand. */
+function manualAcceptChapters(scan: Scan, ordinal: number, round?: OfferRound): readonly ChapterLog[] {
+  const cause = scan.causes.actionChapterBehind(ordinal)
+  if (cause?.action?.do === 'call') return [cause]
+  return round?.chapters.filter(({ action }) => action?.do === 'answerOffer') ?? []
+}
+
+function updateTopicForLaunch(scan: Scan, topic: Topic, ordinal: number): void {
+  if (topic.kind === 'job') {
+    // The job's next task, if it has one, may need other resources.
+    topic.cachedDemand = null
+    scan.topics.setNeedsOffers(topic, unplacedCountAt(scan, topic, ordinal) > 0)
+  }
+  // A scheduler outside the simulator does not reveal what it wants, so the launch itself begins its next chapter.
+  if (topic.kind === 'outside' && topic.chapter && isOver(topic.chapter))
+    beginChapter(scan, topic, ordinal, { origin: 'demand' })
+}
+
+/** An ACCEPT that launches tasks. */
+export function scanLaunches(scan: Scan, ordinal: number, round?: OfferRound): void {
+  const manualChapters = manualAcceptChapters(scan, ordinal, round)
+  for (const task of scan.history.launchedBy(ordinal)) {
+    const log = scan.taskLog(task)
+    updateTopicForLaunch(scan, log.topic, ordinal)
+    // The caption of the run's first ACCEPT for an app introduces the terms.
+    if (scan.firstAccept < 0 && log.topic.kind === 'app') scan.firstAccept = ordinal
+    // If frameworks competed for the offer, the chapter of that contest shows all steps of the launch.
+    log.contestChapter = round?.contestChapter ?? null
+    const event: TaskEvent = { at: ordinal, kind: 'accept', messages: [ordinal], task, ...(round && { round }) }
+    const shownIn = addLaunchEvent(scan, event)
+    for (const chapter of manualChapters)
+      if (!shownIn.includes(chapter)) addEvent(chapter, { ...event, isSkippedByNext: true })
+  }
+}
+
+function taskIdsOfRunMessage({ trace }: Scan, ordinal: number): readonly string[] {
+  if (!/GROUP|Group/.test(trace.nameAt(ordinal))) return [trace.member(ordinal, 'taskId') ?? '']
+  return (trace.body(ordinal) as MessageBodies['RunTaskGroupMessage']).taskGroup.tasks.map(({ taskId }) => taskId)
+}
+
+/** The master sends a task or a task group to its agent, or the agent sends it to the executor. */
+export function scanRunTask(scan: Scan, ordinal: number): void {
+  const step = scan.trace.stepOf(ordinal)
+  const isToAgent = step === LAUNCH_STEP.taskToAgent
+  if (!isToAgent && step !== LAUNCH_STEP.taskToExecutor) return
+  const agent = isToAgent ? scan.receiverOf(ordinal) : scan.senderOf(ordinal)
+  for (const id of taskIdsOfRunMessage(scan, ordinal)) {
+    const task = findTaskOnAgent(scan, ordinal, agent, id)
+    if (task) addLaunchEvent(scan, { at: ordinal, kind: isToAgent ? 'launch' : 'start', messages: [ordinal], task })
+  }
+}
+
+/** An agent pulls the image or fetches the files of an executor. */
+export function scanExecutorPull(scan: Scan, ordinal: number): void {
+  const { machine, newState } = stateChangeAt(scan.trace, ordinal)
+  const kind = newState === 'registering.pulling' ? 'pull' : 'fetch'
+  for (const task of tasksOfExecutorMachine(scan, ordinal, machine)) addLaunchEvent(scan, { at: ordinal, kind, task })
+}
+
+/** An agent pulls the image or fetches the files of one container of a pod. */
+export function scanContainerPull(scan: Scan, ordinal: number): void {
+  const { machine, newState } = stateChangeAt(scan.trace, ordinal)
+  const [, agent, taskId = ''] = CONTAINER_MACHINE.exec(machine) ?? []
+  const task = scan.history.tasksWithId(taskId, ordinal).findLast((one) => one.agent === agent)
+  if (task) addLaunchEvent(scan, { at: ordinal, kind: newState === 'pulling' ? 'pull' : 'fetch', task })
+}

@@ -1,0 +1,59 @@
+/**
+ * Adds the events of a task to the Overview's chapters. An event goes to the current chapter of the task's app or job
+ * (`topic.chapter`), and also to the chapter of its cause, if there is one. Each function returns the chapters that got
+ * the event. An ordinal is the index of a trace record.
+ */
+import type { Task } from '../../history/types.ts'
+import { isKilledOnReturn } from '../facts.ts'
+import { addEvent, beginChapter, isBegunByUser, isOver, type NewEvent, promotePendingChapter } from './chapters.ts'
+import type { Scan } from './scan.ts'
+import type { ChapterLog } from './types.ts'
+
+export type TaskEvent = NewEvent & { readonly task: Task }
+
+export function isLaunchState(state: string): boolean {
+  return state === 'TASK_STAGING' || state === 'TASK_STARTING' || state === 'TASK_RUNNING'
+}
+
+/** The playback's Next button must stop at an event only once, so it skips the copy in the second chapter. */
+function addTo(event: TaskEvent, main: ChapterLog, second: ChapterLog | null = null): readonly ChapterLog[] {
+  if (second) addEvent(second, { ...event, isSkippedByNext: true })
+  addEvent(main, event)
+  return second ? [main, second] : [main]
+}
+
+/** A step of a task's launch. If frameworks competed for the task's offer, the chapter of that contest shows it too. */
+export function addLaunchEvent(scan: Scan, event: TaskEvent): readonly ChapterLog[] {
+  const { topic, contestChapter } = scan.taskLog(event.task)
+  promotePendingChapter(scan, topic, event.at)
+  const chapter = topic.chapter ?? beginChapter(scan, topic, event.at, { origin: 'demand' })
+  if (!contestChapter) return addTo(event, chapter)
+  // A user who has asked for the launch follows it in the chapter of that request.
+  return isBegunByUser(chapter) ? addTo(event, chapter, contestChapter) : addTo(event, contestChapter, chapter)
+}
+
+/** Something that befalls a launched task, such as a kill or its end. `fault` is the chapter of the outage behind it. */
+export function addTaskEvent(scan: Scan, event: TaskEvent, fault: ChapterLog | null = null): readonly ChapterLog[] {
+  const { topic, targetedBy } = scan.taskLog(event.task)
+  promotePendingChapter(scan, topic, event.at)
+  // An action aimed at the task of an app is one of the app's own chapters. One aimed at a job's task stands apart.
+  const separateActionChapter = targetedBy?.topic === null ? targetedBy : null
+  const cause = separateActionChapter ?? fault
+  if (!cause) return addTo(event, topic.chapter ?? beginChapter(scan, topic, event.at, { origin: 'loss' }))
+  // An app that has recovered is not concerned with a task that comes back only to be killed.
+  const isLeftover = topic.chapter !== null && isOver(topic.chapter) && isKilledOnReturn(event.task, event.at)
+  return isLeftover ? addTo(event, cause) : addTo(event, cause, topic.chapter)
+}
+
+/** An event that needs no recovery, such as a repeated status update, and so never begins a chapter. */
+export function addMinorTaskEvent(
+  scan: Scan,
+  event: TaskEvent,
+  fault: ChapterLog | null = null,
+): readonly ChapterLog[] {
+  const { topic } = scan.taskLog(event.task)
+  promotePendingChapter(scan, topic, event.at)
+  const { chapter } = topic
+  if (!fault) return chapter ? addTo(event, chapter) : []
+  return chapter && !isOver(chapter) ? addTo(event, fault, chapter) : addTo(event, fault)
+}

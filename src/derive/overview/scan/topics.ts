@@ -1,0 +1,117 @@
+/**
+ * Keeps the topics of the Overview. A topic is what a series of chapters is about: a Marathon app or pod, a BCS process,
+ * a job (the tasks given to a batch scheduler at one time), or all tasks of an outside scheduler. A topic exists from
+ * the first request on, and is linked to a workload of the run's history once its scheduler has accepted that request.
+ */
+import { getOrAdd } from '#base/collections.ts'
+import type { TaskSpec } from '#model/scenario/types.ts'
+import type { Task, Workload } from '../../history/types.ts'
+import type { RunReader } from './runReader.ts'
+import type { JobPart, TaskLog, Topic } from './types.ts'
+
+/** Whether the topic's scheduler replaces tasks that end, which it does not for jobs and outside tasks. */
+export function isLongRunning({ kind }: Topic): boolean {
+  return kind === 'app' || kind === 'process'
+}
+
+function newTopic(kind: Topic['kind'], framework: string, id: string, parts: readonly JobPart[] = []): Topic {
+  return {
+    kind,
+    framework,
+    id,
+    parts,
+    tasks: [],
+    workload: null,
+    chapter: null,
+    pendingChapter: null,
+    cachedDemand: null,
+  }
+}
+
+/** A task of an imported cluster has no ACCEPT, and its scheduler knows its state without a status update. */
+function initiallyReportedState(task: Task): string | null {
+  if (task.accepted >= 0) return null
+  return task.steps[0]?.state === 'launching' ? 'TASK_STAGING' : 'TASK_RUNNING'
+}
+
+const keyOf = (framework: string, id: string): string => `${framework} ${id}`
+
+export class Topics {
+  /** The topics whose chapters may have reached their outcome with the current record. progress.ts empties the set. */
+  readonly dueForCheck = new Set<Topic>()
+  private readonly run: RunReader
+  private readonly jobs: Topic[] = []
+  /** All topics but the jobs, by framework and id. */
+  private readonly byKey = new Map<string, Topic>()
+  /** The newest job with each task spec, by framework and spec id. */
+  private readonly jobsBySpec = new Map<string, { readonly job: Topic; readonly part: JobPart }>()
+  private readonly taskLogs = new Map<Task, TaskLog>()
+  private readonly needingOffersByFramework = new Map<string, Set<Topic>>()
+
+  constructor(run: RunReader) {
+    this.run = run
+  }
+
+  all(): readonly Topic[] {
+    return [...this.byKey.values(), ...this.jobs]
+  }
+
+  /** The topic of an app, a pod or a process. The empty id stands for all tasks of an outside scheduler. */
+  ensure(framework: string, id: string): Topic {
+    return getOrAdd(this.byKey, keyOf(framework, id), () => {
+      if (id === '') return newTopic('outside', framework, id)
+      return newTopic(this.run.frameworks.get(framework)?.kind === 'bcs' ? 'process' : 'app', framework, id)
+    })
+  }
+
+  addJob(framework: string, specs: readonly TaskSpec[]): Topic {
+    const parts = specs.map((spec) => ({ spec, taken: null }))
+    const job = newTopic('job', framework, '', parts)
+    this.jobs.push(job)
+    for (const part of parts) this.jobsBySpec.set(keyOf(framework, part.spec.id), { job, part })
+    return job
+  }
+
+  /** Links a workload to its topic from the trace record `ordinal` on, and returns the topic. */
+  linkWorkload(workload: Workload, ordinal: number): Topic {
+    const { id, kind } = workload
+    const framework = this.run.history.frameworkWithName(workload.framework)
+    const submitted = kind === 'job' ? this.jobsBySpec.get(keyOf(framework, id)) : undefined
+    if (submitted) {
+      submitted.part.taken ??= { workload, ordinal }
+      return submitted.job
+    }
+    const isOutside = kind === 'job' || kind === 'tasks'
+    const topic = this.ensure(framework, isOutside ? '' : id)
+    topic.workload = workload
+    return topic
+  }
+
+  /** The first call for a task adds the task to its topic. */
+  ensureTaskLog(task: Task): TaskLog {
+    return getOrAdd(this.taskLogs, task, () => {
+      const topic = this.linkWorkload(task.workload, Math.max(task.accepted, 0))
+      topic.tasks.push(task)
+      const reportedState = initiallyReportedState(task)
+      return {
+        topic,
+        statuses: [],
+        reportedState,
+        kill: null,
+        commandMessages: null,
+        contestChapter: null,
+        targetedBy: null,
+      }
+    })
+  }
+
+  setNeedsOffers(topic: Topic, needsOffers: boolean): void {
+    const topics = getOrAdd(this.needingOffersByFramework, topic.framework, () => new Set())
+    if (needsOffers) topics.add(topic)
+    else topics.delete(topic)
+  }
+
+  needingOffers(framework: string): readonly Topic[] {
+    return [...(this.needingOffersByFramework.get(framework) ?? [])]
+  }
+}
