@@ -14,8 +14,6 @@ import type { Span, RecordStamp, Wait } from './types.ts'
 import { type DetectedWait, LASTING_MS, WaitDetector } from './waitDetector.ts'
 import type { ShortagePeriod } from './waitPeriods.ts'
 
-export { hasSameCause } from './causeSampler.ts'
-
 /** In a large cluster nearly every launch waits 5 s for Marathon's next revive, which is not worth any samples. */
 const LARGE_CLUSTER_LAUNCH_MS = 7000
 

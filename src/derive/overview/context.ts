@@ -28,8 +28,11 @@ export function ordinalsUntil(ordinals: readonly number[], cursor: number): read
   return (ordinals.at(-1) ?? -1) <= cursor ? ordinals : ordinals.slice(0, lastAtMost(ordinals, cursor) + 1)
 }
 
-export function eventsUntil<T extends { readonly at: number }>(events: readonly T[], cursor: number): readonly T[] {
-  const count = partitionPoint(0, events.length, (k) => (events[k] as T).at <= cursor)
+export function eventsUntil<T extends { readonly ordinal: number }>(
+  events: readonly T[],
+  cursor: number,
+): readonly T[] {
+  const count = partitionPoint(0, events.length, (k) => (events[k] as T).ordinal <= cursor)
   return count === events.length ? events : events.slice(0, count)
 }
 
@@ -54,7 +57,7 @@ export function isSequel({ root }: ChapterLog): boolean {
 
 /** The link to the topic's next chapter, if the records up to the cursor show that there is one. */
 export function nextChapterAt({ next }: ChapterLog, cursor: number): ChapterLog['next'] {
-  return next && next.at <= cursor ? next : null
+  return next && next.decidedOrdinal <= cursor ? next : null
 }
 
 /**
@@ -62,24 +65,24 @@ export function nextChapterAt({ next }: ChapterLog, cursor: number): ChapterLog[
  * chapter begins with the offer before that launch. Such a chapter takes over the events in between.
  */
 export function isBackdated(next: NonNullable<ChapterLog['next']>): boolean {
-  return next.from < next.at
+  return next.fromOrdinal < next.decidedOrdinal
 }
 
 /** The events of a chapter up to the cursor. It may get events after the next one began, unless that is backdated. */
 export function chapterEventsUntil(chapter: ChapterLog, cursor: number): readonly ChapterEvent[] {
   const next = nextChapterAt(chapter, cursor)
-  return eventsUntil(chapter.events, next && isBackdated(next) ? next.from - 1 : cursor)
+  return eventsUntil(chapter.events, next && isBackdated(next) ? next.fromOrdinal - 1 : cursor)
 }
 
 /** The last record at which a chapter is its topic's current one, up to the cursor. */
 export function lastCoveredOrdinal(chapter: ChapterLog, cursor: number): number {
   const next = nextChapterAt(chapter, cursor)
-  return next ? next.from - 1 : cursor
+  return next ? next.fromOrdinal - 1 : cursor
 }
 
 /** Whether frameworks competed for the offers of one offers message (round). Only then is its allocation recorded. */
-export function isContested({ allocation }: OfferRound): boolean {
-  return allocation >= 0
+export function isContested({ allocationOrdinal }: OfferRound): boolean {
+  return allocationOrdinal >= 0
 }
 
 export function unansweredOfferCount({ declines, accepts, rescinds, size }: OfferRound, cursor: number): number {
@@ -119,7 +122,7 @@ export function firstOrdinalAtTime({ trace }: Scan, ms: number): number {
 export function toTraceMoment(scan: Scan, when: number | Moment): TraceMoment {
   const { trace, scenario } = scan
   if (typeof when === 'number') return { trace, scenario, ordinal: when, at: scan.timeOf(when) }
-  return { trace, scenario, ordinal: when.ordinal, at: when.at }
+  return { trace, scenario, ordinal: when.ordinal, at: when.atMs }
 }
 
 export function explainSubjectOf(topic: Topic): Subject {
@@ -151,5 +154,8 @@ export const diagnoseAt = cachedPerTopic(diagnose)
 
 /** The newest event other than an offer. */
 export function lastProgressOrdinal(chapter: ChapterLog, cursor: number): number {
-  return chapter.events.findLast(({ at, kind }) => at <= cursor && kind !== 'offer')?.at ?? chapter.first
+  return (
+    chapter.events.findLast(({ ordinal, kind }) => ordinal <= cursor && kind !== 'offer')?.ordinal ??
+    chapter.firstOrdinal
+  )
 }

@@ -85,11 +85,11 @@ export function versionAt(topic: Topic, ordinal: number): Version | undefined {
 
 /** Returns the app version that the chapter's request created, unless it is the app's first version. */
 export function versionCreatedBy(chapter: ChapterLog, ordinal: number): Version | undefined {
-  const { topic, first, opened, origin, events } = rootChapterOf(chapter)
-  const isRequestAccepted = origin !== 'loss' && opened <= ordinal
+  const { topic, firstOrdinal, openedOrdinal, origin, events } = rootChapterOf(chapter)
+  const isRequestAccepted = origin !== 'loss' && openedOrdinal <= ordinal
   if (!topic || !isAppOrProcess(topic) || !isRequestAccepted) return undefined
   // An app in a group gets its chapter only after its version was stored. Its first event points back to the request.
-  const requestOrdinal = events[0]?.since ?? first
+  const requestOrdinal = events[0]?.sinceOrdinal ?? firstOrdinal
   const version = versionAt(topic, ordinal)
   return version && version.ordinal >= requestOrdinal && version.cause !== 'created' ? version : undefined
 }

@@ -17,7 +17,9 @@ const MAX_AWAITED_FAILOVER_MS = 70_000
 const AGENT_RETURN_MS = 140_000
 
 function wasMarkedUnreachableBefore(scan: Scan, chapter: ChapterLog): boolean {
-  const previous = scan.chapters.findLast((other) => other.first < chapter.first && other.subject === chapter.subject)
+  const previous = scan.chapters.findLast(
+    (other) => other.firstOrdinal < chapter.firstOrdinal && other.subject === chapter.subject,
+  )
   return previous?.events.some(({ kind }) => kind === 'agentUnreachable') ?? false
 }
 

@@ -58,7 +58,7 @@ export function chapterStarts(trace: TraceStore, scenario: Scenario): readonly C
   const { chapters } = index.scanner.scan
   if (index.starts.length !== chapters.length)
     index.starts = chapters
-      .map((log) => ({ id: log.id, first: log.first, listed: log.listed, owner: ownerOfChapter(log) }))
+      .map((log) => ({ id: log.id, first: log.firstOrdinal, listed: log.listedOrdinal, owner: ownerOfChapter(log) }))
       .sort((a, b) => a.listed - b.listed)
   return index.starts
 }
@@ -78,13 +78,13 @@ function wordingKey({ lang, hidesCauses }: Formats): string {
 /** Opens the chapter that has completed a row last. If that is an older one, the latest action's chapter follows it. */
 function defaultOpenChapter({ scanner: { scan }, stops, settled }: Index, cursor: number): string | null {
   const actionChapter = scan.chapters.findLast(
-    ({ origin, listed }) => listed <= cursor && (origin === 'action' || origin === 'start'),
+    ({ origin, listedOrdinal }) => listedOrdinal <= cursor && (origin === 'action' || origin === 'start'),
   )
   const lastStop = stops.previous(cursor + 1)
   const stopChapter = lastStop && scan.byId.get(lastStop.chapter)
   if (!lastStop || !stopChapter) return actionChapter?.id ?? null
-  if (!actionChapter || stopChapter.first >= actionChapter.first) return stopChapter.id
-  if (actionChapter.first > lastStop.ordinal) return actionChapter.id
+  if (!actionChapter || stopChapter.firstOrdinal >= actionChapter.firstOrdinal) return stopChapter.id
+  if (actionChapter.firstOrdinal > lastStop.ordinal) return actionChapter.id
   // An older chapter has got a row since the action. It stays open until it has its outcome.
   const hasLingered = scan.timeOf(cursor) - scan.timeOf(lastStop.ordinal) >= LINGER_MS
   const isDone = hasLingered && (settled.settledAt(stopChapter) ?? Infinity) <= cursor
@@ -105,7 +105,7 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
   const lineAt = (id: string, cursor: number) => {
     const { scan, lines } = upToDate()
     const chapter = scan.byId.get(id)
-    return chapter && chapter.listed <= clampToTrace(cursor) ? lines.lineAt(chapter, clampToTrace(cursor)) : null
+    return chapter && chapter.listedOrdinal <= clampToTrace(cursor) ? lines.lineAt(chapter, clampToTrace(cursor)) : null
   }
   /** Returned again while no chapter changes, so that React can skip the list. */
   let lastChapters: readonly Chapter[] = []
@@ -116,7 +116,7 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
       const { scan, lines } = upToDate()
       const ordinal = clampToTrace(cursor)
       const chapters = scan.chapters
-        .filter(({ listed }) => listed <= ordinal)
+        .filter(({ listedOrdinal }) => listedOrdinal <= ordinal)
         .map((chapter) => lines.chapterAt(chapter, ordinal))
       if (chapters.length !== lastChapters.length || chapters.some((chapter, k) => chapter !== lastChapters[k]))
         lastChapters = chapters
@@ -126,7 +126,7 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
       const { scan, lines, phrases, stops } = upToDate()
       const chapter = scan.byId.get(id)
       const ordinal = clampToTrace(cursor)
-      if (!chapter || chapter.listed > ordinal) return NO_BODY
+      if (!chapter || chapter.listedOrdinal > ordinal) return NO_BODY
       const key = [chapter, ordinal, trace.count]
       if (cachedBody?.key.every((part, k) => part === key[k])) return cachedBody.body
       const rows = buildChapterRows({ scan, phrases, cursor: ordinal }, chapter, stops.ofChapter(chapter).byRow)

@@ -19,20 +19,23 @@ const MAX_REACTION_MS = 70_000
 
 /** The record at which the chapter's action proves impossible, refused or lost. */
 function refusedAt(scan: Scan, chapter: ChapterLog): number | null {
-  if (chapter.action?.impossible !== undefined) return chapter.first
+  if (chapter.action?.impossible !== undefined) return chapter.firstOrdinal
   // A request's chapter begins with the action, the HTTP request and, if there is one, the refusal.
   const [, request, answer] = chapter.events
-  if (answer?.kind === 'refusal') return scan.deliveryAt(answer.at) === 'sent' ? null : scan.arrivalOrLoss(answer.at)
-  return request?.kind === 'action' && scan.deliveryAt(request.at) === 'lost' ? scan.arrivalOrLoss(request.at) : null
+  if (answer?.kind === 'refusal')
+    return scan.deliveryAt(answer.ordinal) === 'sent' ? null : scan.arrivalOrLoss(answer.ordinal)
+  return request?.kind === 'action' && scan.deliveryAt(request.ordinal) === 'lost'
+    ? scan.arrivalOrLoss(request.ordinal)
+    : null
 }
 
 /** The chapters of waiting workloads that launch soon after an action, such as the addition of an agent. */
 function chaptersUnblockedBy(scan: Scan, actionChapter: ChapterLog): readonly ChapterLog[] {
   if (actionChapter.origin !== 'action' || actionChapter.kind === 'fault') return []
-  const actionOrdinal = actionChapter.first
-  const beganBefore = (chapter: ChapterLog): boolean => rootChapterOf(chapter).first < actionOrdinal
-  const isLaunchSoonAfter = ({ kind, at }: ChapterEvent): boolean =>
-    kind === 'accept' && at > actionOrdinal && scan.timeOf(at) - scan.timeOf(actionOrdinal) < NORMAL_WAIT_MS
+  const actionOrdinal = actionChapter.firstOrdinal
+  const beganBefore = (chapter: ChapterLog): boolean => rootChapterOf(chapter).firstOrdinal < actionOrdinal
+  const isLaunchSoonAfter = ({ kind, ordinal }: ChapterEvent): boolean =>
+    kind === 'accept' && ordinal > actionOrdinal && scan.timeOf(ordinal) - scan.timeOf(actionOrdinal) < NORMAL_WAIT_MS
   return scan.chapters.filter(
     (chapter) => chapter.topic && beganBefore(chapter) && chapter.events.some(isLaunchSoonAfter),
   )
@@ -68,14 +71,14 @@ export class SettledChapters {
     const lastStop = this.lastStopBeforeSilence(chapter)
     if (lastStop === null) return null
     const affected = [...chapter.children, ...chaptersUnblockedBy(this.scan, chapter)]
-    const reactions = affected.map((workloadChapter) => this.reactionOverAt(workloadChapter, chapter.first))
+    const reactions = affected.map((workloadChapter) => this.reactionOverAt(workloadChapter, chapter.firstOrdinal))
     return reactions.every((ordinal) => ordinal !== null) ? Math.max(lastStop, ...reactions) : null
   }
 
   private lastStopBeforeSilence(chapter: ChapterLog): number | null {
     const { scan } = this
     const seenKinds = new Set<EventKind>()
-    let lastStop = chapter.listed
+    let lastStop = chapter.listedOrdinal
     const deadlineMs = (): number => scan.timeOf(lastStop) + maxSilenceMs(scan, chapter, seenKinds)
     for (const stop of [...this.stops.ofChapter(chapter).byRow.values()].sort((a, b) => a - b)) {
       const isInFlight = stop === Infinity
@@ -94,7 +97,7 @@ export class SettledChapters {
     if (settled === null || settled > actionOrdinal) return settled
     // The chapter had settled as waiting before the action. The reaction is in its sequel, or else in its last rows.
     const next = workloadChapter.next?.chapter
-    if (next && isSequel(next) && next.first > actionOrdinal) return this.reactionOverAt(next, actionOrdinal)
+    if (next && isSequel(next) && next.firstOrdinal > actionOrdinal) return this.reactionOverAt(next, actionOrdinal)
     const deadlineMs = scan.timeOf(actionOrdinal) + MAX_REACTION_MS
     const lastStop = stops
       .ofChapter(workloadChapter)

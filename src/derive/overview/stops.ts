@@ -36,14 +36,16 @@ function rowsWithStops(scan: Scan, chapter: ChapterLog) {
   if (!next || !isBackdated(next)) return rows
   // A backdated next chapter takes over this chapter's last rows. Until it appears, playback shows those rows here.
   const keptIds = new Set(rows.map(({ plan }) => plan.id))
-  const takenOver = rowsAt(next.at - 1).filter(({ plan, stop }) => stop < next.at && !keptIds.has(plan.id))
+  const takenOver = rowsAt(next.decidedOrdinal - 1).filter(
+    ({ plan, stop }) => stop < next.decidedOrdinal && !keptIds.has(plan.id),
+  )
   return [...rows, ...takenOver]
 }
 
 function findStops(scan: Scan, chapter: ChapterLog): ChapterStops {
   const rows = rowsWithStops(scan, chapter)
   const forButtons = rows.flatMap(({ plan, stop }) => {
-    const isChapterVisible = stop >= chapter.listed
+    const isChapterVisible = stop >= chapter.listedOrdinal
     if (stop === Infinity || !isChapterVisible || plan.events.every(({ isSkippedByNext }) => isSkippedByNext)) return []
     return { ordinal: stop, chapter: chapter.id, row: `${chapter.id}/${plan.id}` }
   })
@@ -61,7 +63,7 @@ export class PlaybackStops {
 
   ofChapter(chapter: ChapterLog): ChapterStops {
     const recordCount = this.scan.trace.count
-    const changeCount = chapter.marks.length
+    const changeCount = chapter.changeOrdinals.length
     const cached = this.cache.get(chapter)
     if (cached?.recordCount === recordCount || (cached?.isStable && cached.changeCount === changeCount)) return cached
     const stops = findStops(this.scan, chapter)
@@ -74,7 +76,7 @@ export class PlaybackStops {
   next(cursor: number): PlaybackStop | null {
     let nearest: PlaybackStop | null = null
     for (const chapter of this.scan.chapters) {
-      if (nearest && chapter.first > nearest.ordinal) break
+      if (nearest && chapter.firstOrdinal > nearest.ordinal) break
       if (cursor >= 0 && this.cannotStopAfter(chapter, cursor)) continue
       for (const stop of this.ofChapter(chapter).forButtons)
         if (stop.ordinal > cursor && (!nearest || stop.ordinal <= nearest.ordinal)) nearest = stop
@@ -85,7 +87,7 @@ export class PlaybackStops {
   previous(cursor: number): PlaybackStop | null {
     let nearest: PlaybackStop | null = null
     for (const chapter of this.scan.chapters.toReversed()) {
-      if (chapter.first >= cursor || (nearest && this.cannotStopAfter(chapter, nearest.ordinal))) continue
+      if (chapter.firstOrdinal >= cursor || (nearest && this.cannotStopAfter(chapter, nearest.ordinal))) continue
       const stop = this.ofChapter(chapter).forButtons.findLast(({ ordinal }) => ordinal < cursor)
       if (stop && (!nearest || stop.ordinal > nearest.ordinal)) nearest = stop
     }
@@ -93,7 +95,7 @@ export class PlaybackStops {
   }
 
   private isDormant(chapter: ChapterLog, ordinal: number): boolean {
-    const lastChange = chapter.marks.at(-1) ?? chapter.listed
+    const lastChange = chapter.changeOrdinals.at(-1) ?? chapter.listedOrdinal
     return this.scan.timeOf(ordinal) - this.scan.timeOf(lastChange) > DORMANT_AFTER_MS
   }
 

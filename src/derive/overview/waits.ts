@@ -74,16 +74,16 @@ export function currentObstacle(scan: Scan, topic: Topic, moment: Moment): Diagn
 
 /** The waits within a chapter that have lasted, up to a moment. */
 export function lastingWaitsInChapter(scan: Scan, chapter: ChapterLog, moment: Moment): readonly ChapterWait[] {
-  const { topic, first, diagnoseAfterMs } = chapter
-  const startMs = scan.timeOf(first)
-  const isDiagnosisDue = moment.at - startMs >= (diagnoseAfterMs ?? NORMAL_WAIT_MS)
+  const { topic, firstOrdinal, diagnoseAfterMs } = chapter
+  const startMs = scan.timeOf(firstOrdinal)
+  const isDiagnosisDue = moment.atMs - startMs >= (diagnoseAfterMs ?? NORMAL_WAIT_MS)
   const workload = topic && isDiagnosisDue ? workloadOf(topic, moment) : undefined
   if (!workload) return []
   return lastingWaitsOf(toTraceMoment(scan, moment), workload).flatMap(({ step, toMs, open, ...span }) => {
     const { why, seen } = step
     const fromMs = Math.max(span.fromMs, startMs)
     if (why === null || toMs - fromMs < (TRANSIENT.has(why) ? NORMAL_WAIT_MS : LASTING_MS)) return []
-    return [{ why, fromMs, toMs, isOpen: open, seen: { ordinal: seen.ordinal, at: seen.atMs } }]
+    return [{ why, fromMs, toMs, isOpen: open, seen }]
   })
 }
 
@@ -92,7 +92,7 @@ export function stableAfterMs(scan: Scan, { failures }: ChapterLog, cursor: numb
   const failure = eventsUntil(failures, cursor).at(-1)
   // An imported task has no ACCEPT call in the trace, so its lifetime is unknown.
   if (!failure || failure.task.accepted < 0) return BRIEF_RUN_MS
-  const lifeMs = scan.timeOf(failure.at) - scan.timeOf(failure.task.accepted)
+  const lifeMs = scan.timeOf(failure.ordinal) - scan.timeOf(failure.task.accepted)
   // An app that crashes after 30 s looks sound for 30 s each time, so it must clearly outlive the failed instance.
   return BRIEF_RUN_MS + (lifeMs > LONG_LIFE_MS ? 0 : 2 * lifeMs)
 }
@@ -104,10 +104,10 @@ export function findLastMomentWhere(
   now: Moment,
   holds: (moment: Moment) => boolean,
 ): Moment {
-  let [last, upperMs] = [earlier, now.at]
-  while (upperMs - last.at > PRECISION_MS) {
-    const middleMs = Math.floor((last.at + upperMs) / 2)
-    const middle: Moment = { ordinal: trace.ordinalAt(middleMs), at: middleMs }
+  let [last, upperMs] = [earlier, now.atMs]
+  while (upperMs - last.atMs > PRECISION_MS) {
+    const middleMs = Math.floor((last.atMs + upperMs) / 2)
+    const middle: Moment = { ordinal: trace.ordinalAt(middleMs), atMs: middleMs }
     if (holds(middle)) last = middle
     else upperMs = middleMs
   }
@@ -122,8 +122,8 @@ export function firstFailurePerAttempt(
 ): readonly TaskIncident[] {
   const firsts: TaskIncident[] = []
   for (const failure of failures) {
-    if (firsts.length === limit || failure.at > cursor) break
-    if (failure.task.accepted > (firsts.at(-1)?.at ?? -Infinity)) firsts.push(failure)
+    if (firsts.length === limit || failure.ordinal > cursor) break
+    if (failure.task.accepted > (firsts.at(-1)?.ordinal ?? -Infinity)) firsts.push(failure)
   }
   return firsts
 }

@@ -48,9 +48,9 @@ function stuckAt(scan: Scan, chapter: ChapterLog, rowStops: StopsByRow, limit: n
     return why ? !isLaunchPhase(why) : false
   }
   // A diagnosis is costly, so we try only the records at which playback would pause.
-  const timeouts = events.filter(({ kind }) => kind !== 'offer').map(({ at }) => stuckTimeoutAfter(scan, at))
-  const candidates = unique([...rowStops.values(), ...timeouts, ...(wait ? [wait.at] : [])])
-    .filter((ordinal) => ordinal >= chapter.listed && ordinal < limit)
+  const timeouts = events.filter(({ kind }) => kind !== 'offer').map(({ ordinal }) => stuckTimeoutAfter(scan, ordinal))
+  const candidates = unique([...rowStops.values(), ...timeouts, ...(wait ? [wait.ordinal] : [])])
+    .filter((ordinal) => ordinal >= chapter.listedOrdinal && ordinal < limit)
     .sort((a, b) => a - b)
   return candidates.find(isStuck) ?? null
 }
@@ -70,7 +70,7 @@ function deploymentOverAt(
   // A deployment that hangs has a sequel which says what it waits for.
   if (next && isSequel(next.chapter) && next.chapter.wait) return workloadSettledAt(scan, stops, next.chapter)
   const done = topic.workload?.counts.find(({ ordinal, deploying }) => ordinal > runningOrdinal && !deploying)
-  const beforeNextChapter = next ? next.at - 1 : Infinity
+  const beforeNextChapter = next ? next.decidedOrdinal - 1 : Infinity
   const earliest = Math.min(done?.ordinal ?? Infinity, beforeNextChapter, stuckTimeoutAfter(scan, runningOrdinal))
   return earliest < scan.trace.count ? Math.max(earliest, runningOrdinal) : null
 }
@@ -88,7 +88,7 @@ export function workloadSettledAt(scan: Scan, stops: PlaybackStops, chapter: Cha
   const { next } = chapter
   // A failure can reopen a chapter, so only its latest ending counts.
   const ending = chapter.ends.at(-1)
-  const endOrdinal = ending?.end ? ending.at : scan.trace.count
+  const endOrdinal = ending?.end ? ending.ordinal : scan.trace.count
   const thirdFailure = thirdFailureAt(rowStops)
   const stuck = stuckAt(scan, chapter, rowStops, Math.min(endOrdinal, thirdFailure ?? endOrdinal))
   if (stuck !== null) return afterPendingRows(scan, rowStops, stuck)
@@ -96,7 +96,7 @@ export function workloadSettledAt(scan: Scan, stops: PlaybackStops, chapter: Cha
   if (!ending?.end) return null
   // The workload's next chapter began before this one had an outcome.
   if (ending.end.state === 'interrupted' && next)
-    return isSequel(next.chapter) ? workloadSettledAt(scan, stops, next.chapter) : next.at - 1
+    return isSequel(next.chapter) ? workloadSettledAt(scan, stops, next.chapter) : next.decidedOrdinal - 1
   const goal = ending.end.state === 'running' ? deploymentOverAt(scan, stops, chapter, endOrdinal) : endOrdinal
   return goal === null ? null : afterPendingRows(scan, rowStops, goal)
 }

@@ -95,7 +95,7 @@ function generalExplanation(context: ActionContext): string {
   if (chapter.action?.do === 'teardown') return ''
   // The executor of BCS ignores the kills of a drain, so the usual explanation would mislead.
   const isServingBcsTask = (task: Task): boolean =>
-    task.workload.kind === 'process' && isServing(taskStepAt(task, chapter.first))
+    task.workload.kind === 'process' && isServing(taskStepAt(task, chapter.firstOrdinal))
   const isDrainIgnored =
     chapter.action?.do === 'drainAgent' && scan.history.tasksOn(chapter.subject ?? '').some(isServingBcsTask)
   return isDrainIgnored ? phrases.t('tell.drainIgnored') : textOfAction(context, 'about')
@@ -140,7 +140,7 @@ export function actionLine(overview: OverviewContext, chapter: ChapterLog): Chap
     result: main ? main.brief : resultWithoutConsequence(context),
     isResultTrouble: main?.isTrouble ?? false,
     title: phrases.paragraph([cause, ...consequences.map(({ text }) => text)]),
-    toMs: scan.timeOf(consequences.at(-1)?.ordinal ?? chapter.first),
+    toMs: scan.timeOf(consequences.at(-1)?.ordinal ?? chapter.firstOrdinal),
     outcome: outcomeOf(context),
     isTrouble: isFault(chapter),
     caption: () => captionOf(context, main),

@@ -44,7 +44,7 @@ function specificParams(context: OverviewContext, chapter: ChapterLog, action: A
     case 'addAgent': {
       // Agents that are added together share one chapter.
       const additions = eventsUntil(chapter.events, cursor).filter(({ kind }) => kind === 'action')
-      const ids = additions.map(({ at }) => String(fieldOf(fieldOf(scan.trace.body(at), 'agent'), 'id')))
+      const ids = additions.map(({ ordinal }) => String(fieldOf(fieldOf(scan.trace.body(ordinal), 'agent'), 'id')))
       return { agent: phrases.agents(ids), count: ids.length }
     }
     case 'crashExecutor':

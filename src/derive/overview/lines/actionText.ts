@@ -55,7 +55,7 @@ function specialTextKey({ events }: ChapterLog, action: ActionBody) {
 
 /** The version that a chapter's own request made. A later request may have made one too. */
 function ownVersion({ cursor }: OverviewContext, chapter: ChapterLog) {
-  return versionCreatedBy(chapter, Math.min(cursor, (chapter.next?.chapter.first ?? Infinity) - 1))
+  return versionCreatedBy(chapter, Math.min(cursor, (chapter.next?.chapter.firstOrdinal ?? Infinity) - 1))
 }
 
 /** The label of an action's row, which stands right under the line that names the action; empty if it has none. */
@@ -80,7 +80,7 @@ export function actionText(context: OverviewContext, chapter: ChapterLog, { isBr
   const version = ownVersion(context, chapter)
   if (version?.cause === 'rollback') return phrases.tUnchecked('do.rollBack', params)
   if (action.do === 'scaleApp' && chapter.topic) {
-    const before = instanceCountsAt(chapter.topic, chapter.first)?.wanted
+    const before = instanceCountsAt(chapter.topic, chapter.firstOrdinal)?.wanted
     if (before !== undefined && before !== params['count'])
       return phrases.tUnchecked('do.scaleApp.from', { ...params, before })
   }

@@ -35,7 +35,7 @@ function describe(
   const params = {
     ...clusterEventParams(context, chapter, event, subjectsOf(sameKind)),
     what: phrases.tasks(tasksOf(sameKind)),
-    at: phrases.timestamp(scan.timeOf(event.at)),
+    at: phrases.timestamp(scan.timeOf(event.ordinal)),
   }
   // Some texts have a variant `.later`, which mentions the delay.
   const textWithDelay = (key: string): string =>
@@ -50,7 +50,7 @@ function describe(
     headline: phrases.tOrEmpty(`head.${kind}`, params),
     explanation: eventExplanation(context, event, params),
     isTrouble: EVENT_TRAITS[kind].isTrouble ?? false,
-    ordinal: event.at,
+    ordinal: event.ordinal,
   }
 }
 

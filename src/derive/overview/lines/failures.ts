@@ -28,8 +28,8 @@ import type { WorkloadContext } from './workloadStatus.ts'
 /** From this number on, failures that are all on one agent are no coincidence. */
 const MIN_FAILURES_ON_ONE_AGENT = 3
 /** `exited with code 1` */
-export function failureText(context: WorkloadContext, { task, at }: TaskIncident): string {
-  return notServingReason(context, task, taskStepAt(task, at))
+export function failureText(context: WorkloadContext, { task, ordinal }: TaskIncident): string {
+  return notServingReason(context, task, taskStepAt(task, ordinal))
 }
 
 /** The one agent on which all launches fail although the app is sound; null if there is no such pattern. */
@@ -50,7 +50,7 @@ function sameAgentText(context: WorkloadContext, { task }: TaskIncident): string
   const constraints = listOf(definitionOf(context, topic, accepted), 'constraints').map((one) => asList(one).join(':'))
   if (constraints.length > 0)
     return phrases.t('tell.oneAgent.constraint', { constraints: phrases.words.list(constraints) })
-  const round = events.find(({ kind, at }) => kind === 'accept' && at === accepted)?.round
+  const round = events.find(({ kind, ordinal }) => kind === 'accept' && ordinal === accepted)?.round
   const hadChoice = (round ? offersOfRound(scan.trace, round) : []).some(
     (offer) =>
       offer.agent !== agent && demand && insufficientScalars(demand, resourcesOf(offer.resources)).length === 0,
@@ -78,9 +78,9 @@ function backoffSentences(context: WorkloadContext): OptionalTexts {
   return delays === '' ? [] : [phrases.t('tell.delays', { delays }), backoffText(context, topic, cursor)]
 }
 
-function lastFailureSentences(context: WorkloadContext, { task, at }: TaskIncident): OptionalTexts {
+function lastFailureSentences(context: WorkloadContext, { task, ordinal }: TaskIncident): OptionalTexts {
   const { phrases, scan, topic, moment } = context
-  const step = taskStepAt(task, at)
+  const step = taskStepAt(task, ordinal)
   const summary = explainAt(scan, topic, moment).failures
   // The message of a kill names only the signal.
   const isWorthQuoting = step?.state === 'ended' && step.end.status !== 'TASK_KILLED'
@@ -114,7 +114,7 @@ export function describeFailing(context: WorkloadContext): WorkloadLineParts {
     ],
   } as const
   // An app must run forever, so a clean exit is a failure too.
-  if (endCauseOf(last.task, last.at) === 'finished')
+  if (endCauseOf(last.task, last.ordinal) === 'finished')
     return {
       ...shared,
       result: phrases.t('brief.finishes', { count }),

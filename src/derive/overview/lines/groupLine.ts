@@ -35,7 +35,7 @@ export function groupLine(
 ): ChapterLine | null {
   const { phrases, cursor } = context
   const members = chapter.children
-    .filter(({ listed, events }) => listed <= cursor && events[0]?.kind === 'member')
+    .filter(({ listedOrdinal, events }) => listedOrdinal <= cursor && events[0]?.kind === 'member')
     .map((member) => decidingChapter(member, cursor))
   if (!chapter.action || members.length === 0) return null
   const lines = members.map(lineOf)

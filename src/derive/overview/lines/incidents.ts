@@ -21,16 +21,16 @@ const PROCESS_INCIDENTS = ['destroyed', 'sigkill', 'orphan'] as const
 /** Says after how long an agent resent a status update, and whether the original was lost. */
 function resendText({ phrases, events, scan, cursor }: WorkloadContext): string | false {
   const resend = events.find(({ kind }) => kind === 'resend')
-  if (!resend?.task || resend.at > cursor) return false
+  if (!resend?.task || resend.ordinal > cursor) return false
   // The original is the last update with this state that came from the executor and that the agent had forwarded.
   const wasForwarded = ({ messages: [toAgent, toMaster] }: TrackedUpdate): boolean =>
     toAgent !== undefined &&
     toMaster !== undefined &&
     scan.trace.stepOf(toAgent) === LAUNCH_STEP.updateToAgent &&
-    toMaster < resend.at
+    toMaster < resend.ordinal
   const sameState = scan.taskLog(resend.task).statuses.filter(({ state }) => state === resend.status?.state)
   const originalHops = (sameState.findLast(wasForwarded) ?? sameState[0])?.messages ?? []
-  const delayMs = scan.timeOf(resend.at) - scan.timeOf(originalHops[0] ?? resend.at)
+  const delayMs = scan.timeOf(resend.ordinal) - scan.timeOf(originalHops[0] ?? resend.ordinal)
   if (delayMs < NOTABLE_DELAY_MS) return false
   const wasLost = originalHops.some((hop) => scan.deliveryAt(hop) === 'lost')
   return phrases.t(wasLost ? 'mishap.lostUpdate' : 'mishap.resend', {
@@ -66,7 +66,7 @@ export function undeliveredKills({ phrases, scan, topic, moment, cursor, events 
   if (count === 0) return null
   const cause = schedulerConnectionCause(toTraceMoment(scan, moment), topic.framework)
   // The delay of a dropped message is NaN.
-  const isKillLost = events.some(({ kind, at }) => kind === 'kill' && Number.isNaN(scan.delayMs(at)))
+  const isKillLost = events.some(({ kind, ordinal }) => kind === 'kill' && Number.isNaN(scan.delayMs(ordinal)))
   if (!cause && !isKillLost) return null
   const why = cause ? shortCauseText(phrases, cause, topic) : phrases.t('requestLost')
   return { remark: phrases.t('remark.notKilled', { count }), sentence: phrases.t('tell.undelivered', { why }) }

@@ -4,7 +4,7 @@
  * wait, and its root is the chapter in which that wait began.
  *
  * `moment` is what the summary describes: a trace record (its index is the `ordinal`, also given as `cursor`) and a
- * time in ms (`at`).
+ * time (`atMs`).
  */
 import { launchOfTask, type Phase } from '../../cluster/launch.ts'
 import type { Task } from '../../history/types.ts'
@@ -25,7 +25,7 @@ const SAME_LAUNCH_TOLERANCE_MS = 50
 export function launchedTasks({ topic, chapter, cursor }: WorkloadContext): readonly Task[] {
   const since = (task: Task): number => taskStepAt(task, cursor)?.ordinal ?? 0
   return runningTasks(topic, cursor)
-    .filter((task) => task.accepted >= rootChapterOf(chapter).first)
+    .filter((task) => task.accepted >= rootChapterOf(chapter).firstOrdinal)
     .sort((a, b) => since(a) - since(b))
 }
 
@@ -41,7 +41,7 @@ function waitsSoFar({ scan, topic: { workload }, moment }: WorkloadContext) {
  */
 function waitOutsidePhasesText(context: WorkloadContext, minMs: number): string | null {
   const { scan, phrases, chapter } = context
-  const startMs = scan.timeOf(chapter.first)
+  const startMs = scan.timeOf(chapter.firstOrdinal)
   const cause = waitsSoFar(context).find(({ fromMs, toMs }) => toMs - Math.max(fromMs, startMs) > minMs)?.step
   if (cause?.why === 'DeploymentWaits') return phrases.t('phase.deployment')
   return cause?.why === 'Starting' && cause.facts.how === 'unheard' ? phrases.t('phase.unheard') : null
@@ -58,7 +58,7 @@ function offerPhaseText(context: WorkloadContext, { fromMs, toMs }: Phase): stri
   // For other obstacles, such as a master that is down, "waiting for an offer" would mislead.
   if (why && isObstacle(why)) return null
   const hasDeclined = events.some(
-    ({ round }) => round && round.declines.length > 0 && scan.timeOf(round.sent) <= middleMs,
+    ({ round }) => round && round.declines.length > 0 && scan.timeOf(round.sentOrdinal) <= middleMs,
   )
   return phrases.t(hasDeclined ? 'phase.fittingOffer' : 'phase.offer')
 }
@@ -70,7 +70,10 @@ function dominantPhaseText(context: WorkloadContext, task: Task, totalMs: number
   if (chapter.failures.length > 0) return null
   const minMs = totalMs / 2
   const launch = launchOfTask(toTraceMoment(scan, moment), topic.framework, task.id)
-  const phases = launch?.phases.map((one) => ({ ...one, fromMs: Math.max(one.fromMs, scan.timeOf(chapter.first)) }))
+  const phases = launch?.phases.map((one) => ({
+    ...one,
+    fromMs: Math.max(one.fromMs, scan.timeOf(chapter.firstOrdinal)),
+  }))
   const phase = phases?.find(({ fromMs, toMs }) => toMs - fromMs > minMs)
   if (!launch || !phase) return waitOutsidePhasesText(context, minMs)
   if (phase.kind === 'offer') return offerPhaseText(context, phase)
@@ -85,7 +88,7 @@ function dominantPhaseText(context: WorkloadContext, task: Task, totalMs: number
 
 /** The time from the beginning of a chapter, or of the wait that it ends, until its last instance ran. */
 function launchMs({ scan, topic, chapter, moment }: WorkloadContext, last: Task): number {
-  const ms = moment.at - scan.timeOf(rootChapterOf(chapter).first)
+  const ms = moment.atMs - scan.timeOf(rootChapterOf(chapter).firstOrdinal)
   if (ms >= NOTABLE_DELAY_MS || scan.scenario.agents.length > SMALL_CLUSTER_AGENTS) return ms
   // The cluster's panel shows the same launch without the request's latency. Use its figure, so that both agree.
   const newest = topic.tasks.findLast(({ accepted }) => accepted <= moment.ordinal) ?? last

@@ -68,7 +68,7 @@ export class ChapterLineCache {
     const { scenario, chapters } = this.scan
     const maxChapters = Math.floor(MAX_AGENTS_TIMES_CHAPTERS / Math.max(1, scenario.agents.length))
     const firstExcessChapter = chapters[maxChapters]
-    return firstExcessChapter !== undefined && firstExcessChapter.listed <= cursor
+    return firstExcessChapter !== undefined && firstExcessChapter.listedOrdinal <= cursor
   }
 
   private compute(log: ChapterLog, { cursor }: Memo): ChapterLine {
@@ -94,7 +94,7 @@ export class ChapterLineCache {
   }
 
   private memoAt(log: ChapterLog, exactCursor: number): Memo {
-    const lastChangeOrdinal = log.marks[lastAtMost(log.marks, exactCursor)] ?? log.listed
+    const lastChangeOrdinal = log.changeOrdinals[lastAtMost(log.changeOrdinals, exactCursor)] ?? log.listedOrdinal
     const cached = this.memos.get(log)
     const isUnchanged = cached?.lastChangeOrdinal === lastChangeOrdinal
     if (isUnchanged && cached.line && !cached.line.dependsOnTime && cached.cursor <= exactCursor) return cached
@@ -124,13 +124,13 @@ export class ChapterLineCache {
   }
 
   private lazyChapter(log: ChapterLog, line: () => ChapterLine): Chapter {
-    const { id, kind, first, subject } = log
-    const fromMs = this.scan.timeOf(first)
+    const { id, kind, firstOrdinal, subject } = log
+    const fromMs = this.scan.timeOf(firstOrdinal)
     let label: string | undefined
     const chapter = {
       id,
       kind,
-      first,
+      first: firstOrdinal,
       fromMs,
       subject,
       owner: ownerOfChapter(log),

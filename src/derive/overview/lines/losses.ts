@@ -15,8 +15,8 @@ import type { WorkloadContext } from './workloadStatus.ts'
 const EXTERNAL_CAUSES: ReadonlySet<EndCause | null> = new Set(['drain', 'maintenance', 'lost', 'teardown', 'sibling'])
 
 /** The step that explains a loss. An unhealthy or stopping task has usually ended since, which tells more. */
-export function lossStep({ cursor }: WorkloadContext, { task, at }: TaskIncident) {
-  const [stepAtLoss, stepNow] = [taskStepAt(task, at), taskStepAt(task, cursor)]
+export function lossStep({ cursor }: WorkloadContext, { task, ordinal }: TaskIncident) {
+  const [stepAtLoss, stepNow] = [taskStepAt(task, ordinal), taskStepAt(task, cursor)]
   if (stepAtLoss?.state === 'unreachable') return stepAtLoss
   return endCauseOfStep(stepNow) === null ? stepAtLoss : stepNow
 }
@@ -34,7 +34,7 @@ interface Loss {
 export function describeLoss(context: WorkloadContext): Loss | null {
   const { phrases, chapter, topic, cursor } = context
   // Only tasks that were launched before the chapter count. The end of a replacement is reported as a failure.
-  const losses = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.accepted < chapter.first)
+  const losses = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.accepted < chapter.firstOrdinal)
   // Prefer the task that caused the loss to a `sibling`, which only ended with the rest of its group.
   const first = losses.find((loss) => endCauseOfStep(lossStep(context, loss)) !== 'sibling') ?? losses[0]
   if (!first) return null

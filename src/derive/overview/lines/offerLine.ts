@@ -56,7 +56,7 @@ function launchOutcome({ scan, cursor }: OverviewContext, tasks: readonly Task[]
 
 /** What became of offers with which nothing has been launched. */
 function unusedOfferOutcome({ scan, cursor }: OverviewContext, round: OfferRound) {
-  if (scan.deliveryAt(round.sent, cursor) === 'lost') return 'offerLost'
+  if (scan.deliveryAt(round.sentOrdinal, cursor) === 'lost') return 'offerLost'
   const hasReserved = ordinalsUntil(round.accepts, cursor).length > 0
   return hasReserved || unansweredOfferCount(round, cursor) > 0 ? 'gets' : 'declines'
 }
@@ -161,9 +161,14 @@ export function offerLine(context: OverviewContext, chapter: ChapterLog): Chapte
   const rounds = eventsUntil(chapter.events, context.cursor).flatMap(({ kind, round }) =>
     kind === 'offer' && round ? [round] : [],
   )
-  const firstOrder = orderForGrant(context, chapter.first, firstGrant(trace, chapter.first))
+  const firstOrder = orderForGrant(context, chapter.firstOrdinal, firstGrant(trace, chapter.firstOrdinal))
   const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, chapter, rounds, firstOrder)
-  const messages = rounds.flatMap(({ sent, accepts, declines, rescinds }) => [[sent], accepts, declines, rescinds])
+  const messages = rounds.flatMap(({ sentOrdinal, accepts, declines, rescinds }) => [
+    [sentOrdinal],
+    accepts,
+    declines,
+    rescinds,
+  ])
   const toMs = context.scan.timeOf(latestOrdinal(messages, context.cursor))
   return { ...line, toMs, ...(firstOrder && { order: activeOrderEntries(firstOrder) }) }
 }

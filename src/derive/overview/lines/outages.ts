@@ -25,9 +25,9 @@ export function unnoticedConsequences(
   chapter: ChapterLog,
 ): readonly Consequence[] {
   const losses = eventsUntil(chapter.losses, cursor)
-  const ordinal = losses[0]?.at
+  const ordinal = losses[0]?.ordinal
   if (ordinal === undefined) return []
-  const justAfterFault = Math.min(cursor, scan.trace.ordinalAt(scan.timeOf(chapter.first) + SAME_FAULT_MS - 1))
+  const justAfterFault = Math.min(cursor, scan.trace.ordinalAt(scan.timeOf(chapter.firstOrdinal) + SAME_FAULT_MS - 1))
   // Tasks that the master knows to have ended by then are reported with their status updates instead.
   const steps = unique(tasksOf(losses))
     .flatMap((task) => taskStepAt(task, justAfterFault) ?? [])
@@ -48,7 +48,7 @@ export function unnoticedConsequences(
 }
 
 export function killsOfReturnedTasks(events: readonly ChapterEvent[]): readonly ChapterEvent[] {
-  return events.filter(({ kind, task, at }) => kind === 'kill' && task && isKilledOnReturn(task, at))
+  return events.filter(({ kind, task, ordinal }) => kind === 'kill' && task && isKilledOnReturn(task, ordinal))
 }
 
 /** `Marathon kills 2 instances that it had already replaced`, or nothing. */
@@ -60,9 +60,12 @@ export function returnedTaskConsequences(
   const last = kills.at(-1)
   if (!last?.task) return []
   const params = { scheduler: phrases.framework(last.task.framework), count: instanceCount(tasksOf(kills)) }
-  const text = phrases.t(endCauseOf(last.task, last.at) === 'givenUp' ? 'result.givenUp' : 'result.surplus', params)
+  const text = phrases.t(
+    endCauseOf(last.task, last.ordinal) === 'givenUp' ? 'result.givenUp' : 'result.surplus',
+    params,
+  )
   const brief = phrases.t('brief.lateKills', params)
-  return [{ kind: 'returnedTasksKilled', text, headline: text, brief, ordinal: last.at }]
+  return [{ kind: 'returnedTasksKilled', text, headline: text, brief, ordinal: last.ordinal }]
 }
 
 /** For how long the processes that run at a record all ran together: from the latest start to the earliest end. */
@@ -100,7 +103,9 @@ export function duplicateProcessSentences(
   const returns = events.filter(isAgentReturn)
   const topics = unique(events.flatMap(({ task }) => (task?.app ? [context.scan.taskLog(task).topic] : [])))
   const texts = topics
-    .flatMap((topic) => returns.flatMap(({ at }) => duplicateProcessText(context, topic, at) ?? []).slice(0, 1))
+    .flatMap((topic) =>
+      returns.flatMap(({ ordinal }) => duplicateProcessText(context, topic, ordinal) ?? []).slice(0, 1),
+    )
     .slice(0, MAX_APPS_WITH_DUPLICATES)
   return texts.length === 0 ? [] : [context.phrases.t('tell.neverStopped'), ...texts]
 }

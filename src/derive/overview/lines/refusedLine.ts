@@ -58,10 +58,10 @@ export function refusedLine(context: OverviewContext, chapter: ChapterLog): Chap
   if (!chapter.action) return null
   const events = eventsUntil(chapter.events.slice(0, OPENING_EVENT_COUNT), cursor)
   const rejection = events.find(({ kind }) => kind === 'refusal')
-  if (rejection) return rejectedLine(context, chapter, rejection.at)
-  const whyImpossible = refusalAt(scan.trace, chapter.first)
-  if (whyImpossible) return noEffectLine(context, chapter, phrases.refusal(whyImpossible), chapter.first)
+  if (rejection) return rejectedLine(context, chapter, rejection.ordinal)
+  const whyImpossible = refusalAt(scan.trace, chapter.firstOrdinal)
+  if (whyImpossible) return noEffectLine(context, chapter, phrases.refusal(whyImpossible), chapter.firstOrdinal)
   const request = events.find(({ kind, messages }) => kind === 'action' && messages.length > 0)
-  if (!request || scan.deliveryAt(request.at, cursor) !== 'lost') return null
-  return noEffectLine(context, chapter, phrases.t('requestLost'), scan.arrivalOrLoss(request.at))
+  if (!request || scan.deliveryAt(request.ordinal, cursor) !== 'lost') return null
+  return noEffectLine(context, chapter, phrases.t('requestLost'), scan.arrivalOrLoss(request.ordinal))
 }

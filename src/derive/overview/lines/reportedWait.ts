@@ -6,10 +6,10 @@
  * - An unrecorded wait that matters already: its cause is an obstacle (it rarely ends by itself, like a lack of CPUs),
  *   or a phase of the launch, such as an image pull, takes unusually long.
  *
- * A moment is a trace record, given by its index (`ordinal`), and a time in ms (`at`).
+ * A moment is a trace record, given by its index (`ordinal`), and a time (`atMs`).
  */
 import type { Why } from '#model/questions.ts'
-import { hasSameCause } from '../../history/shortage.ts'
+import { hasSameCause } from '../../history/causeSampler.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import { diagnoseAt, isEndOfRun, lastProgressOrdinal, ordinalsUntil } from '../context.ts'
@@ -49,7 +49,7 @@ function holdsAt({ scan, topic }: WaitQuery, wait: RecordedWait, moment: Moment)
 /** The time of the user's latest action during the chapter; null unless that may still be taking effect. */
 function recentActionMs({ scan, chapter, now }: WaitQuery): number | null {
   const action = stepAt(scan.history.actions, now.ordinal)
-  if (!action || action.ordinal <= chapter.first || isEndOfRun(scan, now.ordinal)) return null
+  if (!action || action.ordinal <= chapter.firstOrdinal || isEndOfRun(scan, now.ordinal)) return null
   return scan.timeOf(now.ordinal) - action.atMs < NORMAL_WAIT_MS ? action.atMs : null
 }
 
@@ -60,7 +60,7 @@ function pastWait(query: WaitQuery, wait: RecordedWait): ReportedWait | null {
   // The search starts from the later of two sightings of the cause: the latest periodic sample, and the recording.
   const sample = lastingWaitsInChapter(scan, chapter, now).findLast(({ why }) => why === wait.why)
   const sightings = sample ? [sample.seen, wait.seen] : [wait.seen]
-  const start = sightings.sort((a, b) => b.at - a.at).find((moment) => moment.at < now.at && holds(moment))
+  const start = sightings.sort((a, b) => b.atMs - a.atMs).find((moment) => moment.atMs < now.atMs && holds(moment))
   return start ? { ...waitAt(query, findLastMomentWhere(scan, start, now, holds)), isCauseGone: true } : null
 }
 
@@ -70,8 +70,8 @@ function finalWait(query: WaitQuery, wait: RecordedWait): ReportedWait | null {
   const actionMs = recentActionMs(query)
   if (actionMs !== null) {
     // The action that ends a wait changes its facts, such as a quota's limit. We report the facts from before it.
-    const beforeAction = { ordinal: scan.trace.ordinalAt(actionMs - 1), at: actionMs - 1 }
-    if (beforeAction.at >= wait.seen.at && holdsAt(query, wait, beforeAction)) return waitAt(query, beforeAction)
+    const beforeAction = scan.momentAtTime(actionMs - 1)
+    if (beforeAction.atMs >= wait.seen.atMs && holdsAt(query, wait, beforeAction)) return waitAt(query, beforeAction)
   }
   return holdsAt(query, wait, now) ? waitAt(query, now) : pastWait(query, wait)
 }
@@ -88,12 +88,12 @@ function ongoingWait(query: WaitQuery, wait: RecordedWait): ReportedWait | null 
 
 /** Whether the newest offers are answered, and some were declined after the last progress. */
 function hasDeclined(scan: Scan, chapter: ChapterLog, cursor: number): boolean {
-  const round = chapter.events.findLast(({ at, kind }) => at <= cursor && kind === 'offer')?.round
+  const round = chapter.events.findLast(({ ordinal, kind }) => ordinal <= cursor && kind === 'offer')?.round
   if (!round) return false
   const declines = ordinalsUntil(round.declines, cursor)
   if (declines.length === 0 || declines.length + ordinalsUntil(round.accepts, cursor).length < round.size) return false
   const hasArrived = (sent: number): boolean => scan.arrivalOrLoss(sent) <= cursor
-  return declines.every(hasArrived) && round.sent > lastProgressOrdinal(chapter, cursor)
+  return declines.every(hasArrived) && round.sentOrdinal > lastProgressOrdinal(chapter, cursor)
 }
 
 /** The launch phase that is still going on, if it takes unusually long. */
@@ -107,7 +107,7 @@ function slowPhaseOf({ isOver }: WaitQuery, lastWait: ChapterWait | undefined): 
 /** Whether the scan would have looked for a cause by now, had it not postponed that because the run is large. */
 function isRecordingOverdue({ scan, chapter, now, isOver }: WaitQuery): boolean {
   const isPostponed = (chapter.diagnoseAfterMs ?? 0) > NORMAL_WAIT_MS
-  return !isOver && isPostponed && now.at - scan.timeOf(chapter.first) >= NORMAL_WAIT_MS
+  return !isOver && isPostponed && now.atMs - scan.timeOf(chapter.firstOrdinal) >= NORMAL_WAIT_MS
 }
 
 function unrecordedWait(query: WaitQuery): ReportedWait | null {
@@ -130,6 +130,6 @@ function unrecordedWait(query: WaitQuery): ReportedWait | null {
 /** Null if the summary should not mention a wait. `cursor` is the ordinal of the playback position. */
 export function reportedWait(query: WaitQuery, cursor: number): ReportedWait | null {
   const { wait } = query.chapter
-  if (!wait || wait.at > cursor) return unrecordedWait(query)
+  if (!wait || wait.ordinal > cursor) return unrecordedWait(query)
   return query.isOver ? finalWait(query, wait) : ongoingWait(query, wait)
 }

@@ -50,12 +50,12 @@ function runningKey(context: WorkloadContext) {
   const { chapter, topic, cursor, events } = context
   const { action, origin, losses } = rootChapterOf(chapter)
   const hasLaunched = launchedTasks(context).length > 0
-  const hasRestarted = events.some(({ kind, at }) => kind === 'daemonStarts' && at <= cursor)
+  const hasRestarted = events.some(({ kind, ordinal }) => kind === 'daemonStarts' && ordinal <= cursor)
   if (action?.do === 'restartProcess' && !hasLaunched) return hasRestarted ? 'restarted' : 'keepsRunning'
   // An action on a task may have no effect on it, as a kill that cannot be delivered.
   if ((action && beganWithTask(rootChapterOf(chapter)) && !hasLaunched) || action?.do === 'reloadProcess')
     return 'keepsRunning'
-  const hasLost = origin === 'loss' || losses.some(({ at }) => at <= cursor)
+  const hasLost = origin === 'loss' || losses.some(({ ordinal }) => ordinal <= cursor)
   return hasLost && isAppOrProcess(topic) ? 'runningAgain' : 'running'
 }
 

@@ -100,7 +100,7 @@ export function startLine(context: OverviewContext, chapter: ChapterLog): Chapte
     result: holdsText ?? declinesText('brief') ?? joinedText ?? '',
     title: phrases.paragraph([joinedText ?? label, declinesText('line'), holdsText]),
     // The time of the last fact in the title.
-    toMs: scan.timeOf(Math.max(lastJoin?.at ?? 0, declinedRound?.declines[0] ?? 0, heldRound?.sent ?? 0)),
+    toMs: scan.timeOf(Math.max(lastJoin?.ordinal ?? 0, declinedRound?.declines[0] ?? 0, heldRound?.sentOrdinal ?? 0)),
     caption: () => startCaption(context, events, heldRound),
   }
 }

@@ -29,14 +29,14 @@ function stateChangeOf({ scan, cursor }: OverviewContext, event: ChapterEvent): 
   const { kind, task, status, messages } = event
   if (!task) return null
   // When the master removes a framework, it kills the tasks without sending any update.
-  if (kind === 'removedWith') return { task, state: 'TASK_KILLED', ordinal: event.at }
+  if (kind === 'removedWith') return { task, state: 'TASK_KILLED', ordinal: event.ordinal }
   if (!status || !scan.isSentToScheduler(messages, cursor)) return null
   // `confirm`: the master repeats a known state, as in a reconciliation. A task that has ended then did so earlier.
   const isNews = kind === 'status' || (kind === 'confirm' && !isTerminal(status.state))
   if (!isNews) return null
   // An old instance may return as running while an upgrade waits to kill it. We show it as being killed.
-  const awaitsKill = status.state === 'TASK_RUNNING' && endCauseOf(task, event.at) === 'upgrade'
-  return { task, state: awaitsKill ? 'TASK_KILLING' : status.state, ordinal: event.at, update: status }
+  const awaitsKill = status.state === 'TASK_RUNNING' && endCauseOf(task, event.ordinal) === 'upgrade'
+  return { task, state: awaitsKill ? 'TASK_KILLING' : status.state, ordinal: event.ordinal, update: status }
 }
 
 /** The latest change of each task, unless another of the chapter's consequences covers it. */

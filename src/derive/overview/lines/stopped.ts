@@ -1,7 +1,7 @@
 /**
  * Writes the summary of an Overview chapter whose app (`topic`) is stopping or has stopped, or whose job has ended. A
  * step is one state in a task's history. `moment` is what the summary describes: a trace record (its index is the
- * `ordinal`, also given as `cursor`) and a time in ms (`at`).
+ * `ordinal`, also given as `cursor`) and a time (`atMs`).
  *
  * Text keys begin with their place: `brief.` is the short result, `line.` the long title, `head.` the caption's
  * headline and `tell.` a sentence under it.
@@ -33,8 +33,8 @@ export function describeStopped(context: WorkloadContext): WorkloadLineParts {
   const steps = topic.tasks.flatMap((task) => taskStepAt(task, cursor) ?? [])
   const endedSteps = steps.filter((step) => step.state === 'ended')
   const hasTasksLeft = endedSteps.length < steps.length
-  const lastEnd = endedSteps.findLast(({ ordinal }) => ordinal >= chapter.first)?.end
-  const time = phrases.duration(moment.at - scan.timeOf(chapter.first))
+  const lastEnd = endedSteps.findLast(({ ordinal }) => ordinal >= chapter.firstOrdinal)?.end
+  const time = phrases.duration(moment.atMs - scan.timeOf(chapter.firstOrdinal))
   const isOnlyScaledToZero = counts.presence === 'present'
   return {
     ...textsFor(context, hasTasksLeft ? 'leftRunning' : isOnlyScaledToZero ? 'stopped' : 'gone'),
@@ -59,7 +59,7 @@ export function describeEnded(context: WorkloadContext): WorkloadLineParts {
     statement: (name) => phrases.t(coversWholeJob ? 'line.ended' : 'line.noTasksLeft', { name, ...params }),
     headline: (name) => phrases.t('head.ended', { name }),
     outcome: hasFailed ? 'failing' : ends.every(({ cause }) => cause === 'finished') ? 'finished' : 'stopped',
-    remark: coversWholeJob ? phrases.t('remark.ended', { at: phrases.timestamp(moment.at) }) : '',
+    remark: coversWholeJob ? phrases.t('remark.ended', { at: phrases.timestamp(moment.atMs) }) : '',
     isTrouble: hasFailed,
     sentences: () => [unplannedEnd && quoteTaskEnd(context, unplannedEnd), ...incidentSentences(context)],
   }

@@ -47,9 +47,9 @@ export function oldServingTasks({ topic, cursor }: WorkloadContext): readonly Ta
 
 /** The tasks of older versions that had not ended when the chapter's request was made. */
 function replacedTasks({ topic, chapter, cursor }: WorkloadContext): readonly Task[] {
-  const { first } = rootChapterOf(chapter)
+  const { firstOrdinal } = rootChapterOf(chapter)
   if (!versionCreatedBy(chapter, cursor)) return []
-  return oldTasks(topic, cursor).filter((task) => (taskStepAt(task, first)?.state ?? 'ended') !== 'ended')
+  return oldTasks(topic, cursor).filter((task) => (taskStepAt(task, firstOrdinal)?.state ?? 'ended') !== 'ended')
 }
 
 /** The number of the version that a chapter speaks of; null if the app has only one in use. */
@@ -110,7 +110,9 @@ export function blockedByOldText({ phrases, topic, cursor, counts, diagnosis }: 
 function countsOfReplacement({ topic, chapter, cursor }: WorkloadContext): readonly InstanceCounts[] {
   const { workload } = topic
   const during =
-    workload && versionCreatedBy(chapter, cursor) ? countsDuring(workload, rootChapterOf(chapter).first, cursor) : []
+    workload && versionCreatedBy(chapter, cursor)
+      ? countsDuring(workload, rootChapterOf(chapter).firstOrdinal, cursor)
+      : []
   return during[0] && confirmedServingCount(during[0]) > 0 ? during : []
 }
 
@@ -123,7 +125,7 @@ export function minServingCount(context: WorkloadContext): number | null {
 function outageMs(context: WorkloadContext): number {
   const timeline = countsOfReplacement(context)
   return timeline.reduce((totalMs, counts, k) => {
-    const untilMs = timeline[k + 1]?.atMs ?? context.moment.at
+    const untilMs = timeline[k + 1]?.atMs ?? context.moment.atMs
     return confirmedServingCount(counts) === 0 ? totalMs + untilMs - counts.atMs : totalMs
   }, 0)
 }

@@ -79,13 +79,13 @@ function waitSentences(context: WorkloadContext): OptionalTexts {
  * those seconds came before the cause, returns a remark with its time; otherwise an empty text.
  */
 function causeBeganText({ scan, chapter, topic, moment, phrases }: WorkloadContext, diagnosis: Diagnosis): string {
-  const startMs = scan.timeOf(chapter.first)
-  const untilMs = Math.min(moment.at, startMs + NORMAL_WAIT_MS)
+  const startMs = scan.timeOf(chapter.firstOrdinal)
+  const untilMs = Math.min(moment.atMs, startMs + NORMAL_WAIT_MS)
   const fault = scan.history.actions.find(
     ({ action, atMs }) => atMs > startMs && atMs <= untilMs && TRAITS[action.do].kind === 'fault',
   )
   if (!fault) return ''
-  const before = diagnoseAt(scan, topic, { ordinal: fault.ordinal - 1, at: fault.atMs })
+  const before = diagnoseAt(scan, topic, { ordinal: fault.ordinal - 1, atMs: fault.atMs })
   return before.why === diagnosis.why ? '' : phrases.t('remark.causeBegan', { at: phrases.timestamp(fault.atMs) })
 }
 

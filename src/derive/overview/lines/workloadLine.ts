@@ -131,7 +131,7 @@ export function workloadLine(overview: OverviewContext, chapter: ChapterLog): Ch
     result: labelSaysUnhealthy ? '' : parts.result,
     isResultTrouble: parts.isTrouble ?? false,
     title: titleOf(context, opening, parts),
-    toMs: context.moment.at,
+    toMs: context.moment.atMs,
     caption: () => captionOf(context, parts),
     details: () => parts.sentences?.() ?? [],
     facts: () => factsOf(context),

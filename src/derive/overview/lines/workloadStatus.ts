@@ -1,7 +1,7 @@
 /**
  * Decides which state the summary of an Overview chapter reports for its app or job (`topic`), and for which moment. A
  * chapter that is over reports its last moment; any other reports the playback position (`cursor`). A moment is a trace
- * record, given by its index (`ordinal`), and a time in ms (`at`).
+ * record, given by its index (`ordinal`), and a time (`atMs`).
  */
 import type { InstanceCounts } from '../../history/types.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
@@ -48,11 +48,11 @@ function isFailing({ scan, chapter, topic, now, isOver }: WaitQuery): boolean {
 export function workloadStatusAt(scan: Scan, chapter: ChapterLog, cursor: number): WorkloadStatus {
   const topic = chapter.topic as Topic
   const end = chapterEndAt(chapter, cursor)
-  const moment = end ?? { ordinal: cursor, at: scan.timeOf(cursor) }
+  const moment = end ?? scan.momentOfRecord(cursor)
   // An interrupted chapter was ended by the next one before it had an outcome, so its state is found below.
   if (end && end.state !== 'interrupted') return { state: end.state, moment }
   const counts = instanceCountsAt(topic, moment.ordinal)
-  const isRequestAccepted = moment.ordinal >= chapter.opened
+  const isRequestAccepted = moment.ordinal >= chapter.openedOrdinal
   if (!isRequestAccepted || !counts) return { state: 'requested', moment }
   const query = { scan, chapter, topic, now: moment, isOver: end !== null }
   if (isFailing(query)) return { state: 'failing', moment }

@@ -26,8 +26,8 @@ function lastImmediateEffect(scan: Scan, ordinal: number): number {
 /** The record at which the last message of a row has had its effect, or is lost; Infinity if the trace ends before. */
 function completionOf(scan: Scan, { events }: RowPlan): number {
   let last = 0
-  for (const { at, messages } of events) {
-    last = Math.max(last, at)
+  for (const { ordinal, messages } of events) {
+    last = Math.max(last, ordinal)
     for (const sent of messages) {
       const arrival = scan.arrivalOrLoss(sent)
       // A message that is dropped when it is sent has no delay (NaN), so we compare the times too.

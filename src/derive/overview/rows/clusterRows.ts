@@ -20,10 +20,10 @@ export function clusterEventParams(
   event: ChapterEvent,
   subjects: readonly string[],
 ) {
-  const { kind, at, messages } = event
-  const sentOrdinal = messages[0] ?? at
+  const { kind, ordinal, messages } = event
+  const sentOrdinal = messages[0] ?? ordinal
   // A late message shows its own delay (NaN if it is dropped). Other events show the time since the chapter began.
-  const ms = kind === 'late' ? scan.delayMs(sentOrdinal) || 0 : scan.timeOf(at) - scan.timeOf(chapter.first)
+  const ms = kind === 'late' ? scan.delayMs(sentOrdinal) || 0 : scan.timeOf(ordinal) - scan.timeOf(chapter.firstOrdinal)
   return {
     who: phrases.namesOrCount(subjects, EVENT_TRAITS[kind].about === 'framework' ? 'frameworks' : 'agents'),
     count: subjects.length,
@@ -34,8 +34,10 @@ export function clusterEventParams(
 }
 
 /** The sentences that explain an event of the cluster; empty if it needs none. */
-export function eventExplanation(context: OverviewContext, { kind, at }: ChapterEvent, params: Params): string {
-  return kind === 'agentUnreachable' ? unreachableText(context, at) : context.phrases.tOrEmpty(`tell.${kind}`, params)
+export function eventExplanation(context: OverviewContext, { kind, ordinal }: ChapterEvent, params: Params): string {
+  return kind === 'agentUnreachable'
+    ? unreachableText(context, ordinal)
+    : context.phrases.tOrEmpty(`tell.${kind}`, params)
 }
 
 /** The lifeline on which the row stands if it has no arrow. */
@@ -49,7 +51,7 @@ export function clusterRow(context: RowContext<ClusterEventKind>): RowTexts {
   const { phrases, plan, scan, firstEvent, chapter, kind } = context
   const { about = 'agent', isTrouble = false } = EVENT_TRAITS[kind]
   const subjects = subjectsOf(plan.events)
-  const sentOrdinal = firstEvent.messages[0] ?? firstEvent.at
+  const sentOrdinal = firstEvent.messages[0] ?? firstEvent.ordinal
   const sender = scan.trace.fromAt(sentOrdinal)
   const params = {
     ...clusterEventParams(context, chapter, firstEvent, subjects),

@@ -16,7 +16,7 @@ export const CRASH_LOOP_FAILURES = 3
 const MAX_LISTED_DELAYS = 4
 
 export function isAfterFirstFailure({ failures: [firstFailure] }: ChapterLog, event: ChapterEvent): boolean {
-  return firstFailure !== undefined && event.at > firstFailure.at
+  return firstFailure !== undefined && event.ordinal > firstFailure.ordinal
 }
 
 /** Returns a function that tells whether an event belongs to a failed retry. */
@@ -24,23 +24,25 @@ export function failedRetryPredicate(chapter: ChapterLog, cursor: number): (even
   const failures = eventsUntil(chapter.failures, cursor)
   const [firstFailure] = failures
   if (!firstFailure) return () => false
-  const retriedTasks = tasksOf(failures).filter((task) => task.accepted > firstFailure.at)
+  const retriedTasks = tasksOf(failures).filter((task) => task.accepted > firstFailure.ordinal)
   const retriedLaunches = new Set(retriedTasks.map(launchKey))
   const lastRetryOrdinal = retriedTasks.reduce((last, task) => Math.max(last, task.accepted), 0)
   return (event) => {
     if (event.task) return retriedLaunches.has(launchKey(event.task))
     // Other events count if they lie between the first failure and the last retry. A decline counts if its offer does.
-    return event.at > firstFailure.at && (event.round?.sent ?? event.at) < lastRetryOrdinal
+    return event.ordinal > firstFailure.ordinal && (event.round?.sentOrdinal ?? event.ordinal) < lastRetryOrdinal
   }
 }
 
 /** The notes on the second and third failure. Each is complete when the failure's status update has arrived. */
 export function failedAgainNotes(scan: Scan, chapter: ChapterLog, cursor: number): readonly ChapterEvent[] {
   const [, ...laterFailures] = firstFailurePerAttempt(chapter, cursor, CRASH_LOOP_FAILURES)
-  return laterFailures.map(({ at, task }) => {
+  return laterFailures.map(({ ordinal, task }) => {
     const { statuses } = scan.taskLog(task)
-    const update = statuses.find(({ state, messages }) => isTerminal(state) && ordinalsUntil(messages, at).length > 0)
-    return { at, kind: 'failedAgain', task, messages: update?.messages ?? NO_MESSAGES, isSkippedByNext: false }
+    const update = statuses.find(
+      ({ state, messages }) => isTerminal(state) && ordinalsUntil(messages, ordinal).length > 0,
+    )
+    return { ordinal, kind: 'failedAgain', task, messages: update?.messages ?? NO_MESSAGES, isSkippedByNext: false }
   })
 }
 
@@ -53,9 +55,9 @@ export function backoffDelaysText({ phrases, cursor, scan }: OverviewContext, ch
   // When several instances fail together, each timer replaces the one before. Only the last of them counts.
   const effectiveTimers = timers.filter((timer, k) => {
     const next = timers[k + 1]
-    return !next || scan.timeOf(next.at) - scan.timeOf(timer.at) >= scan.delayMs(timer.at)
+    return !next || scan.timeOf(next.ordinal) - scan.timeOf(timer.ordinal) >= scan.delayMs(timer.ordinal)
   })
-  const delays = effectiveTimers.map(({ at }) => phrases.duration(scan.delayMs(at)))
+  const delays = effectiveTimers.map(({ ordinal }) => phrases.duration(scan.delayMs(ordinal)))
   if (delays.length <= MAX_LISTED_DELAYS) return phrases.words.series(delays)
   return phrases.words.series([...delays.slice(0, MAX_LISTED_DELAYS - 1), `… ${delays.at(-1)}`])
 }

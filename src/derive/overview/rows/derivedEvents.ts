@@ -17,7 +17,7 @@ export const NEGLIGIBLE_WAIT_MS = 50
 
 /** A note at the same record as an event. */
 function noteAt(event: ChapterEvent, kind: EventKind, fields: Partial<ChapterEvent>): ChapterEvent {
-  return { at: event.at, kind, messages: NO_MESSAGES, isSkippedByNext: event.isSkippedByNext, ...fields }
+  return { ordinal: event.ordinal, kind, messages: NO_MESSAGES, isSkippedByNext: event.isSkippedByNext, ...fields }
 }
 
 /** A note if the workload still lacks instances `NORMAL_WAIT_MS` after an event, and no later than `maxOrdinal`. */
@@ -28,24 +28,25 @@ function longWaitNote(
   maxOrdinal: number,
 ): ChapterEvent | null {
   const { kind, round, status, task, messages } = previous
-  const ordinal = firstOrdinalAtTime(scan, scan.timeOf(previous.at) + NORMAL_WAIT_MS)
-  if (!chapter.topic || ordinal > maxOrdinal || ordinal < chapter.opened) return null
+  const ordinal = firstOrdinalAtTime(scan, scan.timeOf(previous.ordinal) + NORMAL_WAIT_MS)
+  if (!chapter.topic || ordinal > maxOrdinal || ordinal < chapter.openedOrdinal) return null
   const isDeclinedOffer = kind === 'offer' && ordinalsUntil(round?.declines ?? [], ordinal).length > 0
   const isExplainedByRow = isDeclinedOffer || EVENT_TRAITS[kind].explainsPause
   if (isExplainedByRow || !hasTooFewRunning(chapter.topic, ordinal)) return null
-  const note = { at: ordinal, since: previous.at, messages: NO_MESSAGES, isSkippedByNext: false }
-  const isUpdateHeldUp = status && task && !hasEnded(task, previous.at) && !scan.isSentToScheduler(messages, ordinal)
+  const note = { ordinal, sinceOrdinal: previous.ordinal, messages: NO_MESSAGES, isSkippedByNext: false }
+  const isUpdateHeldUp =
+    status && task && !hasEnded(task, previous.ordinal) && !scan.isSentToScheduler(messages, ordinal)
   return isUpdateHeldUp ? { ...note, kind: 'unheard', task } : { ...note, kind: 'wait' }
 }
 
 /** A note on the pause between two events: a long wait, or a wait that an offer has ended. */
 function pauseNote(scan: Scan, chapter: ChapterLog, previous: ChapterEvent, event: ChapterEvent): ChapterEvent | null {
-  const pauseMs = scan.timeOf(event.at) - scan.timeOf(previous.at)
+  const pauseMs = scan.timeOf(event.ordinal) - scan.timeOf(previous.ordinal)
   if (pauseMs < NEGLIGIBLE_WAIT_MS) return null
-  const longWait = pauseMs >= NORMAL_WAIT_MS ? longWaitNote(scan, chapter, previous, event.at - 1) : null
+  const longWait = pauseMs >= NORMAL_WAIT_MS ? longWaitNote(scan, chapter, previous, event.ordinal - 1) : null
   if (longWait) return longWait
   const hasAwaitedOffer = chapter.topic && event.kind === 'offer' && !isKind(previous.kind, 'offer', 'backoff', 'wait')
-  return hasAwaitedOffer ? noteAt(event, 'round', { since: previous.at }) : null
+  return hasAwaitedOffer ? noteAt(event, 'round', { sinceOrdinal: previous.ordinal }) : null
 }
 
 /** A note that says where an offer comes from: the scheduler has held it, or it has won it in DRF order. */
@@ -53,10 +54,10 @@ function offerSourceNote(chapter: ChapterLog, previous: ChapterEvent | null, eve
   const { kind, round, task } = event
   if (!round) return null
   if (chapter.topic) {
-    const usesHeldOffer = kind === 'accept' && round.sent < chapter.first
+    const usesHeldOffer = kind === 'accept' && round.sentOrdinal < chapter.firstOrdinal
     return usesHeldOffer ? noteAt(event, 'kept', { round, ...(task && { task }) }) : null
   }
-  const isFirstOfAllocation = kind === 'offer' && previous?.round?.allocation !== round.allocation
+  const isFirstOfAllocation = kind === 'offer' && previous?.round?.allocationOrdinal !== round.allocationOrdinal
   return isFirstOfAllocation && isContested(round) ? noteAt(event, 'compare', { round }) : null
 }
 
@@ -68,7 +69,7 @@ function answerEvents(scan: Scan, offer: ChapterEvent, round: OfferRound, cursor
     if (ordinal === undefined) return []
     // If an action caused the rescind, Next stops for it in that action's chapter.
     const isSkippedByNext = offer.isSkippedByNext || scan.rescindedByAction.has(ordinal)
-    return { at: ordinal, kind, messages, isSkippedByNext, round }
+    return { ordinal, kind, messages, isSkippedByNext, round }
   })
 }
 
@@ -90,5 +91,5 @@ export function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: numbe
     previous = event
   }
   if (previous) events.push(longWaitNote(scan, chapter, previous, lastCoveredOrdinal(chapter, cursor)))
-  return events.filter((event) => event !== null).sort((a, b) => a.at - b.at)
+  return events.filter((event) => event !== null).sort((a, b) => a.ordinal - b.ordinal)
 }

@@ -36,7 +36,7 @@ function withheldSentences(
   framework: string,
   offers: Offers,
 ): OptionalTexts {
-  const moment = toTraceMoment(scan, firstEvent.at)
+  const moment = toTraceMoment(scan, firstEvent.ordinal)
   const offered = new Set(offers.map(({ agent }) => agent))
   const filtered = allocatorRefusals(moment, scan.history.frameworkName(framework)).flatMap(({ agent, at, reason }) =>
     reason === 'Filtered' && at === moment.at && !offered.has(agent) ? [agent] : [],
@@ -45,7 +45,7 @@ function withheldSentences(
   const roleAtLimit = scan.frameworks.get(framework)?.roles.find((one) => {
     const series = scan.trace.series.get(quotaSeries(one))
     const { limits = {}, consumed = {} } =
-      (series && readSeriesAt<QuotaPoint | null>(scan.trace, series, firstEvent.at)?.body) ?? {}
+      (series && readSeriesAt<QuotaPoint | null>(scan.trace, series, firstEvent.ordinal)?.body) ?? {}
     return Object.entries(limits).some(([resource, limit]) => (consumed[resource] ?? 0) >= limit)
   })
   return [
@@ -106,7 +106,7 @@ function contestedOfferRows(context: RowContext, round: OfferRound, offers: Offe
     return order ? [describeWithOrder(context, round, offers, order)] : []
   }
   return grantIndexes
-    .flatMap((index) => orderForGrant(context, round.allocation, index) ?? [])
+    .flatMap((index) => orderForGrant(context, round.allocationOrdinal, index) ?? [])
     .filter(({ grant }) => offers.some(({ agent }) => agent === grant.agent))
     .map((order) => describeWithOrder(context, round, [order.grant], order))
 }
@@ -133,7 +133,7 @@ function declineRow(context: RowContext): RowTexts {
   const details = groups.map((group) =>
     phrases.sentence(phrases.agents(group.agents) + phrases.words.colon + group.text),
   )
-  const ms = refuseMs(context, firstEvent.at)
+  const ms = refuseMs(context, firstEvent.ordinal)
   const filter =
     ms > 0 ? phrases.t('tell.filter', { scheduler, time: phrases.duration(ms) }) : phrases.t('tell.noFilter')
   const caption = phrases.caption(
@@ -155,7 +155,7 @@ function declineRow(context: RowContext): RowTexts {
 function shareComparisonRow(context: RowContext): RowTexts {
   const { phrases } = context
   const round = context.firstEvent.round as OfferRound
-  const order = orderForGrant(context, round.allocation, firstGrant(context.scan.trace, round.allocation))
+  const order = orderForGrant(context, round.allocationOrdinal, firstGrant(context.scan.trace, round.allocationOrdinal))
   const { clause = '', figures = '', sentences = [] } = order ? explainOrder(context, order) : {}
   const caption = phrases.caption(clause, ...sentences)
   return { label: phrases.t('row.compare', { figures }), shortLabel: figures, caption, lane: 'master' }
@@ -163,10 +163,10 @@ function shareComparisonRow(context: RowContext): RowTexts {
 
 /** The note that a launch uses an offer which the scheduler has held since before this chapter. */
 function heldOfferRow({ phrases, firstEvent, scan }: RowContext): RowTexts {
-  const { framework, sent } = firstEvent.round as OfferRound
+  const { framework, sentOrdinal } = firstEvent.round as OfferRound
   const label = phrases.t('row.kept', {
     scheduler: phrases.framework(framework),
-    at: phrases.timestamp(scan.timeOf(sent)),
+    at: phrases.timestamp(scan.timeOf(sentOrdinal)),
   })
   return {
     label,

@@ -37,7 +37,7 @@ function actionRow(context: RowContext): RowTexts {
   const action = chapter.action as ActionBody
   const text = actionText(context, chapter)
   const lane = actionLane(context, action)
-  const refusal = refusalAt(scan.trace, chapter.first)
+  const refusal = refusalAt(scan.trace, chapter.firstOrdinal)
   if (refusal) {
     const reason = phrases.refusal(refusal)
     const caption = phrases.caption(phrases.t('head.impossible'), phrases.sentence(reason))
@@ -51,7 +51,7 @@ function actionRow(context: RowContext): RowTexts {
   const what = submissionText(context, chapter)
   if (what !== null) {
     // The first submission of a run also explains what a scheduler is.
-    const introduction = chapter.first === scan.firstSubmit && phrases.t('tell.scheduler', { scheduler })
+    const introduction = chapter.firstOrdinal === scan.firstSubmit && phrases.t('tell.scheduler', { scheduler })
     const caption = phrases.caption(phrases.t('head.submit', { scheduler, what }), explanation, introduction)
     return { ...shared, label: phrases.t('row.submit', { what }), caption }
   }
@@ -77,13 +77,13 @@ export function briefRefusal(context: OverviewContext, responseOrdinal: number):
 function refusalRow(context: RowContext): RowTexts {
   const { phrases, scan, firstEvent } = context
   // The name of an HTTP response is its status.
-  const status = scan.trace.nameAt(firstEvent.at)
+  const status = scan.trace.nameAt(firstEvent.ordinal)
   const headline = phrases.t('head.refusal', {
-    scheduler: phrases.framework(baseComponentOf(scan.trace.fromAt(firstEvent.at))),
+    scheduler: phrases.framework(baseComponentOf(scan.trace.fromAt(firstEvent.ordinal))),
     status,
   })
-  const label = phrases.t('row.refusal', { status, message: briefRefusal(context, firstEvent.at) })
-  return { label, caption: phrases.caption(headline, refusalText(context, firstEvent.at)), isTrouble: true }
+  const label = phrases.t('row.refusal', { status, message: briefRefusal(context, firstEvent.ordinal) })
+  return { label, caption: phrases.caption(headline, refusalText(context, firstEvent.ordinal)), isTrouble: true }
 }
 
 /** A scheduler wants to launch tasks without a request, as for a batch job that is due. */
@@ -92,7 +92,7 @@ function demandRow(context: RowContext): RowTexts {
   const topic = chapter.topic as Topic
   const scheduler = phrases.framework(topic.framework)
   // The scheduler reports the wanted count a few records later, within the same millisecond.
-  const endOfInstant = scan.trace.ordinalAt(scan.timeOf(firstEvent.at))
+  const endOfInstant = scan.trace.ordinalAt(scan.timeOf(firstEvent.ordinal))
   const count = instanceCountsAt(topic, Math.min(cursor, endOfInstant))?.wanted ?? 1
   const what = submissionText(context, chapter) ?? `${topic.id} × ${count}`
   const label = phrases.t('row.wants', { scheduler, what })

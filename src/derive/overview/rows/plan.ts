@@ -115,9 +115,9 @@ class Planner {
   }
 
   startRow(event: ChapterEvent): RowPlan {
-    const { kind, at } = event
+    const { kind, ordinal } = event
     // One trace record may start several rows of a kind, whose ids must differ.
-    const plainId = `${kind}-${at}`
+    const plainId = `${kind}-${ordinal}`
     const id = this.rowsById.has(plainId) ? `${plainId}-${this.rowsById.size}` : plainId
     const row: RowPlan = { id, kind, events: [event], folded: [], foldReason: null }
     this.rowsById.set(id, row)
@@ -177,7 +177,7 @@ class Planner {
   }
 
   private pauseMs(row: RowPlan, event: ChapterEvent): number {
-    return this.scan.timeOf(event.at) - this.scan.timeOf(lastEventOf(row).at)
+    return this.scan.timeOf(event.ordinal) - this.scan.timeOf(lastEventOf(row).ordinal)
   }
 
   private rowOfAnsweredRequest({ kind, subject }: ChapterEvent): RowPlan | undefined {

@@ -31,11 +31,11 @@ function ownerOfRow({ chapter: { topic }, tasks, firstEvent: { round }, kind }: 
 }
 
 /** The ordinals of the records that an event stands for. */
-function recordsOfEvent({ at, messages, kind, round }: ChapterEvent, cursor: number): readonly number[] {
+function recordsOfEvent({ ordinal, messages, kind, round }: ChapterEvent, cursor: number): readonly number[] {
   // These two notes are about earlier records: the allocator's run, and the offer that the scheduler has held.
-  if (round && kind === 'compare') return [round.allocation]
-  if (round && kind === 'kept') return [round.sent]
-  return messages.length > 0 ? ordinalsUntil(messages, cursor) : [at]
+  if (round && kind === 'compare') return [round.allocationOrdinal]
+  if (round && kind === 'kept') return [round.sentOrdinal]
+  return messages.length > 0 ? ordinalsUntil(messages, cursor) : [ordinal]
 }
 
 function shapeOf({ kind, firstEvent }: RowContext, hops: readonly OverviewArrow[]): OverviewRow['shape'] {

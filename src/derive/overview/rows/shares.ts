@@ -32,7 +32,7 @@ const GRANTS = new WeakMap<OfferRound, readonly number[]>()
 /** The indexes of an allocation's grants to the framework of a round, in the order in which they were made. */
 export function grantIndexesOf({ scan }: OverviewContext, round: OfferRound): readonly number[] {
   return getOrAdd(GRANTS, round, () => {
-    const run = indexedAllocationAt(scan.trace, round.allocation)
+    const run = indexedAllocationAt(scan.trace, round.allocationOrdinal)
     const name = scan.history.frameworkName(round.framework)
     const indexes = (run?.record.grants ?? []).flatMap(({ framework }, index) => (framework === name ? [index] : []))
     // The record does not list the grants in that order. `turns` has the position of each.
@@ -54,7 +54,7 @@ export function orderForGrant({ scan }: OverviewContext, allocation: number, gra
 }
 
 export function orderForRound(context: OverviewContext, round: OfferRound): GrantOrder | null {
-  return orderForGrant(context, round.allocation, grantIndexesOf(context, round)[0] ?? -1)
+  return orderForGrant(context, round.allocationOrdinal, grantIndexesOf(context, round)[0] ?? -1)
 }
 
 export interface OrderExplanation {

@@ -16,7 +16,7 @@ export function isPartOfRound(kind: EventKind): boolean {
 
 /** What must be equal for two events of one kind to have the same label. */
 function labelDetail(scan: Scan, chapter: ChapterLog, event: ChapterEvent, cursor: number): string {
-  const { kind, status, round, task, subject, at } = event
+  const { kind, status, round, task, subject, ordinal } = event
   // Lost, late and duplicated messages are labelled with the message's name.
   if (EVENT_TRAITS[kind].about === 'message') return subject ?? ''
   // An offer that is used must not be counted as a repetition of unused ones: its ACCEPT would have no offer.
@@ -24,11 +24,11 @@ function labelDetail(scan: Scan, chapter: ChapterLog, event: ChapterEvent, curso
   if (!task) return ''
   // A repeated kill that gets through is no repetition of those that a cut link swallowed.
   if (kind === 'killAgain')
-    return scan.history.links.cutAt([task.framework, task.agent], ['master'], at) === null ? '' : 'lost'
-  const isKnownToMaster = taskStepAt(task, at) !== undefined
+    return scan.history.links.cutAt([task.framework, task.agent], ['master'], ordinal) === null ? '' : 'lost'
+  const isKnownToMaster = taskStepAt(task, ordinal) !== undefined
   if (!isKnownToMaster) return ''
   // The labels about a kill say whether the instance is an old or a new one.
-  if (kind === 'kill') return `${task.version} ${endCauseOf(task, at)}`
+  if (kind === 'kill') return `${task.version} ${endCauseOf(task, ordinal)}`
   return status?.state === 'TASK_KILLING' || status?.state === 'TASK_KILLED' ? String(task.version) : ''
 }
 

@@ -37,10 +37,10 @@ type PlainKind = Exclude<
 >
 
 /** Whether the tasks of a row are old or new ones, in a chapter that replaces them. */
-function ageOf({ chapter, firstEvent: { at, task } }: RowContext): 'old' | 'new' | null {
-  const version = versionCreatedBy(chapter, at)
+function ageOf({ chapter, firstEvent: { ordinal, task } }: RowContext): 'old' | 'new' | null {
+  const version = versionCreatedBy(chapter, ordinal)
   if (!version || !task) return null
-  return taskStepAt(task, at) && task.version < version.number ? 'old' : 'new'
+  return taskStepAt(task, ordinal) && task.version < version.number ? 'old' : 'new'
 }
 
 function textParams(context: RowContext) {
@@ -49,7 +49,7 @@ function textParams(context: RowContext) {
   const isOneOfMany =
     task?.app &&
     instanceCount(tasks) === 1 &&
-    (instanceCountsAt(scan.taskLog(task).topic, firstEvent.at)?.wanted ?? 0) > 1
+    (instanceCountsAt(scan.taskLog(task).topic, firstEvent.ordinal)?.wanted ?? 0) > 1
   return {
     what: phrases.tasks(tasks, ageOf(context)),
     who: isOneOfMany ? phrases.t('instancesOf', { count: 1, name: task.app }) : phrases.tasksAsSubject(tasks),
@@ -66,7 +66,7 @@ function plainRow(context: RowContext<PlainKind>, more: Partial<RowTexts> = {}):
   const label = phrases.t(`row.${kind}`, params)
   const rule =
     kind === 'unhealthy'
-      ? unhealthyText(context, context.scan.taskLog(context.tasks[0] as Task).topic, context.firstEvent.at)
+      ? unhealthyText(context, context.scan.taskLog(context.tasks[0] as Task).topic, context.firstEvent.ordinal)
       : phrases.tOrEmpty(`tell.${kind}`, params)
   const caption = phrases.caption(phrases.t(`head.${kind}`, params), rule)
   const isTrouble = EVENT_TRAITS[kind].isTrouble ?? false
@@ -78,9 +78,10 @@ function killRow(context: RowContext<'kill'>): RowTexts {
   const { phrases, firstEvent, plan } = context
   const draft = plainRow(context)
   const task = firstEvent.task as Task
-  const cause = endCauseOf(task, firstEvent.at)
+  const cause = endCauseOf(task, firstEvent.ordinal)
   if (cause === null || cause === 'killed') return draft
-  const { running = 0, wanted = 0 } = instanceCountsAt(context.scan.taskLog(task).topic, lastEventOf(plan).at) ?? {}
+  const { running = 0, wanted = 0 } =
+    instanceCountsAt(context.scan.taskLog(task).topic, lastEventOf(plan).ordinal) ?? {}
   const reason = phrases.t(`end.${cause}`)
   if (cause !== 'upgrade' || running === 0) return { ...draft, label: phrases.withDetail(draft.label, reason) }
   // The label shows the upgrade's progress, so the reason moves to the caption.
@@ -95,7 +96,7 @@ function acceptRow(context: RowContext<'accept'>): RowTexts {
   const { phrases, tasks, scan, firstEvent } = context
   const params = textParams(context)
   const resources = tasks.map((task) => task.resources)
-  const isFirst = firstEvent.at === scan.firstAccept
+  const isFirst = firstEvent.ordinal === scan.firstAccept
   return plainRow(context, {
     caption: phrases.caption(
       phrases.t('head.accept', params),
@@ -114,8 +115,8 @@ function progressUntil({ events }: ChapterLog, cursor: number): ChapterLog['even
 function pullRow(context: RowContext<'pull' | 'fetch'>): RowTexts {
   const { phrases, scan, chapter, tasks, firstEvent, cursor, plan } = context
   const next = progressUntil(chapter, cursor).filter(
-    ({ at, task, kind }) =>
-      at > firstEvent.at && task && kind !== plan.kind && kind !== 'launch' && tasks.includes(task),
+    ({ ordinal, task, kind }) =>
+      ordinal > firstEvent.ordinal && task && kind !== plan.kind && kind !== 'launch' && tasks.includes(task),
   )
   const params = {
     ...textParams(context),
@@ -125,7 +126,9 @@ function pullRow(context: RowContext<'pull' | 'fetch'>): RowTexts {
   const isOver = new Set(next.map(({ task }) => task)).size === tasks.length
   // A pull ends with its task's next event. The list is reversed so that the map keeps the earliest one per task.
   const durationsMs = [
-    ...new Map(next.toReversed().map(({ task, at }) => [task, scan.timeOf(at) - scan.timeOf(firstEvent.at)])).values(),
+    ...new Map(
+      next.toReversed().map(({ task, ordinal }) => [task, scan.timeOf(ordinal) - scan.timeOf(firstEvent.ordinal)]),
+    ).values(),
   ]
   const label = phrases.t(`row.${context.kind}`, params)
   const [least, most] = [phrases.duration(Math.min(...durationsMs)), phrases.duration(Math.max(...durationsMs))]
@@ -152,7 +155,7 @@ export function stillPullingText({ phrases, cursor, scan }: OverviewContext, cha
   const agents = tasks.map(({ agent }) => agent)
   const [task] = tasks
   if (!task) return false
-  const time = phrases.duration(scan.timeOf(cursor) - scan.timeOf(newest.get(task)?.at ?? cursor))
+  const time = phrases.duration(scan.timeOf(cursor) - scan.timeOf(newest.get(task)?.ordinal ?? cursor))
   const params = { agents: phrases.agents(agents), image: task.image ?? '', count: new Set(agents).size, time }
   return phrases.t('tell.stillPulling', params)
 }
@@ -177,7 +180,7 @@ function activeStatusRow(context: RowContext, { state, messages }: TrackedUpdate
     ? phrases.tOrEmpty(`head.${state}`, params) || phrases.t('head.status', params)
     : phrases.t('head.reported', params)
   // The master itself reports the tasks of an agent that is back.
-  const isFromMaster = scan.trace.stepOf(firstEvent.at) === LAUNCH_STEP.updateToScheduler
+  const isFromMaster = scan.trace.stepOf(firstEvent.ordinal) === LAUNCH_STEP.updateToScheduler
   const explanation = phrases.tOrEmpty(isFromMaster ? 'tell.back' : `tell.${state}`, params)
   const mentionsSlowerTasks = state === 'TASK_RUNNING'
   return {
@@ -210,8 +213,8 @@ function endStatusRow(context: RowContext, update: TrackedUpdate): RowTexts {
   if (!isPlanned(context, firstEvent))
     return { label: phrases.withDetail(label, causes), shortLabel: causes, caption, isTrouble: true }
   // The row of an earlier kill has already given the cause.
-  const killMessages = scan.taskLog(firstEvent.task as Task).kill ?? []
-  const hasKillRow = ordinalsUntil(killMessages, firstEvent.at).length > 0
+  const killMessages = scan.taskLog(firstEvent.task as Task).killMessages ?? []
+  const hasKillRow = ordinalsUntil(killMessages, firstEvent.ordinal).length > 0
   return { label: hasKillRow ? label : phrases.withDetail(label, causes), shortLabel: label, caption }
 }
 
@@ -225,12 +228,12 @@ function statusRow(context: RowContext<'status'>): RowTexts {
 function failedAgainRow(context: RowContext): RowTexts {
   const { phrases, firstEvent, chapter, scan } = context
   const task = firstEvent.task as Task
-  const step = taskStepAt(task, firstEvent.at)
+  const step = taskStepAt(task, firstEvent.ordinal)
   const label = phrases.t('row.failedAgain', {
     name: phrases.topicName(scan.taskLog(task).topic),
     cause: notServingReason(context, task, step),
   })
-  const timerOrdinal = eventsUntil(chapter.events, task.accepted).findLast(({ kind }) => kind === 'backoff')?.at
+  const timerOrdinal = eventsUntil(chapter.events, task.accepted).findLast(({ kind }) => kind === 'backoff')?.ordinal
   const delayMs = timerOrdinal === undefined ? 0 : context.scan.delayMs(timerOrdinal)
   const offerMs = timerOrdinal === undefined ? 0 : scan.timeOf(task.accepted) - scan.timeOf(timerOrdinal) - delayMs
   const times = { time: phrases.duration(delayMs), more: phrases.duration(offerMs) }
@@ -243,7 +246,7 @@ function failedAgainRow(context: RowContext): RowTexts {
 
 function backoffRow(context: RowContext): RowTexts {
   const { phrases, plan, chapter } = context
-  const timerOrdinal = lastEventOf(plan).at
+  const timerOrdinal = lastEventOf(plan).ordinal
   const framework = chapter.topic?.framework ?? ''
   const label = phrases.t('row.backoff', {
     scheduler: phrases.framework(framework),

@@ -18,10 +18,11 @@ const INTERVAL_SLACK = 1.1
 /** A wait that is still going on, with its diagnosed cause. */
 export function ongoingWaitRow({ phrases, scan, firstEvent, chapter }: RowContext): RowTexts {
   const topic = chapter.topic as Topic
-  const diagnosis = diagnoseAt(scan, topic, firstEvent.at)
+  const diagnosis = diagnoseAt(scan, topic, firstEvent.ordinal)
   const { why, facts } = diagnosis
   // The chapter's summary names a cause that does not end by itself (an obstacle), unless it reports failures.
-  const isNamedInSummary = why !== null && isObstacle(why) && eventsUntil(chapter.failures, firstEvent.at).length === 0
+  const isNamedInSummary =
+    why !== null && isObstacle(why) && eventsUntil(chapter.failures, firstEvent.ordinal).length === 0
   const headline = phrases.t('head.waiting', { name: phrases.topicName(topic) })
   return {
     label: phrases.t(isNamedInSummary ? 'row.stalled' : 'row.wait', { why: shortCauseText(phrases, diagnosis, topic) }),
@@ -33,9 +34,9 @@ export function ongoingWaitRow({ phrases, scan, firstEvent, chapter }: RowContex
 /** A wait that an offer has ended. It was for the next allocation, for Marathon's next REVIVE, or has another cause. */
 export function endedWaitRow({ phrases, scan, firstEvent, chapter }: RowContext): RowTexts {
   const topic = chapter.topic as Topic
-  const offerOrdinal = firstEvent.at
+  const offerOrdinal = firstEvent.ordinal
   const offerMs = scan.timeOf(offerOrdinal)
-  const waitedMs = offerMs - scan.timeOf(firstEvent.since ?? offerOrdinal)
+  const waitedMs = offerMs - scan.timeOf(firstEvent.sinceOrdinal ?? offerOrdinal)
   const [name, time] = [phrases.topicName(topic), phrases.duration(waitedMs)]
   const { allocationIntervalMs } = scan.scenario.master
   const isWithinOneInterval = (ms: number): boolean => ms <= allocationIntervalMs * INTERVAL_SLACK

@@ -10,13 +10,13 @@ import { canonicalPath } from '#model/marathon/ids.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { Task } from '../../history/types.ts'
+import { isAppOrProcess } from '../context.ts'
 import { hasEnded } from '../facts.ts'
 import { addEvent, hasTopic, makeCurrent, openChapter } from './chapters.ts'
 import { linkEndOf, linkIdOf } from './latestChapters.ts'
 import { appOfAction, groupOfAction, normalizeRequestAction } from './requests.ts'
 import type { Scan } from './scan.ts'
 import { tasksOfExecutor } from './tasks.ts'
-import { isLongRunning } from './topics.ts'
 import type { ActionBody, ChapterLog, Topic, TopicChapter } from './types.ts'
 
 /** Whether a chapter begins with something that goes wrong, not with an operator's planned stop. */
@@ -44,7 +44,7 @@ export function scanAction(scan: Scan, ordinal: number): void {
   const tasks = tasksNamedBy(scan, action, ordinal)
   const [task] = tasks
   const chapter = chapterOfAgentsAddedTogether(scan, action, ordinal) ?? openActionChapter(scan, action, task, ordinal)
-  addEvent(chapter, { at: ordinal, kind: 'action', ...(task && { task }) })
+  addEvent(chapter, { ordinal, kind: 'action', ...(task && { task }) })
   scan.latest.action = chapter
   if (!wasCarriedOut(action)) return
   claimDirectEffects(scan, chapter, ordinal)
@@ -59,7 +59,7 @@ function addRoutineCall(scan: Scan, action: ActionBody, callType: string, ordina
   const chapter = getOrAdd(scan.latest.routineCalls, `${callType} ${framework}`, () =>
     openChapter(scan, ordinal, { kind: 'other', origin: 'action', subject: framework, action }),
   )
-  addEvent(chapter, { at: ordinal, kind: 'action', subject: framework, isSkippedByNext: true })
+  addEvent(chapter, { ordinal, kind: 'action', subject: framework, isSkippedByNext: true })
 }
 
 /** An action names tasks by their executor, or in `task`, which holds the id of a task or of a whole app. */
@@ -76,7 +76,7 @@ function chapterOfAgentsAddedTogether(scan: Scan, action: ActionBody, ordinal: n
   const last = scan.latest.action
   const addsAgent = (one: ActionBody | null): boolean => one?.do === 'addAgent' && wasCarriedOut(one)
   if (!last || !addsAgent(action) || !addsAgent(last.action)) return null
-  return scan.timeOf(last.first) === scan.timeOf(ordinal) ? last : null
+  return scan.timeOf(last.firstOrdinal) === scan.timeOf(ordinal) ? last : null
 }
 
 function openActionChapter(scan: Scan, action: ActionBody, task: Task | undefined, ordinal: number): ChapterLog {
@@ -93,7 +93,7 @@ function ensureTopic(scan: Scan, action: ActionBody, task: Task | undefined): To
   if (task) {
     // The task of a job is not replaced, so an action on it does not interrupt the job's own chapter.
     const { topic } = scan.taskLog(task)
-    return isLongRunning(topic) ? topic : null
+    return isAppOrProcess(topic) ? topic : null
   }
   if (typeof framework !== 'string') return null
   if (action.do === 'submitTasks')

@@ -44,9 +44,9 @@ function releaseSurvivors({ scan, ordinal }: Check, chapter: TopicChapter): void
 /** Where the chapter's newest launch began: at its offer, or else at its ACCEPT. Null if both are before `minOrdinal`. */
 function startOfLastLaunch({ events }: TopicChapter, minOrdinal: number): number | null {
   const accept = events.findLast(({ kind }) => kind === 'accept')
-  if (!accept || accept.at < minOrdinal) return null
-  const offerOrdinal = accept.round?.sent
-  return offerOrdinal !== undefined && offerOrdinal >= minOrdinal ? offerOrdinal : accept.at
+  if (!accept || accept.ordinal < minOrdinal) return null
+  const offerOrdinal = accept.round?.sentOrdinal
+  return offerOrdinal !== undefined && offerOrdinal >= minOrdinal ? offerOrdinal : accept.ordinal
 }
 
 /** Only time shows that a crash loop is over. Returns the earlier moment since which all instances have in fact run. */
@@ -61,11 +61,11 @@ function momentOfRecovery({ scan, moment }: Check, topic: Topic, failureOrdinal:
 function addRecoverySequel(check: Check, chapter: TopicChapter): void {
   const { scan, ordinal } = check
   const lastFailure = chapter.failures.at(-1)
-  const recovery = lastFailure ? momentOfRecovery(check, chapter.topic, lastFailure.at) : check.moment
-  const launchOrdinal = lastFailure ? startOfLastLaunch(chapter, lastFailure.at + 1) : null
+  const recovery = lastFailure ? momentOfRecovery(check, chapter.topic, lastFailure.ordinal) : check.moment
+  const launchOrdinal = lastFailure ? startOfLastLaunch(chapter, lastFailure.ordinal + 1) : null
   const fromOrdinal = Math.min(launchOrdinal ?? Infinity, recovery.ordinal)
   const sequel = beginChapter(scan, chapter.topic, ordinal, { origin: 'sequel', fromOrdinal })
-  if (launchOrdinal === null) addEvent(sequel, { at: ordinal, kind: 'runsAgain' })
+  if (launchOrdinal === null) addEvent(sequel, { ordinal, kind: 'runsAgain' })
   endChapter(sequel, ordinal, { ...recovery, state: 'running' })
 }
 
@@ -73,7 +73,7 @@ function addRecoverySequel(check: Check, chapter: TopicChapter): void {
 export function continueIfWaitEnded(scan: Scan, topic: Topic, ordinal: number): void {
   const { chapter } = topic
   if (!chapter?.wait || isOver(chapter) || unplacedCountAt(scan, topic, ordinal) > 0) return
-  const fromOrdinal = startOfLastLaunch(chapter, chapter.wait.at) ?? ordinal
+  const fromOrdinal = startOfLastLaunch(chapter, chapter.wait.ordinal) ?? ordinal
   beginChapter(scan, topic, ordinal, { origin: 'sequel', fromOrdinal })
 }
 
@@ -83,7 +83,7 @@ export function continueIfJobEnded(scan: Scan, task: Task, ordinal: number): voi
   const { chapter } = topic
   const end = chapter && chapterEndAt(chapter)
   if (!chapter || end?.state !== 'running' || instanceCountsAt(topic, ordinal)?.wanted !== 0) return
-  const wasShort = scan.timeOf(ordinal) - end.at < stableAfterMs(scan, chapter, ordinal)
+  const wasShort = scan.timeOf(ordinal) - end.atMs < stableAfterMs(scan, chapter, ordinal)
   const wasEndedByAction = targetedBy !== null
   if (wasShort && !wasEndedByAction) reopenChapter(chapter, ordinal)
   else beginChapter(scan, topic, ordinal, { origin: 'sequel', fromOrdinal: firstSignOfLoss(scan, task, ordinal) })

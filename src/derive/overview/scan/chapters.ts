@@ -4,15 +4,15 @@
  * record; the parameter `ordinal` is always the record being read, from which on the change is visible in playback.
  */
 import type { ChapterKind } from '../chapter.ts'
+import { isAppOrProcess } from '../context.ts'
 import { chapterEndAt, NO_MESSAGES, rootChapterOf, type Scan } from './scan.ts'
-import { isLongRunning } from './topics.ts'
 import type { ChapterEnd, ChapterEvent, ChapterLog, Topic, TopicChapter } from './types.ts'
 
 type NewChapter = Pick<ChapterLog, 'kind' | 'origin' | 'subject'> & Partial<ChapterLog>
 export type NewEvent = Omit<ChapterEvent, 'messages' | 'isSkippedByNext'> & Partial<ChapterEvent>
 
 export function openChapter(scan: Scan, ordinal: number, fields: NewChapter): ChapterLog {
-  const firstOrdinal = fields.first ?? ordinal
+  const firstOrdinal = fields.firstOrdinal ?? ordinal
   const plainId = `${fields.origin}-${firstOrdinal}`
   const chapter: ChapterLog = {
     id: scan.byId.has(plainId) ? `${plainId}-${scan.chapters.length}` : plainId,
@@ -22,10 +22,10 @@ export function openChapter(scan: Scan, ordinal: number, fields: NewChapter): Ch
     action: fields.action ?? null,
     topic: fields.topic ?? null,
     root: fields.root ?? null,
-    first: firstOrdinal,
-    listed: ordinal,
-    opened: Infinity,
-    marks: [ordinal],
+    firstOrdinal,
+    listedOrdinal: ordinal,
+    openedOrdinal: Infinity,
+    changeOrdinals: [ordinal],
     events: [],
     children: [],
     failures: [],
@@ -36,7 +36,7 @@ export function openChapter(scan: Scan, ordinal: number, fields: NewChapter): Ch
     diagnoseAfterMs: null,
     next: null,
   }
-  const position = scan.chapters.findLastIndex((other) => other.first <= firstOrdinal) + 1
+  const position = scan.chapters.findLastIndex((other) => other.firstOrdinal <= firstOrdinal) + 1
   scan.chapters.splice(position, 0, chapter)
   scan.byId.set(chapter.id, chapter)
   return chapter
@@ -57,41 +57,51 @@ export function isBegunByUser(chapter: ChapterLog): boolean {
 }
 
 export function msSinceLastEvent(scan: Scan, chapter: ChapterLog, ordinal: number): number {
-  return scan.timeOf(ordinal) - scan.timeOf(chapter.events.at(-1)?.at ?? chapter.first)
+  return scan.timeOf(ordinal) - scan.timeOf(chapter.events.at(-1)?.ordinal ?? chapter.firstOrdinal)
 }
 
 /** Notes that the chapter's summary may change at this record, so that the cached text is computed again. */
 export function markChanged(chapter: ChapterLog, ordinal: number): void {
-  if ((chapter.marks.at(-1) as number) < ordinal) chapter.marks.push(ordinal)
+  if ((chapter.changeOrdinals.at(-1) as number) < ordinal) chapter.changeOrdinals.push(ordinal)
 }
 
 export function addEvent(chapter: ChapterLog, event: NewEvent): void {
-  const { at: ordinal, kind, messages = NO_MESSAGES, isSkippedByNext = false, subject, task, status, round } = event
+  const { ordinal, kind, messages = NO_MESSAGES, isSkippedByNext = false, subject, task, status, round } = event
   // All events get the same fields, which keeps the loops over them fast. The cast allows those that are undefined.
-  const fields = { at: ordinal, kind, messages, isSkippedByNext, subject, task, status, round, since: event.since }
+  const fields = {
+    ordinal,
+    kind,
+    messages,
+    isSkippedByNext,
+    subject,
+    task,
+    status,
+    round,
+    sinceOrdinal: event.sinceOrdinal,
+  }
   chapter.events.push(fields as ChapterEvent)
   markChanged(chapter, ordinal)
 }
 
 export function endChapter(chapter: ChapterLog, ordinal: number, end: ChapterEnd): void {
-  chapter.ends.push({ at: ordinal, end })
+  chapter.ends.push({ ordinal, end })
   markChanged(chapter, ordinal)
 }
 
 /** Takes back the end of a chapter whose outcome did not hold. */
 export function reopenChapter(chapter: ChapterLog, ordinal: number): void {
-  chapter.ends.push({ at: ordinal, end: null })
+  chapter.ends.push({ ordinal, end: null })
   markChanged(chapter, ordinal)
 }
 
 /** Ends a chapter in the millisecond before its successor begins, unless it had reached an outcome by then. */
 function interrupt(scan: Scan, chapter: ChapterLog, successor: ChapterLog, ordinal: number): void {
-  const endMs = Math.max(scan.timeOf(successor.first) - 1, scan.timeOf(chapter.first))
+  const endMs = Math.max(scan.timeOf(successor.firstOrdinal) - 1, scan.timeOf(chapter.firstOrdinal))
   const outcome = chapterEndAt(chapter)
-  if (outcome && outcome.at <= endMs) return
+  if (outcome && outcome.atMs <= endMs) return
   // Both chapters may begin in the same millisecond, so the record is clamped to lie between their first records.
-  const endOrdinal = Math.max(chapter.first, Math.min(scan.trace.ordinalAt(endMs), successor.first - 1))
-  endChapter(chapter, ordinal, { state: 'interrupted', ordinal: endOrdinal, at: endMs })
+  const endOrdinal = Math.max(chapter.firstOrdinal, Math.min(scan.trace.ordinalAt(endMs), successor.firstOrdinal - 1))
+  endChapter(chapter, ordinal, { state: 'interrupted', ordinal: endOrdinal, atMs: endMs })
 }
 
 /**
@@ -107,14 +117,14 @@ export function makeCurrent(scan: Scan, chapter: TopicChapter, ordinal: number, 
   const previous = topic.chapter
   if (previous) {
     interrupt(scan, previous, chapter, ordinal)
-    if (fromOrdinal < ordinal) chapter.events.push(...previous.events.filter((event) => event.at >= fromOrdinal))
-    previous.next = { chapter, from: fromOrdinal, at: ordinal }
+    if (fromOrdinal < ordinal) chapter.events.push(...previous.events.filter((event) => event.ordinal >= fromOrdinal))
+    previous.next = { chapter, fromOrdinal, decidedOrdinal: ordinal }
     markChanged(previous, ordinal)
   }
   topic.chapter = chapter
   topic.pendingChapter = null
   topic.cachedDemand = null
-  chapter.opened = fromOrdinal
+  chapter.openedOrdinal = fromOrdinal
   markChanged(chapter, ordinal)
   scan.topics.dueForCheck.add(topic)
 }
@@ -139,11 +149,18 @@ interface Beginning {
 export function beginChapter(scan: Scan, topic: Topic, ordinal: number, beginning: Beginning): TopicChapter {
   const { origin, fromOrdinal = ordinal } = beginning
   const root = origin === 'sequel' && topic.chapter ? rootChapterOf(topic.chapter) : null
-  const demandKind = topic.chapter && isLongRunning(topic) ? 'change' : 'launch'
+  const demandKind = topic.chapter && isAppOrProcess(topic) ? 'change' : 'launch'
   const kind = beginning.kind ?? root?.kind ?? (origin === 'loss' ? 'recovery' : demandKind)
   const subject = topic.id || topic.framework
   // The cast holds because a topic is passed.
-  const chapter = openChapter(scan, ordinal, { kind, origin, subject, topic, root, first: fromOrdinal }) as TopicChapter
+  const chapter = openChapter(scan, ordinal, {
+    kind,
+    origin,
+    subject,
+    topic,
+    root,
+    firstOrdinal: fromOrdinal,
+  }) as TopicChapter
   makeCurrent(scan, chapter, ordinal, fromOrdinal)
   return chapter
 }

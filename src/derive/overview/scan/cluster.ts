@@ -32,7 +32,7 @@ export function showIfExplained(
   const isMessage = scan.trace.typeOf(ordinal) === 'sent'
   // Once the user has acted, the playback's Next button does not return to the start for a scheduler's SUPPRESS.
   const isSkippedByNext = kind === 'suppress' && chapter.origin === 'start' && scan.latest.action !== null
-  addEvent(chapter, { at: ordinal, kind, messages: isMessage ? [ordinal] : [], subject, isSkippedByNext })
+  addEvent(chapter, { ordinal, kind, messages: isMessage ? [ordinal] : [], subject, isSkippedByNext })
   // These two let the consequences of the event find the same chapter.
   scan.latest.active = chapter
   if (isMessage) scan.causes.clusterMessages.set(ordinal, chapter)
@@ -46,7 +46,7 @@ export function openLeaveChapter(scan: Scan, ordinal: number, kind: MemberKind, 
 
 function ensureJoinChapter(scan: Scan, ordinal: number, kind: MemberKind, id: string): ChapterLog {
   const { latest } = scan
-  if (!latest.join || scan.timeOf(ordinal) - scan.timeOf(latest.join.first) > TOGETHER_MS)
+  if (!latest.join || scan.timeOf(ordinal) - scan.timeOf(latest.join.firstOrdinal) > TOGETHER_MS)
     latest.join = openChapter(scan, ordinal, { kind: 'other', origin: 'join', subject: id })
   latest.setAbout(kind, id, latest.join)
   return latest.join
@@ -58,7 +58,7 @@ export function ensureRegistrationChapter(scan: Scan, ordinal: number, kind: Mem
   const cause = scan.latest.aboutMasterOr(kind, id)
   if (scan.timeOf(ordinal) <= START_MS) return cause ?? scan.startChapter
   // A restart of the master before the component even started is not why the component registers.
-  if (cause && scan.timeOf(cause.first) >= (spec?.startAtMs ?? 0)) return cause
+  if (cause && scan.timeOf(cause.firstOrdinal) >= (spec?.startAtMs ?? 0)) return cause
   // A component that started with the cluster may be slow to register, above all in an imported cluster.
   const hasStartedWithCluster = spec !== undefined && spec.startAtMs <= START_MS
   if (hasStartedWithCluster && (isClusterStarting(scan, ordinal) || scan.startChapter.kind === 'import'))

@@ -143,5 +143,5 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
 /** A new weight or quota has reached the allocator. */
 export function scanRoleChangeArrival(scan: Scan, ordinal: number): void {
   const chapter = roleChangeBehind(scan, ordinal)
-  if (chapter) addEvent(chapter, { at: ordinal, kind: 'applied' })
+  if (chapter) addEvent(chapter, { ordinal, kind: 'applied' })
 }

@@ -21,10 +21,10 @@ export function scanKill(scan: Scan, ordinal: number): void {
   for (const task of addressedTasks(scan, ordinal)) {
     const log = scan.taskLog(task)
     if (scan.receiverOf(ordinal) === 'master') {
-      const kind = log.kill ? 'killAgain' : 'kill'
-      log.kill = [ordinal]
-      addTaskEvent(scan, { at: ordinal, kind, messages: log.kill, task }, findFaultChapter(scan, task, ordinal))
-    } else appendIfNextHop(scan, log.kill, ordinal)
+      const kind = log.killMessages ? 'killAgain' : 'kill'
+      log.killMessages = [ordinal]
+      addTaskEvent(scan, { ordinal, kind, messages: log.killMessages, task }, findFaultChapter(scan, task, ordinal))
+    } else appendIfNextHop(scan, log.killMessages, ordinal)
   }
 }
 
@@ -37,7 +37,7 @@ export function scanFrameworkMessage(scan: Scan, ordinal: number): void {
     const log = scan.taskLog(task)
     if (scan.receiverOf(ordinal) === 'master') {
       log.commandMessages = [ordinal]
-      addTaskEvent(scan, { at: ordinal, kind, messages: log.commandMessages, task })
+      addTaskEvent(scan, { ordinal, kind, messages: log.commandMessages, task })
     } else appendIfNextHop(scan, log.commandMessages, ordinal)
   }
 }
@@ -47,18 +47,18 @@ export function scanExecutorDestroyed(scan: Scan, ordinal: number): void {
   const { machine, oldState } = stateChangeAt(scan.trace, ordinal)
   if (oldState !== 'terminating.asked') return
   for (const task of tasksOfExecutorMachine(scan, ordinal, machine))
-    if (scan.taskLog(task).kill) addTaskEvent(scan, { at: ordinal, kind: 'destroyed', task })
+    if (scan.taskLog(task).killMessages) addTaskEvent(scan, { ordinal, kind: 'destroyed', task })
 }
 
 /** Something happens to the process of a task. `process` is the task's id, alone or as `task:ID` or `process:ID`. */
 export function scanProcessEvent(scan: Scan, ordinal: number, process: string, kind: TaskEventKind): void {
   const tasks = scan.history.tasksWithId(process.slice(process.indexOf(':') + 1), ordinal)
   // If several tasks have the id, one that has got a kill is the likelier.
-  const task = tasks.findLast((one) => scan.taskLog(one).kill !== null) ?? tasks.at(-1)
+  const task = tasks.findLast((one) => scan.taskLog(one).killMessages !== null) ?? tasks.at(-1)
   if (!task) return
-  if (kind === 'daemonStarts' && hasEnded(task, ordinal)) addTaskEvent(scan, { at: ordinal, kind: 'orphan', task })
-  else if (kind === 'daemonStarts' || kind === 'download') addLaunchEvent(scan, { at: ordinal, kind, task })
-  else addTaskEvent(scan, { at: ordinal, kind, task }, findFaultChapter(scan, task, ordinal))
+  if (kind === 'daemonStarts' && hasEnded(task, ordinal)) addTaskEvent(scan, { ordinal, kind: 'orphan', task })
+  else if (kind === 'daemonStarts' || kind === 'download') addLaunchEvent(scan, { ordinal, kind, task })
+  else addTaskEvent(scan, { ordinal, kind, task }, findFaultChapter(scan, task, ordinal))
 }
 
 /** The BCS daemon downloads the package of a process. Its state machine for that is `daemon:AGENT/process:ID`. */

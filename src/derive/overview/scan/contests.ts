@@ -26,7 +26,7 @@ function contendersIn({ name, children, idle }: SorterEntry): readonly string[] 
 }
 
 /** Reads the snapshot of its DRF sorters that the allocator records with an allocation. */
-export function isContested({ trace, frameworks }: Scan, allocationOrdinal: number): boolean {
+export function hasSeveralContenders({ trace, frameworks }: Scan, allocationOrdinal: number): boolean {
   const snapshots = frameworks.size > 1 ? trace.series.get(sortersSeries()) : undefined
   if (!snapshots) return false
   const index = trace.pointAt(snapshots, allocationOrdinal)
@@ -38,7 +38,13 @@ export function isContested({ trace, frameworks }: Scan, allocationOrdinal: numb
 /** Shows a round in a chapter that is about the offers themselves, and so also follows the answers. */
 export function showRound(chapter: ChapterLog, round: OfferRound, { isSkippedByNext = false } = {}): void {
   round.chapters.push(chapter)
-  addEvent(chapter, { at: round.sent, kind: 'offer', messages: [round.sent], round, isSkippedByNext })
+  addEvent(chapter, {
+    ordinal: round.sentOrdinal,
+    kind: 'offer',
+    messages: [round.sentOrdinal],
+    round,
+    isSkippedByNext,
+  })
 }
 
 export class Contests {
@@ -56,11 +62,11 @@ export class Contests {
 
   /** Files a round of a contested allocation. `topics` are those of its framework that need offers. */
   addRound(round: OfferRound, topics: readonly Topic[]): void {
-    const earlierRounds = this.roundsByAllocation.get(round.allocation) ?? []
+    const earlierRounds = this.roundsByAllocation.get(round.allocationOrdinal) ?? []
     round.contestChapter = earlierRounds[0]?.contestChapter ?? null
     if (!round.contestChapter && this.seemsUsable(round, topics))
-      round.contestChapter = this.openContest(round, round.sent)
-    this.roundsByAllocation.set(round.allocation, [...earlierRounds, round])
+      round.contestChapter = this.openContest(round, round.sentOrdinal)
+    this.roundsByAllocation.set(round.allocationOrdinal, [...earlierRounds, round])
 
     // Next stops for the offer in the chapter of the user's request, if there is one.
     const isAwaitedByUser = topics.some(({ chapter }) => chapter && isBegunByUser(chapter))
@@ -71,7 +77,7 @@ export class Contests {
 
   /** A launch proves that a round was usable, even if it did not seem so. */
   onLaunch(round: OfferRound, ordinal: number): void {
-    if (this.roundsByAllocation.has(round.allocation) && !round.contestChapter) this.openContest(round, ordinal)
+    if (this.roundsByAllocation.has(round.allocationOrdinal) && !round.contestChapter) this.openContest(round, ordinal)
   }
 
   onDecline(round: OfferRound): void {
@@ -83,7 +89,7 @@ export class Contests {
   private openContest(usable: OfferRound, ordinal: number): ChapterLog {
     const chapter = this.openOfferChapter('contest', usable, ordinal)
     this.lastContestChapter = chapter
-    for (const round of this.roundsByAllocation.get(usable.allocation) ?? []) {
+    for (const round of this.roundsByAllocation.get(usable.allocationOrdinal) ?? []) {
       round.contestChapter = chapter
       // The idle chapter has shown this round already.
       showRound(chapter, round, { isSkippedByNext: true })
@@ -93,25 +99,30 @@ export class Contests {
 
   private ensureIdleChapter(round: OfferRound): ChapterLog {
     if (!this.idleChapter || this.hasSituationChangedSince(this.idleChapter))
-      this.idleChapter = this.openOfferChapter('idle', round, round.sent)
+      this.idleChapter = this.openOfferChapter('idle', round, round.sentOrdinal)
     return this.idleChapter
   }
 
   private openOfferChapter(origin: 'contest' | 'idle', round: OfferRound, ordinal: number): ChapterLog {
-    return openChapter(this.scan, ordinal, { kind: 'offer', origin, subject: round.framework, first: round.allocation })
+    return openChapter(this.scan, ordinal, {
+      kind: 'offer',
+      origin,
+      subject: round.framework,
+      firstOrdinal: round.allocationOrdinal,
+    })
   }
 
   /** Whether an agent or a framework has joined, or there has been both an action and a contest. */
   private hasSituationChangedSince(chapter: ChapterLog): boolean {
     const { join, action } = this.scan.latest
-    const isLater = (other: ChapterLog | null): boolean => other !== null && other.first > chapter.first
+    const isLater = (other: ChapterLog | null): boolean => other !== null && other.firstOrdinal > chapter.firstOrdinal
     return isLater(join) || (isLater(action) && isLater(this.lastContestChapter))
   }
 
   private isSoonAfterAction(round: OfferRound): boolean {
     const { scan } = this
     const { action } = scan.latest
-    return action !== null && scan.timeOf(round.sent) - scan.timeOf(action.first) < ATTENTION_MS
+    return action !== null && scan.timeOf(round.sentOrdinal) - scan.timeOf(action.firstOrdinal) < ATTENTION_MS
   }
 
   /** Whether an offer is large enough for a topic. Constraints are not checked, but a repeated refusal is foreseen. */
@@ -120,7 +131,7 @@ export class Contests {
     if (topics.length === 0 || this.wasDeclinedSinceLastAction(round)) return false
     const offers = offersOfRound(scan.trace, round)
     return topics.some((topic) => {
-      const demand = (topic.cachedDemand ??= demandAt(scan, topic, round.sent))
+      const demand = (topic.cachedDemand ??= demandAt(scan, topic, round.sentOrdinal))
       return demand && offers.some(({ resources }) => insufficientScalars(demand, resourcesOf(resources)).length === 0)
     })
   }

@@ -8,10 +8,9 @@ import { componentsUntil } from '../../history/steps.ts'
 import { servingCountsAt } from '../../trace/seriesIndex.ts'
 import { pendingWorkloadOf } from '../../why/explain.ts'
 import { isWaiting, STUCK_MS } from '../../why/instances.ts'
-import { toTraceMoment, appSeriesOfTopic, explainSubjectOf } from '../context.ts'
+import { toTraceMoment, appSeriesOfTopic, explainSubjectOf, isAppOrProcess } from '../context.ts'
 import { instanceCountsAt } from '../facts.ts'
 import type { Scan } from './scan.ts'
-import { isLongRunning } from './topics.ts'
 import type { Moment, Topic } from './types.ts'
 
 /** Time within which a status update gets from the master to a connected scheduler. */
@@ -24,7 +23,7 @@ export function deploymentHangsSinceMs(scan: Scan, topic: Topic, moment: Moment)
   const snapshot = snapshots && appHead(scan.trace, snapshots, scan.trace.pointAt(snapshots, moment.ordinal))
   if (snapshot?.stopSinceMs === undefined) return null
   const hangsFromMs = snapshot.stopSinceMs + STUCK_MS
-  return hangsFromMs <= moment.at ? hangsFromMs : null
+  return hangsFromMs <= moment.atMs ? hangsFromMs : null
 }
 
 /** The instance counts in the scheduler's newest snapshot, read without parsing the instances; null without one. */
@@ -37,7 +36,7 @@ function schedulerCountsAt(scan: Scan, topic: Topic, ordinal: number) {
 
 /** `explain` follows the scheduler, which learns later than the master that instances run. Always false for a job. */
 export function isExplainedAsWaiting(scan: Scan, topic: Topic, moment: Moment): boolean {
-  if (!isLongRunning(topic)) return false
+  if (!isAppOrProcess(topic)) return false
   // After an outage, the scheduler may count instances that are cut off or dead.
   const hasHadOutage = componentsUntil(scan.history, moment.ordinal).length > 0
   const counts = hasHadOutage ? null : schedulerCountsAt(scan, topic, moment.ordinal)
@@ -51,7 +50,7 @@ export function isExplainedAsWaiting(scan: Scan, topic: Topic, moment: Moment): 
 /** The time at which the scheduler notices a task's failure. If that takes unusually long, the time of the failure. */
 export function failureNoticedMs(scan: Scan, topic: Topic, failureOrdinal: number, now: Moment): number {
   const failureMs = scan.timeOf(failureOrdinal)
-  const limitMs = Math.min(failureMs + DELIVERY_MS, now.at)
+  const limitMs = Math.min(failureMs + DELIVERY_MS, now.atMs)
   const isUnnoticedAt = (atMs: number): boolean => !isExplainedAsWaiting(scan, topic, scan.momentAtTime(atMs))
   const noticedMs = partitionPoint(failureMs, limitMs, isUnnoticedAt)
   return noticedMs < limitMs ? noticedMs : failureMs

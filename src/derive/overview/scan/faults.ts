@@ -50,7 +50,7 @@ function chapterOfReturn({ latest }: Scan, { agent, framework }: Task): ChapterL
 function repairThatDeliversKill({ latest }: Scan, task: Task): ChapterLog | null {
   const repair = latest.about('agent', task.agent)
   if (repair?.kind !== 'recovery') return null
-  const atRepair = taskStepAt(task, repair.first)
+  const atRepair = taskStepAt(task, repair.firstOrdinal)
   return atRepair?.state === 'unreachable' && atRepair.stopping !== null ? repair : null
 }
 

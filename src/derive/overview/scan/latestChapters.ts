@@ -33,7 +33,8 @@ export function linkIdOf(...ends: readonly LinkEnd[]): string {
 /** The chapter that began last. */
 export function newestOf(...chapters: readonly (ChapterLog | null)[]): ChapterLog | null {
   let newest: ChapterLog | null = null
-  for (const chapter of chapters) if (chapter && (!newest || chapter.first > newest.first)) newest = chapter
+  for (const chapter of chapters)
+    if (chapter && (!newest || chapter.firstOrdinal > newest.firstOrdinal)) newest = chapter
   return newest
 }
 

@@ -43,7 +43,7 @@ export function scanReservation(
   const appChapter = app === null ? null : scan.topics.ensure(scan.sendingFramework(ordinal), app).chapter
   const kind = operations.some(({ type }) => type === 'RESERVE' || type === 'CREATE') ? 'reserve' : 'unreserve'
   const offer = round && offersOfRound(scan.trace, round).find(({ id }) => id === offerIds[0])
-  const event: NewEvent = { at: ordinal, kind, messages: [ordinal], subject: offer?.agent ?? '' }
+  const event: NewEvent = { ordinal, kind, messages: [ordinal], subject: offer?.agent ?? '' }
   if (appChapter) addEvent(appChapter, event)
   for (const chapter of round?.chapters ?? []) addEvent(chapter, { ...event, isSkippedByNext: appChapter !== null })
 }
@@ -76,7 +76,7 @@ export function scanLaunches(scan: Scan, ordinal: number, round?: OfferRound): v
     if (scan.firstAccept < 0 && log.topic.kind === 'app') scan.firstAccept = ordinal
     // If frameworks competed for the offer, the chapter of that contest shows all steps of the launch.
     log.contestChapter = round?.contestChapter ?? null
-    const event: TaskEvent = { at: ordinal, kind: 'accept', messages: [ordinal], task, ...(round && { round }) }
+    const event: TaskEvent = { ordinal, kind: 'accept', messages: [ordinal], task, ...(round && { round }) }
     const shownIn = addLaunchEvent(scan, event)
     for (const chapter of manualChapters)
       if (!shownIn.includes(chapter)) addEvent(chapter, { ...event, isSkippedByNext: true })
@@ -96,7 +96,7 @@ export function scanRunTask(scan: Scan, ordinal: number): void {
   const agent = isToAgent ? scan.receiverOf(ordinal) : scan.senderOf(ordinal)
   for (const id of taskIdsOfRunMessage(scan, ordinal)) {
     const task = findTaskOnAgent(scan, ordinal, agent, id)
-    if (task) addLaunchEvent(scan, { at: ordinal, kind: isToAgent ? 'launch' : 'start', messages: [ordinal], task })
+    if (task) addLaunchEvent(scan, { ordinal, kind: isToAgent ? 'launch' : 'start', messages: [ordinal], task })
   }
 }
 
@@ -104,7 +104,7 @@ export function scanRunTask(scan: Scan, ordinal: number): void {
 export function scanExecutorPull(scan: Scan, ordinal: number): void {
   const { machine, newState } = stateChangeAt(scan.trace, ordinal)
   const kind = newState === 'registering.pulling' ? 'pull' : 'fetch'
-  for (const task of tasksOfExecutorMachine(scan, ordinal, machine)) addLaunchEvent(scan, { at: ordinal, kind, task })
+  for (const task of tasksOfExecutorMachine(scan, ordinal, machine)) addLaunchEvent(scan, { ordinal, kind, task })
 }
 
 /** An agent pulls the image or fetches the files of one container of a pod. */
@@ -112,5 +112,5 @@ export function scanContainerPull(scan: Scan, ordinal: number): void {
   const { machine, newState } = stateChangeAt(scan.trace, ordinal)
   const [, agent, taskId = ''] = CONTAINER_MACHINE.exec(machine) ?? []
   const task = scan.history.tasksWithId(taskId, ordinal).findLast((one) => one.agent === agent)
-  if (task) addLaunchEvent(scan, { at: ordinal, kind: newState === 'pulling' ? 'pull' : 'fetch', task })
+  if (task) addLaunchEvent(scan, { ordinal, kind: newState === 'pulling' ? 'pull' : 'fetch', task })
 }

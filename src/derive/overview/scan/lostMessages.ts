@@ -26,8 +26,7 @@ function showIfFault(
   kind: ClusterEventKind,
   subject: string,
 ): void {
-  if (chapter?.kind === 'fault')
-    addEvent(chapter, { at: ordinal, kind, messages: [scan.sentOrdinalOf(ordinal)], subject })
+  if (chapter?.kind === 'fault') addEvent(chapter, { ordinal, kind, messages: [scan.sentOrdinalOf(ordinal)], subject })
 }
 
 function latestAboutLink(scan: Scan, from: string, to: string): ChapterLog | null {
@@ -85,7 +84,7 @@ export class MessageFaults {
     for (const fault of this.waiting) {
       if (!isAimedAtMessage(scan, fault.action, ordinal)) continue
       const subject = scan.trace.nameAt(ordinal)
-      addEvent(fault.chapter, { at: ordinal, kind: effectOnMessage(fault.action), messages: [ordinal], subject })
+      addEvent(fault.chapter, { ordinal, kind: effectOnMessage(fault.action), messages: [ordinal], subject })
       fault.messagesLeft -= 1
       if (fault.messagesLeft === 0) this.waiting.splice(this.waiting.indexOf(fault), 1)
       return

@@ -16,7 +16,7 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import { unplacedCountAt } from '../context.ts'
 import { addEvent, isBegunByUser, markChanged, msSinceLastEvent, promotePendingChapter } from './chapters.ts'
 import { chapterActiveNow, isClusterStarting, roleChangeBehind } from './cluster.ts'
-import { ATTENTION_MS, Contests, isContested, showRound } from './contests.ts'
+import { ATTENTION_MS, Contests, hasSeveralContenders, showRound } from './contests.ts'
 import { scanLaunches, scanReservation } from './launches.ts'
 import { offersOfRound } from './offers.ts'
 import type { Scan } from './scan.ts'
@@ -33,16 +33,22 @@ function hasUserMovedOn(scan: Scan, chapter: ChapterLog, ordinal: number): boole
   const actionChapter = scan.latest.action
   if (!actionChapter?.topic || msSinceLastEvent(scan, actionChapter, ordinal) >= ATTENTION_MS) return false
   const firstOffer = chapter.events.find(({ kind }) => kind === 'offer')
-  return firstOffer !== undefined && firstOffer.at < actionChapter.first
+  return firstOffer !== undefined && firstOffer.ordinal < actionChapter.firstOrdinal
 }
 
 function showInTopicChapter(scan: Scan, topic: Topic, round: OfferRound): void {
-  promotePendingChapter(scan, topic, round.sent)
+  promotePendingChapter(scan, topic, round.sentOrdinal)
   const { chapter } = topic
   if (!chapter) return
   const stopsInContestChapter = round.contestChapter !== null && !isBegunByUser(chapter)
-  const isSkippedByNext = stopsInContestChapter || hasUserMovedOn(scan, chapter, round.sent)
-  addEvent(chapter, { at: round.sent, kind: 'offer', messages: [round.sent], round, isSkippedByNext })
+  const isSkippedByNext = stopsInContestChapter || hasUserMovedOn(scan, chapter, round.sentOrdinal)
+  addEvent(chapter, {
+    ordinal: round.sentOrdinal,
+    kind: 'offer',
+    messages: [round.sentOrdinal],
+    round,
+    isSkippedByNext,
+  })
 }
 
 function recordAnswer(round: OfferRound | undefined, list: 'declines' | 'accepts' | 'rescinds', ordinal: number): void {
@@ -67,7 +73,7 @@ export class OfferScan {
   }
 
   onAllocation(ordinal: number): void {
-    this.allocationOrdinal = isContested(this.scan, ordinal) ? ordinal : UNCONTESTED
+    this.allocationOrdinal = hasSeveralContenders(this.scan, ordinal) ? ordinal : UNCONTESTED
   }
 
   onOfferCreated(): void {
@@ -82,7 +88,7 @@ export class OfferScan {
     const topics = scan.topics
       .needingOffers(round.framework)
       .filter((topic) => topic.kind !== 'process' || unplacedCountAt(scan, topic, ordinal) > 0)
-    if (round.allocation !== UNCONTESTED) this.contests.addRound(round, topics)
+    if (round.allocationOrdinal !== UNCONTESTED) this.contests.addRound(round, topics)
     for (const topic of topics) showInTopicChapter(scan, topic, round)
     const manualAnswer = scan.latest.manualAnswers.get(round.framework)
     if (manualAnswer && offersAgent(scan, round, manualAnswer.action?.['agent'])) {
@@ -95,8 +101,8 @@ export class OfferScan {
   private beginRound(ordinal: number): OfferRound {
     const round: OfferRound = {
       framework: this.scan.receivingFramework(ordinal),
-      sent: ordinal,
-      allocation: this.allocationOrdinal,
+      sentOrdinal: ordinal,
+      allocationOrdinal: this.allocationOrdinal,
       size: this.unsentOffers,
       declines: [],
       accepts: [],
@@ -117,7 +123,7 @@ export class OfferScan {
     const { scan } = this
     const actionChapter = scan.latest.action
     if (actionChapter && this.isFirstResultOf(actionChapter, round)) return showRound(actionChapter, round)
-    if (!isClusterStarting(scan, round.sent)) return
+    if (!isClusterStarting(scan, round.sentOrdinal)) return
     const hasHadWork = scan.chapters.some(({ topic }) => topic?.framework === round.framework)
     if (!hasHadWork) showRound(scan.startChapter, round)
   }
@@ -130,7 +136,7 @@ export class OfferScan {
       hasRevived || (action?.do === 'addAgent' && offersAgent(this.scan, one, fieldOf(action['agent'], 'id')))
     if (!isResult(round)) return false
     const rounds = this.roundsByFramework.get(round.framework) ?? []
-    return round === rounds.find((one) => one.sent > actionChapter.first && isResult(one))
+    return round === rounds.find((one) => one.sentOrdinal > actionChapter.firstOrdinal && isResult(one))
   }
 
   private findRoundWithOffer(framework: string, offerId: string | undefined): OfferRound | undefined {
@@ -180,7 +186,7 @@ export class OfferScan {
     const chapter = chapterActiveNow(scan, ordinal) ?? roleChangeBehind(scan, ordinal)
     if (chapter) {
       scan.rescindedByAction.add(ordinal)
-      addEvent(chapter, { at: ordinal, kind: 'rescind', messages: [ordinal], subject: framework })
+      addEvent(chapter, { ordinal, kind: 'rescind', messages: [ordinal], subject: framework })
     }
     const { offerId } = scan.trace.body(ordinal) as MessageBodies['RESCIND']
     recordAnswer(this.findRoundWithOffer(framework, offerId), 'rescinds', ordinal)

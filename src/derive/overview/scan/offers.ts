@@ -14,7 +14,7 @@ import type { OfferSummary, OfferRound, Topic } from './types.ts'
 
 /** Decodes the message at the first call; most rounds are never looked into. */
 export function offersOfRound(trace: TraceStore, round: OfferRound): readonly OfferSummary[] {
-  round.offers ??= (trace.body(round.sent) as MessageBodies['ResourceOffersMessage']).offers.map(
+  round.offers ??= (trace.body(round.sentOrdinal) as MessageBodies['ResourceOffersMessage']).offers.map(
     ({ id, hostname, resources }) => ({ id, agent: hostname, resources }),
   )
   return round.offers

@@ -5,12 +5,11 @@
 import { stepAt } from '../../history/steps.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import { isLooping } from '../../why/failures.ts'
-import { toTraceMoment } from '../context.ts'
+import { toTraceMoment, isAppOrProcess } from '../context.ts'
 import { instanceCountsAt, isServing, taskStepAt, type TopicCounts } from '../facts.ts'
-import { firstFailurePerAttempt } from '../waits.ts'
+import { hasFailedRepeatedly } from '../waits.ts'
 import { isExplainedAsWaiting } from './explained.ts'
 import type { Check } from './scan.ts'
-import { isLongRunning } from './topics.ts'
 import type { TopicChapter } from './types.ts'
 
 /**
@@ -28,7 +27,7 @@ export function outcomeOf(check: Check, chapter: TopicChapter): Outcome | null {
   const counts = instanceCountsAt(topic, moment.ordinal)
   if (!counts) return null
   if (counts.wanted === 0) {
-    if (isLongRunning(topic)) return isEndOfRun || hasStopped(check, chapter, counts) ? 'stopped' : null
+    if (isAppOrProcess(topic)) return isEndOfRun || hasStopped(check, chapter, counts) ? 'stopped' : null
     const hasHadTasks = topic.tasks.some((task) => taskStepAt(task, moment.ordinal) !== undefined)
     return hasHadTasks ? 'ended' : null
   }
@@ -59,8 +58,7 @@ function awaitsStops({ scan, moment }: Check, chapter: TopicChapter, counts: Top
 }
 
 function isInCrashLoop({ scan, moment }: Check, chapter: TopicChapter): boolean {
-  const minAttempts = 2
-  if (firstFailurePerAttempt(chapter, moment.ordinal, minAttempts).length < minAttempts) return false
+  if (!hasFailedRepeatedly(chapter, moment.ordinal)) return false
   const app = appAt(scan.trace, chapter.topic.framework, chapter.topic.id, moment.ordinal)
   return app ? isLooping(toTraceMoment(scan, moment), app) : false
 }
@@ -70,7 +68,7 @@ function hasStopped({ moment }: Check, chapter: TopicChapter, { presence }: Topi
   const { tasks, workload } = chapter.topic
   // When a destroyed app is submitted again, its old counts may last until after Marathon's answer.
   const countsOrdinal = stepAt(workload?.counts ?? [], moment.ordinal)?.ordinal ?? 0
-  if (chapter.kind === 'launch' && presence !== 'present' && countsOrdinal < chapter.opened) return false
+  if (chapter.kind === 'launch' && presence !== 'present' && countsOrdinal < chapter.openedOrdinal) return false
   const states = tasks.flatMap((task) => taskStepAt(task, moment.ordinal)?.state ?? [])
   const remaining = states.filter((state) => state !== 'ended')
   // Unreachable tasks cannot be killed, so they are not awaited.

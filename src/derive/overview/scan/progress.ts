@@ -11,13 +11,12 @@
 import { pushTo } from '#base/collections.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { HistoryEvent, Task, TaskStep } from '../../history/types.ts'
-import { appSeriesOfTopic } from '../context.ts'
+import { appSeriesOfTopic, isAppOrProcess } from '../context.ts'
 import { hasTooFewRunning, instanceCountsAt } from '../facts.ts'
 import { addEvent, beginChapter, isOver, markChanged } from './chapters.ts'
 import { continueIfJobEnded, continueIfWaitEnded, endIfOutcomeReached } from './chapterEnds.ts'
 import { chapterEndAt, type Scan, type Check } from './scan.ts'
 import { scanTaskStep } from './taskSteps.ts'
-import { isLongRunning } from './topics.ts'
 import type { Topic } from './types.ts'
 import {
   recordFinalWait,
@@ -57,7 +56,7 @@ export class ChapterProgress {
     const atMs = this.scan.timeOf(ordinal)
     if (atMs < this.nextTickMs) return
     this.nextTickMs = atMs - (atMs % TICK_MS) + TICK_MS
-    const justBefore = { ordinal: ordinal - 1, at: atMs - 1 }
+    const justBefore = { ordinal: ordinal - 1, atMs: atMs - 1 }
     this.onTick({ scan: this.scan, ordinal, moment: justBefore, isEndOfRun: false })
   }
 
@@ -155,7 +154,7 @@ export class ChapterProgress {
   private onAction(ordinal: number): void {
     const { scan } = this
     const actionChapter = scan.latest.action
-    const isNewClusterAction = actionChapter?.first === ordinal && actionChapter.topic === null
+    const isNewClusterAction = actionChapter?.firstOrdinal === ordinal && actionChapter.topic === null
     if (!isNewClusterAction || this.diagnosisLoad() > 1) return
     const check = { scan, ordinal, moment: scan.momentAtTime(scan.timeOf(ordinal) - 1), isEndOfRun: false }
     for (const { chapter } of this.unfinished)
@@ -168,13 +167,13 @@ export class ChapterProgress {
     scanTaskStep(scan, task, step)
     const isLaunch = step === task.steps[0]
     if (isLaunch) continueIfWaitEnded(scan, topic, ordinal)
-    if (!isLongRunning(topic)) continueIfJobEnded(scan, task, ordinal)
+    if (!isAppOrProcess(topic)) continueIfJobEnded(scan, task, ordinal)
     scan.topics.dueForCheck.add(topic)
   }
 
   private onWorkloadChange(topic: Topic, ordinal: number): void {
     // The progress of a job is followed by its tasks alone.
-    if (!isLongRunning(topic)) return
+    if (!isAppOrProcess(topic)) return
     this.scan.topics.dueForCheck.add(topic)
     if (!topic.chapter) return
     markChanged(topic.chapter, ordinal)
@@ -195,5 +194,5 @@ function beginIfChangedUnasked({ scan, ordinal }: Check, topic: Topic, changeOrd
   const isRescaled = instanceCountsAt(topic, previousOrdinal)?.wanted !== instanceCountsAt(topic, end.ordinal)?.wanted
   if (!isRescaled && !hasTooFewRunning(topic, previousOrdinal)) return
   const fromOrdinal = Math.max(changeOrdinal, end.ordinal + 1)
-  addEvent(beginChapter(scan, topic, ordinal, { origin: 'demand', fromOrdinal }), { at: ordinal, kind: 'wants' })
+  addEvent(beginChapter(scan, topic, ordinal, { origin: 'demand', fromOrdinal }), { ordinal, kind: 'wants' })
 }

@@ -19,13 +19,13 @@ export function scanRequest(scan: Scan, ordinal: number): void {
   const chapter = scan.causes.actionChapterBehind(ordinal)
   if (!chapter) return
   scan.causes.actions.set(ordinal, chapter)
-  addEvent(chapter, { at: ordinal, kind: 'action', messages: [ordinal] })
+  addEvent(chapter, { ordinal, kind: 'action', messages: [ordinal] })
 }
 
 export function scanRequestArrival(scan: Scan, ordinal: number): void {
   const chapter = scan.causes.actions.get(scan.sentOrdinalOf(ordinal))
   if (!chapter || !hasTopic(chapter)) return
-  const wasEverCurrent = chapter.opened !== Infinity
+  const wasEverCurrent = chapter.openedOrdinal !== Infinity
   if (!wasEverCurrent) chapter.topic.pendingChapter = chapter
 }
 
@@ -39,7 +39,7 @@ export function scanAnswer(scan: Scan, ordinal: number): void {
   const statusCode = Number(scan.trace.nameAt(ordinal))
   if (statusCode >= 400) {
     if (topic?.pendingChapter === chapter) topic.pendingChapter = null
-    return addEvent(chapter, { at: ordinal, kind: 'refusal', messages: [ordinal] })
+    return addEvent(chapter, { ordinal, kind: 'refusal', messages: [ordinal] })
   }
   markChanged(chapter, ordinal)
   if (!topic) return beginChapterPerApp(scan, chapter, action, ordinal)
@@ -62,7 +62,7 @@ function beginChapterPerApp(scan: Scan, parent: ChapterLog, action: ActionBody, 
     const child = beginChapter(scan, topic, ordinal, { origin: 'demand', kind })
     // The playback's Next button stops for the request only in the parent.
     const subject = parent.subject ?? ''
-    addEvent(child, { at: ordinal, kind: 'member', subject, since: parent.first, isSkippedByNext: true })
+    addEvent(child, { ordinal, kind: 'member', subject, sinceOrdinal: parent.firstOrdinal, isSkippedByNext: true })
     parent.children.push(child)
   }
 }

@@ -36,12 +36,12 @@ export class RunReader {
   }
 
   momentOfRecord(ordinal: number): Moment {
-    return { ordinal, at: this.timeOf(ordinal) }
+    return { ordinal, atMs: this.timeOf(ordinal) }
   }
 
   /** A time, together with the last record up to it. */
   momentAtTime(atMs: number): Moment {
-    return { ordinal: this.trace.ordinalAt(atMs), at: atMs }
+    return { ordinal: this.trace.ordinalAt(atMs), atMs }
   }
 
   senderOf(ordinal: number): string {

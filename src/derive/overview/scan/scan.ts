@@ -57,7 +57,7 @@ export interface Check {
 
 /** The end of a chapter as it is known at a record, by default the newest; null while the chapter is under way. */
 export function chapterEndAt({ ends }: ChapterLog, ordinal = Infinity): ChapterEnd | null {
-  return ends.findLast((decision) => decision.at <= ordinal)?.end ?? null
+  return ends.findLast((decision) => decision.ordinal <= ordinal)?.end ?? null
 }
 
 /** For a chapter that continues others, the first of that series; any other chapter itself. */

@@ -34,7 +34,7 @@ export function scanLauncher(scan: Scan, ordinal: number): void {
   if (topic.chapter) return markChanged(topic.chapter, ordinal)
   // No request has named this app: Marathon may have had it from the start.
   const chapter = beginChapter(scan, topic, ordinal, { origin: 'demand' })
-  addEvent(chapter, { at: ordinal, kind: 'wants' })
+  addEvent(chapter, { ordinal, kind: 'wants' })
   scan.causes.chapterBehind(ordinal)?.children.push(chapter)
 }
 
@@ -47,7 +47,7 @@ export function scanBackoffTimer(scan: Scan, ordinal: number): void {
   // Each version has its own backoff, and only that of the newest version delays a launch.
   const newestVersion = versionAt(topic, ordinal)?.number
   const endedOfNewest = topic.tasks.findLast((task) => task.version === newestVersion && hasEnded(task, ordinal))
-  if (topic.chapter && endedOfNewest) addEvent(topic.chapter, { at: ordinal, kind: 'backoff' })
+  if (topic.chapter && endedOfNewest) addEvent(topic.chapter, { ordinal, kind: 'backoff' })
 }
 
 /** Marathon's `health_status_changed_event` or `failed_health_check_event`. Failures are taken from the latter only. */
@@ -59,7 +59,7 @@ export function scanHealthEvent(scan: Scan, ordinal: number): void {
   // Marathon calls the id of the instance `taskId` in the event of a failed check.
   const instance = trace.member(ordinal, 'instanceId') ?? trace.member(ordinal, 'taskId') ?? ''
   const task = topic.tasks.findLast(({ id }) => id.startsWith(instance))
-  if (task) addMinorTaskEvent(scan, { at: ordinal, kind: isHealthy ? 'healthy' : 'unhealthy', task })
+  if (task) addMinorTaskEvent(scan, { ordinal, kind: isHealthy ? 'healthy' : 'unhealthy', task })
 }
 
 /** The tasks that the scenario gives to a batch scheduler at one time. */
@@ -77,7 +77,7 @@ function beginJob(scan: Scan, { dueMs, framework, specs }: Job, ordinal: number)
   scan.topics.setNeedsOffers(topic, true)
   const chapter = beginChapter(scan, topic, ordinal, { origin: 'demand' })
   // At time 0, the playback's Next button follows the start of the cluster instead.
-  addEvent(chapter, { at: ordinal, kind: 'wants', isSkippedByNext: dueMs === 0 })
+  addEvent(chapter, { ordinal, kind: 'wants', isSkippedByNext: dueMs === 0 })
   if (registration?.origin === 'join') registration.children.push(chapter)
 }
 

@@ -54,10 +54,10 @@ function classifyUpdate(scan: Scan, { task, state, firstHop }: TrackedUpdate, or
 
 /** A confirmation is shown only in the chapter of the repair or the call that prompted it. */
 function addConfirmation(scan: Scan, event: TaskEvent, { task, state }: TrackedUpdate): readonly ChapterLog[] {
-  const chapter = findFaultChapter(scan, task, event.at)
+  const chapter = findFaultChapter(scan, task, event.ordinal)
   if (!chapter) return []
   // An agent that returns also lists the tasks that had ended before.
-  const isOldNews = chapter.subject === task.agent && isTerminal(state) && hasEnded(task, chapter.first)
+  const isOldNews = chapter.subject === task.agent && isTerminal(state) && hasEnded(task, chapter.firstOrdinal)
   if (isOldNews) return []
   addEvent(chapter, event)
   return [chapter]
@@ -70,8 +70,8 @@ function addToChapters(scan: Scan, event: TaskEvent, update: TrackedUpdate): rea
   const isNewState = event.kind === 'status'
   const isAliveOnAgent = isLaunchState(state) && firstHop !== 'toScheduler'
   if (isAliveOnAgent && isNewState) return addLaunchEvent(scan, event)
-  const isUntroubled = isAliveOnAgent && endCauseOf(task, event.at) === null
-  const fault = isUntroubled ? null : findFaultChapter(scan, task, event.at)
+  const isUntroubled = isAliveOnAgent && endCauseOf(task, event.ordinal) === null
+  const fault = isUntroubled ? null : findFaultChapter(scan, task, event.ordinal)
   const isBadNews = isNewState && !isLaunchState(state)
   return isBadNews ? addTaskEvent(scan, event, fault) : addMinorTaskEvent(scan, event, fault)
 }
@@ -116,7 +116,7 @@ export class StatusScan {
     scan.taskLog(task).statuses.push(update)
     this.addHop(update, update.firstHop, ordinal)
     // The event shares the list of messages with the update, and so also gets the later hops.
-    update.chapters = addToChapters(scan, { at: ordinal, kind, messages, task, status: update }, update)
+    update.chapters = addToChapters(scan, { ordinal, kind, messages, task, status: update }, update)
   }
 
   private addHop(update: TrackedUpdate, hop: UpdateHop, ordinal: number): void {

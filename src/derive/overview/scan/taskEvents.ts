@@ -25,8 +25,8 @@ function addTo(event: TaskEvent, main: ChapterLog, second: ChapterLog | null = n
 /** A step of a task's launch. If frameworks competed for the task's offer, the chapter of that contest shows it too. */
 export function addLaunchEvent(scan: Scan, event: TaskEvent): readonly ChapterLog[] {
   const { topic, contestChapter } = scan.taskLog(event.task)
-  promotePendingChapter(scan, topic, event.at)
-  const chapter = topic.chapter ?? beginChapter(scan, topic, event.at, { origin: 'demand' })
+  promotePendingChapter(scan, topic, event.ordinal)
+  const chapter = topic.chapter ?? beginChapter(scan, topic, event.ordinal, { origin: 'demand' })
   if (!contestChapter) return addTo(event, chapter)
   // A user who has asked for the launch follows it in the chapter of that request.
   return isBegunByUser(chapter) ? addTo(event, chapter, contestChapter) : addTo(event, contestChapter, chapter)
@@ -35,13 +35,13 @@ export function addLaunchEvent(scan: Scan, event: TaskEvent): readonly ChapterLo
 /** Something that befalls a launched task, such as a kill or its end. `fault` is the chapter of the outage behind it. */
 export function addTaskEvent(scan: Scan, event: TaskEvent, fault: ChapterLog | null = null): readonly ChapterLog[] {
   const { topic, targetedBy } = scan.taskLog(event.task)
-  promotePendingChapter(scan, topic, event.at)
+  promotePendingChapter(scan, topic, event.ordinal)
   // An action aimed at the task of an app is one of the app's own chapters. One aimed at a job's task stands apart.
   const separateActionChapter = targetedBy?.topic === null ? targetedBy : null
   const cause = separateActionChapter ?? fault
-  if (!cause) return addTo(event, topic.chapter ?? beginChapter(scan, topic, event.at, { origin: 'loss' }))
+  if (!cause) return addTo(event, topic.chapter ?? beginChapter(scan, topic, event.ordinal, { origin: 'loss' }))
   // An app that has recovered is not concerned with a task that comes back only to be killed.
-  const isLeftover = topic.chapter !== null && isOver(topic.chapter) && isKilledOnReturn(event.task, event.at)
+  const isLeftover = topic.chapter !== null && isOver(topic.chapter) && isKilledOnReturn(event.task, event.ordinal)
   return isLeftover ? addTo(event, cause) : addTo(event, cause, topic.chapter)
 }
 
@@ -52,7 +52,7 @@ export function addMinorTaskEvent(
   fault: ChapterLog | null = null,
 ): readonly ChapterLog[] {
   const { topic } = scan.taskLog(event.task)
-  promotePendingChapter(scan, topic, event.at)
+  promotePendingChapter(scan, topic, event.ordinal)
   const { chapter } = topic
   if (!fault) return chapter ? addTo(event, chapter) : []
   return chapter && !isOver(chapter) ? addTo(event, fault, chapter) : addTo(event, fault)

@@ -10,7 +10,7 @@
 import { stepAt } from '../../history/steps.ts'
 import type { EndCause, Task, TaskStep } from '../../history/types.ts'
 import { schedulerConnectionCause } from '../../why/connections.ts'
-import { firstOrdinalAtTime, toTraceMoment } from '../context.ts'
+import { firstOrdinalAtTime, toTraceMoment, isAppOrProcess } from '../context.ts'
 import { endCauseOfStep, isServing, versionAt } from '../facts.ts'
 import { stableAfterMs } from '../waits.ts'
 import { beginChapter, isOver, markChanged, promotePendingChapter, reopenChapter } from './chapters.ts'
@@ -19,7 +19,6 @@ import { findFaultChapter } from './faults.ts'
 import { linkIdOf } from './latestChapters.ts'
 import { chapterEndAt, type Scan, NORMAL_WAIT_MS } from './scan.ts'
 import { addTaskEvent, isLaunchState } from './taskEvents.ts'
-import { isLongRunning } from './topics.ts'
 import type { ChapterEvent, ChapterLog, TaskIncident, Topic } from './types.ts'
 
 /** What one fault does to the tasks of an agent happens within this time. */
@@ -46,8 +45,8 @@ export function scanTaskStep(scan: Scan, task: Task, step: TaskStep): void {
   if (step.state === 'ended' && previous?.state !== 'ended') {
     // No status update tells that a task is removed with its framework.
     if (step.end.cause === 'teardown')
-      addTaskEvent(scan, { at: ordinal, kind: 'removedWith', task }, findFaultChapter(scan, task, ordinal))
-    if (isLongRunning(topic) && isOwnFault(scan, task, step)) recordFailure(scan, task, ordinal)
+      addTaskEvent(scan, { ordinal, kind: 'removedWith', task }, findFaultChapter(scan, task, ordinal))
+    if (isAppOrProcess(topic) && isOwnFault(scan, task, step)) recordFailure(scan, task, ordinal)
   }
   const chaptersShowingTask = [topic.chapter, contestChapter, targetedBy]
   for (const chapter of chaptersShowingTask) if (chapter) markChanged(chapter, ordinal)
@@ -59,7 +58,7 @@ function recordDiscrepancy(scan: Scan, task: Task, { ordinal, atMs }: TaskStep, 
   if (fault?.kind !== 'fault' || !fault.action) return
   const agentChange = stepAt(scan.history.component(task.agent)?.steps ?? [], ordinal)
   const isHitByFault = previous?.discrepancy === null && agentChange?.atMs === atMs
-  if (isHitByFault) fault.losses.push({ at: ordinal, task })
+  if (isHitByFault) fault.losses.push({ ordinal, task })
   markChanged(fault, ordinal)
 }
 
@@ -102,10 +101,10 @@ function belongsToChapter(
   const end = chapterEndAt(chapter)
   // A chapter under way takes any loss, but an outage must not overwrite the lasting wait that it tells.
   if (!end) return chapter.wait === null || fault === null
-  const isSameIncident = chapter.origin === 'loss' && step.atMs - scan.timeOf(chapter.first) < SAME_FAULT_MS
+  const isSameIncident = chapter.origin === 'loss' && step.atMs - scan.timeOf(chapter.firstOrdinal) < SAME_FAULT_MS
   if (isSameIncident) return true
   // A failure soon after the chapter's end shows that its launch did not succeed after all.
-  const hasRunOnlyBriefly = step.atMs - end.at < stableAfterMs(scan, chapter, step.ordinal)
+  const hasRunOnlyBriefly = step.atMs - end.atMs < stableAfterMs(scan, chapter, step.ordinal)
   if (!hasRunOnlyBriefly || fault !== null) return false
   // The executor of a pod stops the other containers before the master hears of the one that failed.
   if (endCauseOfStep(step) === 'sibling' && !isSchedulerAway(scan, scan.taskLog(task).topic, step.ordinal)) return true
@@ -118,16 +117,16 @@ function recordLoss(scan: Scan, task: Task, step: TaskStep): void {
   const fault = faultBehindLoss(scan, task, step)
   // The task of a job is not replaced, so there is no recovery to add to the chapter of the action or the fault.
   const isToldElsewhere = targetedBy !== null || (fault !== null && topic.chapter === null)
-  if (!isLongRunning(topic) && isToldElsewhere) return
+  if (!isAppOrProcess(topic) && isToldElsewhere) return
 
   promotePendingChapter(scan, topic, ordinal)
   let { chapter } = topic
   if (!chapter || !belongsToChapter(scan, chapter, task, step, fault))
     chapter = beginChapter(scan, topic, ordinal, { origin: 'loss', fromOrdinal: firstSignOfLoss(scan, task, ordinal) })
   else if (isOver(chapter)) reopenChapter(chapter, ordinal)
-  chapter.losses.push({ at: ordinal, task })
+  chapter.losses.push({ ordinal, task })
   markChanged(chapter, ordinal)
-  if (fault && isLongRunning(topic) && !fault.children.includes(chapter)) fault.children.push(chapter)
+  if (fault && isAppOrProcess(topic) && !fault.children.includes(chapter)) fault.children.push(chapter)
 }
 
 function recordFailure(scan: Scan, task: Task, ordinal: number): void {
@@ -145,7 +144,7 @@ function recordFailure(scan: Scan, task: Task, ordinal: number): void {
   // The containers of a pod that fail together are one failure.
   const isSibling = ({ task: other }: TaskIncident): boolean =>
     other.instance === task.instance && other.accepted === task.accepted
-  if (task.workload.kind !== 'pod' || !chapter.failures.some(isSibling)) chapter.failures.push({ at: ordinal, task })
+  if (task.workload.kind !== 'pod' || !chapter.failures.some(isSibling)) chapter.failures.push({ ordinal, task })
   markChanged(chapter, ordinal)
 }
 
@@ -166,9 +165,13 @@ export function firstSignOfLoss(scan: Scan, task: Task, ordinal: number): number
   // The current chapter keeps the events up to its own end.
   const lastKeptOrdinal = Math.max(
     firstOrdinalAtTime(scan, nowMs - NORMAL_WAIT_MS),
-    chapter.ends.at(-1)?.at ?? chapter.first,
+    chapter.ends.at(-1)?.ordinal ?? chapter.firstOrdinal,
   )
-  const recentEvents = chapter.events.slice(chapter.events.findLastIndex((event) => event.at <= lastKeptOrdinal) + 1)
-  const sign = recentEvents.find((event) => event.task === task && isSignOfLoss(event, nowMs - scan.timeOf(event.at)))
-  return sign?.at ?? ordinal
+  const recentEvents = chapter.events.slice(
+    chapter.events.findLastIndex((event) => event.ordinal <= lastKeptOrdinal) + 1,
+  )
+  const sign = recentEvents.find(
+    (event) => event.task === task && isSignOfLoss(event, nowMs - scan.timeOf(event.ordinal)),
+  )
+  return sign?.ordinal ?? ordinal
 }

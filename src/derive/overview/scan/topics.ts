@@ -9,11 +9,6 @@ import type { Task, Workload } from '../../history/types.ts'
 import type { RunReader } from './runReader.ts'
 import type { JobPart, TaskLog, Topic } from './types.ts'
 
-/** Whether the topic's scheduler replaces tasks that end, which it does not for jobs and outside tasks. */
-export function isLongRunning({ kind }: Topic): boolean {
-  return kind === 'app' || kind === 'process'
-}
-
 function newTopic(kind: Topic['kind'], framework: string, id: string, parts: readonly JobPart[] = []): Topic {
   return {
     kind,
@@ -97,7 +92,7 @@ export class Topics {
         topic,
         statuses: [],
         reportedState,
-        kill: null,
+        killMessages: null,
         commandMessages: null,
         contestChapter: null,
         targetedBy: null,

@@ -54,7 +54,7 @@ export interface TaskLog {
   /** The newest state that was sent to the scheduler. */
   reportedState: string | null
   /** The messages of the newest kill. */
-  kill: number[] | null
+  killMessages: number[] | null
   /** The messages of the newest RELOAD or RESTART of a BCS process. */
   commandMessages: number[] | null
   /** The chapter of the offer among competing frameworks that launched the task. */
@@ -86,9 +86,9 @@ export interface OfferSummary {
 /** One message with offers, and the answers to it. */
 export interface OfferRound {
   readonly framework: string
-  readonly sent: number
-  /** The `allocation` record, if frameworks competed in it; else -1. */
-  readonly allocation: number
+  readonly sentOrdinal: number
+  /** The `allocationOrdinal` record, if frameworks competed in it; else -1. */
+  readonly allocationOrdinal: number
   /** The number of offers. */
   readonly size: number
   readonly declines: number[]
@@ -106,7 +106,7 @@ export interface OfferRound {
 
 /** Something that happened in a chapter. */
 export interface ChapterEvent {
-  readonly at: number
+  readonly ordinal: number
   readonly kind: EventKind
   /** Empty for an event within one component. */
   readonly messages: readonly number[]
@@ -118,7 +118,7 @@ export interface ChapterEvent {
   readonly status?: TrackedUpdate
   readonly round?: OfferRound
   /** For a wait: the record at which it began. For a member of a group: the group's request. */
-  readonly since?: number
+  readonly sinceOrdinal?: number
 }
 
 /**
@@ -135,7 +135,7 @@ export type ChapterOrigin = 'start' | 'action' | 'demand' | 'loss' | 'sequel' | 
 /** A record, and a time at or after it. */
 export interface Moment {
   readonly ordinal: number
-  readonly at: number
+  readonly atMs: number
 }
 
 /** The moment that a finished chapter's summary describes. `interrupted`: the next chapter began before an outcome. */
@@ -145,7 +145,7 @@ export interface ChapterEnd extends Moment {
 
 /** What happened to a task at a record of the history. */
 export interface TaskIncident {
-  readonly at: number
+  readonly ordinal: number
   readonly task: Task
 }
 
@@ -164,9 +164,9 @@ export interface ChapterLog {
   readonly kind: ChapterKind
   readonly origin: ChapterOrigin
   /** Its first record. */
-  readonly first: number
+  readonly firstOrdinal: number
   /** The record from which it is listed; later than its first if the chapter was dated back. */
-  readonly listed: number
+  readonly listedOrdinal: number
   readonly action: ActionBody | null
   /** The id of the app, group, agent or framework that it is about, or `master`. */
   readonly subject: string | null
@@ -175,7 +175,7 @@ export interface ChapterLog {
   readonly root: ChapterLog | null
   readonly events: ChapterEvent[]
   /** The records at which the chapter's one-line summary may change. */
-  readonly marks: number[]
+  readonly changeOrdinals: number[]
   /** The chapters of the apps that it changes or harms. */
   readonly children: ChapterLog[]
   /** Tasks of the newest version that ended by themselves although they should run. */
@@ -183,17 +183,17 @@ export interface ChapterLog {
   /** Running tasks that its workload lost, or that its fault cut off. */
   readonly losses: TaskIncident[]
   /** Each end, with the record from which it is known. Null reopens the chapter: the app ran for only a few seconds. */
-  readonly ends: { readonly at: number; readonly end: ChapterEnd | null }[]
+  readonly ends: { readonly ordinal: number; readonly end: ChapterEnd | null }[]
   /** The lasting cause for which its topic waits, as diagnosed at the moment `seen`. A chapter has one at most. */
-  wait: { readonly at: number; readonly why: Why; readonly facts: WhyFacts; readonly seen: Moment } | null
+  wait: { readonly ordinal: number; readonly why: Why; readonly facts: WhyFacts; readonly seen: Moment } | null
   /** Whether all instances have run at some time, but only between repeated failures. */
   hadCrashLoop: boolean
   /** Diagnose waits once the chapter is this old; null in its first seconds. */
   diagnoseAfterMs: number | null
   /** The record from which the chapter gets its topic's events; Infinity until `makeCurrent` sets it. */
-  opened: number
+  openedOrdinal: number
   /** The topic's next chapter, which takes over the events from `fromOrdinal` on. */
-  next: { readonly chapter: ChapterLog; readonly from: number; readonly at: number } | null
+  next: { readonly chapter: ChapterLog; readonly fromOrdinal: number; readonly decidedOrdinal: number } | null
 }
 
 /** A chapter about an app or job. */

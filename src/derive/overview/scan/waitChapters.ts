@@ -23,12 +23,12 @@ const MAX_REVIVE_WAIT_MS = 2 * NORMAL_WAIT_MS
 
 /** Diagnoses are expensive, so a `load` above 1 delays the chapter's first one by that factor. */
 export function scheduleFirstDiagnosis({ scan, moment }: Check, chapter: TopicChapter, load: number): void {
-  const ageMs = moment.at - scan.timeOf(chapter.first)
+  const ageMs = moment.atMs - scan.timeOf(chapter.firstOrdinal)
   if (ageMs >= SCHEDULING_AGE_MS) chapter.diagnoseAfterMs ??= NORMAL_WAIT_MS * Math.max(1, load)
 }
 
 function setWait({ ordinal, moment }: Check, chapter: TopicChapter, why: Why, facts: WhyFacts): void {
-  chapter.wait = { at: ordinal, why, facts, seen: moment }
+  chapter.wait = { ordinal, why, facts, seen: moment }
   markChanged(chapter, ordinal)
 }
 
@@ -41,7 +41,7 @@ function beginWaitChapter(
 ): TopicChapter {
   const fromOrdinal = Math.min(ordinal, firstOrdinalAtTime(scan, fromMs))
   const chapter = beginChapter(scan, topic, ordinal, { origin, fromOrdinal })
-  addEvent(chapter, { at: ordinal, kind: 'wait' })
+  addEvent(chapter, { ordinal, kind: 'wait' })
   return chapter
 }
 
@@ -65,7 +65,7 @@ export function recordLastingWait(check: Check, chapter: TopicChapter): void {
   const { scan, ordinal, moment } = check
   const failure = chapter.failures.at(-1)
   // Soon after a failure, a wait may be part of a crash loop, which stays in one chapter.
-  if (failure && moment.at - scan.timeOf(failure.at) < stableAfterMs(scan, chapter, ordinal)) return
+  if (failure && moment.atMs - scan.timeOf(failure.ordinal) < stableAfterMs(scan, chapter, ordinal)) return
   const wait = lastingWaitsInChapter(scan, chapter, moment).at(-1)
   if (!wait?.isOpen || !isNews(chapter, wait.why)) return
   // The list of waits comes from occasional samples, and may lag behind.
@@ -81,11 +81,11 @@ export function recordLastingWait(check: Check, chapter: TopicChapter): void {
 /** An action on the cluster may remove an obstacle before it has lasted. Records it if it is all the chapter has met. */
 export function recordObstacleBeforeAction(check: Check, chapter: TopicChapter): void {
   const { scan, moment } = check
-  if (chapter.wait || chapter.failures.length > 0 || chapter.first > moment.ordinal) return
+  if (chapter.wait || chapter.failures.length > 0 || chapter.firstOrdinal > moment.ordinal) return
   const { why, facts } = diagnoseAt(scan, chapter.topic, moment)
   if (why === null || !isObstacle(why)) return
   const isOnlyCause = lastingWaitsInChapter(scan, chapter, moment).every((wait) => wait.why === why)
-  if (isOnlyCause && !hadPauseBefore(scan, chapter, moment.at)) setWait(check, chapter, why, facts)
+  if (isOnlyCause && !hadPauseBefore(scan, chapter, moment.atMs)) setWait(check, chapter, why, facts)
 }
 
 /** Begins a sequel for an app that has run since `previousEnd`, but whose deployment hangs. */
@@ -94,7 +94,7 @@ export function recordHangingDeployment(check: Check, topic: Topic, previousEnd:
   if (sinceMs === null) return
   const { why, facts } = diagnoseAt(check.scan, topic, check.moment)
   if (why === null) return
-  const sequel = beginWaitChapter(check, topic, 'sequel', Math.max(sinceMs, previousEnd.at + 1))
+  const sequel = beginWaitChapter(check, topic, 'sequel', Math.max(sinceMs, previousEnd.atMs + 1))
   setWait(check, sequel, why, facts)
 }
 
@@ -114,6 +114,6 @@ function recordFinalOutage(check: Check, chapter: TopicChapter, end: ChapterEnd)
   const { why } = diagnoseAt(scan, chapter.topic, moment)
   if (why === null) return
   const wait = lastingWaitsInChapter(scan, chapter, moment).at(-1)
-  const fromMs = wait?.why === why && wait.isOpen ? Math.max(wait.fromMs, end.at + 1) : moment.at
+  const fromMs = wait?.why === why && wait.isOpen ? Math.max(wait.fromMs, end.atMs + 1) : moment.atMs
   beginWaitChapter(check, chapter.topic, 'loss', fromMs)
 }

@@ -26,7 +26,7 @@ const TOLERANCE_MS = 500
 /** Whether, a few seconds before `atMs`, the chapter was under way without waiting, as during a slow stop. */
 export function hadPauseBefore(scan: Scan, chapter: TopicChapter, atMs: number): boolean {
   const earlierMs = atMs - NORMAL_WAIT_MS
-  if (earlierMs <= scan.timeOf(chapter.first) + WARM_UP_MS) return false
+  if (earlierMs <= scan.timeOf(chapter.firstOrdinal) + WARM_UP_MS) return false
   return diagnoseAt(scan, chapter.topic, scan.momentAtTime(earlierMs)).why === null
 }
 
@@ -50,7 +50,7 @@ function firstMsWithCause({ scan, moment }: Check, topic: Topic, why: Why, earli
     moment,
     (one) => diagnoseAt(scan, topic, one).why !== why,
   )
-  return lastWithOtherCause.at + 1
+  return lastWithOtherCause.atMs + 1
 }
 
 function estimateStartMs(check: Check, chapter: TopicChapter, why: Why): number {
@@ -58,10 +58,10 @@ function estimateStartMs(check: Check, chapter: TopicChapter, why: Why): number 
   const lastWait = waits.at(-1)
   const toldCauseSeen = chapter.wait?.seen
   const isListed = lastWait?.why === why && lastWait.isOpen
-  if (isListed && (!toldCauseSeen || lastWait.fromMs > toldCauseSeen.at)) return lastWait.fromMs
+  if (isListed && (!toldCauseSeen || lastWait.fromMs > toldCauseSeen.atMs)) return lastWait.fromMs
   // The cause is too new for the list, or the list has missed the brief cause that the chapter tells.
   const otherCauseSeen = waits.findLast((wait) => wait.why !== why)?.seen ?? toldCauseSeen
-  return otherCauseSeen ? firstMsWithCause(check, chapter.topic, why, otherCauseSeen) : check.moment.at
+  return otherCauseSeen ? firstMsWithCause(check, chapter.topic, why, otherCauseSeen) : check.moment.atMs
 }
 
 /** The time at which the sequel for a cause begins. */
@@ -70,11 +70,13 @@ export function causeBeganMs(check: Check, chapter: TopicChapter, why: Why): num
   const { topic } = chapter
   // The current chapter keeps its own start and all its failures.
   const failure = chapter.failures.at(-1)
-  const lastKeptMs = failure ? failureNoticedMs(scan, topic, failure.at, moment) : scan.timeOf(chapter.first)
+  const lastKeptMs = failure
+    ? failureNoticedMs(scan, topic, failure.ordinal, moment)
+    : scan.timeOf(chapter.firstOrdinal)
   const estimateMs = Math.max(estimateStartMs(check, chapter, why), lastKeptMs + 1)
   // Other causes come and go, so only an obstacle can be bisected.
   if (!isObstacle(why)) return estimateMs
   const soonAfter = scan.momentAtTime(estimateMs + TOLERANCE_MS)
-  const isTooEarly = soonAfter.at < moment.at && diagnoseAt(scan, topic, soonAfter).why !== why
+  const isTooEarly = soonAfter.atMs < moment.atMs && diagnoseAt(scan, topic, soonAfter).why !== why
   return isTooEarly ? firstMsWithCause(check, topic, why, soonAfter) : estimateMs
 }
