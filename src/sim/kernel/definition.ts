@@ -69,7 +69,7 @@ export interface ProcessPlan {
 }
 
 export interface TimerOptions {
-  /** Marks a recurring timer. A run with only periodic timers left counts as quiet and halts. */
+  /** Marks a background timer, such as that of a heartbeat. A run with only such timers left halts as quiet. */
   readonly periodic?: boolean
 }
 
