@@ -23,7 +23,7 @@ export function ownerKey({ framework, app }: Owner): string {
 }
 
 /** The id of an app, a pod or a group as a path; empty if it has none. */
-export function canonicalIdOf(document: unknown, base: string): string[] {
+function canonicalIdOf(document: unknown, base: string): string[] {
   const id = fieldOf(document, 'id')
   return typeof id === 'string' ? [canonicalPath(id, base)] : []
 }

@@ -67,8 +67,8 @@ export function scanDownload(scan: Scan, ordinal: number): void {
   scanProcessEvent(scan, ordinal, machine.slice(machine.lastIndexOf('/') + 1), 'download')
 }
 
-/** A BCS process in the foreground is gone. It has exited by itself if its timer `run` triggered the transition. */
-export function scanProcessGone(scan: Scan, ordinal: number): void {
+/** A BCS process has ended. It has exited by itself if its timer `run` triggered the transition. */
+export function scanProcessExit(scan: Scan, ordinal: number): void {
   const { machine } = stateChangeAt(scan.trace, ordinal)
   const trigger = scan.trace.nameAt(ordinal)
   if (machine.startsWith('process:') && trigger === 'run') scanProcessEvent(scan, ordinal, machine, 'processExits')

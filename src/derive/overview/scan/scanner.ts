@@ -17,7 +17,7 @@ import {
   scanFrameworkMessage,
   scanKill,
   scanProcessEvent,
-  scanProcessGone,
+  scanProcessExit,
 } from './commands.ts'
 import type { TaskEventKind } from './eventKinds.ts'
 import { scanContainerPull, scanExecutorPull, scanRunTask } from './launches.ts'
@@ -104,7 +104,7 @@ function enteredStateRules(offers: OfferScan): readonly Rule[] {
     [['terminating.destroyed'], scanExecutorDestroyed], // an executor in its agent
     [['pulling', 'fetching'], scanContainerPull], // a container of a pod
     [['staging.downloading'], scanDownload], // a process in the BCS daemon
-    [['gone'], scanProcessGone], // a BCS process
+    [['gone'], scanProcessExit], // a BCS process
   ]
 }
 
