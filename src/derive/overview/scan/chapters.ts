@@ -65,8 +65,13 @@ export function markChanged(chapter: ChapterLog, ordinal: number): void {
   if ((chapter.changeOrdinals.at(-1) as number) < ordinal) chapter.changeOrdinals.push(ordinal)
 }
 
-export function addEvent(chapter: ChapterLog, event: NewEvent): void {
-  const { ordinal, kind, messages = NO_MESSAGES, isSkippedByNext = false, subject, task, status, round } = event
+/** The last parameter overrides the event's own flag, for an event that several chapters show. */
+export function addEvent(
+  chapter: ChapterLog,
+  event: NewEvent,
+  { isSkippedByNext = false }: Partial<ChapterEvent> = event,
+): void {
+  const { ordinal, kind, messages = NO_MESSAGES, subject, task, status, round } = event
   // All events get the same fields, which keeps the loops over them fast. The cast allows those that are undefined.
   const fields = {
     ordinal,

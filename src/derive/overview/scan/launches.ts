@@ -45,7 +45,7 @@ export function scanReservation(
   const offer = round && offersOfRound(scan.trace, round).find(({ id }) => id === offerIds[0])
   const event: NewEvent = { ordinal, kind, messages: [ordinal], subject: offer?.agent ?? '' }
   if (appChapter) addEvent(appChapter, event)
-  for (const chapter of round?.chapters ?? []) addEvent(chapter, { ...event, isSkippedByNext: appChapter !== null })
+  for (const chapter of round?.chapters ?? []) addEvent(chapter, event, { isSkippedByNext: appChapter !== null })
 }
 
 /** The chapters of the actions with which the user has sent this ACCEPT, or has answered its offer by hand. */
@@ -79,7 +79,7 @@ export function scanLaunches(scan: Scan, ordinal: number, round?: OfferRound): v
     const event: TaskEvent = { ordinal, kind: 'accept', messages: [ordinal], task, ...(round && { round }) }
     const shownIn = addLaunchEvent(scan, event)
     for (const chapter of manualChapters)
-      if (!shownIn.includes(chapter)) addEvent(chapter, { ...event, isSkippedByNext: true })
+      if (!shownIn.includes(chapter)) addEvent(chapter, event, { isSkippedByNext: true })
   }
 }
 

@@ -17,7 +17,7 @@ export function isLaunchState(state: string): boolean {
 
 /** The playback's Next button must stop at an event only once, so it skips the copy in the second chapter. */
 function addTo(event: TaskEvent, main: ChapterLog, second: ChapterLog | null = null): readonly ChapterLog[] {
-  if (second) addEvent(second, { ...event, isSkippedByNext: true })
+  if (second) addEvent(second, event, { isSkippedByNext: true })
   addEvent(main, event)
   return second ? [main, second] : [main]
 }
