@@ -4,6 +4,10 @@ import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { TraceStore } from '#model/trace/store.ts'
 
 const RUN = 'story'
+/** The run is never edited, so it stays in its first epoch, and it is no branch of another run. */
+const EPOCH = 1
+const PARENT_RUN = null
+const NO_LIMIT = Number.MAX_SAFE_INTEGER
 
 export interface StoryRun {
   readonly trace: TraceStore
@@ -28,6 +32,7 @@ export function startRun(makeWorker: () => Worker): StoryRun {
   const trace = new TraceStore()
   const ready = deferred()
   const finished = deferred()
+  const fail = (message?: string): void => [ready, finished].forEach(({ reject }) => reject(new Error(message)))
   const client = new SimClient(makeWorker, {
     onReset: (_, records, strings) => trace.truncate(records, strings),
     onChunk: (_, chunk) => trace.append(chunk),
@@ -35,13 +40,14 @@ export function startRun(makeWorker: () => Worker): StoryRun {
       if (trace.count > 0) ready.resolve()
       if (halted !== null) finished.resolve()
     },
-    onIssues: (_, issues) => finished.reject(new Error(issues.map(({ message }) => message).join('\n'))),
-    onCrash: (_, message) => finished.reject(new Error(message)),
+    onIssues: (_, issues) => fail(issues.map(({ message }) => message).join('\n')),
+    onCrash: (_, message) => fail(message),
     onRestart: () => undefined,
   })
   client.start()
-  client.open(RUN, 1, JSON.stringify(FIRST_APP), null)
-  client.goal(RUN, Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER)
+  client.open(RUN, EPOCH, JSON.stringify(FIRST_APP), PARENT_RUN)
+  // Simulate to the end: neither virtual time nor the number of records is limited.
+  client.goal(RUN, NO_LIMIT, NO_LIMIT)
   return {
     trace,
     ready: ready.promise,

@@ -15,7 +15,7 @@ import { boolean, optional, required, withDefault } from '#model/scenario/shape.
 import { allocated, reallocated, setWeight, shareOf, sortedTags, unallocated } from '#sim/allocator/sorter.ts'
 import { activate, addClient, deactivate, makeTotals, removeClient, Sorter } from '#sim/allocator/sorterTree.ts'
 import { type CaseResult, failureAtStep, isNear, sortedListText } from './caseResult.ts'
-import { NUMBER, RESOURCES, type Step, TEXT, TEXTS, mapOf, splitStep, step } from './caseShapes.ts'
+import { NUMBER, RESOURCES, type Step, TEXT, TEXTS, unlimitedMap, splitStep, step } from './caseShapes.ts'
 
 interface Harness {
   readonly sorter: Sorter
@@ -141,7 +141,7 @@ const expectOrder = step(
 )
 
 const expectShares = step(
-  { shares: required(mapOf(NUMBER)), tolerance: required(NUMBER) },
+  { shares: required(unlimitedMap(NUMBER)), tolerance: required(NUMBER) },
   (harness: Harness, { shares: wanted, tolerance }) => {
     for (const [client, share] of Object.entries(wanted)) {
       const leaf = harness.sorter.leaves.get(client)
@@ -166,9 +166,18 @@ const expectClients = step(
   },
 )
 
+/** The sorter keeps only a client's sums, so expectations by agent read `held`, which must add up to those sums. */
+function sorterAgreesOn(harness: Harness, client: string): boolean {
+  const held = [...(harness.held.get(client)?.values() ?? [])].flat()
+  const sums = harness.sorter.leaves.get(client)?.alloc
+  return amountsByColumn(harness, held).every((milli, column) => milli === (sums?.[column] ?? 0))
+}
+
 const expectAllocation = step(
   { client: optional(TEXT), agent: optional(TEXT), resources: required(RESOURCES) },
   (harness: Harness, { client, agent, resources: wanted }) => {
+    const miscounted = [...harness.held.keys()].find((name) => !sorterAgreesOn(harness, name))
+    if (miscounted !== undefined) return `the sorter's sums for ${miscounted} differ from its allocations`
     let sum: Resources = []
     for (const [name, byAgent] of harness.held) {
       for (const [on, resources] of byAgent) {
@@ -202,9 +211,9 @@ export function runSorterCase(json: Readonly<Record<string, unknown>>): CaseResu
   const harness: Harness = { sorter, names: [], clients: [], agents: new Map(), held: new Map() }
   for (const [index, record] of json.steps.entries()) {
     const key = isPlainObject(record) && record.do !== undefined ? 'do' : 'expect'
-    const { name, keys } = splitStep(record, key)
+    const { name, fields } = splitStep(record, key)
     const perform = Object.hasOwn(STEPS, `${key} ${name}`) ? STEPS[`${key} ${name}`] : undefined
-    const difference = perform ? perform(harness, keys) : 'is not a step of a sorter'
+    const difference = perform ? perform(harness, fields) : 'is not a step of a sorter'
     if (difference !== null) return failureAtStep(index, name, difference)
   }
   return { ok: true }

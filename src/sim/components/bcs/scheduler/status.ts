@@ -34,7 +34,10 @@ export function isFinalStatus(status: GroupStatus): boolean {
   return TERMINAL.has(status)
 }
 
-/** The worst state among the tasks. Staging counts only if no task has started. Source: update.go, updateTaskgroup. */
+/**
+ * The worst state among the tasks. Simplified: BCS calls a mix of finished, killed and staging tasks Unknown; here it
+ * is staging while a task is, and else finished. Source: update.go, updateTaskgroup.
+ */
 export function worstStatus(states: readonly GroupStatus[]): GroupStatus {
   const some = (state: GroupStatus): boolean => states.includes(state)
   const all = (state: GroupStatus): boolean => states.length > 0 && states.every((one) => one === state)
@@ -54,7 +57,7 @@ export interface AppFacts {
   readonly groups: readonly GroupStatus[]
 }
 
-/** Status of an application, as the event of its machine. */
+/** Status of an application, as the event of its machine. Source: update.go, updateApplicationStatus. */
 export function appStatus({ stopping, launching, rescheduling, gaveUp, groups }: AppFacts): string {
   const all = (state: GroupStatus): boolean => groups.length > 0 && groups.every((one) => one === state)
   const some = (...states: readonly GroupStatus[]): boolean => groups.some((one) => states.includes(one))
@@ -64,5 +67,7 @@ export function appStatus({ stopping, launching, rescheduling, gaveUp, groups }:
   if (all('finish')) return 'finish'
   if (some('error')) return 'error'
   if (rescheduling || some('fail', 'lost', 'killed', 'killing')) return 'abnormal'
-  return all('running') ? 'running' : 'deploying'
+  if (all('running')) return 'running'
+  const isPartlyFinished = some('finish') && !some('staging', 'starting')
+  return isPartlyFinished ? 'abnormal' : 'deploying'
 }
