@@ -2,7 +2,8 @@
  * Runs the search for fixes of `explain` in a large cluster. Prints the cause and the progress to standard error;
  * Ctrl+C ends the search early.
  */
-import type { Explanation, Remedies, Subject } from '#model/questions.ts'
+import type { Explanation, Subject } from '#model/explanation.ts'
+import type { Remedies } from '#model/fixes.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withFixes } from '#analysis/why/explainWithFixes.ts'
 import { searchFixes } from '#analysis/why/fixes.ts'

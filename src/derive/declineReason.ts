@@ -2,7 +2,7 @@
  * Finds why a scheduler declined an offer. All views use this module, so that they give the same reason. A demand is
  * what one instance needs; a misfit is a check that an offer fails, such as too few CPUs.
  */
-import type { Misfit } from '#model/questions.ts'
+import type { Misfit } from '#model/explanation.ts'
 import { resourcesOf } from '#model/resources.ts'
 import type { BatchSpec, MarathonSpec } from '#model/scenario/types.ts'
 import { insufficientResource } from '#model/shortages.ts'

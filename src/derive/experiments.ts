@@ -8,7 +8,7 @@
  */
 import { asList, asObject } from '#base/json.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
-import type { Subject } from '#model/questions.ts'
+import type { Subject } from '#model/explanation.ts'
 import { type DrfOrder, drfOrderAfter } from './drf/order.ts'
 import { roleSettingAction, canHaveQuota } from './drf/settings.ts'
 import { historyOf } from './history/history.ts'

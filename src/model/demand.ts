@@ -3,7 +3,7 @@
  * simulated Marathon decides on offers with this code, and `derive/why` applies it to agents that were not offered.
  * Source: ResourceMatcher.scala.
  */
-import type { Misfit } from './questions.ts'
+import type { Misfit } from './explanation.ts'
 import {
   type PreparedConstraint,
   type Site,
@@ -12,7 +12,8 @@ import {
   regionAllowed,
 } from './marathon/constraints.ts'
 import { type DiskNeed, matchDisks } from './marathon/disks.ts'
-import { type Hosts, unmetConstraints } from './marathon/hosts.ts'
+import type { Hosts } from './marathon/hostnames.ts'
+import { unmetConstraints } from './marathon/hosts.ts'
 import {
   type Range,
   type Resources,

@@ -1,5 +1,6 @@
 /** The forecast for an app that waits for instances: what happens next if nobody intervenes (docs/explain.md). */
-import type { Why, WhyFacts } from './questions.ts'
+import type { Why } from './explanation.ts'
+import type { WhyFacts } from './whyFacts.ts'
 
 /** What ends a wait or changes its cause, if nobody acts. */
 export type NextEvent =

@@ -10,11 +10,6 @@ import type { Remedies } from './fixes.ts'
 import type { Subject } from './explanation.ts'
 import type { WhyFramework, WhyAgent, Decision } from './offerAnswers.ts'
 
-export * from './explanation.ts'
-export * from './fixes.ts'
-export type * from './offerAnswers.ts'
-export type * from './whyFacts.ts'
-
 /** Asks which changes would help the subject, as of trace record number `record`, or else as of the time `at`. */
 interface FixesQuestion {
   readonly text: string

@@ -3,7 +3,8 @@
  * the worker handles the page's messages between two steps.
  */
 import '#model/errors/reporting.ts'
-import type { Question, QuestionKind, QuestionMap, Reply, Subject } from '#model/questions.ts'
+import type { Question, QuestionKind, QuestionMap, Reply } from '#model/questions.ts'
+import type { Subject } from '#model/explanation.ts'
 import { GOAL } from '#model/lesson/goalShape.ts'
 import { DEFAULT_END_MS, withEnd } from '#model/scenario/edit.ts'
 import { type Issues, read } from '#model/scenario/read.ts'

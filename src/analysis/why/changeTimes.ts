@@ -5,7 +5,7 @@
 import { lastAtMost } from '#base/search.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { servingCountsAt } from '#derive/trace/seriesIndex.ts'
-import type { Explanation } from '#model/questions.ts'
+import type { Explanation } from '#model/explanation.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
 import type { Replay } from './replay.ts'

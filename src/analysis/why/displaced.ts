@@ -3,7 +3,7 @@
  * is displaced if it lastingly has fewer tasks with the fix than without it.
  */
 import { taskPoint } from '#derive/trace/seriesIndex.ts'
-import type { Fix } from '#model/questions.ts'
+import type { Fix } from '#model/fixes.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Trial } from './trial.ts'

@@ -7,7 +7,8 @@
  */
 import { runToCompletion } from '#base/steps.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { Explanation, Fix, Remedies, Why } from '#model/questions.ts'
+import type { Explanation, Why } from '#model/explanation.ts'
+import type { Fix, Remedies } from '#model/fixes.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { type Budget, budgetOf, MAX_EVENTS, MAX_EVENTS_OF_ONE } from './budget.ts'
 import type { Change } from './changes/case.ts'

@@ -4,7 +4,7 @@
  */
 import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { Explanation, Subject } from '#model/questions.ts'
+import type { Explanation, Subject } from '#model/explanation.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'

@@ -15,7 +15,7 @@ import { isWaiting } from '#derive/why/instances.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { registrationAt } from '#derive/why/registrations.ts'
 import type { PendingWorkload } from '#derive/why/pendingWorkload.ts'
-import type { Subject } from '#model/questions.ts'
+import type { Subject } from '#model/explanation.ts'
 import { appSeries, taskSeries, type TaskPoint } from '#model/trace/series.ts'
 import type { Replay } from './replay.ts'
 

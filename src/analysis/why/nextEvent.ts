@@ -5,7 +5,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Diagnosis } from '#derive/why/explain.ts'
 import { canStillPassCheck } from '#derive/why/placedCauses.ts'
 import type { Next, NextEvent } from '#model/next.ts'
-import type { Explanation } from '#model/questions.ts'
+import type { Explanation } from '#model/explanation.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { RECORD, type TimerRecord } from '#model/trace/records.ts'
 

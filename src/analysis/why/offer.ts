@@ -4,7 +4,7 @@
  * #fair-shares.
  */
 import { drfOrderForGrant } from '#derive/drf/order.ts'
-import type { WhyAgent, WhyFramework, WhyOffer } from '#model/questions.ts'
+import type { WhyAgent, WhyFramework, WhyOffer } from '#model/offerAnswers.ts'
 import type { AllocationRecord, Grant } from '#model/trace/records.ts'
 import { offerSeries, type OfferPoint } from '#model/trace/series.ts'
 import { lastAtMost } from '#base/search.ts'

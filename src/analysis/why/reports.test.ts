@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import type { Subject } from '#model/questions.ts'
+import type { Subject } from '#model/explanation.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { explainWithFixes } from './explainWithFixes.ts'
 import { momentOf, runningWith } from './incidents.fixture.ts'

@@ -3,7 +3,7 @@
  * one if Marathon accepts it, and it launches an instance clearly earlier, and not just by luck.
  */
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { Fix } from '#model/questions.ts'
+import type { Fix } from '#model/fixes.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { MAX_EVENTS } from './budget.ts'

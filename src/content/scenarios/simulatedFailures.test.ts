@@ -1,5 +1,5 @@
 import { overviewOf } from '#derive/overview/overview.ts'
-import { LOG_CAUSES } from '#model/logs/report.ts'
+import { LOG_CAUSES } from '#model/logs/causes.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { expect, it } from 'vitest'

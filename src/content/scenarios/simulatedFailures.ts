@@ -1,5 +1,5 @@
 /** For each trouble in a log that can be simulated, a playground in which an app has the same one. */
-import type { LogCause } from '#model/logs/report.ts'
+import type { LogCause } from '#model/logs/causes.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { submitApp } from '../appActions.ts'
 import { PLAYGROUND } from './playground.ts'

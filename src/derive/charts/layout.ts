@@ -18,8 +18,6 @@ import {
 import { type RoutingSpace, type Label, labelBeside, routesBetween } from './routes.ts'
 import { type BoxTexts, MARGIN, placeBoxes } from './placeBoxes.ts'
 
-export type * from './geometry.ts'
-
 /** The texts of a drawing in one language. */
 export interface ChartTexts extends BoxTexts {
   readonly title: (frame: Frame) => string

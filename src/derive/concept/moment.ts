@@ -8,8 +8,6 @@ import type { Transcript } from '../panels/transcript.ts'
 import type { Cursor } from '../view.ts'
 import type { Box, ConceptComponents } from './components.ts'
 
-export * from './boxStates.ts'
-
 export interface Flight {
   /** Ordinal of the `sent` record. */
   readonly sent: number

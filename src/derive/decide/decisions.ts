@@ -1,6 +1,6 @@
 /** Finds the decisions of a run that a learner can make: who is offered an agent, and how an offer is answered. */
 import { baseComponentOf } from '#model/roles.ts'
-import type { Decision } from '#model/questions.ts'
+import type { Decision } from '#model/offerAnswers.ts'
 import type { Grant } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 

@@ -1,5 +1,5 @@
 /** A finished run's history as plain data: the JSON of `mesoscope run --format timeline` (docs/timeline.md). */
-import type { Why } from '#model/questions.ts'
+import type { Why } from '#model/explanation.ts'
 import type { VersionCause } from '#model/trace/causes.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { historyOf } from './history.ts'

@@ -3,7 +3,8 @@
  * simulator's log of records. Everything that changes is stored as an append-only list of steps, each valid until the
  * next. No step depends on a later record, so the steps up to the playback position (cursor) never reveal the future.
  */
-import type { Why, WhyFacts } from '#model/questions.ts'
+import type { Why } from '#model/explanation.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import type { Action } from '#model/scenario/document.ts'
 import type { FieldChange, KillReason, VersionCause } from '#model/trace/causes.ts'
 import type { CutLinks } from './links.ts'

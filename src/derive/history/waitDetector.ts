@@ -15,7 +15,7 @@
  *     11 s   B   B is the candidate
  *     13 s   B   the candidate is confirmed: a wait for B begins, dated 9 s, and known from 16 s on
  */
-import type { Why } from '#model/questions.ts'
+import type { Why } from '#model/explanation.ts'
 import { type CauseSample, type CauseSampler, hasSameCause } from './causeSampler.ts'
 import type { RecordStamp } from './types.ts'
 

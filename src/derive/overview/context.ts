@@ -4,7 +4,7 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { lastAtMost, partitionPoint } from '#base/search.ts'
-import type { Explanation, Subject } from '#model/questions.ts'
+import type { Explanation, Subject } from '#model/explanation.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
 import type { Task } from '../history/types.ts'

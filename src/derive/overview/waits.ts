@@ -3,7 +3,7 @@
  * that matter. A cause is a phase of the launch, transient, or an obstacle. Also decides when a crash loop is over.
  * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  */
-import type { Why } from '#model/questions.ts'
+import type { Why } from '#model/explanation.ts'
 import { stepAt } from '../history/steps.ts'
 import type { Workload } from '../history/types.ts'
 import { lastingWaitsOf, waitCauseAt } from '../history/waits.ts'

@@ -1,7 +1,8 @@
 /** Sentences about the failures of an app: how often and how it failed, and what that means. */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Params } from '#content/locales/words.ts'
-import type { Failures, Findings, WhyFacts } from '#model/questions.ts'
+import type { Failures, Findings } from '#model/explanation.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import type { Formats } from './whyText.ts'
 
 type Key = keyof (typeof WHY_TEXTS)['en']

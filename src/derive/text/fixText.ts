@@ -1,7 +1,7 @@
 /** Words a fix that `analysis/why` found for a waiting app: what it changes, when it acts, and who loses tasks. */
 import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
 import type { Params, Sentence } from '#content/locales/words.ts'
-import { FIX_KINDS, type Fix, type FixFacts, type FixLabel, FIX_WITH_ADDED_AGENT } from '#model/questions.ts'
+import { FIX_KINDS, type Fix, type FixFacts, type FixLabel, FIX_WITH_ADDED_AGENT } from '#model/fixes.ts'
 import { type NamingFormats, factsToParams, capacityText } from './whyText.ts'
 
 type Key = keyof (typeof FIXES_TEXTS)['en']

@@ -1,7 +1,7 @@
 /** Describes what will happen to a waiting app if nobody acts. `Next` is found by running the simulation further. */
 import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
 import type { Next } from '#model/next.ts'
-import type { Remedies } from '#model/questions.ts'
+import type { Remedies } from '#model/fixes.ts'
 import { type NamingFormats, whyText } from './whyText.ts'
 import { frameworkName } from './names.ts'
 

@@ -9,7 +9,8 @@
  */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Params, Sentence, Words } from '#content/locales/words.ts'
-import type { Findings, FixFacts, Misfit, Why } from '#model/questions.ts'
+import type { Findings, Misfit, Why } from '#model/explanation.ts'
+import type { FixFacts } from '#model/fixes.ts'
 import { insufficientResource, SCALARS } from '#model/shortages.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { amountText, MB_PER_GB, sizeText } from './amounts.ts'

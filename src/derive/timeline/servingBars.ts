@@ -1,6 +1,6 @@
 /** Timeline bars for one workload, or the sum of several: serving instances out of the desired number. */
 import { partitionPoint } from '#base/search.ts'
-import type { Why } from '#model/questions.ts'
+import type { Why } from '#model/explanation.ts'
 import { countStepsUntil, stepsToSpans, tasksUntil } from '../history/steps.ts'
 import type { InstanceCounts, Span, RecordStamp, Wait, Workload } from '../history/types.ts'
 import { waitsOf } from '../history/waits.ts'

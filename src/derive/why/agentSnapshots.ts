@@ -4,7 +4,7 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { parseAttribute, type Site } from '#model/marathon/constraints.ts'
-import type { AgentAvailability } from '#model/questions.ts'
+import type { AgentAvailability } from '#model/whyFacts.ts'
 import { addResources, NO_RESOURCES, type Resources, resourcesOf, subtractResources } from '#model/resources.ts'
 import { addedAgent } from '#model/scenario/action.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'

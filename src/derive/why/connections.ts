@@ -1,5 +1,6 @@
 /** Tells whether scheduler, master and agents run and reach each other at a moment, from their recorded states. */
-import type { Why, WhyFacts } from '#model/questions.ts'
+import type { Why } from '#model/explanation.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
 import type { TraceMoment } from '../trace/moment.ts'

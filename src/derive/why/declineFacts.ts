@@ -4,8 +4,10 @@
  * `fits` are the agents that the sentence is about, usually the active ones, while `search.agentFits` has all agents.
  */
 import { constraintText, ordinaryMilli, insufficientScalars } from '#model/demand.ts'
-import { hostnamesAt, distinctFieldValues } from '#model/marathon/hosts.ts'
-import type { Misfit, WhyFacts } from '#model/questions.ts'
+import { hostnamesAt } from '#model/marathon/hostnames.ts'
+import { distinctFieldValues } from '#model/marathon/hosts.ts'
+import type { Misfit } from '#model/explanation.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import { portRanges, toMilli } from '#model/resources.ts'
 import { type ScalarName, insufficientResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS, type NoMatchReason } from '#model/trace/series.ts'

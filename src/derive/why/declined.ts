@@ -4,7 +4,7 @@
  * InsufficientMemory, because A is closest to fitting. Offers that other frameworks hold count as free here.
  */
 import { countsInstances } from '#model/demand.ts'
-import type { Misfit } from '#model/questions.ts'
+import type { Misfit } from '#model/explanation.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS, type NoMatchReason } from '#model/trace/series.ts'
 import type { Cause } from './connections.ts'

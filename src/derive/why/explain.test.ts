@@ -1,6 +1,6 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest'
-import type { Subject } from '#model/questions.ts'
+import type { Subject } from '#model/explanation.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { cluster, momentOf, submit } from '#analysis/why/incidents.fixture.ts'
 import { explain } from './explain.ts'

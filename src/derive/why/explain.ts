@@ -3,7 +3,8 @@
  * for it. Used by the page and the command `explain`. An instance serves if it runs, is healthy and is ready.
  * `appState` is what the scheduler recorded about the app; it is null for batch tasks.
  */
-import type { Explanation, Findings, Subject, WhyFacts } from '#model/questions.ts'
+import type { Explanation, Findings, Subject } from '#model/explanation.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { appSeries, type FunnelStep, NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { appAt, type AppSnapshot, appsAt, servingSince } from '../trace/seriesIndex.ts'

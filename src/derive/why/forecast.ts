@@ -1,6 +1,6 @@
 /** Predicts whether an app would find room before it is submitted, and describes a missing agent. */
 import { partitionPoint } from '#base/search.ts'
-import type { AgentCapacity } from '#model/questions.ts'
+import type { AgentCapacity } from '#model/explanation.ts'
 import { normalise, ports, portRanges, type Resources, subtractResources } from '#model/resources.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { formatDemand, type Demand, demandOfApp, acceptedResources } from '#model/demand.ts'

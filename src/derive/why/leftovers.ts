@@ -3,7 +3,7 @@
  * scheduler that is down, and the app's own old instances. None is named while the scheduler itself delays the launch.
  */
 import { isTerminal } from '#model/taskState.ts'
-import type { WhyFacts } from '#model/questions.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import { addResources, type Resources, resourcesOf, subtractResources, withRole } from '#model/resources.ts'
 import { hasStarted, isSchedulerGone } from './connections.ts'
 import { agentsStartedBy } from './agentSnapshots.ts'

@@ -1,5 +1,5 @@
 /** The maintenance that operators have scheduled for agents' machines. */
-import type { WhyFacts } from '#model/questions.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import type { MarathonSpec } from '#model/scenario/types.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'

@@ -2,7 +2,7 @@
  * Lists the agents on which one more instance would nearly fit, and what is in the way on the closest one. `free` is
  * what the framework's roles may use. The answer also counts offers that others hold as free (`ifOffersReturn`).
  */
-import type { AgentCapacity, Findings, Misfit } from '#model/questions.ts'
+import type { AgentCapacity, Findings, Misfit } from '#model/explanation.ts'
 import { formatResources, subtractResources } from '#model/resources.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { independentMisfits } from './declined.ts'

@@ -1,7 +1,7 @@
 /** Designs an additional agent with room for all waiting instances, as a scenario defines it. */
 import { type PreparedConstraint, fieldAttribute, type Site } from '#model/marathon/constraints.ts'
-import { hostnamesAt } from '#model/marathon/hosts.ts'
-import type { FixKind, FixFacts } from '#model/questions.ts'
+import { hostnamesAt } from '#model/marathon/hostnames.ts'
+import type { FixKind, FixFacts } from '#model/fixes.ts'
 import { formatMilli, quantities } from '#model/resources.ts'
 import type { AgentDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import type { AgentSpec, Scenario } from '#model/scenario/types.ts'

@@ -1,7 +1,8 @@
 /** Places the instances of an app on the agents as Marathon would, to find out how many fit. */
 import type { Site } from '#model/marathon/constraints.ts'
 import { matchDisks } from '#model/marathon/disks.ts'
-import { hostnamesAt, unmetConstraints } from '#model/marathon/hosts.ts'
+import { hostnamesAt } from '#model/marathon/hostnames.ts'
+import { unmetConstraints } from '#model/marathon/hosts.ts'
 import { countRanges, normalise, portRanges, type Resources, scalarMilli, subtractResources } from '#model/resources.ts'
 import { SCALARS } from '#model/shortages.ts'
 import { countsInstances, type Demand, acceptedResources } from '#model/demand.ts'

@@ -3,7 +3,7 @@
  * fill in its sentence, and `facts.how` selects a variant. `appState` is what the scheduler recorded about the app. An
  * outgoing instance has an older version or is being stopped. `hold` is the scheduler's reason for not replacing one.
  */
-import type { WhyFacts } from '#model/questions.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import { historyOf } from '../history/history.ts'
 import { IN_FLIGHT_MS, hasDied } from '../history/steps.ts'
 import { type Cause, firstCause, stateInMaster, machineStateAt, unreachableSince } from './connections.ts'

@@ -5,7 +5,8 @@ import { type FilterPoint, filterSeries, reviveSeries, suppressedSeries } from '
 import { baseComponentOf } from '#model/roles.ts'
 import { machineStateAt } from './connections.ts'
 import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
-import type { Findings, WhyFacts } from '#model/questions.ts'
+import type { Findings } from '#model/explanation.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 
 /**
  * Maximum number of past allocation runs that are searched: between two batches, which consider every agent, there

@@ -3,7 +3,7 @@
  * running.
  */
 import { fieldOf, listOf } from '#base/json.ts'
-import type { WhyFacts } from '#model/questions.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { TraceMoment } from '../trace/moment.ts'

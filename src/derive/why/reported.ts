@@ -5,7 +5,7 @@ import { objectAt, objectsAt, textAt, textsAt } from '#model/import/dump/values.
 import { failureKind } from '#model/failureKind.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
-import type { WhyFacts } from '#model/questions.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { AppFailures } from '#model/trace/series.ts'
 import type { TraceMoment } from '../trace/moment.ts'

@@ -1,8 +1,8 @@
 /** Tests on each agent whether one more waiting instance would fit. A misfit is a need that an agent does not meet. */
 import { getOrAdd } from '#base/collections.ts'
 import { once } from '#base/once.ts'
-import { hostnamesAt } from '#model/marathon/hosts.ts'
-import type { Findings, Misfit, Why } from '#model/questions.ts'
+import { hostnamesAt } from '#model/marathon/hostnames.ts'
+import type { Findings, Misfit, Why } from '#model/explanation.ts'
 import { undedicatedResources } from '#model/reservations.ts'
 import { addResources, type Resources } from '#model/resources.ts'
 import { type Demand, misfitsOf } from '#model/demand.ts'

@@ -1,6 +1,6 @@
 /** The failures of a batch framework's tasks or of a BCS process, which their schedulers do not count. */
 import { failureKind } from '#model/failureKind.ts'
-import type { Findings } from '#model/questions.ts'
+import type { Findings } from '#model/explanation.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt, tasksUntil } from '../history/steps.ts'
 import type { EndCause, EndStep, Task } from '../history/types.ts'

@@ -18,9 +18,6 @@ import type { RecognisedFile } from './recognise.ts'
 import { type Submit, appsOfSubmit, podsOf, submitOf, submitsOf, withSubmits } from './submits.ts'
 import { responsesOfKind, clusterIn, rolesIn } from './masterResponses.ts'
 
-export type * from './recognise.ts'
-export * from './submits.ts'
-
 export interface ImportedScenario {
   readonly document: ScenarioDocument
   readonly notes: Notes

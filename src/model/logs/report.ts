@@ -5,8 +5,6 @@
  */
 import type { LogCause } from './causes.ts'
 
-export * from './causes.ts'
-
 export type Program = 'master' | 'agent' | 'executor' | 'scheduler' | 'events' | 'kernel'
 
 /** An entry of a log. `file` is an index of `LogReport.files`; `line` counts from 1. */

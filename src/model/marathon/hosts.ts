@@ -7,8 +7,6 @@ import { getOrAdd } from '#base/collections.ts'
 import { fieldAttribute, meetsConstraint, type PreparedConstraint, type Site } from './constraints.ts'
 import type { Hosts } from './hostnames.ts'
 
-export * from './hostnames.ts'
-
 const NO_HOSTS: Hosts = new Map()
 
 /** The simulation's own sites have the agent's id in `hostname`. `withRealHostname` converts them. */

@@ -5,7 +5,7 @@
 import type { DocumentLang } from '#content/locales/languages.ts'
 import { isPlainObject } from '#base/json.ts'
 import { LANGS, type Lang, type Params, type Sentence, type Value } from '#content/locales/words.ts'
-import type { FixLabel } from '#model/questions.ts'
+import type { FixLabel } from '#model/fixes.ts'
 import type { Action } from '#model/scenario/types.ts'
 
 /** A value of a placeholder: text, a list of names, or the key of a sentence. */

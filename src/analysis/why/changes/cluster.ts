@@ -9,7 +9,7 @@ import { designAgent } from '#derive/why/newAgent.ts'
 import { quotasAt } from '#derive/why/quota.ts'
 import { sitesOfAgents } from '#derive/why/agentSnapshots.ts'
 import { callbackMsOf } from '#derive/why/slow.ts'
-import { FIX_WITH_ADDED_AGENT } from '#model/questions.ts'
+import { FIX_WITH_ADDED_AGENT } from '#model/fixes.ts'
 import { formatMilli } from '#model/resources.ts'
 import {
   addActionOp,

@@ -8,10 +8,12 @@
  */
 import { agentsStartedBy, siteOf } from '#derive/why/agentSnapshots.ts'
 import { listsConstraint } from '#derive/why/declineFacts.ts'
-import { hostnamesAt, distinctFieldValues } from '#model/marathon/hosts.ts'
+import { hostnamesAt } from '#model/marathon/hostnames.ts'
+import { distinctFieldValues } from '#model/marathon/hosts.ts'
 import { objectsAt } from '#model/import/dump/values.ts'
 import type { DiskNeed } from '#model/marathon/disks.ts'
-import type { FixKind, Misfit } from '#model/questions.ts'
+import type { FixKind } from '#model/fixes.ts'
+import type { Misfit } from '#model/explanation.ts'
 import { formatMilli, quantities, resourcesOf } from '#model/resources.ts'
 import { SCALARS, type ScalarName, insufficientResource } from '#model/shortages.ts'
 import {

@@ -5,7 +5,7 @@
  */
 import { type Leftover, leftoversOf } from '#derive/why/leftovers.ts'
 import { makeFitSearch } from '#derive/why/search.ts'
-import type { FixFacts } from '#model/questions.ts'
+import type { FixFacts } from '#model/fixes.ts'
 import { splitByReservation } from '#model/reservations.ts'
 import { formatResources, type Resources, withRole } from '#model/resources.ts'
 import { addActionOp, type WaitProblem, type Change, makeChange } from './case.ts'

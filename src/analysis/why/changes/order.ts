@@ -1,5 +1,5 @@
 /** Sorts the proposed fixes for a wait, the least invasive first. */
-import type { FixKind } from '#model/questions.ts'
+import type { FixKind } from '#model/fixes.ts'
 import type { Change } from './case.ts'
 
 /** Below 0: keeps what the user asked for and removes the cause. Above 0: gives up a safeguard. */

@@ -5,7 +5,8 @@
  * recorded about the waiting app. `source` locates the app's settings in the scenario.
  */
 import { instanceBehavior } from '#derive/why/failures.ts'
-import type { FixKind, WhyFacts } from '#model/questions.ts'
+import type { FixKind } from '#model/fixes.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import {
   appIdOf,
   combineChanges,

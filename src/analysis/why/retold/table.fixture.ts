@@ -2,7 +2,7 @@
  * A row of the tables in this folder: a public report or a variation of one, and the cause that its trace shows
  * (model-labelled).
  */
-import type { Subject } from '#model/questions.ts'
+import type { Subject } from '#model/explanation.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 
 export interface Retold {

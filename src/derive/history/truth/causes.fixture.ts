@@ -1,6 +1,7 @@
 /** What each cause of a wait claims, with its facts, checked against the simulator's own state. */
 import { windowValues } from '#base/window.ts'
-import type { AgentAvailability, Why, WhyFacts } from '#model/questions.ts'
+import type { AgentAvailability, WhyFacts } from '#model/whyFacts.ts'
+import type { Why } from '#model/explanation.ts'
 import { resourcesOf, scalarMilli, toMilli } from '#model/resources.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import type { NoMatchReason } from '#model/trace/series.ts'

@@ -1,5 +1,6 @@
 /** Runs a scenario once, and compares the history and the causes of waits with the simulator on the way. */
-import type { Subject, Why, WhyFacts } from '#model/questions.ts'
+import type { Subject, Why } from '#model/explanation.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import type { Run } from '#sim/kernel/run.ts'

@@ -1,5 +1,6 @@
 /** For each cause of a wait, the change of the scenario that removes it, or the reason why there can be none. */
-import type { Explanation, Why, WhyFacts } from '#model/questions.ts'
+import type { Explanation, Why } from '#model/explanation.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { NEVER } from './causes.fixture.ts'
 

@@ -1,5 +1,5 @@
 /** All that the test of truth checks for one seed. */
-import type { Explanation, Subject, Why } from '#model/questions.ts'
+import type { Explanation, Subject, Why } from '#model/explanation.ts'
 import { violations } from '../../overview/laws.fixture.ts'
 import { overviewIn } from '../../overview/overview.fixture.ts'
 import type { userRun } from '../userRuns.fixture.ts'

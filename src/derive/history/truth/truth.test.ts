@@ -1,7 +1,7 @@
 // @module-tag long
 /** `SEEDS=2000` runs more seeds, and `FIRST_SEED` others. */
 import { getOrAdd } from '#base/collections.ts'
-import { WAIT_CAUSES } from '#model/questions.ts'
+import { WAIT_CAUSES } from '#model/explanation.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'

@@ -8,7 +8,7 @@
  *
  * A moment is a trace record, given by its index (`ordinal`), and a time (`atMs`).
  */
-import type { Why } from '#model/questions.ts'
+import type { Why } from '#model/explanation.ts'
 import { hasSameCause } from '../../history/causeSampler.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Diagnosis } from '../../why/explain.ts'

@@ -7,7 +7,7 @@
  * headline and `tell.` a sentence under it.
  */
 import { TRAITS } from '#model/actions/traits.ts'
-import type { Explanation } from '#model/questions.ts'
+import type { Explanation } from '#model/explanation.ts'
 import { quantities, resourcesOf } from '#model/resources.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'

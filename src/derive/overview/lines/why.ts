@@ -6,7 +6,7 @@
  * - `together`: needs that no single agent meets at once, such as `cpus:2;mem:2048`
  * - `how`, `direction`, `check`: a variant of the cause, of a cut link, or of a failing check
  */
-import type { Why } from '#model/questions.ts'
+import type { Why } from '#model/explanation.ts'
 import { type INSUFFICIENT, insufficientResource, type ScalarName } from '#model/shortages.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { sizeText } from '../../text/amounts.ts'

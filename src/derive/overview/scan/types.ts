@@ -4,7 +4,8 @@
  * in ordinal order. Tasks and workloads come from the run's history (../../history), which all views share.
  */
 import type { ActionName } from '#model/actions/actions.ts'
-import type { Why, WhyFacts } from '#model/questions.ts'
+import type { Why } from '#model/explanation.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import type { Task, Workload } from '../../history/types.ts'
 import type { Demand } from '#model/demand.ts'

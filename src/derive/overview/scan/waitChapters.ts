@@ -7,7 +7,8 @@
  *
  * Each function judges the run at `check.moment`. Its change is visible from the trace record `check.ordinal` on.
  */
-import type { Why, WhyFacts } from '#model/questions.ts'
+import type { Why } from '#model/explanation.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import { diagnoseAt, firstOrdinalAtTime } from '../context.ts'
 import { isLaunchPhase, isObstacle, lastingWaitsInChapter, stableAfterMs } from '../waits.ts'
 import { addEvent, beginChapter, markChanged } from './chapters.ts'

@@ -10,7 +10,7 @@
  * The list of waits gives the estimate, 20 s, and bisecting with the diagnosis corrects it to 23 s. An obstacle is a
  * cause that does not usually end by itself. A wait's `seen` is a moment at which its cause is known to have held.
  */
-import type { Why } from '#model/questions.ts'
+import type { Why } from '#model/explanation.ts'
 import { diagnoseAt } from '../context.ts'
 import { instanceCountsAt } from '../facts.ts'
 import { findLastMomentWhere, isObstacle, lastingWaitsInChapter } from '../waits.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
-import { withSubmits } from '#model/import/gather.ts'
+import { withSubmits } from '#model/import/submits.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import type { Session } from '#store/session/session.ts'

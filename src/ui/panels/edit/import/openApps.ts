@@ -5,7 +5,7 @@
  */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import type { Words } from '#content/locales/words.ts'
-import { withSubmits } from '#model/import/gather.ts'
+import { withSubmits } from '#model/import/submits.ts'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import type { ReadFile } from '#model/import/files.ts'
 import type { Notes } from '#model/import/note.ts'

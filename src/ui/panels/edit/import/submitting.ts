@@ -9,7 +9,7 @@ import {
   type Submit,
   withCapacityForDeployments,
   groupWithoutStatusFields,
-} from '#model/import/gather.ts'
+} from '#model/import/submits.ts'
 import { validateAppsText } from '#model/import/validateApps.ts'
 import { repairJson } from '#model/import/jsonDeviations.ts'
 import { recogniseText } from '#model/import/recognise.ts'

@@ -1,6 +1,6 @@
 /** Collapsed details of an explanation: Marathon's checks, the newest offer of each agent, decline filters. */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
-import type { Explanation } from '#model/questions.ts'
+import type { Explanation } from '#model/explanation.ts'
 import type { FunnelStep } from '#model/trace/series.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'

@@ -2,7 +2,8 @@
  * Lists fixes for a waiting app or framework. A worker finds them by simulating changes to the scenario (`Remedies` is
  * its result). Each fix has a button that opens the changed run as a new branch.
  */
-import type { Fix, Remedies, Subject } from '#model/questions.ts'
+import type { Fix, Remedies } from '#model/fixes.ts'
+import type { Subject } from '#model/explanation.ts'
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { joinClauses, displacesText, launchText, timingText } from '#derive/text/fixText.ts'
 import { launchBeyondNext } from '#derive/text/nextText.ts'

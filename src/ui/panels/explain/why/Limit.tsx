@@ -1,6 +1,6 @@
 /** The limit of a role as a bar: used and free parts, and the part of another instance that exceeds the limit. */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
-import type { WhyFacts } from '#model/questions.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { capacityText } from './whyText.ts'

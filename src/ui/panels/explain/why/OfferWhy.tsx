@@ -1,7 +1,8 @@
 /** Explains an offer: the allocation run that granted it, and the choice of the framework and the agent. */
 import { memberAt } from '#base/json.ts'
 import { seriesIndex } from '#derive/trace/seriesIndex.ts'
-import type { QuestionMap, WhyAgent, WhyFramework } from '#model/questions.ts'
+import type { QuestionMap } from '#model/questions.ts'
+import type { WhyAgent, WhyFramework } from '#model/offerAnswers.ts'
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { OfferPoint } from '#model/trace/series.ts'

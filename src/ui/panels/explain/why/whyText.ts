@@ -2,7 +2,9 @@
 import type { Words } from '#content/locales/words.ts'
 import * as fixes from '#derive/text/fixText.ts'
 import * as texts from '#derive/text/whyText.ts'
-import type { FixLabel, Why, WhyFacts } from '#model/questions.ts'
+import type { FixLabel } from '#model/fixes.ts'
+import type { Why } from '#model/explanation.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import { componentName } from '../../../widgets/names.ts'
 
 export { capacityText } from '#derive/text/whyText.ts'

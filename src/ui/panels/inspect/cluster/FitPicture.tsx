@@ -2,7 +2,7 @@
 import { parseAmounts } from '#derive/cluster/amounts.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { AgentCapacity } from '#model/questions.ts'
+import type { AgentCapacity } from '#model/explanation.ts'
 import type { ReactNode } from 'react'
 import { cardsScene } from './cards.ts'
 import styles from './cluster.module.css'

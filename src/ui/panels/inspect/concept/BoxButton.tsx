@@ -1,6 +1,6 @@
 /** A component's box in the architecture diagram, with its state. A click selects the component or opens a group. */
 import type { Rect } from '#derive/concept/layout.ts'
-import type { BoxState } from '#derive/concept/moment.ts'
+import type { BoxState } from '#derive/concept/boxStates.ts'
 import type { CSSProperties, ReactNode } from 'react'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import styles from './concept.module.css'

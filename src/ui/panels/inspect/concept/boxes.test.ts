@@ -1,6 +1,6 @@
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { ConceptComponents } from '#derive/concept/components.ts'
-import { boxStates } from '#derive/concept/moment.ts'
+import { boxStates } from '#derive/concept/boxStates.ts'
 import { componentsOf } from '#derive/trace/components.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'

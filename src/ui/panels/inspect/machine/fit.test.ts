@@ -2,7 +2,9 @@ import { en } from '#content/locales/en/index.ts'
 import { makeWords, type Words } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { boxWithState, type Drawing, buildDrawing } from '#derive/charts/drawing.ts'
+import { type ChartTexts, layOutChart } from '#derive/charts/layout.ts'
 import {
+  type Size,
   contains,
   NAME_TEXT,
   overlaps,
@@ -11,7 +13,6 @@ import {
   estimateTextWidth,
   wrapChartText,
 } from '#derive/charts/geometry.ts'
-import { type ChartTexts, layOutChart, type Size } from '#derive/charts/layout.ts'
 import { markedLines } from '#derive/charts/path.ts'
 import { eventOf, movesFrom } from '#derive/charts/transitions.ts'
 import { chartFrom } from '#sim/components/chartOf.ts'

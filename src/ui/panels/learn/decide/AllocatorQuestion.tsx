@@ -4,7 +4,7 @@
  */
 import { contendersAt, nextOfferedFramework } from '#derive/decide/contenders.ts'
 import { freeOnAgent } from '#derive/story/amount.ts'
-import type { Decision } from '#model/questions.ts'
+import type { Decision } from '#model/offerAnswers.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useMemo, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'

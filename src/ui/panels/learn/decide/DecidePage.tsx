@@ -11,7 +11,7 @@ import {
   offerChoice,
   leftoverResources,
 } from '#derive/decide/offerChoice.ts'
-import type { Decision } from '#model/questions.ts'
+import type { Decision } from '#model/offerAnswers.ts'
 import { branchWithDecision, switchToDocument } from '#store/learning/userDecision.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
