@@ -1,13 +1,13 @@
 /** Parts that the apps of scenarios, lessons and incidents share. */
-import type { Action, ForeignDocument } from '#model/scenario/document.ts'
+import type { Action, JsonDocument } from '#model/scenario/document.ts'
 
 /** Action: a user submits an app to the framework `marathon`. */
-export function submitApp(atMs: number, app: ForeignDocument): Action {
+export function submitApp(atMs: number, app: JsonDocument): Action {
   return { atMs, do: 'submitApp', framework: 'marathon', app }
 }
 
 /** Health check over HTTP every 5 s, from 5 s after the start on. */
-export function healthCheck({ maxConsecutiveFailures }: { readonly maxConsecutiveFailures: number }): ForeignDocument {
+export function healthCheck({ maxConsecutiveFailures }: { readonly maxConsecutiveFailures: number }): JsonDocument {
   return { protocol: 'HTTP', gracePeriodSeconds: 5, intervalSeconds: 5, timeoutSeconds: 2, maxConsecutiveFailures }
 }
 

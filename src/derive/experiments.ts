@@ -16,7 +16,7 @@ import { workloadOwner, stepAt, stepsUntil, workloadsUntil } from './history/ste
 import type { Workload } from './history/types.ts'
 import { waitsOf } from './history/waits.ts'
 import type { Chapter } from './overview/chapter.ts'
-import { type Repair, repairsAt, rollbacksAt } from './repairs.ts'
+import { type UntimedAction, repairsAt, rollbacksAt } from './repairs.ts'
 import type { TraceMoment } from './trace/moment.ts'
 import { appAt } from './trace/seriesIndex.ts'
 
@@ -26,10 +26,15 @@ const ROUNDING_TOLERANCE = 1e-9
 
 /** `name`: the action's target. `amount`: the new weight, or the CPU limit. */
 export type Experiment =
-  | { readonly kind: 'repair'; readonly action: Repair }
-  | { readonly kind: 'crash'; readonly action: Repair }
-  | { readonly kind: 'brokenVersion' | 'cutLink'; readonly action: Repair; readonly name: string }
-  | { readonly kind: 'weight' | 'limit'; readonly action: Repair; readonly name: string; readonly amount: number }
+  | { readonly kind: 'repair'; readonly action: UntimedAction }
+  | { readonly kind: 'crash'; readonly action: UntimedAction }
+  | { readonly kind: 'brokenVersion' | 'cutLink'; readonly action: UntimedAction; readonly name: string }
+  | {
+      readonly kind: 'weight' | 'limit'
+      readonly action: UntimedAction
+      readonly name: string
+      readonly amount: number
+    }
   | { readonly kind: 'addFramework' }
 
 /** A command check needs no port. No instance is killed within the long grace period, so the upgrade stays stuck. */

@@ -14,7 +14,7 @@ import { appAt } from './trace/seriesIndex.ts'
 import { isLooping } from './why/failures.ts'
 import type { TraceMoment } from './trace/moment.ts'
 
-export type Repair = { [A in ActionName]: { readonly do: A } & ActionKeys[A] }[ActionName]
+export type UntimedAction = { [A in ActionName]: { readonly do: A } & ActionKeys[A] }[ActionName]
 
 /** Returns the parameters that name an action's target, such as `{ agent }`; null for other kinds of target. */
 function targetOf(action: Action): Fields | null {
@@ -30,16 +30,16 @@ function repairKey(repair: ActionName, target: Fields): string {
 }
 
 /** Returns the repairs of the faults that are still in effect, the newest first. Refused actions are ignored. */
-export function repairsAt(moment: TraceMoment): readonly Repair[] {
+export function repairsAt(moment: TraceMoment): readonly UntimedAction[] {
   const { scenario, ordinal, at } = moment
   const done = stepsUntil(historyOf(moment).actions, ordinal).map(({ action }) => action)
-  const todo = new Map<string, Repair>()
+  const todo = new Map<string, UntimedAction>()
   for (const action of done) {
     const target = action.impossible === undefined ? targetOf(action as Action) : null
     const { repair } = TRAITS[action.do]
     // A repair removes its entry. A repeated fault removes it too, and adds it again as the newest.
     if (target) todo.delete(repairKey(repair ?? action.do, target))
-    if (target && repair) todo.set(repairKey(repair, target), { do: repair, ...target } as Repair)
+    if (target && repair) todo.set(repairKey(repair, target), { do: repair, ...target } as UntimedAction)
     if (action.do === 'markAgentGone' || (action.do === 'drainAgent' && action.markGone))
       todo.delete(`reactivateAgent ${action.agent}`)
   }
@@ -78,7 +78,7 @@ function revertsChangesOf(version: Version, before: Version): boolean {
 function restoreFormerDefinition(
   moment: TraceMoment,
   { id, framework, kind, versions, counts }: Workload,
-): Repair | null {
+): UntimedAction | null {
   const { trace, ordinal } = moment
   const version = stepAt(versions, ordinal)
   // Version numbers start at 1, so the previous version has the index `number - 2`.
@@ -95,13 +95,13 @@ function restoreFormerDefinition(
 }
 
 /** Rollbacks of updates that are being deployed or have led to a crash loop, the newest first. */
-export function rollbacksAt(moment: TraceMoment): readonly Repair[] {
+export function rollbacksAt(moment: TraceMoment): readonly UntimedAction[] {
   const { ordinal } = moment
   const updatedAt = ({ versions }: Workload): number => stepAt(versions, ordinal)?.ordinal ?? -1
   return workloadsUntil(historyOf(moment), ordinal)
     .filter(({ versions }) => stepAt(versions, ordinal)?.cause === 'update')
     .sort((a, b) => updatedAt(b) - updatedAt(a))
-    .flatMap((workload): Repair | [] =>
+    .flatMap((workload): UntimedAction | [] =>
       canRollBack(workload, ordinal)
         ? { do: 'cancelDeployment', framework: workload.framework, app: workload.id }
         : (restoreFormerDefinition(moment, workload) ?? []),

@@ -1,7 +1,7 @@
 /** Entry point of the Web Worker: handles the page's messages, and runs simulations and questions in time slices. */
 import { compiledStepper } from '#sim/charts/compile.ts'
 import { CORE } from '#sim/components/cluster.ts'
-import { LoadingCluster } from '#sim/components/loading.ts'
+import { ComponentLoader } from '#sim/components/loading.ts'
 import type { FromWorker, ToWorker } from '#model/protocol.ts'
 import type { Question } from '#model/questions.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
@@ -11,7 +11,7 @@ import type { Questions } from './questions.ts'
 const scope = globalThis as unknown as DedicatedWorkerGlobalScope
 
 /** Downloads the definitions of the components that a scenario needs beyond those in `CORE`. */
-const componentLoader = new LoadingCluster()
+const componentLoader = new ComponentLoader()
 const runManager = new RunManager(CORE, {
   nowMs: () => performance.now(),
   post: (message: FromWorker, transfer: ArrayBuffer[]) => scope.postMessage(message, transfer),

@@ -104,12 +104,12 @@ function* answerFixes(question: RawQuestion): Steps<AnswerTo<'fixes'>> {
     return yield* searchFixes(document, large.moment, large.explanation, { paused: large.replay })
   }
   // The run pauses at `at`. Trials of fixes may continue it for at most `MAX_LOOK_MS`.
-  const pausedRun = yield* Replay.upTo(document, at, at + MAX_LOOK_MS)
+  const pausedRun = yield* Replay.runToQuestion(document, at, at + MAX_LOOK_MS)
   if (!pausedRun) throw new InvalidQuestion('the scenario has mistakes')
   const { trace, scenario } = pausedRun.replay
   const ordinal = Math.min(integerOf(question, 'record', trace.ordinalAt(at)), trace.count - 1)
   const moment = { trace, scenario, ordinal, at }
-  return yield* searchFixes(document, moment, explain(moment, subject), { begun: pausedRun })
+  return yield* searchFixes(document, moment, explain(moment, subject), { runAtQuestion: pausedRun })
 }
 
 /** Why did an offer go to this framework, and why was it for this agent? */

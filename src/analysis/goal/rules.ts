@@ -4,7 +4,7 @@ import { asList, asObjects, listOf, sameJson } from '#base/json.ts'
 import type { AppSetting, Finding, GoalRule } from '#model/lesson/goal.ts'
 import { quantities, type Resources, resourcesOf } from '#model/resources.ts'
 import { addedAgent } from '#model/scenario/action.ts'
-import type { ForeignDocument } from '#model/scenario/document.ts'
+import type { JsonDocument } from '#model/scenario/document.ts'
 import type { Action, Scenario } from '#model/scenario/types.ts'
 import { SCALARS } from '#model/shortages.ts'
 import { appSnapshots, type JudgedRun } from './judgedRun.ts'
@@ -36,19 +36,19 @@ function addedOrEnlargedAgent(scenario: Scenario, original: Scenario): Finding |
 }
 
 /** The app's documents in the order in which Marathon stored them. */
-function versionsOf(run: JudgedRun, app: string): readonly ForeignDocument[] {
+function versionsOf(run: JudgedRun, app: string): readonly JsonDocument[] {
   const documents = appSnapshots(run, app).map(([, point]) => point?.app)
-  return documents.filter((document) => document !== undefined) as ForeignDocument[]
+  return documents.filter((document) => document !== undefined) as JsonDocument[]
 }
 
 const countOf = (list: unknown): number => asList(list).length
 
-function portCount({ portDefinitions, container }: ForeignDocument): number {
+function portCount({ portDefinitions, container }: JsonDocument): number {
   return countOf(portDefinitions) + listOf(container, 'portMappings').length
 }
 
 /** Number of health checks that end an unhealthy task: with `maxConsecutiveFailures: 0`, a check never does. */
-function killingChecks({ healthChecks }: ForeignDocument): number {
+function killingChecks({ healthChecks }: JsonDocument): number {
   return asObjects(healthChecks).filter((check) => check['maxConsecutiveFailures'] !== 0).length
 }
 
@@ -58,7 +58,7 @@ function canonicalList(list: unknown): readonly string[] {
 }
 
 /** For each setting that a rule can protect: whether an edited app definition still honours the original one. */
-const KEEPS_SETTING: Readonly<Record<AppSetting, (app: ForeignDocument, original: ForeignDocument) => boolean>> = {
+const KEEPS_SETTING: Readonly<Record<AppSetting, (app: JsonDocument, original: JsonDocument) => boolean>> = {
   size: (app, original) => SCALARS.every((name) => Number(app[name] ?? 0) >= Number(original[name] ?? 0)),
   ports: (app, original) => portCount(app) >= portCount(original),
   healthChecks: (app, original) => countOf(app['healthChecks']) >= countOf(original['healthChecks']),

@@ -116,12 +116,12 @@ export interface SearchOptions {
   /** Default: by the size of the cluster. */
   readonly budget?: Budget | undefined
   /** A run up to the question that the caller has already, so that it need not be repeated. */
-  readonly begun?: RunAtQuestion | undefined
+  readonly runAtQuestion?: RunAtQuestion | undefined
   /** For a large cluster: a run that stays paused at the question. All test runs are forks of it. */
   readonly paused?: Replay | undefined
 }
 
-function* testRunsFor({ problem, goal, candidates }: Plan, { begun: runAtQuestion, paused }: SearchOptions) {
+function* testRunsFor({ problem, goal, candidates }: Plan, { runAtQuestion, paused }: SearchOptions) {
   const untilMs = goal.at + MAX_LOOK_MS
   // To save time, test runs record only the waiting app, and its details only once more instances serve.
   const focus = 'app' in goal.subject ? { app: goal.subject.app, serving: problem.pending.serving } : null
@@ -140,14 +140,14 @@ export function* searchFixes(
   document: ScenarioDocument,
   moment: TraceMoment,
   explanation: Explanation,
-  { budget = budgetOf(moment.scenario), begun: runAtQuestion, paused }: SearchOptions = {},
+  { budget = budgetOf(moment.scenario), runAtQuestion, paused }: SearchOptions = {},
 ): Generator<Remedies | void, Remedies> {
   // The budget of a large cluster allows no test runs from the start.
   if (budget.fromMoment) paused ??= yield* runTo(moment.scenario, explanation, moment.at)
   const next = yield* searchNext(moment.scenario, explanation, budget, paused ?? runAtQuestion?.replay)
   const known = { ...next, ...NO_REMEDIES }
   const plan = planSearch(document, moment, explanation, budget)
-  const runs = plan && (yield* testRunsFor(plan, { begun: runAtQuestion, paused }))
+  const runs = plan && (yield* testRunsFor(plan, { runAtQuestion, paused }))
   if (!plan || !runs) return known
   const eventLimit = runs.meter.events + MAX_EVENTS
   const isBudgetSpent = (): boolean => runs.meter.events > eventLimit

@@ -72,7 +72,7 @@ describe('a replay of a changed document', () => {
   })
 
   it('counts the events of an existing run towards the budget', () => {
-    const existing = done(Replay.upTo(DOCUMENT, 1000, 60_000))
+    const existing = done(Replay.runToQuestion(DOCUMENT, 1000, 60_000))
     const runs = done(prepareTestRuns(DOCUMENT, [], { questionMs: 1000, untilMs: 60_000, existing }))
     const before = runs.meter.events
     done(runs.unchanged().advance(5000))

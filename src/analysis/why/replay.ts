@@ -65,7 +65,11 @@ export class Replay {
   }
 
   /** Runs a document up to the question, and records everything. Null if the document is invalid. */
-  static *upTo(document: ScenarioDocument, questionMs: number, untilMs: number): Generator<void, RunAtQuestion | null> {
+  static *runToQuestion(
+    document: ScenarioDocument,
+    questionMs: number,
+    untilMs: number,
+  ): Generator<void, RunAtQuestion | null> {
     const scenario = scenarioOf(document, untilMs)
     if (!scenario) return null
     const replay = Replay.start(scenario, { bodies: true })

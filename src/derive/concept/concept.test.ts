@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { LABEL_HEIGHT_PX, rectsOverlap, placeMessageLabels, type LabelRequest } from './messageLabels.ts'
 import { ConceptComponents, type Box } from './components.ts'
 import { pointAlongPath, offsetPath, columnsThatFit, conceptLayout, messagePath, type ConceptLayout } from './layout.ts'
-import { flightsAtCursor, cursorDuringStep } from './moment.ts'
+import { flightsAtCursor, cursorDuringAnimation } from './flights.ts'
 import { Transcript } from '../panels/transcript.ts'
 import type { Components } from '../trace/components.ts'
 import { CAST, firstApp, SCENARIO, Story } from '../trace.fixture.ts'
@@ -208,13 +208,13 @@ describe('the figure at a moment', () => {
   })
 
   it('has the message halfway at half of the step that delivers it', () => {
-    const halfway = cursorDuringStep(model, at(step(7, 'sent')), step(7, 'delivered'), 0.5)
+    const halfway = cursorDuringAnimation(model, at(step(7, 'sent')), step(7, 'delivered'), 0.5)
     const { flights } = flightsAtCursor(model, components, halfway)
-    expect(flights.find((flight) => flight.step === 7)).toMatchObject({ phase: 'flying', part: 0.5 })
+    expect(flights.find((flight) => flight.launchStep === 7)).toMatchObject({ phase: 'flying', part: 0.5 })
   })
 
   it('shows the messages that have just arrived in paler colours', () => {
-    const ages = flightsAtCursor(model, components, at(step(6, 'delivered'))).flights.map(({ step: n, age }) => [
+    const ages = flightsAtCursor(model, components, at(step(6, 'delivered'))).flights.map(({ launchStep: n, age }) => [
       n,
       age,
     ])

@@ -13,7 +13,7 @@ import {
   suppressedSeries,
 } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { roleOfPath } from './round.ts'
+import { roleOfPath } from './allocationIndex.ts'
 
 /** Returns the latest sample of the named time series at or before a record. */
 function lastPoint(trace: TraceStore, name: string, ordinal: number) {

@@ -6,7 +6,7 @@
 import { RECORD } from '#model/trace/records.ts'
 import { sortersSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { indexedAllocationAt } from './round.ts'
+import { indexedAllocationAt } from './allocationIndex.ts'
 
 export interface LatestOffer {
   /** Ordinal of the `allocation` record. */

@@ -7,7 +7,7 @@ import { fuzzRun } from '#verification/fuzz/fuzz.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { explainPrecedence, firstGrant, drfOrderForGrant, drfOrderAfter } from './order.ts'
-import { indexedAllocationAt } from './round.ts'
+import { indexedAllocationAt } from './allocationIndex.ts'
 
 function run(document) {
   const parsed = parseScenario({ version: 1, untilMs: 6000, ...document })

@@ -9,7 +9,14 @@ import type { SorterEntry, Sorters } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { OrderEntry } from '../overview/chapter.ts'
 import { sortersAt } from './current.ts'
-import { type Holding, holdingBefore, outcomeKey, roleOfPath, indexedAllocationAt, stageAndAgentKey } from './round.ts'
+import {
+  type Holding,
+  holdingBefore,
+  outcomeKey,
+  roleOfPath,
+  indexedAllocationAt,
+  stageAndAgentKey,
+} from './allocationIndex.ts'
 
 /** A resource in CPUs, MB or its own unit. */
 export interface HeldResource {

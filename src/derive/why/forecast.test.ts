@@ -27,20 +27,20 @@ function compare(agents, app, more = {}) {
 describe('the forecast', () => {
   it('counts ports', () => {
     const found = compare([{ id: 'a', resources: 'cpus:1;mem:1024;ports:[31000-31000]' }], { instances: 3 })
-    expect(found).toMatchObject({ fit: 1, running: 1, cause: null, rest: { why: 'InsufficientPorts' } })
+    expect(found).toMatchObject({ fit: 1, running: 1, cause: null, causeOfRest: { why: 'InsufficientPorts' } })
   })
 
   it('counts constraints, and proposes an agent for each missing instance', () => {
     const app = { instances: 4, constraints: [['hostname', 'UNIQUE']] }
     const found = compare([{ id: 'a', count: 2, resources: 'cpus:4;mem:4096' }], app)
-    expect(found).toMatchObject({ fit: 2, running: 2, rest: { why: 'UnfulfilledConstraint' } })
+    expect(found).toMatchObject({ fit: 2, running: 2, causeOfRest: { why: 'UnfulfilledConstraint' } })
     expect(found.newAgent.agent.count).toBe(2)
   })
 
   it('counts a quota', () => {
     const roles = { prod: { quota: { limits: 'cpus:1' } } }
     const found = compare([{ id: 'a', resources: 'cpus:4;mem:4096' }], { instances: 3 }, { roles })
-    expect(found).toMatchObject({ fit: 2, running: 2, rest: { why: 'QuotaLimit' } })
+    expect(found).toMatchObject({ fit: 2, running: 2, causeOfRest: { why: 'QuotaLimit' } })
   })
 
   it('counts an offer to a framework that keeps its offers from the first moment', () => {
@@ -93,7 +93,7 @@ describe('the forecast', () => {
         attributes: { rack },
         hostname,
       }))
-      const { fit, fitAtBest, wanted, running, rest } = compare(agents, app)
+      const { fit, fitAtBest, wanted, running, causeOfRest: rest } = compare(agents, app)
       expect(running).toBeGreaterThanOrEqual(fit)
       expect(running).toBeLessThanOrEqual(fitAtBest)
       expect(rest === null).toBe(fit === wanted)

@@ -24,13 +24,13 @@ export interface Forecast {
   /** Reason why not a single instance fits, or null if one does. */
   readonly cause: Cause | null
   /** Reason why the instances beyond `fit` do not fit, or null if all do. */
-  readonly rest: Cause | null
+  readonly causeOfRest: Cause | null
   /** The resources of one instance, as Mesos prints them. */
   readonly asks: string
   readonly agents: readonly AgentCapacity[]
   readonly newAgent: NewAgent | null
   /** Frameworks that keep their offers: the room is lost if one of them is offered it first. */
-  readonly keepers: readonly string[]
+  readonly hoarders: readonly string[]
 }
 
 /** Takes the scalars from the entries in turn, until the demand is met. */
@@ -136,10 +136,10 @@ export function forecast(
     fit,
     fitAtBest,
     cause,
-    rest: causeOfRest,
+    causeOfRest,
     asks: formatDemand(demand),
     agents,
     newAgent,
-    keepers: hoarders,
+    hoarders,
   }
 }

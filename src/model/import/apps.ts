@@ -2,7 +2,7 @@
 import { asObjects, asTexts, isPlainObject } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { isPodDocument } from '../marathon/podDocument.ts'
-import type { ForeignDocument } from '../scenario/document.ts'
+import type { JsonDocument } from '../scenario/document.ts'
 
 /** Members of an answer that describe the app's state, not its definition. Source: app.raml, AppInfo. */
 const STATUS_KEYS = new Set([
@@ -21,7 +21,7 @@ const STATUS_KEYS = new Set([
 ])
 
 /** App without its state and without the `ports` that older answers repeat in addition to `portDefinitions`. */
-export function withoutStatusFields(app: ForeignDocument): ForeignDocument {
+export function withoutStatusFields(app: JsonDocument): JsonDocument {
   const hasOtherPorts = 'portDefinitions' in app || isPlainObject(app['container'])
   const isFromApi = 'versionInfo' in app || 'tasksStaged' in app
   return Object.fromEntries(
@@ -34,10 +34,10 @@ export function withoutStatusFields(app: ForeignDocument): ForeignDocument {
  * GroupNormalization.scala; Group.scala, dependencyGraph.
  */
 export function appsInGroup(
-  group: ForeignDocument,
+  group: JsonDocument,
   base = '/',
   inherited: readonly string[] = [],
-): readonly ForeignDocument[] {
+): readonly JsonDocument[] {
   const id = canonicalPath(typeof group['id'] === 'string' ? group['id'] : '', base)
   const groupDependencies = [...inherited, ...asTexts(group['dependencies']).map((path) => canonicalPath(path, id))]
   const own = asObjects(group['apps']).map((app) => {
@@ -52,13 +52,13 @@ export function appsInGroup(
 }
 
 /** The pod in a definition or a status (its `spec`), or none. The `spec` beside an `apiVersion` is not Marathon's. */
-export function extractPod(value: ForeignDocument): readonly ForeignDocument[] {
+export function extractPod(value: JsonDocument): readonly JsonDocument[] {
   const pod = isPlainObject(value['spec']) && !('apiVersion' in value) ? value['spec'] : value
   return isPodDocument(pod) && asObjects(pod['containers']).length > 0 ? [pod] : []
 }
 
 /** Pods of a group and its subgroups, with full ids. */
-export function podsInGroup(group: ForeignDocument, base = '/'): readonly ForeignDocument[] {
+export function podsInGroup(group: JsonDocument, base = '/'): readonly JsonDocument[] {
   const id = canonicalPath(typeof group['id'] === 'string' ? group['id'] : '', base)
   const own = asObjects(group['pods'])
     .map((entry) => extractPod(entry)[0] ?? { containers: [], ...entry })

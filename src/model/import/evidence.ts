@@ -6,7 +6,7 @@ import { type Fields, isPlainObject } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { podOfAction } from '../marathon/podDocument.ts'
 import { formatResources, mergeRanges, normalise, type Range, type Resource, toMilli } from '../resources.ts'
-import type { AgentDocument, ForeignDocument, ScenarioDocument } from '../scenario/document.ts'
+import type { AgentDocument, JsonDocument, ScenarioDocument } from '../scenario/document.ts'
 import { withoutDefaultPorts } from '../scenario/leaves.ts'
 import { appsInGroup } from './apps.ts'
 import { UniqueIds } from './dump/names.ts'
@@ -104,11 +104,11 @@ function evidenceIn(found: readonly Recognised[], notes: Notes): ReadonlyMap<str
 export function withEvidence(document: ScenarioDocument, found: readonly Recognised[], notes: Notes): ScenarioDocument {
   const evidence = evidenceIn(found, notes)
   if (evidence.size === 0) return document
-  const annotateApp = (own: ForeignDocument, base = '/'): ForeignDocument => ({
+  const annotateApp = (own: JsonDocument, base = '/'): JsonDocument => ({
     ...own,
     ...evidence.get(canonicalPath(textAt(own, 'id'), base)),
   })
-  const annotateGroup = (own: ForeignDocument, base = '/'): ForeignDocument => {
+  const annotateGroup = (own: JsonDocument, base = '/'): JsonDocument => {
     const id = canonicalPath(textAt(own, 'id'), base)
     const annotateList = (key: string, annotate: typeof annotateApp): Fields =>
       Array.isArray(own[key]) ? { [key]: own[key].filter(isPlainObject).map((one) => annotate(one, id)) } : {}

@@ -8,7 +8,7 @@ import { textOfBytes } from './bytes.ts'
 import { gunzip } from './gzip.ts'
 import { type Input, type Unreadable, UnreadableFile } from './input.ts'
 import { lineNumberAt } from './places.ts'
-import { documentsInPost, isOversizedPost, MAX_POST, type PostedDocument } from './post.ts'
+import { documentsInPost, isOversizedPost, MAX_POST_LENGTH, type PostedDocument } from './post.ts'
 import { type Recognised, recogniseText } from './recognise.ts'
 
 export interface ReadFile {
@@ -79,7 +79,7 @@ async function readText(name: string, text: string): Promise<readonly ReadFile[]
   // Only a file with a YAML name or a known top-level key is parsed as YAML.
   const mayBeYaml = /\.ya?ml(?:\.gz)?$/i.test(name) || /^[ -]{0,20}(?:id|agents|apps):/m.test(text.slice(0, 20_000))
   if (mayBeYaml && beginsLikeYaml(text)) return [await readYaml(name, text)]
-  if (isOversizedPost(text)) throw new UnreadableFile({ why: 'postTooLarge', limit: MAX_POST / MB })
+  if (isOversizedPost(text)) throw new UnreadableFile({ why: 'postTooLarge', limit: MAX_POST_LENGTH / MB })
   return [{ name, text, found }]
 }
 

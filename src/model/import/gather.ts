@@ -5,7 +5,7 @@
  */
 import { sameJson } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
-import type { ForeignDocument, ScenarioDocument } from '../scenario/document.ts'
+import type { JsonDocument, ScenarioDocument } from '../scenario/document.ts'
 import { withoutStatusFields } from './apps.ts'
 import { DCOS_CLUSTER } from './dcos.ts'
 import { scenarioFromDump } from './dump/document.ts'
@@ -23,7 +23,7 @@ export interface ImportedScenario {
   readonly notes: Notes
 }
 
-const idOf = (app: ForeignDocument): string => canonicalPath(textAt(app, 'id'))
+const idOf = (app: JsonDocument): string => canonicalPath(textAt(app, 'id'))
 
 /** Notes why a file is of no use in any import. Of the formats other than apps and dumps, only pods are used. */
 function noteUnused({ name, found }: RecognisedFile, notes: Notes): void {
@@ -74,7 +74,7 @@ function submitToNewCluster(files: readonly RecognisedFile[], waiting: SavedApps
 
 /** The apps and pods of one file, which run or wait in the cluster. */
 function savedApps(file: RecognisedFile, notes: Notes): SavedApps {
-  const apps = new Map<string, ForeignDocument>()
+  const apps = new Map<string, JsonDocument>()
   for (const app of submitsOf([file], notes).flatMap(appsOfSubmit)) {
     const id = idOf(app)
     if (apps.has(id) && !sameJson(apps.get(id), app)) notes.add('appRepeated', id)
@@ -85,8 +85,8 @@ function savedApps(file: RecognisedFile, notes: Notes): SavedApps {
 }
 
 /** Apps with waiting instances from `GET /v2/queue`; adds the newest reason for declined offers to the notes. */
-function waitingApps(answers: readonly ForeignDocument[], notes: Notes): SavedApps {
-  const apps = new Map<string, ForeignDocument>()
+function waitingApps(answers: readonly JsonDocument[], notes: Notes): SavedApps {
+  const apps = new Map<string, JsonDocument>()
   for (const entry of answers.flatMap((answer) => objectsAt(answer, 'queue'))) {
     const app = queuedRunSpec(entry)
     const id = textAt(app, 'id')

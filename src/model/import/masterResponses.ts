@@ -1,5 +1,5 @@
 /** Merges the saved responses of Mesos masters (`/state`, `/slaves`, GET_STATE, `/roles`, …) among imported files. */
-import type { ForeignDocument, RoleDocument } from '../scenario/document.ts'
+import type { JsonDocument, RoleDocument } from '../scenario/document.ts'
 import { parseMasterResponse } from './dump/read.ts'
 import type { DumpedAgent, DumpedCluster } from './dump/types.ts'
 import { objectAt, objectsAt, numberOf, textAt } from './dump/values.ts'
@@ -9,13 +9,13 @@ import type { ClusterPart, RecognisedFile } from './recognise.ts'
 export function responsesOfKind(
   files: readonly RecognisedFile[],
   ...parts: readonly ClusterPart[]
-): readonly ForeignDocument[] {
+): readonly JsonDocument[] {
   const found = files.flatMap(({ found: one }) => (one.kind === 'cluster' ? [one] : []))
   return parts.flatMap((part) => found.filter((one) => one.part === part).map(({ value }) => value))
 }
 
 /** The responses that describe agents or frameworks, the most complete kinds first. */
-function stateResponses(files: readonly RecognisedFile[]): readonly ForeignDocument[] {
+function stateResponses(files: readonly RecognisedFile[]): readonly JsonDocument[] {
   const ofOperatorApi = responsesOfKind(files, 'getState')
   const complete = ofOperatorApi.filter((response) => 'get_state' in response)
   // GET_AGENTS, GET_FRAMEWORKS and GET_TASKS that were saved separately make one response together.
@@ -65,7 +65,7 @@ function mergeClusters(primary: DumpedCluster, other: DumpedCluster): DumpedClus
 }
 
 /** Weights and quotas from `GET /roles`. */
-export function rolesIn(responses: readonly ForeignDocument[]): Readonly<Record<string, RoleDocument>> {
+export function rolesIn(responses: readonly JsonDocument[]): Readonly<Record<string, RoleDocument>> {
   const roles: Record<string, RoleDocument> = {}
   for (const role of responses.flatMap((response) => objectsAt(response, 'roles'))) {
     const weight = Number(role['weight'] ?? 1)

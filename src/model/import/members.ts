@@ -2,14 +2,14 @@
 import { asList, isPlainObject } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { isPodDocument } from '../marathon/podDocument.ts'
-import type { ForeignDocument } from '../scenario/document.ts'
+import type { JsonDocument } from '../scenario/document.ts'
 
 export interface LocatedDefinition {
   readonly kind: 'app' | 'pod' | 'group'
   /** Absolute and canonical. */
   readonly id: string
   /** An app or pod in a group has its absolute id here, so that it can be validated alone. */
-  readonly document: ForeignDocument
+  readonly document: JsonDocument
   /** JSON pointer. */
   readonly path: string
   /** The id of the group to which its dependencies are relative. */
@@ -17,7 +17,7 @@ export interface LocatedDefinition {
 }
 
 /** Unlike `canonicalPath`, this keeps the mistakes in an id, such as `//`, which validation must see. */
-function absoluteId({ id }: ForeignDocument, parent: string): string {
+function absoluteId({ id }: JsonDocument, parent: string): string {
   if (typeof id !== 'string' || id === '') return parent
   if (id.startsWith('/')) return id
   return parent === '/' ? `/${id}` : `${parent}/${id}`

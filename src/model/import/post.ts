@@ -1,7 +1,7 @@
 /** Finds the documents in a post: a mail, an issue or a chat message, with prose, fences and logs around them. */
 
 /** Texts with more characters than this are not searched for embedded documents. */
-export const MAX_POST = 1024 * 1024
+export const MAX_POST_LENGTH = 1024 * 1024
 
 export interface PostedDocument {
   /** JSON or YAML. */
@@ -112,7 +112,7 @@ function documentsIn(segments: readonly Segment[]): readonly PostedDocument[] {
 
 /** The documents embedded in a post. Empty if the whole text is itself a document, even a malformed one. */
 export function documentsInPost(given: string): readonly PostedDocument[] {
-  if (given.length > MAX_POST) return []
+  if (given.length > MAX_POST_LENGTH) return []
   const post = undoMailFormatting(given)
   const blocks = post.split(FENCE)
   const hasFences = blocks.length > 1
@@ -124,7 +124,7 @@ export function documentsInPost(given: string): readonly PostedDocument[] {
 
 /** Whether a text is too long to be searched, and seems to have a document between other lines. */
 export function isOversizedPost(text: string): boolean {
-  if (text.length <= MAX_POST) return false
+  if (text.length <= MAX_POST_LENGTH) return false
   const hasDocument = JSON_KEY.test(text) || (text.includes('```') && YAML_KEY.test(text))
-  return hasDocument && (!JSON_FILE_START.test(text) || documentsInPost(text.slice(0, MAX_POST)).length > 0)
+  return hasDocument && (!JSON_FILE_START.test(text) || documentsInPost(text.slice(0, MAX_POST_LENGTH)).length > 0)
 }

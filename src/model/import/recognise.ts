@@ -4,7 +4,7 @@
  */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import { jsonError } from '#base/jsonSyntax.ts'
-import type { ForeignDocument } from '../scenario/document.ts'
+import type { JsonDocument } from '../scenario/document.ts'
 import { extractPod } from './apps.ts'
 import { findJsonDeviations, type JsonDeviations } from './jsonDeviations.ts'
 
@@ -15,13 +15,13 @@ export type ClusterPart = 'state' | 'summary' | 'slaves' | 'frameworks' | 'roles
 export type OtherFormat = 'pod' | 'job' | 'chronos' | 'compose' | 'kubernetes' | 'tasks' | 'bcs' | 'log'
 
 export type Recognised =
-  | { readonly kind: 'scenario'; readonly value: ForeignDocument }
+  | { readonly kind: 'scenario'; readonly value: JsonDocument }
   /** `single`: the document is one app and not a list or a saved answer. */
-  | { readonly kind: 'apps'; readonly apps: readonly ForeignDocument[]; readonly single: boolean }
-  | { readonly kind: 'group'; readonly group: ForeignDocument }
-  | { readonly kind: 'cluster'; readonly part: ClusterPart; readonly value: ForeignDocument }
+  | { readonly kind: 'apps'; readonly apps: readonly JsonDocument[]; readonly single: boolean }
+  | { readonly kind: 'group'; readonly group: JsonDocument }
+  | { readonly kind: 'cluster'; readonly part: ClusterPart; readonly value: JsonDocument }
   /** `pods`: the documents of a file of pods, which can be run although they are no apps. */
-  | { readonly kind: 'foreign'; readonly what: OtherFormat; readonly pods?: readonly ForeignDocument[] }
+  | { readonly kind: 'foreign'; readonly what: OtherFormat; readonly pods?: readonly JsonDocument[] }
   /** JSON lines of a recorded run. */
   | { readonly kind: 'run' }
   | { readonly kind: 'notJson'; readonly fault: string; readonly near: JsonDeviations }
@@ -63,7 +63,7 @@ function yamlOf(text: string): OtherFormat | null {
   return /^services:\s*$/m.test(top) ? 'compose' : null
 }
 
-function objectsIn(value: unknown): readonly ForeignDocument[] | null {
+function objectsIn(value: unknown): readonly JsonDocument[] | null {
   return Array.isArray(value) && value.every(isPlainObject) ? value : null
 }
 
@@ -89,7 +89,7 @@ function recogniseList(value: readonly unknown[]): Recognised {
  * Recognises a scenario. A saved app can have a `version` too, but it has an `id` as well. A master's answer can have
  * `frameworks` too.
  */
-function recogniseScenario(value: ForeignDocument): Recognised | null {
+function recogniseScenario(value: JsonDocument): Recognised | null {
   const hasScenarioKeys = 'agents' in value || 'frameworks' in value
   const isScenario =
     (hasScenarioKeys && !('slaves' in value) && !hasMasterKeys(value)) || (value['version'] === 1 && !('id' in value))
@@ -97,12 +97,12 @@ function recogniseScenario(value: ForeignDocument): Recognised | null {
 }
 
 /** Recognises a master's answer to `GET /frameworks` or GET_AGENTS. */
-function hasMasterKeys(value: ForeignDocument): boolean {
+function hasMasterKeys(value: JsonDocument): boolean {
   return 'completed_frameworks' in value || 'get_agents' in value
 }
 
 /** Recognises a cluster. The first event of the operator's stream contains the whole state. */
-function recogniseCluster(value: ForeignDocument): Recognised | null {
+function recogniseCluster(value: JsonDocument): Recognised | null {
   const { subscribed } = value
   if (isPlainObject(subscribed) && isPlainObject(subscribed['get_state'])) return recogniseCluster(subscribed)
   const part = partOf(value)
@@ -112,7 +112,7 @@ function recogniseCluster(value: ForeignDocument): Recognised | null {
 /** Answers of the operator API that are parts of GET_STATE. */
 const STATE_PARTS = ['get_agents', 'get_frameworks', 'get_tasks', 'get_executors'] as const
 
-function partOf(value: ForeignDocument): ClusterPart | null {
+function partOf(value: JsonDocument): ClusterPart | null {
   if (isPlainObject(value['get_state']) || value['type'] === 'GET_STATE') return 'getState'
   if (STATE_PARTS.some((name) => name in value)) return 'getState'
   if (Array.isArray(value['slaves'])) {
@@ -130,14 +130,14 @@ function partOf(value: ForeignDocument): ClusterPart | null {
   return roles && roles.every((role) => 'weight' in role) ? 'roles' : null
 }
 
-function recogniseOtherFormat(value: ForeignDocument): Recognised | null {
+function recogniseOtherFormat(value: JsonDocument): Recognised | null {
   const what = otherFormatOf(value)
   const pods = what === 'pod' ? extractPod(value) : []
   if (pods.length > 0) return { kind: 'foreign', what: 'pod', pods }
   return what && { kind: 'foreign', what }
 }
 
-function otherFormatOf(value: ForeignDocument): OtherFormat | null {
+function otherFormatOf(value: JsonDocument): OtherFormat | null {
   if (typeof value['apiVersion'] === 'string' && typeof value['kind'] === 'string')
     return isPlainObject(value['metadata']) && value['kind'] === 'process' ? 'bcs' : 'kubernetes'
   if (value['kind'] === 'process' && isPlainObject(value['metadata'])) return 'bcs'
@@ -150,7 +150,7 @@ function otherFormatOf(value: ForeignDocument): OtherFormat | null {
 
 const APP_KEYS = ['id', 'cmd', 'args', 'container', 'cpus', 'mem', 'instances', 'portDefinitions'] as const
 
-function recogniseAppsOrGroup(value: ForeignDocument): Recognised {
+function recogniseAppsOrGroup(value: JsonDocument): Recognised {
   if (isPlainObject(value['app']) && !('id' in value)) return { kind: 'apps', apps: [value['app']], single: false }
   const apps = objectsIn(value['apps'])
   if (apps && !('id' in value) && !('groups' in value) && !('pods' in value))

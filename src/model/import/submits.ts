@@ -2,7 +2,7 @@
 import { isPlainObject } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { isPodDocument, podRequest } from '../marathon/podDocument.ts'
-import type { Action, ForeignDocument, ScenarioDocument } from '../scenario/document.ts'
+import type { Action, JsonDocument, ScenarioDocument } from '../scenario/document.ts'
 import { appsInGroup, withoutStatusFields, podsInGroup } from './apps.ts'
 import { objectsAt, textAt } from './dump/values.ts'
 import type { Notes } from './note.ts'
@@ -20,22 +20,22 @@ const MAX_WITH_DEFAULT_TOKENS = 1000
 
 export type Submit =
   | ReturnType<typeof podRequest>
-  | { readonly do: 'submitApp'; readonly app: ForeignDocument }
-  | { readonly do: 'submitGroup'; readonly group: ForeignDocument }
+  | { readonly do: 'submitApp'; readonly app: JsonDocument }
+  | { readonly do: 'submitGroup'; readonly group: JsonDocument }
 
 /** The apps or the pod that a request submits. */
-export function appsOfSubmit(submit: Submit): readonly ForeignDocument[] {
+export function appsOfSubmit(submit: Submit): readonly JsonDocument[] {
   if (submit.do === 'request') return [submit.body]
   return submit.do === 'submitApp' ? [submit.app] : appsInGroup(submit.group)
 }
 
 /** The pods of a group, or of a file of pods, which is recognised as a `foreign` format with `pods`. */
-export function podsOf(found: Recognised): readonly ForeignDocument[] {
+export function podsOf(found: Recognised): readonly JsonDocument[] {
   const pods = found.kind === 'group' ? podsInGroup(found.group) : found.kind === 'foreign' ? found.pods : []
   return pods?.map(withoutStatusFields) ?? []
 }
 
-export function submitOf(document: ForeignDocument): Submit {
+export function submitOf(document: JsonDocument): Submit {
   return isPodDocument(document) ? podRequest(document) : { do: 'submitApp', app: document }
 }
 
@@ -54,14 +54,14 @@ export function submitsOf(files: readonly RecognisedFile[], notes: Notes): reado
  * Requests for a group. The root group always exists and cannot be submitted, so its members are submitted
  * separately.
  */
-export function groupSubmits(group: ForeignDocument): readonly Submit[] {
+export function groupSubmits(group: JsonDocument): readonly Submit[] {
   const id = canonicalPath(textAt(group, 'id') || '/')
   if (id !== '/') return [{ do: 'submitGroup', group }]
   const groups = objectsAt(group, 'groups').map((inner): Submit => ({ do: 'submitGroup', group: inner }))
   return [...groups, ...objectsAt(group, 'apps').map((app): Submit => ({ do: 'submitApp', app }))]
 }
 
-export function groupWithoutStatusFields(group: ForeignDocument): ForeignDocument {
+export function groupWithoutStatusFields(group: JsonDocument): JsonDocument {
   const { version: _version, pods: _pods, ...rest } = group
   const apps = Array.isArray(group['apps'])
     ? { apps: group['apps'].filter(isPlainObject).map(withoutStatusFields) }

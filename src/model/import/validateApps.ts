@@ -9,7 +9,7 @@ import { describeJsonError, parseJson } from '../marathon/jsonText.ts'
 import { parseRunSpec } from '../marathon/pod.ts'
 import type { App } from '../marathon/shape.ts'
 import { pointerParts, valueAt } from '../pointer.ts'
-import type { ForeignDocument } from '../scenario/document.ts'
+import type { JsonDocument } from '../scenario/document.ts'
 import { type Advice, adviceFor } from './advice.ts'
 import { withoutStatusFields } from './apps.ts'
 import { DCOS_FEATURES } from './dcos.ts'
@@ -124,7 +124,7 @@ function withoutQuotedObject(error: string): string {
 }
 
 /** Marathon's errors about an app, with advice. If other Marathon settings would accept it, the advice says so. */
-export function appErrorsOf(error: MarathonError, app: ForeignDocument, cluster: ClusterView): readonly ErrorAtPath[] {
+export function appErrorsOf(error: MarathonError, app: JsonDocument, cluster: ClusterView): readonly ErrorAtPath[] {
   const { details, message } = error.body
   const settingAdvice = settingsToAccept(app, cluster) === null ? null : ({ key: 'setting', params: {} } as const)
   if (!Array.isArray(details)) {
@@ -152,12 +152,12 @@ export interface Setting {
 /** Features that DC/OS enables in its Marathon. */
 const FEATURES = DCOS_FEATURES.toSorted()
 
-function isAccepted(app: ForeignDocument, cluster: ClusterView, role: string, features: Iterable<string>): boolean {
+function isAccepted(app: JsonDocument, cluster: ClusterView, role: string, features: Iterable<string>): boolean {
   return parseRunSpec(app, { ...cluster, defaultRole: role, features: new Set(features) }).ok
 }
 
 /** Smallest change of settings with which a refused app is accepted, or null if there is none. */
-export function settingsToAccept(app: ForeignDocument, cluster: ClusterView): Setting | null {
+export function settingsToAccept(app: JsonDocument, cluster: ClusterView): Setting | null {
   const { defaultRole, features } = cluster
   const allFeatures = new Set([...features, ...FEATURES])
   const wanted = [app['role'], ...asList(app['acceptedResourceRoles'])].find(
@@ -172,7 +172,7 @@ export function settingsToAccept(app: ForeignDocument, cluster: ClusterView): Se
 }
 
 /** The disabled features without which the app is refused; all disabled ones if no single one is essential. */
-function neededFeatures(app: ForeignDocument, cluster: ClusterView, role: string): readonly string[] {
+function neededFeatures(app: JsonDocument, cluster: ClusterView, role: string): readonly string[] {
   const missing = FEATURES.filter((feature) => !cluster.features.has(feature))
   const needed = missing.filter((feature) => {
     const others = missing.filter((one) => one !== feature)

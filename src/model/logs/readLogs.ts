@@ -7,7 +7,7 @@ import { textOfBytes, detectUtf16 } from '../import/bytes.ts'
 import type { UnreadFile } from '../import/files.ts'
 import { gunzipped } from '../import/gzip.ts'
 import { type Input, UnreadableFile } from '../import/input.ts'
-import { documentsInPost, MAX_POST } from '../import/post.ts'
+import { documentsInPost, MAX_POST_LENGTH } from '../import/post.ts'
 import { LogCollector } from './collector.ts'
 import { looksLikeLog } from './looksLikeLog.ts'
 import type { LogReport } from './report.ts'
@@ -68,7 +68,7 @@ export async function isLogFile(input: Input): Promise<boolean> {
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error
   }
-  return looksLikeLog(head) && (input.size > MAX_POST || documentsInPost(head).length === 0)
+  return looksLikeLog(head) && (input.size > MAX_POST_LENGTH || documentsInPost(head).length === 0)
 }
 
 export interface ReadLogsResult {
@@ -124,14 +124,14 @@ class LimitedReader {
     const tooLarge = new UnreadableFile({ why: this.unpackedSize === 0 ? 'tooLarge' : 'noRoom', limit: MAX_LOGS_MB })
     if (this.unpackedSize + input.size > MAX_LOGS_MB * MB) throw tooLarge
     const file = this.collector.addFile(input.name)
-    const mayBePost = !input.isInside && input.size <= MAX_POST
+    const mayBePost = !input.isInside && input.size <= MAX_POST_LENGTH
     let postText = ''
     try {
       for await (const text of readTextChunks(input, MB, onBytes)) {
         this.unpackedSize += text.length
         if (this.unpackedSize > MAX_LOGS_MB * MB) throw tooLarge
         file.write(text)
-        if (mayBePost && postText.length <= MAX_POST) postText += text
+        if (mayBePost && postText.length <= MAX_POST_LENGTH) postText += text
       }
     } finally {
       file.end()

@@ -20,7 +20,7 @@ export type MarathonDocument = DocumentOf<'marathon'>
 export type BcsDocument = DocumentOf<'bcs'>
 
 /** A JSON object of the user that another parser reads: Marathon's or the BCS scheduler's. */
-export type ForeignDocument = Readonly<Record<string, unknown>>
+export type JsonDocument = Readonly<Record<string, unknown>>
 
 /** One kind of action with its keys; narrow an `Action` by its `do`. */
 export type ActionOf<A extends ActionName> = { readonly atMs: number; readonly do: A } & ActionKeys[A] & {

@@ -13,7 +13,7 @@ import type { App } from '../marathon/shape.ts'
 import { pointer } from '../pointer.ts'
 import { BEHAVIOUR_VARIABLES } from '../process.ts'
 import { closestName } from '../scenario/closest.ts'
-import type { Action, ForeignDocument, ScenarioDocument } from '../scenario/document.ts'
+import type { Action, JsonDocument, ScenarioDocument } from '../scenario/document.ts'
 import type { MarathonSpec, Scenario } from '../scenario/types.ts'
 import { prefixPaths, definitionWarnings, dependencyWarnings, keyWarnings, knownIds } from './definition.ts'
 import { hostWarnings } from './hosts.ts'
@@ -62,7 +62,7 @@ interface Target {
 type CheckedApp = { readonly warnings: readonly Warning[]; readonly stored: App | null }
 
 /** Validates a new app or pod by Marathon's rules. */
-function validate(app: ForeignDocument, path: string, settings: ClusterView): CheckedApp {
+function validate(app: JsonDocument, path: string, settings: ClusterView): CheckedApp {
   const read = parseRunSpec(app, settings)
   const stored = read.ok ? read.value : null
   const warnings = prefixPaths(path, definitionWarnings(app, stored))
@@ -75,7 +75,7 @@ function validate(app: ForeignDocument, path: string, settings: ClusterView): Ch
 }
 
 /** Keys of a pod that Marathon validates and stores, but that change nothing in the simulation. */
-function* unsimulatedKeys(pod: ForeignDocument): Generator<readonly (string | number)[]> {
+function* unsimulatedKeys(pod: JsonDocument): Generator<readonly (string | number)[]> {
   if (pod['linuxInfo']) yield ['linuxInfo']
   for (const [k, container] of objectsAt(pod, 'containers').entries()) {
     for (const key of ['linuxInfo', 'check', 'tty']) if (container[key]) yield ['containers', k, key]
@@ -86,7 +86,7 @@ function* unsimulatedKeys(pod: ForeignDocument): Generator<readonly (string | nu
   }
 }
 
-function* podWarnings(pod: ForeignDocument, path: string, { settings, hosts }: Target): Generator<Warning> {
+function* podWarnings(pod: JsonDocument, path: string, { settings, hosts }: Target): Generator<Warning> {
   // Without the key `containers`, the document would be taken for an app.
   yield* validate({ containers: [], ...pod }, path, settings).warnings
   yield* prefixPaths(path, keyWarnings(pod, 'pod'))
@@ -101,12 +101,7 @@ function* podWarnings(pod: ForeignDocument, path: string, { settings, hosts }: T
   yield* prefixPaths(path, hostWarnings(pod, hosts))
 }
 
-function* appKeyWarnings(
-  app: ForeignDocument,
-  path: string,
-  hosts: Hosts,
-  request: 'new' | 'update',
-): Generator<Warning> {
+function* appKeyWarnings(app: JsonDocument, path: string, hosts: Hosts, request: 'new' | 'update'): Generator<Warning> {
   yield* prefixPaths(path, keyWarnings(app, 'app'))
   yield* variableWarnings(app['env'], `${path}/env`)
   // An update may leave out the image and the files that the app already has.
@@ -117,20 +112,20 @@ function* appKeyWarnings(
   yield* prefixPaths(path, hostWarnings(app, hosts))
 }
 
-function checkNewApp(app: ForeignDocument, path: string, { settings, hosts }: Target): CheckedApp {
+function checkNewApp(app: JsonDocument, path: string, { settings, hosts }: Target): CheckedApp {
   const { warnings, stored } = validate(app, path, settings)
   return { warnings: [...warnings, ...appKeyWarnings(app, path, hosts, 'new')], stored }
 }
 
 /** A refused update leaves the old app in place; `run.ts` warns of it during the simulation. */
-function checkUpdate(update: ForeignDocument, path: string, { settings, hosts }: Target, old: App | null): CheckedApp {
+function checkUpdate(update: JsonDocument, path: string, { settings, hosts }: Target, old: App | null): CheckedApp {
   const read = old ? mergeAppUpdate(old, update, settings) : parseRunSpec(update, settings)
   const updated = read.ok ? read.value : null
   const warnings = prefixPaths(path, definitionWarnings(update, updated))
   return { warnings: [...warnings, ...appKeyWarnings(update, path, hosts, 'update')], stored: updated ?? old }
 }
 
-function* groupWarnings(group: ForeignDocument, path: string, target: Target): Generator<Warning> {
+function* groupWarnings(group: JsonDocument, path: string, target: Target): Generator<Warning> {
   for (const { kind, id, document, path: memberPath } of listGroupDefinitions(group, path)) {
     if (kind === 'group') yield* prefixPaths(memberPath, keyWarnings(document, kind))
     if (kind !== 'app') continue
@@ -160,7 +155,7 @@ function settingsOf({ roles, flags }: MarathonSpec): ClusterView {
 /** A Marathon with the ids that it has been sent so far, and the app that it stores for each. */
 type Marathon = Target & { readonly apps: Map<string, App | null> }
 
-const idOf = (app: ForeignDocument): string => canonicalPath(String(app['id']))
+const idOf = (app: JsonDocument): string => canonicalPath(String(app['id']))
 
 /** Checks the apps and pods with which a Marathon starts. */
 function* initialWarnings(spec: MarathonSpec, specPath: string, marathon: Marathon): Generator<Warning> {

@@ -13,11 +13,11 @@ import { repeatedHostPort } from '../marathon/task.ts'
 import { unknownKeysOf } from '../marathon/unknownKeys.ts'
 import { pointer, valueAt } from '../pointer.ts'
 import { closestName } from '../scenario/closest.ts'
-import type { ForeignDocument } from '../scenario/document.ts'
+import type { JsonDocument } from '../scenario/document.ts'
 import { suggestionParam, warning, type Warning } from './warning.ts'
 
 /** For a group, only its own keys are checked, not those of its apps and subgroups. */
-export function keyWarnings(document: ForeignDocument, kind: LocatedDefinition['kind']): readonly Warning[] {
+export function keyWarnings(document: JsonDocument, kind: LocatedDefinition['kind']): readonly Warning[] {
   const own = kind === 'group' ? { ...document, apps: [], groups: [] } : document
   return unknownKeysOf(withoutStatusFields(own), kind).map((key) =>
     warning(
@@ -34,7 +34,7 @@ const PORT_MAPPING_PATHS = [
 ]
 
 /** Source: AppNormalization.scala, maybeDropPortMappings; PortsMatcher.scala, createPortsResources. */
-function* portWarnings(document: ForeignDocument, app: App): Generator<Warning> {
+function* portWarnings(document: JsonDocument, app: App): Generator<Warning> {
   const servicePort = servicePortOnly(app)
   if (servicePort !== null) yield warning('servicePort', '', { port: String(servicePort) })
   const keys = PORT_MAPPING_PATHS.find((path) => asObjects(valueAt(document, path)).length > 0)
@@ -48,7 +48,7 @@ function* portWarnings(document: ForeignDocument, app: App): Generator<Warning> 
  * Warns of `maxConsecutiveFailures: 0` in health checks that Mesos runs (COMMAND, MESOS_* and all of a pod): Mesos then
  * kills at the first failure. Source: health_checker.cpp, failure.
  */
-function* healthCheckWarnings(document: ForeignDocument): Generator<Warning> {
+function* healthCheckWarnings(document: JsonDocument): Generator<Warning> {
   const killsAtOnce = (...keys: readonly (string | number)[]) =>
     warning('killsAtOnce', pointer(...keys, 'maxConsecutiveFailures'))
   const isZero = (check: unknown): boolean => fieldOf(check, 'maxConsecutiveFailures') === 0
@@ -60,7 +60,7 @@ function* healthCheckWarnings(document: ForeignDocument): Generator<Warning> {
 }
 
 /** `app`: the app or pod as Marathon stores it after this document; null if that is unknown. */
-export function definitionWarnings(document: ForeignDocument, app: App | null): readonly Warning[] {
+export function definitionWarnings(document: JsonDocument, app: App | null): readonly Warning[] {
   return [...(app ? portWarnings(document, app) : []), ...healthCheckWarnings(document)]
 }
 

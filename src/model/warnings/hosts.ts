@@ -6,11 +6,11 @@ import { type Hosts, hostnamesAt } from '../marathon/hostnames.ts'
 import { agentIdUsedAsHostname } from '../marathon/hosts.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { isPodDocument, podOfAction } from '../marathon/podDocument.ts'
-import type { ForeignDocument } from '../scenario/document.ts'
+import type { JsonDocument } from '../scenario/document.ts'
 import type { Action, Scenario } from '../scenario/types.ts'
 import { warning, type Warning } from './warning.ts'
 
-function constraintsOf(document: ForeignDocument): readonly unknown[] {
+function constraintsOf(document: JsonDocument): readonly unknown[] {
   if (!isPodDocument(document)) return listOf(document, 'constraints')
   return listOf(fieldOf(document['scheduling'], 'placement'), 'constraints').map((one) =>
     ['fieldName', 'operator', 'value'].map((key) => fieldOf(one, key) ?? ''),
@@ -18,7 +18,7 @@ function constraintsOf(document: ForeignDocument): readonly unknown[] {
 }
 
 /** `document`: an app or a pod. */
-export function* hostWarnings(document: ForeignDocument, hosts: Hosts): Generator<Warning> {
+export function* hostWarnings(document: JsonDocument, hosts: Hosts): Generator<Warning> {
   if (hosts.size === 0) return
   const path = isPodDocument(document) ? '/scheduling/placement/constraints' : '/constraints'
   const lists = constraintsOf(document).filter(
@@ -30,7 +30,7 @@ export function* hostWarnings(document: ForeignDocument, hosts: Hosts): Generato
   }
 }
 
-function documentsOf(action: Action): readonly ForeignDocument[] {
+function documentsOf(action: Action): readonly JsonDocument[] {
   if (action.do === 'submitApp' || action.do === 'updateApp') return [action.app]
   if (action.do === 'submitGroup') return appsInGroup(action.group)
   return [podOfAction(action) ?? []].flat()

@@ -146,7 +146,7 @@ function addUse(state: AllocatorState, row: number, use: AgentUse): void {
   const framework = ensureFramework(state, use.framework)
   const client = ensureClientRow(state, framework, ensureRoleRow(state, use.role))
   // After a failover, an agent may report a framework that has not subscribed yet. That use counts in no share.
-  const charging = framework.known ? CHARGED : UNCHARGED
+  const charging = framework.isAdded ? CHARGED : UNCHARGED
   holdLaunched(state, row, client, splitResources(state, use.resources), charging)
 }
 

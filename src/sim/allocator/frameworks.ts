@@ -91,8 +91,8 @@ function refreshAll(state: AllocatorState, framework: FrameworkState): void {
 /** Adds a framework. An active one queues a run for all agents. Returns true if a run must be dispatched now. */
 export function addFramework(state: AllocatorState, spec: FrameworkSpec): boolean {
   const framework = ensureFramework(state, spec.framework)
-  assert(!framework.known, `the framework ${spec.framework} must not be added twice`)
-  framework.known = true
+  assert(!framework.isAdded, `the framework ${spec.framework} must not be added twice`)
+  framework.isAdded = true
   framework.active = spec.active ?? true
   framework.suppressed = new Set((spec.suppressedRoles ?? []).map((role) => ensureRoleRow(state, role)))
   setInfo(state, framework, spec)
@@ -128,7 +128,7 @@ export function removeFramework(state: AllocatorState, id: string): void {
       holding = next
     }
   }
-  framework.known = false
+  framework.isAdded = false
   // The cache of `clientNamed` may hold a client of this framework.
   state.lastClient = null
   framework.active = false

@@ -142,8 +142,8 @@ function addLaunched(state: AllocatorState, row: number, column: number, milli: 
   const cell = row * state.width + column
   launchedPlain[cell] = (launchedPlain[cell] as number) + milli
   if (charged[row] === UNCHARGED) return
-  const { plainLaunched } = roleAt(state, clientRole(state, client[row] as number).top)
-  plainLaunched[column] = (plainLaunched[column] ?? 0) + milli
+  const { launchedInSubtree } = roleAt(state, clientRole(state, client[row] as number).top)
+  launchedInSubtree[column] = (launchedInSubtree[column] ?? 0) + milli
 }
 
 function dropRow(state: AllocatorState, agent: number, row: number): void {

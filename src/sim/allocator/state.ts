@@ -147,7 +147,7 @@ export function ensureRoleRow(state: AllocatorState, name: string): number {
   const slash = name.indexOf('/')
   const top = slash < 0 ? state.roles.length : ensureRoleRow(state, name.slice(0, slash))
   const row = state.roles.length
-  state.roles.push({ name, top, quota: null, sorter: null, reserved: [], plainHeld: [], plainLaunched: [] })
+  state.roles.push({ name, top, quota: null, sorter: null, reserved: [], plainHeld: [], launchedInSubtree: [] })
   state.roleIndex.set(name, row)
   return row
 }
@@ -187,7 +187,7 @@ export function clientNamed(state: AllocatorState, framework: string, role: stri
   const { lastClient } = state
   if (lastClient !== null && lastClient.framework === framework && lastClient.role === role) return lastClient.client
   const row = state.frameworkIndex.get(framework)
-  if (!row?.known) return -1
+  if (!row?.isAdded) return -1
   const client = ensureClientRow(state, row, ensureRoleRow(state, role))
   state.lastClient = { framework, role, client }
   return client
@@ -218,6 +218,6 @@ export function requireAgentRow(state: AllocatorState, agent: string): number {
 /** Throws if the framework has not been added, or was removed. */
 export function requireFramework(state: AllocatorState, framework: string): FrameworkState {
   const row = state.frameworkIndex.get(framework)
-  if (!row?.known) assert(false, `the allocator knows the framework ${framework}`)
+  if (!row?.isAdded) assert(false, `the allocator knows the framework ${framework}`)
   return row
 }

@@ -79,7 +79,7 @@ export class FrameworkState {
   /** Index in `frameworks` of the state. */
   readonly row: number
   /** False once the framework is removed; the row stays. */
-  known = false
+  isAdded = false
   active = false
   roles = new Set<number>()
   suppressed = new Set<number>()
@@ -119,7 +119,7 @@ export interface RoleState {
   /** Held unreserved scalars that are not revocable, over the subtree; top-level roles only. */
   plainHeld: number[]
   /** The part of `plainHeld` that runs tasks. */
-  plainLaunched: number[]
+  launchedInSubtree: number[]
 }
 
 /** A framework in a role. Rows are never removed. */

@@ -112,6 +112,6 @@ export function filterCount(state: AllocatorState, role: string): number {
 
 /** Returns the thousandths of a resource that could serve guarantees if all outstanding offers came back. */
 export function headroomWithoutOffers({ totals, reserved, roles }: AllocatorState, column: number): number {
-  const launched = roles.reduce((sum, { plainLaunched }) => sum + (plainLaunched[column] ?? 0), 0)
+  const launched = roles.reduce((sum, { launchedInSubtree }) => sum + (launchedInSubtree[column] ?? 0), 0)
   return (totals.milli[column] ?? 0) - (reserved[column] ?? 0) - launched
 }

@@ -8,7 +8,7 @@ import { fuzzRun } from '#verification/fuzz/fuzz.ts'
 import { Run } from '../kernel/run.ts'
 import { CORE } from './cluster.ts'
 import { CLUSTER } from './index.ts'
-import { LoadingCluster } from './loading.ts'
+import { ComponentLoader } from './loading.ts'
 
 const POD = {
   id: '/pair',
@@ -35,24 +35,24 @@ function recordsOf(run, trace = new TraceStore()) {
 }
 
 async function isSameRun(scenario) {
-  const loaded = await new LoadingCluster().loadFor(scenario)
+  const loaded = await new ComponentLoader().loadFor(scenario)
   return recordsOf(Run.start(scenario, loaded)) === recordsOf(Run.start(scenario, CLUSTER))
 }
 
 describe('a cluster that loads its parts', () => {
   it('loads none for apps', async () => {
-    expect(await new LoadingCluster().loadFor(withMarathon([SUBMIT]))).toBe(CORE)
+    expect(await new ComponentLoader().loadFor(withMarathon([SUBMIT]))).toBe(CORE)
   })
 
   it('loads neither pods nor other frameworks for a fault', async () => {
-    const cluster = await new LoadingCluster().loadFor(withMarathon([{ atMs: 5000, do: 'crashMaster' }]))
+    const cluster = await new ComponentLoader().loadFor(withMarathon([{ atMs: 5000, do: 'crashMaster' }]))
     expect(cluster.actions).toHaveProperty('crashMaster')
     expect([...cluster.definitions.values()]).toEqual([...CORE.definitions.values()])
   })
 
   it('loads the definition of every action', async () => {
     for (const name of ACTION_NAMES) {
-      const cluster = await new LoadingCluster().loadFor({ ...withMarathon([]), actions: [{ do: name }] })
+      const cluster = await new ComponentLoader().loadFor({ ...withMarathon([]), actions: [{ do: name }] })
       expect(cluster.actions[name], name).toBe(CLUSTER.actions[name])
     }
   })
@@ -77,7 +77,7 @@ describe('a cluster that loads its parts', () => {
   })
 
   it('resumes a checkpoint of the core with a pod and a fault', async () => {
-    const parts = new LoadingCluster()
+    const parts = new ComponentLoader()
     const before = withMarathon([SUBMIT])
     const run = Run.start(before, await parts.loadFor(before))
     run.advance({ untilMs: 8000 })

@@ -40,7 +40,7 @@ const PARTS: readonly (readonly [load: () => Promise<Part>, ...needs: Need[]])[]
   [() => import('./parts/pods.ts'), hasStoredPods, hasAction('request')],
 ]
 
-export class LoadingCluster {
+export class ComponentLoader {
   private cluster: ClusterDefinition = CORE
   private missing = PARTS
 

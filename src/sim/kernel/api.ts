@@ -108,7 +108,7 @@ class MachineApi implements Api<object> {
   }
 
   startTimer(name: string, delayMs: number, event: SimEvent = { type: name }, options?: TimerOptions): void {
-    armTimer(this.sim, this.self, name, delayMs, event, options?.periodic ?? false)
+    armTimer(this.sim, this.self, name, delayMs, event, options?.isBackground ?? false)
   }
 
   cancelTimer(name: string): void {

@@ -70,7 +70,7 @@ export interface ProcessPlan {
 
 export interface TimerOptions {
   /** Marks a background timer, such as that of a heartbeat. A run with only such timers left halts as quiet. */
-  readonly periodic?: boolean
+  readonly isBackground?: boolean
 }
 
 export interface AllocationEntry {

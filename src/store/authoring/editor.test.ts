@@ -31,7 +31,7 @@ async function opened(browser = browserWith(), link = '#/s/first-app?v=1') {
   await openLink(app.opener, link, { restore: true })
   work()
   const editor = lessonEditorStore(app)
-  const stored = async () => (await editor.saves, listDrafts(browser.entryStorage))
+  const stored = async () => (await editor.allSaved, listDrafts(browser.entryStorage))
   return { app, work, browser, stored, lesson: () => editor.getState().draft?.lesson }
 }
 
@@ -89,7 +89,7 @@ describe('a draft', () => {
       ...browser,
       entryStorage: { ...browser.entryStorage, change: () => Promise.reject(new Error('no')) },
     })
-    await lessonEditorStore(app).saves
+    await lessonEditorStore(app).allSaved
     expect(lessonEditorStore(app).getState().saving).toBe('failed')
   })
 

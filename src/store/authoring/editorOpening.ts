@@ -98,7 +98,7 @@ export function startNewDraft(app: App): Promise<void> {
 /** Edits the open run's lesson: its storyboard (an older format), or else its newest draft, or else a new one. */
 export async function openLessonEditor(app: App): Promise<void> {
   if (app.panels.getState().editor === 'preview') return endPreview(app)
-  await lessonEditorStore(app).saves
+  await lessonEditorStore(app).allSaved
   const storage = await app.opener.persistence.entries()
   const session = app.store.getState()
   const storyboard = storyboardLesson(session, app.opener.storage)

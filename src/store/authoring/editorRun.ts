@@ -81,7 +81,7 @@ export function openPart(app: App, index: number | null): void {
   const lesson = editor.getState().draft?.lesson
   if (!lesson) return
   const part = index !== null && lesson.parts[index] ? index : null
-  editor.setState({ part, picked: null, isMomentMissing: false })
+  editor.setState({ part, pickedSubject: null, isMomentMissing: false })
   if (part === null) showRunInEditor(app, lesson.scenario, 'scenario')
   else void showPart(app, lesson, part)
 }

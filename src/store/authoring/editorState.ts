@@ -30,7 +30,7 @@ export interface EditorState {
    */
   readonly run: 'scenario' | 'afterTask' | 'solution' | 'other'
   /** What the user clicked while the cursor was not at the open part's moment: the subject of the next new part. */
-  readonly picked: Subject | null
+  readonly pickedSubject: Subject | null
   /** Whether the run lacks the moment of the open part. */
   readonly isMomentMissing: boolean
   readonly saving: 'new' | 'pending' | 'saved' | 'failed'
@@ -43,14 +43,14 @@ export const CLOSED_EDITOR: EditorState = {
   redo: [],
   field: null,
   run: 'other',
-  picked: null,
+  pickedSubject: null,
   isMomentMissing: false,
   saving: 'new',
 }
 
 interface Editor extends StoreApi<EditorState> {
   /** Resolves when all changes so far are stored. */
-  saves: Promise<void>
+  allSaved: Promise<void>
   /**
    * The draft as last saved, by the id that it has in the editor. Each save raises its `edition`. If another tab has
    * changed the draft meanwhile, it is saved under a new id.
@@ -63,7 +63,7 @@ interface Editor extends StoreApi<EditorState> {
 const EDITORS = new WeakMap<App['store'], Editor>()
 
 export function lessonEditorStore({ store }: Pick<App, 'store'>): Editor {
-  const create = (): Editor => ({ ...createStore(() => CLOSED_EDITOR), saves: Promise.resolve(), stored: new Map() })
+  const create = (): Editor => ({ ...createStore(() => CLOSED_EDITOR), allSaved: Promise.resolve(), stored: new Map() })
   return getOrAdd(EDITORS, store, create)
 }
 
@@ -90,7 +90,7 @@ export function saveOpenDraft(app: App): void {
     report('saved')
   }
   report('pending')
-  editor.saves = editor.saves.then(save).catch((error: unknown) => {
+  editor.allSaved = editor.allSaved.then(save).catch((error: unknown) => {
     report('failed')
     app.opener.persistence.reportProblem(failureOf(error))
   })

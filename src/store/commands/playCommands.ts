@@ -19,7 +19,7 @@ function selectRecord({ intents }: App, ordinal: number): void {
 
 /** Selects the row below or above the selected one; without a selection, the newest row. */
 function selectNeighbour(app: App, by: 1 | -1): void {
-  const chapter = diagramModuleIfLoaded()?.openChapterRows(app.store.getState())
+  const chapter = diagramModuleIfLoaded()?.rowsOfOpenChapter(app.store.getState())
   if (!chapter) return
   // `indexOf` finds the row that shows a record.
   const selectedRow = chapter.indexOf(selectedOrdinal(app))
@@ -37,7 +37,7 @@ function selectCauseOrEffect(app: App, where: 'cause' | 'effect'): void {
   const { trace } = currentBranch(session)
   const from = selectedOrdinal(app)
   if (from < 0 || from >= trace.count) return
-  const hasRow = diagramModuleIfLoaded()?.hasRowTest(session)
+  const hasRow = diagramModuleIfLoaded()?.makeHasRowPredicate(session)
   const found = where === 'cause' ? findShownCause(trace, from, hasRow) : findShownEffect(trace, from, hasRow)
   // If the effect is after the cursor, the cursor moves to it.
   if (found > session.cursor.ordinal) app.playback.pauseAt(cursorAtRecord(trace, found))

@@ -35,7 +35,7 @@ const levelNow = ({ store }: App): Level => levelOf(store.getState())
 
 /** The lanes of the open chapter (episode of the run), except those in `hidden`. */
 function lanesOf({ store }: App, hidden: readonly string[] = []): readonly Lane[] {
-  return diagramModuleIfLoaded()?.openChapterRows(store.getState(), { hidden })?.lanes ?? []
+  return diagramModuleIfLoaded()?.rowsOfOpenChapter(store.getState(), { hidden })?.lanes ?? []
 }
 
 function toggleLane(app: App, laneIndex: number): void {
@@ -48,7 +48,7 @@ function toggleLane(app: App, laneIndex: number): void {
 /** Hides the lanes that exchange no message with a lane, or shows all again. */
 function soloLane(app: App, laneIndex: number): void {
   const session = app.store.getState()
-  const body = diagramModuleIfLoaded()?.openChapterRows(session, { hidden: [] })
+  const body = diagramModuleIfLoaded()?.rowsOfOpenChapter(session, { hidden: [] })
   const id = body?.lanes[laneIndex]?.id
   if (!body || id === undefined) return
   const hops = body.slice(Math.max(0, body.count - RECENT_ROWS), body.count).flatMap((row) => row.hops)
@@ -59,7 +59,7 @@ function soloLane(app: App, laneIndex: number): void {
 
 /** Selects the newest row of a lane; the diagram scrolls to the selection. */
 function goToLane({ store, intents }: App, laneIndex: number): void {
-  const body = diagramModuleIfLoaded()?.openChapterRows(store.getState())
+  const body = diagramModuleIfLoaded()?.rowsOfOpenChapter(store.getState())
   const lane = body?.lanes[laneIndex]
   if (!body || !lane) return
   const rows = body.slice(Math.max(0, body.count - RECENT_ROWS), body.count)

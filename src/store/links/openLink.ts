@@ -13,7 +13,7 @@ import { switchBranch, undoOrRedoTo } from '../session/edits.ts'
 import { currentBranch } from '../session/session.ts'
 import { hasVisitedPlayground } from './preferredView.ts'
 import { seekToLinkPosition } from './linkPosition.ts'
-import { chooseBuiltIn, type Opener, openStoredWorkspace, playFromStart } from './opening.ts'
+import { resumeOrOpenBuiltIn, type Opener, openStoredWorkspace, playFromStart } from './opening.ts'
 import { applyLink, type OpenLinkOptions } from './applyLink.ts'
 import type { WorkspaceQuery } from './workspaceQuery.ts'
 
@@ -33,7 +33,7 @@ export async function openLink(opener: Opener, fragment: string, options: OpenLi
 
 function openDefaultScenario(opener: Opener): Promise<void> {
   const prefersPlayground = !opener.writer.session.embed && hasVisitedPlayground(opener.storage)
-  return chooseBuiltIn(opener, prefersPlayground ? PLAYGROUND : FIRST_APP_ID)
+  return resumeOrOpenBuiltIn(opener, prefersPlayground ? PLAYGROUND : FIRST_APP_ID)
 }
 
 async function openScenarioLink(opener: Opener, fragment: string, options: OpenLinkOptions): Promise<void> {

@@ -39,7 +39,7 @@ export async function openBuiltIn({ writer }: Opener, id: string): Promise<boole
 }
 
 /** Continues the user's stored work on a built-in scenario, or else opens the scenario at its start. */
-export async function chooseBuiltIn(opener: Opener, id: string): Promise<void> {
+export async function resumeOrOpenBuiltIn(opener: Opener, id: string): Promise<void> {
   if (!builtIn(id)) await loadBuiltIn()
   const document = builtIn(id)
   const stored = document ? await findWorkspace(opener, document, id) : null

@@ -32,7 +32,7 @@ function explainPause({ store, playback }: App, { overviewOf, words }: SearchMod
   // If a row was being animated when the outcome became known, playback stopped at the end of that row.
   const endOfRow = overviewOf(trace, scenario, words).nextStop(outcome)?.ordinal
   if (cursor.ordinal === outcome || cursor.ordinal === endOfRow)
-    playback.pace.setState({ pause: { reason: 'outcome', cursor } })
+    playback.status.setState({ pause: { reason: 'outcome', cursor } })
 }
 
 /** Ordinal of the outcome's record, or null if it is not simulated yet. */

@@ -7,13 +7,13 @@ import { plannedEndMs } from '#derive/timeline/runEnd.ts'
 import { diagramModuleIfLoaded, whenDiagramLoaded } from '../session/diagramCode.ts'
 import type { Intents } from '../session/intents.ts'
 import { currentBranch, type Cursor, cursorAtRecord, type SessionStore } from '../session/session.ts'
-import type { PlaybackStatus } from './pace.ts'
+import type { PlaybackStatus } from './status.ts'
 import { type Host, RowPlayer } from './rowPlayer.ts'
 import { createStore } from 'zustand/vanilla'
 
 export class Playback {
   /** What the diagram shows of playback, such as the arrow being animated (`flight`) and why playback paused. */
-  readonly pace = createStore<PlaybackStatus>(() => ({ flight: null, pause: null, owner: null }))
+  readonly status = createStore<PlaybackStatus>(() => ({ flight: null, pause: null, owner: null }))
   private player: RowPlayer | null = null
   private readonly host: Host
   private readonly store: SessionStore
@@ -27,7 +27,7 @@ export class Playback {
 
   /** Whether playback paused by itself, and the cursor has not moved since. */
   get isAutoPaused(): boolean {
-    return this.pace.getState().pause?.cursor === this.store.getState().cursor
+    return this.status.getState().pause?.cursor === this.store.getState().cursor
   }
 
   /** The player needs the diagram's lazily loaded module. Calls that come earlier wait for it, and keep their order. */
@@ -81,15 +81,15 @@ export class Playback {
   }
 
   /** Where the cursor lands for the next or previous launch step; null if none is simulated. */
-  launchStep(direction: 1 | -1) {
-    return diagramModuleIfLoaded()?.launchStep(this.store.getState(), direction) ?? null
+  findLaunchStep(direction: 1 | -1) {
+    return diagramModuleIfLoaded()?.findLaunchStep(this.store.getState(), direction) ?? null
   }
 
   /** Plays to the next of the twelve steps and stops there; a second call on the way jumps to it. */
   playLaunchStep(reducedMotion: boolean): void {
     const { playUntil, playing, view } = this.store.getState()
     const isOnTheWay = playing && playUntil !== null
-    const target = isOnTheWay ? playUntil : (this.launchStep(1)?.ordinal ?? null)
+    const target = isOnTheWay ? playUntil : (this.findLaunchStep(1)?.ordinal ?? null)
     if (target === null || view.figure === 'overview') this.step(1)
     else if (reducedMotion || isOnTheWay) this.jumpToRecord(target)
     else this.intents.playUntil(target)
@@ -97,7 +97,7 @@ export class Playback {
 
   previousLaunchStep(): void {
     if (this.store.getState().view.figure === 'overview') this.step(-1)
-    else whenDiagramLoaded(() => this.jumpToRecord(this.launchStep(-1)?.ordinal ?? -1))
+    else whenDiagramLoaded(() => this.jumpToRecord(this.findLaunchStep(-1)?.ordinal ?? -1))
   }
 
   /** Moves the cursor to a record and stops playing. */

@@ -37,7 +37,7 @@ async function playground() {
     return ms
   }
   const newest = () => overview().chaptersAt(ordinal()).at(-1)
-  return { app, work, branch, overview, ordinal, act, add, play, newest, pace: () => app.playback.pace.getState() }
+  return { app, work, branch, overview, ordinal, act, add, play, newest, pace: () => app.playback.status.getState() }
 }
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }))

@@ -116,7 +116,7 @@ export class RowPlayer {
     const previous = this.phase
     this.phase = phase
     if ('timer' in previous) clearTimeout(previous.timer)
-    if (previous.name === 'flying') this.app.playback.pace.setState({ flight: null })
+    if (previous.name === 'flying') this.app.playback.status.setState({ flight: null })
   }
 
   private finishFlight(): void {
@@ -144,7 +144,7 @@ export class RowPlayer {
     if (this.app.reducedMotion()) return this.arrive(stop, (FLIGHT_MS + REST_MS) / speed)
     const durationMs = FLIGHT_MS / speed
     this.enter({ name: 'flying', stop, timer: setTimeout(() => this.arrive(stop, REST_MS / speed), durationMs) })
-    this.app.playback.pace.setState({ flight: { stop, durationMs } })
+    this.app.playback.status.setState({ flight: { stop, durationMs } })
   }
 
   /** Moves the cursor to a record. Then pauses if that is playback's target, or else rests. */
@@ -203,6 +203,6 @@ export class RowPlayer {
   private pauseAsQuiet(): void {
     const { store, intents, playback } = this.app
     intents.setPlaying(false)
-    playback.pace.setState({ pause: { reason: 'quiet', cursor: store.getState().cursor } })
+    playback.status.setState({ pause: { reason: 'quiet', cursor: store.getState().cursor } })
   }
 }

@@ -16,7 +16,7 @@ import { currentBranch, type Session, shownMoment } from './session.ts'
 const WORDS = makeWords('en', en)
 
 /** Rows and lanes of the chapter with the selected record, or else with the cursor. Null before the first record. */
-export function openChapterRows(session: Session, viewOverrides: Partial<ViewOptions> = {}): DiagramBody | null {
+export function rowsOfOpenChapter(session: Session, viewOverrides: Partial<ViewOptions> = {}): DiagramBody | null {
   const { trace, scenario, ordinal } = shownMoment(session)
   const { view, selection } = session
   const revealed = selection?.kind === 'record' && selection.ordinal <= ordinal ? [selection.ordinal] : []
@@ -26,7 +26,7 @@ export function openChapterRows(session: Session, viewOverrides: Partial<ViewOpt
 }
 
 /** Tests whether a `sent` or `action` record has a row. In the Overview, answers as if depth 1 were open. */
-export function hasRowTest(session: Session): (ordinal: number) => boolean {
+export function makeHasRowPredicate(session: Session): (ordinal: number) => boolean {
   const { trace, scenario } = currentBranch(session)
   const view = session.view.figure === 'overview' ? { ...session.view, depth: 1 as const } : session.view
   return (ordinal) =>
@@ -40,7 +40,10 @@ export function stopsIn(session: Session): DiagramStops {
 }
 
 /** The next (1) or previous (-1) of a task launch's twelve numbered steps. In the Overview: the adjacent row. */
-export function launchStep(session: Session, by: 1 | -1): { readonly ordinal: number; readonly step?: number } | null {
+export function findLaunchStep(
+  session: Session,
+  by: 1 | -1,
+): { readonly ordinal: number; readonly step?: number } | null {
   const { trace, scenario } = currentBranch(session)
   const { view, cursor } = session
   if (view.figure !== 'overview') return launchStopAt(trace, scenario, view, cursor.ordinal, by)

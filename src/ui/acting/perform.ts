@@ -67,7 +67,7 @@ async function reportRefusal(app: App, words: Words, draft: ActionDraft, atMs: n
 }
 
 /** Returns the errors if the scenario cannot contain the action. If the cluster refuses it later, a notice says why. */
-export function tryAction(app: App, words: Words, draft: ActionDraft): readonly ParseIssue[] {
+export function performOrReturnErrors(app: App, words: Words, draft: ActionDraft): readonly ParseIssue[] {
   const atMs = Math.floor(app.store.getState().cursor.at) + 1
   const issues = app.intents.act(draft as Omit<Action, 'atMs'>, branchNameFromAction(words, draft))
   if (issues.length > 0) return issues
@@ -83,7 +83,7 @@ export function tryAction(app: App, words: Words, draft: ActionDraft): readonly 
 
 /** Returns false if the scenario cannot contain the action; a notice then says why. */
 export function performUserAction(app: App, words: Words, draft: ActionDraft): boolean {
-  const issues = tryAction(app, words, draft)
+  const issues = performOrReturnErrors(app, words, draft)
   if (issues.length === 0) return true
   const why = words.series(issues.map((issue) => translatedError(words, issue)))
   const params = { action: actionLabel(words, draft), why }

@@ -3,14 +3,14 @@ import type { Words } from '#content/locales/words.ts'
 import { instancesOfRecord } from '#derive/diagram/followFilter.ts'
 import { runIndex } from '#derive/diagram/runIndex.ts'
 import type { App } from '#store/app.ts'
-import { openChapterRows, hasRowTest } from '#store/session/shownDiagram.ts'
+import { rowsOfOpenChapter, makeHasRowPredicate } from '#store/session/shownDiagram.ts'
 import { findShownCause, findShownEffect } from '#store/playback/causeAndEffect.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
 
 export function laneViewMenu(app: App, { t }: Words, id: string): readonly MenuGroup[] {
   const { view } = app.store.getState()
-  const lanes = openChapterRows(app.store.getState())?.lanes ?? []
+  const lanes = rowsOfOpenChapter(app.store.getState())?.lanes ?? []
   const lane = lanes.find((other) => other.id === id)
   if (!lane) return []
   // A program, such as the master, has a lane for each of its components; folding merges them into one column.
@@ -31,7 +31,7 @@ export function laneViewMenu(app: App, { t }: Words, id: string): readonly MenuG
 export function followMessageMenu(app: App, { t }: Words, ordinal: number): readonly MenuGroup[] {
   const { trace, scenario } = currentBranch(app.store.getState())
   const select = (i: number): void => app.intents.select({ kind: 'record', ordinal: i })
-  const hasRow = hasRowTest(app.store.getState())
+  const hasRow = makeHasRowPredicate(app.store.getState())
   const cause = findShownCause(trace, ordinal, hasRow)
   const effect = findShownEffect(trace, ordinal, hasRow)
   const [id] = instancesOfRecord(runIndex(trace, scenario), ordinal)

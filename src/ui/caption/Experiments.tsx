@@ -10,7 +10,7 @@ import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import { latestRoleChange } from '#derive/drf/change.ts'
 import { experimentsAt, subjectToFix } from '#derive/experiments.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
-import type { Repair } from '#derive/repairs.ts'
+import type { UntimedAction } from '#derive/repairs.ts'
 import type { Fix } from '#model/fixes.ts'
 import type { Subject } from '#model/explanation.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -30,7 +30,7 @@ const Fixes = lazily(async () => (await import('../panels/explain/why/Fixes.tsx'
 const isRepeatedClick = ({ detail: clickCount }: { readonly detail: number }): boolean => clickCount > 1
 
 /** Whether a fix only adds the action of a repair. */
-function duplicatesRepair({ change }: Fix, repair: Repair): boolean {
+function duplicatesRepair({ change }: Fix, repair: UntimedAction): boolean {
   const [edit] = change
   const action = change.length === 1 && edit && 'value' in edit ? asObject(edit.value) : undefined
   const sorted = (value: unknown): unknown => (Array.isArray(value) ? value.toSorted() : value)
@@ -38,7 +38,7 @@ function duplicatesRepair({ change }: Fix, repair: Repair): boolean {
 }
 
 /** Fixes are searched only while the run is paused: each is tested by a run of its own. */
-function TestedFixes({ subject, repairs }: { readonly subject: Subject; readonly repairs: readonly Repair[] }) {
+function TestedFixes({ subject, repairs }: { readonly subject: Subject; readonly repairs: readonly UntimedAction[] }) {
   const { panels } = useApp()
   const { t } = useWords(OVERVIEW_TEXTS)
   const cursor = useSession((session) => session.cursor)

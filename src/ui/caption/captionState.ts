@@ -2,7 +2,7 @@
  * Passes the open chapter (an episode of the run) and the current row from the diagram to the text that explains them.
  */
 import type { Caption, Chapter } from '#derive/overview/chapter.ts'
-import type { Flight, PlaybackStatus } from '#store/playback/pace.ts'
+import type { Flight, PlaybackStatus } from '#store/playback/status.ts'
 import { useLayoutEffect } from 'react'
 import { createStore, useStore } from 'zustand'
 

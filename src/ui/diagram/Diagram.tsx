@@ -7,7 +7,7 @@ import type { DiagramRow, Fold, Lane, StateMark } from '#derive/diagram/types.ts
 import type { Chapter } from '#derive/overview/chapter.ts'
 import { type Owner, ownerColorIndex } from '#derive/trace/owners.ts'
 import type { ViewOptions } from '#derive/view.ts'
-import type { Flight } from '#store/playback/pace.ts'
+import type { Flight } from '#store/playback/status.ts'
 import type { ContextMenuState } from '#store/session/openPanels.ts'
 import { type ReactNode, useState } from 'react'
 import { useWords } from '../widgets/context.ts'
@@ -92,7 +92,7 @@ function useIsSelectionNew(selection: number | null, ordinal: number): boolean {
 }
 
 export function Diagram(props: DiagramProps): ReactNode {
-  const { scenario, ordinal, view, still: image, subjects, flight, transition, onState, onLane, onView } = props
+  const { scenario, ordinal, view, image, subjects, flight, transition, onState, onLane, onView } = props
   const words = useWords(OVERVIEW_TEXTS)
   const { model, chapters, openId, body, lanes } = diagramContent(props, words)
   const isOverview = view.figure === 'overview'
@@ -113,7 +113,7 @@ export function Diagram(props: DiagramProps): ReactNode {
       folded={view.folded}
       isDetailed={!isOverview}
       fixedWidth={image?.width}
-      heads={{
+      headers={{
         ...handlers.headers,
         statusOf: laneStatuses(words, props, ordinal),
         subjects: subjects?.lanes,

@@ -20,13 +20,13 @@ import { useUserChapter } from './useUserChapter.ts'
 import { NARROW_PX } from './columns.ts'
 import { Diagram, type DiagramProps } from './Diagram.tsx'
 import styles from './diagram.module.css'
-import { defaultChapter, openChapter } from './openChapter.ts'
+import { defaultChapter, captionedChapter } from './openChapter.ts'
 import { useCaptionState, useChaptersAt, usePauseReason, useSelectedRecord } from './useOverview.ts'
 
 /** Publishes the caption's state, and the open chapter's app or framework for the cluster picture. */
 function PublishedCaption(state: CaptionState): null {
   // `pace` is the playback's store for what is being played: the chapter's owner, and the message in flight.
-  const { pace } = useApp().playback
+  const { status: pace } = useApp().playback
   const { framework, app = null } = state.open?.chapter.owner ?? {}
   usePublishedCaption(state)
   useEffect(() => {
@@ -77,7 +77,7 @@ export function LiveDiagram(): ReactNode {
   const [trace, scenario] = [useBranch((branch) => branch.trace), useBranch((branch) => branch.scenario)]
   const view = useSession((session) => session.view)
   const isOverview = view.figure === 'overview'
-  const flight = useStore(playback.pace, (pace) => pace.flight)
+  const flight = useStore(playback.status, (pace) => pace.flight)
   const cursor = useSession((session) => session.cursor.ordinal)
   const { overview, ordinal, chapters } = useChaptersAt(flight?.stop.ordinal ?? cursor)
   const model = diagramModelOf(trace, scenario, view, useWords())
@@ -93,7 +93,7 @@ export function LiveDiagram(): ReactNode {
   const position = { ordinal, clickedRow, selectedRecord: highlights.selection }
   const captioned =
     isOverview && chapter
-      ? openChapter(overview, chapter, { ...position, isFlying: flight !== null, isPaused: pause !== null })
+      ? captionedChapter(overview, chapter, { ...position, isFlying: flight !== null, isPaused: pause !== null })
       : null
   return (
     <div ref={element} className={styles.live} data-drawing>

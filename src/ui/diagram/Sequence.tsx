@@ -26,7 +26,7 @@ interface SequenceProps<C> extends ChaptersProps<C> {
   readonly lanes: readonly Lane[]
   /** By program: true puts all its lanes into one column, false unfolds them. */
   readonly folded?: Readonly<Record<string, boolean>>
-  readonly heads: Omit<LaneHeadersProps, 'columns' | 'colorOf'>
+  readonly headers: Omit<LaneHeadersProps, 'columns' | 'colorOf'>
   /** Null if no chapter is open. */
   readonly rows: Omit<RowsProps, 'title' | 'columns' | 'colorOf' | 'downSince' | 'area' | 'height'> | null
   /** Whether single messages are shown, with a column of times (the gutter), rather than a summary (the Overview). */
@@ -39,17 +39,7 @@ interface SequenceProps<C> extends ChaptersProps<C> {
 }
 
 export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode {
-  const {
-    name,
-    lanes,
-    folded = NOT_FOLDED,
-    heads: headers,
-    rows,
-    isDetailed = false,
-    fixedWidth,
-    isBusy,
-    children,
-  } = props
+  const { name, lanes, folded = NOT_FOLDED, headers, rows, isDetailed = false, fixedWidth, isBusy, children } = props
   const { t } = useWords(OVERVIEW_TEXTS)
   const area = useRef<HTMLDivElement>(null)
   const size = useSize(area)

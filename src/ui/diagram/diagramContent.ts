@@ -20,7 +20,7 @@ export interface ContentRequest extends Run, Pick<Highlights, 'selection' | 'sub
   /** The other run of a comparison, so that both diagrams have the same lanes. */
   readonly alongside?: (Run & { readonly ordinal?: number; readonly chapter?: string | null }) | undefined
   /** For a static image: only the open chapter, with the rows up to the subjects or the newest one, and no controls. */
-  readonly still?: { readonly width: number; readonly maxRows: number } | undefined
+  readonly image?: { readonly width: number; readonly maxRows: number } | undefined
   /** Number of rows that fit into the view. Between subjects that are further apart, rows are left out. */
   readonly rowsInView?: number | undefined
   /** Whether texts leave out the causes, because an exercise asks the user to find them. */
@@ -59,7 +59,7 @@ function openRows(model: DiagramModel, request: ContentRequest, words: DiagramWo
   // Brings the subjects' rows into one view, unless the user has opened another chapter than theirs.
   const body = gatheredRows(model.bodyAt(openId, ordinal), {
     records: openId === subjectChapter ? subjects : [],
-    maxRows: request.still?.maxRows ?? request.rowsInView ?? Infinity,
+    maxRows: request.image?.maxRows ?? request.rowsInView ?? Infinity,
     bodyOf: (record) => bodyAround(model, record, ordinal),
     gapLabel: (count) => words.t('row.leftOut', { count }),
   })
@@ -115,7 +115,7 @@ export function diagramContent(request: ContentRequest, words: DiagramWords) {
     model,
     openId,
     chapters: request.hidesCauses ? chapters.map(revealFault) : chapters,
-    body: body && request.still ? cropForImage(body, request, request.still.maxRows) : body,
+    body: body && request.image ? cropForImage(body, request, request.image.maxRows) : body,
     lanes: sharedLanes(request, body, openId, words),
   }
 }

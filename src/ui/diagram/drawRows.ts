@@ -4,7 +4,7 @@
  */
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
-import type { Flight } from '#store/playback/pace.ts'
+import type { Flight } from '#store/playback/status.ts'
 import { easeSinInOut, local, select, type Selection } from 'd3'
 import { stopTween, tween } from '../widgets/tween.ts'
 import { sideOfMark } from './markLayout.ts'

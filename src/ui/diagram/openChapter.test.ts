@@ -1,7 +1,7 @@
 import { runOf, WORDS } from '#derive/diagram/diagram.fixture.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import { expect, it } from 'vitest'
-import { defaultChapter, openChapter } from './openChapter.ts'
+import { defaultChapter, captionedChapter } from './openChapter.ts'
 
 const app = { id: '/shop', cmd: 'serve', cpus: 1, mem: 512, instances: 4 }
 
@@ -16,7 +16,7 @@ function shop(actions) {
   const overview = overviewOf(run.trace, run.scenario, WORDS)
   const headlineAt = (ordinal, position = {}) => {
     const chapter = defaultChapter(overview, overview.chaptersAt(ordinal), ordinal)
-    return openChapter(overview, chapter, { ordinal, ...position }).caption.headline
+    return captionedChapter(overview, chapter, { ordinal, ...position }).caption.headline
   }
   return { ...run, overview, headlineAt }
 }

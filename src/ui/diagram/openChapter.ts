@@ -56,7 +56,7 @@ function explainedRow(chapter: Chapter, rows: readonly OverviewRow[], position: 
   return selectedRow(rows, position) ?? (isUnderWay ? newest : null)
 }
 
-export function openChapter(overview: Overview, chapter: Chapter, position: Position): OpenChapter {
+export function captionedChapter(overview: Overview, chapter: Chapter, position: Position): OpenChapter {
   const { ordinal } = position
   if (position.hasFinerSteps && ordinal - chapter.first > MAX_RECORDS)
     return { chapter, rows: [], current: null, selected: null, caption: overview.captionAt(chapter.id, ordinal) }

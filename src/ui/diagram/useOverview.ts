@@ -10,7 +10,7 @@ import type { CaptionState } from '../caption/captionState.ts'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
 import { useThrottledCursor, useRerenderOnRecordsUpTo } from '../widgets/moment.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
-import { defaultChapter, openChapter } from './openChapter.ts'
+import { defaultChapter, captionedChapter } from './openChapter.ts'
 
 /** The chapters up to a record, as far as it is simulated; none while the run is replayed to a link's moment. */
 export function useChaptersAt(record: number) {
@@ -30,7 +30,7 @@ export function useSelectedRecord(): number | null {
 }
 
 export function usePauseReason(): CaptionState['pause'] {
-  const pause = useStore(useApp().playback.pace, (pace) => pace.pause)
+  const pause = useStore(useApp().playback.status, (pace) => pace.pause)
   return useSession(({ cursor }) => (pause?.cursor === cursor ? pause.reason : null))
 }
 
@@ -48,5 +48,5 @@ export function useCaptionState(chapterId?: string): CaptionState {
     chapters.findLast(({ owner }) => owner?.app && sameJson(owner, overviewChapter?.owner)) ?? overviewChapter
   const chapter = chapters.find(({ id }) => id === chapterId) ?? newest
   const position = { ordinal, selectedRecord, isPaused: pause !== null, hasFinerSteps: true }
-  return { open: chapter ? openChapter(overview, chapter, position) : null, pause, flight: null }
+  return { open: chapter ? captionedChapter(overview, chapter, position) : null, pause, flight: null }
 }

@@ -33,7 +33,7 @@ function Rows({ shot, width }: { readonly shot: Shot; readonly width: number }):
       {...{ trace, scenario, ordinal, view }}
       subjects={diagramSubjects(shown, subjects)}
       hidesCauses={useHidesCauses()}
-      still={{ width, maxRows: MAX_ROWS }}
+      image={{ width, maxRows: MAX_ROWS }}
     />
   )
 }

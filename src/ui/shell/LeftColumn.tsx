@@ -5,9 +5,9 @@ import type { ReactNode } from 'react'
 import { SubmitButton, useSubmittableWork } from '../panels/act/buttons/SubmitButton.tsx'
 import { LessonSlot } from '../panels/learn/lessons/LessonSlot.tsx'
 import { useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
-import { AfterDiagram } from './AfterDiagram.tsx'
+import { DeferUntilDiagramDrawn } from './DeferUntilDiagramDrawn.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
-import { Apps, BreakMenu, Caption, NewApp, PreviewBar } from './later.tsx'
+import { Apps, BreakMenu, Caption, NewApp, PreviewBar } from './lazyComponents.tsx'
 import styles from './shell.module.css'
 
 /** The lesson or challenge, else the caption. An embedded page has a caption only in the Overview. */
@@ -41,7 +41,7 @@ export function LeftColumn(): ReactNode {
   return (
     <aside className={styles.left} aria-label={t('shell.left')} data-form={showsNewAppForm || undefined}>
       <CaptionOrLesson />
-      <AfterDiagram>
+      <DeferUntilDiagramDrawn>
         {showsNewAppForm || hasApps ? (
           <div className={styles.apps}>{showsNewAppForm ? <NewApp /> : <Apps />}</div>
         ) : null}
@@ -52,7 +52,7 @@ export function LeftColumn(): ReactNode {
           {/* The menu of faults. An empty element holds its place while its code loads. */}
           <BreakMenu fallback={<span />} />
         </section>
-      </AfterDiagram>
+      </DeferUntilDiagramDrawn>
     </aside>
   )
 }

@@ -1,15 +1,15 @@
 /** The right column of a wide screen. It has one subject: a state chart, the transcript, the selection, or the cluster. */
 import type { ReactNode } from 'react'
-import { useBeside } from '../panels/inspect/dock/useBeside.ts'
+import { useDock } from '../panels/inspect/dock/useDock.ts'
 import { useOpenPanels, usePanel, useSession, useWords } from '../widgets/context.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
-import { Apps, BesidePanel, ClusterColumn, ClusterPicture, Inspector } from './later.tsx'
+import { Apps, DockedPanel, ClusterColumn, ClusterPicture, Inspector } from './lazyComponents.tsx'
 import styles from './shell.module.css'
 import { isReplaying } from '#store/session/session.ts'
 
 export function RightColumn(): ReactNode {
   const { t } = useWords()
-  const tab = useBeside((state) => state.tab)
+  const tab = useDock((state) => state.tab)
   const hasInspector = usePanel('inspector')
   const lessonShowsCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster)
   // `capacity` is the stored name of the cluster panel.
@@ -28,7 +28,7 @@ export function RightColumn(): ReactNode {
   if (tab !== null)
     return (
       <div className={styles.wideRight}>
-        <BesidePanel tab={tab} />
+        <DockedPanel tab={tab} />
         {/* A row of the transcript is selected in order to read its details. */}
         {tab === 'transcript' && hasInspector ? inspector : null}
       </div>

@@ -4,7 +4,7 @@ import type { BuiltInScenario } from '#content/scenarios/index.ts'
 import { loadBuiltIn, titleOf } from '#store/links/builtIn.ts'
 import type { Words } from '#content/locales/words.ts'
 import { type App, mayAutoplay } from '#store/app.ts'
-import { chooseBuiltIn, openStoredWorkspace, playFromStart } from '#store/links/opening.ts'
+import { resumeOrOpenBuiltIn, openStoredWorkspace, playFromStart } from '#store/links/opening.ts'
 import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useEffect, useState } from 'react'
@@ -45,7 +45,7 @@ function recentGroup(app: App, words: Words, runs: readonly WorkspaceSummary[]):
 }
 
 async function choose(app: App, id: string): Promise<void> {
-  await chooseBuiltIn(app.opener, id)
+  await resumeOrOpenBuiltIn(app.opener, id)
   if (mayAutoplay(app)) playFromStart(app.opener)
 }
 

@@ -7,14 +7,14 @@ import { comparedBranch, comparisonStore } from '#store/compare/comparing.ts'
 import { isLive, liveStore } from '#store/live/live.ts'
 import { type ReactNode, useEffect } from 'react'
 import { useStore } from 'zustand'
-import { useBeside } from '../panels/inspect/dock/useBeside.ts'
+import { useDock } from '../panels/inspect/dock/useDock.ts'
 import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useScreenSize } from '../widgets/media.ts'
-import { AfterDiagram } from './AfterDiagram.tsx'
+import { DeferUntilDiagramDrawn } from './DeferUntilDiagramDrawn.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { Dialogs } from './Dialogs.tsx'
 import {
-  BesidePanel,
+  DockedPanel,
   ClusterStrip,
   Compare,
   DropOverlay,
@@ -25,7 +25,7 @@ import {
   Sheet,
   ScreenReaderAnnouncer,
   Tips,
-} from './later.tsx'
+} from './lazyComponents.tsx'
 import { LeftColumn, CaptionOrLesson } from './LeftColumn.tsx'
 import { Notices } from './Notices.tsx'
 import { RightColumn } from './RightColumn.tsx'
@@ -85,21 +85,21 @@ function Centre({ compared, hasStrip, hasRightColumn }: CentreProps): ReactNode 
   const hasContextMenu = useOpenPanels((s) => s.menu !== null)
   const hasLiveCluster = useStore(liveStore, (state) => state.shownIn !== null)
   const isShownLive = useSession((session) => hasLiveCluster && isLive(session))
-  const tab = useBeside((state) => state.tab)
+  const tab = useDock((state) => state.tab)
   const { t } = useWords()
   const coveringTab = hasRightColumn || compared !== null ? null : tab
   return (
     <main className={styles.main} aria-label={t('diagram.title')}>
       {hasStrip ? (
         <div className={styles.strip}>
-          <AfterDiagram>
+          <DeferUntilDiagramDrawn>
             <ClusterStrip />
-          </AfterDiagram>
+          </DeferUntilDiagramDrawn>
         </div>
       ) : null}
       <div className={styles.view} data-covered-view={coveringTab !== null || undefined}>
         <ErrorBoundary>{compared === null ? <Stage /> : <Compare other={compared} />}</ErrorBoundary>
-        {coveringTab ? <BesidePanel tab={coveringTab} /> : null}
+        {coveringTab ? <DockedPanel tab={coveringTab} /> : null}
         <Notices />
       </div>
       {isShownLive ? <LiveBar /> : null}
@@ -116,7 +116,7 @@ function useRegions(mode: { embed: boolean; presenting: boolean; isSingleRun: bo
   // Undefined outside a lesson.
   const lessonUsesCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster)
   const lessonUsesDrfOrder = useOpenPanels(({ lessonPanels }) => lessonPanels?.order === true)
-  const hasStateChart = useBeside(({ tab }) => tab === 'machine')
+  const hasStateChart = useDock(({ tab }) => tab === 'machine')
   if (!mode.isSingleRun) return { ...NO_REGIONS, hasLeftColumn: isDesktop && !mode.embed && !mode.presenting }
   if (mode.presenting) {
     const hasRightColumn = isDesktop && (hasStateChart || lessonUsesDrfOrder)
@@ -156,10 +156,10 @@ export function Shell(): ReactNode {
         ) : null}
         <Centre compared={compared} hasStrip={hasStrip} hasRightColumn={hasRightColumn} />
         {hasCaptionOrLesson && !hasLeftColumn ? <CaptionOrLesson /> : null}
-        <AfterDiagram>
+        <DeferUntilDiagramDrawn>
           {hasRightColumn ? <RightColumn /> : null}
           {hasSheet ? <BottomSheet isPhone={screenSize === 'phone'} /> : null}
-        </AfterDiagram>
+        </DeferUntilDiagramDrawn>
         {presenting ? <Presentation /> : <Transport screenSize={screenSize} hasSheet={hasSheet} />}
         <ScreenReaderAnnouncer />
         {embed ? null : <DropOverlay />}

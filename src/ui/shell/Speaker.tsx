@@ -1,5 +1,5 @@
 /** ARIA live region that announces the message at the cursor, at every depth except the Overview. */
-import { openChapterRows } from '#store/session/shownDiagram.ts'
+import { rowsOfOpenChapter } from '#store/session/shownDiagram.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
@@ -11,7 +11,7 @@ const REST_MS = 250
 /** Ordinal of the message just sent at the cursor, or else of the newest row's last record; -1 if there is none. */
 function newest(session: Session): number {
   const { ordinal } = session.cursor
-  const body = openChapterRows({ ...session, selection: null })
+  const body = rowsOfOpenChapter({ ...session, selection: null })
   const row = body?.slice(body.newest, body.newest + 1)[0]
   const isJustSent = row?.stop !== ordinal && (body?.indexOf(ordinal) ?? -1) > (body?.newest ?? -1)
   return isJustSent ? ordinal : (row?.records.at(-1) ?? -1)

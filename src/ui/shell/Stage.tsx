@@ -1,7 +1,7 @@
 /** The middle of the page: the sequence diagram, or the concept figure (the DC/OS architecture as boxes). */
 import type { ReactNode } from 'react'
 import { useSession } from '../widgets/context.ts'
-import { Concept, LiveDiagram, Replaying } from './later.tsx'
+import { Concept, LiveDiagram, Replaying } from './lazyComponents.tsx'
 import styles from './shell.module.css'
 import { isReplaying } from '#store/session/session.ts'
 

@@ -11,7 +11,7 @@ import { ShareMenu } from '../panels/share/dialog/ShareMenu.tsx'
 import { BranchMenu } from './BranchMenu.tsx'
 import { commandEntry } from './commandEntry.ts'
 import { ScenarioMenu } from './ScenarioMenu.tsx'
-import { SearchBar } from './later.tsx'
+import { SearchBar } from './lazyComponents.tsx'
 import { useViewGroups, ViewMenu } from './ViewMenu.tsx'
 import styles from './topbar.module.css'
 

@@ -14,9 +14,9 @@ import type { ScreenSize } from '../widgets/media.ts'
 import { type MenuAction, MenuButton, type MenuGroup } from '../widgets/Menu.tsx'
 import { useThrottledCursor } from '../widgets/moment.ts'
 import { useSize } from '../widgets/useSize.ts'
-import { AfterDiagram } from './AfterDiagram.tsx'
+import { DeferUntilDiagramDrawn } from './DeferUntilDiagramDrawn.tsx'
 import { commandEntry } from './commandEntry.ts'
-import { InlineKey, Timeline } from './later.tsx'
+import { InlineKey, Timeline } from './lazyComponents.tsx'
 import { SheetButton } from './SheetButton.tsx'
 import styles from './transport.module.css'
 
@@ -186,9 +186,9 @@ export function Transport({ screenSize, hasSheet }: TransportProps): ReactNode {
   const isWide = screenSize === 'desktop'
   return (
     <footer ref={footer} className={styles.transport} data-room={screenSize}>
-      <AfterDiagram>
+      <DeferUntilDiagramDrawn>
         <Timeline screenSize={screenSize} fallback={<div style={{ height: timelinePx }} />} />
-      </AfterDiagram>
+      </DeferUntilDiagramDrawn>
       <div className={styles.bar}>
         <div className={styles.buttons} role="toolbar" aria-label={t('transport.title')}>
           <StepButton id="back" label={t('narration.back')} />

@@ -47,7 +47,7 @@ function knowsAgent(harness: Harness, agent: string): boolean {
 }
 
 function knowsFramework(harness: Harness, framework: string): boolean {
-  return harness.state.frameworkIndex.get(framework)?.known ?? false
+  return harness.state.frameworkIndex.get(framework)?.isAdded ?? false
 }
 
 /** Performs a command that needs an existing agent. */

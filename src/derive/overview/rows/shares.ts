@@ -12,7 +12,7 @@ import {
   type RankedFramework,
   type SorterNodeShare,
 } from '../../drf/order.ts'
-import { indexedAllocationAt } from '../../drf/round.ts'
+import { indexedAllocationAt } from '../../drf/allocationIndex.ts'
 import type { OrderEntry } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
 import type { OfferRound } from '../scan/types.ts'

@@ -3,7 +3,7 @@ import { pushTo } from '#base/collections.ts'
 import { parsePodTaskId } from '../../marathon/ids.ts'
 import { DEFAULT_EXECUTOR_RESOURCES } from '../../marathon/podDocument.ts'
 import { countRanges, portRanges, type Resources, scalarMilli } from '../../resources.ts'
-import type { ForeignDocument } from '../../scenario/document.ts'
+import type { JsonDocument } from '../../scenario/document.ts'
 import { UNKNOWN_COMMAND } from '../../secrets/placeholders.ts'
 import type { HeldTask } from './types.ts'
 
@@ -24,7 +24,7 @@ function atLeast(amounts: Amounts, minimum: Amounts): Amounts {
 }
 
 /** Containers and executor are those of the instance with the most running containers. */
-export function guessedPod(id: string, tasks: readonly HeldTask[], role: string): ForeignDocument {
+export function guessedPod(id: string, tasks: readonly HeldTask[], role: string): JsonDocument {
   const instances = new Map<string, HeldTask[]>()
   for (const held of tasks) pushTo(instances, parsePodTaskId(held.task.id)?.instance ?? '', held)
   const fullest = [...instances.values()].reduce((most, own) => (own.length >= most.length ? own : most))

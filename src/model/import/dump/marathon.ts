@@ -7,7 +7,7 @@ import { EMPTY_CLUSTER } from '../../marathon/answer.ts'
 import { canonicalPath, parsePodTaskId, parseTaskId } from '../../marathon/ids.ts'
 import { parseRunSpec } from '../../marathon/pod.ts'
 import { countRanges, portRanges } from '../../resources.ts'
-import type { ForeignDocument } from '../../scenario/document.ts'
+import type { JsonDocument } from '../../scenario/document.ts'
 import { UNKNOWN_COMMAND } from '../../secrets/placeholders.ts'
 import { DCOS_FEATURES } from '../dcos.ts'
 import { appErrorsOf } from '../validateApps.ts'
@@ -15,7 +15,7 @@ import type { Notes } from '../note.ts'
 import { amountsOf, guessedPod } from './guessedPod.ts'
 import type { HeldTask } from './types.ts'
 
-function guessedApp(id: string, tasks: readonly HeldTask[], role: string): ForeignDocument {
+function guessedApp(id: string, tasks: readonly HeldTask[], role: string): JsonDocument {
   const { held, task } = tasks.at(-1) as HeldTask
   const ports = countRanges(portRanges(held))
   const { cpus, mem, disk, gpus } = amountsOf(held)
@@ -36,23 +36,23 @@ function guessedApp(id: string, tasks: readonly HeldTask[], role: string): Forei
 }
 
 /** Whether Marathon accepts some of the apps only with the features that DC/OS enables. */
-export function needFeatures(apps: readonly ForeignDocument[], role: string): boolean {
+export function needFeatures(apps: readonly JsonDocument[], role: string): boolean {
   return apps.some((app) => !parseRunSpec(app, { ...EMPTY_CLUSTER, defaultRole: role }).ok)
 }
 
 /** Documents for the apps and pods of all tasks, and for saved ones without tasks. */
 export function savedOrGuessedApps(
   tasks: readonly HeldTask[],
-  saved: ReadonlyMap<string, ForeignDocument>,
+  saved: ReadonlyMap<string, JsonDocument>,
   role: string,
   notes: Notes,
-): readonly ForeignDocument[] {
+): readonly JsonDocument[] {
   const tasksByApp = new Map<string, HeldTask[]>()
   for (const heldTask of tasks) {
     const id = (parseTaskId(heldTask.task.id) ?? parsePodTaskId(heldTask.task.id))?.app
     if (id !== undefined) pushTo(tasksByApp, id, heldTask)
   }
-  const apps: ForeignDocument[] = []
+  const apps: JsonDocument[] = []
   const cluster = { ...EMPTY_CLUSTER, defaultRole: role, features: new Set(DCOS_FEATURES) }
   for (const [id, app] of saved) {
     const read = parseRunSpec(app, cluster)

@@ -1,12 +1,12 @@
 /** Finds the Marathon frameworks in a master's saved state, and assigns each imported app definition to one of them. */
 import { sameJson } from '#base/json.ts'
 import { isPathText, parsePodTaskId, parseTaskId } from '../../marathon/ids.ts'
-import type { ForeignDocument } from '../../scenario/document.ts'
+import type { JsonDocument } from '../../scenario/document.ts'
 import type { Notes } from '../note.ts'
 import type { DumpedFramework } from './types.ts'
 
 /** Documents of apps and pods by id. */
-export type SavedApps = ReadonlyMap<string, ForeignDocument>
+export type SavedApps = ReadonlyMap<string, JsonDocument>
 
 export interface SavedByMarathon {
   /** One entry for each file, from `/v2/apps`, `/v2/pods`, `/v2/groups` or `/v2/queue`. Later files take precedence. */
@@ -19,7 +19,7 @@ interface Marathon {
   readonly framework: DumpedFramework
   /** Ids of the apps that have tasks. */
   readonly running: ReadonlySet<string>
-  readonly apps: Map<string, ForeignDocument>
+  readonly apps: Map<string, JsonDocument>
 }
 
 function appOf(taskId: string): string | null {

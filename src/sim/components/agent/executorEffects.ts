@@ -102,13 +102,13 @@ function subscribed(api: AgentApi, event: SimEvent): void {
   if (!reconcileExecutor(api, executor, event as unknown as ExecutorReport)) return
   api.send(event.from ?? '', 'SUBSCRIBED', body)
   updateContainer(api)
-  api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
+  api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { isBackground: true })
 }
 
 function sendHeartbeat(api: AgentApi): void {
   const { pid } = ownExecutor(api)
   if (pid !== null) api.send(pid, 'HEARTBEAT', {})
-  api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
+  api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { isBackground: true })
 }
 
 function sendTask(api: AgentApi, executor: ExecutorEntry, task: TaskInfo): void {

@@ -134,7 +134,7 @@ export function reconcileTasks(api: AgentApi, event: Received<'agent', 'SlaveRer
  * ping, pingTimeout.
  */
 export function watchMaster(api: AgentApi): void {
-  api.startTimer('pingWatchdog', api.data.pingTimeoutMs, { type: 'pingWatchdog' }, { periodic: true })
+  api.startTimer('pingWatchdog', api.data.pingTimeoutMs, { type: 'pingWatchdog' }, { isBackground: true })
 }
 
 /** Handles SIGUSR1: unregisters, then shuts down as after ShutdownMessage. Source: slave.cpp, signaled. */

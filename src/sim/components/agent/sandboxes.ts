@@ -8,7 +8,7 @@ import type { AgentApi, ExecutorEntry } from './data.ts'
 import { agentDisk } from './disk.ts'
 
 /** Removing sandboxes does not keep an otherwise idle simulation going. */
-const HOUSEKEEPING: TimerOptions = { periodic: true }
+const HOUSEKEEPING: TimerOptions = { isBackground: true }
 
 const timerOf = (executorKey: string): string => `gcDelay ${executorKey}`
 

@@ -110,7 +110,7 @@ function hear(script: MasterScript, api: MasterApi, { type, from = '', body, ...
   const answer = (name: string, fields: object): void => api.send(from, name, fields)
   if (type === 'ping') {
     api.send('agent-1', 'PingSlaveMessage', { connected: true })
-    api.startTimer('agentPingTimeout', 15_000, { type: 'ping' }, { periodic: true })
+    api.startTimer('agentPingTimeout', 15_000, { type: 'ping' }, { isBackground: true })
   } else if (type === 'cue') {
     const cue = script.cues?.[event['cue'] as number]
     if (cue) api.send(cue.to ?? 'agent-1', cue.name, cue.body)

@@ -25,7 +25,7 @@ import { scenarioFrameworkId, markShareChanged, markAllSharesChanged, writeQuota
 
 function armBatch(api: AllocatorApi): void {
   const { allocationIntervalMs } = api.scenario.master
-  api.startTimer('allocationInterval', allocationIntervalMs, { type: 'allocationInterval' }, { periodic: true })
+  api.startTimer('allocationInterval', allocationIntervalMs, { type: 'allocationInterval' }, { isBackground: true })
 }
 
 /** Queues a batch run. The next interval starts when the run is done, or at once while paused. */

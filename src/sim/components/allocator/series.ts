@@ -80,11 +80,11 @@ function amountsOf(names: readonly string[], milli: readonly number[], isListed 
 export function writeQuotas(api: AllocatorApi): void {
   if (!api.recordsSeries) return
   const { state, writtenQuotas } = api.data
-  for (const { name, quota, reserved, plainHeld, plainLaunched } of state.roles) {
+  for (const { name, quota, reserved, plainHeld, launchedInSubtree } of state.roles) {
     if (quota === null && !writtenQuotas.has(name)) continue
-    // `plainHeld`: unreserved resources that are offered or in use; `plainLaunched`: only those in use.
+    // `plainHeld`: unreserved resources that are offered or in use; `launchedInSubtree`: only those in use.
     const consumed = state.names.map((_, column) => (reserved[column] ?? 0) + (plainHeld[column] ?? 0))
-    const allocated = state.names.map((_, column) => (reserved[column] ?? 0) + (plainLaunched[column] ?? 0))
+    const allocated = state.names.map((_, column) => (reserved[column] ?? 0) + (launchedInSubtree[column] ?? 0))
     const headroom = state.names.map((_, column) =>
       quota?.guarantees[column] ? headroomWithoutOffers(state, column) : 0,
     )

@@ -92,7 +92,7 @@ export const CLIENT_EFFECTS = {
 export const CONNECTION_EFFECTS = {
   askForInfo,
   openStream,
-  waitAndRetry: (api) => api.startTimer('connectRetry', RETRY_MS, { type: 'connectRetry' }, { periodic: true }),
+  waitAndRetry: (api) => api.startTimer('connectRetry', RETRY_MS, { type: 'connectRetry' }, { isBackground: true }),
   stopWaiting: (api) => api.cancelTimer('connectRetry'),
 } satisfies Effects<ClientApi>
 

@@ -16,7 +16,7 @@ function armCheck(api: ExecutorApi, task: SupervisedTask, seconds: number, serie
   const { taskId } = task.info
   task.series = Math.max(task.series, series + 1)
   const event = { type: 'healthCheck', taskId, series }
-  api.startTimer(seriesTimer(api, task, series), Math.round(seconds * 1000), event, { periodic: true })
+  api.startTimer(seriesTimer(api, task, series), Math.round(seconds * 1000), event, { isBackground: true })
 }
 
 export function startChecks(api: ExecutorApi, task: SupervisedTask): void {

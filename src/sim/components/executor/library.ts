@@ -147,7 +147,7 @@ function sendMessage(api: ExecDriverApi, event: Received<'execdriver', 'sendFram
 }
 
 function armHeartbeat(api: ExecDriverApi): void {
-  api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
+  api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { isBackground: true })
 }
 
 function sendHeartbeat(api: ExecDriverApi): void {

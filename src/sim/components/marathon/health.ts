@@ -114,7 +114,7 @@ function awaitRound(api: MarathonApi): void {
   const intervalMs = entry.check.intervalSeconds * 1000
   const wait = entry.rounds === 0 ? Math.min(intervalMs, FIRST_ROUND_MS) : intervalMs
   entry.rounds += 1
-  api.startTimer('healthCheck', wait, { type: 'healthCheck' }, { periodic: true })
+  api.startTimer('healthCheck', wait, { type: 'healthCheck' }, { isBackground: true })
 }
 
 function portOf({ task }: InstanceRecord, check: HealthCheck): number | null {
@@ -142,7 +142,8 @@ function probeAll(api: MarathonApi): void {
     if (protocol === 'TCP') api.send(`task:${task}`, 'connect', { path: null, ...probe })
     else api.send(`task:${task}`, 'GET {path}', { path: path ?? '/', ...probe })
     const freeTimer = timeoutNames(entry.check, task).find((name) => api.timerDueAt(name) === null)
-    if (freeTimer) api.startTimer(freeTimer, timeoutSeconds * 1000, { type: 'probeTimeout', task }, { periodic: true })
+    if (freeTimer)
+      api.startTimer(freeTimer, timeoutSeconds * 1000, { type: 'probeTimeout', task }, { isBackground: true })
   }
 }
 

@@ -115,7 +115,7 @@ function probe(api: MarathonApi): void {
     port: instance.task?.hostPorts[Math.max(0, index)] ?? null,
     check: api.id,
   })
-  api.startTimer('readinessTimeout', check.timeoutSeconds * 1000, { type: 'readinessTimeout' }, { periodic: true })
+  api.startTimer('readinessTimeout', check.timeoutSeconds * 1000, { type: 'readinessTimeout' }, { isBackground: true })
 }
 
 /** Records a response. The interval until the next probe begins now. */
@@ -128,7 +128,7 @@ function recordResponse(api: MarathonApi, status: number): void {
   const result = { name: check.name, taskId: ownTaskId(api), ready }
   data.readinessByTask.set(ownTaskId(api), { ...result, status: check.preserveLastResponse ? status : null })
   const intervalMs = check.intervalSeconds * 1000
-  if (!ready) return api.startTimer('readinessCheck', intervalMs, { type: 'readinessCheck' }, { periodic: true })
+  if (!ready) return api.startTimer('readinessCheck', intervalMs, { type: 'readinessCheck' }, { isBackground: true })
   data.readyTasks.add(ownTaskId(api))
   endMachine(api, api.id, 'ready')
   markAppChanged(data, found.instance.spec.app.id)

@@ -118,7 +118,7 @@ function recount(api: MarathonApi): void {
   const action = runningAction(api)
   if (!action) return
   startMissingOf(api, action.spec)
-  api.startTimer('recount', RECOUNT_MS, { type: 'recount' }, { periodic: true })
+  api.startTimer('recount', RECOUNT_MS, { type: 'recount' }, { isBackground: true })
 }
 
 /**

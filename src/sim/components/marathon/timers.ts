@@ -23,7 +23,7 @@ const OVERDUE_MS = 5000
 function armPeriodic(api: MarathonApi, name: string, firstMs: number, everyMs: number): void {
   if (api.timerDueAt(name) !== null) return
   const due = nextOnGrid(api.now, api.data.startedAt + firstMs, everyMs)
-  api.startTimer(name, due - api.now, { type: name }, { periodic: true })
+  api.startTimer(name, due - api.now, { type: name }, { isBackground: true })
 }
 
 export function armStandingTimers(api: MarathonApi): void {

@@ -93,7 +93,7 @@ function answerRegistered(api: MasterApi): void {
 /** Sends a v1 scheduler a heartbeat, right after SUBSCRIBED and then every 15 s. Source: framework.cpp, heartbeat. */
 function heartbeat(api: MasterApi): void {
   api.send(ownFramework(api).pid, 'HEARTBEAT', {})
-  api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
+  api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { isBackground: true })
 }
 
 /** Sends the scheduler's address to the agents, which then resend pending updates. Source: master.cpp, _subscribe. */

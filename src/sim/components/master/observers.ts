@@ -19,7 +19,7 @@ export type ObserverApi = Api<ObserverData, SentBy['observer']>
 export function ping(api: ObserverApi): void {
   const { agent, pingTimeoutMs } = api.data
   api.send(agent, 'PingSlaveMessage', { connected: api.stateOf(api.id) !== 'disconnected' })
-  api.startTimer('agentPingTimeout', pingTimeoutMs, { type: 'agentPingTimeout' }, { periodic: true })
+  api.startTimer('agentPingTimeout', pingTimeoutMs, { type: 'agentPingTimeout' }, { isBackground: true })
 }
 
 export function askUnreachable(api: ObserverApi): void {

@@ -70,7 +70,7 @@ export function die(api: MasterApi): void {
 
 function armGc(api: MasterApi): void {
   const { registryGcIntervalMs } = api.scenario.master
-  api.startTimer('registryGcInterval', registryGcIntervalMs, { type: 'registryGcInterval' }, { periodic: true })
+  api.startTimer('registryGcInterval', registryGcIntervalMs, { type: 'registryGcInterval' }, { isBackground: true })
 }
 
 /** Prunes the registry's unreachable and gone agents by age and count. Source: master.cpp, _doRegistryGc. */

@@ -25,7 +25,7 @@ export function isRunning(api: DaemonApi, { info }: ProcessEntry): boolean {
 /** Arms the next check. While all processes are stopped, its timer does not keep the simulation going. */
 export function armCheck(api: DaemonApi, delayMs = CHECK_INTERVAL_MS): void {
   const isIdle = [...api.data.processes.keys()].every((id) => statusOf(api, id) === 'stopped')
-  api.startTimer('checkInterval', delayMs, { type: 'checkInterval' }, { periodic: isIdle })
+  api.startTimer('checkInterval', delayMs, { type: 'checkInterval' }, { isBackground: isIdle })
 }
 
 function hasMissedHeartbeats(api: DaemonApi, entry: ProcessEntry): boolean {

@@ -12,7 +12,7 @@ import { type DaemonApi, type DaemonData, daemonDisk, processMachineId, store } 
 import { armCheck, CHECK_INTERVAL_MS, checkAll } from './checks.ts'
 import { askMetadata, askPackage, fromRegistry, notePackage, releasePackageLock, takePackageLock } from './packages.ts'
 import { processMachine, START_SCRIPT_ENDED, STOP_SCRIPT_ENDED } from './processMachine.ts'
-import * as startAndStopEffects from './running.ts'
+import * as running from './running.ts'
 
 export interface DaemonInput {
   readonly agent: string
@@ -104,7 +104,25 @@ export const PROCESS_EFFECTS = {
   notePackage,
   // Linking the unpacked package into the work directory is not simulated; only its lock is released.
   link: releasePackageLock,
-  ...startAndStopEffects,
+  execStart: running.execStart,
+  noteStarted: running.noteStarted,
+  armGrace: running.armGrace,
+  noteRunning: running.noteRunning,
+  noteFailed: running.noteFailed,
+  noteExit: running.noteExit,
+  noteDone: running.noteDone,
+  refuseStop: running.refuseStop,
+  answerStop: running.answerStop,
+  execStop: running.execStop,
+  stopCmdEnded: running.stopCmdEnded,
+  startPolling: running.startPolling,
+  poll: running.poll,
+  stopPolling: running.stopPolling,
+  kill: running.kill,
+  noteSurvived: running.noteSurvived,
+  reload: running.reload,
+  answerReload: running.answerReload,
+  forget: running.forget,
   stopGrace: (api) => api.cancelTimer('startGracePeriod'),
   store,
 } satisfies Effects<DaemonApi>

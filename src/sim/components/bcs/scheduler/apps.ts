@@ -171,5 +171,5 @@ export function loseSilentTaskgroups(api: BcsApi): void {
 }
 
 export function armSilentTaskgroupCheck(api: BcsApi): void {
-  api.startTimer('silenceCheck', SILENCE_CHECK_MS, { type: 'silenceCheck' }, { periodic: true })
+  api.startTimer('silenceCheck', SILENCE_CHECK_MS, { type: 'silenceCheck' }, { isBackground: true })
 }

@@ -32,7 +32,7 @@ export function keepOffers(api: BcsApi, event: Received<'driver', 'OFFERS'>): vo
       calls.decline(api, [pooled.offer.id, offer.id])
     } else {
       pool.set(hostname, { offer, since: api.now })
-      api.startTimer(timerOf(hostname), OFFER_LIFE_MS, { type: 'offerLife', host: hostname }, { periodic: true })
+      api.startTimer(timerOf(hostname), OFFER_LIFE_MS, { type: 'offerLife', host: hostname }, { isBackground: true })
     }
   }
 }

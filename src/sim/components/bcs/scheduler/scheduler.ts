@@ -115,7 +115,7 @@ function restore(api: BcsApi): void {
 function noteRegistered(api: BcsApi, event: Received<'driver', 'SUBSCRIBED'>): void {
   const { frameworkId } = event.body
   api.data.store.frameworkId = frameworkId ?? api.data.store.frameworkId
-  api.startTimer('masterSilence', SILENT_MASTER_MS, { type: 'masterSilence' }, { periodic: true })
+  api.startTimer('masterSilence', SILENT_MASTER_MS, { type: 'masterSilence' }, { isBackground: true })
 }
 
 /** Handles the events of the v1 library in sequence. */
@@ -129,7 +129,7 @@ function takeEvents(api: BcsApi, event: Received<'scheduler', 'received'>): void
 function watchMaster(api: BcsApi): void {
   const silentMs = api.now - api.data.lastEventAt
   if (silentMs >= SILENT_MASTER_MS) api.sendEvent(api.data.driver, { type: 'detected', leader: 'master' })
-  else api.startTimer('masterSilence', SILENT_MASTER_MS - silentMs, { type: 'masterSilence' }, { periodic: true })
+  else api.startTimer('masterSilence', SILENT_MASTER_MS - silentMs, { type: 'masterSilence' }, { isBackground: true })
 }
 
 function bcsData(input: unknown, scenario: Scenario): BcsData {

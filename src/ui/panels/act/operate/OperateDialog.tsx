@@ -10,7 +10,7 @@ import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useMemo, useState } from 'react'
 import { type ActionContext, actionContextAt } from '../../../acting/actionContext.ts'
-import { tryAction } from '../../../acting/perform.ts'
+import { performOrReturnErrors } from '../../../acting/perform.ts'
 import { validActionTargets } from '../../../acting/actionTargets.ts'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { CheckField, ErrorList, SelectField, TextField } from '../../../widgets/Field.tsx'
@@ -90,7 +90,7 @@ function useActionForm(initialAction: ActionName, cluster: ActionContext) {
     if (!parsed.ok) return setIssues([{ path: parsed.key, message: t('notJson') }])
     const action = parsed.act as ActionDraft
     const invalid = processErrors(action)
-    const found = invalid.length > 0 ? invalid : tryAction(app, words, action)
+    const found = invalid.length > 0 ? invalid : performOrReturnErrors(app, words, action)
     if (found.length > 0) return setIssues(found)
     clear()
     closeDialog(app.panels)

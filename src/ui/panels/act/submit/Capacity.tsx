@@ -46,7 +46,7 @@ const nothingFits = ({ cause }: Forecast): boolean => cause !== null
 export function NoCapacity({ prediction, framework }: CapacityProps): ReactNode {
   const page = useApp()
   const words = useWords(WHY_TEXTS)
-  const { fit, fitAtBest, wanted, rest: unplacedReason, newAgent } = prediction
+  const { fit, fitAtBest, wanted, causeOfRest: unplacedReason, newAgent } = prediction
   if (fit >= wanted) return null
   const why = unplacedReason ? whyText(words, unplacedReason.why, unplacedReason.facts, framework) : ''
   // With constraints, the number that fits can depend on the order of the offers; then a range is shown.

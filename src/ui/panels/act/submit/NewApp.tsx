@@ -43,7 +43,7 @@ function ForecastOrError({ form: { error, forecast, framework }, messageId }: Fi
   const text = (): string => {
     if (error || !forecast) return error?.text ?? ''
     // `fit`: how many instances fit. `keepers`: frameworks that may hold on to the offers that the app needs.
-    const { fit, wanted, cause, keepers } = forecast
+    const { fit, wanted, cause, hoarders: keepers } = forecast
     if (wanted === 0) return words.t('nothing')
     if (fit >= wanted && keepers.length > 0)
       return words.t('fitsUnless', { name: words.list(keepers.map(frameworkName)) })

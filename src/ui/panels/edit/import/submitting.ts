@@ -16,7 +16,7 @@ import { recogniseText } from '#model/import/recognise.ts'
 import { mergeAppUpdate, type ClusterView } from '#model/marathon/answer.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
-import type { Action, ForeignDocument } from '#model/scenario/document.ts'
+import type { Action, JsonDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
 import type { RefusedApp } from '#store/links/importPlan.ts'
 import { withActionAfter } from '#store/session/edits.ts'
@@ -41,7 +41,7 @@ export interface Submissions {
   readonly refused: readonly RefusedApp[]
 }
 
-function idOf(app: ForeignDocument): string {
+function idOf(app: JsonDocument): string {
   return typeof app['id'] === 'string' ? canonicalPath(app['id']) : ''
 }
 
@@ -71,7 +71,7 @@ function unreadable({ name, text }: ReadFile, cluster: ClusterView): RefusedApp 
   return { id, name, text, problems: validateAppsText(text, cluster).problems }
 }
 
-function appSubmission(app: ForeignDocument, isChange: boolean): Submission {
+function appSubmission(app: JsonDocument, isChange: boolean): Submission {
   return { ids: [idOf(app)], submit: { do: 'submitApp', app }, isChange }
 }
 
@@ -81,14 +81,14 @@ function refusal(id: string, name: string, text: string, cluster: ClusterView): 
   return problems.length > 0 ? { id: id || name, name, text, problems } : null
 }
 
-function appOutcome({ name, text }: ReadFile, app: ForeignDocument, isWhole: boolean, cluster: ClusterView): Outcome {
+function appOutcome({ name, text }: ReadFile, app: JsonDocument, isWhole: boolean, cluster: ClusterView): Outcome {
   const id = idOf(app)
   const before = cluster.apps.find((other) => other.id === id)
   if (before && mergeAppUpdate(before, app, cluster).ok) return appSubmission(app, true)
   return refusal(id, name, isWhole ? text : toIndentedJson(app), cluster) ?? appSubmission(app, false)
 }
 
-function podOutcome({ name }: ReadFile, pod: ForeignDocument, cluster: ClusterView): Outcome {
+function podOutcome({ name }: ReadFile, pod: JsonDocument, cluster: ClusterView): Outcome {
   const id = idOf(pod)
   const isChange = cluster.pods.includes(id)
   return (
@@ -101,7 +101,7 @@ function podOutcome({ name }: ReadFile, pod: ForeignDocument, cluster: ClusterVi
 }
 
 /** Submits a group as a whole if Marathon accepts all its apps; else submits the valid apps separately. */
-function groupOutcomes({ name, text }: ReadFile, group: ForeignDocument, cluster: ClusterView): readonly Outcome[] {
+function groupOutcomes({ name, text }: ReadFile, group: JsonDocument, cluster: ClusterView): readonly Outcome[] {
   const pods = new Set(podsInGroup(group).map(idOf))
   const invalid = validateAppsText(text, cluster).apps.filter(
     ({ id, problems }) => problems.length > 0 && !pods.has(id),

@@ -92,7 +92,7 @@ function LaunchDiagram({ report, chapters }: { report: LogReport; chapters: read
           colorOf={(owner) => (owner ? APP_COLOR : 'var(--owner-none)')}
           timeOf={({ cases }) => printedTime(cases[0].first).slice(0, 'HH:MM:SS'.length)}
           onOpenChapter={openChapter}
-          heads={{ statusOf: ({ id }) => ({ text: logFileOfLane(id) }) }}
+          headers={{ statusOf: ({ id }) => ({ text: logFileOfLane(id) }) }}
           rows={{
             body: { count: rows.length, slice: (from, to) => rows.slice(from, to) },
             times: 'none',

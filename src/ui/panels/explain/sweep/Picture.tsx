@@ -18,7 +18,7 @@ const SIZE = { width: 380, maxRows: 4 }
 export function Picture({ moment }: { readonly moment: TraceMoment | undefined }): ReactNode {
   return (
     <div className={styles.thumbnail} aria-hidden="true" inert>
-      {moment ? <Diagram {...moment} view={VIEW} still={SIZE} /> : null}
+      {moment ? <Diagram {...moment} view={VIEW} image={SIZE} /> : null}
     </div>
   )
 }

@@ -54,7 +54,7 @@ export function WhyButton({ id, name = id }: { readonly id: string; readonly nam
 
 /** Whether a row says why its owner waits: not if a lesson asks that, or the diagram's caption already says it. */
 export function useShowsCause(owner: Owner): boolean {
-  const isInCaption = useStore(useApp().playback.pace, (pace) => isHighlighted(pace.owner, owner))
+  const isInCaption = useStore(useApp().playback.status, (pace) => isHighlighted(pace.owner, owner))
   const hasCaption = useOpenPanels(({ lesson }) => lesson === null)
   return !useHidesCauses() && !(hasCaption && isInCaption)
 }

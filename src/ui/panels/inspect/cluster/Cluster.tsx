@@ -65,7 +65,7 @@ function Legend({ model }: { readonly model: ClusterModel }): ReactNode {
 export function Cluster(): ReactNode {
   const { highlight, playback } = useApp()
   // The app or framework of the episode (chapter) that the diagram is playing.
-  const chapterOwner = useStore(playback.pace, (pace) => pace.owner)
+  const chapterOwner = useStore(playback.status, (pace) => pace.owner)
   const context = useSceneContext()
   const { words } = context
   const { t } = words

@@ -203,7 +203,7 @@ function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly l
 export function Selected(): ReactNode {
   const moment = useShownMoment()
   const { owner, task, agent } = useSceneContext().highlight
-  const ownerInDiagram = useStore(useApp().playback.pace, (pace) => pace.owner)
+  const ownerInDiagram = useStore(useApp().playback.status, (pace) => pace.owner)
   const shownOwner = owner ?? (ownerInDiagram?.app ? ownerInDiagram : null)
   if (agent !== null) return <SelectedAgent moment={moment} id={agent} />
   const launch =

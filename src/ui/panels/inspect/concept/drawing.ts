@@ -1,15 +1,15 @@
 /**
  * Draws the moving messages of the concept figure (the architecture diagram) with D3; only this module touches their
  * elements (ADR 0004). Drawing the same moment twice changes nothing.
- * - Flight: a message, identified by its `sent` record. `part` is the fraction of its route that it has travelled.
+ * - Flight: a message, identified by its `sent` record. `pathFraction` is the fraction of its route that it has travelled.
  * - A flight's `age` is 0 while it travels or has just arrived, and 1 or 2 for the earlier messages that still show.
- * - A flight's `step` is its number among the twelve steps of a launch, or 0 if it is not one of them.
+ * - A flight's `launchStep` is its number among the twelve steps of a launch, or 0 if it is not one of them.
  * - Chip: a flight's clickable label.
  */
 import type { Point } from '#derive/charts/geometry.ts'
 import { placeMessageLabels, type PlacedLabel, type LabelRequest } from '#derive/concept/messageLabels.ts'
 import { pointAlongPath, obstacles, messagePath, type PathPoint, type ConceptLayout } from '#derive/concept/layout.ts'
-import type { Flight } from '#derive/concept/moment.ts'
+import type { Flight } from '#derive/concept/flights.ts'
 import { select, type Selection, sort } from 'd3'
 import { textMeasurer } from '../../../widgets/textWidth.ts'
 import styles from './concept.module.css'
@@ -36,7 +36,7 @@ interface PlacedFlight {
 export function drawMessages(group: SVGGElement, chips: HTMLElement, picture: Picture): void {
   const drawn = picture.flights.map((flight): PlacedFlight => {
     const route = messagePath(picture.layout, flight.from, flight.to)
-    return { flight, route, position: pointAlongPath(route, flight.part) }
+    return { flight, route, position: pointAlongPath(route, flight.pathFraction) }
   })
   drawFlights(select(group), drawn, picture.selected)
   drawChips(chips, drawn, picture)
@@ -75,7 +75,7 @@ function drawChips(parent: HTMLElement, drawn: readonly PlacedFlight[], picture:
     .on('click', (_, { sent }) => picture.onSelect(sent))
   buttons
     .selectAll('span')
-    .data((flight) => [flight.step || '', picture.label(flight)])
+    .data((flight) => [flight.launchStep || '', picture.label(flight)])
     .join('span')
     .text(String)
 }
@@ -86,8 +86,8 @@ const CHIP_PADDING = 20
 function chipRequestOf({ flight, route, position }: PlacedFlight, { label }: Picture): LabelRequest {
   const widthOf = textMeasurer('500 12px')
   // Until the message has turned a corner, its label stays within 20 to 80 % of the route, clear of the boxes.
-  const place = position.travelled.length > 2 ? position : pointAlongPath(route, 0.2 + 0.6 * flight.part)
-  const stepNumberWidth = flight.step > 0 ? widthOf(String(flight.step)) + STEP_NUMBER_GAP : 0
+  const place = position.travelled.length > 2 ? position : pointAlongPath(route, 0.2 + 0.6 * flight.pathFraction)
+  const stepNumberWidth = flight.launchStep > 0 ? widthOf(String(flight.launchStep)) + STEP_NUMBER_GAP : 0
   const width = Math.ceil(widthOf(label(flight)) + stepNumberWidth + CHIP_PADDING)
   return { ...place, key: flight.sent, width, isOptional: !isCurrent(flight) }
 }

@@ -2,7 +2,7 @@
 import { combineCallbacks } from '#base/collections.ts'
 import type { ConceptComponents } from '#derive/concept/components.ts'
 import type { ConceptLayout } from '#derive/concept/layout.ts'
-import { type Flight, flightsAtCursor, cursorDuringStep } from '#derive/concept/moment.ts'
+import { type Flight, flightsAtCursor, cursorDuringAnimation } from '#derive/concept/flights.ts'
 import { transcriptOf } from '#derive/panels/transcript.ts'
 import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
@@ -35,7 +35,7 @@ export function useMessageAnimation(figure: FigureContext) {
   useLayoutEffect(() => draw())
   useLayoutEffect(() => {
     let animation: Timer | undefined
-    const unsubscribePace = playback.pace.subscribe((pace, before) => {
+    const unsubscribePace = playback.status.subscribe((pace, before) => {
       if (pace.flight === before.flight) return
       const playedStep = pace.flight // The cursor's timed move to its next stop.
       animation?.stop()
@@ -66,7 +66,7 @@ function pictureOf({ components, layout, naming }: FigureContext, session: Sessi
   const { flights } = flightsAtCursor(
     transcript,
     components,
-    step ? cursorDuringStep(transcript, cursor, step.endOrdinal, step.progress) : cursor,
+    step ? cursorDuringAnimation(transcript, cursor, step.endOrdinal, step.progress) : cursor,
   )
   const selectedMessage =
     selection?.kind === 'record' && selection.ordinal < trace.count ? sentRecordOrSelf(trace, selection.ordinal) : null

@@ -14,7 +14,7 @@ const CONTENTS: Readonly<Record<DockTab, Lazy<object>>> = {
   machine: lazily(async () => (await import('../machine/Machine.tsx')).Machine),
 }
 
-export function BesidePanel({ tab }: { readonly tab: DockTab }): ReactNode {
+export function DockedPanel({ tab }: { readonly tab: DockTab }): ReactNode {
   const { t, maybe } = useWords(BESIDE_TEXTS)
   const part = useRef<HTMLElement>(null)
   useRefocusOnRemoval(part)

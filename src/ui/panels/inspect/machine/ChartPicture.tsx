@@ -67,7 +67,7 @@ function StateBox({ box, chart, steps, layout, texts, onOpen }: BoxProps): React
   const isStart = states.includes(initialLeafState(chart, ROOT_STATE))
   const footnote = (): ReactNode => {
     if (visit) return <VisitTime box={box} steps={steps} atMs={visit.atMs} />
-    if (note) return t(`machine.${note}`) // Such as “from any state”, in place of many arrows.
+    if (note) return t(note === 'fromAny' ? 'machine.fromAny' : 'machine.restores')
     return isStart ? t('machine.start') : null
   }
   const members = states.map((state, k) => (

@@ -27,7 +27,7 @@ function AddPart({ lesson: { parts }, onShowForm }: FooterProps): ReactNode {
   const words = useEditorWords()
   const { t } = words
   const moment = useShownMoment()
-  const pickedSubject = useEditor((state) => state.picked)
+  const pickedSubject = useEditor((state) => state.pickedSubject)
   const isFull = parts.length >= LESSON_LIMITS.parts
   const add = (): void => {
     addPartHere(app, words)

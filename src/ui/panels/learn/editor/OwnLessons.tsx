@@ -18,7 +18,7 @@ function useDrafts() {
   const [deleted, setDeleted] = useState<Draft | null>(null)
   const { entries: openStorage } = app.opener.persistence
   const readDrafts = useCallback(async (): Promise<readonly Draft[]> => {
-    await lessonEditorStore(app).saves
+    await lessonEditorStore(app).allSaved
     // A browser that stores nothing has no drafts; the editor says so at the first change.
     return listDrafts(await openStorage()).catch(() => [])
   }, [app, openStorage])

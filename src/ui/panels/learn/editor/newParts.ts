@@ -10,7 +10,7 @@ import { changeLesson, lessonEditorStore } from '#store/authoring/editorState.ts
 import { insertParts } from '#store/authoring/lessonEdits.ts'
 import { launchStepsIn } from '#store/playback/launchSteps.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
-import { openChapter } from '../../../diagram/openChapter.ts'
+import { captionedChapter } from '../../../diagram/openChapter.ts'
 
 const LAUNCH_STEPS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
 
@@ -40,7 +40,7 @@ function defaultTitle(words: Words, session: Session, subject: Subject | null): 
     const row = overview.bodyAt(chapter.id, ordinal).rows.findLast(({ records }) => records.includes(pickedRecord))
     if (row) return row.caption.headline
   }
-  const chapterView = openChapter(overview, chapter, { ordinal }) // Only computes; it changes nothing on the page.
+  const chapterView = captionedChapter(overview, chapter, { ordinal }) // Only computes; it changes nothing on the page.
   return chapterView.caption.headline
 }
 
@@ -53,13 +53,13 @@ export function addParts(app: App, parts: readonly Part[], { opensLast = false }
   if (added.length === 0) return
   const at = openIndex === null ? count : openIndex + 1
   changeLesson(app, (lesson) => insertParts(lesson, at, added), { part: opensLast ? at + added.length - 1 : null })
-  editor.setState({ picked: null, isMomentMissing: false })
+  editor.setState({ pickedSubject: null, isMomentMissing: false })
 }
 
 export function addPartHere(app: App, words: Words): void {
   app.intents.setPlaying(false)
   const session = app.store.getState()
-  const { picked, draft } = lessonEditorStore(app).getState()
+  const { pickedSubject: picked, draft } = lessonEditorStore(app).getState()
   const headline = defaultTitle(words, session, picked).slice(0, LESSON_LIMITS.title)
   // Leave the title blank if another part already has this headline.
   const title = draft?.lesson.parts.some((part) => part.title === headline) ? '' : headline

@@ -53,7 +53,7 @@ function pick(app: App, subject: Subject | null, { isAdding }: Press, rowEnd?: n
   const keptSubjects = oldSubjects.slice(0, keptCount)
   const rewindsToRow = keptSubjects.length === 0 && rowEnd !== undefined && rowEnd < cursor.ordinal
   if (rewindsToRow) app.playback.jumpToRecord(rowEnd)
-  if (!subject || !isAtPart) return editor.setState({ picked: subject })
+  if (!subject || !isAtPart) return editor.setState({ pickedSubject: subject })
   const subjects = [...keptSubjects.filter((one) => subjectKey(one) !== subjectKey(subject)), subject]
   const partFields = subjectKeysFor(subjects)
   changeLesson(app, (lesson) => {
@@ -80,7 +80,7 @@ export function usePicking(): void {
   useEffect(() => {
     const { store, highlight } = app
     lessonEditorStore(app).setState({
-      picked: selectedSubject(store.getState().selection) ?? highlightedSubject(highlight.getState()),
+      pickedSubject: selectedSubject(store.getState().selection) ?? highlightedSubject(highlight.getState()),
     })
     let press: Press = { isInTimeline: false, isAdding: false, x: 0 }
     const rememberPress = (event: Event): void => {

@@ -8,7 +8,7 @@ import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'rea
 import { createPortal } from 'react-dom'
 import { Button, IconButton, useShortcut } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
-import { PresentedCaption, Timeline } from '../../../shell/later.tsx'
+import { PresentedCaption, Timeline } from '../../../shell/lazyComponents.tsx'
 import { useScreenSize } from '../../../widgets/media.ts'
 import { LessonRunner } from '../../learn/lessons/LessonSlot.tsx'
 import { Notes } from './Notes.tsx'

@@ -51,7 +51,7 @@ export function useStepTexts(): SlideTexts {
   }
   const headlineOf = (step: number): string => t(`step.${step as StepNumber}.headline`) // -- the trace has no others
   // Where the next key press would take the cursor; this call does not move it.
-  const nextStop = playback.launchStep(FORWARD)
+  const nextStop = playback.findLaunchStep(FORWARD)
   return {
     headline: headlineOf(stepNumberAt(ordinal)),
     note: null,

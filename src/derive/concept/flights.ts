@@ -13,11 +13,11 @@ export interface Flight {
   readonly sent: number
   readonly messageType: MessageType
   /** Which of the twelve steps of a launch the message is; 0 if none. */
-  readonly step: number
+  readonly launchStep: number
   readonly from: Box
   readonly to: Box
   /** Travelled fraction of the path, 0..1; 1 if delivered, the position of the loss if lost. */
-  readonly part: number
+  readonly pathFraction: number
   readonly phase: 'flying' | 'delivered' | 'lost'
   /** 0 for a message in flight or just arrived; 1, 2 for earlier ones. */
   readonly age: number
@@ -59,7 +59,7 @@ export function flightsAtCursor(transcript: Transcript, components: ConceptCompo
   const flying = underWay.slice(-MAX_FLYING).flatMap((sent) => {
     const sentMs = trace.at[sent] as number
     const pathFraction = cursor.at === sentMs ? 0 : Math.min(1, (cursor.at - sentMs) / (endMs(sent) - sentMs))
-    return flightOf(transcript, components, { sent, part: pathFraction, phase: 'flying', age: 0 })
+    return flightOf(transcript, components, { sent, pathFraction, phase: 'flying', age: 0 })
   })
   const newestFirst = messages
     .filter((sent) => arrivalRecord(sent) <= cursor.ordinal)
@@ -68,7 +68,7 @@ export function flightsAtCursor(transcript: Transcript, components: ConceptCompo
     if (age > 0 && cursor.at - endMs(sent) > RECENT_MS) return []
     const isLost = trace.typeOf(arrivalRecord(sent)) === 'lost'
     const phase = isLost ? 'lost' : 'delivered'
-    return flightOf(transcript, components, { sent, part: isLost ? LOST_AT_PATH_FRACTION : 1, phase, age })
+    return flightOf(transcript, components, { sent, pathFraction: isLost ? LOST_AT_PATH_FRACTION : 1, phase, age })
   })
   return { flights: [...arrived.toReversed(), ...flying], more: Math.max(0, underWay.length - MAX_FLYING) }
 }
@@ -77,7 +77,7 @@ export function flightsAtCursor(transcript: Transcript, components: ConceptCompo
  * The moment at a fraction of the animation from the cursor to the record `stop`. The pause before the first message
  * is skipped, so that the whole animation shows motion.
  */
-export function cursorDuringStep(transcript: Transcript, cursor: Cursor, stop: number, fraction: number): Cursor {
+export function cursorDuringAnimation(transcript: Transcript, cursor: Cursor, stop: number, fraction: number): Cursor {
   const { trace } = transcript
   const arrives = (sent: number): boolean =>
     (trace.fate[sent] as number) > cursor.ordinal && (trace.fate[sent] as number) <= stop
@@ -90,7 +90,7 @@ export function cursorDuringStep(transcript: Transcript, cursor: Cursor, stop: n
 function flightOf(
   { trace, scenario, run }: Transcript,
   components: ConceptComponents,
-  progress: Pick<Flight, 'sent' | 'part' | 'phase' | 'age'>,
+  progress: Pick<Flight, 'sent' | 'pathFraction' | 'phase' | 'age'>,
 ): Flight[] {
   const { sent } = progress
   const [sender, receiver] = [trace.fromAt(sent), trace.toAt(sent)]
@@ -98,5 +98,7 @@ function flightOf(
   // `boxOf` also takes the message's other end, which can tell on which agent a task is.
   const from = components.boxOf(sender, receiver, agentOfTask)
   const to = components.boxOf(receiver, sender, agentOfTask)
-  return from && to ? [{ messageType: run.messageTypeOf(sent), step: trace.stepOf(sent), from, to, ...progress }] : []
+  return from && to
+    ? [{ messageType: run.messageTypeOf(sent), launchStep: trace.stepOf(sent), from, to, ...progress }]
+    : []
 }

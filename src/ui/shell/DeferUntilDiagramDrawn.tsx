@@ -7,7 +7,7 @@ import { SessionContext, useApp } from '../widgets/context.ts'
 const STORES = new WeakMap<SessionStore, SessionStore>()
 
 /** Delays the children's rendering after an edit, so that the diagram is drawn first (see `deferredUpdates.ts`). */
-export function AfterDiagram({ children }: { readonly children: ReactNode }): ReactNode {
+export function DeferUntilDiagramDrawn({ children }: { readonly children: ReactNode }): ReactNode {
   const { store } = useApp()
   return <SessionContext value={getOrAdd(STORES, store, () => withDeferredUpdates(store))}>{children}</SessionContext>
 }

@@ -3,7 +3,7 @@ import { lazily } from '../widgets/lazily.tsx'
 import { lazilyAfterDiagram } from './lazilyAfterDiagram.tsx'
 
 export const Inspector = lazily(async () => (await import('../panels/inspect/inspector/Inspector.tsx')).Inspector)
-export const BesidePanel = lazily(async () => (await import('../panels/inspect/dock/Beside.tsx')).BesidePanel)
+export const DockedPanel = lazily(async () => (await import('../panels/inspect/dock/Beside.tsx')).DockedPanel)
 export const Apps = lazilyAfterDiagram(async () => (await import('../panels/inspect/apps/Apps.tsx')).Apps)
 export const ClusterPicture = lazily(async () => (await import('../panels/inspect/cluster/Cluster.tsx')).ClusterPicture)
 export const ClusterColumn = lazilyAfterDiagram(
