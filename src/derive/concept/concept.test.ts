@@ -202,15 +202,15 @@ describe('the figure at a moment', () => {
 
   it('has a message at the start of its path when it is sent, and at the end when it arrives', () => {
     const sent = flightsAtCursor(model, components, at(step(7, 'sent'))).flights.at(-1)
-    expect(sent).toMatchObject({ step: 7, part: 0, phase: 'flying', from: { id: 'master' }, to: { id: 'agent-1' } })
+    expect(sent).toMatchObject({ launchStep: 7, pathFraction: 0, phase: 'flying', from: { id: 'master' }, to: { id: 'agent-1' } })
     const arrived = flightsAtCursor(model, components, at(step(7, 'delivered'))).flights.at(-1)
-    expect(arrived).toMatchObject({ step: 7, part: 1, phase: 'delivered', age: 0 })
+    expect(arrived).toMatchObject({ launchStep: 7, pathFraction: 1, phase: 'delivered', age: 0 })
   })
 
   it('has the message halfway at half of the step that delivers it', () => {
     const halfway = cursorDuringAnimation(model, at(step(7, 'sent')), step(7, 'delivered'), 0.5)
     const { flights } = flightsAtCursor(model, components, halfway)
-    expect(flights.find((flight) => flight.launchStep === 7)).toMatchObject({ phase: 'flying', part: 0.5 })
+    expect(flights.find((flight) => flight.launchStep === 7)).toMatchObject({ phase: 'flying', pathFraction: 0.5 })
   })
 
   it('shows the messages that have just arrived in paler colours', () => {
@@ -229,6 +229,6 @@ describe('the figure at a moment', () => {
     const ordinal = lost.lose('driver:marathon', 'master', 'ACCEPT')
     const broken = new Transcript(lost.into(), SCENARIO, DEFAULT_VIEW)
     const { flights } = flightsAtCursor(broken, components, { ordinal, at: 2 })
-    expect(flights).toMatchObject([{ phase: 'lost', part: 0.6, from: { id: 'marathon' } }])
+    expect(flights).toMatchObject([{ phase: 'lost', pathFraction: 0.6, from: { id: 'marathon' } }])
   })
 })
