@@ -202,7 +202,13 @@ describe('the figure at a moment', () => {
 
   it('has a message at the start of its path when it is sent, and at the end when it arrives', () => {
     const sent = flightsAtCursor(model, components, at(step(7, 'sent'))).flights.at(-1)
-    expect(sent).toMatchObject({ launchStep: 7, pathFraction: 0, phase: 'flying', from: { id: 'master' }, to: { id: 'agent-1' } })
+    expect(sent).toMatchObject({
+      launchStep: 7,
+      pathFraction: 0,
+      phase: 'flying',
+      from: { id: 'master' },
+      to: { id: 'agent-1' },
+    })
     const arrived = flightsAtCursor(model, components, at(step(7, 'delivered'))).flights.at(-1)
     expect(arrived).toMatchObject({ launchStep: 7, pathFraction: 1, phase: 'delivered', age: 0 })
   })

@@ -55,6 +55,20 @@ export function memberText(bytes: Uint8Array, from: number, to: number, key: Tex
   return text.includes('\\') ? (JSON.parse(`"${text}"`) as string) : text
 }
 
+/** For a member with few possible values: returns one of those, which saves decoding a new string. */
+export function memberAmong<T extends string>(
+  bytes: Uint8Array,
+  from: number,
+  to: number,
+  key: TextKey,
+  values: readonly T[],
+): T | undefined {
+  const openingQuote = findValueOffset(bytes, from, to, key, 'text')
+  if (openingQuote < 0) return undefined
+  const closingQuote = closingQuoteAt(bytes, openingQuote, to)
+  return values.find((value) => bytesEqual(bytes, openingQuote + 1, closingQuote, value))
+}
+
 export function memberFlag(bytes: Uint8Array, from: number, to: number, key: FlagKey): boolean | undefined {
   const at = findValueOffset(bytes, from, to, key, 'flag')
   return at < 0 ? undefined : bytes[at] === LETTER_T

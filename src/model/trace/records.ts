@@ -23,7 +23,8 @@ export type TimerWhat = (typeof TIMER_WHATS)[number]
 
 /** The lowest level of detail at which the diagram shows a message. */
 export type Depth = 1 | 2 | 3
-export type SeenBy = 'executor' | 'agent' | 'master' | 'scheduler' | 'client'
+export const TASK_OBSERVERS = ['executor', 'agent', 'master', 'scheduler', 'client'] as const
+export type SeenBy = (typeof TASK_OBSERVERS)[number]
 
 interface Base<T extends RecordType> {
   /** Ordinal from 0. */

@@ -7,9 +7,9 @@ import { assert } from '#base/assert.ts'
 import { growColumns } from '#base/collections.ts'
 import { partitionPoint, lastAtMost } from '#base/search.ts'
 import { readUtf8 } from '#base/utf8.ts'
-import { RECORD, type SeenBy } from './records.ts'
+import { RECORD, type SeenBy, TASK_OBSERVERS } from './records.ts'
 import { RECORD_COLUMNS, type TraceChunk } from './chunk.ts'
-import { type FlagKey, memberFlag, memberText, type TextKey } from './memberText.ts'
+import { type FlagKey, memberAmong, memberFlag, memberText, type TextKey } from './memberText.ts'
 import { RecordColumns } from './readable.ts'
 
 /** The JSON bodies of one chunk: their UTF-8 bytes, and the offset of each body. */
@@ -183,7 +183,8 @@ export class TraceStore extends RecordColumns {
 
   /** The component whose view a `task` record is. */
   seenBy(i: number): SeenBy | undefined {
-    return this.member(i, 'seenBy') as SeenBy | undefined
+    const { arena, from, to } = bodyAt(this.arenas, i)
+    return memberAmong(arena, from, to, 'seenBy', TASK_OBSERVERS)
   }
 
   /** Releases the bodies of all records so far; they read as null from now on. Saves memory after printing them. */
