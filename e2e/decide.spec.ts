@@ -18,7 +18,7 @@ test('by mouse, with the same decisions as Marathon and Mesos: one app is dragge
   await deciding.button('accept', { apps: '/report and /web' }).click()
   await expect(deciding.title('agrees.title')).toBeVisible()
   await expect(page.getByText(deciding.word('later.running', { s: 10, apps: '/web and /report' }))).toBeVisible()
-  await deciding.button('next').click()
+  await deciding.button('toAllocator').click()
   await deciding.button('ask', { framework: 'analytics' }).click()
   await expect(page.getByText(deciding.word('allocator.right', { framework: 'analytics' }))).toBeVisible()
   await expect(page.getByText(deciding.word('conclusion'))).toBeInViewport()
@@ -35,13 +35,13 @@ test('by keyboard, with different decisions: the run continues from the answer',
   await expect(
     page.getByText(deciding.word('they.accepted', { framework: 'Marathon', apps: '/report and /web' })),
   ).toBeVisible()
-  await expect(page.getByText(deciding.word('again', { apps: '/web' }))).toBeVisible()
-  await keyboard.use(deciding.button('next'))
+  await expect(page.getByText(deciding.word('later.offeredAgain', { apps: '/web' }))).toBeVisible()
+  await keyboard.use(deciding.button('toAllocator'))
   // With only /search, Marathon has a smaller share than analytics.
   await keyboard.use(deciding.button('ask', { framework: 'analytics' }))
   await expect(page.getByText(deciding.word('allocator.wrong', { framework: 'Marathon' }))).toBeVisible()
   await keyboard.use(deciding.button('weight', { framework: 'analytics', weight: 2 }))
   await expect(page.getByText(deciding.word('weight.done', { framework: 'analytics', weight: 2 }))).toBeVisible()
-  await keyboard.use(deciding.button('lab'))
+  await keyboard.use(deciding.button('seeRunInLab'))
   await expect(page.locator('[data-chapter]').first()).toBeVisible()
 })

@@ -50,7 +50,7 @@ describe.skipIf(!isInstalled)('the page in Safari’s engine', () => {
 
   beforeAll(async () => {
     const answer = serveFiles(dist, '')
-    const options = { host: 'localhost', port: 0, isFixed: true }
+    const options = { host: 'localhost', port: 0, isPortFixed: true }
     server = await listen((request, response) => void answer(request, response), options)
     browser = await WebKit.start()
   })
