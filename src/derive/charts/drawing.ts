@@ -54,7 +54,8 @@ const EXTRA_ROW_COLUMNS = 4
 const MIN_MERGED = { wholeChart: 2, openFold: 3 }
 
 const splitNames = (text: string | undefined): readonly string[] => text?.split(' ') ?? []
-const allLeafStates = (chart: Chart): readonly string[] => Object.keys(chart.next)
+/** The dotted paths of the states that a machine can be in. */
+export const allLeafStates = (chart: Chart): readonly string[] => Object.keys(chart.next)
 const pathEndsWith = (path: string, name: string): boolean => path === name || path.endsWith(`.${name}`)
 
 /** The leaf states for a name in a plan: all within the state with that path, or else those whose path ends in it. */

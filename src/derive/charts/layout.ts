@@ -75,12 +75,7 @@ function withLinesAsObstacles(routingSpace: RoutingSpace, lines: readonly Line[]
 
 type BoxLayout = Pick<Layout, 'rects' | 'routingSpace'>
 
-function candidateRoutes(
-  { rects, routingSpace }: BoxLayout,
-  arrow: Arrow,
-  others: readonly Line[],
-  { hasReverse }: { hasReverse: boolean },
-) {
+function routesFor({ rects, routingSpace }: BoxLayout, arrow: Arrow, others: readonly Line[], hasReverse = false) {
   const space = withLinesAsObstacles(routingSpace, others)
   return routesBetween(rects.get(arrow.from) as Rect, rects.get(arrow.to) as Rect, space, hasReverse)
 }
@@ -96,7 +91,7 @@ export function withPlacedLabel({ routingSpace }: BoxLayout, line: Line, text: s
 /** Routes one more arrow without moving the others, along the best route that has space for its label. */
 export function routeExtraArrow(base: BoxLayout, arrow: Arrow, text: string, others: readonly Line[]): Line {
   let best: Line | undefined
-  for (const points of candidateRoutes(base, arrow, others, { hasReverse: false })) {
+  for (const points of routesFor(base, arrow, others)) {
     const line = withPlacedLabel(base, { arrow, points, label: null }, text, others)
     if (line.label) return line
     best ??= line
@@ -117,7 +112,7 @@ function routeArrows(base: BoxLayout, arrows: readonly Arrow[], texts: ChartText
   for (const arrow of arrows.toSorted((a, b) => distance(a) - distance(b))) {
     // An arrow in the opposite direction needs space beside this one.
     const hasReverse = arrows.some(({ from, to }) => rectsOverlap(from, arrow.to) && rectsOverlap(to, arrow.from))
-    const [points = []] = candidateRoutes(base, arrow, lines, { hasReverse })
+    const [points = []] = routesFor(base, arrow, lines, hasReverse)
     lines.push({ arrow, points, label: null })
   }
   const without = (k: number): readonly Line[] => lines.toSpliced(k, 1)

@@ -2,6 +2,8 @@
  * Turns the grid positions of a state chart's boxes into pixel rectangles: first the columns, then the height of each
  * box, then the rows. A box shows one state, or a group of states, which it lists if there is space.
  */
+import { clamp } from '#base/clamp.ts'
+import { sum } from 'd3'
 import type { Box, Drawing, Span } from './drawing.ts'
 import { NAME_TEXT, type Rect, SMALL_TEXT, wrapChartText, type Size } from './geometry.ts'
 
@@ -40,19 +42,13 @@ type Axis = { readonly cells: readonly Extent[]; readonly gap: number; readonly 
 type SizedBox = Box & Pick<Rect, 'left' | 'right'> & ReturnType<typeof measureBox>
 
 const wholePxWithin = (px: number, { min, max }: { min: number; max: number }): number =>
-  Math.floor(Math.min(max, Math.max(min, px)))
+  Math.floor(clamp(px, min, max))
 const gridLength = (boxes: readonly Box[], axis: 'rows' | 'columns'): number =>
   Math.max(...boxes.map((box) => box[axis].last)) + 1
 const cellCount = ({ first, last }: Span): number => last - first + 1
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 
 /** Height of a box: its name, a line for the time, and in a group its states or else one line with their number. */
-function measureBox(
-  box: Box,
-  texts: BoxTexts,
-  width: number,
-  maxListLines: number,
-): { height: number; isListing: boolean } {
+function measureBox(box: Box, texts: BoxTexts, width: number, maxListLines: number) {
   const textWidth = width - 2 * BOX_INSET
   const memberLines = box.kind === 'state' ? 0 : wrapChartText(texts.members(box), SMALL_TEXT.size, textWidth).length
   const isListing = memberLines > 0 && memberLines <= maxListLines

@@ -1,5 +1,6 @@
 /** Converts a state chart (a `picture`: flat lists of states and transitions) to XState's JSON configuration. */
 import type { ChartPicture, PictureState, PictureTransition } from '#model/chart.ts'
+import { rollup } from 'd3'
 
 type Config = Readonly<Record<string, unknown>>
 
@@ -48,9 +49,7 @@ function stateConfig(picture: ChartPicture, state: PictureState): Config {
   const configs = (transitions: readonly PictureTransition[]) =>
     transitions.map((one) => transitionConfig(picture, one))
   const byKey = (transitions: readonly PictureTransition[], keyOf: (one: PictureTransition) => string): Config =>
-    Object.fromEntries(
-      transitions.map(keyOf).map((key) => [key, configs(transitions.filter((one) => keyOf(one) === key))]),
-    )
+    Object.fromEntries(rollup(transitions, configs, keyOf))
   const children = picture.states.filter(({ parent }) => parent === state.path)
   return withoutEmpty({
     description: state.description,

@@ -53,8 +53,12 @@ export function withFramework(
   const common = { id, role: id, startAtMs }
   // A batch framework launches one task per offer and sets no decline filter, so DRF decides anew before every task.
   const tasks = [{ id, count: 8, cpus: 1, mem: 512, perOffer: 1 }]
-  const framework: FrameworkDocument = kind === 'batch' ? { ...common, kind, refuseMs: 0, tasks } : { ...common, kind }
-  const { untilMs } = document
-  const end = typeof untilMs === 'number' ? { untilMs: Math.max(untilMs, startAtMs + MIN_RUN_AFTER_START_MS) } : {}
+  return withLateFramework(document, kind === 'batch' ? { ...common, kind, refuseMs: 0, tasks } : { ...common, kind })
+}
+
+/** Adds a framework that starts during the run, and gives it time before the run ends. */
+export function withLateFramework(document: ScenarioDocument, framework: FrameworkDocument): ScenarioDocument {
+  const minEndMs = (framework.startAtMs ?? 0) + MIN_RUN_AFTER_START_MS
+  const end = typeof document.untilMs === 'number' ? { untilMs: Math.max(document.untilMs, minEndMs) } : {}
   return { ...document, frameworks: [...document.frameworks, framework], ...end }
 }

@@ -1,29 +1,19 @@
 /** The agents at a moment as the master counts them, with their status. Cheap enough for thousands of agents. */
-import { pushTo } from '#base/collections.ts'
+import { getOrAdd, pushTo } from '#base/collections.ts'
 import { resourcesOf, subtractResources } from '#model/resources.ts'
 import type { AgentSpec } from '#model/scenario/types.ts'
 import { type AgentPoint, agentSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
-import type { Component, ComponentState } from '../history/types.ts'
+import type { Component } from '../history/types.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import { stateInMaster } from '../why/connections.ts'
 import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
 import { agentsStartedBy } from '../why/agentSnapshots.ts'
 import { type Amounts, amountsOf, NO_AMOUNTS, parseAmounts, subtractAmounts, sumAmounts } from './amounts.ts'
 
-export type AgentStatus =
-  | 'active'
-  | 'joining'
-  | 'deactivated'
-  | 'draining'
-  | 'drained'
-  | 'cutOff'
-  | 'down'
-  | 'unreachable'
-  | 'maintenance'
-  | 'gone'
+export type AgentStatus = 'active' | 'joining' | 'drained' | (typeof STATUS_BY_STATE)[number][1]
 
 /** Resources by framework or by role. */
 export type NamedAmounts = readonly (readonly [name: string, amounts: Amounts])[]
@@ -66,8 +56,8 @@ function usageOf(point: AgentPoint): Usage {
   return { total, used, unused, usedBy, offeredTo: parseAll(point.offered), reservedFor: unusedReservations(point) }
 }
 
-/** The first of these that holds gives the status. */
-const STATUS_BY_STATE: readonly (readonly [ComponentState, AgentStatus])[] = [
+/** Pairs of a state in the agent's history and a status. The first state that holds gives the status. */
+const STATUS_BY_STATE = [
   ['maintenance', 'maintenance'],
   ['removed', 'gone'],
   ['down', 'down'],
@@ -76,7 +66,7 @@ const STATUS_BY_STATE: readonly (readonly [ComponentState, AgentStatus])[] = [
   ['draining', 'draining'],
   ['unreachable', 'unreachable'],
   ['disconnected', 'unreachable'],
-]
+] as const
 
 /** Undefined for an agent without trouble. */
 function troubleOf(moment: TraceMoment, { id, steps }: Component): AgentStatus | undefined {
@@ -93,7 +83,7 @@ interface CachedAgent {
 }
 
 /** The last view of each agent: most agents do not change between two frames. */
-const agentCache = memoizePerTrace(() => ({ byId: new Map<string, CachedAgent>() }))
+const agentCache = memoizePerTrace(() => new Map<string, CachedAgent>())
 
 function unregistered({ id, resources }: AgentSpec): AgentView {
   const total = amountsOf(resources)
@@ -103,12 +93,11 @@ function unregistered({ id, resources }: AgentSpec): AgentView {
 /** In the scenario's order. An unchanged agent is the same object as in the last call. */
 export const agentViews = memoizePerMoment((moment): readonly AgentView[] => {
   const { trace, ordinal } = moment
-  const { byId } = agentCache(trace)
+  const byId = agentCache(trace)
   const history = historyOf(moment)
   return agentsStartedBy(moment).map((spec) => {
     const { id } = spec
-    let cached = byId.get(id)
-    if (!cached) byId.set(id, (cached = { series: undefined, point: -1, view: unregistered(spec) }))
+    const cached = getOrAdd(byId, id, () => ({ series: undefined, point: -1, view: unregistered(spec) }))
     const series = (cached.series ??= trace.series.get(agentSeries(id)))
     const pointIndex = series ? trace.pointAt(series, ordinal) : -1
     const component = history.component(id)

@@ -5,7 +5,6 @@
  */
 import { isTerminal } from '#model/taskState.ts'
 import { appHead } from '#model/trace/appPoints.ts'
-import type { SeenBy } from '#model/trace/records.ts'
 import { appSeries } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
 import { workloadOwner, stepAt, stepsUntil, taskAt, tasksUntil } from '../history/steps.ts'
@@ -16,16 +15,8 @@ import type { TraceMoment } from '../trace/moment.ts'
 import { checkWait } from './checks.ts'
 import { awaitedTask, launchStateMachineIds, masterViewOfTask } from './tasks.ts'
 
-export type PhaseKind =
-  | 'backoff'
-  | 'offer'
-  | 'sending'
-  | 'pulling'
-  | 'fetching'
-  | 'starting'
-  | 'reporting'
-  | 'health'
-  | 'readiness'
+const AGENT_PHASES = ['pulling', 'fetching', 'starting'] as const
+type PhaseKind = 'backoff' | 'offer' | 'sending' | (typeof AGENT_PHASES)[number] | 'reporting' | 'health' | 'readiness'
 
 export interface Phase {
   readonly kind: PhaseKind
@@ -49,19 +40,14 @@ export interface Launch {
 }
 
 /** A state of the task, such as `TASK_RUNNING`, at the time when one component learned of it. */
-interface StateRecord {
-  readonly ordinal: number
-  readonly at: number
-  readonly state: string
-  readonly seenBy: SeenBy | undefined
-}
+type StateRecord = ReturnType<typeof stateRecordsOf>[number]
 
 const MAX_HISTORY = 200
 /** At most `MAX_WAITS` phases before a launch are shown. One under `MIN_PHASE_MS` merges into the next backoff. */
 const MAX_WAITS = 4
 const MIN_PHASE_MS = 100
 
-function stateRecordsOf({ trace, ordinal }: TraceMoment, { records }: Task): StateRecord[] {
+function stateRecordsOf({ trace, ordinal }: TraceMoment, { records }: Task) {
   return records
     .filter((i) => i <= ordinal)
     .map((i) => ({
@@ -139,8 +125,6 @@ function startsOfWait(wantedMs: number, backoffs: readonly Interval[]): PhaseSta
   starts.push(['offer', mayLaunchMs])
   return starts.slice(-MAX_WAITS)
 }
-
-const AGENT_PHASES = ['pulling', 'fetching', 'starting'] as const
 
 /** The phases on the agent are named after states of its state machine for the executor or container. */
 function startsOnAgent(moment: TraceMoment, stateMachine: string, launchOrdinal: number): PhaseStart[] {

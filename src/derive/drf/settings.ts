@@ -1,5 +1,4 @@
 /** Reads and changes the settings that the DRF panel offers for a framework: weight, quota, and task size. */
-import type { ActionKeys } from '#model/actions/actions.ts'
 import { formatMilli, formatResources, toMilli } from '#model/resources.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { FrameworkSpec } from '#model/scenario/types.ts'
@@ -23,14 +22,8 @@ export function canHaveQuota(role: string): boolean {
   return role !== '*' && !role.includes('/')
 }
 
-interface RoleState {
-  readonly weight: number
-  readonly guarantees: string
-  readonly limits: string
-}
-
 /** Replays the weight and quota actions up to a moment, except refused ones. Includes one just added, 1 ms later. */
-function roleAt(moment: TraceMoment, role: string): RoleState {
+function roleAt(moment: TraceMoment, role: string) {
   const { roles, actions } = moment.scenario
   const { weight = 1, quota = null } = (Object.hasOwn(roles, role) ? roles[role] : undefined) ?? {}
   const refused = historyOf(moment).actions.filter(
@@ -71,21 +64,12 @@ function withCpus(quantities: string, cpus: number | null): string {
   return [...(cpus === null ? [] : [`cpus:${formatMilli(toMilli(cpus))}`]), ...others].join(';')
 }
 
-type RoleAction =
-  | ({ readonly do: 'setWeight' } & ActionKeys['setWeight'])
-  | ({ readonly do: 'setQuota' } & ActionKeys['setQuota'])
-
 /**
  * The action that changes a role's setting. If the guarantee would exceed the limit, both get the new value. `force` is
  * needed for a limit below current usage.
  */
-export function roleSettingAction(
-  moment: TraceMoment,
-  role: string,
-  setting: RoleSetting,
-  value: number | null,
-): RoleAction {
-  if (setting === 'weight') return { do: 'setWeight', role, weight: value ?? 1 }
+export function roleSettingAction(moment: TraceMoment, role: string, setting: RoleSetting, value: number | null) {
+  if (setting === 'weight') return { do: 'setWeight', role, weight: value ?? 1 } as const
   const { guarantees, limits } = roleAt(moment, role)
   const wanted = { guarantee: parseCpus(guarantees), limit: parseCpus(limits), [setting]: value }
   const exceedsLimit = (wanted.guarantee ?? 0) > (wanted.limit ?? Infinity)
@@ -95,7 +79,7 @@ export function roleSettingAction(
     guarantees: withCpus(guarantees, exceedsLimit ? value : wanted.guarantee),
     limits: withCpus(limits, exceedsLimit ? value : wanted.limit),
     force: true,
-  }
+  } as const
 }
 
 export function withTaskSetting(

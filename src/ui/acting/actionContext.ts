@@ -1,45 +1,35 @@
 /** Collects what a user's action can refer to at a moment of the run: apps, tasks, agents and frameworks. */
-import { agentsAt, type RegisteredAgentSnapshot, type AppSnapshot, tasksAt } from '#derive/trace/seriesIndex.ts'
+import { agentsAt, tasksAt } from '#derive/trace/seriesIndex.ts'
 import { machineStateAt } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { isTerminal } from '#model/taskState.ts'
-import type { TaskPoint } from '#model/trace/series.ts'
-import { executorsAt, type ClusterStatus, clusterStatusAt } from '#store/session/possible.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
+import { isTerminal } from '#model/taskState.ts'
+import { executorsAt, clusterStatusAt } from '#store/session/possible.ts'
 
 const MAX_LISTED = 200
 
-export interface ActionContext extends ClusterStatus {
-  /** Virtual ms. */
-  readonly at: number
-  /** Marathon's apps and the processes of BCS. */
-  readonly apps: readonly AppSnapshot[]
-  /** Tasks that have not ended, as the master sees them. */
-  readonly tasks: readonly TaskPoint[]
-  readonly executors: readonly string[]
-  readonly registered: readonly RegisteredAgentSnapshot[]
-  /** Ids of the frameworks that are connected to the master. */
-  readonly connected: readonly string[]
-  /** Id of the next message that the master will send. */
-  readonly nextMessage: string
-}
+export type ActionContext = ReturnType<typeof actionContextAt>
 
+/** Id of the next message that the master will send. */
 function nextMessageOfMaster({ trace, ordinal }: TraceMoment): string {
   let i = Math.min(ordinal, trace.count - 1)
   while (i >= 0 && (trace.typeOf(i) !== 'sent' || trace.fromAt(i) !== 'master')) i -= 1
   return `master#${i < 0 ? 1 : Number(trace.messageId(i).split('#').at(-1)) + 1}`
 }
 
-export function actionContextAt(moment: TraceMoment): ActionContext {
+export function actionContextAt(moment: TraceMoment) {
   const { trace, scenario, ordinal, at } = moment
   const isConnected = (id: string) => machineStateAt(moment, `master/framework:${id}`).state?.startsWith('connected')
   return {
     ...clusterStatusAt(moment),
     at,
+    /** Marathon's apps and the processes of BCS. */
     apps: existingApps(trace, ordinal),
+    /** Tasks that have not ended, as the master sees them. */
     tasks: tasksAt(trace, ordinal, Infinity)
       .filter(({ state }) => !isTerminal(state))
       .slice(0, MAX_LISTED),
+    /** Ids of the frameworks that are connected to the master. */
     connected: scenario.frameworks.map(({ id }) => id).filter(isConnected),
     nextMessage: nextMessageOfMaster(moment),
     executors: executorsAt(trace, ordinal),

@@ -39,11 +39,9 @@ export function formatActionLabel(words: Words, name: ActionName, params: Params
 
 export function actionLabel(words: Words, draft: ActionDraft): string {
   const pod = podOfAction(draft)
+  const name = pod ? String(pod['id'] ?? '') : subjectOf(words, draft)
   if (pod && draft.do === 'request')
-    return formatActionLabel(words, draft.method === 'POST' ? 'submitApp' : 'updateApp', {
-      name: String(pod['id'] ?? ''),
-    })
-  const name = subjectOf(words, draft)
+    return formatActionLabel(words, draft.method === 'POST' ? 'submitApp' : 'updateApp', { name })
   if (draft.do === 'restartScheduler' && draft.takeover === true) return words.t('act.takeover', { name })
   const peer =
     draft.do === 'healLink' && draft.between.includes('master') && draft.between.find((end) => end !== 'master')

@@ -3,20 +3,13 @@ import type { Words } from '#content/locales/words.ts'
 import { ACTIONS } from '#model/actions/actions.ts'
 import { type MenuSection, MENU_SECTIONS } from '#model/actions/descriptions.ts'
 import { roleOf } from '#model/roles.ts'
-import { RECORD } from '#model/trace/records.ts'
-import {
-  executorsAt,
-  noEffectReason,
-  clusterStatusAt,
-  type ClusterStatus,
-  type ActionDraft,
-} from '#store/session/possible.ts'
+import { executorsAt, noEffectReason, clusterStatusAt, type ActionDraft } from '#store/session/possible.ts'
 import { deliveryOf } from '#store/session/delivery.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { App } from '#store/app.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
-import { actionContextAt } from './actionContext.ts'
+import { type ActionContext, actionContextAt } from './actionContext.ts'
 import { isActionSupportedBy, type FrameworkKind, frameworkKindById } from './supportedActions.ts'
 import { actionMenuEntry } from './perform.ts'
 import { validActionTargets } from './actionTargets.ts'
@@ -32,34 +25,27 @@ const DEFAULT_DELAY_MS = 5000
 type MenuItemFactory = (draft: ActionDraft) => MenuAction
 
 /** The cluster's status at the playback cursor, and `itemFor`, which builds the menu entry of an action. */
-function menuContext(app: App, words: Words): ClusterStatus & { readonly itemFor: MenuItemFactory } {
+function menuContext(app: App, words: Words) {
   const session = app.store.getState()
-  const status = clusterStatusAt({ ...currentBranch(session), ...session.cursor })
+  const moment = { ...currentBranch(session), ...session.cursor }
+  const status = clusterStatusAt(moment)
   const itemFor: MenuItemFactory = (draft) => {
     const refusal = noEffectReason(draft, status)
     return { ...actionMenuEntry(app, words, draft), disabledReason: refusal && words.t(`refusal.${refusal}`) }
   }
-  return { ...status, itemFor }
+  return { ...status, moment, itemFor }
 }
 
 export function crashMenu(app: App, words: Words): readonly MenuGroup[] {
-  const { scenario, agents, itemFor } = menuContext(app, words)
-  const session = app.store.getState()
-  const executors = executorsAt(currentBranch(session).trace, session.cursor.ordinal)
-  return [
-    {
-      label: words.t('lane.scheduler'),
-      items: scenario.frameworks
-        .filter(({ kind }) => isActionSupportedBy('crashScheduler', kind))
-        .map(({ id }) => itemFor({ do: 'crashScheduler', framework: id })),
-    },
-    { label: words.t('lane.master'), items: [itemFor({ do: 'crashMaster' })] },
-    {
-      label: words.t('lane.agent'),
-      items: agents.slice(0, MAX_AGENTS).map((agent) => itemFor({ do: 'crashAgent', agent })),
-    },
-    { label: words.t('lane.executor'), items: executors.map((executor) => itemFor({ do: 'crashExecutor', executor })) },
-  ]
+  const { scenario, agents, moment, itemFor } = menuContext(app, words)
+  const frameworks = scenario.frameworks.filter(({ kind }) => isActionSupportedBy('crashScheduler', kind))
+  const itemsByLane = [
+    ['scheduler', frameworks.map(({ id }) => itemFor({ do: 'crashScheduler', framework: id }))],
+    ['master', [itemFor({ do: 'crashMaster' })]],
+    ['agent', agents.slice(0, MAX_AGENTS).map((agent) => itemFor({ do: 'crashAgent', agent }))],
+    ['executor', executorsAt(moment.trace, moment.ordinal).map((id) => itemFor({ do: 'crashExecutor', executor: id }))],
+  ] as const
+  return itemsByLane.map(([lane, items]) => ({ label: words.t(`lane.${lane}`), items }))
 }
 
 export function cutLinkMenu(app: App, words: Words): readonly MenuGroup[] {
@@ -122,38 +108,30 @@ function linkEntries(a: string, b: string, itemFor: MenuItemFactory): readonly M
 }
 
 function schedulerGroups(framework: string, kind: FrameworkKind, itemFor: MenuItemFactory): readonly MenuGroup[] {
-  const schedulerItems = sectionEntries('scheduler', { framework }, itemFor, kind)
-  const takeover = isActionSupportedBy('restartScheduler', kind)
-    ? [itemFor({ do: 'restartScheduler', framework, takeover: true })]
-    : []
-  return [
-    // The takeover follows the section's first two entries, the crash and the restart.
-    { items: [...schedulerItems.slice(0, 2), ...takeover, ...schedulerItems.slice(2)] },
-    {
-      items: [...sectionEntries('offers', { framework }, itemFor, kind), ...linkEntries(framework, 'master', itemFor)],
-    },
-  ]
+  const items = sectionEntries('scheduler', { framework }, itemFor, kind)
+  // The takeover follows the section's first two entries, the crash and the restart.
+  if (isActionSupportedBy('restartScheduler', kind))
+    items.splice(2, 0, itemFor({ do: 'restartScheduler', framework, takeover: true }))
+  const offerItems = sectionEntries('offers', { framework }, itemFor, kind)
+  return [{ items }, { items: [...offerItems, ...linkEntries(framework, 'master', itemFor)] }]
 }
 
 /** Crashes or restarts the process-daemon of each agent. */
-function daemonActions({ store }: App, itemFor: MenuItemFactory): readonly MenuAction[] {
-  const cluster = actionContextAt({ ...currentBranch(store.getState()), ...store.getState().cursor })
+function daemonActions(cluster: ActionContext): readonly ActionDraft[] {
   return (['restartDaemon', 'crashDaemon'] as const)
-    .flatMap((name) =>
-      validActionTargets(name, cluster).map(({ agent }) => itemFor({ do: name, agent: String(agent) })),
-    )
+    .flatMap((name) => validActionTargets(name, cluster).map(({ agent }) => ({ do: name, agent: String(agent) })))
     .slice(0, MAX_AGENTS)
 }
 
 /** Context menu of a lane (a component's column in the diagram). An id such as `marathon~2` is a later registration. */
 export function componentActionMenu(app: App, words: Words, id: string): readonly MenuGroup[] {
-  const { scenario, agents, itemFor } = menuContext(app, words)
+  const { scenario, agents, moment, itemFor } = menuContext(app, words)
   const component = id.replace(/^(driver|updates):/, '')
   const role = roleOf(component, (name) => agents.includes(name))
   const kind = role === 'scheduler' ? frameworkKindById(scenario, component) : undefined
   if (kind) return schedulerGroups(component.split('~')[0] as string, kind, itemFor)
   if (id === 'client' || id === 'registry') return []
-  if (id === 'daemon') return [{ items: daemonActions(app, itemFor) }]
+  if (id === 'daemon') return [{ items: daemonActions(actionContextAt(moment)).map(itemFor) }]
   if (role === 'master' || role === 'allocator')
     return [{ items: sectionEntries('master', {}, itemFor) }, ...cutLinkMenu(app, words)]
   if (role === 'agent') {
@@ -170,8 +148,8 @@ export function componentActionMenu(app: App, words: Words, id: string): readonl
 /** Menu of a message: actions on the message in flight, or on the next one of its kind. */
 export function messageActionMenu(app: App, words: Words, ordinal: number): readonly MenuGroup[] {
   const { trace } = currentBranch(app.store.getState())
-  const sent = trace.type[ordinal] === RECORD.sent ? ordinal : (trace.link[ordinal] as number)
-  const [from, to, name] = [trace.from, trace.to, trace.name].map((column) => trace.text(column[sent] as number))
+  const sent = trace.typeOf(ordinal) === 'sent' ? ordinal : (trace.link[ordinal] as number)
+  const [from, to, name] = [trace.fromAt(sent), trace.toAt(sent), trace.nameAt(sent)]
   if (!from || !to || !name) return []
   const next = { from, to, name, byMs: DEFAULT_DELAY_MS }
   const { itemFor } = menuContext(app, words)

@@ -1,5 +1,6 @@
 /** Finds each action's valid targets at a moment, as action parameters: `{ agent: 'agent-1' }` for `crashAgent`. */
 import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
+import { canHaveQuota } from '#derive/drf/settings.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
@@ -15,7 +16,6 @@ import {
   subtractResources,
 } from '#model/resources.ts'
 import { type ActionDraft, noEffectReason } from '#store/session/possible.ts'
-import { canHaveQuota } from '#derive/drf/settings.ts'
 import type { ActionContext } from './actionContext.ts'
 import { isActionSupportedBy, frameworkKindById } from './supportedActions.ts'
 
@@ -42,9 +42,8 @@ const agents: TargetFinder = (cluster) => cluster.agents.map((agent) => ({ agent
 function apps(keysOf: (app: AppSnapshot['point']) => ActionTarget | null): TargetFinder {
   return ({ apps: all, scenario, down }, name) =>
     all.flatMap(({ framework, point }) => {
-      const keys =
-        isActionSupportedBy(name, frameworkKindById(scenario, framework)) && !down.has(framework) ? keysOf(point) : null
-      return keys ? [{ framework, ...keys }] : []
+      const keys = isActionSupportedBy(name, frameworkKindById(scenario, framework)) && keysOf(point)
+      return keys && !down.has(framework) ? [{ framework, ...keys }] : []
     })
 }
 

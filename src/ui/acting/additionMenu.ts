@@ -10,11 +10,8 @@ import { editScenario } from './editScenario.ts'
 import { performUserAction, showOutcome } from './perform.ts'
 
 export function addAgentEntry(app: App, words: Words): MenuAction {
-  const run = (): void =>
-    void performUserAction(app, words, {
-      do: 'addAgent',
-      agent: nextAgent(currentBranch(app.store.getState()).scenario),
-    })
+  const newAgent = () => nextAgent(currentBranch(app.store.getState()).scenario)
+  const run = (): void => void performUserAction(app, words, { do: 'addAgent', agent: newAgent() })
   return { label: words.with(CLUSTER_TEXTS).t('do.addAgent'), run }
 }
 

@@ -20,24 +20,15 @@ export function branchNameFromKey(words: Words, key: Key): BranchName {
   return { text: words.maybe(key, {}, ''), lang: words.lang, from: { is: 'key', key, params: {} } }
 }
 
-/** Names a branch by a template given in both languages. `parts`: the values of its placeholders. */
-export function branchNameFromTemplate(
-  words: Words,
-  text: { readonly en: Sentence; readonly zh: Sentence },
-  parts: Readonly<Record<string, BranchNameParam>> = {},
-): BranchName {
-  const from: SentenceOrigin = { is: 'sentence', en: text.en, zh: text.zh, parts }
-  return { text: formatBranchTemplate(words, from), lang: words.lang, from }
-}
-
-/** Names a branch by a key of one feature's translations. */
+/** Names a branch by a key of one feature's translations. `parts`: the values of its placeholders. */
 export function branchNameFromFeatureText<D extends Texts>(
   words: Words,
   texts: FeatureTexts<D>,
   key: keyof D,
   parts: Readonly<Record<string, BranchNameParam>> = {},
 ): BranchName {
-  return branchNameFromTemplate(words, { en: texts.en[key] as Sentence, zh: texts.zh[key] }, parts)
+  const from: SentenceOrigin = { is: 'sentence', en: texts.en[key] as Sentence, zh: texts.zh[key], parts }
+  return { text: formatBranchTemplate(words, from), lang: words.lang, from }
 }
 
 export function formatBranchTemplate(words: Words, from: SentenceOrigin): string {

@@ -1,11 +1,70 @@
 /** The menu “Break it”: repairs of what is broken, then crashes, cut links, lost messages, drains and failing launches. */
 import type { Words } from '#content/locales/words.ts'
+import { LAUNCH_FAULTS_TEXTS } from '#content/locales/features/launchFaults.ts'
+import { existingApps } from '#derive/cluster/apps.ts'
+import { LAUNCH_STEPS, type LaunchStep } from '#model/launchFailures.ts'
+import { scopeIncludes, launchFaultsAt } from '#model/launchFaults.ts'
 import type { App } from '#store/app.ts'
 import { openDialog } from '#store/session/openPanels.ts'
-import type { MenuGroup } from '../widgets/Menu.tsx'
+import { clusterStatusAt } from '#store/session/possible.ts'
+import { currentBranch } from '#store/session/session.ts'
+import type { MenuGroup, MenuAction } from '../widgets/Menu.tsx'
 import { crashMenu, cutLinkMenu, drainAgentMenu, loseMessageMenu } from './actionMenus.ts'
-import { failLaunchesMenu } from './launchMenus.ts'
 import { repairsMenu } from './repairMenu.ts'
+import { actionMenuEntry } from './perform.ts'
+import { frameworkKindById } from './supportedActions.ts'
+
+/** Further apps and agents are reachable through “More…”. */
+const MAX_TARGETS = 8
+
+type Scope = { readonly agent: string } | { readonly app: string }
+
+interface AppDocument {
+  readonly container?: { readonly docker?: unknown }
+  readonly fetch?: readonly unknown[]
+}
+
+/** Why a step cannot fail for an app, or null. */
+function missingStep(step: LaunchStep, document: AppDocument | null): 'noImage' | 'noUris' | null {
+  if (document === null) return null
+  if (step === 'pull' && !document.container?.docker) return 'noImage'
+  return step === 'fetch' && (document.fetch ?? []).length === 0 ? 'noUris' : null
+}
+
+function stepGroups(app: App, words: Words, scope: Scope, document: AppDocument | null): readonly MenuGroup[] {
+  const { t } = words.with(LAUNCH_FAULTS_TEXTS)
+  const session = app.store.getState()
+  const { actions } = currentBranch(session).scenario
+  const faults = launchFaultsAt(actions, session.cursor.at).filter((fault) => scopeIncludes(scope, fault))
+  const items = LAUNCH_STEPS.map((step): MenuAction => {
+    const refusal = faults.some((fault) => fault.step === step) ? 'alreadyFails' : missingStep(step, document)
+    const entry = actionMenuEntry(app, words, { do: 'failLaunches', step, ...scope }, t(`step.${step}`))
+    return { ...entry, disabledReason: refusal && t(refusal) }
+  })
+  return [{ label: t('fromNow'), items }]
+}
+
+/** For each app and agent, the steps of a launch that can fail. */
+function failLaunchesMenu(app: App, words: Words): readonly MenuGroup[] {
+  const { t } = words.with(LAUNCH_FAULTS_TEXTS)
+  const session = app.store.getState()
+  const { trace, scenario } = currentBranch(session)
+  const target = (label: string, scope: Scope, document: AppDocument | null): MenuAction => ({
+    label,
+    submenu: () => stepGroups(app, words, scope, document),
+  })
+  const apps = existingApps(trace, session.cursor.ordinal)
+    .filter(({ framework }) => frameworkKindById(scenario, framework) === 'marathon')
+    .slice(0, MAX_TARGETS)
+    .map(({ point }) => target(point.id, { app: point.id }, point.app ?? {}))
+  const agents = clusterStatusAt({ trace, scenario, ...session.cursor })
+    .agents.slice(0, MAX_TARGETS)
+    .map((agent) => target(agent, { agent }, null))
+  return [
+    { label: t('ofApp'), items: apps },
+    { label: t('onAgent'), items: agents },
+  ].filter(({ items }) => items.length > 0)
+}
 
 const FAULTS = [
   ['crash', 'cross', crashMenu],

@@ -4,7 +4,7 @@ import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { type BranchName, parseGeneratedName } from '#store/session/branchName.ts'
-import { branchNameFromAction, branchNameFromFeatureText, branchNameFromTemplate } from '../acting/branchName.ts'
+import { branchNameFromAction, branchNameFromFeatureText } from '../acting/branchName.ts'
 import { derivedBranchName } from './derivedBranchName.ts'
 
 const english = makeWords('en', en)
@@ -21,7 +21,12 @@ describe('the name of a branch that the page made', () => {
     [branchNameFromAction(english, { do: 'crashAgent', agent: 'agent-1' }), 'Crash agent-1', '让 agent-1 崩溃'],
     [branchNameFromFeatureText(english, LESSON_TEXTS, 'back'), 'back to the lesson', '回到课程'],
     [
-      branchNameFromTemplate(english, { en: 'My answer: {apps}', zh: '我的答复：{apps}' }, { apps: ['/a', '/b'] }),
+      branchNameFromFeatureText(
+        english,
+        { en: { name: 'My answer: {apps}' }, zh: { name: '我的答复：{apps}' } },
+        'name',
+        { apps: ['/a', '/b'] },
+      ),
       'My answer: /a and /b',
       '我的答复：/a 和 /b',
     ],

@@ -1,14 +1,46 @@
 /** Dialog in which the user changes when a message arrives, as a time or as a delay. Both fields stay in sync. */
 import { DELIVERY_TEXTS } from '#content/locales/features/delivery.ts'
-import { deliveryOf, type Delivery } from '#store/session/delivery.ts'
+import type { Words } from '#content/locales/words.ts'
+import { runIndex } from '#derive/diagram/runIndex.ts'
+import { recordAt } from '#model/trace/decode.ts'
+import { deliveryOf, type Delivery, deliverAt, withDelivery } from '#store/session/delivery.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
+import type { App } from '#store/app.ts'
 import { type ReactNode, useState } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame, FormDialog } from '../../../widgets/DialogFrame.tsx'
 import { TextField } from '../../../widgets/Field.tsx'
 import { useFieldsDraft } from '../../../widgets/useDraft.ts'
-import { changeArrivalTime, messageNameOf } from './deliver.ts'
+import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
+import { componentName, messageText } from '../../../widgets/names.ts'
+
+/** Name of a message: `Offer, Master to driver of Marathon`. */
+function messageNameOf(app: App, words: Words, sent: number): string {
+  const { trace, scenario } = currentBranch(app.store.getState())
+  const record = recordAt(trace, sent)
+  if (record.type !== 'sent') return ''
+  const message = messageText(words, runIndex(trace, scenario).messageTypeOf(sent), 'figure')
+  const [from, to] = [componentName(words, record.from), componentName(words, record.to)]
+  return words.t('message.name', { message, from, to })
+}
+
+/** Performs the action. Returns false if the scenario refuses it; a notice then shows the reason. */
+function changeArrivalTime(app: App, words: Words, delivery: Delivery, deliverMs: number): boolean {
+  const session = app.store.getState()
+  const action = deliverAt(delivery, deliverMs, session.cursor.at)
+  const { trace, scenario } = currentBranch(session)
+  const message = { key: `message.${runIndex(trace, scenario).messageTypeOf(delivery.sent).figure}` }
+  const name = branchNameFromFeatureText(words, DELIVERY_TEXTS, 'branch', {
+    name: message,
+    s: words.seconds(deliverMs),
+  })
+  const document = withDelivery(currentBranch(session).document, action)
+  const issues = app.intents.editFrom(document, action.atMs ?? 0, name)
+  if (issues.length === 0) return true
+  app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
+  return false
+}
 
 /** Converts typed seconds to whole virtual ms; null if the text is not a time. */
 function parseSeconds(text: string): number | null {
@@ -16,10 +48,13 @@ function parseSeconds(text: string): number | null {
   return /^\d{1,9}(\.\d{1,3})?$/.test(plain) ? Math.round(Number(plain) * 1000) : null
 }
 
-function useArrivalFields(sent: number, sentAt: number, first: number) {
-  const { seconds } = useWords()
-  const draft = useFieldsDraft(`deliver ${sent}`, () => ({ at: seconds(first), delay: String(first - sentAt) }))
-  const { fields: typed, change: setTyped, clear } = draft
+function ArrivalForm({ delivery, arrivesAt }: { readonly delivery: Delivery; readonly arrivesAt: number }): ReactNode {
+  const app = useApp()
+  const words = useWords(DELIVERY_TEXTS)
+  const { seconds, duration } = words
+  const { sentAt, sent } = delivery
+  const initial = { at: seconds(arrivesAt), delay: String(arrivesAt - sentAt) }
+  const { fields: typed, change: setTyped, clear } = useFieldsDraft(`deliver ${sent}`, () => initial)
   const setAt = (at: string): void => {
     const ms = parseSeconds(at)
     setTyped({ at, delay: ms === null || ms < sentAt ? '' : String(ms - sentAt) })
@@ -28,15 +63,7 @@ function useArrivalFields(sent: number, sentAt: number, first: number) {
     const ms = /^\d{1,9}$/.test(delay.trim()) ? sentAt + Number(delay) : null
     setTyped({ at: ms === null ? '' : seconds(ms), delay })
   }
-  return { typed, setAt, setDelay, clear, deliverMs: parseSeconds(typed.at) }
-}
-
-function ArrivalForm({ delivery, arrivesAt }: { readonly delivery: Delivery; readonly arrivesAt: number }): ReactNode {
-  const app = useApp()
-  const words = useWords(DELIVERY_TEXTS)
-  const { seconds, duration } = words
-  const { sentAt, sent } = delivery
-  const { typed, setAt, setDelay, clear, deliverMs } = useArrivalFields(sent, sentAt, arrivesAt)
+  const deliverMs = parseSeconds(typed.at)
   const early = deliverMs !== null && deliverMs < sentAt
   const validate = (): string | null => {
     if (deliverMs === null) return words.t('number', { s: seconds(arrivesAt) })

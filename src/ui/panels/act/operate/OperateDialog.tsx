@@ -24,15 +24,9 @@ function fieldName(words: Words, key: string): string {
   return words.with(OPERATE_TEXTS).maybe(`key.${key}`, {}, key)
 }
 
-function Input({
-  field,
-  text,
-  onText,
-}: {
-  field: ActionFormField
-  text: string
-  onText: (text: string) => void
-}): ReactNode {
+type InputProps = { readonly field: ActionFormField; readonly text: string; readonly onText: (text: string) => void }
+
+function Input({ field, text, onText }: InputProps): ReactNode {
   const { key, type, isRequired, choices } = field
   const words = useWords(OPERATE_TEXTS)
 
@@ -75,53 +69,40 @@ function parseDraft(draft: string): Readonly<Record<string, string>> {
 
 function useActionForm(initialAction: ActionName, cluster: ActionContext) {
   const app = useApp()
-  const words = useWords()
-  const { t } = useWords(OPERATE_TEXTS)
-  const session = app.store.getState()
-  const { document } = currentBranch(session)
+  const words = useWords(OPERATE_TEXTS)
+  const { document } = currentBranch(app.store.getState())
   const [name, setName] = useState<ActionName>(initialAction)
   const { text: draftJson, setText, clear } = useDraft(`operate ${name}`, () => '{}')
   const entered = useMemo(() => parseDraft(draftJson), [draftJson])
   const [issues, setIssues] = useState<readonly ParseIssue[]>([])
   const form = useMemo(() => buildActionForm(document, name, cluster, entered), [document, name, cluster, entered])
-  const texts = form?.texts ?? {}
+  const { fields = [], texts = {} } = form ?? {}
   const send = (): void => {
-    const parsed = parseActionForm(name, form?.fields ?? [], texts)
-    if (!parsed.ok) return setIssues([{ path: parsed.key, message: t('notJson') }])
-    const action = parsed.act as ActionDraft
-    const invalid = processErrors(action)
-    const found = invalid.length > 0 ? invalid : performOrReturnErrors(app, words, action)
+    const parsed = parseActionForm(name, fields, texts)
+    if (!parsed.ok) return setIssues([{ path: parsed.key, message: words.t('notJson') }])
+    const invalid = processErrors(parsed.act)
+    const found = invalid.length > 0 ? invalid : performOrReturnErrors(app, words, parsed.act)
     if (found.length > 0) return setIssues(found)
     clear()
     closeDialog(app.panels)
   }
-  return {
-    name,
-    choose: (next: ActionName) => {
-      setName(next)
-      setIssues([])
-    },
-    fields: form?.fields ?? [],
-    texts,
-    write: (key: string, text: string) => {
-      setText((before) => JSON.stringify({ ...parseDraft(before), [key]: text }))
-      setIssues([])
-    },
-    issues,
-    send,
+  const choose = (next: ActionName): void => {
+    setName(next)
+    setIssues([])
   }
+  const write = (key: string) => (text: string) => {
+    setText((before) => JSON.stringify({ ...parseDraft(before), [key]: text }))
+    setIssues([])
+  }
+  return { name, choose, fields, texts, write, issues, send }
 }
 
-interface Props {
-  /** `job` or `process` for the short form; else the action that is chosen first. */
-  readonly about: string | null
-}
-
-export function OperateDialog({ about }: Props): ReactNode {
+/** `about`: `job` or `process` for the short form; else the action that is chosen first. */
+export function OperateDialog({ about }: { readonly about: string | null }): ReactNode {
   return about === 'job' || about === 'process' ? <WorkDialog kind={about} /> : <AllActions about={about} />
 }
 
-function AllActions({ about }: Props): ReactNode {
+function AllActions({ about }: { readonly about: string | null }): ReactNode {
   const { store } = useApp()
   const words = useWords()
   const { t } = useWords(OPERATE_TEXTS)
@@ -145,12 +126,7 @@ function AllActions({ about }: Props): ReactNode {
         ))}
       </SelectField>
       {fields.map((field) => (
-        <Input
-          key={`${name} ${field.key}`}
-          field={field}
-          text={texts[field.key] ?? ''}
-          onText={(text) => write(field.key, text)}
-        />
+        <Input key={`${name} ${field.key}`} field={field} text={texts[field.key] ?? ''} onText={write(field.key)} />
       ))}
       <Errors issues={issues} />
       <p className="muted">{t('note')}</p>

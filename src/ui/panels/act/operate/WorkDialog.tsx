@@ -1,10 +1,12 @@
 /** The short form that submits a job to a batch framework, or a process to BCS. */
 import { WORK_TEXTS } from '#content/locales/features/work.ts'
 import type { Words } from '#content/locales/words.ts'
+import { withLateFramework } from '#derive/cluster/additions.ts'
 import type { App } from '#store/app.ts'
 import { closeDialog, openDialog } from '#store/session/openPanels.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { type ReactNode, useState } from 'react'
 import { branchNameFromAction } from '../../../acting/branchName.ts'
 import { showOutcome, performUserAction } from '../../../acting/perform.ts'
@@ -13,29 +15,15 @@ import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { ErrorList, SelectField, TextField } from '../../../widgets/Field.tsx'
 import { fieldPropsFactory, useFieldsDraft } from '../../../widgets/useDraft.ts'
 import { FormDialog } from '../../../widgets/DialogFrame.tsx'
-import {
-  acceptingFrameworks,
-  initialWorkFields,
-  workAction,
-  type WorkError,
-  workErrors,
-  type WorkKind,
-} from './workForm.ts'
-
-/** A run with an end lasts at least this long after a new framework starts. */
-const RUN_ON_MS = 30_000
+import { FRAMEWORK_KIND, initialWorkFields, workAction, type WorkError, workErrors, type WorkKind } from './workForm.ts'
 
 /** Adds a batch framework with the job; it starts right after the cursor. */
 function addFramework(app: App, words: Words, draft: Extract<ActionDraft, { readonly do: 'submitTasks' }>): void {
   const session = app.store.getState()
   const { document } = currentBranch(session)
   const startAtMs = Math.floor(session.cursor.at) + 1
-  const frameworks = [
-    ...document.frameworks,
-    { id: draft.framework, kind: 'batch', startAtMs, tasks: draft.tasks } as const,
-  ]
-  const end = typeof document.untilMs === 'number' ? { untilMs: Math.max(document.untilMs, startAtMs + RUN_ON_MS) } : {}
-  app.intents.edit({ ...document, frameworks, ...end }, branchNameFromAction(words, draft))
+  const framework = { id: draft.framework, kind: 'batch', startAtMs, tasks: draft.tasks } as const
+  app.intents.edit(withLateFramework(document, framework), branchNameFromAction(words, draft))
   showOutcome(app, startAtMs)
 }
 
@@ -46,7 +34,7 @@ export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
   const scenario = useBranch((branch) => branch.scenario)
   const { fields, change, clear } = useFieldsDraft(`work ${kind}`, () => initialWorkFields(scenario, kind))
   const [errors, setErrors] = useState<readonly WorkError[]>([])
-  const frameworks = acceptingFrameworks(scenario, kind)
+  const frameworks = frameworksOf(scenario, FRAMEWORK_KIND[kind])
   const hasFramework = frameworks.length > 0
   const submit = (): void => {
     const found = workErrors(scenario, fields)

@@ -6,20 +6,16 @@
 import { type ActionGroup, ACTION_GROUPS } from '#model/actions/descriptions.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { LAUNCH_STEPS } from '#model/launchFailures.ts'
-import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Scenario } from '#model/scenario/types.ts'
+import type { ActionDraft } from '#store/session/possible.ts'
 import type { ActionContext } from '../../../acting/actionContext.ts'
 import { isActionSupportedInScenario } from '../../../acting/supportedActions.ts'
 import { type ActionTarget, validActionTargets } from '../../../acting/actionTargets.ts'
 import { type ActionKey, actionKeys, fieldText, fieldValue, newAction } from '../../edit/editor/actionEdits.ts'
 
-export interface ActionNameGroup {
-  readonly id: ActionGroup
-  readonly names: readonly ActionName[]
-}
-
 /** Actions that exist for the frameworks of a scenario, in groups. */
-export function supportedActionGroups(scenario: Scenario): readonly ActionNameGroup[] {
+export function supportedActionGroups(scenario: Scenario) {
   return (Object.keys(ACTION_GROUPS) as ActionGroup[]).flatMap((id) => {
     const all = Object.keys(ACTION_GROUPS[id]) as ActionName[]
     const names = all.filter((name) => isActionSupportedInScenario(name, scenario))
@@ -47,15 +43,7 @@ const FIXED_CHOICES: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** Keys whose value must be an existing object. Other keys also accept new names. The widest scope comes first. */
-export const TARGET_KEYS: ReadonlySet<string> = new Set([
-  'framework',
-  'agent',
-  'app',
-  'task',
-  'executor',
-  'process',
-  'step',
-])
+export const TARGET_KEYS = new Set(['framework', 'agent', 'app', 'task', 'executor', 'process', 'step'])
 
 export interface ActionFormField extends ActionKey {
   readonly choices: readonly string[]
@@ -63,12 +51,6 @@ export interface ActionFormField extends ActionKey {
 
 /** The text in each field, by its key. */
 type FormTexts = Readonly<Record<string, string>>
-
-/** The fields of an action's form, and the text in each. */
-export interface ActionFormValues {
-  readonly fields: readonly ActionFormField[]
-  readonly texts: FormTexts
-}
 
 /** The targets that have the entered value for a key; all targets if none has it. */
 function narrowTargets(targets: readonly ActionTarget[], key: string, entered: FormTexts): readonly ActionTarget[] {
@@ -98,15 +80,15 @@ function textOfField({ key, type, choices }: ActionFormField, entered: FormTexts
 }
 
 /**
- * Builds an action's form. The user's `entered` texts select one of the valid targets, which prefills the rest. Returns
- * null if the cluster has nothing that the action applies to.
+ * Builds an action's form: its fields, and the text in each. The user's `entered` texts select one of the valid targets,
+ * which prefills the rest. Returns null if the cluster has nothing that the action applies to.
  */
 export function buildActionForm(
   document: ScenarioDocument,
   name: ActionName,
   cluster: ActionContext,
   entered: FormTexts = {},
-): ActionFormValues | null {
+) {
   const defaultAction = newAction(document, name, 0)
   const targets = validActionTargets(name, cluster)
   const target = selectTarget(targets, entered)
@@ -119,15 +101,11 @@ export function buildActionForm(
     return { ...field, choices: suggestionsOf(document, key, cluster) }
   })
   const texts = fields.map((field) => [field.key, textOfField(field, entered, { ...defaultAction, ...target })])
-  return { fields, texts: Object.fromEntries(texts) }
+  return { fields, texts: Object.fromEntries(texts) as FormTexts }
 }
 
 /** Creates the action from the typed texts, without its time; or returns the key whose text is not valid JSON. */
-export function parseActionForm(
-  name: ActionName,
-  fields: readonly ActionFormField[],
-  texts: FormTexts,
-): { readonly ok: true; readonly act: Omit<Action, 'atMs'> } | { readonly ok: false; readonly key: string } {
+export function parseActionForm(name: ActionName, fields: readonly ActionFormField[], texts: FormTexts) {
   const act: Record<string, unknown> = { do: name }
   for (const { key, type, isRequired } of fields) {
     const text = texts[key] ?? ''
@@ -135,8 +113,8 @@ export function parseActionForm(
       if (text === 'true' || isRequired) act[key] = text === 'true'
     } else if (text.trim() !== '' || (isRequired && type === 'text')) {
       act[key] = fieldValue(text, type)
-      if (act[key] === undefined) return { ok: false, key }
+      if (act[key] === undefined) return { ok: false, key } as const
     }
   }
-  return { ok: true, act: act as unknown as Omit<Action, 'atMs'> }
+  return { ok: true, act: act as ActionDraft } as const
 }

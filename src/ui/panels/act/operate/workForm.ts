@@ -3,53 +3,39 @@ import { memberAt } from '#base/json.ts'
 import { sampleProcess } from '#model/actions/samples.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
+import { frameworksOf } from '#store/session/scenarioFacts.ts'
+import { unusedName } from '../submit/shortForm.ts'
 
 export type WorkKind = 'job' | 'process'
 
-export interface WorkFields {
-  readonly framework: string
-  readonly name: string
-  readonly cpus: string
-  readonly mem: string
-  readonly count: string
-  /** Run time of a job's tasks; empty if they run until they are killed. */
-  readonly seconds: string
-}
-
+type WorkFields = Readonly<ReturnType<typeof initialWorkFields>>
 export type WorkError = Exclude<keyof WorkFields, 'framework'> | 'taken'
 
 const MAX_COUNT = 1000
 
-/** Frameworks that take this kind of work. */
-export function acceptingFrameworks({ frameworks }: Scenario, kind: WorkKind): readonly string[] {
-  return frameworks.filter((one) => one.kind === (kind === 'job' ? 'batch' : 'bcs')).map(({ id }) => id)
-}
+/** The kind of framework that takes each kind of work. */
+export const FRAMEWORK_KIND = { job: 'batch', process: 'bcs' } as const
 
 /** Names of all jobs and processes of a scenario, also of those that it submits later. */
-function takenNames({ frameworks, actions }: Scenario): readonly unknown[] {
+function takenNames({ frameworks, actions }: Scenario): ReadonlySet<unknown> {
   const own = frameworks.flatMap((spec) => (spec.kind === 'batch' ? spec.tasks.map(({ id }) => id) : []))
   const submitted = actions.flatMap((action): readonly unknown[] => {
     if (action.do === 'submitTasks') return action.tasks.map(({ id }) => id)
     return action.do === 'submitProcess' ? [memberAt(action.process, ['metadata', 'name'])] : []
   })
-  return [...own, ...submitted]
-}
-
-function freeName(base: string, taken: readonly unknown[]): string {
-  let name = base
-  for (let n = 2; taken.includes(name); n += 1) name = `${base}${n}`
-  return name
+  return new Set([...own, ...submitted])
 }
 
 /** The form's initial, valid values. If no framework accepts this kind of work, `framework` is an id for a new one. */
-export function initialWorkFields(scenario: Scenario, kind: WorkKind): WorkFields {
+export function initialWorkFields(scenario: Scenario, kind: WorkKind) {
   const ids = [...scenario.frameworks, ...scenario.agents].map(({ id }) => id)
   return {
-    framework: acceptingFrameworks(scenario, kind)[0] ?? freeName('batch', ids),
-    name: freeName(kind === 'job' ? 'report' : 'server', takenNames(scenario)),
+    framework: frameworksOf(scenario, FRAMEWORK_KIND[kind])[0] ?? unusedName('batch', new Set(ids), ''),
+    name: unusedName(kind === 'job' ? 'report' : 'server', takenNames(scenario), ''),
     cpus: '0.5',
     mem: '128',
     count: '1',
+    /** Run time of a job's tasks; empty if they run until they are killed. */
     seconds: kind === 'job' ? '30' : '',
   }
 }
@@ -59,7 +45,7 @@ export function workErrors(scenario: Scenario, { name, cpus, mem, count, seconds
     Number.isInteger(Number(text)) && Number(text) >= min && Number(text) <= max
   const checks: readonly (readonly [WorkError, boolean])[] = [
     ['name', /^[A-Za-z][A-Za-z0-9-]*$/.test(name)],
-    ['taken', !takenNames(scenario).includes(name)],
+    ['taken', !takenNames(scenario).has(name)],
     ['cpus', Number.isFinite(Number(cpus)) && Number(cpus) >= 0.01],
     ['mem', isWhole(mem, 32, Infinity)],
     ['count', isWhole(count, 1, MAX_COUNT)],

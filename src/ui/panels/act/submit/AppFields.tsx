@@ -47,19 +47,13 @@ function FormField(props: FormFieldProps): ReactNode {
   const words = useWords(SUBMIT_TEXTS)
   const { t, maybe } = words
   const [value, onChange] = useFieldText(props)
-  const errors = props.errors.get(id) ?? []
+  const errors = (props.errors.get(id) ?? []).map((one) => t('marathonSays', { error: explainErrorKeys(words, one) }))
   const field = {
     label: maybe(`submit.${id}`, {}, id),
     value,
     onChange,
     hint: maybe(`submit.hint.${id}`, {}, ''),
-    errors:
-      errors.length > 0
-        ? [
-            t(adviceKey(props.field)),
-            ...errors.map((error) => t('marathonSays', { error: explainErrorKeys(words, error) })),
-          ]
-        : [],
+    errors: errors.length > 0 ? [t(adviceKey(props.field)), ...errors] : [],
     size: kind === 'lines' || WIDE_FIELDS.has(id) ? ('wide' as const) : undefined,
   }
   if (kind === 'lines') return <TextField {...field} rows={2} />

@@ -1,6 +1,6 @@
 /**
  * Forecasts, before an app is submitted, how many of its instances would fit on the agents. If not all do, shows why,
- * with a picture and a button that adds a suitable agent.
+ * with a button that adds a suitable agent.
  */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { type Forecast, forecast, forecastCandidates } from '#derive/why/forecast.ts'
@@ -12,8 +12,7 @@ import { performUserAction } from '../../../acting/perform.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
-import { useThrottledCursor, useShownMoment } from '../../../widgets/moment.ts'
-import { FitPicture } from '../../inspect/cluster/FitPicture.tsx'
+import { useThrottledCursor } from '../../../widgets/moment.ts'
 import { fixText, whyText } from '../../explain/why/whyText.ts'
 import styles from './submit.module.css'
 
@@ -35,19 +34,13 @@ export function useForecast(app: App | null, framework: string): Forecast | null
   }, [app, framework, clusterAtCursor])
 }
 
-interface CapacityProps {
-  readonly prediction: Forecast
-  readonly framework: string
-}
-
-const nothingFits = ({ cause }: Forecast): boolean => cause !== null
-
 /** Note that the app would wait, with the reason and a solution. */
-export function NoCapacity({ prediction, framework }: CapacityProps): ReactNode {
+export function NoCapacity({ prediction, framework }: { prediction: Forecast; framework: string }): ReactNode {
   const page = useApp()
   const words = useWords(WHY_TEXTS)
   const { fit, fitAtBest, wanted, causeOfRest: unplacedReason, newAgent } = prediction
   if (fit >= wanted) return null
+  const nothingFits = prediction.cause !== null
   const why = unplacedReason ? whyText(words, unplacedReason.why, unplacedReason.facts, framework) : ''
   // With constraints, the number that fits can depend on the order of the offers; then a range is shown.
   const partialFitSentences = [
@@ -58,7 +51,7 @@ export function NoCapacity({ prediction, framework }: CapacityProps): ReactNode 
     <div className={styles.room} aria-live="polite">
       <p>
         <Icon name="warning" />
-        {nothingFits(prediction) ? words.t('forecast.waits', { why }) : partialFitSentences.join(words.gap)}
+        {nothingFits ? words.t('forecast.waits', { why }) : partialFitSentences.join(words.gap)}
       </p>
       {newAgent && (
         <Button onClick={() => void performUserAction(page, words, { do: 'addAgent', agent: newAgent.agent })}>
@@ -66,19 +59,5 @@ export function NoCapacity({ prediction, framework }: CapacityProps): ReactNode 
         </Button>
       )}
     </div>
-  )
-}
-
-/** Draws the resources that one instance asks for beside what each agent has free. */
-export function CapacityPicture({ prediction, framework, name }: CapacityProps & { readonly name: string }): ReactNode {
-  const moment = useShownMoment()
-  if (!nothingFits(prediction)) return null
-  return (
-    <FitPicture
-      moment={moment}
-      owner={{ framework, app: name }}
-      asks={prediction.asks}
-      candidates={prediction.agents}
-    />
   )
 }

@@ -14,22 +14,22 @@ import { CheckField, SelectField, TextField } from '../../../widgets/Field.tsx'
 import { DraftNote } from '../../../widgets/DraftNote.tsx'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { Tabs } from '../../../widgets/Tabs.tsx'
+import { useShownMoment } from '../../../widgets/moment.ts'
+import { FitPicture } from '../../inspect/cluster/FitPicture.tsx'
 import { type AppJson, keysWithoutField } from './appForm.ts'
 import { AppFields } from './AppFields.tsx'
 import { toIndentedJson } from './documents.ts'
 import { exampleAppDocument, EXAMPLES } from './examples.ts'
-import { Corrections } from './Corrections.tsx'
-import { NoCapacity, CapacityPicture, useForecast } from './Capacity.tsx'
-import { parseAppJson, type PredictedResponse } from './predictResponse.ts'
-import { type AppDraft, isAccepted, useAppDraft } from './useAppDraft.ts'
-import { Warnings } from './Warnings.tsx'
+import { Corrections, Warnings } from './Problems.tsx'
+import { NoCapacity, useForecast } from './Capacity.tsx'
+import { parseAppJson } from './predictResponse.ts'
+import { type AppDraft, useAppDraft } from './useAppDraft.ts'
 import styles from './submit.module.css'
 
-function Verdict({ response }: { readonly response: PredictedResponse }): ReactNode {
+function Verdict({ draft: { response, isAccepted: good } }: { readonly draft: AppDraft }): ReactNode {
   const words = useWords(SUBMIT_TEXTS)
   const { t } = words
   const appErrors = (response.errors.get('') ?? []).map((error) => explainErrorKeys(words, error))
-  const good = isAccepted(response)
   return (
     <div className={styles.verdict} data-good={good || undefined} aria-live="polite">
       <p>
@@ -45,12 +45,6 @@ function Verdict({ response }: { readonly response: PredictedResponse }): ReactN
       ) : null}
     </div>
   )
-}
-
-/** Edits a field of the document; text that is not valid JSON is returned unchanged. */
-function applyEdit(text: string, edit: (doc: AppJson) => AppJson): string {
-  const { doc } = parseAppJson(text)
-  return doc ? toIndentedJson(edit(doc)) : text
 }
 
 /** Whether the form cannot show a text. */
@@ -74,14 +68,15 @@ function FormTab({ draft: { parsed, setText, response }, showJson }: TabProps): 
       </div>
     )
   }
+  const applyEdit = (edit: (doc: AppJson) => AppJson): void =>
+    setText((newest) => {
+      const { doc } = parseAppJson(newest)
+      return doc ? toIndentedJson(edit(doc)) : newest
+    })
   const others = keysWithoutField(parsed.doc)
   return (
     <>
-      <AppFields
-        doc={parsed.doc}
-        errors={response.errors}
-        onChange={(edit) => setText((newest) => applyEdit(newest, edit))}
-      />
+      <AppFields doc={parsed.doc} errors={response.errors} onChange={applyEdit} />
       {others.length > 0 ? <p className="muted">{t('submit.unknown', { list: list(others) })}</p> : null}
     </>
   )
@@ -112,7 +107,7 @@ function MarathonSelect({ draft: { framework, setFramework } }: { readonly draft
 }
 
 function TabContent({ draft, tab, showJson }: TabProps & { readonly tab: 'form' | 'json' }): ReactNode {
-  const { text, setText, response, cluster, framework, isNew } = draft
+  const { text, setText, response, isNew } = draft
   const words = useWords(SUBMIT_TEXTS)
   const { t } = words
   const listsErrors = tab === 'json' || needsJson(text)
@@ -123,9 +118,7 @@ function TabContent({ draft, tab, showJson }: TabProps & { readonly tab: 'form' 
   return (
     <div className="stack">
       {isNew ? <Examples choose={choose} /> : null}
-      {isNew ? (
-        <Corrections text={text} setText={setText} cluster={cluster} framework={framework} listsErrors={listsErrors} />
-      ) : null}
+      {isNew ? <Corrections draft={draft} listsErrors={listsErrors} /> : null}
       {tab === 'form' ? (
         <FormTab draft={draft} showJson={showJson} />
       ) : (
@@ -135,7 +128,7 @@ function TabContent({ draft, tab, showJson }: TabProps & { readonly tab: 'form' 
           rows={20}
           value={text}
           onChange={setText}
-          isInvalid={!isAccepted(response)}
+          isInvalid={!draft.isAccepted}
           errors={isNew ? [] : response.errorTexts.map((error) => explainErrorKeys(words, error))}
         />
       )}
@@ -150,10 +143,11 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   const draft = useAppDraft(about)
   const { text, parsed, response, force, setForce, framework, isNew } = draft
   const [tab, setTab] = useState<'form' | 'json'>(() => (needsJson(text) ? 'json' : 'form'))
-  const isRefused = !isAccepted(response)
+  const isRefused = !draft.isAccepted
   // An import passes a refused app as a draft. The note that a draft was restored would be wrong for it.
   const isImported = importPlanStore.getState().refused.some((one) => one.text === text)
   const forecast = useForecast(isNew ? response.app : null, framework)
+  const [moment, owner] = [useShownMoment(), { framework, app: response.app?.id ?? '' }]
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
     if (!isRefused) return draft.send()
@@ -165,8 +159,8 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   const submitKey = isPodDocument(parsed.doc) ? 'submit.doPod' : 'submit.do'
   const actions = (
     <>
-      <Verdict response={response} />
-      {response.app && parsed.doc ? <Warnings doc={parsed.doc} app={response.app} cluster={draft.cluster} /> : null}
+      <Verdict draft={draft} />
+      <Warnings draft={draft} />
       {forecast ? <NoCapacity prediction={forecast} framework={framework} /> : null}
       {isRefused && parsed.doc !== null ? <Button onClick={draft.send}>{t('sendAnyway')}</Button> : null}
       <Button onClick={() => closeDialog(panels)}>{t('dialog.cancel')}</Button>
@@ -192,9 +186,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
         >
           <TabContent draft={draft} tab={tab} showJson={() => setTab('json')} />
         </Tabs>
-        {forecast ? (
-          <CapacityPicture prediction={forecast} framework={framework} name={response.app?.id ?? ''} />
-        ) : null}
+        {forecast?.cause ? <FitPicture moment={moment} owner={owner} fit={forecast} /> : null}
         {isNew ? null : <CheckField label={t('submit.force')} checked={force} onChange={setForce} />}
       </form>
     </DialogFrame>

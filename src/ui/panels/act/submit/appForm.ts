@@ -6,6 +6,7 @@
 import { asList, asObject, isPlainObject, memberAt, parseOrUndefined } from '#base/json.ts'
 import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresFromEnvironment } from '#model/launchFailures.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
+import { greatest } from 'd3'
 import { type Path, replaceAt } from '../../edit/editor/formEdits.ts'
 
 export type AppJson = Readonly<Record<string, unknown>>
@@ -20,9 +21,10 @@ export interface AppFormField {
   readonly write: (doc: AppJson, text: string) => AppJson
 }
 
-/** Returns a copy with a value at a path; undefined removes the value and objects that become empty. */
+/** Returns a copy with a value at a path; undefined or [] removes the value and objects that become empty. */
 function withValue(doc: AppJson, path: Path, value: unknown): AppJson {
-  const changed = asObject(replaceAt(doc, path, value)) ?? {}
+  const isEmptyList = Array.isArray(value) && value.length === 0
+  const changed = asObject(replaceAt(doc, path, isEmptyList ? undefined : value)) ?? {}
   const parent = path.slice(0, -1)
   const isParentEmpty = parent.length > 0 && Object.keys(memberAt(changed, parent) ?? {}).length === 0
   return isParentEmpty ? withValue(changed, parent, undefined) : changed
@@ -109,28 +111,22 @@ const PORTS: AppFormField = {
   id: 'ports',
   paths: ['/portDefinitions', '/ports'],
   kind: 'line',
-  read: (doc) => {
-    const { portDefinitions, ports } = doc
+  read: ({ portDefinitions, ports }) => {
     if (Array.isArray(portDefinitions))
       return portDefinitions.map((item) => textOf(memberAt(item, ['port']) ?? 0)).join(', ')
     return Array.isArray(ports) ? ports.map(textOf).join(', ') : textOf(ports)
   },
   write: (doc, text) => {
-    const numbers = text
-      .split(',')
-      .map((part) => part.trim())
-      .filter((part) => part !== '')
-      .map(numberOf)
-    if (doc['ports'] !== undefined) return withValue(doc, ['ports'], numbers.length === 0 ? undefined : numbers)
+    const numbers = text.split(',').flatMap((part) => numberOf(part.trim()) ?? [])
+    if (doc['ports'] !== undefined) return withValue(doc, ['ports'], numbers)
     const old = asList(doc['portDefinitions'])
     const definitions = numbers.map((port, i) => ({ ...(isPlainObject(old[i]) ? old[i] : { protocol: 'tcp' }), port }))
-    return withValue(doc, ['portDefinitions'], definitions.length === 0 ? undefined : definitions)
+    return withValue(doc, ['portDefinitions'], definitions)
   },
 }
 
 const REQUIRE_PORTS: AppFormField = {
-  id: 'requirePorts',
-  paths: ['/requirePorts'],
+  ...textField('requirePorts'),
   kind: 'choice',
   choices: ['false', 'true'],
   // The default reads as empty, so that it does not open its section. The menu then shows its first choice.
@@ -139,14 +135,9 @@ const REQUIRE_PORTS: AppFormField = {
 }
 
 const ACCEPTED_ROLES: AppFormField = {
-  id: 'acceptedRoles',
-  paths: ['/acceptedResourceRoles'],
-  kind: 'line',
+  ...textField('acceptedRoles', ['acceptedResourceRoles']),
   read: (doc) => linesOf(doc['acceptedResourceRoles'], textOf).replaceAll('\n', ', '),
-  write: (doc, text) => {
-    const roles = text.split(/[\s,]+/).filter((role) => role !== '')
-    return withValue(doc, ['acceptedResourceRoles'], roles.length > 0 ? roles : undefined)
-  },
+  write: (doc, text) => withValue(doc, ['acceptedResourceRoles'], text.match(/[^\s,]+/g) ?? []),
 }
 
 /** An image creates a Docker container. Clearing it removes the container unless it has other properties. */
@@ -246,26 +237,18 @@ export const SECTIONS: readonly Section[] = [
 ]
 
 const FIELDS = SECTIONS.flatMap(({ fields }) => fields)
+const FIELD_PATHS = FIELDS.flatMap((field) => field.paths.map((path) => ({ field, path })))
 
 /** The field that shows an error, or null for an error of the whole app. The longest matching path takes precedence. */
 export function fieldOfPath(path: string): AppFormField | null {
   // Without indexes: `/healthChecks(0)/path` becomes `/healthChecks/path`.
   const plain = path.replace(/\(\d+\)/g, '')
-  let best: AppFormField | null = null
-  let length = 0
-  for (const field of FIELDS) {
-    for (const own of field.paths) {
-      if ((plain === own || plain.startsWith(`${own}/`)) && own.length > length) {
-        best = field
-        length = own.length
-      }
-    }
-  }
-  return best
+  const matches = FIELD_PATHS.filter((one) => `${plain}/`.startsWith(`${one.path}/`))
+  return greatest(matches, (one) => one.path.length)?.field ?? null
 }
 
 /** Keys of the document that no field shows; they are kept. */
 export function keysWithoutField(doc: AppJson): readonly string[] {
-  const known = new Set(['ports', ...FIELDS.flatMap(({ paths }) => paths.map((path) => path.split('/')[1] as string))])
+  const known = new Set(FIELD_PATHS.map(({ path }) => path.split('/')[1]))
   return Object.keys(doc).filter((key) => !known.has(key))
 }

@@ -62,8 +62,3 @@ export function withDefaultsForRemovedKeys(session: Session, id: string, update:
   )
   return { ...update, ...Object.fromEntries(removed.map((key) => [key, defaults[key]])) }
 }
-
-/** Whether a deployment locks the app, so that an update needs `force`. */
-export function isDeploying(session: Session, id: string): boolean {
-  return (findAppAtCursor(session, id)?.point.deployments.length ?? 0) > 0
-}

@@ -1,5 +1,6 @@
 /** Predicts Marathon's response to an app or pod definition, using Marathon's validation and the existing apps. */
 import { err, type Result } from '#base/result.ts'
+import { pushTo } from '#base/collections.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { EMPTY_CLUSTER, mergeAppUpdate, parseApp, type ClusterView } from '#model/marathon/answer.ts'
 import { type MarathonError, refusal } from '#model/marathon/errors.ts'
@@ -22,9 +23,8 @@ export interface PredictedResponse {
   readonly app: App | null
 }
 
-type ReadText = { readonly doc: AppJson; readonly error: null } | { readonly doc: null; readonly error: string }
-
-export function parseAppJson(text: string): ReadText {
+/** The text as a JSON object (`doc`), or its syntax error. */
+export function parseAppJson(text: string): { doc: AppJson; error: null } | { doc: null; error: string } {
   const parsed = parseJson(text)
   if (!parsed.ok) return { doc: null, error: describeJsonError(parsed.error) }
   return isObject(parsed.value)
@@ -32,7 +32,7 @@ export function parseAppJson(text: string): ReadText {
     : { doc: null, error: `${text.trim().slice(0, 40)} is not an object` }
 }
 
-export interface MarathonClusterView extends ClusterView {
+interface MarathonClusterView extends ClusterView {
   readonly podSpecs?: readonly App[]
 }
 
@@ -61,23 +61,20 @@ export function marathonViewAtCursor(session: Session, framework: string): Marat
 
 function errorsByField(error: MarathonError): ReadonlyMap<string, readonly string[]> {
   const { details } = error.body
-  const errors = new Map<string, readonly string[]>()
-  if (!Array.isArray(details)) return errors.set('', errorTextsOf(error))
-  for (const { path, errors: texts } of details as readonly { path: string; errors: readonly string[] }[]) {
+  const errors = new Map<string, string[]>()
+  if (typeof details !== 'object') return errors.set('', errorTextsOf(error))
+  for (const { path, errors: texts } of details) {
     const field = fieldOfPath(path)
-    const key = field?.id ?? ''
     // A field's error needs its path only if that has an index, as in `/constraints(1)`.
     const fieldPrefix = path.includes('(') ? `${path}: ` : ''
-    const errorTexts = texts.map((text) => (field ? fieldPrefix : `${path} `) + text)
-    errors.set(key, [...(errors.get(key) ?? []), ...errorTexts])
+    for (const text of texts) pushTo(errors, field?.id ?? '', (field ? fieldPrefix : `${path} `) + text)
   }
   return errors
 }
 
-function errorTextsOf({ body: { details, message } }: MarathonError): readonly string[] {
-  if (!Array.isArray(details)) return [typeof details === 'string' ? details : message]
-  const found = details as readonly { path: string; errors: readonly string[] }[]
-  return found.flatMap(({ path, errors }) => errors.map((error) => `${path}: ${error}`))
+function errorTextsOf({ body: { details, message } }: MarathonError): string[] {
+  if (typeof details !== 'object') return [details ?? message]
+  return details.flatMap(({ path, errors }) => errors.map((error) => `${path}: ${error}`))
 }
 
 /** Source: PodsResource.scala, create and update. */

@@ -13,9 +13,9 @@ const CPU_FRACTIONS = [0.1, 0.25, 0.5]
 const MB_PER_UNIT: Readonly<Record<string, number>> = { '': 1, m: 1, g: 1024 }
 
 /** `base`, or `base-2` and so on if it is taken. */
-export function unusedName(base: string, taken: ReadonlySet<string>): string {
+export function unusedName(base: string, taken: ReadonlySet<unknown>, separator = '-'): string {
   let name = base
-  for (let n = 2; taken.has(name); n += 1) name = `${base}-${n}`
+  for (let n = 2; taken.has(name); n += 1) name = `${base}${separator}${n}`
   return name
 }
 

@@ -34,11 +34,6 @@ function takenNames(session: Session): ReadonlySet<string> {
   return new Set([...existingApps(trace, ordinal).map(({ point }) => point.id), ...coming])
 }
 
-interface FormError {
-  readonly field: Amount | 'name'
-  readonly text: string
-}
-
 /** The text that `showMore` last passed to the full dialog. */
 let passedText: string | undefined
 
@@ -56,7 +51,7 @@ export function useNewApp() {
   const doc = appFromShortForm(fields, fields.name)
   const text = JSON.stringify(doc, null, 2)
   const response = predictResponse(text, emptyMarathonView(app.store.getState(), framework), null)
-  const firstError = (): FormError | null => {
+  const firstError = (): { field: Amount | 'name'; text: string } | null => {
     const wrong = AMOUNTS.find((field) => parseAmountField(field, fields[field]) === null)
     if (wrong) return { field: wrong, text: words.t(`error.${wrong}`) }
     if (taken.has(String(doc['id'])))

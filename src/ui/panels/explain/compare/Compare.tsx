@@ -2,6 +2,7 @@
  * Shows two branches (forks of a run) side by side at the same time, with a summary of how their outcomes differ. `App`
  * is the page's context. Each side has its own, so that the ordinary panels work on either branch.
  */
+import { combineCallbacks } from '#base/collections.ts'
 import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import { type Both, type SideName, SIDES } from '#derive/compare/chapters.ts'
 import type { App } from '#store/app.ts'
@@ -26,14 +27,9 @@ import { type Navigation, useNavigation } from './useNavigation.ts'
 
 const Machine = lazily(async () => (await import('../../inspect/machine/Machine.tsx')).Machine)
 
-interface Props {
-  readonly ids: Both<string>
-  readonly apps: Both<App>
-  readonly comparison: Comparison
-}
-
 /** Shows the summary, unless the user has selected a record or asked for the cluster of one run. */
-function SummaryColumn({ apps, comparison, navigation }: Props & { readonly navigation: Navigation }): ReactNode {
+function SummaryColumn({ apps, navigation }: { readonly apps: Both<App>; readonly navigation: Navigation }): ReactNode {
+  const { comparison } = navigation
   const { t } = useWords(COMPARE_TEXTS)
   const [clusterSide, setClusterSide] = useState<SideName | null>(null)
   const hasLeftSelection = useSession(({ selection }) => selection !== null)
@@ -59,7 +55,7 @@ function SummaryColumn({ apps, comparison, navigation }: Props & { readonly navi
   return (
     <div className={styles.words}>
       <Outcomes comparison={comparison} />
-      <DifferenceSteps {...{ comparison, navigation }} />
+      <DifferenceSteps {...navigation} />
       <Button onClick={() => compareWith(null)}>{t('close')}</Button>
       <Totals comparison={comparison} />
       <div>
@@ -74,14 +70,15 @@ function SummaryColumn({ apps, comparison, navigation }: Props & { readonly navi
 }
 
 /** Both runs; on a phone only the active one. An open state chart replaces the inactive run, or a phone's only run. */
-function Runs(props: Props): ReactNode {
-  const { ids, apps, comparison } = props
+function Runs({ apps, comparison }: { readonly apps: Both<App>; readonly comparison: Comparison }): ReactNode {
   const { t } = useWords(COMPARE_TEXTS)
   const navigation = useNavigation(comparison)
   const active = useStore(comparisonStore, ({ side }) => side)
   const hasChart = useStore(dockStore, ({ tab }) => tab === 'machine')
   const isPhone = useScreenSize() === 'phone'
   const chord = useShortcut('compare')
+  const swap = (): void => swapComparedBranches(apps.left, comparison.ids.right)
+  const activate = (side: SideName): void => comparisonStore.setState({ side })
   const chart = (
     <section key="chart" className={styles.side} aria-label={t('chart', { side: t(active) })}>
       <header>
@@ -94,23 +91,12 @@ function Runs(props: Props): ReactNode {
     </section>
   )
   const runOf = (side: SideName): ReactNode => (
-    <Side {...{ side, ids, comparison, navigation }}>
+    <Side side={side} navigation={navigation}>
       {isPhone ? (
-        <Segmented
-          label={t('side')}
-          value={active}
-          options={SIDES}
-          nameOf={(one) => t(one)}
-          onChange={(one) => comparisonStore.setState({ side: one })}
-        />
+        <Segmented label={t('side')} value={active} options={SIDES} nameOf={(one) => t(one)} onChange={activate} />
       ) : null}
       {side === 'right' ? (
-        <Button
-          variant="bare"
-          aria-label={t('swap')}
-          data-tip={t('swap')}
-          onClick={() => swapComparedBranches(apps.left, ids.right)}
-        >
+        <Button variant="bare" aria-label={t('swap')} data-tip={t('swap')} onClick={swap}>
           ⇄
         </Button>
       ) : null}
@@ -121,7 +107,7 @@ function Runs(props: Props): ReactNode {
   )
   return (
     <>
-      <SummaryColumn {...props} navigation={navigation} />
+      <SummaryColumn apps={apps} navigation={navigation} />
       {(isPhone ? [active] : SIDES).map((side) => {
         const isChart = hasChart && (isPhone || side !== active)
         return (
@@ -145,11 +131,7 @@ function useAppOfEachSide(other: string): Both<App> {
     const stopSelecting = left.store.subscribe((now, before) => {
       if (now.selection && now.selection !== before.selection) comparisonStore.setState({ selection: null })
     })
-    return () => {
-      stopSimulating()
-      stopSelecting()
-      comparisonStore.setState({ appWithSelection: null })
-    }
+    return combineCallbacks(stopSimulating, stopSelecting, () => comparisonStore.setState({ appWithSelection: null }))
   }, [left, other, apps])
   return apps
 }
@@ -161,11 +143,7 @@ function Compared({ left, right }: Both<string>): ReactNode {
   const comparison = useComparison(ids)
   return (
     <section className={styles.compare} aria-label={t('title')} aria-busy={comparison === null}>
-      {comparison ? (
-        <Runs {...{ ids, apps, comparison }} />
-      ) : (
-        <output className={styles.working}>{t('working')}</output>
-      )}
+      {comparison ? <Runs {...{ apps, comparison }} /> : <output className={styles.working}>{t('working')}</output>}
     </section>
   )
 }

@@ -12,19 +12,16 @@ import { useApp, useSession, useSessionShallow, useWords } from '../../../widget
 import { SelectField } from '../../../widgets/Field.tsx'
 import { useRerenderOnRecordsUpTo } from '../../../widgets/moment.ts'
 import styles from './compare.module.css'
-import type { Comparison } from './useComparison.ts'
 import type { Navigation } from './useNavigation.ts'
 
 interface SideProps {
   readonly side: SideName
-  readonly ids: Both<string>
-  readonly comparison: Comparison
   readonly navigation: Navigation
   /** Buttons at the end of its head. */
   readonly children: ReactNode
 }
 
-function BranchPicker({ ids }: Pick<SideProps, 'ids'>): ReactNode {
+function BranchPicker({ ids }: { readonly ids: Both<string> }): ReactNode {
   const { t } = useWords(COMPARE_TEXTS)
   const nameOf = useBranchName()
   const options = useSessionShallow(({ branchIds }) => branchIds.filter((id) => id !== ids.left))
@@ -44,11 +41,11 @@ function differenceProps(difference: Navigation['marked'], side: SideName) {
   return record === undefined ? { marked: [], anchor: difference.scrollTargets[side]?.record } : { marked: [record] }
 }
 
-export function Side({ side, ids, comparison, navigation, children }: SideProps): ReactNode {
+export function Side({ side, navigation, children }: SideProps): ReactNode {
   const { intents, panels } = useApp()
   const { t } = useWords(COMPARE_TEXTS)
+  const { ids, runs, pairs, view } = navigation.comparison
   const name = useBranchName()(ids[side])
-  const { runs, pairs, view } = comparison
   const { trace, scenario } = runs[side]
   const ordinal = useSession(({ cursor }) => cursor.ordinal)
   useRerenderOnRecordsUpTo(ordinal)

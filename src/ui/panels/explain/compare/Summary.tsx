@@ -30,16 +30,13 @@ export function Outcomes({ comparison: { runs, outcomes, edits } }: { readonly c
   )
 }
 
-export function DifferenceSteps(props: {
-  readonly comparison: Comparison
-  readonly navigation: Navigation
-}): ReactNode {
+export function DifferenceSteps({ comparison, marked, isChosen, step, goTo }: Navigation): ReactNode {
   const words = useWords(COMPARE_TEXTS)
   const { t } = words
-  const { list, isComplete } = props.comparison.differences
-  const { marked, isChosen, step, goTo } = props.navigation
+  const { list, isComplete } = comparison.differences
   const [next, previous] = [useShortcut('nextDifference'), useShortcut('previousDifference')]
   const count = list.length
+  const placeKey = isComplete ? 'place' : 'placeSoFar'
   if (count === 0) return <p>{t(isComplete ? 'none' : 'noneSoFar')}</p>
   return (
     <section className={styles.steps} aria-label={t('differences')}>
@@ -47,16 +44,8 @@ export function DifferenceSteps(props: {
       <IconButton icon="left" label={t('previous')} chord={previous} onClick={() => step(-1)} />
       <IconButton icon="right" label={t('next')} chord={next} onClick={() => step(1)} />
       <output>
-        {marked ? (
-          <>
-            <b>
-              {isChosen
-                ? t(isComplete ? 'place' : 'placeSoFar', { n: list.indexOf(marked) + 1, count })
-                : t('firstHere')}
-            </b>
-            {differenceText(words, marked)}
-          </>
-        ) : null}
+        {marked ? <b>{isChosen ? t(placeKey, { n: list.indexOf(marked) + 1, count }) : t('firstHere')}</b> : null}
+        {marked ? differenceText(words, marked) : null}
       </output>
     </section>
   )

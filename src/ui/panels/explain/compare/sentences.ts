@@ -49,10 +49,8 @@ function headlineOf(
       const lagMs = (left.shortfallUntilMs ?? 0) - (right.shortfallUntilMs ?? 0)
       return t('headline.time', { ...where(lagMs > 0), span: duration(Math.abs(lagMs)) })
     }
-    case 'version':
-      return t('headline.version', { name })
     default:
-      return t('headline.agents', { name })
+      return t(mainDifference === 'version' ? 'headline.version' : 'headline.agents', { name })
   }
 }
 
@@ -97,21 +95,13 @@ function componentSentence(words: CompareWords, { id, left, right }: ComponentCo
   return t('component.one', { name, state: t(`trouble.${a ?? b ?? 'down'}`), side: t(a ? 'left' : 'right') })
 }
 
-export interface Summary {
-  readonly headline: string
-  readonly paragraphs: readonly string[]
-}
-
-export function summaryOf(words: CompareWords, moments: Both<TraceMoment>, outcomes: Outcomes): Summary {
+export function summaryOf(words: CompareWords, moments: Both<TraceMoment>, outcomes: Outcomes) {
   const { t, gap } = words
   const differing = outcomes.workloads.filter(({ mainDifference }) => mainDifference !== null)
-  const names = (some: readonly WorkloadComparison[]) => ({
-    names: namesOf(
-      words,
-      some.map(({ workload }) => workloadName(workload)),
-    ),
-    count: some.length,
-  })
+  const names = (some: readonly WorkloadComparison[]) => {
+    const all = some.map(({ workload }) => workloadName(workload))
+    return { names: namesOf(words, all), count: all.length }
+  }
   const same = outcomes.workloads.filter(({ mainDifference }) => mainDifference === null)
   const unlisted = differing.slice(MAX_LISTED)
   const troubles = outcomes.components.slice(0, MAX_LISTED).map((one) => componentSentence(words, one))

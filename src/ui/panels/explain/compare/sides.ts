@@ -2,6 +2,7 @@
  * Panels always show the session's current branch (fork of the run). To show the other branch of a comparison, we give
  * them a proxy of the page's context in which that branch appears current. An edit first switches to it for real.
  */
+import { combineCallbacks } from '#base/collections.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
 import type { App } from '#store/app.ts'
 import { compareWith, comparisonStore } from '#store/compare/comparing.ts'
@@ -46,8 +47,7 @@ function sideStore({ store }: App, other: string): SessionStore {
       before = now
       if (now !== was) listener(now, was)
     }
-    const unsubscribers = [store.subscribe(onChange), comparisonStore.subscribe(onChange)]
-    return () => unsubscribers.forEach((stop) => stop())
+    return combineCallbacks(store.subscribe(onChange), comparisonStore.subscribe(onChange))
   }
   return { ...store, getState, getInitialState: getState, subscribe }
 }

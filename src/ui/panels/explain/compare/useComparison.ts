@@ -10,30 +10,19 @@ import {
   isSameOutcome,
   pairChapters,
 } from '#derive/compare/chapters.ts'
-import { type ComparedRun, type Differences, findRowDifferences } from '#derive/compare/differences.ts'
-import { type Edits, editsBetween } from '#derive/compare/edits.ts'
+import { findRowDifferences } from '#derive/compare/differences.ts'
+import { editsBetween } from '#derive/compare/edits.ts'
 import { type Outcomes, compareOutcomes } from '#derive/compare/outcomes.ts'
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
-import type { ViewOptions } from '#derive/view.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
 import type { Branch } from '#store/session/session.ts'
 import { useMemo } from 'react'
 import { useSession, useSessionShallow, useWords } from '../../../widgets/context.ts'
 import { simulatedEndMs, useComparisonEndMs } from './useComparisonEnd.ts'
 
-export interface Comparison {
-  readonly runs: Both<ComparedRun>
-  /** Virtual ms up to which the runs are compared. */
-  readonly untilMs: number
-  readonly view: ViewOptions
-  readonly edits: Edits
-  readonly outcomes: Outcomes
-  readonly pairs: readonly ChapterPair[]
-  /** The chapter with the most important difference; null if the runs have no chapters. */
-  readonly mostDifferentPair: ChapterPair | null
-  readonly differences: Differences
-}
+export type Comparison = NonNullable<ReturnType<typeof useComparison>>
 
+/** The chapter with the most important difference; null if the runs have no chapters. */
 function findMostDifferentPair(pairs: readonly ChapterPair[], { workloads }: Outcomes): ChapterPair | null {
   const differing = pairs.filter((pair) => !isSameOutcome(pair))
   const workload = workloads.find(({ mainDifference }) => mainDifference !== null)?.workload
@@ -41,8 +30,8 @@ function findMostDifferentPair(pairs: readonly ChapterPair[], { workloads }: Out
   return ofWorkload[0] ?? differing[0] ?? pairs.at(-1) ?? null
 }
 
-/** Null while the runs are being simulated. */
-export function useComparison(ids: Both<string>): Comparison | null {
+/** Compares the runs up to `untilMs`, in virtual ms. Null while they are being simulated. */
+export function useComparison(ids: Both<string>) {
   const words = useWords()
   const untilMs = useComparisonEndMs(ids)
   const chosenView = useSession((session) => session.view)
@@ -63,17 +52,9 @@ export function useComparison(ids: Both<string>): Comparison | null {
       isOverview: view.figure === 'overview',
       sameUntilMs: identicalUntilMs(left.document, right.document),
     })
-    return {
-      runs,
-      untilMs,
-      view,
-      edits,
-      outcomes,
-      pairs,
-      mostDifferentPair: findMostDifferentPair(pairs, outcomes),
-      differences,
-    }
-  }, [left, right, untilMs, chosenView, words])
+    const mostDifferentPair = findMostDifferentPair(pairs, outcomes)
+    return { ids, runs, untilMs, view, edits, outcomes, pairs, mostDifferentPair, differences }
+  }, [ids, left, right, untilMs, chosenView, words])
 }
 
 /** A branch up to a time. The same object while later records arrive. */

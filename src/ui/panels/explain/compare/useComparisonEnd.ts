@@ -1,11 +1,13 @@
 /** Decides up to which virtual time two branches (forks of a run) are compared, while the worker simulates them. */
+import { combineCallbacks } from '#base/collections.ts'
 import { type Both, forBothSides } from '#derive/compare/chapters.ts'
 import { editsBetween } from '#derive/compare/edits.ts'
 import type { App } from '#store/app.ts'
 import { comparisonStore } from '#store/compare/comparing.ts'
 import type { Branch, Session } from '#store/session/session.ts'
-import { useEffect, useState } from 'react'
+import { useEffect } from 'react'
 import { useApp, useSession } from '../../../widgets/context.ts'
+import { useStateFor } from '../../../widgets/useStateFor.ts'
 
 /** Virtual ms after the last differing action at which outcomes are read; a little below the worker's lookahead. */
 const SETTLE_MS = 55_000
@@ -69,10 +71,7 @@ function watchEnd(app: App, ids: Both<string>, onEnd: (ms: number) => void): () 
   }
   const unsubscribe = app.store.subscribe(() => update())
   update()
-  return () => {
-    unsubscribe()
-    clearTimeout(stallTimer)
-  }
+  return combineCallbacks(unsubscribe, () => clearTimeout(stallTimer))
 }
 
 /**
@@ -84,7 +83,7 @@ export function useComparisonEndMs(ids: Both<string>): number | null {
   const app = useApp()
   // A branch's `epoch` rises with each edit, so an edit of either run resets the end.
   const epochs = useSession(({ branches }) => `${branches[ids.left]?.epoch} ${branches[ids.right]?.epoch}`)
-  const [end, setEnd] = useState<{ readonly epochs: string; readonly ms: number } | null>(null)
-  useEffect(() => watchEnd(app, ids, (ms) => setEnd({ epochs, ms })), [app, ids, epochs])
-  return end?.epochs === epochs ? end.ms : null
+  const [endMs = null, setEndMs] = useStateFor<number>(epochs)
+  useEffect(() => watchEnd(app, ids, setEndMs), [app, ids, setEndMs])
+  return endMs
 }

@@ -12,17 +12,14 @@ import { useEffect, useEffectEvent, useState } from 'react'
 import { useApp, useSession } from '../../../widgets/context.ts'
 import type { Comparison } from './useComparison.ts'
 
-export interface Navigation {
+interface Shown {
   /** Ids of the open chapters. They are a pair, unless the rows of a difference lie in other chapters. */
   readonly openChapterIds: Both<string | null>
   /** The difference that the user went to, else the first one in the open chapter. */
   readonly marked: Difference | null
-  /** Whether the user navigated to `marked`. */
-  readonly isChosen: boolean
-  readonly openChapter: (pair: ChapterPair) => void
-  readonly goTo: (difference: Difference | undefined) => void
-  readonly step: (by: 1 | -1) => void
 }
+
+export type Navigation = ReturnType<typeof useNavigation>
 
 /** What the user chose. It holds until the cursor moves or the comparison changes. */
 interface Choice {
@@ -37,8 +34,6 @@ function cursorAt({ runs }: Comparison, { left, right }: Difference): Cursor {
   const at = Math.max(left?.stopMs ?? 0, right?.stopMs ?? 0)
   return { ordinal: left?.stopMs === at ? left.stop : runs.left.trace.ordinalAt(at), at }
 }
-
-type Shown = Pick<Navigation, 'openChapterIds' | 'marked'>
 
 /** Opens a pair, and marks its first difference before the cursor. */
 function showPair({ differences }: Comparison, pair: ChapterPair | undefined, cursor: Cursor): Shown {
@@ -63,7 +58,7 @@ function pairAtCursor({ runs, pairs }: Comparison, cursor: Cursor): ChapterPair 
   return pairs.find(({ left }) => left?.id === chapterId)
 }
 
-export function useNavigation(comparison: Comparison): Navigation {
+export function useNavigation(comparison: Comparison) {
   const { intents } = useApp()
   const { list } = comparison.differences
   const cursor = useSession((session) => session.cursor)
@@ -99,12 +94,7 @@ export function useNavigation(comparison: Comparison): Navigation {
     comparisonStore.setState({ goToDifference: (by) => onCommand(by) })
     return () => comparisonStore.setState({ goToDifference: null })
   }, [])
-  return {
-    openChapterIds,
-    marked,
-    isChosen: marked === choice?.difference,
-    goTo,
-    step,
-    openChapter: (other) => setChoice({ comparison, cursor, pair: other, difference: null }),
-  }
+  const openChapter = (pair: ChapterPair): void => setChoice({ comparison, cursor, pair, difference: null })
+  // `isChosen`: whether the user navigated to `marked`.
+  return { comparison, openChapterIds, marked, isChosen: marked === choice?.difference, goTo, step, openChapter }
 }

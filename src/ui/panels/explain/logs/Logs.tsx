@@ -12,20 +12,21 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { TextField } from '../../../widgets/Field.tsx'
+import { useStateFor } from '../../../widgets/useStateFor.ts'
 import { Launches } from './Launches.tsx'
 import styles from './logs.module.css'
 import { openedLogs, openLogs } from './openLogs.ts'
 
 function useAnswer(files: readonly LogFileRef[]): LogAnswer {
-  const [known, setKnown] = useState<{ readonly files: unknown; readonly answer: LogAnswer } | null>(null)
+  const [answer, setAnswer] = useStateFor<LogAnswer>(files)
   useEffect(() => {
     const worker = new Worker(new URL('../../../../worker/logs.ts', import.meta.url), { type: 'module', name: 'logs' })
-    worker.onmessage = ({ data }: MessageEvent<LogAnswer>) => setKnown({ files, answer: data })
-    worker.onerror = ({ message }) => setKnown({ files, answer: { state: 'failed', why: message } })
+    worker.onmessage = ({ data }: MessageEvent<LogAnswer>) => setAnswer(data)
+    worker.onerror = ({ message }) => setAnswer({ state: 'failed', why: message })
     worker.postMessage(files)
     return () => worker.terminate()
-  }, [files])
-  return known?.files === files ? known.answer : { state: 'reading', part: 0 }
+  }, [files, setAnswer])
+  return answer ?? { state: 'reading', part: 0 }
 }
 
 function AddLog(): ReactNode {
@@ -50,8 +51,8 @@ function AddLog(): ReactNode {
 /** A field to paste into: phones cannot paste on the page itself. */
 function PasteLog(): ReactNode {
   const app = useApp()
-  const words = useWords()
-  const { t } = useWords(LOGS_TEXTS)
+  const words = useWords(LOGS_TEXTS)
+  const { t } = words
   const [text, setText] = useState('')
   const read = (given: string): void => {
     // A text that also quotes app definitions, such as a forum post, goes through the general import.

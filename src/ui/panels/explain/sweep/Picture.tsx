@@ -31,34 +31,28 @@ export function useThumbnails(shown: readonly ShownRun[]): ReadonlyMap<HitFound,
   const { makeWorker } = useApp()
   const search = useStore(searchStore, ({ sweep }) => sweep)
   const [moments, setMoments] = useState<ReadonlyMap<HitFound, TraceMoment>>(new Map())
-  const runs = useRef<OffscreenRuns | null>(null)
-  const startedHits = useRef(new Set<HitFound>())
-  const queue = useRef<Promise<void>>(Promise.resolve())
+  const simulator = useRef<{ runs: OffscreenRuns; started: Set<HitFound>; queue: Promise<void> } | null>(null)
   useEffect(
     () => () => {
-      runs.current?.stop()
-      runs.current = null
-      startedHits.current.clear()
-      queue.current = Promise.resolve()
+      simulator.current?.runs.stop()
+      simulator.current = null
       setMoments(new Map())
     },
     [search],
   )
   useEffect(() => {
-    const simulate = async ({ document, hit }: ShownRun): Promise<void> => {
-      const read = readScenario(document)
-      const trace = await runs.current?.run(document)
-      if (!trace || !read.ok) return
-      const ordinal = Math.min(hit.position.ordinal, trace.count - 1)
-      setMoments((before) =>
-        new Map(before).set(hit, { trace, scenario: read.value.scenario, ordinal, at: hit.position.at }),
-      )
-    }
-    const free = Math.max(0, MAX_THUMBNAILS - startedHits.current.size)
-    for (const one of shown.filter(({ hit }) => !startedHits.current.has(hit)).slice(0, free)) {
-      startedHits.current.add(one.hit)
-      runs.current ??= new OffscreenRuns(makeWorker)
-      queue.current = queue.current.then(() => simulate(one))
+    for (const { document, hit } of shown) {
+      simulator.current ??= { runs: new OffscreenRuns(makeWorker), started: new Set(), queue: Promise.resolve() }
+      const { runs, started, queue } = simulator.current
+      if (started.has(hit) || started.size >= MAX_THUMBNAILS) continue
+      started.add(hit)
+      simulator.current.queue = queue.then(async () => {
+        const [read, trace] = [readScenario(document), await runs.run(document)]
+        if (!trace || !read.ok) return
+        const ordinal = Math.min(hit.position.ordinal, trace.count - 1)
+        const moment = { trace, scenario: read.value.scenario, ordinal, at: hit.position.at }
+        setMoments((before) => new Map(before).set(hit, moment))
+      })
     }
   })
   return moments

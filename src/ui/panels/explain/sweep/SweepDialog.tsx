@@ -2,7 +2,7 @@
 import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { poolSize } from '#store/simulator/workerPool.ts'
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type FormEvent, type ReactNode, useEffect, useRef } from 'react'
 import { useStore } from 'zustand'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
@@ -19,8 +19,7 @@ import {
 } from './draft.ts'
 import { searchStore, hasNoErrors, fieldErrorsOf, startSearch, stopSearch } from './sweepSearch.ts'
 import { HitGroups } from './HitGroups.tsx'
-import { SweepConditionFields } from './SweepConditionFields.tsx'
-import { SearchSpaceFields } from './SearchSpaceFields.tsx'
+import { SweepConditionFields, SearchSpaceFields } from './SweepFields.tsx'
 
 function Progress(): ReactNode {
   const { t, number } = useWords(SWEEP_TEXTS)
@@ -35,33 +34,16 @@ function Progress(): ReactNode {
     t('tried', { tried: number(tried), count: total }),
     t('hits', { count: hits }),
     t('hitGroups', { count: hitGroups.length }),
-    ...(impossible > 0 ? [t('impossible', { count: impossible })] : []),
-    ...(failed > 0 ? [t('failed', { count: failed })] : []),
+    impossible > 0 && t('impossible', { count: impossible }),
+    failed > 0 && t('failed', { count: failed }),
+    stopped && t('stopped'),
+    !running && !stopped && hits === 0 && t('nothing'),
   ]
-  const foundNothing = !running && !stopped && hits === 0
   return (
     <div className="stack" ref={container}>
       <progress aria-label={t('progress')} max={total} value={tried} />
-      <output aria-live={running ? 'off' : 'polite'}>
-        {parts.join(' · ')}
-        {stopped ? ` · ${t('stopped')}` : ''}
-        {foundNothing ? ` · ${t('nothing')}` : ''}
-      </output>
+      <output aria-live={running ? 'off' : 'polite'}>{parts.filter(Boolean).join(' · ')} </output>
     </div>
-  )
-}
-
-function Command({ draft, base }: { readonly draft: SweepDraft; readonly base: string | null }): ReactNode {
-  const { t } = useWords(SWEEP_TEXTS)
-  const text = sweepCommandLine(draft, base)
-  return (
-    <details className="secondary">
-      <summary>{t('command')}</summary>
-      <p>
-        <code>{text}</code>
-      </p>
-      <CopyButton text={text} label={t('copyCommand')} />
-    </details>
   )
 }
 
@@ -71,19 +53,16 @@ function useSearchDraft(): DraftForm {
   const { document } = currentBranch(store.getState())
   const inMemory = useStore(searchStore, (now) => now.draft)
   const choices = sweepFormChoices(document)
+  const defaults = defaultSweepDraft(choices)
   // Draft that was stored for this scenario before a reload.
-  const previous = inMemory ?? parseStoredDraft(store.getState().drafts['find'], defaultSweepDraft(choices))
+  const previous = inMemory ?? parseStoredDraft(store.getState().drafts['find'], defaults)
   const suitsScenario =
     previous !== null &&
     (previous.app === '' ? choices.apps.length === 0 : choices.apps.includes(previous.app)) &&
     choices.roles.includes(previous.role) &&
     previous.parameters.every(({ path, name }) => path || choices.parameters.includes(name))
-  const draft = suitsScenario
-    ? previous
-    : {
-        ...defaultSweepDraft(choices),
-        ...(previous ? { from: previous.from, to: previous.to, own: previous.own } : {}),
-      }
+  const { from, to, own } = previous ?? defaults
+  const draft = suitsScenario ? previous : { ...defaults, from, to, own }
   useEffect(() => {
     if (draft !== inMemory) searchStore.setState({ draft })
   })
@@ -103,18 +82,16 @@ export function SweepDialog(): ReactNode {
   const session = app.store.getState()
   const { document } = currentBranch(session)
   const fieldErrors = fieldErrorsOf(draft, document)
-  const start = (): void => startSearch(app, draft, document, session.base)
+  const command = sweepCommandLine(draft, session.base)
+  const submit = (event: FormEvent): void => {
+    event.preventDefault()
+    if (hasNoErrors(fieldErrors)) startSearch(app, draft, document, session.base)
+  }
   return (
     <DialogFrame title={t('title')} size="wide">
-      <form
-        className="stack"
-        onSubmit={(event) => {
-          event.preventDefault()
-          if (hasNoErrors(fieldErrors)) start()
-        }}
-      >
-        <SweepConditionFields {...form} issue={fieldErrors.find} />
-        <SearchSpaceFields {...form} issue={fieldErrors.vary} badSeeds={fieldErrors.seeds} />
+      <form className="stack" onSubmit={submit}>
+        <SweepConditionFields {...form} errors={fieldErrors} />
+        <SearchSpaceFields {...form} errors={fieldErrors} />
         <p className="flex-wrap">
           {/* Separate keys: a button that became a submit button during the click would submit the form. */}
           {running ? (
@@ -130,7 +107,13 @@ export function SweepDialog(): ReactNode {
         </p>
         <Progress />
         <HitGroups />
-        <Command draft={draft} base={session.base} />
+        <details className="secondary">
+          <summary>{t('command')}</summary>
+          <p>
+            <code>{command}</code>
+          </p>
+          <CopyButton text={command} label={t('copyCommand')} />
+        </details>
       </form>
     </DialogFrame>
   )

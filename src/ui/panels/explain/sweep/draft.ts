@@ -2,6 +2,7 @@
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parameterNames } from '#model/sweep/parameters.ts'
+import { canonicalPath } from '#model/marathon/ids.ts'
 import { parseStoredFields } from '../../../widgets/useDraft.ts'
 import { shellWord } from '../../share/dialog/curl.ts'
 
@@ -16,29 +17,8 @@ export interface ParameterDraft {
   readonly to: string
 }
 
-export interface SweepDraft {
-  readonly kind: Kind
-  readonly app: string
-  readonly seconds: string
-  readonly role: string
-  /** Empty: the whole role. */
-  readonly framework: string
-  readonly percent: string
-  /** A task state. Empty means any state; the kind `task` needs one, see `chosenState`. */
-  readonly state: string
-  /** The expression that the user typed, for the kind `own`. `from` and `to` are the range of seeds. */
-  readonly own: string
-  readonly from: string
-  readonly to: string
-  readonly parameters: readonly ParameterDraft[]
-}
-
-export interface Choices {
-  readonly apps: readonly string[]
-  readonly roles: readonly string[]
-  readonly frameworks: readonly string[]
-  readonly parameters: readonly string[]
-}
+export type SweepDraft = Readonly<ReturnType<typeof defaultSweepDraft>>
+type Choices = ReturnType<typeof sweepFormChoices>
 
 /** Props of a part of the form. */
 export interface DraftForm {
@@ -47,15 +27,10 @@ export interface DraftForm {
   readonly change: (part: Partial<SweepDraft>) => void
 }
 
-function absolute(id: unknown): string {
-  const text = String(id ?? '')
-  return text.startsWith('/') ? text : `/${text}`
-}
-
 /** Choices that a scenario offers for the form. */
-export function sweepFormChoices(document: ScenarioDocument): Choices {
+export function sweepFormChoices(document: ScenarioDocument) {
   const apps = (document.actions ?? []).flatMap((action) =>
-    action.do === 'submitApp' ? [absolute(action.app['id'])] : [],
+    action.do === 'submitApp' ? [canonicalPath(String(action.app['id'] ?? ''))] : [],
   )
   const roles = document.frameworks.flatMap(({ role, roles: several }) => several ?? [role ?? '*'])
   return {
@@ -66,19 +41,22 @@ export function sweepFormChoices(document: ScenarioDocument): Choices {
   }
 }
 
-export function defaultSweepDraft({ apps, roles }: Choices): SweepDraft {
+export function defaultSweepDraft({ apps, roles }: Choices) {
   return {
-    kind: apps.length > 0 ? 'waits' : 'rescinded',
+    kind: (apps.length > 0 ? 'waits' : 'rescinded') as Kind,
     app: apps[0] ?? '',
     seconds: '10',
     role: roles[0] ?? '*',
+    /** Empty: the whole role. */
     framework: '',
     percent: '50',
+    /** A task state. Empty means any state; the kind `task` needs one, see `chosenState`. */
     state: 'TASK_FAILED',
+    /** The expression that the user typed, for the kind `own`. `from` and `to` are the range of seeds. */
     own: 'lost and count(RECONCILE) >= 1',
     from: '1',
     to: '200',
-    parameters: [],
+    parameters: [] as readonly ParameterDraft[],
   }
 }
 
@@ -158,14 +136,7 @@ const FILE = 'scenario.json'
 
 /** Creates the command that runs the same search. */
 export function sweepCommandLine(draft: SweepDraft, base: string | null): string {
-  const vary = varyOptionText(draft)
-  const words = [
-    'npm run -s mesoscope -- sweep',
-    base ?? FILE,
-    `--seeds ${draft.from.trim()}..${draft.to.trim()}`,
-    `--find ${shellWord(findOptionText(draft))}`,
-    ...(vary === '' ? [] : [`--vary ${shellWord(vary)}`]),
-    '--distinct',
-  ]
-  return words.join(' ')
+  const vary = draft.parameters.length === 0 ? '' : ` --vary ${shellWord(varyOptionText(draft))}`
+  const options = `--seeds ${draft.from.trim()}..${draft.to.trim()} --find ${shellWord(findOptionText(draft))}${vary}`
+  return `npm run -s mesoscope -- sweep ${base ?? FILE} ${options} --distinct`
 }

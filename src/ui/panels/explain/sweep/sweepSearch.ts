@@ -1,10 +1,9 @@
 /** State of a sweep: a search over many seeds for runs that meet a condition (hits). It outlives its dialog. */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withEnd } from '#model/scenario/edit.ts'
-import { type HitFound } from '#model/sweep/answers.ts'
+import type { HitFound } from '#model/sweep/answers.ts'
 import { readParameters, variantOf } from '#model/sweep/parameters.ts'
 import { readPredicate } from '#model/sweep/measures.ts'
-import type { SyntaxIssue } from '#model/sweep/grammar.ts'
 import type { App } from '#store/app.ts'
 import { shrink, sweep, type SweepFindings, type HitGroup, type Sweep } from '#store/simulator/sweeping.ts'
 import { poolSize, WorkerPool } from '#store/simulator/workerPool.ts'
@@ -23,28 +22,21 @@ export type ShrinkState =
   | { readonly state: 'failed'; readonly why: string }
   | ({ readonly state: 'done' } & ShownRun)
 
-export interface SearchState {
-  readonly draft: SweepDraft | null
-  readonly running: boolean
-  readonly stopped: boolean
-  /** The search that found the hits, or null before the first one. */
-  readonly sweep: Sweep | null
-  /** Id of the built-in scenario on which the search is based, or null. */
-  readonly base: string | null
-  readonly found: SweepFindings | null
-  /** The state of shrinking, by the hit's seed. */
-  readonly shrinkBySeed: ReadonlyMap<number, ShrinkState>
-}
-
-export const searchStore = createStore<SearchState>(() => ({
-  draft: null,
+const NO_SEARCH = {
+  draft: null as SweepDraft | null,
   running: false,
   stopped: false,
-  sweep: null,
-  base: null,
-  found: null,
-  shrinkBySeed: new Map(),
-}))
+  /** The search that found the hits, or null before the first one. */
+  sweep: null as Sweep | null,
+  /** Id of the built-in scenario on which the search is based, or null. */
+  base: null as string | null,
+  found: null as SweepFindings | null,
+  /** The state of shrinking, by the hit's seed. */
+  shrinkBySeed: new Map<number, ShrinkState>(),
+}
+type SearchState = Readonly<typeof NO_SEARCH>
+
+export const searchStore = createStore<SearchState>(() => NO_SEARCH)
 
 /** The workers of the running search; results from an earlier pool are dropped. */
 let pool: WorkerPool | null = null
@@ -52,18 +44,14 @@ let pool: WorkerPool | null = null
 export const MAX_RUNS = 10_000
 const MAX_SEED = 0xffffffff
 
-export interface FieldErrors {
-  readonly find: SyntaxIssue | null
-  readonly vary: SyntaxIssue | null
-  readonly seeds: boolean
-}
+export type FieldErrors = ReturnType<typeof fieldErrorsOf>
 
 function seedOf(text: string): number {
   return /^\d{1,10}$/.test(text.trim()) ? Number(text) : Number.NaN
 }
 
 /** The errors in the form that prevent a search. */
-export function fieldErrorsOf(draft: SweepDraft, document: ScenarioDocument): FieldErrors {
+export function fieldErrorsOf(draft: SweepDraft, document: ScenarioDocument) {
   const find = readPredicate(findOptionText(draft))
   const vary = readParameters(varyOptionText(draft), document)
   const [from, to] = [seedOf(draft.from), seedOf(draft.to)]
@@ -84,15 +72,9 @@ export function startSearch(app: App, draft: SweepDraft, document: ScenarioDocum
   const workers = poolSize(navigator.hardwareConcurrency)
   const ownPool = new WorkerPool(app.makeWorker, workers)
   pool = ownPool
-  const wanted: Sweep = {
-    document: withEnd(document),
-    find: findOptionText(draft),
-    vary: varyOptionText(draft),
-    from: seedOf(draft.from),
-    to: seedOf(draft.to),
-  }
-  const total = wanted.to - wanted.from + 1
-  const found: SweepFindings = { tried: 0, total, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
+  const [from, to] = [seedOf(draft.from), seedOf(draft.to)]
+  const wanted = { document: withEnd(document), find: findOptionText(draft), vary: varyOptionText(draft), from, to }
+  const found: SweepFindings = { tried: 0, total: to - from + 1, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
   searchStore.setState({ running: true, stopped: false, sweep: wanted, base, found, shrinkBySeed: new Map() })
   const onProgress = (next: SweepFindings): void => {
     if (pool === ownPool) searchStore.setState({ found: next })

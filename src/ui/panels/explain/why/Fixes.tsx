@@ -2,22 +2,28 @@
  * Lists fixes for a waiting app or framework. A worker finds them by simulating changes to the scenario (`Remedies` is
  * its result). Each fix has a button that opens the changed run as a new branch.
  */
+import { WHY_TEXTS } from '#content/locales/features/why.ts'
+import type { Words } from '#content/locales/words.ts'
+import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
+import { joinClauses, displacesText, launchText, timingText } from '#derive/text/fixText.ts'
+import { launchBeyondNext, nextText } from '#derive/text/nextText.ts'
+import { diagnose } from '#derive/why/explain.ts'
 import type { Fix, Remedies } from '#model/fixes.ts'
 import type { Subject } from '#model/explanation.ts'
-import { WHY_TEXTS } from '#content/locales/features/why.ts'
-import { joinClauses, displacesText, launchText, timingText } from '#derive/text/fixText.ts'
-import { launchBeyondNext } from '#derive/text/nextText.ts'
-import { diagnose } from '#derive/why/explain.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
+import type { Next } from '#model/next.ts'
 import { openBranch } from '#store/session/openBranch.ts'
 import { currentBranch, type Cursor } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
-import { type ReactNode, useId, useMemo, useState } from 'react'
+import { waitUntil } from '#store/session/waitUntil.ts'
+import { type ReactNode, useId, useMemo } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
-import { NextChange } from './NextChange.tsx'
+import { useStateFor } from '../../../widgets/useStateFor.ts'
+import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
+import { Unbroken } from '../../../widgets/Unbroken.tsx'
 import { useWorkerAnswer } from './useWorkerAnswer.ts'
 import { fixText } from './whyText.ts'
 import styles from './why.module.css'
@@ -31,13 +37,16 @@ function extendPastLaunch(document: ScenarioDocument, launchesAtMs: number): Sce
   return { ...document, untilMs: launchesAtMs + RUN_PAST_LAUNCH_MS }
 }
 
-/** The scenario and the moment that the changes were tried on. */
-interface Baseline {
+interface FixesProps {
+  readonly subject: Subject
+  /** The scenario and the moment that the changes are tried on. */
   readonly document: ScenarioDocument
   readonly cursor: Cursor
+  /** Whether the page has another button for a fix. */
+  readonly isOffered?: (fix: Fix) => boolean
 }
 
-function FixButton({ document, cursor, fix }: Baseline & { readonly fix: Fix }): ReactNode {
+function FixButton({ document, cursor, fix }: FixesProps & { readonly fix: Fix }): ReactNode {
   const app = useApp()
   const words = useWords(WHY_TEXTS)
   const text = fixText(words, fix)
@@ -70,8 +79,9 @@ function FixButton({ document, cursor, fix }: Baseline & { readonly fix: Fix }):
   )
 }
 
-function FixList({ fixes, ...baseline }: Baseline & { readonly fixes: readonly Fix[] }): ReactNode {
+function FixList({ found, ...props }: FixesProps & { readonly found: readonly Fix[] }): ReactNode {
   const { t } = useWords(WHY_TEXTS)
+  const fixes = found.filter((fix) => !props.isOffered?.(fix))
   if (fixes.length === 0) return null
   return (
     <section className="stack" aria-label={t('fixes')}>
@@ -80,27 +90,40 @@ function FixList({ fixes, ...baseline }: Baseline & { readonly fixes: readonly F
       </h3>
       <ul className="stack">
         {fixes.map((fix) => (
-          <FixButton key={JSON.stringify(fix.change)} {...baseline} fix={fix} />
+          <FixButton key={JSON.stringify(fix.change)} {...props} fix={fix} />
         ))}
       </ul>
     </section>
   )
 }
 
+/** What happens next after `atMs` if nobody acts, with a button that jumps to its time. */
+function NextChange({ next, atMs }: { readonly next: Next | null; readonly atMs: number }): ReactNode {
+  const app = useApp()
+  const words = useWords(FIXES_TEXTS)
+  const seconds = (ms: number): string => words.number(ms / 1000, 1)
+  const go = (toMs: number): void => {
+    closeDialog(app.panels)
+    waitUntil(app, atMs, toMs, branchNameFromFeatureText(words, FIXES_TEXTS, 'next.branch', { at: seconds(atMs) }))
+  }
+  return (
+    <div className="stack" data-next={next?.event ?? 'nothing'}>
+      <p>
+        <Unbroken text={nextText(words, next)} />
+      </p>
+      {next ? <Button onClick={() => go(next.atMs)}>{words.t('next.go', { at: seconds(next.atMs) })}</Button> : null}
+    </div>
+  )
+}
+
 /** Says that the wait ends by itself, or that no change helped. `isFailing`: the failure is already quoted above. */
-function SearchResultNote({
-  remedies,
-  isFailing,
-}: {
-  readonly remedies: Remedies
-  readonly isFailing: boolean
-}): ReactNode {
-  const { t, number, gap } = useWords(WHY_TEXTS)
+function resultNote(words: Words, remedies: Remedies, isFailing: boolean): string {
+  const { t, number, gap } = words.with(WHY_TEXTS)
   const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway } = remedies
   // When it would launch without any fix; null if never, or if `NextChange` already tells of that launch.
   const anywayMs = launchBeyondNext(remedies)
-  if (anywayMs !== null) return <output className="muted">{t('byItself', { s: number(anywayMs / 1000, 1) })}</output>
-  if (launchesAnywayAtMs !== null) return null
+  if (anywayMs !== null) return t('byItself', { s: number(anywayMs / 1000, 1) })
+  if (launchesAnywayAtMs !== null) return ''
   const noFixText =
     failsAnyway === undefined || isFailing
       ? t('none', { count: changesTried })
@@ -109,7 +132,7 @@ function SearchResultNote({
     ...(fixes.length === 0 && changesTried > 0 ? [noFixText] : []),
     ...(changesSkipped > 0 ? [t('skipped', { count: changesSkipped })] : []),
   ]
-  return notes.length === 0 ? null : <output className="muted">{notes.join(gap)}</output>
+  return notes.join(gap)
 }
 
 /** Progress of the search, with a button that ends it. */
@@ -130,39 +153,27 @@ function Progress({ part, onStop }: { readonly part: Remedies | undefined; reado
   )
 }
 
-/** `isOffered`: whether the page has another button for a fix. */
-type FixesProps = Baseline & { readonly subject: Subject; readonly isOffered?: (fix: Fix) => boolean }
-
-function Search({ subject, cursor, document, isOffered }: FixesProps): ReactNode {
-  const { t } = useWords(WHY_TEXTS)
+function Search(props: FixesProps): ReactNode {
+  const { subject, cursor, document } = props
+  const words = useWords(WHY_TEXTS)
   const { trace, scenario } = currentBranch(useApp().store.getState())
   const text = useMemo(() => printScenario(document), [document])
   const record = cursor.ordinal < 0 ? {} : { record: cursor.ordinal }
   const question = { kind: 'fixes', text, subject, at: Math.floor(cursor.at), ...record } as const
-  const key = JSON.stringify([subject, cursor])
-  const [stopped, setStopped] = useState<{ key: string; text: string; fixes: readonly Fix[] } | null>(null)
-  const isStopped = stopped?.key === key && stopped.text === text
-  const request = useWorkerAnswer(isStopped ? null : question)
-  const notYetOffered = (fixes: readonly Fix[]): readonly Fix[] => fixes.filter((fix) => !isOffered?.(fix))
-  if (isStopped)
-    return (
-      <>
-        <FixList fixes={notYetOffered(stopped.fixes)} document={document} cursor={cursor} />
-        <output className="muted">{t('stopped')}</output>
-      </>
-    )
-  if (request.state === 'failed') return <output className="muted">{t('failed', { why: request.why })}</output>
+  // The fixes that had been found when the user stopped the search.
+  const [fixesAtStop, stopWith] = useStateFor<readonly Fix[]>(JSON.stringify([subject, cursor]) + text)
+  const request = useWorkerAnswer(fixesAtStop ? null : question)
+  if (request.state === 'failed') return <output className="muted">{words.t('failed', { why: request.why })}</output>
   const { why } = diagnose({ trace, scenario, ...cursor }, subject)
   const remedies = request.state === 'answered' ? request.answer : request.part
+  const found = fixesAtStop ?? remedies?.fixes ?? []
+  const result = request.state === 'answered' ? resultNote(words, request.answer, why === 'Backoff') : ''
   return (
     <>
       {why !== null && remedies?.next !== undefined ? <NextChange next={remedies.next} atMs={cursor.at} /> : null}
-      {remedies ? <FixList fixes={notYetOffered(remedies.fixes)} document={document} cursor={cursor} /> : null}
-      {request.state === 'answered' ? (
-        <SearchResultNote remedies={request.answer} isFailing={why === 'Backoff'} />
-      ) : (
-        <Progress part={remedies} onStop={() => setStopped({ key, text, fixes: remedies?.fixes ?? [] })} />
-      )}
+      <FixList {...props} found={found} />
+      {request.state === 'asking' && !fixesAtStop ? <Progress part={remedies} onStop={() => stopWith(found)} /> : null}
+      {fixesAtStop || result ? <output className="muted">{result || words.t('stopped')}</output> : null}
     </>
   )
 }

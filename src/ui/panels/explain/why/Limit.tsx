@@ -1,9 +1,9 @@
 /** The limit of a role as a bar: used and free parts, and the part of another instance that exceeds the limit. */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
+import { capacityText } from '#derive/text/whyText.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
-import { capacityText } from './whyText.ts'
 import { barScale, barSegment } from '../../inspect/cluster/bars.ts'
 import type { Box } from '../../inspect/cluster/scene.ts'
 import { SceneView } from '../../inspect/cluster/SceneView.tsx'

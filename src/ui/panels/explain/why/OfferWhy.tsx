@@ -1,14 +1,13 @@
 /** Explains an offer: the allocation run that granted it, and the choice of the framework and the agent. */
 import { memberAt } from '#base/json.ts'
-import { seriesIndex } from '#derive/trace/seriesIndex.ts'
-import type { QuestionMap } from '#model/questions.ts'
-import type { WhyAgent, WhyFramework } from '#model/offerAnswers.ts'
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
+import { seriesIndex } from '#derive/trace/seriesIndex.ts'
+import { resourcesText } from '#derive/text/amounts.ts'
+import type { WhyAgent, WhyFramework } from '#model/offerAnswers.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { OfferPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
-import { resourcesText } from '#derive/text/amounts.ts'
 import { type ReactNode, useState } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { frameworkName, shortOffer } from '../../../widgets/names.ts'
@@ -78,6 +77,8 @@ function Order({ why }: { readonly why: WhyFramework }): ReactNode {
 function Agents({ why }: { readonly why: WhyAgent }): ReactNode {
   const words = useWords(WHY_TEXTS)
   const { others, framework } = why
+  const refusalText = (reason: string | null) =>
+    reason === null ? words.t('notVisited') : words.maybe(`check.${reason}`, {}, reason)
   if (others.length === 0) return <p>{words.t('only')}</p>
   return (
     <>
@@ -87,11 +88,7 @@ function Agents({ why }: { readonly why: WhyAgent }): ReactNode {
           <li key={agent}>
             <b>{agent}</b>
             {words.colon}
-            {granted !== null
-              ? words.t('gotThere', { what: resourcesText(words, granted) })
-              : reason !== null
-                ? words.maybe(`check.${reason}`, {}, reason)
-                : words.t('notVisited')}
+            {granted === null ? refusalText(reason) : words.t('gotThere', { what: resourcesText(words, granted) })}
           </li>
         ))}
       </ul>
@@ -99,13 +96,19 @@ function Agents({ why }: { readonly why: WhyAgent }): ReactNode {
   )
 }
 
-function Answer({ answer }: { readonly answer: QuestionMap['offer']['answer'] }): ReactNode {
+function OfferExplanation({ offer }: { readonly offer: string }): ReactNode {
   const words = useWords(WHY_TEXTS)
-  const { framework: why, agent: whyAgent } = answer
+  const session = useApp().store.getState()
+  // The question is about the run as it was when the tab opened.
+  const [text] = useState(() => printScenario(currentBranch(session).document))
+  const [at] = useState(Math.floor(session.cursor.at))
+  const asked = useWorkerAnswer({ kind: 'offer', text, at, offer })
+  if (asked.state === 'asking') return <output className="muted">{words.t('asking')}</output>
+  if (asked.state === 'failed') return <output className="muted">{words.t('failed', { why: asked.why })}</output>
+  const { framework: why, agent: whyAgent } = asked.answer
   if (!why || !whyAgent) return <p>{words.t('unknown')}</p>
-  const { run, trigger, stage, role } = why
+  const { run, trigger, stage, role, agent } = why
   const framework = frameworkName(why.framework)
-  const agent = why.agent
   const what = resourcesText(words, why.resources)
   const triggerText = words.maybe(`trigger.${trigger}`, {}, trigger)
   return (
@@ -120,19 +123,6 @@ function Answer({ answer }: { readonly answer: QuestionMap['offer']['answer'] })
       <Agents why={whyAgent} />
     </div>
   )
-}
-
-function OfferExplanation({ offer }: { readonly offer: string }): ReactNode {
-  const { store } = useApp()
-  const { t } = useWords(WHY_TEXTS)
-  const [snapshot] = useState(() => {
-    const session = store.getState()
-    return { text: printScenario(currentBranch(session).document), at: Math.floor(session.cursor.at) }
-  })
-  const asked = useWorkerAnswer({ kind: 'offer', ...snapshot, offer })
-  if (asked.state === 'asking') return <output className="muted">{t('asking')}</output>
-  if (asked.state === 'failed') return <output className="muted">{t('failed', { why: asked.why })}</output>
-  return <Answer answer={asked.answer} />
 }
 
 export function OfferWhy(): ReactNode {

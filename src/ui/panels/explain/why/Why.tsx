@@ -9,18 +9,18 @@ import { failureSentences, hasNoTasksLeft } from '#derive/text/failureText.ts'
 import { obstaclesText, withoutMessage } from '#derive/text/whyText.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { explain } from '#derive/why/explain.ts'
+import type { Owner } from '#derive/trace/owners.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
-import type { TraceStore } from '#model/trace/store.ts'
 import { hostWarningsAt } from '#model/warnings/hosts.ts'
 import { currentBranch, type Cursor, type Session } from '#store/session/session.ts'
 import { type ReactNode, useState } from 'react'
 import { useApp, useGrowingBranch, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { useThrottledCursor } from '../../../widgets/moment.ts'
-import { frameworkName } from '../../../widgets/names.ts'
 import { Segmented } from '../../../widgets/Segmented.tsx'
 import { SelectField } from '../../../widgets/Field.tsx'
 import { FitPicture } from '../../inspect/cluster/FitPicture.tsx'
+import { ownerName } from '../../inspect/cluster/clusterText.ts'
 import { Checks } from './Checks.tsx'
 import { Fixes } from './Fixes.tsx'
 import { Limit } from './Limit.tsx'
@@ -41,12 +41,11 @@ function useAskedMoment(): TraceMoment {
   return { trace, scenario, ordinal, at }
 }
 
-function nameOf(subject: Subject): string {
-  return 'app' in subject ? subject.app : frameworkName(subject.framework)
-}
+/** The dialog's subject is an `Owner` of tasks: an app, or a framework if `app` is null. */
+const subjectOf = ({ framework, app }: Owner): Subject => (app === null ? { framework } : { app })
 
-function WaitSummary({ explanation, subject, framework }: Choice & { readonly explanation: Explanation }): ReactNode {
-  const name = nameOf(subject)
+function WaitSummary({ explanation, owner }: { readonly explanation: Explanation; readonly owner: Owner }): ReactNode {
+  const name = ownerName(owner)
   const words = useWords(WHY_TEXTS)
   const { wanted, running, unready = 0, old = 0 } = explanation.instances
   const counts = { running, wanted, old, all: running + unready }
@@ -54,24 +53,17 @@ function WaitSummary({ explanation, subject, framework }: Choice & { readonly ex
   const facts = withoutMessage(explanation)
   const obstacles = obstaclesText(words, explanation)
   if (hasNoTasksLeft(explanation)) return <h3 className={styles.head}>{words.t('noTasksLeft', { name })}</h3>
+  const headline = <h3 className={styles.head}>{words.t(isFailing ? 'failing' : 'waits', { name })}</h3>
   if (!explanation.waiting || explanation.why === null)
-    return isFailing ? (
-      <h3 className={styles.head}>{words.t('failing', { name })}</h3>
-    ) : (
-      <p className={styles.first}>{words.t('isWell', { name, ...counts })}</p>
-    )
+    return isFailing ? headline : <p className={styles.first}>{words.t('isWell', { name, ...counts })}</p>
+  const sinceKey = `since${unready === 0 ? '' : 'Unready'}${old === 0 ? '' : 'Old'}` as const
   return (
     <div className="stack" aria-live="polite">
-      <h3 className={styles.head}>{words.t(isFailing ? 'failing' : 'waits', { name })}</h3>
-      <p className={styles.first}>{whyText(words, explanation.why, facts, framework)}</p>
+      {headline}
+      <p className={styles.first}>{whyText(words, explanation.why, facts, owner.framework)}</p>
       {obstacles === null ? null : <p className={styles.first}>{obstacles}</p>}
       {explanation.since === null ? null : (
-        <p className="muted">
-          {words.t(`since${unready === 0 ? '' : 'Unready'}${old === 0 ? '' : 'Old'}`, {
-            s: words.number(explanation.since / 1000, 1),
-            ...counts,
-          })}
-        </p>
+        <p className="muted">{words.t(sinceKey, { s: words.number(explanation.since / 1000, 1), ...counts })} </p>
       )}
     </div>
   )
@@ -98,33 +90,27 @@ function mayHaveFixes({ waiting, failures, why }: Explanation): boolean {
   return waiting ? why !== 'NotDeployed' : failures !== null && failures.launched === undefined
 }
 
-interface Choice {
-  readonly subject: Subject
-  readonly framework: string
-}
-
-function SubjectDetails({ choice, moment }: { readonly choice: Choice; readonly moment: TraceMoment }): ReactNode {
+function SubjectDetails({ owner, moment }: { readonly owner: Owner; readonly moment: TraceMoment }): ReactNode {
   const { document } = currentBranch(useApp().store.getState())
-  const { subject, framework } = choice
+  const subject = subjectOf(owner)
   const explanation = explain(moment, subject)
-  const owner = { framework, app: 'app' in subject ? subject.app : null }
   const { lang } = useWords()
   const cursor = { ordinal: moment.ordinal, at: moment.at }
   return (
     <>
       <div className={styles.about}>
         <div className="stack">
-          <WaitSummary explanation={explanation} {...choice} />
+          <WaitSummary explanation={explanation} owner={owner} />
           <Failures explanation={explanation} />
           {hostWarningsAt(moment.scenario, owner.app ?? '', moment.at).map((one, k) => (
             <p key={k}>{warningSentence(lang, one)}</p>
           ))}
-          {mayHaveFixes(explanation) ? <Fixes key={nameOf(subject)} {...{ subject, cursor, document }} /> : null}
+          {mayHaveFixes(explanation) ? <Fixes key={ownerName(owner)} {...{ subject, cursor, document }} /> : null}
         </div>
         {explanation.why === 'QuotaLimit' ? (
           <Limit facts={explanation.facts} />
         ) : (
-          <FitPicture moment={moment} owner={owner} asks={explanation.asks} candidates={explanation.agents} />
+          <FitPicture moment={moment} owner={owner} fit={explanation} />
         )}
       </div>
       <Checks explanation={explanation} />
@@ -132,15 +118,15 @@ function SubjectDetails({ choice, moment }: { readonly choice: Choice; readonly 
   )
 }
 
-function choicesOf({ trace, scenario, ordinal }: TraceMoment, kind: 'app' | 'framework'): readonly Choice[] {
-  if (kind === 'framework') return scenario.frameworks.map(({ id }) => ({ subject: { framework: id }, framework: id }))
-  return existingApps(trace, ordinal).map(({ framework, point }) => ({ subject: { app: point.id }, framework }))
+function choicesOf({ trace, scenario, ordinal }: TraceMoment, kind: 'app' | 'framework'): readonly Owner[] {
+  if (kind === 'framework') return scenario.frameworks.map(({ id }) => ({ framework: id, app: null }))
+  return existingApps(trace, ordinal).map(({ framework, point }) => ({ framework, app: point.id }))
 }
 
 /** The requested app or framework, else the first that waits. */
-function firstChoice(moment: TraceMoment, choices: readonly Choice[], about: string | null): Choice | undefined {
-  const asked = choices.find(({ subject }) => about === ('app' in subject ? subject.app : subject.framework))
-  return asked ?? choices.find(({ subject }) => explain(moment, subject).waiting) ?? choices[0]
+function firstChoice(moment: TraceMoment, choices: readonly Owner[], about: string | null): Owner | undefined {
+  const asked = choices.find(({ framework, app }) => about === (app ?? framework))
+  return asked ?? choices.find((owner) => explain(moment, subjectOf(owner)).waiting) ?? choices[0]
 }
 
 function Waiting({ about, kind }: { readonly about: string | null; readonly kind: 'app' | 'framework' }): ReactNode {
@@ -148,7 +134,7 @@ function Waiting({ about, kind }: { readonly about: string | null; readonly kind
   const moment = useAskedMoment()
   const choices = choicesOf(moment, kind)
   const [chosen, setChosen] = useState<string | null>(null)
-  const names = choices.map(({ subject }) => nameOf(subject))
+  const names = choices.map(ownerName)
   const choice = chosen === null ? firstChoice(moment, choices, about) : choices[names.indexOf(chosen)]
   if (!choice) return <p>{t('nobodyWaits')}</p>
   return (
@@ -158,12 +144,12 @@ function Waiting({ about, kind }: { readonly about: string | null; readonly kind
           label={t(`subject.${kind}`)}
           hidesLabel
           className={styles.subject}
-          value={nameOf(choice.subject)}
+          value={ownerName(choice)}
           options={names}
           onChange={setChosen}
         />
       ) : null}
-      <SubjectDetails choice={choice} moment={moment} />
+      <SubjectDetails owner={choice} moment={moment} />
     </>
   )
 }
@@ -171,8 +157,11 @@ function Waiting({ about, kind }: { readonly about: string | null; readonly kind
 const SUBJECTS = ['app', 'framework', 'offer'] as const
 type Kind = (typeof SUBJECTS)[number]
 
-/** Initial tab: the offer if one is selected, else apps if there are any. */
-function firstKind({ selection, cursor }: Session, trace: TraceStore): Kind {
+/** Initial tab: that of the requested subject, else the offer if one is selected, else apps if there are any. */
+function firstKind(session: Session, about: string | null): Kind {
+  const { trace, scenario } = currentBranch(session)
+  if (about !== null) return scenario.frameworks.some(({ id }) => id === about) ? 'framework' : 'app'
+  const { selection, cursor } = session
   const chosen = selection?.kind === 'record' ? trace.body(selection.ordinal) : null
   const isOffer = typeof chosen === 'object' && chosen !== null && ('offers' in chosen || 'offerIds' in chosen)
   if (isOffer) return 'offer'
@@ -183,22 +172,12 @@ function firstKind({ selection, cursor }: Session, trace: TraceStore): Kind {
 export function Why({ about }: { readonly about: string | null }): ReactNode {
   const { store } = useApp()
   const { t } = useWords(WHY_TEXTS)
-  const session = store.getState()
-  const { trace, scenario } = currentBranch(session)
-  const isFramework = scenario.frameworks.some(({ id }) => id === about)
-  const [kind, setKind] = useState<Kind>(() =>
-    isFramework ? 'framework' : about === null ? firstKind(session, trace) : 'app',
-  )
+  const [kind, setKind] = useState(() => firstKind(store.getState(), about))
+  const nameOf = (one: Kind): string => t(`subject.${one}`)
   return (
     <DialogFrame title={t('why.title')} size="wide">
       <div className={styles.subject}>
-        <Segmented
-          label={t('subject')}
-          value={kind}
-          options={SUBJECTS}
-          nameOf={(value) => t(`subject.${value}`)}
-          onChange={setKind}
-        />
+        <Segmented label={t('subject')} value={kind} options={SUBJECTS} nameOf={nameOf} onChange={setKind} />
       </div>
       {kind === 'offer' ? <OfferWhy /> : <Waiting key={kind} about={about} kind={kind} />}
     </DialogFrame>

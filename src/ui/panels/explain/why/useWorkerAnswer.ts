@@ -1,8 +1,9 @@
 /** Answers a question that needs simulations, in a separate worker that is stopped when the dialog closes. */
 import type { Question, QuestionKind, QuestionMap } from '#model/questions.ts'
 import { WorkerPool } from '#store/simulator/workerPool.ts'
-import { useEffect, useState } from 'react'
+import { useEffect } from 'react'
 import { useApp } from '../../../widgets/context.ts'
+import { useStateFor } from '../../../widgets/useStateFor.ts'
 
 export type WorkerAnswer<T> =
   /** `part`: the answer as far as it is known. */
@@ -10,22 +11,19 @@ export type WorkerAnswer<T> =
   | { readonly state: 'answered'; readonly answer: T }
   | { readonly state: 'failed'; readonly why: string }
 
+type AnswerTo<Kind extends QuestionKind> = WorkerAnswer<QuestionMap[Kind]['answer']>
+
 /** Returns the state of the answer. A null question stops the worker. */
-export function useWorkerAnswer<Kind extends QuestionKind>(
-  question: Question<Kind> | null,
-): WorkerAnswer<QuestionMap[Kind]['answer']> {
+export function useWorkerAnswer<Kind extends QuestionKind>(question: Question<Kind> | null): AnswerTo<Kind> {
   const { makeWorker } = useApp()
   const key = JSON.stringify(question)
-  const [known, setKnown] = useState<{
-    readonly key: string
-    readonly asked: WorkerAnswer<QuestionMap[Kind]['answer']>
-  }>()
+  const [answer, setAnswer] = useStateFor<AnswerTo<Kind>>(key)
   useEffect(() => {
     const asking = JSON.parse(key) as Question<Kind> | null
     if (!asking) return undefined
     const pool = new WorkerPool(makeWorker, 1)
     let isCurrent = true
-    const publish = (asked: WorkerAnswer<QuestionMap[Kind]['answer']>) => isCurrent && setKnown({ key, asked })
+    const publish = (next: AnswerTo<Kind>) => isCurrent && setAnswer(next)
     void pool
       .ask(asking, (part) => publish({ state: 'asking', part }))
       .then((reply) => {
@@ -36,6 +34,6 @@ export function useWorkerAnswer<Kind extends QuestionKind>(
       isCurrent = false
       pool.stop()
     }
-  }, [key, makeWorker])
-  return known?.key === key ? known.asked : { state: 'asking' }
+  }, [key, makeWorker, setAnswer])
+  return answer ?? { state: 'asking' }
 }

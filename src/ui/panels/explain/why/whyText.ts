@@ -7,8 +7,6 @@ import type { Why } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { componentName } from '../../../widgets/names.ts'
 
-export { capacityText } from '#derive/text/whyText.ts'
-
 function withDisplayNames(words: Words) {
   const names = { agent: String, component: (id: string) => (/^agent-\d+$/.test(id) ? id : componentName(words, id)) }
   return { ...words, names }

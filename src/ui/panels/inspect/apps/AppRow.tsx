@@ -4,25 +4,27 @@ import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Words } from '#content/locales/words.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
-import type { AppPoint } from '#model/trace/series.ts'
+import { type AppState, countInstancesInState, classifyAppStatus } from '#derive/history/appState.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { stepAt } from '#derive/history/steps.ts'
+import type { AppPoint, AppTask } from '#model/trace/series.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import type { ReactNode } from 'react'
 import { actionLabel } from '../../../acting/actionLabel.ts'
 import { frameworkKindById } from '../../../acting/supportedActions.ts'
 import { performUserAction } from '../../../acting/perform.ts'
-import { appMenuEntries } from '../../../acting/workMenus.ts'
+import { appMenuEntries, taskMenuEntries } from '../../../acting/workMenus.ts'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
-import { frameworkName } from '../../../widgets/names.ts'
+import { frameworkName, shortTask } from '../../../widgets/names.ts'
 import { useHasOpenQuestion } from '../../../widgets/useHidesCauses.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
+import { useShownMoment } from '../../../widgets/moment.ts'
 import { appName } from './appName.ts'
 import styles from './apps.module.css'
-import { type AppState, countInstancesInState, classifyAppStatus } from '#derive/history/appState.ts'
 import { appStatusLine } from './statusLine.ts'
 import { BreakableName, OwnerRow, useShowsCause, WhyButton } from './OwnerRow.tsx'
-import { Tasks } from './Tasks.tsx'
 
 const PROCESS_ACTIONS = ['reloadProcess', 'restartProcess', 'stopProcess'] as const
 
@@ -42,6 +44,56 @@ function ProcessButtons({ row: { framework, point } }: { readonly row: AppSnapsh
         )
       })}
     </div>
+  )
+}
+
+const MAX_TASKS = 40
+
+/** Length of the part at the end of a task's name that distinguishes it from other tasks of the app. */
+const SUFFIX_LENGTH = 6
+
+/** The task's name, truncated in the middle if there is not enough room. */
+function TaskName({ id }: { readonly id: string }): ReactNode {
+  const name = shortTask(id)
+  return (
+    <span className={styles.taskName} title={id}>
+      <span>{name.slice(0, -SUFFIX_LENGTH)}</span>
+      <span>{name.slice(-SUFFIX_LENGTH)}</span>
+    </span>
+  )
+}
+
+/** A task of the selected app: its state, its agent, and a menu of actions. */
+function TaskRow({ id, agent, condition, keptMb, framework }: AppTask & { readonly framework: string }): ReactNode {
+  const app = useApp()
+  const words = useWords(APP_TEXTS)
+  const { t, maybe } = words
+  const moment = useShownMoment()
+  const step = stepAt(historyOf(moment).task(id, framework)?.steps ?? [], moment.ordinal)
+  const live = step?.state === 'ended' ? undefined : step?.state
+  // Before its launch and after its end, only the scheduler knows the instance.
+  const state = live ? t(`instance.${live}`) : maybe(`condition.${condition}`, {}, condition)
+  const isRunning = live === 'running' || live === 'checking' || live === 'unhealthy'
+  const groups = (): readonly MenuGroup[] => [
+    { items: taskMenuEntries(app, words, { id, framework, isRunning, hasVolume: keptMb !== undefined }) },
+  ]
+  return (
+    <li className={styles.task}>
+      <span className={styles.taskText}>
+        <TaskName id={id} />
+        <span className="muted">
+          {state}
+          {agent ? ` · ${agent}` : ''}
+          {keptMb === undefined ? null : <span className="flex-row">{t('apps.keeps', { mb: keptMb })}</span>}
+        </span>
+      </span>
+      {agent === null ? null : (
+        <MenuButton
+          trigger={<IconButton icon="more" label={t('apps.taskMenu', { name: shortTask(id) })} />}
+          groups={groups}
+        />
+      )}
+    </li>
   )
 }
 
@@ -86,7 +138,7 @@ export function AppRow({ row, state, cause }: AppRowProps): ReactNode {
   const needs = resourcesText(words, point)
   const groups = (): readonly MenuGroup[] => [{ items: appMenuEntries(app, words, row) }]
   return (
-    <OwnerRow ref={forwardClicks} data-app={point.id} name={title} {...{ owner, status, isSelected }}>
+    <OwnerRow ref={forwardClicks} data-app={point.id} name={title} {...{ owner, status }}>
       {isProcess ? null : (
         <MenuButton trigger={<IconButton icon="more" label={say('apps.menu', { name: point.id })} />} groups={groups} />
       )}
@@ -105,7 +157,11 @@ export function AppRow({ row, state, cause }: AppRowProps): ReactNode {
       {isSelected ? (
         <div className={styles.more}>
           {needs === '' ? null : <small>{needs}</small>}
-          <Tasks row={row} />
+          <ul>
+            {point.tasks.slice(0, MAX_TASKS).map((task) => (
+              <TaskRow key={task.id} {...task} framework={framework} />
+            ))}
+          </ul>
         </div>
       ) : null}
     </OwnerRow>

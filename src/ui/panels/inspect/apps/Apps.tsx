@@ -1,20 +1,32 @@
 /** List of Marathon's apps and of other frameworks' tasks at the cursor: waiting apps first, then apps in trouble. */
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Words } from '#content/locales/words.ts'
+import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { rejectedSubmissionFacts } from '#derive/why/rejectedSubmission.ts'
+import {
+  appStateAt,
+  APP_STATUSES,
+  classifyAppStatus,
+  type AppStatus,
+  schedulerOutageAt,
+} from '#derive/history/appState.ts'
+import { stepAt, workloadsUntil } from '#derive/history/steps.ts'
+import type { InstanceCounts, Workload } from '#derive/history/types.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
+import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
+import { group, sum } from 'd3'
 import { useSession, useWords } from '../../../widgets/context.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
+import { frameworkName } from '../../../widgets/names.ts'
 import { AppRow, type AppRowProps } from './AppRow.tsx'
 import styles from './apps.module.css'
-import { appStateAt, APP_STATUSES, classifyAppStatus } from '#derive/history/appState.ts'
 import { causeText } from './causeText.ts'
-import { Frameworks } from './Frameworks.tsx'
+import { OwnerRow, useShowsCause, WhyButton } from './OwnerRow.tsx'
 
 /** Diagnosing a wait scans the whole cluster, so only this many rows show a cause. The others still have “Why?”. */
 const MAX_CAUSES = 12
@@ -46,6 +58,86 @@ function hasPendingSubmit(moment: TraceMoment): boolean {
     const { id } = action.app
     return typeof id === 'string' && rejectedSubmissionFacts(moment, canonicalPath(id)) === null
   })
+}
+
+interface FrameworkRowProps {
+  readonly spec: FrameworkSpec
+  readonly workloads: readonly Workload[]
+  readonly moment: TraceMoment
+}
+
+/** Apps and processes have rows of their own, which say why they wait. */
+function hasOwnRow({ kind }: Workload): boolean {
+  return kind !== 'job' && kind !== 'tasks'
+}
+
+function frameworkStatus(
+  words: Words,
+  { spec, workloads, moment }: FrameworkRowProps,
+  showsCause: boolean,
+): { status: AppStatus; text: string } {
+  const { t } = words.with(APP_TEXTS)
+  const countOf = ({ counts }: Workload, name: keyof Pick<InstanceCounts, 'serving' | 'wanted'>): number =>
+    stepAt(counts, moment.ordinal)?.[name] ?? 0
+  const running = sum(workloads, (one) => countOf(one, 'serving'))
+  const wanted = sum(workloads, (one) => countOf(one, 'wanted'))
+  const first =
+    wanted + running === 0 ? t('noTasks') : t('tasksRunning', { running, wanted: Math.max(running, wanted) })
+  const trouble = schedulerOutageAt(moment, spec.id)
+  // A batch framework leaves by itself once its tasks are done.
+  if (trouble !== null && (wanted > 0 || spec.kind !== 'batch')) {
+    const rest = t(`scheduler.${trouble}`, { framework: frameworkName(spec.id) })
+    return { status: 'unhealthy', text: t('and', { first, rest }) }
+  }
+  const waiting = workloads.find((one) => !hasOwnRow(one) && countOf(one, 'serving') < countOf(one, 'wanted'))
+  if (!waiting) return { status: running > 0 ? 'runs' : 'stopped', text: first }
+  const cause = showsCause ? causeText(words, moment, waiting) : null
+  return { status: 'waits', text: cause === null ? first : t('and', { first, rest: t('waitsFor', { cause }) }) }
+}
+
+function FrameworkRow(props: FrameworkRowProps): ReactNode {
+  const { spec, moment } = props
+  const competes = moment.scenario.frameworks.length > 1
+  const drf = useWords(DRF_TEXTS)
+  const owner = { framework: spec.id, app: null }
+  const { status, text } = frameworkStatus(useWords(), props, useShowsCause(owner))
+  const framework = frameworkName(spec.id)
+  const hasWhyButton = spec.kind === 'batch' && (status === 'waits' || status === 'unhealthy')
+  return (
+    <OwnerRow data-framework={spec.id} name={framework} {...{ owner, status }}>
+      <div className={styles.state}>
+        <p>
+          {text}{' '}
+          {competes && spec.roles.join() !== spec.id ? (
+            <small>{drf.t('role', { role: drf.series(spec.roles) })}</small>
+          ) : null}
+        </p>
+        {hasWhyButton ? <WhyButton id={spec.id} name={framework} /> : null}
+      </div>
+    </OwnerRow>
+  )
+}
+
+/** Rows for frameworks that have no apps: their tasks as the master counts them. */
+function Frameworks({ moment }: { readonly moment: TraceMoment }): ReactNode {
+  const { t } = useWords(APP_TEXTS)
+  const { frameworks } = moment.scenario
+  const competes = frameworks.length > 1
+  const byFramework = group(workloadsUntil(historyOf(moment), moment.ordinal), ({ framework }) => framework)
+  const rows = frameworks
+    .map((spec) => ({ spec, workloads: byFramework.get(spec.id) ?? [] }))
+    .filter(({ workloads }) => !workloads.some(hasOwnRow) && (competes || workloads.length > 0))
+  if (rows.length === 0) return null
+  return (
+    <>
+      <h2 className={styles.title}>{t('frameworks')}</h2>
+      <ul className={styles.list}>
+        {rows.map((row) => (
+          <FrameworkRow key={row.spec.id} {...row} moment={moment} />
+        ))}
+      </ul>
+    </>
+  )
 }
 
 /** `only`: id of the one app to show, in a compact row, if it exists. */

@@ -1,5 +1,6 @@
 /** The row that the app list uses for an owner of tasks (an app or a framework): status icon, name, and “Why?”. */
 import type { Owner } from '#derive/trace/owners.ts'
+import type { AppStatus } from '#derive/history/appState.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { type ComponentProps, type CSSProperties, Fragment, type ReactNode } from 'react'
@@ -8,9 +9,9 @@ import { Button, useShortcut } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
+import { useHighlight } from '../../../widgets/useHighlight.ts'
 import { splitAfterSlashes } from './appName.ts'
 import styles from './apps.module.css'
-import type { AppStatus } from '#derive/history/appState.ts'
 
 /** Dashed ring: waiting. Triangle: in trouble (`unhealthy`). Disc: running. Ring: starting or stopped. */
 function StatusIcon({ status }: { readonly status: AppStatus }): ReactNode {
@@ -63,21 +64,17 @@ interface OwnerRowProps extends ComponentProps<'li'> {
   readonly owner: Owner
   readonly name: string
   readonly status: AppStatus
-  readonly isSelected: boolean
 }
 
-export function OwnerRow({ owner, name, status, isSelected, children, ...row }: OwnerRowProps): ReactNode {
+export function OwnerRow({ owner, name, status, children, ...row }: OwnerRowProps): ReactNode {
   const { highlight } = useApp()
+  const isSelected = isHighlighted(useHighlight().owner, owner)
+  const toggle = (): void => highlight.toggleOwner(owner)
   const style = { '--owner': useOwnerColor()(owner) } as CSSProperties
   return (
     <li {...row} className={styles.app} style={style} data-selected={isSelected || undefined}>
       <StatusIcon status={status} />
-      <button
-        type="button"
-        className={styles.name}
-        aria-pressed={isSelected}
-        onClick={() => highlight.toggleOwner(owner)}
-      >
+      <button type="button" className={styles.name} aria-pressed={isSelected} onClick={toggle}>
         <BreakableName text={name} />
       </button>
       {children}

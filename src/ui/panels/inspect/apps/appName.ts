@@ -3,14 +3,8 @@
 /** Number of letters that fit in one line next to the app's menu. */
 const LINE_LETTERS = 22
 
-export interface AppName {
-  readonly title: string
-  /** Groups of the app if the complete id does not fit; else null. */
-  readonly path: string | null
-}
-
 /** A short id is the title itself. The title of a long id is its last part, and its groups are the path. */
-export function appName(id: string): AppName {
+export function appName(id: string): { readonly title: string; readonly path: string | null } {
   const slash = id.lastIndexOf('/')
   if (id.length <= LINE_LETTERS || slash <= 0) return { title: id, path: null }
   return { title: id.slice(slash + 1), path: id.slice(0, slash) }

@@ -2,13 +2,14 @@
 import { reachableAgents } from '#derive/cluster/agents.ts'
 import { ownerKey, type Owner } from '#derive/trace/owners.ts'
 import { machineStateAt } from '#derive/why/connections.ts'
-import { isHighlighted } from '#store/session/highlight.ts'
 import { amountText } from '#derive/text/amounts.ts'
+import { isHighlighted } from '#store/session/highlight.ts'
 import { groups, sum } from 'd3'
 import { type CSSProperties, type ReactNode, useState } from 'react'
 import { useStore } from 'zustand'
 import { useApp } from '../../../widgets/context.ts'
 import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
+import { useShownMoment } from '../../../widgets/moment.ts'
 import { cardsScene } from './cards.ts'
 import styles from './cluster.module.css'
 import { ownerName } from './clusterText.ts'
@@ -17,7 +18,6 @@ import type { Target } from './scene.ts'
 import { SceneView } from './SceneView.tsx'
 import { tilesScene } from './tiles.ts'
 import { selectTarget, useSceneContext } from './useCluster.ts'
-import { useShownMoment } from '../../../widgets/moment.ts'
 
 const MAX_LEGEND = 12
 /** A block below this fraction of the largest agent's CPUs may be too narrow for a name of `SHORT_NAME_LENGTH`. */
@@ -78,6 +78,10 @@ export function Cluster(): ReactNode {
   const isMasterDown = machineStateAt(moment, 'master').state === ''
   const present = reachableAgents(agents)
   const [used, total] = [sum(present, (agent) => agent.used.cpus), sum(present, (agent) => agent.total.cpus)]
+  const layout = (width: number) => {
+    const view = { ...model, ...context, width }
+    return agents.length < MIN_AGENTS_FOR_TILES ? cardsScene(view) : tilesScene(view, openGroup)
+  }
   const onSelect = (target: Target): void => {
     if (target.kind === 'group') setOpenGroup(target.key === openGroup ? null : target.key)
     else selectTarget(highlight, target)
@@ -91,15 +95,7 @@ export function Cluster(): ReactNode {
       {isMasterDown ? <p data-trouble>{t('masterDown')}</p> : null}
       {agents.length === 0 ? <p>{t('noAgents')}</p> : null}
       {agents.length >= MIN_AGENTS_FOR_TILES ? <p>{t('tiles.key')}</p> : null}
-      <SceneView
-        label={t('agents', { count: agents.length })}
-        layout={(width) =>
-          agents.length < MIN_AGENTS_FOR_TILES
-            ? cardsScene(model, { ...context, width })
-            : tilesScene(model, { ...context, width }, openGroup)
-        }
-        onSelect={onSelect}
-      />
+      <SceneView label={t('agents', { count: agents.length })} layout={layout} onSelect={onSelect} />
       <Legend model={model} />
     </section>
   )

@@ -3,11 +3,12 @@ import { select } from 'd3'
 import { type KeyboardEvent, type ReactNode, useId, useLayoutEffect, useRef } from 'react'
 import { useSize } from '../../../widgets/useSize.ts'
 import { useApp } from '../../../widgets/context.ts'
-import { drawScene } from './drawScene.ts'
+import { drawScene, patternId } from './drawScene.ts'
 import styles from './scene.module.css'
 import type { Box, Scene, Target } from './scene.ts'
 
 const MOVE_MS = 450
+const HATCHING = { width: 6, height: 6, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' }
 const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }
 
 interface SceneViewProps {
@@ -36,6 +37,7 @@ export function SceneView({ label, layout, onSelect }: SceneViewProps): ReactNod
   const id = useId().replaceAll(/\W/g, '')
   const { width } = useSize(frame)
   const scene = width > 0 ? layout(width) : null
+  const hatchColors = new Set(scene?.boxes.filter(({ variant }) => variant === 'hatched').map(({ color }) => color))
   useLayoutEffect(() => {
     if (!svg.current || !scene) return
     const session = store.getState()
@@ -44,7 +46,7 @@ export function SceneView({ label, layout, onSelect }: SceneViewProps): ReactNod
     const isInstant = reducedMotion() || isRushed || drawnWidth.current !== width
     svg.current.toggleAttribute('data-rushed', isRushed)
     drawnWidth.current = width
-    drawScene(svg.current, scene, { id, durationMs: isInstant ? 0 : MOVE_MS })
+    drawScene(svg.current, scene, id, isInstant ? 0 : MOVE_MS)
   })
   const choose = (element: EventTarget): void => {
     const target = targetOf(element)
@@ -73,7 +75,13 @@ export function SceneView({ label, layout, onSelect }: SceneViewProps): ReactNod
         onMouseDown={(event) => event.preventDefault()}
         onKeyDown={onKeyDown}
       >
-        <defs />
+        <defs>
+          {[...hatchColors].map((color) => (
+            <pattern key={color} id={patternId(id, color)} {...HATCHING}>
+              <path d="M3 0V6" style={{ stroke: color }} />
+            </pattern>
+          ))}
+        </defs>
         <g data-layer="ground" />
         <g data-layer="boxes" />
         <g data-layer="labels" aria-hidden="true" />

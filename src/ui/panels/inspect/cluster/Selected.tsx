@@ -16,24 +16,36 @@ import { taskMenuEntries } from '../../../acting/workMenus.ts'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useBranch } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
-import { MenuButton } from '../../../widgets/Menu.tsx'
+import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
 import { shortTask } from '../../../widgets/names.ts'
+import { useShownMoment } from '../../../widgets/moment.ts'
 import styles from './cluster.module.css'
 import { nonZeroAmountsText, ownerName, taskStateLabel } from './clusterText.ts'
 import { phasesScene, phaseTime } from './phases.ts'
 import { SceneView } from './SceneView.tsx'
 import { useSceneContext } from './useCluster.ts'
-import { useShownMoment } from '../../../widgets/moment.ts'
 
 const USUAL_STATES = ['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING']
 const MAX_LISTED = 60
+const AGENT_BUTTONS = ['drainAgent', 'reactivateAgent', 'crashAgent', 'restartAgent'] as const
+const LINK_BUTTONS = ['cutLink', 'healLink'] as const
 /** Kill and Fail have buttons; the task's menu is shown only if it has more entries than that. */
 const TASK_BUTTON_COUNT = 2
 
-function Action({ draft, children }: { readonly draft: ActionDraft; readonly children: string }): ReactNode {
+/** A button for each of the main actions, and optionally a menu with all actions. */
+function Actions({ drafts, menu }: { drafts: ActionDraft[]; menu: (() => readonly MenuGroup[]) | null }): ReactNode {
   const app = useApp()
   const { words } = useSceneContext()
-  return <Button onClick={() => void performUserAction(app, words, draft)}>{children}</Button>
+  return (
+    <div className="flex-wrap">
+      {drafts.map((draft) => (
+        <Button key={draft.do} onClick={() => void performUserAction(app, words, draft)}>
+          {words.maybe(`do.${draft.do}`, {}, draft.do)}
+        </Button>
+      ))}
+      {menu ? <MenuButton trigger={<IconButton icon="more" label={words.t('do.more')} />} groups={menu} /> : null}
+    </div>
+  )
 }
 
 function Head({ title, isSelected }: { readonly title: string; readonly isSelected: boolean }): ReactNode {
@@ -54,54 +66,29 @@ function Head({ title, isSelected }: { readonly title: string; readonly isSelect
   )
 }
 
-function AgentActions({ moment, agent }: { readonly moment: TraceMoment; readonly agent: string }): ReactNode {
-  const app = useApp()
-  const { words } = useSceneContext()
-  const status = clusterStatusAt(moment)
-  const between = ['master', agent] as const
-  const drafts = [
-    { do: 'drainAgent', agent },
-    { do: 'reactivateAgent', agent },
-    { do: 'crashAgent', agent },
-    { do: 'restartAgent', agent },
-    { do: 'cutLink', between },
-    { do: 'healLink', between },
-  ] as const
-  return (
-    <div className="flex-wrap">
-      {drafts
-        .filter((draft) => noEffectReason(draft, status) === null)
-        .map((draft) => (
-          <Action key={draft.do} draft={draft}>
-            {words.t(`do.${draft.do}`)}
-          </Action>
-        ))}
-      <MenuButton
-        trigger={<IconButton icon="more" label={words.t('do.more')} />}
-        groups={() => componentActionMenu(app, words, agent)}
-      />
-    </div>
-  )
-}
-
 function SelectedAgent({ moment, id }: { readonly moment: TraceMoment; readonly id: string }): ReactNode {
-  const { highlight } = useApp()
+  const app = useApp()
   const { words, color } = useSceneContext()
   const agent = agentViews(moment).find((one) => one.id === id)
   if (!agent) return null
   const tasks = tasksOn(moment, agent)
+  const status = clusterStatusAt(moment)
+  const drafts = [
+    ...AGENT_BUTTONS.map((name) => ({ do: name, agent: id })),
+    ...LINK_BUTTONS.map((name) => ({ do: name, between: ['master', id] as const })),
+  ].filter((draft) => noEffectReason(draft, status) === null)
   return (
     <section className={styles.section} aria-label={words.t('selected.title')}>
       <Head title={id} isSelected />
       <p>{`${words.t(`status.${agent.status}`)} · ${nonZeroAmountsText(words, agent.total)}`}</p>
-      <AgentActions moment={moment} agent={id} />
+      <Actions drafts={drafts} menu={() => componentActionMenu(app, words, id)} />
       <p className={styles.legend}>
         {tasks.slice(0, MAX_LISTED).map((task) => (
           <button
             key={`${task.owner.framework} ${task.id}`}
             type="button"
             style={{ '--color': color(task.owner) } as CSSProperties}
-            onClick={() => highlight.toggleTask(task.id, task.owner)}
+            onClick={() => app.highlight.toggleTask(task.id, task.owner)}
           >
             {shortTask(task.id)}
           </button>
@@ -139,19 +126,9 @@ function TaskActions({ launch: { id: task, owner, states } }: { readonly launch:
   const kind = useBranch(({ scenario }) => frameworkKindById(scenario, framework))
   const isRunning = states.at(-1) === 'TASK_RUNNING'
   const items = taskMenuEntries(app, words, { id: task, framework, isRunning })
-  return (
-    <div className="flex-wrap">
-      {isActionSupportedBy('killTask', kind) ? (
-        <Action draft={{ do: 'killTask', framework, task }}>{words.t('do.killTask')}</Action>
-      ) : null}
-      {isRunning && isActionSupportedBy('failTask', kind) ? (
-        <Action draft={{ do: 'failTask', task }}>{words.t('do.failTask')}</Action>
-      ) : null}
-      {items.length > TASK_BUTTON_COUNT ? (
-        <MenuButton trigger={<IconButton icon="more" label={words.t('do.more')} />} groups={() => [{ items }]} />
-      ) : null}
-    </div>
-  )
+  const drafts: ActionDraft[] = isActionSupportedBy('killTask', kind) ? [{ do: 'killTask', framework, task }] : []
+  if (isRunning && isActionSupportedBy('failTask', kind)) drafts.push({ do: 'failTask', task })
+  return <Actions drafts={drafts} menu={items.length > TASK_BUTTON_COUNT ? () => [{ items }] : null} />
 }
 
 function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly launch: Launch }): ReactNode {
@@ -172,6 +149,7 @@ function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly l
   const time = phaseTime(words, (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0))
   const name = ownerName(owner)
   const title = t(owner.app === null ? 'selected.task' : 'selected.instance', { name })
+  const layout = (width: number) => phasesScene(launch, { ...context, width }, isProcess)
   if (!isSelected && phases.length === 0) return null
   return (
     <section className={styles.section} aria-label={t('selected.title')}>
@@ -190,12 +168,7 @@ function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly l
       ) : null}
       {isSelected && !hasEnded ? <TaskActions launch={launch} /> : null}
       {isSelected && phases.length > 0 ? <h3>{t(`launch.${progress}`, { time })}</h3> : null}
-      {phases.length > 0 ? (
-        <SceneView
-          label={t('launch.title')}
-          layout={(width) => phasesScene(launch, { ...context, width }, isProcess)}
-        />
-      ) : null}
+      {phases.length > 0 ? <SceneView label={t('launch.title')} layout={layout} /> : null}
     </section>
   )
 }

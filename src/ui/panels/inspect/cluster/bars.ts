@@ -6,15 +6,15 @@ import type { AgentView, NamedAmounts, Usage } from '#derive/cluster/agents.ts'
 import type { Measure } from '#derive/cluster/amounts.ts'
 import { taskMarksAt, type TaskMarks, type TaskView } from '#derive/cluster/tasks.ts'
 import { ownerKey, type Owner } from '#derive/trace/owners.ts'
+import { amountText } from '#derive/text/amounts.ts'
 import { parsePodTaskId } from '#model/marathon/ids.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
-import { amountText } from '#derive/text/amounts.ts'
 import { groups, range, sum } from 'd3'
 import { frameworkName } from '../../../widgets/names.ts'
-import { nonZeroAmountsText, ownerName, taskRemarks, taskStateLabel } from './clusterText.ts'
-import type { ClusterModel, SceneLayoutContext } from './model.ts'
-import type { Box, Rect } from './scene.ts'
 import { textWidth } from '../../../widgets/textWidth.ts'
+import { nonZeroAmountsText, ownerName, taskRemarks, taskStateLabel } from './clusterText.ts'
+import type { ClusterView } from './model.ts'
+import type { Box, Rect } from './scene.ts'
 
 export interface Bar {
   readonly key: string
@@ -49,7 +49,7 @@ export function barSegment({ scale, y, height }: Omit<Bar, 'key' | 'measure'>, f
 }
 
 /** Lays items end to end from `start`: the amounts 2 and 3 give the ranges 0 to 2 and 2 to 5. */
-function endToEnd<T>(items: readonly T[], amountOf: (item: T) => number, start = 0) {
+export function endToEnd<T>(items: readonly T[], amountOf: (item: T) => number, start = 0) {
   let to = start
   return items.map((item) => {
     const from = to
@@ -72,7 +72,7 @@ function shortForms(name: string): string[] {
   return [name, last, ...lengths.map((length) => `${last.slice(0, length)}…`)]
 }
 
-export function isDimmed({ highlight }: SceneLayoutContext, owner: Owner): boolean {
+export function isDimmed({ highlight }: ClusterView, owner: Owner): boolean {
   return highlight.owner !== null && !isHighlighted(highlight.owner, owner)
 }
 
@@ -91,50 +91,38 @@ export function sumOfTaskAmounts(tasks: readonly TaskView[], { measure }: Bar): 
   return sum(tasks, ({ amounts }) => amounts[measure])
 }
 
-function taskBox(model: ClusterModel, context: SceneLayoutContext, bar: Bar, task: TaskView, from: number): Box {
-  const { words, highlight } = context
+function taskBox(view: ClusterView, bar: Bar, task: TaskView, from: number): Box {
+  const { words, highlight } = view
   const { id, owner, state, amounts } = task
-  const marks = taskMarksAt(model.moment, task)
+  const marks = taskMarksAt(view.moment, task)
   const [name, remarks] = [ownerName(owner), taskRemarks(words, state, marks)]
   const rect = barSegment(bar, from, amounts[bar.measure])
   const isReallyRunning = state === 'TASK_RUNNING' && !marks.isStopping && marks.discrepancy !== 'dead'
-  const description = words.series([
-    name,
-    ...(isReallyRunning ? [taskStateLabel(words, state)] : []),
-    ...remarks,
-    nonZeroAmountsText(words, amounts),
-  ])
+  const stateLabel = isReallyRunning ? [taskStateLabel(words, state)] : []
+  const description = words.series([name, ...stateLabel, ...remarks, nonZeroAmountsText(words, amounts)])
+  const namesWithRemarks = [remarks, remarks.slice(0, 1)].map((some) => words.series([name, ...some]))
   return {
     key: `${bar.key} ${ownerKey(owner)} ${id}`,
     ...rect,
     variant: variantOf(state, marks),
-    color: context.color(owner),
-    label: firstTextThatFits(
-      [words.series([name, ...remarks]), words.series([name, ...remarks.slice(0, 1)]), ...shortForms(name)],
-      rect,
-    ),
+    color: view.color(owner),
+    label: firstTextThatFits([...namesWithRemarks, ...shortForms(name)], rect),
     tip: description,
     name: bar.height < LABELLED_HEIGHT ? undefined : description,
     target: { kind: 'task', task: id, owner },
     isSelected: highlight.task === id,
-    isDimmed: isDimmed(context, owner),
+    isDimmed: isDimmed(view, owner),
     isTrouble: marks.health === 'unhealthy' || marks.discrepancy === 'dead' || marks.discrepancy === 'stillRunning',
     origin: waitingKey(owner, bar.measure),
   }
 }
 
-/** Tasks of one owner and version, and the amount at which they start in the bar. */
-interface TaskGroup {
-  readonly tasks: readonly TaskView[]
-  readonly from: number
-}
-
-/** One block for a whole group, labelled like “/web × 3”. */
-function mergedBox(model: ClusterModel, context: SceneLayoutContext, bar: Bar, { tasks, from }: TaskGroup): Box {
-  const { words } = context
-  const typical = tasks.find((task) => taskMarksAt(model.moment, task).isServing) ?? (tasks[0] as TaskView)
+/** One block for a group (the tasks of one owner and version), labelled like “/web × 3”. */
+function mergedBox(view: ClusterView, bar: Bar, tasks: readonly TaskView[], from: number): Box {
+  const { words } = view
+  const typical = tasks.find((task) => taskMarksAt(view.moment, task).isServing) ?? (tasks[0] as TaskView)
   const { owner } = typical
-  const marks = taskMarksAt(model.moment, typical)
+  const marks = taskMarksAt(view.moment, typical)
   const rect = barSegment(bar, from, sumOfTaskAmounts(tasks, bar))
   const instances = new Set(tasks.map(({ id }) => parsePodTaskId(id)?.instance ?? id)).size
   const nameWithCount = `${ownerName(owner)} × ${instances}`
@@ -143,11 +131,11 @@ function mergedBox(model: ClusterModel, context: SceneLayoutContext, bar: Bar, {
     key: `${bar.key} ${ownerKey(owner)} ${marks.version}`,
     ...rect,
     variant: variantOf(typical.state, marks),
-    color: context.color(owner),
+    color: view.color(owner),
     label: firstTextThatFits([...withVersion, nameWithCount, ownerName(owner)], rect),
     tip: nameWithCount,
     target: { kind: 'owner', owner },
-    isDimmed: isDimmed(context, owner),
+    isDimmed: isDimmed(view, owner),
   }
 }
 
@@ -160,16 +148,15 @@ function withOverlayLabel(boxes: Box[], { tip: _tip, target: _target, ...merged 
 }
 
 /** A group as one merged block if its tasks are too narrow to tell apart, else as a block for each task. */
-function groupBoxes(model: ClusterModel, context: SceneLayoutContext, bar: Bar, group: TaskGroup): Box[] {
-  const { tasks } = group
-  const merged = mergedBox(model, context, bar, group)
+function groupBoxes(view: ClusterView, bar: Bar, tasks: readonly TaskView[], start: number): Box[] {
+  const merged = mergedBox(view, bar, tasks, start)
   if (tasks.length > 1 && merged.width < tasks.length * MIN_BLOCK_PX) return [merged]
-  const placed = endToEnd(tasks, ({ amounts }) => amounts[bar.measure], group.from)
-  const boxes = placed.map(({ item, from }) => taskBox(model, context, bar, item, from))
-  const { version } = taskMarksAt(model.moment, tasks[0] as TaskView)
+  const placed = endToEnd(tasks, ({ amounts }) => amounts[bar.measure], start)
+  const boxes = placed.map(({ item, from }) => taskBox(view, bar, item, from))
+  const { version } = taskMarksAt(view.moment, tasks[0] as TaskView)
   // A label identifies the group if it is not abbreviated and, during an upgrade, names the version.
   const identifiesGroup = ({ label }: Box): boolean =>
-    label !== undefined && !label.endsWith('…') && (!version || label.includes(context.words.t(`version.${version}`)))
+    label !== undefined && !label.endsWith('…') && (!version || label.includes(view.words.t(`version.${version}`)))
   return boxes.some(identifiesGroup) ? boxes : withOverlayLabel(boxes, merged)
 }
 
@@ -185,7 +172,7 @@ function stackParts(parts: NamedAmounts, measure: Measure, start = 0) {
  * Boxes in the unused part of a bar: offers from its left, reservations from its right. None starts before `drawn`, the
  * amount covered by task blocks, which include running tasks that the master no longer counts.
  */
-function unusedBoxes({ words, color }: SceneLayoutContext, bar: Bar, usage: Usage, drawn = 0): Box[] {
+function unusedBoxes({ words, color }: ClusterView, bar: Bar, usage: Usage, drawn = 0): Box[] {
   const { measure } = bar
   const between = (from: number, to: number) => barSegment(bar, Math.max(from, drawn), to - Math.max(from, drawn))
   const [used, total] = [usage.used[measure], usage.total[measure]]
@@ -210,35 +197,27 @@ function track(bar: Bar, usage: Usage): Box[] {
   return total > 0 ? [{ key: `${bar.key} track`, ...barSegment(bar, 0, total), variant: 'track' }] : []
 }
 
-export function agentBar(model: ClusterModel, context: SceneLayoutContext, bar: Bar, agent: AgentView): Box[] {
-  const tasks = model.tasksOf(agent).filter(({ amounts }) => amounts[bar.measure] > 0)
-  const byOwnerAndVersion = groups(
-    tasks,
-    (task) => `${ownerKey(task.owner)} ${taskMarksAt(model.moment, task).version}`,
-  )
-  const placed = endToEnd(byOwnerAndVersion, ([, group]) => sumOfTaskAmounts(group, bar))
-  const blocks = placed.flatMap(({ item: [, group], from }) => groupBoxes(model, context, bar, { tasks: group, from }))
+export function agentBar(view: ClusterView, bar: Bar, agent: AgentView): Box[] {
+  const tasks = view.tasksOf(agent).filter(({ amounts }) => amounts[bar.measure] > 0)
+  const taskGroups = groups(tasks, (task) => `${ownerKey(task.owner)} ${taskMarksAt(view.moment, task).version}`)
+  const placed = endToEnd(taskGroups, ([, group]) => sumOfTaskAmounts(group, bar))
+  const blocks = placed.flatMap(({ item: [, group], from }) => groupBoxes(view, bar, group, from))
   const taskAmount = placed.at(-1)?.to ?? 0
   const executorAmount = agent.used[bar.measure] - taskAmount
   if (executorAmount > ROUNDING_ERROR) {
-    const tip = context.words.t('executors', { amount: amountText(context.words, bar.measure, executorAmount) })
-    blocks.push({
-      key: `${bar.key} executors`,
-      ...barSegment(bar, taskAmount, executorAmount),
-      variant: 'faded',
-      color: context.color(null),
-      tip,
-    })
+    const tip = view.words.t('executors', { amount: amountText(view.words, bar.measure, executorAmount) })
+    const rect = barSegment(bar, taskAmount, executorAmount)
+    blocks.push({ key: `${bar.key} executors`, ...rect, variant: 'faded', color: view.color(null), tip })
   }
-  return [...track(bar, agent), ...blocks, ...unusedBoxes(context, bar, agent, taskAmount)]
+  return [...track(bar, agent), ...blocks, ...unusedBoxes(view, bar, agent, taskAmount)]
 }
 
 /** A bar of many agents together: one block for each framework. */
-export function summedBar(context: SceneLayoutContext, bar: Bar, usage: Usage): Box[] {
+export function summedBar(view: ClusterView, bar: Bar, usage: Usage): Box[] {
   const blocks = stackParts(usage.usedBy, bar.measure).map(({ name: framework, amount, from }): Box => {
-    const tip = `${frameworkName(framework)}${context.words.colon}${amountText(context.words, bar.measure, amount)}`
-    const color = context.color({ framework, app: null })
+    const tip = `${frameworkName(framework)}${view.words.colon}${amountText(view.words, bar.measure, amount)}`
+    const color = view.color({ framework, app: null })
     return { key: `${bar.key} ${framework}`, ...barSegment(bar, from, amount), variant: 'solid', color, tip }
   })
-  return [...track(bar, usage), ...blocks, ...unusedBoxes(context, bar, usage)]
+  return [...track(bar, usage), ...blocks, ...unusedBoxes(view, bar, usage)]
 }

@@ -2,18 +2,11 @@
  * Draws a scene (boxes and labels, see scene.ts) into an SVG with D3's keyed joins. Only positions and sizes are
  * animated. Everything else is set at once, so an interrupted animation never leaves stale content.
  */
-import { local, select, type Selection } from 'd3'
+import { group, local, select, type Selection } from 'd3'
 import { moveAttributes } from '../../../widgets/tween.ts'
 import type { Box, Label, Rect, Scene } from './scene.ts'
 
 type Layer = Selection<SVGGElement, unknown, null, undefined>
-
-export interface DrawOptions {
-  /** 0 draws without transitions. */
-  readonly durationMs: number
-  /** Prefix of the ids of patterns, unique in the page. */
-  readonly id: string
-}
 
 /** Geometry that a node has or is moving to. */
 const destination = local<string>()
@@ -28,42 +21,22 @@ function hasChanged<E extends Element>(datum: Box | Label, i: number, nodes: Arr
   return true
 }
 
-function geometryOf({ x, y, width, height }: Rect): string {
-  return `${x} ${y} ${width} ${height}`
+/** A node's first position is set at once. A node that is already on its way to `geometry` keeps moving. */
+function move(node: Element, geometry: Readonly<Record<string, number>>, durationMs: number): void {
+  const [before, next] = [destination.get(node), Object.values(geometry).join()]
+  destination.set(node, next)
+  if (durationMs === 0 || before !== next) moveAttributes(node, geometry, before === undefined ? 0 : durationMs)
 }
 
 /** Sets x and y, not `transform`, with which the browser would handle each box separately in every animation frame. */
-function moveBox(node: SVGGElement, rect: Rect, durationMs: number): void {
-  if (durationMs > 0 && destination.get(node) === geometryOf(rect)) return
-  destination.set(node, geometryOf(rect))
-  const { x, y, width, height } = rect
-  moveAttributes(node.querySelector('rect') as Element, { x, y, width, height }, durationMs)
-  moveAttributes(node.querySelector('text') as Element, { x: x + width / 2, y: y + height / 2 }, durationMs)
+function moveBox(node: SVGGElement, { x, y, width, height }: Rect, durationMs: number): void {
+  move(node.querySelector('rect') as Element, { x, y, width, height }, durationMs)
+  move(node.querySelector('text') as Element, { x: x + width / 2, y: y + height / 2 }, durationMs)
 }
 
-function patternId(id: string, color: string | undefined): string {
-  return `${id}-${(color ?? '').replaceAll(/\W/g, '')}`
-}
-
-function drawPatterns(svg: SVGSVGElement, boxes: readonly Box[], id: string): void {
-  const colors = new Set(boxes.filter(({ variant }) => variant === 'hatched').map(({ color }) => color ?? ''))
-  select(svg)
-    .select('defs')
-    .selectAll<SVGPatternElement, string>('pattern')
-    .data(colors, (color) => color)
-    .join((enter) => {
-      const pattern = enter.append('pattern').attr('id', (color) => patternId(id, color))
-      pattern
-        .attr('width', 6)
-        .attr('height', 6)
-        .attr('patternUnits', 'userSpaceOnUse')
-        .attr('patternTransform', 'rotate(45)')
-      pattern
-        .append('path')
-        .attr('d', 'M3 0V6')
-        .style('stroke', (color) => color)
-      return pattern
-    })
+/** Id of the pattern that hatches boxes in a colour. `sceneId` is unique in the page. */
+export function patternId(sceneId: string, color = ''): string {
+  return `${sceneId}-${color.replaceAll(/\W/g, '')}`
 }
 
 function flag(isSet: boolean | undefined): string | null {
@@ -74,7 +47,7 @@ function isButton({ name, target }: Box): boolean {
   return name !== undefined && target !== undefined
 }
 
-function drawBoxes(layer: Layer, boxes: readonly Box[], { durationMs, id }: DrawOptions): void {
+function drawBoxes(layer: Layer, boxes: readonly Box[], sceneId: string, durationMs: number): void {
   const old = layer.selectChildren<SVGGElement, Box>()
   const before = new Map(old.data().map((box) => [box.key, box]))
   const all = old
@@ -108,7 +81,7 @@ function drawBoxes(layer: Layer, boxes: readonly Box[], { durationMs, id }: Draw
   changed
     .select('rect')
     .attr('rx', ({ variant, height }) => (variant === 'card' || variant === 'area' ? 8 : Math.min(4, height / 4)))
-    .style('fill', ({ variant, color }) => (variant === 'hatched' ? `url(#${patternId(id, color)})` : null))
+    .style('fill', ({ variant, color }) => (variant === 'hatched' ? `url(#${patternId(sceneId, color)})` : null))
   changed.select('text').text(({ label }) => label ?? '')
   changed.each((box, i, nodes) => moveBox(nodes[i] as SVGGElement, box, durationMs))
   // The picture is one tab stop; the arrow keys move within it.
@@ -128,25 +101,13 @@ function drawLabels(layer: Layer, labels: readonly Label[], durationMs: number):
     .attr('text-anchor', ({ anchor }) => anchor ?? null)
     .attr('data-tone', ({ tone }) => tone ?? null)
     .style('fill', ({ color }) => color ?? null)
-    .each(({ y }, i, nodes) => {
-      const node = nodes[i] as SVGTextElement
-      const before = destination.get(node)
-      destination.set(node, String(y))
-      if (durationMs === 0 || before === undefined) moveAttributes(node, { y }, 0)
-      else if (before !== String(y)) moveAttributes(node, { y }, durationMs)
-    })
+    .each(({ y }, i, nodes) => move(nodes[i] as Element, { y }, durationMs))
 }
 
-/** `svg` has `defs` and the groups `data-layer` = `ground`, `boxes` and `labels`. */
-export function drawScene(svg: SVGSVGElement, { boxes, labels }: Scene, options: DrawOptions): void {
+/** `svg` has the groups `data-layer` = `ground`, `boxes` and `labels`. A duration of 0 draws without transitions. */
+export function drawScene(svg: SVGSVGElement, { boxes, labels }: Scene, sceneId: string, durationMs: number): void {
   const layer = (name: string): Layer => select(svg).select<SVGGElement>(`[data-layer=${name}]`)
-  const isGround = ({ variant }: Box): boolean => variant === 'card' || variant === 'track'
-  drawPatterns(svg, boxes, options.id)
-  drawBoxes(layer('ground'), boxes.filter(isGround), options)
-  drawBoxes(
-    layer('boxes'),
-    boxes.filter((box) => !isGround(box)),
-    options,
-  )
-  drawLabels(layer('labels'), labels, options.durationMs)
+  const byLayer = group(boxes, ({ variant }) => (variant === 'card' || variant === 'track' ? 'ground' : 'boxes'))
+  for (const name of ['ground', 'boxes'] as const) drawBoxes(layer(name), byLayer.get(name) ?? [], sceneId, durationMs)
+  drawLabels(layer('labels'), labels, durationMs)
 }

@@ -42,17 +42,16 @@ export interface SceneLayoutContext {
   readonly width: number
 }
 
+export type ClusterView = ClusterModel & SceneLayoutContext
+
 function fitOf(moment: TraceMoment, waiting: readonly Waiting[], selected: Owner | null): Fit | null {
   const { owner } = waiting.find((one) => isHighlighted(selected, one.owner)) ?? waiting[0] ?? {}
   if (!owner) return null
-  const { why, agents, filters } = explain(
-    moment,
-    owner.app === null ? { framework: owner.framework } : { app: owner.app },
-  )
+  const subject = owner.app === null ? { framework: owner.framework } : { app: owner.app }
+  const { why, agents, filters } = explain(moment, subject)
   // An app in backoff waits because its tasks fail, not for resources, so its fit is not shown.
-  return why === 'Backoff'
-    ? null
-    : { owner, candidates: agents, filtered: why === 'Filtered' ? filters.map(({ agent }) => agent) : [] }
+  if (why === 'Backoff') return null
+  return { owner, candidates: agents, filtered: why === 'Filtered' ? filters.map(({ agent }) => agent) : [] }
 }
 
 export function clusterModel(moment: TraceMoment, selected: Owner | null): ClusterModel {

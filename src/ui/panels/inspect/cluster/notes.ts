@@ -4,34 +4,25 @@ import { imageOf } from '#derive/cluster/apps.ts'
 import { declinedBy } from '#derive/cluster/declines.ts'
 import { downloadOn, taskMarksAt } from '#derive/cluster/tasks.ts'
 import { overdueUpdates } from '#derive/cluster/updates.ts'
-import type { AgentCapacity, Misfit } from '#model/explanation.ts'
 import { amountText } from '#derive/text/amounts.ts'
+import type { AgentCapacity, Misfit } from '#model/explanation.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { type ClusterWords, offerText, ownerName } from './clusterText.ts'
 import type { ClusterModel, Fit } from './model.ts'
+import type { Label } from './scene.ts'
 
-export interface Note {
-  readonly text: string
-  readonly isTrouble: boolean
-}
-
-const plainNote = (text: string): Note => ({ text, isTrouble: false })
+type Note = Pick<Label, 'text' | 'tone'>
 
 const TROUBLE: ReadonlySet<AgentStatus> = new Set(['cutOff', 'down', 'unreachable', 'gone'])
 
-export function isAgentInTrouble(status: AgentStatus): boolean {
-  return TROUBLE.has(status)
-}
+export const statusTone = (status: AgentStatus): Label['tone'] => (TROUBLE.has(status) ? 'trouble' : undefined)
 
 function misfitText(words: ClusterWords, name: string, { reason, needed = '' }: Misfit): string {
   const { t } = words
   if (reason === 'InsufficientPorts') {
-    const port = needed
-      .split(', ')
-      .filter((part) => /^\d+$/.test(part))
-      .join(', ')
-    return port === '' ? t('fit.ports', { name }) : t('fit.port', { name, port })
+    const ports = needed.split(', ').filter((part) => /^\d+$/.test(part))
+    return ports.length === 0 ? t('fit.ports', { name }) : t('fit.port', { name, port: ports.join(', ') })
   }
   if (reason === 'UnfulfilledConstraint') return t('fit.constraint', { name, constraint: needed })
   if (reason === 'UnfulfilledRole') return t('fit.role', { name })
@@ -73,9 +64,9 @@ export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView):
   const name = ownerName(fit.owner)
   if (hasRoom(candidate)) {
     if (candidate.heldBy !== undefined) return null // Its resources are on offer, which has its own note.
-    if (fit.filtered?.includes(agent.id)) return plainNote(words.t('fit.filtered', { name }))
+    if (fit.filtered?.includes(agent.id)) return { text: words.t('fit.filtered', { name }) }
   }
-  return { text: fitText(words, name, candidate), isTrouble: !fitsSomewhere && !isBatch }
+  return { text: fitText(words, name, candidate), tone: fitsSomewhere || isBatch ? undefined : 'trouble' }
 }
 
 function downloadText(words: ClusterWords, model: ClusterModel, agent: AgentView): string | null {
@@ -95,9 +86,9 @@ function statusNotes({ t }: ClusterWords, { moment, tasksOf }: ClusterModel, age
   const discrepancies = tasksOf(agent).map((task) => taskMarksAt(moment, task).discrepancy)
   const counted = (['cutOff', 'stillRunning', 'dead'] as const).flatMap((discrepancy) => {
     const count = discrepancies.filter((one) => one === discrepancy).length
-    return count > 0 ? [plainNote(t(`tasks.${discrepancy}`, { count }))] : []
+    return count > 0 ? [{ text: t(`tasks.${discrepancy}`, { count }) }] : []
   })
-  return [{ text: t(`status.${status}.note`), isTrouble: isAgentInTrouble(status) }, ...counted]
+  return [{ text: t(`status.${status}.note`), tone: statusTone(status) }, ...counted]
 }
 
 /** What happens on an agent right now: a download, or else its open offers. */
@@ -113,23 +104,23 @@ function activityTexts(words: ClusterWords, model: ClusterModel, agent: AgentVie
 function declineNote({ t }: ClusterWords, { fit, moment }: ClusterModel, { id }: AgentView): Note | null {
   const fitsHere = fit?.candidates.some(({ agent, misfits }) => agent === id && misfits.length === 0)
   const framework = fitsHere ? null : declinedBy(moment, id)
-  return framework === null ? null : plainNote(t('note.declined', { framework: frameworkName(framework), agent: id }))
+  return framework === null ? null : { text: t('note.declined', { framework: frameworkName(framework), agent: id }) }
 }
 
 /** The most important notes that apply: an app that fits nowhere, activity, fit and decline, or reservations. */
 function activeAgentNotes(words: ClusterWords, model: ClusterModel, agent: AgentView): readonly Note[] {
   const aboutFit = fitNote(words, model.fit, agent)
-  const activity = activityTexts(words, model, agent).map(plainNote)
-  if (aboutFit?.isTrouble) return [aboutFit, ...activity]
+  const activity = activityTexts(words, model, agent).map((text) => ({ text }))
+  if (aboutFit?.tone === 'trouble') return [aboutFit, ...activity]
   if (activity.length > 0) return activity
   const fitAndDecline = [aboutFit, declineNote(words, model, agent)].filter((note) => note !== null)
   if (fitAndDecline.length > 0) return fitAndDecline
   const roles = agent.reservedFor.map(([role]) => role)
-  return roles.length > 0 ? [plainNote(words.t('note.reserved', { role: words.list(roles) }))] : []
+  return roles.length > 0 ? [{ text: words.t('note.reserved', { role: words.list(roles) }) }] : []
 }
 
 export function agentCardNotes(words: ClusterWords, model: ClusterModel, agent: AgentView): readonly Note[] {
   const notes = agent.status === 'active' ? activeAgentNotes(words, model, agent) : statusNotes(words, model, agent)
   const count = overdueUpdates(model.moment, agent.id)
-  return count > 0 ? [...notes, plainNote(words.t('note.updates', { count }))] : notes
+  return count > 0 ? [...notes, { text: words.t('note.updates', { count }) }] : notes
 }

@@ -1,9 +1,9 @@
 /** Layout of a launch as a waterfall: one row for each phase, on a common time scale. */
 import type { Launch } from '#derive/cluster/launch.ts'
 import { greatest, max, scaleLinear } from 'd3'
+import { textWidth } from '../../../widgets/textWidth.ts'
 import type { SceneLayoutContext } from './model.ts'
 import { type Box, type Scene, stackVertically } from './scene.ts'
-import { textWidth } from '../../../widgets/textWidth.ts'
 
 const ROW = 14
 const TIME_WIDTH = 52
@@ -17,26 +17,18 @@ export function phaseTime({ duration, number, t }: SceneLayoutContext['words'], 
 }
 
 /** `isProcess`: whether the task is a BCS process, which runs without a container. */
-export function phasesScene(
-  { id, phases, owner }: Launch,
-  { words, color, width }: SceneLayoutContext,
-  isProcess = false,
-): Scene {
+export function phasesScene({ id, phases, owner }: Launch, context: SceneLayoutContext, isProcess: boolean): Scene {
+  const { words, color, width } = context
   const names = phases.map(({ kind }) => words.t(`phase.${kind === 'starting' && isProcess ? 'process' : kind}`))
   const [from, to] = [phases[0]?.fromMs ?? 0, phases.at(-1)?.toMs ?? 0]
   const x = scaleLinear([from, Math.max(to, from + 1)], [(max(names, textWidth) ?? 0) + 8, width - TIME_WIDTH])
   const longest = greatest(phases, ({ fromMs, toMs }) => toMs - fromMs)
-  const rows = phases.map((phase, n) => (y: number): Scene => {
+  const rows = phases.map((phase, n): Scene => {
     const [key, text, time] = [`${id} ${n}`, names[n] ?? '', phaseTime(words, phase.toMs - phase.fromMs)]
-    const rect = { x: x(phase.fromMs), y, width: Math.max(2, x(phase.toMs) - x(phase.fromMs)), height: ROW }
-    const box: Box = {
-      key,
-      ...rect,
-      variant: 'solid',
-      color: color(phase.kind === 'offer' || phase.kind === 'backoff' ? null : owner),
-      name: `${text}${words.colon}${time}`,
-    }
-    const line = { y: y + ROW / 2, tone: phase === longest ? ('strong' as const) : undefined }
+    const rect = { x: x(phase.fromMs), y: 0, width: Math.max(2, x(phase.toMs) - x(phase.fromMs)), height: ROW }
+    const fill = color(phase.kind === 'offer' || phase.kind === 'backoff' ? null : owner)
+    const box: Box = { key, ...rect, variant: 'solid', color: fill, name: text + words.colon + time }
+    const line = { y: ROW / 2, tone: phase === longest ? ('strong' as const) : undefined }
     const labels = [
       { key, x: 0, text, ...line },
       { key: `${key} time`, x: width, text: time, anchor: 'end' as const, ...line },

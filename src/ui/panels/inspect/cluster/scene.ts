@@ -1,5 +1,10 @@
-/** A picture as flat lists of boxes and texts. Layouts compute it; `drawScene.ts` joins it to the SVG. */
+/**
+ * A picture as flat lists of boxes and texts. Layouts build each part with its top left corner at 0, 0, and combine the
+ * parts with the functions here; `drawScene.ts` joins the result to the SVG.
+ */
 import type { Owner } from '#derive/trace/owners.ts'
+import { wrap } from '../../../diagram/wrap.ts'
+import { textWidth } from '../../../widgets/textWidth.ts'
 
 /** What a click on a box selects. */
 export type Target =
@@ -55,19 +60,38 @@ export interface Scene {
 }
 
 export const TEXT_LINE_HEIGHT = 16
+export const CARD_PADDING = 10
 
-/** A part of a scene, laid out from its top edge. */
-export type ScenePart = (top: number) => Scene
+export function shifted({ height, boxes, labels }: Scene, dx: number, dy: number): Scene {
+  const shift = <T extends Box | Label>(item: T): T => ({ ...item, x: item.x + dx, y: item.y + dy })
+  return { height: height + dy, boxes: boxes.map(shift), labels: labels.map(shift) }
+}
 
-/** Stacks parts from the top. */
-export function stackVertically(parts: readonly ScenePart[], gap: number, top = 0): Scene {
-  const scenes: Scene[] = []
-  let y = top
+export function combined(parts: readonly Scene[]): Scene {
+  const height = Math.max(0, ...parts.map((part) => part.height))
+  return { height, boxes: parts.flatMap(({ boxes }) => boxes), labels: parts.flatMap(({ labels }) => labels) }
+}
+
+export function stackVertically(parts: readonly Scene[], gap = 0): Scene {
+  const placed: Scene[] = []
   for (const part of parts) {
-    const scene = part(y)
-    scenes.push(scene)
-    if (scene.height > 0) y += scene.height + gap
+    const above = placed.at(-1)
+    if (part.height > 0) placed.push(above ? shifted(part, 0, above.height + gap) : part)
   }
-  const height = Math.max(0, y - gap - top)
-  return { height, boxes: scenes.flatMap(({ boxes }) => boxes), labels: scenes.flatMap(({ labels }) => labels) }
+  return combined(placed)
+}
+
+/** Wraps a text, which SVG does not do by itself. The label's `x` is the margin on both sides. */
+export function paragraph(label: Omit<Label, 'y'>, width: number): Scene {
+  const lines = wrap(label.text, width - 2 * label.x, textWidth)
+  const labels = lines.map((text, n) => ({ ...label, key: `${label.key} ${n}`, y: TEXT_LINE_HEIGHT * (n + 0.5), text }))
+  return { height: TEXT_LINE_HEIGHT * lines.length, boxes: [], labels }
+}
+
+/** Puts content on a card: a `background`, and a transparent `area` for clicks and screen readers. */
+export function onCard(content: Scene, key: string, width: number, background: Partial<Box>, area: Partial<Box>) {
+  // The two are drawn in different layers, so they can have the same key.
+  const card: Box = { key, x: 0, y: 0, width, height: content.height, variant: 'card' }
+  const boxes: Box[] = [{ ...card, ...background }, { ...card, variant: 'area', ...area }, ...content.boxes]
+  return { ...content, boxes }
 }

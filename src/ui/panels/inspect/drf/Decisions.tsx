@@ -4,17 +4,18 @@ import { ALLOCATION_TEXTS } from '#content/locales/features/allocation.ts'
 import { parseAmounts } from '#derive/cluster/amounts.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { countStepsUntil } from '#derive/history/steps.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { AllocationRecord } from '#model/trace/records.ts'
-import type { TraceStore } from '#model/trace/store.ts'
 import { decisionsShownStore } from '#store/session/decisionsShown.ts'
 import { groups } from 'd3'
-import { Fragment, type ReactNode, useState } from 'react'
+import { Fragment, type ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { IconButton } from '../../../widgets/Button.tsx'
-import { useBranch, useWords } from '../../../widgets/context.ts'
+import { useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { offerText } from '../cluster/clusterText.ts'
+import { useStateFor } from '../../../widgets/useStateFor.ts'
 import styles from './drf.module.css'
 
 const MAX_ROWS = 60
@@ -48,24 +49,18 @@ export function DecisionList({ record }: { readonly record: AllocationRecord }):
   )
 }
 
-interface DecisionsProps {
-  readonly trace: TraceStore
-  /** The last run up to this record is shown first. */
-  readonly ordinal: number
-}
-
-function Run({ trace, ordinal }: DecisionsProps): ReactNode {
+/** Shows the last allocation run up to the record `ordinal`, with buttons for the earlier ones. */
+function Run({ trace, scenario, ordinal }: TraceMoment): ReactNode {
   const { t, seconds } = useWords(ALLOCATION_TEXTS)
-  const [chosen, setChosen] = useState({ ordinal: -1, back: 0 })
-  // How many allocation runs the user has paged back; reset when `ordinal` changes.
-  const back = chosen.ordinal === ordinal ? chosen.back : 0
-  const { allocations } = historyOf({ trace, scenario: useBranch((branch) => branch.scenario) })
+  // How many allocation runs the user has paged back.
+  const [back = 0, setBack] = useStateFor<number>(ordinal)
+  const { allocations } = historyOf({ trace, scenario })
   const k = countStepsUntil(allocations, ordinal) - 1 - back
   const shown = allocations[k]
   if (!shown) return <p>{t('allocation.none')}</p>
   const record = recordAt(trace, shown.ordinal) as AllocationRecord
   const { run, at } = record
-  const go = (by: number): void => setChosen({ ordinal, back: back - by })
+  const go = (by: number): void => setBack(back - by)
   return (
     <>
       <div className={styles.turns}>
@@ -78,13 +73,13 @@ function Run({ trace, ordinal }: DecisionsProps): ReactNode {
   )
 }
 
-export function Decisions(props: DecisionsProps): ReactNode {
+export function Decisions(moment: TraceMoment): ReactNode {
   const { t } = useWords()
   const isOpen = useStore(decisionsShownStore)
   return (
     <details open={isOpen} onToggle={({ currentTarget }) => decisionsShownStore.setState(currentTarget.open)}>
       <summary className="secondary">{t('command.allocation')}</summary>
-      {isOpen ? <Run {...props} /> : null}
+      {isOpen ? <Run {...moment} /> : null}
     </details>
   )
 }

@@ -1,11 +1,11 @@
 /** The DRF panel: which framework gets the next offer and why, or the order that produced the latest offer. */
 import { agentViews, sumUsage } from '#derive/cluster/agents.ts'
 import { latestOffer } from '#derive/drf/latest.ts'
-import { nextOffer, quotaAt } from '#derive/drf/next.ts'
-import { type DrfOrder as Ranking, drfOrderForGrant } from '#derive/drf/order.ts'
+import { type NextOffer, nextOffer, quotaAt } from '#derive/drf/next.ts'
+import { type GrantOrder, drfOrderForGrant } from '#derive/drf/order.ts'
 import { machineStateAt } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { type ReactNode, useState } from 'react'
+import type { ReactNode } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
 import { useOpenPanels, useSession } from '../../../widgets/context.ts'
 import { Segmented } from '../../../widgets/Segmented.tsx'
@@ -13,23 +13,19 @@ import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import styles from '../cluster/cluster.module.css'
 import { SceneView } from '../cluster/SceneView.tsx'
 import { useShownMoment } from '../../../widgets/moment.ts'
+import { useStateFor } from '../../../widgets/useStateFor.ts'
 import { Decisions } from './Decisions.tsx'
 import drfStyles from './drf.module.css'
-import { explainNextOffer, useDrfWords, type HeadlineAndReason, explainGrant } from './drfText.ts'
+import { explainNextOffer, useDrfWords, explainGrant } from './drfText.ts'
 import { FrameworkControls } from './FrameworkControls.tsx'
 import { OrderChange } from './OrderChange.tsx'
 import { orderScene } from './orderScene.ts'
 import { PaperNote } from './PaperNote.tsx'
 
-interface CardsProps {
-  readonly order: Ranking
-  readonly verdict: HeadlineAndReason
-  /** The moment of the order, for its open offers and quotas. */
-  readonly moment: TraceMoment
-}
-
-function Cards({ order, verdict: [headline, reason], moment }: CardsProps): ReactNode {
+/** `moment`: that of the order, for its open offers and quotas. */
+function Cards({ order, moment }: { readonly order: GrantOrder | NextOffer; readonly moment: TraceMoment }): ReactNode {
   const words = useDrfWords()
+  const [headline, reason] = 'grant' in order ? explainGrant(words, order) : explainNextOffer(words, order)
   const color = useOwnerColor()
   const usage = sumUsage(agentViews(moment))
   const quotaOf = (role: string) => quotaAt(moment.trace, moment.ordinal, role)
@@ -51,18 +47,17 @@ function Cards({ order, verdict: [headline, reason], moment }: CardsProps): Reac
 function LatestOfferOrder({ moment, ordinal }: { readonly moment: TraceMoment; readonly ordinal: number }): ReactNode {
   const words = useDrfWords()
   const { trace } = moment
-  const [chosen, setChosen] = useState({ ordinal: -1, turn: 0 })
   const latest = latestOffer(trace, ordinal)
-  const turn = chosen.ordinal === ordinal ? chosen.turn : (latest?.turn ?? 0)
+  const [turn = latest?.turn ?? 0, setTurn] = useStateFor<number>(ordinal)
   const order = latest && drfOrderForGrant(trace, latest.allocation, latest.grants[turn] ?? 0)
   if (!latest || !order) return <p>{words.t('order.none')}</p>
   const count = latest.grants.length
-  const go = (by: 1 | -1): void => setChosen({ ordinal, turn: (turn + count + by) % count })
+  const go = (by: 1 | -1): void => setTurn((turn + count + by) % count)
   const before = { ...moment, ordinal: latest.allocation, at: trace.at[latest.allocation] as number }
   return (
     <>
       <p>{words.t('order.at', { s: words.number(before.at / 1000, 1) })}</p>
-      <Cards order={order} verdict={explainGrant(words, order)} moment={before} />
+      <Cards order={order} moment={before} />
       {count > 1 ? (
         // The allocator sorts again for each agent, so each offer of the run has its own order.
         <div className={drfStyles.turns}>
@@ -81,7 +76,7 @@ function NextOfferOrder({ moment }: { readonly moment: TraceMoment }): ReactNode
   if (!next || next.entries.length === 0) return <p>{words.t('next.noFramework')}</p>
   // An empty state means that the master is down.
   if (machineStateAt(moment, 'master').state === '') return <p data-lead>{words.t('next.noMaster')}</p>
-  return <Cards order={next} verdict={explainNextOffer(words, next)} moment={moment} />
+  return <Cards order={next} moment={moment} />
 }
 
 const TABS = ['next', 'latest'] as const
@@ -95,27 +90,22 @@ export function Order({ only }: { readonly only?: Tab }): ReactNode {
   const ordinal = Math.min(moment.ordinal, selected)
   // The default tab. Lessons and a selected message are about an offer that was already made.
   const defaultTab = useOpenPanels(({ lesson }) => lesson !== null) || selected !== Infinity ? 'latest' : 'next'
-  const [chosen, setChosen] = useState<{ readonly defaultTab: Tab; readonly tab: Tab } | null>(null)
-  const tab = only ?? (chosen?.defaultTab === defaultTab ? chosen.tab : defaultTab)
+  const [chosenTab, setTab] = useStateFor<Tab>(defaultTab)
+  const tab = only ?? chosenTab ?? defaultTab
+  const nameOf = (one: Tab): string => t(`order.${one}`)
   return (
     <section className={styles.section} aria-label={t('order.title')}>
       <header>
         <h2>{t('order.title')}</h2>
         {only ? null : (
-          <Segmented
-            label={t('order.time')}
-            value={tab}
-            options={TABS}
-            nameOf={(value) => t(`order.${value}`)}
-            onChange={(value) => setChosen({ defaultTab, tab: value })}
-          />
+          <Segmented label={t('order.time')} value={tab} options={TABS} nameOf={nameOf} onChange={setTab} />
         )}
       </header>
       {only ? null : <FrameworkControls />}
       {only ? null : <OrderChange moment={moment} />}
       {tab === 'next' ? <NextOfferOrder moment={moment} /> : <LatestOfferOrder moment={moment} ordinal={ordinal} />}
       <PaperNote moment={moment} />
-      {only ? null : <Decisions trace={moment.trace} ordinal={ordinal} />}
+      {only ? null : <Decisions {...moment} ordinal={ordinal} />}
     </section>
   )
 }

@@ -35,11 +35,7 @@ export function resourceName({ t }: DrfWords, resource: string): string {
 }
 
 /** `44 %`, or with a weight `44 % ÷ 2 = 22 %`. */
-export function weightedText(
-  words: DrfWords,
-  { share, weight }: Pick<SorterNodeShare, 'share' | 'weight'>,
-  digits?: number,
-): string {
+export function weightedText(words: DrfWords, { share, weight }: SorterNodeShare, digits?: number): string {
   const plain = percent(words, share, digits)
   return weight === 1 ? plain : `${plain} ÷ ${words.number(weight)} = ${percent(words, share / weight, digits)}`
 }
@@ -65,8 +61,12 @@ function nameAt(words: DrfWords, order: DrfOrder, contender: SorterNodeShare): s
   return members.length === 1 ? frameworkName(members[0]?.framework ?? '') : words.t('role', { role: contender.name })
 }
 
-function comparisonText(words: DrfWords, order: DrfOrder, winner: RankedFramework, next: RankedFramework): string {
+/** Why the winner precedes the next framework that wants offers; null if there is none. */
+function comparisonText(words: DrfWords, order: DrfOrder): string | null {
   const { t } = words
+  const [winner, ...behind] = order.entries.slice(order.winner)
+  const next = behind.find(({ skipped }) => skipped === null)
+  if (!winner || !next) return null
   const { by, first, second } = explainPrecedence(winner, next)
   const names = { first: nameAt(words, order, first), second: nameAt(words, order, second) }
   if (by === 'count') return t('why.count', { ...names, a: first.count, b: second.count })
@@ -79,7 +79,7 @@ function comparisonText(words: DrfWords, order: DrfOrder, winner: RankedFramewor
   return t(first.weight === 1 && second.weight === 1 ? 'why.share' : 'why.weighted', shares)
 }
 
-export type HeadlineAndReason = readonly [headline: string, reason: string]
+type HeadlineAndReason = readonly [headline: string, reason: string]
 
 /** Who is asked first in the next round, why, and what it will not be offered. */
 export function explainNextOffer(words: DrfWords, order: NextOffer): HeadlineAndReason {
@@ -87,8 +87,7 @@ export function explainNextOffer(words: DrfWords, order: NextOffer): HeadlineAnd
   const { entries, winner, guaranteedRole, reachedLimits, filteredAgentCount } = order
   const entry = entries[winner]
   if (!entry) return [t('next.nobody'), t('next.nobody.why')]
-  const rival = entries.slice(winner + 1).find(({ skipped }) => skipped === null)
-  const byShare = rival ? comparisonText(words, order, entry, rival) : t('why.alone')
+  const byShare = comparisonText(words, order) ?? t('why.alone')
   const reasons = [
     guaranteedRole === null ? byShare : t('why.guarantee', { role: guaranteedRole }),
     ...reachedLimits.map(({ role, resource, limit }) =>
@@ -104,19 +103,13 @@ export function explainGrant(words: DrfWords, order: GrantOrder): HeadlineAndRea
   const { t } = words
   const { grant, entries, winner } = order
   const amount = offerText(words, parseAmounts(grant.resources))
-  const headline = t('gets', {
-    framework: frameworkName(grant.framework),
-    amount,
-    agent: grant.agent,
-  })
-  const next = entries.slice(winner + 1).find(({ skipped }) => skipped === null)
-  const [entry] = entries.slice(winner)
+  const headline = t('gets', { framework: frameworkName(grant.framework), amount, agent: grant.agent })
   if (grant.stage === QUOTA_STAGE) return [headline, t('why.guarantee', { role: grant.role })]
   const served = entries.filter(({ skipped }) => skipped === 'Served').length
   const reasons = [
-    ...(served > 0 ? [t('why.served')] : []),
-    ...(winner > served ? [t('why.skipped', { count: winner - served })] : []),
-    ...(entry && next ? [comparisonText(words, order, entry, next)] : []),
+    served > 0 && t('why.served'),
+    winner > served && t('why.skipped', { count: winner - served }),
+    comparisonText(words, order),
   ]
-  return [headline, reasons.join(words.gap) || t('why.alone')]
+  return [headline, reasons.filter(Boolean).join(words.gap) || t('why.alone')]
 }

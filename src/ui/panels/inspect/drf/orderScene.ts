@@ -5,14 +5,21 @@
 import type { NamedAmounts, Usage } from '#derive/cluster/agents.ts'
 import { isMeasure } from '#derive/cluster/amounts.ts'
 import type { HeldResource, DrfOrder, RankedFramework } from '#derive/drf/order.ts'
-import type { QuotaPoint } from '#model/trace/series.ts'
 import { amountText, partText } from '#derive/text/amounts.ts'
+import type { QuotaPoint } from '#model/trace/series.ts'
 import { scaleLinear } from 'd3'
 import { frameworkName } from '../../../widgets/names.ts'
 import type { OwnerColor } from '../../../widgets/useOwnerColor.ts'
-import { CARD_PADDING } from '../cluster/cards.ts'
-import { type Box, type Label, type ScenePart, type Scene, stackVertically } from '../cluster/scene.ts'
-import { paragraph } from '../cluster/paragraph.ts'
+import {
+  type Box,
+  type Label,
+  CARD_PADDING,
+  onCard,
+  paragraph,
+  shifted,
+  type Scene,
+  stackVertically,
+} from '../cluster/scene.ts'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 import { decidingShare, type DrfWords, percent, resourceName, skipText, weightedText } from './drfText.ts'
 
@@ -83,7 +90,7 @@ function shownEntries(order: DrfOrder): readonly RankedFramework[] {
   return order.entries.slice(firstShown(order), firstShown(order) + MAX_CARDS)
 }
 
-function resourceRow(view: OrderView, entry: RankedFramework, amount: HeldResource, y: number): Scene {
+function resourceRow(view: OrderView, entry: RankedFramework, amount: HeldResource): Scene {
   const { words, width } = view
   const { resource, held, total } = amount
   const key = `${cardKey(entry)} ${resource}`
@@ -91,32 +98,24 @@ function resourceRow(view: OrderView, entry: RankedFramework, amount: HeldResour
   const color = view.color({ framework: entry.framework, app: null })
   const isDominant = resource === entry.dominant
   const used = held - offeredAmount(view, entry, amount)
-  const box = (name: string, variant: Box['variant'], from: number, to: number): Box => ({
-    key: `${key} ${name}`,
-    x: x(from),
-    y,
-    width: x(to) - x(from),
-    height: BAR_HEIGHT,
-    variant,
-    color,
-  })
+  const span = (from: number, to: number) => ({ x: x(from), y: 0, width: x(to) - x(from), height: BAR_HEIGHT, color })
   const quota = view.quotaOf(entry.role)
   const quotaMarks = (['guarantees', 'limits'] as const).flatMap((part): Box[] => {
     const milli = quota?.[part][resource]
     if (milli === undefined) return []
-    const mark = { x: x(milli / 1000) - 1, y: y - 2, width: 2, height: BAR_HEIGHT + 4 }
+    const mark = { x: x(milli / 1000) - 1, y: -2, width: 2, height: BAR_HEIGHT + 4 }
     const markColor = part === 'limits' ? 'var(--trouble)' : 'var(--text-1)'
     return [{ key: `${key} ${part}`, ...mark, variant: 'solid', color: markColor }]
   })
-  const line = { y: y + BAR_HEIGHT / 2, tone: isDominant ? ('strong' as const) : undefined }
+  const line = { y: BAR_HEIGHT / 2, tone: isDominant ? ('strong' as const) : undefined }
   const labels: Label[] = [
     { key, x: CARD_PADDING, text: truncate(resourceName(words, resource), BAR_LEFT - CARD_PADDING - 2), ...line },
     { key: `${key} part`, x: width - CARD_PADDING, text: shareText(words, amount), anchor: 'end', ...line },
   ]
-  const boxes = [
-    box('track', 'track', 0, total),
-    box('used', isDominant ? 'solid' : 'faded', 0, used),
-    box('offered', 'hatched', used, held),
+  const boxes: Box[] = [
+    { key: `${key} track`, variant: 'track', ...span(0, total) },
+    { key: `${key} used`, variant: isDominant ? 'solid' : 'faded', ...span(0, used) },
+    { key: `${key} offered`, variant: 'hatched', ...span(used, held) },
   ]
   return { height: BAR_HEIGHT, boxes: [...boxes, ...quotaMarks], labels }
 }
@@ -142,18 +141,11 @@ function cardTextLines(view: OrderView, entry: RankedFramework): string[] {
   const hasOffers = entry.amounts.some((amount) => offeredAmount(view, entry, amount) > 0)
   const dominant =
     entry.dominant === null ? t('holdsNothing') : t('dominant', { resource: resourceName(words, entry.dominant) })
-  return [
-    dominant,
-    ...(hasOffers ? [t('hatched')] : []),
-    ...roles.map((role) =>
-      t(role.weight === 1 ? 'roleShare' : 'roleWeight', {
-        role: role.name,
-        weight: role.weight,
-        share: weightedText(words, role),
-      }),
-    ),
-    ...quotaLines(view, entry.role),
-  ]
+  const roleLines = roles.map((role) => {
+    const params = { role: role.name, weight: role.weight, share: weightedText(words, role) }
+    return t(role.weight === 1 ? 'roleShare' : 'roleWeight', params)
+  })
+  return [dominant, ...(hasOffers ? [t('hatched')] : []), ...roleLines, ...quotaLines(view, entry.role)]
 }
 
 const cardKey = ({ role, framework }: RankedFramework): string => `${role} ${framework}`
@@ -179,43 +171,37 @@ function cardHead(view: OrderView, entry: RankedFramework, index: number, y: num
 }
 
 /** A card's bars and text lines. `texts` are for screen readers. */
-function cardBody(view: OrderView, entry: RankedFramework, top: number) {
+function cardBody(view: OrderView, entry: RankedFramework) {
   const { words, width, order } = view
   const amounts = shownAmounts(order, entry)
   const skipped = entry.skipped === null ? [] : [skipText(words, entry.skipped)]
   const lines = [...cardTextLines(view, entry), ...skipped]
-  const paragraphs = lines.map((text, n) => (y: number) => {
+  const paragraphs = lines.map((text, n) => {
     const tone = skipped.includes(text) ? 'strong' : undefined
-    return paragraph({ key: `${cardKey(entry)} line ${n}`, x: CARD_PADDING, text, tone }, width - 2 * CARD_PADDING, y)
+    return paragraph({ key: `${cardKey(entry)} line ${n}`, x: CARD_PADDING, text, tone }, width)
   })
-  const rows = amounts.map((amount) => (y: number) => resourceRow(view, entry, amount, y))
+  const rows = amounts.map((amount) => resourceRow(view, entry, amount))
   const heldTexts = amounts.map(
     ({ resource, held, total }) => `${resourceName(words, resource)} ${partText(words, resource, held, total)}`,
   )
-  const scene = stackVertically([...rows, (y) => stackVertically(paragraphs, 0, y)], CARD.rowGap, top)
+  const scene = shifted(stackVertically([...rows, stackVertically(paragraphs)], CARD.rowGap), 0, CARD.headHeight)
   return { ...scene, texts: [...heldTexts, ...lines] }
 }
 
-function frameworkCard(view: OrderView, entry: RankedFramework, index: number, top: number): Scene {
+function frameworkCard(view: OrderView, entry: RankedFramework, index: number): Scene {
   const isWinner = index === view.order.winner
-  const head = cardHead(view, entry, index, top + CARD.headTextY)
-  const body = cardBody(view, entry, top + CARD.headHeight)
-  const height = CARD.headHeight + body.height + CARD.bottomPadding
-  const rect = { key: cardKey(entry), x: 0, y: top, width: view.width, height }
-  const accessibleName = head.title + view.words.colon + [...head.texts, ...body.texts].filter(Boolean).join('; ')
-  const background: Box = { ...rect, variant: 'card', color: isWinner ? head.color : undefined, isSelected: isWinner }
-  const area: Box = { ...rect, variant: 'area', name: accessibleName, framework: entry.framework }
-  return { height, boxes: [background, area, ...body.boxes], labels: [...head.labels, ...body.labels] }
+  const [head, body] = [cardHead(view, entry, index, CARD.headTextY), cardBody(view, entry)]
+  const content = { ...body, height: body.height + CARD.bottomPadding, labels: [...head.labels, ...body.labels] }
+  const name = head.title + view.words.colon + [...head.texts, ...body.texts].filter(Boolean).join('; ')
+  const background = { color: isWinner ? head.color : undefined, isSelected: isWinner }
+  return onCard(content, cardKey(entry), view.width, background, { name, framework: entry.framework })
 }
 
 export function orderScene(view: OrderView): Scene {
-  const { entries } = view.order
   const [first, shown] = [firstShown(view.order), shownEntries(view.order)]
-  const omitted = (key: 'more.ahead' | 'more.behind', count: number): ScenePart[] =>
-    count > 0 ? [(top) => paragraph({ key, x: 0, text: view.words.t(key, { count }) }, view.width, top)] : []
-  const cards = shown.map((entry, n) => (top: number) => frameworkCard(view, entry, first + n, top))
-  return stackVertically(
-    [...omitted('more.ahead', first), ...cards, ...omitted('more.behind', entries.length - first - shown.length)],
-    CARD.gap,
-  )
+  const behind = view.order.entries.length - first - shown.length
+  const omitted = (key: 'more.ahead' | 'more.behind', count: number): Scene[] =>
+    count > 0 ? [paragraph({ key, x: 0, text: view.words.t(key, { count }) }, view.width)] : []
+  const cards = shown.map((entry, n) => frameworkCard(view, entry, first + n))
+  return stackVertically([...omitted('more.ahead', first), ...cards, ...omitted('more.behind', behind)], CARD.gap)
 }

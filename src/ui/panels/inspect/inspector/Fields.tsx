@@ -17,29 +17,15 @@ const HIDDEN_FIELDS = /(?:^|\.)(?:frameworkId|slaveId|executorId|uuid|timestamp|
 
 type Field = readonly [name: string, value: string]
 
-function scalarText(value: unknown): string | null {
-  if (value === null) return null
-  if (typeof value !== 'object') return String(value)
-  if (Array.isArray(value) && value.every((item) => typeof item !== 'object')) return value.join(', ') || null
-  return null
-}
-
 /** Fields with dotted names; of long lists only the first elements, and no empty values. */
-function fieldsOf(body: unknown): readonly Field[] {
-  const fields: Field[] = []
-  const walk = (value: unknown, path: string, depth: number): void => {
-    if (fields.length >= MAX_FIELDS || value === undefined || depth > MAX_DEPTH) return
-    const text = scalarText(value)
-    if (text !== null) {
-      if (!HIDDEN_FIELDS.test(path)) fields.push([path, text])
-    } else if (Array.isArray(value)) {
-      for (const [i, item] of value.slice(0, MAX_LIST_ITEMS).entries()) walk(item, `${path} ${i + 1}`, depth + 1)
-    } else if (typeof value === 'object' && value !== null) {
-      for (const [name, item] of Object.entries(value)) walk(item, path === '' ? name : `${path}.${name}`, depth + 1)
-    }
-  }
-  walk(body, '', 0)
-  return fields
+function fieldsOf(value: unknown, path = '', depth = 0): readonly Field[] {
+  if (value === undefined || value === null || depth > MAX_DEPTH) return []
+  if (typeof value !== 'object') return HIDDEN_FIELDS.test(path) ? [] : [[path, String(value)]]
+  if (!Array.isArray(value))
+    return Object.entries(value).flatMap(([name, item]) => fieldsOf(item, path ? `${path}.${name}` : name, depth + 1))
+  const joined = value.every((item) => typeof item !== 'object') ? value.join(', ') : ''
+  if (joined !== '') return fieldsOf(joined, path, depth)
+  return value.slice(0, MAX_LIST_ITEMS).flatMap((item, i) => fieldsOf(item, `${path} ${i + 1}`, depth + 1))
 }
 
 /** The last two parts of a dotted name, which may wrap between words. The complete name is in the JSON below. */
@@ -67,7 +53,7 @@ function shortIds(value: string): string {
 
 export function Fields({ body }: { readonly body: unknown }): ReactNode {
   const { t } = useWords(INSPECTOR_TEXTS)
-  const fields = fieldsOf(body)
+  const fields = fieldsOf(body).slice(0, MAX_FIELDS)
   if (fields.length === 0) return null
   return (
     <section className={styles.section}>

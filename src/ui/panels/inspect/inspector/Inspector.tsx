@@ -1,20 +1,22 @@
-/** Details of the selected record, or of the row at the cursor: sentence, states, fields, cause, source, JSON. */
+/** The inspector panel: details of the selected record or component, or else of the diagram row at the cursor. */
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { LAB_TEXTS } from '#content/locales/features/lab.ts'
+import { type StateAt, stateIndex } from '#derive/trace/stateIndex.ts'
 import { togglePanel } from '#store/session/sidePanels.ts'
+import { openMachine } from '#store/session/machineChoice.ts'
+import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
-import { CommandButton, IconButton } from '../../../widgets/Button.tsx'
+import { CommandButton, IconButton, Button } from '../../../widgets/Button.tsx'
 import { useApp, useGrowingBranch, useSession, useWords } from '../../../widgets/context.ts'
 import { useThrottledCursor } from '../../../widgets/moment.ts'
-import { componentName } from '../../../widgets/names.ts'
-import { ComponentDetails } from './ComponentDetails.tsx'
+import { componentName, stateText } from '../../../widgets/names.ts'
+import { recordSentence, recordTitle } from '../../../wording/sentence.ts'
+import { machineName } from '../machine/choices.ts'
 import { Fields, Json } from './Fields.tsx'
 import { inspectRecord, type InspectedRecord, type RecordWithType } from './inspected.ts'
 import styles from './inspector.module.css'
 import { ReasonOf } from './Reason.tsx'
 import { Receipt } from './Receipt.tsx'
-import { recordSentence, recordTitle } from '../../../wording/sentence.ts'
-import { States } from './States.tsx'
 
 function Meta({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
@@ -43,18 +45,11 @@ function Meta({ inspected }: { readonly inspected: InspectedRecord }): ReactNode
   )
 }
 
-/** Buttons that select related records. */
-function Related({
-  title,
-  records,
-  shown,
-}: {
-  title: string
-  records: readonly RecordWithType[]
-  shown: number
-}): ReactNode {
+/** Buttons that select related records: the cause, or the messages of the same row. */
+function Related({ inspected, relation }: { inspected: InspectedRecord; relation: 'cause' | 'row' }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const { intents } = useApp()
+  const records = relation === 'row' ? inspected.siblings : [inspected.cause].filter((one) => one !== null)
   if (records.length === 0) return null
   const nameOf = ({ record, messageType }: RecordWithType): string => {
     const message = recordTitle({ words, record, messageType, body: null })
@@ -64,13 +59,13 @@ function Related({
   }
   return (
     <section className={styles.section}>
-      <h3 className="subheading">{title}</h3>
+      <h3 className="subheading">{words.t(`inspector.${relation}`)}</h3>
       {records.map((one) => (
         <button
           key={one.record.i}
           type="button"
           className={styles.link}
-          aria-current={one.record.i === shown || undefined}
+          aria-current={one.record.i === inspected.record.i || undefined}
           onClick={() => intents.select({ kind: 'record', ordinal: one.record.i })}
         >
           {nameOf(one)}
@@ -80,9 +75,41 @@ function Related({
   )
 }
 
+/** A list of state changes. A click on one opens the machine's chart at that transition. */
+function States({ states, title }: { readonly states: readonly StateAt[]; readonly title?: string }): ReactNode {
+  const words = useWords(INSPECTOR_TEXTS)
+  const { t } = words
+  if (states.length === 0) return null
+  return (
+    <section className={styles.section}>
+      <h3 className="subheading">{title ?? t('inspector.machines')}</h3>
+      <ul className="stack">
+        {states.map((state) => (
+          <li key={`${state.of} ${state.ordinal}`}>
+            <button type="button" className={styles.link} onClick={() => openMachine(state.of, state.ordinal)}>
+              {machineName(words, state.of)}
+            </button>
+            <span className="flex-wrap muted">
+              {state.before === '' ? null : (
+                <>
+                  <span className={styles.was}>{stateText(words, state.before)}</span>
+                  <span aria-hidden="true">→</span>
+                </>
+              )}
+              <span className={styles.is}>{state.state === '' ? t('state.gone') : stateText(words, state.state)}</span>
+              <small title={t('inspector.event')}>{state.event}</small>
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}
+
 function RecordDetails({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
-  const shown = inspected.record.i
+  // A record that is not a message has no body, and shows its own fields.
+  const { i: _i, at: _at, type: _type, cause: _cause, ...ownFields } = inspected.record
   return (
     <>
       <section className={styles.section}>
@@ -91,9 +118,9 @@ function RecordDetails({ inspected }: { readonly inspected: InspectedRecord }): 
       </section>
       <ReasonOf inspected={inspected} />
       <States states={inspected.states} />
-      <Fields body={inspected.body ?? bodyOf(inspected)} />
-      <Related title={words.t('inspector.cause')} records={inspected.cause ? [inspected.cause] : []} shown={shown} />
-      <Related title={words.t('inspector.row')} records={inspected.siblings} shown={shown} />
+      <Fields body={inspected.body ?? ownFields} />
+      <Related inspected={inspected} relation="cause" />
+      <Related inspected={inspected} relation="row" />
       {inspected.receipts.map((receipt) => (
         <Receipt key={receipt.source} receipt={receipt} />
       ))}
@@ -102,10 +129,37 @@ function RecordDetails({ inspected }: { readonly inspected: InspectedRecord }): 
   )
 }
 
-/** Fields of a record that is not a message. */
-function bodyOf({ record }: InspectedRecord): unknown {
-  const { i: _i, at: _at, type: _type, cause: _cause, ...rest } = record
-  return rest
+const MAX_HISTORY = 8
+const MAX_MACHINES = 12
+
+/** A component at the cursor: its state, its history, and the state machines of the objects that it keeps. */
+function ComponentDetails({ id, ordinal }: { readonly id: string; readonly ordinal: number }): ReactNode {
+  const words = useWords(INSPECTOR_TEXTS)
+  const { intents, store } = useApp()
+  const { t, seconds } = words
+  const { trace } = currentBranch(store.getState())
+  const index = stateIndex(trace)
+  const now = index.at(id, ordinal)
+  const since = now ? (trace.at[now.ordinal] as number) : 0
+  return (
+    <div className={styles.inspector}>
+      <header className={styles.head}>
+        <h2>{componentName(words, id)}</h2>
+        <IconButton icon="cross" label={t('inspector.unselect')} onClick={() => intents.select(null)} />
+      </header>
+      <section className={styles.section}>
+        <p className={styles.sentence}>
+          {now && now.state !== ''
+            ? t('sentence.stands', { of: componentName(words, id), state: stateText(words, now.state) })
+            : t('sentence.notThere', { of: componentName(words, id) })}
+        </p>
+        {now ? <p className={styles.meta}>{t('inspector.since', { s: seconds(since) })}</p> : null}
+        <Button onClick={() => openMachine(id)}>{t('beside.machine')}</Button>
+      </section>
+      <States states={index.childMachineStates(id, ordinal, MAX_MACHINES)} title={t('inspector.tracks')} />
+      <States states={index.history(id, ordinal, MAX_HISTORY)} title={t('inspector.history')} />
+    </div>
+  )
 }
 
 /** `closes`: whether the panel has a close button. As a tab of a phone's sheet it has none. */

@@ -9,14 +9,14 @@ import { type MessageType, runIndex } from '#derive/diagram/runIndex.ts'
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
-import { readStateRecord, type StateAt } from '#derive/trace/stateIndex.ts'
-import { findShownCause, sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
-import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
+import { readStateRecord } from '#derive/trace/stateIndex.ts'
 import type { Receipt } from '#model/messages/catalogue.ts'
 import { recordReceipt, refusalReceipt, taskReasonReceipt, timerReceipt } from '#model/receipts.ts'
 import type { Role } from '#model/roles.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TraceRecord } from '#model/trace/records.ts'
+import { findShownCause, sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
+import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
 
 export interface RecordWithType {
   /** For a message always its `sent` record. */
@@ -24,27 +24,7 @@ export interface RecordWithType {
   readonly messageType: MessageType | null
 }
 
-export interface InspectedRecord extends RecordWithType {
-  readonly body: unknown
-  /** Virtual ms of the arrival or loss; null if it is not known yet. */
-  readonly endedAt: number | null
-  /** Why the message was lost; null if it was not. */
-  readonly lost: string | null
-  /** Virtual ms of the user's action that dropped the message; null if there is none. */
-  readonly droppedByMs: number | null
-  /** The messages of its row, in order; empty unless the row has several. */
-  readonly siblings: readonly RecordWithType[]
-  /** The message or action that caused it. */
-  readonly cause: RecordWithType | null
-  /** The changes of state that the messages of its row have caused. */
-  readonly states: readonly StateAt[]
-  /** Maps a component to the one whose lane represents it in this view. */
-  readonly standsFor: (id: string) => string
-  /** Sources of the behaviour in Mesos, Marathon or BCS. */
-  readonly receipts: readonly Receipt[]
-  /** Whether the user selected the record; false if it is the one at the cursor. */
-  readonly isSelected: boolean
-}
+export type InspectedRecord = NonNullable<ReturnType<typeof inspectRecord>>
 
 /** A row of the Overview (the least detailed diagram) may stand for thousands of messages. */
 const MAX_SIBLINGS = 24
@@ -69,8 +49,8 @@ function droppedByMs(branch: Branch, sent: TraceRecord): number | null {
   return actions.findLast(({ action }) => action.do === 'loseNext' && fits(action))?.atMs ?? null
 }
 
-/** When a message arrived or will arrive, or when and why it was lost. */
-function fateOf(branch: Branch, record: TraceRecord): Pick<InspectedRecord, 'endedAt' | 'lost' | 'droppedByMs'> {
+/** The virtual ms at which a message arrives or is lost (`endedAt`, null if not known yet), and why it was `lost`. */
+function fateOf(branch: Branch, record: TraceRecord) {
   if (record.type !== 'sent') return { endedAt: null, lost: null, droppedByMs: null }
   // The ordinal of the delivery or loss; negative until that is simulated.
   const endOrdinal = branch.trace.fate[record.i] as number
@@ -96,7 +76,7 @@ function findSubject(session: Session, words: Words, cursor: number) {
 }
 
 /** The selected record, or else the newest row at the cursor. */
-export function inspectRecord(session: Session, words: Words, cursor: number): InspectedRecord | null {
+export function inspectRecord(session: Session, words: Words, cursor: number) {
   const subject = findSubject(session, words, cursor)
   if (!subject) return null
   const { ordinal, rowMessages } = subject
@@ -116,29 +96,27 @@ export function inspectRecord(session: Session, words: Words, cursor: number): I
     messageType,
     body: record.type === 'sent' ? record.body : null,
     ...fateOf(branch, record),
+    /** The messages of its row, in order; empty unless the row has several. */
     siblings: siblings.length > 1 ? siblings.map(withMessageType) : [],
+    /** The message or action that caused it. */
     cause: cause < 0 ? null : withMessageType(cause),
+    /** The changes of state that the messages of its row have caused. */
     states: [...new Set(changes)].map((i) => readStateRecord(trace, i)),
-    receipts: receiptsOf(record, messageType, () => run.from(ordinal).role),
-    standsFor: (id) => run.shownAs(id, session.view.depth),
+    receipts: distinct(receiptsOf(record, messageType, () => run.from(ordinal).role)),
+    /** Maps a component to the one whose lane represents it in this view. */
+    standsFor: (id: string) => run.shownAs(id, session.view.depth),
+    /** Whether the user selected the record; false if it is the one at the cursor. */
     isSelected: session.selection?.kind === 'record',
   }
 }
 
 /** Sources of a record: the message's, the timer's, or those of the reasons in an allocation run or task state. */
-function receiptsOf(record: TraceRecord, messageType: MessageType | null, roleOf: () => Role): readonly Receipt[] {
-  switch (record.type) {
-    case 'sent':
-      return distinct([messageType?.entry?.receipt])
-    case 'timer':
-      return distinct([timerReceipt(roleOf(), record.name)])
-    case 'allocation':
-      return distinct([recordReceipt(record.type), ...record.refusals.map(({ reason }) => refusalReceipt(reason))])
-    case 'task':
-      return distinct([record.reason === null ? recordReceipt(record.type) : taskReasonReceipt(record.reason)])
-    default:
-      return distinct([recordReceipt(record.type)])
-  }
+function receiptsOf(record: TraceRecord, messageType: MessageType | null, roleOf: () => Role) {
+  if (record.type === 'sent') return [messageType?.entry?.receipt]
+  if (record.type === 'timer') return [timerReceipt(roleOf(), record.name)]
+  if (record.type === 'task' && record.reason !== null) return [taskReasonReceipt(record.reason)]
+  const refusals = record.type === 'allocation' ? record.refusals : []
+  return [recordReceipt(record.type), ...refusals.map(({ reason }) => refusalReceipt(reason))]
 }
 
 /** Removes missing and duplicate receipts. */

@@ -1,7 +1,7 @@
 /** Draws a state chart to fit its panel, and marks the path taken, its times, the current state and the last step. */
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
-import type { Box, Drawing } from '#derive/charts/drawing.ts'
-import type { Rect } from '#derive/charts/geometry.ts'
+import { type Arrow, type Box, type Drawing, allLeafStates } from '#derive/charts/drawing.ts'
+import type { Rect, Size } from '#derive/charts/geometry.ts'
 import { type ChartTexts, type Layout, layOutChart } from '#derive/charts/layout.ts'
 import { type MarkedLine, markedLines } from '#derive/charts/path.ts'
 import { initialLeafState, type MachineStep } from '#derive/charts/transitions.ts'
@@ -10,7 +10,7 @@ import { type CSSProperties, Fragment, type ReactNode, useId, useMemo, useRef } 
 import { useWords } from '../../../widgets/context.ts'
 import { stateText } from '../../../widgets/names.ts'
 import { useSize } from '../../../widgets/useSize.ts'
-import { BETWEEN_STATES, chartTexts, eventText, statesOf } from './chartTexts.ts'
+import { BETWEEN_STATES, chartTexts, eventText } from './chartTexts.ts'
 import styles from './machine.module.css'
 
 interface PictureProps {
@@ -29,32 +29,21 @@ interface PictureProps {
 const PRECISE_UNTIL_MS = 1_000_000
 /** The path of the state that contains all others. */
 const ROOT_STATE = ''
-const ARROW_ROLES = ['other', 'next', 'taken', 'last'] as const
+/** Size of an arrowhead, by the role of its line. */
+const HEAD_PX = { other: 9, next: 9, taken: 9, last: 12 }
+const HEAD_MARKER = { viewBox: '0 0 8 8', refX: 7, refY: 4, markerUnits: 'userSpaceOnUse', orient: 'auto' }
 
 function styleOf({ left, top, right, bottom }: Rect): CSSProperties {
   return { left, top, width: right - left, height: bottom - top }
 }
 
 const pathOf = ({ points }: MarkedLine): string => points.map(({ x, y }, k) => `${k ? 'L' : 'M'}${x} ${y}`).join('')
-const keyOf = ({ arrow }: MarkedLine): string => `${arrow.from}>${arrow.to}`
+const keyOf = (arrow: Arrow): string => `${arrow.from}>${arrow.to}`
 
 interface BoxProps extends Pick<PictureProps, 'chart' | 'steps' | 'onOpen'> {
   readonly box: Box
   readonly layout: Layout
   readonly texts: ChartTexts
-}
-
-/** Says when the machine was last in a box, and how often. */
-function VisitTime({ box: { states }, steps, atMs }: Pick<BoxProps, 'box' | 'steps'> & { readonly atMs: number }) {
-  const words = useWords(MACHINE_TEXTS)
-  const seconds = atMs < PRECISE_UNTIL_MS ? words.seconds(atMs) : words.number(atMs / 1000, 1)
-  if (isCurrent(states, steps)) return words.t('machine.since', { s: seconds })
-  const count = steps.filter(({ before, state }) => states.includes(state) && !states.includes(before)).length
-  return words.t(count > 1 ? 'machine.times' : 'machine.at', { s: seconds, count })
-}
-
-function isCurrent(states: readonly string[], steps: readonly MachineStep[]): boolean {
-  return states.some((state) => state === steps.at(-1)?.state)
 }
 
 /** A box is a `state`, a `fold`, or a `frame`: a part of the chart that is collapsed while a fold is open. */
@@ -65,8 +54,15 @@ function StateBox({ box, chart, steps, layout, texts, onOpen }: BoxProps): React
   const visits = steps.filter(({ state }) => states.includes(state))
   const visit = visits.at(-1)
   const isStart = states.includes(initialLeafState(chart, ROOT_STATE))
+  const isCurrent = visit !== undefined && visit === steps.at(-1)
+  /** Says when the machine was last in the box, and how often. */
+  const visitText = ({ atMs }: MachineStep): string => {
+    const s = atMs < PRECISE_UNTIL_MS ? words.seconds(atMs) : words.number(atMs / 1000, 1)
+    const count = visits.filter(({ before }) => !states.includes(before)).length
+    return isCurrent ? t('machine.since', { s }) : t(count > 1 ? 'machine.times' : 'machine.at', { s, count })
+  }
   const footnote = (): ReactNode => {
-    if (visit) return <VisitTime box={box} steps={steps} atMs={visit.atMs} />
+    if (visit) return visitText(visit)
     if (note) return t(note === 'fromAny' ? 'machine.fromAny' : 'machine.restores')
     return isStart ? t('machine.start') : null
   }
@@ -89,56 +85,29 @@ function StateBox({ box, chart, steps, layout, texts, onOpen }: BoxProps): React
     style: styleOf(layout.rects.get(box.id) as Rect),
     'data-chart-state': states.join(' '),
     'data-taken': visit !== undefined || (isStart && steps.length > 0) || undefined,
-    'aria-current': isCurrent(states, steps) || undefined,
+    children: content,
+    'aria-current': isCurrent || undefined,
   }
-  if (kind === 'state') {
-    const definition = chart.picture.states.find(({ path }) => path === states[0])
-    return (
-      <div {...shared} data-kind={definition?.kind}>
-        {content}
-      </div>
-    )
-  }
-  return (
-    <button type="button" {...shared} data-kind="group" onClick={() => onOpen(kind === 'fold' ? box.id : null)}>
-      {content}
-    </button>
-  )
+  const definition = chart.picture.states.find(({ path }) => path === states[0])
+  if (kind === 'state') return <div {...shared} data-kind={definition?.kind} />
+  return <button type="button" {...shared} data-kind="group" onClick={() => onOpen(kind === 'fold' ? box.id : null)} />
 }
 
-function Arrows({
-  lines,
-  layout,
-  last,
-}: {
-  lines: readonly MarkedLine[]
-  layout: Layout
-  last?: MachineStep | undefined
-}) {
+function Arrows({ lines, size, last }: { lines: readonly MarkedLine[]; size: Size; last: MachineStep | undefined }) {
   const marker = useId()
   const lastLine = lines.find(({ role }) => role === 'last')
   return (
-    <svg {...layout.size} aria-hidden="true" data-picture>
+    <svg {...size} aria-hidden="true" data-picture>
       <defs>
-        {ARROW_ROLES.map((role) => (
-          <marker
-            key={role}
-            id={`${marker}${role}`}
-            viewBox="0 0 8 8"
-            refX="7"
-            refY="4"
-            markerUnits="userSpaceOnUse"
-            markerWidth={role === 'last' ? 12 : 9}
-            markerHeight={role === 'last' ? 12 : 9}
-            orient="auto"
-          >
+        {Object.entries(HEAD_PX).map(([role, px]) => (
+          <marker key={role} id={`${marker}${role}`} {...HEAD_MARKER} markerWidth={px} markerHeight={px}>
             <path className={styles.head} data-role={role} d="M0 0.5L8 4L0 7.5z" />
           </marker>
         ))}
       </defs>
       {lines.map((line) => (
         <path
-          key={keyOf(line)}
+          key={keyOf(line.arrow)}
           className={styles.arrow}
           data-role={line.role}
           d={pathOf(line)}
@@ -152,7 +121,7 @@ function Arrows({
   )
 }
 
-function SizedChart({ width, height, ...props }: PictureProps & { readonly width: number; readonly height: number }) {
+function SizedChart({ width, height, ...props }: PictureProps & Size) {
   const { chart, drawing, steps } = props
   const words = useWords()
   const texts = useMemo(() => chartTexts(words, chart), [words, chart])
@@ -173,20 +142,14 @@ function SizedChart({ width, height, ...props }: PictureProps & { readonly width
           </span>
         </Fragment>
       ))}
-      <Arrows lines={lines} layout={layout} last={steps.at(-1)} />
+      <Arrows lines={lines} size={layout.size} last={steps.at(-1)} />
       {drawing.boxes.map((box) => (
         <StateBox key={box.id} {...props} box={box} layout={layout} texts={texts} />
       ))}
-      {lines.map((line) =>
-        line.label ? (
-          <span
-            key={keyOf(line)}
-            className={styles.label}
-            data-role={line.role}
-            style={styleOf(line.label)}
-            aria-hidden
-          >
-            {line.label.lines.join('\n')}
+      {lines.map(({ arrow, label, role }) =>
+        label ? (
+          <span key={keyOf(arrow)} className={styles.label} data-role={role} style={styleOf(label)} aria-hidden>
+            {label.lines.join('\n')}
           </span>
         ) : null,
       )}
@@ -200,7 +163,7 @@ export function ChartPicture(props: PictureProps): ReactNode {
   const size = useSize(area)
   const state = props.steps.at(-1)?.state
   const now = state ? words.t('machine.now', { state: stateText(words, state) }) : words.t('machine.gone')
-  const label = words.t('machine.chart', { name: props.name, count: statesOf(props.chart).length, now })
+  const label = words.t('machine.chart', { name: props.name, count: allLeafStates(props.chart).length, now })
   return (
     <figure ref={area} className={styles.figure} aria-label={label} data-chart>
       {size.width > 0 ? <SizedChart {...props} {...size} /> : null}

@@ -1,7 +1,7 @@
 /** The state chart panel. Shows one state machine as it is at the trace record `ordinal`. */
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import { endOfEvent } from '#derive/charts/changedMachine.ts'
-import { buildDrawing } from '#derive/charts/drawing.ts'
+import { buildDrawing, allLeafStates } from '#derive/charts/drawing.ts'
 import { machineSteps } from '#derive/charts/transitions.ts'
 import { xstateConfig } from '#derive/charts/xstateConfig.ts'
 import { componentsOf } from '#derive/trace/components.ts'
@@ -17,7 +17,6 @@ import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { componentName } from '../../../widgets/names.ts'
 import { SelectField } from '../../../widgets/Field.tsx'
 import { ChartPicture } from './ChartPicture.tsx'
-import { statesOf } from './chartTexts.ts'
 import { groupMachineChoices, machineShortlist } from './choices.ts'
 import styles from './machine.module.css'
 import { AllStates, LastAndNext } from './Transitions.tsx'
@@ -62,21 +61,13 @@ function Picker({ machineId, ordinal }: ShownMachine): ReactNode {
   )
 }
 
-function ChartOrTable({
-  chart,
-  machineId,
-  ordinal,
-  isTable,
-}: ShownMachine & { readonly chart: Chart; readonly isTable: boolean }) {
+function ChartOrTable({ chart, machineId, ordinal, isTable }: ShownMachine & { chart: Chart; isTable: boolean }) {
   const words = useWords(MACHINE_TEXTS)
   const trace = useBranch((branch) => branch.trace)
   // The collapsed group of states that the user has expanded, if any.
   const [openGroup, setOpenGroup] = useState<string | null>(null)
   const wholeDrawing = useMemo(() => buildDrawing(chart), [chart])
-  const drawing = useMemo(
-    () => (openGroup === null ? wholeDrawing : buildDrawing(chart, openGroup)),
-    [chart, openGroup, wholeDrawing],
-  )
+  const groupDrawing = useMemo(() => (openGroup === null ? null : buildDrawing(chart, openGroup)), [chart, openGroup])
   const changedAt = stateIndex(trace).at(machineId, ordinal)?.ordinal ?? -1
   const steps = useMemo(() => machineSteps(trace, chart, machineId, changedAt), [trace, chart, machineId, changedAt])
   // Tells the sequence diagram which record the chart shows as its last step, so that the diagram highlights it.
@@ -85,7 +76,8 @@ function ChartOrTable({
     machineChoice.setState({ transition })
     return () => machineChoice.setState({ transition: null })
   }, [transition])
-  if (isTable) return <AllStates chart={chart} drawing={wholeDrawing} current={steps.at(-1)?.state ?? ''} />
+  const name = componentName(words, machineId)
+  if (isTable) return <AllStates chart={chart} drawing={wholeDrawing} last={steps.at(-1)} />
   return (
     <>
       {openGroup === null ? null : (
@@ -94,13 +86,7 @@ function ChartOrTable({
           ◂ {words.t('machine.whole')}
         </Button>
       )}
-      <ChartPicture
-        chart={chart}
-        drawing={drawing}
-        steps={steps}
-        name={componentName(words, machineId)}
-        onOpen={setOpenGroup}
-      />
+      <ChartPicture {...{ chart, steps, name }} drawing={groupDrawing ?? wholeDrawing} onOpen={setOpenGroup} />
       <LastAndNext chart={chart} drawing={wholeDrawing} last={steps.at(-1)} />
     </>
   )
@@ -138,7 +124,7 @@ export function Machine(): ReactNode {
       {chart ? (
         <div className={styles.bar}>
           <Button variant="bare" aria-pressed={isTable} onClick={() => setTable(!isTable)}>
-            {t('machine.all', { count: statesOf(chart).length })}
+            {t('machine.all', { count: allLeafStates(chart).length })}
           </Button>
           <CopyButton
             variant="bare"

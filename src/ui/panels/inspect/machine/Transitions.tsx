@@ -5,7 +5,7 @@
  */
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Words } from '#content/locales/words.ts'
-import { boxWithState, type Drawing } from '#derive/charts/drawing.ts'
+import { boxWithState, type Drawing, allLeafStates } from '#derive/charts/drawing.ts'
 import { type Move, movesFrom, type MachineStep } from '#derive/charts/transitions.ts'
 import type { Chart } from '#model/chart.ts'
 import { groups } from 'd3'
@@ -13,7 +13,7 @@ import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { stateText } from '../../../widgets/names.ts'
 import { Table } from '../../../widgets/Table.tsx'
-import { arrowText, boxName, eventText, movesText, statesOf } from './chartTexts.ts'
+import { arrowText, boxName, eventText, movesText } from './chartTexts.ts'
 import styles from './machine.module.css'
 
 /** A way out of a state: the events, and the name of the state or group that they lead to. */
@@ -64,13 +64,13 @@ function stepText(words: Words, { before, state, event, atMs }: MachineStep): st
   return t('machine.last', { ...facts, event: /^[A-Z]/.test(event) && text !== event ? `${text} (${event})` : text })
 }
 
-interface LastAndNextProps {
+interface MachineProps {
   readonly chart: Chart
   readonly drawing: Drawing
   readonly last: MachineStep | undefined
 }
 
-export function LastAndNext({ chart, drawing, last }: LastAndNextProps): ReactNode {
+export function LastAndNext({ chart, drawing, last }: MachineProps): ReactNode {
   const words = useWords(MACHINE_TEXTS)
   if (!last) return <p className={styles.below}>{words.t('machine.gone')}</p>
   return (
@@ -88,16 +88,12 @@ export function LastAndNext({ chart, drawing, last }: LastAndNextProps): ReactNo
   )
 }
 
-export function AllStates({
-  chart,
-  drawing,
-  current,
-}: Omit<LastAndNextProps, 'last'> & { readonly current: string }): ReactNode {
+export function AllStates({ chart, drawing, last }: MachineProps): ReactNode {
   const words = useWords(MACHINE_TEXTS)
   return (
     <Table className={styles.table} columns={[words.t('machine.state'), words.t('machine.leadsTo')]}>
-      {statesOf(chart).map((state) => (
-        <tr key={state} aria-current={state === current || undefined}>
+      {allLeafStates(chart).map((state) => (
+        <tr key={state} aria-current={state === last?.state || undefined}>
           <th scope="row">
             {stateText(words, state)}
             <code>{state}</code>

@@ -15,9 +15,6 @@ import { stateText } from '../../../widgets/names.ts'
 /** Maximum length of a label that names two events; a longer one names only the first. */
 const MAX_LABEL = 28
 
-/** The dotted paths of a machine's states. */
-export const statesOf = (chart: Chart): readonly string[] => Object.keys(chart.next)
-
 /** Label of an event; '' is an eventless transition. Task states and HTTP statuses keep their original names. */
 export function eventText(words: Words, event: string): string {
   const { t } = words.with(MACHINE_TEXTS)

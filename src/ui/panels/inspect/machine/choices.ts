@@ -8,12 +8,6 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { group as groupBy } from 'd3'
 import { componentName } from '../../../widgets/names.ts'
 
-interface ChoiceGroup {
-  readonly name: string
-  /** No two choices have the same name. */
-  readonly choices: readonly { readonly id: string; readonly name: string }[]
-}
-
 const MAX_COMPONENTS = 80
 /** Of the machines within one component, only those that changed last are considered. */
 const MAX_WITHIN = 24
@@ -76,16 +70,12 @@ export function machineShortlist(
 }
 
 /** All live machines, for the author of a lesson. */
-export function allMachineChoices(
-  words: Words,
-  trace: TraceStore,
-  ordinal: number,
-  shown: string,
-): readonly ChoiceGroup[] {
+export function allMachineChoices(words: Words, trace: TraceStore, ordinal: number, shown: string) {
   return groupMachineChoices(words, liveAt(trace, ordinal, shown))
 }
 
-export function groupMachineChoices(words: Words, ids: readonly string[]): readonly ChoiceGroup[] {
+/** Groups the machines by component. No two choices have the same name. */
+export function groupMachineChoices(words: Words, ids: readonly string[]) {
   const groups = new Map<string, { id: string; name: string }[]>()
   const uses = new Map<string, number>()
   for (const id of ids) {

@@ -3,8 +3,9 @@ import { stateIndex } from '#derive/trace/stateIndex.ts'
 import type { Chart, ChartQuestion } from '#model/chart.ts'
 import { ownerOf, roleOf } from '#model/roles.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
-import { useEffect, useState } from 'react'
+import { useEffect } from 'react'
 import { useApp } from '../../../widgets/context.ts'
+import { useStateFor } from '../../../widgets/useStateFor.ts'
 
 /** Number of transitions sent with the question: the newest suffice to identify the kind of machine. */
 const MAX_SEEN = 60
@@ -27,15 +28,15 @@ const CHART_CACHE = new Map<string, Chart | null>()
 export function useChart(of: string): Chart | null | undefined {
   const { store, client } = useApp()
   const key = JSON.stringify(questionOf(store.getState(), of))
-  const [last, setLast] = useState<{ readonly of: string; readonly chart: Chart | null } | null>(null)
+  const [last, setLast] = useStateFor<Chart | null>(of)
   useEffect(() => {
     if (CHART_CACHE.has(key)) return
     void client.ask(JSON.parse(key) as ChartQuestion).then((reply) => {
       const chart = reply.ok ? reply.answer : null
       CHART_CACHE.set(key, chart)
-      setLast({ of, chart })
+      setLast(chart)
     })
-  }, [client, key, of])
+  }, [client, key, setLast])
   // A machine's question changes as its run grows; its chart stays in view until the new answer is there.
-  return CHART_CACHE.has(key) ? CHART_CACHE.get(key) : last?.of === of ? last.chart : undefined
+  return CHART_CACHE.has(key) ? CHART_CACHE.get(key) : last
 }

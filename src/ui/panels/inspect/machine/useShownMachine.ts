@@ -1,4 +1,5 @@
 /** Picks the state machine that the chart shows: the user's choice, else the selection, else the newest instance. */
+import { combineCallbacks } from '#base/collections.ts'
 import {
   mainStateChange,
   endOfEvent,
@@ -59,7 +60,7 @@ function useChoice(): Pick<MachineChoice, 'id' | 'pinned'> {
   const { store, highlight } = useApp()
   useEffect(() => {
     const forget = (): void => machineChoice.setState({ id: null, pinned: null })
-    const unsubscribers = [
+    return combineCallbacks(
       highlight.subscribe(forget),
       store.subscribe((now, before) => {
         const isNewComponent = now.selection !== before.selection && now.selection?.kind === 'component'
@@ -67,8 +68,7 @@ function useChoice(): Pick<MachineChoice, 'id' | 'pinned'> {
         else if (now.cursor !== before.cursor || now.current !== before.current || now.selection !== before.selection)
           machineChoice.setState({ pinned: null })
       }),
-    ]
-    return () => unsubscribers.forEach((stop) => stop())
+    )
   }, [store, highlight])
   return { id: useStore(machineChoice, ({ id }) => id), pinned: useStore(machineChoice, ({ pinned }) => pinned) }
 }

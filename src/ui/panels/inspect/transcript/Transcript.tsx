@@ -2,6 +2,7 @@
  * The run as a table with a row for each event, in which the selection and the cursor are highlighted. Usable by
  * pointer and keyboard.
  */
+import { clamp } from '#base/clamp.ts'
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import {
   visibleRowWindow,
@@ -10,14 +11,69 @@ import {
   type Transcript as Table,
 } from '#derive/panels/transcript.ts'
 import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
-import { type KeyboardEvent, type ReactNode, type RefObject, useCallback, useEffect, useRef, useState } from 'react'
+import { type KeyboardEvent, type ReactNode, type RefObject, useEffect, useRef, useState } from 'react'
 import { useApp, useGrowingBranch, useSession, useWords } from '../../../widgets/context.ts'
 import { useThrottledCursor } from '../../../widgets/moment.ts'
 import { useSize } from '../../../widgets/useSize.ts'
 import { CopyRun } from './CopyRun.tsx'
-import { COLUMNS } from './cells.ts'
-import { Row, ROW_PX } from './Row.tsx'
+import { COLUMNS, cellsOf } from './cells.ts'
 import styles from './transcript.module.css'
+
+const ROW_PX = 28
+
+interface RowProps {
+  readonly table: Table
+  /** Index of the row in `table`. */
+  readonly k: number
+  /** Position in px. */
+  readonly top: number
+  readonly selected: boolean
+  /** Whether the cursor is at this row. */
+  readonly now: boolean
+  /** Whether the row is the table's tab stop. */
+  readonly stop: boolean
+  readonly onKeyDown: (event: KeyboardEvent) => void
+}
+
+/** Its number is a button that covers the row: a click selects the record, a double click moves the cursor there. */
+function Row({ table, k, top, selected, now, stop, onKeyDown }: RowProps): ReactNode {
+  const { intents, playback } = useApp()
+  const words = useWords()
+  const ordinal = table.ordinals.at(k)
+  const { isLost, ...cells } = cellsOf(words, table, k)
+  const ends = cells.from === '' ? cells.message : words.t('message.name', cells)
+  return (
+    <tr
+      className={styles.row}
+      style={{ transform: `translateY(${top}px)` }}
+      aria-rowindex={k + 2}
+      aria-current={now ? 'step' : undefined}
+      data-selected={selected || undefined}
+      data-lost={isLost || undefined}
+    >
+      {COLUMNS.map((column) => (
+        <td key={column} data-column={column}>
+          {column === 'event' ? (
+            <button
+              type="button"
+              className={styles.press}
+              tabIndex={stop ? 0 : -1}
+              aria-pressed={selected}
+              aria-label={`${cells.event}: ${cells.time}, ${ends}`}
+              onClick={() => intents.select({ kind: 'record', ordinal })}
+              onDoubleClick={() => playback.jumpToRecord(ordinal)}
+              onKeyDown={onKeyDown}
+            >
+              {cells.event}
+            </button>
+          ) : (
+            cells[column]
+          )}
+        </td>
+      ))}
+    </tr>
+  )
+}
 
 /** Number of rows that Page Up and Page Down move by. */
 const PAGE = 10
@@ -35,21 +91,6 @@ function useScrolledTo(list: RefObject<HTMLDivElement | null>, activeRow: number
   }, [list, activeRow, count])
 }
 
-/** Indices of the selected row and of the cursor's row; -1 if there is none. */
-function useRows(): { readonly table: Table; readonly selected: number; readonly now: number } {
-  const moment = useThrottledCursor()
-  const { trace, scenario } = useGrowingBranch()
-  const view = useSession((session) => session.view)
-  const selection = useSession((session) => session.selection)
-  const table = transcriptOf(trace, scenario, view)
-  const chosen = selection?.kind === 'record' && selection.ordinal < trace.count ? selection.ordinal : -1
-  return {
-    table,
-    selected: chosen < 0 ? -1 : table.rowAt(sentRecordOrSelf(trace, chosen)),
-    now: table.rowAt(moment.ordinal),
-  }
-}
-
 const MOVES: Readonly<Record<string, (row: number, count: number) => number>> = {
   ArrowDown: (row) => row + 1,
   ArrowUp: (row) => row - 1,
@@ -60,10 +101,17 @@ const MOVES: Readonly<Record<string, (row: number, count: number) => number>> = 
 }
 
 /** Keyboard navigation: arrows, Home, End and page keys select a row and focus it; Enter moves the cursor there. */
-function useKeys(table: Table, activeRow: number) {
+function useKeys(list: RefObject<HTMLDivElement | null>, table: Table, activeRow: number) {
   const { intents, playback } = useApp()
   const wantsFocus = useRef(false)
-  const onKeyDown = (event: KeyboardEvent): void => {
+  // The selected row may only exist in a later render, once the list has scrolled to it.
+  useEffect(() => {
+    const button = wantsFocus.current && list.current?.querySelector<HTMLElement>('[data-selected] button')
+    if (!button) return
+    wantsFocus.current = false
+    button.focus({ preventScroll: true })
+  })
+  return (event: KeyboardEvent): void => {
     const move = MOVES[event.key]
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return
     if ((!move && event.key !== 'Enter') || table.length === 0) return
@@ -71,30 +119,29 @@ function useKeys(table: Table, activeRow: number) {
     event.stopPropagation()
     if (move) {
       wantsFocus.current = true
-      const to = Math.min(table.length - 1, Math.max(0, move(activeRow, table.length)))
+      const to = clamp(move(activeRow, table.length), 0, table.length - 1)
       intents.select({ kind: 'record', ordinal: table.ordinals.at(to) })
     } else if (activeRow >= 0) playback.jumpToRecord(table.ordinals.at(activeRow))
   }
-  /** Whether the row was reached by keyboard; true only once for each key press. */
-  const takesFocus = useCallback((): boolean => {
-    const was = wantsFocus.current
-    wantsFocus.current = false
-    return was
-  }, [])
-  return { onKeyDown, takesFocus }
 }
 
 export function Transcript(): ReactNode {
   const { t } = useWords(INSPECTOR_TEXTS)
   const list = useRef<HTMLDivElement>(null)
-  const { table, selected, now } = useRows()
+  const { trace, scenario } = useGrowingBranch()
+  const view = useSession((session) => session.view)
+  const record = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : Infinity))
+  const table = transcriptOf(trace, scenario, view)
+  // Indices of the selected row and of the cursor's row; -1 if there is none.
+  const selected = record < trace.count ? table.rowAt(sentRecordOrSelf(trace, record)) : -1
+  const now = table.rowAt(useThrottledCursor().ordinal)
   const count = table.length
   const activeRow = Math.max(0, selected >= 0 ? selected : now)
   useScrolledTo(list, activeRow, count)
   const [scrollPx, setScrollPx] = useState(0)
   // The head takes one row.
   const viewPx = Math.max(0, useSize(list).height - ROW_PX)
-  const { onKeyDown, takesFocus } = useKeys(table, activeRow)
+  const onKeyDown = useKeys(list, table, activeRow)
   const shown = visibleRowWindow(count, ROW_PX, viewPx, scrollPx)
   return (
     <div className={styles.transcript}>
@@ -120,7 +167,6 @@ export function Transcript(): ReactNode {
                 selected={k === selected}
                 now={k === now}
                 stop={k === activeRow || (i === 0 && (activeRow < shown.first || activeRow >= shown.end))}
-                takesFocus={k === activeRow ? takesFocus : null}
                 onKeyDown={onKeyDown}
               />
             ))}

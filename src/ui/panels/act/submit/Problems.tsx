@@ -1,17 +1,23 @@
-/** Errors of an app document by line, with suggestions, and buttons for automatic corrections. */
+/** The problems of an app document in the submit dialog: errors by line with their corrections, and warnings. */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
+import { warningText } from '#content/locales/warningText.ts'
 import { isRepairable, validateAppsText, type AppError, settingsToAccept } from '#model/import/validateApps.ts'
 import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } from '#model/import/jsonDeviations.ts'
-import type { ClusterView } from '#model/marathon/answer.ts'
 import { withMarathonSettings } from '#model/scenario/edit.ts'
+import { listDefinitions } from '#model/import/members.ts'
+import { hostnamesAt } from '#model/marathon/hostnames.ts'
+import { releaseBugs } from '#model/marathon/releaseBugs.ts'
+import { definitionWarnings, dependencyWarnings, keyWarnings, knownIds } from '#model/warnings/definition.ts'
+import { hostWarnings } from '#model/warnings/hosts.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useState } from 'react'
 import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { Button } from '../../../widgets/Button.tsx'
-import { useApp, useWords } from '../../../widgets/context.ts'
+import { useApp, useWords, useBranch } from '../../../widgets/context.ts'
 import { ErrorList, FieldRow, TextField } from '../../../widgets/Field.tsx'
-import { parseAppJson } from './predictResponse.ts'
+import { Icon } from '../../../widgets/Icon.tsx'
 import styles from './submit.module.css'
+import type { AppDraft } from './useAppDraft.ts'
 
 const MAX_SHOWN = 12
 
@@ -51,25 +57,14 @@ function Placeholders({ text, setText }: { text: string; setText: (text: string)
   )
 }
 
-interface CorrectionsProps {
-  readonly text: string
-  readonly setText: (text: string) => void
-  readonly cluster: ClusterView
-  readonly framework: string
-  /** Whether errors are listed; false if each field shows its own. */
-  readonly listsErrors: boolean
-}
-
-function errorsIn(text: string, cluster: ClusterView): readonly AppError[] {
-  const { problems, apps } = validateAppsText(text, cluster)
-  return [...problems, ...apps.flatMap((app) => app.problems)]
-}
-
-export function Corrections({ text, setText, cluster, framework, listsErrors }: CorrectionsProps): ReactNode {
+/** `listsErrors`: false if each field shows its own errors. */
+export function Corrections({ draft, listsErrors }: { draft: AppDraft; listsErrors: boolean }): ReactNode {
+  const { text, setText, cluster, framework } = draft
   const { store, intents } = useApp()
   const words = useWords(IMPORT_TEXTS)
-  const { doc } = parseAppJson(text)
-  const problems = errorsIn(text, cluster)
+  const { doc } = draft.parsed
+  const validated = validateAppsText(text, cluster)
+  const problems = [validated, ...validated.apps].flatMap((part) => part.problems)
   if (problems.length === 0) return null
   // The Marathon settings under which the app would be accepted, if there are any.
   const setting = doc === null ? null : settingsToAccept(doc, cluster)
@@ -86,6 +81,37 @@ export function Corrections({ text, setText, cluster, framework, listsErrors }: 
       {isRepairable(text) ? <Button onClick={() => setText(repairJson(text))}>{words.t('mend.clean')}</Button> : null}
       {isTemplate ? <Placeholders text={text} setText={setText} /> : null}
       {setting === null ? null : <Button onClick={applySettings}>{words.t('mend.settings')}</Button>}
+    </div>
+  )
+}
+
+/** Warns of settings that Marathon accepts but that are probably mistakes, and of Marathon bugs that affect the app. */
+export function Warnings({ draft: { parsed, response, cluster } }: { readonly draft: AppDraft }): ReactNode {
+  const { t, lang } = useWords(IMPORT_TEXTS)
+  const scenario = useBranch((branch) => branch.scenario)
+  // `doc` is the app as typed; `app` is what Marathon would store.
+  const [doc, app] = [parsed.doc, response.app]
+  if (!doc || !app) return null
+  const warnings = [
+    ...definitionWarnings(doc, app),
+    ...dependencyWarnings(listDefinitions(doc), knownIds([...cluster.apps, app])),
+    ...hostWarnings(doc, hostnamesAt(scenario, Infinity)),
+    ...keyWarnings(doc, app.pod ? 'pod' : 'app'),
+  ]
+  const texts = [
+    ...warnings.map((one) => `${one.path || app.id}: ${warningText(lang)(one)}`),
+    ...releaseBugs(app).map((bug) => t(`release.${bug}`)),
+  ]
+  if (texts.length === 0) return null
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
+    <div className={styles.warnings} tabIndex={0}>
+      {[...new Set(texts)].map((text) => (
+        <p key={text}>
+          <Icon name="warning" />
+          {text}
+        </p>
+      ))}
     </div>
   )
 }

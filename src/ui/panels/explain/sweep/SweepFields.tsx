@@ -1,0 +1,213 @@
+/** The form of a search over many seeds: the condition to find, the seeds, and the scenario values that vary. */
+import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
+import type { Say } from '#content/locales/words.ts'
+import { MEASURE_SHAPES } from '#model/sweep/measures.ts'
+import type { SyntaxIssue } from '#model/sweep/grammar.ts'
+import { MAX_PARAMETERS } from '#model/sweep/parameters.ts'
+import { TASK_STATES } from '#model/taskState.ts'
+import type { ReactNode } from 'react'
+import { useWords } from '../../../widgets/context.ts'
+import { FieldRow, SelectField, TextField } from '../../../widgets/Field.tsx'
+import { fieldPropsFactory } from '../../../widgets/useDraft.ts'
+import { Button, IconButton } from '../../../widgets/Button.tsx'
+import {
+  chosenState,
+  type DraftForm,
+  findOptionText,
+  KINDS,
+  type ParameterDraft,
+  parameterNamed,
+  nextParameter,
+  varyOptionText,
+} from './draft.ts'
+import styles from './sweep.module.css'
+import { type FieldErrors, MAX_RUNS } from './sweepSearch.ts'
+
+type FieldsProps = DraftForm & { readonly errors: FieldErrors }
+
+const STATES = TASK_STATES.filter((state) => state !== 'TASK_UNKNOWN' && state !== 'TASK_GONE_BY_OPERATOR')
+const NUMERIC = { size: 'narrow', inputMode: 'decimal' } as const
+
+/** Number of characters shown on each side of the error's position. */
+const CONTEXT_CHARS = 24
+
+/** A syntax error in a field, with a translated message and a marker at its position. */
+function FieldError({ text, issue }: { readonly text: string; readonly issue: SyntaxIssue }): ReactNode {
+  const { t } = useWords(SWEEP_TEXTS)
+  const { at, code, about } = issue
+  const key = code === 'missing' && about === '' ? 'error.missingValue' : (`error.${code}` as const)
+  const what = key === 'error.missingValue' ? t(key) : t(key, { about })
+  const before = text.slice(Math.max(0, at - CONTEXT_CHARS), at)
+  const rest = text.slice(at, at + CONTEXT_CHARS)
+  return (
+    <p className={styles.fieldError}>
+      {t('place', { at: String(at + 1), what })}
+      <code aria-hidden="true">
+        {at > CONTEXT_CHARS ? '…' : ''}
+        {before}
+        <mark>{rest === '' ? ' ' : rest}</mark>
+      </code>
+    </p>
+  )
+}
+
+function ConditionArguments({ draft, choices, change }: DraftForm): ReactNode {
+  const { t } = useWords(SWEEP_TEXTS)
+  const field = fieldPropsFactory(draft, change)
+  switch (draft.kind) {
+    case 'waits':
+      return (
+        <>
+          <SelectField label={t('app')} {...field('app')} options={choices.apps} />
+          <TextField {...NUMERIC} label={t('seconds')} {...field('seconds')} />
+        </>
+      )
+    case 'share': {
+      const frameworks = { options: ['', ...choices.frameworks], nameOf: (one: string) => one || t('anyFramework') }
+      return (
+        <>
+          <SelectField label={t('role')} {...field('role')} options={choices.roles} />
+          <SelectField label={t('framework')} {...field('framework')} {...frameworks} />
+          <TextField {...NUMERIC} label={t('percent')} {...field('percent')} />
+        </>
+      )
+    }
+    case 'lostStatus':
+    case 'task': {
+      const options = draft.kind === 'task' ? STATES : ['', ...STATES]
+      const states = { options, nameOf: (one: string) => one || t('anyState') }
+      return <SelectField label={t('state')} {...field('state')} value={chosenState(draft)} {...states} />
+    }
+    default:
+      return null
+  }
+}
+
+/** A preset condition, or the user's `own` expression. */
+export function SweepConditionFields({ draft, choices, errors, change }: FieldsProps): ReactNode {
+  const { t } = useWords(SWEEP_TEXTS)
+
+  const expression = findOptionText(draft)
+  const kinds = KINDS.filter((kind) => kind !== 'waits' || choices.apps.length > 0)
+  return (
+    <fieldset className={styles.part}>
+      <legend>{t('what')}</legend>
+      <FieldRow>
+        <SelectField
+          label={t('what')}
+          hidesLabel
+          size="wide"
+          data-first
+          value={draft.kind}
+          options={kinds}
+          nameOf={(kind) => t(`what.${kind}`)}
+          onChange={(kind) => change({ kind, ...(kind === 'own' ? { own: expression } : {}) })}
+        />
+        <ConditionArguments draft={draft} choices={choices} change={change} />
+      </FieldRow>
+      <TextField
+        label={t('expression')}
+        className={styles.code}
+        value={expression}
+        error={errors.find && <FieldError text={expression} issue={errors.find} />}
+        onChange={(own) => change({ kind: 'own', own })}
+      />
+      <details className="secondary">
+        <summary>{t('measures')}</summary>
+        <ul className="bullets">
+          {Object.values(MEASURE_SHAPES).map(({ about }) => (
+            <li key={about} lang="en">
+              <code>{about.slice(0, about.indexOf(':'))}</code>
+              {about.slice(about.indexOf(':') + 1)}
+            </li>
+          ))}
+        </ul>
+        <p lang="en">
+          <code>and or not ( ) &lt; &lt;= &gt; &gt;= = != ms s min %</code>
+        </p>
+      </details>
+    </fieldset>
+  )
+}
+
+/** Translates the name of a varied value such as `refuseMs(marathon)`. */
+function parameterText(say: Say<typeof SWEEP_TEXTS.en>, parameter: string): string {
+  const [, word, name] = /^([A-Za-z]+)(?:\((.+)\))?$/.exec(parameter) ?? []
+  if (word === 'latencyMs' || word === 'losses' || word === 'agents') return say(`parameter.${word}`)
+  if (word === 'refuseMs') return name === undefined ? say('parameter.refuseMs') : say('parameter.refuseMsOf', { name })
+  return word === 'instances' ? say('parameter.instances', { name: name ?? '' }) : parameter
+}
+
+interface RowProps {
+  readonly parameter: ParameterDraft
+  readonly names: readonly string[]
+  readonly change: (parameter: ParameterDraft | null) => void
+}
+
+/** Value of the option with which the user types a JSON pointer instead of choosing a named parameter. */
+const PATH = ' path'
+const EXAMPLE_PATH = { path: true, name: '/master/allocationIntervalMs' }
+
+function ParameterRow({ parameter, names, change }: RowProps): ReactNode {
+  const say = useWords(SWEEP_TEXTS).t
+  const field = fieldPropsFactory(parameter, (part) => change({ ...parameter, ...part }))
+  const displayName = parameter.path ? parameter.name || say('parameter.path') : parameterText(say, parameter.name)
+  return (
+    <li>
+      <FieldRow>
+        <SelectField
+          size="wide"
+          label={say('parameter')}
+          value={parameter.path ? PATH : parameter.name}
+          options={[...names, PATH]}
+          nameOf={(name) => (name === PATH ? say('parameter.path') : parameterText(say, name))}
+          onChange={(name) => change(name === PATH ? { ...parameter, ...EXAMPLE_PATH } : parameterNamed(name))}
+        />
+        {parameter.path ? <TextField size="wide" label={say('path')} {...field('name')} /> : null}
+        <TextField {...NUMERIC} label={say('from')} {...field('from')} />
+        <TextField {...NUMERIC} label={say('to')} {...field('to')} />
+        <IconButton icon="cross" label={say('removeParameter', { name: displayName })} onClick={() => change(null)} />
+      </FieldRow>
+    </li>
+  )
+}
+
+export function SearchSpaceFields({ draft, choices, errors, change }: FieldsProps): ReactNode {
+  const { t } = useWords(SWEEP_TEXTS)
+
+  const { parameters } = draft
+  const add = (): void => change({ parameters: [...parameters, nextParameter(choices.parameters, parameters)] })
+  const setParameter = (n: number, parameter: ParameterDraft | null): void =>
+    change({ parameters: parameters.flatMap((one, k) => (k === n ? (parameter ?? []) : one)) })
+  return (
+    <>
+      <fieldset className={styles.part}>
+        <legend>{t('seeds')}</legend>
+        <FieldRow>
+          <TextField {...NUMERIC} label={t('from')} value={draft.from} onChange={(from) => change({ from })} />
+          <TextField {...NUMERIC} label={t('to')} value={draft.to} onChange={(to) => change({ to })} />
+        </FieldRow>
+        {errors.seeds ? (
+          <p className="error-bar" role="alert">
+            {t('error.seeds', { most: MAX_RUNS })}
+          </p>
+        ) : null}
+      </fieldset>
+      <fieldset className={styles.part}>
+        <legend>{t('parameters')}</legend>
+        {parameters.length === 0 ? <p className="muted">{t('noParameters')}</p> : null}
+        <ul className="stack">
+          {parameters.map((one, n) => (
+            <ParameterRow key={n} parameter={one} names={choices.parameters} change={(next) => setParameter(n, next)} />
+          ))}
+        </ul>
+        {errors.vary ? (
+          <div className="error-bar" role="alert">
+            <FieldError text={varyOptionText(draft)} issue={errors.vary} />
+          </div>
+        ) : null}
+        {parameters.length < MAX_PARAMETERS ? <Button onClick={add}>{t('addParameter')}</Button> : null}
+      </fieldset>
+    </>
+  )
+}
