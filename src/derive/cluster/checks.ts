@@ -3,41 +3,32 @@
  * reads the snapshots (points) that Marathon records for the app, in which `lacks` names a task's pending check.
  */
 import { appSeries, type AppTask } from '#model/trace/series.ts'
+import { appTask } from '#model/trace/appPoints.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { appTask } from '#model/trace/appPoints.ts'
 
-export interface CheckWait {
-  /** The checks that the task waited for, each with the begin of its wait. */
-  readonly starts: readonly (readonly [check: NonNullable<AppTask['lacks']>, atMs: number])[]
-  readonly endMs: number
-  readonly progress: 'underWay' | 'done' | 'failed'
-}
+/** A check that the task waited for, with the begin of its wait. */
+type CheckStart = readonly [check: NonNullable<AppTask['lacks']>, atMs: number]
 
 /** Maximum number of changes of the app that are read. */
 const MAX_POINTS = 500
 
 /** `running`: the record at which the scheduler learns that the task runs. Null if it had no check to wait for. */
-export function checkWait(
-  moment: TraceMoment,
-  { framework, app }: Owner,
-  id: string,
-  running: number,
-): CheckWait | null {
+export function checkWait(moment: TraceMoment, { framework, app }: Owner, id: string, running: number) {
   const { trace } = moment
   const series = app === null ? undefined : trace.series.get(appSeries(framework, app))
   if (!series) return null
   const first = Math.max(0, trace.pointAt(series, running))
   const last = Math.min(trace.pointAt(series, moment.ordinal), first + MAX_POINTS)
-  const starts: CheckWait['starts'][number][] = []
+  const starts: CheckStart[] = []
   for (let k = first; k <= last; k += 1) {
     const task = appTask(trace, series, k, id)
     const atMs = series.ats[k] as number
     const isRunning = task?.condition === 'Running'
     if (isRunning && task.lacks) {
       if (starts.at(-1)?.[0] !== task.lacks) starts.push([task.lacks, atMs])
-    } else if (starts.length > 0) return { starts, endMs: atMs, progress: isRunning ? 'done' : 'failed' }
+    } else if (starts.length > 0) return { starts, endMs: atMs, progress: isRunning ? 'done' : 'failed' } as const
     else if (isRunning || !task) return null
   }
-  return starts.length > 0 ? { starts, endMs: moment.at, progress: 'underWay' } : null
+  return starts.length > 0 ? ({ starts, endMs: moment.at, progress: 'underWay' } as const) : null
 }

@@ -22,17 +22,7 @@ interface GrantsToEntry {
   readonly sums: (readonly number[])[]
 }
 
-export interface IndexedAllocation {
-  readonly record: AllocationRecord
-  readonly sorters: SortersPoint
-  /** For each turn, the index of its grant in `record.grants`. */
-  readonly grantOrder: readonly number[]
-  readonly grantsByEntry: ReadonlyMap<SorterEntry, GrantsToEntry>
-  /** By `stageAndAgentKey`: the turn of the first grant. The roles are sorted once for each agent in each stage. */
-  readonly firstTurns: ReadonlyMap<string, number>
-  /** By `outcomeKey`: the reason of a refusal, or `Served`. */
-  readonly outcomes: ReadonlyMap<string, string>
-}
+type IndexedAllocation = Readonly<ReturnType<typeof indexAllocation>>
 
 export function stageAndAgentKey(stage: number, agent: string): string {
   return `${stage} ${agent}`
@@ -76,6 +66,7 @@ function groupByEntry(grantsByTurn: readonly Grant[], sorters: SortersPoint): Ma
   return byEntry
 }
 
+/** By `outcomeKey`: the reason of a refusal, or `Served`. */
 function outcomesOf({ grants, refusals }: AllocationRecord, { firstStageRefusals }: SortersPoint): Map<string, string> {
   const outcomes = new Map(grants.map((grant) => [outcomeKey(grant.stage, grant), 'Served']))
   for (const [index, refusal] of refusals.entries()) {
@@ -85,10 +76,12 @@ function outcomesOf({ grants, refusals }: AllocationRecord, { firstStageRefusals
   return outcomes
 }
 
-function indexAllocation(record: AllocationRecord, sorters: SortersPoint): IndexedAllocation {
+function indexAllocation(record: AllocationRecord, sorters: SortersPoint) {
   const turnOf = (grantIndex: number): number => sorters.turns[grantIndex] ?? 0
+  // For each turn, the index of its grant in `record.grants`.
   const grantOrder = [...record.grants.keys()].sort((a, b) => turnOf(a) - turnOf(b))
   const grantsByTurn = grantOrder.flatMap((index) => record.grants[index] ?? [])
+  // The turn of the first grant on each agent in each stage, which is when the allocator sorts the roles.
   const firstTurns = new Map<string, number>()
   for (const [turn, { stage, agent }] of grantsByTurn.entries())
     getOrAdd(firstTurns, stageAndAgentKey(stage, agent), () => turn)

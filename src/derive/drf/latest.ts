@@ -3,7 +3,6 @@
  * explain it. A grant is the decision to offer one agent's resources to one framework. An ordinal is the index of a trace
  * record.
  */
-import { RECORD } from '#model/trace/records.ts'
 import { sortersSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { indexedAllocationAt } from './allocationIndex.ts'
@@ -25,13 +24,13 @@ const OFFER_OR_ANSWER = /^(?:ResourceOffersMessage|OFFERS|ACCEPT|DECLINE)$/
 /** The newest offer or answer in the records after `from`: its framework and its `sent` record. */
 function lastOfferOrAnswer(trace: TraceStore, from: number, to: number): { framework: string; sent: number } | null {
   for (let i = to; i > Math.max(from, to - MAX_RECORDS_BACK); i -= 1) {
-    const type = trace.type[i]
-    if (type !== RECORD.sent && type !== RECORD.delivered) continue
+    const type = trace.typeOf(i)
+    if (type !== 'sent' && type !== 'delivered') continue
     if (!OFFER_OR_ANSWER.test(trace.nameAt(i))) continue
-    const peer = [trace.to[i], trace.from[i]].map((name) => trace.text(name ?? -1)).find((name) => name !== 'master')
+    const peer = [trace.toAt(i), trace.fromAt(i)].find((name) => name !== 'master')
     // `driver:marathon~2` is the driver of the second registration of `marathon`.
     const framework = (peer ?? '').replace(/^driver:/, '').replace(/~.*/, '')
-    return { framework, sent: type === RECORD.sent ? i : (trace.link[i] as number) }
+    return { framework, sent: type === 'sent' ? i : (trace.link[i] as number) }
   }
   return null
 }

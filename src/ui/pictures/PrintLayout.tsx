@@ -5,17 +5,33 @@
 import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { diagramSubjects } from '#derive/lessons/lessonSubject.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
+import { buildDrawing } from '#derive/charts/drawing.ts'
+import { machineSteps } from '#derive/charts/transitions.ts'
+import { timeAxis } from '#derive/timeline/axis.ts'
+import { extentOf } from '#derive/timeline/extent.ts'
+import { matchesTargets, buildTimelineRows } from '#derive/timeline/rows.ts'
+import { bottomOfRows, legendVariants, placeRows, rowScene, rowsBetween } from '#derive/timeline/scene.ts'
+import type { App } from '#store/app.ts'
+import { makeHighlight } from '#store/session/highlight.ts'
+import type { OpenPanels } from '#store/session/openPanels.ts'
+import { currentBranch, makeSession } from '#store/session/session.ts'
 import { type ReactNode, useMemo } from 'react'
+import { createStore } from 'zustand/vanilla'
 import { Diagram } from '../diagram/Diagram.tsx'
 import { Cluster } from '../panels/inspect/cluster/Cluster.tsx'
 import { Order } from '../panels/inspect/drf/Order.tsx'
 import { AppContext, useApp, useWords } from '../widgets/context.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
-import { ChartShot } from './ChartShot.tsx'
+import { ChartPicture } from '../panels/inspect/machine/ChartPicture.tsx'
+import { machineName } from '../panels/inspect/machine/choices.ts'
+import { useChart } from '../panels/inspect/machine/useChart.ts'
+import { textWidth } from '../widgets/textWidth.ts'
+import { CursorLine } from '../timeline/Cursor.tsx'
+import { KeyLines } from '../timeline/Key.tsx'
+import { Picture } from '../timeline/Picture.tsx'
+import { useSeenRun } from '../timeline/useSeenRun.ts'
 import styles from './drawer.module.css'
 import type { Shot } from './shot.ts'
-import { appFrozenAt } from './frozenApp.ts'
-import { TimelineShot } from './TimelineShot.tsx'
 
 /** More rows would not let two pictures share a sheet. */
 const MAX_ROWS = 7
@@ -38,6 +54,70 @@ function Rows({ shot, width }: { readonly shot: Shot; readonly width: number }):
   )
 }
 
+const [LEFT_PX, RIGHT_PX] = [170, 28]
+/** The timeline is large if the shot points at something in it. Otherwise it is a small strip under the diagram. */
+const LARGE = { maxPx: 320, instanceRowBudget: 12 }
+const STRIP = { maxPx: 100, instanceRowBudget: 0 }
+
+/** The timeline (the run's Gantt chart) up to the shot's moment, with its legend. */
+function TimelineShot({ shot }: { readonly shot: Shot }): ReactNode {
+  const { current, cursor } = useApp().store.getState()
+  const run = useSeenRun(current, cursor)
+  const targets = shot.timeline ?? []
+  const isStrip = shot.timeline === undefined
+  const { maxPx, instanceRowBudget } = isStrip ? STRIP : LARGE
+  const allRows = buildTimelineRows(run, { chosen: {}, instanceRowBudget, isSelected: matchesTargets(targets, run) })
+  const rows = rowsBetween(placeRows(allRows), 0, maxPx)
+  // Before the first workload there is nothing to show but the ruler.
+  if (rows.length < 2 && isStrip) return null
+  const { endMs, folds } = extentOf([run])
+  const axis = timeAxis(endMs, folds, WIDTH_PX - LEFT_PX - RIGHT_PX)
+  const context = { axis, seenMs: run.at, words: run.words, measure: textWidth }
+  const scenes = rows.map((row) => rowScene(row, context))
+  return (
+    <>
+      <div className={styles.timeline}>
+        <Picture
+          {...{ scenes, context, width: WIDTH_PX, targets }}
+          namesWidth={LEFT_PX}
+          height={bottomOfRows(rows)}
+          scrollTop={0}
+          selectedTask={null}
+        />
+        <CursorLine axis={axis} left={LEFT_PX} width={WIDTH_PX} at={run.at} />
+      </div>
+      <div style={{ marginLeft: LEFT_PX }}>
+        <KeyLines variants={legendVariants(scenes)} width={axis.width} />
+      </div>
+    </>
+  )
+}
+
+/** The state chart of a machine at the shot's moment. */
+function ChartShot({ shot, machine }: { readonly shot: Shot; readonly machine: string }): ReactNode {
+  const name = machineName(useWords(), machine)
+  const chart = useChart(machine)
+  const steps = chart && machineSteps(shot.trace, chart, machine, shot.ordinal)
+  return (
+    <div className={styles.chart} aria-busy={chart === undefined}>
+      <b>{name}</b>
+      {chart && steps ? (
+        <ChartPicture {...{ chart, steps, name }} drawing={buildDrawing(chart)} onOpen={() => undefined} />
+      ) : null}
+    </div>
+  )
+}
+
+/** A copy of the page's context that stands still at the shot's moment, so that the page's panels can draw it. */
+function appFrozenAt(app: App, { trace, scenario, ordinal, of }: Shot): App {
+  const cursor = { ordinal, at: trace.at[ordinal] ?? 0 }
+  const session = app.store.getState()
+  const branch = { ...currentBranch(session), trace, scenario, markers: [] }
+  const store = makeSession({ ...session, branches: { [branch.id]: branch }, cursor, playing: false, selection: null })
+  const panels = of ? createStore((): OpenPanels => ({ ...app.panels.getState(), ...of, answer: null })) : app.panels
+  return { ...app, store, panels, highlight: makeHighlight(store), reducedMotion: () => true }
+}
+
 export function PrintLayout({ shot }: { readonly shot: Shot }): ReactNode {
   const app = useApp()
   const { panel, machine } = shot
@@ -56,11 +136,7 @@ export function PrintLayout({ shot }: { readonly shot: Shot }): ReactNode {
             ) : null}
           </div>
         )}
-        {machine === undefined ? (
-          <TimelineShot shot={shot} width={WIDTH_PX} />
-        ) : (
-          <ChartShot shot={shot} machine={machine} />
-        )}
+        {machine === undefined ? <TimelineShot shot={shot} /> : <ChartShot shot={shot} machine={machine} />}
       </div>
     </AppContext>
   )

@@ -66,13 +66,9 @@ function isTransparent(colour: string): boolean {
 }
 
 /** Position of the exported element on the screen, and its scale there (a presentation is enlarged). */
-interface Origin {
-  readonly left: number
-  readonly top: number
-  readonly scale: number
-}
+type Origin = ReturnType<typeof originOf>
 
-export function originOf(root: HTMLElement): Origin {
+export function originOf(root: HTMLElement) {
   const { left, top, width } = root.getBoundingClientRect()
   return { left, top, scale: width / root.offsetWidth || 1 }
 }

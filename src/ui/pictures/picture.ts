@@ -24,19 +24,13 @@ export function pictureOf(roots: readonly HTMLElement[], caption: HTMLElement | 
     caption ? caption.offsetHeight + 2 * CAPTION_GAP_PX : 0,
   )
   const picture = createBlankSvg(width, height, roots[0] as HTMLElement)
+  const add: typeof createSvgElement = (name, attributes) => picture.appendChild(createSvgElement(name, attributes))
   const paintAt = (element: HTMLElement, x: number, y: number): void =>
-    paintInto(
-      element,
-      originOf(element),
-      picture.appendChild(createSvgElement('g', { transform: `translate(${x},${y})` })),
-    )
+    paintInto(element, originOf(element), add('g', { transform: `translate(${x},${y})` }))
   for (const root of roots) {
     const { color, fontFamily } = getComputedStyle(root)
     const font = { fill: color, 'font-family': fontFamily, 'font-size': 14, 'font-weight': 600 }
-    if (top > 0)
-      picture
-        .appendChild(createSvgElement('text', { x: left + CAPTION_GAP_PX, y: 22, ...font }))
-        .append(nameOf(root) ?? '')
+    if (top > 0) add('text', { x: left + CAPTION_GAP_PX, y: 22, ...font }).append(nameOf(root) ?? '')
     paintAt(root, left, top)
     left += root.offsetWidth
   }

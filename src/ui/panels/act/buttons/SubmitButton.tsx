@@ -6,13 +6,7 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 
-export function SubmitButton({
-  work,
-  isMain,
-}: {
-  readonly work: SubmittableKind
-  readonly isMain: boolean
-}): ReactNode {
+export function SubmitButton({ work, isMain }: { work: SubmittableKind; isMain: boolean }): ReactNode {
   const { panels } = useApp()
   const { t } = useWords()
   const label = t(work === 'app' ? 'act.newApp' : `act.submit.${work}`)

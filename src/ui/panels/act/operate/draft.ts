@@ -80,8 +80,8 @@ function textOfField({ key, type, choices }: ActionFormField, entered: FormTexts
 }
 
 /**
- * Builds an action's form: its fields, and the text in each. The user's `entered` texts select one of the valid targets,
- * which prefills the rest. Returns null if the cluster has nothing that the action applies to.
+ * Builds an action's form: its fields, and the text in each. The user's `entered` texts select one of the valid
+ * targets, which prefills the rest. Returns null if the cluster has nothing that the action applies to.
  */
 export function buildActionForm(
   document: ScenarioDocument,

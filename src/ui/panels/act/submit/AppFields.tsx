@@ -14,22 +14,6 @@ interface AppFieldsProps {
   readonly onChange: (edit: (doc: AppJson) => AppJson) => void
 }
 
-interface FormFieldProps extends AppFieldsProps {
-  readonly field: AppFormField
-}
-
-/** The typed text while it is equivalent to the document's value; else the document's value. */
-function useFieldText({ field, doc, onChange }: FormFieldProps): readonly [string, (text: string) => void] {
-  const [typed, setTyped] = useState<{ readonly text: string; readonly printed: string } | null>(null)
-  const printed = field.read(doc)
-  const text = typed !== null && typed.printed === printed ? typed.text : printed
-  const setText = (next: string): void => {
-    setTyped({ text: next, printed: field.read(field.write(doc, next)) })
-    onChange((newest) => field.write(newest, next))
-  }
-  return [text, setText]
-}
-
 const WIDE_FIELDS = new Set(['id', 'cmd', 'image', 'healthCommand'])
 
 const WHOLE_NUMBERS = new Set(['gpus', 'instances', 'interval', 'timeout', 'grace', 'failures'])
@@ -42,25 +26,29 @@ function adviceKey({ id, kind }: AppFormField) {
   return kind === 'number' ? 'number' : 'other'
 }
 
-function FormField(props: FormFieldProps): ReactNode {
-  const { id, kind, choices = [] } = props.field
+function FormField({ field, doc, ...form }: AppFieldsProps & { readonly field: AppFormField }): ReactNode {
+  const { id, kind, choices = [] } = field
   const words = useWords(SUBMIT_TEXTS)
   const { t, maybe } = words
-  const [value, onChange] = useFieldText(props)
-  const errors = (props.errors.get(id) ?? []).map((one) => t('marathonSays', { error: explainErrorKeys(words, one) }))
-  const field = {
+  const [typed, setTyped] = useState<{ readonly text: string; readonly printed: string } | null>(null)
+  const errors = (form.errors.get(id) ?? []).map((one) => t('marathonSays', { error: explainErrorKeys(words, one) }))
+  const control = {
     label: maybe(`submit.${id}`, {}, id),
-    value,
-    onChange,
+    // The typed text while it is equivalent to the document's value; else the document's value.
+    value: typed?.printed === field.read(doc) ? typed.text : field.read(doc),
+    onChange: (text: string): void => {
+      setTyped({ text, printed: field.read(field.write(doc, text)) })
+      form.onChange((newest) => field.write(newest, text))
+    },
     hint: maybe(`submit.hint.${id}`, {}, ''),
-    errors: errors.length > 0 ? [t(adviceKey(props.field)), ...errors] : [],
+    errors: errors.length > 0 ? [t(adviceKey(field)), ...errors] : [],
     size: kind === 'lines' || WIDE_FIELDS.has(id) ? ('wide' as const) : undefined,
   }
-  if (kind === 'lines') return <TextField {...field} rows={2} />
-  if (kind !== 'choice') return <TextField {...field} inputMode={kind === 'number' ? 'decimal' : 'text'} />
+  if (kind === 'lines') return <TextField {...control} rows={2} />
+  if (kind !== 'choice') return <TextField {...control} inputMode={kind === 'number' ? 'decimal' : 'text'} />
   const nameOf = (choice: string) =>
     choice === '' ? t('submit.protocolNone') : maybe(`submit.${id}.${choice}`, {}, choice)
-  return <SelectField {...field} options={choices} nameOf={nameOf} />
+  return <SelectField {...control} options={choices} nameOf={nameOf} />
 }
 
 /** A section of the form. It opens when one of its fields gets an error or a value, and only the user closes it. */

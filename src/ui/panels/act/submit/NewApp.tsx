@@ -14,31 +14,7 @@ import styles from './newApp.module.css'
 import { type Amount, AMOUNTS, stepAmountField } from './shortForm.ts'
 import { type NewAppForm, useNewApp } from './useNewApp.ts'
 
-interface FieldProps {
-  readonly form: NewAppForm
-  /** Id of the line that has the error or the forecast. */
-  readonly messageId: string
-}
-
-function AmountField({ form, messageId, field }: FieldProps & { readonly field: Amount }): ReactNode {
-  const { t } = useWords(NEW_APP_TEXTS)
-  const text = form.fields[field]
-  const onStep = (by: 1 | -1): void => form.change({ [field]: stepAmountField(field, text, by) })
-  const isInvalid = form.error?.field === field
-  return (
-    <Stepper
-      label={t(field)}
-      value={text}
-      onChange={(next) => form.change({ [field]: next })}
-      steps={{ less: t(`less.${field}`), more: t(`more.${field}`), onStep }}
-      unit={field === 'mem' && !/[a-z]/i.test(text) ? t('unit') : undefined}
-      aria-invalid={isInvalid}
-      aria-describedby={isInvalid ? messageId : undefined}
-    />
-  )
-}
-
-function ForecastOrError({ form: { error, forecast, framework }, messageId }: FieldProps): ReactNode {
+function ForecastOrError({ form: { error, forecast, framework }, id }: { form: NewAppForm; id: string }): ReactNode {
   const words = useWords(NEW_APP_TEXTS)
   const text = (): string => {
     if (error || !forecast) return error?.text ?? ''
@@ -54,7 +30,7 @@ function ForecastOrError({ form: { error, forecast, framework }, messageId }: Fi
   }
   const isGood = !error && (!forecast || forecast.fit >= forecast.wanted)
   return (
-    <p id={messageId} className={styles.outlook} role={error ? 'alert' : undefined} data-error={!!error || undefined}>
+    <p id={id} className={styles.outlook} role={error ? 'alert' : undefined} data-error={!!error || undefined}>
       {text() === '' ? null : <Icon name={isGood ? 'check' : 'warning'} />}
       {text()}
     </p>
@@ -71,6 +47,13 @@ function Form(): ReactNode {
   const { t } = useWords(NEW_APP_TEXTS)
   const form = useNewApp()
   const messageId = useId()
+  const propsOf = (field: Amount | 'name') => ({
+    label: t(field),
+    value: form.fields[field],
+    'aria-invalid': form.error?.field === field,
+    'aria-describedby': form.error?.field === field ? messageId : undefined,
+  })
+  const step = (field: Amount, by: 1 | -1) => form.change({ [field]: stepAmountField(field, form.fields[field], by) })
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
     if (form.error) event.currentTarget.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()
@@ -78,17 +61,17 @@ function Form(): ReactNode {
   }
   return (
     <form className={styles.form} onSubmit={submit} noValidate>
-      <Stepper
-        label={t('name')}
-        value={form.fields.name}
-        onChange={(name) => form.change({ name, isNamed: true })}
-        aria-invalid={form.error?.field === 'name'}
-        aria-describedby={form.error?.field === 'name' ? messageId : undefined}
-      />
+      <Stepper {...propsOf('name')} onChange={(name) => form.change({ name, isNamed: true })} />
       {AMOUNTS.map((field) => (
-        <AmountField key={field} form={form} messageId={messageId} field={field} />
+        <Stepper
+          key={field}
+          {...propsOf(field)}
+          onChange={(next) => form.change({ [field]: next })}
+          steps={{ less: t(`less.${field}`), more: t(`more.${field}`), onStep: (by) => step(field, by) }}
+          unit={field === 'mem' && !/[a-z]/i.test(form.fields.mem) ? t('unit') : undefined}
+        />
       ))}
-      <ForecastOrError form={form} messageId={messageId} />
+      <ForecastOrError form={form} id={messageId} />
       <div className={styles.buttons}>
         <Button variant="primary" type="submit" data-first onClick={ignoreSecondClick}>
           {t('submit')}

@@ -4,6 +4,7 @@
  */
 import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
+import type { Words } from '#content/locales/words.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import { builtIn } from '#store/links/builtIn.ts'
 import { deflate } from '#store/links/deflate.ts'
@@ -16,8 +17,8 @@ import { CopyButton } from '../../../widgets/CopyButton.tsx'
 import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
-import { Picture, useThumbnails } from './Picture.tsx'
 import { recordSentence } from '../../../wording/sentence.ts'
+import { Picture, useThumbnails } from './Picture.tsx'
 import { searchStore, representativeRun, type ShownRun, shrinkHit, type ShrinkState } from './sweepSearch.ts'
 import styles from './sweep.module.css'
 
@@ -41,15 +42,13 @@ function CopyLink({ shown, seed }: { readonly shown: ShownRun; readonly seed: nu
   return <CopyButton label={t('link')} aria-label={t('linkOf', { seed: String(seed) })} text={createLink} />
 }
 
-function ShrinkStatus({ shrinkState }: { readonly shrinkState: ShrinkState | undefined }): ReactNode {
-  const { t, seconds } = useWords(SWEEP_TEXTS)
-  if (!shrinkState) return null
-  if (shrinkState.state === 'working') return <output className="muted">{t('shrinking')}</output>
-  if (shrinkState.state === 'failed')
-    return <output className="muted">{t('shrinkFailed', { why: shrinkState.why })}</output>
+function shrinkStatusText(words: Words, shrinkState: ShrinkState): string {
+  const { t, seconds } = words.with(SWEEP_TEXTS)
+  if (shrinkState.state === 'working') return t('shrinking')
+  if (shrinkState.state === 'failed') return t('shrinkFailed', { why: shrinkState.why })
   const { agents, frameworks, actions = [], untilMs } = shrinkState.document
   const params = { agents: agents.length, frameworks: frameworks.length, actions: actions.length }
-  return <output className="muted">{t('shrunk', { ...params, s: seconds(untilMs ?? 0) })}</output>
+  return t('shrunk', { ...params, s: seconds(untilMs ?? 0) })
 }
 
 function Item({ hitGroup, shown }: { readonly hitGroup: HitGroup; readonly shown: ShownRun }): ReactNode {
@@ -84,7 +83,7 @@ function Item({ hitGroup, shown }: { readonly hitGroup: HitGroup; readonly shown
         )}
         <CopyLink key={shrinkState?.state} shown={shown} seed={seed} />
       </p>
-      <ShrinkStatus shrinkState={shrinkState} />
+      {shrinkState ? <output className="muted">{shrinkStatusText(words, shrinkState)}</output> : null}
     </div>
   )
 }

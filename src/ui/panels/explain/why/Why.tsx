@@ -6,12 +6,13 @@ import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { warningSentence } from '#content/locales/warningText.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { failureSentences, hasNoTasksLeft } from '#derive/text/failureText.ts'
-import { obstaclesText, withoutMessage } from '#derive/text/whyText.ts'
+import { obstaclesText, withoutMessage, capacityText } from '#derive/text/whyText.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { explain } from '#derive/why/explain.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Explanation, Subject } from '#model/explanation.ts'
 import { hostWarningsAt } from '#model/warnings/hosts.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
 import { currentBranch, type Cursor, type Session } from '#store/session/session.ts'
 import { type ReactNode, useState } from 'react'
 import { useApp, useGrowingBranch, useWords } from '../../../widgets/context.ts'
@@ -21,9 +22,11 @@ import { Segmented } from '../../../widgets/Segmented.tsx'
 import { SelectField } from '../../../widgets/Field.tsx'
 import { FitPicture } from '../../inspect/cluster/FitPicture.tsx'
 import { ownerName } from '../../inspect/cluster/clusterText.ts'
+import { barScale, barSegment } from '../../inspect/cluster/bars.ts'
+import type { Box } from '../../inspect/cluster/scene.ts'
+import { SceneView } from '../../inspect/cluster/SceneView.tsx'
 import { Checks } from './Checks.tsx'
 import { Fixes } from './Fixes.tsx'
-import { Limit } from './Limit.tsx'
 import { OfferWhy } from './OfferWhy.tsx'
 import { whyText } from './whyText.ts'
 import styles from './why.module.css'
@@ -82,6 +85,37 @@ function Failures({ explanation: { failures, facts } }: { readonly explanation: 
       </p>
       {verdict === undefined ? null : <p>{verdict}</p>}
     </div>
+  )
+}
+
+const BAR_HEIGHT = 28
+
+/** The limit of a role as a bar: used and free parts, and the part of another instance that exceeds the limit. */
+function Limit({ facts }: { readonly facts: WhyFacts }): ReactNode {
+  const words = useWords(WHY_TEXTS)
+  const { role = '', resource = 'cpus' } = facts
+  const [limit, used, needed] = [Number(facts['limit']), Number(facts['used']), Number(facts['needed'])]
+  const missing = Math.max(0, used + needed - limit)
+  const amount = (value: number): string => capacityText(words, `${resource}:${Math.round(value * 1000) / 1000}`)
+  const title = words.t('picture.limit', { role, amount: amount(limit) })
+  const layout = (width: number) => {
+    const bar = { scale: barScale(limit + missing, [0, width]), y: 0, height: BAR_HEIGHT }
+    const boxes: Box[] = [
+      { key: 'limit', ...barSegment(bar, 0, limit), variant: 'track' },
+      { key: 'used', ...barSegment(bar, 0, Math.min(used, limit)), variant: 'solid', color: 'var(--owner-none)' },
+      { key: 'missing', ...barSegment(bar, limit, missing), variant: 'hatched', color: 'var(--trouble)' },
+    ]
+    return { height: BAR_HEIGHT, boxes, labels: [] }
+  }
+  return (
+    <section className="stack">
+      <b>{title}</b>
+      <SceneView label={title} layout={layout} />
+      <p>
+        {words.t('picture.used', { amount: amount(used) })} ·{' '}
+        <b>{words.t('picture.missing', { amount: amount(missing) })}</b>
+      </p>
+    </section>
   )
 }
 

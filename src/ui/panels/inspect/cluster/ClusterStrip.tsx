@@ -1,13 +1,77 @@
-/** The cluster on a phone. A tap selects a task or an agent and opens the whole picture in the sheet. */
+/** The cluster on a phone: a CPU bar per agent (two columns from 4 agents), or only totals from 7 agents. */
+import { type AgentView, reachableAgents, sumUsage } from '#derive/cluster/agents.ts'
+import { amountText } from '#derive/text/amounts.ts'
 import type { ReactNode } from 'react'
+import { max } from 'd3'
 import { useApp } from '../../../widgets/context.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
-import { clusterModel } from './model.ts'
-import type { Target } from './scene.ts'
+import { textWidth, truncate } from '../../../widgets/textWidth.ts'
+import { clusterModel, type ClusterView } from './model.ts'
+import { type Target, type Box, type Label, type Scene, stackVertically, combined, shifted } from './scene.ts'
 import { SceneView } from './SceneView.tsx'
-import { stripScene } from './strip.ts'
 import { selectTarget, useSceneContext } from './useCluster.ts'
+import { barScale, agentBar, summedBar } from './bars.ts'
+import { agentSummary } from './cards.ts'
+import { statusTone } from './notes.ts'
 
+const MAX_ROWS = 3
+const COLUMN_GAP = 12
+const ROW_GAP = 4
+const PAD = 6
+const TOTAL_BAR = { height: 14, widthFraction: 0.55 }
+const HEIGHT = 24
+const NAME_WIDTH = 56
+
+function agentRow(view: ClusterView, agent: AgentView): Scene {
+  const { words, width } = view
+  const key = `agent ${agent.id}`
+  const largest = max(view.agents, ({ total }) => total.cpus)
+  const scale = barScale(largest, [NAME_WIDTH, width])
+  const bar = agentBar(view, { key, measure: 'cpus', scale, y: 0, height: HEIGHT }, agent)
+  const name = agent.id
+  const isActive = agent.status === 'active'
+  const tone = statusTone(agent.status)
+  const end = scale(agent.total.cpus) - PAD
+  const amount = amountText(words, 'cpus', agent.unused.cpus)
+  // Omit a text that would cover a task. An agent in trouble is still recognizable by its red name.
+  const hasSpace = (text: string): boolean =>
+    !bar.some((box) => (box.label !== undefined || box.target) && box.x + box.width > end - textWidth(text) - PAD)
+  const text = (isActive ? [words.t('strip.free', { amount }), amount] : [agentSummary(view, agent)]).find(hasSpace)
+  const labels: Label[] = [{ key, x: 0, y: HEIGHT / 2, text: truncate(name, NAME_WIDTH - 2), tone }]
+  if (text) labels.push({ key: `${key} free`, x: end, y: HEIGHT / 2, text, anchor: 'end', tone: tone ?? 'strong' })
+  const frame = { key, x: 0, y: 0, width, height: HEIGHT, name: `${name}${words.colon}${agentSummary(view, agent)}` }
+  const area: Box = { ...frame, variant: 'area', target: { kind: 'agent', agent: agent.id } }
+  return { height: HEIGHT, boxes: [area, ...bar], labels }
+}
+
+function column(view: ClusterView, agents: readonly AgentView[]): Scene {
+  const rows = agents.map((agent) => agentRow(view, agent))
+  return stackVertically(rows, ROW_GAP)
+}
+
+function stripScene(view: ClusterView): Scene {
+  const { agents, words, width } = view
+  if (agents.length <= MAX_ROWS) return column(view, agents)
+  if (agents.length <= 2 * MAX_ROWS) {
+    const half = { ...view, width: (width - COLUMN_GAP) / 2 }
+    const right = shifted(column(half, agents.slice(MAX_ROWS)), half.width + COLUMN_GAP, 0)
+    return combined([column(half, agents.slice(0, MAX_ROWS)), right])
+  }
+  const usage = sumUsage(reachableAgents(agents))
+  const { height, widthFraction } = TOTAL_BAR
+  const sums = (['cpus', 'mem'] as const).map((measure): Scene => {
+    const scale = barScale(usage.total[measure], [0, width * widthFraction])
+    const used = amountText(words, measure, usage.used[measure])
+    const text = words.t('strip.used', { used, total: amountText(words, measure, usage.total[measure]) })
+    const area: Box = { key: measure, x: 0, y: 0, width, height, variant: 'area', name: text }
+    const boxes = summedBar(view, { key: measure, measure, scale, y: 0, height }, usage)
+    const label: Label = { key: measure, x: width, y: height / 2, text, anchor: 'end' }
+    return { height, boxes: [area, ...boxes], labels: [label] }
+  })
+  return stackVertically(sums, ROW_GAP)
+}
+
+/** A tap selects a task or an agent and opens the whole picture in the sheet. */
 export function ClusterStrip(): ReactNode {
   const { highlight, panels } = useApp()
   const style = useSceneContext()

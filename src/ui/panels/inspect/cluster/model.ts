@@ -1,4 +1,4 @@
-/** Collects the data that the layouts of the cluster picture (cards.ts, tiles.ts, strip.ts) draw. */
+/** Collects the data that the layouts of the cluster picture (cards.ts, tiles.ts, ClusterStrip.tsx) draw. */
 import { getOrAdd } from '#base/collections.ts'
 import { type AgentView, agentViews } from '#derive/cluster/agents.ts'
 import { type Measure, MEASURES } from '#derive/cluster/amounts.ts'
@@ -25,14 +25,7 @@ export interface Fit {
   readonly filtered?: readonly string[]
 }
 
-export interface ClusterModel {
-  readonly moment: TraceMoment
-  readonly agents: readonly AgentView[]
-  readonly tasksOf: (agent: AgentView) => readonly TaskView[]
-  readonly waiting: readonly Waiting[]
-  readonly moreWaiting: number
-  readonly fit: Fit | null
-}
+export type ClusterModel = ReturnType<typeof clusterModel>
 
 /** What a layout needs besides the model. */
 export interface SceneLayoutContext {
@@ -54,7 +47,7 @@ function fitOf(moment: TraceMoment, waiting: readonly Waiting[], selected: Owner
   return { owner, candidates: agents, filtered: why === 'Filtered' ? filters.map(({ agent }) => agent) : [] }
 }
 
-export function clusterModel(moment: TraceMoment, selected: Owner | null): ClusterModel {
+export function clusterModel(moment: TraceMoment, selected: Owner | null) {
   const agents = agentViews(moment)
   const { shown: waiting, more: moreWaiting } = waitingAt(moment, MAX_WAITING)
   const tasks = new Map<AgentView, readonly TaskView[]>()

@@ -3,31 +3,34 @@
  * React renders the layers, boxes and lines; `useMessageAnimation` draws the moving messages (ADR 0004).
  */
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
-import { must } from '#base/assert.ts'
 import { ConceptComponents } from '#derive/concept/components.ts'
-import { columnsThatFit, conceptLayout } from '#derive/concept/layout.ts'
-import { type BoxState, boxStates } from '#derive/concept/boxStates.ts'
+import { columnsThatFit, conceptLayout, wireLabelPosition, type ConceptLayout } from '#derive/concept/layout.ts'
+import { boxStates } from '#derive/concept/boxStates.ts'
 import { flightsAtCursor } from '#derive/concept/flights.ts'
 import { componentsOf } from '#derive/trace/components.ts'
 import { transcriptOf } from '#derive/panels/transcript.ts'
 import { runCommand } from '#store/commands/commands.ts'
-import { currentBranch, type Session } from '#store/session/session.ts'
-import { useMemo, useRef, useState, type ReactNode } from 'react'
+import { currentBranch } from '#store/session/session.ts'
+import { useMemo, useRef, useState, type ReactNode, type Ref } from 'react'
 import { useSize } from '../../../widgets/useSize.ts'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useGrowingBranch, useSession, useWords } from '../../../widgets/context.ts'
 import { useThrottledCursor } from '../../../widgets/moment.ts'
 import { BoxButton } from './BoxButton.tsx'
 import styles from './concept.module.css'
-import { FigureBackground } from './FigureBackground.tsx'
 import { type FigureContext, useMessageAnimation } from './useMessageAnimation.ts'
 import { dockerTasks, type BoxTextContext } from './words.ts'
+import { roundedSvgPath } from './drawing.ts'
 
 /** Boxes that are collapsed into one if there are too many, until the user expands them. */
 type Group = 'schedulers' | 'agents'
 
-/** The figure's layout for a size, and the state of its groups. */
-function useFigure(width: number, height: number) {
+export function Concept(): ReactNode {
+  const app = useApp()
+  const words = useWords(INSPECTOR_TEXTS)
+  const { t } = words
+  const body = useRef<HTMLDivElement>(null)
+  const { width, height } = useSize(body)
   const scenario = useBranch((branch) => branch.scenario)
   const [expanded, setExpanded] = useState<readonly Group[]>([])
   const columns = columnsThatFit(width)
@@ -36,20 +39,9 @@ function useFigure(width: number, height: number) {
     [scenario, columns, expanded],
   )
   const layout = useMemo(() => conceptLayout(components, width, height), [components, width, height])
-  return { scenario, components, layout, expanded, setExpanded }
-}
-
-export function Concept(): ReactNode {
-  const app = useApp()
-  const words = useWords(INSPECTOR_TEXTS)
-  const { t } = words
-  const body = useRef<HTMLDivElement>(null)
-  const { width, height } = useSize(body)
-  const { scenario, components, layout, expanded, setExpanded } = useFigure(width, height)
   const moment = useThrottledCursor('atOnce')
   const { trace } = useGrowingBranch()
   useSession((session) => session.view) // Only to render again when the view's options change.
-  const selection = useSession((session) => session.selection)
   const loading = useSession((session) => session.opening)
   const session = app.store.getState()
   // The throttled cursor lags: after a jump back it may point at records that the run no longer has.
@@ -57,11 +49,7 @@ export function Concept(): ReactNode {
   const naming: BoxTextContext = { words, scenario, docker: dockerTasks(trace, ordinal) }
   const states = boxStates({ trace, scenario, ordinal, at: moment.at }, components)
   const { arrowLayer, labelLayer } = useMessageAnimation({ components, layout, naming })
-  const choose = (state: BoxState): void => {
-    const { role } = state.box
-    if (role === 'schedulers' || role === 'agents') setExpanded([...expanded, role])
-    else app.intents.select({ kind: 'component', id: idOf(state) })
-  }
+  const onExpand = (group: Group): void => setExpanded([...expanded, group])
   return (
     <section
       className={styles.concept}
@@ -71,20 +59,10 @@ export function Concept(): ReactNode {
     >
       <div className={styles.scroll} ref={body}>
         <div className={styles.figure} style={{ width: layout.width, height: layout.height }}>
-          <FigureBackground layout={layout}>
-            <g ref={arrowLayer} />
-          </FigureBackground>
+          <Background layout={layout} arrowLayer={arrowLayer} />
           <ul className={styles.boxes} aria-label={t('concept.boxes')}>
             {states.map((state) => (
-              <BoxButton
-                key={state.box.id}
-                state={state}
-                rect={must(layout.rects.get(state.box.id), 'every box has its place')}
-                naming={naming}
-                isPhoneLayout={layout.narrow}
-                selected={isSelected(state, selection)}
-                onChoose={choose}
-              />
+              <BoxButton key={state.box.id} {...{ state, components, layout, naming, onExpand }} />
             ))}
           </ul>
           <section className={styles.chips} aria-label={t('concept.messages')} ref={labelLayer} />
@@ -99,6 +77,41 @@ export function Concept(): ReactNode {
   )
 }
 
+/** A band for each layer, and the labelled lines between components. `arrowLayer` is for the moving messages. */
+function Background({ layout, arrowLayer }: { layout: ConceptLayout; arrowLayer: Ref<SVGGElement> }): ReactNode {
+  const { t } = useWords(INSPECTOR_TEXTS)
+  const { width, height, bands, wires, nameWidth, narrow } = layout
+  return (
+    <>
+      {bands.map(({ layer, y, height: tall }) => (
+        <div key={layer} className={styles.layer} data-layer={layer} style={{ top: y, height: tall }}>
+          <p style={narrow ? undefined : { width: nameWidth }}>{t(`concept.layer.${layer}`)}</p>
+        </div>
+      ))}
+      <svg data-picture className={styles.svg} width={width} height={height} aria-hidden="true">
+        {wires.map(({ a, b, dashed, points }) => (
+          <path
+            key={`${a} ${b}`}
+            className={styles.wire}
+            data-dashed={dashed || undefined}
+            d={roundedSvgPath(points)}
+          />
+        ))}
+        {wires.map((wire) => {
+          if (narrow || wire.label === null) return null
+          const { x, y, anchor } = wireLabelPosition(wire)
+          return (
+            <text key={wire.label} className={styles.wireName} x={x} y={y} textAnchor={anchor}>
+              {t(`concept.wire.${wire.label}`)}
+            </text>
+          )
+        })}
+        <g ref={arrowLayer} />
+      </svg>
+    </>
+  )
+}
+
 /** Notes below the figure about what it leaves out. */
 function Notes({ naming: { words, docker }, components }: Omit<FigureContext, 'layout'>): ReactNode {
   const session = useApp().store.getState()
@@ -110,19 +123,4 @@ function Notes({ naming: { words, docker }, components }: Omit<FigureContext, 'l
       {docker.size > 0 ? <small>{words.t('concept.note')}</small> : null}
     </div>
   )
-}
-
-/** The id that a click on a box selects: its component, else its newest task or executor, else its agent. */
-function idOf({ box: { role, component, agent }, newest }: BoxState): string {
-  if (component !== null) return component
-  if (newest === null) return agent ?? 'master'
-  return role === 'task' ? `task:${newest}` : newest
-}
-
-function isSelected({ box, newest }: BoxState, selection: Session['selection']): boolean {
-  if (selection?.kind !== 'component') return false
-  const { id } = selection
-  if (box.component !== null)
-    return id === box.component || (box.role === 'scheduler' && id === `driver:${box.component}`)
-  return newest !== null && (id === newest || id === `task:${newest}`)
 }

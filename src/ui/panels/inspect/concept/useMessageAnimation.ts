@@ -63,11 +63,8 @@ function pictureOf({ components, layout, naming }: FigureContext, session: Sessi
   const { selection, view, cursor } = session
   const { trace, scenario } = currentBranch(session)
   const transcript = transcriptOf(trace, scenario, view)
-  const { flights } = flightsAtCursor(
-    transcript,
-    components,
-    step ? cursorDuringAnimation(transcript, cursor, step.endOrdinal, step.progress) : cursor,
-  )
+  const shownCursor = step ? cursorDuringAnimation(transcript, cursor, step.endOrdinal, step.progress) : cursor
+  const { flights } = flightsAtCursor(transcript, components, shownCursor)
   const selectedMessage =
     selection?.kind === 'record' && selection.ordinal < trace.count ? sentRecordOrSelf(trace, selection.ordinal) : null
   const label = ({ messageType }: Flight): string => messageText(naming.words, messageType, view.dialect)

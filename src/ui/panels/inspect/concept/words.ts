@@ -15,12 +15,8 @@ import { componentName, frameworkName, shortTask, stateText } from '../../../wid
 
 /** Ids of tasks that run in a container from a Docker image, at a record. */
 export function dockerTasks(trace: TraceStore, ordinal: number): ReadonlySet<string> {
-  const found = new Set<string>()
-  for (const { point } of appsAt(trace, ordinal)) {
-    if (memberAt(point.app, ['container', 'type']) !== 'DOCKER') continue
-    for (const { id } of point.tasks) found.add(id)
-  }
-  return found
+  const apps = appsAt(trace, ordinal).filter(({ point }) => memberAt(point.app, ['container', 'type']) === 'DOCKER')
+  return new Set(apps.flatMap(({ point }) => point.tasks.map(({ id }) => id)))
 }
 
 export interface BoxTextContext {
@@ -37,8 +33,6 @@ export function boxName(naming: BoxTextContext, { box, newest }: BoxState): stri
   const { words, docker } = naming
   const { t } = words
   switch (box.role) {
-    case 'client':
-      return t('lane.client')
     case 'schedulers':
       return t('concept.schedulers', { count: box.members })
     case 'agents':

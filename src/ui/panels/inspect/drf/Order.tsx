@@ -5,6 +5,8 @@ import { type NextOffer, nextOffer, quotaAt } from '#derive/drf/next.ts'
 import { type GrantOrder, drfOrderForGrant } from '#derive/drf/order.ts'
 import { machineStateAt } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
+import { tasksOn } from '#derive/cluster/tasks.ts'
+import { waitingAt } from '#derive/cluster/waiting.ts'
 import type { ReactNode } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
 import { useOpenPanels, useSession } from '../../../widgets/context.ts'
@@ -14,13 +16,13 @@ import styles from '../cluster/cluster.module.css'
 import { SceneView } from '../cluster/SceneView.tsx'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import { useStateFor } from '../../../widgets/useStateFor.ts'
+import { frameworkName } from '../../../widgets/names.ts'
 import { Decisions } from './Decisions.tsx'
 import drfStyles from './drf.module.css'
-import { explainNextOffer, useDrfWords, explainGrant } from './drfText.ts'
+import { explainNextOffer, useDrfWords, explainGrant, type DrfWords, percent } from './drfText.ts'
 import { FrameworkControls } from './FrameworkControls.tsx'
 import { OrderChange } from './OrderChange.tsx'
 import { orderScene } from './orderScene.ts'
-import { PaperNote } from './PaperNote.tsx'
 
 /** `moment`: that of the order, for its open offers and quotas. */
 function Cards({ order, moment }: { readonly order: GrantOrder | NextOffer; readonly moment: TraceMoment }): ReactNode {
@@ -77,6 +79,40 @@ function NextOfferOrder({ moment }: { readonly moment: TraceMoment }): ReactNode
   // An empty state means that the master is down.
   if (machineStateAt(moment, 'master').state === '') return <p data-lead>{words.t('next.noMaster')}</p>
   return <Cards order={next} moment={moment} />
+}
+
+function finalSharesText(words: DrfWords, moment: TraceMoment): string | null {
+  const agents = agentViews(moment)
+  const tasks = agents.flatMap((agent) => tasksOn(moment, agent))
+  const fits = waitingAt(moment, Infinity).shown.some(({ need }) =>
+    agents.some(({ unused }) => need.cpus <= unused.cpus && need.mem <= unused.mem),
+  )
+  if (fits || tasks.length === 0 || tasks.some(({ state }) => state !== 'TASK_RUNNING')) return null
+  const { usedBy, total } = sumUsage(agents)
+  const parts = moment.scenario.frameworks.map(({ id }) => {
+    const used = usedBy.find(([framework]) => framework === id)?.[1]
+    const share = used ? Math.max(used.cpus / total.cpus, used.mem / total.mem) : 0
+    return { name: frameworkName(id), count: tasks.filter(({ owner }) => owner.framework === id).length, share }
+  })
+  const partsText = words.list(
+    parts.map((part) => words.t('result.part', { ...part, share: percent(words, part.share) })),
+  )
+  const isAsInPaper =
+    parts.map(({ count }) => count).join() === '3,2' && parts.every(({ share }) => Math.abs(share - 2 / 3) < 1e-9)
+  return words.t(isAsInPaper ? 'result.paper' : 'result.other', { parts: partsText })
+}
+
+/** For `two-frameworks`, the DRF paper's example: cites the paper, and gives the shares once no more tasks fit. */
+function PaperNote({ moment }: { readonly moment: TraceMoment }): ReactNode {
+  const words = useDrfWords()
+  if (useSession(({ base }) => base) !== 'two-frameworks') return null
+  const result = finalSharesText(words, moment)
+  return (
+    <>
+      {result === null ? null : <p data-lead>{result}</p>}
+      <p>{words.t('paper')}</p>
+    </>
+  )
 }
 
 const TABS = ['next', 'latest'] as const
