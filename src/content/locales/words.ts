@@ -18,7 +18,9 @@ export type Key = keyof typeof en
 /** The shared texts of a language. */
 export type Dictionary = Translation<typeof en>
 
-type PlaceholderNames<S> = S extends `${string}{${infer Name}}${infer Rest}` ? Name | PlaceholderNames<Rest> : never
+export type PlaceholderNames<S> = S extends `${string}{${infer Name}}${infer Rest}`
+  ? Name | PlaceholderNames<Rest>
+  : never
 type TextOf<S> = S extends { readonly other: infer Other } ? Other | (S extends { one: infer One } ? One : never) : S
 type PlaceholdersOf<K extends Key> = PlaceholderNames<TextOf<(typeof en)[K]>>
 export type Value = string | number

@@ -101,19 +101,6 @@ export interface Chapter {
   readonly order?: readonly OrderEntry[]
 }
 
-/** The numbers that the texts of a workload's chapter are made from. They hold at the chapter's `toMs`. */
-export interface ChapterFacts {
-  readonly wanted: number
-  /** The agent of each instance that runs. */
-  readonly agents: readonly string[]
-  /** Instances of older versions that serve. */
-  readonly oldServing: number
-  /** The fewest instances that served during a rolling upgrade; null if the chapter has no upgrade. */
-  readonly leastServing: number | null
-  /** Instances that the chapter has lost, or that have failed in it. */
-  readonly setbacks: number
-}
-
 /** The content of an open chapter, as at the cursor. */
 export interface ChapterBody {
   /** Ascending by `stop`. */
@@ -143,8 +130,6 @@ export interface Overview {
   readonly captionAt: (chapter: string, cursor: number) => Caption
   /** All sentences that explain a chapter's `title`. */
   readonly detailsAt: (chapter: string, cursor: number) => readonly string[]
-  /** Null for a chapter without a workload. */
-  readonly factsAt: (chapter: string, cursor: number) => ChapterFacts | null
   /** Id of the chapter that is open unless the user selects another; at a stop, the chapter of that stop. */
   readonly openAt: (cursor: number) => string | null
   /** The nearest stop after or before the cursor; null if the trace has none so far. Repetitions have no stops. */

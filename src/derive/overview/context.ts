@@ -13,7 +13,7 @@ import { appAt } from '../trace/seriesIndex.ts'
 import { diagnose, explain } from '../why/explain.ts'
 import type { Phrases } from './phrases.ts'
 import type { Scan } from './scan/scan.ts'
-import type { ChapterEvent, ChapterLog, Moment, OfferRound, Topic } from './scan/types.ts'
+import type { ChapterEvent, ChapterLog, Moment, Topic } from './scan/types.ts'
 
 export interface OverviewContext {
   /** The trace, sorted into chapters. */
@@ -21,6 +21,12 @@ export interface OverviewContext {
   readonly phrases: Phrases
   /** The playback position, as an ordinal. No text may reveal a later record. */
   readonly cursor: number
+}
+
+export interface ChapterContext extends OverviewContext {
+  readonly chapter: ChapterLog
+  /** The chapter's events up to the playback position, oldest first. */
+  readonly events: readonly ChapterEvent[]
 }
 
 /** The entries of an ascending list of ordinals that are not after the cursor. */
@@ -78,15 +84,6 @@ export function chapterEventsUntil(chapter: ChapterLog, cursor: number): readonl
 export function lastCoveredOrdinal(chapter: ChapterLog, cursor: number): number {
   const next = nextChapterAt(chapter, cursor)
   return next ? next.fromOrdinal - 1 : cursor
-}
-
-/** Whether frameworks competed for the offers of one offers message (round). Only then is its allocation recorded. */
-export function isContested({ allocationOrdinal }: OfferRound): boolean {
-  return allocationOrdinal >= 0
-}
-
-export function unansweredOfferCount({ declines, accepts, rescinds, size }: OfferRound, cursor: number): number {
-  return [declines, accepts, rescinds].reduce((left, answers) => left - ordinalsUntil(answers, cursor).length, size)
 }
 
 /** Marathon's apps and BCS' processes have an id, versions and instances. Other topics are only sets of tasks. */

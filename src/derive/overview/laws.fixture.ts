@@ -5,7 +5,12 @@ import { isTerminal } from '#model/taskState.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { appAt } from '../trace/seriesIndex.ts'
 import { diagnose, explain } from '../why/explain.ts'
-import type { Chapter, ChapterFacts, Overview } from './chapter.ts'
+import type { Chapter, Overview } from './chapter.ts'
+import { eventsUntil } from './context.ts'
+import { minServingCount, oldServingTasks } from './lines/versions.ts'
+import { tasksShownAsRunning, workloadContext } from './lines/workloadStatus.ts'
+import { scanOf } from './overview.ts'
+import { oneTaskPerInstance } from './phrases.ts'
 
 interface Run {
   readonly scenario: Scenario
@@ -67,8 +72,23 @@ function fewestRunning({ trace }: Run, app: string, fromMs: number, toMs: number
   return fewest
 }
 
+/** The numbers that the final texts of a workload's chapter are made from. */
+function factsOf({ trace, scenario }: Run, { id }: Chapter) {
+  const scan = scanOf(trace, scenario)
+  const context = workloadContext({ scan, cursor: trace.count - 1 }, scan.byId.get(id))
+  const { counts, chapter, cursor } = context
+  return {
+    wanted: counts.wanted,
+    agents: oneTaskPerInstance(tasksShownAsRunning(context)).map(({ agent }) => agent),
+    oldServing: oldServingTasks(context).length,
+    leastServing: minServingCount(context),
+    setbacks: eventsUntil(chapter.failures, cursor).length + eventsUntil(chapter.losses, cursor).length,
+  }
+}
+
 /** Facts of a line that the scheduler's or the master's records contradict. */
-function falseFacts(run: Run, chapter: Chapter, facts: ChapterFacts): readonly string[] {
+function falseFacts(run: Run, chapter: Chapter): readonly string[] {
+  const facts = factsOf(run, chapter)
   const { outcome, subject, toMs, fromMs } = chapter
   const agents = servingAgents(run, chapter).toSorted().join()
   const { instances } = explainAt(run, subject as string, toMs)
@@ -82,7 +102,8 @@ function falseFacts(run: Run, chapter: Chapter, facts: ChapterFacts): readonly s
 }
 
 /** Lines that differ at an earlier record at which they were finished. */
-function changedLines({ overview, trace }: Run, chapters: readonly Chapter[]): readonly string[] {
+function changedLines(run: Run, chapters: readonly Chapter[]): readonly string[] {
+  const { overview, trace } = run
   const lineOf = ({ label, result, title, remark, outcome, why, toMs }: Chapter): string =>
     [label, result, title, remark, outcome, why, toMs].join(' | ')
   const final = new Map(chapters.map((chapter) => [chapter.id, lineOf(chapter)]))
@@ -95,9 +116,7 @@ function changedLines({ overview, trace }: Run, chapters: readonly Chapter[]): r
         .slice(k + 1)
         .some(({ subject, outcome }) => subject === chapter.subject && outcome && outcome !== 'refused')
       const hasRun =
-        chapter.outcome === 'running' &&
-        at - chapter.toMs > BRIEF_RUN_MS &&
-        overview.factsAt(chapter.id, trace.count - 1)?.setbacks === 0
+        chapter.outcome === 'running' && at - chapter.toMs > BRIEF_RUN_MS && factsOf(run, chapter).setbacks === 0
       if ((hasNext || hasRun) && final.get(chapter.id) !== lineOf(chapter))
         problems.add(`changes after ${at} ms: ${lineOf(chapter)} → ${final.get(chapter.id)}`)
     }
@@ -113,14 +132,14 @@ export function violations(run: Run): readonly string[] {
   const ofApps = all.filter(({ owner, outcome }) => owner?.app && outcome !== null && outcome !== 'refused')
   const latest = new Map(ofApps.toSorted((a, b) => a.toMs - b.toMs).map((chapter) => [chapter.subject, chapter]))
   const problems = ofApps.flatMap((chapter) => {
-    const { outcome, toMs, fromMs, title, subject, id } = chapter
+    const { outcome, toMs, fromMs, title, subject } = chapter
     const found = [
       !agrees(run, chapter, toMs) && `explain disagrees at ${toMs} ms`,
       latest.get(subject) === chapter &&
         !agrees(run, chapter, trace.at[end] as number) &&
         'is not the state at the end',
       outcome === 'waiting' && hasOtherCause(run, chapter) && 'has another lasting cause',
-      ...falseFacts(run, chapter, overview.factsAt(id, end) as ChapterFacts),
+      ...falseFacts(run, chapter),
     ]
     return found.flatMap((problem) => (problem === false ? [] : `${fromMs} ms, ${title}: ${problem}`))
   })

@@ -13,9 +13,10 @@ import type { Chapter, ChapterBody, ChapterStart, Overview } from './chapter.ts'
 import { ChapterLineCache, ownerOfChapter } from './lines/lines.ts'
 import { Phrases, presentTexts, truncateCaption } from './phrases.ts'
 import { buildChapterRows } from './rows/rows.ts'
+import type { Scan } from './scan/scan.ts'
 import { Scanner } from './scan/scanner.ts'
-import { SettledChapters } from './settled.ts'
-import { PlaybackStops } from './stops.ts'
+import { settledAt } from './settled.ts'
+import { nextStop, previousStop } from './stops.ts'
 
 const NO_BODY: ChapterBody = { rows: [], caption: { headline: '', sentences: [] } }
 
@@ -25,10 +26,8 @@ const LINGER_MS = 1000
 /** Everything that is computed from one trace. Only `languages` has texts. */
 interface Index {
   readonly scanner: Scanner
-  readonly stops: PlaybackStops
-  readonly settled: SettledChapters
   starts: readonly ChapterStart[]
-  readonly languages: Map<string, { readonly phrases: Phrases; readonly lines: ChapterLineCache }>
+  readonly languages: Map<string, ChapterLineCache>
 }
 
 const INDEXES = new WeakMap<TraceStore, Index>()
@@ -42,14 +41,16 @@ function updatedIndex(trace: TraceStore, scenario: Scenario): Index {
   const oldScan = INDEXES.get(trace)?.scanner.scan
   // A live session appends actions to its scenario. The scan can adopt such a scenario and go on.
   const wasAdopted = oldScan?.history === history && oldScan.adoptScenario(scenario)
-  if (!wasAdopted) INDEXES.delete(trace)
-  const index = getOrAdd(INDEXES, trace, () => {
-    const scanner = new Scanner(trace, scenario, history)
-    const stops = new PlaybackStops(scanner.scan)
-    return { scanner, stops, settled: new SettledChapters(scanner.scan, stops), starts: [], languages: new Map() }
-  })
+  if (!wasAdopted)
+    INDEXES.set(trace, { scanner: new Scanner(trace, scenario, history), starts: [], languages: new Map() })
+  const index = INDEXES.get(trace) as Index
   index.scanner.grow()
   return index
+}
+
+/** @internal Exported for the tests of the Overview's laws. */
+export function scanOf(trace: TraceStore, scenario: Scenario): Scan {
+  return updatedIndex(trace, scenario).scanner.scan
 }
 
 /** All chapters of the trace so far, in the order in which they appear during playback. */
@@ -66,8 +67,8 @@ export function chapterStarts(trace: TraceStore, scenario: Scenario): readonly C
 /** The stops of the Overview, which are the same in every language. */
 export function overviewStops(trace: TraceStore, scenario: Scenario): Pick<Overview, 'nextStop' | 'previousStop'> {
   return {
-    nextStop: (cursor) => updatedIndex(trace, scenario).stops.next(Math.min(cursor, trace.count - 1)),
-    previousStop: (cursor) => updatedIndex(trace, scenario).stops.previous(Math.min(cursor, trace.count)),
+    nextStop: (cursor) => nextStop(scanOf(trace, scenario), Math.min(cursor, trace.count - 1)),
+    previousStop: (cursor) => previousStop(scanOf(trace, scenario), Math.min(cursor, trace.count)),
   }
 }
 
@@ -76,30 +77,26 @@ function wordingKey({ lang, hidesCauses }: Formats): string {
 }
 
 /** Opens the chapter that has completed a row last. If that is an older one, the latest action's chapter follows it. */
-function defaultOpenChapter({ scanner: { scan }, stops, settled }: Index, cursor: number): string | null {
+function defaultOpenChapter(scan: Scan, cursor: number): string | null {
   const actionChapter = scan.chapters.findLast(
     ({ origin, listedOrdinal }) => listedOrdinal <= cursor && (origin === 'action' || origin === 'start'),
   )
-  const lastStop = stops.previous(cursor + 1)
+  const lastStop = previousStop(scan, cursor + 1)
   const stopChapter = lastStop && scan.byId.get(lastStop.chapter)
   if (!lastStop || !stopChapter) return actionChapter?.id ?? null
   if (!actionChapter || stopChapter.firstOrdinal >= actionChapter.firstOrdinal) return stopChapter.id
   if (actionChapter.firstOrdinal > lastStop.ordinal) return actionChapter.id
   // An older chapter has got a row since the action. It stays open until it has its outcome.
   const hasLingered = scan.timeOf(cursor) - scan.timeOf(lastStop.ordinal) >= LINGER_MS
-  const isDone = hasLingered && (settled.settledAt(stopChapter) ?? Infinity) <= cursor
+  const isDone = hasLingered && (settledAt(scan, stopChapter) ?? Infinity) <= cursor
   return isDone ? actionChapter.id : stopChapter.id
 }
 
 function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
   const upToDate = () => {
-    const { scanner, stops, languages } = updatedIndex(trace, scenario)
-    const { scan } = scanner
-    const wording = getOrAdd(languages, wordingKey(words), () => {
-      const phrases = new Phrases(words)
-      return { phrases, lines: new ChapterLineCache(scan, phrases) }
-    })
-    return { scan, stops, ...wording }
+    const { scanner, languages } = updatedIndex(trace, scenario)
+    const lines = getOrAdd(languages, wordingKey(words), () => new ChapterLineCache(scanner.scan, new Phrases(words)))
+    return { scan: scanner.scan, phrases: lines.phrases, lines }
   }
   const clampToTrace = (cursor: number): number => Math.min(cursor, trace.count - 1)
   const lineAt = (id: string, cursor: number) => {
@@ -123,13 +120,13 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
       return lastChapters
     },
     bodyAt: (id, cursor) => {
-      const { scan, lines, phrases, stops } = upToDate()
+      const { scan, lines, phrases } = upToDate()
       const chapter = scan.byId.get(id)
       const ordinal = clampToTrace(cursor)
       if (!chapter || chapter.listedOrdinal > ordinal) return NO_BODY
       const key = [chapter, ordinal, trace.count]
       if (cachedBody?.key.every((part, k) => part === key[k])) return cachedBody.body
-      const rows = buildChapterRows({ scan, phrases, cursor: ordinal }, chapter, stops.ofChapter(chapter).byRow)
+      const rows = buildChapterRows({ scan, phrases, cursor: ordinal }, chapter)
       cachedBody = { key, body: { rows, caption: truncateCaption(lines.lineAt(chapter, ordinal).caption()) } }
       return cachedBody.body
     },
@@ -138,13 +135,12 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
       const line = lineAt(id, cursor)
       return presentTexts(line?.details?.() ?? line?.caption().sentences ?? [])
     },
-    factsAt: (id, cursor) => lineAt(id, cursor)?.facts?.() ?? null,
-    openAt: (cursor) => defaultOpenChapter(updatedIndex(trace, scenario), clampToTrace(cursor)),
+    openAt: (cursor) => defaultOpenChapter(scanOf(trace, scenario), clampToTrace(cursor)),
     ...overviewStops(trace, scenario),
     settledAt: (id) => {
-      const { scanner, settled } = updatedIndex(trace, scenario)
-      const chapter = scanner.scan.byId.get(id)
-      return chapter ? settled.settledAt(chapter) : null
+      const scan = scanOf(trace, scenario)
+      const chapter = scan.byId.get(id)
+      return chapter ? settledAt(scan, chapter) : null
     },
   }
 }

@@ -9,7 +9,7 @@ import { CHAPTER_LINES_TEXTS } from '#content/locales/features/chapterLines.ts'
 import { CHAPTER_ROWS_TEXTS } from '#content/locales/features/chapterRows.ts'
 import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
 import { translatedRefusal } from '#content/locales/refusalText.ts'
-import type { Params, Say, Sentence } from '#content/locales/words.ts'
+import type { Params, PlaceholderNames, Say, Sentence, Value } from '#content/locales/words.ts'
 import type { ActionRefusal } from '#model/errors/refusal.ts'
 import { quantities, resourcesOf } from '#model/resources.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
@@ -34,6 +34,10 @@ type Texts = typeof CHAPTERS_TEXTS.en &
   typeof CHAPTER_LINES_TEXTS.en &
   typeof CHAPTER_ROWS_TEXTS.en
 
+export type TextKey = keyof Texts
+/** Has a value for each placeholder in the texts with these keys. */
+export type ParamsFor<Key> = Params & Record<PlaceholderNames<WithCountPlaceholder<Texts>[Key & TextKey]>, Value>
+
 /** Longer lists of names are cut. */
 const MAX_NAMES = 3
 const MAX_SHORT_LABEL = 36
@@ -57,8 +61,8 @@ export function presentTexts(texts: OptionalTexts): string[] {
   return texts.flatMap((text) => text || [])
 }
 
-export function groupBy<T>(items: Iterable<T>, keyOf: (item: T) => string): ReadonlyMap<string, readonly [T, ...T[]]> {
-  const groups = new Map<string, [T, ...T[]]>()
+export function groupBy<T, K>(items: Iterable<T>, keyOf: (item: T) => K): ReadonlyMap<K, readonly [T, ...T[]]> {
+  const groups = new Map<K, [T, ...T[]]>()
   for (const item of items) pushTo(groups, keyOf(item), item)
   return groups
 }
@@ -115,7 +119,7 @@ export class Phrases {
   }
 
   /** Like `t`, but the placeholders are not type-checked. */
-  tUnchecked(key: keyof Texts, params: Params): string {
+  tUnchecked(key: TextKey, params: Params): string {
     return this.tOrEmpty(key, params)
   }
 

@@ -5,11 +5,14 @@
  */
 import type { PlaybackStop } from './chapter.ts'
 import { isBackdated } from './context.ts'
-import { withStops } from './rows/arrivals.ts'
-import { planRows } from './rows/plan.ts'
+import { NEGLIGIBLE_WAIT_MS } from './rows/derivedEvents.ts'
+import { planRows, type RowPlan } from './rows/plan.ts'
+import { isKind } from './scan/eventKinds.ts'
 import type { Scan } from './scan/scan.ts'
 import type { ChapterLog } from './scan/types.ts'
 
+/** A message that takes longer is drawn under way, and Next does not wait for it. */
+const LATE_MS = 1000
 /** After this time without a change to a chapter, all its rows are taken to be complete. */
 const DORMANT_AFTER_MS = 70_000
 
@@ -26,6 +29,52 @@ interface CachedStops extends ChapterStops {
   readonly changeCount: number
   /** Whether the stops stay valid as the trace grows, until the chapter changes again. */
   readonly isStable: boolean
+}
+
+/** The last of the records that a component writes while it handles one message, action or change of state. */
+function lastImmediateEffect(scan: Scan, ordinal: number): number {
+  const { trace } = scan
+  const type = trace.typeOf(ordinal)
+  if (type !== 'delivered' && type !== 'action' && type !== 'state') return ordinal
+  // A change of state is itself one of the effects, so the others have the same cause as it has.
+  const cause = type === 'state' ? trace.cause[ordinal] : ordinal
+  const atMs = scan.timeOf(ordinal)
+  let last = ordinal
+  while (last + 1 < trace.count && trace.cause[last + 1] === cause && scan.timeOf(last + 1) === atMs) last += 1
+  return last
+}
+
+/** The record at which the last message of a row has had its effect, or is lost; Infinity if the trace ends before. */
+function completionOf(scan: Scan, { events }: RowPlan): number {
+  let last = 0
+  for (const { ordinal, messages } of events) {
+    last = Math.max(last, ordinal)
+    for (const sent of messages) {
+      const arrival = scan.arrivalOrLoss(sent)
+      // A message that is dropped when it is sent has no delay (NaN), so we compare the times too.
+      const isTimely = scan.delayMs(sent) <= LATE_MS || scan.timeOf(arrival) === scan.timeOf(sent)
+      last = Math.max(last, isTimely ? arrival : sent)
+    }
+  }
+  return last === Infinity ? last : lastImmediateEffect(scan, last)
+}
+
+/**
+ * Pairs each row with its stop. A scheduler reacts to a status update, with a backoff or by waiting for an offer,
+ * before the update reaches the client. We move such a reaction behind the update, so that the cause comes first.
+ */
+export function withStops(scan: Scan, plans: readonly RowPlan[]): { readonly plan: RowPlan; readonly stop: number }[] {
+  let lastUpdateStop = -Infinity
+  return plans.map((plan) => {
+    const stop = completionOf(scan, plan)
+    if (plan.kind === 'status') lastUpdateStop = stop
+    const reactsBeforeUpdateArrives =
+      isKind(plan.kind, 'backoff', 'round') &&
+      stop <= lastUpdateStop &&
+      scan.timeOf(lastUpdateStop) - scan.timeOf(stop) < NEGLIGIBLE_WAIT_MS
+    if (!reactsBeforeUpdateArrives) return { plan, stop }
+    return { plan, stop: lastUpdateStop + 1 < scan.trace.count ? lastUpdateStop + 1 : Infinity }
+  })
 }
 
 /** All rows that a chapter shows in the trace so far. */
@@ -53,55 +102,48 @@ function findStops(scan: Scan, chapter: ChapterLog): ChapterStops {
   return { byRow: new Map(rows.map(({ plan, stop }) => [plan.id, stop])), forButtons }
 }
 
-export class PlaybackStops {
-  private readonly scan: Scan
-  private readonly cache = new Map<ChapterLog, CachedStops>()
+const CACHE = new WeakMap<ChapterLog, CachedStops>()
 
-  constructor(scan: Scan) {
-    this.scan = scan
-  }
+export function stopsOfChapter(scan: Scan, chapter: ChapterLog): ChapterStops {
+  const recordCount = scan.trace.count
+  const changeCount = chapter.changeOrdinals.length
+  const cached = CACHE.get(chapter)
+  if (cached?.recordCount === recordCount || (cached?.isStable && cached.changeCount === changeCount)) return cached
+  const stops = findStops(scan, chapter)
+  const isStable = isDormant(scan, chapter, recordCount - 1) && ![...stops.byRow.values()].includes(Infinity)
+  CACHE.set(chapter, { ...stops, recordCount, changeCount, isStable })
+  return stops
+}
 
-  ofChapter(chapter: ChapterLog): ChapterStops {
-    const recordCount = this.scan.trace.count
-    const changeCount = chapter.changeOrdinals.length
-    const cached = this.cache.get(chapter)
-    if (cached?.recordCount === recordCount || (cached?.isStable && cached.changeCount === changeCount)) return cached
-    const stops = findStops(this.scan, chapter)
-    const isStable = this.isDormant(chapter, recordCount - 1) && ![...stops.byRow.values()].includes(Infinity)
-    this.cache.set(chapter, { ...stops, recordCount, changeCount, isStable })
-    return stops
+/** If several rows stop at the same record, the last row of the latest chapter wins. */
+export function nextStop(scan: Scan, cursor: number): PlaybackStop | null {
+  let nearest: PlaybackStop | null = null
+  for (const chapter of scan.chapters) {
+    if (nearest && chapter.firstOrdinal > nearest.ordinal) break
+    if (cursor >= 0 && cannotStopAfter(scan, chapter, cursor)) continue
+    for (const stop of stopsOfChapter(scan, chapter).forButtons)
+      if (stop.ordinal > cursor && (!nearest || stop.ordinal <= nearest.ordinal)) nearest = stop
   }
+  return nearest
+}
 
-  /** If several rows stop at the same record, the last row of the latest chapter wins. */
-  next(cursor: number): PlaybackStop | null {
-    let nearest: PlaybackStop | null = null
-    for (const chapter of this.scan.chapters) {
-      if (nearest && chapter.firstOrdinal > nearest.ordinal) break
-      if (cursor >= 0 && this.cannotStopAfter(chapter, cursor)) continue
-      for (const stop of this.ofChapter(chapter).forButtons)
-        if (stop.ordinal > cursor && (!nearest || stop.ordinal <= nearest.ordinal)) nearest = stop
-    }
-    return nearest
+export function previousStop(scan: Scan, cursor: number): PlaybackStop | null {
+  let nearest: PlaybackStop | null = null
+  for (const chapter of scan.chapters.toReversed()) {
+    if (chapter.firstOrdinal >= cursor || (nearest && cannotStopAfter(scan, chapter, nearest.ordinal))) continue
+    const stop = stopsOfChapter(scan, chapter).forButtons.findLast(({ ordinal }) => ordinal < cursor)
+    if (stop && (!nearest || stop.ordinal > nearest.ordinal)) nearest = stop
   }
+  return nearest
+}
 
-  previous(cursor: number): PlaybackStop | null {
-    let nearest: PlaybackStop | null = null
-    for (const chapter of this.scan.chapters.toReversed()) {
-      if (chapter.firstOrdinal >= cursor || (nearest && this.cannotStopAfter(chapter, nearest.ordinal))) continue
-      const stop = this.ofChapter(chapter).forButtons.findLast(({ ordinal }) => ordinal < cursor)
-      if (stop && (!nearest || stop.ordinal > nearest.ordinal)) nearest = stop
-    }
-    return nearest
-  }
+function isDormant(scan: Scan, chapter: ChapterLog, ordinal: number): boolean {
+  const lastChange = chapter.changeOrdinals.at(-1) ?? chapter.listedOrdinal
+  return scan.timeOf(ordinal) - scan.timeOf(lastChange) > DORMANT_AFTER_MS
+}
 
-  private isDormant(chapter: ChapterLog, ordinal: number): boolean {
-    const lastChange = chapter.changeOrdinals.at(-1) ?? chapter.listedOrdinal
-    return this.scan.timeOf(ordinal) - this.scan.timeOf(lastChange) > DORMANT_AFTER_MS
-  }
-
-  /** A cheap test that saves building the rows of old chapters. An offer may be answered any time later. */
-  private cannotStopAfter(chapter: ChapterLog, ordinal: number): boolean {
-    const endsWithOffer = chapter.events.at(-1)?.round !== undefined
-    return this.isDormant(chapter, ordinal) && !endsWithOffer
-  }
+/** A cheap test that saves building the rows of old chapters. An offer may be answered any time later. */
+function cannotStopAfter(scan: Scan, chapter: ChapterLog, ordinal: number): boolean {
+  const endsWithOffer = chapter.events.at(-1)?.round !== undefined
+  return isDormant(scan, chapter, ordinal) && !endsWithOffer
 }

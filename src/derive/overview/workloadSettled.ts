@@ -12,7 +12,7 @@ import { unique } from './phrases.ts'
 import { CRASH_LOOP_FAILURES } from './rows/crashLoop.ts'
 import type { Scan } from './scan/scan.ts'
 import type { ChapterLog } from './scan/types.ts'
-import type { PlaybackStops } from './stops.ts'
+import { stopsOfChapter } from './stops.ts'
 import { isLaunchPhase } from './waits.ts'
 
 /**
@@ -59,16 +59,11 @@ function stuckAt(scan: Scan, chapter: ChapterLog, rowStops: StopsByRow, limit: n
  * The new instances run from `runningOrdinal` on. The deployment is over when the old ones have ended, or when it
  * hangs.
  */
-function deploymentOverAt(
-  scan: Scan,
-  stops: PlaybackStops,
-  chapter: ChapterLog,
-  runningOrdinal: number,
-): number | null {
+function deploymentOverAt(scan: Scan, chapter: ChapterLog, runningOrdinal: number): number | null {
   const { topic, next } = chapter
   if (!topic || !instanceCountsAt(topic, runningOrdinal)?.deploying) return runningOrdinal
   // A deployment that hangs has a sequel which says what it waits for.
-  if (next && isSequel(next.chapter) && next.chapter.wait) return workloadSettledAt(scan, stops, next.chapter)
+  if (next && isSequel(next.chapter) && next.chapter.wait) return workloadSettledAt(scan, next.chapter)
   const done = topic.workload?.counts.find(({ ordinal, deploying }) => ordinal > runningOrdinal && !deploying)
   const beforeNextChapter = next ? next.decidedOrdinal - 1 : Infinity
   const earliest = Math.min(done?.ordinal ?? Infinity, beforeNextChapter, stuckTimeoutAfter(scan, runningOrdinal))
@@ -83,8 +78,8 @@ function afterPendingRows(scan: Scan, rowStops: StopsByRow, ordinal: number): nu
   return Math.max(ordinal, ...soonStops)
 }
 
-export function workloadSettledAt(scan: Scan, stops: PlaybackStops, chapter: ChapterLog): number | null {
-  const rowStops = stops.ofChapter(chapter).byRow
+export function workloadSettledAt(scan: Scan, chapter: ChapterLog): number | null {
+  const rowStops = stopsOfChapter(scan, chapter).byRow
   const { next } = chapter
   // A failure can reopen a chapter, so only its latest ending counts.
   const ending = chapter.ends.at(-1)
@@ -96,7 +91,7 @@ export function workloadSettledAt(scan: Scan, stops: PlaybackStops, chapter: Cha
   if (!ending?.end) return null
   // The workload's next chapter began before this one had an outcome.
   if (ending.end.state === 'interrupted' && next)
-    return isSequel(next.chapter) ? workloadSettledAt(scan, stops, next.chapter) : next.decidedOrdinal - 1
-  const goal = ending.end.state === 'running' ? deploymentOverAt(scan, stops, chapter, endOrdinal) : endOrdinal
+    return isSequel(next.chapter) ? workloadSettledAt(scan, next.chapter) : next.decidedOrdinal - 1
+  const goal = ending.end.state === 'running' ? deploymentOverAt(scan, chapter, endOrdinal) : endOrdinal
   return goal === null ? null : afterPendingRows(scan, rowStops, goal)
 }

@@ -22,15 +22,15 @@ export function ownerKey({ framework, app }: Owner): string {
   return `${framework.split('~')[0]} ${app ?? ''}`
 }
 
-/** The id of an app, a pod or a group as a path; empty if it has none. */
-function canonicalIdOf(document: unknown, base: string): string[] {
-  const id = fieldOf(document, 'id')
-  return typeof id === 'string' ? [canonicalPath(id, base)] : []
+/** The absolute id in the definition of an app, a pod or a group; null if it has none. */
+export function idOfDefinition(definition: unknown, parentGroup = '/'): string | null {
+  const id = fieldOf(definition, 'id')
+  return typeof id === 'string' ? canonicalPath(id, parentGroup) : null
 }
 
 export function appsOfGroup(group: unknown, parent: string): string[] {
-  const base = canonicalIdOf(group, parent)[0] ?? parent
-  const members = [...listOf(group, 'apps'), ...listOf(group, 'pods')].flatMap((app) => canonicalIdOf(app, base))
+  const base = idOfDefinition(group, parent) ?? parent
+  const members = [...listOf(group, 'apps'), ...listOf(group, 'pods')].flatMap((app) => idOfDefinition(app, base) ?? [])
   return [...members, ...listOf(group, 'groups').flatMap((child) => appsOfGroup(child, base))]
 }
 
@@ -39,12 +39,13 @@ function appsOfRequest({ method, path, body, list }: Extract<Action, { do: 'requ
   if (!route || method === 'DELETE') return []
   if (route === 'groups') return appsOfGroup(body, canonicalPath(idInPath))
   if (canonicalPath(idInPath) !== '/') return method === 'PUT' ? [canonicalPath(idInPath)] : []
-  return (list ?? [body]).flatMap((app) => canonicalIdOf(app, '/'))
+  return (list ?? [body]).flatMap((app) => idOfDefinition(app) ?? [])
 }
 
 /** Ids of the apps, pods or processes that an action may create. */
 function appsOf(action: Action): string[] {
-  if (action.do === 'submitApp' || action.do === 'updateApp') return canonicalIdOf(action.app, '/')
+  if (action.do === 'submitApp' || action.do === 'updateApp')
+    return [idOfDefinition(action.app)].filter((id) => id !== null)
   if (action.do === 'submitGroup') return appsOfGroup(action.group, '/')
   if (action.do === 'request') return appsOfRequest(action)
   if (action.do !== 'submitProcess') return []
@@ -62,7 +63,7 @@ function ownersByAppearance(scenario: Scenario): FirstAppearance[] {
   const frameworks = scenario.frameworks.flatMap((spec): FirstAppearance[] => {
     const own = { framework: spec.id, atMs: spec.startAtMs }
     const stored =
-      spec.kind === 'marathon' ? [...spec.apps, ...spec.pods].flatMap((app) => canonicalIdOf(app, '/')) : []
+      spec.kind === 'marathon' ? [...spec.apps, ...spec.pods].flatMap((app) => idOfDefinition(app) ?? []) : []
     const fromEnd = spec.kind === 'marathon' || spec.kind === 'bcs'
     return [{ ...own, app: null, fromEnd }, ...stored.map((app) => ({ ...own, app, fromEnd: false }))]
   })

@@ -12,18 +12,15 @@
  */
 import type { Task } from '../../history/types.ts'
 import type { Caption, Outcome } from '../chapter.ts'
-import { eventsUntil, type OverviewContext } from '../context.ts'
+import type { ChapterContext } from '../context.ts'
 import { isServing, taskStepAt } from '../facts.ts'
 import { isFault } from '../scan/actions.ts'
 import { isKind } from '../scan/eventKinds.ts'
-import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
-import { actionTextParams } from './actionParams.ts'
-import { actionText } from './actionText.ts'
-import { clusterConsequences } from './clusterConsequences.ts'
+import { actionText, actionTextParams } from './actionText.ts'
+import { clusterConsequences, statusConsequences } from './consequences.ts'
 import type { ChapterLine, Consequence } from './line.ts'
 import { duplicateProcessSentences, returnedTaskConsequences, unnoticedConsequences } from './outages.ts'
 import { joinText } from './startLine.ts'
-import { statusConsequences } from './statusConsequences.ts'
 
 /** The result has room for one consequence: the first of these that occurred, or else the newest. */
 const MAIN_CONSEQUENCE_ORDER: readonly Consequence['kind'][] = [
@@ -45,20 +42,13 @@ const OUTCOME_BY_TASK_STATE: Readonly<Record<string, Outcome>> = {
   TASK_FAILED: 'failing',
 }
 
-interface ActionContext extends OverviewContext {
-  readonly chapter: ChapterLog
-  /** The chapter's events and their consequences up to the playback position, oldest first. */
-  readonly events: readonly ChapterEvent[]
-  readonly consequences: readonly Consequence[]
-}
-
-function mainConsequence({ consequences }: ActionContext): Consequence | undefined {
+function mainConsequence(consequences: readonly Consequence[]): Consequence | undefined {
   const ranked = MAIN_CONSEQUENCE_ORDER.flatMap((kind) => consequences.filter((one) => one.kind === kind))
   return ranked[0] ?? consequences.at(-1)
 }
 
 /** Empty if the action has no such text. A chapter without an action uses its origin, `join` or `leave`. */
-function textOfAction(context: ActionContext, prefix: 'brief' | 'after' | 'about'): string {
+function textOfAction(context: ChapterContext, prefix: 'brief' | 'after' | 'about'): string {
   const { phrases, chapter } = context
   const { action, origin } = chapter
   if (!action) return phrases.tOrEmpty(`${prefix}.${origin}`)
@@ -66,22 +56,22 @@ function textOfAction(context: ActionContext, prefix: 'brief' | 'after' | 'about
 }
 
 /** What was done; null if the chapter began with a consequence, such as a framework's timeout. */
-function causeText(context: ActionContext): string | null {
+function causeText(context: ChapterContext): string | null {
   const { phrases, chapter, events } = context
   if (chapter.action) return actionText(context, chapter)
   const who = phrases.framework(chapter.subject ?? '')
-  if (chapter.origin === 'join') return joinText(context, events) ?? phrases.t('line.join', { who, count: 1 })
+  if (chapter.origin === 'join') return joinText(context) ?? phrases.t('line.join', { who, count: 1 })
   return events[0]?.kind === 'teardown' ? phrases.t('do.teardown', { scheduler: who }) : null
 }
 
-function resultWithoutConsequence(context: ActionContext): string {
+function resultWithoutConsequence(context: ChapterContext): string {
   const { phrases, chapter, events } = context
   const isJoin = chapter.action?.do === 'addAgent' || chapter.origin === 'join'
   const hasJoined = isJoin && events.some(({ kind }) => isKind(kind, 'register', 'subscribe'))
   return hasJoined ? phrases.t('brief.joined') : textOfAction(context, 'brief')
 }
 
-function outcomeOf({ events }: ActionContext): Outcome | null {
+function outcomeOf({ events }: ChapterContext): Outcome | null {
   if (events.some(({ kind }) => kind === 'frameworkRemoved')) return 'stopped'
   const isAimedAtTask = events[0]?.task !== undefined
   const lastUpdate = events.findLast(({ kind }) => kind === 'status')?.status
@@ -89,7 +79,7 @@ function outcomeOf({ events }: ActionContext): Outcome | null {
 }
 
 /** What this kind of action does in general; may be empty. */
-function generalExplanation(context: ActionContext): string {
+function generalExplanation(context: ChapterContext): string {
   const { phrases, scan, chapter } = context
   // The explanation of a teardown would only repeat its consequences.
   if (chapter.action?.do === 'teardown') return ''
@@ -101,40 +91,31 @@ function generalExplanation(context: ActionContext): string {
   return isDrainIgnored ? phrases.t('tell.drainIgnored') : textOfAction(context, 'about')
 }
 
-function headlineOf(context: ActionContext, main: Consequence | undefined): string {
+function captionOf(context: ChapterContext, consequences: readonly Consequence[]): Caption {
+  const { phrases } = context
+  const main = mainConsequence(consequences)
   // When agents return to a restarted master, the bigger news is that the master leads again.
-  const masterLeads = context.consequences.find(({ kind }) => kind === 'masterLeads')
+  const masterLeads = consequences.find(({ kind }) => kind === 'masterLeads')
   const featured = main?.kind === 'agentBack' && masterLeads ? masterLeads : main
-  const headline = featured?.headline ?? textOfAction(context, 'after')
-  return headline || context.phrases.t('after.other')
-}
-
-function captionOf(context: ActionContext, main: Consequence | undefined): Caption {
-  const { phrases, events, consequences } = context
   const isImpliedByMain = ({ kind }: Consequence): boolean =>
     kind === 'agentBack' && main?.kind === 'returnedTasksKilled'
   // The page cuts a caption after three sentences, so the newest consequences come first.
   const others = consequences.filter((one) => one !== main && !isImpliedByMain(one)).toReversed()
   return phrases.caption(
-    headlineOf(context, main),
-    ...duplicateProcessSentences(context, events),
+    (featured?.headline ?? textOfAction(context, 'after')) || phrases.t('after.other'),
+    ...duplicateProcessSentences(context),
     main?.explanation || generalExplanation(context),
     ...others.map(({ text }) => phrases.sentence(text)),
   )
 }
 
-export function actionLine(overview: OverviewContext, chapter: ChapterLog): ChapterLine {
-  const { phrases, cursor, scan } = overview
-  const events = eventsUntil(chapter.events, cursor)
-  const consequences = [
-    ...unnoticedConsequences(overview, chapter),
-    ...clusterConsequences(overview, chapter, events),
-    ...statusConsequences(overview, chapter, events),
-    ...returnedTaskConsequences(overview, events),
-  ].sort((a, b) => a.ordinal - b.ordinal)
-  const context = { ...overview, chapter, events, consequences }
+export function actionLine(context: ChapterContext): ChapterLine {
+  const { phrases, scan, chapter } = context
+  const consequences = [unnoticedConsequences, clusterConsequences, statusConsequences, returnedTaskConsequences]
+    .flatMap((find) => find(context))
+    .sort((a, b) => a.ordinal - b.ordinal)
   const cause = causeText(context)
-  const main = mainConsequence(context)
+  const main = mainConsequence(consequences)
   return {
     label: cause ?? phrases.capitalize(consequences[0]?.text ?? phrases.framework(chapter.subject ?? '')),
     result: main ? main.brief : resultWithoutConsequence(context),
@@ -143,7 +124,7 @@ export function actionLine(overview: OverviewContext, chapter: ChapterLog): Chap
     toMs: scan.timeOf(consequences.at(-1)?.ordinal ?? chapter.firstOrdinal),
     outcome: outcomeOf(context),
     isTrouble: isFault(chapter),
-    caption: () => captionOf(context, main),
-    details: () => [...duplicateProcessSentences(context, events), generalExplanation(context)],
+    caption: () => captionOf(context, consequences),
+    details: () => [...duplicateProcessSentences(context), generalExplanation(context)],
   }
 }

@@ -18,7 +18,7 @@ import { type OptionalTexts, unique } from '../phrases.ts'
 import { backoffDelaysText } from '../rows/crashLoop.ts'
 import { notServingReason, quoteTaskEnd } from '../rows/endings.ts'
 import { backoffText, definitionOf } from '../rows/rules.ts'
-import { demandAt, offersOfRound } from '../scan/offers.ts'
+import { demandAt } from '../scan/offers.ts'
 import type { TaskIncident } from '../scan/types.ts'
 import { isLaunchPhase, isObstacle } from '../waits.ts'
 import type { WorkloadLineParts } from './line.ts'
@@ -51,7 +51,7 @@ function sameAgentText(context: WorkloadContext, { task }: TaskIncident): string
   if (constraints.length > 0)
     return phrases.t('tell.oneAgent.constraint', { constraints: phrases.words.list(constraints) })
   const round = events.find(({ kind, ordinal }) => kind === 'accept' && ordinal === accepted)?.round
-  const hadChoice = (round ? offersOfRound(scan.trace, round) : []).some(
+  const hadChoice = round?.offers.some(
     (offer) =>
       offer.agent !== agent && demand && insufficientScalars(demand, resourcesOf(offer.resources)).length === 0,
   )

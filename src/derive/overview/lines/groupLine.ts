@@ -2,7 +2,7 @@
  * Writes the summary (line) of an Overview chapter about a request for a group of apps: "Submit the group /shop: 2 of 3
  * apps are done". Each app has a child chapter, whose lines are combined here. `cursor` is the playback position.
  */
-import { isSequel, nextChapterAt, type OverviewContext } from '../context.ts'
+import { type ChapterContext, isSequel, nextChapterAt } from '../context.ts'
 import { chapterEndAt, rootChapterOf } from '../scan/scan.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import { actionText } from './actionText.ts'
@@ -28,12 +28,8 @@ function decidingChapter(chapter: ChapterLog, cursor: number): ChapterLog {
 }
 
 /** Null unless the chapter has group members by the cursor. */
-export function groupLine(
-  context: OverviewContext,
-  chapter: ChapterLog,
-  lineOf: (child: ChapterLog) => ChapterLine,
-): ChapterLine | null {
-  const { phrases, cursor } = context
+export function groupLine(context: ChapterContext, lineOf: (child: ChapterLog) => ChapterLine): ChapterLine | null {
+  const { phrases, cursor, chapter } = context
   const members = chapter.children
     .filter(({ listedOrdinal, events }) => listedOrdinal <= cursor && events[0]?.kind === 'member')
     .map((member) => decidingChapter(member, cursor))

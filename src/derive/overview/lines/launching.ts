@@ -13,10 +13,9 @@ import { stillPullingText } from '../rows/taskRows.ts'
 import { rootChapterOf } from '../scan/scan.ts'
 import { currentObstacle } from '../waits.ts'
 import type { WorkloadLineParts } from './line.ts'
-import { tasksInStates } from './tasks.ts'
 import { progressText } from './versions.ts'
 import { shortCauseText } from './why.ts'
-import type { WorkloadContext } from './workloadStatus.ts'
+import { tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
 /** Why instances that run do not count yet. */
 function pendingCheckSentences(context: WorkloadContext): OptionalTexts {

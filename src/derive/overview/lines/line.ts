@@ -1,5 +1,5 @@
 /** A line is the summary of an Overview chapter (one cause and its outcome) at the playback position. */
-import type { Caption, Chapter, ChapterFacts } from '../chapter.ts'
+import type { Caption, Chapter } from '../chapter.ts'
 import type { OptionalTexts } from '../phrases.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
 
@@ -11,7 +11,6 @@ export interface ChapterLine extends Pick<Chapter, 'label' | 'title'>, Partial<P
   readonly caption: () => Caption
   /** The sentences that follow `title` in the command's summary; by default those of the caption. */
   readonly details?: () => OptionalTexts
-  readonly facts?: () => ChapterFacts
   readonly why?: () => string | null
   /** Set if time alone can change the line. */
   readonly dependsOnTime?: boolean

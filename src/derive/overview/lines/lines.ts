@@ -7,7 +7,7 @@ import { lastAtMost } from '#base/search.ts'
 import { isNetworkFault } from '#model/actions/traits.ts'
 import type { Owner } from '../../trace/owners.ts'
 import type { Chapter } from '../chapter.ts'
-import { isEndOfRun } from '../context.ts'
+import { eventsUntil, isEndOfRun } from '../context.ts'
 import { type Phrases, topicOwner } from '../phrases.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog } from '../scan/types.ts'
@@ -56,7 +56,7 @@ const CHANGING_FIELDS = [
 
 export class ChapterLineCache {
   private readonly scan: Scan
-  private readonly phrases: Phrases
+  readonly phrases: Phrases
   private readonly memos = new Map<ChapterLog, Memo>()
 
   constructor(scan: Scan, phrases: Phrases) {
@@ -73,13 +73,13 @@ export class ChapterLineCache {
 
   private compute(log: ChapterLog, { cursor }: Memo): ChapterLine {
     const { scan, phrases } = this
-    const context = { scan, phrases, cursor }
-    if (log.origin === 'start') return startLine(context, log)
-    if (log.kind === 'offer') return offerLine(context, log)
-    const refused = refusedLine(context, log)
+    const context = { scan, phrases, cursor, chapter: log, events: eventsUntil(log.events, cursor) }
+    if (log.origin === 'start') return startLine(context)
+    if (log.kind === 'offer') return offerLine(context)
+    const refused = refusedLine(context)
     if (refused) return refused
     if (log.topic) return workloadLine(context, log)
-    const line = groupLine(context, log, (child) => this.lineAt(child, cursor)) ?? actionLine(context, log)
+    const line = groupLine(context, (child) => this.lineAt(child, cursor)) ?? actionLine(context)
     // In a challenge the user must find the cause, which may be this network fault. Only the line hides it.
     const isWithheld = phrases.words.hidesCauses && log.action && isNetworkFault(log.action)
     return isWithheld ? { ...line, label: phrases.t('fault.hidden'), result: phrases.t('fault.open') } : line

@@ -8,11 +8,11 @@ import { shareSeries } from '#model/trace/series.ts'
 import { firstGrant, type GrantOrder } from '../../drf/order.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
-import { acceptedTasks, eventsUntil, ordinalsUntil, type OverviewContext, unansweredOfferCount } from '../context.ts'
-import { presentTexts, unique } from '../phrases.ts'
+import { acceptedTasks, type ChapterContext, ordinalsUntil, type OverviewContext } from '../context.ts'
+import { type Phrases, presentTexts, unique } from '../phrases.ts'
 import { activeOrderEntries, explainOrder, orderForGrant, orderForRound } from '../rows/shares.ts'
+import type { OfferRound } from '../scan/offers.ts'
 import type { Scan } from '../scan/scan.ts'
-import type { ChapterLog, OfferRound } from '../scan/types.ts'
 import type { ChapterLine } from './line.ts'
 
 /** Whether this kind of scheduler may hold offers instead of answering them at once. */
@@ -57,20 +57,14 @@ function launchOutcome({ scan, cursor }: OverviewContext, tasks: readonly Task[]
 /** What became of offers with which nothing has been launched. */
 function unusedOfferOutcome({ scan, cursor }: OverviewContext, round: OfferRound) {
   if (scan.deliveryAt(round.sentOrdinal, cursor) === 'lost') return 'offerLost'
-  const hasReserved = ordinalsUntil(round.accepts, cursor).length > 0
-  return hasReserved || unansweredOfferCount(round, cursor) > 0 ? 'gets' : 'declines'
+  const hasReserved = round.count('accepts', cursor) > 0
+  return hasReserved || round.hasOpenOffers(cursor) ? 'gets' : 'declines'
 }
 
-/** `b and c start 3 tasks too` */
-function otherLaunchesText({ phrases }: OverviewContext, tasks: readonly Task[]): string | null {
-  if (tasks.length === 0) return null
-  const frameworks = unique(tasks.map(({ framework }) => framework))
-  const who = phrases.namesOrCount(frameworks, 'frameworks')
-  return phrases.t('line.alsoStart', {
-    who,
-    count: frameworks.length,
-    tasks: phrases.t('tasks', { count: tasks.length }),
-  })
+/** The placeholder values that name the frameworks of some tasks or rounds. */
+function frameworkParams(phrases: Phrases, owned: readonly (Task | OfferRound)[]) {
+  const frameworks = unique(owned.map(({ framework }) => framework))
+  return { who: phrases.namesOrCount(frameworks, 'frameworks'), count: frameworks.length }
 }
 
 /** Stage 1 of the allocator serves quota. Says so if it served another framework before that of the round. */
@@ -88,12 +82,11 @@ function launchParams({ phrases }: OverviewContext, tasks: readonly Task[]) {
 
 /** `It is a's turn: starts task a-0; share 0 % → 22 %`. `firstOrder` is the order for the allocation's first grant. */
 function contestLine(
-  context: OverviewContext,
-  chapter: ChapterLog,
+  context: ChapterContext,
   rounds: readonly OfferRound[],
   firstOrder: GrantOrder | null,
 ): ChapterLine {
-  const { phrases, cursor } = context
+  const { phrases, cursor, chapter } = context
   // The chapter's subject is the winner, so there is a round for it.
   const round = rounds.find(({ framework }) => framework === chapter.subject) as OfferRound
   const order = orderForRound(context, round)
@@ -108,42 +101,35 @@ function contestLine(
 
   const params = { clause, ...launchParams(context, winnerTasks), ...shares }
   const statement = phrases.tUnchecked(`line.${outcome}`, params)
+  const others = { ...frameworkParams(phrases, otherTasks), tasks: phrases.t('tasks', { count: otherTasks.length }) }
+  const othersStartToo = otherTasks.length > 0 && phrases.t('line.alsoStart', others)
   return {
     label: phrases.t('label.offer', { who: phrases.framework(round.framework) }),
     result: phrases.tUnchecked(shares && outcome === 'starts' ? 'brief.share' : `brief.${outcome}`, params),
     isResultTrouble: outcome === 'launchLost' || outcome === 'launchRefused' || outcome === 'offerLost',
-    title: phrases.paragraph([
-      quotaFirstText(context, firstOrder, round),
-      statement,
-      otherLaunchesText(context, otherTasks),
-    ]),
+    title: phrases.paragraph([quotaFirstText(context, firstOrder, round), statement, othersStartToo]),
     remark: shares ? phrases.t('remark.share', shares) : '',
     // The line is final once it has the new share, or else all answers.
-    dependsOnTime: hasLaunched ? shares === null : unansweredOfferCount(round, cursor) > 0,
+    dependsOnTime: hasLaunched ? shares === null : round.hasOpenOffers(cursor),
     caption: () => phrases.caption(clause || statement, ...sentences),
   }
 }
 
 /** `Unused offers: a and b decline 6 offers` */
 function idleLine({ phrases, cursor, scan }: OverviewContext, rounds: readonly OfferRound[]): ChapterLine {
-  const names = (some: readonly OfferRound[]) => {
-    const frameworks = unique(some.map(({ framework }) => framework))
-    return { who: phrases.namesOrCount(frameworks, 'frameworks'), count: frameworks.length }
-  }
+  const names = (some: readonly OfferRound[]) => frameworkParams(phrases, some)
   const heldRounds = rounds.filter(
     (round) =>
-      keepsOffers(scan, round) &&
-      ordinalsUntil(round.declines, cursor).length === 0 &&
-      ordinalsUntil(round.accepts, cursor).length === 0,
+      keepsOffers(scan, round) && round.count('declines', cursor) === 0 && round.count('accepts', cursor) === 0,
   )
-  const declined = rounds.filter(({ declines }) => ordinalsUntil(declines, cursor).length > 0)
-  const count = declined.reduce((sum, { declines }) => sum + ordinalsUntil(declines, cursor).length, 0)
+  const declined = rounds.filter((round) => round.count('declines', cursor) > 0)
+  const count = declined.reduce((sum, round) => sum + round.count('declines', cursor), 0)
   const parts = presentTexts([
     heldRounds.length > 0 && phrases.t('line.holds', names(heldRounds)),
     declined.length > 0 && phrases.t('line.declineAll', { ...names(declined), offers: phrases.t('offers', { count }) }),
   ])
   const title = parts.length === 0 ? phrases.t('line.offered', names(rounds)) : phrases.paragraph(parts)
-  const takenBack = rounds.reduce((sum, { rescinds }) => sum + ordinalsUntil(rescinds, cursor).length, 0)
+  const takenBack = rounds.reduce((sum, round) => sum + round.count('rescinds', cursor), 0)
   const remark = takenBack > 0 ? phrases.t('remark.takenBack', { count: takenBack }) : ''
   const use = heldRounds.length > 0 ? 'held' : 'idle'
   return {
@@ -156,19 +142,12 @@ function idleLine({ phrases, cursor, scan }: OverviewContext, rounds: readonly O
   }
 }
 
-export function offerLine(context: OverviewContext, chapter: ChapterLog): ChapterLine {
-  const { trace } = context.scan
-  const rounds = eventsUntil(chapter.events, context.cursor).flatMap(({ kind, round }) =>
-    kind === 'offer' && round ? [round] : [],
-  )
-  const firstOrder = orderForGrant(context, chapter.firstOrdinal, firstGrant(trace, chapter.firstOrdinal))
-  const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, chapter, rounds, firstOrder)
-  const messages = rounds.flatMap(({ sentOrdinal, accepts, declines, rescinds }) => [
-    [sentOrdinal],
-    accepts,
-    declines,
-    rescinds,
-  ])
-  const toMs = context.scan.timeOf(latestOrdinal(messages, context.cursor))
+export function offerLine(context: ChapterContext): ChapterLine {
+  const { scan, chapter, events, cursor } = context
+  const rounds = events.flatMap(({ kind, round }) => (kind === 'offer' && round ? [round] : []))
+  const firstOrder = orderForGrant(context, chapter.firstOrdinal, firstGrant(scan.trace, chapter.firstOrdinal))
+  const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, rounds, firstOrder)
+  const messages = rounds.flatMap((round) => [[round.sentOrdinal], round.accepts, round.declines, round.rescinds])
+  const toMs = scan.timeOf(latestOrdinal(messages, cursor))
   return { ...line, toMs, ...(firstOrder && { order: activeOrderEntries(firstOrder) }) }
 }

@@ -9,21 +9,18 @@
 import { TRAITS } from '#model/actions/traits.ts'
 import { isProcessRunning } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
-import { eventsUntil, type OverviewContext, tasksOf } from '../context.ts'
+import { type ChapterContext, eventsUntil, type OverviewContext, tasksOf } from '../context.ts'
 import { endCauseOf, instanceCountsAt, isKilledOnReturn, NO_COUNTS, taskStepAt } from '../facts.ts'
 import { instanceCount, unique } from '../phrases.ts'
 import { SAME_FAULT_MS } from '../scan/taskSteps.ts'
-import type { ChapterEvent, ChapterLog, Topic } from '../scan/types.ts'
+import type { ChapterEvent, Topic } from '../scan/types.ts'
 import type { Consequence } from './line.ts'
 
 /** Maximum number of apps for which a caption reports duplicate processes. */
 const MAX_APPS_WITH_DUPLICATES = 2
 
 /** `its 2 tasks keep running`, `its task dies`: the fate of the tasks that the chapter's fault has hit (`losses`). */
-export function unnoticedConsequences(
-  { phrases, cursor, scan }: OverviewContext,
-  chapter: ChapterLog,
-): readonly Consequence[] {
+export function unnoticedConsequences({ phrases, cursor, scan, chapter }: ChapterContext): readonly Consequence[] {
   const losses = eventsUntil(chapter.losses, cursor)
   const ordinal = losses[0]?.ordinal
   if (ordinal === undefined) return []
@@ -52,18 +49,13 @@ export function killsOfReturnedTasks(events: readonly ChapterEvent[]): readonly 
 }
 
 /** `Marathon kills 2 instances that it had already replaced`, or nothing. */
-export function returnedTaskConsequences(
-  { phrases }: OverviewContext,
-  events: readonly ChapterEvent[],
-): readonly Consequence[] {
+export function returnedTaskConsequences({ phrases, events }: ChapterContext): readonly Consequence[] {
   const kills = killsOfReturnedTasks(events)
   const last = kills.at(-1)
   if (!last?.task) return []
   const params = { scheduler: phrases.framework(last.task.framework), count: instanceCount(tasksOf(kills)) }
-  const text = phrases.t(
-    endCauseOf(last.task, last.ordinal) === 'givenUp' ? 'result.givenUp' : 'result.surplus',
-    params,
-  )
+  const wasGivenUp = endCauseOf(last.task, last.ordinal) === 'givenUp'
+  const text = phrases.t(wasGivenUp ? 'result.givenUp' : 'result.surplus', params)
   const brief = phrases.t('brief.lateKills', params)
   return [{ kind: 'returnedTasksKilled', text, headline: text, brief, ordinal: last.ordinal }]
 }
@@ -94,10 +86,8 @@ function duplicateProcessText(context: OverviewContext, topic: Topic, returnOrdi
 }
 
 /** Sentences about the apps that ran twice while an agent was unreachable. */
-export function duplicateProcessSentences(
-  context: OverviewContext,
-  events: readonly ChapterEvent[],
-): readonly string[] {
+export function duplicateProcessSentences(context: ChapterContext): readonly string[] {
+  const { events } = context
   const isAgentReturn = ({ kind, subject }: ChapterEvent): boolean =>
     kind === 'reregister' && events.some((event) => event.kind === 'agentBack' && event.subject === subject)
   const returns = events.filter(isAgentReturn)

@@ -4,16 +4,16 @@
  * `cursor` is the ordinal of the playback position.
  */
 import { refusalAt } from '#model/errors/refusal.ts'
-import { eventsUntil, isAppOrProcess, type OverviewContext } from '../context.ts'
+import { type ChapterContext, isAppOrProcess } from '../context.ts'
 import { briefRefusal, refusalText } from '../rows/openingRows.ts'
-import type { ChapterLog } from '../scan/types.ts'
 import { actionText } from './actionText.ts'
 import type { ChapterLine } from './line.ts'
 
 /** The action, its HTTP request and the refusal are the first events of a chapter. */
 const OPENING_EVENT_COUNT = 3
 
-function sharedFields(context: OverviewContext, chapter: ChapterLog, statement: string, ordinal: number) {
+function sharedFields(context: ChapterContext, statement: string, ordinal: number) {
+  const { chapter } = context
   const label = actionText(context, chapter)
   const isAppSubmission = chapter.kind === 'launch' && chapter.topic && isAppOrProcess(chapter.topic)
   return {
@@ -28,13 +28,13 @@ function sharedFields(context: OverviewContext, chapter: ChapterLog, statement: 
 }
 
 /** `Submit /web: rejected` */
-function rejectedLine(context: OverviewContext, chapter: ChapterLog, responseOrdinal: number): ChapterLine {
-  const { phrases } = context
+function rejectedLine(context: ChapterContext, responseOrdinal: number): ChapterLine {
+  const { phrases, chapter } = context
   const scheduler = phrases.framework(String(chapter.action?.['framework']))
   const fullMessage = refusalText(context, responseOrdinal)
   const statement = phrases.t('line.refused', { scheduler, message: briefRefusal(context, responseOrdinal) })
   return {
-    ...sharedFields(context, chapter, statement, responseOrdinal),
+    ...sharedFields(context, statement, responseOrdinal),
     result: phrases.t('brief.rejected'),
     caption: () => phrases.caption(phrases.t('head.rejected', { scheduler }), phrases.sentence(fullMessage)),
     details: () => (statement.includes(fullMessage) ? [] : [fullMessage]),
@@ -42,10 +42,10 @@ function rejectedLine(context: OverviewContext, chapter: ChapterLog, responseOrd
 }
 
 /** `agent-1 crashes: no effect` */
-function noEffectLine(context: OverviewContext, chapter: ChapterLog, reason: string, ordinal: number): ChapterLine {
+function noEffectLine(context: ChapterContext, reason: string, ordinal: number): ChapterLine {
   const { phrases } = context
   return {
-    ...sharedFields(context, chapter, phrases.t('line.impossible', { reason }), ordinal),
+    ...sharedFields(context, phrases.t('line.impossible', { reason }), ordinal),
     result: phrases.t('brief.impossible'),
     caption: () => phrases.caption(phrases.t('head.impossible'), phrases.sentence(reason)),
     details: () => [],
@@ -53,15 +53,15 @@ function noEffectLine(context: OverviewContext, chapter: ChapterLog, reason: str
 }
 
 /** Null if the chapter has no action, or nothing has gone wrong with it up to the cursor. */
-export function refusedLine(context: OverviewContext, chapter: ChapterLog): ChapterLine | null {
-  const { phrases, cursor, scan } = context
+export function refusedLine(context: ChapterContext): ChapterLine | null {
+  const { phrases, cursor, scan, chapter } = context
   if (!chapter.action) return null
-  const events = eventsUntil(chapter.events.slice(0, OPENING_EVENT_COUNT), cursor)
+  const events = context.events.slice(0, OPENING_EVENT_COUNT)
   const rejection = events.find(({ kind }) => kind === 'refusal')
-  if (rejection) return rejectedLine(context, chapter, rejection.ordinal)
+  if (rejection) return rejectedLine(context, rejection.ordinal)
   const whyImpossible = refusalAt(scan.trace, chapter.firstOrdinal)
-  if (whyImpossible) return noEffectLine(context, chapter, phrases.refusal(whyImpossible), chapter.firstOrdinal)
+  if (whyImpossible) return noEffectLine(context, phrases.refusal(whyImpossible), chapter.firstOrdinal)
   const request = events.find(({ kind, messages }) => kind === 'action' && messages.length > 0)
   if (!request || scan.deliveryAt(request.ordinal, cursor) !== 'lost') return null
-  return noEffectLine(context, chapter, phrases.t('requestLost'), scan.arrivalOrLoss(request.ordinal))
+  return noEffectLine(context, phrases.t('requestLost'), scan.arrivalOrLoss(request.ordinal))
 }

@@ -17,14 +17,13 @@ import { quoteTaskEnd } from '../rows/endings.ts'
 import { rootChapterOf } from '../scan/scan.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import { hasFailedRepeatedly } from '../waits.ts'
+import { lossStep } from './beginning.ts'
 import { failureText } from './failures.ts'
 import { incidentSentences, returnedInstancesText, undeliveredKills } from './incidents.ts'
 import { describeLaunchTime, launchedTasks, type LaunchTime } from './launchTime.ts'
 import type { WorkloadLineParts } from './line.ts'
-import { lossStep } from './losses.ts'
-import { endCountsText, tasksShownAsRunning } from './tasks.ts'
 import { replacementSentences } from './versions.ts'
-import type { WorkloadContext } from './workloadStatus.ts'
+import { endCountsText, tasksShownAsRunning, type WorkloadContext } from './workloadStatus.ts'
 
 /** Whether a chapter's first event is about one task, as an action that kills it is. */
 function beganWithTask({ events }: ChapterLog): boolean {

@@ -8,9 +8,10 @@
 import { formatResources, quantities } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { Caption } from '../chapter.ts'
-import { eventsUntil, ordinalsUntil, type OverviewContext, subjectsOf } from '../context.ts'
+import { type ChapterContext, ordinalsUntil, type OverviewContext, subjectsOf } from '../context.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
-import type { ChapterEvent, ChapterLog, OfferRound } from '../scan/types.ts'
+import type { OfferRound } from '../scan/offers.ts'
+import type { ChapterEvent } from '../scan/types.ts'
 import type { ChapterLine } from './line.ts'
 
 function subjects(events: readonly ChapterEvent[], ...kinds: readonly EventKind[]): readonly string[] {
@@ -18,7 +19,7 @@ function subjects(events: readonly ChapterEvent[], ...kinds: readonly EventKind[
 }
 
 /** `3 agents and Marathon join` */
-export function joinText({ phrases }: OverviewContext, events: readonly ChapterEvent[]): string | null {
+export function joinText({ phrases, events }: ChapterContext): string | null {
   const [agents, frameworks] = [subjects(events, 'register', 'reregister'), subjects(events, 'subscribe')]
   const names = [
     ...(agents.length > 1 ? [phrases.t('agents', { count: agents.length })] : agents),
@@ -63,11 +64,7 @@ function importLine({ phrases, scan: { scenario } }: OverviewContext): ChapterLi
   }
 }
 
-function startCaption(
-  { phrases, cursor, scan }: OverviewContext,
-  events: readonly ChapterEvent[],
-  heldRound: OfferRound | undefined,
-): Caption {
+function startCaption({ phrases, cursor, scan, events }: ChapterContext, heldRound: OfferRound | undefined): Caption {
   const hasAgents = subjects(events, 'register').length > 0
   // A scheduler may ask for resources with Mesos' REQUEST call, which the allocator ignores.
   const [requester] = subjects(events, 'request')
@@ -80,18 +77,17 @@ function startCaption(
   )
 }
 
-export function startLine(context: OverviewContext, chapter: ChapterLog): ChapterLine {
+export function startLine(context: ChapterContext): ChapterLine {
+  const { phrases, cursor, scan, chapter, events } = context
   if (chapter.kind === 'import') return importLine(context)
-  const { phrases, cursor, scan } = context
-  const events = eventsUntil(chapter.events, cursor)
   const lastJoin = events.findLast(({ kind }) => kind === 'register' || kind === 'subscribe')
   const rounds = events.flatMap(({ round }) => round ?? [])
-  const declinedRound = rounds.find(({ declines }) => ordinalsUntil(declines, cursor).length > 0)
+  const declinedRound = rounds.find((round) => round.count('declines', cursor) > 0)
   // A hoarder is a simulated scheduler that holds its offers without answering.
   const heldRound = rounds.find(({ framework }) => scan.frameworks.get(framework)?.kind === 'hoarder')
 
   const label = phrases.t('line.start')
-  const joinedText = joinText(context, events)
+  const joinedText = joinText(context)
   const holdsText = heldRound && phrases.t('line.holds', { who: phrases.framework(heldRound.framework), count: 1 })
   const declinesText = (form: 'brief' | 'line') =>
     declinedRound && phrases.t(`${form}.nothingToRun`, { scheduler: phrases.framework(declinedRound.framework) })
@@ -101,6 +97,6 @@ export function startLine(context: OverviewContext, chapter: ChapterLog): Chapte
     title: phrases.paragraph([joinedText ?? label, declinesText('line'), holdsText]),
     // The time of the last fact in the title.
     toMs: scan.timeOf(Math.max(lastJoin?.ordinal ?? 0, declinedRound?.declines[0] ?? 0, heldRound?.sentOrdinal ?? 0)),
-    caption: () => startCaption(context, events, heldRound),
+    caption: () => startCaption(context, heldRound),
   }
 }

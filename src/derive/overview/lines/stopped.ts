@@ -11,8 +11,7 @@ import { isServing, taskStepAt } from '../facts.ts'
 import { quoteTaskEnd } from '../rows/endings.ts'
 import { incidentSentences } from './incidents.ts'
 import type { WorkloadLineParts } from './line.ts'
-import { endCountsText, taskEnds, tasksInStates } from './tasks.ts'
-import type { WorkloadContext } from './workloadStatus.ts'
+import { endCountsText, taskEnds, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
 /** Whether the scheduler has restarted without its stored state, so that nobody stops the app's tasks. */
 function isForgotten({ counts, topic, cursor }: WorkloadContext): boolean {

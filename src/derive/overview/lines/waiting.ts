@@ -20,10 +20,9 @@ import { unhealthyText } from '../rows/rules.ts'
 import { NORMAL_WAIT_MS } from '../scan/scan.ts'
 import { launchedTasks } from './launchTime.ts'
 import type { WorkloadLineParts } from './line.ts'
-import { endCountsText, tasksInStates } from './tasks.ts'
 import { blockedByOldText, progressText, runningCount } from './versions.ts'
 import { shortCauseText } from './why.ts'
-import type { WorkloadContext } from './workloadStatus.ts'
+import { endCountsText, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
 /** The unused amount of a resource on all agents, in its own unit. */
 function totalFree({ scan, cursor }: OverviewContext, resource: string): number {

@@ -10,20 +10,18 @@
  *                       3 instances on agent-1.           captionIntro, which repeats facts of the title
  *                       An earlier instance ended: …      sentences, which exports print as `details`
  */
-import type { Caption, ChapterFacts } from '../chapter.ts'
-import { eventsUntil, type OverviewContext } from '../context.ts'
-import { instanceCount, oneTaskPerInstance, presentTexts } from '../phrases.ts'
+import type { Caption } from '../chapter.ts'
+import type { OverviewContext } from '../context.ts'
+import { presentTexts } from '../phrases.ts'
 import { rootChapterOf } from '../scan/scan.ts'
 import type { ChapterLog } from '../scan/types.ts'
-import { chapterLabel, openingSentence } from './beginning.ts'
+import { chapterLabel, describeLoss, openingSentence } from './beginning.ts'
 import { describeFailing } from './failures.ts'
 import { describeLaunching, failsHealthCheck } from './launching.ts'
 import type { ChapterLine, WorkloadLineParts } from './line.ts'
-import { describeLoss } from './losses.ts'
 import { describeRunning } from './running.ts'
 import { describeEnded, describeStopped, describeStopping } from './stopped.ts'
-import { tasksShownAsRunning } from './tasks.ts'
-import { minServingCount, oldServingTasks, oldVersionServesText, versionInFocus } from './versions.ts'
+import { oldVersionServesText, versionInFocus } from './versions.ts'
 import { describeWaiting } from './waiting.ts'
 import { workloadContext, type WorkloadContext } from './workloadStatus.ts'
 
@@ -106,17 +104,6 @@ function captionOf(context: WorkloadContext, parts: WorkloadLineParts): Caption 
   )
 }
 
-function factsOf(context: WorkloadContext): ChapterFacts {
-  const { counts, chapter, cursor } = context
-  return {
-    wanted: counts.wanted,
-    agents: oneTaskPerInstance(tasksShownAsRunning(context)).map(({ agent }) => agent),
-    oldServing: instanceCount(oldServingTasks(context)),
-    leastServing: minServingCount(context),
-    setbacks: eventsUntil(chapter.failures, cursor).length + eventsUntil(chapter.losses, cursor).length,
-  }
-}
-
 export function workloadLine(overview: OverviewContext, chapter: ChapterLog): ChapterLine {
   const context = workloadContext(overview, chapter)
   const parts = describeState(context)
@@ -134,7 +121,6 @@ export function workloadLine(overview: OverviewContext, chapter: ChapterLog): Ch
     toMs: context.moment.atMs,
     caption: () => captionOf(context, parts),
     details: () => parts.sentences?.() ?? [],
-    facts: () => factsOf(context),
     dependsOnTime: !context.isOver,
   }
 }

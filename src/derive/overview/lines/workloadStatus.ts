@@ -1,15 +1,25 @@
 /**
  * Decides which state the summary of an Overview chapter reports for its app or job (`topic`), and for which moment. A
  * chapter that is over reports its last moment; any other reports the playback position (`cursor`). A moment is a trace
- * record, given by its index (`ordinal`), and a time (`atMs`).
+ * record, given by its index (`ordinal`), and a time (`atMs`). The last functions select the tasks as they are then.
  */
-import type { InstanceCounts } from '../../history/types.ts'
+import type { InstanceCounts, Task } from '../../history/types.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
-import { acceptedTasks, chapterEventsUntil, eventsUntil, isEndOfRun, type OverviewContext } from '../context.ts'
-import { instanceCountsAt, NO_COUNTS } from '../facts.ts'
+import {
+  acceptedTasks,
+  type ChapterContext,
+  chapterEventsUntil,
+  eventsUntil,
+  isAppOrProcess,
+  isEndOfRun,
+  type OverviewContext,
+} from '../context.ts'
+import { instanceCountsAt, NO_COUNTS, runningTasks, taskStepAt } from '../facts.ts'
+import { groupBy } from '../phrases.ts'
+import { mesosStateText } from '../rows/endings.ts'
 import { chapterEndAt, type Scan } from '../scan/scan.ts'
-import type { ChapterEvent, ChapterLog, Moment, Topic } from '../scan/types.ts'
+import type { ChapterLog, Moment, Topic } from '../scan/types.ts'
 import { reportedWait, type WaitQuery } from './reportedWait.ts'
 
 /** `requested`: the action has had no effect yet. `ended` is for a job, and `stopped` for an app. */
@@ -24,15 +34,12 @@ interface WorkloadStatus {
   readonly isCauseGone?: boolean
 }
 
-/** What the summary is made from. Its `cursor` is the record of `moment`, so that a final summary stays as it is. */
-export interface WorkloadContext extends OverviewContext, WorkloadStatus {
-  readonly chapter: ChapterLog
+/** The input of the summary. `cursor` is the record of `moment`, so a final summary stays; `events` may be later. */
+export interface WorkloadContext extends ChapterContext, WorkloadStatus {
   readonly topic: Topic
   readonly counts: Pick<InstanceCounts, 'wanted' | 'running' | 'confirmed' | 'old' | 'presence'>
   /** Whether the chapter has ended, so that its line is final. */
   readonly isOver: boolean
-  /** The chapter's events up to the playback position, which may be after `moment`. */
-  readonly events: readonly ChapterEvent[]
 }
 
 function isFailing({ scan, chapter, topic, now, isOver }: WaitQuery): boolean {
@@ -70,4 +77,31 @@ export function workloadContext({ scan, phrases, cursor }: OverviewContext, chap
   const counts = instanceCountsAt(topic, status.moment.ordinal) ?? NO_COUNTS
   const events = chapterEventsUntil(chapter, cursor)
   return { ...status, scan, phrases, cursor: status.moment.ordinal, chapter, topic, counts, isOver, events }
+}
+
+export function tasksInStates({ topic, cursor }: WorkloadContext, ...states: readonly string[]): readonly Task[] {
+  return topic.tasks.filter((task) => states.includes(taskStepAt(task, cursor)?.state ?? ''))
+}
+
+/** The tasks that run as far as the master knows, minus those that have died unnoticed, unless all of them have. */
+export function tasksShownAsRunning({ topic, cursor }: WorkloadContext): readonly Task[] {
+  const all = runningTasks(topic, cursor)
+  const alive = all.filter((task) => taskStepAt(task, cursor)?.discrepancy !== 'dead')
+  return alive.length > 0 ? alive : all
+}
+
+export function taskEnds(context: WorkloadContext) {
+  return context.topic.tasks.flatMap((task) => {
+    const step = taskStepAt(task, context.cursor)
+    return step?.state === 'ended' ? [step.end] : []
+  })
+}
+
+/** `2 finished, 1 killed` or `all finished` for a job; empty for an app. */
+export function endCountsText(context: WorkloadContext): string {
+  const { phrases, topic, state } = context
+  if (isAppOrProcess(topic)) return ''
+  const endsByState = [...groupBy(taskEnds(context), ({ status }) => mesosStateText(context, status))]
+  const key = endsByState.length === 1 && state === 'ended' ? 'all' : 'counted'
+  return phrases.words.series(endsByState.map(([name, ends]) => phrases.t(key, { count: ends.length, state: name })))
 }

@@ -8,10 +8,9 @@ import { baseComponentOf } from '#model/roles.ts'
 import type { LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
 import { ordinalsUntil, type OverviewContext } from '../context.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
-import { EVENT_TRAITS, type EventKind } from '../scan/eventKinds.ts'
-import type { Scan } from '../scan/scan.ts'
+import { EVENT_TRAITS } from '../scan/eventKinds.ts'
 import type { ChapterLog } from '../scan/types.ts'
-import type { RowPlan } from './plan.ts'
+import type { RowContext } from './rowTexts.ts'
 
 export function overviewLaneOf({ scan }: OverviewContext, component: string): LaneId {
   const role = scan.role(component)
@@ -29,32 +28,28 @@ function combinedFate(a: Fate, b: Fate): Fate {
   return a === 'lost' || b === 'lost' ? 'lost' : 'arrived'
 }
 
-function stepNumber({ trace }: Scan, chapter: ChapterLog, kind: EventKind, sentOrdinal: number): number | null {
+function stepNumber({ scan, chapter, kind }: RowContext, sentOrdinal: number): number | null {
   const isMessageFault = EVENT_TRAITS[kind].about === 'message'
   if (isMessageFault) return null
   // The diagram has an early offer that is declined and a later one that is used. Only the cluster's start has the
   // former.
   if (kind === 'offer' && chapter.origin !== 'start') return LAUNCH_STEP.offer
-  return trace.stepOf(sentOrdinal) || null
+  return scan.trace.stepOf(sentOrdinal) || null
 }
 
 /** One arrow for each pair of lanes between which the row has sent messages so far. */
-export function arrowsOf(
-  context: OverviewContext,
-  chapter: ChapterLog,
-  { kind, events }: RowPlan,
-): readonly OverviewArrow[] {
-  const { scan, cursor } = context
+export function arrowsOf(context: RowContext): readonly OverviewArrow[] {
+  const { scan, cursor, kind, plan } = context
   // A repeated failure is drawn as a note. Its messages only decide when the row is complete.
   if (kind === 'failedAgain') return []
   const laneCache = new Map<string, LaneId>()
   const laneOf = (component: string) => getOrAdd(laneCache, component, () => overviewLaneOf(context, component))
   const arrows = new Map<string, OverviewArrow>()
-  for (const sentOrdinal of events.flatMap(({ messages }) => ordinalsUntil(messages, cursor))) {
+  for (const sentOrdinal of plan.events.flatMap(({ messages }) => ordinalsUntil(messages, cursor))) {
     const [from, to] = [laneOf(scan.trace.fromAt(sentOrdinal)), laneOf(scan.trace.toAt(sentOrdinal))]
     const key = `${from} ${to}`
     const fate = combinedFate(arrows.get(key)?.fate ?? 'arrived', scan.deliveryAt(sentOrdinal, cursor))
-    arrows.set(key, { from, to, step: stepNumber(scan, chapter, kind, sentOrdinal), fate })
+    arrows.set(key, { from, to, step: stepNumber(context, sentOrdinal), fate })
   }
   return [...arrows.values()]
 }

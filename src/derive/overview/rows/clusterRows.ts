@@ -6,17 +6,15 @@
 import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
 import { baseComponentOf } from '#model/roles.ts'
-import type { LaneId } from '../chapter.ts'
-import { type OverviewContext, subjectsOf } from '../context.ts'
+import { type ChapterContext, type OverviewContext, subjectsOf } from '../context.ts'
 import { type ClusterEventKind, EVENT_TRAITS } from '../scan/eventKinds.ts'
-import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
-import type { RowContext, RowTexts } from './rowTexts.ts'
+import type { ChapterEvent } from '../scan/types.ts'
+import { type RowContext, rowTexts, type RowTexts } from './rowTexts.ts'
 import { unreachableText } from './rules.ts'
 
 /** The placeholder values for a text about several subjects. The time and the error message are those of `event`. */
 export function clusterEventParams(
-  { phrases, scan }: OverviewContext,
-  chapter: ChapterLog,
+  { phrases, scan, chapter }: ChapterContext | RowContext,
   event: ChapterEvent,
   subjects: readonly string[],
 ) {
@@ -40,21 +38,14 @@ export function eventExplanation(context: OverviewContext, { kind, ordinal }: Ch
     : context.phrases.tOrEmpty(`tell.${kind}`, params)
 }
 
-/** The lifeline on which the row stands if it has no arrow. */
-function noteLane({ kind, chapter, firstEvent }: RowContext): LaneId {
-  // Two events happen in a scheduler: it changes an app as a member of a group, or it gives up its leadership.
-  if (kind === 'member' && chapter.topic) return `framework:${chapter.topic.framework}`
-  return kind === 'abdicates' ? `framework:${firstEvent.subject}` : 'master'
-}
-
 export function clusterRow(context: RowContext<ClusterEventKind>): RowTexts {
   const { phrases, plan, scan, firstEvent, chapter, kind } = context
-  const { about = 'agent', isTrouble = false } = EVENT_TRAITS[kind]
+  const { about = 'agent' } = EVENT_TRAITS[kind]
   const subjects = subjectsOf(plan.events)
   const sentOrdinal = firstEvent.messages[0] ?? firstEvent.ordinal
   const sender = scan.trace.fromAt(sentOrdinal)
   const params = {
-    ...clusterEventParams(context, chapter, firstEvent, subjects),
+    ...clusterEventParams(context, firstEvent, subjects),
     // The text of a rescind counts offers, not frameworks.
     ...(kind === 'rescind' && { count: plan.events.length }),
     scheduler: phrases.framework(chapter.topic?.framework ?? baseComponentOf(sender)),
@@ -62,11 +53,6 @@ export function clusterRow(context: RowContext<ClusterEventKind>): RowTexts {
   const reregistersOverCutLink =
     kind === 'reregister' && scan.history.links.cutAt([sender], ['master'], sentOrdinal) !== null
   const key = reregistersOverCutLink ? 'reregister.lost' : kind
-  return {
-    label: phrases.t(`row.${key}`, params),
-    caption: phrases.caption(phrases.t(`head.${key}`, params), eventExplanation(context, firstEvent, params)),
-    lane: noteLane(context),
-    isTrouble,
-    agents: about === 'agent' ? subjects : [],
-  }
+  const texts = rowTexts(phrases, key, params, [eventExplanation(context, firstEvent, params)])
+  return { ...texts, agents: about === 'agent' ? subjects : [] }
 }

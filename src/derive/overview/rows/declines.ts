@@ -7,8 +7,8 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import { type DeclineReason, declineReasonFinder } from '../../declineReason.ts'
 import { type OverviewContext, toTraceMoment } from '../context.ts'
-import { demandAt, offersOfRound } from '../scan/offers.ts'
-import type { OfferRound, OfferSummary, Topic } from '../scan/types.ts'
+import { demandAt, type OfferRound, type OfferSummary } from '../scan/offers.ts'
+import type { RowContext } from './rowTexts.ts'
 
 /** Mesos' filter if a DECLINE names none. */
 const DEFAULT_REFUSE_S = 5
@@ -31,12 +31,8 @@ export function refuseMs(context: OverviewContext, decline: number): number {
 }
 
 /** The offers that these DECLINEs of a round answer. */
-function declinedOffers(
-  context: OverviewContext,
-  round: OfferRound,
-  declines: readonly number[],
-): readonly OfferSummary[] {
-  const offers = offersOfRound(context.scan.trace, round)
+function declinedOffers(context: RowContext, round: OfferRound, declines: readonly number[]): readonly OfferSummary[] {
+  const { offers } = round
   if (declines.length === offers.length) return offers
   // `declinedIds` caches the offer ids of each DECLINE, so that its body is decoded only once.
   for (let k = round.declinedIds.length; k < declines.length; k += 1)
@@ -45,11 +41,7 @@ function declinedOffers(
   return offers.filter(({ id }) => ids.has(id))
 }
 
-function describeReasons(
-  { phrases }: OverviewContext,
-  topic: Topic | null,
-  reasons: readonly (DeclineReason | null)[],
-) {
+function describeReasons({ phrases, chapter: { topic } }: RowContext, reasons: readonly (DeclineReason | null)[]) {
   const [first] = reasons
   if (!first) return { brief: phrases.t('lack.other'), text: phrases.t('lack.other') }
   const idle = phrases.t(topic ? 'lack.placed' : 'lack.idle')
@@ -73,16 +65,13 @@ function describeReasons(
   return { brief, text: phrases.t('no.short', { name, count: reasons.length, offered, needed }) }
 }
 
-/** The declined offers of some rounds by reason, the most frequent first. */
-export function groupDeclinesByReason(
-  context: OverviewContext,
-  topic: Topic | null,
-  answers: readonly { readonly round: OfferRound; readonly declines: readonly number[] }[],
-): readonly DeclineGroup[] {
-  const { scan } = context
+/** The declined offers of a row by reason, the most frequent first. */
+export function groupDeclinesByReason(context: RowContext): readonly DeclineGroup[] {
+  const { scan, plan } = context
+  const { topic } = context.chapter
   const groups = new Map<string, { agents: string[]; reasons: (DeclineReason | null)[] }>()
-  for (const { round, declines } of answers) {
-    const at = declines[0] as number
+  for (const { round, messages: declines, ordinal: at } of plan.events) {
+    if (!round) continue
     const candidate = topic ? { id: topic.id, demand: demandAt(scan, topic, at) } : undefined
     const reasonFor = declineReasonFinder(toTraceMoment(scan, at), round.framework, candidate)
     for (const offer of declinedOffers(context, round, declines)) {
@@ -96,5 +85,5 @@ export function groupDeclinesByReason(
   }
   return [...groups.values()]
     .sort((a, b) => b.agents.length - a.agents.length)
-    .map(({ agents, reasons }) => ({ agents, ...describeReasons(context, topic, reasons) }))
+    .map(({ agents, reasons }) => ({ agents, ...describeReasons(context, reasons) }))
 }

@@ -6,11 +6,12 @@
  * of a trace record, and `cursor` is the ordinal of the playback position. Next is the button that steps through rows.
  */
 import type { Task } from '../../history/types.ts'
-import { chapterEventsUntil, firstOrdinalAtTime, isContested, lastCoveredOrdinal, ordinalsUntil } from '../context.ts'
+import { chapterEventsUntil, firstOrdinalAtTime, lastCoveredOrdinal, ordinalsUntil } from '../context.ts'
 import { hasEnded, hasTooFewRunning } from '../facts.ts'
 import { EVENT_TRAITS, type EventKind, isKind } from '../scan/eventKinds.ts'
+import type { OfferRound } from '../scan/offers.ts'
 import { NO_MESSAGES, NORMAL_WAIT_MS, type Scan } from '../scan/scan.ts'
-import type { ChapterEvent, ChapterLog, OfferRound } from '../scan/types.ts'
+import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 
 /** A shorter wait for an offer gets no note. */
 export const NEGLIGIBLE_WAIT_MS = 50
@@ -58,7 +59,7 @@ function offerSourceNote(chapter: ChapterLog, previous: ChapterEvent | null, eve
     return usesHeldOffer ? noteAt(event, 'kept', { round, ...(task && { task }) }) : null
   }
   const isFirstOfAllocation = kind === 'offer' && previous?.round?.allocationOrdinal !== round.allocationOrdinal
-  return isFirstOfAllocation && isContested(round) ? noteAt(event, 'compare', { round }) : null
+  return isFirstOfAllocation && round.isContested ? noteAt(event, 'compare', { round }) : null
 }
 
 /** One event for the declines of a round, and one (`timeout`) for its rescinded offers. */

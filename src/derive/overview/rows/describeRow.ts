@@ -5,14 +5,15 @@
 import { getOrAdd } from '#base/collections.ts'
 import { lastAtMost } from '#base/search.ts'
 import type { Phrases } from '../phrases.ts'
-import { isClusterKind, isKind } from '../scan/eventKinds.ts'
+import { type EventKind, isClusterKind, isKind } from '../scan/eventKinds.ts'
 import { clusterRow } from './clusterRows.ts'
 import { OFFER_ROWS, offerRows } from './offerRows.ts'
 import { OPENING_ROWS } from './openingRows.ts'
 import type { RowContext, RowTexts } from './rowTexts.ts'
-import { TASK_ROWS } from './taskRows.ts'
+import { plainTaskRow, TASK_ROWS } from './taskRows.ts'
 
 const DESCRIBERS = { ...TASK_ROWS, ...OFFER_ROWS, ...OPENING_ROWS }
+const hasDescriber = (kind: EventKind): kind is keyof typeof DESCRIBERS => kind in DESCRIBERS
 
 /** By language (`Phrases`), and then by chapter and row. */
 const CACHE = new WeakMap<Phrases, Map<string, { readonly progress: string; readonly texts: readonly RowTexts[] }>>()
@@ -21,6 +22,7 @@ function writeTexts(context: RowContext): readonly RowTexts[] {
   const { kind } = context
   if (kind === 'offer') return offerRows(context)
   if (isClusterKind(kind)) return [clusterRow({ ...context, kind })]
+  if (!hasDescriber(kind)) return [plainTaskRow({ ...context, kind })]
   // TypeScript cannot see that the function and the context are of the same kind.
   return [(DESCRIBERS[kind] as (context: RowContext) => RowTexts)(context)]
 }

@@ -12,13 +12,11 @@ import { firstGrant, type GrantOrder } from '../../drf/order.ts'
 import { parseCpusAndMemory } from '../../story/amount.ts'
 import { readSeriesAt } from '../../trace/seriesIndex.ts'
 import { allocatorRefusals } from '../../why/refusals.ts'
-import { isContested, toTraceMoment } from '../context.ts'
+import { toTraceMoment } from '../context.ts'
 import type { OptionalTexts } from '../phrases.ts'
-import type { OfferEventKind } from '../scan/eventKinds.ts'
-import { offersOfRound } from '../scan/offers.ts'
-import type { OfferRound, OfferSummary } from '../scan/types.ts'
+import type { OfferRound, OfferSummary } from '../scan/offers.ts'
 import { groupDeclinesByReason, refuseMs } from './declines.ts'
-import type { RowContext, RowDescribers, RowTexts } from './rowTexts.ts'
+import { type RowContext, type RowDescribers, type RowTexts, rowTexts } from './rowTexts.ts'
 import { activeOrderEntries, explainOrder, grantIndexesOf, orderForGrant, orderForRound } from './shares.ts'
 import { endedWaitRow, ongoingWaitRow } from './waitRows.ts'
 
@@ -58,31 +56,20 @@ function describeOffers(context: RowContext, framework: string, offers: Offers, 
   const { phrases, chapter } = context
   const agents = offers.map(({ agent }) => agent)
   const amount = phrases.totalResources(offers.map(({ resources }) => resources))
-  const params = {
-    scheduler: phrases.framework(framework),
-    agents: phrases.agents(agents),
-    amount,
-    count: offers.length,
-  }
+  const scheduler = phrases.framework(framework)
+  const params = { scheduler, agents: phrases.agents(agents), amount, count: offers.length }
   const sorted = offers.length > MAX_IN_CAPTION ? [] : offers.toSorted((a, b) => naturalOrder(a.agent, b.agent))
   const each = sorted.map(({ agent, resources }) =>
     phrases.t('offer.each', { agent, amount: phrases.totalResources([resources]) }),
   )
+  const listed = sorted.length > 1 && phrases.sentence(each.join(phrases.t('semicolon')))
+  const rule = phrases.t(chapter.topic ? 'tell.offer' : 'tell.firstOffer')
+  const texts = { ...rowTexts(phrases, 'offer', params, [listed, ...notes, rule]), agents }
+  if (offers.length <= 1 || offers.length > MAX_IN_LABEL) return texts
   const cpus = sorted.map(({ agent, resources }) =>
     phrases.t('offer.part', { agent, amount: phrases.amount('cpus', parseCpusAndMemory(resources).cpus) }),
   )
-  const label =
-    offers.length > 1 && offers.length <= MAX_IN_LABEL
-      ? phrases.t('row.offers', { list: phrases.words.series(cpus) })
-      : phrases.t('row.offer', params)
-  const listed = sorted.length > 1 && phrases.sentence(each.join(phrases.t('semicolon')))
-  const caption = phrases.caption(
-    phrases.t('head.offer', params),
-    listed,
-    ...notes,
-    phrases.t(chapter.topic ? 'tell.offer' : 'tell.firstOffer'),
-  )
-  return { label, shortLabel: phrases.t('short.offer', params), caption, agents }
+  return { ...texts, label: phrases.t('row.offers', { list: phrases.words.series(cpus) }) }
 }
 
 /** Describes offers with the reason why their framework came first for one grant. */
@@ -112,44 +99,35 @@ function contestedOfferRows(context: RowContext, round: OfferRound, offers: Offe
 }
 
 export function offerRows(context: RowContext): readonly RowTexts[] {
-  const { scan, plan, firstEvent } = context
+  const { plan, firstEvent } = context
   const round = firstEvent.round as OfferRound
-  const offers = plan.events.flatMap((event) => (event.round ? offersOfRound(scan.trace, event.round) : []))
-  const contestedRows = isContested(round) ? contestedOfferRows(context, round, offers) : []
+  const offers = plan.events.flatMap((event) => event.round?.offers ?? [])
+  const contestedRows = round.isContested ? contestedOfferRows(context, round, offers) : []
   if (contestedRows.length > 0) return contestedRows
   return [describeOffers(context, round.framework, offers, withheldSentences(context, round.framework, offers))]
 }
 
 function declineRow(context: RowContext): RowTexts {
-  const { phrases, plan, chapter, firstEvent } = context
+  const { phrases, firstEvent } = context
   const round = firstEvent.round as OfferRound
   const scheduler = phrases.framework(round.framework)
-  const answers = plan.events.map((event) => ({ round: event.round as OfferRound, declines: event.messages }))
-  const groups = groupDeclinesByReason(context, chapter.topic, answers)
+  const groups = groupDeclinesByReason(context)
   const agents = groups.flatMap((group) => group.agents)
   const briefs = groups.map(({ brief }) => brief)
   const reason = groups.length === 1 ? (groups[0]?.text ?? '') : phrases.words.series(briefs)
   const params = { scheduler, agents: phrases.agents(agents), reason }
-  const details = groups.map((group) =>
-    phrases.sentence(phrases.agents(group.agents) + phrases.words.colon + group.text),
-  )
+  const details = groups.map((group) => phrases.sentence(phrases.withDetail(phrases.agents(group.agents), group.text)))
   const ms = refuseMs(context, firstEvent.ordinal)
   const filter =
     ms > 0 ? phrases.t('tell.filter', { scheduler, time: phrases.duration(ms) }) : phrases.t('tell.noFilter')
-  const caption = phrases.caption(
-    phrases.t('head.decline', params),
-    ...(groups.length > 1 ? details.slice(0, 2) : []),
-    filter,
-  )
+  const sentences = groups.length > 1 ? [...details.slice(0, 2), filter] : [filter]
   const shortLabel = phrases.t('short.decline', { reason: briefs[0] ?? '' })
+  const texts = { ...rowTexts(phrases, 'decline', params, sentences), shortLabel, agents }
+  if (groups.length !== 2) return texts
   const each = groups.map((group) =>
     phrases.t('offer.part', { agent: phrases.agents(group.agents), amount: group.brief }),
   )
-  const label =
-    groups.length === 2
-      ? phrases.t('row.declineEach', { list: phrases.words.series(each) })
-      : phrases.t('row.decline', params)
-  return { label, shortLabel, caption, agents }
+  return { ...texts, label: phrases.t('row.declineEach', { list: phrases.words.series(each) }) }
 }
 
 function shareComparisonRow(context: RowContext): RowTexts {
@@ -158,34 +136,26 @@ function shareComparisonRow(context: RowContext): RowTexts {
   const order = orderForGrant(context, round.allocationOrdinal, firstGrant(context.scan.trace, round.allocationOrdinal))
   const { clause = '', figures = '', sentences = [] } = order ? explainOrder(context, order) : {}
   const caption = phrases.caption(clause, ...sentences)
-  return { label: phrases.t('row.compare', { figures }), shortLabel: figures, caption, lane: 'master' }
+  return { label: phrases.t('row.compare', { figures }), shortLabel: figures, caption }
 }
 
 /** The note that a launch uses an offer which the scheduler has held since before this chapter. */
 function heldOfferRow({ phrases, firstEvent, scan }: RowContext): RowTexts {
   const { framework, sentOrdinal } = firstEvent.round as OfferRound
-  const label = phrases.t('row.kept', {
-    scheduler: phrases.framework(framework),
-    at: phrases.timestamp(scan.timeOf(sentOrdinal)),
-  })
-  return {
-    label,
-    caption: phrases.caption(phrases.t('head.kept'), phrases.t('tell.kept')),
-    lane: `framework:${framework}`,
-  }
+  const at = phrases.timestamp(scan.timeOf(sentOrdinal))
+  return rowTexts(phrases, 'kept', { scheduler: phrases.framework(framework), at })
 }
 
 function offerTimeoutRow({ phrases, firstEvent, plan }: RowContext): RowTexts {
   const count = plan.events.reduce((sum, { messages }) => sum + messages.length, 0)
-  const label = phrases.t('row.rescind', { who: phrases.framework((firstEvent.round as OfferRound).framework), count })
-  return { label, caption: phrases.caption(phrases.t('head.rescind', { count }), phrases.t('tell.rescind')) }
+  return rowTexts(phrases, 'rescind', { who: phrases.framework((firstEvent.round as OfferRound).framework), count })
 }
 
-export const OFFER_ROWS: RowDescribers<Exclude<OfferEventKind, 'offer'>> = {
+export const OFFER_ROWS = {
   decline: declineRow,
   compare: shareComparisonRow,
   round: endedWaitRow,
   wait: ongoingWaitRow,
   kept: heldOfferRow,
   timeout: offerTimeoutRow,
-}
+} satisfies RowDescribers

@@ -9,19 +9,16 @@
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { actsOn } from '#model/actions/traits.ts'
 import { refusalAt } from '#model/errors/refusal.ts'
-import { baseComponentOf } from '#model/roles.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { errorsOf } from '../../why/rejectedSubmission.ts'
 import type { LaneId } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
 import { instanceCountsAt } from '../facts.ts'
-import { actionTextParams } from '../lines/actionParams.ts'
-import { actionRowText, actionText, submissionText } from '../lines/actionText.ts'
+import { actionRowText, actionText, actionTextParams, submissionText } from '../lines/actionText.ts'
 import { endpointsOfAction, isFault } from '../scan/actions.ts'
-import type { OpeningEventKind } from '../scan/eventKinds.ts'
 import type { ActionBody, Topic } from '../scan/types.ts'
 import { overviewLaneOf } from './arrows.ts'
-import type { RowContext, RowDescribers, RowTexts } from './rowTexts.ts'
+import { type RowContext, type RowDescribers, type RowTexts, rowTexts } from './rowTexts.ts'
 
 function actionLane(context: OverviewContext, action: ActionBody): LaneId {
   const { framework, agent, task, executor } = action
@@ -39,9 +36,8 @@ function actionRow(context: RowContext): RowTexts {
   const lane = actionLane(context, action)
   const refusal = refusalAt(scan.trace, chapter.firstOrdinal)
   if (refusal) {
-    const reason = phrases.refusal(refusal)
-    const caption = phrases.caption(phrases.t('head.impossible'), phrases.sentence(reason))
-    return { label: phrases.t('row.impossible', { action: text }), caption, lane, isTrouble: true }
+    const reason = phrases.sentence(phrases.refusal(refusal))
+    return { ...rowTexts(phrases, 'impossible', { action: text }, [reason]), lane, isTrouble: true }
   }
   const params = actionTextParams(context, chapter, action)
   const scheduler = phrases.framework(String(action['framework']))
@@ -52,8 +48,7 @@ function actionRow(context: RowContext): RowTexts {
   if (what !== null) {
     // The first submission of a run also explains what a scheduler is.
     const introduction = chapter.firstOrdinal === scan.firstSubmit && phrases.t('tell.scheduler', { scheduler })
-    const caption = phrases.caption(phrases.t('head.submit', { scheduler, what }), explanation, introduction)
-    return { ...shared, label: phrases.t('row.submit', { what }), caption }
+    return { ...shared, ...rowTexts(phrases, 'submit', { scheduler, what }, [explanation, introduction]) }
   }
   const isSentToScheduler = typeof action['framework'] === 'string'
   const defaultHeadline = phrases.t(isSentToScheduler ? 'head.request.sent' : 'after.other', { scheduler })
@@ -78,12 +73,9 @@ function refusalRow(context: RowContext): RowTexts {
   const { phrases, scan, firstEvent } = context
   // The name of an HTTP response is its status.
   const status = scan.trace.nameAt(firstEvent.ordinal)
-  const headline = phrases.t('head.refusal', {
-    scheduler: phrases.framework(baseComponentOf(scan.trace.fromAt(firstEvent.ordinal))),
-    status,
-  })
-  const label = phrases.t('row.refusal', { status, message: briefRefusal(context, firstEvent.ordinal) })
-  return { label, caption: phrases.caption(headline, refusalText(context, firstEvent.ordinal)), isTrouble: true }
+  const scheduler = phrases.framework(scan.sendingFramework(firstEvent.ordinal))
+  const message = briefRefusal(context, firstEvent.ordinal)
+  return rowTexts(phrases, 'refusal', { scheduler, status, message }, [refusalText(context, firstEvent.ordinal)])
 }
 
 /** A scheduler wants to launch tasks without a request, as for a batch job that is due. */
@@ -95,28 +87,13 @@ function demandRow(context: RowContext): RowTexts {
   const endOfInstant = scan.trace.ordinalAt(scan.timeOf(firstEvent.ordinal))
   const count = instanceCountsAt(topic, Math.min(cursor, endOfInstant))?.wanted ?? 1
   const what = submissionText(context, chapter) ?? `${topic.id} × ${count}`
-  const label = phrases.t('row.wants', { scheduler, what })
-  return {
-    label,
-    caption: phrases.caption(phrases.t('head.wants', { scheduler }), phrases.t('tell.wants')),
-    dependsOnLaterEvents: true,
-    lane: `framework:${topic.framework}`,
-  }
+  return { ...rowTexts(phrases, 'wants', { scheduler, what }), dependsOnLaterEvents: true }
 }
 
-function runsAgainRow({ phrases, chapter }: RowContext): RowTexts {
-  const topic = chapter.topic as Topic
-  const label = phrases.t('row.runsAgain', { name: phrases.topicName(topic) })
-  return {
-    label,
-    caption: phrases.caption(phrases.t('head.runsAgain', { name: phrases.topicName(topic) })),
-    lane: `framework:${topic.framework}`,
-  }
-}
-
-export const OPENING_ROWS: RowDescribers<OpeningEventKind> = {
+export const OPENING_ROWS = {
   action: actionRow,
   refusal: refusalRow,
   wants: demandRow,
-  runsAgain: runsAgainRow,
-}
+  runsAgain: ({ phrases, chapter }) =>
+    rowTexts(phrases, 'runsAgain', { name: phrases.topicName(chapter.topic as Topic) }),
+} satisfies RowDescribers

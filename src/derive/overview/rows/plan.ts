@@ -15,11 +15,10 @@
  * A round is one offers message and its answers. An event's `subject` is the agent or framework that it is about.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { isContested } from '../context.ts'
 import { EVENT_TRAITS, type EventKind, isKind } from '../scan/eventKinds.ts'
-import { offersOfRound } from '../scan/offers.ts'
+import type { OfferRound } from '../scan/offers.ts'
 import { NORMAL_WAIT_MS, type Scan } from '../scan/scan.ts'
-import type { ChapterEvent, ChapterLog, OfferRound } from '../scan/types.ts'
+import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 import { failedAgainNotes, failedRetryPredicate, isAfterFirstFailure } from './crashLoop.ts'
 import { withDerivedEvents } from './derivedEvents.ts'
 import { isPartOfRound, similarityKey, unusedRoundKey } from './similarEvents.ts'
@@ -91,7 +90,7 @@ class Planner {
   private foldIfRoundRepeats(event: ChapterEvent): RowPlan | undefined {
     const { kind, round } = event
     if (!round || !isPartOfRound(kind) || this.isFailedRetry(event)) return undefined
-    const key = unusedRoundKey(this.scan, this.chapter, round, this.cursor)
+    const key = unusedRoundKey(this.chapter, round, this.cursor)
     if (key === null) return undefined
     const firstRound = getOrAdd(this.firstUnusedRounds, key, () => round)
     const row = firstRound === round ? undefined : this.rowOfRound(firstRound, kind)
@@ -144,7 +143,7 @@ class Planner {
     const maxPauseMs = this.chapter.origin === 'start' ? PARALLEL_AT_START_MS : PARALLEL_MS
     if (row.folded.length > 0 || this.pauseMs(row, event) > maxPauseMs) return false
     // An offer among competing frameworks has its own DRF order, and no agent's resources may be summed twice.
-    if (kind === 'offer' && round) return !isContested(round) && this.newAgentCount(row, event) === round.size
+    if (kind === 'offer' && round) return !round.isContested && this.newAgentCount(row, event) === round.size
     // Declines share a row only if the offers that they answer do.
     if (kind === 'decline') return this.rowOfRound(round, 'offer') === this.rowOfRound(row.events[0].round, 'offer')
     // These notes each show their own duration or DRF order.
@@ -190,7 +189,7 @@ class Planner {
   }
 
   private offeredAgents({ round }: ChapterEvent): readonly string[] {
-    return round ? offersOfRound(this.scan.trace, round).map(({ agent }) => agent) : []
+    return round ? round.offers.map(({ agent }) => agent) : []
   }
 
   /** Filled on first use, because decoding offers is costly. `merge` keeps the set up to date. */

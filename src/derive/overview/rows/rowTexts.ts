@@ -2,6 +2,7 @@
 import type { Task } from '../../history/types.ts'
 import type { Caption, OverviewRow } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
+import type { OptionalTexts, ParamsFor, Phrases, TextKey } from '../phrases.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
 import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 import type { RowPlan } from './plan.ts'
@@ -15,6 +16,7 @@ export interface RowContext<Kind extends EventKind = EventKind> extends Overview
   readonly tasks: readonly Task[]
 }
 
+/** `lane` and `isTrouble` default to the traits of the row's kind. */
 export interface RowTexts extends Partial<Pick<OverviewRow, 'shortLabel' | 'lane' | 'isTrouble' | 'agents'>> {
   readonly label: string
   readonly caption: Caption
@@ -24,7 +26,22 @@ export interface RowTexts extends Partial<Pick<OverviewRow, 'shortLabel' | 'lane
   readonly dependsOnLaterEvents?: boolean
 }
 
-/** For each of some kinds, the function that words its rows. */
-export type RowDescribers<Kinds extends EventKind> = {
-  readonly [Kind in Kinds]: (context: RowContext<Kind>) => RowTexts
+/** The functions that write the texts for some kinds of rows. */
+export type RowDescribers = { readonly [Kind in EventKind]?: (context: RowContext<Kind>) => RowTexts }
+
+/** The names for which a text `PREFIX.NAME` exists. */
+type NamesAfter<Prefix extends string, Key = TextKey> = Key extends `${Prefix}.${infer Name}` ? Name : never
+
+/**
+ * Looks up the texts of a row by their common name: the label `row.NAME` and the caption's headline `head.NAME`, and,
+ * if they exist, the label for a phone `short.NAME` and the explanation `tell.NAME`. `sentences` replace the latter.
+ */
+export function rowTexts<Name extends NamesAfter<'row'> & NamesAfter<'head'>>(
+  phrases: Phrases,
+  name: Name,
+  params: ParamsFor<`${'row' | 'short' | 'head'}.${Name}`>,
+  sentences: OptionalTexts = [phrases.tOrEmpty(`tell.${name}`, params)],
+): RowTexts {
+  const text = (prefix: string): string => phrases.tOrEmpty(`${prefix}.${name}`, params)
+  return { label: text('row'), shortLabel: text('short'), caption: phrases.caption(text('head'), ...sentences) }
 }

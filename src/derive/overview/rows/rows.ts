@@ -6,16 +6,17 @@
  * An ordinal is the index of a trace record. A round is one offers message and its answers.
  */
 import type { Owner } from '../../trace/owners.ts'
-import type { Caption, OverviewArrow, OverviewRow } from '../chapter.ts'
-import { isContested, ordinalsUntil, type OverviewContext, tasksOf } from '../context.ts'
+import type { Caption, LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
+import { eventsUntil, nextChapterAt, ordinalsUntil, type OverviewContext, tasksOf } from '../context.ts'
 import { topicOwner, truncateCaption, unique } from '../phrases.ts'
-import { isKind } from '../scan/eventKinds.ts'
+import { EVENT_TRAITS, isKind } from '../scan/eventKinds.ts'
 import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
-import { withStops } from './arrivals.ts'
+import { stopsOfChapter, withStops } from '../stops.ts'
 import { arrowsOf, hideUnorderedStepNumbers } from './arrows.ts'
+import { backoffDelaysText } from './crashLoop.ts'
+import { refuseMs } from './declines.ts'
 import { describeRow } from './describeRow.ts'
 import { planRows, type RowPlan } from './plan.ts'
-import { repeatOf } from './repeats.ts'
 import type { RowContext } from './rowTexts.ts'
 
 /** The framework and app in whose colour a row is drawn; null for a neutral row. */
@@ -27,7 +28,7 @@ function ownerOfRow({ chapter: { topic }, tasks, firstEvent: { round }, kind }: 
   }
   // Offers go to the framework, not to the chapter's app or job (`topic`).
   if (topic) return isKind(kind, 'offer', 'decline', 'round', 'timeout') ? null : topicOwner(topic)
-  return round && isContested(round) ? { framework: round.framework, app: null } : null
+  return round && round.isContested ? { framework: round.framework, app: null } : null
 }
 
 /** The ordinals of the records that an event stands for. */
@@ -44,6 +45,12 @@ function shapeOf({ kind, firstEvent }: RowContext, hops: readonly OverviewArrow[
   return firstEvent.status ? 'status' : 'message'
 }
 
+/** The lifeline on which a row without an arrow stands. */
+function noteLane({ kind, chapter: { topic }, firstEvent: { round, task, subject } }: RowContext): LaneId {
+  const { lane = 'master' } = EVENT_TRAITS[kind]
+  return lane === 'scheduler' ? `framework:${(round ?? task ?? topic)?.framework ?? subject}` : lane
+}
+
 function captionOfLostMessage({ phrases, kind }: RowContext, caption: Caption): Caption {
   const alreadyTellsOfLoss = isKind(kind, 'lost', 'ping', 'probe', 'readinessProbe')
   return alreadyTellsOfLoss
@@ -51,10 +58,51 @@ function captionOfLostMessage({ phrases, kind }: RowContext, caption: Caption): 
     : { ...caption, sentences: [phrases.t('tell.neverArrives'), ...caption.sentences] }
 }
 
+/** When the filter of the last decline expires; null unless the chapter's app or job (`topic`) still waits for that. */
+function awaitedFilterEndMs(context: OverviewContext, chapter: ChapterLog, offerRow: RowPlan): number | null {
+  const { scan, cursor } = context
+  const lastDecline = ordinalsUntil(offerRow.folded.at(-1)?.round?.declines ?? [], cursor).at(-1)
+  if (lastDecline === undefined || !chapter.topic || nextChapterAt(chapter, cursor)) return null
+  const endsWithOffer = eventsUntil(chapter.events, cursor).at(-1)?.kind === 'offer'
+  const filterEndMs = scan.timeOf(lastDecline) + refuseMs(context, lastDecline)
+  return endsWithOffer && filterEndMs > scan.timeOf(cursor) ? filterEndMs : null
+}
+
+/** Labels the repetitions that a row only counts (its `folded` events). Rows with the same `id` share one loop. */
+function repeatOf(context: RowContext, allRows: readonly RowPlan[]): OverviewRow['repeat'] {
+  const { phrases, cursor, chapter, plan, firstEvent } = context
+  switch (plan.foldReason) {
+    case null:
+      return null
+    case 'failedRetries': {
+      const count = eventsUntil(chapter.failures, cursor).length
+      const delays = backoffDelaysText(context, chapter)
+      const label = phrases.t(delays === '' ? 'repeat.relaunched' : 'repeat.retries', { count, delays })
+      return { id: `${chapter.id}/retries`, count, label }
+    }
+    case 'tooManyRows': {
+      const label = phrases.t('repeat.more', { count: plan.folded.length })
+      return { id: `${chapter.id}/${plan.id}`, count: plan.folded.length + 1, label }
+    }
+    case 'unusedOffers': {
+      // An answer takes the id of its offer's row, so that both are in one loop.
+      const isSameRound = ({ round }: ChapterEvent): boolean => round === firstEvent.round
+      const offerRow = allRows.find(({ kind, events }) => kind === 'offer' && events.some(isSameRound)) ?? plan
+      const count = Math.max(offerRow.folded.length, plan.folded.length) + 1
+      const filterEndMs = awaitedFilterEndMs(context, chapter, offerRow)
+      const label =
+        filterEndMs === null
+          ? phrases.t('repeat.times', { count })
+          : phrases.t('repeat.due', { count, at: phrases.timestamp(filterEndMs) })
+      return { id: `${chapter.id}/${offerRow.id}`, count, label }
+    }
+  }
+}
+
 /** Usually one row. An offer may be split into a row per agent, of which the last keeps the plan's id. */
 function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], stop: number): readonly OverviewRow[] {
   const { phrases, cursor, chapter, plan, tasks } = context
-  const hops = arrowsOf(context, chapter, plan)
+  const hops = arrowsOf(context)
   const isLost = hops.some(({ fate }) => fate === 'lost')
   const records = [...plan.events, ...plan.folded].flatMap((event) => recordsOfEvent(event, cursor))
   const shared = {
@@ -73,23 +121,18 @@ function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], stop: num
     id: k === all.length - 1 ? id : `${id}/${k}`,
     label: texts.label,
     shortLabel: phrases.truncateLabel(texts.shortLabel || texts.label),
-    lane: shared.shape === 'note' ? (texts.lane ?? 'master') : null,
-    isTrouble: texts.isTrouble || isLost,
+    lane: shared.shape === 'note' ? (texts.lane ?? noteLane(context)) : null,
+    isTrouble: texts.isTrouble || EVENT_TRAITS[plan.kind].isTrouble || isLost,
     agents: unique(texts.agents ?? tasks.map(({ agent }) => agent)),
     caption: truncateCaption(isLost ? captionOfLostMessage(context, texts.caption) : texts.caption),
   }))
 }
 
-/**
- * Returns the rows in the order of their stops. Incomplete rows have the stop Infinity, and come last. `finalStops` has
- * the stops by row id as the whole trace shows them, so that a row which will gain more events counts as incomplete.
- */
-export function buildChapterRows(
-  context: OverviewContext,
-  chapter: ChapterLog,
-  finalStops: ReadonlyMap<string, number>,
-): readonly OverviewRow[] {
+/** Returns the rows in the order of their stops. Incomplete rows have the stop Infinity, and come last. */
+export function buildChapterRows(context: OverviewContext, chapter: ChapterLog): readonly OverviewRow[] {
   const { scan, cursor } = context
+  // These are the stops as the whole trace shows them, so that a row which will gain more events counts as incomplete.
+  const finalStops = stopsOfChapter(scan, chapter).byRow
   const plans = planRows(scan, chapter, cursor)
   const rows = withStops(scan, plans).flatMap(({ plan, stop }) => {
     // A row has no final stop if it later turns out to be a repetition of another row.

@@ -5,6 +5,7 @@
  */
 
 import { getOrAdd } from '#base/collections.ts'
+import { indexedAllocationAt } from '../../drf/allocationIndex.ts'
 import {
   drfOrderForGrant,
   explainPrecedence,
@@ -12,10 +13,9 @@ import {
   type RankedFramework,
   type SorterNodeShare,
 } from '../../drf/order.ts'
-import { indexedAllocationAt } from '../../drf/allocationIndex.ts'
 import type { OrderEntry } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
-import type { OfferRound } from '../scan/types.ts'
+import type { OfferRound } from '../scan/offers.ts'
 
 /** A framework that the allocator skips for these reasons does not want offers, and is left out of the order. */
 const IDLE = /^(?:Suppressed|Inactive)$/

@@ -2,12 +2,12 @@
  * Tells which events of an Overview chapter are similar enough to share a row of its sequence diagram. A round is one
  * offers message and its answers. `topic` is the chapter's app or job, if any. `cursor` is the playback position.
  */
-import { ordinalsUntil, unansweredOfferCount } from '../context.ts'
+import { ordinalsUntil } from '../context.ts'
 import { endCauseOf, taskStepAt } from '../facts.ts'
 import { EVENT_TRAITS, type EventKind, isKind } from '../scan/eventKinds.ts'
-import { roundSignature } from '../scan/offers.ts'
+import type { OfferRound } from '../scan/offers.ts'
 import type { Scan } from '../scan/scan.ts'
-import type { ChapterEvent, ChapterLog, OfferRound } from '../scan/types.ts'
+import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
 
 /** Whether events of this kind are an offer, an answer to one, or the note on the DRF order before one. */
 export function isPartOfRound(kind: EventKind): boolean {
@@ -41,12 +41,12 @@ export function similarityKey(scan: Scan, chapter: ChapterLog, event: ChapterEve
 }
 
 /** Unused rounds with the same key are drawn as one exchange that repeats. Null if a round must have its own rows. */
-export function unusedRoundKey(scan: Scan, chapter: ChapterLog, round: OfferRound, cursor: number): string | null {
+export function unusedRoundKey(chapter: ChapterLog, round: OfferRound, cursor: number): string | null {
   // A chapter about competing frameworks shows each of the allocator's decisions.
   if (chapter.origin === 'contest') return null
   // A chapter about offers that nobody needs has one exchange per framework.
   if (chapter.origin === 'idle') return round.framework
-  const isUnused = ordinalsUntil(round.accepts, cursor).length === 0 && unansweredOfferCount(round, cursor) <= 0
+  const isUnused = round.count('accepts', cursor) === 0 && !round.hasOpenOffers(cursor)
   // The signature is equal for rounds that offer the same.
-  return isUnused ? roundSignature(scan.trace, round) : null
+  return isUnused ? round.signature : null
 }

@@ -1,20 +1,20 @@
 /**
  * Writes the texts for the rows of the Overview's sequence diagram that are about tasks: launches, status updates,
- * kills and failures. A row merges events of one kind (`plan.events`), and `TASK_ROWS` maps each kind to its function.
- * A topic is a task's app or job, a step is one state in a task's history, and an ordinal is the index of a trace
- * record.
+ * kills and failures. A row merges events of one kind (`plan.events`), and `TASK_ROWS` has the kinds with special
+ * texts. A topic is a task's app or job, a step is one state in a task's history, and an ordinal is the index of a
+ * trace record.
  *
  * Text keys begin with their place: `row.` is the label, `short.` the label on a phone, `head.` the caption's headline
  * and `tell.` a sentence under it.
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
-import { eventsUntil, ordinalsUntil, type OverviewContext } from '../context.ts'
+import { eventsUntil, ordinalsUntil, type OverviewContext, tasksOf } from '../context.ts'
 import { endCauseOf, endCauseOfStep, instanceCountsAt, taskStepAt, versionCreatedBy } from '../facts.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
 import { instanceCount, presentTexts, unique } from '../phrases.ts'
-import { EVENT_TRAITS, type TaskEventKind } from '../scan/eventKinds.ts'
-import type { ChapterEvent, ChapterLog, TrackedUpdate } from '../scan/types.ts'
+import type { TaskEventKind } from '../scan/eventKinds.ts'
+import type { ChapterEvent, ChapterLog, Topic, TrackedUpdate } from '../scan/types.ts'
 import {
   mesosStateText,
   notServingReason,
@@ -25,16 +25,10 @@ import {
   updateCauseText,
 } from './endings.ts'
 import { lastEventOf } from './plan.ts'
-import type { RowContext, RowDescribers, RowTexts } from './rowTexts.ts'
+import { type RowContext, type RowDescribers, type RowTexts, rowTexts } from './rowTexts.ts'
 import { backoffText, unhealthyText } from './rules.ts'
 
 const MAX_SAMPLED_UPDATES = 20
-
-/** Kinds whose texts need only the tasks and their agents. */
-type PlainKind = Exclude<
-  TaskEventKind,
-  'pull' | 'fetch' | 'status' | 'health' | 'healthFails' | 'backoff' | 'failedAgain'
->
 
 /** Whether the tasks of a row are old or new ones, in a chapter that replaces them. */
 function ageOf({ chapter, firstEvent: { ordinal, task } }: RowContext): 'old' | 'new' | null {
@@ -60,23 +54,21 @@ function textParams(context: RowContext) {
   }
 }
 
-function plainRow(context: RowContext<PlainKind>, more: Partial<RowTexts> = {}): RowTexts {
-  const { phrases, kind } = context
-  const params = textParams(context)
-  const label = phrases.t(`row.${kind}`, params)
-  const rule =
-    kind === 'unhealthy'
-      ? unhealthyText(context, context.scan.taskLog(context.tasks[0] as Task).topic, context.firstEvent.ordinal)
-      : phrases.tOrEmpty(`tell.${kind}`, params)
-  const caption = phrases.caption(phrases.t(`head.${kind}`, params), rule)
-  const isTrouble = EVENT_TRAITS[kind].isTrouble ?? false
-  return { label, shortLabel: phrases.tOrEmpty(`short.${kind}`, params), caption, isTrouble, ...more }
+/** For the kinds whose texts need only the tasks and their agents. */
+export function plainTaskRow(context: RowContext<Exclude<TaskEventKind, keyof typeof TASK_ROWS>>): RowTexts {
+  return rowTexts(context.phrases, context.kind, textParams(context))
+}
+
+function unhealthyRow(context: RowContext): RowTexts {
+  const { phrases, scan, firstEvent } = context
+  const rule = unhealthyText(context, scan.taskLog(firstEvent.task as Task).topic, firstEvent.ordinal)
+  return rowTexts(phrases, 'unhealthy', textParams(context), [rule])
 }
 
 /** A kill with its reason; in an upgrade, with the number of new instances that run. */
 function killRow(context: RowContext<'kill'>): RowTexts {
   const { phrases, firstEvent, plan } = context
-  const draft = plainRow(context)
+  const draft = rowTexts(phrases, 'kill', textParams(context))
   const task = firstEvent.task as Task
   const cause = endCauseOf(task, firstEvent.ordinal)
   if (cause === null || cause === 'killed') return draft
@@ -94,16 +86,11 @@ function killRow(context: RowContext<'kill'>): RowTexts {
 
 function acceptRow(context: RowContext<'accept'>): RowTexts {
   const { phrases, tasks, scan, firstEvent } = context
-  const params = textParams(context)
-  const resources = tasks.map((task) => task.resources)
-  const isFirst = firstEvent.ordinal === scan.firstAccept
-  return plainRow(context, {
-    caption: phrases.caption(
-      phrases.t('head.accept', params),
-      phrases.t('tell.accept', { amount: phrases.totalResources(resources), places: phrases.placement(tasks) }),
-      isFirst && phrases.t('tell.instance'),
-    ),
-  })
+  const amount = phrases.totalResources(tasks.map((task) => task.resources))
+  return rowTexts(phrases, 'accept', textParams(context), [
+    phrases.t('tell.accept', { amount, places: phrases.placement(tasks) }),
+    firstEvent.ordinal === scan.firstAccept && phrases.t('tell.instance'),
+  ])
 }
 
 /** Events without those of TASK_STARTING, which the tasks of a group report before their images are there. */
@@ -118,40 +105,24 @@ function pullRow(context: RowContext<'pull' | 'fetch'>): RowTexts {
     ({ ordinal, task, kind }) =>
       ordinal > firstEvent.ordinal && task && kind !== plan.kind && kind !== 'launch' && tasks.includes(task),
   )
-  const params = {
-    ...textParams(context),
-    image: tasks[0]?.image ?? '',
-    count: new Set(tasks.map(({ agent }) => agent)).size,
-  }
-  const isOver = new Set(next.map(({ task }) => task)).size === tasks.length
+  const count = unique(tasks.map(({ agent }) => agent)).length
+  const params = { ...textParams(context), image: tasks[0]?.image ?? '', count }
+  const texts = { ...rowTexts(phrases, context.kind, params), dependsOnLaterEvents: true }
   // A pull ends with its task's next event. The list is reversed so that the map keeps the earliest one per task.
-  const durationsMs = [
-    ...new Map(
-      next.toReversed().map(({ task, ordinal }) => [task, scan.timeOf(ordinal) - scan.timeOf(firstEvent.ordinal)]),
-    ).values(),
-  ]
-  const label = phrases.t(`row.${context.kind}`, params)
+  const endOrdinals = new Map(next.toReversed().map(({ task, ordinal }) => [task, ordinal]))
+  if (endOrdinals.size < tasks.length) return texts
+  const durationsMs = [...endOrdinals.values()].map((end) => scan.timeOf(end) - scan.timeOf(firstEvent.ordinal))
   const [least, most] = [phrases.duration(Math.min(...durationsMs)), phrases.duration(Math.max(...durationsMs))]
-  const time = least === most ? most : phrases.t('range', { least, most })
-  const caption = phrases.caption(phrases.t(`head.${context.kind}`), phrases.t(`tell.${context.kind}`))
-  return {
-    label: isOver ? phrases.withDetail(label, time) : label,
-    caption,
-    lane: 'agents',
-    dependsOnLaterEvents: true,
-    isTrouble: isOver && next.every(({ status }) => status?.state === 'TASK_FAILED'),
-  }
+  const label = phrases.withDetail(texts.label, least === most ? most : phrases.t('range', { least, most }))
+  return { ...texts, label, isTrouble: next.every(({ status }) => status?.state === 'TASK_FAILED') }
 }
 
 /** `agent-3 is still pulling nginx: 3 s so far.`, if the newest event of any task is the pull of its image. */
 export function stillPullingText({ phrases, cursor, scan }: OverviewContext, chapter: ChapterLog): string | false {
   if (!chapter.events.some(({ kind }) => kind === 'pull')) return false
-  const newest = new Map(
-    progressUntil(chapter, cursor).flatMap((event) => (event.task ? [[event.task, event] as const] : [])),
-  )
-  const tasks = [...newest].flatMap(([one, { kind }]) =>
-    kind === 'pull' && taskStepAt(one, cursor)?.state === 'launching' ? [one] : [],
-  )
+  const newest = new Map(progressUntil(chapter, cursor).map((event) => [event.task, event]))
+  const pulls = [...newest.values()].filter(({ kind }) => kind === 'pull')
+  const tasks = tasksOf(pulls).filter((one) => taskStepAt(one, cursor)?.state === 'launching')
   const agents = tasks.map(({ agent }) => agent)
   const [task] = tasks
   if (!task) return false
@@ -229,10 +200,7 @@ function failedAgainRow(context: RowContext): RowTexts {
   const { phrases, firstEvent, chapter, scan } = context
   const task = firstEvent.task as Task
   const step = taskStepAt(task, firstEvent.ordinal)
-  const label = phrases.t('row.failedAgain', {
-    name: phrases.topicName(scan.taskLog(task).topic),
-    cause: notServingReason(context, task, step),
-  })
+  const name = phrases.topicName(scan.taskLog(task).topic)
   const timerOrdinal = eventsUntil(chapter.events, task.accepted).findLast(({ kind }) => kind === 'backoff')?.ordinal
   const delayMs = timerOrdinal === undefined ? 0 : context.scan.delayMs(timerOrdinal)
   const offerMs = timerOrdinal === undefined ? 0 : scan.timeOf(task.accepted) - scan.timeOf(timerOrdinal) - delayMs
@@ -240,63 +208,27 @@ function failedAgainRow(context: RowContext): RowTexts {
   // `offerMs` is the wait for an offer after the backoff. Below 100 ms it is not worth a mention.
   const waited = delayMs > 0 && phrases.t(offerMs >= 100 ? 'tell.failedAgain.offer' : 'tell.failedAgain', times)
   const report = step?.state === 'ended' && quoteTaskEnd(context, step.end)
-  const lane = `framework:${task.framework}` as const
-  return { label, caption: phrases.caption(phrases.t('head.failedAgain'), waited, report), lane, isTrouble: true }
+  return rowTexts(phrases, 'failedAgain', { name, cause: notServingReason(context, task, step) }, [waited, report])
 }
 
 function backoffRow(context: RowContext): RowTexts {
-  const { phrases, plan, chapter } = context
+  const { phrases, scan, plan, chapter } = context
+  const topic = chapter.topic as Topic
   const timerOrdinal = lastEventOf(plan).ordinal
-  const framework = chapter.topic?.framework ?? ''
-  const label = phrases.t('row.backoff', {
-    scheduler: phrases.framework(framework),
-    time: phrases.duration(context.scan.delayMs(timerOrdinal)),
-  })
-  const rule = chapter.topic !== null && backoffText(context, chapter.topic, timerOrdinal)
-  const caption = phrases.caption(
-    phrases.t('head.backoff', { scheduler: phrases.framework(framework) }),
-    phrases.t('tell.backoff'),
-    rule,
-  )
-  return { label, caption, lane: `framework:${framework}` }
+  const params = { scheduler: phrases.framework(topic.framework), time: phrases.duration(scan.delayMs(timerOrdinal)) }
+  return rowTexts(phrases, 'backoff', params, [phrases.t('tell.backoff'), backoffText(context, topic, timerOrdinal)])
 }
 
-// A row without an arrow stands on a lifeline (lane).
-const onScheduler = (context: RowContext<PlainKind>): RowTexts =>
-  plainRow(context, { lane: `framework:${context.tasks[0]?.framework ?? ''}` })
-const onAgent = (context: RowContext<PlainKind>): RowTexts => plainRow(context, { lane: 'agents' })
-const onExecutor = (context: RowContext<PlainKind>): RowTexts => plainRow(context, { lane: 'executors' })
-
-export const TASK_ROWS: RowDescribers<TaskEventKind> = {
+export const TASK_ROWS = {
   accept: acceptRow,
-  launch: plainRow,
-  start: plainRow,
   kill: killRow,
-  killAgain: plainRow,
-  reloadCommand: plainRow,
-  restartCommand: plainRow,
   pull: pullRow,
   fetch: pullRow,
   status: statusRow,
-  resend: plainRow,
-  report: plainRow,
-  confirm: plainRow,
-  // The results of Mesos' health checks are status updates. They use the texts of Marathon's own checks.
-  health: (context) => plainRow({ ...context, kind: 'healthy' }),
-  healthFails: (context) => plainRow({ ...context, kind: 'unhealthy' }),
   failedAgain: failedAgainRow,
   backoff: backoffRow,
-  healthy: onScheduler,
-  unhealthy: onScheduler,
-  removedWith: plainRow,
-  unheard: onAgent,
-  destroyed: onAgent,
-  download: onExecutor,
-  orphan: onExecutor,
-  daemonAsked: onExecutor,
-  daemonStarts: onExecutor,
-  daemonStops: onExecutor,
-  daemonReloads: onExecutor,
-  processExits: onExecutor,
-  sigkill: onExecutor,
-}
+  unhealthy: unhealthyRow,
+  // The results of Mesos' health checks are status updates. They use the texts of Marathon's own checks.
+  healthFails: unhealthyRow,
+  health: (context) => rowTexts(context.phrases, 'healthy', textParams(context)),
+} satisfies RowDescribers

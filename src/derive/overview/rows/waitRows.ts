@@ -10,7 +10,7 @@ import { diagnoseAt, eventsUntil, firstOrdinalAtTime, ordinalsUntil } from '../c
 import { shortCauseText } from '../lines/why.ts'
 import type { Topic } from '../scan/types.ts'
 import { isObstacle } from '../waits.ts'
-import type { RowContext, RowTexts } from './rowTexts.ts'
+import { type RowContext, rowTexts, type RowTexts } from './rowTexts.ts'
 
 /** An offer counts as that of the next allocation if it comes within this many allocation intervals. */
 const INTERVAL_SLACK = 1.1
@@ -27,7 +27,6 @@ export function ongoingWaitRow({ phrases, scan, firstEvent, chapter }: RowContex
   return {
     label: phrases.t(isNamedInSummary ? 'row.stalled' : 'row.wait', { why: shortCauseText(phrases, diagnosis, topic) }),
     caption: phrases.caption(headline, why && whyText(phrases.words, why, facts, topic.framework)),
-    lane: `framework:${topic.framework}`,
   }
 }
 
@@ -43,23 +42,19 @@ export function endedWaitRow({ phrases, scan, firstEvent, chapter }: RowContext)
 
   if (isWithinOneInterval(waitedMs)) {
     const rule = phrases.t('tell.round', { time: phrases.duration(allocationIntervalMs) })
-    const caption = phrases.caption(phrases.t('head.round', { name }), rule)
-    return { label: phrases.t('row.round', { time }), caption, lane: 'master' }
+    return { ...rowTexts(phrases, 'round', { name, time }, [rule]), lane: 'master' }
   }
 
-  const lane = `framework:${topic.framework}` as const
   const framework = scan.frameworks.get(topic.framework)
   const lastRevive = ordinalsUntil(scan.revives.get(topic.framework) ?? [], offerOrdinal).at(-1)
   const offerFollowsRevive = lastRevive !== undefined && isWithinOneInterval(offerMs - scan.timeOf(lastRevive))
   if (framework?.kind === 'marathon' && offerFollowsRevive) {
     const rule = phrases.t('tell.reviveInterval', { time: phrases.duration(framework.flags.minReviveOffersIntervalMs) })
-    const caption = phrases.caption(phrases.t('head.reviveWait', { name }), rule)
-    return { label: phrases.t('row.reviveWait', { time, scheduler: phrases.framework(framework.id) }), caption, lane }
+    return rowTexts(phrases, 'reviveWait', { name, time, scheduler: phrases.framework(framework.id) }, [rule])
   }
 
   // The cause is gone at the end of the wait, so we diagnose its midpoint.
   const midpoint = Math.min(offerOrdinal, firstOrdinalAtTime(scan, offerMs - waitedMs / 2))
   const why = shortCauseText(phrases, diagnoseAt(scan, topic, midpoint), topic)
-  const caption = phrases.caption(phrases.t('head.waited', { name }))
-  return { label: phrases.t('row.waited', { why, time }), caption, lane }
+  return rowTexts(phrases, 'waited', { name, time, why }, [])
 }

@@ -47,7 +47,9 @@ export function scanAction(scan: Scan, ordinal: number): void {
   addEvent(chapter, { ordinal, kind: 'action', ...(task && { task }) })
   scan.latest.action = chapter
   if (!wasCarriedOut(action)) return
-  claimDirectEffects(scan, chapter, ordinal)
+  // The chapter gets the records that the action causes, and side effects in the same instant, such as a rescind.
+  scan.causes.actions.set(ordinal, chapter)
+  scan.latest.active = chapter
   claimTasks(scan, chapter, action, tasks)
   claimComponents(scan, chapter, action)
   if (hasTopic(chapter)) claimTopic(scan, chapter, action, ordinal)
@@ -115,12 +117,6 @@ function idOfTarget(scan: Scan, action: ActionBody, task: Task | undefined): str
   return end?.id ?? null
 }
 
-/** The chapter gets the records that the action causes, and side effects in the same instant, such as a rescind. */
-function claimDirectEffects(scan: Scan, chapter: ChapterLog, ordinal: number): void {
-  scan.causes.actions.set(ordinal, chapter)
-  scan.latest.active = chapter
-}
-
 /** The chapter waits for the tasks that its action will stop. */
 function claimTasks(scan: Scan, chapter: ChapterLog, action: ActionBody, namedTasks: readonly Task[]): void {
   const makesHealthy = action['healthy'] === true
@@ -139,6 +135,7 @@ function claimComponents(scan: Scan, chapter: ChapterLog, action: ActionBody): v
   if (part === 'scheduler') latest.setAbout('framework', String(action['framework']), chapter)
   if (part === 'agentUse') latest.operatorCalls.set(agentIdOf(action), chapter)
   if (part === 'agent' || part === 'machine' || part === 'daemon') latest.setAbout('agent', agentIdOf(action), chapter)
+  if (part === 'message') latest.messageFaults.push({ chapter, action, messagesLeft: Number(action['count'] ?? 1) })
   if (part !== 'link') return
   const ends = endpointsOfAction(action).map((component) => linkEndOf(scan, component))
   latest.setAbout('link', linkIdOf(...ends), chapter)

@@ -71,19 +71,9 @@ export function addEvent(
   event: NewEvent,
   { isSkippedByNext = false }: Partial<ChapterEvent> = event,
 ): void {
-  const { ordinal, kind, messages = NO_MESSAGES, subject, task, status, round } = event
+  const { ordinal, kind, messages = NO_MESSAGES, subject, task, status, round, sinceOrdinal } = event
   // All events get the same fields, which keeps the loops over them fast. The cast allows those that are undefined.
-  const fields = {
-    ordinal,
-    kind,
-    messages,
-    isSkippedByNext,
-    subject,
-    task,
-    status,
-    round,
-    sinceOrdinal: event.sinceOrdinal,
-  }
+  const fields = { ordinal, kind, messages, isSkippedByNext, subject, task, status, round, sinceOrdinal }
   chapter.events.push(fields as ChapterEvent)
   markChanged(chapter, ordinal)
 }
@@ -157,15 +147,9 @@ export function beginChapter(scan: Scan, topic: Topic, ordinal: number, beginnin
   const demandKind = topic.chapter && isAppOrProcess(topic) ? 'change' : 'launch'
   const kind = beginning.kind ?? root?.kind ?? (origin === 'loss' ? 'recovery' : demandKind)
   const subject = topic.id || topic.framework
+  const fields = { kind, origin, subject, topic, root, firstOrdinal: fromOrdinal }
   // The cast holds because a topic is passed.
-  const chapter = openChapter(scan, ordinal, {
-    kind,
-    origin,
-    subject,
-    topic,
-    root,
-    firstOrdinal: fromOrdinal,
-  }) as TopicChapter
+  const chapter = openChapter(scan, ordinal, fields) as TopicChapter
   makeCurrent(scan, chapter, ordinal, fromOrdinal)
   return chapter
 }

@@ -120,13 +120,10 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
     pushTo(scan.revives, scan.sendingFramework(ordinal), ordinal)
     showFromScheduler(scan, ordinal, 'revive', orderingChapter(scan, ordinal, 'revive'))
   },
-  REQUEST: (scan, ordinal) =>
-    showFromScheduler(
-      scan,
-      ordinal,
-      'request',
-      orderingChapter(scan, ordinal) ?? startChapterIfStarting(scan, ordinal),
-    ),
+  REQUEST(scan, ordinal) {
+    const chapter = orderingChapter(scan, ordinal) ?? startChapterIfStarting(scan, ordinal)
+    showFromScheduler(scan, ordinal, 'request', chapter)
+  },
   SUPPRESS: scanSuppress,
   // Marathon revives and suppresses offers by updating its list of suppressed roles.
   UPDATE_FRAMEWORK(scan, ordinal) {

@@ -12,9 +12,9 @@ import { insufficientScalars } from '#model/demand.ts'
 import { resourcesOf } from '#model/resources.ts'
 import { type SorterEntry, type SortersPoint, sortersSeries } from '#model/trace/series.ts'
 import { addEvent, isBegunByUser, openChapter } from './chapters.ts'
-import { demandAt, offersOfRound, roundSignature } from './offers.ts'
+import { demandAt, type OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
-import type { ChapterLog, OfferRound, Topic } from './types.ts'
+import type { ChapterLog, Topic } from './types.ts'
 
 /** For this long the user is taken to follow an action, and Next does not stop for unrelated offers. */
 export const ATTENTION_MS = 15_000
@@ -38,13 +38,7 @@ export function hasSeveralContenders({ trace, frameworks }: Scan, allocationOrdi
 /** Shows a round in a chapter that is about the offers themselves, and so also follows the answers. */
 export function showRound(chapter: ChapterLog, round: OfferRound, { isSkippedByNext = false } = {}): void {
   round.chapters.push(chapter)
-  addEvent(chapter, {
-    ordinal: round.sentOrdinal,
-    kind: 'offer',
-    messages: [round.sentOrdinal],
-    round,
-    isSkippedByNext,
-  })
+  addEvent(chapter, round.toEvent(), { isSkippedByNext })
 }
 
 export class Contests {
@@ -82,7 +76,7 @@ export class Contests {
 
   onDecline(round: OfferRound): void {
     if (!round.contestChapter || round.declines.length !== round.size) return
-    this.declinedAfterAction.set(roundSignature(this.scan.trace, round), this.scan.latest.action)
+    this.declinedAfterAction.set(round.signature, this.scan.latest.action)
   }
 
   /** Opens the chapter for the allocation of a usable round, with the rounds that have been filed so far. */
@@ -104,12 +98,8 @@ export class Contests {
   }
 
   private openOfferChapter(origin: 'contest' | 'idle', round: OfferRound, ordinal: number): ChapterLog {
-    return openChapter(this.scan, ordinal, {
-      kind: 'offer',
-      origin,
-      subject: round.framework,
-      firstOrdinal: round.allocationOrdinal,
-    })
+    const { framework: subject, allocationOrdinal: firstOrdinal } = round
+    return openChapter(this.scan, ordinal, { kind: 'offer', origin, subject, firstOrdinal })
   }
 
   /** Whether an agent or a framework has joined, or there has been both an action and a contest. */
@@ -129,7 +119,7 @@ export class Contests {
   private seemsUsable(round: OfferRound, topics: readonly Topic[]): boolean {
     const { scan } = this
     if (topics.length === 0 || this.wasDeclinedSinceLastAction(round)) return false
-    const offers = offersOfRound(scan.trace, round)
+    const { offers } = round
     return topics.some((topic) => {
       const demand = (topic.cachedDemand ??= demandAt(scan, topic, round.sentOrdinal))
       return demand && offers.some(({ resources }) => insufficientScalars(demand, resourcesOf(resources)).length === 0)
@@ -139,6 +129,6 @@ export class Contests {
   private wasDeclinedSinceLastAction(round: OfferRound): boolean {
     const { scan, declinedAfterAction } = this
     if (declinedAfterAction.size === 0) return false
-    return declinedAfterAction.get(roundSignature(scan.trace, round)) === scan.latest.action
+    return declinedAfterAction.get(round.signature) === scan.latest.action
   }
 }

@@ -17,6 +17,8 @@ interface Traits {
   readonly about?: 'framework' | 'message' | 'other'
   /** Whether its row is highlighted as a problem. */
   readonly isTrouble?: true
+  /** The lifeline on which its row stands if it has no arrow; by default the master's. */
+  readonly lane?: 'scheduler' | 'agents' | 'executors'
 }
 
 /** Events that have a `task`, or belong to a workload's launch. */
@@ -26,10 +28,10 @@ const TASK_EVENTS = {
   launch: {},
   /** The agent sends a task to its executor. */
   start: {},
-  pull: { explainsPause: true },
-  fetch: { explainsPause: true },
+  pull: { explainsPause: true, lane: 'agents' },
+  fetch: { explainsPause: true, lane: 'agents' },
   /** The BCS daemon downloads the package of a process. */
-  download: { explainsPause: true },
+  download: { explainsPause: true, lane: 'executors' },
   status: {},
   /** An executor reports an unchanged state, as that of BCS does periodically. */
   report: { rows: 'once', explainsPause: true },
@@ -38,31 +40,31 @@ const TASK_EVENTS = {
   confirm: { rows: 'merged' },
   /** A status update with a passed or a failed check of Mesos. */
   health: { rows: 'once' },
-  healthFails: { rows: 'once', explainsPause: true },
+  healthFails: { rows: 'once', explainsPause: true, isTrouble: true },
   /** Marathon's event for a passed or a failed health check. */
-  healthy: {},
-  unhealthy: { rows: 'once', explainsPause: true, isTrouble: true },
+  healthy: { lane: 'scheduler' },
+  unhealthy: { rows: 'once', explainsPause: true, isTrouble: true, lane: 'scheduler' },
   /** A status update has not been passed on to the scheduler for long. */
-  unheard: { isTrouble: true },
+  unheard: { isTrouble: true, lane: 'agents' },
   kill: {},
   killAgain: { rows: 'once', explainsPause: true, isTrouble: true },
   /** An agent destroys an executor that did not shut down in time. */
-  destroyed: { isTrouble: true },
+  destroyed: { isTrouble: true, lane: 'agents' },
   /** A task is removed with its framework. */
   removedWith: { isTrouble: true },
-  backoff: { rows: 'once', explainsPause: true },
-  failedAgain: { isTrouble: true },
+  backoff: { rows: 'once', explainsPause: true, lane: 'scheduler' },
+  failedAgain: { isTrouble: true, lane: 'scheduler' },
   /** BCS: a command goes from the scheduler to the executor, which asks the daemon, which acts on the process. */
   reloadCommand: {},
   restartCommand: {},
-  daemonAsked: {},
-  daemonStarts: {},
-  daemonStops: {},
-  daemonReloads: {},
+  daemonAsked: { lane: 'executors' },
+  daemonStarts: { lane: 'executors' },
+  daemonStops: { lane: 'executors' },
+  daemonReloads: { lane: 'executors' },
   /** The daemon starts a process although its task has ended. */
-  orphan: { isTrouble: true },
-  processExits: { isTrouble: true },
-  sigkill: { isTrouble: true },
+  orphan: { isTrouble: true, lane: 'executors' },
+  processExits: { isTrouble: true, lane: 'executors' },
+  sigkill: { isTrouble: true, lane: 'executors' },
 } as const satisfies Record<string, Traits>
 
 /** Offers, the answers to them, and notes on waits. */
@@ -73,26 +75,26 @@ const OFFER_EVENTS = {
   /** The allocator compares the frameworks' DRF shares. */
   compare: {},
   /** A scheduler launches on an offer that it has held for a while. */
-  kept: {},
+  kept: { lane: 'scheduler' },
   /** A scheduler waits for the next allocation. */
-  round: {},
-  wait: { explainsPause: true },
+  round: { lane: 'scheduler' },
+  wait: { explainsPause: true, lane: 'scheduler' },
 } as const satisfies Record<string, Traits>
 
 /** Events whose rows tell what begins a chapter. */
 const OPENING_EVENTS = {
   action: { rows: 'merged' },
-  refusal: { explainsPause: true },
+  refusal: { explainsPause: true, isTrouble: true },
   /** A scheduler wants to run tasks without a request. */
-  wants: {},
+  wants: { lane: 'scheduler' },
   /** A workload runs again without a launch. */
-  runsAgain: {},
+  runsAgain: { lane: 'scheduler' },
 } as const satisfies Record<string, Traits>
 
 /** Events of the master, agents and frameworks. Their rows need only the text `row.KIND`. */
 const CLUSTER_EVENTS = {
   /** An app is changed as a member of a group. */
-  member: { about: 'other' },
+  member: { about: 'other', lane: 'scheduler' },
   reserve: {},
   unreserve: {},
   register: { rows: 'merged' },
@@ -133,7 +135,7 @@ const CLUSTER_EVENTS = {
   inverseDecline: { rows: 'once', about: 'framework' },
   agentLost: { about: 'framework', isTrouble: true },
   frameworkDisconnected: { about: 'framework', isTrouble: true },
-  abdicates: { about: 'framework' },
+  abdicates: { about: 'framework', lane: 'scheduler' },
   frameworkBack: { rows: 'merged', about: 'framework' },
   frameworkRemoved: { about: 'framework' },
   frameworkError: { about: 'framework', isTrouble: true },
@@ -143,10 +145,8 @@ const CLUSTER_EVENTS = {
 } as const satisfies Record<string, Traits>
 
 export type TaskEventKind = keyof typeof TASK_EVENTS
-export type OfferEventKind = keyof typeof OFFER_EVENTS
-export type OpeningEventKind = keyof typeof OPENING_EVENTS
 export type ClusterEventKind = keyof typeof CLUSTER_EVENTS
-export type EventKind = TaskEventKind | OfferEventKind | OpeningEventKind | ClusterEventKind
+export type EventKind = TaskEventKind | ClusterEventKind | keyof typeof OFFER_EVENTS | keyof typeof OPENING_EVENTS
 
 export const EVENT_TRAITS: Readonly<Record<EventKind, Traits>> = {
   ...TASK_EVENTS,

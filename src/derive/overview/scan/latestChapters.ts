@@ -4,7 +4,7 @@
  */
 import { agentOf, baseComponentOf } from '#model/roles.ts'
 import type { RunReader } from './runReader.ts'
-import type { ChapterLog } from './types.ts'
+import type { ActionBody, ChapterLog } from './types.ts'
 
 /** The two kinds of components that register with the master. */
 export type MemberKind = 'agent' | 'framework'
@@ -57,6 +57,8 @@ export class LatestChapters {
   readonly routineCalls = new Map<string, ChapterLog>()
   /** By agent: the latest call of an operator, such as a drain. It is kept apart from the agent's outages. */
   readonly operatorCalls = new Map<string, ChapterLog>()
+  /** The actions that wait for messages to lose, repeat or delay. */
+  readonly messageFaults: { readonly chapter: ChapterLog; readonly action: ActionBody; messagesLeft: number }[] = []
   private readonly byPart = new Map<string, ChapterLog>()
 
   setAbout(kind: LinkEnd['kind'] | 'link', id: string, chapter: ChapterLog): void {

@@ -10,11 +10,11 @@ import { stateChangeAt } from '../../history/records.ts'
 import { unplacedCountAt } from '../context.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
 import { addEvent, beginChapter, isOver, type NewEvent } from './chapters.ts'
-import { offersOfRound } from './offers.ts'
+import type { OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
 import { addLaunchEvent, type TaskEvent } from './taskEvents.ts'
 import { findTaskOnAgent, tasksOfExecutorMachine } from './tasks.ts'
-import type { ChapterLog, OfferRound, Topic } from './types.ts'
+import type { ChapterLog, Topic } from './types.ts'
 
 /** The id of a Marathon instance, such as `db.instance-UUID`. */
 const INSTANCE_ID = /[\w.-]+\.(?:instance|marathon)-[0-9a-f-]{36}/
@@ -42,7 +42,7 @@ export function scanReservation(
   const app = appOfReservation(operations)
   const appChapter = app === null ? null : scan.topics.ensure(scan.sendingFramework(ordinal), app).chapter
   const kind = operations.some(({ type }) => type === 'RESERVE' || type === 'CREATE') ? 'reserve' : 'unreserve'
-  const offer = round && offersOfRound(scan.trace, round).find(({ id }) => id === offerIds[0])
+  const offer = round?.offers.find(({ id }) => id === offerIds[0])
   const event: NewEvent = { ordinal, kind, messages: [ordinal], subject: offer?.agent ?? '' }
   if (appChapter) addEvent(appChapter, event)
   for (const chapter of round?.chapters ?? []) addEvent(chapter, event, { isSkippedByNext: appChapter !== null })

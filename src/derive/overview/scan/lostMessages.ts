@@ -3,7 +3,6 @@
  * between agent-1 and the master". `ordinal` is the index of the trace record being read.
  */
 import { fieldOf } from '#base/json.ts'
-import { actsOn } from '#model/actions/traits.ts'
 import { namesComponent } from '#model/roles.ts'
 import { hasEnded } from '../facts.ts'
 import { addEvent } from './chapters.ts'
@@ -69,25 +68,15 @@ function effectOnMessage(action: ActionBody): ClusterEventKind {
   return action.do === 'duplicateNext' ? 'doubled' : 'late'
 }
 
-/** The actions that wait for messages to lose, repeat or delay. */
-export class MessageFaults {
-  private readonly waiting: { readonly chapter: ChapterLog; readonly action: ActionBody; messagesLeft: number }[] = []
-
-  /** To be called once the action has its chapter. */
-  onAction(scan: Scan, ordinal: number): void {
-    const chapter = scan.causes.actions.get(ordinal)
-    if (!chapter?.action || !actsOn(chapter.action, 'message')) return
-    this.waiting.push({ chapter, action: chapter.action, messagesLeft: Number(chapter.action['count'] ?? 1) })
-  }
-
-  onMessageSent(scan: Scan, ordinal: number): void {
-    for (const fault of this.waiting) {
-      if (!isAimedAtMessage(scan, fault.action, ordinal)) continue
-      const subject = scan.trace.nameAt(ordinal)
-      addEvent(fault.chapter, { ordinal, kind: effectOnMessage(fault.action), messages: [ordinal], subject })
-      fault.messagesLeft -= 1
-      if (fault.messagesLeft === 0) this.waiting.splice(this.waiting.indexOf(fault), 1)
-      return
-    }
+/** Shows a message that is being sent in the chapter of the first action that waits to lose, repeat or delay it. */
+export function scanMessageFault(scan: Scan, ordinal: number): void {
+  const waiting = scan.latest.messageFaults
+  for (const fault of waiting) {
+    if (!isAimedAtMessage(scan, fault.action, ordinal)) continue
+    const subject = scan.trace.nameAt(ordinal)
+    addEvent(fault.chapter, { ordinal, kind: effectOnMessage(fault.action), messages: [ordinal], subject })
+    fault.messagesLeft -= 1
+    if (fault.messagesLeft === 0) waiting.splice(waiting.indexOf(fault), 1)
+    return
   }
 }

@@ -18,14 +18,14 @@ import { addEvent, isBegunByUser, markChanged, msSinceLastEvent, promotePendingC
 import { chapterActiveNow, isClusterStarting, roleChangeBehind } from './cluster.ts'
 import { ATTENTION_MS, Contests, hasSeveralContenders, showRound } from './contests.ts'
 import { scanLaunches, scanReservation } from './launches.ts'
-import { offersOfRound } from './offers.ts'
+import { OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
-import type { ChapterLog, OfferRound, Topic } from './types.ts'
+import type { ChapterLog, Topic } from './types.ts'
 
 const UNCONTESTED = -1
 
-function offersAgent({ trace }: Scan, round: OfferRound, agent: unknown): boolean {
-  return offersOfRound(trace, round).some((offer) => offer.agent === agent)
+function offersAgent(round: OfferRound, agent: unknown): boolean {
+  return round.offers.some((offer) => offer.agent === agent)
 }
 
 /** Whether the user has acted on another topic since this chapter's first offer, and is still following that. */
@@ -42,13 +42,7 @@ function showInTopicChapter(scan: Scan, topic: Topic, round: OfferRound): void {
   if (!chapter) return
   const stopsInContestChapter = round.contestChapter !== null && !isBegunByUser(chapter)
   const isSkippedByNext = stopsInContestChapter || hasUserMovedOn(scan, chapter, round.sentOrdinal)
-  addEvent(chapter, {
-    ordinal: round.sentOrdinal,
-    kind: 'offer',
-    messages: [round.sentOrdinal],
-    round,
-    isSkippedByNext,
-  })
+  addEvent(chapter, round.toEvent(), { isSkippedByNext })
 }
 
 function recordAnswer(round: OfferRound | undefined, list: 'declines' | 'accepts' | 'rescinds', ordinal: number): void {
@@ -83,40 +77,22 @@ export class OfferScan {
   onOffers(ordinal: number): void {
     const { scan } = this
     if (scan.senderOf(ordinal) !== 'master') return
-    const round = this.beginRound(ordinal)
+    const round = new OfferRound(scan, ordinal, this.allocationOrdinal, this.unsentOffers)
+    this.unsentOffers = 0
+    this.roundsByOrdinal.set(ordinal, round)
+    pushTo(this.roundsByFramework, round.framework, round)
     // A BCS process is always listed as needing offers, because it may be rescheduled at any time.
     const topics = scan.topics
       .needingOffers(round.framework)
       .filter((topic) => topic.kind !== 'process' || unplacedCountAt(scan, topic, ordinal) > 0)
-    if (round.allocationOrdinal !== UNCONTESTED) this.contests.addRound(round, topics)
+    if (round.isContested) this.contests.addRound(round, topics)
     for (const topic of topics) showInTopicChapter(scan, topic, round)
     const manualAnswer = scan.latest.manualAnswers.get(round.framework)
-    if (manualAnswer && offersAgent(scan, round, manualAnswer.action?.['agent'])) {
+    if (manualAnswer && offersAgent(round, manualAnswer.action?.['agent'])) {
       scan.latest.manualAnswers.delete(round.framework)
       showRound(manualAnswer, round, { isSkippedByNext: topics.length > 0 })
     }
     if (topics.length === 0 && round.chapters.length === 0) this.showUnneededRound(round)
-  }
-
-  private beginRound(ordinal: number): OfferRound {
-    const round: OfferRound = {
-      framework: this.scan.receivingFramework(ordinal),
-      sentOrdinal: ordinal,
-      allocationOrdinal: this.allocationOrdinal,
-      size: this.unsentOffers,
-      declines: [],
-      accepts: [],
-      rescinds: [],
-      chapters: [],
-      contestChapter: null,
-      offers: null,
-      signature: null,
-      declinedIds: [],
-    }
-    this.unsentOffers = 0
-    this.roundsByOrdinal.set(ordinal, round)
-    pushTo(this.roundsByFramework, round.framework, round)
-    return round
   }
 
   private showUnneededRound(round: OfferRound): void {
@@ -133,7 +109,7 @@ export class OfferScan {
     const { action, events } = actionChapter
     const hasRevived = action?.['framework'] === round.framework && events.some(({ kind }) => kind === 'revive')
     const isResult = (one: OfferRound): boolean =>
-      hasRevived || (action?.do === 'addAgent' && offersAgent(this.scan, one, fieldOf(action['agent'], 'id')))
+      hasRevived || (action?.do === 'addAgent' && offersAgent(one, fieldOf(action['agent'], 'id')))
     if (!isResult(round)) return false
     const rounds = this.roundsByFramework.get(round.framework) ?? []
     return round === rounds.find((one) => one.sentOrdinal > actionChapter.firstOrdinal && isResult(one))
@@ -141,7 +117,7 @@ export class OfferScan {
 
   private findRoundWithOffer(framework: string, offerId: string | undefined): OfferRound | undefined {
     const rounds = this.roundsByFramework.get(framework)
-    return rounds?.findLast((round) => offersOfRound(this.scan.trace, round).some(({ id }) => id === offerId))
+    return rounds?.findLast((round) => round.offers.some(({ id }) => id === offerId))
   }
 
   /** The round that an ACCEPT or a DECLINE answers. */

@@ -2,6 +2,7 @@
  * Reads what the master offers, and what an app or job (a topic) needs. A round is one message with offers to a
  * framework, together with the answers. An ordinal is the index of a trace record.
  */
+import { lastAtMost } from '#base/search.ts'
 import { type Demand, demandOfApp, demandOfTask } from '#model/demand.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
@@ -9,24 +10,79 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import { demandOfProcess } from '../../why/processDemand.ts'
 import { toTraceMoment } from '../context.ts'
+import type { NewEvent } from './chapters.ts'
 import type { Scan } from './scan.ts'
-import type { OfferSummary, OfferRound, Topic } from './types.ts'
+import type { ChapterLog, Topic } from './types.ts'
 
-/** Decodes the message at the first call; most rounds are never looked into. */
-export function offersOfRound(trace: TraceStore, round: OfferRound): readonly OfferSummary[] {
-  round.offers ??= (trace.body(round.sentOrdinal) as MessageBodies['ResourceOffersMessage']).offers.map(
-    ({ id, hostname, resources }) => ({ id, agent: hostname, resources }),
-  )
-  return round.offers
+export interface OfferSummary {
+  readonly id: string
+  readonly agent: string
+  readonly resources: string
 }
 
-/** Equal for rounds that offer a framework the same resources. */
-export function roundSignature(trace: TraceStore, round: OfferRound): string {
-  if (round.signature === null) {
-    const offers = offersOfRound(trace, round).map(({ agent, resources }) => `${agent}=${resources}`)
-    round.signature = `${round.framework} ${offers.sort().join(' ')}`
+export class OfferRound {
+  readonly framework: string
+  readonly sentOrdinal: number
+  /** The record of the allocator's run, if frameworks competed in it; else -1. */
+  readonly allocationOrdinal: number
+  /** The number of offers. */
+  readonly size: number
+  /** The ordinals of the answers. */
+  readonly declines: number[] = []
+  readonly accepts: number[] = []
+  readonly rescinds: number[] = []
+  /** The chapter about the frameworks' competition, once an offer of the allocation has seemed usable. */
+  contestChapter: ChapterLog | null = null
+  /** Chapters without a workload that show the round. */
+  readonly chapters: ChapterLog[] = []
+  /** Caches the offer ids in each of `declines`. */
+  readonly declinedIds: (readonly string[])[] = []
+  private cachedOffers: readonly OfferSummary[] | null = null
+  private cachedSignature: string | null = null
+  private readonly trace: TraceStore
+
+  constructor(scan: Scan, sentOrdinal: number, allocationOrdinal: number, size: number) {
+    this.trace = scan.trace
+    this.framework = scan.receivingFramework(sentOrdinal)
+    this.sentOrdinal = sentOrdinal
+    this.allocationOrdinal = allocationOrdinal
+    this.size = size
   }
-  return round.signature
+
+  /** Whether frameworks competed for the offers. */
+  get isContested(): boolean {
+    return this.allocationOrdinal >= 0
+  }
+
+  /** Decodes the message on first use; most rounds are never looked into. */
+  get offers(): readonly OfferSummary[] {
+    if (this.cachedOffers) return this.cachedOffers
+    const { offers } = this.trace.body(this.sentOrdinal) as MessageBodies['ResourceOffersMessage']
+    return (this.cachedOffers = offers.map(({ id, hostname, resources }) => ({ id, agent: hostname, resources })))
+  }
+
+  /** Equal for rounds that offer a framework the same resources. */
+  get signature(): string {
+    if (this.cachedSignature) return this.cachedSignature
+    const offers = this.offers.map(({ agent, resources }) => `${agent}=${resources}`)
+    return (this.cachedSignature = `${this.framework} ${offers.sort().join(' ')}`)
+  }
+
+  /** The number of answers of one kind up to a record. */
+  count(answers: 'declines' | 'accepts' | 'rescinds', ordinal: number): number {
+    return lastAtMost(this[answers], ordinal) + 1
+  }
+
+  hasOpenOffers(ordinal: number): boolean {
+    return (
+      this.count('declines', ordinal) + this.count('accepts', ordinal) + this.count('rescinds', ordinal) < this.size
+    )
+  }
+
+  /** The event with which a chapter shows the offers. */
+  toEvent(): NewEvent {
+    return { ordinal: this.sentOrdinal, kind: 'offer', messages: [this.sentOrdinal], round: this }
+  }
 }
 
 /** The spec `build` with a count of 3 stands for the tasks `build-0` to `build-2`. */

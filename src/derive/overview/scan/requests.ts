@@ -2,19 +2,13 @@
 import { fieldOf, listOf } from '#base/json.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import { podSummary } from '#model/marathon/podDocument.ts'
-import { appsOfGroup } from '../../trace/owners.ts'
+import { appsOfGroup, idOfDefinition } from '../../trace/owners.ts'
 import type { ActionBody } from './types.ts'
 
 /** The collection and the rest of a path: `apps` and `/web/tasks/ID` for `/v2/apps/web/tasks/ID`. */
 const APP_ROUTE = /^\/v2\/(apps|pods|queue)(\/.*)?$/
 /** What may follow the id of an app or a pod. It captures the id of a task. */
 const SUBRESOURCE = /(?:\/restart|\/delay|\/tasks(?:\/([^/]+))?|::instances.*)$/
-
-/** The absolute id in the definition of an app or a group; null if it has none. */
-function idOfDefinition(definition: unknown, parentGroup = '/'): string | null {
-  const id = fieldOf(definition, 'id')
-  return typeof id === 'string' ? canonicalPath(id, parentGroup) : null
-}
 
 /**
  * The action `request` sends any POST, PUT, PATCH or DELETE to Marathon. If it is about one app, this returns the

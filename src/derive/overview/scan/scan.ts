@@ -8,7 +8,7 @@ import { CauseIndex } from './causes.ts'
 import { LatestChapters } from './latestChapters.ts'
 import { RunReader } from './runReader.ts'
 import { Topics } from './topics.ts'
-import type { ChapterLog, ChapterEnd, Moment, TaskLog } from './types.ts'
+import type { ChapterEnd, ChapterLog, Moment, TaskLog, TrackedUpdate } from './types.ts'
 
 /** A plain launch may wait this long for an offer: Marathon takes up to 5 s to ask for one, the allocator 1 s. */
 export const NORMAL_WAIT_MS = 7000
@@ -23,6 +23,8 @@ export class Scan extends RunReader {
   readonly topics: Topics = new Topics(this)
   readonly latest = new LatestChapters()
   readonly causes = new CauseIndex(this.trace)
+  /** The status updates that may still be forwarded, by the ordinal of their newest message. */
+  readonly updatesInFlight = new Map<number, TrackedUpdate>()
 
   // The remaining fields hold ordinals that only the texts of chapters need.
   /** The messages that rescind an offer because of an action or an event in the cluster, not after a timeout. */

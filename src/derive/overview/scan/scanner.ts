@@ -21,13 +21,13 @@ import {
 } from './commands.ts'
 import type { TaskEventKind } from './eventKinds.ts'
 import { scanContainerPull, scanExecutorPull, scanRunTask } from './launches.ts'
-import { MessageFaults, scanLostMessage } from './lostMessages.ts'
+import { scanLostMessage, scanMessageFault } from './lostMessages.ts'
 import { OfferScan } from './offerScan.ts'
 import { ChapterProgress } from './progress.ts'
 import { scanAnswer, scanRequest, scanRequestArrival } from './requestScan.ts'
 import { Scan } from './scan.ts'
-import { JobQueue, scanBackoffTimer, scanHealthEvent, scanLauncher } from './schedulers.ts'
-import { StatusScan } from './statuses.ts'
+import { beginJob, type Job, jobsOf, scanBackoffTimer, scanHealthEvent, scanLauncher } from './schedulers.ts'
+import { scanStatusMessage } from './statuses.ts'
 
 type Rule = readonly [names: readonly string[] | RegExp, handler: Handler]
 
@@ -61,7 +61,7 @@ function messageToProcess(kind: TaskEventKind): Handler {
   return (scan, ordinal) => scanProcessEvent(scan, ordinal, scan.receiverOf(ordinal), kind)
 }
 
-function sentMessageRules(offers: OfferScan, statuses: StatusScan): readonly Rule[] {
+function sentMessageRules(offers: OfferScan): readonly Rule[] {
   return [
     ...Object.entries(CLUSTER_MESSAGES).map(([name, handler]): Rule => [[name], handler]),
     [HTTP_REQUEST, scanRequest],
@@ -71,7 +71,7 @@ function sentMessageRules(offers: OfferScan, statuses: StatusScan): readonly Rul
     [['ACCEPT'], (_, ordinal) => offers.onAccept(ordinal)],
     [['RescindResourceOfferMessage', 'RESCIND'], (_, ordinal) => offers.onRescind(ordinal)],
     [['RunTaskMessage', 'RunTaskGroupMessage', 'LAUNCH', 'LAUNCH_GROUP'], scanRunTask],
-    [['StatusUpdateMessage', 'UPDATE', 'status_update_event'], (_, ordinal) => statuses.onStatusMessage(ordinal)],
+    [['StatusUpdateMessage', 'UPDATE', 'status_update_event'], scanStatusMessage],
     [['KILL', 'KillTaskMessage', 'SHUTDOWN', 'ShutdownExecutorMessage'], scanKill],
     [['SIGKILL'], messageToProcess('sigkill')],
     [['health_status_changed_event', 'failed_health_check_event'], scanHealthEvent],
@@ -111,9 +111,9 @@ function enteredStateRules(offers: OfferScan): readonly Rule[] {
 export class Scanner {
   readonly scan: Scan
   private readonly offers: OfferScan
-  private readonly jobs: JobQueue
+  /** The jobs that have no chapter yet. */
+  private readonly jobs: Job[]
   private readonly progress: ChapterProgress
-  private readonly messageFaults = new MessageFaults()
   private readonly sentMessages: HandlerTable
   private readonly arrivals = new HandlerTable(ARRIVAL_RULES)
   private readonly enteredStates: HandlerTable
@@ -124,9 +124,9 @@ export class Scanner {
   constructor(trace: TraceStore, scenario: Scenario, history: History) {
     this.scan = new Scan(trace, scenario, history)
     this.offers = new OfferScan(this.scan)
-    this.jobs = new JobQueue(this.scan)
+    this.jobs = jobsOf(scenario)
     this.progress = new ChapterProgress(this.scan)
-    this.sentMessages = new HandlerTable(sentMessageRules(this.offers, new StatusScan(this.scan)))
+    this.sentMessages = new HandlerTable(sentMessageRules(this.offers))
     this.enteredStates = new HandlerTable(enteredStateRules(this.offers))
   }
 
@@ -142,7 +142,7 @@ export class Scanner {
     }
     for (let ordinal = this.recordsRead; ordinal < trace.count; ordinal += 1) {
       progress.beforeRecord(ordinal)
-      jobs.beginDueJobs(ordinal)
+      while (jobs[0] && jobs[0].dueMs <= scan.timeOf(ordinal)) beginJob(scan, jobs.shift() as Job, ordinal)
       this.readRecord(ordinal)
       progress.afterRecord(ordinal)
     }
@@ -156,7 +156,7 @@ export class Scanner {
     switch (types[ordinal]) {
       case RECORD.sent:
         this.sentMessages.dispatch(scan, names, ordinal)
-        return this.messageFaults.onMessageSent(scan, ordinal)
+        return scanMessageFault(scan, ordinal)
       case RECORD.delivered:
         return this.arrivals.dispatch(scan, names, ordinal)
       case RECORD.lost:
@@ -169,8 +169,7 @@ export class Scanner {
       case RECORD.allocation:
         return this.offers.onAllocation(ordinal)
       case RECORD.action:
-        scanAction(scan, ordinal)
-        return this.messageFaults.onAction(scan, ordinal)
+        return scanAction(scan, ordinal)
     }
   }
 }

@@ -3,11 +3,11 @@
  * and batch jobs that become due. A topic is an app or job, and `topic.chapter` its current chapter. The `children` of a
  * chapter are the chapters that follow from it. `ordinal` is the index of the trace record being read.
  */
-import { pushTo } from '#base/collections.ts'
 import { baseComponentOf } from '#model/roles.ts'
-import type { TaskSpec } from '#model/scenario/types.ts'
+import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
 import { stateChangeAt } from '../../history/records.ts'
 import { hasEnded, versionAt } from '../facts.ts'
+import { groupBy } from '../phrases.ts'
 import { addEvent, beginChapter, markChanged, promotePendingChapter } from './chapters.ts'
 import { ensureRegistrationChapter } from './cluster.ts'
 import type { Scan } from './scan.ts'
@@ -63,13 +63,13 @@ export function scanHealthEvent(scan: Scan, ordinal: number): void {
 }
 
 /** The tasks that the scenario gives to a batch scheduler at one time. */
-interface Job {
+export interface Job {
   readonly dueMs: number
   readonly framework: string
   readonly specs: readonly TaskSpec[]
 }
 
-function beginJob(scan: Scan, { dueMs, framework, specs }: Job, ordinal: number): void {
+export function beginJob(scan: Scan, { dueMs, framework, specs }: Job, ordinal: number): void {
   // If the framework starts with this job, the chapter in which it joins must come before the job's.
   const startsWithJob = dueMs === scan.frameworks.get(framework)?.startAtMs
   const registration = startsWithJob ? ensureRegistrationChapter(scan, ordinal, 'framework', framework) : null
@@ -81,27 +81,12 @@ function beginJob(scan: Scan, { dueMs, framework, specs }: Job, ordinal: number)
   if (registration?.origin === 'join') registration.children.push(chapter)
 }
 
-export class JobQueue {
-  private readonly scan: Scan
-  /** The jobs that have no chapter yet, earliest first. */
-  private readonly jobs: Job[] = []
-
-  constructor(scan: Scan) {
-    this.scan = scan
-    for (const framework of scan.scenario.frameworks) {
-      if (framework.kind !== 'batch') continue
-      const byTime = new Map<number, TaskSpec[]>()
-      for (const spec of framework.tasks) pushTo(byTime, Math.max(spec.atMs, framework.startAtMs), spec)
-      for (const [dueMs, specs] of byTime) this.jobs.push({ dueMs, framework: framework.id, specs })
-    }
-    this.jobs.sort((a, b) => a.dueMs - b.dueMs)
-  }
-
-  beginDueJobs(ordinal: number): void {
-    const { scan, jobs } = this
-    while (jobs[0] && jobs[0].dueMs <= scan.timeOf(ordinal)) {
-      beginJob(scan, jobs[0], ordinal)
-      jobs.shift()
-    }
-  }
+/** Earliest first. */
+export function jobsOf({ frameworks }: Scenario): Job[] {
+  const jobs = frameworks.flatMap((framework) => {
+    if (framework.kind !== 'batch') return []
+    const byTime = groupBy(framework.tasks, ({ atMs }) => Math.max(atMs, framework.startAtMs))
+    return [...byTime].map(([dueMs, specs]) => ({ dueMs, framework: framework.id, specs }))
+  })
+  return jobs.sort((a, b) => a.dueMs - b.dueMs)
 }

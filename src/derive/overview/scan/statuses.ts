@@ -76,56 +76,44 @@ function addToChapters(scan: Scan, event: TaskEvent, update: TrackedUpdate): rea
   return isBadNews ? addTaskEvent(scan, event, fault) : addMinorTaskEvent(scan, event, fault)
 }
 
-export class StatusScan {
-  private readonly scan: Scan
-  /** The updates that may still be forwarded, by the ordinal of their newest hop. */
-  private readonly inFlight = new Map<number, TrackedUpdate>()
+export function scanStatusMessage(scan: Scan, ordinal: number): void {
+  const hop = HOPS[scan.trace.stepOf(ordinal)]
+  if (!hop) return
+  const forwarded = findForwardedUpdate(scan, hop, ordinal)
+  if (forwarded) return addHop(scan, forwarded, hop, ordinal)
+  if (hop === 'toClient') return
+  const task = taskOfHop(scan, hop, ordinal)
+  if (!task) return
+  const state = scan.trace.member(ordinal, 'state') ?? ''
+  // An agent queues an update until the previous one is acknowledged, which breaks the chain of causes.
+  const isQueued = (update: TrackedUpdate): boolean => update.state === state && update.lastHop === 'toAgent'
+  const queued = hop === 'toMaster' ? scan.taskLog(task).statuses.find(isQueued) : undefined
+  if (queued) addHop(scan, queued, hop, ordinal)
+  else beginUpdate(scan, { task, state, firstHop: hop, lastHop: hop, messages: [], chapters: [] }, ordinal)
+}
 
-  constructor(scan: Scan) {
-    this.scan = scan
-  }
+/** The update whose previous hop caused this one. */
+function findForwardedUpdate(scan: Scan, hop: UpdateHop, ordinal: number): TrackedUpdate | null {
+  if (hop === 'toAgent') return null
+  const update = scan.causes.findNearest(ordinal, scan.updatesInFlight)
+  return update?.lastHop === PREVIOUS_HOP[hop] ? update : null
+}
 
-  onStatusMessage(ordinal: number): void {
-    const { scan } = this
-    const hop = HOPS[scan.trace.stepOf(ordinal)]
-    if (!hop) return
-    const forwarded = this.findForwardedUpdate(hop, ordinal)
-    if (forwarded) return this.addHop(forwarded, hop, ordinal)
-    if (hop === 'toClient') return
-    const task = taskOfHop(scan, hop, ordinal)
-    if (!task) return
-    const state = scan.trace.member(ordinal, 'state') ?? ''
-    // An agent queues an update until the previous one is acknowledged, which breaks the chain of causes.
-    const isQueued = (update: TrackedUpdate): boolean => update.state === state && update.lastHop === 'toAgent'
-    const queued = hop === 'toMaster' ? scan.taskLog(task).statuses.find(isQueued) : undefined
-    if (queued) this.addHop(queued, hop, ordinal)
-    else this.beginUpdate({ task, state, firstHop: hop, lastHop: hop, messages: [], chapters: [] }, ordinal)
-  }
+function beginUpdate(scan: Scan, update: TrackedUpdate, ordinal: number): void {
+  const { task, messages } = update
+  const kind = classifyUpdate(scan, update, ordinal)
+  scan.taskLog(task).statuses.push(update)
+  addHop(scan, update, update.firstHop, ordinal)
+  // The event shares the list of messages with the update, and so also gets the later hops.
+  update.chapters = addToChapters(scan, { ordinal, kind, messages, task, status: update }, update)
+}
 
-  /** The update whose previous hop caused this one. */
-  private findForwardedUpdate(hop: UpdateHop, ordinal: number): TrackedUpdate | null {
-    if (hop === 'toAgent') return null
-    const update = this.scan.causes.findNearest(ordinal, this.inFlight)
-    return update?.lastHop === PREVIOUS_HOP[hop] ? update : null
-  }
-
-  private beginUpdate(update: TrackedUpdate, ordinal: number): void {
-    const { scan } = this
-    const { task, messages } = update
-    const kind = classifyUpdate(scan, update, ordinal)
-    scan.taskLog(task).statuses.push(update)
-    this.addHop(update, update.firstHop, ordinal)
-    // The event shares the list of messages with the update, and so also gets the later hops.
-    update.chapters = addToChapters(scan, { ordinal, kind, messages, task, status: update }, update)
-  }
-
-  private addHop(update: TrackedUpdate, hop: UpdateHop, ordinal: number): void {
-    const previousOrdinal = update.messages.at(-1)
-    if (previousOrdinal !== undefined) this.inFlight.delete(previousOrdinal)
-    if (hop !== 'toClient') this.inFlight.set(ordinal, update)
-    update.messages.push(ordinal)
-    update.lastHop = hop
-    if (hop === 'toScheduler') this.scan.taskLog(update.task).reportedState = update.state
-    for (const chapter of update.chapters) markChanged(chapter, ordinal)
-  }
+function addHop(scan: Scan, update: TrackedUpdate, hop: UpdateHop, ordinal: number): void {
+  const previousOrdinal = update.messages.at(-1)
+  if (previousOrdinal !== undefined) scan.updatesInFlight.delete(previousOrdinal)
+  if (hop !== 'toClient') scan.updatesInFlight.set(ordinal, update)
+  update.messages.push(ordinal)
+  update.lastHop = hop
+  if (hop === 'toScheduler') scan.taskLog(update.task).reportedState = update.state
+  for (const chapter of update.chapters) markChanged(chapter, ordinal)
 }

@@ -10,16 +10,16 @@
 import { stepAt } from '../../history/steps.ts'
 import type { EndCause, Task, TaskStep } from '../../history/types.ts'
 import { schedulerConnectionCause } from '../../why/connections.ts'
-import { firstOrdinalAtTime, toTraceMoment, isAppOrProcess } from '../context.ts'
+import { firstOrdinalAtTime, isAppOrProcess, toTraceMoment } from '../context.ts'
 import { endCauseOfStep, isServing, versionAt } from '../facts.ts'
 import { stableAfterMs } from '../waits.ts'
 import { beginChapter, isOver, markChanged, promotePendingChapter, reopenChapter } from './chapters.ts'
 import { isKind } from './eventKinds.ts'
 import { findFaultChapter } from './faults.ts'
 import { linkIdOf } from './latestChapters.ts'
-import { chapterEndAt, type Scan, NORMAL_WAIT_MS } from './scan.ts'
+import { chapterEndAt, NORMAL_WAIT_MS, type Scan } from './scan.ts'
 import { addTaskEvent, isLaunchState } from './taskEvents.ts'
-import type { ChapterEvent, ChapterLog, TaskIncident, Topic } from './types.ts'
+import type { ChapterEvent, ChapterLog, TaskIncident, Topic, TopicChapter } from './types.ts'
 
 /** What one fault does to the tasks of an agent happens within this time. */
 export const SAME_FAULT_MS = 1000
@@ -122,7 +122,7 @@ function recordLoss(scan: Scan, task: Task, step: TaskStep): void {
   promotePendingChapter(scan, topic, ordinal)
   let { chapter } = topic
   if (!chapter || !belongsToChapter(scan, chapter, task, step, fault))
-    chapter = beginChapter(scan, topic, ordinal, { origin: 'loss', fromOrdinal: firstSignOfLoss(scan, task, ordinal) })
+    chapter = beginAtLoss(scan, task, ordinal, 'loss')
   else if (isOver(chapter)) reopenChapter(chapter, ordinal)
   chapter.losses.push({ ordinal, task })
   markChanged(chapter, ordinal)
@@ -136,11 +136,7 @@ function recordFailure(scan: Scan, task: Task, ordinal: number): void {
   // While the scheduler is down or cut off, that outage is the app's problem, not the failure.
   if (!chapter || isOver(chapter) || isSchedulerAway(scan, topic, ordinal)) return
   // A chapter that tells a lasting wait keeps to that; the failure goes into a follow-up chapter.
-  if (chapter.wait)
-    chapter = beginChapter(scan, topic, ordinal, {
-      origin: 'sequel',
-      fromOrdinal: firstSignOfLoss(scan, task, ordinal),
-    })
+  if (chapter.wait) chapter = beginAtLoss(scan, task, ordinal, 'sequel')
   // The containers of a pod that fail together are one failure.
   const isSibling = ({ task: other }: TaskIncident): boolean =>
     other.instance === task.instance && other.accepted === task.accepted
@@ -155,23 +151,22 @@ function isSignOfLoss({ kind, status }: ChapterEvent, ageMs: number): boolean {
 }
 
 /**
- * The master hears of a loss at `ordinal`, after the kill or the status update that led to it. Returns the first such
- * record of the last few seconds, so that a new chapter can take those events over from the current one.
+ * The master hears of a loss at `ordinal`, after the kill or the status update that led to it. The new chapter begins
+ * at the first such record of the last few seconds, and takes those events over from the current one.
  */
-export function firstSignOfLoss(scan: Scan, task: Task, ordinal: number): number {
-  const { chapter } = scan.taskLog(task).topic
-  if (!chapter) return ordinal
+export function beginAtLoss(scan: Scan, task: Task, ordinal: number, origin: 'loss' | 'sequel'): TopicChapter {
+  const { topic } = scan.taskLog(task)
+  const { chapter } = topic
+  if (!chapter) return beginChapter(scan, topic, ordinal, { origin })
   const nowMs = scan.timeOf(ordinal)
   // The current chapter keeps the events up to its own end.
   const lastKeptOrdinal = Math.max(
     firstOrdinalAtTime(scan, nowMs - NORMAL_WAIT_MS),
     chapter.ends.at(-1)?.ordinal ?? chapter.firstOrdinal,
   )
-  const recentEvents = chapter.events.slice(
-    chapter.events.findLastIndex((event) => event.ordinal <= lastKeptOrdinal) + 1,
-  )
+  const recentEvents = chapter.events.slice(chapter.events.findLastIndex((one) => one.ordinal <= lastKeptOrdinal) + 1)
   const sign = recentEvents.find(
     (event) => event.task === task && isSignOfLoss(event, nowMs - scan.timeOf(event.ordinal)),
   )
-  return sign?.ordinal ?? ordinal
+  return beginChapter(scan, topic, ordinal, { origin, fromOrdinal: sign?.ordinal ?? ordinal })
 }

@@ -4,13 +4,14 @@
  * in ordinal order. Tasks and workloads come from the run's history (../../history), which all views share.
  */
 import type { ActionName } from '#model/actions/actions.ts'
-import type { Why } from '#model/explanation.ts'
-import type { WhyFacts } from '#model/whyFacts.ts'
-import type { TaskSpec } from '#model/scenario/types.ts'
-import type { Task, Workload } from '../../history/types.ts'
 import type { Demand } from '#model/demand.ts'
+import type { Why } from '#model/explanation.ts'
+import type { TaskSpec } from '#model/scenario/types.ts'
+import type { WhyFacts } from '#model/whyFacts.ts'
+import type { Task, Workload } from '../../history/types.ts'
 import type { ChapterKind } from '../chapter.ts'
 import type { EventKind } from './eventKinds.ts'
+import type { OfferRound } from './offers.ts'
 
 /** The body of an `action` record. */
 export interface ActionBody {
@@ -76,33 +77,6 @@ export interface TrackedUpdate {
   lastHop: UpdateHop
   /** The chapters that show it. */
   chapters: readonly ChapterLog[]
-}
-
-export interface OfferSummary {
-  readonly id: string
-  readonly agent: string
-  readonly resources: string
-}
-
-/** One message with offers, and the answers to it. */
-export interface OfferRound {
-  readonly framework: string
-  readonly sentOrdinal: number
-  /** The `allocationOrdinal` record, if frameworks competed in it; else -1. */
-  readonly allocationOrdinal: number
-  /** The number of offers. */
-  readonly size: number
-  readonly declines: number[]
-  readonly accepts: number[]
-  readonly rescinds: number[]
-  /** The chapter about that competition, once an offer of the allocation has seemed usable. */
-  contestChapter: ChapterLog | null
-  /** Chapters without a workload that show it. */
-  readonly chapters: ChapterLog[]
-  /** Caches of `offersOfRound`, of `roundSignature`, and of the offer ids in each of `declines`. */
-  offers: readonly OfferSummary[] | null
-  signature: string | null
-  readonly declinedIds: (readonly string[])[]
 }
 
 /** Something that happened in a chapter. */

@@ -44,13 +44,8 @@ export function needsSequel({ scan, ordinal, moment }: Check, chapter: TopicChap
 
 /** Bisects for the first millisecond with the cause `why`, given an earlier moment with another cause. */
 function firstMsWithCause({ scan, moment }: Check, topic: Topic, why: Why, earlier: Moment): number {
-  const lastWithOtherCause = findLastMomentWhere(
-    scan,
-    earlier,
-    moment,
-    (one) => diagnoseAt(scan, topic, one).why !== why,
-  )
-  return lastWithOtherCause.atMs + 1
+  const hasOtherCause = (one: Moment): boolean => diagnoseAt(scan, topic, one).why !== why
+  return findLastMomentWhere(scan, earlier, moment, hasOtherCause).atMs + 1
 }
 
 function estimateStartMs(check: Check, chapter: TopicChapter, why: Why): number {

@@ -1,18 +1,77 @@
 /**
- * Summarizes the states in which an action has left tasks, as their schedulers were told: "task t-0 is lost; 2
- * instances of /web are unreachable". It reads the events of the action's chapter in the Overview. An ordinal is the
- * index of a trace record, and `cursor` is the ordinal of the playback position.
+ * Describes what an action did to the cluster ("After 75 s the master marks agent-1 unreachable") and to tasks ("2
+ * instances of /web are unreachable"). It reads the events of the action's chapter in the Overview. An event's
+ * `subject` is the agent, framework or message that it is about. An ordinal is the index of a trace record, and
+ * `cursor` is the ordinal of the playback position.
  */
 import { isTerminal } from '#model/taskState.ts'
 import { hasDied } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
-import { type OverviewContext, tasksOf } from '../context.ts'
+import { type ChapterContext, type OverviewContext, subjectsOf, tasksOf } from '../context.ts'
 import { endCauseOf, taskStepAt } from '../facts.ts'
 import { groupBy, instanceCount } from '../phrases.ts'
+import { clusterEventParams, eventExplanation } from '../rows/clusterRows.ts'
 import { mesosStateText, updateCauseText } from '../rows/endings.ts'
-import type { ChapterEvent, ChapterLog, TrackedUpdate } from '../scan/types.ts'
+import { type ClusterEventKind, EVENT_TRAITS, isKind } from '../scan/eventKinds.ts'
+import type { ChapterEvent, TrackedUpdate } from '../scan/types.ts'
 import type { Consequence } from './line.ts'
 import { killsOfReturnedTasks } from './outages.ts'
+
+type ReportedKind = ClusterEventKind | 'sigkill'
+
+/** The events that count as consequences. Of each group, only the newest is reported. */
+const CONSEQUENCE_GROUPS: readonly (readonly ReportedKind[])[] = [
+  ['masterLeads'],
+  ['abdicates'],
+  ['agentDisconnected', 'agentUnreachable', 'agentGone', 'agentRemoved'],
+  ['agentDrained', 'agentBack'],
+  ['frameworkDisconnected', 'frameworkBack', 'frameworkRemoved', 'frameworkError'],
+  ['lost', 'late', 'doubled', 'probe', 'readinessProbe', 'inverseDecline', 'sigkill'],
+]
+/** A consequence that follows its action by at least this time is reported with its delay. */
+const MENTIONED_DELAY_MS = 1000
+
+/** Describes all events of one kind together. `event` is the one whose time is reported. */
+function describe(context: ChapterContext, event: ChapterEvent, sameKind: readonly ChapterEvent[]): Consequence {
+  const { phrases, scan, chapter } = context
+  const { kind } = event
+  const params = {
+    ...clusterEventParams(context, event, subjectsOf(sameKind)),
+    what: phrases.tasks(tasksOf(sameKind)),
+    at: phrases.timestamp(scan.timeOf(event.ordinal)),
+  }
+  // Some texts have a variant `.later`, which mentions the delay.
+  const textWithDelay = (key: string): string =>
+    (params.ms >= MENTIONED_DELAY_MS && phrases.tOrEmpty(`${key}.later`, params)) || phrases.tOrEmpty(key, params)
+  // After a restart of the master, the news is who has not come back.
+  const hasNotReturned = kind === 'agentUnreachable' && chapter.action?.do === 'restartMaster'
+  return {
+    kind,
+    // A kind without a sentence of its own uses the label of its row in the diagram.
+    text: textWithDelay(`result.${kind}`) || phrases.tOrEmpty(`row.${kind}`, params),
+    brief: textWithDelay(hasNotReturned ? 'brief.agentMissed' : `brief.${kind}`),
+    headline: phrases.tOrEmpty(`head.${kind}`, params),
+    explanation: eventExplanation(context, event, params),
+    isTrouble: EVENT_TRAITS[kind].isTrouble ?? false,
+    ordinal: event.ordinal,
+  }
+}
+
+export function clusterConsequences(context: ChapterContext): readonly Consequence[] {
+  const { chapter, events } = context
+  // In other kinds of chapters the scheduler has crashed or left, and does not get the master's error.
+  const canReceiveError = chapter.kind === 'recovery' || chapter.kind === 'other'
+  const reported = canReceiveError ? events : events.filter(({ kind }) => kind !== 'frameworkError')
+  return CONSEQUENCE_GROUPS.flatMap((kinds) => {
+    const newest = reported.findLast(({ kind }) => isKind(kind, ...kinds))
+    // Every fault loses messages. That is news only if the action was to lose one.
+    if (!newest || (newest.kind === 'lost' && chapter.action?.do !== 'loseNext')) return []
+    const sameKind = reported.filter(({ kind }) => kind === newest.kind)
+    // What repeats, such as a lost health check, is dated by its first occurrence.
+    const firstOccurrence = sameKind.find(({ subject }) => subject === newest.subject) ?? newest
+    return describe(context, firstOccurrence, sameKind)
+  })
+}
 
 const HARMLESS_STATE = /^TASK_(?:STAGING|STARTING|RUNNING|KILLING|KILLED|FINISHED)$/
 
@@ -40,7 +99,8 @@ function stateChangeOf({ scan, cursor }: OverviewContext, event: ChapterEvent): 
 }
 
 /** The latest change of each task, unless another of the chapter's consequences covers it. */
-function latestChanges(context: OverviewContext, chapter: ChapterLog, events: readonly ChapterEvent[]): StateChange[] {
+function latestChanges(context: ChapterContext): StateChange[] {
+  const { chapter, events } = context
   const latestByTask = new Map<Task, StateChange>()
   for (const event of events) {
     const change = stateChangeOf(context, event)
@@ -73,14 +133,10 @@ function clausesOf(context: OverviewContext, changes: readonly StateChange[]): r
   })
 }
 
-/** Returns one consequence for all tasks, or none. */
-export function statusConsequences(
-  context: OverviewContext,
-  chapter: ChapterLog,
-  events: readonly ChapterEvent[],
-): readonly Consequence[] {
+/** The states in which the action has left tasks, as their schedulers were told: one consequence for all, or none. */
+export function statusConsequences(context: ChapterContext): readonly Consequence[] {
   const { phrases } = context
-  const latest = latestChanges(context, chapter, events)
+  const latest = latestChanges(context)
   const ordinal = latest.reduce((last, change) => Math.max(last, change.ordinal), 0)
   // The master repeats the last acknowledged state, so it may say TASK_RUNNING of a task that has died since.
   const isStale = ({ task, state }: StateChange): boolean =>
