@@ -74,19 +74,8 @@ function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: Diag
   const { label, remark } = row
   const hops = row.hops.map(({ from, to }) => `${from}>${to}`)
   const key = [label.replace(GENERATED_IDS, '#'), row.lane, ...hops].join(' ')
-  return [
-    {
-      chapter,
-      label,
-      remark,
-      isLost: row.hops.some(({ fate }) => fate === 'lost'),
-      record,
-      stop,
-      stopMs,
-      atMs: row.atMs ?? stopMs,
-      key,
-    },
-  ]
+  const isLost = row.hops.some(({ fate }) => fate === 'lost')
+  return [{ chapter, label, remark, isLost, record, stop, stopMs, atMs: row.atMs ?? stopMs, key }]
 }
 
 /** The fewest rows to skip on each side until the rows are equal again; null if no equal rows are near. */
@@ -107,14 +96,8 @@ function diffRows(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): readon
     const scrollTargets = forBothSides(
       (side) => ({ left, right })[side] ?? rows[side][cursor[side]] ?? rows[side].at(-1) ?? null,
     )
-    found.push({
-      scrollTargets,
-      left,
-      right,
-      pair,
-      isMoved,
-      atMs: Math.min(left?.atMs ?? Infinity, right?.atMs ?? Infinity),
-    })
+    const atMs = Math.min(left?.atMs ?? Infinity, right?.atMs ?? Infinity)
+    found.push({ scrollTargets, left, right, pair, isMoved, atMs })
   }
   let lagMs = 0
   while (cursor.left < rows.left.length || cursor.right < rows.right.length) {
@@ -179,12 +162,8 @@ export function findRowDifferences(runs: Both<ComparedRun>, pairs: readonly Chap
       isComplete = false
       break
     }
-    const { left, right } = forBothSides((side) =>
-      collectRows(
-        runs[side],
-        group.flatMap((pair) => pair[side] ?? []),
-      ),
-    )
+    const chapters = forBothSides((side) => group.flatMap((pair) => pair[side] ?? []))
+    const { left, right } = forBothSides((side) => collectRows(runs[side], chapters[side]))
     isComplete &&= left.isAll && right.isAll
     budget -= Math.max(left.rows.length, right.rows.length, 1)
     const found = diffRows(group[0] as ChapterPair, { left: left.rows, right: right.rows })

@@ -1,14 +1,9 @@
 /** Finds the decisions of a run that a learner can make: who is offered an agent, and how an offer is answered. */
+import type { MessageBodies } from '#model/messages/bodies.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import type { Decision } from '#model/offerAnswers.ts'
 import type { Grant } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-
-interface Offered {
-  readonly id: string
-  readonly hostname: string
-  readonly resources: string
-}
 
 const OFFER_MESSAGES: ReadonlySet<string> = new Set(['ResourceOffersMessage', 'OFFERS'])
 
@@ -22,7 +17,7 @@ function allocatorDecision(trace: TraceStore, i: number): readonly Decision[] {
 /** The first of the offers that arrive at a scheduler. */
 function schedulerDecision(trace: TraceStore, i: number): readonly Decision[] {
   const framework = baseComponentOf(trace.toAt(i))
-  const { offers } = trace.body(trace.link[i] as number) as { offers: readonly Offered[] }
+  const { offers } = trace.body(trace.link[i] as number) as MessageBodies['ResourceOffersMessage']
   return offers.slice(0, 1).map(({ id, hostname, resources }) => ({
     kind: 'answer',
     ordinal: i + 1,

@@ -5,6 +5,7 @@
  * numbered messages of a launch (`STEP`): 1 to 8 lead from SUBSCRIBE to the executor, and 9 to 12 carry a status
  * update back to the client. `say` returns the translated text for a key.
  */
+import { pushTo } from '#base/collections.ts'
 import type { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Say } from '#content/locales/words.ts'
 import { adviceFor, nextLogFor } from '#model/logs/patterns/advice.ts'
@@ -134,15 +135,8 @@ function groupTaskCases(say: SayLogs, { tasks }: LogReport): LogChapter['cases']
   for (const task of tasks) {
     const { app, id, finding, steps, firstLine, lastState } = task
     const logCase = { name: app ?? say('taskName', { id }), task, finding, steps, first: firstLine }
-    const outcomeKey = JSON.stringify([
-      app,
-      finding?.cause,
-      finding && adviceFor(finding),
-      lastState ?? lastStep(logCase),
-    ])
-    const group = groups.get(outcomeKey)
-    if (group) group.push(logCase)
-    else groups.set(outcomeKey, [logCase])
+    const outcome = [app, finding?.cause, finding && adviceFor(finding), lastState ?? lastStep(logCase)]
+    pushTo(groups, JSON.stringify(outcome), logCase)
   }
   return [...groups.values()]
 }

@@ -12,17 +12,9 @@ export interface LogRow extends OverviewRow {
 }
 
 const SCHEDULER = 'framework:scheduler'
-const LAUNCH_STEPS = [
-  STEP.subscribe,
-  STEP.firstOffer,
-  STEP.decline,
-  STEP.submitApp,
-  STEP.offer,
-  STEP.accept,
-  STEP.taskToAgent,
-  STEP.taskToExecutor,
-]
 const UPDATE_STEPS = [STEP.updateToAgent, STEP.updateToMaster, STEP.updateToScheduler, STEP.updateToClient]
+type LaunchStep = Exclude<Step, (typeof UPDATE_STEPS)[number]>
+const LAUNCH_STEPS = Object.values(STEP).filter((step): step is LaunchStep => step <= STEP.taskToExecutor)
 
 /** The sender and the receiver of each step. */
 const STEP_ENDPOINTS: Readonly<Record<Step, readonly [from: LaneId, to: LaneId]>> = {
@@ -72,8 +64,6 @@ function statusRow(say: SayLogs, { state, steps, firstStep, firstLine }: LoggedU
   })
 }
 
-type LaunchStep = (typeof LAUNCH_STEPS)[number]
-
 /** `name`: the app or task that is launched. */
 function ordinaryStepRow(say: SayLogs, name: string, step: LaunchStep, line: LogLine | undefined): LogRow {
   return buildRow(say, say(`step.${step}`, { name }), {
@@ -86,15 +76,12 @@ function ordinaryStepRow(say: SayLogs, name: string, step: LaunchStep, line: Log
 
 /** The message of a failed step is drawn as lost, unless Marathon has sent a DECLINE in its place. */
 function failedStepRow(say: SayLogs, name: string, step: LaunchStep, { cause, line }: Finding): LogRow {
-  const parts = { id: `step ${step}`, lines: [line], isTrouble: true }
-  if (CAUSES[cause].isDecline)
-    return buildRow(say, say(`step.${STEP.decline}`), {
-      ...parts,
-      shape: 'decline',
-      hops: [stepArrow(step, 'arrived')],
-    })
+  const { isDecline } = CAUSES[cause]
+  const hops = [stepArrow(step, isDecline ? 'arrived' : 'lost')]
+  const parts = { id: `step ${step}`, hops, lines: [line], isTrouble: true }
+  if (isDecline) return buildRow(say, say(`step.${STEP.decline}`), { ...parts, shape: 'decline' })
   const label = cause === 'backoff' ? say('step.waits') : say(`step.${step}`, { name })
-  return buildRow(say, label, { ...parts, shape: 'message', hops: [stepArrow(step, 'lost')] })
+  return buildRow(say, label, { ...parts, shape: 'message' })
 }
 
 /** A note with the cause, at the sender of the failed step, or else at the agent. */

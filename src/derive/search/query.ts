@@ -20,33 +20,26 @@ export interface ParsedSearch {
 /** Parses the text. A term that is not a filter counts as a word, so that no text is an error. */
 export function parseSearchText(text: string): ParsedSearch {
   const words: string[] = []
-  const kinds: MessageKind[] = []
-  const lanes: string[] = []
   const presets: Preset[] = []
-  const more: { app?: string; field?: string } = {}
+  const query: { kinds?: MessageKind[]; lanes?: string[]; app?: string; field?: string } = {}
   for (const part of text.split(/\s+/).filter(Boolean)) {
     const [, filter = '', value = ''] = /^(kind|lane|app|is):(.+)$/i.exec(part) ?? []
     const kind = MESSAGE_KINDS.find((name) => name === value.toLowerCase())
     const preset = PRESETS.find((name) => name.toLowerCase() === value.toLowerCase())
     const key = filter.toLowerCase()
-    if (key === 'kind' && kind) kinds.push(kind)
+    if (key === 'kind' && kind) (query.kinds ??= []).push(kind)
     else if (key === 'is' && preset) presets.push(preset)
-    else if (key === 'lane') lanes.push(value)
-    else if (key === 'app') more.app = value
-    else if (/^[A-Za-z][\w.]*=./.test(part)) more.field = part
+    else if (key === 'lane') (query.lanes ??= []).push(value)
+    else if (key === 'app') query.app = value
+    else if (/^[A-Za-z][\w.]*=./.test(part)) query.field = part
     else words.push(part.toLowerCase())
-  }
-  const query: Query = {
-    ...(kinds.length > 0 ? { kinds } : {}),
-    ...(lanes.length > 0 ? { lanes } : {}),
-    ...more,
   }
   return { words, query, presets }
 }
 
 /** Ordinals of `sent` records: offers unanswered at the cursor, or acknowledgements lost in the whole computed run. */
 export function presetRecords(trace: TraceStore, preset: Preset, ordinal: number): readonly number[] {
-  return preset === 'unanswered' ? unansweredOffers(trace, ordinal) : lostAcknowledgements(trace, trace.count - 1)
+  return preset === 'unanswered' ? unansweredOffers(trace, ordinal) : lostAcknowledgements(trace)
 }
 
 /** Text with the filter added, or removed if it was present. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { allEffectsOf, causeChainOf } from './causality.ts'
-import { lostAcknowledgements, selectRecords, unansweredOffers } from './select.ts'
+import { lostAcknowledgements, type Query, queryMatcher, unansweredOffers } from './select.ts'
 import { firstApp, SCENARIO, Story } from '../trace.fixture.ts'
 
 describe('search', () => {
@@ -15,7 +15,8 @@ describe('search', () => {
   )
   story.lose('master', 'agent-1', 'StatusUpdateAcknowledgementMessage', { depth: 3 })
   const trace = story.into()
-  const find = (query: Parameters<typeof selectRecords>[1]) => selectRecords({ trace, scenario: SCENARIO }, query)
+  const find = (query: Query) =>
+    [...Array(trace.count).keys()].filter(queryMatcher({ trace, scenario: SCENARIO }, query))
 
   it('finds text in names and bodies', () => {
     expect(find({ text: 'decline' })).toEqual([2, 3])
@@ -35,8 +36,7 @@ describe('search', () => {
   })
 
   it('finds acknowledgements that never arrived', () => {
-    expect(lostAcknowledgements(trace, trace.count - 1)).toEqual([6])
-    expect(lostAcknowledgements(trace, 5)).toEqual([])
+    expect(lostAcknowledgements(trace)).toEqual([6])
   })
 
   it('finds unanswered offers', () => {

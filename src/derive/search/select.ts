@@ -23,14 +23,6 @@ export interface Query {
   readonly field?: string
 }
 
-/** Ordinals in [from, to) that match the query, ascending. Call it in slices for long runs. */
-export function selectRecords(run: SearchedRun, query: Query, from = 0, to = Infinity): number[] {
-  const passes = queryMatcher(run, query)
-  const found: number[] = []
-  for (let i = from; i < Math.min(to, run.trace.count); i += 1) if (passes(i)) found.push(i)
-  return found
-}
-
 /** Returns the test of a query. Cheap conditions are checked first: a body is decoded only if all others hold. */
 export function queryMatcher(run: SearchedRun, query: Query): Matcher {
   const { trace } = run
@@ -140,13 +132,10 @@ function findOfferMessage(trace: TraceStore, offer: string, from: number): numbe
   return null
 }
 
-/** Acknowledgements that never arrived: ordinals of their `sent` records, up to a moment. */
-export function lostAcknowledgements(trace: TraceStore, ordinal: number): number[] {
+/** Acknowledgements that never arrived: ordinals of their `sent` records. */
+export function lostAcknowledgements(trace: TraceStore): number[] {
   const found: number[] = []
-  for (let i = 0; i <= Math.min(ordinal, trace.count - 1); i += 1) {
-    if (trace.typeOf(i) === 'lost' && ACKNOWLEDGEMENTS.has(trace.text(trace.name[i] as number))) {
-      found.push(trace.link[i] as number)
-    }
-  }
+  for (let i = 0; i < trace.count; i += 1)
+    if (trace.typeOf(i) === 'lost' && ACKNOWLEDGEMENTS.has(trace.nameAt(i))) found.push(trace.link[i] as number)
   return found
 }

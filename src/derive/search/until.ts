@@ -1,11 +1,11 @@
 /** Defines the conditions of the "Run until" dialog, and finds the first trace record at which one holds. */
 import type { MessageKind } from '#model/messages/catalogue.ts'
-import type { Series, TraceStore } from '#model/trace/store.ts'
+import type { TraceStore } from '#model/trace/store.ts'
 import { historyOf } from '../history/history.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
 import { shareOwner } from '../trace/shareOwner.ts'
 import { type Matcher, recordTypeMatcher, type SearchedRun, workloadOfId } from './matchers.ts'
-import { selectRecords } from './select.ts'
+import { queryMatcher } from './select.ts'
 
 export type Condition =
   /** An instance of an app, a task, or any task is seen running for the first time. */
@@ -35,28 +35,26 @@ export function findFirstRecordWhere(
   condition: Condition,
   [from, to]: readonly [number, number],
 ): number {
-  const { trace } = run
-  const end = Math.min(to, trace.count)
-  switch (condition.kind) {
-    case 'running':
-      return firstMatch(from, end, runningMatcher(run, condition.what))
-    case 'declined':
-      return firstMatch(from, end, declineMatcher(trace, condition.framework))
-    case 'broken':
-      return firstMatch(from, end, recordTypeMatcher(trace, 'broken'))
-    case 'share':
-      return risesAbove(trace, condition, from, end)
-    case 'message': {
-      const kinds = condition.of === null ? {} : { kinds: [condition.of] }
-      const query = { text: condition.text, types: ['sent', 'lost'] as const, ...kinds }
-      return selectRecords(run, query, from, end)[0] ?? -1
-    }
-  }
+  const holds = conditionMatcher(run, condition)
+  for (let i = from; i < Math.min(to, run.trace.count); i += 1) if (holds(i)) return i
+  return -1
 }
 
-function firstMatch(from: number, end: number, holds: Matcher): number {
-  for (let i = from; i < end; i += 1) if (holds(i)) return i
-  return -1
+function conditionMatcher(run: SearchedRun, condition: Condition): Matcher {
+  switch (condition.kind) {
+    case 'running':
+      return runningMatcher(run, condition.what)
+    case 'declined':
+      return declineMatcher(run.trace, condition.framework)
+    case 'broken':
+      return recordTypeMatcher(run.trace, 'broken')
+    case 'share':
+      return shareRiseMatcher(run.trace, condition.framework, condition.above)
+    case 'message': {
+      const { text, of } = condition
+      return queryMatcher(run, { text, types: ['sent', 'lost'], kinds: of ? [of] : [] })
+    }
+  }
 }
 
 /** `what`: the id of a workload or of a task. */
@@ -75,25 +73,12 @@ function declineMatcher(trace: TraceStore, framework: string | null): Matcher {
   return (i) => isDecline(i) && (framework === null || senderOf(i) === `driver:${framework}`)
 }
 
-function risesAbove(
-  trace: TraceStore,
-  { framework, above }: Extract<Condition, { kind: 'share' }>,
-  from: number,
-  end: number,
-): number {
-  let found = Infinity
+function shareRiseMatcher(trace: TraceStore, framework: string, above: number): Matcher {
+  const rises = new Set<number>()
   for (const series of seriesIndex(trace).withTopic('share')) {
-    if (shareOwner(trace, series).framework === framework) {
-      found = Math.min(found, firstRise(series, above, from))
-    }
+    if (shareOwner(trace, series).framework !== framework) continue
+    const isAbove = (k: number): boolean => k >= 0 && (series.values[k] as number) > above
+    for (const [k, ordinal] of series.ordinals.entries()) if (isAbove(k) && !isAbove(k - 1)) rises.add(ordinal)
   }
-  return found < end ? found : -1
-}
-
-function firstRise({ ordinals, values }: Series, above: number, from: number): number {
-  for (let k = 0; k < ordinals.length; k += 1) {
-    const rises = (values[k] as number) > above && (k === 0 || (values[k - 1] as number) <= above)
-    if (rises && (ordinals[k] as number) >= from) return ordinals[k] as number
-  }
-  return Infinity
+  return (i) => rises.has(i)
 }

@@ -1,7 +1,7 @@
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
-import { selectRecords } from './select.ts'
+import { queryMatcher } from './select.ts'
 import { findFirstRecordWhere } from './until.ts'
 
 const submit = (id: string, atMs: number) => ({
@@ -26,6 +26,8 @@ const run = { trace, scenario }
 const tasksOf = (ordinals: readonly number[]) => [
   ...new Set(ordinals.map((i) => trace.text(trace.to[i]).replace(/\.instance-.*/, ''))),
 ]
+
+const selectRecords = (run, query) => [...Array(run.trace.count).keys()].filter(queryMatcher(run, query))
 
 describe('workloads with similar ids', () => {
   it.each([

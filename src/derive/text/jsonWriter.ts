@@ -20,6 +20,7 @@ import { ByteLiteral, ByteNames } from './byteNames.ts'
 const I = new ByteLiteral('{"i":')
 const AT = new ByteLiteral(',"at":')
 const TYPES = RECORD_TYPES.map((type) => new ByteLiteral(`,"type":"${type}","cause":`))
+const IS_FREQUENT = RECORD_TYPES.map((type) => ['sent', 'delivered', 'state', 'timer', 'allocation'].includes(type))
 const NULL = new ByteLiteral('null')
 const ID = new ByteLiteral(',"id":"')
 const FROM = new ByteLiteral(',"from":')
@@ -60,14 +61,8 @@ export class JsonWriter {
   line(chunk: TraceChunk, i: number): void {
     const { out, trace } = this
     const type = chunk.type[i - chunk.first] as number
-    if (
-      type !== RECORD.sent &&
-      type !== RECORD.delivered &&
-      type !== RECORD.state &&
-      type !== RECORD.timer &&
-      type !== RECORD.allocation
-    ) {
-      // The other types are rare, and take the slow path.
+    if (!IS_FREQUENT[type]) {
+      // Rare types take the slow path.
       out.text(JSON.stringify(recordAt(trace, i)))
     } else {
       out.reserve(RESERVED_BYTES)
@@ -124,7 +119,7 @@ export class JsonWriter {
 
   /** Writes a message's id, which is `SENDER#NUMBER`, and its sender, receiver and name. */
   private writeMessageHeader(i: number): void {
-    const { out, trace, names } = this
+    const { out, trace } = this
     // A delivery links to the record that sent the message, whose own link is the message's number.
     const sentIndex = trace.type[i] === RECORD.sent ? i : (trace.link[i] as number)
     const messageNumber = trace.link[sentIndex] as number
@@ -134,12 +129,9 @@ export class JsonWriter {
     out.byte(HASH)
     out.number(messageNumber)
     out.byte(QUOTE)
-    FROM.put(out)
-    names.put(out, trace.from[i] as number)
-    TO.put(out)
-    names.put(out, trace.to[i] as number)
-    NAME.put(out)
-    names.put(out, trace.name[i] as number)
+    this.writeString(FROM, trace.from[i] as number)
+    this.writeString(TO, trace.to[i] as number)
+    this.writeString(NAME, trace.name[i] as number)
     out.reserve(RESERVED_BYTES)
   }
 

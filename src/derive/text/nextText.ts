@@ -25,16 +25,10 @@ export function nextText(words: NamingFormats, next: Next | null): string {
     running,
     wanted,
   }
+  const say = (key: keyof typeof texts, more = {}): string => words.say(texts[key], { ...params, ...more })
+  const result = say(params.at === params.eventAt ? `next.${outcome}.then` : `next.${outcome}`)
   const sentences =
-    event === 'other'
-      ? [words.say(texts[`next.${outcome}.alone`], params)]
-      : [
-          words.say(texts['next.event'], { ...params, event: words.say(texts[`event.${event}`], params) }),
-          words.say(
-            texts[params.at === params.eventAt ? (`next.${outcome}.then` as const) : (`next.${outcome}` as const)],
-            params,
-          ),
-        ]
+    event === 'other' ? [say(`next.${outcome}.alone`)] : [say('next.event', { event: say(`event.${event}`) }), result]
   const cause = why !== null && outcome === 'cause' ? [whyText(words, why, facts, framework)] : []
   return [...sentences, ...cause].join(words.gap)
 }

@@ -4,7 +4,6 @@
  */
 import type { RecordColumns } from '#model/trace/readable.ts'
 import type { AllocationRecord } from '#model/trace/records.ts'
-import { abbreviateResourceIds } from './shortResources.ts'
 
 /** Column widths for the selected records. */
 export interface Widths {
@@ -75,12 +74,16 @@ const GRANTS_PREFIX = '"grants":['
 const GRANT =
   /\{"framework":"([^"\\]*)","role":"([^"\\]*)","agent":"([^"\\]*)","resources":"([^"\\]*)","stage":[12]\},?/y
 
+const UUID = /([0-9a-f]{8})-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g
+const LABELS = /\{marathon_framework_id:[^,}]*,marathon_task_id:([^}]*)\}/g
+
 /** The last resources that were abbreviated: equal agents are granted equal amounts, one after the other. */
 let lastResources = { full: '', abbreviated: '' }
 
+/** Shortens the ids of reservations and volumes: `disk(prod){db.instance-5c728edb}[db#data#7f26e1c4:data]:10`. */
 function grantText(framework: string, role: string, agent: string, resources: string): string {
   if (resources !== lastResources.full)
-    lastResources = { full: resources, abbreviated: abbreviateResourceIds(resources) }
+    lastResources = { full: resources, abbreviated: resources.replace(LABELS, '{$1}').replace(UUID, '$1') }
   return `${framework}[${role}] ${agent} ${lastResources.abbreviated}`
 }
 

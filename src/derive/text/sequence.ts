@@ -26,8 +26,7 @@ export interface SequenceOptions {
   readonly laneName?: (lane: Participant) => string
   /** The least depth of a message; by default that of its record. */
   readonly depthOf?: (sent: number) => number
-  /** The first record, and the one after the last. */
-  readonly from?: number
+  /** The ordinal after the last record. */
   readonly to?: number
 }
 
@@ -36,7 +35,7 @@ export interface SequenceOptions {
  * departure.
  */
 export function sequenceDiagram(format: ExportFormat, trace: TraceStore, options: SequenceOptions): string {
-  const { components, depth = 3, dialect, words = (key) => key, from = 0, to = trace.count } = options
+  const { components, depth = 3, dialect, words = (key) => key, to = trace.count } = options
   const { depthOf = (i: number) => trace.depthOf(i) } = options
   const syntax = DIAGRAM_SYNTAX[format]
   const agents = new Set(components.agents)
@@ -50,7 +49,7 @@ export function sequenceDiagram(format: ExportFormat, trace: TraceStore, options
   const sender = (i: number) => endpointOf(trace.from[i] as number)
   const receiver = (i: number) => endpointOf(trace.to[i] as number)
   const messages: number[] = []
-  for (let i = from; i < Math.min(to, trace.count); i += 1)
+  for (let i = 0; i < Math.min(to, trace.count); i += 1)
     if (trace.type[i] === RECORD.sent && depthOf(i) <= depth && sender(i).lane.id !== receiver(i).lane.id)
       messages.push(i)
   const used = new Map([...messages.map(sender), ...messages.map(receiver)].map(({ lane }) => [lane.id, lane]))

@@ -119,7 +119,9 @@ class RecordSelection {
 
   constructor(options: TextOptions) {
     this.options = options
-    this.roles = rolesOf(options.components)
+    const agents = new Set(options.components?.agents)
+    const known = new Map<string, Role>()
+    this.roles = (component) => getOrAdd(known, component, () => roleOf(component, (id) => agents.has(id)))
   }
 
   private isSelected(trace: RecordColumns, i: number, ordinal: number): boolean {
@@ -156,10 +158,4 @@ class RecordSelection {
     for (let i = start; i < end; i += 1)
       if (this.isSelected(records, i, firstOrdinal + i)) writer.line(records, i, firstOrdinal + i)
   }
-}
-
-function rolesOf(components: Components | undefined): (component: string) => Role {
-  const agents = new Set(components?.agents ?? [])
-  const known = new Map<string, Role>()
-  return (component) => getOrAdd(known, component, () => roleOf(component, (id) => agents.has(id)))
 }

@@ -12,33 +12,21 @@ import { appDocument, appHead } from '#model/trace/appPoints.ts'
 const TOPICS = ['app', 'offer', 'agent', 'task', 'share', 'filter', 'suppressed', 'updates'] as const
 type Topic = (typeof TOPICS)[number]
 
-export class SeriesIndex {
-  private readonly byTopic = new Map<Topic, Series[]>(TOPICS.map((topic) => [topic, []]))
-  private seen = 0
-  /** Never advanced past the last series, so that this Map iterator also yields the series that are added later. */
-  private readonly unread: Iterator<Series>
-  readonly trace: TraceStore
-
-  constructor(trace: TraceStore) {
-    this.trace = trace
-    this.unread = trace.series.values()
-  }
-
+/** The series of a trace by topic. Memoized; rebuilt when an edit truncates the trace. */
+export const seriesIndex = memoizePerTrace((trace) => {
+  const byTopic = new Map<Topic, Series[]>(TOPICS.map((topic) => [topic, []]))
+  // Never advanced past the last series, so that this Map iterator also yields the series that are added later.
+  const unread = trace.series.values()
+  let seen = 0
   /** Reads the new series. `memoizePerTrace` calls it at every access. */
-  grow(): void {
-    for (; this.seen < this.trace.series.size; this.seen += 1) {
-      const series = this.unread.next().value as Series
-      this.byTopic.get(series.name.slice(0, series.name.indexOf('/')) as Topic)?.push(series)
+  function grow(): void {
+    for (; seen < trace.series.size; seen += 1) {
+      const series = unread.next().value as Series
+      byTopic.get(series.name.slice(0, series.name.indexOf('/')) as Topic)?.push(series)
     }
   }
-
-  withTopic(topic: Topic): readonly Series[] {
-    return this.byTopic.get(topic) ?? []
-  }
-}
-
-/** Memoized index of a trace; rebuilt when an edit truncates the trace. */
-export const seriesIndex = memoizePerTrace((trace) => new SeriesIndex(trace))
+  return { grow, withTopic: (topic: Topic): readonly Series[] => byTopic.get(topic) ?? [] }
+})
 
 /** Decoded bodies, because several panels list all apps and tasks at every step. Emptied when the trace is truncated. */
 const cachesOf = memoizePerTrace(() => ({

@@ -83,9 +83,8 @@ export class StateIndex {
   /** Live components at a record, in order of first appearance; at most `limit`. */
   components(ordinal: number, limit: number): readonly string[] {
     const found: string[] = []
-    for (const [id, ordinals] of this.byComponent) {
-      const k = id.includes('/') ? -1 : lastAtMost(ordinals, ordinal)
-      if (k >= 0 && readStateRecord(this.trace, ordinals[k] as number).state !== '') found.push(id)
+    for (const id of this.ids) {
+      if (!id.includes('/') && this.at(id, ordinal)?.state) found.push(id)
       if (found.length >= limit) break
     }
     return found
@@ -99,12 +98,8 @@ export class StateIndex {
       const state = list && this.at(id, ordinal)
       if (list && state && state.state !== '') list.push(state)
     }
-    return [...found.values()].flatMap((list) =>
-      list
-        .sort((a, b) => b.ordinal - a.ordinal)
-        .slice(0, limit)
-        .map(({ of }) => of),
-    )
+    const newest = [...found.values()].flatMap((list) => list.sort((a, b) => b.ordinal - a.ordinal).slice(0, limit))
+    return newest.map(({ of }) => of)
   }
 
   /** Live machines within a component's state (`OWNER/…`: offers, tasks and so on) at a record. */
