@@ -19,12 +19,14 @@ export interface OverviewContext {
   /** The trace, sorted into chapters. */
   readonly scan: Scan
   readonly phrases: Phrases
+  /** The chapter that is described. */
+  readonly chapter: ChapterLog
   /** The playback position, as an ordinal. No text may reveal a later record. */
   readonly cursor: number
 }
 
-export interface ChapterContext extends OverviewContext {
-  readonly chapter: ChapterLog
+/** The input for a chapter's summary line. */
+export interface LineContext extends OverviewContext {
   /** The chapter's events up to the playback position, oldest first. */
   readonly events: readonly ChapterEvent[]
 }

@@ -126,7 +126,7 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
       if (!chapter || chapter.listedOrdinal > ordinal) return NO_BODY
       const key = [chapter, ordinal, trace.count]
       if (cachedBody?.key.every((part, k) => part === key[k])) return cachedBody.body
-      const rows = buildChapterRows({ scan, phrases, cursor: ordinal }, chapter)
+      const rows = buildChapterRows({ scan, phrases, chapter, cursor: ordinal })
       cachedBody = { key, body: { rows, caption: truncateCaption(lines.lineAt(chapter, ordinal).caption()) } }
       return cachedBody.body
     },

@@ -12,7 +12,7 @@
  */
 import type { Task } from '../../history/types.ts'
 import type { Caption, Outcome } from '../chapter.ts'
-import type { ChapterContext } from '../context.ts'
+import type { LineContext } from '../context.ts'
 import { isServing, taskStepAt } from '../facts.ts'
 import { isFault } from '../scan/actions.ts'
 import { isKind } from '../scan/eventKinds.ts'
@@ -48,30 +48,30 @@ function mainConsequence(consequences: readonly Consequence[]): Consequence | un
 }
 
 /** Empty if the action has no such text. A chapter without an action uses its origin, `join` or `leave`. */
-function textOfAction(context: ChapterContext, prefix: 'brief' | 'after' | 'about'): string {
+function textOfAction(context: LineContext, prefix: 'brief' | 'after' | 'about'): string {
   const { phrases, chapter } = context
   const { action, origin } = chapter
   if (!action) return phrases.tOrEmpty(`${prefix}.${origin}`)
-  return phrases.tOrEmpty(`${prefix}.${action.do}`, actionTextParams(context, chapter, action))
+  return phrases.tOrEmpty(`${prefix}.${action.do}`, actionTextParams(context, action))
 }
 
 /** What was done; null if the chapter began with a consequence, such as a framework's timeout. */
-function causeText(context: ChapterContext): string | null {
+function causeText(context: LineContext): string | null {
   const { phrases, chapter, events } = context
-  if (chapter.action) return actionText(context, chapter)
+  if (chapter.action) return actionText(context)
   const who = phrases.framework(chapter.subject ?? '')
   if (chapter.origin === 'join') return joinText(context) ?? phrases.t('line.join', { who, count: 1 })
   return events[0]?.kind === 'teardown' ? phrases.t('do.teardown', { scheduler: who }) : null
 }
 
-function resultWithoutConsequence(context: ChapterContext): string {
+function resultWithoutConsequence(context: LineContext): string {
   const { phrases, chapter, events } = context
   const isJoin = chapter.action?.do === 'addAgent' || chapter.origin === 'join'
   const hasJoined = isJoin && events.some(({ kind }) => isKind(kind, 'register', 'subscribe'))
   return hasJoined ? phrases.t('brief.joined') : textOfAction(context, 'brief')
 }
 
-function outcomeOf({ events }: ChapterContext): Outcome | null {
+function outcomeOf({ events }: LineContext): Outcome | null {
   if (events.some(({ kind }) => kind === 'frameworkRemoved')) return 'stopped'
   const isAimedAtTask = events[0]?.task !== undefined
   const lastUpdate = events.findLast(({ kind }) => kind === 'status')?.status
@@ -79,7 +79,7 @@ function outcomeOf({ events }: ChapterContext): Outcome | null {
 }
 
 /** What this kind of action does in general; may be empty. */
-function generalExplanation(context: ChapterContext): string {
+function generalExplanation(context: LineContext): string {
   const { phrases, scan, chapter } = context
   // The explanation of a teardown would only repeat its consequences.
   if (chapter.action?.do === 'teardown') return ''
@@ -91,7 +91,7 @@ function generalExplanation(context: ChapterContext): string {
   return isDrainIgnored ? phrases.t('tell.drainIgnored') : textOfAction(context, 'about')
 }
 
-function captionOf(context: ChapterContext, consequences: readonly Consequence[]): Caption {
+function captionOf(context: LineContext, consequences: readonly Consequence[]): Caption {
   const { phrases } = context
   const main = mainConsequence(consequences)
   // When agents return to a restarted master, the bigger news is that the master leads again.
@@ -109,7 +109,7 @@ function captionOf(context: ChapterContext, consequences: readonly Consequence[]
   )
 }
 
-export function actionLine(context: ChapterContext): ChapterLine {
+export function actionLine(context: LineContext): ChapterLine {
   const { phrases, scan, chapter } = context
   const consequences = [unnoticedConsequences, clusterConsequences, statusConsequences, returnedTaskConsequences]
     .flatMap((find) => find(context))

@@ -39,7 +39,7 @@ function resourceListText({ phrases }: OverviewContext, resources: unknown): str
 }
 
 /** The task that an action has hit, or else the id that the action names. */
-function targetText({ phrases, cursor }: OverviewContext, chapter: ChapterLog, action: ActionBody): string {
+function targetText({ phrases, cursor, chapter }: OverviewContext, action: ActionBody): string {
   const task = eventsUntil(chapter.events, cursor)[0]?.task
   const wasPerformed = action.impossible === undefined
   if (!task || !wasPerformed) return shortTask(String(action['task'] ?? action['executor']))
@@ -49,8 +49,8 @@ function targetText({ phrases, cursor }: OverviewContext, chapter: ChapterLog, a
 }
 
 /** The placeholders that only certain actions have. */
-function specificParams(context: OverviewContext, chapter: ChapterLog, action: ActionBody): Params {
-  const { phrases, scan, cursor } = context
+function specificParams(context: OverviewContext, action: ActionBody): Params {
+  const { phrases, scan, cursor, chapter } = context
   switch (action.do) {
     case 'addAgent': {
       // Agents that are added together share one chapter.
@@ -98,8 +98,8 @@ function specificParams(context: OverviewContext, chapter: ChapterLog, action: A
  * The action's own fields, such as `agent` and `role`, and readable names for what it acts on. A text uses those that
  * apply.
  */
-export function actionTextParams(context: OverviewContext, chapter: ChapterLog, action: ActionBody): Params {
-  const { phrases } = context
+export function actionTextParams(context: OverviewContext, action: ActionBody): Params {
+  const { phrases, chapter } = context
   const ownFields = Object.entries(action).filter(
     (entry): entry is [string, string | number] => typeof entry[1] === 'string' || typeof entry[1] === 'number',
   )
@@ -110,10 +110,10 @@ export function actionTextParams(context: OverviewContext, chapter: ChapterLog, 
     name: chapter.topic?.id || appOfAction(action) || groupOfAction(action) || phrases.t('anApp'),
     scheduler: phrases.framework(String(action['framework'])),
     count: Number(action['instances'] ?? action['count'] ?? 1),
-    task: targetText(context, chapter, action),
+    task: targetText(context, action),
     one,
     other,
-    ...specificParams(context, chapter, action),
+    ...specificParams(context, action),
   }
 }
 
@@ -123,7 +123,8 @@ function demandText({ phrases }: OverviewContext, name: string, count: number, c
 }
 
 /** What a submission asks for: `/api × 3, each 2 CPUs, 1 GB`; null for other chapters. */
-export function submissionText(context: OverviewContext, { action, topic, kind }: ChapterLog): string | null {
+export function submissionText(context: OverviewContext): string | null {
+  const { action, topic, kind } = context.chapter
   if (topic?.kind === 'job')
     return context.phrases.truncatedList(
       topic.parts.map(({ spec: { id, count, cpus, mem } }) => demandText(context, id, count ?? 1, cpus, mem)),
@@ -153,15 +154,15 @@ function specialTextKey({ events }: ChapterLog, action: ActionBody) {
 }
 
 /** The version that a chapter's own request made. A later request may have made one too. */
-function ownVersion({ cursor }: OverviewContext, chapter: ChapterLog) {
+function ownVersion({ cursor, chapter }: OverviewContext) {
   return versionCreatedBy(chapter, Math.min(cursor, (chapter.next?.chapter.firstOrdinal ?? Infinity) - 1))
 }
 
 /** The label of an action's row, which stands right under the line that names the action; empty if it has none. */
-export function actionRowText(context: OverviewContext, chapter: ChapterLog): string {
-  const action = chapter.action as ActionBody
-  const params = actionTextParams(context, chapter, action)
-  const version = ownVersion(context, chapter)
+export function actionRowText(context: OverviewContext): string {
+  const action = context.chapter.action as ActionBody
+  const params = actionTextParams(context, action)
+  const version = ownVersion(context)
   if (version && version.cause !== 'restart')
     return context.phrases.tUnchecked('row.do.version', { ...params, number: version.number })
   // All crashes share one text, and so do all cuts and all restarts.
@@ -172,11 +173,11 @@ export function actionRowText(context: OverviewContext, chapter: ChapterLog): st
 }
 
 /** `isBrief` shortens a long list of changed fields, for which the page has no room. */
-export function actionText(context: OverviewContext, chapter: ChapterLog, { isBrief = false } = {}): string {
-  const { phrases } = context
+export function actionText(context: OverviewContext, { isBrief = false } = {}): string {
+  const { phrases, chapter } = context
   const action = chapter.action as ActionBody
-  const params = actionTextParams(context, chapter, action)
-  const version = ownVersion(context, chapter)
+  const params = actionTextParams(context, action)
+  const version = ownVersion(context)
   if (version?.cause === 'rollback') return phrases.tUnchecked('do.rollBack', params)
   if (action.do === 'scaleApp' && chapter.topic) {
     const before = instanceCountsAt(chapter.topic, chapter.firstOrdinal)?.wanted

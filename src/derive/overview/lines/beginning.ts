@@ -82,7 +82,7 @@ function sequelLabel(context: WorkloadContext, name: string): string {
 /** The first part of the chapter's summary line, such as "Scale /web from 2 to 4". `name` names the workload. */
 export function chapterLabel(context: WorkloadContext, name: string): string {
   const { phrases, chapter, topic } = context
-  if (chapter.action) return actionText(context, chapter, { isBrief: true })
+  if (chapter.action) return actionText(context, { isBrief: true })
   if (chapter.origin === 'sequel') return sequelLabel(context, name)
   if (chapter.origin === 'loss') return describeLoss(context)?.label ?? phrases.t('label.trouble', { name })
   const scheduler = phrases.framework(topic.framework)
@@ -94,7 +94,7 @@ export function chapterLabel(context: WorkloadContext, name: string): string {
 export function openingSentence(context: WorkloadContext): string | null {
   const { chapter, state } = context
   // A first launch needs no opening: "/web is running" implies that it was submitted.
-  if (chapter.action && chapter.kind !== 'launch') return actionText(context, chapter)
+  if (chapter.action && chapter.kind !== 'launch') return actionText(context)
   // The title of a crash loop reports the failures instead of the loss.
   const isCrashLoop = state === 'failing' && hasFailedRepeatedly(chapter, context.cursor)
   return chapter.origin === 'loss' && !isCrashLoop ? (describeLoss(context)?.text ?? null) : null

@@ -7,7 +7,7 @@
 import { isTerminal } from '#model/taskState.ts'
 import { hasDied } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
-import { type ChapterContext, type OverviewContext, subjectsOf, tasksOf } from '../context.ts'
+import { type LineContext, type OverviewContext, subjectsOf, tasksOf } from '../context.ts'
 import { endCauseOf, taskStepAt } from '../facts.ts'
 import { groupBy, instanceCount } from '../phrases.ts'
 import { clusterEventParams, eventExplanation } from '../rows/clusterRows.ts'
@@ -30,9 +30,10 @@ const CONSEQUENCE_GROUPS: readonly (readonly ReportedKind[])[] = [
 ]
 /** A consequence that follows its action by at least this time is reported with its delay. */
 const MENTIONED_DELAY_MS = 1000
+const HARMLESS_STATE = /^TASK_(?:STAGING|STARTING|RUNNING|KILLING|KILLED|FINISHED)$/
 
 /** Describes all events of one kind together. `event` is the one whose time is reported. */
-function describe(context: ChapterContext, event: ChapterEvent, sameKind: readonly ChapterEvent[]): Consequence {
+function describe(context: LineContext, event: ChapterEvent, sameKind: readonly ChapterEvent[]): Consequence {
   const { phrases, scan, chapter } = context
   const { kind } = event
   const params = {
@@ -57,7 +58,7 @@ function describe(context: ChapterContext, event: ChapterEvent, sameKind: readon
   }
 }
 
-export function clusterConsequences(context: ChapterContext): readonly Consequence[] {
+export function clusterConsequences(context: LineContext): readonly Consequence[] {
   const { chapter, events } = context
   // In other kinds of chapters the scheduler has crashed or left, and does not get the master's error.
   const canReceiveError = chapter.kind === 'recovery' || chapter.kind === 'other'
@@ -72,8 +73,6 @@ export function clusterConsequences(context: ChapterContext): readonly Consequen
     return describe(context, firstOccurrence, sameKind)
   })
 }
-
-const HARMLESS_STATE = /^TASK_(?:STAGING|STARTING|RUNNING|KILLING|KILLED|FINISHED)$/
 
 interface StateChange {
   readonly task: Task
@@ -99,7 +98,7 @@ function stateChangeOf({ scan, cursor }: OverviewContext, event: ChapterEvent): 
 }
 
 /** The latest change of each task, unless another of the chapter's consequences covers it. */
-function latestChanges(context: ChapterContext): StateChange[] {
+function latestChanges(context: LineContext): StateChange[] {
   const { chapter, events } = context
   const latestByTask = new Map<Task, StateChange>()
   for (const event of events) {
@@ -134,7 +133,7 @@ function clausesOf(context: OverviewContext, changes: readonly StateChange[]): r
 }
 
 /** The states in which the action has left tasks, as their schedulers were told: one consequence for all, or none. */
-export function statusConsequences(context: ChapterContext): readonly Consequence[] {
+export function statusConsequences(context: LineContext): readonly Consequence[] {
   const { phrases } = context
   const latest = latestChanges(context)
   const ordinal = latest.reduce((last, change) => Math.max(last, change.ordinal), 0)

@@ -73,8 +73,8 @@ function outlookText(context: WorkloadContext): string | false {
 
 /** Lists Marathon's launch delays and says how they grow. */
 function backoffSentences(context: WorkloadContext): OptionalTexts {
-  const { phrases, chapter, topic, cursor } = context
-  const delays = backoffDelaysText(context, chapter)
+  const { phrases, topic, cursor } = context
+  const delays = backoffDelaysText(context)
   return delays === '' ? [] : [phrases.t('tell.delays', { delays }), backoffText(context, topic, cursor)]
 }
 

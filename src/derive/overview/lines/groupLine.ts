@@ -2,7 +2,7 @@
  * Writes the summary (line) of an Overview chapter about a request for a group of apps: "Submit the group /shop: 2 of 3
  * apps are done". Each app has a child chapter, whose lines are combined here. `cursor` is the playback position.
  */
-import { type ChapterContext, isSequel, nextChapterAt } from '../context.ts'
+import { type LineContext, isSequel, nextChapterAt } from '../context.ts'
 import { chapterEndAt, rootChapterOf } from '../scan/scan.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import { actionText } from './actionText.ts'
@@ -28,7 +28,7 @@ function decidingChapter(chapter: ChapterLog, cursor: number): ChapterLog {
 }
 
 /** Null unless the chapter has group members by the cursor. */
-export function groupLine(context: ChapterContext, lineOf: (child: ChapterLog) => ChapterLine): ChapterLine | null {
+export function groupLine(context: LineContext, lineOf: (child: ChapterLog) => ChapterLine): ChapterLine | null {
   const { phrases, cursor, chapter } = context
   const members = chapter.children
     .filter(({ listedOrdinal, events }) => listedOrdinal <= cursor && events[0]?.kind === 'member')
@@ -39,7 +39,7 @@ export function groupLine(context: ChapterContext, lineOf: (child: ChapterLog) =
   const stopped = lines.filter(({ outcome }) => outcome === 'stopped').length
   const troubled = lines.filter(({ isTrouble }) => isTrouble).slice(0, MAX_TROUBLED_APPS_IN_CAPTION)
   const isCancelled = members.some((member) => rootChapterOf(member).action?.do === 'cancelDeployment')
-  const label = actionText(context, chapter)
+  const label = actionText(context)
   const resultKey = stopped > 0 ? 'line.group.stopped' : isCancelled ? 'line.group.cancelled' : 'line.group'
   const result = phrases.t(resultKey, { done: running, stopped, count: lines.length })
   const progress = troubled.length > 0 ? 'stuck' : running + stopped < lines.length ? 'underWay' : 'done'

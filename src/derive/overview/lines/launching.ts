@@ -56,12 +56,12 @@ function textKeyOf(context: WorkloadContext) {
 }
 
 function progressSentences(context: WorkloadContext): OptionalTexts {
-  const { phrases, chapter, topic, cursor, isOver } = context
+  const { phrases, topic, cursor, isOver } = context
   if (isOver) return []
   const running = runningTasks(topic, cursor)
   return [
     running.length > 0 && phrases.t('tell.sofar', { places: phrases.placement(running) }),
-    stillPullingText(context, chapter),
+    stillPullingText(context),
     ...pendingCheckSentences(context),
   ]
 }

@@ -78,7 +78,7 @@ export class ChapterLineCache {
     if (log.kind === 'offer') return offerLine(context)
     const refused = refusedLine(context)
     if (refused) return refused
-    if (log.topic) return workloadLine(context, log)
+    if (log.topic) return workloadLine(context)
     const line = groupLine(context, (child) => this.lineAt(child, cursor)) ?? actionLine(context)
     // In a challenge the user must find the cause, which may be this network fault. Only the line hides it.
     const isWithheld = phrases.words.hidesCauses && log.action && isNetworkFault(log.action)

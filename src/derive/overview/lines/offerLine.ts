@@ -8,7 +8,7 @@ import { shareSeries } from '#model/trace/series.ts'
 import { firstGrant, type GrantOrder } from '../../drf/order.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
-import { acceptedTasks, type ChapterContext, ordinalsUntil, type OverviewContext } from '../context.ts'
+import { acceptedTasks, type LineContext, ordinalsUntil, type OverviewContext } from '../context.ts'
 import { type Phrases, presentTexts, unique } from '../phrases.ts'
 import { activeOrderEntries, explainOrder, orderForGrant, orderForRound } from '../rows/shares.ts'
 import type { OfferRound } from '../scan/offers.ts'
@@ -81,11 +81,7 @@ function launchParams({ phrases }: OverviewContext, tasks: readonly Task[]) {
 }
 
 /** `It is a's turn: starts task a-0; share 0 % → 22 %`. `firstOrder` is the order for the allocation's first grant. */
-function contestLine(
-  context: ChapterContext,
-  rounds: readonly OfferRound[],
-  firstOrder: GrantOrder | null,
-): ChapterLine {
+function contestLine(context: LineContext, rounds: readonly OfferRound[], firstOrder: GrantOrder | null): ChapterLine {
   const { phrases, cursor, chapter } = context
   // The chapter's subject is the winner, so there is a round for it.
   const round = rounds.find(({ framework }) => framework === chapter.subject) as OfferRound
@@ -142,7 +138,7 @@ function idleLine({ phrases, cursor, scan }: OverviewContext, rounds: readonly O
   }
 }
 
-export function offerLine(context: ChapterContext): ChapterLine {
+export function offerLine(context: LineContext): ChapterLine {
   const { scan, chapter, events, cursor } = context
   const rounds = events.flatMap(({ kind, round }) => (kind === 'offer' && round ? [round] : []))
   const firstOrder = orderForGrant(context, chapter.firstOrdinal, firstGrant(scan.trace, chapter.firstOrdinal))

@@ -9,7 +9,7 @@
 import { TRAITS } from '#model/actions/traits.ts'
 import { isProcessRunning } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
-import { type ChapterContext, eventsUntil, type OverviewContext, tasksOf } from '../context.ts'
+import { type LineContext, eventsUntil, type OverviewContext, tasksOf } from '../context.ts'
 import { endCauseOf, instanceCountsAt, isKilledOnReturn, NO_COUNTS, taskStepAt } from '../facts.ts'
 import { instanceCount, unique } from '../phrases.ts'
 import { SAME_FAULT_MS } from '../scan/taskSteps.ts'
@@ -20,7 +20,7 @@ import type { Consequence } from './line.ts'
 const MAX_APPS_WITH_DUPLICATES = 2
 
 /** `its 2 tasks keep running`, `its task dies`: the fate of the tasks that the chapter's fault has hit (`losses`). */
-export function unnoticedConsequences({ phrases, cursor, scan, chapter }: ChapterContext): readonly Consequence[] {
+export function unnoticedConsequences({ phrases, cursor, scan, chapter }: LineContext): readonly Consequence[] {
   const losses = eventsUntil(chapter.losses, cursor)
   const ordinal = losses[0]?.ordinal
   if (ordinal === undefined) return []
@@ -49,7 +49,7 @@ export function killsOfReturnedTasks(events: readonly ChapterEvent[]): readonly 
 }
 
 /** `Marathon kills 2 instances that it had already replaced`, or nothing. */
-export function returnedTaskConsequences({ phrases, events }: ChapterContext): readonly Consequence[] {
+export function returnedTaskConsequences({ phrases, events }: LineContext): readonly Consequence[] {
   const kills = killsOfReturnedTasks(events)
   const last = kills.at(-1)
   if (!last?.task) return []
@@ -86,7 +86,7 @@ function duplicateProcessText(context: OverviewContext, topic: Topic, returnOrdi
 }
 
 /** Sentences about the apps that ran twice while an agent was unreachable. */
-export function duplicateProcessSentences(context: ChapterContext): readonly string[] {
+export function duplicateProcessSentences(context: LineContext): readonly string[] {
   const { events } = context
   const isAgentReturn = ({ kind, subject }: ChapterEvent): boolean =>
     kind === 'reregister' && events.some((event) => event.kind === 'agentBack' && event.subject === subject)

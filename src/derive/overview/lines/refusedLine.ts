@@ -4,7 +4,7 @@
  * `cursor` is the ordinal of the playback position.
  */
 import { refusalAt } from '#model/errors/refusal.ts'
-import { type ChapterContext, isAppOrProcess } from '../context.ts'
+import { type LineContext, isAppOrProcess } from '../context.ts'
 import { briefRefusal, refusalText } from '../rows/openingRows.ts'
 import { actionText } from './actionText.ts'
 import type { ChapterLine } from './line.ts'
@@ -12,9 +12,9 @@ import type { ChapterLine } from './line.ts'
 /** The action, its HTTP request and the refusal are the first events of a chapter. */
 const OPENING_EVENT_COUNT = 3
 
-function sharedFields(context: ChapterContext, statement: string, ordinal: number) {
+function sharedFields(context: LineContext, statement: string, ordinal: number) {
   const { chapter } = context
-  const label = actionText(context, chapter)
+  const label = actionText(context)
   const isAppSubmission = chapter.kind === 'launch' && chapter.topic && isAppOrProcess(chapter.topic)
   return {
     label,
@@ -28,7 +28,7 @@ function sharedFields(context: ChapterContext, statement: string, ordinal: numbe
 }
 
 /** `Submit /web: rejected` */
-function rejectedLine(context: ChapterContext, responseOrdinal: number): ChapterLine {
+function rejectedLine(context: LineContext, responseOrdinal: number): ChapterLine {
   const { phrases, chapter } = context
   const scheduler = phrases.framework(String(chapter.action?.['framework']))
   const fullMessage = refusalText(context, responseOrdinal)
@@ -42,7 +42,7 @@ function rejectedLine(context: ChapterContext, responseOrdinal: number): Chapter
 }
 
 /** `agent-1 crashes: no effect` */
-function noEffectLine(context: ChapterContext, reason: string, ordinal: number): ChapterLine {
+function noEffectLine(context: LineContext, reason: string, ordinal: number): ChapterLine {
   const { phrases } = context
   return {
     ...sharedFields(context, phrases.t('line.impossible', { reason }), ordinal),
@@ -53,7 +53,7 @@ function noEffectLine(context: ChapterContext, reason: string, ordinal: number):
 }
 
 /** Null if the chapter has no action, or nothing has gone wrong with it up to the cursor. */
-export function refusedLine(context: ChapterContext): ChapterLine | null {
+export function refusedLine(context: LineContext): ChapterLine | null {
   const { phrases, cursor, scan, chapter } = context
   if (!chapter.action) return null
   const events = context.events.slice(0, OPENING_EVENT_COUNT)

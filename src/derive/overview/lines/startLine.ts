@@ -7,8 +7,9 @@
  */
 import { formatResources, quantities } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
+import { cpusAndMemoryText } from '../../text/amounts.ts'
 import type { Caption } from '../chapter.ts'
-import { type ChapterContext, ordinalsUntil, type OverviewContext, subjectsOf } from '../context.ts'
+import { type LineContext, ordinalsUntil, type OverviewContext, subjectsOf } from '../context.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
 import type { OfferRound } from '../scan/offers.ts'
 import type { ChapterEvent } from '../scan/types.ts'
@@ -19,7 +20,7 @@ function subjects(events: readonly ChapterEvent[], ...kinds: readonly EventKind[
 }
 
 /** `3 agents and Marathon join` */
-export function joinText({ phrases, events }: ChapterContext): string | null {
+export function joinText({ phrases, events }: LineContext): string | null {
   const [agents, frameworks] = [subjects(events, 'register', 'reregister'), subjects(events, 'subscribe')]
   const names = [
     ...(agents.length > 1 ? [phrases.t('agents', { count: agents.length })] : agents),
@@ -38,11 +39,8 @@ function importLine({ phrases, scan: { scenario } }: OverviewContext): ChapterLi
   const used = [...tasks, ...agents.flatMap(({ executors }) => executors)]
   const sumMilli = (all: typeof used | typeof agents, name: string): number =>
     all.reduce((milli, { resources }) => milli + (quantities(resources).get(name) ?? 0), 0)
-  const free = phrases.words.series(
-    ['cpus', 'mem'].map((name) =>
-      phrases.amount(name, Math.max(0, sumMilli(agents, name) - sumMilli(used, name)) / 1000),
-    ),
-  )
+  const unused = (name: string): number => Math.max(0, sumMilli(agents, name) - sumMilli(used, name)) / 1000
+  const free = cpusAndMemoryText(phrases.words, unused('cpus'), unused('mem'))
   const result = phrases.words.series([
     phrases.t('agents', { count: agents.length }),
     phrases.t('tasks', { count: tasks.length }),
@@ -64,7 +62,7 @@ function importLine({ phrases, scan: { scenario } }: OverviewContext): ChapterLi
   }
 }
 
-function startCaption({ phrases, cursor, scan, events }: ChapterContext, heldRound: OfferRound | undefined): Caption {
+function startCaption({ phrases, cursor, scan, events }: LineContext, heldRound: OfferRound | undefined): Caption {
   const hasAgents = subjects(events, 'register').length > 0
   // A scheduler may ask for resources with Mesos' REQUEST call, which the allocator ignores.
   const [requester] = subjects(events, 'request')
@@ -77,7 +75,7 @@ function startCaption({ phrases, cursor, scan, events }: ChapterContext, heldRou
   )
 }
 
-export function startLine(context: ChapterContext): ChapterLine {
+export function startLine(context: LineContext): ChapterLine {
   const { phrases, cursor, scan, chapter, events } = context
   if (chapter.kind === 'import') return importLine(context)
   const lastJoin = events.findLast(({ kind }) => kind === 'register' || kind === 'subscribe')

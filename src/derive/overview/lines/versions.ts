@@ -37,7 +37,7 @@ function versionsText({ phrases }: OverviewContext, tasks: readonly Task[]) {
   return { versions: phrases.words.list(numbers.map(String)), count: numbers.length }
 }
 
-/** @internal */
+/** @internal Exported for the tests of the Overview's laws. */
 export function oldServingTasks({ topic, cursor }: WorkloadContext): readonly Task[] {
   return oldTasks(topic, cursor).filter((task) => {
     const step = taskStepAt(task, cursor)
@@ -117,7 +117,7 @@ function countsOfReplacement({ topic, chapter, cursor }: WorkloadContext): reado
   return during[0] && confirmedServingCount(during[0]) > 0 ? during : []
 }
 
-/** @internal */
+/** @internal Exported for the tests of the Overview's laws. */
 export function minServingCount(context: WorkloadContext): number | null {
   const served = countsOfReplacement(context).map(confirmedServingCount)
   return served.length === 0 ? null : served.reduce((least, one) => Math.min(least, one))

@@ -66,15 +66,8 @@ function generalText(phrases: Phrases, why: Exclude<Why, Shortage>, facts: WhyFa
   // The cause may name other frameworks, such as those that hold the offers.
   const frameworks = (facts.framework ?? ownFramework).split(', ')
   const count = why === 'Unreachable' ? (facts.count ?? 1) : frameworks.length
-  const params = {
-    agent,
-    role,
-    others,
-    needed,
-    policy,
-    count,
-    framework: phrases.namesOrCount(frameworks, 'frameworks'),
-  }
+  const framework = phrases.namesOrCount(frameworks, 'frameworks')
+  const params = { agent, role, others, needed, policy, count, framework }
   // In these variants the scheduler knows that the instance is unreachable, but has not replaced it.
   const isKnownToScheduler = why === 'Unreachable' && /^(?:strategy|overdue|expunge|forever|volume)$/.test(how)
   const variant = isKnownToScheduler ? 'known' : (facts.direction ?? facts.check ?? how)

@@ -14,7 +14,6 @@ import type { Caption } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
 import { presentTexts } from '../phrases.ts'
 import { rootChapterOf } from '../scan/scan.ts'
-import type { ChapterLog } from '../scan/types.ts'
 import { chapterLabel, describeLoss, openingSentence } from './beginning.ts'
 import { describeFailing } from './failures.ts'
 import { describeLaunching, failsHealthCheck } from './launching.ts'
@@ -104,8 +103,8 @@ function captionOf(context: WorkloadContext, parts: WorkloadLineParts): Caption 
   )
 }
 
-export function workloadLine(overview: OverviewContext, chapter: ChapterLog): ChapterLine {
-  const context = workloadContext(overview, chapter)
+export function workloadLine(overview: OverviewContext): ChapterLine {
+  const context = workloadContext(overview)
   const parts = describeState(context)
   const opening = openingSentence(context)
   const labelSaysUnhealthy = opening !== null && isOnlyUnhealthy(context)

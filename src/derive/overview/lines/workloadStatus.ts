@@ -8,7 +8,7 @@ import { appAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import {
   acceptedTasks,
-  type ChapterContext,
+  type LineContext,
   chapterEventsUntil,
   eventsUntil,
   isAppOrProcess,
@@ -35,7 +35,7 @@ interface WorkloadStatus {
 }
 
 /** The input of the summary. `cursor` is the record of `moment`, so a final summary stays; `events` may be later. */
-export interface WorkloadContext extends ChapterContext, WorkloadStatus {
+export interface WorkloadContext extends LineContext, WorkloadStatus {
   readonly topic: Topic
   readonly counts: Pick<InstanceCounts, 'wanted' | 'running' | 'confirmed' | 'old' | 'presence'>
   /** Whether the chapter has ended, so that its line is final. */
@@ -70,7 +70,7 @@ export function workloadStatusAt(scan: Scan, chapter: ChapterLog, cursor: number
   return { state: isLaunching ? 'launching' : 'requested', moment }
 }
 
-export function workloadContext({ scan, phrases, cursor }: OverviewContext, chapter: ChapterLog): WorkloadContext {
+export function workloadContext({ scan, phrases, cursor, chapter }: OverviewContext): WorkloadContext {
   const topic = chapter.topic as Topic
   const status = workloadStatusAt(scan, chapter, cursor)
   const isOver = chapterEndAt(chapter, cursor) !== null

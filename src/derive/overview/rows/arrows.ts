@@ -4,20 +4,18 @@
  * update.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { baseComponentOf } from '#model/roles.ts'
 import type { LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
 import { ordinalsUntil, type OverviewContext } from '../context.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
 import { EVENT_TRAITS } from '../scan/eventKinds.ts'
+import { linkEndOf } from '../scan/latestChapters.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import type { RowContext } from './rowTexts.ts'
 
 export function overviewLaneOf({ scan }: OverviewContext, component: string): LaneId {
-  const role = scan.role(component)
-  if (role === 'client') return 'client'
-  if (role === 'master' || role === 'allocator' || role === 'observer') return 'master'
-  if (role === 'scheduler' || role === 'driver') return `framework:${baseComponentOf(component)}`
-  return role === 'agent' || role === 'updates' ? 'agents' : 'executors'
+  const { kind, id } = linkEndOf(scan, component)
+  if (kind !== 'agent') return kind === 'framework' ? `framework:${id}` : kind
+  return ['agent', 'updates'].includes(scan.role(component)) ? 'agents' : 'executors'
 }
 
 type Fate = OverviewArrow['fate']

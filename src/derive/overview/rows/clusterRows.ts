@@ -6,7 +6,7 @@
 import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
 import { baseComponentOf } from '#model/roles.ts'
-import { type ChapterContext, type OverviewContext, subjectsOf } from '../context.ts'
+import { type OverviewContext, subjectsOf } from '../context.ts'
 import { type ClusterEventKind, EVENT_TRAITS } from '../scan/eventKinds.ts'
 import type { ChapterEvent } from '../scan/types.ts'
 import { type RowContext, rowTexts, type RowTexts } from './rowTexts.ts'
@@ -14,7 +14,7 @@ import { unreachableText } from './rules.ts'
 
 /** The placeholder values for a text about several subjects. The time and the error message are those of `event`. */
 export function clusterEventParams(
-  { phrases, scan, chapter }: ChapterContext | RowContext,
+  { phrases, scan, chapter }: OverviewContext,
   event: ChapterEvent,
   subjects: readonly string[],
 ) {

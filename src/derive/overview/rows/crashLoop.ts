@@ -47,7 +47,7 @@ export function failedAgainNotes(scan: Scan, chapter: ChapterLog, cursor: number
 }
 
 /** `1 s, 1.2 s, … 5.2 s`: Marathon's delays before the launches of a crash loop; empty if it had none. */
-export function backoffDelaysText({ phrases, cursor, scan }: OverviewContext, chapter: ChapterLog): string {
+export function backoffDelaysText({ phrases, cursor, scan, chapter }: OverviewContext): string {
   // A timer before the first failure is the rest of an earlier delay.
   const timers = eventsUntil(chapter.events, cursor).filter(
     (event) => event.kind === 'backoff' && isAfterFirstFailure(chapter, event),

@@ -55,10 +55,8 @@ function describeReasons({ phrases, chapter: { topic } }: RowContext, reasons: r
   const brief = phrases.reason(first.reason)
   const resource = insufficientResource(first.reason)
   if (resource === undefined) return { brief, text: phrases.tOrEmpty(`no.${first.reason}`, { name }) || brief }
-  const largestOffer = reasons.reduce(
-    (best, one) => Math.max(best, Number((one?.kind === 'misfit' && one.offered) || 0)),
-    0,
-  )
+  const amounts = reasons.map((one) => (one?.kind === 'misfit' ? Number(one.offered ?? 0) : 0))
+  const largestOffer = amounts.reduce((a, b) => Math.max(a, b))
   const [offered, needed] = [phrases.amount(resource, largestOffer), phrases.amount(resource, Number(first.needed))]
   if (largestOffer === 0 && resource === 'cpus')
     return { brief, text: phrases.t('no.cpus', { name, count: reasons.length, needed }) }

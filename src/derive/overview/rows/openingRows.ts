@@ -32,19 +32,19 @@ function actionLane(context: OverviewContext, action: ActionBody): LaneId {
 function actionRow(context: RowContext): RowTexts {
   const { phrases, chapter, scan } = context
   const action = chapter.action as ActionBody
-  const text = actionText(context, chapter)
+  const text = actionText(context)
   const lane = actionLane(context, action)
   const refusal = refusalAt(scan.trace, chapter.firstOrdinal)
   if (refusal) {
     const reason = phrases.sentence(phrases.refusal(refusal))
     return { ...rowTexts(phrases, 'impossible', { action: text }, [reason]), lane, isTrouble: true }
   }
-  const params = actionTextParams(context, chapter, action)
+  const params = actionTextParams(context, action)
   const scheduler = phrases.framework(String(action['framework']))
   const explanation = phrases.tOrEmpty(`about.${action.do}`, params)
   // The label may name the app version that the request goes on to create.
   const shared = { lane, isTrouble: isFault(chapter), dependsOnLaterEvents: true }
-  const what = submissionText(context, chapter)
+  const what = submissionText(context)
   if (what !== null) {
     // The first submission of a run also explains what a scheduler is.
     const introduction = chapter.firstOrdinal === scan.firstSubmit && phrases.t('tell.scheduler', { scheduler })
@@ -53,7 +53,7 @@ function actionRow(context: RowContext): RowTexts {
   const isSentToScheduler = typeof action['framework'] === 'string'
   const defaultHeadline = phrases.t(isSentToScheduler ? 'head.request.sent' : 'after.other', { scheduler })
   const caption = phrases.caption(phrases.tOrEmpty(`after.${action.do}`, params) || defaultHeadline, explanation)
-  return { ...shared, label: actionRowText(context, chapter) || text, caption }
+  return { ...shared, label: actionRowText(context) || text, caption }
 }
 
 /** The message of a refusal, or its list of errors, or else its HTTP status. */
@@ -86,7 +86,7 @@ function demandRow(context: RowContext): RowTexts {
   // The scheduler reports the wanted count a few records later, within the same millisecond.
   const endOfInstant = scan.trace.ordinalAt(scan.timeOf(firstEvent.ordinal))
   const count = instanceCountsAt(topic, Math.min(cursor, endOfInstant))?.wanted ?? 1
-  const what = submissionText(context, chapter) ?? `${topic.id} × ${count}`
+  const what = submissionText(context) ?? `${topic.id} × ${count}`
   return { ...rowTexts(phrases, 'wants', { scheduler, what }), dependsOnLaterEvents: true }
 }
 

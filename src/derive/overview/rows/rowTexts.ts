@@ -4,12 +4,11 @@ import type { Caption, OverviewRow } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
 import type { OptionalTexts, ParamsFor, Phrases, TextKey } from '../phrases.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
-import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
+import type { ChapterEvent } from '../scan/types.ts'
 import type { RowPlan } from './plan.ts'
 
 export interface RowContext<Kind extends EventKind = EventKind> extends OverviewContext {
   readonly kind: Kind
-  readonly chapter: ChapterLog
   readonly plan: RowPlan
   readonly firstEvent: ChapterEvent
   /** The tasks of the row's events, without those of repetitions that are only counted. */

@@ -10,7 +10,7 @@ import type { Caption, LaneId, OverviewArrow, OverviewRow } from '../chapter.ts'
 import { eventsUntil, nextChapterAt, ordinalsUntil, type OverviewContext, tasksOf } from '../context.ts'
 import { topicOwner, truncateCaption, unique } from '../phrases.ts'
 import { EVENT_TRAITS, isKind } from '../scan/eventKinds.ts'
-import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
+import type { ChapterEvent } from '../scan/types.ts'
 import { stopsOfChapter, withStops } from '../stops.ts'
 import { arrowsOf, hideUnorderedStepNumbers } from './arrows.ts'
 import { backoffDelaysText } from './crashLoop.ts'
@@ -59,8 +59,8 @@ function captionOfLostMessage({ phrases, kind }: RowContext, caption: Caption): 
 }
 
 /** When the filter of the last decline expires; null unless the chapter's app or job (`topic`) still waits for that. */
-function awaitedFilterEndMs(context: OverviewContext, chapter: ChapterLog, offerRow: RowPlan): number | null {
-  const { scan, cursor } = context
+function awaitedFilterEndMs(context: OverviewContext, offerRow: RowPlan): number | null {
+  const { scan, cursor, chapter } = context
   const lastDecline = ordinalsUntil(offerRow.folded.at(-1)?.round?.declines ?? [], cursor).at(-1)
   if (lastDecline === undefined || !chapter.topic || nextChapterAt(chapter, cursor)) return null
   const endsWithOffer = eventsUntil(chapter.events, cursor).at(-1)?.kind === 'offer'
@@ -76,7 +76,7 @@ function repeatOf(context: RowContext, allRows: readonly RowPlan[]): OverviewRow
       return null
     case 'failedRetries': {
       const count = eventsUntil(chapter.failures, cursor).length
-      const delays = backoffDelaysText(context, chapter)
+      const delays = backoffDelaysText(context)
       const label = phrases.t(delays === '' ? 'repeat.relaunched' : 'repeat.retries', { count, delays })
       return { id: `${chapter.id}/retries`, count, label }
     }
@@ -89,7 +89,7 @@ function repeatOf(context: RowContext, allRows: readonly RowPlan[]): OverviewRow
       const isSameRound = ({ round }: ChapterEvent): boolean => round === firstEvent.round
       const offerRow = allRows.find(({ kind, events }) => kind === 'offer' && events.some(isSameRound)) ?? plan
       const count = Math.max(offerRow.folded.length, plan.folded.length) + 1
-      const filterEndMs = awaitedFilterEndMs(context, chapter, offerRow)
+      const filterEndMs = awaitedFilterEndMs(context, offerRow)
       const label =
         filterEndMs === null
           ? phrases.t('repeat.times', { count })
@@ -129,8 +129,8 @@ function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], stop: num
 }
 
 /** Returns the rows in the order of their stops. Incomplete rows have the stop Infinity, and come last. */
-export function buildChapterRows(context: OverviewContext, chapter: ChapterLog): readonly OverviewRow[] {
-  const { scan, cursor } = context
+export function buildChapterRows(context: OverviewContext): readonly OverviewRow[] {
+  const { scan, cursor, chapter } = context
   // These are the stops as the whole trace shows them, so that a row which will gain more events counts as incomplete.
   const finalStops = stopsOfChapter(scan, chapter).byRow
   const plans = planRows(scan, chapter, cursor)
@@ -138,7 +138,7 @@ export function buildChapterRows(context: OverviewContext, chapter: ChapterLog):
     // A row has no final stop if it later turns out to be a repetition of another row.
     const finalStop = finalStops.get(plan.id) ?? stop
     const { kind, events } = plan
-    const rowContext = { ...context, chapter, plan, kind, firstEvent: events[0], tasks: unique(tasksOf(events)) }
+    const rowContext = { ...context, plan, kind, firstEvent: events[0], tasks: unique(tasksOf(events)) }
     return rowsOfPlan(rowContext, plans, finalStop <= cursor ? finalStop : Infinity)
   })
   rows.sort((a, b) => (a.stop === b.stop ? 0 : a.stop - b.stop))

@@ -43,14 +43,9 @@ export function grantIndexesOf({ scan }: OverviewContext, round: OfferRound): re
 /** The order for one grant, with the scenario's ids of the frameworks. */
 export function orderForGrant({ scan }: OverviewContext, allocation: number, grant: number): GrantOrder | null {
   const order = drfOrderForGrant(scan.trace, allocation, grant)
-  if (!order) return order
-  return {
-    ...order,
-    entries: order.entries.map((ranked) => ({
-      ...ranked,
-      framework: scan.history.frameworkWithName(ranked.framework),
-    })),
-  }
+  if (!order) return null
+  const entries = order.entries.map((one) => ({ ...one, framework: scan.history.frameworkWithName(one.framework) }))
+  return { ...order, entries }
 }
 
 export function orderForRound(context: OverviewContext, round: OfferRound): GrantOrder | null {
@@ -124,13 +119,9 @@ function explainAgainstRival(
   const figures = [first, second]
     .map((node) => shareText(context, node, isWeighted))
     .join(by === 'share' ? ' < ' : ' = ')
-  const grantCounts = { own: first.count, others: second.count }
-  const params = {
-    who: phrases.framework(winner.framework),
-    other: phrases.framework(rival.framework),
-    figures,
-    ...grantCounts,
-  }
+  const [who, other] = [phrases.framework(winner.framework), phrases.framework(rival.framework)]
+  // `count` is the number of grants so far.
+  const params = { who, other, figures, own: first.count, others: second.count }
   const decidedBy = by === 'name' ? (first.kind === 'role' ? 'roleName' : 'frameworkId') : by
   const sentences = [
     holdingsSentence(context, first, winner),

@@ -118,7 +118,7 @@ function pullRow(context: RowContext<'pull' | 'fetch'>): RowTexts {
 }
 
 /** `agent-3 is still pulling nginx: 3 s so far.`, if the newest event of any task is the pull of its image. */
-export function stillPullingText({ phrases, cursor, scan }: OverviewContext, chapter: ChapterLog): string | false {
+export function stillPullingText({ phrases, cursor, scan, chapter }: OverviewContext): string | false {
   if (!chapter.events.some(({ kind }) => kind === 'pull')) return false
   const newest = new Map(progressUntil(chapter, cursor).map((event) => [event.task, event]))
   const pulls = [...newest.values()].filter(({ kind }) => kind === 'pull')
@@ -145,7 +145,7 @@ function isPlanned(context: OverviewContext, { task, status: update }: ChapterEv
 
 /** An update about a task that is on its way or runs. */
 function activeStatusRow(context: RowContext, { state, messages }: TrackedUpdate): RowTexts {
-  const { phrases, scan, chapter, firstEvent, cursor } = context
+  const { phrases, scan, firstEvent, cursor } = context
   const params = textParams(context)
   const headline = scan.isSentToScheduler(messages, cursor)
     ? phrases.tOrEmpty(`head.${state}`, params) || phrases.t('head.status', params)
@@ -157,7 +157,7 @@ function activeStatusRow(context: RowContext, { state, messages }: TrackedUpdate
   return {
     label: phrases.t('row.statusOn', params),
     shortLabel: phrases.t('row.status', params),
-    caption: phrases.caption(headline, mentionsSlowerTasks && stillPullingText(context, chapter), explanation),
+    caption: phrases.caption(headline, mentionsSlowerTasks && stillPullingText(context), explanation),
     dependsOnLaterEvents: mentionsSlowerTasks,
   }
 }

@@ -3,7 +3,7 @@
  * part's later events: "agent-1 is unreachable" goes to "Crash agent-1", although more than a minute lies between them.
  */
 import { agentOf, baseComponentOf } from '#model/roles.ts'
-import type { RunReader } from './runReader.ts'
+import type { Scan } from './scan.ts'
 import type { ActionBody, ChapterLog } from './types.ts'
 
 /** The two kinds of components that register with the master. */
@@ -16,8 +16,8 @@ interface LinkEnd {
 }
 
 /** Where a simulated component runs: the allocator in the master, an executor on its agent, and so on. */
-export function linkEndOf(run: RunReader, component: string): LinkEnd {
-  const role = run.role(component)
+export function linkEndOf(scan: Scan, component: string): LinkEnd {
+  const role = scan.role(component)
   if (role === 'master' || role === 'allocator' || role === 'observer') return { kind: 'master', id: 'master' }
   if (role === 'scheduler' || role === 'driver') return { kind: 'framework', id: baseComponentOf(component) }
   if (role === 'client') return { kind: 'client', id: 'client' }

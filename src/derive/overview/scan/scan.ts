@@ -1,20 +1,30 @@
 /**
  * The result of the scan: the single pass that sorts a trace's records into the Overview's chapters. A chapter is one
  * cause and its outcome, such as "Scale /web to 5: all running". A topic is an app or job with its series of chapters.
- * An `ordinal` is the index of a trace record. scanner.ts drives the pass.
+ * An `ordinal` is the index of a trace record. scanner.ts drives the pass. The methods read the scanned run.
  */
-import type { Task } from '../../history/types.ts'
+import { baseComponentOf, type Role, roleOf } from '#model/roles.ts'
+import type { AgentSpec, FrameworkSpec, Scenario } from '#model/scenario/types.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { stepAt } from '../../history/steps.ts'
+import type { ComponentState, History, Task } from '../../history/types.ts'
+import { LAUNCH_STEP } from '../launchStep.ts'
 import { CauseIndex } from './causes.ts'
 import { LatestChapters } from './latestChapters.ts'
-import { RunReader } from './runReader.ts'
-import { Topics } from './topics.ts'
-import type { ChapterEnd, ChapterLog, Moment, TaskLog, TrackedUpdate } from './types.ts'
+import { type TaskLog, Topics } from './topics.ts'
+import type { ChapterEnd, ChapterLog, Moment, TrackedUpdate } from './types.ts'
 
 /** A plain launch may wait this long for an offer: Marathon takes up to 5 s to ask for one, the allocator 1 s. */
 export const NORMAL_WAIT_MS = 7000
 export const NO_MESSAGES: readonly number[] = []
 
-export class Scan extends RunReader {
+export class Scan {
+  readonly trace: TraceStore
+  readonly history: History
+  scenario: Scenario
+  readonly agents: ReadonlyMap<string, AgentSpec>
+  readonly frameworks: ReadonlyMap<string, FrameworkSpec>
+
   /** In the order of their first records. `openChapter` adds to both collections. */
   readonly chapters: ChapterLog[] = []
   readonly byId = new Map<string, ChapterLog>()
@@ -22,7 +32,7 @@ export class Scan extends RunReader {
   // Three ways to find the chapter for a record: by its app or job, by its component, and by its chain of causes.
   readonly topics: Topics = new Topics(this)
   readonly latest = new LatestChapters()
-  readonly causes = new CauseIndex(this.trace)
+  readonly causes: CauseIndex
   /** The status updates that may still be forwarded, by the ordinal of their newest message. */
   readonly updatesInFlight = new Map<number, TrackedUpdate>()
 
@@ -36,6 +46,89 @@ export class Scan extends RunReader {
   /** The first request to run an app and the first ACCEPT for one, whose captions introduce terms; -1 until then. */
   firstSubmit = -1
   firstAccept = -1
+
+  constructor(trace: TraceStore, scenario: Scenario, history: History) {
+    this.trace = trace
+    this.history = history
+    this.scenario = scenario
+    this.causes = new CauseIndex(trace)
+    this.agents = new Map(scenario.agents.map((spec) => [spec.id, spec]))
+    this.frameworks = new Map(scenario.frameworks.map((spec) => [spec.id, spec]))
+  }
+
+  /** Takes a scenario with further actions, as a live session has; false if its cluster differs. */
+  adoptScenario(scenario: Scenario): boolean {
+    const clusterOf = ({ agents, frameworks }: Scenario): string => JSON.stringify([agents.length, frameworks])
+    if (scenario !== this.scenario && clusterOf(scenario) !== clusterOf(this.scenario)) return false
+    this.scenario = scenario
+    return true
+  }
+
+  /** The simulated time of a record, in ms. */
+  timeOf(ordinal: number): number {
+    return this.trace.at[ordinal] as number
+  }
+
+  momentOfRecord(ordinal: number): Moment {
+    return { ordinal, atMs: this.timeOf(ordinal) }
+  }
+
+  /** A time, together with the last record up to it. */
+  momentAtTime(atMs: number): Moment {
+    return { ordinal: this.trace.ordinalAt(atMs), atMs }
+  }
+
+  senderOf(ordinal: number): string {
+    return this.trace.fromAt(ordinal)
+  }
+
+  receiverOf(ordinal: number): string {
+    return this.trace.toAt(ordinal)
+  }
+
+  /** The framework whose scheduler or driver sends a message. */
+  sendingFramework(ordinal: number): string {
+    return baseComponentOf(this.senderOf(ordinal))
+  }
+
+  receivingFramework(ordinal: number): string {
+    return baseComponentOf(this.receiverOf(ordinal))
+  }
+
+  /** For the record of a message's arrival or loss, the record at which the message was sent. */
+  sentOrdinalOf(ordinal: number): number {
+    return this.trace.link[ordinal] as number
+  }
+
+  /** Returns the delay of the timer that a record arms, or of the message that it sends (NaN if that is dropped). */
+  delayMs(ordinal: number): number {
+    return (this.trace.due[ordinal] as number) - this.timeOf(ordinal)
+  }
+
+  /** Returns the record at which a message arrives or is lost; Infinity if the trace has neither yet. */
+  arrivalOrLoss(sent: number): number {
+    const end = this.trace.fate[sent] ?? -1
+    return end < 0 ? Infinity : end
+  }
+
+  deliveryAt(sent: number, cursor = this.trace.count): 'sent' | 'arrived' | 'lost' {
+    const end = this.arrivalOrLoss(sent)
+    if (end > cursor) return 'sent'
+    return this.trace.typeOf(end) === 'lost' ? 'lost' : 'arrived'
+  }
+
+  /** Whether the master has forwarded the status update with these messages to the scheduler. */
+  isSentToScheduler(messages: readonly number[], cursor: number): boolean {
+    return messages.some((sent) => sent <= cursor && this.trace.stepOf(sent) === LAUNCH_STEP.updateToScheduler)
+  }
+
+  role(component: string): Role {
+    return roleOf(component, (id) => !this.frameworks.has(baseComponentOf(id)))
+  }
+
+  isAgentInState(agent: string, state: ComponentState, ordinal: number): boolean {
+    return stepAt(this.history.component(agent)?.steps ?? [], ordinal)?.states.includes(state) ?? false
+  }
 
   /** The chapter about the start of the cluster. The scanner opens it before it reads a record. */
   get startChapter(): ChapterLog {

@@ -6,8 +6,8 @@
 import { getOrAdd } from '#base/collections.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import type { Task, Workload } from '../../history/types.ts'
-import type { RunReader } from './runReader.ts'
-import type { JobPart, TaskLog, Topic } from './types.ts'
+import type { Scan } from './scan.ts'
+import type { ChapterLog, JobPart, Topic, TrackedUpdate } from './types.ts'
 
 function newTopic(kind: Topic['kind'], framework: string, id: string, parts: readonly JobPart[] = []): Topic {
   return {
@@ -23,10 +23,26 @@ function newTopic(kind: Topic['kind'], framework: string, id: string, parts: rea
   }
 }
 
-/** A task of an imported cluster has no ACCEPT, and its scheduler knows its state without a status update. */
-function initiallyReportedState(task: Task): string | null {
-  if (task.accepted >= 0) return null
-  return task.steps[0]?.state === 'launching' ? 'TASK_STAGING' : 'TASK_RUNNING'
+/** The messages about a task, and the chapters under which they are filed. */
+export class TaskLog {
+  readonly topic: Topic
+  readonly statuses: TrackedUpdate[] = []
+  /** The newest state that was sent to the scheduler. */
+  reportedState: string | null = null
+  /** The messages of the newest kill. */
+  killMessages: number[] | null = null
+  /** The messages of the newest RELOAD or RESTART of a BCS process. */
+  commandMessages: number[] | null = null
+  /** The chapter of the offer among competing frameworks that launched the task. */
+  contestChapter: ChapterLog | null = null
+  /** The chapter of an action that is aimed at the task. */
+  targetedBy: ChapterLog | null = null
+
+  constructor({ accepted, steps }: Task, topic: Topic) {
+    this.topic = topic
+    // A task of an imported cluster has no ACCEPT, and its scheduler knows its state without a status update.
+    if (accepted < 0) this.reportedState = steps[0]?.state === 'launching' ? 'TASK_STAGING' : 'TASK_RUNNING'
+  }
 }
 
 const keyOf = (framework: string, id: string): string => `${framework} ${id}`
@@ -34,7 +50,7 @@ const keyOf = (framework: string, id: string): string => `${framework} ${id}`
 export class Topics {
   /** The topics whose chapters may have reached their outcome with the current record. progress.ts empties the set. */
   readonly dueForCheck = new Set<Topic>()
-  private readonly run: RunReader
+  private readonly scan: Scan
   private readonly jobs: Topic[] = []
   /** All topics but the jobs, by framework and id. */
   private readonly byKey = new Map<string, Topic>()
@@ -43,8 +59,8 @@ export class Topics {
   private readonly taskLogs = new Map<Task, TaskLog>()
   private readonly needingOffersByFramework = new Map<string, Set<Topic>>()
 
-  constructor(run: RunReader) {
-    this.run = run
+  constructor(scan: Scan) {
+    this.scan = scan
   }
 
   all(): readonly Topic[] {
@@ -55,7 +71,7 @@ export class Topics {
   ensure(framework: string, id: string): Topic {
     return getOrAdd(this.byKey, keyOf(framework, id), () => {
       if (id === '') return newTopic('outside', framework, id)
-      return newTopic(this.run.frameworks.get(framework)?.kind === 'bcs' ? 'process' : 'app', framework, id)
+      return newTopic(this.scan.frameworks.get(framework)?.kind === 'bcs' ? 'process' : 'app', framework, id)
     })
   }
 
@@ -70,7 +86,7 @@ export class Topics {
   /** Links a workload to its topic from the trace record `ordinal` on, and returns the topic. */
   linkWorkload(workload: Workload, ordinal: number): Topic {
     const { id, kind } = workload
-    const framework = this.run.history.frameworkWithName(workload.framework)
+    const framework = this.scan.history.frameworkWithName(workload.framework)
     const submitted = kind === 'job' ? this.jobsBySpec.get(keyOf(framework, id)) : undefined
     if (submitted) {
       submitted.part.taken ??= { workload, ordinal }
@@ -87,16 +103,7 @@ export class Topics {
     return getOrAdd(this.taskLogs, task, () => {
       const topic = this.linkWorkload(task.workload, Math.max(task.accepted, 0))
       topic.tasks.push(task)
-      const reportedState = initiallyReportedState(task)
-      return {
-        topic,
-        statuses: [],
-        reportedState,
-        killMessages: null,
-        commandMessages: null,
-        contestChapter: null,
-        targetedBy: null,
-      }
+      return new TaskLog(task, topic)
     })
   }
 

@@ -49,22 +49,6 @@ export interface JobPart {
   taken: { readonly workload: Workload; readonly ordinal: number } | null
 }
 
-/** The messages about a task, and the chapters under which they are filed. */
-export interface TaskLog {
-  readonly topic: Topic
-  readonly statuses: TrackedUpdate[]
-  /** The newest state that was sent to the scheduler. */
-  reportedState: string | null
-  /** The messages of the newest kill. */
-  killMessages: number[] | null
-  /** The messages of the newest RELOAD or RESTART of a BCS process. */
-  commandMessages: number[] | null
-  /** The chapter of the offer among competing frameworks that launched the task. */
-  contestChapter: ChapterLog | null
-  /** The chapter of an action that is aimed at the task. */
-  targetedBy: ChapterLog | null
-}
-
 /** One message on the way of a status update, by its receiver. */
 export type UpdateHop = 'toAgent' | 'toMaster' | 'toScheduler' | 'toClient'
 
