@@ -317,3 +317,19 @@ describe('a client', () => {
     expect(run.lives('web')).toEqual([])
   })
 })
+
+it('a restarted Marathon repeats a kill that was lost before its crash', () => {
+  const run = runMarathon({
+    agents: TWO.slice(0, 1),
+    actions: [
+      submit(7000, { id: '/web', ...FOREVER }),
+      { atMs: 19_000, do: 'loseNext', from: 'master', to: 'agent-1', name: 'KillTaskMessage' },
+      { atMs: 20_000, do: 'scaleApp', framework: 'marathon', app: '/web', instances: 0 },
+      { atMs: 24_000, do: 'crashScheduler', framework: 'marathon' },
+      { atMs: 30_000, do: 'restartScheduler', framework: 'marathon' },
+    ],
+    untilMs: 70_000,
+  })
+  expect(run.broken).toEqual([])
+  expect(run.sent('KILL').map(({ at }) => Math.round(at / 1000))).toEqual([20, 60])
+})

@@ -3,6 +3,7 @@
  * then SIGKILL). Source: KillServiceActor.scala; docs/reference/marathon.md#killing.
  */
 import { setupMachine } from '../define.ts'
+import { isLive } from './conditions.ts'
 import { type MarathonApi, type MarathonData, endMachine, machineSubject } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { openTaskIds } from './podState.ts'
@@ -35,6 +36,12 @@ export function noteKillReason(api: MarathonApi, { task }: InstanceRecord, reaso
 /** Kills the task of an instance. A kill in flight is not repeated here. */
 export function killTask(api: MarathonApi, { task }: InstanceRecord): void {
   for (const id of task ? openTaskIds(task) : []) killById(api, id)
+}
+
+/** Takes over the kills of an earlier leader. The driver is not connected yet, so only their retries reach Mesos. */
+export function resumeKills(api: MarathonApi): void {
+  for (const instance of api.data.store.instances.values())
+    if (instance.goal !== 'Running' && isLive(instance)) killTask(api, instance)
 }
 
 /** Kills a task that belongs to no instance any more. */

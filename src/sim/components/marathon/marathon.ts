@@ -26,7 +26,7 @@ import { HEALTH_EFFECTS, healthMachine, probed, reconcileHealthChecks } from './
 import { streamEnded } from './http.ts'
 import { instanceMachine } from './instanceMachine.ts'
 import { changed, provision, restoreInstance, schedule } from './instances.ts'
-import { KILL_EFFECTS, killMachine } from './kills.ts'
+import { KILL_EFFECTS, killMachine, resumeKills } from './kills.ts'
 import { LAUNCHER_EFFECTS, launcherMachine } from './launcher.ts'
 import { marathonMachine } from './machine.ts'
 import { storeManualAnswer } from '../offerAnswers.ts'
@@ -69,6 +69,7 @@ function start(api: MarathonApi, event: Started<MarathonInput>): void {
   // Marathon acknowledges updates itself, once they are stored.
   const options = { implicitAcknowledgements: false, stopsWhenDisconnected: true }
   startDriver(api, 'driver', { frameworkInfo: frameworkInfo(data), suppressedRoles, ...options })
+  resumeKills(api)
   timers.armStandingTimers(api)
   // Loading the snapshot of instances takes a while. Marathon suppresses and revives offers only afterwards.
   api.startTimer('snapshot', SNAPSHOT_MS)
