@@ -247,3 +247,17 @@ it('a waiting job does not count a task that ended while the master was down', (
   expect(summary).toContain('etl: 1 of 2 tasks is running')
   expect(summary).toContain('etl is waiting: there is no leading master [')
 })
+
+it('each instance of a BCS process gets the restarts of its policy', () => {
+  const resources = { limits: { cpu: 1, memory: 128 } }
+  const commands = { procName: 'game', startCmd: './start', stopCmd: './stop', pidFile: '/run/game' }
+  const process = {
+    kind: 'process',
+    metadata: { name: 'game' },
+    restartPolicy: { policy: 'OnFailure', maxtimes: 1 },
+    spec: { instance: 2, ...commands, resources, simulate: { runMs: 10_000, exitCode: 2 } },
+  }
+  const actions = [{ atMs: 5000, do: 'submitProcess', framework: 'bcs', process }]
+  const run = read({ ...cluster(actions, 100_000), frameworks: [{ id: 'bcs', kind: 'bcs' }] })
+  expect(timelineOf(run).workloads[0].tasks.map(({ endedBy }) => endedBy)).toEqual(Array(4).fill('failed'))
+})

@@ -155,11 +155,11 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
   NotRescheduled: ({ bcs, workload, groups }, { how, agent, state, maxtimes = 0 }) => {
     const app = bcs?.store.apps.get(workload.id)
     if (how === 'gaveUp') return app?.gaveUp === true
-    const isLeft = groups.some((group) => group.agent === agent && group.status === state && !group.replaced)
+    const left = groups.filter((group) => group.agent === agent && group.status === state && !group.replaced)
     const policy = app?.spec.restartPolicy.policy
     const isCovered =
       policy === 'Always' ? state !== 'killed' && state !== 'error' : policy === 'OnFailure' && state === 'fail'
-    return isLeft && (how === 'maxtimes' ? isCovered && app?.rescheduleCount === maxtimes : !isCovered)
+    return left.some((group) => (how === 'maxtimes' ? isCovered && group.rescheduleCount === maxtimes : !isCovered))
   },
   Backoff: ({ marathon, bcs, instances, now }, { how, untilMs = 0 }) => {
     if ((how === 'over') !== untilMs <= now) return false

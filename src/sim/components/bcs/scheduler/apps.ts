@@ -24,7 +24,7 @@ import { recordUnusableAgents, openTransaction, stopApp } from './transactions.t
 
 type HttpEvent = MessageEvent<string, HttpRequest>
 
-/** Time without a reschedule after which an application's count of reschedules (`App.rescheduleCount`) is reset to 0. */
+/** Age at which a taskgroup's count of reschedules is reset to 0. */
 const RESET_MS = 1_800_000
 /**
  * Interval of the check for taskgroups without updates, and the time without updates (4 × 180 s) after which a
@@ -44,8 +44,6 @@ export function submitProcess(api: BcsApi, event: HttpEvent): void {
     spec: parsed.value,
     status: 'staging',
     stopping: false,
-    rescheduleCount: 0,
-    lastRescheduleAt: 0,
     gaveUp: false,
     unusableAgents: {},
   }
@@ -139,15 +137,13 @@ export function reschedule(api: BcsApi, policies: readonly string[]): void {
   const app = api.data.store.apps.get(group.app)
   if (!app || app.stopping || group.replaced) return
   const { policy, interval, backoff, maxtimes } = app.spec.restartPolicy
-  if (api.now - app.lastRescheduleAt >= RESET_MS) app.rescheduleCount = 0
+  if (api.now - group.launchedAt >= RESET_MS) group.rescheduleCount = 0
   if (!policies.includes(policy)) return
-  if (maxtimes > 0 && app.rescheduleCount >= maxtimes) {
+  if (maxtimes > 0 && group.rescheduleCount >= maxtimes) {
     group.isOutOfRestarts = true
     return recordAppPoint(api, group.app)
   }
-  const delayMs = api.data.spec.asImplemented ? 0 : (interval + app.rescheduleCount * backoff) * 1000
-  app.rescheduleCount += 1
-  app.lastRescheduleAt = api.now
+  const delayMs = api.data.spec.asImplemented ? 0 : (interval + group.rescheduleCount * backoff) * 1000
   group.replaced = true
   openTransaction(api, {
     kind: 'reschedule',

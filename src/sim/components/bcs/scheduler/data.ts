@@ -14,9 +14,6 @@ export interface App {
   status: string
   /** Whether its user stopped the application. */
   stopping: boolean
-  /** Number of reschedules since the last reset; `lastRescheduleAt`: time of the last one. */
-  rescheduleCount: number
-  lastRescheduleAt: number
   /** Whether a launch found no fitting offer in time. */
   gaveUp: boolean
   /** Why the last attempt to launch passed over agents. */
@@ -34,6 +31,9 @@ export interface Taskgroup {
   readonly tasks: Map<string, TaskState>
   status: GroupStatus
   lastUpdateAt: number
+  readonly launchedAt: number
+  /** Number of reschedules that led to this taskgroup. Each instance of an application counts its own. */
+  rescheduleCount: number
   /** Whether a transaction is launching its successor. */
   replaced: boolean
   /** Set if it has ended, or is lost, and the restart policy has no attempt left. */

@@ -148,6 +148,7 @@ function launchOn(api: BcsApi, transaction: Transaction, spec: App['spec'], inde
   api.sendEvent(schedulerComponentId(api), { type: 'offerTaken', host: offer.hostname })
   const { id, taskIds, operation } = newGroup(api, spec, index, offer)
   calls.accept(api, offer.id, operation)
+  const predecessor = transaction.replaces === null ? undefined : api.data.store.groups.get(transaction.replaces)
   const taskgroup: Taskgroup = {
     id,
     app: transaction.app,
@@ -157,6 +158,8 @@ function launchOn(api: BcsApi, transaction: Transaction, spec: App['spec'], inde
     tasks: new Map(taskIds.map((task) => [task, 'staging'])),
     status: 'staging',
     lastUpdateAt: api.now,
+    launchedAt: api.now,
+    rescheduleCount: predecessor ? predecessor.rescheduleCount + 1 : 0,
     replaced: false,
   }
   api.data.store.groups.set(id, taskgroup)
