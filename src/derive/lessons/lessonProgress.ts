@@ -4,8 +4,6 @@
  * task) or an open-ended `goal`. An ordinal is the index of a trace record.
  */
 import type { Lesson, Task } from '#model/lesson/document.ts'
-import { recordAt } from '#model/trace/decode.ts'
-import type { ActionRecord } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Cursor } from '../view.ts'
 import { type MomentSearch, searchMoment, searchPattern, RUN_START } from './momentSearch.ts'
@@ -38,6 +36,11 @@ function causingAction(trace: TraceStore, ordinal: number): number {
   return i
 }
 
+/** Whether an action comes from the lesson's scenario and not from the user. */
+export function isScripted({ scenario }: Lesson, action: { readonly atMs: number; readonly do: string }): boolean {
+  return (scenario.actions ?? []).some((one) => one.atMs === action.atMs && one.do === action.do)
+}
+
 /** Scans a growing trace for each part in turn: first for its moment, then for the record that completes its task. */
 class PartScanner {
   readonly positions: PartPosition[]
@@ -67,8 +70,11 @@ class PartScanner {
 
   scanNewRecords(): void {
     const { trace } = this
-    for (; this.scanned < trace.count; this.scanned += 1)
-      if (trace.typeOf(this.scanned) === 'action' && !this.isScripted(this.scanned)) this.userActions.push(this.scanned)
+    for (; this.scanned < trace.count; this.scanned += 1) {
+      if (trace.typeOf(this.scanned) !== 'action') continue
+      const action = { atMs: trace.at[this.scanned] as number, do: trace.nameAt(this.scanned) }
+      if (!isScripted(this.lesson, action)) this.userActions.push(this.scanned)
+    }
     while (this.pending) {
       const found = this.pending.search()
       if (!found) return
@@ -104,12 +110,6 @@ class PartScanner {
     // Built-in lessons are stricter: the action must change nothing beyond what the task asks for.
     const isBuiltIn = this.lesson.id !== undefined
     return !isBuiltIn || !hasUnaskedChanges(this.trace, action, solution)
-  }
-
-  /** Whether an action comes from the lesson's scenario and not from the user. */
-  private isScripted(ordinal: number): boolean {
-    const record = recordAt(this.trace, ordinal) as ActionRecord
-    return (this.lesson.scenario.actions ?? []).some((action) => action.atMs === record.at && action.do === record.do)
   }
 }
 

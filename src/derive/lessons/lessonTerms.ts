@@ -20,7 +20,7 @@ function pattern(term: TermWords, lang: Lang): RegExp {
   return lang === 'zh' ? new RegExp(word, 'u') : new RegExp(`\\b${word.replace(/e$/, 'e?')}(s|es|d|ed|ing)?\\b`, 'iu')
 }
 
-function textOf({ title, text, task }: Part, lang: Lang): string {
+export function textOfPart({ title, text, task }: Part, lang: Lang): string {
   return [title, text, task?.text, task?.hint].map((one) => lessonText(one, lang)).join(' ')
 }
 
@@ -28,7 +28,7 @@ function textOf({ title, text, task }: Part, lang: Lang): string {
 export function termsOfParts<T extends TermWords>(lesson: Lesson, terms: readonly T[], lang: Lang): readonly T[][] {
   const unusedTerms = new Map(terms.map((term) => [term, pattern(term, lang)]))
   return lesson.parts.map((part) => {
-    const text = textOf(part, lang)
+    const text = textOfPart(part, lang)
     const found = [...unusedTerms].flatMap(([term, wanted]) => (wanted.test(text) ? [term] : []))
     for (const term of found) unusedTerms.delete(term)
     return found

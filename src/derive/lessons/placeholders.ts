@@ -73,11 +73,13 @@ const VALUES = new Map<string, (context: Context, argument: string) => string | 
   ['weighted', (context, id) => share(context, id, true)],
 ])
 
-/** Returns a function that gives a text of a part in the user's language. A value that the run lacks reads `…`. */
-export function partTextFormatter(words: Words, lesson: Lesson, trace: TraceStore, part: number) {
+/** Gives a text of a part in the user's language. A value that the run lacks reads `…`. */
+export type SayText = (text: LessonText | undefined) => string
+
+export function partTextFormatter(words: Words, lesson: Lesson, trace: TraceStore, part: number): SayText {
   const places = findPartPositions(lesson, trace)
   const stop = places[part]?.stop
-  return (text: LessonText | undefined): string =>
+  return (text) =>
     documentText(text, words.lang).replace(/\{(\w+)(?::([^{}\s]+))?\}/g, (whole, name: string, argument?: string) => {
       const valueOf = VALUES.get(name)
       if (!valueOf) return whole

@@ -1,6 +1,6 @@
 /**
  * The commands of a challenge, a lesson whose `goal` the learner reaches by changing the cluster: show the sample
- * solution, retry, save the success, open the next one. A branch is one variant of the scenario with its own run.
+ * solution, retry, open the next one. A branch is one variant of the scenario with its own run.
  */
 import { sameJson } from '#base/json.ts'
 import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
@@ -37,21 +37,20 @@ export function isSampleSolution({ branches, current, branchIds }: Session): boo
   return false
 }
 
-/** Opens the sample solution as a branch, just before its change. Returns false if it does not apply. */
-export function openSampleSolution(app: App, { scenario }: Lesson, { change }: GoalSolution): boolean {
+/** The scenario with a solution's change; null if the change does not apply or makes the scenario invalid. */
+export function solvedScenario(scenario: ScenarioDocument, { change }: GoalSolution): ScenarioDocument | null {
   const patched = applyPatch(scenario, change)
-  if (!patched.ok) return false
-  const document = patched.value as ScenarioDocument
-  if (!parseScenario(document).ok) return false
+  return patched.ok && parseScenario(patched.value).ok ? (patched.value as ScenarioDocument) : null
+}
+
+/** Opens the sample solution as a branch, just before its change. Returns false if it does not apply. */
+export function openSampleSolution(app: App, { scenario }: Lesson, solution: GoalSolution): boolean {
+  const document = solvedScenario(scenario, solution)
+  if (!document) return false
   const { lang } = app.store.getState()
   const atMs = Math.max(0, Math.min(identicalUntilMs(scenario, document), app.store.getState().cursor.at) - 1)
   openBranch(app, document, { text: CHALLENGE_TEXTS[lang]['goal.solution'], lang, from: SAMPLE_ORIGIN }, { atMs })
   return true
-}
-
-/** Opens the learner's changes, moved to the start, as a branch at the same time. */
-export function openFromStart(app: App, document: ScenarioDocument, name: string): void {
-  openBranch(app, document, name, { atMs: app.store.getState().cursor.at })
 }
 
 /** Plays the current run up to a virtual time, beyond the end of its scenario if necessary. */
@@ -78,12 +77,6 @@ export async function retryChallenge(app: App, { scenario }: Lesson): Promise<vo
   await goToPart(app, panels.getState().part)
   // Mark the rest of the run as unseen, so that the next action changes this branch instead of making another one.
   if (store.getState().current === root) opener.writer.setBranch(root, { seen: store.getState().cursor.ordinal })
-}
-
-export function saveSolved(app: App, id: string): void {
-  learnerProgressStore(app).setState(({ lessons }) => ({
-    lessons: { ...lessons, [id]: { ...lessons[id], reached: 1, done: true } },
-  }))
 }
 
 /** Opens the next unsolved challenge after `id`, or the list if all are solved. */

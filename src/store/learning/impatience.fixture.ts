@@ -7,7 +7,8 @@ import { nearApp } from '../nearApp.fixture.ts'
 import { currentBranch } from '../session/session.ts'
 import { beginLesson } from './lessonOpening.ts'
 import { syncPlayback } from './lessonPace.ts'
-import { pressNext, type NextResult, currentLessonProgress } from './lessonPlay.ts'
+import { pressNext, type NextResult } from './lessonNext.ts'
+import { currentLessonProgress } from './lessonPlay.ts'
 
 /** One frame of playing, ms: long, so that a skipped part of the lesson is noticed. */
 const FRAME_MS = 250

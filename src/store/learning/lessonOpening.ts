@@ -13,25 +13,15 @@ import { learnerProgressStore } from './learning.ts'
 import { saveLessonWorkspace } from './saveProgress.ts'
 import { goToPart } from './lessonPlay.ts'
 
-const LOADED = new Map<string, Lesson>()
 /** Stops the subscription that ends the open lesson when another run is opened. */
 const UNWATCH = new WeakMap<App, () => void>()
 
-export function loadedLesson(id: string): Lesson | null {
-  return LOADED.get(id) ?? null
-}
-
-async function loadGalleryLesson(id: string): Promise<Lesson | undefined> {
-  return (await import('#content/gallery/lessons.ts')).INCIDENT_LESSONS.find((lesson) => lesson.id === id)
-}
-
+/** A built-in lesson or challenge; null if none has the id. */
 export async function loadLesson(id: string): Promise<Lesson | null> {
-  const known = LOADED.get(id)
-  if (known) return known
-  const lesson = await (LESSONS.find((entry) => entry.id === id)?.load() ?? loadGalleryLesson(id))
-  if (!lesson) return null
-  LOADED.set(id, lesson)
-  return lesson
+  const entry = LESSONS.find((one) => one.id === id)
+  if (entry) return entry.load()
+  const { INCIDENT_LESSONS } = await import('#content/gallery/lessons.ts')
+  return INCIDENT_LESSONS.find((lesson) => lesson.id === id) ?? null
 }
 
 /**

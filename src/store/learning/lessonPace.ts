@@ -6,7 +6,8 @@
 import { combineCallbacks } from '#base/collections.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
-import { isSimulatedPastCursor, playToNextPart, currentLessonProgress, showPart } from './lessonPlay.ts'
+import { isSimulatedPastCursor, playToNextPart } from './lessonNext.ts'
+import { currentLessonProgress, showPart } from './lessonPlay.ts'
 
 /** `onHeld` is called when the user tries to play past an open task. Returns a function that stops synchronizing. */
 export function syncPlayback(app: App, lesson: Lesson, onHeld: () => void): () => void {

@@ -4,6 +4,7 @@
  * index (`ordinal`) and time of a trace record.
  */
 import { sameJson } from '#base/json.ts'
+import { isScripted } from '#derive/lessons/lessonProgress.ts'
 import { RUN_START } from '#derive/lessons/momentSearch.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -13,7 +14,6 @@ import type { BranchName } from '../session/branchName.ts'
 import { currentBranch, cursorAtRecord } from '../session/session.ts'
 import { currentLessonProgress } from './lessonPlay.ts'
 import { jumpTo } from './lessonSearch.ts'
-import { isScripted } from './reachPart.ts'
 
 /** Whether a run uses the lesson's cluster, regardless of the user's actions. An edited cluster does not count. */
 export function usesLessonScenario(lesson: Lesson, document: ScenarioDocument): boolean {

@@ -2,20 +2,14 @@
  * Prepares the run for a jump to any part of a lesson. A part stops at a moment of the run (`stop`), which may exist
  * only if the exercises (`task`) of the earlier parts were done. We do the missing ones with their `solution`.
  */
-import { findPartPositions, TASK_EFFECT_MS } from '#derive/lessons/lessonProgress.ts'
+import { findPartPositions, isScripted, TASK_EFFECT_MS } from '#derive/lessons/lessonProgress.ts'
 import type { Lesson, Task } from '#model/lesson/document.ts'
-import type { Action } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
 import { currentBranch, type Cursor } from '../session/session.ts'
 import { branchNameFromText, performAction } from './lessonAnswer.ts'
 import { jumpTo, type SearchResult, simulateUntil } from './lessonSearch.ts'
 
 const FINAL_FULL_STOP = /[.。]$/
-
-/** Whether an action comes from the lesson's scenario and not from the user. */
-export function isScripted({ scenario }: Lesson, { atMs, do: name }: Action): boolean {
-  return (scenario.actions ?? []).some((one) => one.atMs === atMs && one.do === name)
-}
 
 export function simulateToPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
   const stop = () => findPartPositions(lesson, currentBranch(app.store.getState()).trace)[part]?.stop ?? null

@@ -11,6 +11,7 @@ import { Segmented } from '../../../widgets/Segmented.tsx'
 import { DialogHead } from '../../../widgets/DialogFrame.tsx'
 import { type CodeView, createCodeEditor } from './codeView.ts'
 import styles from './editor.module.css'
+import { FormContext } from './Field.tsx'
 import { Form } from './Form.tsx'
 import { Status } from './Status.tsx'
 import { type Editing, useEditing } from './useEditing.ts'
@@ -76,7 +77,14 @@ export function Editor(): ReactNode {
   const editing = useEditing()
   const bottom = useFooterHeight()
   const [mode, setMode] = useState<'json' | 'form'>(panels.getState().lesson ? 'form' : 'json')
-
+  const { document, change } = editing
+  const form = document ? (
+    <FormContext value={{ document, change }}>
+      <Form />
+    </FormContext>
+  ) : (
+    <p className={styles.form}>{t('editor.formBad')}</p>
+  )
   const focusOnClose = useFocusAfterDialog()
   return (
     <Dialog.Root
@@ -96,7 +104,7 @@ export function Editor(): ReactNode {
               onChange={setMode}
             />
           </DialogHead>
-          {mode === 'json' ? <Code text={editing.text} write={editing.write} /> : <Form {...editing} />}
+          {mode === 'json' ? <Code text={editing.text} write={editing.write} /> : form}
           <Status {...editing} isCodeEditor={mode === 'json'} />
         </Dialog.Popup>
       </Dialog.Portal>

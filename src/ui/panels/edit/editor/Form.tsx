@@ -1,13 +1,12 @@
 /** Form for the scenario document, with the flags that operators change most often. */
-import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
+import { memberAt } from '#base/json.ts'
 import type { AgentDocument, FrameworkDocument } from '#model/scenario/document.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
-import { useWords } from '../../../widgets/context.ts'
 import { FieldRow, SelectField } from '../../../widgets/Field.tsx'
 import { Actions } from './Actions.tsx'
 import styles from './editor.module.css'
-import { Field, FormContext, NumberAt, NumberField, RemoveAt, TextAt, useForm } from './Field.tsx'
+import { Field, NumberAt, NumberField, RemoveAt, TextAt, useForm } from './Field.tsx'
 import {
   type Path,
   withAttributes,
@@ -20,7 +19,6 @@ import {
   withRoles,
   withSetting,
 } from './formEdits.ts'
-import type { Editing } from './useEditing.ts'
 
 const KINDS = ['marathon', 'batch', 'hoarder', 'bcs'] as const
 
@@ -69,50 +67,39 @@ function FrameworkRow({ framework, n }: { readonly framework: FrameworkDocument;
 }
 
 /** Fields for the minimum and maximum latency. Setting one beyond the other changes both. */
-function Latency({
-  path,
-  value,
-}: {
-  readonly path: Path
-  readonly value: number | readonly [number, number]
-}): ReactNode {
-  const { t, set } = useForm()
+function Latency({ path }: { readonly path: Path }): ReactNode {
+  const { t, document, set } = useForm()
+  const value = (memberAt(document, path) ?? [1, 5]) as number | readonly [number, number] // -- the document is valid
   const [from, to] = typeof value === 'number' ? [value, value] : value
+  const setMin = (ms = 0) => set(path, [ms, Math.max(ms, to)])
+  const setMax = (ms = 0) => set(path, [Math.min(from, ms), ms])
   return (
     <>
-      <NumberField
-        label={t('editor.latencyMin')}
-        value={from}
-        onChange={(ms = 0) => set(path, [ms, Math.max(ms, to)])}
-      />
-      <NumberField
-        label={t('editor.latencyMax')}
-        value={to}
-        onChange={(ms = 0) => set(path, [Math.min(from, ms), ms])}
-      />
+      <NumberField label={t('editor.latencyMin')} value={from} onChange={setMin} />
+      <NumberField label={t('editor.latencyMax')} value={to} onChange={setMax} />
     </>
   )
 }
 
 function Network(): ReactNode {
   const { t, document, change } = useForm()
-  const { latencyMs = [1, 5], links = [] } = document.network ?? {}
+  const { links = [] } = document.network ?? {}
   const path = ['network', 'links']
   const added = { between: [document.agents[0]?.id ?? 'agent-1', 'master'], latencyMs: [100, 200] }
   return (
     <>
       <h3>{t('editor.network')}</h3>
       <FieldRow>
-        <Latency path={['network', 'latencyMs']} value={latencyMs} />
+        <Latency path={['network', 'latencyMs']} />
       </FieldRow>
       {links.length > 0 ? <p className="muted">{t('links')}</p> : null}
       <ul aria-label={t('links')}>
-        {links.map((link, n) => (
+        {links.map((_, n) => (
           <li key={n}>
             <FieldRow>
               <TextAt path={[...path, n, 'between', 0]} label={`${t('between')} 1`} />
               <TextAt path={[...path, n, 'between', 1]} label={`${t('between')} 2`} />
-              <Latency path={[...path, n, 'latencyMs']} value={link.latencyMs} />
+              <Latency path={[...path, n, 'latencyMs']} />
               <RemoveAt path={[...path, n]} label={t('removeLink', { n: n + 1 })} />
             </FieldRow>
           </li>
@@ -144,7 +131,7 @@ function RoleRow({ name }: { readonly name: string }): ReactNode {
   )
 }
 
-function Sections(): ReactNode {
+export function Form(): ReactNode {
   const { t, document, change, set } = useForm()
   const { agents, frameworks, roles = {}, seed = 0, untilMs } = document
   return (
@@ -189,15 +176,5 @@ function Sections(): ReactNode {
         />
       </FieldRow>
     </div>
-  )
-}
-
-export function Form({ document, change }: Editing): ReactNode {
-  const { t } = useWords(EDITOR_TEXTS)
-  if (!document) return <p className={styles.form}>{t('editor.formBad')}</p>
-  return (
-    <FormContext value={{ document, change }}>
-      <Sections />
-    </FormContext>
   )
 }

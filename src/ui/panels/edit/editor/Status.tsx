@@ -52,14 +52,9 @@ function Warnings({ document }: { readonly document: ScenarioDocument }): ReactN
   )
 }
 
-export function Status({
-  text,
-  document,
-  issues,
-  write,
-  discard,
-  isCodeEditor,
-}: Editing & { readonly isCodeEditor: boolean }): ReactNode {
+type StatusProps = Editing & { readonly isCodeEditor: boolean }
+
+export function Status({ text, document, issues, write, discard, isCodeEditor }: StatusProps): ReactNode {
   const { opener } = useApp()
   const { t } = useWords(EDITOR_TEXTS)
   const importText = useWords(IMPORT_TEXTS).t

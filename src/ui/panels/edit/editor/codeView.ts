@@ -1,10 +1,5 @@
 /** The code editor: JSON with completion from the schema, and errors marked in the text. */
-import {
-  autocompletion,
-  type Completion,
-  type CompletionContext,
-  type CompletionResult,
-} from '@codemirror/autocomplete'
+import { autocompletion, type CompletionContext, type CompletionResult } from '@codemirror/autocomplete'
 import { json } from '@codemirror/lang-json'
 import { defaultHighlightStyle, HighlightStyle, syntaxHighlighting } from '@codemirror/language'
 import { lintGutter, setDiagnostics, type Diagnostic } from '@codemirror/lint'
@@ -14,7 +9,7 @@ import type { ParseIssue } from '#model/scenario/types.ts'
 import { parseOrUndefined } from '#base/json.ts'
 import { jsonPositionAt, rangeOfJsonPointer } from './jsonPlaces.ts'
 import { readScenarioCached } from './readScenarioCached.ts'
-import { keyProposals, type Proposal, valueProposals } from './schemaAt.ts'
+import { keyProposals, valueProposals } from './schemaAt.ts'
 
 /** Longer texts are parsed only when the user pauses, so that typing stays fast. */
 const LONG_TEXT = 100_000
@@ -39,10 +34,6 @@ const THEME = EditorView.theme({
   },
 })
 
-function option({ label, text, detail, info }: Proposal): Completion {
-  return { label, apply: text, detail: detail.slice(0, 40), ...(info === '' ? {} : { info }) }
-}
-
 /** Creates the completion source. It keeps the last JSON that parsed, which selects among the schema's variants. */
 function completionSource(text: string) {
   let document = parseOrUndefined(text)
@@ -54,9 +45,11 @@ function completionSource(text: string) {
       place.what === 'key' ? keyProposals(place.path, place.present, document) : valueProposals(place.path, document)
     if (proposals.length === 0) return null
     const quoted = state.sliceDoc(place.from, place.from + 1) === '"'
-    const options = proposals.map((one) => ({
-      ...option(one),
-      ...(quoted ? { label: `"${one.label}"`, displayLabel: one.label } : {}),
+    const options = proposals.map(({ label, text: apply, detail, info }) => ({
+      apply,
+      detail: detail.slice(0, 40),
+      ...(info === '' ? {} : { info }),
+      ...(quoted ? { label: `"${label}"`, displayLabel: label } : { label }),
     }))
     return { from: place.from, to: place.to, options }
   }

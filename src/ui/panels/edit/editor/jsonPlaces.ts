@@ -35,10 +35,7 @@ function childAt(state: EditorState, node: Node, part: string): Node | null {
 }
 
 /** Range of the value that a JSON pointer refers to, or of its closest existing parent. */
-export function rangeOfJsonPointer(
-  state: EditorState,
-  pointer: string,
-): { readonly from: number; readonly to: number } {
+export function rangeOfJsonPointer(state: EditorState, pointer: string): Pick<Node, 'from' | 'to'> {
   let node = rootOf(state)
   if (!node) return { from: 0, to: Math.min(1, state.doc.length) }
   let found: Node = node
@@ -78,10 +75,6 @@ function pathTo(state: EditorState, node: Node): readonly string[] {
   return path
 }
 
-function keysIn(state: EditorState, node: Node): readonly string[] {
-  return node.getChildren('Property').map((property) => keyOf(state, property))
-}
-
 /** The structural position of an offset, or null if completion is not possible there. */
 export function jsonPositionAt(state: EditorState, pos: number): JsonPosition | null {
   const tree = ensureSyntaxTree(state, state.doc.length, MAX_PARSE_MS)
@@ -89,21 +82,17 @@ export function jsonPositionAt(state: EditorState, pos: number): JsonPosition | 
   const inner = tree.resolveInner(pos, -1)
   const isQuoted = inner.name === 'PropertyName' || inner.name === 'String'
   const [from, to] = isQuoted ? [inner.from, Math.max(pos, inner.to)] : [wordStart(state, pos), pos]
-  if (inner.name === 'PropertyName') {
-    const object = inner.parent?.parent
-    return object ? { path: pathTo(state, object), what: 'key', from, to, present: keysIn(state, object) } : null
-  }
-  for (let ancestor: Node | null = inner; ancestor; ancestor = ancestor.parent) {
-    if (ancestor.name === 'Property') {
-      const hasColon = state.sliceDoc(ancestor.from, pos).includes(':')
-      if (hasColon) return { path: pathTo(state, ancestor), what: 'value', from, to, present: [] }
+  for (let node: Node | null = inner; node; node = node.parent) {
+    const isAfterColon =
+      node.name === 'Property' && inner.name !== 'PropertyName' && state.sliceDoc(node.from, pos).includes(':')
+    if (isAfterColon) return { path: pathTo(state, node), what: 'value', from, to, present: [] }
+    if (node.name === 'Array') {
+      const index = valuesOf(node).filter((value) => value.to < pos).length
+      return { path: [...pathTo(state, node), String(index)], what: 'value', from, to, present: [] }
     }
-    if (ancestor.name === 'Array') {
-      const index = valuesOf(ancestor).filter((value) => value.to < pos).length
-      return { path: [...pathTo(state, ancestor), String(index)], what: 'value', from, to, present: [] }
-    }
-    if (ancestor.name === 'Object') {
-      return { path: pathTo(state, ancestor), what: 'key', from, to, present: keysIn(state, ancestor) }
+    if (node.name === 'Object') {
+      const present = node.getChildren('Property').map((property) => keyOf(state, property))
+      return { path: pathTo(state, node), what: 'key', from, to, present }
     }
   }
   return null

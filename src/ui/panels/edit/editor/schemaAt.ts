@@ -5,13 +5,11 @@ import { replaceAt } from './formEdits.ts'
 
 const SCHEMA = scenarioSchema()
 
-const asSchema = (value: unknown): JsonSchema | null => asObject(value) ?? null
-
 /** Resolves references, and returns the `anyOf` and `oneOf` alternatives that the current value does not exclude. */
 function alternatives(schema: JsonSchema, value: unknown): readonly JsonSchema[] {
   const name = typeof schema['$ref'] === 'string' ? schema['$ref'].replace('#/$defs/', '') : null
   if (name !== null) {
-    const target = asSchema(asSchema(SCHEMA['$defs'])?.[name])
+    const target = asObject(asObject(SCHEMA['$defs'])?.[name])
     return target ? alternatives(target, value) : []
   }
   const choices = [...asObjects(schema['anyOf']), ...asObjects(schema['oneOf'])]
@@ -22,23 +20,18 @@ function alternatives(schema: JsonSchema, value: unknown): readonly JsonSchema[]
 
 /** Whether a value fits an alternative: none of its constants, such as `kind` or `do`, is contradicted. */
 function fits(schema: JsonSchema, value: unknown): boolean {
-  const given = asSchema(value)
-  const properties = asSchema(schema['properties'])
+  const given = asObject(value)
+  const properties = asObject(schema['properties'])
   if (!given || !properties) return true
   return Object.entries(properties).every(([key, property]) => {
-    const constant = asSchema(property)?.['const']
+    const constant = asObject(property)?.['const']
     return constant === undefined || given[key] === undefined || given[key] === constant
   })
 }
 
-function childSchema(schema: JsonSchema, part: string): JsonSchema | null {
-  const property = asSchema(asSchema(schema['properties'])?.[part])
-  if (property) return property
-  if (/^\d+$/.test(part)) {
-    const item = asObjects(schema['prefixItems'])[Number(part)] ?? asSchema(schema['items'])
-    if (item) return item
-  }
-  return asSchema(schema['additionalProperties'])
+function childSchema(schema: JsonSchema, part: string): JsonSchema | undefined {
+  const item = /^\d+$/.test(part) ? (asObjects(schema['prefixItems'])[Number(part)] ?? schema['items']) : undefined
+  return asObject(memberAt(schema, ['properties', part])) ?? asObject(item) ?? asObject(schema['additionalProperties'])
 }
 
 /** All schemas that may apply at a path. `document`: the current value, as far as it can be parsed. */
@@ -69,15 +62,13 @@ function typeOf(schema: JsonSchema): string {
   return asObjects(schema['anyOf']).map(typeOf).join(' | ')
 }
 
+const EMPTY_VALUES: Readonly<Record<string, unknown>> = { array: [], object: {}, boolean: false, integer: 0, number: 0 }
+
 function sample(schema: JsonSchema): string {
   if (schema['default'] !== undefined) return JSON.stringify(schema['default'])
   if (schema['const'] !== undefined) return JSON.stringify(schema['const'])
   const type = schema['type'] ?? (asObjects(schema['anyOf'])[0]?.['type'] as unknown)
-  if (type === 'string') return '""'
-  if (type === 'array') return '[]'
-  if (type === 'object') return '{}'
-  if (type === 'boolean') return 'false'
-  return type === 'integer' || type === 'number' ? '0' : '""'
+  return JSON.stringify(EMPTY_VALUES[String(type)] ?? '')
 }
 
 /** Completions for keys that are missing in the object at a path. */
@@ -88,8 +79,8 @@ export function keyProposals(
 ): readonly Proposal[] {
   const found = new Map<string, Proposal>()
   for (const schema of schemasAt(path, document)) {
-    for (const [key, property] of Object.entries(asSchema(schema['properties']) ?? {})) {
-      const child = asSchema(property)
+    for (const [key, property] of Object.entries(asObject(schema['properties']) ?? {})) {
+      const child = asObject(property)
       if (!child || present.includes(key) || found.has(key)) continue
       const info = typeof child['description'] === 'string' ? child['description'] : ''
       found.set(key, { label: key, text: `${JSON.stringify(key)}: ${sample(child)}`, detail: typeOf(child), info })

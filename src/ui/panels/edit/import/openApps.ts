@@ -11,18 +11,18 @@ import type { ReadFile } from '#model/import/files.ts'
 import type { Notes } from '#model/import/note.ts'
 import type { App } from '#store/app.ts'
 import { openScenarioInput } from '#store/links/opening.ts'
-import { importPlanStore, type ImportPlan, type UnknownFile } from '#store/links/importPlan.ts'
+import { importPlanStore, type ImportPlan } from '#store/links/importPlan.ts'
 import { markImported } from '#store/session/edits.ts'
 import { openDialog } from '#store/session/openPanels.ts'
-import { currentBranch } from '#store/session/session.ts'
+import { currentBranch, type Notice } from '#store/session/session.ts'
 import { notifyOfWarnings } from './warnings.ts'
-import { submitAll, prepareSubmissions, type Submissions } from './submitting.ts'
+import { mayHaveApps, submitAll, prepareSubmissions, type Submissions } from './submitting.ts'
 
 const MAX_SEPARATE_NOTICES = 3
 
 /** Shows a notice with a sentence that is already translated. */
-export function showNotice(app: App, text: string, tone: 'info' | 'warning' | 'error'): void {
-  app.intents.notify({ key: 'notice.import.said', params: { text }, tone })
+export function showNotice(app: App, text: string, tone: Notice['tone'], act?: Notice['act']): void {
+  app.intents.notify({ key: 'notice.import.said', params: { text }, tone, ...(act && { act }) })
 }
 
 /** Reports a file that is not an app, with its recognized type. */
@@ -33,15 +33,6 @@ function reportUnknownFile(app: App, { say, lang }: Words, { name, found }: Read
   else app.intents.notify({ key: 'notice.import.unknown', params: { name }, tone: 'error' })
 }
 
-/** A text that is not valid JSON counts too: it may be an app with a typo, which the user can correct. */
-function mayHaveApps({ found }: ReadFile): boolean {
-  return ['apps', 'group', 'notJson'].includes(found.kind) || 'pods' in found
-}
-
-function unknownFile({ name, found }: ReadFile): UnknownFile {
-  return { name, what: found.kind === 'foreign' ? found.what : found.kind === 'run' ? 'run' : 'unknown' }
-}
-
 /** `alone`: the apps get a cluster of their own. `notes` collects remarks for the caller's notice. */
 export function openApps(
   app: App,
@@ -50,37 +41,25 @@ export function openApps(
   { alone, notes }: { readonly alone: boolean; readonly notes: Notes },
 ): void {
   for (const { name, found } of files) if (found.kind === 'apps' && found.apps.length === 0) notes.add('noApps', name)
-  const others = files.filter((file) => !mayHaveApps(file))
-  const apps = files.filter(mayHaveApps)
-  if (apps.length === 0) {
-    if (others.length > MAX_SEPARATE_NOTICES) for (const { name } of others) notes.add('foreign', name)
-    else for (const file of others) reportUnknownFile(app, words, file)
-    return
-  }
-  const unknownFiles = others.map(unknownFile)
-  if (alone) openInDcos(app, apps, unknownFiles)
-  else submitToOpenCluster(app, words, apps, unknownFiles)
+  if (files.some(mayHaveApps)) return alone ? openInDcos(app, files) : submitToOpenCluster(app, words, files)
+  if (files.length > MAX_SEPARATE_NOTICES) for (const { name } of files) notes.add('foreign', name)
+  else for (const file of files) reportUnknownFile(app, words, file)
 }
 
-function submitToOpenCluster(
-  app: App,
-  words: Words,
-  apps: readonly ReadFile[],
-  unknownFiles: readonly UnknownFile[],
-): void {
+function submitToOpenCluster(app: App, words: Words, files: readonly ReadFile[]): void {
   const marathon = currentBranch(app.store.getState()).scenario.frameworks.find(({ kind }) => kind === 'marathon')
   // The button on the notices below.
-  const act = { label: 'notice.import.dcos', run: () => openInDcos(app, apps, unknownFiles) } as const
+  const act = { label: 'notice.import.dcos', run: () => openInDcos(app, files) } as const
   if (!marathon) return app.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', act })
-  const submissions = prepareSubmissions(app.store.getState(), marathon.id, apps)
+  const submissions = prepareSubmissions(app.store.getState(), marathon.id, files)
   const { at } = app.store.getState().cursor
   markImported(app.opener.writer)
   if (!submitAll(app, words, marathon.id, submissions)) return
   notifyOfWarnings(app)
-  showImportResult(app, submissions, { openInNewCluster: act.run, changedAtMs: at, unknownFiles })
+  showImportResult(app, submissions, { openInNewCluster: act.run, changedAtMs: at })
   const [first] = submissions.all
   // Only a single new app gets a notice. `showImportResult` lists updated or several apps in a dialog (Plan.tsx).
-  const itemCount = submissions.all.length + submissions.refused.length + unknownFiles.length
+  const itemCount = submissions.all.length + submissions.refused.length + submissions.unknownFiles.length
   if (itemCount === 1 && first && first.ids.length <= 1 && !first.isChange)
     app.intents.notify({ key: 'notice.import.submitted', params: { name: first.ids[0] ?? '/' }, tone: 'info', act })
 }
@@ -88,7 +67,7 @@ function submitToOpenCluster(
 const NOTICES_WITH_DCOS_BUTTON: ReadonlySet<string> = new Set(['notice.import.submitted', 'notice.import.noMarathon'])
 
 /** Opens a standard DC/OS cluster and submits the apps one after the other. */
-function openInDcos(app: App, files: readonly ReadFile[], unknownFiles: readonly UnknownFile[]): void {
+function openInDcos(app: App, files: readonly ReadFile[]): void {
   // Apps are validated against the open cluster, so it is opened empty first, and then again with the valid apps.
   const issues = openScenarioInput(app.opener, DCOS_CLUSTER)
   if (issues.length > 0) return
@@ -99,7 +78,7 @@ function openInDcos(app: App, files: readonly ReadFile[], unknownFiles: readonly
   app.intents.setPlaying(submits.length > 0)
   for (const { n, key } of app.store.getState().notices) if (NOTICES_WITH_DCOS_BUTTON.has(key)) app.intents.dismiss(n)
   notifyOfWarnings(app)
-  showImportResult(app, submissions, { openInNewCluster: null, changedAtMs: 0, unknownFiles })
+  showImportResult(app, submissions, { openInNewCluster: null, changedAtMs: 0 })
 }
 
 /**
@@ -108,13 +87,13 @@ function openInDcos(app: App, files: readonly ReadFile[], unknownFiles: readonly
  */
 function showImportResult(
   { intents, panels }: App,
-  { all, refused }: Submissions,
-  rest: Pick<ImportPlan, 'openInNewCluster' | 'changedAtMs' | 'unknownFiles'>,
+  { all, refused, unknownFiles }: Submissions,
+  rest: Pick<ImportPlan, 'openInNewCluster' | 'changedAtMs'>,
 ): void {
   const changed = new Set(all.flatMap(({ ids, isChange }) => (isChange ? ids : [])))
   const apps = all.flatMap(({ ids }) => ids)
-  importPlanStore.setState({ ...rest, apps, refused, changed })
-  const count = apps.length + refused.length + rest.unknownFiles.length
+  importPlanStore.setState({ ...rest, apps, refused, unknownFiles, changed })
+  const count = apps.length + refused.length + unknownFiles.length
   const [first] = refused
   if (count > 1 || changed.size > 0) openDialog(panels, 'plan')
   else if (first) {

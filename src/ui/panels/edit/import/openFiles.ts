@@ -24,7 +24,7 @@ import { openScenarioInput, waitForSession } from '#store/links/opening.ts'
 import { openLink } from '#store/links/openLink.ts'
 import { markImported } from '#store/session/edits.ts'
 import { openDialog } from '#store/session/openPanels.ts'
-import { currentBranch, type Notice } from '#store/session/session.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { openLogs } from '../../explain/logs/openLogs.ts'
 import { openApps, showNotice } from './openApps.ts'
 import { notifyOfWarnings } from './warnings.ts'
@@ -71,16 +71,14 @@ function openWithLogs(
   if (read.files.every((file) => file.found.kind === 'unknown' || isLogOnly(file))) return showLogs()
   openFiles(app, words, { ...read, files: read.files.filter((file) => !isLogOnly(file)) }, options)
   const { t } = words.with(LOGS_TEXTS)
-  const notifyWithButton = (text: string, tone: 'info' | 'warning', act: NonNullable<Notice['act']>): void =>
-    app.intents.notify({ key: 'notice.import.said', params: { text }, tone, act })
   if (!read.files.some(({ post }) => post?.log))
-    return notifyWithButton(t('offer'), 'info', { label: 'notice.import.logs', run: showLogs })
+    return showNotice(app, t('offer'), 'info', { label: 'notice.import.logs', run: showLogs })
   // `openFiles` may have opened a dialog about the post's app. The log tells what really happened, so it replaces that
   // dialog, and a notice leads back to it.
   const { dialog } = app.panels.getState()
   showLogs()
   if (dialog && dialog.name !== 'logs')
-    notifyWithButton(t('postedApp'), 'warning', {
+    showNotice(app, t('postedApp'), 'warning', {
       label: 'notice.import.show',
       run: () => openDialog(app.panels, dialog.name),
     })

@@ -18,7 +18,7 @@ import { canonicalPath } from '#model/marathon/ids.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import type { Action, JsonDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
-import type { RefusedApp } from '#store/links/importPlan.ts'
+import type { RefusedApp, UnknownFile } from '#store/links/importPlan.ts'
 import { withActionAfter } from '#store/session/edits.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
@@ -39,20 +39,36 @@ type Outcome = Submission | RefusedApp
 export interface Submissions {
   readonly all: readonly Submission[]
   readonly refused: readonly RefusedApp[]
+  readonly unknownFiles: readonly UnknownFile[]
 }
 
 function idOf(app: JsonDocument): string {
   return typeof app['id'] === 'string' ? canonicalPath(app['id']) : ''
 }
 
+/** A text that is not valid JSON counts too: it may be an app with a typo, which the user can correct. */
+export function mayHaveApps({ found }: ReadFile): boolean {
+  return ['apps', 'group', 'notJson'].includes(found.kind) || 'pods' in found
+}
+
+function unknownFile({ name, found }: ReadFile): UnknownFile {
+  return { name, what: found.kind === 'foreign' ? found.what : found.kind === 'run' ? 'run' : 'unknown' }
+}
+
 /** Requests for imported files, validated one after the other in the order in which Marathon would receive them. */
 export function prepareSubmissions(session: Session, framework: string, files: readonly ReadFile[]): Submissions {
   const cluster = marathonViewAtCursor(session, framework)
-  const outcomes = files.flatMap((file) => [
-    ...appOutcomes(file, cluster),
-    ...podsOf(file.found).map((pod) => podOutcome(file, pod, cluster)),
-  ])
-  return { all: outcomes.filter((one) => 'submit' in one), refused: outcomes.filter((one) => 'problems' in one) }
+  const outcomes = files
+    .filter(mayHaveApps)
+    .flatMap((file) => [
+      ...appOutcomes(file, cluster),
+      ...podsOf(file.found).map((pod) => podOutcome(file, pod, cluster)),
+    ])
+  return {
+    all: outcomes.filter((one) => 'submit' in one),
+    refused: outcomes.filter((one) => 'problems' in one),
+    unknownFiles: files.filter((file) => !mayHaveApps(file)).map(unknownFile),
+  }
 }
 
 function appOutcomes(file: ReadFile, cluster: ClusterView): readonly Outcome[] {
@@ -91,13 +107,8 @@ function appOutcome({ name, text }: ReadFile, app: JsonDocument, isWhole: boolea
 function podOutcome({ name }: ReadFile, pod: JsonDocument, cluster: ClusterView): Outcome {
   const id = idOf(pod)
   const isChange = cluster.pods.includes(id)
-  return (
-    refusal(id, name, toIndentedJson(pod), cluster) ?? {
-      ids: [id],
-      submit: podRequest(pod, isChange ? id : null),
-      isChange,
-    }
-  )
+  const submit = podRequest(pod, isChange ? id : null)
+  return refusal(id, name, toIndentedJson(pod), cluster) ?? { ids: [id], submit, isChange }
 }
 
 /** Submits a group as a whole if Marathon accepts all its apps; else submits the valid apps separately. */

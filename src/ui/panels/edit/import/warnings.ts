@@ -4,17 +4,11 @@ import { type Lang, wordsFor } from '#content/locales/words.ts'
 import { warningText } from '#content/locales/warningText.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
-import type { ParseIssue } from '#model/scenario/types.ts'
 import { scenarioWarnings } from '#model/warnings/scenario.ts'
 import type { App } from '#store/app.ts'
 import { currentBranch } from '#store/session/session.ts'
 
-export interface ShownWarnings {
-  readonly heading: string
-  readonly details: readonly ParseIssue[]
-}
-
-export function warningsIn(document: ScenarioDocument, lang: Lang): ShownWarnings {
+export function warningsIn(document: ScenarioDocument, lang: Lang) {
   const parsed = parseScenario(document)
   // Without `untilMs`, a run in the page has no end, so no action is too late.
   const warnings = parsed.ok ? scenarioWarnings(document, parsed.value, document.untilMs ?? Infinity) : []

@@ -5,7 +5,7 @@ import { appliedFromStart } from '#model/lesson/fromStart.ts'
 import type { Goal, Verdict } from '#model/lesson/goal.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { sameJson } from '#base/json.ts'
-import { openFromStart } from '#store/learning/challenge.ts'
+import { openBranch } from '#store/session/openBranch.ts'
 import { type ReactNode, useMemo } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
@@ -22,10 +22,10 @@ function TooLate({ lesson, goal, early }: GoalProps & { readonly early: Scenario
   const app = useApp()
   const { t } = useWords(CHALLENGE_TEXTS)
   if (!useIsSolved(goal, lesson.scenario, early)) return null
+  const open = () => openBranch(app, early, t('goal.fromStart'), { atMs: app.store.getState().cursor.at })
   return (
     <p className={styles.help}>
-      {t('goal.tooLate')}{' '}
-      <Button onClick={() => openFromStart(app, early, t('goal.fromStart'))}>{t('goal.applyEarly')}</Button>
+      {t('goal.tooLate')} <Button onClick={open}>{t('goal.applyEarly')}</Button>
     </p>
   )
 }

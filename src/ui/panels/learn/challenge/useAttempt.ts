@@ -1,6 +1,8 @@
 import type { Lesson } from '#model/lesson/document.ts'
 import type { Goal, Verdict } from '#model/lesson/goal.ts'
-import { isSampleSolution, saveSolved } from '#store/learning/challenge.ts'
+import { isSampleSolution } from '#store/learning/challenge.ts'
+import { saveReachedPart } from '#store/learning/saveProgress.ts'
+import { learnerProgressStore } from '#store/learning/learning.ts'
 import { useEffect, useState } from 'react'
 import { useApp, useBranch, useSession } from '../../../widgets/context.ts'
 import { useVerdict } from './useVerdict.ts'
@@ -36,7 +38,8 @@ export function useAttempt(lesson: Lesson, goal: Goal): Attempt {
   const [opened] = useState(document)
   const isEdited = document !== opened
   useEffect(() => {
-    if (outcome === 'solved' && isEdited && lesson.id !== undefined && lesson.difficulty) saveSolved(app, lesson.id)
+    if (outcome === 'solved' && isEdited && lesson.id !== undefined && lesson.difficulty)
+      saveReachedPart(learnerProgressStore(app), lesson.id, 0, lesson.parts.length)
   }, [app, lesson, outcome, isEdited])
   return { outcome, verdict, why: asked.state === 'failed' ? asked.why : '' }
 }

@@ -2,18 +2,26 @@
  * The second question of the page “Now you decide”: an agent joins, and the user guesses which framework the allocator
  * offers it to. After a wrong guess, the user can set a role weight that makes the guess come true.
  */
-import { contendersAt, nextOfferedFramework } from '#derive/decide/contenders.ts'
+import { DECIDE_TEXTS } from '#content/locales/features/decide.ts'
+import {
+  type Contenders,
+  contendersAt,
+  nextOfferedFramework,
+  WEIGHT_AHEAD_MS,
+  weightToBeFirst,
+} from '#derive/decide/contenders.ts'
 import { freeOnAgent } from '#derive/story/amount.ts'
 import type { Decision } from '#model/offerAnswers.ts'
+import { branchWithDecision } from '#store/learning/userDecision.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useMemo, useState } from 'react'
+import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { Button } from '../../../widgets/Button.tsx'
-import { useApp } from '../../../widgets/context.ts'
+import { useApp, useBranch } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { useDecideWords } from './decideWords.ts'
 import { Holdings, sharesText } from './Holdings.tsx'
 import { useFirstDecision, useTraceAfter } from './useDecisionRun.ts'
-import { WeightButton } from './WeightButton.tsx'
 import styles from './decide.module.css'
 import { Intro, type NavigationProps, NextButtons } from './pageParts.tsx'
 
@@ -25,11 +33,17 @@ const isGrantOfNewAgent = ({ kind, agent }: Decision): boolean => kind === 'fram
 /** The agent may register this much earlier in a changed run, as the latencies are different. */
 const EARLIER_MS = 1000
 
+interface Allocation {
+  readonly decision: Decision
+  readonly contenders: Contenders
+  readonly atMs: number
+}
+
 /**
  * The allocation to decide; undefined while it is searched, null if there is none. Kept when the user's answer
  * changes the run.
  */
-function useAllocation() {
+function useAllocation(): Allocation | null | undefined {
   const { store } = useApp()
   const decision = useFirstDecision(isGrantOfNewAgent)
   return useMemo(() => {
@@ -48,13 +62,37 @@ function WeightResult({ atMs, weight }: { readonly atMs: number; readonly weight
   return <p>{t('weight.done', { weight, framework: frameworkName(first) })}</p>
 }
 
+/** Reruns the cluster with a role weight that gets the `wanted` framework the offer, and then shows the result. */
+function WeightButton({ contenders, atMs, wanted }: Allocation & { readonly wanted: string }): ReactNode {
+  const app = useApp()
+  const words = useDecideWords()
+  const { t } = words
+  const scenario = useBranch((branch) => branch.scenario)
+  const [givenWeight, setGivenWeight] = useState<number | null>(null)
+  if (givenWeight !== null) return <WeightResult atMs={atMs} weight={givenWeight} />
+  const weight = weightToBeFirst(contenders, wanted, scenario)
+  const role = contenders.frameworks.find(({ framework }) => framework === wanted)?.role
+  if (weight === null || role === undefined || atMs < WEIGHT_AHEAD_MS) return null
+  const names = { framework: frameworkName(wanted), weight }
+  const give = (): void => {
+    const action = { atMs: Math.floor(atMs) - WEIGHT_AHEAD_MS, do: 'setWeight', role, weight } as const
+    if (branchWithDecision(app, action, branchNameFromFeatureText(words, DECIDE_TEXTS, 'weight.branch', names)))
+      setGivenWeight(weight)
+  }
+  return (
+    <>
+      <p>{t('weight.about', names)}</p>
+      <Button onClick={give}>{t('weight', names)}</Button>
+    </>
+  )
+}
+
 export function AllocatorQuestion(navigation: NavigationProps): ReactNode {
   const app = useApp()
   const words = useDecideWords()
   const { t } = words
   const allocation = useAllocation()
   const [answer, setAnswer] = useState<string | null>(null)
-  const [weight, setWeight] = useState<number | null>(null)
   if (allocation === undefined) return <output className={styles.page}>{t('loading')}</output>
   if (allocation === null) return <p className={styles.page}>{t('failed')}</p>
   const { decision, contenders, atMs } = allocation
@@ -88,10 +126,7 @@ export function AllocatorQuestion(navigation: NavigationProps): ReactNode {
               </strong>
               {words.gap + t('allocator.why', { shares: sharesText(words, contenders) })}
             </p>
-            {answer === decision.framework || weight !== null ? null : (
-              <WeightButton contenders={contenders} wanted={answer} atMs={atMs} onDone={setWeight} />
-            )}
-            {weight === null ? null : <WeightResult atMs={atMs} weight={weight} />}
+            {answer === decision.framework ? null : <WeightButton {...allocation} wanted={answer} />}
             <h3>{t('end')}</h3>
             <p>{t('conclusion')}</p>
             <NextButtons label={t('seeRunInLab')} {...navigation} />

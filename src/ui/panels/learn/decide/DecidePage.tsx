@@ -22,11 +22,10 @@ import { useApp } from '../../../widgets/context.ts'
 import { AllocatorQuestion } from './AllocatorQuestion.tsx'
 import styles from './decide.module.css'
 import { answerBranchName, type DecideWords, useDecideWords } from './decideWords.ts'
-import { LayerLabel } from './LayerLabel.tsx'
 import { OfferCard } from './OfferFigure.tsx'
 import { OfferQuestion } from './OfferQuestion.tsx'
 import { type AnsweredOffer, launchesSameApps, OfferResult } from './OfferResult.tsx'
-import { Intro, type NavigationProps, NextButtons } from './pageParts.tsx'
+import { Intro, LayerLabel, type NavigationProps, NextButtons } from './pageParts.tsx'
 import { useFirstDecision, useTraceAfter } from './useDecisionRun.ts'
 
 const isOfferToMarathon = ({ kind, framework }: Decision): boolean => kind === 'answer' && framework === 'marathon'
@@ -71,13 +70,7 @@ function SchedulerQuestion({ onAnswered }: { readonly onAnswered: (answered: Ans
     if (branchWithDecision(app, { atMs, do: 'answerOffer', framework, agent, launch, ...filter }, name))
       onAnswered({ choice, userLaunch: launch, schedulerLaunch, atMs, document })
   }
-  return (
-    <OfferQuestion choice={choice} onAnswer={answer}>
-      <Intro title={t('scheduler.title')}>
-        <p>{t('scheduler.about')}</p>
-      </Intro>
-    </OfferQuestion>
-  )
+  return <OfferQuestion choice={choice} onAnswer={answer} />
 }
 
 /** Describes the effect of the user's answer in the run, and the scheduler's own launches afterwards. */

@@ -5,30 +5,10 @@ import { frameworkName } from '../../../widgets/names.ts'
 import styles from './decide.module.css'
 import { type DecideWords, useDecideWords } from './decideWords.ts'
 
-const GB = 1024
-
-interface GaugeProps {
-  readonly fraction: number
-  readonly text: string
-  /** Whether this is the framework's dominant resource; null until the user has answered. */
-  readonly isDominant: boolean | null
-}
-
-function Gauge({ fraction, text, isDominant }: GaugeProps): ReactNode {
-  const { t, number } = useDecideWords()
-  return (
-    <div>
-      <div
-        className={styles.gauge}
-        style={{ '--part': fraction } as CSSProperties}
-        data-minor={isDominant === false || undefined}
-      >
-        {isDominant === null ? null : t('percent', { share: number(fraction * 100, 0) })}
-      </div>
-      {text}
-    </div>
-  )
-}
+const GAUGES = [
+  { resource: 'cpus', text: 'holds.cpus', unit: 1 },
+  { resource: 'memMb', text: 'holds.memory', unit: 1024 },
+] as const
 
 interface HoldingsProps {
   readonly contenders: Contenders
@@ -42,20 +22,26 @@ export function Holdings({ contenders: { total, frameworks }, first, button }: H
   const byName = frameworks.toSorted((a, b) => (a.framework < b.framework ? -1 : 1))
   return (
     <ul className={styles.contenders}>
-      {byName.map(({ used, framework, resource }) => (
+      {byName.map(({ used, framework, resource: dominant }) => (
         <li key={framework} data-first={framework === first || undefined}>
           <h3>{t(framework === first ? 'holds.first' : 'holds', { framework: frameworkName(framework) })}</h3>
           <div className={styles.gauges}>
-            <Gauge
-              fraction={used.cpus / (total.cpus || 1)}
-              text={t('holds.cpus', { used: number(used.cpus, 1), total: number(total.cpus, 1) })}
-              isDominant={first === null ? null : resource === 'cpus'}
-            />
-            <Gauge
-              fraction={used.memMb / (total.memMb || 1)}
-              text={t('holds.memory', { used: number(used.memMb / GB, 1), total: number(total.memMb / GB, 1) })}
-              isDominant={first === null ? null : resource === 'memMb'}
-            />
+            {GAUGES.map(({ resource, text, unit }) => {
+              const fraction = used[resource] / (total[resource] || 1)
+              const isMinor = first !== null && resource !== dominant
+              return (
+                <div key={resource}>
+                  <div
+                    className={styles.gauge}
+                    style={{ '--part': fraction } as CSSProperties}
+                    data-minor={isMinor || undefined}
+                  >
+                    {first === null ? null : t('percent', { share: number(fraction * 100, 0) })}
+                  </div>
+                  {t(text, { used: number(used[resource] / unit, 1), total: number(total[resource] / unit, 1) })}
+                </div>
+              )
+            })}
           </div>
           {button(framework)}
         </li>

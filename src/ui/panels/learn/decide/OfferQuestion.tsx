@@ -1,13 +1,13 @@
 /** The user answers an offer as the scheduler: launches apps, or declines the offer for some time. */
 import { type LaunchedApps, type OfferChoice, leftoverResources } from '#derive/decide/offerChoice.ts'
 import { amountText } from '#derive/text/amounts.ts'
-import { type PropsWithChildren, type ReactNode, useRef, useState } from 'react'
+import { type ReactNode, useRef, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { Segmented } from '../../../widgets/Segmented.tsx'
 import { AppBlock } from './AppBlock.tsx'
 import styles from './decide.module.css'
 import { useDecideWords } from './decideWords.ts'
-import { LayerLabel } from './LayerLabel.tsx'
+import { Intro, LayerLabel } from './pageParts.tsx'
 import { OfferFigure, offerScaleStyle } from './OfferFigure.tsx'
 
 /** Durations of a decline's filter: Mesos' default, Marathon's, and a long one with a noticeable effect. */
@@ -52,8 +52,7 @@ function Answers({ choice, launch, onAnswer }: QuestionProps & { readonly launch
   )
 }
 
-/** `children`: title and introduction. */
-export function OfferQuestion({ choice, onAnswer, children }: PropsWithChildren<QuestionProps>): ReactNode {
+export function OfferQuestion({ choice, onAnswer }: QuestionProps): ReactNode {
   const words = useDecideWords()
   const { t } = words
   const [launch, setLaunch] = useState<LaunchedApps>([])
@@ -93,7 +92,9 @@ export function OfferQuestion({ choice, onAnswer, children }: PropsWithChildren<
           />
         ))}
       </fieldset>
-      {children}
+      <Intro title={t('scheduler.title')}>
+        <p>{t('scheduler.about')}</p>
+      </Intro>
       <div className={styles.card}>
         <h3>{t('offer', { amount: words.amount(offered) })}</h3>
         <p>{t('offer.of', { agent: choice.agent })}</p>

@@ -1,9 +1,18 @@
-/** The introduction and the buttons that both questions of the page “Now you decide” have. */
+/** The labels, introduction and buttons that both questions of the page “Now you decide” have. */
 import { type ReactNode, useEffect, useRef } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useDecideWords } from './decideWords.ts'
-import { LayerLabel } from './LayerLabel.tsx'
 import styles from './decide.module.css'
+
+/** Name of a layer of the cluster, in the upper left corner of the layer. Layers are shown only in the wide layout. */
+export function LayerLabel({ layer }: { readonly layer: 'application' | 'service' | 'core' }): ReactNode {
+  const { t } = useDecideWords()
+  return (
+    <span className={styles.layer} aria-hidden="true">
+      {t(`layer.${layer}`)}
+    </span>
+  )
+}
 
 /**
  * Title and introduction of a question. The title gets the focus, so that screen readers start with it and Tab

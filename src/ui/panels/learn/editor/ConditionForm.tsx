@@ -18,27 +18,7 @@ interface ConditionFormProps {
   readonly onRemove: (() => void) | null
 }
 
-interface NumberFieldProps {
-  readonly label: string
-  readonly placeholder?: string
-  readonly value: number | undefined
-  readonly onChange: (value: number | undefined) => void
-}
-
-function NumberField({ label, placeholder, value, onChange }: NumberFieldProps): ReactNode {
-  return (
-    <TextField
-      {...{ label, placeholder }}
-      type="number"
-      min={0}
-      step="any"
-      value={String(value ?? '')}
-      onChange={(text) => onChange(text === '' ? undefined : Math.max(0, Number(text)))}
-    />
-  )
-}
-
-function Fields({ condition, n, names, onChange }: Omit<ConditionFormProps, 'onRemove'>): ReactNode {
+export function ConditionForm({ condition, n, names, onChange, onRemove }: ConditionFormProps): ReactNode {
   const { t } = useEditorWords()
   // `about` and `time` are keys of the condition, such as 'app' and 'byMs'.
   const { about, isOptional, hasCount, time } = CONDITION_FIELDS[condition.kind]
@@ -46,39 +26,15 @@ function Fields({ condition, n, names, onChange }: Omit<ConditionFormProps, 'onR
   // The second argument names the field, so that typing in it is a single undo step.
   const set = (key: string, value: string | number | undefined): void =>
     onChange(withChangedKeys(condition, { [key]: value }), `condition${n} ${key}`)
-  const ms = values[time]
-  return (
-    <div className={styles.values}>
-      {about ? (
-        <TextField
-          label={t(`field.${about}`)}
-          suggestions={names[about]}
-          maxLength={200}
-          placeholder={isOptional ? t('field.anyApp') : undefined}
-          value={values[about] ?? ''}
-          onChange={(name) => set(about, isOptional && name === '' ? undefined : name.trim())}
-        />
-      ) : null}
-      {hasCount ? (
-        <NumberField
-          label={t(condition.kind === 'declines' ? 'field.declines' : 'field.count')}
-          value={values.count}
-          onChange={(count) => set('count', count === undefined ? undefined : Math.floor(count))}
-        />
-      ) : null}
-      <NumberField
-        label={t(`field.${time}`)}
-        placeholder={t('field.optional')}
-        value={ms === undefined ? undefined : ms / 1000}
-        onChange={(s) => set(time, s === undefined ? undefined : Math.round(s * 1000))}
-      />
-    </div>
-  )
-}
-
-export function ConditionForm({ onRemove, ...props }: ConditionFormProps): ReactNode {
-  const { t } = useEditorWords()
-  const { condition, n, names, onChange } = props
+  /** The field shows the value in `unit`s; `round` makes the stored value a whole number. */
+  const numberProps = (key: 'count' | typeof time, unit: number, round: (value: number) => number) => ({
+    type: 'number',
+    min: 0,
+    step: 'any',
+    value: values[key] === undefined ? '' : String(values[key] / unit),
+    onChange: (text: string) => set(key, text === '' ? undefined : round(Math.max(0, Number(text)) * unit)),
+  })
+  const countLabel = t(condition.kind === 'declines' ? 'field.declines' : 'field.count')
   return (
     <li className={styles.condition}>
       <SelectField
@@ -91,7 +47,24 @@ export function ConditionForm({ onRemove, ...props }: ConditionFormProps): React
         onChange={(kind) => onChange(newCondition(kind, names, condition))}
       />
       {onRemove ? <IconButton icon="trash" label={t('condition.remove', { n })} onClick={onRemove} /> : null}
-      <Fields {...props} />
+      <div className={styles.values}>
+        {about ? (
+          <TextField
+            label={t(`field.${about}`)}
+            suggestions={names[about]}
+            maxLength={200}
+            placeholder={isOptional ? t('field.anyApp') : undefined}
+            value={values[about] ?? ''}
+            onChange={(name) => set(about, isOptional && name === '' ? undefined : name.trim())}
+          />
+        ) : null}
+        {hasCount ? <TextField label={countLabel} {...numberProps('count', 1, Math.floor)} /> : null}
+        <TextField
+          label={t(`field.${time}`)}
+          placeholder={t('field.optional')}
+          {...numberProps(time, 1000, Math.round)}
+        />
+      </div>
     </li>
   )
 }

@@ -16,9 +16,10 @@ import styles from './form.module.css'
 import { GoalHelp } from './GoalHelp.tsx'
 import { focusAfterRender, type OnChange, useEditorWords } from './useEditor.ts'
 
-interface GoalProps {
+interface GoalFormProps {
+  readonly lesson: Lesson
   readonly goal: Goal
-  readonly onChange: OnChange<Goal>
+  readonly onChange: OnChange<Goal | undefined>
 }
 
 const SETTINGS = ['size', 'healthChecks', 'constraints'] as const
@@ -33,7 +34,7 @@ function offeredRules({ conditions, rules = [] }: Goal, initial: readonly GoalRu
 }
 
 /** A checkbox for each rule. `SHORTCUTS` are forbidden unless listed in `goal.allow`, so their boxes are inverted. */
-function Rules({ goal, onChange }: GoalProps): ReactNode {
+function Rules({ goal, onChange }: Omit<GoalFormProps, 'lesson'>): ReactNode {
   const words = useEditorWords()
   const { rules = [], allow = [] } = goal
   const [initial] = useState(rules)
@@ -63,16 +64,10 @@ function Rules({ goal, onChange }: GoalProps): ReactNode {
 }
 
 /** Warns of a goal that needs no change of the run. */
-function AlreadySolvedWarning({ goal, lesson }: { readonly goal: Goal; readonly lesson: Lesson }): ReactNode {
+function AlreadySolvedWarning({ goal, lesson }: Omit<GoalFormProps, 'onChange'>): ReactNode {
   const { t } = useEditorWords()
   const isSolved = useIsSolved(goal, lesson.scenario)
   return <output className={styles.warning}>{isSolved ? t('verdict.trivial') : ''}</output>
-}
-
-interface GoalFormProps {
-  readonly lesson: Lesson
-  readonly goal: Goal
-  readonly onChange: OnChange<Goal | undefined>
 }
 
 export function GoalForm({ lesson, goal, onChange }: GoalFormProps): ReactNode {

@@ -8,7 +8,7 @@ import styles from './editor.module.css'
 import { TextField } from './fields.tsx'
 import { Footer } from './Footer.tsx'
 import form from './form.module.css'
-import { Parts } from './Parts.tsx'
+import { PartItem } from './PartItem.tsx'
 import { Recording } from './Recording.tsx'
 import { Toolbar, undoOrRedo } from './Toolbar.tsx'
 import { focusAfterRender, type OnChange, useEditor, useEditorWords } from './useEditor.ts'
@@ -36,7 +36,11 @@ function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
         </ol>
       ) : (
         <>
-          <Parts lesson={lesson} />
+          <ol className={styles.parts} aria-label={t('parts')}>
+            {lesson.parts.map((_, n) => (
+              <PartItem key={n} lesson={lesson} n={n} />
+            ))}
+          </ol>
           <details className={form.more}>
             <summary>{t('details')}</summary>
             <TextField of={lesson} field="subtitle" onChange={change} label={t('subtitle')} />

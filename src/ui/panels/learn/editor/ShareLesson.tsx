@@ -2,7 +2,6 @@
 import { partTextFormatter } from '#derive/lessons/placeholders.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { withoutNotes } from '#model/lesson/notes.ts'
-import { TraceStore } from '#model/trace/store.ts'
 import { lessonEditorStore } from '#store/authoring/editorState.ts'
 import { playableLesson } from '#store/authoring/lessonEdits.ts'
 import { lessonDocuments } from '#store/links/lessonSecrets.ts'
@@ -10,13 +9,12 @@ import { isPrivate } from '#store/links/privacy.ts'
 import { linkOfLesson } from '#store/links/writeLink.ts'
 import { type ReactNode, useCallback, useEffect, useEffectEvent, useMemo, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { pngOf } from '../../../pictures/picture.ts'
 import { Button, CommandButton } from '../../../widgets/Button.tsx'
 import { useApp, useSession } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { CheckField } from '../../../widgets/Field.tsx'
 import { useResolved } from '../../../widgets/useResolved.ts'
-import { saveBlob, saveText } from '../../share/dialog/files.ts'
+import { savePicture } from '../../share/dialog/savePicture.ts'
 import { Link } from '../../share/dialog/Link.tsx'
 import { Privacy, useSharing } from '../../share/dialog/Privacy.tsx'
 import { sheetPicture } from '../../share/handout/sheetPicture.ts'
@@ -37,21 +35,18 @@ interface SaveProps {
 /** Mounts `drawer`, which draws each part (page) of the lesson, and then saves them all as one picture. */
 function SavePicture({ lesson, format, onDone }: SaveProps): ReactNode {
   const words = useEditorWords()
-  const { played, pictures, isDone, drawer } = usePictures(lesson)
+  const { trace, pictures, isDone, drawer } = usePictures(lesson)
   const save = useEffectEvent(async () => {
     const frames = lesson.parts.map(({ title, text, picture: stored }, n) => {
-      const formatText = partTextFormatter(words, lesson, played?.trace ?? new TraceStore(), n)
+      const formatText = partTextFormatter(words, lesson, trace, n)
       const caption = [formatText(title), formatText(text)].filter(Boolean).join(' — ')
       const picture = pictures[n] ?? BLANK_PICTURE
       return { caption, picture, isStored: Boolean(stored && pictures[n]) }
     })
-    const [picture, name] = [sheetPicture(frames), `${lessonFileName(lesson)}.${format}`]
-    if (format === 'svg') saveText(name, 'image/svg+xml', picture.svg)
-    else saveBlob(name, await pngOf(picture))
+    await savePicture(`${lessonFileName(lesson)}.${format}`, sheetPicture(frames)).finally(onDone)
   })
-  const done = useEffectEvent(onDone)
   useEffect(() => {
-    if (isDone) void save().finally(() => done())
+    if (isDone) void save()
   }, [isDone])
   return drawer
 }

@@ -39,10 +39,8 @@ export function clickedSubject(target: Element): Subject | null {
 }
 
 export function selectedSubject(selection: Selection | null): Subject | null {
-  return (
-    selection &&
-    (selection.kind === 'record' ? { kind: 'row', ordinal: selection.ordinal } : { kind: 'lane', id: selection.id })
-  )
+  if (!selection) return null
+  return selection.kind === 'record' ? { kind: 'row', ordinal: selection.ordinal } : { kind: 'lane', id: selection.id }
 }
 
 /** The subject for a row's element, and the record at which the row is complete. */

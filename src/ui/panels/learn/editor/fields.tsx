@@ -3,7 +3,7 @@ import { translatedText } from '#content/locales/documentText.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import type { LessonText } from '#model/lesson/text.ts'
 import { withText } from '#store/authoring/lessonEdits.ts'
-import type { ReactNode } from 'react'
+import type { ComponentProps, ReactNode } from 'react'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
 import { TextField as Field } from '../../../widgets/Field.tsx'
@@ -65,15 +65,9 @@ export function Section({ title, removeLabel, onRemove, children }: SectionProps
   )
 }
 
-interface AddButtonProps {
-  readonly label: string
-  readonly name: string
-  readonly onClick: () => void
-}
-
-export function AddButton({ label, name, onClick }: AddButtonProps): ReactNode {
+export function AddButton({ label, ...button }: ComponentProps<'button'> & { readonly label: string }): ReactNode {
   return (
-    <Button variant="bare" className={styles.add} name={name} onClick={onClick}>
+    <Button variant="bare" className={styles.add} {...button}>
       <Icon name="plus" small />
       {label}
     </Button>

@@ -2,10 +2,8 @@
 import { translatedError } from '#content/locales/errorText.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
-import { applyPatch, type PatchOperation } from '#model/patch.ts'
-import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { parseScenario } from '#model/scenario/parse.ts'
 import { nonBlankText, playableLesson } from '#store/authoring/lessonEdits.ts'
+import { solvedScenario } from '#store/learning/challenge.ts'
 import { isConditionComplete } from './conditions.ts'
 import type { EditorWords } from './useEditor.ts'
 
@@ -15,31 +13,19 @@ export interface Problem {
   readonly text: string
 }
 
-function applies(change: readonly PatchOperation[], scenario: ScenarioDocument): boolean {
-  const patched = applyPatch(scenario, change)
-  return patched.ok && parseScenario(patched.value).ok
-}
-
-function incompleteFieldOf(
-  { question, goal }: Part,
-  scenario: ScenarioDocument,
-): 'question' | 'correct' | 'name' | 'solution' | null {
+function incompleteFieldOf({ question, goal }: Part, { scenario }: Lesson) {
   if (question && !nonBlankText(question.text)) return 'question'
   const answers = question?.answers ?? []
-  // With all answers blank, it is an open question.
-  if (
-    answers.some(({ text }) => nonBlankText(text)) &&
-    answers.some(({ text, correct }) => correct && !nonBlankText(text))
-  )
-    return 'correct'
-  if (goal?.solution && !applies(goal.solution.change, scenario)) return 'solution'
+  const isOpenQuestion = answers.every(({ text }) => !nonBlankText(text))
+  if (!isOpenQuestion && answers.some(({ text, correct }) => correct && !nonBlankText(text))) return 'correct'
+  if (goal?.solution && !solvedScenario(scenario, goal.solution)) return 'solution'
   return goal && !goal.conditions.every(isConditionComplete) ? 'name' : null
 }
 
 export function findDraftProblems(words: EditorWords, lesson: Lesson): readonly Problem[] {
   const { t } = words
   const gaps = lesson.parts.flatMap((one, part) => {
-    const gap = incompleteFieldOf(one, lesson.scenario)
+    const gap = incompleteFieldOf(one, lesson)
     return gap ? [{ part, text: t(`problem.${gap}`, { n: part + 1 }) }] : []
   })
   const parsed = parseLesson(playableLesson(lesson))

@@ -27,8 +27,7 @@ export interface SubjectOption {
 }
 
 /** A subject's value in a drop-down; '' for the default subject, the row at the cursor. */
-export function subjectKey(subject: Subject | undefined): string {
-  if (!subject) return ''
+export function subjectKey(subject: Subject): string {
   if (subject.kind === 'chart' && subject.state) return `chart ${subject.id} ${subject.state}`
   if (subject.kind !== 'row') return `${subject.kind} ${subject.id}`
   if (subject.match) return `row ${JSON.stringify(subject.match)}`

@@ -16,11 +16,12 @@ function LessonMenu({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const app = useApp()
   const { t } = useWords(LESSON_TEXTS)
   const entry = (id: string): MenuAction => ({ label: t(commandById(id).name), run: () => runCommand(app, id) })
+  const save = (): void => void import('../../share/dialog/savePicture.ts').then((it) => it.saveDiagram(app))
   const groups = (): readonly MenuGroup[] => [
     { items: [entry('handout'), entry('present'), entry('editLesson')] },
     {
       items: [
-        { label: t('keep'), run: () => void import('./runPicture.ts').then((it) => it.saveRunPicture(app)) },
+        { label: t('keep'), run: save },
         { label: t('share'), run: () => openDialog(app.panels, 'share') },
       ],
     },

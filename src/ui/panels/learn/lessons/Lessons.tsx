@@ -71,8 +71,11 @@ function LessonItem({ lesson, n, record, isNext }: LessonItemProps): ReactNode {
   const { t, lang, colon } = useWords(LESSON_TEXTS)
   const title = t('lesson.name', { n, title: documentText(lesson.title, lang) })
   const isBegun = record !== undefined && !record.done
-  const withTitle = (name: string): string => `${name}${colon}${title}`
-  const startLabel = t(record ? 'lesson.again' : 'lesson.begin')
+  const actions = [
+    ...(isBegun ? [{ label: t('goOn'), run: () => void continueLesson(app, lesson) }] : []),
+    { label: t(record ? 'lesson.again' : 'lesson.begin'), run: () => void beginLesson(app, lesson) },
+    { label: t('handout'), run: () => openDialog(app.panels, 'handout', lesson.id) },
+  ]
   const state = record?.done ? 'done' : isNext ? 'next' : 'ahead'
   const notes = [t('minutes', { count: lessonMinutes(lesson) })]
   if (isBegun) notes.push(t('lesson.reached', { n: record.reached, of: lesson.parts.length }))
@@ -89,31 +92,17 @@ function LessonItem({ lesson, n, record, isNext }: LessonItemProps): ReactNode {
         <p className={styles.note}>{notes.join(' · ')}</p>
       </div>
       <div className={styles.lessonActions}>
-        {isBegun ? (
+        {actions.map(({ label, run }, k) => (
           <Button
-            variant={isNext ? 'primary' : 'outline'}
-            data-first={isNext ? '' : undefined}
-            aria-label={withTitle(t('goOn'))}
-            onClick={() => void continueLesson(app, lesson)}
+            key={label}
+            variant={k > 0 ? 'bare' : isNext ? 'primary' : 'outline'}
+            data-first={k === 0 && isNext ? '' : undefined}
+            aria-label={`${label}${colon}${title}`}
+            onClick={run}
           >
-            {t('goOn')}
+            {label}
           </Button>
-        ) : null}
-        <Button
-          variant={isBegun ? 'bare' : isNext ? 'primary' : 'outline'}
-          data-first={isNext && !isBegun ? '' : undefined}
-          aria-label={withTitle(startLabel)}
-          onClick={() => void beginLesson(app, lesson)}
-        >
-          {startLabel}
-        </Button>
-        <Button
-          variant="bare"
-          aria-label={withTitle(t('handout'))}
-          onClick={() => openDialog(app.panels, 'handout', lesson.id)}
-        >
-          {t('handout')}
-        </Button>
+        ))}
       </div>
     </li>
   )
@@ -144,13 +133,7 @@ export function Lessons(): ReactNode {
     <>
       <ol>
         {lessons.map((lesson, k) => (
-          <LessonItem
-            key={lesson.id}
-            lesson={lesson}
-            n={k + 1}
-            record={records[lesson.id]}
-            isNext={lesson.id === next?.id}
-          />
+          <LessonItem key={lesson.id} lesson={lesson} n={k + 1} record={records[lesson.id]} isNext={lesson === next} />
         ))}
       </ol>
       <GalleryLink />

@@ -1,7 +1,7 @@
 /** The question of a lesson's part. Each answer gets its verdict at once. */
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { Question } from '#model/lesson/document.ts'
-import type { LessonText } from '#model/lesson/text.ts'
+import type { SayText } from '#derive/lessons/placeholders.ts'
 import { chooseAnswer } from '#store/learning/lessonAnswer.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
@@ -10,7 +10,7 @@ import styles from './lesson.module.css'
 
 interface QuestionProps {
   readonly question: Question
-  readonly say: (text: LessonText | undefined) => string
+  readonly say: SayText
 }
 
 export function QuestionBox({ question: { text, answers = [], explanation }, say }: QuestionProps): ReactNode {

@@ -2,7 +2,7 @@
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import type { LessonAction, Task } from '#model/lesson/document.ts'
-import type { LessonText } from '#model/lesson/text.ts'
+import type { SayText } from '#derive/lessons/placeholders.ts'
 import { openTaskText } from '#store/learning/lessonStores.ts'
 import { type DialogName, openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
@@ -38,7 +38,7 @@ interface TaskProps {
   readonly state: LessonProgress['task']
   /** Whether the learner pressed Play while the task is open. */
   readonly isHeld: boolean
-  readonly say: (text: LessonText | undefined) => string
+  readonly say: SayText
 }
 
 export function TaskBox({ task, state, isHeld, say }: TaskProps): ReactNode {

@@ -42,8 +42,9 @@ function conditionOf({ kind, of, above, text, messages }: ConditionForm): Condit
   }
 }
 
-/** Ids of apps and tasks that the scenario launches. */
-function launchables({ actions, frameworks }: Scenario): readonly string[] {
+/** The ids that a condition can name: the scenario's frameworks, or the apps and tasks that it launches. */
+function idsFor(kind: Condition['kind'], { actions, frameworks }: Scenario): readonly string[] {
+  if (kind !== 'running') return frameworks.map(({ id }) => id)
   const apps = actions.flatMap((action) => (action.do === 'submitApp' ? [String(action.app['id'] ?? '')] : []))
   const later = actions.flatMap((action) => (action.do === 'submitTasks' ? action.tasks : []))
   const tasks = [...frameworks.flatMap((framework) => ('tasks' in framework ? (framework.tasks ?? []) : [])), ...later]
@@ -85,12 +86,10 @@ export function UntilDialog(): ReactNode {
 }
 
 /** The stored condition, adapted if its app or framework does not exist in this branch. */
-function adaptToScenario(conditionForm: ConditionForm, scenario: Scenario): ConditionForm {
-  if (!CONDITIONS.includes(conditionForm.kind)) return DEFAULT_FORM
-  const ids = conditionForm.kind === 'running' ? launchables(scenario) : scenario.frameworks.map(({ id }) => id)
-  return conditionForm.of === '' || ids.includes(conditionForm.of)
-    ? conditionForm
-    : { ...conditionForm, ...fieldsForKind(conditionForm.kind, scenario) }
+function adaptToScenario(form: ConditionForm, scenario: Scenario): ConditionForm {
+  if (!CONDITIONS.includes(form.kind)) return DEFAULT_FORM
+  const exists = form.of === '' || idsFor(form.kind, scenario).includes(form.of)
+  return exists ? form : { ...form, ...fieldsForKind(form.kind, scenario) }
 }
 
 /** Changes the kind of the condition. A share needs a framework, so the first one is selected. */
@@ -122,7 +121,7 @@ function Fields({ conditionForm, change, scenario }: FieldsProps): ReactNode {
       </>
     )
   }
-  const ids = kind === 'running' ? launchables(scenario) : scenario.frameworks.map(({ id }) => id)
+  const ids = idsFor(kind, scenario)
   return (
     <>
       <SelectField

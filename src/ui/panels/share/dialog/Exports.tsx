@@ -11,7 +11,6 @@ import { overviewDiagram } from '#derive/overview/diagramText.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { traceAsJsonLines } from '#store/api/jsonLines.ts'
-import { titleOf } from '#store/links/builtIn.ts'
 import { type ReactNode, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
@@ -19,21 +18,16 @@ import { sequenceText } from '../../../wording/sequenceText.ts'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
 import { CopyButton } from '../../../widgets/CopyButton.tsx'
 import { sharedApps } from './curl.ts'
-import { fileName, saveBlob, saveText } from './files.ts'
-import { pictureOfDiagram, pngOf, withTimeline } from '../../../pictures/picture.ts'
-
-function nameOf({ store }: App, extension: string): string {
-  return `${fileName(titleOf(currentBranch(store.getState()).document, 'en'))}.${extension}`
-}
+import { runFileName, savePicture } from './savePicture.ts'
+import { saveText } from './files.ts'
+import { pictureOfDiagram, withTimeline } from '../../../pictures/picture.ts'
 
 export function Pictures(): ReactNode {
   const { t } = useWords(SHARE_TEXTS)
   const app = useApp()
   const save = (format: 'svg' | 'png'): void => {
     const picture = pictureOfDiagram()
-    if (!picture) return
-    if (format === 'svg') saveText(nameOf(app, format), 'image/svg+xml', withTimeline(picture).svg)
-    else void pngOf(withTimeline(picture)).then((blob) => saveBlob(nameOf(app, format), blob))
+    if (picture) void savePicture(runFileName(app, format), withTimeline(picture))
   }
   return (
     <>
@@ -83,16 +77,16 @@ export function Files({ isOriginal }: ExportProps): ReactNode {
   const saveMermaid = (): void => {
     const text = diagram('mermaid')
     setLength(text.length)
-    saveText(nameOf(app, 'mmd'), 'text/plain', text)
+    saveText(runFileName(app, 'mmd'), 'text/plain', text)
   }
   const saveLines = async (): Promise<void> => {
     const text = await runAsLines(app, isOriginal)
-    if (text !== null) saveText(nameOf(app, 'jsonl'), 'application/x-ndjson', text)
+    if (text !== null) saveText(runFileName(app, 'jsonl'), 'application/x-ndjson', text)
     else app.intents.notify({ key: 'notice.import.said', params: { text: privacy('linesFailed') }, tone: 'error' })
   }
   const saveScenario = (): void =>
-    saveText(nameOf(app, 'json'), 'application/json', `${printScenario(branch().document, 2)}\n`)
-  const savePlantUml = (): void => saveText(nameOf(app, 'puml'), 'text/plain', diagram('plantuml'))
+    saveText(runFileName(app, 'json'), 'application/json', `${printScenario(branch().document, 2)}\n`)
+  const savePlantUml = (): void => saveText(runFileName(app, 'puml'), 'text/plain', diagram('plantuml'))
   return (
     <>
       <h3>{t('share.files')}</h3>

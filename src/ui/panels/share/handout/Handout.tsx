@@ -5,18 +5,19 @@ import type { App } from '#store/app.ts'
 import { lessonEditorStore } from '#store/authoring/editorState.ts'
 import { storyboardLesson } from '#store/authoring/storyboardLesson.ts'
 import { playableLesson } from '#store/authoring/lessonEdits.ts'
+import { loadLesson } from '#store/learning/lessonOpening.ts'
 import { titleOf } from '#store/links/builtIn.ts'
 import { lessonDocuments } from '#store/links/lessonSecrets.ts'
 import { isPrivate } from '#store/links/privacy.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { Dialog } from '@base-ui/react/dialog'
-import { type ReactNode, useEffect, useState } from 'react'
+import { type ReactNode, useCallback, useEffect, useState } from 'react'
 import { switchToLight } from '../../../pictures/picture.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { CheckField } from '../../../widgets/Field.tsx'
-import { useLesson } from '../../learn/lessons/useLesson.ts'
+import { useResolved } from '../../../widgets/useResolved.ts'
 import { Privacy, useSharing } from '../dialog/Privacy.tsx'
 import { PublicAddress, useAddress } from '../dialog/PublicAddress.tsx'
 import { launchStepParts } from '../../learn/editor/newParts.ts'
@@ -50,7 +51,7 @@ function Paper({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const [hasAnswers, setAnswers] = useState(false)
   const isUserMade = lesson.id === undefined // Only built-in lessons have an id.
   const [isLined, setLined] = useState(isUserMade)
-  const { played, pictures, isDone, drawer } = usePictures(lesson)
+  const { trace, pictures, isDone, drawer } = usePictures(lesson)
   const address = useAddress()
   const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate))
   const hasQuestions = Boolean(lesson.review?.length) || lesson.parts.some(({ question, goal }) => question ?? goal)
@@ -59,7 +60,7 @@ function Paper({ lesson }: { readonly lesson: Lesson }): ReactNode {
     <>
       <div className={styles.bar}>
         <Dialog.Title>{t('title')}</Dialog.Title>
-        <output className={styles.progress}>{isDone ? (played ? '' : t('none')) : progressText}</output>
+        <output className={styles.progress}>{isDone ? (trace.count > 0 ? '' : t('none')) : progressText}</output>
         <CheckField label={t('lines')} checked={isLined} onChange={setLined} />
         {hasQuestions ? <CheckField label={t('answers')} checked={hasAnswers} onChange={setAnswers} /> : null}
         <Button variant="primary" disabled={!isDone} onClick={() => window.print()}>
@@ -73,7 +74,7 @@ function Paper({ lesson }: { readonly lesson: Lesson }): ReactNode {
           {sharing.isSensitive && isUserMade ? <Privacy {...sharing} /> : null}
         </div>
         <Sheets
-          {...{ lesson, played, pictures, hasAnswers, isLined }}
+          {...{ lesson, trace, pictures, hasAnswers, isLined }}
           page={address.page}
           isOriginal={sharing.isOriginal}
         />
@@ -88,7 +89,7 @@ export function Handout({ about }: { readonly about: string | null }): ReactNode
   const app = useApp()
   const words = useEditorWords()
   const [own] = useState(() => (about === null ? lessonOnPage(app, words) : null))
-  const lesson = useLesson(about ?? '') ?? own
+  const lesson = useResolved(useCallback(async () => (about === null ? null : loadLesson(about)), [about])) ?? own
   useEffect(() => switchToLight(), [])
   return (
     <Dialog.Root open onOpenChange={(open) => (open ? undefined : closeDialog(app.panels))}>

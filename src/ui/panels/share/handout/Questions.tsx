@@ -1,12 +1,10 @@
 /** Prints a lesson's questions on its handout, and the sheet of answers. */
 import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import type { Lesson, Question } from '#model/lesson/document.ts'
-import type { LessonText } from '#model/lesson/text.ts'
+import type { SayText } from '#derive/lessons/placeholders.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import styles from './handout.module.css'
-
-export type LessonTextFormatter = (text: LessonText | undefined) => string
 
 /** Ruled lines for handwriting. */
 export function Lines({ count }: { readonly count: number }): ReactNode {
@@ -19,13 +17,7 @@ export function Lines({ count }: { readonly count: number }): ReactNode {
   )
 }
 
-export function PrintedQuestion({
-  question,
-  say,
-}: {
-  readonly question: Question
-  readonly say: LessonTextFormatter
-}): ReactNode {
+export function PrintedQuestion({ question, say }: { readonly question: Question; readonly say: SayText }): ReactNode {
   const { text, answers = [] } = question
   return (
     <>
@@ -44,7 +36,7 @@ export function PrintedQuestion({
 }
 
 /** The correct answers by their letters, with explanations. If none is marked correct, all explained ones. */
-function solutionOf({ answers = [], explanation }: Question, say: LessonTextFormatter): readonly string[] {
+function solutionOf({ answers = [], explanation }: Question, say: SayText): readonly string[] {
   const hasCorrect = answers.some(({ correct }) => correct)
   const lines = answers.map((answer, k) =>
     (hasCorrect ? answer.correct : answer.explanation)
@@ -60,7 +52,7 @@ export function Answers({
   sayOf,
 }: {
   readonly lesson: Lesson
-  readonly sayOf: (n: number) => LessonTextFormatter
+  readonly sayOf: (n: number) => SayText
 }): ReactNode {
   const { t } = useWords(HANDOUT_TEXTS)
   const ofParts = lesson.parts.map(({ question, goal }, n) => {

@@ -1,12 +1,10 @@
 /** Content of a handout: head with link, parts with pictures, questions with room for answers, glossary, answers. */
 import { TERMS } from '#content/glossary/terms.ts'
 import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
-import { LANGUAGES } from '#content/locales/languages.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
-import { partTextFormatter } from '#derive/lessons/placeholders.ts'
+import { partTextFormatter, type SayText } from '#derive/lessons/placeholders.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import { goalItems } from '#model/lesson/goal.ts'
-import { TraceStore } from '#model/trace/store.ts'
 import { stopOfPart } from '#store/authoring/editorRun.ts'
 import type { Cursor } from '#store/session/session.ts'
 import { type ReactNode, useMemo } from 'react'
@@ -16,17 +14,11 @@ import { TermList } from '../../../widgets/TermList.tsx'
 import { itemText } from '../../learn/challenge/goalText.ts'
 import styles from './handout.module.css'
 import { Head, type HeadProps } from './Head.tsx'
-import { Answers, PrintedQuestion, Lines, type LessonTextFormatter } from './Questions.tsx'
+import { Answers, PrintedQuestion, Lines } from './Questions.tsx'
 import { imageUrl } from './sheetPicture.ts'
 import type { Pictures } from './usePictures.tsx'
 
-function Exercise({
-  part: { task, goal, question },
-  say,
-}: {
-  readonly part: Part
-  readonly say: LessonTextFormatter
-}): ReactNode {
+function Exercise({ part: { task, goal, question }, say }: Pick<PartProps, 'part' | 'say'>): ReactNode {
   const words = useWords(HANDOUT_TEXTS)
   const { t } = words
   if (!task && !goal && !question) return null
@@ -58,7 +50,7 @@ interface PartProps {
   readonly n: number
   readonly picture: Picture | null
   readonly stop: Cursor | null
-  readonly say: LessonTextFormatter
+  readonly say: SayText
   readonly isLined: boolean
 }
 
@@ -96,18 +88,17 @@ function Terms({ lesson }: { readonly lesson: Lesson }): ReactNode {
   )
 }
 
-interface SheetsProps extends HeadProps, Pick<Pictures, 'played' | 'pictures'> {
+interface SheetsProps extends HeadProps, Pick<Pictures, 'trace' | 'pictures'> {
   readonly hasAnswers: boolean
   readonly isLined: boolean
 }
 
-export function Sheets({ played, pictures, hasAnswers, isLined, ...head }: SheetsProps): ReactNode {
+export function Sheets({ trace, pictures, hasAnswers, isLined, ...head }: SheetsProps): ReactNode {
   const words = useWords(HANDOUT_TEXTS)
   const { lesson } = head
-  const trace = useMemo(() => played?.trace ?? new TraceStore(), [played])
-  const sayOf = (n: number): LessonTextFormatter => partTextFormatter(words, lesson, trace, n)
+  const sayOf = (n: number): SayText => partTextFormatter(words, lesson, trace, n)
   return (
-    <article className={styles.paper} lang={LANGUAGES[words.lang].tag}>
+    <article className={styles.paper} lang={words.locale}>
       <Head {...head} />
       {lesson.parts.map((part, n) => (
         <PartSheet

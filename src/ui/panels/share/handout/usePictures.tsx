@@ -1,5 +1,6 @@
 /** The pictures of a lesson's parts, each in the part's own view. They are drawn one after the other off the screen. */
 import type { Lesson } from '#model/lesson/document.ts'
+import { TraceStore } from '#model/trace/store.ts'
 import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { OffscreenRenderer } from '../../../pictures/OffscreenRenderer.tsx'
@@ -10,6 +11,7 @@ import { type SimulatedLesson, simulateLessonForPrint, pictureSpecOfPart } from 
 import { unpackPicture } from './storedPicture.ts'
 
 const MAX_RECORDS = 200_000
+const EMPTY_TRACE = new TraceStore()
 
 interface Prepared {
   readonly played: SimulatedLesson | null
@@ -43,8 +45,8 @@ function usePrepared(lesson: Lesson): Prepared | null {
 }
 
 export interface Pictures {
-  /** Null until the lesson is simulated, and if that fails. */
-  readonly played: SimulatedLesson | null
+  /** The lesson's run. Empty until it is simulated, and if that fails. */
+  readonly trace: TraceStore
   /** The finished pictures, by part. */
   readonly pictures: readonly (Picture | null)[]
   readonly isDone: boolean
@@ -62,7 +64,7 @@ export function usePictures(lesson: Lesson): Pictures {
   const pictures = [...drawn, ...(rest.slice(0, next < 0 ? undefined : next) as readonly (Picture | null)[])]
   const shot = rest[next] as Shot | undefined
   return {
-    played: prepared?.played ?? null,
+    trace: prepared?.played?.trace ?? EMPTY_TRACE,
     pictures,
     isDone: prepared !== null && !shot,
     drawer: shot ? (

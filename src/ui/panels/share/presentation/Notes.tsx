@@ -2,10 +2,13 @@
 import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { Lesson } from '#model/lesson/document.ts'
+import { launchStepsIn } from '#store/playback/launchSteps.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useState } from 'react'
-import { useWords } from '../../../widgets/context.ts'
+import { useApp, useWords } from '../../../widgets/context.ts'
+import { useThrottledCursor } from '../../../widgets/moment.ts'
+import { usePartTexts, useProgress } from '../../learn/lessons/useLesson.ts'
 import styles from './presentation.module.css'
-import { type SlideTexts, useLessonTexts, useStepTexts } from './usePresented.ts'
 
 function twoDigits(n: number): string {
   return String(n).padStart(2, '0')
@@ -38,12 +41,21 @@ function Clock({ since }: { readonly since: number }): ReactNode {
   )
 }
 
+interface SlideTexts {
+  readonly headline: string
+  readonly note?: string
+  /** Headline of the next part; null at the end. */
+  readonly next: string | null
+  /** Whether the next key press performs an action. */
+  readonly nextPerformsAction?: boolean
+}
+
 function Texts({ headline, note, next, nextPerformsAction }: SlideTexts): ReactNode {
   const { t, colon } = useWords(PRESENTATION_TEXTS)
   return (
     <>
       <h2>{headline}</h2>
-      <p className={styles.note}>{note ?? t('none')}</p>
+      <p className={styles.note}>{note || t('none')}</p>
       <p className="secondary">
         {nextPerformsAction ? t('goal') : next === null ? t('last') : `${t('next')}${colon}${next}`}
       </p>
@@ -51,8 +63,41 @@ function Texts({ headline, note, next, nextPerformsAction }: SlideTexts): ReactN
   )
 }
 
-const LessonNotes = ({ lesson }: { readonly lesson: Lesson }): ReactNode => <Texts {...useLessonTexts(lesson)} />
-const LaunchStepNotes = (): ReactNode => <Texts {...useStepTexts()} />
+function LessonNotes({ lesson }: { readonly lesson: Lesson }): ReactNode {
+  const { part, task } = useProgress(lesson)
+  const [partText, nextPartText] = [usePartTexts(lesson, part), usePartTexts(lesson, part + 1)]
+  const [current, next] = lesson.parts.slice(part)
+  const headline = partText(current?.title ?? current?.text)
+  const nextHeadline = next ? nextPartText(next.title ?? next.text ?? next.question?.text) : null
+  return (
+    <Texts
+      headline={headline}
+      note={partText(current?.notes)}
+      next={nextHeadline}
+      nextPerformsAction={task === 'open'}
+    />
+  )
+}
+
+const FORWARD = 1
+type StepNumber = 0 | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10 | 11 | 12
+
+/** Without a lesson, the slides are the twelve numbered messages of a task's launch. Step 0 precedes the first. */
+function LaunchStepNotes(): ReactNode {
+  const { t } = useWords()
+  const { playback, store } = useApp()
+  const { ordinal } = useThrottledCursor('atOnce')
+  const { trace } = currentBranch(store.getState())
+  const stepNumberAt = (record: number): number => {
+    const lastStepMessage = launchStepsIn(trace).at(record)
+    return lastStepMessage < 0 ? 0 : trace.stepOf(lastStepMessage)
+  }
+  const headlineOf = (step: number): string => t(`step.${step as StepNumber}.headline`) // -- the trace has no others
+  // Where the next key press would take the cursor; this call does not move it.
+  const nextStop = playback.findLaunchStep(FORWARD)
+  const next = nextStop && headlineOf(nextStop.step ?? stepNumberAt(nextStop.ordinal))
+  return <Texts headline={headlineOf(stepNumberAt(ordinal))} next={next} />
+}
 
 interface NotesProps {
   readonly lesson: Lesson | null

@@ -4,6 +4,8 @@
  */
 import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
 import { hasSubjectKind } from '#model/lesson/document.ts'
+import { pressNext } from '#store/learning/lessonNext.ts'
+import { pressBack } from '#store/learning/lessonPlay.ts'
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { Button, IconButton, useShortcut } from '../../../widgets/Button.tsx'
@@ -15,7 +17,6 @@ import { Notes } from './Notes.tsx'
 import { type NotesWindow, useNotesWindow } from './notesWindow.ts'
 import styles from './presentation.module.css'
 import { useEnlarged } from './useEnlarged.ts'
-import { stepPresentation } from './usePresented.ts'
 import { type PresenterCommand, usePresenterKeys } from './usePresenterKeys.ts'
 
 /**
@@ -97,7 +98,9 @@ export function Presentation(): ReactNode {
     if (press === 'end') end()
     else if (press === 'blank' || blank) setBlank(!blank)
     else if (press === 'notes') setShowsNotes(!showsNotes)
-    else stepPresentation(app, lesson, press)
+    else if (lesson) void (press === 'forward' ? pressNext(app) : pressBack(app))
+    else if (press === 'forward') app.playback.playLaunchStep(app.reducedMotion())
+    else app.playback.previousLaunchStep()
   }
   usePresenterKeys(notes.popup, onPress)
   const onWindow = (): void => {

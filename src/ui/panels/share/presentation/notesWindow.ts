@@ -20,19 +20,15 @@ function copyStyles(popup: Window, title: string): void {
   }
 }
 
-export interface NotesWindow {
-  readonly popup: Window | null
-  /** Whether the browser blocked the window. */
-  readonly blocked: boolean
-  readonly open: (title: string) => void
-}
+export type NotesWindow = ReturnType<typeof useNotesWindow>
 
-export function useNotesWindow(): NotesWindow {
-  const [popup, setOther] = useState<Window | null>(null)
+/** `blocked`: whether the browser blocked the window. */
+export function useNotesWindow() {
+  const [popup, setPopup] = useState<Window | null>(null)
   const [blocked, setBlocked] = useState(false)
   useEffect(() => {
     if (!popup) return
-    const onClosed = (): void => setOther(null)
+    const onClosed = (): void => setPopup(null)
     const close = (): void => popup.close()
     popup.addEventListener('pagehide', onClosed)
     window.addEventListener('pagehide', close)
@@ -46,7 +42,7 @@ export function useNotesWindow(): NotesWindow {
     const opened = window.open('', 'mesoscope-notes', WINDOW_FEATURES)
     setBlocked(opened === null)
     if (opened) copyStyles(opened, title)
-    setOther(opened)
+    setPopup(opened)
   }
   return { popup, blocked, open }
 }

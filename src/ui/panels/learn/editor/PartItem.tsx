@@ -1,4 +1,4 @@
-/** The lesson editor's list of parts (the pages of a lesson). One part is expanded and shows its form. */
+/** One part (page) of a lesson in the editor's list. The open part shows its form. */
 import { documentText } from '#content/locales/documentText.ts'
 import type { Lesson, Part, StoredPicture } from '#model/lesson/document.ts'
 import { openPart, stopOfPart } from '#store/authoring/editorRun.ts'
@@ -54,7 +54,7 @@ function MoveAndDeleteButtons({ lesson, n }: PartProps): ReactNode {
   )
 }
 
-function PartItem({ lesson, n }: PartProps): ReactNode {
+export function PartItem({ lesson, n }: PartProps): ReactNode {
   const app = useApp()
   const { t, number, lang } = useEditorWords()
   const isOpen = useEditor((state) => state.part === n)
@@ -84,16 +84,5 @@ function PartItem({ lesson, n }: PartProps): ReactNode {
       {picture ? <Thumbnail picture={picture} alt={t('part.picture', { n: n + 1 })} /> : null}
       {isOpen ? <PartForm lesson={lesson} n={n} stop={stop} /> : null}
     </li>
-  )
-}
-
-export function Parts({ lesson }: Pick<PartProps, 'lesson'>): ReactNode {
-  const { t } = useEditorWords()
-  return (
-    <ol className={styles.parts} aria-label={t('parts')}>
-      {lesson.parts.map((_, n) => (
-        <PartItem key={n} lesson={lesson} n={n} />
-      ))}
-    </ol>
   )
 }

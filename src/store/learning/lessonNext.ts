@@ -1,0 +1,106 @@
+/**
+ * The Next button of the open lesson. A lesson is a list of parts, each of which pauses the run at one moment (`stop`).
+ * A part may set the user an exercise (`task`, not a Mesos task), which is `open` until it is done. Next does this:
+ * - normally, it plays the run to the next part;
+ * - while the run is playing there, it skips the rest of the way;
+ * - at an open exercise, it performs the solution;
+ * - during a jump to a part, it waits for the jump first.
+ */
+import { lessonProgress, TASK_EFFECT_MS } from '#derive/lessons/lessonProgress.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import type { App } from '../app.ts'
+import { currentBranch, cursorAtRecord } from '../session/session.ts'
+import { undoAnswer } from './lessonAnswer.ts'
+import { currentLessonProgress, goToPart } from './lessonPlay.ts'
+import { jumpTo, playTo, simulateUntil } from './lessonSearch.ts'
+import { failedNextCount } from './lessonStores.ts'
+import { performSolution, simulateToPart } from './reachPart.ts'
+import { uncoverSubjects } from './uncover.ts'
+
+/** `moved`: nothing is left to do. `task`: an open exercise blocks the way. `missing`: the run lacks the next part. */
+export type NextResult = 'moved' | 'task' | 'missing'
+
+export async function pressNext(app: App): Promise<NextResult> {
+  const result = await playToNextPart(app)
+  const { lesson } = app.panels.getState()
+  if (lesson && result === 'task') await solveExercise(app, lesson)
+  return result
+}
+
+/** Next, without solving an open exercise. */
+export async function playToNextPart(app: App): Promise<NextResult> {
+  const { lesson, isSeekingPart } = app.panels.getState()
+  const { playing, playUntil } = app.store.getState()
+  if (!lesson) return 'moved'
+  if (isSeekingPart) return (await waitForJump(app, lesson)) ? playToNextPart(app) : 'moved'
+  if (playing && playUntil !== null) {
+    app.playback.jumpToRecord(playUntil)
+    return 'moved'
+  }
+  const { part, task } = currentLessonProgress(app, lesson)
+  if (task === 'open') return 'task'
+  return part === lesson.parts.length - 1 ? 'moved' : playOnFrom(app, lesson, part)
+}
+
+/** Waits for `goToPart`. Resolves to false if the user has left, or it ends at an exercise that they had not seen. */
+async function waitForJump(app: App, lesson: Lesson): Promise<boolean> {
+  const { part, task: taskBefore } = currentLessonProgress(app, lesson)
+  const hasArrived = await new Promise<boolean>((resolve) => {
+    const unsubscribe = app.panels.subscribe((now) => {
+      const isSamePart = now.lesson === lesson && now.part === part
+      if (isSamePart && now.isSeekingPart) return
+      unsubscribe()
+      resolve(isSamePart)
+    })
+  })
+  return hasArrived && (taskBefore === 'open' || currentLessonProgress(app, lesson).task !== 'open')
+}
+
+async function playOnFrom(app: App, lesson: Lesson, part: number): Promise<NextResult> {
+  // Pausing comes first: while the run plays, `syncPlayback` asks for the next part on every change.
+  app.intents.setPlaying(false)
+  undoAnswer(app)
+  uncoverSubjects(app, lesson.parts[part + 1])
+  const stop = currentLessonProgress(app, lesson).next ?? (await simulateToPart(app, lesson, part + 1))
+  if (stop === 'left') return 'moved' // The user went elsewhere during the simulation.
+  if (stop === 'missing') return showStrayAction(app, lesson)
+  const session = app.store.getState()
+  const atStop = lessonProgress(lesson, currentBranch(session).trace, { ordinal: stop.ordinal, shown: part })
+  // Moving the cursor does not always change the part: two parts may stop at the same record, for example.
+  if (atStop.part !== part + 1) await goToPart(app, part + 1)
+  // An earlier press has started playback during the simulation.
+  else if (session.playing) jumpTo(app, stop)
+  else playTo(app, stop)
+  return 'moved'
+}
+
+/** The next part is unreachable: plays to the user's next action that departs from the lesson, if there is one. */
+function showStrayAction(app: App, lesson: Lesson): NextResult {
+  const session = app.store.getState()
+  const { trace } = currentBranch(session)
+  const shown = app.panels.getState().part
+  const { strayActions } = lessonProgress(lesson, trace, { ordinal: trace.count - 1, shown })
+  const ordinal = strayActions.find((action) => action > session.cursor.ordinal)
+  if (ordinal === undefined) {
+    failedNextCount.setState((count) => count + 1)
+    return 'missing'
+  }
+  playTo(app, cursorAtRecord(trace, ordinal))
+  return 'moved'
+}
+
+/** Whether the run is simulated far enough to show the effect of an action at the cursor. */
+export function isSimulatedPastCursor({ store }: App): boolean {
+  const session = store.getState()
+  const { simulatedUntilMs, halted } = currentBranch(session)
+  return halted !== null || simulatedUntilMs - session.cursor.at > TASK_EFFECT_MS
+}
+
+/** The user may have just solved the exercise themselves, so we first simulate past the cursor to find out. */
+async function solveExercise(app: App, lesson: Lesson): Promise<void> {
+  const { cursor } = app.store.getState()
+  const reached = await simulateUntil(app, undefined, () => (isSimulatedPastCursor(app) ? cursor : null))
+  if (reached !== cursor) return
+  const { part, task } = currentLessonProgress(app, lesson)
+  if (task === 'open' && isSimulatedPastCursor(app)) performSolution(app, lesson, part)
+}
