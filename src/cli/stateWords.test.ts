@@ -1,4 +1,5 @@
 import { en } from '#content/locales/en/index.ts'
+import { zh } from '#content/locales/zh/index.ts'
 import { exportChart } from '#sim/charts/picture.ts'
 import { CLUSTER } from '#sim/components/index.ts'
 import { describe, expect, it } from 'vitest'
@@ -13,7 +14,7 @@ describe('the states of the machines', () => {
       }
     }
     expect(names.size).toBeGreaterThan(60)
-    const isSaid = (name: string): boolean => `state.${name}` in en || `condition.${name}` in en
+    const isSaid = (name: string): boolean => `state.${name}` in zh || `condition.${name}` in zh
     const missing = [...names].filter(([name]) => !isSaid(name)).map(([name, kind]) => `${name} (${kind})`)
     expect(missing).toEqual([])
   })

@@ -1,6 +1,6 @@
 /** Incidents with offers that are kept, answered late, or declined permanently. */
 import { submitApp } from '../appActions.ts'
-import { type Incident, incident } from './incident.ts'
+import { type Incident, incident, smallApp } from './incident.ts'
 
 const HELD = incident({
   id: 'hoarded-offers',
@@ -27,7 +27,7 @@ const HELD = incident({
       { id: 'hoarder', kind: 'hoarder' },
       { id: 'marathon', kind: 'marathon' },
     ],
-    actions: [submitApp(5000, { id: '/web', cmd: 'sleep 600', cpus: 1, mem: 128, portDefinitions: [] })],
+    actions: [submitApp(5000, { ...smallApp('/web'), portDefinitions: [] })],
     untilMs: 60_000,
   },
   cure: [{ op: 'add', path: '/master', value: { offerTimeoutMs: 10_000 } }],

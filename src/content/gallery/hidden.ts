@@ -1,6 +1,6 @@
 /** Incidents with apps that wait or do not run properly, for a cause that Marathon's own page does not show. */
 import { healthCheck, READINESS, submitApp } from '../appActions.ts'
-import { type Incident, incident } from './incident.ts'
+import { type Incident, incident, smallApp } from './incident.ts'
 
 const NODE = 'cpus:4;mem:4096;ports:[31000-32000]'
 
@@ -24,7 +24,7 @@ const QUOTA = incident({
     roles: { dev: { quota: { limits: 'cpus:2;mem:1024' } } },
     agents: [{ id: 'node', count: 2, resources: NODE }],
     frameworks: [{ id: 'marathon', kind: 'marathon', role: 'dev' }],
-    actions: [submitApp(2000, { id: '/web', cmd: 'sleep 600', cpus: 1, mem: 128, instances: 4 })],
+    actions: [submitApp(2000, { ...smallApp('/web'), instances: 4 })],
     untilMs: 60_000,
   },
   cure: [{ op: 'replace', path: '/roles/dev/quota/limits', value: 'cpus:4;mem:1024' }],
@@ -119,13 +119,7 @@ const NEVER_READY = incident({
     agents: [{ id: 'agent-1', resources: NODE }],
     frameworks: [{ id: 'marathon', kind: 'marathon' }],
     actions: [
-      submitApp(2000, {
-        id: '/web',
-        cmd: 'sleep 600',
-        cpus: 1,
-        mem: 128,
-        ...READINESS,
-      }),
+      submitApp(2000, { ...smallApp('/web'), ...READINESS }),
       { atMs: 25_000, do: 'restartApp', framework: 'marathon', app: '/web' },
       { atMs: 25_001, do: 'cutLink', between: ['marathon', 'agent-1'] },
     ],

@@ -1,7 +1,7 @@
 /** An incident of the gallery: the problem, the smallest run that shows it, and the change that cures it. */
 import type { Bilingual } from '#model/lesson/text.ts'
 import type { PatchOperation } from '#model/patch.ts'
-import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { JsonDocument, ScenarioDocument } from '#model/scenario/document.ts'
 
 export interface Incident {
   readonly id: string
@@ -19,6 +19,10 @@ export interface Incident {
 /** The document takes the title of its incident. */
 interface IncidentSource extends Omit<Incident, 'document'> {
   readonly document: Omit<ScenarioDocument, 'version' | 'title'>
+}
+
+export function smallApp(id: string): JsonDocument {
+  return { id, cmd: 'sleep 600', cpus: 1, mem: 128 }
 }
 
 export function incident(source: IncidentSource): Incident {

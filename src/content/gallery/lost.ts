@@ -1,6 +1,6 @@
 /** Incidents with tasks that are late, lost, duplicated, or killed by a health check. */
 import { healthCheck, submitApp } from '../appActions.ts'
-import { type Incident, incident } from './incident.ts'
+import { type Incident, incident, smallApp } from './incident.ts'
 
 const PULL = incident({
   id: 'one-minute-pull',
@@ -22,13 +22,7 @@ const PULL = incident({
     agents: [{ id: 'agent-1', resources: 'cpus:4;mem:4096;ports:[31000-32000]', imagePullMs: [90_000, 90_000] }],
     frameworks: [{ id: 'marathon', kind: 'marathon' }],
     actions: [
-      submitApp(2000, {
-        id: '/img',
-        cmd: 'sleep 600',
-        cpus: 1,
-        mem: 128,
-        container: { type: 'DOCKER', docker: { image: 'example/large' } },
-      }),
+      submitApp(2000, { ...smallApp('/img'), container: { type: 'DOCKER', docker: { image: 'example/large' } } }),
     ],
     untilMs: 120_000,
   },
@@ -139,10 +133,7 @@ const WATCHMAN = incident({
     frameworks: [{ id: 'marathon', kind: 'marathon' }],
     actions: [
       submitApp(2000, {
-        id: '/shop',
-        cmd: 'sleep 600',
-        cpus: 1,
-        mem: 128,
+        ...smallApp('/shop'),
         instances: 6,
         healthChecks: [healthCheck({ maxConsecutiveFailures: 3 })],
       }),

@@ -1,6 +1,6 @@
 /** Incidents with apps that wait because every offer is refused: resources, placement, ports, roles. */
 import { submitApp } from '../appActions.ts'
-import { type Incident, incident } from './incident.ts'
+import { type Incident, incident, smallApp } from './incident.ts'
 
 const HALF_FREE = incident({
   id: 'half-the-cluster-free',
@@ -26,14 +26,7 @@ const HALF_FREE = incident({
     agents: [{ id: 'node', count: 3, resources: 'cpus:2;mem:2048;ports:[31000-32000]' }],
     frameworks: [{ id: 'marathon', kind: 'marathon' }],
     actions: [
-      submitApp(2000, {
-        id: '/small',
-        cmd: 'sleep 600',
-        cpus: 1,
-        mem: 128,
-        instances: 3,
-        constraints: [['hostname', 'UNIQUE']],
-      }),
+      submitApp(2000, { ...smallApp('/small'), instances: 3, constraints: [['hostname', 'UNIQUE']] }),
       submitApp(12_000, { id: '/big', cmd: 'sleep 600', cpus: 2, mem: 256 }),
     ],
     untilMs: 60_000,
@@ -63,16 +56,7 @@ const SPREAD = incident({
       { id: 'large', resources: 'cpus:8;mem:8192;ports:[31000-32000]', attributes: { rack: 'b' } },
     ],
     frameworks: [{ id: 'marathon', kind: 'marathon' }],
-    actions: [
-      submitApp(2000, {
-        id: '/spread',
-        cmd: 'sleep 600',
-        cpus: 1,
-        mem: 128,
-        instances: 4,
-        constraints: [['rack', 'GROUP_BY', '2']],
-      }),
-    ],
+    actions: [submitApp(2000, { ...smallApp('/spread'), instances: 4, constraints: [['rack', 'GROUP_BY', '2']] })],
     untilMs: 60_000,
   },
   cure: [
@@ -150,7 +134,7 @@ const ROLE = incident({
     agents: [{ id: 'agent-1', resources: 'cpus:4;mem:4096;ports:[31000-32000]' }],
     frameworks: [{ id: 'marathon', kind: 'marathon', role: 'slave_public' }],
     actions: [
-      submitApp(2000, { id: '/lb', cmd: 'sleep 600', cpus: 1, mem: 128, acceptedResourceRoles: ['slave_public'] }),
+      submitApp(2000, { ...smallApp('/lb'), acceptedResourceRoles: ['slave_public'] }),
       {
         atMs: 30_000,
         do: 'reserve',
@@ -188,7 +172,7 @@ const SECOND_SEAT = incident({
     agents: [{ id: 'agent-1', resources: 'cpus:1;mem:1024;ports:[31000-32000]' }],
     frameworks: [{ id: 'marathon', kind: 'marathon' }],
     actions: [
-      submitApp(2000, { id: '/one', cmd: 'sleep 600', cpus: 1, mem: 128 }),
+      submitApp(2000, smallApp('/one')),
       { atMs: 15_000, do: 'restartApp', framework: 'marathon', app: '/one' },
       { atMs: 40_000, do: 'restartApp', framework: 'marathon', app: '/one' },
     ],

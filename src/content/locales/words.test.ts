@@ -6,7 +6,8 @@ import { SHARE_TEXTS } from './features/share.ts'
 import { LANGS, makeWords, wordsFor, type Sentence, type Texts, filledChinese } from './words.ts'
 import { zh } from './zh/index.ts'
 
-const FILES = import.meta.glob<Texts>(['./*/*.ts', '!./features/*', '!./*/index.ts', '!./*/documents.ts'], {
+const IDENTIFIERS = import.meta.glob<Texts>('./*/identifiers.ts', { eager: true, import: 'default' })
+const FILES = import.meta.glob<Texts>(['./*/*.ts', '!./features/*', '!./*/{index,documents,identifiers}.ts'], {
   eager: true,
   import: 'default',
 })
@@ -32,6 +33,16 @@ describe('the translations', () => {
     expect(placesOf(texts)).toEqual(placesOf(FILES[file.replace(/^\.\/\w+/, './en')] as Texts))
     const empty = Object.entries(texts).filter(([, text]) => (typeof text === 'string' ? text : text.other) === '')
     expect(empty).toEqual([])
+  })
+
+  it.each(LANGS.filter((lang) => lang !== 'en'))('name in %s the states and timers that English spells out', (lang) => {
+    const texts = IDENTIFIERS[`./${lang}/identifiers.ts`]
+    expect(Object.keys(texts).sort()).toEqual(
+      Object.keys(zh)
+        .filter((key) => !(key in en))
+        .sort(),
+    )
+    expect(Object.values(texts)).not.toContain('')
   })
 
   it('of a feature are found next to the shared ones, and on their own', () => {

@@ -9,7 +9,6 @@ import sentences from './sentences.ts'
 import shell from './shell.ts'
 import states from './states.ts'
 import steps from './steps.ts'
-import timers from './timers.ts'
 import units from './units.ts'
 
 export const en = {
@@ -23,6 +22,5 @@ export const en = {
   ...shell,
   ...states,
   ...steps,
-  ...timers,
   ...units,
 } as const

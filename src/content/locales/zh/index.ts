@@ -4,12 +4,12 @@ import actMenus from './actMenus.ts'
 import commands from './commands.ts'
 import diagram from './diagram.ts'
 import errors from './errors.ts'
+import identifiers from './identifiers.ts'
 import notices from './notices.ts'
 import sentences from './sentences.ts'
 import shell from './shell.ts'
 import states from './states.ts'
 import steps from './steps.ts'
-import timers from './timers.ts'
 import units from './units.ts'
 
 export const zh: Dictionary = {
@@ -18,11 +18,11 @@ export const zh: Dictionary = {
   ...commands,
   ...diagram,
   ...errors,
+  ...identifiers,
   ...notices,
   ...sentences,
   ...shell,
   ...states,
   ...steps,
-  ...timers,
   ...units,
 }
