@@ -89,7 +89,8 @@ export function Handout({ about }: { readonly about: string | null }): ReactNode
   const app = useApp()
   const words = useEditorWords()
   const [own] = useState(() => (about === null ? lessonOnPage(app, words) : null))
-  const lesson = useResolved(useCallback(async () => (about === null ? null : loadLesson(about)), [about])) ?? own
+  const loadBuiltIn = useCallback(async () => (about === null ? null : loadLesson(about)), [about])
+  const lesson = useResolved(loadBuiltIn) ?? own
   useEffect(() => switchToLight(), [])
   return (
     <Dialog.Root open onOpenChange={(open) => (open ? undefined : closeDialog(app.panels))}>
