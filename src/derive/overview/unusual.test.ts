@@ -248,16 +248,31 @@ it('a waiting job does not count a task that ended while the master was down', (
   expect(summary).toContain('etl is waiting: there is no leading master [')
 })
 
-it('each instance of a BCS process gets the restarts of its policy', () => {
+function tasksOfProcess(spec, later = []) {
   const resources = { limits: { cpu: 1, memory: 128 } }
-  const commands = { procName: 'game', startCmd: './start', stopCmd: './stop', pidFile: '/run/game' }
   const process = {
     kind: 'process',
     metadata: { name: 'game' },
     restartPolicy: { policy: 'OnFailure', maxtimes: 1 },
-    spec: { instance: 2, ...commands, resources, simulate: { runMs: 10_000, exitCode: 2 } },
+    spec: { procName: 'game', startCmd: './start', stopCmd: './stop', pidFile: '/run/game', resources, ...spec },
   }
-  const actions = [{ atMs: 5000, do: 'submitProcess', framework: 'bcs', process }]
-  const run = read({ ...cluster(actions, 100_000), frameworks: [{ id: 'bcs', kind: 'bcs' }] })
-  expect(timelineOf(run).workloads[0].tasks.map(({ endedBy }) => endedBy)).toEqual(Array(4).fill('failed'))
+  const actions = [{ atMs: 5000, do: 'submitProcess', framework: 'bcs', process }, ...later]
+  const agents = [{ id: agent, resources: 'cpus:4;mem:4096;disk:1000' }]
+  const run = read({ ...cluster(actions, 100_000), agents, frameworks: [{ id: 'bcs', kind: 'bcs' }] })
+  return timelineOf(run).workloads[0].tasks
+}
+
+it('each instance of a BCS process gets the restarts of its policy', () => {
+  const tasks = tasksOfProcess({ instance: 2, simulate: { runMs: 10_000, exitCode: 2 } })
+  expect(tasks.map(({ endedBy }) => endedBy)).toEqual(['failed', 'failed', 'failed', 'failed'])
+})
+
+it('a BCS process dies with the reboot of its host, whose daemon then starts the replacement', () => {
+  const [old, replacement] = tasksOfProcess({ instance: 1 }, [
+    { atMs: 20_000, do: 'crashDaemon', agent },
+    { atMs: 20_000, do: 'crashAgent', agent },
+    { atMs: 30_000, do: 'restartAgent', agent, rebooted: true },
+  ])
+  expect([old.endedBy, old.facts.at(-1)]).toMatchObject(['lost', { state: 'dead', fromMs: 30_000 }])
+  expect(replacement.spans.at(-1)).toMatchObject({ state: 'running', toMs: 100_000 })
 })

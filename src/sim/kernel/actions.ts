@@ -18,6 +18,7 @@ function actionApi(sim: Sim): ActionApi {
     startProcess: (plan) => startProcess(sim, plan),
     endProcess: (process) => endProcess(sim, process),
     processUp: (process) => sim.world.processes.has(process),
+    processesOn: (host) => [...sim.world.processes.values()].filter((one) => one.host === host).map(({ name }) => name),
     restartsAt: (process) => sim.world.restarts.get(process) ?? null,
   }
 }

@@ -188,6 +188,7 @@ export interface ActionApi extends WorldView {
   startProcess(plan: ProcessPlan): void
   endProcess(process: string): void
   processUp(process: string): boolean
+  processesOn(host: string): readonly string[]
   /** When the supervisor will start an ended process again, or null. `endProcess` cancels that restart. */
   restartsAt(process: string): SimTime | null
 }

@@ -19,6 +19,13 @@ export function usesBcs(api: Pick<ActionApi, 'scenario'>): boolean {
   return api.scenario.frameworks.some(({ kind }) => kind === 'bcs')
 }
 
+/** The daemon and the users' processes run outside Mesos' containers. A reboot ends them, and starts the daemon again. */
+export function rebootBcsHost(api: ActionApi, agent: string): void {
+  api.endProcess(daemonId(agent))
+  for (const process of api.processesOn(agent)) if (process.startsWith(processId(''))) api.endProcess(process)
+  api.startProcess(daemonProcess(agent))
+}
+
 function notRegistered(api: ActionApi, { framework }: OnFramework): ActionRefusal | null {
   if (runningInstances(api, framework).length === 0) return refuseNotRunning(api, framework)
   return api.stateOf(currentScheduler(api, framework)) === 'running.registered'

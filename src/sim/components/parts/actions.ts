@@ -10,7 +10,7 @@ import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/defi
 import { AGENT_ACTIONS, MESOS_TASK_ACTIONS } from '../agent/actions.ts'
 import { LAUNCH_ACTIONS } from '../agent/launchActions.ts'
 import { BATCH_ACTIONS, PLAIN_SCHEDULER_CALLS } from '../batch/actions.ts'
-import { BCS_ACTIONS, BCS_CALLS, BCS_TASK_ACTIONS, usesBcs } from '../bcs/actions.ts'
+import { BCS_ACTIONS, BCS_CALLS, BCS_TASK_ACTIONS, rebootBcsHost, usesBcs } from '../bcs/actions.ts'
 import { processId } from '../bcs/info.ts'
 import { daemonProcess } from '../bcs/processes.ts'
 import type { CORE } from '../cluster.ts'
@@ -61,6 +61,13 @@ export const actions: ActionTable<Exclude<ActionName, NetworkAction | keyof type
   failTask: onTaskNamed(dispatchedAction((api, { task }) => taskActionsOf(api, task).failTask)),
   exceedMemory: onTaskNamed(dispatchedAction((api, { task }) => taskActionsOf(api, task).exceedMemory)),
   setHealth: onTaskNamed(dispatchedAction((api, { task }) => taskActionsOf(api, task).setHealth)),
+  restartAgent: {
+    ...AGENT_ACTIONS.restartAgent,
+    perform: (api, action) => {
+      if (action.rebooted === true && usesBcs(api)) rebootBcsHost(api, action.agent)
+      AGENT_ACTIONS.restartAgent.perform(api, action)
+    },
+  },
   addAgent: {
     ...AGENT_ACTIONS.addAgent,
     perform: (api, action) => {
