@@ -53,7 +53,7 @@ interface Cases {
     | 'unheard' // The launch has not reached the agent.
     | 'restarts' // The process is being stopped and started again.
   Unreachable:
-    | 'launching' // A task was sent to an agent that the master cannot reach.
+    | 'launching' // A task was assigned to an agent that the master cannot reach.
     | 'justLost' // The master has just given up on the agent.
     | 'unreported' // It gave up earlier, but the scheduler has not been told.
     | 'strategy' // Marathon waits for `inactiveAfterSeconds`.

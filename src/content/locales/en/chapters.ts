@@ -337,7 +337,7 @@ export default {
   },
   'why.Unreachable.justLost': 'the master has just given up on {agent}',
   'why.Unreachable.unreported': '{framework} does not know that the master gave up on {agent}',
-  'why.Unreachable.launching': 'it was sent to {agent}, which is out of contact',
+  'why.Unreachable.launching': 'it was assigned to {agent}, which is out of contact',
   'why.Unreachable.missed': 'its process on {agent} has ended unnoticed',
   'why.Unreachable.known': {
     one: '{framework} has not replaced the unreachable instance on {agent}',

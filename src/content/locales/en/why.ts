@@ -205,7 +205,7 @@ export default {
     '{framework} counts {instances} on {agent} as unreachable. The app’s unreachable strategy is disabled, so {framework} never starts a replacement.',
   'why.Unreachable.volume':
     '{framework} counts {instances} on {agent} as unreachable. The volume is there too, so {framework} starts no replacement elsewhere.',
-  'why.Unreachable.launching': 'A task was sent to {agent}, which the master cannot reach.',
+  'why.Unreachable.launching': 'A task was assigned to {agent}, which the master cannot reach.',
   'why.Unreachable.missed':
     'A process on {agent} has ended, but that news has not yet come through the master to {framework}.',
   'why.Unreachable.lost': '{framework} counts {instances} on {agent} as unreachable, and does not launch a task again.',

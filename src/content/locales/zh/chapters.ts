@@ -290,7 +290,7 @@ export default {
   'why.Unreachable': '{count} 个实例位于失去联系的 {agent} 上',
   'why.Unreachable.justLost': '管理节点刚刚放弃 {agent}',
   'why.Unreachable.unreported': '{framework} 不知道管理节点已放弃 {agent}',
-  'why.Unreachable.launching': '它被发往的 {agent} 已失去联系',
+  'why.Unreachable.launching': '它被分配到的 {agent} 已失去联系',
   'why.Unreachable.missed': '它在 {agent} 上的进程已经结束，但还未被发现',
   'why.Unreachable.known': '{framework} 尚未替换 {agent} 上的 {count} 个不可达实例',
   'why.KillUnanswered': '{agent} 上的旧实例尚未结束',

@@ -164,7 +164,7 @@ export default {
     '{framework} 把 {agent} 上的 {instances}视为不可达。应用的不可达策略已禁用，{framework} 永远不会另启实例。',
   'why.Unreachable.volume':
     '{framework} 把 {agent} 上的 {instances}视为不可达。卷也在该节点上，因此 {framework} 不会在别处另启实例。',
-  'why.Unreachable.launching': '任务已派往 {agent}，而管理节点连不上该节点。',
+  'why.Unreachable.launching': '任务已分配到 {agent}，而管理节点连不上该节点。',
   'why.Unreachable.missed': '{agent} 上的进程已经结束，但这个消息还没有经管理节点传到 {framework}。',
   'why.Unreachable.lost': '{framework} 把 {agent} 上的 {instances}视为不可达，不会重新启动任务。',
   instances: '{count} 个实例',
