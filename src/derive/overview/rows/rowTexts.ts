@@ -41,6 +41,7 @@ export function rowTexts<Name extends NamesAfter<'row'> & NamesAfter<'head'>>(
   params: ParamsFor<`${'row' | 'short' | 'head'}.${Name}`>,
   sentences: OptionalTexts = [phrases.tOrEmpty(`tell.${name}`, params)],
 ): RowTexts {
-  const text = (prefix: string): string => phrases.tOrEmpty(`${prefix}.${name}`, params)
-  return { label: text('row'), shortLabel: text('short'), caption: phrases.caption(text('head'), ...sentences) }
+  const text = (key: string): string => phrases.tOrEmpty(key, params)
+  const caption = phrases.caption(text(`head.${name}`), ...sentences)
+  return { label: text(`row.${name}`), shortLabel: text(`short.${name}`), caption }
 }
