@@ -87,7 +87,8 @@ export function eventThatEndedCause(
   // Marathon's timer for overdue tasks also times out reservations.
   const awaitsReservation = facts.how === 'volume' || why === 'NoCorrespondingReservationFound'
   if (timer?.event === 'launchTimeout' && awaitsReservation) return { ...timer, event: 'reservationTimeout' }
-  if (timer) return timer
+  // Every launch begins with a download, which says nothing about the end of a crash loop.
+  if (timer && !(timer.event === 'downloadEnds' && why === 'Backoff')) return timer
   const awaitsCheck = (why === 'Unhealthy' || why === 'NotReady') && canStillPassCheck(facts)
   return { event: awaitsCheck && hasProgress ? 'checkPasses' : 'other', eventAtMs: at }
 }
