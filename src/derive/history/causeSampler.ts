@@ -84,6 +84,13 @@ export class CauseSampler {
     return upperMs === later.atMs ? later : this.sampleAt(upperMs)
   }
 
+  /** The user's last action since a time just before which a sample's cause did not hold. Not in a large cluster. */
+  actionBehind({ ordinal, why }: CauseSample, sinceMs: number): RecordStamp | undefined {
+    if (this.isLargeCluster) return undefined
+    const recent = this.history.actions.filter((action) => action.atMs >= sinceMs && action.ordinal <= ordinal)
+    return recent.findLast(({ atMs }) => this.sampleAt(atMs - 1).why !== why)
+  }
+
   /** The first change of any task, workload or component after a time. */
   clusterChangeAfter(atMs: number): RecordStamp | undefined {
     const { events } = this.history

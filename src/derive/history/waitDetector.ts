@@ -16,7 +16,7 @@
  *     13 s   B   the candidate is confirmed: a wait for B begins, dated 9 s, and known from 16 s on
  */
 import type { Why } from '#model/explanation.ts'
-import { type CauseSample, type CauseSampler, hasSameCause } from './causeSampler.ts'
+import { type CauseSample, type CauseSampler, hasSameCause, PRECISION_MS } from './causeSampler.ts'
 import type { RecordStamp } from './types.ts'
 
 /** Time for which a cause must hold to get a wait of its own. */
@@ -116,9 +116,13 @@ export class WaitDetector {
       transition.candidate = sample
       if (hadCause && elapsedMs >= MAX_TRANSITION_MS) this.beginWait(start, null, sample)
     } else if (elapsedMs >= LASTING_MS) {
-      // The new wait absorbs the transition, unless it would claim a long period for which no cause was known.
+      // The new wait absorbs the transition, unless it would claim time before the action that caused it, or a long
+      // period for which no cause was known.
       const wasLongUnknown = !hadCause && candidate.atMs - start.atMs > LASTING_MS
-      this.beginWait(wasLongUnknown ? candidate : start, sample.why, sample)
+      const earliest = wasLongUnknown ? candidate : start
+      const action = this.sampler.actionBehind(candidate, earliest.atMs + PRECISION_MS)
+      if (action && hadCause) this.beginWait(start, null, sample)
+      this.beginWait(action ?? earliest, sample.why, sample)
     }
   }
 
