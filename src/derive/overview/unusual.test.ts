@@ -276,3 +276,16 @@ it('a BCS process dies with the reboot of its host, whose daemon then starts the
   expect([old.endedBy, old.facts.at(-1)]).toMatchObject(['lost', { state: 'dead', fromMs: 30_000 }])
   expect(replacement.spans.at(-1)).toMatchObject({ state: 'running', toMs: 100_000 })
 })
+
+it('the timeline does not date a cause before the crash that brought it about', () => {
+  const run = runOf([web({ cpus: 9 }), act(5000, 'crashScheduler')])
+  expect(timelineOf(run).workloads[0].waits).toEqual([{ why: 'SchedulerGone', fromMs: 5000, toMs: 40_000 }])
+})
+
+it.each([
+  [{ rebooted: true }, 'node restarts after a reboot'],
+  [{ newId: true }, 'node restarts with a new agent id'],
+])('a restart that ends the tasks of an agent says why: %o', (how, text) => {
+  const restart = { atMs: 12_000, do: 'restartAgent', agent, ...how }
+  expect(runOf([web(), { atMs: 10_000, do: 'crashAgent', agent }, restart]).summary).toContain(text)
+})

@@ -50,6 +50,8 @@ export default {
   'do.unregisterAgent': '{agent} shuts down',
   'do.crashAgent': '{agent} crashes',
   'do.restartAgent': '{agent} restarts',
+  'do.restartAgent.new': '{agent} restarts with a new agent id',
+  'do.restartAgent.rebooted': '{agent} restarts after a reboot',
   'do.markAgentGone': 'Mark {agent} as gone',
   'do.deactivateAgent': 'Deactivate {agent}',
   'do.reactivateAgent': 'Reactivate {agent}',

@@ -49,6 +49,8 @@ export default {
   'do.unregisterAgent': '{agent} 正常关闭',
   'do.crashAgent': '{agent} 崩溃',
   'do.restartAgent': '{agent} 重启',
+  'do.restartAgent.new': '{agent} 以新的 ID 重启',
+  'do.restartAgent.rebooted': '{agent} 随主机一起重启',
   'do.markAgentGone': '将 {agent} 标记为离开',
   'do.deactivateAgent': '停用 {agent}',
   'do.reactivateAgent': '重新启用 {agent}',

@@ -144,6 +144,9 @@ export function submissionText(context: OverviewContext): string | null {
 
 /** The key of an action's text, if that depends on more than its name. */
 function specialTextKey({ events }: ChapterLog, action: ActionBody) {
+  const hasNewId = action['newId'] === true || (action['rebooted'] === true && action['resources'] !== undefined)
+  if (action.do === 'restartAgent' && hasNewId) return 'do.restartAgent.new'
+  if (action.do === 'restartAgent' && action['rebooted'] === true) return 'do.restartAgent.rebooted'
   if (action.do === 'setHealth' && action['healthy'] === true) return 'do.setHealth.yes'
   if (action.do === 'restartScheduler' && action['takeover'] === true) return 'do.restartScheduler.yes'
   // An HTTP request (it has a `method`) can kill all tasks of an app. `task` is then the app's path.
