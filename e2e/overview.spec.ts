@@ -75,11 +75,12 @@ test.describe('without motion', () => {
     expect((await mesoscope.state()).scenario).toBe('playground')
   })
 
-  test('a double click submits one app', async ({ mesoscope }) => {
+  test('a double click submits one app, and selects no text', async ({ mesoscope, page }) => {
     const overview = new Overview(mesoscope)
     await overview.open()
     await overview.formButton('submit').dblclick()
     await overview.paused()
+    expect(await page.evaluate(() => String(getSelection()))).toBe('')
     await expect(overview.chapters).toHaveCount(2)
   })
 
