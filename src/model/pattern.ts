@@ -22,25 +22,21 @@ interface LookAround {
 }
 
 /**
- * An instruction of the matcher. `a*b` compiles to 0: split to 1 and 3, 1: char a, 2: jump to 0, 3: char b, 4: match.
+ * An instruction of the matcher. `a*b` compiles to 0: jump to 1 and 3, 1: char a, 2: jump to 0, 3: char b, 4: match.
  */
 type Step =
   | { readonly op: 'char'; readonly set: CharSet }
-  | { readonly op: 'split'; readonly to: readonly [number, number] }
-  | { readonly op: 'jump'; to: number }
+  | { readonly op: 'jump'; readonly to: readonly number[] }
   | { readonly op: 'assert'; readonly at: Anchor }
   | LookAround
   | { readonly op: 'match' }
 
-export interface Pattern {
-  readonly source: string
-  readonly steps: readonly Step[]
-}
+export type Pattern = readonly Step[]
 
 function compile(source: string, syntax: Syntax): Pattern | PatternError {
   if (source.length > MAX_PATTERN_LENGTH) return new UnsupportedPattern(`longer than ${MAX_PATTERN_LENGTH} characters`)
   try {
-    return { source, steps: new StepCompiler({ nodes: 0, states: 0 }).compile(parsePattern(source, syntax)) }
+    return compileSteps(parsePattern(source, syntax), { nodes: 0, states: 0 })
   } catch (error) {
     if (error instanceof PatternError) return error
     throw error
@@ -66,7 +62,7 @@ export function javaPatternError(source: string, invalid: string): string | null
 /** Whether the pattern matches the whole text, as Java's `matches`. O(text × states). */
 export function matchesWhole(pattern: Pattern, text: string): boolean {
   const codes = Array.from(text, (char) => char.codePointAt(0) ?? 0)
-  return new Matcher(codes).matchEnds(pattern.steps)[codes.length] === 1
+  return new Matcher(codes).matchEnds(pattern)[codes.length] === 1
 }
 
 class Matcher {
@@ -92,8 +88,7 @@ class Matcher {
         if (lastVisit[pc] === round + 1) continue
         lastVisit[pc] = round + 1
         const step = steps[pc] as Step
-        if (step.op === 'jump') activeStates.push(step.to)
-        else if (step.op === 'split') activeStates.push(...step.to)
+        if (step.op === 'jump') activeStates.push(...step.to)
         else if (step.op === 'match') ends[position] = 1
         else if (step.op === 'char') {
           if (code !== undefined && step.set(code)) nextStates.push(pc + 1)
@@ -128,92 +123,56 @@ interface Size {
 }
 
 /** Compiles a parsed pattern into a list of steps. */
-class StepCompiler {
-  readonly list: Step[] = []
-  readonly #isBackwards: boolean
-  readonly #size: Size
+function compileSteps(root: Node, size: Size, isBackwards = false): readonly Step[] {
+  const steps: Step[] = []
 
-  constructor(size: Size, isBackwards = false) {
-    this.#isBackwards = isBackwards
-    this.#size = size
+  /** Appends a jump, and returns its list of targets, so that a later target can be added. */
+  function addJump(...to: number[]): number[] {
+    steps.push({ op: 'jump', to })
+    return to
   }
 
-  compile(node: Node): readonly Step[] {
-    this.add(node)
-    this.#size.states += this.list.length
-    return [...this.list, { op: 'match' }]
+  /** Appends a part after a jump that enters it. The caller adds the target at which the part is skipped. */
+  function addOptional(part: Node): number[] {
+    const skip = addJump(steps.length + 1)
+    add(part)
+    return skip
   }
 
-  add(node: Node): void {
-    const size = this.#size
-    size.nodes += 1
-    if (size.states + this.list.length > MAX_PATTERN_STATES || size.nodes > MAX_NODES)
-      throw new UnsupportedPattern(`needs more than ${MAX_PATTERN_STATES} states`)
-    switch (node.kind) {
-      case 'set':
-        this.list.push({ op: 'char', set: node.set })
-        return
-      case 'assert':
-        this.list.push({ op: 'assert', at: node.at })
-        return
-      case 'look': {
-        const { part, isAhead, isNegated } = node
-        this.list.push({ op: 'look', steps: new StepCompiler(size, isAhead).compile(part), isAhead, isNegated })
-        return
-      }
-      case 'sequence':
-        for (const part of this.#isBackwards ? node.parts.toReversed() : node.parts) this.add(part)
-        return
-      case 'choice':
-        this.#choice(node.parts)
-        return
-      case 'repeat':
-        this.#repeat(node)
-    }
-  }
-
-  /**
-   * Appends a fork that continues with the next step. Returns a function that sets its other branch to the current
-   * position.
-   */
-  #fork(): () => void {
-    const split = this.list.length
-    this.list.push({ op: 'split', to: [split + 1, 0] })
-    return () => {
-      this.list[split] = { op: 'split', to: [split + 1, this.list.length] }
-    }
-  }
-
-  #choice(parts: readonly Node[]): void {
-    const ends: { op: 'jump'; to: number }[] = []
+  function addChoice(parts: readonly Node[]): void {
+    const exits: number[][] = []
     for (const part of parts.slice(0, -1)) {
-      const join = this.#fork()
-      this.add(part)
-      const end: { op: 'jump'; to: number } = { op: 'jump', to: 0 }
-      ends.push(end)
-      this.list.push(end)
-      join()
+      const skip = addOptional(part)
+      exits.push(addJump())
+      skip.push(steps.length)
     }
-    const last = parts.at(-1)
-    if (last !== undefined) this.add(last)
-    for (const end of ends) end.to = this.list.length
+    add(parts.at(-1) as Node)
+    for (const exit of exits) exit.push(steps.length)
   }
 
-  #repeat({ part, min, max }: Node & { readonly kind: 'repeat' }): void {
-    for (let i = 0; i < min; i += 1) this.add(part)
-    if (max === null) {
-      const start = this.list.length
-      const join = this.#fork()
-      this.add(part)
-      this.list.push({ op: 'jump', to: start })
-      join()
-      return
-    }
-    const joins: (() => void)[] = []
-    for (let i = min; i < max; i += 1) {
-      joins.push(this.#fork())
-      this.add(part)
-    }
-    for (const join of joins) join()
+  function addRepeat(part: Node, min: number, max: number | null): void {
+    for (let i = 0; i < min; i += 1) add(part)
+    // Without a maximum, one optional copy loops.
+    const loopStart = steps.length
+    const skips = Array.from({ length: max === null ? 1 : max - min }, () => addOptional(part))
+    if (max === null) addJump(loopStart)
+    for (const skip of skips) skip.push(steps.length)
   }
+
+  function add(node: Node): void {
+    size.nodes += 1
+    if (size.states + steps.length > MAX_PATTERN_STATES || size.nodes > MAX_NODES)
+      throw new UnsupportedPattern(`needs more than ${MAX_PATTERN_STATES} states`)
+    if (node.kind === 'set') steps.push({ op: 'char', set: node.set })
+    else if (node.kind === 'assert') steps.push({ op: 'assert', at: node.at })
+    else if (node.kind === 'look')
+      steps.push({ ...node, op: 'look', steps: compileSteps(node.part, size, node.isAhead) })
+    else if (node.kind === 'repeat') addRepeat(node.part, node.min, node.max)
+    else if (node.kind === 'choice') addChoice(node.parts)
+    else for (const part of isBackwards ? node.parts.toReversed() : node.parts) add(part)
+  }
+
+  add(root)
+  size.states += steps.length
+  return [...steps, { op: 'match' }]
 }

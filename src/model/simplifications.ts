@@ -2,6 +2,8 @@
  * How the simulation differs from the real programs, as notes on the source citations (`receipts.ts`). The command line
  * prints these texts; their translations are in `content/locales/<lang>/simplifications.ts`.
  */
+import type { Receipt } from './messages/catalogue.ts'
+
 export const SIMPLIFIED = {
   noEventBuffer: 'clients read fast enough, so that no event is dropped',
   takesTime: 'a fixed or random delay stands for the real work',
@@ -50,3 +52,9 @@ export const SIMPLIFIED = {
   commandEnd:
     'a command reports its end with a message; a SIGKILL is answered, whereas the code checks /proc; in the design the process reports its exit code',
 } as const
+
+export type Simplification = keyof typeof SIMPLIFIED
+
+export function receiptOf(source: Receipt['source'], simplified?: Simplification): Receipt {
+  return simplified === undefined ? { source } : { source, simplified: SIMPLIFIED[simplified] }
+}

@@ -9,7 +9,7 @@ import { coded } from '../errors/coded.ts'
 import type { FrameworkDocument } from '../scenario/document.ts'
 import { AGENT } from '../scenario/agent.ts'
 import { TASKS } from '../scenario/framework.ts'
-import { linkEnds, reservableRole, quantities, role, nonEmptyText, unreserved, weight } from '../scenario/leaves.ts'
+import { linkEnds, reservableRole, quantities, role, nonEmptyText, unreserved } from '../scenario/leaves.ts'
 import { MAX_REPEAT_NUMBERS } from '../scenario/repeats.ts'
 import {
   boolean,
@@ -26,6 +26,7 @@ import {
   ms,
   required,
   withDefault,
+  positiveNumber,
   span,
   text,
   integer,
@@ -151,7 +152,7 @@ const TABLE = {
   restartDaemon: { keys: { agent } },
   reserve: { keys: reservation },
   unreserve: { keys: { ...reservation, destroyVolumes: optional(boolean()) } },
-  setWeight: { keys: { role: required(role()), weight: required(weight()) } },
+  setWeight: { keys: { role: required(role()), weight: required(positiveNumber()) } },
   setQuota: {
     keys: {
       role: required(role()),

@@ -36,7 +36,7 @@ export interface Advice {
   readonly params: Readonly<Record<string, string>>
 }
 
-const advice = (key: AdviceKey, params: Advice['params'] = {}): Advice => ({ key, params })
+export const advice = (key: AdviceKey, params: Advice['params'] = {}): Advice => ({ key, params })
 
 const previewOf = (value: unknown): string => (JSON.stringify(value) ?? '').slice(0, 80)
 

@@ -73,13 +73,15 @@ function failureOf(app: Fields): Fields {
   return { lastTaskFailure: Object.fromEntries(keys) }
 }
 
-/** The reasons for which the newest offers were declined. */
+/** The reasons for which the newest offers were declined, from the summary in an entry of the queue. */
+export function declineReasons(entry: Fields): readonly string[] {
+  const summary = objectsAt(entry['processedOffersSummary'], 'rejectSummaryLastOffers')
+  return summary.filter(({ declined }) => Number(declined) > 0).map((step) => textAt(step, 'reason'))
+}
+
 function reasonsOf(entry: Fields): Fields {
-  const summary = objectsAt(objectAt(entry, 'processedOffersSummary'), 'rejectSummaryLastOffers')
-  const reason = new Set([
-    ...summary.flatMap((step) => (Number(step['declined']) > 0 ? [textAt(step, 'reason')] : [])),
-    ...objectsAt(entry, 'lastUnusedOffers').flatMap((offer) => textsAt(offer, 'reason')),
-  ])
+  const ofOffers = objectsAt(entry, 'lastUnusedOffers').flatMap((offer) => textsAt(offer, 'reason'))
+  const reason = new Set([...declineReasons(entry), ...ofOffers])
   return reason.size === 0 ? {} : { lastUnusedOffers: [{ reason: [...reason] }] }
 }
 

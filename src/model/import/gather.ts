@@ -10,9 +10,9 @@ import { withoutStatusFields } from './apps.ts'
 import { DCOS_CLUSTER } from './dcos.ts'
 import { scenarioFromDump } from './dump/document.ts'
 import type { SavedApps } from './dump/savedApps.ts'
-import type { DumpedCluster } from './dump/types.ts'
-import { objectAt, objectsAt, textAt } from './dump/values.ts'
-import { offeredAgents, queuedRunSpec, withEvidence } from './evidence.ts'
+import type { DumpedCluster } from './dump/read.ts'
+import { objectsAt, textAt } from './dump/values.ts'
+import { declineReasons, offeredAgents, queuedRunSpec, withEvidence } from './evidence.ts'
 import { Notes } from './note.ts'
 import type { RecognisedFile } from './recognise.ts'
 import { type Submit, appsOfSubmit, podsOf, submitOf, submitsOf, withSubmits } from './submits.ts'
@@ -92,9 +92,7 @@ function waitingApps(answers: readonly JsonDocument[], notes: Notes): SavedApps 
     const id = textAt(app, 'id')
     if (id === '') continue
     apps.set(canonicalPath(id), withoutStatusFields(app))
-    const summary = objectAt(entry, 'processedOffersSummary')
-    const reasons = objectsAt(summary, 'rejectSummaryLastOffers').filter(({ declined }) => Number(declined) > 0)
-    const why = reasons.map((reason) => textAt(reason, 'reason')).join(', ')
+    const why = declineReasons(entry).join(', ')
     notes.add('waits', why === '' ? id : `${id} (${why})`)
   }
   return apps

@@ -26,10 +26,6 @@ const TOKEN =
   /"(?:[^"\\]|\\[\s\S])*"?|\/\/[^\n]*|\/\*[\s\S]*?(?:\*\/|$)|#[^\n]*|\$\{[^{}"\n]*\}|\{\{[^{}"\n]*\}\}|<%[^"\n]*?%>|,|[\]}]|\s+|[^"/#${<,\]}\s]+|[\s\S]/g
 const PLACEHOLDER = /\$\{([^{}\n]*)\}|\{\{([^{}\n]*)\}\}|<%=?([^\n]*?)%>/g
 
-function parsePlaceholder([text, shell, mustache, erb]: RegExpMatchArray): Pick<Placeholder, 'text' | 'name'> {
-  return { text, name: (shell ?? mustache ?? erb ?? '').trim() }
-}
-
 export function findJsonDeviations(text: string): JsonDeviations {
   const commas: number[] = []
   const comments: { from: number; to: number }[] = []
@@ -48,26 +44,20 @@ export function findJsonDeviations(text: string): JsonDeviations {
     pendingCommaAt = token === ',' ? from : -1
     const isQuoted = first === '"'
     if (!isQuoted && !/^(?:\$\{|\{\{|<%)/.test(token)) continue
-    for (const found of token.matchAll(PLACEHOLDER))
-      placeholders.push({ ...parsePlaceholder(found), from: from + found.index, isQuoted })
+    for (const found of token.matchAll(PLACEHOLDER)) {
+      const [written, shell, mustache, erb] = found
+      const name = (shell ?? mustache ?? erb ?? '').trim()
+      placeholders.push({ text: written, name, from: from + found.index, isQuoted })
+    }
   }
   return { commas, comments, placeholders }
-}
-
-function blankOut(text: string, ranges: readonly { readonly from: number; readonly to: number }[]): string {
-  let at = 0
-  let out = ''
-  for (const { from, to } of [...ranges].sort((a, b) => a.from - b.from)) {
-    out += text.slice(at, from) + text.slice(from, to).replace(/[^\n]/g, ' ')
-    at = to
-  }
-  return out + text.slice(at)
 }
 
 /** Replaces comments and commas before a closing bracket by blanks, so that all offsets stay valid. */
 export function blankOutDeviations(text: string): string {
   const { commas, comments } = findJsonDeviations(text)
-  return blankOut(text, [...comments, ...commas.map((from) => ({ from, to: from + 1 }))])
+  const starts = new Set([...commas, ...comments.map(({ from }) => from)])
+  return text.replace(TOKEN, (token, at: number) => (starts.has(at) ? token.replace(/[^\n]/g, ' ') : token))
 }
 
 /** The same without trailing blanks, for the user to edit further. */

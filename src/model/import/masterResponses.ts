@@ -1,7 +1,6 @@
 /** Merges the saved responses of Mesos masters (`/state`, `/slaves`, GET_STATE, `/roles`, …) among imported files. */
 import type { JsonDocument, RoleDocument } from '../scenario/document.ts'
-import { parseMasterResponse } from './dump/read.ts'
-import type { DumpedAgent, DumpedCluster } from './dump/types.ts'
+import { type DumpedAgent, type DumpedCluster, parseMasterResponse } from './dump/read.ts'
 import { objectAt, objectsAt, numberOf, textAt } from './dump/values.ts'
 import type { Notes } from './note.ts'
 import type { ClusterPart, RecognisedFile } from './recognise.ts'
@@ -57,7 +56,7 @@ function mergeClusters(primary: DumpedCluster, other: DumpedCluster): DumpedClus
   const frameworks = countTasks(primary) === 0 && countTasks(other) > 0 ? other.frameworks : primary.frameworks
   return {
     ...primary,
-    agents: agents.length === 0 ? other.agents : agents,
+    agents,
     frameworks: frameworks.length === 0 ? other.frameworks : frameworks,
     flags: { ...other.flags, ...primary.flags },
     domain: primary.domain ?? other.domain,

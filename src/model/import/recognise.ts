@@ -70,9 +70,8 @@ function objectsIn(value: unknown): readonly JsonDocument[] | null {
 export function recognise(value: unknown): Recognised {
   if (Array.isArray(value)) return recogniseList(value)
   if (!isPlainObject(value)) return { kind: 'unknown' }
-  return (
-    recogniseScenario(value) ?? recogniseCluster(value) ?? recogniseOtherFormat(value) ?? recogniseAppsOrGroup(value)
-  )
+  if (isScenario(value)) return { kind: 'scenario', value }
+  return recogniseCluster(value) ?? recogniseOtherFormat(value) ?? recogniseAppsOrGroup(value)
 }
 
 function recogniseList(value: readonly unknown[]): Recognised {
@@ -85,20 +84,11 @@ function recogniseList(value: readonly unknown[]): Recognised {
   return kind.kind === 'apps' ? { kind: 'apps', apps: items, single: false } : kind
 }
 
-/**
- * Recognises a scenario. A saved app can have a `version` too, but it has an `id` as well. A master's answer can have
- * `frameworks` too.
- */
-function recogniseScenario(value: JsonDocument): Recognised | null {
-  const hasScenarioKeys = 'agents' in value || 'frameworks' in value
-  const isScenario =
-    (hasScenarioKeys && !('slaves' in value) && !hasMasterKeys(value)) || (value['version'] === 1 && !('id' in value))
-  return isScenario ? { kind: 'scenario', value } : null
-}
-
-/** Recognises a master's answer to `GET /frameworks` or GET_AGENTS. */
-function hasMasterKeys(value: JsonDocument): boolean {
-  return 'completed_frameworks' in value || 'get_agents' in value
+/** A saved app can have a `version` too, but it has an `id` as well. A master's answer can have `frameworks` too. */
+function isScenario(value: JsonDocument): boolean {
+  if (value['version'] === 1 && !('id' in value)) return true
+  const isOfMaster = 'slaves' in value || 'completed_frameworks' in value || 'get_agents' in value
+  return ('agents' in value || 'frameworks' in value) && !isOfMaster
 }
 
 /** Recognises a cluster. The first event of the operator's stream contains the whole state. */
@@ -138,9 +128,8 @@ function recogniseOtherFormat(value: JsonDocument): Recognised | null {
 }
 
 function otherFormatOf(value: JsonDocument): OtherFormat | null {
-  if (typeof value['apiVersion'] === 'string' && typeof value['kind'] === 'string')
-    return isPlainObject(value['metadata']) && value['kind'] === 'process' ? 'bcs' : 'kubernetes'
   if (value['kind'] === 'process' && isPlainObject(value['metadata'])) return 'bcs'
+  if (typeof value['apiVersion'] === 'string' && typeof value['kind'] === 'string') return 'kubernetes'
   if (isPlainObject(value['services']) && !('id' in value)) return 'compose'
   if (isPlainObject(value['run']) && typeof value['id'] === 'string') return 'job'
   if (Array.isArray(value['containers']) || isPlainObject(value['spec'])) return 'pod'

@@ -1,5 +1,4 @@
 /** Turns imported apps, groups and pods into submits: the requests that post them to a scenario's Marathon. */
-import { isPlainObject } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { isPodDocument, podRequest } from '../marathon/podDocument.ts'
 import type { Action, JsonDocument, ScenarioDocument } from '../scenario/document.ts'
@@ -63,12 +62,8 @@ export function groupSubmits(group: JsonDocument): readonly Submit[] {
 
 export function groupWithoutStatusFields(group: JsonDocument): JsonDocument {
   const { version: _version, pods: _pods, ...rest } = group
-  const apps = Array.isArray(group['apps'])
-    ? { apps: group['apps'].filter(isPlainObject).map(withoutStatusFields) }
-    : {}
-  const groups = Array.isArray(group['groups'])
-    ? { groups: group['groups'].filter(isPlainObject).map(groupWithoutStatusFields) }
-    : {}
+  const apps = Array.isArray(group['apps']) && { apps: objectsAt(group, 'apps').map(withoutStatusFields) }
+  const groups = Array.isArray(group['groups']) && { groups: objectsAt(group, 'groups').map(groupWithoutStatusFields) }
   return { ...rest, ...apps, ...groups }
 }
 

@@ -10,10 +10,10 @@ import { parseRunSpec } from '../marathon/pod.ts'
 import type { App } from '../marathon/shape.ts'
 import { pointerParts, valueAt } from '../pointer.ts'
 import type { JsonDocument } from '../scenario/document.ts'
-import { type Advice, adviceFor } from './advice.ts'
+import { type Advice, advice, adviceFor } from './advice.ts'
 import { withoutStatusFields } from './apps.ts'
-import { DCOS_FEATURES } from './dcos.ts'
-import { findJsonDeviations, blankOutDeviations, type JsonDeviations } from './jsonDeviations.ts'
+import { DCOS_FEATURES, DCOS_ROLE } from './dcos.ts'
+import { findJsonDeviations, blankOutDeviations } from './jsonDeviations.ts'
 import { type LocatedDefinition, listDefinitions } from './members.ts'
 import { lineNumberAt, createOffsetFinder, pathParts } from './places.ts'
 import { type Recognised, recogniseText } from './recognise.ts'
@@ -52,47 +52,29 @@ function hasRunSpecs(found: Recognised): boolean {
 export function validateAppsText(given: string, cluster: ClusterView = EMPTY_CLUSTER): ValidatedText {
   const text = given.startsWith('\uFEFF') ? given.slice(1) : given
   const found = recogniseText(text)
-  if (found.kind === 'notJson') return validateInvalidJson(text, found, cluster)
-  return { found, problems: [], apps: hasRunSpecs(found) ? validateApps(text, cluster) : [] }
+  if (found.kind !== 'notJson')
+    return { found, problems: [], apps: hasRunSpecs(found) ? validateApps(text, cluster) : [] }
+  // The text may be nearly JSON: its apps are checked without the comments and stray commas.
+  const repaired = blankOutDeviations(text)
+  const apps = hasRunSpecs(recogniseText(repaired)) ? validateApps(repaired, cluster) : []
+  return { found, problems: syntaxErrors(text, found), apps }
 }
 
-const NO_BREAK_SPACE: Advice = { key: 'noBreakSpace', params: {} }
-
-/** Checks a text that is nearly JSON: reports comments and stray commas, then checks the apps without them. */
-function validateInvalidJson(
-  text: string,
-  found: Extract<Recognised, { kind: 'notJson' }>,
-  cluster: ClusterView,
-): ValidatedText {
+function syntaxErrors(text: string, found: Extract<Recognised, { kind: 'notJson' }>): readonly AppError[] {
   const parsed = parseJson(text)
   const fault = parsed.ok ? null : parsed.error
   const words = fault ? `Invalid JSON: ${describeJsonError(fault)}` : found.fault
   const offset = fault?.offset ?? 0
-  const known = syntaxCausesOf(found.near)
-  const causes = known.length > 0 ? known : [{ at: offset, advice: text[offset] === '\u00A0' ? NO_BREAK_SPACE : null }]
-  const problems = causes.map(({ at, advice }) => ({
-    line: lineNumberAt(text, at),
-    offset: at,
-    path: '',
-    words,
-    advice,
-  }))
-  const repaired = blankOutDeviations(text)
-  return { found, problems, apps: hasRunSpecs(recogniseText(repaired)) ? validateApps(repaired, cluster) : [] }
-}
-
-interface Cause {
-  readonly at: number
-  readonly advice: Advice
-}
-
-function syntaxCausesOf({ commas, comments, placeholders }: JsonDeviations): readonly Cause[] {
-  const unquoted = placeholders.filter(({ isQuoted }) => !isQuoted)
-  return [
-    ...comments.map(({ from }): Cause => ({ at: from, advice: { key: 'comment', params: {} } })),
-    ...commas.map((at): Cause => ({ at, advice: { key: 'comma', params: {} } })),
-    ...unquoted.map(({ from, text }): Cause => ({ at: from, advice: { key: 'placeholder', params: { name: text } } })),
-  ].sort((a, b) => a.at - b.at)
+  const { commas, comments, placeholders } = found.near
+  const causes: { offset: number; advice: Advice | null }[] = [
+    ...comments.map(({ from }) => ({ offset: from, advice: advice('comment') })),
+    ...commas.map((at) => ({ offset: at, advice: advice('comma') })),
+    ...placeholders
+      .filter(({ isQuoted }) => !isQuoted)
+      .map(({ from, text: name }) => ({ offset: from, advice: advice('placeholder', { name }) })),
+  ].sort((a, b) => a.offset - b.offset)
+  if (causes.length === 0) causes.push({ offset, advice: text[offset] === '\u00A0' ? advice('noBreakSpace') : null })
+  return causes.map((cause) => ({ line: lineNumberAt(text, cause.offset), path: '', words, ...cause }))
 }
 
 function validateApps(text: string, cluster: ClusterView): readonly ValidatedApp[] {
@@ -126,7 +108,7 @@ function withoutQuotedObject(error: string): string {
 /** Marathon's errors about an app, with advice. If other Marathon settings would accept it, the advice says so. */
 export function appErrorsOf(error: MarathonError, app: JsonDocument, cluster: ClusterView): readonly ErrorAtPath[] {
   const { details, message } = error.body
-  const settingAdvice = settingsToAccept(app, cluster) === null ? null : ({ key: 'setting', params: {} } as const)
+  const settingAdvice = settingsToAccept(app, cluster) === null ? null : advice('setting')
   if (!Array.isArray(details)) {
     const words = typeof details === 'string' ? details : message
     return [{ path: '', parts: [], words, advice: settingAdvice }]
@@ -163,12 +145,11 @@ export function settingsToAccept(app: JsonDocument, cluster: ClusterView): Setti
   const wanted = [app['role'], ...asList(app['acceptedResourceRoles'])].find(
     (role): role is string => typeof role === 'string' && role !== '*',
   )
-  const role = wanted ?? 'slave_public' // The role of Marathon on DC/OS.
+  const role = wanted ?? DCOS_ROLE
   if (isAccepted(app, cluster, defaultRole, allFeatures)) return { features: neededFeatures(app, cluster, defaultRole) }
-  if (defaultRole !== role && isAccepted(app, cluster, role, features)) return { role }
-  return defaultRole !== role && isAccepted(app, cluster, role, allFeatures)
-    ? { role, features: neededFeatures(app, cluster, role) }
-    : null
+  if (role === defaultRole) return null
+  if (isAccepted(app, cluster, role, features)) return { role }
+  return isAccepted(app, cluster, role, allFeatures) ? { role, features: neededFeatures(app, cluster, role) } : null
 }
 
 /** The disabled features without which the app is refused; all disabled ones if no single one is essential. */

@@ -1,9 +1,9 @@
 /** A lesson as plain JSON: a scenario, and parts that each stop at a moment of its run. See docs/lesson-format.md. */
 import type { ActionKeys, ActionName } from '../actions/actions.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
-import type { Depth, RecordType } from '../trace/records.ts'
-import type { Goal } from './goal.ts'
-import type { LessonText } from './text.ts'
+import type { Written } from '../scenario/shape.ts'
+import type { RecordType } from '../trace/records.ts'
+import type { ANSWER, LESSON, PART, PICTURE, QUESTION, TASK, VIEW } from './shape.ts'
 
 /**
  * The first matching record after the previous part and its task. `where` has values at dotted paths of the record. A
@@ -60,104 +60,17 @@ export function subjectsOf({ subject, subjects = [] }: HasSubjects = {}): readon
   return subjects.length > 0 ? subjects : [{ kind: 'row' }]
 }
 
-/** A part inherits each absent key from the part before it, and the first part from the lesson. */
-export interface LessonView {
-  /** If no part up to this one names a figure, the page keeps its own. */
-  readonly figure?: 'overview' | 'sequence' | 'concept'
-  readonly depth?: Depth
-  /** Labels of the arrows; default: the user's setting. */
-  readonly dialect?: 'figure' | 'driver' | 'http'
-  readonly scale?: 'gaps' | 'true' | 'order'
-  /** Whose rows the diagram shows; null: at the two detailed depths, the first instance of each section. */
-  readonly follow?:
-    | { readonly kind: 'all' }
-    | { readonly kind: 'app'; readonly owner: { readonly framework: string; readonly app: string | null } }
-    | { readonly kind: 'instance'; readonly id: string }
-    | null
-  /** Ids of hidden lanes. */
-  readonly hidden?: readonly string[]
-  /** By group: whether it is folded into one lane. */
-  readonly folded?: Readonly<Record<string, boolean>>
-}
-
 /** A scenario's action without its time: it is added at the cursor. */
 export type LessonAction = { [A in ActionName]: { readonly do: A } & ActionKeys[A] }[ActionName]
 
-export interface Answer extends HasSubjects {
-  readonly text: LessonText
-  /** If no answer of a question has this key, the answers are options, none right or wrong. */
-  readonly correct?: boolean
-  /** Shown as soon as the answer is chosen. */
-  readonly explanation?: LessonText
-  /** Performed on a new branch when the answer is chosen. */
-  readonly actions?: readonly LessonAction[]
-  /** Where the run then stops. */
-  readonly moment?: RecordPattern | DelayMoment
-}
-
-export interface Question {
-  readonly text: LessonText
-  /** Absent for an open question. */
-  readonly answers?: readonly Answer[]
-  /** Shown after any answer; for an open question, on request. */
-  readonly explanation?: LessonText
-}
-
-/** One action for the learner to perform. The lesson waits for it. */
-export interface Task {
-  readonly text: LessonText
-  /** Where to find the action on the page; `{act}` is replaced by the action's menu label. */
-  readonly hint?: LessonText
-  /** The task is done when an action of the same kind as the solution causes this record. */
-  readonly event: RecordPattern
-  /** Performed by "Do it for me". */
-  readonly solution: LessonAction
-}
-
-/** A picture from a storyboard (the older lesson format): SVG, deflated and base64url-encoded. */
-export interface StoredPicture {
-  readonly z: string
-  readonly width: number
-  readonly height: number
-}
-
-export interface Part extends HasSubjects {
-  /** Default: the moment of the previous part, or the start of the run. */
-  readonly moment?: Moment
-  readonly view?: LessonView
-  readonly title?: LessonText
-  /** May contain placeholders for values of the run, such as `{time}` or `{share:dev}`. */
-  readonly text?: LessonText
-  readonly question?: Question
-  readonly task?: Task
-  /** An outcome that the simulator judges, however the learner reaches it. It does not block Next. */
-  readonly goal?: Goal
-  /** For the presenter. */
-  readonly notes?: LessonText
-  /** Printed instead of a new picture of the moment. */
-  readonly picture?: StoredPicture
-}
-
-export interface LessonDocument {
-  readonly version: 1
-  /** Marks the JSON as a lesson, and not a scenario. */
-  readonly kind: 'lesson'
-  /** Progress is saved only for built-in ids. */
-  readonly id?: string
-  readonly title: LessonText
-  /** The question that the lesson answers, or the symptom of a challenge. */
-  readonly subtitle?: LessonText
-  readonly summary?: LessonText
-  /** A scenario, or the id of a built-in one. */
-  readonly scenario: ScenarioDocument | string
-  readonly view?: LessonView
-  readonly parts: readonly Part[]
-  /** Questions for the handout. */
-  readonly review?: readonly Question[]
-  readonly difficulty?: 'easy' | 'medium' | 'hard'
-  /** Public reports that the lesson is based on, as text. */
-  readonly sources?: readonly string[]
-}
+// `shape.ts` explains the keys of these types.
+export type LessonView = Written<typeof VIEW>
+export type Answer = Written<typeof ANSWER>
+export type Question = Written<typeof QUESTION>
+export type Task = Written<typeof TASK>
+export type StoredPicture = Written<typeof PICTURE>
+export type Part = Written<typeof PART>
+export type LessonDocument = Written<typeof LESSON>
 
 /** A lesson whose scenario is loaded. */
 export interface Lesson extends LessonDocument {

@@ -2,50 +2,13 @@
  * The goal of a lesson's part as plain JSON: conditions on the simulated result, and rules for what the learner may
  * change. Times are virtual milliseconds since the start of the run. `analysis/goal` judges a run against it.
  */
-import type { ActionName } from '../actions/actions.ts'
-import type { PatchOperation } from '../patch.ts'
-import type { LessonText } from './text.ts'
+import type { Written } from '../scenario/shape.ts'
+import type { GOAL } from './goalShape.ts'
 
 /** A state must hold this long, counted from when it is reached or from the scenario's last event, if later. */
 export const HOLD_MS = 180_000
 /** Without a deadline, a state must be reached this long after the last event at the latest. */
 export const SETTLE_MS = 300_000
-
-/** A state that the run must reach and then keep. */
-interface Deadline {
-  readonly byMs?: number
-}
-
-/** Something that must hold from `fromMs` on. Default: the start, or for `available` the time when it first holds. */
-interface Period {
-  readonly fromMs?: number
-}
-
-export type GoalCondition =
-  /** At least `count` instances of the app's newest version run and have passed their checks. */
-  | ({ readonly kind: 'instances'; readonly app: string; readonly count: number } & Deadline)
-  /** The app exists, and no deployment of it is in progress. */
-  | ({ readonly kind: 'deployed'; readonly app: string } & Deadline)
-  /**
-   * At least `count` tasks of the framework run, or with `exactly` just that many. If the lesson's own jobs have enough
-   * tasks, only those count: five large tasks that wait cannot be replaced by submitting five small ones.
-   */
-  | ({
-      readonly kind: 'tasks'
-      readonly framework: string
-      readonly count: number
-      readonly exactly?: boolean
-    } & Deadline)
-  /** No task runs on the agent. */
-  | ({ readonly kind: 'drained'; readonly agent: string } & Deadline)
-  /** The app never has fewer than `count` instances, of any version, that run and pass their checks. */
-  | ({ readonly kind: 'available'; readonly app: string; readonly count: number } & Period)
-  /** No task of the app, or of the whole cluster, fails or is lost. */
-  | ({ readonly kind: 'noFailures'; readonly app?: string } & Period)
-  /** No task of the app, or of the whole cluster, is killed. */
-  | ({ readonly kind: 'noKills'; readonly app?: string } & Period)
-  /** All frameworks together decline at most `count` offers in any minute. */
-  | ({ readonly kind: 'declines'; readonly count: number } & Period)
 
 /**
  * Settings of an app that a rule can protect. `size`: CPUs, memory, disk and GPUs may grow but not shrink.
@@ -62,15 +25,6 @@ export const APP_SETTINGS = [
 ] as const
 export type AppSetting = (typeof APP_SETTINGS)[number]
 
-export type GoalRule =
-  /** No agent is added or given more CPUs, memory, disk or GPUs. */
-  | { readonly kind: 'noNewAgents' }
-  | { readonly kind: 'keepSetting'; readonly app: string; readonly setting: AppSetting }
-  /** No quota is changed. */
-  | { readonly kind: 'keepQuotas' }
-  /** The learner adds no action of this kind. */
-  | { readonly kind: 'noAction'; readonly action: ActionName }
-
 /**
  * Shortcuts that never count unless the goal allows them. `editEvents`: removing or changing the scenario's own
  * events, its delays, or the programs of its apps, or adding a fault. `removeWork`: deleting or scaling down an app, or
@@ -79,23 +33,11 @@ export type GoalRule =
 export const SHORTCUTS = ['editEvents', 'removeWork'] as const
 export type Shortcut = (typeof SHORTCUTS)[number]
 
-export interface GoalSolution {
-  readonly text: LessonText
-  /** JSON Patch on the lesson's scenario. */
-  readonly change: readonly PatchOperation[]
-}
-
-export interface Goal {
-  /** At least one. */
-  readonly conditions: readonly GoalCondition[]
-  readonly rules?: readonly GoalRule[]
-  readonly allow?: readonly Shortcut[]
-  /** Revealed one at a time, then `cause`, then `solution`. */
-  readonly hints?: readonly LessonText[]
-  /** The root cause. */
-  readonly cause?: LessonText
-  readonly solution?: GoalSolution
-}
+/** `goalShape.ts` explains each kind of condition and rule. */
+export type Goal = Written<typeof GOAL>
+export type GoalCondition = Goal['conditions'][number]
+export type GoalRule = NonNullable<Goal['rules']>[number]
+export type GoalSolution = NonNullable<Goal['solution']>
 
 /** One line of a goal's checklist. */
 export type GoalItem = GoalCondition | GoalRule | { readonly kind: Shortcut }

@@ -1,80 +1,78 @@
-/** The schema of a challenge's goal (see goal.ts). The lesson parser and the JSON Schema are both built from it. */
+/** The schema of a challenge's goal (see goal.ts). Its types, the parser and the JSON Schema are built from it. */
 import { ACTION_NAMES } from '../actions/actions.ts'
 import type { PatchOperation } from '../patch.ts'
-import { nonEmptyText } from '../scenario/leaves.ts'
+import { localText, nonEmptyText } from '../scenario/leaves.ts'
 import {
   boolean,
   choice,
-  constant,
   anyObject,
-  textOr,
-  type Key,
   list,
   nonEmptyList,
   optional,
   ms,
   required,
   object,
-  type ObjectSpec,
-  type Shape,
-  text,
-  variants,
+  tagged,
+  typedAs,
   integer,
 } from '../scenario/shape.ts'
-import { APP_SETTINGS, type Goal, type GoalCondition, type GoalRule, SHORTCUTS } from './goal.ts'
+import { APP_SETTINGS, SHORTCUTS } from './goal.ts'
 
 /** Maximum numbers of conditions or rules (`items`), of hints, and of characters in a text. */
 export const GOAL_LIMITS = { items: 10, hints: 5, text: 600 } as const
 const MAX_OPERATIONS = 100
 
-type KeysByKind<T extends { readonly kind: string }> = {
-  readonly [One in T as One['kind']]: { readonly [K in Exclude<keyof One, 'kind'>]-?: Key<One[K]> }
-}
-
-/** Builds the schema of a union that is discriminated by `kind`, from the other keys of each kind. */
-function byKind<T extends { readonly kind: string }>(table: KeysByKind<T>): Shape<T> {
-  const entries = Object.entries<Readonly<Record<string, Key<unknown>>>>(table)
-  const specs = entries.map(([kind, keys]): [string, ObjectSpec] => [
-    kind,
-    object({ kind: required(constant(kind)), ...keys }),
-  ])
-  return variants<T>('kind', Object.fromEntries(specs))
-}
-
 const app = nonEmptyText('appId')
 const count = required(integer(0, 1_000_000))
+/** Deadline of a state that the run must reach and then keep. */
 const byMs = optional(ms())
+/** The time from which something must hold. Default: the start, or for `available` the time when it first holds. */
 const fromMs = optional(ms())
 
-const CONDITION = byKind<GoalCondition>({
+const CONDITION = tagged('kind', {
+  /** At least `count` instances of the app's newest version run and have passed their checks. */
   instances: { app: required(app), count, byMs },
+  /** The app exists, and no deployment of it is in progress. */
   deployed: { app: required(app), byMs },
+  /**
+   * At least `count` tasks of the framework run, or with `exactly` just that many. If the lesson's own jobs have enough
+   * tasks, only those count: five large tasks that wait cannot be replaced by submitting five small ones.
+   */
   tasks: { framework: required(nonEmptyText('frameworkId')), count, exactly: optional(boolean()), byMs },
+  /** No task runs on the agent. */
   drained: { agent: required(nonEmptyText('agentId')), byMs },
+  /** The app never has fewer than `count` instances, of any version, that run and pass their checks. */
   available: { app: required(app), count, fromMs },
+  /** No task of the app, or of the whole cluster, fails or is lost. */
   noFailures: { app: optional(app), fromMs },
+  /** No task of the app, or of the whole cluster, is killed. */
   noKills: { app: optional(app), fromMs },
+  /** All frameworks together decline at most `count` offers in any minute. */
   declines: { count, fromMs },
 })
 
-const RULE = byKind<GoalRule>({
+const RULE = tagged('kind', {
+  /** No agent is added or given more CPUs, memory, disk or GPUs. */
   noNewAgents: {},
   keepSetting: { app: required(app), setting: required(choice(...APP_SETTINGS)) },
+  /** No quota is changed. */
   keepQuotas: {},
+  /** The learner adds no action of this kind. */
   noAction: { action: required(choice(...ACTION_NAMES)) },
 })
 
-const sentence = text('text', GOAL_LIMITS.text)
-const TEXT = textOr(sentence, object({ en: required(sentence), zh: required(sentence) }))
+const TEXT = localText('text', GOAL_LIMITS.text)
 
-/** A JSON Patch operation. Whether it applies is checked only when the solution is shown. */
-const OPERATION = anyObject({ requires: ['op', 'path'] }) as Shape<PatchOperation>
+/** A JSON Patch operation on the lesson's scenario. Whether it applies is checked only when the solution is shown. */
+const OPERATION = typedAs<PatchOperation>(anyObject({ requires: ['op', 'path'] }))
 
 export const GOAL = object({
   conditions: required(nonEmptyList(CONDITION, GOAL_LIMITS.items)),
   rules: optional(list(RULE, GOAL_LIMITS.items)),
   allow: optional(list(choice(...SHORTCUTS), SHORTCUTS.length)),
+  /** Revealed one at a time, then `cause`, then `solution`. */
   hints: optional(list(TEXT, GOAL_LIMITS.hints)),
+  /** The root cause. */
   cause: optional(TEXT),
   solution: optional(object({ text: required(TEXT), change: required(nonEmptyList(OPERATION, MAX_OPERATIONS)) })),
-}) as Shape<Goal>
+})

@@ -4,114 +4,87 @@
  * launch figure; `figure` is its arrow label. `simplified` notes where BCS' design, its code and the simulation differ.
  * Facts: docs/reference/bcs.md#daemon, #executor, #design-and-code.
  */
-import { SIMPLIFIED } from '../simplifications.ts'
 import { defineMessages } from './defineMessages.ts'
 
-const TO_SCHEDULER = defineMessages('client', 'scheduler', [
-  ['POST /processes', 'launch', 1, 'api/api.go: buildApplication', { step: 4, simplified: SIMPLIFIED.bcsApi }],
-  ['DELETE /processes/{name}', 'control', 2, 'api/api.go: deleteApplication', { simplified: SIMPLIFIED.bcsApi }],
-  [
-    'PUT /processes/{name}/reload',
-    'control',
-    2,
-    'api/api.go: sendApplicationCommand',
-    { simplified: SIMPLIFIED.bcsApi },
-  ],
-  [
-    'PUT /processes/{name}/restart',
-    'control',
-    2,
-    'api/api.go: sendApplicationCommand',
-    { simplified: SIMPLIFIED.bcsApi },
-  ],
-])
-
-const TO_DAEMON = defineMessages('executor', 'daemon', [
-  [
-    'POST /process',
-    'launch',
-    2,
-    'manager/manager.go: CreateProcess',
-    { figure: 'CreateProcess', simplified: SIMPLIFIED.bcsCreate },
-  ],
-  [
-    'GET /process/{id}/status',
-    'status',
-    3,
-    'manager/manager.go: InspectProcessStatus',
-    { figure: 'InspectProcessStatus', simplified: SIMPLIFIED.bcsExitCode },
-  ],
-  [
-    'PUT /process/{id}/stop/{timeout}',
-    'control',
-    2,
-    'manager/manager.go: StopProcess',
-    { figure: 'StopProcess', simplified: SIMPLIFIED.bcsGracePeriod },
-  ],
-  [
-    'DELETE /process/{id}',
-    'control',
-    2,
-    'manager/manager.go: DeleteProcess',
-    { figure: 'DeleteProcess', simplified: SIMPLIFIED.bcsDelete },
-  ],
-  [
-    'POST /heartbeat',
-    'control',
-    3,
-    'manager/manager.go: HeartBeat',
-    { figure: 'HeartBeat', simplified: SIMPLIFIED.bcsHeartbeat },
-  ],
-  [
-    'PUT /process/{id}/reload',
-    'control',
-    2,
-    'proc-daemon/daemon.go: ReloadProcess',
-    { figure: 'ReloadTasks', simplified: SIMPLIFIED.bcsMessageRoute },
-  ],
-  [
-    'PUT /process/{id}/restart',
-    'control',
-    2,
-    'proc-daemon/daemon.go: RestartProcess',
-    { figure: 'RestartTasks', simplified: SIMPLIFIED.bcsMessageRoute },
-  ],
-])
-
-const TO_REGISTRY = defineMessages('daemon', 'registry', [
-  [
-    'GET /api/storage{path}',
-    'control',
-    2,
-    'download.go: downloadProcessPackages',
-    { simplified: SIMPLIFIED.bcsPackageCache },
-  ],
-  ['GET {path}', 'launch', 2, 'download.go: downloadProcessPackages', { simplified: SIMPLIFIED.transferTime }],
-])
-
-const TO_PROCESS = defineMessages('daemon', 'process', [
-  ['StartCmd', 'launch', 2, 'manager/manager.go: startProcess', { simplified: SIMPLIFIED.bcsCommand }],
-  ['StopCmd', 'control', 2, 'manager/manager.go: StopProcess'],
-  ['ReloadCmd', 'control', 2, 'executor/executor.go: ReloadTasks', { simplified: SIMPLIFIED.bcsNeverRuns }],
-  ['SIGKILL', 'control', 2, 'manager/manager.go: StopProcess', { simplified: SIMPLIFIED.messageTime }],
-])
-
 export const BCS_ENTRIES = [
-  ...TO_SCHEDULER,
-  ...TO_DAEMON,
-  ...defineMessages('daemon', 'executor', [['200', 'status', 3, 'manager/manager.go: InspectProcessStatus']]),
-  ...TO_REGISTRY,
-  ...defineMessages('registry', 'daemon', [
-    ['200', 'status', 2, 'download.go: requestManager', { simplified: SIMPLIFIED.packageChecksum }],
+  ...defineMessages('client', 'scheduler', [
+    ['POST /processes', 'launch', 1, 'api/api.go: buildApplication', { step: 4, simplified: 'bcsApi' }],
+    ['DELETE /processes/{name}', 'control', 2, 'api/api.go: deleteApplication', { simplified: 'bcsApi' }],
+    ['PUT /processes/{name}/reload', 'control', 2, 'api/api.go: sendApplicationCommand', { simplified: 'bcsApi' }],
+    ['PUT /processes/{name}/restart', 'control', 2, 'api/api.go: sendApplicationCommand', { simplified: 'bcsApi' }],
   ]),
-  ...TO_PROCESS,
+  ...defineMessages('executor', 'daemon', [
+    [
+      'POST /process',
+      'launch',
+      2,
+      'manager/manager.go: CreateProcess',
+      { figure: 'CreateProcess', simplified: 'bcsCreate' },
+    ],
+    [
+      'GET /process/{id}/status',
+      'status',
+      3,
+      'manager/manager.go: InspectProcessStatus',
+      { figure: 'InspectProcessStatus', simplified: 'bcsExitCode' },
+    ],
+    [
+      'PUT /process/{id}/stop/{timeout}',
+      'control',
+      2,
+      'manager/manager.go: StopProcess',
+      { figure: 'StopProcess', simplified: 'bcsGracePeriod' },
+    ],
+    [
+      'DELETE /process/{id}',
+      'control',
+      2,
+      'manager/manager.go: DeleteProcess',
+      { figure: 'DeleteProcess', simplified: 'bcsDelete' },
+    ],
+    [
+      'POST /heartbeat',
+      'control',
+      3,
+      'manager/manager.go: HeartBeat',
+      { figure: 'HeartBeat', simplified: 'bcsHeartbeat' },
+    ],
+    [
+      'PUT /process/{id}/reload',
+      'control',
+      2,
+      'proc-daemon/daemon.go: ReloadProcess',
+      { figure: 'ReloadTasks', simplified: 'bcsMessageRoute' },
+    ],
+    [
+      'PUT /process/{id}/restart',
+      'control',
+      2,
+      'proc-daemon/daemon.go: RestartProcess',
+      { figure: 'RestartTasks', simplified: 'bcsMessageRoute' },
+    ],
+  ]),
+  ...defineMessages('daemon', 'executor', [['200', 'status', 3, 'manager/manager.go: InspectProcessStatus']]),
+  ...defineMessages('daemon', 'registry', [
+    ['GET /api/storage{path}', 'control', 2, 'download.go: downloadProcessPackages', { simplified: 'bcsPackageCache' }],
+    ['GET {path}', 'launch', 2, 'download.go: downloadProcessPackages', { simplified: 'transferTime' }],
+  ]),
+  ...defineMessages('registry', 'daemon', [
+    ['200', 'status', 2, 'download.go: requestManager', { simplified: 'packageChecksum' }],
+  ]),
+  ...defineMessages('daemon', 'process', [
+    ['StartCmd', 'launch', 2, 'manager/manager.go: startProcess', { simplified: 'bcsCommand' }],
+    ['StopCmd', 'control', 2, 'manager/manager.go: StopProcess'],
+    ['ReloadCmd', 'control', 2, 'executor/executor.go: ReloadTasks', { simplified: 'bcsNeverRuns' }],
+    ['SIGKILL', 'control', 2, 'manager/manager.go: StopProcess', { simplified: 'messageTime' }],
+  ]),
   ...defineMessages('executor', 'process', [
-    ['healthCheck', 'status', 3, 'healthcheck/healthcheck.go: Checker', { simplified: SIMPLIFIED.bcsHealthCheck }],
+    ['healthCheck', 'status', 3, 'healthcheck/healthcheck.go: Checker', { simplified: 'bcsHealthCheck' }],
   ]),
   ...defineMessages('process', 'executor', [
-    ['checked', 'status', 3, 'healthcheck/healthcheck.go: Checker', { simplified: SIMPLIFIED.bcsHealthCheck }],
+    ['checked', 'status', 3, 'healthcheck/healthcheck.go: Checker', { simplified: 'bcsHealthCheck' }],
   ]),
   ...defineMessages('process', 'daemon', [
-    ['exit', 'status', 2, 'manager/manager.go: processIsOk', { simplified: SIMPLIFIED.commandEnd }],
+    ['exit', 'status', 2, 'manager/manager.go: processIsOk', { simplified: 'commandEnd' }],
   ]),
 ]

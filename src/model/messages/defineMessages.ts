@@ -1,5 +1,6 @@
 /** Creates entries of the catalogue from tables with one row per message. */
 import type { Role } from '../roles.ts'
+import { receiptOf, type Simplification } from '../simplifications.ts'
 import type { Source } from '../sources.ts'
 import type { Depth } from '../trace/records.ts'
 import { type MessageEntry, type MessageKind, stepLabel } from './catalogue.ts'
@@ -11,7 +12,7 @@ export interface MessageOptions {
   readonly http?: string
   /** Step in the DC/OS launch figure; also sets the default of `figure`. */
   readonly step?: number | 'offer'
-  readonly simplified?: string
+  readonly simplified?: Simplification
 }
 
 type MessageRow<Name extends string> = readonly [
@@ -30,7 +31,7 @@ export function defineMessages<const From extends Role, const To extends Role, c
 ): readonly MessageEntry<From, To, Name>[] {
   return all.map(([name, kind, depth, source, options = {}]) => {
     const { step, figure = step ? stepLabel(step) : name, driver = name, http = name, simplified } = options
-    const receipt = simplified === undefined ? { source } : { source, simplified }
+    const receipt = receiptOf(source, simplified)
     return { name, from, to, figure, driver, http, kind, depth, ...(step === undefined ? {} : { step }), receipt }
   })
 }

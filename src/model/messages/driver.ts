@@ -3,7 +3,6 @@
  * that shows the message, upstream source, options. `step` is its number in DC/OS' task launch figure; `driver` and
  * `http` are its names in the v0 and v1 APIs.
  */
-import { SIMPLIFIED } from '../simplifications.ts'
 import { defineMessages } from './defineMessages.ts'
 
 /** Calls to the master. Both API generations share one protobuf, so only the labels differ. */
@@ -26,46 +25,42 @@ export const CALLS = defineMessages('driver', 'master', [
   ['UPDATE_FRAMEWORK', 'control', 2, 'sched.cpp: updateFramework'],
 ])
 
-/** Methods of the driver: scheduler code calls them in the driver's own process. */
-const METHODS = defineMessages('scheduler', 'driver', [
-  ['start', 'control', 2, 'sched.cpp: start'],
-  ['stop', 'control', 2, 'sched.cpp: stop'],
-  ['abort', 'control', 2, 'sched.cpp: abort'],
-  ['launchTasks', 'launch', 2, 'sched.cpp: launchTasks'],
-  ['acceptOffers', 'launch', 2, 'sched.cpp: acceptOffers'],
-  ['declineOffer', 'decline', 2, 'sched.cpp: declineOffer'],
-  ['reviveOffers', 'offer', 2, 'sched.cpp: reviveOffers'],
-  ['suppressOffers', 'decline', 2, 'sched.cpp: suppressOffers'],
-  ['killTask', 'control', 2, 'sched.cpp: killTask'],
-  ['reconcileTasks', 'status', 2, 'sched.cpp: reconcileTasks'],
-  ['requestResources', 'offer', 2, 'sched.cpp: requestResources'],
-  ['acknowledgeStatusUpdate', 'status', 2, 'sched.cpp: acknowledgeStatusUpdate'],
-  ['sendFrameworkMessage', 'control', 2, 'sched.cpp: sendFrameworkMessage'],
-  ['updateFramework', 'control', 2, 'sched.cpp: updateFramework'],
-  ['send', 'control', 2, 'scheduler/scheduler.cpp: send'],
-])
-
-/** Callbacks run one at a time inside the SchedulerProcess. */
-const CALLBACKS = defineMessages('driver', 'scheduler', [
-  ['registered', 'control', 2, 'sched.cpp: registered'],
-  ['reregistered', 'control', 2, 'sched.cpp: reregistered'],
-  ['disconnected', 'fault', 2, 'sched.cpp: detected'],
-  ['resourceOffers', 'offer', 2, 'sched.cpp: resourceOffers', { simplified: SIMPLIFIED.slowCallback }],
-  ['offerRescinded', 'offer', 2, 'sched.cpp: rescindOffer'],
-  ['statusUpdate', 'status', 2, 'sched.cpp: statusUpdate', { simplified: SIMPLIFIED.slowCallback }],
-  ['slaveLost', 'fault', 2, 'sched.cpp: lostSlave'],
-  ['executorLost', 'fault', 2, 'sched.cpp: lostExecutor'],
-  ['frameworkMessage', 'control', 2, 'sched.cpp: frameworkMessage'],
-  ['error', 'fault', 2, 'sched.cpp: error'],
-  ['connected', 'control', 2, 'scheduler/scheduler.cpp: connected', { simplified: SIMPLIFIED.twoConnections }],
-  ['received', 'control', 2, 'scheduler/scheduler.cpp: receive'],
-])
-
 export const DRIVER_ENTRIES = [
   ...CALLS,
   ...defineMessages('driver', 'agent', [
     ['FrameworkToExecutorMessage', 'control', 3, 'sched.cpp: sendFrameworkMessage', { http: 'MESSAGE' }],
   ]),
-  ...METHODS,
-  ...CALLBACKS,
+  // Methods of the driver: scheduler code calls them in the driver's own process.
+  ...defineMessages('scheduler', 'driver', [
+    ['start', 'control', 2, 'sched.cpp: start'],
+    ['stop', 'control', 2, 'sched.cpp: stop'],
+    ['abort', 'control', 2, 'sched.cpp: abort'],
+    ['launchTasks', 'launch', 2, 'sched.cpp: launchTasks'],
+    ['acceptOffers', 'launch', 2, 'sched.cpp: acceptOffers'],
+    ['declineOffer', 'decline', 2, 'sched.cpp: declineOffer'],
+    ['reviveOffers', 'offer', 2, 'sched.cpp: reviveOffers'],
+    ['suppressOffers', 'decline', 2, 'sched.cpp: suppressOffers'],
+    ['killTask', 'control', 2, 'sched.cpp: killTask'],
+    ['reconcileTasks', 'status', 2, 'sched.cpp: reconcileTasks'],
+    ['requestResources', 'offer', 2, 'sched.cpp: requestResources'],
+    ['acknowledgeStatusUpdate', 'status', 2, 'sched.cpp: acknowledgeStatusUpdate'],
+    ['sendFrameworkMessage', 'control', 2, 'sched.cpp: sendFrameworkMessage'],
+    ['updateFramework', 'control', 2, 'sched.cpp: updateFramework'],
+    ['send', 'control', 2, 'scheduler/scheduler.cpp: send'],
+  ]),
+  // Callbacks run one at a time inside the SchedulerProcess.
+  ...defineMessages('driver', 'scheduler', [
+    ['registered', 'control', 2, 'sched.cpp: registered'],
+    ['reregistered', 'control', 2, 'sched.cpp: reregistered'],
+    ['disconnected', 'fault', 2, 'sched.cpp: detected'],
+    ['resourceOffers', 'offer', 2, 'sched.cpp: resourceOffers', { simplified: 'slowCallback' }],
+    ['offerRescinded', 'offer', 2, 'sched.cpp: rescindOffer'],
+    ['statusUpdate', 'status', 2, 'sched.cpp: statusUpdate', { simplified: 'slowCallback' }],
+    ['slaveLost', 'fault', 2, 'sched.cpp: lostSlave'],
+    ['executorLost', 'fault', 2, 'sched.cpp: lostExecutor'],
+    ['frameworkMessage', 'control', 2, 'sched.cpp: frameworkMessage'],
+    ['error', 'fault', 2, 'sched.cpp: error'],
+    ['connected', 'control', 2, 'scheduler/scheduler.cpp: connected', { simplified: 'twoConnections' }],
+    ['received', 'control', 2, 'scheduler/scheduler.cpp: receive'],
+  ]),
 ]

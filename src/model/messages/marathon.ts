@@ -3,34 +3,9 @@
  * lowest level of detail (1-3) that shows the message, upstream source, options. `step` is its number in DC/OS' task
  * launch figure. Facts: docs/reference/marathon.md#rest-interface.
  */
-import { SIMPLIFIED } from '../simplifications.ts'
 import type { MessageKind } from './catalogue.ts'
 import type { Source } from '../sources.ts'
 import { defineMessages } from './defineMessages.ts'
-
-const REQUESTS = defineMessages('client', 'scheduler', [
-  ['GET /v2/events', 'control', 2, 'HttpEventStreamServlet.scala: newEventSource'],
-  ['PUT /v2/apps/{id}', 'control', 2, 'AppsResource.scala: replace'],
-  ['DELETE /v2/apps/{id}', 'control', 2, 'AppsResource.scala: delete'],
-  ['POST /v2/apps/{id}/restart', 'control', 2, 'AppsResource.scala: restart'],
-  ['DELETE /v2/queue/{id}/delay', 'control', 2, 'QueueResource.scala: resetDelay'],
-  ['DELETE /v2/apps/{id}/tasks/{taskId}', 'control', 2, 'AppTasksResource.scala: deleteOne'],
-  ['PUT /v2/apps', 'control', 2, 'AppsResource.scala: replaceMultiple'],
-  ['PATCH /v2/apps', 'control', 2, 'AppsResource.scala: patchMultiple'],
-  ['PATCH /v2/apps/{id}', 'control', 2, 'AppsResource.scala: patch'],
-  ['DELETE /v2/apps/{id}/tasks', 'control', 2, 'AppTasksResource.scala: deleteMany'],
-  ['POST /v2/tasks/delete', 'control', 2, 'TasksResource.scala: killTasks'],
-  ['DELETE /v2/deployments/{id}', 'control', 2, 'DeploymentsResource.scala: cancel'],
-  ['POST /v2/groups', 'launch', 2, 'GroupsResource.scala: createWithPath'],
-  ['PUT /v2/groups', 'launch', 2, 'GroupsResource.scala: update'],
-  ['DELETE /v2/groups', 'control', 2, 'GroupsResource.scala: delete'],
-  ['POST /v2/pods', 'launch', 2, 'PodsResource.scala: create'],
-  ['PUT /v2/pods/{id}', 'control', 2, 'PodsResource.scala: update'],
-  ['DELETE /v2/pods/{id}', 'control', 2, 'PodsResource.scala: remove'],
-  ['DELETE /v2/pods/{id}::instances/{instanceId}', 'control', 2, 'PodsResource.scala: killInstance'],
-  ['DELETE /v2/pods/{id}::instances', 'control', 2, 'PodsResource.scala: killInstances'],
-  ['DELETE /v2/leader', 'control', 2, 'LeaderResource.scala: delete'],
-])
 
 /** HTTP statuses of Marathon's answers; error statuses are drawn like faults. */
 export const ANSWERS = [
@@ -86,19 +61,41 @@ const ANSWER_SOURCES = {
   control: 'RestResource.scala: ok',
   fault: 'MarathonExceptionMapper.scala: exceptionStatusEntity',
 } as const
-const UNBUFFERED = { simplified: SIMPLIFIED.noEventBuffer }
-const PROBE = { simplified: SIMPLIFIED.healthAnswer }
+const UNBUFFERED = { simplified: 'noEventBuffer' } as const
+const PROBE = { simplified: 'healthAnswer' } as const
 
 export const MARATHON_ENTRIES = [
   // Arrows of the DC/OS figure.
   ...defineMessages('client', 'scheduler', [
-    ['GET /v2/info', 'control', 1, 'InfoResource.scala: index', { step: 1, simplified: SIMPLIFIED.nameLookup }],
+    ['GET /v2/info', 'control', 1, 'InfoResource.scala: index', { step: 1, simplified: 'nameLookup' }],
     ['POST /v2/apps', 'launch', 1, 'AppsResource.scala: create', { step: 4 }],
   ]),
   ...defineMessages('scheduler', 'client', [
     ['status_update_event', 'status', 1, 'Events.scala: MesosStatusUpdateEvent', { step: 12 }],
   ]),
-  ...REQUESTS,
+  ...defineMessages('client', 'scheduler', [
+    ['GET /v2/events', 'control', 2, 'HttpEventStreamServlet.scala: newEventSource'],
+    ['PUT /v2/apps/{id}', 'control', 2, 'AppsResource.scala: replace'],
+    ['DELETE /v2/apps/{id}', 'control', 2, 'AppsResource.scala: delete'],
+    ['POST /v2/apps/{id}/restart', 'control', 2, 'AppsResource.scala: restart'],
+    ['DELETE /v2/queue/{id}/delay', 'control', 2, 'QueueResource.scala: resetDelay'],
+    ['DELETE /v2/apps/{id}/tasks/{taskId}', 'control', 2, 'AppTasksResource.scala: deleteOne'],
+    ['PUT /v2/apps', 'control', 2, 'AppsResource.scala: replaceMultiple'],
+    ['PATCH /v2/apps', 'control', 2, 'AppsResource.scala: patchMultiple'],
+    ['PATCH /v2/apps/{id}', 'control', 2, 'AppsResource.scala: patch'],
+    ['DELETE /v2/apps/{id}/tasks', 'control', 2, 'AppTasksResource.scala: deleteMany'],
+    ['POST /v2/tasks/delete', 'control', 2, 'TasksResource.scala: killTasks'],
+    ['DELETE /v2/deployments/{id}', 'control', 2, 'DeploymentsResource.scala: cancel'],
+    ['POST /v2/groups', 'launch', 2, 'GroupsResource.scala: createWithPath'],
+    ['PUT /v2/groups', 'launch', 2, 'GroupsResource.scala: update'],
+    ['DELETE /v2/groups', 'control', 2, 'GroupsResource.scala: delete'],
+    ['POST /v2/pods', 'launch', 2, 'PodsResource.scala: create'],
+    ['PUT /v2/pods/{id}', 'control', 2, 'PodsResource.scala: update'],
+    ['DELETE /v2/pods/{id}', 'control', 2, 'PodsResource.scala: remove'],
+    ['DELETE /v2/pods/{id}::instances/{instanceId}', 'control', 2, 'PodsResource.scala: killInstance'],
+    ['DELETE /v2/pods/{id}::instances', 'control', 2, 'PodsResource.scala: killInstances'],
+    ['DELETE /v2/leader', 'control', 2, 'LeaderResource.scala: delete'],
+  ]),
   ...defineMessages('scheduler', 'client', [
     ...ANSWERS.map(([name, kind]) => [name, kind, 2, ANSWER_SOURCES[kind]] as const),
     ...EVENTS.map(([name, kind, source]) => [name, kind, 2, source, UNBUFFERED] as const),

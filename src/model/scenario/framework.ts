@@ -3,7 +3,6 @@
  * arguments are limits: `integer(min, max)`, `ms(min)`, `text(noun, maxLength)`, `list(item, maxLength, minLength)`.
  */
 import { coded } from '../errors/coded.ts'
-import type { OfferConstraint } from '../offerConstraints.ts'
 import { allocatable, componentId, names, resources, role, nonEmptyText, taskId } from './leaves.ts'
 import {
   type Parsed,
@@ -21,6 +20,7 @@ import {
   object,
   withDefault,
   text,
+  tagged,
   variants,
   integer,
   constant,
@@ -149,13 +149,13 @@ const attribute = required(nonEmptyText('attributeName'))
 const value = required(text('text', 1000))
 const regex = required(text('regex', 1000, (source) => (isValidRegex(source) ? null : coded('badRegex'))))
 /** Source: scheduler.proto, AttributeConstraint; `@hostname`, `@region` and `@zone` are written as in Marathon's constraints. */
-const CONSTRAINT = variants<OfferConstraint>('predicate', {
-  exists: object({ predicate: required(constant('exists')), attribute }),
-  notExists: object({ predicate: required(constant('notExists')), attribute }),
-  textEquals: object({ predicate: required(constant('textEquals')), attribute, value }),
-  textNotEquals: object({ predicate: required(constant('textNotEquals')), attribute, value }),
-  textMatches: object({ predicate: required(constant('textMatches')), attribute, value: regex }),
-  textNotMatches: object({ predicate: required(constant('textNotMatches')), attribute, value: regex }),
+const CONSTRAINT = tagged('predicate', {
+  exists: { attribute },
+  notExists: { attribute },
+  textEquals: { attribute, value },
+  textNotEquals: { attribute, value },
+  textMatches: { attribute, value: regex },
+  textNotMatches: { attribute, value: regex },
 })
 
 const BATCH = object({

@@ -12,7 +12,7 @@ import {
   toMilli,
 } from '../resources.ts'
 import {
-  numberAbove,
+  typedAs,
   type TextValidator,
   textOr,
   list,
@@ -186,8 +186,6 @@ function quantityText(input: string): Result<string, CodedError> {
   return parsed.value.length === 0 ? err(coded('noAmount')) : ok(formatQuantities(parsed.value))
 }
 
-const oneQuantity = () => canonicalTextShape('quantity', quantityText, (amounts) => amounts)
-
 /** Splits a flag's text and trims the parts; an empty text gives an empty list. */
 function parts(input: string, separator: string): readonly string[] {
   return input.trim() === '' ? [] : input.split(separator).map((part) => part.trim())
@@ -207,7 +205,7 @@ type TextOrList = Shape<readonly string[], string | readonly string[]>
 
 /** `cpus:0.01|mem:32`, or the equivalent list. */
 export const allocatable = (): TextOrList =>
-  textOr(parsedText('allocatable', readAllocatable), list(oneQuantity(), 100))
+  textOr(parsedText('allocatable', readAllocatable), list(canonicalTextShape('quantity', quantityText, String), 100))
 
 /** A flag with a list of names: `gpus,disk`, or the equivalent list. */
 export const names = (what: 'resourceNames' | 'featureNames'): TextOrList =>
@@ -244,14 +242,14 @@ export const percent = (): Shape<number, string> => parsedText('percentage', rea
 
 export const domain = () => object({ region: required(nonEmptyText('region')), zone: required(nonEmptyText('zone')) })
 
-/** A title in one language or in both. */
-export const localText = () =>
-  textOr(text('title', 500), object({ en: required(text('title', 500)), zh: required(text('title', 500)) }))
+/** A text in one language or in both. */
+export function localText(what: Noun, max: number) {
+  const one = text(what, max)
+  return textOr(one, object({ en: required(one), zh: required(one) }))
+}
 
 export const attributes = (): Plain<Readonly<Record<string, string>>> =>
   map(nonEmptyText('attributeName'), text('attributeValue'), 100)
 
 /** The two ends of a link. */
-export const linkEnds = () => list(nonEmptyText('componentId'), 2, 2) as Plain<readonly [string, string]> // -- it has two entries
-
-export const weight = (): Plain<number> => numberAbove(0)
+export const linkEnds = () => typedAs<readonly [string, string]>(list(nonEmptyText('componentId'), 2, 2))

@@ -101,12 +101,7 @@ export const MAX_MS = 1_000_000_000_000
 
 export const ms = (min = 0): Plain<number> => integer(min, MAX_MS)
 export const number = (min = 0, max = 1_000_000_000): Plain<number> => ({ kind: 'number', min, max, aboveMin: false })
-export const numberAbove = (min: number, max = 1_000_000_000): Plain<number> => ({
-  kind: 'number',
-  min,
-  max,
-  aboveMin: true,
-})
+export const positiveNumber = (): Plain<number> => ({ kind: 'number', min: 0, max: 1_000_000_000, aboveMin: true })
 export const boolean = (): Plain<boolean> => ({ kind: 'boolean' })
 export const constant = <T extends number | string>(value: T): Plain<T> => ({ kind: 'constant', value })
 export const choice = <T extends string>(...of: readonly T[]): Plain<T> => ({ kind: 'choice', of })
@@ -164,6 +159,17 @@ export function textOr<A, B, InA, InB>(ofText: Shape<A, InA>, other: Shape<B, In
 export function variants<T, In = T>(by: string, of: ByName<ObjectSpec>): VariantsSpec & Shape<T, In> {
   return { kind: 'variants', by, of }
 }
+
+type Tagged<Tag extends string, Of> = { [Name in keyof Of]: Record<Tag, Name> & WrittenKeys<Of[Name]> }[keyof Of]
+
+/** `variants` without defaults, from a table of their other keys: `tagged('kind', { all: {}, one: { id } })`. */
+export function tagged<Tag extends string, Of extends ByName<Keys>>(tag: Tag, of: Of): Plain<Tagged<Tag, Of>> {
+  const specs = Object.entries(of).map(([name, keys]) => [name, object({ [tag]: required(constant(name)), ...keys })])
+  return variants(tag, Object.fromEntries(specs))
+}
+
+/** Gives a shape a narrower type than can be inferred. Its limits or a later check must ensure that type. */
+export const typedAs = <T>(spec: Spec): Plain<T> => spec
 
 /** The variant that an object names; undefined if it names none. */
 export function variantOf({ by, of }: VariantsSpec, value: unknown): ObjectSpec | undefined {

@@ -2,7 +2,7 @@
 import { ACTION } from './action.ts'
 import { AGENT, MAX_AGENTS } from './agent.ts'
 import { FRAMEWORK } from './framework.ts'
-import { linkEnds, localText, quantities, role, weight } from './leaves.ts'
+import { linkEnds, localText, quantities, role } from './leaves.ts'
 import { MASTER } from './master.ts'
 import {
   type Parsed,
@@ -14,6 +14,7 @@ import {
   nullable,
   object,
   withDefault,
+  positiveNumber,
   span,
   integer,
 } from './shape.ts'
@@ -23,13 +24,13 @@ export const MAX_ACTIONS = 10_000
 
 /** Amounts by name, all under `*`. A limit of 0 is an entry with `milli` 0; a missing name has no limit. */
 const QUOTA = object({ guarantees: withDefault(quantities(), ''), limits: withDefault(quantities(), '') })
-export const ROLE = object({ weight: withDefault(weight(), 1), quota: withDefault(nullable(QUOTA), null) })
+export const ROLE = object({ weight: withDefault(positiveNumber(), 1), quota: withDefault(nullable(QUOTA), null) })
 const LINK = object({ between: required(linkEnds()), latencyMs: required(span()) })
 const NETWORK = object({ latencyMs: withDefault(span(), [1, 5]), links: withDefault(list(LINK, 10_000), []) })
 
 export const SCENARIO = object({
   version: required(constant(1)),
-  title: withDefault(localText(), ''),
+  title: withDefault(localText('title', 500), ''),
   seed: withDefault(integer(0, 0xffffffff), 0),
   master: withDefault(MASTER, {}),
   network: withDefault(NETWORK, {}),

@@ -31,11 +31,11 @@ import { isTerminal } from '../../taskState.ts'
 import { DCOS_FEATURES, DCOS_FLAGS, DCOS_ROLE } from '../dcos.ts'
 import type { Notes } from '../note.ts'
 import { masterSettingsFromDump } from './flags.ts'
-import { savedOrGuessedApps, needFeatures } from './marathon.ts'
+import { type HeldTask, savedOrGuessedApps, needFeatures } from './marathon.ts'
 import { UniqueIds } from './names.ts'
-import { FreeResources } from './freeResources.ts'
+import { takeResources } from './freeResources.ts'
 import { appsByMarathon, type SavedApps, type SavedByMarathon } from './savedApps.ts'
-import type { DumpedAgent, DumpedCluster, DumpedExecutor, DumpedFramework, DumpedTask, HeldTask } from './types.ts'
+import type { DumpedAgent, DumpedCluster, DumpedExecutor, DumpedFramework, DumpedTask } from './read.ts'
 
 /** Data about the cluster from other documents. */
 export interface SupplementaryData extends SavedByMarathon {
@@ -46,7 +46,7 @@ export interface SupplementaryData extends SavedByMarathon {
 interface AgentSlot {
   readonly agent: DumpedAgent
   readonly id: string
-  readonly freeResources: FreeResources
+  free: Resources
   readonly tasks: RunningDocument[]
   readonly executors: ExecutorDocument[]
   /** Resources of the assigned tasks and executors, summed without their roles. */
@@ -71,19 +71,14 @@ export function scenarioFromDump(cluster: DumpedCluster, extras: SupplementaryDa
     const id = uniqueIds.idFor(framework.name || framework.id)
     return { framework, id, role: framework.roles[0] ?? '*', tasks: [] }
   })
-  const agentSlots = new Map(
-    cluster.agents.map((agent): [string, AgentSlot] => {
-      const id = uniqueIds.idFor(agent.hostname || agent.id)
-      return [
-        agent.id,
-        { agent, id, freeResources: new FreeResources(agent.total), tasks: [], executors: [], held: NO_RESOURCES },
-      ]
-    }),
-  )
+  const agentSlots = new Map<string, AgentSlot>()
+  for (const agent of cluster.agents) {
+    const id = uniqueIds.idFor(agent.hostname || agent.id)
+    agentSlots.set(agent.id, { agent, id, free: agent.total, tasks: [], executors: [], held: NO_RESOURCES })
+  }
   for (const owner of owners) assignTasksAndExecutors(owner, agentSlots, notes)
   const placeholders = addPlaceholderTasks(owners, agentSlots, uniqueIds, notes)
   const actions = [...agentActions(agentSlots.values(), notes), ...frameworkActions(owners, notes)]
-  const roles = Object.entries(extras.roles)
   const saved = appsByMarathon(cluster.frameworks, extras, notes)
   for (const { agent, id } of agentSlots.values())
     if (scalarMilli(agent.total, 'cpus') === 0 || scalarMilli(agent.total, 'mem') === 0) notes.add('emptyAgent', id)
@@ -91,7 +86,7 @@ export function scenarioFromDump(cluster: DumpedCluster, extras: SupplementaryDa
     version: 1,
     title: cluster.name || 'A cluster',
     ...masterSettingsFromDump(cluster),
-    ...(roles.length === 0 ? {} : { roles: extras.roles }),
+    ...(Object.keys(extras.roles).length === 0 ? {} : { roles: extras.roles }),
     agents: [...agentSlots.values()].map(agentDocument),
     frameworks: [
       ...owners.map((owner) => frameworkDocument(owner, saved.get(owner.framework), notes)),
@@ -125,7 +120,7 @@ function assignExecutor(
   notes: Notes,
 ): void {
   const role = executor.role || owner.role
-  const held = slot?.freeResources.take(executor.resources, role)
+  const held = slot && takeResources(slot, executor.resources, role)
   if (!slot || !held) return notes.add(slot ? 'taskTooLarge' : 'taskWithoutAgent', executor.id)
   slot.executors.push({
     id: executor.id,
@@ -137,16 +132,13 @@ function assignExecutor(
   slot.held = addResources(slot.held, withRole(held, '*'))
 }
 
-function isTaskId(id: string): boolean {
-  return id.length <= LONGEST_TASK_ID && badTaskId(id) === null
-}
-
 function assignTask(owner: FrameworkSlot, task: DumpedTask, slot: AgentSlot, notes: Notes): void {
   const state = INITIAL_TASK_STATES.find((one) => one === task.state)
   const role = task.role || owner.role
-  if (state === undefined || !isTaskId(task.id)) return notes.add('taskUnreadable', task.id)
+  if (state === undefined || task.id.length > LONGEST_TASK_ID || badTaskId(task.id))
+    return notes.add('taskUnreadable', task.id)
   // A task that has ended and waits for its acknowledgement uses no resources.
-  const held = isTerminal(state) ? task.resources : slot.freeResources.take(task.resources, role)
+  const held = isTerminal(state) ? task.resources : takeResources(slot, task.resources, role)
   if (!held) return notes.add('taskTooLarge', task.id)
   slot.tasks.push({
     id: task.id,
@@ -176,14 +168,14 @@ function addPlaceholderTasks(
 ): readonly FrameworkDocument[] {
   let placeholderId: string | null = null
   for (const slot of agentSlots.values()) {
-    const { agent, freeResources } = slot
+    const { agent } = slot
     // Remainders of at most 0.01 (`milli` is in thousandths) are rounding errors.
     const unexplained =
       agent.used && subtractResources(agent.used, slot.held).filter(({ milli, ranges }) => ranges || milli > 10)
     if (!unexplained || unexplained.length === 0) continue
     const owner = owners.find(({ framework }) => agent.frameworkIds.includes(framework.id))
-    const role = owner?.role ?? freeResources.left.find((resource) => resource.role !== '*')?.role ?? '*'
-    const held = freeResources.take(unexplained, role)
+    const role = owner?.role ?? slot.free.find((resource) => resource.role !== '*')?.role ?? '*'
+    const held = takeResources(slot, unexplained, role)
     if (!held) continue
     if (!owner) placeholderId ??= uniqueIds.idFor('in-use')
     const id = `in-use-on-${slot.id}`

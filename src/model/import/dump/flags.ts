@@ -2,7 +2,7 @@
  * Derives the scenario's master settings from a master's flags, including older flag names. Source: master/flags.cpp
  */
 import type { ScenarioDocument } from '../../scenario/document.ts'
-import type { DumpedCluster } from './types.ts'
+import type { DumpedCluster } from './read.ts'
 import { durationMs } from './values.ts'
 
 type MasterDocument = NonNullable<ScenarioDocument['master']>

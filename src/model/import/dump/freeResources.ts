@@ -1,5 +1,5 @@
 /**
- * Tracks an agent's free resources while an import assigns tasks to it. `/state` lists a task's amounts without their
+ * Reduces an agent's free resources as an import assigns tasks to it. `/state` lists a task's amounts without their
  * roles, so we take resources reserved for the task's role first, as a scheduler would, then unreserved ones.
  */
 import {
@@ -24,55 +24,43 @@ function overlap(a: readonly Range[], b: readonly Range[]): readonly Range[] {
   return subtractRanges(a, subtractRanges(a, b))
 }
 
-export class FreeResources {
-  #left: Resources
-
-  constructor(total: Resources) {
-    this.#left = total
+/** Takes amounts for a role and returns the resources that were taken, or null if too little is left. */
+export function takeResources(agent: { free: Resources }, wanted: Resources, role: string): Resources | null {
+  const taken: Resource[] = []
+  let left = agent.free
+  // Entries that name a role go first, so that the others do not use up its reservation.
+  for (const entry of wanted.toSorted((a, b) => Number(a.role === '*') - Number(b.role === '*'))) {
+    const parts = findFree(left, entry, role)
+    if (!parts) return null
+    taken.push(...parts)
+    left = subtractResources(left, parts)
   }
+  agent.free = left
+  return normalise(taken)
+}
 
-  get left(): Resources {
-    return this.#left
-  }
-
-  /** Takes amounts for a role and returns the resources that were taken, or null if too little is left. */
-  take(wanted: Resources, role: string): Resources | null {
-    const taken: Resource[] = []
-    let left = this.#left
-    // Entries that name a role go first, so that the others do not use up its reservation.
-    for (const entry of wanted.toSorted((a, b) => Number(a.role === '*') - Number(b.role === '*'))) {
-      const parts = this.#findFree(left, entry, role)
-      if (!parts) return null
-      taken.push(...parts)
-      left = subtractResources(left, parts)
+/** The free resources that cover `wanted`, one part per role, or null if they do not suffice. */
+function findFree(available: Resources, wanted: Resource, role: string): readonly Resource[] | null {
+  // An entry with a role comes from a protobuf and is exact; amounts of a summary have the role `*`.
+  const roles = wanted.role === '*' ? [...ownAndAbove(role), '*'] : [wanted.role]
+  let { milli } = wanted
+  let ranges = wanted.ranges
+  const parts: Resource[] = []
+  for (const sourceRole of new Set(roles)) {
+    // Of several disks this finds the root disk: a dump does not say which disk a task uses.
+    const free = available.find(
+      (left) => left.name === wanted.name && left.role === sourceRole && left.revocable === wanted.revocable,
+    )
+    if (!free) continue
+    if (ranges && free.ranges) {
+      const shared = overlap(ranges, free.ranges)
+      if (shared.length > 0) parts.push({ ...wanted, role: sourceRole, ranges: shared })
+      ranges = subtractRanges(ranges, shared)
+    } else if (!ranges && milli > 0) {
+      const amount = Math.min(milli, free.milli)
+      if (amount > 0) parts.push({ ...wanted, role: sourceRole, milli: amount })
+      milli -= amount
     }
-    this.#left = left
-    return normalise(taken)
   }
-
-  /** The free resources that cover `wanted`, one part per role, or null if they do not suffice. */
-  #findFree(available: Resources, wanted: Resource, role: string): readonly Resource[] | null {
-    // An entry with a role comes from a protobuf and is exact; amounts of a summary have the role `*`.
-    const roles = wanted.role === '*' ? [...ownAndAbove(role), '*'] : [wanted.role]
-    let { milli } = wanted
-    let ranges = wanted.ranges
-    const parts: Resource[] = []
-    for (const sourceRole of new Set(roles)) {
-      // Of several disks this finds the root disk: a dump does not say which disk a task uses.
-      const free = available.find(
-        (left) => left.name === wanted.name && left.role === sourceRole && left.revocable === wanted.revocable,
-      )
-      if (!free) continue
-      if (ranges && free.ranges) {
-        const shared = overlap(ranges, free.ranges)
-        if (shared.length > 0) parts.push({ ...wanted, role: sourceRole, ranges: shared })
-        ranges = subtractRanges(ranges, shared)
-      } else if (!ranges && milli > 0) {
-        const amount = Math.min(milli, free.milli)
-        if (amount > 0) parts.push({ ...wanted, role: sourceRole, milli: amount })
-        milli -= amount
-      }
-    }
-    return milli > NOISE_MILLI || (ranges && ranges.length > 0) ? null : parts
-  }
+  return milli > NOISE_MILLI || (ranges && ranges.length > 0) ? null : parts
 }

@@ -7,7 +7,6 @@ import { type Fields, isPlainObject } from '#base/json.ts'
 import { parseDiskSource } from '../../diskJson.ts'
 import { normalise, type Resources, scalarMilli, subtractResources, withRole } from '../../resources.ts'
 import type { Domain } from '../../scenario/types.ts'
-import type { DumpedAgent, DumpedCluster, DumpedExecutor, DumpedFramework, DumpedTask } from './types.ts'
 import {
   parseSummaryResources,
   parseAnyResources,
@@ -21,6 +20,13 @@ import {
   textsAt,
 } from './values.ts'
 
+/** A real cluster as read from a dump (a master's saved `/state` or similar), before it becomes a scenario. */
+export type DumpedCluster = ReturnType<typeof readState>
+export type DumpedAgent = ReturnType<typeof agentOf>
+export type DumpedFramework = ReturnType<typeof frameworkOf>
+export type DumpedTask = ReturnType<typeof taskOf>
+export type DumpedExecutor = ReturnType<typeof executorOf>
+
 export function parseMasterResponse(answer: Fields): DumpedCluster {
   const state = isPlainObject(answer['get_state']) ? answer['get_state'] : answer
   return 'get_agents' in state || 'get_frameworks' in state ? readGetState(state) : readState(answer)
@@ -32,7 +38,7 @@ function domainOf(value: unknown): Domain | null {
   return region === '' || zone === '' ? null : { region, zone }
 }
 
-function readState(answer: Fields): DumpedCluster {
+function readState(answer: Fields) {
   return {
     name: textAt(answer, 'cluster') || textAt(answer, 'hostname'),
     agents: objectsAt(answer, 'slaves').map(agentOf),
@@ -51,7 +57,7 @@ function attributesOf(value: Fields): Readonly<Record<string, string>> {
  * Unreserved resources with their mount and path disks. The answer does not say which disk a task uses, so if more
  * disk is in use than the root disk has, we drop the sources and count all disks as root disk.
  */
-function unreservedOf(agent: Fields): Resources {
+function unreservedOf(agent: Fields, reserved: Resources): Resources {
   const all = objectsAt(agent, 'unreserved_resources_full')
   const withSources = all.flatMap((entry) => {
     const source = parseDiskSource(entry['disk'])
@@ -59,7 +65,6 @@ function unreservedOf(agent: Fields): Resources {
       source === undefined ? resource : { ...resource, source },
     )
   })
-  const reserved = Object.values(objectAt(agent, 'reserved_resources_full')).flatMap(parseProtobufResources)
   const rootDiskMilli = scalarMilli(
     [...withSources, ...reserved].filter(({ source }) => source === undefined),
     'disk',
@@ -71,11 +76,10 @@ function unreservedOf(agent: Fields): Resources {
 
 /** Total resources, with reservations if the answer lists them; masters before 0.26 only return the sum. */
 function totalOf(agent: Fields): Resources {
-  if (Array.isArray(agent['unreserved_resources_full']))
-    return normalise([
-      ...unreservedOf(agent),
-      ...Object.values(objectAt(agent, 'reserved_resources_full')).flatMap(parseProtobufResources),
-    ])
+  if (Array.isArray(agent['unreserved_resources_full'])) {
+    const full = Object.values(objectAt(agent, 'reserved_resources_full')).flatMap(parseProtobufResources)
+    return normalise([...unreservedOf(agent, full), ...full])
+  }
   const reserved = Object.entries(objectAt(agent, 'reserved_resources')).flatMap(([role, part]) =>
     parseSummaryResources(part, role),
   )
@@ -86,69 +90,60 @@ function totalOf(agent: Fields): Resources {
   return normalise([...reserved, ...unreserved])
 }
 
-function agentOf(agent: Fields): DumpedAgent {
+function agentOf(agent: Fields) {
   const full = Object.values(objectAt(agent, 'reserved_resources_full'))
   return {
     id: textAt(agent, 'id'),
     hostname: textAt(agent, 'hostname'),
+    /** Total resources, with the roles of reservations. */
     total: totalOf(agent),
+    /** Dynamically reserved part of `total`. */
     reserved: normalise(full.flatMap(dynamicReservations)),
+    /** Used resources by name only; null if the dump does not contain them. */
     used: 'used_resources' in agent ? parseSummaryResources(agent['used_resources']) : null,
     attributes: attributesOf(objectAt(agent, 'attributes')),
     domain: domainOf(agent['domain']),
     active: booleanAt(agent, 'active', true),
     deactivated: booleanAt(agent, 'deactivated', false),
     draining: 'drain_info' in agent,
+    /** Frameworks that a summary lists for the agent. */
     frameworkIds: textsAt(agent, 'framework_ids'),
   }
 }
 
-function rolesOf(framework: Fields): readonly string[] {
+function frameworkOf(framework: Fields) {
   const roles = textsAt(framework, 'roles')
-  return roles.length > 0 ? roles : [textAt(framework, 'role') || '*']
-}
-
-const SECOND_MS = 1000
-
-function frameworkOf(framework: Fields): DumpedFramework {
-  const roles = rolesOf(framework)
-  const name = textAt(framework, 'name')
+  // Older masters list unreachable tasks among the others, and newer ones apart.
+  const tasks = objectsAt(framework, 'tasks').map(taskOf)
+  const apart = objectsAt(framework, 'unreachable_tasks').map(taskOf)
   return {
     id: textAt(framework, 'id'),
-    name,
-    roles,
+    name: textAt(framework, 'name'),
+    roles: roles.length > 0 ? roles : [textAt(framework, 'role') || '*'],
     capabilities: textsAt(framework, 'capabilities'),
     active: booleanAt(framework, 'active', true) && booleanAt(framework, 'connected', true),
-    failoverTimeoutMs: (numberOf(framework['failover_timeout']) ?? 0) * SECOND_MS,
+    failoverTimeoutMs: (numberOf(framework['failover_timeout']) ?? 0) * 1000,
     checkpoint: booleanAt(framework, 'checkpoint', false),
-    ...tasksOf(objectsAt(framework, 'tasks'), objectsAt(framework, 'unreachable_tasks')),
+    tasks: tasks.filter(({ state }) => state !== 'TASK_UNREACHABLE'),
+    /** Ids of tasks on unreachable agents; these tasks are not simulated. */
+    unreachable: [...tasks.filter(({ state }) => state === 'TASK_UNREACHABLE'), ...apart].map(({ id }) => id),
     executors: objectsAt(framework, 'executors').map(executorOf),
-  }
-}
-
-/** Separates unreachable tasks, which older masters list among the others and newer ones `apart`. */
-function tasksOf(listed: readonly Fields[], apart: readonly Fields[]): Pick<DumpedFramework, 'tasks' | 'unreachable'> {
-  const all = listed.map(taskOf)
-  const isUnreachable = ({ state }: DumpedTask): boolean => state === 'TASK_UNREACHABLE'
-  return {
-    tasks: all.filter((task) => !isUnreachable(task)),
-    unreachable: [...all.filter(isUnreachable), ...apart.map(taskOf)].map(({ id }) => id),
   }
 }
 
 /** Role to which the resources are allocated, if the answer contains it. */
 function allocatedTo(value: Fields): string {
-  const [first] = Array.isArray(value['resources']) ? objectsAt(value, 'resources') : []
-  return textAt(value, 'role') || (first ? textAt(objectAt(first, 'allocation_info'), 'role') : '')
+  return textAt(value, 'role') || textAt(objectAt(objectsAt(value, 'resources')[0], 'allocation_info'), 'role')
 }
 
-function taskOf(task: Fields): DumpedTask {
+function taskOf(task: Fields) {
   const docker = objectAt(objectAt(task, 'container'), 'docker')
   const mesos = objectAt(objectAt(objectAt(task, 'container'), 'mesos'), 'image')
   return {
     id: textAt(task, 'id', 'task_id'),
     name: textAt(task, 'name'),
     agentId: textAt(task, 'slave_id', 'agent_id'),
+    /** Id of the executor; empty for a command task. */
     executorId: textAt(task, 'executor_id'),
     state: textAt(task, 'state'),
     resources: parseAnyResources(task['resources']),
@@ -157,9 +152,10 @@ function taskOf(task: Fields): DumpedTask {
   }
 }
 
-function executorOf(executor: Fields): DumpedExecutor {
+function executorOf(executor: Fields) {
   return {
     id: textAt(executor, 'executor_id', 'id'),
+    /** Whether the executor is Mesos' own for task groups. */
     isDefault: executor['type'] === 'DEFAULT',
     agentId: textAt(executor, 'slave_id', 'agent_id'),
     resources: parseAnyResources(executor['resources']),
@@ -195,33 +191,23 @@ function operatorAgent(agent: Fields): DumpedAgent {
   }
 }
 
-function byFramework(list: readonly Fields[], idOf: (entry: Fields) => string): ReadonlyMap<string, readonly Fields[]> {
+function byFramework(list: readonly Fields[]): ReadonlyMap<string, readonly Fields[]> {
   const found = new Map<string, Fields[]>()
-  for (const entry of list) pushTo(found, idOf(entry), entry)
+  for (const entry of list) pushTo(found, textAt(entry, 'framework_id'), entry)
   return found
 }
 
 function readGetState(state: Fields): DumpedCluster {
-  const [tasks, unreachableTasks] = ['tasks', 'unreachable_tasks'].map((name) =>
-    byFramework(objectsAt(state['get_tasks'], name), (task) => textAt(task, 'framework_id')),
-  )
-  const executors = byFramework(objectsAt(state['get_executors'], 'executors'), (executor) =>
-    textAt(objectAt(executor, 'executor_info'), 'framework_id'),
-  )
+  const tasks = byFramework(objectsAt(state['get_tasks'], 'tasks'))
+  const unreachableTasks = byFramework(objectsAt(state['get_tasks'], 'unreachable_tasks'))
+  const flatten = (executor: Fields) => ({ ...objectAt(executor, 'executor_info'), agent_id: executor['agent_id'] })
+  const executors = byFramework(objectsAt(state['get_executors'], 'executors').map(flatten))
   const frameworks = objectsAt(state['get_frameworks'], 'frameworks').map((framework): DumpedFramework => {
     const info = objectAt(framework, 'framework_info')
     const id = textAt(info, 'id')
     const capabilities = objectsAt(info, 'capabilities').map((one) => textAt(one, 'type'))
-    const own = (executors.get(id) ?? []).map((executor) => ({
-      ...objectAt(executor, 'executor_info'),
-      agent_id: executor['agent_id'],
-    }))
-    return {
-      ...frameworkOf({ ...framework, ...info }),
-      capabilities,
-      ...tasksOf(tasks?.get(id) ?? [], unreachableTasks?.get(id) ?? []),
-      executors: own.map(executorOf),
-    }
+    const lists = { tasks: tasks.get(id), unreachable_tasks: unreachableTasks.get(id), executors: executors.get(id) }
+    return frameworkOf({ ...framework, ...info, ...lists, capabilities })
   })
   const agents = objectsAt(state['get_agents'], 'agents').map(operatorAgent)
   return { name: '', agents, frameworks, flags: {}, domain: null }

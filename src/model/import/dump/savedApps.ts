@@ -3,7 +3,7 @@ import { sameJson } from '#base/json.ts'
 import { isPathText, parsePodTaskId, parseTaskId } from '../../marathon/ids.ts'
 import type { JsonDocument } from '../../scenario/document.ts'
 import type { Notes } from '../note.ts'
-import type { DumpedFramework } from './types.ts'
+import type { DumpedFramework } from './read.ts'
 
 /** Documents of apps and pods by id. */
 export type SavedApps = ReadonlyMap<string, JsonDocument>
