@@ -79,14 +79,10 @@ export function mergeRanges(ranges: readonly Range[]): readonly Range[] {
   return merged
 }
 
-function areSorted(ranges: readonly Range[]): boolean {
-  for (let at = 1; at < ranges.length; at += 1)
-    if ((ranges[at] as Range)[0] <= (ranges[at - 1] as Range)[1]) return false
-  return true
-}
-
 function sorted(ranges: readonly Range[]): readonly Range[] {
-  return areSorted(ranges) ? ranges : mergeRanges(ranges)
+  for (let at = 1; at < ranges.length; at += 1)
+    if ((ranges[at] as Range)[0] <= (ranges[at - 1] as Range)[1]) return mergeRanges(ranges)
+  return ranges
 }
 
 /** Subtracts ranges in one pass over both lists: an agent with thousands of tasks has thousands of ranges in use. */
@@ -198,13 +194,7 @@ export function withLabels(resources: Resources, role: string, labels: string): 
 
 /** Replaces volumes by the plain disk below them, as CREATE consumes it and DESTROY returns it. */
 export function withoutVolumes(resources: Resources): Resources {
-  return normalise(
-    resources.map((entry) =>
-      entry.labels === undefined
-        ? withoutLabelsAndVolume(entry, entry.role)
-        : { ...withoutLabelsAndVolume(entry, entry.role), labels: entry.labels },
-    ),
-  )
+  return normalise(resources.map(({ volume: _volume, ...entry }) => entry))
 }
 
 /** Percent-encodes the characters that have a meaning in the text of resources. */

@@ -6,18 +6,16 @@ import { LAUNCH_STEPS } from '../launchFailures.ts'
 import type { ActionName } from './actions.ts'
 import type { Chooser, Keys } from './chooser.ts'
 
-function withFramework(random: Chooser, kind: 'marathon' | 'batch' | 'bcs', keys: () => Keys): Keys | null {
-  const framework = random.framework(kind)
-  return framework && { ...framework, ...keys() }
+/** Generates an action on a random framework of this kind, if the scenario has one. */
+function onFramework(kind: 'marathon' | 'batch' | 'bcs', drawKeys: (random: Chooser) => Keys) {
+  return (random: Chooser): Keys | null => {
+    const framework = random.framework(kind)
+    return framework && { ...framework, ...drawKeys(random) }
+  }
 }
 
-function drawApp(random: Chooser): Keys | null {
-  return withFramework(random, 'marathon', () => ({ app: random.appId() }))
-}
-
-function drawProcess(random: Chooser): Keys | null {
-  return withFramework(random, 'bcs', () => ({ process: random.processName() }))
-}
+const drawApp = onFramework('marathon', (random) => ({ app: random.appId() }))
+const drawProcess = onFramework('bcs', (random) => ({ process: random.processName() }))
 
 function drawTask(random: Chooser, keys: Keys = {}): Keys | null {
   const target = random.task()
@@ -51,47 +49,38 @@ const REQUESTS: readonly ((app: string) => Keys)[] = [
 type ActionGenerator = (chooser: Chooser, fixed: Keys) => Keys | null
 
 export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = {
-  submitApp: (random) => withFramework(random, 'marathon', () => ({ app: random.app() })),
-  updateApp: (random) =>
-    withFramework(random, 'marathon', () => ({
-      app: { id: random.appId(), cpus: random.pick([0.2, 0.4]) },
-      force: random.chance(60),
-    })),
-  submitGroup: (random) =>
-    withFramework(random, 'marathon', () => {
-      const apps = ['db', 'cart'].map((id, k) => ({ ...random.app(), id, ...(k > 0 ? { dependencies: ['db'] } : {}) }))
-      return { group: { id: '/shop', apps }, force: random.chance(60) }
-    }),
-  scaleApp: (random) =>
-    withFramework(random, 'marathon', () => ({
-      app: random.appId(),
-      instances: random.whole(0, 4),
-      force: random.chance(60),
-    })),
-  restartApp: (random) => withFramework(random, 'marathon', () => ({ app: random.appId(), force: random.chance(60) })),
+  submitApp: onFramework('marathon', (random) => ({ app: random.app() })),
+  updateApp: onFramework('marathon', (random) => ({
+    app: { id: random.appId(), cpus: random.pick([0.2, 0.4]) },
+    force: random.chance(60),
+  })),
+  submitGroup: onFramework('marathon', (random) => {
+    const apps = ['db', 'cart'].map((id, k) => ({ ...random.app(), id, ...(k > 0 ? { dependencies: ['db'] } : {}) }))
+    return { group: { id: '/shop', apps }, force: random.chance(60) }
+  }),
+  scaleApp: onFramework('marathon', (random) => ({
+    app: random.appId(),
+    instances: random.whole(0, 4),
+    force: random.chance(60),
+  })),
+  restartApp: onFramework('marathon', (random) => ({ app: random.appId(), force: random.chance(60) })),
   destroyApp: drawApp,
   resetDelay: drawApp,
-  request: (random) => withFramework(random, 'marathon', () => random.pick(REQUESTS)(random.appId())),
+  request: onFramework('marathon', (random) => random.pick(REQUESTS)(random.appId())),
   call: () => null,
-  cancelDeployment: (random) =>
-    withFramework(random, 'marathon', () => ({ app: random.appId(), force: random.chance(50) })),
-  submitTasks: (random) =>
-    withFramework(random, 'batch', () => ({
-      tasks: [{ id: `x${random.at}`, cpus: 0.1, mem: 32, runMs: random.pick([null, 1000]) }],
-    })),
-  submitProcess: (random) => withFramework(random, 'bcs', () => ({ process: random.process() })),
+  cancelDeployment: onFramework('marathon', (random) => ({ app: random.appId(), force: random.chance(50) })),
+  submitTasks: onFramework('batch', (random) => ({
+    tasks: [{ id: `x${random.at}`, cpus: 0.1, mem: 32, runMs: random.pick([null, 1000]) }],
+  })),
+  submitProcess: onFramework('bcs', (random) => ({ process: random.process() })),
   stopProcess: drawProcess,
   reloadProcess: drawProcess,
   restartProcess: drawProcess,
   killTask: (random, { framework }) => {
     const task = random.task(framework)
-    return (
-      task && {
-        framework: task.framework,
-        task: task.task,
-        ...(random.chance(20) ? { scale: true } : random.chance(20) ? { wipe: true } : {}),
-      }
-    )
+    if (!task) return null
+    const option = random.chance(20) ? { scale: true } : random.chance(20) ? { wipe: true } : {}
+    return { framework: task.framework, task: task.task, ...option }
   },
   finishTask: (random) => drawTask(random),
   failTask: (random) => drawTask(random, { exitCode: 1 }),
@@ -104,11 +93,8 @@ export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = 
   setHealth: (random) => drawTask(random, { healthy: random.chance(50) }),
   answerOffer: (random) => {
     const launch = random.chance(60) ? [random.appId()] : []
-    return withFramework(random, random.pick(['marathon', 'batch']), () => ({
-      ...random.agent(),
-      launch,
-      refuseMs: random.pick([1000, 60_000]),
-    }))
+    const framework = random.framework(random.pick(['marathon', 'batch']))
+    return framework && { ...framework, ...random.agent(), launch, refuseMs: random.pick([1000, 60_000]) }
   },
   suppress: (random) => random.framework(),
   revive: (random) => random.framework(),

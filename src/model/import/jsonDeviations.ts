@@ -56,8 +56,14 @@ export function findJsonDeviations(text: string): JsonDeviations {
 /** Replaces comments and commas before a closing bracket by blanks, so that all offsets stay valid. */
 export function blankOutDeviations(text: string): string {
   const { commas, comments } = findJsonDeviations(text)
-  const starts = new Set([...commas, ...comments.map(({ from }) => from)])
-  return text.replace(TOKEN, (token, at: number) => (starts.has(at) ? token.replace(/[^\n]/g, ' ') : token))
+  const ranges = [...comments, ...commas.map((from) => ({ from, to: from + 1 }))]
+  let at = 0
+  let out = ''
+  for (const { from, to } of ranges.sort((a, b) => a.from - b.from)) {
+    out += text.slice(at, from) + text.slice(from, to).replace(/[^\n]/g, ' ')
+    at = to
+  }
+  return out + text.slice(at)
 }
 
 /** The same without trailing blanks, for the user to edit further. */

@@ -2,8 +2,8 @@
  * The goal of a lesson's part as plain JSON: conditions on the simulated result, and rules for what the learner may
  * change. Times are virtual milliseconds since the start of the run. `analysis/goal` judges a run against it.
  */
-import type { Written } from '../scenario/shape.ts'
-import type { GOAL } from './goalShape.ts'
+import type { WrittenKeys } from '../scenario/shape.ts'
+import type { GOAL_KEYS } from './goalShape.ts'
 
 /** A state must hold this long, counted from when it is reached or from the scenario's last event, if later. */
 export const HOLD_MS = 180_000
@@ -34,7 +34,7 @@ export const SHORTCUTS = ['editEvents', 'removeWork'] as const
 export type Shortcut = (typeof SHORTCUTS)[number]
 
 /** `goalShape.ts` explains each kind of condition and rule. */
-export type Goal = Written<typeof GOAL>
+export type Goal = WrittenKeys<typeof GOAL_KEYS>
 export type GoalCondition = Goal['conditions'][number]
 export type GoalRule = NonNullable<Goal['rules']>[number]
 export type GoalSolution = NonNullable<Goal['solution']>

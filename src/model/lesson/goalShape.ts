@@ -16,7 +16,7 @@ import {
   typedAs,
   integer,
 } from '../scenario/shape.ts'
-import { APP_SETTINGS, SHORTCUTS } from './goal.ts'
+import { APP_SETTINGS, type Goal, SHORTCUTS } from './goal.ts'
 
 /** Maximum numbers of conditions or rules (`items`), of hints, and of characters in a text. */
 export const GOAL_LIMITS = { items: 10, hints: 5, text: 600 } as const
@@ -66,7 +66,7 @@ const TEXT = localText('text', GOAL_LIMITS.text)
 /** A JSON Patch operation on the lesson's scenario. Whether it applies is checked only when the solution is shown. */
 const OPERATION = typedAs<PatchOperation>(anyObject({ requires: ['op', 'path'] }))
 
-export const GOAL = object({
+export const GOAL_KEYS = {
   conditions: required(nonEmptyList(CONDITION, GOAL_LIMITS.items)),
   rules: optional(list(RULE, GOAL_LIMITS.items)),
   allow: optional(list(choice(...SHORTCUTS), SHORTCUTS.length)),
@@ -75,4 +75,6 @@ export const GOAL = object({
   /** The root cause. */
   cause: optional(TEXT),
   solution: optional(object({ text: required(TEXT), change: required(nonEmptyList(OPERATION, MAX_OPERATIONS)) })),
-})
+}
+
+export const GOAL = typedAs<Goal>(object(GOAL_KEYS))

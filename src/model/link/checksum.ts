@@ -52,19 +52,15 @@ export class TraceChecksums {
   prepare(ordinal: number, records: number): boolean {
     const end = Math.min(ordinal, this.trace.count - 1) + 1
     const until = Math.min(end, this.prefixSums.length * STRIDE + records)
-    while (this.prefixSums.length * STRIDE <= until) this.cacheNextSum()
+    for (let k = this.prefixSums.length; k * STRIDE <= until; k += 1)
+      this.prefixSums.push(this.hashRange(this.prefixSums[k - 1] as number, (k - 1) * STRIDE, k * STRIDE))
     return this.prefixSums.length * STRIDE > end
-  }
-
-  private cacheNextSum(): void {
-    const k = this.prefixSums.length
-    this.prefixSums.push(this.hashRange(this.prefixSums[k - 1] as number, (k - 1) * STRIDE, k * STRIDE))
   }
 
   /** Checksum of the records 0 to `ordinal`, both included, as 8 hex digits; -1 stands for no records. */
   at(ordinal: number): string {
     const end = Math.min(ordinal, this.trace.count - 1) + 1
-    while (this.prefixSums.length * STRIDE <= end) this.cacheNextSum()
+    this.prepare(ordinal, Infinity)
     const k = Math.floor(end / STRIDE)
     return (this.hashRange(this.prefixSums[k] as number, k * STRIDE, end) >>> 0).toString(16).padStart(8, '0')
   }

@@ -4,7 +4,7 @@ import type { ScenarioDocument } from '../scenario/document.ts'
 import { readScenario } from '../scenario/parse.ts'
 import { readBriefing } from './briefing.ts'
 import { readCompared } from './compared.ts'
-import { type RawLink, parseFragment } from './fragment.ts'
+import { type Params, type RawLink, parseFragment } from './fragment.ts'
 import { readPosition, readView } from './keys.ts'
 import { readLesson } from './lesson.ts'
 import { withPackedChanges } from './operations.ts'
@@ -40,12 +40,12 @@ async function decodeParts(link: RawLink, inflate: Inflate, builtIn: BuiltIn): P
   const scenario = await scenarioOf(link, inflate, builtIn, problems)
   const branch = link.params['c'] // A second branch of the scenario, to compare with.
   const briefing = readBriefing(link.params) // The author's title, note and question.
-  const compared = scenario.scenario && branch ? await readCompared(scenario.scenario.document, branch, inflate) : null
+  const compared = scenario && branch ? await readCompared(scenario.document, branch, inflate) : null
   if (compared && !compared.ok) problems.push(compared.error)
-  const lesson = scenario.scenario ? await readLesson(scenario.scenario.document, link.params, inflate) : null
+  const lesson = scenario && (await readLesson(scenario.document, link.params, inflate))
   if (lesson && !lesson.ok) problems.push(lesson.error)
   return {
-    ...scenario,
+    ...(scenario ? { scenario } : {}),
     ...(lesson?.ok ? { lesson: lesson.value } : {}),
     ...(compared?.ok ? { compared: compared.value } : {}),
     ...(briefing ? { briefing } : {}),
@@ -55,30 +55,24 @@ async function decodeParts(link: RawLink, inflate: Inflate, builtIn: BuiltIn): P
   }
 }
 
-async function scenarioOf(
-  link: RawLink,
-  inflate: Inflate,
-  builtIn: BuiltIn,
-  problems: LinkProblem[],
-): Promise<Pick<DecodedLink, 'scenario'>> {
-  const { source } = link
+async function scenarioOf({ source, params }: RawLink, inflate: Inflate, builtIn: BuiltIn, problems: LinkProblem[]) {
   const base = source.kind === 'builtIn' ? source.id : null
   const document =
     source.kind === 'builtIn' ? ofBuiltIn(source.id, builtIn) : await unpack(source.data, 'scenario', inflate)
   if (!document.ok) {
     problems.push(document.error)
-    return {}
+    return null
   }
-  const changed = base === null ? ok(document.value) : await withChanges(document.value, link.params, inflate)
+  const changed = base === null ? ok(document.value) : await withChanges(document.value, params, inflate)
   if (!changed.ok) problems.push(changed.error)
   const given = changed.ok ? changed.value : document.value
   const read = readScenario(given)
-  if (read.ok) return { scenario: { ...read.value, base } }
+  if (read.ok) return { ...read.value, base }
   const message = `the scenario in this link has ${read.error.length === 1 ? 'a mistake' : `${read.error.length} mistakes`}`
   problems.push({ ...linkProblem('scenario', String(read.error.length), message), issues: read.error })
   // Fall back to the built-in scenario without the link's changes.
   const unchanged = base === null ? null : readScenario(document.value)
-  return unchanged?.ok ? { scenario: { ...unchanged.value, base } } : {}
+  return unchanged?.ok ? { ...unchanged.value, base } : null
 }
 
 function ofBuiltIn(id: string, builtIn: BuiltIn): Result<unknown, LinkProblem> {
@@ -89,11 +83,7 @@ function ofBuiltIn(id: string, builtIn: BuiltIn): Result<unknown, LinkProblem> {
 }
 
 /** Applies the parameters `seed` and `x` (a compressed JSON Patch) to the built-in scenario. */
-async function withChanges(
-  document: unknown,
-  params: RawLink['params'],
-  inflate: Inflate,
-): Promise<Result<unknown, LinkProblem>> {
+async function withChanges(document: unknown, params: Params, inflate: Inflate): Promise<Result<unknown, LinkProblem>> {
   const { seed, x } = params
   const seeded =
     seed === undefined ? document : { ...(document as object), seed: /^\d{1,10}$/.test(seed) ? Number(seed) : seed }

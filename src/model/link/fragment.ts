@@ -22,14 +22,6 @@ function encoded(text: string): string {
   )
 }
 
-function decoded(text: string): string | null {
-  try {
-    return decodeURIComponent(text)
-  } catch {
-    return null
-  }
-}
-
 export function formatFragment({ source, params }: RawLink): string {
   const pairs = Object.entries(params).map(([key, value]) => `${encoded(key)}=${encoded(value)}`)
   const head = source.kind === 'builtIn' ? `s/${encoded(source.id)}` : `d/${source.data}`
@@ -41,17 +33,12 @@ export function parseFragment(text: string): RawLink | null {
   const match = /^(?:[^#]*#)?\/?([sd])\/([^?#]+)(?:\?([^#]*))?$/.exec(text.trim())
   if (!match) return null
   const [, kind, head = '', query = ''] = match
-  const params: [string, string][] = []
-  for (const pair of query.split('&')) {
-    if (pair === '') continue
-    const equals = pair.indexOf('=')
-    const key = decoded(equals < 0 ? pair : pair.slice(0, equals))
-    const value = decoded(equals < 0 ? '' : pair.slice(equals + 1))
-    if (key === null || value === null) return null
-    params.push([key, value])
+  const pairs = query.split('&').flatMap((pair) => (pair === '' ? [] : [pair.split(/=(.*)/s)])) // at the first `=`
+  try {
+    const id = decodeURIComponent(head)
+    const params = Object.fromEntries(pairs.map(([key = '', value = '']) => [key, value].map(decodeURIComponent)))
+    return { source: kind === 's' ? { kind: 'builtIn', id } : { kind: 'packed', data: head }, params }
+  } catch {
+    return null // A percent escape is malformed.
   }
-  const id = decoded(head)
-  if (id === null) return null
-  const source = kind === 's' ? ({ kind: 'builtIn', id } as const) : ({ kind: 'packed', data: head } as const)
-  return { source, params: Object.fromEntries(params) }
 }

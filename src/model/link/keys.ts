@@ -54,21 +54,14 @@ export function readView(params: Params, problems: LinkProblem[]): LinkView {
   const isValidDepth = depth === '1' || depth === '2' || depth === '3'
   if (depth !== undefined && !isValidDepth)
     problems.push(linkProblem('view', 'depth', `there is no depth "${depth.slice(0, 20)}"`))
+  const texts: Record<string, string> = {}
+  for (const [name, value = ''] of Object.entries({ lang, view, timeScale: ts, selection: sel, follow, markers: m })) {
+    if (value.length > MAX_VALUE) problems.push(linkProblem('view', name, `the ${name} in this link is too long`))
+    else if (value !== '') texts[name] = value
+  }
   return {
     ...(isValidDepth ? { depth: Number(depth) as 1 | 2 | 3 } : {}),
-    ...textKey('lang', lang, problems),
-    ...textKey('view', view, problems),
-    ...textKey('timeScale', ts, problems),
-    ...textKey('selection', sel, problems),
-    ...textKey('follow', follow, problems),
-    ...textKey('markers', m, problems),
+    ...texts,
     ...(hide ? { hidden: hide.slice(0, MAX_VALUE).split(',') } : {}),
   }
-}
-
-function textKey(name: string, value: string | undefined, problems: LinkProblem[]): Readonly<Record<string, string>> {
-  if (value === undefined || value === '') return {}
-  if (value.length <= MAX_VALUE) return { [name]: value }
-  problems.push(linkProblem('view', name, `the ${name} in this link is too long`))
-  return {}
 }

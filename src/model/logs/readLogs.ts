@@ -27,10 +27,6 @@ const OTHER_NAME = /\.(?:json|ya?ml|html|png|jar|pid|conf|sh)(?:\.gz)?$/i
 
 export const isLogName = (name: string): boolean => LOG_NAME.test(name) && !OTHER_NAME.test(name)
 
-async function* readChunks({ size, bytes }: Input, chunkBytes: number): AsyncGenerator<Uint8Array> {
-  for (let at = 0; at < size; at += chunkBytes) yield await bytes(at, Math.min(size, at + chunkBytes))
-}
-
 /** Bytes that are no UTF-8 are replaced: the words that matter are ASCII. */
 function detectEncoding(head: Uint8Array): string {
   const utf16 = detectUtf16(head)
@@ -43,7 +39,8 @@ function detectEncoding(head: Uint8Array): string {
 /** Decodes a file, reading `size` bytes at a time. */
 async function* readTextChunks(input: Input, size: number, onBytes?: (count: number) => void): AsyncGenerator<string> {
   async function* stored(): AsyncGenerator<Uint8Array> {
-    for await (const bytes of readChunks(input, size)) {
+    for (let at = 0; at < input.size; at += size) {
+      const bytes = await input.bytes(at, Math.min(input.size, at + size))
       yield bytes
       onBytes?.(bytes.length)
     }

@@ -3,21 +3,30 @@
  * stages (docs/reference/marathon.md#stages-of-validation), only the first that fails is reported. Source:
  * AppsResource.scala, AppHelpers.scala, MarathonExceptionMapper.scala.
  */
-import { type Result, err } from '#base/result.ts'
+import type { Result } from '#base/result.ts'
 import { hashText, makeRng, nextUuid } from '#base/rng.ts'
-import { ValidationErrors, type MarathonError, notValid, refusal } from './errors.ts'
+import {
+  catchRejection,
+  invalidJson,
+  type MarathonError,
+  refusal,
+  Rejection,
+  validate,
+  ValidationErrors,
+} from './errors.ts'
 import type { GroupDependencies } from './dependencies.ts'
 import { canonicalPath, segments } from './ids.ts'
-import { describeJsonError, type Json, parseJson } from './jsonText.ts'
+import { describeJsonError, parseJson } from './jsonText.ts'
 import { hasVolumes, migrate } from './migrate.ts'
 import { assignServicePorts, normalise } from './normalise.ts'
-import { readApp, readUpdate, withDefaults } from './read.ts'
+import { appDocument, updateDocument, withDefaults } from './read.ts'
+import type { Reader } from './reader.ts'
 import { checkCanonical, checkDefinition, checkTree } from './rules.ts'
 import { checkDeprecated } from './rulesDeprecated.ts'
 import { checkSharing } from './rulesExternal.ts'
 import type { Settings } from './rulesFeatures.ts'
 import type { App, RawApp } from './shape.ts'
-import { canMerge, checkResidentUpdate, applyUpdate } from './update.ts'
+import { checkResidentUpdate, applyUpdate } from './update.ts'
 import { createdApp } from './write.ts'
 
 /** Context of a validation. */
@@ -45,44 +54,28 @@ export const EMPTY_CLUSTER: ClusterView = {
  * document.
  */
 export function parseApp(document: unknown, cluster: ClusterView = EMPTY_CLUSTER): Result<App, MarathonError> {
-  const raw = readBody(document, readApp)
-  if (!raw.ok) return raw
-  const app = validateAndNormalise(raw.value, null, cluster)
-  if (!app.ok) return app
-  const { id } = app.value
-  return cluster.apps.some((other) => other.id === id)
-    ? err(refusal(409, `An app with id [${id}] already exists.`))
-    : app
+  return catchRejection(() => {
+    const app = validateAndNormalise(readBody(document, appDocument), null, cluster)
+    if (cluster.apps.every(({ id }) => id !== app.id)) return app
+    throw new Rejection(refusal(409, `An app with id [${app.id}] already exists.`))
+  })
 }
 
 /** Handles `PUT /v2/apps/{id}` for a new app, or with `partialUpdate=false`, which drops the old members. */
-export function replaceApp(
-  id: string,
-  document: unknown,
-  cluster: ClusterView = EMPTY_CLUSTER,
-): Result<App, MarathonError> {
-  const update = readBody(document, readUpdate)
-  if (!update.ok) return update
+export function replaceApp(id: string, document: unknown, cluster = EMPTY_CLUSTER): Result<App, MarathonError> {
   const path = canonicalPath(id)
   const old = cluster.apps.find((app) => app.id === path) ?? null
-  return validateAndNormalise(withDefaults(update.value, path), old, cluster)
+  return catchRejection(() =>
+    validateAndNormalise(withDefaults(readBody(document, updateDocument), path), old, cluster),
+  )
 }
 
 /**
  * Handles `PUT` or `PATCH /v2/apps/{id}` with `partialUpdate`. Members missing in the document keep their values;
  * present ones (a container, a list) are replaced as a whole, never merged.
  */
-export function mergeAppUpdate(
-  app: App,
-  document: unknown,
-  cluster: ClusterView = EMPTY_CLUSTER,
-): Result<App, MarathonError> {
-  const update = readBody(document, readUpdate)
-  if (!update.ok) return update
-  const allowed = canMerge(app.id, update.value)
-  if (!allowed.ok) return allowed
-  const raw = applyUpdate(app, update.value, cluster.mesosBridgeName)
-  return raw.ok ? validateAndNormalise(raw.value, app, cluster) : raw
+export function mergeAppUpdate(app: App, document: unknown, cluster = EMPTY_CLUSTER): Result<App, MarathonError> {
+  return catchRejection(() => validateAndNormalise(applyUpdate(app, readBody(document, updateDocument)), app, cluster))
 }
 
 export interface Answer {
@@ -103,48 +96,38 @@ export function answerPostApp(text: string, cluster: ClusterView = EMPTY_CLUSTER
   return { status: 201, body: createdApp(app.value, 0, deployment), app: app.value }
 }
 
-/** Stages 1 and 2: the JSON syntax, then the types that `read` checks. */
-export function readBody<T>(
-  document: unknown,
-  read: (json: Json) => Result<T, MarathonError>,
-): Result<T, MarathonError> {
+/** Stages 1 and 2: the JSON syntax, then the types that `read` checks. Throws a `Rejection`. */
+export function readBody<T>(document: unknown, read: Reader<T>): T {
   const given = typeof document === 'string' ? document : (JSON.stringify(document) ?? '')
   const text = given.startsWith('\uFEFF') ? given.slice(1) : given
   if (text.trim() === '') {
     const details = 'No content to map due to end-of-input\n at [Source: (byte[])""; line: 1, column: 0]'
-    return err({ status: 400, body: { message: 'Please specify data in JSON format', details } })
+    throw new Rejection({ status: 400, body: { message: 'Please specify data in JSON format', details } })
   }
   const parsed = parseJson(text)
-  if (parsed.ok) return read(parsed.value)
-  return err({ status: 400, body: { message: 'Invalid JSON', details: describeJsonError(parsed.error) } })
+  if (!parsed.ok)
+    throw new Rejection({ status: 400, body: { message: 'Invalid JSON', details: describeJsonError(parsed.error) } })
+  const errors = new ValidationErrors()
+  const value = read(parsed.value, '', errors)
+  if (value === undefined) throw new Rejection(invalidJson(errors))
+  return value
 }
 
-/** Stages 3 to 6: migrates deprecated members, validates and normalises the app. `old`: the app that is replaced. */
-export function validateAndNormalise(raw: RawApp, old: App | null, cluster: ClusterView): Result<App, MarathonError> {
-  const errors = new ValidationErrors()
-  checkDeprecated(raw, errors)
-  if (errors.any) return err(notValid(errors))
-  const canonical = migrate(raw, cluster.defaultRole, cluster.mesosBridgeName)
-  if (!canonical.ok) return canonical
-  checkCanonical(canonical.value, cluster, validRoles(canonical.value.id, old, cluster), errors)
-  if (errors.any) return err(notValid(errors))
-  const app = normalise(canonical.value, cluster)
-  return app.ok ? admit(app.value, old, cluster) : app
-}
-
-/** Stages 5 and 6: validates the normalised app and its place in the group tree, then assigns service ports. */
-function admit(app: App, old: App | null, cluster: ClusterView): Result<App, MarathonError> {
-  const errors = new ValidationErrors()
-  checkDefinition(app, errors)
-  if (errors.any) return err(notValid(errors))
-  checkTree(app, cluster, errors)
-  if (hasVolumes(app, 'external') || hasVolumes(app, 'csi'))
-    checkSharing([...cluster.apps.filter(({ id }) => id !== app.id), app], errors)
-  if (errors.any) return err(notValid(errors))
-  const assigned = assignServicePorts(app, old, cluster.apps, cluster.servicePorts)
-  if (!assigned.ok || old === null) return assigned
-  checkResidentUpdate(old, assigned.value, errors)
-  return errors.any ? err(notValid(errors)) : assigned
+/** Stages 3 to 6: migrates, validates and normalises the app, or throws a `Rejection`. `old`: the app that it replaces. */
+export function validateAndNormalise(raw: RawApp, old: App | null, cluster: ClusterView): App {
+  validate((errors) => checkDeprecated(raw, errors))
+  const canonical = migrate(raw, cluster.defaultRole)
+  validate((errors) => checkCanonical(canonical, cluster, validRoles(canonical.id, old, cluster), errors))
+  const app = normalise(canonical, cluster)
+  validate((errors) => checkDefinition(app, errors))
+  validate((errors) => {
+    checkTree(app, cluster, errors)
+    if (hasVolumes(app, 'external') || hasVolumes(app, 'csi'))
+      checkSharing([...cluster.apps.filter(({ id }) => id !== app.id), app], errors)
+  })
+  const withPorts = assignServicePorts(app, old, cluster)
+  if (old) validate((errors) => checkResidentUpdate(old, withPorts, errors))
+  return withPorts
 }
 
 /**

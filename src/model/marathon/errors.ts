@@ -1,4 +1,5 @@
 /** Error bodies of Marathon. Source: docs/reference/marathon.md#errors. */
+import { err, ok, type Result } from '#base/result.ts'
 import type { StatusCode } from '../messages/marathon.ts'
 
 export interface ErrorDetail {
@@ -55,6 +56,35 @@ export function notValidAt(path: string, error: string): MarathonError {
 export function refusal(status: StatusCode, message: string): MarathonError {
   return { status, body: { message } }
 }
+
+/** Ends the handling of a request at the first stage that fails, as Marathon's own exceptions do. */
+export class Rejection {
+  readonly error: MarathonError
+
+  constructor(error: MarathonError) {
+    this.error = error
+  }
+}
+
+/** Returns the result of handling a request, or the error of its `Rejection`. */
+export function catchRejection<T>(handle: () => T): Result<T, MarathonError> {
+  try {
+    return ok(handle())
+  } catch (thrown) {
+    if (thrown instanceof Rejection) return err(thrown.error)
+    throw thrown
+  }
+}
+
+/** Runs one stage of rules, and rejects the request with all errors that they find. */
+export function validate(check: (errors: ValidationErrors) => void): void {
+  const errors = new ValidationErrors()
+  check(errors)
+  if (errors.any) throw new Rejection(notValid(errors))
+}
+
+/** Marathon answers with 500 if it cannot convert an app. Source: MarathonExceptionMapper.scala. */
+export const conversionFailure = (message: string) => new Rejection(refusal(500, message))
 
 /** Formats a double as Java does: `256.0`, `0.5`, `1.0E7`. */
 export function javaDouble(value: number): string {

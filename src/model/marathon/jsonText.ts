@@ -1,6 +1,6 @@
 /**
  * Parses the JSON of a request to Marathon. If `JSON.parse` fails, `locate` finds the error with the scanner of
- * `base/json.ts` and phrases it as Marathon does, so that the message is the same in every JavaScript engine.
+ * `base/jsonSyntax.ts` and phrases it as Marathon does, so that the message is the same in every JavaScript engine.
  */
 import { isPlainObject } from '#base/json.ts'
 import { type JsonSyntaxError, jsonSyntaxError } from '#base/jsonSyntax.ts'
@@ -14,14 +14,7 @@ export interface JsonObject {
 /** Maximum nesting depth of a document, so that parsing cannot exhaust the stack. */
 export const MAX_DEPTH = 200
 
-export interface JsonParseError {
-  /** Offset in the text, from 0. */
-  readonly offset: number
-  /** Line number from 1, like `column`. */
-  readonly line: number
-  readonly column: number
-  readonly what: string
-}
+export type JsonParseError = Pick<JsonSyntaxError, 'offset' | 'line' | 'column'> & { readonly what: string }
 
 export function isObject(value: Json | undefined): value is JsonObject {
   return isPlainObject(value)

@@ -2,8 +2,7 @@
  * Converts the deprecated fields of a Marathon app (`ports`, `uris`, `ipAddress`, …) to their current (canonical) form,
  * before validation. Source: AppNormalization.scala, forDeprecated, forPreValidation.
  */
-import { type Result, err, ok } from '#base/result.ts'
-import { type MarathonError, refusal } from './errors.ts'
+import { conversionFailure } from './errors.ts'
 import { canonicalPath } from './ids.ts'
 import type {
   Artifact,
@@ -44,38 +43,16 @@ export function isMesosLevel({ protocol }: HealthCheck): boolean {
   return protocol === 'COMMAND' || protocol.startsWith('MESOS_')
 }
 
-export function hasVolumes(
-  app: { readonly container: { readonly volumes: readonly Volume[] } | null },
-  kind: Volume['kind'],
-): boolean {
+export function hasVolumes(app: Pick<CanonicalApp, 'container'>, kind: Volume['kind']): boolean {
   return app.container?.volumes.some((volume) => volume.kind === kind) ?? false
 }
-
-/**
- * Marathon's NormalizationException. It has no HTTP status of its own and is answered with 500. Source:
- * MarathonExceptionMapper.scala.
- */
-class NormalizationError extends Error {}
 
 /** Name of the network in the old `ipAddress` that stands for the bridge: the default of `mesos_bridge_name`. */
 const MESOS_BRIDGE = 'mesos-bridge'
 
-export function migrate(
-  app: RawApp,
-  defaultRole: string,
-  bridgeName = MESOS_BRIDGE,
-): Result<CanonicalApp, MarathonError> {
-  try {
-    return ok(migrateOrThrow(app, defaultRole, bridgeName))
-  } catch (error) {
-    if (error instanceof NormalizationError) return err(refusal(500, error.message))
-    throw error
-  }
-}
-
-function migrateOrThrow(app: RawApp, defaultRole: string, bridgeName: string): CanonicalApp {
+export function migrate(app: RawApp, defaultRole: string): CanonicalApp {
   const { ports, ipAddress: _ip, uris: _uris, version: _version, ...rest } = app
-  const networks = migrateNetworks(app, bridgeName)
+  const networks = migrateNetworks(app)
   const givenPorts =
     app.portDefinitions ?? ports?.map((port) => ({ port, name: null, protocol: 'tcp' as const, labels: {} })) ?? null
   const container = migrateContainer(app, networks, givenPorts)
@@ -112,24 +89,15 @@ function migrateFetch(app: RawApp): readonly Artifact[] {
   }))
 }
 
-function migrateNetworks(app: RawApp, bridgeName: string): readonly Network[] {
+function migrateNetworks(app: RawApp): readonly Network[] {
   const docker = app.container?.docker?.network ?? null
   const ip = app.ipAddress
   if (docker === null && ip === null) return app.networks
-  const labels = ip?.labels ?? {}
-  switch (docker) {
-    case 'HOST':
-      return [{ mode: 'host', name: null, labels: {} }]
-    case 'BRIDGE':
-      return [{ mode: 'container/bridge', name: null, labels }]
-    case 'NONE':
-      throw new NormalizationError('unsupported docker network type NONE')
-    case null:
-      if (ip?.networkName === bridgeName) return [{ mode: 'container/bridge', name: null, labels }]
-      return [{ mode: 'container', name: ip?.networkName ?? null, labels }]
-    case 'USER':
-      return [{ mode: 'container', name: ip?.networkName ?? null, labels }]
-  }
+  if (docker === 'NONE') throw conversionFailure('unsupported docker network type NONE')
+  if (docker === 'HOST') return [{ mode: 'host', name: null, labels: {} }]
+  const { networkName: name = null, labels = {} } = ip ?? {}
+  const isBridge = docker === 'BRIDGE' || (docker === null && name === MESOS_BRIDGE)
+  return [isBridge ? { mode: 'container/bridge', name: null, labels } : { mode: 'container', name, labels }]
 }
 
 function migrateContainer(
@@ -146,14 +114,10 @@ function migrateContainer(
 export function updatedContainer(app: RawApp): Container | null {
   const raw = app.container ?? (app.ipAddress === null ? null : EMPTY_MESOS)
   if (raw === null) return null
-  const docker = raw.docker && {
-    image: raw.docker.image,
-    forcePullImage: raw.docker.forcePullImage,
-    privileged: raw.docker.privileged,
-    parameters: raw.docker.parameters,
-    pullConfig: raw.docker.pullConfig,
-  }
-  return { type: raw.type, docker, portMappings: mappingsOf(raw, app), volumes: raw.volumes, linuxInfo: raw.linuxInfo }
+  const portMappings = mappingsOf(raw, app)
+  if (raw.docker === null) return { ...raw, portMappings }
+  const { credential: _credential, network: _network, portMappings: _mappings, ...docker } = raw.docker
+  return { ...raw, docker, portMappings }
 }
 
 export const EMPTY_MESOS: RawContainer = {
@@ -167,14 +131,14 @@ export const EMPTY_MESOS: RawContainer = {
 function mappingsOf(raw: RawContainer, app: RawApp): readonly PortMapping[] | null {
   const old = raw.docker?.portMappings ?? null
   if (old !== null && old.length > 0 && raw.portMappings !== null)
-    throw new NormalizationError('cannot specify both portMappings and docker.portMappings')
+    throw conversionFailure('cannot specify both portMappings and docker.portMappings')
   const mappings = raw.portMappings ?? old
   const discovered = app.ipAddress?.discovery?.ports ?? []
   if (discovered.length === 0) return mappings
   if (raw.type !== 'MESOS')
-    throw new NormalizationError(`ipAddress.discovery.ports do not apply for container type ${raw.type}`)
+    throw conversionFailure(`ipAddress.discovery.ports do not apply for container type ${raw.type}`)
   if (mappings !== null)
-    throw new NormalizationError('container.portMappings and ipAddress.discovery.ports must not both be set')
+    throw conversionFailure('container.portMappings and ipAddress.discovery.ports must not both be set')
   return discovered.map(({ number, name, protocol, labels }) => ({
     ...DEFAULT_MAPPING,
     containerPort: number,

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { EMPTY_CLUSTER, answerPostApp } from './answer.ts'
+import { answerPostApp } from './answer.ts'
 import { CMD, DOCKER, app, refusal } from './documents.fixture.ts'
 import { hostPorts } from './task.ts'
 import { normalisedApp } from './write.ts'
@@ -93,13 +93,6 @@ describe('networks', () => {
     ['a name with underscores', { networks: [{ mode: 'container', name: 'a_b' }] }, { mode: 'container', name: 'a_b' }],
   ])('of %s', (_, members, expected) => {
     expect(app({ ...CMD, ...members }).networks).toMatchObject([expected])
-  })
-
-  it('accepts another name for the bridge', () => {
-    const document = { ...CMD, ipAddress: { networkName: 'mesos-bridge' } }
-    expect(app(document, { ...EMPTY_CLUSTER, mesosBridgeName: 'br0' }).networks).toMatchObject([
-      { mode: 'container', name: 'mesos-bridge' },
-    ])
   })
 
   it("refuses Docker's network NONE", () => {

@@ -2,20 +2,22 @@
  * Turns a validated app into the form that Marathon stores: sets the last defaults and assigns service ports. Source:
  * AppNormalization.scala, forPostValidation; AppConversion.scala; AssignDynamicServiceLogic.scala.
  */
-import { type Result, err, ok } from '#base/result.ts'
-import { type MarathonError, refusal } from './errors.ts'
+import type { ClusterView } from './answer.ts'
+import { conversionFailure } from './errors.ts'
 import { type CanonicalApp, DEFAULT_MAPPINGS, EMPTY_MESOS, hasVolumes, isHostMode, isMesosLevel } from './migrate.ts'
 import { DEFAULT_DELAY_SECONDS } from './read.ts'
 import type { Settings } from './rulesFeatures.ts'
 import type { App, Container, HealthCheck, Network, UpgradeStrategy } from './shape.ts'
 
-export function normalise(app: CanonicalApp, settings: Settings): Result<App, MarathonError> {
-  const conversionError = healthCheckConversionError(app) ?? constraintConversionError(app)
-  if (conversionError !== null) return err(refusal(500, conversionError))
+export function normalise(app: CanonicalApp, settings: Settings): App {
+  app.healthChecks.forEach(rejectUnconvertibleCheck)
+  // The rules accept a lower-case operator, but the conversion does not. Source: ConstraintConversion.scala.
+  const lowerCase = app.constraints.find(([, operator = '']) => operator !== operator.toUpperCase())
+  if (lowerCase) throw conversionFailure(`illegal constraint specification ${lowerCase.join(',')}`)
   const networks = nameNetworks(app.networks, settings)
   const usesHostNetwork = isHostMode(networks)
   const resident = hasVolumes(app, 'persistent')
-  return ok({
+  return {
     ...app,
     networks,
     container: completeContainer(app.container, networks),
@@ -25,7 +27,7 @@ export function normalise(app: CanonicalApp, settings: Settings): Result<App, Ma
     upgradeStrategy:
       app.upgradeStrategy ?? defaultUpgrade(resident || hasVolumes(app, 'external') || hasVolumes(app, 'csi')),
     unreachableStrategy: app.unreachableStrategy ?? defaultUnreachable(resident),
-  })
+  }
 }
 
 export function defaultUnreachable(isResident: boolean): App['unreachableStrategy'] {
@@ -70,18 +72,16 @@ function dropUnusedCheckFields(check: HealthCheck): HealthCheck {
 }
 
 /**
- * Error text for a health check that the rules accept but the conversion does not (status 500): only the COMMAND
+ * Rejects a health check that the rules accept but the conversion does not (status 500): only the COMMAND
  * protocol may have a command, and it must have one. Source: HealthCheckConversion.scala.
  */
-function healthCheckConversionError(app: CanonicalApp): string | null {
-  for (const check of app.healthChecks) {
-    const { protocol, command, path, port } = check
-    if (command !== null && (path !== null || port !== null))
-      return `Invalid combination of HealthCheck parameters in ${scalaText(check)}`
-    if (command !== null && protocol !== 'COMMAND') return `illegal protocol ${protocol} specified with command`
-    if (command === null && protocol === 'COMMAND') return 'illegal protocol COMMAND for non-command health check'
-  }
-  return null
+function rejectUnconvertibleCheck(check: HealthCheck): void {
+  const { protocol, command, path, port } = check
+  if (command && (path !== null || port !== null))
+    throw conversionFailure(`Invalid combination of HealthCheck parameters in ${scalaText(check)}`)
+  if (command && protocol !== 'COMMAND') throw conversionFailure(`illegal protocol ${protocol} specified with command`)
+  if (!command && protocol === 'COMMAND')
+    throw conversionFailure('illegal protocol COMMAND for non-command health check')
 }
 
 /** Formats a health check like Scala's `toString` of Marathon's object. */
@@ -104,15 +104,6 @@ function scalaText(check: HealthCheck): string {
   return `AppHealthCheck(${members.join(',')})`
 }
 
-/**
- * Error text for a lower-case operator: the rules accept it, the conversion does not. Source:
- * ConstraintConversion.scala.
- */
-function constraintConversionError({ constraints }: CanonicalApp): string | null {
-  const lower = constraints.find(([, operator = '']) => operator !== operator.toUpperCase())
-  return lower === undefined ? null : `illegal constraint specification ${lower.join(',')}`
-}
-
 /** Defaults of the flags `local_port_min` and `local_port_max`; both ends included. */
 export const SERVICE_PORTS = { low: 10_000, high: 20_000 } as const
 
@@ -122,25 +113,17 @@ export function servicePorts(app: App): readonly number[] {
   return (app.container?.portMappings ?? []).map(({ servicePort }) => servicePort)
 }
 
-/**
- * Replaces each service port 0 by one of the old app's ports, else by the lowest unused port.
- * @param others every app in the cluster, the old version of this one included
- */
-export function assignServicePorts(
-  app: App,
-  old: App | null,
-  others: readonly App[],
-  range: NonNullable<Settings['servicePorts']> = SERVICE_PORTS,
-): Result<App, MarathonError> {
+/** Replaces each service port 0 by one of the old app's ports, else by the lowest port that no app uses. */
+export function assignServicePorts(app: App, old: App | null, cluster: ClusterView): App {
   const requested = servicePorts(app)
-  const { low, high } = range
+  const { low, high } = cluster.servicePorts ?? SERVICE_PORTS
   const reusable = (old === null ? [] : servicePorts(old)).filter(
     (p) => p >= low && p <= high && !requested.includes(p),
   )
   // 1 at the index of each used port. With thousands of apps, a Set per request would dominate the simulation's time.
   const used = new Uint8Array(high + 1)
   const needsDynamicPort = requested.includes(0)
-  for (const each of needsDynamicPort ? [...others, app, old ?? app] : [])
+  for (const each of needsDynamicPort ? [...cluster.apps, app, old ?? app] : [])
     for (const port of servicePorts(each)) used[port] = 1
   const assigned: number[] = []
   let lowestUnused = low
@@ -148,11 +131,11 @@ export function assignServicePorts(
     while (used[lowestUnused] === 1) lowestUnused += 1
     const chosen = port !== 0 ? port : (reusable.shift() ?? lowestUnused)
     if (chosen > high && port === 0)
-      return err(refusal(500, `All ports in the range [${low}-${high}] are already in use`))
+      throw conversionFailure(`All ports in the range [${low}-${high}] are already in use`)
     used[chosen] = 1
     assigned.push(chosen)
   }
-  return ok(withServicePorts(app, assigned))
+  return withServicePorts(app, assigned)
 }
 
 function withServicePorts(app: App, ports: readonly number[]): App {

@@ -3,15 +3,13 @@
  * in `pod`. Deployments, launch queue and offer matching therefore treat pods and apps alike, as Marathon does.
  * Source: PodsResource.scala, PodNormalization.scala, PodDefinition.scala.
  */
-import { err, ok, type Result } from '#base/result.ts'
-import { withoutNulls } from '../scheduler/reader.ts'
+import type { Result } from '#base/result.ts'
 import { type ClusterView, EMPTY_CLUSTER, validateAndNormalise, parseApp, readBody } from './answer.ts'
-import { ValidationErrors, type MarathonError, notValid } from './errors.ts'
-import type { Json } from './jsonText.ts'
+import { catchRejection, type MarathonError, validate } from './errors.ts'
 import { defaultUnreachable, defaultUpgrade } from './normalise.ts'
 import { isPodDocument } from './podDocument.ts'
-import { readApp } from './read.ts'
-import { type Pod, type PodResources, readPod } from './readPod.ts'
+import { appDocument } from './read.ts'
+import { type Pod, type PodResources, podDocument } from './readPod.ts'
 import {
   checkPod,
   checkPodInTree,
@@ -59,12 +57,10 @@ function total({ executorResources, containers }: Pod, name: keyof PodResources)
 /** A pod's id and roles follow the rules for apps, so we validate a stub app that has only these and a dummy `cmd`. */
 function resolveIdAndRoles({ id, role, scheduling }: Pod, old: App | null, cluster: ClusterView) {
   const { acceptedResourceRoles: roles } = scheduling.placement
-  const stub = withoutNulls({ id, role, acceptedResourceRoles: roles.length > 0 ? roles : null, cmd: 'pod' })
-  const rawApp = readApp(stub as Json) // `withoutNulls` loses the type.
-  if (!rawApp.ok) return rawApp
+  const stub = readBody({ id, role, acceptedResourceRoles: roles.length > 0 ? roles : null, cmd: 'pod' }, appDocument)
   // Pods have their own rules for changed volumes and for conflicting ids, so both are hidden from the rules for apps.
   const oldWithoutVolumes = old && { ...old, container: null }
-  return validateAndNormalise(rawApp.value, oldWithoutVolumes, { ...cluster, apps: [], groups: [], pods: [] })
+  return validateAndNormalise(stub, oldWithoutVolumes, { ...cluster, apps: [], groups: [], pods: [] })
 }
 
 /** The executor holds a pod's persistent volumes, under their names. */
@@ -138,19 +134,17 @@ export function parsePod(
   old: App | null = null,
   isForced = true,
 ): Result<App, MarathonError> {
-  const read = readBody(document, readPod)
-  if (!read.ok) return read
-  const errors = new ValidationErrors()
-  checkPod(read.value.pod, cluster, errors)
-  if (errors.any) return err(notValid(errors))
-  const pod = normalised(read.value.pod, cluster)
-  const stubApp = resolveIdAndRoles(pod, old, cluster)
-  if (!stubApp.ok) return stubApp
-  const spec = runSpecOf(stubApp.value, pod, read.value.instances)
-  if (isResidentPod(pod)) checkResidentRole(spec.role, isForced ? null : (old?.role ?? null), errors)
-  if (!errors.any) checkPodInTree(spec.id, cluster, errors)
-  if (old && !errors.any) checkPodUpdate(old, spec, errors)
-  return errors.any ? err(notValid(errors)) : ok(spec)
+  return catchRejection(() => {
+    const given = readBody(document, podDocument)
+    validate((errors) => checkPod(given.pod, cluster, errors))
+    const pod = normalised(given.pod, cluster)
+    const spec = runSpecOf(resolveIdAndRoles(pod, old, cluster), pod, given.instances)
+    if (isResidentPod(pod))
+      validate((errors) => checkResidentRole(spec.role, isForced ? null : (old?.role ?? null), errors))
+    validate((errors) => checkPodInTree(spec.id, cluster, errors))
+    if (old) validate((errors) => checkPodUpdate(old, spec, errors))
+    return spec
+  })
 }
 
 /** Parses a new pod or app, whichever the document is. */

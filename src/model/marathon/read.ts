@@ -3,10 +3,7 @@
  * parser combinators of `reader.ts`. Source: app.raml and the files it includes; docs/reference/marathon.md#app-fields,
  * #health.
  */
-import { type Result, err, ok } from '#base/result.ts'
-import { ValidationErrors, type MarathonError, invalidJson } from './errors.ts'
 import { isExecutorText, isPathText } from './ids.ts'
-import type { Json } from './jsonText.ts'
 import { container, ipAddress, labels, legacyName, network, port, portDefinition } from './readContainer.ts'
 import {
   amount,
@@ -190,31 +187,17 @@ const MEMBERS = {
   version: optional(time),
 }
 
+/** Parses a partial document, in which every member may be absent. */
 export const updateDocument = converted(
   object({ id: optional(pathId), ...MEMBERS }),
   ({ residency: _residency, ...rest }) => rest,
 )
 
-export function readWith<T>(reader: Reader<T>, json: Json): Result<T, MarathonError> {
-  const errors = new ValidationErrors()
-  const found = reader(json, '', errors)
-  return found === undefined ? err(invalidJson(errors)) : ok(found)
-}
-
-/** Parses a partial document, in which every member may be absent. */
-export function readUpdate(json: Json): Result<AppUpdate, MarathonError> {
-  return readWith(updateDocument, json)
-}
-
 /** Parses a complete document: `id` is required, absent members get the defaults of the JSON types. */
-const appDocument: Reader<RawApp> = converted(
+export const appDocument: Reader<RawApp> = converted(
   object({ id: pathId, ...MEMBERS }),
   ({ residency: _residency, ...rest }) => withDefaults(rest, rest.id),
 )
-
-export function readApp(json: Json): Result<RawApp, MarathonError> {
-  return readWith(appDocument, json)
-}
 
 /** An absent member keeps the group's current value, or is empty for a new group. Source: group.raml, GroupUpdate. */
 export interface GroupUpdate {
@@ -225,17 +208,13 @@ export interface GroupUpdate {
   readonly scaleBy: number | null
 }
 
-const groupDocument: Reader<GroupUpdate> = object({
+export const groupDocument: Reader<GroupUpdate> = object({
   id: optional(pathId),
   apps: optional(list(appDocument)),
   groups: optional(list((value, at, errors) => groupDocument(value, at, errors))),
   dependencies: optional(set(anyText)),
   scaleBy: optional(amount),
 })
-
-export function readGroup(json: Json): Result<GroupUpdate, MarathonError> {
-  return readWith(groupDocument, json)
-}
 
 /** Fills in the defaults of app.raml; 300 s of launch delay is the default of Marathon's flag. Source: app.raml */
 export function withDefaults(update: AppUpdate, id: string) {

@@ -1,5 +1,5 @@
 /** JSON types of a pod. Source: pod.raml, podContainer.raml and the files they include. */
-import { isObject, type Json } from './jsonText.ts'
+import { isObject } from './jsonText.ts'
 import { isName, isPathText } from './ids.ts'
 import { DEFAULT_EXECUTOR_RESOURCES } from './podDocument.ts'
 import * as app from './read.ts'
@@ -196,13 +196,11 @@ const members = object({
   scaling: withDefault(scaling, 1),
 })
 
-const podDocument = converted(members, ({ version: _version, scaling: instances, ...pod }) => ({
+export const podDocument = converted(members, ({ version: _version, scaling: instances, ...pod }) => ({
   // `false` is stored like an absent value.
   pod: { ...pod, legacySharedCgroups: pod.legacySharedCgroups || null },
   instances,
 }))
-
-export const readPod = (json: Json) => app.readWith(podDocument, json)
 
 /** A pod without its number of instances, so that two pods are equal if only their scale differs. */
 export type Pod = Readonly<Read<typeof podDocument>['pod']>

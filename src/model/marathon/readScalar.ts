@@ -1,21 +1,12 @@
 /** Readers of strings, numbers and enums, with the error keys of play-json, Marathon's JSON library. */
-import type { ValidationErrors } from './errors.ts'
 import { reportError, type Reader } from './reader.ts'
 
-export interface TextLimits {
-  readonly min?: number
-  readonly max?: number
-  readonly pattern?: (text: string) => boolean
-}
-
-export interface NumberLimits {
-  readonly min?: number
-  readonly max?: number
-}
+/** Limits of a number, or of the length of a text. */
+type Limits = { readonly min?: number; readonly max?: number }
 
 export const anyText: Reader<string> = text({})
 
-export function text(limits: TextLimits): Reader<string> {
+export function text(limits: Limits & { readonly pattern?: (text: string) => boolean }): Reader<string> {
   return (value, path, errors) => {
     if (typeof value !== 'string') return reportError(errors, path, 'error.expected.jsstring')
     const violations = [
@@ -32,36 +23,29 @@ export const bool: Reader<boolean> = (value, path, errors) =>
   typeof value === 'boolean' ? value : reportError(errors, path, 'error.expected.jsboolean')
 
 /** Reader for a finite double; infinite values could not be printed again. */
-export function double(limits: NumberLimits): Reader<number> {
+export function double({ min = -Infinity, max = Infinity }: Limits): Reader<number> {
   return (value, path, errors) => {
     if (typeof value !== 'number' || !Number.isFinite(value))
       return reportError(errors, path, 'error.expected.jsnumber')
-    return checkRange(value, limits, path, errors)
+    if (value < min) return reportError(errors, path, 'error.min')
+    return value > max ? reportError(errors, path, 'error.max') : value
   }
 }
 
 /** Reader for a 32-bit integer; `1.0` and `1e3` are integers. */
-export function int(limits: NumberLimits): Reader<number> {
-  return integerReader(limits, 0x7fffffff, 'error.expected.int')
+export function int(limits: Limits): Reader<number> {
+  return onlyIntegers(double(limits), 0x7fffffff, 'error.expected.int')
 }
 
 /** Reader for a 64-bit integer, within the exact range of a double. */
-export function long(limits: NumberLimits): Reader<number> {
-  return integerReader(limits, Number.MAX_SAFE_INTEGER, 'error.expected.long')
+export function long(limits: Limits): Reader<number> {
+  return onlyIntegers(double(limits), Number.MAX_SAFE_INTEGER, 'error.expected.long')
 }
 
-function integerReader(limits: NumberLimits, largest: number, error: string): Reader<number> {
-  return (value, path, errors) => {
-    if (typeof value !== 'number') return reportError(errors, path, 'error.expected.jsnumber')
-    if (!Number.isInteger(value) || value > largest || value < -largest - 1) return reportError(errors, path, error)
-    return checkRange(value, limits, path, errors)
-  }
-}
-
-function checkRange(value: number, limits: NumberLimits, path: string, errors: ValidationErrors): number | undefined {
-  if (limits.min !== undefined && value < limits.min) return reportError(errors, path, 'error.min')
-  if (limits.max !== undefined && value > limits.max) return reportError(errors, path, 'error.max')
-  return value
+function onlyIntegers(reader: Reader<number>, largest: number, error: string): Reader<number> {
+  const fits = (value: number) => Number.isInteger(value) && value <= largest && value >= -largest - 1
+  return (value, path, errors) =>
+    typeof value === 'number' && !fits(value) ? reportError(errors, path, error) : reader(value, path, errors)
 }
 
 /** Reader for one of these words in any case. Source: EnumVisitor.scala. */

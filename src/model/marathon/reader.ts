@@ -22,11 +22,7 @@ export function list<T>(item: Reader<T>): Reader<readonly T[]> {
 
 /** Reader for a list; duplicates are dropped. */
 export function set<T>(item: Reader<T>): Reader<readonly T[]> {
-  const all = list(item)
-  return (value, path, errors) => {
-    const items = all(value, path, errors)
-    return items && [...new Map(items.map((each) => [JSON.stringify(each), each])).values()]
-  }
+  return converted(list(item), (items) => [...new Map(items.map((each) => [JSON.stringify(each), each])).values()])
 }
 
 export function notEmpty<T>(reader: Reader<readonly T[]>): Reader<readonly T[]> {

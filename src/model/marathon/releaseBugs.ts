@@ -27,11 +27,9 @@ function forbidsOverCapacity(app: App): boolean {
 
 export function releaseBugs(app: App): readonly ReleaseBug[] {
   const grouped = app.constraints.filter(([, operator]) => operator === 'GROUP_BY')
-  const found: Readonly<Record<ReleaseBug, boolean>> = {
-    groupBy: grouped.some(([, , value]) => value === undefined),
-    groupByScaled: grouped.some(([, , value]) => value !== undefined),
-    upgradeHangs: upgradeHangs(app) && !forbidsOverCapacity(app),
-    upgradeHangsAlone: upgradeHangs(app) && forbidsOverCapacity(app),
-  }
-  return (Object.keys(found) as ReleaseBug[]).filter((bug) => found[bug])
+  const bugs: ReleaseBug[] = []
+  if (grouped.some(([, , value]) => value === undefined)) bugs.push('groupBy')
+  if (grouped.some(([, , value]) => value !== undefined)) bugs.push('groupByScaled')
+  if (upgradeHangs(app)) bugs.push(forbidsOverCapacity(app) ? 'upgradeHangsAlone' : 'upgradeHangs')
+  return bugs
 }

@@ -4,6 +4,7 @@
  * Source: AppValidation.scala, SchedulingValidation.scala, PathId.scala, Group.scala;
  * docs/reference/marathon.md#rules-over-several-fields.
  */
+import type { ClusterView } from './answer.ts'
 import { constraintError } from './constraints.ts'
 import { type Dependent, dependsOn, hasDependencies, type GroupDependencies } from './dependencies.ts'
 import { type ValidationErrors, javaDouble } from './errors.ts'
@@ -13,7 +14,7 @@ import { checkContainer, checkDefinitions, checkNetworks } from './rulesContaine
 import { isUri } from './rulesDeprecated.ts'
 import { checkCsiApp, checkDvdiApp } from './rulesExternal.ts'
 import { demandFeature, demandSecrets, type Settings } from './rulesFeatures.ts'
-import type { App, HealthCheck, ReadinessCheck } from './shape.ts'
+import type { App, HealthCheck } from './shape.ts'
 
 /** Stage 4: rules for a canonical app, one whose deprecated fields have been migrated. */
 export function checkCanonical(
@@ -147,13 +148,11 @@ function checkGpus(app: CanonicalApp, settings: Settings, errors: ValidationErro
   demandFeature('gpu_resources', settings, '/', errors)
 }
 
-function checkDcosMigrationLabels(app: CanonicalApp, errors: ValidationErrors): void {
-  const label = (name: string) => (Object.hasOwn(app.labels, name) ? (app.labels[name] ?? '') : '')
-  const version = label('DCOS_MIGRATION_API_VERSION')
-  const complete =
-    version === 'v1' && label('DCOS_PACKAGE_FRAMEWORK_NAME') !== '' && label('DCOS_MIGRATION_API_PATH') !== ''
+function checkDcosMigrationLabels({ labels }: CanonicalApp, errors: ValidationErrors): void {
+  const version = labels['DCOS_MIGRATION_API_VERSION']
+  const hasNameAndPath = Boolean(labels['DCOS_PACKAGE_FRAMEWORK_NAME'] && labels['DCOS_MIGRATION_API_PATH'])
   errors.demand(
-    version === '' || complete,
+    !version || (version === 'v1' && hasNameAndPath),
     '/',
     'DCOS_PACKAGE_FRAMEWORK_NAME and DCOS_MIGRATION_API_PATH must be defined when using DCOS_MIGRATION_API_VERSION',
   )
@@ -163,7 +162,7 @@ function checkReadiness(app: CanonicalApp, errors: ValidationErrors): void {
   const count = app.readinessChecks.length
   errors.demand(count <= 1, '/readinessChecks/size', `got ${count}, expected 1 or less`)
   const ports = app.container?.portMappings ?? app.portDefinitions ?? []
-  app.readinessChecks.forEach((check: ReadinessCheck, index) => {
+  app.readinessChecks.forEach((check, index) => {
     const path = `/readinessChecks(${index})`
     const known = ports.some(({ name }) => name === check.portName)
     errors.demand(known, `${path}/portName`, `No port definition reference for portName ${check.portName}`)
@@ -175,12 +174,8 @@ function checkReadiness(app: CanonicalApp, errors: ValidationErrors): void {
   })
 }
 
-export function isSingleInstance(labels: Readonly<Record<string, string>>): boolean {
-  return Object.hasOwn(labels, 'MARATHON_SINGLE_INSTANCE_APP') && labels['MARATHON_SINGLE_INSTANCE_APP'] === 'true'
-}
-
 function checkUpgrade(app: CanonicalApp, errors: ValidationErrors): void {
-  const single = isSingleInstance(app.labels)
+  const single = app.labels['MARATHON_SINGLE_INSTANCE_APP'] === 'true'
   errors.demand(!single || app.instances <= 1, '/', 'Single instance app may only have one instance')
   if (app.upgradeStrategy === null) return
   const { minimumHealthCapacity, maximumOverCapacity } = app.upgradeStrategy
@@ -246,17 +241,8 @@ export function checkDefinition(app: App, errors: ValidationErrors): void {
   checkCsiApp(app, errors)
 }
 
-/** All other apps and groups of the tree. */
-export interface Neighbours {
-  /** Id and dependencies of every other app. */
-  readonly apps: readonly Dependent[]
-  readonly groups: readonly string[]
-  readonly groupDependencies?: GroupDependencies
-  readonly pods: readonly string[]
-}
-
 /** Stage 6: rules for the root group. Source: Group.scala, RootGroup.scala. */
-export function checkTree(app: App, others: Neighbours, errors: ValidationErrors): void {
+export function checkTree(app: App, others: ClusterView, errors: ValidationErrors): void {
   const prefix = `${app.id}/`
   const isBelow = (id: string): boolean => id.startsWith(prefix)
   const isGroup = others.groups.includes(app.id) || others.pods.some(isBelow)

@@ -4,6 +4,7 @@
  * ProviderValidationHelpers.scala.
  */
 import { type ValidationErrors, javaDouble } from './errors.ts'
+import { groupsAbove, isBelow, segments } from './ids.ts'
 import type { CanonicalApp } from './migrate.ts'
 import { type Settings, demandFeature } from './rulesFeatures.ts'
 import type { App, CsiVolume, EngineType, Labels, Volume } from './shape.ts'
@@ -16,7 +17,8 @@ const LABEL = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?$/
 const OPTION = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?\/[A-Za-z0-9](?:[-A-Za-z0-9._:]*[A-Za-z0-9])?$/
 const DRIVER = 'dvdi/driver'
 
-function demandMatch(value: string, pattern: RegExp, path: string, errors: ValidationErrors): void {
+function demandMatch(value: string | null, pattern: RegExp, path: string, errors: ValidationErrors): void {
+  if (value === null) return errors.add(path, 'not defined')
   errors.demand(pattern.test(value), path, `must match regular expression '${pattern.source.replaceAll('\\/', '/')}'`)
 }
 
@@ -32,8 +34,7 @@ export function checkExternal(
   const { name, provider, options } = volume.external
   if (name === null) errors.add(`${path}/external/name`, 'not defined')
   else errors.demand(name !== '', `${path}/external/name`, 'must not be empty')
-  if (provider === null) errors.add(`${path}/external/provider`, 'not defined')
-  else demandMatch(provider, LABEL, `${path}/external/provider`, errors)
+  demandMatch(provider, LABEL, `${path}/external/provider`, errors)
   Object.keys(options).forEach((key, index) =>
     demandMatch(key, OPTION, `${path}/external/options/keys(${index})`, errors),
   )
@@ -41,15 +42,10 @@ export function checkExternal(
   else if (provider !== null) errors.add(`${path}/external/provider`, 'is unknown provider')
 }
 
-function option(options: Labels, key: string): string | null {
-  return Object.hasOwn(options, key) ? (options[key] ?? null) : null
-}
-
 function checkDvdi(volume: Dvdi, engine: EngineType, path: string, errors: ValidationErrors): void {
   const { options } = volume.external
-  const driver = option(options, DRIVER)
-  if (driver === null) errors.add(`${path}/external/options("${DRIVER}")`, 'not defined')
-  else demandMatch(driver, LABEL, `${path}/external/options("${DRIVER}")`, errors)
+  const driver = options[DRIVER] ?? null
+  demandMatch(driver, LABEL, `${path}/external/options("${DRIVER}")`, errors)
   if (driver === 'rexray') checkRexRay(options, `${path}/external/options`, errors)
   checkMount(volume, engine, path, errors)
 }
@@ -77,22 +73,21 @@ function checkMount(
  */
 function checkRexRay(options: Labels, path: string, errors: ValidationErrors): void {
   for (const key of ['dvdi/volumetype', 'dvdi/newfstype']) {
-    const value = option(options, key)
+    const value = options[key] ?? null
     if (value !== null) demandMatch(value, LABEL, `${path}/"${key}"`, errors)
   }
-  const iops = option(options, 'dvdi/iops')
+  const iops = options['dvdi/iops'] ?? null
   const isPositiveInteger = iops !== null && /^\+?\d{1,18}$/.test(iops) && Number(iops) > 0
   const message = `Expected a valid, positive integer instead of ${iops}`
   errors.demand(iops === null || isPositiveInteger, `${path}/"dvdi/iops"`, message)
-  const overwrite = option(options, 'dvdi/overwritefs')
+  const overwrite = options['dvdi/overwritefs'] ?? null
   const isValidOverwrite = overwrite === null || overwrite.toLowerCase() === 'true'
   errors.demand(isValidOverwrite, `${path}/"dvdi/overwritefs"`, 'Expected a valid boolean')
 }
 
-type WithContainer = { readonly container: { readonly volumes: readonly Volume[] } | null }
+export const isExternal = (volume: Volume): volume is External => volume.kind === 'external' || volume.kind === 'csi'
 
-function volumesOf({ container }: WithContainer): readonly External[] {
-  const isExternal = (volume: Volume): volume is External => volume.kind === 'external' || volume.kind === 'csi'
+function volumesOf({ container }: Pick<App, 'container'>): readonly External[] {
   return container?.volumes.filter(isExternal) ?? []
 }
 
@@ -158,7 +153,7 @@ export function checkCsiApp(app: App, errors: ValidationErrors): void {
 }
 
 /** Names of the volumes that only one app may use, keyed by "<provider> <name>". */
-function exclusiveVolumes(app: WithContainer): ReadonlyMap<string, string> {
+function exclusiveVolumes(app: App): ReadonlyMap<string, string> {
   const exclusive = volumesOf(app).filter(isExclusive)
   return new Map(exclusive.map(({ external }) => [`${external.provider} ${external.name}`, external.name ?? '']))
 }
@@ -182,19 +177,13 @@ export function checkSharing(apps: readonly App[], errors: ValidationErrors): vo
 
 /** Path of an app such as `/groups(0)/apps(1)`, with indexes in order of appearance. */
 function errorPathOf(id: string, apps: readonly App[]): string {
-  const parts = id.split('/').slice(1)
-  return parts
-    .map((_, depth) => {
-      const inside = apps.map((app) => app.id.split('/').slice(1)).filter((each) => sharesPrefix(each, parts, depth))
-      const isApp = depth === parts.length - 1
-      // Apps and subgroups of a group are numbered separately.
-      const siblings = inside.filter((each) => (each.length === depth + 1) === isApp).map((each) => each[depth])
-      const at = [...new Set(siblings)].indexOf(parts[depth])
-      return `/${isApp ? 'apps' : 'groups'}(${at})`
-    })
-    .join('')
-}
-
-function sharesPrefix(path: readonly string[], parts: readonly string[], depth: number): boolean {
-  return parts.slice(0, depth).every((part, index) => path[index] === part)
+  const parts = segments(id)
+  const steps = ['/', ...groupsAbove(id)].map((group, depth) => {
+    const inside = apps.filter((app) => isBelow(app.id, group)).map((app) => segments(app.id))
+    const isApp = depth === parts.length - 1
+    // Apps and subgroups of a group are numbered separately.
+    const siblings = inside.filter((each) => (each.length === depth + 1) === isApp).map((each) => each[depth])
+    return `/${isApp ? 'apps' : 'groups'}(${[...new Set(siblings)].indexOf(parts[depth])})`
+  })
+  return steps.join('')
 }

@@ -12,8 +12,6 @@ export interface Settings {
   readonly features: ReadonlySet<string>
   /** Flag `default_network_name`. */
   readonly defaultNetworkName: string | null
-  /** Flag `mesos_bridge_name`; absent for its default. */
-  readonly mesosBridgeName?: string
   /** Flags `local_port_min` and `local_port_max`, both included; absent for their defaults. */
   readonly servicePorts?: { readonly low: number; readonly high: number }
 }

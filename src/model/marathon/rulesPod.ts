@@ -1,10 +1,11 @@
 /** Rules of pods. Messages are Marathon's. Source: PodsValidation.scala, Group.scala. */
 import { sameJson } from '#base/json.ts'
+import type { ClusterView } from './answer.ts'
 import { constraintError } from './constraints.ts'
 import { type ValidationErrors, javaDouble } from './errors.ts'
 import { groupsAbove } from './ids.ts'
 import type { Pod, PodConstraint, PodContainer } from './readPod.ts'
-import { checkEnvironment, checkLimits, checkSecrets, type Neighbours } from './rules.ts'
+import { checkEnvironment, checkLimits, checkSecrets } from './rules.ts'
 import { checkLinux, checkNetworks, checkPullSecret, ONE_NETWORK_NAME } from './rulesContainer.ts'
 import { areUnique, demandSecrets, type Settings } from './rulesFeatures.ts'
 import { checkDiskConstraints } from './rulesVolumes.ts'
@@ -184,7 +185,7 @@ export function checkPodUpdate(from: App, to: App, errors: ValidationErrors): vo
 }
 
 /** Checks that no app or group has the pod's id, and that the pod is not inside an app or another pod. */
-export function checkPodInTree(id: string, { apps, groups, pods }: Neighbours, errors: ValidationErrors): void {
+export function checkPodInTree(id: string, { apps, groups, pods }: ClusterView, errors: ValidationErrors): void {
   const appIds = apps.map((app) => app.id)
   const above = groupsAbove(id)
   const isGroup = groups.includes(id) || [...appIds, ...pods].some((other) => groupsAbove(other).includes(id))

@@ -1,56 +1,32 @@
 /** Rules for volumes. Source: AppValidation.scala, validVolume. */
 import { javaPatternError } from '../pattern.ts'
 import { type ValidationErrors } from './errors.ts'
-import { checkExternal } from './rulesExternal.ts'
+import { checkExternal, isExternal } from './rulesExternal.ts'
 import { areUnique, demandSecrets, type Settings } from './rulesFeatures.ts'
-import type { CanonicalApp } from './migrate.ts'
 import type { Container, PersistentVolume, Volume } from './shape.ts'
 
-export function checkVolumes(
-  container: Container,
-  secrets: CanonicalApp['secrets'],
-  settings: Settings,
-  errors: ValidationErrors,
-): void {
+export function checkVolumes(container: Container, secrets: object, settings: Settings, errors: ValidationErrors) {
   const path = '/container/volumes'
-  const names = container.volumes.flatMap((volume) =>
-    (volume.kind === 'external' || volume.kind === 'csi') && volume.external.name !== null
-      ? [volume.external.name]
-      : [],
-  )
+  const names = container.volumes.filter(isExternal).flatMap(({ external }) => external.name ?? [])
   errors.demand(areUnique(names), path, 'Volume names must be unique')
   container.volumes.forEach((volume, index) => {
     const at = `${path}(${index})`
-    if (volume.kind === 'external' || volume.kind === 'csi') checkExternal(volume, container.type, at, settings, errors)
-    else checkVolume(volume, secrets, at, errors)
+    if (isExternal(volume)) checkExternal(volume, container.type, at, settings, errors)
+    else if (volume.kind === 'persistent') checkPersistentMount(volume, at, errors)
+    else if (volume.kind === 'secret')
+      errors.demand(Object.hasOwn(secrets, volume.secret), at, 'volume.secret must refer to an existing secret')
   })
   // Marathon reports the source text of a Scala expression as the path of this error.
   if (container.volumes.some(({ kind }) => kind === 'secret'))
     demandSecrets(settings, '/container/secretVolumes(container)', errors)
 }
 
-type LocalVolume = Exclude<Volume, { readonly kind: 'external' | 'csi' }>
-
-function checkVolume(
-  volume: LocalVolume,
-  secrets: CanonicalApp['secrets'],
-  path: string,
-  errors: ValidationErrors,
-): void {
-  switch (volume.kind) {
-    case 'host':
-      return
-    case 'secret':
-      errors.demand(Object.hasOwn(secrets, volume.secret), path, 'volume.secret must refer to an existing secret')
-      return
-    case 'persistent': {
-      const { containerPath } = volume
-      errors.demand(!['.', '..'].includes(containerPath), `${path}/containerPath`, 'can not be one of (.,..)')
-      errors.demand(!containerPath.includes('/'), `${path}/containerPath`, 'value must not contain "/"')
-      errors.demand(volume.mode === 'RW', `${path}/mode`, 'does not equal RW')
-      checkPersistent(volume.persistent, `${path}/persistent`, errors)
-    }
-  }
+function checkPersistentMount(volume: Volume & { kind: 'persistent' }, path: string, errors: ValidationErrors): void {
+  const { containerPath } = volume
+  errors.demand(!['.', '..'].includes(containerPath), `${path}/containerPath`, 'can not be one of (.,..)')
+  errors.demand(!containerPath.includes('/'), `${path}/containerPath`, 'value must not contain "/"')
+  errors.demand(volume.mode === 'RW', `${path}/mode`, 'does not equal RW')
+  checkPersistent(volume.persistent, `${path}/persistent`, errors)
 }
 
 function checkPersistent(info: PersistentVolume, path: string, errors: ValidationErrors): void {

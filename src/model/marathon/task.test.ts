@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { CMD, DOCKER, app } from './documents.fixture.ts'
 import { canonicalPath, groupsAbove, instanceId, mesosTaskName, parseTaskId, safePath, taskId } from './ids.ts'
-import { environment, instanceNeeds } from './task.ts'
+import { environment, hostPorts } from './task.ts'
 
 const UUID = 'b6ff5fa5-7714-11e7-a55c-5ecf1c4671f6'
 
@@ -30,25 +30,12 @@ describe('ids', () => {
   })
 })
 
-describe('the resources of a launch', () => {
-  it('are exact in thousandths', () => {
-    expect(instanceNeeds(app({ ...CMD, cpus: 0.1, mem: 16.5, disk: 1, instances: 9 }))).toEqual({
-      cpusMilli: 100,
-      memMilli: 16500,
-      diskMilli: 1000,
-      gpusMilli: 0,
-      ports: [{ kind: 'dynamic' }],
-    })
-  })
-
+describe('the host ports of a launch', () => {
   it('distinguish static ports, dynamic ports and none', () => {
     const networks = [{ mode: 'container', name: 'dcos' }]
     const portMappings = [{ hostPort: 0 }, { hostPort: 31000 }, { containerPort: 80 }]
-    expect(instanceNeeds(app({ ...CMD, networks, container: { type: 'MESOS', portMappings } })).ports).toEqual([
-      { kind: 'dynamic' },
-      { kind: 'static', port: 31000 },
-      { kind: 'none' },
-    ])
+    expect(hostPorts(app({ ...CMD, networks, container: { type: 'MESOS', portMappings } }))).toEqual([0, 31000, null])
+    expect(hostPorts(app(CMD))).toEqual([0])
   })
 })
 

@@ -1,5 +1,5 @@
 /**
- * Resources and ports for one launch of the app, and the environment of its process. Source: PortsMatcher.scala,
+ * Ports for one launch of the app, and the environment of its process. Source: PortsMatcher.scala,
  * EnvironmentHelper.scala; docs/reference/marathon.md#answers-to-offers, #ports.
  */
 import { type SimTime, formatIso } from '#base/units.ts'
@@ -7,43 +7,11 @@ import { javaDouble } from './errors.ts'
 import { isHostMode } from './migrate.ts'
 import type { App, Labels } from './shape.ts'
 
-/** Host port that one declared port needs. */
-export type PortNeed =
-  /** Any port of the offer, chosen consecutively from a random start. */
-  | { readonly kind: 'dynamic' }
-  /** Exactly this port; without it the offer does not match. */
-  | { readonly kind: 'static'; readonly port: number }
-  /** Port in the container only; no host port is used. */
-  | { readonly kind: 'none' }
+/** The host port that a declared port needs: 0 for any port of the offer, n for exactly n, null for none. */
+export type PortNeed = number | null
 
-/** Resources of one instance; scalars in thousandths, as in `model/resources.ts`. */
-export interface Needs {
-  readonly cpusMilli: number
-  readonly memMilli: number
-  readonly diskMilli: number
-  readonly gpusMilli: number
-  /** In the order of declaration. */
-  readonly ports: readonly PortNeed[]
-}
-
-export function instanceNeeds(app: App): Needs {
-  return {
-    cpusMilli: Math.round(app.cpus * 1000),
-    memMilli: Math.round(app.mem * 1000),
-    diskMilli: Math.round(app.disk * 1000),
-    gpusMilli: app.gpus * 1000,
-    ports: hostPorts(app).map((port): PortNeed => {
-      if (port === null) return { kind: 'none' }
-      return port === 0 ? { kind: 'dynamic' } : { kind: 'static', port }
-    }),
-  }
-}
-
-/**
- * Host port for each declared port: 0 for any, n for exactly n, null for none. Without `requirePorts` the numbers of
- * a host-mode app are only service ports.
- */
-export function hostPorts(app: App): readonly (number | null)[] {
+/** In the order of declaration. Without `requirePorts` the numbers of a host-mode app are only service ports. */
+export function hostPorts(app: App): readonly PortNeed[] {
   if (!isHostMode(app.networks)) return (app.container?.portMappings ?? []).map(({ hostPort }) => hostPort)
   return app.portDefinitions.map(({ port }) => (app.requirePorts ? port : 0))
 }

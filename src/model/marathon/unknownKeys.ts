@@ -5,9 +5,10 @@
 import { getOrAdd } from '#base/collections.ts'
 import { valueAt } from '../pointer.ts'
 import { closestName } from '../scenario/closest.ts'
+import { ValidationErrors } from './errors.ts'
 import type { Json } from './jsonText.ts'
-import { readGroup, readUpdate } from './read.ts'
-import { readPod } from './readPod.ts'
+import { groupDocument, updateDocument } from './read.ts'
+import { podDocument } from './readPod.ts'
 
 export interface UnknownKey {
   /** Keys and indexes from the document to the unknown key, which is the last. */
@@ -48,13 +49,13 @@ function trackAccess(value: unknown, path: readonly string[], accesses: Map<obje
   })
 }
 
-const READERS = { app: readUpdate, group: readGroup, pod: readPod }
+const READERS = { app: updateDocument, group: groupDocument, pod: podDocument }
 
 type Kind = keyof typeof READERS
 
 function accessesOf(document: unknown, kind: Kind): ReadonlyMap<object, Access> {
   const accesses = new Map<object, Access>()
-  READERS[kind](trackAccess(document, [], accesses) as Json)
+  READERS[kind](trackAccess(document, [], accesses) as Json, '', new ValidationErrors())
   return accesses
 }
 

@@ -2,10 +2,8 @@
  * Merges a partial update into an app, and decides whether it is an upgrade. Source: AppConversion.scala,
  * appUpdateRamlReader; AppNormalization.scala, forDeprecatedUpdates; AppDefinition.scala, isUpgrade.
  */
-import { isPlainObject } from '#base/json.ts'
-import { compareText } from '#base/naturalOrder.ts'
-import { type Result, err, ok } from '#base/result.ts'
-import { ValidationErrors, type MarathonError, notValid, notValidAt, refusal } from './errors.ts'
+import { sameJson } from '#base/json.ts'
+import { type ValidationErrors, notValidAt, refusal, Rejection, validate } from './errors.ts'
 import { hasVolumes, isHostMode, migrate, updatedContainer } from './migrate.ts'
 import { withDefaults } from './read.ts'
 import { checkDeprecated } from './rulesDeprecated.ts'
@@ -13,51 +11,33 @@ import { hostPorts } from './task.ts'
 import type { App, AppUpdate, Container, RawApp, RawContainer } from './shape.ts'
 
 /** Refuses to merge an update with `version`, which asks for a rollback: 404 if it stands alone, else invalid. */
-export function canMerge(id: string, update: AppUpdate): Result<null, MarathonError> {
-  if (update.version === null) return ok(null)
+function rejectRollback(id: string, update: AppUpdate): never {
   const hasOthers = Object.entries(update).some(([key, value]) => value !== null && key !== 'id' && key !== 'version')
-  if (!hasOthers) return err(refusal(404, `App '${id}' does not exist in version ${update.version}`))
-  return err(notValidAt('/', "The 'version' field may only be combined with the 'id' field."))
+  if (!hasOthers) throw new Rejection(refusal(404, `App '${id}' does not exist in version ${update.version}`))
+  throw new Rejection(notValidAt('/', "The 'version' field may only be combined with the 'id' field."))
 }
 
 /** The app with the members of the update, not yet validated. */
-export function applyUpdate(app: App, update: AppUpdate, bridgeName?: string): Result<RawApp, MarathonError> {
+export function applyUpdate(app: App, update: AppUpdate): RawApp {
+  if (update.version !== null) rejectRollback(app.id, update)
   // `portDefinitions` take precedence over `ports`. Source: AppNormalization.scala, forDeprecatedUpdates.
   const updateAsApp = withDefaults(update.portDefinitions === null ? update : { ...update, ports: null }, app.id)
-  const errors = new ValidationErrors()
-  checkDeprecated(updateAsApp, errors)
-  if (errors.any) return err(notValid(errors))
+  validate((errors) => checkDeprecated(updateAsApp, errors))
   // Converts the update's deprecated fields. The role of the result is not used, so `*` is only a placeholder.
-  const canonical = migrate({ ...updateAsApp, role: null }, '*', bridgeName)
-  if (!canonical.ok) return canonical
-  const { networks, fetch, healthChecks } = canonical.value
+  const { networks, fetch, healthChecks } = migrate(updateAsApp, '*')
   const ports = update.ports?.map((port) => ({ port, name: null, protocol: 'tcp' as const, labels: {} })) ?? null
   const portDefinitions = update.portDefinitions ?? ports
-  const container =
-    update.container === null && update.ipAddress === null ? null : asRawContainer(updatedContainer(updateAsApp))
-  const old = asRaw(app)
   const given = Object.fromEntries(Object.entries(update).filter(([, value]) => value !== null)) as Partial<RawApp>
   const networkSetting = update.networks ?? update.ipAddress ?? update.container?.docker?.network ?? null
-  return ok({
-    ...old,
-    ...given,
-    id: app.id,
-    networks: networkSetting === null ? old.networks : networks,
-    fetch: update.fetch === null && update.uris === null ? old.fetch : fetch,
-    healthChecks: update.healthChecks === null ? old.healthChecks : healthChecks,
-    container: container ?? old.container,
-    portDefinitions: portDefinitions ?? old.portDefinitions,
-    ports: null,
-    ipAddress: null,
-    uris: null,
-  })
-}
-
-function asRaw(app: App): RawApp {
   return {
     ...app,
-    container: asRawContainer(app.container),
-    portDefinitions: isHostMode(app.networks) ? app.portDefinitions : null,
+    ...given,
+    id: app.id,
+    networks: networkSetting === null ? app.networks : networks,
+    fetch: update.fetch === null && update.uris === null ? app.fetch : fetch,
+    healthChecks: update.healthChecks === null ? app.healthChecks : healthChecks,
+    container: asRawContainer(updatedContainer(updateAsApp) ?? app.container),
+    portDefinitions: portDefinitions ?? (isHostMode(app.networks) ? app.portDefinitions : null),
     ports: null,
     ipAddress: null,
     uris: null,
@@ -76,7 +56,7 @@ function asRawContainer(container: Container | null): RawContainer | null {
  * backoff and a rolling upgrade.
  */
 export function isConfigChange(from: App, to: App): boolean {
-  return sortedJson(configOf(from)) !== sortedJson(configOf(to))
+  return !sameJson(configOf(from), configOf(to))
 }
 
 /**
@@ -87,11 +67,8 @@ function configOf(app: App): object {
   if (!app.pod) return { ...app, instances: 0 }
   const { executorResources: _resources, legacySharedCgroups: _cgroups, scheduling, ...rest } = app.pod
   const { backoff, upgrade, placement } = scheduling
-  const [constraints, roles] = [
-    placement.constraints.map(sortedJson).sort(),
-    placement.acceptedResourceRoles.toSorted(),
-  ]
-  return { ...rest, backoff, upgrade, constraints, roles }
+  const constraints = placement.constraints.map((constraint) => JSON.stringify(constraint)).sort()
+  return { ...rest, backoff, upgrade, constraints, roles: placement.acceptedResourceRoles.toSorted() }
 }
 
 /**
@@ -101,17 +78,9 @@ function configOf(app: App): object {
  */
 export function checkResidentUpdate(from: App, to: App, errors: ValidationErrors): void {
   if (!hasVolumes(from, 'persistent') && !hasVolumes(to, 'persistent')) return
-  const path = '/app(0)'
-  errors.demand(
-    sortedJson(volumesOf(from)) === sortedJson(volumesOf(to)),
-    path,
-    'Persistent volumes can not be changed!',
-  )
-  errors.demand(
-    sortedJson(amountsOf(from)) === sortedJson(amountsOf(to)),
-    path,
-    'Resident Tasks may not change resource requirements!',
-  )
+  errors.demand(sameJson(volumesOf(from), volumesOf(to)), '/app(0)', 'Persistent volumes can not be changed!')
+  const hasSameAmounts = sameJson(amountsOf(from), amountsOf(to))
+  errors.demand(hasSameAmounts, '/app(0)', 'Resident Tasks may not change resource requirements!')
 }
 
 /** Persistent volumes keyed by container path. */
@@ -124,11 +93,4 @@ function amountsOf(app: App): unknown {
   const { cpus, mem, disk, gpus, requirePorts } = app
   const taken = new Set(hostPorts(app).filter((port) => port !== null))
   return { cpus, mem, disk, gpus, requirePorts, ports: [...taken].sort((a, b) => a - b) }
-}
-
-/** JSON with the members of every object sorted by name. */
-function sortedJson(value: unknown): string {
-  return JSON.stringify(value, (_key, each: unknown) =>
-    isPlainObject(each) ? Object.fromEntries(Object.entries(each).sort(([a], [b]) => compareText(a, b))) : each,
-  )
 }

@@ -91,9 +91,7 @@ export interface RegistryCalls {
   'GET {path}': { readonly process: string; readonly path: string; readonly downloadMs: number }
 }
 
-export type RegistryAnswer =
-  | { readonly process: string; readonly of: 'metadata'; readonly md5: string }
-  | { readonly process: string; readonly of: 'package'; readonly md5: string }
+export type RegistryAnswer = { readonly process: string; readonly of: 'metadata' | 'package'; readonly md5: string }
 
 /** Result of a command or signal that the daemon executed, or (in BCS' design only) the end of the process itself. */
 export interface Exit {

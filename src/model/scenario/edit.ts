@@ -1,5 +1,5 @@
 /** Edits a scenario document without mutating it, and finds how much of a simulated run stays valid after an edit. */
-import { sameJson } from '#base/json.ts'
+import { fieldOf, sameJson } from '#base/json.ts'
 import type { Action, ScenarioDocument } from './document.ts'
 
 /** End of a run whose scenario has none, in virtual ms. */
@@ -39,9 +39,6 @@ export function withMarathonSettings(
   return { ...document, frameworks }
 }
 
-/** Keys that are compared separately or do not affect the run. */
-const SKIPPED_KEYS = new Set(['title', 'untilMs', 'actions'])
-
 /** Actions sorted by time. */
 function sortedActions(document: ScenarioDocument): readonly Action[] {
   return [...(document.actions ?? [])].sort((a, b) => timeOf(a) - timeOf(b))
@@ -57,12 +54,8 @@ function timeOf(action: Action): number {
  * end if the ends differ, 0 if anything besides ends and actions differs.
  */
 export function identicalUntilMs(a: ScenarioDocument, b: ScenarioDocument): number {
-  const keys = new Set([...Object.keys(a), ...Object.keys(b)])
-  for (const key of keys) {
-    if (SKIPPED_KEYS.has(key)) continue
-    const [one, other] = [a[key as keyof ScenarioDocument], b[key as keyof ScenarioDocument]]
-    if (one !== other && !sameJson(one, other)) return 0
-  }
+  const { title: _title, untilMs: _untilMs, actions: _actions, ...settings } = { ...a, ...b }
+  if (Object.keys(settings).some((key) => !sameJson(fieldOf(a, key), fieldOf(b, key)))) return 0
   return Math.min(firstEnd(a, b), firstDifference(sortedActions(a), sortedActions(b)))
 }
 

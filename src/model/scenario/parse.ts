@@ -1,6 +1,6 @@
 /** Parses a scenario: converts the user's JSON to the simulator's form, or returns every error in it. */
 import { type Result, err, ok } from '#base/result.ts'
-import { isPlainObject } from '#base/json.ts'
+import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import { jsonSyntaxError } from '../errors/reporting.ts'
 import { type CodedError, coded } from '../errors/coded.ts'
 import { ACTION, expandAction } from './action.ts'
@@ -65,17 +65,11 @@ export function newerVersion(version: unknown): CodedError | null {
 
 /** The value of a JSON text; any other input is checked to be plain JSON. */
 export function parseJson(input: unknown): Result<unknown, CodedError> {
-  return typeof input === 'string' ? parseJsonText(input) : checkedValue(input)
-}
-
-function parseJsonText(text: string): Result<unknown, CodedError> {
-  if (text.length > MAX_TEXT) return err(coded('textTooLong', { max: MAX_TEXT_MB }))
-  const json = text.replace(/^\ufeff/, '') // byte order mark
-  try {
-    return checkedValue(JSON.parse(json) as unknown)
-  } catch {
-    return err(syntaxError(json))
-  }
+  if (typeof input !== 'string') return checkedValue(input)
+  if (input.length > MAX_TEXT) return err(coded('textTooLong', { max: MAX_TEXT_MB }))
+  const json = input.replace(/^\ufeff/, '') // byte order mark
+  const value = parseOrUndefined(json)
+  return value === undefined ? err(syntaxError(json)) : checkedValue(value)
 }
 
 function syntaxError(text: string): CodedError {

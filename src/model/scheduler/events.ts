@@ -91,40 +91,31 @@ export function masterInfoJson({ id, port, hostname }: MasterInfo, ip = IP): obj
 
 type Bodies = Omit<MessageBodies, 'MESSAGE'> & SchedulerEvents
 
-const BODIES: { readonly [K in keyof Bodies]?: (body: Bodies[K]) => object } = {
+/** Writes the payload of each event, which goes under the event's type in lower case. */
+const PAYLOADS: { readonly [K in keyof Bodies]?: (body: Bodies[K]) => object } = {
   SUBSCRIBED: ({ frameworkId = '', heartbeatIntervalSeconds, masterInfo }) => ({
-    subscribed: {
-      framework_id: wrapId(frameworkId),
-      heartbeat_interval_seconds: heartbeatIntervalSeconds,
-      ...(masterInfo ? { master_info: masterInfoJson(masterInfo) } : {}),
-    },
+    framework_id: wrapId(frameworkId),
+    heartbeat_interval_seconds: heartbeatIntervalSeconds,
+    ...(masterInfo ? { master_info: masterInfoJson(masterInfo) } : {}),
   }),
-  OFFERS: ({ offers }) => ({ offers: { offers: offers.map(offerJson) } }),
-  RESCIND: ({ offerId }) => ({ rescind: { offer_id: wrapId(offerId) } }),
-  INVERSE_OFFERS: ({ inverseOffers }) => ({
-    inverse_offers: { inverse_offers: inverseOffers.map(inverseOfferJson) },
-  }),
-  RESCIND_INVERSE_OFFER: ({ inverseOfferId }) => ({
-    rescind_inverse_offer: { inverse_offer_id: wrapId(inverseOfferId) },
-  }),
-  UPDATE: ({ status }) => ({ update: { status: statusJson(status) } }),
-  MESSAGE: ({ agentId, executorId, data }) => ({
-    message: { agent_id: wrapId(agentId), executor_id: wrapId(executorId), data },
-  }),
+  OFFERS: ({ offers }) => ({ offers: offers.map(offerJson) }),
+  RESCIND: ({ offerId }) => ({ offer_id: wrapId(offerId) }),
+  INVERSE_OFFERS: ({ inverseOffers }) => ({ inverse_offers: inverseOffers.map(inverseOfferJson) }),
+  RESCIND_INVERSE_OFFER: ({ inverseOfferId }) => ({ inverse_offer_id: wrapId(inverseOfferId) }),
+  UPDATE: ({ status }) => ({ status: statusJson(status) }),
+  MESSAGE: ({ agentId, executorId, data }) => ({ agent_id: wrapId(agentId), executor_id: wrapId(executorId), data }),
   FAILURE: ({ agentId, executorId, status }) => ({
-    failure: {
-      agent_id: wrapId(agentId),
-      ...(executorId === undefined ? {} : { executor_id: wrapId(executorId) }),
-      ...(status === undefined ? {} : { status }),
-    },
+    agent_id: wrapId(agentId),
+    ...(executorId === undefined ? {} : { executor_id: wrapId(executorId) }),
+    ...(status === undefined ? {} : { status }),
   }),
-  ERROR: ({ message }) => ({ error: { message } }),
-  HEARTBEAT: () => ({}),
+  ERROR: ({ message }) => ({ message }),
 }
 
 /** JSON of an event, or null if the message is not an event of the stream. */
 export function eventJson(name: string, body: unknown): object | null {
-  if (!Object.hasOwn(BODIES, name)) return null
-  const write = BODIES[name as keyof Bodies] as (body: unknown) => object
-  return { type: name, ...write(body) }
+  if (name === 'HEARTBEAT') return { type: name }
+  if (!Object.hasOwn(PAYLOADS, name)) return null
+  const write = PAYLOADS[name as keyof Bodies] as (body: unknown) => object
+  return { type: name, [name.toLowerCase()]: write(body) }
 }

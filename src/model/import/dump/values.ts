@@ -1,15 +1,7 @@
 /** Reads values from answers of any Mesos version: amounts in summary or protobuf form, ids plain or wrapped. */
 import { asObject, asObjects, asTexts, fieldOf, type Fields, isPlainObject } from '#base/json.ts'
 import { DURATION_UNITS_MS } from '#base/units.ts'
-import {
-  mergeRanges,
-  NO_RESOURCES,
-  normalise,
-  type Range,
-  type Resource,
-  type Resources,
-  toMilli,
-} from '../../resources.ts'
+import { mergeRanges, normalise, type Range, type Resource, type Resources, toMilli } from '../../resources.ts'
 
 export function objectsAt(value: unknown, key: string): readonly Fields[] {
   return asObjects(fieldOf(value, key))
@@ -67,7 +59,7 @@ function entryOf(name: string, role: string, value: unknown): Resource | null {
 
 /** Parses amounts such as `{ "cpus": 4, "ports": "[1-21, 23-5050]" }`. */
 export function parseSummaryResources(value: unknown, role = '*'): Resources {
-  if (!isPlainObject(value)) return NO_RESOURCES
+  if (!isPlainObject(value)) return []
   return normalise(Object.entries(value).flatMap(([name, amount]) => entryOf(name, role, amount) ?? []))
 }
 

@@ -10,7 +10,7 @@ import { type Demand, demandOfApp } from '#model/demand.ts'
 import { normalisedApp } from '#model/marathon/write.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import type { App } from '#model/marathon/shape.ts'
-import { instanceNeeds } from '#model/marathon/task.ts'
+import { hostPorts } from '#model/marathon/task.ts'
 import type { Offer, Operation } from '#model/messages/objects.ts'
 import type { Resources } from '#model/resources.ts'
 import { type MarathonApi, type MarathonData, instancesOf } from './data.ts'
@@ -24,7 +24,7 @@ const prepared = new WeakMap<App, Pick<MatchRequest, 'demand' | 'ports'>>()
 export function prepareRequirements(app: App, { spec }: MarathonData) {
   return getOrAdd(prepared, app, () => ({
     demand: demandOfApp(normalisedApp(app), spec.flags),
-    ports: instanceNeeds(app).ports,
+    ports: hostPorts(app),
   }))
 }
 

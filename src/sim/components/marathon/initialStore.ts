@@ -3,7 +3,7 @@ import { parseApp } from '#model/marathon/answer.ts'
 import { parsePodTaskId, parseTaskId, podTaskId, type TaskName } from '#model/marathon/ids.ts'
 import { servicePorts } from '#model/marathon/normalise.ts'
 import type { App } from '#model/marathon/shape.ts'
-import { instanceNeeds } from '#model/marathon/task.ts'
+import { hostPorts } from '#model/marathon/task.ts'
 import { normalise, portRanges, type Resources } from '#model/resources.ts'
 import type { AgentSpec, MarathonSpec, RunningTask, Scenario } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
@@ -70,7 +70,7 @@ function hostPortsOf({ app }: RunSpec, resources: Resources): readonly (number |
   const taken = portRanges(resources).flatMap(([low, high]) =>
     Array.from({ length: high - low + 1 }, (_, n) => low + n),
   )
-  return instanceNeeds(app).ports.map(({ kind }) => (kind === 'none' ? null : (taken.shift() ?? null)))
+  return hostPorts(app).map((need) => (need === null ? null : (taken.shift() ?? null)))
 }
 
 type TaskFacts = Pick<RunningTask, 'id' | 'resources'> & { readonly state: string }

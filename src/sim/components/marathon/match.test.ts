@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { makeRng } from '#base/rng.ts'
 import { type Site } from '#model/marathon/constraints.ts'
 import { parseApp } from '#model/marathon/answer.ts'
-import { instanceNeeds } from '#model/marathon/task.ts'
+import { hostPorts } from '#model/marathon/task.ts'
 import { formatResources, resourcesOf } from '#model/resources.ts'
 import { type Demand, demandOfApp } from '#model/demand.ts'
 import { normalisedApp } from '#model/marathon/write.ts'
@@ -25,7 +25,7 @@ function request(document: object, keys: Partial<MatchRequest & Demand> = {}): M
   if (!app.ok) throw new Error(JSON.stringify(app.error.body))
   return {
     demand: { ...demandOfApp(normalisedApp(app.value), { gpuSchedulingBehavior: 'restricted' }), ...keys },
-    ports: instanceNeeds(app.value).ports,
+    ports: hostPorts(app.value),
     site: SITE,
     placed: [],
     mastersRegion: null,

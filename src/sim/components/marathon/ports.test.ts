@@ -5,9 +5,9 @@ import { formatResources, normalise, resourcesOf } from '#model/resources.ts'
 import { FOREVER, runMarathon, submit } from './marathon.fixture.ts'
 import { matchPorts } from './ports.ts'
 
-const any: PortNeed = { kind: 'dynamic' }
-const none: PortNeed = { kind: 'none' }
-const exactly = (port: number): PortNeed => ({ kind: 'static', port })
+const any: PortNeed = 0
+const none: PortNeed = null
+const exactly = (port: number): PortNeed => port
 
 function match(needs: readonly PortNeed[], offered: string, seed = 1) {
   return matchPorts(makeRng(seed, 'ports'), needs, resourcesOf(offered))

@@ -56,16 +56,12 @@ function portAt(ranges: readonly OfferedRange[], index: number): number {
 /** Returns null if the offer lacks ports. `offered`: port resources of accepted roles. */
 export function matchPorts(rng: RngState, needs: readonly PortNeed[], offered: readonly Resource[]): PortMatch | null {
   const ranges = offered.flatMap(({ role, ranges: all }) => (all ?? []).map((range) => ({ role, range })))
-  const fixed = needs.flatMap((need) => (need.kind === 'static' ? [need.port] : []))
+  const fixed = needs.flatMap((need) => (need === null || need === 0 ? [] : [need]))
   if (!fixed.every((port) => ranges.some((range) => holds(range, port)))) return null
-  const count = needs.filter(({ kind }) => kind === 'dynamic').length
+  const count = needs.filter((need) => need === 0).length
   const dynamic = dynamicPorts(rng, ranges, count, new Set(fixed))
   if (dynamic.length < count) return null
-  const next = dynamic.values()
-  const hostPorts = needs.map((need) => {
-    if (need.kind === 'none') return null
-    return need.kind === 'static' ? need.port : (next.next().value ?? null)
-  })
+  const hostPorts = needs.map((need) => (need === 0 ? (dynamic.shift() ?? null) : need))
   const taken = hostPorts.flatMap((port) => {
     const from = port === null ? undefined : ranges.find((range) => holds(range, port))
     return port === null || !from ? [] : [ports([[port, port]], from.role)]
