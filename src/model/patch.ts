@@ -51,21 +51,14 @@ function addMember(container: unknown, part: string, value: unknown): Result<unk
 }
 
 function applyOperation(root: unknown, operation: PatchOperation): Result<unknown, CodedError> {
-  const parts = pointerParts(operation.path)
-  if (parts === null) return err(coded('patchBadPointer', { path: operation.path }))
-  switch (operation.op) {
-    case 'test':
-      return sameJson(valueAt(root, parts), operation.value)
-        ? ok(root)
-        : err(coded('patchTestFailed', { path: operation.path }))
-    case 'remove':
-      return parts.length === 0 ? err(coded('patchRemoveRoot')) : applyBelow(root, parts, operation)
-    case 'add':
-    case 'replace':
-      return parts.length === 0 ? ok(operation.value) : applyBelow(root, parts, operation)
-    default:
-      return err(coded('patchUnknownOp'))
-  }
+  const { path } = operation
+  const parts = pointerParts(path)
+  if (parts === null) return err(coded('patchBadPointer', { path }))
+  if (operation.op === 'test')
+    return sameJson(valueAt(root, parts), operation.value) ? ok(root) : err(coded('patchTestFailed', { path }))
+  if (!['add', 'remove', 'replace'].includes(operation.op)) return err(coded('patchUnknownOp'))
+  if (parts.length > 0) return applyBelow(root, parts, operation)
+  return operation.op === 'remove' ? err(coded('patchRemoveRoot')) : ok(operation.value)
 }
 
 /** Applies all operations in order. If one cannot be applied, returns its issue and applies none. */

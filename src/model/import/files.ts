@@ -160,9 +160,7 @@ export async function readFiles(inputs: Iterable<Input>, limitMb: number): Promi
 /** Like `readFiles`, for pasted text. */
 export async function readPasted(name: string, text: string): Promise<ReadFiles> {
   const collector = new FileCollector(Infinity)
-  await collector.attempt(
-    { name, isInside: false },
-    async () => void collector.files.push(...(await readText(name, text))),
-  )
+  const read = async () => void collector.files.push(...(await readText(name, text)))
+  await collector.attempt({ name, isInside: false }, read)
   return collector
 }

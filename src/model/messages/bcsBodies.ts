@@ -1,11 +1,7 @@
 /** Bodies of the messages of BCS' executor, daemon, registry and processes. Facts: docs/reference/bcs.md#process-data, #daemon. */
-import type { Behaviour } from '../bcs/process.ts'
+import type { Behaviour, ProcessTemplate } from '../bcs/process.ts'
 
-export interface PackageUri {
-  readonly value: string
-  readonly user: string
-  readonly pwd: string
-  readonly outputDir: string
+export interface PackageUri extends Omit<ProcessTemplate['uris'][number], 'pullPolicy'> {
   /** BCS' code ignores this field. */
   readonly pullPolicy?: 'Always' | 'IfNotPresent'
   /** Set by the daemon, like `packagesFile`. */

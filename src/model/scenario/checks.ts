@@ -146,25 +146,19 @@ function checkLinkEnds(value: unknown, path: string, known: KnownIds, issues: Is
   if (typeof ends[0] === 'string' && ends[0] !== '' && ends[0] === ends[1]) report(issues, path, coded('sameEnds'))
 }
 
-function checkFramework(action: Fields, name: string, path: string, known: KnownIds, issues: Issues): void {
-  const id = textOf(action, 'framework')
-  if (id === undefined || id === '') return
-  report(issues, `${path}/framework`, frameworkIssue(id, known))
+function actionFrameworkIssue(id: string, action: string, known: KnownIds): CodedError | null {
   const kind = known.frameworks.get(id)
-  const kinds = (Object.hasOwn(ACTIONS, name) ? ACTIONS[name as ActionName] : null)?.frameworks
-  if (kind && kinds && !kinds.some((one) => one === kind))
-    report(
-      issues,
-      `${path}/framework`,
-      coded('wrongFrameworkKind', { action: name, kinds: kinds.join(', '), id, kind }),
-    )
+  const kinds = (Object.hasOwn(ACTIONS, action) ? ACTIONS[action as ActionName] : null)?.frameworks
+  if (!kind || !kinds || kinds.some((one) => one === kind)) return frameworkIssue(id, known)
+  return coded('wrongFrameworkKind', { action, kinds: kinds.join(', '), id, kind })
 }
 
 function checkAction(action: unknown, path: string, known: KnownIds, issues: Issues): void {
   const name = textOf(action, 'do')
   if (name === undefined || !isPlainObject(action)) return
   const atMs = timeOf(action)
-  checkFramework(action, name, path, known, issues)
+  const framework = textOf(action, 'framework')
+  report(issues, `${path}/framework`, framework ? actionFrameworkIssue(framework, name, known) : null)
   checkLinkEnds(action['between'], `${path}/between`, known, issues)
   const agent = textOf(action, 'agent')
   report(issues, `${path}/agent`, agent ? agentIssue(agent, atMs, known) : null)

@@ -4,14 +4,7 @@
  */
 import { type Fields, isPlainObject, listOf } from '#base/json.ts'
 import { coded } from '../errors/coded.ts'
-import {
-  addResources,
-  containsResources,
-  NO_RESOURCES,
-  type Resources,
-  subtractResources,
-  withRole,
-} from '../resources.ts'
+import { addResources, containsResources, type Resources, subtractResources, withRole } from '../resources.ts'
 import { isTerminal } from '../taskState.ts'
 import { DEFAULT_AGENT_RESOURCES, INITIAL_TASK_STATES } from './agent.ts'
 import { parseBoundedResources, parseAgentResources } from './leaves.ts'
@@ -68,7 +61,7 @@ export function checkInitialResources(rawAgent: Fields, path: string, issues: Is
   if (!containsResources(total, asUnreserved)) return report(issues, `${path}/reserved`, coded('reservedTooMuch'))
   let free = addResources(subtractResources(total, asUnreserved), reserved)
   for (const { taskOrExecutor, path: at } of running) {
-    const wanted = resourcesAt(taskOrExecutor, 'resources', '') ?? NO_RESOURCES
+    const wanted = resourcesAt(taskOrExecutor, 'resources', '') ?? []
     // A task that has ended uses no resources.
     if (!isPlainObject(taskOrExecutor) || TERMINAL_STATES.includes(taskOrExecutor['state'])) continue
     if (!containsResources(free, wanted)) return report(issues, `${at}/resources`, coded('runningTooMuch'))

@@ -76,22 +76,17 @@ const MAX_AMOUNT = 1e12
 const MAX_RANGES = 1000
 const MAX_UINT32 = 4_294_967_295
 
-function amountIssue(resources: Resources): CodedError | null {
-  for (const { name, role: reserved, milli, ranges } of resources) {
-    if (milli > MAX_AMOUNT * 1000) return coded('amountTooLarge', { name, max: MAX_AMOUNT })
-    if (ranges && (ranges.length > MAX_RANGES || ranges.some(([, high]) => high > MAX_UINT32)))
-      return coded('tooManyRanges', { name })
-    const bad = badRole(reserved)
-    if (bad !== null) return coded('inRole', { name, role: reserved, error: bad })
-  }
-  return null
-}
-
 export function parseBoundedResources(input: string): Result<Resources, CodedError> {
   const parsed = parseResources(input.replace(/\s+/g, ' '))
   if (!parsed.ok) return parsed
-  const issue = amountIssue(parsed.value)
-  return issue === null ? parsed : err(issue)
+  for (const { name, role: reserved, milli, ranges } of parsed.value) {
+    if (milli > MAX_AMOUNT * 1000) return err(coded('amountTooLarge', { name, max: MAX_AMOUNT }))
+    if (ranges && (ranges.length > MAX_RANGES || ranges.some(([, high]) => high > MAX_UINT32)))
+      return err(coded('tooManyRanges', { name }))
+    const bad = badRole(reserved)
+    if (bad !== null) return err(coded('inRole', { name, role: reserved, error: bad }))
+  }
+  return parsed
 }
 
 /** Shape of a string that is made canonical by parsing it and printing the result. */

@@ -23,7 +23,7 @@ export type Issues = ParseIssue[]
  * one.
  */
 const MAX_ISSUES_WITH_HINTS = 100
-/** Maximum length of a text of the kind `written`: one with a grammar of its own, such as `cpus:1;mem:32`. */
+/** Maximum length of a text of the kind `parsedText`: one with a grammar of its own, such as `cpus:1;mem:32`. */
 const MAX_WRITTEN = 4000
 /** Limits of what an error message quotes. More choices are listed only if there is no close one to suggest. */
 const MAX_QUOTED = { characters: 40, choices: 8, items: 4 }
@@ -194,9 +194,9 @@ function readObject(spec: ObjectSpec, value: unknown, path: string, issues: Issu
   for (const name in spec.keys) {
     const key = spec.keys[name] as Key<unknown>
     const given = Object.hasOwn(value, name) ? value[name] : undefined
-    if (given === undefined && key.need === 'optional' && key.default === undefined) continue
-    const part = readKey(key, given, childPath(path, name), issues)
-    if (part !== undefined) result[name] = part
+    const part = given === undefined ? key.default : given
+    if (part !== undefined) result[name] = readSpec(key.shape, part, childPath(path, name), issues)
+    else if (key.need === 'required') report(issues, childPath(path, name), coded('missingKey'))
   }
   return result
 }
@@ -207,12 +207,6 @@ function refuseUnknown(spec: ObjectSpec, value: object, path: string, issues: Is
     const near = issues.length < MAX_ISSUES_WITH_HINTS ? closestName(name, Object.keys(spec.keys)) : null
     report(issues, childPath(path, name), withHint(coded('unknownKey'), near))
   }
-}
-
-function readKey(key: Key<unknown>, value: unknown, path: string, issues: Issues): unknown {
-  if (value !== undefined) return readSpec(key.shape, value, path, issues)
-  if (key.need === 'required') report(issues, path, coded('missingKey'))
-  return key.default === undefined ? undefined : readSpec(key.shape, key.default, path, issues)
 }
 
 function readVariants(spec: SpecOfKind<'variants'>, value: unknown, path: string, issues: Issues): unknown {

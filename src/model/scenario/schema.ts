@@ -78,9 +78,7 @@ function schemaOf(defs: Definitions, spec: Spec, path: string, { isInlined = fal
     case 'object':
       return objectSchema(defs, spec, path)
     case 'variants':
-      return {
-        oneOf: Object.entries(spec.of).map(([name, one]) => ({ title: name, ...variant(defs, one, name, path) })),
-      }
+      return { oneOf: Object.entries(spec.of).map(([name, one]) => variant(defs, one, name, path)) }
     case 'parsedText':
       return { type: 'string', description: errorText(noun(spec.what)) }
     case 'anyObject':
@@ -94,21 +92,15 @@ function schemaOf(defs: Definitions, spec: Spec, path: string, { isInlined = fal
 
 function variant(defs: Definitions, spec: ObjectSpec, name: string, path: string): JsonSchema {
   const about = path === 'action' ? { description: ABOUT_ACTIONS[name as ActionName] } : {}
-  return { ...about, ...objectSchema(defs, spec, path) }
+  return { title: name, ...about, ...objectSchema(defs, spec, path) }
 }
 
 function objectSchema(defs: Definitions, spec: ObjectSpec, path: string): JsonSchema {
   const properties = Object.entries(spec.keys).map(([name, key]) => {
     const at = path === '' ? name : `${path}.${name}`
-    const about = ABOUT[at]
-    return [
-      name,
-      {
-        ...schemaOf(defs, key.shape, at),
-        ...(about === undefined ? {} : { description: about }),
-        ...(key.default === undefined ? {} : { default: canonical(key.shape, key.default) }),
-      },
-    ] as const
+    const about = ABOUT[at] === undefined ? {} : { description: ABOUT[at] }
+    const defaultValue = key.default === undefined ? {} : { default: canonical(key.shape, key.default) }
+    return [name, { ...schemaOf(defs, key.shape, at), ...about, ...defaultValue }] as const
   })
   const required = Object.entries(spec.keys).flatMap(([name, key]) => (key.need === 'required' ? [name] : []))
   return {

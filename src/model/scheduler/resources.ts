@@ -4,7 +4,6 @@ import { parseDiskSource, diskSourceJson } from '../diskJson.ts'
 import type { JsonObject } from '../marathon/jsonText.ts'
 import { reservationJson } from '../reservations.ts'
 import {
-  formatMilli,
   formatResources,
   labelsText,
   normalise,
@@ -100,7 +99,7 @@ export function resourcesProtobuf(resources: Resources, allocatedTo?: string): r
     name: entry.name,
     ...(entry.ranges
       ? { type: 'RANGES', ranges: { range: entry.ranges.map(([begin, end]) => ({ begin, end })) } }
-      : { type: 'SCALAR', scalar: { value: Number(formatMilli(entry.milli)) } }),
+      : { type: 'SCALAR', scalar: { value: entry.milli / 1000 } }),
     role: entry.role,
     ...reservationJson(entry),
     ...(entry.revocable ? { revocable: {} } : {}),

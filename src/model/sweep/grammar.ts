@@ -117,12 +117,8 @@ function factor(tokens: Token[]): Expression {
 function comparison(tokens: Token[]): Expression {
   const left = value(tokens)
   const operator = OPERATORS.find((one) => accept(tokens, one))
-  return {
-    kind: 'compare',
-    left,
-    operator: operator ?? '>',
-    right: operator ? value(tokens) : { kind: 'number', value: 0 },
-  }
+  if (operator) return { kind: 'compare', left, operator, right: value(tokens) }
+  return { kind: 'compare', left, operator: '>', right: { kind: 'number', value: 0 } }
 }
 
 function value(tokens: Token[]): Value {

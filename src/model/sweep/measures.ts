@@ -2,12 +2,7 @@
 import { err, type Result } from '#base/result.ts'
 import { type Call, callsIn, type Expression, parsePredicate, type SyntaxIssue } from './grammar.ts'
 
-export interface MeasureShape {
-  /** Minimum and maximum number of arguments. */
-  readonly words: readonly [number, number]
-  readonly about: string
-}
-
+/** `words`: the minimum and maximum number of arguments. */
 export const MEASURE_SHAPES = {
   waits: { words: [1, 1], about: 'waits(/app): longest time in which the app wanted more than ran, in ms' },
   share: { words: [1, 2], about: 'share(ROLE[, FRAMEWORK]): highest dominant share' },
@@ -24,7 +19,7 @@ export const MEASURE_SHAPES = {
   },
   broken: { words: [0, 0], about: 'broken: invariants that broke' },
   records: { words: [0, 0], about: 'records: length of the run' },
-} as const satisfies Readonly<Record<string, MeasureShape>>
+} as const
 
 export type MeasureName = keyof typeof MEASURE_SHAPES
 

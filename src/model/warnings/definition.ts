@@ -19,12 +19,8 @@ import { suggestionParam, warning, type Warning } from './warning.ts'
 /** For a group, only its own keys are checked, not those of its apps and subgroups. */
 export function keyWarnings(document: JsonDocument, kind: LocatedDefinition['kind']): readonly Warning[] {
   const own = kind === 'group' ? { ...document, apps: [], groups: [] } : document
-  return unknownKeysOf(withoutStatusFields(own), kind).map((key) =>
-    warning(
-      'unknownKey',
-      pointer(...key.path),
-      key.belongs === null ? suggestionParam(key.meant) : { belongs: key.belongs },
-    ),
+  return unknownKeysOf(withoutStatusFields(own), kind).map(({ path, belongs, meant }) =>
+    warning('unknownKey', pointer(...path), belongs === null ? suggestionParam(meant) : { belongs }),
   )
 }
 

@@ -3,35 +3,13 @@ import { pushTo } from '#base/collections.ts'
 import { LOG_CAUSES, type LogCause } from '../causes.ts'
 
 /** A sign that something works again. `steps.ts` has the log lines; a `task…` one can also come from a task status. */
-export type Recovery =
-  | 'zookeeperConnected'
-  | 'quorumReached'
-  | 'masterElected'
-  | 'leaderFound'
-  | 'registryRead'
-  | 'offersSent'
-  | 'schedulerSubscribed'
-  | 'frameworkAdded'
-  | 'frameworkReconnected'
-  | 'schedulerCalled'
-  | 'agentRecovered'
-  | 'agentRegistered'
-  | 'agentAdmitted'
-  | 'agentCalled'
-  | 'requestAccepted'
-  | 'delayReset'
-  | 'acknowledged'
-  | 'taskLaunched'
-  | 'taskRunning'
-  | 'taskBack'
-  | 'taskHealthy'
-  | 'taskEnded'
+export type Recovery = (typeof ENDED_BY)[LogCause][number]
 
 /** The task has failed or its framework is removed, and no later line undoes that. */
-const NEVER: readonly Recovery[] = []
+const NEVER = [] as const
 
 /** A pattern with `isFinal` is an exception to its cause: nothing ends it. */
-export const ENDED_BY: Readonly<Record<LogCause, readonly Recovery[]>> = {
+export const ENDED_BY = {
   'master-exited': ['registryRead', 'leaderFound'],
   'agent-start-failed': ['agentRecovered', 'agentRegistered'],
   'address-unusable': ['masterElected', 'schedulerSubscribed', 'agentRegistered'],
@@ -76,7 +54,7 @@ export const ENDED_BY: Readonly<Record<LogCause, readonly Recovery[]>> = {
   'agent-not-registered': ['agentRegistered', 'agentCalled'],
   'no-agents': ['agentAdmitted', 'offersSent'],
   'scheduler-disconnected': ['frameworkReconnected', 'schedulerCalled', 'offersSent'],
-}
+} as const satisfies Record<LogCause, readonly string[]>
 
 const CAUSES_BY_RECOVERY = new Map<Recovery, LogCause[]>()
 for (const cause of LOG_CAUSES) for (const recovery of ENDED_BY[cause]) pushTo(CAUSES_BY_RECOVERY, recovery, cause)

@@ -16,6 +16,9 @@ function progress(program: Program | null, source: string, meaning: { step?: num
   return stepPattern(program, source, { kind: 'progress', ...meaning })
 }
 
+const taskRecovery = (program: Program | null, source: string, recovery: Recovery) =>
+  stepPattern(program, source, { kind: 'taskRecovery', recovery })
+
 /** The first pattern that matches counts. */
 export const STEP_PATTERNS: readonly StepPattern[] = [
   // Status updates.
@@ -54,13 +57,10 @@ export const STEP_PATTERNS: readonly StepPattern[] = [
   // Exits, kills and health checks.
   stepPattern('executor', 'completed in state TASK_KILLED', { kind: 'kill', recovery: 'taskEnded' }),
   // But not "… failed: Command exited with status 1": that is a health check, and the task still runs.
-  stepPattern(
+  taskRecovery(
     null,
     '(?:Command|Container) (?:exited with status |terminated with signal)(?<!failed: Command (?:exited with status |terminated with signal))',
-    {
-      kind: 'taskRecovery',
-      recovery: 'taskEnded',
-    },
+    'taskEnded',
   ),
   stepPattern('executor', '(?:Received killTask|Received kill for task|Killing docker task)', { kind: 'kill' }),
   stepPattern('executor', '(?:Sending SIGTERM to process tree|Executor asked to shutdown)', { kind: 'kill' }),
@@ -72,22 +72,13 @@ export const STEP_PATTERNS: readonly StepPattern[] = [
   stepPattern('scheduler', 'Performing no kill(?<=\\[(?<task>[^\\s[\\]]+)\\] on host .{0,400})', {
     kind: 'killSkipped',
   }),
-  stepPattern(
+  taskRecovery(
     'executor',
     "Received task health update(?:, healthy: true| for task '(?<task>[^']+)', task is healthy)",
-    {
-      kind: 'taskRecovery',
-      recovery: 'taskHealthy',
-    },
+    'taskHealthy',
   ),
-  stepPattern(null, 'health check for task <TASK_OR_INSTANCE>. passed', {
-    kind: 'taskRecovery',
-    recovery: 'taskHealthy',
-  }),
-  stepPattern('scheduler', 'Received health result.{0,300}?: \\[Healthy\\(<TASK_OR_INSTANCE>', {
-    kind: 'taskRecovery',
-    recovery: 'taskHealthy',
-  }),
+  taskRecovery(null, 'health check for task <TASK_OR_INSTANCE>. passed', 'taskHealthy'),
+  taskRecovery('scheduler', 'Received health result.{0,300}?: \\[Healthy\\(<TASK_OR_INSTANCE>', 'taskHealthy'),
 
   // An executor starts.
   progress('agent', 'Launching executor <EXECUTOR>'),
@@ -134,11 +125,11 @@ export const STEP_PATTERNS: readonly StepPattern[] = [
   progress('master', 'Processing (?:ACCEPT call|reply) for offers', { step: STEP.accept, recovery: 'schedulerCalled' }),
   progress('scheduler', 'Processing \\w+(?:\\(.{0,2000}\\))? for instance', { step: STEP.accept }),
   progress('master', 'Processing (?:SUPPRESS|REVIVE) call', { recovery: 'schedulerCalled' }),
-  stepPattern('master', 'Processing ACKNOWLEDGE call', { kind: 'taskRecovery', recovery: 'acknowledged' }),
-  stepPattern(
+  taskRecovery('master', 'Processing ACKNOWLEDGE call', 'acknowledged'),
+  taskRecovery(
     'agent',
     'status update acknowledgement(?<!(?:Ignoring|Dropping|Failed to handle) status update acknowledgement)',
-    { kind: 'taskRecovery', recovery: 'acknowledged' },
+    'acknowledged',
   ),
 
   // Masters and agents join the cluster.
