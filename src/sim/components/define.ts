@@ -1,5 +1,5 @@
 /** Helpers for defining a component: an XState machine plus its effects, the functions behind its action names. */
-import { type EventObject, type MetaObject, setup, type SetupReturn } from 'xstate'
+import { setup, type EventObject, type MetaObject, type SetupReturn, type MachineContext } from 'xstate'
 import type { Api, Definition, SimEvent } from '../kernel/definition.ts'
 
 /** Erases the type of the component's `Api`, which only its own effects need. */
@@ -27,7 +27,7 @@ type Chart<Table, Context extends object, Input> = SetupReturn<
  * XState's `setup` for a machine whose action names are the keys of a table of effects: `setupMachine<typeof
  * EFFECTS>().createMachine(…)`. Guards, delays and assignments are added with `extend`.
  */
-export function setupMachine<Table, Context extends object = object, Input = Context>(): Chart<Table, Context, Input> {
+export function setupMachine<Table, Context extends object = MachineContext, Input = Context>() {
   return setup({}) as unknown as Chart<Table, Context, Input> // -- XState looks up no implementation of an effect
 }
 

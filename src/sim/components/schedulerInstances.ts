@@ -5,14 +5,17 @@ import type { ActionApi } from '../kernel/definition.ts'
 /** Suffix of the ids of a second instance's components. */
 export const SECOND_SUFFIX = '~2'
 
+/** The two possible instances of a framework. A new one gets the free id and takes over from the other. */
+export const instanceIds = (framework: string): readonly string[] => [framework, framework + SECOND_SUFFIX]
+
 /** Running instances of a framework, newest last. */
 export function runningInstances(api: ActionApi, framework: string): readonly string[] {
-  return [framework, framework + SECOND_SUFFIX].filter((instance) => api.processUp(instance))
+  return instanceIds(framework).filter((instance) => api.processUp(instance))
 }
 
 /** The instance that has exited and waits for its supervisor to start it again. */
 export function restartingInstance(api: ActionApi, framework: string): string | undefined {
-  return [framework, framework + SECOND_SUFFIX].find((instance) => api.restartsAt(instance) !== null)
+  return instanceIds(framework).find((instance) => api.restartsAt(instance) !== null)
 }
 
 /** The instance that actions apply to: the newest running one, or else the one that waits for its restart. */

@@ -41,14 +41,6 @@ const LAUNCHING: Readonly<Record<string, string>> = {
   'registering.starting': 'preparing',
 }
 
-const addAgent: ActionDefinition<ActionOf<'addAgent'>> = {
-  whyNot: (api, action) => {
-    const { id } = addedAgent(action)
-    return api.processUp(id) ? refuse('agentExists', { agent: id }) : null
-  },
-  perform: (api, action) => api.startProcess(agentProcess(addedAgent(action))),
-}
-
 const restartAgent: ActionDefinition<ActionOf<'restartAgent'>> = {
   whyNot: (api, { agent, resources, rebooted, newId }) => {
     if (!specOf(api, agent)) return refuse('noAgent', { agent })
@@ -94,27 +86,29 @@ function notRunning(api: ActionApi, { task }: { readonly task: string }): Action
   return api.stateOf(`task:${task}`) === 'running' ? null : refuse('taskNotRunning', { task })
 }
 
-function endTask(defaultExitCode: number): ActionDefinition<ActionOf<'finishTask' | 'failTask'>> {
-  return {
-    whyNot: notRunning,
-    perform: (api, { task, exitCode = defaultExitCode }) =>
-      void api.sendEvent(`task:${task}`, { type: 'end', exitCode }),
+/** Actions that end the process of a task or set its health. `processOf` returns the id of that process. */
+export function processActions(processOf: (task: string) => string, whyNot: typeof notRunning) {
+  const end = (defaultCode: number): ActionDefinition<ActionOf<'finishTask' | 'failTask'>> => ({
+    whyNot,
+    perform: (api, { task, exitCode = defaultCode }) => void api.sendEvent(processOf(task), { type: 'end', exitCode }),
+  })
+  const setHealth: ActionDefinition<ActionOf<'setHealth'>> = {
+    whyNot,
+    perform: (api, { task, healthy }) => void api.sendEvent(processOf(task), { type: 'setHealth', healthy }),
   }
+  return { finishTask: end(0), failTask: end(1), setHealth }
 }
+
+const ON_PROCESS = processActions((task) => `task:${task}`, notRunning)
 
 /** Actions on tasks that are run by Mesos' own executors. */
-export const MESOS_TASK_ACTIONS: ActionTable<'finishTask' | 'failTask' | 'exceedMemory' | 'setHealth'> = {
-  finishTask: endTask(0),
-  failTask: orFailLaunch(endTask(1)),
-  exceedMemory,
-  setHealth: {
-    whyNot: notRunning,
-    perform: (api, { task, healthy }) => void api.sendEvent(`task:${task}`, { type: 'setHealth', healthy }),
-  },
-}
+export const MESOS_TASK_ACTIONS = { ...ON_PROCESS, failTask: orFailLaunch(ON_PROCESS.failTask), exceedMemory }
 
 export const AGENT_ACTIONS = {
-  addAgent,
+  addAgent: {
+    whyNot: (api, { agent: { id } }) => (api.processUp(id) ? refuse('agentExists', { agent: id }) : null),
+    perform: (api, action) => api.startProcess(agentProcess(addedAgent(action))),
+  },
   crashAgent: {
     whyNot: (api, { agent }) => (api.processUp(agent) ? null : refuseNotRunning(api, agent)),
     perform: (api, { agent }) => api.endProcess(agent),

@@ -11,13 +11,13 @@ import { EXECUTOR_DEFINITIONS } from '../executor/definitions.ts'
 import { type AgentApi, AgentData, type AgentInput } from './data.ts'
 import { AGENT_EXECUTOR } from './executorEffects.ts'
 import * as executors from './executorRegistration.ts'
-import * as kill from './kill.ts'
+import { KILL_EFFECTS } from './kill.ts'
 import * as launch from './launch.ts'
 import { agentMachine } from './machine.ts'
 import { OPERATION_EFFECTS } from './operations.ts'
-import * as recovery from './recovery.ts'
-import * as registration from './registration.ts'
-import * as relay from './relay.ts'
+import { RECOVERY_EFFECTS } from './recovery.ts'
+import { REGISTRATION_EFFECTS } from './registration.ts'
+import { RELAY_EFFECTS } from './relay.ts'
 import * as reservations from './reservations.ts'
 import * as sandboxes from './sandboxes.ts'
 import * as status from './statusUpdates.ts'
@@ -33,43 +33,19 @@ export const AGENT_EFFECTS = {
   watchDisk: sandboxes.watchDisk,
   scheduleRemoval: sandboxes.startGcTimer,
   removeSandbox: sandboxes.removeSandbox,
-  recover: recovery.recover,
-  reconnectExecutors: recovery.reconnectExecutors,
-  reconnectAgain: recovery.reconnectAgain,
-  dropUnreturned: recovery.dropUnreturned,
-  stopRecovering: (api) => api.cancelTimer('executorReregistrationRetry'),
-  executorExited: recovery.executorExited,
-  pauseUpdates: registration.pauseUpdates,
-  resumeUpdates: registration.resumeUpdates,
+  ...RECOVERY_EFFECTS,
+  ...REGISTRATION_EFFECTS,
   findLeader,
   masterExited,
-  linkMaster: registration.linkMaster,
-  waitToRegister: registration.waitToRegister,
-  register: registration.register,
-  stopRegistering: (api) => api.cancelTimer('registrationBackoff'),
-  checkpointId: on('SlaveRegisteredMessage', registration.checkpointId),
-  tellTotals: on(['SlaveRegisteredMessage', 'SlaveReregisteredMessage'], registration.sendUpdateSlave),
-  reconcileTasks: on('SlaveReregisteredMessage', registration.reconcileTasks),
   pong: replyWith('PongSlaveMessage'),
-  watchMaster: registration.watchMaster,
-  stopWatching: (api) => api.cancelTimer('pingWatchdog'),
-  unregister: registration.unregister,
   runTask: on('RunTaskMessage', launch.runTask),
   runTaskGroup: on('RunTaskGroupMessage', launch.runTaskGroup),
   launchAuthorized: launch.launchAuthorized,
-  killTask: on('KillTaskMessage', kill.killTask),
-  shutdownExecutor: on('ShutdownExecutorMessage', kill.shutdownExecutor),
-  shutdownFramework: on('ShutdownFrameworkMessage', kill.shutdownFramework),
-  drain: on('DrainSlaveMessage', kill.drain),
-  shutdown: kill.shutdown,
-  endAgent: kill.endAgent,
+  ...KILL_EFFECTS,
   crash: (api) => api.endProcess(api.id),
   applyOperation: on('ApplyOperationMessage', reservations.applyOperation),
   ...OPERATION_EFFECTS,
-  updateFramework: on('UpdateFrameworkMessage', relay.updateFramework),
-  relayToExecutor: on('FrameworkToExecutorMessage', relay.relayToExecutor),
-  relayToMaster: on('ExecutorToFrameworkMessage', relay.relayToMaster),
-  relayCallToMaster: on('MESSAGE', relay.relayCallToMaster),
+  ...RELAY_EFFECTS,
   registerExecutor: on('RegisterExecutorMessage', executors.registerExecutor),
   reregisterExecutor: on('ReregisterExecutorMessage', executors.reregisterExecutor),
   subscribeExecutor: on('SUBSCRIBE', executors.subscribeExecutor),

@@ -105,7 +105,6 @@ export class AgentData {
   readonly spec: AgentInput
   /** Contains the agent's id once it is registered. */
   info: AgentInfo
-  draining: Draining | null = null
   readonly frameworks = new Map<string, FrameworkEntry>()
   /** Launches whose authorization is pending, oldest first. */
   readonly authorizing: { readonly frameworkId: string; readonly launch: Launch }[] = []

@@ -101,12 +101,3 @@ export function forgetTask(api: AgentApi, executor: ExecutorEntry, taskId: strin
   const file = executorFile(api, executor)
   if (file) delete file.tasks[taskId]
 }
-
-export function forgetExecutor(api: AgentApi, executor: ExecutorEntry): void {
-  const framework = agentDisk(api).frameworks[executor.frameworkId]
-  if (framework) delete framework.executors[executor.executorId]
-}
-
-export function forgetFramework(api: AgentApi, frameworkId: string): void {
-  delete agentDisk(api).frameworks[frameworkId]
-}

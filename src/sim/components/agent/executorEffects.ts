@@ -18,7 +18,7 @@ import { interruptedLaunch, destroyedDuring, stepFailure } from './launchFailure
 import { memoryGrown, memoryLimitation, watchMemory } from './memory.ts'
 import { sendExitedExecutor } from './registration.ts'
 import { removeExecutorIfDone, removeFrameworkIfIdle } from './removal.ts'
-import { makeUpdate, NO_EXECUTOR_PID, statusUpdate } from './statusUpdates.ts'
+import { makeUpdate, statusUpdate } from './statusUpdates.ts'
 import { taskRecord } from './tasks.ts'
 
 /** Time to update a container's resources before its executor gets tasks. Simplified: always 1 ms. */
@@ -27,12 +27,6 @@ const CONTAINER_UPDATE_MS = 1
 const HEARTBEAT_MS = 30 * 60_000
 /** Maximum time until an ended process is detected, with up to 50 processes. Source: reap.cpp, MIN_REAP_INTERVAL. */
 export const REAP_INTERVAL_MS = 100
-
-function watchRegistration(api: AgentApi): void {
-  if ((api.context as { recovered: boolean }).recovered) return
-  const { executorRegistrationTimeoutMs } = api.data.spec.flags
-  api.startTimer('executorRegistrationTimeout', executorRegistrationTimeoutMs)
-}
 
 function bindExecutorAddress(api: AgentApi, event: SimEvent): ExecutorEntry {
   const executor = ownExecutor(api)
@@ -75,7 +69,7 @@ function reconcileExecutor(api: AgentApi, executor: ExecutorEntry, { tasks, upda
     const message = 'Task launched during agent restart'
     const { executorId } = executor
     const dropped = { frameworkId, taskId, state: stateOrLost(info, 'TASK_DROPPED'), reason, message, executorId }
-    statusUpdate(api, makeUpdate(api, dropped), NO_EXECUTOR_PID)
+    statusUpdate(api, makeUpdate(api, dropped))
   }
   for (const task of checkpointedTasks(api, executor))
     if (executor.launched.has(task.taskId)) watchMemory(api, executor, task)
@@ -105,12 +99,6 @@ function subscribed(api: AgentApi, event: SimEvent): void {
   api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { isBackground: true })
 }
 
-function sendHeartbeat(api: AgentApi): void {
-  const { pid } = ownExecutor(api)
-  if (pid !== null) api.send(pid, 'HEARTBEAT', {})
-  api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { isBackground: true })
-}
-
 function sendTask(api: AgentApi, executor: ExecutorEntry, task: TaskInfo): void {
   const { id: frameworkId, info: framework } = frameworkOf(api, executor)
   const pid = executor.pid ?? ''
@@ -134,30 +122,12 @@ function sendQueued(api: AgentApi): void {
   queued.clear()
 }
 
-function askToShutDown(api: AgentApi): void {
-  const executor = ownExecutor(api)
-  const { pid, info } = executor
-  if (pid !== null) api.send(pid, info.api === 'v1' ? 'SHUTDOWN' : 'ShutdownExecutorMessage', {})
-  api.startTimer('executorShutdownGrace', graceMs(api, executor))
-}
-
 /** Makes a `note…` action, which stores why the container ends; `executorTerminated` reports that for its tasks. */
 function recordTermination(make: (api: AgentApi, executor: ExecutorEntry, event: SimEvent) => Termination) {
   return (api: AgentApi, event: SimEvent): void => {
     const executor = ownExecutor(api)
     executor.termination = make(api, executor, event)
   }
-}
-
-/** Kills the container. A container that never started ends at once. */
-function destroy(api: AgentApi): void {
-  if (!destroyContainer(api, ownExecutor(api))) api.sendEvent(api.id, { type: 'containerEnded' })
-}
-
-/** Called when the container's first process has ended. The agent detects this at its next check of its children. */
-function reap(api: AgentApi): void {
-  if (api.timerDueAt('reap') === null)
-    api.startTimer('reap', nextInt(api.rng, 0, REAP_INTERVAL_MS), { type: 'containerEnded' })
 }
 
 /** Simplified: 9 (SIGKILL) if the container was killed or has live tasks, else 0. */
@@ -176,14 +146,18 @@ function executorTerminated(api: AgentApi): void {
   const reason = termination?.reason ?? 'REASON_EXECUTOR_TERMINATED'
   const message = termination?.message ?? 'Executor terminated'
   for (const taskId of [...executor.launched.keys(), ...executor.queued.keys()])
-    statusUpdate(api, makeUpdate(api, { frameworkId, taskId, state, reason, message, executorId }), NO_EXECUTOR_PID)
+    statusUpdate(api, makeUpdate(api, { frameworkId, taskId, state, reason, message, executorId }))
   if (!executor.generated) sendExitedExecutor(api, frameworkId, executorId, status)
   removeExecutorIfDone(api, framework, executor)
   removeFrameworkIfIdle(api, framework)
 }
 
 export const EXECUTOR_EFFECTS = {
-  watchRegistration,
+  watchRegistration: (api) => {
+    if ((api.context as { recovered: boolean }).recovered) return
+    const { executorRegistrationTimeoutMs } = api.data.spec.flags
+    api.startTimer('executorRegistrationTimeout', executorRegistrationTimeoutMs)
+  },
   stopWatchingRegistration: (api) => api.cancelTimer('executorRegistrationTimeout'),
   startContainer: (api) => startContainer(api, ownExecutor(api)),
   registered,
@@ -191,12 +165,21 @@ export const EXECUTOR_EFFECTS = {
   subscribed,
   updateContainer,
   sendQueued,
-  beat: sendHeartbeat,
+  beat: (api) => {
+    const { pid } = ownExecutor(api)
+    if (pid !== null) api.send(pid, 'HEARTBEAT', {})
+    api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { isBackground: true })
+  },
   stopRunning: (api) => {
     api.cancelTimer('containerUpdate')
     api.cancelTimer('heartbeat')
   },
-  askToShutDown,
+  askToShutDown: (api) => {
+    const executor = ownExecutor(api)
+    const { pid, info } = executor
+    if (pid !== null) api.send(pid, info.api === 'v1' ? 'SHUTDOWN' : 'ShutdownExecutorMessage', {})
+    api.startTimer('executorShutdownGrace', graceMs(api, executor))
+  },
   stopGrace: (api) => api.cancelTimer('executorShutdownGrace'),
   noteRegistrationTimeout: recordTermination((api) => ({
     state: 'TASK_FAILED',
@@ -221,8 +204,15 @@ export const EXECUTOR_EFFECTS = {
   noteStartFailed: recordTermination((_api, executor) => stepFailure('start', executor)),
   memoryGrown,
   noteMemoryLimit: recordTermination((_api, executor) => memoryLimitation(executor)),
-  destroy,
-  reap,
+  /** Kills the container. A container that never started ends at once. */
+  destroy: (api) => {
+    if (!destroyContainer(api, ownExecutor(api))) api.sendEvent(api.id, { type: 'containerEnded' })
+  },
+  /** Called when the container's first process has ended. The agent detects this at its next check of its children. */
+  reap: (api) => {
+    if (api.timerDueAt('reap') === null)
+      api.startTimer('reap', nextInt(api.rng, 0, REAP_INTERVAL_MS), { type: 'containerEnded' })
+  },
   ended: executorTerminated,
   forgetMachine: (api) => api.removeMachine(api.id),
 } satisfies Effects<AgentApi>

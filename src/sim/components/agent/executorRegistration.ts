@@ -3,7 +3,7 @@
  * slave/http.cpp, executor.
  */
 import { devolve } from '#model/dialects.ts'
-import type { TaskInfo, TaskStatus } from '#model/messages/objects.ts'
+import type { TaskInfo } from '#model/messages/objects.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { type AgentApi, type ExecutorEntry, executorOf, executorPhase, liveFramework } from './data.ts'
@@ -51,14 +51,12 @@ export function reregisterExecutor(api: AgentApi, event: Received<'agent', 'Rere
 export function subscribeExecutor(api: AgentApi, event: Received<'agent', 'SUBSCRIBE'>): void {
   const { body } = event
   const { frameworkId, executorId } = body
-  const tasks = body.unacknowledgedTasks.map((task) => devolve<TaskInfo>(task))
-  const updates = body.unacknowledgedUpdates.map(({ status }) =>
-    updateFromStatus(api, frameworkId, executorId, devolve<TaskStatus>(status)),
-  )
   if (!executorOf(api.data, frameworkId, executorId)) return api.send(event.from ?? '', '400', {})
   const executor = findLiveExecutor(api, frameworkId, executorId)
   if (!executor) return refuseExecutor(api, event)
   executor.pid = event.from ?? null
+  const tasks = devolve<TaskInfo[]>(body.unacknowledgedTasks)
+  const updates = body.unacknowledgedUpdates.map(({ status }) => updateFromStatus(api, executor, devolve(status)))
   const facts = { v1: true, hasWork: hasWork(executor), tasks, updates }
   api.sendEvent(executor.machine, { type: 'registers', from: event.from ?? '', ...facts })
 }

@@ -4,7 +4,8 @@
  */
 import type { KillPolicy } from '#model/messages/executorBodies.ts'
 import type { StatusUpdate } from '#model/messages/objects.ts'
-import type { Received } from '../../kernel/handlers.ts'
+import { type Effects } from '../../kernel/definition.ts'
+import { receiver } from '../../kernel/handlers.ts'
 import {
   type AgentApi,
   agentId,
@@ -22,7 +23,6 @@ import { removeExecutor, removeFrameworkIfIdle } from './removal.ts'
 import {
   withDrainReason,
   makeUpdate,
-  NO_EXECUTOR_PID,
   recordTaskState,
   statusUpdate,
   storeUpdate,
@@ -68,7 +68,7 @@ function kill(api: AgentApi, executor: ExecutorEntry, taskId: string, killPolicy
     const message = group && phase === 'registering' ? GROUP_UNDELIVERED : UNDELIVERED
     const { frameworkId, executorId } = executor
     for (const id of queuedGroupOf(executor, taskId))
-      statusUpdate(api, killedBeforeDelivery(api, { frameworkId, executorId, taskId: id, message }), NO_EXECUTOR_PID)
+      statusUpdate(api, killedBeforeDelivery(api, { frameworkId, executorId, taskId: id, message }))
     // An executor that has not registered yet is shut down when it does.
     const isIdle = executor.queued.size === 0 && !executor.everSentTask
     if (isIdle && phase === 'running') api.sendEvent(executor.machine, { type: 'shutdown' })
@@ -78,27 +78,6 @@ function kill(api: AgentApi, executor: ExecutorEntry, taskId: string, killPolicy
   const policy = killPolicy === undefined ? {} : { killPolicy }
   if (executor.info.api === 'v1') return api.send(pid, 'KILL', { taskId, ...policy })
   api.send(pid, 'KillTaskMessage', { frameworkId: executor.frameworkId, taskId, ...policy })
-}
-
-/** Kills a task, depending on the progress of its launch. Source: slave.cpp, killTask. */
-export function killTask(api: AgentApi, event: Received<'agent', 'KillTaskMessage'>): void {
-  const { frameworkId, taskId, killPolicy } = event.body
-  const framework = liveFramework(api, frameworkId)
-  if (!framework) return
-  const launch = framework.pending.get(taskId)
-  if (launch) return killPending(api, framework, launch)
-  const executor = executorWithTask(framework, taskId)
-  if (executor) return kill(api, executor, taskId, killPolicy)
-  const state = stateOrLost(framework.info, 'TASK_DROPPED')
-  const reason = 'REASON_EXECUTOR_TERMINATED'
-  const message = 'Cannot find executor'
-  statusUpdate(api, makeUpdate(api, { frameworkId, taskId, state, reason, message }), NO_EXECUTOR_PID)
-}
-
-export function shutdownExecutor(api: AgentApi, event: Received<'agent', 'ShutdownExecutorMessage'>): void {
-  const { frameworkId = '', executorId = '' } = event.body
-  const executor = executorOf(api.data, frameworkId, executorId)
-  if (executor) api.sendEvent(executor.machine, { type: 'shutdown' })
 }
 
 function endFramework(api: AgentApi, framework: FrameworkEntry): void {
@@ -111,45 +90,11 @@ function endFramework(api: AgentApi, framework: FrameworkEntry): void {
   removeFrameworkIfIdle(api, framework)
 }
 
-export function shutdownFramework(api: AgentApi, event: Received<'agent', 'ShutdownFrameworkMessage'>): void {
-  const { frameworkId } = event.body
-  const framework = api.data.frameworks.get(frameworkId)
-  if (framework) endFramework(api, framework)
-}
-
-/** Shuts down all frameworks. The agent's process ends with the last one. */
-export function shutdown(api: AgentApi): void {
-  for (const framework of api.data.frameworks.values()) endFramework(api, framework)
-  if (api.data.frameworks.size === 0) api.sendEvent(agentId(api), { type: 'lastFrameworkRemoved' })
-}
-
-/**
- * Ends the process and clears its disk: a restarted agent on this host registers as a new one. Source: slave.cpp,
- * finalize.
- */
-export function endAgent(api: AgentApi): void {
-  clearAgentDisk(api)
-  api.endProcess(agentId(api))
-}
-
 /** The drain's maximum grace period, if the task has no kill policy or a longer one. Source: slave.cpp, drain. */
 function drainPolicy(api: AgentApi, executor: ExecutorEntry, taskId: string): KillPolicy | undefined {
-  const gracePeriod = api.data.draining?.maxGracePeriod ?? null
+  const gracePeriod = agentDisk(api).draining?.maxGracePeriod ?? null
   const ownGracePeriod = executor.killGracePeriods.get(taskId) ?? Infinity
   return gracePeriod === null || ownGracePeriod <= gracePeriod ? undefined : { gracePeriod }
-}
-
-/**
- * Kills every task and rejects new ones. The master repeats the message at each re-registration. Source: slave.cpp,
- * drain.
- */
-export function drain(api: AgentApi, event: Received<'agent', 'DrainSlaveMessage'>): void {
-  const { config } = event.body
-  const disk = agentDisk(api)
-  if (api.data.frameworks.size === 0 && Object.keys(disk.operations).length === 0) return
-  api.data.draining = { markGone: config.markGone, maxGracePeriod: config.maxGracePeriod ?? null }
-  disk.draining = api.data.draining
-  drainAll(api)
 }
 
 /**
@@ -170,3 +115,54 @@ function killAll(api: AgentApi, executor: ExecutorEntry): void {
   for (const taskId of [...launched.keys(), ...queued.keys()])
     if (queued.has(taskId) || launched.has(taskId)) kill(api, executor, taskId, drainPolicy(api, executor, taskId))
 }
+
+const on = receiver<AgentApi, 'agent'>()
+
+export const KILL_EFFECTS = {
+  /** Kills a task, depending on the progress of its launch. Source: slave.cpp, killTask. */
+  killTask: on('KillTaskMessage', (api, event) => {
+    const { frameworkId, taskId, killPolicy } = event.body
+    const framework = liveFramework(api, frameworkId)
+    if (!framework) return
+    const launch = framework.pending.get(taskId)
+    if (launch) return killPending(api, framework, launch)
+    const executor = executorWithTask(framework, taskId)
+    if (executor) return kill(api, executor, taskId, killPolicy)
+    const state = stateOrLost(framework.info, 'TASK_DROPPED')
+    const reason = 'REASON_EXECUTOR_TERMINATED'
+    const message = 'Cannot find executor'
+    statusUpdate(api, makeUpdate(api, { frameworkId, taskId, state, reason, message }))
+  }),
+  shutdownExecutor: on('ShutdownExecutorMessage', (api, event) => {
+    const { frameworkId = '', executorId = '' } = event.body
+    const executor = executorOf(api.data, frameworkId, executorId)
+    if (executor) api.sendEvent(executor.machine, { type: 'shutdown' })
+  }),
+  shutdownFramework: on('ShutdownFrameworkMessage', (api, { body: { frameworkId } }) => {
+    const framework = api.data.frameworks.get(frameworkId)
+    if (framework) endFramework(api, framework)
+  }),
+  /**
+   * Kills every task and rejects new ones. The master repeats the message at each re-registration. Source: slave.cpp,
+   * drain.
+   */
+  drain: on('DrainSlaveMessage', (api, { body: { config } }) => {
+    const disk = agentDisk(api)
+    if (api.data.frameworks.size === 0 && Object.keys(disk.operations).length === 0) return
+    disk.draining = { markGone: config.markGone, maxGracePeriod: config.maxGracePeriod ?? null }
+    drainAll(api)
+  }),
+  /** Shuts down all frameworks. The agent's process ends with the last one. */
+  shutdown: (api) => {
+    for (const framework of api.data.frameworks.values()) endFramework(api, framework)
+    if (api.data.frameworks.size === 0) api.sendEvent(agentId(api), { type: 'lastFrameworkRemoved' })
+  },
+  /**
+   * Ends the process and clears its disk: a restarted agent on this host registers as a new one. Source: slave.cpp,
+   * finalize.
+   */
+  endAgent: (api) => {
+    clearAgentDisk(api)
+    api.endProcess(agentId(api))
+  },
+} satisfies Effects<AgentApi>

@@ -17,35 +17,23 @@ import {
   stateOrLost,
 } from './data.ts'
 import { executorForCommand, machineInput, withApi } from './containers.ts'
-import { checkpointExecutor, checkpointFramework, checkpointTask } from './disk.ts'
+import { checkpointExecutor, checkpointFramework, checkpointTask, agentDisk } from './disk.ts'
 import { sendExitedExecutor } from './registration.ts'
 import { removeFrameworkIfIdle } from './removal.ts'
 import { hasReservedResources } from './reservations.ts'
 import { forgetSandbox } from './sandboxes.ts'
-import { makeUpdate, NO_EXECUTOR_PID, recordTaskState, statusUpdate, type AgentStatusFields } from './statusUpdates.ts'
+import { makeUpdate, recordTaskState, statusUpdate, type AgentStatusFields } from './statusUpdates.ts'
 import { isKnownTask } from './tasks.ts'
 
 /** Time for authorization and for keeping old sandboxes. Simplified: always granted, after 1 ms. */
 const AUTHORIZATION_MS = 1
 const UNKNOWN_WAIT_STATUS = -1
 
-export function getOrAddFramework(
-  api: AgentApi,
-  frameworkId: string,
-  info: FrameworkInfo,
-  pid: string,
-): FrameworkEntry {
-  const known = api.data.frameworks.get(frameworkId)
+export function getOrAddFramework(api: AgentApi, id: string, info: FrameworkInfo, pid: string): FrameworkEntry {
+  const known = api.data.frameworks.get(id)
   if (known) return known
-  const entry: FrameworkEntry = {
-    id: frameworkId,
-    info: { ...info, id: frameworkId },
-    pid,
-    terminating: false,
-    pending: new Map(),
-    executors: new Map(),
-  }
-  api.data.frameworks.set(frameworkId, entry)
+  const entry = { id, info: { ...info, id }, pid, terminating: false, pending: new Map(), executors: new Map() }
+  api.data.frameworks.set(id, entry)
   checkpointFramework(api, entry)
   return entry
 }
@@ -114,7 +102,7 @@ function reportDropped(api: AgentApi, framework: FrameworkEntry, { tasks }: Laun
   const state = stateOrLost(framework.info, 'TASK_DROPPED')
   for (const { taskId } of tasks) {
     recordTaskState(api, framework.info.name, { taskId, state, reason: why.reason })
-    statusUpdate(api, makeUpdate(api, { frameworkId: framework.id, taskId, state, ...why }), NO_EXECUTOR_PID)
+    statusUpdate(api, makeUpdate(api, { frameworkId: framework.id, taskId, state, ...why }))
   }
 }
 
@@ -126,8 +114,8 @@ function queueOrDrop(api: AgentApi, framework: FrameworkEntry, launch: Launch): 
   const phase = executor ? executorPhase(api, executor) : null
   const drop = (reason: string, message: string) =>
     reportDropped(api, framework, launch, { reason, message, executorId })
-  const unknown = unknownResources(api, launch, executor)
-  if (api.data.draining !== null) {
+  const unknown = unknownResources(api, launch, executor === undefined)
+  if (agentDisk(api).draining !== null) {
     drop('REASON_SLAVE_DRAINING', 'Task was received while agent was already draining')
     abandon(api, framework, launch)
   } else if (unknown !== null) {
@@ -152,15 +140,11 @@ function queueOrDrop(api: AgentApi, framework: FrameworkEntry, launch: Launch): 
  * Returns the error message if the agent lacks reserved resources of the launch, or null. Tasks are checked first, then
  * a new executor.
  */
-function unknownResources(
-  api: AgentApi,
-  { tasks, executor }: Launch,
-  running: ExecutorEntry | undefined,
-): string | null {
+function unknownResources(api: AgentApi, { tasks, executor }: Launch, isNewExecutor: boolean): string | null {
   const used = tasks.map(({ resources }) => resources)
   if (!hasReservedResources(api, used))
     return 'The checkpointed resources being used by the task or task group are unknown to the agent'
-  return running || hasReservedResources(api, [...used, executor.resources])
+  return !isNewExecutor || hasReservedResources(api, [...used, executor.resources])
     ? null
     : 'The checkpointed resources being used by the executor are unknown to the agent'
 }

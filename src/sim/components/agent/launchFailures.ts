@@ -3,7 +3,6 @@
  * error messages. Source: slave.cpp, executorLaunched; the messages are those of the fetcher and of both
  * containerizers.
  */
-import type { ContainerStep } from '#model/launchFailures.ts'
 import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
 import type { CommandInfo } from '#model/messages/objects.ts'
 import type { ActionApi } from '../../kernel/definition.ts'
@@ -19,10 +18,7 @@ export function injectedFailures({ scenario, now }: ScenarioClock, agent: string
   return failuresOfLaunch(launchFaultsAt(scenario.actions, now), agent, command?.environment)
 }
 
-export interface FailingSteps {
-  readonly steps: readonly ContainerStep[]
-  readonly isImageBroken: boolean
-}
+export type FailingSteps = Pick<ReturnType<typeof injectedFailures>, 'steps' | 'isImageBroken'>
 
 /** Steps that fail for an executor and the tasks that wait for it. */
 export function failingSteps(api: ScenarioClock, agent: string, { info, queued }: ExecutorEntry): FailingSteps {

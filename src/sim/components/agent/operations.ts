@@ -3,8 +3,8 @@
  * applyOperation, sendOperationStatusUpdate, operationStatusAcknowledgement; status_update_manager/operation.cpp.
  */
 import type { MessageBodies } from '#model/messages/bodies.ts'
-import type { SimEvent } from '../../kernel/definition.ts'
-import { on, type Received } from '../../kernel/handlers.ts'
+import type { Effects } from '../../kernel/definition.ts'
+import { receiver } from '../../kernel/handlers.ts'
 import { MASTER } from '../detector.ts'
 import { type AgentApi } from './data.ts'
 import { agentDisk } from './disk.ts'
@@ -35,11 +35,6 @@ function forward(api: AgentApi, operation: string, retryMs: number): void {
   api.startTimer(timerOf(operation), retryMs, { type: 'operationRetry', operation, retryMs })
 }
 
-function operationRetry(api: AgentApi, event: SimEvent): void {
-  const { operation, retryMs } = event as unknown as { operation: string; retryMs: number }
-  forward(api, operation, Math.min(retryMs * 2, RETRY_MAX_MS))
-}
-
 export function pauseOperations(api: AgentApi): void {
   for (const operation of Object.keys(agentDisk(api).operations)) api.cancelTimer(timerOf(operation))
 }
@@ -48,28 +43,28 @@ export function resumeOperations(api: AgentApi): void {
   for (const operation of Object.keys(agentDisk(api).operations)) forward(api, operation, RETRY_MIN_MS)
 }
 
-function acknowledgeOperation(api: AgentApi, event: Received<'agent', 'AcknowledgeOperationStatusMessage'>): void {
-  const { operationUuid } = event.body
-  delete agentDisk(api).operations[operationUuid]
-  api.cancelTimer(timerOf(operationUuid))
-  endDrainIfDone(api)
-}
-
-/**
- * Drops operations that never arrived. The answer is not repeated, because the master asks again after the next
- * registration.
- */
-function reconcileOperations(api: AgentApi, event: Received<'agent', 'ReconcileOperationsMessage'>): void {
-  const slaveId = api.data.info.id ?? ''
-  for (const { operationUuid } of event.body.operations)
-    if (!(operationUuid in agentDisk(api).operations)) {
-      const status = { state: 'OPERATION_DROPPED', slaveId } as const
-      api.send(MASTER, 'UpdateOperationStatusMessage', { slaveId, operationUuid, status })
-    }
-}
+const on = receiver<AgentApi, 'agent'>()
 
 export const OPERATION_EFFECTS = {
-  acknowledgeOperation: on('AcknowledgeOperationStatusMessage', acknowledgeOperation),
-  operationRetry,
-  reconcileOperations: on('ReconcileOperationsMessage', reconcileOperations),
-}
+  acknowledgeOperation: on('AcknowledgeOperationStatusMessage', (api, { body: { operationUuid } }) => {
+    delete agentDisk(api).operations[operationUuid]
+    api.cancelTimer(timerOf(operationUuid))
+    endDrainIfDone(api)
+  }),
+  operationRetry: (api, event) => {
+    const { operation, retryMs } = event as unknown as { operation: string; retryMs: number }
+    forward(api, operation, Math.min(retryMs * 2, RETRY_MAX_MS))
+  },
+  /**
+   * Drops operations that never arrived. The answer is not repeated, because the master asks again after the next
+   * registration.
+   */
+  reconcileOperations: on('ReconcileOperationsMessage', (api, event) => {
+    const slaveId = api.data.info.id ?? ''
+    for (const { operationUuid } of event.body.operations)
+      if (!(operationUuid in agentDisk(api).operations)) {
+        const status = { state: 'OPERATION_DROPPED', slaveId } as const
+        api.send(MASTER, 'UpdateOperationStatusMessage', { slaveId, operationUuid, status })
+      }
+  }),
+} satisfies Effects<AgentApi>

@@ -1,7 +1,7 @@
 /** Recovers a restarted agent from its disk, and reconnects its executors. Source: slave.cpp, recover, _recover. */
 import type { SeenStatus, Task, TaskInfo } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
-import type { SimEvent } from '../../kernel/definition.ts'
+import type { Effects } from '../../kernel/definition.ts'
 import { type AgentApi, agentId, containerProcess, ExecutorEntry, executorsOf, type FrameworkEntry } from './data.ts'
 import { appendBriefStatus } from '../seenStatuses.ts'
 import { drainAll } from './kill.ts'
@@ -80,29 +80,6 @@ function applyRebootOrNewId(api: AgentApi): void {
   for (const key of Object.keys(disk.containers)) api.endProcess(containerProcess(key, agentId(api)))
 }
 
-/** Reads the disk. Without frameworks to recover, the agent continues at once. */
-export function recover(api: AgentApi): void {
-  applyRebootOrNewId(api)
-  const isFirstStart = api.disk['begun'] === undefined
-  api.disk['begun'] = true
-  const ranBeforeScenario = api.data.spec.agentId !== null
-  if (isFirstStart && ranBeforeScenario) {
-    restoreInitialTasks(api)
-    api.sendEvent(api.id, { type: 'recovered', slaveId: api.data.info.id })
-    return
-  }
-  const { slaveId, draining, frameworks, images } = agentDisk(api)
-  const { data } = api
-  data.draining = draining
-  for (const [image, pullEndsAt] of Object.entries(images)) data.images.set(image, Math.min(pullEndsAt, api.now))
-  if (slaveId !== null) data.info = { ...data.info, id: slaveId }
-  for (const file of Object.values(frameworks)) recoverFramework(api, file)
-  destroyOrphans(api)
-  recoverSandboxes(api)
-  if (data.frameworks.size === 0) api.sendEvent(api.id, { type: 'recovered', slaveId })
-  else api.startTimer('containerRecovery', CONTAINER_RECOVERY_MS, { type: 'containersRecovered', slaveId })
-}
-
 /**
  * After a reboot the exit status of the container is unknown. Source: slave.cpp, sendExecutorTerminatedStatusUpdate.
  */
@@ -118,37 +95,59 @@ function reconnect(api: AgentApi, executor: ExecutorEntry): void {
   if (pid !== null && info.api !== 'v1') api.send(pid, 'ReconnectExecutorMessage', { slaveId: api.data.info.id ?? '' })
 }
 
-/** Asks v0 executors to re-register; v1 executors subscribe by themselves. Ended executors are detected at once. */
-export function reconnectExecutors(api: AgentApi): void {
-  const { executorReregistrationTimeoutMs: timeout, executorReregistrationRetryIntervalMs: retry } = api.data.spec.flags
-  api.startTimer('executorReregistrationTimeout', timeout)
-  if (retry !== null) api.startTimer('executorReregistrationRetry', retry)
-  for (const executor of executorsOf(api.data)) {
-    if (api.isUp(executor.driver)) {
-      api.link(executor.driver)
-      reconnect(api, executor)
-    } else {
-      if (api.data.spec.rebooted === true) executor.termination = UNKNOWN_CONTAINER
-      api.sendEvent(executor.machine, { type: 'containerEnded' })
+export const RECOVERY_EFFECTS = {
+  /** Reads the disk. Without frameworks to recover, the agent continues at once. */
+  recover: (api) => {
+    applyRebootOrNewId(api)
+    const isFirstStart = api.disk['begun'] === undefined
+    api.disk['begun'] = true
+    const ranBeforeScenario = api.data.spec.agentId !== null
+    if (isFirstStart && ranBeforeScenario) {
+      restoreInitialTasks(api)
+      api.sendEvent(api.id, { type: 'recovered', slaveId: api.data.info.id })
+      return
     }
-  }
-}
-
-export function reconnectAgain(api: AgentApi): void {
-  const retry = api.data.spec.flags.executorReregistrationRetryIntervalMs
-  if (retry !== null) api.startTimer('executorReregistrationRetry', retry)
-  for (const executor of executorsOf(api.data))
-    if (api.stateOf(executor.machine) === 'registering.returning') reconnect(api, executor)
-}
-
-/** Kills executors that have not re-registered in time. Source: slave.cpp, reregisterExecutorTimeout. */
-export function dropUnreturned(api: AgentApi): void {
-  for (const executor of executorsOf(api.data)) api.sendEvent(executor.machine, { type: 'notReturned' })
-  if (api.data.draining) drainAll(api)
-}
-
-/** Called when the link to an executor's driver breaks. The end of its container is detected a moment later. */
-export function executorExited(api: AgentApi, event: SimEvent): void {
-  for (const executor of executorsOf(api.data))
-    if (executor.driver === event.peer) api.sendEvent(executor.machine, { type: 'exited' })
-}
+    const { slaveId, frameworks, images } = agentDisk(api)
+    const { data } = api
+    for (const [image, pullEndsAt] of Object.entries(images)) data.images.set(image, Math.min(pullEndsAt, api.now))
+    if (slaveId !== null) data.info = { ...data.info, id: slaveId }
+    for (const file of Object.values(frameworks)) recoverFramework(api, file)
+    destroyOrphans(api)
+    recoverSandboxes(api)
+    if (data.frameworks.size === 0) api.sendEvent(api.id, { type: 'recovered', slaveId })
+    else api.startTimer('containerRecovery', CONTAINER_RECOVERY_MS, { type: 'containersRecovered', slaveId })
+  },
+  /** Asks v0 executors to re-register; v1 executors subscribe by themselves. Ended executors are detected at once. */
+  reconnectExecutors: (api) => {
+    const { executorReregistrationTimeoutMs: timeout, executorReregistrationRetryIntervalMs: retry } =
+      api.data.spec.flags
+    api.startTimer('executorReregistrationTimeout', timeout)
+    if (retry !== null) api.startTimer('executorReregistrationRetry', retry)
+    for (const executor of executorsOf(api.data)) {
+      if (api.isUp(executor.driver)) {
+        api.link(executor.driver)
+        reconnect(api, executor)
+      } else {
+        if (api.data.spec.rebooted === true) executor.termination = UNKNOWN_CONTAINER
+        api.sendEvent(executor.machine, { type: 'containerEnded' })
+      }
+    }
+  },
+  reconnectAgain: (api) => {
+    const retry = api.data.spec.flags.executorReregistrationRetryIntervalMs
+    if (retry !== null) api.startTimer('executorReregistrationRetry', retry)
+    for (const executor of executorsOf(api.data))
+      if (api.stateOf(executor.machine) === 'registering.returning') reconnect(api, executor)
+  },
+  /** Kills executors that have not re-registered in time. Source: slave.cpp, reregisterExecutorTimeout. */
+  dropUnreturned: (api) => {
+    for (const executor of executorsOf(api.data)) api.sendEvent(executor.machine, { type: 'notReturned' })
+    if (agentDisk(api).draining) drainAll(api)
+  },
+  /** Called when the link to an executor's driver breaks. The end of its container is detected a moment later. */
+  executorExited: (api, event) => {
+    for (const executor of executorsOf(api.data))
+      if (executor.driver === event.peer) api.sendEvent(executor.machine, { type: 'exited' })
+  },
+  stopRecovering: (api) => api.cancelTimer('executorReregistrationRetry'),
+} satisfies Effects<AgentApi>

@@ -2,7 +2,8 @@
 import { nextInt } from '#base/rng.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { ExecutorInfo, FrameworkInfo, Task } from '#model/messages/objects.ts'
-import type { Received } from '../../kernel/handlers.ts'
+import { type Effects } from '../../kernel/definition.ts'
+import { receiver } from '../../kernel/handlers.ts'
 import { MASTER } from '../detector.ts'
 import { agentDisk } from './disk.ts'
 import { type AgentApi, agentId, executorsOf, executorPhase, stateOrLost } from './data.ts'
@@ -30,45 +31,8 @@ const CAPABILITIES = [
 
 const updateManagerOf = (api: AgentApi): string => `updates:${agentId(api)}`
 
-export function pauseUpdates(api: AgentApi): void {
-  api.send(updateManagerOf(api), 'pause', {})
-  pauseOperations(api)
-}
-
-export function resumeUpdates(api: AgentApi): void {
-  api.send(updateManagerOf(api), 'resume', {})
-  resumeOperations(api)
-}
-
-export function linkMaster(api: AgentApi): void {
-  api.cancelTimer('zkSessionTimeout')
-  api.link(MASTER)
-}
-
 /** Interval for repeated registrations if the backoff factor is 0. The first one is then sent without a wait. */
 const REPEAT_MS = 1000
-
-/** Waits randomly before registering, so that not all agents register at once. Source: slave.cpp, detected. */
-export function waitToRegister(api: AgentApi): void {
-  const factor = api.data.spec.flags.registrationBackoffFactorMs
-  api.data.backoffMs = (factor > 0 ? factor : REPEAT_MS) * 2
-  api.startTimer('registrationBackoff', nextInt(api.rng, 0, factor))
-}
-
-/** Registers, and retries with randomized exponential backoff. Source: slave.cpp, doReliableRegistration. */
-export function register(api: AgentApi): void {
-  if (api.data.info.id === undefined) {
-    api.send(MASTER, 'RegisterSlaveMessage', {
-      slave: api.data.info,
-      version: VERSION,
-      agentCapabilities: CAPABILITIES,
-      ...checkpointedField(api),
-    })
-  } else api.send(MASTER, 'ReregisterSlaveMessage', reregistration(api))
-  const bound = Math.min(api.data.backoffMs, BACKOFF_CAP_MS)
-  api.startTimer('registrationBackoff', nextInt(api.rng, 0, bound))
-  api.data.backoffMs = bound * 2
-}
 
 /**
  * Body of a re-registration: all tasks with unacknowledged updates, and their executors. Source: slave.cpp,
@@ -95,53 +59,6 @@ function reregistration(api: AgentApi): MessageBodies['ReregisterSlaveMessage'] 
   return { slave: info, tasks, executorInfos, frameworks: frameworkInfos, ...fixedFields, ...checkpointedField(api) }
 }
 
-export function checkpointId(api: AgentApi, event: Received<'agent', 'SlaveRegisteredMessage'>): void {
-  const { slaveId } = event.body
-  api.data.info = { ...api.data.info, id: slaveId }
-  agentDisk(api).slaveId = slaveId
-}
-
-/** Sent after each registration. The simulated agent has no resource providers and no oversubscription. */
-export function sendUpdateSlave(
-  api: AgentApi,
-  event: Received<'agent', 'SlaveRegisteredMessage' | 'SlaveReregisteredMessage'>,
-): void {
-  const { connection, slaveId } = event.body
-  api.data.pingTimeoutMs = connection.totalPingTimeoutSeconds * 1000
-  const operations = Object.keys(agentDisk(api).operations)
-  const operationsField = operations.length === 0 ? {} : { operations }
-  api.send(MASTER, 'UpdateSlaveMessage', { slaveId, updateOversubscribedResources: false, ...operationsField })
-}
-
-/** Drops tasks that the master knows but this agent never received. Source: slave.cpp, reregistered. */
-export function reconcileTasks(api: AgentApi, event: Received<'agent', 'SlaveReregisteredMessage'>): void {
-  const { reconciliations } = event.body
-  for (const { frameworkId, taskIds, framework: frameworkInfo } of reconciliations) {
-    const framework = api.data.frameworks.get(frameworkId)
-    const info = framework?.info ?? frameworkInfo
-    const state = info ? stateOrLost(info, 'TASK_DROPPED') : 'TASK_LOST'
-    for (const taskId of taskIds) {
-      if (framework && isKnownTask(framework, taskId)) continue
-      const message = 'Reconciliation: task unknown to the agent'
-      const update = makeUpdate(api, { frameworkId, taskId, state, reason: 'REASON_RECONCILIATION', message })
-      storeUpdate(api, update, info?.name ?? frameworkId)
-    }
-  }
-}
-
-/**
- * Restarts the ping watchdog. After this time without a ping the agent detects its master again. Source: slave.cpp,
- * ping, pingTimeout.
- */
-export function watchMaster(api: AgentApi): void {
-  api.startTimer('pingWatchdog', api.data.pingTimeoutMs, { type: 'pingWatchdog' }, { isBackground: true })
-}
-
-/** Handles SIGUSR1: unregisters, then shuts down as after ShutdownMessage. Source: slave.cpp, signaled. */
-export function unregister(api: AgentApi): void {
-  api.send(MASTER, 'UnregisterSlaveMessage', { slaveId: api.data.info.id ?? '' })
-}
-
 /**
  * Notifies the master of an executor that ended, or that was expected and never started. The message is sent once, and
  * lost if there is no master. `status` is a wait status. Source: slave.cpp, sendExitedExecutorMessage.
@@ -152,3 +69,76 @@ export function sendExitedExecutor(api: AgentApi, frameworkId: string, executorI
   const slaveId = api.data.info.id ?? ''
   api.send(MASTER, 'ExitedExecutorMessage', { slaveId, frameworkId, executorId, status })
 }
+
+const on = receiver<AgentApi, 'agent'>()
+
+export const REGISTRATION_EFFECTS = {
+  pauseUpdates: (api) => {
+    api.send(updateManagerOf(api), 'pause', {})
+    pauseOperations(api)
+  },
+  resumeUpdates: (api) => {
+    api.send(updateManagerOf(api), 'resume', {})
+    resumeOperations(api)
+  },
+  linkMaster: (api) => {
+    api.cancelTimer('zkSessionTimeout')
+    api.link(MASTER)
+  },
+  /** Waits randomly before registering, so that not all agents register at once. Source: slave.cpp, detected. */
+  waitToRegister: (api) => {
+    const factor = api.data.spec.flags.registrationBackoffFactorMs
+    api.data.backoffMs = (factor > 0 ? factor : REPEAT_MS) * 2
+    api.startTimer('registrationBackoff', nextInt(api.rng, 0, factor))
+  },
+  /** Registers, and retries with randomized exponential backoff. Source: slave.cpp, doReliableRegistration. */
+  register: (api) => {
+    if (api.data.info.id === undefined) {
+      api.send(MASTER, 'RegisterSlaveMessage', {
+        slave: api.data.info,
+        version: VERSION,
+        agentCapabilities: CAPABILITIES,
+        ...checkpointedField(api),
+      })
+    } else api.send(MASTER, 'ReregisterSlaveMessage', reregistration(api))
+    const bound = Math.min(api.data.backoffMs, BACKOFF_CAP_MS)
+    api.startTimer('registrationBackoff', nextInt(api.rng, 0, bound))
+    api.data.backoffMs = bound * 2
+  },
+  checkpointId: on('SlaveRegisteredMessage', (api, { body: { slaveId } }) => {
+    api.data.info = { ...api.data.info, id: slaveId }
+    agentDisk(api).slaveId = slaveId
+  }),
+  /** Sent after each registration. The simulated agent has no resource providers and no oversubscription. */
+  tellTotals: on(['SlaveRegisteredMessage', 'SlaveReregisteredMessage'], (api, { body: { connection, slaveId } }) => {
+    api.data.pingTimeoutMs = connection.totalPingTimeoutSeconds * 1000
+    const operations = Object.keys(agentDisk(api).operations)
+    const operationsField = operations.length === 0 ? {} : { operations }
+    api.send(MASTER, 'UpdateSlaveMessage', { slaveId, updateOversubscribedResources: false, ...operationsField })
+  }),
+  /** Drops tasks that the master knows but this agent never received. Source: slave.cpp, reregistered. */
+  reconcileTasks: on('SlaveReregisteredMessage', (api, { body: { reconciliations } }) => {
+    for (const { frameworkId, taskIds, framework: frameworkInfo } of reconciliations) {
+      const framework = api.data.frameworks.get(frameworkId)
+      const info = framework?.info ?? frameworkInfo
+      const state = info ? stateOrLost(info, 'TASK_DROPPED') : 'TASK_LOST'
+      for (const taskId of taskIds) {
+        if (framework && isKnownTask(framework, taskId)) continue
+        const message = 'Reconciliation: task unknown to the agent'
+        const update = makeUpdate(api, { frameworkId, taskId, state, reason: 'REASON_RECONCILIATION', message })
+        storeUpdate(api, update, info?.name ?? frameworkId)
+      }
+    }
+  }),
+  /**
+   * Restarts the ping watchdog. After this time without a ping the agent detects its master again. Source: slave.cpp,
+   * ping, pingTimeout.
+   */
+  watchMaster: (api) => {
+    api.startTimer('pingWatchdog', api.data.pingTimeoutMs, { type: 'pingWatchdog' }, { isBackground: true })
+  },
+  /** Handles SIGUSR1: unregisters, then shuts down as after ShutdownMessage. Source: slave.cpp, signaled. */
+  unregister: (api) => api.send(MASTER, 'UnregisterSlaveMessage', { slaveId: api.data.info.id ?? '' }),
+  stopRegistering: (api) => api.cancelTimer('registrationBackoff'),
+  stopWatching: (api) => api.cancelTimer('pingWatchdog'),
+} satisfies Effects<AgentApi>

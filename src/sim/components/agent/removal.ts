@@ -1,6 +1,6 @@
 /** Removes executors and frameworks from an agent's data. Source: slave.cpp, removeExecutor, removeFramework. */
 import { type AgentApi, agentId, type ExecutorEntry, type FrameworkEntry, executorPhase } from './data.ts'
-import { agentDisk, forgetExecutor, forgetFramework } from './disk.ts'
+import { agentDisk } from './disk.ts'
 import { scheduleSandboxGc } from './sandboxes.ts'
 import { hasIncompleteTasks } from './tasks.ts'
 
@@ -10,7 +10,7 @@ export function isTerminating(api: AgentApi): boolean {
 
 export function removeExecutor(api: AgentApi, framework: FrameworkEntry, executor: ExecutorEntry): void {
   framework.executors.delete(executor.executorId)
-  forgetExecutor(api, executor)
+  delete agentDisk(api).frameworks[framework.id]?.executors[executor.executorId]
   scheduleSandboxGc(api, executor)
   api.sendEvent(executor.machine, { type: 'removed' })
 }
@@ -28,7 +28,7 @@ export function removeExecutorIfDone(api: AgentApi, framework: FrameworkEntry, e
 export function removeFrameworkIfIdle(api: AgentApi, framework: FrameworkEntry): void {
   const { frameworks } = api.data
   if (framework.pending.size > 0 || framework.executors.size > 0 || !frameworks.delete(framework.id)) return
-  forgetFramework(api, framework.id)
+  delete agentDisk(api).frameworks[framework.id]
   if (frameworks.size === 0 && isTerminating(api)) {
     api.sendEvent(agentId(api), { type: 'lastFrameworkRemoved' })
     return
@@ -40,7 +40,5 @@ export function removeFrameworkIfIdle(api: AgentApi, framework: FrameworkEntry):
 /** Source: slave.cpp, updateDrainStatus. */
 export function endDrainIfDone(api: AgentApi): void {
   const disk = agentDisk(api)
-  if (api.data.frameworks.size > 0 || Object.keys(disk.operations).length > 0) return
-  api.data.draining = null
-  disk.draining = null
+  if (api.data.frameworks.size === 0 && Object.keys(disk.operations).length === 0) disk.draining = null
 }

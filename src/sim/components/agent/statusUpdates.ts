@@ -21,7 +21,7 @@ import {
   isPartitionAware,
   liveFramework,
 } from './data.ts'
-import { checkpointFirstUpdate, forgetTask } from './disk.ts'
+import { checkpointFirstUpdate, forgetTask, agentDisk } from './disk.ts'
 import { removeExecutorIfDone, removeFrameworkIfIdle } from './removal.ts'
 import { noteForwarded, stateOfTask, updateTaskState } from './tasks.ts'
 import { recordCause } from '../causes.ts'
@@ -29,7 +29,7 @@ import type { EndStatus } from '#model/failureKind.ts'
 import { isTerminal } from '#model/taskState.ts'
 
 /** The sender address of an update that the agent itself made, so that no executor awaits an acknowledgement. */
-export const NO_EXECUTOR_PID = ''
+const NO_EXECUTOR_PID = ''
 
 export interface AgentStatusFields {
   readonly frameworkId: string
@@ -89,7 +89,7 @@ export function storeUpdate(
  * as the end already, although the process still runs. Source: slave.cpp, statusUpdate.
  */
 export function withDrainReason(api: AgentApi, framework: FrameworkEntry, update: StatusUpdate): StatusUpdate {
-  const { draining } = api.data
+  const { draining } = agentDisk(api)
   const { state } = update.status
   if (draining === null || (state !== 'TASK_KILLING' && state !== 'TASK_KILLED')) return update
   const gone = draining.markGone && isPartitionAware(framework.info)
@@ -101,7 +101,7 @@ export function withDrainReason(api: AgentApi, framework: FrameworkEntry, update
  * Handles an update of an executor (`pid`: its address) or of the agent itself (empty `pid`). Updates of unknown or
  * ending frameworks are ignored; an update of a task without an executor is stored.
  */
-export function statusUpdate(api: AgentApi, given: StatusUpdate, pid: string): void {
+export function statusUpdate(api: AgentApi, given: StatusUpdate, pid = NO_EXECUTOR_PID): void {
   const framework = liveFramework(api, given.frameworkId)
   if (!framework || given.uuid === undefined) return
   const update = withDrainReason(api, framework, given)
@@ -136,7 +136,7 @@ export function executorAt(api: AgentApi, pid: string): ExecutorEntry | undefine
 /** Handles an executor's update. Executors must not send TASK_STAGING: one that does is shut down. */
 export function executorUpdate(api: AgentApi, event: Received<'agent', 'StatusUpdateMessage'>): void {
   const { update, pid } = event.body
-  if (update.status.state !== 'TASK_STAGING') return statusUpdate(api, update, pid ?? NO_EXECUTOR_PID)
+  if (update.status.state !== 'TASK_STAGING') return statusUpdate(api, update, pid)
   const executor = executorAt(api, pid ?? NO_EXECUTOR_PID)
   if (executor) api.sendEvent(executor.machine, { type: 'shutdown' })
 }
@@ -150,19 +150,15 @@ export function executorCallUpdate(api: AgentApi, event: Received<'agent', 'UPDA
   if (!executor || status.uuid === undefined || status.state === 'TASK_STAGING') return api.send(from, '400', {})
   if (executor.pid === null) return api.send(from, '403', {})
   api.send(from, '202', {})
-  statusUpdate(api, updateFromStatus(api, frameworkId, executorId, status), from)
+  statusUpdate(api, updateFromStatus(api, executor, status), from)
 }
 
 /**
  * Completes the update of a call, which contains only the status. Source: slave/http.cpp, executor; protobuf_utils.cpp,
  * createStatusUpdate.
  */
-export function updateFromStatus(
-  api: AgentApi,
-  frameworkId: string,
-  executorId: string,
-  status: TaskStatus,
-): StatusUpdate {
+export function updateFromStatus(api: AgentApi, executor: ExecutorEntry, status: TaskStatus): StatusUpdate {
+  const { frameworkId, executorId } = executor
   const { timestamp, uuid } = status
   const slaveId = api.data.info.id ?? ''
   return { frameworkId, executorId, slaveId, status, timestamp, ...(uuid === undefined ? {} : { uuid }) }

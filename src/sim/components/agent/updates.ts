@@ -5,7 +5,7 @@
 import { assert, must } from '#base/assert.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { updatesSeries } from '#model/trace/series.ts'
-import type { Definition, Effects, SimEvent } from '../../kernel/definition.ts'
+import type { Definition, Effects } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import {
@@ -137,15 +137,6 @@ function entryOf(api: UpdatesApi): StreamEntry {
   return must(api.data.streams.get(key), `${api.id} is in its manager's data`)
 }
 
-function append(api: UpdatesApi, event: SimEvent): void {
-  const entry = entryOf(api)
-  const { update } = event as unknown as { update: StreamEntry['pending'][number] }
-  entry.pending.push(update)
-  entry.received.add(must(update.uuid, 'a stored update has a uuid'))
-  if (entry.checkpoint) streamFiles(api.disk)[entry.key]?.records.push({ type: 'UPDATE', update })
-  recordPendingCount(api, entry)
-}
-
 /** Sends the oldest update. Its retry interval begins with the shortest, and doubles. */
 function send(api: UpdatesApi, retryMs: number): void {
   const entry = entryOf(api)
@@ -156,32 +147,35 @@ function send(api: UpdatesApi, retryMs: number): void {
   api.startTimer('statusUpdateRetry', retryMs)
 }
 
-function pop(api: UpdatesApi, event: SimEvent): void {
-  const entry = entryOf(api)
-  const uuid = event['uuid'] as string
-  entry.pending.shift()
-  entry.inFlight.delete(uuid)
-  if (entry.checkpoint) streamFiles(api.disk)[entry.key]?.records.push({ type: 'ACK', uuid })
-  recordPendingCount(api, entry)
-}
-
-/** Closes a stream after its final update. Queued updates are deleted too, because they will not be acknowledged. */
-function close(api: UpdatesApi): void {
-  const entry = entryOf(api)
-  const { pending } = entry
-  api.data.streams.delete(entry.key)
-  delete streamFiles(api.disk)[entry.key]
-  if (pending.length > 0) api.recordPoint(updatesSeries(api.data.agent, entry.taskId), 0)
-  api.removeMachine(api.id)
-}
-
 export const STREAM_EFFECTS = {
-  append,
+  append: (api, event) => {
+    const entry = entryOf(api)
+    const { update } = event as unknown as { update: StreamEntry['pending'][number] }
+    entry.pending.push(update)
+    entry.received.add(must(update.uuid, 'a stored update has a uuid'))
+    if (entry.checkpoint) streamFiles(api.disk)[entry.key]?.records.push({ type: 'UPDATE', update })
+    recordPendingCount(api, entry)
+  },
   forward: (api) => send(api, RETRY_MIN_MS),
   forwardAgain: (api) => send(api, Math.min(entryOf(api).retryMs * 2, RETRY_MAX_MS)),
   stopRetry: (api) => api.cancelTimer('statusUpdateRetry'),
-  pop,
-  close,
+  pop: (api, event) => {
+    const entry = entryOf(api)
+    const uuid = event['uuid'] as string
+    entry.pending.shift()
+    entry.inFlight.delete(uuid)
+    if (entry.checkpoint) streamFiles(api.disk)[entry.key]?.records.push({ type: 'ACK', uuid })
+    recordPendingCount(api, entry)
+  },
+  /** Closes a stream after its final update. Queued updates are deleted too, because they will not be acknowledged. */
+  close: (api) => {
+    const entry = entryOf(api)
+    const { pending } = entry
+    api.data.streams.delete(entry.key)
+    delete streamFiles(api.disk)[entry.key]
+    if (pending.length > 0) api.recordPoint(updatesSeries(api.data.agent, entry.taskId), 0)
+    api.removeMachine(api.id)
+  },
 } satisfies Effects<UpdatesApi>
 
 export const UPDATES_TASK: Definition = defineComponent<UpdatesApi>({

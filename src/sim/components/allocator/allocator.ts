@@ -101,25 +101,6 @@ function findOfferToMerge(offers: readonly GrantedOffer[], agent: string, role: 
   return undefined
 }
 
-function expireDeferred(api: AllocatorApi): void {
-  for (const entry of api.data.filtersExpiringAfterRun.splice(0)) endFilter(api, entry)
-}
-
-function pause(api: AllocatorApi): void {
-  api.data.callsHandled += 1
-  pauseState(api.data.state)
-}
-
-function resume(api: AllocatorApi): void {
-  api.data.callsHandled += 1
-  resumeState(api.data.state)
-}
-
-function endRecovery(api: AllocatorApi): void {
-  resumeState(api.data.state)
-  api.sendEvent(api.id, { type: 'resumed' })
-}
-
 export const ALLOCATOR_EFFECTS = {
   initialize: armBatch,
   batch,
@@ -128,10 +109,21 @@ export const ALLOCATOR_EFFECTS = {
   // A filter ends at its time. If a run is dispatched already, it ends after the run.
   expire: (api, event) => endFilter(api, event as FilterEntry),
   expireLater: (api, event) => api.data.filtersExpiringAfterRun.push(event as FilterEntry),
-  expireDeferred,
-  pause,
-  resume,
-  endRecovery,
+  expireDeferred: (api) => {
+    for (const entry of api.data.filtersExpiringAfterRun.splice(0)) endFilter(api, entry)
+  },
+  pause: (api) => {
+    api.data.callsHandled += 1
+    pauseState(api.data.state)
+  },
+  resume: (api) => {
+    api.data.callsHandled += 1
+    resumeState(api.data.state)
+  },
+  endRecovery: (api) => {
+    resumeState(api.data.state)
+    api.sendEvent(api.id, { type: 'resumed' })
+  },
   inverseFilter: endInverseFilter,
   recover,
   ...MASTER_CALL_EFFECTS,

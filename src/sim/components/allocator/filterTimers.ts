@@ -84,19 +84,16 @@ function filtersOf({ data: { filters } }: AllocatorApi, frameworkId: string): Sl
 /** Removes an expired filter. */
 export function endFilter(api: AllocatorApi, entry: FilterEntry): void {
   if (entry.windowIndex === INACTIVE) return
-  unregisterFilter(api, filtersOf(api, entry.framework), entry)
   expireFilter(api.data.state, entry.id)
-  api.recordPoint(entry.nameId, 0)
+  endSeries(api, entry)
 }
 
-function unregisterFilter(
-  { data }: AllocatorApi,
-  frameworkFilters: SlidingWindow<FilterEntry>,
-  entry: FilterEntry,
-): void {
-  removeFromWindow(frameworkFilters, entry.windowIndex)
+/** Ends a filter's series and frees its name. */
+function endSeries(api: AllocatorApi, entry: FilterEntry): void {
+  removeFromWindow(filtersOf(api, entry.framework), entry.windowIndex)
   entry.windowIndex = INACTIVE
-  data.filterNamesInUse[entry.nameId] = 0
+  api.data.filterNamesInUse[entry.nameId] = 0
+  api.recordPoint(entry.nameId, 0)
 }
 
 /**
@@ -112,9 +109,8 @@ export function cancelFilterTimers(
   if (!frameworkFilters) return
   for (const entry of windowValues(frameworkFilters)) {
     if (!isDropped(entry)) continue
-    unregisterFilter(api, frameworkFilters, entry)
     if (entry.timer) api.bulk.cancel(entry.timer)
-    api.recordPoint(entry.nameId, 0)
+    endSeries(api, entry)
   }
 }
 

@@ -1,6 +1,5 @@
 /** JSON body of a run's record. Grants are concatenated from a few parts, because a run may have tens of thousands. */
 import type { AllocationPlan } from '../../allocator/plan.ts'
-import type { Grant } from '#model/trace/records.ts'
 import { resourceText } from '../resourceText.ts'
 
 /** `nameOf` returns a framework's id in the scenario. */
@@ -29,9 +28,9 @@ function grantsJson(grants: AllocationPlan['grants'], nameOf: (framework: string
   for (const grant of grants) {
     const { framework, role, agent, resources, stage } = grant
     if (framework !== before?.framework || role !== before.role)
-      prefix = `${jsonWithoutEnd({ framework: nameOf(framework), role })},"agent":`
+      prefix = `{"framework":${quoted(nameOf(framework))},"role":${quoted(role)},"agent":`
     if (resources !== before?.resources || stage !== before.stage)
-      suffix = `,${jsonWithoutStart({ resources: resourceText(resources), stage })}`
+      suffix = `,"resources":${JSON.stringify(resourceText(resources))},"stage":${stage}}`
     text += `${before === null ? '' : ','}${prefix}${quoted(agent)}${suffix}`
     before = grant
     if (text.length < PIECE) continue
@@ -47,12 +46,4 @@ const PLAIN = /^[\w.:@*-]*$/
 /** A name as JSON. Most names need no escaping, so a fast test comes first. */
 function quoted(name: string): string {
   return PLAIN.test(name) ? `"${name}"` : JSON.stringify(name)
-}
-
-function jsonWithoutEnd(part: Pick<Grant, 'framework' | 'role'>): string {
-  return JSON.stringify(part).slice(0, -1)
-}
-
-function jsonWithoutStart(part: Pick<Grant, 'resources' | 'stage'>): string {
-  return JSON.stringify(part).slice(1)
 }

@@ -10,7 +10,6 @@ import { MASTER_CALL_EFFECTS } from './calls.ts'
 
 export const allocatorMachine = setupMachine<typeof ALLOCATOR_EFFECTS>().createMachine({
   id: 'allocator',
-  context: {},
   initial: 'idle',
   entry: 'initialize',
   states: {

@@ -3,13 +3,11 @@ import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
-import { currentScheduler, passToScheduler } from '../schedulerInstances.ts'
+import { currentScheduler, passToScheduler, type OnFramework } from '../schedulerInstances.ts'
 import type { BatchData } from './data.ts'
 import { refuseNotRunning } from '../parts/notRunning.ts'
 
-type Call = ActionOf<'killTask' | 'suppress' | 'revive' | 'reconcile'>
-
-function notRegistered(api: ActionApi, { framework }: Call): ActionRefusal | null {
+export function notRegistered(api: ActionApi, { framework }: OnFramework): ActionRefusal | null {
   const state = api.stateOf(currentScheduler(api, framework))
   if (state === null) return refuseNotRunning(api, framework)
   return state === 'running.registered' || state === 'hoarding' ? null : refuse('notRegistered', { framework })
@@ -35,7 +33,7 @@ const submitTasks: ActionDefinition<ActionOf<'submitTasks'>> = {
 
 export const BATCH_ACTIONS: ActionTable<'submitTasks'> = { submitTasks }
 
-export const PLAIN_SCHEDULER_CALLS: ActionTable<Call['do']> = {
+export const PLAIN_SCHEDULER_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'> = {
   killTask: {
     whyNot: (api, action) => notRegistered(api, action) ?? notLaunched(api, action),
     perform: passToScheduler,

@@ -3,7 +3,7 @@ import { devolve } from '#model/dialects.ts'
 import type { InverseOffer, Offer, TaskStatus } from '#model/messages/objects.ts'
 import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
-import type { Effects, SimEvent } from '../../kernel/definition.ts'
+import type { Effects } from '../../kernel/definition.ts'
 import { type MessageEvent, on, type Received, type Started } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import { sendSubscribe } from '../driver/v1.ts'
@@ -198,17 +198,6 @@ function leave(api: BatchApi, how: 'teardown' | 'disconnect'): void {
   api.sendEvent(api.id, { type: 'leave', awaitsAnswer: how === 'teardown' && api.data.spec.api === 'v1' })
 }
 
-function submitTasks(api: BatchApi, event: SimEvent): void {
-  addBatches(api.data.store, event['tasks'] as readonly TaskSpec[])
-  countPending(api)
-}
-
-function killTask(api: BatchApi, event: SimEvent): void {
-  const task = event['task'] as string
-  recordCause(api, { note: 'kill', framework: api.data.framework, task, reason: 'user' })
-  calls.kill(api, task)
-}
-
 export const BATCH_EFFECTS = {
   start: on('start', start),
   subscribe,
@@ -220,9 +209,16 @@ export const BATCH_EFFECTS = {
   answerOffers: on(['OFFERS', 'resourceOffers'], answerOffers),
   noteUpdate: on(['UPDATE', 'statusUpdate'], noteUpdate),
   countPending,
-  submitTasks,
+  submitTasks: (api, event) => {
+    addBatches(api.data.store, event['tasks'] as readonly TaskSpec[])
+    countPending(api)
+  },
   answerOffer: (api, event) => storeManualAnswer(api.data.answers, event),
-  killTask,
+  killTask: (api, event) => {
+    const task = event['task'] as string
+    recordCause(api, { note: 'kill', framework: api.data.framework, task, reason: 'user' })
+    calls.kill(api, task)
+  },
   suppress: (api, event) => calls.setOffers(api, 'suppress', rolesOf(event)),
   revive: (api, event) => calls.setOffers(api, 'revive', rolesOf(event)),
   reconcile: calls.reconcile,

@@ -1,17 +1,11 @@
 /** A batch framework's calls to Mesos: methods of the v0 driver, or calls through the v1 library. */
 import { evolve } from '#model/dialects.ts'
 import type { Filters, Operation, TaskStatus } from '#model/messages/objects.ts'
-import type { SentBy } from '#model/messages/channels.ts'
-import type { DriverCalls } from '#model/messages/driverBodies.ts'
 import { sendAcknowledge, sendCall } from '../driver/v1.ts'
 import type { BatchApi } from './data.ts'
 
 function isV0(api: BatchApi): boolean {
   return api.data.spec.api === 'v0'
-}
-
-function callDriver<Name extends keyof DriverCalls>(api: BatchApi, name: Name, body: SentBy['scheduler'][Name]): void {
-  api.send(api.data.driver, name, body)
 }
 
 export function accept(api: BatchApi, offerId: string, operations: readonly Operation[]): void {
@@ -20,8 +14,8 @@ export function accept(api: BatchApi, offerId: string, operations: readonly Oper
   if (!isV0(api)) return sendCall(api, 'ACCEPT', { offerIds, operations: evolve(operations), filters })
   const [only] = operations
   if (operations.length === 1 && only?.type === 'LAUNCH')
-    return callDriver(api, 'launchTasks', { offerIds, tasks: only.taskInfos, filters })
-  callDriver(api, 'acceptOffers', { offerIds, operations, filters })
+    return api.send(api.data.driver, 'launchTasks', { offerIds, tasks: only.taskInfos, filters })
+  api.send(api.data.driver, 'acceptOffers', { offerIds, operations, filters })
 }
 
 /**
@@ -38,7 +32,7 @@ export function answerInverse(
 }
 
 export function decline(api: BatchApi, offerId: string, filters: Filters): void {
-  if (isV0(api)) return callDriver(api, 'declineOffer', { offerId, filters })
+  if (isV0(api)) return api.send(api.data.driver, 'declineOffer', { offerId, filters })
   sendCall(api, 'DECLINE', { offerIds: [offerId], filters })
 }
 
@@ -52,19 +46,19 @@ export function returnFromUpdate(api: BatchApi, status: TaskStatus): void {
 }
 
 export function kill(api: BatchApi, taskId: string): void {
-  if (isV0(api)) return callDriver(api, 'killTask', { taskId })
+  if (isV0(api)) return api.send(api.data.driver, 'killTask', { taskId })
   const agentId = api.data.store.tasks.get(taskId)?.slaveId
   sendCall(api, 'KILL', { taskId, ...(agentId === undefined ? {} : { agentId }) })
 }
 
 export function setOffers(api: BatchApi, what: 'revive' | 'suppress', roles: readonly string[]): void {
-  if (isV0(api)) return callDriver(api, what === 'revive' ? 'reviveOffers' : 'suppressOffers', { roles })
+  if (isV0(api)) return api.send(api.data.driver, what === 'revive' ? 'reviveOffers' : 'suppressOffers', { roles })
   sendCall(api, what === 'revive' ? 'REVIVE' : 'SUPPRESS', { roles })
 }
 
 /** Implicit reconciliation: an empty list requests the states of all the framework's tasks. */
 export function reconcile(api: BatchApi): void {
-  if (isV0(api)) return callDriver(api, 'reconcileTasks', { statuses: [] })
+  if (isV0(api)) return api.send(api.data.driver, 'reconcileTasks', { statuses: [] })
   sendCall(api, 'RECONCILE', { tasks: [] })
 }
 
@@ -74,18 +68,18 @@ export function reconcile(api: BatchApi): void {
  */
 export function request(api: BatchApi, resources: string): void {
   const requests = [{ resources }]
-  if (isV0(api)) return callDriver(api, 'requestResources', { requests })
+  if (isV0(api)) return api.send(api.data.driver, 'requestResources', { requests })
   sendCall(api, 'REQUEST', { requests })
 }
 
 /** Sends a message to the framework's own executor on an agent. */
 export function message(api: BatchApi, executorId: string, slaveId: string, data: string): void {
-  if (isV0(api)) return callDriver(api, 'sendFrameworkMessage', { executorId, slaveId, data })
+  if (isV0(api)) return api.send(api.data.driver, 'sendFrameworkMessage', { executorId, slaveId, data })
   sendCall(api, 'MESSAGE', { agentId: slaveId, executorId, data })
 }
 
 /** Removes the framework, or only closes the connection, so that its tasks run until the failover timeout. */
 export function leave(api: BatchApi, how: 'teardown' | 'disconnect'): void {
-  if (isV0(api)) return callDriver(api, 'stop', { failover: how === 'disconnect' })
+  if (isV0(api)) return api.send(api.data.driver, 'stop', { failover: how === 'disconnect' })
   if (how === 'teardown') sendCall(api, 'TEARDOWN', {})
 }

@@ -61,17 +61,12 @@ export function hasDueTask({ batches }: BatchStore, now: number): boolean {
   return batches.some(({ spec, next }) => next < batchSize(spec) && spec.atMs <= now)
 }
 
-export function makeStore(tasks: readonly TaskSpec[]): BatchStore {
-  const store: BatchStore = { frameworkId: null, batches: [], tasks: new Map(), reserved: new Map(), unfinished: 0 }
-  addBatches(store, tasks)
-  return store
-}
-
 /** Initial store, with the tasks that run on agents when the scenario begins. */
 export function initialStore(spec: BatchSpec, agents: readonly AgentSpec[]): BatchStore {
-  const store = makeStore(spec.tasks)
-  store.frameworkId = spec.frameworkId
-  if (spec.frameworkId === null) return store
+  const { frameworkId } = spec
+  const store: BatchStore = { frameworkId, batches: [], tasks: new Map(), reserved: new Map(), unfinished: 0 }
+  addBatches(store, spec.tasks)
+  if (frameworkId === null) return store
   for (const { id: agent, agentId, tasks } of agents)
     for (const { id, framework, state } of tasks) {
       if (framework !== spec.id) continue

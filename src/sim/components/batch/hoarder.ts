@@ -22,7 +22,6 @@ type HoarderApi = Api<HoarderData, SentBy['scheduler']>
 
 export const hoarderMachine = setupMachine<typeof EFFECTS>().createMachine({
   id: 'hoarder',
-  context: {},
   initial: 'hoarding',
   entry: 'start',
   states: {
@@ -41,17 +40,6 @@ export const hoarderMachine = setupMachine<typeof EFFECTS>().createMachine({
   },
 })
 
-function start(api: HoarderApi): void {
-  const { spec } = api.data
-  const { suppressedRoles } = spec
-  startDriver(api, 'driver', {
-    frameworkInfo: plainFrameworkInfo(spec),
-    suppressedRoles,
-    implicitAcknowledgements: true,
-  })
-  scheduleStop(api, spec.stopAtMs)
-}
-
 function driverOf(api: HoarderApi): string {
   return `driver:${api.id}`
 }
@@ -59,7 +47,16 @@ function driverOf(api: HoarderApi): string {
 const on = receiver<HoarderApi, 'scheduler'>()
 
 const EFFECTS = {
-  start,
+  start: (api) => {
+    const { spec } = api.data
+    const { suppressedRoles } = spec
+    startDriver(api, 'driver', {
+      frameworkInfo: plainFrameworkInfo(spec),
+      suppressedRoles,
+      implicitAcknowledgements: true,
+    })
+    scheduleStop(api, spec.stopAtMs)
+  },
   hold: on('resourceOffers', ({ data }, { body }) => body.offers.forEach(({ id }) => data.held.add(id))),
   forget: on('offerRescinded', ({ data }, { body }) => data.held.delete(body.offerId)),
   forgetAll: (api) => api.data.held.clear(),

@@ -12,7 +12,6 @@ const batch = setupMachine<typeof BATCH_EFFECTS>().extend({
 
 export const batchMachine = batch.createMachine({
   id: 'batch',
-  context: {},
   initial: 'running',
   entry: 'start',
   states: {

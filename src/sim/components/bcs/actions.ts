@@ -2,18 +2,12 @@
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import type { ActionName, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
-import {
-  currentScheduler,
-  type OnFramework,
-  runningInstances,
-  schedulerData,
-  passToClient,
-  passToScheduler,
-} from '../schedulerInstances.ts'
+import { processActions } from '../agent/actions.ts'
+import { notRegistered, PLAIN_SCHEDULER_CALLS } from '../batch/actions.ts'
+import { runningInstances, schedulerData, passToClient, passToScheduler } from '../schedulerInstances.ts'
 import { daemonId, processId } from './info.ts'
 import { daemonProcess } from './processes.ts'
 import type { BcsData } from './scheduler/data.ts'
-import { refuseNotRunning } from '../parts/notRunning.ts'
 
 export function usesBcs(api: Pick<ActionApi, 'scenario'>): boolean {
   return api.scenario.frameworks.some(({ kind }) => kind === 'bcs')
@@ -24,13 +18,6 @@ export function rebootBcsHost(api: ActionApi, agent: string): void {
   api.endProcess(daemonId(agent))
   for (const process of api.processesOn(agent)) if (process.startsWith(processId(''))) api.endProcess(process)
   api.startProcess(daemonProcess(agent))
-}
-
-function notRegistered(api: ActionApi, { framework }: OnFramework): ActionRefusal | null {
-  if (runningInstances(api, framework).length === 0) return refuseNotRunning(api, framework)
-  return api.stateOf(currentScheduler(api, framework)) === 'running.registered'
-    ? null
-    : refuse('notRegistered', { framework })
 }
 
 const ON_PROCESS: ActionDefinition<ActionOf<'stopProcess' | 'reloadProcess' | 'restartProcess'>> = {
@@ -76,13 +63,11 @@ function unknownTask(api: ActionApi, { framework, task }: ActionOf<'killTask'>):
 }
 
 export const BCS_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'> = {
+  ...PLAIN_SCHEDULER_CALLS,
   killTask: {
     whyNot: (api, action) => unknownTask(api, action) ?? notRegistered(api, action),
     perform: passToScheduler,
   },
-  suppress: { whyNot: notRegistered, perform: passToScheduler },
-  revive: { whyNot: notRegistered, perform: passToScheduler },
-  reconcile: { whyNot: notRegistered, perform: passToScheduler },
 }
 
 function notRunning(api: ActionApi, { task }: { readonly task: string }): ActionRefusal | null {
@@ -90,24 +75,11 @@ function notRunning(api: ActionApi, { task }: { readonly task: string }): Action
   return state === 'running' || state === 'foreground' ? null : refuse('processNotRunning', { task })
 }
 
-function endProcess(defaultExitCode: number): ActionDefinition<ActionOf<'finishTask' | 'failTask'>> {
-  return {
-    whyNot: notRunning,
-    perform: (api, { task, exitCode = defaultExitCode }) =>
-      void api.sendEvent(processId(task), { type: 'end', exitCode }),
-  }
-}
-
 /** Actions on tasks whose process is run by the daemon of their agent. */
 export const BCS_TASK_ACTIONS: ActionTable<'finishTask' | 'failTask' | 'exceedMemory' | 'setHealth'> = {
-  finishTask: endProcess(0),
-  failTask: endProcess(1),
+  ...processActions(processId, notRunning),
   exceedMemory: {
     whyNot: (_api, { task }) => refuse('noMemoryLimit', { task }),
     perform: () => undefined,
-  },
-  setHealth: {
-    whyNot: notRunning,
-    perform: (api, { task, healthy }) => void api.sendEvent(processId(task), { type: 'setHealth', healthy }),
   },
 }

@@ -15,7 +15,6 @@ export function md5Of(path: string): string {
 
 export const registryMachine = setupMachine<typeof EFFECTS>().createMachine({
   id: 'registry',
-  context: {},
   initial: 'serving',
   states: {
     serving: {

@@ -1,8 +1,8 @@
 /** The simulated user's HTTP client. It subscribes to each Marathon's event stream and sends the user's requests. */
 import type { SentBy } from '#model/messages/channels.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import type { Api, Definition, Effects, ProcessPlan, SimEvent } from '../../kernel/definition.ts'
-import { on, type Received } from '../../kernel/handlers.ts'
+import type { Api, Definition, Effects, ProcessPlan } from '../../kernel/definition.ts'
+import { receiver } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import { SECOND_SUFFIX } from '../schedulerInstances.ts'
 import { clientMachine, connectionMachine, type ConnectionInput } from './machine.ts'
@@ -24,11 +24,6 @@ function connectionOf(framework: string): string {
   return `${CLIENT}/connection:${framework}`
 }
 
-function lookForSchedulers(api: ClientApi): void {
-  for (const { id: framework, kind } of api.scenario.frameworks)
-    if (kind === 'marathon') api.spawn('client/connection', connectionOf(framework), { framework })
-}
-
 /** Framework of a component: `marathon~2` belongs to `marathon`. */
 function frameworkOf(component: string): string {
   return component.endsWith(SECOND_SUFFIX) ? component.slice(0, -SECOND_SUFFIX.length) : component
@@ -42,56 +37,50 @@ function lookUp(api: ClientApi, framework: string): string | null {
   return [framework + SECOND_SUFFIX, framework].find((component) => api.isUp(component)) ?? null
 }
 
-function askForInfo(api: ClientApi): void {
-  const { framework } = api.context as ConnectionInput
-  const address = lookUp(api, framework)
-  if (address === null) return
-  api.data.addresses.set(framework, address)
-  api.send(address, 'GET /v2/info', { path: '/v2/info' })
-}
-
-function openStream(api: ClientApi): void {
-  const address = api.data.addresses.get((api.context as ConnectionInput).framework)
-  if (address === undefined) return
-  api.link(address)
-  api.send(address, 'GET /v2/events', { path: '/v2/events' })
-}
-
-/** Passes the responses to the client's own two requests to their connection. Others are for the user. */
-function tellConnection(api: ClientApi, event: Received<'client', '200'>): void {
-  const { request } = event.body
-  const connection = connectionOf(frameworkOf(event.from ?? ''))
-  if (request === 'GET /v2/info') api.sendEvent(connection, { type: 'found' })
-  if (request === 'GET /v2/events') api.sendEvent(connection, { type: 'attached' })
-}
-
-function recordStatusUpdate(api: ClientApi, event: Received<'client', 'status_update_event'>): void {
-  const { taskId, taskStatus, host } = event.body
-  const framework = frameworkOf(event.from ?? '')
-  api.recordTask({ framework, task: taskId, agent: host, state: taskStatus, seenBy: 'client', reason: null })
-}
-
-function connectionLost(api: ClientApi, event: SimEvent): void {
-  api.sendEvent(connectionOf(frameworkOf(event.peer ?? '')), { type: 'lost' })
-}
-
-function request(api: ClientApi, event: SimEvent): void {
-  const framework = event['framework'] as string
-  const { name, body } = requestFor(event)
-  api.send(api.data.addresses.get(framework) ?? framework, name, body)
-}
+const on = receiver<ClientApi, 'client'>()
 
 export const CLIENT_EFFECTS = {
-  lookForSchedulers,
-  request,
-  tellConnection: on('200', tellConnection),
-  hear: on('status_update_event', recordStatusUpdate),
-  connectionLost,
+  lookForSchedulers: (api) => {
+    for (const { id: framework, kind } of api.scenario.frameworks)
+      if (kind === 'marathon') api.spawn('client/connection', connectionOf(framework), { framework })
+  },
+  request: (api, event) => {
+    const framework = event['framework'] as string
+    const { name, body } = requestFor(event)
+    api.send(api.data.addresses.get(framework) ?? framework, name, body)
+  },
+  /** Passes the responses to the client's own two requests to their connection. Others are for the user. */
+  tellConnection: on('200', (api, event) => {
+    const { request } = event.body
+    const connection = connectionOf(frameworkOf(event.from ?? ''))
+    if (request === 'GET /v2/info') api.sendEvent(connection, { type: 'found' })
+    if (request === 'GET /v2/events') api.sendEvent(connection, { type: 'attached' })
+  }),
+  /** Records a task's state as the client sees it. */
+  hear: on('status_update_event', (api, event) => {
+    const { taskId, taskStatus, host } = event.body
+    const framework = frameworkOf(event.from ?? '')
+    api.recordTask({ framework, task: taskId, agent: host, state: taskStatus, seenBy: 'client', reason: null })
+  }),
+  connectionLost: (api, event) => {
+    api.sendEvent(connectionOf(frameworkOf(event.peer ?? '')), { type: 'lost' })
+  },
 } satisfies Effects<ClientApi>
 
 export const CONNECTION_EFFECTS = {
-  askForInfo,
-  openStream,
+  askForInfo: (api) => {
+    const { framework } = api.context as ConnectionInput
+    const address = lookUp(api, framework)
+    if (address === null) return
+    api.data.addresses.set(framework, address)
+    api.send(address, 'GET /v2/info', { path: '/v2/info' })
+  },
+  openStream: (api) => {
+    const address = api.data.addresses.get((api.context as ConnectionInput).framework)
+    if (address === undefined) return
+    api.link(address)
+    api.send(address, 'GET /v2/events', { path: '/v2/events' })
+  },
   waitAndRetry: (api) => api.startTimer('connectRetry', RETRY_MS, { type: 'connectRetry' }, { isBackground: true }),
   stopWaiting: (api) => api.cancelTimer('connectRetry'),
 } satisfies Effects<ClientApi>

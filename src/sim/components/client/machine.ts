@@ -13,7 +13,6 @@ export interface ConnectionInput {
 
 export const clientMachine = setupMachine<typeof CLIENT_EFFECTS>().createMachine({
   id: 'client',
-  context: {},
   initial: 'open',
   entry: 'lookForSchedulers',
   states: {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { accept, sendMessage } from './calls.ts'
+import { CALL_EFFECTS } from './calls.ts'
 import { makeSavedOffers, saveOffer } from './savedOffers.ts'
 
 const tasks = [{ taskId: 'task', slaveId: 'S0' }]
@@ -15,8 +15,8 @@ describe('the driver', () => {
     // The casts allow stubs with only the parts of the API and of the events that these two effects read.
     const api = { data, send: (to: string) => receivers.push(to) } as never
     saveOffer(data.savedOffers, { id: 'O0', slaveId: 'S0', pid: 'agent-1' })
-    accept(api, { body: { offerIds: ['O0'], operations: [operation] } } as never)
-    sendMessage(api, { body: { executorId: 'executor', slaveId: 'S0', data: 'hello' } } as never)
+    CALL_EFFECTS.accept(api, { body: { offerIds: ['O0'], operations: [operation] } } as never)
+    CALL_EFFECTS.sendMessage(api, { body: { executorId: 'executor', slaveId: 'S0', data: 'hello' } } as never)
     expect(receivers).toEqual(['master', receiver])
   })
 })

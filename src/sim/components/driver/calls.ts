@@ -1,7 +1,7 @@
 /** Turns v0 scheduler driver methods into calls to the master. Source: docs/reference/mesos.md#driver-methods. */
 import { assert } from '#base/assert.ts'
 import { secondsAt } from '#base/units.ts'
-import type { Filters, Operation, TaskInfo, TaskStatus } from '#model/messages/objects.ts'
+import type { Operation, TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import type { Effects } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { MASTER } from '../detector.ts'
@@ -9,16 +9,9 @@ import { callBack, type DriverApi, on } from './data.ts'
 import { forgetOffer, savedOffer } from './savedOffers.ts'
 import { frameworkIdOf, sendUpdateFramework } from './subscription.ts'
 
-interface LaunchBody {
-  readonly offerIds: readonly string[]
-  readonly tasks?: readonly TaskInfo[]
-  readonly operations?: readonly Operation[]
-  readonly filters?: Filters
-}
-
 /** `launchTasks` is `acceptOffers` with one LAUNCH. */
-function operationsOf({ tasks, operations }: LaunchBody): readonly Operation[] {
-  return operations ?? [{ type: 'LAUNCH', taskInfos: tasks ?? [] }]
+function operationsOf({ body }: Received<'driver', 'acceptOffers' | 'launchTasks'>): readonly Operation[] {
+  return 'operations' in body ? body.operations : [{ type: 'LAUNCH', taskInfos: body.tasks }]
 }
 
 /** Tasks of a LAUNCH. The driver does not read the tasks of a LAUNCH_GROUP. Source: sched.cpp, acceptOffers. */
@@ -37,10 +30,10 @@ function withFrameworkId(operation: Operation, frameworkId: string): Operation {
   return { ...operation, taskInfos }
 }
 
-export function accept(api: DriverApi, event: Received<'driver', 'acceptOffers' | 'launchTasks'>): void {
+function accept(api: DriverApi, event: Received<'driver', 'acceptOffers' | 'launchTasks'>): void {
   const call = event.body
   const frameworkId = frameworkIdOf(api)
-  const operations = operationsOf(call).map((operation) => withFrameworkId(operation, frameworkId))
+  const operations = operationsOf(event).map((operation) => withFrameworkId(operation, frameworkId))
   const slaves = new Set(operations.flatMap(launchedBy).map(({ slaveId }) => slaveId))
   for (const offerId of call.offerIds) {
     const saved = savedOffer(api.data.savedOffers, offerId)
@@ -55,7 +48,7 @@ export function accept(api: DriverApi, event: Received<'driver', 'acceptOffers' 
  */
 function answerLaunch(api: DriverApi, event: Received<'driver', 'acceptOffers' | 'launchTasks'>): void {
   const partitionAware = api.data.info.capabilities.includes('PARTITION_AWARE')
-  const tasks = operationsOf(event.body).flatMap(launchedBy)
+  const tasks = operationsOf(event).flatMap(launchedBy)
   for (const { taskId } of tasks) {
     const status: TaskStatus = {
       taskId,
@@ -77,18 +70,6 @@ function rolesIn(api: DriverApi, { roles }: { readonly roles: readonly string[] 
 function setSuppressedRoles(api: DriverApi, suppressed: readonly string[]): void {
   api.data.suppressedRoles = suppressed
   if (api.stateOf(api.id) !== 'running.connected') api.data.updateAfterRegistration = true
-}
-
-/**
- * Sends a message directly to the agent if an accepted offer contained its address, else through the master. Source:
- * sched.cpp.
- */
-export function sendMessage(api: DriverApi, event: Received<'driver', 'sendFrameworkMessage'>): void {
-  const { executorId, slaveId, data } = event.body
-  const frameworkId = frameworkIdOf(api)
-  const pid = api.data.savedAgents.get(slaveId)
-  if (pid === undefined) api.send(MASTER, 'MESSAGE', { frameworkId, slaveId, executorId, data })
-  else api.send(pid, 'FrameworkToExecutorMessage', { slaveId, frameworkId, executorId, data })
 }
 
 function noteUpdate(api: DriverApi, event: Received<'driver', 'updateFramework'>): void {
@@ -140,7 +121,17 @@ export const CALL_EFFECTS = {
   request: on('requestResources', (api, { body: { requests } }) => {
     api.send(MASTER, 'REQUEST', { frameworkId: frameworkIdOf(api), requests })
   }),
-  sendMessage: on('sendFrameworkMessage', sendMessage),
+  /**
+   * Sends a message directly to the agent if an accepted offer contained its address, else through the master. Source:
+   * sched.cpp.
+   */
+  sendMessage: on('sendFrameworkMessage', (api, event) => {
+    const { executorId, slaveId, data } = event.body
+    const frameworkId = frameworkIdOf(api)
+    const pid = api.data.savedAgents.get(slaveId)
+    if (pid === undefined) api.send(MASTER, 'MESSAGE', { frameworkId, slaveId, executorId, data })
+    else api.send(pid, 'FrameworkToExecutorMessage', { slaveId, frameworkId, executorId, data })
+  }),
   noteUpdate: on('updateFramework', noteUpdate),
   updateFramework: on('updateFramework', (api, event) => {
     noteUpdate(api, event)

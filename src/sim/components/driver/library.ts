@@ -19,15 +19,6 @@ interface LibraryData {
 
 type LibraryApi = Api<LibraryData, SentBy['driver']>
 
-function awaitConnection(api: LibraryApi): void {
-  api.startTimer('connectDelay', nextInt(api.rng, 0, CONNECT_DELAY_MS))
-}
-
-/** Opens both connections (one for the event stream, one for calls) at once, or fails if the master does not run. */
-function connect(api: LibraryApi): void {
-  api.sendEvent(api.id, { type: api.isUp(MASTER) ? 'bothUp' : 'connectFailed' })
-}
-
 /** Sends a call to the master. The scheduler sets the framework id, the library adds the stream id. */
 function forward(api: LibraryApi, event: Received<'driver', 'send'>): void {
   const { type, body } = event.body
@@ -62,8 +53,9 @@ function callRefused(api: LibraryApi, event: Refusal): void {
 
 export const LIBRARY_EFFECTS = {
   findLeader,
-  awaitConnection,
-  connect,
+  awaitConnection: (api) => api.startTimer('connectDelay', nextInt(api.rng, 0, CONNECT_DELAY_MS)),
+  /** Opens both connections (one for the event stream, one for calls) at once, or fails if the master does not run. */
+  connect: (api) => api.sendEvent(api.id, { type: api.isUp(MASTER) ? 'bothUp' : 'connectFailed' }),
   linkMaster: (api) => {
     api.data.calls = []
     api.link(MASTER)

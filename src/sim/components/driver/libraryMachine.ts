@@ -27,7 +27,6 @@ const refused = { target: 'connected', actions: 'refused' } as const
 
 export const libraryMachine = library.createMachine({
   id: 'library',
-  context: {},
   initial: 'notStarted',
   states: {
     notStarted: { on: { start: { target: 'started', actions: 'findLeader' } } },

@@ -61,7 +61,6 @@ const connected = driver.createStateConfig({
 
 export const driverMachine = driver.createMachine({
   id: 'driver',
-  context: {},
   initial: 'notStarted',
   states: {
     notStarted: { on: { start: { target: 'running', actions: 'findLeader' } } },

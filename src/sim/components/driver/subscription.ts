@@ -9,13 +9,6 @@ const BACKOFF_FACTOR_MS = 2000
 /** REGISTRATION_RETRY_INTERVAL_MAX. Source: sched/constants.hpp. */
 export const BACKOFF_CAP_MS = 60_000
 
-/** Links to the new leader and resets the backoff. */
-function linkMaster(api: DriverApi): void {
-  api.cancelTimer('zkSessionTimeout')
-  api.link(MASTER)
-  api.data.backoffMs = BACKOFF_FACTOR_MS
-}
-
 /** Sends SUBSCRIBE, and retries with randomized exponential backoff. Source: sched.cpp, doReliableRegistration. */
 function subscribe(api: DriverApi): void {
   const { data } = api
@@ -53,7 +46,12 @@ export function frameworkIdOf(api: DriverApi): string {
 }
 
 export const CONNECTION_EFFECTS = {
-  linkMaster,
+  /** Links to the new leader and resets the backoff. */
+  linkMaster: (api) => {
+    api.cancelTimer('zkSessionTimeout')
+    api.link(MASTER)
+    api.data.backoffMs = BACKOFF_FACTOR_MS
+  },
   subscribe,
   registered: on('FrameworkRegisteredMessage', (api, { body: { frameworkId, masterInfo } }) => {
     connected(api, frameworkId)

@@ -2,7 +2,7 @@
  * The docker executor. Its child process is `docker run`; it detects the running container with `docker inspect` and
  * stops it with `docker stop`. The agent has pulled the image already. Source: docker/executor.cpp.
  */
-import type { Effects, SimEvent } from '../../kernel/definition.ts'
+import type { Effects } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { setupMachine } from '../define.ts'
 import { type ExecutorApi, onlyTask, type SupervisedTask, withTask, defineExecutor } from './data.ts'
@@ -29,7 +29,6 @@ const KILL_RETRY_MS = 5000
 
 export const dockerMachine = setupMachine<typeof EFFECTS>().createMachine({
   id: 'dockerExecutor',
-  context: {},
   initial: 'starting',
   states: {
     starting: { on: { registered: 'idle', shutdown: 'gone' } },
@@ -77,24 +76,6 @@ function run(api: ExecutorApi, { body }: Received<'executor', 'launchTask'>): vo
   api.startTimer('dockerInspect', INSPECT_MS)
 }
 
-/**
- * Called when the container ends during the inspection. Postponed kills are discarded, because they would find no task.
- * Source: docker/executor.cpp, reaped, _killTask.
- */
-function postponeEnd({ data }: ExecutorApi, event: SimEvent): void {
-  data.postponed.splice(0, data.postponed.length, event)
-}
-
-/**
- * Sends TASK_RUNNING, unless the task has exceeded its `max_completion_time`, then handles the events that arrived
- * during `docker inspect`. Source: launchTask.
- */
-function reportRunning(api: ExecutorApi): void {
-  const task = onlyTask(api)
-  if (task && !task.overdue) supervise.reportRunningAndStartChecks(api, task)
-  for (const event of api.data.postponed.splice(0)) api.sendEvent(api.id, event)
-}
-
 function shutdownGrace({ data }: ExecutorApi): number {
   return Math.max(0, supervise.wholeSeconds(data.input.shutdownGraceMs - SHUTDOWN_MARGIN_MS))
 }
@@ -113,12 +94,26 @@ function retryLater(api: ExecutorApi): void {
 const EFFECTS = {
   run: on('launchTask', run),
   postpone: (api, event) => void api.data.postponed.push(event),
-  postponeEnd,
+  /**
+   * Called when the container ends during the inspection. Postponed kills are discarded, because they would find no
+   * task. Source: docker/executor.cpp, reaped, _killTask.
+   */
+  postponeEnd: ({ data }, event) => {
+    data.postponed.splice(0, data.postponed.length, event)
+  },
   noteOverdue: withTask(({ data }, task) => {
     const hasExited = data.postponed.some(({ type }) => type === 'exit')
     task.overdue = !hasExited
   }),
-  reportRunning,
+  /**
+   * Sends TASK_RUNNING, unless the task has exceeded its `max_completion_time`, then handles the events that arrived
+   * during `docker inspect`. Source: launchTask.
+   */
+  reportRunning: (api) => {
+    const task = onlyTask(api)
+    if (task && !task.overdue) supervise.reportRunningAndStartChecks(api, task)
+    for (const event of api.data.postponed.splice(0)) api.sendEvent(api.id, event)
+  },
   stop: supervise.onKill(supervise.kill),
   stopInShutdown: withTask((api, task) => supervise.kill(api, task, shutdownGrace(api))),
   stopOverdue: withTask(supervise.killOverdue),

@@ -2,7 +2,7 @@
 import { and } from 'xstate'
 import { isTerminal } from '#model/taskState.ts'
 import type { Definition, Effects } from '../../kernel/definition.ts'
-import { type Received, receiver } from '../../kernel/handlers.ts'
+import { receiver } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import type { ExecDriverApi } from './driverCommon.ts'
 import * as common from './driverCommon.ts'
@@ -61,78 +61,61 @@ export const driverMachine = common.execDriverSetup<typeof EFFECTS>().createMach
   },
 })
 
-function register(api: ExecDriverApi): void {
-  const { agent, frameworkId, executorId } = api.data.input
-  common.linkAgent(api)
-  api.send(agent, 'RegisterExecutorMessage', { frameworkId, executorId })
-}
-
-/** Registers with a restarted agent, with all tasks and updates that the agent may not have stored. */
-function reregister(api: ExecDriverApi): void {
-  const { input, tasks, updates } = api.data
-  const { agent, frameworkId, executorId } = input
-  common.linkAgent(api)
-  api.send(agent, 'ReregisterExecutorMessage', {
-    executorId,
-    frameworkId,
-    tasks: [...tasks.values()],
-    updates: [...updates.values()],
-  })
-}
-
-function callLaunch(api: ExecDriverApi, event: Received<'execdriver', 'RunTaskMessage'>): void {
-  const { task } = event.body
-  api.data.tasks.set(task.taskId, task)
-  common.callExecutor(api, 'launchTask', { task })
-}
-
-/**
- * Calls the executor to kill a task. A v0 callback has no kill policy: only the docker executor gets that of the KILL.
- * Source: exec.cpp, killTask.
- */
-function callKill(api: ExecDriverApi, event: Received<'execdriver', 'KillTaskMessage'>): void {
-  const { taskId, killPolicy } = event.body
-  common.callExecutor(api, 'killTask', { taskId, ...(killPolicy && api.data.input.docker ? { killPolicy } : {}) })
-}
-
-function sendUpdate(api: ExecDriverApi, event: Received<'execdriver', 'sendStatusUpdate'>): void {
-  const update = common.keepUpdate(api, event)
-  api.send(api.data.input.agent, 'StatusUpdateMessage', { update, pid: api.id })
-}
-
-/**
- * Handles an acknowledgement. After that of the last update the docker executor's driver stops. Source: exec.cpp,
- * statusUpdateAcknowledgement.
- */
-function noteAcknowledged(
-  api: ExecDriverApi,
-  { body }: Received<'execdriver', 'StatusUpdateAcknowledgementMessage'>,
-): void {
-  const { updates, input } = api.data
-  const ends = isTerminal(updates.get(body.uuid)?.status.state ?? '')
-  common.forgetUpdate(api, body)
-  if (ends && input.docker) api.sendEvent(api.id, { type: 'stop' })
-}
-
 const on = receiver<ExecDriverApi, 'execdriver'>()
 
 const EFFECTS = {
-  register,
-  reregister,
+  register: (api) => {
+    const { agent, frameworkId, executorId } = api.data.input
+    api.link(agent)
+    api.send(agent, 'RegisterExecutorMessage', { frameworkId, executorId })
+  },
+  /** Registers with a restarted agent, with all tasks and updates that the agent may not have stored. */
+  reregister: (api) => {
+    const { input, tasks, updates } = api.data
+    const { agent, frameworkId, executorId } = input
+    api.link(agent)
+    api.send(agent, 'ReregisterExecutorMessage', {
+      executorId,
+      frameworkId,
+      tasks: [...tasks.values()],
+      updates: [...updates.values()],
+    })
+  },
   callRegistered: on('ExecutorRegisteredMessage', (api, { body: { executorInfo, frameworkInfo, slaveInfo } }) =>
     common.callExecutor(api, 'registered', { executorInfo, frameworkInfo, slaveInfo }),
   ),
   callReregistered: on('ExecutorReregisteredMessage', (api, { body: { slaveInfo } }) =>
     common.callExecutor(api, 'reregistered', { slaveInfo }),
   ),
-  callLaunch: on('RunTaskMessage', callLaunch),
-  callKill: on('KillTaskMessage', callKill),
-  sendUpdate: on('sendStatusUpdate', sendUpdate),
+  callLaunch: on('RunTaskMessage', (api, { body: { task } }) => {
+    api.data.tasks.set(task.taskId, task)
+    common.callExecutor(api, 'launchTask', { task })
+  }),
+  /**
+   * Calls the executor to kill a task. A v0 callback has no kill policy: only the docker executor gets that of the
+   * KILL. Source: exec.cpp, killTask.
+   */
+  callKill: on('KillTaskMessage', (api, { body: { taskId, killPolicy } }) => {
+    common.callExecutor(api, 'killTask', { taskId, ...(killPolicy && api.data.input.docker ? { killPolicy } : {}) })
+  }),
+  sendUpdate: on('sendStatusUpdate', (api, event) => {
+    const update = common.keepUpdate(api, event)
+    api.send(api.data.input.agent, 'StatusUpdateMessage', { update, pid: api.id })
+  }),
   sendMessage: on('sendFrameworkMessage', (api, { body: { data } }) => {
     const { agent, slaveId, frameworkId, executorId } = api.data.input
     api.send(agent, 'ExecutorToFrameworkMessage', { slaveId, frameworkId, executorId, data })
   }),
-  forgetUpdate: on('StatusUpdateAcknowledgementMessage', noteAcknowledged),
+  /**
+   * Handles an acknowledgement. After that of the last update the docker executor's driver stops. Source: exec.cpp,
+   * statusUpdateAcknowledgement.
+   */
+  forgetUpdate: on('StatusUpdateAcknowledgementMessage', (api, { body }) => {
+    const { updates, input } = api.data
+    const ends = isTerminal(updates.get(body.uuid)?.status.state ?? '')
+    common.forgetUpdate(api, body)
+    if (ends && input.docker) api.sendEvent(api.id, { type: 'stop' })
+  }),
   ...common.COMMON_DRIVER_EFFECTS,
 } satisfies Effects<ExecDriverApi>
 

@@ -25,10 +25,7 @@ export function execDriverData(input: unknown): ExecDriverData {
 }
 
 /** Properties of an executor that decide about its connection. */
-export interface ExecDriverContext {
-  readonly agent: string
-  readonly checkpoint: boolean
-}
+type ExecDriverContext = Pick<ExecutorInput, 'agent' | 'checkpoint'>
 
 /** XState setup with the guards that the driver's and the library's machines share. */
 export function execDriverSetup<Table>() {
@@ -69,19 +66,6 @@ export function forgetUpdate(api: ExecDriverApi, { taskId, uuid }: { taskId: str
   api.data.tasks.delete(taskId)
 }
 
-export function linkAgent(api: ExecDriverApi): void {
-  api.link(api.data.input.agent)
-}
-
-/**
- * Asks the executor to end. If it does not, the process group is killed after the grace period. Source: exec.cpp,
- * ShutdownProcess.
- */
-function callShutdown(api: ExecDriverApi): void {
-  callExecutor(api, 'shutdown', {})
-  api.startTimer('executorShutdownGrace', api.data.input.shutdownGraceMs)
-}
-
 export function endProcess(api: ExecDriverApi): void {
   const { driver } = api.data.input
   api.endProcess(driver.replace(/^execdriver:/, 'container:'))
@@ -93,7 +77,14 @@ function callMessage(api: ExecDriverApi, event: Received<'execdriver', 'Framewor
 
 /** Effects shared by the driver and the library. */
 export const COMMON_DRIVER_EFFECTS = {
-  callShutdown,
+  /**
+   * Asks the executor to end. If it does not, the process group is killed after the grace period. Source: exec.cpp,
+   * ShutdownProcess.
+   */
+  callShutdown: (api) => {
+    callExecutor(api, 'shutdown', {})
+    api.startTimer('executorShutdownGrace', api.data.input.shutdownGraceMs)
+  },
   callMessage: on(['FrameworkToExecutorMessage', 'MESSAGE'], callMessage),
   waitForAgent: (api) => api.startTimer('recoveryTimeout', api.data.input.recoveryTimeoutMs),
   stopWaiting: (api) => api.cancelTimer('recoveryTimeout'),

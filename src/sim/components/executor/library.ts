@@ -7,7 +7,7 @@ import { nextInt } from '#base/rng.ts'
 import { devolve, evolve } from '#model/dialects.ts'
 import type { TaskGroupInfo, TaskInfo } from '#model/messages/objects.ts'
 import type { Definition, Effects } from '../../kernel/definition.ts'
-import { on, type Received } from '../../kernel/handlers.ts'
+import { receiver, type Received } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import type { ExecDriverApi } from './driverCommon.ts'
 import * as common from './driverCommon.ts'
@@ -86,12 +86,8 @@ export const libraryMachine = common.execDriverSetup<typeof EFFECTS>().createMac
  */
 export function connect(api: ExecDriverApi): void {
   const up = api.isUp(api.data.input.agent)
-  if (up) common.linkAgent(api)
+  if (up) api.link(api.data.input.agent)
   api.sendEvent(api.id, { type: up ? 'connected' : 'refused' })
-}
-
-function waitToConnect(api: ExecDriverApi): void {
-  api.startTimer('connectDelay', nextInt(api.rng, 0, api.data.input.reconnectBackoffMs))
 }
 
 function subscribe(api: ExecDriverApi): void {
@@ -111,68 +107,58 @@ export function callRegistered(api: ExecDriverApi, event: Received<'execdriver',
   common.callExecutor(api, 'registered', { executorInfo, frameworkInfo, slaveInfo: agentInfo })
 }
 
-function callLaunch(api: ExecDriverApi, event: Received<'execdriver', 'LAUNCH'>): void {
-  const task = devolve<TaskInfo>(event.body.task)
-  api.data.tasks.set(task.taskId, task)
-  common.callExecutor(api, 'launchTask', { task })
-}
-
-function callLaunchGroup(api: ExecDriverApi, event: Received<'execdriver', 'LAUNCH_GROUP'>): void {
-  const taskGroup = devolve<TaskGroupInfo>(event.body.taskGroup)
-  for (const task of taskGroup.tasks) api.data.tasks.set(task.taskId, task)
-  common.callExecutor(api, 'launchTaskGroup', { taskGroup })
-}
-
-function callKill(api: ExecDriverApi, event: Received<'execdriver', 'KILL'>): void {
-  const { taskId, killPolicy } = event.body
-  common.callExecutor(api, 'killTask', { taskId, ...(killPolicy ? { killPolicy } : {}) })
-}
-
 export function callAcknowledged(api: ExecDriverApi, event: Received<'execdriver', 'ACKNOWLEDGED'>): void {
   const acknowledged = event.body
   common.forgetUpdate(api, acknowledged)
   common.callExecutor(api, 'acknowledged', acknowledged)
 }
 
-function sendUpdate(api: ExecDriverApi, event: Received<'execdriver', 'sendStatusUpdate'>): void {
-  const { agent, frameworkId, executorId } = api.data.input
-  const { status } = common.keepUpdate(api, event)
-  api.send(agent, 'UPDATE', { frameworkId, executorId, status: evolve(status) })
-}
-
-function sendMessage(api: ExecDriverApi, event: Received<'execdriver', 'sendFrameworkMessage'>): void {
-  const { data } = event.body
-  const { agent, frameworkId, executorId } = api.data.input
-  api.send(agent, 'MESSAGE', { frameworkId, executorId, data })
-}
-
 function armHeartbeat(api: ExecDriverApi): void {
   api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { isBackground: true })
 }
 
-function sendHeartbeat(api: ExecDriverApi): void {
-  const { agent, frameworkId, executorId } = api.data.input
-  api.send(agent, 'HEARTBEAT', { frameworkId, executorId })
-  armHeartbeat(api)
-}
+const on = receiver<ExecDriverApi, 'execdriver'>()
 
 const EFFECTS = {
   connect,
-  waitToConnect,
+  waitToConnect: (api) => {
+    api.startTimer('connectDelay', nextInt(api.rng, 0, api.data.input.reconnectBackoffMs))
+  },
   stopConnecting: (api) => api.cancelTimer('connectDelay'),
   subscribe,
   stopSubscribing: (api) => api.cancelTimer('subscribeRetry'),
   callRegistered: on('SUBSCRIBED', callRegistered),
-  callLaunch: on('LAUNCH', callLaunch),
-  callLaunchGroup: on('LAUNCH_GROUP', callLaunchGroup),
-  callKill: on('KILL', callKill),
+  callLaunch: on('LAUNCH', (api, event) => {
+    const task = devolve<TaskInfo>(event.body.task)
+    api.data.tasks.set(task.taskId, task)
+    common.callExecutor(api, 'launchTask', { task })
+  }),
+  callLaunchGroup: on('LAUNCH_GROUP', (api, event) => {
+    const taskGroup = devolve<TaskGroupInfo>(event.body.taskGroup)
+    for (const task of taskGroup.tasks) api.data.tasks.set(task.taskId, task)
+    common.callExecutor(api, 'launchTaskGroup', { taskGroup })
+  }),
+  callKill: on('KILL', (api, { body: { taskId, killPolicy } }) => {
+    common.callExecutor(api, 'killTask', { taskId, ...(killPolicy ? { killPolicy } : {}) })
+  }),
   callAcknowledged: on('ACKNOWLEDGED', callAcknowledged),
   keepUpdate: on('sendStatusUpdate', common.keepUpdate),
-  sendUpdate: on('sendStatusUpdate', sendUpdate),
-  sendMessage: on('sendFrameworkMessage', sendMessage),
+  sendUpdate: on('sendStatusUpdate', (api, event) => {
+    const { agent, frameworkId, executorId } = api.data.input
+    const { status } = common.keepUpdate(api, event)
+    api.send(agent, 'UPDATE', { frameworkId, executorId, status: evolve(status) })
+  }),
+  sendMessage: on('sendFrameworkMessage', (api, { body: { data } }) => {
+    const { agent, frameworkId, executorId } = api.data.input
+    api.send(agent, 'MESSAGE', { frameworkId, executorId, data })
+  }),
   armHeartbeat,
   cancelHeartbeat: (api) => api.cancelTimer('heartbeat'),
-  sendHeartbeat,
+  sendHeartbeat: (api) => {
+    const { agent, frameworkId, executorId } = api.data.input
+    api.send(agent, 'HEARTBEAT', { frameworkId, executorId })
+    armHeartbeat(api)
+  },
   ...common.COMMON_DRIVER_EFFECTS,
 } satisfies Effects<ExecDriverApi>
 

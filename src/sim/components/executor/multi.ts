@@ -4,7 +4,7 @@
  */
 import type { TaskInfo } from '#model/messages/objects.ts'
 import type { Effect, Effects, SimEvent } from '../../kernel/definition.ts'
-import { on, type Received } from '../../kernel/handlers.ts'
+import { receiver, type Received } from '../../kernel/handlers.ts'
 import { setupMachine } from '../define.ts'
 import { type ExecutorApi, type SupervisedTask, defineExecutor } from './data.ts'
 import { resumeChecks } from './health.ts'
@@ -22,8 +22,6 @@ const taskEvents = {
   killTask: { actions: 'kill' },
 } as const
 
-const gone = { type: 'final', entry: 'stopDriver' } as const
-
 /**
  * A framework's own executor: reports TASK_RUNNING and the end of its tasks. In a shutdown it ends its tasks but, like
  * Mesos' example executors, never stops its driver, so it runs until the end of the grace period. Source: exec.cpp,
@@ -31,7 +29,6 @@ const gone = { type: 'final', entry: 'stopDriver' } as const
  */
 export const customMachine = multi.createMachine({
   id: 'customExecutor',
-  context: {},
   initial: 'starting',
   on: { acknowledged: { actions: 'countAcknowledged' } },
   states: {
@@ -52,7 +49,6 @@ export const customMachine = multi.createMachine({
 /** The default executor runs task groups. A failed task ends its group, and the executor ends with its last task. */
 export const defaultMachine = multi.createMachine({
   id: 'defaultExecutor',
-  context: {},
   initial: 'starting',
   on: { acknowledged: { actions: 'countAcknowledged' } },
   states: {
@@ -74,7 +70,7 @@ export const defaultMachine = multi.createMachine({
     },
     // `settled`: all status updates are acknowledged. `selfExit`: the wait has timed out.
     leaving: { entry: 'waitToExit', on: { selfExit: 'gone', settled: 'gone' } },
-    gone,
+    gone: { type: 'final', entry: 'stopDriver' },
   },
 })
 
@@ -125,13 +121,6 @@ function exitIfNoTasks(api: ExecutorApi): void {
   if (api.data.tasks.size + api.data.launching === 0) api.sendEvent(api.id, { type: 'lastEnded' })
 }
 
-function reportEnd(api: ExecutorApi, { body }: Received<'executor', 'exit'>): void {
-  const task = api.data.tasks.get(body.taskId)
-  if (!task) return
-  supervise.reportEnd(api, task, body)
-  exitIfNoTasks(api)
-}
-
 /**
  * Handles the end of a task. If it failed or was killed, with any exit status, the other tasks of its group are killed
  * too. Source: default_executor.cpp, waited.
@@ -156,21 +145,6 @@ function killSibling(api: ExecutorApi, task: SupervisedTask): void {
   supervise.kill(api, task, supervise.selfKillGraceMs(api, task))
 }
 
-function launch(api: ExecutorApi, { body }: Received<'executor', 'launchTask'>): void {
-  if (!supervise.finishAtOnce(api, body.task)) supervise.launch(api, body.task)
-}
-
-function kill(api: ExecutorApi, { body }: Received<'executor', 'killTask'>): void {
-  const task = api.data.tasks.get(body.taskId)
-  if (task) supervise.kill(api, task, supervise.killGraceMs(api, task, body.killPolicy))
-}
-
-/** Returns a framework message to its sender, as Mesos' example executors do. */
-function echo(api: ExecutorApi, event: Received<'executor', 'frameworkMessage'>): void {
-  const { data } = event.body
-  api.send(api.data.input.driver, 'sendFrameworkMessage', { data })
-}
-
 /**
  * Kills all tasks. The default executor can signal its nested containers only through the agent. Without the agent it
  * ends itself and reports no task as killed; the containers end with it. Source: default_executor.cpp, shutdown.
@@ -182,18 +156,33 @@ function killAll(api: ExecutorApi): void {
   exitIfNoTasks(api)
 }
 
+const on = receiver<ExecutorApi, 'executor'>()
+
 const EFFECTS = {
-  launch: on('launchTask', launch),
+  launch: on('launchTask', (api, { body }) => {
+    if (!supervise.finishAtOnce(api, body.task)) supervise.launch(api, body.task)
+  }),
   launchGroup: on('launchTaskGroup', launchGroup),
   runGroup,
-  echo: on('frameworkMessage', echo),
-  kill: on('killTask', kill),
+  /** Returns a framework message to its sender, as Mesos' example executors do. */
+  echo: on('frameworkMessage', (api, { body: { data } }) => {
+    api.send(api.data.input.driver, 'sendFrameworkMessage', { data })
+  }),
+  kill: on('killTask', (api, { body }) => {
+    const task = api.data.tasks.get(body.taskId)
+    if (task) supervise.kill(api, task, supervise.killGraceMs(api, task, body.killPolicy))
+  }),
   killHard: withTask(supervise.killHard),
   killOverdue: withTask(supervise.killOverdue),
   killAll,
   checkHealth: withTask(checkHealth),
   resumeChecks,
-  reportEnd: on('exit', reportEnd),
+  reportEnd: on('exit', (api, { body }) => {
+    const task = api.data.tasks.get(body.taskId)
+    if (!task) return
+    supervise.reportEnd(api, task, body)
+    exitIfNoTasks(api)
+  }),
   reportEndInGroup: on('exit', reportEndInGroup),
   waitToExit: supervise.waitToExit,
   countAcknowledged: supervise.countAcknowledged,

@@ -14,7 +14,6 @@ const SHUTDOWN_MARGIN_MS = 2000
 
 export const singleMachine = setupMachine<typeof EFFECTS>().createMachine({
   id: 'singleTask',
-  context: {},
   initial: 'starting',
   on: { acknowledged: { actions: 'countAcknowledged' } },
   states: {
@@ -45,17 +44,13 @@ export const singleMachine = setupMachine<typeof EFFECTS>().createMachine({
   },
 })
 
-function launch(api: ExecutorApi, event: Received<'executor', 'launchTask'>): void {
-  supervise.launch(api, event.body.task)
-}
-
 /** Grace period of the task in a shutdown: shorter than the agent's grace period for the executor. */
 function shutdownGrace(api: ExecutorApi): number {
   return Math.max(0, api.data.input.shutdownGraceMs - SHUTDOWN_MARGIN_MS)
 }
 
 const EFFECTS = {
-  launch: on('launchTask', launch),
+  launch: on('launchTask', (api, { body }: Received<'executor', 'launchTask'>) => supervise.launch(api, body.task)),
   kill: supervise.onKill(supervise.kill),
   killInShutdown: withTask((api, task) => supervise.kill(api, task, shutdownGrace(api))),
   killOverdue: withTask(supervise.killOverdue),

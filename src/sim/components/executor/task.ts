@@ -106,35 +106,9 @@ export const taskMachine = task.createMachine({
 
 type TaskApi = Api<Record<string, never>, SentBy['task']>
 
-/** Starts the timers of the process. Without a duration it runs until it is killed. */
-function startClock(api: TaskApi): void {
-  const { runMs, memoryKillMs, healthyAfterMs, readyAfterMs } = api.context as TaskProcess
-  if (runMs !== null) api.startTimer('run', runMs)
-  if (memoryKillMs !== undefined) api.startTimer('memoryGrowth', memoryKillMs, { type: 'memoryLimit' })
-  if (healthyAfterMs) api.startTimer('run healthy', healthyAfterMs, { type: 'healthy' })
-  if (readyAfterMs) api.startTimer('run ready', readyAfterMs, { type: 'ready' })
-}
-
 /** Called when an action has set the health: cancels the timers that would change it. */
 function cancelHealthTimers(api: TaskApi): void {
   for (const name of ['run healthy', 'run ready']) api.cancelTimer(name)
-}
-
-/** Starts the shutdown timer. A second SIGTERM has no effect. */
-function shutDown(api: TaskApi): void {
-  const { shutdownMs } = api.context as TaskProcess
-  if (api.timerDueAt('run shutdown') === null) api.startTimer('run shutdown', shutdownMs, { type: 'shutDown' })
-}
-
-/** An ended process is a zombie until its parent detects it. */
-function reap(api: TaskApi): void {
-  api.startTimer('reap', nextInt(api.rng, 0, REAP_INTERVAL_MS))
-}
-
-function tellParent(api: TaskApi): void {
-  const { taskId, parent, exitCode, signal, outOfMemory } = api.context as TaskProcess
-  const cause = outOfMemory ? { outOfMemory } : {}
-  api.send(parent, 'exit', { taskId, exitCode: signal === null ? (exitCode ?? 0) : null, signal, ...cause })
 }
 
 /** Answers a scheduler's health or readiness check, which arrives over the network. */
@@ -147,15 +121,31 @@ function answerProbe(api: TaskApi, event: Received<'task', 'GET {path}' | 'conne
 }
 
 const EFFECTS = {
-  startClock,
+  /** Starts the timers of the process. Without a duration it runs until it is killed. */
+  startClock: (api) => {
+    const { runMs, memoryKillMs, healthyAfterMs, readyAfterMs } = api.context as TaskProcess
+    if (runMs !== null) api.startTimer('run', runMs)
+    if (memoryKillMs !== undefined) api.startTimer('memoryGrowth', memoryKillMs, { type: 'memoryLimit' })
+    if (healthyAfterMs) api.startTimer('run healthy', healthyAfterMs, { type: 'healthy' })
+    if (readyAfterMs) api.startTimer('run ready', readyAfterMs, { type: 'ready' })
+  },
   stopClock: (api) => {
     for (const name of ['run', 'run shutdown', 'memoryGrowth']) api.cancelTimer(name)
     cancelHealthTimers(api)
   },
-  shutDown,
+  /** Starts the shutdown timer. A second SIGTERM has no effect. */
+  shutDown: (api) => {
+    const { shutdownMs } = api.context as TaskProcess
+    if (api.timerDueAt('run shutdown') === null) api.startTimer('run shutdown', shutdownMs, { type: 'shutDown' })
+  },
   cancelHealthTimers,
-  reap,
-  tellParent,
+  /** An ended process is a zombie until its parent detects it. */
+  reap: (api) => api.startTimer('reap', nextInt(api.rng, 0, REAP_INTERVAL_MS)),
+  tellParent: (api) => {
+    const { taskId, parent, exitCode, signal, outOfMemory } = api.context as TaskProcess
+    const cause = outOfMemory ? { outOfMemory } : {}
+    api.send(parent, 'exit', { taskId, exitCode: signal === null ? (exitCode ?? 0) : null, signal, ...cause })
+  },
   answerProbe: on(['GET {path}', 'connect'], answerProbe),
 } satisfies Effects<TaskApi>
 

@@ -6,11 +6,11 @@ import { type ActionRefusal, refuse, refuseVerbatim } from '#model/errors/refusa
 import type { SentBy } from '#model/messages/channels.ts'
 import { readCall } from '#model/scheduler/calls.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
-import type { ActionApi, ActionTable, Api, Effects, ProcessPlan, SimEvent } from '../../kernel/definition.ts'
+import type { ActionApi, ActionTable, Api, Effects, ProcessPlan } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import { MASTER } from '../detector.ts'
-import { SECOND_SUFFIX } from '../schedulerInstances.ts'
+import { instanceIds } from '../schedulerInstances.ts'
 import { EXIT_EFFECTS } from '../schedulerLife.ts'
 import { externalMachine } from './machine.ts'
 
@@ -21,11 +21,6 @@ interface ExternalData {
 
 type ExternalApi = Api<ExternalData, SentBy['driver']>
 
-function forward(api: ExternalApi, event: SimEvent): void {
-  const call = readCall(event['call'])
-  if (call.ok && call.value) api.send(MASTER, call.value.type, call.value.body)
-}
-
 function noteStatus(api: ExternalApi, event: Received<'driver', 'UPDATE'>): void {
   const { taskId: task, state, reason = null } = event.body.status
   api.recordTask({ framework: api.data.framework, task, agent: '', state, seenBy: 'scheduler', reason })
@@ -33,7 +28,10 @@ function noteStatus(api: ExternalApi, event: Received<'driver', 'UPDATE'>): void
 
 export const EXTERNAL_EFFECTS = {
   open: (api) => api.link(MASTER),
-  forward,
+  forward: (api, event) => {
+    const call = readCall(event['call'])
+    if (call.ok && call.value) api.send(MASTER, call.value.type, call.value.body)
+  },
   noteStatus: on('UPDATE', noteStatus),
   exitSoon: EXIT_EFFECTS.exitSoon,
   exit: (api) => api.endProcess(api.id.slice('driver:'.length)),
@@ -51,20 +49,15 @@ export function connectionOf(instance: string): string {
   return `driver:${instance}`
 }
 
-/** The two possible instances of a framework. A new connection gets the free one and takes over from the other. */
-function instances(framework: string): readonly [string, string] {
-  return [framework, framework + SECOND_SUFFIX]
-}
-
 /** Instance for a new subscription, or null if two connections are open already. */
 export function nextInstance(isUp: (instance: string) => boolean, framework: string): string | null {
-  return instances(framework).find((instance) => !isUp(instance)) ?? null
+  return instanceIds(framework).find((instance) => !isUp(instance)) ?? null
 }
 
 /** The connection that accepts calls of the framework: one that is not closing. */
 function openConnection(api: ActionApi, framework: string): string | null {
   const isOpen = (id: string) => api.stateOf(id) === 'subscribed' || api.stateOf(id) === 'connected'
-  return instances(framework).map(connectionOf).find(isOpen) ?? null
+  return instanceIds(framework).map(connectionOf).find(isOpen) ?? null
 }
 
 function plan(framework: string, instance: string): ProcessPlan {

@@ -14,7 +14,6 @@ const closed = { target: '#external.closed' } as const
 
 export const externalMachine = external.createMachine({
   id: 'external',
-  context: {},
   initial: 'connected',
   entry: 'open',
   states: {

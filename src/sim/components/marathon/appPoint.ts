@@ -12,14 +12,6 @@ import { failuresOf } from './failures.ts'
 import { documentOf, excludedByGroupByBug, matchingInputs, offerStatistics } from './offerDetails.ts'
 import { isBecomingReady } from './readiness.ts'
 
-/** Members of AppInfo. */
-export interface Counts {
-  readonly tasksStaged: number
-  readonly tasksRunning: number
-  readonly tasksHealthy: number
-  readonly tasksUnhealthy: number
-}
-
 /**
  * Whether a task is staged: without a status from Mesos yet, or TASK_STAGING. TASK_STARTING is not counted anywhere.
  */
@@ -27,7 +19,8 @@ function isStaged({ condition, task }: InstanceRecord): boolean {
   return condition === 'Provisioned' || (task?.state === 'TASK_STAGING' && condition === 'Staging')
 }
 
-export function appTaskCounts(data: MarathonData, app: string): Counts {
+/** Members of AppInfo. */
+export function appTaskCounts(data: MarathonData, app: string) {
   const counts = { tasksStaged: 0, tasksRunning: 0, tasksHealthy: 0, tasksUnhealthy: 0 }
   for (const instance of eachInstanceOf(data, app)) {
     if (isStaged(instance)) counts.tasksStaged += 1
@@ -51,15 +44,8 @@ export function queuedInstances(data: MarathonData, app: string): readonly Insta
   )
 }
 
-/** The app's part of the launch queue: instances that are scheduled or provisioned. */
-interface Queued {
-  readonly count: number
-  readonly since: number | null
-  /** End of the shortest delay, or null if no instance is delayed. */
-  readonly delayUntilMs: number | null
-}
-
-function queueOf({ data, now }: MarathonApi, app: string): Queued {
+/** Sums up `queuedInstances` without a copy. `delayUntilMs`: end of the shortest delay; null if none is delayed. */
+function queueOf({ data, now }: MarathonApi, app: string) {
   const scheduled = data.launchers.get(app)?.scheduled
   const delayEndByVersion = new Map<number, number>()
   let count = 0

@@ -7,10 +7,10 @@ import type { App } from '#model/marathon/shape.ts'
 import { isConfigChange } from '#model/marathon/update.ts'
 import { deploymentsOf } from './appPoint.ts'
 import { type MarathonApi, type MarathonData, storeAppVersion, markAppChanged } from './data.ts'
+import { answer, answerDeployment, isForced, type Request } from './http.ts'
 import { addDeployment, type DeploymentRecord, type RunSpec } from './store.ts'
 import { cancelDeployment, startDeployment } from './deployment.ts'
 import { publishGroupChange } from './events.ts'
-import { answerDeployment, isForced, refuse, type Request } from './http.ts'
 import { affectedApps, makePlan } from './plan.ts'
 import { noteChange } from './causes.ts'
 
@@ -49,9 +49,9 @@ export function refuseChange(
   { request, group, version }: Pick<AppsChange, 'request' | 'group' | 'version'>,
   refusal: Refusal,
 ): void {
-  const { status, message, ...more } = limitRefusal(api.data) ?? refusal
-  publishGroupChange(api, group, version, message)
-  refuse(api, request, status, message, more)
+  const { status, ...body } = limitRefusal(api.data) ?? refusal
+  publishGroupChange(api, group, version, body.message)
+  answer(api, request, status, body)
 }
 
 const LOCKED =

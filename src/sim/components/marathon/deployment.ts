@@ -2,11 +2,13 @@
  * A deployment runs its steps in sequence and the actions of a step in parallel. It is stored, so a new leader starts
  * it again. Source: DeploymentManager, DeploymentActor.scala; docs/reference/marathon.md#deployments.
  */
-import type { SimEvent } from '../../kernel/definition.ts'
+import { must } from '#base/assert.ts'
+import type { Effects } from '../../kernel/definition.ts'
 import { setupMachine } from '../define.ts'
 import { type MarathonApi, deploymentMachineId, endMachine, machineSubject, markAppChanged } from './data.ts'
+import { publish } from './events.ts'
+import { deploymentBody, stepBody } from './plan.ts'
 import { type DeploymentAction, type DeploymentRecord, removeDeployment } from './store.ts'
-import { publishDeployment, publishStep } from './events.ts'
 import { addHealthChecks } from './health.ts'
 import { actionMachineId, type ActionKind } from './progress.ts'
 import { forgetReadinessResults } from './readiness.ts'
@@ -17,7 +19,6 @@ const deployment = setupMachine<typeof DEPLOYMENT_EFFECTS>().extend({
 
 export const deploymentMachine = deployment.createMachine({
   id: 'deployment',
-  context: {},
   initial: 'planned',
   states: {
     planned: { on: { begin: [{ guard: 'isLast', target: 'succeeded' }, { target: 'deploying' }] } },
@@ -46,9 +47,14 @@ const ACTION_KINDS: Readonly<Record<DeploymentAction['action'], ActionKind | nul
 }
 
 /** The plan of the deployment whose state machine, `marathon/deployment:PLAN_ID`, runs the current effect. */
-function ownPlan(api: MarathonApi): DeploymentRecord | undefined {
-  const planId = machineSubject(api.id)
-  return api.data.store.deployments.get(planId)
+function ownPlan(api: MarathonApi): DeploymentRecord {
+  return must(api.data.store.deployments.get(machineSubject(api.id)), 'a running deployment is stored')
+}
+
+function ownStep(api: MarathonApi) {
+  const plan = ownPlan(api)
+  const progress = must(api.data.progress.get(plan.id), 'a running deployment has a current step')
+  return { plan, progress, actions: plan.steps[progress.step] ?? [] }
 }
 
 /** Starts a stored plan from its first step. */
@@ -66,17 +72,6 @@ export function startDeployment(api: MarathonApi, plan: DeploymentRecord): void 
  */
 export function cancelDeployment(api: MarathonApi, id: string): void {
   api.sendEvent(deploymentMachineId(api.data, id), { type: 'cancel', reason: 'The upgrade has been cancelled' })
-}
-
-function startStep(api: MarathonApi): void {
-  const { data } = api
-  const plan = ownPlan(api)
-  const progress = plan && data.progress.get(plan.id)
-  const actions = plan?.steps[progress?.step ?? 0]
-  if (!plan || !progress || !actions) return
-  publishStep(api, 'deployment_info', plan, actions)
-  for (const { app } of actions) progress.open.add(app)
-  for (const action of actions) startAction(api, plan, action)
 }
 
 function startAction(api: MarathonApi, plan: DeploymentRecord, { action, app }: DeploymentAction): void {
@@ -106,27 +101,10 @@ function startAction(api: MarathonApi, plan: DeploymentRecord, { action, app }: 
   api.sendEvent(id, { type: 'begin' })
 }
 
-function noteDone(api: MarathonApi, event: SimEvent): void {
-  const plan = ownPlan(api)
-  const progress = plan && api.data.progress.get(plan.id)
-  if (!plan || !progress?.open.delete(event['app'] as string) || progress.open.size > 0) return
-  api.sendEvent(api.id, { type: 'stepDone', last: progress.step === plan.steps.length - 1 })
-}
-
-function endStep(api: MarathonApi): void {
-  const plan = ownPlan(api)
-  const progress = plan && api.data.progress.get(plan.id)
-  const actions = plan?.steps[progress?.step ?? 0]
-  if (!plan || !progress || !actions) return
-  publishStep(api, 'deployment_step_success', plan, actions)
-  progress.step += 1
-}
-
-/** Removes the plan. This happens before the event is published, so that the apps are already free then. */
-function removePlan(api: MarathonApi): DeploymentRecord | undefined {
+/** Removes the plan before it publishes the event, so that the apps are already free then. */
+function end(api: MarathonApi, eventType: 'deployment_success' | 'deployment_failed', details?: object): void {
   const { data } = api
   const plan = ownPlan(api)
-  if (!plan) return undefined
   removeDeployment(data.store, plan)
   data.progress.delete(plan.id)
   forgetReadinessResults(data, plan.affectedApps)
@@ -139,19 +117,7 @@ function removePlan(api: MarathonApi): DeploymentRecord | undefined {
     markAppChanged(data, app)
     data.appsToScale.add(app)
   }
-  return plan
-}
-
-function succeed(api: MarathonApi): void {
-  const plan = removePlan(api)
-  if (plan) publishDeployment(api, 'deployment_success', plan)
-  api.removeMachine(api.id)
-}
-
-/** Called only when the deployment is cancelled: no step fails by itself. */
-function fail(api: MarathonApi, event: SimEvent): void {
-  const plan = removePlan(api)
-  if (plan) publishDeployment(api, 'deployment_failed', plan, event['reason'] as string)
+  publish(api, eventType, { id: plan.id, plan: deploymentBody(plan), ...details })
   api.removeMachine(api.id)
 }
 
@@ -168,4 +134,24 @@ export function actionDone(api: MarathonApi): void {
   api.sendEvent(deploymentMachineId(data, action.deployment), { type: 'actionDone', app: machineSubject(api.id) })
 }
 
-export const DEPLOYMENT_EFFECTS = { startStep, noteDone, endStep, succeed, fail }
+export const DEPLOYMENT_EFFECTS = {
+  startStep: (api) => {
+    const { plan, progress, actions } = ownStep(api)
+    publish(api, 'deployment_info', { plan: deploymentBody(plan), currentStep: stepBody(plan, actions) })
+    for (const { app } of actions) progress.open.add(app)
+    for (const action of actions) startAction(api, plan, action)
+  },
+  noteDone: (api, event) => {
+    const { plan, progress } = ownStep(api)
+    if (!progress.open.delete(event['app'] as string) || progress.open.size > 0) return
+    api.sendEvent(api.id, { type: 'stepDone', last: progress.step === plan.steps.length - 1 })
+  },
+  endStep: (api) => {
+    const { plan, progress, actions } = ownStep(api)
+    publish(api, 'deployment_step_success', { plan: deploymentBody(plan), currentStep: stepBody(plan, actions) })
+    progress.step += 1
+  },
+  succeed: (api) => end(api, 'deployment_success'),
+  /** Called only when the deployment is cancelled: no step fails by itself. */
+  fail: (api, { reason }) => end(api, 'deployment_failed', { reason }),
+} satisfies Effects<MarathonApi>

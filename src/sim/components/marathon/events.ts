@@ -2,10 +2,9 @@
 import type { Fields } from '#base/json.ts'
 import type { EventType } from '#model/messages/marathon.ts'
 import { formatIso } from '#base/units.ts'
+import type { TaskStatus } from '#model/messages/objects.ts'
 import type { MarathonApi } from './data.ts'
 import type { InstanceRecord } from './store.ts'
-import { deploymentBody, stepBody } from './plan.ts'
-import type { DeploymentRecord, DeploymentAction } from './store.ts'
 
 /** Sends an event to every attached client. */
 export function publish(api: MarathonApi, eventType: EventType, fields: Fields): void {
@@ -27,18 +26,12 @@ export function publishInstanceChanged(api: MarathonApi, instance: InstanceRecor
   })
 }
 
-export interface ReportedStatus {
-  readonly taskId?: string
-  readonly state: string
-  readonly message?: string
-}
-
-export function publishStatusUpdate(api: MarathonApi, instance: InstanceRecord, status: ReportedStatus): void {
+export function publishStatusUpdate(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
   const { task, spec } = instance
   if (!task) return
   publish(api, 'status_update_event', {
     slaveId: task.placement.slaveId,
-    taskId: status.taskId ?? task.id,
+    taskId: status.taskId,
     taskStatus: status.state,
     message: status.message ?? '',
     appId: spec.app.id,
@@ -63,24 +56,4 @@ export function publishGroupChange(api: MarathonApi, group: string, version: num
   const about = { groupId: group, version: formatIso(version) }
   if (reason === undefined) publish(api, 'group_change_success', about)
   else publish(api, 'group_change_failed', { ...about, reason })
-}
-
-type StepEvent = 'deployment_info' | 'deployment_step_success'
-
-export function publishStep(
-  api: MarathonApi,
-  event: StepEvent,
-  plan: DeploymentRecord,
-  actions: readonly DeploymentAction[],
-): void {
-  publish(api, event, { plan: deploymentBody(plan), currentStep: stepBody(plan, actions) })
-}
-
-export function publishDeployment(
-  api: MarathonApi,
-  event: 'deployment_success' | 'deployment_failed',
-  plan: DeploymentRecord,
-  reason?: string,
-): void {
-  publish(api, event, { id: plan.id, plan: deploymentBody(plan), ...(reason === undefined ? {} : { reason }) })
 }

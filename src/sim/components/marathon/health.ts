@@ -3,6 +3,7 @@
  * the next round follows after the interval. Source: MarathonHealthCheckManager.scala, HealthCheckActor.scala,
  * HealthCheckWorker.scala; docs/reference/marathon.md#health-check-evaluation.
  */
+import { must } from '#base/assert.ts'
 import { isMesosLevel } from '#model/marathon/migrate.ts'
 import type { HealthCheck } from '#model/marathon/shape.ts'
 import { writeHealthCheck } from '#model/marathon/write.ts'
@@ -24,7 +25,6 @@ const MAX_OPEN_PROBES = 100
 
 export const healthMachine = setupMachine<typeof HEALTH_EFFECTS>().createMachine({
   id: 'health',
-  context: {},
   initial: 'added',
   states: {
     added: { on: { begin: { target: 'checking', actions: 'awaitRound' } } },
@@ -68,11 +68,7 @@ export function addHealthChecks(api: MarathonApi, spec: RunSpec): void {
 }
 
 /** Ends the health checks of an app, or of the versions that `isOver` selects. */
-export function removeHealthChecks(
-  api: MarathonApi,
-  app: string,
-  isOver: (version: number) => boolean = () => true,
-): void {
+export function removeHealthChecks(api: MarathonApi, app: string, isOver = (_version: number) => true): void {
   const { data } = api
   for (const [id, check] of data.checks) {
     if (check.app !== app || !isOver(check.version)) continue
@@ -96,8 +92,8 @@ export function reconcileHealthChecks(api: MarathonApi): void {
 }
 
 /** The health check whose state machine runs the current effect. */
-function ownCheck(api: MarathonApi): CheckEntry | undefined {
-  return api.data.checks.get(api.id)
+function ownCheck(api: MarathonApi): CheckEntry {
+  return must(api.data.checks.get(api.id), 'a running health check is registered')
 }
 
 /** Whether the check is of an older version without instances: such a version never runs again. */
@@ -110,7 +106,7 @@ function isIdle({ data }: MarathonApi, { app, version }: CheckEntry): boolean {
 
 function awaitRound(api: MarathonApi): void {
   const entry = ownCheck(api)
-  if (!entry || isIdle(api, entry)) return
+  if (isIdle(api, entry)) return
   const intervalMs = entry.check.intervalSeconds * 1000
   const wait = entry.rounds === 0 ? Math.min(intervalMs, FIRST_ROUND_MS) : intervalMs
   entry.rounds += 1
@@ -133,7 +129,6 @@ function timeoutNames({ timeoutSeconds, intervalSeconds }: HealthCheck, task: st
 /** Sends a probe over the network from the leader to each running task of the version. */
 function probeAll(api: MarathonApi): void {
   const entry = ownCheck(api)
-  if (!entry) return
   const { protocol, path, timeoutSeconds } = entry.check
   for (const instance of instancesOf(api.data, entry.app)) {
     if (!instance.task || instance.condition !== 'Running' || instance.spec.version !== entry.version) continue
@@ -148,14 +143,13 @@ function probeAll(api: MarathonApi): void {
 }
 
 function instanceWith(api: MarathonApi, task: string): InstanceRecord | undefined {
-  const entry = ownCheck(api)
-  return entry && instancesOf(api.data, entry.app).find((instance) => instance.task?.id === task)
+  return instancesOf(api.data, ownCheck(api).app).find((instance) => instance.task?.id === task)
 }
 
 function recordProbeResult(api: MarathonApi, task: string, result: HealthResult): void {
   const entry = ownCheck(api)
   const instance = instanceWith(api, task)
-  if (!entry || !instance) return
+  if (!instance) return
   const killOrder = applyHealthResult(api, instance, entry.index, result)
   if (refreshInstanceHealth(api, instance)) notifyDeployment(api, instance)
   if (killOrder) killUnhealthy(api, instance, killOrder)
@@ -183,8 +177,7 @@ export const HEALTH_EFFECTS = {
   probeAll,
   noteResult: (api: MarathonApi, event: SimEvent) => {
     const task = event['task'] as string
-    const check = ownCheck(api)?.check
-    const openProbes = (check ? timeoutNames(check, task) : []).filter((name) => api.timerDueAt(name) !== null)
+    const openProbes = timeoutNames(ownCheck(api).check, task).filter((name) => api.timerDueAt(name) !== null)
     // Responses carry no probe id, so a response is attributed to the newest open probe.
     const [newest] = openProbes.sort((a, b) => Number(api.timerDueAt(b)) - Number(api.timerDueAt(a)))
     if (newest === undefined) return
@@ -194,7 +187,7 @@ export const HEALTH_EFFECTS = {
   },
   noteTimeout: (api: MarathonApi, event: SimEvent) => {
     const task = event['task'] as string
-    recordProbeResult(api, task, { passed: false, cause: timeoutText(ownCheck(api)?.check, instanceWith(api, task)) })
+    recordProbeResult(api, task, { passed: false, cause: timeoutText(ownCheck(api).check, instanceWith(api, task)) })
   },
 }
 
@@ -202,8 +195,8 @@ export const HEALTH_EFFECTS = {
  * Text of a missing response. That of HTTP is from Akka's client. Source: HealthCheckWorker.scala, http, tcp; akka,
  * Tcp.scala, TcpIdleTimeout.
  */
-function timeoutText(check: HealthCheck | undefined, instance: InstanceRecord | undefined): string {
-  if (!check || !instance || check.protocol === 'TCP') return 'SocketTimeoutException: connect timed out'
+function timeoutText(check: HealthCheck, instance: InstanceRecord | undefined): string {
+  if (!instance || check.protocol === 'TCP') return 'SocketTimeoutException: connect timed out'
   const { timeoutSeconds } = check
   const address = `${instance.task?.placement.agent}:${portOf(instance, check)}`
   const duration = `${timeoutSeconds} ${timeoutSeconds === 1 ? 'second' : 'seconds'}`

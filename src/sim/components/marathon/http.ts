@@ -31,14 +31,8 @@ export function answer(
   api.send(from, `${status}`, content)
 }
 
-export function refuse(
-  api: MarathonApi,
-  request: Request,
-  status: StatusCode,
-  message: string,
-  more: object = {},
-): void {
-  answer(api, request, status, { message, ...more })
+export function refuse(api: MarathonApi, request: Request, status: StatusCode, message: string): void {
+  answer(api, request, status, { message })
 }
 
 export function answerDeployment(

@@ -6,6 +6,7 @@
  * lost if it is Unreachable, UnreachableInactive, Gone, Dropped or Unknown. Source: InstanceTracker,
  * InstanceUpdater.scala, InstanceChangedEventsGenerator.scala; docs/reference/marathon.md#status-updates.
  */
+import { must } from '#base/assert.ts'
 import { getOrAdd } from '#base/collections.ts'
 import { instanceId, timeBased } from '#model/marathon/ids.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
@@ -30,7 +31,6 @@ import { noteFailure } from './failures.ts'
 import { killTask, finishKill, noteKillReason } from './kills.ts'
 import { requestOffersAgain, dropLauncher, syncLaunchQueue } from './launcher.ts'
 import { notifyDeployment } from './progress.ts'
-import { isLeftover } from './resident.ts'
 import type { KillReason } from '#model/trace/causes.ts'
 
 /** Adds an instance to those of its app, and starts its machine in its condition. */
@@ -77,15 +77,14 @@ function add(api: MarathonApi, spec: RunSpec): void {
 
 export function provision(api: MarathonApi, event: SimEvent): void {
   const instance = ownInstance(api)
-  if (!instance) return
   instance.task = event['task'] as TaskRecord
   if (instance.reservation) instance.reservation.timeoutAt = null
   instance.incarnation += 1
   instance.healthy = null
 }
 
-function ownInstance(api: MarathonApi): InstanceRecord | undefined {
-  return api.data.store.instances.get(machineSubject(api.id))
+function ownInstance(api: MarathonApi): InstanceRecord {
+  return must(api.data.store.instances.get(machineSubject(api.id)), 'the instance of a state machine is stored')
 }
 
 function storeTaskStatus(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
@@ -102,7 +101,7 @@ function storeTaskStatus(api: MarathonApi, instance: InstanceRecord, status: Tas
 export function changed(api: MarathonApi, event: SimEvent): void {
   const instance = ownInstance(api)
   const condition = api.stateOf(api.id)
-  if (!instance || condition === null) return
+  if (condition === null) return
   const status = event['status'] as TaskStatus | undefined
   const before = instance.condition
   instance.condition = condition
@@ -135,7 +134,8 @@ function trackReservation(data: MarathonData, instance: InstanceRecord): void {
   const { id, reservation, spec } = instance
   if (reservation !== null && reservation.timeoutAt !== null) data.unusedReservations.add(id)
   else data.unusedReservations.delete(id)
-  if (!isLeftover(instance, isActive(instance))) data.reservationsToFree.delete(id)
+  const isLeftover = reservation !== null && instance.goal === 'Decommissioned' && !isActive(instance)
+  if (!isLeftover) data.reservationsToFree.delete(id)
   else if (!data.reservationsToFree.has(id)) {
     data.reservationsToFree.set(id, spec.app.role)
     data.revive.releaseRequests.set(spec.app.role, nextOfferRequest(data))

@@ -13,7 +13,6 @@ import { recordCause } from '../causes.ts'
 /** The kill of one instance. It waits while `killChunkSize` kills are unanswered, then is sent repeatedly. */
 export const killMachine = setupMachine<typeof KILL_EFFECTS>().createMachine({
   id: 'kill',
-  context: {},
   initial: 'queued',
   states: {
     queued: { on: { issue: { target: 'issued', actions: 'sendKill' } } },

@@ -4,6 +4,7 @@
  * a version's `requestNumber` makes `revive.ts` ask Mesos for offers again. Source: LaunchQueueActor.scala,
  * TaskLauncherActor.scala; docs/reference/marathon.md#launch-queue.
  */
+import { must } from '#base/assert.ts'
 import { cancel } from 'xstate'
 import { setupMachine } from '../define.ts'
 import { delayedUntil, isDelayed } from './backoff.ts'
@@ -32,7 +33,6 @@ const launcher = setupMachine<typeof LAUNCHER_EFFECTS>().extend({
 /** The state follows the event `count`, which carries the numbers of scheduled and of launchable instances. */
 export const launcherMachine = launcher.createMachine({
   id: 'launcher',
-  context: {},
   initial: 'idle',
   states: {
     idle: { entry: 'forgetStatistics' },
@@ -143,16 +143,14 @@ export function requestOffersAgain(api: MarathonApi, { spec }: InstanceRecord): 
   updateOfferDemand(api)
 }
 
-function ownLauncher(api: MarathonApi): LauncherEntry | undefined {
-  return api.data.launchers.get(machineSubject(api.id))
+function ownLauncher(api: MarathonApi): LauncherEntry {
+  return must(api.data.launchers.get(machineSubject(api.id)), 'a launcher has an entry')
 }
 
 /** Arms the timer for the end of the shortest delay. */
 function awaitBackoff(api: MarathonApi): void {
   const { data, now } = api
-  const backoffEnds = [...(ownLauncher(api)?.versions.values() ?? [])].map(
-    ({ spec }) => delayedUntil(data, spec) ?? now,
-  )
+  const backoffEnds = [...ownLauncher(api).versions.values()].map(({ spec }) => delayedUntil(data, spec) ?? now)
   api.startTimer('backoff', Math.max(0, Math.min(...backoffEnds) - now))
 }
 
@@ -165,7 +163,6 @@ export const LAUNCHER_EFFECTS = {
    */
   forgetStatistics: (api: MarathonApi) => {
     const entry = ownLauncher(api)
-    if (!entry) return
     entry.funnel = makeFunnel()
     entry.lastUnusedOffers.clear()
   },

@@ -18,7 +18,6 @@ const ANSWERS = {
 
 export const marathonMachine = setupMachine<Record<EffectName, unknown>>().createMachine({
   id: 'marathon',
-  context: {},
   initial: 'leading',
   entry: 'start',
   states: {

@@ -154,12 +154,7 @@ const OWN_EFFECTS = {
   streamEnded,
   snapshotLoaded,
   reviveRepeat,
-  refreshTokens: timers.refreshTokens,
-  cleanDelays: timers.cleanDelays,
-  reconcile: timers.reconcile,
-  scaleApps: timers.scaleApps,
-  killOverdue: timers.killOverdue,
-  expungeLost: timers.expungeLost,
+  ...timers.TIMER_EFFECTS,
   teardown: (api) => api.send(api.data.driver, 'stop', { failover: false }),
 } satisfies MarathonEffects
 

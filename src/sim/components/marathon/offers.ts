@@ -153,20 +153,6 @@ function askAppsPickedByUser(api: MarathonApi, round: OfferRound, { launch: appI
   }
 }
 
-function decline(
-  api: MarathonApi,
-  offerId: string,
-  wantsOfferAgain: boolean,
-  manualAnswer: OfferAnswer | null = null,
-): void {
-  const { data } = api
-  const refuseSeconds = data.spec.flags.declineOfferDurationMs / 1000
-  api.send(data.driver, 'declineOffer', {
-    offerId,
-    filters: declineFilters(manualAnswer, wantsOfferAgain ? {} : { refuseSeconds }),
-  })
-}
-
 /**
  * Releases reservations that are not needed any more. Such an offer is used for nothing else. Source:
  * StopOnFirstMatchingOfferMatcher.scala.
@@ -197,7 +183,11 @@ function processOffer(api: MarathonApi, offer: Offer, podCode: () => PodCode): v
   const manualAnswer = takeManualAnswer(data.manualAnswers, offer.hostname)
   if (manualAnswer && !isReleased) askAppsPickedByUser(api, round, manualAnswer)
   else if (wantsOffers && !isOutOfTokens) askInTurn(api, round)
-  if (round.operations.length === 0) return decline(api, offer.id, isOutOfTokens, manualAnswer)
+  if (round.operations.length === 0) {
+    // Without tokens, Mesos' short default filter brings the offer back soon.
+    const own = isOutOfTokens ? {} : { refuseSeconds: data.spec.flags.declineOfferDurationMs / 1000 }
+    return api.send(data.driver, 'declineOffer', { offerId: offer.id, filters: declineFilters(manualAnswer, own) })
+  }
   const { operations } = round
   api.send(data.driver, 'acceptOffers', { offerIds: [offer.id], operations, filters: { refuseSeconds: 0 } })
 }
@@ -215,6 +205,6 @@ export function inOrderOfMatching(offers: readonly Offer[], parallel: number, qu
 export function resourceOffers(api: MarathonApi, offers: readonly Offer[], podCode: () => PodCode): void {
   const { maxParallelOffers, maxQueuedOffers } = api.data.spec.flags
   const { matched, overflow } = inOrderOfMatching(offers, maxParallelOffers, maxQueuedOffers)
-  for (const { id } of overflow) decline(api, id, /* wantsOfferAgain */ true)
+  for (const { id } of overflow) api.send(api.data.driver, 'declineOffer', { offerId: id, filters: {} })
   for (const offer of matched) processOffer(api, offer, podCode)
 }

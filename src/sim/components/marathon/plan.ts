@@ -14,19 +14,12 @@ export interface Change {
   readonly requestedVictims?: readonly string[]
 }
 
-/** The plan's action for an app that exists before and after the change, or null if there is none. */
-function changeOf(before: RunSpec, after: RunSpec): DeploymentAction['action'] | null {
-  if (before.version === after.version) return null
-  if (before.configVersion === after.configVersion || after.app.instances === 0) return 'ScaleApplication'
-  return 'RestartApplication'
-}
-
-function levelAction({ original, target }: Change, app: string): DeploymentAction | null {
-  const after = target.get(app)
+/** The action that brings an app to its target; null if the app is deleted. */
+function actionFor({ original, target }: Change, app: string): DeploymentAction | null {
+  const [before, after] = [original.get(app), target.get(app)]
   if (!after) return null
-  const before = original.get(app)
-  const action = before ? changeOf(before, after) : 'ScaleApplication'
-  return action === null ? null : { action, app }
+  const needsRestart = before && before.configVersion !== after.configVersion && after.app.instances !== 0
+  return { action: needsRestart ? 'RestartApplication' : 'ScaleApplication', app }
 }
 
 /**
@@ -51,19 +44,6 @@ function levelsOf({ target, groups }: Change, affected: readonly string[]): Read
   return levels
 }
 
-function byDependency(change: Change, affected: readonly string[]): readonly (readonly DeploymentAction[])[] {
-  const levels = levelsOf(change, affected)
-  const steps: DeploymentAction[][] = []
-  for (const id of affected) {
-    const action = levelAction(change, id)
-    if (action === null) continue
-    const level = levels.get(id) ?? 0
-    const step = (steps[level] ??= [])
-    step.push(action)
-  }
-  return steps.filter((step) => step.length > 0)
-}
-
 /** Ids of apps that differ between the two states, sorted. */
 export function affectedApps({ original, target }: Change): readonly string[] {
   const ids: string[] = []
@@ -80,10 +60,16 @@ export function planSteps(change: Change): readonly (readonly DeploymentAction[]
   const { original, target } = change
   const stops = affected.filter((id) => !target.has(id))
   const starts = affected.filter((id) => !original.has(id))
+  const levels = levelsOf(change, affected)
+  const byLevel: DeploymentAction[][] = []
+  for (const action of affected.flatMap((id) => actionFor(change, id) ?? [])) {
+    const step = (byLevel[levels.get(action.app) ?? 0] ??= [])
+    step.push(action)
+  }
   return [
     stops.map((app): DeploymentAction => ({ action: 'StopApplication', app })),
     starts.map((app): DeploymentAction => ({ action: 'StartApplication', app })),
-    ...byDependency(change, affected),
+    ...byLevel.filter(Boolean), // Levels without an action are holes.
   ].filter((step) => step.length > 0)
 }
 

@@ -1,4 +1,5 @@
 /** The running actions of deployments. Each scales, replaces or stops one app, and has a state machine of its own. */
+import { assert } from '#base/assert.ts'
 import type { MarathonApi } from './data.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
 
@@ -36,10 +37,11 @@ export type ActionOnSpec = ActionEntry & { readonly spec: RunSpec }
 /** The event that an action sends itself to check whether it is done, before any instance has changed. */
 export const FIRST_CHECK = 'look'
 
-/** The action whose state machine runs the current effect; null if it has ended or stops its app. */
-export function runningAction(api: MarathonApi): ActionOnSpec | null {
+/** The scaling or replacing action whose state machine runs the current effect. */
+export function runningAction(api: MarathonApi): ActionOnSpec {
   const action = api.data.deploymentActions.get(api.id)
-  return action?.spec ? (action as ActionOnSpec) : null // -- the spec was checked
+  assert(action?.spec, 'a running action has a target')
+  return action as ActionOnSpec // -- the spec was checked
 }
 
 export function actionMachineId(data: { readonly id: string }, kind: ActionKind, app: string): string {

@@ -17,16 +17,15 @@ import {
   type ReadinessResult,
   markAppChanged,
 } from './data.ts'
+import { notifyDeployment, type ActionEntry } from './progress.ts'
 import type { InstanceRecord } from './store.ts'
 import { isHealthy } from './conditions.ts'
-import { notifyDeployment } from './progress.ts'
 
 /** Status that stands for a missing response. */
 const NO_ANSWER = 504
 
 export const readinessMachine = setupMachine<typeof READINESS_EFFECTS>().createMachine({
   id: 'readiness',
-  context: {},
   initial: 'added',
   states: {
     added: { on: { begin: { target: 'checking', actions: 'probe' } } },
@@ -80,6 +79,17 @@ export function watchReadiness(api: MarathonApi, { condition, task, spec }: Inst
   if (api.hasMachine(id)) return
   api.spawn('marathon/readiness', id, null)
   api.sendEvent(id, { type: 'begin' })
+}
+
+/** Updates the ready instances of a deployment's action. Returns true if this instance has just become ready. */
+export function trackReadiness(api: MarathonApi, action: ActionEntry, instance: InstanceRecord, hasEnded: boolean) {
+  const isNews = !hasEnded && !action.alreadyHandled.has(instance.id) && isHealthyAndReady(api.data, instance)
+  watchReadiness(api, instance)
+  for (const ids of [action.ready, action.alreadyHandled]) {
+    if (hasEnded) ids.delete(instance.id)
+    else if (isNews) ids.add(instance.id)
+  }
+  return isNews
 }
 
 /** The task whose state machine runs the current effect. */

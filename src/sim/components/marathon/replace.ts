@@ -8,18 +8,17 @@ import type { SimEvent } from '../../kernel/definition.ts'
 import { setupMachine } from '../define.ts'
 import { dropDelay } from './backoff.ts'
 import { instancesOf, type MarathonApi } from './data.ts'
+import { trackReadiness, isHealthyAndReady, watchReadiness } from './readiness.ts'
 import type { InstanceRecord } from './store.ts'
 import { countsAsHealthy, isEndedOrUnreachable } from './conditions.ts'
 import { actionDone } from './deployment.ts'
 import { retire, schedule } from './instances.ts'
 import { refreshLauncher } from './launcher.ts'
 import { type ActionOnSpec, FIRST_CHECK, runningAction } from './progress.ts'
-import { isHealthyAndReady, watchReadiness } from './readiness.ts'
 import { isResident } from './resident.ts'
 
 export const replaceMachine = setupMachine<typeof REPLACE_EFFECTS>().createMachine({
   id: 'replace',
-  context: {},
   initial: 'planned',
   states: {
     planned: { on: { begin: 'replacing' } },
@@ -33,16 +32,11 @@ export const replaceMachine = setupMachine<typeof REPLACE_EFFECTS>().createMachi
   on: { cancel: '.cancelled' },
 })
 
-export interface Capacity {
-  readonly maxCapacity: number
-  readonly killNow: number
-}
-
 /**
  * Number of old instances to kill at once, and maximum total number of instances. Computed with doubles, as in
  * Marathon.
  */
-export function computeRestartStrategy(app: App, healthy: number, current: number): Capacity {
+export function computeRestartStrategy(app: App, healthy: number, current: number) {
   const { minimumHealthCapacity, maximumOverCapacity } = app.upgradeStrategy
   const n = app.instances
   const minHealthy = Math.ceil(n * minimumHealthCapacity)
@@ -66,24 +60,10 @@ function newInstances(api: MarathonApi, { spec }: ActionOnSpec): readonly Instan
   return instancesOf(api.data, spec.app.id).filter((instance) => instance.spec.version === spec.version)
 }
 
-/**
- * Kill order: unhealthy instances first, otherwise in the order of the list. `killSelection` applies only to scaling
- * down.
- */
-function inOrderOfKilling(
-  old: readonly InstanceRecord[],
-  isConsideredHealthy: (instance: InstanceRecord) => boolean,
-): string[] {
-  return [...old.filter((instance) => !isConsideredHealthy(instance)), ...old.filter(isConsideredHealthy)].map(
-    ({ id }) => id,
-  )
-}
-
 /** Plans the replacement. Old instances that are already being killed are not waited for, but count as current. */
 function plan(api: MarathonApi): void {
   const { data } = api
   const action = runningAction(api)
-  if (!action) return
   const { app, version } = action.spec
   if (dropDelay(data, action.spec)) refreshLauncher(api, app.id)
   const { asImplemented } = data.spec // Whether the scenario asks for the bugs of Marathon's last release.
@@ -95,7 +75,9 @@ function plan(api: MarathonApi): void {
   action.maxCapacity = maxCapacity
   action.started = newInstances(api, action).length
   for (const { id } of old) action.awaitingEnd.add(id)
-  action.killQueue.push(...inOrderOfKilling(old, isConsideredHealthy))
+  // Unhealthy instances are killed first, otherwise in this order. `killSelection` applies only to scaling down.
+  const unhealthy = old.filter((instance) => !isConsideredHealthy(instance))
+  for (const { id } of [...unhealthy, ...old.filter(isConsideredHealthy)]) action.killQueue.push(id)
   adoptStartedInstances(api, action)
   startMore(api, action)
   for (let n = 0; n < killNow; n += 1) killNext(api, action)
@@ -129,7 +111,6 @@ function killNext(api: MarathonApi, { killQueue }: ActionOnSpec): void {
 /** Handles `FIRST_CHECK` and `instanceChanged`, then starts more instances or ends the action. */
 function advance(api: MarathonApi, event: SimEvent): void {
   const action = runningAction(api)
-  if (!action) return
   if (event.type === FIRST_CHECK) for (const instance of newInstances(api, action)) watchReadiness(api, instance)
   else onInstanceChanged(api, action, String(event['instance']))
   startMore(api, action)
@@ -140,8 +121,8 @@ function advance(api: MarathonApi, event: SimEvent): void {
 function onInstanceChanged(api: MarathonApi, action: ActionOnSpec, id: string): void {
   const instance = api.data.store.instances.get(id)
   if (action.awaitingEnd.has(id)) onOldChanged(api, action, id, instance)
-  else if (instance?.goal === 'Running') onNewChanged(api, action, instance)
-  else replenish(api, action, id)
+  else if (instance?.goal !== 'Running') replenish(api, action, id)
+  else if (trackReadiness(api, action, instance, isEndedOrUnreachable(instance))) killNext(api, action)
 }
 
 function mayStillRun(instance: InstanceRecord): boolean {
@@ -154,20 +135,6 @@ function onOldChanged(api: MarathonApi, action: ActionOnSpec, id: string, instan
   if (instance && mayStillRun(instance)) return
   action.awaitingEnd.delete(id)
   if (instance?.goal === 'Running') retire(api, instance, 'upgrade')
-}
-
-function onNewChanged(api: MarathonApi, action: ActionOnSpec, instance: InstanceRecord): void {
-  const { ready, alreadyHandled } = action
-  const { id } = instance
-  watchReadiness(api, instance)
-  if (isEndedOrUnreachable(instance)) {
-    ready.delete(id)
-    alreadyHandled.delete(id)
-  } else if (!alreadyHandled.has(id) && isHealthyAndReady(api.data, instance)) {
-    ready.add(id)
-    alreadyHandled.add(id)
-    killNext(api, action)
-  }
 }
 
 /** Handles a new instance that was given up, for example because its agent is lost: another one is started. */

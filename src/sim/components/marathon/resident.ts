@@ -8,7 +8,7 @@ import { pushTo } from '#base/collections.ts'
 import { matchDisks } from '#model/marathon/disks.ts'
 import { safePath, timeBased } from '#model/marathon/ids.ts'
 import { hasVolumes } from '#model/marathon/migrate.ts'
-import type { App, Volume } from '#model/marathon/shape.ts'
+import type { App } from '#model/marathon/shape.ts'
 import type { Operation } from '#model/messages/objects.ts'
 import { FRAMEWORK_LABEL, INSTANCE_LABEL } from '#model/reservations.ts'
 import {
@@ -27,7 +27,7 @@ import {
 import { toResources } from '../resourceText.ts'
 import { requestedResources } from './ports.ts'
 import { type MarathonApi, type MarathonData, markAppChanged } from './data.ts'
-import type { InstanceRecord, LocalVolume, ReservationRecord } from './store.ts'
+import type { InstanceRecord, LocalVolume } from './store.ts'
 import { isScheduled } from './conditions.ts'
 import { publishInstanceChanged } from './events.ts'
 import { prepareRequirements, type Fit, type OfferRound, tryFit } from './fit.ts'
@@ -49,18 +49,6 @@ export function reservedFor(data: MarathonData, { labels }: Resource): string | 
   return findLabel(labels, INSTANCE_LABEL)
 }
 
-type Persistent = Extract<Volume, { readonly kind: 'persistent' }>
-
-function volumesOf(app: App): readonly Persistent[] {
-  return (app.container?.volumes ?? []).filter((volume): volume is Persistent => volume.kind === 'persistent')
-}
-
-function sizeMilli({ persistent }: Persistent): number {
-  return persistent.size * 1000
-}
-
-const isOnRoot = ({ persistent }: Persistent): boolean => persistent.type === 'root'
-
 /** What one app does with the rest of an offer (`OfferRound`): launch an instance, reserve for one, or nothing. */
 export type OfferDecision =
   | { readonly kind: 'launch'; readonly instance: InstanceRecord; readonly fit: Fit }
@@ -80,7 +68,7 @@ export function decideResidentOffer(
   for (const instance of waiting) {
     const { reservation } = instance
     if (reservation?.volumes.every((volume) => offeredVolumes.has(volumeText(volume))))
-      return tryLaunch(api, round, instance, reservation)
+      return tryLaunch(api, round, instance, reservation.labels)
   }
   const unreserved = waiting.find(({ reservation }) => reservation === null)
   if (unreserved) return tryReserve(api, round, unreserved)
@@ -92,12 +80,7 @@ function volumeText({ id, containerPath }: LocalVolume): string {
   return `${id}:${containerPath}`
 }
 
-function tryLaunch(
-  api: MarathonApi,
-  round: OfferRound,
-  instance: InstanceRecord,
-  { labels }: ReservationRecord,
-): OfferDecision {
+function tryLaunch(api: MarathonApi, round: OfferRound, instance: InstanceRecord, labels: string): OfferDecision {
   const own = round.rest.filter((entry) => entry.labels === labels)
   const offered = own.filter(({ volume }) => volume === undefined)
   // The volumes exist already, so only the task's own disk is needed.
@@ -120,12 +103,6 @@ function tryReserve(api: MarathonApi, round: OfferRound, instance: InstanceRecor
   return { kind: 'reserve', instance, taken: result.taken }
 }
 
-function makeVolume(api: MarathonApi, app: App, volume: Persistent): LocalVolume {
-  const { containerPath } = volume
-  const id = `${safePath(app.id)}#${containerPath}#${timeBased(api.uuid())}`
-  return { id, containerPath, sizeMilli: sizeMilli(volume) }
-}
-
 /** The app's volumes on the disks of an offer that fits. A volume on a mount disk grows to the size of the disk. */
 function makeVolumes(api: MarathonApi, app: App, offered: Resources): readonly LocalVolume[] {
   const match = matchDisks(
@@ -134,13 +111,12 @@ function makeVolumes(api: MarathonApi, app: App, offered: Resources): readonly L
   )
   // One path or mount disk for each volume that is not on the root disk, in the order of the volumes.
   const disks = match.fits ? [...match.taken] : []
-  return volumesOf(app).map((volume) => {
-    const localVolume = makeVolume(api, app, volume)
-    if (isOnRoot(volume)) return localVolume
-    const disk = disks.shift()
-    return disk?.source === undefined
-      ? localVolume
-      : { ...localVolume, source: disk.source, sizeMilli: disk.milli ?? 0 }
+  const volumes = (app.container?.volumes ?? []).filter((volume) => volume.kind === 'persistent')
+  return volumes.map(({ containerPath, persistent }) => {
+    const id = `${safePath(app.id)}#${containerPath}#${timeBased(api.uuid())}`
+    const disk = persistent.type === 'root' ? undefined : disks.shift()
+    if (disk?.source === undefined) return { id, containerPath, sizeMilli: persistent.size * 1000 }
+    return { id, containerPath, sizeMilli: disk.milli, source: disk.source }
   })
 }
 
@@ -173,11 +149,6 @@ function volumeResource(role: string, labels: Readonly<Record<string, string>>, 
     labels: labelsText(labels),
     volume: volumeText(volume),
   }
-}
-
-/** Whether the instance has ended but still has a reservation. */
-export function isLeftover({ goal, reservation }: InstanceRecord, isActive: boolean): boolean {
-  return reservation !== null && goal === 'Decommissioned' && !isActive
 }
 
 /**

@@ -4,15 +4,15 @@
  * docs/reference/marathon.md#scaling.
  */
 import { cancel } from 'xstate'
-import type { SimEvent } from '../../kernel/definition.ts'
+import type { Effects } from '../../kernel/definition.ts'
 import { setupMachine } from '../define.ts'
 import { instancesOf, type MarathonApi, type MarathonData } from './data.ts'
+import { trackReadiness, isHealthyAndReady } from './readiness.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
 import { isActive, isEndedOrUnreachable, isScheduled, isTerminalCondition } from './conditions.ts'
 import { actionDone } from './deployment.ts'
 import { retire, schedule } from './instances.ts'
-import { type ActionEntry, FIRST_CHECK, runningAction } from './progress.ts'
-import { isHealthyAndReady, watchReadiness } from './readiness.ts'
+import { FIRST_CHECK, runningAction } from './progress.ts'
 import { chooseVictims } from './victims.ts'
 
 /**
@@ -24,7 +24,6 @@ const RECOUNT_MS = 5000
 
 export const scaleMachine = setupMachine<typeof SCALE_EFFECTS>().createMachine({
   id: 'scale',
-  context: {},
   initial: 'planned',
   states: {
     planned: { on: { begin: 'killing' } },
@@ -84,78 +83,49 @@ export function startMissingOf(api: MarathonApi, spec: RunSpec): void {
   if (missing > 0) schedule(api, spec, missing)
 }
 
-function killSurplus(api: MarathonApi): void {
-  const action = runningAction(api)
-  if (action)
-    for (const { id } of killSurplusOf(api, action.spec, 'scale', action.requestedVictims)) action.awaitingEnd.add(id)
-  api.sendEvent(api.id, { type: FIRST_CHECK })
-}
-
-/** Waits until the action's own victims have ended. Instances that a cancelled deployment is killing do not count. */
-function checkVictimsEnded(api: MarathonApi): void {
-  const awaitingEnd = runningAction(api)?.awaitingEnd ?? new Set<string>()
-  for (const id of awaitingEnd) {
-    const instance = api.data.store.instances.get(id)
-    if (!instance || isEndedOrUnreachable(instance)) awaitingEnd.delete(id)
-  }
-  if (awaitingEnd.size === 0) api.sendEvent(api.id, { type: 'noneLeft' })
-}
-
-function startMissing(api: MarathonApi): void {
-  const action = runningAction(api)
-  if (!action) return
-  const already = activeOrScheduledInstances(api.data, action.spec.app.id)
-  // Instances that are ready now must not count as newly ready later.
-  for (const instance of already) if (isHealthyAndReady(api.data, instance)) action.alreadyHandled.add(instance.id)
-  action.missingAtStart = Math.max(0, action.spec.app.instances - already.length)
-  startMissingOf(api, action.spec)
-  api.startTimer('recount', FIRST_RECOUNT_MS)
-  api.sendEvent(api.id, { type: FIRST_CHECK })
-}
-
-/** Replaces instances that were lost meanwhile. */
-function recount(api: MarathonApi): void {
-  const action = runningAction(api)
-  if (!action) return
-  startMissingOf(api, action.spec)
-  api.startTimer('recount', RECOUNT_MS, { type: 'recount' }, { isBackground: true })
-}
-
-/**
- * Ends the action once as many instances of this version have become ready as were missing at its start. An instance
- * that was already waiting for an offer then was not missing. `FIRST_CHECK` names no instance.
- */
-function checkEnoughReady(api: MarathonApi, event: SimEvent): void {
-  const action = runningAction(api)
-  if (!action) return
-  const id = event['instance'] as string | undefined
-  const instance = api.data.store.instances.get(id ?? '')
-  if (instance?.spec.version === action.spec.version) updateReadyInstances(api, action, instance)
-  else if (id !== undefined && !instance) action.ready.delete(id)
-  if (action.ready.size >= action.missingAtStart) api.sendEvent(api.id, { type: 'allReady' })
-}
-
-function updateReadyInstances(
-  api: MarathonApi,
-  { ready, alreadyHandled }: ActionEntry,
-  instance: InstanceRecord,
-): void {
-  const { id, condition } = instance
-  watchReadiness(api, instance)
-  if (isTerminalCondition(condition)) {
-    ready.delete(id)
-    alreadyHandled.delete(id)
-  } else if (!alreadyHandled.has(id) && isHealthyAndReady(api.data, instance)) {
-    ready.add(id)
-    alreadyHandled.add(id)
-  }
-}
-
 export const SCALE_EFFECTS = {
-  killSurplus,
-  lookForSurplus: checkVictimsEnded,
-  startMissing,
-  lookForReady: checkEnoughReady,
-  recount,
+  killSurplus: (api) => {
+    const action = runningAction(api)
+    for (const { id } of killSurplusOf(api, action.spec, 'scale', action.requestedVictims)) action.awaitingEnd.add(id)
+    api.sendEvent(api.id, { type: FIRST_CHECK })
+  },
+  /** Waits until the action's own victims have ended. Instances that a cancelled deployment is killing do not count. */
+  lookForSurplus: (api) => {
+    const { awaitingEnd } = runningAction(api)
+    for (const id of awaitingEnd) {
+      const instance = api.data.store.instances.get(id)
+      if (!instance || isEndedOrUnreachable(instance)) awaitingEnd.delete(id)
+    }
+    if (awaitingEnd.size === 0) api.sendEvent(api.id, { type: 'noneLeft' })
+  },
+  startMissing: (api) => {
+    const action = runningAction(api)
+    const already = activeOrScheduledInstances(api.data, action.spec.app.id)
+    // Instances that are ready now must not count as newly ready later.
+    for (const instance of already) if (isHealthyAndReady(api.data, instance)) action.alreadyHandled.add(instance.id)
+    action.missingAtStart = Math.max(0, action.spec.app.instances - already.length)
+    startMissingOf(api, action.spec)
+    api.startTimer('recount', FIRST_RECOUNT_MS)
+    api.sendEvent(api.id, { type: FIRST_CHECK })
+  },
+  /**
+   * Ends the action once as many instances of this version have become ready as were missing at its start. An instance
+   * that was already waiting for an offer then was not missing. `FIRST_CHECK` names no instance.
+   */
+  lookForReady: (api, event) => {
+    const action = runningAction(api)
+    const id = event['instance'] as string | undefined
+    const instance = api.data.store.instances.get(id ?? '')
+    if (instance?.spec.version === action.spec.version)
+      trackReadiness(api, action, instance, isTerminalCondition(instance.condition))
+    else if (id !== undefined && !instance) action.ready.delete(id)
+    if (action.ready.size >= action.missingAtStart) api.sendEvent(api.id, { type: 'allReady' })
+  },
+  /** Replaces instances that were lost meanwhile. */
+  recount: (api) => {
+    const action = runningAction(api)
+    startMissingOf(api, action.spec)
+    api.startTimer('recount', RECOUNT_MS, { type: 'recount' }, { isBackground: true })
+  },
   finish: actionDone,
-}
+} satisfies Effects<MarathonApi>

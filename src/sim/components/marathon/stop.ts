@@ -15,7 +15,6 @@ import { FIRST_CHECK } from './progress.ts'
 
 export const stopMachine = setupMachine<typeof STOP_EFFECTS>().createMachine({
   id: 'stop',
-  context: {},
   initial: 'planned',
   states: {
     planned: { on: { begin: 'stopping' } },

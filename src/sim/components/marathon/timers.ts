@@ -2,9 +2,9 @@
  * The leader's periodic timers. A timer is armed only if there is something to do. Source:
  * docs/reference/marathon.md#launch-tokens, #backoff.
  */
+import { type Effects } from '../../kernel/definition.ts'
 import { cleanDelays as removeExpiredDelays, DELAY_CLEANUP_MS } from './backoff.ts'
 import { isInDeployment, type MarathonApi } from './data.ts'
-import type { InstanceRecord } from './store.ts'
 import { isTerminalCondition } from './conditions.ts'
 import { nextOnGrid } from './grid.ts'
 import { reconcileHealthChecks } from './health.ts'
@@ -46,33 +46,6 @@ export function armTimersWithWork(api: MarathonApi): void {
   }
 }
 
-export function refreshTokens(api: MarathonApi): void {
-  const { data } = api
-  data.tokens = data.spec.flags.launchTokens
-}
-
-export function cleanDelays(api: MarathonApi): void {
-  for (const app of removeExpiredDelays(api.data, api.now)) refreshLauncher(api, app)
-}
-
-/**
- * Reconciles the known tasks of existing apps by id, then all tasks of the master. A task without a status from Mesos is
- * left to `killOverdue`. Source: MarathonSchedulerActor.scala, reconcileTasks, TaskStatusCollector.
- */
-export function reconcile(api: MarathonApi): void {
-  const { data } = api
-  const { apps, instances } = data.store
-  const known = [...instances.values()].flatMap(({ task, condition, spec }) =>
-    task && task.state !== null && !isTerminalCondition(condition) && apps.has(spec.app.id)
-      ? openTaskIds(task).map((taskId) => ({ taskId, slaveId: task.placement.slaveId }))
-      : [],
-  )
-  if (known.length > 0) api.send(data.driver, 'reconcileTasks', { statuses: known })
-  api.send(data.driver, 'reconcileTasks', { statuses: [] })
-  reconcileHealthChecks(api)
-  armStandingTimers(api)
-}
-
 /** Scales an app to its target, unless a deployment affects it. Source: SchedulerActions, scale. */
 function scaleApp(api: MarathonApi, app: string): void {
   const { data } = api
@@ -80,11 +53,6 @@ function scaleApp(api: MarathonApi, app: string): void {
   if (!spec || isInDeployment(data, app)) return
   killSurplusOf(api, spec, 'surplus')
   startMissingOf(api, spec)
-}
-
-export function scaleApps(api: MarathonApi): void {
-  for (const app of api.data.store.apps.keys()) scaleApp(api, app)
-  armStandingTimers(api)
 }
 
 /** Runs the scale checks that the event requested. */
@@ -96,36 +64,59 @@ export function runRequestedScaleChecks(api: MarathonApi): void {
   }
 }
 
-/** Time within which a launch must get its first status from Mesos, or leave staging; null if it has done both. */
-function timeoutOf({ data }: MarathonApi, { condition }: InstanceRecord): number | null {
-  const { taskLaunchConfirmTimeoutMs, taskLaunchTimeoutMs } = data.spec.flags
-  if (condition === 'Provisioned') return taskLaunchConfirmTimeoutMs
-  return condition === 'Staging' || condition === 'Starting' ? taskLaunchTimeoutMs : null
-}
-
-export function killOverdue(api: MarathonApi): void {
-  const { data } = api
-  for (const id of data.launchingInstances) {
-    const instance = data.store.instances.get(id)
-    const timeoutMs = instance ? timeoutOf(api, instance) : null
-    if (!instance?.task || timeoutMs === null || api.now - instance.task.stagedAt <= timeoutMs) continue
-    noteOverdueKill(api, instance, timeoutMs)
-    terminate(api, instance, 'overdue')
-  }
-  for (const id of data.unusedReservations) {
-    const instance = data.store.instances.get(id)
-    if (instance && isReservationOverdue(instance, api.now)) forceExpunge(api, instance)
-  }
-}
-
-/**
- * Expunges instances that are UnreachableInactive already; does not change the condition of others. Source:
- * ExpungeOverdueLostTasksActor.scala.
- */
-export function expungeLost(api: MarathonApi): void {
-  const { data, now } = api
-  for (const id of data.inactiveInstances) {
-    const instance = data.store.instances.get(id)
-    if (instance && isGivenUp(instance, now)) forceExpunge(api, instance)
-  }
-}
+export const TIMER_EFFECTS = {
+  refreshTokens: (api) => {
+    api.data.tokens = api.data.spec.flags.launchTokens
+  },
+  cleanDelays: (api) => {
+    for (const app of removeExpiredDelays(api.data, api.now)) refreshLauncher(api, app)
+  },
+  /**
+   * Reconciles the known tasks of existing apps by id, then all tasks of the master. A task without a status from Mesos
+   * is left to `killOverdue`. Source: MarathonSchedulerActor.scala, reconcileTasks, TaskStatusCollector.
+   */
+  reconcile: (api) => {
+    const { data } = api
+    const { apps, instances } = data.store
+    const known = [...instances.values()].flatMap(({ task, condition, spec }) =>
+      task && task.state !== null && !isTerminalCondition(condition) && apps.has(spec.app.id)
+        ? openTaskIds(task).map((taskId) => ({ taskId, slaveId: task.placement.slaveId }))
+        : [],
+    )
+    if (known.length > 0) api.send(data.driver, 'reconcileTasks', { statuses: known })
+    api.send(data.driver, 'reconcileTasks', { statuses: [] })
+    reconcileHealthChecks(api)
+    armStandingTimers(api)
+  },
+  scaleApps: (api) => {
+    for (const app of api.data.store.apps.keys()) scaleApp(api, app)
+    armStandingTimers(api)
+  },
+  killOverdue: (api) => {
+    const { data } = api
+    for (const id of data.launchingInstances) {
+      const instance = data.store.instances.get(id)
+      // A provisioned task must get its first status from Mesos in time, and any other must begin to run.
+      const { taskLaunchConfirmTimeoutMs, taskLaunchTimeoutMs } = data.spec.flags
+      const timeoutMs = instance?.condition === 'Provisioned' ? taskLaunchConfirmTimeoutMs : taskLaunchTimeoutMs
+      if (!instance?.task || api.now - instance.task.stagedAt <= timeoutMs) continue
+      noteOverdueKill(api, instance, timeoutMs)
+      terminate(api, instance, 'overdue')
+    }
+    for (const id of data.unusedReservations) {
+      const instance = data.store.instances.get(id)
+      if (instance && isReservationOverdue(instance, api.now)) forceExpunge(api, instance)
+    }
+  },
+  /**
+   * Expunges instances that are UnreachableInactive already; does not change the condition of others. Source:
+   * ExpungeOverdueLostTasksActor.scala.
+   */
+  expungeLost: (api) => {
+    const { data, now } = api
+    for (const id of data.inactiveInstances) {
+      const instance = data.store.instances.get(id)
+      if (instance && isGivenUp(instance, now)) forceExpunge(api, instance)
+    }
+  },
+} satisfies Effects<MarathonApi>

@@ -10,7 +10,7 @@ import type { FrameworkRecord, MasterApi, OfferRecord } from './data.ts'
 import { isPartitionAware, findOffer, pidOf } from './lookUp.ts'
 import { callAllocator } from './calls.ts'
 import { endOffer, recordOfferEnd } from './offers.ts'
-import { conversionError, convert } from './reservations.ts'
+import { convert, isValidConversion } from './reservations.ts'
 import { addExecutor, addTask } from './tasks.ts'
 import { sendMasterStatus } from './updates.ts'
 import { executorNeeds, groupError, type AcceptContext, taskError } from './validate.ts'
@@ -113,7 +113,7 @@ function perform(api: MasterApi, accept: AcceptState, operation: Operation): voi
   else if (operation.type === 'LAUNCH') for (const task of operation.taskInfos) launchTask(api, accept, task)
   else if (operation.type === 'LAUNCH_GROUP') launchGroup(api, accept, operation.executor, operation.taskGroup.tasks)
   // The other operations convert resources: RESERVE, UNRESERVE, CREATE and DESTROY.
-  else if (conversionError(accept, operation) === null) accept.remaining = convert(api, accept, operation)
+  else if (isValidConversion(accept, operation)) accept.remaining = convert(api, accept, operation)
 }
 
 function refuseTask(api: MasterApi, { framework }: AcceptState, task: TaskInfo, reason: string, message: string): void {
@@ -146,7 +146,7 @@ function recordExecutor(api: MasterApi, accept: AcceptState, executor: ExecutorI
   const { framework, agent, role } = accept
   if (!executor) return true
   if (agent.executors.get(framework.id)?.has(executor.executorId)) return false
-  addExecutor(api, framework, agent, executor, role)
+  addExecutor(api, framework.id, agent, executor, role)
   return true
 }
 

@@ -12,7 +12,7 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { MessageEvent, Received } from '../../kernel/handlers.ts'
 import { resourceText, toResources, withReserved } from '../resourceText.ts'
-import type { AgentRecord, FrameworkRecord, MasterApi } from './data.ts'
+import type { AgentRecord, MasterApi } from './data.ts'
 import {
   agentMachineId,
   frameworkMachineId,
@@ -116,13 +116,8 @@ export function admit(api: MasterApi, event: MessageEvent<'written', MessageBodi
   sendSlaveRegistered(api)
 }
 
-type Registering = Pick<
-  MessageBodies['ReregisterSlaveMessage'],
-  'slave' | 'agentCapabilities' | 'checkpointedResources'
->
-
 /** Adds an agent to the master's data. Called by an action of the agent's state machine. */
-export function addAgentRecord(api: MasterApi, name: string, body: Registering): AgentRecord {
+export function addAgentRecord(api: MasterApi, name: string, body: MessageBodies['RegisterSlaveMessage']): AgentRecord {
   const { data } = api
   const { slave: info, agentCapabilities: capabilities, checkpointedResources } = body
   const reserved = toResources(checkpointedResources ?? '')
@@ -198,17 +193,13 @@ export function disconnect(api: MasterApi): void {
 /** Ends tasks of frameworks without checkpoints: they are assumed to have ended with the agent. */
 export function loseUncheckpointed(api: MasterApi): void {
   const agent = ownAgent(api)
-  for (const framework of api.data.frameworks.values())
-    if (!framework.info.checkpoint) loseFrameworkOn(api, agent, framework)
-}
-
-function loseFrameworkOn(api: MasterApi, agent: AgentRecord, framework: FrameworkRecord): void {
-  const skipAllocator = false
   const message = `Agent ${agent.info.hostname} disconnected`
   const outcome = { state: 'TASK_LOST', reason: 'REASON_SLAVE_DISCONNECTED', message }
-  for (const task of agent.tasks.values())
-    if (task.frameworkId === framework.id) endTaskAndNotify(api, task, outcome, skipAllocator)
-  removeExecutorsOf(api, agent, framework.id, skipAllocator)
+  for (const { id, info } of api.data.frameworks.values()) {
+    if (info.checkpoint) continue
+    for (const task of agent.tasks.values()) if (task.frameworkId === id) endTaskAndNotify(api, task, outcome)
+    removeExecutorsOf(api, agent, id)
+  }
 }
 
 /** Called when a process that the master linked to has ended. */

@@ -157,13 +157,6 @@ export interface OfferRecord {
   machine: Machine | null
 }
 
-export interface Registrar {
-  /** Operations that are being written. */
-  storing: RegistryOperation[]
-  /** Operations that wait for the current write. */
-  queue: RegistryOperation[]
-}
-
 /** ZooKeeper considers a leader that died as leading until its session expires. */
 export interface Session {
   /** Virtual time in ms at which the last leader died, or null. */
@@ -208,7 +201,8 @@ export class MasterData {
   readonly inverseOffers = new Map<string, InverseOfferRecord>()
   /** Maintenance schedule of physical machines, by the name of their agent. */
   readonly machines = new Map<string, MachineRecord>()
-  readonly registrar: Registrar = { storing: [], queue: [] }
+  /** Operations that are being written, and those that wait for that write. */
+  readonly registrar: Record<'storing' | 'queue', RegistryOperation[]> = { storing: [], queue: [] }
   /** Registry in memory, set on first use; only with `--registry=in_memory`. */
   registry: Registry | null = null
   readonly weights = new Map<string, number>()

@@ -3,9 +3,8 @@
  * Source: evolve.cpp.
  */
 import { evolve } from '#model/dialects.ts'
-import type { MessageBodies } from '#model/messages/bodies.ts'
-import type { Offer, StatusUpdate, TaskStatus, InverseOffer } from '#model/messages/objects.ts'
-import type { FrameworkRecord, MasterApi, OfferRecord } from './data.ts'
+import type { Offer, StatusUpdate, TaskStatus } from '#model/messages/objects.ts'
+import type { FrameworkRecord, MasterApi } from './data.ts'
 import { isConnected } from './lookUp.ts'
 
 /** DEFAULT_HEARTBEAT_INTERVAL. Source: master/constants.hpp. */
@@ -28,25 +27,6 @@ export function sendOffers(api: MasterApi, framework: FrameworkRecord, offers: r
   }
 }
 
-export function sendRescind(api: MasterApi, framework: FrameworkRecord, offer: OfferRecord): void {
-  const name = framework.v1 ? 'RESCIND' : 'RescindResourceOfferMessage'
-  api.send(framework.pid, name, { offerId: offer.id })
-}
-
-export function sendInverseOffers(
-  api: MasterApi,
-  framework: FrameworkRecord,
-  inverseOffers: readonly InverseOffer[],
-  pids: readonly string[],
-): void {
-  if (framework.v1) api.send(framework.pid, 'INVERSE_OFFERS', { inverseOffers: evolve(inverseOffers) })
-  else api.send(framework.pid, 'InverseOffersMessage', { inverseOffers, pids })
-}
-
-export function sendInverseRescind(api: MasterApi, framework: FrameworkRecord, inverseOfferId: string): void {
-  api.send(framework.pid, framework.v1 ? 'RESCIND_INVERSE_OFFER' : 'RescindInverseOfferMessage', { inverseOfferId })
-}
-
 /** Sends a status update. `pid`: the agent that awaits the acknowledgement; empty if the master made the update. */
 export function forwardUpdate(api: MasterApi, framework: FrameworkRecord, update: StatusUpdate, pid: string): void {
   if (framework.v1) api.send(framework.pid, 'UPDATE', { status: evolve(v1Status(update, pid)) })
@@ -56,16 +36,6 @@ export function forwardUpdate(api: MasterApi, framework: FrameworkRecord, update
 function v1Status(update: StatusUpdate, pid: string): TaskStatus {
   const { uuid: _uuid, ...status } = update.status
   return pid === '' || update.uuid === undefined ? status : { ...status, uuid: update.uuid }
-}
-
-export function sendExecutorLost(
-  api: MasterApi,
-  framework: FrameworkRecord,
-  body: MessageBodies['ExitedExecutorMessage'],
-): void {
-  const { slaveId, executorId, status } = body
-  if (framework.v1) api.send(framework.pid, 'FAILURE', { agentId: slaveId, executorId, status })
-  else api.send(framework.pid, 'ExitedExecutorMessage', body)
 }
 
 /** Sends an error to an address, which need not be that of a registered framework. */

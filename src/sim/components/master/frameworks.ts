@@ -67,12 +67,6 @@ function offerSettings({ suppressed: suppressedRoles, constraints: offerConstrai
   return offerConstraints === null ? { suppressedRoles } : { suppressedRoles, offerConstraints }
 }
 
-/** Updates a known framework that subscribes. Called before the old instance is notified that it was taken over. */
-function update(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {
-  storeSubscription(api, event)
-  updateInAllocator(api, ownFramework(api))
-}
-
 /**
  * Sends the framework's properties to the allocator, and rescinds offers of roles that it has left. Source: master.cpp,
  * updateFramework.
@@ -82,12 +76,6 @@ export function updateInAllocator(api: MasterApi, framework: FrameworkRecord): v
   callAllocator(api, 'updateFramework', { frameworkId: id, frameworkInfo: info, ...offerSettings(framework) })
   for (const offer of offersOf(api.data, framework))
     if (!info.roles.includes(offer.role)) endOffer(api, offer, 'rescind')
-}
-
-function answerRegistered(api: MasterApi): void {
-  const framework = ownFramework(api)
-  sendRegistered(api, framework, /* isReregistration */ false)
-  if (framework.v1) heartbeat(api)
 }
 
 /** Sends a v1 scheduler a heartbeat, right after SUBSCRIBED and then every 15 s. Source: framework.cpp, heartbeat. */
@@ -100,26 +88,6 @@ function heartbeat(api: MasterApi): void {
 export function updateOnAgents(api: MasterApi, { id, pid, info, v1 }: FrameworkRecord): void {
   const body = { frameworkId: id, pid: v1 ? '' : pid, frameworkInfo: info }
   for (const agent of api.data.agents.values()) api.send(agent.name, 'UpdateFrameworkMessage', body)
-}
-
-/** Notifies the old instance that it was taken over, unless it is a v0 driver at the new one's address. */
-function tellFailedOver(api: MasterApi, event: SimEvent): void {
-  const { pid, v1 } = ownFramework(api)
-  if (pid !== '' && (v1 || pid !== event.from)) sendFrameworkError(api, pid, v1, 'Framework failed over')
-}
-
-function refuseDisconnected(api: MasterApi): void {
-  const { pid, v1 } = ownFramework(api)
-  if (v1) api.send(pid, '403', { message: 'Framework is not subscribed' })
-  else sendFrameworkError(api, pid, v1, 'Framework disconnected')
-}
-
-/** Notifies a disconnected v0 framework over the broken link, as Mesos does. */
-function tellDisconnected(api: MasterApi): void {
-  const { pid, v1 } = ownFramework(api)
-  api.cancelTimer('heartbeat')
-  api.data.frameworkIdsByPid.delete(pid)
-  if (!v1) sendFrameworkError(api, pid, v1, 'Framework disconnected')
 }
 
 function endOffers(api: MasterApi, type: 'rescind' | 'discard'): void {
@@ -138,7 +106,7 @@ function removeFramework(api: MasterApi): void {
   for (const agent of data.agents.values())
     api.send(agent.name, 'ShutdownFrameworkMessage', { frameworkId: framework.id })
   removeTasksOf(api, framework)
-  for (const agent of data.agents.values()) removeExecutorsOf(api, agent, framework.id, /* skipAllocator */ false)
+  for (const agent of data.agents.values()) removeExecutorsOf(api, agent, framework.id)
   callAllocator(api, 'pause', {})
   callAllocator(api, 'removeFramework', { frameworkId: framework.id })
   callAllocator(api, 'resume', {})
@@ -179,17 +147,39 @@ export const FRAMEWORK_EFFECTS = {
   addRecovered: (api) => addToAllocator(api, ownFramework(api), /* active */ false),
   adopt: on('SUBSCRIBE', storeSubscription),
   take: bindSchedulerAddress,
-  update: on('SUBSCRIBE', update),
+  /** Updates a known framework that subscribes. Called before the old instance is notified that it was taken over. */
+  update: on('SUBSCRIBE', (api, event: Received<'master', 'SUBSCRIBE'>) => {
+    storeSubscription(api, event)
+    updateInAllocator(api, ownFramework(api))
+  }),
   /** Activates the framework in the allocator, so that it gets offers at once. */
   activate: (api) => callAllocator(api, 'activateFramework', { frameworkId: ownFramework(api).id }),
   deactivate: (api) => callAllocator(api, 'deactivateFramework', { frameworkId: ownFramework(api).id }),
-  answerRegistered,
+  answerRegistered: (api) => {
+    const framework = ownFramework(api)
+    sendRegistered(api, framework, /* isReregistration */ false)
+    if (framework.v1) heartbeat(api)
+  },
   answerReregistered: (api) => sendRegistered(api, ownFramework(api), /* isReregistration */ true),
   tellAgents: (api) => updateOnAgents(api, ownFramework(api)),
-  tellFailedOver,
+  /** Notifies the old instance that it was taken over, unless it is a v0 driver at the new one's address. */
+  tellFailedOver: (api, event) => {
+    const { pid, v1 } = ownFramework(api)
+    if (pid !== '' && (v1 || pid !== event.from)) sendFrameworkError(api, pid, v1, 'Framework failed over')
+  },
   refuseNewcomer: (api, event) => sendFrameworkError(api, event.from ?? '', /* v1 */ false, 'Framework failed over'),
-  refuseDisconnected,
-  tellDisconnected,
+  refuseDisconnected: (api) => {
+    const { pid, v1 } = ownFramework(api)
+    if (v1) api.send(pid, '403', { message: 'Framework is not subscribed' })
+    else sendFrameworkError(api, pid, v1, 'Framework disconnected')
+  },
+  /** Notifies a disconnected v0 framework over the broken link, as Mesos does. */
+  tellDisconnected: (api) => {
+    const { pid, v1 } = ownFramework(api)
+    api.cancelTimer('heartbeat')
+    api.data.frameworkIdsByPid.delete(pid)
+    if (!v1) sendFrameworkError(api, pid, v1, 'Framework disconnected')
+  },
   rescindOffers: (api) => endOffers(api, 'rescind'),
   /** Does not notify the framework: the new scheduler never received the offers. */
   discardOffers: (api) => endOffers(api, 'discard'),

@@ -7,6 +7,7 @@ import type { MasterApi } from './data.ts'
 import { onCall } from './callers.ts'
 import * as departures from './departures.ts'
 import * as frameworks from './frameworks.ts'
+import { CALL_EFFECTS } from './schedulerCalls.ts'
 import * as startup from './startup.ts'
 import * as maintenance from './maintenance.ts'
 import * as observers from './observers.ts'
@@ -15,7 +16,6 @@ import * as operator from './operator.ts'
 import * as registrar from './registrar.ts'
 import * as reregister from './reregister.ts'
 import * as reservations from './reservations.ts'
-import * as calls from './schedulerCalls.ts'
 import * as subscribe from './subscribe.ts'
 import * as updates from './updates.ts'
 
@@ -45,15 +45,8 @@ export const LEADING_EFFECTS = {
   DECLINE: onCall('DECLINE', offers.DECLINE),
   ACCEPT_INVERSE_OFFERS: onCall('ACCEPT_INVERSE_OFFERS', maintenance.answerInverseOffers('ACCEPT')),
   DECLINE_INVERSE_OFFERS: onCall('DECLINE_INVERSE_OFFERS', maintenance.answerInverseOffers('DECLINE')),
-  REVIVE: onCall('REVIVE', calls.REVIVE),
-  SUPPRESS: onCall('SUPPRESS', calls.SUPPRESS),
-  KILL: onCall('KILL', calls.KILL),
-  SHUTDOWN: onCall('SHUTDOWN', calls.SHUTDOWN),
+  ...CALL_EFFECTS,
   ACKNOWLEDGE: onCall('ACKNOWLEDGE', updates.ACKNOWLEDGE),
-  RECONCILE: onCall('RECONCILE', calls.RECONCILE),
-  MESSAGE: onCall('MESSAGE', calls.MESSAGE),
-  REQUEST: onCall('REQUEST', calls.REQUEST),
-  UPDATE_FRAMEWORK: onCall('UPDATE_FRAMEWORK', calls.UPDATE_FRAMEWORK),
   // Reports of agents.
   RegisterSlaveMessage: on('RegisterSlaveMessage', agents.RegisterSlaveMessage),
   ReregisterSlaveMessage: on('ReregisterSlaveMessage', reregister.ReregisterSlaveMessage),

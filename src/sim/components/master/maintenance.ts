@@ -5,6 +5,7 @@
  * acceptInverseOffers, declineInverseOffers, removeInverseOffer.
  */
 import { skipNumber } from '#base/window.ts'
+import { evolve } from '#model/dialects.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { InverseOffer } from '#model/messages/objects.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
@@ -16,7 +17,6 @@ import { endOffer } from './offers.ts'
 import { writeRegistry } from './registrar.ts'
 import type { MachineRecord } from './registry.ts'
 import { unavailability } from './schedule.ts'
-import { sendInverseOffers, sendInverseRescind } from './frameworkMessages.ts'
 
 /** Shuts the agent down and returns true if its machine is in the mode DOWN. Source: master.cpp, _registerSlave. */
 export function rejectIfDown(api: MasterApi, agent: string): boolean {
@@ -70,7 +70,9 @@ export function inverseOfferCallback(api: MasterApi, event: Received<'master', '
     offers.push({ id: addRecord(api, framework, agent).id, frameworkId, slaveId: agent.id, unavailability: window })
     pids.push(name)
   }
-  if (offers.length > 0) sendInverseOffers(api, framework, offers, pids)
+  if (offers.length === 0) return
+  if (framework.v1) api.send(framework.pid, 'INVERSE_OFFERS', { inverseOffers: evolve(offers) })
+  else api.send(framework.pid, 'InverseOffersMessage', { inverseOffers: offers, pids })
 }
 
 /** Creates an inverse offer. Offers and inverse offers share one sequence of numbers. */
@@ -98,7 +100,8 @@ function rescind(api: MasterApi, record: InverseOfferRecord, notify = true): voi
   const { framework, agent } = record
   if (agent.registered) callAllocator(api, 'updateInverseOffer', { frameworkId: framework.id, agent: agent.name })
   remove(api, record)
-  if (notify && framework.pid !== '') sendInverseRescind(api, framework, record.id)
+  const name = framework.v1 ? 'RESCIND_INVERSE_OFFER' : 'RescindInverseOfferMessage'
+  if (notify && framework.pid !== '') api.send(framework.pid, name, { inverseOfferId: record.id })
 }
 
 export function inverseOfferTimeout(api: MasterApi, event: SimEvent): void {

@@ -8,8 +8,8 @@ import { on } from '../../kernel/handlers.ts'
 import { ALLOCATOR } from '../allocator/allocator.ts'
 import { defineComponent } from '../define.ts'
 import * as agents from './agents.ts'
-import * as departures from './departures.ts'
 import { type MasterApi, MasterData } from './data.ts'
+import { DEPARTURE_EFFECTS } from './departures.ts'
 import { FRAMEWORK_EFFECTS } from './frameworks.ts'
 import { thenRecordAgentUsage } from './usage.ts'
 import * as startup from './startup.ts'
@@ -47,11 +47,7 @@ const MASTER = defineComponent<MasterApi>({
 export const AGENT_EFFECTS = {
   writeAdmit: on('RegisterSlaveMessage', agents.writeAdmit),
   writeReachable: on('ReregisterSlaveMessage', reregister.writeReachable),
-  writeUnreachable: departures.writeUnreachable,
-  writeGone: departures.writeGoneToRegistry,
-  writeRemoval: (api) => departures.writeRemoval(api, 'the agent unregistered'),
-  writeReplacement: (api) => departures.writeRemoval(api, 'a new agent registered at the same address'),
-  takeDown: departures.takeDown,
+  ...DEPARTURE_EFFECTS,
   admit: on('written', agents.admit),
   readmit: on(['ReregisterSlaveMessage', 'written'], reregister.readmit),
   resendRegistered: agents.sendSlaveRegistered,
@@ -66,23 +62,13 @@ export const AGENT_EFFECTS = {
   deactivate: operator.deactivate,
   startDraining: operator.startDraining,
   finishDraining: operator.finishDraining,
-  becomeUnreachable: departures.becomeUnreachable,
-  becomeGone: departures.becomeGone,
-  becomeRemoved: departures.becomeRemoved,
-  shutDown: departures.shutDown,
 } satisfies Effects<MasterApi>
-
-export const OBSERVER_EFFECTS = {
-  ping: observers.ping,
-  markUnreachable: observers.askUnreachable,
-  pong: observers.pong,
-} satisfies Effects<observers.ObserverApi>
 
 const OBSERVER = defineComponent<observers.ObserverApi>({
   kind: 'observer',
   machine: observerMachine,
   data: (input) => ({ ...(input as ObserverInput), asked: false }),
-  effects: OBSERVER_EFFECTS,
+  effects: observers.OBSERVER_EFFECTS,
 })
 
 /**

@@ -3,7 +3,7 @@
  * master.cpp, SlaveObserver, markUnreachable.
  */
 import type { SentBy } from '#model/messages/channels.ts'
-import type { Api } from '../../kernel/definition.ts'
+import type { Api, Effects } from '../../kernel/definition.ts'
 import type { MessageEvent, Received } from '../../kernel/handlers.ts'
 import type { MasterApi } from './data.ts'
 import { sendToAgentMachine } from './lookUp.ts'
@@ -16,26 +16,26 @@ export interface ObserverData extends ObserverInput {
 
 export type ObserverApi = Api<ObserverData, SentBy['observer']>
 
-export function ping(api: ObserverApi): void {
-  const { agent, pingTimeoutMs } = api.data
-  api.send(agent, 'PingSlaveMessage', { connected: api.stateOf(api.id) !== 'disconnected' })
-  api.startTimer('agentPingTimeout', pingTimeoutMs, { type: 'agentPingTimeout' }, { isBackground: true })
-}
-
-export function askUnreachable(api: ObserverApi): void {
-  const { data } = api
-  if (data.asked) return
-  data.asked = true
-  api.send('master', 'markUnreachable', { agent: data.agent, slaveId: data.slaveId })
-}
-
-/** Cancels a pending request when the agent answers. */
-export function pong(api: ObserverApi): void {
-  const { data } = api
-  if (!data.asked) return
-  data.asked = false
-  api.send('master', 'ponged', { agent: data.agent, slaveId: data.slaveId })
-}
+export const OBSERVER_EFFECTS = {
+  ping: (api) => {
+    const { agent, pingTimeoutMs } = api.data
+    api.send(agent, 'PingSlaveMessage', { connected: api.stateOf(api.id) !== 'disconnected' })
+    api.startTimer('agentPingTimeout', pingTimeoutMs, { type: 'agentPingTimeout' }, { isBackground: true })
+  },
+  markUnreachable: (api) => {
+    const { data } = api
+    if (data.asked) return
+    data.asked = true
+    api.send('master', 'markUnreachable', { agent: data.agent, slaveId: data.slaveId })
+  },
+  /** Cancels a pending request when the agent answers. */
+  pong: (api) => {
+    const { data } = api
+    if (!data.asked) return
+    data.asked = false
+    api.send('master', 'ponged', { agent: data.agent, slaveId: data.slaveId })
+  },
+} satisfies Effects<ObserverApi>
 
 /** Request to mark an agent unreachable, from its observer or from the master itself. */
 interface RemovalRequest {

@@ -16,7 +16,7 @@ import { thenRecordAgentUsage } from './usage.ts'
 import { findOfferedAgent, dropOffer, isActive, isAgentActive, findOffer, putOffer } from './lookUp.ts'
 import { callAllocator } from './calls.ts'
 import { unavailabilityOf } from './schedule.ts'
-import { sendOffers, sendRescind } from './frameworkMessages.ts'
+import { sendOffers } from './frameworkMessages.ts'
 
 /** Sends the allocator's grants for one framework in one message, with one offer for each role and agent. */
 export function offerCallback(api: MasterApi, event: Received<'master', 'offerCallback'>): void {
@@ -88,22 +88,16 @@ const NO_EXECUTORS: readonly string[] = []
 
 /** The offer as it is sent to the framework, with its unavailability if maintenance is planned. */
 function messageOf(api: MasterApi, offer: OfferRecord, allocationInfo: AllocationInfo): Offer {
-  const message = plainMessageOf(offer, allocationInfo)
-  const isMaintenancePlanned = api.data.machines.size > 0
-  return isMaintenancePlanned ? { ...message, ...unavailabilityOf(api, offer.agent.name) } : message
-}
-
-function plainMessageOf(
-  { id, framework, agent, resourcesText: resources }: OfferRecord,
-  allocationInfo: AllocationInfo,
-): Offer {
+  const { id, framework, agent, resourcesText: resources } = offer
   const { attributes, domain, name: hostname, id: slaveId, executors } = agent
-  const frameworkExecutors = executors.size === 0 ? undefined : executors.get(framework.id)
-  const executorIds = frameworkExecutors === undefined ? NO_EXECUTORS : [...frameworkExecutors.keys()]
   const frameworkId = framework.id
-  return domain
+  const frameworkExecutors = executors.size === 0 ? undefined : executors.get(frameworkId)
+  const executorIds = frameworkExecutors === undefined ? NO_EXECUTORS : [...frameworkExecutors.keys()]
+  const message = domain
     ? { id, frameworkId, slaveId, hostname, resources, attributes, domain, executorIds, allocationInfo }
     : { id, frameworkId, slaveId, hostname, resources, attributes, executorIds, allocationInfo }
+  const isMaintenancePlanned = api.data.machines.size > 0
+  return isMaintenancePlanned ? { ...message, ...unavailabilityOf(api, hostname) } : message
 }
 
 function pointOf({ key, framework, role, agent, resourcesText }: OfferRecord): OfferPoint {
@@ -161,7 +155,7 @@ function endEffect(end: OfferEnd): Effect<MasterApi> {
     const { framework } = offer
     if (end !== 'accepted') release(api, offer, event['filters'] as Filters | undefined)
     if (end === 'rescinded' && api.data.frameworks.has(framework.id) && framework.pid !== '')
-      sendRescind(api, framework, offer)
+      api.send(framework.pid, framework.v1 ? 'RESCIND' : 'RescindResourceOfferMessage', { offerId: offer.id })
     removeOffer(api, offer, end)
   }
 }

@@ -35,9 +35,7 @@ export function slaveIdByName(data: MasterApi['data'], name: string): string | u
   const registered = data.agentsByName.get(name)
   if (registered) return registered.id
   for (const [id, recovered] of data.recovered) if (recovered.name === name) return id
-  let newest: string | undefined
-  for (const [id, lost] of data.unreachable) if (lost.name === name) newest = id
-  return newest
+  return [...data.unreachable].findLast(([, lost]) => lost.name === name)?.[0]
 }
 
 /**
@@ -109,7 +107,9 @@ export function applyWrittenOperation(api: MasterApi, event: SimEvent): void {
     case 'weight':
       return applyWeight(api, operation.role, operation.weight)
     case 'quota':
-      return applyQuota(api, operation)
+      api.data.quotas.set(operation.role, operation.quota)
+      callAllocator(api, 'updateQuota', { role: operation.role, ...operation.quota })
+      return rescindForQuota(api, operation.role, operation.quota)
     case 'prune':
       for (const id of operation.slaveIds) {
         if (api.data.unreachable.delete(id)) forgetUnreachable(api, id)
@@ -149,12 +149,6 @@ function applyWeight(api: MasterApi, role: string, weight: number): void {
   callAllocator(api, 'updateWeights', { role, weight })
   const isUsed = [...data.frameworks.values()].some(({ info }) => info.roles.includes(role))
   if (isUsed) for (const offer of windowValues(data.offers)) endOffer(api, offer, 'rescind')
-}
-
-function applyQuota(api: MasterApi, { role, quota }: Extract<RegistryOperation, { readonly kind: 'quota' }>): void {
-  api.data.quotas.set(role, quota)
-  callAllocator(api, 'updateQuota', { role, ...quota })
-  rescindForQuota(api, role, quota)
 }
 
 type ReservationRequest = Omit<Reservation, 'type'> & { readonly destroyVolumes?: boolean }

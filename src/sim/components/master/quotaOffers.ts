@@ -25,25 +25,19 @@ export function rescindForQuota(api: MasterApi, role: string, quota: QuotaRecord
 
   const limits = [...quantitiesOf(quota.limits)]
   const isWithinLimits = (): boolean => limits.every(([name, limit]) => (held.get(name) ?? 0) <= limit)
-  for (const framework of data.frameworks.values()) {
+  const byFramework = [...data.frameworks.values()].flatMap((framework) => offersOf(data, framework))
+  for (const offer of byFramework.filter(isOwn)) {
     if (isWithinLimits()) break
-    for (const offer of offersOf(data, framework)) {
-      if (isWithinLimits()) break
-      if (!isOwn(offer)) continue
-      addToHeld(offer, -1)
-      endOffer(api, offer, 'rescind')
-    }
+    addToHeld(offer, -1)
+    endOffer(api, offer, 'rescind')
   }
 
   const guarantees = [...quantitiesOf(quota.guarantees)]
   const meetsGuarantees = (): boolean => guarantees.every(([name, wanted]) => (held.get(name) ?? 0) >= wanted)
-  for (const agent of data.agents.values()) {
-    if (meetsGuarantees()) return
-    for (const offer of offersOn(agent)) {
-      if (meetsGuarantees()) return
-      if (isOwn(offer)) continue
-      addToHeld(offer, 1)
-      endOffer(api, offer, 'rescind')
-    }
+  for (const offer of [...data.agents.values()].flatMap(offersOn)) {
+    if (meetsGuarantees()) break
+    if (isOwn(offer)) continue
+    addToHeld(offer, 1)
+    endOffer(api, offer, 'rescind')
   }
 }

@@ -62,8 +62,7 @@ interface OfKind<K extends string> {
 export type RegistryOperation =
   | (OfKind<'admit' | 'markReachable' | 'updateSlave'> & { readonly slaveId: string; readonly agent: RegistryAgent })
   | (OfKind<'markUnreachable' | 'markGone'> & RegistryLost & { readonly slaveId: string })
-  | (OfKind<'remove'> & { readonly slaveId: string })
-  | (OfKind<'deactivate' | 'reactivate'> & { readonly slaveId: string })
+  | (OfKind<'remove' | 'deactivate' | 'reactivate'> & { readonly slaveId: string })
   | (OfKind<'drain'> & { readonly slaveId: string; readonly drain: RegistryDrain })
   /** Null removes the machine from the schedule. */
   | (OfKind<'machine'> & { readonly agent: string; readonly machine: MachineRecord | null })

@@ -66,10 +66,7 @@ export function writeReachable(api: MasterApi, event: Received<'master', 'Reregi
  * master does not know are created from their tasks, and added to the allocator last. Source: __reregisterSlave,
  * updateSlaveFrameworks.
  */
-export function readmit(
-  api: MasterApi,
-  event: Received<'master', 'ReregisterSlaveMessage'> | MessageEvent<'written', Reregister>,
-): void {
+export function readmit(api: MasterApi, event: MessageEvent<'ReregisterSlaveMessage' | 'written', Reregister>): void {
   const { data } = api
   const { body } = event
   const slaveId = agents.ownSlaveId(api)
@@ -113,7 +110,7 @@ function addUnknownFrameworks(api: MasterApi, body: Reregister): UnknownFramewor
 function addReportedTasks(api: MasterApi, agent: AgentRecord, body: Reregister, reason: string | null): void {
   for (const executor of body.executorInfos) {
     const framework = api.data.frameworks.get(executor.frameworkId ?? '')
-    if (framework) addExecutor(api, framework, agent, executor, roleOf(framework, executor.allocationInfo))
+    if (framework) addExecutor(api, framework.id, agent, executor, roleOf(framework, executor.allocationInfo))
   }
   for (const task of body.tasks) {
     const framework = api.data.frameworks.get(task.frameworkId)
@@ -239,8 +236,7 @@ function dropExecutors(api: MasterApi, agent: AgentRecord, body: Reregister): vo
   const listed = new Set(body.executorInfos.map(({ frameworkId, executorId }) => `${frameworkId}/${executorId}`))
   for (const [frameworkId, executors] of agent.executors)
     for (const executorId of executors.keys())
-      if (!listed.has(`${frameworkId}/${executorId}`))
-        removeExecutor(api, agent, frameworkId, executorId, /* skipAllocator */ false)
+      if (!listed.has(`${frameworkId}/${executorId}`)) removeExecutor(api, agent, frameworkId, executorId)
 }
 
 /** Sends kills of tasks again that are alive according to the agent. The kill policy is not stored. */

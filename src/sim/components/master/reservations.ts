@@ -17,22 +17,17 @@ import { callAllocator } from './calls.ts'
 import { roleError } from './roleNames.ts'
 import type { AcceptContext } from './validate.ts'
 
-/** Returns why a framework's operation is invalid, or null. The master silently ignores an invalid operation. */
-export function conversionError(accept: AcceptContext, operation: Conversion): string | null {
-  return 'volumes' in operation ? volumeError(accept, operation) : reservationError(accept, operation)
+/** Whether a framework's operation is valid and its offers cover it. The master silently ignores any other. */
+export function isValidConversion(accept: AcceptContext, operation: Conversion): boolean {
+  const isValid = 'volumes' in operation ? areValidVolumes(accept, operation) : isValidReservation(accept, operation)
+  return isValid && containsResources(accept.remaining, beforeAndAfter(operation).from)
 }
 
-/** Source: validation.cpp, resource::validatePersistentVolume, operation::validate. */
-function volumeError({ agent, remaining }: AcceptContext, operation: VolumeOperation): string | null {
+/** A volume is a reserved disk with a persistence id. Source: validation.cpp, resource::validatePersistentVolume. */
+function areValidVolumes({ agent }: AcceptContext, operation: VolumeOperation): boolean {
   const volumes = toResources(operation.volumes)
-  if (volumes.length === 0) return 'No volumes are named'
-  if (volumes.some(({ volume }) => volume === undefined)) return 'A volume must be a disk with a persistence id'
-  if (volumes.some(({ role }) => role === '*')) return 'Persistent volumes cannot be created from unreserved resources'
-  if (operation.type === 'CREATE' && !areUnique([...agent.reserved, ...volumes]))
-    return 'A persistence id is not unique'
-  return containsResources(remaining, beforeAndAfter(operation).from)
-    ? null
-    : 'The offer does not contain the resources'
+  if (volumes.length === 0 || volumes.some(({ volume, role }) => volume === undefined || role === '*')) return false
+  return operation.type === 'DESTROY' || areUnique([...agent.reserved, ...volumes])
 }
 
 /** Whether an agent's persistence ids are unique per role. Source: validation.cpp, validateUniquePersistenceID. */
@@ -48,17 +43,11 @@ function persistenceId(volume: string): string {
   return volume.slice(0, volume.indexOf(':'))
 }
 
-function reservationError({ framework, agent, role, remaining }: AcceptContext, operation: Reservation): string | null {
-  if (operation.role === '*') return "A reservation must not be for role '*'"
-  const error = roleError(operation.role)
-  if (error !== null) return error
-  if (operation.type === 'RESERVE' && operation.role !== role)
-    return `The resources are allocated to role '${role}', not to '${operation.role}'`
-  if (operation.type === 'RESERVE' && !framework.info.roles.includes(role))
-    return `The framework is not subscribed to role '${role}'`
-  const { from } = beforeAndAfter(operation)
-  if (!containsResources(remaining, from)) return 'The offer does not contain the resources'
-  return staticReservationError(agent, operation)
+/** A framework can reserve only for the role of the offers, and only while it is subscribed to that role. */
+function isValidReservation({ framework, agent, role }: AcceptContext, operation: Reservation): boolean {
+  if (operation.role === '*' || roleError(operation.role) !== null) return false
+  if (operation.type === 'UNRESERVE') return staticReservationError(agent, operation) === null
+  return operation.role === role && framework.info.roles.includes(role)
 }
 
 /** The reservations that an agent was started with cannot be changed. Source: validation.cpp, operation::validate. */

@@ -7,7 +7,9 @@ import { sameJson } from '#base/json.ts'
 import { NANOS_PER_MS, EPOCH_MS } from '#base/units.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { FrameworkInfo } from '#model/messages/objects.ts'
+import { type Effects } from '../../kernel/definition.ts'
 import { latestHealthField } from '../seenStatuses.ts'
+import { onCall } from './callers.ts'
 import type { FrameworkRecord, MasterApi } from './data.ts'
 import { isAgentConnected, isPartitionAware } from './lookUp.ts'
 import { callAllocator } from './calls.ts'
@@ -22,124 +24,34 @@ function hasAllRoles(framework: FrameworkRecord, roles: readonly string[]): bool
   return roles.every((role) => framework.info.roles.includes(role))
 }
 
-export function REVIVE(api: MasterApi, framework: FrameworkRecord, { roles }: MessageBodies['REVIVE']): void {
-  if (!hasAllRoles(framework, roles)) return
-  const affectedRoles = roles.length > 0 ? roles : framework.info.roles
-  framework.suppressed = framework.suppressed.filter((role) => !affectedRoles.includes(role))
-  callAllocator(api, 'reviveOffers', { frameworkId: framework.id, roles })
-}
-
-export function SUPPRESS(api: MasterApi, framework: FrameworkRecord, { roles }: MessageBodies['SUPPRESS']): void {
-  if (!hasAllRoles(framework, roles)) return
-  const affectedRoles = roles.length > 0 ? roles : framework.info.roles
-  framework.suppressed = [...new Set([...framework.suppressed, ...affectedRoles])]
-  callAllocator(api, 'suppressOffers', { frameworkId: framework.id, roles })
-}
-
-/** Kills a task. The kill is stored until the agent confirms it. An unknown task is answered by reconciliation. */
-export function KILL(api: MasterApi, framework: FrameworkRecord, message: MessageBodies['KILL']): void {
-  const { taskId, slaveId, killPolicy } = message
-  const task = framework.tasks.get(taskId)
-  if (!task) return reconcileOne(api, framework, taskId, slaveId)
-  if (slaveId !== undefined && slaveId !== task.slaveId) return
-  const agent = api.data.agents.get(task.slaveId)
-  if (!agent) return
-  getOrAdd(agent.killed, framework.id, () => new Set()).add(taskId)
-  recordCause(api, { note: 'killReceived', framework: framework.name, task: taskId })
-  if (!isAgentConnected(api, agent)) return
-  const body = { frameworkId: framework.id, taskId }
-  api.send(agent.name, 'KillTaskMessage', killPolicy ? { ...body, killPolicy } : body)
-}
-
-export function SHUTDOWN(api: MasterApi, framework: FrameworkRecord, body: MessageBodies['SHUTDOWN']): void {
-  const { slaveId, executorId } = body
-  const agent = api.data.agents.get(slaveId)
-  if (!agent) return
-  for (const task of agent.tasks.values())
-    if (task.frameworkId === framework.id && (task.executorId ?? task.taskId) === executorId)
-      recordCause(api, { note: 'killReceived', framework: framework.name, task: task.taskId })
-  api.send(agent.name, 'ShutdownExecutorMessage', { executorId, frameworkId: framework.id })
-}
-
-export function MESSAGE(api: MasterApi, framework: FrameworkRecord, message: MessageBodies['MESSAGE']): void {
-  const { slaveId, executorId, data } = message
-  const agent = api.data.agents.get(slaveId)
-  if (!agent || !isAgentConnected(api, agent)) return
-  const body = { slaveId, frameworkId: framework.id, executorId, data }
-  api.send(agent.name, 'FrameworkToExecutorMessage', body)
-}
-
-export function REQUEST(api: MasterApi, framework: FrameworkRecord, { requests }: MessageBodies['REQUEST']): void {
-  callAllocator(api, 'requestResources', { frameworkId: framework.id, requests })
-}
-
-export function RECONCILE(api: MasterApi, framework: FrameworkRecord, { tasks }: MessageBodies['RECONCILE']): void {
-  // Without a list (implicit reconciliation), every active task is reported, also an ended but unacknowledged one.
-  const asked = tasks.length > 0 ? tasks : framework.tasks.values()
-  for (const { taskId, slaveId } of asked) reconcileOne(api, framework, taskId, slaveId)
-}
-
-const REASON = 'REASON_RECONCILIATION'
-
 /**
  * Reconciles one task, with the checks in Mesos' order: known task; an agent that may still re-register;
  * registered, unreachable, gone or unknown agent.
  */
 function reconcileOne(api: MasterApi, framework: FrameworkRecord, taskId: string, slaveId: string | undefined): void {
-  const answer = reconciledStatus(api, framework, taskId, slaveId)
-  if (answer) sendMasterStatus(api, framework, { taskId, slaveId, reason: REASON, ...answer })
-}
-
-type Answer = Pick<MasterStatus, 'state' | 'message'> & Partial<MasterStatus>
-
-function reconciledStatus(
-  api: MasterApi,
-  framework: FrameworkRecord,
-  taskId: string,
-  slaveId: string | undefined,
-): Answer | null {
   const { agents, recovered, unreachable, gone } = api.data
-  const isAware = isPartitionAware(framework)
+  const answer = (state: string, message: string, more?: Partial<MasterStatus>): void => {
+    sendMasterStatus(api, framework, { taskId, slaveId, state, reason: 'REASON_RECONCILIATION', message, ...more })
+  }
   const task = framework.tasks.get(taskId)
   if (task) {
-    const { statusState, state, executorId, statuses } = task
-    const message = 'Reconciliation: Latest task state'
-    return { state: statusState ?? state, slaveId: task.slaveId, executorId, message, ...latestHealthField(statuses) }
+    const details = { slaveId: task.slaveId, executorId: task.executorId, ...latestHealthField(task.statuses) }
+    return answer(task.statusState ?? task.state, 'Reconciliation: Latest task state', details)
   }
   const agentMayReregister = slaveId === undefined ? recovered.size > 0 : recovered.has(slaveId)
-  if (agentMayReregister) return null
-  if (slaveId !== undefined && agents.has(slaveId))
-    return { state: isAware ? 'TASK_GONE' : 'TASK_LOST', message: 'Reconciliation: Task is unknown to the agent' }
+  if (agentMayReregister) return
+  const orLost = (state: string): string => (isPartitionAware(framework) ? state : 'TASK_LOST')
+  if (agents.has(slaveId ?? '')) return answer(orLost('TASK_GONE'), 'Reconciliation: Task is unknown to the agent')
   const unreachableAgent = unreachable.get(slaveId ?? '')
-  if (unreachableAgent)
-    return {
-      state: isAware ? 'TASK_UNREACHABLE' : 'TASK_LOST',
-      message: 'Reconciliation: Task is unreachable',
-      unreachableTime: (EPOCH_MS + unreachableAgent.atMs) * NANOS_PER_MS,
-    }
-  if (slaveId !== undefined && gone.has(slaveId))
-    return { state: isAware ? 'TASK_GONE_BY_OPERATOR' : 'TASK_LOST', message: 'Reconciliation: Task is gone' }
-  return { state: isAware ? 'TASK_UNKNOWN' : 'TASK_LOST', message: 'Reconciliation: Task is unknown' }
+  if (unreachableAgent) {
+    const unreachableTime = (EPOCH_MS + unreachableAgent.atMs) * NANOS_PER_MS
+    return answer(orLost('TASK_UNREACHABLE'), 'Reconciliation: Task is unreachable', { unreachableTime })
+  }
+  if (gone.has(slaveId ?? '')) answer(orLost('TASK_GONE_BY_OPERATOR'), 'Reconciliation: Task is gone')
+  else answer(orLost('TASK_UNKNOWN'), 'Reconciliation: Task is unknown')
 }
 
 type Update = MessageBodies['UPDATE_FRAMEWORK']
-
-/** Updates a framework, and rescinds the offers of roles that it leaves. User and checkpoint must not change. */
-export function UPDATE_FRAMEWORK(api: MasterApi, framework: FrameworkRecord, body: Update): void {
-  const { frameworkInfo: requested, suppressedRoles, offerConstraints = null } = body
-  const error = updateError(api, framework, body)
-  if (error !== null)
-    return framework.v1
-      ? api.send(framework.pid, '400', { message: error })
-      : sendFrameworkError(api, framework.pid, framework.v1, error)
-  const changed = !sameJson({ ...requested, id: framework.id }, framework.info)
-  framework.info = { ...requested, id: framework.id }
-  framework.suppressed = suppressedRoles
-  framework.constraints = offerConstraints
-  updateInAllocator(api, framework)
-  if (changed) updateOnAgents(api, framework)
-  if (framework.v1) api.send(framework.pid, '200', {})
-}
 
 function updateError(api: MasterApi, framework: FrameworkRecord, body: Update): string | null {
   const requested = { ...body.frameworkInfo, id: framework.id }
@@ -159,3 +71,72 @@ function immutableError(info: FrameworkInfo, requested: FrameworkInfo): string |
     return `Updating 'FrameworkInfo.checkpoint' is unsupported; attempted to update from '${info.checkpoint}' to '${requested.checkpoint}'`
   return null
 }
+
+export const CALL_EFFECTS = {
+  REVIVE: onCall('REVIVE', (api, framework, { roles }) => {
+    if (!hasAllRoles(framework, roles)) return
+    const affectedRoles = roles.length > 0 ? roles : framework.info.roles
+    framework.suppressed = framework.suppressed.filter((role) => !affectedRoles.includes(role))
+    callAllocator(api, 'reviveOffers', { frameworkId: framework.id, roles })
+  }),
+  SUPPRESS: onCall('SUPPRESS', (api, framework, { roles }) => {
+    if (!hasAllRoles(framework, roles)) return
+    const affectedRoles = roles.length > 0 ? roles : framework.info.roles
+    framework.suppressed = [...new Set([...framework.suppressed, ...affectedRoles])]
+    callAllocator(api, 'suppressOffers', { frameworkId: framework.id, roles })
+  }),
+  /** Kills a task. The kill is stored until the agent confirms it. An unknown task is answered by reconciliation. */
+  KILL: onCall('KILL', (api, framework, message) => {
+    const { taskId, slaveId, killPolicy } = message
+    const task = framework.tasks.get(taskId)
+    if (!task) return reconcileOne(api, framework, taskId, slaveId)
+    if (slaveId !== undefined && slaveId !== task.slaveId) return
+    const agent = api.data.agents.get(task.slaveId)
+    if (!agent) return
+    getOrAdd(agent.killed, framework.id, () => new Set()).add(taskId)
+    recordCause(api, { note: 'killReceived', framework: framework.name, task: taskId })
+    if (!isAgentConnected(api, agent)) return
+    const body = { frameworkId: framework.id, taskId }
+    api.send(agent.name, 'KillTaskMessage', killPolicy ? { ...body, killPolicy } : body)
+  }),
+  SHUTDOWN: onCall('SHUTDOWN', (api, framework, body) => {
+    const { slaveId, executorId } = body
+    const agent = api.data.agents.get(slaveId)
+    if (!agent) return
+    for (const task of agent.tasks.values())
+      if (task.frameworkId === framework.id && (task.executorId ?? task.taskId) === executorId)
+        recordCause(api, { note: 'killReceived', framework: framework.name, task: task.taskId })
+    api.send(agent.name, 'ShutdownExecutorMessage', { executorId, frameworkId: framework.id })
+  }),
+  RECONCILE: onCall('RECONCILE', (api, framework, { tasks }) => {
+    // Without a list (implicit reconciliation), every active task is reported, also an ended but unacknowledged one.
+    const asked = tasks.length > 0 ? tasks : framework.tasks.values()
+    for (const { taskId, slaveId } of asked) reconcileOne(api, framework, taskId, slaveId)
+  }),
+  MESSAGE: onCall('MESSAGE', (api, framework, message) => {
+    const { slaveId, executorId, data } = message
+    const agent = api.data.agents.get(slaveId)
+    if (!agent || !isAgentConnected(api, agent)) return
+    const body = { slaveId, frameworkId: framework.id, executorId, data }
+    api.send(agent.name, 'FrameworkToExecutorMessage', body)
+  }),
+  REQUEST: onCall('REQUEST', (api, framework, { requests }) => {
+    callAllocator(api, 'requestResources', { frameworkId: framework.id, requests })
+  }),
+  /** Updates a framework, and rescinds the offers of roles that it leaves. User and checkpoint must not change. */
+  UPDATE_FRAMEWORK: onCall('UPDATE_FRAMEWORK', (api, framework, body) => {
+    const { frameworkInfo: requested, suppressedRoles, offerConstraints = null } = body
+    const error = updateError(api, framework, body)
+    if (error !== null)
+      return framework.v1
+        ? api.send(framework.pid, '400', { message: error })
+        : sendFrameworkError(api, framework.pid, framework.v1, error)
+    const changed = !sameJson({ ...requested, id: framework.id }, framework.info)
+    framework.info = { ...requested, id: framework.id }
+    framework.suppressed = suppressedRoles
+    framework.constraints = offerConstraints
+    updateInAllocator(api, framework)
+    if (changed) updateOnAgents(api, framework)
+    if (framework.v1) api.send(framework.pid, '200', {})
+  }),
+} satisfies Effects<MasterApi>

@@ -6,22 +6,18 @@
  * - `acknowledged`: `complete` moves the record to the framework's completed tasks.
  * - `unreachable` or `lostWithAgent`: `release`, then `keepUnreachable` moves the record to the unreachable tasks.
  *
- * `skipAllocator`: the allocator has dropped the whole agent, so no resources are returned to it.
  * Source: master.cpp, addTask, updateTask, removeTask; master.hpp, Framework, Slave.
  */
 import { secondsAt } from '#base/units.ts'
 import { must } from '#base/assert.ts'
 import { getOrAdd } from '#base/collections.ts'
 import type { ExecutorInfo } from '#model/messages/objects.ts'
-import type { Resources } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
-import type { SimEvent } from '../../kernel/definition.ts'
-import { resourceText, toResources } from '../resourceText.ts'
+import { toResources } from '../resourceText.ts'
 import { appendFullStatus } from '../seenStatuses.ts'
 import type { AgentRecord, FrameworkRecord, MasterApi, TaskRecord } from './data.ts'
 import { agentMachineId, unusedMachineKey, taskKey, taskMachineId } from './lookUp.ts'
-import { callAllocator } from './calls.ts'
-import { addUsedResources, removeUsedResources, recordTaskChange } from './usage.ts'
+import { addUsedResources, recordTaskChange, releaseResources } from './usage.ts'
 import type { TaskInput } from './machines/task.ts'
 import { recordCause } from '../causes.ts'
 
@@ -92,10 +88,10 @@ function appendMasterStatus(api: MasterApi, task: TaskRecord, state: string, rea
 }
 
 /** Ends a task by decision of the master, regardless of the agent. */
-export function endTask(api: MasterApi, task: TaskRecord, state: string, reason: string, skipAllocator: boolean): void {
+export function endTask(api: MasterApi, task: TaskRecord, state: string, reason: string): void {
   appendMasterStatus(api, task, state, reason)
   if (!isTerminal(task.state)) {
-    api.sendEvent(taskMachineId(task), { type: state, skipAllocator })
+    api.sendEvent(taskMachineId(task), { type: state })
     setState(api, task, state, reason)
   }
   completeTask(api, task)
@@ -110,7 +106,7 @@ export function markTaskUnreachable(api: MasterApi, task: TaskRecord, state: str
     task.reason = reason
   }
   const isUnreachable = isLive && state === 'TASK_UNREACHABLE'
-  api.sendEvent(taskMachineId(task), { type: isUnreachable ? 'unreachable' : 'lostWithAgent', skipAllocator: true })
+  api.sendEvent(taskMachineId(task), { type: isUnreachable ? 'unreachable' : 'lostWithAgent' })
   recordTaskChange(api, task, /* live */ false)
 }
 
@@ -135,25 +131,11 @@ function hold(api: MasterApi): void {
 }
 
 /** Exit action of live states: releases the resources at once, before any acknowledgement. */
-function release(api: MasterApi, event: SimEvent): void {
+function release(api: MasterApi): void {
   const { task } = ownRecords(api)
   const agent = api.data.agents.get(task.slaveId)
   task.holdsResources = false
-  if (!agent) return
-  removeUsedResources(api, agent, task.frameworkId, task.resources)
-  if (event['skipAllocator'] !== true) returnToAllocator(api, agent, task.frameworkId, task.role, task.resources)
-}
-
-function returnToAllocator(
-  api: MasterApi,
-  agent: AgentRecord,
-  frameworkId: string,
-  role: string,
-  resources: Resources,
-): void {
-  if (resources.length === 0) return
-  const text = resourceText(resources)
-  callAllocator(api, 'recoverResources', { frameworkId, agent: agent.name, role, resources: text, isAllocated: true })
+  if (agent) releaseResources(api, agent, task.frameworkId, task)
 }
 
 function complete(api: MasterApi): void {
@@ -211,39 +193,25 @@ export function checkDrained(api: MasterApi, agent: AgentRecord): void {
   api.sendEvent(agentMachineId(agent), { type: 'drained', markGone: drain.markGone })
 }
 
-export function addExecutor(
-  api: MasterApi,
-  framework: FrameworkRecord,
-  agent: AgentRecord,
-  info: ExecutorInfo,
-  role: string,
-): void {
+export function addExecutor(api: MasterApi, frameworkId: string, agent: AgentRecord, info: ExecutorInfo, role: string) {
   const resources = toResources(info.resources)
-  getOrAdd(agent.executors, framework.id, () => new Map()).set(info.executorId, { info, role, resources })
-  if (resources.length > 0) addUsedResources(api, agent, framework.id, resources)
+  getOrAdd(agent.executors, frameworkId, () => new Map()).set(info.executorId, { info, role, resources })
+  if (resources.length > 0) addUsedResources(api, agent, frameworkId, resources)
 }
 
 /** Removes an executor and releases its own resources. */
-export function removeExecutor(
-  api: MasterApi,
-  agent: AgentRecord,
-  frameworkId: string,
-  executorId: string,
-  skipAllocator: boolean,
-): void {
+export function removeExecutor(api: MasterApi, agent: AgentRecord, frameworkId: string, executorId: string): void {
   const executorsById = agent.executors.get(frameworkId)
   const executor = executorsById?.get(executorId)
   if (!executorsById || !executor) return
   executorsById.delete(executorId)
   if (executorsById.size === 0) agent.executors.delete(frameworkId)
-  removeUsedResources(api, agent, frameworkId, executor.resources)
-  if (!skipAllocator) returnToAllocator(api, agent, frameworkId, executor.role, executor.resources)
+  releaseResources(api, agent, frameworkId, executor)
 }
 
 /** Records a removed framework's tasks as TASK_KILLED; sends no updates. Source: master.cpp, removeFramework. */
 export function removeTasksOf(api: MasterApi, framework: FrameworkRecord): void {
-  for (const task of framework.tasks.values())
-    endTask(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED', /* skipAllocator */ false)
+  for (const task of framework.tasks.values()) endTask(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED')
   for (const task of framework.unreachable.values()) {
     appendMasterStatus(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED')
     if (!isTerminal(task.state)) setState(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED')
@@ -265,12 +233,6 @@ export function forgetUnreachable(api: MasterApi, slaveId: string): void {
       }
 }
 
-export function removeExecutorsOf(
-  api: MasterApi,
-  agent: AgentRecord,
-  frameworkId: string,
-  skipAllocator: boolean,
-): void {
-  for (const id of agent.executors.get(frameworkId)?.keys() ?? [])
-    removeExecutor(api, agent, frameworkId, id, skipAllocator)
+export function removeExecutorsOf(api: MasterApi, agent: AgentRecord, frameworkId: string): void {
+  for (const id of agent.executors.get(frameworkId)?.keys() ?? []) removeExecutor(api, agent, frameworkId, id)
 }

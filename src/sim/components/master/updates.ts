@@ -11,7 +11,7 @@ import type { FrameworkRecord, MasterApi, TaskRecord } from './data.ts'
 import { isAgentConnected, isConnected, taskKey } from './lookUp.ts'
 import { applyReportedState, checkDrained, completeTask, removeExecutor, endTask, frameworkOf } from './tasks.ts'
 import { appendFullStatus } from '../seenStatuses.ts'
-import { sendExecutorLost, forwardUpdate } from './frameworkMessages.ts'
+import { forwardUpdate } from './frameworkMessages.ts'
 import { recordCause } from '../causes.ts'
 
 /** Forwards the update first, then changes the task's record. Reports of removed and unknown agents are ignored. */
@@ -81,8 +81,8 @@ export function sendTaskStatus(api: MasterApi, task: TaskRecord, outcome: Outcom
 }
 
 /** Ends a task by decision of the master and reports that to its framework. */
-export function endTaskAndNotify(api: MasterApi, task: TaskRecord, outcome: Outcome, skipAllocator: boolean): void {
-  endTask(api, task, outcome.state, outcome.reason, skipAllocator)
+export function endTaskAndNotify(api: MasterApi, task: TaskRecord, outcome: Outcome): void {
+  endTask(api, task, outcome.state, outcome.reason)
   sendTaskStatus(api, task, outcome)
 }
 
@@ -106,9 +106,12 @@ export function ExitedExecutorMessage(api: MasterApi, event: Received<'master', 
   const body = event.body
   const agent = api.data.agents.get(body.slaveId)
   if (!agent?.executors.get(body.frameworkId)?.has(body.executorId)) return
-  removeExecutor(api, agent, body.frameworkId, body.executorId, /* skipAllocator */ false)
+  removeExecutor(api, agent, body.frameworkId, body.executorId)
   const framework = api.data.frameworks.get(body.frameworkId)
-  if (framework && isConnected(api, framework)) sendExecutorLost(api, framework, body)
+  if (!framework || !isConnected(api, framework)) return
+  const { slaveId, executorId, status } = body
+  if (framework.v1) api.send(framework.pid, 'FAILURE', { agentId: slaveId, executorId, status })
+  else api.send(framework.pid, 'ExitedExecutorMessage', body)
 }
 
 export function ExecutorToFrameworkMessage(

@@ -8,6 +8,7 @@ import { type AgentPoint, agentSeries, type TaskPoint, taskSeries } from '#model
 import type { Effect } from '../../kernel/definition.ts'
 import { withEventsOf } from '../../kernel/handlers.ts'
 import { resourceText } from '../resourceText.ts'
+import { callAllocator } from './calls.ts'
 import type { AgentRecord, MasterApi, TaskRecord } from './data.ts'
 import { isAgentActive, offersOn } from './lookUp.ts'
 
@@ -16,16 +17,17 @@ export function addUsedResources(api: MasterApi, agent: AgentRecord, frameworkId
   api.data.changedAgents.add(agent.id)
 }
 
-export function removeUsedResources(
-  api: MasterApi,
-  agent: AgentRecord,
-  frameworkId: string,
-  resources: Resources,
-): void {
+type Holder = Pick<TaskRecord, 'role' | 'resources'>
+
+/** Frees the resources of a task or an executor. The allocator has dropped a removed agent as a whole. */
+export function releaseResources(api: MasterApi, agent: AgentRecord, frameworkId: string, { role, resources }: Holder) {
   const left = subtractResources(agent.used.get(frameworkId) ?? NO_RESOURCES, resources)
   if (left.length === 0) agent.used.delete(frameworkId)
   else agent.used.set(frameworkId, left)
   api.data.changedAgents.add(agent.id)
+  if (!agent.registered || resources.length === 0) return
+  const text = resourceText(resources)
+  callAllocator(api, 'recoverResources', { frameworkId, agent: agent.name, role, resources: text, isAllocated: true })
 }
 
 /** Resources of an agent's tasks and executors by framework and role. `only`: id of a single framework. */

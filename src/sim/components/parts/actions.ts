@@ -42,7 +42,7 @@ function callsOf({ scenario }: ActionApi, framework: string): (typeof CALLS)[key
 }
 
 /** A task is BCS's if a BCS process (a state machine) exists for it. */
-function taskActionsOf(api: ActionApi, task: string): typeof MESOS_TASK_ACTIONS {
+function taskActionsOf(api: ActionApi, task: string): typeof BCS_TASK_ACTIONS {
   return api.hasMachine(processId(task)) ? BCS_TASK_ACTIONS : MESOS_TASK_ACTIONS
 }
 

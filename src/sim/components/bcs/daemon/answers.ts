@@ -8,25 +8,20 @@ import { type MessageEvent, type Received, receiver } from '../../../kernel/hand
 import { DAEMON_ERROR_CODES, packageFileName, packagePath } from '../info.ts'
 import { md5Of } from '../registry.ts'
 import {
-  type DaemonApi,
-  daemonDisk,
   processMachineId,
-  type ProcessEntry,
   statusInfo,
   statusOf,
   unixSeconds,
+  cachedPackages,
+  type DaemonApi,
+  type ProcessEntry,
   type OpenDaemonRequest,
 } from './data.ts'
 
 /** Directory of the daemon for packages and working directories. */
 const WORKSPACE = '/data/bcs/process'
 
-interface Outcome {
-  readonly result: boolean
-  readonly code?: number
-  readonly message?: string
-  readonly data?: DaemonAnswer['data']
-}
+export type Outcome = Pick<DaemonAnswer, 'result'> & Partial<Pick<DaemonAnswer, 'code' | 'message' | 'data'>>
 
 export function answer(api: DaemonApi, { to, call }: OpenDaemonRequest, outcome: Outcome): void {
   const { result, code = 0, message = result ? 'success' : '', data } = outcome
@@ -79,10 +74,7 @@ function withLocalPaths(api: DaemonApi, info: ProcessInfo): ProcessInfo {
 /** Adds the package to the cache if the scenario says that it was cached before the start. */
 function noteCached(api: DaemonApi, { uris, behaviour }: ProcessInfo): void {
   const [uri] = uris
-  if (!uri || !behaviour.cached) return
-  const { packages } = api.data
-  packages[uri.packagesFile ?? ''] ??= md5Of(packagePath(uri.value))
-  daemonDisk(api).packages = packages
+  if (uri && behaviour.cached) cachedPackages(api)[uri.packagesFile ?? ''] ??= md5Of(packagePath(uri.value))
 }
 
 /** `POST /process`: answers at once; the process is prepared and started afterwards. */

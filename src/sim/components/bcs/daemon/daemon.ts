@@ -4,15 +4,15 @@
  */
 import { nextInt } from '#base/rng.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import type { Effects, SimEvent } from '../../../kernel/definition.ts'
+import type { Effects } from '../../../kernel/definition.ts'
 import { on, type Received } from '../../../kernel/handlers.ts'
 import { setupMachine, defineComponent } from '../../define.ts'
 import { ANSWER_EFFECTS } from './answers.ts'
-import { type DaemonApi, type DaemonData, daemonDisk, processMachineId, store } from './data.ts'
+import { processMachineId, store, storedProcesses, type DaemonApi, type DaemonData } from './data.ts'
 import { armCheck, CHECK_INTERVAL_MS, checkAll } from './checks.ts'
 import { askMetadata, askPackage, fromRegistry, notePackage, releasePackageLock, takePackageLock } from './packages.ts'
 import { processMachine, START_SCRIPT_ENDED, STOP_SCRIPT_ENDED } from './processMachine.ts'
-import * as running from './running.ts'
+import { RUNNING_EFFECTS } from './running.ts'
 
 export interface DaemonInput {
   readonly agent: string
@@ -20,7 +20,6 @@ export interface DaemonInput {
 
 export const daemonMachine = setupMachine<typeof DAEMON_EFFECTS>().createMachine({
   id: 'daemon',
-  context: {},
   initial: 'serving',
   states: {
     serving: {
@@ -46,9 +45,8 @@ export const daemonMachine = setupMachine<typeof DAEMON_EFFECTS>().createMachine
 
 /** Restores an earlier daemon's stored processes, and arms the periodic check, at an offset if there are none. */
 function readFiles(api: DaemonApi): void {
-  const { processes, packages } = daemonDisk(api)
+  const processes = storedProcesses(api)
   const { data } = api
-  data.packages = packages
   const hasNoProcesses = Object.keys(processes).length === 0
   for (const [id, { status, ...stored }] of Object.entries(processes)) {
     data.processes.set(id, { ...stored, stopRequest: null, restartRequest: null, reloadRequest: null })
@@ -75,19 +73,17 @@ function forwardExit(api: DaemonApi, { body }: Received<'daemon', 'exit'>): void
   api.sendEvent(processMachineId(api, id), { type: EVENT_AFTER[finished], exitCode, gone })
 }
 
-/** Ends a stop command whose process has ended. */
-function processGone(api: DaemonApi, event: SimEvent): void {
-  const id = (event.peer ?? '').slice('process:'.length)
-  api.sendEvent(processMachineId(api, id), { type: STOP_SCRIPT_ENDED })
-}
-
 const DAEMON_EFFECTS = {
   readFiles,
   checkAll,
   ...ANSWER_EFFECTS,
   fromRegistry: on('200', fromRegistry),
   commandEnded: on('exit', forwardExit),
-  processGone,
+  /** Ends a stop command whose process has ended. */
+  processGone: (api, event) => {
+    const id = (event.peer ?? '').slice('process:'.length)
+    api.sendEvent(processMachineId(api, id), { type: STOP_SCRIPT_ENDED })
+  },
 } satisfies Effects<DaemonApi>
 
 export const DAEMON = defineComponent<DaemonApi>({
@@ -104,25 +100,7 @@ export const PROCESS_EFFECTS = {
   notePackage,
   // Linking the unpacked package into the work directory is not simulated; only its lock is released.
   link: releasePackageLock,
-  execStart: running.execStart,
-  noteStarted: running.noteStarted,
-  armGrace: running.armGrace,
-  noteRunning: running.noteRunning,
-  noteFailed: running.noteFailed,
-  noteExit: running.noteExit,
-  noteDone: running.noteDone,
-  refuseStop: running.refuseStop,
-  answerStop: running.answerStop,
-  execStop: running.execStop,
-  stopCmdEnded: running.stopCmdEnded,
-  startPolling: running.startPolling,
-  poll: running.poll,
-  stopPolling: running.stopPolling,
-  kill: running.kill,
-  noteSurvived: running.noteSurvived,
-  reload: running.reload,
-  answerReload: running.answerReload,
-  forget: running.forget,
+  ...RUNNING_EFFECTS,
   stopGrace: (api) => api.cancelTimer('startGracePeriod'),
   store,
 } satisfies Effects<DaemonApi>
@@ -140,7 +118,6 @@ function daemonData(agent: string, scenario: Scenario): DaemonData {
     agent,
     asImplemented: schedulers.some(({ asImplemented }) => asImplemented),
     processes: new Map(),
-    packages: {},
     locks: new Map(),
     checkPhaseMs: schedulers[0]?.flags.daemonCheckPhaseMs ?? null,
   }

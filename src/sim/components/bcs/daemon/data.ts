@@ -40,8 +40,6 @@ export interface DaemonData {
   /** Whether to behave like the code of BCS where it differs from the design. */
   readonly asImplemented: boolean
   readonly processes: Map<string, ProcessEntry>
-  /** Md5 by package file. */
-  packages: Record<string, string>
   /** Processes that need a package file; the first one holds the lock. */
   readonly locks: Map<string, string[]>
   /** Time until the first periodic check of the processes; null: random. */
@@ -56,16 +54,14 @@ export function unixSeconds(api: DaemonApi): number {
   return Math.floor((EPOCH_MS + api.now) / 1000)
 }
 
-interface DaemonDisk {
-  processes: Record<string, StoredProcess>
-  packages: Record<string, string>
+/** The files of the daemon's processes, by their ids. */
+export function storedProcesses({ disk }: DaemonApi): Record<string, StoredProcess> {
+  return (disk['processes'] ??= {}) as Record<string, StoredProcess>
 }
 
-export function daemonDisk(api: DaemonApi): DaemonDisk {
-  const { disk } = api
-  disk['processes'] ??= {}
-  disk['packages'] ??= {}
-  return disk as unknown as DaemonDisk
+/** The md5 of each package file on the disk. */
+export function cachedPackages({ disk }: DaemonApi): Record<string, string> {
+  return (disk['packages'] ??= {}) as Record<string, string>
 }
 
 /** The process of the machine whose effect runs. */
@@ -87,5 +83,5 @@ export function statusInfo(api: DaemonApi, entry: ProcessEntry): StatusInfo {
 /** Writes the process's file. Called at every change. */
 export function store(api: DaemonApi): void {
   const { stopRequest: _stop, restartRequest: _restart, reloadRequest: _reload, ...kept } = ownProcess(api)
-  daemonDisk(api).processes[kept.info.id] = { ...kept, status: statusOf(api, kept.info.id) }
+  storedProcesses(api)[kept.info.id] = { ...kept, status: statusOf(api, kept.info.id) }
 }

@@ -2,10 +2,11 @@
  * How BCS' per-host daemon gets the package (archive) of a process: lock, md5, download, link. Only the first uri is
  * used. Source: docs/reference/bcs.md#packages.
  */
+import { getOrAdd } from '#base/collections.ts'
 import type { PackageUri } from '#model/messages/bcsBodies.ts'
 import type { Received } from '../../../kernel/handlers.ts'
 import { packagePath } from '../info.ts'
-import { type DaemonApi, daemonDisk, processMachineId, ownProcess } from './data.ts'
+import { processMachineId, ownProcess, cachedPackages, type DaemonApi } from './data.ts'
 
 const REGISTRY = 'registry'
 
@@ -15,8 +16,8 @@ const fileOf = (uri: PackageUri): string => uri.packagesFile ?? ''
  * Whether to ask the registry for the package's md5. As designed, BCS skips this for a cached package with the policy
  * IfNotPresent; its real code (`asImplemented`) always asks.
  */
-function needsRegistry({ data }: DaemonApi, uri: PackageUri): boolean {
-  return data.asImplemented || uri.pullPolicy !== 'IfNotPresent' || data.packages[fileOf(uri)] === undefined
+function needsRegistry(api: DaemonApi, uri: PackageUri): boolean {
+  return api.data.asImplemented || uri.pullPolicy !== 'IfNotPresent' || !cachedPackages(api)[fileOf(uri)]
 }
 
 /** Takes the lock of the process's package, or waits for other processes with the same package. */
@@ -27,8 +28,7 @@ export function takePackageLock(api: DaemonApi): void {
     api.sendEvent(api.id, { type: 'locked', needsRegistry: false })
     return
   }
-  const queue = api.data.locks.get(fileOf(uri)) ?? []
-  api.data.locks.set(fileOf(uri), queue)
+  const queue = getOrAdd(api.data.locks, fileOf(uri), () => [])
   queue.push(info.id)
   if (queue.length === 1) api.sendEvent(api.id, { type: 'locked', needsRegistry: needsRegistry(api, uri) })
 }
@@ -62,7 +62,8 @@ export function askPackage(api: DaemonApi): void {
 /** Passes a response of the registry to the process that asked, if it is still waiting. */
 export function fromRegistry(api: DaemonApi, event: Received<'daemon', '200'>): void {
   const { process, of, md5 } = event.body
-  const { processes, packages, asImplemented } = api.data
+  const packages = cachedPackages(api)
+  const { processes, asImplemented } = api.data
   const entry = processes.get(process)
   const [uri] = entry?.info.uris ?? []
   if (!entry || !uri) return
@@ -80,7 +81,5 @@ export function fromRegistry(api: DaemonApi, event: Received<'daemon', '200'>): 
 export function notePackage(api: DaemonApi): void {
   const entry = ownProcess(api)
   const [uri] = entry.info.uris
-  if (!uri || entry.pendingMd5 === null) return
-  api.data.packages[fileOf(uri)] = entry.pendingMd5
-  daemonDisk(api).packages = api.data.packages
+  if (uri && entry.pendingMd5 !== null) cachedPackages(api)[fileOf(uri)] = entry.pendingMd5
 }

@@ -9,11 +9,11 @@
  * Source: docs/reference/bcs.md#starting-a-process, #stopping-a-process.
  */
 import { nextInt } from '#base/rng.ts'
-import type { SimEvent } from '../../../kernel/definition.ts'
+import type { Effects } from '../../../kernel/definition.ts'
 import { DAEMON_ERROR_CODES, processId } from '../info.ts'
 import { osProcess } from '../osProcess.ts'
-import { answer, fail } from './answers.ts'
-import { type DaemonApi, daemonDisk, ownProcess, unixSeconds, type OpenDaemonRequest } from './data.ts'
+import { answer, fail, type Outcome } from './answers.ts'
+import { ownProcess, unixSeconds, storedProcesses, type DaemonApi, type OpenDaemonRequest } from './data.ts'
 import { isRunning } from './checks.ts'
 import { releasePackageLock } from './packages.ts'
 import { AWAIT_PROCESS_END, POLL_TICK, PROCESS_GONE, START_SCRIPT_ENDED } from './processMachine.ts'
@@ -30,155 +30,135 @@ function isFoundCommand(api: DaemonApi, command: string): boolean {
   return !(api.data.asImplemented && /\s/.test(command.trim()))
 }
 
-/** Runs the start command and waits for its end: it must start the process in the background. */
-export function execStart(api: DaemonApi): void {
-  const { info } = ownProcess(api)
-  const { agent, asImplemented } = api.data
-  if (!isFoundCommand(api, info.startCmd)) {
-    const message = `fork/exec ${info.startCmd}: no such file or directory`
-    api.sendEvent(api.id, { type: START_SCRIPT_ENDED, exitCode: COMMAND_NOT_FOUND, message })
-    return
-  }
-  api.startProcess(osProcess({ id: info.id, agent, behaviour: info.behaviour, tellsExit: !asImplemented }))
-  const { startCmd, workDir, envs, user } = info
-  api.send(processId(info.id), 'StartCmd', { command: startCmd, workDir, envs, user })
-}
-
-export function noteStarted(api: DaemonApi): void {
+/** Answers the process's request of this kind, if one is open. */
+function answerOpen(api: DaemonApi, request: `${'stop' | 'restart' | 'reload'}Request`, outcome: Outcome): void {
   const entry = ownProcess(api)
-  entry.lastStartTime = unixSeconds(api)
-  const { restartRequest } = entry
-  if (restartRequest) answer(api, restartRequest, { result: true })
-  entry.restartRequest = null
-}
-
-/** Arms a timer that only shows the start grace period; the check itself compares whole seconds. */
-export function armGrace(api: DaemonApi): void {
-  api.startTimer('startGracePeriod', ownProcess(api).info.startGracePeriod * 1000)
-}
-
-export function noteRunning(api: DaemonApi): void {
-  const entry = ownProcess(api)
-  if (entry.pid === 0) entry.pid = nextInt(api.rng, 1000, 32_767)
-  entry.message = `process ${entry.info.id} is running`
-}
-
-export function noteFailed(api: DaemonApi, event: SimEvent): void {
-  const entry = ownProcess(api)
-  const code = event['exitCode'] as number | undefined
-  entry.message = (event['message'] as string | undefined) ?? `exit status ${code ?? 1}`
-  if (!api.data.asImplemented && code !== undefined) entry.exitCode = code
-  releasePackageLock(api)
-}
-
-/** Stores the exit code, which the daemon receives only in the design. The next check changes the state. */
-export function noteExit(api: DaemonApi, event: SimEvent): void {
-  ownProcess(api).exitCode = event['exitCode'] as number | null // -- copied from the message `exit`
-}
-
-export function noteDone(api: DaemonApi): void {
-  const entry = ownProcess(api)
-  entry.message = `process ${entry.info.id} is done`
-  answerOpenStopRequest(api, { result: true })
-  if (entry.restartRequest) api.sendEvent(api.id, { type: 'create' })
-}
-
-function answerOpenStopRequest(api: DaemonApi, outcome: Parameters<typeof answer>[2]): void {
-  const entry = ownProcess(api)
-  if (entry.stopRequest) answer(api, entry.stopRequest, outcome)
-  entry.stopRequest = null
-}
-
-/** Refuses a request to stop a process that is starting or stopping. */
-export function refuseStop(api: DaemonApi, event: SimEvent): void {
-  const replyTo = event['replyTo'] as OpenDaemonRequest | null
-  const { info } = ownProcess(api)
-  const message = `process ${info.id} can't be stopped`
-  if (replyTo) fail(api, replyTo, DAEMON_ERROR_CODES.stop, message)
-}
-
-/** Answers a request to stop a process that is stopped already. */
-export function answerStop(api: DaemonApi, event: SimEvent): void {
-  const replyTo = event['replyTo'] as OpenDaemonRequest | null
-  if (replyTo) answer(api, replyTo, { result: true })
-}
-
-/**
- * Runs the stop command and waits for its end without a limit. If the process has ended already, the command has no
- * effect.
- */
-export function execStop(api: DaemonApi, event: SimEvent): void {
-  const entry = ownProcess(api)
-  const { info } = entry
-  entry.stopRequest = event['replyTo'] as OpenDaemonRequest | null
-  entry.stopTimeout = event['timeout'] as number
-  const id = processId(info.id)
-  if (info.stopCmd === '' || !isFoundCommand(api, info.stopCmd) || !api.isUp(id)) return stopCmdEnded(api)
-  api.link(id)
-  api.send(id, 'StopCmd', { command: info.stopCmd, workDir: info.workDir, envs: info.envs })
+  if (entry[request]) answer(api, entry[request], outcome)
+  entry[request] = null
 }
 
 /**
  * Called when the stop command has ended. In the code of BCS a timeout of 0 seconds causes a panic: the request dies
  * and the stop never completes.
  */
-export function stopCmdEnded(api: DaemonApi): void {
+function stopCmdEnded(api: DaemonApi): void {
   const panics = api.data.asImplemented && ownProcess(api).stopTimeout === 0
   if (panics) ownProcess(api).stopRequest = null
   api.sendEvent(api.id, { type: AWAIT_PROCESS_END, panics })
 }
 
-export function startPolling(api: DaemonApi): void {
-  api.startTimer('stopTimeout', ownProcess(api).stopTimeout * 1000)
-  poll(api)
-}
-
 /** Checks at once, then every second, whether the process has ended. */
-export function poll(api: DaemonApi): void {
+function poll(api: DaemonApi): void {
   if (isRunning(api, ownProcess(api))) api.startTimer('stopPoll', STOP_POLL_MS, { type: POLL_TICK })
   else api.sendEvent(api.id, { type: PROCESS_GONE })
 }
 
-export function stopPolling(api: DaemonApi): void {
-  api.cancelTimer('stopTimeout')
-  api.cancelTimer('stopPoll')
-}
-
-/**
- * Sends SIGKILL from the daemon itself. Simplified: the process reports whether it has ended; the daemon does not read
- * /proc.
- */
-export function kill(api: DaemonApi): void {
-  const id = processId(ownProcess(api).info.id)
-  if (api.isUp(id)) api.send(id, 'SIGKILL', {})
-  else api.sendEvent(api.id, { type: 'killed', gone: true })
-}
-
-export function noteSurvived(api: DaemonApi): void {
-  const entry = ownProcess(api)
-  entry.message = `stop process ${entry.info.id} pid ${entry.pid} failed`
-  answerOpenStopRequest(api, { result: false, code: DAEMON_ERROR_CODES.stop, message: entry.message })
-}
-
-export function reload(api: DaemonApi, event: SimEvent): void {
-  const { info } = ownProcess(api)
-  const replyTo = event['replyTo'] as OpenDaemonRequest
-  if (info.reloadCmd === '')
-    return fail(api, replyTo, DAEMON_ERROR_CODES.stop, `process ${info.id} has no reload command`)
-  ownProcess(api).reloadRequest = replyTo
-  api.send(processId(info.id), 'ReloadCmd', { command: info.reloadCmd, workDir: info.workDir, envs: info.envs })
-}
-
-export function answerReload(api: DaemonApi): void {
-  const entry = ownProcess(api)
-  if (entry.reloadRequest) answer(api, entry.reloadRequest, { result: true })
-  entry.reloadRequest = null
-}
-
-/** Removes the process from memory. The code of BCS keeps its file, so that a restarted daemon reads it again. */
-export function forget(api: DaemonApi): void {
-  const { info } = ownProcess(api)
-  if (!api.data.asImplemented) delete daemonDisk(api).processes[info.id]
-  api.data.processes.delete(info.id)
-  api.removeMachine(api.id)
-}
+export const RUNNING_EFFECTS = {
+  /** Runs the start command and waits for its end: it must start the process in the background. */
+  execStart: (api) => {
+    const { info } = ownProcess(api)
+    const { agent, asImplemented } = api.data
+    if (!isFoundCommand(api, info.startCmd)) {
+      const message = `fork/exec ${info.startCmd}: no such file or directory`
+      api.sendEvent(api.id, { type: START_SCRIPT_ENDED, exitCode: COMMAND_NOT_FOUND, message })
+      return
+    }
+    api.startProcess(osProcess({ id: info.id, agent, behaviour: info.behaviour, tellsExit: !asImplemented }))
+    const { startCmd, workDir, envs, user } = info
+    api.send(processId(info.id), 'StartCmd', { command: startCmd, workDir, envs, user })
+  },
+  noteStarted: (api) => {
+    ownProcess(api).lastStartTime = unixSeconds(api)
+    answerOpen(api, 'restartRequest', { result: true })
+  },
+  /** Arms a timer that only shows the start grace period; the check itself compares whole seconds. */
+  armGrace: (api) => api.startTimer('startGracePeriod', ownProcess(api).info.startGracePeriod * 1000),
+  noteRunning: (api) => {
+    const entry = ownProcess(api)
+    if (entry.pid === 0) entry.pid = nextInt(api.rng, 1000, 32_767)
+    entry.message = `process ${entry.info.id} is running`
+  },
+  noteFailed: (api, event) => {
+    const entry = ownProcess(api)
+    const code = event['exitCode'] as number | undefined
+    entry.message = (event['message'] as string | undefined) ?? `exit status ${code ?? 1}`
+    if (!api.data.asImplemented && code !== undefined) entry.exitCode = code
+    releasePackageLock(api)
+  },
+  /** Stores the exit code, which the daemon receives only in the design. The next check changes the state. */
+  noteExit: (api, event) => {
+    ownProcess(api).exitCode = event['exitCode'] as number | null // -- copied from the message `exit`
+  },
+  noteDone: (api) => {
+    const entry = ownProcess(api)
+    entry.message = `process ${entry.info.id} is done`
+    answerOpen(api, 'stopRequest', { result: true })
+    if (entry.restartRequest) api.sendEvent(api.id, { type: 'create' })
+  },
+  /** Refuses a request to stop a process that is starting or stopping. */
+  refuseStop: (api, event) => {
+    const replyTo = event['replyTo'] as OpenDaemonRequest | null
+    const { info } = ownProcess(api)
+    const message = `process ${info.id} can't be stopped`
+    if (replyTo) fail(api, replyTo, DAEMON_ERROR_CODES.stop, message)
+  },
+  /** Answers a request to stop a process that is stopped already. */
+  answerStop: (api, event) => {
+    const replyTo = event['replyTo'] as OpenDaemonRequest | null
+    if (replyTo) answer(api, replyTo, { result: true })
+  },
+  /**
+   * Runs the stop command and waits for its end without a limit. If the process has ended already, the command has no
+   * effect.
+   */
+  execStop: (api, event) => {
+    const entry = ownProcess(api)
+    const { info } = entry
+    entry.stopRequest = event['replyTo'] as OpenDaemonRequest | null
+    entry.stopTimeout = event['timeout'] as number
+    const id = processId(info.id)
+    if (info.stopCmd === '' || !isFoundCommand(api, info.stopCmd) || !api.isUp(id)) return stopCmdEnded(api)
+    api.link(id)
+    api.send(id, 'StopCmd', { command: info.stopCmd, workDir: info.workDir, envs: info.envs })
+  },
+  stopCmdEnded,
+  startPolling: (api) => {
+    api.startTimer('stopTimeout', ownProcess(api).stopTimeout * 1000)
+    poll(api)
+  },
+  poll,
+  stopPolling: (api) => {
+    api.cancelTimer('stopTimeout')
+    api.cancelTimer('stopPoll')
+  },
+  /**
+   * Sends SIGKILL from the daemon itself. Simplified: the process reports whether it has ended; the daemon does not
+   * read /proc.
+   */
+  kill: (api) => {
+    const id = processId(ownProcess(api).info.id)
+    if (api.isUp(id)) api.send(id, 'SIGKILL', {})
+    else api.sendEvent(api.id, { type: 'killed', gone: true })
+  },
+  noteSurvived: (api) => {
+    const entry = ownProcess(api)
+    entry.message = `stop process ${entry.info.id} pid ${entry.pid} failed`
+    answerOpen(api, 'stopRequest', { result: false, code: DAEMON_ERROR_CODES.stop, message: entry.message })
+  },
+  reload: (api, event) => {
+    const { info } = ownProcess(api)
+    const replyTo = event['replyTo'] as OpenDaemonRequest
+    if (info.reloadCmd === '')
+      return fail(api, replyTo, DAEMON_ERROR_CODES.stop, `process ${info.id} has no reload command`)
+    ownProcess(api).reloadRequest = replyTo
+    api.send(processId(info.id), 'ReloadCmd', { command: info.reloadCmd, workDir: info.workDir, envs: info.envs })
+  },
+  answerReload: (api) => answerOpen(api, 'reloadRequest', { result: true }),
+  /** Removes the process from memory. The code of BCS keeps its file, so that a restarted daemon reads it again. */
+  forget: (api) => {
+    const { info } = ownProcess(api)
+    if (!api.data.asImplemented) delete storedProcesses(api)[info.id]
+    api.data.processes.delete(info.id)
+    api.removeMachine(api.id)
+  },
+} satisfies Effects<DaemonApi>

@@ -16,7 +16,7 @@ export type LoopName = (typeof LOOPS)[number]
 
 export interface Loop {
   /** Tasks left in the current round. */
-  queue: readonly string[]
+  queue: string[]
   /** The request whose response the loop waits for. */
   openRequest: DaemonRequest | null
 }

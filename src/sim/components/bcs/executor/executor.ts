@@ -68,20 +68,6 @@ function forgetUpdate(api: ExecutorApi, event: Received<'executor', 'acknowledge
   if (pending.size === 0) api.sendEvent(api.id, { type: 'acknowledgedAll' })
 }
 
-function awaitAcknowledgements(api: ExecutorApi): void {
-  if (api.data.pending.size === 0) api.sendEvent(api.id, { type: 'acknowledgedAll' })
-  else api.startTimer('ackWait', ACK_WAIT_MS)
-}
-
-/**
- * Arms the next check of the main loop, every second since the start. The executor then ends with exit code 1 in all
- * cases.
- */
-function exitSoon(api: ExecutorApi): void {
-  const uptimeMs = api.now - api.data.startedAt
-  api.startTimer('exitLook', EXIT_POLL_MS - (uptimeMs % EXIT_POLL_MS))
-}
-
 export const EXECUTOR_EFFECTS = {
   noteStart: (api) => {
     api.data.startedAt = api.now
@@ -103,9 +89,19 @@ export const EXECUTOR_EFFECTS = {
   waitToCheck: health.waitToCheck,
   check: health.check,
   checked: on('checked', health.checked),
-  awaitAcknowledgements,
+  awaitAcknowledgements: (api) => {
+    if (api.data.pending.size === 0) api.sendEvent(api.id, { type: 'acknowledgedAll' })
+    else api.startTimer('ackWait', ACK_WAIT_MS)
+  },
   stopWaiting: (api) => api.cancelTimer('ackWait'),
-  exitSoon,
+  /**
+   * Arms the next check of the main loop, every second since the start. The executor then ends with exit code 1 in all
+   * cases.
+   */
+  exitSoon: (api) => {
+    const uptimeMs = api.now - api.data.startedAt
+    api.startTimer('exitLook', EXIT_POLL_MS - (uptimeMs % EXIT_POLL_MS))
+  },
   exit: (api) => api.send(api.data.input.driver, 'stop', {}),
 } satisfies Effects<ExecutorApi>
 

@@ -7,15 +7,7 @@
 import type { DaemonAnswer, ProcessInfo, StatusInfo } from '#model/messages/bcsBodies.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { Received } from '../../../kernel/handlers.ts'
-import {
-  type DaemonRequest,
-  decodeData,
-  type ExecutorApi,
-  type LoopName,
-  LOOPS,
-  type TaskEntry,
-  taskMachineOf,
-} from './data.ts'
+import { decodeData, LOOPS, taskMachineOf, type DaemonRequest, type ExecutorApi, type LoopName } from './data.ts'
 import { requestFromDaemon, finishDaemonRequest, sendToDaemon } from './requests.ts'
 
 const POLL_MS = 1000
@@ -28,8 +20,9 @@ const taskMachineId = (api: ExecutorApi, id: string): string => taskMachineOf(ap
 
 const taskState = (api: ExecutorApi, id: string): string | null => api.stateOf(taskMachineId(api, id))
 
-function taskEntry(id: string, process: ProcessInfo, message: string): TaskEntry {
-  return { id, process, message, healthy: null, failures: 0, runningAt: 0, isShutDown: false }
+function addTask(api: ExecutorApi, id: string, process: ProcessInfo, message: string): void {
+  api.data.tasks.set(id, { id, process, message, healthy: null, failures: 0, runningAt: 0, isShutDown: false })
+  api.spawn('process-executor/task', taskMachineId(api, id), { id })
 }
 
 /** Parses all tasks of the group first. An executor gets only one group. */
@@ -37,33 +30,20 @@ export function launch(api: ExecutorApi, event: Received<'executor', 'launchTask
   const { taskGroup } = event.body
   const { tasks, loops } = api.data
   for (const task of taskGroup.tasks) {
+    const id = task.taskId
     const process = decodeData(task)
-    if (process) tasks.set(task.taskId, taskEntry(task.taskId, process, ''))
-    else return rejectMalformedTask(api, task.taskId)
-    api.spawn('process-executor/task', taskMachineId(api, task.taskId), { id: task.taskId })
+    addTask(api, id, process ?? ({ id } as ProcessInfo), process ? '' : `task ${id} data is empty`)
+    if (process) continue
+    api.sendEvent(taskMachineId(api, id), { type: 'broken' })
+    api.sendEvent(api.id, { type: 'badTask' })
+    return
   }
   loops.launch.queue = [...tasks.keys()]
   createNext(api)
 }
 
-function rejectMalformedTask(api: ExecutorApi, id: string): void {
-  const process = { id } as ProcessInfo
-  api.data.tasks.set(id, taskEntry(id, process, `task ${id} data is empty`))
-  api.spawn('process-executor/task', taskMachineId(api, id), { id })
-  api.sendEvent(taskMachineId(api, id), { type: 'broken' })
-  api.sendEvent(api.id, { type: 'badTask' })
-}
-
-/** The next task of the round, or null at its end. */
-function takeNextTask(api: ExecutorApi, name: LoopName): string | null {
-  const loop = api.data.loops[name]
-  const [id = null, ...rest] = loop.queue
-  loop.queue = rest
-  return id
-}
-
 function createNext(api: ExecutorApi): void {
-  const id = takeNextTask(api, 'launch')
+  const id = api.data.loops.launch.queue.shift()
   const task = api.data.tasks.get(id ?? '')
   if (!task) {
     api.sendEvent(api.id, { type: 'launched' })
@@ -102,8 +82,8 @@ export function inspectRound(api: ExecutorApi): void {
 }
 
 function inspectNext(api: ExecutorApi): void {
-  const id = takeNextTask(api, 'inspect')
-  if (id === null) return armInspectRound(api)
+  const id = api.data.loops.inspect.queue.shift()
+  if (id === undefined) return armInspectRound(api)
   if (!requestFromDaemon(api, 'inspect', id, 'GET /process/{id}/status', { id })) inspectNext(api)
 }
 
@@ -147,8 +127,8 @@ export function shutdownRound(api: ExecutorApi): void {
 }
 
 function shutdownNext(api: ExecutorApi): void {
-  const id = takeNextTask(api, 'shutdown')
-  if (id === null) return endShutdownRound(api)
+  const id = api.data.loops.shutdown.queue.shift()
+  if (id === undefined) return endShutdownRound(api)
   if (!requestFromDaemon(api, 'shutdown', id, 'GET /process/{id}/status', { id })) endShutdownRound(api)
 }
 

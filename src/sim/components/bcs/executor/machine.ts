@@ -27,7 +27,6 @@ const shutdownSteps = {
 
 export const executorMachine = setupMachine<typeof EXECUTOR_EFFECTS>().createMachine({
   id: 'processExecutor',
-  context: {},
   initial: 'unknown',
   entry: 'noteStart',
   on: {

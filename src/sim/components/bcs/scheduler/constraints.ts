@@ -8,11 +8,9 @@ import type { Offer } from '#model/messages/objects.ts'
 import { compilePattern, matchesWhole } from '#model/pattern.ts'
 
 /** A running taskgroup: its host's attributes, and the labels of its application. */
-export interface Placed {
+export interface Placed extends AgentPlace {
   readonly app: string
-  readonly attributes: Readonly<Record<string, string>>
   readonly labels: Readonly<Record<string, string>>
-  readonly hostname: string
 }
 
 export type AgentPlace = Pick<Offer, 'hostname' | 'attributes'>
@@ -30,39 +28,26 @@ function operandsOf({ set, text }: ConstraintEntry): readonly string[] {
   return set?.item ?? (text ? [text.value] : [])
 }
 
-/** Number of the application's groups on hosts with the same value. */
-function countWithValue(entry: ConstraintEntry, app: string, value: string, placed: readonly Placed[]): number {
-  return placed.filter((group) => group.app === app && valueOf(group, entry.name) === value).length
-}
-
-/** Whether no other value of the set has fewer groups, so that the counts differ by at most 1. */
-function isEven(entry: ConstraintEntry, app: string, value: string, placed: readonly Placed[]): boolean {
-  const counts = operandsOf(entry).map((one) => countWithValue(entry, app, one, placed))
-  return operandsOf(entry).includes(value) && countWithValue(entry, app, value, placed) <= Math.min(...counts)
-}
-
 function hasLabel({ labels }: Placed, label: string): boolean {
   const colon = label.indexOf(':')
   return colon > 0 && labels[label.slice(0, colon)] === label.slice(colon + 1)
 }
 
-function holds(
-  entry: ConstraintEntry,
-  { name: app }: ProcessSpec,
-  place: AgentPlace,
-  placed: readonly Placed[],
-): boolean {
+function holds(entry: ConstraintEntry, app: string, place: AgentPlace, placed: readonly Placed[]): boolean {
   if (entry.operate === 'EXCLUDE')
     return !placed.some(
       (group) => group.hostname === place.hostname && operandsOf(entry).some((label) => hasLabel(group, label)),
     )
   const value = valueOf(place, entry.name)
   if (value === null) return false
+  /** Number of the application's groups on hosts with this value. */
+  const countAt = (one: string) =>
+    placed.filter((group) => group.app === app && valueOf(group, entry.name) === one).length
   switch (entry.operate) {
     case 'UNIQUE':
-      return countWithValue(entry, app, value, placed) === 0
+      return countAt(value) === 0
     case 'MAXPER':
-      return countWithValue(entry, app, value, placed) < Number(entry.text?.value ?? 0)
+      return countAt(value) < Number(entry.text?.value ?? 0)
     case 'CLUSTER':
       return operandsOf(entry).includes(value)
     case 'LIKE':
@@ -70,7 +55,8 @@ function holds(
     case 'UNLIKE':
       return !operandsOf(entry).some((pattern) => matches(pattern, value))
     case 'GROUPBY':
-      return isEven(entry, app, value, placed)
+      // No other value of the set may have fewer groups, so that the counts differ by at most 1.
+      return operandsOf(entry).includes(value) && countAt(value) <= Math.min(...operandsOf(entry).map(countAt))
     case 'GREATER':
       return Number(value) > (entry.scalar?.value ?? Number.POSITIVE_INFINITY)
   }
@@ -83,6 +69,6 @@ function entryText(entry: ConstraintEntry): string {
 
 /** The first group of constraints of which none is met, as `rack:CLUSTER:a|b`; null if the taskgroup may go there. */
 export function unmetConstraint(spec: ProcessSpec, place: AgentPlace, placed: readonly Placed[]): string | null {
-  const unmet = spec.constraint.find((entries) => !entries.some((entry) => holds(entry, spec, place, placed)))
+  const unmet = spec.constraint.find((entries) => !entries.some((entry) => holds(entry, spec.name, place, placed)))
   return unmet?.map(entryText).join(' or ') ?? null
 }

@@ -234,18 +234,12 @@ function executorInfo(groupId: string, frameworkId: string | null): ExecutorInfo
   }
 }
 
-export interface NewGroup {
-  readonly id: string
-  readonly taskIds: readonly string[]
-  readonly operation: Operation
-}
-
 /** Nanoseconds since 1970: last part of a taskgroup's id, first part of a task's id. */
 function nanotime(api: BcsApi): string {
   return `${EPOCH_MS + api.now}000000`
 }
 
-export function newGroup(api: BcsApi, spec: ProcessSpec, index: number, offer: Offer): NewGroup {
+export function newGroup(api: BcsApi, spec: ProcessSpec, index: number, offer: Offer) {
   const { framework, spec: scheduler, store } = api.data
   const tail = `${index}.${spec.name}.${spec.namespace}.${framework}`
   const id = `${tail}.${nanotime(api)}`

@@ -11,23 +11,19 @@ export interface RecordRef {
   readonly id: string
 }
 
+const OPEN_STATUSES = ['staging', 'starting', 'running', 'killing', 'lost', 'restarting']
+const GROUP_STATUSES = [...OPEN_STATUSES, 'finish', 'fail', 'error', 'killed']
+const APP_STATUSES = ['staging', 'deploying', 'running', 'abnormal', 'finish', 'error', 'operating']
+
+/** Transitions in which each event leads to the state of the same name. */
+const followStatus = (statuses: readonly string[]) => Object.fromEntries(statuses.map((name) => [name, `.${name}`]))
+
 /** A taskgroup has the worst status of its tasks. `noteStatus` stores it; the `group…` actions may reschedule. */
 export const taskgroupMachine = setupMachine<typeof GROUP_EFFECTS, RecordRef>().createMachine({
   id: 'taskgroup',
   context: ({ input }) => input,
   initial: 'staging',
-  on: {
-    staging: '.staging',
-    starting: '.starting',
-    running: '.running',
-    killing: '.killing',
-    lost: '.lost',
-    restarting: '.restarting',
-    finish: '.finish',
-    fail: '.fail',
-    error: '.error',
-    killed: '.killed',
-  },
+  on: followStatus(GROUP_STATUSES),
   states: {
     staging: { entry: 'noteStatus' },
     starting: { entry: 'noteStatus' },
@@ -47,24 +43,8 @@ export const appMachine = setupMachine<typeof APP_EFFECTS, RecordRef>().createMa
   id: 'application',
   context: ({ input }) => input,
   initial: 'staging',
-  on: {
-    staging: '.staging',
-    deploying: '.deploying',
-    running: '.running',
-    abnormal: '.abnormal',
-    finish: '.finish',
-    error: '.error',
-    operating: '.operating',
-  },
-  states: {
-    staging: { entry: 'notePoint' },
-    deploying: { entry: 'notePoint' },
-    running: { entry: 'notePoint' },
-    abnormal: { entry: 'notePoint' },
-    finish: { entry: 'notePoint' },
-    error: { entry: 'notePoint' },
-    operating: { entry: 'notePoint' },
-  },
+  on: followStatus(APP_STATUSES),
+  states: Object.fromEntries(APP_STATUSES.map((status) => [status, { entry: 'notePoint' } as const])),
 })
 
 // Events of a transaction. Their values are the names that traces contain.

@@ -7,8 +7,8 @@ import { getOrAdd } from '#base/collections.ts'
 import { type Resources, scalarMilli } from '#model/resources.ts'
 import { addedAgent } from '#model/scenario/action.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import type { SimEvent } from '../../../kernel/definition.ts'
-import type { Received } from '../../../kernel/handlers.ts'
+import type { Effects } from '../../../kernel/definition.ts'
+import { receiver } from '../../../kernel/handlers.ts'
 import { toResources } from '../../resourceText.ts'
 import type { BcsApi, Offer, PooledOffer } from './data.ts'
 import * as calls from './calls.ts'
@@ -21,48 +21,9 @@ export const LOST_AGENT_MS = 180_000
 
 const timerOf = (host: string): string => `offerLife ${host}`
 
-/** Adds offers to the pool. If a host already has one, both offers are declined. */
-export function keepOffers(api: BcsApi, event: Received<'driver', 'OFFERS'>): void {
-  const { pool } = api.data
-  for (const offer of event.body.offers) {
-    const { hostname } = offer
-    const pooled = pool.get(hostname)
-    if (pooled) {
-      drop(api, hostname)
-      calls.decline(api, [pooled.offer.id, offer.id])
-    } else {
-      pool.set(hostname, { offer, since: api.now })
-      api.startTimer(timerOf(hostname), OFFER_LIFE_MS, { type: 'offerLife', host: hostname }, { isBackground: true })
-    }
-  }
-}
-
 function drop(api: BcsApi, host: string): void {
   api.data.pool.delete(host)
   api.cancelTimer(timerOf(host))
-}
-
-/** Handles the timer `offerLife`. */
-export function declineExpiredOffer(api: BcsApi, event: SimEvent): void {
-  const host = event['host'] as string
-  const pooled = api.data.pool.get(host)
-  if (!pooled) return
-  drop(api, host)
-  calls.decline(api, [pooled.offer.id])
-}
-
-export function rescinded(api: BcsApi, event: Received<'driver', 'RESCIND'>): void {
-  const { offerId } = event.body
-  for (const [host, { offer }] of api.data.pool) if (offer.id === offerId) drop(api, host)
-}
-
-export function clearPool(api: BcsApi): void {
-  for (const host of api.data.pool.keys()) drop(api, host)
-}
-
-/** Called when a transaction uses the offer of a host. */
-export function removeUsedOffer(api: BcsApi, event: SimEvent): void {
-  drop(api, event['host'] as string)
 }
 
 const totalsCache = new WeakMap<Scenario, ReadonlyMap<string, Resources>>()
@@ -99,13 +60,49 @@ export function rankedOffers(api: BcsApi): readonly Offer[] {
   return usable.sort((a, b) => scoreOf(b) - scoreOf(a) || (a.hostname < b.hostname ? -1 : 1))
 }
 
-/**
- * Notes when a host's agent was lost. FAILURE has only the agent's Mesos id, so taskgroups and offers give the host.
- */
-export function noteFailure(api: BcsApi, event: Received<'driver', 'FAILURE'>): void {
-  const { agentId, executorId } = event.body
-  if (executorId !== undefined) return
-  const groupsOnAgent = [...api.data.store.groups.values()].filter(({ slaveId }) => slaveId === agentId)
-  for (const { agent: host } of groupsOnAgent) api.data.lost.set(host, api.now)
-  for (const [host, { offer }] of api.data.pool) if (offer.agentId === agentId) api.data.lost.set(host, api.now)
-}
+const on = receiver<BcsApi, 'driver'>()
+
+export const POOL_EFFECTS = {
+  /** Adds offers to the pool. If a host already has one, both offers are declined. */
+  keepOffers: on('OFFERS', (api, event) => {
+    const { pool } = api.data
+    for (const offer of event.body.offers) {
+      const { hostname } = offer
+      const pooled = pool.get(hostname)
+      if (pooled) {
+        drop(api, hostname)
+        calls.decline(api, [pooled.offer.id, offer.id])
+      } else {
+        pool.set(hostname, { offer, since: api.now })
+        api.startTimer(timerOf(hostname), OFFER_LIFE_MS, { type: 'offerLife', host: hostname }, { isBackground: true })
+      }
+    }
+  }),
+  /** Declines an offer when its timer `offerLife` expires. */
+  giveBack: (api, event) => {
+    const host = event['host'] as string
+    const pooled = api.data.pool.get(host)
+    if (!pooled) return
+    drop(api, host)
+    calls.decline(api, [pooled.offer.id])
+  },
+  rescinded: on('RESCIND', (api, { body: { offerId } }) => {
+    for (const [host, { offer }] of api.data.pool) if (offer.id === offerId) drop(api, host)
+  }),
+  /** Called when a transaction uses the offer of a host. */
+  taken: (api, event) => {
+    drop(api, event['host'] as string)
+  },
+  clearPool: (api) => {
+    for (const host of api.data.pool.keys()) drop(api, host)
+  },
+  /**
+   * Notes when a host's agent was lost. FAILURE has only the agent's Mesos id, so taskgroups and offers give the host.
+   */
+  noteFailure: on('FAILURE', (api, { body: { agentId, executorId } }) => {
+    if (executorId !== undefined) return
+    const groupsOnAgent = [...api.data.store.groups.values()].filter(({ slaveId }) => slaveId === agentId)
+    for (const { agent: host } of groupsOnAgent) api.data.lost.set(host, api.now)
+    for (const [host, { offer }] of api.data.pool) if (offer.agentId === agentId) api.data.lost.set(host, api.now)
+  }),
+} satisfies Effects<BcsApi>

@@ -31,8 +31,8 @@ import {
 } from './data.ts'
 import * as calls from './calls.ts'
 import { appMachine, taskgroupMachine, transactionMachine } from './machines.ts'
-import * as pool from './pool.ts'
 import { recordOnStatusEntry } from './appPoint.ts'
+import { POOL_EFFECTS } from './pool.ts'
 import { begin, close, giveUp, attempt, scheduleNextAttempt } from './transactions.ts'
 
 /** Time without an event from the master after which the scheduler reconnects. */
@@ -40,7 +40,6 @@ const SILENT_MASTER_MS = 120_000
 
 export const bcsMachine = setupMachine<typeof SCHEDULER_EFFECTS>().createMachine({
   id: 'bcs',
-  context: {},
   initial: 'running',
   entry: 'start',
   states: {
@@ -113,8 +112,7 @@ function restore(api: BcsApi): void {
 }
 
 function noteRegistered(api: BcsApi, event: Received<'driver', 'SUBSCRIBED'>): void {
-  const { frameworkId } = event.body
-  api.data.store.frameworkId = frameworkId ?? api.data.store.frameworkId
+  api.data.store.frameworkId = event.body.frameworkId
   api.startTimer('masterSilence', SILENT_MASTER_MS, { type: 'masterSilence' }, { isBackground: true })
 }
 
@@ -123,13 +121,6 @@ function takeEvents(api: BcsApi, event: Received<'scheduler', 'received'>): void
   const { events } = event.body
   api.data.lastEventAt = api.now
   for (const { type, body } of events) api.sendEvent(api.id, { type, body })
-}
-
-/** Makes the library reconnect after a silence of the master: it drops its connections and detects the leader again. */
-function watchMaster(api: BcsApi): void {
-  const silentMs = api.now - api.data.lastEventAt
-  if (silentMs >= SILENT_MASTER_MS) api.sendEvent(api.data.driver, { type: 'detected', leader: 'master' })
-  else api.startTimer('masterSilence', SILENT_MASTER_MS - silentMs, { type: 'masterSilence' }, { isBackground: true })
 }
 
 function bcsData(input: unknown, scenario: Scenario): BcsData {
@@ -145,13 +136,8 @@ const SCHEDULER_EFFECTS = {
   endSubscribing: (api) => api.cancelTimer('subscribeAgain'),
   noteRegistered: on('SUBSCRIBED', noteRegistered),
   takeEvents: on('received', takeEvents),
-  keepOffers: on('OFFERS', pool.keepOffers),
-  giveBack: pool.declineExpiredOffer,
-  rescinded: on('RESCIND', pool.rescinded),
-  taken: pool.removeUsedOffer,
-  clearPool: pool.clearPool,
+  ...POOL_EFFECTS,
   noteUpdate: on('UPDATE', apps.noteUpdate),
-  noteFailure: on('FAILURE', pool.noteFailure),
   submitProcess: on('POST /processes', apps.submitProcess),
   stopProcess: on('DELETE /processes/{name}', apps.stopProcess),
   commandProcess: on(['PUT /processes/{name}/reload', 'PUT /processes/{name}/restart'], apps.commandProcess),
@@ -160,7 +146,14 @@ const SCHEDULER_EFFECTS = {
   revive: (api, event) => sendCall(api, 'REVIVE', { roles: rolesOf(event) }),
   reconcile: (api) => sendCall(api, 'RECONCILE', { tasks: [] }),
   checkSilence: apps.loseSilentTaskgroups,
-  watchMaster,
+  /**
+   * Makes the library reconnect after a silence of the master: it drops its connections and detects the leader again.
+   */
+  watchMaster: (api) => {
+    const silentMs = api.now - api.data.lastEventAt
+    if (silentMs >= SILENT_MASTER_MS) api.sendEvent(api.data.driver, { type: 'detected', leader: 'master' })
+    else api.startTimer('masterSilence', SILENT_MASTER_MS - silentMs, { type: 'masterSilence' }, { isBackground: true })
+  },
   teardown: (api) => sendCall(api, 'TEARDOWN', {}),
   ...EXIT_EFFECTS,
 } satisfies Effects<BcsApi>

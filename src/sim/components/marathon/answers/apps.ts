@@ -13,18 +13,15 @@ import { tasksOf } from './tasks.ts'
 import type { MarathonView } from './view.ts'
 import { podJson } from '#model/marathon/writePod.ts'
 
-export type Embed = 'tasks' | 'deployments' | 'readiness' | 'counts' | 'lastTaskFailure' | 'taskStats'
+const PLAIN_EMBEDS = ['deployments', 'readiness', 'counts', 'lastTaskFailure', 'taskStats'] as const
+export type Embed = 'tasks' | (typeof PLAIN_EMBEDS)[number]
 
 const PREFIX = /^(?:group\.apps|apps|app)\./
 /** `embed` values and the members that they add. Deprecated values add more than their name suggests. */
 const EMBEDS: ReadonlyMap<string, readonly Embed[]> = new Map<string, readonly Embed[]>([
   ['tasks', ['tasks', 'deployments']],
   ['failures', ['tasks', 'lastTaskFailure', 'deployments']],
-  ['deployments', ['deployments']],
-  ['readiness', ['readiness']],
-  ['lastTaskFailure', ['lastTaskFailure']],
-  ['counts', ['counts']],
-  ['taskStats', ['taskStats']],
+  ...PLAIN_EMBEDS.map((name) => [name, [name]] as const),
 ])
 
 /** Parses `embed` values with or without a prefix. */

@@ -13,22 +13,18 @@ export function usedBy({ data }: MasterView, id: string): Resources {
   return sumResources([...data.agents.values()].map(({ used }) => used.get(id) ?? NO_RESOURCES))
 }
 
-/** The driver's address. A scheduler over HTTP has none. */
-function pidOf(view: MasterView, { pid, v1, info }: FrameworkRecord): { readonly pid?: string } {
-  return v1 || pid === '' ? {} : { pid: `scheduler@${addressOf(view, info.hostname, SCHEDULER_PORT)}` }
-}
-
 const SCHEDULER_PORT = 15_101
 
 export function frameworkSummary(view: MasterView, framework: FrameworkRecord): JsonObject {
   const { data, stateOf } = view
-  const { id, name, info, pid } = framework
+  const { id, name, info, pid, v1 } = framework
   const state = stateOf(frameworkMachineId(framework)) ?? ''
   const offered = sumResources(offersOf(data, framework).map(({ resources }) => resources))
   return {
     id,
     name: view.frameworkName(name),
-    ...pidOf(view, framework),
+    // The driver's address. A scheduler over HTTP has none.
+    ...(v1 || pid === '' ? {} : { pid: `scheduler@${addressOf(view, info.hostname, SCHEDULER_PORT)}` }),
     used_resources: resourcesJson(usedBy(view, id)),
     offered_resources: resourcesJson(offered),
     capabilities: [...info.capabilities],

@@ -3,22 +3,11 @@ import { secondsAt } from '#base/units.ts'
 import type { JsonObject } from '#model/marathon/jsonText.ts'
 import type { WorldView } from '../../../kernel/definition.ts'
 import type { LiveServerInfo } from '../../served.ts'
-import { agentMachineId } from '../lookUp.ts'
 import { agentJson, recoveredAgents, VERSION } from './agents.ts'
 import { flagsAnswer } from './flags.ts'
 import { frameworksAnswer } from './frameworks.ts'
 import { domainJson } from './values.ts'
-import { addressOf, masterInfoOf, type MasterView, masterView } from './view.ts'
-
-function countsOf({ data, stateOf }: MasterView): JsonObject {
-  const agents = [...data.agents.values()]
-  const active = agents.filter((agent) => stateOf(agentMachineId(agent)) === 'registered.connected.active').length
-  return {
-    activated_slaves: active,
-    deactivated_slaves: agents.length - active,
-    unreachable_slaves: data.unreachable.size,
-  }
-}
+import { addressOf, masterInfoOf, masterView } from './view.ts'
 
 /** The answer to `GET /state`, or null while no master leads. */
 export function stateAnswer(world: WorldView, served: LiveServerInfo | null = null): JsonObject | null {
@@ -29,6 +18,8 @@ export function stateAnswer(world: WorldView, served: LiveServerInfo | null = nu
   const { domain } = scenario.master
   const pid = `master@${addressOf(view, hostname, port)}`
   const where = domain ? { domain: domainJson(domain) } : {}
+  const slaves = [...data.agents.values()].map((agent) => agentJson(view, agent))
+  const activeCount = slaves.filter(({ active }) => active).length
   return {
     ...VERSION,
     start_time: secondsAt(data.startedAt),
@@ -37,12 +28,14 @@ export function stateAnswer(world: WorldView, served: LiveServerInfo | null = nu
     pid,
     hostname,
     capabilities: ['AGENT_UPDATE', 'AGENT_DRAINING', 'QUOTA_V2'],
-    ...countsOf(view),
+    activated_slaves: activeCount,
+    deactivated_slaves: slaves.length - activeCount,
+    unreachable_slaves: data.unreachable.size,
     ...where,
     leader: pid,
     leader_info: { id, pid, port, hostname, ...where },
     ...flagsAnswer(scenario.master),
-    slaves: [...data.agents.values()].map((agent) => agentJson(view, agent)),
+    slaves,
     recovered_slaves: recoveredAgents(view),
     ...frameworksAnswer(view),
     orphan_tasks: [],

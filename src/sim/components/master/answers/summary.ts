@@ -1,5 +1,5 @@
 /** `GET /state-summary`: agents and frameworks with counts of their tasks. Source: readonly_handler.cpp, stateSummary. */
-import { getOrAdd } from '#base/collections.ts'
+import { pushTo } from '#base/collections.ts'
 import type { JsonObject } from '#model/marathon/jsonText.ts'
 import type { WorldView } from '../../../kernel/definition.ts'
 import type { LiveServerInfo } from '../../served.ts'
@@ -21,45 +21,27 @@ const COUNTED_STATES = [
   'TASK_UNREACHABLE',
 ] as const
 
-/** Task counts of an agent or framework. `others`: ids of the agent's frameworks, or of the framework's agents. */
-interface Tally {
-  readonly counts: Record<string, number>
-  readonly others: Set<string>
-}
-
-function tallyIn(tallies: Map<string, Tally>, id: string): Tally {
-  return getOrAdd(tallies, id, () => ({
-    counts: Object.fromEntries(COUNTED_STATES.map((state) => [state, 0])),
-    others: new Set(),
-  }))
-}
-
-function countTask({ counts, others }: Tally, { state }: TaskRecord, other: string): void {
-  if (state in counts) counts[state] = (counts[state] ?? 0) + 1
-  others.add(other)
+function countsByState(tasks: readonly TaskRecord[]): JsonObject {
+  return Object.fromEntries(COUNTED_STATES.map((name) => [name, tasks.filter(({ state }) => state === name).length]))
 }
 
 export function summaryAnswer(world: WorldView, served: LiveServerInfo | null = null): JsonObject | null {
   const view = masterView(world, served)
   if (!view) return null
   const { agents, frameworks } = view.data
-  const onAgents = new Map<string, Tally>()
-  const ofFrameworks = new Map<string, Tally>()
-  for (const framework of frameworks.values())
-    for (const task of allTasks(framework)) {
-      countTask(tallyIn(onAgents, task.slaveId), task, framework.id)
-      countTask(tallyIn(ofFrameworks, framework.id), task, task.slaveId)
-    }
-  const render = ({ counts, others }: Tally, key: string) => ({ ...counts, [key]: [...others] })
+  const tasksByAgent = new Map<string, TaskRecord[]>()
+  for (const task of [...frameworks.values()].flatMap(allTasks)) pushTo(tasksByAgent, task.slaveId, task)
   return {
     hostname: masterInfoOf(view).hostname,
-    slaves: [...agents.values()].map((agent) => ({
-      ...agentJson(view, agent),
-      ...render(tallyIn(onAgents, agent.id), 'framework_ids'),
-    })),
-    frameworks: [...frameworks.values()].map((framework) => ({
-      ...frameworkSummary(view, framework),
-      ...render(tallyIn(ofFrameworks, framework.id), 'slave_ids'),
-    })),
+    slaves: [...agents.values()].map((agent) => {
+      const tasks = tasksByAgent.get(agent.id) ?? []
+      const frameworkIds = new Set(tasks.map(({ frameworkId }) => frameworkId))
+      return { ...agentJson(view, agent), ...countsByState(tasks), framework_ids: [...frameworkIds] }
+    }),
+    frameworks: [...frameworks.values()].map((framework) => {
+      const tasks = allTasks(framework)
+      const slaveIds = new Set(tasks.map(({ slaveId }) => slaveId))
+      return { ...frameworkSummary(view, framework), ...countsByState(tasks), slave_ids: [...slaveIds] }
+    }),
   }
 }

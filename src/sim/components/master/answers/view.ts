@@ -36,18 +36,15 @@ export function masterInfoOf({ data, served }: MasterView): MasterInfo {
 /** Returns null while no master leads: it then does not answer, or answers 503. */
 export function masterView(world: WorldView, served: LiveServerInfo | null = null): MasterView | null {
   if (world.stateOf('master') !== 'leading') return null
-  const data = world.dataOf('master') as MasterData | null
   const { scenario } = world
-  return (
-    data && {
-      data,
-      scenario,
-      served,
-      stateOf: (id) => world.stateOf(id),
-      frameworkName: nameLookup(() => scenario.frameworks.map(({ id, name }) => [id, name])),
-      hostname: nameLookup(() => scenario.agents.map(({ id, hostname }) => [id, hostname])),
-    }
-  )
+  return {
+    data: world.dataOf('master') as MasterData,
+    scenario,
+    served,
+    stateOf: (id) => world.stateOf(id),
+    frameworkName: nameLookup(() => scenario.frameworks.map(({ id, name }) => [id, name])),
+    hostname: nameLookup(() => scenario.agents.map(({ id, hostname }) => [id, hostname])),
+  }
 }
 
 /** Registered and completed frameworks. */

@@ -20,6 +20,8 @@ const TO_OPERATOR_STATE = [
   { guard: 'isDeactivated', target: '#agent.registered.connected.deactivated' },
 ] as const
 
+const READMIT = [...TO_OPERATOR_STATE, { target: 'registered' }].map((to) => ({ ...to, actions: 'readmit' as const }))
+
 const agent = setupMachine<typeof AGENT_EFFECTS, AgentContext>().extend({
   delays: { agentReregisterTimeout: ({ context }) => context.reregisterTimeoutMs },
   guards: {
@@ -45,14 +47,7 @@ export const agentMachine = agent.createMachine({
       },
     },
     registering: { on: { written: { target: 'registered', actions: 'admit' } } },
-    reregistering: {
-      on: {
-        written: [
-          ...TO_OPERATOR_STATE.map((transition) => ({ ...transition, actions: 'readmit' as const })),
-          { target: 'registered', actions: 'readmit' },
-        ],
-      },
-    },
+    reregistering: { on: { written: READMIT } },
     registered: {
       initial: 'connected',
       states: {
@@ -111,10 +106,7 @@ export const agentMachine = agent.createMachine({
     },
     recovered: {
       on: {
-        ReregisterSlaveMessage: [
-          ...TO_OPERATOR_STATE.map((transition) => ({ ...transition, actions: 'readmit' as const })),
-          { target: 'registered', actions: 'readmit' },
-        ],
+        ReregisterSlaveMessage: READMIT,
         markUnreachable: { target: 'markingUnreachable', actions: 'writeUnreachable' },
         markGone: { target: 'markingGone', actions: 'writeGone' },
       },

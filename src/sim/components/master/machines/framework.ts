@@ -24,6 +24,8 @@ const FAIL_OVER = ['keepTimeout', 'update', 'tellFailedOver', 'take', 'discardOf
 const RESUBSCRIBE = ['keepTimeout', 'update', 'rescindOffers', 'take'] as const
 const REGISTERED = ['answerRegistered', 'tellAgents'] as const
 const REREGISTERED = ['answerReregistered', 'tellAgents'] as const
+/** A scheduler subscribes for a framework that has none. */
+const CONNECT = { target: 'connected', actions: ['keepTimeout', 'update', 'take', 'activate', ...REGISTERED] } as const
 
 const framework = setupMachine<typeof FRAMEWORK_EFFECTS, FrameworkContext, string>().extend({
   delays: { failoverTimeout: ({ context }) => context.failoverTimeoutMs },
@@ -52,7 +54,7 @@ export const frameworkMachine = framework.createMachine({
     },
     recovered: {
       on: {
-        SUBSCRIBE: { target: 'connected', actions: ['keepTimeout', 'update', 'take', 'activate', ...REGISTERED] },
+        SUBSCRIBE: CONNECT,
         remove: { target: 'completed', actions: 'removeFramework' },
       },
     },
@@ -97,11 +99,7 @@ export const frameworkMachine = framework.createMachine({
       after: { failoverTimeout: { target: 'completed', actions: 'removeFramework' } },
       on: {
         SUBSCRIBE: [
-          {
-            guard: 'takesOver',
-            target: 'connected',
-            actions: ['keepTimeout', 'update', 'take', 'activate', ...REGISTERED],
-          },
+          { guard: 'takesOver', ...CONNECT },
           {
             guard: 'isSameAddress',
             target: 'connected',

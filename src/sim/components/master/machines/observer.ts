@@ -4,7 +4,7 @@
  */
 import { assign } from 'xstate'
 import { setupMachine } from '../../define.ts'
-import type { OBSERVER_EFFECTS } from '../master.ts'
+import type { OBSERVER_EFFECTS } from '../observers.ts'
 
 export interface ObserverInput {
   readonly agent: string

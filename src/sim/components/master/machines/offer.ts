@@ -7,7 +7,6 @@ import type { OFFER_EFFECTS } from '../offers.ts'
 
 export const offerMachine = setupMachine<typeof OFFER_EFFECTS>().createMachine({
   id: 'offer',
-  context: {},
   initial: 'outstanding',
   states: {
     outstanding: {
