@@ -23,8 +23,7 @@ function allocatorOutcome(context: CliContext, file: string): CaseResult | null 
   }
   const kind = (json as { kind?: unknown } | null)?.kind
   if (kind !== 'allocator' && kind !== 'sorter' && kind !== 'division') return null
-  const outcome = runAllocatorCase(json)
-  return { name: path.basename(file, '.json'), difference: outcome.ok ? null : outcome.difference }
+  return { name: path.basename(file, '.json'), difference: runAllocatorCase(json) }
 }
 
 function marathonOutcomes(context: CliContext, folder: string, files: readonly string[]): CaseResult[] {

@@ -5,8 +5,9 @@
 import { encodeLink } from '#model/link/encode.ts'
 import { MESSAGE_ENTRIES } from '#model/messages/index.ts'
 import { ACTION_NAMES } from '#model/actions/actions.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
-import { addToCoverage, fuzzRun, makeCoverage, replayFailure, type Failure } from '#verification/fuzz/fuzz.ts'
+import { addToCoverage, fuzzRun, makeCoverage, replayFailure } from '#verification/fuzz/fuzz.ts'
 import { isRare, coverageGaps, UNREACHED } from '#verification/fuzz/coverage.ts'
 import { shrink } from '#analysis/shrink/shrink.ts'
 import { rejectPositionals, integerOption, type Args } from '../args.ts'
@@ -41,7 +42,7 @@ const MAX_FAILURES = 3
 const MESSAGES = MESSAGE_ENTRIES.map(({ name }) => name)
 
 /** Prints the smallest scenario that still fails in the same way. */
-async function printShrunkFailure(seed: number, { document, what }: Failure): Promise<void> {
+async function printShrunkFailure(seed: number, document: ScenarioDocument, what: string): Promise<void> {
   const kind = what.split(':')[0] as string
   const small = shrink(document, (smaller) => replayFailure(smaller)?.startsWith(kind) ?? false)
   const link = await encodeLink({ document: small }, deflate)
@@ -60,14 +61,14 @@ async function fuzz(args: Args): Promise<number> {
   process.once('SIGINT', interrupt).once('SIGTERM', interrupt)
   let failures = 0
   for (let seed = first; seed < first + runs && failures < MAX_FAILURES && !isInterrupted; seed += 1) {
-    const { trace, failure } = fuzzRun(seed)
+    const { document, trace, failure } = fuzzRun(seed)
     addToCoverage(coverage, trace)
     progress.show(() => `${coverage.runs} of ${runs} runs, ${failures} broke an invariant`)
     await new Promise((resume) => setImmediate(resume)) // Lets the signal handlers run.
-    if (!failure) continue
+    if (failure === null) continue
     failures += 1
     progress.clear()
-    await printShrunkFailure(seed, failure)
+    await printShrunkFailure(seed, document, failure)
   }
   progress.clear()
   process.off('SIGINT', interrupt).off('SIGTERM', interrupt)

@@ -12,13 +12,13 @@ function casesIn(folder: string): { name: string; json: unknown }[] {
 
 describe("the results of Mesos' own allocator tests and of the DRF paper", () => {
   it.each(casesIn('./__cases__/'))('$name', ({ json }) => {
-    expect(runAllocatorCase(json)).toEqual({ ok: true })
+    expect(runAllocatorCase(json)).toBeNull()
   })
 })
 
 describe('the results recorded from Mesos in random scenarios', () => {
   it.each(casesIn('./__cases__/recorded/'))('$name', ({ json }) => {
-    expect(runAllocatorCase(json)).toEqual({ ok: true })
+    expect(runAllocatorCase(json)).toBeNull()
   })
 })
 
@@ -27,7 +27,7 @@ describe('the order in which agents are visited', () => {
     const cases = [...casesIn('./__cases__/'), ...casesIn('./__cases__/recorded/')]
     for (const { name, json } of cases) {
       for (let seed = 2; seed < 7; seed += 1) {
-        expect({ name, seed, ...runAllocatorCase(json, seed) }).toEqual({ name, seed, ok: true })
+        expect({ name, seed, difference: runAllocatorCase(json, seed) }).toEqual({ name, seed, difference: null })
       }
     }
   })

@@ -6,7 +6,7 @@ import { isPlainObject } from '#base/json.ts'
 import { boolean, withDefault } from '#model/scenario/shape.ts'
 import { performCommand } from './allocatorCommands.ts'
 import { checkExpectation } from './allocatorExpectations.ts'
-import { type CaseResult, failureAtStep } from './caseResult.ts'
+import { firstDifference } from './caseResult.ts'
 import { NUMBER, QUANTITIES, TEXTS, unlimitedList, parseRecord } from './caseShapes.ts'
 import { runDivisionCase } from './divisionCase.ts'
 import { makeHarness, settle, toMs } from './harness.ts'
@@ -20,31 +20,28 @@ const CONFIG = {
 }
 
 /**
- * Runs a case of any kind (`allocator`, `sorter`, `division`). The first difference is a sentence with the step's
- * number. The seed determines the order in which agents are visited; correct results do not depend on it.
+ * Runs a case of any kind (`allocator`, `sorter`, `division`). Returns the first difference, or null if it
+ * passes. The seed determines the order in which agents are visited; correct results do not depend on it.
  */
-export function runAllocatorCase(json: unknown, seed = 1): CaseResult {
-  if (!isPlainObject(json)) return { ok: false, difference: 'the case is not an object' }
+export function runAllocatorCase(json: unknown, seed = 1): string | null {
+  if (!isPlainObject(json)) return 'the case is not an object'
   if (json.kind === 'sorter') return runSorterCase(json)
   if (json.kind === 'division') return runDivisionCase(json)
   if (json.kind === 'allocator') return playSteps(json, seed)
-  return { ok: false, difference: `the kind ${JSON.stringify(json.kind)} is not allocator, sorter or division` }
+  return `the kind ${JSON.stringify(json.kind)} is not allocator, sorter or division`
 }
 
-function playSteps(json: Readonly<Record<string, unknown>>, seed: number): CaseResult {
+function playSteps(json: Readonly<Record<string, unknown>>, seed: number): string | null {
   const config = parseRecord(CONFIG, json.config ?? {})
-  if (!config.ok) return { ok: false, difference: `config ${config.error}` }
+  if (!config.ok) return `config ${config.error}`
   const { allocationInterval, excludeFromFairShare: excludedFromFairShare, ...rest } = config.value
   const options = { allocationIntervalMs: toMs(allocationInterval), excludedFromFairShare, ...rest }
-  if (options.allocationIntervalMs <= 0) return { ok: false, difference: `config 'allocationInterval' is not above 0` }
-  if (!Array.isArray(json.steps)) return { ok: false, difference: `'steps' is not a list` }
+  if (options.allocationIntervalMs <= 0) return `config 'allocationInterval' is not above 0`
   const harness = makeHarness(options, seed)
-  for (const [index, step] of json.steps.entries()) {
-    if (!isPlainObject(step)) return failureAtStep(index, 'undefined', 'is not an object')
-    const name = String(step.do ?? step.expect)
+  return firstDifference(json.steps, (step) => {
+    if (!isPlainObject(step)) return { name: 'undefined', difference: 'is not an object' }
     if (step.do === undefined) settle(harness)
-    const difference = step.do === undefined ? checkExpectation(harness, step) : performCommand(harness, step)
-    if (difference !== null) return failureAtStep(index, name, difference)
-  }
-  return { ok: true }
+    const perform = step.do === undefined ? checkExpectation : performCommand
+    return { name: String(step.do ?? step.expect), difference: perform(harness, step) }
+  })
 }

@@ -3,7 +3,7 @@
  * with its test clock. `step(schema, handler)` defines a command; the handler returns a text only if the step fails.
  */
 import { isPlainObject } from '#base/json.ts'
-import { type Resources, containsResources, formatResources, withRole } from '#model/resources.ts'
+import { containsResources, formatResources, withRole } from '#model/resources.ts'
 import { boolean, choice, optional, required, nullable, object, withDefault } from '#model/scenario/shape.ts'
 import * as agents from '#sim/allocator/agents.ts'
 import * as frameworks from '#sim/allocator/frameworks.ts'
@@ -23,7 +23,7 @@ import {
   splitStep,
   step,
 } from './caseShapes.ts'
-import { type Harness, advance, returnResources, settle, toMs } from './harness.ts'
+import { type Harness, advance, returnResources, settle, toMs, isSelected, type Offer } from './harness.ts'
 
 const FRAMEWORK_CAPABILITIES = Object.keys(ABILITY) as (keyof typeof ABILITY)[]
 const NAME = required(TEXT)
@@ -86,14 +86,8 @@ const doAddAgent = step(
 )
 
 /** Whether the agent was added with these resources in use. They are not `counted` until the framework is known. */
-function isListed(
-  harness: Harness,
-  framework: string,
-  use: { agent: string; role: string; resources: Resources },
-): boolean {
-  const row = heldRows(harness.state).find(
-    (each) => each.framework === framework && each.role === use.role && each.agent === use.agent && !each.counted,
-  )
+function isListed({ state }: Harness, framework: string, use: Omit<Offer, 'framework'>): boolean {
+  const row = heldRows(state).find((each) => !each.counted && isSelected(each, { ...use, framework }))
   return row !== undefined && containsResources(row.resources, use.resources)
 }
 
@@ -122,13 +116,7 @@ const doUpdateFramework = step(FRAMEWORK, (harness: Harness, info) =>
 )
 
 function heldBy(harness: Harness, framework: string, role?: string, agent?: string) {
-  return heldRows(harness.state).filter(
-    (row) =>
-      row.counted &&
-      row.framework === framework &&
-      (role === undefined || row.role === role) &&
-      (agent === undefined || row.agent === agent),
-  )
+  return heldRows(harness.state).filter((row) => row.counted && isSelected(row, { framework, role, agent }))
 }
 
 const doRecoverResources = step(

@@ -1,4 +1,5 @@
 /** Checks the `expect` steps of a JSON test script against the allocator (`Harness`), after its queued runs. */
+import { asList } from '#base/json.ts'
 import { type Resources, addResources, equalResources, formatResources } from '#model/resources.ts'
 import { optional, required, nullable, object } from '#model/scenario/shape.ts'
 import { filterCount, heldRows, roleShare, totalResources } from '#sim/allocator/views.ts'
@@ -14,65 +15,51 @@ import {
   splitStep,
   step,
 } from './caseShapes.ts'
-import type { Offer, Harness } from './harness.ts'
+import { type Offer, type Harness, isSelected } from './harness.ts'
 
 const OFFERS = unlimitedList(
   object({ framework: required(TEXT), role: required(TEXT), agent: required(TEXT), resources: required(RESOURCES) }),
 )
 
-/** One text per offer; entries of the same offer are summed. */
-function offerTexts(offers: Iterable<Offer>): readonly string[] {
+/** Lists offers in a fixed order. Those with the same framework, role and agent are summed. */
+function offersText(offers: readonly Offer[]): string {
   const sums = new Map<string, Resources>()
   for (const { framework, role, agent, resources } of offers) {
     const key = `${framework} in ${role} on ${agent}`
     sums.set(key, addResources(sums.get(key) ?? [], resources))
   }
-  return [...sums].map(([key, resources]) => `${key}: ${formatResources(resources)}`)
+  return sortedListText([...sums].map(([key, resources]) => `${key}: ${formatResources(resources)}`))
 }
 
-function takeOffers(harness: Harness): string {
-  const got = sortedListText(offerTexts(harness.offers.values()))
-  harness.offers = new Map()
-  return got
-}
+const takeOffers = (harness: Harness): string => offersText(harness.offers.splice(0))
 
 const expectOffers = step({ offers: required(OFFERS) }, (harness: Harness, { offers }) => {
-  const [got, wanted] = [takeOffers(harness), sortedListText(offerTexts(offers))]
+  const [got, wanted] = [takeOffers(harness), offersText(offers)]
   return got === wanted ? null : `offers ${got}; expected ${wanted}`
 })
 
 const expectOneOf = step({ alternatives: required(unlimitedList(OFFERS)) }, (harness: Harness, { alternatives }) => {
-  const [got, wanted] = [takeOffers(harness), alternatives.map((offers) => sortedListText(offerTexts(offers)))]
+  const [got, wanted] = [takeOffers(harness), alternatives.map(offersText)]
   return wanted.includes(got) ? null : `offers ${got}; expected one of ${wanted.join(' | ')}`
 })
 
 /** Parses each alternative of `oneOf` as an `offers` step, so that its schema errors have the same wording. */
 function alternativesError(alternatives: unknown): string | undefined {
-  const parsed = Array.isArray(alternatives)
-    ? alternatives.map((offers: unknown) => parseRecord({ offers: required(OFFERS) }, { offers }))
-    : []
+  const parsed = asList(alternatives).map((offers) => parseRecord({ offers: required(OFFERS) }, { offers }))
   return parsed.find((one) => !one.ok)?.error
-}
-
-function scalarsOnly(resources: Resources): Resources {
-  return resources.filter((entry) => entry.ranges === null)
 }
 
 /** Compares scalar resources; ranges such as ports are compared only if the expectation has any. */
 function compareResources(actual: Resources, wanted: Resources): string | null {
-  const got = wanted.some((entry) => entry.ranges !== null) ? actual : scalarsOnly(actual)
+  const got = wanted.some((entry) => entry.ranges !== null) ? actual : actual.filter((entry) => entry.ranges === null)
   return equalResources(got, wanted) ? null : `'${formatResources(got)}'; expected '${formatResources(wanted)}'`
 }
 
 const expectAllocated = step(
   { framework: optional(TEXT), role: optional(TEXT), agent: optional(TEXT), resources: required(RESOURCES) },
   (harness: Harness, { resources: wanted, ...only }) => {
-    const rows = heldRows(harness.state).filter((row) =>
-      (['framework', 'role', 'agent'] as const).every((key) => only[key] === undefined || row[key] === only[key]),
-    )
-    const wantsOnlyScalars = scalarsOnly(wanted).length === wanted.length
-    let sum: Resources = []
-    for (const row of rows) sum = addResources(sum, wantsOnlyScalars ? scalarsOnly(row.resources) : row.resources)
+    const rows = heldRows(harness.state).filter((row) => isSelected(row, only))
+    const sum = rows.reduce<Resources>((all, row) => addResources(all, row.resources), [])
     const difference = compareResources(sum, wanted)
     return difference === null ? null : `held: ${difference}`
   },

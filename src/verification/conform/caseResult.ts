@@ -1,9 +1,16 @@
-/** Result of a case: passed, or the first difference as a sentence. */
-export type CaseResult = { readonly ok: true } | { readonly ok: false; readonly difference: string }
+/** Finds and words the first difference between what a conformance case expects and what happens. */
 
-/** The failed result for the step at `index`; the text numbers steps from 1. */
-export function failureAtStep(index: number, name: string, difference: string): CaseResult {
-  return { ok: false, difference: `step ${index + 1} (${name}): ${difference}` }
+/** Performs the steps of a case until one has a difference. Returns it with the step's number and name, or null. */
+export function firstDifference(
+  steps: unknown,
+  perform: (step: unknown) => { readonly name: string; readonly difference: string | null },
+): string | null {
+  if (!Array.isArray(steps)) return `'steps' is not a list`
+  for (const [index, step] of steps.entries()) {
+    const { name, difference } = perform(step)
+    if (difference !== null) return `step ${index + 1} (${name}): ${difference}`
+  }
+  return null
 }
 
 /** Sorted list as text, for comparisons and messages. */

@@ -7,7 +7,7 @@ const OFFER = { framework: 'f', role: 'r', agent: 'a1', resources: 'cpus:2;mem:6
 
 function differenceOf(kind: string, steps: readonly unknown[], more: object = {}): string {
   const result = runAllocatorCase({ kind, steps, ...more })
-  return result.ok ? 'none' : result.difference
+  return result ?? 'none'
 }
 
 describe('a failing case of the allocator', () => {
@@ -70,7 +70,7 @@ describe('other failing cases', () => {
       "config 'minAllocatable' 'x': 'x' is not an amount of the form name:value",
     ],
   ])('%j', (json, difference) => {
-    expect(runAllocatorCase(json)).toEqual({ ok: false, difference })
+    expect(runAllocatorCase(json)).toBe(difference)
   })
 
   it('reports the order of a sorter', () => {

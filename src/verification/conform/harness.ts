@@ -4,7 +4,6 @@
  */
 import { popDue, pushDue } from '#base/heap.ts'
 import { type RngState, makeRng } from '#base/rng.ts'
-import { addResources } from '#model/resources.ts'
 import { expireFilter } from '#sim/allocator/filters.ts'
 import { type Recovery, recoverResources } from '#sim/allocator/frameworks.ts'
 import type { Grant } from '#sim/allocator/plan.ts'
@@ -15,8 +14,7 @@ import { type AllocatorOptions, type AllocatorState, makeAllocator } from '#sim/
 interface Timer {
   readonly at: number
   readonly seq: number
-  /** The filter that expires, or null for the periodic allocation (the batch). */
-  readonly filter: number | null
+  readonly fire: () => void
 }
 
 export type Offer = Omit<Grant, 'stage'>
@@ -29,8 +27,8 @@ export interface Harness {
   readonly timers: Timer[]
   /** Number of timers started so far; orders timers that are due at the same time. */
   armed: number
-  /** Offers since the last check; one per framework, role and agent. */
-  offers: Map<string, Offer>
+  /** Offers since the last check. */
+  readonly offers: Offer[]
 }
 
 /** Converts seconds to ms, rounded to whole nanoseconds to remove floating-point error. */
@@ -45,29 +43,29 @@ export function makeHarness(options: Partial<AllocatorOptions>, seed: number): H
     nowMs: 0,
     timers: [],
     armed: 0,
-    offers: new Map(),
+    offers: [],
   }
   armNextBatch(harness)
   return harness
 }
 
+/** A batch is the periodic allocation. */
 function armNextBatch(harness: Harness): void {
-  arm(harness, harness.nowMs + harness.state.options.allocationIntervalMs, null)
+  arm(harness, harness.nowMs + harness.state.options.allocationIntervalMs, () => {
+    queueBatch(harness.state)
+    settle(harness)
+    armNextBatch(harness)
+  })
 }
 
-function arm(harness: Harness, at: number, filter: number | null): void {
-  pushDue(harness.timers, { at, seq: harness.armed, filter })
+function arm(harness: Harness, at: number, fire: Timer['fire']): void {
+  pushDue(harness.timers, { at, seq: harness.armed, fire })
   harness.armed += 1
 }
 
 /** Performs all queued runs as one run. */
 export function settle(harness: Harness): void {
-  const plan = runAllocation(harness.state, harness.rng)
-  for (const grant of plan?.grants ?? []) {
-    const key = JSON.stringify([grant.framework, grant.role, grant.agent])
-    const before = harness.offers.get(key)
-    harness.offers.set(key, { ...grant, resources: addResources(before?.resources ?? [], grant.resources) })
-  }
+  for (const grant of runAllocation(harness.state, harness.rng)?.grants ?? []) harness.offers.push(grant)
 }
 
 /** Advances the time. Timers due up to and including the end fire in order of (time, arming). */
@@ -75,16 +73,9 @@ export function advance(harness: Harness, ms: number): void {
   settle(harness)
   const end = harness.nowMs + ms
   for (let next = harness.timers[0]; next !== undefined && next.at <= end; next = harness.timers[0]) {
-    const timer = popDue(harness.timers)
+    popDue(harness.timers)
     harness.nowMs = next.at
-    const filter = timer?.filter ?? null
-    if (filter !== null) {
-      expireFilter(harness.state, filter)
-      continue
-    }
-    queueBatch(harness.state)
-    settle(harness)
-    armNextBatch(harness)
+    next.fire()
   }
   harness.nowMs = end
 }
@@ -92,5 +83,12 @@ export function advance(harness: Harness, ms: number): void {
 /** Returns resources to the allocator, and arms the timer of the resulting filter. */
 export function returnResources(harness: Harness, recovery: Recovery): void {
   const { filter } = recoverResources(harness.state, harness.nowMs, recovery)
-  if (filter) arm(harness, filter.untilMs, filter.id)
+  if (filter) arm(harness, filter.untilMs, () => expireFilter(harness.state, filter.id))
 }
+
+const HOLDER_KEYS = ['framework', 'role', 'agent'] as const
+type Holder = { readonly [key in (typeof HOLDER_KEYS)[number]]?: string | undefined }
+
+/** Whether held resources have the framework, role and agent that a step names. An absent key stands for all. */
+export const isSelected = (row: Holder, named: Holder): boolean =>
+  HOLDER_KEYS.every((key) => named[key] === undefined || row[key] === named[key])

@@ -2,7 +2,7 @@
  * Runs folders of Marathon app documents with their expected answers in `_expect.json`: values of the app for valid
  * documents, Marathon's error for invalid ones.
  */
-import { isPlainObject, parseOrUndefined, sameJson, type Fields } from '#base/json.ts'
+import { isPlainObject, parseOrUndefined, sameJson, type Fields, asText, fieldOf } from '#base/json.ts'
 import { type ClusterView, EMPTY_CLUSTER, answerPostApp } from '#model/marathon/answer.ts'
 import type { ErrorDetail } from '#model/marathon/errors.ts'
 import type { App } from '#model/marathon/shape.ts'
@@ -23,25 +23,24 @@ export const EXPECT_FILE = '_expect.json'
  * @param files name → text of the folder's files
  */
 export function runMarathonFolder(files: Readonly<Record<string, string>>): readonly CaseResult[] {
-  const expectations = parseExpectations(files)
-  if (typeof expectations === 'string') return [{ name: EXPECT_FILE, difference: expectations }]
-  return expectations.cases.map((testCase, index) => {
+  const textOf = (file: string) => asText(fieldOf(files, file))
+  const invalid = (difference: string) => [{ name: EXPECT_FILE, difference }]
+  const expectText = textOf(EXPECT_FILE)
+  if (expectText === undefined) return invalid(`there is no ${EXPECT_FILE}`)
+  const expectations = parseOrUndefined(expectText)
+  if (expectations === undefined) return invalid('is not JSON')
+  const cases = fieldOf(expectations, 'cases')
+  if (!Array.isArray(cases)) return invalid('has no list of cases')
+  const cluster = clusterAssuming(fieldOf(expectations, 'assumes'))
+  return cases.map((testCase: unknown, index) => {
     if (!isPlainObject(testCase) || typeof testCase['file'] !== 'string') {
       return { name: `${EXPECT_FILE}(${index})`, difference: 'a case needs a file' }
     }
-    const name = testCase['file'].replace(/\.json$/, '')
-    const text = Object.hasOwn(files, testCase['file']) ? files[testCase['file']] : undefined
-    return {
-      name,
-      difference:
-        text === undefined ? `there is no ${testCase['file']}` : runCase(testCase, text, expectations.cluster),
-    }
+    const file = testCase['file']
+    const text = textOf(file)
+    const difference = text === undefined ? `there is no ${file}` : runCase(testCase, text, cluster)
+    return { name: file.replace(/\.json$/, ''), difference }
   })
-}
-
-interface Expectations {
-  readonly cases: readonly unknown[]
-  readonly cluster: ClusterView
 }
 
 /** Cluster with the flags in `assumes`, and defaults for the others. */
@@ -53,15 +52,6 @@ function clusterAssuming(assumes: unknown): ClusterView {
     ...(Array.isArray(features) ? { features: new Set(features.map(String)) } : {}),
     ...(typeof network === 'string' ? { defaultNetworkName: network } : {}),
   }
-}
-
-function parseExpectations(files: Readonly<Record<string, string>>): Expectations | string {
-  const text = Object.hasOwn(files, EXPECT_FILE) ? files[EXPECT_FILE] : undefined
-  if (text === undefined) return `there is no ${EXPECT_FILE}`
-  const parsed = parseOrUndefined(text)
-  if (parsed === undefined) return 'is not JSON'
-  if (!isPlainObject(parsed) || !Array.isArray(parsed['cases'])) return 'has no list of cases'
-  return { cases: parsed['cases'], cluster: clusterAssuming(parsed['assumes']) }
 }
 
 function runCase(expected: Fields, text: string, cluster: ClusterView): string | null {
@@ -109,13 +99,9 @@ function errorDifference(expected: Fields, body: Fields): string | null {
     return `message ${JSON.stringify(message)}, expected ${JSON.stringify(expected['message'])}`
   const wanted = expected['details']
   if (wanted === undefined || wanted === null) return null
-  if (typeof wanted === 'string') {
-    const alike = typeof details === 'string' && match(details, wanted)
-    return alike ? null : `details ${JSON.stringify(details)}, expected ${JSON.stringify(wanted)}`
-  }
-  if (!areDetails(wanted) || !areDetails(details))
-    return `details ${JSON.stringify(details)}, expected ${JSON.stringify(wanted)}`
-  return detailsDifference(details, wanted, match)
+  if (areDetails(wanted) && areDetails(details)) return detailsDifference(details, wanted, match)
+  const isSameText = typeof wanted === 'string' && typeof details === 'string' && match(details, wanted)
+  return isSameText ? null : `details ${JSON.stringify(details)}, expected ${JSON.stringify(wanted)}`
 }
 
 function areDetails(value: unknown): value is readonly ErrorDetail[] {

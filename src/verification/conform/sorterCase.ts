@@ -2,6 +2,7 @@
  * Runs a JSON test script against the DRF sorter. `step(schema, handler)` defines a command or an expectation; its
  * handler returns a text only if the step fails.
  */
+import { getOrAdd } from '#base/collections.ts'
 import { isPlainObject } from '#base/json.ts'
 import {
   type Resources,
@@ -14,7 +15,7 @@ import {
 import { boolean, optional, required, withDefault } from '#model/scenario/shape.ts'
 import { allocated, reallocated, setWeight, shareOf, sortedTags, unallocated } from '#sim/allocator/sorter.ts'
 import { activate, addClient, deactivate, makeTotals, removeClient, Sorter } from '#sim/allocator/sorterTree.ts'
-import { type CaseResult, failureAtStep, isNear, sortedListText } from './caseResult.ts'
+import { isNear, sortedListText, firstDifference } from './caseResult.ts'
 import { NUMBER, RESOURCES, type Step, TEXT, TEXTS, unlimitedMap, splitStep, step } from './caseShapes.ts'
 
 interface Harness {
@@ -63,15 +64,6 @@ function unknownClient(harness: Harness, client: string): string | null {
 const clientStep = (act: (harness: Harness, client: string) => void) =>
   step({ client: NAME }, (harness: Harness, { client }) => unknownClient(harness, client) ?? act(harness, client))
 
-function heldOn(harness: Harness, client: string, agent: string): Resources {
-  return harness.held.get(client)?.get(agent) ?? []
-}
-
-function setHeld(harness: Harness, client: string, agent: string, resources: Resources): void {
-  const byAgent = harness.held.get(client) ?? new Map<string, Resources>()
-  harness.held.set(client, byAgent.set(agent, resources))
-}
-
 const doAddAgent = step({ agent: NAME, resources: required(RESOURCES) }, (harness: Harness, { agent, resources }) => {
   harness.agents.set(agent, addResources(harness.agents.get(agent) ?? [], resources))
   addTotal(harness, resources, 1)
@@ -98,33 +90,33 @@ const doRemoveClient = clientStep((harness, client) => {
   harness.held.delete(client)
 })
 
-/** The steps `allocated` and `unallocated`. */
-const allocationStep = (allocates: boolean) =>
-  step(
-    { client: NAME, agent: NAME, resources: required(RESOURCES) },
-    (harness: Harness, { client, agent, resources }) => {
-      if (!harness.sorter.leaves.has(client)) return unknownClient(harness, client)
-      const before = heldOn(harness, client, agent)
-      if (!allocates && !containsResources(before, resources))
-        return `${client} holds only '${formatResources(before)}'`
-      const after = allocates ? addResources(before, resources) : subtractResources(before, resources)
-      setHeld(harness, client, agent, after)
-      if (allocates) allocated(harness.sorter, client, amountsByColumn(harness, resources))
-      else unallocated(harness.sorter, client, amountsByColumn(harness, resources))
-      return null
-    },
-  )
+/** Replaces a part of what a client holds on an agent. Returns the error if the client does not hold it, else null. */
+function exchangeHeld(harness: Harness, client: string, agent: string, from: Resources, to: Resources): string | null {
+  if (!harness.sorter.leaves.has(client)) return unknownClient(harness, client)
+  const byAgent = getOrAdd(harness.held, client, () => new Map())
+  const before = byAgent.get(agent) ?? []
+  if (!containsResources(before, from)) return `${client} holds only '${formatResources(before)}'`
+  byAgent.set(agent, addResources(subtractResources(before, from), to))
+  return null
+}
+
+const ALLOCATION = { client: NAME, agent: NAME, resources: required(RESOURCES) }
+
+const doAllocate = step(ALLOCATION, (harness: Harness, { client, agent, resources }) => {
+  const error = exchangeHeld(harness, client, agent, [], resources)
+  return error ?? allocated(harness.sorter, client, amountsByColumn(harness, resources))
+})
+
+const doUnallocate = step(ALLOCATION, (harness: Harness, { client, agent, resources }) => {
+  const error = exchangeHeld(harness, client, agent, resources, [])
+  return error ?? unallocated(harness.sorter, client, amountsByColumn(harness, resources))
+})
 
 const doUpdateAllocation = step(
   { client: NAME, agent: NAME, from: required(RESOURCES), to: required(RESOURCES) },
-  (harness: Harness, { client, agent, from, to }) => {
-    if (!harness.sorter.leaves.has(client)) return unknownClient(harness, client)
-    const before = heldOn(harness, client, agent)
-    if (!containsResources(before, from)) return `${client} holds only '${formatResources(before)}'`
-    setHeld(harness, client, agent, addResources(subtractResources(before, from), to))
-    reallocated(harness.sorter, client, amountsByColumn(harness, from), amountsByColumn(harness, to))
-    return null
-  },
+  (harness: Harness, { client, agent, from, to }) =>
+    exchangeHeld(harness, client, agent, from, to) ??
+    reallocated(harness.sorter, client, amountsByColumn(harness, from), amountsByColumn(harness, to)),
 )
 
 const doUpdateWeight = step({ client: NAME, weight: required(NUMBER) }, (harness: Harness, { client, weight }) =>
@@ -195,8 +187,8 @@ const STEPS: Readonly<Record<string, Step<Harness>>> = {
   'do removeClient': doRemoveClient,
   'do activate': clientStep(({ sorter }, client) => activate(sorter, client)),
   'do deactivate': clientStep(({ sorter }, client) => deactivate(sorter, client)),
-  'do allocated': allocationStep(true),
-  'do unallocated': allocationStep(false),
+  'do allocated': doAllocate,
+  'do unallocated': doUnallocate,
   'do updateAllocation': doUpdateAllocation,
   'do updateWeight': doUpdateWeight,
   'expect order': expectOrder,
@@ -205,16 +197,13 @@ const STEPS: Readonly<Record<string, Step<Harness>>> = {
   'expect allocation': expectAllocation,
 }
 
-export function runSorterCase(json: Readonly<Record<string, unknown>>): CaseResult {
-  if (!Array.isArray(json.steps)) return { ok: false, difference: `'steps' is not a list` }
+export function runSorterCase(json: Readonly<Record<string, unknown>>): string | null {
   const sorter = new Sorter(makeTotals(), /* flat */ false)
   const harness: Harness = { sorter, names: [], clients: [], agents: new Map(), held: new Map() }
-  for (const [index, record] of json.steps.entries()) {
+  return firstDifference(json.steps, (record) => {
     const key = isPlainObject(record) && record.do !== undefined ? 'do' : 'expect'
     const { name, fields } = splitStep(record, key)
-    const perform = Object.hasOwn(STEPS, `${key} ${name}`) ? STEPS[`${key} ${name}`] : undefined
-    const difference = perform ? perform(harness, fields) : 'is not a step of a sorter'
-    if (difference !== null) return failureAtStep(index, name, difference)
-  }
-  return { ok: true }
+    const perform = STEPS[`${key} ${name}`]
+    return { name, difference: perform ? perform(harness, fields) : 'is not a step of a sorter' }
+  })
 }

@@ -8,7 +8,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { frameworkIdsOfKind } from './actions.ts'
 import { chance, pick } from './cluster.ts'
 import { podSteps } from './podSequence.ts'
-import { type Step, step, type TimedStep } from './sequence.ts'
+import { type Step, step, type TimedStep, withTimes } from './sequence.ts'
 
 interface ExtraSequence {
   readonly kind: string
@@ -85,7 +85,6 @@ export function extraSteps(document: ScenarioDocument): readonly TimedStep[] {
     const ids = frameworkIdsOfKind(document, kind)
     if (ids.length === 0 || !chance(rng, percent)) return []
     // These sequences begin with the run.
-    let atMs = 0
-    return steps(rng, pick(rng, ids), document).map((one) => ({ ...one, atMs: (atMs += one.afterMs) }))
+    return withTimes(steps(rng, pick(rng, ids), document), 0)
   })
 }

@@ -2,7 +2,7 @@
  * The fuzzer runs random clusters with random faults, and checks the invariants after every event. It pauses the run to
  * draw each action, so that the action can target tasks and messages that exist at that moment.
  */
-import { makeRng, type RngState } from '#base/rng.ts'
+import { makeRng } from '#base/rng.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -15,22 +15,16 @@ import { randomCluster } from './cluster.ts'
 import { brokenTraceInvariant } from './invariants/index.ts'
 import { findActionTargets } from './seen.ts'
 import { randomTimeline } from './sequences.ts'
-import type { TimedStep } from './sequence.ts'
 
 /** Checks invariants after every event, and stops at `budget` trace records, which is no failure. */
 const OPTIONS = { checkEvery: 1, budget: 60_000 }
 const MAX_SEQUENCES = 7
 
-export interface Failure {
-  readonly document: ScenarioDocument
-  /** `invariant: detail`, or the text of the exception. */
-  readonly what: string
-}
-
 export interface FuzzRun {
   readonly document: ScenarioDocument
   readonly trace: TraceStore
-  readonly failure: Failure | null
+  /** `invariant: detail`, or the text of an exception; null if the run passed. */
+  readonly failure: string | null
 }
 
 function parseOrNull(document: ScenarioDocument): Scenario | null {
@@ -65,40 +59,31 @@ export function replayFailure(document: ScenarioDocument): string | null {
   return scenario && failureOf(new TraceStore(), () => Run.start(scenario, CLUSTER, OPTIONS))
 }
 
-interface RunInProgress {
-  document: ScenarioDocument
-  run: Run
-  readonly trace: TraceStore
-}
-
-/** Advances the run to just before the step and adds its action, unless that makes the scenario invalid. */
-function appendRandomAction(current: RunInProgress, rng: RngState, step: TimedStep, cluster: ClusterDefinition): void {
-  const { atMs: at, name, keys } = step
-  current.run.advance({ untilMs: at - 1 })
-  current.trace.append(current.run.takeChunk())
-  if (current.run.halted !== null) return
-  const action = drawAction(name, { rng, document: current.document, seen: findActionTargets(current.trace), at }, keys)
-  if (!action) return
-  const document = { ...current.document, actions: [...(current.document.actions ?? []), action as unknown as Action] }
-  const scenario = parseOrNull(document)
-  if (!scenario) return
-  current.document = document
-  current.run = Run.resume(scenario, cluster, current.run.checkpoint(), current.run.strings, OPTIONS)
-}
-
 /** One random run, determined entirely by its seed. */
 export function fuzzRun(seed: number, cluster: ClusterDefinition = CLUSTER): FuzzRun {
   const rng = makeRng(seed, 'fuzz')
-  const document = randomCluster(rng, seed)
+  let document = randomCluster(rng, seed)
   const scenario = parseOrNull(document)
   const trace = new TraceStore()
-  if (!scenario) return { document, trace, failure: { document, what: 'the random cluster does not parse' } }
-  const current: RunInProgress = { document, run: Run.start(scenario, cluster, OPTIONS), trace }
-  const what = failureOf(trace, () => {
-    for (const step of randomTimeline(rng, document, MAX_SEQUENCES)) appendRandomAction(current, rng, step, cluster)
-    return current.run
+  if (!scenario) return { document, trace, failure: 'the random cluster does not parse' }
+  let run = Run.start(scenario, cluster, OPTIONS)
+  const failure = failureOf(trace, () => {
+    // Advances the run to just before each step and adds its action, unless that makes the scenario invalid.
+    for (const { atMs: at, name, keys } of randomTimeline(rng, document, MAX_SEQUENCES)) {
+      run.advance({ untilMs: at - 1 })
+      trace.append(run.takeChunk())
+      if (run.halted !== null) break
+      const action = drawAction(name, { rng, document, seen: findActionTargets(trace), at }, keys)
+      if (!action) continue
+      const extended = { ...document, actions: [...(document.actions ?? []), action as unknown as Action] }
+      const extendedScenario = parseOrNull(extended)
+      if (!extendedScenario) continue
+      document = extended
+      run = Run.resume(extendedScenario, cluster, run.checkpoint(), run.strings, OPTIONS)
+    }
+    return run
   })
-  return { document: current.document, trace, failure: what === null ? null : { document: current.document, what } }
+  return { document, trace, failure }
 }
 
 export interface Coverage {

@@ -10,7 +10,7 @@ const MAX_RUNS = 30
 function caught(cluster: ClusterDefinition): { seed: number; what: string } | null {
   for (let seed = 1; seed <= MAX_RUNS; seed += 1) {
     const { failure } = fuzzRun(seed, cluster)
-    if (failure) return { seed, what: failure.what }
+    if (failure) return { seed, what: failure }
   }
   return null
 }

@@ -35,3 +35,8 @@ export function step(rng: RngState, [low, high]: readonly [number, number], name
 }
 
 export type TimedStep = Step & { readonly atMs: number }
+
+export function withTimes(steps: readonly Step[], beginMs: number): readonly TimedStep[] {
+  let atMs = beginMs
+  return steps.map((one) => ({ ...one, atMs: (atMs += one.afterMs) }))
+}

@@ -11,7 +11,7 @@ import type { Keys } from '#model/actions/chooser.ts'
 import { chance, pick, weighted } from './cluster.ts'
 import { extraSteps } from './extraSequences.ts'
 import { RARE_SEQUENCES } from './rareSequences.ts'
-import { forFramework, step, type Step, type Sequence, type TimedStep, NOW } from './sequence.ts'
+import { forFramework, step, type Step, type Sequence, type TimedStep, NOW, withTimes } from './sequence.ts'
 
 const SOON = [50, 3000] as const
 const LATER = [1000, 9000] as const
@@ -25,11 +25,7 @@ function aFramework(rng: RngState, document: ScenarioDocument): Keys {
 }
 
 /** Two actions on the same subject, such as a crash and a restart, a short or a long time apart. */
-function twoSteps(
-  first: ActionName,
-  second: ActionName,
-  subject: (r: RngState, d: ScenarioDocument) => Keys,
-): Sequence {
+function twoSteps(first: ActionName, second: ActionName, subject: typeof anAgent = () => ({})): Sequence {
   return (rng, document) => {
     const keys = subject(rng, document)
     return [step(rng, NOW, first, keys), step(rng, chance(rng, 70) ? SOON : LATER, second, keys)]
@@ -123,9 +119,6 @@ function oneOf(...names: readonly ActionName[]): Sequence {
   return (rng) => [step(rng, NOW, pick(rng, names))]
 }
 
-/** Any single action. */
-const singleAction: Sequence = (rng) => [step(rng, NOW, pick(rng, ACTION_NAMES))]
-
 const network = oneOf('loseNext', 'duplicateNext', 'delayNext', 'deliverAt', 'setLatency')
 const tasks = oneOf(
   ...weighted(3, 'failTask'),
@@ -140,21 +133,18 @@ const commands = oneOf('suppress', 'revive', 'reconcile', 'setQuota', 'setWeight
 const agents = oneOf('addAgent', 'unregisterAgent', 'markAgentGone', 'drainAgent')
 
 const SEQUENCES: readonly Sequence[] = [
-  singleAction,
+  oneOf(...ACTION_NAMES),
   ...weighted(3, network),
   ...weighted(4, tasks),
   ...weighted(2, commands),
   ...weighted(2, agents),
-  ...weighted(
-    2,
-    twoSteps('crashMaster', 'restartMaster', () => ({})),
-  ),
+  ...weighted(2, twoSteps('crashMaster', 'restartMaster')),
   ...weighted(2, twoSteps('crashAgent', 'restartAgent', anAgent)),
   twoSteps('crashScheduler', 'restartScheduler', (r, d) => ({ ...aFramework(r, d), takeover: false })),
   twoSteps('crashDaemon', 'restartDaemon', anAgent),
   twoSteps('deactivateAgent', 'reactivateAgent', anAgent),
   twoSteps('reserve', 'unreserve', (r, d) => ({ ...anAgent(r, d), role: 'prod', resources: 'cpus:0.5' })),
-  twoSteps('submitTasks', 'finishTask', () => ({})),
+  twoSteps('submitTasks', 'finishTask'),
   brokenAgent,
   failover,
   cut,
@@ -171,13 +161,8 @@ export function randomTimeline(rng: RngState, document: ScenarioDocument, maxSeq
   const timeline: TimedStep[] = []
   let begin = nextInt(rng, 500, 4000)
   for (let k = nextInt(rng, 2, maxSequences); k > 0; k -= 1) {
-    let atMs = begin
-    for (const one of pick(rng, SEQUENCES)(rng, document)) {
-      atMs += one.afterMs
-      if (atMs < untilMs) timeline.push({ ...one, atMs })
-    }
+    timeline.push(...withTimes(pick(rng, SEQUENCES)(rng, document), begin))
     begin = Math.min(begin + nextInt(rng, 1, Math.floor(untilMs / 3)), untilMs - 1)
   }
-  timeline.push(...extraSteps(document).filter(({ atMs }) => atMs < untilMs))
-  return timeline.sort((a, b) => a.atMs - b.atMs)
+  return [...timeline, ...extraSteps(document)].filter(({ atMs }) => atMs < untilMs).sort((a, b) => a.atMs - b.atMs)
 }

@@ -5,8 +5,9 @@
  * A batch is the allocator's periodic run. `offerTimes.ts` uses this to compare real and simulated offers.
  */
 import { containsResources, parseResources, type Resources } from '#model/resources.ts'
-import { effectiveTime, isUpdate, type LoggedEvent, type EventLog, type LoggedOffer } from './eventLog.ts'
+import { effectiveTime, isUpdate, type LoggedEvent, type LoggedOffer } from './eventLog.ts'
 import { agentEndpoint, taskKey } from './nameIndex.ts'
+import type { ComparedLog } from './names.ts'
 
 type OutstandingOffer = LoggedOffer & { readonly framework: string }
 
@@ -24,12 +25,6 @@ interface Release {
   /** Framework that can be offered them, or null for every framework. */
   readonly framework: string | null
   readonly at: number
-}
-
-/** Events after which new offers are possible, sorted by time. */
-export interface OfferConditions {
-  readonly filters: readonly Filter[]
-  readonly releases: readonly Release[]
 }
 
 const TERMINAL = /^TASK_(FINISHED|FAILED|KILLED|ERROR|LOST|DROPPED|GONE|GONE_BY_OPERATOR|UNREACHABLE)$/
@@ -69,16 +64,12 @@ function subtractScalars(whole: Resources, part: Resources): Resources {
     .filter(({ milli, ranges }) => ranges !== null || milli > 0)
 }
 
-/** Collects the filters and the releases of resources in a log. `taskAgents`: the agent of each `FRAMEWORK/TASK`. */
-export function collectOfferConditions(
-  { items }: EventLog,
-  taskAgents: ReadonlyMap<string, string>,
-  intervalMs: number,
-): OfferConditions {
+/** Makes a function that tells when an offer of this log became possible, or null if that is unknown. */
+export function makeEarliestOfferTime({ log, index }: ComparedLog, intervalMs: number) {
   const offersById = new Map<string, OutstandingOffer>()
   const filters: Filter[] = []
   const releases: Release[] = []
-  for (const event of items) {
+  for (const event of log.items) {
     const { framework, name, task } = event
     const at = effectiveTime(event)
     for (const offer of event.offers) offersById.set(offer.id, { ...offer, framework: framework ?? '' })
@@ -92,18 +83,14 @@ export function collectOfferConditions(
     if (SUBSCRIPTIONS.has(name)) releases.push({ agent: null, framework, at })
     if (ADMISSIONS.has(name)) releases.push({ agent: agentEndpoint(event), framework: null, at })
     const ended = isUpdate(event) && TERMINAL.test(event.latestState ?? event.state ?? '')
-    if (ended) releases.push({ agent: taskAgents.get(taskKey(framework, task)) ?? null, framework: null, at: event.at })
+    const taskAgent = index.agentByTaskKey.get(taskKey(framework, task)) ?? null
+    if (ended) releases.push({ agent: taskAgent, framework: null, at: event.at })
     if (name === 'TEARDOWN' || event.kind === 'broken') releases.push({ agent: null, framework: null, at })
   }
-  return { filters, releases }
+  return (event: LoggedEvent, offer: LoggedOffer) => earliestOfferTime(filters, releases, event, offer)
 }
 
-/** Earliest time at which the offer was possible, or null if unknown. */
-export function earliestOfferTime(
-  { filters, releases }: OfferConditions,
-  event: LoggedEvent,
-  offer: LoggedOffer,
-): number | null {
+function earliestOfferTime(filters: Filter[], releases: Release[], event: LoggedEvent, offer: LoggedOffer) {
   const { framework, at } = event
   const offered = resources(offer.resources)
   let since: number | null = null

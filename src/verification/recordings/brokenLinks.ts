@@ -28,11 +28,7 @@ function brokenLinksByEnds(side: ComparedLog): ReadonlyMap<string, readonly Logg
 
 export function pairBrokenLinks(theirs: ComparedLog, ours: ComparedLog) {
   const simulated = brokenLinksByEnds(ours)
-  return [...brokenLinksByEnds(theirs)].flatMap(([ends, list]) => {
-    const ourItems = simulated.get(ends) ?? []
-    return list.flatMap((event, index): readonly (readonly [LoggedEvent, LoggedEvent])[] => {
-      const counterpart = ourItems[index]
-      return counterpart ? [[event, counterpart]] : []
-    })
-  })
+  return [...brokenLinksByEnds(theirs)].flatMap(([ends, recorded]) =>
+    (simulated.get(ends) ?? []).flatMap((event, k) => (recorded[k] ? [[recorded[k], event] as const] : [])),
+  )
 }

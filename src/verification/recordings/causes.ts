@@ -2,7 +2,7 @@
  * Finds the trigger of a simulated message: the nearest earlier message in its chain of causes that a real cluster's
  * recording also contains. `times.ts` compares delays from there. An ordinal is the index of a trace record.
  */
-import type { Scenario } from '#model/scenario/types.ts'
+import type { Scenario, AgentSpec } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
@@ -45,28 +45,20 @@ export function causeOf(trace: TraceStore, i: number, isCompared: (ordinal: numb
 export const rootCauseOf = (trace: TraceStore, ordinal: number): Cause => causeOf(trace, ordinal, () => false)
 
 /**
- * Maximum random part of a timer's duration, ms; 0 for a fixed duration. Source: slave/constants.hpp,
+ * Maximum random part of a timer's duration, ms; other timers have none. Source: slave/constants.hpp,
  * sched/constants.hpp.
  */
-export function randomWaitMs(timer: string, scenario: Scenario): number {
-  const longest = (of: (agent: Scenario['agents'][number]) => number): number =>
-    scenario.agents.reduce((most, agent) => Math.max(most, of(agent)), 0)
-  switch (timer) {
-    case 'registrationBackoff':
-      return longest(({ flags }) => flags.registrationBackoffFactorMs)
-    case 'subscribeBackoff':
-      return 2000
-    case 'connectDelay':
-      return 500
-    case 'reap':
-      return 100
-    case 'containerLaunch':
-      return longest(({ containerLaunchMs: [low, high] }) => high - low)
-    case 'imagePull':
-      return longest(({ imagePullMs: [low, high] }) => high - low)
-    case 'fetch':
-      return longest(({ fetchMs: [low, high] }) => high - low)
-    default:
-      return 0
-  }
+const RANDOM_WAIT_MS: Readonly<Record<string, number | ((agent: AgentSpec) => number)>> = {
+  registrationBackoff: ({ flags }) => flags.registrationBackoffFactorMs,
+  subscribeBackoff: 2000,
+  connectDelay: 500,
+  reap: 100,
+  containerLaunch: ({ containerLaunchMs: [low, high] }) => high - low,
+  imagePull: ({ imagePullMs: [low, high] }) => high - low,
+  fetch: ({ fetchMs: [low, high] }) => high - low,
+}
+
+export function randomWaitMs(timer: string, { agents }: Scenario): number {
+  const wait = RANDOM_WAIT_MS[timer] ?? 0
+  return typeof wait === 'number' ? wait : agents.reduce((most, agent) => Math.max(most, wait(agent)), 0)
 }

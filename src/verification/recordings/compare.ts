@@ -24,13 +24,13 @@ export function compareRecording(trace: TraceStore, scenario: Scenario, recordin
   const read = recordedLog(recording)
   if (!read.ok) return [read.error]
   // Throughout this folder, `theirs` is the recording and `ours` the simulated run.
-  const theirs = withExecutorFrameworks(withoutLateShutdowns(withoutLastCall(read.value)))
-  const ours = withExecutorFrameworks(
-    withoutLateShutdowns(withoutLastCall(simulatedLog(trace, scenario), theirs.endMs)),
-  )
-  const differences = fewestDifferences([...indexNames(theirs).tasksByFramework.keys()], (pairing) =>
-    differencesOf(trace, scenario, sidesOf(theirs, ours, pairing)),
-  )
+  const theirs = prepareLog(read.value, read.value.endMs)
+  const ours = prepareLog(simulatedLog(trace, scenario), read.value.endMs)
+  const differences = fewestDifferences([...theirs.index.tasksByFramework.keys()], (pairing) => {
+    const names = pairAllNames(theirs.index, ours.index, pairing)
+    const ownNames = { ...OWN_NAMES, distinguishesSchedulers: names.distinguishesSchedulers }
+    return differencesOf({ trace, scenario, theirs: { ...theirs, names }, ours: { ...ours, names: ownNames } })
+  })
   return [...differences].sort((a, b) => a.at - b.at).map(({ text }) => text)
 }
 
@@ -56,25 +56,15 @@ function fewestDifferences(
   return fewest
 }
 
-function sidesOf(theirs: EventLog, ours: EventLog, pairing: Pairing): Sides {
-  const theirIndex = indexNames(theirs)
-  const ourIndex = indexNames(ours)
-  const translated = pairAllNames(theirIndex, ourIndex, pairing)
-  const ownNames = { ...OWN_NAMES, distinguishesSchedulers: translated.distinguishesSchedulers }
-  return {
-    theirs: { log: theirs, index: theirIndex, names: translated },
-    ours: { log: ours, index: ourIndex, names: ownNames },
-  }
+/** Removes the racy messages from a log, and lists the names in it. */
+function prepareLog(raw: EventLog, recordingEndMs: number) {
+  const log = withExecutorFrameworks(withoutLateShutdowns(withoutLastCall(raw, recordingEndMs)))
+  return { log, index: indexNames(log) }
 }
 
-function differencesOf(trace: TraceStore, scenario: Scenario, sides: Sides): readonly Difference[] {
-  const matching = matchLogs(trace, sides, scenario)
-  return [
-    ...matching.differences,
-    ...firstOffersDifference(sides),
-    ...timeDifferences(trace, scenario, sides, matching),
-    ...offerDifferences(trace, scenario, sides, matching),
-  ]
+function differencesOf(sides: Sides): readonly Difference[] {
+  const { pairs, differences } = matchLogs(sides)
+  return differences.concat(firstOffersDifference(sides), timeDifferences(sides, pairs), offerDifferences(sides, pairs))
 }
 
 /**

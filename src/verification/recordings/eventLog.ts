@@ -129,3 +129,12 @@ export function detailText(name: string, details: Details): string {
   if (name !== 'FrameworkErrorMessage' && name !== 'ERROR') return ''
   return ERROR_KINDS.find((kind) => message?.toLowerCase().includes(kind)) ?? ''
 }
+
+/** Default filter duration of an answer to an offer. Source: mesos.proto, Filters. */
+export const DEFAULT_REFUSE_SECONDS = 5
+export const isOfferAnswer = (name: string): boolean => name === 'ACCEPT' || name === 'DECLINE'
+
+/** Null if an end of the link is not part of the cluster. */
+export function brokenLinkEvent(position: number, at: number, from: Actor | null, to: Actor | null) {
+  return from && to && makeLoggedEvent({ position, kind: 'broken', at, receivedAt: at, from, to, name: 'link broken' })
+}

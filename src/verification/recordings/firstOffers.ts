@@ -2,6 +2,7 @@
 import { isOffers } from './eventLog.ts'
 import type { Difference, Sides } from './matching.ts'
 import type { ComparedLog } from './names.ts'
+import { groupAdjacent } from './topics.ts'
 
 interface FirstOffer {
   readonly at: number
@@ -29,21 +30,10 @@ function firstOffersOf({ log, names }: ComparedLog): readonly FirstOffer[] {
   return firsts.sort((a, b) => a.n - b.n)
 }
 
-/** Frameworks that got offers at the same time, as sorted lists. */
-function groupByTime(firsts: readonly FirstOffer[]): readonly (readonly string[])[] {
-  const groups: { at: number; to: string[] }[] = []
-  for (const { at, to } of firsts) {
-    const last = groups.at(-1)
-    if (last && Math.abs(at - last.at) <= SIMULTANEOUS_MS) {
-      last.to.push(to)
-      last.at = at
-    } else groups.push({ at, to: [to] })
-  }
-  return groups.map(({ to }) => to.sort())
-}
+const isSimultaneous = (a: FirstOffer, b: FirstOffer): boolean => Math.abs(a.at - b.at) <= SIMULTANEOUS_MS
 
 /** The offers' receivers as text, in groups of the sizes in `pattern`; the order within a group is ignored. */
-function groupedLike(firsts: readonly FirstOffer[], pattern: readonly (readonly string[])[]): string {
+function groupedLike(firsts: readonly FirstOffer[], pattern: readonly FirstOffer[][]): string {
   const names = firsts.map(({ to }) => to)
   return pattern.map(({ length }) => names.splice(0, length).sort().join(' + ')).join(', ')
 }
@@ -55,12 +45,8 @@ export function firstOffersDifference({ theirs, ours }: Sides): readonly Differe
   const recorded = firstOffersOf(theirs)
   // Only the order counts here. matching.ts reports the offers that one side lacks.
   const simulated = firstOffersOf(ours).slice(0, recorded.length)
-  const recordedGroups = groupByTime(recorded)
-  const simulatedGroups = groupByTime(simulated)
-  const alike =
-    groupedLike(recorded, recordedGroups) === groupedLike(simulated, recordedGroups) ||
-    groupedLike(recorded, simulatedGroups) === groupedLike(simulated, simulatedGroups)
-  if (alike) return []
+  const groupings = [recorded, simulated].map((firsts) => groupAdjacent(firsts, isSimultaneous))
+  if (groupings.some((groups) => groupedLike(recorded, groups) === groupedLike(simulated, groups))) return []
   const list = (firsts: readonly FirstOffer[]): string => firsts.map(({ to }) => to).join(', ')
   const at = recorded[0]?.at ?? 0
   return [{ at, text: `agents were first offered to ${list(recorded)}; in ours to ${list(simulated)}` }]

@@ -9,10 +9,6 @@ export function text(value: unknown): string | null {
   return typeof value === 'string' ? value : null
 }
 
-export function list(value: unknown): readonly Line[] {
-  return Array.isArray(value) ? (value as readonly Line[]) : []
-}
-
 export function number(value: unknown): number | null {
   return typeof value === 'number' ? value : null
 }

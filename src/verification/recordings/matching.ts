@@ -10,10 +10,11 @@ import { BATCH_TIMER, rootCauseOf } from './causes.ts'
 import type { ComparedLog } from './names.ts'
 import type { LoggedEvent } from './eventLog.ts'
 import { strandsOf, type StrandItem } from './topics.ts'
-import { pairBrokenLinks } from './brokenLinks.ts'
 
-/** `theirs`: the recording of a real cluster. `ours`: the simulated run. */
+/** `theirs`: the recording of a real cluster. `ours`: the simulated run, with its trace and scenario. */
 export interface Sides {
+  readonly trace: TraceStore
+  readonly scenario: Scenario
   readonly theirs: ComparedLog
   readonly ours: ComparedLog
 }
@@ -27,13 +28,6 @@ export interface Difference {
 export interface Pair {
   readonly theirs: StrandItem
   readonly ours: StrandItem
-}
-
-export interface Matching {
-  readonly pairs: readonly Pair[]
-  /** Broken links that occur in both. */
-  readonly brokenLinks: readonly (readonly [theirs: LoggedEvent, ours: LoggedEvent])[]
-  readonly differences: readonly Difference[]
 }
 
 /** Simulated messages within this time before the recording's end may have occurred after it in the real cluster. */
@@ -76,25 +70,16 @@ function medianShiftMs(pairs: readonly Pair[]): number {
   return median(pairs.map(({ theirs, ours }) => ours.event.at - theirs.event.at)) || 0
 }
 
-interface Unmatched {
-  readonly theirs: readonly StrandItem[]
-  readonly ours: readonly StrandItem[]
-}
+type Strand = readonly StrandItem[]
 
-function compareStrand(
-  theirs: readonly StrandItem[],
-  ours: readonly StrandItem[],
-): { readonly pairs: readonly Pair[]; readonly unmatched: Unmatched } {
+function pairStrands(theirs: Strand, ours: Strand): readonly Pair[] {
   const keysOf = (items: readonly StrandItem[]) => items.map(({ signature }) => signature)
   const indexes = align(keysOf(theirs), keysOf(ours))
-  const pairs = indexes.map(([a, b]) => ({ theirs: theirs[a] as StrandItem, ours: ours[b] as StrandItem }))
-  const paired = new Set(pairs.flatMap((pair) => [pair.theirs, pair.ours]))
-  const isUnpaired = (item: StrandItem): boolean => !paired.has(item)
-  return { pairs, unmatched: { theirs: theirs.filter(isUnpaired), ours: ours.filter(isUnpaired) } }
+  return indexes.map(([a, b]) => ({ theirs: theirs[a] as StrandItem, ours: ours[b] as StrandItem }))
 }
 
 /** One difference for each message without a counterpart; two with the same name count as one difference. */
-function strandDifferences({ theirs, ours }: Unmatched): readonly Difference[] {
+function strandDifferences(theirs: Strand, ours: Strand): readonly Difference[] {
   const rest = [...ours]
   const differences = theirs.map((item): Difference => {
     const equalIndex = rest.findIndex(({ signature }) => signature === item.signature)
@@ -104,35 +89,15 @@ function strandDifferences({ theirs, ours }: Unmatched): readonly Difference[] {
     const at = item.event.at
     const when = `recorded at ${secondsLabel(at)}`
     if (!counterpart) return { at, text: `${describeMessage(item)}: ${when}, missing in ours` }
-    if (counterpart.signature === item.signature)
-      return {
-        at,
-        text: `${describeMessage(item)}: in another order (${when}, ours at ${secondsLabel(counterpart.event.at)})`,
-      }
-    return {
-      at,
-      text: `${describeMessage(item)}: ${when}, ours is ${counterpart.signature} at ${secondsLabel(counterpart.event.at)}`,
-    }
+    const ourTime = secondsLabel(counterpart.event.at)
+    if (equalIndex >= 0) return { at, text: `${describeMessage(item)}: in another order (${when}, ours at ${ourTime})` }
+    return { at, text: `${describeMessage(item)}: ${when}, ours is ${counterpart.signature} at ${ourTime}` }
   })
   const extra = rest.map((item) => ({
     at: item.event.at,
     text: `${describeMessage(item)}: ours at ${secondsLabel(item.event.at)}, not recorded`,
   }))
   return [...differences, ...extra]
-}
-
-/** Removes simulated messages at the end of a strand that are later than the recording's end. */
-function withoutTail(
-  unmatched: Unmatched,
-  strand: readonly StrandItem[],
-  isLate: (item: StrandItem) => boolean,
-): Unmatched {
-  const late = new Set<StrandItem>()
-  for (const item of [...strand].reverse()) {
-    if (!unmatched.ours.includes(item) || !isLate(item)) break
-    late.add(item)
-  }
-  return { theirs: unmatched.theirs, ours: unmatched.ours.filter((item) => !late.has(item)) }
 }
 
 function receptionDifferences(pairs: readonly Pair[], endMs: number, ourEndMs: number): readonly Difference[] {
@@ -159,25 +124,25 @@ function makeIsLate(trace: TraceStore, scenario: Scenario, endMs: number): (item
   }
 }
 
-export function matchLogs(trace: TraceStore, { theirs, ours }: Sides, scenario: Scenario): Matching {
+export function matchLogs({ trace, scenario, theirs, ours }: Sides) {
   const [recorded, simulated] = [strandsOf(theirs), strandsOf(ours)]
   const recordedKinds = new Set([...recorded.values()].flat().map(({ messageKind }) => messageKind))
   const shortened = isShortened(theirs.log.items)
   const isCompared = ({ messageKind, event }: StrandItem): boolean =>
     recordedKinds.has(messageKind) || (!shortened && !NOISE.has(event.name))
-  const strands = [...new Set([...recorded.keys(), ...simulated.keys()])].map((strand) => {
-    const ourItems = (simulated.get(strand) ?? []).filter(isCompared)
-    return { ourItems, ...compareStrand(recorded.get(strand) ?? [], ourItems) }
-  })
-  const pairs = strands.flatMap((strand) => strand.pairs)
+  const strands = [...new Set([...recorded.keys(), ...simulated.keys()])].map((strand) => ({
+    theirItems: recorded.get(strand) ?? [],
+    ourItems: (simulated.get(strand) ?? []).filter(isCompared),
+  }))
+  const pairs = strands.flatMap(({ theirItems, ourItems }) => pairStrands(theirItems, ourItems))
+  const paired = new Set(pairs.flatMap((pair) => [pair.theirs, pair.ours]))
+  const isUnpaired = (item: StrandItem): boolean => !paired.has(item)
   // If the simulation runs ahead of the recording, the recording's end corresponds to an earlier simulated time.
   const isLate = makeIsLate(trace, scenario, theirs.log.endMs + Math.min(0, medianShiftMs(pairs)))
-  const differences = strands.flatMap(({ unmatched, ourItems }) =>
-    strandDifferences(withoutTail(unmatched, ourItems, isLate)),
-  )
-  return {
-    pairs,
-    brokenLinks: pairBrokenLinks(theirs, ours),
-    differences: [...differences, ...receptionDifferences(pairs, theirs.log.endMs, ours.log.endMs)],
-  }
+  const differences = strands.flatMap(({ theirItems, ourItems }) => {
+    // Leaves out the simulated messages at the end of a strand that are later than the recording's end.
+    const inTime = ourItems.slice(0, ourItems.findLastIndex((item) => paired.has(item) || !isLate(item)) + 1)
+    return strandDifferences(theirItems.filter(isUnpaired), inTime.filter(isUnpaired))
+  })
+  return { pairs, differences: [...differences, ...receptionDifferences(pairs, theirs.log.endMs, ours.log.endMs)] }
 }

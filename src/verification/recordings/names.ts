@@ -29,20 +29,16 @@ export const OWN_NAMES: Names = {
   distinguishesSchedulers: true,
 }
 
-/** Pairs equal names first, then the remaining ones in order. */
-function pairNames(
-  theirs: readonly string[],
-  ours: readonly string[],
-  aliasesOf: (id: string) => readonly string[],
-): ReadonlyMap<string, string> {
+/** Pairs frameworks by their id or their scheduler's name first, then the remaining ones in order. */
+function pairFrameworks(theirs: NameIndex, ours: NameIndex): ReadonlyMap<string, string> {
   const map = new Map<string, string>()
-  for (const id of theirs) {
-    const same = aliasesOf(id).find((name) => ours.includes(name))
+  for (const id of theirs.frameworks) {
+    const same = [id, ...(theirs.schedulersByFramework.get(id) ?? [])].find((name) => ours.frameworks.includes(name))
     if (same !== undefined) map.set(id, same)
   }
   const taken = new Set(map.values())
-  const free = ours.filter((id) => !taken.has(id))
-  for (const id of theirs) {
+  const free = ours.frameworks.filter((id) => !taken.has(id))
+  for (const id of theirs.frameworks) {
     if (map.has(id)) continue
     const next = free.shift()
     if (next !== undefined) map.set(id, next)
@@ -109,10 +105,7 @@ function pairAgents(
 }
 
 export function pairAllNames(theirs: NameIndex, ours: NameIndex, { byEnding, byTasks }: Pairing): Names {
-  const frameworks = pairNames(theirs.frameworks, ours.frameworks, (id) => [
-    id,
-    ...(theirs.schedulersByFramework.get(id) ?? []),
-  ])
+  const frameworks = pairFrameworks(theirs, ours)
   const tasks = pairTasks(theirs, ours, frameworks, byEnding)
   const agents = pairAgents(theirs, ours, tasks, byTasks)
   const distinguishesSchedulers = theirs.frameworks.every((id) => {

@@ -3,11 +3,9 @@
  * allocator's periodic run. The batches of the two are not in step, so we check only that an offer comes with the first
  * batch after it became possible, and that the recorded batches are whole intervals apart.
  */
-import type { Scenario } from '#model/scenario/types.ts'
-import type { TraceStore } from '#model/trace/store.ts'
-import { collectOfferConditions, earliestOfferTime, type OfferConditions } from './batches.ts'
+import { makeEarliestOfferTime } from './batches.ts'
 import { BATCH_TIMER, rootCauseOf } from './causes.ts'
-import { type Difference, type Matching, type Pair, type Sides, secondsLabel, describeMessage } from './matching.ts'
+import { type Difference, type Pair, type Sides, secondsLabel, describeMessage } from './matching.ts'
 import { LATENCY_MS } from './times.ts'
 
 /** Additional delay of each batch, because the next interval begins when a run is over. */
@@ -26,8 +24,8 @@ interface BatchOffer {
   readonly ourWaitMs: number | null
 }
 
-function waitedFor(conditions: OfferConditions, { event, offer }: Pair['ours']): number | null {
-  const since = offer && earliestOfferTime(conditions, event, offer)
+function waitedFor(earliestTime: ReturnType<typeof makeEarliestOfferTime>, { event, offer }: Pair['ours']) {
+  const since = offer && earliestTime(event, offer)
   return since === null ? null : event.at - since
 }
 
@@ -65,15 +63,10 @@ function phaseDifferences(batches: readonly BatchOffer[], intervalMs: number): r
   })
 }
 
-export function offerDifferences(
-  trace: TraceStore,
-  scenario: Scenario,
-  { theirs, ours }: Sides,
-  { pairs }: Matching,
-): readonly Difference[] {
+export function offerDifferences({ trace, scenario, theirs, ours }: Sides, pairs: readonly Pair[]): Difference[] {
   const intervalMs = scenario.master.allocationIntervalMs
-  const recorded = collectOfferConditions(theirs.log, theirs.index.agentByTaskKey, intervalMs)
-  const simulated = collectOfferConditions(ours.log, ours.index.agentByTaskKey, intervalMs)
+  const recorded = makeEarliestOfferTime(theirs, intervalMs)
+  const simulated = makeEarliestOfferTime(ours, intervalMs)
   const batches = pairs
     .filter(({ ours: { offer, event } }) => offer !== null && rootCauseOf(trace, event.position).root === BATCH_TIMER)
     .map((pair) => ({

@@ -3,18 +3,21 @@
  * `msg`, `http_call`, `http_event`, `link_broken`, `callback`, `log`, `mark`. In a line, `t` is the time and `at` a
  * process. `Labels` relates Mesos' ids to the recording's names for processes.
  */
+import { asTexts, asList, asObjects } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
 import { formatResources, parseResources } from '#model/resources.ts'
 import { type Labels, labelsOf, withHttpEndpoints } from './httpEnds.ts'
-import { actorOf, type Line, list, nameOf, number, readLines, text } from './lines.ts'
+import { actorOf, type Line, nameOf, number, readLines, text } from './lines.ts'
 import {
-  makeLoggedEvent,
   detailText,
   isAcknowledgement,
   type Actor,
   type LoggedEvent,
   type EventLog,
   type LoggedOffer,
+  brokenLinkEvent,
+  DEFAULT_REFUSE_SECONDS,
+  isOfferAnswer,
 } from './eventLog.ts'
 
 /** Resources in canonical form; invalid ones stay unchanged. */
@@ -24,15 +27,14 @@ function canonical(resources: unknown): string | null {
   return parsed.ok ? formatResources(parsed.value) : resources
 }
 
-/** Whether a line belongs to a scheduler or an executor; operators' HTTP requests are the scenario's actions. */
+/** Whether a call belongs to a scheduler or an executor; operators' HTTP requests are the scenario's actions. */
 function isOfCluster(line: Line): boolean {
-  if (line['kind'] === 'http_event') return true
   const path = text(line['msg']) ?? text(line['path']) ?? ''
   return !path.includes('/') || path.includes('/scheduler') || path.includes('/executor')
 }
 
 function offersOf(line: Line, { agents }: Labels): readonly LoggedOffer[] {
-  return list(line['offers']).flatMap((offer) => {
+  return asObjects(line['offers']).flatMap((offer) => {
     const id = text(offer['offer'])
     const agent = text(offer['agent']) ?? ''
     if (id === null) return []
@@ -41,16 +43,9 @@ function offersOf(line: Line, { agents }: Labels): readonly LoggedOffer[] {
   })
 }
 
-function offerIdsOf(line: Line): readonly string[] {
-  const { offers } = line
-  const named = Array.isArray(offers) ? offers.filter((offer): offer is string => typeof offer === 'string') : []
-  const one = text(line['offer'])
-  return one === null ? named : [...named, one]
-}
-
 function launchesOf(line: Line): LoggedEvent['launches'] {
-  return list(line['operations']).flatMap((operation) =>
-    list(operation['tasks']).map((task) => ({
+  return asObjects(line['operations']).flatMap((operation) =>
+    asObjects(operation['tasks']).map((task) => ({
       task: text(task['task']) ?? '',
       resources: canonical(task['resources']) ?? '',
     })),
@@ -62,7 +57,7 @@ function detailOf(line: Line, name: string): string {
     connected: line['connected'],
     pingTimeoutSeconds: line['total_ping_timeout_s'],
     roles: Array.isArray(line['roles']) ? line['roles'] : undefined,
-    tasks: list(line['tasks']),
+    tasks: asObjects(line['tasks']),
     message: text(line['message']),
   })
 }
@@ -77,22 +72,17 @@ function executorOf(line: Line, from: Actor, to: Actor): string | null {
   return [from, to].find(({ role }) => role === 'executor')?.id ?? null
 }
 
-/** Answers to offers, which have a default filter duration. Source: mesos.proto, Filters. */
-const ANSWERS: ReadonlySet<string> = new Set(['ACCEPT', 'DECLINE'])
-const DEFAULT_REFUSE_S = 5
-
-function messageEventOf(line: Line, position: number, labels: Labels): LoggedEvent | null {
+function messageEventOf(line: Line, position: number, at: number, labels: Labels): LoggedEvent | null {
   const from = actorOf(line['from'] ?? (line['kind'] === 'http_event' ? 'master' : null), line['to'])
   const to = actorOf(line['to'] ?? line['at'], line['from'])
   const name = nameOf(line)
-  const at = number(line['t'])
-  if (!from || !to || at === null || name === null) return null
+  if (!from || !to || name === null) return null
   const isMessage = line['kind'] === 'msg'
   const label = [from, to].find(({ role }) => role === 'framework')?.id
   const agent = text(line['agent'])
   const uuid = text(line['uuid'])
-  const refuseSeconds = number(line['refuse_s']) ?? (ANSWERS.has(name) ? DEFAULT_REFUSE_S : null)
-  return makeLoggedEvent({
+  const refuseSeconds = number(line['refuse_s']) ?? (isOfferAnswer(name) ? DEFAULT_REFUSE_SECONDS : null)
+  return {
     position,
     kind: 'message',
     at,
@@ -110,19 +100,21 @@ function messageEventOf(line: Line, position: number, labels: Labels): LoggedEve
     acknowledges: uuid !== null && isAcknowledgement({ name }) ? (labels.states.get(uuid) ?? null) : null,
     latestState: text(line['latest_state']),
     offers: offersOf(line, labels),
-    offerIds: offerIdsOf(line),
+    offerIds: asTexts([...asList(line['offers']), line['offer']]),
     refuseMs: refuseSeconds === null ? null : refuseSeconds * 1000,
     launches: launchesOf(line),
     resources: canonical(line['resources']),
     detail: detailOf(line, name),
-  })
+  }
 }
 
-function brokenLinkEventOf(line: Line, position: number): LoggedEvent | null {
-  const [from, to] = [actorOf(line['from'], line['to']), actorOf(line['to'], line['from'])]
-  const at = number(line['t'])
-  if (!from || !to || at === null) return null
-  return makeLoggedEvent({ position, kind: 'broken', at, receivedAt: at, from, to, name: 'link broken' })
+/** Null for a line that is not compared. */
+function eventOf(line: Line, position: number, labels: Labels): LoggedEvent | null {
+  const { kind, from, to, t: at } = line
+  if (typeof at !== 'number') return null
+  if (kind === 'link_broken') return brokenLinkEvent(position, at, actorOf(from, to), actorOf(to, from))
+  const isMessage = kind === 'msg' || kind === 'http_event' || (kind === 'http_call' && isOfCluster(line))
+  return isMessage ? messageEventOf(line, position, at, labels) : null
 }
 
 /** Whether a line begins the test's clean-up after the recording. */
@@ -139,13 +131,7 @@ export function recordedLog(source: string): Result<EventLog, string> {
   const cleanupIndex = all.findIndex(isCleanup)
   const lines = cleanupIndex < 0 ? all : all.slice(0, cleanupIndex)
   const endMs = number((cleanupIndex < 0 ? all.at(-1) : all[cleanupIndex])?.['t']) ?? 0
-  const items = lines.flatMap((line, position): readonly LoggedEvent[] => {
-    const { kind } = line
-    const isCompared = kind === 'msg' || ((kind === 'http_call' || kind === 'http_event') && isOfCluster(line))
-    if (!isCompared && kind !== 'link_broken') return []
-    const item = isCompared ? messageEventOf(line, position, labels) : brokenLinkEventOf(line, position)
-    return item ? [item] : []
-  })
+  const items = lines.flatMap((line, position) => eventOf(line, position, labels) ?? [])
   if (items.length === 0) return err('the recording tells of no message')
   return ok({ items, endMs })
 }

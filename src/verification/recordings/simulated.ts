@@ -23,6 +23,9 @@ import {
   type Actor,
   type LoggedEvent,
   type EventLog,
+  brokenLinkEvent,
+  DEFAULT_REFUSE_SECONDS,
+  isOfferAnswer,
 } from './eventLog.ts'
 
 /** Fields of all compared messages; all are optional, because one function reads every body. */
@@ -58,20 +61,14 @@ interface ScanState {
 }
 
 function actorOf({ isAgent }: ScanState, id: string): Actor | null {
-  switch (roleOf(id, isAgent)) {
-    case 'driver':
-      return { role: 'framework', id: id.slice('driver:'.length) }
-    case 'master':
-      return { role: 'master', id: 'master' }
-    case 'observer':
-      return { role: 'observer', id: id.slice('observer:'.length) }
-    case 'agent':
-      return { role: 'agent', id }
-    case 'execdriver':
-      return { role: 'executor', id: id.slice('execdriver:'.length, id.lastIndexOf('@')) }
-    default:
-      return null
-  }
+  const role = roleOf(id, isAgent)
+  if (role === 'master') return { role, id: 'master' }
+  if (role === 'agent') return { role, id }
+  // The other ids are `driver:FRAMEWORK`, `observer:AGENT` and `execdriver:EXECUTOR@AGENT`.
+  const name = id.slice(id.indexOf(':') + 1)
+  if (role === 'driver') return { role: 'framework', id: name }
+  if (role === 'observer') return { role, id: name }
+  return role === 'execdriver' ? { role: 'executor', id: name.slice(0, name.lastIndexOf('@')) } : null
 }
 
 /** Framework of an actor; a second instance `~2` has the same framework. */
@@ -105,13 +102,6 @@ function detailOf(name: string, body: AnyBody): string {
   return detailText(name, { ...body, pingTimeoutSeconds, roles: body.frameworkInfo?.roles })
 }
 
-/** Default filter duration of Mesos, in seconds. */
-const REFUSE_SECONDS = 5
-
-function refuseMsOf(name: string, { filters }: AnyBody): number | null {
-  return name === 'ACCEPT' || name === 'DECLINE' ? (filters?.refuseSeconds ?? REFUSE_SECONDS) * 1000 : null
-}
-
 function offerFieldsOf(name: string, body: AnyBody): Partial<LoggedEvent> {
   const { offers = [], offerIds, offerId } = body
   return {
@@ -122,7 +112,7 @@ function offerFieldsOf(name: string, body: AnyBody): Partial<LoggedEvent> {
       agent: hostname,
     })),
     offerIds: offerIds ?? (offerId === undefined ? [] : [offerId]),
-    refuseMs: refuseMsOf(name, body),
+    refuseMs: isOfferAnswer(name) ? (body.filters?.refuseSeconds ?? DEFAULT_REFUSE_SECONDS) * 1000 : null,
     launches: launchesOf(body.operations),
   }
 }
@@ -189,12 +179,7 @@ function sentItem(scan: ScanState, i: number): LoggedEvent | null {
 /** The ends are swapped: in an `exited` record, `from` is the one who notices. */
 function brokenItem(scan: ScanState, i: number): LoggedEvent | null {
   const { trace } = scan
-  const from = actorOf(scan, trace.toAt(i))
-  const to = actorOf(scan, trace.fromAt(i))
-  const at = trace.at[i] as number
-  return from && to
-    ? makeLoggedEvent({ position: i, kind: 'broken', at, receivedAt: at, from, to, name: 'link broken' })
-    : null
+  return brokenLinkEvent(i, trace.at[i] as number, actorOf(scan, trace.toAt(i)), actorOf(scan, trace.fromAt(i)))
 }
 
 /** Creates the log; `position` of an item is the index of its trace record. */

@@ -7,12 +7,11 @@
  * A message without a trigger has a root cause, such as an agent's start, and counts from the first message of that root.
  */
 import { getOrAdd } from '#base/collections.ts'
-import type { Scenario } from '#model/scenario/types.ts'
-import type { TraceStore } from '#model/trace/store.ts'
 import { BATCH_TIMER, causeOf, randomWaitMs, type Cause } from './causes.ts'
-import { effectiveTime, type LoggedEvent, type EventLog } from './eventLog.ts'
+import { effectiveTime, type LoggedEvent } from './eventLog.ts'
 import { findHeldBackUpdates } from './heldBack.ts'
-import { type Difference, type Matching, type Sides, secondsLabel, describeMessage } from './matching.ts'
+import { type Difference, type Sides, secondsLabel, describeMessage, type Pair } from './matching.ts'
+import { pairBrokenLinks } from './brokenLinks.ts'
 
 /** Maximum extra delay of a message or a timer in the recorded cluster, a slow build on a busy machine. */
 export const LATENCY_MS = 400
@@ -37,19 +36,18 @@ interface Traced extends Matched {
   readonly randomMs: number
 }
 
-function matchedByOrdinal({ pairs, brokenLinks }: Matching): ReadonlyMap<number, Matched> {
+function matchedByOrdinal(sides: Sides, pairs: readonly Pair[]): ReadonlyMap<number, Matched> {
   const byOrdinal = new Map<number, Matched>()
   const add = (recorded: LoggedEvent, { position: ourOrdinal }: LoggedEvent, label: string, topic: string | null) =>
     getOrAdd(byOrdinal, ourOrdinal, () => ({ recorded, ourOrdinal, label, topic }))
   for (const { theirs, ours } of pairs) add(theirs.event, ours.event, describeMessage(theirs), theirs.topic)
-  for (const [theirs, ours] of brokenLinks)
+  for (const [theirs, ours] of pairBrokenLinks(sides.theirs, sides.ours))
     add(theirs, ours, `${theirs.to.role} notices the end of ${theirs.from.role} ${theirs.from.id}`, null)
   return byOrdinal
 }
 
 /** The matched events with their causes, in the order of the simulation. */
-function traceCauses(trace: TraceStore, scenario: Scenario, matching: Matching): readonly Traced[] {
-  const byOrdinal = matchedByOrdinal(matching)
+function traceCauses({ trace, scenario }: Sides, byOrdinal: ReadonlyMap<number, Matched>): readonly Traced[] {
   const isInBothLogs = (ordinal: number): boolean => byOrdinal.has(ordinal)
   const inOrder = [...byOrdinal.values()].sort((a, b) => a.ourOrdinal - b.ourOrdinal)
   return inOrder.map((matched) => {
@@ -93,9 +91,9 @@ function waitDifferences(messages: readonly Traced[]): readonly Difference[] {
  * Differences in the order of the messages that one sender sends at once, about one topic and with one trigger, such as
  * forwarding an update before acknowledging it.
  */
-function orderDifferences(trace: TraceStore, messages: readonly Traced[], recording: EventLog): readonly Difference[] {
+function orderDifferences({ trace, theirs }: Sides, messages: readonly Traced[]): readonly Difference[] {
   const lastOfGroup = new Map<string, Traced>()
-  const heldBack = findHeldBackUpdates(recording)
+  const heldBack = findHeldBackUpdates(theirs.log)
   return messages.flatMap((message): readonly Difference[] => {
     const { recorded, label, topic, trigger, ourOrdinal, ourMs } = message
     if (!trigger || topic === null || heldBack.has(recorded.position)) return []
@@ -110,7 +108,7 @@ function orderDifferences(trace: TraceStore, messages: readonly Traced[], record
   })
 }
 
-export function timeDifferences(trace: TraceStore, scenario: Scenario, sides: Sides, matching: Matching): Difference[] {
-  const messages = traceCauses(trace, scenario, matching)
-  return [...waitDifferences(messages), ...orderDifferences(trace, messages, sides.theirs.log)]
+export function timeDifferences(sides: Sides, pairs: readonly Pair[]): Difference[] {
+  const messages = traceCauses(sides, matchedByOrdinal(sides, pairs))
+  return [...waitDifferences(messages), ...orderDifferences(sides, messages)]
 }

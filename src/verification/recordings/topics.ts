@@ -133,19 +133,19 @@ function strandItemsOf(side: ComparedLog, event: LoggedEvent): readonly StrandIt
 const BURST_MS = 150
 const SHUFFLED: ReadonlySet<string> = new Set(['ResourceOffersMessage', 'OFFERS', 'ACCEPT', 'DECLINE'])
 
-function inBurst(before: StrandItem | undefined, next: StrandItem): boolean {
-  if (!before || !SHUFFLED.has(before.event.name) || !SHUFFLED.has(next.event.name)) return false
+function inBurst(before: StrandItem, next: StrandItem): boolean {
+  if (!SHUFFLED.has(before.event.name) || !SHUFFLED.has(next.event.name)) return false
   return next.event.at - before.event.at <= BURST_MS
 }
 
+/** Splits a list between all neighbours that do not belong together. */
+export function groupAdjacent<T>(list: readonly T[], belongTogether: (before: T, next: T) => boolean): T[][] {
+  const starts = list.flatMap((item, k) => (k > 0 && belongTogether(list[k - 1] as T, item) ? [] : k))
+  return starts.map((start, k) => list.slice(start, starts[k + 1]))
+}
+
 function withSortedBursts(list: readonly StrandItem[]): readonly StrandItem[] {
-  const bursts: StrandItem[][] = []
-  for (const item of list) {
-    const burst = bursts.at(-1)
-    if (burst && inBurst(burst.at(-1), item)) burst.push(item)
-    else bursts.push([item])
-  }
-  return bursts.flatMap((burst) => burst.sort((a, b) => compareText(a.signature, b.signature)))
+  return groupAdjacent(list, inBurst).flatMap((burst) => burst.sort((a, b) => compareText(a.signature, b.signature)))
 }
 
 /** Messages of an event log by strand, each sorted by time of sending. */

@@ -25,10 +25,8 @@ interface Status {
 }
 
 interface Tracking {
-  /** Dotted state path of each component. */
-  readonly states: Map<string, string>
-  /** Ordinal of each component's last change of state. */
-  readonly changed: Map<string, number>
+  /** Dotted state path of each component, and the ordinal of its last change. */
+  readonly states: Map<string, { readonly path: string; readonly since: number }>
   /** Status updates that a scheduler received and must acknowledge. */
   owed: Update[]
   /** Acknowledgements to agents that they must forward to their manager: ordinals of `delivered`. */
@@ -56,10 +54,10 @@ function trackDelivery(trace: TraceStore, tracking: Tracking, i: number): void {
   const to = trace.toAt(i)
   const from = trace.fromAt(i)
   if (name === 'StatusUpdateAcknowledgementMessage' && from === 'master') {
-    if (tracking.states.get(to)?.startsWith('running')) tracking.toManager.add(i)
+    if (tracking.states.get(to)?.path.startsWith('running')) tracking.toManager.add(i)
   } else if (name === 'acknowledgement') {
     tracking.acknowledged.add(`${to} ${(trace.body(trace.link[i] as number) as { uuid: string }).uuid}`)
-  } else if (from === `driver:${to}` && isConnected(tracking.states.get(from))) {
+  } else if (from === `driver:${to}` && isConnected(tracking.states.get(from)?.path)) {
     const status = statusIn(name, trace.body(trace.link[i] as number))
     const at = trace.at[i] as number
     if (status) tracking.owed.push({ framework: to, uuid: status.uuid, taskId: status.taskId, ordinal: i, at })
@@ -82,12 +80,6 @@ function checkSentMessage(trace: TraceStore, tracking: Tracking, i: number): str
   return null
 }
 
-function trackStateChange(trace: TraceStore, tracking: Tracking, i: number): void {
-  const component = trace.fromAt(i)
-  tracking.states.set(component, trace.toAt(i))
-  tracking.changed.set(component, i)
-}
-
 /**
  * Error text for an overdue acknowledgement, or null. A component whose state has changed since is skipped: it may
  * have ended, failed over, or lost its master.
@@ -98,7 +90,7 @@ function overdue(tracking: Tracking, now: number): string | null {
   const expired = new Set(late)
   tracking.owed = tracking.owed.filter((update) => !expired.has(update))
   const forgotten = late.find(({ framework, ordinal }) =>
-    [framework, `driver:${framework}`].every((id) => (tracking.changed.get(id) ?? -1) < ordinal),
+    [framework, `driver:${framework}`].every((id) => (tracking.states.get(id)?.since ?? -1) < ordinal),
   )
   return forgotten ? `${forgotten.framework} never acknowledged an update of ${forgotten.taskId}` : null
 }
@@ -107,16 +99,10 @@ function overdue(tracking: Tracking, now: number): string | null {
 const CALLBACK_MS = 1000
 
 export function acknowledgementError(trace: TraceStore): string | null {
-  const tracking: Tracking = {
-    states: new Map(),
-    changed: new Map(),
-    owed: [],
-    toManager: new Set(),
-    acknowledged: new Set(),
-  }
+  const tracking: Tracking = { states: new Map(), owed: [], toManager: new Set(), acknowledged: new Set() }
   for (let i = 0; i < trace.count; i += 1) {
     const type = trace.typeOf(i)
-    if (type === 'state') trackStateChange(trace, tracking, i)
+    if (type === 'state') tracking.states.set(trace.fromAt(i), { path: trace.toAt(i), since: i })
     if (type === 'delivered') {
       trackDelivery(trace, tracking, i)
       continue
