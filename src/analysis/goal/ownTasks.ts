@@ -11,29 +11,21 @@
  */
 import { historyOf } from '#derive/history/history.ts'
 import type { Task } from '#derive/history/types.ts'
-import type { TaskSpec } from '#model/scenario/types.ts'
+import { taskIdsOf } from '#derive/why/instances.ts'
 import { type JudgedRun, batchTaskSpecs } from './judgedRun.ts'
 
-function idsOf({ id, count }: TaskSpec): readonly string[] {
-  return count === null ? [id] : Array.from({ length: count }, (_, n) => `${id}-${n}`)
-}
-
-export interface OwnTasks {
-  /** Number of tasks that the lesson's scenario gives the framework. */
-  readonly count: number
-  readonly includes: (task: Task) => boolean
-}
-
-export function lessonOwnTasks(framework: string, run: JudgedRun, original: JudgedRun): OwnTasks {
-  const ids = batchTaskSpecs(original.scenario, framework).flatMap(idsOf)
+/** `count`: the number of tasks that the lesson's scenario gives the framework. */
+export function lessonOwnTasks(framework: string, run: JudgedRun, original: JudgedRun) {
+  const ids = batchTaskSpecs(original.scenario, framework).flatMap(taskIdsOf)
   const balance = new Map<string, number>()
   for (const id of ids) balance.set(id, (balance.get(id) ?? 0) + 1)
-  for (const id of batchTaskSpecs(run.scenario, framework).flatMap(idsOf)) balance.set(id, (balance.get(id) ?? 0) - 1)
+  for (const id of batchTaskSpecs(run.scenario, framework).flatMap(taskIdsOf))
+    balance.set(id, (balance.get(id) ?? 0) - 1)
   const apps = historyOf(original).workloads.filter(
     (one) => one.framework === framework && one.kind !== 'job' && one.counts.at(-1)?.presence !== 'gone',
   )
   return {
     count: apps.reduce((sum, { counts }) => sum + (counts.at(-1)?.wanted ?? 0), ids.length),
-    includes: (task) => balance.get(task.id) === 0 || apps.some(({ id }) => id === task.app),
+    includes: (task: Task) => balance.get(task.id) === 0 || apps.some(({ id }) => id === task.app),
   }
 }

@@ -1,10 +1,10 @@
 /** Judges the conditions of a lesson's goal that must hold throughout a period, such as "no task of /web fails". */
 import { historyOf } from '#derive/history/history.ts'
 import type { GoalCondition, ItemVerdict } from '#model/lesson/goal.ts'
-import { RECORD } from '#model/trace/records.ts'
 import { appCounts } from './counts.ts'
 import type { JudgedRun } from './judgedRun.ts'
 import type { StateCondition } from './states.ts'
+import { recordsNamed } from '../recordsNamed.ts'
 
 type PeriodCondition = Exclude<GoalCondition, StateCondition>
 type ConditionOf<Kind> = Extract<PeriodCondition, { kind: Kind }>
@@ -37,18 +37,10 @@ function judgeTaskEnds(condition: ConditionOf<'noFailures' | 'noKills'>, run: Ju
   return atMs <= untilMs ? { met: false, finding: { is: kind === 'noKills' ? 'killed' : 'failed', atMs } } : MET
 }
 
-/** Times at which frameworks decline offers. */
-function declineTimes({ trace }: JudgedRun): readonly number[] {
-  const [declineId, masterId] = [trace.numberOf('DECLINE'), trace.numberOf('master')]
-  const times: number[] = []
-  for (let i = 0; declineId >= 0 && i < trace.count; i += 1)
-    if (trace.type[i] === RECORD.sent && trace.name[i] === declineId && trace.to[i] === masterId)
-      times.push(trace.at[i] as number)
-  return times
-}
-
 function judgeDeclines({ count, fromMs = 0 }: ConditionOf<'declines'>, run: JudgedRun, untilMs: number): ItemVerdict {
-  const times = declineTimes(run).filter((atMs) => atMs >= fromMs && atMs <= untilMs)
+  const { trace } = run
+  const declines = recordsNamed(trace, 'sent', 'DECLINE').filter((i) => trace.toAt(i) === 'master')
+  const times = declines.map((i) => trace.at[i] as number).filter((atMs) => atMs >= fromMs && atMs <= untilMs)
   // The start of the first minute that has more than `count` declines.
   const atMs = times.find((first, i) => (times[i + count] ?? Infinity) < first + MINUTE_MS)
   if (atMs === undefined) return MET

@@ -3,10 +3,10 @@
  * `run` is the learner's attempt. `original` is the run of the unedited lesson; `given` is an item of it.
  */
 import { isPlainObject, sameJson } from '#base/json.ts'
+import { TRAITS } from '#model/actions/traits.ts'
 import type { Finding } from '#model/lesson/goal.ts'
 import type { Action, FrameworkSpec, Scenario, TaskSpec } from '#model/scenario/types.ts'
 import type { AppPoint } from '#model/trace/series.ts'
-import { findAddedFault } from './faults.ts'
 import { appSnapshots, finalApps, type JudgedRun, batchTaskSpecs } from './judgedRun.ts'
 import { addedActions } from './rules.ts'
 
@@ -19,6 +19,25 @@ function isSameEvent(given: Action, action: Action): boolean {
   if (given.do === 'submitGroup' && action.do === given.do) return given.group['id'] === action.group['id']
   if (given.do === 'submitTasks') return given.framework === action['framework']
   return sameJson(given, action)
+}
+
+/** A crash is an outage, and not a mere restart, if the component stays down or misses an action of the lesson. */
+function isOutage(crash: Action, scenario: Scenario, original: Scenario): boolean {
+  const restart = scenario.actions
+    .slice(scenario.actions.indexOf(crash))
+    .find((one) => one.do === TRAITS[crash.do].repair && ['agent', 'framework'].every((key) => one[key] === crash[key]))
+  return !restart || original.actions.some(({ atMs }) => crash.atMs <= atMs && atMs < restart.atMs)
+}
+
+/** The first fault that the learner injected. Hiding a challenge's problem behind a fault does not solve it. */
+function findAddedFault(scenario: Scenario, original: Scenario): Action | undefined {
+  return addedActions(scenario, original).find((action) => {
+    const { fault, repair } = TRAITS[action.do]
+    if (fault === undefined) return false
+    // A self-undoing action, such as `setHealth`, may be a repair. It is allowed if the lesson uses it too.
+    if (repair === action.do) return !original.actions.some((own) => own.do === action.do)
+    return fault !== 'crash' || isOutage(action, scenario, original)
+  })
 }
 
 const AGENT_ENVIRONMENT_KEYS = ['startAtMs', 'containerLaunchMs', 'imagePullMs', 'fetchMs', 'tasks'] as const

@@ -2,6 +2,7 @@
  * Computes the measures of a run that a search such as `waits(/web) > 5s` can use (`model/sweep/measures.ts`). Each
  * returns a number and the ordinal (index) of the trace record that shows it. `words` are the measure's arguments.
  */
+import { memberAt } from '#base/json.ts'
 import type { MeasureName } from '#model/sweep/measures.ts'
 import { lastAtMost } from '#base/search.ts'
 import { periodsBelowWanted } from '#derive/history/service.ts'
@@ -34,19 +35,14 @@ function count(trace: TraceStore, matches: Matcher): Measurement {
   return { value, ordinal: ordinal < 0 ? lastOrdinal(trace) : ordinal }
 }
 
-interface StatusBody {
-  readonly status?: { readonly state?: string }
-  readonly update?: StatusBody
-}
-
 /** Number of lost messages with a name, or of lost status updates with a state. */
 function lost(trace: TraceStore, name: string | undefined): Measurement {
   if (!name?.startsWith('TASK_')) return count(trace, recordTypeMatcher(trace, 'lost', name))
   return count(trace, (i) => {
     if (trace.typeOf(i) !== 'lost') return false
     const sentOrdinal = trace.link[i] as number
-    const body = trace.body(sentOrdinal) as StatusBody | null
-    return (body?.update?.status ?? body?.status)?.state === name
+    const body = trace.body(sentOrdinal)
+    return (memberAt(body, ['update', 'status', 'state']) ?? memberAt(body, ['status', 'state'])) === name
   })
 }
 

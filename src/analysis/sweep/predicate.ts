@@ -27,10 +27,6 @@ function measure(value: Value, trace: TraceStore): Measurement {
   return MEASURES[value.name as MeasureName](trace, value.words)
 }
 
-function isAbove(operator: Operator): boolean {
-  return operator === '>' || operator === '>='
-}
-
 function evaluate(expression: Expression, trace: TraceStore): Verdict {
   switch (expression.kind) {
     case 'not':
@@ -51,14 +47,9 @@ function evaluate(expression: Expression, trace: TraceStore): Verdict {
       const holds = COMPARE[expression.operator](left.value, right.value)
       // For `measure > number`, point to the record where the bound was first exceeded, not to the maximum. If `>=`
       // holds only by equality, `firstOrdinalAbove` falls back to the maximum.
-      const exceedsBound = holds && expression.right.kind === 'number' && isAbove(expression.operator)
-      return {
-        holds,
-        ordinal:
-          exceedsBound && left.firstOrdinalAbove
-            ? left.firstOrdinalAbove(right.value)
-            : Math.max(left.ordinal, right.ordinal),
-      }
+      const exceedsBound = holds && expression.right.kind === 'number' && expression.operator.startsWith('>')
+      const exceededAt = exceedsBound ? left.firstOrdinalAbove?.(right.value) : undefined
+      return { holds, ordinal: exceededAt ?? Math.max(left.ordinal, right.ordinal) }
     }
   }
 }

@@ -11,45 +11,34 @@ import type { TraceStore } from '#model/trace/store.ts'
 
 const KNOWN_NAMES: readonly string[] = [...new Set(MESSAGE_ENTRIES.map(({ name }) => name)), ...TASK_STATES]
 
-interface NameUse {
-  /** Such as `waits(/web)`. */
-  readonly call: string
-  readonly argument: string
-  readonly isIn: (trace: TraceStore) => boolean
-}
+/** The arguments of `share` are the path of a series, and need not occur as strings of their own. */
+const mayHaveTypo = ({ name, words: [argument] }: Call): boolean =>
+  argument !== undefined && name !== 'share' && !KNOWN_NAMES.includes(argument)
 
-function argumentToCheck({ name: measure, words: [argument] }: Call): NameUse | [] {
-  // The arguments of `share` are the path of a series, and need not occur as strings of their own.
-  if (argument === undefined || measure === 'share' || KNOWN_NAMES.includes(argument)) return []
-  const contains = measure === 'waits' ? hasApp : hasString
-  return { call: `${measure}(${argument})`, argument, isIn: (trace) => contains(trace, argument) }
-}
-
-/** `numberOf` returns the index in the trace's table of strings, or -1. */
-const hasString = (trace: TraceStore, text: string): boolean => trace.numberOf(text) >= 0
-
-function hasApp({ series }: TraceStore, app: string): boolean {
-  return [...series.keys()].some((name) => name.startsWith('app/') && name.endsWith(`/${app}`))
+function occursIn(trace: TraceStore, { name: measure, words: [argument = ''] }: Call): boolean {
+  // `numberOf` returns the index in the trace's table of strings, or -1.
+  if (measure !== 'waits') return trace.numberOf(argument) >= 0
+  return [...trace.series.keys()].some((name) => name.startsWith('app/') && name.endsWith(`/${argument}`))
 }
 
 export class TypoFinder {
-  private missing: readonly NameUse[]
+  private missing: readonly Call[]
 
   constructor(predicate: string) {
     const read = readPredicate(predicate)
-    this.missing = read.ok ? callsIn(read.value).flatMap(argumentToCheck) : []
+    this.missing = read.ok ? callsIn(read.value).filter(mayHaveTypo) : []
   }
 
   /** Call with the trace of each run: the names that occur in it are no longer missing. */
   addTrace(trace: TraceStore): void {
-    if (this.missing.length > 0) this.missing = this.missing.filter(({ isIn }) => !isIn(trace))
+    this.missing = this.missing.filter((call) => !occursIn(trace, call))
   }
 
   /** Descriptions of the names that were in no run, with a similar known one. */
   unknownNames(): readonly string[] {
-    return this.missing.map(({ call, argument }) => {
+    return this.missing.map(({ name, words: [argument = ''] }) => {
       const suggestion = argument.startsWith('/') ? null : closestName(argument, KNOWN_NAMES)
-      return `${argument}, named in ${call}${suggestion === null ? '' : `; did you mean ${suggestion}?`}`
+      return `${argument}, named in ${name}(${argument})${suggestion === null ? '' : `; did you mean ${suggestion}?`}`
     })
   }
 }

@@ -2,6 +2,7 @@
  * Computes how long the test run of a proposed fix waits for a launch (its horizon), and how long the launched task
  * must stay up. `appState` is what the scheduler recorded about the waiting app; it is null for batch tasks.
  */
+import { listOf, memberAt } from '#base/json.ts'
 import { instanceBehavior } from '#derive/why/failures.ts'
 import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { MEMORY_GROWTH_MS } from '#model/launchFailures.ts'
@@ -20,16 +21,10 @@ const QUICK_MS = 10_000
 /** Time for the status of a failed task to reach its scheduler. */
 const REPORT_MS = 3000
 
-interface AppDocument {
-  readonly container?: { readonly docker?: unknown }
-  readonly fetch?: readonly unknown[]
-}
-
 /** Longest time until the executor of an app starts on an agent, whose durations are ranges. */
 export function containerStartMs({ app }: AppPoint, { imagePullMs, fetchMs, containerLaunchMs }: AgentSpec): number {
-  const { container, fetch = [] } = (app ?? {}) as AppDocument
-  const pullMs = container?.docker ? Math.max(...imagePullMs) : 0
-  return pullMs + fetch.length * Math.max(...fetchMs) + Math.max(...containerLaunchMs)
+  const pullMs = memberAt(app, ['container', 'docker']) ? Math.max(...imagePullMs) : 0
+  return pullMs + listOf(app, 'fetch').length * Math.max(...fetchMs) + Math.max(...containerLaunchMs)
 }
 
 export function slowestContainerMs(moment: WaitProblem['moment'], appState: AppPoint): number {

@@ -7,7 +7,6 @@ import { drfOrderForGrant } from '#derive/drf/order.ts'
 import type { WhyAgent, WhyFramework, WhyOffer } from '#model/offerAnswers.ts'
 import type { AllocationRecord, Grant } from '#model/trace/records.ts'
 import { offerSeries, type OfferPoint } from '#model/trace/series.ts'
-import { lastAtMost } from '#base/search.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
 function isGrantOf({ framework, role, agent }: Pick<Grant, 'framework' | 'role' | 'agent'>) {
@@ -55,21 +54,18 @@ export function whyAgent(trace: TraceStore, offer: string): WhyAgent | null {
   const known = findAllocation(trace, offer)
   if (!known) return null
   const { about, allocation } = known
-  const others = new Map<string, { agent: string; granted: string | null; reason: string | null }>()
+  const others = new Map<string, WhyAgent['others'][number]>()
+  // Active agents are listed even if the run neither granted nor refused them. Their series has the value 1.
+  for (const series of trace.series.values()) {
+    if (!series.name.startsWith('agent/') || series.values[trace.pointAt(series, about.ordinal)] !== 1) continue
+    const agent = series.name.slice('agent/'.length)
+    others.set(agent, { agent, granted: null, reason: null })
+  }
   for (const { agent, framework, role, reason } of allocation.refusals)
     if (framework === about.framework && role === about.role) others.set(agent, { agent, granted: null, reason })
   for (const { agent, framework, role, resources } of allocation.grants)
     if (framework === about.framework && role === about.role)
       others.set(agent, { agent, granted: resources, reason: null })
   others.delete(about.agent)
-  // Add the active agents that the run neither granted nor refused. An agent's series has the value 1 while active.
-  for (const series of trace.series.values()) {
-    if (!series.name.startsWith('agent/')) continue
-    const agent = series.name.slice('agent/'.length)
-    const k = lastAtMost(series.ordinals, about.ordinal)
-    const isActive = k >= 0 && series.values[k] === 1
-    if (agent !== about.agent && isActive && !others.has(agent))
-      others.set(agent, { agent, granted: null, reason: null })
-  }
   return { ...about, others: [...others.values()].sort((a, b) => (a.agent < b.agent ? -1 : 1)) }
 }

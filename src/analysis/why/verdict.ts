@@ -7,10 +7,10 @@ import type { Fix } from '#model/fixes.ts'
 import { identicalUntilMs } from '#model/scenario/edit.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { MAX_EVENTS } from './budget.ts'
-import { responsesWithStatus } from './changes/locked.ts'
 import { findSideEffects } from './displaced.ts'
 import type { Candidate, Plan } from './plan.ts'
 import type { Trial } from './trial.ts'
+import { recordsNamed } from '../recordsNamed.ts'
 
 /** A fix must shorten the wait by one allocation interval, and by a tenth. */
 const MIN_GAIN_MS = 1000
@@ -27,7 +27,7 @@ function minUnchangedLaunchMs(launchesAtMs: number, waitsSinceMs: number): numbe
 function isRejected({ trace, scenario, at }: TraceMoment, { replay }: Trial): boolean {
   const requestsInFlight = scenario.actions.filter(({ atMs }) => Math.abs(atMs - at) <= ANSWER_MS).length
   const rejectionsBy = (run: TraceStore, ms: number): number =>
-    responsesWithStatus(run, '422', run.ordinalAt(ms)).length
+    recordsNamed(run, 'sent', '422', run.ordinalAt(ms)).length
   return rejectionsBy(replay.trace, at + ANSWER_MS) > rejectionsBy(trace, at) + requestsInFlight
 }
 

@@ -61,28 +61,22 @@ export function stateInMaster({ trace, ordinal }: TraceMoment, kind: 'framework'
   return last ? { state: last.state, since: trace.at[last.ordinal] as number } : { state: null, since: 0 }
 }
 
-/** The cause for a Marathon that exited because the leading master changed, and waits for its supervisor. */
-function schedulerRestarting(moment: TraceMoment, framework: string): Cause | null {
-  const steps = historyOf(moment).component(framework)?.steps ?? []
-  if (stepAt(steps, moment.ordinal)?.down !== 'restarting') return null
-  const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
-  if (spec?.kind !== 'marathon') return null
-  const since = Math.max(...schedulersOf(framework).map((one) => machineStateAt(moment, one).since))
-  return { why: 'SchedulerGone', facts: { framework, how: 'restarting', untilMs: since + spec.restartDelayMs }, since }
-}
-
 function schedulerGone(moment: TraceMoment, framework: string): Cause | null {
   const inMaster = stateInMaster(moment, 'framework', framework)
-  const id = runningScheduler(moment, framework)
-  if (id === null) {
-    const ends = schedulersOf(framework).map((one) => machineStateAt(moment, one))
-    const since = Math.max(...ends.map((end) => end.since))
-    if (inMaster.state === 'completed')
-      return { why: 'SchedulerGone', facts: { framework, how: 'removed' }, since: Math.min(since, inMaster.since) }
-    return schedulerRestarting(moment, framework) ?? { why: 'SchedulerGone', facts: { framework, how: 'ended' }, since }
-  }
-  if (inMaster.state !== 'completed') return null
-  return { why: 'SchedulerGone', facts: { framework, how: 'removed' }, since: inMaster.since }
+  const isRunning = runningScheduler(moment, framework) !== null
+  const since = isRunning
+    ? Infinity
+    : Math.max(...schedulersOf(framework).map((id) => machineStateAt(moment, id).since))
+  if (inMaster.state === 'completed')
+    return { why: 'SchedulerGone', facts: { framework, how: 'removed' }, since: Math.min(since, inMaster.since) }
+  if (isRunning) return null
+  // A Marathon that exited because the leading master changed waits for its supervisor.
+  const isRestarting =
+    stepAt(historyOf(moment).component(framework)?.steps ?? [], moment.ordinal)?.down === 'restarting'
+  const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
+  if (!isRestarting || spec?.kind !== 'marathon')
+    return { why: 'SchedulerGone', facts: { framework, how: 'ended' }, since }
+  return { why: 'SchedulerGone', facts: { framework, how: 'restarting', untilMs: since + spec.restartDelayMs }, since }
 }
 
 function masterGone(moment: TraceMoment): Cause | null {

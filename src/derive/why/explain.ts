@@ -78,7 +78,7 @@ function diagnosisOf(moment: TraceMoment, pending: PendingWorkload, assessment =
   return { why: cause?.why ?? null, facts }
 }
 
-function explainPending<S extends Subject>(moment: TraceMoment, subject: S, pending: PendingWorkload): Explanation<S> {
+function explainPending(moment: TraceMoment, pending: PendingWorkload): Findings {
   const { wanted, serving, runningNewest, runningOld, framework, roles, appState, kind, demand } = pending
   const assessment = assess(moment, pending)
   const { cause, search } = assessment
@@ -86,7 +86,7 @@ function explainPending<S extends Subject>(moment: TraceMoment, subject: S, pend
   const { why, facts } = diagnosisOf(moment, pending, assessment)
   // Only Marathon counts failures itself.
   const taskFailures = kind === 'marathon' ? null : taskFailuresAt(moment, framework, appState?.id)
-  const findings: Findings = {
+  return {
     at: moment.at,
     scheduler: framework,
     waiting: cause !== null,
@@ -116,7 +116,6 @@ function explainPending<S extends Subject>(moment: TraceMoment, subject: S, pend
     asks: search && demand ? formatDemand(demand) : '',
     agents: search ? bestFittingAgents(search, cause) : [],
   }
-  return { ...subject, ...findings }
 }
 
 /** Why no scheduler has an app: its submission was rejected, it was deleted, or (no facts) it was never submitted. */
@@ -132,9 +131,9 @@ function absenceFacts(moment: TraceMoment, id: string): WhyFacts {
   )
 }
 
-/** Returns the explanation for an app or a framework that does not exist at that moment. */
-function explainMissing<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
-  const findings: Findings = {
+/** The findings for an app or a framework that does not exist at that moment. */
+function explainMissing(moment: TraceMoment, subject: Subject): Findings {
+  return {
     at: moment.at,
     scheduler: null,
     waiting: true,
@@ -153,7 +152,6 @@ function explainMissing<S extends Subject>(moment: TraceMoment, subject: S): Exp
     asks: '',
     agents: [],
   }
-  return { ...subject, ...findings }
 }
 
 /** A framework with apps: the cause of its first waiting or failing app, and the instances of all. */
@@ -189,7 +187,7 @@ export function pendingWorkloadOf(moment: TraceMoment, subject: Subject): Pendin
 
 export function explain<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
   const pending = pendingWorkloadOf(moment, subject)
-  return pending ? explainPending(moment, subject, pending) : explainMissing(moment, subject)
+  return { ...subject, ...(pending ? explainPending(moment, pending) : explainMissing(moment, subject)) }
 }
 
 /** `why` and `facts` of `explain`, without the work of listing agents and filters. */

@@ -225,7 +225,7 @@ function dueTasks({ scenario, at }: TraceMoment, spec: BatchSpec): readonly Task
   return [...spec.tasks, ...later].filter(({ atMs }) => atMs <= at)
 }
 
-function idsOf({ id, count }: TaskSpec): readonly string[] {
+export function taskIdsOf({ id, count }: TaskSpec): readonly string[] {
   return count === null ? [id] : Array.from({ length: count }, (_, n) => `${id}-${n}`)
 }
 
@@ -235,24 +235,20 @@ function placedTask({ task, agent, state }: TaskPoint): PlacedInstance {
   return { task, agent, isOutgoing: false, stage: isLost ? 'lost' : hasStarted ? 'running' : 'launching' }
 }
 
-export interface BatchTaskSummary extends InstanceSummary {
-  /** Tasks that are not launched yet, for each entry of the scenario. */
-  readonly missing: readonly { readonly task: TaskSpec; readonly count: number }[]
-}
-
 /** Tasks of a batch framework that are due and have not ended; with `job`, only those with this id. */
-export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, job?: string): BatchTaskSummary {
+export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, job?: string) {
   const taskInMaster = masterTaskLookup(moment, spec.id)
   const due = dueTasks(moment, spec)
     .filter(({ id }) => job === undefined || id === job)
-    .map((task) => ({ task, points: idsOf(task).map(taskInMaster) }))
+    .map((task) => ({ task, points: taskIdsOf(task).map(taskInMaster) }))
+  // Tasks that are not launched yet, for each entry of the scenario.
   const missing = due.flatMap(({ task, points }) => {
     const count = points.filter((point) => point === null).length
     return count === 0 ? [] : [{ task, count }]
   })
   // The history also has the tasks that ran on agents before the scenario began.
   const launched = job === undefined ? historyOf(moment).workloads.filter(({ framework }) => framework === spec.id) : []
-  const dueIds = new Set(launched.length === 0 ? [] : due.flatMap(({ task }) => idsOf(task)))
+  const dueIds = new Set(launched.length === 0 ? [] : due.flatMap(({ task }) => taskIdsOf(task)))
   const preexisting = launched.flatMap(({ tasks }) =>
     tasks.flatMap(({ id }) => (dueIds.has(id) ? [] : (taskInMaster(id) ?? []))),
   )

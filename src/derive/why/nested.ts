@@ -13,21 +13,11 @@ export function tasksOfInstance(moment: TraceMoment, agent: string, task: string
     .flatMap(({ id }) => (id.startsWith(own.instance) && parsePodTaskId(id)?.incarnation === own.incarnation ? id : []))
 }
 
-export interface NestedDownload {
-  readonly machine: string
-  readonly task: string
-}
-
 /**
  * The container that holds up the launch of a task's group: one that still downloads, else one that has failed, else the
  * last to finish. Null if none had anything to download. `executor`: the key of its executor on the agent.
  */
-export function slowestContainer(
-  moment: TraceMoment,
-  agent: string,
-  executor: string,
-  task: string,
-): NestedDownload | null {
+export function slowestContainer(moment: TraceMoment, agent: string, executor: string, task: string) {
   const ranked = tasksOfInstance(moment, agent, task).flatMap((id) => {
     const machine = `executor:${executor}@${agent}/container:${id}`
     const last = stateIndex(moment.trace)

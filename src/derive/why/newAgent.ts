@@ -59,6 +59,8 @@ function valueFor({ field, operator, value }: PreparedConstraint, placed: readon
 interface Traits {
   /** Id of the agent if a constraint requires it. */
   readonly name: string | null
+  /** If the app accepts no unreserved resources, the agent's resources are reserved for this role. */
+  readonly role: string | null
   readonly attributes: Readonly<Record<string, string>>
   readonly domain: { readonly region: string; readonly zone: string } | null
 }
@@ -78,6 +80,7 @@ function traitsFor({ demand, placed }: Shortage, { master }: Scenario): Traits {
   const needsDomain = home !== null || region !== undefined || zone !== undefined
   return {
     name: named ?? null,
+    role: demand.accepted?.includes('*') === false ? (demand.accepted[0] ?? null) : null,
     attributes: Object.fromEntries([...wanted].filter(([field]) => !field.startsWith('@') && field !== 'hostname')),
     domain: needsDomain ? { region: region ?? home?.region ?? NEW_VALUE, zone: zone ?? home?.zone ?? NEW_VALUE } : null,
   }
@@ -141,15 +144,13 @@ export function designAgent(shortage: Shortage, scenario: Scenario, document: Sc
     const agent = { id: nextAgentId(scenario, count), ...countField, ...copyableFields(agentDocument) }
     return { agent, does: 'addAgentLike', facts: { agent: one.id, count } }
   }
-  // If the app accepts no unreserved resources, the agent's resources are reserved for a role that it accepts.
-  const role = demand.accepted?.includes('*') === false ? (demand.accepted[0] ?? null) : null
+  const traits = traitsFor(shortage, scenario)
+  const { attributes, domain, name, role } = traits
   const scalars = scalarsFor(demand, scenario.agents[0])
   const plain = [...scalars, ...disksFor(demand), portsFor(demand)]
   const resources = plain
     .map((one) => (role === null ? one : one.replace(/^\w+/, (name) => `${name}(${role})`)))
     .join(';')
-  const traits = traitsFor(shortage, scenario)
-  const { attributes, domain, name } = traits
   const agent = {
     ...identityOf(scenario, count, name),
     ...countField,
@@ -157,18 +158,11 @@ export function designAgent(shortage: Shortage, scenario: Scenario, document: Sc
     ...(Object.keys(attributes).length === 0 ? {} : { attributes }),
     ...(domain === null ? {} : { domain }),
   }
-  return { agent, ...describeAgent(demand, { scalars, traits, role }, count) }
-}
-
-interface AgentDesign {
-  readonly scalars: readonly string[]
-  readonly traits: Traits
-  readonly role: string | null
+  return { agent, ...describeAgent(demand, traits, { resources: scalars.join(';'), count }) }
 }
 
 /** The facts name everything that the new agent has; the first entry of `kinds` that applies selects the label. */
-function describeAgent(demand: Demand, { scalars, traits, role }: AgentDesign, count: number): Omit<NewAgent, 'agent'> {
-  const { attributes, domain, name } = traits
+function describeAgent(demand: Demand, { attributes, domain, name, role }: Traits, size: FixFacts) {
   const places = demand.constraints.flatMap(({ field }): readonly string[] => {
     if (field === '@region') return [`region ${domain?.region ?? ''}`]
     return field === '@zone' ? [`zone ${domain?.zone ?? ''}`] : []
@@ -184,6 +178,6 @@ function describeAgent(demand: Demand, { scalars, traits, role }: AgentDesign, c
     ['addAgentWithPort', port === '' ? null : { port }],
   ]
   const [does] = kinds.find(([, ofKind]) => ofKind !== null) ?? (['addAgent'] as const)
-  const facts: FixFacts = Object.assign({ resources: scalars.join(';'), count }, ...kinds.map(([, ofKind]) => ofKind))
+  const facts: FixFacts = Object.assign({}, size, ...kinds.map(([, ofKind]) => ofKind))
   return { does, facts }
 }

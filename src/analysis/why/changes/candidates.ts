@@ -3,18 +3,7 @@
  * (`explanation.why`) come before those about capacity. `../fixes.ts` simulates them and sorts the successful ones.
  */
 import type { WaitProblem, Change } from './case.ts'
-import {
-  anotherAgent,
-  rescindLostOffers,
-  fasterScheduler,
-  longerDeclines,
-  extendOfferTimeout,
-  lowerGuarantee,
-  setOfferTimeout,
-  raiseLimit,
-  stopHolders,
-  withAgent,
-} from './cluster.ts'
+import { anotherAgent, CLUSTER_CHANGES, raiseLimit, stopHolders, withAgent } from './cluster.ts'
 import { longerTimeouts, repairLaunches } from './failures.ts'
 import { releaseLeftovers } from './leftovers.ts'
 import { forceLockedChange } from './locked.ts'
@@ -24,12 +13,7 @@ import { fixRefusedApp, restartAsNewFramework, submitAgain } from './refused.ts'
 import { repairs } from './repairs.ts'
 import { cancelUpgrade, relaxHealthChecks, SCHEDULER_CHANGES, withoutReadiness } from './scheduler.ts'
 
-const CLUSTER_CHANGES: Readonly<Record<string, readonly ((problem: WaitProblem) => readonly Change[])[]>> = {
-  HeldByOthers: [setOfferTimeout, longerDeclines, stopHolders],
-  QuotaLimit: [raiseLimit],
-  Headroom: [lowerGuarantee],
-  NoOffers: [extendOfferTimeout, fasterScheduler, rescindLostOffers],
-}
+const CHANGES_BY_CAUSE = { ...SCHEDULER_CHANGES, ...CLUSTER_CHANGES }
 
 /**
  * Causes for which an additional agent or a smaller demand does not help, because a quota or the scheduler itself
@@ -55,33 +39,23 @@ function failureFixes(problem: WaitProblem): readonly Change[] {
   ]
 }
 
+const CAPACITY_CHANGES = [
+  releaseLeftovers,
+  lowerDemands,
+  removeOneObstacle,
+  removeAllObstacles,
+  anotherAgent,
+  raiseLimit,
+  capacityWithoutChecks,
+]
+
 export function proposeChanges(problem: WaitProblem): readonly Change[] {
   const why = problem.explanation.why ?? ''
-  if (why === 'NotDeployed')
-    return problem.explanation.facts.how === 'refused' ? fixRefusedApp(problem) : submitAgain(problem)
-  const changesForCause = [...(SCHEDULER_CHANGES[why] ?? []), ...(CLUSTER_CHANGES[why] ?? [])].flatMap((propose) =>
-    propose(problem),
-  )
-  const isWaitingForOffer = problem.pending.awaitingOffer > 0
-  const capacityProposers =
-    isWaitingForOffer && !NOT_ABOUT_CAPACITY.has(why)
-      ? [
-          releaseLeftovers,
-          lowerDemands,
-          removeOneObstacle,
-          removeAllObstacles,
-          anotherAgent,
-          raiseLimit,
-          capacityWithoutChecks,
-          ...(why === 'HeldByOthers' ? [] : [stopHolders]),
-        ]
-      : []
-  return [
-    ...failureFixes(problem),
-    ...repairs(problem),
-    ...restartAsNewFramework(problem),
-    ...forceLockedChange(problem),
-    ...changesForCause,
-    ...capacityProposers.flatMap((propose) => propose(problem)),
-  ]
+  const { how } = problem.explanation.facts
+  if (why === 'NotDeployed') return how === 'refused' ? fixRefusedApp(problem) : submitAgain(problem)
+  const againstCause = CHANGES_BY_CAUSE[`${why}.${how}`] ?? CHANGES_BY_CAUSE[why] ?? []
+  const proposers = [failureFixes, repairs, restartAsNewFramework, forceLockedChange, ...againstCause]
+  if (problem.pending.awaitingOffer > 0 && !NOT_ABOUT_CAPACITY.has(why))
+    proposers.push(...CAPACITY_CHANGES, ...(why === 'HeldByOthers' ? [] : [stopHolders]))
+  return proposers.flatMap((propose) => propose(problem))
 }

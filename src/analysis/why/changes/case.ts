@@ -35,6 +35,9 @@ export interface WaitProblem {
   readonly source: AppSource | null
 }
 
+/** The functions that propose changes, by cause (`why`). An entry for a variant of it (`why.how`) takes precedence. */
+export type ChangesByCause = Readonly<Record<string, readonly ((problem: WaitProblem) => readonly Change[])[]>>
+
 export type Path = readonly (string | number)[]
 
 /** Operation that sets the value at a path, including missing parents. */

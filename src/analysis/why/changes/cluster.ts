@@ -1,8 +1,7 @@
 /**
  * Proposes changes of the cluster that might end a wait: another agent, other quotas, other flags of the master. A
  * change is a JSON Patch of the scenario, with a label for the user (a kind, and facts that fill it in) and a cost for
- * sorting (default 1). `../fixes.ts` simulates it to see whether it helps. `facts.how` is the variant of the diagnosed
- * cause.
+ * sorting (default 1). `../fixes.ts` simulates it to see whether it helps.
  */
 import type { Demand } from '#model/demand.ts'
 import { designAgent } from '#derive/why/newAgent.ts'
@@ -20,6 +19,7 @@ import {
   setInFrameworkOp,
   setValueOp,
   combineChanges,
+  type ChangesByCause,
 } from './case.ts'
 
 /** Number of trace records from which on a run is too long to be repeated from its start. */
@@ -106,7 +106,7 @@ export function raiseLimit(problem: WaitProblem): readonly Change[] {
 }
 
 /** Lowers the guarantee of another role, but not below its use. */
-export function lowerGuarantee(problem: WaitProblem): readonly Change[] {
+function lowerGuarantee(problem: WaitProblem): readonly Change[] {
   const { moment, pending, document, explanation } = problem
   const { demand, awaitingOffer } = pending
   const quotas = quotasAt(moment)
@@ -134,19 +134,14 @@ export function lowerGuarantee(problem: WaitProblem): readonly Change[] {
 }
 
 /** Extends the offer timeout to ten times the scheduler's processing time, so that it has time to answer. */
-export function extendOfferTimeout({ document, moment, pending, explanation }: WaitProblem): readonly Change[] {
-  const expiresBeforeAnswer = explanation.facts.how === 'expires'
-  if (!expiresBeforeAnswer) return []
+function extendOfferTimeout({ document, moment, pending }: WaitProblem): readonly Change[] {
   const ms = 10 * callbackMsOf(moment, pending.framework)
   return [makeChange([setValueOp(document, ['master', 'offerTimeoutMs'], ms)], 'longerOffers', { ms })]
 }
 
 /** Speeds up the scheduler, because one that processes every message late never catches up. */
-export function fasterScheduler(problem: WaitProblem): readonly Change[] {
+function fasterScheduler(problem: WaitProblem): readonly Change[] {
   const { framework } = problem.pending
-  const { how } = problem.explanation.facts
-  const answersTooLate = how === 'slow' || how === 'expires'
-  if (!answersTooLate) return []
   const operation = setInFrameworkOp(problem, ['callbackMs'], 0)
   return [makeChange([operation], 'fasterScheduler', { framework }, { cost: COSTS.fasterScheduler })]
 }
@@ -154,9 +149,7 @@ export function fasterScheduler(problem: WaitProblem): readonly Change[] {
 const LONG_DECLINE_MS = 120_000
 
 /** Extends the declines of idle frameworks that are served first, so that others get the offer. */
-export function longerDeclines({ document, explanation }: WaitProblem): readonly Change[] {
-  const isPassedOver = explanation.facts.how === 'passed'
-  if (!isPassedOver) return []
+function longerDeclines({ document, explanation }: WaitProblem): readonly Change[] {
   const idle = namesIn(explanation.facts.framework)
   const operations = document.frameworks.flatMap((framework, index) =>
     framework.kind === 'batch' && idle.includes(framework.id)
@@ -168,11 +161,6 @@ export function longerDeclines({ document, explanation }: WaitProblem): readonly
 }
 
 const OFFER_TIMEOUT_MS = 10_000
-
-/** Sets an offer timeout, because a lost offer is made again only after it is rescinded. */
-export function rescindLostOffers(problem: WaitProblem): readonly Change[] {
-  return problem.explanation.facts.how === 'unanswered' ? setOfferTimeout(problem) : []
-}
 
 /** Tears down the frameworks that hold offers. If those are not the cause, room is missing too: adds an agent. */
 export function stopHolders(problem: WaitProblem): readonly Change[] {
@@ -186,7 +174,18 @@ export function stopHolders(problem: WaitProblem): readonly Change[] {
   return anotherAgent(problem).map((agent) => withAgent(stop, agent))
 }
 
-export function setOfferTimeout({ document }: WaitProblem): readonly Change[] {
+function setOfferTimeout({ document }: WaitProblem): readonly Change[] {
   const operations = [setValueOp(document, ['master', 'offerTimeoutMs'], OFFER_TIMEOUT_MS)]
   return [makeChange(operations, 'offerTimeout', { ms: OFFER_TIMEOUT_MS })]
+}
+
+export const CLUSTER_CHANGES: ChangesByCause = {
+  HeldByOthers: [setOfferTimeout, stopHolders],
+  'HeldByOthers.passed': [setOfferTimeout, longerDeclines, stopHolders],
+  QuotaLimit: [raiseLimit],
+  Headroom: [lowerGuarantee],
+  'NoOffers.expires': [extendOfferTimeout, fasterScheduler],
+  'NoOffers.slow': [fasterScheduler],
+  // A lost offer is made again only after it is rescinded.
+  'NoOffers.unanswered': [setOfferTimeout],
 }

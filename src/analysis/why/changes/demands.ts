@@ -6,11 +6,11 @@
  * A misfit is a need that an agent does not meet. `source` has the app's settings (`values`) and their paths in the
  * scenario; `podPath` is set only for a pod.
  */
+import { fieldOf } from '#base/json.ts'
 import { agentsStartedBy, siteOf } from '#derive/why/agentSnapshots.ts'
 import { listsConstraint } from '#derive/why/declineFacts.ts'
 import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import { distinctFieldValues } from '#model/marathon/hosts.ts'
-import { objectsAt } from '#model/import/dump/values.ts'
 import type { DiskNeed } from '#model/marathon/disks.ts'
 import type { FixKind } from '#model/fixes.ts'
 import type { Misfit } from '#model/explanation.ts'
@@ -22,26 +22,18 @@ import {
   appIdOf,
   makeChange,
   namesIn,
-  type Path,
   removeValueOp,
   setValueOp,
   combineChanges,
 } from './case.ts'
-import type { AppSource } from './source.ts'
+import { type AppSource, type Definition, definitionsAt } from './source.ts'
 import { containersOf, shrinkContainers } from './pod.ts'
 
 /** Minimum share of each resource that a program needs: it is slow with few CPUs, and killed with too little memory. */
 const MIN_SHARES: Readonly<Record<ScalarName, number>> = { cpus: 0.25, gpus: 0.25, mem: 0.5, disk: 0.5 }
 
-interface PersistentVolume {
-  /** Path of its key `persistent`. */
-  readonly path: Path
-  readonly size: number
-  readonly type: DiskNeed['type'] | undefined
-}
-
 /** Persistent volumes of a resident app, which take disk in addition to the app's own. */
-function volumesOf({ values, pathOf, podPath }: AppSource): readonly PersistentVolume[] {
+function volumesOf({ values, pathOf, podPath }: AppSource) {
   const holder = podPath ? values : (values['container'] ?? {})
   const { volumes = [] } = holder as { volumes?: { persistent?: Partial<DiskNeed> }[] }
   return volumes.flatMap(({ persistent }, index) => {
@@ -99,31 +91,21 @@ function onRootDisk({ document, pending }: WaitProblem, source: AppSource): read
   return operations.length === 0 ? [] : [makeChange(operations, 'rootVolume', { app: appIdOf(pending) })]
 }
 
-interface PortDocument {
-  readonly hostPort?: number | null
-}
-
 /** Port mappings of an app, or endpoints of a pod. */
-function mappingsOf(source: AppSource): readonly (PortDocument & { readonly path: Path })[] {
+function mappingsOf(source: AppSource): readonly Definition[] {
   if (source.podPath)
-    return containersOf(source).flatMap(({ values, path }) =>
-      objectsAt(values, 'endpoints').map((endpoint, k) => ({ ...endpoint, path: [...path, 'endpoints', k] })),
-    )
-  const container = (source.values['container'] ?? {}) as {
-    readonly portMappings?: readonly PortDocument[]
-    readonly docker?: { readonly portMappings?: readonly PortDocument[] }
-  }
-  const inside = container.portMappings ? ['portMappings'] : ['docker', 'portMappings']
-  const mappings = container.portMappings ?? container.docker?.portMappings ?? []
-  return mappings.map((mapping, k) => ({ ...mapping, path: [...source.pathOf('container'), ...inside, k] }))
+    return containersOf(source).flatMap(({ values, path }) => definitionsAt(values, path, 'endpoints'))
+  const [container, path] = [source.values['container'], source.pathOf('container')]
+  if (fieldOf(container, 'portMappings')) return definitionsAt(container, path, 'portMappings')
+  return definitionsAt(fieldOf(container, 'docker'), [...path, 'docker'], 'portMappings')
 }
 
 /** Replaces static host ports by dynamic ones. */
 function freeHostPorts({ document }: WaitProblem, source: AppSource): readonly Change[] {
-  const fixed = mappingsOf(source).filter(({ hostPort }) => hostPort)
+  const fixed = mappingsOf(source).filter(({ values }) => values['hostPort'])
   if (fixed.length === 0) return []
   const operations = fixed.map(({ path }) => setValueOp(document, [...path, 'hostPort'], 0))
-  return [makeChange(operations, 'anyPort', { port: fixed.map((one) => one.hostPort).join(', ') })]
+  return [makeChange(operations, 'anyPort', { port: fixed.map(({ values }) => values['hostPort']).join(', ') })]
 }
 
 function dropKey(source: AppSource, key: string, does: FixKind): readonly Change[] {

@@ -22,20 +22,17 @@ function dataLossFacts(leftovers: readonly Leftover[]): FixFacts {
 }
 
 function unreserveOps(problem: WaitProblem, leftovers: readonly Leftover[], afterMs = 0) {
-  const atMs = Math.ceil(problem.moment.at) + afterMs
-  return leftovers.flatMap(({ agent, reserved }) =>
-    splitByReservation(reserved).map(({ role, labels = {}, amounts }) =>
-      addActionOp(problem, {
-        do: 'unreserve',
-        agent,
-        role,
-        resources: formatResources(withRole(amounts, '*')),
-        ...(Object.keys(labels).length > 0 ? { labels } : {}),
-        ...(hasVolumes(amounts) ? { destroyVolumes: true } : {}),
-        atMs,
-      }),
-    ),
+  const actions = leftovers.flatMap(({ agent, reserved }) =>
+    splitByReservation(reserved).map(({ role, labels = {}, amounts }) => ({
+      do: 'unreserve',
+      agent,
+      role,
+      resources: formatResources(withRole(amounts, '*')),
+      ...(Object.keys(labels).length > 0 ? { labels } : {}),
+      ...(hasVolumes(amounts) ? { destroyVolumes: true } : {}),
+    })),
   )
+  return actions.map((action) => addActionOp(problem, action, afterMs))
 }
 
 export function releaseLeftovers(problem: WaitProblem): readonly Change[] {

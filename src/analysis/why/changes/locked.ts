@@ -8,16 +8,7 @@ import { RECORD } from '#model/trace/records.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { appIdOf, type WaitProblem, type Change, makeChange, setValueOp } from './case.ts'
-
-/** The ordinals (record indexes) of the responses with an HTTP status, up to a record. */
-export function responsesWithStatus(trace: TraceStore, status: string, lastOrdinal: number): readonly number[] {
-  // A response is named after its status, and a record stores its name as an index into `strings`.
-  const name = trace.strings.indexOf(status)
-  const ordinals: number[] = []
-  for (let i = 0; name >= 0 && i <= lastOrdinal; i += 1)
-    if (trace.name[i] === name && trace.type[i] === RECORD.sent) ordinals.push(i)
-  return ordinals
-}
+import { recordsNamed } from '../../recordsNamed.ts'
 
 /** The id of the app or pod that an action is about, or null. An action has either the id or the whole document. */
 function targetIdOf(action: object): string | null {
@@ -38,7 +29,7 @@ function actionBehind(trace: TraceStore, response: number) {
 /** Indexes of the document's actions that were not forced, and got 409 Conflict. */
 export function actionsRefusedByLock({ actions = [] }: ScenarioDocument, moment: TraceMoment): readonly number[] {
   const { trace, ordinal } = moment
-  const refused = responsesWithStatus(trace, '409', ordinal).flatMap((response) => actionBehind(trace, response) ?? [])
+  const refused = recordsNamed(trace, 'sent', '409', ordinal).flatMap((response) => actionBehind(trace, response) ?? [])
   return actions.flatMap((action, index) => {
     const isRefused = refused.some(
       ({ atMs, name, target }) => atMs === action.atMs && name === action.do && target === targetIdOf(action),

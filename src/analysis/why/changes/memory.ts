@@ -1,22 +1,20 @@
 /** Proposes more memory for processes that use more than they may. */
-import type { Fields } from '#base/json.ts'
 import { behaviorPerProcess } from '#derive/why/failures.ts'
 import { objectAt, textAt } from '#model/import/dump/values.ts'
 import { type WaitProblem, type Change, type Path, makeChange, setValueOp, combineChanges } from './case.ts'
 import { anotherAgent, withAgent } from './cluster.ts'
 import { amountOf, containersOf } from './pod.ts'
+import type { AppSource } from './source.ts'
 
 const MARGIN = 1.1
 const STEP_MB = 128
 
-/** The process of an app, or that of a pod's container. */
-interface Process {
+/** The process of an app, or that of a pod's container, with its settings (`values`) and their paths in the scenario. */
+interface Process extends AppSource {
   /** Name of the container; empty for an app. */
   readonly container: string
   readonly requestedMb: number
   readonly requestPath: Path
-  readonly limits: Fields
-  readonly limitsPath: Path
 }
 
 /** A process that outgrows its limit or, if it has none, its request. */
@@ -27,23 +25,15 @@ interface Overuse extends Process {
 
 function processesOf({ source, pending: { demand } }: WaitProblem): readonly Process[] {
   if (!source || !demand) return []
-  if (source.podPath)
-    return containersOf(source).map((container) => ({
-      container: textAt(container.values, 'name'),
-      requestedMb: amountOf(container, 'mem'),
-      requestPath: [...container.path, 'resources', 'mem'],
-      limits: objectAt(container.values, 'resourceLimits'),
-      limitsPath: [...container.path, 'resourceLimits'],
-    }))
-  return [
-    {
-      container: '',
-      requestedMb: demand.scalars.mem / 1000,
-      requestPath: source.pathOf('mem'),
-      limits: objectAt(source.values, 'resourceLimits'),
-      limitsPath: source.pathOf('resourceLimits'),
-    },
-  ]
+  if (!source.podPath)
+    return [{ ...source, container: '', requestedMb: demand.scalars.mem / 1000, requestPath: source.pathOf('mem') }]
+  return containersOf(source).map(({ values, path }) => ({
+    values,
+    pathOf: (key) => [...path, key],
+    container: textAt(values, 'name'),
+    requestedMb: amountOf({ values, path }, 'mem'),
+    requestPath: [...path, 'resources', 'mem'],
+  }))
 }
 
 /** Processes that use too much. One that leaks (`memoryMb` is infinite) is left out, because no amount is enough. */
@@ -51,7 +41,7 @@ function overusesOf(problem: WaitProblem): readonly Overuse[] {
   const behaviors = problem.pending.appState ? behaviorPerProcess(problem.moment, problem.pending.appState) : []
   return processesOf(problem).flatMap((process, k) => {
     const usedMb = behaviors[k]?.memoryMb ?? 0
-    const limit = process.limits['mem']
+    const limit = objectAt(process.values, 'resourceLimits')['mem']
     const hasLimit = typeof limit === 'number'
     const allowedMb = limit === 'unlimited' ? Infinity : hasLimit ? limit : process.requestedMb
     return usedMb > allowedMb && usedMb < Infinity ? [{ ...process, usedMb, hasLimit }] : []
@@ -63,9 +53,9 @@ function withMargin(mb: number): number {
 }
 
 function raiseMemory({ document }: WaitProblem, overuses: readonly Overuse[], round: (mb: number) => number): Change {
-  const changes = overuses.map(({ container, usedMb, hasLimit, requestPath, limitsPath }): Change => {
+  const changes = overuses.map(({ container, usedMb, hasLimit, requestPath, pathOf }): Change => {
     const mb = round(usedMb)
-    const operation = setValueOp(document, hasLimit ? [...limitsPath, 'mem'] : requestPath, mb)
+    const operation = setValueOp(document, hasLimit ? [...pathOf('resourceLimits'), 'mem'] : requestPath, mb)
     // Selects the wording of the change's label: '', 'limit', 'container' or 'limit.container'.
     const how = [...(hasLimit ? ['limit'] : []), ...(container === '' ? [] : ['container'])].join('.')
     const facts = { mb, ...(how === '' ? {} : { how }), ...(container === '' ? {} : { container }) }

@@ -7,7 +7,7 @@ import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { PatchOperation } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { type Path, setValueOp } from './case.ts'
-import type { AppSource } from './source.ts'
+import { type AppSource, type Definition, definitionsAt } from './source.ts'
 
 /** Keys of an app that a pod has in another place. */
 const POD_KEYS: Readonly<Record<string, Path>> = {
@@ -34,31 +34,23 @@ export function sourceOfPod(
   at: number,
   refused: readonly number[] = [],
 ): AppSource | null {
-  const stored = frameworks.flatMap((framework, index) =>
-    objectsAt(framework, 'pods').map((pod, k) => ({ pod, path: ['frameworks', index, 'pods', k] })),
-  )
+  const stored = frameworks.flatMap((framework, index) => definitionsAt(framework, ['frameworks', index], 'pods'))
   const sent = actions.flatMap((action, index) => {
     const pod = action.atMs <= at && !refused.includes(index) ? podOfAction(action) : null
-    return pod ? [{ pod, path: ['actions', index, 'body'] }] : []
+    return pod ? [{ values: pod, path: ['actions', index, 'body'] }] : []
   })
-  const last = [...stored, ...sent].findLast(({ pod }) => canonicalPath(textAt(pod, 'id')) === id)
-  return last ? sourceOf(last.pod, last.path) : null
-}
-
-export interface ContainerSource {
-  readonly values: Fields
-  readonly path: Path
+  const last = [...stored, ...sent].findLast(({ values }) => canonicalPath(textAt(values, 'id')) === id)
+  return last ? sourceOf(last.values, last.path) : null
 }
 
 /** Empty for an app. */
-export function containersOf({ values, pathOf, podPath }: AppSource): readonly ContainerSource[] {
-  const containers = podPath ? objectsAt(values, 'containers') : []
-  return containers.map((own, k) => ({ values: own, path: [...pathOf('containers'), k] }))
+export function containersOf({ values, podPath }: AppSource): readonly Definition[] {
+  return podPath ? definitionsAt(values, podPath, 'containers') : []
 }
 
 const DEFAULT_AMOUNTS: Readonly<Record<ScalarName, number>> = { cpus: 1, mem: 128, disk: 0, gpus: 0 }
 
-export function amountOf({ values }: ContainerSource, name: ScalarName): number {
+export function amountOf({ values }: Definition, name: ScalarName): number {
   return numberOf(objectAt(values, 'resources')[name]) ?? DEFAULT_AMOUNTS[name]
 }
 

@@ -5,7 +5,7 @@
  * recorded about the waiting app. `source` locates the app's settings in the scenario.
  */
 import { instanceBehavior } from '#derive/why/failures.ts'
-import type { FixKind } from '#model/fixes.ts'
+import type { FixKind, FixFacts } from '#model/fixes.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import {
   appIdOf,
@@ -20,6 +20,7 @@ import {
   waitingFrameworkEntry,
   removeValueOp,
   setValueOp,
+  type ChangesByCause,
 } from './case.ts'
 import type { AppSource } from './source.ts'
 import { containersOf } from './pod.ts'
@@ -29,8 +30,10 @@ const SHORT_FILTER_MS = 5000
 const SHORT_BATCH_FILTER_MS = 1000
 const SHORT_KILL_GRACE_S = 3
 
-function setFlagOp(problem: WaitProblem, flag: string, value: unknown) {
-  return setInFrameworkOp(problem, ['flags', flag], value)
+/** Sets a flag of the waiting Marathon. */
+function flagChange(problem: WaitProblem, does: FixKind, flag: string, value: unknown, cost = 1): Change {
+  const { framework } = problem.pending
+  return makeChange([setInFrameworkOp(problem, ['flags', flag], value)], does, { framework }, { cost })
 }
 
 /** Shortens the declines: a batch framework has a key for this, Marathon a flag. */
@@ -41,10 +44,8 @@ function shorterDecline(problem: WaitProblem): readonly Change[] {
     spec?.kind === 'marathon' ? spec.flags.declineOfferDurationMs : spec?.kind === 'batch' ? spec.refuseMs : 0
   const shorter = spec?.kind === 'batch' ? SHORT_BATCH_FILTER_MS : SHORT_FILTER_MS
   if (current <= shorter) return []
-  const operation =
-    spec?.kind === 'batch'
-      ? setInFrameworkOp(problem, ['refuseMs'], shorter)
-      : setFlagOp(problem, 'declineOfferDurationMs', shorter)
+  const path = spec?.kind === 'batch' ? ['refuseMs'] : ['flags', 'declineOfferDurationMs']
+  const operation = setInFrameworkOp(problem, path, shorter)
   const facts = { framework: pending.framework, ms: shorter }
   return [makeChange([operation], 'shorterDecline', facts, { cost: (current - shorter) / current })]
 }
@@ -66,7 +67,7 @@ function moreTokens(problem: WaitProblem): readonly Change[] {
   const current = spec.flags.launchTokens
   const missing = Math.max(1, pending.wanted - pending.running)
   const facts = { framework: pending.framework, count: current + missing }
-  const operation = setFlagOp(problem, 'launchTokens', current + missing)
+  const operation = setInFrameworkOp(problem, ['flags', 'launchTokens'], current + missing)
   return [makeChange([operation], 'moreTokens', facts, { cost: missing / Math.max(1, current) })]
 }
 
@@ -121,42 +122,29 @@ export function gpuSupport(problem: WaitProblem): readonly Change[] {
   return [...inFramework, makeChange([turnOffFilter], 'gpuOffers', {})]
 }
 
-function gpuAgents(problem: WaitProblem): readonly Change[] {
-  const { framework } = problem.pending
-  return [makeChange([setFlagOp(problem, 'gpuSchedulingBehavior', 'unrestricted')], 'gpuAgents', { framework })]
-}
-
-function dropOfferConstraints(problem: WaitProblem): readonly Change[] {
+/** Removes a key of the waiting framework, if it has that key. */
+function dropFrameworkKey(problem: WaitProblem, key: string, does: FixKind, facts?: FixFacts): readonly Change[] {
   const { index, entry } = waitingFrameworkEntry(problem)
-  if (!('offerConstraints' in entry)) return []
-  const remove = removeValueOp(['frameworks', index, 'offerConstraints'])
-  return [makeChange([remove], 'dropOfferConstraints', { framework: problem.pending.framework })]
+  const remove = removeValueOp(['frameworks', index, key])
+  return key in entry ? [makeChange([remove], does, { framework: problem.pending.framework, ...facts })] : []
 }
 
 function smallerOffers(problem: WaitProblem): readonly Change[] {
-  const { index, entry } = waitingFrameworkEntry(problem)
-  const remove = removeValueOp(['frameworks', index, 'offerFilters'])
-  const own =
-    'offerFilters' in entry
-      ? [makeChange([remove], 'smallerOffers', { framework: problem.pending.framework, how: 'own' })]
-      : []
+  const own = dropFrameworkKey(problem, 'offerFilters', 'smallerOffers', { how: 'own' })
   const lowerMinimum = setValueOp(problem.document, ['master', 'minAllocatableResources'], ['cpus:0.01', 'mem:32'])
   return [...own, makeChange([lowerMinimum], 'smallerOffers', {})]
 }
 
 function neverSuppress(problem: WaitProblem): readonly Change[] {
-  const { framework, kind } = problem.pending
-  if (kind !== 'marathon') return []
-  return [makeChange([setFlagOp(problem, 'disableSuppressOffers', true)], 'neverSuppress', { framework })]
+  if (problem.pending.kind !== 'marathon') return []
+  return [flagChange(problem, 'neverSuppress', 'disableSuppressOffers', true)]
 }
 
 function ignoreMaintenance(problem: WaitProblem): readonly Change[] {
-  const { framework } = problem.pending
   const isAgentInMaintenance = problem.explanation.facts.standing === 'maintenance'
   if (!isAgentInMaintenance) return []
   // This costs more than adding an agent, because the agent may be shut down at any time.
-  const operation = setFlagOp(problem, 'maintenanceMode', false)
-  return [makeChange([operation], 'ignoreMaintenance', { framework }, { cost: 1.6 })]
+  return [flagChange(problem, 'ignoreMaintenance', 'maintenanceMode', false, 1.6)]
 }
 
 /** Cancels an upgrade, so that the old version continues while the new one does not work. */
@@ -208,9 +196,8 @@ export function withoutReadiness({ source, pending }: WaitProblem): readonly Cha
   return [makeChange([remove], 'dropReadiness', facts, { cost: 2, isLastResort: true })]
 }
 
-function shorterShutdown({ document, source, explanation }: WaitProblem): readonly Change[] {
-  const isTaskSlowToStop = explanation.facts.how === 'slow' || explanation.facts.how === 'stuck'
-  if (!source || !isTaskSlowToStop) return []
+function shorterShutdown({ document, source }: WaitProblem): readonly Change[] {
+  if (!source) return []
   const paths = source.podPath
     ? containersOf(source).map(({ path }) => [...path, 'lifecycle', 'killGracePeriodSeconds'])
     : [source.pathOf('taskKillGracePeriodSeconds')]
@@ -229,8 +216,7 @@ function replaceAtOnce({ document, source, explanation, pending }: WaitProblem):
   return [makeChange([operation], 'replaceAtOnce', { app: appIdOf(pending) })]
 }
 
-/** Changes by cause. */
-export const SCHEDULER_CHANGES: Readonly<Record<string, readonly ((problem: WaitProblem) => readonly Change[])[]>> = {
+export const SCHEDULER_CHANGES: ChangesByCause = {
   Backoff: [noBackoff],
   LaunchTokens: [moreTokens],
   OffersSuppressed: [neverSuppress, revive],
@@ -241,11 +227,12 @@ export const SCHEDULER_CHANGES: Readonly<Record<string, readonly ((problem: Wait
   Region: [
     (problem) => (problem.pending.kind === 'batch' ? withCapability(problem, 'REGION_AWARE', 'regionSupport') : []),
   ],
-  OfferConstraints: [dropOfferConstraints],
+  OfferConstraints: [(problem) => dropFrameworkKey(problem, 'offerConstraints', 'dropOfferConstraints')],
   MinAllocatable: [smallerOffers],
-  DeclinedScarceResources: [gpuAgents],
+  DeclinedScarceResources: [(problem) => [flagChange(problem, 'gpuAgents', 'gpuSchedulingBehavior', 'unrestricted')]],
   Unhealthy: [cancelUpgrade, relaxHealthChecks],
   NotReady: [cancelUpgrade, withoutReadiness],
-  KillUnanswered: [shorterShutdown],
+  'KillUnanswered.slow': [shorterShutdown],
+  'KillUnanswered.stuck': [shorterShutdown],
   Unreachable: [replaceAtOnce],
 }

@@ -1,5 +1,5 @@
 /** Finds the place in a document that defines the demand of an app or of a framework's tasks. */
-import { type Fields, sameJson } from '#base/json.ts'
+import { type Fields, sameJson, isPlainObject, listOf } from '#base/json.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Path } from './case.ts'
@@ -13,31 +13,32 @@ export interface AppSource {
   readonly podPath?: Path
 }
 
-interface AppDefinition {
+/** An object in the scenario, such as an app or a container. */
+export interface Definition {
   readonly path: Path
-  readonly own: Fields
+  readonly values: Fields
 }
+
+/** The entries of the list under a key of `parent`, which is at `path`. */
+export function definitionsAt(parent: unknown, path: Path, key: string): readonly Definition[] {
+  return listOf(parent, key).flatMap((values, k) => (isPlainObject(values) ? { path: [...path, key, k], values } : []))
+}
+
+const idOf = ({ values }: Definition, base = '/'): string => canonicalPath(String(values['id'] ?? ''), base)
 
 /** Apps of a group document, including those of its subgroups. */
-function appsIn(group: Fields, path: Path, base: string, app: string): readonly AppDefinition[] {
+function appsIn(group: Fields, path: Path, base: string, app: string): readonly Definition[] {
   const groupId = canonicalPath(String(group['id'] ?? '/'), base)
-  const own = ((group['apps'] ?? []) as readonly Fields[]).flatMap((one, k) =>
-    canonicalPath(String(one['id'] ?? ''), groupId) === app ? [{ path: [...path, 'apps', k], own: one }] : [],
-  )
-  const inner = ((group['groups'] ?? []) as readonly Fields[]).flatMap((one, k) =>
-    appsIn(one, [...path, 'groups', k], groupId, app),
-  )
-  return [...own, ...inner]
+  const inSubgroups = definitionsAt(group, path, 'groups').flatMap((one) => appsIn(one.values, one.path, groupId, app))
+  return [...definitionsAt(group, path, 'apps').filter((one) => idOf(one, groupId) === app), ...inSubgroups]
 }
 
-function definitionsIn(action: Fields, index: number, app: string): readonly AppDefinition[] {
+function definitionsIn(action: Fields, index: number, app: string): readonly Definition[] {
   const group = action['group'] as Fields | undefined
   if (group) return appsIn(group, ['actions', index, 'group'], '/', app)
-  const own = action['app'] as Fields | undefined
+  const values = action['app'] as Fields | undefined
   const isGiven = action['do'] === 'submitApp' || action['do'] === 'updateApp'
-  return isGiven && own && canonicalPath(String(own['id'] ?? '')) === app
-    ? [{ path: ['actions', index, 'app'], own }]
-    : []
+  return isGiven && values ? [{ path: ['actions', index, 'app'], values }].filter((one) => idOf(one) === app) : []
 }
 
 /** Newest value of each key of an app, up to a moment. `refused`: indexes of actions without effect. */
@@ -47,12 +48,9 @@ export function sourceOfApp(
   untilMs: number,
   refused: readonly number[] = [],
 ): AppSource | null {
-  const stored = document.frameworks.flatMap((framework, index) => {
-    const apps = 'apps' in framework ? (framework.apps ?? []) : []
-    return apps.flatMap((own, k) =>
-      canonicalPath(String(own['id'] ?? '')) === app ? [{ path: ['frameworks', index, 'apps', k], own }] : [],
-    )
-  })
+  const stored = document.frameworks
+    .flatMap((framework, index) => definitionsAt(framework, ['frameworks', index], 'apps'))
+    .filter((one) => idOf(one) === app)
   const actions = (document.actions ?? []) as readonly Fields[]
   const fromActions = actions.flatMap((action, index) =>
     Number(action['atMs']) <= untilMs && !refused.includes(index) ? definitionsIn(action, index, app) : [],
@@ -63,28 +61,26 @@ export function sourceOfApp(
   const [first] = definitions
   if (!first) return null
   const lastSetAt = new Map<string, Path>()
-  const values: Record<string, unknown> = {}
-  for (const { path, own } of definitions)
-    for (const [key, value] of Object.entries(own)) {
-      if (key in values && sameJson(values[key], value)) continue
-      values[key] = value
+  const merged: Record<string, unknown> = {}
+  for (const { path, values } of definitions)
+    for (const [key, value] of Object.entries(values)) {
+      if (key in merged && sameJson(merged[key], value)) continue
+      merged[key] = value
       lastSetAt.set(key, path)
     }
-  return { values, pathOf: (key) => [...(lastSetAt.get(key) ?? first.path), key] }
+  return { values: merged, pathOf: (key) => [...(lastSetAt.get(key) ?? first.path), key] }
 }
 
 /** Finds the task entry with the id `task`: in the batch framework itself, or else in a `submitTasks` action. */
 export function sourceOfTasks(document: ScenarioDocument, framework: string, task: string): AppSource | null {
-  const index = document.frameworks.findIndex(({ id }) => id === framework)
-  const spec = document.frameworks[index]
-  const own = spec && 'tasks' in spec ? ((spec.tasks ?? []) as readonly Fields[]) : []
-  const k = own.findIndex(({ id }) => id === task)
-  if (k >= 0) return { values: own[k] as Fields, pathOf: (key) => ['frameworks', index, 'tasks', k, key] }
-  for (const [n, action] of ((document.actions ?? []) as readonly Fields[]).entries()) {
-    if (action['do'] !== 'submitTasks' || action['framework'] !== framework) continue
-    const tasks = action['tasks'] as readonly Fields[]
-    const found = tasks.findIndex(({ id }) => id === task)
-    if (found >= 0) return { values: tasks[found] as Fields, pathOf: (key) => ['actions', n, 'tasks', found, key] }
-  }
-  return null
+  const inFrameworks = document.frameworks.flatMap((spec, index) =>
+    spec.id === framework ? definitionsAt(spec, ['frameworks', index], 'tasks') : [],
+  )
+  const inActions = (document.actions ?? []).flatMap((action, index) =>
+    action.do === 'submitTasks' && action.framework === framework
+      ? definitionsAt(action, ['actions', index], 'tasks')
+      : [],
+  )
+  const found = [...inFrameworks, ...inActions].find(({ values }) => values['id'] === task)
+  return found ? { values: found.values, pathOf: (key) => [...found.path, key] } : null
 }
