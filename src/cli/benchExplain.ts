@@ -45,13 +45,7 @@ function dumpOf(agents: number): object {
   return { slaves, frameworks: [{ id: 'bench-0000', name: 'marathon', tasks }] }
 }
 
-interface Usage {
-  readonly seconds: number
-  readonly mib: number
-  readonly output: string
-}
-
-function measureCommand(...args: readonly string[]): Usage {
+function measureCommand(...args: readonly string[]) {
   const { status, output } = spawnSync(process.execPath, ['--import', USAGE_HOOK, process.argv[1] ?? '', ...args], {
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
     encoding: 'utf8',

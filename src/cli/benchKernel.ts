@@ -50,10 +50,6 @@ function withCalibration(rows: readonly BenchRow[]): BenchRow[] {
   return [...rows, row(`${name}: calibration loop`, 'ms', calibration(nowMs))]
 }
 
-function memoryMiB(): number {
-  return process.memoryUsage.rss() / 2 ** 20
-}
-
 /**
  * Measures a run as the command `run` prints it: as text, without time series or message bodies, and in a worker
  * thread if the run is large.
@@ -67,7 +63,7 @@ async function benchTextOutput(name: string, document: ScenarioDocument): Promis
   let memory = 0
   for await (const chunk of streamTraceChunks(scenario, { recordsSeries: false, bodies: false, strings: false })) {
     records += chunk.count
-    memory = Math.max(memory, memoryMiB())
+    memory = Math.max(memory, process.memoryUsage.rss())
     for (const block of log.add(chunk)) bytes += block.length
   }
   for (const block of log.end()) bytes += block.length
@@ -76,7 +72,7 @@ async function benchTextOutput(name: string, document: ScenarioDocument): Promis
   return withCalibration([
     row(`${name}: records`, 'records', records),
     row(`${name}: whole run, as text`, 'ms', ended - started),
-    row(`${name}: most memory of the process`, 'MiB', memory),
+    row(`${name}: most memory of the process`, 'MiB', memory / 2 ** 20),
   ])
 }
 

@@ -2,9 +2,9 @@
  * Benchmarks the live cluster under load: time to answer a polling client, and time per second of its clock while
  * programs send requests.
  */
-import { runToCompletion } from '#base/steps.ts'
+import { assert } from '#base/assert.ts'
 import { Cluster } from '#live/cluster.ts'
-import type { Query } from '#live/http.ts'
+import type { Query, Reply } from '#live/http.ts'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { calibration } from '#sim/allocator/bench.ts'
 import { type BenchRow, medianMs, nowMs, rowMaker } from './bench.ts'
@@ -16,55 +16,34 @@ const TICK_MS = 25
 const HEADERS = { host: 'localhost:4173', 'content-type': 'application/json', 'user-agent': 'bench' }
 const NO_QUERY: Query = new Map()
 
-/** A cluster with 1,000 running apps, whose clock the benchmark controls. */
-class LoadedCluster {
-  private readonly cluster: Cluster
-  private wallMs = 0
-
-  constructor() {
-    const [first] = DCOS_CLUSTER.agents
-    const cluster = Cluster.of({ ...DCOS_CLUSTER, agents: [{ ...first, count: 100 }] })
-    if (!cluster.ok) throw new CliError(cluster.error.map(({ path, message }) => `${path}: ${message}`))
-    this.cluster = cluster.value
-    const apps = Array.from({ length: APPS }, (_, k) => ({ id: `/app-${k}`, cmd: 'sleep 100000', cpus: 0.1, mem: 32 }))
-    this.ask('PUT', '/v2/apps', JSON.stringify(apps))
-    this.setSpeed(100) // Fast-forwards until all apps run.
-    this.advanceClock(10_000)
-    const running = this.ask('GET', '/v2/tasks').split('TASK_RUNNING').length - 1
-    if (running < APPS) throw new CliError(`${running} of ${APPS} apps run`)
-  }
-
-  setSpeed(speed: number): void {
-    this.cluster.clock.change(this.wallMs, { speed })
-  }
-
-  /** Text of an answer, as the server sends it. */
-  ask(method: string, path: string, body = ''): string {
-    const response = this.cluster.answer({ method, path, query: NO_QUERY, headers: HEADERS, body }, this.wallMs)
-    // A response is an event stream (`open`), a generator that computes the JSON (`steps`), or the JSON itself.
-    if ('open' in response) return ''
-    return JSON.stringify('steps' in response ? runToCompletion(response.steps).json : response.json)
-  }
-
-  /** Advances the clock, with requests distributed over the time. */
-  advanceClock(ms: number, requests = 0): void {
-    const step = requests === 0 ? TICK_MS : ms / requests
-    for (let passed = 0; passed < ms; passed += step) {
-      this.wallMs += step
-      if (requests === 0) this.cluster.tick(this.wallMs)
-      else this.ask('GET', `/v2/apps/app-${Math.trunc(passed) % APPS}`)
+/** Measures a cluster with 1,000 running apps, whose clock the benchmark controls. */
+export function benchLive(): readonly BenchRow[] {
+  const created = Cluster.of({ ...DCOS_CLUSTER, agents: [{ ...DCOS_CLUSTER.agents[0], count: 100 }] })
+  assert(created.ok, 'the default cluster is valid')
+  const cluster = created.value
+  let wallMs = 0
+  /** Text of an answer, as the server sends it. None of the requests here gets a stream. */
+  const ask = (method: string, path: string, body = ''): string =>
+    JSON.stringify((cluster.answer({ method, path, query: NO_QUERY, headers: HEADERS, body }, wallMs) as Reply).json)
+  const sendRequestsForOneSecond = (): void => {
+    for (let passedMs = 0; passedMs < 1000; passedMs += 1000 / REQUESTS) {
+      wallMs += 1000 / REQUESTS
+      ask('GET', `/v2/apps/app-${Math.trunc(passedMs) % APPS}`)
     }
   }
-}
 
-export function benchLive(): readonly BenchRow[] {
-  const cluster = new LoadedCluster()
+  const apps = Array.from({ length: APPS }, (_, k) => ({ id: `/app-${k}`, cmd: 'sleep 100000', cpus: 0.1, mem: 32 }))
+  ask('PUT', '/v2/apps', JSON.stringify(apps))
+  cluster.clock.change(wallMs, { speed: 100 }) // Fast-forwards until all apps run.
+  while (wallMs < 10_000) cluster.tick((wallMs += TICK_MS))
+  const running = ask('GET', '/v2/tasks').split('TASK_RUNNING').length - 1
+  if (running < APPS) throw new CliError(`${running} of ${APPS} apps run`)
+
   const row = rowMaker('live')
-  const poll = medianMs(() => cluster.ask('GET', '/v2/apps'))
+  const poll = medianMs(() => ask('GET', '/v2/apps'))
   const bySpeed = [1, 10, 100].map((speed) => {
-    cluster.setSpeed(speed)
-    const ms = medianMs(() => cluster.advanceClock(1000, REQUESTS))
-    return row(`a second of the clock × ${speed}, ${REQUESTS} requests`, 'ms', ms)
+    cluster.clock.change(wallMs, { speed })
+    return row(`a second of the clock × ${speed}, ${REQUESTS} requests`, 'ms', medianMs(sendRequestsForOneSecond))
   })
   return [row(`GET /v2/apps, ${APPS} apps`, 'ms', poll), ...bySpeed, row('calibration loop', 'ms', calibration(nowMs))]
 }

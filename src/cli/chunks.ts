@@ -20,11 +20,7 @@ export async function* streamTraceChunks(
   scenario: Scenario,
   options: ThreadInput['options'],
 ): AsyncGenerator<TraceChunk> {
-  if (scenario.agents.length < MANY_AGENTS) yield* runChunks(scenario, options)
-  else yield* fromThread(scenario, options)
-}
-
-async function* fromThread(scenario: Scenario, options: ThreadInput['options']): AsyncGenerator<TraceChunk> {
+  if (scenario.agents.length < MANY_AGENTS) return yield* runChunks(scenario, options)
   const taken = new Int32Array(new SharedArrayBuffer(4))
   const workerData: ThreadInput = { scenario, options, taken }
   const thread = new Worker(new URL('runThread.mjs', import.meta.url), {

@@ -2,29 +2,20 @@
 import { DEFAULT_END_MS } from '#model/scenario/edit.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
-import type { Run, RunOptions } from '#sim/kernel/run.ts'
+import type { RunOptions } from '#sim/kernel/run.ts'
 import { startRun } from '#sim/simulate.ts'
 
 const RECORDS_PER_CHUNK = 20_000
 
+/** A scenario without an end stops when nothing is pending, at the latest after a minute. */
 export function* runChunks(scenario: Scenario, options: RunOptions): Generator<TraceChunk> {
   const run = startRun(scenario, options)
-  let more = true
-  while (more) {
-    more = advanceTo(run, run.records + RECORDS_PER_CHUNK)
+  do {
+    const records = run.records + RECORDS_PER_CHUNK
+    run.advance(scenario.untilMs === null ? { records, untilMs: DEFAULT_END_MS } : { records })
+    if (run.halted === null && run.records < records) run.halt('until', DEFAULT_END_MS)
     yield run.takeChunk()
-  }
-}
-
-/**
- * Advances the run and returns false at its end. A scenario without an end stops when nothing is pending, at the
- * latest after a minute.
- */
-function advanceTo(run: Run, records: number): boolean {
-  const { untilMs } = run.scenario
-  run.advance(untilMs === null ? { records, untilMs: DEFAULT_END_MS } : { records })
-  if (run.halted === null && run.records < records) run.halt('until', DEFAULT_END_MS)
-  return run.halted === null
+  } while (run.halted === null)
 }
 
 /** Input of the thread that computes a run. */

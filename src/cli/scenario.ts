@@ -17,20 +17,18 @@ import { isFile, isFolder, type CliContext } from './io.ts'
 
 export interface LoadedScenario {
   readonly document: ScenarioDocument
-  /** Id of the scenario if it is a built-in one, else null. */
-  readonly builtIn: string | null
+  /** The built-in scenario from which the document comes, else null. */
+  readonly base: (typeof BUILT_IN)[number] | null
   /** Whether the document was made from apps or dumps. */
   readonly isImported?: true
 }
 
-function builtIn(id: string): ScenarioDocument | undefined {
-  return BUILT_IN.find((scenario) => scenario.id === id)?.document
-}
+const builtIn = (id: string | null) => BUILT_IN.find((scenario) => scenario.id === id) ?? null
 
 async function fromLink(name: string): Promise<LoadedScenario> {
-  const { scenario, problems } = await decodeLink(name, inflate, builtIn)
+  const { scenario, problems } = await decodeLink(name, inflate, (id) => builtIn(id)?.document)
   if (!scenario || problems.length > 0) throw new CliError(problems.flatMap(linesOf))
-  return { document: scenario.document, builtIn: scenario.base }
+  return { document: scenario.document, base: builtIn(scenario.base) }
 }
 
 function linesOf({ message, issues }: LinkProblem): string[] {
@@ -53,7 +51,7 @@ function isOnDisk(name: string, context: CliContext): boolean {
 export function isScenario(names: readonly string[], context: CliContext): boolean {
   const [name = '', ...more] = names
   if (more.length > 0) return names.every((one) => isOnDisk(one, context))
-  return isLink(name) || isOnDisk(name, context) || builtIn(name) !== undefined
+  return isLink(name) || isOnDisk(name, context) || builtIn(name) !== null
 }
 
 /** Maximum length of a file that may be a saved link, as in the page. */
@@ -71,16 +69,16 @@ export async function loadScenarioFiles(names: readonly string[], context: CliCo
   for (const file of read.files) {
     if (file.found.kind !== 'scenario') continue
     printIgnoredFiles(read, file)
-    return { document: file.found.value as unknown as ScenarioDocument, builtIn: null }
+    return { document: file.found.value as unknown as ScenarioDocument, base: null }
   }
-  return { document: importDocument(read), builtIn: null, isImported: true }
+  return { document: importDocument(read), base: null, isImported: true }
 }
 
 export async function loadScenarioArg(name: string, context: CliContext): Promise<LoadedScenario> {
   if (isLink(name) && !(name.length <= LONGEST_FILE_NAME && isFile(context, name))) return fromLink(name)
   if (name !== '-' && !isOnDisk(name, context)) {
-    const document = builtIn(name)
-    if (document) return { document, builtIn: name }
+    const base = builtIn(name)
+    if (base) return { document: base.document, base }
     if (name.includes('#')) return fromLink(name)
     const known = BUILT_IN.map((scenario) => scenario.id).join(', ')
     // A document in place of its file name is not repeated: it may hold passwords.

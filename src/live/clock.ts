@@ -1,18 +1,12 @@
 /** Virtual time that follows wall time multiplied by a speed, or is paused. */
 export class Clock {
-  private speed = 1
-  private isPaused = false
-  private wallMs: number
-  private virtualMs: number
-
-  constructor(wallMs: number, virtualMs: number) {
-    this.wallMs = wallMs
-    this.virtualMs = virtualMs
-  }
+  state = { speed: 1, paused: false }
+  private wallMs = 0
+  private virtualMs = 0
 
   /** Virtual time that the cluster should have reached. */
   at(wallMs: number): number {
-    return this.isPaused ? this.virtualMs : this.virtualMs + Math.floor((wallMs - this.wallMs) * this.speed)
+    return this.virtualMs + (this.state.paused ? 0 : Math.floor((wallMs - this.wallMs) * this.state.speed))
   }
 
   /** Sets the virtual time: after a jump, or if the cluster is too slow. */
@@ -23,11 +17,6 @@ export class Clock {
 
   change(wallMs: number, { speed, paused }: { speed?: number | undefined; paused?: boolean | undefined }): void {
     this.setAt(wallMs, this.at(wallMs))
-    this.speed = speed ?? this.speed
-    this.isPaused = paused ?? this.isPaused
-  }
-
-  get state(): { readonly speed: number; readonly paused: boolean } {
-    return { speed: this.speed, paused: this.isPaused }
+    this.state = { speed: speed ?? this.state.speed, paused: paused ?? this.state.paused }
   }
 }

@@ -70,7 +70,7 @@ function createStreams(session: Session) {
 
 export class Cluster {
   session: Session
-  readonly clock: Clock
+  readonly clock = new Clock()
   readonly journal = new Journal()
   private readonly first: ScenarioDocument
   private streams: ReturnType<typeof createStreams>
@@ -83,7 +83,7 @@ export class Cluster {
     this.streams = createStreams(session)
     session.onAction = (action) => this.journal.addAction(action)
     this.first = first
-    this.clock = new Clock(0, session.now)
+    this.clock.setAt(0, session.now)
     this.clock.change(0, time)
   }
 

@@ -27,16 +27,12 @@ const TICKS_PER_TIME_EVENT = 20
 
 export class Journal {
   private readonly sinks = new Set<Sink>()
-  private readonly requests: LoggedRequest[] = []
+  /** The latest requests, newest last. */
+  readonly recent: LoggedRequest[] = []
   private ticks = 0
 
   private broadcast(event: string, data: unknown): void {
     for (const sink of this.sinks) sink.write(`event: ${event}\ndata: ${JSON.stringify(data)}\n\n`)
-  }
-
-  /** The latest requests, newest last. */
-  get recent(): readonly LoggedRequest[] {
-    return this.requests
   }
 
   addAction(action: Action): void {
@@ -45,10 +41,10 @@ export class Journal {
 
   /** Adds a request. A repeated one (polling) replaces its former entry; a repeated GET is not broadcast. */
   addRequest(request: LoggedRequest): void {
-    const formerIndex = this.requests.findIndex(({ who, what }) => who === request.who && what === request.what)
-    if (formerIndex >= 0) this.requests.splice(formerIndex, 1)
-    this.requests.push(request)
-    if (this.requests.length > MAX_RECENT_REQUESTS) this.requests.shift()
+    const formerIndex = this.recent.findIndex(({ who, what }) => who === request.who && what === request.what)
+    if (formerIndex >= 0) this.recent.splice(formerIndex, 1)
+    this.recent.push(request)
+    if (this.recent.length > MAX_RECENT_REQUESTS) this.recent.shift()
     if (formerIndex < 0 || !request.what.startsWith('GET ')) this.broadcast('talk', request)
   }
 
@@ -58,7 +54,7 @@ export class Journal {
   }
 
   reset(now: SimTime): void {
-    this.requests.length = 0
+    this.recent.length = 0
     this.broadcast('reset', { now })
   }
 

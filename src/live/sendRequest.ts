@@ -16,7 +16,7 @@ import type { ActionRequest, Refusal, Session } from './session.ts'
  */
 const TIMEOUT_MS = 10_000
 
-export interface SimulatedResponse {
+interface SimulatedResponse {
   readonly status: number
   readonly headers: Readonly<Record<string, string>>
   /** Absent if the answer has no body. */

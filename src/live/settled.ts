@@ -6,18 +6,11 @@ import type { WorldView } from '#sim/kernel/definition.ts'
 /** States in which a master, an agent or a scheduler of any kind has finished starting. */
 const UP = /^(?:running|serving|leading)(?:\.registered)?$|^hoarding$/
 
-/** Agents and frameworks that the document itself stops before a given time; they are not waited for. */
-function stoppedByScenario({ actions = [] }: ScenarioDocument, now: number): ReadonlySet<string> {
-  const done = actions.filter(
-    (action) =>
-      (action.atMs ?? 0) <= now && takesDown(action) && actsOn(action, 'agent', 'agentUse', 'machine', 'scheduler'),
-  )
-  return new Set(
-    done.flatMap((action) => {
-      const { agent, framework } = action as { readonly agent?: unknown; readonly framework?: unknown }
-      return [agent, framework].filter((id): id is string => typeof id === 'string')
-    }),
-  )
+/** Ids of the agents and frameworks that the document itself stops before a given time; they are not waited for. */
+function stoppedByScenario({ actions = [] }: ScenarioDocument, now: number): ReadonlySet<unknown> {
+  const outages = actions.filter((action) => (action.atMs ?? 0) <= now && takesDown(action))
+  const stops = outages.filter((action) => actsOn(action, 'agent', 'agentUse', 'machine', 'scheduler'))
+  return new Set(stops.flatMap((action) => [action['agent'], action['framework']]))
 }
 
 /** Whether all masters, agents and schedulers that should run do, and the client receives Marathon's events. */

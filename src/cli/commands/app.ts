@@ -17,11 +17,6 @@ function clusterFor({ flags, options }: Args): ClusterView {
   return { ...EMPTY_CLUSTER, defaultRole, features: new Set(features.map((name) => name.trim())) }
 }
 
-/** Converts YAML. Any other text is posted as it is. */
-async function asJson(name: string, text: string): Promise<string> {
-  return (await readPasted(name, text)).files[0]?.text ?? text
-}
-
 async function answerApps(args: Args, context: CliContext): Promise<number> {
   if (args.values.length === 0) throw new CliError('FILE: it is missing')
   const cluster = clusterFor(args)
@@ -31,7 +26,9 @@ async function answerApps(args: Args, context: CliContext): Promise<number> {
   if (refused.length > 0) throw new CliError(refused)
   for (const { file, text } of files) {
     if (!text.ok) continue
-    const { status, body } = answerPostApp(await asJson(file, text.value), cluster)
+    // Converts YAML. Any other text is posted as it is.
+    const json = (await readPasted(file, text.value)).files[0]?.text ?? text.value
+    const { status, body } = answerPostApp(json, cluster)
     await print(`${JSON.stringify({ file, status, body })}\n`)
   }
   return 0

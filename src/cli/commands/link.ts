@@ -1,5 +1,4 @@
 /** `link`: prints the fragment that opens a scenario at a record. */
-import { BUILT_IN } from '#content/scenarios/index.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import { positionOf } from '#model/link/moment.ts'
 import type { LinkParts, LinkPosition } from '#model/link/types.ts'
@@ -26,9 +25,8 @@ async function link(args: Args, context: CliContext): Promise<number> {
   // The page plays on after the command's default end.
   printWarnings({ ...given.document, untilMs: given.document.untilMs ?? Infinity }, parseScenarioOrFail(given.document))
   const at = integerOption(args, 'at', 0, null)
-  const base = BUILT_IN.find(({ id }) => id === given.builtIn) ?? null
   const document = documentToShare(given.document, args)
-  const parts: LinkParts = { document, base, position: at === null ? null : position(document, at) }
+  const parts: LinkParts = { document, base: given.base, position: at === null ? null : position(document, at) }
   const link = await encodeLink(parts, deflate)
   if (!link.ok) throw new CliError(`link: ${link.error.message}`)
   await print(`${link.value}\n`)

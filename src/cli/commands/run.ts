@@ -1,5 +1,5 @@
 /** `run`: prints the trace of a scenario as text, JSON lines, Mermaid or PlantUML, or its chapters or timeline. */
-import { type ExportFormat, MERMAID_MAX_TEXT_SIZE } from '#derive/text/dialects.ts'
+import { MERMAID_MAX_TEXT_SIZE } from '#derive/text/dialects.ts'
 import { sequenceDiagram } from '#derive/text/sequence.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { roleOf } from '#model/roles.ts'
@@ -60,15 +60,16 @@ async function printRun(args: Args, context: CliContext): Promise<number> {
   })
   const chunks = withProgress(run, runWarnings)
   const display = { depth, components: componentsOf(scenario) }
-  if (overviewAs)
-    await printWithSizeHint(
-      overviewText(overviewAs, await collectTrace(chunks), scenario, lang),
-      format,
-      'an earlier --until',
-    )
-  else if (format === 'text') await printText(chunks, display, labels)
+  if (overviewAs) {
+    const overview = overviewText(overviewAs, await collectTrace(chunks), scenario, lang)
+    await printWithSizeHint(overview, format, 'an earlier --until')
+  } else if (format === 'text') await printText(chunks, display, labels)
   else if (format === 'jsonl') await printJson(chunks, display)
-  else if (format === 'mermaid' || format === 'plantuml') await printSequenceDiagram(chunks, format, display, labels)
+  else if (format === 'mermaid' || format === 'plantuml') {
+    const translated = labels && ({ dialect: 'figure', words: labels.words, laneName: labels.laneName } as const)
+    const diagram = sequenceDiagram(format, await collectTrace(chunks), { ...display, ...translated })
+    await printWithSizeHint(diagram, format, 'a lower --depth')
+  }
   printWarnings(given.document, scenario, runWarnings.found)
   return 0
 }
@@ -127,20 +128,6 @@ async function printWithSizeHint(text: string, format: string, shorter: string):
     console.error(
       `${text.length} characters: Mermaid draws at most ${MERMAID_MAX_TEXT_SIZE}, unless maxTextSize is raised; ${shorter} is shorter`,
     )
-}
-
-async function printSequenceDiagram(
-  chunks: Chunks,
-  format: ExportFormat,
-  display: DisplayOptions,
-  labels: TranslatedLabels | null,
-): Promise<void> {
-  const translated = labels ? ({ dialect: 'figure', words: labels.words, laneName: labels.laneName } as const) : {}
-  await printWithSizeHint(
-    sequenceDiagram(format, await collectTrace(chunks), { ...display, ...translated }),
-    format,
-    'a lower --depth',
-  )
 }
 
 export const RUN: Command = {

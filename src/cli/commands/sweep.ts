@@ -3,7 +3,6 @@
  * added to those of other shards.
  */
 import { runToCompletion } from '#base/steps.ts'
-import { BUILT_IN } from '#content/scenarios/index.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withEnd } from '#model/scenario/edit.ts'
@@ -46,9 +45,8 @@ function parametersOf(args: Args, document: ScenarioDocument): readonly Paramete
   return read.value
 }
 
-async function reportHit(given: LoadedScenario, hit: Hit): Promise<void> {
+async function reportHit({ base }: LoadedScenario, hit: Hit): Promise<void> {
   const { seed, at, ordinal: record } = hit
-  const base = BUILT_IN.find(({ id }) => id === given.builtIn) ?? null
   const link = await encodeLink({ document: hit.document, base, position: positionOfHit(hit) }, deflate)
   await print(`${JSON.stringify({ seed, at, link: link.ok ? link.value : '', record })}\n`)
 }

@@ -1,5 +1,4 @@
 /** Loads the scenario that the server starts with, and builds the URL fragment that opens it in the page. */
-import { BUILT_IN } from '#content/scenarios/index.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { encodeLink } from '#model/link/encode.ts'
@@ -23,14 +22,11 @@ function hasRunningTasks({ agents }: ScenarioDocument): boolean {
 export async function loadInitialScenario(names: readonly string[], context: CliContext): Promise<InitialScenario> {
   const [name] = names
   if (name === undefined) return { document: DCOS_CLUSTER, fragment: '', isLiveShown: false }
-  const { document, builtIn, isImported } =
+  const { document, base, isImported } =
     names.length === 1 ? await loadScenarioArg(name, context) : await loadScenarioFiles(names, context)
   parseScenarioOrFail(document)
-  const base = BUILT_IN.find(({ id }) => id === builtIn) ?? null
   const isPrivate =
     base === null && (isImported || hasRunningTasks(document) || redactForSharing(document).replaced.length > 0)
   const link = isPrivate ? null : await encodeLink({ document, base }, deflate)
-  return link?.ok
-    ? { document, fragment: link.value, isLiveShown: false }
-    : { document, fragment: '', isLiveShown: true }
+  return { document, fragment: link?.ok ? link.value : '', isLiveShown: !link?.ok }
 }

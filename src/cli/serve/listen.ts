@@ -30,12 +30,6 @@ function codeOf(error: unknown): string {
   return (error as NodeJS.ErrnoException).code ?? ''
 }
 
-async function listenAt(answer: RequestListener, host: string, port: number): Promise<Server> {
-  const server = createServer(answer).listen(port, host)
-  await once(server, 'listening')
-  return server
-}
-
 async function closeAll(servers: readonly Server[]): Promise<void> {
   for (const server of servers) server.closeAllConnections()
   await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))))
@@ -49,19 +43,18 @@ function portOf([server]: readonly Server[]): number | null {
 /** Listens on all addresses of a host; a machine without IPv6 has one less. */
 async function listenAll(answer: RequestListener, host: string, port: number): Promise<readonly Server[]> {
   const servers: Server[] = []
-  try {
-    for (const address of addressesOf(host)) {
-      const server = await listenAt(answer, address, portOf(servers) ?? port).catch((error: unknown) => {
-        if (servers.length > 0 && codeOf(error) !== 'EADDRINUSE') return null
-        throw error
-      })
-      if (server) servers.push(server)
+  for (const address of addressesOf(host)) {
+    try {
+      const server = createServer(answer).listen(portOf(servers) ?? port, address)
+      await once(server, 'listening')
+      servers.push(server)
+    } catch (error) {
+      if (servers.length > 0 && codeOf(error) !== 'EADDRINUSE') continue
+      await closeAll(servers)
+      throw error
     }
-    return servers
-  } catch (error) {
-    await closeAll(servers)
-    throw error
   }
+  return servers
 }
 
 function urlOf(host: string, port: number): string {

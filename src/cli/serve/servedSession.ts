@@ -85,14 +85,7 @@ export async function sessionInMemory(
   return { cluster, opened, isResumed: false, save: () => null, close }
 }
 
-type OpenedSession = Pick<ServedSession, 'cluster' | 'opened' | 'isResumed'>
-
-async function resumeSession(
-  name: string,
-  inputs: readonly string[],
-  context: CliContext,
-  speed?: number,
-): Promise<OpenedSession> {
+async function resumeSession(name: string, inputs: readonly string[], context: CliContext, speed?: number) {
   const saved = parseState(Buffer.from(readBytes(context, name)))
   if (!saved.ok) throw new CliError(`${name} ${saved.error}. It was left unchanged; name another file to start anew.`)
   const { first: original, start: current } = saved.value

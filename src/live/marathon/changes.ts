@@ -9,13 +9,16 @@ import { type HttpRequest, queryFlag } from '../http.ts'
 import type { ActionRequest } from '../session.ts'
 import { podSpec } from '#sim/components/marathon/store.ts'
 
-/** Converts a request to a named action, or returns null if none fits. `parts` are the path's captured groups. */
-type Converter = (
-  http: HttpRequest,
-  parts: readonly string[],
-  body: unknown,
-  view: MarathonView | null,
-) => ActionRequest | null
+interface ChangeRequest extends HttpRequest {
+  /** The parsed body. */
+  readonly json: unknown
+  /** The ids in the path; that of the app in canonical form. */
+  readonly app: string
+  readonly task: string
+}
+
+/** Converts a request to a named action, or returns null if none fits. */
+type Converter = (http: ChangeRequest, view: MarathonView | null) => ActionRequest | null
 
 function forceField({ query }: HttpRequest): object {
   const force = queryFlag(query, 'force')
@@ -27,18 +30,17 @@ function hasOnly({ query }: HttpRequest, ...names: readonly string[]): boolean {
   return [...query.keys()].every((name) => names.includes(name))
 }
 
-function submit(http: HttpRequest, _: readonly string[], body: unknown): ActionRequest | null {
-  return isPlainObject(body) && hasOnly(http, 'force') ? { do: 'submitApp', app: body, ...forceField(http) } : null
-}
+const submit: Converter = (http) =>
+  isPlainObject(http.json) && hasOnly(http, 'force') ? { do: 'submitApp', app: http.json, ...forceField(http) } : null
 
 /**
  * Converts an update; a document with only the number of instances becomes a scaling. The path names the app, and an
  * id in the body is ignored.
  */
-function update(http: HttpRequest, [path = '']: readonly string[], body: unknown): ActionRequest | null {
-  if (!isPlainObject(body) || !hasOnly(http, 'force')) return null
-  const app = canonicalPath(path)
-  const { id: _id, ...rest } = body
+function update(http: ChangeRequest): ActionRequest | null {
+  const { app, json } = http
+  if (!isPlainObject(json) || !hasOnly(http, 'force')) return null
+  const { id: _id, ...rest } = json
   const { instances } = rest
   if (Object.keys(rest).length === 1 && Number.isInteger(instances) && Number(instances) >= 0)
     return { do: 'scaleApp', app, instances, ...forceField(http) }
@@ -46,48 +48,34 @@ function update(http: HttpRequest, [path = '']: readonly string[], body: unknown
 }
 
 /** The action `killTask` needs a current task of the app. Marathon itself answers requests with any other id. */
-function killOne(
-  http: HttpRequest,
-  [path = '', task = '']: readonly string[],
-  _body: unknown,
-  view: MarathonView | null,
-): ActionRequest | null {
+function killOne(http: ChangeRequest, view: MarathonView | null): ActionRequest | null {
+  const { app, task } = http
   const name = parseTaskId(task)
   const isCurrent = name !== null && view?.data.store.instances.get(name.instance)?.task?.id === task
-  if (!isCurrent || name.app !== canonicalPath(path) || !hasOnly(http, 'scale', 'wipe')) return null
+  if (!isCurrent || name.app !== app || !hasOnly(http, 'scale', 'wipe')) return null
   const setFlags = ['scale', 'wipe'].filter((name) => queryFlag(http.query, name) === true)
   return { do: 'killTask', task, ...Object.fromEntries(setFlags.map((name) => [name, true])) }
 }
 
 const appAction =
   (name: string): Converter =>
-  (http, [path = '']) =>
-    hasOnly(http, 'force') ? { do: name, app: canonicalPath(path), ...forceField(http) } : null
+  (http) =>
+    hasOnly(http, 'force') ? { do: name, app: http.app, ...forceField(http) } : null
 
-/** A request without its own kind of action, stored unchanged. */
-const asSent: Converter = () => null
-
-/** Conversions by method and path. A null result means that the action `request` represents it. */
-const CHANGES: readonly (readonly [method: string, path: RegExp, convert: Converter])[] = [
-  ['POST', /^\/v2\/apps$/, submit],
-  ['PUT', /^\/v2\/apps$/, asSent],
-  ['PATCH', /^\/v2\/apps$/, asSent],
-  ['POST', /^\/v2\/apps\/(.+)\/restart$/, appAction('restartApp')],
-  ['DELETE', /^\/v2\/apps\/(.+)\/tasks\/([^/]+)$/, killOne],
-  ['DELETE', /^\/v2\/apps\/(.+)\/tasks$/, asSent],
-  ['PUT', /^\/v2\/apps\/(.+)$/, update],
-  ['PATCH', /^\/v2\/apps\/(.+)$/, asSent],
-  ['DELETE', /^\/v2\/apps\/(.+)$/, appAction('destroyApp')],
-  ['DELETE', /^\/v2\/queue\/(.+)\/delay$/, appAction('resetDelay')],
-  ['POST', /^\/v2\/tasks\/delete$/, asSent],
-  ['DELETE', /^\/v2\/deployments\/([^/]+)$/, asSent],
-  ['POST', /^\/v2\/groups(?:\/(.+))?$/, asSent],
-  ['PUT', /^\/v2\/groups(?:\/(.+))?$/, asSent],
-  ['DELETE', /^\/v2\/groups(?:\/(.+))?$/, asSent],
-  ['POST', /^\/v2\/pods$/, asSent],
-  ['PUT', /^\/v2\/pods\/(.+)$/, asSent],
-  ['DELETE', /^\/v2\/pods\/(.+)$/, asSent],
-  ['DELETE', /^\/v2\/leader$/, asSent],
+/** The routes by path and method; the first match wins. Null: no named action exists, so `request` represents it. */
+const CHANGES: readonly (readonly [path: RegExp, byMethod: Readonly<Record<string, Converter | null>>])[] = [
+  [/^\/v2\/apps$/, { POST: submit, PUT: null, PATCH: null }],
+  [/^\/v2\/apps\/(.+)\/restart$/, { POST: appAction('restartApp') }],
+  [/^\/v2\/apps\/(.+)\/tasks\/([^/]+)$/, { DELETE: killOne }],
+  [/^\/v2\/apps\/(.+)\/tasks$/, { DELETE: null }],
+  [/^\/v2\/apps\/(.+)$/, { PUT: update, PATCH: null, DELETE: appAction('destroyApp') }],
+  [/^\/v2\/queue\/(.+)\/delay$/, { DELETE: appAction('resetDelay') }],
+  [/^\/v2\/tasks\/delete$/, { POST: null }],
+  [/^\/v2\/deployments\/([^/]+)$/, { DELETE: null }],
+  [/^\/v2\/groups(?:\/(.+))?$/, { POST: null, PUT: null, DELETE: null }],
+  [/^\/v2\/pods$/, { POST: null }],
+  [/^\/v2\/pods\/(.+)$/, { PUT: null, DELETE: null }],
+  [/^\/v2\/leader$/, { DELETE: null }],
 ]
 
 function rawRequestAction({ method, path, query }: HttpRequest, body: unknown): ActionRequest {
@@ -105,16 +93,17 @@ function rawRequestAction({ method, path, query }: HttpRequest, body: unknown): 
 
 /** Action for a request, or null if Marathon has no such route. `view` is null while no Marathon leads. */
 export function actionForRequest(http: HttpRequest, body: unknown, view: MarathonView | null): ActionRequest | null {
-  for (const [method, path, convert] of CHANGES) {
-    const [match, ...parts] = (method === http.method && path.exec(http.path)) || []
-    if (match === undefined) continue
+  for (const [path, { [http.method]: convert }] of CHANGES) {
+    const [match, name = '', task = ''] = path.exec(http.path) ?? []
+    if (match === undefined || convert === undefined) continue
+    const app = canonicalPath(name)
     // The named actions also work on pods, but the routes of apps do not.
-    const isPod = view !== null && podSpec(view.data.store, canonicalPath(parts[0] ?? '')) !== undefined
-    return (isPod ? null : convert(http, parts, body, view)) ?? rawRequestAction(http, body)
+    const isPod = view !== null && podSpec(view.data.store, app) !== undefined
+    return (isPod ? null : convert?.({ ...http, json: body, app, task }, view)) ?? rawRequestAction(http, body)
   }
   return null
 }
 
 export function hasRoute(path: string): boolean {
-  return CHANGES.some(([, pattern]) => pattern.test(path))
+  return CHANGES.some(([pattern]) => pattern.test(path))
 }

@@ -3,6 +3,7 @@
  * which subscribes to Marathon. We forward its events to real clients, and close their streams when its stream ends.
  * Source: HttpEventStreamServlet.scala; HttpEventStreamActor.scala.
  */
+import { combineCallbacks } from '#base/collections.ts'
 import { formatIso } from '#base/units.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { marathonView, type MarathonView } from '#sim/components/marathon/answers/view.ts'
@@ -92,10 +93,7 @@ export class EventStreams {
     const stopRecords = this.session.watch((records, i) => {
       if (records.type[i] === RECORD.state && records.fromAt(i) === connection) this.close(listener)
     })
-    const stop = () => {
-      stopMessages()
-      stopRecords()
-    }
+    const stop = combineCallbacks(stopMessages, stopRecords)
     const listener = { view, writeEvent, sink, stop }
     this.listeners.add(listener)
     this.broadcast('event_stream_attached')

@@ -28,10 +28,9 @@ export function performChecked({ session, view }: Master, requests: readonly Act
     const done = session.perform(request)
     if (!done.ok) return refusalReply(done.error)
     // A later action may depend on this one, as a quota does on the others.
-    if (request.do === 'setQuota' || request === requests.at(-1)) {
-      if (!session.advanceUntil(isWritten, MAX_WAIT_MS))
-        return textReply(503, 'The master could not write its registry')
-    }
+    const awaitsRegistry = request.do === 'setQuota' || request === requests.at(-1)
+    if (awaitsRegistry && !session.advanceUntil(isWritten, MAX_WAIT_MS))
+      return textReply(503, 'The master could not write its registry')
   }
   return textReply(status)
 }

@@ -1,30 +1,20 @@
 /** An operator's dynamic reservations. Source: master/http.cpp, _reserve, _unreserve, _operation; validation.cpp. */
-import { asObjects } from '#base/json.ts'
+import { asObjects, type Fields } from '#base/json.ts'
 import { splitByReservation } from '#model/reservations.ts'
 import { containsResources, formatResources, resourcesOf, subtractResources } from '#model/resources.ts'
-import { type ParseErrors } from '#model/scheduler/reader.ts'
+import type { ParseErrors } from '#model/scheduler/reader.ts'
 import { readResources } from '#model/scheduler/resources.ts'
 import { unusedResources } from '#sim/components/master/operator.ts'
 import type { Reply } from '../http.ts'
 import { textReply } from '../v1.ts'
 import { type Master, performChecked, refusalReply } from './perform.ts'
 
-export interface ReservationRequest {
-  readonly resources: unknown
-  /** Existing reservations that a RESERVE replaces. */
-  readonly source?: unknown
-}
-
-export function changeReservation(
-  master: Master,
-  action: 'reserve' | 'unreserve',
-  id: string,
-  request: ReservationRequest,
-): Reply {
+/** `request` has the `resources`, and may have `source`: existing reservations that a RESERVE replaces. */
+export function changeReservation(master: Master, action: 'reserve' | 'unreserve', id: string, request: Fields): Reply {
   const agent = master.view.data.agents.get(id)
   if (!agent) return textReply(400, 'No agent found with specified ID')
   const faults: ParseErrors = []
-  const entries = asObjects(request.resources)
+  const entries = asObjects(request['resources'])
   const resources = resourcesOf(readResources(faults, entries))
   const invalid = (why: string) => textReply(400, `Invalid ${action.toUpperCase()} operation: ${why}`)
   if (faults[0] !== undefined) return invalid(faults[0])
@@ -34,7 +24,7 @@ export function changeReservation(
     return invalid('A persistent volume cannot be reserved or unreserved')
   if (action === 'reserve' && entries.some((entry) => entry['allocation_info'] !== undefined))
     return invalid('the operator API only allows reservations to be made to unallocated resources')
-  if (request.source !== undefined || entries.some((entry) => asObjects(entry['reservations']).length > 1))
+  if (request['source'] !== undefined || entries.some((entry) => asObjects(entry['reservations']).length > 1))
     return textReply(501, "The simulated master supports neither refined reservations nor 'source'")
 
   const parts = splitByReservation(resources)

@@ -7,17 +7,16 @@
  */
 import { parseOrUndefined } from '#base/json.ts'
 import { makeRng, nextUuid, type RngState } from '#base/rng.ts'
-import type { Result } from '#base/result.ts'
 import { readCall, type SchedulerCall } from '#model/scheduler/calls.ts'
 import { withoutNulls } from '#model/scheduler/reader.ts'
 import { connectionOf, nextInstance } from '#sim/components/external/external.ts'
 import { masterView } from '#sim/components/master/answers/view.ts'
 import type { MasterData } from '#sim/components/master/data.ts'
-import { type SimulatedResponse, sendRequest } from '../sendRequest.ts'
+import { sendRequest } from '../sendRequest.ts'
 import type { HttpRequest, Reply, Response, Sink } from '../http.ts'
 import { refusalReply } from '../master/perform.ts'
 import { serverInfoFor } from '../served.ts'
-import { SESSION_FULL_MESSAGE, type Refusal, type Session } from '../session.ts'
+import { SESSION_FULL_MESSAGE, type Session } from '../session.ts'
 import { acceptsJson, JSON_ONLY_MESSAGE, NOT_JSON, textReply, methodOrTypeRefusal } from '../v1.ts'
 import { Connection } from './connection.ts'
 import { frameworkIdFor } from './names.ts'
@@ -54,7 +53,7 @@ export class SchedulerApi {
     if (!call.ok) return textReply(400, call.error)
     const callJson = withoutNulls(json)
     if (call.value?.type === 'SUBSCRIBE') return this.subscribe(request, this.scenarioIdFor(call.value, data), callJson)
-    return this.call(request, callJson, data)
+    return this.call(request, callJson, data, call.value !== null)
   }
 
   /** Closes the streams of connections that ended in the simulated cluster. */
@@ -141,9 +140,7 @@ export class SchedulerApi {
     const served = serverInfoFor(request, this.session)
     const connection = new Connection(scenarioId, connectionOf(instance), nextUuid(this.streamIdRng), served)
     const stopListening = this.session.listen(connection.component, connection.onEvent)
-    const reply = replyTo(
-      sendRequest(this.session, { do: 'call', framework: scenarioId, call: json }, connection.component),
-    )
+    const reply = sendCall(this.session, connection, json)
     if (reply.status !== 200) {
       stopListening()
       return reply
@@ -170,7 +167,7 @@ export class SchedulerApi {
     }
   }
 
-  private call(request: HttpRequest, json: unknown, data: MasterData): Reply {
+  private call(request: HttpRequest, json: unknown, data: MasterData, isSimulated: boolean): Reply {
     const mesosId = (json as { readonly framework_id: { readonly value: string } }).framework_id.value
     if (!data.frameworks.has(mesosId)) return textReply(400, 'Framework cannot be found')
     const connection = [...this.connections].find(
@@ -185,17 +182,14 @@ export class SchedulerApi {
         400,
         `The stream ID '${stream}' included in this request didn't match the stream ID currently associated with framework ID ${mesosId}`,
       )
-    const read = readCall(json)
     // A valid call that the simulation does not model is accepted and ignored.
-    if (read.ok && read.value === null) return textReply(202)
-    return replyTo(
-      sendRequest(this.session, { do: 'call', framework: connection.framework, call: json }, connection.component),
-    )
+    return isSimulated ? sendCall(this.session, connection, json) : textReply(202)
   }
 }
 
-/** Converts the simulated master's answer to text. */
-function replyTo(outcome: Result<SimulatedResponse | null, Refusal>): Reply {
+/** Sends a call to the simulated master, and converts its answer to text. */
+function sendCall(session: Session, { framework, component }: Connection, call: unknown): Reply {
+  const outcome = sendRequest(session, { do: 'call', framework, call }, component)
   if (!outcome.ok) return refusalReply(outcome.error, 503)
   if (outcome.value === null)
     return textReply(504, 'The simulated master did not answer: the call or its answer was lost')
