@@ -32,6 +32,8 @@ export function sendRequest(
   actionRequest: ActionRequest,
   requester = 'client',
 ): Result<SimulatedResponse | null, Refusal> {
+  // Events of the current millisecond may still be due, and their records come before that of the action.
+  session.advance(session.now)
   // Ordinals of the records that cause each other, as far as they are known.
   const chain = { action: session.records, request: -1, arrival: -1, answer: -1 }
   let sent: SimulatedResponse | null = null

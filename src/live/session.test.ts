@@ -32,6 +32,18 @@ describe('a session', () => {
     expect(live.now).toBeLessThan(5050)
   })
 
+  it('answers a request that arrives while events of the current millisecond are still due', () => {
+    const live = session()
+    live.advance(5000)
+    for (let events = 1; events <= 10; events += 1) {
+      const app = { id: `/web-${events}`, cmd: 'sleep 100', cpus: 0.1, mem: 64 }
+      expect(sendRequest(live, { do: 'submitApp', framework: 'marathon', app })).toMatchObject({
+        value: { status: 201 },
+      })
+      live.advance(live.now + 5000, events)
+    }
+  })
+
   it('is a scenario: another run of it has the same records', () => {
     const live = session()
     const lines: string[] = []
