@@ -74,13 +74,13 @@ export class LiveRun {
   }
 
   /** Advances to a virtual time, by at most `events` events. Returns whether the time was reached. */
-  advance(untilMs: SimTime, events = Number.POSITIVE_INFINITY, extraWatcher?: RecordWatcher): boolean {
+  advance(untilMs: SimTime, events = Number.POSITIVE_INFINITY): boolean {
     for (let left = events; left > 0;) {
       const batch = Math.min(left, this.afterEvents.size > 0 ? 1 : EVENTS_PER_BATCH)
       const { events: eventsBefore, records: recordsBefore } = this.run
       this.run.advance({ untilMs, events: batch })
       const processed = this.run.events - eventsBefore
-      if (this.run.records > recordsBefore) this.takeRecords(extraWatcher)
+      if (this.run.records > recordsBefore) this.takeRecords()
       if (processed > 0) for (const afterEvent of this.afterEvents) afterEvent()
       if (processed < batch) {
         this.time = Math.max(this.time, untilMs)
@@ -93,18 +93,17 @@ export class LiveRun {
   }
 
   /** Advances by single milliseconds until a condition holds, for at most `maxMs`. Returns whether it holds. */
-  advanceUntil(holds: () => boolean, maxMs: number, extraWatcher?: RecordWatcher): boolean {
+  advanceUntil(holds: () => boolean, maxMs: number): boolean {
     const last = this.time + maxMs
-    while (!holds() && this.time < last && !this.isOver) this.advance(this.time + 1, undefined, extraWatcher)
+    while (!holds() && this.time < last && !this.isOver) this.advance(this.time + 1)
     return holds()
   }
 
-  private takeRecords(extraWatcher?: RecordWatcher): void {
+  private takeRecords(): void {
     const chunk = this.run.takeChunk()
     for (const text of chunk.strings) this.strings.push(text)
     const piece = new TracePiece(chunk, this.strings)
     for (let i = 0; i < piece.count; i += 1) {
-      extraWatcher?.(piece, i)
       for (const watcher of this.watchers) watcher(piece, i)
       this.mail.onRecord(piece, i)
     }

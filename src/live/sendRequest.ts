@@ -7,7 +7,6 @@
 import { ok, type Result } from '#base/result.ts'
 import type { HttpAnswer } from '#model/messages/marathonBodies.ts'
 import { RECORD } from '#model/trace/records.ts'
-import type { RecordWatcher } from './run.ts'
 import type { ActionRequest, Refusal, Session } from './session.ts'
 
 /**
@@ -38,7 +37,7 @@ export function sendRequest(
   const chain = { action: session.records, request: -1, arrival: -1, answer: -1 }
   let sent: SimulatedResponse | null = null
   let outcome: SimulatedResponse | null | undefined
-  const watch: RecordWatcher = (piece, i) => {
+  const stopWatching = session.watch((piece, i) => {
     const [type, cause, link, record] = [piece.type[i], piece.cause[i], piece.link[i], piece.first + i]
     if (type === RECORD.lost && (link === chain.request || link === chain.answer)) outcome = null
     if (type === RECORD.delivered && link === chain.request && chain.arrival < 0) chain.arrival = record
@@ -51,9 +50,9 @@ export function sendRequest(
     const { headers = {}, body } = JSON.parse(piece.bodyText(i)) as HttpAnswer
     chain.answer = record
     sent = { status, headers, body }
-  }
-  const done = session.perform(actionRequest, watch)
-  if (!done.ok) return done
-  session.advanceUntil(() => outcome !== undefined, TIMEOUT_MS, watch)
-  return ok(outcome ?? null)
+  })
+  const done = session.perform(actionRequest)
+  if (done.ok) session.advanceUntil(() => outcome !== undefined, TIMEOUT_MS)
+  stopWatching()
+  return done.ok ? ok(outcome ?? null) : done
 }

@@ -47,9 +47,10 @@ describe('a session', () => {
   it('is a scenario: another run of it has the same records', () => {
     const live = session()
     const lines: string[] = []
-    const noted = (piece: Parameters<Parameters<Session['advance']>[2] & object>[0], i: number) =>
-      void lines.push(`${piece.first + i} ${piece.at[i]} ${piece.typeOf(i)} ${piece.nameAt(i)} ${piece.bodyText(i)}`)
-    live.advance(4321, undefined, noted)
+    live.watch((piece, i) => {
+      lines.push(`${piece.first + i} ${piece.at[i]} ${piece.typeOf(i)} ${piece.nameAt(i)} ${piece.bodyText(i)}`)
+    })
+    live.advance(4321)
     for (const request of [
       { do: 'submitApp', framework: 'marathon', app: { id: '/web', cmd: 'sleep 100', cpus: 1, mem: 64, instances: 2 } },
       { do: 'addAgent', agent: { id: 'more', count: 2 } },
@@ -57,8 +58,8 @@ describe('a session', () => {
       { do: 'crashMaster' },
       { do: 'restartMaster' },
     ]) {
-      expect(live.perform(request, noted)).toMatchObject({ ok: true })
-      live.advance(live.now + 777, undefined, noted)
+      expect(live.perform(request)).toMatchObject({ ok: true })
+      live.advance(live.now + 777)
     }
     const parsed = parseScenario(JSON.parse(JSON.stringify(live.document())))
     if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))

@@ -14,7 +14,7 @@ import type { ParseIssue, Scenario } from '#model/scenario/types.ts'
 import { type LogEntry, entryLength } from './actionLog.ts'
 import { type DocumentChange, SessionDocument, MAX_GROWTH } from './sessionDocument.ts'
 import { Launches } from './launches.ts'
-import { LiveRun, type RecordWatcher } from './run.ts'
+import { LiveRun } from './run.ts'
 
 /** Remaining characters below which a session is full even before it has refused an action. */
 const MIN_CAPACITY = 200
@@ -93,11 +93,8 @@ export class Session extends LiveRun {
     return minimalDocument({ ...this.sessionDocument.document(), untilMs: Math.max(1, this.now) })
   }
 
-  /**
-   * Performs an action in the next millisecond. `watch` is called for its record and all later ones of that
-   * millisecond.
-   */
-  perform(request: ActionRequest, watch?: RecordWatcher): Result<PerformedAction, Refusal> {
+  /** Performs an action in the next millisecond. */
+  perform(request: ActionRequest): Result<PerformedAction, Refusal> {
     const action = this.stampForNextMs(request)
     const entry = this.plannedAt.has(action.atMs) ? { action } : this.sessionDocument.log.entryFor(action)
     // A folded call is valid, because the call that it repeats was.
@@ -110,7 +107,7 @@ export class Session extends LiveRun {
     // After a change, a failure is worth recording again. Schedulers send calls all the time, so those do not count.
     if (action.do !== 'call') this.failedRequests.clear()
     this.sessionDocument.add(entry)
-    return ok(this.simulate(action, parsed.value, watch))
+    return ok(this.simulate(action, parsed.value))
   }
 
   /**
@@ -185,10 +182,10 @@ export class Session extends LiveRun {
   }
 
   /** `expanded`: the action as `parseAction` returns it. */
-  private simulate(action: Action, expanded: readonly Action[], watch?: RecordWatcher): PerformedAction {
+  private simulate(action: Action, expanded: readonly Action[]): PerformedAction {
     for (const one of expanded) this.run.append(one)
     const nextOrdinal = this.records
-    this.advance(action.atMs, undefined, watch)
+    this.advance(action.atMs)
     this.onAction(action)
     return { atMs: action.atMs, record: nextOrdinal }
   }
