@@ -63,12 +63,6 @@ export function useRowWindow(count: number, viewHeight: number, target: ScrollTa
   }
   const { first, end } = windowAt(state.topRow, state.spare)
   const moveTo = (topRow: number): void => setState({ key: target.key, topRow, spare: SPARE_ROWS.scrolling })
-  return {
-    first,
-    end,
-    count,
-    moveTo,
-    above: first * estimatedRowPx(count),
-    below: (count - end) * estimatedRowPx(count),
-  }
+  const rowPx = estimatedRowPx(count)
+  return { first, end, count, moveTo, above: first * rowPx, below: (count - end) * rowPx }
 }

@@ -1,9 +1,8 @@
 /** Menu of the scenario's branches: switch, compare, rename, close. */
 import type { ReactNode } from 'react'
-import { Button } from '../widgets/Button.tsx'
 import { useApp, useSessionShallow, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
-import { MenuButton, type MenuAction, type MenuGroup } from '../widgets/Menu.tsx'
+import { Dropdown, type MenuAction, type MenuGroup } from '../widgets/Menu.tsx'
 import { commandEntry } from './commandEntry.ts'
 import styles from './topbar.module.css'
 
@@ -40,14 +39,17 @@ export function BranchMenu({ compact }: { readonly compact: boolean }): ReactNod
     ]
   }
   const name = nameOf(current)
-  const trigger = (
-    <Button variant="bare" className={styles.branch} aria-label={t('branch.menu', { name, count: order.length })}>
+  return (
+    <Dropdown
+      groups={groups}
+      variant="bare"
+      className={styles.branch}
+      aria-label={t('branch.menu', { name, count: order.length })}
+    >
       <Icon name="branch" />
       {compact && order.length === 1 ? null : (
         <span>{compact ? `${order.indexOf(current) + 1}/${order.length}` : name}</span>
       )}
-      <Icon name="down" />
-    </Button>
+    </Dropdown>
   )
-  return <MenuButton trigger={trigger} groups={groups} />
 }

@@ -8,10 +8,8 @@ import { resumeOrOpenBuiltIn, openStoredWorkspace, playFromStart } from '#store/
 import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useEffect, useState } from 'react'
-import { Button } from '../widgets/Button.tsx'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
-import { Icon } from '../widgets/Icon.tsx'
-import { MenuButton, type MenuGroup } from '../widgets/Menu.tsx'
+import { Dropdown, type MenuGroup } from '../widgets/Menu.tsx'
 import { runNote, runTitle } from '../panels/navigate/runs/runText.ts'
 import { chooseFiles } from './chooseFiles.ts'
 import { commandEntry } from './commandEntry.ts'
@@ -79,8 +77,10 @@ export function ScenarioMenu(): ReactNode {
         })),
     })),
   ]
-  const trigger = (
-    <Button
+  return (
+    <Dropdown
+      groups={groups}
+      columns
       variant="bare"
       className={styles.scenario}
       aria-label={t('scenario.menu', { title })}
@@ -88,8 +88,6 @@ export function ScenarioMenu(): ReactNode {
       onFocus={readRuns}
     >
       <span>{title}</span>
-      <Icon name="down" />
-    </Button>
+    </Dropdown>
   )
-  return <MenuButton trigger={trigger} groups={groups} columns />
 }

@@ -5,10 +5,8 @@ import { PRESETS, toggleSearchFilter } from '#derive/search/query.ts'
 import { MESSAGE_KINDS } from '#model/messages/catalogue.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
-import { Button } from '../widgets/Button.tsx'
 import { useApp, useWords } from '../widgets/context.ts'
-import { Icon } from '../widgets/Icon.tsx'
-import { MenuButton, type MenuAction, type MenuGroup } from '../widgets/Menu.tsx'
+import { Dropdown, type MenuAction, type MenuGroup } from '../widgets/Menu.tsx'
 import { componentName } from '../widgets/names.ts'
 
 /** Upper limit of lanes and apps in the menu; others can be typed. */
@@ -48,14 +46,8 @@ export function SearchFilters(): ReactNode {
     ].filter(({ items }) => items.length > 0)
   }
   return (
-    <MenuButton
-      groups={groups}
-      trigger={
-        <Button variant="bare" aria-label={t('search.filters')}>
-          {t('search.filter')}
-          <Icon name="down" />
-        </Button>
-      }
-    />
+    <Dropdown groups={groups} variant="bare" aria-label={t('search.filters')}>
+      {t('search.filter')}
+    </Dropdown>
   )
 }

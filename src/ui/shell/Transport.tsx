@@ -11,13 +11,12 @@ import { Button, CommandButton, IconButton, useShortcut } from '../widgets/Butto
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
 import type { ScreenSize } from '../widgets/media.ts'
-import { type MenuAction, MenuButton, type MenuGroup } from '../widgets/Menu.tsx'
+import { type MenuAction, Dropdown, MenuButton, type MenuGroup } from '../widgets/Menu.tsx'
 import { useThrottledCursor } from '../widgets/moment.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { DeferUntilDiagramDrawn } from './DeferUntilDiagramDrawn.tsx'
 import { commandEntry } from './commandEntry.ts'
 import { InlineKey, Timeline } from './lazyComponents.tsx'
-import { SheetButton } from './SheetButton.tsx'
 import styles from './transport.module.css'
 
 const SPEEDS = [1 / 16, 1 / 8, 1 / 4, 1 / 2, 1, 2, 4, 8, 16] as const
@@ -63,15 +62,9 @@ function useSpeeds(): { readonly speed: number; readonly label: string; readonly
 function Speed(): ReactNode {
   const { speed, label, groups } = useSpeeds()
   return (
-    <MenuButton
-      groups={groups}
-      trigger={
-        <Button className={styles.speed} aria-label={label}>
-          {speedText(speed)}
-          <Icon name="down" />
-        </Button>
-      }
-    />
+    <Dropdown groups={groups} className={styles.speed} aria-label={label}>
+      {speedText(speed)}
+    </Dropdown>
   )
 }
 
@@ -165,6 +158,20 @@ function StepButton({ id, label }: { readonly id: 'back' | 'step'; readonly labe
     <CommandButton id={id} variant="outline">
       {label}
     </CommandButton>
+  )
+}
+
+/** Opens and closes the sheet with the apps and the cluster, which a phone has closed at first. */
+function SheetButton(): ReactNode {
+  const { panels } = useApp()
+  const { t } = useWords()
+  const isOpen = useOpenPanels(({ sheet }) => sheet.size !== 'closed')
+  const toggle = (): void => panels.setState({ sheet: { tab: 'apps', size: isOpen ? 'closed' : 'high' } })
+  return (
+    <Button aria-label={t('transport.details')} aria-expanded={isOpen} onClick={toggle}>
+      {t('sheet.apps')}
+      <Icon name={isOpen ? 'down' : 'up'} />
+    </Button>
   )
 }
 

@@ -3,10 +3,8 @@ import { LAB_TEXTS } from '#content/locales/features/lab.ts'
 import { DOCK_TABS, dockStore } from '#store/session/dock.ts'
 import { isPanelOpen, SIDE_PANELS } from '#store/session/sidePanels.ts'
 import type { ReactNode } from 'react'
-import { Button } from '../widgets/Button.tsx'
 import { useApp, useWords } from '../widgets/context.ts'
-import { Icon } from '../widgets/Icon.tsx'
-import { MenuButton, type MenuGroup } from '../widgets/Menu.tsx'
+import { Dropdown, type MenuGroup } from '../widgets/Menu.tsx'
 import { commandEntry } from './commandEntry.ts'
 
 export function useViewGroups(): () => readonly MenuGroup[] {
@@ -34,11 +32,9 @@ export function useViewGroups(): () => readonly MenuGroup[] {
 export function ViewMenu(): ReactNode {
   const { t } = useWords(LAB_TEXTS)
   const groups = useViewGroups()
-  const trigger = (
-    <Button variant="bare">
+  return (
+    <Dropdown groups={groups} variant="bare">
       {t('view')}
-      <Icon name="down" />
-    </Button>
+    </Dropdown>
   )
-  return <MenuButton groups={groups} trigger={trigger} />
 }

@@ -152,17 +152,12 @@ function nameTexts(scene: RowScene, drawing: Drawing): readonly Text[] {
 function rowShapes(scene: RowScene, drawing: Drawing): readonly Shape[] {
   const { row, glyphs } = scene
   const [x, y] = namePosition(scene, drawing)
-  const chevron = {
-    path: SYMBOLS[row.isOpen ? 'open' : 'closed'],
-    variant: 'chevron',
-    at: [x - CHEVRON_PX.centreToName, y],
-  } as const
-  return [
-    ...(isExpandable(row) ? [chevron] : []),
-    ...glyphs.map(({ mark: { variant }, ...area }): Shape => {
-      return { path: SYMBOLS[variant], variant, at: [area.x + area.width / 2, area.y + area.height / 2] }
-    }),
-  ]
+  const marks = glyphs.map(({ mark: { variant }, ...area }): Shape => {
+    return { path: SYMBOLS[variant], variant, at: [area.x + area.width / 2, area.y + area.height / 2] }
+  })
+  if (!isExpandable(row)) return marks
+  const path = SYMBOLS[row.isOpen ? 'open' : 'closed']
+  return [{ path, variant: 'chevron', at: [x - CHEVRON_PX.centreToName, y] }, ...marks]
 }
 
 export function drawRuler(ruler: Element, { axis, words }: SceneContext, height: number): void {

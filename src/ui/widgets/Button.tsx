@@ -11,7 +11,7 @@ import { Icon, type IconName } from './Icon.tsx'
 
 type Variant = 'primary' | 'outline' | 'bare' | 'link' | 'icon'
 
-interface ButtonProps extends ComponentProps<'button'> {
+export interface ButtonProps extends ComponentProps<'button'> {
   readonly variant?: Variant
   readonly wide?: boolean
 }

@@ -5,6 +5,8 @@
 import { cloneElement, type ReactElement, type ReactNode, useCallback, useEffect, useId, useRef, useState } from 'react'
 import styles from './menu.module.css'
 import { Entries, focusFirst, type MenuGroup, onMenuKey } from './MenuPopup.tsx'
+import { Button, type ButtonProps } from './Button.tsx'
+import { Icon } from './Icon.tsx'
 import { returnFocus } from './focus.ts'
 
 export type { MenuAction, MenuGroup } from './MenuPopup.tsx'
@@ -71,6 +73,19 @@ export function MenuButton({ trigger, groups, columns = false }: MenuButtonProps
       </div>
     </>
   )
+}
+
+type DropdownProps = Omit<MenuButtonProps, 'trigger'> & ButtonProps
+
+/** A menu button that shows its children and a down arrow. */
+export function Dropdown({ groups, columns = false, children, ...button }: DropdownProps): ReactNode {
+  const trigger = (
+    <Button {...button}>
+      {children}
+      <Icon name="down" />
+    </Button>
+  )
+  return <MenuButton trigger={trigger} groups={groups} columns={columns} />
 }
 
 interface MenuAtProps {
