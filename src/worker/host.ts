@@ -9,13 +9,12 @@ import { type Open, RunManager } from './runManager.ts'
 import type { Questions } from './questions.ts'
 
 const scope = globalThis as unknown as DedicatedWorkerGlobalScope
+const nowMs = (): number => performance.now()
+const post = (message: FromWorker, transfer: ArrayBuffer[] = []): void => scope.postMessage(message, transfer)
 
 /** Downloads the definitions of the components that a scenario needs beyond those in `CORE`. */
 const componentLoader = new ComponentLoader()
-const runManager = new RunManager(CORE, {
-  nowMs: () => performance.now(),
-  post: (message: FromWorker, transfer: ArrayBuffer[]) => scope.postMessage(message, transfer),
-})
+const runManager = new RunManager(CORE, { nowMs, post })
 
 // Compiles the state machines while the page is still starting, so that the first run need not wait for that.
 for (const { machine } of CORE.definitions.values()) compiledStepper(machine)
@@ -24,18 +23,6 @@ const SLICE_MS = 10
 
 /** The queue of the page's analysis requests, such as a search for fixes. `n` pairs an answer with its request. */
 let questions: Questions | null = null
-
-/** Loads the analysis layer with the first question, so that the first run does not wait for it. */
-const loadQuestions = async (): Promise<Questions> => {
-  const { Questions: Loaded } = await import('./questions.ts')
-  questions ??= new Loaded(
-    () => performance.now(),
-    (n, reply) => scope.postMessage({ type: 'answer', n, ...reply } satisfies FromWorker),
-    // A partial answer, while the work goes on.
-    (n, answer) => scope.postMessage({ type: 'part', n, answer } satisfies FromWorker),
-  )
-  return questions
-}
 
 /** Yields through a `MessageChannel`, so that queued messages of the page are handled between two slices. */
 const nextSlice = new MessageChannel()
@@ -54,13 +41,15 @@ nextSlice.port1.onmessage = () => {
   schedule()
 }
 
+/** Loads the analysis layer with the first question, so that the first run does not wait for it. */
 async function ask(n: number, question: Question): Promise<void> {
   try {
-    const loaded = await loadQuestions()
-    loaded.ask(n, question)
+    const { Questions: Loaded } = await import('./questions.ts')
+    questions ??= new Loaded(nowMs, post)
+    questions.ask(n, question)
     schedule()
   } catch (error) {
-    scope.postMessage({ type: 'answer', n, ok: false, answer: String(error) } satisfies FromWorker)
+    post({ type: 'answer', n, ok: false, answer: String(error) })
   }
 }
 
@@ -70,41 +59,37 @@ async function open(request: Open): Promise<void> {
   try {
     if (parsed.ok) runManager.cluster = await componentLoader.loadFor(parsed.value)
   } catch {
-    return scope.postMessage({ type: 'crashed', run: request.run, epoch: request.epoch } satisfies FromWorker)
+    return post({ type: 'crashed', run: request.run, epoch: request.epoch })
   }
   // For an invalid scenario, this reports the issues.
   runManager.open(request, parsed)
 }
 
-async function handle(message: ToWorker): Promise<void> {
+function handle(message: ToWorker): Promise<void> | void {
   switch (message.type) {
     case 'open':
-      await open(message)
-      break
+      return open(message)
     case 'goal':
       // How far to simulate. `beside` marks the second run of a comparison, which has the lower priority.
-      runManager.setGoal(message.run, message.untilMs, message.records, message.beside)
-      break
+      return runManager.setGoal(message.run, message.untilMs, message.records, message.beside)
     case 'rest':
       // Playback has paused, so the user may edit the run at this time.
-      runManager.prepareCheckpointAt(message.run, message.atMs)
-      break
+      return runManager.prepareCheckpointAt(message.run, message.atMs)
     case 'close':
-      runManager.close(message.run)
-      break
+      return runManager.close(message.run)
     case 'ping':
-      scope.postMessage({ type: 'pong', n: message.n } satisfies FromWorker)
-      break
+      return post({ type: 'pong', n: message.n })
     case 'ask':
-      void ask(message.n, message.question)
-      break
+      return void ask(message.n, message.question)
   }
-  schedule()
 }
 
 let messageQueue = Promise.resolve()
 
 // Messages keep their order while the code of components is loading. After an error the page starts a new worker.
 scope.onmessage = ({ data }: MessageEvent<ToWorker>) => {
-  messageQueue = messageQueue.then(() => handle(data)).catch(reportError)
+  messageQueue = messageQueue
+    .then(() => handle(data))
+    .then(schedule)
+    .catch(reportError)
 }

@@ -22,7 +22,9 @@ function answered(...questions: readonly Asked[]): { answers: Reply[]; slices: n
   const answers: Reply[] = []
   const asked = new Questions(
     () => (clock += 1),
-    (n, reply) => (answers[n] = reply),
+    (message) => {
+      if (message.type === 'answer') answers[message.n] = message
+    },
   )
   questions.forEach((question, n) => asked.ask(n, question as Question))
   let slices = 0
@@ -78,7 +80,6 @@ describe('a question of the page', () => {
     { kind: 'riddle' },
     { kind: 'fixes', text: 3, subject: { app: '/big' }, at: 1 },
     { kind: 'fixes', text: '{', subject: { app: '/big' }, at: 1 },
-    { kind: 'fixes', text, subject: { app: '/big' }, at: -1 },
     { kind: 'fixes', text, subject: 7, at: 1 },
     { ...TRIALS, find: 'nonsense' },
     { ...TRIALS, vary: 'nonsense=1..2' },

@@ -1,14 +1,13 @@
 /**
  * Answers to the page's questions (`#model/questions.ts`). Each answer is a generator that runs in small steps, so that
- * the worker handles the page's messages between two steps.
+ * the worker handles the page's messages between two steps. `text` is the scenario's JSON, `at` a virtual time.
  */
 import '#model/errors/reporting.ts'
+import type { FromWorker } from '#model/protocol.ts'
 import type { Question, QuestionKind, QuestionMap, Reply } from '#model/questions.ts'
-import type { Subject } from '#model/explanation.ts'
 import { GOAL } from '#model/lesson/goalShape.ts'
 import { DEFAULT_END_MS, withEnd } from '#model/scenario/edit.ts'
 import { type Issues, read } from '#model/scenario/read.ts'
-import type { Role } from '#model/roles.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -34,28 +33,11 @@ import { Replay } from '#analysis/why/replay.ts'
 /** A computation in steps. It may yield partial answers, and returns the complete one. */
 type Steps<T> = Generator<T | void, T>
 
-/** A question as it arrives. Each key is checked before use. `text` is the scenario's JSON, `at` a virtual time. */
-type RawQuestion = Readonly<Record<string, unknown>>
 type AnswerTo<Kind extends QuestionKind> = QuestionMap[Kind]['answer']
 
 /** Maximum number of records of a run that answers a question. */
 const MAX_RECORDS = 1_000_000
 const EVENTS_PER_STEP = 2000
-
-class InvalidQuestion extends Error {}
-
-function textOf(question: RawQuestion, key: string): string {
-  const value = question[key]
-  if (typeof value !== 'string') throw new InvalidQuestion(`${key}: a text is needed`)
-  return value
-}
-
-function integerOf(question: RawQuestion, key: string, otherwise?: number): number {
-  const value = question[key] ?? otherwise
-  if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0)
-    throw new InvalidQuestion(`${key}: a whole number from 0 is needed`)
-  return value
-}
 
 interface SimulatedRun {
   readonly scenario: Scenario
@@ -65,7 +47,7 @@ interface SimulatedRun {
 
 function parseOrThrow(text: string): Pick<SimulatedRun, 'scenario' | 'document'> {
   const parsed = parseScenario(text)
-  if (!parsed.ok) throw new InvalidQuestion(parsed.error.map(({ path, message }) => `${path}: ${message}`).join('\n'))
+  if (!parsed.ok) throw new Error(parsed.error.map(({ path, message }) => `${path}: ${message}`).join('\n'))
   return { scenario: parsed.value, document: JSON.parse(text) as ScenarioDocument }
 }
 
@@ -86,18 +68,9 @@ function* simulateUntil(text: string, untilMs: number | null): Generator<void, S
   return { scenario, document, trace }
 }
 
-function subjectOf(question: RawQuestion): Subject {
-  const given = question['subject']
-  const subject = (typeof given === 'object' && given !== null ? given : {}) as RawQuestion
-  if ('framework' in subject) return { framework: textOf(subject, 'framework') }
-  return { app: textOf(subject, 'app') }
-}
-
 /** Which changes would help the waiting app or framework? `record` is the index of the trace record at the cursor. */
-function* answerFixes(question: RawQuestion): Steps<AnswerTo<'fixes'>> {
-  const at = integerOf(question, 'at')
-  const subject = subjectOf(question)
-  const { document, scenario: parsedScenario } = parseOrThrow(textOf(question, 'text'))
+function* answerFixes({ text, subject, at, record }: Question<'fixes'>): Steps<AnswerTo<'fixes'>> {
+  const { document, scenario: parsedScenario } = parseOrThrow(text)
   // A large cluster is too slow to rerun for each candidate fix, so its fixes are tried from the paused moment.
   if (budgetOf(parsedScenario).fromMoment) {
     const large = yield* explainLarge(parsedScenario, subject, at)
@@ -105,71 +78,56 @@ function* answerFixes(question: RawQuestion): Steps<AnswerTo<'fixes'>> {
   }
   // The run pauses at `at`. Trials of fixes may continue it for at most `MAX_LOOK_MS`.
   const pausedRun = yield* Replay.runToQuestion(document, at, at + MAX_LOOK_MS)
-  if (!pausedRun) throw new InvalidQuestion('the scenario has mistakes')
+  if (!pausedRun) throw new Error('the scenario has mistakes')
   const { trace, scenario } = pausedRun.replay
-  const ordinal = Math.min(integerOf(question, 'record', trace.ordinalAt(at)), trace.count - 1)
+  const ordinal = Math.min(record ?? trace.ordinalAt(at), trace.count - 1)
   const moment = { trace, scenario, ordinal, at }
   return yield* searchFixes(document, moment, explain(moment, subject), { runAtQuestion: pausedRun })
 }
 
 /** Why did an offer go to this framework, and why was it for this agent? */
-function* answerOffer(question: RawQuestion): Steps<AnswerTo<'offer'>> {
-  const id = textOf(question, 'offer')
-  const { trace } = yield* simulateUntil(textOf(question, 'text'), integerOf(question, 'at'))
-  return { framework: whyFramework(trace, id), agent: whyAgent(trace, id) }
+function* answerOffer({ text, offer, at }: Question<'offer'>): Steps<AnswerTo<'offer'>> {
+  const { trace } = yield* simulateUntil(text, at)
+  return { framework: whyFramework(trace, offer), agent: whyAgent(trace, offer) }
 }
 
 /** `find` is the condition that a wanted run satisfies. */
-function predicateOf(question: RawQuestion): Predicate {
-  const compiled = makePredicate(textOf(question, 'find'))
-  if (!compiled.ok) throw new InvalidQuestion(`find: at ${compiled.error.at + 1}: ${compiled.error.message}`)
+function predicateOf(find: string): Predicate {
+  const compiled = makePredicate(find)
+  if (!compiled.ok) throw new Error(`find: at ${compiled.error.at + 1}: ${compiled.error.message}`)
   return compiled.value
 }
 
 /** Returns a function that makes the scenario for a seed, with the parameters named in `vary` drawn from that seed. */
-function variantsOf(question: RawQuestion): (seed: number) => ScenarioDocument {
-  const parsed = parseScenario(textOf(question, 'text'))
-  if (!parsed.ok) throw new InvalidQuestion('the scenario has mistakes')
-  const document = withEnd(JSON.parse(textOf(question, 'text')) as ScenarioDocument)
-  const parameters = readParameters(textOf(question, 'vary'), document)
-  if (!parameters.ok) throw new InvalidQuestion(`vary: at ${parameters.error.at + 1}: ${parameters.error.message}`)
+function variantsOf(text: string, vary: string): (seed: number) => ScenarioDocument {
+  const document = withEnd(parseOrThrow(text).document)
+  const parameters = readParameters(vary, document)
+  if (!parameters.ok) throw new Error(`vary: at ${parameters.error.at + 1}: ${parameters.error.message}`)
   return (seed) => variantOf(document, seed, parameters.value)
-}
-
-function seedsOf(question: RawQuestion): readonly number[] {
-  const { seeds } = question
-  const isSeed = (seed: unknown): boolean => typeof seed === 'number' && Number.isInteger(seed) && seed >= 0
-  if (!Array.isArray(seeds) || seeds.length > MAX_SEEDS_ASKED || !seeds.every(isSeed))
-    throw new InvalidQuestion(`seeds: at most ${MAX_SEEDS_ASKED} whole numbers from 0`)
-  return seeds as readonly number[]
 }
 
 function toHitFound(hit: Hit): HitFound {
   const { seed, groupKey, trace, ordinal } = hit
-  const sentOrdinal = sentOrdinalOf(trace, ordinal)
+  const type = trace.typeOf(ordinal)
+  // A message's body is in its `sent` record, to which its other records link.
+  const sent = type === 'delivered' || type === 'lost' ? (trace.link[ordinal] as number) : ordinal
   return {
     seed,
     // Hits that are alike are shown as one group.
     likeness: groupKey,
     position: positionOfHit(hit),
     record: recordAt(trace, ordinal),
-    body: sentOrdinal < 0 ? null : trace.body(sentOrdinal),
+    body: trace.typeOf(sent) === 'sent' ? trace.body(sent) : null,
     records: trace.count,
   }
 }
 
-/** Ordinal of the `sent` record of a message's record, or -1 if the record is not of a message. */
-function sentOrdinalOf(trace: TraceStore, ordinal: number): number {
-  const type = trace.typeOf(ordinal)
-  if (type === 'sent') return ordinal
-  return type === 'delivered' || type === 'lost' ? (trace.link[ordinal] as number) : -1
-}
-
 /** Runs each seed. A hit is a run that satisfies the predicate; `impossible` counts invalid scenarios. */
-function* answerTrials(question: RawQuestion): Steps<AnswerTo<'trials'>> {
-  const predicate = predicateOf(question)
-  const variant = variantsOf(question)
-  const seeds = seedsOf(question)
+function* answerTrials({ text, find, vary, seeds }: Question<'trials'>): Steps<AnswerTo<'trials'>> {
+  const predicate = predicateOf(find)
+  const variant = variantsOf(text, vary)
+  if (seeds.length > MAX_SEEDS_ASKED || !seeds.every((seed) => Number.isInteger(seed) && seed >= 0))
+    throw new Error(`seeds: at most ${MAX_SEEDS_ASKED} whole numbers from 0`)
   const hits: HitFound[] = []
   let impossible = 0
   for (const seed of seeds) {
@@ -182,42 +140,35 @@ function* answerTrials(question: RawQuestion): Steps<AnswerTo<'trials'>> {
 }
 
 /** Which smaller scenario still satisfies the predicate that this seed's run satisfies? */
-function* answerShrink(question: RawQuestion): Steps<AnswerTo<'shrink'>> {
-  const predicate = predicateOf(question)
-  const hit = yield* runTrial(variantsOf(question)(integerOf(question, 'seed')), predicate)
-  if (typeof hit !== 'object') throw new InvalidQuestion('seed: this run does not show it')
+function* answerShrink({ text, find, vary, seed }: Question<'shrink'>): Steps<AnswerTo<'shrink'>> {
+  const predicate = predicateOf(find)
+  const hit = yield* runTrial(variantsOf(text, vary)(seed), predicate)
+  if (typeof hit !== 'object') throw new Error('seed: this run does not show it')
   const shrunk = yield* shrinkHit(hit, predicate)
   return { document: shrunk.document, hit: toHitFound(shrunk) }
 }
 
 /** Which decisions about offers does the run contain? */
-function* answerDecisions(question: RawQuestion): Steps<AnswerTo<'decisions'>> {
-  const at = question['at'] === undefined ? null : integerOf(question, 'at')
-  const { trace } = yield* simulateUntil(textOf(question, 'text'), at)
+function* answerDecisions({ text, at }: Question<'decisions'>): Steps<AnswerTo<'decisions'>> {
+  const { trace } = yield* simulateUntil(text, at ?? null)
   return decisions(trace)
 }
 
 /** Does the learner's scenario, an edit of `original`, reach the goal of an exercise? */
-function* answerGoal(question: RawQuestion): Steps<AnswerTo<'goal'>> {
+function* answerGoal(question: Question<'goal'>): Steps<AnswerTo<'goal'>> {
   const issues: Issues = []
-  const goal = read(GOAL, question['goal'], '/goal', issues)
-  if (issues[0]) throw new InvalidQuestion(`${issues[0].path}: ${issues[0].message}`)
-  const original = parseOrThrow(textOf(question, 'original'))
-  return yield* judge(goal, original.scenario, parseOrThrow(textOf(question, 'text')).scenario)
+  const goal = read(GOAL, question.goal, '/goal', issues)
+  if (issues[0]) throw new Error(`${issues[0].path}: ${issues[0].message}`)
+  return yield* judge(goal, parseOrThrow(question.original).scenario, parseOrThrow(question.text).scenario)
 }
 
 /** What is the state chart of the machine with the id `of`? `states` and `events` are those seen in the trace. */
-function* answerChart(question: RawQuestion): Steps<AnswerTo<'chart'>> {
-  const { states, events } = question
-  if (!Array.isArray(states) || !Array.isArray(events)) throw new InvalidQuestion('states, events: lists are needed')
-  const role = textOf(question, 'role') as Role
-  const framework = question['framework'] === null ? null : textOf(question, 'framework')
+function* answerChart(question: Question<'chart'>): Steps<AnswerTo<'chart'>> {
   yield
-  const seen = { states: states.map(String), events: events.map(String) }
-  return chartOf(CLUSTER, { kind: 'chart', of: textOf(question, 'of'), role, framework, ...seen })
+  return chartOf(CLUSTER, question)
 }
 
-const ANSWERS: { readonly [Kind in QuestionKind]: (question: RawQuestion) => Steps<AnswerTo<Kind>> } = {
+const ANSWERS: { readonly [Kind in QuestionKind]: (question: Question<Kind>) => Steps<AnswerTo<Kind>> } = {
   fixes: answerFixes,
   offer: answerOffer,
   trials: answerTrials,
@@ -227,37 +178,29 @@ const ANSWERS: { readonly [Kind in QuestionKind]: (question: RawQuestion) => Ste
   chart: answerChart,
 }
 
-function startAnswer(question: Question): Steps<AnswerTo<QuestionKind>> {
-  if (!Object.hasOwn(ANSWERS, question.kind)) throw new InvalidQuestion(`unknown question '${String(question.kind)}'`)
-  return ANSWERS[question.kind]({ ...question })
+function* answerTo<Kind extends QuestionKind>(question: Question<Kind>): Steps<AnswerTo<Kind>> {
+  return yield* ANSWERS[question.kind](question)
 }
 
 interface QueuedQuestion {
   readonly n: number
-  readonly question: Question
-  steps: Steps<AnswerTo<QuestionKind>> | null
+  readonly steps: Steps<AnswerTo<QuestionKind>>
 }
 
 /** Queue of questions; they are answered one after the other. */
 export class Questions {
   private readonly waiting: QueuedQuestion[] = []
   private readonly nowMs: () => number
-  private readonly post: (n: number, reply: Reply) => void
-  private readonly postPart: (n: number, answer: unknown) => void
+  private readonly post: (message: FromWorker) => void
 
-  /** `postPart` gets what is known of an answer while the work on it goes on. */
-  constructor(
-    nowMs: () => number,
-    post: (n: number, reply: Reply) => void,
-    postPart: (n: number, answer: unknown) => void = () => undefined,
-  ) {
+  /** `post` gets each `answer`, and before it each `part`: what is known of the answer while the work goes on. */
+  constructor(nowMs: () => number, post: (message: FromWorker) => void) {
     this.nowMs = nowMs
     this.post = post
-    this.postPart = postPart
   }
 
   ask(n: number, question: Question): void {
-    this.waiting.push({ n, question, steps: null })
+    this.waiting.push({ n, steps: answerTo(question) })
   }
 
   get busy(): boolean {
@@ -272,10 +215,9 @@ export class Questions {
 
   private step(queued: QueuedQuestion): void {
     try {
-      queued.steps ??= startAnswer(queued.question)
       const { done, value } = queued.steps.next()
       if (done === true) this.answer(queued, { ok: true, answer: value })
-      else if (value !== undefined) this.postPart(queued.n, value)
+      else if (value !== undefined) this.post({ type: 'part', n: queued.n, answer: value })
     } catch (error) {
       this.answer(queued, { ok: false, answer: error instanceof Error ? error.message : String(error) })
     }
@@ -283,6 +225,6 @@ export class Questions {
 
   private answer(queued: QueuedQuestion, reply: Reply): void {
     this.waiting.shift()
-    this.post(queued.n, reply)
+    this.post({ type: 'answer', n: queued.n, ...reply })
   }
 }

@@ -78,14 +78,12 @@ export class RunManager {
   }
 
   open(request: Open, parsed = parseScenario(request.text), isCompared = false): void {
-    const { run: id, epoch, text } = request
+    const { run: id, epoch } = request
     if (!parsed.ok) {
       this.host.post({ type: 'issues', run: id, epoch, issues: parsed.error }, [])
       return
     }
-    const document: ScenarioDocument = JSON.parse(text)
-    const base = this.runs.get(request.from ?? id)
-    const managed = this.createRun(request, document, parsed.value, base)
+    const managed = this.createRun(request, parsed.value)
     this.cursorCheckpoint = null
     this.runs.delete(id)
     this.dropped.delete(id)
@@ -100,13 +98,10 @@ export class RunManager {
    * Creates the run: resumed from the last checkpoint that precedes the first difference and lies within the page's
    * records, or started from the beginning.
    */
-  private createRun(
-    request: Open,
-    document: ScenarioDocument,
-    scenario: Scenario,
-    base: ManagedRun | undefined,
-  ): ManagedRun {
+  private createRun(request: Open, scenario: Scenario): ManagedRun {
     const { run: id, epoch } = request
+    const document: ScenarioDocument = JSON.parse(request.text)
+    const base = this.runs.get(request.from ?? id)
     const sameUntilMs = base ? identicalUntilMs(base.document, document) : 0
     // The page's records of another run are valid only if that run is known here.
     const recordsOnPage = request.from === null || sameUntilMs > 0 ? request.have : 0
@@ -162,14 +157,8 @@ export class RunManager {
     // The page must hold all records that the next start replays without sending them.
     if (!isReplaying) this.postChunk(managed)
     const text = JSON.stringify(managed.document)
-    this.dropped.set(id, {
-      type: 'open',
-      run: id,
-      epoch,
-      text,
-      from: null,
-      have: isReplaying ? recordsOnPage : run.records,
-    })
+    const have = isReplaying ? recordsOnPage : run.records
+    this.dropped.set(id, { type: 'open', run: id, epoch, text, from: null, have })
   }
 
   /** Sets how far a run advances: until it reaches the time or the number of records. */
@@ -230,7 +219,7 @@ export class RunManager {
       if (!managed.isReplaying) this.postChunkIfDue(managed)
       if (!managed.isReplaying && managed.run.halted !== null) managed.run.release()
     } catch (error) {
-      const message = error instanceof Error ? `${error.message}` : String(error)
+      const message = error instanceof Error ? error.message : String(error)
       this.runs.delete(managed.id)
       this.host.post({ type: 'crashed', run: managed.id, epoch: managed.epoch, message }, [])
     }

@@ -41,7 +41,7 @@ export class FakeWorker {
     if (message.type !== 'ask') return
     const questions = new Questions(
       () => 0,
-      (n, reply) => this.say({ type: 'answer', n, ...reply }),
+      (reply) => this.say(reply),
     )
     questions.ask(message.n, message.question)
     while (questions.busy) questions.work(1)
