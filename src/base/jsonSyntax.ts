@@ -29,15 +29,8 @@ interface Reader {
   at: number
 }
 
-/** Syntax error, thrown and caught only in this file. */
-class ScanError {
-  readonly at: number
-  readonly expected: Token
-  constructor(at: number, expected: Token) {
-    this.at = at
-    this.expected = expected
-  }
-}
+/** Thrown with the expected token as its message, and caught only in this file. The reader stays at the error. */
+class ScanError extends Error {}
 
 /** The first syntax error as an English sentence, or null if the text is JSON. */
 export function jsonError(text: string): string | null {
@@ -53,11 +46,11 @@ export function jsonSyntaxError(text: string): JsonSyntaxError | null {
   try {
     skipValue(reader, 0)
     skipBlanks(reader)
-    if (reader.at < text.length) throw new ScanError(reader.at, 'end')
+    if (reader.at < text.length) throw new ScanError('end')
     return null
   } catch (caught) {
     if (!(caught instanceof ScanError)) throw caught
-    return withLineAndColumn(text, caught)
+    return withLineAndColumn(reader, caught.message as Token)
   }
 }
 
@@ -68,7 +61,7 @@ function characterText(code: number): string {
   return isInvisible ? `U+${code.toString(16).toUpperCase().padStart(4, '0')}` : JSON.stringify(character)
 }
 
-function withLineAndColumn(text: string, { at, expected }: ScanError): JsonSyntaxError {
+function withLineAndColumn({ text, at }: Reader, expected: Token): JsonSyntaxError {
   const before = text.slice(0, at).split('\n')
   const column = (before.at(-1) ?? '').length + 1
   const found = at >= text.length ? null : characterText(text.codePointAt(at) ?? 0)
@@ -79,12 +72,10 @@ function skipBlanks(reader: Reader): void {
   while (' \t\n\r'.includes(reader.text[reader.at] ?? 'x')) reader.at += 1
 }
 
-function readToken(reader: Reader, pattern: RegExp, expected: Token): string {
+function skipToken(reader: Reader, pattern: RegExp, expected: Token): void {
   pattern.lastIndex = reader.at
-  const match = pattern.exec(reader.text)
-  if (!match) throw new ScanError(reader.at, expected)
+  if (!pattern.test(reader.text)) throw new ScanError(expected)
   reader.at = pattern.lastIndex
-  return match[0]
 }
 
 const WORD = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y
@@ -93,8 +84,8 @@ const STRING_PART = /[^"\\\p{Cc}]+|[\u007f-\u009f]+|\\(?:["\\/bfnrt]|u[0-9a-fA-F
 const COLON = /:/y
 
 function skipString(reader: Reader, expected: Token): void {
-  readToken(reader, STRING_START, expected)
-  while (reader.text[reader.at] !== '"') readToken(reader, STRING_PART, 'character')
+  skipToken(reader, STRING_START, expected)
+  while (reader.text[reader.at] !== '"') skipToken(reader, STRING_PART, 'character')
   reader.at += 1
 }
 
@@ -104,11 +95,11 @@ function skipValue(reader: Reader, depth: number): void {
   if (first === '"') skipString(reader, 'string')
   else if (first === '{') skipMembers(reader, depth, '}')
   else if (first === '[') skipMembers(reader, depth, ']')
-  else readToken(reader, WORD, 'value')
+  else skipToken(reader, WORD, 'value')
 }
 
 function skipMembers(reader: Reader, depth: number, close: '}' | ']'): void {
-  if (depth >= 1000) throw new ScanError(reader.at, 'depth')
+  if (depth >= 1000) throw new ScanError('depth')
   reader.at += 1
   skipBlanks(reader)
   if (reader.text[reader.at] === close) {
@@ -120,12 +111,12 @@ function skipMembers(reader: Reader, depth: number, close: '}' | ']'): void {
     if (close === '}') {
       skipString(reader, 'key')
       skipBlanks(reader)
-      readToken(reader, COLON, 'colon')
+      skipToken(reader, COLON, 'colon')
     }
     skipValue(reader, depth + 1)
     skipBlanks(reader)
     const next = reader.text[reader.at]
-    if (next !== ',' && next !== close) throw new ScanError(reader.at, close === '}' ? 'objectEnd' : 'listEnd')
+    if (next !== ',' && next !== close) throw new ScanError(close === '}' ? 'objectEnd' : 'listEnd')
     reader.at += 1
     if (next === close) return
   }

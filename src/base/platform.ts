@@ -9,13 +9,15 @@ interface PurePlatform {
   }
   readonly TextDecoder: new (label: string, options?: { ignoreBOM: boolean; fatal?: boolean }) => Decoder
   structuredClone<T>(value: T): T
+  btoa(binary: string): string
+  atob(base64: string): string
 }
 
 export interface Decoder {
   decode(bytes: Uint8Array, options?: { stream: boolean }): string
 }
 
-const platform = globalThis as unknown as PurePlatform // -- the ES2023 types lack these members
+export const platform = globalThis as unknown as PurePlatform // -- the ES2023 types lack these members
 
 /** A deep copy of plain data: objects, arrays, maps, sets, typed arrays. */
 export function cloneData<T>(value: T): T {

@@ -3,6 +3,7 @@
  * most agents consist of, and a short list of everything else ("rest": reserved, revocable, ranges, mount and path
  * disks). Vectors are rows of `state.width` numbers in a flat matrix; `base` is the index at which a row starts.
  */
+import { getOrAdd } from '#base/collections.ts'
 import {
   NO_RESOURCES,
   type Resource,
@@ -60,9 +61,7 @@ function split(state: AllocatorState, resources: Resources): Amounts {
 const rests = new WeakMap<Resources, Resources>()
 
 function restOf(resources: Resources): Resources {
-  let rest = rests.get(resources)
-  if (rest === undefined) rests.set(resources, (rest = resources.filter((entry) => !isPlain(entry))))
-  return rest
+  return getOrAdd(rests, resources, () => resources.filter((entry) => !isPlain(entry)))
 }
 
 /** Inverse of `splitResources`: joins a row of a matrix and a rest. */

@@ -13,14 +13,7 @@ import { addFramework, recoverResources } from './frameworks.ts'
 import type { AllocationPlan } from './plan.ts'
 import { queueBatch } from './queue.ts'
 import { runAllocation } from './run.ts'
-import {
-  type AllocatorState,
-  requireAgentRow,
-  ensureClientRow,
-  requireFramework,
-  makeAllocator,
-  ensureRoleRow,
-} from './state.ts'
+import { type AllocatorState, requireAgentRow, clientNamed, makeAllocator } from './state.ts'
 
 const AGENTS = [1000, 5000, 10_000, 50_000]
 const FRAMEWORKS = [50, 200]
@@ -45,19 +38,16 @@ export function makeBenchCluster(agentCount: number, frameworkCount: number): Be
 
 /** Releases every offer of a plan, without filters. */
 export function giveBackAll(state: AllocatorState, plan: AllocationPlan): void {
-  for (const { framework, role, agent, resources } of plan.grants) {
-    recoverResources(state, 0, { framework, role, agent, resources })
-  }
+  for (const grant of plan.grants) recoverResources(state, 0, grant)
 }
 
 /**
  * Sets the filters that declines of all offers would leave: one of the whole agent for each framework on each agent.
  */
 export function declineEverything({ state, agents, frameworks }: BenchCluster): void {
-  const role = ensureRoleRow(state, '*')
   const rows = agents.map((agent) => requireAgentRow(state, agent))
   for (const framework of frameworks) {
-    const client = ensureClientRow(state, requireFramework(state, framework), role)
+    const client = clientNamed(state, framework, '*')
     for (const agent of rows) setFilter(state, agent, client, TOTAL, LONGEST_REFUSE_MS)
   }
 }

@@ -19,12 +19,12 @@ import type { AllocatorState, Trigger } from './state.ts'
 import type { RoleState } from './tables.ts'
 import type { CandidateOffer, Visit } from './visit.ts'
 
-/** The first four arrays are parallel, with one element per grant. A grant's index in them is its "turn". */
 export class RunDecisions {
-  readonly clients: number[] = []
+  /** A grant's index in this list is its "turn". */
+  readonly grants: Grant[] = []
+  /** For each grant, the rows of its framework and its agent. */
+  readonly frameworks: number[] = []
   readonly agents: number[] = []
-  readonly stages: (1 | 2)[] = []
-  readonly resources: Resources[] = []
   readonly refusals: Refusal[] = []
   omitted = 0
 }
@@ -101,23 +101,17 @@ function agentRanks({ agents }: AllocatorState, granted: readonly number[]): Rec
   return agents.rank
 }
 
-function frameworkRanks(state: AllocatorState, granted: readonly number[]): Record<number, number> {
-  const rows = new Set<number>()
-  for (const client of granted) rows.add(state.clients.framework[client] as number)
-  const ids = state.frameworks.map(({ id }) => id)
-  return ranksOf(ids, rows)
-}
-
 /** Turns of the grants by framework id, then agent id, then turn. Mesos does not define the order; ours is by id. */
 function sortedTurns(state: AllocatorState, decisions: RunDecisions): number[] {
-  const { clients, agents } = decisions
-  const count = clients.length
-  const frameworkRank = frameworkRanks(state, clients)
+  const { frameworks, agents } = decisions
+  const count = agents.length
+  const frameworkIds = state.frameworks.map(({ id }) => id)
+  const frameworkRank = ranksOf(frameworkIds, new Set(frameworks))
   const agentRank = agentRanks(state, agents)
   // Pack the three sort keys into one number, so that the fast numeric sort applies. `% count` recovers the turn.
   const keys = new Float64Array(count)
   for (let i = 0; i < count; i += 1) {
-    const framework = frameworkRank[state.clients.framework[clients[i] as number] as number] as number
+    const framework = frameworkRank[frameworks[i] as number] as number
     const agent = agentRank[agents[i] as number] as number
     keys[i] = (framework * state.agents.rowCount + agent) * count + i
   }
@@ -125,17 +119,6 @@ function sortedTurns(state: AllocatorState, decisions: RunDecisions): number[] {
   const turns: number[] = []
   for (let i = 0; i < count; i += 1) turns.push((keys[i] as number) % count)
   return turns
-}
-
-function grantAt(state: AllocatorState, decisions: RunDecisions, i: number): Grant {
-  const client = decisions.clients[i] as number
-  return {
-    framework: clientFramework(state, client).id,
-    role: state.roles[state.clients.role[client] as number]?.name ?? '',
-    agent: state.agents.id[decisions.agents[i] as number] ?? '',
-    resources: decisions.resources[i] as Resources,
-    stage: decisions.stages[i] as 1 | 2,
-  }
 }
 
 export function finishPlan(
@@ -147,7 +130,7 @@ export function finishPlan(
   return {
     run: state.runs,
     trigger: triggers.join(' + '),
-    grants: turns.map((turn) => grantAt(state, decisions, turn)),
+    grants: turns.map((turn) => decisions.grants[turn] as Grant),
     turns,
     refusals: decisions.refusals,
     refusalsOmitted: decisions.omitted,

@@ -45,34 +45,16 @@ export function divide(
   rising = rising.filter((user) => costOfTask(policy, user, capacity) > 0)
   while (rising.length > 0) {
     const rates = rising.map((user) => user.weight / costOfTask(policy, user, capacity))
-    const { levelRise, exhausted } = nextExhausted(left, rising, rates)
+    // Amount of a resource that is used up while the level rises by 1.
+    const usage = (name: string): number =>
+      rising.reduce((sum, user, i) => sum + (user.demand.get(name) ?? 0) * (rates[i] as number), 0)
+    const riseUntilExhausted = (name: string): number => Math.max(0, left.get(name) ?? 0) / usage(name)
+    const used = [...left.keys()].filter((name) => usage(name) > 0)
+    const levelRise = Math.min(...used.map(riseUntilExhausted))
+    const exhausted = used.find((name) => riseUntilExhausted(name) === levelRise) ?? ''
     rising.forEach((user, i) => tasks.set(user.name, (tasks.get(user.name) ?? 0) + levelRise * (rates[i] as number)))
-    for (const [name, amount] of left)
-      left.set(name, name === exhausted ? 0 : amount - levelRise * usage(name, rising, rates))
+    for (const [name, amount] of left) left.set(name, name === exhausted ? 0 : amount - levelRise * usage(name))
     rising = rising.filter((user) => !needs(user, exhausted))
   }
   return tasks
-}
-
-/** Amount of a resource that is used up while the users' common weighted share (the "level") rises by 1. */
-function usage(name: string, users: readonly DivisionUser[], rates: readonly number[]): number {
-  return users.reduce((sum, user, i) => sum + (user.demand.get(name) ?? 0) * (rates[i] as number), 0)
-}
-
-/** The resource that is exhausted first, and the rise of the level until then. */
-function nextExhausted(
-  left: ReadonlyMap<string, number>,
-  users: readonly DivisionUser[],
-  rates: readonly number[],
-): { readonly levelRise: number; readonly exhausted: string } {
-  let levelRise = Infinity
-  let exhausted = ''
-  for (const [name, amount] of left) {
-    const rate = usage(name, users, rates)
-    if (rate > 0 && Math.max(0, amount) / rate < levelRise) {
-      levelRise = Math.max(0, amount) / rate
-      exhausted = name
-    }
-  }
-  return { levelRise, exhausted }
 }

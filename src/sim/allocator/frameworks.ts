@@ -15,8 +15,6 @@ import {
   findHolding,
   changeLaunched,
   refreshActivity,
-  refreshFree,
-  releaseFromClient,
   releaseHolding,
   subtractFromHolding,
   trackClient,
@@ -246,8 +244,10 @@ export function recoverResources(state: AllocatorState, nowMs: number, what: Rec
   const client = clientNamed(state, what.framework, what.role)
   if (client < 0) return { filter: null }
   const amounts = splitResources(state, what.resources)
-  if (what.wasAllocated) changeLaunched(state, findHolding(state, agent, client, CHARGED), amounts, /* factor */ -1)
-  releaseFromClient(state, agent, client, amounts)
+  const holding = findHolding(state, agent, client, CHARGED)
+  assert(holding >= 0, 'what is given back was held')
+  if (what.wasAllocated) changeLaunched(state, holding, amounts, /* factor */ -1)
+  releaseHolding(state, agent, holding, amounts)
   const lifeMs = what.refuseMs === undefined ? 0 : filterLifeMs(state, what.refuseMs)
   if (lifeMs === 0) return { filter: null }
   const untilMs = nowMs + lifeMs
@@ -265,5 +265,4 @@ export function transitionOfferedToAllocated(state: AllocatorState, what: Use & 
   const row = findHolding(state, agent, client, CHARGED)
   assert(row >= 0, 'what runs a task was on offer')
   changeLaunched(state, row, splitResources(state, what.resources), /* factor */ 1)
-  refreshFree(state, agent)
 }

@@ -248,13 +248,6 @@ export function subtractFromHolding(state: AllocatorState, agent: number, row: n
   if (empty) dropRow(state, agent, row)
 }
 
-/** Releases resources of a client on an agent. Throws if the client does not hold them. */
-export function releaseFromClient(state: AllocatorState, agent: number, client: number, amounts: Amounts): void {
-  const row = findHolding(state, agent, client, CHARGED)
-  assert(row >= 0, 'what is given back was held')
-  releaseHolding(state, agent, row, amounts)
-}
-
 function rowAmounts({ holdings, width }: AllocatorState, row: number): Amounts {
   return {
     plain: Array.from(holdings.plain.subarray(row * width, (row + 1) * width)),

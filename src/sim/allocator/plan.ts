@@ -48,12 +48,8 @@ export interface Grant {
   readonly stage: 1 | 2
 }
 
-export interface Refusal {
-  readonly framework: string
-  readonly role: string
-  readonly agent: string
+export interface Refusal extends Omit<Grant, 'resources'> {
   readonly reason: Reason
-  readonly stage: 1 | 2
 }
 
 export interface AllocationPlan {

@@ -20,7 +20,7 @@ import { liveOrder, sortedTags, refresh } from './sorter.ts'
 import type { SorterNode } from './sorterTree.ts'
 import { type AllocatorState, roleAt } from './state.ts'
 import { type RoleState, HAS_OWN_OFFER_RULES } from './tables.ts'
-import { GRANTED, candidateFor, clearVerdicts, buildAndCheckOffer, beginVisit, cachedVerdict, Visit } from './visit.ts'
+import { GRANTED, candidateFor, buildAndCheckOffer, beginVisit, cachedVerdict, Visit } from './visit.ts'
 
 interface Run {
   readonly state: AllocatorState
@@ -162,16 +162,19 @@ function verdictByOwnRules({ state, visit }: Run, client: number, abilities: num
   if (isAgentExcluded(state, visit.agent, framework.constraints.get(visit.role))) return REASON_CODE.OfferConstraints
   const minima = framework.minAllocatable.get(visit.role) ?? state.options.minAllocatable
   // The candidate offer is about to be overwritten, and the cached verdicts of other clients rely on it.
-  clearVerdicts(visit)
+  visit.verdicts.fill(-1)
   return buildAndCheckOffer(state, visit, abilities, minima)
 }
 
 function grant({ state, visit, decisions }: Run, client: number, indexInOrder: number): void {
   const candidate = candidateFor(visit, state.clients.abilities[client] as number)
-  decisions.clients.push(client)
+  const framework = clientFramework(state, client)
+  const role = roleAt(state, visit.role).name
+  const agent = state.agents.id[visit.agent] as string
+  const resources = grantedResources(state, visit.agent, candidate)
+  decisions.grants.push({ framework: framework.id, role, agent, resources, stage: visit.stage })
+  decisions.frameworks.push(framework.row)
   decisions.agents.push(visit.agent)
-  decisions.stages.push(visit.stage)
-  decisions.resources.push(grantedResources(state, visit.agent, candidate))
   recordGrant(visit, candidate)
   holdResources(state, visit.agent, client, candidate, CHARGED, indexInOrder)
 }

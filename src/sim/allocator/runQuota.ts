@@ -11,15 +11,11 @@ import type { CandidateOffer, RunQuotaState, Visit } from './visit.ts'
 
 /** Difference, at least 0. Source: resource_quantities.cpp. */
 function minus(from: readonly number[], taken: readonly number[], width: number): number[] {
-  const difference: number[] = []
-  for (let col = 0; col < width; col += 1) difference.push(Math.max(0, (from[col] ?? 0) - (taken[col] ?? 0)))
-  return difference
+  return Array.from({ length: width }, (_, col) => Math.max(0, (from[col] ?? 0) - (taken[col] ?? 0)))
 }
 
 function plus(a: readonly number[], b: readonly number[], width: number): number[] {
-  const sums: number[] = []
-  for (let col = 0; col < width; col += 1) sums.push((a[col] ?? 0) + (b[col] ?? 0))
-  return sums
+  return Array.from({ length: width }, (_, col) => (a[col] ?? 0) + (b[col] ?? 0))
 }
 
 function freeRevocable(state: AllocatorState): number[] {
@@ -83,6 +79,7 @@ export function updateUnmetGuarantee(visit: Visit, role: number, quota: Quota | 
  */
 export function recordGrant(visit: Visit, candidate: CandidateOffer): void {
   const { runQuota } = visit
+  const { requiredHeadroom } = runQuota
   const consumed = runQuota.consumed.get(visit.role)
   for (let col = 0; col < candidate.plain.length; col += 1) {
     const given = candidate.plain[col] as number
@@ -90,10 +87,7 @@ export function recordGrant(visit: Visit, candidate: CandidateOffer): void {
     if (!runQuota.needsHeadroom) continue
     runQuota.availableHeadroom[col] = Math.max(0, (runQuota.availableHeadroom[col] ?? 0) - given)
     if (visit.stage === 1)
-      runQuota.requiredHeadroom[col] = Math.max(
-        0,
-        (runQuota.requiredHeadroom[col] ?? 0) - (candidate.guaranteed[col] as number),
-      )
+      requiredHeadroom[col] = Math.max(0, (requiredHeadroom[col] ?? 0) - (candidate.guaranteed[col] as number))
   }
-  if (visit.stage === 1) runQuota.needsHeadroom = runQuota.requiredHeadroom.some((milli) => milli > 0)
+  if (visit.stage === 1) runQuota.needsHeadroom = requiredHeadroom.some((milli) => milli > 0)
 }

@@ -21,18 +21,13 @@ function newShapeRow(state: AllocatorState): number {
 /** Returns the shared row ("shape") of these refused resources, and increments its reference count. */
 export function takeShape(state: AllocatorState, resources: Resources): number {
   const { shapes } = state
-  if (shapes.lastResources === resources) return retainShape(state, shapes.lastShape)
-  const text = formatResources(resources)
-  const known = shapes.index.get(text)
-  const shape = known === undefined ? addShape(state, resources, text) : retainShape(state, known)
-  shapes.lastResources = resources
-  shapes.lastShape = shape
-  return shape
-}
-
-function retainShape(state: AllocatorState, shape: number): number {
-  state.shapes.uses[shape] = (state.shapes.uses[shape] as number) + 1
-  return shape
+  if (shapes.lastResources !== resources) {
+    const text = formatResources(resources)
+    shapes.lastShape = shapes.index.get(text) ?? addShape(state, resources, text)
+    shapes.lastResources = resources
+  }
+  shapes.uses[shapes.lastShape] = (shapes.uses[shapes.lastShape] ?? 0) + 1
+  return shapes.lastShape
 }
 
 function addShape(state: AllocatorState, resources: Resources, text: string): number {
@@ -42,7 +37,6 @@ function addShape(state: AllocatorState, resources: Resources, text: string): nu
   shapes.plain.set(plain, shape * state.width)
   shapes.rest[shape] = rest
   shapes.text[shape] = text
-  shapes.uses[shape] = 1
   shapes.index.set(text, shape)
   return shape
 }

@@ -33,15 +33,12 @@ function weightedShareOfNode(sorter: Sorter, node: SorterNode): number {
  * Source: sorter.cpp, calculateShare.
  */
 export function shareOf(totals: ClusterTotals, alloc: readonly number[], weight: number): number {
-  const { milli, counted } = totals
-  let share = 0
-  for (let col = 0; col < milli.length; col += 1) {
-    const total = milli[col] as number
-    if (total <= 0 || !counted[col]) continue
-    const fraction = (alloc[col] ?? 0) / 1000 / (total / 1000)
-    if (fraction > share) share = fraction
-  }
-  return share / weight
+  const column = dominantColumn(totals, alloc)
+  return column < 0 ? 0 : fractionOf(totals, alloc, column) / weight
+}
+
+function fractionOf({ milli }: ClusterTotals, alloc: readonly number[], column: number): number {
+  return (alloc[column] ?? 0) / 1000 / ((milli[column] as number) / 1000)
 }
 
 /** The column of the dominant share, or -1 if the share is 0. */
@@ -49,9 +46,8 @@ export function dominantColumn(totals: ClusterTotals, alloc: readonly number[]):
   let best = -1
   let share = 0
   for (let col = 0; col < totals.milli.length; col += 1) {
-    const total = totals.milli[col] as number
-    if (total <= 0 || !totals.counted[col]) continue
-    const fraction = (alloc[col] ?? 0) / 1000 / (total / 1000)
+    if ((totals.milli[col] as number) <= 0 || !totals.counted[col]) continue
+    const fraction = fractionOf(totals, alloc, col)
     if (fraction > share) {
       share = fraction
       best = col
@@ -180,7 +176,6 @@ export function unallocated(sorter: Sorter, client: string, amounts: ArrayLike<n
 export function reallocated(sorter: Sorter, client: string, from: ArrayLike<number>, to: ArrayLike<number>): void {
   unallocated(sorter, client, from)
   // Adds `to` by subtracting its negation, because `allocated` would increment the counts.
-  const negated: number[] = []
-  for (let col = 0; col < to.length; col += 1) negated.push(-(to[col] as number))
+  const negated = Array.from(to, (milli) => -milli)
   unallocated(sorter, client, negated)
 }

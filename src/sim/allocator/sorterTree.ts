@@ -16,35 +16,41 @@ export interface ClusterTotals {
   version: number
 }
 
-export interface SorterNode {
+export class SorterNode {
   /** Full path. A client `a` that also has children, such as `a/b`, is the "virtual leaf" `a/.`. */
   readonly path: string
   /** The last part of the path. */
   readonly name: string
-  parent: SorterNode | null
-  leaf: boolean
+  readonly parent: SorterNode | null
+  leaf = false
   /** Leaves only: an inactive leaf is not in the order. */
-  active: boolean
+  active = false
   /** The sorter owner's id of the client; leaves only. */
-  tag: number
+  tag = -1
   /** 0 until the node's first share is computed: then the weight of its path, or 1. */
-  weight: number
+  weight = 0
   /** Dominant share divided by weight, computed at the last sort or grant. */
-  share: number
+  share = 0
   /** Number of allocations to the node or its descendants; never falls. */
-  count: number
+  count = 0
   /** Thousandths by column, over the subtree; a missing column is 0. */
-  alloc: number[]
+  alloc: number[] = []
   /** Inner nodes and active leaves; sorted unless the sorter needs a sort. */
-  children: SorterNode[]
+  children: SorterNode[] = []
   /** Inactive leaves, in no order. */
-  idle: SorterNode[]
+  idle: SorterNode[] = []
+
+  constructor(name: string, parent: SorterNode | null) {
+    this.path = parent?.parent ? `${parent.path}/${name}` : name
+    this.name = name
+    this.parent = parent
+  }
 }
 
 export class Sorter {
   /** Whether names are used as a whole, so that `/` has no meaning (for the frameworks of a role). */
   readonly flat: boolean
-  readonly root: SorterNode = makeNode('', '', null, false, -1)
+  readonly root = new SorterNode('', null)
   readonly totals: ClusterTotals
   /** The leaf of each client. */
   readonly leaves = new Map<string, SorterNode>()
@@ -68,35 +74,29 @@ export function makeTotals(): ClusterTotals {
   return { milli: [], counted: [], version: 0 }
 }
 
-function makeNode(path: string, name: string, parent: SorterNode | null, leaf: boolean, tag: number): SorterNode {
-  return {
-    path,
-    name,
-    parent,
-    leaf,
-    active: false,
-    tag,
-    weight: 0,
-    share: 0,
-    count: 0,
-    alloc: [],
-    children: [],
-    idle: [],
-  }
+/** The list of its parent in which a node belongs. */
+function siblingsOf(node: SorterNode): SorterNode[] {
+  const parent = must(node.parent, 'the root has no siblings')
+  return node.leaf && !node.active ? parent.idle : parent.children
 }
 
 function attach(parent: SorterNode, name: string, leaf: boolean, tag: number): SorterNode {
-  const path = parent.parent === null ? name : `${parent.path}/${name}`
-  const node = makeNode(path, name, parent, leaf, tag)
-  if (leaf) parent.idle.push(node)
-  else parent.children.push(node)
+  const node = Object.assign(new SorterNode(name, parent), { leaf, tag })
+  siblingsOf(node).push(node)
   return node
 }
 
-function detach(node: SorterNode): void {
-  const parent = must(node.parent, 'the root is never detached')
-  const siblings = node.leaf && !node.active ? parent.idle : parent.children
+function detach(node: SorterNode, siblings = siblingsOf(node)): void {
   siblings.splice(siblings.indexOf(node), 1)
+}
+
+/** Changes a node, and moves it to the list in which it then belongs. */
+function changeNode(node: SorterNode, change: Partial<SorterNode>): void {
+  const formerSiblings = siblingsOf(node)
+  Object.assign(node, change)
+  if (siblingsOf(node) === formerSiblings) return
+  detach(node, formerSiblings)
+  siblingsOf(node).push(node)
 }
 
 function childNamed(node: SorterNode, name: string): SorterNode | undefined {
@@ -108,24 +108,10 @@ function childNamed(node: SorterNode, name: string): SorterNode | undefined {
  * and count.
  */
 function makeInner(sorter: Sorter, node: SorterNode): void {
-  const parent = must(node.parent, 'a leaf has a parent')
-  const wasActive = node.active
-  if (!wasActive) {
-    parent.idle.splice(parent.idle.indexOf(node), 1)
-    parent.children.push(node)
-  }
-  const clientPath = node.path
-  node.leaf = false
-  node.active = false
   const virtualLeaf = attach(node, '.', true, node.tag)
-  virtualLeaf.alloc = [...node.alloc]
-  virtualLeaf.count = node.count
-  sorter.leaves.set(clientPath, virtualLeaf)
-  if (wasActive) {
-    node.idle.pop()
-    node.children.push(virtualLeaf)
-    virtualLeaf.active = true
-  }
+  changeNode(virtualLeaf, { active: node.active, alloc: [...node.alloc], count: node.count })
+  changeNode(node, { leaf: false, active: false })
+  sorter.leaves.set(node.path, virtualLeaf)
 }
 
 /** Adds an inactive client. O(depth × siblings). */
@@ -156,17 +142,8 @@ export function subtractFrom(node: SorterNode, amounts: ArrayLike<number>): void
 function collapse(sorter: Sorter, node: SorterNode): void {
   const only = node.children[0] ?? node.idle[0]
   if (only === undefined || node.children.length + node.idle.length !== 1 || only.name !== '.') return
-  const parent = must(node.parent, 'the root has no virtual leaf')
-  node.leaf = true
-  node.active = only.active
-  node.tag = only.tag
-  node.children = []
-  node.idle = []
+  changeNode(node, { leaf: true, active: only.active, tag: only.tag, children: [], idle: [] })
   sorter.leaves.set(node.path, node)
-  if (!node.active) {
-    parent.children.splice(parent.children.indexOf(node), 1)
-    parent.idle.push(node)
-  }
 }
 
 /** The leaf of a client. Throws if the client is unknown. */
@@ -196,17 +173,13 @@ export function removeClient(sorter: Sorter, client: string): void {
 export function activate(sorter: Sorter, client: string): void {
   const leaf = leafOf(sorter, client)
   if (leaf.active) return
-  detach(leaf)
-  leaf.active = true
-  must(leaf.parent, 'a leaf has a parent').children.push(leaf)
+  changeNode(leaf, { active: true })
   sorter.needsSort = true
 }
 
 export function deactivate(sorter: Sorter, client: string): void {
   const leaf = leafOf(sorter, client)
   if (!leaf.active) return
-  detach(leaf)
-  leaf.active = false
-  must(leaf.parent, 'a leaf has a parent').idle.push(leaf)
+  changeNode(leaf, { active: false })
   sorter.isOrderListOutdated = true
 }

@@ -27,17 +27,22 @@ export interface RunQuotaState {
 }
 
 /** Resources that a framework would be offered. */
-export interface CandidateOffer {
+export class CandidateOffer {
   readonly plain: Float64Array
   /** Stage 1: the part of `plain` that is for the guarantee. */
   readonly guaranteed: Float64Array
-  rest: Resources
+  rest: Resources = []
   /**
-   * Most offer filters decline the same set of resources (a "shape"). `run.ts` caches here the id of the shape that it
-   * last compared with this offer (-1: none), and the result.
+   * Most offer filters decline the same set of resources (a "shape"). `FilterLookup` caches here the id of the
+   * shape that it last compared with this offer (-1: none), and the result.
    */
-  lastShape: number
-  isHiddenByLastShape: boolean
+  lastShape = -1
+  isHiddenByLastShape = false
+
+  constructor(width: number) {
+    this.plain = new Float64Array(width)
+    this.guaranteed = new Float64Array(width)
+  }
 }
 
 export class Visit {
@@ -60,17 +65,7 @@ export class Visit {
   constructor({ width }: AllocatorState, runQuota: RunQuotaState) {
     this.unmet = new Float64Array(width)
     this.runQuota = runQuota
-    this.candidates = [makeCandidate(width), makeCandidate(width)]
-  }
-}
-
-function makeCandidate(width: number): CandidateOffer {
-  return {
-    plain: new Float64Array(width),
-    guaranteed: new Float64Array(width),
-    rest: [],
-    lastShape: -1,
-    isHiddenByLastShape: false,
+    this.candidates = [new CandidateOffer(width), new CandidateOffer(width)]
   }
 }
 
@@ -83,11 +78,6 @@ export function beginVisit(state: AllocatorState, visit: Visit, agent: number, r
   visit.rest = allocatableRest(state.agents.freeRest[agent] as Resources, row?.name ?? '')
   visit.hasNoFreeResources =
     visit.rest.length === 0 && isEmptyRow(state.agents.freePlain, agent * state.width, state.width)
-  clearVerdicts(visit)
-}
-
-/** Clears the cached verdicts. */
-export function clearVerdicts(visit: Visit): void {
   visit.verdicts.fill(-1)
 }
 
@@ -143,11 +133,13 @@ function applyQuota(
   if (visit.stage === 1 && !computeGuaranteed(visit, candidate)) return REASON_CODE.GuaranteeUnserved
   if (quota?.hasLimits) {
     const consumed = runQuota.consumed.get(visit.role) ?? []
-    applyLimits(visit, candidate, (col) => (quota.limits[col] ?? Infinity) - (consumed[col] ?? 0))
+    // The guaranteed part counts towards the limit too.
+    const belowLimit = (col: number) => (quota.limits[col] ?? Infinity) - (consumed[col] ?? 0)
+    capExtra(visit, candidate, (col, guaranteed) => belowLimit(col) - guaranteed)
     if (!isEnough()) return REASON_CODE.QuotaLimit
   }
   if (runQuota.needsHeadroom) {
-    applyHeadroom(visit, candidate)
+    capExtra(visit, candidate, (col) => (runQuota.availableHeadroom[col] ?? 0) - (runQuota.requiredHeadroom[col] ?? 0))
     if (!isEnough()) return REASON_CODE.Headroom
   }
   return GRANTED
@@ -167,24 +159,11 @@ function computeGuaranteed(visit: Visit, candidate: CandidateOffer): boolean {
   return serves
 }
 
-/**
- * Applies the role's limits: reduces the part above the guarantee to the limit minus the consumed quota, guaranteed
- * part included.
- */
-function applyLimits(visit: Visit, candidate: CandidateOffer, allowed: (column: number) => number): void {
+/** Reduces the part of each resource that exceeds the guarantee to what is `allowed`. */
+function capExtra(visit: Visit, candidate: CandidateOffer, allowed: (col: number, guaranteed: number) => number): void {
   for (let col = 0; col < candidate.plain.length; col += 1) {
     const guaranteedPart = visit.stage === 1 ? (candidate.guaranteed[col] as number) : 0
     const extra = (candidate.plain[col] as number) - guaranteedPart
-    candidate.plain[col] = guaranteedPart + Math.min(extra, Math.max(0, allowed(col) - guaranteedPart))
-  }
-}
-
-/** Applies the headroom: reduces the part above the guarantee to the surplus, available minus required. */
-function applyHeadroom(visit: Visit, candidate: CandidateOffer): void {
-  const { requiredHeadroom, availableHeadroom } = visit.runQuota
-  for (let col = 0; col < candidate.plain.length; col += 1) {
-    const guaranteedPart = visit.stage === 1 ? (candidate.guaranteed[col] as number) : 0
-    const surplus = Math.max(0, (availableHeadroom[col] ?? 0) - (requiredHeadroom[col] ?? 0))
-    candidate.plain[col] = guaranteedPart + Math.min((candidate.plain[col] as number) - guaranteedPart, surplus)
+    candidate.plain[col] = guaranteedPart + Math.min(extra, Math.max(0, allowed(col, guaranteedPart)))
   }
 }

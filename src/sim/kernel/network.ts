@@ -109,10 +109,8 @@ function stepNumber(sim: Sim, step: NonNullable<MessageEntry['step']>, to: strin
 
 /** Catalogue entry of a message. Cached, because the same few messages are sent again and again. */
 function entryOf(sim: Sim, name: string, from: Role, to: Role): MessageEntry | undefined {
-  let byTo = sim.catalogueCache.get(from)
-  if (!byTo) sim.catalogueCache.set(from, (byTo = new Map()))
-  let byName = byTo.get(to)
-  if (!byName) byTo.set(to, (byName = new Map()))
+  const byTo = getOrAdd(sim.catalogueCache, from, () => new Map())
+  const byName = getOrAdd(byTo, to, () => new Map())
   let entry = byName.get(name)
   if (entry === undefined) byName.set(name, (entry = sim.cluster.entry(name, from, to) ?? null))
   return entry ?? undefined
@@ -138,12 +136,9 @@ function isLiveRouteTo({ to, receiver }: Route, id: string): boolean {
 function newRoute(sim: Sim, from: Instance, to: string, name: string): Route {
   const { recorder } = sim
   const receiver = instanceOf(sim, to) ?? null
-  const entry = entryOf(
-    sim,
-    name,
-    from.mail?.role ?? componentRole(sim, from.id),
-    receiver?.mail?.role ?? componentRole(sim, to),
-  )
+  const fromRole = from.mail?.role ?? componentRole(sim, from.id)
+  const toRole = receiver?.mail?.role ?? componentRole(sim, to)
+  const entry = entryOf(sim, name, fromRole, toRole)
   const toId = receiver ? receiver.nameId : recorder.intern(to)
   const nameId = recorder.intern(name)
   const depth: Depth = entry?.depth ?? 3 // Level of detail at which the UI shows the message; 3 is the finest.

@@ -71,15 +71,13 @@ function entryAt({ entries }: Instant, index: number): QueueEntry {
 
 /** Whether an entry that matches is queued. O(n). */
 export function hasEntry(queue: DueQueue, matches: (entry: QueueEntry) => boolean): boolean {
-  return queue.heap.some(({ entries, head }) =>
-    entries.some((entry, index) => index >= head && matches(entry as QueueEntry)),
-  )
+  return queue.heap.some(({ entries }) => entries.some((entry) => entry !== null && matches(entry)))
 }
 
 /** Moves a queued entry to another time. Among the entries of that instant it is ordered by its `seq`. */
 export function moveEntry(queue: DueQueue, matches: (entry: QueueEntry) => boolean, at: number): boolean {
-  for (const { entries, head } of queue.heap) {
-    const found = entries.findIndex((entry, index) => index >= head && matches(entry as QueueEntry))
+  for (const { entries } of queue.heap) {
+    const found = entries.findIndex((entry) => entry !== null && matches(entry))
     if (found < 0) continue
     const [entry] = entries.splice(found, 1) as [QueueEntry]
     const instant = instantAt(queue, at)

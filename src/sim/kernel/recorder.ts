@@ -124,14 +124,10 @@ export class Recorder {
   /** Cache of the last change of state: consecutive changes are mostly equal. */
   private readonly lastChange = { before: '', after: '', event: '', beforeId: -1, afterId: -1, eventId: -1 }
 
+  /** A resumed run continues after `next` records, with the earlier run's strings. */
   constructor(strings = new StringTable(), next = 0) {
     this.strings = strings
     this.next = next
-  }
-
-  /** Creates the recorder of a resumed run: it continues after `next` records, with the earlier run's strings. */
-  static resumed(next: number, strings: readonly string[]): Recorder {
-    return new Recorder(StringTable.continuing(strings), next)
   }
 
   /** Creates the recorder of a copy of the run. This recorder must not write while the fork is in use. */

@@ -71,14 +71,30 @@ function compiledKinds(cluster: ClusterDefinition, make: MakeStepper): ReadonlyM
   return getOrAdd(known, make, () => new Map([...cluster.definitions].map(([name, one]) => [name, kindOf(one)])))
 }
 
+type RunState = Pick<Sim, 'world' | 'recorder'>
+
 export class Run {
   readonly scenario: Scenario
   private readonly sim: Sim
   private readonly options: Required<Pick<RunOptions, 'checkEvery' | 'budget'>>
 
-  private constructor(sim: Sim, options: RunOptions) {
-    this.sim = sim
-    this.scenario = sim.scenario
+  private constructor(scenario: Scenario, cluster: ClusterDefinition, options: RunOptions, state: RunState) {
+    this.scenario = scenario
+    this.sim = {
+      scenario,
+      cluster,
+      kinds: compiledKinds(cluster, options.makeStepper ?? compiledStepper),
+      world: state.world,
+      recorder: state.recorder,
+      recordsSeries: options.recordsSeries ?? true,
+      focus: options.focus ?? null,
+      bodies: options.bodies ?? true,
+      agents: agentIds(scenario),
+      roles: new Map(),
+      catalogueCache: new Map(),
+      apiOf,
+      cause: -1,
+    }
     this.options = { checkEvery: options.checkEvery ?? 0, budget: options.budget ?? 10_000_000 }
   }
 
@@ -86,7 +102,7 @@ export class Run {
     const links = scenario.network.links.map(({ between, latencyMs }) => ({ between, latency: latencyMs }))
     const world = new World(scenario.network.latencyMs, links)
     const recorder = new Recorder(new StringTable(options.strings ?? true))
-    const run = new Run(makeSim(scenario, cluster, options, world, recorder), options)
+    const run = new Run(scenario, cluster, options, { world, recorder })
     for (const { startAtMs, ...plan } of cluster.boot(scenario)) {
       enqueue(run.sim, startAtMs, { kind: 'boot', plan })
     }
@@ -104,10 +120,10 @@ export class Run {
     strings: readonly string[],
     options: RunOptions = {},
   ): Run {
-    const recorder = Recorder.resumed(checkpoint.records, strings.slice(0, checkpoint.strings))
+    const recorder = new Recorder(StringTable.continuing(strings.slice(0, checkpoint.strings)), checkpoint.records)
     const world = cloneData(checkpoint.world)
     world.halted = null
-    return new Run(makeSim(scenario, cluster, options, world, recorder), options)
+    return new Run(scenario, cluster, options, { world, recorder })
   }
 
   /**
@@ -116,7 +132,7 @@ export class Run {
    */
   fork(scenario: Scenario, options: RunOptions = {}): Run {
     const { cluster, world, recorder } = this.sim
-    return new Run(makeSim(scenario, cluster, options, lazyCopy(world), recorder.fork()), options)
+    return new Run(scenario, cluster, options, { world: lazyCopy(world), recorder: recorder.fork() })
   }
 
   get now(): number {
@@ -275,34 +291,15 @@ export class Run {
   }
 }
 
-function makeSim(
-  scenario: Scenario,
-  cluster: ClusterDefinition,
-  options: RunOptions,
-  world: World,
-  recorder: Recorder,
-): Sim {
-  return {
-    scenario,
-    cluster,
-    kinds: compiledKinds(cluster, options.makeStepper ?? compiledStepper),
-    world,
-    recorder,
-    recordsSeries: options.recordsSeries ?? true,
-    focus: options.focus ?? null,
-    bodies: options.bodies ?? true,
-    agents: agentIds(scenario),
-    roles: new Map(),
-    catalogueCache: new Map(),
-    apiOf,
-    cause: -1,
-  }
-}
-
 function handleJob(sim: Sim, job: KernelJob): void {
   switch (job.kind) {
-    case 'exited':
-      return notifyOfExit(sim, job)
+    case 'exited': {
+      const { watcher, peer, cause, isPeerAlive } = job
+      const instance = instanceOf(sim, watcher)
+      if (!instance) return
+      sim.cause = sim.recorder.add({ at: sim.world.now, type: 'exited', from: watcher, to: peer, cause })
+      return void stepInstance(sim, instance, { type: 'exited', peer, lives: isPeerAlive })
+    }
     case 'service':
       return finishService(sim, job.receiver, job.flight, job.cause)
     case 'boot':
@@ -311,16 +308,6 @@ function handleJob(sim: Sim, job: KernelJob): void {
       sim.cause = job.cause
       if (sim.world.restarts.get(job.plan.process) === sim.world.now) startProcess(sim, job.plan)
   }
-}
-
-function notifyOfExit(
-  sim: Sim,
-  { watcher, peer, cause, isPeerAlive }: Extract<KernelJob, { readonly kind: 'exited' }>,
-): void {
-  const instance = instanceOf(sim, watcher)
-  if (!instance) return
-  sim.cause = sim.recorder.add({ at: sim.world.now, type: 'exited', from: watcher, to: peer, cause })
-  stepInstance(sim, instance, { type: 'exited', peer, lives: isPeerAlive })
 }
 
 function checkInvariants(sim: Sim): void {

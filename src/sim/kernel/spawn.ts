@@ -5,6 +5,8 @@
  * caches, which checkpoints do not copy.
  */
 import { assert } from '#base/assert.ts'
+import { getOrAdd } from '#base/collections.ts'
+import { makeRng } from '#base/rng.ts'
 import type { ChartState, ChartStep } from '../charts/stepper.ts'
 import type { MemberPlan } from './definition.ts'
 import { performEffects, recordState } from './machines.ts'
@@ -17,12 +19,10 @@ import {
   numberedNameId,
   sentCounterOf,
   setNumberedNameId,
-  componentRng,
   type Instance,
   isComponent,
   type Kind,
   type Mailbox,
-  type Process,
 } from './world.ts'
 
 const START = { type: 'start' } as const
@@ -113,7 +113,7 @@ function newInstance(
     id,
     kind: definition.kind,
     owner,
-    rng: ownerInstance?.rng ?? componentRng(world, scenario.seed, owner),
+    rng: ownerInstance?.rng ?? getOrAdd(world.rngs, owner, () => makeRng(scenario.seed, owner)),
     timers: null,
     indexInProcess: -1,
     isAnonymous: false,
@@ -123,13 +123,9 @@ function newInstance(
 
 /** Adds a machine to its process, records its first state (as a change from '') and performs its entry actions. */
 function registerAndEnter(sim: Sim, instance: Instance, step: ChartStep, input: unknown): void {
-  addToProcess(sim.world.processes.get(instance.process), instance)
+  const process = sim.world.processes.get(instance.process)
+  if (isComponent(instance)) process?.components.add(instance.id)
+  else if (process) instance.indexInProcess = process.childMachines.push(instance) - 1
   recordState(sim, instance, '', START)
   if (step.effects.length > 0) performEffects(sim, instance, step, { type: 'start', body: input })
-}
-
-function addToProcess(process: Process | undefined, instance: Instance): void {
-  if (!process) return
-  if (isComponent(instance)) process.components.add(instance.id)
-  else instance.indexInProcess = process.childMachines.push(instance) - 1
 }

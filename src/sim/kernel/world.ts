@@ -6,7 +6,7 @@
  */
 import { getOrAdd, enlargedCopy } from '#base/collections.ts'
 import { type Due } from '#base/heap.ts'
-import { makeRng, type RngState } from '#base/rng.ts'
+import type { RngState } from '#base/rng.ts'
 import type { SimTime } from '#base/units.ts'
 import type { Span } from '#model/scenario/types.ts'
 import type { MessageEntry } from '#model/messages/catalogue.ts'
@@ -246,15 +246,7 @@ export class World {
 /** Empties all collections that only a continuing run needs. */
 export function releaseWorld({ queue, ...world }: World): void {
   for (const member of Object.values(world)) if (member instanceof Map || member instanceof Set) member.clear()
-  queue.heap.length = 0
-  queue.instants.clear()
-  queue.newest = null
-  queue.size = 0
-}
-
-/** Random stream of a component, created at first use from the scenario's seed and the component's id. */
-export function componentRng(world: World, seed: number, id: string): RngState {
-  return getOrAdd(world.rngs, id, () => makeRng(seed, id))
+  Object.assign(queue, makeQueue())
 }
 
 /** Id of a message in the trace: the sender's id and the number of messages it had sent by then. */
