@@ -7,7 +7,7 @@ import { makeWorkerHandlers } from './session/workerHandlers.ts'
 import { SessionWriter, START_CURSOR } from './session/sessionWriter.ts'
 import { makeHighlight, type HighlightStore } from './session/highlight.ts'
 import { makeIntents, type Intents } from './session/intents.ts'
-import { clearSavedPosition, readSavedPosition, savePositionOnUnload } from './links/reloadPosition.ts'
+import { clearSavedPosition, readSavedPosition, savePosition } from './links/reloadPosition.ts'
 import { type Opener } from './links/opening.ts'
 import { openLink } from './links/openLink.ts'
 import { workspaceIdInHistory } from './links/workspaceAddress.ts'
@@ -15,11 +15,10 @@ import { PLAYGROUND } from './links/builtIn.ts'
 import { preferredFigure, saveLabVisit, savePlaygroundVisit } from './links/preferredView.ts'
 import { isStoryAddress } from './links/storyAddress.ts'
 import { makePageApi, type PageApi } from './api/pageApi.ts'
-import { makePersistence } from './persistence/persistence.ts'
-import { readSettings, writeSettings, type LocalStorage } from './persistence/persist.ts'
-import type { KeyValueStorage } from './persistence/storage.ts'
+import { makePersistence, type PersistenceOptions } from './persistence/persistence.ts'
+import type { LocalStorage } from './persistence/versioned.ts'
 import { makeSession, type Session, type SessionStore } from './session/session.ts'
-import { startLang } from './persistence/settings.ts'
+import { readSettings, startLang, writeSettings } from './persistence/settings.ts'
 import { reportCursorStops } from './simulator/cursorStops.ts'
 import { SimClient } from './simulator/simClient.ts'
 import { Playback } from './playback/playback.ts'
@@ -47,11 +46,8 @@ export interface App {
 }
 
 /** Browser interfaces that the page or a test passes in. */
-export interface BrowserEnvironment {
+export interface BrowserEnvironment extends PersistenceOptions {
   readonly makeWorker: () => Worker
-  readonly storage: LocalStorage
-  /** Absent: the browser's IndexedDB. */
-  readonly entryStorage?: KeyValueStorage
   readonly window: Window
   /** Resolves when the diagram is loaded and has had a frame to draw in. */
   readonly waitForDiagramFrame?: () => Promise<void>
@@ -135,7 +131,7 @@ function recordVisits(store: SessionStore, storage: LocalStorage): void {
 
 function openInitialLink(app: App, window: Window, isFromStory: boolean): Promise<void> {
   const { hash, search } = window.location
-  savePositionOnUnload(window, app.store)
+  window.addEventListener('pagehide', () => savePosition(window, app.store.getState()))
   void app.page.ready.then(() => clearSavedPosition(window))
   return openLink(app.opener, hash, {
     restore: true,
@@ -199,5 +195,5 @@ export async function startApp(
   const addressBar = new AddressBar(app, browser.window, onNavigate, openedSession)
   const hasNavigatedWhileLoading = location.hash !== openedHash
   if (hasNavigatedWhileLoading) onNavigate(location.hash, entryWorkspace)
-  else if (continueFromStory) addressBar.rewrite()
+  else if (continueFromStory) addressBar.schedule()
 }

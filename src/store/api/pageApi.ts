@@ -2,7 +2,6 @@
  * `window.mesoscope`: the page's API for programs (docs/embed.md). A run is a list of trace records, indexed by
  * ordinal; the cursor is the record on screen. A branch is one variant of the scenario with its run.
  */
-import { sameJson } from '#base/json.ts'
 import type { Figure } from '#derive/view.ts'
 import { findLinkFragment } from '#model/link/linkText.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -10,9 +9,9 @@ import { minimalDocument } from '#model/scenario/print.ts'
 import type { Depth } from '#model/trace/records.ts'
 import { traceAsJsonLines } from './jsonLines.ts'
 import { builtIn } from '../links/builtIn.ts'
-import { openBuiltIn, waitForSession, type Opener } from '../links/opening.ts'
+import { openBuiltIn, sameDocument, waitForSession, type Opener } from '../links/opening.ts'
 import { openLink } from '../links/openLink.ts'
-import { comparedBranch, comparisonStore } from '../compare/comparing.ts'
+import { branchBeside } from '../compare/comparing.ts'
 import { currentBranch, type Lang, type Session } from '../session/session.ts'
 import type { Playback } from '../playback/playback.ts'
 
@@ -61,9 +60,7 @@ function waitUntilOpen({ writer }: Opener): Promise<void> {
 /** The id of the built-in scenario if the document is unchanged, else the shortest document. */
 function scenarioOf({ base }: Session, document: ScenarioDocument): string | ScenarioDocument {
   const original = base === null ? undefined : builtIn(base)
-  const minimal = minimalDocument(document)
-  const unchanged = original !== undefined && sameJson(minimalDocument(original), minimal)
-  return unchanged && base !== null ? base : minimal
+  return base !== null && original && sameDocument(original, document) ? base : minimalDocument(document)
 }
 
 function stateOf({ writer }: Opener): PageState {
@@ -71,7 +68,7 @@ function stateOf({ writer }: Opener): PageState {
   if (session.branchIds.length === 0) throw new Error('No scenario is open yet: await mesoscope.ready first.')
   const { document, trace } = currentBranch(session)
   const { cursor, view, playing, lang } = session
-  const other = session.branches[comparedBranch(session, comparisonStore.getState().with) ?? '']
+  const other = branchBeside(session)
   return {
     scenario: scenarioOf(session, document),
     record: cursor.ordinal,

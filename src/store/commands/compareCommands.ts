@@ -2,16 +2,14 @@
 import type { App } from '../app.ts'
 import { type Command, defineCommands } from './command.ts'
 import {
-  comparedBranch,
+  branchBeside,
   compareWith,
   comparisonStore,
   defaultComparedBranch,
   startComparison,
 } from '../compare/comparing.ts'
 
-function isOpen({ store }: App): boolean {
-  return comparedBranch(store.getState(), comparisonStore.getState().with) !== null
-}
+const isOpen = ({ store }: App): boolean => branchBeside(store.getState()) !== undefined
 
 /** Whether one run is shown, with its cluster and the other views. */
 export function isSingleRun(app: App): boolean {

@@ -47,14 +47,11 @@ function selectCauseOrEffect(app: App, where: 'cause' | 'effect'): void {
 const hasSelectedRecord = (app: App): boolean => selectedOrdinal(app) >= 0
 
 /** Moves the cursor to the arrival of the selected message. */
-function goToArrival({ store, playback }: App): void {
-  const session = store.getState()
-  const { trace } = currentBranch(session)
-  const { selection } = session
-  if (selection?.kind !== 'record') return
-  const sent = sentRecordOrSelf(trace, selection.ordinal)
+function goToArrival(app: App): void {
+  const { trace } = currentBranch(app.store.getState())
+  const sent = sentRecordOrSelf(trace, selectedOrdinal(app))
   const arrivalOrLoss = trace.type[sent] === RECORD.sent ? (trace.fate[sent] as number) : sent
-  playback.jumpToRecord(arrivalOrLoss < 0 ? sent : arrivalOrLoss)
+  app.playback.jumpToRecord(arrivalOrLoss < 0 ? sent : arrivalOrLoss)
 }
 
 /** Users' key bindings are stored under these ids. A "beat" is one of the numbered steps of a task's launch. */

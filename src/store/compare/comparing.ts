@@ -1,7 +1,7 @@
 /** State of comparison mode, which shows two branches (variants of a scenario) side by side. */
 import { createStore } from 'zustand/vanilla'
 import type { App } from '../app.ts'
-import type { Selection, Session } from '../session/session.ts'
+import type { Branch, Selection, Session } from '../session/session.ts'
 
 export interface ComparisonState {
   /** Id of the branch compared with the current one, or null. */
@@ -52,4 +52,9 @@ export function startComparison({ intents }: App, id: string): void {
 /** Returns `id` if that branch still exists and is not the current one, else null. */
 export function comparedBranch(session: Session, id: string | null): string | null {
   return id !== null && id !== session.current && session.branches[id] ? id : null
+}
+
+/** The branch that is shown beside the current one, if there is one. */
+export function branchBeside(session: Session): Branch | undefined {
+  return session.branches[comparedBranch(session, comparisonStore.getState().with) ?? '']
 }

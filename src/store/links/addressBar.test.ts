@@ -54,7 +54,7 @@ async function watched() {
   const bar = new AddressBar(app, { ...windowOf([]), history }, () => undefined)
   onTestFinished(() => bar.stop())
   const shows = (address: RegExp) => vi.waitFor(() => expect(entries.at(-1)).toMatch(address), { timeout: 30_000 })
-  bar.rewrite()
+  bar.schedule()
   await shows(/^#\/d\//)
   return { app, entries, shows }
 }

@@ -10,7 +10,7 @@ import { isPrivate } from './privacy.ts'
 import { addressBarFragment, type PlayingLesson } from './writeLink.ts'
 import { workspaceIdInFragment, workspaceIdInHistory } from './workspaceAddress.ts'
 import { isLive } from '../live/live.ts'
-import { comparedBranch, comparisonStore } from '../compare/comparing.ts'
+import { branchBeside, comparisonStore } from '../compare/comparing.ts'
 import { markersOf } from '../session/markers.ts'
 import { currentBranch, type Session, type SessionStore } from '../session/session.ts'
 
@@ -28,7 +28,7 @@ function historyKeyOf(session: Session): HistoryKey {
   const { view, current } = session
   // The document of a live cluster grows every second.
   const document = isLive(session) ? null : currentBranch(session).document
-  const compared = comparedBranch(session, comparisonStore.getState().with)
+  const compared = branchBeside(session)?.id
   return {
     workspace: session.workspace,
     shown: [current, document, compared, view.depth, view.figure, view.hidden.join()],
@@ -124,11 +124,6 @@ export class AddressBar {
     if (workspaceIdInFragment(this.page.location.hash) === null && isPrivate(this.store.getState())) this.schedule()
   }
 
-  /** Writes the current moment into the present history entry, even without a change. */
-  rewrite(): void {
-    this.schedule()
-  }
-
   private onLessonChange(lesson: PlayingLesson): void {
     const { workspace } = this.store.getState()
     if (lesson === null && this.lessonOf(workspace) === null) return
@@ -168,8 +163,8 @@ export class AddressBar {
     if (isKeyChanged || needsReplaceState(session, before)) this.schedule()
   }
 
-  /** A new history entry is written at once; a rewrite of the current one is throttled. */
-  private schedule(): void {
+  /** Writes the current moment: a new history entry at once, a rewrite of the current one after a delay. */
+  schedule(): void {
     if (this.pendingWrite !== null) {
       if (!this.addsEntry) return
       clearTimeout(this.pendingWrite)

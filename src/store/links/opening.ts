@@ -15,7 +15,7 @@ import type { SessionWriter } from '../session/sessionWriter.ts'
 import { openDocument } from '../session/edits.ts'
 import type { Intents } from '../session/intents.ts'
 import type { Persistence } from '../persistence/persistence.ts'
-import type { LocalStorage } from '../persistence/persist.ts'
+import type { LocalStorage } from '../persistence/versioned.ts'
 import { restoreWorkspace } from '../persistence/restore.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 

@@ -1,6 +1,6 @@
 /** The view and the scenario that open when a link names none. */
 import type { Figure } from '#derive/view.ts'
-import type { LocalStorage } from '../persistence/persist.ts'
+import type { LocalStorage } from '../persistence/versioned.ts'
 import { tryStorage } from '../persistence/failure.ts'
 
 const VIEW_KEY = 'mesoscope.view'

@@ -4,24 +4,19 @@
  */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import type { LinkPosition } from '#model/link/types.ts'
-import { currentBranch, type Session, type SessionStore } from '../session/session.ts'
+import { currentBranch, type Session } from '../session/session.ts'
 import { tryStorage } from '../persistence/failure.ts'
 
 const KEY = 'mesoscope.lastPlace'
 
 /** Stores the position. A page that closes while it still opens keeps the position stored before. */
-function rememberPlace(page: Window, session: Session): void {
+export function savePosition(page: Window, session: Session): void {
   if (session.branchIds.length === 0 || session.opening) return
   const { ordinal } = session.cursor
   const at = currentBranch(session).trace.at[ordinal]
   if (at === undefined) return
   // Without storage, the reload uses the position in the address.
   tryStorage(() => page.sessionStorage.setItem(KEY, JSON.stringify({ hash: page.location.hash, ordinal, at })))
-}
-
-/** Stores the position each time the page closes. */
-export function savePositionOnUnload(page: Window, store: SessionStore): void {
-  page.addEventListener('pagehide', () => rememberPlace(page, store.getState()))
 }
 
 /** Removes the stored position, once the page has opened. */

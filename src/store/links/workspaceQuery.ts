@@ -7,7 +7,7 @@ import { positionParams, readPosition, readView, viewParams } from '#model/link/
 import type { LinkPosition } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { isLive } from '../live/live.ts'
-import { comparedBranch, comparisonStore } from '../compare/comparing.ts'
+import { branchBeside } from '../compare/comparing.ts'
 import { documentHash } from '../persistence/workspace.ts'
 import { currentBranch, type Selection, type Session } from '../session/session.ts'
 import { followFromLink, linkViewOf, parseSelection } from './linkView.ts'
@@ -31,14 +31,14 @@ export function workspaceAddressOf(session: Session): string {
   const at = trace.at[ordinal]
   // These three can contain the names of hosts and apps. Only a selected record (`ev:` and a number) is written.
   const { hidden: _hidden, markers: _markers, selection, ...view } = linkViewOf(session)
-  const compared = comparedBranch(session, comparisonStore.getState().with)
+  const compared = branchBeside(session)?.id
   const query = new URLSearchParams({
     b: session.current,
     // The document of a live cluster grows every second.
     ...(isLive(session) ? {} : { doc: documentHash(document).toString(36) }),
     ...(at === undefined || ordinal >= trace.count ? {} : positionParams({ ordinal, at, name: '', checksum: null })),
     ...viewParams({ ...view, view: session.view.figure, ...(selection?.startsWith('ev:') ? { selection } : {}) }),
-    ...(compared === null ? {} : { with: compared }),
+    ...(compared === undefined ? {} : { with: compared }),
   })
   return `${workspaceFragment(session.workspace)}?${query}`
 }

@@ -5,14 +5,14 @@
 import { must } from '#base/assert.ts'
 import { likelySecretsIn, redactForSharing, redactTogether } from '#content/scenarios/redaction.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
+import { memoizePerTrace } from '#derive/trace/perTrace.ts'
 import { TraceChecksums } from '#model/link/checksum.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import { positionOf } from '#model/link/moment.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { LinkCompared, LinkLesson, LinkParts } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import type { TraceStore } from '#model/trace/store.ts'
-import { comparedBranch, comparisonStore } from '../compare/comparing.ts'
+import { branchBeside } from '../compare/comparing.ts'
 import { currentBranch, type Branch, type Session } from '../session/session.ts'
 import { findBuiltInOrigin, builtIn } from './builtIn.ts'
 import { deflate } from './deflate.ts'
@@ -21,16 +21,8 @@ import { linkViewOf } from './linkView.ts'
 import { workspaceAddressOf } from './workspaceQuery.ts'
 import { isPrivate, documentsOnScreen } from './privacy.ts'
 
-const CHECKSUM_CACHE = new WeakMap<TraceStore, { readonly cuts: number; readonly sums: TraceChecksums }>()
-
-/** Cached checksums of a trace; rebuilt when an edit truncates the trace, which increments `cuts`. */
-function checksumsOf(trace: TraceStore): TraceChecksums {
-  const cached = CHECKSUM_CACHE.get(trace)
-  if (cached?.cuts === trace.cuts) return cached.sums
-  const sums = new TraceChecksums(trace)
-  CHECKSUM_CACHE.set(trace, { cuts: trace.cuts, sums })
-  return sums
-}
+/** Cached checksums of a trace; rebuilt when an edit truncates the trace. */
+const checksumsOf = memoizePerTrace<TraceChecksums>((trace) => new TraceChecksums(trace))
 
 export type PlayingLesson = LinkLesson<Lesson> | null
 
@@ -55,8 +47,7 @@ function customNameOf({ parent, isNamed, name }: Branch): string | null {
 }
 
 function comparedOf(session: Session): LinkCompared | null {
-  const id = comparedBranch(session, comparisonStore.getState().with)
-  const other = id === null ? undefined : session.branches[id]
+  const other = branchBeside(session)
   return other ? { document: other.document, names: [customNameOf(currentBranch(session)), customNameOf(other)] } : null
 }
 

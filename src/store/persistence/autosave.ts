@@ -22,12 +22,10 @@ function onPageLeave(page: Window, leave: () => void): () => void {
   const onVisibilityChange = (): void => {
     if (page.document.visibilityState === 'hidden') leave()
   }
-  page.addEventListener('pagehide', leave)
-  page.document.addEventListener('visibilitychange', onVisibilityChange)
-  return () => {
-    page.removeEventListener('pagehide', leave)
-    page.document.removeEventListener('visibilitychange', onVisibilityChange)
-  }
+  const listening = new AbortController()
+  page.addEventListener('pagehide', leave, { signal: listening.signal })
+  page.document.addEventListener('visibilitychange', onVisibilityChange, { signal: listening.signal })
+  return () => listening.abort()
 }
 
 /**

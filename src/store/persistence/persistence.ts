@@ -1,4 +1,5 @@
 /** Gives lazy access to the stored workspaces (scenarios with the user's changes), and reports storage problems. */
+import { once } from '#base/once.ts'
 import { randomWorkspaceId } from '../session/edits.ts'
 import { openDialog, type OpenPanelsStore } from '../session/openPanels.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
@@ -50,16 +51,13 @@ export function makePersistence(
     const notice = { key: `notice.keep.${problem}`, params: { count }, tone, ...buttonFor(problem, panels) } as const
     queueMicrotask(() => writer.notify(notice))
   }
-  let opened: Promise<KeyValueStorage> | null = null
-  const entries = (): Promise<KeyValueStorage> =>
-    (opened ??= import('./indexedDb.ts').then((it) => options.entryStorage ?? it.indexedDbStorage(window)))
+  const entries = once(() => import('./indexedDb.ts').then((it) => options.entryStorage ?? it.indexedDbStorage(window)))
   const loadWorkspaceStore = async (): Promise<WorkspaceStore> => {
     const [{ WorkspaceStore }, entryStorage] = await Promise.all([import('./workspaceStore.ts'), entries()])
     return new WorkspaceStore({ entryStorage, storage, nowMs: Date.now, freshId: randomWorkspaceId, reportProblem })
   }
-  let workspaceStore: Promise<WorkspaceStore> | null = null
   return {
-    workspaceStore: () => (workspaceStore ??= loadWorkspaceStore()),
+    workspaceStore: once(loadWorkspaceStore),
     entries,
     mayHaveWorkspaces: () =>
       [HAS_WORKSPACES_KEY, LEGACY_WORKSPACE_KEY].some((key) => tryStorage(() => storage.getItem(key))),

@@ -2,9 +2,8 @@
  * Detects whether the user has changed anything that must be saved. A snapshot lists the immutable values that the user
  * can edit, so two snapshots can be compared by reference. The cursor and the trace are not among them.
  */
-import { sameJson } from '#base/json.ts'
-import { minimalDocument } from '#model/scenario/print.ts'
 import { builtIn } from '../links/builtIn.ts'
+import { sameDocument } from '../links/opening.ts'
 import { currentBranch, type Branch, type Session } from '../session/session.ts'
 
 /** The parts of the whole workspace, followed by the id and the parts of each branch. */
@@ -37,6 +36,5 @@ export function isWorthKeeping(session: Session): boolean {
   // An embedded page opens its scenario again on each load.
   if (embed) return false
   const original = base === null ? undefined : builtIn(base)
-  const { document } = currentBranch(session)
-  return !original || (document !== original && !sameJson(minimalDocument(document), minimalDocument(original)))
+  return !original || !sameDocument(currentBranch(session).document, original)
 }

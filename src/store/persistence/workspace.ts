@@ -11,7 +11,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { parseGeneratedName } from '../session/branchName.ts'
 import { MAX_MARKER_NAME, MAX_MARKERS } from '../session/markers.ts'
-import type { Branch, Cursor, Marker, SavedFrame, Session } from '../session/session.ts'
+import type { Branch, BranchStep, Cursor, Marker, SavedFrame, Session } from '../session/session.ts'
 import type { Puts } from './storage.ts'
 
 export const WORKSPACE_VERSION = 1
@@ -35,16 +35,8 @@ type SavedAsIs = 'id' | 'name' | 'isNamed' | 'made' | 'parent' | 'forkedAtMs' | 
  */
 export type SavedBranch = Pick<Branch, SavedAsIs | 'cursor'> & Partial<Pick<Branch, 'seen' | 'undo' | 'redo'>>
 
-/** A closed branch that undo or redo can bring back. */
-export interface ClosedBranch {
-  /** The command that reopens the branch. */
-  readonly to: 'undo' | 'redo'
-  /** Its former position in the list of branches. */
-  readonly index: number
-  /** Length of each other branch's undo stack when it was closed. */
-  readonly edits: Readonly<Record<string, number>>
-  readonly branch: SavedBranch
-}
+/** A closed branch that undo or redo can bring back: the stored form of the step that reopens it. */
+type ClosedBranch = Pick<BranchStep, 'to' | 'index' | 'edits'> & { readonly branch: SavedBranch }
 
 export interface Workspace {
   readonly id: string

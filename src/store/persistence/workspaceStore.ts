@@ -3,10 +3,10 @@
  * only if its `edition`, a change counter, is the one that this tab knows; otherwise this tab's version is stored under
  * a new id. If the browser denies storage, workspaces last as long as the page.
  */
-import { parseOrUndefined, sameJson } from '#base/json.ts'
+import { parseOrUndefined } from '#base/json.ts'
 import { hashText } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { minimalDocument } from '#model/scenario/print.ts'
+import { sameDocument } from '../links/opening.ts'
 import type { Session } from '../session/session.ts'
 import { HAS_WORKSPACES_KEY, LEGACY_WORKSPACE_KEY } from './persistence.ts'
 import type { KeyValueStorage } from './storage.ts'
@@ -118,12 +118,11 @@ export class WorkspaceStore {
     const id = this.currentIdOf(session.workspace)
     const snapshot = this.known.get(id)?.snapshot
     if ((snapshot && isSameWork(snapshot, userWork(session))) || !isWorthKeeping(session)) return
-    try {
+    // If it is too large for `localStorage`, the pending write stores it, provided that the browser lets that finish.
+    tryStorage(() => {
       this.unloadBackups.add(this.workspaceOf(id, session))
       this.markHasWorkspaces()
-    } catch {
-      // Too large for `localStorage`: the pending asynchronous write stores it, if the browser lets it finish.
-    }
+    })
   }
 
   /** The stored workspace with an id; null if this browser does not have it. */
@@ -142,11 +141,10 @@ export class WorkspaceStore {
   /** The newest workspace with a branch whose document equals `document`; its `current` is that branch. */
   async find(document: ScenarioDocument, base: string | null): Promise<Workspace | null> {
     const hash = documentHash(document)
-    const wanted = minimalDocument(document)
     const candidates = (await this.list()).filter((one) => one.base === base && one.hashes.includes(hash))
     for (const { id } of candidates) {
       const found = await this.open(id)
-      const same = found?.branches.filter((branch) => sameJson(minimalDocument(branch.document), wanted)) ?? []
+      const same = found?.branches.filter((branch) => sameDocument(branch.document, document)) ?? []
       const current = same.find((branch) => branch.id === found?.current) ?? same[0]
       if (found && current) return { ...found, current: current.id }
     }

@@ -5,8 +5,7 @@
  */
 import { plannedEndMs } from '#derive/timeline/runEnd.ts'
 import { diagramModuleIfLoaded, whenDiagramLoaded } from '../session/diagramCode.ts'
-import type { Intents } from '../session/intents.ts'
-import { currentBranch, type Cursor, cursorAtRecord, type SessionStore } from '../session/session.ts'
+import { currentBranch, type Cursor, cursorAtRecord } from '../session/session.ts'
 import type { PlaybackStatus } from './status.ts'
 import { type Host, RowPlayer } from './rowPlayer.ts'
 import { createStore } from 'zustand/vanilla'
@@ -16,18 +15,14 @@ export class Playback {
   readonly status = createStore<PlaybackStatus>(() => ({ flight: null, pause: null, owner: null }))
   private player: RowPlayer | null = null
   private readonly host: Host
-  private readonly store: SessionStore
-  private readonly intents: Intents
 
   constructor(host: Omit<Host, 'playback'>) {
-    this.store = host.store
-    this.intents = host.intents
     this.host = { ...host, playback: this }
   }
 
   /** Whether playback paused by itself, and the cursor has not moved since. */
   get isAutoPaused(): boolean {
-    return this.status.getState().pause?.cursor === this.store.getState().cursor
+    return this.status.getState().pause?.cursor === this.host.store.getState().cursor
   }
 
   /** The player needs the diagram's lazily loaded module. Calls that come earlier wait for it, and keep their order. */
@@ -54,8 +49,8 @@ export class Playback {
 
   /** Stops playing and moves the cursor. */
   pauseAt(cursor: Cursor): void {
-    this.intents.setPlaying(false)
-    this.intents.seek(cursor)
+    this.host.intents.setPlaying(false)
+    this.host.intents.seek(cursor)
   }
 
   toStart(): void {
@@ -64,7 +59,7 @@ export class Playback {
 
   /** Moves to the end of the scenario, or to the last simulated record if that is later. */
   toEnd(): void {
-    const { trace, scenario, halted, simulatedUntilMs } = currentBranch(this.store.getState())
+    const { trace, scenario, halted, simulatedUntilMs } = currentBranch(this.host.store.getState())
     const endMs = plannedEndMs(scenario)
     if (halted === null && endMs > simulatedUntilMs) return this.seekTime(endMs)
     this.pauseAt(cursorAtRecord(trace, trace.count - 1))
@@ -73,7 +68,7 @@ export class Playback {
   /** Moves to a virtual time and stops playing. If that is not simulated yet, the cursor finds its record later. */
   seekTime(atMs: number): void {
     if (atMs <= 0) return this.toStart()
-    const { trace, halted, simulatedUntilMs } = currentBranch(this.store.getState())
+    const { trace, halted, simulatedUntilMs } = currentBranch(this.host.store.getState())
     if (halted === null) return this.pauseAt({ ordinal: trace.ordinalAt(Math.min(atMs, simulatedUntilMs)), at: atMs })
     // Time goes on in a run that ended only because nothing was left to do (`quiet`); other ended runs limit it.
     const at = halted === 'quiet' ? atMs : Math.min(atMs, simulatedUntilMs)
@@ -82,35 +77,35 @@ export class Playback {
 
   /** Where the cursor lands for the next or previous launch step; null if none is simulated. */
   findLaunchStep(direction: 1 | -1) {
-    return diagramModuleIfLoaded()?.findLaunchStep(this.store.getState(), direction) ?? null
+    return diagramModuleIfLoaded()?.findLaunchStep(this.host.store.getState(), direction) ?? null
   }
 
   /** Plays to the next of the twelve steps and stops there; a second call on the way jumps to it. */
   playLaunchStep(reducedMotion: boolean): void {
-    const { playUntil, playing, view } = this.store.getState()
+    const { playUntil, playing, view } = this.host.store.getState()
     const isOnTheWay = playing && playUntil !== null
     const target = isOnTheWay ? playUntil : (this.findLaunchStep(1)?.ordinal ?? null)
     if (target === null || view.figure === 'overview') this.step(1)
     else if (reducedMotion || isOnTheWay) this.jumpToRecord(target)
-    else this.intents.playUntil(target)
+    else this.host.intents.playUntil(target)
   }
 
   previousLaunchStep(): void {
-    if (this.store.getState().view.figure === 'overview') this.step(-1)
+    if (this.host.store.getState().view.figure === 'overview') this.step(-1)
     else whenDiagramLoaded(() => this.jumpToRecord(this.findLaunchStep(-1)?.ordinal ?? -1))
   }
 
   /** Moves the cursor to a record and stops playing. */
   jumpToRecord(ordinal: number): void {
-    const { trace } = currentBranch(this.store.getState())
+    const { trace } = currentBranch(this.host.store.getState())
     this.pauseAt(cursorAtRecord(trace, Math.max(-1, Math.min(ordinal, trace.count - 1))))
-    diagramModuleIfLoaded()?.followInstanceAtCursor(this.store.getState(), this.intents)
+    diagramModuleIfLoaded()?.followInstanceAtCursor(this.host.store.getState(), this.host.intents)
   }
 
   /** Returns to the start if the cursor is at the end of a finished run, so that Play replays it. */
   rewindAtEnd(): void {
-    const session = this.store.getState()
+    const session = this.host.store.getState()
     const { halted, trace } = currentBranch(session)
-    if (halted !== null && session.cursor.ordinal >= trace.count - 1) this.intents.seek({ ordinal: -1, at: 0 })
+    if (halted !== null && session.cursor.ordinal >= trace.count - 1) this.host.intents.seek({ ordinal: -1, at: 0 })
   }
 }

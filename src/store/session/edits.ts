@@ -105,12 +105,7 @@ export function openDocument(writer: SessionWriter, document: ScenarioDocument, 
  * Replaces the document, in place or in a new branch. The branch `inPlaceId` is edited in place even if later records
  * were already viewed: an open editor passes the branch that it has created. Returns the validation issues.
  */
-export function edit(
-  writer: SessionWriter,
-  document: ScenarioDocument,
-  name: BranchName,
-  inPlaceId: string | null = null,
-) {
+export function edit(writer: SessionWriter, document: ScenarioDocument, name: BranchName, inPlaceId?: string | null) {
   const { id, seen } = currentBranch(writer.session)
   return applyEdit(writer, document, name, id === inPlaceId || seen <= writer.session.cursor.ordinal)
 }
@@ -281,13 +276,4 @@ export function switchBranch(writer: SessionWriter, id: string): void {
   const sent = { ...target, epoch: writer.nextEpoch() }
   writer.setBranch(id, sent)
   writer.sendToWorker(sent, { resumeFrom: previous.id })
-}
-
-export function removeBranch(writer: SessionWriter, id: string): void {
-  const { branchIds, current } = writer.session
-  if (branchIds.length < 2) return
-  if (current === id) switchBranch(writer, branchIds.find((other) => other !== id) as string)
-  const { [id]: _closed, ...branches } = writer.session.branches
-  writer.set({ branches, branchIds: branchIds.filter((other) => other !== id) })
-  writer.close(id)
 }

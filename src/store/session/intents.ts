@@ -21,7 +21,7 @@ import { closeBranch, undoOrRedoOneStep } from './undo.ts'
 import { isAtPresent, liveStore } from '../live/live.ts'
 import type { Settings } from '../persistence/settings.ts'
 
-export type Intents = ReturnType<typeof editIntents> & ReturnType<typeof viewIntents>
+export type Intents = ReturnType<typeof makeIntents>
 
 export const MIN_SPEED = 1 / 16
 export const MAX_SPEED = 16
@@ -76,7 +76,7 @@ function act(writer: SessionWriter, action: Omit<Action, 'atMs'>, name: BranchNa
   return edit(writer, withActionAfter(currentBranch(writer.session).document, action, cursor.at), name)
 }
 
-function editIntents(writer: SessionWriter) {
+export function makeIntents(writer: SessionWriter) {
   return {
     openDocument: openDocument.bind(null, writer),
     act: act.bind(null, writer),
@@ -89,14 +89,10 @@ function editIntents(writer: SessionWriter) {
     switchBranch: (id: string) => switchBranch(writer, id),
     renameBranch: (id: string, name: string) => writer.setBranch(id, { name, isNamed: true, made: undefined }),
     translateBranches: translateBranches.bind(null, writer),
-    closeBranch: (id: string) => closeBranch(writer, id),
+    closeBranch: (id: string) => closeBranch(writer, id, 'undo'),
     setMarkers: (markers: readonly Marker[]) => writer.setBranch(writer.session.current, { markers }),
     setDraft: setDraft.bind(null, writer),
-  }
-}
 
-function viewIntents(writer: SessionWriter) {
-  return {
     seek: (cursor: Cursor) => seek(writer, cursor),
     stopReplaying: () => stopReplaying(writer),
     setPlaying: (playing: boolean) => writer.set({ playing, playUntil: null }),
@@ -110,8 +106,4 @@ function viewIntents(writer: SessionWriter) {
     notify: (notice: Omit<Notice, 'n'>) => writer.notify(notice),
     dismiss: (n: number) => writer.set({ notices: writer.session.notices.filter((notice) => notice.n !== n) }),
   }
-}
-
-export function makeIntents(writer: SessionWriter): Intents {
-  return { ...editIntents(writer), ...viewIntents(writer) }
 }

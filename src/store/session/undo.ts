@@ -6,7 +6,7 @@
  *     crash an agent (creates branch B), scale an app, undo, undo (closes B), redo (reopens B)
  */
 import { TraceStore } from '#model/trace/store.ts'
-import { unusedBranchId, removeBranch, switchBranch, undoOrRedoEdit } from './edits.ts'
+import { unusedBranchId, switchBranch, undoOrRedoEdit } from './edits.ts'
 import { type Branch, type BranchStep, currentBranch, type Session } from './session.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 
@@ -26,21 +26,22 @@ function pushBranchStep(writer: SessionWriter, direction: Direction, step: Omit<
 }
 
 /** Closes a branch; `direction` is the command that opens it again. */
-function close(writer: SessionWriter, id: string, direction: Direction): void {
+export function closeBranch(writer: SessionWriter, id: string, direction: Direction): void {
   const { branchIds, branches, current, cursor } = writer.session
   const branch = branches[id]
   if (!branch || branchIds.length < 2) return
   if (id === current && branch.parent !== null) switchBranch(writer, branch.parent)
-  removeBranch(writer, id)
+  // A branch without an open parent gives way to the first other one.
+  const otherIds = branchIds.filter((other) => other !== id)
+  if (id === writer.session.current) switchBranch(writer, otherIds[0] as string)
+  const { [id]: _closed, ...others } = writer.session.branches
+  writer.set({ branches: others, branchIds: otherIds })
+  writer.close(id)
   // The trace is dropped and simulated again if the branch comes back.
   const dormant = { epoch: 0, trace: new TraceStore(), simulatedUntilMs: 0, halted: null }
   const closed = { ...branch, ...dormant, cursor: id === current ? cursor : branch.cursor }
   pushBranchStep(writer, direction, { does: 'reopen', branch: closed, index: branchIds.indexOf(id) })
   writer.notify({ key: `notice.closed.${direction}`, params: { name: branch.name }, tone: 'info' })
-}
-
-export function closeBranch(writer: SessionWriter, id: string): void {
-  close(writer, id, 'undo')
 }
 
 function reopen(writer: SessionWriter, step: BranchStep): void {
@@ -89,7 +90,7 @@ export function undoOrRedoOneStep(writer: SessionWriter, direction: Direction): 
   if (step) {
     writer.set({ branchSteps: (session.branchSteps ?? []).filter((one) => one !== step) })
     if (step.does === 'reopen') reopen(writer, step)
-    else close(writer, step.branch.id, 'undo')
+    else closeBranch(writer, step.branch.id, 'undo')
   } else if (currentBranch(session)[direction].length > 0) undoOrRedoEdit(writer, direction)
-  else if (direction === 'undo' && hasParent(session)) close(writer, session.current, 'redo')
+  else if (direction === 'undo' && hasParent(session)) closeBranch(writer, session.current, 'redo')
 }

@@ -80,7 +80,7 @@ export class SimClient {
   }
 
   start(): void {
-    this.stopWorker()
+    this.worker?.terminate()
     const worker = this.makeWorker()
     this.worker = worker
     this.silentMs = 0
@@ -116,7 +116,8 @@ export class SimClient {
   stop(): void {
     if (this.timer !== null) clearInterval(this.timer)
     this.timer = null
-    this.stopWorker()
+    this.worker?.terminate()
+    this.worker = null
   }
 
   /** Returns the running worker without ending it and stops watching it; null if there is none. */
@@ -126,11 +127,6 @@ export class SimClient {
     this.worker = null
     this.stop()
     return worker
-  }
-
-  private stopWorker(): void {
-    this.worker?.terminate()
-    this.worker = null
   }
 
   /** Restarts the worker as after a crash. Also called by tests and the command palette. */
@@ -143,8 +139,7 @@ export class SimClient {
     this.start()
     for (const [run, { epoch, text, records }] of this.runs)
       this.post({ type: 'open', run, epoch, text, from: null, have: records })
-    for (const [run, { goal, isStuck }] of this.runs) if (goal && !isStuck) this.post({ type: 'goal', run, ...goal })
-    this.resendWatchedGoal()
+    for (const run of [...this.runs.keys(), this.watched]) this.sendGoal(run)
   }
 
   /** Stops the watched run if the worker hangs at the same record after each restart; returns whether it did. */
@@ -160,11 +155,11 @@ export class SimClient {
     return true
   }
 
-  /** Sends the goal of the watched run again: the worker watches the run of the newest goal. */
-  private resendWatchedGoal(): void {
-    const run = this.watched === null ? undefined : this.runs.get(this.watched)
-    const goal = run?.isStuck ? null : run?.goal
-    if (goal && this.watched !== null) this.post({ type: 'goal', run: this.watched, ...goal })
+  /** The worker watches the run of the newest goal, so the watched run's goal must be sent last. */
+  private sendGoal(run: string | null): void {
+    if (run === null) return
+    const { goal, isStuck } = this.runs.get(run) ?? {}
+    if (goal && !isStuck) this.post({ type: 'goal', run, ...goal })
   }
 
   /** Opens a run. `have`: number of leading records that it shares with the run `from` and that the page holds. */
@@ -188,7 +183,7 @@ export class SimClient {
   /** Opens a run that is not the watched one. */
   openBeside(run: string, epoch: number, text: string, from: string | null): void {
     this.open(run, epoch, text, from)
-    this.resendWatchedGoal()
+    this.sendGoal(this.watched)
   }
 
   /** Sets the target of a run. `beside`: a compared run, which advances only while the watched run is idle. */
@@ -197,8 +192,7 @@ export class SimClient {
     if (!openRun) return
     openRun.goal = { untilMs, records, ...(beside ? { beside } : {}) }
     if (!beside) this.watched = run
-    if (openRun.isStuck) return
-    this.post({ type: 'goal', run, ...openRun.goal })
+    this.sendGoal(run)
   }
 
   /** Tells the worker where playback has paused, so that it prepares a checkpoint for an edit there. */
@@ -239,33 +233,20 @@ export class SimClient {
     this.post({ type: 'ping', n: this.lastRequestId })
   }
 
-  /** Returns the open run, or null if the answer belongs to an older epoch: a newer request has replaced it. */
-  private runAtEpoch(run: string, epoch: number): OpenRun | null {
-    const openRun = this.runs.get(run)
-    return openRun && openRun.epoch === epoch ? openRun : null
-  }
-
   private onMessage(message: FromWorker): void {
     this.silentMs = 0
     this.hasAnswered = true
-    switch (message.type) {
-      case 'pong':
-        this.isAwaitingPong = false
-        return
-      case 'answer':
-        this.pendingQuestions.get(message.n)?.(message)
-        this.pendingQuestions.delete(message.n)
-        return
-      case 'part':
-        return
-      default:
-        this.onRunMessage(message)
-    }
+    if (message.type === 'pong') this.isAwaitingPong = false
+    else if (message.type === 'answer') {
+      this.pendingQuestions.get(message.n)?.(message)
+      this.pendingQuestions.delete(message.n)
+    } else if (message.type !== 'part') this.onRunMessage(message)
   }
 
   private onRunMessage(message: RunMessage): void {
-    const openRun = this.runAtEpoch(message.run, message.epoch)
-    if (!openRun) return
+    const openRun = this.runs.get(message.run)
+    // An answer with an older epoch belongs to a request that a newer one has replaced.
+    if (openRun?.epoch !== message.epoch) return
     if ((message.type === 'chunk' && this.mustWait?.(message.run, message.chunk)) || this.held.length > 0)
       return void this.held.push(message)
     switch (message.type) {

@@ -2,11 +2,11 @@
  * The page's counterpart of `mesoscope sweep`: runs a scenario with each seed in `from`..`to` on a pool of workers.
  * A hit is a run that satisfies the predicate; hits that took the same steps have the same `likeness` and form a group.
  */
-import type { Question, QuestionKind, Reply } from '#model/questions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withEnd } from '#model/scenario/edit.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { MAX_SEEDS_ASKED, type HitFound, type ShrinkAnswer, type TrialsAnswer } from '#model/sweep/answers.ts'
+import type { WorkerPool } from './workerPool.ts'
 
 export interface Sweep {
   readonly document: ScenarioDocument
@@ -32,11 +32,6 @@ export interface SweepFindings {
   readonly failed: number
   /** Ascending by seed. */
   readonly hitGroups: readonly HitGroup[]
-}
-
-/** Answers questions: a pool of workers, or a test double. */
-export interface Answerer {
-  readonly ask: <Kind extends QuestionKind>(question: Question<Kind>) => Promise<Reply<Kind>>
 }
 
 /** Seeds in one question: few enough that every worker gets several questions and stopping wastes little work. */
@@ -67,7 +62,7 @@ function recordAnswer(
 /** Runs all seeds, with `workers` questions at a time. After each, checks `stopped` and calls `onProgress`. */
 export async function sweep(
   { document, find, vary, from, to }: Sweep,
-  pool: Answerer,
+  pool: WorkerPool,
   workers: number,
   onProgress: (found: SweepFindings) => void,
   stopped: () => boolean,
@@ -105,7 +100,7 @@ export async function sweep(
 export async function shrink(
   { document, find, vary }: Sweep,
   seed: number,
-  pool: Answerer,
+  pool: WorkerPool,
 ): Promise<{ ok: true; value: ShrinkAnswer } | { ok: false; why: string }> {
   const text = printScenario(withEnd(document))
   const reply = await pool.ask({ kind: 'shrink', text, find, vary, seed })

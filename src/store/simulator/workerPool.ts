@@ -50,12 +50,7 @@ export class WorkerPool {
     onPartialAnswer?: (answer: QuestionMap[Kind]['answer']) => void,
   ): Promise<Reply<Kind>> {
     return new Promise((done) => {
-      this.waiting.push({
-        question: question as Question,
-        done: done as Job['done'],
-        onPartialAnswer: onPartialAnswer as Job['onPartialAnswer'],
-        tries: 0,
-      })
+      this.waiting.push({ question, done, onPartialAnswer, tries: 0 } as Job)
       this.dispatch()
     })
   }

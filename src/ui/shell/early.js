@@ -1,5 +1,5 @@
 // Runs before the first paint: applies the user's theme and language, and decides whether the page is embedded and whether the
-// story or the lab opens. Inlined by the build, which adds its hash to the content policy. Keep in line with persist.ts, app.ts
+// story or the lab opens. Inlined by the build, which adds its hash to the content policy. Keep in line with settings.ts, app.ts
 // and start.ts.
 // The story is the landing page; the lab is the full simulator. The build defines FILES, the assets of each.
 const { dataset } = document.documentElement

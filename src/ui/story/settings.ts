@@ -3,7 +3,7 @@ import { type Lang, LANGS, LANGUAGES } from '#content/locales/languages.ts'
 import { asObject, parseOrUndefined } from '#base/json.ts'
 import { tryStorage } from '#store/persistence/failure.ts'
 
-/** Same format as in `store/persistence/persist.ts`; the lab's other settings are left unchanged. */
+/** Same format as in `store/persistence/settings.ts`; the lab's other settings are left unchanged. */
 const SETTINGS_KEY = 'mesoscope.settings'
 
 function storedSettings() {

@@ -1,6 +1,17 @@
 import { describe, expect, it } from 'vitest'
-import { readSettings, type LocalStorage, writeSettings } from './persist.ts'
-import { DEFAULT_SETTINGS, startLang } from './settings.ts'
+import { readSettings, type Settings, startLang, writeSettings } from './settings.ts'
+import type { LocalStorage } from './versioned.ts'
+
+const DEFAULT_SETTINGS: Settings = {
+  theme: 'system',
+  lang: null,
+  shortcuts: true,
+  keys: {},
+  dialect: 'figure',
+  reducedMotion: null,
+  invited: false,
+  panels: {},
+}
 
 function storage(start: Readonly<Record<string, string>> = {}): LocalStorage {
   const kept = new Map(Object.entries(start))
