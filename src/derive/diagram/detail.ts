@@ -27,7 +27,7 @@ function messagesInFlight({ run, list, cursor, end, revealed }: RowContext, newe
     (run.messageTypeOf(i).isPeriodic || isClientEvent(run, i)) && run.delayMsOf(i) === 0
   const hasHalted = run.trace.typeOf(cursor) === 'halted'
   const inFlight = new Set(run.inFlight(cursor).filter((i) => (hasHalted || !willFold(i)) && list.showsMessage(i)))
-  // A shared URL may point at the sending of a ping or of an instant call, which are both missing so far.
+  // A shared URL may point at the sending of a ping or of an instant call, which the filter above leaves out.
   const isWhereNextLands = newest >= 0 && list.stopOf(newest, end) === cursor
   if (!isWhereNextLands && run.isSent(cursor) && list.showsMessage(cursor)) inFlight.add(cursor)
   // Revealed records are shown despite the zoom level and the filters.
@@ -95,6 +95,6 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
     markOf: (state) => buildStateMark(run, base.words, state, list.laneOf(run.from(state))),
     hidden: list.hiddenCountAt(cursor),
     lanes,
-    follow: followMenuOf(base, sections, section),
+    follow: followMenuOf(base.words, sections, section),
   }
 }

@@ -7,9 +7,7 @@ import type { PlaybackStop } from '../overview/chapter.ts'
 import { effectsOf } from './effects.ts'
 import { ROW_KIND, type RowList } from './rowList.ts'
 import { rowId } from './rows.ts'
-import type { RunIndex } from './runIndex.ts'
 import type { Section, Sections } from './sections.ts'
-import type { LaunchStop } from './types.ts'
 
 /** Null for a pause, a heading, and a fold that may still grow, so that an idle cluster has no further stops. */
 function stopAt(list: RowList, row: number, { chapter }: Section, end: number): PlaybackStop | null {
@@ -59,12 +57,12 @@ export function previousDetailStop(sections: Sections, cursor: number): Playback
 const MAX_SEARCHED = 100_000
 
 /** The stop at the next or previous of a launch's 12 numbered messages (steps), before the following one is sent. */
-export function launchStop(run: RunIndex, sections: Sections, cursor: number, direction: 1 | -1): LaunchStop | null {
+export function launchStop(sections: Sections, cursor: number, direction: 1 | -1) {
+  const { run } = sections
   const { trace } = run
   const start = Math.min(cursor + direction, trace.count - 1)
   for (let i = start; i >= 0 && i < trace.count && Math.abs(i - start) < MAX_SEARCHED; i += direction) {
-    const section = trace.typeOf(i) === 'delivered' && trace.stepOf(i) > 0 ? sections.at(i) : null
-    const list = section && sections.rowListOf(section)
+    const list = trace.typeOf(i) === 'delivered' && trace.stepOf(i) > 0 ? sections.rowListAt(i) : null
     if (!list?.hasOwnRow(i)) continue
     const { last: lastEffect, sent } = effectsOf(run, i, list.options.depth)
     const nextStepSent = sent.find((record) => trace.stepOf(record) > 0) ?? Infinity

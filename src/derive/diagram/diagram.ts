@@ -16,40 +16,24 @@ import type { Formats } from '../text/whyText.ts'
 import type { Follow, ViewOptions } from '../view.ts'
 import { DEPTH } from './depths.ts'
 import { detailBody } from './detail.ts'
-import { launchStop, nextDetailStop, previousDetailStop } from './detailStops.ts'
+import { nextDetailStop, previousDetailStop } from './detailStops.ts'
 import { rowEventOf } from './effects.ts'
 import { overviewBody } from './overviewBody.ts'
-import type { RowList } from './rowList.ts'
 import { runIndex } from './runIndex.ts'
 import { Sections } from './sections.ts'
 import { instancesOfRecord } from './followFilter.ts'
-import type { DiagramBody, DiagramModel, DiagramStops, LaunchStop } from './types.ts'
+import type { DiagramBody, DiagramModel, DiagramStops } from './types.ts'
 
 /** Number of the newest chapters in which the Overview's row of a record is searched. */
 const MAX_SEARCHED_CHAPTERS = 30
-
-function sectionsOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): Sections {
-  return new Sections(runIndex(trace, scenario), view, chapterStarts(trace, scenario))
-}
 
 /** The records at which the Next and Back buttons stop. Unlike `diagramModelOf`, this needs no translations. */
 export function diagramStopsOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): DiagramStops {
   if (view.figure === 'overview') return overviewStops(trace, scenario)
   return {
-    nextStop: (cursor) => nextDetailStop(sectionsOf(trace, scenario, view), Math.min(cursor, trace.count - 1)),
-    previousStop: (cursor) => previousDetailStop(sectionsOf(trace, scenario, view), Math.min(cursor, trace.count)),
+    nextStop: (cursor) => nextDetailStop(new Sections(trace, scenario, view), Math.min(cursor, trace.count - 1)),
+    previousStop: (cursor) => previousDetailStop(new Sections(trace, scenario, view), Math.min(cursor, trace.count)),
   }
-}
-
-/** Where the cursor goes for the next or previous of the 12 numbered messages of a launch, in a detailed view. */
-export function launchStopAt(
-  trace: TraceStore,
-  scenario: Scenario,
-  view: ViewOptions,
-  cursor: number,
-  direction: 1 | -1,
-): LaunchStop | null {
-  return launchStop(runIndex(trace, scenario), sectionsOf(trace, scenario, view), cursor, direction)
 }
 
 /** What to follow so that the cursor's record has a row at Inside and Wire. Null leaves the default filter. */
@@ -61,20 +45,13 @@ export function instanceToFollowAt(
 ): Follow | null {
   if (view.figure !== 'sequence' || view.depth === DEPTH.messages || cursor < 0 || cursor >= trace.count) return null
   const instanceIds = instancesOfRecord(runIndex(trace, scenario), cursor)
-  const filter = sectionsOf(trace, scenario, view).at(cursor)?.follow
+  const filter = new Sections(trace, scenario, view).at(cursor)?.follow
   const isFilteredOut = filter?.kind === 'instance' && !instanceIds.includes(filter.id)
   const [id] = instanceIds
   if (id === undefined || !isFilteredOut) return view.follow ?? null
   // Follow the record's instance, but only in the chapter that then shows the record.
-  const chapter = sectionsOf(trace, scenario, { ...view, follow: { kind: 'instance', id } }).at(cursor)?.chapter.id
+  const chapter = new Sections(trace, scenario, { ...view, follow: { kind: 'instance', id } }).at(cursor)?.chapter.id
   return chapter === undefined ? null : { kind: 'instance', id, chapter }
-}
-
-/** The list of rows that shows a record in a detailed view. */
-export function rowListAt(trace: TraceStore, scenario: Scenario, view: ViewOptions, record: number): RowList | null {
-  const sections = sectionsOf(trace, scenario, view)
-  const section = sections.at(record)
-  return section && sections.rowListOf(section)
 }
 
 /** Returns the id of the Overview chapter that has a row for a record, or else of the one open at that record. */
@@ -115,7 +92,7 @@ function overviewQueries(trace: TraceStore, scenario: Scenario, view: ViewOption
 
 function detailQueries(trace: TraceStore, scenario: Scenario, view: ViewOptions, words: ModelWords): ChapterQueries {
   const openAt = (record: number): string | null =>
-    record < 0 ? null : (sectionsOf(trace, scenario, view).at(record)?.chapter.id ?? null)
+    record < 0 ? null : (new Sections(trace, scenario, view).at(record)?.chapter.id ?? null)
   const chapterOf = (record: number, cursor: number): string | null => {
     // A message's row is in the chapter of its arrival.
     const event = record < trace.count ? rowEventOf(runIndex(trace, scenario), record, view.depth) : record
@@ -123,7 +100,7 @@ function detailQueries(trace: TraceStore, scenario: Scenario, view: ViewOptions,
   }
   const bodyAt = (chapter: string, cursor: number): DiagramBody => {
     const context = contextAt(trace, scenario, words, cursor)
-    const sections = sectionsOf(trace, scenario, view)
+    const sections = new Sections(trace, scenario, view)
     const section = cursor < 0 ? null : sections.forChapter(chapter)
     const emptyBody = () => overviewBody({ ...context, revealed: [] }, view, [])
     return section ? detailBody(context, view, sections, section) : emptyBody()

@@ -14,15 +14,14 @@ const baseNameOf = (timer: string): string => timer.split(/[ /]/, 1)[0] ?? ''
 
 function timerLabel({ run, words }: LabelContext, event: number): string {
   const { trace } = run
-  const { at, due, cause } = trace
   const name = baseNameOf(trace.nameAt(event))
   const [timer, timerEvent] = [timerName(words, name), trace.timerEventOf(event)]
   if (timerEvent !== 'fired') {
-    const params = { timer, span: words.duration((due[event] as number) - (at[event] as number)) }
+    const params = { timer, span: words.duration((trace.due[event] as number) - run.timeOf(event)) }
     return words.maybe(timerEvent === 'armed' ? `armed.${name}` : timerEvent, params, words.t(timerEvent, params))
   }
   // The cause of a fired timer is the record that armed it.
-  const span = words.duration((at[event] as number) - (at[cause[event] as number] ?? 0))
+  const span = words.duration(run.timeOf(event) - (trace.at[run.causeOf(event)] ?? 0))
   const { sent: messages } = effectsOf(run, event, DEPTH.wire)
   const isLastPing = messages.some((sent) => run.messageTypeOf(sent).name === 'markUnreachable')
   return isLastPing ? words.t('lastPing') : words.maybe(`fired.${name}`, { span }, words.t('fired', { timer, span }))
@@ -37,10 +36,9 @@ export function eventLabel(context: LabelContext, event: number): string {
     case 'exited':
       return words.t('exited', { peer: componentName(words, trace.toAt(event)) })
     case 'action': {
-      const body = trace.body(event) as Readonly<Record<string, unknown>>
-      const [agent, from, to] = [body['agent'], body['from'], body['to']]
+      const { do: verb, agent, from, to } = trace.body(event) as Readonly<Record<string, unknown>>
       const components = [agent, from, to].filter((id) => typeof id === 'string').map((id) => componentName(words, id))
-      const action = words.maybe(`action.${String(body['do'])}`, {}, String(body['do']))
+      const action = words.maybe(`action.${String(verb)}`, {}, String(verb))
       return components.length > 0 ? action + words.colon + components.join(' → ') : action
     }
     default:

@@ -71,8 +71,8 @@ export function instancesInMessage(run: RunIndex, sent: number): readonly string
 /** The instances that a record is about, or else the message that caused it. */
 export function instancesOfRecord(run: RunIndex, record: number): readonly string[] {
   const machineInstance = ['state', 'timer'].includes(run.trace.typeOf(record)) ? run.from(record).instance : null
-  const sent = run.sentRecordOf(rowEventOf(run, record, DEPTH.wire))
   if (machineInstance !== null) return [machineInstance]
+  const sent = run.sentRecordOf(rowEventOf(run, record, DEPTH.wire))
   return sent < 0 ? [] : instancesInMessage(run, sent)
 }
 

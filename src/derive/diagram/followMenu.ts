@@ -7,7 +7,7 @@ import { frameworkName, shortTask } from '../text/names.ts'
 import { ownerKey } from '../trace/owners.ts'
 import type { Follow } from '../view.ts'
 import { followedOwner } from './followFilter.ts'
-import type { LabelContext } from './labels.ts'
+import type { RowWords } from './labels.ts'
 import { toInstanceId } from './participants.ts'
 import type { Section, Sections } from './sections.ts'
 import type { FollowChoice } from './types.ts'
@@ -15,13 +15,9 @@ import type { FollowChoice } from './types.ts'
 /** Maximum number of instances, and of apps, in the menu. Others can be followed from a row's menu. */
 const MAX_CHOICES = 20
 
-export function followMenuOf(
-  { run, words }: Pick<LabelContext, 'run' | 'words'>,
-  sections: Sections,
-  section: Section,
-) {
+export function followMenuOf(words: RowWords, sections: Sections, section: Section) {
   const { chapter, end, follow } = section
-  const shownOwner = followedOwner(run.trace, follow) ?? chapter.owner
+  const shownOwner = followedOwner(sections.run.trace, follow) ?? chapter.owner
   const instances = once(() => sections.launchedInstances(chapter.first, end, { owner: shownOwner }))
   const choiceOf = (value: Follow): FollowChoice => {
     if (value.kind === 'all') return { value, label: words.t('follow.all') }

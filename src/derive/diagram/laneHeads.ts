@@ -19,16 +19,7 @@ type Naming = Pick<LabelContext, 'words' | 'dialect'>
 
 /** Kinds of component that have no state machine, and so no state chart to open. */
 const WITHOUT_CHART: ReadonlySet<Role> = new Set(['client', 'registry'])
-const PROGRAM_ORDER: readonly string[] = [
-  'client',
-  'scheduler',
-  'master',
-  'agent',
-  'agents',
-  'executor',
-  'daemon',
-  'registry',
-]
+const PROGRAM_ORDER = ['client', 'scheduler', 'master', 'agent', 'agents', 'executor', 'daemon', 'registry']
 
 function programName({ words }: Naming, { role, program, component }: TraceParticipant): string {
   if (GROUP_BY_ROLE[role] === 'scheduler') return frameworkName(program)

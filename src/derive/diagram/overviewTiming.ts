@@ -55,9 +55,8 @@ export function sortedByArrival(regularRows: readonly DiagramRow[], extraRows: r
     const lateRows = extraRows.filter(({ atMs }) => atMs !== undefined && atMs >= waitStartMs + PAUSE_MS)
     return Math.min(row.stop, ...lateRows.map(({ stop }) => stop))
   }
-  return [...regularRows, ...extraRows].sort((a, b) =>
-    positionOf(a) === positionOf(b) ? 0 : positionOf(a) - positionOf(b),
-  )
+  // Two rows in flight give Infinity - Infinity, and `sort` takes NaN as equal.
+  return [...regularRows, ...extraRows].sort((a, b) => positionOf(a) - positionOf(b))
 }
 
 /** Inserts a pause, labelled with its duration, wherever at least `PAUSE_MS` pass between two rows. */

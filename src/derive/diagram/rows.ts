@@ -142,20 +142,16 @@ function remarkOf({ run, words }: RowContext, sent: number, event: number): stri
   return run.delayMsOf(sent) > 0 ? words.t('delayed', { span: words.duration(run.delayMsOf(sent)) }) : ''
 }
 
-function shapeOf({ run }: RowContext, sent: number): DiagramRow['shape'] {
-  const { kind } = run.messageTypeOf(sent)
-  return kind === 'decline' || kind === 'status' ? kind : 'message'
-}
-
 /** The parts that the row of a message has both in flight and after its arrival or loss (`event`). */
 function messageParts(context: RowContext, sent: number, event: number) {
   const { run } = context
+  const { kind } = run.messageTypeOf(sent)
   const remark = remarkOf(context, sent, event)
   return {
     ...ROW_DEFAULTS,
     ...labelAndOwner(context, sent, event),
-    shape: shapeOf(context, sent),
-    isTrouble: run.messageTypeOf(sent).kind === 'fault' || run.trace.type[event] === RECORD.lost,
+    shape: kind === 'decline' || kind === 'status' ? kind : ('message' as const),
+    isTrouble: kind === 'fault' || run.trace.type[event] === RECORD.lost,
     ...(remark === '' ? {} : { remark }),
   }
 }
@@ -237,7 +233,7 @@ function foldRow(context: RowContext, events: Int32Array, isOpen: boolean, stop:
     records: isOpen ? [] : sample.map((event) => (run.isMessage(event) ? run.sentRecordOf(event) : event)),
     stop,
     atMs: run.timeOf(first),
-    fold: { ordinal: first, count, isOpen },
+    fold: { ordinal: first, isOpen },
   }
 }
 
@@ -266,7 +262,7 @@ export function standaloneRow(labels: LabelContext, record: number): DiagramRow 
   // The list stays empty, and only assigns the lanes.
   const list = new RowList(run, record, { depth: DEPTH.messages, ...noFilters })
   const context = { ...labels, list, end: Infinity, revealed: [] }
-  const stop = run.isMessage(record) ? run.arrivalOrLossOf(record) : record
-  if (!run.isMessage(record)) return eventRow(context, record, stop)
+  if (!run.isMessage(record)) return eventRow(context, record, record)
+  const stop = run.arrivalOrLossOf(record)
   return run.hasEndedBy(record, cursor) ? messageRow(context, [stop], stop) : inFlightRow(context, record)
 }

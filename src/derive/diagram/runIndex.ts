@@ -197,7 +197,7 @@ export class RunIndex {
   }
 
   private newType(sent: number, from: TraceParticipant, to: TraceParticipant): MessageType {
-    const name = this.trace.text(this.trace.name[sent] as number)
+    const name = this.trace.nameAt(sent)
     const entry = messageEntry(name, from.role, to.role)
     const kind = entry?.kind ?? 'control'
     return {

@@ -8,13 +8,16 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { partitionPoint } from '#base/search.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import type { TraceStore } from '#model/trace/store.ts'
 import type { ChapterStart } from '../overview/chapter.ts'
+import { chapterStarts } from '../overview/overview.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { Follow, ViewOptions } from '../view.ts'
 import { DEPTH } from './depths.ts'
 import { eventToReveal } from './effects.ts'
 import { RowList } from './rowList.ts'
-import type { RunIndex } from './runIndex.ts'
+import { type RunIndex, runIndex } from './runIndex.ts'
 import { followedOwner, ownerIncludes, type Instance, knownInstances, FollowFilter } from './followFilter.ts'
 
 export interface Section {
@@ -41,8 +44,9 @@ function concerns(followedApp: Owner | null, { owner }: ChapterStart): boolean {
   return !followedApp || !owner || ownerIncludes(followedApp, owner) || ownerIncludes(owner, followedApp)
 }
 
+/** The sections of the trace as it is now. Cheap to create, since the lists of rows are cached for each trace. */
 export class Sections {
-  private readonly run: RunIndex
+  readonly run: RunIndex
   private readonly view: ViewOptions
   /** Sorted by `listed`. */
   private readonly chapters: readonly ChapterStart[]
@@ -51,12 +55,13 @@ export class Sections {
   /** Set instead of `followedApp` if the filter applies to one chapter only: that chapter's section. */
   private readonly filteredSection: Section | null = null
 
-  constructor(run: RunIndex, view: ViewOptions, chapters: readonly ChapterStart[]) {
-    this.run = run
+  constructor(trace: TraceStore, scenario: Scenario, view: ViewOptions) {
+    const chapters = chapterStarts(trace, scenario)
+    this.run = runIndex(trace, scenario)
     this.view = view
     this.chapters = chapters
     const { follow } = view
-    const owner = follow ? followedOwner(run.trace, follow) : null
+    const owner = follow ? followedOwner(trace, follow) : null
     if (follow?.kind === 'instance' && follow.chapter !== undefined) {
       const k = chapters.findIndex(({ id }) => id === follow.chapter)
       if (owner && chapters[k]) this.filteredSection = { chapter: chapters[k], follow, end: this.endAfter(k, owner) }
@@ -123,10 +128,8 @@ export class Sections {
   /** The first record after this one at which `at` gives another section. */
   nextStart(record: number): number {
     if (this.filteredSection && this.at(record) === this.filteredSection) return this.filteredSection.end
-    return (
-      this.chapters.find((chapter) => chapter.listed > record && concerns(this.followedApp, chapter))?.listed ??
-      Infinity
-    )
+    const next = this.chapters.find((chapter) => chapter.listed > record && concerns(this.followedApp, chapter))
+    return next?.listed ?? Infinity
   }
 
   /** The rows of a section, up to date with the trace. */
@@ -138,6 +141,12 @@ export class Sections {
     // Selecting a row reveals its record; the list is rebuilt only for records that have no row yet.
     const missing = revealed.map((record) => eventToReveal(this.run, record, this.view.depth)).filter(isMissing)
     return missing.length === 0 ? regular : this.cachedList(section, missing)
+  }
+
+  /** The list of rows that shows a record. */
+  rowListAt(record: number): RowList | null {
+    const section = this.at(record)
+    return section && this.rowListOf(section)
   }
 
   private cachedList({ chapter, end, follow }: Section, revealed: readonly number[]): RowList {

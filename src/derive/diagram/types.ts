@@ -54,7 +54,6 @@ export interface StateMark {
 export interface Fold {
   /** The fold's first record, by which the view's settings list the open folds. */
   readonly ordinal: Ordinal
-  readonly count: number
   readonly isOpen: boolean
 }
 
@@ -108,12 +107,6 @@ export interface DiagramBody {
 export interface DiagramStops {
   readonly nextStop: (cursor: Ordinal) => PlaybackStop | null
   readonly previousStop: (cursor: Ordinal) => PlaybackStop | null
-}
-
-/** The record at which one of the twelve numbered messages (steps) of a launch has arrived. */
-export interface LaunchStop {
-  readonly ordinal: Ordinal
-  readonly step: number
 }
 
 /** One run in one view. It reads records as the trace grows. */

@@ -1,4 +1,4 @@
-import { rowListAt } from '#derive/diagram/diagram.ts'
+import { Sections } from '#derive/diagram/sections.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { SCENARIOS } from '#content/scenarios/index.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
@@ -12,7 +12,8 @@ describe('following a message', () => {
   if (!parsed.ok) throw new Error('the scenario is built in')
   const { trace } = simulate(parsed.value)
   const shownAt = (depth: Depth) => (i: number) =>
-    trace.typeOf(i) !== 'sent' || rowListAt(trace, parsed.value, { ...DEFAULT_VIEW, depth }, i).showsMessage(i)
+    trace.typeOf(i) !== 'sent' ||
+    new Sections(trace, parsed.value, { ...DEFAULT_VIEW, depth }).rowListAt(i).showsMessage(i)
   const stepOf = (step: number): number => {
     for (let i = 0; i < trace.count; i += 1) if (trace.stepOf(i) === step) return i
     throw new Error(`no step ${step}`)

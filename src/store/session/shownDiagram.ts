@@ -6,7 +6,9 @@
 import { sameJson } from '#base/json.ts'
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
-import { diagramModelOf, instanceToFollowAt, launchStopAt, rowListAt, diagramStopsOf } from '#derive/diagram/diagram.ts'
+import { diagramModelOf, instanceToFollowAt, diagramStopsOf } from '#derive/diagram/diagram.ts'
+import { launchStop } from '#derive/diagram/detailStops.ts'
+import { Sections } from '#derive/diagram/sections.ts'
 import type { DiagramBody, DiagramStops } from '#derive/diagram/types.ts'
 import type { ViewOptions } from '#derive/view.ts'
 import type { Intents } from './intents.ts'
@@ -30,7 +32,8 @@ export function makeHasRowPredicate(session: Session): (ordinal: number) => bool
   const { trace, scenario } = currentBranch(session)
   const view = session.view.figure === 'overview' ? { ...session.view, depth: 1 as const } : session.view
   return (ordinal) =>
-    trace.typeOf(ordinal) !== 'sent' || (rowListAt(trace, scenario, view, ordinal)?.showsMessage(ordinal) ?? true)
+    trace.typeOf(ordinal) !== 'sent' ||
+    (new Sections(trace, scenario, view).rowListAt(ordinal)?.showsMessage(ordinal) ?? true)
 }
 
 /** The records on which the Next and Back buttons land. */
@@ -46,7 +49,7 @@ export function findLaunchStep(
 ): { readonly ordinal: number; readonly step?: number } | null {
   const { trace, scenario } = currentBranch(session)
   const { view, cursor } = session
-  if (view.figure !== 'overview') return launchStopAt(trace, scenario, view, cursor.ordinal, by)
+  if (view.figure !== 'overview') return launchStop(new Sections(trace, scenario, view), cursor.ordinal, by)
   return stopsIn(session)[by === 1 ? 'nextStop' : 'previousStop'](cursor.ordinal)
 }
 
