@@ -8,23 +8,22 @@ const ACTUAL_OUTAGES: readonly ComponentState[] = ['down', 'cutOff']
 const NOTICED_BY_MASTER: readonly ComponentState[] = ['disconnected', 'unreachable', 'removed']
 
 function variantOf({ kind }: Component, { states, down }: ComponentStep): BarVariant {
-  const hasOutage = states.some((state) => ACTUAL_OUTAGES.includes(state))
   if (states.includes('maintenance') || down === 'shutdown' || down === 'restarting') return 'planned'
   if (states.some((state) => NOTICED_BY_MASTER.includes(state))) return 'outage'
-  if (!hasOutage) return 'planned'
+  if (!states.some((state) => ACTUAL_OUTAGES.includes(state))) return 'planned'
   return kind === 'master' ? 'outage' : 'unnoticed'
 }
 
 function textOf({ words }: SeenRun, step: ComponentStep, variant: BarVariant, durationMs: number): ItemText {
   const { t, series } = words
-  const isMarked = step.states.includes('unreachable')
-  const states = step.states.filter((state) => !(isMarked && state === 'disconnected'))
+  const isUnreachable = step.states.includes('unreachable')
+  const states = step.states.filter((state) => !(isUnreachable && state === 'disconnected'))
   const texts = states.map((state) =>
     t(`trouble.${state === 'down' && step.down === 'recovering' ? step.down : state}`),
   )
   const time = lengthText(words, durationMs)
   const full = variant === 'unnoticed' ? t('trouble.unnoticed', { what: series(texts) }) : series(texts)
-  const shortState = isMarked ? t('trouble.short.unreachable') : (texts[0] ?? '')
+  const shortState = isUnreachable ? t('trouble.short.unreachable') : (texts[0] ?? '')
   const short = variant === 'unnoticed' ? t('trouble.short.unnoticed') : shortState
   const detail = `${full} · ${time}`
   // Playing pauses where an outage begins, and “down · 0 ms” would read as if it were over.

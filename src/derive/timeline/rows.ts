@@ -15,6 +15,7 @@ import type { TrackRow, RowContent, SeenRun, TimelineTarget } from './types.ts'
 
 const USUAL_WORKLOAD_ROWS = 3
 const rowKey = (kind: TrackRow['kind'], id: string): string => `${kind} ${id}`
+const keyOf = ({ framework, id }: Workload): string => rowKey('workload', `${framework} ${id}`)
 const REST_KEY = rowKey('rest', 'rest')
 /** A workload that lacks instances for so long counts as in trouble. */
 const LASTING_MS = 10_000
@@ -32,11 +33,8 @@ export interface Unfolding {
 
 export const FOLDED: Unfolding = { chosen: {}, isSelected: () => false, instanceRowBudget: 0 }
 
-/** Returns whether a workload is one of the targets, or has its task. */
-export function matchesTargets(
-  targets: readonly TimelineTarget[],
-  { history }: SeenRun,
-): (workload: Workload) => boolean {
+/** Returns a test of whether a workload is one of the targets, or has its task. */
+export function matchesTargets(targets: readonly TimelineTarget[], { history }: SeenRun): Unfolding['isSelected'] {
   return (workload) =>
     targets.some((target) =>
       'track' in target ? target.track === workload.id : history.task(target.task)?.workload === workload,
@@ -58,12 +56,8 @@ function nameOf({ history, ordinal, names, words }: SeenRun, workload: Workload)
   return isAlone ? framework : framework + words.colon + workload.id
 }
 
-function keyOf({ framework, id }: Workload): string {
-  return `workload ${framework} ${id}`
-}
-
 function instanceRows(run: SeenRun, workload: Workload): readonly TrackRow[] {
-  const [key, owner] = [keyOf(workload), workloadOwner(workload)]
+  const owner = workloadOwner(workload)
   return timelineIndexOf(run.history)
     .tasksByRowUntil(workload, run.ordinal)
     .map((tasks, k) => {
@@ -72,7 +66,7 @@ function instanceRows(run: SeenRun, workload: Workload): readonly TrackRow[] {
         return { bars: seen.flatMap((task) => taskBars(run, task)), marks: seen.flatMap((task) => endMark(run, task)) }
       })
       const name = run.names.component(tasks[0].agent)
-      return { key: `${key} ${k}`, kind: 'instance', track: workload.id, name, owner, tasks, content }
+      return { key: `${keyOf(workload)} ${k}`, kind: 'instance', track: workload.id, name, owner, tasks, content }
     })
 }
 
@@ -159,9 +153,9 @@ export function sideRows(run: SeenRun, unfolding: Unfolding, branchId: string, n
 export function* allRows(run: SeenRun): Generator<TrackRow> {
   yield* buildTimelineRows(run, FOLDED).filter(({ kind }) => kind !== 'workload' && kind !== 'rest')
   for (const workload of namedAndRest(run, FOLDED).flat()) {
-    yield plainRow('workload', workload.id, nameOf(run, workload), () => ({
-      bars: workloadContent(run, workload).bars ?? [],
-    }))
+    // The instance rows list the failures.
+    const withoutMarks = () => ({ ...workloadContent(run, workload), marks: [] })
+    yield plainRow('workload', workload.id, nameOf(run, workload), withoutMarks)
     yield* instanceRows(run, workload)
   }
 }

@@ -2,6 +2,7 @@
  * Lays out the timeline's visible rows: a bar (a period) becomes a `Box`, marks (instants) a `Glyph`. Positions are px
  * from the plot's left edge and the first row's top. Bars end at `seenMs`, the furthest time that the user has seen.
  */
+import { clamp } from '#base/clamp.ts'
 import { partitionPoint } from '#base/search.ts'
 import { curveStepAfter, greatest, line, max, scaleLinear } from 'd3'
 import type { Owner } from '../trace/owners.ts'
@@ -158,14 +159,11 @@ function shareScale(lines: readonly ShareLine[], { y, height }: Band): (share: n
 
 function shareCurves(lines: readonly ShareLine[], band: Band, { axis, seenMs }: SceneContext): RowScene['curves'] {
   const y = shareScale(lines, band)
-  const x = (ms: number): number => Math.min(axis.width, Math.max(0, axis.x(ms)))
-  const draw = line<readonly [number, number]>(
-    ([ms]) => x(ms),
-    ([, share]) => y(share),
-  )
-    .curve(curveStepAfter)
-    .digits(1)
-  return lines.map(({ owner, steps }) => ({ owner, path: draw([...steps, [seenMs, steps.at(-1)?.[1] ?? 0]]) ?? '' }))
+  const draw = line().curve(curveStepAfter).digits(1)
+  return lines.map(({ owner, steps }) => {
+    const corners = [...steps, [seenMs, steps.at(-1)?.[1] ?? 0] as const]
+    return { owner, path: draw(corners.map(([ms, share]) => [clamp(axis.x(ms), 0, axis.width), y(share)])) ?? '' }
+  })
 }
 
 export function rowScene(placed: PlacedRow, context: SceneContext): RowScene {
@@ -187,12 +185,10 @@ export function itemAt({ glyphs, boxes }: RowScene, x: number): Glyph | Box | un
   return glyphs.findLast(holds) ?? boxes.findLast(holds)
 }
 
-/** The patterns and symbols that are drawn, for the key. */
+/** The patterns and symbols that are drawn, for the legend. */
 export function legendVariants(scenes: readonly RowScene[]): readonly string[] {
-  const items = scenes.flatMap(({ boxes, glyphs }) => [
-    ...boxes.map(({ bar }) => bar),
-    ...glyphs.map(({ mark }) => mark),
-  ])
-  const hasShades = items.some(({ variant, task }) => variant === 'serving' && (task?.version ?? 1) > 1)
-  return [...new Set(items.map(({ variant }) => variant)), ...(hasShades ? ['versions'] : [])].sort()
+  const bars = scenes.flatMap(({ boxes }) => boxes.map(({ bar }) => bar))
+  const marks = scenes.flatMap(({ glyphs }) => glyphs.map(({ mark }) => mark))
+  const hasShades = bars.some(({ variant, task }) => variant === 'serving' && (task?.version ?? 1) > 1)
+  return [...new Set([...bars, ...marks].map(({ variant }) => variant)), ...(hasShades ? ['versions'] : [])].sort()
 }

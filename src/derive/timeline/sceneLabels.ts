@@ -3,7 +3,7 @@
  * one or more marks (instants). Each offers several texts, longest first, of which the first that fits is drawn.
  * Bars end at `seenMs`, the furthest time that the user has seen.
  */
-import { greatest, pairs } from 'd3'
+import { greatest, min, pairs } from 'd3'
 import type { Owner } from '../trace/owners.ts'
 import type { Area, Band, Box, Glyph, SceneContext } from './scene.ts'
 import { shareText } from './shareLines.ts'
@@ -46,14 +46,14 @@ const BACKGROUNDS: Readonly<Partial<Record<BarVariant, Label['background']>>> = 
   unhealthy: 'pattern',
 }
 
-function firstFittingLabel(
-  texts: readonly string[],
-  freePx: number,
-  at: Omit<Label, 'text' | 'width'>,
-  context: SceneContext,
-): Label[] {
-  const text = texts.find((one) => context.measure(one) <= freePx)
-  return text === undefined ? [] : [{ ...at, text, width: context.measure(text) }]
+const middleOf = ({ y, height }: Band): number => y + height / 2
+
+/** Where a label may stand, and how much room it has. */
+type Place = Omit<Label, 'text' | 'width'> & { readonly freePx: number }
+
+function firstFittingLabel(texts: readonly string[], { freePx, ...place }: Place, { measure }: SceneContext): Label[] {
+  const text = texts.find((one) => measure(one) <= freePx)
+  return text === undefined ? [] : [{ ...place, text, width: measure(text) }]
 }
 
 /** The widest part of a box that nothing is drawn over. */
@@ -74,7 +74,7 @@ function barLabels(row: TrackRow, boxes: readonly Box[], covers: readonly Extent
     const [left, right] = freePart(box, covers)
     // On a dotted bar, indent the label so that some dots show where the bar begins.
     const x = left + (background === 'dots' ? GAP_PX.afterDots : GAP_PX.normal)
-    return firstFittingLabel(labels, right - x - GAP_PX.tight, { x, y: box.y + box.height / 2, background }, context)
+    return firstFittingLabel(labels, { x, y: middleOf(box), background, freePx: right - x - GAP_PX.tight }, context)
   })
   const sorted = found.toSorted((a, b) => a.x - b.x)
   // A crash loop would repeat its label for every launch.
@@ -90,8 +90,8 @@ function newestLabel(bars: readonly Bar[], band: Band, labels: readonly Label[],
   const last = greatest(labels, ({ x }) => x)
   // Add nothing if the bar has a label already, or the previous label says the same.
   if (last && (last.x >= axis.x(bar.fromMs) || texts.includes(last.text))) return []
-  const at = { x: axis.x(seenMs) + GAP_PX.wide, y: band.y + band.height / 2, background: 'plain' } as const
-  return firstFittingLabel(texts, axis.width + OVERHANG_PX.newest - at.x, at, context)
+  const at = { x: axis.x(seenMs) + GAP_PX.wide, y: middleOf(band), background: 'plain' } as const
+  return firstFittingLabel(texts, { ...at, freePx: axis.width + OVERHANG_PX.newest - at.x }, context)
 }
 
 /** `Crash the master` gives `Crash the…` and `Crash…`. */
@@ -114,34 +114,29 @@ function actionTexts(marks: readonly Mark[], { t }: TimelineWords): readonly str
 }
 
 /** The room to the right of a glyph, up to the next one. */
-type Slot = Pick<Glyph, 'x' | 'y' | 'mark' | 'marks'> & { readonly freePx: number }
+type Slot = Pick<Glyph, 'mark' | 'marks'> & { readonly place: Place }
 
 /** On a workload's bar, a failure is labelled with the failed task's version. */
-function versionLabel({ x, y, mark, freePx }: Slot, context: SceneContext): Label[] {
+function versionLabel({ mark, place }: Slot, context: SceneContext): Label[] {
   const version = mark.task?.version ?? 1
-  return version > 1 ? firstFittingLabel([`v${version}`], freePx, { x, y, background: 'pattern' }, context) : []
+  return version > 1 ? firstFittingLabel([`v${version}`], place, context) : []
 }
 
 /** Why a task ended, in the gap before the row's next bar. */
-function taskEndLabel({ x, y, mark, freePx }: Slot, boxes: readonly Box[], context: SceneContext): Label[] {
-  const nextBarX = boxes.reduce((least, box) => (box.x + box.width > x ? Math.min(least, box.x) : least), Infinity)
-  return firstFittingLabel(mark.text().labels, Math.min(freePx, nextBarX - x), { x, y, background: 'plain' }, context)
+function taskEndLabel({ mark, place }: Slot, boxes: readonly Box[], context: SceneContext): Label[] {
+  const nextBarX = min(boxes, (box) => (box.x + box.width > place.x ? box.x : undefined)) ?? Infinity
+  const freePx = Math.min(place.freePx, nextBarX - place.x)
+  return firstFittingLabel(mark.text().labels, { ...place, freePx, background: 'plain' }, context)
 }
 
 function actionLabels(slots: readonly Slot[], context: SceneContext): Label[] {
   const labels: Label[] = []
   let unnamed: Mark[] = []
-  for (const { x, y, marks, freePx } of slots) {
+  for (const { marks, place } of slots) {
     unnamed = unnamed.concat(marks)
-    // The pattern behind the text may be the zigzag of a collapsed period.
-    const [label] = firstFittingLabel(
-      actionTexts(unnamed, context.words),
-      freePx,
-      { x, y, background: 'pattern' },
-      context,
-    )
+    const [label] = firstFittingLabel(actionTexts(unnamed, context.words), place, context)
     if (label) labels.push(label)
-    if (label || freePx >= CLOSE_ACTIONS_PX) unnamed = []
+    if (label || place.freePx >= CLOSE_ACTIONS_PX) unnamed = []
   }
   return labels
 }
@@ -150,7 +145,8 @@ function markLabels({ kind }: TrackRow, { glyphs, boxes }: RowShapes, context: S
   const slots = glyphs.map((glyph, k): Slot => {
     const x = glyph.x + glyph.width + GAP_PX.tight
     const endX = glyphs[k + 1]?.x ?? context.axis.width + OVERHANG_PX.mark
-    return { ...glyph, x, y: glyph.y + glyph.height / 2, freePx: endX - x - GAP_PX.normal }
+    // The pattern behind the text may be a bar, or the zigzag of a collapsed period.
+    return { ...glyph, place: { x, y: middleOf(glyph), freePx: endX - x - GAP_PX.normal, background: 'pattern' } }
   })
   if (kind === 'workload') return slots.flatMap((slot) => versionLabel(slot, context))
   if (kind === 'instance') return slots.flatMap((slot) => taskEndLabel(slot, boxes, context))
@@ -181,12 +177,12 @@ export function shareLabels(
       const left = Math.max(0, axis.x(fromMs))
       if (right - left < MIN_LABELLED_PX.share || share === 0) continue
       const y = Math.min(yOf(share), band.y + band.height - TEXT_PX.belowMiddle)
-      const [from, to] = freePart(
-        { x: left, width: right - left },
-        labels.filter((it) => Math.abs(it.y - y) < TEXT_PX.line),
-      )
-      const [value, at] = [shareText(words, share), { x: from + GAP_PX.wide, y, background: 'pattern', owner } as const]
-      labels.push(...firstFittingLabel([`${name} ${value}`, value], to - at.x - GAP_PX.normal, at, context))
+      const neighbours = labels.filter((label) => Math.abs(label.y - y) < TEXT_PX.line)
+      const [from, to] = freePart({ x: left, width: right - left }, neighbours)
+      const x = from + GAP_PX.wide
+      const place: Place = { x, y, freePx: to - x - GAP_PX.normal, background: 'pattern', owner }
+      const value = shareText(words, share)
+      labels.push(...firstFittingLabel([`${name} ${value}`, value], place, context))
     }
   return labels
 }

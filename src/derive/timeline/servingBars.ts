@@ -1,11 +1,10 @@
-/** Timeline bars for one workload, or the sum of several: serving instances out of the desired number. */
+/** Timeline bars for one workload (an app or job), or the sum of several: serving instances out of those wanted. */
 import { partitionPoint } from '#base/search.ts'
 import type { Why } from '#model/explanation.ts'
 import { countStepsUntil, stepsToSpans, tasksUntil } from '../history/steps.ts'
 import type { InstanceCounts, Span, RecordStamp, Wait, Workload } from '../history/types.ts'
 import { waitsOf } from '../history/waits.ts'
-import { whoCountsAsRunning } from './whoCounts.ts'
-import { endMark, endStepAt } from './taskBars.ts'
+import { endMark, endStepAt, whoCountsAsRunning } from './taskBars.ts'
 import { lengthText } from './times.ts'
 import type { Bar, BarVariant, ItemText, Mark, RowContent, SeenRun } from './types.ts'
 
@@ -22,14 +21,7 @@ interface Segment extends CountsStep {
 }
 
 /** Causes of waiting that occur in a normal launch, and do not mark instances as missing. */
-const NORMAL_LAUNCH_CAUSES: ReadonlySet<Why | null> = new Set([
-  null,
-  'OffersSuppressed',
-  'Starting',
-  'Pulling',
-  'Unhealthy',
-  'NotReady',
-] as const)
+const NORMAL_LAUNCH_CAUSES = new Set<Why>(['OffersSuppressed', 'Starting', 'Pulling', 'Unhealthy', 'NotReady'])
 
 function isSame(a: Segment, b: Segment): boolean {
   return (['wanted', 'running', 'serving', 'unconfirmed', 'wait'] as const).every((key) => a[key] === b[key])
@@ -143,7 +135,7 @@ function barsOf(
     // The tasks of a job are meant to end.
     const hasLost = serving < peakServing && workload?.kind !== 'job'
     const hasFailed = failuresBefore(toMs) > failuresBefore(shortageStartMs)
-    const isStuck = !NORMAL_LAUNCH_CAUSES.has(wait?.why ?? null)
+    const isStuck = wait?.why && !NORMAL_LAUNCH_CAUSES.has(wait.why)
     bars.push(barOf(run, segment, hasLost || hasFailed || isStuck ? 'missing' : 'starting', workload))
   }
   return bars
@@ -178,7 +170,8 @@ export function sumContent(run: SeenRun, workloads: readonly Workload[]): RowCon
   for (const event of run.history.events) {
     if (event.step.ordinal > run.ordinal) break
     if (event.kind !== 'counts' || !newest.has(event.workload)) continue
-    const [{ step }, before] = [event, newest.get(event.workload)]
+    const { step } = event
+    const before = newest.get(event.workload)
     newest.set(event.workload, step)
     // One workload's surplus must not hide another's shortage.
     serving += Math.min(step.serving, step.wanted) - Math.min(before?.serving ?? 0, before?.wanted ?? 0)

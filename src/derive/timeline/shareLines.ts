@@ -9,6 +9,7 @@ const MAX_LINES = 7
 /** An offer raises a share until it is answered. If that takes less than this, the spike is left out. */
 const QUICK_ANSWER_MS = 100
 
+/** The corners of a share's line, up to the series' point `last`. */
 function stepsOf(trace: TraceStore, series: Series, last: number, now: number): ShareLine['steps'] {
   const { ats, values, ordinals } = series
   const steps: [number, number][] = []
@@ -31,12 +32,9 @@ export function shareLines({ trace, ordinal, at, names }: SeenRun): readonly Sha
     if (lines.length >= MAX_LINES) break
     const last = trace.pointAt(series, ordinal)
     const { framework } = shareOwner(trace, series)
-    if (framework !== null && last >= 0)
-      lines.push({
-        owner: { framework, app: null },
-        name: names.component(framework),
-        steps: stepsOf(trace, series, last, at),
-      })
+    if (framework === null || last < 0) continue
+    const steps = stepsOf(trace, series, last, at)
+    lines.push({ owner: { framework, app: null }, name: names.component(framework), steps })
   }
   return lines
 }

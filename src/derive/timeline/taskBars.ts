@@ -6,7 +6,6 @@
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { stepsToSpans } from '../history/steps.ts'
 import type { EndStep, Task, TaskState, TaskStep } from '../history/types.ts'
-import { whoCountsAsRunning } from './whoCounts.ts'
 import type { Bar, BarVariant, ItemText, Mark, SeenRun } from './types.ts'
 
 const VARIANTS: Readonly<Record<TaskState, BarVariant>> = {
@@ -21,6 +20,17 @@ const VARIANTS: Readonly<Record<TaskState, BarVariant>> = {
 function variantOf(step: TaskStep): BarVariant | null {
   if (step.state === 'ended') return step.discrepancy === 'stillRunning' ? 'unreachable' : null
   return step.discrepancy !== null && step.state === 'running' ? 'unconfirmed' : VARIANTS[step.state]
+}
+
+/**
+ * Names who still counts an out-of-contact task as running: the master or the scheduler.
+ * A master that has crashed has forgotten all tasks, and its successor knows only those of agents that returned.
+ * `toMs`: the end of the bar, whose label a later crash must not change.
+ */
+export function whoCountsAsRunning({ history, ordinal, words }: SeenRun, toMs: number): string {
+  const crash = history.component('master')?.steps[0]
+  const hasFailedOver = crash !== undefined && crash.ordinal <= ordinal && crash.atMs < toMs
+  return words.t(hasFailedOver ? 'counter.scheduler' : 'counter.master')
 }
 
 /** The state, longest text first. The texts `fact.*` describe a discrepancy, and who still counts the task. */
@@ -91,6 +101,6 @@ export function endMark(run: SeenRun, task: Task): readonly Mark[] {
     const shortest = cause === 'givenUp' || cause === 'health' ? [run.words.t('end.short.killed')] : []
     return { labels: [full, short, ...shortest], detail: detailOf(run, task, full) }
   }
-  const variant = cause === 'finished' && planned ? 'finished' : planned ? 'stopped' : 'failed'
-  return [{ variant, fromMs: step.atMs, ordinal: step.ordinal, task, text }]
+  const plannedVariant = cause === 'finished' ? 'finished' : 'stopped'
+  return [{ variant: planned ? plannedVariant : 'failed', fromMs: step.atMs, ordinal: step.ordinal, task, text }]
 }

@@ -1,7 +1,7 @@
 /** Incremental index of the history for the timeline: times of changes, troubled workloads, and each task's row. */
 import { getOrAdd } from '#base/collections.ts'
 import { partitionPoint, lastAtMost } from '#base/search.ts'
-import type { History, HistoryEvent, Task, TaskState, Workload } from '../history/types.ts'
+import type { History, HistoryEvent, Task, TaskState, TaskStep, Workload } from '../history/types.ts'
 
 /** A row of tasks that follow each other on one agent. */
 export type TaskLane = readonly [Task, ...Task[]]
@@ -9,16 +9,13 @@ export type TaskLane = readonly [Task, ...Task[]]
 /** Changes that are closer than this cannot enclose a quiet period. */
 const CHANGE_GAP_MS = 1000
 
-function isTrouble(event: HistoryEvent): boolean {
-  if (event.kind !== 'task') return false
-  const { step } = event
+function isTrouble(step: TaskStep): boolean {
   if (step.state === 'ended') return !step.end.planned
   return step.state === 'unhealthy' || step.state === 'unreachable' || step.discrepancy !== null
 }
 
-function isReplacement(event: HistoryEvent): boolean {
-  if (event.kind === 'version') return event.step.number > 1
-  const cause = event.kind === 'task' && event.step.state === 'ended' ? event.step.end.cause : null
+function isPlannedReplacement(step: TaskStep): boolean {
+  const cause = step.state === 'ended' ? step.end.cause : null
   return cause === 'drain' || cause === 'maintenance' || cause === 'user'
 }
 
@@ -35,6 +32,7 @@ function isFree(lane: TaskLane, next: Task): boolean {
   return !was('unreachable') && (version === next.version || !was('running'))
 }
 
+/** Assigns the tasks of one workload to rows. */
 class Lanes {
   readonly all: TaskLane[] = []
   private readonly byAgent = new Map<string, [Task, ...Task[]][]>()
@@ -45,7 +43,11 @@ class Lanes {
       const lanes = getOrAdd(this.byAgent, task.agent, () => [])
       const free = lanes.find((lane) => isFree(lane, task))
       if (free) free.push(task)
-      else this.all.push((lanes[lanes.length] = [task]))
+      else {
+        const lane: [Task] = [task]
+        lanes.push(lane)
+        this.all.push(lane)
+      }
     }
     this.placed = tasks.length
   }
@@ -53,6 +55,7 @@ class Lanes {
 
 class TimelineIndex {
   private readonly changesMs: number[] = []
+  /** These two maps hold ordinals: indexes of trace records. */
   private readonly firstTrouble = new Map<Workload, number>()
   private readonly firstReplacement = new Map<Workload, number>()
   private readonly lanes = new Map<Workload, Lanes>()
@@ -63,9 +66,11 @@ class TimelineIndex {
       const event = events[this.eventsRead] as HistoryEvent
       const { atMs, ordinal } = event.step
       if (atMs >= (this.changesMs.at(-1) ?? -Infinity) + CHANGE_GAP_MS) this.changesMs.push(atMs)
-      const workload = event.kind === 'task' ? event.task.workload : event.kind === 'version' ? event.workload : null
-      const firsts = isTrouble(event) ? this.firstTrouble : isReplacement(event) ? this.firstReplacement : null
-      if (workload && firsts && !firsts.has(workload)) firsts.set(workload, ordinal)
+      if (event.kind === 'version' && event.step.number > 1)
+        getOrAdd(this.firstReplacement, event.workload, () => ordinal)
+      if (event.kind !== 'task') continue
+      if (isTrouble(event.step)) getOrAdd(this.firstTrouble, event.task.workload, () => ordinal)
+      else if (isPlannedReplacement(event.step)) getOrAdd(this.firstReplacement, event.task.workload, () => ordinal)
     }
   }
 
