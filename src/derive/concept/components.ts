@@ -9,7 +9,7 @@
  *
  * Source: docs/reference/launch-steps.md#layers.
  */
-import { agentOf, ownerOf, roleOf, type Role } from '#model/roles.ts'
+import { agentOf, ownerOf, roleOf } from '#model/roles.ts'
 import type { Components } from '../trace/components.ts'
 
 /** From top to bottom. */
@@ -95,28 +95,23 @@ export class ConceptComponents {
     // A suffix such as `~2` tells instances of one component apart; they share a box.
     const id = (ownerOf(component) ?? component).replace(/~\d+(?=$|@)/, '')
     const role = roleOf(id, (name) => this.agents.has(name))
-    const control = this.controlBoxOf(id, role)
-    if (control) return control
-    const taskAgent = (): string | null => (role === 'task' ? agentOfTask(id.slice('task:'.length)) : null)
-    const agent = this.hostAgent(id) ?? taskAgent() ?? this.hostAgent(ownerOf(other) ?? other)
-    return agent === null ? null : this.executionBoxOf(executionBoxKind(role), agent)
-  }
-
-  private controlBoxOf(id: string, role: Role): Box | null {
     if (role === 'client' || role === 'registry') return this.box(role) ?? null
     if (role === 'master' || role === 'allocator' || role === 'observer') return this.box('master') ?? null
-    if (role !== 'scheduler' && role !== 'driver') return null
-    const framework = role === 'driver' ? id.slice('driver:'.length) : id
-    return this.box(framework) ?? this.box('schedulers') ?? null
+    if (role === 'scheduler' || role === 'driver') return this.boxOrGroup(id.replace(/^driver:/, ''), 'schedulers')
+    const taskAgent = (): string | null => (role === 'task' ? agentOfTask(id.slice('task:'.length)) : null)
+    const agent = this.hostAgent(id) ?? taskAgent() ?? this.hostAgent(ownerOf(other) ?? other)
+    if (agent === null) return null
+    if (role === 'agent' || role === 'updates') return this.boxOrGroup(agent, 'agents')
+    const part = role === 'task' || role === 'process' ? 'task' : 'executor'
+    return this.boxOrGroup(`${part}@${agent}`, `${part}@*`)
   }
 
   private hostAgent(id: string): string | null {
     return roleOf(id, (name) => this.agents.has(name)) === 'agent' ? id : agentOf(id)
   }
 
-  private executionBoxOf(part: 'agent' | 'executor' | 'task', agent: string): Box | null {
-    const prefix = part === 'agent' ? '' : `${part}@`
-    return this.box(`${prefix}${agent}`) ?? this.box(part === 'agent' ? 'agents' : `${prefix}*`) ?? null
+  private boxOrGroup(id: string, groupId: string): Box | null {
+    return this.box(id) ?? this.box(groupId) ?? null
   }
 }
 
@@ -136,11 +131,6 @@ function columnsPerSide(frameworks: number, agents: number, columns: number): { 
 /** Ids with their own column; a final `null` stands for the group of the rest. */
 function columnsOf(ids: readonly string[], columns: number): readonly (string | null)[] {
   return ids.length <= columns ? ids : [...ids.slice(0, columns - 1), null]
-}
-
-function executionBoxKind(role: Role): 'agent' | 'executor' | 'task' {
-  if (role === 'agent' || role === 'updates') return 'agent'
-  return role === 'task' || role === 'process' ? 'task' : 'executor'
 }
 
 /** The box of one component. */

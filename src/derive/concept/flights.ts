@@ -98,7 +98,6 @@ function flightOf(
   // `boxOf` also takes the message's other end, which can tell on which agent a task is.
   const from = components.boxOf(sender, receiver, agentOfTask)
   const to = components.boxOf(receiver, sender, agentOfTask)
-  return from && to
-    ? [{ messageType: run.messageTypeOf(sent), launchStep: trace.stepOf(sent), from, to, ...progress }]
-    : []
+  if (!from || !to) return []
+  return [{ messageType: run.messageTypeOf(sent), launchStep: trace.stepOf(sent), from, to, ...progress }]
 }

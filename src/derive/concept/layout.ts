@@ -3,6 +3,8 @@
  * client, schedulers and master on the left, and tasks, executors and agents on the right. Wires connect the boxes, and
  * messages move along them. Positions are in px from the top left corner.
  */
+import { clamp } from '#base/clamp.ts'
+import { pairs, sum } from 'd3'
 import type { Point } from '../charts/geometry.ts'
 import { LAYERS, type Box, type ConceptComponents, type Layer } from './components.ts'
 
@@ -13,6 +15,7 @@ export interface Rect extends Point {
 
 /** A line of the figure. `logical`: connects the two sides of one layer, but no message takes this path. */
 export interface Wire {
+  /** Ids of the boxes at its ends. */
   readonly a: string
   readonly b: string
   readonly points: readonly Point[]
@@ -20,7 +23,6 @@ export interface Wire {
   readonly logical: boolean
   /** Key of the interface's name; set only on the first line of its kind. */
   readonly label: WireLabel | null
-  readonly labelAt: Point
 }
 
 export type WireLabel = 'rest' | 'schedulerApi' | 'bash' | 'executorApi' | 'internalApi'
@@ -95,7 +97,7 @@ export function conceptLayout(components: ConceptComponents, widthPx: number, he
   const freeWidth = widthPx - fixed
   const preferred = Math.min(sizes.maxSideGap, freeWidth * SIDE_GAP_SHARE, freeWidth - columns * sizes.minColumn)
   const gap = Math.max(sizes.minSideGap, preferred)
-  const column = Math.min(sizes.maxColumn, Math.max(sizes.minColumn, (freeWidth - gap) / columns))
+  const column = clamp((freeWidth - gap) / columns, sizes.minColumn, sizes.maxColumn)
   const used = fixed + columns * column + gap
   const width = Math.max(widthPx, used)
   // The figure is centred in the room beside the names.
@@ -114,8 +116,8 @@ export function conceptLayout(components: ConceptComponents, widthPx: number, he
 }
 
 function rectOf(box: Box, components: ConceptComponents, { sizes, column, gap, left, row }: Grid): Rect {
-  const height = Math.min(BOX_HEIGHT.max, Math.max(BOX_HEIGHT.min, row * BOX_HEIGHT.shareOfRow))
-  const y = LAYERS.indexOf(box.layer) * row + (row - height) / 2 + (sizes.layerNameWidth === 0 ? NARROW_BOX_SHIFT : 0)
+  const height = clamp(row * BOX_HEIGHT.shareOfRow, BOX_HEIGHT.min, BOX_HEIGHT.max)
+  const y = LAYERS.indexOf(box.layer) * row + (row - height) / 2 + (sizes === NARROW ? NARROW_BOX_SHIFT : 0)
   const sideLeft = box.side === 'control' ? left : left + components.controlColumns * column + gap
   const spansSide = box.column < 0
   const x = spansSide ? sideLeft : sideLeft + box.column * column
@@ -123,13 +125,9 @@ function rectOf(box: Box, components: ConceptComponents, { sizes, column, gap, l
   return { x: x + sizes.boxGap / 2, y, width, height }
 }
 
-function middle(rect: Rect): number {
-  return rect.x + rect.width / 2
-}
-
 /** Vertical line between two boxes of one column, from edge to edge. */
 function verticalLine(upper: Rect, lower: Rect): readonly Point[] {
-  const x = upper.width > lower.width ? middle(lower) : middle(upper)
+  const x = centre(upper.width > lower.width ? lower : upper).x
   return [
     { x, y: upper.y + upper.height },
     { x, y: lower.y },
@@ -148,7 +146,7 @@ function lineBelowRow(master: Rect, agent: Rect, grid: Grid): readonly Point[] {
   const y = master.y + master.height / 2
   const x = master.x + master.width + grid.gap * DETOUR.shareOfSideGap
   const below = master.y + master.height + Math.min(DETOUR.maxDepth, (grid.row - master.height) * DETOUR.shareOfRowGap)
-  const up = middle(agent)
+  const up = centre(agent).x
   return [
     { x: master.x + master.width, y },
     { x, y },
@@ -160,19 +158,17 @@ function lineBelowRow(master: Rect, agent: Rect, grid: Grid): readonly Point[] {
 
 function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>, grid: Grid): Wire[] {
   const at = (id: string): Rect => rects.get(id) as Rect
-  const labelled = new Set<WireLabel>()
   const wires: Wire[] = []
   const add = (a: string, b: string, points: readonly Point[], label: WireLabel | null, dashed = false): void => {
-    const shown = label !== null && !labelled.has(label) ? label : null
-    if (shown) labelled.add(shown)
-    wires.push({ a, b, points, dashed, logical: dashed && label === null, label: shown, labelAt: centreOf(points) })
+    const shown = wires.some((wire) => wire.label === label) ? null : label
+    wires.push({ a, b, points, dashed, logical: dashed && label === null, label: shown })
   }
-  const agents = components.boxes.filter(({ layer, side }) => layer === 'core' && side === 'execution')
-  for (const box of components.boxes) {
-    if (box.layer === 'service' && box.side === 'control') {
-      add('client', box.id, verticalLine(at('client'), at(box.id)), 'rest')
-      add(box.id, 'master', verticalLine(at(box.id), at('master')), 'schedulerApi')
-    }
+  const boxesIn = (layer: Layer, side: Box['side']) =>
+    components.boxes.filter((it) => it.layer === layer && it.side === side)
+  const agents = boxesIn('core', 'execution')
+  for (const box of boxesIn('service', 'control')) {
+    add('client', box.id, verticalLine(at('client'), at(box.id)), 'rest')
+    add(box.id, 'master', verticalLine(at(box.id), at('master')), 'schedulerApi')
   }
   for (const agent of agents) {
     const name = agent.agent ?? '*'
@@ -186,27 +182,19 @@ function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>
   // Logical lines between the sides of the upper layers; the actual messages go down, across and up again.
   // Source: docs/reference/launch-steps.md#layers.
   for (const layer of ['application', 'service'] as const) {
-    const left = components.boxes.findLast((box) => box.layer === layer && box.side === 'control')
-    const right = components.boxes.find((box) => box.layer === layer && box.side === 'execution')
+    const left = boxesIn(layer, 'control').at(-1)
+    const [right] = boxesIn(layer, 'execution')
     if (left && right) add(left.id, right.id, horizontalLine(at(left.id), at(right.id)), null, true)
   }
   return wires
 }
 
-/** Middle of a straight line, or of the first vertical part of one with corners. */
-function centreOf(points: readonly Point[]): Point {
-  const [p, q] = (points.length > 2 ? points.slice(1, 3) : points) as [Point, Point]
-  return { x: (p.x + q.x) / 2, y: (p.y + q.y) / 2 }
-}
-
 /** Position of an interface's name: above a horizontal line, or beside a vertical one and above the border of the bands. */
-export function wireLabelPosition({
-  points,
-  labelAt: { x, y },
-}: Wire): Point & { readonly anchor: 'start' | 'middle' } {
-  const [p, q] = points
-  const isLevel = points.length === 2 && p?.y === q?.y
-  return isLevel ? { x, y: y - 26, anchor: 'middle' } : { x: x + 15, y: y - 6, anchor: 'start' }
+export function wireLabelPosition({ points }: Wire): Point & { readonly anchor: 'start' | 'middle' } {
+  // A line with corners has its name at its first vertical part.
+  const [p, q] = (points.length > 2 ? points.slice(1, 3) : points) as [Point, Point]
+  const [x, y] = [(p.x + q.x) / 2, (p.y + q.y) / 2]
+  return p.y === q.y ? { x, y: y - 26, anchor: 'middle' } : { x: x + 15, y: y - 6, anchor: 'start' }
 }
 
 const WIRE_NAME_WIDTH = 104
@@ -229,14 +217,11 @@ export function obstacles({ rects, wires, bands, narrow }: ConceptLayout): reado
 export function messagePath(layout: ConceptLayout, from: Box, to: Box): readonly Point[] {
   const a = layout.rects.get(from.id) as Rect
   if (from.id === to.id) return loop(a)
-  const wire = layout.wires.find(
-    (other) =>
-      !other.logical && ((other.a === from.id && other.b === to.id) || (other.a === to.id && other.b === from.id)),
-  )
+  const isEnd = (id: string): boolean => id === from.id || id === to.id
+  const wire = layout.wires.find((one) => !one.logical && isEnd(one.a) && isEnd(one.b))
   if (wire) return offsetPath(wire.a === from.id ? wire.points : wire.points.toReversed(), MESSAGE_OFFSET_PX)
   const b = layout.rects.get(to.id) as Rect
-  const ends = [centre(a), centre(b)] as const
-  return offsetPath([edgeTowards(a, ends[1]), edgeTowards(b, ends[0])], MESSAGE_OFFSET_PX)
+  return offsetPath([edgeTowards(a, centre(b)), edgeTowards(b, centre(a))], MESSAGE_OFFSET_PX)
 }
 
 /** Path within one box: out at its upper edge and in again. */
@@ -266,15 +251,13 @@ function edgeTowards(rect: Rect, to: Point): Point {
 
 /** A path shifted to the right of its direction; corners stay right angles. */
 export function offsetPath(points: readonly Point[], by: number): readonly Point[] {
-  const normals = points.slice(1).map((q, i) => normalOf(points[i] as Point, q))
+  const normals = pairs(points, normalOf)
   return points.map(({ x, y }, i) => {
-    const before = normals[i - 1]
-    const after = normals[i]
-    const turns = before && after && (before.x !== after.x || before.y !== after.y)
-    const [nx, ny] = turns
-      ? [before.x + after.x, before.y + after.y]
-      : [(after ?? before)?.x ?? 0, (after ?? before)?.y ?? 0]
-    return { x: x + nx * by, y: y + ny * by }
+    const before = normals[Math.max(0, i - 1)] as Point
+    const after = normals[i] ?? before
+    const isCorner = before.x !== after.x || before.y !== after.y
+    const shift = isCorner ? { x: before.x + after.x, y: before.y + after.y } : after
+    return { x: x + shift.x * by, y: y + shift.y * by }
   })
 }
 
@@ -293,8 +276,8 @@ export interface PathPoint extends Point {
 
 /** Position at a fraction, 0..1, of a path's length. */
 export function pointAlongPath(points: readonly Point[], fraction: number): PathPoint {
-  const lengths = points.slice(1).map((q, i) => Math.hypot(q.x - (points[i] as Point).x, q.y - (points[i] as Point).y))
-  let remaining = Math.min(1, Math.max(0, fraction)) * lengths.reduce((sum, length) => sum + length, 0)
+  const lengths = pairs(points, (p, q) => Math.hypot(q.x - p.x, q.y - p.y))
+  let remaining = clamp(fraction, 0, 1) * sum(lengths)
   let i = 0
   while (i < lengths.length - 1 && remaining > (lengths[i] as number)) {
     remaining -= lengths[i] as number

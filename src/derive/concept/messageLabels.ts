@@ -2,6 +2,7 @@
  * Places the labels of moving messages in the concept figure, an animated architecture diagram. A label stands next to
  * its message, never overlaps another label, and stays outside the boxes if possible.
  */
+import { clamp } from '#base/clamp.ts'
 import type { Rect } from './layout.ts'
 
 export interface LabelRequest {
@@ -28,7 +29,6 @@ const GAP_PX = 13
 const MARGIN = { x: 4, y: 2 }
 const OFFSET_STEP_PX = LABEL_HEIGHT_PX + 4
 
-const NEAR_OFFSETS = [0] as const
 const ALL_OFFSETS = [0, 1, 2, 3, -1, -2, -3].map((steps) => steps * OFFSET_STEP_PX)
 
 interface Area {
@@ -39,13 +39,12 @@ interface Area {
 
 /** Places labels in order of importance; a later label without room is omitted. */
 export function placeMessageLabels(requests: readonly LabelRequest[], area: Area): PlacedLabel[] {
+  const isClearOf = (others: readonly Rect[]) => (rect: Rect) => !others.some((other) => rectsOverlap(rect, other))
   const taken: Rect[] = []
   const labels: PlacedLabel[] = []
   for (const request of requests) {
-    const clearOfLabels = candidates(request, area, request.isOptional ? NEAR_OFFSETS : ALL_OFFSETS).filter((rect) =>
-      taken.every((other) => !rectsOverlap(rect, other)),
-    )
-    const clearOfBoxes = clearOfLabels.find((rect) => area.boxes.every((box) => !rectsOverlap(rect, box)))
+    const clearOfLabels = candidates(request, area).filter(isClearOf(taken))
+    const clearOfBoxes = clearOfLabels.find(isClearOf(area.boxes))
     const found = clearOfBoxes ?? (request.isOptional ? undefined : clearOfLabels[0])
     if (!found) continue
     taken.push(found)
@@ -55,24 +54,19 @@ export function placeMessageLabels(requests: readonly LabelRequest[], area: Area
 }
 
 /** Candidate positions: first to the right of the direction, then to the left, then further away. */
-function candidates({ x, y, ux, uy, width }: LabelRequest, area: Area, offsets: readonly number[]): Rect[] {
+function candidates({ x, y, ux, uy, width, isOptional }: LabelRequest, area: Area): Rect[] {
   const isVertical = Math.abs(uy) > Math.abs(ux)
   // `side` is 1 for right and -1 for left. (-uy, ux) is the unit vector to the right of the direction.
   const rectBeside = (side: number, extraOffset: number): Rect => {
     const distance = GAP_PX + (isVertical ? width : LABEL_HEIGHT_PX) / 2
     const cx = x - uy * side * distance
-    const cy = y + ux * side * (distance + extraOffset) + (isVertical ? extraOffset * Math.sign(side) : 0)
-    return clampToArea({ x: cx - width / 2, y: cy - LABEL_HEIGHT_PX / 2, width, height: LABEL_HEIGHT_PX }, area)
+    const cy = y + ux * side * (distance + extraOffset) + (isVertical ? extraOffset * side : 0)
+    const left = clamp(cx - width / 2, MARGIN.x, area.width - width - MARGIN.x)
+    const top = clamp(cy - LABEL_HEIGHT_PX / 2, MARGIN.y, area.height - LABEL_HEIGHT_PX - MARGIN.y)
+    return { x: left, y: top, width, height: LABEL_HEIGHT_PX }
   }
+  const offsets = isOptional ? [0] : ALL_OFFSETS
   return offsets.flatMap((extraOffset) => [rectBeside(1, extraOffset), rectBeside(-1, extraOffset)])
-}
-
-function clampToArea(rect: Rect, { width, height }: Area): Rect {
-  return {
-    ...rect,
-    x: Math.min(Math.max(MARGIN.x, rect.x), Math.max(MARGIN.x, width - rect.width - MARGIN.x)),
-    y: Math.min(Math.max(MARGIN.y, rect.y), Math.max(MARGIN.y, height - rect.height - MARGIN.y)),
-  }
 }
 
 export function rectsOverlap(a: Rect, b: Rect): boolean {
