@@ -10,7 +10,7 @@ export interface Bracket {
   readonly last: number
 }
 
-const KINDS: Readonly<Record<StoryMessage['meaning']['is'], BracketKind | null>> = {
+const KINDS: Readonly<Record<StoryMessage['meaning'], BracketKind | null>> = {
   finds: null,
   asks: null,
   offers: 'offer',
@@ -23,9 +23,9 @@ const KINDS: Readonly<Record<StoryMessage['meaning']['is'], BracketKind | null>>
 export function bracketsOf(messages: readonly StoryMessage[]): readonly Bracket[] {
   const found: Bracket[] = []
   messages.forEach(({ meaning }, i) => {
-    const kind = KINDS[meaning.is]
-    const last = found.at(-1)
-    if (last && last.kind === kind && last.last === i - 1) found[found.length - 1] = { ...last, last: i }
+    const kind = KINDS[meaning]
+    const previous = found.at(-1)
+    if (previous?.kind === kind && previous.last === i - 1) found[found.length - 1] = { ...previous, last: i }
     else if (kind !== null) found.push({ kind, first: i, last: i })
   })
   return found

@@ -5,7 +5,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { messageEntry } from '#model/messages/index.ts'
 import { roleOf } from '#model/roles.ts'
-import { KIND_BY_MEANING, storyOf, type StoryMessage } from './messages.ts'
+import { storyOf, type StoryMessage } from './messages.ts'
 
 function narrated(document: ScenarioDocument): ReturnType<typeof storyOf> {
   const parsed = parseScenario(document)
@@ -13,10 +13,8 @@ function narrated(document: ScenarioDocument): ReturnType<typeof storyOf> {
   return storyOf(runOf(parsed.value))
 }
 
-const line = ({ step, from, to, meaning }: StoryMessage): string =>
-  `${step} ${from} > ${to}: ${Object.values(meaning)
-    .map((part) => (typeof part === 'object' ? JSON.stringify(part) : String(part)))
-    .join(' ')}`
+const line = ({ step, from, to, meaning, app, offered, state }: StoryMessage): string =>
+  `${step} ${from} > ${to}: ${[meaning, JSON.stringify(offered) ?? app, state].join(' ').trim()}`
 
 describe('the story of the first app', () => {
   const { narrated: steps, laterUpdates } = narrated(FIRST_APP)
@@ -25,17 +23,17 @@ describe('the story of the first app', () => {
     expect(steps.map(line)).toMatchInlineSnapshot(`
       [
         "1 client > scheduler: finds",
-        "2 master > scheduler: offers {"cpus":1,"memMb":128} true",
+        "2 master > scheduler: offers {"cpus":1,"memMb":128}",
         "3 scheduler > master: declines",
         "4 client > scheduler: asks my-app",
-        "5 master > scheduler: offers {"cpus":1,"memMb":128} false",
+        "5 master > scheduler: offers {"cpus":1,"memMb":128}",
         "6 scheduler > master: accepts my-app",
         "7 master > agent: launches my-app",
         "8 agent > executor: launches my-app",
-        "9 executor > agent: reports my-app starting",
-        "10 agent > master: reports my-app starting",
-        "11 master > scheduler: reports my-app starting",
-        "12 scheduler > client: reports my-app starting",
+        "9 executor > agent: reports my-app TASK_STARTING",
+        "10 agent > master: reports my-app TASK_STARTING",
+        "11 master > scheduler: reports my-app TASK_STARTING",
+        "12 scheduler > client: reports my-app TASK_STARTING",
       ]
     `)
   })
@@ -43,10 +41,10 @@ describe('the story of the first app', () => {
   it('repeats the reports for the running app', () => {
     expect(laterUpdates.map(line)).toMatchInlineSnapshot(`
       [
-        "9 executor > agent: reports my-app running",
-        "10 agent > master: reports my-app running",
-        "11 master > scheduler: reports my-app running",
-        "12 scheduler > client: reports my-app running",
+        "9 executor > agent: reports my-app TASK_RUNNING",
+        "10 agent > master: reports my-app TASK_RUNNING",
+        "11 master > scheduler: reports my-app TASK_RUNNING",
+        "12 scheduler > client: reports my-app TASK_RUNNING",
       ]
     `)
   })
@@ -57,9 +55,9 @@ it('draws each message as the lab does', () => {
   if (!parsed.ok) throw new Error('the scenario is valid')
   const trace = runOf(parsed.value)
   const role = (n: number) => roleOf(trace.text(n), (id) => id === 'agent-1')
-  for (const { sent, meaning } of storyOf(trace).narrated) {
+  for (const { sent, kind } of storyOf(trace).narrated) {
     const name = trace.nameAt(sent)
     const entry = messageEntry(name, role(trace.from[sent] as number), role(trace.to[sent] as number))
-    expect([name, entry?.kind]).toEqual([name, KIND_BY_MEANING[meaning.is]])
+    expect([name, entry?.kind]).toEqual([name, kind])
   }
 })

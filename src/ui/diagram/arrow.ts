@@ -14,7 +14,7 @@ export interface Arrow {
   /** Radius of the number's disc, px. */
   readonly radius: number
   /** Position among messages that are animated one after the other, from 0. */
-  readonly turn?: number
+  readonly turn?: number | undefined
   /** Distance by which the number is moved up from the middle of the line, px. */
   readonly lift?: number
 }

@@ -11,12 +11,12 @@ export const LAUNCH_STEP = 8
 
 /** The task's first status update reaches the client. */
 const LAST_STEP = 12
+const AGENT = 'agent-1'
 /** The size of the scenario's agent, shown until the simulation has registered it. */
 const PLACEHOLDER_RESOURCES = { cpus: 1, memMb: 128 }
 
 export interface BoxInputs {
   readonly trace: TraceStore
-  readonly agent: string
   /** Delivered messages. */
   readonly past: readonly StoryMessage[]
   /** Whether the start screen's looping animation is shown, in which an app is already being requested. */
@@ -24,17 +24,14 @@ export interface BoxInputs {
 }
 
 /** Id of the requested app. */
-function appOf(past: readonly StoryMessage[]): string {
-  const asked = past.findLast(({ meaning }) => meaning.is === 'asks')?.meaning
-  return asked?.is === 'asks' ? asked.app : 'my-app'
-}
+const appOf = (past: readonly StoryMessage[]): string => past.at(-1)?.app ?? 'my-app'
 
-function agentText({ trace, agent, past, isOpening }: BoxInputs, { say, amount, cpus }: StoryWords): string {
-  const registration = trace.series.get(`agent/${agent}`)?.ordinals[0]
-  const initial = registration === undefined ? null : freeOnAgent(trace, agent, registration)
+function agentText({ trace, past, isOpening }: BoxInputs, { say, amount, cpus }: StoryWords): string {
+  const registration = trace.series.get(`agent/${AGENT}`)?.ordinals[0]
+  const initial = registration === undefined ? null : freeOnAgent(trace, AGENT, registration)
   if (isOpening || !initial) return say('at.agent', { amount: amount(initial ?? PLACEHOLDER_RESOURCES) })
   const lastMessage = past.at(-1)
-  const free = (lastMessage && freeOnAgent(trace, agent, lastMessage.delivered)) ?? initial
+  const free = (lastMessage && freeOnAgent(trace, AGENT, lastMessage.delivered)) ?? initial
   return free.cpus > 0
     ? say('at.agent.free', { amount: amount(free) })
     : say('at.agent.taken', { cpus: cpus(initial.cpus), app: appOf(past) })
@@ -43,7 +40,7 @@ function agentText({ trace, agent, past, isOpening }: BoxInputs, { say, amount, 
 export function boxTexts(inputs: BoxInputs, words: StoryWords): Readonly<Record<BoxRole, string>> {
   const { past, isOpening } = inputs
   const { say } = words
-  const isAsked = past.some(({ meaning }) => meaning.is === 'asks')
+  const isAsked = past.some(({ meaning }) => meaning === 'asks')
   const app = appOf(past)
   const isLaunched = past.some(({ step }) => step === LAUNCH_STEP)
   // The process already runs when its first report reaches the client, in the last step.

@@ -11,8 +11,8 @@ export function element(tag: string, className: string, text = ''): HTMLElement 
   return node
 }
 
-export function find<E extends HTMLElement = HTMLElement>(host: HTMLElement, selector: string): E {
-  const found = host.querySelector<E>(selector)
+export function find(host: HTMLElement, selector: string): HTMLElement {
+  const found = host.querySelector<HTMLElement>(selector)
   if (!found) throw new Error(`Broken assumption: the page has ${selector}`)
   return found
 }
@@ -29,9 +29,8 @@ export function setPausable(button: HTMLElement, isRunning: boolean, { say }: St
 
 export function setDots(list: HTMLElement, count: number, now: number): void {
   while (list.children.length < count) list.append(document.createElement('li'))
-  for (const [i, dot] of [...list.children].entries()) {
-    ;(dot as HTMLElement).dataset['state'] = i + 1 === now ? 'now' : i + 1 < now ? 'done' : 'ahead'
-  }
+  for (const [i, dot] of list.querySelectorAll('li').entries())
+    dot.dataset['state'] = i + 1 === now ? 'now' : i + 1 < now ? 'done' : 'ahead'
 }
 
 /** Translates all texts that do not depend on the run. */

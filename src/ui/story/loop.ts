@@ -50,13 +50,11 @@ export class Loop {
     const count = this.count()
     // Only the first message is known before the run is simulated.
     const isSimulated = count > 1
-    const isAtLastMessage = (): boolean => isSimulated && this.index === count - 1
-    const startsNewRound = isAtLastMessage()
-    if (!startsNewRound && this.index + 1 >= count) return this.start(POLL_MS)
-    this.index = startsNewRound ? -1 : this.index + 1
+    if (!isSimulated && this.index === 0) return this.start(POLL_MS)
+    this.index = this.index === count - 1 ? -1 : this.index + 1
     this.show({ index: this.index, hasLastArrived: false })
-    if (startsNewRound) return this.start(LOOP_DELAY_MS)
-    if (!isAtLastMessage()) return this.start(ARROW_MS + REST_MS)
+    if (this.index < 0) return this.start(LOOP_DELAY_MS)
+    if (!isSimulated || this.index < count - 1) return this.start(ARROW_MS + REST_MS)
     this.timer = setTimeout(() => {
       this.show({ index: this.index, hasLastArrived: true })
       this.start(FINAL_PICTURE_MS)

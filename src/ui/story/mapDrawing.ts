@@ -8,7 +8,7 @@
  *     │││││           ││          where the map is stacked above the sequence diagram, quotes stand between the
  *     master ═══════ agent        two columns.
  */
-import { KIND_BY_MEANING, type StoryMessage } from '#derive/story/messages.ts'
+import type { StoryMessage } from '#derive/story/messages.ts'
 import { arrow, type Arrow } from '../diagram/arrow.ts'
 import { type SvgNode, svgNode } from '../diagram/nodes.ts'
 import type { StoryLayout } from './places.ts'
@@ -31,25 +31,16 @@ function numberOffset({ step, from, to }: StoryMessage, { boxes }: StoryLayout):
   return isFirstRound ? LIFT : -LIFT
 }
 
-/** A message's numbered arrow. `name` makes its key unique; `turn` is its position in a staggered animation. */
-export function mapArrow(
-  message: StoryMessage,
-  layout: StoryLayout,
-  variant: Arrow['variant'],
-  name = '',
-  turn?: number,
-): SvgNode {
+/** A message's numbered arrow. `turn` is its position in a staggered animation. */
+export function mapArrow(message: StoryMessage, layout: StoryLayout, look: Pick<Arrow, 'key' | 'variant' | 'turn'>) {
   const { x1, y1, x2, y2 } = trackEnds(message, layout)
   const ends = { from: [x1, y1], to: [x2, y2] } as const
   const { client } = layout.boxes
   const maxRadius = client.bottom - client.top < LOW_BOX_PX ? NUMBER_RADIUS.lowBox : NUMBER_RADIUS.normal
   // The numbers of neighbouring tracks stay 1 px apart.
   const radius = Math.min(maxRadius, (trackWidth(client) - 1) / 2)
-  const { step, meaning } = message
-  const lift = numberOffset(message, layout)
-  const kind = KIND_BY_MEANING[meaning.is]
-  const shape = { key: `map ${step} ${name}`, ...ends, kind, number: step, variant, radius, lift }
-  return arrow(turn === undefined ? shape : { ...shape, turn })
+  const { kind, step } = message
+  return arrow({ ...look, ...ends, radius, kind, number: step, lift: numberOffset(message, layout) })
 }
 
 export interface MapQuote {
@@ -81,16 +72,12 @@ function stackedQuotePosition(message: StoryMessage, layout: StoryLayout): TextP
   const { master, agent } = layout.boxes
   const { x1, y1, x2, y2 } = trackEnds(message, layout)
   const isHorizontal = x1 !== x2
-  const y = (y1 + y2) / 2 - STACKED.aboveMiddle
   if (isHorizontal) {
     const isBelow = x2 < x1 || agent.left - master.right < MIN_COLUMN_GAP
-    return {
-      x: (x1 + x2) / 2,
-      y: isBelow ? agent.bottom + STACKED.belowBox : agent.top - STACKED.aboveBox,
-      anchor: 'middle',
-      room: Infinity,
-    }
+    const y = isBelow ? agent.bottom + STACKED.belowBox : agent.top - STACKED.aboveBox
+    return { x: (x1 + x2) / 2, y, anchor: 'middle', room: Infinity }
   }
+  const y = (y1 + y2) / 2 - STACKED.aboveMiddle
   const trackPx = trackWidth(master)
   const minX = (master.left + master.right) / 2 + OUTER_TRACK.aboveMaster * trackPx + STACKED.besideTracks
   const maxX = (agent.left + agent.right) / 2 - trackPx - STACKED.besideTracks
@@ -117,7 +104,7 @@ function quotePosition(message: StoryMessage, layout: StoryLayout): TextPosition
   const y = isAboveScheduler ? (y1 + y2) / 2 + WIDE.belowMiddle : upper + WIDE.belowStart
   if (message.from === 'executor' || message.to === 'executor')
     return { x: (executor.left + executor.right) / 2 - trackPx - WIDE.leftOfTracks, y, anchor: 'end', room }
-  if (message.meaning.is === 'offers')
+  if (message.meaning === 'offers')
     return { x: middle - OUTER_TRACK.aboveMaster * trackPx - WIDE.leftOfTracks, y, anchor: 'end', room }
   const tracksToClear = isAboveScheduler ? OUTER_TRACK.aboveScheduler : OUTER_TRACK.aboveMaster
   return { x: middle + tracksToClear * trackPx + WIDE.rightOfTracks, y, anchor: 'start', room }

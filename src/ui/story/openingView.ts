@@ -13,20 +13,17 @@ export function openingPicture(
   words: StoryWords,
 ): readonly SvgNode[] {
   const shown = messages.slice(0, index + 1)
-  const arrows = shown.map((message, i) =>
-    mapArrow(message, places, hasLastArrived ? 'plain' : i === index ? 'flying' : 'past'),
-  )
+  const [previous, newest] = [shown.at(-2), shown.at(-1)]
+  if (!newest) return []
+  const arrows = shown.map((message) => {
+    const variant = message === newest ? 'flying' : 'past'
+    return mapArrow(message, places, { key: `opening ${message.step}`, variant: hasLastArrived ? 'plain' : variant })
+  })
+  const quote = (message: StoryMessage, said: string): SvgNode =>
+    quoteNode({ message, said, term: `${message.step} · ${words.term(message)}`, isNew: message === newest }, places)
+  if (hasLastArrived) return [...arrows, quote(newest, words.say('said.running'))]
+  const hasRoomForPrevious = previous && !places.isStacked && !haveSameQuotePosition(previous, newest, places)
+  const earlier = hasRoomForPrevious ? [quote(previous, words.quoteFor(previous))] : []
   const isLast = index === messages.length - 1 && messages.length > 1
-  const [previous, last] = shown.length > 1 ? shown.slice(-2) : [undefined, shown[0]]
-  const hasRoomForPrevious =
-    previous && last && !hasLastArrived && !places.isStacked && !haveSameQuotePosition(previous, last, places)
-  const quoted = [...(hasRoomForPrevious ? [previous] : []), ...(last ? [last] : [])]
-  return [
-    ...arrows,
-    ...quoted.map((message) => {
-      const isNew = message === last
-      const said = hasLastArrived ? words.say('said.running') : words.quoteFor(message, isLast && isNew)
-      return quoteNode({ message, said, term: `${message.step} · ${words.term(message)}`, isNew }, places)
-    }),
-  ]
+  return [...arrows, ...earlier, quote(newest, words.quoteFor(newest, isLast))]
 }

@@ -22,23 +22,13 @@ export type StoryEvent =
   | { readonly do: 'next' | 'back' | 'arrive' | 'play' | 'pause' | 'more' | 'whole' | 'leave' }
   | { readonly do: 'go'; readonly n: number }
 
-function atMessage(state: StoryState, n: number, isMoving: boolean): StoryState {
-  return { ...state, phase: 'told', n, isMoving, isCardExpanded: false }
-}
-
-function atEnd(isMoving: boolean, n: number): StoryState {
-  return { phase: 'end', n, isMoving, isPlaying: false, isCardExpanded: false }
-}
+const pausedAt = (n: number, isMoving: boolean): StoryState => ({ ...OPENING, phase: 'told', n, isMoving })
+const atEnd = (n: number, isMoving: boolean): StoryState => ({ ...OPENING, phase: 'end', n, isMoving })
 
 function next(state: StoryState, count: number): StoryState {
   if (state.isMoving) return { ...state, isMoving: false }
   if (state.phase === 'end') return state
-  return state.n < count ? atMessage(state, state.n + 1, true) : atEnd(true, count)
-}
-
-function back(state: StoryState, count: number): StoryState {
-  if (state.phase === 'end') return atMessage({ ...state, isPlaying: false }, count, false)
-  return state.n > 1 ? atMessage({ ...state, isPlaying: false }, state.n - 1, false) : OPENING
+  return state.n < count ? { ...pausedAt(state.n + 1, true), isPlaying: state.isPlaying } : atEnd(count, true)
 }
 
 /** Returns the state after an event, in a story with `count` messages. */
@@ -47,31 +37,27 @@ export function reduceStory(state: StoryState, event: StoryEvent, count: number)
     case 'next':
       return next(state, count)
     case 'back':
-      return state.phase === 'opening' ? state : back(state, count)
+      if (state.phase === 'end') return pausedAt(count, false)
+      return state.n > 1 ? pausedAt(state.n - 1, false) : OPENING
     case 'arrive':
       return { ...state, isMoving: false }
     case 'play':
-      return state.phase === 'told'
-        ? { ...next({ ...state, isMoving: false }, count), isPlaying: state.n < count }
-        : state
+      if (state.phase !== 'told') return state
+      return { ...next({ ...state, isMoving: false }, count), isPlaying: state.n < count }
     case 'pause':
       return { ...state, isPlaying: false }
     case 'more':
       return { ...state, isCardExpanded: !state.isCardExpanded, isPlaying: false, isMoving: false }
     case 'whole':
-      return atEnd(false, count)
+      return atEnd(count, false)
     case 'leave':
       return OPENING
     case 'go': {
       const isMoving = event.n === 1 || event.n === state.n + 1
-      return atMessage({ ...state, isPlaying: false }, Math.max(1, Math.min(count, event.n)), isMoving)
+      return pausedAt(Math.max(1, Math.min(count, event.n)), isMoving)
     }
   }
 }
-
-export const FLIGHT_MS = 1000
-/** Time, ms, for the last report, “running”, which follows the last message automatically. */
-export const LATER_UPDATES_MS = 2000
 
 /** How long a sentence is shown while the story plays. Chinese has no spaces, so two characters count as a word. */
 export function readingTimeMs(sentence: string): number {

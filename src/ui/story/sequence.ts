@@ -1,5 +1,5 @@
 /** The landing page's sequence diagram, with a lane per component. Message n is always in row n, so nothing scrolls. */
-import { KIND_BY_MEANING, type StoryMessage, type StoryRole } from '#derive/story/messages.ts'
+import type { StoryMessage, StoryRole } from '#derive/story/messages.ts'
 import { arrow, type Arrow } from '../diagram/arrow.ts'
 import { type SvgNode, svgNode } from '../diagram/nodes.ts'
 import type { Bounds } from './places.ts'
@@ -71,37 +71,27 @@ export function laneNode(
   ])
 }
 
-export interface StoryRow {
-  readonly key: string
+export interface StoryRow extends Pick<Arrow, 'key' | 'variant' | 'turn'> {
   readonly message: StoryMessage
-  readonly y: number
-  readonly variant: Arrow['variant']
-  /** Text above the arrow; empty if there is no room. */
-  readonly label: string
-  /** The number on the arrow; 0 for none. */
-  readonly number: number
-  /** Position among arrows that are animated one after the other. */
-  readonly turn?: number
+  /** The row's position from 1, and the number on its arrow (0 for none). Both default to the message's step. */
+  readonly row?: number
+  readonly number?: number
+  /** Text above the arrow, if there is room. */
+  readonly label?: string
 }
 
-export function rowNode({ key, message, y, variant, label, number, turn }: StoryRow, grid: Grid): SvgNode {
+export function rowNode(spec: StoryRow, grid: Grid): SvgNode {
+  const { key, message, variant, turn, label = '', row = message.step, number = message.step } = spec
   const [x1, x2] = [grid.laneX(message.from), grid.laneX(message.to)]
   const middleX = (x1 + x2) / 2
   const inset = x1 < x2 ? 5 : -5
   const dots = [message.from, message.to].map((role) =>
     svgNode('circle', { key: role, class: `dot ${role}`, cx: grid.laneX(role), cy: 0, r: grid.isTight ? 3.6 : 4.5 }),
   )
-  const ends = { from: [x1 + inset, 0], to: [x2 - inset, 0], ...(turn === undefined ? {} : { turn }) } as const
-  const shape = arrow({
-    ...ends,
-    key: 'arrow',
-    kind: KIND_BY_MEANING[message.meaning.is],
-    number,
-    variant,
-    radius: grid.radius,
-  })
+  const ends = { from: [x1 + inset, 0], to: [x2 - inset, 0] } as const
+  const shape = arrow({ ...ends, key: 'arrow', kind: message.kind, number, variant, turn, radius: grid.radius })
   const text = svgNode('text', { key: 'label', x: middleX, y: -16, 'text-anchor': 'middle', class: 'label' }, label)
-  return svgNode('g', { key, class: `row ${variant}`, style: `transform: translateY(${y}px)` }, [
+  return svgNode('g', { key, class: `row ${variant}`, style: `transform: translateY(${grid.rowY(row)}px)` }, [
     ...dots,
     shape,
     ...(label === '' ? [] : [text]),

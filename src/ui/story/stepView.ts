@@ -31,18 +31,7 @@ function narratedRows(view: StepView, words: StoryWords, card: CardPlace | null)
     if (card && i < n - 1 && isCovered(message, grid, card)) return []
     const variant = variantOf(view, i)
     const label = grid.isTight ? '' : variant === 'past' ? words.labelFor(message) : words.term(message)
-    return rowNode({ key: `told ${i}`, message, y: grid.rowY(i + 1), variant, label, number: i + 1 }, grid)
-  })
-}
-
-/** The later updates, animated over the arrows of the first ones. */
-function laterUpdateRows({ grid, laterUpdates }: StepView): readonly SvgNode[] {
-  return laterUpdates.map((message, i) => {
-    const n = message.step
-    return rowNode(
-      { key: `echo ${i}`, message, y: grid.rowY(n), variant: 'flying', label: '', number: n, turn: i },
-      grid,
-    )
+    return rowNode({ key: `told ${i}`, message, variant, label }, grid)
   })
 }
 
@@ -53,11 +42,16 @@ export function stepPicture(view: StepView, layout: StoryLayout, words: StoryWor
   const until = grid.rowY(n) + 16
   const upcoming = narrated.slice(n).filter((message) => !card || !isCovered(message, grid, card))
   return [
-    ...narrated.slice(0, n).map((message, i) => mapArrow(message, layout, variantOf(view, i), String(i))),
-    ...laterUpdates.map((message, i) => mapArrow(message, layout, 'flying', `echo ${i}`, i)),
+    ...narrated
+      .slice(0, n)
+      .map((message, i) => mapArrow(message, layout, { key: `map ${i}`, variant: variantOf(view, i) })),
+    ...laterUpdates.map((message, i) =>
+      mapArrow(message, layout, { key: `map echo ${i}`, variant: 'flying', turn: i }),
+    ),
     ...LANES.map((role) => laneNode(role, grid, words, { until, isDimmed: !isInvolved(role) })),
     ...upcoming.map((message) => upcomingNumberNode(message, grid)),
     ...narratedRows(view, words, card),
-    ...laterUpdateRows(view),
+    // The later updates are animated over the arrows of the first ones.
+    ...laterUpdates.map((message, turn) => rowNode({ key: `echo ${turn}`, message, variant: 'flying', turn }, grid)),
   ]
 }

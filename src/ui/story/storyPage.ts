@@ -3,7 +3,7 @@
  * `told` explains one launch message by message, on a card; `state.n` is that message's number, from 1. `end` shows the
  * whole launch. `narrated` are the twelve explained messages. `laterUpdates` report TASK_RUNNING, and are only animated.
  */
-import { type StoryMessage, storyOf } from '#derive/story/messages.ts'
+import { FIRST_MESSAGE, type StoryMessage, storyOf } from '#derive/story/messages.ts'
 import type { LabHandover } from '#store/session/handover.ts'
 import { boxTexts, LAUNCH_STEP } from './boxes.ts'
 import { fitCard, placeCard, writeCard } from './card.ts'
@@ -12,39 +12,24 @@ import { find, setControls, setDots, setPausable, translate } from './controls.t
 import { writeEnd } from './endView.ts'
 import type { StoryRun } from './engine.ts'
 import { LOOP_DELAY_MS, Loop, type LoopView } from './loop.ts'
-import { renderSvgNodes } from '../diagram/nodes.ts'
+import { renderSvgNodes, type SvgNode } from '../diagram/nodes.ts'
 import { openingPicture } from './openingView.ts'
-import { type StoryLayout, measureStoryLayout } from './places.ts'
-import {
-  reduceStory,
-  LATER_UPDATES_MS,
-  FLIGHT_MS,
-  readingTimeMs,
-  OPENING,
-  type StoryEvent,
-  type StoryState,
-} from './player.ts'
+import { measureStoryLayout } from './places.ts'
+import { reduceStory, readingTimeMs, OPENING, type StoryEvent, type StoryState } from './player.ts'
 import { gridOf } from './sequence.ts'
 import { type StoryWords, storyWords } from './storyWords.ts'
 import { stepPicture } from './stepView.ts'
 import { wholePicture } from './wholeView.ts'
 import type { Lang } from '#content/locales/words.ts'
 
-/** First message of every launch, animated while the simulator starts. `messages.test.ts` checks it against a run. */
-export const FIRST_MESSAGE: StoryMessage = {
-  sent: -1,
-  delivered: -1,
-  step: 1,
-  from: 'client',
-  to: 'scheduler',
-  meaning: { is: 'finds' },
-}
-
 const STEPS = 12
 /** Index of the message at which the opening stands still if the user prefers reduced motion. */
 const STILL_MESSAGE_INDEX = 5
 /** Same duration as `--time-slow-2` in the theme. */
 const GLIDE_MS = 700
+const FLIGHT_MS = 1000
+/** Time for the last report, “running”, which follows the last message automatically. */
+const LATER_UPDATES_MS = 2000
 
 /** The end begins with the animation of the later updates, which still uses the layout of `told`. */
 const showsLaterUpdates = ({ phase, isMoving }: StoryState): boolean => phase === 'end' && isMoving
@@ -152,7 +137,6 @@ export class StoryPage {
     const { host, state, words } = this
     const phase = displayedPhase(state)
     if (host.dataset['phase'] !== phase) host.dataset['phase'] = phase
-    host.dataset['moving'] = String(state.isMoving)
     host.dataset['gliding'] = String(this.isGliding)
     host.dataset['loop'] = String(this.loop.isRunning)
     setControls(host, state, STEPS, words)
@@ -160,36 +144,27 @@ export class StoryPage {
     setPausable(find(host, '[data-do="loop"]'), this.loop.isRunning, words)
     this.writeBoxes()
     if (phase === 'end') writeEnd(find(host, '.end'), [...this.narrated, ...this.laterUpdates], words)
-    this.drawPicture(phase)
+    renderSvgNodes(host.querySelector('.picture') as SVGSVGElement, this.layOut(phase))
   }
 
-  private drawPicture(phase: StoryState['phase']): void {
-    const { host, words, narrated } = this
-    const picture = host.querySelector('.picture') as SVGSVGElement
-    const layout = measureStoryLayout(host)
-    if (phase === 'told' && !this.isGliding)
-      return this.drawStep(picture, layout, showsLaterUpdates(this.state) ? this.laterUpdates : [])
-    writeCard(find(host, '.step-card'), null, words)
-    if (this.isGliding) renderSvgNodes(picture, [])
-    else if (phase === 'opening') renderSvgNodes(picture, openingPicture(narrated, this.loopView, layout, words))
-    else renderSvgNodes(picture, wholePicture(narrated, this.laterUpdates, layout, words))
-  }
-
-  private drawStep(picture: SVGSVGElement, layout: StoryLayout, laterUpdates: readonly StoryMessage[]): void {
+  /** Writes and places the card, and returns the picture around it. */
+  private layOut(phase: StoryState['phase']): readonly SvgNode[] {
     const { host, words, narrated, state } = this
-    const message = narrated[state.n - 1]
-    if (!message) return
-    const grid = gridOf(layout.sequenceArea, narrated.length, words)
+    const layout = measureStoryLayout(host)
     const card = find(host, '.step-card')
-    const showsCard = !state.isMoving
-    const more = state.isCardExpanded ? words.explain(message) : ''
-    writeCard(card, showsCard ? { message, n: state.n, count: STEPS, more } : null, words)
-    const place = showsCard ? cardPlace(narrated, state.n, layout, grid, fitCard(card)) : null
+    const { n, isMoving } = state
+    const message = narrated[n - 1]
+    const showsCard = message && phase === 'told' && !isMoving
+    const more = showsCard && state.isCardExpanded ? words.explain(message) : ''
+    writeCard(card, showsCard ? { message, n, count: STEPS, more } : null, words)
+    if (phase === 'opening') return openingPicture(narrated, this.loopView, layout, words)
+    if (phase === 'end') return wholePicture(narrated, this.laterUpdates, layout, words)
+    if (this.isGliding || !message) return []
+    const grid = gridOf(layout.sequenceArea, narrated.length, words)
+    const place = showsCard ? cardPlace(narrated, n, layout, grid, fitCard(card)) : null
     if (place) placeCard(card, place)
-    renderSvgNodes(
-      picture,
-      stepPicture({ narrated, grid, n: state.n, isMoving: state.isMoving, laterUpdates }, layout, words, place),
-    )
+    const laterUpdates = showsLaterUpdates(state) ? this.laterUpdates : []
+    return stepPicture({ narrated, grid, n, isMoving, laterUpdates }, layout, words, place)
   }
 
   private writeBoxes(): void {
@@ -198,7 +173,7 @@ export class StoryPage {
     const currentIndex = isOpening ? this.loopView.index : state.n - 1
     const hasCurrentArrived = isOpening ? this.loopView.hasLastArrived : !state.isMoving || state.phase === 'end'
     const past = narrated.slice(0, hasCurrentArrived ? currentIndex + 1 : Math.max(0, currentIndex))
-    const texts = boxTexts({ trace: this.run.trace, agent: 'agent-1', past, isOpening }, this.words)
+    const texts = boxTexts({ trace: this.run.trace, past, isOpening }, this.words)
     const currentMessage = narrated[currentIndex]
     for (const box of host.querySelectorAll<HTMLElement>('.box')) {
       const text = find(box, 'small')

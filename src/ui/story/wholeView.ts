@@ -31,8 +31,8 @@ const GAP_ROWS = { beforeRequest: 0.36, beforeReport: 0.2 }
 function cumulativeGaps(messages: readonly StoryMessage[]): readonly number[] {
   let sum = 0
   return messages.map(({ meaning }, i) => {
-    if (i > 0 && meaning.is === 'asks') sum += GAP_ROWS.beforeRequest
-    if (meaning.is === 'reports' && messages[i - 1]?.meaning.is === 'launches') sum += GAP_ROWS.beforeReport
+    if (i > 0 && meaning === 'asks') sum += GAP_ROWS.beforeRequest
+    if (meaning === 'reports' && messages[i - 1]?.meaning === 'launches') sum += GAP_ROWS.beforeReport
     return sum
   })
 }
@@ -48,18 +48,14 @@ function widest(texts: readonly string[], font: string): number {
 /** Labels of the brackets; in the tight layout, both decisions have the same label. */
 const BRACKET_LABELS = ['bracket.offer', 'bracket.no', 'bracket.yes', 'bracket.launch', 'bracket.report'] as const
 const SHORT_BRACKET_LABELS = ['bracket.offer', 'bracket.decision', 'bracket.launch', 'bracket.report'] as const
+const SUBTITLES: Readonly<Record<string, StoryKey>> = { launch: 'bracket.launch.by', report: 'bracket.report.twice' }
 
-/** Horizontal positions of lanes, labels and brackets, depending on the widths of their texts. */
-function columnsOf(
-  { left, right }: Bounds,
-  isTight: boolean,
-  messages: readonly StoryMessage[],
-  words: StoryWords,
-): Pick<Layout, 'labelX' | 'bracketX'> & { readonly start: number; readonly end: number } {
+/** The x of the first and last lane (`start`, `end`), labels and brackets, depending on the widths of their texts. */
+function columnsOf({ left, right }: Bounds, isTight: boolean, messages: readonly StoryMessage[], words: StoryWords) {
   const { say, labelFor } = words
   const start = left + headWidth('client', isTight, words) / 2
   if (!isTight) {
-    const subtitle = [say('bracket.launch.by'), ...say('bracket.report.twice').split('\n')]
+    const subtitle = Object.values(SUBTITLES).flatMap((key) => say(key).split('\n'))
     const names = BRACKET_LABELS.map((key) => say(key))
     const textWidth = Math.max(widest(names, '600 15px'), widest(subtitle, '400 13px'))
     const bracketX = right - textWidth - ROOMY.bracketWidth - ROOMY.afterBracket
@@ -107,9 +103,8 @@ function bracket({ kind, first, last }: Bracket, index: number, layout: Layout, 
   const textX = x + bracketWidth + afterBracket
   const isDecision = kind === 'yes' || kind === 'no'
   const name = words.say(layout.isTight && isDecision ? 'bracket.decision' : `bracket.${kind}`)
-  const subtitle: StoryKey | null =
-    kind === 'launch' ? 'bracket.launch.by' : kind === 'report' ? 'bracket.report.twice' : null
-  const lines = subtitle === null || layout.isTight ? [] : words.say(subtitle).split('\n')
+  const subtitle = SUBTITLES[kind]
+  const lines = subtitle && !layout.isTight ? words.say(subtitle).split('\n') : []
   const y = (y1 + y2) / 2 - (lines.length * BRACKET_PX.textLine) / 2 + BRACKET_PX.baseline
   return svgNode('g', { key: `bracket ${first}`, class: 'bracket', style: `--turn: ${index}` }, [
     svgNode('path', { d: `M${x} ${y1}h${bracketWidth}V${y2}h${-bracketWidth}` }),
@@ -134,10 +129,7 @@ export function wholePicture(
     ...LANES.map((role) => laneNode(role, layout, words, { until: layout.lifeEnd, isDimmed: false })),
     ...messages.map((message, i) => {
       const variant = laterUpdates.includes(message) ? 'past' : 'plain'
-      const row = rowNode(
-        { key: keyOf(message), message, y: layout.rowY(i + 1), variant, label: '', number: 0 },
-        layout,
-      )
+      const row = rowNode({ key: keyOf(message), message, row: i + 1, variant, number: 0 }, layout)
       return { ...row, children: [...row.children, labelNode(message, layout, words)] }
     }),
     ...bracketsOf(messages).map((one, i) => bracket(one, i, layout, words)),
