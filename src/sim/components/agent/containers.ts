@@ -126,10 +126,10 @@ function driverKind({ info }: ExecutorEntry): string {
   return info.api === 'v1' ? 'exec-library' : 'execdriver'
 }
 
-/** The simulated component to start. `generated` means that the agent made the executor for a command task. */
-function executorKind({ generated, info }: ExecutorEntry): string {
-  if (!generated && info.command?.value === PROCESS_EXECUTOR) return 'process-executor'
-  if (generated) return info.container?.type === 'DOCKER' ? 'docker-executor' : 'command-executor'
+/** The simulated component to start. */
+function executorKind({ isForCommandTask, info }: ExecutorEntry): string {
+  if (!isForCommandTask && info.command?.value === PROCESS_EXECUTOR) return 'process-executor'
+  if (isForCommandTask) return info.container?.type === 'DOCKER' ? 'docker-executor' : 'command-executor'
   return info.type === 'DEFAULT' ? 'default-executor' : 'custom-executor'
 }
 

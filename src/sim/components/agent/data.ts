@@ -15,7 +15,8 @@ export interface Launch {
   readonly group: TaskGroupInfo | null
   readonly executor: ExecutorInfo
   /** Whether the agent created the executor, because the task has a command and no executor. */
-  readonly generated: boolean
+  readonly isForCommandTask: boolean
+  /** Whether the master expects a new executor; null if its message does not say. */
   readonly launchExecutor: boolean | null
 }
 
@@ -40,10 +41,10 @@ export class ExecutorEntry {
   /** Id of the component that simulates the executor itself. */
   readonly component: string
   readonly info: ExecutorInfo
-  readonly generated: boolean
+  readonly isForCommandTask: boolean
   readonly checkpoint: boolean
   readonly containerId: string
-  /** Address of the executor's driver; null until it registers. */
+  /** The address from which the executor registered, which equals `driver`; null until then. */
   pid: string | null = null
   everSentTask = false
   /** Whether the executor has sent a status update of a task. Stored, because `everSentTask` is lost in a restart. */
@@ -61,17 +62,17 @@ export class ExecutorEntry {
   constructor(
     agent: string,
     framework: FrameworkEntry,
-    identity: Pick<ExecutorEntry, 'key' | 'info' | 'generated' | 'containerId'>,
+    identity: Pick<ExecutorEntry, 'key' | 'info' | 'isForCommandTask' | 'containerId'>,
   ) {
     this.frameworkId = framework.id
     this.executorId = identity.info.executorId
     this.key = identity.key
-    this.machine = executorMachine(identity.key, agent)
+    this.machine = executorMachineId(identity.key, agent)
     this.driver = driverId(identity.key, agent)
-    this.process = containerProcess(identity.key, agent)
+    this.process = containerProcessId(identity.key, agent)
     this.component = `executor:${identity.key}@${agent}`
     this.info = identity.info
-    this.generated = identity.generated
+    this.isForCommandTask = identity.isForCommandTask
     this.checkpoint = framework.info.checkpoint
     this.containerId = identity.containerId
   }
@@ -131,8 +132,8 @@ export class AgentData {
 export type AgentApi = Api<AgentData, SentBy['agent']>
 
 export const driverId = (key: string, agent: string): string => `execdriver:${key}@${agent}`
-export const containerProcess = (key: string, agent: string): string => `container:${key}@${agent}`
-export const executorMachine = (key: string, agent: string): string => `${agent}/executor:${key}`
+export const containerProcessId = (key: string, agent: string): string => `container:${key}@${agent}`
+export const executorMachineId = (key: string, agent: string): string => `${agent}/executor:${key}`
 
 /** All executors, in the order of their frameworks. */
 export function* executorsOf(data: AgentData): Generator<ExecutorEntry> {
@@ -175,6 +176,7 @@ export function liveFramework({ data }: AgentApi, id: string): FrameworkEntry | 
   return framework?.terminating === false ? framework : undefined
 }
 
+/** The agent's id in the scenario, which is also its address. The id from the master is `info.id`. */
 export function agentId(api: AgentApi): string {
   return api.data.spec.id
 }

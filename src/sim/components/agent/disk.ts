@@ -9,7 +9,7 @@ import type { AgentApi, Draining, ExecutorEntry, FrameworkEntry } from './data.t
 
 export interface ExecutorFile extends Pick<
   ExecutorEntry,
-  'key' | 'info' | 'generated' | 'containerId' | 'pid' | 'hasSentUpdate'
+  'key' | 'info' | 'isForCommandTask' | 'containerId' | 'pid' | 'hasSentUpdate'
 > {
   readonly tasks: Record<string, TaskInfo>
 }
@@ -65,10 +65,10 @@ function executorFile(api: AgentApi, executor: ExecutorEntry): ExecutorFile | un
 }
 
 export function checkpointExecutor(api: AgentApi, executor: ExecutorEntry): void {
-  const { executorId, key, info, generated, containerId, pid, hasSentUpdate } = executor
+  const { executorId, key, info, isForCommandTask, containerId, pid, hasSentUpdate } = executor
   const framework = agentDisk(api).frameworks[executor.frameworkId]
   if (executor.checkpoint && framework)
-    framework.executors[executorId] = { key, info, generated, containerId, pid, hasSentUpdate, tasks: {} }
+    framework.executors[executorId] = { key, info, isForCommandTask, containerId, pid, hasSentUpdate, tasks: {} }
 }
 
 export function checkpointPid(api: AgentApi, executor: ExecutorEntry): void {

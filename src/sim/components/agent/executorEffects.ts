@@ -28,6 +28,7 @@ const HEARTBEAT_MS = 30 * 60_000
 /** Maximum time until an ended process is detected, with up to 50 processes. Source: reap.cpp, MIN_REAP_INTERVAL. */
 export const REAP_INTERVAL_MS = 100
 
+/** Stores the address of a registering executor, and links to it to get `exited` when its process ends. */
 function bindExecutorAddress(api: AgentApi, event: SimEvent): ExecutorEntry {
   const executor = ownExecutor(api)
   executor.pid = event.from ?? null
@@ -73,6 +74,7 @@ function reconcileExecutor(api: AgentApi, executor: ExecutorEntry, { tasks, upda
   }
   for (const task of checkpointedTasks(api, executor))
     if (executor.launched.has(task.taskId)) watchMemory(api, executor, task)
+  // The restart has lost this flag. A stored update or task proves that a task was sent.
   executor.everSentTask ||= executor.hasSentUpdate || executor.launched.size > 0
   const hasWork = executor.everSentTask || executor.queued.size > 0
   if (!hasWork) api.sendEvent(executor.machine, { type: 'shutdown' })
@@ -147,7 +149,7 @@ function executorTerminated(api: AgentApi): void {
   const message = termination?.message ?? 'Executor terminated'
   for (const taskId of [...executor.launched.keys(), ...executor.queued.keys()])
     statusUpdate(api, makeUpdate(api, { frameworkId, taskId, state, reason, message, executorId }))
-  if (!executor.generated) sendExitedExecutor(api, frameworkId, executorId, status)
+  if (!executor.isForCommandTask) sendExitedExecutor(api, frameworkId, executorId, status)
   removeExecutorIfDone(api, framework, executor)
   removeFrameworkIfIdle(api, framework)
 }
@@ -186,6 +188,7 @@ export const EXECUTOR_EFFECTS = {
     reason: 'REASON_EXECUTOR_REGISTRATION_TIMEOUT',
     message: `Executor did not register within ${durationText(api.data.spec.flags.executorRegistrationTimeoutMs)}`,
   })),
+  // The registration timeout has expired during a step of the container's launch.
   notePullCutShort: recordTermination((_api, executor) => interruptedLaunch('pull', executor)),
   noteFetchCutShort: recordTermination((_api, executor) => interruptedLaunch('fetch', executor)),
   noteStartCutShort: recordTermination((_api, executor) => interruptedLaunch('start', executor)),
@@ -194,11 +197,13 @@ export const EXECUTOR_EFFECTS = {
     reason: 'REASON_EXECUTOR_REREGISTRATION_TIMEOUT',
     message: `Executor did not reregister within ${durationText(api.data.spec.flags.executorReregistrationTimeoutMs)}`,
   })),
+  // A user has crashed the executor during its launch, or has made the current step fail.
   noteLaunchFailed: recordTermination((_api, _executor, { during }) => destroyedDuring(during as string)),
   noteStepFailed: recordTermination((api, executor, { step }) => {
     if (step === 'pull') cancelPull(api, executor)
     return stepFailure(step as string, executor)
   }),
+  // The launch has finished a step that the scenario's faults make fail.
   notePullFailed: recordTermination((_api, executor) => stepFailure('pull', executor)),
   noteFetchFailed: recordTermination((_api, executor) => stepFailure('fetch', executor)),
   noteStartFailed: recordTermination((_api, executor) => stepFailure('start', executor)),

@@ -64,17 +64,17 @@ function ensureExecutor(api: AgentApi, executor: RunningExecutor): ExecutorEntry
     api: executor.type === 'DEFAULT' ? 'v1' : 'v0',
     allocationInfo: { role: roleOf(api.scenario, executor) },
   }
-  return framework.executors.get(executor.id) ?? addRegistered(api, framework, info, /* generated */ false)
+  return framework.executors.get(executor.id) ?? addRegistered(api, framework, info, /* isForCommandTask */ false)
 }
 
-/** Adds an executor that is registered and has received tasks. `generated`: the agent made it for a command task. */
+/** Adds an executor that is registered and has received tasks. */
 function addRegistered(
   api: AgentApi,
   framework: FrameworkEntry,
   info: ExecutorInfo,
-  generated: boolean,
+  isForCommandTask: boolean,
 ): ExecutorEntry {
-  const executor = addExecutor(api, framework, info, generated)
+  const executor = addExecutor(api, framework, info, isForCommandTask)
   executor.pid = executor.driver
   executor.everSentTask = true
   executor.hasSentUpdate = true
@@ -95,7 +95,7 @@ function restoreTask(api: AgentApi, task: RunningTask, owner: RunningExecutor | 
   }
   const executor = owner
     ? ensureExecutor(api, owner)
-    : addRegistered(api, framework, executorForCommand(api, info, framework.id), /* generated */ true)
+    : addRegistered(api, framework, executorForCommand(api, info, framework.id), /* isForCommandTask */ true)
   checkpointTask(api, executor, info)
   if (task.image !== null) api.data.images.set(task.image, 0) // Already pulled at time 0.
   if (isTerminal(task.state)) executor.terminated.set(task.id, taskRecord(executor, info, task.state))
@@ -130,7 +130,7 @@ function startExecutor(api: AgentApi, executor: ExecutorEntry): void {
     api.spawn('agent/executor', executor.machine, { ...input, pullMs: STILL_PULLING_MS })
     return
   }
-  const hasEnded = executor.generated && executor.launched.size === 0
+  const hasEnded = executor.isForCommandTask && executor.launched.size === 0
   api.spawn('agent/executor', executor.machine, input, hasEnded ? 'terminated' : 'running')
   if (hasEnded) return
   agentDisk(api).containers[executor.key] = true
@@ -157,7 +157,7 @@ function runningPlan(api: AgentApi, executor: ExecutorEntry): ProcessPlan {
   })
   const driverState = executor.info.api === 'v1' ? 'subscribed' : 'connected'
   // A generated executor is `running` its only task; a default or custom executor is `serving` any number of tasks.
-  const executorState = executor.generated ? 'running' : 'serving'
+  const executorState = executor.isForCommandTask ? 'running' : 'serving'
   const agentAddress = api.data.spec.id
   const members = [
     { ...driver, state: driverState, links: [agentAddress] },

@@ -1,7 +1,6 @@
 /**
- * Launches tasks: a launch is pending until it is authorized, then checked, then queued on its executor. `generated`:
- * the agent created the executor for a command task. `launchExecutor`: whether the master expects a new executor.
- * Source: slave.cpp, run, _run, __run.
+ * Launches tasks: a launch is pending until it is authorized, then checked, then queued on its executor.
+ * `launchExecutor`: whether the master expects a new executor. Source: slave.cpp, run, _run, __run.
  */
 import type { FrameworkInfo, ExecutorInfo } from '#model/messages/objects.ts'
 import type { Received } from '../../kernel/handlers.ts'
@@ -10,7 +9,7 @@ import {
   agentId,
   driverId,
   ExecutorEntry,
-  executorMachine,
+  executorMachineId,
   type FrameworkEntry,
   type Launch,
   executorPhase,
@@ -56,14 +55,20 @@ function run(api: AgentApi, { frameworkId, framework: info, pid }: RunMessage['b
 
 export function runTask(api: AgentApi, event: Received<'agent', 'RunTaskMessage'>): void {
   const { frameworkId, task, launchExecutor = null } = event.body
-  const generated = task.executor === undefined
+  const isForCommandTask = task.executor === undefined
   const executor = task.executor ? withApi(task.executor) : executorForCommand(api, task, frameworkId)
-  run(api, event.body, { tasks: [task], group: null, executor, generated, launchExecutor })
+  run(api, event.body, { tasks: [task], group: null, executor, isForCommandTask, launchExecutor })
 }
 
 export function runTaskGroup(api: AgentApi, event: Received<'agent', 'RunTaskGroupMessage'>): void {
   const { executor, taskGroup: group, launchExecutor } = event.body
-  run(api, event.body, { tasks: group.tasks, group, executor: withApi(executor), generated: false, launchExecutor })
+  run(api, event.body, {
+    tasks: group.tasks,
+    group,
+    executor: withApi(executor),
+    isForCommandTask: false,
+    launchExecutor,
+  })
 }
 
 /** Checks all authorized launches in the order of their messages. */
@@ -108,7 +113,7 @@ function reportDropped(api: AgentApi, framework: FrameworkEntry, { tasks }: Laun
 
 /** Checks a launch. The first failed check drops it. Source: slave.cpp, __run. */
 function queueOrDrop(api: AgentApi, framework: FrameworkEntry, launch: Launch): void {
-  const { generated, launchExecutor } = launch
+  const { isForCommandTask, launchExecutor } = launch
   const { executorId } = launch.executor
   const executor = framework.executors.get(executorId)
   const phase = executor ? executorPhase(api, executor) : null
@@ -121,7 +126,7 @@ function queueOrDrop(api: AgentApi, framework: FrameworkEntry, launch: Launch): 
   } else if (unknown !== null) {
     drop('REASON_RESOURCES_UNKNOWN', unknown)
     abandon(api, framework, launch)
-  } else if (generated && executor) {
+  } else if (isForCommandTask && executor) {
     drop('REASON_TASK_INVALID', 'Cannot reuse an already existing executor for a command task')
   } else if (launchExecutor === true && executor) {
     drop('REASON_EXECUTOR_TERMINATED', 'Master wants to launch executor, but one already exists')
@@ -150,7 +155,7 @@ function unknownResources(api: AgentApi, { tasks, executor }: Launch, isNewExecu
 }
 
 function queue(api: AgentApi, framework: FrameworkEntry, launch: Launch, known: ExecutorEntry | undefined): void {
-  const executor = known ?? addExecutor(api, framework, launch.executor, launch.generated)
+  const executor = known ?? addExecutor(api, framework, launch.executor, launch.isForCommandTask)
   for (const task of launch.tasks) {
     executor.queued.set(task.taskId, task)
     if (task.killPolicy) executor.killGracePeriods.set(task.taskId, task.killPolicy.gracePeriod)
@@ -167,13 +172,13 @@ function queue(api: AgentApi, framework: FrameworkEntry, launch: Launch, known: 
  */
 function executorKey(api: AgentApi, framework: FrameworkEntry, executorId: string): string {
   const agent = agentId(api)
-  const taken = api.hasMachine(executorMachine(executorId, agent)) || api.isUp(driverId(executorId, agent))
+  const taken = api.hasMachine(executorMachineId(executorId, agent)) || api.isUp(driverId(executorId, agent))
   return taken ? `${executorId}~${framework.info.name}` : executorId
 }
 
-export function addExecutor(api: AgentApi, framework: FrameworkEntry, info: ExecutorInfo, generated: boolean) {
+export function addExecutor(api: AgentApi, framework: FrameworkEntry, info: ExecutorInfo, isForCommandTask: boolean) {
   const key = executorKey(api, framework, info.executorId)
-  const executor = new ExecutorEntry(agentId(api), framework, { key, info, generated, containerId: api.uuid() })
+  const executor = new ExecutorEntry(agentId(api), framework, { key, info, isForCommandTask, containerId: api.uuid() })
   framework.executors.set(info.executorId, executor)
   forgetSandbox(api, key)
   checkpointExecutor(api, executor)

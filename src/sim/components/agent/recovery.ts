@@ -2,7 +2,7 @@
 import type { SeenStatus, Task, TaskInfo } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { Effects } from '../../kernel/definition.ts'
-import { type AgentApi, agentId, containerProcess, ExecutorEntry, executorsOf, type FrameworkEntry } from './data.ts'
+import { type AgentApi, agentId, containerProcessId, ExecutorEntry, executorsOf, type FrameworkEntry } from './data.ts'
 import { appendBriefStatus } from '../seenStatuses.ts'
 import { drainAll } from './kill.ts'
 import { getOrAddFramework } from './launch.ts'
@@ -67,7 +67,7 @@ function destroyOrphans(api: AgentApi): void {
   for (const key of Object.keys(containers)) {
     if (known.has(key)) continue
     delete containers[key]
-    api.endProcess(containerProcess(key, agentId(api)))
+    api.endProcess(containerProcessId(key, agentId(api)))
   }
 }
 
@@ -77,7 +77,7 @@ function applyRebootOrNewId(api: AgentApi): void {
   const disk = agentDisk(api)
   if (isNew === true) forgetIdentity(api)
   if (rebooted !== true) return
-  for (const key of Object.keys(disk.containers)) api.endProcess(containerProcess(key, agentId(api)))
+  for (const key of Object.keys(disk.containers)) api.endProcess(containerProcessId(key, agentId(api)))
 }
 
 /**

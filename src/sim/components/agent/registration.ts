@@ -46,14 +46,14 @@ function reregistration(api: AgentApi): MessageBodies['ReregisterSlaveMessage'] 
   for (const framework of frameworks.values()) {
     frameworkInfos.push(framework.info)
     // Pending tasks have no executor yet.
-    const noExecutor = { frameworkId: framework.id, executorId: '', generated: true }
+    const noExecutor = { frameworkId: framework.id, executorId: '', isForCommandTask: true }
     for (const { tasks: pending } of new Set(framework.pending.values()))
       for (const task of pending) tasks.push(taskRecord(noExecutor, task, 'TASK_STAGING'))
   }
   for (const executor of executorsOf(api.data)) {
     tasks.push(...executor.launched.values(), ...executor.terminated.values())
     for (const task of executor.queued.values()) tasks.push(taskRecord(executor, task, 'TASK_STAGING'))
-    if (!executor.generated && executorPhase(api, executor) !== 'terminated') executorInfos.push(executor.info)
+    if (!executor.isForCommandTask && executorPhase(api, executor) !== 'terminated') executorInfos.push(executor.info)
   }
   const fixedFields = { version: VERSION, agentCapabilities: CAPABILITIES, completedFrameworks: [] }
   return { slave: info, tasks, executorInfos, frameworks: frameworkInfos, ...fixedFields, ...checkpointedField(api) }

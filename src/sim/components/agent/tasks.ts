@@ -11,12 +11,12 @@ export function isKnownTask(framework: FrameworkEntry, taskId: string): boolean 
   return framework.pending.has(taskId) || executorWithTask(framework, taskId) !== undefined
 }
 
-type Owner = Pick<ExecutorEntry, 'frameworkId' | 'executorId' | 'generated'>
+type Owner = Pick<ExecutorEntry, 'frameworkId' | 'executorId' | 'isForCommandTask'>
 
 export function taskRecord(executor: Owner, info: TaskInfo, state: string): Task {
   const { name, taskId, slaveId, resources, allocationInfo } = info
-  const { frameworkId, executorId, generated } = executor
-  const by = generated ? {} : { executorId }
+  const { frameworkId, executorId, isForCommandTask } = executor
+  const by = isForCommandTask ? {} : { executorId }
   return { name, taskId, frameworkId, slaveId, ...by, state, resources, ...(allocationInfo ? { allocationInfo } : {}) }
 }
 

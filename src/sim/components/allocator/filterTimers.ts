@@ -1,9 +1,11 @@
 /**
- * The timers of offer filters, and their time series in the trace. The filters themselves are in `#sim/allocator`,
- * which changes here only when a timer expires.
+ * The timers of offer filters, and their time series in the trace. `#sim/allocator` keeps and applies the filters;
+ * this file tells it when one expires.
  *
- * A filter's timer and series share a name, made of framework, role, agent and a duplicate index. Large simulations set
- * millions of filters, so each name is built once and afterwards known by its id in the trace's table of strings.
+ * A filter's timer and series share a name, such as `filter/marathon/web/agent-1/0`: framework, role, agent and a
+ * duplicate index. Large simulations set millions of filters, so each name is built once and then known by its id in
+ * the trace's table of strings. That id is looked up by two cached keys: the name without its agent (`familyOf`), and
+ * the id of the agent's name (`agentNameId`).
  */
 import { enlargedCopy, getOrAdd } from '#base/collections.ts'
 import { addToWindow, makeWindow, removeFromWindow, windowValues, type SlidingWindow } from '#base/window.ts'
@@ -13,7 +15,7 @@ import type { ArmedFilter } from '../../allocator/frameworks.ts'
 import type { AllocatorApi, FilterEntry, FilterFamily } from './data.ts'
 import { scenarioFrameworkId } from './series.ts'
 
-/** The `windowIndex` of a filter that is not active. */
+/** A framework's active filters are in a sliding window, a list with stable indexes. Others have this `windowIndex`. */
 const INACTIVE = -1
 
 /** Starts a filter's timer and its series, under the first name (suffix `/0`, `/1`, …) that no active filter uses. */

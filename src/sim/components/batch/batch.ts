@@ -105,7 +105,7 @@ function answerOffers(
   noteDue(api)
   for (const offer of offers) {
     const manual = takeManualAnswer(api.data.answers, offer.hostname)
-    if (hasDueTasks) answer(api, offer, manual)
+    if (hasDueTasks) launchOrDecline(api, offer, manual)
     else declineOrUnreserve(api, offer, manual)
   }
   countPending(api)
@@ -124,7 +124,7 @@ function answerInverseOffers(
   calls.answerInverse(api, 'DECLINE_INVERSE_OFFERS', idsOf(true))
 }
 
-function answer(api: BatchApi, offer: Offer, manual: OfferAnswer | null): void {
+function launchOrDecline(api: BatchApi, offer: Offer, manual: OfferAnswer | null): void {
   const { data } = api
   const { role } = offer.allocationInfo
   const { launches, reserved } = planReservations(
@@ -147,10 +147,10 @@ function declineOrUnreserve(api: BatchApi, offer: Offer, manual: OfferAnswer | n
 
 function noteLaunched(api: BatchApi, { batch, first, resources }: Launch, { slaveId, hostname }: Offer): void {
   const { tasks } = api.data.store
-  for (let at = 0; at < resources.length; at += 1) {
-    tasks.set(taskIdOf(batch.spec, first + at), { state: 'TASK_STAGING', slaveId, agent: hostname })
+  batch.next = first + resources.length // `resources` has one entry per task.
+  for (let index = first; index < batch.next; index += 1) {
+    tasks.set(taskIdOf(batch.spec, index), { state: 'TASK_STAGING', slaveId, agent: hostname })
   }
-  batch.next = first + resources.length
 }
 
 /** Stores a status update. If all tasks are done, the framework may leave in this callback. */
@@ -169,14 +169,14 @@ function noteUpdate(
     seenBy: 'scheduler',
     reason: status.reason ?? null,
   })
-  const before = data.store.unfinished
+  const hadUnfinished = data.store.unfinished > 0
   if (task) {
-    if (isTerminal(task.state)) data.store.unfinished += 1
+    if (isTerminal(task.state)) data.store.unfinished += 1 // Counted as ended before: a lost task may return.
     task.state = status.state
     if (isTerminal(status.state)) data.store.unfinished -= 1
   }
   const { onDone } = data.spec
-  const done = data.store.unfinished === 0 && before > 0 && onDone !== null
+  const done = data.store.unfinished === 0 && hadUnfinished && onDone !== null
   if (task && status.state === 'TASK_RUNNING') messageExecutor(api, task.slaveId)
   // A v0 driver that is stopped inside the callback does not acknowledge the update.
   if (done && onDone === 'teardown' && data.spec.api === 'v0') return leave(api, onDone)

@@ -82,10 +82,9 @@ export const osProcessMachine = os.createMachine({
         [RUN_TIME_ELAPSED]: { target: 'exited', actions: 'endByItself' },
         [ENDED_BY_USER]: { target: 'exited', actions: 'endWith' },
         StopCmd: { actions: 'runStopCmd' },
-        // The stop script either ends the process, or returns while the process runs on.
         [STOP_SCRIPT_ENDED]: [
-          { guard: 'obeysStop', target: 'gone', actions: 'stopCmdEnded' },
-          { actions: 'stopCmdDone' },
+          { guard: 'obeysStop', target: 'gone', actions: 'stopCmdEnded' }, // The script has ended the process.
+          { actions: 'stopCmdDone' }, // The script has returned, but the process runs on.
         ],
         healthCheck: { actions: 'answerCheck' },
         setHealth: { actions: 'noteHealth' },

@@ -65,10 +65,11 @@ export function forkTask(api: ExecutorApi, info: TaskInfo, group: readonly strin
   const process = processId(api, info.taskId)
   const task = new SupervisedTask(info, process, group)
   api.data.tasks.set(info.taskId, task)
+  // The scenario's faults may end the process early: with an exit code, or at the limit of its own cgroup.
   const exit = forcedExit(api, api.data.input.agent, info, api.data.traits.docker)
   const killMs = hasOwnCgroup(info.container) ? memoryKillMs(api, api.data.input.agent, info) : null
-  const ends = { ...(exit ? { exit } : {}), ...(killMs === null ? {} : { memoryKillMs: killMs }) }
-  const input: TaskProcessInput = { taskId: info.taskId, parent: api.id, ...ends }
+  const earlyEnds = { ...(exit ? { exit } : {}), ...(killMs === null ? {} : { memoryKillMs: killMs }) }
+  const input: TaskProcessInput = { taskId: info.taskId, parent: api.id, ...earlyEnds }
   api.spawn('task', process, input)
   const environment = behaviourVariablesIn(info.command?.environment)
   api.send(process, 'fork', { command: commandOf(info), ...(environment === undefined ? {} : { environment }) })

@@ -1,7 +1,9 @@
 /**
  * Writes each app's time series to the trace, for the page and for `explain`. A point is the app's state at one time,
- * as Marathon's own page and queue would show it. When `explain` simulates ahead, it sets `api.focus` to the one app
- * that it asks about, so that less is written. Source: docs/reference/marathon.md#appinfo, #queue-and-statistics.
+ * as Marathon's own page and queue would show it. Source: docs/reference/marathon.md#appinfo, #queue-and-statistics.
+ *
+ * When `explain` simulates ahead, `api.focus` names the app that it asks about, so that less is written. In the trial
+ * of a fix (a change such as a new agent), `focus.serving` is the count to beat; in a forecast without a fix it is -1.
  */
 import { appSeries, MAX_TASKS_SHOWN, type AppPoint, type AppTask } from '#model/trace/series.ts'
 import { delayedUntil } from './backoff.ts'
@@ -9,7 +11,7 @@ import { type MarathonApi, type MarathonData, eachInstanceOf, instancesOf, isInD
 import type { InstanceRecord } from './store.ts'
 import { isHealthy, isLive, isEndedOrUnreachable, isScheduled } from './conditions.ts'
 import { failuresOf } from './failures.ts'
-import { documentOf, excludedByGroupByBug, matchingInputs, offerStatistics } from './offerDetails.ts'
+import { documentOf, agentsFailingGroupBy, placementsAndOutdatedSpec, offerStatistics } from './offerDetails.ts'
 import { isBecomingReady } from './readiness.ts'
 
 /**
@@ -144,9 +146,7 @@ function firstOf<T>(values: Iterable<T>, limit: number): readonly T[] {
 
 /** Whether a point lists tasks and offers. A trial of a fix needs them only once the app does better than before. */
 function needsDetails({ focus }: MarathonApi, { serving = 0, wanted }: Pick<AppPoint, 'serving' | 'wanted'>): boolean {
-  if (focus === null) return true
-  const servingBeforeFix = focus.serving
-  return serving > servingBeforeFix || serving >= wanted
+  return focus === null || serving > focus.serving || serving >= wanted
 }
 
 /**
@@ -194,7 +194,7 @@ function appPoint(api: MarathonApi, id: string): AppPoint {
     tasks: shown.map((instance) => shownTask(api, instance)),
     tasksOmitted: total - shown.length,
     ...(failures && { failures }),
-    ...(hasDetails && { ...matchingInputs(data, id), ...excludedByGroupByBug(data, id) }),
+    ...(hasDetails && { ...placementsAndOutdatedSpec(data, id), ...agentsFailingGroupBy(data, id) }),
   }
 }
 

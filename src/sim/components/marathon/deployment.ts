@@ -95,7 +95,7 @@ function startAction(api: MarathonApi, plan: DeploymentRecord, { action, app }: 
     maxCapacity: 0,
     started: 0,
     ready: new Set(),
-    alreadyHandled: new Set(),
+    seenReady: new Set(),
   })
   api.spawn(`marathon/${kind}`, id, null)
   api.sendEvent(id, { type: 'begin' })

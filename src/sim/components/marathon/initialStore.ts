@@ -23,10 +23,11 @@ import type { PodCode } from './podCode.ts'
 import { combinedStatus } from './podState.ts'
 
 /**
- * Apps of the initial store. They were validated together when they were submitted, so each is parsed by itself, in
- * linear time, with its own service ports.
+ * Apps and pods of the initial store. They were validated together when they were submitted, so each is parsed as if
+ * the cluster were empty. To keep service ports distinct, each app gets them from above those of the app before.
+ * `podCode` returns the functions for pods, which are loaded on demand.
  */
-function* storedApps(spec: MarathonSpec, pods: () => PodCode): Generator<App> {
+function* storedApps(spec: MarathonSpec, podCode: () => PodCode): Generator<App> {
   const emptyCluster = validationContext({ spec, store: new MarathonStore() })
   const { localPortMin: low, localPortMax: high } = spec.flags
   let nextPort = low
@@ -38,17 +39,17 @@ function* storedApps(spec: MarathonSpec, pods: () => PodCode): Generator<App> {
     yield app.value
   }
   for (const document of spec.pods) {
-    const pod = pods().parsePod(document, emptyCluster)
+    const pod = podCode().parsePod(document, emptyCluster)
     if (pod.ok) yield pod.value
   }
 }
 
-export function initialMarathonStore(spec: MarathonSpec, scenario: Scenario, pods: () => PodCode): MarathonStore {
+export function initialMarathonStore(spec: MarathonSpec, scenario: Scenario, podCode: () => PodCode): MarathonStore {
   const store = new MarathonStore()
   store.frameworkId = spec.frameworkId
   if (spec.apps.length + spec.pods.length === 0) return store
   store.lastVersion = 0
-  for (const app of storedApps(spec, pods))
+  for (const app of storedApps(spec, podCode))
     if (!store.apps.has(app.id)) store.apps.set(app.id, { app, version: 0, lastScalingAt: 0, configVersion: 0 })
   for (const [id, { app }] of store.apps) if (app.pod) store.podIds.add(id)
   for (const agent of scenario.agents) {
@@ -112,23 +113,23 @@ function podInstance(
   store: MarathonStore,
   agent: AgentSpec,
   task: RunningTask,
-  all: readonly RunningTask[],
+  agentTasks: readonly RunningTask[],
 ): InstanceRecord | null {
   const name = parsePodTaskId(task.id)
   const spec = name && podSpec(store, name.app)
   if (!name || !spec?.app.pod || store.instances.has(name.instance)) return null
-  const own = all.filter(({ id }) => id.startsWith(`${name.instance}.`))
-  const declared = spec.app.pod.containers.map(
-    (container) =>
-      own.find(({ id }) => parsePodTaskId(id)?.container === container.name)?.id ??
-      podTaskId(name.instance, container.name, name.incarnation),
-  )
-  const containers = [...new Set([...declared, ...own.map(({ id }) => id)])].map((id) => {
-    const state = own.find((one) => one.id === id)?.state ?? 'TASK_FINISHED'
+  const podTasks = agentTasks.filter(({ id }) => id.startsWith(`${name.instance}.`))
+  const taskIdByContainer = (container: string): string =>
+    podTasks.find(({ id }) => parsePodTaskId(id)?.container === container)?.id ??
+    podTaskId(name.instance, container, name.incarnation)
+  const declaredIds = spec.app.pod.containers.map((container) => taskIdByContainer(container.name))
+  const allIds = new Set([...declaredIds, ...podTasks.map(({ id }) => id)])
+  const containers = [...allIds].map((id) => {
+    const state = podTasks.find((podTask) => podTask.id === id)?.state ?? 'TASK_FINISHED'
     return { id, status: { taskId: id, state, source: 'SOURCE_EXECUTOR', timestamp: 0 } as const }
   })
   const executor = agent.executors.find(({ id }) => id === task.executor)
-  const resources = normalise([executor?.resources ?? [], ...own.map((one) => one.resources)].flat())
-  const facts = { id: declared[0] ?? task.id, state: combinedStatus(containers)?.state ?? task.state, resources }
-  return initialInstance(spec, name, { ...initialTask(spec, agent, facts), containers })
+  const resources = normalise([executor?.resources ?? [], ...podTasks.map((podTask) => podTask.resources)].flat())
+  const wholePod = { id: declaredIds[0] ?? task.id, state: combinedStatus(containers)?.state ?? task.state, resources }
+  return initialInstance(spec, name, { ...initialTask(spec, agent, wholePod), containers })
 }

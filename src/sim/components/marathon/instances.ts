@@ -2,6 +2,9 @@
  * Creates, changes and expunges instances. Each stored change is followed, in this order, by updates of health checks,
  * backoff, launch queue, event stream, scale check and deployments.
  *
+ * To end an instance, `retire` and `setGoal` kill its task for good, and `terminate` kills it so that it is replaced.
+ * `expunge` and `forceExpunge` only remove the record; `wipeOut` kills and removes at once.
+ *
  * An instance is live while Mesos has a task of it that can be killed, and active if it is live or Unreachable. It is
  * lost if it is Unreachable, UnreachableInactive, Gone, Dropped or Unknown. Source: InstanceTracker,
  * InstanceUpdater.scala, InstanceChangedEventsGenerator.scala; docs/reference/marathon.md#status-updates.
@@ -75,6 +78,7 @@ function add(api: MarathonApi, spec: RunSpec): void {
   publishInstanceChanged(api, instance)
 }
 
+/** Action of the instance's machine: stores the task that is about to be launched. */
 export function provision(api: MarathonApi, event: SimEvent): void {
   const instance = ownInstance(api)
   instance.task = event['task'] as TaskRecord
@@ -117,7 +121,7 @@ export function changed(api: MarathonApi, event: SimEvent): void {
 
 const LAUNCHING: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Starting'])
 
-/** Updates the sets of instances that the leader's periodic checks process. */
+/** Updates the sets of instances that the leader's periodic checks process, and the instance's `lostSince`. */
 function trackForPeriodicChecks({ data, now }: MarathonApi, instance: InstanceRecord, status?: TaskStatus): void {
   const { id, condition } = instance
   if (LAUNCHING.has(condition)) data.launchingInstances.add(id)

@@ -157,10 +157,7 @@ function awaitBackoff(api: MarathonApi): void {
 export const LAUNCHER_EFFECTS = {
   awaitBackoff,
   backoffOver: (api: MarathonApi) => refreshLauncher(api, machineSubject(api.id)),
-  /**
-   * Clears the statistics of declined offers (`funnel`, `unused`) when no instance waits any more. Source:
-   * OfferMatchStatisticsActor, LaunchFinished.
-   */
+  /** Clears the offer statistics when no instance waits any more. Source: OfferMatchStatisticsActor, LaunchFinished. */
   forgetStatistics: (api: MarathonApi) => {
     const entry = ownLauncher(api)
     entry.funnel = makeFunnel()

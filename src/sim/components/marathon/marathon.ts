@@ -86,7 +86,10 @@ function scheduleMissing(api: MarathonApi, spec: RunSpec): void {
 
 type MarathonEffects = Effects<MarathonApi>
 
-/** Wraps effects so that `settle` runs once after the outermost effect of an event. */
+/**
+ * Wraps effects so that `settle` runs once after the outermost one; effects nest when one sends an event to another
+ * machine. `settle` is triggered by an event, so that its timers belong to Marathon's main machine, not to a child.
+ */
 function settling(effects: MarathonEffects): MarathonEffects {
   const wrapped = Object.entries(effects).map(([name, run]) => {
     const effect: Effect<MarathonApi> = (api, event) => {
@@ -104,7 +107,7 @@ function settling(effects: MarathonEffects): MarathonEffects {
 
 /** The follow-up work of every event: scale checks, revive or suppress, periodic timers, and writing the trace. */
 function settle(api: MarathonApi): void {
-  api.data.effectDepth += 1
+  api.data.effectDepth += 1 // Keeps the effects that this work causes from settling again.
   timers.runRequestedScaleChecks(api)
   sendReviveOrSuppress(api)
   recordNextRevives(api)

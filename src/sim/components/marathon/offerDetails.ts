@@ -29,7 +29,7 @@ export function offerStatistics(
  * What offers are matched with. `placedOn`: the agents of the instances that count for constraints. `outdated`: the
  * definition of the waiting instances, if none of them has the app's current configuration.
  */
-export function matchingInputs(data: MarathonData, app: string): Pick<AppPoint, 'outdated' | 'placedOn'> {
+export function placementsAndOutdatedSpec(data: MarathonData, app: string): Pick<AppPoint, 'outdated' | 'placedOn'> {
   const specs = [...(data.launchers.get(app)?.versions.values() ?? [])].map(({ spec }) => spec)
   const current = specs.find(({ configVersion }) => configVersion === data.store.apps.get(app)?.configVersion)
   const spec = current ?? specs[0]
@@ -43,7 +43,7 @@ export function matchingInputs(data: MarathonData, app: string): Pick<AppPoint, 
  * with `asImplemented`, takes the target count for GROUP_BY from a placed instance, where it may be outdated. The app's
  * definition then does not tell which agents are refused.
  */
-export function excludedByGroupByBug(data: MarathonData, app: string): Pick<AppPoint, 'excluded'> {
+export function agentsFailingGroupBy(data: MarathonData, app: string): Pick<AppPoint, 'excluded'> {
   if (!data.spec.asImplemented) return {}
   const changedAt = instancesOf(data, app).reduce((last, { since }) => Math.max(last, since), 0)
   const unmet = [...(data.launchers.get(app)?.lastUnusedOffers.values() ?? [])].flatMap(({ agent, at, reasons }) => {

@@ -15,8 +15,8 @@ export interface ActionEntry {
   readonly awaitingEnd: Set<string>
   /** Ids of the healthy and ready instances that count towards the action's end. */
   readonly ready: Set<string>
-  /** Ids of the instances whose readiness is no news: it was handled already, or is older than the action. */
-  readonly alreadyHandled: Set<string>
+  /** Ids of the instances known to be ready, including those that were before the action and may not count. */
+  readonly seenReady: Set<string>
 
   // Only for scaling.
   /** Ids of the instances that the request asked to kill. */

@@ -81,15 +81,18 @@ export function watchReadiness(api: MarathonApi, { condition, task, spec }: Inst
   api.sendEvent(id, { type: 'begin' })
 }
 
-/** Updates the ready instances of a deployment's action. Returns true if this instance has just become ready. */
+/**
+ * Returns true if the instance has just become ready, and counts it in `action.ready`. `action.seenReady` also holds
+ * the instances that were ready before the action began, so that they do not count as new.
+ */
 export function trackReadiness(api: MarathonApi, action: ActionEntry, instance: InstanceRecord, hasEnded: boolean) {
-  const isNews = !hasEnded && !action.alreadyHandled.has(instance.id) && isHealthyAndReady(api.data, instance)
+  const isNewlyReady = !hasEnded && !action.seenReady.has(instance.id) && isHealthyAndReady(api.data, instance)
   watchReadiness(api, instance)
-  for (const ids of [action.ready, action.alreadyHandled]) {
+  for (const ids of [action.ready, action.seenReady]) {
     if (hasEnded) ids.delete(instance.id)
-    else if (isNews) ids.add(instance.id)
+    else if (isNewlyReady) ids.add(instance.id)
   }
-  return isNews
+  return isNewlyReady
 }
 
 /** The task whose state machine runs the current effect. */

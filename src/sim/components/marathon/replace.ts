@@ -92,7 +92,7 @@ function adoptStartedInstances(api: MarathonApi, action: ActionOnSpec): void {
   const { healthChecks, readinessChecks } = action.spec.app
   for (const instance of newInstances(api, action)) {
     const isUp = isHealthyAndReady(api.data, instance)
-    if (isUp) action.alreadyHandled.add(instance.id)
+    if (isUp) action.seenReady.add(instance.id)
     if (isUp || (healthChecks.length === 0 && readinessChecks.length === 0)) action.ready.add(instance.id)
   }
 }

@@ -81,21 +81,22 @@ function volumeText({ id, containerPath }: LocalVolume): string {
 }
 
 function tryLaunch(api: MarathonApi, round: OfferRound, instance: InstanceRecord, labels: string): OfferDecision {
-  const own = round.rest.filter((entry) => entry.labels === labels)
-  const offered = own.filter(({ volume }) => volume === undefined)
-  // The volumes exist already, so only the task's own disk is needed.
+  const reserved = round.rest.filter((entry) => entry.labels === labels)
+  const offered = reserved.filter(({ volume }) => volume === undefined)
+  // Overrides the app's demand: the volumes exist already, and the resources are now reserved for the app's role.
   const { app } = instance.spec
   const scalars = { ...prepareRequirements(app, api.data).demand.scalars, disk: toMilli(app.disk) }
   const result = tryFit(api, round, instance, { offered, scalars, disks: [], accepted: [app.role] })
   if (!result.fits) return { kind: 'none', result }
-  const volumes = own.filter(({ volume }) => volume !== undefined)
+  const volumes = reserved.filter(({ volume }) => volume !== undefined)
+  // The launch must name the reservation's labels, and take the volumes too.
   const taken = normalise([...result.taken.map((entry) => ({ ...entry, labels })), ...volumes])
   return { kind: 'launch', instance, fit: { ...result, taken } }
 }
 
 /**
- * Matches a new reservation. Only unreserved resources fit: `demandOfApp` gives an app with volumes the accepted role
- * `*`, whatever its definition says. Source: ResourceSelector.reservable.
+ * Matches a new reservation. Only unreserved resources fit: an app with volumes accepts only the role `*` here,
+ * whatever its definition says. Source: ResourceSelector.reservable.
  */
 function tryReserve(api: MarathonApi, round: OfferRound, instance: InstanceRecord): OfferDecision {
   const result = tryFit(api, round, instance, { offered: round.rest })

@@ -1,9 +1,11 @@
 /**
  * Notifies Mesos whether offers are needed: with UPDATE_FRAMEWORK when the suppressed roles change, with REVIVE when
- * more offers are needed for a role that is not suppressed. Each revive is repeated once. The demand for offers
- * (`OffersWanted`) is a request number per role, null for none; a new number triggers a REVIVE. A rate limiter passes
- * only the newest demand per interval, though two can pass at once after a pause. Source:
- * ReviveOffersStreamLogic.scala, RateLimiterFlow.scala; docs/reference/marathon.md#revive-and-suppress, #timelines.
+ * more offers are needed for a role that is not suppressed.
+ * 1. `updateOfferDemand` computes the demand: a request number per role, null for none. A new number means a REVIVE.
+ * 2. A rate limiter passes it to `toAnnounce`, or sets `isThrottled` and passes the newest demand at `limiterOpensAt`.
+ * 3. `sendReviveOrSuppress` announces the passed demands to Mesos, and `reviveRepeat` later repeats each revive once.
+ * Source: ReviveOffersStreamLogic.scala, RateLimiterFlow.scala; docs/reference/marathon.md#revive-and-suppress,
+ * #timelines.
  */
 import type { FrameworkInfo } from '#model/messages/objects.ts'
 import type { MarathonApi, MarathonData, OffersWanted } from './data.ts'
@@ -102,6 +104,7 @@ function announce(api: MarathonApi, next: OffersWanted): void {
   const rolesToRevive = rolesWithNewRequest.filter((role) => !unsuppressedRoles.includes(role))
   if (rolesToRevive.length > 0) api.send(data.driver, 'reviveOffers', { roles: rolesToRevive })
 
+  // A role that UPDATE_FRAMEWORK has revived, by unsuppressing or by adding it, also gets the repeated REVIVE.
   const rolesToRepeat = suppresses ? [...unsuppressedRoles, ...rolesToRevive] : [...rolesToRevive, ...addedRoles]
   for (const role of rolesToRepeat) data.revive.repeatIn.set(role, REPEAT_TICKS)
 }

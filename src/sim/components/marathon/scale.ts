@@ -102,7 +102,7 @@ export const SCALE_EFFECTS = {
     const action = runningAction(api)
     const already = activeOrScheduledInstances(api.data, action.spec.app.id)
     // Instances that are ready now must not count as newly ready later.
-    for (const instance of already) if (isHealthyAndReady(api.data, instance)) action.alreadyHandled.add(instance.id)
+    for (const instance of already) if (isHealthyAndReady(api.data, instance)) action.seenReady.add(instance.id)
     action.missingAtStart = Math.max(0, action.spec.app.instances - already.length)
     startMissingOf(api, action.spec)
     api.startTimer('recount', FIRST_RECOUNT_MS)

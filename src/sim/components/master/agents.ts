@@ -121,6 +121,7 @@ export function addAgentRecord(api: MasterApi, name: string, body: MessageBodies
   const { data } = api
   const { slave: info, agentCapabilities: capabilities, checkpointedResources } = body
   const reserved = toResources(checkpointedResources ?? '')
+  // Fields read for every offer come first, because 10,000 records exceed the CPU cache.
   const agent: AgentRecord = {
     registered: true,
     name,

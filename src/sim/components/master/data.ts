@@ -64,7 +64,6 @@ export class FrameworkRecord {
   }
 }
 
-/** Field order matters: fields read for every offer come first, because 10,000 records exceed the CPU cache. */
 export interface AgentRecord {
   readonly key: string
   /** The agent's id in the scenario, which is also its address. */

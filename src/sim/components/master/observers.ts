@@ -44,19 +44,16 @@ interface RemovalRequest {
   /** Whether the rate limit permits the removal already. */
   readonly permitted?: boolean
   /** Whether the master has been awaiting the agent since a failover. If it has returned, the request is ignored. */
-  readonly awaited?: boolean | undefined
+  readonly unlessReregistered?: boolean | undefined
 }
 
-/**
- * Marks an agent unreachable, at once or when the rate limit permits. With `awaited`, an agent that has re-registered
- * meanwhile is skipped.
- */
+/** Marks an agent unreachable, at once or when the rate limit permits. */
 export function markUnreachable(api: MasterApi, event: MessageEvent<'markUnreachable', RemovalRequest>): void {
-  const { agent, slaveId, permitted, awaited } = event.body
-  if (awaited && !api.data.recovered.has(slaveId)) return
+  const { agent, slaveId, permitted, unlessReregistered } = event.body
+  if (unlessReregistered && !api.data.recovered.has(slaveId)) return
   const waitMs = permitted ? 0 : reservePermit(api)
   if (waitMs > 0) {
-    const body: RemovalRequest = { agent, slaveId, permitted: true, awaited }
+    const body: RemovalRequest = { agent, slaveId, permitted: true, unlessReregistered }
     api.startTimer(permitTimer(agent), waitMs, { type: 'markUnreachable', body })
   } else sendToAgentMachine(api, slaveId, { type: 'markUnreachable' })
 }

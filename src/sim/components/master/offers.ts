@@ -71,7 +71,7 @@ function makeOffer(
   framework.offers += 1
   putOffer(agent, record)
   if (api.recordsSeries) data.changedAgents.add(agent.id)
-  record.machine = api.bulk.spawn('master/offer', 'master/offer:O', number, id)
+  record.machine = api.bulk.spawn('master/offer', /* id prefix */ 'master/offer:O', number, /* input */ id)
   if (api.recordsSeries) writeFirstPoint(api, record)
   return messageOf(api, record, allocationInfo)
 }
@@ -104,7 +104,7 @@ function pointOf({ key, framework, role, agent, resourcesText }: OfferRecord): O
   return { offer: key, framework: framework.name, role, agent: agent.name, resources: resourcesText }
 }
 
-/** Entry action of OUTSTANDING; the event contains the offer's id. Arms the timer if `--offer_timeout` is set. */
+/** Entry action of OUTSTANDING; `event.body` is the machine's input, the offer's id. Applies `--offer_timeout`. */
 function armOfferTimeout(api: MasterApi, event: SimEvent): void {
   const { offerTimeoutMs } = api.scenario.master
   if (offerTimeoutMs !== null) api.startTimer('offerTimeout', offerTimeoutMs, { type: 'offerTimeout', id: event.body })
@@ -143,6 +143,13 @@ function release(
   callAllocator(api, 'recoverResources', body)
 }
 
+type Ending = 'accept' | 'decline' | 'discard' | 'rescind'
+
+/** Sends the event `type` to the offer's state machine, which at once runs the matching `endEffect`. */
+export function endOffer(api: MasterApi, offer: OfferRecord, type: Ending, filters?: Filters): void {
+  if (offer.machine) api.bulk.step(offer.machine, { type, filters, offer })
+}
+
 /**
  * Builds the state machine action that ends an offer. Its event contains the offer itself or, for its timer, the
  * offer's id. The unused resources of an accepted offer are released by the launch. Operator endpoints rescind with a
@@ -167,12 +174,6 @@ export const OFFER_EFFECTS = {
   endDiscarded: endEffect('discarded'),
   endRescinded: endEffect('rescinded'),
   endAtTimeout: thenRecordAgentUsage(endEffect('rescinded')),
-}
-
-type Ending = 'accept' | 'decline' | 'discard' | 'rescind'
-
-export function endOffer(api: MasterApi, offer: OfferRecord, type: Ending, filters?: Filters): void {
-  if (offer.machine) api.bulk.step(offer.machine, { type, filters, offer })
 }
 
 export function DECLINE(api: MasterApi, _caller: FrameworkRecord, body: MessageBodies['DECLINE']): void {

@@ -139,6 +139,7 @@ export function finishDraining(api: MasterApi): void {
   if (!request) return
   const drain = { ...request, state: 'DRAINED' as const }
   api.data.draining.set(agent.id, drain)
+  // With `key`, the agent's machine gets the result, so `applyWrittenOperation` does not start the drain again.
   if (!drain.markGone) writeRegistry(api, { kind: 'drain', key: ownAgentKey(api), slaveId: agent.id, drain })
 }
 

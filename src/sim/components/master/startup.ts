@@ -1,5 +1,5 @@
 /**
- * Start of a master: it creates its id, waits until the session of the previous leader has expired, reads the registry,
+ * Start of a master: it waits until the session of the previous leader has expired, creates its id, reads the registry,
  * and leads. Agents of the registry have ten minutes by default to re-register; quotas and weights apply at once.
  * Source: master.cpp, initialize, _recover, recoveredSlavesTimeout, _doRegistryGc; master/contender/zookeeper.cpp.
  */
@@ -23,10 +23,7 @@ function sessionLeft({ data, scenario, now }: MasterApi): number {
   return detector === 'standalone' || diedAt === null ? 0 : Math.max(0, diedAt + zkSessionTimeoutMs - now)
 }
 
-export function contend(api: MasterApi): void {
-  api.startTimer('zkSessionTimeout', sessionLeft(api), { type: 'elected' })
-}
-
+/** The first action. While the last leader's session lasts, `outranked` leads to `contend`, and `elected` back here. */
 export function readRegistry(api: MasterApi): void {
   // The simulated disk stands in for ZooKeeper: it carries the last leader's session over a restart.
   api.disk['session'] ??= api.data.session
@@ -35,6 +32,10 @@ export function readRegistry(api: MasterApi): void {
   api.data.info = { ...api.data.info, id: api.uuid() }
   api.data.startedAt = api.now
   api.startTimer('registryFetch', nextInt(api.rng, ...REGISTRY_FETCH_RANGE_MS), { type: 'registryRead' })
+}
+
+export function contend(api: MasterApi): void {
+  api.startTimer('zkSessionTimeout', sessionLeft(api), { type: 'elected' })
 }
 
 /** Whether the caller uses the v1 API: only a v0 SUBSCRIBE contains `force`. */
@@ -150,5 +151,5 @@ export function recoveredAgentsTimeout(api: MasterApi, event: SimEvent): void {
   const expected = event['expected'] as number
   if (data.recovered.size > scenario.master.recoveryAgentRemovalLimit * expected) return die(api)
   for (const [slaveId, { name: agent }] of data.recovered)
-    api.sendEvent(api.id, { type: 'markUnreachable', body: { agent, slaveId, awaited: true } })
+    api.sendEvent(api.id, { type: 'markUnreachable', body: { agent, slaveId, unlessReregistered: true } })
 }

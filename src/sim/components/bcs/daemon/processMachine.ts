@@ -6,7 +6,7 @@
 import { setupMachine } from '../../define.ts'
 import type { PROCESS_EFFECTS } from './daemon.ts'
 
-// Events. Their values are the names that traces contain.
+// Events. Stored traces contain their values, which therefore stay as they are; the constants say what they mean.
 export const START_SCRIPT_ENDED = 'startCmd'
 export const STOP_SCRIPT_ENDED = 'stopCmdExit'
 /** The stop script has ended or was skipped, so the daemon now waits for the process to end. */
@@ -55,7 +55,7 @@ export const processMachine = process.createMachine({
       entry: 'store',
       on: {
         failed: { target: 'stopped', actions: 'noteFailed' },
-        stop: {},
+        stop: {}, // Ignored here, instead of refused.
       },
       states: {
         // Processes with the same package take turns to fetch it: each waits for the package's lock.
@@ -110,7 +110,7 @@ export const processMachine = process.createMachine({
         command: {
           entry: 'execStop',
           on: {
-            [STOP_SCRIPT_ENDED]: { actions: 'stopCmdEnded' },
+            [STOP_SCRIPT_ENDED]: { actions: 'stopCmdEnded' }, // Sends AWAIT_PROCESS_END.
             [AWAIT_PROCESS_END]: [{ guard: 'timerPanics', target: 'hung' }, { target: 'polling' }],
           },
         },

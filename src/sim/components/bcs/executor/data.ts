@@ -48,7 +48,7 @@ export class ExecutorData {
   startedAt = 0
   readonly tasks = new Map<string, TaskEntry>()
   /** For each task, the uuid of its newest update that is not acknowledged. */
-  readonly pending = new Map<string, string>()
+  readonly pendingUpdates = new Map<string, string>()
   readonly loops: Record<LoopName, Loop> = { launch: idleLoop(), inspect: idleLoop(), shutdown: idleLoop() }
   nextRequestId = 1
   /** Number of rounds of the inspect loop. */

@@ -33,7 +33,7 @@ const STATE_OF: Readonly<Record<string, string>> = {
  */
 function report(api: ExecutorApi): void {
   const task = ownTask(api)
-  const { input, pending } = api.data
+  const { input, pendingUpdates } = api.data
   const state = STATE_OF[api.stateOf(api.id) ?? ''] ?? 'TASK_RUNNING'
   const uuid = api.uuid()
   const status: TaskStatus = {
@@ -47,7 +47,7 @@ function report(api: ExecutorApi): void {
     uuid,
     ...(task.healthy === null ? {} : { healthy: task.healthy }),
   }
-  pending.set(task.id, uuid)
+  pendingUpdates.set(task.id, uuid)
   api.recordTask({
     framework: input.framework,
     task: task.id,
@@ -62,10 +62,10 @@ function report(api: ExecutorApi): void {
 /** Handles an acknowledgement, if its task and uuid match a pending update. */
 function forgetUpdate(api: ExecutorApi, event: Received<'executor', 'acknowledged'>): void {
   const { taskId, uuid } = event.body
-  const { pending } = api.data
-  if (pending.get(taskId) !== uuid) return
-  pending.delete(taskId)
-  if (pending.size === 0) api.sendEvent(api.id, { type: 'acknowledgedAll' })
+  const { pendingUpdates } = api.data
+  if (pendingUpdates.get(taskId) !== uuid) return
+  pendingUpdates.delete(taskId)
+  if (pendingUpdates.size === 0) api.sendEvent(api.id, { type: 'acknowledgedAll' })
 }
 
 export const EXECUTOR_EFFECTS = {
@@ -86,11 +86,12 @@ export const EXECUTOR_EFFECTS = {
   forgetUpdate: on('acknowledged', forgetUpdate),
   command: on('frameworkMessage', loops.onFrameworkMessage),
   beat: loops.sendHeartbeats,
+  // Health checks: arm the timer, probe the process, handle its result.
   waitToCheck: health.waitToCheck,
   check: health.check,
   checked: on('checked', health.checked),
   awaitAcknowledgements: (api) => {
-    if (api.data.pending.size === 0) api.sendEvent(api.id, { type: 'acknowledgedAll' })
+    if (api.data.pendingUpdates.size === 0) api.sendEvent(api.id, { type: 'acknowledgedAll' })
     else api.startTimer('ackWait', ACK_WAIT_MS)
   },
   stopWaiting: (api) => api.cancelTimer('ackWait'),

@@ -4,6 +4,7 @@
  * #process-documents.
  */
 import type { HealthCheck, ProcessInfo } from '#model/messages/bcsBodies.ts'
+import { must } from '#base/assert.ts'
 import { nextInt } from '#base/rng.ts'
 import { EPOCH_MS, NANOS_PER_SECOND } from '#base/units.ts'
 import type { ProcessSpec, ProcessTemplate } from '#model/bcs/process.ts'
@@ -39,7 +40,8 @@ const GRACE_SECONDS = { asDesigned: 1, asImplemented: 0 }
 /** A process takes only cpus and memory as a plain task does; its ports are chosen at random. */
 const NO_OTHER_NEEDS = { disk: 0, gpus: 0, ports: 0 }
 
-interface SizedProcess {
+/** A process with its part of an offer. */
+interface AssignedProcess {
   readonly template: ProcessTemplate
   readonly resources: Resources
   /** Ports by their names in the document. */
@@ -57,24 +59,20 @@ function portsIn(offered: Resources): number[] {
 }
 
 /**
- * Chooses random ports where the document has 0. Other ports are not requested from Mesos: the user must keep them
- * free.
+ * Takes random ports from `free` where the document has 0. Other ports are not requested from Mesos: the user must
+ * keep them free.
  */
-function choosePorts(api: BcsApi, template: ProcessTemplate, free: number[]): Readonly<Record<string, number>> | null {
-  const portsByName: Record<string, number> = {}
-  for (const { name, hostPort } of template.ports) {
-    if (hostPort !== 0) portsByName[name] = hostPort
-    else {
-      const [port] = free.splice(nextInt(api.rng, 0, free.length - 1), 1)
-      if (port === undefined) return null
-      portsByName[name] = port
-    }
-  }
-  return portsByName
+function choosePorts(api: BcsApi, { ports }: ProcessTemplate, free: number[]): AssignedProcess['ports'] {
+  const takeRandom = () => must(free.splice(nextInt(api.rng, 0, free.length - 1), 1)[0], 'the offer has enough ports')
+  return Object.fromEntries(ports.map(({ name, hostPort }) => [name, hostPort === 0 ? takeRandom() : hostPort]))
 }
 
 /** The randomly chosen ports as resources, each with the role and reservation that it was offered with. */
-function claimedPorts({ ports }: ProcessTemplate, portsByName: SizedProcess['ports'], offered: Resources): Resources {
+function claimedPorts(
+  { ports }: ProcessTemplate,
+  portsByName: AssignedProcess['ports'],
+  offered: Resources,
+): Resources {
   const chosen = ports.filter(({ hostPort }) => hostPort === 0).map(({ name }) => portsByName[name] ?? 0)
   const claims = usablePorts(offered).flatMap((entry) =>
     chosen
@@ -84,37 +82,38 @@ function claimedPorts({ ports }: ProcessTemplate, portsByName: SizedProcess['por
   return normalise(claims)
 }
 
+const randomPortCount = ({ processes }: ProcessSpec): number =>
+  processes.flatMap(({ ports }) => ports).filter(({ hostPort }) => hostPort === 0).length
+
 /** What a taskgroup and its executor take from an offer. */
-export function needsOf({ processes }: ProcessSpec): NonNullable<AppPoint['needs']> {
+export function needsOf(spec: ProcessSpec): NonNullable<AppPoint['needs']> {
   const executor = resourcesOf(EXECUTOR_RESOURCES)
-  const own = (name: string): number => scalarMilli(executor, name) / 1000
-  const sum = (name: 'cpus' | 'mem'): number => processes.reduce((all, one) => all + one[name], own(name))
-  const ports = processes.flatMap((one) => one.ports).filter(({ hostPort }) => hostPort === 0).length
-  return { cpus: sum('cpus'), mem: sum('mem'), disk: own('disk'), ports }
+  const ofExecutor = (name: string): number => scalarMilli(executor, name) / 1000
+  const sum = (name: 'cpus' | 'mem'): number => spec.processes.reduce((all, one) => all + one[name], ofExecutor(name))
+  return { cpus: sum('cpus'), mem: sum('mem'), disk: ofExecutor('disk'), ports: randomPortCount(spec) }
 }
 
 /** Whether the group and its executor fit the offer. Draws no random port. */
-export function fits({ processes }: ProcessSpec, offer: Offer): boolean {
+export function fits(spec: ProcessSpec, offer: Offer): boolean {
   const offered = toResources(offer.resources)
   const executor = resourcesOf(EXECUTOR_RESOURCES)
   if (!containsResources(offered, executor)) return false
   let rest = subtractResources(offered, executor)
-  for (const { cpus, mem } of processes) {
+  for (const { cpus, mem } of spec.processes) {
     const part = take(rest, { ...NO_OTHER_NEEDS, cpus, mem })
     if (part === null) return false
     rest = subtractResources(rest, part)
   }
-  const wanted = processes.reduce((sum, { ports }) => sum + ports.filter(({ hostPort }) => hostPort === 0).length, 0)
-  return wanted <= portsIn(rest).length
+  return randomPortCount(spec) <= portsIn(rest).length
 }
 
-function assignResources(api: BcsApi, { processes }: ProcessSpec, offer: Offer): readonly SizedProcess[] {
+function assignResources(api: BcsApi, { processes }: ProcessSpec, offer: Offer): readonly AssignedProcess[] {
   let rest = subtractResources(toResources(offer.resources), resourcesOf(EXECUTOR_RESOURCES))
   const free = portsIn(rest)
   return processes.map((template) => {
     const { cpus, mem } = template
     const part = take(rest, { ...NO_OTHER_NEEDS, cpus, mem }) ?? NO_RESOURCES
-    const ports = choosePorts(api, template, free) ?? {}
+    const ports = choosePorts(api, template, free)
     rest = subtractResources(rest, part)
     return { template, ports, resources: addResources(part, claimedPorts(template, ports, rest)) }
   })
@@ -125,7 +124,7 @@ function variableExpander(
   spec: ProcessSpec,
   index: number,
   host: string,
-  { template, ports }: SizedProcess,
+  { template, ports }: AssignedProcess,
 ): (text: string) => string {
   const known: Readonly<Record<string, string>> = {
     namespace: spec.namespace,
@@ -147,8 +146,8 @@ function mountedVariables({ secrets, configmaps }: ProcessTemplate): readonly st
   return items.filter(({ type }) => type === 'env').map(({ keyOrPath, dataKey }) => `${keyOrPath}=${dataKey}`)
 }
 
-function environment(one: SizedProcess, expand: (text: string) => string): readonly string[] {
-  const { template, ports } = one
+function environment(assigned: AssignedProcess, expand: (text: string) => string): readonly string[] {
+  const { template, ports } = assigned
   const own = template.env.map(({ name, value }) => `${name}=${expand(value)}`)
   return [...own, ...mountedVariables(template), ...Object.entries(ports).map(([name, port]) => `PORT_${name}=${port}`)]
 }
@@ -167,7 +166,7 @@ function checksOf({ healthChecks }: ProcessTemplate): readonly HealthCheck[] {
   )
 }
 
-interface Target {
+interface GroupLaunch {
   readonly spec: ProcessSpec
   readonly groupId: string
   readonly index: number
@@ -175,10 +174,10 @@ interface Target {
   readonly asImplemented: boolean
 }
 
-function processInfo(target: Target, one: SizedProcess, id: string): ProcessInfo {
-  const { spec, index, offer, groupId, asImplemented } = target
-  const { template } = one
-  const expand = variableExpander(spec, index, offer.hostname, one)
+function processInfo(launch: GroupLaunch, assigned: AssignedProcess, id: string): ProcessInfo {
+  const { spec, index, offer, groupId, asImplemented } = launch
+  const { template } = assigned
+  const expand = variableExpander(spec, index, offer.hostname, assigned)
   const uris = template.uris.map(({ value, user, pwd, outputDir, pullPolicy }) => {
     const policy = asImplemented || pullPolicy === undefined ? {} : { pullPolicy }
     return { value, user, pwd, outputDir: expand(outputDir), ...policy }
@@ -195,7 +194,7 @@ function processInfo(target: Target, one: SizedProcess, id: string): ProcessInfo
     startGracePeriod: template.startGracePeriod,
     stopTimeout: gracePeriod(template, asImplemented),
     resource: { cpus: template.cpus, mem: template.mem },
-    envs: environment(one, expand),
+    envs: environment(assigned, expand),
     user: asImplemented ? '' : template.user,
     healthChecks: asImplemented ? [] : checksOf(template),
     executorId: groupId,
@@ -203,20 +202,20 @@ function processInfo(target: Target, one: SizedProcess, id: string): ProcessInfo
   }
 }
 
-function taskInfo(target: Target, one: SizedProcess, taskId: string): TaskInfo {
-  const process = processInfo(target, one, taskId)
+function taskInfo(launch: GroupLaunch, assigned: AssignedProcess, taskId: string): TaskInfo {
+  const process = processInfo(launch, assigned, taskId)
   const variables = process.envs.map((line): [string, string] => {
     const at = line.indexOf('=')
     return [line.slice(0, at), line.slice(at + 1)]
   })
   return {
-    name: one.template.procName,
+    name: assigned.template.procName,
     taskId,
-    slaveId: target.offer.agentId,
-    resources: formatResources(one.resources),
+    slaveId: launch.offer.agentId,
+    resources: formatResources(assigned.resources),
     command: { shell: false, value: process.startCmd, environment: Object.fromEntries(variables) },
     killPolicy: { gracePeriod: process.stopTimeout * NANOS_PER_SECOND },
-    labels: target.spec.labels,
+    labels: launch.spec.labels,
     data: encodeData(process),
   }
 }
@@ -239,13 +238,14 @@ function nanotime(api: BcsApi): string {
   return `${EPOCH_MS + api.now}000000`
 }
 
+/** Creates the taskgroup with this index from an offer that `fits`. */
 export function newGroup(api: BcsApi, spec: ProcessSpec, index: number, offer: Offer) {
   const { framework, spec: scheduler, store } = api.data
-  const tail = `${index}.${spec.name}.${spec.namespace}.${framework}`
-  const id = `${tail}.${nanotime(api)}`
-  const target: Target = { spec, groupId: id, index, offer, asImplemented: scheduler.asImplemented }
-  const tasks = assignResources(api, spec, offer).map((one, i) =>
-    taskInfo(target, one, `${nanotime(api)}.${i}.${tail}`),
+  const instanceName = `${index}.${spec.name}.${spec.namespace}.${framework}`
+  const id = `${instanceName}.${nanotime(api)}`
+  const launch: GroupLaunch = { spec, groupId: id, index, offer, asImplemented: scheduler.asImplemented }
+  const tasks = assignResources(api, spec, offer).map((assigned, i) =>
+    taskInfo(launch, assigned, `${nanotime(api)}.${i}.${instanceName}`),
   )
   const executor = executorInfo(id, store.frameworkId)
   const operation: Operation = { type: 'LAUNCH_GROUP', executor, taskGroup: { tasks } }

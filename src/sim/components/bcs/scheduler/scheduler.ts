@@ -59,6 +59,8 @@ export const bcsMachine = setupMachine<typeof SCHEDULER_EFFECTS>().createMachine
           on: {
             OFFERS: { actions: 'keepOffers' },
             offerLife: { actions: 'giveBack' }, // An offer in the pool has expired.
+            masterSilence: { actions: 'watchMaster' }, // Reconnects if the master sends nothing.
+            // Scenario actions and users' requests.
             killTask: { actions: 'killTask' },
             'DELETE /processes/{name}': { actions: 'stopProcess' },
             'PUT /processes/{name}/reload': { actions: 'commandProcess' },
@@ -66,7 +68,6 @@ export const bcsMachine = setupMachine<typeof SCHEDULER_EFFECTS>().createMachine
             suppress: { actions: 'suppress' },
             revive: { actions: 'revive' },
             reconcile: { actions: 'reconcile' },
-            masterSilence: { actions: 'watchMaster' },
           },
         },
       },

@@ -1,8 +1,10 @@
 /**
- * The master's state machine of a framework. Its flag *active* is a substate of CONNECTED. Of the actions, `adopt`
- * stores the subscription's FrameworkInfo, `keepTimeout` its failover timeout and `take` its sender's address; `add`
- * and `update` inform the allocator. Source: master.hpp, Framework::State; master.cpp, _subscribe, failoverFramework,
- * _exited, removeFramework.
+ * The master's state machine of a framework. Its flag *active* is a substate of CONNECTED. The actions that apply a
+ * SUBSCRIBE are:
+ * - `keepTimeout` stores its failover timeout, and `take` stores its sender as the scheduler's address.
+ * - For a new framework, `adopt` stores its FrameworkInfo, and `add` adds the framework to the allocator.
+ * - For a known framework, `update` stores its FrameworkInfo and passes it to the allocator.
+ * Source: master.hpp, Framework::State; master.cpp, _subscribe, failoverFramework, _exited, removeFramework.
  */
 import { assign } from 'xstate'
 import { setupMachine } from '../../define.ts'
