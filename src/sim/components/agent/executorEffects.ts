@@ -10,6 +10,7 @@ import type { ExecutorEvents } from '#model/messages/executorBodies.ts'
 import type { Definition, Effects, SimEvent } from '../../kernel/definition.ts'
 import { defineComponent } from '../define.ts'
 import { durationText } from '../durationText.ts'
+import { REAP_INTERVAL_MS } from '../executor/task.ts'
 import { type AgentApi, type ExecutorEntry, frameworkOf, ownExecutor, stateOrLost, type Termination } from './data.ts'
 import { cancelPull, destroyContainer, graceMs, startContainer } from './containers.ts'
 import { agentDisk, checkpointedTasks, checkpointPid } from './disk.ts'
@@ -25,8 +26,6 @@ import { taskRecord } from './tasks.ts'
 const CONTAINER_UPDATE_MS = 1
 /** DEFAULT_EXECUTOR_HEARTBEAT_INTERVAL. Source: slave/constants.hpp. */
 const HEARTBEAT_MS = 30 * 60_000
-/** Maximum time until an ended process is detected, with up to 50 processes. Source: reap.cpp, MIN_REAP_INTERVAL. */
-export const REAP_INTERVAL_MS = 100
 
 /** Stores the address of a registering executor, and links to it to get `exited` when its process ends. */
 function bindExecutorAddress(api: AgentApi, event: SimEvent): ExecutorEntry {

@@ -1,7 +1,7 @@
 /** Handles an agent's connection to the master: registration, pings and reconciliation. Source: slave.cpp. */
 import { nextInt } from '#base/rng.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
-import type { ExecutorInfo, FrameworkInfo, Task } from '#model/messages/objects.ts'
+import type { ExecutorInfo, Task } from '#model/messages/objects.ts'
 import { type Effects } from '../../kernel/definition.ts'
 import { receiver } from '../../kernel/handlers.ts'
 import { MASTER } from '../detector.ts'
@@ -42,9 +42,8 @@ function reregistration(api: AgentApi): MessageBodies['ReregisterSlaveMessage'] 
   const { info, frameworks } = api.data
   const tasks: Task[] = []
   const executorInfos: ExecutorInfo[] = []
-  const frameworkInfos: FrameworkInfo[] = []
+  const frameworkInfos = [...frameworks.values()].map((framework) => framework.info)
   for (const framework of frameworks.values()) {
-    frameworkInfos.push(framework.info)
     // Pending tasks have no executor yet.
     const noExecutor = { frameworkId: framework.id, executorId: '', isForCommandTask: true }
     for (const { tasks: pending } of new Set(framework.pending.values()))

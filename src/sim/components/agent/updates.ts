@@ -48,7 +48,7 @@ function openStream(api: UpdatesApi, { frameworkId, framework, taskId }: StreamF
 }
 
 function spawnStream(api: UpdatesApi, entry: StreamEntry): void {
-  const input: StreamInput = { key: entry.key, pending: entry.pending.length > 0 }
+  const input: StreamInput = { key: entry.key, hasPending: entry.pending.length > 0 }
   api.spawn('updates/task', entry.machine, input)
 }
 

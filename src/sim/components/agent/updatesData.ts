@@ -52,7 +52,7 @@ export interface UpdatesInput {
 export interface StreamInput {
   readonly key: string
   /** Whether the stream was read from disk with unacknowledged updates. */
-  readonly pending: boolean
+  readonly hasPending: boolean
 }
 
 export function streamKey(frameworkId: string, taskId: string): string {

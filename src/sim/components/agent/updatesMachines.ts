@@ -18,12 +18,7 @@ export const updatesMachine = setupMachine<typeof UPDATES_EFFECTS>().createMachi
   states: { paused: {}, forwarding: {} },
 })
 
-interface StreamContext {
-  readonly key: string
-  readonly hasPending: boolean
-}
-
-const stream = setupMachine<typeof STREAM_EFFECTS, StreamContext, StreamInput>().extend({
+const stream = setupMachine<typeof STREAM_EFFECTS, StreamInput>().extend({
   guards: {
     hasPending: ({ context }) => context.hasPending,
     isKnown: ({ event }) => event['known'] === true,
@@ -41,7 +36,7 @@ const stream = setupMachine<typeof STREAM_EFFECTS, StreamContext, StreamInput>()
  */
 export const streamMachine = stream.createMachine({
   id: 'stream',
-  context: ({ input }) => ({ key: input.key, hasPending: input.pending }),
+  context: ({ input }) => input,
   initial: 'opening',
   on: { cleanup: '.closed' },
   states: {

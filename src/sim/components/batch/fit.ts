@@ -5,7 +5,6 @@ import {
   type Resource,
   type Resources,
   addResources,
-  countRanges,
   formatResources,
   ports,
   scalar,
@@ -58,7 +57,7 @@ function takePorts(offered: Resources, count: number): Resources | null {
       if (left === 0) break
       const end = Math.min(high, low + left - 1)
       part.push([low, end])
-      left -= countRanges([[low, end]])
+      left -= end - low + 1
     }
     if (part.length > 0) taken.push(ports(part, role))
   }

@@ -2,6 +2,7 @@
  * Executors of several tasks: a framework's own executor, and the default executor of task groups. Source:
  * default_executor.cpp.
  */
+import type { TaskExit } from '#model/messages/executorBodies.ts'
 import type { TaskInfo } from '#model/messages/objects.ts'
 import type { Effect, Effects, SimEvent } from '../../kernel/definition.ts'
 import { receiver, type Received } from '../../kernel/handlers.ts'
@@ -122,14 +123,14 @@ function exitIfNoTasks(api: ExecutorApi): void {
 }
 
 /**
- * Handles the end of a task. If it failed or was killed, with any exit status, the other tasks of its group are killed
- * too. Source: default_executor.cpp, waited.
+ * Handles the end of a task. With `endsGroup`, if it failed or was killed with any exit status, the other tasks of its
+ * group are killed too. Source: default_executor.cpp, waited.
  */
-function reportEndInGroup(api: ExecutorApi, { body }: Received<'executor', 'exit'>): void {
-  const task = api.data.tasks.get(body.taskId)
+function reportEnd(api: ExecutorApi, end: TaskExit, { endsGroup }: { readonly endsGroup: boolean }): void {
+  const task = api.data.tasks.get(end.taskId)
   if (!task) return
-  const state = supervise.reportEnd(api, task, body)
-  if (state !== 'TASK_FINISHED') {
+  const state = supervise.reportEnd(api, task, end)
+  if (endsGroup && state !== 'TASK_FINISHED') {
     for (const taskId of task.group ?? []) {
       const other = api.data.tasks.get(taskId)
       if (other) killSibling(api, other)
@@ -177,13 +178,8 @@ const EFFECTS = {
   killAll,
   checkHealth: withTask(checkHealth),
   resumeChecks,
-  reportEnd: on('exit', (api, { body }) => {
-    const task = api.data.tasks.get(body.taskId)
-    if (!task) return
-    supervise.reportEnd(api, task, body)
-    exitIfNoTasks(api)
-  }),
-  reportEndInGroup: on('exit', reportEndInGroup),
+  reportEnd: on('exit', (api, { body }) => reportEnd(api, body, { endsGroup: false })),
+  reportEndInGroup: on('exit', (api, { body }) => reportEnd(api, body, { endsGroup: true })),
   waitToExit: supervise.waitToExit,
   countAcknowledged: supervise.countAcknowledged,
   stopDriver: supervise.stopDriver,

@@ -30,8 +30,8 @@ export interface TaskProcess extends TaskProcessInput, ProcessBehaviour {
   readonly outOfMemory?: true
 }
 
-/** Maximum time until an ended child process is detected. Source: reap.cpp. */
-const REAP_INTERVAL_MS = 100
+/** Maximum time until an ended child process is detected, with up to 50 processes. Source: reap.cpp. */
+export const REAP_INTERVAL_MS = 100
 
 const task = setupMachine<typeof EFFECTS, TaskProcess, TaskProcessInput>().extend({
   actions: {

@@ -7,7 +7,7 @@ import { canonicalPath, parentGroup } from '#model/marathon/ids.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { createdApp, normalisedApp } from '#model/marathon/write.ts'
 import { queuedInstances } from './appPoint.ts'
-import { delayedUntil, dropDelay } from './backoff.ts'
+import { dropDelay } from './backoff.ts'
 import { instancesOf, type MarathonApi, nextVersion } from './data.ts'
 import { appSpec, type RunSpec } from './store.ts'
 import { deploy, singleAppChange, refuseChange, updatedSpec, appRemovalChange } from './change.ts'
@@ -139,9 +139,7 @@ export function deleteDelay(api: MarathonApi, request: Request): void {
   const id = canonicalPath(appInPath(request, '/v2/queue', '/delay'))
   if (queuedInstances(data, id).length === 0)
     return refuse(api, request, 404, `Application ${id} not found in tasks queue.`)
-  for (const { spec } of instancesOf(data, id)) {
-    if (delayedUntil(data, spec) !== null) dropDelay(data, spec)
-  }
+  for (const { spec } of instancesOf(data, id)) dropDelay(data, spec)
   refreshLauncher(api, id)
   answer(api, request, 204)
 }

@@ -1,6 +1,6 @@
 /** Launch backoff. Source: RateLimiter.scala, NotifyRateLimiterStepImpl.scala; docs/reference/marathon.md#backoff. */
 import { NANOS_PER_MS, NANOS_PER_SECOND, type SimTime } from '#base/units.ts'
-import type { Delay, MarathonApi, MarathonData } from './data.ts'
+import type { MarathonApi, MarathonData } from './data.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
 
 /** Interval of the removal of expired delays (`cleanup`). Source: RateLimiterActor.scala. */
@@ -10,17 +10,13 @@ const DELAYING_CONDITIONS: ReadonlySet<string> = new Set(['Failed', 'Error', 'Dr
 /** Conditions of an instance that makes progress. Source: NotifyRateLimiterStepImpl.scala, advanceWorthy. */
 export const PROGRESS_CONDITIONS: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Starting', 'Running'])
 
-function keyOf(app: string, configVersion: SimTime): string {
-  return `${app}@${configVersion}`
-}
-
-function delayOf(data: MarathonData, { app, configVersion }: RunSpec): Delay | undefined {
-  return data.delays.get(keyOf(app.id, configVersion))
+function keyOf({ app, configVersion }: RunSpec): string {
+  return `${app.id}@${configVersion}`
 }
 
 /** First instant at which a launch is allowed, rounded up to whole ms; null if there is no delay. */
 export function delayedUntil(data: MarathonData, spec: RunSpec): SimTime | null {
-  const delay = delayOf(data, spec)
+  const delay = data.delays.get(keyOf(spec))
   return delay ? delay.reference + Math.ceil(delay.delayNs / NANOS_PER_MS) : null
 }
 
@@ -34,13 +30,13 @@ export function isDelayed(data: MarathonData, spec: RunSpec, now: SimTime): bool
 export function addDelay(data: MarathonData, spec: RunSpec, now: SimTime): void {
   const { id, backoffSeconds, backoffFactor, maxLaunchDelaySeconds } = spec.app
   const maxNs = maxLaunchDelaySeconds * NANOS_PER_SECOND
-  const delay = delayOf(data, spec)
+  const delay = data.delays.get(keyOf(spec))
   if (delay) {
     delay.delayNs = Math.min(maxNs, Math.floor(delay.delayNs * backoffFactor))
     delay.reference = now
     return
   }
-  data.delays.set(keyOf(id, spec.configVersion), {
+  data.delays.set(keyOf(spec), {
     app: id,
     maxMs: maxLaunchDelaySeconds * 1000,
     delayNs: Math.min(backoffSeconds * NANOS_PER_SECOND, maxNs),
@@ -49,7 +45,7 @@ export function addDelay(data: MarathonData, spec: RunSpec, now: SimTime): void 
 }
 
 export function dropDelay(data: MarathonData, spec: RunSpec): boolean {
-  return data.delays.delete(keyOf(spec.app.id, spec.configVersion))
+  return data.delays.delete(keyOf(spec))
 }
 
 export function dropDelaysOf(data: MarathonData, app: string): void {
@@ -63,7 +59,7 @@ export function updateBackoff(api: MarathonApi, { condition, spec }: InstanceRec
   if (drained) dropDelay(data, spec)
   else if (DELAYING_CONDITIONS.has(condition)) addDelay(data, spec, api.now)
   else if (PROGRESS_CONDITIONS.has(condition)) {
-    const delay = delayOf(data, spec)
+    const delay = data.delays.get(keyOf(spec))
     if (delay) delay.reference = api.now
   }
 }

@@ -77,8 +77,7 @@ function resolveConflicts(api: MarathonApi, change: AppsChange, apps: readonly s
   const conflicting = [...new Set(apps.flatMap((app) => deploymentsOf(data, app)))]
   const isLocked = conflicting.length > 0 && !(change.force ?? isForced(change.request))
   const deployments = conflicting.map((id) => ({ id }))
-  const lockRefusal: Refusal | null = isLocked ? { status: 409, message: LOCKED, deployments } : null
-  const refusal = limitRefusal(data) ?? lockRefusal
+  const refusal: Refusal | null = isLocked ? { status: 409, message: LOCKED, deployments } : limitRefusal(data)
   if (refusal) {
     refuseChange(api, change, refusal)
     return false

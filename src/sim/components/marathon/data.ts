@@ -147,13 +147,12 @@ export class MarathonData {
   id = ''
   readonly framework: string
   readonly spec: MarathonSpec
-  readonly mastersRegion: string | null
   /** Address of the scheduler driver. */
   driver = ''
   store: MarathonStore
   startedAt: SimTime = 0
   /** Clients with an open event stream. */
-  readonly streams: string[] = []
+  readonly streams = new Set<string>()
 
   // The launch queue and offers.
   /** Launchers by app. */
@@ -210,10 +209,9 @@ export class MarathonData {
   readonly writtenNotes = new Map<string, string>()
   wereTokensExhausted = false
 
-  constructor(spec: MarathonSpec, store: MarathonStore, mastersRegion: string | null) {
+  constructor(spec: MarathonSpec, store: MarathonStore) {
     this.framework = spec.id
     this.spec = spec
-    this.mastersRegion = mastersRegion
     this.store = store
     this.revive = new ReviveState(spec.roles)
     this.tokens = spec.flags.launchTokens

@@ -105,7 +105,7 @@ export function tryFit(
     site: siteOf(round.placement),
     placed: placed.flatMap(({ task }) => (task ? [siteOf(task.placement)] : [])),
     ...(app.constraints.length > 0 ? { hosts: hostnamesAt(api.scenario, api.now) } : {}),
-    mastersRegion: data.mastersRegion,
+    mastersRegion: api.scenario.master.domain?.region ?? null,
     inMaintenance: isInMaintenance(round.offer, api.now, data.spec.flags),
     rng: api.rng,
   }

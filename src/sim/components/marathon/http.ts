@@ -65,17 +65,13 @@ export function getInfo(api: MarathonApi, request: Request): void {
 
 /** Opens an event stream: the response stays open and events follow on it. */
 export function getEvents(api: MarathonApi, request: Request): void {
-  const { streams } = api.data
-  if (!streams.includes(request.from)) streams.push(request.from)
+  api.data.streams.add(request.from)
   api.link(request.from)
   answer(api, request, 200)
   publish(api, 'event_stream_attached', { remoteAddress: request.from })
 }
 
 export function streamEnded(api: MarathonApi, event: SimEvent): void {
-  const { streams } = api.data
-  const at = streams.indexOf(event.peer ?? '')
-  if (at < 0) return
-  streams.splice(at, 1)
+  if (!api.data.streams.delete(event.peer ?? '')) return
   publish(api, 'event_stream_detached', { remoteAddress: event.peer })
 }

@@ -48,7 +48,7 @@ type MarathonInput = SchedulerInput<MarathonStore>
 function marathonData(input: MarathonInput, scenario: Scenario, podCode: () => PodCode): MarathonData {
   const spec = frameworkSpec('marathon', input, scenario)
   const store = input.store ?? initialMarathonStore(spec, scenario, podCode)
-  return new MarathonData(spec, store, scenario.master.domain?.region ?? null)
+  return new MarathonData(spec, store)
 }
 
 /**

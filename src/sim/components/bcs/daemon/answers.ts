@@ -96,7 +96,6 @@ function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'
     stopTimeout: process.stopTimeout,
     restartRequest: null,
     reloadRequest: null,
-    pendingMd5: null,
   }
   processes.set(process.id, entry)
   noteCached(api, entry.info)

@@ -26,8 +26,6 @@ export interface ProcessEntry {
   stopTimeout: number
   restartRequest: OpenDaemonRequest | null
   reloadRequest: OpenDaemonRequest | null
-  /** Package md5 from the registry, until the package is unpacked. */
-  pendingMd5: string | null
 }
 
 /** Contents of a process's file. A restarted daemon continues from its `status`. */

@@ -6,6 +6,7 @@ import { getOrAdd } from '#base/collections.ts'
 import type { PackageUri } from '#model/messages/bcsBodies.ts'
 import type { Received } from '../../../kernel/handlers.ts'
 import { packagePath } from '../info.ts'
+import { md5Of } from '../registry.ts'
 import { processMachineId, ownProcess, cachedPackages, type DaemonApi } from './data.ts'
 
 const REGISTRY = 'registry'
@@ -73,13 +74,11 @@ export function fromRegistry(api: DaemonApi, event: Received<'daemon', '200'>): 
     return
   }
   const wantsNew = !asImplemented && uri.pullPolicy === 'Always'
-  entry.pendingMd5 = md5
   api.sendEvent(processMachineId(api, process), { type: 'md5', cached: !wantsNew && packages[fileOf(uri)] === md5 })
 }
 
 /** Adds the unpacked package to the cache, where the next process finds it. */
 export function notePackage(api: DaemonApi): void {
-  const entry = ownProcess(api)
-  const [uri] = entry.info.uris
-  if (uri && entry.pendingMd5 !== null) cachedPackages(api)[fileOf(uri)] = entry.pendingMd5
+  const [uri] = ownProcess(api).info.uris
+  if (uri) cachedPackages(api)[fileOf(uri)] = md5Of(packagePath(uri.value))
 }
