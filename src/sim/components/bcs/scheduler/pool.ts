@@ -3,10 +3,8 @@
  * simulator, a host's name is also the id that the scenario gives its agent. Source:
  * docs/reference/bcs.md#offers-and-launches.
  */
-import { getOrAdd } from '#base/collections.ts'
 import { type Resources, scalarMilli } from '#model/resources.ts'
 import { addedAgent } from '#model/scenario/action.ts'
-import type { Scenario } from '#model/scenario/types.ts'
 import type { Effects } from '../../../kernel/definition.ts'
 import { receiver } from '../../../kernel/handlers.ts'
 import { toResources } from '../../resourceText.ts'
@@ -26,18 +24,12 @@ function drop(api: BcsApi, host: string): void {
   api.cancelTimer(timerOf(host))
 }
 
-const totalsCache = new WeakMap<Scenario, ReadonlyMap<string, Resources>>()
-
-/** Total resources of each host. Simplified: read from the scenario instead of the master. */
-function totalsByHost(scenario: Scenario): ReadonlyMap<string, Resources> {
-  return getOrAdd(totalsCache, scenario, () => {
-    const added = scenario.actions.flatMap((action) => (action.do === 'addAgent' ? [addedAgent(action)] : []))
-    return new Map([...scenario.agents, ...added].map(({ id, resources }) => [id, resources]))
-  })
+/** Simplified: agents are read from the scenario instead of the master. */
+export function agentsSoFar({ scenario: { agents, actions }, now }: BcsApi) {
+  return [...agents, ...actions.flatMap((one) => (one.do === 'addAgent' && one.atMs <= now ? addedAgent(one) : []))]
 }
 
-function score(api: BcsApi, { hostname, resources }: Offer): number {
-  const total = totalsByHost(api.scenario).get(hostname) ?? []
+function score({ resources }: Offer, total: Resources = []): number {
   const offered = toResources(resources)
   const freeShare = (name: string): number => scalarMilli(offered, name) / Math.max(1, scalarMilli(total, name))
   return freeShare('cpus') + freeShare('mem')
@@ -55,7 +47,8 @@ function isUsable(api: BcsApi, { offer, since }: PooledOffer): boolean {
 /** Usable offers, the one with the largest free share first; equal ones by hostname. */
 export function rankedOffers(api: BcsApi): readonly Offer[] {
   const usable = [...api.data.pool.values()].filter((pooled) => isUsable(api, pooled)).map(({ offer }) => offer)
-  const scores = new Map(usable.map((offer) => [offer.hostname, score(api, offer)]))
+  const totals = new Map(agentsSoFar(api).map(({ id, resources }) => [id, resources]))
+  const scores = new Map(usable.map((offer) => [offer.hostname, score(offer, totals.get(offer.hostname))]))
   const scoreOf = ({ hostname }: Offer): number => scores.get(hostname) ?? 0
   return usable.sort((a, b) => scoreOf(b) - scoreOf(a) || (a.hostname < b.hostname ? -1 : 1))
 }

@@ -4,7 +4,6 @@
  * in turn, and at last `close` or `giveUp`. Source: docs/reference/bcs.md#offers-and-launches, #stopping-a-taskgroup.
  */
 import { sameJson } from '#base/json.ts'
-import { addedAgent } from '#model/scenario/action.ts'
 import {
   type App,
   type BcsApi,
@@ -23,7 +22,7 @@ import * as calls from './calls.ts'
 import { type Placed, unmetConstraint } from './constraints.ts'
 import { fits, newGroup } from './launch.ts'
 import { ATTEMPT_DUE, ATTEMPT_ENDED, LIFETIME_EXPIRED } from './machines.ts'
-import { isAvoided, rankedOffers } from './pool.ts'
+import { agentsSoFar, isAvoided, rankedOffers } from './pool.ts'
 import { forgetApp, forgetGroup, recordAppPresence, recordAppPoint, updateAppStatus } from './appPoint.ts'
 import { isFinalStatus } from './status.ts'
 
@@ -80,10 +79,6 @@ export function attempt(api: BcsApi): void {
   else if (!isConnected) api.sendEvent(api.id, { type: ATTEMPT_ENDED })
   else if (transaction.kind === 'delete') checkAllEnded(api, transaction)
   else launchMissing(api, transaction, app)
-}
-
-function agentsSoFar({ scenario: { agents, actions }, now }: BcsApi) {
-  return [...agents, ...actions.flatMap((one) => (one.do === 'addAgent' && one.atMs <= now ? addedAgent(one) : []))]
 }
 
 function placedGroups(api: BcsApi): readonly Placed[] {
