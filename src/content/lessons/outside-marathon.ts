@@ -47,7 +47,7 @@ export const OUTSIDE_MARATHON = lesson({
       ),
       notes: both(
         'Ask what these instances prove. They rule out more causes than any log.',
-        '提问：第一个实例证明了什么？它比任何日志排除的原因都多。',
+        '提问：这些实例证明了什么？它们比任何日志排除的原因都多。',
       ),
     },
     {

@@ -64,7 +64,12 @@ const LANE_ROLES: ReadonlyMap<string, Role> = new Map([
  * The machine for the id of a component or a lane. For a lane of many components it is the one that
  * changed last.
  */
-export function machineFor(trace: TraceStore, id: string, ordinal: number, agents: ReadonlySet<string>): string {
+export function resolveLaneToMachine(
+  trace: TraceStore,
+  id: string,
+  ordinal: number,
+  agents: ReadonlySet<string>,
+): string {
   const index = stateIndex(trace)
   if (id.startsWith('framework:')) return id.slice('framework:'.length)
   const role = LANE_ROLES.get(id)

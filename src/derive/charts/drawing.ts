@@ -3,8 +3,11 @@
  * - A box is one state, or a fold: several rare states, collapsed until the user clicks the box.
  * - A frame is an outline around related boxes.
  * - An arrow bundles all transitions (moves) from one box or frame to another.
- * Example: staging, starting, running and killing each lead to finished, failed and so on. With the frame `launched`
- * around the first four and the fold `ended` for the others, all these transitions are one arrow: launched → ended.
+ * For example, this plan draws all transitions from staging or running to finished or failed as one arrow,
+ * launched → ended. A grid is a list of rows, and names are separated by spaces.
+ *   grid: ['staging running', 'ended ended'],
+ *   frames: { launched: 'staging running' },
+ *   folds: { ended: { states: 'finished failed', grid: ['launched launched', 'finished failed'] } }
  */
 import type { Chart } from '#model/chart.ts'
 import { type Grid, type Plan, PLANS } from './plans.ts'
@@ -16,11 +19,11 @@ export type Span = { readonly first: number; readonly last: number }
 export interface Box {
   /** Cell name in the hand-written layout (plans.ts). */
   readonly id: string
-  /** `frame`: while a fold is expanded, a neighbouring frame is collapsed into this one box. */
-  readonly kind: 'state' | 'fold' | 'frame'
+  /** `collapsedFrame`: while a fold is open, each neighbouring frame is drawn as one box. */
+  readonly kind: 'state' | 'fold' | 'collapsedFrame'
   /** Dotted paths of the states in the box. */
   readonly states: readonly string[]
-  /** A note that replaces the box's many arrows: see `Plan.restores` and `Plan.fromAny`. */
+  /** Replaces many arrows. `restores`: leads to whichever state was saved. `fromAny`: every state leads here. */
   readonly note: 'restores' | 'fromAny' | null
   readonly rows: Span
   readonly columns: Span
@@ -54,18 +57,17 @@ const EXTRA_ROW_COLUMNS = 4
 const MIN_MERGED = { wholeChart: 2, openFold: 3 }
 
 const splitNames = (text: string | undefined): readonly string[] => text?.split(' ') ?? []
-/** The dotted paths of the states that a machine can be in. */
+/** The dotted paths of the states that a machine can be in. `chart.next` maps each of them to its transitions. */
 export const allLeafStates = (chart: Chart): readonly string[] => Object.keys(chart.next)
 const pathEndsWith = (path: string, name: string): boolean => path === name || path.endsWith(`.${name}`)
 
-/** The leaf states for a name in a plan: all within the state with that path, or else those whose path ends in it. */
-function leafStatesOf(chart: Chart, name: string): readonly string[] {
-  const isFullPath = chart.picture.states.some(({ path }) => path === name)
-  return allLeafStates(chart).filter((path) => (isFullPath ? isWithin(path, name) : pathEndsWith(path, name)))
-}
-
+/** The leaf states in a fold. The plan lists a leaf by the end of its path, or a whole subtree by its full path. */
 function foldStates(chart: Chart, plan: Plan, fold: string): readonly string[] {
-  return splitNames(plan.folds?.[fold]?.states).flatMap((name) => leafStatesOf(chart, name))
+  const leaves = allLeafStates(chart)
+  return splitNames(plan.folds?.[fold]?.states).flatMap((name) => {
+    const subtree = leaves.filter((path) => isWithin(path, name))
+    return subtree.length > 0 ? subtree : leaves.filter((path) => pathEndsWith(path, name))
+  })
 }
 
 type CellContent = Pick<Box, 'kind' | 'states'>
@@ -84,7 +86,8 @@ function openFoldCell(chart: Chart, plan: Plan, id: string, unfolded: readonly s
   if (state) return { kind: 'state', states: [state] }
   const frame = plan.frames?.[id]
   if (!frame) return wholeChartCell(chart, plan, id)
-  return { kind: 'frame', states: splitNames(frame).flatMap((name) => wholeChartCell(chart, plan, name).states) }
+  const states = splitNames(frame).flatMap((name) => wholeChartCell(chart, plan, name).states)
+  return { kind: 'collapsedFrame', states }
 }
 
 function boxesInGrid(plan: Plan, grid: Grid, contentOf: (id: string) => CellContent): readonly Box[] {

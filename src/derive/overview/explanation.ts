@@ -14,7 +14,7 @@ import { failureSentences, hasNoTasksLeft } from '../text/failureText.ts'
 import { displacesText, fixText, joinClauses, timingText } from '../text/fixText.ts'
 import { frameworkName } from '../text/names.ts'
 import { launchBeyondNext, nextText } from '../text/nextText.ts'
-import { type Formats, obstaclesText, whyText, withoutMessage } from '../text/whyText.ts'
+import { type Formats, obstaclesText, whyText, factsWithoutFailureMessage } from '../text/whyText.ts'
 import { type OptionalTexts, Phrases, presentTexts } from './phrases.ts'
 
 function translate(words: Formats, key: keyof typeof EXPLAIN_TEXTS.en, params: Params): string {
@@ -82,7 +82,8 @@ export function explanationLines(
 ): readonly string[] {
   const framework = findings.scheduler ?? ('framework' in subject ? subject.framework : '')
   const name = 'app' in subject ? subject.app : frameworkName(framework)
-  const cause = findings.why === null ? null : whyText(words, findings.why, withoutMessage(findings), framework)
+  const cause =
+    findings.why === null ? null : whyText(words, findings.why, factsWithoutFailureMessage(findings), framework)
   const failures = findings.failures && failureSentences(words, findings.failures, findings.facts).join(words.gap)
   return presentTexts([
     statusText(words, name, findings),

@@ -44,10 +44,10 @@ describe('run until', () => {
   })
 
   it('stops when a message contains a text, of one kind or of any', () => {
-    const any = found(firstApp(0), { kind: 'message', text: 'task_running', of: null })
-    const status = found(firstApp(0), { kind: 'message', text: 'task_running', of: 'status' })
+    const any = found(firstApp(0), { kind: 'message', text: 'task_running', messageKind: null })
+    const status = found(firstApp(0), { kind: 'message', text: 'task_running', messageKind: 'status' })
     expect(status).toBe(any)
     expect(status).toBeGreaterThan(0)
-    expect(found(firstApp(0), { kind: 'message', text: 'task_running', of: 'offer' })).toBe(-1)
+    expect(found(firstApp(0), { kind: 'message', text: 'task_running', messageKind: 'offer' })).toBe(-1)
   })
 })

@@ -16,7 +16,7 @@ export type Condition =
   /** One of the simulation's invariants is violated. */
   | { readonly kind: 'broken' }
   /** A message that contains the text is sent or lost, of one kind or of any. */
-  | { readonly kind: 'message'; readonly text: string; readonly of: MessageKind | null }
+  | { readonly kind: 'message'; readonly text: string; readonly messageKind: MessageKind | null }
 
 export const CONDITIONS = [
   'running',
@@ -51,8 +51,8 @@ function conditionMatcher(run: SearchedRun, condition: Condition): Matcher {
     case 'share':
       return shareRiseMatcher(run.trace, condition.framework, condition.above)
     case 'message': {
-      const { text, of } = condition
-      return queryMatcher(run, { text, types: ['sent', 'lost'], kinds: of ? [of] : [] })
+      const { text, messageKind } = condition
+      return queryMatcher(run, { text, types: ['sent', 'lost'], kinds: messageKind ? [messageKind] : [] })
     }
   }
 }

@@ -189,7 +189,7 @@ function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Para
 }
 
 /** Drops `message` from the facts if there are failures, whose text already quotes Mesos' message. */
-export function withoutMessage({ facts, failures }: Pick<Findings, 'facts' | 'failures'>): WhyFacts {
+export function factsWithoutFailureMessage({ facts, failures }: Pick<Findings, 'facts' | 'failures'>): WhyFacts {
   const { message: _message, ...others } = facts
   return failures ? others : facts
 }

@@ -103,7 +103,7 @@ export class StateIndex {
   }
 
   /** Live machines within a component's state (`OWNER/…`: offers, tasks and so on) at a record. */
-  childMachineStates(owner: string, ordinal: number, limit: number): readonly StateAt[] {
+  childMachineStates(owner: string, ordinal: number, limit = Infinity): readonly StateAt[] {
     return this.childMachineIds(new Set([owner]), ordinal, limit).flatMap((id) => this.at(id, ordinal) ?? [])
   }
 }

@@ -4,6 +4,7 @@ import { ACTIONS } from '#model/actions/actions.ts'
 import { type MenuSection, MENU_SECTIONS } from '#model/actions/descriptions.ts'
 import { roleOf } from '#model/roles.ts'
 import { executorsAt, noEffectReason, clusterStatusAt, type ActionDraft } from '#store/session/possible.ts'
+import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
 import { deliveryOf } from '#store/session/delivery.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -36,16 +37,22 @@ function menuContext(app: App, words: Words) {
   return { ...status, moment, itemFor }
 }
 
+function crashExecutorGroup(app: App, words: Words): MenuGroup {
+  const { moment, itemFor } = menuContext(app, words)
+  const items = executorsAt(moment.trace, moment.ordinal).map((executor) => itemFor({ do: 'crashExecutor', executor }))
+  return { label: words.t('lane.executor'), items }
+}
+
 export function crashMenu(app: App, words: Words): readonly MenuGroup[] {
-  const { scenario, agents, moment, itemFor } = menuContext(app, words)
+  const { scenario, agents, itemFor } = menuContext(app, words)
   const frameworks = scenario.frameworks.filter(({ kind }) => isActionSupportedBy('crashScheduler', kind))
   const itemsByLane = [
     ['scheduler', frameworks.map(({ id }) => itemFor({ do: 'crashScheduler', framework: id }))],
     ['master', [itemFor({ do: 'crashMaster' })]],
     ['agent', agents.slice(0, MAX_AGENTS).map((agent) => itemFor({ do: 'crashAgent', agent }))],
-    ['executor', executorsAt(moment.trace, moment.ordinal).map((id) => itemFor({ do: 'crashExecutor', executor: id }))],
   ] as const
-  return itemsByLane.map(([lane, items]) => ({ label: words.t(`lane.${lane}`), items }))
+  const groups = itemsByLane.map(([lane, items]) => ({ label: words.t(`lane.${lane}`), items }))
+  return [...groups, crashExecutorGroup(app, words)]
 }
 
 export function cutLinkMenu(app: App, words: Words): readonly MenuGroup[] {
@@ -57,7 +64,7 @@ export function cutLinkMenu(app: App, words: Words): readonly MenuGroup[] {
   return [{ label: words.t('act.cutHint'), items: pairs.map((between) => itemFor({ do: 'cutLink', between })) }]
 }
 
-/** One group for each direction of a link that carries messages. */
+/** Loses or duplicates the next message, with one entry for each direction of a link. */
 export function loseMessageMenu(app: App, words: Words): readonly MenuGroup[] {
   const { scenario, agents, itemFor } = menuContext(app, words)
   const directions = [
@@ -99,19 +106,18 @@ function sectionEntries(
 
 /** Entries of a link. An action that affects a single direction has one entry for each direction. */
 function linkEntries(a: string, b: string, itemFor: MenuItemFactory): readonly MenuAction[] {
-  const there = sectionEntries('link', { between: [a, b], from: a, to: b }, itemFor)
-  const back = sectionEntries('link', { between: [a, b], from: b, to: a }, itemFor)
-  return there.flatMap((item, i) => {
-    const other = back[i]
-    return other === undefined || other.label === item.label ? [item] : [item, other]
+  return MENU_SECTIONS.link.flatMap((name) => {
+    if (name !== 'cutOneWay') return itemFor({ do: name, between: [a, b] })
+    return [itemFor({ do: name, from: a, to: b }), itemFor({ do: name, from: b, to: a })]
   })
 }
 
 function schedulerGroups(framework: string, kind: FrameworkKind, itemFor: MenuItemFactory): readonly MenuGroup[] {
-  const items = sectionEntries('scheduler', { framework }, itemFor, kind)
-  // The takeover follows the section's first two entries, the crash and the restart.
-  if (isActionSupportedBy('restartScheduler', kind))
-    items.splice(2, 0, itemFor({ do: 'restartScheduler', framework, takeover: true }))
+  const supported = MENU_SECTIONS.scheduler.filter((name) => isActionSupportedBy(name, kind))
+  const items = supported.flatMap((name) => {
+    const item = itemFor({ do: name, framework })
+    return name === 'restartScheduler' ? [item, itemFor({ do: name, framework, takeover: true })] : item
+  })
   const offerItems = sectionEntries('offers', { framework }, itemFor, kind)
   return [{ items }, { items: [...offerItems, ...linkEntries(framework, 'master', itemFor)] }]
 }
@@ -124,14 +130,15 @@ function daemonActions(cluster: ActionContext): readonly ActionDraft[] {
 }
 
 /** Context menu of a lane (a component's column in the diagram). An id such as `marathon~2` is a later registration. */
-export function componentActionMenu(app: App, words: Words, id: string): readonly MenuGroup[] {
+export function componentActionMenu(app: App, words: Words, laneId: string): readonly MenuGroup[] {
   const { scenario, agents, moment, itemFor } = menuContext(app, words)
-  const component = id.replace(/^(driver|updates):/, '')
+  // A scheduler's driver and an agent's status update manager get the menu of that scheduler or agent.
+  const component = laneId.replace(/^(driver|updates):/, '')
   const role = roleOf(component, (name) => agents.includes(name))
-  const kind = role === 'scheduler' ? frameworkKindById(scenario, component) : undefined
-  if (kind) return schedulerGroups(component.split('~')[0] as string, kind, itemFor)
-  if (id === 'client' || id === 'registry') return []
-  if (id === 'daemon') return [{ items: daemonActions(actionContextAt(moment)).map(itemFor) }]
+  const frameworkKind = role === 'scheduler' && frameworkKindById(scenario, component)
+  if (frameworkKind) return schedulerGroups(component.split('~')[0] as string, frameworkKind, itemFor)
+  if (laneId === 'client' || laneId === 'registry') return []
+  if (laneId === 'daemon') return [{ items: daemonActions(actionContextAt(moment)).map(itemFor) }]
   if (role === 'master' || role === 'allocator')
     return [{ items: sectionEntries('master', {}, itemFor) }, ...cutLinkMenu(app, words)]
   if (role === 'agent') {
@@ -141,14 +148,13 @@ export function componentActionMenu(app: App, words: Words, id: string): readonl
       agentGroup(component, itemFor),
     ]
   }
-  // Any other lane gets the last group, which crashes executors.
-  return crashMenu(app, words).slice(-1)
+  return [crashExecutorGroup(app, words)]
 }
 
 /** Menu of a message: actions on the message in flight, or on the next one of its kind. */
 export function messageActionMenu(app: App, words: Words, ordinal: number): readonly MenuGroup[] {
   const { trace } = currentBranch(app.store.getState())
-  const sent = trace.typeOf(ordinal) === 'sent' ? ordinal : (trace.link[ordinal] as number)
+  const sent = sentRecordOrSelf(trace, ordinal)
   const [from, to, name] = [trace.fromAt(sent), trace.toAt(sent), trace.nameAt(sent)]
   if (!from || !to || !name) return []
   const next = { from, to, name, byMs: DEFAULT_DELAY_MS }

@@ -1,6 +1,6 @@
 /** Draws a moment of a run off the screen, and returns it as a picture. */
 import { type ReactNode, useEffect, useEffectEvent, useRef } from 'react'
-import styles from './drawer.module.css'
+import styles from './print.module.css'
 import { type Picture, pictureOf, switchToLight, withFrame } from './picture.ts'
 import { PrintLayout } from './PrintLayout.tsx'
 import type { Shot } from './shot.ts'

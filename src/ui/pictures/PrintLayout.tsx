@@ -9,7 +9,7 @@ import { buildDrawing } from '#derive/charts/drawing.ts'
 import { machineSteps } from '#derive/charts/transitions.ts'
 import { timeAxis } from '#derive/timeline/axis.ts'
 import { extentOf } from '#derive/timeline/extent.ts'
-import { matchesTargets, buildTimelineRows } from '#derive/timeline/rows.ts'
+import { FOLDED, matchesTargets, buildTimelineRows } from '#derive/timeline/rows.ts'
 import { bottomOfRows, legendVariants, placeRows, rowScene, rowsBetween } from '#derive/timeline/scene.ts'
 import type { App } from '#store/app.ts'
 import { makeHighlight } from '#store/session/highlight.ts'
@@ -19,7 +19,7 @@ import { type ReactNode, useMemo } from 'react'
 import { createStore } from 'zustand/vanilla'
 import { Diagram } from '../diagram/Diagram.tsx'
 import { Cluster } from '../panels/inspect/cluster/Cluster.tsx'
-import { Order } from '../panels/inspect/drf/Order.tsx'
+import { DrfOrder } from '../panels/inspect/drf/DrfOrder.tsx'
 import { AppContext, useApp, useWords } from '../widgets/context.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import { ChartPicture } from '../panels/inspect/machine/ChartPicture.tsx'
@@ -27,10 +27,10 @@ import { machineName } from '../panels/inspect/machine/choices.ts'
 import { useChart } from '../panels/inspect/machine/useChart.ts'
 import { textWidth } from '../widgets/textWidth.ts'
 import { CursorLine } from '../timeline/Cursor.tsx'
-import { KeyLines } from '../timeline/Key.tsx'
-import { Picture } from '../timeline/Picture.tsx'
+import { Legend } from '../timeline/Key.tsx'
+import { Picture as TimelinePicture } from '../timeline/Picture.tsx'
 import { useSeenRun } from '../timeline/useSeenRun.ts'
-import styles from './drawer.module.css'
+import styles from './print.module.css'
 import type { Shot } from './shot.ts'
 
 /** More rows would not let two pictures share a sheet. */
@@ -38,7 +38,7 @@ const MAX_ROWS = 7
 const WIDTH_PX = 860
 const PANEL_PX = 300
 
-function Rows({ shot, width }: { readonly shot: Shot; readonly width: number }): ReactNode {
+function DiagramShot({ shot, width }: { readonly shot: Shot; readonly width: number }): ReactNode {
   const { trace, scenario, ordinal, subjects = [] } = shot
   const words = useWords()
   const view = useMemo(() => ({ ...DEFAULT_VIEW, ...shot.view }), [shot])
@@ -61,12 +61,13 @@ const STRIP = { maxPx: 100, instanceRowBudget: 0 }
 
 /** The timeline (the run's Gantt chart) up to the shot's moment, with its legend. */
 function TimelineShot({ shot }: { readonly shot: Shot }): ReactNode {
-  const { current, cursor } = useApp().store.getState()
-  const run = useSeenRun(current, cursor)
-  const targets = shot.timeline ?? []
-  const isStrip = shot.timeline === undefined
+  const { current: branchId, cursor } = useApp().store.getState()
+  // The run's history up to the cursor, which `appFrozenAt` has put at the shot's moment.
+  const run = useSeenRun(branchId, cursor)
+  const targets = shot.timelineTargets ?? []
+  const isStrip = shot.timelineTargets === undefined
   const { maxPx, instanceRowBudget } = isStrip ? STRIP : LARGE
-  const allRows = buildTimelineRows(run, { chosen: {}, instanceRowBudget, isSelected: matchesTargets(targets, run) })
+  const allRows = buildTimelineRows(run, { ...FOLDED, instanceRowBudget, isSelected: matchesTargets(targets, run) })
   const rows = rowsBetween(placeRows(allRows), 0, maxPx)
   // Before the first workload there is nothing to show but the ruler.
   if (rows.length < 2 && isStrip) return null
@@ -77,7 +78,7 @@ function TimelineShot({ shot }: { readonly shot: Shot }): ReactNode {
   return (
     <>
       <div className={styles.timeline}>
-        <Picture
+        <TimelinePicture
           {...{ scenes, context, width: WIDTH_PX, targets }}
           namesWidth={LEFT_PX}
           height={bottomOfRows(rows)}
@@ -87,7 +88,7 @@ function TimelineShot({ shot }: { readonly shot: Shot }): ReactNode {
         <CursorLine axis={axis} left={LEFT_PX} width={WIDTH_PX} at={run.at} />
       </div>
       <div style={{ marginLeft: LEFT_PX }}>
-        <KeyLines variants={legendVariants(scenes)} width={axis.width} />
+        <Legend variants={legendVariants(scenes)} width={axis.width} />
       </div>
     </>
   )
@@ -109,29 +110,31 @@ function ChartShot({ shot, machine }: { readonly shot: Shot; readonly machine: s
 }
 
 /** A copy of the page's context that stands still at the shot's moment, so that the page's panels can draw it. */
-function appFrozenAt(app: App, { trace, scenario, ordinal, of }: Shot): App {
+function appFrozenAt(app: App, { trace, scenario, ordinal, lessonPart }: Shot): App {
   const cursor = { ordinal, at: trace.at[ordinal] ?? 0 }
   const session = app.store.getState()
   const branch = { ...currentBranch(session), trace, scenario, markers: [] }
   const store = makeSession({ ...session, branches: { [branch.id]: branch }, cursor, playing: false, selection: null })
-  const panels = of ? createStore((): OpenPanels => ({ ...app.panels.getState(), ...of, answer: null })) : app.panels
+  // The lesson's part is open with its question unanswered, so that the picture does not give the answer away.
+  const openPanels: OpenPanels = { ...app.panels.getState(), ...lessonPart, answer: null }
+  const panels = lessonPart ? createStore(() => openPanels) : app.panels
   return { ...app, store, panels, highlight: makeHighlight(store), reducedMotion: () => true }
 }
 
 export function PrintLayout({ shot }: { readonly shot: Shot }): ReactNode {
   const app = useApp()
   const { panel, machine } = shot
-  const isTimelineOrChartOnly = !shot.subjects && (shot.timeline || machine !== undefined)
+  const isTimelineOrChartOnly = !shot.subjects && (shot.timelineTargets || machine !== undefined)
   const frozenApp = useMemo(() => appFrozenAt(app, shot), [app, shot])
   return (
     <AppContext value={frozenApp}>
       <div className={styles.sheet}>
         {isTimelineOrChartOnly ? null : (
           <div className={styles.overview}>
-            <Rows shot={shot} width={panel ? WIDTH_PX - PANEL_PX : WIDTH_PX} />
+            <DiagramShot shot={shot} width={panel ? WIDTH_PX - PANEL_PX : WIDTH_PX} />
             {panel ? (
               <div className={styles.panel} style={{ width: PANEL_PX }}>
-                {panel === 'order' ? <Order only="latest" /> : <Cluster />}
+                {panel === 'order' ? <DrfOrder onlyTab="latest" /> : <Cluster />}
               </div>
             ) : null}
           </div>

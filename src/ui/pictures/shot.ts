@@ -12,13 +12,13 @@ export interface Shot {
   /** Overrides of the default view. A view of the concept figure is drawn as the sequence diagram. */
   readonly view: Partial<ViewOptions>
   /** The lesson's part that the picture is for. The picture hides the causes that this part asks the learner for. */
-  readonly of?: { readonly lesson: Lesson; readonly part: number }
+  readonly lessonPart?: { readonly lesson: Lesson; readonly part: number }
   /** What is highlighted in the diagram. */
   readonly subjects?: readonly Subject[]
   /** Drawn beside the diagram. */
   readonly panel?: 'cluster' | 'order'
   /** What to unfold and frame in the timeline. Without `subjects`, the timeline is the whole picture. */
-  readonly timeline?: readonly TimelineTarget[]
+  readonly timelineTargets?: readonly TimelineTarget[]
   /** Makes the state chart of this machine the picture; with `subjects`, it stands under the diagram. */
   readonly machine?: string
   /** Selectors of the elements that get a frame. */

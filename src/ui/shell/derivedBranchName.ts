@@ -4,7 +4,7 @@ import type { BranchNameOrigin } from '#store/session/branchName.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { actionLabel } from '../acting/actionLabel.ts'
 import { formatBranchTemplate } from '../acting/branchName.ts'
-import { fixText } from '../panels/explain/why/whyText.ts'
+import { fixText } from '../panels/explain/why/displayText.ts'
 
 /** Returns an empty text if a stored cause is damaged; the branch then keeps its name. */
 export function derivedBranchName(words: Words, from: BranchNameOrigin): string {

@@ -72,7 +72,7 @@ export function Entry({ variant }: { readonly variant: KeyVariant }): ReactNode 
 }
 
 /** As many of the variants as fit into two lines. */
-export function KeyLines({ variants, width }: Readonly<{ variants: readonly string[]; width: number }>): ReactNode {
+export function Legend({ variants, width }: Readonly<{ variants: readonly string[]; width: number }>): ReactNode {
   const { t } = useWords(TIMELINE_TEXTS)
   // The first element is the line being filled. It is dropped when an entry does not fit.
   const freePxByLine = [width, width]
@@ -104,7 +104,7 @@ export function InlineKey(): ReactNode {
         {t('timeline.keyShort')}
       </Button>
       <div ref={room} className={styles.keyRoom}>
-        <KeyLines variants={variants.split(' ')} width={width} />
+        <Legend variants={variants.split(' ')} width={width} />
       </div>
     </>
   )

@@ -13,7 +13,7 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { useThrottledCursor } from '../../../widgets/moment.ts'
-import { fixText, whyText } from '../../explain/why/whyText.ts'
+import { fixText, whyText } from '../../explain/why/displayText.ts'
 import styles from './submit.module.css'
 
 /** Forecast for an app at the cursor; null if Marathon refuses it anyway. */

@@ -1,4 +1,4 @@
-/** “Find me a run where…”: runs many seeds in workers and lists the matching runs to open, shrink or share. */
+/** “Find me a run where…”: a sweep searches many seeds in workers and lists matching runs to open, shrink or share. */
 import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { poolSize } from '#store/simulator/workerPool.ts'
@@ -9,6 +9,7 @@ import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { CopyButton } from '../../../widgets/CopyButton.tsx'
 import {
+  adaptToScenario,
   sweepFormChoices,
   sweepCommandLine,
   type SweepDraft,
@@ -47,28 +48,26 @@ function Progress(): ReactNode {
   )
 }
 
-/** The form's values. If they name apps or roles that this scenario lacks, they are reset, but keep the seeds. */
-function useSearchDraft(): DraftForm {
+const STORED_DRAFT_KEY = 'find'
+
+/**
+ * The form's values. They are kept in memory, because opening a found run changes the scenario, and are also stored
+ * with the scenario, to survive a reload.
+ */
+function useSweepDraft(): DraftForm {
   const { store, intents } = useApp()
   const { document } = currentBranch(store.getState())
   const inMemory = useStore(searchStore, (now) => now.draft)
   const choices = sweepFormChoices(document)
-  const defaults = defaultSweepDraft(choices)
-  // Draft that was stored for this scenario before a reload.
-  const previous = inMemory ?? parseStoredDraft(store.getState().drafts['find'], defaults)
-  const suitsScenario =
-    previous !== null &&
-    (previous.app === '' ? choices.apps.length === 0 : choices.apps.includes(previous.app)) &&
-    choices.roles.includes(previous.role) &&
-    previous.parameters.every(({ path, name }) => path || choices.parameters.includes(name))
-  const { from, to, own } = previous ?? defaults
-  const draft = suitsScenario ? previous : { ...defaults, from, to, own }
+  const previous = inMemory ?? parseStoredDraft(store.getState().drafts[STORED_DRAFT_KEY], defaultSweepDraft(choices))
+  const draft = adaptToScenario(previous, choices)
+  // Remembers a draft that was just restored or adapted.
   useEffect(() => {
     if (draft !== inMemory) searchStore.setState({ draft })
   })
   const change = (part: Partial<SweepDraft>): void => {
     searchStore.setState({ draft: { ...draft, ...part } })
-    intents.setDraft('find', serializeDraft({ ...draft, ...part }))
+    intents.setDraft(STORED_DRAFT_KEY, serializeDraft({ ...draft, ...part }))
   }
   return { draft, choices, change }
 }
@@ -77,15 +76,16 @@ export function SweepDialog(): ReactNode {
   const app = useApp()
   const { t } = useWords(SWEEP_TEXTS)
   const running = useStore(searchStore, (now) => now.running)
-  const form = useSearchDraft()
+  const form = useSweepDraft()
   const { draft } = form
   const session = app.store.getState()
   const { document } = currentBranch(session)
   const fieldErrors = fieldErrorsOf(draft, document)
-  const command = sweepCommandLine(draft, session.base)
+  const builtInScenarioId = session.base
+  const command = sweepCommandLine(draft, builtInScenarioId)
   const submit = (event: FormEvent): void => {
     event.preventDefault()
-    if (hasNoErrors(fieldErrors)) startSearch(app, draft, document, session.base)
+    if (hasNoErrors(fieldErrors)) startSearch(app, draft, document, builtInScenarioId)
   }
   return (
     <DialogFrame title={t('title')} size="wide">

@@ -70,6 +70,6 @@ describe('the form of a search', () => {
     const draft: SweepDraft = { ...first, kind: 'own', own: 'lost', to: '77', parameters: [parameterNamed('losses')] }
     expect(parseStoredDraft(serializeDraft(draft), first)).toEqual(draft)
     expect(parseStoredDraft('{"kind":"x","to":7,"knobs":[3,{"name":"a"}]}', first)).toEqual(first)
-    for (const text of [undefined, '{', '[]']) expect(parseStoredDraft(text, first)).toBeNull()
+    for (const text of [undefined, '{', '[]']) expect(parseStoredDraft(text, first)).toBe(first)
   })
 })

@@ -60,6 +60,14 @@ export function defaultSweepDraft({ apps, roles }: Choices) {
   }
 }
 
+/** Resets a draft that names an app, role or parameter that the scenario lacks. Keeps its seeds and typed expression. */
+export function adaptToScenario(draft: SweepDraft, choices: Choices): SweepDraft {
+  const hasApp = draft.app === '' ? choices.apps.length === 0 : choices.apps.includes(draft.app)
+  const hasParameters = draft.parameters.every(({ path, name }) => path || choices.parameters.includes(name))
+  if (hasApp && hasParameters && choices.roles.includes(draft.role)) return draft
+  return { ...defaultSweepDraft(choices), from: draft.from, to: draft.to, own: draft.own }
+}
+
 function parameterIn(value: unknown): ParameterDraft[] {
   if (!isPlainObject(value)) return []
   const { name, path, from, to } = value
@@ -72,10 +80,10 @@ export function serializeDraft({ parameters, ...fields }: SweepDraft): string {
   return JSON.stringify({ ...fields, knobs: parameters })
 }
 
-/** Parses a stored draft; returns null if there is none. */
-export function parseStoredDraft(text: string | undefined, defaults: SweepDraft): SweepDraft | null {
+/** Parses a stored draft; returns `defaults` if there is none. */
+export function parseStoredDraft(text: string | undefined, defaults: SweepDraft): SweepDraft {
   const stored = parseOrUndefined(text ?? '')
-  if (!isPlainObject(stored)) return null
+  if (!isPlainObject(stored)) return defaults
   const kind = KINDS.find((one) => one === stored['kind']) ?? defaults.kind
   const parameters = Array.isArray(stored['knobs']) ? stored['knobs'].flatMap(parameterIn) : []
   return { ...parseStoredFields(text ?? '', defaults), kind, parameters }

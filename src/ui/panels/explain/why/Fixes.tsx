@@ -25,7 +25,7 @@ import { useStateFor } from '../../../widgets/useStateFor.ts'
 import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { Unbroken } from '../../../widgets/Unbroken.tsx'
 import { useWorkerAnswer } from './useWorkerAnswer.ts'
-import { fixText } from './whyText.ts'
+import { fixText } from './displayText.ts'
 import styles from './why.module.css'
 
 /** Virtual ms that a new branch continues after the launch. */

@@ -6,7 +6,7 @@ import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { warningSentence } from '#content/locales/warningText.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { failureSentences, hasNoTasksLeft } from '#derive/text/failureText.ts'
-import { obstaclesText, withoutMessage, capacityText } from '#derive/text/whyText.ts'
+import { obstaclesText, factsWithoutFailureMessage, capacityText } from '#derive/text/whyText.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { explain } from '#derive/why/explain.ts'
 import type { Owner } from '#derive/trace/owners.ts'
@@ -28,8 +28,11 @@ import { SceneView } from '../../inspect/cluster/SceneView.tsx'
 import { Checks } from './Checks.tsx'
 import { Fixes } from './Fixes.tsx'
 import { OfferWhy } from './OfferWhy.tsx'
-import { whyText } from './whyText.ts'
+import { whyText } from './displayText.ts'
 import styles from './why.module.css'
+
+const TABS = ['app', 'framework', 'offer'] as const
+type Tab = (typeof TABS)[number]
 
 /**
  * The moment at which the dialog was opened, even if the cursor moves on; for a run that is still loading, its first
@@ -44,7 +47,7 @@ function useAskedMoment(): TraceMoment {
   return { trace, scenario, ordinal, at }
 }
 
-/** The dialog's subject is an `Owner` of tasks: an app, or a framework if `app` is null. */
+/** An `Owner` of tasks is an app, or a framework if `app` is null. Converts it to the form that `explain` takes. */
 const subjectOf = ({ framework, app }: Owner): Subject => (app === null ? { framework } : { app })
 
 function WaitSummary({ explanation, owner }: { readonly explanation: Explanation; readonly owner: Owner }): ReactNode {
@@ -53,7 +56,7 @@ function WaitSummary({ explanation, owner }: { readonly explanation: Explanation
   const { wanted, running, unready = 0, old = 0 } = explanation.instances
   const counts = { running, wanted, old, all: running + unready }
   const isFailing = explanation.failures?.looping === true
-  const facts = withoutMessage(explanation)
+  const facts = factsWithoutFailureMessage(explanation)
   const obstacles = obstaclesText(words, explanation)
   if (hasNoTasksLeft(explanation)) return <h3 className={styles.head}>{words.t('noTasksLeft', { name })}</h3>
   const headline = <h3 className={styles.head}>{words.t(isFailing ? 'failing' : 'waits', { name })}</h3>
@@ -121,10 +124,12 @@ function Limit({ facts }: { readonly facts: WhyFacts }): ReactNode {
 
 /** Whether to search for fixes. Not for a batch framework's failed task, which is never launched again. */
 function mayHaveFixes({ waiting, failures, why }: Explanation): boolean {
-  return waiting ? why !== 'NotDeployed' : failures !== null && failures.launched === undefined
+  if (waiting) return why !== 'NotDeployed'
+  const isBatchFramework = failures?.launched !== undefined
+  return failures !== null && !isBatchFramework
 }
 
-function SubjectDetails({ owner, moment }: { readonly owner: Owner; readonly moment: TraceMoment }): ReactNode {
+function OwnerDetails({ owner, moment }: { readonly owner: Owner; readonly moment: TraceMoment }): ReactNode {
   const { document } = currentBranch(useApp().store.getState())
   const subject = subjectOf(owner)
   const explanation = explain(moment, subject)
@@ -152,52 +157,49 @@ function SubjectDetails({ owner, moment }: { readonly owner: Owner; readonly mom
   )
 }
 
-function choicesOf({ trace, scenario, ordinal }: TraceMoment, kind: 'app' | 'framework'): readonly Owner[] {
-  if (kind === 'framework') return scenario.frameworks.map(({ id }) => ({ framework: id, app: null }))
+function ownersInTab({ trace, scenario, ordinal }: TraceMoment, tab: Tab): readonly Owner[] {
+  if (tab === 'framework') return scenario.frameworks.map(({ id }) => ({ framework: id, app: null }))
   return existingApps(trace, ordinal).map(({ framework, point }) => ({ framework, app: point.id }))
 }
 
 /** The requested app or framework, else the first that waits. */
-function firstChoice(moment: TraceMoment, choices: readonly Owner[], about: string | null): Owner | undefined {
-  const asked = choices.find(({ framework, app }) => about === (app ?? framework))
-  return asked ?? choices.find((owner) => explain(moment, subjectOf(owner)).waiting) ?? choices[0]
+function initialOwner(moment: TraceMoment, owners: readonly Owner[], requestedId: string | null): Owner | undefined {
+  const requested = owners.find(({ framework, app }) => requestedId === (app ?? framework))
+  return requested ?? owners.find((owner) => explain(moment, subjectOf(owner)).waiting) ?? owners[0]
 }
 
-function Waiting({ about, kind }: { readonly about: string | null; readonly kind: 'app' | 'framework' }): ReactNode {
+function OwnerTab({ requestedId, tab }: { readonly requestedId: string | null; readonly tab: Tab }): ReactNode {
   const { t } = useWords(WHY_TEXTS)
   const moment = useAskedMoment()
-  const choices = choicesOf(moment, kind)
-  const [chosen, setChosen] = useState<string | null>(null)
-  const names = choices.map(ownerName)
-  const choice = chosen === null ? firstChoice(moment, choices, about) : choices[names.indexOf(chosen)]
-  if (!choice) return <p>{t('nobodyWaits')}</p>
+  const owners = ownersInTab(moment, tab)
+  const [chosenName, setChosenName] = useState<string | null>(null)
+  const names = owners.map(ownerName)
+  const owner = chosenName === null ? initialOwner(moment, owners, requestedId) : owners[names.indexOf(chosenName)]
+  if (!owner) return <p>{t('nobodyWaits')}</p>
   return (
     <>
-      {choices.length > 1 ? (
+      {owners.length > 1 ? (
         <SelectField
-          label={t(`subject.${kind}`)}
+          label={t(`subject.${tab}`)}
           hidesLabel
           className={styles.subject}
-          value={ownerName(choice)}
+          value={ownerName(owner)}
           options={names}
-          onChange={setChosen}
+          onChange={setChosenName}
         />
       ) : null}
-      <SubjectDetails owner={choice} moment={moment} />
+      <OwnerDetails owner={owner} moment={moment} />
     </>
   )
 }
 
-const SUBJECTS = ['app', 'framework', 'offer'] as const
-type Kind = (typeof SUBJECTS)[number]
-
-/** Initial tab: that of the requested subject, else the offer if one is selected, else apps if there are any. */
-function firstKind(session: Session, about: string | null): Kind {
+/** Initial tab: that of the requested id, else the offer if one is selected, else apps if there are any. */
+function initialTab(session: Session, requestedId: string | null): Tab {
   const { trace, scenario } = currentBranch(session)
-  if (about !== null) return scenario.frameworks.some(({ id }) => id === about) ? 'framework' : 'app'
+  if (requestedId !== null) return scenario.frameworks.some(({ id }) => id === requestedId) ? 'framework' : 'app'
   const { selection, cursor } = session
-  const chosen = selection?.kind === 'record' ? trace.body(selection.ordinal) : null
-  const isOffer = typeof chosen === 'object' && chosen !== null && ('offers' in chosen || 'offerIds' in chosen)
+  const body = selection?.kind === 'record' ? trace.body(selection.ordinal) : null
+  const isOffer = typeof body === 'object' && body !== null && ('offers' in body || 'offerIds' in body)
   if (isOffer) return 'offer'
   return existingApps(trace, cursor.ordinal).length === 0 ? 'framework' : 'app'
 }
@@ -206,14 +208,14 @@ function firstKind(session: Session, about: string | null): Kind {
 export function Why({ about }: { readonly about: string | null }): ReactNode {
   const { store } = useApp()
   const { t } = useWords(WHY_TEXTS)
-  const [kind, setKind] = useState(() => firstKind(store.getState(), about))
-  const nameOf = (one: Kind): string => t(`subject.${one}`)
+  const [tab, setTab] = useState(() => initialTab(store.getState(), about))
+  const nameOf = (one: Tab): string => t(`subject.${one}`)
   return (
     <DialogFrame title={t('why.title')} size="wide">
       <div className={styles.subject}>
-        <Segmented label={t('subject')} value={kind} options={SUBJECTS} nameOf={nameOf} onChange={setKind} />
+        <Segmented label={t('subject')} value={tab} options={TABS} nameOf={nameOf} onChange={setTab} />
       </div>
-      {kind === 'offer' ? <OfferWhy /> : <Waiting key={kind} about={about} kind={kind} />}
+      {tab === 'offer' ? <OfferWhy /> : <OwnerTab key={tab} requestedId={about} tab={tab} />}
     </DialogFrame>
   )
 }

@@ -8,7 +8,7 @@ import { useApp, useBranch, useOpenPanels, usePanel, useSession, useWords } from
 import { Icon } from '../../../widgets/Icon.tsx'
 import { MenuButton } from '../../../widgets/Menu.tsx'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
-import { Order } from '../drf/Order.tsx'
+import { DrfOrder } from '../drf/DrfOrder.tsx'
 import styles from './cluster.module.css'
 import { Cluster } from './Cluster.tsx'
 import { Selected } from './Selected.tsx'
@@ -51,10 +51,10 @@ export function ClusterColumn(): ReactNode {
   const showsDrfOrder = useShowsDrfOrder()
   return (
     <div className={styles.column}>
-      {showsDrfOrder && isOrderShort ? <Order /> : null}
+      {showsDrfOrder && isOrderShort ? <DrfOrder /> : null}
       <Cluster />
       {isSelected ? <Selected /> : null}
-      {showsDrfOrder && !isOrderShort ? <Order /> : null}
+      {showsDrfOrder && !isOrderShort ? <DrfOrder /> : null}
       <AddButtons />
       {/* Without a selected task or agent, this panel shows the current app's newest launch, and comes last. */}
       {isSelected || isInLesson ? null : <Selected />}

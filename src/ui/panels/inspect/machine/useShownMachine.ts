@@ -4,15 +4,16 @@ import {
   mainStateChange,
   endOfEvent,
   latestChange,
-  machineFor,
+  resolveLaneToMachine,
   newestTaskMachine,
 } from '#derive/charts/changedMachine.ts'
-import { stateIndex } from '#derive/trace/stateIndex.ts'
+import { type StateAt, stateIndex } from '#derive/trace/stateIndex.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
 import type { Highlight } from '#store/session/highlight.ts'
 import { type MachineChoice, machineChoice } from '#store/session/machineChoice.ts'
 import { addedAgents } from '#store/session/scenarioFacts.ts'
+import type { Session } from '#store/session/session.ts'
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { useApp, useGrowingBranch, useSession } from '../../../widgets/context.ts'
@@ -30,26 +31,40 @@ export interface ShownMachine {
   readonly isPast?: boolean
 }
 
+function machineOfChange(change: StateAt | null): ShownMachine | null {
+  return change && { machineId: change.of, ordinal: change.ordinal }
+}
+
 /** The machine that a record changed; for a message without such an effect so far, its receiver. */
 function machineOfRecord(trace: TraceStore, selected: number, cursor: number): ShownMachine | null {
   const record = sentRecordOrSelf(trace, selected)
   const type = trace.typeOf(record)
+  // The `from` of a state change or a timer is its machine. The `fate` of a sent message is its arrival, or -1.
   if (type === 'state' || type === 'timer') return { machineId: trace.fromAt(record), ordinal: cursor }
   const arrival = type === 'sent' ? (trace.fate[record] as number) : record
   const change = arrival >= 0 && arrival <= cursor ? mainStateChange(trace, arrival) : null
-  if (change) return { machineId: change.of, ordinal: change.ordinal }
+  if (change) return machineOfChange(change)
   return type === 'sent' ? { machineId: trace.toAt(record), ordinal: cursor } : null
 }
 
-function highlightedId(trace: TraceStore, { task, agent, owner }: Highlight, ordinal: number): string | null {
+/** In follow mode: the machine of the selected record, else the one that changed last. */
+function followedMachine(trace: TraceStore, selection: Session['selection'], cursor: number): ShownMachine | null {
+  const isRecord = selection?.kind === 'record' && selection.ordinal < trace.count
+  const selected = isRecord ? machineOfRecord(trace, selection.ordinal, cursor) : null
+  return selected ?? machineOfChange(latestChange(trace, cursor))
+}
+
+/** Ids look like `agent-1`, `master/task:ID`, or `marathon/instance:shop_web.ID` for an instance of `/shop/web`. */
+function highlightedMachineId(trace: TraceStore, { task, agent, owner }: Highlight, ordinal: number): string | null {
   if (task !== null) return `master/task:${task}`
   if (agent !== null || owner === null) return agent
   if (owner.app === null) return owner.framework
   // The newest machine of the app: one of its instances, or a BCS process.
   const instancePart = `/instance:${owner.app.slice(1).replaceAll('/', '_')}.`
   const isOfApp = (id: string): boolean => id.includes(instancePart) || id.endsWith(`/app:${owner.app}`)
-  const machines = stateIndex(trace).childMachineStates(owner.framework, ordinal, Infinity)
-  return machines.find(({ of }) => isOfApp(of))?.of ?? owner.framework
+  const machines = stateIndex(trace).childMachineStates(owner.framework, ordinal)
+  const machineIds = machines.map(({ of }) => of)
+  return machineIds.find(isOfApp) ?? owner.framework
 }
 
 /**
@@ -64,8 +79,9 @@ function useChoice(): Pick<MachineChoice, 'id' | 'pinned'> {
       highlight.subscribe(forget),
       store.subscribe((now, before) => {
         const isNewComponent = now.selection !== before.selection && now.selection?.kind === 'component'
+        const isNewBranch = now.current !== before.current
         if (isNewComponent || now.workspace !== before.workspace) forget()
-        else if (now.cursor !== before.cursor || now.current !== before.current || now.selection !== before.selection)
+        else if (now.cursor !== before.cursor || isNewBranch || now.selection !== before.selection)
           machineChoice.setState({ pinned: null })
       }),
     )
@@ -96,14 +112,9 @@ export function useShownMachine(): ShownMachine {
     const isPast = pinned !== stateIndex(trace).at(choice, ordinal)?.ordinal
     return { machineId: choice, ordinal: pinned, isPast }
   }
-  if (choice === FOLLOW) {
-    const isRecord = selection?.kind === 'record' && selection.ordinal < trace.count
-    const selected = isRecord ? machineOfRecord(trace, selection.ordinal, ordinal) : null
-    if (selected) return selected
-    const change = latestChange(trace, ordinal)
-    return { machineId: change?.of ?? openedWith, ordinal: change?.ordinal ?? ordinal }
-  }
-  const id = choice ?? (selection?.kind === 'component' ? selection.id : highlightedId(trace, highlight, ordinal))
+  if (choice === FOLLOW) return followedMachine(trace, selection, ordinal) ?? { machineId: openedWith, ordinal }
+  const id =
+    choice ?? (selection?.kind === 'component' ? selection.id : highlightedMachineId(trace, highlight, ordinal))
   const agents = new Set([...scenario.agents.map((agent) => agent.id), ...addedAgents(scenario, moment.at)])
-  return { machineId: machineFor(trace, id ?? openedWith, ordinal, agents), ordinal }
+  return { machineId: resolveLaneToMachine(trace, id ?? openedWith, ordinal, agents), ordinal }
 }

@@ -7,7 +7,7 @@ import { useScreenSize } from '../../../widgets/media.ts'
 import styles from './lesson.module.css'
 
 const Apps = lazily(async () => (await import('../../inspect/apps/Apps.tsx')).Apps)
-const Order = lazily(async () => (await import('../../inspect/drf/Order.tsx')).Order)
+const DrfOrder = lazily(async () => (await import('../../inspect/drf/DrfOrder.tsx')).DrfOrder)
 const Strip = lazily(async () => (await import('../../inspect/cluster/ClusterStrip.tsx')).ClusterStrip)
 
 interface SubjectPanelsProps {
@@ -31,7 +31,7 @@ export function SubjectPanels({ subjects, part }: SubjectPanelsProps): ReactNode
   const pageHasAppList = hasColumns && part.goal !== undefined
   const panels = {
     app: apps.length > 0 && !pageHasAppList && <Apps only={apps.length === 1 && !isEmbedded ? apps[0] : undefined} />,
-    share: has('share') && !pageHasRightColumn && <Order only="latest" />,
+    share: has('share') && !pageHasRightColumn && <DrfOrder onlyTab="latest" />,
     agent: has('agent', 'task') && !pageHasCluster && <Strip />,
   }
   return Object.entries(panels).map(([kind, panel]) =>

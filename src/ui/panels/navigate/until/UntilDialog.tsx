@@ -3,7 +3,7 @@ import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import { CONDITIONS, type Condition } from '#derive/search/until.ts'
 import { MESSAGE_KINDS, type MessageKind } from '#model/messages/catalogue.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import type { SearchProgress } from '#store/playback/until.ts'
+import type { SearchOutcome, SearchProgress } from '#store/playback/until.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useBranch, useWords } from '../../../widgets/context.ts'
@@ -11,8 +11,9 @@ import { frameworkName } from '../../../widgets/names.ts'
 import { fieldPropsFactory, useFieldsDraft } from '../../../widgets/useDraft.ts'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
 import { FormDialog } from '../../../widgets/DialogFrame.tsx'
-import { useUntil, type Until } from './useUntil.ts'
+import { useUntil, type UntilSearch } from './useUntil.ts'
 
+/** The field names are stored in drafts. */
 interface ConditionForm {
   readonly kind: Condition['kind']
   /** Id of an app, task or framework; empty: any. */
@@ -25,20 +26,22 @@ interface ConditionForm {
 
 const DEFAULT_FORM: ConditionForm = { kind: 'running', of: '', above: '30', text: '', messages: '' }
 
-function conditionOf({ kind, of, above, text, messages }: ConditionForm): Condition | null {
+/** Null while the form is incomplete. */
+function conditionOf({ kind, of: subjectId, above, text, messages }: ConditionForm): Condition | null {
   switch (kind) {
     case 'running':
-      return { kind, what: of === '' ? null : of }
+      return { kind, what: subjectId || null }
     case 'declined':
-      return { kind, framework: of === '' ? null : of }
-    case 'broken':
+      return { kind, framework: subjectId || null }
+    case 'broken': // An invariant of the simulation is violated.
       return { kind }
     case 'share': {
       const share = Number(above) / 100
-      return above !== '' && share >= 0 && share < 1 && of !== '' ? { kind, framework: of, above: share } : null
+      const isValidShare = above !== '' && share >= 0 && share < 1
+      return isValidShare && subjectId !== '' ? { kind, framework: subjectId, above: share } : null
     }
     case 'message':
-      return text.trim() === '' && messages === '' ? null : { kind, text: text.trim(), of: messages || null }
+      return text.trim() === '' && messages === '' ? null : { kind, text: text.trim(), messageKind: messages || null }
   }
 }
 
@@ -56,19 +59,19 @@ export function UntilDialog(): ReactNode {
   const scenario = useBranch((branch) => branch.scenario)
   const draft = useFieldsDraft('until', () => DEFAULT_FORM)
   const conditionForm = adaptToScenario(draft.fields, scenario)
-  const until = useUntil()
+  const search = useUntil()
   const condition = conditionOf(conditionForm)
   const change = (part: Partial<ConditionForm>): void => {
-    until.stop()
+    search.stop()
     draft.change({ ...conditionForm, ...part })
   }
-  const stop = until.running ? <Button onClick={until.stop}>{t('until.stop')}</Button> : undefined
+  const stop = search.running ? <Button onClick={search.stop}>{t('until.stop')}</Button> : undefined
   return (
     <FormDialog
       title={t('command.until')}
       submitLabel={t('until.do')}
-      canSubmit={condition !== null && !until.running}
-      onSubmit={() => condition && until.start(condition)}
+      canSubmit={condition !== null && !search.running}
+      onSubmit={() => condition && search.start(condition)}
       actions={stop}
     >
       <SelectField
@@ -80,7 +83,7 @@ export function UntilDialog(): ReactNode {
         onChange={(kind) => change(fieldsForKind(kind, scenario))}
       />
       <Fields conditionForm={conditionForm} change={change} scenario={scenario} />
-      <Outcome until={until} condition={condition} />
+      <Outcome search={search} condition={condition} />
     </FormDialog>
   )
 }
@@ -137,18 +140,27 @@ function Fields({ conditionForm, change, scenario }: FieldsProps): ReactNode {
   )
 }
 
-function Outcome({ until, condition }: { readonly until: Until; readonly condition: Condition | null }): ReactNode {
+/** `bound`: the search hit its limit. `ended`: the scenario's end time came. `never`: the run halted otherwise. */
+function outcomeKey(result: SearchOutcome) {
+  if (result.how !== 'halted') return result.how
+  const reachedEndTime = result.why === 'until'
+  return reachedEndTime ? 'ended' : 'never'
+}
+
+function Outcome({ search, condition }: Readonly<{ search: UntilSearch; condition: Condition | null }>): ReactNode {
   const { t, number, seconds } = useWords(DIALOGS_TEXTS)
-  const { running, looked, ended } = until
-  const progressParams = (of: SearchProgress | null) => ({ n: number(of?.records ?? 0), s: seconds(of?.at ?? 0) })
-  // `bound`: the search hit its limit. `ended`: the scenario's end time came. `never`: the run halted otherwise.
-  const how = ended?.how === 'halted' ? (ended.why === 'until' ? 'ended' : 'never') : ended?.how
-  const canGoOn = condition !== null && (how === 'bound' || how === 'ended')
+  const { running, progress, lastResult } = search
+  const params = (reached: SearchProgress | null) => ({
+    n: number(reached?.records ?? 0),
+    s: seconds(reached?.at ?? 0),
+  })
+  const outcome = lastResult && outcomeKey(lastResult)
+  const canGoOn = condition !== null && (outcome === 'bound' || outcome === 'ended')
   return (
     <div className="stack" aria-live="polite">
-      {running ? <p>{t('until.looking', progressParams(looked))}</p> : null}
-      {how && how !== 'found' ? <p>{t(`until.${how}`, progressParams(ended))}</p> : null}
-      {canGoOn ? <Button onClick={() => until.goOn(condition)}>{t('until.further')}</Button> : null}
+      {running ? <p>{t('until.looking', params(progress))}</p> : null}
+      {outcome && outcome !== 'found' ? <p>{t(`until.${outcome}`, params(lastResult))}</p> : null}
+      {canGoOn ? <Button onClick={() => search.goOn(condition)}>{t('until.further')}</Button> : null}
     </div>
   )
 }

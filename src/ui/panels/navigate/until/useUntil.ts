@@ -6,17 +6,17 @@ import { closeDialog } from '#store/session/openPanels.ts'
 import { useEffect, useRef, useState } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
 
-export type Until = ReturnType<typeof useUntil>
+export type UntilSearch = ReturnType<typeof useUntil>
 
 export function useUntil() {
   const app = useApp()
   const { t, seconds } = useWords(DIALOGS_TEXTS)
   const activeSearch = useRef<AbortController | null>(null)
   // Progress of the running search: the number of records and the virtual time that it has reached.
-  const [looked, setLooked] = useState<SearchProgress | null>(null)
+  const [progress, setProgress] = useState<SearchProgress | null>(null)
   const [running, setRunning] = useState(false)
   // The result of the last search, if it found nothing.
-  const [ended, setEnded] = useState<(SearchOutcome & SearchProgress) | null>(null)
+  const [lastResult, setLastResult] = useState<(SearchOutcome & SearchProgress) | null>(null)
   useEffect(() => () => activeSearch.current?.abort(), [])
 
   const search = async (condition: Condition, from: number): Promise<void> => {
@@ -24,13 +24,13 @@ export function useUntil() {
     activeSearch.current?.abort()
     activeSearch.current = controller
     app.intents.setPlaying(false)
-    setEnded(null)
-    setLooked(null)
+    setLastResult(null)
+    setProgress(null)
     setRunning(true)
-    const result = await searchAhead(app, { condition, from, signal: controller.signal, onProgress: setLooked })
+    const result = await searchAhead(app, { condition, from, signal: controller.signal, onProgress: setProgress })
     if (activeSearch.current !== controller || controller.signal.aborted) return
     setRunning(false)
-    if (result.how !== 'found') return setEnded(result)
+    if (result.how !== 'found') return setLastResult(result)
     app.playback.jumpToRecord(result.ordinal)
     app.intents.select({ kind: 'record', ordinal: result.ordinal })
     closeDialog(app.panels)
@@ -40,17 +40,17 @@ export function useUntil() {
   const stop = (): void => {
     activeSearch.current?.abort()
     setRunning(false)
-    setEnded(null)
+    setLastResult(null)
   }
   return {
-    looked,
+    progress,
     running,
-    ended,
+    lastResult,
     start: (condition: Condition) => void search(condition, app.store.getState().cursor.ordinal + 1),
     /** Continues after the end of the last search; extends the run if it has reached its scenario's end. */
     goOn: (condition: Condition) => {
-      if (ended?.how === 'halted') app.intents.extendRun()
-      void search(condition, ended?.records ?? 0)
+      if (lastResult?.how === 'halted') app.intents.extendRun()
+      void search(condition, lastResult?.records ?? 0)
     },
     stop,
   }

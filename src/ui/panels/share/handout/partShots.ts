@@ -53,9 +53,9 @@ export function pictureSpecOfPart(
     scenario,
     ordinal,
     view: { figure, ...viewOfPart(lesson, n) },
-    of: { lesson, part: n },
+    lessonPart: { lesson, part: n },
     ...(omitsDiagram ? {} : { subjects }),
-    ...(timeline.length > 0 ? { timeline } : {}),
+    ...(timeline.length > 0 ? { timelineTargets: timeline } : {}),
     ...(machine ? { machine } : {}),
     ...(panel ? { panel } : {}),
     framed: [

@@ -6,7 +6,7 @@ import { FIX_KINDS } from '#model/fixes.ts'
 import { type Why, WAIT_CAUSES } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
-import { fixText, whyText } from './whyText.ts'
+import { fixText, whyText } from './displayText.ts'
 import { capacityText } from '#derive/text/whyText.ts'
 
 const english = makeWords('en', en)

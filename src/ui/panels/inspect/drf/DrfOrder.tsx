@@ -118,8 +118,8 @@ function PaperNote({ moment }: { readonly moment: TraceMoment }): ReactNode {
 const TABS = ['next', 'latest'] as const
 type Tab = (typeof TABS)[number]
 
-/** `only`: shows that order without controls, as in a picture. */
-export function Order({ only }: { readonly only?: Tab }): ReactNode {
+/** `onlyTab`: shows that order without controls, as in a picture. */
+export function DrfOrder({ onlyTab }: { readonly onlyTab?: Tab }): ReactNode {
   const { t } = useDrfWords()
   const moment = useShownMoment()
   const selected = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : Infinity))
@@ -127,21 +127,21 @@ export function Order({ only }: { readonly only?: Tab }): ReactNode {
   // The default tab. Lessons and a selected message are about an offer that was already made.
   const defaultTab = useOpenPanels(({ lesson }) => lesson !== null) || selected !== Infinity ? 'latest' : 'next'
   const [chosenTab, setTab] = useStateFor<Tab>(defaultTab)
-  const tab = only ?? chosenTab ?? defaultTab
+  const tab = onlyTab ?? chosenTab ?? defaultTab
   const nameOf = (one: Tab): string => t(`order.${one}`)
   return (
     <section className={styles.section} aria-label={t('order.title')}>
       <header>
         <h2>{t('order.title')}</h2>
-        {only ? null : (
+        {onlyTab ? null : (
           <Segmented label={t('order.time')} value={tab} options={TABS} nameOf={nameOf} onChange={setTab} />
         )}
       </header>
-      {only ? null : <FrameworkControls />}
-      {only ? null : <OrderChange moment={moment} />}
+      {onlyTab ? null : <FrameworkControls />}
+      {onlyTab ? null : <OrderChange moment={moment} />}
       {tab === 'next' ? <NextOfferOrder moment={moment} /> : <LatestOfferOrder moment={moment} ordinal={ordinal} />}
       <PaperNote moment={moment} />
-      {only ? null : <Decisions {...moment} ordinal={ordinal} />}
+      {onlyTab ? null : <Decisions {...moment} ordinal={ordinal} />}
     </section>
   )
 }
