@@ -79,6 +79,7 @@ interface Route {
 
 /** The left or right edge of a box, whichever faces `x`; NaN if `x` lies within it. */
 const edgeFacing = (box: Rect, x: number): number => (x < box.left ? box.left : x > box.right ? box.right : NaN)
+const topOrBottomFacing = (box: Rect, y: number): number => edgeFacing(flippedRect(box), y)
 const offCentre = (port: number, from: number, to: number): number => Math.abs(port - (from + to) / 2) * COST.offCentre
 
 /** Straight routes between boxes that stand side by side. `shift` moves the best one, to make room for its reverse. */
@@ -96,21 +97,22 @@ function straightRoutes(a: Rect, b: Rect, shift: number): readonly Route[] {
 function bentRoutes(a: Rect, b: Rect, channels: readonly number[]): readonly Route[] {
   const routes: Route[] = []
   const [sidePorts, topPorts] = [ports(b.top, b.bottom), ports(b.left, b.right)]
-  // A segment that is too short or starts inside a box makes the cost NaN, so `cost > 0` drops the route.
+  // A segment that is too short or starts inside a box has the length NaN, and its route is dropped.
   const length = (from: number, to: number): number => (Math.abs(to - from) >= MIN_SEGMENT ? Math.abs(to - from) : NaN)
   for (const y of ports(a.top, a.bottom)) {
     const startCost = offCentre(y, a.top, a.bottom) + COST.bend
-    const endY = edgeFacing(flippedRect(b), y)
+    const endY = topOrBottomFacing(b, y)
     for (const x of topPorts) {
       const cost = startCost + length(edgeFacing(a, x), x) + length(y, endY) + offCentre(x, b.left, b.right)
-      if (cost > 0) routes.push({ points: [point(edgeFacing(a, x), y), point(x, y), point(x, endY)], cost })
+      if (!Number.isNaN(cost)) routes.push({ points: [point(edgeFacing(a, x), y), point(x, y), point(x, endY)], cost })
     }
     for (const x of channels) {
       const [from, to] = [edgeFacing(a, x), edgeFacing(b, x)]
       for (const end of sidePorts) {
         const cost =
           startCost + COST.bend + length(from, x) + length(y, end) + length(x, to) + offCentre(end, b.top, b.bottom)
-        if (cost > 0) routes.push({ points: [point(from, y), point(x, y), point(x, end), point(to, end)], cost })
+        if (!Number.isNaN(cost))
+          routes.push({ points: [point(from, y), point(x, y), point(x, end), point(to, end)], cost })
       }
     }
   }
@@ -135,7 +137,7 @@ function collisionCost(points: readonly Point[], { solids, segments }: RoutingSp
   return cost
 }
 
-/** Yields the straight routes from `a` to `b`, then the bent ones, each by cost. If all are blocked, yields only the least bad. */
+/** Yields the straight routes from `a` to `b`, then the bent ones, each by cost; if all are blocked, the least bad. */
 export function* routesBetween(
   a: Rect,
   b: Rect,
@@ -148,33 +150,35 @@ export function* routesBetween(
     routes.map(({ points, cost }) => ({ points: points.map(flipped), cost }))
   const byCost = (one: Route, other: Route): number => one.cost - other.cost
   const withCollisionCost = ({ points, cost }: Route): Route => ({ points, cost: cost + collisionCost(points, space) })
+  const isClear = ({ cost }: Route): boolean => cost < COST.blocked
   const straight = [
     ...straightRoutes(a, b, shift(a.left < b.left)),
     ...flipBack(straightRoutes(flippedA, flippedB, shift(a.top < b.top))),
-  ]
-    .map(withCollisionCost)
-    .sort(byCost)
+  ].map(withCollisionCost)
+  for (const { points } of straight.filter(isClear).sort(byCost)) yield points
   // Most arrows are straight, so the many bent routes are only made on demand.
-  for (const { points, cost } of straight) if (cost < COST.blocked) yield points
-  const bent = [...bentRoutes(a, b, space.channels.x), ...flipBack(bentRoutes(flippedA, flippedB, space.channels.y))]
-  const rest = [...straight.filter(({ cost }) => cost >= COST.blocked), ...bent.map(withCollisionCost)].sort(byCost)
-  const clear = rest.filter(({ cost }) => cost < COST.blocked)
-  const hasClear = clear.length > 0 || straight.some(({ cost }) => cost < COST.blocked)
-  for (const { points } of hasClear ? clear.slice(0, MAX_ROUTES) : rest.slice(0, 1)) yield points
+  const bent = [
+    ...bentRoutes(a, b, space.channels.x),
+    ...flipBack(bentRoutes(flippedA, flippedB, space.channels.y)),
+  ].map(withCollisionCost)
+  for (const { points } of bent.filter(isClear).sort(byCost).slice(0, MAX_ROUTES)) yield points
+  const [cheapest] = [...straight, ...bent].sort(byCost)
+  if (cheapest && !isClear(cheapest)) yield cheapest.points
 }
 
 /** Places of a label on both sides of a segment of its arrow, with their distance from the segment's middle. */
 function labelCandidates(segment: Rect, width: number, height: number): readonly (readonly [Rect, number])[] {
   if (!isHorizontal(segment)) {
+    // Text has no margin at its sides. To keep it off a vertical line, place a wider label and trim it afterwards.
     const sideways = labelCandidates(flippedRect(segment), height, width + 2 * LABEL_PX.padding)
     return sideways.map(([place, distance]) => [widenRect(flippedRect(place), -LABEL_PX.padding), distance])
   }
   const reach = Math.max(0, (lengthOf(segment) - Math.min(width, LABEL_PX.minAlongSegment)) / 2)
   const places: [Rect, number][] = []
   for (let distance = 0; distance <= reach; distance += LABEL_PX.searchStep)
-    for (const centre of new Set([-distance, distance]))
+    for (const offset of new Set([-distance, distance]))
       for (const top of [segment.top - CLEARANCE - height, segment.top + CLEARANCE]) {
-        const left = Math.round((segment.left + segment.right - width) / 2 + centre)
+        const left = Math.round((segment.left + segment.right - width) / 2 + offset)
         places.push([{ left, top, right: left + width, bottom: top + height }, distance])
       }
   return places

@@ -14,7 +14,7 @@ type CheckStart = readonly [check: NonNullable<AppTask['lacks']>, atMs: number]
 const MAX_POINTS = 500
 
 /** `running`: the record at which the scheduler learns that the task runs. Null if it had no check to wait for. */
-export function checkWait(moment: TraceMoment, { framework, app }: Owner, id: string, running: number) {
+export function healthCheckPhases(moment: TraceMoment, { framework, app }: Owner, id: string, running: number) {
   const { trace } = moment
   const series = app === null ? undefined : trace.series.get(appSeries(framework, app))
   if (!series) return null

@@ -12,7 +12,7 @@ import type { InstanceCounts, Task } from '../history/types.ts'
 import type { Owner } from '../trace/owners.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { checkWait } from './checks.ts'
+import { healthCheckPhases } from './checks.ts'
 import { awaitedTask, launchStateMachineIds, masterViewOfTask } from './tasks.ts'
 
 const AGENT_PHASES = ['pulling', 'fetching', 'starting'] as const
@@ -82,7 +82,7 @@ function queuedSince({ trace }: TraceMoment, { framework, app }: Owner, ordinal:
 /** Virtual ms since which the scheduler wanted to launch the task; null if the trace does not record that. */
 function wantedSince(moment: TraceMoment, task: Task, owner: Owner, launchOrdinal: number): number | null {
   const { trace } = moment
-  if (task.workload.kind === 'tasks') return null
+  if (task.workload.kind === 'tasks') return null // An outside scheduler, whose intentions are unknown.
   if (task.workload.kind === 'job') return dueSince(task, launchOrdinal)
   const stateMachine = `${owner.framework}/instance:${task.instance}`
   const newestFirst = stateIndex(trace).history(stateMachine, launchOrdinal, MAX_HISTORY)
@@ -96,18 +96,19 @@ type PhaseStart = readonly [kind: PhaseKind, atMs: number]
 type Interval = Pick<Phase, 'fromMs' | 'toMs'>
 
 /** The app's launch delays (Marathon's backoff) between `wantedMs` and the launch, at most one for each snapshot. */
-function backoffsBefore({ trace }: TraceMoment, owner: Owner, wantedMs: number, launch: StateRecord): Interval[] {
+function backoffsBefore({ trace }: TraceMoment, owner: Owner, wantedMs: number, staging: StateRecord): Interval[] {
   const series = owner.app === null ? undefined : trace.series.get(appSeries(owner.framework, owner.app))
   if (!series) return []
-  const last = trace.pointAt(series, launch.ordinal)
-  const first = Math.max(0, last - MAX_HISTORY, trace.pointAt(series, trace.ordinalAt(wantedMs - 1)))
+  const last = trace.pointAt(series, staging.ordinal)
+  const lastBeforeWanted = trace.pointAt(series, trace.ordinalAt(wantedMs - 1))
+  const first = Math.max(0, last - MAX_HISTORY, lastBeforeWanted)
   const backoffs: Interval[] = []
   for (let k = first; k <= last; k += 1) {
     const fromMs = Math.max(wantedMs, series.ats[k] as number)
     const nextSnapshotMs = k < last ? (series.ats[k + 1] as number) : Infinity
     const toMs = Math.min(appHead(trace, series, k)?.delayUntilMs ?? 0, nextSnapshotMs)
     // A delay that outlasts the launch belongs to later launches.
-    if (fromMs < toMs && toMs <= launch.at) backoffs.push({ fromMs, toMs })
+    if (fromMs < toMs && toMs <= staging.at) backoffs.push({ fromMs, toMs })
   }
   return backoffs
 }
@@ -115,14 +116,15 @@ function backoffsBefore({ trace }: TraceMoment, owner: Owner, wantedMs: number, 
 /** The wait before a launch. Any launch of the app renews its delay, so backoff and waiting for an offer may alternate. */
 function startsOfWait(wantedMs: number, backoffs: readonly Interval[]): PhaseStart[] {
   const starts: PhaseStart[] = []
-  let mayLaunchMs = wantedMs
+  let backoffEndMs = wantedMs
   for (const { fromMs, toMs } of backoffs) {
-    const hasWaitedForOffer = fromMs - mayLaunchMs >= MIN_PHASE_MS
-    if (hasWaitedForOffer) starts.push(['offer', mayLaunchMs], ['backoff', fromMs])
+    // Adjacent backoffs form one phase: 0–2 s, 2–3 s and 5–6 s give backoff at 0, offer at 3, backoff at 5, offer at 6.
+    const hasWaitedForOffer = fromMs - backoffEndMs >= MIN_PHASE_MS
+    if (hasWaitedForOffer) starts.push(['offer', backoffEndMs], ['backoff', fromMs])
     else if (starts.length === 0) starts.push(['backoff', wantedMs])
-    mayLaunchMs = toMs
+    backoffEndMs = toMs
   }
-  starts.push(['offer', mayLaunchMs])
+  starts.push(['offer', backoffEndMs])
   return starts.slice(-MAX_WAITS)
 }
 
@@ -137,15 +139,15 @@ function startsOnAgent(moment: TraceMoment, stateMachine: string, launchOrdinal:
 
 /** The starts of all phases before the task's checks. */
 function phaseStarts(moment: TraceMoment, task: Task, agent: string, records: readonly StateRecord[]): PhaseStart[] {
-  const [launch] = records
-  if (!launch) return []
+  const [staging] = records
+  if (!staging) return []
   const owner = workloadOwner(task.workload)
-  const since = wantedSince(moment, task, owner, launch.ordinal)
-  const wantedMs = since === null ? null : Math.min(since, launch.at)
-  const starts = wantedMs === null ? [] : startsOfWait(wantedMs, backoffsBefore(moment, owner, wantedMs, launch))
+  const since = wantedSince(moment, task, owner, staging.ordinal)
+  const wantedMs = since === null ? null : Math.min(since, staging.at)
+  const starts = wantedMs === null ? [] : startsOfWait(wantedMs, backoffsBefore(moment, owner, wantedMs, staging))
   const stateMachines = launchStateMachineIds(moment, agent, { id: task.id, owner })
-  const onAgent = stateMachines.flatMap((id) => startsOnAgent(moment, id, launch.ordinal))
-  starts.push(['sending', launch.at], ...onAgent)
+  const onAgent = stateMachines.flatMap((id) => startsOnAgent(moment, id, staging.ordinal))
+  starts.push(['sending', staging.at], ...onAgent)
   const arrived = records.find(({ seenBy }) => seenBy === 'agent')
   if (arrived && onAgent.length === 0) starts.push(['starting', arrived.at])
   const running = records.find(({ state }) => state === 'TASK_RUNNING')
@@ -183,7 +185,7 @@ function launchOf(moment: TraceMoment, task: Task): Launch | null {
     const end = records.find(({ state }) => isTerminal(state))
     return { ...summary, phases: phasesUntil(starts, end?.at ?? moment.at), progress: end ? 'failed' : 'underWay' }
   }
-  const checks = checkWait(moment, owner, id, confirmed.ordinal)
+  const checks = healthCheckPhases(moment, owner, id, confirmed.ordinal)
   const phases = phasesUntil([...starts, ...(checks?.starts ?? [])], checks?.endMs ?? confirmed.at)
   return { ...summary, phases, progress: checks?.progress ?? 'done' }
 }

@@ -49,21 +49,21 @@ export function recordOfRow(body: DiagramBody, index: number): number | undefine
  * Picks a row for a record that has none of its own, and returns that row's record. It tries the row that ends at the
  * record, then the rows of the record's causes, and falls back to the newest row.
  */
-function nearestRow({ trace, model, cursor }: DisplayedRun, record: number): number | undefined {
-  const openChapter = model.openAt(record)
-  const chapters = new Set([openChapter, model.chapterOf(record, cursor)])
+function recordOfNearestRow({ trace, model, cursor }: DisplayedRun, record: number): number | undefined {
+  // The chapter that is open at the record's time, then the one that the record belongs to.
+  const chapters = new Set([model.openAt(record), model.chapterOf(record, cursor)])
   const bodies = [...chapters].flatMap((id) => (id === null ? [] : model.bodyAt(id, cursor)))
-  const [openBody] = bodies
-  if (!openBody) return undefined
-  const newest = Math.max(0, openBody.newest)
-  const endOfNewestRow = rowAt(openBody, newest)?.stop
-  if (endOfNewestRow === record) return recordOfRow(openBody, newest)
+  const [firstBody] = bodies
+  if (!firstBody) return undefined
+  const newestRowIndex = Math.max(0, firstBody.newest)
+  const lastRecordOfNewestRow = rowAt(firstBody, newestRowIndex)?.stop
+  if (lastRecordOfNewestRow === record) return recordOfRow(firstBody, newestRowIndex)
   const fromMs = (trace.at[record] ?? 0) - CAUSE_LOOKBACK_MS
   for (let i = record; i >= 0 && (trace.at[i] as number) >= fromMs; i = trace.cause[i] as number) {
     const body = bodies.find((one) => one.indexOf(i) >= 0)
     if (body) return recordOfRow(body, body.indexOf(i))
   }
-  return recordOfRow(openBody, newest)
+  return recordOfRow(firstBody, newestRowIndex)
 }
 
 /** The record that a `row` subject stands for; undefined if the run lacks it. */
@@ -75,11 +75,10 @@ function recordOfSubject(
   const record = match ? newestMatch(trace, cursor, match) : Math.min(cursor, ordinal ?? cursor)
   if (record < 0) return undefined
   const type = trace.typeOf(record)
-  // The Overview summarizes messages, so a message gets an extra row there only if the subject names it by `match`.
-  const isDrawnItself = match
-    ? type === 'timer' || MESSAGE_TYPES.includes(type)
-    : !isOverview && MESSAGE_TYPES.includes(type)
-  return isDrawnItself ? record : nearestRow(shown, record)
+  const isMessage = MESSAGE_TYPES.includes(type)
+  // A message or timer named by `match` always gets a row. Other messages have one except in the Overview.
+  const isDrawnItself = match ? isMessage || type === 'timer' : isMessage && !isOverview
+  return isDrawnItself ? record : recordOfNearestRow(shown, record)
 }
 
 const EXECUTOR_PREFIXES = ['exec', 'task', 'daemon']
@@ -93,12 +92,13 @@ function overviewLane(scenario: Scenario, kind: string, name: string): string {
   return kind === 'client' ? 'client' : 'agents'
 }
 
-/** The lanes for an id, which is `KIND:NAME` (`driver:marathon`) or one word. `updates` matches `updates:agent-1`. */
+/** The lanes for an id, which is `KIND:NAME` (`driver:marathon`) or one word. */
 function lanesOfSubject({ model, cursor, scenario, isOverview }: DisplayedRun, wanted: string): readonly string[] {
   const [kind = '', name] = wanted.split(':')
   if (isOverview) return [overviewLane(scenario, kind, name ?? wanted)]
   const openChapter = model.openAt(cursor)
   const ids = openChapter === null ? [] : model.bodyAt(openChapter, cursor).lanes.map(({ id }) => id)
+  // `agent-*` finds `agent-1`; `daemon:agent-1` finds the shared lane `daemon`; `updates` finds `updates:agent-1`.
   return ids.filter((id) => matchesValue(wanted, id) || id === kind || id.startsWith(`${wanted}:`))
 }
 

@@ -24,12 +24,13 @@ import { storyboardLesson } from './storyboardLesson.ts'
 
 /** What the user does to the run while writing becomes part of the lesson's scenario. */
 function copyScenarioToDraft(app: App, session: Session, before: Session): void {
-  const { draft, run } = lessonEditorStore(app).getState()
+  const { draft, run: runMode } = lessonEditorStore(app).getState()
   if (!draft || session.branches === before.branches) return
+  const isAnotherScenario = session.workspace !== before.workspace
   // Parts refer to moments of their scenario, so only a draft without parts can move on to another one.
-  if (session.workspace !== before.workspace && draft.lesson.parts.length > 0) return closeEditor(app)
+  if (isAnotherScenario && draft.lesson.parts.length > 0) return closeEditor(app)
   const { document } = currentBranch(session)
-  if (run !== 'scenario' || document === currentBranch(before).document) return
+  if (runMode !== 'scenario' || document === currentBranch(before).document) return
   // A live cluster changes its document every second. Naming a field merges these changes into one undo step.
   const options = isLive(session) ? { field: 'scenario' } : {}
   // An empty draft is not worth storing yet.
@@ -43,9 +44,9 @@ function subscribeEditor(app: App): () => void {
     app.store.subscribe((session, before) => copyScenarioToDraft(app, session, before)),
     app.panels.subscribe(({ lesson, editor }, before) => {
       if (lesson === before.lesson) return
-      const isAnotherLesson = lesson !== null && (editor === 'writing' || before.lesson !== null)
-      if (isAnotherLesson) closeEditor(app)
-      else if (lesson === null) resumeWriting(app, before.part)
+      const isPreviewStarting = editor !== 'writing' && before.lesson === null
+      if (lesson === null) resumeWriting(app, before.part)
+      else if (!isPreviewStarting) closeEditor(app)
     }),
   )
 }
@@ -121,7 +122,7 @@ export async function editPlayingLesson(app: App): Promise<void> {
   else if (lesson) await editLesson(app, lesson, { part })
 }
 
-/** Opens the editor if necessary, which then adds a part at the cursor. */
+/** Opens the editor if necessary. Its footer sees `addsPart` and adds a part at the cursor. */
 export async function requestNewPart(app: App): Promise<void> {
   if (app.panels.getState().editor === null) await openLessonEditor(app)
   app.panels.setState({ addsPart: true, dialog: null })
@@ -142,7 +143,7 @@ export async function presentDraft(app: App): Promise<void> {
 
 /** Plays the finished draft from a part on. What is done to the run meanwhile does not change the draft. */
 export function previewLesson(app: App, lesson: Lesson, part: number): void {
-  showRunInEditor(app, lesson.scenario, 'other')
+  showRunInEditor(app, lesson.scenario, 'detached')
   app.panels.setState({ editor: 'preview', dialog: null })
   beginLesson(app, lesson, { part, keepRun: true })
 }

@@ -29,8 +29,8 @@ export async function openScenario(app: App, document: ScenarioDocument): Promis
 export function showRunInEditor(app: App, document: ScenarioDocument, run: EditorState['run']): void {
   const editor = lessonEditorStore(app)
   const { writer } = app.opener
-  // While `run` is 'other', the editor does not mistake the switch for an edit of the lesson's scenario.
-  editor.setState({ run: 'other' })
+  // While `run` is 'detached', the editor does not mistake the switch for an edit of the lesson's scenario.
+  editor.setState({ run: 'detached' })
   if (!switchToDocument(app, document)) {
     const name = documentText(editor.getState().draft?.lesson.title, writer.session.lang)
     switchBranch(writer, addBranch(writer, document, name || null) ?? writer.session.current)
@@ -68,7 +68,7 @@ async function showPart(app: App, lesson: Lesson, index: number): Promise<void> 
   intents.setPlaying(false)
   intents.setView({ figure: store.getState().view.figure, ...viewOfPart(lesson, index) })
   const find = (): Cursor | null => stopOfPart(lesson, currentBranch(store.getState()).trace, index)
-  const stop = await simulateUntil(app, lesson.parts[index]?.moment, find)
+  const stop = await simulateUntil(app, find, lesson.parts[index]?.moment)
   if (isStale()) return
   if (stop === 'missing') editor.setState({ isMomentMissing: true })
   // 'left': the user went elsewhere during the search.

@@ -25,10 +25,10 @@ export interface EditorState {
   readonly field: string | null
   /**
    * What the run on the screen is. `scenario`: the lesson's own, so changes to it change the lesson. `afterTask`: it
-   * includes the solutions of earlier tasks. `solution`: changes are recorded for the open part's goal. `other`: the
+   * includes the solutions of earlier tasks. `solution`: changes are recorded for the open part's goal. `detached`: the
    * editor is switching runs, or a preview plays.
    */
-  readonly run: 'scenario' | 'afterTask' | 'solution' | 'other'
+  readonly run: 'scenario' | 'afterTask' | 'solution' | 'detached'
   /** What the user clicked while the cursor was not at the open part's moment: the subject of the next new part. */
   readonly pickedSubject: Subject | null
   /** Whether the run lacks the moment of the open part. */
@@ -42,7 +42,7 @@ export const CLOSED_EDITOR: EditorState = {
   undo: [],
   redo: [],
   field: null,
-  run: 'other',
+  run: 'detached',
   pickedSubject: null,
   isMomentMissing: false,
   saving: 'new',

@@ -27,7 +27,7 @@ export function withPart(lesson: Lesson, n: number, changes: Changes<Part>): Les
 }
 
 /** A single subject is written as `subject`, which older releases also read. */
-export function subjectKeysFor(subjects: readonly Subject[]): HasSubjects {
+export function partFieldsFor(subjects: readonly Subject[]): HasSubjects {
   return subjects.length > 1 ? { subject: undefined, subjects } : { subject: subjects[0], subjects: undefined }
 }
 

@@ -19,19 +19,15 @@ import { beginLesson } from './lessonOpening.ts'
 import { goToPart } from './lessonPlay.ts'
 import { playTo, simulateUntil } from './lessonSearch.ts'
 
-/** Origin of the sample solution's branch. It is stored with the branch, so it is still known after a reload. */
-const SAMPLE_ORIGIN = {
-  is: 'sentence',
-  en: CHALLENGE_TEXTS.en['goal.solution'],
-  zh: CHALLENGE_TEXTS.zh['goal.solution'] as string,
-} as const
+/** The sample solution's branch is recognized by this name, stored in its `made.from`. It must not be reworded. */
+const SAMPLE_NAME = { is: 'sentence', en: 'Sample solution', zh: '参考解法' } as const
 
 /** Whether the current branch is the sample solution, or was made from it. */
 export function isSampleSolution({ branches, current, branchIds }: Session): boolean {
   let branch: Branch | undefined = branches[current]
   // The id of a closed parent may have gone to a later branch, so the chain can be a cycle.
   for (let n = 0; branch && n < branchIds.length; n += 1) {
-    if (sameJson(branch.made?.from, SAMPLE_ORIGIN)) return true
+    if (sameJson(branch.made?.from, SAMPLE_NAME)) return true
     branch = branch.parent === null ? undefined : branches[branch.parent]
   }
   return false
@@ -49,7 +45,7 @@ export function openSampleSolution(app: App, { scenario }: Lesson, solution: Goa
   if (!document) return false
   const { lang } = app.store.getState()
   const atMs = Math.max(0, Math.min(identicalUntilMs(scenario, document), app.store.getState().cursor.at) - 1)
-  openBranch(app, document, { text: CHALLENGE_TEXTS[lang]['goal.solution'], lang, from: SAMPLE_ORIGIN }, { atMs })
+  openBranch(app, document, { text: CHALLENGE_TEXTS[lang]['goal.solution'], lang, from: SAMPLE_NAME }, { atMs })
   return true
 }
 
@@ -58,12 +54,13 @@ export async function playToTime(app: App, atMs: number): Promise<void> {
   const { store, intents } = app
   const { document, id, name } = currentBranch(store.getState())
   intents.setPlaying(false)
+  // Passing the branch's own id edits it in place, without a new branch.
   if ((document.untilMs ?? Infinity) <= atMs) intents.edit({ ...document, untilMs: null }, name, id)
-  const stop = await simulateUntil(app, undefined, () => {
+  const stop = await simulateUntil(app, () => {
     const { trace, simulatedUntilMs } = currentBranch(store.getState())
     return simulatedUntilMs > atMs ? { ordinal: trace.ordinalAt(atMs), at: atMs } : null
   })
-  if (typeof stop !== 'string') playTo(app, stop)
+  if (stop !== 'left' && stop !== 'missing') playTo(app, stop)
 }
 
 /** Returns to the lesson's own scenario at the current part. Undo or the other branches keep the attempts. */

@@ -6,7 +6,7 @@ import type { App } from '../app.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { currentBranch } from '../session/session.ts'
 import { beginLesson } from './lessonOpening.ts'
-import { syncPlayback } from './lessonPace.ts'
+import { syncLessonWithPlayback } from './lessonPace.ts'
 import { pressNext, type NextResult } from './lessonNext.ts'
 import { currentLessonProgress } from './lessonPlay.ts'
 
@@ -34,7 +34,7 @@ export class ImpatientUser {
     this.lesson = lesson
     onTestFinished(app.playback.start())
     beginLesson(app, lesson)
-    onTestFinished(syncPlayback(app, lesson, () => (this.held += 1)))
+    onTestFinished(syncLessonWithPlayback(app, lesson, () => (this.held += 1)))
     onTestFinished(app.store.subscribe(() => this.hear()))
   }
 

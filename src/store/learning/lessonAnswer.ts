@@ -82,7 +82,7 @@ export async function chooseAnswer(app: App, index: number): Promise<void> {
     search ??= searchMoment(trace, answer.moment, cursor)
     return search()
   }
-  const stop = await simulateUntil(app, answer.moment, find)
+  const stop = await simulateUntil(app, find, answer.moment)
   if (typeof stop === 'string' || panels.getState().answer !== chosen) return
   panels.setState({ answer: { ...chosen, stop } })
   playTo(app, stop)

@@ -17,8 +17,8 @@ import { failedNextCount } from './lessonStores.ts'
 import { performSolution, simulateToPart } from './reachPart.ts'
 import { uncoverSubjects } from './uncover.ts'
 
-/** `moved`: nothing is left to do. `task`: an open exercise blocks the way. `missing`: the run lacks the next part. */
-export type NextResult = 'moved' | 'task' | 'missing'
+/** `handled`: nothing is left to do. `task`: an open exercise blocks the way. `missing`: the run lacks the next part. */
+export type NextResult = 'handled' | 'task' | 'missing'
 
 export async function pressNext(app: App): Promise<NextResult> {
   const result = await playToNextPart(app)
@@ -31,15 +31,15 @@ export async function pressNext(app: App): Promise<NextResult> {
 export async function playToNextPart(app: App): Promise<NextResult> {
   const { lesson, isSeekingPart } = app.panels.getState()
   const { playing, playUntil } = app.store.getState()
-  if (!lesson) return 'moved'
-  if (isSeekingPart) return (await waitForJump(app, lesson)) ? playToNextPart(app) : 'moved'
+  if (!lesson) return 'handled'
+  if (isSeekingPart) return (await waitForJump(app, lesson)) ? playToNextPart(app) : 'handled'
   if (playing && playUntil !== null) {
     app.playback.jumpToRecord(playUntil)
-    return 'moved'
+    return 'handled'
   }
   const { part, task } = currentLessonProgress(app, lesson)
   if (task === 'open') return 'task'
-  return part === lesson.parts.length - 1 ? 'moved' : playOnFrom(app, lesson, part)
+  return part === lesson.parts.length - 1 ? 'handled' : playOnFrom(app, lesson, part)
 }
 
 /** Waits for `goToPart`. Resolves to false if the user has left, or it ends at an exercise that they had not seen. */
@@ -53,25 +53,27 @@ async function waitForJump(app: App, lesson: Lesson): Promise<boolean> {
       resolve(isSamePart)
     })
   })
-  return hasArrived && (taskBefore === 'open' || currentLessonProgress(app, lesson).task !== 'open')
+  if (!hasArrived) return false
+  const hasRevealedExercise = taskBefore !== 'open' && currentLessonProgress(app, lesson).task === 'open'
+  return !hasRevealedExercise
 }
 
 async function playOnFrom(app: App, lesson: Lesson, part: number): Promise<NextResult> {
-  // Pausing comes first: while the run plays, `syncPlayback` asks for the next part on every change.
+  // Pausing comes first: while the run plays, `syncLessonWithPlayback` asks for the next part on every change.
   app.intents.setPlaying(false)
-  undoAnswer(app)
-  uncoverSubjects(app, lesson.parts[part + 1])
+  undoAnswer(app) // A quiz answer may have played on another branch.
+  uncoverSubjects(app, lesson.parts[part + 1]) // Closes panels that hide what the next part points at.
   const stop = currentLessonProgress(app, lesson).next ?? (await simulateToPart(app, lesson, part + 1))
-  if (stop === 'left') return 'moved' // The user went elsewhere during the simulation.
+  if (stop === 'left') return 'handled' // The user went elsewhere during the simulation.
   if (stop === 'missing') return showStrayAction(app, lesson)
   const session = app.store.getState()
-  const atStop = lessonProgress(lesson, currentBranch(session).trace, { ordinal: stop.ordinal, shown: part })
-  // Moving the cursor does not always change the part: two parts may stop at the same record, for example.
-  if (atStop.part !== part + 1) await goToPart(app, part + 1)
+  // The part that the card would show if the cursor just moved there. It stays if two parts share a stop, for example.
+  const partAtStop = lessonProgress(lesson, currentBranch(session).trace, { ordinal: stop.ordinal, shown: part }).part
+  if (partAtStop !== part + 1) await goToPart(app, part + 1)
   // An earlier press has started playback during the simulation.
   else if (session.playing) jumpTo(app, stop)
   else playTo(app, stop)
-  return 'moved'
+  return 'handled'
 }
 
 /** The next part is unreachable: plays to the user's next action that departs from the lesson, if there is one. */
@@ -86,7 +88,7 @@ function showStrayAction(app: App, lesson: Lesson): NextResult {
     return 'missing'
   }
   playTo(app, cursorAtRecord(trace, ordinal))
-  return 'moved'
+  return 'handled'
 }
 
 /** Whether the run is simulated far enough to show the effect of an action at the cursor. */
@@ -99,8 +101,9 @@ export function isSimulatedPastCursor({ store }: App): boolean {
 /** The user may have just solved the exercise themselves, so we first simulate past the cursor to find out. */
 async function solveExercise(app: App, lesson: Lesson): Promise<void> {
   const { cursor } = app.store.getState()
-  const reached = await simulateUntil(app, undefined, () => (isSimulatedPastCursor(app) ? cursor : null))
-  if (reached !== cursor) return
+  const reached = await simulateUntil(app, () => (isSimulatedPastCursor(app) ? cursor : null))
+  if (reached === 'left' || reached === 'missing') return
   const { part, task } = currentLessonProgress(app, lesson)
+  // Another press of Next may have performed the solution meanwhile, which restarts the simulation.
   if (task === 'open' && isSimulatedPastCursor(app)) performSolution(app, lesson, part)
 }

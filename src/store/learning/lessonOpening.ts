@@ -6,7 +6,7 @@ import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import type { Lesson, LessonDocument } from '#model/lesson/document.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '../app.ts'
-import { builtIn, loadBuiltIn } from '../links/builtIn.ts'
+import { builtIn as builtInScenario, loadBuiltIn as loadBuiltInScenarios } from '../links/builtIn.ts'
 import { openStoredWorkspace } from '../links/opening.ts'
 import { currentBranch } from '../session/session.ts'
 import { learnerProgressStore } from './learning.ts'
@@ -34,8 +34,8 @@ export async function resolveLesson(document: LessonDocument): Promise<Lesson | 
     const isIntact = id === undefined || sameJson(await loadLesson(id), document)
     return isIntact ? (document as Lesson) : { ...rest, scenario: scenarioOrId }
   }
-  if (!builtIn(scenarioOrId)) await loadBuiltIn()
-  const scenario = builtIn(scenarioOrId)
+  if (!builtInScenario(scenarioOrId)) await loadBuiltInScenarios()
+  const scenario = builtInScenario(scenarioOrId)
   return scenario ? { ...rest, scenario } : null
 }
 
@@ -47,7 +47,7 @@ function isLessonRunOpen(app: App, lesson: Lesson): boolean {
 /** Shows the lesson's text beside the current run. */
 function showLessonCard(app: App, lesson: Lesson, part: number, { isSeekingPart = false } = {}): void {
   const { panels, store } = app
-  const { workspace } = store.getState()
+  const { workspace } = store.getState() // The id under which the open scenario and its branches are stored.
   learnerProgressStore(app).setState({ current: lesson.id ?? null })
   if (lesson.id !== undefined) saveLessonWorkspace(learnerProgressStore(app), lesson.id, workspace)
   // A lesson from the URL may finish loading after the user has opened a dialog, which then stays open.
@@ -56,7 +56,7 @@ function showLessonCard(app: App, lesson: Lesson, part: number, { isSeekingPart 
     part,
     isSeekingPart,
     answer: null,
-    sheet: { ...sheet, size: 'closed' },
+    sheet: { ...sheet, size: 'closed' }, // A phone's bottom sheet would cover the card.
     dialog: dialog?.name === 'learn' ? null : dialog,
   }))
   const unwatch = store.subscribe((session) => (session.workspace === workspace ? undefined : endLesson(app)))
@@ -81,6 +81,7 @@ export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {})
     const name = documentText(lesson.title, lang)
     const issues = intents.openDocument(lesson.scenario, { name, base: null })
     if (issues.length > 0) return issues
+    // Resets the user's changes to the diagram. The part's own view options follow below.
     intents.setView({ depth: 1, dialect: settings.dialect, folded: {}, hidden: [], open: [], follow: null })
   }
   intents.setView({ figure: view.figure, ...viewOfPart(lesson, part) })
@@ -90,8 +91,8 @@ export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {})
   return []
 }
 
-/** Shows the lesson that was open before a reload, if its run is the open one. */
-export async function resumeLesson(app: App): Promise<void> {
+/** Shows the lesson that was open before a reload, if its run is open. The card then finds its part from the cursor. */
+export async function restoreLessonAfterReload(app: App): Promise<void> {
   const { current } = learnerProgressStore(app).getState()
   const lesson = current === null ? null : await loadLesson(current)
   if (current === null || app.panels.getState().lesson) return
@@ -101,8 +102,9 @@ export async function resumeLesson(app: App): Promise<void> {
 
 /** Reopens the user's own run of a lesson. If the browser no longer has it, opens a new run at the same part. */
 export async function continueLesson(app: App, lesson: Lesson): Promise<void> {
-  const { run, reached = 1 } = learnerProgressStore(app).getState().lessons[lesson.id ?? ''] ?? {}
-  const keepRun = run !== undefined && (await openStoredWorkspace(app.opener, run)) && isLessonRunOpen(app, lesson)
+  const { run: workspace, reached = 1 } = learnerProgressStore(app).getState().lessons[lesson.id ?? ''] ?? {}
+  const keepRun =
+    workspace !== undefined && (await openStoredWorkspace(app.opener, workspace)) && isLessonRunOpen(app, lesson)
   beginLesson(app, lesson, { part: reached - 1, keepRun })
 }
 

@@ -9,8 +9,8 @@ import type { App } from '../app.ts'
 import { isSimulatedPastCursor, playToNextPart } from './lessonNext.ts'
 import { currentLessonProgress, showPart } from './lessonPlay.ts'
 
-/** `onHeld` is called when the user tries to play past an open task. Returns a function that stops synchronizing. */
-export function syncPlayback(app: App, lesson: Lesson, onHeld: () => void): () => void {
+/** `onPlayBlocked` is called when the user tries to play past an open task. Returns a function that stops synchronizing. */
+export function syncLessonWithPlayback(app: App, lesson: Lesson, onPlayBlocked: () => void): () => void {
   const { store, intents, panels } = app
   let openTask: { readonly branch: string; readonly part: number } | null = null
   const update = (): void => {
@@ -33,7 +33,7 @@ export function syncPlayback(app: App, lesson: Lesson, onHeld: () => void): () =
     // The newest action may not be simulated yet.
     if (!isSimulatedPastCursor(app)) return
     intents.setPlaying(false)
-    onHeld()
+    onPlayBlocked()
   }
   update()
   return combineCallbacks(store.subscribe(update), panels.subscribe(update))

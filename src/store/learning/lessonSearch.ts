@@ -30,8 +30,8 @@ function hasMoved(session: Session, from: Cursor): boolean {
 /** Has the worker simulate on until `find` returns a position. `moment` only limits how far to search. */
 export async function simulateUntil(
   { store, opener, panels }: App,
-  moment: Moment | undefined,
   find: () => Cursor | null,
+  moment?: Moment,
 ): Promise<SearchResult> {
   const { cursor, current, workspace } = store.getState()
   const { epoch } = currentBranch(store.getState())

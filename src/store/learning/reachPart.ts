@@ -13,7 +13,7 @@ const FINAL_FULL_STOP = /[.。]$/
 
 export function simulateToPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
   const stop = () => findPartPositions(lesson, currentBranch(app.store.getState()).trace)[part]?.stop ?? null
-  return simulateUntil(app, lesson.parts[part]?.moment, stop)
+  return simulateUntil(app, stop, lesson.parts[part]?.moment)
 }
 
 /** Performs the solution of a part's task at the cursor. */
@@ -51,7 +51,7 @@ export async function reachPart(app: App, lesson: Lesson, part: number): Promise
       const isBuiltIn = lesson.id !== undefined
       if (!isBuiltIn) continue
       const isDecided = () => isDone() || branch().simulatedUntilMs > nextAction.atMs + TASK_EFFECT_MS
-      if ((await simulateUntil(app, undefined, () => (isDecided() ? stop : null))) === 'left') return 'left'
+      if ((await simulateUntil(app, () => (isDecided() ? stop : null))) === 'left') return 'left'
       const isSolvedByOtherCall = branch().document !== document
       if (isDone() || isSolvedByOtherCall) continue
     }

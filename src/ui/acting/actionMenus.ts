@@ -2,7 +2,7 @@
 import type { Words } from '#content/locales/words.ts'
 import { ACTIONS } from '#model/actions/actions.ts'
 import { type MenuSection, MENU_SECTIONS } from '#model/actions/descriptions.ts'
-import { roleOf } from '#model/roles.ts'
+import { baseComponentOf, roleOf } from '#model/roles.ts'
 import { executorsAt, noEffectReason, clusterStatusAt, type ActionDraft } from '#store/session/possible.ts'
 import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
 import { deliveryOf } from '#store/session/delivery.ts'
@@ -136,7 +136,7 @@ export function componentActionMenu(app: App, words: Words, laneId: string): rea
   const component = laneId.replace(/^(driver|updates):/, '')
   const role = roleOf(component, (name) => agents.includes(name))
   const frameworkKind = role === 'scheduler' && frameworkKindById(scenario, component)
-  if (frameworkKind) return schedulerGroups(component.split('~')[0] as string, frameworkKind, itemFor)
+  if (frameworkKind) return schedulerGroups(baseComponentOf(component), frameworkKind, itemFor)
   if (laneId === 'client' || laneId === 'registry') return []
   if (laneId === 'daemon') return [{ items: daemonActions(actionContextAt(moment)).map(itemFor) }]
   if (role === 'master' || role === 'allocator')
@@ -155,9 +155,8 @@ export function componentActionMenu(app: App, words: Words, laneId: string): rea
 export function messageActionMenu(app: App, words: Words, ordinal: number): readonly MenuGroup[] {
   const { trace } = currentBranch(app.store.getState())
   const sent = sentRecordOrSelf(trace, ordinal)
-  const [from, to, name] = [trace.fromAt(sent), trace.toAt(sent), trace.nameAt(sent)]
-  if (!from || !to || !name) return []
-  const next = { from, to, name, byMs: DEFAULT_DELAY_MS }
+  if (sent < 0 || trace.typeOf(sent) !== 'sent') return []
+  const next = { from: trace.fromAt(sent), to: trace.toAt(sent), name: trace.nameAt(sent), byMs: DEFAULT_DELAY_MS }
   const { itemFor } = menuContext(app, words)
   const delivery = deliveryOf(trace, sent)
   const deliveryItem: MenuAction = {

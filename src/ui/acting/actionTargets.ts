@@ -1,5 +1,4 @@
 /** Finds each action's valid targets at a moment, as action parameters: `{ agent: 'agent-1' }` for `crashAgent`. */
-import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
 import { canHaveQuota } from '#derive/drf/settings.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
@@ -15,6 +14,8 @@ import {
   scalarMilli,
   subtractResources,
 } from '#model/resources.ts'
+import { baseComponentOf } from '#model/roles.ts'
+import type { AppPoint } from '#model/trace/series.ts'
 import { type ActionDraft, noEffectReason } from '#store/session/possible.ts'
 import type { ActionContext } from './actionContext.ts'
 import { isActionSupportedBy, frameworkKindById } from './supportedActions.ts'
@@ -27,45 +28,47 @@ const NEW_ROLE = 'new-role'
 const MILLI_PER_CPU = 1000
 const DEFAULT_DELAY_MS = 5000
 
-const frameworks: TargetFinder = ({ scenario, down, at }, name) =>
+const findFrameworks: TargetFinder = ({ scenario, down, at }, name) =>
   scenario.frameworks
     .filter(({ kind, startAtMs }) => isActionSupportedBy(name, kind) && startAtMs <= at)
     .filter(({ id }) => name === 'restartScheduler' || !down.has(id))
     .map(({ id }) => ({ framework: id }))
 
-const connected: TargetFinder = (cluster, name) =>
-  frameworks(cluster, name).filter(({ framework }) => cluster.connected.includes(String(framework)))
+const findConnected: TargetFinder = (cluster, name) =>
+  findFrameworks(cluster, name).filter(({ framework }) => cluster.connected.includes(String(framework)))
 
-const agents: TargetFinder = (cluster) => cluster.agents.map((agent) => ({ agent }))
+const findAgents: TargetFinder = (cluster) => cluster.agents.map((agent) => ({ agent }))
 
-/** Creates a finder over all apps. `keysOf` returns the action's parameters for an app, or null to skip it. */
-function apps(keysOf: (app: AppSnapshot['point']) => ActionTarget | null): TargetFinder {
-  return ({ apps: all, scenario, down }, name) =>
-    all.flatMap(({ framework, point }) => {
-      const keys = isActionSupportedBy(name, frameworkKindById(scenario, framework)) && keysOf(point)
-      return keys && !down.has(framework) ? [{ framework, ...keys }] : []
+/** Creates a finder over all apps. `paramsOf` returns the action's parameters for an app, or null to skip it. */
+function appFinder(paramsOf: (app: AppPoint) => ActionTarget | null): TargetFinder {
+  return ({ apps, scenario, down }, name) =>
+    apps.flatMap(({ framework, point }) => {
+      const params = isActionSupportedBy(name, frameworkKindById(scenario, framework)) && paramsOf(point)
+      return params && !down.has(framework) ? [{ framework, ...params }] : []
     })
 }
 
 /** Marathon refuses to change an app during its deployment, unless the change is forced. */
-function forceIfDeploying({ deployments }: AppSnapshot['point']): ActionTarget {
+function forceIfDeploying({ deployments }: AppPoint): ActionTarget {
   return { force: deployments.length > 0 }
 }
 
-const processes = apps(({ id, wanted }) => (wanted > 0 ? { process: id } : null))
+const isPod = ({ app: definition }: AppPoint): boolean => Boolean(embeddedPod(definition))
 
-const tasks: TargetFinder = ({ tasks: all, scenario, down }, name) =>
-  all
+const processes = appFinder(({ id, wanted }) => (wanted > 0 ? { process: id } : null))
+
+const findTasks: TargetFinder = ({ tasks, scenario, down }, name) =>
+  tasks
     .filter(({ framework }) => isActionSupportedBy(name, frameworkKindById(scenario, framework)))
     .filter(({ framework, state }) => (name === 'killTask' ? !down.has(framework) : state === 'TASK_RUNNING'))
-    .map(({ task, framework }) => ({ framework: framework.split('~')[0], task }))
+    .map(({ task, framework }) => ({ framework: baseComponentOf(framework), task }))
 
 /** Agents whose latest action among `related` is one of `wanted`; `null` stands for none. */
 function agentsByLastAction(related: readonly ActionName[], wanted: readonly (ActionName | null)[]): TargetFinder {
-  return ({ agents: all, scenario, at }) => {
+  return ({ agents, scenario, at }) => {
     const past = scenario.actions.filter((action) => action.atMs <= at && related.includes(action.do))
     const latest = (agent: string) => past.findLast((action) => 'agent' in action && action.agent === agent)?.do ?? null
-    return all.filter((agent) => wanted.includes(latest(agent))).map((agent) => ({ agent }))
+    return agents.filter((agent) => wanted.includes(latest(agent))).map((agent) => ({ agent }))
   }
 }
 
@@ -74,14 +77,14 @@ const DAEMON = ['crashDaemon', 'restartDaemon'] as const
 
 /** Proposes to reserve up to one CPU on each agent that has unused, unreserved CPUs. */
 const agentsWithUnreservedCpus: TargetFinder = (cluster) =>
-  cluster.registered.flatMap(({ agent, point }) => {
+  cluster.registered.flatMap(({ agent, point: { used, total } }) => {
     const role = rolesOf(cluster).find((name) => name !== '*') ?? NEW_ROLE
     const unreserved = (text: string): number =>
       scalarMilli(
         resourcesOf(text).filter(({ role }) => role === '*'),
         'cpus',
       )
-    const free = Object.values(point.used).reduce((rest, used) => rest - unreserved(used), unreserved(point.total))
+    const free = Object.values(used).reduce((rest, one) => rest - unreserved(one), unreserved(total))
     return free > 0 ? [{ agent, role, resources: `cpus:${Math.min(free, MILLI_PER_CPU) / MILLI_PER_CPU}` }] : []
   })
 
@@ -109,24 +112,29 @@ function rolesOf({ scenario }: ActionContext): readonly string[] {
   return [...new Set(paths.flatMap((path) => path.map((_, depth) => path.slice(0, depth + 1).join('/'))))]
 }
 
-/** Actions with their own rule for valid targets. `defaultFinder` covers the others. */
+/** Some finders also propose values for the action's form, such as one more instance. `defaultFinder` covers the rest. */
 const FINDERS: Readonly<Partial<Record<ActionName, TargetFinder>>> = {
-  updateApp: apps((app) =>
-    embeddedPod(app.app) ? null : { app: { id: app.id, instances: app.wanted + 1 }, ...forceIfDeploying(app) },
+  updateApp: appFinder((app) =>
+    isPod(app) ? null : { app: { id: app.id, instances: app.wanted + 1 }, ...forceIfDeploying(app) },
   ),
-  scaleApp: apps((app) => ({ app: app.id, instances: app.wanted + 1, ...forceIfDeploying(app) })),
-  restartApp: apps((app) => (embeddedPod(app.app) ? null : { app: app.id, ...forceIfDeploying(app) })),
-  destroyApp: apps(({ id }) => ({ app: id, force: true })),
-  resetDelay: apps(({ id, queued }) => (queued > 0 ? { app: id } : null)),
-  cancelDeployment: apps(({ id, deployments }) => (deployments.length > 0 ? { app: id } : null)),
+  scaleApp: appFinder((app) => ({ app: app.id, instances: app.wanted + 1, ...forceIfDeploying(app) })),
+  restartApp: appFinder((app) => (isPod(app) ? null : { app: app.id, ...forceIfDeploying(app) })),
+  destroyApp: appFinder(({ id }) => ({ app: id, force: true })),
+  resetDelay: appFinder(({ id, queued }) => (queued > 0 ? { app: id } : null)),
+  cancelDeployment: appFinder(({ id, deployments }) => (deployments.length > 0 ? { app: id } : null)),
   request: (cluster, name) =>
-    frameworks(cluster, name).map((keys) => ({ ...keys, method: 'POST', path: '/v2/tasks/delete', body: { ids: [] } })),
+    findFrameworks(cluster, name).map((params) => ({
+      ...params,
+      method: 'POST',
+      path: '/v2/tasks/delete',
+      body: { ids: [] },
+    })),
   failLaunches: () => [{}],
   repairLaunches: ({ scenario, at }) => (launchFaultsAt(scenario.actions, at).length > 0 ? [{}] : []),
-  teardown: connected,
-  suppress: connected,
-  revive: connected,
-  reconcile: connected,
+  teardown: findConnected,
+  suppress: findConnected,
+  revive: findConnected,
+  reconcile: findConnected,
   deliverAt: ({ nextMessage, at }) => [{ message: nextMessage, deliverMs: Math.floor(at) + DEFAULT_DELAY_MS }],
   stopProcess: processes,
   reloadProcess: processes,
@@ -145,18 +153,19 @@ const FINDERS: Readonly<Partial<Record<ActionName, TargetFinder>>> = {
   addAgent: () => [{}],
   cutLink: (cluster) => cluster.agents.map((agent) => ({ between: [agent, 'master'] })),
   cutOneWay: (cluster) => cluster.agents.map((agent) => ({ from: agent, to: 'master' })),
+  // A cut direction is written `FROM>TO`.
   healLink: ({ cut }) => [...cut].map((way) => ({ between: way.split('>') })),
 }
 
 function defaultFinder(name: ActionName): TargetFinder {
   const { keys } = ACTIONS[name]
-  if ('task' in keys) return tasks
-  if ('framework' in keys) return frameworks
-  return 'agent' in keys ? agents : () => [{}]
+  if ('task' in keys) return findTasks
+  if ('framework' in keys) return findFrameworks
+  return 'agent' in keys ? findAgents : () => [{}]
 }
 
 /** Empty if the action is not possible now. An action without a target has one empty entry. */
 export function validActionTargets(name: ActionName, cluster: ActionContext): readonly ActionTarget[] {
   const found = (FINDERS[name] ?? defaultFinder(name))(cluster, name)
-  return found.filter((keys) => noEffectReason({ do: name, ...keys } as ActionDraft, cluster) === null)
+  return found.filter((params) => noEffectReason({ do: name, ...params } as ActionDraft, cluster) === null)
 }

@@ -1,7 +1,7 @@
 /** Draws a moment of a run off the screen, and returns it as a picture. */
 import { type ReactNode, useEffect, useEffectEvent, useRef } from 'react'
 import styles from './print.module.css'
-import { type Picture, pictureOf, switchToLight, withFrame } from './picture.ts'
+import { type Picture, pictureOf, forceLightTheme, withFrame } from './picture.ts'
 import { PrintLayout } from './PrintLayout.tsx'
 import type { Shot } from './shot.ts'
 
@@ -15,7 +15,7 @@ const MAX_WAIT_FRAMES = 300
 
 function lightPictureOf(root: HTMLElement, shot: Shot): Picture {
   // The browser does not repaint before the theme is restored.
-  const restoreTheme = switchToLight()
+  const restoreTheme = forceLightTheme()
   try {
     const framed = (shot.framed ?? []).flatMap((selector) => root.querySelector(selector) ?? [])
     return framed.reduce((picture, element) => withFrame(picture, root, element), pictureOf([root]))
@@ -41,7 +41,7 @@ export function OffscreenRenderer({ shot, onDrawn }: OffscreenRendererProps): Re
     return () => cancelAnimationFrame(frame)
   }, [shot])
   return (
-    <div className={styles.drawer} ref={container} inert>
+    <div className={styles.offscreen} ref={container} inert>
       <PrintLayout shot={shot} />
     </div>
   )

@@ -95,7 +95,7 @@ export function withTimeline(picture: Picture): Picture {
 }
 
 /** Switches to the light theme; returns a function that switches back. */
-export function switchToLight(): () => void {
+export function forceLightTheme(): () => void {
   const { dataset } = document.documentElement
   const before = dataset['theme']
   dataset['theme'] = 'light'

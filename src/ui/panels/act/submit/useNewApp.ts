@@ -35,37 +35,40 @@ function takenNames(session: Session): ReadonlySet<string> {
 }
 
 /** The text that `showMore` last passed to the full dialog. */
-let passedText: string | undefined
+let passedJson: string | undefined
 
 export type NewAppForm = ReturnType<typeof useNewApp>
 
 export function useNewApp() {
-  const app = useApp()
+  const page = useApp()
   const words = useWords(NEW_APP_TEXTS)
   const { fields: typed, change } = useFieldsDraft('newApp', () => DEFAULT_SHORT_FIELDS)
   const scenario = useBranch((branch) => branch.scenario)
   const framework = frameworksOf(scenario, 'marathon')[0] ?? ''
   // `useForecast` renders the form again when the cursor moves.
-  const taken = takenNames(app.store.getState())
+  const taken = takenNames(page.store.getState())
   const fields = { ...typed, name: typed.isNamed ? typed.name : proposedName(taken) }
-  const doc = appFromShortForm(fields, fields.name)
-  const text = JSON.stringify(doc, null, 2)
-  const response = predictResponse(text, emptyMarathonView(app.store.getState(), framework), null)
+  const definition = appFromShortForm(fields, fields.name)
+  const json = JSON.stringify(definition, null, 2)
+  // Validates against a Marathon without apps, because `firstError` checks for a taken name itself.
+  const response = predictResponse(json, emptyMarathonView(page.store.getState(), framework), null)
   const firstError = (): { field: Amount | 'name'; text: string } | null => {
     const wrong = AMOUNTS.find((field) => parseAmountField(field, fields[field]) === null)
     if (wrong) return { field: wrong, text: words.t(`error.${wrong}`) }
-    if (taken.has(String(doc['id'])))
-      return { field: 'name', text: words.t('error.taken', { name: String(doc['id']) }) }
-    if (response.app) return null
+    const name = String(definition['id'])
+    if (taken.has(name)) return { field: 'name', text: words.t('error.taken', { name }) }
+    const isAccepted = Boolean(response.app)
+    if (isAccepted) return null
     const field = AMOUNTS.find((one) => response.errors.has(one))
+    // If Marathon refuses no amount, only the name is left to blame.
     if (!field) return { field: 'name', text: words.t('error.name') }
     const refusal = explainErrorKeys(words, response.errorTexts.join(words.gap))
     return { field, text: field === 'cpus' ? words.t('error.noCpus') : words.t('error.refused', { refusal }) }
   }
   const error = firstError()
-  const send = (document: Readonly<Record<string, unknown>>): boolean => {
-    if (!performUserAction(app, words, { do: 'submitApp', framework, app: document })) return false
-    closeDialog(app.panels)
+  const send = (app: Readonly<Record<string, unknown>>): boolean => {
+    if (!performUserAction(page, words, { do: 'submitApp', framework, app })) return false
+    closeDialog(page.panels)
     return true
   }
   return {
@@ -74,19 +77,22 @@ export function useNewApp() {
     error,
     framework,
     forecast: useForecast(error ? null : response.app, framework),
-    submit: () => (!error && send(doc) ? change({ name: '', isNamed: false }) : undefined),
+    submit: () => {
+      const wasSent = !error && send(definition)
+      if (wasSent) change({ name: '', isNamed: false })
+    },
     submitExample: (example: Example) => {
-      const document = exampleAppDocument(example, scenario)
-      send({ ...document, id: unusedName(document.id, takenNames(app.store.getState())) })
+      const app = exampleAppDocument(example, scenario)
+      send({ ...app, id: unusedName(app.id, takenNames(page.store.getState())) })
     },
     /** Opens the full dialog with the form's values, unless it has a draft that the user has edited there. */
     showMore: () => {
-      const draft = app.store.getState().drafts['submit']
-      if (draft === undefined || draft === passedText) {
-        passedText = text
-        app.intents.setDraft('submit', text)
+      const draft = page.store.getState().drafts['submit']
+      if (draft === undefined || draft === passedJson) {
+        passedJson = json
+        page.intents.setDraft('submit', json)
       }
-      openDialog(app.panels, 'submit')
+      openDialog(page.panels, 'submit')
     },
   }
 }

@@ -1,7 +1,7 @@
 /**
  * Submits the Marathon apps, groups and pods of imported files, to the open cluster or a new DC/OS cluster, and shows
- * the result. A file's `found` is its recognized content: `foreign` is a known format that is not an app, such as a pod
- * or a log, and `run` is a recorded trace.
+ * the result. A file's `found` is its recognized content: `foreign` is a known format that is not an app, such as a log,
+ * and `run` is a recorded trace. `App` is the page's context, not a Marathon app.
  */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -16,7 +16,7 @@ import { markImported } from '#store/session/edits.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch, type Notice } from '#store/session/session.ts'
 import { notifyOfWarnings } from './warnings.ts'
-import { mayHaveApps, submitAll, prepareSubmissions, type Submissions } from './submitting.ts'
+import { mayHaveApps, submitAll, prepareSubmissions, type ValidatedImport } from './submitting.ts'
 
 const MAX_SEPARATE_NOTICES = 3
 
@@ -46,22 +46,24 @@ export function openApps(
   else for (const file of files) reportUnknownFile(app, words, file)
 }
 
+const dcosButton = (run: () => void) => ({ label: 'notice.import.dcos', run }) as const
+
 function submitToOpenCluster(app: App, words: Words, files: readonly ReadFile[]): void {
   const marathon = currentBranch(app.store.getState()).scenario.frameworks.find(({ kind }) => kind === 'marathon')
-  // The button on the notices below.
-  const act = { label: 'notice.import.dcos', run: () => openInDcos(app, files) } as const
-  if (!marathon) return app.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', act })
+  const openInNewCluster = (): void => openInDcos(app, files)
+  if (!marathon)
+    return app.intents.notify({
+      key: 'notice.import.noMarathon',
+      params: {},
+      tone: 'error',
+      act: dcosButton(openInNewCluster),
+    })
   const submissions = prepareSubmissions(app.store.getState(), marathon.id, files)
   const { at } = app.store.getState().cursor
   markImported(app.opener.writer)
   if (!submitAll(app, words, marathon.id, submissions)) return
   notifyOfWarnings(app)
-  showImportResult(app, submissions, { openInNewCluster: act.run, changedAtMs: at })
-  const [first] = submissions.all
-  // Only a single new app gets a notice. `showImportResult` lists updated or several apps in a dialog (Plan.tsx).
-  const itemCount = submissions.all.length + submissions.refused.length + submissions.unknownFiles.length
-  if (itemCount === 1 && first && first.ids.length <= 1 && !first.isChange)
-    app.intents.notify({ key: 'notice.import.submitted', params: { name: first.ids[0] ?? '/' }, tone: 'info', act })
+  showImportResult(app, submissions, { openInNewCluster, changedAtMs: at })
 }
 
 const NOTICES_WITH_DCOS_BUTTON: ReadonlySet<string> = new Set(['notice.import.submitted', 'notice.import.noMarathon'])
@@ -72,7 +74,7 @@ function openInDcos(app: App, files: readonly ReadFile[]): void {
   const issues = openScenarioInput(app.opener, DCOS_CLUSTER)
   if (issues.length > 0) return
   const submissions = prepareSubmissions(app.store.getState(), 'marathon', files)
-  const submits = submissions.all.map(({ submit }) => submit)
+  const submits = submissions.accepted.map(({ request }) => request)
   if (submits.length > 0) openScenarioInput(app.opener, withSubmits(DCOS_CLUSTER, submits))
   markImported(app.opener.writer)
   app.intents.setPlaying(submits.length > 0)
@@ -83,21 +85,24 @@ function openInDcos(app: App, files: readonly ReadFile[]): void {
 
 /**
  * Shows the outcome of an import: a single refused app opens in a dialog; several apps, and updated ones, are listed in
- * the import's summary dialog (`plan`).
+ * the import's summary dialog (`plan`); a single new app in the open cluster gets a notice.
  */
 function showImportResult(
   { intents, panels }: App,
-  { all, refused, unknownFiles }: Submissions,
-  rest: Pick<ImportPlan, 'openInNewCluster' | 'changedAtMs'>,
+  { accepted, refused, unknownFiles }: ValidatedImport,
+  planOptions: Pick<ImportPlan, 'openInNewCluster' | 'changedAtMs'>,
 ): void {
-  const changed = new Set(all.flatMap(({ ids, isChange }) => (isChange ? ids : [])))
-  const apps = all.flatMap(({ ids }) => ids)
-  importPlanStore.setState({ ...rest, apps, refused, unknownFiles, changed })
+  const changed = new Set(accepted.flatMap(({ ids, isChange }) => (isChange ? ids : [])))
+  const apps = accepted.flatMap(({ ids }) => ids)
+  importPlanStore.setState({ ...planOptions, apps, refused, unknownFiles, changed })
   const count = apps.length + refused.length + unknownFiles.length
   const [first] = refused
   if (count > 1 || changed.size > 0) openDialog(panels, 'plan')
   else if (first) {
     intents.setDraft('submit', first.text)
     openDialog(panels, 'submit')
+  } else if (accepted.length === 1 && unknownFiles.length === 0 && planOptions.openInNewCluster) {
+    const act = dcosButton(planOptions.openInNewCluster)
+    intents.notify({ key: 'notice.import.submitted', params: { name: apps[0] ?? '/' }, tone: 'info', act })
   }
 }

@@ -48,12 +48,13 @@ export async function openSources(
 ): Promise<void> {
   // `isInside`: the file was found in a folder or an archive, not chosen by itself.
   const isLog = await Promise.all(sources.map(async (one) => !one.isInside && (await isLogFile(one))))
-  const others = sources.filter((_, k) => !isLog[k])
-  const read = await readFiles(others, MAX_MB)
-  const files = sources.map(({ name, isInside, blob }) => ({ name, isInside, blob }))
-  // `unneeded`: names of the files in folders and archives that hold no document.
+  const documents = sources.filter((_, k) => !isLog[k])
+  const read = await readFiles(documents, MAX_MB)
+  // A log can also turn up among the skipped (`unneeded`) files of a folder or archive, or in a file that was read.
   const hasLog = isLog.includes(true) || read.unneeded.some(isLogName) || read.files.some(containsLog)
-  openWithLogs(app, words, read, { ...options, logs: hasLog ? files : [] })
+  // The log viewer gets all sources, and finds the logs in them itself.
+  const logs = hasLog ? sources.map(({ name, isInside, blob }) => ({ name, isInside, blob })) : []
+  openWithLogs(app, words, read, { ...options, logs })
 }
 
 const isLogOnly = ({ found }: ReadFile): boolean => found.kind === 'foreign' && found.what === 'log'
@@ -100,11 +101,12 @@ function openFiles(app: App, words: Words, read: ReadFiles, options: OpenFilesOp
   const notes = new Notes()
   const link = files.find(({ text }) => text.length < MAX_LINK_LENGTH && fragmentOfBareLink(text) !== null)
   const lesson = files.find(({ text }) => isLessonText(text))
+  const scenario = files.find(({ found }) => found.kind === 'scenario')
   // A link, lesson or scenario is opened by itself; the other files are only listed in a notice.
-  const standalone = link ?? lesson ?? files.find(({ found }) => found.kind === 'scenario')
+  const standalone = link ?? lesson ?? scenario
   if (link) void openLink(app.opener, fragmentOfBareLink(link.text) ?? '', { restore: false })
   else if (lesson) void playLessonFile(app, lesson.text, lesson.name)
-  else if (standalone) openDocument(app, standalone.name, standalone.text)
+  else if (scenario) openDocument(app, scenario.name, scenario.text)
   else if (files.some(({ found }) => found.kind === 'cluster')) openCluster(app, files, notes)
   else if (files.length > 0) openApps(app, words, files, { ...options, notes })
   for (const file of standalone ? files : []) if (file !== standalone) notes.add('besideScenario', file.name)
@@ -131,9 +133,9 @@ function joinWithLimit(sentences: readonly string[], gap: string): string {
 
 /** Opens the scenario of a file, and reports it or its errors. Returns whether it is valid. */
 function openDocument(app: App, name: string, source: string | ScenarioDocument): boolean {
-  const details = openScenarioInput(app.opener, source)
-  if (details.length > 0) {
-    app.intents.notify({ key: 'notice.import.errors', params: { name }, tone: 'error', details })
+  const errors = openScenarioInput(app.opener, source)
+  if (errors.length > 0) {
+    app.intents.notify({ key: 'notice.import.errors', params: { name }, tone: 'error', details: errors })
     return false
   }
   markImported(app.opener.writer)
@@ -164,6 +166,6 @@ async function seekOnceSimulated({ opener, intents, store }: App, atMs: number):
 }
 
 function openCluster(app: App, files: readonly RecognisedFile[], notes: Notes): void {
-  const all = scenarioFromFiles(files, notes)
-  if (all && openDocument(app, files[0]?.name ?? '', all.document)) void seekOnceSimulated(app, SETTLED_MS)
+  const merged = scenarioFromFiles(files, notes)
+  if (merged && openDocument(app, files[0]?.name ?? '', merged.document)) void seekOnceSimulated(app, SETTLED_MS)
 }

@@ -29,15 +29,15 @@ import { marathonViewAtCursor } from '../../act/submit/predictResponse.ts'
 export interface Submission {
   /** Ids of the app, the pod, or the apps of a group. */
   readonly ids: readonly string[]
-  readonly submit: Submit
+  readonly request: Submit
   /** Whether the app exists already and is updated. */
   readonly isChange: boolean
 }
 
 type Outcome = Submission | RefusedApp
 
-export interface Submissions {
-  readonly all: readonly Submission[]
+export interface ValidatedImport {
+  readonly accepted: readonly Submission[]
   readonly refused: readonly RefusedApp[]
   readonly unknownFiles: readonly UnknownFile[]
 }
@@ -55,8 +55,8 @@ function unknownFile({ name, found }: ReadFile): UnknownFile {
   return { name, what: found.kind === 'foreign' ? found.what : found.kind === 'run' ? 'run' : 'unknown' }
 }
 
-/** Requests for imported files, validated one after the other in the order in which Marathon would receive them. */
-export function prepareSubmissions(session: Session, framework: string, files: readonly ReadFile[]): Submissions {
+/** Requests for imported files, each validated against Marathon at the cursor. `found` is a file's parsed content. */
+export function prepareSubmissions(session: Session, framework: string, files: readonly ReadFile[]): ValidatedImport {
   const cluster = marathonViewAtCursor(session, framework)
   const outcomes = files
     .filter(mayHaveApps)
@@ -65,7 +65,7 @@ export function prepareSubmissions(session: Session, framework: string, files: r
       ...podsOf(file.found).map((pod) => podOutcome(file, pod, cluster)),
     ])
   return {
-    all: outcomes.filter((one) => 'submit' in one),
+    accepted: outcomes.filter((one) => 'request' in one),
     refused: outcomes.filter((one) => 'problems' in one),
     unknownFiles: files.filter((file) => !mayHaveApps(file)).map(unknownFile),
   }
@@ -88,7 +88,7 @@ function unreadable({ name, text }: ReadFile, cluster: ClusterView): RefusedApp 
 }
 
 function appSubmission(app: JsonDocument, isChange: boolean): Submission {
-  return { ids: [idOf(app)], submit: { do: 'submitApp', app }, isChange }
+  return { ids: [idOf(app)], request: { do: 'submitApp', app }, isChange }
 }
 
 /** Validates the text, and returns it with Marathon's errors; null if Marathon accepts it. */
@@ -97,18 +97,18 @@ function refusal(id: string, name: string, text: string, cluster: ClusterView): 
   return problems.length > 0 ? { id: id || name, name, text, problems } : null
 }
 
-function appOutcome({ name, text }: ReadFile, app: JsonDocument, isWhole: boolean, cluster: ClusterView): Outcome {
+function appOutcome({ name, text }: ReadFile, app: JsonDocument, isOnlyApp: boolean, cluster: ClusterView): Outcome {
   const id = idOf(app)
   const before = cluster.apps.find((other) => other.id === id)
   if (before && mergeAppUpdate(before, app, cluster).ok) return appSubmission(app, true)
-  return refusal(id, name, isWhole ? text : toIndentedJson(app), cluster) ?? appSubmission(app, false)
+  return refusal(id, name, isOnlyApp ? text : toIndentedJson(app), cluster) ?? appSubmission(app, false)
 }
 
 function podOutcome({ name }: ReadFile, pod: JsonDocument, cluster: ClusterView): Outcome {
   const id = idOf(pod)
   const isChange = cluster.pods.includes(id)
-  const submit = podRequest(pod, isChange ? id : null)
-  return refusal(id, name, toIndentedJson(pod), cluster) ?? { ids: [id], submit, isChange }
+  const request = podRequest(pod, isChange ? id : null)
+  return refusal(id, name, toIndentedJson(pod), cluster) ?? { ids: [id], request, isChange }
 }
 
 /** Submits a group as a whole if Marathon accepts all its apps; else submits the valid apps separately. */
@@ -119,7 +119,7 @@ function groupOutcomes({ name, text }: ReadFile, group: JsonDocument, cluster: C
   )
   if (invalid.length === 0) {
     const submits = groupSubmits(groupWithoutStatusFields(group))
-    return submits.map((submit) => ({ ids: appsOfSubmit(submit).map(idOf), submit, isChange: false }))
+    return submits.map((request) => ({ ids: appsOfSubmit(request).map(idOf), request, isChange: false }))
   }
   const apps = appsInGroup(group)
   const refused = invalid.map(({ id, problems }) => {
@@ -130,25 +130,25 @@ function groupOutcomes({ name, text }: ReadFile, group: JsonDocument, cluster: C
   return [...refused, ...valid.map((app) => appSubmission(withoutStatusFields(app), false))]
 }
 
-function actionOf({ submit, isChange }: Submission, framework: string): Omit<Action, 'atMs'> {
-  if (submit.do === 'submitApp' && isChange) return { ...submit, do: 'updateApp', framework } as Omit<Action, 'atMs'>
-  return { ...submit, framework } as unknown as Omit<Action, 'atMs'>
+function actionOf({ request, isChange }: Submission, framework: string): Omit<Action, 'atMs'> {
+  if (request.do === 'submitApp' && isChange) return { ...request, do: 'updateApp', framework } as Omit<Action, 'atMs'>
+  return { ...request, framework } as unknown as Omit<Action, 'atMs'>
 }
 
 /** Adds all requests in one edit, one millisecond after the cursor; returns false if the scenario refuses it. */
-export function submitAll(app: App, words: Words, framework: string, { all }: Submissions): boolean {
-  if (all.length === 0) return true
+export function submitAll(app: App, words: Words, framework: string, { accepted }: ValidatedImport): boolean {
+  if (accepted.length === 0) return true
   const { store, intents } = app
   const { cursor } = store.getState()
-  const document = all.reduce(
+  const document = accepted.reduce(
     (before, submission) => withActionAfter(before, actionOf(submission, framework), cursor.at),
     currentBranch(store.getState()).document,
   )
-  const details = intents.edit(
-    withCapacityForDeployments(document, framework),
-    branchNameFromAction(words, { do: 'submitApp', framework, app: { id: all[0]?.ids[0] ?? '/' } } as ActionDraft),
+  const errors = intents.edit(
+    withCapacityForDeployments(document, framework), // Raises Marathon's limit of running deployments if necessary.
+    branchNameFromAction(words, { do: 'submitApp', framework, app: { id: accepted[0]?.ids[0] ?? '/' } } as ActionDraft),
   )
-  if (details.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
+  if (errors.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: errors })
   else intents.setPlaying(true)
-  return details.length === 0
+  return errors.length === 0
 }

@@ -1,6 +1,7 @@
 /**
  * Shows two branches (forks of a run) side by side at the same time, with a summary of how their outcomes differ. `App`
- * is the page's context. Each side has its own, so that the ordinary panels work on either branch.
+ * is the page's context. Each side has its own, so that the ordinary panels work on either branch. The left run is the
+ * session's current branch. `comparisonStore` has the right run's id (`with`) and `selection`, and the active `side`.
  */
 import { combineCallbacks } from '#base/collections.ts'
 import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
@@ -126,12 +127,14 @@ function useAppOfEachSide(other: string): Both<App> {
   const left = useApp()
   const apps = useMemo(() => ({ left, right: appForComparedBranch(left, other) }), [left, other])
   useEffect(() => {
+    // Keyboard commands are handled outside this component, so they find the side through the store.
     comparisonStore.setState({ appWithSelection: () => (comparisonStore.getState().selection ? apps.right : left) })
     const stopSimulating = simulateComparedBranch(left, other)
-    const stopSelecting = left.store.subscribe((now, before) => {
+    // Only one side has a selection, so selecting on the left clears that of the right.
+    const unsubscribe = left.store.subscribe((now, before) => {
       if (now.selection && now.selection !== before.selection) comparisonStore.setState({ selection: null })
     })
-    return combineCallbacks(stopSimulating, stopSelecting, () => comparisonStore.setState({ appWithSelection: null }))
+    return combineCallbacks(stopSimulating, unsubscribe, () => comparisonStore.setState({ appWithSelection: null }))
   }, [left, other, apps])
   return apps
 }

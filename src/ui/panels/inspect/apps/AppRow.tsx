@@ -29,14 +29,14 @@ import { BreakableName, OwnerRow, useShowsCause, WhyButton } from './OwnerRow.ts
 const PROCESS_ACTIONS = ['reloadProcess', 'restartProcess', 'stopProcess'] as const
 
 /** Reload, Restart and Stop on the row of a BCS process. */
-function ProcessButtons({ row: { framework, point } }: { readonly row: AppSnapshot }): ReactNode {
-  const app = useApp()
+function ProcessButtons({ framework, process }: Readonly<{ framework: string; process: string }>): ReactNode {
+  const page = useApp()
   const words = useWords(APP_TEXTS)
   return (
     <div className={styles.buttons}>
       {PROCESS_ACTIONS.map((name) => {
-        const draft = { do: name, framework, process: point.id }
-        const run = (): void => void performUserAction(app, words, draft)
+        const draft = { do: name, framework, process }
+        const run = (): void => void performUserAction(page, words, draft)
         return (
           <Button key={name} aria-label={actionLabel(words, draft)} data-tip={words.t(`tip.${name}`)} onClick={run}>
             {words.t(name)}
@@ -63,9 +63,9 @@ function TaskName({ id }: { readonly id: string }): ReactNode {
   )
 }
 
-/** A task of the selected app: its state, its agent, and a menu of actions. */
+/** A task of the selected app: its state, its agent, and a menu. `keptMb` is the size of its persistent volume. */
 function TaskRow({ id, agent, condition, keptMb, framework }: AppTask & { readonly framework: string }): ReactNode {
-  const app = useApp()
+  const page = useApp()
   const words = useWords(APP_TEXTS)
   const { t, maybe } = words
   const moment = useShownMoment()
@@ -75,7 +75,7 @@ function TaskRow({ id, agent, condition, keptMb, framework }: AppTask & { readon
   const state = live ? t(`instance.${live}`) : maybe(`condition.${condition}`, {}, condition)
   const isRunning = live === 'running' || live === 'checking' || live === 'unhealthy'
   const groups = (): readonly MenuGroup[] => [
-    { items: taskMenuEntries(app, words, { id, framework, isRunning, hasVolume: keptMb !== undefined }) },
+    { items: taskMenuEntries(page, words, { id, framework, isRunning, hasVolume: keptMb !== undefined }) },
   ]
   return (
     <li className={styles.task}>
@@ -97,14 +97,14 @@ function TaskRow({ id, agent, condition, keptMb, framework }: AppTask & { readon
   )
 }
 
-/** Resources of an instance such as `1 CPU, 128 MB, nginx`; empty if the app's document is unknown. */
-function resourcesText(words: Words, { app }: AppPoint): string {
+/** Resources of an instance such as `1 CPU, 128 MB, nginx`; empty if the app's definition is unknown. */
+function resourcesText(words: Words, definition: AppPoint['app']): string {
   const amounts = (['cpus', 'mem', 'disk', 'gpus'] as const).flatMap((resource) => {
-    const amount = fieldOf(app, resource)
+    const amount = fieldOf(definition, resource)
     const isShown = typeof amount === 'number' && (amount > 0 || resource === 'cpus' || resource === 'mem')
     return isShown ? [amountText(words, resource, amount)] : []
   })
-  return words.series([...amounts, ...asTexts([memberAt(app, ['container', 'docker', 'image'])])])
+  return words.series([...amounts, ...asTexts([memberAt(definition, ['container', 'docker', 'image'])])])
 }
 
 /** Passes a click on the row's text to its name, which is the control for keyboards and screen readers. */
@@ -117,48 +117,52 @@ function forwardClicks(row: HTMLElement | null): () => void {
 }
 
 export interface AppRowProps {
-  readonly row: AppSnapshot
+  /** The app as its scheduler recorded it last: its id, definition and tasks. */
+  readonly snapshot: AppSnapshot
+  /** Derived from the run's history: how many instances are wanted, and the states that they are in. */
   readonly state: AppState
+  /** Why the app waits, in words. */
   readonly cause: string | null
 }
 
-export function AppRow({ row, state, cause }: AppRowProps): ReactNode {
-  const app = useApp()
+export function AppRow({ snapshot, state, cause }: AppRowProps): ReactNode {
+  const page = useApp()
   const words = useWords(APP_TEXTS)
-  const say = words.t
-  const { point, framework } = row
-  const { title, path } = appName(point.id)
-  const owner = { framework, app: point.id }
+  const { t } = words
+  const { id, tasks, app: definition } = snapshot.point
+  const { framework } = snapshot
+  const { title, path } = appName(id)
+  const owner = { framework, app: id }
   const isSelected = isHighlighted(useHighlight().owner, owner)
   const isProcess = useBranch((branch) => frameworkKindById(branch.scenario, framework) === 'bcs')
   const status = classifyAppStatus(state)
   // A check may never pass, so an app that waits for one has the button too.
   const hasWhyButton = status === 'waits' || status === 'unhealthy' || countInstancesInState(state, 'checking') > 0
   const [isLessonAsking, showsCause] = [useHasOpenQuestion(), useShowsCause(owner)]
-  const needs = resourcesText(words, point)
-  const groups = (): readonly MenuGroup[] => [{ items: appMenuEntries(app, words, row) }]
+  const needs = resourcesText(words, definition)
+  const groups = (): readonly MenuGroup[] => [{ items: appMenuEntries(page, words, snapshot) }]
   return (
-    <OwnerRow ref={forwardClicks} data-app={point.id} name={title} {...{ owner, status }}>
+    <OwnerRow ref={forwardClicks} data-app={id} name={title} {...{ owner, status }}>
       {isProcess ? null : (
-        <MenuButton trigger={<IconButton icon="more" label={say('apps.menu', { name: point.id })} />} groups={groups} />
+        <MenuButton trigger={<IconButton icon="more" label={t('apps.menu', { name: id })} />} groups={groups} />
       )}
       <div className={styles.state}>
         <p>
           {path === null ? null : (
             <small>
-              <BreakableName text={say('inPath', { path })} />
+              <BreakableName text={t('inPath', { path })} />
             </small>
           )}{' '}
           {appStatusLine(words, state, { framework: frameworkName(framework), cause: showsCause ? cause : null })}
         </p>
-        {hasWhyButton && !isLessonAsking ? <WhyButton id={point.id} /> : null}
+        {hasWhyButton && !isLessonAsking ? <WhyButton id={id} /> : null}
       </div>
-      {isProcess && state.counts.wanted > 0 ? <ProcessButtons row={row} /> : null}
+      {isProcess && state.counts.wanted > 0 ? <ProcessButtons framework={framework} process={id} /> : null}
       {isSelected ? (
         <div className={styles.more}>
           {needs === '' ? null : <small>{needs}</small>}
           <ul>
-            {point.tasks.slice(0, MAX_TASKS).map((task) => (
+            {tasks.slice(0, MAX_TASKS).map((task) => (
               <TaskRow key={task.id} {...task} framework={framework} />
             ))}
           </ul>

@@ -14,7 +14,7 @@ import {
   schedulerOutageAt,
 } from '#derive/history/appState.ts'
 import { stepAt, workloadsUntil } from '#derive/history/steps.ts'
-import type { InstanceCounts, Workload } from '#derive/history/types.ts'
+import type { Workload } from '#derive/history/types.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -31,19 +31,19 @@ import { OwnerRow, useShowsCause, WhyButton } from './OwnerRow.tsx'
 /** Diagnosing a wait scans the whole cluster, so only this many rows show a cause. The others still have “Why?”. */
 const MAX_CAUSES = 12
 
-/** Rows for the apps that exist, in the order of the list. */
+/** Rows for the apps that exist, in order. A snapshot's `point` is the app's latest entry in its time series. */
 function rowsAt(words: Words, moment: TraceMoment): readonly AppRowProps[] {
-  const rows = appsAt(moment.trace, moment.ordinal).flatMap((row) => {
-    const state = appStateAt(moment, row)
-    return state ? [{ row, state, statusRank: APP_STATUSES.indexOf(classifyAppStatus(state)) }] : []
+  const rows = appsAt(moment.trace, moment.ordinal).flatMap((snapshot) => {
+    const state = appStateAt(moment, snapshot)
+    return state ? [{ snapshot, state, statusRank: APP_STATUSES.indexOf(classifyAppStatus(state)) }] : []
   })
   const history = historyOf(moment)
   return rows
     .sort((a, b) => a.statusRank - b.statusRank)
-    .map(({ row, state, statusRank }, n) => {
+    .map(({ snapshot, state, statusRank }, n) => {
       const hasCause = APP_STATUSES[statusRank] === 'waits' && n < MAX_CAUSES
-      const cause = hasCause ? causeText(words, moment, history.workload(row.point.id, row.framework)) : null
-      return { row, state, cause }
+      const cause = hasCause ? causeText(words, moment, history.workload(snapshot.point.id, snapshot.framework)) : null
+      return { snapshot, state, cause }
     })
 }
 
@@ -66,7 +66,7 @@ interface FrameworkRowProps {
   readonly moment: TraceMoment
 }
 
-/** Apps and processes have rows of their own, which say why they wait. */
+/** Jobs and plain tasks are summed up in their framework's row. Every other workload has an `AppRow`. */
 function hasOwnRow({ kind }: Workload): boolean {
   return kind !== 'job' && kind !== 'tasks'
 }
@@ -77,7 +77,7 @@ function frameworkStatus(
   showsCause: boolean,
 ): { status: AppStatus; text: string } {
   const { t } = words.with(APP_TEXTS)
-  const countOf = ({ counts }: Workload, name: keyof Pick<InstanceCounts, 'serving' | 'wanted'>): number =>
+  const countOf = ({ counts }: Workload, name: 'serving' | 'wanted'): number =>
     stepAt(counts, moment.ordinal)?.[name] ?? 0
   const running = sum(workloads, (one) => countOf(one, 'serving'))
   const wanted = sum(workloads, (one) => countOf(one, 'wanted'))
@@ -89,7 +89,7 @@ function frameworkStatus(
     const rest = t(`scheduler.${trouble}`, { framework: frameworkName(spec.id) })
     return { status: 'unhealthy', text: t('and', { first, rest }) }
   }
-  const waiting = workloads.find((one) => !hasOwnRow(one) && countOf(one, 'serving') < countOf(one, 'wanted'))
+  const waiting = workloads.find((one) => countOf(one, 'serving') < countOf(one, 'wanted'))
   if (!waiting) return { status: running > 0 ? 'runs' : 'stopped', text: first }
   const cause = showsCause ? causeText(words, moment, waiting) : null
   return { status: 'waits', text: cause === null ? first : t('and', { first, rest: t('waitsFor', { cause }) }) }
@@ -98,6 +98,7 @@ function frameworkStatus(
 function FrameworkRow(props: FrameworkRowProps): ReactNode {
   const { spec, moment } = props
   const competes = moment.scenario.frameworks.length > 1
+  const roleRepeatsName = spec.roles.join() === spec.id
   const drf = useWords(DRF_TEXTS)
   const owner = { framework: spec.id, app: null }
   const { status, text } = frameworkStatus(useWords(), props, useShowsCause(owner))
@@ -108,9 +109,7 @@ function FrameworkRow(props: FrameworkRowProps): ReactNode {
       <div className={styles.state}>
         <p>
           {text}{' '}
-          {competes && spec.roles.join() !== spec.id ? (
-            <small>{drf.t('role', { role: drf.series(spec.roles) })}</small>
-          ) : null}
+          {competes && !roleRepeatsName ? <small>{drf.t('role', { role: drf.series(spec.roles) })}</small> : null}
         </p>
         {hasWhyButton ? <WhyButton id={spec.id} name={framework} /> : null}
       </div>
@@ -150,20 +149,19 @@ export function Apps({ only }: { readonly only?: string | undefined }): ReactNod
   // A fix replays its branch from an earlier time, at which the user's app may not exist yet.
   const isReplayingBranch = useSession((session) => session.playing && currentBranch(session).parent !== null)
   const isAppOnItsWay = now.ordinal >= 0 && rows.length === 0 && hasPendingSubmit(now)
-  const single = rows.find(({ row }) => row.point.id === only)
+  const emptyListText = isAppOnItsWay ? t('onWay') : isReplayingBranch ? null : t('apps.none')
+  const single = rows.find(({ snapshot }) => snapshot.point.id === only)
   return (
     <section className={styles.apps} data-single={single && ''} aria-label={t('apps.title')}>
       {hasMarathon || rows.length > 0 ? <h2 className={styles.title}>{t('apps.title')}</h2> : null}
       {rows.length === 0 ? null : (
         <ul className={styles.list}>
-          {(single ? [single] : rows).map((shown) => (
-            <AppRow key={`${shown.row.framework} ${shown.row.point.id}`} {...shown} />
+          {(single ? [single] : rows).map((row) => (
+            <AppRow key={`${row.snapshot.framework} ${row.snapshot.point.id}`} {...row} />
           ))}
         </ul>
       )}
-      {hasMarathon && rows.length === 0 && (isAppOnItsWay || !isReplayingBranch) ? (
-        <p className={styles.empty}>{t(isAppOnItsWay ? 'onWay' : 'apps.none')}</p>
-      ) : null}
+      {hasMarathon && rows.length === 0 && emptyListText ? <p className={styles.empty}>{emptyListText}</p> : null}
       {single ? null : <Frameworks moment={now} />}
       {hasMarathon ? null : <p className={styles.empty}>{t('apps.noTasks')}</p>}
     </section>

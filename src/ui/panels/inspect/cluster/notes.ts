@@ -21,6 +21,7 @@ export const statusTone = (status: AgentStatus): Label['tone'] => (TROUBLE.has(s
 function misfitText(words: ClusterWords, name: string, { reason, needed = '' }: Misfit): string {
   const { t } = words
   if (reason === 'InsufficientPorts') {
+    // `needed` is a comma-separated list, in which fixed ports are plain numbers.
     const ports = needed.split(', ').filter((part) => /^\d+$/.test(part))
     return ports.length === 0 ? t('fit.ports', { name }) : t('fit.port', { name, port: ports.join(', ') })
   }
@@ -31,7 +32,7 @@ function misfitText(words: ClusterWords, name: string, { reason, needed = '' }: 
   return t('fit.refused', { name, reason: words.maybe(`check.${reason}`, {}, reason) })
 }
 
-/** `misfits`: the checks that the waiting instance fails on this agent. `standing`: whether the agent is usable. */
+/** `misfits`: the checks that the waiting instance fails on this agent. `standing`: whether Mesos offers the agent. */
 function fitText(words: ClusterWords, name: string, { standing, misfits }: AgentCapacity): string {
   if (standing === 'unlisted' || standing === 'avoided') return words.t(`fit.${standing}`)
   if (standing === 'maintenance') return words.t('fit.maintenance', { name })
@@ -50,23 +51,27 @@ function fitText(words: ClusterWords, name: string, { standing, misfits }: Agent
 const hasRoom = ({ standing, misfits }: AgentCapacity): boolean => standing === 'active' && misfits.length === 0
 
 /**
- * Says whether the waiting instance fits on this agent; red only if an app fits on no agent. A batch framework that
- * fits somewhere gets no note, since it always has more tasks queued.
+ * A `Fit` is the waiting instance with its checks on each agent (`candidates`); `filtered` are the agents under its
+ * framework's decline filter. No notes are needed if no agent is to blame, or a batch framework (which always has more
+ * tasks queued) fits somewhere.
  */
+function needsFitNotes({ owner, candidates, filtered = [] }: Fit): boolean {
+  if (!candidates.some(hasRoom)) return true
+  const isAnyAgentToBlame = filtered.length > 0 || candidates.some(({ misfits }) => misfits.length > 0)
+  return owner.app !== null && isAnyAgentToBlame
+}
+
+/** Says whether the waiting instance fits on this agent; red only if an app fits on no agent. */
 export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView): Note | null {
   const candidate = fit?.candidates.find((one) => one.agent === agent.id)
-  if (!fit || !candidate || agent.status !== 'active') return null
-  const isBatch = fit.owner.app === null
-  const fitsSomewhere = fit.candidates.some(hasRoom)
-  // An instance that fits on every agent waits for some other reason, so the agents get no note.
-  const fitsEverywhere = !fit.filtered?.length && fit.candidates.every(({ misfits }) => misfits.length === 0)
-  if (fitsSomewhere && (isBatch || fitsEverywhere)) return null
+  if (!fit || !candidate || agent.status !== 'active' || !needsFitNotes(fit)) return null
   const name = ownerName(fit.owner)
   if (hasRoom(candidate)) {
     if (candidate.heldBy !== undefined) return null // Its resources are on offer, which has its own note.
     if (fit.filtered?.includes(agent.id)) return { text: words.t('fit.filtered', { name }) }
   }
-  return { text: fitText(words, name, candidate), tone: fitsSomewhere || isBatch ? undefined : 'trouble' }
+  const appFitsNowhere = fit.owner.app !== null && !fit.candidates.some(hasRoom)
+  return { text: fitText(words, name, candidate), tone: appFitsNowhere ? 'trouble' : undefined }
 }
 
 function downloadText(words: ClusterWords, model: ClusterModel, agent: AgentView): string | null {
@@ -79,7 +84,7 @@ function downloadText(words: ClusterWords, model: ClusterModel, agent: AgentView
   return words.t('note.pulling', { image: imageOf(moment, download.owner) ?? words.t('note.imageOf', { name }), time })
 }
 
-/** What is the matter with an agent, and how many of its processes live on without the master. */
+/** What is the matter with an agent, and how many of its tasks are in another state than the master believes. */
 function statusNotes({ t }: ClusterWords, { moment, tasksOf }: ClusterModel, agent: AgentView): readonly Note[] {
   const { status } = agent
   if (status === 'active') return []

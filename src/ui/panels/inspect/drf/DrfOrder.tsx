@@ -45,13 +45,16 @@ function Cards({ order, moment }: { readonly order: GrantOrder | NextOffer; read
   )
 }
 
-/** The order behind the latest offer up to the record `ordinal`. `turn` indexes the offers of that allocation run. */
+/** The order behind the latest offer up to the record `ordinal`. Its allocation run may have made several offers. */
 function LatestOfferOrder({ moment, ordinal }: { readonly moment: TraceMoment; readonly ordinal: number }): ReactNode {
   const words = useDrfWords()
   const { trace } = moment
   const latest = latestOffer(trace, ordinal)
-  const [turn = latest?.turn ?? 0, setTurn] = useStateFor<number>(ordinal)
-  const order = latest && drfOrderForGrant(trace, latest.allocation, latest.grants[turn] ?? 0)
+  // The user's choice among those offers (the allocator's grants). It is reset when `ordinal` changes.
+  const [chosenTurn, setTurn] = useStateFor<number>(ordinal)
+  const turn = chosenTurn ?? latest?.turn ?? 0
+  const grantIndex = latest?.grants[turn] ?? 0
+  const order = latest && drfOrderForGrant(trace, latest.allocation, grantIndex)
   if (!latest || !order) return <p>{words.t('order.none')}</p>
   const count = latest.grants.length
   const go = (by: 1 | -1): void => setTurn((turn + count + by) % count)
@@ -81,13 +84,17 @@ function NextOfferOrder({ moment }: { readonly moment: TraceMoment }): ReactNode
   return <Cards order={next} moment={moment} />
 }
 
+const PAPER_RESULT = { taskCounts: [3, 2], share: 2 / 3 }
+
+/** Each framework's tasks and dominant share; null until all tasks run and no more fit. */
 function finalSharesText(words: DrfWords, moment: TraceMoment): string | null {
   const agents = agentViews(moment)
   const tasks = agents.flatMap((agent) => tasksOn(moment, agent))
-  const fits = waitingAt(moment, Infinity).shown.some(({ need }) =>
+  const { shown: allWaiting } = waitingAt(moment, Infinity)
+  const anotherTaskFits = allWaiting.some(({ need }) =>
     agents.some(({ unused }) => need.cpus <= unused.cpus && need.mem <= unused.mem),
   )
-  if (fits || tasks.length === 0 || tasks.some(({ state }) => state !== 'TASK_RUNNING')) return null
+  if (anotherTaskFits || tasks.length === 0 || tasks.some(({ state }) => state !== 'TASK_RUNNING')) return null
   const { usedBy, total } = sumUsage(agents)
   const parts = moment.scenario.frameworks.map(({ id }) => {
     const used = usedBy.find(([framework]) => framework === id)?.[1]
@@ -98,7 +105,8 @@ function finalSharesText(words: DrfWords, moment: TraceMoment): string | null {
     parts.map((part) => words.t('result.part', { ...part, share: percent(words, part.share) })),
   )
   const isAsInPaper =
-    parts.map(({ count }) => count).join() === '3,2' && parts.every(({ share }) => Math.abs(share - 2 / 3) < 1e-9)
+    parts.map(({ count }) => count).join() === PAPER_RESULT.taskCounts.join() &&
+    parts.every(({ share }) => Math.abs(share - PAPER_RESULT.share) < 1e-9)
   return words.t(isAsInPaper ? 'result.paper' : 'result.other', { parts: partsText })
 }
 
@@ -124,7 +132,7 @@ export function DrfOrder({ onlyTab }: { readonly onlyTab?: Tab }): ReactNode {
   const moment = useShownMoment()
   const selected = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : Infinity))
   const ordinal = Math.min(moment.ordinal, selected)
-  // The default tab. Lessons and a selected message are about an offer that was already made.
+  // Lessons and a selected message are about an offer already made. A new default resets the user's choice.
   const defaultTab = useOpenPanels(({ lesson }) => lesson !== null) || selected !== Infinity ? 'latest' : 'next'
   const [chosenTab, setTab] = useStateFor<Tab>(defaultTab)
   const tab = onlyTab ?? chosenTab ?? defaultTab

@@ -18,24 +18,27 @@ import styles from './inspector.module.css'
 import { ReasonOf } from './Reason.tsx'
 import { Receipt } from './Receipt.tsx'
 
+/** When a message arrived or was lost; nothing while it is in flight. */
+function Fate({ record, endedAt, lost, droppedAtMs }: InspectedRecord): ReactNode {
+  const { t, seconds, duration } = useWords(INSPECTOR_TEXTS)
+  if (endedAt === null) return null
+  if (lost === null)
+    return <span>{t('inspector.arrived', { s: seconds(endedAt), span: duration(endedAt - record.at) })}</span>
+  if (droppedAtMs === null) return <b className={styles.lost}>{t('inspector.lostAt', { s: seconds(endedAt) })}</b>
+  return <b className={styles.lost}>{t('inspector.dropped', { s: seconds(droppedAtMs) })}</b>
+}
+
 function Meta({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
-  const { t, seconds, duration } = words
-  const { record, endedAt, lost, droppedByMs, standsFor } = inspected
+  const { t, seconds } = words
+  const { record, standsFor } = inspected
   const nameOf = (id: string): string => componentName(words, standsFor(id))
   if (record.type !== 'sent') return <p className={styles.meta}>{t('inspector.at', { s: seconds(record.at) })}</p>
   return (
     <p className={styles.meta}>
       <code className={styles.name}>{record.name}</code>
       <span>{t('inspector.sent', { from: nameOf(record.from), to: nameOf(record.to), s: seconds(record.at) })}</span>
-      {endedAt === null || lost !== null ? null : (
-        <span>{t('inspector.arrived', { s: seconds(endedAt), span: duration(endedAt - record.at) })}</span>
-      )}
-      {endedAt === null || lost === null ? null : (
-        <b className={styles.lost}>
-          {t(droppedByMs === null ? 'inspector.lostAt' : 'inspector.dropped', { s: seconds(droppedByMs ?? endedAt) })}
-        </b>
-      )}
+      <Fate {...inspected} />
       {inspected.isSelected ? (
         <CommandButton id="deliver" variant="link">
           {t('act.deliver')}
@@ -106,6 +109,7 @@ function States({ states, title }: { readonly states: readonly StateAt[]; readon
   )
 }
 
+/** A receipt is a link to the real source code behind the simulated event. */
 function RecordDetails({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   // A record that is not a message has no body, and shows its own fields.

@@ -26,15 +26,16 @@ function exitsOf(words: Words, chart: Chart, state: string, drawing: Drawing, { 
     const box = boxWithState(drawing, to)
     return mergesGroups && box && box !== sourceBox ? boxName(words, box) : stateText(words, to)
   }
+  // Lists every event and guard (“TASK_LOST, if it is away too long”), unless the arrow's short label serves better.
   const exitLabel = (moves: readonly Move[]): string => {
     const [first] = moves
     const arrow = drawing.arrows.find((one) => one.moves.some(({ transition }) => transition === first?.transition))
     if (!first || !arrow) return movesText(words, moves)
-    // The moves into several states of a group are too many to list.
-    if (moves.some(({ to }) => to !== first.to)) return arrowText(words, chart, arrow)
-    // Guards are tried in order, so one alone can mislead. A hand-written name is better, if it is about this target.
-    const arrowEndsAtTarget = mergesGroups || boxWithState(drawing, first.to)?.kind === 'state'
-    return arrow.name && arrowEndsAtTarget ? arrowText(words, chart, arrow) : movesText(words, moves)
+    const leadsToSeveralStates = moves.some(({ to }) => to !== first.to)
+    // The hand-written name of an arrow into a group describes that whole group, not one of its states.
+    const targetIsWholeBox = mergesGroups || boxWithState(drawing, first.to)?.kind === 'state'
+    const hasFittingName = arrow.name !== null && targetIsWholeBox
+    return leadsToSeveralStates || hasFittingName ? arrowText(words, chart, arrow) : movesText(words, moves)
   }
   return groups(movesFrom(chart, state), targetOf).map(([target, moves]) => [exitLabel(moves), target])
 }

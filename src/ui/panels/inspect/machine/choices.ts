@@ -1,11 +1,14 @@
-/** The state machines in the chart's picker. An id is a component (`master`) or an object in it (`master/task:ID`). */
-import { pushTo } from '#base/collections.ts'
+/**
+ * The state machines in the chart's picker. An id names a component, or an object that a component owns
+ * (`master/task:ID`). Besides `master` or `agent-1`, components include `observer:AGENT` (pings the agent),
+ * `updates:AGENT` (status update manager), `driver:FRAMEWORK`, `execdriver:…` (executor driver) and `task:ID`.
+ */
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Words } from '#content/locales/words.ts'
 import { stateIndex } from '#derive/trace/stateIndex.ts'
 import { agentOf, ownerOf } from '#model/roles.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { group as groupBy } from 'd3'
+import { groups } from 'd3'
 import { componentName } from '../../../widgets/names.ts'
 
 const MAX_COMPONENTS = 80
@@ -25,7 +28,7 @@ function groupOf(id: string): string {
   return agentOf(component) ?? (component.startsWith('task:') ? 'task' : component)
 }
 
-/** Several components keep a machine for the same task, so the name includes the keeper. */
+/** Several components keep a machine for the same task, so the name includes the owner. */
 export function machineName(words: Words, id: string): string {
   const owner = ownerOf(id)
   const name = componentName(words, id)
@@ -57,35 +60,35 @@ export function machineShortlist(
 ): string[] {
   const index = stateIndex(trace)
   const live = liveAt(trace, ordinal, shown)
-  const task = UUID.exec(shown)?.[0] ?? shown
-  const agent = live.flatMap((id) => (id.includes(task) ? groupOf(id) : [])).find((group) => agents.has(group))
-  // 3: the shown machine; 2: same task; 1: same agent; 0: unrelated.
-  const nearness = (id: string): number =>
-    id === shown ? 3 : id.includes(task) ? 2 : Number(groupOf(id) === agent || id.endsWith(`:${agent}`))
+  // All machines of a task have its UUID in their ids. Without a UUID, a related id contains the whole shown id.
+  const sharedIdPart = UUID.exec(shown)?.[0] ?? shown
+  const related = new Set(live.filter((id) => id.includes(sharedIdPart)))
+  const agent = [...related].map(groupOf).find((group) => agents.has(group))
+  const isOfSameAgent = (id: string): boolean => groupOf(id) === agent || id.endsWith(`:${agent}`)
+  const nearness = (id: string): number => (id === shown ? 3 : related.has(id) ? 2 : isOfSameAgent(id) ? 1 : 0)
   const changedAt = (id: string): number => index.at(id, ordinal)?.ordinal ?? -1
   const nearestFirst = live.toSorted((a, b) => nearness(b) - nearness(a) || changedAt(b) - changedAt(a))
-  return [...groupBy(nearestFirst, (id) => kindOf(id, agents)).values()].flatMap((ids) =>
-    ids[0] === shown ? ids.slice(0, MAX_SIBLINGS) : ids.slice(0, 1).filter((id) => !INTERNAL.test(id)),
-  )
+  return groups(nearestFirst, (id) => kindOf(id, agents)).flatMap(([, idsOfKind]) => {
+    if (idsOfKind.includes(shown)) return idsOfKind.slice(0, MAX_SIBLINGS)
+    return idsOfKind.slice(0, 1).filter((id) => !INTERNAL.test(id))
+  })
 }
 
 /** All live machines, for the author of a lesson. */
-export function allMachineChoices(words: Words, trace: TraceStore, ordinal: number, shown: string) {
+export function allMachineChoices(words: Words, trace: TraceStore, ordinal: number, shown = 'master') {
   return groupMachineChoices(words, liveAt(trace, ordinal, shown))
 }
 
 /** Groups the machines by component. No two choices have the same name. */
 export function groupMachineChoices(words: Words, ids: readonly string[]) {
-  const groups = new Map<string, { id: string; name: string }[]>()
   const uses = new Map<string, number>()
-  for (const id of ids) {
+  const named = ids.map((id) => {
     const name = machineName(words, id)
     const n = (uses.get(name) ?? 0) + 1
     uses.set(name, n)
-    const choice = { id, name: n === 1 ? name : words.with(MACHINE_TEXTS).t('machine.numbered', { name, n }) }
-    pushTo(groups, groupOf(id), choice)
-  }
-  return [...groups].map(([group, choices]) => ({
+    return { id, name: n === 1 ? name : words.with(MACHINE_TEXTS).t('machine.numbered', { name, n }) }
+  })
+  return groups(named, ({ id }) => groupOf(id)).map(([group, choices]) => ({
     name: group === 'task' ? words.t('lane.task') : componentName(words, group),
     choices: choices.toSorted(
       // The group's own component comes first, then the others by name.

@@ -32,32 +32,34 @@ interface SaveProps {
   readonly onDone: () => void
 }
 
-/** Mounts `drawer`, which draws each part (page) of the lesson, and then saves them all as one picture. */
+/** Draws each part (page) of the lesson off the screen, and then saves them all as one picture. */
 function SavePicture({ lesson, format, onDone }: SaveProps): ReactNode {
   const words = useEditorWords()
-  const { trace, pictures, isDone, drawer } = usePictures(lesson)
+  const { trace, pictures, isDone, offscreenRenderer } = usePictures(lesson)
   const save = useEffectEvent(async () => {
-    const frames = lesson.parts.map(({ title, text, picture: stored }, n) => {
+    const frames = lesson.parts.map(({ title, text, picture: pictureFromFile }, n) => {
       const formatText = partTextFormatter(words, lesson, trace, n)
       const caption = [formatText(title), formatText(text)].filter(Boolean).join(' — ')
       const picture = pictures[n] ?? BLANK_PICTURE
-      return { caption, picture, isStored: Boolean(stored && pictures[n]) }
+      return { caption, picture, isUntrusted: Boolean(pictureFromFile && pictures[n]) }
     })
     await savePicture(`${lessonFileName(lesson)}.${format}`, sheetPicture(frames)).finally(onDone)
   })
   useEffect(() => {
     if (isDone) void save()
   }, [isDone])
-  return drawer
+  // Outside the dialog, whose styles would affect the pictures.
+  return createPortal(offscreenRenderer, document.body)
 }
 
 function ShareDialog({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const { t } = useEditorWords()
+  // Finds secrets in the lesson's scenario documents. The link redacts them unless the author includes them.
   const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate))
-  const { isOriginal } = sharing
+  const { includesSecrets } = sharing
   const [hasNotes, setHasNotes] = useState(false)
   const shared = useMemo(() => (hasNotes ? lesson : withoutNotes(lesson)), [lesson, hasNotes])
-  const fragment = useResolved(useCallback(() => linkOfLesson(shared, isOriginal), [shared, isOriginal]))
+  const fragment = useResolved(useCallback(() => linkOfLesson(shared, includesSecrets), [shared, includesSecrets]))
   const [saving, setSaving] = useState<Format | null>(null)
   const pictureButton = (format: Format): ReactNode => (
     <Button aria-disabled={saving !== null} onClick={() => setSaving(saving ?? format)}>
@@ -93,9 +95,7 @@ function ShareDialog({ lesson }: { readonly lesson: Lesson }): ReactNode {
         {pictureButton('png')}
         {pictureButton('svg')}
       </p>
-      {saving
-        ? createPortal(<SavePicture lesson={lesson} format={saving} onDone={() => setSaving(null)} />, document.body)
-        : null}
+      {saving ? <SavePicture lesson={lesson} format={saving} onDone={() => setSaving(null)} /> : null}
     </DialogFrame>
   )
 }

@@ -2,7 +2,7 @@
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { type Part, type Subject, subjectsOf } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
-import { subjectKeysFor } from '#store/authoring/lessonEdits.ts'
+import { partFieldsFor } from '#store/authoring/lessonEdits.ts'
 import { type ReactNode, useMemo } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
 import { useSession } from '../../../widgets/context.ts'
@@ -64,7 +64,7 @@ export function SubjectFields({ part, moment, onChange }: SubjectFieldsProps): R
   const view = useSession((session) => session.view)
   const options = useMemo(() => (moment ? subjectOptions(words, moment, view) : []), [words, moment, view])
   const subjects = subjectsOf(part)
-  const change = (next: readonly Subject[]): void => onChange(subjectKeysFor(next))
+  const change = (next: readonly Subject[]): void => onChange(partFieldsFor(next))
   const add = (): void => {
     change([...subjects, DEFAULT_SUBJECT])
     focusAfterRender(`[name=subject${subjects.length}]`)

@@ -1,6 +1,7 @@
 /**
  * Lists subjects for the lesson editor's drop-downs. A subject is what one part of a lesson highlights: a diagram
  * `row`, an app, agent or task, a framework's DRF `share`, a timeline `track` or task `bar`, or a state `chart`.
+ * A component's `lane` or `state` in the diagram has a name here, but is not listed.
  */
 import { agentViews } from '#derive/cluster/agents.ts'
 import { tasksOn } from '#derive/cluster/tasks.ts'
@@ -41,15 +42,14 @@ function rowOptions(
   view: LessonView,
 ): readonly SubjectOption[] {
   const model = diagramModelOf(trace, scenario, { ...DEFAULT_VIEW, figure: 'overview', ...view }, words)
-  const chapter = model.openAt(ordinal)
-  if (chapter === null) return []
-  const body = model.bodyAt(chapter, ordinal)
+  const openChapterId = model.openAt(ordinal)
+  if (openChapterId === null) return []
+  const body = model.bodyAt(openChapterId, ordinal)
   const first = Math.max(0, body.count - MAX_OPTIONS)
   return body.slice(first, body.count).flatMap(({ label }, k): readonly SubjectOption[] => {
     const record = recordOfRow(body, first + k)
-    return record !== undefined && body.indexOf(record) === first + k
-      ? [{ subject: { kind: 'row', ordinal: record }, label }]
-      : []
+    const identifiesThisRow = record !== undefined && body.indexOf(record) === first + k
+    return identifiesThisRow ? [{ subject: { kind: 'row', ordinal: record }, label }] : []
   })
 }
 
@@ -70,11 +70,13 @@ function plainName(words: EditorWords, subject: Subject): string {
   if (kind === 'bar') return t('subject.bar', { name: shortTask(id) })
   if (kind === 'app' || kind === 'agent') return id
   if (kind === 'task') return shortTask(id)
-  return t(`subject.${kind}`, { name: kind === 'share' ? frameworkName(id) : componentName(words, id) })
+  if (kind === 'share') return t('subject.share', { name: frameworkName(id) })
+  return t(`subject.${kind satisfies 'lane' | 'state'}`, { name: componentName(words, id) })
 }
 
+/** One option for each live state machine. */
 function chartOptions(words: EditorWords, { trace, ordinal }: TraceMoment): readonly SubjectOption[] {
-  return allMachineChoices(words, trace, ordinal, 'master')
+  return allMachineChoices(words, trace, ordinal)
     .flatMap(({ choices }) => choices)
     .slice(0, MAX_OPTIONS)
     .map(({ id, name }) => ({ subject: { kind: 'chart', id }, label: words.t('subject.chart', { name }) }))

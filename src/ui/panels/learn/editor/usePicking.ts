@@ -9,7 +9,7 @@ import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import type { App } from '#store/app.ts'
 import { currentMomentAndView, stopOfPart } from '#store/authoring/editorRun.ts'
 import { changeLesson, lessonEditorStore } from '#store/authoring/editorState.ts'
-import { subjectKeysFor, withPart, withMomentAndView } from '#store/authoring/lessonEdits.ts'
+import { partFieldsFor, withPart, withMomentAndView } from '#store/authoring/lessonEdits.ts'
 import type { Highlight } from '#store/session/highlight.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { useEffect } from 'react'
@@ -35,32 +35,35 @@ interface Press {
   readonly x: number
 }
 
+/** A click replaces the last subject. A Shift-click keeps them all, as far as that leaves room for one more. */
+function subjectsToKeep(subjects: readonly Subject[], { isAdding }: Press): readonly Subject[] {
+  return isAdding ? subjects.slice(0, LESSON_LIMITS.subjects - 1) : subjects.slice(0, -1)
+}
+
 /**
- * Replaces the open part's last subject, or appends one on a Shift-click. If a row becomes the only subject, the part
+ * Gives the subject to the open part, or keeps it for the next new one. If a row becomes the only subject, the part
  * moves back to `rowEnd`, the record that completes the row, so that later rows are not shown.
  */
-function pick(app: App, subject: Subject | null, { isAdding }: Press, rowEnd?: number): void {
+function pick(app: App, subject: Subject | null, press: Press, rowEnd?: number): void {
   const editor = lessonEditorStore(app)
   const { draft, part, run } = editor.getState()
   // Picking is off while the author records a solution or previews the lesson.
-  if (!draft || run === 'solution' || run === 'other') return
+  if (!draft || run === 'solution' || run === 'detached') return
   const session = app.store.getState()
   const { cursor } = session
   const isAtPart =
     part !== null && stopOfPart(draft.lesson, currentBranch(session).trace, part)?.ordinal === cursor.ordinal
-  const oldSubjects = isAtPart ? subjectsOf(draft.lesson.parts[part]) : []
-  const keptCount = isAdding ? LESSON_LIMITS.subjects - 1 : oldSubjects.length - 1
-  const keptSubjects = oldSubjects.slice(0, keptCount)
+  const keptSubjects = isAtPart ? subjectsToKeep(subjectsOf(draft.lesson.parts[part]), press) : []
   const rewindsToRow = keptSubjects.length === 0 && rowEnd !== undefined && rowEnd < cursor.ordinal
   if (rewindsToRow) app.playback.jumpToRecord(rowEnd)
   if (!subject || !isAtPart) return editor.setState({ pickedSubject: subject })
   const subjects = [...keptSubjects.filter((one) => subjectKey(one) !== subjectKey(subject)), subject]
-  const partFields = subjectKeysFor(subjects)
   changeLesson(app, (lesson) => {
     const moved = rewindsToRow ? withMomentAndView(lesson, part, currentMomentAndView(app.store.getState())) : lesson
-    return withPart(moved, part, partFields)
+    return withPart(moved, part, partFieldsFor(subjects))
   })
   // Clear the selection: the subject has its own highlight, and the inspector would cover the cluster.
+  // The subscriptions below then call `pick` with null, which leaves the part as it is.
   queueMicrotask(() => {
     app.intents.select(null)
     app.highlight.clear()

@@ -11,7 +11,7 @@ import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
 import { type Lesson, type Part, hasSubjectKind, type Subject, subjectsOf } from '#model/lesson/document.ts'
 import { learnerProgressStore } from '#store/learning/learning.ts'
 import { saveReachedPart } from '#store/learning/saveProgress.ts'
-import { syncPlayback } from '#store/learning/lessonPace.ts'
+import { syncLessonWithPlayback } from '#store/learning/lessonPace.ts'
 import { failedNextCount } from '#store/learning/lessonStores.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { memo, type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react'
@@ -62,23 +62,20 @@ function usePanelsOf({ goal }: Part, subjects: readonly Subject[]): void {
 }
 
 /** Marks the subjects of the part, or of the chosen answer's outcome, while the run stands there. Returns them. */
-function useSubjects(lesson: Lesson, { part, places: partPositions }: LessonProgress): readonly Subject[] {
+function useSubjects(lesson: Lesson, { part: partIndex, places: partPositions }: LessonProgress): readonly Subject[] {
   const app = useApp()
   const words = useWords()
   const answer = usePlayedAnswer()
-  const currentPart = lesson.parts[part] as Part
-  const stop = answer ? answer.stop : partPositions[part]?.stop
+  const currentPart = lesson.parts[partIndex] as Part
+  const stop = answer ? answer.stop : partPositions[partIndex]?.stop
   const subjectSource = answer ? currentPart.question?.answers?.[answer.index] : currentPart
   const subjects = useMemo(() => subjectsOf(subjectSource), [subjectSource])
   // Another view draws new elements, which have to be marked again.
   const view = useSession((session) => session.view)
-  const ordinal = useSession(({ cursor, playing }) =>
-    !playing && cursor.ordinal === stop?.ordinal ? cursor.ordinal : null,
-  )
-  usePanelsOf(currentPart, subjects)
+  const isPausedThere = useSession(({ cursor, playing }) => !playing && cursor.ordinal === stop?.ordinal)
   useEffect(
-    () => (ordinal === null ? undefined : markSubjects(app, words, subjects)),
-    [app, words, subjects, ordinal, view],
+    () => (isPausedThere ? markSubjects(app, words, subjects) : undefined),
+    [app, words, subjects, isPausedThere, stop?.ordinal, view],
   )
   return subjects
 }
@@ -99,35 +96,37 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
   const app = useApp()
   const { t } = useWords(LESSON_TEXTS)
   const progress = useProgress(lesson)
-  const { part } = progress
-  const { title, text, task, question, goal } = lesson.parts[part] as Part
-  const partText = usePartTexts(lesson, part)
+  const partIndex = progress.part
+  const part = lesson.parts[partIndex] as Part
+  const { title, text, task, question, goal } = part
+  const partText = usePartTexts(lesson, partIndex)
   const subjects = useSubjects(lesson, progress)
+  usePanelsOf(part, subjects)
   // Set when Next finds no further part in this run; each such press raises `failedNextCount`.
   const [isNextPartMissing, onNextFailed] = useFlagForPart()
   useEffect(() => failedNextCount.subscribe(onNextFailed), [onNextFailed])
   // Set when the learner presses Play while the part's task is still open.
-  const [isHeld, onHeld] = useFlagForPart()
-  useEffect(() => syncPlayback(app, lesson, onHeld), [app, lesson, onHeld])
+  const [isPlayBlocked, onPlayBlocked] = useFlagForPart()
+  useEffect(() => syncLessonWithPlayback(app, lesson, onPlayBlocked), [app, lesson, onPlayBlocked])
   useEffect(() => {
     const entry = LESSONS.find(({ id }) => id === lesson.id)
-    if (entry) saveReachedPart(learnerProgressStore(app), entry.id, part, lesson.parts.length)
-  }, [app, lesson, part])
+    if (entry) saveReachedPart(learnerProgressStore(app), entry.id, partIndex, lesson.parts.length)
+  }, [app, lesson, partIndex])
   // Once an answer has moved the run on, the part's text no longer describes the picture.
   const isAnswered = usePlayedAnswer() !== null
   const content = (
     <>
       {isAnswered || partText(title) === '' ? null : <h3 className={styles.headline}>{partText(title)}</h3>}
       {isAnswered || partText(text) === '' ? null : <p className={styles.text}>{partText(text)}</p>}
-      {task ? <TaskBox task={task} state={progress.task} isHeld={isHeld} say={partText} /> : null}
+      {task ? <TaskBox task={task} state={progress.task} isPlayBlocked={isPlayBlocked} say={partText} /> : null}
       {question ? <QuestionBox question={question} say={partText} /> : null}
     </>
   )
   return (
     <section className={styles.lesson} aria-label={t('lesson.title')}>
-      <LessonHead lesson={lesson} part={part} />
+      <LessonHead lesson={lesson} part={partIndex} />
       <div className={styles.body} aria-live="polite">
-        <div key={`${lesson.id} ${part}`} className={styles.part}>
+        <div key={`${lesson.id} ${partIndex}`} className={styles.part}>
           {goal ? (
             <GoalPanel lesson={lesson} goal={goal}>
               {content}
@@ -142,9 +141,9 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
           />
         </div>
       </div>
-      <SubjectPanels subjects={subjects} part={lesson.parts[part] as Part} />
+      <SubjectPanels subjects={subjects} part={part} />
       <div className={styles.foot}>
-        {goal ? null : <Terms key={part} lesson={lesson} part={part} />}
+        {goal ? null : <Terms key={partIndex} lesson={lesson} part={partIndex} />}
         <LessonButtons lesson={lesson} progress={progress} />
       </div>
     </section>

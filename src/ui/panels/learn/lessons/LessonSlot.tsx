@@ -14,9 +14,9 @@ async function openAtStart(app: App): Promise<void> {
   // A link with a moment of its own takes precedence over the lesson's start.
   const asked = location.hash.length < 2 ? /[?&]lesson=([\w-]+)/.exec(location.search)?.[1] : undefined
   if (asked === undefined && learnerProgressStore(app).getState().current === null) return
-  const { beginLesson, loadLesson, resumeLesson } = await import('#store/learning/lessonOpening.ts')
+  const { beginLesson, loadLesson, restoreLessonAfterReload } = await import('#store/learning/lessonOpening.ts')
   const [lesson] = await Promise.all([asked === undefined ? null : loadLesson(asked), app.page.ready])
-  if (!lesson) return resumeLesson(app)
+  if (!lesson) return restoreLessonAfterReload(app)
   beginLesson(app, lesson)
 }
 

@@ -14,7 +14,7 @@ function TaskOrForm() {
   return dialog ? (
     <OperateDialog about={dialog.about} />
   ) : (
-    <TaskBox task={task} state="open" isHeld={false} say={() => ''} />
+    <TaskBox task={task} state="open" isPlayBlocked={false} say={() => ''} />
   )
 }
 

@@ -37,19 +37,19 @@ interface TaskProps {
   readonly task: Task
   readonly state: LessonProgress['task']
   /** Whether the learner pressed Play while the task is open. */
-  readonly isHeld: boolean
+  readonly isPlayBlocked: boolean
   readonly say: SayText
 }
 
-export function TaskBox({ task, state, isHeld, say }: TaskProps): ReactNode {
+export function TaskBox({ task, state, isPlayBlocked, say }: TaskProps): ReactNode {
   const { panels, intents } = useApp()
   const words = useWords(LESSON_TEXTS)
   const { t } = words
   const isOpen = state === 'open'
   const box = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    if (isHeld) box.current?.scrollIntoView({ block: 'nearest' })
-  }, [isHeld])
+    if (isPlayBlocked) box.current?.scrollIntoView({ block: 'nearest' })
+  }, [isPlayBlocked])
   const form = formOf(task.solution)
   const hint = words.say(say(task.hint), { act: actionLabel(words, task.solution) })
   // Published in a store, so that a dialog that covers this box can repeat the task.
@@ -71,7 +71,7 @@ export function TaskBox({ task, state, isHeld, say }: TaskProps): ReactNode {
           <strong>{t('lesson.goal')}</strong> {say(task.text)} {isOpen ? '' : <span>{t('done')}</span>}
         </p>
         {isOpen && hint ? <p className={styles.hint}>{hint}</p> : null}
-        {isOpen && isHeld ? <p className={styles.hint}>{t('held')}</p> : null}
+        {isOpen && isPlayBlocked ? <p className={styles.hint}>{t('held')}</p> : null}
       </div>
       {isOpen && form ? <Button onClick={() => openForm(...form)}>{t('form')}</Button> : null}
     </div>

@@ -51,21 +51,21 @@ function diagramText(format: 'mermaid' | 'plantuml', session: Session, words: Wo
 
 interface ExportProps {
   /** Whether values that can hold secrets are included. */
-  readonly isOriginal: boolean
+  readonly includesSecrets: boolean
 }
 
 /** The run as JSON lines. Messages repeat an app's values in many forms, so the redacted scenario is run again. */
-async function runAsLines({ store, makeWorker }: App, isOriginal: boolean): Promise<string | null> {
+async function runAsLines({ store, makeWorker }: App, includesSecrets: boolean): Promise<string | null> {
   const { document, trace } = currentBranch(store.getState())
   const { count } = trace
-  const shared = isOriginal ? document : redactForSharing(document).document
+  const shared = includesSecrets ? document : redactForSharing(document).document
   if (shared === document) return traceAsJsonLines(trace, 0, count - 1)
   const runs = new OffscreenRuns(makeWorker)
   const redactedTrace = await runs.run(shared, count).finally(() => runs.stop())
   return redactedTrace && traceAsJsonLines(redactedTrace, 0, count - 1)
 }
 
-export function Files({ isOriginal }: ExportProps): ReactNode {
+export function Files({ includesSecrets }: ExportProps): ReactNode {
   const app = useApp()
   const { store } = app
   const privacy = useWords(PRIVACY_TEXTS).t
@@ -80,7 +80,7 @@ export function Files({ isOriginal }: ExportProps): ReactNode {
     saveText(runFileName(app, 'mmd'), 'text/plain', text)
   }
   const saveLines = async (): Promise<void> => {
-    const text = await runAsLines(app, isOriginal)
+    const text = await runAsLines(app, includesSecrets)
     if (text !== null) saveText(runFileName(app, 'jsonl'), 'application/x-ndjson', text)
     else app.intents.notify({ key: 'notice.import.said', params: { text: privacy('linesFailed') }, tone: 'error' })
   }
@@ -104,11 +104,11 @@ export function Files({ isOriginal }: ExportProps): ReactNode {
   )
 }
 
-export function Curl({ isOriginal }: ExportProps): ReactNode {
+export function Curl({ includesSecrets }: ExportProps): ReactNode {
   const { store } = useApp()
   const { t } = useWords(SHARE_TEXTS)
   const { document } = currentBranch(store.getState())
-  const apps = sharedApps(isOriginal ? document : redactForSharing(document).document)
+  const apps = sharedApps(includesSecrets ? document : redactForSharing(document).document)
   const [n, setN] = useState(0)
   const app = apps[n]
   if (!app) return null

@@ -20,8 +20,8 @@ export function Link({ label, fragment, note }: LinkProps): ReactNode {
   const { t } = useWords(SHARE_TEXTS)
   const address = useAddress()
   const [isBare, setBare] = useState(false)
-  const embedUrl = `${address.page}?embed=1${fragment}`
-  const link = fragment === undefined ? '' : isBare ? embedUrl : `${address.page}${fragment}`
+  const embedUrl = `${address.pageUrl}?embed=1${fragment}`
+  const link = fragment === undefined ? '' : isBare ? embedUrl : `${address.pageUrl}${fragment}`
   const embed = link && `<iframe src="${embedUrl}" width="800" height="600" title="Mesoscope"></iframe>`
   return (
     <>

@@ -17,11 +17,11 @@ const MAX_NAMES = 12
  * the documents were imported, and so name real hosts and apps.
  */
 export function useSharing(documents: readonly ScenarioDocument[], isPrivate: boolean) {
-  const [isOriginal, onOriginal] = useState(false)
+  const [includesSecrets, setIncludesSecrets] = useState(false)
   const redacted = documents.map(redactForSharing)
   // False for a built-in scenario, which needs no privacy notice.
   const isSensitive = redacted.some(({ replaced }) => replaced.length > 0) || isPrivate
-  return { redacted, isSensitive, isOriginal, onOriginal }
+  return { redacted, isSensitive, includesSecrets, setIncludesSecrets }
 }
 
 function Rows({ rows }: { readonly rows: readonly (readonly [string, readonly string[]])[] }): ReactNode {
@@ -43,19 +43,21 @@ function placeName({ owner, name }: Replacement): string {
   return owner === '' ? name : `${name} (${owner})`
 }
 
-export function Privacy({ redacted, isOriginal, onOriginal }: ReturnType<typeof useSharing>): ReactNode {
+export function Privacy({ redacted, includesSecrets, setIncludesSecrets }: ReturnType<typeof useSharing>): ReactNode {
   const { t } = useWords(PRIVACY_TEXTS)
   const replaced = redacted.flatMap((one) => one.replaced)
   const count = new Set(replaced.map(({ path, owner, name }) => `${path} ${owner} ${name}`)).size
   const namesOf = (kind: string): readonly string[] => replaced.filter((one) => one.kind === kind).map(placeName)
   return (
-    <section className={styles.notice} data-original={isOriginal} aria-label={t('title')}>
-      <p aria-live="polite">{count === 0 ? t('nothing') : t(isOriginal ? 'original' : 'replaced', { count })}</p>
+    <section className={styles.notice} data-original={includesSecrets} aria-label={t('title')}>
+      <p aria-live="polite">{count === 0 ? t('nothing') : t(includesSecrets ? 'original' : 'replaced', { count })}</p>
       <Rows rows={SECRET_KINDS.map((kind) => [t(`kind.${kind}`), namesOf(kind)])} />
       <h3 className="subheading">{t('remains')}</h3>
       <Rows rows={REMAINING_KINDS.map((it) => [t(`remains.${it}`), redacted.flatMap((one) => one.remaining[it])])} />
       <p className="muted">{t('remainsToo')}</p>
-      {count === 0 ? null : <CheckField label={t('includeOriginal')} checked={isOriginal} onChange={onOriginal} />}
+      {count === 0 ? null : (
+        <CheckField label={t('includeOriginal')} checked={includesSecrets} onChange={setIncludesSecrets} />
+      )}
     </section>
   )
 }

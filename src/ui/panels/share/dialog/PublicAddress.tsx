@@ -12,35 +12,29 @@ import { useApp, useWords } from '../../../widgets/context.ts'
 import { TextField } from '../../../widgets/Field.tsx'
 import styles from './share.module.css'
 
-export interface Address {
-  /** What links begin with. */
-  readonly page: string
-  readonly typed: string
-  readonly onType: (text: string) => void
-}
-
-export function useAddress(): Address {
+/** `pageUrl` is what links begin with. */
+export function useAddress() {
   const { storage } = useApp().opener
   const [typed, setTyped] = useState(() => readPublicAddress(storage))
   const onType = (text: string): void => {
     setTyped(text)
     savePublicAddress(storage, parseAddress(text) ?? '')
   }
-  return { page: sharedAddress(typed, location), typed, onType }
+  return { pageUrl: sharedAddress(typed, location), typed, onType }
 }
 
-export function PublicAddress({ page, typed, onType }: Address): ReactNode {
+export function PublicAddress({ pageUrl, typed, onType }: ReturnType<typeof useAddress>): ReactNode {
   const { t } = useWords(SHARE_TEXTS)
   const id = useId()
   if (!isLocalAddress(location.href)) return null
   const isInvalid = typed.trim() !== '' && parseAddress(typed) === null
-  const isLocal = isLocalAddress(page)
+  const isLocal = isLocalAddress(pageUrl)
   return (
     <div className={styles.notice} data-local={isLocal}>
       <p id={id} aria-live="polite">
         {isInvalid
           ? t('address.invalid')
-          : t(isLocal ? 'address.local' : 'address.public', { host: new URL(page).host })}
+          : t(isLocal ? 'address.local' : 'address.public', { host: new URL(pageUrl).host })}
       </p>
       <TextField
         label={t('address.label')}

@@ -19,8 +19,10 @@ export function Share(): ReactNode {
   const [session] = useState(() => store.getState())
   const [lesson] = useState(() => lessonForSharedLink(panels.getState()))
   const sharing = useSharing(sharedDocuments(session, lesson), isPrivate(session))
-  const { isOriginal } = sharing
-  const fragment = useResolved(useCallback(() => linkOf(session, lesson, isOriginal), [session, lesson, isOriginal]))
+  const { includesSecrets } = sharing
+  const fragment = useResolved(
+    useCallback(() => linkOf(session, lesson, includesSecrets), [session, lesson, includesSecrets]),
+  )
   return (
     <DialogFrame isStack title={t('share.title')}>
       {sharing.isSensitive ? <Privacy {...sharing} /> : null}
@@ -35,8 +37,8 @@ export function Share(): ReactNode {
         </CommandButton>
       )}
       <Pictures />
-      <Files isOriginal={isOriginal} />
-      <Curl isOriginal={isOriginal} />
+      <Files includesSecrets={includesSecrets} />
+      <Curl includesSecrets={includesSecrets} />
     </DialogFrame>
   )
 }

@@ -13,7 +13,7 @@ import { closeDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { Dialog } from '@base-ui/react/dialog'
 import { type ReactNode, useCallback, useEffect, useState } from 'react'
-import { switchToLight } from '../../../pictures/picture.ts'
+import { forceLightTheme } from '../../../pictures/picture.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { CheckField } from '../../../widgets/Field.tsx'
@@ -51,7 +51,7 @@ function Paper({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const [hasAnswers, setAnswers] = useState(false)
   const isUserMade = lesson.id === undefined // Only built-in lessons have an id.
   const [isLined, setLined] = useState(isUserMade)
-  const { trace, pictures, isDone, drawer } = usePictures(lesson)
+  const { trace, pictures, isDone, offscreenRenderer } = usePictures(lesson)
   const address = useAddress()
   const sharing = useSharing(lessonDocuments(lesson), useSession(isPrivate))
   const hasQuestions = Boolean(lesson.review?.length) || lesson.parts.some(({ question, goal }) => question ?? goal)
@@ -75,28 +75,28 @@ function Paper({ lesson }: { readonly lesson: Lesson }): ReactNode {
         </div>
         <Sheets
           {...{ lesson, trace, pictures, hasAnswers, isLined }}
-          page={address.page}
-          isOriginal={sharing.isOriginal}
+          pageUrl={address.pageUrl}
+          includesSecrets={sharing.includesSecrets}
         />
       </div>
-      {drawer}
+      {offscreenRenderer}
     </>
   )
 }
 
-/** `about`: id of a built-in lesson; null: the lesson on the page. */
-export function Handout({ about }: { readonly about: string | null }): ReactNode {
+/** `lessonId`: id of a built-in lesson; null: the lesson on the page. */
+export function Handout({ about: lessonId }: { readonly about: string | null }): ReactNode {
   const app = useApp()
   const words = useEditorWords()
-  const [own] = useState(() => (about === null ? lessonOnPage(app, words) : null))
-  const loadBuiltIn = useCallback(async () => (about === null ? null : loadLesson(about)), [about])
-  const lesson = useResolved(loadBuiltIn) ?? own
-  useEffect(() => switchToLight(), [])
+  const [pageLesson] = useState(() => (lessonId === null ? lessonOnPage(app, words) : null))
+  const loadBuiltIn = useCallback(async () => (lessonId === null ? null : loadLesson(lessonId)), [lessonId])
+  const lesson = useResolved(loadBuiltIn) ?? pageLesson
+  useEffect(() => forceLightTheme(), [])
   return (
     <Dialog.Root open onOpenChange={(open) => (open ? undefined : closeDialog(app.panels))}>
       <Dialog.Portal>
         <Dialog.Popup className={styles.handout}>
-          {lesson ? <Paper key={about} lesson={lesson} /> : <output>{words.t('dialog.loading')}</output>}
+          {lesson ? <Paper key={lessonId} lesson={lesson} /> : <output>{words.t('dialog.loading')}</output>}
         </Dialog.Popup>
       </Dialog.Portal>
     </Dialog.Root>

@@ -16,24 +16,23 @@ import { shortLinkForTyping } from './typedLink.ts'
 
 export interface HeadProps {
   readonly lesson: Lesson
-  /** The address of the page. */
-  readonly page: string
+  readonly pageUrl: string
   /** Whether the link includes values that can hold secrets. */
-  readonly isOriginal: boolean
+  readonly includesSecrets: boolean
 }
 
 /** Link and QR code. Only URLs short enough to type are printed: that of a built-in lesson or a built-in scenario. */
-function Link({ lesson, page, isOriginal }: HeadProps): ReactNode {
+function Link({ lesson, pageUrl, includesSecrets }: HeadProps): ReactNode {
   const { t, colon } = useWords(HANDOUT_TEXTS)
   const { id } = lesson
   const createLinkSuffix = useCallback(
     async () =>
-      id === undefined ? linkOfLesson(withoutNotes(lesson), isOriginal) : `?lesson=${encodeURIComponent(id)}`,
-    [id, lesson, isOriginal],
+      id === undefined ? linkOfLesson(withoutNotes(lesson), includesSecrets) : `?lesson=${encodeURIComponent(id)}`,
+    [id, lesson, includesSecrets],
   )
   const suffix = useResolved(createLinkSuffix)
   if (!suffix) return null
-  const link = `${page}${suffix}`
+  const link = `${pageUrl}${suffix}`
   // Only built-in lessons have an id. Any other link contains the whole lesson, and needs a larger code.
   const qrPx = id === undefined ? 150 : 96
   const typed = shortLinkForTyping(link)
@@ -51,7 +50,7 @@ function Link({ lesson, page, isOriginal }: HeadProps): ReactNode {
         )}
         {typed === null ? null : <p>{`${t('openRun')}${colon}${typed}`}</p>}
         {link.length > MAX_QR_LENGTH ? <p>{t('noQr')}</p> : null}
-        {isLocalAddress(page) ? <p>{t('local')}</p> : null}
+        {isLocalAddress(pageUrl) ? <p>{t('local')}</p> : null}
       </figcaption>
     </figure>
   )

@@ -16,7 +16,7 @@ import styles from './handout.module.css'
 import { Head, type HeadProps } from './Head.tsx'
 import { Answers, PrintedQuestion, Lines } from './Questions.tsx'
 import { imageUrl } from './sheetPicture.ts'
-import type { Pictures } from './usePictures.tsx'
+import type { usePictures } from './usePictures.tsx'
 
 function Exercise({ part: { task, goal, question }, say }: Pick<PartProps, 'part' | 'say'>): ReactNode {
   const words = useWords(HANDOUT_TEXTS)
@@ -88,7 +88,7 @@ function Terms({ lesson }: { readonly lesson: Lesson }): ReactNode {
   )
 }
 
-interface SheetsProps extends HeadProps, Pick<Pictures, 'trace' | 'pictures'> {
+interface SheetsProps extends HeadProps, Pick<ReturnType<typeof usePictures>, 'trace' | 'pictures'> {
   readonly hasAnswers: boolean
   readonly isLined: boolean
 }

@@ -65,7 +65,7 @@ describe('a stored picture', () => {
 
   it('cannot bring a script into the exported file', () => {
     const picture = { ...PICTURE, svg: '<svg onload="alert(1)"><script>alert(1)</script></svg>' }
-    const { svg } = sheetPicture([{ picture, caption: '', isStored: true }])
+    const { svg } = sheetPicture([{ picture, caption: '', isUntrusted: true }])
     expect(svg).not.toMatch(/<script|<svg onload/)
     expect(svg).toContain('<image')
   })

@@ -7,7 +7,7 @@ export interface CaptionedPicture {
   readonly picture: Picture
   readonly caption: string
   /** A stored picture may come from someone else's file. It is embedded as an image, in which no script runs. */
-  readonly isStored?: boolean
+  readonly isUntrusted?: boolean
 }
 
 const GAP = 24
@@ -40,13 +40,13 @@ export function sheetPicture(frames: readonly CaptionedPicture[]): Picture {
   const inner = Math.max(0, ...frames.map(({ picture }) => picture.width))
   const width = inner + 2 * GAP
   let y = GAP
-  const parts = frames.map(({ picture, caption, isStored }, n) => {
+  const parts = frames.map(({ picture, caption, isUntrusted }, n) => {
     const lines = wrapCaption(`${n + 1}. ${caption}`, inner)
     const spans = lines.map((line, k) => `<tspan x="${GAP}" y="${y + 16 + k * LINE}">${escapeXml(line)}</tspan>`)
     const title = `<text font-family="system-ui, sans-serif" font-size="16" fill="#1b2230">${spans.join('')}</text>`
     y += lines.length * LINE + GAP / 2
     const image = `<image width="${picture.width}" height="${picture.height}" href="${imageUrl(picture)}"/>`
-    const drawn = `<g transform="translate(${GAP} ${y})">${isStored ? image : prefixIds(picture.svg, n)}</g>`
+    const drawn = `<g transform="translate(${GAP} ${y})">${isUntrusted ? image : prefixIds(picture.svg, n)}</g>`
     y += picture.height + GAP
     return title + drawn
   })

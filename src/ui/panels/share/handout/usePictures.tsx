@@ -2,7 +2,7 @@
 import type { Lesson } from '#model/lesson/document.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
-import { type ReactNode, useEffect, useState } from 'react'
+import { useEffect, useState } from 'react'
 import { OffscreenRenderer } from '../../../pictures/OffscreenRenderer.tsx'
 import type { Picture } from '../../../pictures/picture.ts'
 import type { Shot } from '../../../pictures/shot.ts'
@@ -44,18 +44,8 @@ function usePrepared(lesson: Lesson): Prepared | null {
   return prepared
 }
 
-export interface Pictures {
-  /** The lesson's run. Empty until it is simulated, and if that fails. */
-  readonly trace: TraceStore
-  /** The finished pictures, by part. */
-  readonly pictures: readonly (Picture | null)[]
-  readonly isDone: boolean
-  /** The off-screen element that draws the next picture. The caller must render it, or drawing stalls. */
-  readonly drawer: ReactNode
-}
-
 /** `lesson` must stay the same while the caller is mounted. */
-export function usePictures(lesson: Lesson): Pictures {
+export function usePictures(lesson: Lesson) {
   const prepared = usePrepared(lesson)
   const [drawn, setDrawn] = useState<readonly (Picture | null)[]>([])
   // Stored and missing pictures need no drawing, so we take them as they are, up to the next `Shot`.
@@ -64,10 +54,13 @@ export function usePictures(lesson: Lesson): Pictures {
   const pictures = [...drawn, ...(rest.slice(0, next < 0 ? undefined : next) as readonly (Picture | null)[])]
   const shot = rest[next] as Shot | undefined
   return {
+    /** The lesson's run. Empty until it is simulated, and if that fails. */
     trace: prepared?.played?.trace ?? EMPTY_TRACE,
+    /** The finished pictures, by part. */
     pictures,
     isDone: prepared !== null && !shot,
-    drawer: shot ? (
+    /** Draws the next picture. The caller must render it, or drawing stalls. */
+    offscreenRenderer: shot ? (
       <OffscreenRenderer key={pictures.length} shot={shot} onDrawn={(picture) => setDrawn([...pictures, picture])} />
     ) : null,
   }
