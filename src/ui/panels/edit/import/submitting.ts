@@ -97,11 +97,14 @@ function refusal(id: string, name: string, text: string, cluster: ClusterView): 
   return problems.length > 0 ? { id: id || name, name, text, problems } : null
 }
 
+function isValidUpdate(app: JsonDocument, cluster: ClusterView): boolean {
+  const before = cluster.apps.find(({ id }) => id === idOf(app))
+  return before !== undefined && mergeAppUpdate(before, app, cluster).ok
+}
+
 function appOutcome({ name, text }: ReadFile, app: JsonDocument, isOnlyApp: boolean, cluster: ClusterView): Outcome {
-  const id = idOf(app)
-  const before = cluster.apps.find((other) => other.id === id)
-  if (before && mergeAppUpdate(before, app, cluster).ok) return appSubmission(app, true)
-  return refusal(id, name, isOnlyApp ? text : toIndentedJson(app), cluster) ?? appSubmission(app, false)
+  if (isValidUpdate(app, cluster)) return appSubmission(app, true)
+  return refusal(idOf(app), name, isOnlyApp ? text : toIndentedJson(app), cluster) ?? appSubmission(app, false)
 }
 
 function podOutcome({ name }: ReadFile, pod: JsonDocument, cluster: ClusterView): Outcome {
@@ -111,7 +114,7 @@ function podOutcome({ name }: ReadFile, pod: JsonDocument, cluster: ClusterView)
   return refusal(id, name, toIndentedJson(pod), cluster) ?? { ids: [id], request, isChange }
 }
 
-/** Submits a group as a whole if Marathon accepts all its apps; else submits the valid apps separately. */
+/** Submits a group as a whole if Marathon accepts all its apps as new, else app by app. Pods go to `podOutcome`. */
 function groupOutcomes({ name, text }: ReadFile, group: JsonDocument, cluster: ClusterView): readonly Outcome[] {
   const pods = new Set(podsInGroup(group).map(idOf))
   const invalid = validateAppsText(text, cluster).apps.filter(
@@ -121,13 +124,14 @@ function groupOutcomes({ name, text }: ReadFile, group: JsonDocument, cluster: C
     const submits = groupSubmits(groupWithoutStatusFields(group))
     return submits.map((request) => ({ ids: appsOfSubmit(request).map(idOf), request, isChange: false }))
   }
-  const apps = appsInGroup(group)
-  const refused = invalid.map(({ id, problems }) => {
+  const apps = appsInGroup(group).map((app) => withoutStatusFields(app))
+  const refused = invalid.flatMap(({ id, problems }) => {
     const app = apps.find((one) => idOf(one) === canonicalPath(id)) ?? { id }
-    return { id: canonicalPath(id), name, text: toIndentedJson(withoutStatusFields(app)), problems }
+    if (isValidUpdate(app, cluster)) return []
+    return { id: canonicalPath(id), name, text: toIndentedJson(app), problems }
   })
   const valid = apps.filter((app) => !refused.some(({ id }) => id === idOf(app)))
-  return [...refused, ...valid.map((app) => appSubmission(withoutStatusFields(app), false))]
+  return [...refused, ...valid.map((app) => appSubmission(app, isValidUpdate(app, cluster)))]
 }
 
 function actionOf({ request, isChange }: Submission, framework: string): Omit<Action, 'atMs'> {

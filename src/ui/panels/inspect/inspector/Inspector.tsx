@@ -19,13 +19,14 @@ import { ReasonOf } from './Reason.tsx'
 import { Receipt } from './Receipt.tsx'
 
 /** When a message arrived or was lost; nothing while it is in flight. */
-function Fate({ record, endedAt, lost, droppedAtMs }: InspectedRecord): ReactNode {
+function Fate({ record, endedAt, lost, droppingActionAtMs }: InspectedRecord): ReactNode {
   const { t, seconds, duration } = useWords(INSPECTOR_TEXTS)
   if (endedAt === null) return null
   if (lost === null)
     return <span>{t('inspector.arrived', { s: seconds(endedAt), span: duration(endedAt - record.at) })}</span>
-  if (droppedAtMs === null) return <b className={styles.lost}>{t('inspector.lostAt', { s: seconds(endedAt) })}</b>
-  return <b className={styles.lost}>{t('inspector.dropped', { s: seconds(droppedAtMs) })}</b>
+  if (droppingActionAtMs === null)
+    return <b className={styles.lost}>{t('inspector.lostAt', { s: seconds(endedAt) })}</b>
+  return <b className={styles.lost}>{t('inspector.dropped', { s: seconds(droppingActionAtMs) })}</b>
 }
 
 function Meta({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {

@@ -41,7 +41,7 @@ function rowOf(session: Session, words: Words, cursor: number, selected: number 
 }
 
 /** Time of the last action that asked to lose a message like this one. */
-function droppedAtMs(branch: Branch, sent: TraceRecord): number | null {
+function droppingActionAtMs(branch: Branch, sent: TraceRecord): number | null {
   const facts: Readonly<Record<string, unknown>> = { ...sent }
   const fits = (action: object): boolean =>
     Object.entries(action).every(([key, value]) => !['from', 'to', 'name'].includes(key) || value === facts[key])
@@ -51,13 +51,13 @@ function droppedAtMs(branch: Branch, sent: TraceRecord): number | null {
 
 /** The virtual ms at which a message arrives or is lost (`endedAt`, null if not known yet), and why it was `lost`. */
 function fateOf(branch: Branch, record: TraceRecord) {
-  if (record.type !== 'sent') return { endedAt: null, lost: null, droppedAtMs: null }
+  if (record.type !== 'sent') return { endedAt: null, lost: null, droppingActionAtMs: null }
   // The ordinal of the delivery or loss; negative until that is simulated.
   const endOrdinal = branch.trace.fate[record.i] as number
   const end = endOrdinal >= 0 ? recordAt(branch.trace, endOrdinal) : null
-  if (end?.type !== 'lost') return { endedAt: end?.at ?? record.arrivesAt, lost: null, droppedAtMs: null }
+  if (end?.type !== 'lost') return { endedAt: end?.at ?? record.arrivesAt, lost: null, droppingActionAtMs: null }
   const isDropped = end.why === 'lost by an action'
-  return { endedAt: end.at, lost: end.why, droppedAtMs: isDropped ? droppedAtMs(branch, record) : null }
+  return { endedAt: end.at, lost: end.why, droppingActionAtMs: isDropped ? droppingActionAtMs(branch, record) : null }
 }
 
 /** The ordinal of the record to inspect, and those of the messages in its row; null if there is no record. */

@@ -1,0 +1,30 @@
+import { marathonRun } from '#derive/compare/compare.fixture.ts'
+import { readPasted } from '#model/import/files.ts'
+import { expect, it } from 'vitest'
+import { prepareSubmissions } from './submitting.ts'
+
+const run = marathonRun()
+const session = { branches: { b0: run }, current: 'b0', cursor: { ordinal: run.ordinal, at: run.at } }
+const app = (id: string, cpus = 1) => ({ id, cmd: 'sleep 600', cpus, mem: 64 })
+
+async function importGroup(group: object) {
+  const { files } = await readPasted('group.json', JSON.stringify({ id: '/', groups: [], ...group }))
+  return prepareSubmissions(session, 'marathon', files)
+}
+
+it('updates an existing app of a group that has a refused app', async () => {
+  const { accepted, refused } = await importGroup({ apps: [app('/web', 2), app('/new'), app('/bad', -1)] })
+  expect(refused.map(({ id }) => id)).toEqual(['/bad'])
+  expect(accepted).toMatchObject([
+    { ids: ['/web'], isChange: true },
+    { ids: ['/new'], isChange: false },
+  ])
+})
+
+it('reports a refused pod with a relative id once', async () => {
+  const { refused } = await importGroup({
+    apps: [app('new')],
+    pods: [{ id: 'pod', containers: [{ name: 'a', resources: { cpus: -1, mem: 64 } }] }],
+  })
+  expect(refused.map(({ id }) => id)).toEqual(['/pod'])
+})
