@@ -52,7 +52,7 @@ function appIn({ body, operations, task }: Bodies): string | undefined {
 }
 
 /** Delivered messages of the twelve steps, in the order of sending. */
-export function storyMessages(trace: TraceStore): readonly StoryMessage[] {
+function storyMessages(trace: TraceStore): readonly StoryMessage[] {
   let app: string | undefined
   const found: StoryMessage[] = []
   for (let i = 0; i < trace.count; i += 1) {

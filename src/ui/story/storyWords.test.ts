@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { runOf } from '#content/scenarios/golden.fixture.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
-import { storyOf } from '#derive/story/messages.ts'
+import { FIRST_MESSAGE, storyOf } from '#derive/story/messages.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
-import { FIRST_MESSAGE } from './storyPage.ts'
 import { storyWords } from './storyWords.ts'
 
 const parsed = parseScenario(FIRST_APP)

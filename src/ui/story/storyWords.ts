@@ -36,8 +36,8 @@ export function storyWords(lang: Lang) {
   const cpus = (count: number): string => amountText(units, 'cpus', count)
   const amount = ({ cpus: count, memMb }: CpusAndMemory): string => cpusAndMemoryText(units, count, memMb)
   const paramsOf = (message: StoryMessage): Params => ({
-    app: message.app ?? '',
-    state: say(`state.${stateOf(message)}`),
+    ...(message.app && { app: message.app }),
+    ...(message.state && { state: say(`state.${stateOf(message)}`) }),
     ...(message.offered && { cpus: cpus(message.offered.cpus), amount: amount(message.offered) }),
   })
   // `said`: the sender's quote. `means`: the arrow's label. `brief`: its short form.
