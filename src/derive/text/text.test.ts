@@ -76,6 +76,14 @@ describe('a trace as text', () => {
     expect(text).toBe(`${widened.join('\n')}\n`)
   })
 
+  it('of a long run keeps its times aligned if the first records take hours', () => {
+    const story = described()
+    story.wait(10_000_000)
+    while (story.recorder.next <= WIDTH_SAMPLE_RECORDS) story.state('master', 'leading')
+    const printed = lines(new TextLog().add(story.recorder.take())).trimEnd().split('\n')
+    expect(new Set(printed.map((line) => line.indexOf(' ms')))).toEqual(new Set([8]))
+  })
+
   it('has each grant, whatever its names', () => {
     const grant = { framework: 'web', role: 'prod', agent: 'a', resources: 'cpus:1', stage: 2 }
     const quoted = { ...grant, agent: 'a"b' }

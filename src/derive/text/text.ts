@@ -39,8 +39,9 @@ const BLOCK = 4096
  * printed at its end, like `traceText`.
  */
 export const WIDTH_SAMPLE_RECORDS = 20_000
+type NumberWidths = Pick<Widths, 'ordinal' | 'at'>
 /** Minimum widths of numbers for a longer run: for the longest possible run, and for 16 virtual minutes. */
-const LONG_RUN_WIDTHS = { ordinal: 7, at: 6 } as const
+const LONG_RUN_WIDTHS: NumberWidths = { ordinal: 7, at: 6 }
 
 /** Prints a run chunk by chunk while it is computed, so that a large one is never stored completely. */
 export class TextLog {
@@ -73,11 +74,11 @@ export class TextLog {
 
   /** Yields the remaining lines at the end of the run. */
   *end(): Generator<Uint8Array> {
-    if (this.writer === null) yield* this.flushPending({})
+    if (this.writer === null) yield* this.flushPending()
   }
 
-  private *flushPending(widths: Partial<Widths>): Generator<Uint8Array> {
-    this.writer = this.selection.writer(this.strings, widths)
+  private *flushPending(minWidths?: NumberWidths): Generator<Uint8Array> {
+    this.writer = this.selection.writer(this.strings, minWidths)
     const pieces = this.pending
     this.pending = []
     for (const piece of pieces) yield* this.lines(piece, this.writer)
@@ -143,13 +144,12 @@ class RecordSelection {
     }
   }
 
-  writer(strings: readonly string[], wider: Partial<Widths> = {}): LineWriter {
+  writer(strings: readonly string[], minWidths: NumberWidths = { ordinal: 0, at: 0 }): LineWriter {
     const widths: Widths = {
-      ordinal: String(this.lastOrdinal).length,
-      at: String(this.lastMs).length,
+      ordinal: Math.max(minWidths.ordinal, String(this.lastOrdinal).length),
+      at: Math.max(minWidths.at, String(this.lastMs).length),
       from: Math.min(MAX_NAME_WIDTH, this.senderWidth),
       to: Math.min(MAX_NAME_WIDTH, this.receiverWidth),
-      ...wider,
     }
     return new LineWriter(strings, widths, this.options)
   }
