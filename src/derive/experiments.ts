@@ -84,7 +84,7 @@ function cpuLimit(moment: TraceMoment, { entries }: DrfOrder): Experiment[] {
   ]
 }
 
-/** The agent of the newest task that serves and that the master can reach. */
+/** The agent of the newest task that runs, both in the master's view and in fact (there is no `discrepancy`). */
 function servingAgent(workloads: readonly Workload[], ordinal: number): string | undefined {
   for (const { tasks } of workloads) {
     const serving = tasks.findLast(({ steps }) => {
@@ -96,34 +96,36 @@ function servingAgent(workloads: readonly Workload[], ordinal: number): string |
   return undefined
 }
 
-/** Experiments for a cluster whose master and schedulers work. An action that the run has had is not offered again. */
-function newExperiments(moment: TraceMoment, hasFault: boolean): readonly Experiment[] {
+/** Whether a workload is an app whose instances all run, with no deployment under way. */
+function isStableApp({ kind, counts }: Workload, ordinal: number): boolean {
+  const now = stepAt(counts, ordinal)
+  return kind === 'app' && now !== undefined && now.wanted > 0 && now.running >= now.wanted && !now.deploying
+}
+
+/** The experiments for a cluster whose master and schedulers work, best first. */
+function possibleExperiments(moment: TraceMoment, needsRepair: boolean): readonly Experiment[] {
   const { trace, ordinal, scenario } = moment
-  const history = historyOf(moment)
-  const done = stepsUntil(history.actions, ordinal).map(({ action }) => action.do as string)
-  const workloads = workloadsUntil(history, ordinal).toReversed()
+  const workloads = workloadsUntil(historyOf(moment), ordinal).toReversed()
   const agent = servingAgent(workloads, ordinal)
   if (agent === undefined) return []
-  const stableApp = workloads.find(({ kind, counts }) => {
-    const now = stepAt(counts, ordinal)
-    return kind === 'app' && now !== undefined && now.wanted > 0 && now.running >= now.wanted && !now.deploying
-  })
-  const wasRolledBack = ({ versions }: Workload) =>
-    stepsUntil(versions, ordinal).some(({ cause }) => cause === 'rollback')
-  const order = scenario.frameworks.length > 1 ? drfOrderAfter(trace, ordinal) : null
   const crashMaster: Experiment = { kind: 'crash', action: { do: 'crashMaster' } }
-  const faults: readonly Experiment[] = [
-    crashMaster,
-    { kind: 'cutLink', name: agent, action: { do: 'cutLink', between: ['master', agent] } },
-  ]
-  const isNew = (experiment: Experiment): boolean => !('action' in experiment && done.includes(experiment.action.do))
   const addFramework: Experiment[] = scenario.frameworks.length === 1 ? [{ kind: 'addFramework' }] : []
-  if (hasFault) return [crashMaster, ...addFramework].filter(isNew)
-  return [
-    ...(order ? [...higherWeight(order), ...cpuLimit(moment, order)].filter(isNew) : []),
-    ...(stableApp && !wasRolledBack(stableApp) ? [brokenVersion(moment, stableApp)] : []),
-    ...[{ kind: 'crash', action: { do: 'crashAgent', agent } } as const, ...addFramework, ...faults].filter(isNew),
-  ]
+  if (needsRepair) return [crashMaster, ...addFramework]
+
+  const order = scenario.frameworks.length > 1 ? drfOrderAfter(trace, ordinal) : null
+  const experiments = order ? [...higherWeight(order), ...cpuLimit(moment, order)] : []
+  const app = workloads.find((workload) => isStableApp(workload, ordinal))
+  const wasRolledBack = app && stepsUntil(app.versions, ordinal).some(({ cause }) => cause === 'rollback')
+  if (app && !wasRolledBack) experiments.push(brokenVersion(moment, app))
+  const crashAgent: Experiment = { kind: 'crash', action: { do: 'crashAgent', agent } }
+  const cutLink: Experiment = { kind: 'cutLink', name: agent, action: { do: 'cutLink', between: ['master', agent] } }
+  return [...experiments, crashAgent, ...addFramework, crashMaster, cutLink]
+}
+
+/** Whether the run has had an action of the experiment's kind. An earlier update need not have been a broken one. */
+function wasTried(moment: TraceMoment, experiment: Experiment): boolean {
+  if (experiment.kind === 'addFramework' || experiment.kind === 'brokenVersion') return false
+  return stepsUntil(historyOf(moment).actions, moment.ordinal).some(({ action }) => action.do === experiment.action.do)
 }
 
 export function experimentsAt(moment: TraceMoment): readonly Experiment[] {
@@ -134,8 +136,8 @@ export function experimentsAt(moment: TraceMoment): readonly Experiment[] {
   const latest = stepAt(historyOf(moment).actions, moment.ordinal)?.action
   // Right after an update, its rollback is the only thing to try.
   const awaitsRollback = rollbacks.length > 0 && latest?.do === 'updateApp'
-  const others = isBlocked || awaitsRollback ? [] : newExperiments(moment, repairExperiments.length > 0)
-  return [...repairExperiments, ...others].slice(0, MAX_EXPERIMENTS)
+  const others = isBlocked || awaitsRollback ? [] : possibleExperiments(moment, repairExperiments.length > 0)
+  return [...repairExperiments, ...others.filter((other) => !wasTried(moment, other))].slice(0, MAX_EXPERIMENTS)
 }
 
 /**

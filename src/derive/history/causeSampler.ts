@@ -12,7 +12,7 @@ import type { History, RecordStamp, Workload } from './types.ts'
 
 /** In a small cluster, the end of a cause is dated to within this time. */
 export const PRECISION_MS = 500
-/** How long before a sample `hasHeld` checks the cause again. */
+/** How long before a sample `heldJustBefore` checks the cause again. */
 const RECHECK_OFFSETS_MS = [650, 1300]
 
 /** A diagnosis with its time, and the index (`ordinal`) of the last trace record up to that time. */
@@ -23,10 +23,13 @@ function isOfferDue({ why, facts }: Diagnosis): boolean {
   return why === 'NoOffers' && !facts.how && Boolean(facts.agent)
 }
 
+export function hasOfferBecomeDue(earlier: Diagnosis, later: Diagnosis): boolean {
+  return isOfferDue(later) && !isOfferDue(earlier)
+}
+
 /** Whether an earlier cause still holds. Stricter than an equal `why`: an offer that becomes due ends a lack of offers. */
 export function hasSameCause(earlier: Diagnosis, later: Diagnosis): boolean {
-  const hasOfferBecomeDue = isOfferDue(later) && !isOfferDue(earlier)
-  return earlier.why === later.why && !hasOfferBecomeDue
+  return earlier.why === later.why && !hasOfferBecomeDue(earlier, later)
 }
 
 export class CauseSampler {
@@ -58,7 +61,7 @@ export class CauseSampler {
    * Whether a sample's cause also held shortly before. Regular samples can fall in step with allocations or a crash
    * loop, and so make a recurring cause look constant. A large cluster does without this check.
    */
-  hasHeld({ atMs, why }: CauseSample): boolean {
+  heldJustBefore({ atMs, why }: CauseSample): boolean {
     return this.isLargeCluster || RECHECK_OFFSETS_MS.every((ms) => this.sampleAt(atMs - ms).why === why)
   }
 

@@ -26,7 +26,7 @@ export interface TrackedTask extends CreatedTask {
 }
 
 /** Stands in for the ACCEPT of a task that ran before the scenario began. */
-const WITHOUT_ACCEPT = { accepted: -1, frameworkId: '', resources: '', image: null }
+const WITHOUT_ACCEPT = { acceptOrdinal: -1, frameworkId: '', resources: '', image: null }
 
 class FrameworkWriter {
   readonly workloads = new Map<string, WorkloadWriter>()
@@ -61,7 +61,7 @@ class FrameworkWriter {
   onAccept(request: LaunchRequest): void {
     const created = this.createTask(request)
     this.tasksInFlight.set(request.id, created)
-    pushTo(this.log.byAccept, request.accepted, created.task)
+    pushTo(this.log.byAccept, request.acceptOrdinal, created.task)
   }
 
   /** Lists a task that the master has just heard of. `agent` is empty if the master names none. */
@@ -83,7 +83,15 @@ class FrameworkWriter {
     return tracked
   }
 
-  private createTask({ id, agent, accepted, frameworkId, resources, image, executor }: LaunchRequest): CreatedTask {
+  private createTask({
+    id,
+    agent,
+    acceptOrdinal,
+    frameworkId,
+    resources,
+    image,
+    executor,
+  }: LaunchRequest): CreatedTask {
     const { log, name } = this
     // The task ids of Marathon and BCS name their owner: the app, the instance, and the container of a pod.
     const owner = ownerOfTaskId(id, log.frameworkKind(name))
@@ -94,13 +102,13 @@ class FrameworkWriter {
     const task: Appendable<Task> = {
       id,
       agent,
-      accepted,
+      acceptOrdinal,
       frameworkId,
       resources,
       image,
       executor,
       workload: workloadWriter.workload,
-      framework: log.frameworkWithName(name),
+      framework: log.frameworkIdOfName(name),
       app: owner?.app ?? '',
       instance: owner?.instance ?? id,
       version: workloadWriter.versionWithKey(launchNote?.key) ?? workloadWriter.newestVersion,

@@ -23,7 +23,7 @@ import type { Component, History, Task, UserAction, Workload } from './types.ts'
 
 /** The record of a task's ACCEPT. A task that ran before the scenario began has none, so its first state counts. */
 function launchOrdinalOf(task: Task): number {
-  return task.accepted >= 0 ? task.accepted : (task.steps[0]?.ordinal ?? 0)
+  return task.acceptOrdinal >= 0 ? task.acceptOrdinal : (task.steps[0]?.ordinal ?? 0)
 }
 
 /** The tasks of a list that were launched up to a record. Lists are in order of launch. */

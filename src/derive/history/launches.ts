@@ -4,7 +4,10 @@ import { type OfferPoint, offerSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Task } from './types.ts'
 
-export type LaunchRequest = Pick<Task, 'id' | 'agent' | 'accepted' | 'frameworkId' | 'resources' | 'image' | 'executor'>
+export type LaunchRequest = Pick<
+  Task,
+  'id' | 'agent' | 'acceptOrdinal' | 'frameworkId' | 'resources' | 'image' | 'executor'
+>
 
 /** Empty if the master never made this offer. */
 function agentOfOffer(trace: TraceStore, offerId: string): string {
@@ -13,8 +16,8 @@ function agentOfOffer(trace: TraceStore, offerId: string): string {
 }
 
 /** Empty for an ACCEPT that only reserves resources, and in a trace without bodies. */
-export function launchRequests(trace: TraceStore, accepted: number): readonly LaunchRequest[] {
-  const body = trace.body(accepted) as MessageBodies['ACCEPT'] | null
+export function launchRequests(trace: TraceStore, acceptOrdinal: number): readonly LaunchRequest[] {
+  const body = trace.body(acceptOrdinal) as MessageBodies['ACCEPT'] | null
   if (!body?.operations) return []
   const { frameworkId, offerIds, operations } = body
   const agent = agentOfOffer(trace, offerIds[0] ?? '')
@@ -24,7 +27,7 @@ export function launchRequests(trace: TraceStore, accepted: number): readonly La
     return infos.map(({ taskId: id, resources, container, executor }) => ({
       id,
       agent,
-      accepted,
+      acceptOrdinal,
       frameworkId,
       resources,
       image: container?.image ?? null,

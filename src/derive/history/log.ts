@@ -45,7 +45,7 @@ export class HistoryLog {
   }
 
   /** The inverse of `frameworkName`. */
-  frameworkWithName(name: string): string {
+  frameworkIdOfName(name: string): string {
     if (this.frameworkKinds.has(name)) return name
     return [...this.names.keys()].findLast((id) => this.names.get(id) === name) ?? name
   }

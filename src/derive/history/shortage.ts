@@ -18,7 +18,7 @@ import type { ShortagePeriod } from './waitPeriods.ts'
 const LARGE_CLUSTER_LAUNCH_MS = 7000
 
 /** A wait as the history's readers get it. `sample` supplies its details. */
-export function describeWait(start: RecordStamp, why: Wait['why'], sample: CauseSample | undefined): Wait {
+export function waitStartingAt(start: RecordStamp, why: Wait['why'], sample: CauseSample | undefined): Wait {
   const { ordinal, atMs } = sample ?? start
   return { ordinal: start.ordinal, atMs: start.atMs, why, facts: sample?.facts ?? {}, seen: { ordinal, atMs } }
 }
@@ -52,7 +52,7 @@ export class Shortage {
       const toMs = next?.start.atMs ?? untilMs
       const open = !next && !isOver
       const sample = open ? wait.samples.findLast(({ atMs }) => atMs < toMs) : this.lastSampleOf(wait, toMs)
-      return { step: describeWait(wait.start, wait.why, sample), fromMs: wait.start.atMs, toMs, open }
+      return { step: waitStartingAt(wait.start, wait.why, sample), fromMs: wait.start.atMs, toMs, open }
     })
   }
 
@@ -73,7 +73,7 @@ export class Shortage {
     const justBeforeEndMs = endMs - PRECISION_MS
     if (!previous || sampler.isLargeCluster || justBeforeEndMs - previous.atMs <= LASTING_MS) return null
     const sample = sampler.sampleAt(justBeforeEndMs)
-    if (sample.why === null || sample.why === previous.why || !sampler.hasHeld(sample)) return null
+    if (sample.why === null || sample.why === previous.why || !sampler.heldJustBefore(sample)) return null
     return { start: sampler.findEndOfCause(previous, sample), knownAtMs: endMs, why: sample.why, samples: [sample] }
   }
 

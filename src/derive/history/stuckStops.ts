@@ -5,7 +5,7 @@
 import type { TraceMoment } from '../trace/moment.ts'
 import type { CauseSampler } from './causeSampler.ts'
 import { historyOf } from './history.ts'
-import { describeWait } from './shortage.ts'
+import { waitStartingAt } from './shortage.ts'
 import type { Span, Wait, Workload } from './types.ts'
 import { type Period, type ShortagePeriod, waitPeriodsOf } from './waitPeriods.ts'
 
@@ -35,7 +35,7 @@ function splitByCause(
   const lastOfEachCause = pieces.filter(({ sample }, k) => sample.why !== pieces[k + 1]?.sample.why)
   return lastOfEachCause.map(({ toMs, sample }, k) => {
     const fromMs = lastOfEachCause[k - 1]?.toMs ?? period.fromMs
-    const step = describeWait({ ordinal: cursor.trace.ordinalAt(fromMs), atMs: fromMs }, sample.why, sample)
+    const step = waitStartingAt({ ordinal: cursor.trace.ordinalAt(fromMs), atMs: fromMs }, sample.why, sample)
     return { step, fromMs, toMs: Math.min(toMs, cursor.at), open: toMs > cursor.at }
   })
 }

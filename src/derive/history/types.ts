@@ -47,14 +47,14 @@ export interface Version extends RecordStamp {
 export interface InstanceCounts extends RecordStamp {
   /** For a job: its tasks that are due and have not ended. */
   readonly wanted: number
-  /** `running` and of the newest version: the first number of "3 of 3 running". */
-  readonly running: number
-  /** `running`, of any version. */
+  /** Instances of any version that run and have passed their checks, as far as the master knows. */
   readonly serving: number
-  /** The part of `serving` that the master is wrong about (`TaskStep.discrepancy`): cut off, or dead. */
+  /** The serving instances that are in fact cut off or dead (`TaskStep.discrepancy`). */
   readonly unconfirmed: number
-  /** `running` without those that the master is wrong about. */
-  readonly confirmed: number
+  /** The serving instances of the newest version that are not about to be killed: the first number of "3 of 3 running". */
+  readonly running: number
+  /** The instances counted in the field `running` that are neither cut off nor dead. */
+  readonly confirmedRunning: number
   /** Instances of older versions that have not ended, are not unreachable and are not stopping. */
   readonly old: number
   /** Whether a deployment changes the workload. */
@@ -146,9 +146,9 @@ export interface Task {
   readonly framework: string
   /** Id of its app, pod or process; empty for a task of any other scheduler. */
   readonly app: string
-  /** Ordinal of its ACCEPT; -1 for a task that ran before the scenario began, whose next three values are empty. */
-  readonly accepted: number
-  /** The master's id of its framework. */
+  /** Ordinal of its ACCEPT; -1 for a task that ran before the scenario began. */
+  readonly acceptOrdinal: number
+  /** The id that the master gave its framework. Like `resources` and `image`, it is empty without an ACCEPT. */
   readonly frameworkId: string
   readonly resources: string
   readonly image: string | null
@@ -250,7 +250,7 @@ export interface History {
   tasksOfExecutor(executor: string, ordinal: number): readonly Task[]
   /** Master and allocator call an outside scheduler's framework by the name that it subscribed with, not by its id. */
   frameworkName(id: string): string
-  frameworkWithName(name: string): string
+  frameworkIdOfName(name: string): string
   component(id: string): Component | undefined
 }
 

@@ -1,7 +1,7 @@
 /**
  * Detects the lasting causes for which a workload lacks instances; each of them begins a wait. A diagnosis is expensive,
  * so the cause (`why`, null if none is known) is only sampled: soon after a change, and ever more rarely without one.
- * The detector has two states:
+ * A large cluster is sampled less often, by the sampler's `intervalFactor`. The detector has two states:
  *
  * - steady: the samples have the cause of the newest wait
  * - in transition: that cause has ended, or there is no wait yet, and no other cause has lasted so far
@@ -16,7 +16,7 @@
  *     13 s   B   the candidate is confirmed: a wait for B begins, dated 9 s, and known from 16 s on
  */
 import type { Why } from '#model/explanation.ts'
-import { type CauseSample, type CauseSampler, hasSameCause, PRECISION_MS } from './causeSampler.ts'
+import { type CauseSample, type CauseSampler, hasOfferBecomeDue, PRECISION_MS } from './causeSampler.ts'
 import type { RecordStamp } from './types.ts'
 
 /** Time for which a cause must hold to get a wait of its own. */
@@ -81,11 +81,11 @@ export class WaitDetector {
     const settledMs = positionMs - SETTLE_MS
     const workloadChangeMs = sampler.workloadChangeAfter(settledMs)?.atMs ?? Infinity
     const clusterChangeMs = sampler.clusterChangeAfter(settledMs)?.atMs ?? Infinity
-    return Math.min(
-      positionMs + this.quietMs,
-      Math.max(positionMs + SAMPLE_MS, workloadChangeMs + SETTLE_MS),
-      Math.max(positionMs + SAMPLE_MS * sampler.intervalFactor, clusterChangeMs + SETTLE_MS),
-    )
+    // A change is sampled once it has settled, but not too soon after the last sample.
+    const dueForWorkloadMs = Math.max(workloadChangeMs + SETTLE_MS, positionMs + SAMPLE_MS)
+    const dueForClusterMs = Math.max(clusterChangeMs + SETTLE_MS, positionMs + SAMPLE_MS * sampler.intervalFactor)
+    const dueAnywayMs = positionMs + this.quietMs
+    return Math.min(dueForWorkloadMs, dueForClusterMs, dueAnywayMs)
   }
 
   private moveTo(atMs: number): CauseSample {
@@ -111,7 +111,7 @@ export class WaitDetector {
     const { start, candidate } = transition
     const elapsedMs = sample.atMs - start.atMs
     const hadCause = Boolean(oldWait?.why)
-    const isConfirmed = candidate?.why === sample.why && this.sampler.hasHeld(sample)
+    const isConfirmed = candidate?.why === sample.why && this.sampler.heldJustBefore(sample)
     if (!isConfirmed) {
       transition.candidate = sample
       if (hadCause && elapsedMs >= MAX_TRANSITION_MS) this.beginWait(start, null, sample)
@@ -128,9 +128,9 @@ export class WaitDetector {
 
   private continueWait(wait: DetectedWait, sample: CauseSample): void {
     this.transition = null
-    // A sample with the same `why` may only say that the awaited offer is due, which does not describe the wait.
+    // At the very end of a wait for offers, a sample says that an offer is coming, and no longer why there was none.
     const [first] = wait.samples
-    if (!first || hasSameCause(first, sample)) wait.samples.push(sample)
+    if (!first || !hasOfferBecomeDue(first, sample)) wait.samples.push(sample)
   }
 
   private beginWait(start: RecordStamp, why: Why | null, sample: CauseSample): void {

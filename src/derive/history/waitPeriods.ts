@@ -28,7 +28,7 @@ export interface Period {
 function lacksInstances(counts: InstanceCounts | undefined, scheduler: ComponentStep | undefined): boolean {
   if (!counts || counts.wanted === 0) return false
   const isGone = scheduler?.states.some((state) => state === 'down' || state === 'removed') ?? false
-  return isGone || counts.confirmed < counts.wanted
+  return isGone || counts.confirmedRunning < counts.wanted
 }
 
 /**

@@ -4,14 +4,14 @@
  * demand and cached, because a diagnosis checks every agent.
  *
  * The cursor is the playback position: a trace record (`ordinal`) and a time in ms (`at`). A `Span<Wait>` is a wait
- * (`step`) with its period, and is `open` if the wait still lasts at the cursor.
+ * (`step`) with its period, and is `open` if the wait still lasts at the cursor. A sample is one diagnosis, and
+ * `wait.seen` is the record and time of the last sample that found the wait's cause.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { partitionPoint } from '#base/search.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { Diagnosis } from '../why/explain.ts'
 import { type CauseSample, CauseSampler } from './causeSampler.ts'
-import { describeWait, Shortage } from './shortage.ts'
+import { waitStartingAt, Shortage } from './shortage.ts'
 import { stepAt } from './steps.ts'
 import { stuckStopWaits } from './stuckStops.ts'
 import type { RecordStamp, Span, Wait, Workload } from './types.ts'
@@ -20,6 +20,8 @@ import { waitPeriodsOf } from './waitPeriods.ts'
 /** Number of agents up to which a cause is sampled after every change in the cluster. */
 export const SMALL_CLUSTER_AGENTS = 100
 const SECOND_MS = 1000
+/** The time that a change of a workload may need to show in its diagnosis. */
+const SETTLE_MS = 1000
 
 interface WaitCache {
   readonly sampler: CauseSampler
@@ -38,19 +40,16 @@ function updatedCache(cursor: TraceMoment, workload: Workload): WaitCache {
     const sampler = new CauseSampler(cursor, workload, intervalFactor)
     return { sampler, shortages: [], finalWaits: [], cursorSample: null }
   })
+  // A live session replaces its scenario whenever it adds an action.
   cache.sampler.scenario = cursor.scenario
   const newPeriods = waitPeriodsOf(cursor, workload).shortages.slice(cache.shortages.length)
   for (const period of newPeriods) cache.shortages.push(new Shortage(period, cache.sampler))
   return cache
 }
 
-function countBegunShortages({ shortages }: WaitCache, cursor: TraceMoment): number {
-  return partitionPoint(0, shortages.length, (k) => (shortages[k] as Shortage).period.start.ordinal <= cursor.ordinal)
-}
-
 function shortageWaits(cache: WaitCache, cursor: TraceMoment): Span<Wait>[] {
   const waits: Span<Wait>[] = []
-  const begun = cache.shortages.slice(0, countBegunShortages(cache, cursor))
+  const begun = cache.shortages.filter(({ period }) => period.start.ordinal <= cursor.ordinal)
   begun.forEach((shortage, k) => {
     // Only the last shortage may still go on at the cursor.
     if (k < begun.length - 1) waits.push(...(cache.finalWaits[k] ??= shortage.waitsUntil(cursor)))
@@ -66,7 +65,7 @@ function shortageWaits(cache: WaitCache, cursor: TraceMoment): Span<Wait>[] {
 function roundedCursor({ trace, ordinal, at }: TraceMoment, workload: Workload): RecordStamp | null {
   const previousSecondEndMs = at - (at % SECOND_MS) - 1
   const lastChangeMs = stepAt(workload.counts, ordinal)?.atMs ?? at
-  const hasJustChanged = lastChangeMs >= previousSecondEndMs - SECOND_MS
+  const hasJustChanged = lastChangeMs + SETTLE_MS >= previousSecondEndMs
   const isEndOfRun = trace.typeOf(ordinal) === 'halted'
   if (hasJustChanged || isEndOfRun) return null
   return { ordinal: trace.ordinalAt(previousSecondEndMs), atMs: previousSecondEndMs }
@@ -85,11 +84,11 @@ function refreshOpenWait(span: Span<Wait>, fresh: CauseSample, sampler: CauseSam
   const wait = span.step
   const lastSample = { ...wait.seen, why: wait.why, facts: wait.facts }
   if (fresh.atMs <= lastSample.atMs) return [span]
-  if (fresh.why === wait.why) return [{ ...span, step: describeWait(wait, wait.why, fresh) }]
+  if (fresh.why === wait.why) return [{ ...span, step: waitStartingAt(wait, wait.why, fresh) }]
   const change = sampler.findEndOfCause(lastSample, fresh)
   return [
     { ...span, toMs: change.atMs, open: false },
-    { ...span, fromMs: change.atMs, step: describeWait(change, fresh.why, fresh) },
+    { ...span, fromMs: change.atMs, step: waitStartingAt(change, fresh.why, fresh) },
   ]
 }
 
@@ -106,10 +105,9 @@ export function waitsOf(cursor: TraceMoment, workload: Workload): readonly Span<
   const waits = lastingWaitsOf(cursor, workload)
   const last = waits.at(-1)
   if (!last?.open || last.step.why === null) return waits
+  const isUpToDate = last.step.seen.atMs >= cursor.at
+  if (isUpToDate) return waits
   const cache = updatedCache(cursor, workload)
-  // `stuckStopWaits` has already diagnosed its open wait at the cursor.
-  const isStuckStop = last.step.facts.how === 'stuck' || countBegunShortages(cache, cursor) === 0
-  if (isStuckStop) return waits
   return [...waits.slice(0, -1), ...refreshOpenWait(last, sampleAtCursor(cache, cursor, workload), cache.sampler)]
 }
 

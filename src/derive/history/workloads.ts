@@ -53,7 +53,7 @@ function sameCounts(a: InstanceCounts, b: InstanceCounts): boolean {
   return (
     sameInstances &&
     a.unconfirmed === b.unconfirmed &&
-    a.confirmed === b.confirmed &&
+    a.confirmedRunning === b.confirmedRunning &&
     a.deploying === b.deploying &&
     a.presence === b.presence
   )
@@ -174,7 +174,7 @@ export class WorkloadWriter {
       running: newest.staying,
       serving: allVersions.serving,
       unconfirmed: allVersions.servingUnconfirmed,
-      confirmed: newest.stayingConfirmed,
+      confirmedRunning: newest.stayingConfirmed,
       old: allVersions.active - newest.active,
       deploying: desiredState.deploying,
       presence: desiredState.presence,

@@ -53,6 +53,7 @@ const loggedSteps = (lines: StepLines): readonly number[] => Object.keys(lines).
 /** The furthest step that the logs show: of the task's last status update if it has one, else of the launch. */
 function lastStep({ task, steps }: LogCase): number {
   const update = task?.updates.find(({ state }) => state === task.lastState)
+  // An update starts at step 9, 10 or 11, depending on whether the executor, the agent or the master created it.
   if (update) return Math.max(update.firstStep, ...loggedSteps(update.steps))
   // A task that a log names has at least been sent to its agent.
   return Math.max(task ? STEP.taskToAgent : STEP.subscribe, ...loggedSteps(steps))
@@ -74,27 +75,38 @@ function adviceText(say: SayLogs, finding: Finding): string {
   return advice ? say(`advice.${advice}`) : say(`why.${finding.cause}`)
 }
 
+/** The text key of the log that would show what happened after a step. */
+function logAfter(step: number) {
+  if (step === STEP.taskToExecutor) return 'log.sandbox'
+  return step === STEP.taskToAgent ? 'log.agent' : 'log.marathon'
+}
+
+/** For a case without a finding: "/web was last seen at step 7 of 12", and whether anything points to a failure. */
+function progressCaption(say: SayLogs, report: LogReport, logCase: LogCase): Caption {
+  const { name, task } = logCase
+  const [step, state] = [lastStep(logCase), task?.lastState]
+  const hasUnknownErrors = report.unexplained.length > 0
+  const verdict = hasUnknownErrors ? say('seen.errors') : say(task?.isKilled ? 'seen.killed' : 'seen.fine')
+  if (state) return { headline: say('seen.state', { name, state, step }), sentences: [verdict] }
+  const whereToLookNext = say('next', { log: say(logAfter(step)) })
+  return { headline: say('seen.step', { name, step }), sentences: [verdict, whereToLookNext] }
+}
+
+/** Says what went wrong, during the launch or later. It quotes the log, gives advice, and names the log to read next. */
 export function buildLogCaption(say: SayLogs, report: LogReport, logCase: LogCase): Caption {
-  const { name, finding, task } = logCase
-  if (!finding) {
-    const step = lastStep(logCase)
-    const state = task?.lastState
-    const headline = state ? say('seen.state', { name, state, step }) : say('seen.step', { name, step })
-    const next = step === STEP.taskToExecutor ? 'log.sandbox' : step === STEP.taskToAgent ? 'log.agent' : 'log.marathon'
-    const verdict = report.unexplained.length > 0 ? 'seen.errors' : task?.isKilled ? 'seen.killed' : 'seen.fine'
-    return { headline, sentences: [say(verdict), ...(state ? [] : [say('next', { log: say(next) })])] }
-  }
+  const { name, finding } = logCase
+  if (!finding) return progressCaption(say, report, logCase)
   const { cause, line, isGuess } = finding
   const [step, trouble] = [failedLaunchStep(logCase), describeLogFinding(say, finding)]
   // If Marathon's own log gives no reason, only the sandbox can: skip the advice and point there.
-  const isInMarathon = cause === 'reason-not-logged' && report.files[line.file]?.programs.includes('scheduler')
+  const isMarathonSilent = cause === 'reason-not-logged' && report.files[line.file]?.programs.includes('scheduler')
   return {
     headline: step !== null ? say('stopped.at', { step, trouble }) : say('stopped.later', { name, trouble }),
     sentences: [
       say('quote', { place: formatLogLocation(say, report, line), quote: quoteLogLine(finding) }),
       ...(isGuess ? [say('guess')] : []),
-      ...(isInMarathon ? [] : [adviceText(say, finding)]),
-      say('next', { log: say(`log.${isInMarathon ? 'sandbox' : nextLogFor(finding)}`) }),
+      ...(isMarathonSilent ? [] : [adviceText(say, finding)]),
+      say('next', { log: say(`log.${isMarathonSilent ? 'sandbox' : nextLogFor(finding)}`) }),
     ],
   }
 }
@@ -152,6 +164,7 @@ function caseWithoutTask(say: SayLogs, report: LogReport, finding: Finding): Log
 /** Chapters are sorted by file and line, not by time: the clocks of different hosts cannot be compared. */
 export function logChapters(say: SayLogs, report: LogReport): readonly LogChapter[] {
   const groups = groupTaskCases(say, report)
+  // The report itself lists only the findings that belong to no task.
   for (const finding of report.findings) groups.push([caseWithoutTask(say, report, finding)])
   // Logs without tasks and findings may still show subscriptions and offers.
   const [firstStepLine] = Object.values(report.steps)
@@ -164,7 +177,7 @@ export function logChapters(say: SayLogs, report: LogReport): readonly LogChapte
 
 /** The chapter whose finding has the highest priority. Of equal ones, or without findings, the last. */
 export function mainChapter(chapters: readonly LogChapter[]): LogChapter | undefined {
-  const findings = chapters.flatMap(({ cases }) => cases[0].finding ?? [])
-  const [main = null] = findings.toReversed().sort(byPriority)
-  return chapters.findLast(({ cases }) => cases[0].finding === main)
+  const findingsLastFirst = chapters.flatMap(({ cases }) => cases[0].finding ?? []).toReversed()
+  const [main] = findingsLastFirst.sort(byPriority)
+  return main ? chapters.findLast(({ cases }) => cases[0].finding === main) : chapters.at(-1)
 }

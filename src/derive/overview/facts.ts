@@ -1,6 +1,7 @@
 /**
  * Looks up the state of tasks and workloads at one trace record (`ordinal`), for the Overview. A step is one state in a
- * task's history. A topic is the app or job that a chapter of the Overview is about.
+ * task's history. A topic is the app or job that a chapter of the Overview is about. A chapter may continue an
+ * earlier one, its root.
  */
 import { stepAt } from '../history/steps.ts'
 import type { EndCause, InstanceCounts, RecordStamp, Task, TaskStep, Version } from '../history/types.ts'
@@ -37,6 +38,7 @@ export function isKilledOnReturn(task: Task, ordinal: number): boolean {
   return cause === 'givenUp' || cause === 'surplus'
 }
 
+/** `serving` counts all versions, and `running` only the newest. Confirmed instances are neither cut off nor dead. */
 export type TopicCounts = Omit<InstanceCounts, keyof RecordStamp>
 
 export const NO_COUNTS: TopicCounts = {
@@ -44,33 +46,31 @@ export const NO_COUNTS: TopicCounts = {
   running: 0,
   serving: 0,
   unconfirmed: 0,
-  confirmed: 0,
+  confirmedRunning: 0,
   old: 0,
   deploying: false,
   presence: 'present',
 }
 
-/**
- * A job has one part for each kind of task that was submitted. It has no versions, so all serving tasks count as
- * running.
- */
+/** Sums up the parts of a job, one per kind of task. A job has no versions, so all serving tasks count as running. */
 function jobCountsAt({ parts }: Topic, ordinal: number): TopicCounts {
-  let [wanted, serving, confirmed] = [0, 0, 0]
-  for (const { spec, taken } of parts) {
-    const isKnownToScheduler = taken !== null && taken.ordinal <= ordinal
-    const counts = isKnownToScheduler ? stepAt(taken.workload.counts, ordinal) : undefined
+  let [wanted, serving, confirmedRunning] = [0, 0, 0]
+  for (const { spec, received } of parts) {
+    const isKnownToScheduler = received !== null && received.ordinal <= ordinal
+    const counts = isKnownToScheduler ? stepAt(received.workload.counts, ordinal) : undefined
     wanted += counts?.wanted ?? spec.count ?? 1
     serving += counts?.serving ?? 0
-    confirmed += counts?.confirmed ?? 0
+    confirmedRunning += counts?.confirmedRunning ?? 0
   }
-  return { ...NO_COUNTS, wanted, serving, running: serving, confirmed }
+  return { ...NO_COUNTS, wanted, serving, running: serving, confirmedRunning }
 }
 
 /** Undefined for an app or process that its scheduler has not stored yet. */
 export function instanceCountsAt(topic: Topic, ordinal: number): TopicCounts | undefined {
   if (topic.kind === 'job') return jobCountsAt(topic, ordinal)
   const counts = stepAt(topic.workload?.counts ?? [], ordinal)
-  return isAppOrProcess(topic) ? counts : (counts ?? NO_COUNTS)
+  const isOfOutsideScheduler = topic.kind === 'outside'
+  return isOfOutsideScheduler ? (counts ?? NO_COUNTS) : counts
 }
 
 /** Whether fewer instances run than are wanted. */
@@ -83,15 +83,20 @@ export function versionAt(topic: Topic, ordinal: number): Version | undefined {
   return isAppOrProcess(topic) && topic.workload ? stepAt(topic.workload.versions, ordinal) : undefined
 }
 
+/** A chapter begins with its request, except that of an app in a group: its first event points back to the request. */
+function requestOrdinalOf({ events, firstOrdinal }: ChapterLog): number {
+  return events[0]?.sinceOrdinal ?? firstOrdinal
+}
+
 /** Returns the app version that the chapter's request created, unless it is the app's first version. */
 export function versionCreatedBy(chapter: ChapterLog, ordinal: number): Version | undefined {
-  const { topic, firstOrdinal, openedOrdinal, origin, events } = rootChapterOf(chapter)
-  const isRequestAccepted = origin !== 'loss' && openedOrdinal <= ordinal
-  if (!topic || !isAppOrProcess(topic) || !isRequestAccepted) return undefined
-  // An app in a group gets its chapter only after its version was stored. Its first event points back to the request.
-  const requestOrdinal = events[0]?.sinceOrdinal ?? firstOrdinal
-  const version = versionAt(topic, ordinal)
-  return version && version.ordinal >= requestOrdinal && version.cause !== 'created' ? version : undefined
+  const root = rootChapterOf(chapter)
+  const hasRequest = root.origin !== 'loss'
+  // A chapter becomes its app's current one when the scheduler accepts the request.
+  const isAccepted = root.currentSinceOrdinal <= ordinal
+  if (!root.topic || !hasRequest || !isAccepted) return undefined
+  const version = versionAt(root.topic, ordinal)
+  return version && version.ordinal >= requestOrdinalOf(root) && version.cause !== 'created' ? version : undefined
 }
 
 /**

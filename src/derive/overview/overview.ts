@@ -23,11 +23,11 @@ const NO_BODY: ChapterBody = { rows: [], caption: { headline: '', sentences: [] 
 /** The open chapter stays open for at least this much virtual time after one of its rows. */
 const LINGER_MS = 1000
 
-/** Everything that is computed from one trace. Only `languages` has texts. */
+/** Everything that is computed from one trace. */
 interface Index {
   readonly scanner: Scanner
   starts: readonly ChapterStart[]
-  readonly languages: Map<string, ChapterLineCache>
+  readonly linesByWording: Map<string, ChapterLineCache>
 }
 
 const INDEXES = new WeakMap<TraceStore, Index>()
@@ -42,7 +42,7 @@ function updatedIndex(trace: TraceStore, scenario: Scenario): Index {
   // A live session appends actions to its scenario. The scan can adopt such a scenario and go on.
   const wasAdopted = oldScan?.history === history && oldScan.adoptScenario(scenario)
   if (!wasAdopted)
-    INDEXES.set(trace, { scanner: new Scanner(trace, scenario, history), starts: [], languages: new Map() })
+    INDEXES.set(trace, { scanner: new Scanner(trace, scenario, history), starts: [], linesByWording: new Map() })
   const index = INDEXES.get(trace) as Index
   index.scanner.grow()
   return index
@@ -76,27 +76,31 @@ function wordingKey({ lang, hidesCauses }: Formats): string {
   return hidesCauses ? `${lang} without causes` : lang
 }
 
-/** Opens the chapter that has completed a row last. If that is an older one, the latest action's chapter follows it. */
+/** Chooses between the chapter of the user's latest action and the chapter whose diagram got the latest row. */
 function defaultOpenChapter(scan: Scan, cursor: number): string | null {
   const actionChapter = scan.chapters.findLast(
     ({ origin, listedOrdinal }) => listedOrdinal <= cursor && (origin === 'action' || origin === 'start'),
   )
-  const lastStop = previousStop(scan, cursor + 1)
-  const stopChapter = lastStop && scan.byId.get(lastStop.chapter)
-  if (!lastStop || !stopChapter) return actionChapter?.id ?? null
-  if (!actionChapter || stopChapter.firstOrdinal >= actionChapter.firstOrdinal) return stopChapter.id
-  if (actionChapter.firstOrdinal > lastStop.ordinal) return actionChapter.id
+  // Each completed row is a stop. The `+ 1` includes a row that is completed at the cursor itself.
+  const lastRow = previousStop(scan, cursor + 1)
+  const rowChapter = lastRow && scan.byId.get(lastRow.chapter)
+  if (!lastRow || !rowChapter) return actionChapter?.id ?? null
+  const isActionChapterNewer = actionChapter !== undefined && actionChapter.firstOrdinal > rowChapter.firstOrdinal
+  if (!isActionChapterNewer) return rowChapter.id
+  const isActionAfterRow = actionChapter.firstOrdinal > lastRow.ordinal
+  if (isActionAfterRow) return actionChapter.id
   // An older chapter has got a row since the action. It stays open until it has its outcome.
-  const hasLingered = scan.timeOf(cursor) - scan.timeOf(lastStop.ordinal) >= LINGER_MS
-  const isDone = hasLingered && (settledAt(scan, stopChapter) ?? Infinity) <= cursor
-  return isDone ? actionChapter.id : stopChapter.id
+  const hasLingered = scan.timeOf(cursor) - scan.timeOf(lastRow.ordinal) >= LINGER_MS
+  const isDone = hasLingered && (settledAt(scan, rowChapter) ?? Infinity) <= cursor
+  return isDone ? actionChapter.id : rowChapter.id
 }
 
 function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
   const upToDate = () => {
-    const { scanner, languages } = updatedIndex(trace, scenario)
-    const lines = getOrAdd(languages, wordingKey(words), () => new ChapterLineCache(scanner.scan, new Phrases(words)))
-    return { scan: scanner.scan, phrases: lines.phrases, lines }
+    const { scanner, linesByWording } = updatedIndex(trace, scenario)
+    const { scan } = scanner
+    const lines = getOrAdd(linesByWording, wordingKey(words), () => new ChapterLineCache(scan, new Phrases(words)))
+    return { scan, phrases: lines.phrases, lines }
   }
   const clampToTrace = (cursor: number): number => Math.min(cursor, trace.count - 1)
   const lineAt = (id: string, cursor: number) => {

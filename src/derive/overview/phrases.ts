@@ -77,7 +77,7 @@ export function topicOwner({ framework, id }: Topic): Owner {
 
 /** Equal for the containers of one pod. A relaunch may reuse the instance's id, so the key includes the ACCEPT call. */
 export function launchKey(task: Task): string {
-  return `${task.framework} ${task.instance} ${task.accepted}`
+  return `${task.framework} ${task.instance} ${task.acceptOrdinal}`
 }
 
 /** Keeps one task of each launched instance, so that a pod with three containers counts once. */

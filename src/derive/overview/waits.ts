@@ -42,7 +42,7 @@ export function isObstacle(why: Why): boolean {
   return !LAUNCH_PHASES.has(why) && !TRANSIENT.has(why)
 }
 
-export interface ChapterWait {
+export interface SampledWait {
   readonly why: Why
   /** Not before the chapter's start. */
   readonly fromMs: number
@@ -57,7 +57,7 @@ export interface ChapterWait {
  */
 function workloadOf({ workload, parts }: Topic, { ordinal }: Moment): Workload | undefined {
   if (workload) return workload
-  const all = parts.flatMap(({ taken }) => taken?.workload ?? [])
+  const all = parts.flatMap(({ received }) => received?.workload ?? [])
   const lacksTasks = ({ counts }: Workload): boolean => {
     const step = stepAt(counts, ordinal)
     return step !== undefined && step.running < step.wanted
@@ -73,7 +73,7 @@ export function currentObstacle(scan: Scan, topic: Topic, moment: Moment): Diagn
 }
 
 /** The waits within a chapter that have lasted, up to a moment. */
-export function lastingWaitsInChapter(scan: Scan, chapter: ChapterLog, moment: Moment): readonly ChapterWait[] {
+export function sampledWaitsInChapter(scan: Scan, chapter: ChapterLog, moment: Moment): readonly SampledWait[] {
   const { topic, firstOrdinal, diagnoseAfterMs } = chapter
   const startMs = scan.timeOf(firstOrdinal)
   const isDiagnosisDue = moment.atMs - startMs >= (diagnoseAfterMs ?? NORMAL_WAIT_MS)
@@ -91,8 +91,8 @@ export function lastingWaitsInChapter(scan: Scan, chapter: ChapterLog, moment: M
 export function stableAfterMs(scan: Scan, { failures }: ChapterLog, cursor: number): number {
   const failure = eventsUntil(failures, cursor).at(-1)
   // An imported task has no ACCEPT call in the trace, so its lifetime is unknown.
-  if (!failure || failure.task.accepted < 0) return BRIEF_RUN_MS
-  const lifeMs = scan.timeOf(failure.ordinal) - scan.timeOf(failure.task.accepted)
+  if (!failure || failure.task.acceptOrdinal < 0) return BRIEF_RUN_MS
+  const lifeMs = scan.timeOf(failure.ordinal) - scan.timeOf(failure.task.acceptOrdinal)
   // An app that crashes after 30 s looks sound for 30 s each time, so it must clearly outlive the failed instance.
   return BRIEF_RUN_MS + (lifeMs > LONG_LIFE_MS ? 0 : 2 * lifeMs)
 }
@@ -123,7 +123,7 @@ export function firstFailurePerAttempt(
   const firsts: TaskIncident[] = []
   for (const failure of failures) {
     if (firsts.length === limit || failure.ordinal > cursor) break
-    if (failure.task.accepted > (firsts.at(-1)?.ordinal ?? -Infinity)) firsts.push(failure)
+    if (failure.task.acceptOrdinal > (firsts.at(-1)?.ordinal ?? -Infinity)) firsts.push(failure)
   }
   return firsts
 }

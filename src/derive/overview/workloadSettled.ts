@@ -3,7 +3,8 @@
  * pause there. That is the first of these: the workload is stuck, it fails for the third time, or it reaches its goal.
  *
  * Records are given by their index (ordinal), and null means "not in the trace so far". A stop is the record that
- * completes a row of the chapter's diagram. A sequel is a chapter that continues the previous one.
+ * completes a row of the chapter's diagram. A sequel is a chapter that continues the previous one. Playback shows
+ * a chapter from its `listedOrdinal` on, and the topic's next chapter from `next.decidedOrdinal` on.
  */
 import { firstOrdinalAtTime, isSequel, lastProgressOrdinal } from './context.ts'
 import { instanceCountsAt } from './facts.ts'
@@ -29,18 +30,19 @@ function thirdFailureAt(rowStops: StopsByRow): number | null {
   // Each failure from the second on has a row `failedAgain`.
   const fromSecondOn = [...rowStops].flatMap(([rowId, stop]) => (rowId.startsWith('failedAgain') ? stop : []))
   const stop = fromSecondOn[CRASH_LOOP_FAILURES - 2]
-  return stop === undefined || stop === Infinity ? null : stop
+  const isRowComplete = stop !== undefined && stop < Infinity
+  return isRowComplete ? stop : null
 }
 
 function stuckTimeoutAfter(scan: Scan, ordinal: number): number {
   return firstOrdinalAtTime(scan, scan.timeOf(ordinal) + STUCK_AFTER_MS)
 }
 
-/** The first record before `limit` at which the workload waits for a known cause, or has made no progress for long. */
-function stuckAt(scan: Scan, chapter: ChapterLog, rowStops: StopsByRow, limit: number): number | null {
+/** The first record before any other outcome at which the workload waits for a known cause, or has long stood still. */
+function stuckAt(scan: Scan, chapter: ChapterLog, rowStops: StopsByRow, outcomeOrdinal: number | null): number | null {
   const { events, wait } = chapter
-  // `wait` is set once a cause has lasted. A briefer wait that the trace shows to end, as in an upgrade, is no outcome.
-  const areWaitsBrief = wait === null && limit < scan.trace.count
+  // `wait` is set once a cause has lasted. Without it, waits on the way to an outcome are normal, as in an upgrade.
+  const areWaitsBrief = wait === null && outcomeOrdinal !== null
   const isStuck = (ordinal: number): boolean => {
     if (scan.timeOf(ordinal) - scan.timeOf(lastProgressOrdinal(chapter, ordinal)) >= STUCK_AFTER_MS) return true
     if (areWaitsBrief) return false
@@ -50,7 +52,7 @@ function stuckAt(scan: Scan, chapter: ChapterLog, rowStops: StopsByRow, limit: n
   // A diagnosis is costly, so we try only the records at which playback would pause.
   const timeouts = events.filter(({ kind }) => kind !== 'offer').map(({ ordinal }) => stuckTimeoutAfter(scan, ordinal))
   const candidates = unique([...rowStops.values(), ...timeouts, ...(wait ? [wait.ordinal] : [])])
-    .filter((ordinal) => ordinal >= chapter.listedOrdinal && ordinal < limit)
+    .filter((ordinal) => ordinal >= chapter.listedOrdinal && ordinal < (outcomeOrdinal ?? scan.trace.count))
     .sort((a, b) => a - b)
   return candidates.find(isStuck) ?? null
 }
@@ -81,17 +83,17 @@ function afterPendingRows(scan: Scan, rowStops: StopsByRow, ordinal: number): nu
 export function workloadSettledAt(scan: Scan, chapter: ChapterLog): number | null {
   const rowStops = stopsOfChapter(scan, chapter).byRow
   const { next } = chapter
-  // A failure can reopen a chapter, so only its latest ending counts.
+  // A failure can reopen a chapter, which adds an entry without an `end`. So only the latest entry counts.
   const ending = chapter.ends.at(-1)
-  const endOrdinal = ending?.end ? ending.ordinal : scan.trace.count
   const thirdFailure = thirdFailureAt(rowStops)
-  const stuck = stuckAt(scan, chapter, rowStops, Math.min(endOrdinal, thirdFailure ?? endOrdinal))
+  const outcomeOrdinal = ending?.end ? Math.min(ending.ordinal, thirdFailure ?? Infinity) : thirdFailure
+  const stuck = stuckAt(scan, chapter, rowStops, outcomeOrdinal)
   if (stuck !== null) return afterPendingRows(scan, rowStops, stuck)
   if (thirdFailure !== null) return thirdFailure
   if (!ending?.end) return null
   // The workload's next chapter began before this one had an outcome.
   if (ending.end.state === 'interrupted' && next)
     return isSequel(next.chapter) ? workloadSettledAt(scan, next.chapter) : next.decidedOrdinal - 1
-  const goal = ending.end.state === 'running' ? deploymentOverAt(scan, chapter, endOrdinal) : endOrdinal
+  const goal = ending.end.state === 'running' ? deploymentOverAt(scan, chapter, ending.ordinal) : ending.ordinal
   return goal === null ? null : afterPendingRows(scan, rowStops, goal)
 }

@@ -155,7 +155,7 @@ export interface RegisteredAgentSnapshot {
 }
 
 /** Agents that the master knows at a record; at most `limit`. */
-export function agentsAt(trace: TraceStore, ordinal: number, limit: number): readonly RegisteredAgentSnapshot[] {
+export function agentsAt(trace: TraceStore, ordinal: number, limit = Infinity): readonly RegisteredAgentSnapshot[] {
   const agents: RegisteredAgentSnapshot[] = []
   for (const series of seriesIndex(trace).withTopic('agent')) {
     if (agents.length >= limit) break

@@ -121,7 +121,7 @@ function decidingTask(moment: TraceMoment, framework: string, task: string): str
   const own = historyOf(moment).task(task, framework)
   if (own?.workload.kind !== 'pod') return task
   const unfinished = historyOf(moment)
-    .launchedBy(own.accepted)
+    .launchedBy(own.acceptOrdinal)
     .find(({ instance, steps }) => {
       const step = stepAt(steps, moment.ordinal)
       return instance === own.instance && !(step?.state === 'ended' && step.end.cause === 'finished')

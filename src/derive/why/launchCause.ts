@@ -66,7 +66,7 @@ function isLaunchUndelivered(moment: TraceMoment, framework: string, task: strin
   const own = historyOf(moment)
     .tasksWithId(task, ordinal)
     .findLast((one) => one.framework === framework)
-  if (!own || at - (trace.at[own.accepted] ?? at) <= DELIVERY_MS) return false
+  if (!own || at - (trace.at[own.acceptOrdinal] ?? at) <= DELIVERY_MS) return false
   return !own.records.some((i) => i <= ordinal && trace.seenBy(i) === 'agent')
 }
 

@@ -58,8 +58,8 @@ function checkCauses(run: Run, moment: TraceMoment): readonly Checked[] {
       : []
   })
   const mayWait = ({ counts, framework }: Workload): boolean => {
-    const { confirmed = 0, wanted = 0, deploying = false } = counts.at(-1) ?? {}
-    return wanted > 0 && (confirmed < wanted || deploying || run.view().stateOf(framework) === null)
+    const { confirmedRunning = 0, wanted = 0, deploying = false } = counts.at(-1) ?? {}
+    return wanted > 0 && (confirmedRunning < wanted || deploying || run.view().stateOf(framework) === null)
   }
   return [
     ...history.workloads.filter(mayWait).flatMap((workload) => checked(workload, waitCauseAt(moment, workload))),

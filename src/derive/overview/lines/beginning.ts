@@ -1,8 +1,12 @@
 /**
- * Describes what began an Overview chapter (one cause and its outcome) about an app or job (`topic`). The chapter's
- * `origin` is an action, the loss of instances, a scheduler's own demand for tasks, or `sequel` if it continues the
- * previous chapter after a wait. `state` is how the workload is doing now. A step is one state in a task's history, an
- * ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
+ * Names an Overview chapter about an app or job (`topic`) after what began it, its `origin`:
+ *
+ *     action   the user does something                      "Scale /web from 2 to 4"
+ *     loss     running instances end or become unreachable  "/web loses 2 instances on agent-1"
+ *     demand   the scheduler wants tasks by itself
+ *     sequel   the previous chapter is continued after a wait
+ *
+ * An ordinal is the index of a trace record, and `cursor` is the ordinal of the playback position.
  */
 import type { EndCause } from '../../history/types.ts'
 import { acceptedTasks, eventsUntil, isAppOrProcess, tasksOf } from '../context.ts'
@@ -12,14 +16,14 @@ import { notServingReason } from '../rows/endings.ts'
 import type { TaskIncident } from '../scan/types.ts'
 import { hasFailedRepeatedly } from '../waits.ts'
 import { actionText } from './actionText.ts'
-import { launchedTasks } from './launchTime.ts'
+import { newRunningTasks } from './launchTime.ts'
 import { isDeploymentHanging } from './waiting.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** Ends that a task has not brought about itself. */
 const EXTERNAL_CAUSES: ReadonlySet<EndCause | null> = new Set(['drain', 'maintenance', 'lost', 'teardown', 'sibling'])
 
-/** The step that explains a loss. An unhealthy or stopping task has usually ended since, which tells more. */
+/** The entry of a task's history that explains its loss. If the task has ended since, that end tells more. */
 export function lossStep({ cursor }: WorkloadContext, { task, ordinal }: TaskIncident) {
   const [stepAtLoss, stepNow] = [taskStepAt(task, ordinal), taskStepAt(task, cursor)]
   if (stepAtLoss?.state === 'unreachable') return stepAtLoss
@@ -31,15 +35,14 @@ interface Loss {
   readonly label: string
   /** Why, for the caption; empty while the instances only fail their health check. */
   readonly sentence: string
-  /** The label with the cause, for the title. */
-  readonly text: string
+  readonly labelWithCause: string
 }
 
 /** Null if the chapter has lost nothing. */
 export function describeLoss(context: WorkloadContext): Loss | null {
   const { phrases, chapter, topic, cursor } = context
   // Only tasks that were launched before the chapter count. The end of a replacement is reported as a failure.
-  const losses = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.accepted < chapter.firstOrdinal)
+  const losses = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.acceptOrdinal < chapter.firstOrdinal)
   // Prefer the task that caused the loss to a `sibling`, which only ended with the rest of its group.
   const first = losses.find((loss) => endCauseOfStep(lossStep(context, loss)) !== 'sibling') ?? losses[0]
   if (!first) return null
@@ -51,7 +54,7 @@ export function describeLoss(context: WorkloadContext): Loss | null {
   const params = { name: phrases.topicName(topic), agents: phrases.agentsOf(tasks) }
   if (step?.state === 'unhealthy' && step.stopping === null) {
     const label = phrases.t('line.unhealthy', params)
-    return { label, sentence: '', text: label }
+    return { label, sentence: '', labelWithCause: label }
   }
   const what = phrases.t(isAppOrProcess(topic) ? 'instances' : 'tasks', { count: instanceCount(tasks) })
   const label = phrases.t('line.loss', { ...params, what })
@@ -60,22 +63,21 @@ export function describeLoss(context: WorkloadContext): Loss | null {
   const sentence = isFromOutside
     ? phrases.t('tell.loss', { what, cause, agents: params.agents })
     : phrases.t('tell.failedBefore', { cause })
-  return { label, sentence, text: phrases.withDetail(label, cause) }
+  return { label, sentence, labelWithCause: phrases.withDetail(label, cause) }
 }
 
-/** Label of a sequel: a chapter that continues an earlier one, and has no action to be named after. */
+/** A sequel has no action to be named after, so its label says how the workload is doing now (`state`). */
 function sequelLabel(context: WorkloadContext, name: string): string {
   const { phrases, chapter, topic, state } = context
   if (state === 'ended') return phrases.t('label.ends', { name })
   if (isDeploymentHanging(context)) return phrases.t('label.hangs', { name })
   if (state === 'waiting') return phrases.t('label.stillWaits', { name })
-  // Count the tasks that this chapter's ACCEPT calls launched; once the workload runs, only those that still run.
-  const accepted = acceptedTasks(chapter, context.cursor)
-  const count = instanceCount(
-    state === 'running' ? launchedTasks(context).filter((task) => accepted.includes(task)) : accepted,
-  )
-  if (state === 'failing' || count === 0)
-    return phrases.t(state === 'running' ? 'label.recovers' : 'label.continues', { name })
+  if (state === 'failing') return phrases.t('label.continues', { name })
+  const isRunning = state === 'running'
+  const launched = acceptedTasks(chapter, context.cursor)
+  // Once the workload runs, only the launches that have succeeded count.
+  const count = instanceCount(isRunning ? newRunningTasks(context).filter((task) => launched.includes(task)) : launched)
+  if (count === 0) return phrases.t(isRunning ? 'label.recovers' : 'label.continues', { name })
   return phrases.t(isAppOrProcess(topic) ? 'label.newInstances' : 'label.newTasks', { name, count })
 }
 
@@ -97,5 +99,5 @@ export function openingSentence(context: WorkloadContext): string | null {
   if (chapter.action && chapter.kind !== 'launch') return actionText(context)
   // The title of a crash loop reports the failures instead of the loss.
   const isCrashLoop = state === 'failing' && hasFailedRepeatedly(chapter, context.cursor)
-  return chapter.origin === 'loss' && !isCrashLoop ? (describeLoss(context)?.text ?? null) : null
+  return chapter.origin === 'loss' && !isCrashLoop ? (describeLoss(context)?.labelWithCause ?? null) : null
 }

@@ -45,12 +45,14 @@ function findFaultyAgent(context: WorkloadContext, failures: readonly TaskIncide
 /** Why the launches keep going to one agent: a constraint, the lack of other offers, or the scheduler's choice. */
 function sameAgentText(context: WorkloadContext, { task }: TaskIncident): string {
   const { scan, phrases, topic, events } = context
-  const { agent, accepted } = task
-  const demand = demandAt(scan, topic, accepted)
-  const constraints = listOf(definitionOf(context, topic, accepted), 'constraints').map((one) => asList(one).join(':'))
+  const { agent, acceptOrdinal } = task
+  const demand = demandAt(scan, topic, acceptOrdinal)
+  const constraints = listOf(definitionOf(context, topic, acceptOrdinal), 'constraints').map((one) =>
+    asList(one).join(':'),
+  )
   if (constraints.length > 0)
     return phrases.t('tell.oneAgent.constraint', { constraints: phrases.words.list(constraints) })
-  const round = events.find(({ kind, ordinal }) => kind === 'accept' && ordinal === accepted)?.round
+  const round = events.find(({ kind, ordinal }) => kind === 'accept' && ordinal === acceptOrdinal)?.round
   const hadChoice = round?.offers.some(
     (offer) =>
       offer.agent !== agent && demand && insufficientScalars(demand, resourcesOf(offer.resources)).length === 0,

@@ -22,10 +22,10 @@ export const NOTABLE_DELAY_MS = 2500
 const SAME_LAUNCH_TOLERANCE_MS = 50
 
 /** The running tasks that a chapter has launched, ordered by their latest change of state. */
-export function launchedTasks({ topic, chapter, cursor }: WorkloadContext): readonly Task[] {
+export function newRunningTasks({ topic, chapter, cursor }: WorkloadContext): readonly Task[] {
   const since = (task: Task): number => taskStepAt(task, cursor)?.ordinal ?? 0
   return runningTasks(topic, cursor)
-    .filter((task) => task.accepted >= rootChapterOf(chapter).firstOrdinal)
+    .filter((task) => task.acceptOrdinal >= rootChapterOf(chapter).firstOrdinal)
     .sort((a, b) => since(a) - since(b))
 }
 
@@ -91,7 +91,7 @@ function launchMs({ scan, topic, chapter, moment }: WorkloadContext, last: Task)
   const ms = moment.atMs - scan.timeOf(rootChapterOf(chapter).firstOrdinal)
   if (ms >= NOTABLE_DELAY_MS || scan.scenario.agents.length > SMALL_CLUSTER_AGENTS) return ms
   // The cluster's panel shows the same launch without the request's latency. Use its figure, so that both agree.
-  const newest = topic.tasks.findLast(({ accepted }) => accepted <= moment.ordinal) ?? last
+  const newest = topic.tasks.findLast(({ acceptOrdinal }) => acceptOrdinal <= moment.ordinal) ?? last
   const { phases = [] } = launchOfTask(toTraceMoment(scan, moment), topic.framework, newest.id) ?? {}
   const panelMs = (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0)
   return Math.abs(panelMs - ms) < SAME_LAUNCH_TOLERANCE_MS ? panelMs : ms
@@ -109,7 +109,7 @@ export interface LaunchTime {
 /** Null if nothing was launched. */
 export function describeLaunchTime(context: WorkloadContext): LaunchTime | null {
   const { phrases, chapter } = context
-  const last = launchedTasks(context).at(-1)
+  const last = newRunningTasks(context).at(-1)
   if (!last) return null
   const ms = launchMs(context, last)
   const time = phrases.duration(ms)

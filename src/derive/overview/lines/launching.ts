@@ -40,7 +40,7 @@ function awaitsKill(context: WorkloadContext): boolean {
 /** Whether the scheduler has launched a task in this chapter of which the master has not heard yet. */
 function isAcceptInFlight({ topic, chapter, cursor }: WorkloadContext): boolean {
   return topic.tasks.some(
-    (task) => task.accepted >= chapter.firstOrdinal && task.accepted <= cursor && !taskStepAt(task, cursor),
+    (task) => task.acceptOrdinal >= chapter.firstOrdinal && task.acceptOrdinal <= cursor && !taskStepAt(task, cursor),
   )
 }
 

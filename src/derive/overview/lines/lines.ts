@@ -2,6 +2,7 @@
  * Turns what the scan has collected about an Overview chapter (`ChapterLog`) into its summary (`ChapterLine`), and into
  * the object that the page shows (`Chapter`). The page asks for all chapters at every playback position (`cursor`), so
  * a line is computed again only if something that it shows has changed. An ordinal is the index of a trace record.
+ * A chapter begins at `firstOrdinal`. It may be recognized only later, and appears on the page at `listedOrdinal`.
  */
 import { lastAtMost } from '#base/search.ts'
 import { isNetworkFault } from '#model/actions/traits.ts'
@@ -80,7 +81,7 @@ export class ChapterLineCache {
     if (refused) return refused
     if (log.topic) return workloadLine(context)
     const line = groupLine(context, (child) => this.lineAt(child, cursor)) ?? actionLine(context)
-    // In a challenge the user must find the cause, which may be this network fault. Only the line hides it.
+    // In a challenge the user must find the cause, which may be this network fault. The user must open the chapter.
     const isWithheld = phrases.words.hidesCauses && log.action && isNetworkFault(log.action)
     return isWithheld ? { ...line, label: phrases.t('fault.hidden'), result: phrases.t('fault.open') } : line
   }
@@ -93,14 +94,16 @@ export class ChapterLineCache {
     return Math.max(lastChangeOrdinal, scan.trace.ordinalAt(wholeSecondMs - 1))
   }
 
-  private memoAt(log: ChapterLog, exactCursor: number): Memo {
-    const lastChangeOrdinal = log.changeOrdinals[lastAtMost(log.changeOrdinals, exactCursor)] ?? log.listedOrdinal
+  private memoAt(log: ChapterLog, cursor: number): Memo {
+    const lastChangeOrdinal = log.changeOrdinals[lastAtMost(log.changeOrdinals, cursor)] ?? log.listedOrdinal
     const cached = this.memos.get(log)
-    const isUnchanged = cached?.lastChangeOrdinal === lastChangeOrdinal
-    if (isUnchanged && cached.line && !cached.line.dependsOnTime && cached.cursor <= exactCursor) return cached
-    const cursor = this.coarseCursor(exactCursor, lastChangeOrdinal)
-    if (isUnchanged && cached.cursor === cursor) return cached
-    const memo: Memo = { lastChangeOrdinal, cursor, line: null, chapter: null }
+    if (cached?.lastChangeOrdinal === lastChangeOrdinal) {
+      const holdsUntilNextChange = cached.line !== null && !cached.line.dependsOnTime
+      if (holdsUntilNextChange && cached.cursor <= cursor) return cached
+      const isForSameCursor = cached.cursor === this.coarseCursor(cursor, lastChangeOrdinal)
+      if (isForSameCursor) return cached
+    }
+    const memo = { lastChangeOrdinal, cursor: this.coarseCursor(cursor, lastChangeOrdinal), line: null, chapter: null }
     this.memos.set(log, memo)
     return memo
   }
@@ -123,9 +126,11 @@ export class ChapterLineCache {
     return memo.chapter
   }
 
+  /** The getters compute the line only for the chapters that somebody reads. */
   private lazyChapter(log: ChapterLog, line: () => ChapterLine): Chapter {
     const { id, kind, firstOrdinal, subject } = log
     const fromMs = this.scan.timeOf(firstOrdinal)
+    // A workload's line builds its label anew at each access.
     let label: string | undefined
     const chapter = {
       id,

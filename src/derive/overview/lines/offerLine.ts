@@ -3,6 +3,7 @@
  * a framework gets an offer that it can use, and the line says why it came first in DRF order. An "idle" chapter
  * collects the offers that nobody uses. A round is one offers message and the answers to it. A grant gives one agent's
  * resources to one framework. An ordinal is the index of a trace record, and `cursor` the playback position.
+ * A `GrantOrder` lists the frameworks (`entries`) in DRF order for one grant; `winner` is the index of its receiver.
  */
 import { shareSeries } from '#model/trace/series.ts'
 import { firstGrant, type GrantOrder } from '../../drf/order.ts'
@@ -37,17 +38,18 @@ function shareChange(
   // The new share is final once the millisecond in which the last answer arrived is over.
   if (arrivalOrdinal > cursor || scan.timeOf(arrivalOrdinal) === scan.timeOf(cursor)) return null
   const series = trace.series.get(shareSeries(grant.role, grant.framework))
-  const newShare = series?.values[trace.pointAt(series, trace.ordinalAt(scan.timeOf(arrivalOrdinal)))]
+  const lastOrdinalOfMs = trace.ordinalAt(scan.timeOf(arrivalOrdinal))
+  const newShare = series?.values[trace.pointAt(series, lastOrdinalOfMs)]
   if (newShare === undefined) return null
   const { framework = '', share = 0 } = entries[winner] ?? {}
   return { who: phrases.framework(framework), before: phrases.percent(share), after: phrases.percent(newShare) }
 }
 
-/** A master offers an agent until it marks it unreachable, although no launch arrives there. */
+/** Whether the master refused the tasks, they were lost on the way to agents that are down or cut off, or they start. */
 function launchOutcome({ scan, cursor }: OverviewContext, tasks: readonly Task[]) {
   if (tasks.every(({ steps: [first] }) => first?.state === 'ended' && first.ordinal <= cursor)) return 'launchRefused'
-  const isLost = ({ agent, accepted }: Task): boolean => {
-    const { down, cut } = stepAt(scan.history.component(agent)?.steps ?? [], accepted) ?? {}
+  const isLost = ({ agent, acceptOrdinal }: Task): boolean => {
+    const { down, cut } = stepAt(scan.history.component(agent)?.steps ?? [], acceptOrdinal) ?? {}
     const isCutTowardsAgent = cut !== undefined && cut !== 'toMaster'
     return down !== undefined || isCutTowardsAgent
   }
@@ -67,10 +69,10 @@ function frameworkParams(phrases: Phrases, owned: readonly (Task | OfferRound)[]
   return { who: phrases.namesOrCount(frameworks, 'frameworks'), count: frameworks.length }
 }
 
-/** Stage 1 of the allocator serves quota. Says so if it served another framework before that of the round. */
-function quotaFirstText(context: OverviewContext, firstOrder: GrantOrder | null, round: OfferRound): string | null {
-  if (firstOrder?.grant.stage !== 1 || firstOrder.entries[firstOrder.winner]?.framework === round.framework) return null
-  return explainOrder(context, firstOrder).clause
+/** Stage 1 of the allocator serves quota. Says so if its first grant went to another framework than the round's. */
+function quotaFirstText(context: OverviewContext, round: OfferRound, order: GrantOrder | null): string | null {
+  if (order?.grant.stage !== 1 || order.entries[order.winner]?.framework === round.framework) return null
+  return explainOrder(context, order).clause
 }
 
 function launchParams({ phrases }: OverviewContext, tasks: readonly Task[]) {
@@ -85,16 +87,18 @@ function contestLine(context: LineContext, rounds: readonly OfferRound[], firstO
   const { phrases, cursor, chapter } = context
   // The chapter's subject is the winner, so there is a round for it.
   const round = rounds.find(({ framework }) => framework === chapter.subject) as OfferRound
-  const order = orderForRound(context, round)
-  const { clause = '', sentences = [] } = order ? explainOrder(context, order) : {}
+  const winnerOrder = orderForRound(context, round)
+  // `clause` says in a few words why the winner came first, and `sentences` say it in full.
+  const { clause = '', sentences = [] } = winnerOrder ? explainOrder(context, winnerOrder) : {}
 
   const tasks = acceptedTasks(chapter, cursor)
   const winnerTasks = tasks.filter(({ framework }) => framework === round.framework)
   const otherTasks = tasks.filter(({ framework }) => framework !== round.framework)
   const hasLaunched = winnerTasks.length > 0
   const outcome = hasLaunched ? launchOutcome(context, winnerTasks) : unusedOfferOutcome(context, round)
-  const shares = order && hasLaunched ? shareChange(context, order, round) : null
+  const shares = winnerOrder && hasLaunched ? shareChange(context, winnerOrder, round) : null
 
+  // Each outcome's text uses only some of these placeholders, so the types cannot check them.
   const params = { clause, ...launchParams(context, winnerTasks), ...shares }
   const statement = phrases.tUnchecked(`line.${outcome}`, params)
   const others = { ...frameworkParams(phrases, otherTasks), tasks: phrases.t('tasks', { count: otherTasks.length }) }
@@ -103,7 +107,7 @@ function contestLine(context: LineContext, rounds: readonly OfferRound[], firstO
     label: phrases.t('label.offer', { who: phrases.framework(round.framework) }),
     result: phrases.tUnchecked(shares && outcome === 'starts' ? 'brief.share' : `brief.${outcome}`, params),
     isResultTrouble: outcome === 'launchLost' || outcome === 'launchRefused' || outcome === 'offerLost',
-    title: phrases.paragraph([quotaFirstText(context, firstOrder, round), statement, othersStartToo]),
+    title: phrases.paragraph([quotaFirstText(context, round, firstOrder), statement, othersStartToo]),
     remark: shares ? phrases.t('remark.share', shares) : '',
     // The line is final once it has the new share, or else all answers.
     dependsOnTime: hasLaunched ? shares === null : round.hasOpenOffers(cursor),

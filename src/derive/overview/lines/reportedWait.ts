@@ -15,11 +15,12 @@ import type { Diagnosis } from '../../why/explain.ts'
 import { diagnoseAt, isEndOfRun, lastProgressOrdinal, ordinalsUntil } from '../context.ts'
 import { NORMAL_WAIT_MS, type Scan } from '../scan/scan.ts'
 import type { ChapterLog, Moment, Topic } from '../scan/types.ts'
-import { type ChapterWait, findLastMomentWhere, isLaunchPhase, isObstacle, lastingWaitsInChapter } from '../waits.ts'
+import { type SampledWait, findLastMomentWhere, isLaunchPhase, isObstacle, sampledWaitsInChapter } from '../waits.ts'
 
 /** A phase of the launch that takes this long is reported as a wait. */
 const SLOW_PHASE_MS = 20_000
 
+/** Its cause was diagnosed at the moment `seen`, and playback may show it from the record `ordinal` on. */
 type RecordedWait = NonNullable<ChapterLog['wait']>
 
 export interface WaitQuery {
@@ -58,7 +59,7 @@ function pastWait(query: WaitQuery, wait: RecordedWait): ReportedWait | null {
   const { scan, chapter, now } = query
   const holds = (moment: Moment): boolean => holdsAt(query, wait, moment)
   // The search starts from the later of two sightings of the cause: the latest periodic sample, and the recording.
-  const sample = lastingWaitsInChapter(scan, chapter, now).findLast(({ why }) => why === wait.why)
+  const sample = sampledWaitsInChapter(scan, chapter, now).findLast(({ why }) => why === wait.why)
   const sightings = sample ? [sample.seen, wait.seen] : [wait.seen]
   const start = sightings.sort((a, b) => b.atMs - a.atMs).find((moment) => moment.atMs < now.atMs && holds(moment))
   return start ? { ...waitAt(query, findLastMomentWhere(scan, start, now, holds)), isCauseGone: true } : null
@@ -96,15 +97,16 @@ function hasDeclined(scan: Scan, chapter: ChapterLog, cursor: number): boolean {
   return declines.every(hasArrived) && round.sentOrdinal > lastProgressOrdinal(chapter, cursor)
 }
 
-/** The launch phase that is still going on, if it takes unusually long. */
-function slowPhaseOf({ isOver }: WaitQuery, lastWait: ChapterWait | undefined): Why | null {
+/** The launch phase that is still going on, if the summary should call it a wait. */
+function phaseToReport({ isOver }: WaitQuery, lastWait: SampledWait | undefined): Why | null {
   if (!lastWait?.isOpen || !isLaunchPhase(lastWait.why)) return null
+  const isSlow = lastWait.toMs - lastWait.fromMs >= SLOW_PHASE_MS
   // An app that only waited for its dependencies has launched nothing, so its final summary must not say "launching".
   const hasNeverLaunched = isOver && lastWait.why === 'DeploymentWaits'
-  return hasNeverLaunched || lastWait.toMs - lastWait.fromMs >= SLOW_PHASE_MS ? lastWait.why : null
+  return isSlow || hasNeverLaunched ? lastWait.why : null
 }
 
-/** Whether the scan would have looked for a cause by now, had it not postponed that because the run is large. */
+/** The scan first diagnoses a chapter at the age `diagnoseAfterMs`: `NORMAL_WAIT_MS`, or later in a large run. */
 function isRecordingOverdue({ scan, chapter, now, isOver }: WaitQuery): boolean {
   const isPostponed = (chapter.diagnoseAfterMs ?? 0) > NORMAL_WAIT_MS
   return !isOver && isPostponed && now.atMs - scan.timeOf(chapter.firstOrdinal) >= NORMAL_WAIT_MS
@@ -113,21 +115,21 @@ function isRecordingOverdue({ scan, chapter, now, isOver }: WaitQuery): boolean 
 function unrecordedWait(query: WaitQuery): ReportedWait | null {
   const { scan, chapter, now, isOver } = query
   // Unlike `chapter.wait`, these periodic samples include the phases of a launch.
-  const sampledWaits = lastingWaitsInChapter(scan, chapter, now)
-  const slowPhase = slowPhaseOf(query, sampledWaits.at(-1))
+  const sampledWaits = sampledWaitsInChapter(scan, chapter, now)
+  const phase = phaseToReport(query, sampledWaits.at(-1))
   const hasRunEnded = isEndOfRun(scan, now.ordinal)
-  const isWorthDiagnosing =
-    hasRunEnded || slowPhase !== null || isRecordingOverdue(query) || hasDeclined(scan, chapter, now.ordinal)
-  if (!isWorthDiagnosing) return null
+  const mayHaveObstacle = (): boolean => isRecordingOverdue(query) || hasDeclined(scan, chapter, now.ordinal)
+  // A diagnosis is costly, so it is skipped unless one of the three reasons to report it, below, can apply.
+  if (!hasRunEnded && phase === null && !mayHaveObstacle()) return null
   const current = waitAt(query, now)
   const { why } = current.diagnosis
   if (why === null) return null
   // A final summary names a cause only if that has held throughout.
   if (isOver && sampledWaits.some((sample) => sample.why !== why)) return null
-  return hasRunEnded || why === slowPhase || isObstacle(why) ? current : null
+  return hasRunEnded || why === phase || isObstacle(why) ? current : null
 }
 
-/** Null if the summary should not mention a wait. `cursor` is the ordinal of the playback position. */
+/** Null if the summary should not mention a wait. `cursor`, the playback position, may be after `query.now`. */
 export function reportedWait(query: WaitQuery, cursor: number): ReportedWait | null {
   const { wait } = query.chapter
   if (!wait || wait.ordinal > cursor) return unrecordedWait(query)

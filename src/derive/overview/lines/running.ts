@@ -1,6 +1,7 @@
 /**
  * Writes the summary of an Overview chapter that ends with all instances of its app or job (`topic`) running. A sequel
- * is a chapter that continues an earlier one (its root) after a wait. These are the parts, with their text keys:
+ * is a chapter that continues an earlier one (its root) after a wait. A chapter's `action` is what the user did to
+ * begin it, if anything. A text is `false` if there is nothing to say. These are the parts, with their text keys:
  *
  *     result         brief.*     running after 7.1 s
  *     statement      line.*      /web is running: 3 instances on agent-1
@@ -20,7 +21,7 @@ import { hasFailedRepeatedly } from '../waits.ts'
 import { lossStep } from './beginning.ts'
 import { failureText } from './failures.ts'
 import { incidentSentences, returnedInstancesText, undeliveredKills } from './incidents.ts'
-import { describeLaunchTime, launchedTasks, type LaunchTime } from './launchTime.ts'
+import { describeLaunchTime, newRunningTasks, type LaunchTime } from './launchTime.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { replacementSentences } from './versions.ts'
 import { endCountsText, tasksShownAsRunning, type WorkloadContext } from './workloadStatus.ts'
@@ -34,26 +35,29 @@ function beganWithTask({ events }: ChapterLog): boolean {
 function describeReplacement(context: WorkloadContext): Pick<WorkloadLineParts, 'statement' | 'result'> | null {
   const { phrases, chapter, topic, cursor } = context
   const losses = eventsUntil(chapter.losses, cursor)
-  const launched = launchedTasks(context)
+  const launched = newRunningTasks(context)
   const beganWithLoss = !isSequel(chapter) && (chapter.origin === 'loss' || beganWithTask(chapter))
   if (!isAppOrProcess(topic) || !beganWithLoss || launched.length === 0) return null
-  const wasMadeToExceedMemory =
+  // A chapter that began with a loss names the cause in its opening. One that began with an action must do so here.
+  const mentionsMemory =
     chapter.action !== null && losses.some((loss) => endCauseOfStep(lossStep(context, loss)) === 'memory')
   const params = { agents: phrases.agentsOf(launched), count: instanceCount(launched) }
-  const statement = (): string => phrases.t(wasMadeToExceedMemory ? 'line.killedForMemory' : 'line.replaced', params)
+  const statement = (): string => phrases.t(mentionsMemory ? 'line.killedForMemory' : 'line.replaced', params)
   return { statement, result: phrases.t('brief.replaced', params) }
 }
 
 /** Chooses the wording: the workload runs for the first time, runs again, was restarted, or just keeps running. */
 function runningKey(context: WorkloadContext) {
   const { chapter, topic, cursor, events } = context
-  const { action, origin, losses } = rootChapterOf(chapter)
-  const hasLaunched = launchedTasks(context).length > 0
+  const root = rootChapterOf(chapter)
+  const { action, origin, losses } = root
+  if (action?.do === 'reloadProcess') return 'keepsRunning'
+  const hasLaunched = newRunningTasks(context).length > 0
   const hasRestarted = events.some(({ kind, ordinal }) => kind === 'daemonStarts' && ordinal <= cursor)
   if (action?.do === 'restartProcess' && !hasLaunched) return hasRestarted ? 'restarted' : 'keepsRunning'
   // An action on a task may have no effect on it, as a kill that cannot be delivered.
-  if ((action && beganWithTask(rootChapterOf(chapter)) && !hasLaunched) || action?.do === 'reloadProcess')
-    return 'keepsRunning'
+  const isActionOnTask = action !== null && beganWithTask(root)
+  if (isActionOnTask && !hasLaunched) return 'keepsRunning'
   const hasLost = origin === 'loss' || losses.some(({ ordinal }) => ordinal <= cursor)
   return hasLost && isAppOrProcess(topic) ? 'runningAgain' : 'running'
 }
@@ -82,8 +86,9 @@ function earlierEndText(context: WorkloadContext): string | false {
   if (chapter.origin === 'loss') return false
   const failure = eventsUntil(chapter.failures, cursor).at(-1)
   if (failure) return phrases.t('tell.failedBefore', { cause: failureText(context, failure) })
-  const lossAfterAction = chapter.action && eventsUntil(chapter.losses, cursor).at(-1)
-  const step = lossAfterAction && lossStep(context, lossAfterAction)
+  const loss = eventsUntil(chapter.losses, cursor).at(-1)
+  if (!chapter.action || !loss) return false
+  const step = lossStep(context, loss)
   const isUnplannedEnd = step?.state === 'ended' && !step.end.planned && step.end.status !== 'TASK_KILLED'
   return isUnplannedEnd && quoteTaskEnd(context, step.end)
 }
@@ -92,7 +97,7 @@ function earlierEndText(context: WorkloadContext): string | false {
 function launchResult(context: WorkloadContext, timing: LaunchTime | null): string {
   const { phrases, chapter, counts } = context
   if (timing && isSequel(chapter))
-    return phrases.t('brief.runningOn', { agents: phrases.agentsOf(launchedTasks(context)) })
+    return phrases.t('brief.runningOn', { agents: phrases.agentsOf(newRunningTasks(context)) })
   if (timing) return phrases.t('brief.running', { time: timing.time })
   return runningKey(context) === 'restarted'
     ? phrases.t('brief.restarted')
@@ -136,7 +141,8 @@ export function describeRunning(context: WorkloadContext): WorkloadLineParts {
   return {
     ...shared,
     statement: (name) => phrases.t(`line.${key}`, { name, places }),
-    result: pendingKills?.remark ?? launchResult(context, timing),
+    // Instances that could not be killed matter more than the launch, so they also take the place of its result.
+    result: pendingKills ? pendingKills.remark : launchResult(context, timing),
     remark,
   }
 }

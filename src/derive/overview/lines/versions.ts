@@ -1,7 +1,10 @@
 /**
  * Describes the rolling replacement of an app's instances for the Overview: what the new version changed, how far the
- * replacement is, and how many instances served meanwhile. `topic` is the app, and `cursor` the playback position.
- * A step is one state in a task's history. A text is empty if there is nothing to say.
+ * replacement is, and how many instances served meanwhile. `topic` is the app. Everything is described as of
+ * `moment`, whose trace record has the index `cursor`. A text is empty if there is nothing to say.
+ *
+ * An instance of any version "serves" if it runs and has passed its checks. It is "confirmed" unless it is cut off or
+ * has died unnoticed. `counts.running` are the serving instances of the newest version only.
  */
 import { insufficientResource } from '#model/shortages.ts'
 import { changedFields } from '../../history/changes.ts'
@@ -48,9 +51,9 @@ export function oldServingTasks({ topic, cursor }: WorkloadContext): readonly Ta
 
 /** The tasks of older versions that had not ended when the chapter's request was made. */
 function replacedTasks({ topic, chapter, cursor }: WorkloadContext): readonly Task[] {
-  const { firstOrdinal } = rootChapterOf(chapter)
+  const requestOrdinal = rootChapterOf(chapter).firstOrdinal
   if (!versionCreatedBy(chapter, cursor)) return []
-  return oldTasks(topic, cursor).filter((task) => (taskStepAt(task, firstOrdinal)?.state ?? 'ended') !== 'ended')
+  return oldTasks(topic, cursor).filter((task) => (taskStepAt(task, requestOrdinal)?.state ?? 'ended') !== 'ended')
 }
 
 /** The number of the version that a chapter speaks of; null if the app has only one in use. */
@@ -61,13 +64,14 @@ export function versionInFocus(context: WorkloadContext): number | null {
 }
 
 /**
- * The number of instances that run. During a wait it must agree with the wait's explanation, which leaves out instances
- * that are cut off or have died unnoticed. That number is `confirmed` for a job, and `serving` for an app.
+ * The number of running instances of the newest version. During a wait it must agree with the wait's explanation, which
+ * counts only confirmed instances.
  */
 export function runningCount({ scan, topic, moment, state, counts }: WorkloadContext): number {
   if (state !== 'waiting') return counts.running
-  if (!isAppOrProcess(topic)) return counts.confirmed
-  return pendingWorkloadOf(toTraceMoment(scan, moment), explainSubjectOf(topic))?.serving ?? counts.running
+  if (!isAppOrProcess(topic)) return counts.confirmedRunning
+  const appAsExplained = pendingWorkloadOf(toTraceMoment(scan, moment), explainSubjectOf(topic))
+  return appAsExplained?.serving ?? counts.running
 }
 
 /** `2 of 5 replaced`, or else `2 of 5 running`; empty if there is nothing to count. */
@@ -90,7 +94,8 @@ export function oldVersionServesText(context: WorkloadContext): string {
 /** Says when the last old instance was stopped, if the deployment has stopped all of them. */
 export function noOldInstanceLeftText(context: WorkloadContext): string {
   const steps = replacedTasks(context).flatMap((task) => taskStepAt(task, context.cursor) ?? [])
-  if (steps.length === 0 || !steps.every((step) => step.state === 'ended' && step.end.planned)) return ''
+  const wereAllStoppedOnPurpose = steps.every((step) => step.state === 'ended' && step.end.planned)
+  if (steps.length === 0 || !wereAllStoppedOnPurpose) return ''
   const lastMs = steps.reduce((latest, { atMs }) => Math.max(latest, atMs), 0)
   return context.phrases.t('tell.oldGone', { at: context.phrases.timestamp(lastMs) })
 }
@@ -98,8 +103,8 @@ export function noOldInstanceLeftText(context: WorkloadContext): string {
 /** For a replacement that lacks resources: how many new instances have found room beside the old ones. */
 export function blockedByOldText({ phrases, topic, cursor, counts, diagnosis }: WorkloadContext): string {
   const lacksResources = insufficientResource(diagnosis?.why ?? '') !== undefined
-  const oldInstancesHoldRoom = counts.old > 0 && diagnosis?.facts.oldOn !== undefined
-  if (!lacksResources || !oldInstancesHoldRoom) return ''
+  const agentFilledByOld = diagnosis?.facts.oldOn
+  if (!lacksResources || counts.old === 0 || agentFilledByOld === undefined) return ''
   const newest = versionAt(topic, cursor)?.number
   const isPlaced = (task: Task): boolean =>
     /^(?:launching|checking|running)$/.test(taskStepAt(task, cursor)?.state ?? '')
@@ -109,11 +114,8 @@ export function blockedByOldText({ phrases, topic, cursor, counts, diagnosis }: 
 
 /** The counts during the replacement that a chapter covers; empty if it covers none, or nothing served before it. */
 function countsOfReplacement({ topic, chapter, cursor }: WorkloadContext): readonly InstanceCounts[] {
-  const { workload } = topic
-  const during =
-    workload && versionCreatedBy(chapter, cursor)
-      ? countsDuring(workload, rootChapterOf(chapter).firstOrdinal, cursor)
-      : []
+  if (!topic.workload || !versionCreatedBy(chapter, cursor)) return []
+  const during = countsDuring(topic.workload, rootChapterOf(chapter).firstOrdinal, cursor)
   return during[0] && confirmedServingCount(during[0]) > 0 ? during : []
 }
 

@@ -1,7 +1,7 @@
 /**
  * Writes the summary of an Overview chapter whose app or job (`topic`) waits: "/web is waiting: no agent has 3 CPUs
- * free". A diagnosis has the code of the cause (`why`) and its details (`facts`). A sequel is a chapter that continues
- * an earlier one. `hidesCauses` is set in a challenge, where the user must find the cause.
+ * free". A diagnosis has the code of the cause (`why`) and its details (`facts`); an explanation adds the state of each
+ * agent. A sequel is a chapter that continues an earlier one. `hidesCauses` is set while the user must find the cause.
  *
  * Text keys begin with their place: `brief.` is the short result, `line.` the long title, `head.` the caption's
  * headline and `tell.` a sentence under it.
@@ -14,20 +14,20 @@ import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { whyText } from '../../text/whyText.ts'
 import { agentsAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
-import { diagnoseAt, explainAt, isAppOrProcess, isSequel, type OverviewContext } from '../context.ts'
+import { diagnoseAt, explainAt, isAppOrProcess, isSequel } from '../context.ts'
 import { type OptionalTexts, presentTexts } from '../phrases.ts'
 import { unhealthyText } from '../rows/rules.ts'
 import { NORMAL_WAIT_MS } from '../scan/scan.ts'
-import { launchedTasks } from './launchTime.ts'
+import { newRunningTasks } from './launchTime.ts'
 import type { WorkloadLineParts } from './line.ts'
 import { blockedByOldText, progressText, runningCount } from './versions.ts'
 import { shortCauseText } from './why.ts'
 import { endCountsText, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
 /** The unused amount of a resource on all agents, in its own unit. */
-function totalFree({ scan, cursor }: OverviewContext, resource: string): number {
+function totalFree({ scan, moment }: WorkloadContext, resource: string): number {
   const amount = (text: string): number => quantities(resourcesOf(text)).get(resource) ?? 0
-  const free = agentsAt(scan.trace, cursor, Infinity).map(({ active, point }) =>
+  const free = agentsAt(scan.trace, moment.ordinal).map(({ active, point }) =>
     active ? Object.values(point.used).reduce((rest, used) => rest - amount(used), amount(point.total)) : 0,
   )
   return free.reduce((sum, milli) => sum + milli, 0) / 1000
@@ -39,10 +39,14 @@ function fragmentationText(context: WorkloadContext, { why, facts, agents }: Exp
   const resource = insufficientResource(why ?? '')
   // Disks are of different types, so their sum would say little.
   if (resource === undefined || resource === 'disk' || phrases.words.hidesCauses) return false
-  // An agent has enough but fails another need, or its room is held by old instances, not offered, or of a wrong role.
-  const hasBetterReason = (facts.near ?? facts.oldOn ?? facts.withheld ?? facts.unaccepted) !== undefined
-  const isAnyReservedForOthers = agents.some(({ closed }) => closed !== '')
-  if (hasBetterReason || isAnyReservedForOthers) return false
+  const betterReasons = [
+    facts.near, // The best agent fails another requirement.
+    facts.oldOn, // The app's old instances hold the room.
+    facts.withheld, // An agent has more, but does not offer it.
+    facts.unaccepted, // The room is in a role that the app does not accept.
+    agents.find(({ closed }) => closed !== ''), // Free resources are reserved for other roles.
+  ]
+  if (betterReasons.some((reason) => reason !== undefined)) return false
   const free = totalFree(context, resource)
   return free >= Number(facts.needed) && phrases.t('tell.scattered', { free: phrases.amount(resource, free) })
 }
@@ -73,11 +77,8 @@ function waitSentences(context: WorkloadContext): OptionalTexts {
   ]
 }
 
-/**
- * A chapter is named after its first lasting cause, which may begin a few seconds after the chapter. If a fault in
- * those seconds came before the cause, returns a remark with its time; otherwise an empty text.
- */
-function causeBeganText({ scan, chapter, topic, moment, phrases }: WorkloadContext, diagnosis: Diagnosis): string {
+/** If the wait is due to a fault in the chapter's first seconds, says when that was. Otherwise the text is empty. */
+function causeBeganText({ scan, chapter, topic, moment, phrases, diagnosis }: WorkloadContext): string {
   const startMs = scan.timeOf(chapter.firstOrdinal)
   const untilMs = Math.min(moment.atMs, startMs + NORMAL_WAIT_MS)
   const fault = scan.history.actions.find(
@@ -85,7 +86,7 @@ function causeBeganText({ scan, chapter, topic, moment, phrases }: WorkloadConte
   )
   if (!fault) return ''
   const before = diagnoseAt(scan, topic, { ordinal: fault.ordinal - 1, atMs: fault.atMs })
-  return before.why === diagnosis.why ? '' : phrases.t('remark.causeBegan', { at: phrases.timestamp(fault.atMs) })
+  return before.why === diagnosis?.why ? '' : phrases.t('remark.causeBegan', { at: phrases.timestamp(fault.atMs) })
 }
 
 /** Whether the deployment waits for an old instance that does not stop. */
@@ -97,7 +98,7 @@ export function isDeploymentHanging({ diagnosis }: WorkloadContext): boolean {
 function isPartlyLaunched(context: WorkloadContext): boolean {
   const { chapter } = context
   return (
-    chapter.kind === 'launch' && !isSequel(chapter) && runningCount(context) > 0 && launchedTasks(context).length > 0
+    chapter.kind === 'launch' && !isSequel(chapter) && runningCount(context) > 0 && newRunningTasks(context).length > 0
   )
 }
 
@@ -116,14 +117,13 @@ function resultWithCause({ phrases, chapter, isOver, isCauseGone }: WorkloadCont
   return phrases.t(isOver || isCauseGone ? 'brief.waited' : 'brief.waiting', { why: causeText })
 }
 
-function remarkOf(context: WorkloadContext, diagnosis: Diagnosis): string {
+function remarkOf(context: WorkloadContext): string {
   const titleSaysWhatRuns = isPartlyLaunched(context) || isDeploymentHanging(context)
   const progress = !titleSaysWhatRuns && context.counts.wanted > 0 && progressText(context)
-  return context.phrases.words.series(
-    presentTexts([progress, causeBeganText(context, diagnosis), endCountsText(context)]),
-  )
+  return context.phrases.words.series(presentTexts([progress, causeBeganText(context), endCountsText(context)]))
 }
 
+/** `diagnosis` is that of the context, which the caller has found to be present. */
 export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis): WorkloadLineParts {
   const { phrases, counts, topic } = context
   const { why } = diagnosis
@@ -132,7 +132,9 @@ export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis):
   const key = textKeyOf(context)
   // The chapter's diagram already shows a wait for a check, so the result reports the progress: "1 of 3 healthy".
   const awaitsCheck = (why === 'Unhealthy' || why === 'NotReady') && !phrases.words.hidesCauses
-  const headlineKey = hasFailedCheck(context) ? 'notServing' : awaitsCheck ? why : key
+  // These two causes have texts of their own, under their codes.
+  const waitKey = awaitsCheck ? why : key
+  const headlineKey = hasFailedCheck(context) ? 'notServing' : waitKey
   return {
     result: awaitsCheck ? phrases.t(`brief.${why}`, { running, wanted }) : resultWithCause(context, causeText),
     statement: (name) => phrases.t(`line.${key}`, { name, why: causeText, count: running, wanted }),
@@ -140,7 +142,7 @@ export function describeWaiting(context: WorkloadContext, diagnosis: Diagnosis):
     outcome: 'waiting',
     why: () => why,
     isTrouble: true,
-    remark: remarkOf(context, diagnosis),
+    remark: remarkOf(context),
     sentences: () => waitSentences(context),
   }
 }

@@ -37,7 +37,7 @@ interface WorkloadStatus {
 /** The input of the summary. `cursor` is the record of `moment`, so a final summary stays; `events` may be later. */
 export interface WorkloadContext extends LineContext, WorkloadStatus {
   readonly topic: Topic
-  readonly counts: Pick<InstanceCounts, 'wanted' | 'running' | 'confirmed' | 'old' | 'presence'>
+  readonly counts: Pick<InstanceCounts, 'wanted' | 'running' | 'confirmedRunning' | 'old' | 'presence'>
   /** Whether the chapter has ended, so that its line is final. */
   readonly isOver: boolean
 }
@@ -59,7 +59,7 @@ export function workloadStatusAt(scan: Scan, chapter: ChapterLog, cursor: number
   // An interrupted chapter was ended by the next one before it had an outcome, so its state is found below.
   if (end && end.state !== 'interrupted') return { state: end.state, moment }
   const counts = instanceCountsAt(topic, moment.ordinal)
-  const isRequestAccepted = moment.ordinal >= chapter.openedOrdinal
+  const isRequestAccepted = moment.ordinal >= chapter.currentSinceOrdinal
   if (!isRequestAccepted || !counts) return { state: 'requested', moment }
   const query = { scan, chapter, topic, now: moment, isOver: end !== null }
   if (isFailing(query)) return { state: 'failing', moment }

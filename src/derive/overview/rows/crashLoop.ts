@@ -24,9 +24,9 @@ export function failedRetryPredicate(chapter: ChapterLog, cursor: number): (even
   const failures = eventsUntil(chapter.failures, cursor)
   const [firstFailure] = failures
   if (!firstFailure) return () => false
-  const retriedTasks = tasksOf(failures).filter((task) => task.accepted > firstFailure.ordinal)
+  const retriedTasks = tasksOf(failures).filter((task) => task.acceptOrdinal > firstFailure.ordinal)
   const retriedLaunches = new Set(retriedTasks.map(launchKey))
-  const lastRetryOrdinal = retriedTasks.reduce((last, task) => Math.max(last, task.accepted), 0)
+  const lastRetryOrdinal = retriedTasks.reduce((last, task) => Math.max(last, task.acceptOrdinal), 0)
   return (event) => {
     if (event.task) return retriedLaunches.has(launchKey(event.task))
     // Other events count if they lie between the first failure and the last retry. A decline counts if its offer does.

@@ -30,7 +30,7 @@ function longWaitNote(
 ): ChapterEvent | null {
   const { kind, round, status, task, messages } = previous
   const ordinal = firstOrdinalAtTime(scan, scan.timeOf(previous.ordinal) + NORMAL_WAIT_MS)
-  if (!chapter.topic || ordinal > maxOrdinal || ordinal < chapter.openedOrdinal) return null
+  if (!chapter.topic || ordinal > maxOrdinal || ordinal < chapter.currentSinceOrdinal) return null
   const isDeclinedOffer = kind === 'offer' && ordinalsUntil(round?.declines ?? [], ordinal).length > 0
   const isExplainedByRow = isDeclinedOffer || EVENT_TRAITS[kind].explainsPause
   if (isExplainedByRow || !hasTooFewRunning(chapter.topic, ordinal)) return null

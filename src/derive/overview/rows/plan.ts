@@ -139,14 +139,14 @@ class Planner {
   private canMerge(row: RowPlan, event: ChapterEvent): boolean {
     const { kind, round } = event
     // Kinds such as registrations merge however far apart they are, but only once per subject.
-    if (EVENT_TRAITS[kind].rows === 'merged') return this.isNewSubject(event) && !this.isLateSubscribe(row, event)
+    if (this.rowRule(row, event) === 'merged') return this.isNewSubject(event)
     const maxPauseMs = this.chapter.origin === 'start' ? PARALLEL_AT_START_MS : PARALLEL_MS
     if (row.folded.length > 0 || this.pauseMs(row, event) > maxPauseMs) return false
     // An offer among competing frameworks has its own DRF order, and no agent's resources may be summed twice.
-    if (kind === 'offer' && round) return !round.isContested && this.newAgentCount(row, event) === round.size
+    if (kind === 'offer' && round) return !round.isContested && this.repeatsNoAgent(row, round)
     // Declines share a row only if the offers that they answer do.
     if (kind === 'decline') return this.rowOfRound(round, 'offer') === this.rowOfRound(row.events[0].round, 'offer')
-    // These notes each show their own duration or DRF order.
+    // These notes each show their own numbers: the time until the next allocation, a wait's length, a DRF order.
     return !isKind(kind, 'round', 'wait', 'compare')
   }
 
@@ -156,8 +156,7 @@ class Planner {
     if (this.chapter.origin === 'contest') return Infinity
     // A chapter about offers that nobody needs shows the DRF order once.
     if (this.chapter.origin === 'idle' && event.kind === 'compare') return 1
-    const isSingleRowKind = EVENT_TRAITS[event.kind].rows !== undefined
-    return isSingleRowKind && !this.isLateSubscribe(lastRow, event) ? 1 : MAX_SIMILAR_ROWS
+    return this.rowRule(lastRow, event) === 'several' ? MAX_SIMILAR_ROWS : 1
   }
 
   /** The reason under which an event is counted that would exceed `maxRows`. */
@@ -166,9 +165,12 @@ class Planner {
     return this.chapter.origin === 'idle' && isPartOfRound(event.kind) ? 'unusedOffers' : 'tooManyRows'
   }
 
-  /** After a failover, Marathon subscribes much later than other frameworks, and gets a row of its own. */
-  private isLateSubscribe(row: RowPlan, event: ChapterEvent): boolean {
-    return event.kind === 'subscribe' && this.pauseMs(row, event) >= NORMAL_WAIT_MS && this.isNewSubject(event)
+  /** Whether similar events that are far apart are merged into one row, shown once and counted, or get several rows. */
+  private rowRule(row: RowPlan, event: ChapterEvent): 'merged' | 'once' | 'several' {
+    // After a failover, Marathon subscribes much later than other frameworks, and gets a row of its own.
+    const isLateSubscribe = event.kind === 'subscribe' && this.pauseMs(row, event) >= NORMAL_WAIT_MS
+    if (isLateSubscribe && this.isNewSubject(event)) return 'several'
+    return EVENT_TRAITS[event.kind].rows ?? 'several'
   }
 
   private isNewSubject({ kind, subject }: ChapterEvent): boolean {
@@ -197,9 +199,10 @@ class Planner {
     return getOrAdd(this.agentsByOfferRow, row, () => new Set(this.offeredAgents(row.events[0])))
   }
 
-  private newAgentCount(row: RowPlan, offer: ChapterEvent): number {
+  /** Whether each offer of a round would add another agent to the row. */
+  private repeatsNoAgent(row: RowPlan, { offers, size }: OfferRound): boolean {
     const known = this.agentsOfOfferRow(row)
-    return new Set(this.offeredAgents(offer).filter((agent) => !known.has(agent))).size
+    return new Set(offers.map(({ agent }) => agent).filter((agent) => !known.has(agent))).size === size
   }
 }
 

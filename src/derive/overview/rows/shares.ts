@@ -44,7 +44,7 @@ export function grantIndexesOf({ scan }: OverviewContext, round: OfferRound): re
 export function orderForGrant({ scan }: OverviewContext, allocation: number, grant: number): GrantOrder | null {
   const order = drfOrderForGrant(scan.trace, allocation, grant)
   if (!order) return null
-  const entries = order.entries.map((one) => ({ ...one, framework: scan.history.frameworkWithName(one.framework) }))
+  const entries = order.entries.map((one) => ({ ...one, framework: scan.history.frameworkIdOfName(one.framework) }))
   return { ...order, entries }
 }
 

@@ -201,9 +201,11 @@ function failedAgainRow(context: RowContext): RowTexts {
   const task = firstEvent.task as Task
   const step = taskStepAt(task, firstEvent.ordinal)
   const name = phrases.topicName(scan.taskLog(task).topic)
-  const timerOrdinal = eventsUntil(chapter.events, task.accepted).findLast(({ kind }) => kind === 'backoff')?.ordinal
+  const timerOrdinal = eventsUntil(chapter.events, task.acceptOrdinal).findLast(
+    ({ kind }) => kind === 'backoff',
+  )?.ordinal
   const delayMs = timerOrdinal === undefined ? 0 : context.scan.delayMs(timerOrdinal)
-  const offerMs = timerOrdinal === undefined ? 0 : scan.timeOf(task.accepted) - scan.timeOf(timerOrdinal) - delayMs
+  const offerMs = timerOrdinal === undefined ? 0 : scan.timeOf(task.acceptOrdinal) - scan.timeOf(timerOrdinal) - delayMs
   const times = { time: phrases.duration(delayMs), more: phrases.duration(offerMs) }
   // `offerMs` is the wait for an offer after the backoff. Below 100 ms it is not worth a mention.
   const waited = delayMs > 0 && phrases.t(offerMs >= 100 ? 'tell.failedAgain.offer' : 'tell.failedAgain', times)

@@ -12,7 +12,7 @@ import type { ActionOf } from '#model/scenario/types.ts'
 import type { Task } from '../../history/types.ts'
 import { isAppOrProcess } from '../context.ts'
 import { hasEnded } from '../facts.ts'
-import { addEvent, hasTopic, makeCurrent, openChapter } from './chapters.ts'
+import { addEvent, hasTopic, makeCurrent, createChapter } from './chapters.ts'
 import { linkEndOf, linkIdOf } from './latestChapters.ts'
 import { appOfAction, groupOfAction, normalizeRequestAction } from './requests.ts'
 import type { Scan } from './scan.ts'
@@ -45,7 +45,7 @@ export function scanAction(scan: Scan, ordinal: number): void {
   const [task] = tasks
   const chapter = chapterOfAgentsAddedTogether(scan, action, ordinal) ?? openActionChapter(scan, action, task, ordinal)
   addEvent(chapter, { ordinal, kind: 'action', ...(task && { task }) })
-  scan.latest.action = chapter
+  scan.latest.actionChapter = chapter
   if (!wasCarriedOut(action)) return
   // The chapter gets the records that the action causes, and side effects in the same instant, such as a rescind.
   scan.causes.actions.set(ordinal, chapter)
@@ -59,7 +59,7 @@ export function scanAction(scan: Scan, ordinal: number): void {
 function addRoutineCall(scan: Scan, action: ActionBody, callType: string, ordinal: number): void {
   const framework = String(action['framework'])
   const chapter = getOrAdd(scan.latest.routineCalls, `${callType} ${framework}`, () =>
-    openChapter(scan, ordinal, { kind: 'other', origin: 'action', subject: framework, action }),
+    createChapter(scan, ordinal, { kind: 'other', origin: 'action', subject: framework, action }),
   )
   addEvent(chapter, { ordinal, kind: 'action', subject: framework, isSkippedByNext: true })
 }
@@ -75,7 +75,7 @@ function tasksNamedBy(scan: Scan, { task: name, executor, framework }: ActionBod
 }
 
 function chapterOfAgentsAddedTogether(scan: Scan, action: ActionBody, ordinal: number): ChapterLog | null {
-  const last = scan.latest.action
+  const last = scan.latest.actionChapter
   const addsAgent = (one: ActionBody | null): boolean => one?.do === 'addAgent' && wasCarriedOut(one)
   if (!last || !addsAgent(action) || !addsAgent(last.action)) return null
   return scan.timeOf(last.firstOrdinal) === scan.timeOf(ordinal) ? last : null
@@ -87,7 +87,7 @@ function openActionChapter(scan: Scan, action: ActionBody, task: Task | undefine
   // Updating an app that does not exist yet creates it.
   const createsApp = action.do === 'updateApp' && topic?.chapter === null && topic.tasks.length === 0
   const kind = createsApp ? 'launch' : TRAITS[action.do].kind
-  return openChapter(scan, ordinal, { kind, origin: 'action', subject, action, topic })
+  return createChapter(scan, ordinal, { kind, origin: 'action', subject, action, topic })
 }
 
 function ensureTopic(scan: Scan, action: ActionBody, task: Task | undefined): Topic | null {
@@ -131,7 +131,7 @@ function claimComponents(scan: Scan, chapter: ChapterLog, action: ActionBody): v
   const part = TRAITS[action.do].subject
   if (part === 'master') latest.masterAction = chapter
   if (part === 'role') latest.roleChange = chapter
-  if (part === 'offer') latest.manualAnswers.set(String(action['framework']), chapter)
+  if (part === 'offer') latest.manualAnswerChapters.set(String(action['framework']), chapter)
   if (part === 'scheduler') latest.setAbout('framework', String(action['framework']), chapter)
   if (part === 'agentUse') latest.operatorCalls.set(agentIdOf(action), chapter)
   if (part === 'agent' || part === 'machine' || part === 'daemon') latest.setAbout('agent', agentIdOf(action), chapter)

@@ -15,10 +15,10 @@ import { isLooping } from '../../why/failures.ts'
 import { appSeriesOfTopic, isAppOrProcess, toTraceMoment, unplacedCountAt } from '../context.ts'
 import { instanceCountsAt, isServing, taskStepAt, type TopicCounts } from '../facts.ts'
 import { hasFailedRepeatedly, stableAfterMs } from '../waits.ts'
-import { addEvent, beginChapter, endChapter, isOver, reopenChapter } from './chapters.ts'
+import { addEvent, beginNextChapter, endChapter, isOver, reopenChapter } from './chapters.ts'
 import { isExplainedAsWaiting } from './explained.ts'
 import { chapterEndAt, type Check, type Scan } from './scan.ts'
-import { beginAtLoss } from './taskSteps.ts'
+import { beginAtIncident } from './taskSteps.ts'
 import type { Moment, Topic, TopicChapter } from './types.ts'
 
 /**
@@ -77,7 +77,7 @@ function hasStopped({ moment }: Check, chapter: TopicChapter, { presence }: Topi
   const { tasks, workload } = chapter.topic
   // When a destroyed app is submitted again, its old counts may last until after Marathon's answer.
   const countsOrdinal = stepAt(workload?.counts ?? [], moment.ordinal)?.ordinal ?? 0
-  if (chapter.kind === 'launch' && presence !== 'present' && countsOrdinal < chapter.openedOrdinal) return false
+  if (chapter.kind === 'launch' && presence !== 'present' && countsOrdinal < chapter.currentSinceOrdinal) return false
   const states = tasks.flatMap((task) => taskStepAt(task, moment.ordinal)?.state ?? [])
   const remaining = states.filter((state) => state !== 'ended')
   // Unreachable tasks cannot be killed, so they are not awaited.
@@ -130,7 +130,7 @@ function addRecoverySequel(check: Check, chapter: TopicChapter): void {
   const recovery = lastFailure ? momentOfRecovery(check, chapter.topic, lastFailure.ordinal) : check.moment
   const launchOrdinal = lastFailure ? startOfLastLaunch(chapter, lastFailure.ordinal + 1) : null
   const fromOrdinal = Math.min(launchOrdinal ?? Infinity, recovery.ordinal)
-  const sequel = beginChapter(scan, chapter.topic, ordinal, { origin: 'sequel', fromOrdinal })
+  const sequel = beginNextChapter(scan, chapter.topic, ordinal, { origin: 'sequel', fromOrdinal })
   if (launchOrdinal === null) addEvent(sequel, { ordinal, kind: 'runsAgain' })
   endChapter(sequel, ordinal, { ...recovery, state: 'running' })
 }
@@ -140,7 +140,7 @@ export function continueIfWaitEnded(scan: Scan, topic: Topic, ordinal: number): 
   const { chapter } = topic
   if (!chapter?.wait || isOver(chapter) || unplacedCountAt(scan, topic, ordinal) > 0) return
   const fromOrdinal = startOfLastLaunch(chapter, chapter.wait.ordinal) ?? ordinal
-  beginChapter(scan, topic, ordinal, { origin: 'sequel', fromOrdinal })
+  beginNextChapter(scan, topic, ordinal, { origin: 'sequel', fromOrdinal })
 }
 
 /** A job's chapter is over once its tasks run. The end of its last task gets a sequel, unless the job was short. */
@@ -152,5 +152,5 @@ export function continueIfJobEnded(scan: Scan, task: Task, ordinal: number): voi
   const wasShort = scan.timeOf(ordinal) - end.atMs < stableAfterMs(scan, chapter, ordinal)
   const wasEndedByAction = targetedBy !== null
   if (wasShort && !wasEndedByAction) reopenChapter(chapter, ordinal)
-  else beginAtLoss(scan, task, ordinal, 'sequel')
+  else beginAtIncident(scan, task, ordinal, 'sequel')
 }

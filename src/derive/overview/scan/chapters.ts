@@ -1,5 +1,5 @@
 /**
- * Opens, fills and ends the Overview's chapters. A chapter is one cause and its outcome. Each app or job (a topic) has a
+ * Creates, fills and ends the Overview's chapters, each one cause and its outcome. Each app or job (a topic) has a
  * series of chapters, of which the current one, `topic.chapter`, gets its new events. An ordinal is the index of a trace
  * record; the parameter `ordinal` is always the record being read, from which on the change is visible in playback.
  */
@@ -11,7 +11,8 @@ import type { ChapterEnd, ChapterEvent, ChapterLog, Topic, TopicChapter } from '
 type NewChapter = Pick<ChapterLog, 'kind' | 'origin' | 'subject'> & Partial<ChapterLog>
 export type NewEvent = Omit<ChapterEvent, 'messages' | 'isSkippedByNext'> & Partial<ChapterEvent>
 
-export function openChapter(scan: Scan, ordinal: number, fields: NewChapter): ChapterLog {
+/** Adds a chapter that begins at `firstOrdinal`, which may be in the past. Playback lists it from `ordinal` on. */
+export function createChapter(scan: Scan, ordinal: number, fields: NewChapter): ChapterLog {
   const firstOrdinal = fields.firstOrdinal ?? ordinal
   const plainId = `${fields.origin}-${firstOrdinal}`
   const chapter: ChapterLog = {
@@ -24,7 +25,7 @@ export function openChapter(scan: Scan, ordinal: number, fields: NewChapter): Ch
     root: fields.root ?? null,
     firstOrdinal,
     listedOrdinal: ordinal,
-    openedOrdinal: Infinity,
+    currentSinceOrdinal: Infinity, // Until `makeCurrent`.
     changeOrdinals: [ordinal],
     events: [],
     children: [],
@@ -65,13 +66,9 @@ export function markChanged(chapter: ChapterLog, ordinal: number): void {
   if ((chapter.changeOrdinals.at(-1) as number) < ordinal) chapter.changeOrdinals.push(ordinal)
 }
 
-/** The last parameter overrides the event's own flag, for an event that several chapters show. */
-export function addEvent(
-  chapter: ChapterLog,
-  event: NewEvent,
-  { isSkippedByNext = false }: Partial<ChapterEvent> = event,
-): void {
-  const { ordinal, kind, messages = NO_MESSAGES, subject, task, status, round, sinceOrdinal } = event
+export function addEvent(chapter: ChapterLog, event: NewEvent): void {
+  const { ordinal, kind, subject, task, status, round, sinceOrdinal } = event
+  const { messages = NO_MESSAGES, isSkippedByNext = false } = event
   // All events get the same fields, which keeps the loops over them fast. The cast allows those that are undefined.
   const fields = { ordinal, kind, messages, isSkippedByNext, subject, task, status, round, sinceOrdinal }
   chapter.events.push(fields as ChapterEvent)
@@ -119,7 +116,7 @@ export function makeCurrent(scan: Scan, chapter: TopicChapter, ordinal: number, 
   topic.chapter = chapter
   topic.pendingChapter = null
   topic.cachedDemand = null
-  chapter.openedOrdinal = fromOrdinal
+  chapter.currentSinceOrdinal = fromOrdinal
   markChanged(chapter, ordinal)
   scan.topics.dueForCheck.add(topic)
 }
@@ -140,8 +137,8 @@ interface Beginning {
   readonly kind?: ChapterKind
 }
 
-/** Opens a chapter that has no action of its own, and makes it the topic's current one. */
-export function beginChapter(scan: Scan, topic: Topic, ordinal: number, beginning: Beginning): TopicChapter {
+/** Creates a chapter that has no action of its own, and makes it the topic's current one. */
+export function beginNextChapter(scan: Scan, topic: Topic, ordinal: number, beginning: Beginning): TopicChapter {
   const { origin, fromOrdinal = ordinal } = beginning
   const root = origin === 'sequel' && topic.chapter ? rootChapterOf(topic.chapter) : null
   const demandKind = topic.chapter && isAppOrProcess(topic) ? 'change' : 'launch'
@@ -149,7 +146,7 @@ export function beginChapter(scan: Scan, topic: Topic, ordinal: number, beginnin
   const subject = topic.id || topic.framework
   const fields = { kind, origin, subject, topic, root, firstOrdinal: fromOrdinal }
   // The cast holds because a topic is passed.
-  const chapter = openChapter(scan, ordinal, fields) as TopicChapter
+  const chapter = createChapter(scan, ordinal, fields) as TopicChapter
   makeCurrent(scan, chapter, ordinal, fromOrdinal)
   return chapter
 }

@@ -3,7 +3,7 @@
  * the action that explains it, or to the chapter about the start of the cluster. An agent or a framework that joins or
  * leaves without an action gets a chapter of its own. `ordinal` is the index of the trace record being read.
  */
-import { addEvent, msSinceLastEvent, openChapter } from './chapters.ts'
+import { addEvent, msSinceLastEvent, createChapter } from './chapters.ts'
 import type { ClusterEventKind } from './eventKinds.ts'
 import type { MemberKind } from './latestChapters.ts'
 import type { Scan } from './scan.ts'
@@ -31,7 +31,7 @@ export function showIfExplained(
   if (!chapter) return
   const isMessage = scan.trace.typeOf(ordinal) === 'sent'
   // Once the user has acted, the playback's Next button does not return to the start for a scheduler's SUPPRESS.
-  const isSkippedByNext = kind === 'suppress' && chapter.origin === 'start' && scan.latest.action !== null
+  const isSkippedByNext = kind === 'suppress' && chapter.origin === 'start' && scan.latest.actionChapter !== null
   addEvent(chapter, { ordinal, kind, messages: isMessage ? [ordinal] : [], subject, isSkippedByNext })
   // These two let the consequences of the event find the same chapter.
   scan.latest.active = chapter
@@ -39,7 +39,7 @@ export function showIfExplained(
 }
 
 export function openLeaveChapter(scan: Scan, ordinal: number, kind: MemberKind, id: string): ChapterLog {
-  const chapter = openChapter(scan, ordinal, { kind: 'fault', origin: 'leave', subject: id })
+  const chapter = createChapter(scan, ordinal, { kind: 'fault', origin: 'leave', subject: id })
   scan.latest.setAbout(kind, id, chapter)
   return chapter
 }
@@ -47,7 +47,7 @@ export function openLeaveChapter(scan: Scan, ordinal: number, kind: MemberKind, 
 function ensureJoinChapter(scan: Scan, ordinal: number, kind: MemberKind, id: string): ChapterLog {
   const { latest } = scan
   if (!latest.join || scan.timeOf(ordinal) - scan.timeOf(latest.join.firstOrdinal) > TOGETHER_MS)
-    latest.join = openChapter(scan, ordinal, { kind: 'other', origin: 'join', subject: id })
+    latest.join = createChapter(scan, ordinal, { kind: 'other', origin: 'join', subject: id })
   latest.setAbout(kind, id, latest.join)
   return latest.join
 }
@@ -73,6 +73,6 @@ export function chapterActiveNow(scan: Scan, ordinal: number): ChapterLog | null
 }
 
 /** The chapter of the latest change of a weight or a quota, if a record follows from that change. */
-export function roleChangeBehind({ latest, causes }: Scan, ordinal: number): ChapterLog | null {
+export function roleChangeChapterBehind({ latest, causes }: Scan, ordinal: number): ChapterLog | null {
   return causes.chapterBehind(ordinal) === latest.roleChange ? latest.roleChange : null
 }

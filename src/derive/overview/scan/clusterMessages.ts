@@ -12,7 +12,7 @@ import {
   ensureRegistrationChapter,
   isClusterStarting,
   openLeaveChapter,
-  roleChangeBehind,
+  roleChangeChapterBehind,
   showIfExplained,
 } from './cluster.ts'
 import type { ClusterEventKind } from './eventKinds.ts'
@@ -139,6 +139,6 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
 
 /** A new weight or quota has reached the allocator. */
 export function scanRoleChangeArrival(scan: Scan, ordinal: number): void {
-  const chapter = roleChangeBehind(scan, ordinal)
+  const chapter = roleChangeChapterBehind(scan, ordinal)
   if (chapter) addEvent(chapter, { ordinal, kind: 'applied' })
 }

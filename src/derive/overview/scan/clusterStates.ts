@@ -72,7 +72,7 @@ export function scanMasterView(scan: Scan, ordinal: number): void {
   const change = stateChangeAt(scan.trace, ordinal)
   const [, kind, name = ''] = MASTER_VIEW.exec(change.machine) ?? []
   if (kind === 'agent') scanAgentState(scan, ordinal, name, change)
-  if (kind === 'framework') scanFrameworkState(scan, ordinal, scan.history.frameworkWithName(name), change)
+  if (kind === 'framework') scanFrameworkState(scan, ordinal, scan.history.frameworkIdOfName(name), change)
 }
 
 export function scanMasterLeads(scan: Scan, ordinal: number): void {

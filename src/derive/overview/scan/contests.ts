@@ -11,13 +11,13 @@
 import { insufficientScalars } from '#model/demand.ts'
 import { resourcesOf } from '#model/resources.ts'
 import { type SorterEntry, type SortersPoint, sortersSeries } from '#model/trace/series.ts'
-import { addEvent, isBegunByUser, openChapter } from './chapters.ts'
+import { addEvent, isBegunByUser, createChapter } from './chapters.ts'
 import { demandAt, type OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
 import type { ChapterLog, Topic } from './types.ts'
 
 /** For this long the user is taken to follow an action, and Next does not stop for unrelated offers. */
-export const ATTENTION_MS = 15_000
+export const USER_ATTENTION_MS = 15_000
 
 /** The frameworks that want offers, below an entry of the allocator's tree of roles. */
 function contendersIn({ name, children, idle }: SorterEntry): readonly string[] {
@@ -38,7 +38,7 @@ export function hasSeveralContenders({ trace, frameworks }: Scan, allocationOrdi
 /** Shows a round in a chapter that is about the offers themselves, and so also follows the answers. */
 export function showRound(chapter: ChapterLog, round: OfferRound, { isSkippedByNext = false } = {}): void {
   round.chapters.push(chapter)
-  addEvent(chapter, round.toEvent(), { isSkippedByNext })
+  addEvent(chapter, { ...round.toEvent(), isSkippedByNext })
 }
 
 export class Contests {
@@ -76,7 +76,7 @@ export class Contests {
 
   onDecline(round: OfferRound): void {
     if (!round.contestChapter || round.declines.length !== round.size) return
-    this.declinedAfterAction.set(round.signature, this.scan.latest.action)
+    this.declinedAfterAction.set(round.signature, this.scan.latest.actionChapter)
   }
 
   /** Opens the chapter for the allocation of a usable round, with the rounds that have been filed so far. */
@@ -99,20 +99,20 @@ export class Contests {
 
   private openOfferChapter(origin: 'contest' | 'idle', round: OfferRound, ordinal: number): ChapterLog {
     const { framework: subject, allocationOrdinal: firstOrdinal } = round
-    return openChapter(this.scan, ordinal, { kind: 'offer', origin, subject, firstOrdinal })
+    return createChapter(this.scan, ordinal, { kind: 'offer', origin, subject, firstOrdinal })
   }
 
   /** Whether an agent or a framework has joined, or there has been both an action and a contest. */
   private hasSituationChangedSince(chapter: ChapterLog): boolean {
-    const { join, action } = this.scan.latest
+    const { join, actionChapter } = this.scan.latest
     const isLater = (other: ChapterLog | null): boolean => other !== null && other.firstOrdinal > chapter.firstOrdinal
-    return isLater(join) || (isLater(action) && isLater(this.lastContestChapter))
+    return isLater(join) || (isLater(actionChapter) && isLater(this.lastContestChapter))
   }
 
   private isSoonAfterAction(round: OfferRound): boolean {
     const { scan } = this
-    const { action } = scan.latest
-    return action !== null && scan.timeOf(round.sentOrdinal) - scan.timeOf(action.firstOrdinal) < ATTENTION_MS
+    const chapter = scan.latest.actionChapter
+    return chapter !== null && scan.timeOf(round.sentOrdinal) - scan.timeOf(chapter.firstOrdinal) < USER_ATTENTION_MS
   }
 
   /** Whether an offer is large enough for a topic. Constraints are not checked, but a repeated refusal is foreseen. */
@@ -129,6 +129,6 @@ export class Contests {
   private wasDeclinedSinceLastAction(round: OfferRound): boolean {
     const { scan, declinedAfterAction } = this
     if (declinedAfterAction.size === 0) return false
-    return declinedAfterAction.get(round.signature) === scan.latest.action
+    return declinedAfterAction.get(round.signature) === scan.latest.actionChapter
   }
 }

@@ -40,7 +40,7 @@ export function newestOf(...chapters: readonly (ChapterLog | null)[]): ChapterLo
 
 export class LatestChapters {
   /** The chapter of the latest action of any kind. */
-  action: ChapterLog | null = null
+  actionChapter: ChapterLog | null = null
   /** The chapter that last got an action with an effect, or an event of the master, an agent or a framework. */
   active: ChapterLog | null = null
   /** The latest action on the master, such as a crash or a restart. */
@@ -52,7 +52,7 @@ export class LatestChapters {
   /** The chapter in which an agent last came back from an outage. */
   agentReturn: ChapterLog | null = null
   /** By framework: an action that answers an offer by hand, until that offer is made. */
-  readonly manualAnswers = new Map<string, ChapterLog>()
+  readonly manualAnswerChapters = new Map<string, ChapterLog>()
   /** By call type and framework: the chapter that collects an outside scheduler's routine calls. */
   readonly routineCalls = new Map<string, ChapterLog>()
   /** By agent: the latest call of an operator, such as a drain. It is kept apart from the agent's outages. */

@@ -9,7 +9,7 @@ import { appOfId } from '#model/taskOwner.ts'
 import { stateChangeAt } from '../../history/records.ts'
 import { unplacedCountAt } from '../context.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
-import { addEvent, beginChapter, isOver, type NewEvent } from './chapters.ts'
+import { addEvent, beginNextChapter, isOver, type NewEvent } from './chapters.ts'
 import type { OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
 import { addLaunchEvent, type TaskEvent } from './taskEvents.ts'
@@ -45,7 +45,7 @@ export function scanReservation(
   const offer = round?.offers.find(({ id }) => id === offerIds[0])
   const event: NewEvent = { ordinal, kind, messages: [ordinal], subject: offer?.agent ?? '' }
   if (appChapter) addEvent(appChapter, event)
-  for (const chapter of round?.chapters ?? []) addEvent(chapter, event, { isSkippedByNext: appChapter !== null })
+  for (const chapter of round?.chapters ?? []) addEvent(chapter, { ...event, isSkippedByNext: appChapter !== null })
 }
 
 /** The chapters of the actions with which the user has sent this ACCEPT, or has answered its offer by hand. */
@@ -63,7 +63,7 @@ function updateTopicForLaunch(scan: Scan, topic: Topic, ordinal: number): void {
   }
   // A scheduler outside the simulator does not reveal what it wants, so the launch itself begins its next chapter.
   if (topic.kind === 'outside' && topic.chapter && isOver(topic.chapter))
-    beginChapter(scan, topic, ordinal, { origin: 'demand' })
+    beginNextChapter(scan, topic, ordinal, { origin: 'demand' })
 }
 
 /** An ACCEPT that launches tasks. */
@@ -79,7 +79,7 @@ export function scanLaunches(scan: Scan, ordinal: number, round?: OfferRound): v
     const event: TaskEvent = { ordinal, kind: 'accept', messages: [ordinal], task, ...(round && { round }) }
     const shownIn = addLaunchEvent(scan, event)
     for (const chapter of manualChapters)
-      if (!shownIn.includes(chapter)) addEvent(chapter, event, { isSkippedByNext: true })
+      if (!shownIn.includes(chapter)) addEvent(chapter, { ...event, isSkippedByNext: true })
   }
 }
 

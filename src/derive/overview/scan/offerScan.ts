@@ -15,8 +15,8 @@ import { fieldOf } from '#base/json.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import { unplacedCountAt } from '../context.ts'
 import { addEvent, isBegunByUser, markChanged, msSinceLastEvent, promotePendingChapter } from './chapters.ts'
-import { chapterActiveNow, isClusterStarting, roleChangeBehind } from './cluster.ts'
-import { ATTENTION_MS, Contests, hasSeveralContenders, showRound } from './contests.ts'
+import { chapterActiveNow, isClusterStarting, roleChangeChapterBehind } from './cluster.ts'
+import { USER_ATTENTION_MS, Contests, hasSeveralContenders, showRound } from './contests.ts'
 import { scanLaunches, scanReservation } from './launches.ts'
 import { OfferRound } from './offers.ts'
 import type { Scan } from './scan.ts'
@@ -28,21 +28,22 @@ function offersAgent(round: OfferRound, agent: unknown): boolean {
   return round.offers.some((offer) => offer.agent === agent)
 }
 
-/** Whether the user has acted on another topic since this chapter's first offer, and is still following that. */
+/** Whether the user has acted on another topic since this chapter's first offer, and that chapter is still busy. */
 function hasUserMovedOn(scan: Scan, chapter: ChapterLog, ordinal: number): boolean {
-  const actionChapter = scan.latest.action
-  if (!actionChapter?.topic || msSinceLastEvent(scan, actionChapter, ordinal) >= ATTENTION_MS) return false
+  const { actionChapter } = scan.latest
+  if (!actionChapter?.topic || msSinceLastEvent(scan, actionChapter, ordinal) >= USER_ATTENTION_MS) return false
   const firstOffer = chapter.events.find(({ kind }) => kind === 'offer')
   return firstOffer !== undefined && firstOffer.ordinal < actionChapter.firstOrdinal
 }
 
 function showInTopicChapter(scan: Scan, topic: Topic, round: OfferRound): void {
+  // A request that is still unanswered must have been accepted, so its chapter becomes `topic.chapter`.
   promotePendingChapter(scan, topic, round.sentOrdinal)
   const { chapter } = topic
   if (!chapter) return
   const stopsInContestChapter = round.contestChapter !== null && !isBegunByUser(chapter)
   const isSkippedByNext = stopsInContestChapter || hasUserMovedOn(scan, chapter, round.sentOrdinal)
-  addEvent(chapter, round.toEvent(), { isSkippedByNext })
+  addEvent(chapter, { ...round.toEvent(), isSkippedByNext })
 }
 
 function recordAnswer(round: OfferRound | undefined, list: 'declines' | 'accepts' | 'rescinds', ordinal: number): void {
@@ -85,11 +86,12 @@ export class OfferScan {
     const topics = scan.topics
       .needingOffers(round.framework)
       .filter((topic) => topic.kind !== 'process' || unplacedCountAt(scan, topic, ordinal) > 0)
+    // The four cases of the header, in order. Case 1 may set `round.contestChapter`; 1 and 3 add to `round.chapters`.
     if (round.isContested) this.contests.addRound(round, topics)
     for (const topic of topics) showInTopicChapter(scan, topic, round)
-    const manualAnswer = scan.latest.manualAnswers.get(round.framework)
+    const manualAnswer = scan.latest.manualAnswerChapters.get(round.framework)
     if (manualAnswer && offersAgent(round, manualAnswer.action?.['agent'])) {
-      scan.latest.manualAnswers.delete(round.framework)
+      scan.latest.manualAnswerChapters.delete(round.framework)
       showRound(manualAnswer, round, { isSkippedByNext: topics.length > 0 })
     }
     if (topics.length === 0 && round.chapters.length === 0) this.showUnneededRound(round)
@@ -97,22 +99,22 @@ export class OfferScan {
 
   private showUnneededRound(round: OfferRound): void {
     const { scan } = this
-    const actionChapter = scan.latest.action
+    const { actionChapter } = scan.latest
     if (actionChapter && this.isFirstResultOf(actionChapter, round)) return showRound(actionChapter, round)
     if (!isClusterStarting(scan, round.sentOrdinal)) return
     const hasHadWork = scan.chapters.some(({ topic }) => topic?.framework === round.framework)
     if (!hasHadWork) showRound(scan.startChapter, round)
   }
 
-  /** Whether a round is its framework's first since the action made it revive, or its first with the added agent. */
-  private isFirstResultOf(actionChapter: ChapterLog, round: OfferRound): boolean {
-    const { action, events } = actionChapter
-    const hasRevived = action?.['framework'] === round.framework && events.some(({ kind }) => kind === 'revive')
-    const isResult = (one: OfferRound): boolean =>
-      hasRevived || (action?.do === 'addAgent' && offersAgent(one, fieldOf(action['agent'], 'id')))
-    if (!isResult(round)) return false
+  /** Whether a round is the first that an action has brought its framework: after a revive, or with an added agent. */
+  private isFirstResultOf({ action, events, firstOrdinal }: ChapterLog, round: OfferRound): boolean {
     const rounds = this.roundsByFramework.get(round.framework) ?? []
-    return round === rounds.find((one) => one.sentOrdinal > actionChapter.firstOrdinal && isResult(one))
+    const isAfterAction = ({ sentOrdinal }: OfferRound): boolean => sentOrdinal > firstOrdinal
+    const hasRevived = action?.['framework'] === round.framework && events.some(({ kind }) => kind === 'revive')
+    if (hasRevived) return round === rounds.find(isAfterAction)
+    if (action?.do !== 'addAgent') return false
+    const hasAddedAgent = (one: OfferRound): boolean => offersAgent(one, fieldOf(action['agent'], 'id'))
+    return hasAddedAgent(round) && round === rounds.find((one) => isAfterAction(one) && hasAddedAgent(one))
   }
 
   private findRoundWithOffer(framework: string, offerId: string | undefined): OfferRound | undefined {
@@ -159,7 +161,7 @@ export class OfferScan {
     if (scan.senderOf(ordinal) !== 'master') return
     const framework = scan.receivingFramework(ordinal)
     // Most events rescind offers in the same instant. A new weight or quota does so once the master has stored it.
-    const chapter = chapterActiveNow(scan, ordinal) ?? roleChangeBehind(scan, ordinal)
+    const chapter = chapterActiveNow(scan, ordinal) ?? roleChangeChapterBehind(scan, ordinal)
     if (chapter) {
       scan.rescindedByAction.add(ordinal)
       addEvent(chapter, { ordinal, kind: 'rescind', messages: [ordinal], subject: framework })

@@ -96,7 +96,7 @@ export function demandAt(scan: Scan, { kind, framework, id, parts, tasks }: Topi
   const scheduler = scan.frameworks.get(framework)
   if (scheduler?.kind === 'marathon')
     return demandOfApp(appAt(scan.trace, framework, id, ordinal)?.point.app, scheduler.flags)
-  const launchedIds = new Set(tasks.filter((task) => task.accepted <= ordinal).map((task) => task.id))
+  const launchedIds = new Set(tasks.filter((task) => task.acceptOrdinal <= ordinal).map((task) => task.id))
   const nextSpec = parts.find(({ spec }) => !launchedIds.has(lastTaskIdOf(spec)))?.spec
   return nextSpec ? demandOfTask(nextSpec, nextSpec.count ?? 1) : null
 }

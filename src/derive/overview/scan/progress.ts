@@ -13,9 +13,9 @@ import { RECORD } from '#model/trace/records.ts'
 import type { HistoryEvent, Task, TaskStep } from '../../history/types.ts'
 import { appSeriesOfTopic, isAppOrProcess } from '../context.ts'
 import { hasTooFewRunning, instanceCountsAt } from '../facts.ts'
-import { addEvent, beginChapter, isOver, markChanged } from './chapters.ts'
+import { addEvent, beginNextChapter, isOver, markChanged } from './chapters.ts'
 import { continueIfJobEnded, continueIfWaitEnded, endIfOutcomeReached } from './chapterEnds.ts'
-import { chapterEndAt, type Scan, type Check } from './scan.ts'
+import { chapterEndAt, NORMAL_WAIT_MS, type Scan, type Check } from './scan.ts'
 import { scanTaskStep } from './taskSteps.ts'
 import type { Topic } from './types.ts'
 import {
@@ -23,12 +23,13 @@ import {
   recordHangingDeployment,
   recordLastingWait,
   recordObstacleBeforeAction,
-  scheduleFirstDiagnosis,
 } from './waitChapters.ts'
 
 const TICK_MS = 1000
 /** Diagnosing a wait checks every agent. This product of agents and unfinished chapters is still affordable. */
 const DIAGNOSIS_BUDGET = 1000
+/** A chapter's first diagnosis is scheduled shortly before it could be due, when the load at that time is known. */
+const SCHEDULING_AGE_MS = NORMAL_WAIT_MS - 2000
 
 export class ChapterProgress {
   private readonly scan: Scan
@@ -79,7 +80,8 @@ export class ChapterProgress {
     for (const topic of this.unfinished) {
       this.checkOutcome(check, topic)
       if (!topic.chapter || isOver(topic.chapter)) continue
-      scheduleFirstDiagnosis(check, topic.chapter, this.diagnosisLoad())
+      const ageMs = check.moment.atMs - this.scan.timeOf(topic.chapter.firstOrdinal)
+      if (ageMs >= SCHEDULING_AGE_MS) topic.chapter.diagnoseAfterMs ??= NORMAL_WAIT_MS * this.diagnosisSlowdown()
       recordLastingWait(check, topic.chapter)
     }
   }
@@ -153,9 +155,9 @@ export class ChapterProgress {
 
   private onAction(ordinal: number): void {
     const { scan } = this
-    const actionChapter = scan.latest.action
+    const { actionChapter } = scan.latest
     const isNewClusterAction = actionChapter?.firstOrdinal === ordinal && actionChapter.topic === null
-    if (!isNewClusterAction || this.diagnosisLoad() > 1) return
+    if (!isNewClusterAction || this.diagnosisSlowdown() > 1) return
     const check = { scan, ordinal, moment: scan.momentAtTime(scan.timeOf(ordinal) - 1), isEndOfRun: false }
     for (const { chapter } of this.unfinished)
       if (chapter && !isOver(chapter)) recordObstacleBeforeAction(check, chapter)
@@ -180,9 +182,9 @@ export class ChapterProgress {
     if (isOver(topic.chapter) && !this.changedAfterEnd.has(topic)) this.changedAfterEnd.set(topic, ordinal)
   }
 
-  /** Above 1, there are too many agents and launches to diagnose every short wait. */
-  private diagnosisLoad(): number {
-    return (this.scan.scenario.agents.length * this.unfinished.size) / DIAGNOSIS_BUDGET
+  /** The factor by which diagnoses are delayed if there are too many agents and launches; otherwise 1. */
+  private diagnosisSlowdown(): number {
+    return Math.max(1, (this.scan.scenario.agents.length * this.unfinished.size) / DIAGNOSIS_BUDGET)
   }
 }
 
@@ -194,5 +196,5 @@ function beginIfChangedUnasked({ scan, ordinal }: Check, topic: Topic, changeOrd
   const isRescaled = instanceCountsAt(topic, previousOrdinal)?.wanted !== instanceCountsAt(topic, end.ordinal)?.wanted
   if (!isRescaled && !hasTooFewRunning(topic, previousOrdinal)) return
   const fromOrdinal = Math.max(changeOrdinal, end.ordinal + 1)
-  addEvent(beginChapter(scan, topic, ordinal, { origin: 'demand', fromOrdinal }), { ordinal, kind: 'wants' })
+  addEvent(beginNextChapter(scan, topic, ordinal, { origin: 'demand', fromOrdinal }), { ordinal, kind: 'wants' })
 }

@@ -9,7 +9,7 @@
  * `ordinal` is the index of the trace record being read.
  */
 import { hasEnded } from '../facts.ts'
-import { addEvent, beginChapter, hasTopic, markChanged, promotePendingChapter } from './chapters.ts'
+import { addEvent, beginNextChapter, hasTopic, markChanged, promotePendingChapter } from './chapters.ts'
 import { appsOfAction } from './requests.ts'
 import type { Scan } from './scan.ts'
 import type { ActionBody, ChapterLog } from './types.ts'
@@ -25,7 +25,7 @@ export function scanRequest(scan: Scan, ordinal: number): void {
 export function scanRequestArrival(scan: Scan, ordinal: number): void {
   const chapter = scan.causes.actions.get(scan.sentOrdinalOf(ordinal))
   if (!chapter || !hasTopic(chapter)) return
-  const wasEverCurrent = chapter.openedOrdinal !== Infinity
+  const wasEverCurrent = chapter.currentSinceOrdinal !== Infinity
   if (!wasEverCurrent) chapter.topic.pendingChapter = chapter
 }
 
@@ -59,7 +59,7 @@ function beginChapterPerApp(scan: Scan, parent: ChapterLog, action: ActionBody, 
   for (const id of appsOfAction(action, listRunningApps)) {
     const topic = scan.topics.ensure(framework, id)
     const kind = topic.tasks.length === 0 ? 'launch' : kindIfExisting
-    const child = beginChapter(scan, topic, ordinal, { origin: 'demand', kind })
+    const child = beginNextChapter(scan, topic, ordinal, { origin: 'demand', kind })
     // The playback's Next button stops for the request only in the parent.
     const subject = parent.subject ?? ''
     addEvent(child, { ordinal, kind: 'member', subject, sinceOrdinal: parent.firstOrdinal, isSkippedByNext: true })

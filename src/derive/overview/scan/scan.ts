@@ -25,7 +25,7 @@ export class Scan {
   readonly agents: ReadonlyMap<string, AgentSpec>
   readonly frameworks: ReadonlyMap<string, FrameworkSpec>
 
-  /** In the order of their first records. `openChapter` adds to both collections. */
+  /** In the order of their first records. `createChapter` adds to both collections. */
   readonly chapters: ChapterLog[] = []
   readonly byId = new Map<string, ChapterLog>()
 

@@ -8,7 +8,7 @@ import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { History } from '../../history/types.ts'
 import { scanAction } from './actions.ts'
-import { openChapter } from './chapters.ts'
+import { createChapter } from './chapters.ts'
 import { CLUSTER_MESSAGES, type Handler, scanRoleChangeArrival } from './clusterMessages.ts'
 import { MASTER_VIEW_STATES, scanAbdication, scanMasterLeads, scanMasterView } from './clusterStates.ts'
 import {
@@ -138,7 +138,7 @@ export class Scanner {
     progress.onTraceGrown(this.recordsRead)
     if (this.recordsRead === 0) {
       const isImport = scenario.agents.some(({ agentId, tasks }) => agentId !== null || tasks.length > 0)
-      openChapter(scan, 0, { kind: isImport ? 'import' : 'start', origin: 'start', subject: null })
+      createChapter(scan, 0, { kind: isImport ? 'import' : 'start', origin: 'start', subject: null })
     }
     for (let ordinal = this.recordsRead; ordinal < trace.count; ordinal += 1) {
       progress.beforeRecord(ordinal)

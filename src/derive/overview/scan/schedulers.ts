@@ -8,7 +8,7 @@ import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
 import { stateChangeAt } from '../../history/records.ts'
 import { hasEnded, versionAt } from '../facts.ts'
 import { groupBy } from '../phrases.ts'
-import { addEvent, beginChapter, markChanged, promotePendingChapter } from './chapters.ts'
+import { addEvent, beginNextChapter, markChanged, promotePendingChapter } from './chapters.ts'
 import { ensureRegistrationChapter } from './cluster.ts'
 import type { Scan } from './scan.ts'
 import { addMinorTaskEvent } from './taskEvents.ts'
@@ -33,7 +33,7 @@ export function scanLauncher(scan: Scan, ordinal: number): void {
   promotePendingChapter(scan, topic, ordinal)
   if (topic.chapter) return markChanged(topic.chapter, ordinal)
   // No request has named this app: Marathon may have had it from the start.
-  const chapter = beginChapter(scan, topic, ordinal, { origin: 'demand' })
+  const chapter = beginNextChapter(scan, topic, ordinal, { origin: 'demand' })
   addEvent(chapter, { ordinal, kind: 'wants' })
   scan.causes.chapterBehind(ordinal)?.children.push(chapter)
 }
@@ -75,7 +75,7 @@ export function beginJob(scan: Scan, { dueMs, framework, specs }: Job, ordinal: 
   const registration = startsWithJob ? ensureRegistrationChapter(scan, ordinal, 'framework', framework) : null
   const topic = scan.topics.addJob(framework, specs)
   scan.topics.setNeedsOffers(topic, true)
-  const chapter = beginChapter(scan, topic, ordinal, { origin: 'demand' })
+  const chapter = beginNextChapter(scan, topic, ordinal, { origin: 'demand' })
   // At time 0, the playback's Next button follows the start of the cluster instead.
   addEvent(chapter, { ordinal, kind: 'wants', isSkippedByNext: dueMs === 0 })
   if (registration?.origin === 'join') registration.children.push(chapter)

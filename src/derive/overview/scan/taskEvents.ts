@@ -5,7 +5,7 @@
  */
 import type { Task } from '../../history/types.ts'
 import { isKilledOnReturn } from '../facts.ts'
-import { addEvent, beginChapter, isBegunByUser, isOver, type NewEvent, promotePendingChapter } from './chapters.ts'
+import { addEvent, beginNextChapter, isBegunByUser, isOver, type NewEvent, promotePendingChapter } from './chapters.ts'
 import type { Scan } from './scan.ts'
 import type { ChapterLog } from './types.ts'
 
@@ -17,7 +17,7 @@ export function isLaunchState(state: string): boolean {
 
 /** The playback's Next button must stop at an event only once, so it skips the copy in the second chapter. */
 function addTo(event: TaskEvent, main: ChapterLog, second: ChapterLog | null = null): readonly ChapterLog[] {
-  if (second) addEvent(second, event, { isSkippedByNext: true })
+  if (second) addEvent(second, { ...event, isSkippedByNext: true })
   addEvent(main, event)
   return second ? [main, second] : [main]
 }
@@ -26,7 +26,7 @@ function addTo(event: TaskEvent, main: ChapterLog, second: ChapterLog | null = n
 export function addLaunchEvent(scan: Scan, event: TaskEvent): readonly ChapterLog[] {
   const { topic, contestChapter } = scan.taskLog(event.task)
   promotePendingChapter(scan, topic, event.ordinal)
-  const chapter = topic.chapter ?? beginChapter(scan, topic, event.ordinal, { origin: 'demand' })
+  const chapter = topic.chapter ?? beginNextChapter(scan, topic, event.ordinal, { origin: 'demand' })
   if (!contestChapter) return addTo(event, chapter)
   // A user who has asked for the launch follows it in the chapter of that request.
   return isBegunByUser(chapter) ? addTo(event, chapter, contestChapter) : addTo(event, contestChapter, chapter)
@@ -39,7 +39,7 @@ export function addTaskEvent(scan: Scan, event: TaskEvent, fault: ChapterLog | n
   // An action aimed at the task of an app is one of the app's own chapters. One aimed at a job's task stands apart.
   const separateActionChapter = targetedBy?.topic === null ? targetedBy : null
   const cause = separateActionChapter ?? fault
-  if (!cause) return addTo(event, topic.chapter ?? beginChapter(scan, topic, event.ordinal, { origin: 'loss' }))
+  if (!cause) return addTo(event, topic.chapter ?? beginNextChapter(scan, topic, event.ordinal, { origin: 'loss' }))
   // An app that has recovered is not concerned with a task that comes back only to be killed.
   const isLeftover = topic.chapter !== null && isOver(topic.chapter) && isKilledOnReturn(event.task, event.ordinal)
   return isLeftover ? addTo(event, cause) : addTo(event, cause, topic.chapter)

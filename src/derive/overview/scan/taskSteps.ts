@@ -6,6 +6,9 @@
  *
  * `topic` is the task's app or job, and `topic.chapter` its current chapter. `fault` is the chapter of the outage behind
  * a loss, and `targetedBy` that of an action aimed at the task. An ordinal is the index of a trace record.
+ *
+ * A chapter is pending until its request shows an effect (`promotePendingChapter`). It is then under way, and gets a
+ * `wait` if its topic waits long for one cause. It is over at its outcome, but a prompt failure reopens it.
  */
 import { stepAt } from '../../history/steps.ts'
 import type { EndCause, Task, TaskStep } from '../../history/types.ts'
@@ -13,7 +16,7 @@ import { schedulerConnectionCause } from '../../why/connections.ts'
 import { firstOrdinalAtTime, isAppOrProcess, toTraceMoment } from '../context.ts'
 import { endCauseOfStep, isServing, versionAt } from '../facts.ts'
 import { stableAfterMs } from '../waits.ts'
-import { beginChapter, isOver, markChanged, promotePendingChapter, reopenChapter } from './chapters.ts'
+import { beginNextChapter, isOver, markChanged, promotePendingChapter, reopenChapter } from './chapters.ts'
 import { isKind } from './eventKinds.ts'
 import { findFaultChapter } from './faults.ts'
 import { linkIdOf } from './latestChapters.ts'
@@ -48,6 +51,7 @@ export function scanTaskStep(scan: Scan, task: Task, step: TaskStep): void {
       addTaskEvent(scan, { ordinal, kind: 'removedWith', task }, findFaultChapter(scan, task, ordinal))
     if (isAppOrProcess(topic) && isOwnFault(scan, task, step)) recordFailure(scan, task, ordinal)
   }
+  // Their cached summaries are now outdated. `contestChapter` tells how the task's framework won the offer.
   const chaptersShowingTask = [topic.chapter, contestChapter, targetedBy]
   for (const chapter of chaptersShowingTask) if (chapter) markChanged(chapter, ordinal)
 }
@@ -57,6 +61,7 @@ function recordDiscrepancy(scan: Scan, task: Task, { ordinal, atMs }: TaskStep, 
   const fault = scan.latest.about('agent', task.agent)
   if (fault?.kind !== 'fault' || !fault.action) return
   const agentChange = stepAt(scan.history.component(task.agent)?.steps ?? [], ordinal)
+  // The fault has hit the task if the master's view of it became wrong in the very instant of the agent's outage.
   const isHitByFault = previous?.discrepancy === null && agentChange?.atMs === atMs
   if (isHitByFault) fault.losses.push({ ordinal, task })
   markChanged(fault, ordinal)
@@ -122,7 +127,7 @@ function recordLoss(scan: Scan, task: Task, step: TaskStep): void {
   promotePendingChapter(scan, topic, ordinal)
   let { chapter } = topic
   if (!chapter || !belongsToChapter(scan, chapter, task, step, fault))
-    chapter = beginAtLoss(scan, task, ordinal, 'loss')
+    chapter = beginAtIncident(scan, task, ordinal, 'loss')
   else if (isOver(chapter)) reopenChapter(chapter, ordinal)
   chapter.losses.push({ ordinal, task })
   markChanged(chapter, ordinal)
@@ -136,10 +141,10 @@ function recordFailure(scan: Scan, task: Task, ordinal: number): void {
   // While the scheduler is down or cut off, that outage is the app's problem, not the failure.
   if (!chapter || isOver(chapter) || isSchedulerAway(scan, topic, ordinal)) return
   // A chapter that tells a lasting wait keeps to that; the failure goes into a follow-up chapter.
-  if (chapter.wait) chapter = beginAtLoss(scan, task, ordinal, 'sequel')
+  if (chapter.wait) chapter = beginAtIncident(scan, task, ordinal, 'sequel')
   // The containers of a pod that fail together are one failure.
   const isSibling = ({ task: other }: TaskIncident): boolean =>
-    other.instance === task.instance && other.accepted === task.accepted
+    other.instance === task.instance && other.acceptOrdinal === task.acceptOrdinal
   if (task.workload.kind !== 'pod' || !chapter.failures.some(isSibling)) chapter.failures.push({ ordinal, task })
   markChanged(chapter, ordinal)
 }
@@ -151,13 +156,13 @@ function isSignOfLoss({ kind, status }: ChapterEvent, ageMs: number): boolean {
 }
 
 /**
- * The master hears of a loss at `ordinal`, after the kill or the status update that led to it. The new chapter begins
- * at the first such record of the last few seconds, and takes those events over from the current one.
+ * The master hears of a loss or failure at `ordinal`, after the kill or status update that led to it. The new chapter
+ * begins at the first such record of the last few seconds, and takes those events over from the current one.
  */
-export function beginAtLoss(scan: Scan, task: Task, ordinal: number, origin: 'loss' | 'sequel'): TopicChapter {
+export function beginAtIncident(scan: Scan, task: Task, ordinal: number, origin: 'loss' | 'sequel'): TopicChapter {
   const { topic } = scan.taskLog(task)
   const { chapter } = topic
-  if (!chapter) return beginChapter(scan, topic, ordinal, { origin })
+  if (!chapter) return beginNextChapter(scan, topic, ordinal, { origin })
   const nowMs = scan.timeOf(ordinal)
   // The current chapter keeps the events up to its own end.
   const lastKeptOrdinal = Math.max(
@@ -168,5 +173,5 @@ export function beginAtLoss(scan: Scan, task: Task, ordinal: number, origin: 'lo
   const sign = recentEvents.find(
     (event) => event.task === task && isSignOfLoss(event, nowMs - scan.timeOf(event.ordinal)),
   )
-  return beginChapter(scan, topic, ordinal, { origin, fromOrdinal: sign?.ordinal ?? ordinal })
+  return beginNextChapter(scan, topic, ordinal, { origin, fromOrdinal: sign?.ordinal ?? ordinal })
 }

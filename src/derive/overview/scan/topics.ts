@@ -38,10 +38,10 @@ export class TaskLog {
   /** The chapter of an action that is aimed at the task. */
   targetedBy: ChapterLog | null = null
 
-  constructor({ accepted, steps }: Task, topic: Topic) {
+  constructor({ acceptOrdinal, steps }: Task, topic: Topic) {
     this.topic = topic
     // A task of an imported cluster has no ACCEPT, and its scheduler knows its state without a status update.
-    if (accepted < 0) this.reportedState = steps[0]?.state === 'launching' ? 'TASK_STAGING' : 'TASK_RUNNING'
+    if (acceptOrdinal < 0) this.reportedState = steps[0]?.state === 'launching' ? 'TASK_STAGING' : 'TASK_RUNNING'
   }
 }
 
@@ -76,7 +76,7 @@ export class Topics {
   }
 
   addJob(framework: string, specs: readonly TaskSpec[]): Topic {
-    const parts = specs.map((spec) => ({ spec, taken: null }))
+    const parts = specs.map((spec) => ({ spec, received: null }))
     const job = newTopic('job', framework, '', parts)
     this.jobs.push(job)
     for (const part of parts) this.jobsBySpec.set(keyOf(framework, part.spec.id), { job, part })
@@ -86,10 +86,10 @@ export class Topics {
   /** Links a workload to its topic from the trace record `ordinal` on, and returns the topic. */
   linkWorkload(workload: Workload, ordinal: number): Topic {
     const { id, kind } = workload
-    const framework = this.scan.history.frameworkWithName(workload.framework)
+    const framework = this.scan.history.frameworkIdOfName(workload.framework)
     const submitted = kind === 'job' ? this.jobsBySpec.get(keyOf(framework, id)) : undefined
     if (submitted) {
-      submitted.part.taken ??= { workload, ordinal }
+      submitted.part.received ??= { workload, ordinal }
       return submitted.job
     }
     const isOutside = kind === 'job' || kind === 'tasks'
@@ -101,7 +101,7 @@ export class Topics {
   /** The first call for a task adds the task to its topic. */
   ensureTaskLog(task: Task): TaskLog {
     return getOrAdd(this.taskLogs, task, () => {
-      const topic = this.linkWorkload(task.workload, Math.max(task.accepted, 0))
+      const topic = this.linkWorkload(task.workload, Math.max(task.acceptOrdinal, 0))
       topic.tasks.push(task)
       return new TaskLog(task, topic)
     })

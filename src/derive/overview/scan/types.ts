@@ -46,7 +46,7 @@ export interface Topic {
 export interface JobPart {
   readonly spec: TaskSpec
   /** The history's workload with the spec's id, and the record at which the scheduler took this submission. */
-  taken: { readonly workload: Workload; readonly ordinal: number } | null
+  received: { readonly workload: Workload; readonly ordinal: number } | null
 }
 
 /** One message on the way of a status update, by its receiver. */
@@ -113,7 +113,7 @@ export interface TaskIncident {
  * conclusion has the ordinal from which it is known. For example, the chapter "Scale /web to 5":
  *
  *     100   the action                        `firstOrdinal` and `listedOrdinal`
- *     104   Marathon accepts the request      `openedOrdinal`
+ *     104   Marathon accepts the request      `currentSinceOrdinal`
  *     180   five instances run                an entry of `ends`
  *     300   an executor reports a failure     `next.fromOrdinal`; the next chapter's `firstOrdinal`
  *     305   the master hears of the failure   `next.decidedOrdinal`; the next chapter's `listedOrdinal`
@@ -150,7 +150,7 @@ export interface ChapterLog {
   /** Diagnose waits once the chapter is this old; null in its first seconds. */
   diagnoseAfterMs: number | null
   /** The record from which the chapter gets its topic's events; Infinity until `makeCurrent` sets it. */
-  openedOrdinal: number
+  currentSinceOrdinal: number
   /** The topic's next chapter, which takes over the events from `fromOrdinal` on. */
   next: { readonly chapter: ChapterLog; readonly fromOrdinal: number; readonly decidedOrdinal: number } | null
 }

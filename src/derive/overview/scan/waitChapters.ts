@@ -10,24 +10,17 @@
 import type { Why } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { diagnoseAt, firstOrdinalAtTime } from '../context.ts'
-import { isLaunchPhase, isObstacle, lastingWaitsInChapter, stableAfterMs } from '../waits.ts'
-import { addEvent, beginChapter, markChanged } from './chapters.ts'
+import { isLaunchPhase, isObstacle, sampledWaitsInChapter, stableAfterMs } from '../waits.ts'
+import { addEvent, beginNextChapter, markChanged } from './chapters.ts'
 import { deploymentHangsSinceMs, isExplainedAsWaiting } from './explained.ts'
 import { chapterEndAt, NORMAL_WAIT_MS, type Check } from './scan.ts'
 import type { ChapterEnd, Topic, TopicChapter } from './types.ts'
-import { causeBeganMs, hadPauseBefore, needsSequel } from './waitStart.ts'
+import { causeBeganMs, wasNotWaitingBefore, needsSequel } from './waitStart.ts'
 
-/** The age of a chapter at which its first diagnosis is scheduled: shortly before it could be due. */
-const SCHEDULING_AGE_MS = NORMAL_WAIT_MS - 2000
 /** Marathon pauses between its requests for offers (revives). A plain launch may sit out two such pauses. */
 const MAX_REVIVE_WAIT_MS = 2 * NORMAL_WAIT_MS
 
-/** Diagnoses are expensive, so a `load` above 1 delays the chapter's first one by that factor. */
-export function scheduleFirstDiagnosis({ scan, moment }: Check, chapter: TopicChapter, load: number): void {
-  const ageMs = moment.atMs - scan.timeOf(chapter.firstOrdinal)
-  if (ageMs >= SCHEDULING_AGE_MS) chapter.diagnoseAfterMs ??= NORMAL_WAIT_MS * Math.max(1, load)
-}
-
+/** `seen` is the moment of the diagnosis. */
 function setWait({ ordinal, moment }: Check, chapter: TopicChapter, why: Why, facts: WhyFacts): void {
   chapter.wait = { ordinal, why, facts, seen: moment }
   markChanged(chapter, ordinal)
@@ -41,7 +34,7 @@ function beginWaitChapter(
   fromMs: number,
 ): TopicChapter {
   const fromOrdinal = Math.min(ordinal, firstOrdinalAtTime(scan, fromMs))
-  const chapter = beginChapter(scan, topic, ordinal, { origin, fromOrdinal })
+  const chapter = beginNextChapter(scan, topic, ordinal, { origin, fromOrdinal })
   addEvent(chapter, { ordinal, kind: 'wait' })
   return chapter
 }
@@ -67,12 +60,12 @@ export function recordLastingWait(check: Check, chapter: TopicChapter): void {
   const failure = chapter.failures.at(-1)
   // Soon after a failure, a wait may be part of a crash loop, which stays in one chapter.
   if (failure && moment.atMs - scan.timeOf(failure.ordinal) < stableAfterMs(scan, chapter, ordinal)) return
-  const wait = lastingWaitsInChapter(scan, chapter, moment).at(-1)
-  if (!wait?.isOpen || !isNews(chapter, wait.why)) return
-  // The list of waits comes from occasional samples, and may lag behind.
+  const sampled = sampledWaitsInChapter(scan, chapter, moment).at(-1)
+  if (!sampled?.isOpen || !isNews(chapter, sampled.why)) return
+  // Samples are only taken now and then, so a fresh diagnosis must confirm the cause.
   const { why, facts } = diagnoseAt(scan, chapter.topic, moment)
-  if (why !== wait.why) return
-  const isReviveDue = facts.revivesAtMs !== undefined && facts.revivesAtMs - wait.fromMs < MAX_REVIVE_WAIT_MS
+  if (why !== sampled.why) return
+  const isReviveDue = facts.revivesAtMs !== undefined && facts.revivesAtMs - sampled.fromMs < MAX_REVIVE_WAIT_MS
   if (isReviveDue && !chapter.wait) return
   const waitChapter = beginSequelIfNeeded(check, chapter, why)
   if (isLaunchPhase(why)) markChanged(waitChapter, ordinal)
@@ -85,8 +78,8 @@ export function recordObstacleBeforeAction(check: Check, chapter: TopicChapter):
   if (chapter.wait || chapter.failures.length > 0 || chapter.firstOrdinal > moment.ordinal) return
   const { why, facts } = diagnoseAt(scan, chapter.topic, moment)
   if (why === null || !isObstacle(why)) return
-  const isOnlyCause = lastingWaitsInChapter(scan, chapter, moment).every((wait) => wait.why === why)
-  if (isOnlyCause && !hadPauseBefore(scan, chapter, moment.atMs)) setWait(check, chapter, why, facts)
+  const isOnlyCause = sampledWaitsInChapter(scan, chapter, moment).every((wait) => wait.why === why)
+  if (isOnlyCause && !wasNotWaitingBefore(scan, chapter, moment.atMs)) setWait(check, chapter, why, facts)
 }
 
 /** Begins a sequel for an app that has run since `previousEnd`, but whose deployment hangs. */
@@ -99,7 +92,10 @@ export function recordHangingDeployment(check: Check, topic: Topic, previousEnd:
   setWait(check, sequel, why, facts)
 }
 
-/** At the end of the run, makes sure that a topic that is left waiting has a last chapter for that cause. */
+/**
+ * At the end of the run, makes sure that a topic that is left waiting has a last chapter for that cause. The chapter
+ * needs no `wait`, because a summary at the end of the run reports any cause that it finds.
+ */
 export function recordFinalWait(check: Check, chapter: TopicChapter): void {
   const end = chapterEndAt(chapter)
   if (end?.state === 'running') return recordFinalOutage(check, chapter, end)
@@ -108,13 +104,13 @@ export function recordFinalWait(check: Check, chapter: TopicChapter): void {
   if (why !== null) beginSequelIfNeeded(check, chapter, why)
 }
 
-/** While the run goes on, only the fault's chapter tells that running instances are cut off or have no scheduler. */
+/** Begins a last chapter for an app that was running, but whose instances are now cut off or have no scheduler. */
 function recordFinalOutage(check: Check, chapter: TopicChapter, end: ChapterEnd): void {
   const { scan, moment } = check
   if (!isExplainedAsWaiting(scan, chapter.topic, moment)) return
   const { why } = diagnoseAt(scan, chapter.topic, moment)
   if (why === null) return
-  const wait = lastingWaitsInChapter(scan, chapter, moment).at(-1)
+  const wait = sampledWaitsInChapter(scan, chapter, moment).at(-1)
   const fromMs = wait?.why === why && wait.isOpen ? Math.max(wait.fromMs, end.atMs + 1) : moment.atMs
   beginWaitChapter(check, chapter.topic, 'loss', fromMs)
 }

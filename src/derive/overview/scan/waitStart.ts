@@ -4,7 +4,7 @@
  *
  *     time        0 s                  20 s          23 s                 30 s = check.moment
  *     diagnosis   |-- too few CPUs ----|-- (brief) --|-- no free port ----|
- *     waits       |-- too few CPUs ----|-- no free port ------------------|     `lastingWaitsInChapter`
+ *     waits       |-- too few CPUs ----|-- no free port ------------------|     `sampledWaitsInChapter`
  *     chapters    |-- current -----------------------|-- sequel ----------|
  *
  * The list of waits gives the estimate, 20 s, and bisecting with the diagnosis corrects it to 23 s. An obstacle is a
@@ -13,7 +13,7 @@
 import type { Why } from '#model/explanation.ts'
 import { diagnoseAt } from '../context.ts'
 import { instanceCountsAt } from '../facts.ts'
-import { findLastMomentWhere, isObstacle, lastingWaitsInChapter } from '../waits.ts'
+import { findLastMomentWhere, isObstacle, sampledWaitsInChapter } from '../waits.ts'
 import { failureNoticedMs } from './explained.ts'
 import { NORMAL_WAIT_MS, type Scan, type Check } from './scan.ts'
 import type { Moment, Topic, TopicChapter } from './types.ts'
@@ -24,7 +24,7 @@ const WARM_UP_MS = 1000
 const TOLERANCE_MS = 500
 
 /** Whether, a few seconds before `atMs`, the chapter was under way without waiting, as during a slow stop. */
-export function hadPauseBefore(scan: Scan, chapter: TopicChapter, atMs: number): boolean {
+export function wasNotWaitingBefore(scan: Scan, chapter: TopicChapter, atMs: number): boolean {
   const earlierMs = atMs - NORMAL_WAIT_MS
   if (earlierMs <= scan.timeOf(chapter.firstOrdinal) + WARM_UP_MS) return false
   return diagnoseAt(scan, chapter.topic, scan.momentAtTime(earlierMs)).why === null
@@ -32,14 +32,14 @@ export function hadPauseBefore(scan: Scan, chapter: TopicChapter, atMs: number):
 
 /** A chapter can tell a wait only if nothing else has filled it: no failure, no other cause, and no pause. */
 export function needsSequel({ scan, ordinal, moment }: Check, chapter: TopicChapter, why: Why): boolean {
-  const waits = lastingWaitsInChapter(scan, chapter, moment)
+  const waits = sampledWaitsInChapter(scan, chapter, moment)
   if (chapter.failures.length > 0 || waits.some((wait) => wait.why !== why)) return true
   if (chapter.wait) return chapter.wait.why !== why
   // The stop of an app stays one chapter however slow it is, unless it meets an obstacle.
   const isBeingStopped = !instanceCountsAt(chapter.topic, ordinal)?.wanted
   if (isBeingStopped && !isObstacle(why)) return false
   const lastWait = waits.at(-1)
-  return lastWait !== undefined && hadPauseBefore(scan, chapter, lastWait.fromMs)
+  return lastWait !== undefined && wasNotWaitingBefore(scan, chapter, lastWait.fromMs)
 }
 
 /** Bisects for the first millisecond with the cause `why`, given an earlier moment with another cause. */
@@ -49,7 +49,7 @@ function firstMsWithCause({ scan, moment }: Check, topic: Topic, why: Why, earli
 }
 
 function estimateStartMs(check: Check, chapter: TopicChapter, why: Why): number {
-  const waits = lastingWaitsInChapter(check.scan, chapter, check.moment)
+  const waits = sampledWaitsInChapter(check.scan, chapter, check.moment)
   const lastWait = waits.at(-1)
   const toldCauseSeen = chapter.wait?.seen
   const isListed = lastWait?.why === why && lastWait.isOpen
