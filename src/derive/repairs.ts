@@ -21,6 +21,7 @@ function targetOf(action: Action): Fields | null {
   if (actsOn(action, 'master')) return {}
   if (actsOn(action, 'scheduler')) return { framework: action['framework'] }
   if (actsOn(action, 'link')) return { between: action['between'] ?? [action['from'], action['to']] }
+  // `agentUse` stands for an operator's calls, such as a drain.
   return actsOn(action, 'agent', 'agentUse', 'machine', 'daemon') ? { agent: action['agent'] } : null
 }
 
@@ -37,11 +38,13 @@ export function repairsAt(moment: TraceMoment): readonly UntimedAction[] {
   for (const action of done) {
     const target = action.impossible === undefined ? targetOf(action as Action) : null
     const { repair } = TRAITS[action.do]
-    // A repair removes its entry. A repeated fault removes it too, and adds it again as the newest.
-    if (target) todo.delete(repairKey(repair ?? action.do, target))
-    if (target && repair) todo.set(repairKey(repair, target), { do: repair, ...target } as UntimedAction)
-    if (action.do === 'markAgentGone' || (action.do === 'drainAgent' && action.markGone))
-      todo.delete(`reactivateAgent ${action.agent}`)
+    if (target && repair) {
+      // A fault. If it is repeated, its entry moves to the end.
+      todo.delete(repairKey(repair, target))
+      todo.set(repairKey(repair, target), { do: repair, ...target } as UntimedAction)
+    } else if (target) todo.delete(repairKey(action.do, target))
+    const removesAgentForGood = action.do === 'markAgentGone' || (action.do === 'drainAgent' && action.markGone)
+    if (removesAgentForGood) todo.delete(repairKey('reactivateAgent', { agent: action.agent }))
   }
   for (const { agent, app } of launchFaultsAt(scenario.actions, at))
     todo.set(`launches ${agent} ${app}`, { do: 'repairLaunches', ...(agent && { agent }), ...(app && { app }) })
@@ -68,10 +71,8 @@ export const EMPTY_APP_KEYS: Readonly<Record<string, unknown>> = {
 
 function revertsChangesOf(version: Version, before: Version): boolean {
   const inverse = before.changes.map(({ path, from, to }) => [path, to, from])
-  return sameJson(
-    inverse,
-    version.changes.map(({ path, from, to }) => [path, from, to]),
-  )
+  const changes = version.changes.map(({ path, from, to }) => [path, from, to])
+  return sameJson(inverse, changes)
 }
 
 /** An app that keeps failing since a completed update has no deployment to cancel; it gets its former definition. */
@@ -84,10 +85,10 @@ function restoreFormerDefinition(
   // Version numbers start at 1, so the previous version has the index `number - 2`.
   const before = version?.cause === 'update' ? versions[version.number - 2] : undefined
   const now = stepAt(counts, ordinal)
-  if (kind !== 'app' || !version || !before || now?.presence !== 'present' || revertsChangesOf(version, before))
-    return null
+  if (kind !== 'app' || !version || !before || now?.presence !== 'present') return null
+  const isAlreadyRollback = revertsChangesOf(version, before)
   const current = appAt(trace, framework, id, ordinal)
-  if (!current || !isLooping(moment, current)) return null
+  if (isAlreadyRollback || !current || !isLooping(moment, current)) return null
   const former = appAt(trace, framework, id, version.ordinal - 1)?.point.app
   if (!former) return null
   const { version: _version, versionInfo: _info, ...definition } = former as Readonly<Record<string, unknown>>

@@ -83,15 +83,8 @@ class FrameworkWriter {
     return tracked
   }
 
-  private createTask({
-    id,
-    agent,
-    acceptOrdinal,
-    frameworkId,
-    resources,
-    image,
-    executor,
-  }: LaunchRequest): CreatedTask {
+  private createTask(request: LaunchRequest): CreatedTask {
+    const { id, executor } = request
     const { log, name } = this
     // The task ids of Marathon and BCS name their owner: the app, the instance, and the container of a pod.
     const owner = ownerOfTaskId(id, log.frameworkKind(name))
@@ -100,13 +93,6 @@ class FrameworkWriter {
     const workloadWriter = owner ? this.ensureWorkload(owner.app, kind) : this.workloadOfBatchTask(id)
     const launchNote = this.earlyNotes.get(id)?.find((note) => note.note === 'launch')
     const task: Appendable<Task> = {
-      id,
-      agent,
-      acceptOrdinal,
-      frameworkId,
-      resources,
-      image,
-      executor,
       workload: workloadWriter.workload,
       framework: log.frameworkIdOfName(name),
       app: owner?.app ?? '',
@@ -114,6 +100,7 @@ class FrameworkWriter {
       version: workloadWriter.versionWithKey(launchNote?.key) ?? workloadWriter.newestVersion,
       steps: [],
       records: [],
+      ...request,
     }
     pushTo(log.byId, id, task)
     if (executor !== id) pushTo(log.byExecutor, executor, task)

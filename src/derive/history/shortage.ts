@@ -7,7 +7,6 @@
  *
  * The cursor is the playback position: a trace record (`ordinal`) and a time in ms (`at`).
  */
-import { getOrAdd } from '#base/collections.ts'
 import type { Cursor } from '../view.ts'
 import { type CauseSample, type CauseSampler, PRECISION_MS } from './causeSampler.ts'
 import type { Span, RecordStamp, Wait } from './types.ts'
@@ -27,8 +26,7 @@ export class Shortage {
   readonly period: ShortagePeriod
   private readonly sampler: CauseSampler
   private readonly detector: WaitDetector
-  /** Caches of `lastSampleOf` and `findClosingWait`; undefined until they are needed. */
-  private lastSamples: Map<DetectedWait, CauseSample> | undefined
+  /** The cached result of `findClosingWait`; undefined until it is needed. */
   private closingWait: DetectedWait | null | undefined
 
   constructor(period: ShortagePeriod, sampler: CauseSampler) {
@@ -81,7 +79,6 @@ export class Shortage {
   private lastSampleOf(wait: DetectedWait, endMs: number): CauseSample | undefined {
     const newest = wait.samples.at(-1)
     if (!newest || wait.why === null) return undefined
-    this.lastSamples ??= new Map()
-    return getOrAdd(this.lastSamples, wait, () => this.sampler.lastSampleWithCause(newest, endMs))
+    return (wait.finalSample ??= this.sampler.lastSampleWithCause(newest, endMs))
   }
 }

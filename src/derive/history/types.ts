@@ -166,8 +166,8 @@ export interface Task {
 }
 
 /**
- * The actual state: `down`, `cutOff` (from the master). The master's view: `disconnected` (it noticed a broken connection),
- * `unreachable`, `deactivated`, `draining` (also once drained), `maintenance`, `removed`.
+ * The actual state: `down`, `cutOff` (from the master). The master's view: `disconnected` (it noticed a broken
+ * connection), `unreachable`, `deactivated`, `draining` (also once drained), `maintenance`, `removed`.
  */
 export type ComponentState =
   | 'down'

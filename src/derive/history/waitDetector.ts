@@ -38,6 +38,8 @@ export interface DetectedWait {
   readonly why: Why | null
   /** The samples whose details describe the wait. */
   readonly samples: CauseSample[]
+  /** Once the wait is over, a cache for the last moment at which its cause held. */
+  finalSample?: CauseSample
 }
 
 interface Transition {

@@ -54,29 +54,19 @@ class WaitPeriods {
 
   readShortages({ counts }: Workload, schedulerSteps: readonly ComponentStep[]): void {
     for (;;) {
-      const change = this.takeNextChange(counts, schedulerSteps)
+      // The two lists are merged in the order of the trace.
+      const [nextCounts, nextSchedulerStep] = [counts[this.countsRead], schedulerSteps[this.schedulerStepsRead]]
+      const areCountsFirst = nextCounts && nextCounts.ordinal < (nextSchedulerStep?.ordinal ?? Infinity)
+      const change = areCountsFirst ? nextCounts : nextSchedulerStep
       if (!change) return
+      if (areCountsFirst) this.countsRead += 1
+      else this.schedulerStepsRead += 1
       const isLacking = lacksInstances(counts[this.countsRead - 1], schedulerSteps[this.schedulerStepsRead - 1])
       const last = this.shortages.at(-1)
       const wasLacking = last?.end === null
       if (isLacking && !wasLacking) this.shortages.push({ start: change, end: null })
       if (wasLacking && !isLacking) last.end = change
     }
-  }
-
-  /** Merges two lists in the order of the trace: consumes and returns the earlier of their next entries. */
-  private takeNextChange(
-    counts: readonly RecordStamp[],
-    schedulerSteps: readonly RecordStamp[],
-  ): RecordStamp | undefined {
-    const nextCounts = counts[this.countsRead]
-    const nextSchedulerStep = schedulerSteps[this.schedulerStepsRead]
-    if (nextCounts && nextCounts.ordinal < (nextSchedulerStep?.ordinal ?? Infinity)) {
-      this.countsRead += 1
-      return nextCounts
-    }
-    if (nextSchedulerStep) this.schedulerStepsRead += 1
-    return nextSchedulerStep
   }
 
   readStuckStops(workload: Workload, trace: TraceStore): void {

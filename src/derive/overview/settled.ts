@@ -18,7 +18,8 @@ import { workloadSettledAt } from './workloadSettled.ts'
 const MAX_REACTION_MS = 70_000
 
 const DEFAULT_SILENCE_MS = 2500
-const RESTART_SILENCE_MS = 15_000
+/** For actions such as restarts, after which components take their time to register again. */
+const LONG_SILENCE_MS = 15_000
 /** Playback does not wait for a longer failover timeout. */
 const MAX_AWAITED_FAILOVER_MS = 70_000
 /**
@@ -59,21 +60,22 @@ function maxSilenceMs(scan: Scan, chapter: ChapterLog, seen: ReadonlySet<EventKi
   // Marathon exits when the master changes, and returns only after its supervisor's delay.
   if (action.do === 'restartMaster' && seen.has('masterLeads') && !seen.has('frameworkBack')) {
     const restartDelaysMs = frameworks.map((spec) => (spec.kind === 'marathon' ? spec.restartDelayMs : 0))
-    return RESTART_SILENCE_MS + Math.max(0, ...restartDelaysMs)
+    return LONG_SILENCE_MS + Math.max(0, ...restartDelaysMs)
   }
-  return hasLateEffects ? RESTART_SILENCE_MS : DEFAULT_SILENCE_MS
+  return hasLateEffects ? LONG_SILENCE_MS : DEFAULT_SILENCE_MS
 }
 
 /** The record at which the chapter's action proves impossible, refused or lost. */
 function refusedAt(scan: Scan, chapter: ChapterLog): number | null {
   if (chapter.action?.impossible !== undefined) return chapter.firstOrdinal
-  // A request's chapter begins with the action, the HTTP request and, if there is one, the refusal.
-  const [, request, answer] = chapter.events
-  if (answer?.kind === 'refusal')
-    return scan.deliveryAt(answer.ordinal) === 'sent' ? null : scan.arrivalOrLoss(answer.ordinal)
-  return request?.kind === 'action' && scan.deliveryAt(request.ordinal) === 'lost'
-    ? scan.arrivalOrLoss(request.ordinal)
-    : null
+  // A request's chapter begins with the action, the HTTP request (also of kind `action`) and any refusal.
+  const [_action, request, answer] = chapter.events
+  if (answer?.kind === 'refusal') {
+    const isInFlight = scan.deliveryAt(answer.ordinal) === 'sent'
+    return isInFlight ? null : scan.arrivalOrLoss(answer.ordinal)
+  }
+  const isRequestLost = request?.kind === 'action' && scan.deliveryAt(request.ordinal) === 'lost'
+  return isRequestLost ? scan.arrivalOrLoss(request.ordinal) : null
 }
 
 /** The chapters of waiting workloads that launch soon after an action, such as the addition of an agent. */
@@ -113,19 +115,21 @@ function consequencesOverAt(scan: Scan, chapter: ChapterLog): number | null {
   return reactions.every((ordinal) => ordinal !== null) ? Math.max(lastStop, ...reactions) : null
 }
 
+/** Follows the chapter's rows until none comes in time. Without rows, it is the record at which the chapter appears. */
 function lastStopBeforeSilence(scan: Scan, chapter: ChapterLog): number | null {
   const seenKinds = new Set<EventKind>()
   let lastStop = chapter.listedOrdinal
-  const deadlineMs = (): number => scan.timeOf(lastStop) + maxSilenceMs(scan, chapter, seenKinds)
+  let deadlineMs = scan.timeOf(lastStop) + maxSilenceMs(scan, chapter, seenKinds)
   for (const stop of [...stopsOfChapter(scan, chapter).byRow.values()].sort((a, b) => a - b)) {
     const isInFlight = stop === Infinity
     if (isInFlight) return null
-    if (scan.timeOf(stop) > deadlineMs()) return lastStop
+    if (scan.timeOf(stop) > deadlineMs) return lastStop
     lastStop = Math.max(lastStop, stop)
     for (const { kind } of eventsUntil(chapter.events, lastStop)) seenKinds.add(kind)
+    deadlineMs = scan.timeOf(lastStop) + maxSilenceMs(scan, chapter, seenKinds)
   }
   const lastRecord = scan.trace.count - 1
-  return isEndOfRun(scan, lastRecord) || scan.timeOf(lastRecord) >= deadlineMs() ? lastStop : null
+  return isEndOfRun(scan, lastRecord) || scan.timeOf(lastRecord) >= deadlineMs ? lastStop : null
 }
 
 function reactionOverAt(scan: Scan, workloadChapter: ChapterLog, actionOrdinal: number): number | null {
@@ -135,8 +139,7 @@ function reactionOverAt(scan: Scan, workloadChapter: ChapterLog, actionOrdinal: 
   const next = workloadChapter.next?.chapter
   if (next && isSequel(next) && next.firstOrdinal > actionOrdinal) return reactionOverAt(scan, next, actionOrdinal)
   const deadlineMs = scan.timeOf(actionOrdinal) + MAX_REACTION_MS
-  const lastStop = stopsOfChapter(scan, workloadChapter).forButtons.findLast(
-    ({ ordinal }) => scan.timeOf(ordinal) < deadlineMs,
-  )
-  return lastStop?.ordinal ?? settled
+  // Only the rows at which the Next button stops count; the others are routine, or told in another chapter.
+  const { forButtons } = stopsOfChapter(scan, workloadChapter)
+  return forButtons.findLast(({ ordinal }) => scan.timeOf(ordinal) < deadlineMs)?.ordinal ?? settled
 }

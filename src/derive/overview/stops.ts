@@ -2,6 +2,9 @@
  * Finds where the Back and Next buttons stop in the Overview, which shows a run as chapters (one cause and its outcome
  * each) made of diagram rows. A row's stop is the trace record that completes it, or Infinity while its messages are in
  * flight. Stops and `cursor` (the playback position) are ordinals: indexes of trace records.
+ *
+ * A chapter begins at `firstOrdinal`, and appears on the page at `listedOrdinal`. It is backdated if the two differ:
+ * a launch at record 207 shows that a wait is over, but the new chapter begins with the offer at record 200.
  */
 import type { PlaybackStop } from './chapter.ts'
 import { isBackdated } from './context.ts'
@@ -13,7 +16,7 @@ import type { ChapterLog } from './scan/types.ts'
 
 /** A message that takes longer is drawn under way, and Next does not wait for it. */
 const LATE_MS = 1000
-/** After this time without a change to a chapter, all its rows are taken to be complete. */
+/** A chapter that has not changed for this long, far longer than a message takes, has only complete rows. */
 const DORMANT_AFTER_MS = 70_000
 
 interface ChapterStops {
@@ -51,8 +54,8 @@ function completionOf(scan: Scan, { events }: RowPlan): number {
     last = Math.max(last, ordinal)
     for (const sent of messages) {
       const arrival = scan.arrivalOrLoss(sent)
-      // A message that is dropped when it is sent has no delay (NaN), so we compare the times too.
-      const isTimely = scan.delayMs(sent) <= LATE_MS || scan.timeOf(arrival) === scan.timeOf(sent)
+      const isDroppedAtOnce = arrival < Infinity && scan.timeOf(arrival) === scan.timeOf(sent)
+      const isTimely = isDroppedAtOnce || scan.delayMs(sent) <= LATE_MS
       last = Math.max(last, isTimely ? arrival : sent)
     }
   }
@@ -60,8 +63,9 @@ function completionOf(scan: Scan, { events }: RowPlan): number {
 }
 
 /**
- * Pairs each row with its stop. A scheduler reacts to a status update, with a backoff or by waiting for an offer,
- * before the update reaches the client. We move such a reaction behind the update, so that the cause comes first.
+ * Pairs each row with its stop. A scheduler reacts to a status update, with a backoff or by waiting for the next
+ * `round` of offers, before the update reaches the client. We move such a reaction behind the update, so that the cause
+ * comes first.
  */
 export function withStops(scan: Scan, plans: readonly RowPlan[]): { readonly plan: RowPlan; readonly stop: number }[] {
   let lastUpdateStop = -Infinity
@@ -85,8 +89,8 @@ function rowsWithStops(scan: Scan, chapter: ChapterLog) {
   if (!next || !isBackdated(next)) return rows
   // A backdated next chapter takes over this chapter's last rows. Until it appears, playback shows those rows here.
   const keptIds = new Set(rows.map(({ plan }) => plan.id))
-  const takenOver = rowsAt(next.decidedOrdinal - 1).filter(
-    ({ plan, stop }) => stop < next.decidedOrdinal && !keptIds.has(plan.id),
+  const takenOver = rowsAt(next.chapter.listedOrdinal - 1).filter(
+    ({ plan, stop }) => stop < next.chapter.listedOrdinal && !keptIds.has(plan.id),
   )
   return [...rows, ...takenOver]
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { parseParticipant } from '../diagram/participants.ts'
-import { exportLaneOf, leftToRight } from './participants.ts'
+import { participantFor, leftToRight } from './participants.ts'
 
 const AGENTS = [1, 2, 3, 4, 5, 6].map((n) => `a${n}`)
 const BCS = 'executor:0.app.namespace.cluster.0000000000000000@a1 daemon:a1 registry process:p'
@@ -18,6 +18,6 @@ it.each([
   [1, 'marathon bcs', `${BCS} task:t`, 'executor process-executor daemon'],
 ])('at depth %i with %s, the components %s are the participants %s', (depth, kinds, ids, wanted) => {
   const components = { agents: AGENTS, frameworks: kinds.split(' ').map((kind) => ({ id: kind, kind })) }
-  const all = ids.split(' ').map((id) => exportLaneOf(parseParticipant(id, new Set(AGENTS)), components, depth))
+  const all = ids.split(' ').map((id) => participantFor(parseParticipant(id, new Set(AGENTS)), components, depth))
   expect([...new Set(all.sort(leftToRight).map(({ id }) => id))].join(' ')).toBe(wanted)
 })

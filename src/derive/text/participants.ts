@@ -2,6 +2,7 @@
  * The participants of Mermaid and PlantUML diagrams. Those cannot fold lanes to fit a width, so they differ from the
  * page's lanes: only four agents have their own, and all status update managers share one.
  *
+ * The input (`TraceParticipant`) is a component of the simulation, and the output (`Participant`) a diagram's lifeline.
  * A component's `program` is the process that contains it: a driver's is its scheduler, and a status update manager's
  * is its agent. BCS is a framework that runs plain processes through its own executor and a daemon on each agent.
  */
@@ -28,17 +29,17 @@ const ORDER = [
   'scheduler',
   'master',
   'allocator',
-  'observer',
+  'observer', // pings the agents for the master
   'agent',
   'agents',
-  'updates',
+  'updates', // the status update managers
   'execdriver',
   'executor',
   'task',
-  PROCESS_EXECUTOR,
+  PROCESS_EXECUTOR, // the executor of BCS, whose name also serves as its id
   'daemon',
   'registry',
-  'process',
+  'process', // what the daemon of BCS runs
 ]
 
 export function leftToRight(a: Participant, b: Participant): number {
@@ -78,14 +79,16 @@ function bcsExecutorParticipant({ frameworks }: Components): Participant {
   return { id, role: 'executor', sortKey: [ORDER.indexOf(id)], name: PROCESS_EXECUTOR }
 }
 
-/** Returns the participant that stands for a component (`part`) at a level of detail (`depth`, from 1 to 3). */
-export function exportLaneOf(part: TraceParticipant, components: Components, depth: Depth): Participant {
-  const id = laneIdAtDepth(part, depth)
-  if (GROUP_BY_ROLE[part.role] === 'scheduler') return schedulerParticipant(id, part, components)
-  if (GROUP_BY_ROLE[part.role] === 'agent') return agentParticipant(id, part, components)
+/** Returns the participant that stands for a component at a level of detail (`depth`, from 1 to 3). */
+export function participantFor(source: TraceParticipant, components: Components, depth: Depth): Participant {
+  // This is the id of the component's program, unless the depth is great enough to show the component by itself.
+  const id = laneIdAtDepth(source, depth)
+  if (GROUP_BY_ROLE[source.role] === 'scheduler') return schedulerParticipant(id, source, components)
+  if (GROUP_BY_ROLE[source.role] === 'agent') return agentParticipant(id, source, components)
   // `registry` is where BCS downloads packages from. The lowest depth shows it as part of the daemon.
-  if (id === 'daemon' || (part.role === 'registry' && depth === 1)) return { ...shared('daemon'), name: PROCESS_DAEMON }
-  if (id === 'executor' && isBcsExecutor(part.component)) return bcsExecutorParticipant(components)
+  if (id === 'daemon' || (source.role === 'registry' && depth === 1))
+    return { ...shared('daemon'), name: PROCESS_DAEMON }
+  if (id === 'executor' && isBcsExecutor(source.component)) return bcsExecutorParticipant(components)
   // The ids of all other lanes are roles.
   return shared(id as Role)
 }

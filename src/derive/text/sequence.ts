@@ -11,7 +11,7 @@ import { parseParticipant } from '../diagram/participants.ts'
 import type { Components } from '../trace/components.ts'
 import type { Dialect } from '../view.ts'
 import { assembleDiagram, DIAGRAM_SYNTAX, type ExportFormat } from './dialects.ts'
-import { exportLaneOf, leftToRight, type Participant } from './participants.ts'
+import { participantFor, leftToRight, type Participant } from './participants.ts'
 
 export interface SequenceOptions {
   readonly components: Components
@@ -44,7 +44,7 @@ export function sequenceDiagram(format: ExportFormat, trace: TraceStore, options
   const endpointOf = (stringId: number) =>
     getOrAdd(endpoints, stringId, () => {
       const component = parseParticipant(trace.text(stringId), agents)
-      return { role: component.role, lane: exportLaneOf(component, components, depth) }
+      return { role: component.role, lane: participantFor(component, components, depth) }
     })
   const sender = (i: number) => endpointOf(trace.from[i] as number)
   const receiver = (i: number) => endpointOf(trace.to[i] as number)

@@ -1,11 +1,9 @@
 /**
- * Turns the cause for which an app waits into translated sentences. `why`: the cause's code, such as `QuotaLimit`.
- * `params`: the values for a sentence's placeholders. `facts`: the cause's details, of which these select sentences:
+ * Turns the cause for which an app waits into translated sentences. `why` is the cause's code, `facts` are its details,
+ * and `params` are those facts formatted for a sentence's placeholders. `whyText` works in two steps:
  *
- * - `how`: a variant of the cause, such as `taken` for a port that exists but is in use
- * - `together`: needs that no single agent meets at once, such as `cpus:2;mem:2048`
- * - `near`: the reason that rules out the closest agent among those that have enough of what `why` names
- * - `standing`: an agent's availability, such as `draining` or `maintenance`
+ * 1. It states the cause: `Backoff` with `{ untilMs: 5000 }` gives "…the next launch is delayed until 5 s."
+ * 2. It adds a sentence for each side fact, such as an agent that would fit but is busy.
  */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Params, Sentence, Words } from '#content/locales/words.ts'
@@ -16,7 +14,7 @@ import type { WhyFacts } from '#model/whyFacts.ts'
 import { amountText, MB_PER_GB, sizeText } from './amounts.ts'
 import { frameworkName } from './names.ts'
 
-/** The formatting functions of a language, without its shared texts. */
+/** How to word texts: the formatting functions of a language, and whether to give causes away. */
 export type Formats = Omit<Words, 't' | 'with'> & {
   /** Whether the Overview leaves the cause of a wait to the user, as in a challenge. */
   readonly hidesCauses?: boolean
@@ -42,7 +40,7 @@ export function capacityText(words: NamingFormats, resources: string): string {
   return parts.length === 0 ? say('nothing') : words.series(parts)
 }
 
-/** Facts that hold an amount of the resource that the fact `resource` names. */
+/** Facts that hold an amount, if the fact `resource` is set. Without it, `needed` lists ports, roles or constraints. */
 const AMOUNT_FACTS: ReadonlySet<string> = new Set(['needed', 'offered', 'limit', 'used', 'kept'])
 
 /** In English, the second number of CPUs in a sentence has no unit: “may use 2 CPUs, and 2 are in use”. */
@@ -80,9 +78,10 @@ export function factsToParams(words: NamingFormats, facts: FixFacts | WhyFacts):
     if (name === 'mb') return ['amount', exactSizeText(words, value)]
     return [name, typeof value === 'number' ? value : text]
   })
+  const params = Object.fromEntries(shown)
   // `count` selects the plural form: “1 CPU is in use”, “2 are in use”.
-  const inUnits = Number(used) / (resource === 'mem' || resource === 'disk' ? MB_PER_GB : 1)
-  return { ...(used === undefined ? {} : { count: inUnits }), ...Object.fromEntries(shown) }
+  if (used !== undefined) params['count'] ??= Number(used) / (resource === 'mem' || resource === 'disk' ? MB_PER_GB : 1)
+  return params
 }
 
 /** Fixed ports of a demand such as `8080, 2 × any`, and the number of arbitrary ports. */
@@ -92,10 +91,10 @@ export function parsePortDemand(needed: string): { readonly port: string; readon
   return { port: parts.filter((part) => !isAny(part)).join(', '), count: Number.parseInt(parts.find(isAny) ?? '0', 10) }
 }
 
-/** `part` is a text key. Its `.any` variant is used if no fixed port is needed. */
-function portText(words: NamingFormats, part: string, params: Params): string {
+/** The key's `.any` variant is used if no fixed port is needed. */
+function portText(words: NamingFormats, key: string, params: Params): string {
   const { port, count } = parsePortDemand(String(params['needed'] ?? ''))
-  return translator(words)(port === '' ? `${part}.any` : part, { ...params, needed: port, count })
+  return translator(words)(port === '' ? `${key}.any` : key, { ...params, needed: port, count })
 }
 
 /** `cpus:2;mem:2048` becomes `2 CPUs and 2 GB together`. */
@@ -109,7 +108,7 @@ export function togetherText(words: NamingFormats, together: string): string {
   return needs.length === 1 ? words.list(needs) : say('needs.together', { all: words.list(needs) })
 }
 
-/** Describes the agent that comes closest to fitting, if agents lack different things. */
+/** Says what rules out the agent that comes closest to fitting. `near` is that agent's own cause. */
 function nearText(words: NamingFormats, near: string, params: Params): string {
   if (near === 'InsufficientPorts') return portText(words, 'near.InsufficientPorts', params)
   if (near === 'InsufficientDisk' && 'disk' in params) return translator(words)('near.InsufficientDisk.typed', params)
@@ -117,11 +116,56 @@ function nearText(words: NamingFormats, near: string, params: Params): string {
   return translator(words)(key in WHY_TEXTS.en ? key : `why.${near}`, params)
 }
 
-/** Facts that add a sentence each. `OCCUPANTS` say who holds the resources; only the first one present is shown. */
-const OCCUPANTS = ['oldOn', 'orphaned', 'abandoned', 'reservedOn', 'busy'] as const
-const FURTHER_FACTS = ['unaccepted', 'excluded', 'unreachable', 'outdated', 'factor', 'gaveUp', 'reported'] as const
+/**
+ * Most causes have several texts, `why.CAUSE.VARIANT`. The variant is the fact `how`, unless this table gives another.
+ * If there is no such text, `why.CAUSE` is used.
+ */
+const VARIANT_BY_CAUSE: Partial<Record<Why, (facts: WhyFacts) => string | false | undefined>> = {
+  // `message` is that of the task's failure, and `over` means that the delay has passed.
+  Backoff: ({ message, how }) => message !== undefined && (how === 'over' ? 'overMessage' : 'message'),
+  // The default role `*` is not named.
+  OtherRole: ({ role }) => role === '*' && 'plain',
+  UnfulfilledRole: ({ needed: acceptedRoles }) => acceptedRoles === '*' && 'plain',
+  UnfulfilledConstraint: ({ how, needed: constraints }) => how ?? (constraints?.includes(', ') && 'several'),
+  ClusterFull: ({ offered }) => offered === '0' && 'nothing',
+  MasterUnreachable: ({ direction: cutDirection }) => cutDirection,
+  // `check` says why no good news comes from the instance, such as `cutOff`.
+  Unhealthy: ({ check }) => check,
+  NotReady: ({ check }) => check,
+  KillUnanswered: ({ check }) => check,
+  // `standing` is the agent's availability, such as `draining`.
+  AgentsUnavailable: ({ how, standing }) => how !== 'volume' && how !== 'soon' && standing,
+  DeploymentWaits: ({ app }) => app && 'app',
+  NoOffers: ({ how, agent }) => how ?? (agent && 'agent'),
+}
 
-function mainSentences(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): readonly string[] {
+function textKeyOf(why: Why, facts: WhyFacts): string {
+  const variants = [VARIANT_BY_CAUSE[why]?.(facts), facts.how].filter(Boolean)
+  return variants.map((variant) => `why.${why}.${variant}`).find((key) => key in WHY_TEXTS.en) ?? `why.${why}`
+}
+
+/** The sentence for a lack of CPUs, memory, GPUs, disk or ports; null for any other cause. */
+function shortageText(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): string | null {
+  const say = translator(words)
+  const { disk: diskType, withheld: agentNotOfferingAll, needed = '', offered = 0 } = facts
+  if (diskType) return say('why.InsufficientDisk.typed', { ...params, size: exactSizeText(words, needed) })
+  if (agentNotOfferingAll) return say('why.InsufficientWithheld', params)
+  if (why === 'InsufficientPorts') return portText(words, textKeyOf(why, facts), params)
+  if (!insufficientResource(why)) return null
+  return say(Number(offered) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', params)
+}
+
+function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): string {
+  if (facts.near !== undefined) return nearText(words, facts.near, params)
+  const say = translator(words)
+  const instances = say('instances', { count: facts.count ?? 1 })
+  const standing = facts.how === 'volume' && facts.standing ? say(`standing.${facts.standing}`) : ''
+  const allParams = { ...params, count: params['count'] ?? 1, instances, standing }
+  return shortageText(words, why, facts, params) ?? say(textKeyOf(why, facts), allParams)
+}
+
+/** Step 1. The fact `together` has needs that agents meet one by one, but none at once: `cpus:2;mem:2048`. */
+function causeSentences(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): readonly string[] {
   if (!facts.together) return [causeText(words, why, facts, params)]
   const say = translator(words)
   const suffix = facts.constraint === undefined ? '' : '.constraint'
@@ -133,59 +177,41 @@ function mainSentences(words: NamingFormats, why: Why, facts: WhyFacts, params: 
   return facts.near ? [noAgentHasAll, nearText(words, facts.near, params)] : [noAgentHasAll]
 }
 
+/** Side facts that say who holds the room on an agent. Only the first one present is shown. */
+const OCCUPANTS = [
+  'oldOn', // the app's own old instances
+  'orphaned', // a role without a framework, on the agent `leftOn`
+  'abandoned', // a framework without a scheduler, on the agent `leftOn`
+  'reservedOn', // a reservation
+  'busy', // other tasks
+] as const
+const OTHER_SIDE_FACTS = [
+  'unaccepted', // An agent has room in a role that the app does not accept.
+  'excluded', // An agent has room, but violates a constraint.
+  'unreachable', // An agent has room, but is out of reach.
+  'outdated', // The waiting instance has an older definition.
+  'factor', // Each failure lengthens the backoff by this factor.
+  'gaveUp', // BCS has stopped looking for offers.
+  'reported', // The real Marathon gave these reasons.
+] as const
+
+/** Step 2. Returns the names of the texts to add, `why.NAME`. */
+function sideFactNames(facts: WhyFacts): readonly string[] {
+  const has = (name: keyof WhyFacts): boolean => facts[name] !== undefined
+  const names = facts.standing === 'maintenance' && has('untilMs') ? ['maintenanceEnds'] : []
+  // The values that the agents have for the field of an unmet constraint.
+  if (has('field')) names.push(facts.values ? 'values' : 'noValues')
+  return [...names, ...OCCUPANTS.filter(has).slice(0, 1), ...OTHER_SIDE_FACTS.filter(has)]
+}
+
 /** A cause in sentences. `framework`: the waiting framework, used if the cause does not name another one. */
 export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, framework: string): string {
   const resource = insufficientResource(facts.near ?? why)
   const params = factsToParams(words, { framework, ...(resource && { resource }), ...facts })
-  const has = (name: keyof WhyFacts): boolean => facts[name] !== undefined
-  const addedKeys = [
-    ...(facts.standing === 'maintenance' && has('untilMs') ? ['maintenanceEnds'] : []),
-    // The values that the agents have for the field of an unmet constraint.
-    ...(has('field') ? [facts.values ? 'values' : 'noValues'] : []),
-    ...OCCUPANTS.filter(has).slice(0, 1),
-    ...FURTHER_FACTS.filter(has),
-  ]
   // The added sentences are about the waiting framework; `params.framework` may name those that hold the offers.
   const ownParams = { ...params, framework: frameworkName(framework) }
-  const added = addedKeys.map((key) => translator(words)(`why.${key}`, ownParams))
-  return [...mainSentences(words, why, facts, params), ...added].join(words.gap)
-}
-
-/** The key of the most specific text that exists for a cause: `why.Backoff.message`, say, before `why.Backoff`. */
-function mostSpecificKey(why: Why, facts: WhyFacts): string {
-  const { how, needed = '' } = facts
-  const isBackoffOver = how === 'over'
-  const isDefaultRole = facts.role === '*' || needed === '*'
-  const suffixesByPriority = [
-    facts.message !== undefined && (isBackoffOver ? 'overMessage' : 'message'),
-    isDefaultRole && 'plain',
-    facts.offered === '0' && 'nothing',
-    facts.direction,
-    facts.check,
-    how,
-    needed.includes(', ') && 'several',
-    facts.standing,
-    facts.app && 'app',
-    facts.agent && 'agent',
-  ].filter(Boolean)
-  return suffixesByPriority.map((suffix) => `why.${why}.${suffix}`).find((key) => key in WHY_TEXTS.en) ?? `why.${why}`
-}
-
-/** The sentence that states the cause. */
-function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): string {
-  const say = translator(words)
-  const { how, near, needed = '', offered } = facts
-  if (facts.disk !== undefined && near === undefined)
-    return say('why.InsufficientDisk.typed', { ...params, size: exactSizeText(words, needed) })
-  if (near !== undefined) return nearText(words, near, params)
-  if (facts.withheld) return say('why.InsufficientWithheld', params)
-  if (insufficientResource(why))
-    return say(Number(offered ?? 0) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', params)
-  if (why === 'InsufficientPorts')
-    return portText(words, `why.InsufficientPorts${how === 'taken' ? '.taken' : ''}`, params)
-  const instances = say('instances', { count: facts.count ?? 1 })
-  const standing = how === 'volume' && facts.standing ? say(`standing.${facts.standing}`) : ''
-  return say(mostSpecificKey(why, facts), { count: 1, ...params, instances, standing })
+  const added = sideFactNames(facts).map((name) => translator(words)(`why.${name}`, ownParams))
+  return [...causeSentences(words, why, facts, params), ...added].join(words.gap)
 }
 
 /** Drops `message` from the facts if there are failures, whose text already quotes Mesos' message. */

@@ -94,7 +94,7 @@ function generalExplanation(context: LineContext): string {
 function captionOf(context: LineContext, consequences: readonly Consequence[]): Caption {
   const { phrases } = context
   const main = mainConsequence(consequences)
-  // When agents return to a restarted master, the bigger news is that the master leads again.
+  // When agents return to a restarted master, the headline is that it leads again. The sentences stay the same.
   const masterLeads = consequences.find(({ kind }) => kind === 'masterLeads')
   const featured = main?.kind === 'agentBack' && masterLeads ? masterLeads : main
   const isImpliedByMain = ({ kind }: Consequence): boolean =>

@@ -3,8 +3,7 @@
  * mostly pulling nginx". Used for the summary of an Overview chapter. A sequel is the chapter of a launch after a long
  * wait, and its root is the chapter in which that wait began.
  *
- * `moment` is what the summary describes: a trace record (its index is the `ordinal`, also given as `cursor`) and a
- * time (`atMs`).
+ * `moment` is what the summary describes: a trace record (its index is the `ordinal`) and a time (`atMs`).
  */
 import { launchOfTask, type Phase } from '../../cluster/launch.ts'
 import type { Task } from '../../history/types.ts'
@@ -22,18 +21,18 @@ export const NOTABLE_DELAY_MS = 2500
 const SAME_LAUNCH_TOLERANCE_MS = 50
 
 /** The running tasks that a chapter has launched, ordered by their latest change of state. */
-export function newRunningTasks({ topic, chapter, cursor }: WorkloadContext): readonly Task[] {
-  const since = (task: Task): number => taskStepAt(task, cursor)?.ordinal ?? 0
-  return runningTasks(topic, cursor)
+export function newRunningTasks({ topic, chapter, moment }: WorkloadContext): readonly Task[] {
+  const since = (task: Task): number => taskStepAt(task, moment.ordinal)?.ordinal ?? 0
+  return runningTasks(topic, moment.ordinal)
     .filter((task) => task.acceptOrdinal >= rootChapterOf(chapter).firstOrdinal)
     .sort((a, b) => since(a) - since(b))
 }
 
 /** Returns the workload's waits with their causes. Empty in a large cluster, where diagnosing them costs too much. */
 function waitsSoFar({ scan, topic: { workload }, moment }: WorkloadContext) {
-  return workload && scan.scenario.agents.length <= SMALL_CLUSTER_AGENTS
-    ? lastingWaitsOf(toTraceMoment(scan, moment), workload)
-    : []
+  if (!workload || scan.scenario.agents.length > SMALL_CLUSTER_AGENTS) return []
+  const spans = lastingWaitsOf(toTraceMoment(scan, moment), workload)
+  return spans.map(({ fromMs, toMs, step: { why, facts } }) => ({ fromMs, toMs, why, facts }))
 }
 
 /**
@@ -42,16 +41,17 @@ function waitsSoFar({ scan, topic: { workload }, moment }: WorkloadContext) {
 function waitOutsidePhasesText(context: WorkloadContext, minMs: number): string | null {
   const { scan, phrases, chapter } = context
   const startMs = scan.timeOf(chapter.firstOrdinal)
-  const cause = waitsSoFar(context).find(({ fromMs, toMs }) => toMs - Math.max(fromMs, startMs) > minMs)?.step
+  const cause = waitsSoFar(context).find(({ fromMs, toMs }) => toMs - Math.max(fromMs, startMs) > minMs)
   if (cause?.why === 'DeploymentWaits') return phrases.t('phase.deployment')
-  return cause?.why === 'Starting' && cause.facts.how === 'unheard' ? phrases.t('phase.unheard') : null
+  const hasMissedAgent = cause?.why === 'Starting' && cause.facts.how === 'unheard'
+  return hasMissedAgent ? phrases.t('phase.unheard') : null
 }
 
 /** Names what a launch waited for before it got its offer, by the cause in the middle of that phase. */
 function offerPhaseText(context: WorkloadContext, { fromMs, toMs }: Phase): string | null {
   const { scan, phrases, events } = context
   const middleMs = (fromMs + toMs) / 2
-  const { why, facts } = waitsSoFar(context).findLast((wait) => wait.fromMs <= middleMs)?.step ?? {}
+  const { why, facts } = waitsSoFar(context).findLast((wait) => wait.fromMs <= middleMs) ?? {}
   if (why === 'DeploymentWaits') return phrases.t('phase.deployment')
   const oldInstancesHoldRoom = facts?.oldOn !== undefined
   if (why && isResourceShortage(why)) return phrases.t(oldInstancesHoldRoom ? 'phase.oldInstances' : 'phase.room')
@@ -87,12 +87,13 @@ function dominantPhaseText(context: WorkloadContext, task: Task, totalMs: number
 }
 
 /** The time from the beginning of a chapter, or of the wait that it ends, until its last instance ran. */
-function launchMs({ scan, topic, chapter, moment }: WorkloadContext, last: Task): number {
+function launchMs({ scan, topic, chapter, moment }: WorkloadContext, lastToRun: Task): number {
   const ms = moment.atMs - scan.timeOf(rootChapterOf(chapter).firstOrdinal)
+  // The cluster's panel times the task that was launched last, without the request's latency. The difference stands
+  // out in a short launch, so that uses the panel's figure, unless the cluster is too large to compute it cheaply.
   if (ms >= NOTABLE_DELAY_MS || scan.scenario.agents.length > SMALL_CLUSTER_AGENTS) return ms
-  // The cluster's panel shows the same launch without the request's latency. Use its figure, so that both agree.
-  const newest = topic.tasks.findLast(({ acceptOrdinal }) => acceptOrdinal <= moment.ordinal) ?? last
-  const { phases = [] } = launchOfTask(toTraceMoment(scan, moment), topic.framework, newest.id) ?? {}
+  const lastLaunched = topic.tasks.findLast(({ acceptOrdinal }) => acceptOrdinal <= moment.ordinal) ?? lastToRun
+  const { phases = [] } = launchOfTask(toTraceMoment(scan, moment), topic.framework, lastLaunched.id) ?? {}
   const panelMs = (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0)
   return Math.abs(panelMs - ms) < SAME_LAUNCH_TOLERANCE_MS ? panelMs : ms
 }

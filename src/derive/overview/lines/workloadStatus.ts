@@ -1,6 +1,6 @@
 /**
  * Decides which state the summary of an Overview chapter reports for its app or job (`topic`), and for which moment. A
- * chapter that is over reports its last moment; any other reports the playback position (`cursor`). A moment is a trace
+ * chapter that is over reports its last moment; any other reports the playback position. A moment is a trace
  * record, given by its index (`ordinal`), and a time (`atMs`). The last functions select the tasks as they are then.
  */
 import type { InstanceCounts, Task } from '../../history/types.ts'
@@ -34,8 +34,10 @@ interface WorkloadStatus {
   readonly isCauseGone?: boolean
 }
 
-/** The input of the summary. `cursor` is the record of `moment`, so a final summary stays; `events` may be later. */
+/** The input of the summary. */
 export interface WorkloadContext extends LineContext, WorkloadStatus {
+  /** The record of the reported `moment`. Only `events` go on to the playback position. */
+  readonly cursor: number
   readonly topic: Topic
   readonly counts: Pick<InstanceCounts, 'wanted' | 'running' | 'confirmedRunning' | 'old' | 'presence'>
   /** Whether the chapter has ended, so that its line is final. */
@@ -52,10 +54,10 @@ function isFailing({ scan, chapter, topic, now, isOver }: WaitQuery): boolean {
 }
 
 /** Only for a chapter with a topic. */
-export function workloadStatusAt(scan: Scan, chapter: ChapterLog, cursor: number): WorkloadStatus {
+export function workloadStatusAt(scan: Scan, chapter: ChapterLog, playbackOrdinal: number): WorkloadStatus {
   const topic = chapter.topic as Topic
-  const end = chapterEndAt(chapter, cursor)
-  const moment = end ?? scan.momentOfRecord(cursor)
+  const end = chapterEndAt(chapter, playbackOrdinal)
+  const moment = end ?? scan.momentOfRecord(playbackOrdinal)
   // An interrupted chapter was ended by the next one before it had an outcome, so its state is found below.
   if (end && end.state !== 'interrupted') return { state: end.state, moment }
   const counts = instanceCountsAt(topic, moment.ordinal)
@@ -63,19 +65,20 @@ export function workloadStatusAt(scan: Scan, chapter: ChapterLog, cursor: number
   if (!isRequestAccepted || !counts) return { state: 'requested', moment }
   const query = { scan, chapter, topic, now: moment, isOver: end !== null }
   if (isFailing(query)) return { state: 'failing', moment }
-  const wait = reportedWait(query, cursor)
+  const wait = reportedWait(query, playbackOrdinal)
+  // A wait brings its diagnosis and its own `moment`, which is earlier if its cause has gone since.
   if (wait) return { state: 'waiting', ...wait }
   if (counts.running > counts.wanted || counts.wanted === 0) return { state: 'stopping', moment }
   const isLaunching = counts.running < counts.wanted || acceptedTasks(chapter, moment.ordinal).length > 0
   return { state: isLaunching ? 'launching' : 'requested', moment }
 }
 
-export function workloadContext({ scan, phrases, cursor, chapter }: OverviewContext): WorkloadContext {
+export function workloadContext({ scan, phrases, cursor: playbackOrdinal, chapter }: OverviewContext): WorkloadContext {
   const topic = chapter.topic as Topic
-  const status = workloadStatusAt(scan, chapter, cursor)
-  const isOver = chapterEndAt(chapter, cursor) !== null
+  const status = workloadStatusAt(scan, chapter, playbackOrdinal)
+  const isOver = chapterEndAt(chapter, playbackOrdinal) !== null
   const counts = instanceCountsAt(topic, status.moment.ordinal) ?? NO_COUNTS
-  const events = chapterEventsUntil(chapter, cursor)
+  const events = chapterEventsUntil(chapter, playbackOrdinal)
   return { ...status, scan, phrases, cursor: status.moment.ordinal, chapter, topic, counts, isOver, events }
 }
 

@@ -1,6 +1,12 @@
 /**
  * Adds the events that the diagram of an Overview chapter shows although the scan of the trace did not collect them:
- * the answers to offers, and notes (rows without an arrow) on waits and on the allocator's order.
+ * the answers to offers, and these kinds of notes (rows without an arrow):
+ *
+ *     wait      the workload has lacked instances for long
+ *     unheard   the same, because a status update is held up
+ *     round     the scheduler has waited for the next round of offers
+ *     kept      it launches on an offer that it has held since before the chapter
+ *     compare   the allocator compares the frameworks' shares
  *
  * A round is one offers message and its answers. `topic` is the chapter's app or job, if any. An ordinal is the index
  * of a trace record, and `cursor` is the ordinal of the playback position. Next is the button that steps through rows.
@@ -30,7 +36,8 @@ function longWaitNote(
 ): ChapterEvent | null {
   const { kind, round, status, task, messages } = previous
   const ordinal = firstOrdinalAtTime(scan, scan.timeOf(previous.ordinal) + NORMAL_WAIT_MS)
-  if (!chapter.topic || ordinal > maxOrdinal || ordinal < chapter.currentSinceOrdinal) return null
+  const isRequestAccepted = ordinal >= chapter.currentSinceOrdinal
+  if (!chapter.topic || ordinal > maxOrdinal || !isRequestAccepted) return null
   const isDeclinedOffer = kind === 'offer' && ordinalsUntil(round?.declines ?? [], ordinal).length > 0
   const isExplainedByRow = isDeclinedOffer || EVENT_TRAITS[kind].explainsPause
   if (isExplainedByRow || !hasTooFewRunning(chapter.topic, ordinal)) return null
@@ -91,6 +98,7 @@ export function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: numbe
     if (kind === 'offer' && round) events.push(...answerEvents(scan, event, round, cursor))
     previous = event
   }
+  // A wait after the last event lasts until the cursor, or until the topic's next chapter begins.
   if (previous) events.push(longWaitNote(scan, chapter, previous, lastCoveredOrdinal(chapter, cursor)))
   return events.filter((event) => event !== null).sort((a, b) => a.ordinal - b.ordinal)
 }

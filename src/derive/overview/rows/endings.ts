@@ -1,6 +1,7 @@
 /**
  * Explains why a task ended or is being stopped, for the Overview. There are two sources: the cause that the task's
- * history has for each of its states (steps), and the report (state, reason, message) in Mesos' status update.
+ * history has for each of its states (steps), and the report (state, reason, message) in Mesos' status update. The cause
+ * is preferred, unless it is as vague as "failed" (`needsReport`).
  */
 import { failureKind, isLaunchFailure } from '#model/failureKind.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
@@ -25,6 +26,7 @@ interface UpdateBody {
 
 /** Returns the status from the update's latest hop towards the scheduler, because the agent may add the reason. */
 export function statusReportOf({ scan: { trace }, cursor }: OverviewContext, { messages }: TrackedUpdate): Report {
+  // The trace numbers the messages of a launch. The last one, to the client, is Marathon's own.
   const isMesosMessage = (ordinal: number): boolean => trace.stepOf(ordinal) < LAUNCH_STEP.updateToClient
   // Every update begins with a Mesos message, and each of those has the status in one of two places.
   const { update, status } = trace.body(
@@ -92,7 +94,7 @@ function needsReport(cause: EndCause): boolean {
   return cause === 'failed' || cause === 'finished' || cause === 'invalid' || cause === 'lost'
 }
 
-/** Why a task does not serve at a step of the history. */
+/** Why a task does not serve at a step of the history. Never empty: "killed" stands in if nothing is known. */
 export function notServingReason(context: OverviewContext, task: Task, step: TaskStep | undefined): string {
   const { phrases } = context
   if (!step) return phrases.t('end.killed')
@@ -108,15 +110,15 @@ export function notServingReason(context: OverviewContext, task: Task, step: Tas
   return phrases.t(`end.${cause}`)
 }
 
-/** Why a status update ends a task; empty if its state says it all. */
-export function updateCauseText(context: OverviewContext, task: Task, status: TrackedUpdate): string {
-  if (status.state === 'TASK_UNREACHABLE') return ''
-  const step = taskStepAtUpdate(context, task, status)
-  const cause = status.state === 'TASK_KILLED' ? endCauseOfStep(step) : null
-  if (cause !== null && cause !== 'killed' && !needsReport(cause)) return context.phrases.t(`end.${cause}`)
-  const report = statusReportOf(context, status)
+/** Why a status update ends a task. The text follows the update's state, so it is empty if it has nothing to add. */
+export function updateCauseText(context: OverviewContext, task: Task, update: TrackedUpdate): string {
+  if (update.state === 'TASK_UNREACHABLE') return ''
+  const killCause = update.state === 'TASK_KILLED' ? endCauseOfStep(taskStepAtUpdate(context, task, update)) : null
+  const addsToState = killCause !== null && killCause !== 'killed'
+  if (addsToState && !needsReport(killCause)) return context.phrases.t(`end.${killCause}`)
+  const report = statusReportOf(context, update)
   if (isWithheld(context.phrases, report)) return ''
-  return reportText(context, task, report, ordinalsUntil(status.messages, context.cursor).at(-1) ?? 0)
+  return reportText(context, task, report, ordinalsUntil(update.messages, context.cursor).at(-1) ?? 0)
 }
 
 /** The state, reason and message as Mesos sends them. */

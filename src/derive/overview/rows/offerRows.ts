@@ -58,15 +58,16 @@ function describeOffers(context: RowContext, framework: string, offers: Offers, 
   const amount = phrases.totalResources(offers.map(({ resources }) => resources))
   const scheduler = phrases.framework(framework)
   const params = { scheduler, agents: phrases.agents(agents), amount, count: offers.length }
-  const sorted = offers.length > MAX_IN_CAPTION ? [] : offers.toSorted((a, b) => naturalOrder(a.agent, b.agent))
-  const each = sorted.map(({ agent, resources }) =>
+  const toList = offers.length > MAX_IN_CAPTION ? [] : offers.toSorted((a, b) => naturalOrder(a.agent, b.agent))
+  const each = toList.map(({ agent, resources }) =>
     phrases.t('offer.each', { agent, amount: phrases.totalResources([resources]) }),
   )
-  const listed = sorted.length > 1 && phrases.sentence(each.join(phrases.t('semicolon')))
+  const listed = toList.length > 1 && phrases.sentence(each.join(phrases.t('semicolon')))
+  // Where no app or job needs the offer, as at the start of the cluster, the caption introduces offers in general.
   const rule = phrases.t(chapter.topic ? 'tell.offer' : 'tell.firstOffer')
   const texts = { ...rowTexts(phrases, 'offer', params, [listed, ...notes, rule]), agents }
   if (offers.length <= 1 || offers.length > MAX_IN_LABEL) return texts
-  const cpus = sorted.map(({ agent, resources }) =>
+  const cpus = toList.map(({ agent, resources }) =>
     phrases.t('offer.part', { agent, amount: phrases.amount('cpus', parseCpusAndMemory(resources).cpus) }),
   )
   return { ...texts, label: phrases.t('row.offers', { list: phrases.words.series(cpus) }) }
@@ -87,8 +88,9 @@ function describeWithOrder(context: RowContext, round: OfferRound, offers: Offer
 function contestedOfferRows(context: RowContext, round: OfferRound, offers: Offers): RowTexts[] {
   const { topic, origin } = context.chapter
   const grantIndexes = grantIndexesOf(context, round)
-  const nobodyNeedsOffers = origin === 'idle'
-  if (topic || nobodyNeedsOffers || grantIndexes.length > MAX_GRANT_ROWS) {
+  // Other chapters are about one app or job, or about offers that nobody needs (`idle`).
+  const isChapterAboutShares = !topic && origin !== 'idle'
+  if (!isChapterAboutShares || grantIndexes.length > MAX_GRANT_ROWS) {
     const order = orderForRound(context, round)
     return order ? [describeWithOrder(context, round, offers, order)] : []
   }
@@ -107,6 +109,7 @@ export function offerRows(context: RowContext): readonly RowTexts[] {
   return [describeOffers(context, round.framework, offers, withheldSentences(context, round.framework, offers))]
 }
 
+/** The label has one reason in full, two reasons each with its agents, or else a brief list of all reasons. */
 function declineRow(context: RowContext): RowTexts {
   const { phrases, firstEvent } = context
   const round = firstEvent.round as OfferRound
@@ -124,6 +127,7 @@ function declineRow(context: RowContext): RowTexts {
   const shortLabel = phrases.t('short.decline', { reason: briefs[0] ?? '' })
   const texts = { ...rowTexts(phrases, 'decline', params, sentences), shortLabel, agents }
   if (groups.length !== 2) return texts
+  // `offer.part` only pairs agents with a text, which here is a reason.
   const each = groups.map((group) =>
     phrases.t('offer.part', { agent: phrases.agents(group.agents), amount: group.brief }),
   )
@@ -154,7 +158,7 @@ function offerTimeoutRow({ phrases, firstEvent, plan }: RowContext): RowTexts {
 export const OFFER_ROWS = {
   decline: declineRow,
   compare: shareComparisonRow,
-  round: endedWaitRow,
+  round: endedWaitRow, // the wait for the next round
   wait: ongoingWaitRow,
   kept: heldOfferRow,
   timeout: offerTimeoutRow,

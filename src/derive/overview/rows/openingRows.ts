@@ -4,7 +4,8 @@
  * (`lane`). An ordinal is the index of a trace record.
  *
  * Text keys begin with their place: `row.` is the label, `head.` the caption's headline and `tell.` a sentence under
- * it. Some actions have their own headline, `after.ACTION`, and sentence, `about.ACTION`.
+ * it. Some actions have their own headline, `after.ACTION`, and sentence, `about.ACTION`. `rowTexts` looks up
+ * all of them for one kind of row. Texts are cached, unless they are marked `dependsOnLaterEvents`.
  */
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { actsOn } from '#model/actions/traits.ts'
@@ -24,20 +25,21 @@ function actionLane(context: OverviewContext, action: ActionBody): LaneId {
   const { framework, agent, task, executor } = action
   if (typeof framework === 'string') return `framework:${framework}`
   if (task !== undefined || executor !== undefined) return 'executors'
+  // A crash happens on the agent itself, whereas a drain is a call to the master.
   if (agent !== undefined) return actsOn(action, 'agent', 'daemon') ? 'agents' : 'master'
-  const end = endpointsOfAction(action).find((one) => one !== 'master')
-  return end === undefined ? 'master' : overviewLaneOf(context, end)
+  const linkEnd = endpointsOfAction(action).find((one) => one !== 'master')
+  return linkEnd === undefined ? 'master' : overviewLaneOf(context, linkEnd)
 }
 
 function actionRow(context: RowContext): RowTexts {
   const { phrases, chapter, scan } = context
   const action = chapter.action as ActionBody
-  const text = actionText(context)
+  const description = actionText(context)
   const lane = actionLane(context, action)
-  const refusal = refusalAt(scan.trace, chapter.firstOrdinal)
-  if (refusal) {
-    const reason = phrases.sentence(phrases.refusal(refusal))
-    return { ...rowTexts(phrases, 'impossible', { action: text }, [reason]), lane, isTrouble: true }
+  const whyImpossible = refusalAt(scan.trace, chapter.firstOrdinal)
+  if (whyImpossible) {
+    const reason = phrases.sentence(phrases.refusal(whyImpossible))
+    return { ...rowTexts(phrases, 'impossible', { action: description }, [reason]), lane, isTrouble: true }
   }
   const params = actionTextParams(context, action)
   const scheduler = phrases.framework(String(action['framework']))
@@ -45,7 +47,8 @@ function actionRow(context: RowContext): RowTexts {
   // The label may name the app version that the request goes on to create.
   const shared = { lane, isTrouble: isFault(chapter), dependsOnLaterEvents: true }
   const what = submissionText(context)
-  if (what !== null) {
+  const isSubmission = what !== null
+  if (isSubmission) {
     // The first submission of a run also explains what a scheduler is.
     const introduction = chapter.firstOrdinal === scan.firstSubmit && phrases.t('tell.scheduler', { scheduler })
     return { ...shared, ...rowTexts(phrases, 'submit', { scheduler, what }, [explanation, introduction]) }
@@ -53,10 +56,11 @@ function actionRow(context: RowContext): RowTexts {
   const isSentToScheduler = typeof action['framework'] === 'string'
   const defaultHeadline = phrases.t(isSentToScheduler ? 'head.request.sent' : 'after.other', { scheduler })
   const caption = phrases.caption(phrases.tOrEmpty(`after.${action.do}`, params) || defaultHeadline, explanation)
-  return { ...shared, label: actionRowText(context) || text, caption }
+  const specialLabel = actionRowText(context)
+  return { ...shared, label: specialLabel || description, caption }
 }
 
-/** The message of a refusal, or its list of errors, or else its HTTP status. */
+/** The message with which a scheduler refuses an HTTP request, or its list of errors, or else its HTTP status. */
 export function refusalText({ scan, phrases }: OverviewContext, responseOrdinal: number): string {
   return (
     explainErrorKeys(phrases.words, maskCredentials(errorsOf(scan.trace, responseOrdinal).message)) ||

@@ -26,14 +26,15 @@ function ownerOfRow({ chapter: { topic }, tasks, firstEvent: { round }, kind }: 
     const isOneApp = task.app !== '' && tasks.every(({ app }) => app === task.app)
     return { framework: task.framework, app: isOneApp ? task.app : null }
   }
-  // Offers go to the framework, not to the chapter's app or job (`topic`).
+  // Offers, and the wait for their next `round`, concern the framework and not the chapter's app or job (`topic`).
   if (topic) return isKind(kind, 'offer', 'decline', 'round', 'timeout') ? null : topicOwner(topic)
-  return round && round.isContested ? { framework: round.framework, app: null } : null
+  // Colours tell offers apart only if several frameworks compete for them.
+  return round?.isContested ? { framework: round.framework, app: null } : null
 }
 
 /** The ordinals of the records that an event stands for. */
 function recordsOfEvent({ ordinal, messages, kind, round }: ChapterEvent, cursor: number): readonly number[] {
-  // These two notes are about earlier records: the allocator's run, and the offer that the scheduler has held.
+  // Two notes are about earlier records: the allocator compared shares, or the scheduler kept an offer for later.
   if (round && kind === 'compare') return [round.allocationOrdinal]
   if (round && kind === 'kept') return [round.sentOrdinal]
   return messages.length > 0 ? ordinalsUntil(messages, cursor) : [ordinal]
@@ -48,7 +49,9 @@ function shapeOf({ kind, firstEvent }: RowContext, hops: readonly OverviewArrow[
 /** The lifeline on which a row without an arrow stands. */
 function noteLane({ kind, chapter: { topic }, firstEvent: { round, task, subject } }: RowContext): LaneId {
   const { lane = 'master' } = EVENT_TRAITS[kind]
-  return lane === 'scheduler' ? `framework:${(round ?? task ?? topic)?.framework ?? subject}` : lane
+  // A scheduler's event without an offer, a task or an app has the framework itself as its `subject`.
+  const framework = (round ?? task ?? topic)?.framework ?? subject
+  return lane === 'scheduler' ? `framework:${framework}` : lane
 }
 
 function captionOfLostMessage({ phrases, kind }: RowContext, caption: Caption): Caption {
@@ -59,17 +62,17 @@ function captionOfLostMessage({ phrases, kind }: RowContext, caption: Caption): 
 }
 
 /** When the filter of the last decline expires; null unless the chapter's app or job (`topic`) still waits for that. */
-function awaitedFilterEndMs(context: OverviewContext, offerRow: RowPlan): number | null {
+function awaitedFilterEndMs(context: OverviewContext, offerPlan: RowPlan): number | null {
   const { scan, cursor, chapter } = context
-  const lastDecline = ordinalsUntil(offerRow.folded.at(-1)?.round?.declines ?? [], cursor).at(-1)
+  const lastDecline = ordinalsUntil(offerPlan.folded.at(-1)?.round?.declines ?? [], cursor).at(-1)
   if (lastDecline === undefined || !chapter.topic || nextChapterAt(chapter, cursor)) return null
   const endsWithOffer = eventsUntil(chapter.events, cursor).at(-1)?.kind === 'offer'
   const filterEndMs = scan.timeOf(lastDecline) + refuseMs(context, lastDecline)
   return endsWithOffer && filterEndMs > scan.timeOf(cursor) ? filterEndMs : null
 }
 
-/** Labels the repetitions that a row only counts (its `folded` events). Rows with the same `id` share one loop. */
-function repeatOf(context: RowContext, allRows: readonly RowPlan[]): OverviewRow['repeat'] {
+/** Labels the repetitions that a row only counts (its `folded` events). Rows with the same `id` share a loop frame. */
+function repeatOf(context: RowContext, allPlans: readonly RowPlan[]): OverviewRow['repeat'] {
   const { phrases, cursor, chapter, plan, firstEvent } = context
   switch (plan.foldReason) {
     case null:
@@ -87,14 +90,15 @@ function repeatOf(context: RowContext, allRows: readonly RowPlan[]): OverviewRow
     case 'unusedOffers': {
       // An answer takes the id of its offer's row, so that both are in one loop.
       const isSameRound = ({ round }: ChapterEvent): boolean => round === firstEvent.round
-      const offerRow = allRows.find(({ kind, events }) => kind === 'offer' && events.some(isSameRound)) ?? plan
-      const count = Math.max(offerRow.folded.length, plan.folded.length) + 1
-      const filterEndMs = awaitedFilterEndMs(context, offerRow)
+      const offerPlan = allPlans.find(({ kind, events }) => kind === 'offer' && events.some(isSameRound)) ?? plan
+      // The first offer and 3 repetitions make "4 times", even while the last decline is still to come.
+      const count = Math.max(offerPlan.folded.length, plan.folded.length) + 1
+      const filterEndMs = awaitedFilterEndMs(context, offerPlan)
       const label =
         filterEndMs === null
           ? phrases.t('repeat.times', { count })
           : phrases.t('repeat.due', { count, at: phrases.timestamp(filterEndMs) })
-      return { id: `${chapter.id}/${offerRow.id}`, count, label }
+      return { id: `${chapter.id}/${offerPlan.id}`, count, label }
     }
   }
 }
@@ -117,7 +121,7 @@ function rowsOfPlan(context: RowContext, allPlans: readonly RowPlan[], stop: num
   const id = `${chapter.id}/${plan.id}`
   return describeRow(context).map((texts, k, all) => ({
     ...shared,
-    ...texts.allocatorOrder,
+    ...texts.allocatorOrder, // `stage` and `order`
     id: k === all.length - 1 ? id : `${id}/${k}`,
     label: texts.label,
     shortLabel: phrases.truncateLabel(texts.shortLabel || texts.label),

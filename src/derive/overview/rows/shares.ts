@@ -17,7 +17,7 @@ import type { OrderEntry } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
 import type { OfferRound } from '../scan/offers.ts'
 
-/** A framework that the allocator skips for these reasons does not want offers, and is left out of the order. */
+/** A framework that the allocator skips for these reasons (`skipped`) does not want offers, and is left out of the order. */
 const IDLE = /^(?:Suppressed|Inactive)$/
 const MAX_EXPLAINED_SKIPS = 2
 
@@ -32,17 +32,23 @@ const GRANTS = new WeakMap<OfferRound, readonly number[]>()
 /** The indexes of an allocation's grants to the framework of a round, in the order in which they were made. */
 export function grantIndexesOf({ scan }: OverviewContext, round: OfferRound): readonly number[] {
   return getOrAdd(GRANTS, round, () => {
-    const run = indexedAllocationAt(scan.trace, round.allocationOrdinal)
+    const allocation = indexedAllocationAt(scan.trace, round.allocationOrdinal)
     const name = scan.history.frameworkName(round.framework)
-    const indexes = (run?.record.grants ?? []).flatMap(({ framework }, index) => (framework === name ? [index] : []))
+    const indexes = (allocation?.record.grants ?? []).flatMap(({ framework }, index) =>
+      framework === name ? [index] : [],
+    )
     // The record does not list the grants in that order. `turns` has the position of each.
-    return indexes.sort((a, b) => (run?.sorters.turns[a] ?? 0) - (run?.sorters.turns[b] ?? 0))
+    return indexes.sort((a, b) => (allocation?.sorters.turns[a] ?? 0) - (allocation?.sorters.turns[b] ?? 0))
   })
 }
 
 /** The order for one grant, with the scenario's ids of the frameworks. */
-export function orderForGrant({ scan }: OverviewContext, allocation: number, grant: number): GrantOrder | null {
-  const order = drfOrderForGrant(scan.trace, allocation, grant)
+export function orderForGrant(
+  { scan }: OverviewContext,
+  allocationOrdinal: number,
+  grantIndex: number,
+): GrantOrder | null {
+  const order = drfOrderForGrant(scan.trace, allocationOrdinal, grantIndex)
   if (!order) return null
   const entries = order.entries.map((one) => ({ ...one, framework: scan.history.frameworkIdOfName(one.framework) }))
   return { ...order, entries }
@@ -67,13 +73,11 @@ function shareText({ phrases }: OverviewContext, { share, weight }: SorterNodeSh
 /** `X holds 33 % of the CPUs and 6 % of the memory: CPUs are its dominant resource.` */
 function holdingsSentence(
   { phrases }: OverviewContext,
-  { kind, name, dominant, amounts }: SorterNodeShare,
+  { kind, name, share, dominant, amounts }: SorterNodeShare,
   ranked: RankedFramework,
 ): string {
   // `sorterPath` leads through the roles to the framework. If the role's share equals its own, name the framework.
-  const isFrameworkShare =
-    kind === 'framework' ||
-    ranked.sorterPath.at(-1)?.share === ranked.sorterPath.find((level) => level.name === name)?.share
+  const isFrameworkShare = kind === 'framework' || ranked.sorterPath.at(-1)?.share === share
   const who = isFrameworkShare ? phrases.framework(ranked.framework) : phrases.t('role', { name })
   if (dominant === null) return phrases.t('share.nothing', { who })
   const resourceName = (resource: string): string => phrases.tOrEmpty(`resource.${resource}`) || resource
@@ -120,7 +124,7 @@ function explainAgainstRival(
     .map((node) => shareText(context, node, isWeighted))
     .join(by === 'share' ? ' < ' : ' = ')
   const [who, other] = [phrases.framework(winner.framework), phrases.framework(rival.framework)]
-  // `count` is the number of grants so far.
+  // For a tie, `own` and `others` are the numbers of grants that the winner and the rival have had so far.
   const params = { who, other, figures, own: first.count, others: second.count }
   const decidedBy = by === 'name' ? (first.kind === 'role' ? 'roleName' : 'frameworkId') : by
   const sentences = [

@@ -5,7 +5,7 @@
  * trace record.
  *
  * Text keys begin with their place: `row.` is the label, `short.` the label on a phone, `head.` the caption's headline
- * and `tell.` a sentence under it.
+ * and `tell.` a sentence under it. Texts are cached, unless they are marked `dependsOnLaterEvents`.
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
@@ -13,7 +13,7 @@ import { eventsUntil, ordinalsUntil, type OverviewContext, tasksOf } from '../co
 import { endCauseOf, endCauseOfStep, instanceCountsAt, taskStepAt, versionCreatedBy } from '../facts.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
 import { instanceCount, presentTexts, unique } from '../phrases.ts'
-import type { TaskEventKind } from '../scan/eventKinds.ts'
+import { isKind, type TaskEventKind } from '../scan/eventKinds.ts'
 import type { ChapterEvent, ChapterLog, Topic, TrackedUpdate } from '../scan/types.ts'
 import {
   mesosStateText,
@@ -34,9 +34,11 @@ const MAX_SAMPLED_UPDATES = 20
 function ageOf({ chapter, firstEvent: { ordinal, task } }: RowContext): 'old' | 'new' | null {
   const version = versionCreatedBy(chapter, ordinal)
   if (!version || !task) return null
-  return taskStepAt(task, ordinal) && task.version < version.number ? 'old' : 'new'
+  const isKnownToMaster = taskStepAt(task, ordinal) !== undefined
+  return isKnownToMaster && task.version < version.number ? 'old' : 'new'
 }
 
+/** `what` names the row's tasks in a label, and `who` as the subject of a sentence. */
 function textParams(context: RowContext) {
   const { phrases, tasks, firstEvent, scan } = context
   const [task] = tasks
@@ -101,20 +103,22 @@ function progressUntil({ events }: ChapterLog, cursor: number): ChapterLog['even
 /** An agent pulls an image or fetches files: with the time that it took, once the tasks have moved on. */
 function pullRow(context: RowContext<'pull' | 'fetch'>): RowTexts {
   const { phrases, scan, chapter, tasks, firstEvent, cursor, plan } = context
-  const next = progressUntil(chapter, cursor).filter(
-    ({ ordinal, task, kind }) =>
-      ordinal > firstEvent.ordinal && task && kind !== plan.kind && kind !== 'launch' && tasks.includes(task),
+  const ofOwnTasks = progressUntil(chapter, cursor).filter(({ task }) => task && tasks.includes(task))
+  // The launches and pulls of the row's other tasks may follow its first event too.
+  const afterPull = ofOwnTasks.filter(
+    ({ ordinal, kind }) => ordinal > firstEvent.ordinal && !isKind(kind, plan.kind, 'launch'),
   )
   const count = unique(tasks.map(({ agent }) => agent)).length
   const params = { ...textParams(context), image: tasks[0]?.image ?? '', count }
   const texts = { ...rowTexts(phrases, context.kind, params), dependsOnLaterEvents: true }
   // A pull ends with its task's next event. The list is reversed so that the map keeps the earliest one per task.
-  const endOrdinals = new Map(next.toReversed().map(({ task, ordinal }) => [task, ordinal]))
+  const endOrdinals = new Map(afterPull.toReversed().map(({ task, ordinal }) => [task, ordinal]))
   if (endOrdinals.size < tasks.length) return texts
   const durationsMs = [...endOrdinals.values()].map((end) => scan.timeOf(end) - scan.timeOf(firstEvent.ordinal))
   const [least, most] = [phrases.duration(Math.min(...durationsMs)), phrases.duration(Math.max(...durationsMs))]
   const label = phrases.withDetail(texts.label, least === most ? most : phrases.t('range', { least, most }))
-  return { ...texts, label, isTrouble: next.every(({ status }) => status?.state === 'TASK_FAILED') }
+  const ledOnlyToFailures = afterPull.every(({ status }) => status?.state === 'TASK_FAILED')
+  return { ...texts, label, isTrouble: ledOnlyToFailures }
 }
 
 /** `agent-3 is still pulling nginx: 3 s so far.`, if the newest event of any task is the pull of its image. */
@@ -135,12 +139,10 @@ export function stillPullingText({ phrases, cursor, scan, chapter }: OverviewCon
 function isPlanned(context: OverviewContext, { task, status: update }: ChapterEvent): boolean {
   const step = task && update && taskStepAtUpdate(context, task, update)
   if (step?.state === 'ended') return step.end.planned
+  // The update has not reached the master, so the history has no verdict yet. An app is not meant to finish.
   if (update?.state === 'TASK_FINISHED') return task?.workload.kind !== 'app'
-  return (
-    update?.state === 'TASK_KILLED' &&
-    step?.state !== 'unhealthy' &&
-    !/^(?:health|overdue)$/.test(endCauseOfStep(step) ?? '')
-  )
+  const isAtFault = step?.state === 'unhealthy' || /^(?:health|overdue)$/.test(endCauseOfStep(step) ?? '')
+  return update?.state === 'TASK_KILLED' && !isAtFault
 }
 
 /** An update about a task that is on its way or runs. */
@@ -201,11 +203,9 @@ function failedAgainRow(context: RowContext): RowTexts {
   const task = firstEvent.task as Task
   const step = taskStepAt(task, firstEvent.ordinal)
   const name = phrases.topicName(scan.taskLog(task).topic)
-  const timerOrdinal = eventsUntil(chapter.events, task.acceptOrdinal).findLast(
-    ({ kind }) => kind === 'backoff',
-  )?.ordinal
-  const delayMs = timerOrdinal === undefined ? 0 : context.scan.delayMs(timerOrdinal)
-  const offerMs = timerOrdinal === undefined ? 0 : scan.timeOf(task.acceptOrdinal) - scan.timeOf(timerOrdinal) - delayMs
+  const backoff = eventsUntil(chapter.events, task.acceptOrdinal).findLast(({ kind }) => kind === 'backoff')
+  const delayMs = backoff ? scan.delayMs(backoff.ordinal) : 0
+  const offerMs = backoff ? scan.timeOf(task.acceptOrdinal) - scan.timeOf(backoff.ordinal) - delayMs : 0
   const times = { time: phrases.duration(delayMs), more: phrases.duration(offerMs) }
   // `offerMs` is the wait for an offer after the backoff. Below 100 ms it is not worth a mention.
   const waited = delayMs > 0 && phrases.t(offerMs >= 100 ? 'tell.failedAgain.offer' : 'tell.failedAgain', times)

@@ -26,6 +26,7 @@ export function isFault({ kind, action }: ChapterLog): boolean {
 
 /** The components at the ends of the link or the message that an action names. */
 export function endpointsOfAction(action: ActionBody): readonly string[] {
+  // The kinds of actions name their two ends differently: `between`, `from` and `to`, or `of` and `peer`.
   const { from, to, of, peer, message } = action
   // A message's id is `SENDER#NUMBER`.
   const sender = typeof message === 'string' ? message.slice(0, message.lastIndexOf('#')) : undefined
@@ -49,7 +50,7 @@ export function scanAction(scan: Scan, ordinal: number): void {
   if (!wasCarriedOut(action)) return
   // The chapter gets the records that the action causes, and side effects in the same instant, such as a rescind.
   scan.causes.actions.set(ordinal, chapter)
-  scan.latest.active = chapter
+  scan.latest.sideEffectChapter = chapter
   claimTasks(scan, chapter, action, tasks)
   claimComponents(scan, chapter, action)
   if (hasTopic(chapter)) claimTopic(scan, chapter, action, ordinal)
@@ -83,6 +84,7 @@ function chapterOfAgentsAddedTogether(scan: Scan, action: ActionBody, ordinal: n
 
 function openActionChapter(scan: Scan, action: ActionBody, task: Task | undefined, ordinal: number): ChapterLog {
   const topic = ensureTopic(scan, action, task)
+  // A job has an empty id, and goes by its framework.
   const subject = topic ? topic.id || topic.framework : idOfTarget(scan, action, task)
   // Updating an app that does not exist yet creates it.
   const createsApp = action.do === 'updateApp' && topic?.chapter === null && topic.tasks.length === 0
@@ -128,15 +130,17 @@ function claimTasks(scan: Scan, chapter: ChapterLog, action: ActionBody, namedTa
 /** The chapter gets the later events of the part of the cluster that its action acts on. */
 function claimComponents(scan: Scan, chapter: ChapterLog, action: ActionBody): void {
   const { latest } = scan
-  const part = TRAITS[action.do].subject
-  if (part === 'master') latest.masterAction = chapter
-  if (part === 'role') latest.roleChange = chapter
-  if (part === 'offer') latest.manualAnswerChapters.set(String(action['framework']), chapter)
-  if (part === 'scheduler') latest.setAbout('framework', String(action['framework']), chapter)
-  if (part === 'agentUse') latest.operatorCalls.set(agentIdOf(action), chapter)
-  if (part === 'agent' || part === 'machine' || part === 'daemon') latest.setAbout('agent', agentIdOf(action), chapter)
-  if (part === 'message') latest.messageFaults.push({ chapter, action, messagesLeft: Number(action['count'] ?? 1) })
-  if (part !== 'link') return
+  const target = TRAITS[action.do].subject
+  if (target === 'master') latest.masterAction = chapter
+  if (target === 'role') latest.roleChange = chapter
+  if (target === 'offer') latest.manualAnswerChapters.set(String(action['framework']), chapter)
+  if (target === 'scheduler') latest.setAbout('framework', String(action['framework']), chapter)
+  // `agentUse` is an operator's call such as a drain, `machine` one that takes a host down or up, `daemon` that of BCS.
+  if (target === 'agentUse') latest.operatorCalls.set(agentIdOf(action), chapter)
+  if (target === 'agent' || target === 'machine' || target === 'daemon')
+    latest.setAbout('agent', agentIdOf(action), chapter)
+  if (target === 'message') latest.messageFaults.push({ chapter, action, messagesLeft: Number(action['count'] ?? 1) })
+  if (target !== 'link') return
   const ends = endpointsOfAction(action).map((component) => linkEndOf(scan, component))
   latest.setAbout('link', linkIdOf(...ends), chapter)
   // A link to the master also explains what happens to its other end, such as an agent becoming unreachable.

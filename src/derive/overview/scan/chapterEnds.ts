@@ -6,7 +6,8 @@
  *     /web is submitted                     an agent is added, /web is launched
  *     |-- "waits: no agent has 4 CPUs" -----|-- sequel: "3 of 3 running" --|
  *
- * An ordinal is the index of a trace record; plain `ordinal` is the record being read.
+ * An ordinal is the index of a trace record; plain `ordinal` is the record being read, from which on playback shows a
+ * conclusion. `moment` is the state that is judged, and may be just before it. `beginNextChapter` ends the current one.
  */
 import { stepAt } from '../../history/steps.ts'
 import type { Task } from '../../history/types.ts'
@@ -77,7 +78,8 @@ function hasStopped({ moment }: Check, chapter: TopicChapter, { presence }: Topi
   const { tasks, workload } = chapter.topic
   // When a destroyed app is submitted again, its old counts may last until after Marathon's answer.
   const countsOrdinal = stepAt(workload?.counts ?? [], moment.ordinal)?.ordinal ?? 0
-  if (chapter.kind === 'launch' && presence !== 'present' && countsOrdinal < chapter.currentSinceOrdinal) return false
+  const areCountsStale = presence !== 'present' && countsOrdinal < chapter.currentSinceOrdinal
+  if (chapter.kind === 'launch' && areCountsStale) return false
   const states = tasks.flatMap((task) => taskStepAt(task, moment.ordinal)?.state ?? [])
   const remaining = states.filter((state) => state !== 'ended')
   // Unreachable tasks cannot be killed, so they are not awaited.
@@ -136,7 +138,7 @@ function addRecoverySequel(check: Check, chapter: TopicChapter): void {
 }
 
 /** Called at each launch: a wait is over as soon as the last missing instance is placed. */
-export function continueIfWaitEnded(scan: Scan, topic: Topic, ordinal: number): void {
+export function beginSequelIfWaitEnded(scan: Scan, topic: Topic, ordinal: number): void {
   const { chapter } = topic
   if (!chapter?.wait || isOver(chapter) || unplacedCountAt(scan, topic, ordinal) > 0) return
   const fromOrdinal = startOfLastLaunch(chapter, chapter.wait.ordinal) ?? ordinal
@@ -144,7 +146,7 @@ export function continueIfWaitEnded(scan: Scan, topic: Topic, ordinal: number): 
 }
 
 /** A job's chapter is over once its tasks run. The end of its last task gets a sequel, unless the job was short. */
-export function continueIfJobEnded(scan: Scan, task: Task, ordinal: number): void {
+export function beginSequelIfJobEnded(scan: Scan, task: Task, ordinal: number): void {
   const { topic, targetedBy } = scan.taskLog(task)
   const { chapter } = topic
   const end = chapter && chapterEndAt(chapter)

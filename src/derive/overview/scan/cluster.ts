@@ -34,11 +34,11 @@ export function showIfExplained(
   const isSkippedByNext = kind === 'suppress' && chapter.origin === 'start' && scan.latest.actionChapter !== null
   addEvent(chapter, { ordinal, kind, messages: isMessage ? [ordinal] : [], subject, isSkippedByNext })
   // These two let the consequences of the event find the same chapter.
-  scan.latest.active = chapter
+  scan.latest.sideEffectChapter = chapter
   if (isMessage) scan.causes.clusterMessages.set(ordinal, chapter)
 }
 
-export function openLeaveChapter(scan: Scan, ordinal: number, kind: MemberKind, id: string): ChapterLog {
+export function openDepartureChapter(scan: Scan, ordinal: number, kind: MemberKind, id: string): ChapterLog {
   const chapter = createChapter(scan, ordinal, { kind: 'fault', origin: 'leave', subject: id })
   scan.latest.setAbout(kind, id, chapter)
   return chapter
@@ -68,7 +68,7 @@ export function ensureRegistrationChapter(scan: Scan, ordinal: number, kind: Mem
 
 /** The chapter that got an action or an event of the cluster in this very millisecond. */
 export function chapterActiveNow(scan: Scan, ordinal: number): ChapterLog | null {
-  const chapter = scan.latest.active
+  const chapter = scan.latest.sideEffectChapter
   return chapter && msSinceLastEvent(scan, chapter, ordinal) === 0 ? chapter : null
 }
 

@@ -11,7 +11,7 @@ import {
   chapterActiveNow,
   ensureRegistrationChapter,
   isClusterStarting,
-  openLeaveChapter,
+  openDepartureChapter,
   roleChangeChapterBehind,
   showIfExplained,
 } from './cluster.ts'
@@ -21,8 +21,8 @@ import type { ChapterLog } from './types.ts'
 
 export type Handler = (scan: Scan, ordinal: number) => void
 
-/** The chapter of the action that made a scheduler send a call: the named action, or `call`, which sends any call. */
-function orderingChapter(scan: Scan, ordinal: number, actionName: ActionName = 'call'): ChapterLog | null {
+/** Null unless the user made the scheduler send this call, with the action `actionName` or the generic action `call`. */
+function userCallChapter(scan: Scan, ordinal: number, actionName: ActionName = 'call'): ChapterLog | null {
   const cause = scan.causes.chapterBehind(ordinal)
   return cause?.action?.do === actionName || cause?.action?.do === 'call' ? cause : null
 }
@@ -50,6 +50,7 @@ function scanAgentLost(scan: Scan, ordinal: number): void {
   showToScheduler(scan, ordinal, 'agentLost', chapterActiveNow(scan, ordinal))
 }
 
+/** An error refuses or ends a subscription, so it goes to the chapter that would show the subscription. */
 function scanFrameworkError(scan: Scan, ordinal: number): void {
   if (scan.senderOf(ordinal) !== 'master') return
   const chapter = ensureRegistrationChapter(scan, ordinal, 'framework', scan.receivingFramework(ordinal))
@@ -57,7 +58,7 @@ function scanFrameworkError(scan: Scan, ordinal: number): void {
 }
 
 function scanSuppress(scan: Scan, ordinal: number): void {
-  const chapter = orderingChapter(scan, ordinal, 'suppress') ?? startChapterIfStarting(scan, ordinal)
+  const chapter = userCallChapter(scan, ordinal, 'suppress') ?? startChapterIfStarting(scan, ordinal)
   showFromScheduler(scan, ordinal, 'suppress', chapter)
 }
 
@@ -87,7 +88,7 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
     if (isReservation) showIfExplained(scan, chapter, ordinal, 'operation', agent)
   },
 
-  // To a scheduler
+  // To a scheduler. With the first of these, the client finds out whether Marathon is there.
   'GET /v2/info': (scan, ordinal) => showToScheduler(scan, ordinal, 'find', startChapterIfStarting(scan, ordinal)),
   LostSlaveMessage: scanAgentLost,
   FAILURE(scan, ordinal) {
@@ -107,21 +108,21 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
     showFromScheduler(scan, ordinal, 'subscribe', chapter)
   },
   TEARDOWN(scan, ordinal) {
-    const ordered = orderingChapter(scan, ordinal, 'teardown')
-    const chapter = ordered ?? openLeaveChapter(scan, ordinal, 'framework', scan.sendingFramework(ordinal))
+    const byUser = userCallChapter(scan, ordinal, 'teardown')
+    const chapter = byUser ?? openDepartureChapter(scan, ordinal, 'framework', scan.sendingFramework(ordinal))
     showFromScheduler(scan, ordinal, 'teardown', chapter)
   },
   RECONCILE(scan, ordinal) {
     const cause = scan.causes.chapterBehind(ordinal)
     const followsRepair = cause?.kind === 'recovery'
-    showFromScheduler(scan, ordinal, 'reconcile', followsRepair ? cause : orderingChapter(scan, ordinal, 'reconcile'))
+    showFromScheduler(scan, ordinal, 'reconcile', followsRepair ? cause : userCallChapter(scan, ordinal, 'reconcile'))
   },
   REVIVE(scan, ordinal) {
     pushTo(scan.revives, scan.sendingFramework(ordinal), ordinal)
-    showFromScheduler(scan, ordinal, 'revive', orderingChapter(scan, ordinal, 'revive'))
+    showFromScheduler(scan, ordinal, 'revive', userCallChapter(scan, ordinal, 'revive'))
   },
   REQUEST(scan, ordinal) {
-    const chapter = orderingChapter(scan, ordinal) ?? startChapterIfStarting(scan, ordinal)
+    const chapter = userCallChapter(scan, ordinal) ?? startChapterIfStarting(scan, ordinal)
     showFromScheduler(scan, ordinal, 'request', chapter)
   },
   SUPPRESS: scanSuppress,

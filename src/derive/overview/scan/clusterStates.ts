@@ -5,7 +5,7 @@
  */
 import { baseComponentOf } from '#model/roles.ts'
 import { type StateChange, stateChangeAt } from '../../history/records.ts'
-import { openLeaveChapter, showIfExplained } from './cluster.ts'
+import { openDepartureChapter, showIfExplained } from './cluster.ts'
 import type { ClusterEventKind } from './eventKinds.ts'
 import type { Scan } from './scan.ts'
 import type { ChapterLog } from './types.ts'
@@ -39,7 +39,7 @@ function scanAgentState(scan: Scan, ordinal: number, agent: string, { oldState, 
   if (kind === undefined || isFirstRegistration) return
   const cause = scan.latest.aboutMasterOr('agent', agent)
   if (!isConnected(newState)) {
-    showIfExplained(scan, cause ?? openLeaveChapter(scan, ordinal, 'agent', agent), ordinal, kind, agent)
+    showIfExplained(scan, cause ?? openDepartureChapter(scan, ordinal, 'agent', agent), ordinal, kind, agent)
   } else if (isConnected(oldState)) {
     showIfExplained(scan, scan.latest.operatorCallOn(agent) ?? cause, ordinal, kind, agent)
   } else {
@@ -63,7 +63,7 @@ function scanFrameworkState(scan: Scan, ordinal: number, framework: string, { ol
     if (!isFirstSubscription) showIfExplained(scan, cause, ordinal, kind, framework)
   } else {
     const chapter =
-      cause && canExplainDeparture(cause) ? cause : openLeaveChapter(scan, ordinal, 'framework', framework)
+      cause && canExplainDeparture(cause) ? cause : openDepartureChapter(scan, ordinal, 'framework', framework)
     showIfExplained(scan, chapter, ordinal, kind, framework)
   }
 }

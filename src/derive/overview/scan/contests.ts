@@ -47,8 +47,8 @@ export class Contests {
   private readonly roundsByAllocation = new Map<number, readonly OfferRound[]>()
   private lastContestChapter: ChapterLog | null = null
   private idleChapter: ChapterLog | null = null
-  /** For offers that were all declined in a contest, by their signature: the chapter of the latest action then. */
-  private readonly declinedAfterAction = new Map<string, ChapterLog | null>()
+  /** When offers were last all declined in a contest, by `signature`: their framework, agents and resources. */
+  private readonly declineOrdinals = new Map<string, number>()
 
   constructor(scan: Scan) {
     this.scan = scan
@@ -57,6 +57,7 @@ export class Contests {
   /** Files a round of a contested allocation. `topics` are those of its framework that need offers. */
   addRound(round: OfferRound, topics: readonly Topic[]): void {
     const earlierRounds = this.roundsByAllocation.get(round.allocationOrdinal) ?? []
+    // All rounds of an allocation share one chapter. The first usable round opens it, also for the earlier ones.
     round.contestChapter = earlierRounds[0]?.contestChapter ?? null
     if (!round.contestChapter && this.seemsUsable(round, topics))
       round.contestChapter = this.openContest(round, round.sentOrdinal)
@@ -74,9 +75,9 @@ export class Contests {
     if (this.roundsByAllocation.has(round.allocationOrdinal) && !round.contestChapter) this.openContest(round, ordinal)
   }
 
-  onDecline(round: OfferRound): void {
+  onDecline(round: OfferRound, ordinal: number): void {
     if (!round.contestChapter || round.declines.length !== round.size) return
-    this.declinedAfterAction.set(round.signature, this.scan.latest.actionChapter)
+    this.declineOrdinals.set(round.signature, ordinal)
   }
 
   /** Opens the chapter for the allocation of a usable round, with the rounds that have been filed so far. */
@@ -102,7 +103,7 @@ export class Contests {
     return createChapter(this.scan, ordinal, { kind: 'offer', origin, subject, firstOrdinal })
   }
 
-  /** Whether an agent or a framework has joined, or there has been both an action and a contest. */
+  /** Whether an agent or a framework has joined, or an action has mattered enough for a contest to happen too. */
   private hasSituationChangedSince(chapter: ChapterLog): boolean {
     const { join, actionChapter } = this.scan.latest
     const isLater = (other: ChapterLog | null): boolean => other !== null && other.firstOrdinal > chapter.firstOrdinal
@@ -127,8 +128,8 @@ export class Contests {
   }
 
   private wasDeclinedSinceLastAction(round: OfferRound): boolean {
-    const { scan, declinedAfterAction } = this
-    if (declinedAfterAction.size === 0) return false
-    return declinedAfterAction.get(round.signature) === scan.latest.actionChapter
+    if (this.declineOrdinals.size === 0) return false
+    const lastActionOrdinal = this.scan.latest.actionChapter?.firstOrdinal ?? -1
+    return (this.declineOrdinals.get(round.signature) ?? -1) > lastActionOrdinal
   }
 }

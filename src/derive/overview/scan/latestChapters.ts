@@ -42,7 +42,7 @@ export class LatestChapters {
   /** The chapter of the latest action of any kind. */
   actionChapter: ChapterLog | null = null
   /** The chapter that last got an action with an effect, or an event of the master, an agent or a framework. */
-  active: ChapterLog | null = null
+  sideEffectChapter: ChapterLog | null = null
   /** The latest action on the master, such as a crash or a restart. */
   masterAction: ChapterLog | null = null
   /** The latest change of a role's weight or quota. */

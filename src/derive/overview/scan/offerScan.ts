@@ -139,7 +139,7 @@ export class OfferScan {
   onDecline(ordinal: number): void {
     const round = this.findAnsweredRound(ordinal)
     recordAnswer(round, 'declines', ordinal)
-    if (round) this.contests.onDecline(round)
+    if (round) this.contests.onDecline(round, ordinal)
   }
 
   onAccept(ordinal: number): void {

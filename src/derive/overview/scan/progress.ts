@@ -6,7 +6,9 @@
  * - once per simulated second, because time alone can make a wait lasting or end a crash loop;
  * - at the end of the run.
  *
- * `ordinal` is the index of the record being read.
+ * `ordinal` is the index of the record being read, from which on playback shows a conclusion. `check.moment` is the
+ * state that is judged: that at this record, or just before it. A topic goes from `dueForCheck` to `unfinished`, and
+ * stays there until its chapter is over. `stillDeploying` and `changedAfterEnd` then watch for a reason to begin another.
  */
 import { pushTo } from '#base/collections.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -14,7 +16,7 @@ import type { HistoryEvent, Task, TaskStep } from '../../history/types.ts'
 import { appSeriesOfTopic, isAppOrProcess } from '../context.ts'
 import { hasTooFewRunning, instanceCountsAt } from '../facts.ts'
 import { addEvent, beginNextChapter, isOver, markChanged } from './chapters.ts'
-import { continueIfJobEnded, continueIfWaitEnded, endIfOutcomeReached } from './chapterEnds.ts'
+import { beginSequelIfJobEnded, beginSequelIfWaitEnded, endIfOutcomeReached } from './chapterEnds.ts'
 import { chapterEndAt, NORMAL_WAIT_MS, type Scan, type Check } from './scan.ts'
 import { scanTaskStep } from './taskSteps.ts'
 import type { Topic } from './types.ts'
@@ -153,6 +155,7 @@ export class ChapterProgress {
     }
   }
 
+  /** An action on the cluster may end a wait, so the wait's cause is recorded while it can still be diagnosed. */
   private onAction(ordinal: number): void {
     const { scan } = this
     const { actionChapter } = scan.latest
@@ -168,8 +171,8 @@ export class ChapterProgress {
     const { topic } = scan.taskLog(task)
     scanTaskStep(scan, task, step)
     const isLaunch = step === task.steps[0]
-    if (isLaunch) continueIfWaitEnded(scan, topic, ordinal)
-    if (!isAppOrProcess(topic)) continueIfJobEnded(scan, task, ordinal)
+    if (isLaunch) beginSequelIfWaitEnded(scan, topic, ordinal)
+    if (!isAppOrProcess(topic)) beginSequelIfJobEnded(scan, task, ordinal)
     scan.topics.dueForCheck.add(topic)
   }
 
@@ -191,7 +194,8 @@ export class ChapterProgress {
 /** Begins a chapter for an app that has changed without a request or a loss of its own, as in a group's rollback. */
 function beginIfChangedUnasked({ scan, ordinal }: Check, topic: Topic, changeOrdinal: number): void {
   const end = topic.chapter && chapterEndAt(topic.chapter)
-  if (!end || topic.pendingChapter) return
+  const hasUnansweredRequest = topic.pendingChapter !== null
+  if (!end || hasUnansweredRequest) return
   const previousOrdinal = ordinal - 1
   const isRescaled = instanceCountsAt(topic, previousOrdinal)?.wanted !== instanceCountsAt(topic, end.ordinal)?.wanted
   if (!isRescaled && !hasTooFewRunning(topic, previousOrdinal)) return

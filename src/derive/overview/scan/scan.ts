@@ -56,7 +56,7 @@ export class Scan {
     this.frameworks = new Map(scenario.frameworks.map((spec) => [spec.id, spec]))
   }
 
-  /** Takes a scenario with further actions, as a live session has; false if its cluster differs. */
+  /** Takes a later scenario of the same trace, as a live session has; false if it adds agents or changes frameworks. */
   adoptScenario(scenario: Scenario): boolean {
     const clusterOf = ({ agents, frameworks }: Scenario): string => JSON.stringify([agents.length, frameworks])
     if (scenario !== this.scenario && clusterOf(scenario) !== clusterOf(this.scenario)) return false

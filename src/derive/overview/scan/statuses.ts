@@ -8,7 +8,7 @@
  *                agent → master → scheduler   TASK_RUNNING            `resend`: no acknowledgement came
  *                        master → scheduler   TASK_RUNNING            `confirm`: the answer to a reconciliation
  *
- * `ordinal` is the index of the trace record that sends the hop being read.
+ * `ordinal` is the index of the trace record that sends the hop being read; `trace.member` reads a field of its message.
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
@@ -49,6 +49,7 @@ function classifyUpdate(scan: Scan, { task, state, firstHop }: TrackedUpdate, or
   if (firstHop === 'toAgent' && state === 'TASK_RUNNING' && earlier.at(-1)?.state === 'TASK_KILLING') return 'status'
   const isHealthy = scan.trace.flag(ordinal, 'healthy')
   if (isHealthy !== undefined) return isHealthy ? 'health' : 'healthFails'
+  // An agent's update counts as resent even if only the master has reported its state so far.
   return firstHop === 'toAgent' ? 'report' : 'resend'
 }
 
@@ -69,9 +70,12 @@ function addToChapters(scan: Scan, event: TaskEvent, update: TrackedUpdate): rea
   if (event.kind === 'confirm') return addConfirmation(scan, event, update)
   const isNewState = event.kind === 'status'
   const isAliveOnAgent = isLaunchState(state) && firstHop !== 'toScheduler'
+  // Progress of a launch goes to the app's chapter, and to that about the offer which it used.
   if (isAliveOnAgent && isNewState) return addLaunchEvent(scan, event)
+  // Any other update goes to the app's chapter, and to that of the fault behind it, if the task is in trouble.
   const isUntroubled = isAliveOnAgent && endCauseOf(task, event.ordinal) === null
   const fault = isUntroubled ? null : findFaultChapter(scan, task, event.ordinal)
+  // Only bad news may begin a chapter; a minor event is dropped if there is none.
   const isBadNews = isNewState && !isLaunchState(state)
   return isBadNews ? addTaskEvent(scan, event, fault) : addMinorTaskEvent(scan, event, fault)
 }

@@ -9,6 +9,9 @@ import type { Task, Workload } from '../../history/types.ts'
 import type { Scan } from './scan.ts'
 import type { ChapterLog, JobPart, Topic, TrackedUpdate } from './types.ts'
 
+/** Jobs and the tasks of an outside scheduler have no id of their own. */
+const NO_ID = ''
+
 function newTopic(kind: Topic['kind'], framework: string, id: string, parts: readonly JobPart[] = []): Topic {
   return {
     kind,
@@ -67,17 +70,17 @@ export class Topics {
     return [...this.byKey.values(), ...this.jobs]
   }
 
-  /** The topic of an app, a pod or a process. The empty id stands for all tasks of an outside scheduler. */
+  /** The topic of an app, a pod or a process. `NO_ID` stands for all tasks of an outside scheduler. */
   ensure(framework: string, id: string): Topic {
     return getOrAdd(this.byKey, keyOf(framework, id), () => {
-      if (id === '') return newTopic('outside', framework, id)
+      if (id === NO_ID) return newTopic('outside', framework, id)
       return newTopic(this.scan.frameworks.get(framework)?.kind === 'bcs' ? 'process' : 'app', framework, id)
     })
   }
 
   addJob(framework: string, specs: readonly TaskSpec[]): Topic {
     const parts = specs.map((spec) => ({ spec, received: null }))
-    const job = newTopic('job', framework, '', parts)
+    const job = newTopic('job', framework, NO_ID, parts)
     this.jobs.push(job)
     for (const part of parts) this.jobsBySpec.set(keyOf(framework, part.spec.id), { job, part })
     return job
@@ -92,8 +95,9 @@ export class Topics {
       submitted.part.received ??= { workload, ordinal }
       return submitted.job
     }
+    // A job whose submission the scan has not seen is treated like the tasks of an outside scheduler.
     const isOutside = kind === 'job' || kind === 'tasks'
-    const topic = this.ensure(framework, isOutside ? '' : id)
+    const topic = this.ensure(framework, isOutside ? NO_ID : id)
     topic.workload = workload
     return topic
   }
