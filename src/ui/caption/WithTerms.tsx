@@ -7,10 +7,11 @@ import { Term } from './Term.tsx'
 /** Renders a text in which the first use of each glossary term offers its definition. */
 export function WithTerms({ text }: { readonly text: string }): ReactNode {
   const found = termPatterns(useWords().lang)
-    .flatMap(([id, words]) => {
-      const match = words.exec(text)
+    .flatMap(([id, pattern]) => {
+      const match = pattern.exec(text)
       if (!match) return []
       const end = match.index + match[0].length
+      // If the pattern has a group, the term is only that last part of the match.
       const start = end - (match[1] ?? match[0]).length
       // A part of a name such as /executor-test is no term.
       return /[/-]/.test(`${text[start - 1] ?? ''}${text[end] ?? ''}`) ? [] : [{ id, start, end }]

@@ -1,12 +1,13 @@
 /** The bottom of the page: the timeline, and the play bar under it. */
 import { commandById } from '#store/commands/commands.ts'
+import { isLive } from '#store/live/live.ts'
 import { openDialog } from '#store/session/openPanels.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { openSubmitForm } from '#store/session/work.ts'
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
 import { useSubmittableWork } from '../panels/act/buttons/SubmitButton.tsx'
 import { RULER_PX, useTracksHeight } from '../timeline/height.ts'
-import { useAtEnd } from '../widgets/atEnd.ts'
 import { Button, CommandButton, IconButton, useShortcut } from '../widgets/Button.tsx'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
@@ -85,7 +86,11 @@ function Clock(): ReactNode {
 function ExtendRunButton(): ReactNode {
   const { intents } = useApp()
   const { t } = useWords()
-  if (!useAtEnd()) return null
+  const isAtEnd = useSession((session) => {
+    const { trace, halted } = currentBranch(session)
+    return halted === 'until' && !isLive(session) && session.cursor.ordinal >= trace.count - 1 && trace.count > 0
+  })
+  if (!isAtEnd) return null
   return (
     <Button aria-label={t('command.goOn')} data-tip={t('command.goOn')} onClick={() => intents.extendRun()}>
       {t('transport.goOnShort')}

@@ -36,10 +36,6 @@ export function IconButton({ icon, label, chord, ...rest }: IconButtonProps): Re
   )
 }
 
-function isMac(): boolean {
-  return /Mac|iPhone|iPad/.test(navigator.userAgent)
-}
-
 /** First key of a command under the user's settings, or undefined. */
 export function useShortcut(id: string): string | undefined {
   const settings = useSession((session) => session.settings)
@@ -47,9 +43,10 @@ export function useShortcut(id: string): string | undefined {
 }
 
 export function Kbd({ chord }: { readonly chord: string | undefined }): ReactNode {
+  const isMac = /Mac|iPhone|iPad/.test(navigator.userAgent)
   return chord === undefined ? null : (
     <kbd className={styles.kbd} aria-hidden="true">
-      {chordText(chord, isMac())}
+      {chordText(chord, isMac)}
     </kbd>
   )
 }
@@ -69,8 +66,7 @@ export function CommandButton({ id, icon, variant = 'icon', children, isOff = fa
   const app = useApp()
   const { t } = useWords()
   const chord = useShortcut(id)
-  const command = commandById(id)
-  const name = t(command.name)
+  const name = t(commandById(id).name)
   const run = (): void => (isOff ? undefined : runCommand(app, id))
   const commandProps = { onClick: run, 'data-command': id, 'aria-disabled': isOff || undefined }
   if (variant === 'icon' && icon) return <IconButton icon={icon} label={name} chord={chord} {...commandProps} />

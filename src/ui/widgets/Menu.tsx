@@ -13,19 +13,20 @@ export type { MenuAction, MenuGroup } from './MenuPopup.tsx'
 
 const EDGE_PX = 8
 
-/** Places the menu below a box, or above it if there is more room; always within the window. */
-function place(menu: HTMLElement, { left, top, bottom }: Pick<DOMRect, 'left' | 'top' | 'bottom'>): void {
+/** Places the menu below a box, or above it if there is more room; always within the window. Then focuses it. */
+function placeAndFocus(menu: HTMLElement, { left, top, bottom }: Pick<DOMRect, 'left' | 'top' | 'bottom'>): void {
   const { style } = menu
   const below = innerHeight - bottom - 2 * EDGE_PX
   const above = top - 2 * EDGE_PX
   style.maxHeight = 'none'
   const fullHeight = menu.offsetHeight
   const up = fullHeight > below && above > below
-  style.maxHeight = `${Math.max(120, up ? above : below)}px`
-  const height = Math.min(fullHeight, Math.max(120, up ? above : below))
+  const maxHeight = Math.max(120, up ? above : below)
+  style.maxHeight = `${maxHeight}px`
   style.left = `${Math.max(EDGE_PX, Math.min(left, innerWidth - menu.offsetWidth - EDGE_PX))}px`
-  style.top = `${up ? top - height - 4 : bottom + 4}px`
+  style.top = `${up ? top - Math.min(fullHeight, maxHeight) - 4 : bottom + 4}px`
   menu.dataset['placed'] = ''
+  focusFirst(menu)
 }
 
 interface MenuButtonProps {
@@ -45,9 +46,7 @@ export function MenuButton({ trigger, groups, columns = false }: MenuButtonProps
   /** Called once the menu is shown, as it has no size before. */
   const onShown = (): void => {
     const box = button()?.getBoundingClientRect()
-    if (!menu.current || !box) return
-    place(menu.current, box)
-    focusFirst(menu.current)
+    if (menu.current && box) placeAndFocus(menu.current, box)
   }
   const close = (): void => {
     menu.current?.hidePopover()
@@ -104,9 +103,7 @@ interface MenuAtProps {
 export function MenuAt({ x, y, label, groups, onClose }: MenuAtProps): ReactNode {
   const menu = useRef<HTMLDivElement>(null)
   const show = useCallback(() => {
-    if (!menu.current) return
-    place(menu.current, { left: x, top: y, bottom: y })
-    focusFirst(menu.current)
+    if (menu.current) placeAndFocus(menu.current, { left: x, top: y, bottom: y })
   }, [x, y])
   useEffect(() => {
     const element = menu.current

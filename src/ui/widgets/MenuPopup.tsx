@@ -35,7 +35,7 @@ function itemsOf(menu: Element): HTMLElement[] {
   return [...menu.querySelectorAll<HTMLElement>('[role^=menuitem]')]
 }
 
-/** Left and right arrows open and close a submenu. */
+/** Selectors of the entries that the right and left arrows click, to open and close a submenu. */
 const SIDEWAYS: Readonly<Record<string, string>> = {
   ArrowRight: ':focus[aria-haspopup]',
   ArrowLeft: '[data-back]',
@@ -64,7 +64,7 @@ export function onMenuKey(event: KeyboardEvent<HTMLElement>): void {
 
 function itemForKey(key: string, items: readonly HTMLElement[], focusedIndex: number): HTMLElement | undefined {
   if (key === 'ArrowDown') return items[(focusedIndex + 1) % items.length]
-  if (key === 'ArrowUp') return items[(Math.max(focusedIndex, 0) - 1 + items.length) % items.length]
+  if (key === 'ArrowUp') return items.at(Math.max(focusedIndex, 0) - 1)
   if (key === 'Home') return items[0]
   if (key === 'End') return items.at(-1)
   if (key.length !== 1 || key === ' ') return undefined

@@ -35,11 +35,7 @@ function horizontalPosition({ left, right }: DOMRect): CSSProperties {
   return { left: middle }
 }
 
-function tipOf(target: EventTarget | null): HTMLElement | null {
-  return target instanceof Element ? target.closest<HTMLElement>('[data-tip]') : null
-}
-
-function useTooltip(): Tooltip | null {
+export function Tips(): ReactNode {
   const [tooltip, setTooltip] = useState<Tooltip | null>(null)
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
@@ -52,7 +48,7 @@ function useTooltip(): Tooltip | null {
       setTooltip(null)
     }
     const enter = (event: Event): void => {
-      const element = tipOf(event.target)
+      const element = event.target instanceof Element ? event.target.closest<HTMLElement>('[data-tip]') : null
       if (element === anchor) return
       hide()
       const wanted = event.type === 'pointerover' || element?.matches(':focus-visible')
@@ -71,15 +67,9 @@ function useTooltip(): Tooltip | null {
     document.addEventListener('keydown', onKey, options)
     return () => {
       listen.abort()
-      changes.disconnect()
-      clearTimeout(timer)
+      hide()
     }
   }, [])
-  return tooltip
-}
-
-export function Tips(): ReactNode {
-  const tooltip = useTooltip()
   if (!tooltip) return null
   return (
     <div className={styles.tip} style={tooltip.style} aria-hidden="true">

@@ -13,34 +13,34 @@ import { SeekTracker, UpdateThrottle } from './pacing.ts'
 export function useThrottledCursor(how: 'throttled' | 'atOnce' = 'throttled'): Cursor {
   const { panels } = useApp()
   const store = useSessionStore()
-  const [moment, setMoment] = useState(() => store.getState().cursor)
-  const [jumps] = useState(() => new SeekTracker())
-  useLayoutEffect(() => jumps.markRenderEnd(), [jumps, moment])
+  const [shownCursor, setShownCursor] = useState(() => store.getState().cursor)
+  const [seeks] = useState(() => new SeekTracker())
+  useLayoutEffect(() => seeks.markRenderEnd(), [seeks, shownCursor])
   useEffect(() => {
     let shown = store.getState().cursor
     const show = (): void => {
       const { cursor } = store.getState()
-      if (cursor !== shown) jumps.markRenderStart()
-      setMoment((shown = cursor))
+      if (cursor !== shown) seeks.markRenderStart()
+      setShownCursor((shown = cursor))
     }
-    const pacing = new UpdateThrottle(() => flushSync(show))
+    const throttle = new UpdateThrottle(() => flushSync(show))
     // The cursor may have moved since the first render.
     show()
     const stop = store.subscribe((session, before) => {
       const hasPaused = before.playing && !session.playing
       if (session.cursor === before.cursor && !hasPaused) return
       const isThrottled =
-        how === 'throttled' && !hasPaused && (jumps.shouldDeferUpdate() || panels.getState().scrubbing)
-      if (session.playing || isThrottled) return pacing.scheduleUpdate(session.playing ? 'play' : 'drag')
-      pacing.cancel()
+        how === 'throttled' && !hasPaused && (seeks.shouldDeferUpdate() || panels.getState().scrubbing)
+      if (session.playing || isThrottled) return throttle.scheduleUpdate(session.playing ? 'play' : 'drag')
+      throttle.cancel()
       show()
     })
     return () => {
       stop()
-      pacing.cancel()
+      throttle.cancel()
     }
-  }, [store, panels, how, jumps])
-  return moment
+  }, [store, panels, how, seeks])
+  return shownCursor
 }
 
 /** Renders a panel again when the run changes up to a record, but not for each chunk of later records. */

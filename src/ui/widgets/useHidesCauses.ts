@@ -6,10 +6,8 @@ import { useOpenPanels } from './context.ts'
 /** Whether a lesson's question with a correct answer is open. Predictions (answers with a `moment`) do not count. */
 export function useHasOpenQuestion(): boolean {
   return useOpenPanels(({ lesson, part, answer }) => {
-    return (
-      answer === null &&
-      lesson?.parts[part]?.question?.answers?.some(({ correct, moment }) => correct && !moment) === true
-    )
+    const answers = lesson?.parts[part]?.question?.answers ?? []
+    return answer === null && answers.some(({ correct, moment }) => correct && !moment)
   })
 }
 

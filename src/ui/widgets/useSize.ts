@@ -12,8 +12,7 @@ export function useSize(of: RefObject<HTMLElement | null>): Size {
     const element = of.current
     if (!element) return
     const measure = (): void => {
-      const width = Math.floor(element.clientWidth)
-      const height = Math.floor(element.clientHeight)
+      const { clientWidth: width, clientHeight: height } = element
       setSize((old) => (old.width === width && old.height === height ? old : { width, height }))
     }
     measure()

@@ -1,5 +1,5 @@
 /**
- * Describes a record in one sentence. Known messages have their own sentences; all others name sender, message and
+ * Describes a trace record in one sentence. Known messages have their own sentences; all others name sender, message and
  * receiver.
  */
 import { asList, asObject, asText, type Fields } from '#base/json.ts'
@@ -17,11 +17,9 @@ const text = (value: unknown): string => asText(value) ?? ''
 
 function offersWords(words: Words, offers: readonly Fields[]): { what: string; agents: string } {
   const agents = [...new Set(offers.map((offer) => text(offer['hostname']) || text(offer['agent'])))]
-  const first = offers[0]
-  const what =
-    offers.length === 1 && first
-      ? resourcesText(words, text(first['resources']))
-      : words.t('sentence.offers', { count: offers.length })
+  const count = offers.length
+  const only = count === 1 ? offers[0] : undefined
+  const what = only ? resourcesText(words, text(only['resources'])) : words.t('sentence.offers', { count })
   return { what, agents: words.list(agents) }
 }
 
@@ -86,15 +84,8 @@ function subjectName(words: Words, id: string): string {
   return id === 'client' ? words.t('name.yourClient') : componentName(words, id)
 }
 
-function messageSentence({
-  words,
-  record,
-  messageType,
-  body,
-  standsFor = String,
-  lost = null,
-}: SentenceContext): string {
-  if (record.type !== 'sent' && record.type !== 'delivered' && record.type !== 'lost') return ''
+function messageSentence(record: Record<'from' | 'to' | 'name', string>, context: SentenceContext): string {
+  const { words, messageType, body, standsFor = String, lost = null } = context
   const from = subjectName(words, standsFor(record.from))
   const to = record.to === 'client' ? words.t('name.you') : componentName(words, standsFor(record.to))
   const message = messageType ? messageText(words, messageType, 'figure') : record.name
@@ -122,7 +113,7 @@ export function recordSentence(context: SentenceContext): string {
     case 'sent':
     case 'delivered':
     case 'lost':
-      return messageSentence(context)
+      return messageSentence(record, context)
     case 'state':
       return record.to === ''
         ? t('sentence.ended', { of: subjectName(words, record.of) })
