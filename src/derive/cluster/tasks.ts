@@ -128,14 +128,8 @@ export function awaitedTask(moment: TraceMoment, agent: string, task: TaskRef): 
   return slowestContainer(moment, agent, executorIdOf(moment, agent, task), task.id)?.task ?? task.id
 }
 
-export interface Download {
-  readonly kind: 'pulling' | 'fetching'
-  readonly owner: Owner
-  readonly sinceMs: number
-}
-
 /** The first image or file that the agent is downloading for one of its tasks. */
-export function downloadOn(moment: TraceMoment, agent: string, tasks: readonly TaskView[]): Download | null {
+export function downloadOn(moment: TraceMoment, agent: string, tasks: readonly TaskView[]) {
   for (const task of tasks) {
     if (task.state !== 'TASK_STAGING' && task.state !== 'TASK_STARTING') continue
     for (const machine of launchStateMachineIds(moment, agent, task)) {

@@ -37,7 +37,7 @@ export interface DisplayedRun {
   readonly cursor: number
 }
 
-const rowAt = (body: DiagramBody, index: number) => body.slice(index, index + 1)[0]
+export const rowAt = (body: DiagramBody, index: number) => body.slice(index, index + 1)[0]
 
 /** A record that identifies the row at `index`. Rows can share records, so prefer one that maps back to this row. */
 export function recordOfRow(body: DiagramBody, index: number): number | undefined {

@@ -10,6 +10,7 @@ import { parseOrUndefined } from '#base/json.ts'
 import { jsonPositionAt, rangeOfJsonPointer } from './jsonPlaces.ts'
 import { readScenarioCached } from './readScenarioCached.ts'
 import { keyProposals, valueProposals } from './schemaAt.ts'
+import { createDebouncer } from './useEditing.ts'
 
 /** Longer texts are parsed only when the user pauses, so that typing stays fast. */
 const LONG_TEXT = 100_000
@@ -65,11 +66,7 @@ function diagnosticsOf(state: EditorState, issueText: Callbacks['issueText']): D
   }))
 }
 
-export interface CodeView {
-  readonly setText: (text: string) => void
-  /** Reports a pending change and removes the editor. */
-  readonly close: () => void
-}
+export type CodeView = ReturnType<typeof createCodeEditor>
 
 interface Callbacks {
   /** Called when the user changes the text; for long texts after a pause, and before the editor or the page closes. */
@@ -77,29 +74,17 @@ interface Callbacks {
   readonly issueText: (issue: ParseIssue) => string
 }
 
-export function createCodeEditor(
-  parent: HTMLElement,
-  text: string,
-  label: string,
-  { onText, issueText }: Callbacks,
-): CodeView {
+export function createCodeEditor(parent: HTMLElement, text: string, label: string, { onText, issueText }: Callbacks) {
   let isSettingText = false
-  let timer: ReturnType<typeof setTimeout> | null = null
+  const debouncer = createDebouncer(DEBOUNCE_MS)
   const check = (): void => view.dispatch(setDiagnostics(view.state, diagnosticsOf(view.state, issueText)))
-  const flushPendingText = (): void => {
-    if (timer === null) return
-    clearTimeout(timer)
-    timer = null
+  const reportText = (): void => {
     onText(view.state.doc.toString())
     check()
   }
   const onChange = (doc: Text): void => {
-    if (timer !== null) clearTimeout(timer)
-    timer = null
-    if (!isSettingText && doc.length > LONG_TEXT) {
-      timer = setTimeout(flushPendingText, DEBOUNCE_MS)
-      return
-    }
+    if (!isSettingText && doc.length > LONG_TEXT) return debouncer.defer(reportText)
+    debouncer.cancel()
     queueMicrotask(check)
     if (!isSettingText) onText(doc.toString())
   }
@@ -123,17 +108,18 @@ export function createCodeEditor(
 
   check()
   // Runs before the session's own listener, so that the last change is still stored.
-  window.addEventListener('pagehide', flushPendingText, { capture: true })
+  window.addEventListener('pagehide', debouncer.flush, { capture: true })
   const setText = (next: string): void => {
     // The user is typing: the pending text takes precedence.
-    if (timer !== null || next === view.state.doc.toString()) return
+    if (debouncer.isPending() || next === view.state.doc.toString()) return
     isSettingText = true
     view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next } })
     isSettingText = false
   }
+  /** Reports a pending change and removes the editor. */
   const close = (): void => {
-    flushPendingText()
-    window.removeEventListener('pagehide', flushPendingText, { capture: true })
+    debouncer.flush()
+    window.removeEventListener('pagehide', debouncer.flush, { capture: true })
     view.destroy()
   }
   return { setText, close }

@@ -4,7 +4,6 @@ import { translatedError } from '#content/locales/errorText.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import type { ParseIssue } from '#model/scenario/types.ts'
 import { useEffect, useRef, useState } from 'react'
 import { branchNameFromKey } from '../../../acting/branchName.ts'
 import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
@@ -13,20 +12,10 @@ import { readScenarioCached } from './readScenarioCached.ts'
 /** Pause in typing, ms, after which the scenario runs again. */
 const DEBOUNCE_MS = 250
 
-export interface Editing {
-  readonly text: string
-  readonly issues: readonly ParseIssue[]
-  /** The parsed document, or null while the text has errors. */
-  readonly document: ScenarioDocument | null
-  readonly write: (text: string) => void
-  /** Restores the text of the current scenario. */
-  readonly discard: () => void
-  /** Replaces the document. Returns the reason if it is invalid; then nothing changes. */
-  readonly change: (document: ScenarioDocument) => string | null
-}
+export type Editing = ReturnType<typeof useEditing>
 
 /** Runs the latest deferred work after a pause, or at once on `flush`. */
-function createDebouncer() {
+export function createDebouncer(pauseMs: number) {
   let pendingWork: (() => void) | null = null
   let timer: ReturnType<typeof setTimeout> | undefined
   const cancel = (): void => {
@@ -41,12 +30,12 @@ function createDebouncer() {
   const defer = (work: () => void): void => {
     cancel()
     pendingWork = work
-    timer = setTimeout(flush, DEBOUNCE_MS)
+    timer = setTimeout(flush, pauseMs)
   }
-  return { defer, flush, cancel }
+  return { defer, flush, cancel, isPending: () => pendingWork !== null }
 }
 
-export function useEditing(): Editing {
+export function useEditing() {
   const { intents, store } = useApp()
   const words = useWords()
   const branchDocument = useBranch((branch) => branch.document)
@@ -55,7 +44,7 @@ export function useEditing(): Editing {
   // Earlier releases had a second dialog for the text, with its own draft.
   const [text, setText] = useState(() => drafts[draftKey] ?? drafts['scenario'] ?? printScenario(branchDocument, 2))
   const read = readScenarioCached(text)
-  const [debouncer] = useState(createDebouncer)
+  const [debouncer] = useState(() => createDebouncer(DEBOUNCE_MS))
   useEffect(() => () => debouncer.flush(), [debouncer])
 
   // A change from outside (an action, undo, another branch) replaces a valid text and cancels its pending run.
@@ -88,15 +77,18 @@ export function useEditing(): Editing {
   return {
     text,
     issues: read.ok ? [] : read.error,
+    /** Null while the text has errors. */
     document: read.ok ? read.value.document : null,
     write,
+    /** Restores the text of the current scenario. */
     discard: () => {
       debouncer.cancel()
       intents.setDraft('scenario', null)
       intents.setDraft(draftKey, null)
       setText(printScenario(branchDocument, 2))
     },
-    change: (document) => {
+    /** Replaces the document. Returns the reason if it is invalid; then nothing changes. */
+    change: (document: ScenarioDocument): string | null => {
       const parsed = readScenario(document)
       if (!parsed.ok) return parsed.error.map((issue) => `${issue.path}: ${translatedError(words, issue)}`).join('; ')
       write(printScenario(document, 2))

@@ -20,7 +20,7 @@ import styles from './why.module.css'
 const MAX_OFFERS = 60
 
 /** Id of the first offer in the selected message, if it has one. */
-function selectedOfferId({ selection }: Session, trace: TraceStore): string | null {
+export function selectedOfferId({ selection }: Session, trace: TraceStore): string | null {
   const body = selection?.kind === 'record' ? trace.body(selection.ordinal) : null
   const id = memberAt(body, ['offers', 0, 'id']) ?? memberAt(body, ['offerIds', 0])
   return typeof id === 'string' ? id : null

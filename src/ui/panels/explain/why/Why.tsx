@@ -27,7 +27,7 @@ import type { Box } from '../../inspect/cluster/scene.ts'
 import { SceneView } from '../../inspect/cluster/SceneView.tsx'
 import { Checks } from './Checks.tsx'
 import { Fixes } from './Fixes.tsx'
-import { OfferWhy } from './OfferWhy.tsx'
+import { OfferWhy, selectedOfferId } from './OfferWhy.tsx'
 import { whyText } from './displayText.ts'
 import styles from './why.module.css'
 
@@ -197,11 +197,8 @@ function OwnerTab({ requestedId, tab }: { readonly requestedId: string | null; r
 function initialTab(session: Session, requestedId: string | null): Tab {
   const { trace, scenario } = currentBranch(session)
   if (requestedId !== null) return scenario.frameworks.some(({ id }) => id === requestedId) ? 'framework' : 'app'
-  const { selection, cursor } = session
-  const body = selection?.kind === 'record' ? trace.body(selection.ordinal) : null
-  const isOffer = typeof body === 'object' && body !== null && ('offers' in body || 'offerIds' in body)
-  if (isOffer) return 'offer'
-  return existingApps(trace, cursor.ordinal).length === 0 ? 'framework' : 'app'
+  if (selectedOfferId(session, trace) !== null) return 'offer'
+  return existingApps(trace, session.cursor.ordinal).length === 0 ? 'framework' : 'app'
 }
 
 /** `about`: the id of an app or of a framework. */

@@ -32,8 +32,8 @@ function Fate({ record, endedAt, lost, droppingActionAtMs }: InspectedRecord): R
 function Meta({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const { t, seconds } = words
-  const { record, standsFor } = inspected
-  const nameOf = (id: string): string => componentName(words, standsFor(id))
+  const { record, standsFor: laneOwnerOf } = inspected
+  const nameOf = (id: string): string => componentName(words, laneOwnerOf(id))
   if (record.type !== 'sent') return <p className={styles.meta}>{t('inspector.at', { s: seconds(record.at) })}</p>
   return (
     <p className={styles.meta}>

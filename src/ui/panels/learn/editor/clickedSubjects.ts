@@ -1,5 +1,5 @@
 /** Translates what a lesson's author has clicked or selected into a subject: the thing that the lesson highlights. */
-import type { DisplayedRun } from '#derive/lessons/lessonSubject.ts'
+import { type DisplayedRun, rowAt } from '#derive/lessons/lessonSubject.ts'
 import type { Subject } from '#model/lesson/document.ts'
 import type { Highlight } from '#store/session/highlight.ts'
 import type { Selection } from '#store/session/session.ts'
@@ -50,10 +50,7 @@ export function rowSubject(
 ): { readonly subject: Subject; readonly stop: number | undefined } | null {
   const records = (element.getAttribute('data-records') ?? '').split(' ').filter(Boolean).map(Number)
   const body = model.bodyAt(element.closest('[data-chapter]')?.getAttribute('data-chapter') ?? '', cursor)
-  const rowOf = (record: number) => {
-    const rowIndex = body.indexOf(record)
-    return body.slice(rowIndex, rowIndex + 1)[0]
-  }
+  const rowOf = (record: number) => rowAt(body, body.indexOf(record))
   // Rows can share records, so prefer a record that leads back to the clicked row.
   const ordinal = records.findLast((record) => rowOf(record)?.id === element.getAttribute('data-row')) ?? records.at(-1)
   return ordinal === undefined ? null : { subject: { kind: 'row', ordinal }, stop: rowOf(ordinal)?.stop }

@@ -7,12 +7,6 @@ import { solvedScenario } from '#store/learning/challenge.ts'
 import { isConditionComplete } from './conditions.ts'
 import type { EditorWords } from './useEditor.ts'
 
-export interface Problem {
-  /** Index of the part; null for the lesson as a whole. */
-  readonly part: number | null
-  readonly text: string
-}
-
 function incompleteFieldOf({ question, goal }: Part, { scenario }: Lesson) {
   if (question && !nonBlankText(question.text)) return 'question'
   const answers = question?.answers ?? []
@@ -22,7 +16,8 @@ function incompleteFieldOf({ question, goal }: Part, { scenario }: Lesson) {
   return goal && !goal.conditions.every(isConditionComplete) ? 'name' : null
 }
 
-export function findDraftProblems(words: EditorWords, lesson: Lesson): readonly Problem[] {
+/** Each problem has the index of its `part`, or null if it concerns the lesson as a whole. */
+export function findDraftProblems(words: EditorWords, lesson: Lesson) {
   const { t } = words
   const gaps = lesson.parts.flatMap((one, part) => {
     const gap = incompleteFieldOf(one, lesson)

@@ -50,7 +50,6 @@ function diagramText(format: 'mermaid' | 'plantuml', session: Session, words: Wo
 }
 
 interface ExportProps {
-  /** Whether values that can hold secrets are included. */
   readonly includesSecrets: boolean
 }
 

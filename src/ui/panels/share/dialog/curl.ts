@@ -2,14 +2,6 @@
 import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 
-export interface SharedApp {
-  readonly id: string
-  /** For a POSIX shell: Linux, macOS, WSL. */
-  readonly command: string
-  /** For the Windows command prompt, on one line. */
-  readonly windows: string
-}
-
 /** Quotes a text as one word for a POSIX shell. */
 export function shellWord(text: string): string {
   return `'${text.replaceAll("'", `'\\''`)}'`
@@ -27,7 +19,8 @@ export function windowsWord(text: string): string {
   return word.replace(/[()%!^"<>&|]/g, '^$&')
 }
 
-function commandsOf(method: string, path: string, document: unknown): Omit<SharedApp, 'id'> {
+/** `command` is for a POSIX shell (Linux, macOS, WSL); `windows` is for the Windows command prompt, on one line. */
+function commandsOf(method: string, path: string, document: unknown) {
   const words = (quoted: (text: string) => string, indent: number): string =>
     [
       `curl -X ${method} -H ${quoted('Content-Type: application/json')}`,
@@ -37,7 +30,7 @@ function commandsOf(method: string, path: string, document: unknown): Omit<Share
 }
 
 /** Commands for all actions that submit or change an app or a pod, in the document's order. */
-export function sharedApps(scenario: ScenarioDocument): readonly SharedApp[] {
+export function sharedApps(scenario: ScenarioDocument) {
   return (scenario.actions ?? []).flatMap((action) => {
     const pod = podOfAction(action)
     if (pod && action.do === 'request') {
