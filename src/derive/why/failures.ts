@@ -1,5 +1,4 @@
 /** Describes an app's failures, and reads from the scenario whether its process would fail with any settings. */
-import type { FailureKind } from '#model/failureKind.ts'
 import { type LaunchFailures, MEMORY_GROWTH_MS } from '#model/launchFailures.ts'
 import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
 import { embeddedPod } from '#model/marathon/podDocument.ts'
@@ -94,11 +93,16 @@ function readProcess({ scenario, at }: ScenarioTime, id: string, { cmd, args = [
 }
 
 const OOM_KILL_EXIT_CODE = 137
+/** Marathon measures a task's run time between two status updates, and the first may be late. */
+const RUN_TIME_TOLERANCE_MS = 2000
 
 /** Whether the app fails like this wherever it runs, whatever its resources and timeouts. */
-function isBroken(kind: FailureKind, { steps, exit, memoryMb, startupMs }: Behavior): boolean {
-  if (kind === 'exit' || kind === 'finished') return exit !== null
-  if (kind === 'memory') return memoryMb === Infinity || exit?.exitCode === OOM_KILL_EXIT_CODE
+function isBroken({ kind, ranMs }: AppFailures, { steps, exit, memoryMb, startupMs }: Behavior): boolean {
+  // A task that ended earlier than its command would, or with another result, was ended by the user.
+  const ownExitCode = exit && ranMs >= exit.afterMs - RUN_TIME_TOLERANCE_MS ? exit.exitCode : null
+  if (kind === 'exit') return ownExitCode !== null && ownExitCode !== 0
+  if (kind === 'finished') return ownExitCode === 0
+  if (kind === 'memory') return memoryMb === Infinity || ownExitCode === OOM_KILL_EXIT_CODE
   if (kind === 'health') return startupMs === null
   return steps.some((step) => step === kind)
 }
@@ -120,8 +124,7 @@ export function isLooping(moment: TraceMoment, app: AppSnapshot): boolean {
 export function failuresAt(moment: TraceMoment, framework: string, appState: AppPoint): Failures | null {
   const failures = appState.failures ?? importedFailure(moment, appState.id)
   if (!failures) return null
-  const broken =
-    !failures.reported && !failures.wasHealthy && isBroken(failures.kind, instanceBehavior(moment, appState))
+  const broken = !failures.reported && !failures.wasHealthy && isBroken(failures, instanceBehavior(moment, appState))
   return { ...failures, looping: isLooping(moment, { framework, point: appState }), broken }
 }
 
