@@ -50,28 +50,23 @@ function knowsFramework(harness: Harness, framework: string): boolean {
   return harness.state.frameworkIndex.get(framework)?.isAdded ?? false
 }
 
-/** Performs a command that needs an existing agent. */
-function onAgent(harness: Harness, agent: string, act: () => string | null | void): string | null | void {
-  return knowsAgent(harness, agent) ? act() : `there is no agent ${agent}`
-}
-
-function onFramework(harness: Harness, framework: string, act: () => unknown): string | void {
-  if (!knowsFramework(harness, framework)) return `there is no framework ${framework}`
-  act()
-}
-
 const agentStep = (act: (state: Harness['state'], agent: string) => unknown) =>
-  step({ agent: NAME }, (harness: Harness, { agent }) => onAgent(harness, agent, () => void act(harness.state, agent)))
+  step({ agent: NAME }, (harness: Harness, { agent }) => {
+    if (!knowsAgent(harness, agent)) return `there is no agent ${agent}`
+    act(harness.state, agent)
+  })
 
 const frameworkStep = (act: (state: Harness['state'], framework: string) => unknown) =>
-  step({ framework: NAME }, (harness: Harness, { framework }) =>
-    onFramework(harness, framework, () => act(harness.state, framework)),
-  )
+  step({ framework: NAME }, (harness: Harness, { framework }) => {
+    if (!knowsFramework(harness, framework)) return `there is no framework ${framework}`
+    act(harness.state, framework)
+  })
 
 const rolesStep = (act: (state: Harness['state'], framework: string, roles: readonly string[]) => unknown) =>
-  step(ROLES, (harness: Harness, { framework, roles }) =>
-    onFramework(harness, framework, () => act(harness.state, framework, roles)),
-  )
+  step(ROLES, (harness: Harness, { framework, roles }) => {
+    if (!knowsFramework(harness, framework)) return `there is no framework ${framework}`
+    act(harness.state, framework, roles)
+  })
 
 const doAddAgent = step(
   {
@@ -107,13 +102,12 @@ const doAddFramework = step(
 )
 
 /** Replaces the framework except for its capabilities, which are read back from the bit mask `abilities`. */
-const doUpdateFramework = step(FRAMEWORK, (harness: Harness, info) =>
-  onFramework(harness, info.framework, () => {
-    const row = harness.state.frameworkIndex.get(info.framework)
-    const capabilities = FRAMEWORK_CAPABILITIES.filter((each) => ((row?.abilities ?? 0) & ABILITY[each]) !== 0)
-    frameworks.updateFramework(harness.state, info.framework, { ...info, capabilities })
-  }),
-)
+const doUpdateFramework = step(FRAMEWORK, (harness: Harness, info) => {
+  const known = harness.state.frameworkIndex.get(info.framework)
+  if (!known?.isAdded) return `there is no framework ${info.framework}`
+  const capabilities = FRAMEWORK_CAPABILITIES.filter((each) => (known.abilities & ABILITY[each]) !== 0)
+  frameworks.updateFramework(harness.state, info.framework, { ...info, capabilities })
+})
 
 function heldBy(harness: Harness, framework: string, role?: string, agent?: string) {
   return heldRows(harness.state).filter((row) => row.counted && isSelected(row, { framework, role, agent }))
@@ -157,29 +151,27 @@ function outcomeMismatch(succeeded: boolean, shouldFail: boolean): string | null
   return !succeeded && !shouldFail ? 'there is not enough' : null
 }
 
-/** `reserve` and `unreserve`; both name the resources without their reservation. */
-const doReserve = (isReserve: boolean) =>
-  step(
-    { ...IN_ROLE, framework: optional(TEXT), fails: withDefault(boolean(), false), agent: NAME },
-    (harness: Harness, { role, resources, framework, fails, agent }) =>
-      onAgent(harness, agent, () => {
-        const [unreserved, reserved] = [withRole(resources, '*'), withRole(resources, role)]
-        const [from, to] = isReserve ? [unreserved, reserved] : [reserved, unreserved]
-        if (framework === undefined)
-          return outcomeMismatch(agents.updateAvailable(harness.state, agent, from, to), fails)
-        const held = heldBy(harness, framework, role, agent)[0]?.resources ?? []
-        if (!containsResources(held, from)) return outcomeMismatch(false, fails)
-        agents.updateAllocation(harness.state, { framework, role, agent }, from, to)
-        return outcomeMismatch(true, fails)
-      }),
-  )
+/** The resources are named without their reservation. Without a `framework`, the operator changes free resources. */
+const RESERVATION = { ...IN_ROLE, framework: optional(TEXT), fails: withDefault(boolean(), false), agent: NAME }
+
+const reservationStep = (kind: 'reserve' | 'unreserve') =>
+  step(RESERVATION, (harness: Harness, { role, resources, framework, fails, agent }) => {
+    if (!knowsAgent(harness, agent)) return `there is no agent ${agent}`
+    const [unreserved, reserved] = [withRole(resources, '*'), withRole(resources, role)]
+    const [from, to] = kind === 'reserve' ? [unreserved, reserved] : [reserved, unreserved]
+    if (framework === undefined) return outcomeMismatch(agents.updateAvailable(harness.state, agent, from, to), fails)
+    const holdsEnough = containsResources(heldBy(harness, framework, role, agent)[0]?.resources ?? [], from)
+    if (holdsEnough) agents.updateAllocation(harness.state, { framework, role, agent }, from, to)
+    return outcomeMismatch(holdsEnough, fails)
+  })
 
 const COMMANDS: Readonly<Record<string, Step<Harness>>> = {
   addAgent: doAddAgent,
   removeAgent: agentStep(agents.removeAgent),
-  updateAgent: step(AGENT, (harness: Harness, { agent, ...update }) =>
-    onAgent(harness, agent, () => void agents.updateAgent(harness.state, agent, update)),
-  ),
+  updateAgent: step(AGENT, (harness: Harness, { agent, ...update }) => {
+    if (!knowsAgent(harness, agent)) return `there is no agent ${agent}`
+    agents.updateAgent(harness.state, agent, update)
+  }),
   activateAgent: agentStep((state, agent) => agents.setAgentActive(state, agent, true)),
   deactivateAgent: agentStep((state, agent) => agents.setAgentActive(state, agent, false)),
   addFramework: doAddFramework,
@@ -196,8 +188,8 @@ const COMMANDS: Readonly<Record<string, Step<Harness>>> = {
   updateWhitelist: step({ agents: required(nullable(TEXTS)) }, (harness: Harness, fields) =>
     updateWhitelist(harness.state, fields.agents),
   ),
-  reserve: doReserve(true),
-  unreserve: doReserve(false),
+  reserve: reservationStep('reserve'),
+  unreserve: reservationStep('unreserve'),
   settle: step({}, (harness: Harness) => settle(harness)),
   advance: step({ seconds: required(NUMBER) }, (harness: Harness, { seconds }) =>
     toMs(seconds) < 0 ? 'time does not run backwards' : advance(harness, toMs(seconds)),

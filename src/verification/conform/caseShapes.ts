@@ -2,7 +2,7 @@
 import { isPlainObject } from '#base/json.ts'
 import { type Result, err, ok } from '#base/result.ts'
 import type { ErrorParam } from '#model/errors/coded.ts'
-import { pointerParts } from '#model/pointer.ts'
+import { pointerParts, valueAt } from '#model/pointer.ts'
 import { parseResources } from '#model/resources.ts'
 import { type Issues, read } from '#model/scenario/read.ts'
 import {
@@ -29,7 +29,7 @@ export const QUANTITIES = parsedText('quantities', parseQuantities)
 export const unlimitedMap = <T>(of: Shape<T>) => map(TEXT, of, Infinity)
 
 type Schema = Readonly<Record<string, Key<unknown>>>
-/** The parser leaves out optional keys that are absent. */
+/** Turns `{ a: T | undefined }` into `{ a?: T }`: the parser leaves out optional keys that are absent. */
 type Present<T> = { [P in keyof T as undefined extends T[P] ? never : P]: T[P] } & {
   [P in keyof T as undefined extends T[P] ? P : never]?: Exclude<T[P], undefined>
 }
@@ -38,13 +38,12 @@ type Parsed<K extends Schema> = Present<ParsedKeys<K>>
 const isListOfTexts = (value: unknown) => Array.isArray(value) && value.every((item) => typeof item === 'string')
 
 /**
- * Words the parser's error at `path` below `value`, such as "'shares' 'a' is not a number". `mesoscope conform` prints
- * these texts, and users' scripts may match them, so they must not change.
+ * Follows the `path` of a parser's error down through schema and value, and adds a phrase for each level: `/shares/a`
+ * gives "'shares' 'a' is not a number". `name` is undefined at the level that is wrong. Users' scripts may match these texts.
  */
 function errorAt(spec: Spec, value: unknown, path: readonly string[], message: string): string {
   const [name, ...rest] = path
-  const childError = (inner: Spec): string =>
-    errorAt(inner, (value as Record<string, unknown>)[name ?? ''], rest, message)
+  const childError = (child: Spec): string => errorAt(child, valueAt(value, path.slice(0, 1)), rest, message)
   switch (spec.kind) {
     case 'nullable':
       return errorAt(spec.of, value, path, message)

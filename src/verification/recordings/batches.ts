@@ -9,25 +9,8 @@ import { effectiveTime, isUpdate, type LoggedEvent, type LoggedOffer } from './e
 import { agentEndpoint, taskKey } from './nameIndex.ts'
 import type { ComparedLog } from './names.ts'
 
-type OutstandingOffer = LoggedOffer & { readonly framework: string }
-
-interface Filter {
-  readonly agent: string
-  readonly framework: string
-  readonly resources: Resources
-  readonly fromMs: number
-  readonly untilMs: number
-}
-
-interface Release {
-  /** Agent of the released resources, or null for every agent. */
-  readonly agent: string | null
-  /** Framework that can be offered them, or null for every framework. */
-  readonly framework: string | null
-  readonly at: number
-}
-
 const TERMINAL = /^TASK_(FINISHED|FAILED|KILLED|ERROR|LOST|DROPPED|GONE|GONE_BY_OPERATOR|UNREACHABLE)$/
+/** Calls that ask for offers and clear the framework's filters. */
 const SUBSCRIPTIONS: ReadonlySet<string> = new Set(['SUBSCRIBE', 'REVIVE', 'UPDATE_FRAMEWORK'])
 const ADMISSIONS: ReadonlySet<string> = new Set([
   'RegisterSlaveMessage',
@@ -42,19 +25,6 @@ function resources(text: string): Resources {
   return parsed.ok ? parsed.value : []
 }
 
-/** The filter of an answer to an offer, on the resources that it does not use. It lasts at least one interval. */
-function filterOf(
-  event: LoggedEvent,
-  { agent, framework, resources: text }: OutstandingOffer,
-  intervalMs: number,
-): Filter {
-  // Simplified: of several offers that are accepted together, each is charged with all launches. Ports are not subtracted.
-  const used = resources(event.launches.map((launch) => launch.resources).join(';'))
-  const left = event.launches.length === 0 ? resources(text) : subtractScalars(resources(text), used)
-  const fromMs = effectiveTime(event)
-  return { agent, framework, resources: left, fromMs, untilMs: fromMs + Math.max(event.refuseMs ?? 0, intervalMs) }
-}
-
 function subtractScalars(whole: Resources, part: Resources): Resources {
   return whole
     .map((entry) => {
@@ -64,50 +34,57 @@ function subtractScalars(whole: Resources, part: Resources): Resources {
     .filter(({ milli, ranges }) => ranges !== null || milli > 0)
 }
 
-/** Makes a function that tells when an offer of this log became possible, or null if that is unknown. */
-export function makeEarliestOfferTime({ log, index }: ComparedLog, intervalMs: number) {
-  const offersById = new Map<string, OutstandingOffer>()
-  const filters: Filter[] = []
-  const releases: Release[] = []
-  for (const event of log.items) {
-    const { framework, name, task } = event
-    const at = effectiveTime(event)
-    for (const offer of event.offers) offersById.set(offer.id, { ...offer, framework: framework ?? '' })
-    for (const id of event.offerIds) {
-      const offer = offersById.get(id)
-      if (!offer) continue
-      const isRescinded = name === 'RescindResourceOfferMessage' || name === 'RESCIND'
-      if (event.refuseMs && !isRescinded) filters.push(filterOf(event, offer, intervalMs))
-      releases.push({ agent: offer.agent, framework: null, at })
-    }
-    if (SUBSCRIPTIONS.has(name)) releases.push({ agent: null, framework, at })
-    if (ADMISSIONS.has(name)) releases.push({ agent: agentEndpoint(event), framework: null, at })
-    const ended = isUpdate(event) && TERMINAL.test(event.latestState ?? event.state ?? '')
-    const taskAgent = index.agentByTaskKey.get(taskKey(framework, task)) ?? null
-    if (ended) releases.push({ agent: taskAgent, framework: null, at: event.at })
-    if (name === 'TEARDOWN' || event.kind === 'broken') releases.push({ agent: null, framework: null, at })
-  }
-  return (event: LoggedEvent, offer: LoggedOffer) => earliestOfferTime(filters, releases, event, offer)
+/** An offer with the framework that received it. */
+type SentOffer = LoggedOffer & Pick<LoggedEvent, 'framework'>
+
+/** Whether an ACCEPT or DECLINE of the offer `answered` has left a filter that covers the offer `later`. */
+function isFilteredBy(answer: LoggedEvent, answered: SentOffer, later: SentOffer): boolean {
+  if (!answer.refuseMs || answered.agent !== later.agent || answered.framework !== later.framework) return false
+  // Simplified: of several offers that are accepted together, each is charged with all launches. Ports are not subtracted.
+  const used = resources(answer.launches.map((launch) => launch.resources).join(';'))
+  return containsResources(subtractScalars(resources(answered.resources), used), resources(later.resources))
 }
 
-function earliestOfferTime(filters: Filter[], releases: Release[], event: LoggedEvent, offer: LoggedOffer) {
-  const { framework, at } = event
-  const offered = resources(offer.resources)
-  let since: number | null = null
-  let filtersClearedAt = 0
-  for (const release of releases) {
-    if (release.at > at) continue
-    const isSameAgent = release.agent === null || release.agent === offer.agent
-    const isSameFramework = release.framework === null || release.framework === framework
-    if (!isSameAgent || !isSameFramework) continue
-    since = Math.max(since ?? 0, release.at)
-    // Only SUBSCRIBE, REVIVE and UPDATE_FRAMEWORK name a framework; they count as clearing its filters.
-    if (release.agent === null && release.framework !== null) filtersClearedAt = Math.max(filtersClearedAt, release.at)
+/** An event that names no agent or framework may concern any. */
+const mayBe = (named: string | null, id: string | null): boolean => named === null || named === id
+
+/** Makes a function that tells when an offer of this log became possible, or null if that is unknown. */
+export function makeEarliestOfferTime({ log: { items }, index }: ComparedLog, intervalMs: number) {
+  const offersById = new Map<string, SentOffer>()
+  const endedOffers = new Map<LoggedEvent, readonly SentOffer[]>()
+  for (const event of items) {
+    for (const offer of event.offers) offersById.set(offer.id, { ...offer, framework: event.framework })
+    const answeredOrRescinded = event.offerIds.flatMap((id) => offersById.get(id) ?? [])
+    endedOffers.set(event, answeredOrRescinded)
   }
-  for (const filter of filters) {
-    const applies = filter.agent === offer.agent && filter.framework === framework && filter.fromMs < at
-    if (!applies || filter.fromMs < filtersClearedAt || !containsResources(filter.resources, offered)) continue
-    since = Math.max(since ?? 0, filter.untilMs)
+
+  /** The time at which an event may have made the offer's resources available; null if it cannot have. */
+  function releaseTime(event: LoggedEvent, { agent, framework }: SentOffer): number | null {
+    if (isUpdate(event) && TERMINAL.test(event.latestState ?? event.state ?? ''))
+      return mayBe(index.agentByTaskKey.get(taskKey(event.framework, event.task)) ?? null, agent) ? event.at : null
+    const isRelease =
+      endedOffers.get(event)?.some((ended) => ended.agent === agent) ||
+      (SUBSCRIPTIONS.has(event.name) && mayBe(event.framework, framework)) ||
+      (ADMISSIONS.has(event.name) && mayBe(agentEndpoint(event), agent)) ||
+      event.name === 'TEARDOWN' ||
+      event.kind === 'broken'
+    return isRelease ? effectiveTime(event) : null
   }
-  return since
+
+  /** The ends of the filters that held back an offer made at `at`. A filter lasts at least one interval. */
+  function filterEnds(offer: SentOffer, at: number): readonly number[] {
+    const clearings = items.filter(({ name, framework }) => SUBSCRIPTIONS.has(name) && framework === offer.framework)
+    const clearedAt = Math.max(0, ...clearings.map(effectiveTime).filter((time) => time <= at))
+    return items
+      .filter((answer) => effectiveTime(answer) >= clearedAt && effectiveTime(answer) < at)
+      .filter((answer) => endedOffers.get(answer)?.some((answered) => isFilteredBy(answer, answered, offer)))
+      .map((answer) => effectiveTime(answer) + Math.max(answer.refuseMs ?? 0, intervalMs))
+  }
+
+  return ({ framework, at }: LoggedEvent, logged: LoggedOffer): number | null => {
+    const offer = { ...logged, framework }
+    const releases = items.flatMap((event) => releaseTime(event, offer) ?? []).filter((time) => time <= at)
+    const times = [...releases, ...filterEnds(offer, at)]
+    return times.length === 0 ? null : Math.max(...times)
+  }
 }

@@ -7,37 +7,7 @@
  * The answer shows that the call is from `fw:shop`. An executor is identified by its own id or by its task.
  * A label is the recording's name for a process: `shop` for that scheduler, or `agent1`.
  */
-import { actorOf, type Line, nameOf, text } from './lines.ts'
-
-export interface Labels {
-  /** Framework ids by label of the process. */
-  readonly frameworks: ReadonlyMap<string, string>
-  /** Labels of agents by agent id, as last registered. */
-  readonly agents: ReadonlyMap<string, string>
-  /** State of each update by its uuid. */
-  readonly states: ReadonlyMap<string, string>
-}
-
-const roleOf = (end: unknown) => actorOf(end, null)?.role ?? null
-const labelOf = (end: unknown): string | null => actorOf(end, null)?.id ?? null
-
-export function labelsOf(lines: readonly Line[]): Labels {
-  const frameworks = new Map<string, string>()
-  const agents = new Map<string, string>()
-  const states = new Map<string, string>()
-  for (const line of lines) {
-    const frameworkId = text(line['framework'])
-    for (const end of [line['from'], line['to']])
-      if (frameworkId !== null && roleOf(end) === 'framework') frameworks.set(labelOf(end) ?? '', frameworkId)
-    const agent = text(line['agent'])
-    const name = nameOf(line)
-    const admitsAgent = name === 'SlaveRegisteredMessage' || name === 'SlaveReregisteredMessage'
-    if (admitsAgent && agent !== null && roleOf(line['to']) === 'agent') agents.set(agent, labelOf(line['to']) ?? '')
-    const [uuid, state] = [text(line['uuid']), text(line['state'])]
-    if (uuid !== null && state !== null) states.set(uuid, state)
-  }
-  return { frameworks, agents, states }
-}
+import { labelOf, type Labels, labelsOf, type Line, nameOf, roleOf, text } from './lines.ts'
 
 /** Whether a line is the SUBSCRIBED event of a scheduler, not of an executor. */
 function isSubscribedEvent(line: Line, frameworkId: string | null): boolean {
@@ -65,9 +35,8 @@ function callerOf(lines: readonly Line[], index: number, { frameworks }: Labels)
   const frameworkId = text(line['framework'])
   const isSubscribe = nameOf(line) === 'SUBSCRIBE'
   if (frameworkId !== null) {
-    const subscriber = isSubscribe
-      ? nextSubscribed(lines, index, frameworkId)
-      : lastSubscribed(lines, index, frameworkId)
+    const findSubscriber = isSubscribe ? nextSubscribed : lastSubscribed
+    const subscriber = findSubscriber(lines, index, frameworkId)
     // If no SUBSCRIBED was recorded, take any process of that framework.
     return subscriber ?? [...frameworks.keys()].find((label) => frameworks.get(label) === frameworkId) ?? null
   }

@@ -46,9 +46,8 @@ const AFTER_LAUNCH: ReadonlySet<string> = new Set([
 ])
 
 /**
- * Whether a recording contains only some kinds of messages: it then lacks all consequences of its messages, and only
- * the recorded kinds are compared. In a complete recording, a missing kind must not occur in the simulated run
- * either.
+ * Whether the recorder left out some kinds of messages. We tell by a launch or an admission without any of the messages
+ * that always follow it. Only the recorded kinds are then compared.
  */
 export function isShortened(items: readonly LoggedEvent[]): boolean {
   const has = (names: ReadonlySet<string>): boolean => items.some(({ name }) => names.has(name))
@@ -80,20 +79,19 @@ function pairStrands(theirs: Strand, ours: Strand): readonly Pair[] {
 
 /** One difference for each message without a counterpart; two with the same name count as one difference. */
 function strandDifferences(theirs: Strand, ours: Strand): readonly Difference[] {
-  const rest = [...ours]
+  const ourRest = new Set(ours)
   const differences = theirs.map((item): Difference => {
-    const equalIndex = rest.findIndex(({ signature }) => signature === item.signature)
-    const counterpartIndex =
-      equalIndex >= 0 ? equalIndex : rest.findIndex(({ event }) => event.name === item.event.name)
-    const [counterpart] = counterpartIndex >= 0 ? rest.splice(counterpartIndex, 1) : []
-    const at = item.event.at
+    const { at, name } = item.event
+    const equal = [...ourRest].find(({ signature }) => signature === item.signature)
+    const counterpart = equal ?? [...ourRest].find(({ event }) => event.name === name)
     const when = `recorded at ${secondsLabel(at)}`
     if (!counterpart) return { at, text: `${describeMessage(item)}: ${when}, missing in ours` }
+    ourRest.delete(counterpart)
     const ourTime = secondsLabel(counterpart.event.at)
-    if (equalIndex >= 0) return { at, text: `${describeMessage(item)}: in another order (${when}, ours at ${ourTime})` }
+    if (equal) return { at, text: `${describeMessage(item)}: in another order (${when}, ours at ${ourTime})` }
     return { at, text: `${describeMessage(item)}: ${when}, ours is ${counterpart.signature} at ${ourTime}` }
   })
-  const extra = rest.map((item) => ({
+  const extra = [...ourRest].map((item) => ({
     at: item.event.at,
     text: `${describeMessage(item)}: ours at ${secondsLabel(item.event.at)}, not recorded`,
   }))
@@ -124,16 +122,21 @@ function makeIsLate(trace: TraceStore, scenario: Scenario, endMs: number): (item
   }
 }
 
-export function matchLogs({ trace, scenario, theirs, ours }: Sides) {
+/** Each strand in both logs, without the kinds of messages that the recorder left out. */
+function comparableStrands(theirs: ComparedLog, ours: ComparedLog) {
   const [recorded, simulated] = [strandsOf(theirs), strandsOf(ours)]
   const recordedKinds = new Set([...recorded.values()].flat().map(({ messageKind }) => messageKind))
   const shortened = isShortened(theirs.log.items)
   const isCompared = ({ messageKind, event }: StrandItem): boolean =>
     recordedKinds.has(messageKind) || (!shortened && !NOISE.has(event.name))
-  const strands = [...new Set([...recorded.keys(), ...simulated.keys()])].map((strand) => ({
+  return [...new Set([...recorded.keys(), ...simulated.keys()])].map((strand) => ({
     theirItems: recorded.get(strand) ?? [],
     ourItems: (simulated.get(strand) ?? []).filter(isCompared),
   }))
+}
+
+export function matchLogs({ trace, scenario, theirs, ours }: Sides) {
+  const strands = comparableStrands(theirs, ours)
   const pairs = strands.flatMap(({ theirItems, ourItems }) => pairStrands(theirItems, ourItems))
   const paired = new Set(pairs.flatMap((pair) => [pair.theirs, pair.ours]))
   const isUnpaired = (item: StrandItem): boolean => !paired.has(item)

@@ -1,13 +1,13 @@
 /**
- * Parses a recording of a real cluster into an event log. README.md describes the format: JSON lines, `kind` `meta`,
- * `msg`, `http_call`, `http_event`, `link_broken`, `callback`, `log`, `mark`. In a line, `t` is the time and `at` a
- * process. `Labels` relates Mesos' ids to the recording's names for processes.
+ * Parses a recording of a real cluster into an event log. README.md describes its JSON lines, such as
+ * `{ "kind": "msg", "t": 120, "from": "master", "to": "fw:shop", "msg": "ResourceOffersMessage", "offers": […] }`.
+ * `Labels` relates Mesos' ids to the recording's names for processes.
  */
 import { asTexts, asList, asObjects } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
 import { formatResources, parseResources } from '#model/resources.ts'
-import { type Labels, labelsOf, withHttpEndpoints } from './httpEnds.ts'
-import { actorOf, type Line, nameOf, number, readLines, text } from './lines.ts'
+import { withHttpEndpoints } from './httpEnds.ts'
+import { actorOf, type Labels, labelsOf, type Line, nameOf, number, readLines, text } from './lines.ts'
 import {
   detailText,
   isAcknowledgement,
@@ -73,12 +73,12 @@ function executorOf(line: Line, from: Actor, to: Actor): string | null {
 }
 
 function messageEventOf(line: Line, position: number, at: number, labels: Labels): LoggedEvent | null {
-  const from = actorOf(line['from'] ?? (line['kind'] === 'http_event' ? 'master' : null), line['to'])
-  const to = actorOf(line['to'] ?? line['at'], line['from'])
+  const sender = line['from'] ?? (line['kind'] === 'http_event' ? 'master' : null)
+  const receiver = line['to'] ?? line['at'] // The key `at` names the process that recorded the line.
+  const [from, to] = [actorOf(sender, receiver), actorOf(receiver, sender)]
   const name = nameOf(line)
   if (!from || !to || name === null) return null
-  const isMessage = line['kind'] === 'msg'
-  const label = [from, to].find(({ role }) => role === 'framework')?.id
+  const scheduler = [from, to].find(({ role }) => role === 'framework')?.id
   const agent = text(line['agent'])
   const uuid = text(line['uuid'])
   const refuseSeconds = number(line['refuse_s']) ?? (isOfferAnswer(name) ? DEFAULT_REFUSE_SECONDS : null)
@@ -86,11 +86,12 @@ function messageEventOf(line: Line, position: number, at: number, labels: Labels
     position,
     kind: 'message',
     at,
-    receivedAt: isMessage ? number(line['recv_t']) : at,
+    receivedAt: line['kind'] === 'msg' ? number(line['recv_t']) : at,
     from,
     to,
     name,
-    framework: text(line['framework']) ?? (label === undefined ? null : (labels.frameworks.get(label) ?? label)),
+    framework:
+      text(line['framework']) ?? (scheduler === undefined ? null : (labels.frameworks.get(scheduler) ?? scheduler)),
     task: text(line['task']),
     executor: executorOf(line, from, to),
     agent: agent === null ? null : (labels.agents.get(agent) ?? agent),

@@ -19,7 +19,7 @@ export const LATENCY_MS = 400
 const SCRIPT_TIMERS: ReadonlySet<string> = new Set(['stopAt'])
 const SCRIPT_MS = 1500
 /** A message or a broken link that occurs in both logs. */
-interface Matched {
+interface SharedEvent {
   readonly recorded: LoggedEvent
   readonly ourOrdinal: number
   /** Names the event in the text of a difference. */
@@ -28,16 +28,17 @@ interface Matched {
   readonly topic: string | null
 }
 
-interface Traced extends Matched {
+interface EventWithCause extends SharedEvent {
   readonly ourMs: number
+  /** The simulated chain of causes, back to the trigger or the root, with the `timers` that fired along it. */
   readonly cause: Cause
-  readonly trigger: Matched | undefined
+  readonly trigger: SharedEvent | undefined
   /** Maximum sum of the random delays since the cause. */
   readonly randomMs: number
 }
 
-function matchedByOrdinal(sides: Sides, pairs: readonly Pair[]): ReadonlyMap<number, Matched> {
-  const byOrdinal = new Map<number, Matched>()
+function matchedByOrdinal(sides: Sides, pairs: readonly Pair[]): ReadonlyMap<number, SharedEvent> {
+  const byOrdinal = new Map<number, SharedEvent>()
   const add = (recorded: LoggedEvent, { position: ourOrdinal }: LoggedEvent, label: string, topic: string | null) =>
     getOrAdd(byOrdinal, ourOrdinal, () => ({ recorded, ourOrdinal, label, topic }))
   for (const { theirs, ours } of pairs) add(theirs.event, ours.event, describeMessage(theirs), theirs.topic)
@@ -47,7 +48,10 @@ function matchedByOrdinal(sides: Sides, pairs: readonly Pair[]): ReadonlyMap<num
 }
 
 /** The matched events with their causes, in the order of the simulation. */
-function traceCauses({ trace, scenario }: Sides, byOrdinal: ReadonlyMap<number, Matched>): readonly Traced[] {
+function withCauses(
+  { trace, scenario }: Sides,
+  byOrdinal: ReadonlyMap<number, SharedEvent>,
+): readonly EventWithCause[] {
   const isInBothLogs = (ordinal: number): boolean => byOrdinal.has(ordinal)
   const inOrder = [...byOrdinal.values()].sort((a, b) => a.ourOrdinal - b.ourOrdinal)
   return inOrder.map((matched) => {
@@ -59,31 +63,32 @@ function traceCauses({ trace, scenario }: Sides, byOrdinal: ReadonlyMap<number, 
 }
 
 /** The event from which a message's time counts, with its time in each log. */
-type Reference = Pick<Traced, 'label' | 'ourMs' | 'randomMs'> & { readonly theirMs: number }
+type WaitStart = Pick<EventWithCause, 'label' | 'ourMs' | 'randomMs'> & { readonly theirMs: number }
 
-function waitDifference(message: Traced, reference: Reference): Difference | null {
+function waitDifference(message: EventWithCause, start: WaitStart): Difference | null {
   const { recorded, label, cause, trigger } = message
   const { at } = recorded
-  const [theirWaitMs, ourWaitMs] = [at - reference.theirMs, message.ourMs - reference.ourMs]
+  const [theirWaitMs, ourWaitMs] = [at - start.theirMs, message.ourMs - start.ourMs]
   if (trigger && theirWaitMs < 0)
-    return { at, text: `${label}: recorded at ${secondsLabel(at)}, before what leads to it (${reference.label})` }
+    return { at, text: `${label}: recorded at ${secondsLabel(at)}, before what leads to it (${start.label})` }
   const scriptMs = cause.timers.some((timer) => SCRIPT_TIMERS.has(timer)) ? SCRIPT_MS : 0
-  if (Math.abs(theirWaitMs - ourWaitMs) <= LATENCY_MS + message.randomMs + reference.randomMs + scriptMs) return null
+  const toleranceMs = LATENCY_MS + message.randomMs + start.randomMs + scriptMs
+  if (Math.abs(theirWaitMs - ourWaitMs) <= toleranceMs) return null
   const by = cause.timers.length > 0 ? `by ${[...new Set(cause.timers)].join(', ')}: ` : ''
-  const waits = `recorded ${secondsLabel(theirWaitMs)} after ${reference.label}, ours ${secondsLabel(ourWaitMs)}`
+  const waits = `recorded ${secondsLabel(theirWaitMs)} after ${start.label}, ours ${secondsLabel(ourWaitMs)}`
   return { at, text: `${label}: ${by}${waits}` }
 }
 
 /** Leaves out the offers of periodic allocations, which offerTimes.ts compares. */
-function waitDifferences(messages: readonly Traced[]): readonly Difference[] {
-  const firstByRoot = new Map<string, Reference>()
+function waitDifferences(messages: readonly EventWithCause[]): readonly Difference[] {
+  const firstByRoot = new Map<string, WaitStart>()
   return messages.flatMap((message) => {
     const { cause, trigger, recorded } = message
     if (cause.root === BATCH_TIMER) return []
-    const reference = trigger
+    const start = trigger
       ? { label: trigger.label, theirMs: effectiveTime(trigger.recorded), ourMs: cause.at, randomMs: 0 }
       : getOrAdd(firstByRoot, cause.root, () => ({ ...message, theirMs: recorded.at }))
-    return waitDifference(message, reference) ?? []
+    return waitDifference(message, start) ?? []
   })
 }
 
@@ -91,8 +96,8 @@ function waitDifferences(messages: readonly Traced[]): readonly Difference[] {
  * Differences in the order of the messages that one sender sends at once, about one topic and with one trigger, such as
  * forwarding an update before acknowledging it.
  */
-function orderDifferences({ trace, theirs }: Sides, messages: readonly Traced[]): readonly Difference[] {
-  const lastOfGroup = new Map<string, Traced>()
+function orderDifferences({ trace, theirs }: Sides, messages: readonly EventWithCause[]): readonly Difference[] {
+  const lastOfGroup = new Map<string, EventWithCause>()
   const heldBack = findHeldBackUpdates(theirs.log)
   return messages.flatMap((message): readonly Difference[] => {
     const { recorded, label, topic, trigger, ourOrdinal, ourMs } = message
@@ -100,7 +105,13 @@ function orderDifferences({ trace, theirs }: Sides, messages: readonly Traced[])
     const { at, receivedAt, to } = recorded
     // For HTTP events only the reception is recorded, and two connections may swap them.
     const connection = at === receivedAt ? to.id : null
-    const group = JSON.stringify([trigger.ourOrdinal, trace.from[ourOrdinal], ourMs, topic, connection])
+    const group = JSON.stringify({
+      trigger: trigger.ourOrdinal,
+      sender: trace.from[ourOrdinal],
+      ourMs,
+      topic,
+      connection,
+    })
     const before = lastOfGroup.get(group)
     lastOfGroup.set(group, message)
     if (!before || before.recorded.at <= at) return []
@@ -109,6 +120,6 @@ function orderDifferences({ trace, theirs }: Sides, messages: readonly Traced[])
 }
 
 export function timeDifferences(sides: Sides, pairs: readonly Pair[]): Difference[] {
-  const messages = traceCauses(sides, matchedByOrdinal(sides, pairs))
+  const messages = withCauses(sides, matchedByOrdinal(sides, pairs))
   return [...waitDifferences(messages), ...orderDifferences(sides, messages)]
 }

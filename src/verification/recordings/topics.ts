@@ -1,8 +1,8 @@
 /**
- * Splits a log into strands. A strand contains the messages from one actor to another about one topic (a task, an
- * executor, a framework's offers, an agent's registration). Causes determine its order, independently of latencies; the
- * order across strands is random. `matching.ts` compares a real cluster's recording with a simulated run strand by
- * strand. A `ComparedLog` is one of the two logs, with `names` that translate its ids to those of the simulation.
+ * Splits a log into strands, by which `matching.ts` compares a real cluster's recording with a simulated run. A strand
+ * has the messages from one actor to another about one topic, such as `agent → master about task shop/t1`. Their order
+ * does not depend on latencies, whereas the order across strands does.
+ * `side` is one of the two logs. Its `names` translate its ids to those of the simulation, so that both name a strand alike.
  */
 import { pushTo } from '#base/collections.ts'
 import { compareText } from '#base/naturalOrder.ts'
@@ -37,8 +37,7 @@ function route(side: ComparedLog, event: LoggedEvent): string {
 }
 
 function taskTopic({ names }: ComparedLog, framework: string | null, task: string): string {
-  const frameworkName = framework === null ? '' : names.framework(framework)
-  return `task ${frameworkName}/${framework === null ? task : names.task(framework, task)}`
+  return framework === null ? `task /${task}` : `task ${names.framework(framework)}/${names.task(framework, task)}`
 }
 
 /** A command executor has its task's topic; others are numbered from 1 within their framework (0: unknown). */
@@ -46,11 +45,11 @@ function executorTopic(side: ComparedLog, event: LoggedEvent): string | null {
   const key = executorKey(event)
   if (key === null) return null
   const framework = event.framework ?? side.index.frameworkByExecutorKey.get(key) ?? null
+  if (framework === null) return 'executor /0'
   const id = event.executor ?? ''
-  if (framework !== null && side.index.tasksByFramework.get(framework)?.includes(id))
-    return taskTopic(side, framework, id)
-  const position = framework === null ? -1 : (side.index.executorsByFramework.get(framework)?.indexOf(key) ?? -1)
-  return `executor ${framework === null ? '' : side.names.framework(framework)}/${position + 1}`
+  if (side.index.tasksByFramework.get(framework)?.includes(id)) return taskTopic(side, framework, id)
+  const executors = side.index.executorsByFramework.get(framework) ?? []
+  return `executor ${side.names.framework(framework)}/${executors.indexOf(key) + 1}`
 }
 
 function agentTopic({ names }: ComparedLog, { from, to }: LoggedEvent): string | null {

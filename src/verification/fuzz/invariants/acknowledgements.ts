@@ -9,30 +9,14 @@ import type { TraceStore } from '#model/trace/store.ts'
 /** Maximum time in virtual ms that a scheduler needs besides its callback: Marathon stores the update first. */
 const PROCESSING_MS = 2000
 
-interface Update {
-  readonly framework: string
-  readonly uuid: string
-  readonly taskId: string
-  readonly ordinal: number
-  readonly at: number
-}
+/** Upper bound for a scheduler's callback time in fuzzed scenarios; the trace does not contain the actual value. */
+const CALLBACK_MS = 1000
 
 interface Status {
   readonly taskId: string
   readonly uuid?: string
   readonly slaveId?: string
   readonly agentId?: string
-}
-
-interface Tracking {
-  /** Dotted state path of each component, and the ordinal of its last change. */
-  readonly states: Map<string, { readonly path: string; readonly since: number }>
-  /** Status updates that a scheduler received and must acknowledge. */
-  owed: Update[]
-  /** Acknowledgements to agents that they must forward to their manager: ordinals of `delivered`. */
-  readonly toManager: Set<number>
-  /** `MANAGER UUID` of each acknowledged update. The id of an agent's status-update manager is `updates:AGENT`. */
-  readonly acknowledged: Set<string>
 }
 
 /** The status in a callback of either API, or null if it needs no acknowledgement. */
@@ -49,67 +33,60 @@ function isConnected(state: string | undefined): boolean {
   return state === 'running.connected' || state === 'started.linked.subscribed'
 }
 
-function trackDelivery(trace: TraceStore, tracking: Tracking, i: number): void {
-  const name = trace.nameAt(i)
-  const to = trace.toAt(i)
-  const from = trace.fromAt(i)
-  if (name === 'StatusUpdateAcknowledgementMessage' && from === 'master') {
-    if (tracking.states.get(to)?.path.startsWith('running')) tracking.toManager.add(i)
-  } else if (name === 'acknowledgement') {
-    tracking.acknowledged.add(`${to} ${(trace.body(trace.link[i] as number) as { uuid: string }).uuid}`)
-  } else if (from === `driver:${to}` && isConnected(tracking.states.get(from)?.path)) {
-    const status = statusIn(name, trace.body(trace.link[i] as number))
-    const at = trace.at[i] as number
-    if (status) tracking.owed.push({ framework: to, uuid: status.uuid, taskId: status.taskId, ordinal: i, at })
-  }
-}
+const uuidAt = (trace: TraceStore, sent: number): string => (trace.body(sent) as { uuid: string }).uuid
 
-function checkSentMessage(trace: TraceStore, tracking: Tracking, i: number): string | null {
-  const name = trace.nameAt(i)
-  const from = trace.fromAt(i)
-  if (name === 'acknowledgement') tracking.toManager.delete(trace.cause[i] as number)
-  if (name === 'ACKNOWLEDGE') {
-    const { uuid } = trace.body(i) as { uuid: string }
-    tracking.owed = tracking.owed.filter((update) => update.uuid !== uuid || `driver:${update.framework}` !== from)
-  }
-  if (name === 'forward' && from.startsWith('updates:')) {
-    const { status } = (trace.body(i) as { update: { status: Status } }).update
-    if (tracking.acknowledged.has(`${from} ${status.uuid}`))
-      return `${from} sends an update of ${status.taskId} again that was acknowledged`
+/** A scheduler acknowledges each update in time, unless its state or that of its driver changes, as in a failover. */
+function schedulerError(trace: TraceStore): string | null {
+  const states = new Map<string, string>()
+  let owed: { framework: string; driver: string; taskId: string; uuid: string; dueMs: number }[] = []
+  for (let i = 0; i < trace.count; i += 1) {
+    const [type, from, at] = [trace.typeOf(i), trace.fromAt(i), trace.at[i] as number]
+    if (type === 'state') {
+      states.set(from, trace.toAt(i))
+      owed = owed.filter(({ framework, driver }) => from !== framework && from !== driver)
+    } else if (type === 'sent' && trace.nameAt(i) === 'ACKNOWLEDGE') {
+      owed = owed.filter(({ driver, uuid }) => from !== driver || uuid !== uuidAt(trace, i))
+    } else if (type === 'delivered' && isConnected(states.get(from)) && from === `driver:${trace.toAt(i)}`) {
+      const status = statusIn(trace.nameAt(i), trace.body(trace.link[i] as number))
+      if (status)
+        owed.push({ ...status, framework: trace.toAt(i), driver: from, dueMs: at + CALLBACK_MS + PROCESSING_MS })
+    }
+    // A message may itself lead to the acknowledgement, so deadlines are checked only at other records.
+    const overdue = type !== 'sent' && type !== 'delivered' && owed.find(({ dueMs }) => dueMs < at)
+    if (overdue) return `${overdue.framework} never acknowledged an update of ${overdue.taskId}`
   }
   return null
 }
 
-/**
- * Error text for an overdue acknowledgement, or null. A component whose state has changed since is skipped: it may
- * have ended, failed over, or lost its master.
- */
-function overdue(tracking: Tracking, now: number): string | null {
-  const late = tracking.owed.filter(({ at }) => at + CALLBACK_MS + PROCESSING_MS < now)
-  if (late.length === 0) return null
-  const expired = new Set(late)
-  tracking.owed = tracking.owed.filter((update) => !expired.has(update))
-  const forgotten = late.find(({ framework, ordinal }) =>
-    [framework, `driver:${framework}`].every((id) => (tracking.states.get(id)?.since ?? -1) < ordinal),
-  )
-  return forgotten ? `${forgotten.framework} never acknowledged an update of ${forgotten.taskId}` : null
+/** A running agent passes each acknowledgement on to its status-update manager. */
+function agentError(trace: TraceStore): string | null {
+  const states = new Map<string, string>()
+  const pendingDeliveries = new Set<number>()
+  for (let i = 0; i < trace.count; i += 1) {
+    const [type, name] = [trace.typeOf(i), trace.nameAt(i)]
+    if (type === 'state') states.set(trace.fromAt(i), trace.toAt(i))
+    if (type === 'sent' && name === 'acknowledgement') pendingDeliveries.delete(trace.cause[i] as number)
+    if (type !== 'delivered' || name !== 'StatusUpdateAcknowledgementMessage') continue
+    if (trace.fromAt(i) === 'master' && states.get(trace.toAt(i))?.startsWith('running')) pendingDeliveries.add(i)
+  }
+  const [dropped] = pendingDeliveries
+  return dropped === undefined ? null : `${trace.toAt(dropped)} did not pass on an acknowledgement (record ${dropped})`
 }
 
-/** Upper bound for a scheduler's callback time in fuzzed scenarios; the trace does not contain the actual value. */
-const CALLBACK_MS = 1000
+/** A status-update manager, whose id is `updates:AGENT`, never resends an acknowledged update. */
+function managerError(trace: TraceStore): string | null {
+  const acknowledged = new Set<string>()
+  for (let i = 0; i < trace.count; i += 1) {
+    const [type, name, from] = [trace.typeOf(i), trace.nameAt(i), trace.fromAt(i)]
+    if (type === 'delivered' && name === 'acknowledgement')
+      acknowledged.add(`${trace.toAt(i)} ${uuidAt(trace, trace.link[i] as number)}`)
+    if (type !== 'sent' || name !== 'forward' || !from.startsWith('updates:')) continue
+    const { uuid, taskId } = (trace.body(i) as { update: { status: Status } }).update.status
+    if (acknowledged.has(`${from} ${uuid}`)) return `${from} sends an update of ${taskId} again that was acknowledged`
+  }
+  return null
+}
 
 export function acknowledgementError(trace: TraceStore): string | null {
-  const tracking: Tracking = { states: new Map(), owed: [], toManager: new Set(), acknowledged: new Set() }
-  for (let i = 0; i < trace.count; i += 1) {
-    const type = trace.typeOf(i)
-    if (type === 'state') tracking.states.set(trace.fromAt(i), { path: trace.toAt(i), since: i })
-    if (type === 'delivered') {
-      trackDelivery(trace, tracking, i)
-      continue
-    }
-    const fault = type === 'sent' ? checkSentMessage(trace, tracking, i) : overdue(tracking, trace.at[i] as number)
-    if (fault !== null) return fault
-  }
-  const [dropped] = tracking.toManager
-  return dropped === undefined ? null : `${trace.toAt(dropped)} did not pass on an acknowledgement (record ${dropped})`
+  return schedulerError(trace) ?? managerError(trace) ?? agentError(trace)
 }
