@@ -46,10 +46,14 @@ function errorLine(
   return `${file}:${line}: ${where}${words}${hint}`
 }
 
-/** The error for a file without Marathon documents. Of the `foreign` formats, only pods can be checked. */
-function formatErrors({ name, found }: ReadFile): readonly string[] {
-  if (found.kind === 'foreign' && !found.pods) return [`${name}:1: ${say(`foreign.${found.what}`)}`]
-  return found.kind === 'unknown' ? [`${name}:1: this is no app, group or list of apps`] : []
+/** The apps and pods of a file, and its distinct errors by line. Of the `foreign` formats, only pods can be checked. */
+function validateFile(file: ReadFile, cluster: ClusterView) {
+  const { name, text, found } = file
+  if (found.kind === 'unknown') return { apps: [], errorLines: [`${name}:1: this is no app, group or list of apps`] }
+  const formatErrors = found.kind === 'foreign' && !found.pods ? [`${name}:1: ${say(`foreign.${found.what}`)}`] : []
+  const { apps, problems: syntaxErrors } = validateAppsText(text, cluster)
+  const problems = [...syntaxErrors, ...apps.flatMap((app) => app.problems)].sort((a, b) => a.line - b.line)
+  return { apps, errorLines: new Set([...formatErrors, ...problems.map((one) => errorLine(file, one))]) }
 }
 
 /** A service port warning points to the port's number after a "port" or "ports" key. Null for other warnings. */
@@ -108,12 +112,9 @@ export async function checkApps(args: Args, cluster: ClusterView, context: CliCo
   const known = knownIds(input.files.flatMap(definitionsIn))
   let checked = 0
   for (const file of input.files) {
-    const { name, text, found } = file
-    const { apps, problems: syntaxErrors } =
-      found.kind === 'unknown' ? { apps: [], problems: [] } : validateAppsText(text, cluster)
-    const problems = [...syntaxErrors, ...apps.flatMap((app) => app.problems)].sort((a, b) => a.line - b.line)
-    for (const line of new Set([...formatErrors(file), ...problems.map((one) => errorLine(file, one))]))
-      errors.push(line)
+    const { name, found } = file
+    const { apps, errorLines } = validateFile(file, cluster)
+    for (const line of errorLines) errors.push(line)
     printWarnings(file, apps, known)
     if (['scenario', 'cluster', 'run'].includes(found.kind))
       printNote(`${name}: note: not checked for errors, since it is no app or group`)

@@ -2,7 +2,8 @@
  * Remembers what the HTTP APIs report about a task but the simulated master does not store: labels, container, health
  * check and IP address. We collect these from the launch messages in the trace, so they survive a crash of the master
  * and a replay. It also maps framework ids to external schedulers (real programs that are connected over HTTP).
- * A task's "members" are these extra fields of its JSON.
+ * A task's "members" are these extra fields of its JSON. They come from the external scheduler's ACCEPT call if there is
+ * one, else from Marathon's app, else from the master's message to the agent.
  */
 import { asObject, asObjects, type Fields } from '#base/json.ts'
 import { hashText } from '#base/rng.ts'
@@ -49,10 +50,10 @@ export class Launches {
     const type = records.type[i]
     if (type !== RECORD.sent && type !== RECORD.action) return
     const name = records.nameAt(i)
-    if (name === 'call') this.onSchedulerCall(records.bodyText(i))
-    else if (name === 'RunTaskMessage' || name === 'RunTaskGroupMessage') {
-      if (records.fromAt(i) === 'master') this.onRunTask(JSON.parse(records.bodyText(i)) as MessageBody)
-    } else if (name === 'SUBSCRIBED') this.onSubscribed(records.toAt(i), records.bodyText(i))
+    const isRunTask = name === 'RunTaskMessage' || name === 'RunTaskGroupMessage'
+    if (isRunTask && records.fromAt(i) === 'master') this.onRunTask(JSON.parse(records.bodyText(i)) as MessageBody)
+    else if (name === 'call') this.onSchedulerCall(records.bodyText(i))
+    else if (name === 'SUBSCRIBED') this.onSubscribed(records.toAt(i), records.bodyText(i))
   }
 
   private onSubscribed(component: string, body: string): void {

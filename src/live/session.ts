@@ -50,7 +50,7 @@ export class Session extends LiveRun {
   /** Called for each performed action. */
   onAction: (action: Action) => void = () => undefined
   private readonly sessionDocument: SessionDocument
-  /** Times of the initial document's actions. A folded call at such a time would be sorted before them. */
+  /** Times of the initial document's actions. No call is folded at such a time: a replay would change their order. */
   private readonly plannedAt: ReadonlySet<number>
   /** Whether an action was refused for lack of space, and none has been accepted since. */
   private hitSizeLimit = false
@@ -199,7 +199,8 @@ export class Session extends LiveRun {
         issues: [{ path: '/repeats', message: 'a live cluster takes one call at a time' }],
       })
     const { frameworks, addedAgents } = this.sessionDocument
-    // The action may name an agent that another action adds. It is found again by its time, which no other may share.
+    // The scenario also needs the `addAgent` actions, since the new action may name their agents. The parser sorts all
+    // actions, so we pick the new one from the result by its time, and leave out additions at that same time.
     const additions = addedAgents.filter(({ atMs }) => atMs !== action.atMs)
     const parsed = readScenario({ ...this.start, frameworks, actions: [...additions, action] })
     if (parsed.ok) return ok(parsed.value.scenario.actions.filter(({ atMs }) => atMs === action.atMs))

@@ -78,22 +78,21 @@ class Matcher {
     const { length } = this.#codes
     const ends = new Uint8Array(length + 1)
     // A state is an index (`pc`) into `steps`. Each round reads one character and visits a state at most once.
-    const lastVisit = new Int32Array(steps.length)
+    const visitedInRound = new Int32Array(steps.length).fill(-1)
     let activeStates = [0]
     for (let round = 0; round <= length && activeStates.length > 0; round += 1) {
       const position = look?.isAhead ? length - round : round
       const code = this.#codes[look?.isAhead ? position - 1 : position]
-      const nextStates = look ? [0] : []
+      const nextStates = look ? [0] : [] // A look-around starts anew at each position.
       for (let pc = activeStates.pop(); pc !== undefined; pc = activeStates.pop()) {
-        if (lastVisit[pc] === round + 1) continue
-        lastVisit[pc] = round + 1
+        if (visitedInRound[pc] === round) continue
+        visitedInRound[pc] = round
         const step = steps[pc] as Step
         if (step.op === 'jump') activeStates.push(...step.to)
         else if (step.op === 'match') ends[position] = 1
-        else if (step.op === 'char') {
-          if (code !== undefined && step.set(code)) nextStates.push(pc + 1)
-        } else if (step.op === 'look' ? this.#matchesLookAround(step, position) : this.#isAt(step.at, position))
-          activeStates.push(pc + 1)
+        else if (step.op === 'char' && code !== undefined && step.set(code)) nextStates.push(pc + 1)
+        else if (step.op === 'look' && this.#matchesLookAround(step, position)) activeStates.push(pc + 1)
+        else if (step.op === 'assert' && this.#isAt(step.at, position)) activeStates.push(pc + 1)
       }
       activeStates = nextStates
     }
@@ -139,6 +138,7 @@ function compileSteps(root: Node, size: Size, isBackwards = false): readonly Ste
     return skip
   }
 
+  /** `a|b` compiles to 0: jump to 1 and 3, 1: char a, 2: jump to 4, 3: char b. */
   function addChoice(parts: readonly Node[]): void {
     const exits: number[][] = []
     for (const part of parts.slice(0, -1)) {

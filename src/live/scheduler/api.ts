@@ -163,7 +163,7 @@ export class SchedulerApi {
     connection.open(sink)
     return () => {
       stopListening()
-      if (this.connections.delete(connection)) this.disconnect(connection.framework, connection.component)
+      if (this.connections.delete(connection)) this.disconnect(connection.scenarioId, connection.component)
     }
   }
 
@@ -171,7 +171,7 @@ export class SchedulerApi {
     const mesosId = (json as { readonly framework_id: { readonly value: string } }).framework_id.value
     if (!data.frameworks.has(mesosId)) return textReply(400, 'Framework cannot be found')
     const connection = [...this.connections].find(
-      (one) => one.frameworkId === mesosId && this.session.view().stateOf(one.component) === 'subscribed',
+      (one) => one.mesosId === mesosId && this.session.view().stateOf(one.component) === 'subscribed',
     )
     if (!connection) return textReply(403, 'Framework is not subscribed')
     const stream = request.headers['mesos-stream-id']
@@ -188,8 +188,8 @@ export class SchedulerApi {
 }
 
 /** Sends a call to the simulated master, and converts its answer to text. */
-function sendCall(session: Session, { framework, component }: Connection, call: unknown): Reply {
-  const outcome = sendRequest(session, { do: 'call', framework, call }, component)
+function sendCall(session: Session, { scenarioId, component }: Connection, call: unknown): Reply {
+  const outcome = sendRequest(session, { do: 'call', framework: scenarioId, call }, component)
   if (!outcome.ok) return refusalReply(outcome.error, 503)
   if (outcome.value === null)
     return textReply(504, 'The simulated master did not answer: the call or its answer was lost')

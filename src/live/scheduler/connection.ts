@@ -22,21 +22,21 @@ interface ServedEvent {
 
 export class Connection {
   /** Id of the framework in the scenario. */
-  readonly framework: string
+  readonly scenarioId: string
   /** Id of the scheduler's component in the simulated cluster. */
   readonly component: string
   readonly streamId: string
   /** Framework id assigned by the master; empty until SUBSCRIBED arrives. */
-  frameworkId = ''
+  mesosId = ''
   /** Whether an event was received. */
   hasReceivedEvent = false
   private readonly served: LiveServerInfo
   private sink: Sink | null = null
   private waiting: string[] = []
 
-  constructor(framework: string, component: string, streamId: string, served: LiveServerInfo) {
+  constructor(scenarioId: string, component: string, streamId: string, served: LiveServerInfo) {
     this.served = served
-    this.framework = framework
+    this.scenarioId = scenarioId
     this.component = component
     this.streamId = streamId
   }
@@ -46,7 +46,7 @@ export class Connection {
     const event = eventJson(name, body)
     if (!event) return
     this.hasReceivedEvent = true
-    if (name === 'SUBSCRIBED') this.frameworkId = (body as { readonly frameworkId: string }).frameworkId
+    if (name === 'SUBSCRIBED') this.mesosId = (body as { readonly frameworkId: string }).frameworkId
     const record = encodeRecordIo(this.withAddresses(event, body))
     if (this.sink) this.sink.write(record)
     else this.waiting.push(record)
@@ -62,7 +62,7 @@ export class Connection {
       return { ...event, subscribed: { ...subscribed, master_info } }
     }
     if (!update || update.status.source === 'SOURCE_MASTER') return event
-    const status = { ...update.status, ...containerStatus(served, this.frameworkId, update.status.task_id.value) }
+    const status = { ...update.status, ...containerStatus(served, this.mesosId, update.status.task_id.value) }
     return { ...event, update: { status } }
   }
 

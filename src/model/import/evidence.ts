@@ -1,8 +1,9 @@
 /**
  * Extracts evidence of why an app does not run from imported Marathon responses (`found`): declined offers and the last
  * failed task. It is stored in the app's document, under keys that Marathon ignores and `explain` reads.
+ * The declined offers also tell which agents the cluster has.
  */
-import { type Fields, isPlainObject } from '#base/json.ts'
+import type { Fields } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { podOfAction } from '../marathon/podDocument.ts'
 import { formatResources, mergeRanges, normalise, type Range, type Resource, toMilli } from '../resources.ts'
@@ -85,7 +86,7 @@ function reasonsOf(entry: Fields): Fields {
   return reason.size === 0 ? {} : { lastUnusedOffers: [{ reason: [...reason] }] }
 }
 
-function evidenceIn(found: readonly Recognised[], notes: Notes): ReadonlyMap<string, Fields> {
+function evidenceIn(found: readonly Recognised[], notes: Notes): EvidenceById {
   const apps = found.flatMap((one) =>
     one.kind === 'apps' ? one.apps : one.kind === 'group' ? appsInGroup(one.group) : [],
   )
@@ -102,33 +103,33 @@ function evidenceIn(found: readonly Recognised[], notes: Notes): ReadonlyMap<str
   return evidence
 }
 
+type EvidenceById = ReadonlyMap<string, Fields>
+
+/** Adds the evidence to an app or a pod whose id is relative to the group `base`. */
+function annotateApp(app: JsonDocument, evidence: EvidenceById, base = '/'): JsonDocument {
+  return { ...app, ...evidence.get(canonicalPath(textAt(app, 'id'), base)) }
+}
+
+function annotateGroup(group: JsonDocument, evidence: EvidenceById, base = '/'): JsonDocument {
+  const id = canonicalPath(textAt(group, 'id'), base)
+  const apps = objectsAt(group, 'apps').map((app) => annotateApp(app, evidence, id))
+  const groups = objectsAt(group, 'groups').map((inner) => annotateGroup(inner, evidence, id))
+  return { ...group, ...(Array.isArray(group['apps']) && { apps }), ...(Array.isArray(group['groups']) && { groups }) }
+}
+
 /** Adds the evidence of the imported documents to the scenario's apps. */
 export function withEvidence(document: ScenarioDocument, found: readonly Recognised[], notes: Notes): ScenarioDocument {
   const evidence = evidenceIn(found, notes)
   if (evidence.size === 0) return document
-  const annotateApp = (own: JsonDocument, base = '/'): JsonDocument => ({
-    ...own,
-    ...evidence.get(canonicalPath(textAt(own, 'id'), base)),
-  })
-  const annotateGroup = (own: JsonDocument, base = '/'): JsonDocument => {
-    const id = canonicalPath(textAt(own, 'id'), base)
-    const annotateList = (key: string, annotate: typeof annotateApp): Fields =>
-      Array.isArray(own[key]) ? { [key]: own[key].filter(isPlainObject).map((one) => annotate(one, id)) } : {}
-    return { ...own, ...annotateList('apps', annotateApp), ...annotateList('groups', annotateGroup) }
-  }
+  const annotate = (app: JsonDocument) => annotateApp(app, evidence)
   const frameworks = document.frameworks.map((one) => {
     if (one.kind !== 'marathon' || !one.apps) return one
-    return {
-      ...one,
-      apps: one.apps.map((own) => annotateApp(own)),
-      ...(one.pods && { pods: one.pods.map((own) => annotateApp(own)) }),
-    }
+    return { ...one, apps: one.apps.map(annotate), ...(one.pods && { pods: one.pods.map(annotate) }) }
   })
   const actions = document.actions?.map((action) => {
-    if (action.do === 'submitApp') return { ...action, app: annotateApp(action.app) }
-    if (action.do === 'request' && action.body && podOfAction(action))
-      return { ...action, body: annotateApp(action.body) }
-    return action.do === 'submitGroup' ? { ...action, group: annotateGroup(action.group) } : action
+    if (action.do === 'submitApp') return { ...action, app: annotate(action.app) }
+    if (action.do === 'request' && action.body && podOfAction(action)) return { ...action, body: annotate(action.body) }
+    return action.do === 'submitGroup' ? { ...action, group: annotateGroup(action.group, evidence) } : action
   })
   return { ...document, frameworks, ...(actions ? { actions } : {}) }
 }

@@ -6,7 +6,7 @@
 import { looksLikeLog } from '../logs/looksLikeLog.ts'
 import { textOfBytes } from './bytes.ts'
 import { gunzip } from './gzip.ts'
-import { type Input, type Unreadable, UnreadableFile } from './input.ts'
+import { type Input, isGzip, isZip, type Unreadable, UnreadableFile } from './input.ts'
 import { lineNumberAt } from './places.ts'
 import { documentsInPost, isOversizedPost, MAX_POST_LENGTH, type PostedDocument } from './post.ts'
 import { type Recognised, recogniseText } from './recognise.ts'
@@ -41,16 +41,11 @@ const MB = 1024 * 1024
 const MAX_YAML_MB = 4
 /** Bytes that are enough to tell JSON from a log. */
 const SNIFF_BYTES = 512
-const GZIP_SIGNATURE = [0x1f, 0x8b]
 
 const DOCUMENT_NAME = /\.(?:json[5c]?|ya?ml)(?:\.gz)?$/i
 /** Files that may or may not hold a document: templates, `.js`, `.txt`, and names without an extension. */
 const VAGUE_NAME = /\.(?:js|txt|template|tmpl|tpl|j2)$|(?:^|[/\\])[^./\\]+$/i
 const UNNEEDED_NAME = /\.(?:log|service|output|gz|tgz|xz|bz2|zip|jar|png|jpe?g|pdf|md|html)$/i
-
-function startsWith(bytes: Uint8Array, ...first: readonly number[]): boolean {
-  return first.every((byte, i) => bytes[i] === byte)
-}
 
 /** Whether a file in a folder or an archive is worth reading. A large or unknown one must begin like JSON. */
 async function isNeeded({ name, size, bytes }: Input): Promise<boolean> {
@@ -122,21 +117,25 @@ class FileCollector implements ReadFiles {
     }
   }
 
-  async open(input: Input, isZipped = false): Promise<void> {
+  async open(input: Input): Promise<void> {
+    const mayBeZip = !input.isInside || /\.zip$/i.test(input.name)
+    if (!mayBeZip || !(await isZip(input))) return this.#read(input)
+    const { filesInZip } = await import('./archives.ts')
     // An archive within an archive stays closed: it would have to be unpacked as a whole.
-    const skipsZipCheck = input.isInside && (isZipped || !/\.zip$/i.test(input.name))
-    const head = skipsZipCheck ? new Uint8Array() : await input.bytes(0, Math.min(input.size, 4))
-    // The signatures of a zip archive and of an empty one.
-    if (startsWith(head, 0x50, 0x4b, 3, 4) || startsWith(head, 0x50, 0x4b, 5, 6)) {
-      const { filesInZip } = await import('./archives.ts')
-      for (const file of await filesInZip(input)) await this.attempt(file, () => this.open(file, true))
-    } else if (input.isInside && !(await isNeeded(input))) this.unneeded.push(input.name)
-    else await this.#read(input)
+    for (const file of await filesInZip(input)) await this.attempt(file, () => this.#read(file))
   }
 
-  async #read({ name, size, isInside, bytes: read }: Input): Promise<void> {
-    const stored = size > this.#bytesLeft ? null : await read(0, size)
-    const bytes = stored && startsWith(stored, ...GZIP_SIGNATURE) ? await gunzip(stored, this.#bytesLeft) : stored
+  /** Null if the bytes exceed what is left of the limit. */
+  async #unpackedBytes({ size, bytes }: Input): Promise<Uint8Array | null> {
+    if (size > this.#bytesLeft) return null
+    const stored = await bytes(0, size)
+    return isGzip(stored) ? gunzip(stored, this.#bytesLeft) : stored
+  }
+
+  async #read(input: Input): Promise<void> {
+    const { name, size, isInside } = input
+    if (isInside && !(await isNeeded(input))) return void this.unneeded.push(name)
+    const bytes = await this.#unpackedBytes(input)
     const exceedsLimitAlone = this.files.length === 0 || size > this.#limitMb * MB
     if (!bytes) throw new UnreadableFile({ why: exceedsLimitAlone ? 'tooLarge' : 'noRoom', limit: this.#limitMb })
     const text = textOfBytes(bytes)

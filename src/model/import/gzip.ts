@@ -41,6 +41,7 @@ class PaddedInput {
   async *pieces(source: Source): AsyncGenerator<Uint8Array> {
     let heldZeros = 0
     for await (const chunk of source) {
+      // Zeros at the end of a chunk are held back until more data shows that they are not the final ones.
       const dataEnd = chunk.findLastIndex((byte) => byte !== 0) + 1
       if (dataEnd > 0) {
         const bytes = joinBytes([new Uint8Array(heldZeros), chunk.subarray(0, dataEnd)])
@@ -56,7 +57,7 @@ class PaddedInput {
 
   /** Whether the input ended with this size and more zeros. The first zeros may be the size's: 300 is `2c 01 00 00`. */
   isCompleteAndPadded(unpackedSize: number): boolean {
-    const zerosInSize = Math.floor(Math.clz32(unpackedSize) / 8)
+    const zerosInSize = Math.floor(Math.clz32(unpackedSize) / 8) // Its leading zero bytes, which are written last.
     const statedSize = readUint32(lastBytes(this.tail, SIZE_BYTES - zerosInSize))
     return unpackedSize > 0 && statedSize === unpackedSize && this.finalZeros > zerosInSize
   }

@@ -41,3 +41,11 @@ export function joinBytes(chunks: readonly Uint8Array[]): Uint8Array {
   }
   return joined
 }
+
+export const isGzip = ([a, b]: Uint8Array): boolean => a === 0x1f && b === 0x8b
+
+/** A zip archive begins with "PK" and the bytes 3, 4; an empty one with "PK" and 5, 6. */
+export async function isZip(input: Input): Promise<boolean> {
+  const [a, b, c, d] = await input.bytes(0, Math.min(4, input.size))
+  return a === 0x50 && b === 0x4b && ((c === 3 && d === 4) || (c === 5 && d === 6))
+}

@@ -55,24 +55,15 @@ function endOfJson(text: string, from: number): number {
   return text.length
 }
 
-/** Begin and end of a document. */
-type Range = readonly [number, number]
+/** Whether the start of the line, up to an offset, is that of a log entry. */
+function isInLogLine(text: string, offset: number): boolean {
+  const before = text.slice(Math.max(0, offset - 500), offset)
+  return LOG_LINE.test(before.slice(before.lastIndexOf('\n') + 1))
+}
 
-function jsonRanges(text: string): readonly Range[] {
-  const ranges: Range[] = []
-  JSON_START.lastIndex = 0
-  for (let start = JSON_START.exec(text); start; start = JSON_START.exec(text)) {
-    const before = text.slice(Math.max(0, start.index - 500), start.index).split('\n')
-    if (LOG_LINE.test(before.at(-1) ?? '')) {
-      const lineEnd = text.indexOf('\n', start.index)
-      if (lineEnd < 0) break
-      JSON_START.lastIndex = lineEnd
-      continue
-    }
-    JSON_START.lastIndex = endOfJson(text, start.index)
-    ranges.push([start.index, JSON_START.lastIndex])
-  }
-  return ranges
+function endOfLine(text: string, offset: number): number {
+  const end = text.indexOf('\n', offset)
+  return end < 0 ? text.length : end
 }
 
 const isDocument = (json: string): boolean => JSON_KEY.test(json) && !json.includes('"eventType"')
@@ -87,10 +78,15 @@ function segmentsOf(block: string): readonly Segment[] {
   if (isYaml(block)) return [{ kind: 'yaml', text: block }]
   const segments: Segment[] = []
   let at = 0
-  for (const [from, to] of jsonRanges(block)) {
-    if (!isDocument(block.slice(from, to))) continue
-    segments.push({ kind: 'other', text: block.slice(at, from) }, { kind: 'json', text: block.slice(from, to) })
-    at = to
+  let scannedTo = 0
+  for (const { index: from } of block.matchAll(JSON_START)) {
+    if (from < scannedTo) continue
+    const isLogged = isInLogLine(block, from)
+    scannedTo = isLogged ? endOfLine(block, from) : endOfJson(block, from)
+    const json = block.slice(from, scannedTo)
+    if (isLogged || !isDocument(json)) continue
+    segments.push({ kind: 'other', text: block.slice(at, from) }, { kind: 'json', text: json })
+    at = scannedTo
   }
   return [...segments, { kind: 'other', text: block.slice(at) }]
 }

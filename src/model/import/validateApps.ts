@@ -2,7 +2,7 @@
  * Validates the apps and pods in a JSON text by Marathon's rules, and reports each error with its line and a hint.
  * `mesoscope app --check` and the page use it. `found` is the kind of document that the text was recognised as.
  */
-import { asList } from '#base/json.ts'
+import { asList, asText } from '#base/json.ts'
 import { type ClusterView, EMPTY_CLUSTER } from '../marathon/answer.ts'
 import type { MarathonError } from '../marathon/errors.ts'
 import { describeJsonError, parseJson } from '../marathon/jsonText.ts'
@@ -60,6 +60,7 @@ export function validateAppsText(given: string, cluster: ClusterView = EMPTY_CLU
   return { found, problems: syntaxErrors(text, found), apps }
 }
 
+/** Marathon's one syntax error, reported at each comment, stray comma and unquoted placeholder, or else at its own offset. */
 function syntaxErrors(text: string, found: Extract<Recognised, { kind: 'notJson' }>): readonly AppError[] {
   const parsed = parseJson(text)
   const fault = parsed.ok ? null : parsed.error
@@ -86,18 +87,20 @@ function validateApps(text: string, cluster: ClusterView): readonly ValidatedApp
     const { document: app, path } = definition
     const clusterSoFar = { ...cluster, apps: acceptedApps, pods }
     const read = parseRunSpec(withoutStatusFields(app), clusterSoFar)
-    if (read.ok && read.value.pod) pods.push(read.value.id)
-    else if (read.ok) acceptedApps.push(read.value)
-    const id = typeof app['id'] === 'string' ? app['id'] : ''
-    if (read.ok) return { id: read.value.id, app: read.value, problems: [], definition }
+    if (read.ok) {
+      if (read.value.pod) pods.push(read.value.id)
+      else acceptedApps.push(read.value)
+      return { id: read.value.id, app: read.value, problems: [], definition }
+    }
     const problems = appErrorsOf(read.error, app, clusterSoFar).map(({ parts, ...problem }) => {
       const offset = offsetOf([...(pointerParts(path) ?? []), ...parts])
       return { ...problem, offset, line: lineNumberAt(text, offset) }
     })
-    return { id, app: null, problems, definition }
+    return { id: asText(app['id']) ?? '', app: null, problems, definition }
   })
 }
 
+/** `parts`: the keys and indexes of `path`. */
 type ErrorAtPath = Omit<AppError, 'line' | 'offset'> & { readonly parts: readonly string[] }
 
 /** Marathon quotes the whole object in which a key is missing, with any passwords in it. */

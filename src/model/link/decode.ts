@@ -32,54 +32,45 @@ export async function decodeLink(link: string, inflate: Inflate, builtIn: BuiltI
   return decodeParts(found, inflate, builtIn)
 }
 
+/** The value of one part of a link. Undefined if the part is absent or has an error, which is added to `problems`. */
+function valueOrReport<T>(part: Result<T, LinkProblem> | null | undefined, problems: LinkProblem[]): T | undefined {
+  if (part && !part.ok) problems.push(part.error)
+  return part?.ok ? part.value : undefined
+}
+
 async function decodeParts(link: RawLink, inflate: Inflate, builtIn: BuiltIn): Promise<DecodedLink> {
+  const { params } = link
   const problems: LinkProblem[] = []
-  const view = readView(link.params, problems)
-  const position = readPosition(link.params)
+  const view = readView(params, problems)
+  const position = readPosition(params)
   if (position && 'code' in position) problems.push(position)
-  const scenario = await scenarioOf(link, inflate, builtIn, problems)
-  const branch = link.params['c'] // A second branch of the scenario, to compare with.
-  const briefing = readBriefing(link.params) // The author's title, note and question.
-  const compared = scenario && branch ? await readCompared(scenario.document, branch, inflate) : null
-  if (compared && !compared.ok) problems.push(compared.error)
-  const lesson = scenario && (await readLesson(scenario.document, link.params, inflate))
-  if (lesson && !lesson.ok) problems.push(lesson.error)
-  return {
-    ...(scenario ? { scenario } : {}),
-    ...(lesson?.ok ? { lesson: lesson.value } : {}),
-    ...(compared?.ok ? { compared: compared.value } : {}),
-    ...(briefing ? { briefing } : {}),
-    ...(position && 'ordinal' in position ? { position } : {}),
-    view,
-    problems,
-  }
+  const briefing = readBriefing(params) // The author's title, note and question.
+  const settings = { ...(briefing && { briefing }), ...(position && 'ordinal' in position && { position }), view }
+  const scenario = valueOrReport(await scenarioOf(link, inflate, builtIn, problems), problems)
+  if (!scenario) return { ...settings, problems }
+  const branch = params['c'] // A second branch of the scenario, to compare with.
+  const compared = valueOrReport(branch ? await readCompared(scenario.document, branch, inflate) : null, problems)
+  const lesson = valueOrReport(await readLesson(scenario.document, params, inflate), problems)
+  return { scenario, ...(lesson && { lesson }), ...(compared && { compared }), ...settings, problems }
+}
+
+/** `base`: the id of the built-in scenario from which the document comes. */
+function parseDocument(document: Result<unknown, LinkProblem>, base: string | null) {
+  if (!document.ok) return document
+  const read = readScenario(document.value)
+  if (read.ok) return ok({ ...read.value, base })
+  const message = `the scenario in this link has ${read.error.length === 1 ? 'a mistake' : `${read.error.length} mistakes`}`
+  return err({ ...linkProblem('scenario', String(read.error.length), message), issues: read.error })
 }
 
 async function scenarioOf({ source, params }: RawLink, inflate: Inflate, builtIn: BuiltIn, problems: LinkProblem[]) {
-  const base = source.kind === 'builtIn' ? source.id : null
-  const document =
-    source.kind === 'builtIn' ? ofBuiltIn(source.id, builtIn) : await unpack(source.data, 'scenario', inflate)
-  if (!document.ok) {
-    problems.push(document.error)
-    return null
-  }
-  const changed = base === null ? ok(document.value) : await withChanges(document.value, params, inflate)
-  if (!changed.ok) problems.push(changed.error)
-  const given = changed.ok ? changed.value : document.value
-  const read = readScenario(given)
-  if (read.ok) return { ...read.value, base }
-  const message = `the scenario in this link has ${read.error.length === 1 ? 'a mistake' : `${read.error.length} mistakes`}`
-  problems.push({ ...linkProblem('scenario', String(read.error.length), message), issues: read.error })
-  // Fall back to the built-in scenario without the link's changes.
-  const unchanged = base === null ? null : readScenario(document.value)
-  return unchanged?.ok ? { ...unchanged.value, base } : null
-}
-
-function ofBuiltIn(id: string, builtIn: BuiltIn): Result<unknown, LinkProblem> {
-  const document = builtIn(id)
-  if (document) return ok(document)
-  const about = id.slice(0, 60)
-  return err(linkProblem('unknownScenario', about, `there is no built-in scenario "${about}"`))
+  if (source.kind !== 'builtIn') return parseDocument(await unpack(source.data, 'scenario', inflate), null)
+  const original = builtIn(source.id)
+  const shortId = source.id.slice(0, 60)
+  if (!original) return err(linkProblem('unknownScenario', shortId, `there is no built-in scenario "${shortId}"`))
+  const changed = parseDocument(await withChanges(original, params, inflate), source.id)
+  // If the link's changes are invalid, fall back to the built-in scenario.
+  return valueOrReport(changed, problems) ? changed : parseDocument(ok(original), source.id)
 }
 
 /** Applies the parameters `seed` and `x` (a compressed JSON Patch) to the built-in scenario. */

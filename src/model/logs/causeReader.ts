@@ -42,7 +42,7 @@ function announcesKill({ cause, isFinal, line, offset }: Finding): boolean {
 export class CauseReader {
   /** Old versions of Marathon print a declined offer in the lines after the decline. They are collected here. */
   private pendingDecline: { readonly decline: CauseEntry; offerText: string } | null = null
-  /** For patterns with `minLines`: the number of matching lines so far, by pattern and task. */
+  /** Some patterns count only after `minLines` matches. These are the matches so far, by pattern and task. */
   private readonly matchCounts = new Map<string, number>()
   private readonly shared: SharedState
   private readonly stepReader: StepReader
@@ -82,6 +82,7 @@ export class CauseReader {
     this.addFinding(decline, findOfferShortage(offerText) ? { isGuess: false, context: copyOutOfChunk(offerText) } : {})
   }
 
+  /** Gives the finding to the tasks that the entry is about. Without any, it is stored under the id that it names. */
   private addFinding(causeEntry: CauseEntry, overrides?: Partial<Finding>): void {
     const { match, entry } = causeEntry
     const { rule, groups } = match
@@ -95,22 +96,19 @@ export class CauseReader {
       app: groups['app'] ? copyOutOfChunk(groups['app']) : (tasks[0]?.app ?? appOfMarathonId(id ?? '')),
       offset: match.index,
       line: entry.toLine(),
-      ...(disconnectedLine && { context: disconnectedLine }),
+      ...(disconnectedLine && { context: disconnectedLine }), // A lost master explains Marathon's later exit.
       ...overrides,
     }
     if (canResultFromKill(finding) && this.isDeliberateEnd(causeEntry, tasks)) return
-    findings.hasResentUpdate ||= rule.cause === 'update-unacknowledged'
+    this.shared.hasResentUpdate ||= rule.cause === 'update-unacknowledged'
     for (const task of tasks) {
       if (this.countTowardsMinLines(match, task)) findings.addToTask(task, finding)
       task.isKilled ||= announcesKill(finding)
     }
     if (tasks.length > 0) return
     const subject = rule.subject ?? groups['subject'] ?? id
-    findings.addUnattributed(
-      this.reclassifyEarlyDisconnect(finding),
-      subject ? copyOutOfChunk(subject) : null,
-      rule.minLines,
-    )
+    const unattributed = this.reclassifyEarlyDisconnect(finding)
+    findings.addUnattributed(unattributed, subject ? copyOutOfChunk(subject) : null, rule.minLines)
   }
 
   /** The known tasks that an entry is about, and the id in its text by which they were looked up. */

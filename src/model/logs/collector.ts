@@ -33,7 +33,12 @@ function capturedGroups({ rule, groups }: LineMatch<StepPattern>, text: string):
   return { state: groups['state'], task: jsonString('taskId'), message: jsonString('message') }
 }
 
-/** Whether it is no surprise that a known line is logged as an error or a warning. */
+/** `task-failed` matches any mention of a failed state, so it does not count if a step pattern has parsed the line. */
+function causeOf({ step, cause }: LineMatches): LineMatches['cause'] {
+  return step && cause?.rule.cause === 'task-failed' ? null : cause
+}
+
+/** Whether it is no surprise that a line of normal operation is logged as an error or a warning. */
 function explainsError({ rule, groups }: LineMatch<StepPattern>): boolean {
   return groups['state'] !== undefined || rule.kind === 'confirmation' || rule.kind === 'schedulerDisconnected'
 }
@@ -79,12 +84,11 @@ class FileReader {
     this.causeReader.endOffer()
 
     const { step: stepMatch, error: errorMatch } = matches
-    // `task-failed` matches any mention of a failed state. Ignore it if a step pattern has parsed the line.
-    const causeMatch = stepMatch && matches.cause?.rule.cause === 'task-failed' ? null : matches.cause
+    const causeMatch = causeOf(matches)
     const maxLength = matches.cause || errorMatch ? text.length : MAX_STORED_LENGTH
     const entry = createEntry(this.fileIndex, lineNumber, text, maxLength)
 
-    const isHarmless = errorMatch?.groups['harmless'] !== undefined
+    const isHarmless = errorMatch?.groups['harmless'] !== undefined // An error that healthy clusters log too.
     const isExplained = isHarmless || causeMatch || (stepMatch && explainsError(stepMatch))
     if (errorMatch && !isExplained) this.errors.add(entry, errorMatch.index)
     if (!stepMatch && !causeMatch) return isHarmless

@@ -89,13 +89,9 @@ function isStatusMoreTelling({ finding, isKilled }: LoggedTask, hasMessage: bool
   return hasMessage && (finding.cause === 'reason-not-logged' || (finding.cause === 'health-check-failed' && !isKilled))
 }
 
-const NONE: readonly Finding[] = []
-
 export class Findings {
   /** The first resolved finding of each cause, except for guesses. */
   readonly resolved = new Map<LogCause, Finding>()
-  /** Whether any line has shown the cause `update-unacknowledged`. */
-  hasResentUpdate = false
   /** By cause, then by app and subject. */
   private readonly unattributed = new Map<LogCause, Map<string, Unattributed>>()
   /** For each cause that can fail a task, its latest unattributed finding. */
@@ -117,6 +113,7 @@ export class Findings {
     const unattributed = { finding, subject, linesNeeded: minLines - 1, isFinal: finding.isFinal === true }
     const known = all.get(key)
     if (known) {
+      // This line counts as one more, and its pattern may need fewer lines than the earlier ones.
       known.linesNeeded = Math.min(known.linesNeeded, minLines) - 1
       known.isFinal ||= unattributed.isFinal
     } else if (all.size < MAX_UNATTRIBUTED) all.set(key, unattributed)
@@ -142,15 +139,17 @@ export class Findings {
     if (!isStatusMoreTelling(task, hasMessage)) return
     const genericCause = /LOST|DROPPED|GONE/.test(state) ? 'task-lost' : 'task-failed'
     const cause = BY_STATE[state] ?? (hasMessage ? genericCause : 'reason-not-logged')
-    // If the status gives no reason, blame the best-ranked finding shortly before it in the same file.
-    const [near] = [...this.latest.values()]
+    const nearby = cause === 'reason-not-logged' ? this.bestFindingBefore(line, task) : null
+    task.finding = nearby ?? { cause, line, offset, app: task.app, isGuess: false }
+  }
+
+  /** The best-ranked finding shortly before a line. It is only a guess for the task unless it names that task. */
+  private bestFindingBefore(line: LogLine, task: LoggedTask): Finding | null {
+    const [best] = [...this.latest.values()]
       .filter(({ finding }) => followsWithin(NEAR_LINES, finding.line, line))
       .filter(({ finding }) => finding.app === null || finding.app === task.app)
       .sort((a, b) => byPriority(a.finding, b.finding))
-    task.finding =
-      cause === 'reason-not-logged' && near
-        ? { ...near.finding, isGuess: near.finding.isGuess || near.subject !== task.id }
-        : { cause, line, offset, app: task.app, isGuess: false }
+    return best ? { ...best.finding, isGuess: best.finding.isGuess || best.subject !== task.id } : null
   }
 
   /** Counts one confirming line towards the `minLines` of the pending guesses with these causes. */
@@ -162,12 +161,12 @@ export class Findings {
   /** Removes the unattributed findings of a cause that pass the test, and returns them. */
   private remove(cause: LogCause, test: (unattributed: Unattributed) => boolean): readonly Finding[] {
     const all = this.unattributed.get(cause)
-    if (!all) return NONE
-    let removed = NONE
+    if (!all) return []
+    const removed: Finding[] = []
     for (const [key, unattributed] of all) {
       if (!test(unattributed)) continue
       all.delete(key)
-      removed = [...removed, unattributed.finding]
+      removed.push(unattributed.finding)
     }
     if (all.size === 0) this.unattributed.delete(cause)
     return removed

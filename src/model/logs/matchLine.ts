@@ -54,9 +54,9 @@ interface TreeNode {
 const ROOTS = new Map<number, TreeNode>()
 /** By slot: whether a pattern may begin at these four characters, or one before them. */
 const START_FLAGS = new Uint8Array(2 ** SLOT_BITS)
-const HERE = 0b01
-const BEFORE = 0b10
-const ANY_CODE = Array.from({ length: 128 }, (_, code) => code)
+const STARTS_HERE = 0b01
+const STARTS_BEFORE = 0b10
+const ASCII_CODES = Array.from({ length: 128 }, (_, code) => code)
 
 function setStartFlag(codes: readonly number[], where: number): void {
   const slot = hashSlot(packKey(codes))
@@ -77,10 +77,10 @@ function addChild(parent: TreeNode, code: number): TreeNode {
 function addPrefix(prefix: string, candidate: Candidate): void {
   const codes = Array.from(prefix.slice(0, MAX_DEPTH), (letter) => letter.charCodeAt(0))
   const first = codes.slice(0, KEY_LENGTH)
-  setStartFlag(first, HERE)
+  setStartFlag(first, STARTS_HERE)
   // Only even offsets are scanned, so also flag characters 2 to 5, for a match at an odd offset.
   const fifth = codes[KEY_LENGTH]
-  for (const code of fifth === undefined ? ANY_CODE : [fifth]) setStartFlag([...first.slice(1), code], BEFORE)
+  for (const code of fifth === undefined ? ASCII_CODES : [fifth]) setStartFlag([...first.slice(1), code], STARTS_BEFORE)
   let node = getOrAdd(ROOTS, packKey(first), () => ({ code: 0, child: null, sibling: null, candidates: null }))
   for (const code of codes) node = findChild(node, code) ?? addChild(node, code)
   if (!node.candidates?.includes(candidate)) node.candidates = [...(node.candidates ?? []), candidate]
@@ -128,12 +128,12 @@ export function matchLine(text: string): LineMatches | null {
   const line = text.slice(0, MAX_ENTRY_LENGTH)
   // Replace non-ASCII characters if there are any, so that byte offsets equal string offsets.
   if (encodeText(LINE_BYTES, 0, line) !== line.length) encodeText(LINE_BYTES, 0, line.replace(/[^ -~]/g, '?'))
-  LINE_BYTES[line.length] = 0
-  for (let k = 0, last = line.length + 1 - KEY_LENGTH; k <= last; k += 2) {
-    const startFlags = START_FLAGS[hashSlot(LINE_VIEW.getInt32(k))] as number
+  LINE_BYTES[line.length] = 0 // No tree has this byte, so every walk stops at the end of the line.
+  for (let offset = 0, last = line.length + 1 - KEY_LENGTH; offset <= last; offset += 2) {
+    const startFlags = START_FLAGS[hashSlot(LINE_VIEW.getInt32(offset))] as number
     if (startFlags === 0) continue
-    if (startFlags & BEFORE && k > 0) matches = matchAt(text, k - 1, matches)
-    if (startFlags & HERE) matches = matchAt(text, k, matches)
+    if (startFlags & STARTS_BEFORE && offset > 0) matches = matchAt(text, offset - 1, matches)
+    if (startFlags & STARTS_HERE) matches = matchAt(text, offset, matches)
   }
   return matches as LineMatches | null // Each match is stored under the name of its own table.
 }

@@ -6,7 +6,7 @@ import { type Decoder, decoderOf } from '#base/platform.ts'
 import { textOfBytes, detectUtf16 } from '../import/bytes.ts'
 import type { UnreadFile } from '../import/files.ts'
 import { gunzipped } from '../import/gzip.ts'
-import { type Input, UnreadableFile } from '../import/input.ts'
+import { type Input, isGzip, isZip, UnreadableFile } from '../import/input.ts'
 import { documentsInPost, MAX_POST_LENGTH } from '../import/post.ts'
 import { LogCollector } from './collector.ts'
 import { looksLikeLog } from './looksLikeLog.ts'
@@ -45,10 +45,9 @@ async function* readTextChunks(input: Input, size: number, onBytes?: (count: num
       onBytes?.(bytes.length)
     }
   }
-  const [a, b] = await input.bytes(0, Math.min(2, input.size))
-  const isGzip = a === 0x1f && b === 0x8b
+  const head = await input.bytes(0, Math.min(2, input.size))
   let decoder: Decoder | null = null
-  for await (const bytes of isGzip ? gunzipped(stored()) : stored()) {
+  for await (const bytes of isGzip(head) ? gunzipped(stored()) : stored()) {
     decoder ??= decoderOf(detectEncoding(bytes))
     yield decoder.decode(bytes, { stream: true })
   }
@@ -95,8 +94,7 @@ function withCachedBytes(file: Input): Input {
     if (file.size > MAX_ZIPPED_MB * MB) throw new UnreadableFile({ why: 'tooLarge', limit: MAX_ZIPPED_MB })
     whole ??= file.bytes(0, file.size)
     const part = (await whole).subarray(from, to)
-    // Free the unpacked file after its last piece, but not after the two-byte check for gzip's signature.
-    if (to === file.size && to > 2) whole = null
+    if (to === file.size) whole = null // Frees the memory after the last piece.
     return part
   }
   return { ...file, bytes }
@@ -104,9 +102,7 @@ function withCachedBytes(file: Input): Input {
 
 /** The files in a zip archive, or else the input itself. */
 async function filesOf(input: Input): Promise<readonly Input[]> {
-  const [a, b, c] = await input.bytes(0, Math.min(4, input.size))
-  const isZip = a === 0x50 && b === 0x4b && (c === 3 || c === 5) // "PK", then 5 if the archive is empty.
-  if (!isZip) return [input]
+  if (!(await isZip(input))) return [input]
   const { filesInZip } = await import('../import/archives.ts')
   return (await filesInZip(input)).map(withCachedBytes)
 }

@@ -26,6 +26,7 @@ export interface SharedState {
   readonly findings: Findings
   /** The last line of each step that names no task, such as an offer. */
   readonly steps: StepLines
+  hasResentUpdate?: boolean
 }
 
 type Groups = LineMatch['groups']
@@ -38,15 +39,15 @@ const isCreatedByMaster = ({ text }: LogEntry): boolean => text.includes('Sendin
 const saysHealthy = ({ text }: LogEntry): boolean =>
   text.includes('health state healthy') || text.includes('healthy: true')
 
-/** Stores the line of a status update under its step, and notes which program created the update. */
+/** Stores the line of a status update under its step. An update that no executor sent begins at a later `firstStep`. */
 function addUpdateStep(update: LoggedUpdate, step: number, entry: LogEntry): void {
-  const { steps } = update
-  if (step === STEP.updateToAgent && isCreatedByAgent(entry) && !steps[STEP.updateToAgent])
-    update.firstStep = STEP.updateToMaster
-  else steps[step] ??= entry.toLine()
-  const cameFromAgent = steps[STEP.updateToAgent] ?? steps[STEP.updateToMaster]
-  if (step === STEP.updateToScheduler && !cameFromAgent && isCreatedByMaster(entry))
-    update.firstStep = STEP.updateToScheduler
+  const { [STEP.updateToAgent]: fromExecutor, [STEP.updateToMaster]: fromAgent } = update.steps
+  const beginsAtAgent = step === STEP.updateToAgent && !fromExecutor && isCreatedByAgent(entry)
+  const beginsAtMaster = step === STEP.updateToScheduler && !fromExecutor && !fromAgent && isCreatedByMaster(entry)
+  if (beginsAtMaster) update.firstStep = STEP.updateToScheduler
+  // An agent logs its own update as if it had received it, so that line stands for no message.
+  if (beginsAtAgent) update.firstStep = STEP.updateToMaster
+  else update.steps[step] ??= entry.toLine()
 }
 
 export class StepReader {
@@ -73,10 +74,11 @@ export class StepReader {
         return this.readProgress(rule, groups, entry)
       case 'taskRecovery':
         // Acknowledgements are frequent, and matter only after an agent has resent an update.
-        if (rule.recovery === 'acknowledged' && !findings.hasResentUpdate) return []
+        if (rule.recovery === 'acknowledged' && !this.shared.hasResentUpdate) return []
         return this.readAboutKnownTasks(groups, entry, rule.recovery)
       case 'kill': {
         const tasks = this.readAboutKnownTasks(groups, entry, rule.recovery)
+        // A kill after a failure is only a clean-up.
         for (const task of tasks) task.isKilled ||= !task.updates.some(({ state }) => FAILED_STATES.has(state))
         this.isExecutorKilling ||= rule.program === 'executor'
         return tasks

@@ -53,6 +53,17 @@ function hashOfWording(text: string, offset: number): number {
   return hash >>> 2
 }
 
+/**
+ * The initial of a line's level, and the offset of its message. A level counts only if it precedes the error: an INFO line
+ * may quote an error. A line without a level counts as ERROR, and prose as INFO.
+ */
+function readHeader(text: string, errorOffset: number): { level: string; offset: number } {
+  const match = LOG_LEVEL.exec(text)
+  if (!match || match.index > errorOffset) return { level: 'E', offset: 0 }
+  const [header, glogLetter, levelWord = ''] = match
+  return { level: glogLetter ?? (PROSE.test(text) ? 'I' : levelWord.charAt(0)), offset: match.index + header.length }
+}
+
 export class UnexplainedErrors {
   private readonly kinds = new Map<number, UnexplainedError>()
   private lines = 0
@@ -62,13 +73,8 @@ export class UnexplainedErrors {
   /** Adds an entry in which an error pattern has matched at `errorOffset`. */
   add(entry: LogEntry, errorOffset: number): void {
     const { text } = entry
-    // The logger's level counts if it precedes the error: an INFO line may quote an error. The default is ERROR.
-    const match = LOG_LEVEL.exec(text)
-    const header = match && match.index <= errorOffset ? match : null
-    const [glogLetter, levelWord] = [header?.[1], header?.[2]]
-    const level = glogLetter ?? levelWord?.charAt(0) ?? 'E'
-    if (HARMLESS_LEVELS.includes(level) || (levelWord !== undefined && PROSE.test(text))) return
-    const offset = header ? header.index + header[0].length : 0
+    const { level, offset } = readHeader(text, errorOffset)
+    if (HARMLESS_LEVELS.includes(level)) return
     if (level === 'W') {
       this.warning = { toLine: entry.toLine, offset, count: (this.warning?.count ?? 0) + 1 }
       return

@@ -50,29 +50,28 @@ function beginsEntry(line: string): boolean {
   return step?.rule.program === 'executor' && step.index === line.search(/[^\s>]/)
 }
 
+/** The least indentation among the lines of full width and those that continue them. */
+function commonIndent(lines: readonly string[], width: number): number {
+  return lines
+    .filter((line, k) => line.trim() !== '' && (line.length === width || lines[k - 1]?.length === width))
+    .reduce((least, line) => Math.min(least, line.search(/\S/)), width)
+}
+
 /** A terminal breaks lines at one width, a mail program between words. Prose around a pasted log may be wider. */
 export function detectWrapping(sample: string): Wrapping {
   const lines = sample.split(/\r\n?|\n/).filter((line) => !CODE_FENCE.test(line))
-  const continued = lines.filter(
+  const brokenLines = lines.filter(
     (line, k) => k + 1 < lines.length && line.length >= MIN_WRAP_WIDTH && !beginsEntry(lines[k + 1] as string),
   )
-  if (continued.length === 0) return { kind: 'none' }
-  const logged = lines.filter((line) => TIME.test(line) || matchLine(line))
-  const width = logged.reduce((most, { length }) => Math.max(most, length), 0)
-  const fullWidthCount = continued.filter((line) => line.length === width && !line.endsWith('  ')).length
-  // Fixed width: most continued lines are exactly as long as the longest log line, which fits a terminal.
+  if (brokenLines.length === 0) return { kind: 'none' }
+  const logLines = lines.filter((line) => TIME.test(line) || matchLine(line))
+  const width = logLines.reduce((most, { length }) => Math.max(most, length), 0)
+  const fullWidthCount = brokenLines.filter((line) => line.length === width && !line.endsWith('  ')).length
+  // Fixed width: most broken lines are exactly as long as the longest log line, which fits a terminal.
   // A single such line counts only at a usual terminal width, a multiple of 4.
   const isTerminalWidth = width <= MAX_TERMINAL_WIDTH && (fullWidthCount > 1 || width % 4 === 0)
-  if (isTerminalWidth && fullWidthCount * 2 > continued.length) {
-    const parts = lines.filter(
-      (line, k) => line.trim() !== '' && (line.length === width || lines[k - 1]?.length === width),
-    )
-    return {
-      kind: 'fixedWidth',
-      width,
-      indent: parts.reduce((least, line) => Math.min(least, line.search(/\S/)), width),
-    }
-  }
+  if (isTerminalWidth && fullWidthCount * 2 > brokenLines.length)
+    return { kind: 'fixedWidth', width, indent: commonIndent(lines, width) }
   // Word wrap: about 80 % of the lines have at most 100 characters.
   const lengths = lines
     .map((line) => line.trim().length)

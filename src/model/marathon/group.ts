@@ -30,10 +30,13 @@ function keepsApp({ id, apps, groups }: ListedGroups[number], app: string): bool
   return parentGroup(app) === id ? apps === null : groups === null && isBelow(app, id)
 }
 
+/**
+ * Subgroups keep their dependencies unless a `groups` list replaces them. `listed` has parents first, so the nearest
+ * listed group above a subgroup has the last word.
+ */
 function updatedDependencies(listed: ListedGroups, known: GroupDependencies = new Map()): GroupDependencies {
   const updated = new Map(known)
   for (const { id, groups, dependencies } of listed) {
-    // A list of groups drops the dependencies of everything below. A listed group without such a list restores its own part.
     for (const [subgroup, old] of known) {
       if (!isBelow(subgroup, id)) continue
       if (groups === null) updated.set(subgroup, old)

@@ -55,42 +55,45 @@ function countOf(entry: unknown): number | undefined {
   return typeof count === 'number' && Number.isInteger(count) && count >= 1 && count <= MAX_AGENTS ? count : undefined
 }
 
-function knownIds(document: Fields, issues: Issues): KnownIds {
-  const owners = new Map<string, string>()
-  const claim = (id: string, path: string): void => {
-    const owner = owners.get(id)
-    if (owner === undefined) owners.set(id, path)
-    else report(issues, `${path}/id`, coded('duplicateId', { id, owner }))
+/** The entries up to the one that exceeds `MAX_AGENTS`, which is reported. */
+function* withinAgentLimit(entries: readonly AgentEntry[], issues: Issues): Generator<AgentEntry> {
+  let total = 0
+  for (const agent of entries) {
+    total += countOf(agent.entry) ?? 1
+    if (total > MAX_AGENTS) return report(issues, agent.path, coded('tooManyAgents', { total, max: MAX_AGENTS }))
+    yield agent
+  }
+}
+
+/** Collects the ids of agents and frameworks, and reports the first duplicate of each entry. */
+function collectIds(document: Fields, issues: Issues): KnownIds {
+  const pathsById = new Map<string, string>()
+  const claim = (ids: readonly string[], path: string): void => {
+    const id = ids.find((one) => pathsById.has(one))
+    if (id !== undefined) report(issues, `${path}/id`, coded('duplicateId', { id, owner: pathsById.get(id) ?? '' }))
+    for (const one of ids) if (!pathsById.has(one)) pathsById.set(one, path)
   }
   const agents = new Map<string, number>()
-  let allAgents = true
-  let total = 0
-  for (const { entry, path, fromMs } of agentEntries(document)) {
+  const listedAgents = agentEntries(document)
+  let entriesRead = 0
+  for (const { entry, path, fromMs } of withinAgentLimit(listedAgents, issues)) {
     const id = textOf(entry, 'id')
-    allAgents &&= id !== undefined
-    const before = total
-    total += countOf(entry) ?? 1
-    if (before <= MAX_AGENTS && total > MAX_AGENTS)
-      report(issues, path, coded('tooManyAgents', { total, max: MAX_AGENTS }))
-    if (id === undefined || total > MAX_AGENTS) continue
+    if (id === undefined) continue
+    entriesRead += 1
     const ids = expandedIds(id, countOf(entry))
-    const taken = ids.find((one) => owners.has(one))
-    if (taken !== undefined) claim(taken, path) // Reports only the first duplicate of an entry.
-    for (const one of ids) {
-      if (!owners.has(one)) owners.set(one, path)
-      if (!agents.has(one)) agents.set(one, fromMs)
-    }
+    claim(ids, path)
+    for (const one of ids) if (!agents.has(one)) agents.set(one, fromMs)
   }
   const frameworks = new Map<string, string | null>()
   const entries = asList(document['frameworks'])
   entries.forEach((entry, i) => {
     const id = textOf(entry, 'id')
     if (id === undefined) return
-    claim(id, `/frameworks/${i}`)
+    claim([id], `/frameworks/${i}`)
     if (!frameworks.has(id)) frameworks.set(id, kindOf(entry))
   })
   const allFrameworks = entries.every((entry) => textOf(entry, 'id') !== undefined)
-  return { agents, frameworks, allAgents: allAgents && total <= MAX_AGENTS, allFrameworks }
+  return { agents, frameworks, allAgents: entriesRead === listedAgents.length, allFrameworks }
 }
 
 function agentIssue(id: string, atMs: number, known: KnownIds): CodedError | null {
@@ -198,7 +201,7 @@ function checkRunning({ entry, path }: AgentEntry, known: KnownIds, seenTasks: S
 
 /** Adds all issues that involve several entries. The single entries have been checked before. */
 export function checkAcrossEntries(document: Fields, issues: Issues): void {
-  const known = knownIds(document, issues)
+  const known = collectIds(document, issues)
   const seenTasks = new Set<string>()
   for (const agent of agentEntries(document)) checkRunning(agent, known, seenTasks, issues)
   listOf(document['network'], 'links').forEach((link, i) =>

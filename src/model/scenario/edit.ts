@@ -26,15 +26,12 @@ export function withMarathonSettings(
     const { enableFeatures = [] } = framework.flags ?? {}
     const oldFeatures = typeof enableFeatures === 'string' ? enableFeatures.split(',') : enableFeatures
     const allFeatures = [...new Set([...oldFeatures.map((name) => name.trim()).filter(Boolean), ...features])]
-    const { mesosRole: _mesosRole, ...flagsWithoutRole } = framework.flags ?? {}
+    const flags = { ...framework.flags, ...(allFeatures.length > 0 && { enableFeatures: allFeatures }) }
+    if (role === undefined) return { ...framework, flags }
+    // A role can be written in three places, of which only one may be used.
+    const { mesosRole: _mesosRole, ...flagsWithoutRole } = flags
     const { role: _role, roles: _roles, ...withoutRoles } = framework
-    return {
-      ...(role === undefined ? framework : { ...withoutRoles, role }),
-      flags: {
-        ...(role === undefined ? framework.flags : flagsWithoutRole),
-        ...(allFeatures.length === 0 ? {} : { enableFeatures: allFeatures }),
-      },
-    }
+    return { ...withoutRoles, role, flags: flagsWithoutRole }
   })
   return { ...document, frameworks }
 }
@@ -64,29 +61,26 @@ function firstEnd(a: ScenarioDocument, b: ScenarioDocument): number {
   return one === other ? Infinity : Math.min(one, other)
 }
 
-/**
- * A `call` action sends a scheduler call and resends it for each `[delayMs, ...offers]` of its `repeats`. Returns the
- * time of the first repeat that differs; null unless both actions are calls that differ only in `repeats`.
- */
-function firstRepeatDifference(a: Action, b: Action): number | null {
-  if (a.do !== 'call' || b.do !== 'call' || !sameJson({ ...a, repeats: 0 }, { ...b, repeats: 0 })) return null
+/** A `call` action resends its call for each of its `repeats`, which begins with the delay since the one before. */
+const delayOf = (repeat: readonly number[] | undefined): number => repeat?.[0] ?? Infinity
+
+/** Time from which two actions have different effects. Calls that differ only in `repeats` begin alike. */
+function differentFromMs(a: Action, b: Action): number {
+  const isSameCall = a.do === 'call' && b.do === 'call' && sameJson({ ...a, repeats: [] }, { ...b, repeats: [] })
+  if (!isSameCall) return Math.min(timeOf(a), timeOf(b))
   const [one = [], other = []] = [a.repeats, b.repeats]
   let atMs = timeOf(a)
   let i = 0
-  for (; i < one.length && sameJson(one[i], other[i]); i += 1) atMs += one[i]?.[0] ?? 0
-  return atMs + Math.min(one[i]?.[0] ?? Infinity, other[i]?.[0] ?? Infinity)
+  for (; i < one.length && sameJson(one[i], other[i]); i += 1) atMs += delayOf(one[i])
+  return atMs + Math.min(delayOf(one[i]), delayOf(other[i]))
 }
 
 function firstDifference(a: readonly Action[], b: readonly Action[]): number {
-  let repeatsDifferAtMs = Infinity
-  for (let i = 0; i < Math.max(a.length, b.length); i += 1) {
-    const [one, other] = [a[i], b[i]]
-    if (one === undefined) return Math.min(repeatsDifferAtMs, timeOf(other as Action))
-    if (other === undefined) return Math.min(repeatsDifferAtMs, timeOf(one))
-    if (one === other || sameJson(one, other)) continue
-    const repeatAt = firstRepeatDifference(one, other)
-    if (repeatAt === null) return Math.min(repeatsDifferAtMs, timeOf(one), timeOf(other))
-    repeatsDifferAtMs = Math.min(repeatsDifferAtMs, repeatAt)
+  const firstExtra = a[b.length] ?? b[a.length]
+  let earliestMs = firstExtra ? timeOf(firstExtra) : Infinity
+  for (const [i, one] of a.entries()) {
+    const other = b[i]
+    if (other && !sameJson(one, other)) earliestMs = Math.min(earliestMs, differentFromMs(one, other))
   }
-  return repeatsDifferAtMs
+  return earliestMs
 }

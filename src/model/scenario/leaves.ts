@@ -2,15 +2,7 @@
 import { type Result, err, ok } from '#base/result.ts'
 import { DURATION_UNITS_MS } from '#base/units.ts'
 import { type CodedError, type Noun, coded, noun } from '../errors/coded.ts'
-import {
-  formatMilli,
-  formatResources,
-  parseResources,
-  type Resource,
-  type Resources,
-  scalar,
-  toMilli,
-} from '../resources.ts'
+import { formatResources, parseResources, type Resource, type Resources, scalar, toMilli } from '../resources.ts'
 import {
   typedAs,
   type TextValidator,
@@ -169,16 +161,12 @@ export function parseQuantities(input: string): Result<Resources, CodedError> {
   return ok(found)
 }
 
-function formatQuantities(quantities: Resources): string {
-  return quantities.map((entry) => `${entry.name}:${formatMilli(entry.milli)}`).join(';')
-}
-
-export const quantities = () => canonicalTextShape('quantities', parseQuantities, formatQuantities)
+export const quantities = () => canonicalTextShape('quantities', parseQuantities, formatResources)
 
 function quantityText(input: string): Result<string, CodedError> {
   const parsed = parseQuantities(input)
   if (!parsed.ok) return parsed
-  return parsed.value.length === 0 ? err(coded('noAmount')) : ok(formatQuantities(parsed.value))
+  return parsed.value.length === 0 ? err(coded('noAmount')) : ok(formatResources(parsed.value))
 }
 
 /** Splits a flag's text and trims the parts; an empty text gives an empty list. */

@@ -18,10 +18,12 @@ export type RemainingKind = (typeof REMAINING_KINDS)[number]
 
 type Clean = (text: string, placeholders: Placeholders) => string
 
+/** Says what becomes of one string: `clean` returns it with its secret parts replaced. */
 export class TextRule {
   /** The category under which the replaced part is reported. */
   readonly kind: SecretKind
   readonly clean: Clean
+  /** The category under which the part that stays is reported, if any. */
   readonly listedAs: RemainingKind | null
 
   constructor(kind: SecretKind, clean: Clean, listedAs: RemainingKind | null = null) {
@@ -113,7 +115,7 @@ export function oneOf(...words: readonly string[]): TextRule {
 export const NUMBER = keepIf((text) => Number.isFinite(Number(text)))
 export const BOOLEAN = oneOf('true', 'false')
 
-/** Names allow neither slashes nor spaces, and an executor's path allows no empty segment. */
+/** Marathon refuses both a name and an executor's path that end like this. */
 const INVALID_SUFFIX = '// '
 
 /** Makes the replacement of an invalid string invalid too, so that a rejected document stays rejected. */

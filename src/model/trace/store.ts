@@ -12,7 +12,7 @@ import { RECORD_COLUMNS, type TraceChunk } from './chunk.ts'
 import { type FlagKey, memberAmong, memberFlag, memberText, type TextKey } from './memberText.ts'
 import { RecordColumns } from './readable.ts'
 
-/** The JSON bodies of one chunk: their UTF-8 bytes, and the offset of each body. */
+/** The JSON bodies of one chunk: their UTF-8 bytes (`arena`), and the offset of each body. */
 type Arena = Pick<TraceChunk, 'first' | 'count' | 'bodyStart' | 'arena'>
 
 /** Points of one series, ascending by ordinal. */
@@ -120,13 +120,9 @@ export class TraceStore extends RecordColumns {
     this.count = count
     this.arenas = this.arenas.filter((arena) => arena.first < count)
     for (const series of this.series.values()) {
-      while (series.ordinals.length > 0 && (series.ordinals.at(-1) as number) >= count) {
-        series.ordinals.pop()
-        series.ats.pop()
-        series.values.pop()
-        series.points.pop()
-      }
-      if (series.ordinals.length === 0) this.series.delete(series.name)
+      const kept = this.pointAt(series, count - 1) + 1
+      for (const column of [series.ordinals, series.ats, series.values, series.points]) column.length = kept
+      if (kept === 0) this.series.delete(series.name)
     }
   }
 
@@ -233,17 +229,12 @@ function appendCompact(list: number[], value: number): number[] {
   return list
 }
 
-interface BodyBytes {
-  readonly arena: Uint8Array
-  readonly from: number
-  readonly to: number
-}
-
-function bodyAt(arenas: readonly Arena[], i: number): BodyBytes {
-  const arena = arenas[partitionPoint(0, arenas.length, (k) => (arenas[k] as Arena).first <= i) - 1]
-  assert(arena !== undefined && i - arena.first < arena.count, `record ${i} has an arena`)
-  const k = i - arena.first
-  return { arena: arena.arena, from: arena.bodyStart[k] as number, to: arena.bodyStart[k + 1] as number }
+/** The range of bytes that holds the body of the i-th record or point. */
+function bodyAt(arenas: readonly Arena[], i: number): { arena: Uint8Array; from: number; to: number } {
+  const chunk = arenas[partitionPoint(0, arenas.length, (k) => (arenas[k] as Arena).first <= i) - 1]
+  assert(chunk !== undefined && i - chunk.first < chunk.count, `record ${i} has an arena`)
+  const k = i - chunk.first
+  return { arena: chunk.arena, from: chunk.bodyStart[k] as number, to: chunk.bodyStart[k + 1] as number }
 }
 
 function arenaText(arenas: readonly Arena[], i: number, maxBytes = Infinity): string {

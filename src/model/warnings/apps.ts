@@ -52,10 +52,12 @@ function* missingStepWarnings(env: unknown, path: string, step: 'pull' | 'fetch'
     yield warning('needs', path + pointer(FAILURE_VARIABLES[step]), { key })
 }
 
-/** The settings of a Marathon, and the host names in its cluster. */
-interface Target {
+/** The Marathon to which a definition is sent, with the host names in its cluster. */
+interface Marathon {
   readonly settings: ClusterView
   readonly hosts: Hosts
+  /** The ids that it has been sent so far, and the app that it stores for each. */
+  readonly apps: Map<string, App | null>
 }
 
 /** `stored`: the app that Marathon has after the request; null if it has none, or we cannot know it. */
@@ -86,7 +88,7 @@ function* unsimulatedKeys(pod: JsonDocument): Generator<readonly (string | numbe
   }
 }
 
-function* podWarnings(pod: JsonDocument, path: string, { settings, hosts }: Target): Generator<Warning> {
+function* podWarnings(pod: JsonDocument, path: string, { settings, hosts }: Marathon): Generator<Warning> {
   // Without the key `containers`, the document would be taken for an app.
   yield* validate({ containers: [], ...pod }, path, settings).warnings
   yield* prefixPaths(path, keyWarnings(pod, 'pod'))
@@ -112,27 +114,27 @@ function* appKeyWarnings(app: JsonDocument, path: string, hosts: Hosts, request:
   yield* prefixPaths(path, hostWarnings(app, hosts))
 }
 
-function checkNewApp(app: JsonDocument, path: string, { settings, hosts }: Target): CheckedApp {
+function checkNewApp(app: JsonDocument, path: string, { settings, hosts }: Marathon): CheckedApp {
   const { warnings, stored } = validate(app, path, settings)
   return { warnings: [...warnings, ...appKeyWarnings(app, path, hosts, 'new')], stored }
 }
 
 /** A refused update leaves the old app in place; `run.ts` warns of it during the simulation. */
-function checkUpdate(update: JsonDocument, path: string, { settings, hosts }: Target, old: App | null): CheckedApp {
+function checkUpdate(update: JsonDocument, path: string, { settings, hosts }: Marathon, old: App | null): CheckedApp {
   const read = old ? mergeAppUpdate(old, update, settings) : parseRunSpec(update, settings)
   const updated = read.ok ? read.value : null
   const warnings = prefixPaths(path, definitionWarnings(update, updated))
   return { warnings: [...warnings, ...appKeyWarnings(update, path, hosts, 'update')], stored: updated ?? old }
 }
 
-function* groupWarnings(group: JsonDocument, path: string, target: Target): Generator<Warning> {
+function* groupWarnings(group: JsonDocument, path: string, marathon: Marathon): Generator<Warning> {
   for (const { kind, id, document, path: memberPath } of listGroupDefinitions(group, path)) {
     if (kind === 'group') yield* prefixPaths(memberPath, keyWarnings(document, kind))
     if (kind !== 'app') continue
     // An id is relative to its group. A missing id stays missing, so that it is reported.
     const withAbsoluteId = 'id' in document ? { ...document, id } : document
     // One invalid app makes Marathon refuse the whole group.
-    for (const one of checkNewApp(withAbsoluteId, memberPath, target).warnings)
+    for (const one of checkNewApp(withAbsoluteId, memberPath, marathon).warnings)
       yield one.code === 'appRefused' ? { ...one, path } : one
   }
 }
@@ -151,9 +153,6 @@ function dependenciesIn({ actions = [] }: ScenarioDocument, spec: MarathonSpec, 
 function settingsOf({ roles, flags }: MarathonSpec): ClusterView {
   return { ...EMPTY_CLUSTER, defaultRole: roles[0] ?? '*', features: new Set(flags.enableFeatures) }
 }
-
-/** A Marathon with the ids that it has been sent so far, and the app that it stores for each. */
-type Marathon = Target & { readonly apps: Map<string, App | null> }
 
 const idOf = (app: JsonDocument): string => canonicalPath(String(app['id']))
 

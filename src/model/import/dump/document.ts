@@ -46,11 +46,12 @@ export interface SupplementaryData extends SavedByMarathon {
 interface AgentSlot {
   readonly agent: DumpedAgent
   readonly id: string
+  /** `takeResources` removes a task's share from these, and returns it (`held`), or null if it does not fit. */
   free: Resources
   readonly tasks: RunningDocument[]
   readonly executors: ExecutorDocument[]
   /** Resources of the assigned tasks and executors, summed without their roles. */
-  held: Resources
+  assigned: Resources
 }
 
 /** A framework (the `owner` of tasks) with its id in the scenario and the tasks assigned so far. */
@@ -74,7 +75,7 @@ export function scenarioFromDump(cluster: DumpedCluster, extras: SupplementaryDa
   const agentSlots = new Map<string, AgentSlot>()
   for (const agent of cluster.agents) {
     const id = uniqueIds.idFor(agent.hostname || agent.id)
-    agentSlots.set(agent.id, { agent, id, free: agent.total, tasks: [], executors: [], held: NO_RESOURCES })
+    agentSlots.set(agent.id, { agent, id, free: agent.total, tasks: [], executors: [], assigned: NO_RESOURCES })
   }
   for (const owner of owners) assignTasksAndExecutors(owner, agentSlots, notes)
   const placeholders = addPlaceholderTasks(owners, agentSlots, uniqueIds, notes)
@@ -129,7 +130,7 @@ function assignExecutor(
     ...(role === owner.role ? {} : { role }),
     ...(executor.isDefault ? { type: 'DEFAULT' } : {}),
   })
-  slot.held = addResources(slot.held, withRole(held, '*'))
+  slot.assigned = addResources(slot.assigned, withRole(held, '*'))
 }
 
 function assignTask(owner: FrameworkSlot, task: DumpedTask, slot: AgentSlot, notes: Notes): void {
@@ -153,7 +154,7 @@ function assignTask(owner: FrameworkSlot, task: DumpedTask, slot: AgentSlot, not
   if (isTerminal(state)) return
   const executor = slot.executors.find(({ id, framework }) => id === task.executorId && framework === owner.id)
   owner.tasks.push({ task, held, executor: executor?.resources ? resourcesOf(executor.resources) : NO_RESOURCES })
-  slot.held = addResources(slot.held, withRole(held, '*'))
+  slot.assigned = addResources(slot.assigned, withRole(held, '*'))
 }
 
 /**
@@ -170,9 +171,8 @@ function addPlaceholderTasks(
   for (const slot of agentSlots.values()) {
     const { agent } = slot
     // Remainders of at most 0.01 (`milli` is in thousandths) are rounding errors.
-    const unexplained =
-      agent.used && subtractResources(agent.used, slot.held).filter(({ milli, ranges }) => ranges || milli > 10)
-    if (!unexplained || unexplained.length === 0) continue
+    const unexplained = subtractResources(agent.used ?? [], slot.assigned).filter((one) => one.ranges || one.milli > 10)
+    if (unexplained.length === 0) continue
     const owner = owners.find(({ framework }) => agent.frameworkIds.includes(framework.id))
     const role = owner?.role ?? slot.free.find((resource) => resource.role !== '*')?.role ?? '*'
     const held = takeResources(slot, unexplained, role)
