@@ -1,6 +1,7 @@
 import { checksumOf } from './checksum.fixture.ts'
 import { describe, expect, it } from 'vitest'
 import { Recorder, type Row } from '#sim/kernel/recorder.ts'
+import { StringTable } from '#sim/kernel/stringTable.ts'
 import { TraceStore } from '../trace/store.ts'
 import { TraceChecksums } from './checksum.ts'
 import { locatePosition, positionOf, traceReaches } from './moment.ts'
@@ -81,7 +82,7 @@ describe('the checksum of the records up to a given one', () => {
     const trace = new TraceStore()
     trace.append(before.take())
     trace.truncate(0)
-    const renumbered = Recorder.resumed(0, [...trace.strings])
+    const renumbered = new Recorder(StringTable.continuing(trace.strings))
     renumbered.add({ ...row, link: renumbered.intern('DOWN') })
     trace.append(renumbered.take())
     const plain = new Recorder()
