@@ -5,7 +5,7 @@ import type { Why } from '#model/explanation.ts'
 import { resourcesOf, scalarMilli, toMilli } from '#model/resources.ts'
 import { insufficientResource } from '#model/shortages.ts'
 import type { NoMatchReason } from '#model/trace/series.ts'
-import { type AgentData, executorMachine, executorsOf } from '#sim/components/agent/data.ts'
+import { type AgentData, executorMachineId, executorsOf } from '#sim/components/agent/data.ts'
 import type { AllocatorData } from '#sim/components/allocator/data.ts'
 import { delayedUntil } from '#sim/components/marathon/backoff.ts'
 import { isLive, isScheduled } from '#sim/components/marathon/conditions.ts'
@@ -133,7 +133,7 @@ function executorStates({ view }: World, { agent = '', task = '' }: WhyFacts): r
   const own = [...(data ? executorsOf(data) : [])].filter(
     ({ queued, launched }) => queued.has(task) || launched.has(task),
   )
-  return own.map(({ key }) => view.stateOf(executorMachine(key, agent)) ?? '')
+  return own.map(({ key }) => view.stateOf(executorMachineId(key, agent)) ?? '')
 }
 
 const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
