@@ -74,7 +74,7 @@ function begunUntil<T>(list: readonly T[], first: (item: T) => RecordStamp | und
 
 /** Workloads that have existed up to a record, also those that are gone. */
 export function workloadsUntil({ workloads }: History, ordinal: number): readonly Workload[] {
-  return begunUntil(workloads, ({ since }) => since, ordinal)
+  return begunUntil(workloads, ({ counts }) => counts[0], ordinal)
 }
 
 /** Tasks that were launched up to a record, also those that have ended. */

@@ -23,10 +23,8 @@ export interface Workload {
   readonly id: string
   readonly framework: string
   readonly kind: WorkloadKind
-  /** Its first record. */
-  readonly since: RecordStamp
   readonly versions: readonly Version[]
-  /** Never empty. */
+  /** Never empty: it begins at the workload's first record. */
   readonly counts: readonly InstanceCounts[]
   /** In order of launch. */
   readonly tasks: readonly Task[]

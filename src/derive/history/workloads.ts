@@ -79,7 +79,7 @@ export class WorkloadWriter {
 
   constructor(log: HistoryLog, framework: string, id: string, kind: WorkloadKind) {
     this.log = log
-    this.workload = { id, framework, kind, since: { ordinal: 0, atMs: 0 }, versions: [], counts: [], tasks: [] }
+    this.workload = { id, framework, kind, versions: [], counts: [], tasks: [] }
   }
 
   /** Only Marathon and BCS declare versions and a number of instances; batch jobs and loose tasks have neither. */
@@ -99,9 +99,7 @@ export class WorkloadWriter {
   private ensureListed(): void {
     if (this.isListed) return
     this.isListed = true
-    const { ordinal, atMs, workloads } = this.log
-    Object.assign(this.workload, { since: { ordinal, atMs } })
-    workloads.push(this.workload)
+    this.log.workloads.push(this.workload)
     if (!this.hasDefinition) this.addVersion({ key: 0, cause: 'created', changes: [] })
   }
 

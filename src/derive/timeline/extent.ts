@@ -15,7 +15,7 @@ const MAX_IDLE_SHARE = 0.2
 
 /** The time of the first action or workload that the user has seen. */
 function firstActivityMs({ history, at }: SeenRun): number | undefined {
-  const firstMs = min([history.actions[0], history.workloads[0]?.since], (stamp) => stamp?.atMs)
+  const firstMs = min([history.actions[0], history.workloads[0]?.counts[0]], (stamp) => stamp?.atMs)
   return firstMs !== undefined && firstMs <= at ? firstMs : undefined
 }
 

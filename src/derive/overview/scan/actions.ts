@@ -136,7 +136,7 @@ function claimComponents(scan: Scan, chapter: ChapterLog, action: ActionBody): v
   if (target === 'offer') latest.manualAnswerChapters.set(String(action['framework']), chapter)
   if (target === 'scheduler') latest.setAbout('framework', String(action['framework']), chapter)
   // `agentUse` is an operator's call such as a drain, `machine` one that takes a host down or up, `daemon` that of BCS.
-  if (target === 'agentUse') latest.operatorCalls.set(agentIdOf(action), chapter)
+  if (target === 'agentUse') latest.setAbout('operatorCall', agentIdOf(action), chapter)
   if (target === 'agent' || target === 'machine' || target === 'daemon')
     latest.setAbout('agent', agentIdOf(action), chapter)
   if (target === 'message') latest.messageFaults.push({ chapter, action, messagesLeft: Number(action['count'] ?? 1) })

@@ -79,11 +79,11 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   },
   DrainSlaveMessage(scan, ordinal) {
     const agent = scan.receiverOf(ordinal)
-    showIfExplained(scan, scan.latest.operatorCallOn(agent), ordinal, 'drain', agent)
+    showIfExplained(scan, scan.latest.about('operatorCall', agent), ordinal, 'drain', agent)
   },
   ApplyOperationMessage(scan, ordinal) {
     const agent = scan.receiverOf(ordinal)
-    const chapter = scan.latest.operatorCallOn(agent)
+    const chapter = scan.latest.about('operatorCall', agent)
     const isReservation = chapter?.action?.do === 'reserve' || chapter?.action?.do === 'unreserve'
     if (isReservation) showIfExplained(scan, chapter, ordinal, 'operation', agent)
   },

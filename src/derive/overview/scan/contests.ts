@@ -72,7 +72,7 @@ export class Contests {
 
   /** A launch proves that a round was usable, even if it did not seem so. */
   onLaunch(round: OfferRound, ordinal: number): void {
-    if (this.roundsByAllocation.has(round.allocationOrdinal) && !round.contestChapter) this.openContest(round, ordinal)
+    if (round.isContested && !round.contestChapter) this.openContest(round, ordinal)
   }
 
   onDecline(round: OfferRound, ordinal: number): void {

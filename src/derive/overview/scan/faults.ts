@@ -21,7 +21,7 @@ export function findFaultChapter(scan: Scan, task: Task, ordinal: number): Chapt
 
   // First, the deliberate stops. All events of such a task go to the same chapter.
   if (endCause === 'teardown') return latest.aboutMasterOr('framework', task.framework)
-  if (endCause === 'drain') return latest.operatorCallOn(task.agent)
+  if (endCause === 'drain') return latest.about('operatorCall', task.agent)
   if (isKilledOnReturn(task, ordinal)) return chapterOfReturn(scan, task)
   const repair = isStoppingOrEnded ? repairThatDeliversKill(scan, task) : null
   if (repair) return repair
@@ -68,7 +68,7 @@ function causeOfMasterUpdate({ trace, latest, causes }: Scan, task: Task, ordina
 
 function causeOfAgentUpdate(scan: Scan, { agent }: Task, ordinal: number): ChapterLog | null {
   const isKill = scan.trace.member(ordinal, 'state')?.startsWith('TASK_KILL')
-  if (isKill && scan.isAgentInState(agent, 'draining', ordinal)) return scan.latest.operatorCallOn(agent)
+  if (isKill && scan.isAgentInState(agent, 'draining', ordinal)) return scan.latest.about('operatorCall', agent)
   const followsRestart = AFTER_RESTART.test(scan.trace.member(ordinal, 'reason') ?? '')
   return followsRestart || scan.isAgentInState(agent, 'down', ordinal) ? scan.latest.about('agent', agent) : null
 }

@@ -55,26 +55,21 @@ export class LatestChapters {
   readonly manualAnswerChapters = new Map<string, ChapterLog>()
   /** By call type and framework: the chapter that collects an outside scheduler's routine calls. */
   readonly routineCalls = new Map<string, ChapterLog>()
-  /** By agent: the latest call of an operator, such as a drain. It is kept apart from the agent's outages. */
-  readonly operatorCalls = new Map<string, ChapterLog>()
   /** The actions that wait for messages to lose, repeat or delay. */
   readonly messageFaults: { readonly chapter: ChapterLog; readonly action: ActionBody; messagesLeft: number }[] = []
   private readonly byPart = new Map<string, ChapterLog>()
 
-  setAbout(kind: LinkEnd['kind'] | 'link', id: string, chapter: ChapterLog): void {
+  setAbout(kind: LinkEnd['kind'] | 'link' | 'operatorCall', id: string, chapter: ChapterLog): void {
     this.byPart.set(`${kind}:${id}`, chapter)
   }
 
-  about(kind: MemberKind | 'link', id: string): ChapterLog | null {
+  /** An operator's calls on an agent, such as a drain, are kept apart from the agent's outages. */
+  about(kind: MemberKind | 'link' | 'operatorCall', id: string): ChapterLog | null {
     return this.byPart.get(`${kind}:${id}`) ?? null
   }
 
   /** What happens between the master and an agent or a framework may be due to either side. */
   aboutMasterOr(kind: MemberKind, id: string): ChapterLog | null {
     return newestOf(this.about(kind, id), this.masterAction)
-  }
-
-  operatorCallOn(agent: string): ChapterLog | null {
-    return this.operatorCalls.get(agent) ?? null
   }
 }
