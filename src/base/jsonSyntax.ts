@@ -69,7 +69,7 @@ function withLineAndColumn({ text, at }: Reader, expected: Token): JsonSyntaxErr
 }
 
 function skipBlanks(reader: Reader): void {
-  while (' \t\n\r'.includes(reader.text[reader.at] ?? 'x')) reader.at += 1
+  while (/[ \t\n\r]/.test(reader.text.charAt(reader.at))) reader.at += 1
 }
 
 function skipToken(reader: Reader, pattern: RegExp, expected: Token): void {
@@ -80,6 +80,7 @@ function skipToken(reader: Reader, pattern: RegExp, expected: Token): void {
 
 const WORD = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y
 const STRING_START = /"/y
+/** Plain characters, the control characters that JSON allows unescaped, or one escape sequence. */
 const STRING_PART = /[^"\\\p{Cc}]+|[\u007f-\u009f]+|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/uy
 const COLON = /:/y
 

@@ -15,6 +15,7 @@ export function writeUtf8(target: Uint8Array, offset: number, text: string): num
       target[o++] = 0xc0 | (c >> 6)
       target[o++] = 0x80 | (c & 0x3f)
     } else {
+      // A high surrogate and the unit after it form one code point of 4 bytes.
       if (c >= 0xd800 && c < 0xdc00 && i + 1 < text.length) {
         c = 0x10000 + ((c & 0x3ff) << 10) + (text.charCodeAt(++i) & 0x3ff)
         target[o++] = 0xf0 | (c >> 18)

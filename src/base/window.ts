@@ -1,6 +1,6 @@
 /**
  * Sliding window over consecutively numbered values, removed mostly oldest first. For tens of thousands of
- * short-lived objects: a `Map` of this size would rehash repeatedly. Plain data.
+ * short-lived objects: a `Map` of this size would rehash repeatedly. Plain data, so that it can be cloned.
  */
 export interface SlidingWindow<T> {
   /** Values by number minus `first`; null if the value was removed. */
@@ -13,7 +13,7 @@ export interface SlidingWindow<T> {
   size: number
 }
 
-/** Number of removed entries at the front above which the array is compacted. */
+/** Number of removed entries at the front from which the array is compacted, if they are also half of it. */
 const COMPACT_THRESHOLD = 16_384
 
 export function makeWindow<T>(): SlidingWindow<T> {

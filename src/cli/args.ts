@@ -24,6 +24,7 @@ export function readArgs(words: readonly string[], known: Command['options']): A
     if (token.kind === 'positional') values.push(words[token.index] as string)
     if (token.kind !== 'option') continue
     const { name } = token
+    // The value of `--name value` may be masked, so read it from the original words.
     const value = token.inlineValue === false ? words[token.index + 1] : token.value
     const option = Object.hasOwn(known, name) ? known[name] : undefined
     if (!option) throw new CliError(`--${name}: there is no such option`)

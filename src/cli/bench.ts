@@ -1,4 +1,4 @@
-/** A benchmark result of the command-line program: one row of a table. */
+/** Times benchmarks, and parses, compares and formats their results. Each result is one row of a table. */
 import { median } from '#base/collections.ts'
 
 export interface BenchRow {

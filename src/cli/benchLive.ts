@@ -1,6 +1,6 @@
 /**
- * Benchmarks the live cluster under load: time to answer a polling client, and time per second of its clock while
- * programs send requests.
+ * Benchmarks the live cluster (a simulation that follows the wall clock and answers HTTP requests): the time to list
+ * all apps, and the time to process one second of the clock with 500 requests.
  */
 import { assert } from '#base/assert.ts'
 import { Cluster } from '#live/cluster.ts'

@@ -4,6 +4,7 @@ import { type BenchRow, nowMs, rowMaker } from './bench.ts'
 
 const MB = 1024 * 1024
 const APPROXIMATE_PREFIX_BYTES = 50
+/** A worst case for the reader, when repeated without a line break. */
 const PHRASE = 'Handling status update '
 const FRAMEWORK = '7d0e2c1a-93b4-4f55-8a1e-5b6c7d8e9f00-0001'
 

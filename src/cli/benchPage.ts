@@ -25,7 +25,7 @@ export function benchPage(context: CliContext, name: string, input = ''): BenchR
 
 const STEPS = 400_000
 
-/** Steps per second of the charts when the events of built-in runs are replayed, in Node and in Chromium's worker. */
+/** Transitions per second of the state machines, replaying the built-in scenarios in Node and in a Chromium worker. */
 export function benchMachines(context: CliContext): readonly BenchRow[] {
   const documents = SCENARIOS.map(({ document }) => withEnd(document))
   const inNode = benchCharts(replayCases(documents), nowMs, { steps: STEPS })

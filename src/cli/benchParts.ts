@@ -26,6 +26,7 @@ function matching(...patterns: readonly RegExp[]): BenchPart['headlines'] {
 
 /** For each runtime, the median speed of all state machines and its ratio to XState's `transition`. */
 function machineMedians(rows: Rows): Rows {
+  // A row's case is `<runtime>: <machine>, <suffix>`.
   const headlineBySuffix = { compiled: 'median of all machines', ratio: "median ratio to XState's transition" }
   return ['Node', "Chromium's worker"].flatMap((runtime) =>
     Object.entries(headlineBySuffix).flatMap(([suffix, name]) => {

@@ -1,4 +1,4 @@
-/** Computes a run in chunks. A large run gets its own thread, so that it continues while its lines are written. */
+/** Simulates a scenario and yields its trace in chunks. A large run gets a thread, and continues during output. */
 import { on } from 'node:events'
 import { Worker } from 'node:worker_threads'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -21,6 +21,7 @@ export async function* streamTraceChunks(
   options: ThreadInput['options'],
 ): AsyncGenerator<TraceChunk> {
   if (scenario.agents.length < MANY_AGENTS) return yield* runChunks(scenario, options)
+  // Counts the consumed chunks. The thread waits on this counter, so that it does not run far ahead.
   const taken = new Int32Array(new SharedArrayBuffer(4))
   const workerData: ThreadInput = { scenario, options, taken }
   const thread = new Worker(new URL('runThread.mjs', import.meta.url), {

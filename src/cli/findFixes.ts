@@ -26,6 +26,7 @@ export async function searchUntil(
     await new Promise((resolve) => setImmediate(resolve))
   }
   const { changesPlanned = 0, ...found } = latest
+  // At least 1, so that the result shows as incomplete even if nothing had been planned yet.
   return { ...found, changesSkipped: Math.max(1, changesPlanned - found.changesTried) }
 }
 

@@ -15,6 +15,7 @@ const LIMITS = { records: 250, untilMs: 15_000 }
 
 function firstRecordsOf(document: ScenarioDocument): string {
   const scenario = parseScenarioOrFail(document)
+  // `countingRun` goes ahead to count the records up to a time; `run` then produces exactly that many.
   const [countingRun, run] = [startRun(scenario), startRun(scenario)]
   // End a separate chunk just before the first action, so that the idle start can be shown alone.
   const idleMs = idleUntilMs(scenario) - 1

@@ -9,7 +9,7 @@ export const FROM_CHECKOUT = 'npm run -s mesoscope --'
 export const SCENARIO_HELP =
   'SCENARIO is a file, the id of a built-in scenario, a link, or - (standard input). Files with apps and answers of a cluster are accepted too.'
 
-/** Commands of this program; an installed one omits those that need the project's sources. */
+/** `program` is set only in an installed package, which omits the commands that need the project's sources. */
 function availableCommands({ program }: CliContext): readonly (readonly [string, Command])[] {
   return [...COMMANDS].filter(([, command]) => program === undefined || !command.isForDevelopers)
 }

@@ -7,7 +7,8 @@ import { closestName } from '#model/scenario/closest.ts'
 export function formatArg(value: unknown): string {
   if (typeof value === 'string') return /^[\w./ -]{1,60}$/.test(value) ? value : 'this text'
   if (typeof value !== 'object' && typeof value !== 'function') return escapeControls(String(value))
-  return value === null ? 'null' : Array.isArray(value) ? 'a list' : `an object`
+  if (value === null) return 'null'
+  return Array.isArray(value) ? 'a list' : 'an object'
 }
 
 function hint(name: unknown, known: readonly string[]): string {

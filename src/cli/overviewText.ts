@@ -1,4 +1,4 @@
-/** Formats a run's Overview for the `run` command. The Overview has one chapter for each cause and its outcome. */
+/** Formats a run's summary for the `run` command. Each chapter covers one cause, such as a crash, and its outcome. */
 import { escapeControls } from '#base/controls.ts'
 import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
 import { type Lang, wordsFor } from '#content/locales/words.ts'
@@ -27,7 +27,6 @@ export function overviewText(format: OverviewFormat, trace: TraceStore, scenario
   const end = trace.count - 1
   if (format === 'summary') return plainLines(summaryLines(overview, end, words.gap))
   if (format !== 'chapters') return overviewDiagram(format, overview, end, words)
-  return `[\n${chapterRecords(overview, end)
-    .map((chapter) => JSON.stringify(chapter))
-    .join(',\n')}\n]\n`
+  const jsonLines = chapterRecords(overview, end).map((chapter) => JSON.stringify(chapter))
+  return `[\n${jsonLines.join(',\n')}\n]\n`
 }

@@ -2,6 +2,7 @@
 
 const FIRST_AFTER_MS = 1000
 const EVERY_MS = 200
+const ERASE_LINE = '\r\u001B[K'
 
 export class Progress {
   private readonly started = Date.now()
@@ -14,12 +15,12 @@ export class Progress {
     const now = Date.now()
     if (now - this.started < FIRST_AFTER_MS || now - this.shownAt < EVERY_MS) return
     this.shownAt = now
-    process.stderr.write(`\r\u001B[K${text()}`)
+    process.stderr.write(ERASE_LINE + text())
   }
 
   /** Removes the line. Must be called before other output, and at the end. */
   clear(): void {
-    if (this.shownAt > 0) process.stderr.write('\r\u001B[K')
+    if (this.shownAt > 0) process.stderr.write(ERASE_LINE)
     this.shownAt = 0
   }
 }

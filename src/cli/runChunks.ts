@@ -13,6 +13,7 @@ export function* runChunks(scenario: Scenario, options: RunOptions): Generator<T
   do {
     const records = run.records + RECORDS_PER_CHUNK
     run.advance(scenario.untilMs === null ? { records, untilMs: DEFAULT_END_MS } : { records })
+    // A run that stops short of the record limit without halting has reached the default end.
     if (run.halted === null && run.records < records) run.halt('until', DEFAULT_END_MS)
     yield run.takeChunk()
   } while (run.halted === null)

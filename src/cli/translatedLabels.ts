@@ -1,4 +1,4 @@
-/** Labels for `--lang`: lanes and messages in the words of the DC/OS figure, from the page's translations. */
+/** Sequence diagram labels for `--lang`. The "figure" is the DC/OS documentation's numbered diagram of a launch. */
 import { loadDictionary } from '#content/locales/index.ts'
 import { makeWords, type Lang } from '#content/locales/words.ts'
 import type { Participant } from '#derive/text/participants.ts'

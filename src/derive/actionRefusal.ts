@@ -19,6 +19,7 @@ interface ErrorBody {
   readonly details?: readonly (Partial<ParseIssue> & { readonly errors?: readonly string[] })[]
 }
 
+/** Both numbers are indexes of trace records. A record's cause always comes before it. */
 function isCausedBy(trace: TraceStore, ordinal: number, action: number): boolean {
   let i = ordinal
   while (i > action) i = trace.cause[i] as number
@@ -29,6 +30,7 @@ function errorResponse(trace: TraceStore, action: number): Refusal | null {
   const last = trace.ordinalAt((trace.at[action] as number) + RESPONDS_WITHIN_MS)
   for (let i = action + 1; i <= last; i += 1) {
     if (trace.typeOf(i) !== 'sent' || trace.toAt(i) !== 'client') continue
+    // A response is named after its HTTP status; any other name gives NaN.
     const status = Number(trace.nameAt(i))
     if (!(status >= 400) || !isCausedBy(trace, i, action)) continue
     const { message = '', details = [] } = (trace.body(i) as { readonly body?: ErrorBody }).body ?? {}

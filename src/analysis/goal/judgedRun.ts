@@ -40,12 +40,14 @@ export function lastScheduledMs(scenario: Scenario): number {
 export function* simulateForJudging(scenario: Scenario, endMs: number): Generator<void, JudgedRun | null> {
   const run = startRun({ ...scenario, untilMs: endMs }, { bodies: false })
   const trace = new TraceStore()
-  for (let hasMore = true; hasMore; yield) {
+  let hasMore = true
+  while (hasMore) {
     const before = run.events
     // A slice with fewer events than its limit has reached `endMs`.
     hasMore = run.advance({ untilMs: endMs, events: EVENTS_PER_SLICE }) && run.events - before === EVENTS_PER_SLICE
     trace.append(run.takeChunk())
     if (trace.count > MAX_RECORDS) return null
+    yield
   }
   return { scenario, trace, lastEventMs: lastScheduledMs(scenario), endMs }
 }

@@ -17,6 +17,7 @@ import { type JudgedRun, batchTaskSpecs } from './judgedRun.ts'
 /** `count`: the number of tasks that the lesson's scenario gives the framework. */
 export function lessonOwnTasks(framework: string, run: JudgedRun, original: JudgedRun) {
   const ids = batchTaskSpecs(original.scenario, framework).flatMap(taskIdsOf)
+  // By task id: occurrences in the lesson minus those in the learner's scenario. Only a task with 0 counts.
   const balance = new Map<string, number>()
   for (const id of ids) balance.set(id, (balance.get(id) ?? 0) + 1)
   for (const id of batchTaskSpecs(run.scenario, framework).flatMap(taskIdsOf))

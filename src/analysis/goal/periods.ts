@@ -30,10 +30,10 @@ function judgeTaskEnds(condition: ConditionOf<'noFailures' | 'noKills'>, run: Ju
   const states = kind === 'noKills' ? KILLED : FAILED
   const { trace } = run
   // Use the earliest report of a task's end by any component: the master may be down or partitioned.
-  const atMs = historyOf(run)
-    .tasks.flatMap((task) => (app === undefined || task.app === app ? task.records : []))
-    .flatMap((i) => (states.includes(trace.nameAt(i)) ? [trace.at[i] as number] : []))
-    .reduce((first, ms) => (ms >= fromMs ? Math.min(first, ms) : first), Infinity)
+  const tasks = historyOf(run).tasks.filter((task) => app === undefined || task.app === app)
+  const endRecords = tasks.flatMap((task) => task.records).filter((i) => states.includes(trace.nameAt(i)))
+  const endTimes = endRecords.map((i) => trace.at[i] as number).filter((ms) => ms >= fromMs)
+  const atMs = endTimes.reduce((first, ms) => Math.min(first, ms), Infinity)
   return atMs <= untilMs ? { met: false, finding: { is: kind === 'noKills' ? 'killed' : 'failed', atMs } } : MET
 }
 

@@ -34,7 +34,7 @@ function findAddedFault(scenario: Scenario, original: Scenario): Action | undefi
   return addedActions(scenario, original).find((action) => {
     const { fault, repair } = TRAITS[action.do]
     if (fault === undefined) return false
-    // A self-undoing action, such as `setHealth`, may be a repair. It is allowed if the lesson uses it too.
+    // An action such as `setHealth` can both inject and repair a fault. It is allowed if the lesson uses it too.
     if (repair === action.do) return !original.actions.some((own) => own.do === action.do)
     return fault !== 'crash' || isOutage(action, scenario, original)
   })

@@ -42,6 +42,7 @@ function lost(trace: TraceStore, name: string | undefined): Measurement {
     if (trace.typeOf(i) !== 'lost') return false
     const sentOrdinal = trace.link[i] as number
     const body = trace.body(sentOrdinal)
+    // An internal message wraps the status in `update`; an event of the scheduler API does not.
     return (memberAt(body, ['update', 'status', 'state']) ?? memberAt(body, ['status', 'state'])) === name
   })
 }
@@ -58,7 +59,7 @@ function waits(trace: TraceStore, app: string): Measurement {
   return { value: longest.ms, ordinal: longest.ordinal, firstOrdinalAbove }
 }
 
-/** Maximum of a dominant share. */
+/** Maximum of a dominant share, read from the time series `share/<role>` or `share/<role>/<framework>`. */
 function share(trace: TraceStore, words: readonly string[]): Measurement {
   const series = trace.series.get(`share/${words.join('/')}`)
   let best: Measurement = { value: 0, ordinal: lastOrdinal(trace) }
@@ -85,6 +86,7 @@ function rescindedDuringAccept(trace: TraceStore): Measurement {
 
 /** Whether an offer's time series went from 1 (outstanding) to 0 (ended) between two records. */
 function endedBetween(trace: TraceStore, offer: string, sent: number, arrived: number): boolean {
+  // The offer `<master id>-O7` has the series `offer/O7`. `arrived` is negative while the call is in flight.
   const series = trace.series.get(`offer/${offer.slice(offer.lastIndexOf('-') + 1)}`)
   if (!series || arrived < 0) return false
   const before = lastAtMost(series.ordinals, sent)

@@ -1,4 +1,7 @@
-/** Limits the test runs that search for fixes of a wait (docs/explain.md). The moment is the time asked about. */
+/**
+ * To find out what would start a waiting app, we simulate changed copies of the scenario. This file limits those test
+ * runs. "The moment" is the virtual time at which the user asks why the app waits.
+ */
 import type { Scenario } from '#model/scenario/types.ts'
 
 export interface Budget {
@@ -34,7 +37,7 @@ const LARGE_CLUSTER_BUDGET: Budget = {
   nextEvents: 5000,
 }
 
-/** Maximum number of events of all test runs of a search, and of one of them. At least one change is tried. */
+/** Maximum number of events of all test runs together, and of a single run. At least one change is tried. */
 export const MAX_EVENTS = 1_500_000
 export const MAX_EVENTS_OF_ONE = 500_000
 

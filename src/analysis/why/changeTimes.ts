@@ -1,6 +1,6 @@
 /**
- * Lists the times at which a run recorded a change, so that `next.ts` has to examine a wait only around them. `asked`
- * is the explanation of that wait, and names the app or the framework. A series has the recorded states of one thing.
+ * Lists the times at which a run recorded a change, so that `next.ts`, which predicts when a waiting app starts, can
+ * skip all other times. `asked` is the diagnosis of that app or framework. `Series.ats` holds a time series' times.
  */
 import { lastAtMost } from '#base/search.ts'
 import { historyOf } from '#derive/history/history.ts'
@@ -34,7 +34,7 @@ export function timesOfAnyChange(run: Replay, afterMs: number, untilMs: number):
   return sortedWithin(times, afterMs, untilMs)
 }
 
-/** When the scheduler counted more serving instances of the app, or all. For a framework: when any app changed. */
+/** When more instances served than in `asked`, or all wanted ones. For a framework: when any of its apps changed. */
 function timesOfHigherCounts({ trace }: Replay, asked: Explanation, afterMs: number): readonly number[] {
   if (!('app' in asked)) {
     const prefix = appSeries(asked.scheduler ?? '', '')

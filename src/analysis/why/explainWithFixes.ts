@@ -1,4 +1,4 @@
-/** Complete answer of `mesoscope explain` and of the library: an explanation with the changes that help. */
+/** Answers why an app or a framework (the subject) waits, and which changes help. Used by the CLI and the library. */
 import { explain } from '#derive/why/explain.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { objectAt, textAt } from '#model/import/dump/values.ts'

@@ -3,7 +3,8 @@
  *
  * `plan.ts` lists the candidates, which are patches of the scenario. Each is simulated in a trial, and `verdict.ts`
  * decides whether it is a fix. The functions are generators, so that the worker can answer messages between their
- * steps; some steps yield the result so far. The budget counts simulated events, not time.
+ * steps; some steps yield the result so far. The budget counts simulated events, not time. "The question" is the
+ * virtual time that the user asks about.
  */
 import { runToCompletion } from '#base/steps.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
@@ -24,7 +25,7 @@ const MAX_FIXES = 5
 /** No fix is searched for a wait that ends by itself within this time. */
 const SOON_MS = 6000
 /** Causes that usually end in a launch without help. Null: the app has failed before, but runs at the moment. */
-const ON_ITS_WAY: ReadonlySet<Why | null> = new Set(['OffersSuppressed', 'Pulling', 'Starting', 'NoOffers', null])
+const TRANSIENT_CAUSES: ReadonlySet<Why | null> = new Set(['OffersSuppressed', 'Pulling', 'Starting', 'NoOffers', null])
 const NO_REMEDIES: Remedies = { fixes: [], launchesAnywayAtMs: null, changesTried: 0 }
 
 const HARM = { none: 0, displacesBatchTasks: 1, displacesApps: 2 }
@@ -59,7 +60,7 @@ interface Search {
 function* resultWithoutHelp({ plan, unchanged, isBudgetSpent, known }: Search): Generator<void, Remedies | null> {
   const { why, facts, waiting, at } = plan.problem.explanation
   const willPullTimeOut = facts.how === 'aborts'
-  if (!ON_ITS_WAY.has(why) || willPullTimeOut) return null
+  if (!TRANSIENT_CAUSES.has(why) || willPullTimeOut) return null
   const launchMs = yield* unchanged.findLaunch(isBudgetSpent, at + SOON_MS)
   if (launchMs === null) return null
   if (!waiting) return known

@@ -14,14 +14,14 @@ import type { WaitProblem } from './changes/case.ts'
 
 /** Upper limit of the time that is added for a slow launch, and of the time that a launch has to last. */
 const MAX_EXTRA_MS = 1_800_000
-/** Test runs end this long after the question: the horizon, a slow launch, the uptime, and as much again to spare. */
+/** Longest test run after the time asked about: the horizon, plus a slow launch, the uptime and a margin. */
 export const MAX_LOOK_MS = FULL_BUDGET.horizonMs + 3 * MAX_EXTRA_MS
 /** Launches that take less than this fit into the horizon as it is. */
 const QUICK_MS = 10_000
 /** Time for the status of a failed task to reach its scheduler. */
 const REPORT_MS = 3000
 
-/** Longest time until the executor of an app starts on an agent, whose durations are ranges. */
+/** Longest time until the executor of an app starts on an agent. The agent's durations are [min, max] ranges. */
 export function containerStartMs({ app }: AppPoint, { imagePullMs, fetchMs, containerLaunchMs }: AgentSpec): number {
   const pullMs = memberAt(app, ['container', 'docker']) ? Math.max(...imagePullMs) : 0
   return pullMs + listOf(app, 'fetch').length * Math.max(...fetchMs) + Math.max(...containerLaunchMs)

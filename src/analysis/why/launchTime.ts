@@ -23,7 +23,7 @@ export interface Baseline {
   readonly subject: Subject
   /** The subject's instances at the question. */
   readonly pending: PendingWorkload
-  /** Virtual ms of the begin of the wait, and of the question. */
+  /** Virtual ms of the start of the wait, and of the question. */
   readonly since: number
   readonly at: number
 }
@@ -69,7 +69,7 @@ function improvementStart(run: Replay, baseline: Baseline, fromMs: number, impro
   return partitionPoint(lastBadMs, firstGoodMs, isNotImproved)
 }
 
-/** One period for each record of an app with high counts, from the question on. Consecutive ones share their start. */
+/** One period per app snapshot with improved counts, from the question on. Consecutive ones share their start. */
 function* appPeriods(run: Replay, { pending, since, at }: Baseline, app: string): Generator<Period> {
   const series = run.trace.series.get(appSeries(pending.framework, app))
   if (!series) return
@@ -105,7 +105,7 @@ function runningCountChanges({ trace }: Replay, framework: string): readonly (re
   return steps.sort((a, b) => a[0] - b[0])
 }
 
-/** Like `appPeriods` for a batch framework, from the begin of the wait on. */
+/** Like `appPeriods` for a batch framework, from the start of the wait on. */
 function* batchPeriods(run: Replay, { pending, since }: Baseline): Generator<Period> {
   const changes = runningCountChanges(run, pending.framework)
   let running = 0

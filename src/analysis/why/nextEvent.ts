@@ -1,4 +1,4 @@
-/** For `next.ts`: names the event that ended a cause of waiting, such as a fired timer or an expired backoff. */
+/** When the reason why an app waits stops applying, names the event behind that, such as an expired backoff. */
 import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { stateInMaster } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
@@ -46,12 +46,9 @@ function hasGivenUpAgent(moment: TraceMoment, fromMs: number): boolean {
 /** Follows each trace record of the moment's millisecond back through its causes, to a fired timer of `TIMERS`. */
 function timerBefore(moment: TraceMoment, afterMs: number): Event | null {
   const { trace, ordinal, at } = moment
+  const earliestMs = Math.max(afterMs, at - EFFECT_MS)
   for (let last = ordinal; last >= 0 && trace.at[last] === at; last -= 1)
-    for (
-      let i = last;
-      i >= 0 && (trace.at[i] as number) > Math.max(afterMs, at - EFFECT_MS);
-      i = trace.cause[i] as number
-    ) {
+    for (let i = last; i >= 0 && (trace.at[i] as number) > earliestMs; i = trace.cause[i] as number) {
       if (trace.type[i] !== RECORD.timer || (recordAt(trace, i) as TimerRecord).what !== 'fired') continue
       const event = TIMERS[/^\w+/.exec(trace.text(trace.name[i] as number))?.[0] ?? '']
       // The ping timer also sends the next ping, which can bring an agent back.

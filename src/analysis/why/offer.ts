@@ -31,7 +31,7 @@ function findAllocation(trace: TraceStore, offer: string): { about: WhyOffer; al
   return null
 }
 
-/** Null if there is no such offer. */
+/** The DRF order at the offer's grant, and the frameworks that were refused its agent. Null for an unknown offer. */
 export function whyFramework(trace: TraceStore, offer: string): WhyFramework | null {
   const known = findAllocation(trace, offer)
   if (!known) return null
@@ -44,12 +44,13 @@ export function whyFramework(trace: TraceStore, offer: string): WhyFramework | n
     role,
     framework,
     share,
+    // The framework's number of allocations, which breaks ties between equal shares.
     count: levels.at(-1)?.count ?? 0,
   }))
   return { ...about, order, passedOver }
 }
 
-/** Null if there is no such offer. */
+/** What the same allocation run granted or refused the framework on each other agent. Null for an unknown offer. */
 export function whyAgent(trace: TraceStore, offer: string): WhyAgent | null {
   const known = findAllocation(trace, offer)
   if (!known) return null

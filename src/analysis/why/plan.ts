@@ -46,7 +46,7 @@ function refusedPendingWorkload({ scenario }: TraceMoment, { why, facts }: Expla
   return spec ? idlePendingWorkload(spec) : null
 }
 
-/** The app that was asked about, or the first waiting app of the framework that was; undefined for batch tasks. */
+/** The app asked about; for a question about a framework, its first waiting app. Undefined for batch tasks. */
 function waitingAppId(asked: Subject, pending: PendingWorkload): string | undefined {
   return 'app' in asked ? asked.app : pending.appState?.id
 }

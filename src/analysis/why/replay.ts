@@ -79,7 +79,7 @@ export class Replay {
     return { replay, before }
   }
 
-  /** Advances to a virtual time, and yields after each step so that the caller stays responsive. False at the run's end. */
+  /** Advances to a virtual time, and yields after each step to keep the caller responsive. False at the run's end. */
   *advance(untilMs: number): Generator<void, boolean> {
     for (;;) {
       const eventsBefore = this.run.events
@@ -102,7 +102,7 @@ export class Replay {
     return this.run.checkpoint()
   }
 
-  /** A run that continues from here with other future actions. This one must not advance while it is in use. */
+  /** A run that continues from here with other future actions. This run must not advance while the fork is used. */
   fork(scenario: Scenario, options: ReplayOptions): Replay {
     const run = this.run.fork(scenario, recordingOf(options))
     return new Replay(run, this.trace.fork(this.trace.count), scenario, options)

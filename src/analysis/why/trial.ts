@@ -1,4 +1,4 @@
-/** One test run of the search for fixes: finds the time from which more instances run and stay up. */
+/** Simulates a proposed fix for a waiting app, to find its "launch": when more instances run and stay up. */
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import { actsOn, takesDown } from '#model/actions/traits.ts'
 import type { Action } from '#model/scenario/types.ts'
@@ -6,7 +6,7 @@ import type { AppFailures } from '#model/trace/series.ts'
 import { type Baseline, isFixedAt, launchTime } from './launchTime.ts'
 import type { Replay } from './replay.ts'
 
-/** A launch counts if it comes after `since` (the begin of the wait) and still holds after `at` (the user's question). */
+/** A launch counts if it comes after `since` (the wait's start) and still holds after `at` (the time asked about). */
 export interface Goal extends Baseline {
   /** Virtual time by which the launch must happen. */
   readonly deadlineMs: number
@@ -26,7 +26,7 @@ export class Trial {
   failureAfterLaunch: AppFailures | null = null
   readonly replay: Replay
   private goal: Goal
-  /** 0 before the first step, which goes to just after the question. */
+  /** 0 before the first step, which goes to just after `goal.at`. */
   private simulatedUntilMs = 0
   private hasEnded = false
 
@@ -90,7 +90,7 @@ export class Trial {
     return failure.kind === 'lost' ? this.lastFailureBetween(app, afterMs, failure.atMs - 1) : failure
   }
 
-  /** Treats a failure as the begin of a new wait, as if the user had asked about that one. */
+  /** Treats a failure as the start of a new wait, as if the user had asked about that one. */
   private restartSearchAfter(failure: AppFailures): void {
     const { pending, at } = this.goal
     this.failureAfterLaunch = failure

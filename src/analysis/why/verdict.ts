@@ -1,6 +1,6 @@
 /**
- * Decides whether a change of the scenario is a fix, by comparing its test run (trial) with the unchanged run. It is
- * one if Marathon accepts it, and it launches an instance clearly earlier, and not just by luck.
+ * Decides whether a change of the scenario is a fix, by comparing its test run (trial) with the unchanged run. A fix
+ * passes Marathon's validation, and launches an instance clearly earlier, not just by winning a race for an offer.
  */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Fix } from '#model/fixes.ts'
@@ -31,7 +31,7 @@ function isRejected({ trace, scenario, at }: TraceMoment, { replay }: Trial): bo
   return rejectionsBy(replay.trace, at + ANSWER_MS) > rejectionsBy(trace, at) + requestsInFlight
 }
 
-/** Other apps are compared after the question, the launch, and the scenario's actions that follow soon. */
+/** Other apps are compared after the time asked about, the launch, and the scenario's actions that follow soon. */
 function comparisonTime({ problem, goal, budget }: Plan, launchesAtMs: number): number {
   const lastAction = problem.moment.scenario.actions.findLast(({ atMs }) => atMs <= goal.at + budget.horizonMs)
   return Math.max(goal.at, launchesAtMs, lastAction?.atMs ?? 0) + budget.settleMs

@@ -11,6 +11,7 @@ import type { Command } from '../command.ts'
 import { CliError } from '../cliError.ts'
 import { filesBelow, isFile, isFolder, print, readText, type CliContext } from '../io.ts'
 
+/** Null for a JSON file that is not an allocator case. An unreadable file counts as a failed case. */
 function allocatorOutcome(context: CliContext, file: string): CaseResult | null {
   let text = ''
   let json: unknown
@@ -47,13 +48,13 @@ function outcomesOf(context: CliContext, where: string): CaseResult[] {
   }
   if (!isFolder(context, where)) throw new CliError(`${where}: there is no such file or folder`)
   const files = filesBelow(context, where).filter((file) => file.endsWith('.json'))
-  const marathon = new Set(
+  const marathonFolders = new Set(
     files.filter((file) => path.basename(file) === EXPECT_FILE).map((file) => path.dirname(file)),
   )
-  const cases = files.filter((file) => !marathon.has(path.dirname(file)))
+  const cases = files.filter((file) => !marathonFolders.has(path.dirname(file)))
   return [
     ...cases.flatMap((file) => allocatorOutcome(context, file) ?? []),
-    ...[...marathon].flatMap((folder) => marathonOutcomes(context, folder, files)),
+    ...[...marathonFolders].flatMap((folder) => marathonOutcomes(context, folder, files)),
   ]
 }
 

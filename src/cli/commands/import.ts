@@ -1,4 +1,4 @@
-/** `import`: creates a scenario from answers of a real cluster, and from apps. */
+/** `import`: creates a scenario from a real cluster's API responses, from app definitions, or from a shared link. */
 import type { Args } from '../args.ts'
 import type { Command } from '../command.ts'
 import { CliError } from '../cliError.ts'

@@ -1,4 +1,4 @@
-/** `link`: prints the fragment that opens a scenario at a record. */
+/** `link`: prints the URL fragment that opens a scenario in the web page, optionally at a given trace record. */
 import { encodeLink } from '#model/link/encode.ts'
 import { positionOf } from '#model/link/moment.ts'
 import type { LinkParts, LinkPosition } from '#model/link/types.ts'
@@ -22,7 +22,7 @@ function position(document: ScenarioDocument, ordinal: number): LinkPosition {
 
 async function link(args: Args, context: CliContext): Promise<number> {
   const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO'), context)
-  // The page plays on after the command's default end.
+  // Unlike the CLI, the page has no default end, so late actions need no warning.
   printWarnings({ ...given.document, untilMs: given.document.untilMs ?? Infinity }, parseScenarioOrFail(given.document))
   const at = integerOption(args, 'at', 0, null)
   const document = documentToShare(given.document, args)

@@ -10,7 +10,7 @@ import { loadScenarioArg, parseScenarioOrFail } from '../scenario.ts'
 import { printWarnings } from '../warnings.ts'
 import { print, type CliContext } from '../io.ts'
 
-/** Number of records after which they are discarded: a large cluster has millions. */
+/** The trace is scanned for warnings in chunks and then discarded, because a large cluster has millions of records. */
 const RECORDS_PER_CHUNK = 50_000
 
 async function printState(args: Args, context: CliContext): Promise<number> {

@@ -25,6 +25,7 @@ export async function loadInitialScenario(names: readonly string[], context: Cli
   const { document, base, isImported } =
     names.length === 1 ? await loadScenarioArg(name, context) : await loadScenarioFiles(names, context)
   parseScenarioOrFail(document)
+  // Keep real cluster data and secrets out of the URL. `base` is the built-in scenario that the document derives from.
   const isPrivate =
     base === null && (isImported || hasRunningTasks(document) || redactForSharing(document).replaced.length > 0)
   const link = isPrivate ? null : await encodeLink({ document, base }, deflate)

@@ -1,4 +1,7 @@
-/** Keeps a live cluster in a file, so that a kill at any moment loses nothing that was answered. */
+/**
+ * Saves the server's simulated cluster, so that killing the process loses no acknowledged request. The file is an
+ * append-only log of changes, after a fixed-size header with the clock and the log's length and checksum.
+ */
 import { closeSync, fdatasyncSync, openSync, renameSync, rmSync, writeSync } from 'node:fs'
 import type { SavedCluster } from '#live/cluster.ts'
 import {

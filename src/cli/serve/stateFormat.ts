@@ -1,6 +1,6 @@
 /**
- * Format of a state file: lines of JSON (docs/live.md#the-state-file). The first has a fixed length and is rewritten in
- * place; the second has the scenarios; each further one is a change.
+ * The file in which `serve --state` saves its cluster, as lines of JSON. The header line has a fixed length and is
+ * rewritten in place; the second line has the scenarios; each further line is a change, such as an added action.
  */
 import { crc32 } from 'node:zlib'
 import { asObject, parseOrUndefined } from '#base/json.ts'
@@ -11,6 +11,7 @@ import type { DocumentChange } from '#live/sessionDocument.ts'
 const FORMAT = 'mesoscope-session'
 const VERSION = 1
 export const HEADER_BYTES = 256
+/** How the line of each kind of `DocumentChange` begins. */
 const CHANGE_STARTS = ['{"action":', '{"repeat":', '{"framework":']
 
 /** The lines after the header that are known to be complete: their length, and their CRC-32. */

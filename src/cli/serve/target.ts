@@ -1,4 +1,4 @@
-/** Parses the requested address in any of its forms. */
+/** Parses the URL of an HTTP request, and strips the path prefixes of DC/OS. */
 import type { IncomingMessage } from 'node:http'
 
 const DUMMY_ORIGIN = 'http://localhost'

@@ -12,8 +12,8 @@ export interface MarkedLine extends Line {
 const isSame = (a: Arrow, b: Arrow | null | undefined): boolean => a.from === b?.from && a.to === b.to
 
 /**
- * Gives each line of a layout its role. A step without a box-to-box arrow gets a new line. The last step's line is
- * relabelled with the event that caused it, if that label fits.
+ * Gives each line of a layout its role. A step without a direct arrow gets a new line. The last step's line is
+ * relabelled with the event that caused it, if that label fits and the step is not the start (`before` is '').
  */
 export function markedLines(
   chart: Chart,
@@ -24,7 +24,7 @@ export function markedLines(
 ): readonly MarkedLine[] {
   const taken = steps.map((step) => arrowForStep(chart, drawing, step))
   const last = steps.at(-1)
-  // Hide a frame's arrow if it covers the last step, which gets a box-to-box arrow of its own.
+  // A parent state's arrow stands for several transitions. Hide it if one is the last step, which gets its own arrow.
   const isReplaced = ({ arrow }: Line): boolean =>
     !isSame(arrow, taken.at(-1)) && arrow.moves.some(({ from, to }) => from === last?.before && to === last.state)
   const lines = layout.lines.filter((line) => !isReplaced(line))

@@ -9,6 +9,7 @@ export function isMeasure(name: string): name is Measure {
   return (MEASURES as readonly string[]).includes(name)
 }
 
+/** Builds amounts, rounded to thousandths as in Mesos. */
 export function mapAmounts(amountOf: (measure: Measure) => number): Amounts {
   const of = (measure: Measure): number => Math.round(amountOf(measure) * 1000) / 1000
   return { cpus: of('cpus'), mem: of('mem'), gpus: of('gpus'), disk: of('disk'), ports: of('ports') }
@@ -24,7 +25,7 @@ export function amountsOf(resources: Resources): Amounts {
 const MAX_PARSED = 20_000
 const parsed = new Map<string, Amounts>()
 
-/** Cached, because equal agents and the tasks of an app repeat the same text. */
+/** Parses text like `cpus:1;mem:128`. Cached, because equal agents and the tasks of an app repeat the same text. */
 export function parseAmounts(text: string): Amounts {
   const known = parsed.get(text)
   if (known) return known

@@ -1,4 +1,4 @@
-/** The schedulers' view of their apps. */
+/** Reads the snapshots (points) that schedulers record of their apps. An ordinal is the index of a trace record. */
 import type { AppPoint } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Owner } from '../trace/owners.ts'
@@ -10,7 +10,7 @@ export function existingApps(trace: TraceStore, ordinal: number): readonly AppSn
   return appsAt(trace, ordinal).filter(({ point }) => point.gone !== true)
 }
 
-/** With the app's document; null if the app does not exist. */
+/** The app's latest snapshot, including its definition; null if there is none. */
 export function appPointOf({ trace, ordinal }: TraceMoment, { framework, app }: Owner): AppPoint | null {
   return app === null ? null : (appAt(trace, framework, app, ordinal)?.point ?? null)
 }

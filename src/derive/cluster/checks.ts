@@ -7,7 +7,7 @@ import { appTask } from '#model/trace/appPoints.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
-/** A check that the task waited for, with the begin of its wait. */
+/** A check that the task waited for, with the start of its wait. */
 type CheckStart = readonly [check: NonNullable<AppTask['lacks']>, atMs: number]
 
 /** Maximum number of changes of the app that are read. */
@@ -27,8 +27,11 @@ export function healthCheckPhases(moment: TraceMoment, { framework, app }: Owner
     const isRunning = task?.condition === 'Running'
     if (isRunning && task.lacks) {
       if (starts.at(-1)?.[0] !== task.lacks) starts.push([task.lacks, atMs])
-    } else if (starts.length > 0) return { starts, endMs: atMs, progress: isRunning ? 'done' : 'failed' } as const
-    else if (isRunning || !task) return null
+      continue
+    }
+    // The wait is over: the task has passed its checks, or no longer runs.
+    if (starts.length > 0) return { starts, endMs: atMs, progress: isRunning ? 'done' : 'failed' } as const
+    if (isRunning || !task) return null
   }
   return starts.length > 0 ? ({ starts, endMs: moment.at, progress: 'underWay' } as const) : null
 }

@@ -9,6 +9,7 @@ import type { TraceMoment } from '../trace/moment.ts'
 
 const RECENT_MS = 10_000
 
+/** Each offer's time series, by agent, oldest first. `grow` is called to index the offers that the trace has gained. */
 const offerIndex = memoizePerTrace((trace: TraceStore) => {
   const byAgent = new Map<string, Series[]>()
   let read = 0
@@ -24,9 +25,9 @@ const offerIndex = memoizePerTrace((trace: TraceStore) => {
 /** The framework that last declined an offer of the agent within `RECENT_MS`; null if one was accepted in that time. */
 export function declinedBy({ trace, ordinal, at }: TraceMoment, agent: string): string | null {
   const series = offerIndex(trace).byAgent.get(agent) ?? []
-  const count = partitionPoint(0, series.length, (n) => (series[n]?.ordinals[0] ?? 0) <= ordinal)
+  const offersSoFar = partitionPoint(0, series.length, (n) => (series[n]?.ordinals[0] ?? 0) <= ordinal)
   let framework: string | null = null
-  for (let n = count - 1; n >= 0; n -= 1) {
+  for (let n = offersSoFar - 1; n >= 0; n -= 1) {
     const offer = series[n] as Series
     const k = trace.pointAt(offer, ordinal)
     if (at - (offer.ats[k] as number) > RECENT_MS) break

@@ -4,7 +4,7 @@ import { type AgentStatus, type AgentView, sumUsage, type Usage } from './agents
 import type { Amounts } from './amounts.ts'
 
 const LOADS = ['full', 'partial', 'empty'] as const
-/** An agent counts as full from this part of its CPUs or its memory on. */
+/** An agent counts as full if more than this fraction of its CPUs or its memory is used. */
 const FULL = 0.9
 const MAX_SIZES = 4
 

@@ -23,7 +23,7 @@ function overdueIn({ values, ats }: Series, last: number, at: number): number {
 export function overdueUpdates(moment: TraceMoment, agent: string): number {
   const { trace, ordinal, at } = moment
   const prefix = updatesSeries(agent, '')
-  // A stream ends with the agent's process. One that is restored after a restart gets a new point.
+  // Queues vanish when the agent goes down, so only those that were recorded again since then count.
   const steps = stepsUntil(historyOf(moment).component(agent)?.steps ?? [], ordinal)
   const endedAt = steps.findLast(({ down }) => down !== undefined)?.ordinal ?? -1
   let count = 0

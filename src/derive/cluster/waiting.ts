@@ -43,6 +43,7 @@ function needOf({ scalars, anyPorts, fixedPorts }: Demand): Amounts {
 /** An instance waits until the master has accepted its launch. */
 function waitingOfApp(moment: TraceMoment, owner: Owner): Waiting[] {
   const point = appPointOf(moment, owner)
+  // A snapshot without a Marathon definition belongs to a BCS process.
   const demand = point?.app ? demandOfApp(point.app, null) : demandOfProcess(moment, owner.framework, owner.app ?? '')
   if (!point || !demand) return []
   const inTransit = point.tasks.filter(

@@ -12,15 +12,14 @@ export interface Edits {
 
 const SKIPPED_KEYS = new Set(['title', 'untilMs', 'actions'])
 
+/** Multiset difference: each of `others` cancels one equal action. */
 function without(all: readonly Action[], others: readonly Action[]): readonly Action[] {
-  const unmatched = [...others]
-  return all
-    .filter((action) => {
-      const k = unmatched.findIndex((other) => sameJson(other, action))
-      if (k >= 0) unmatched.splice(k, 1)
-      return k < 0
-    })
-    .toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0))
+  const remaining = [...all]
+  for (const other of others) {
+    const k = remaining.findIndex((action) => sameJson(other, action))
+    if (k >= 0) remaining.splice(k, 1)
+  }
+  return remaining.sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0))
 }
 
 export function editsBetween(left: ScenarioDocument, right: ScenarioDocument): Edits {

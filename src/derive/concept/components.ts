@@ -115,9 +115,7 @@ export class ConceptComponents {
   }
 }
 
-/**
- * Number of columns for each side. The wider side is reduced first; each side keeps at least one column and a group.
- */
+/** Columns for each side. The wider side is reduced first; each side keeps at least one column and a group. */
 function columnsPerSide(frameworks: number, agents: number, columns: number): { control: number; execution: number } {
   let control = Math.min(frameworks, SHOWN_COLUMNS)
   let execution = Math.min(agents, SHOWN_COLUMNS)

@@ -1,6 +1,6 @@
 /**
  * The flights in the concept figure, an animated architecture diagram: the messages that are on their way at the
- * playback cursor, or have just arrived. A message is identified by the ordinal (index) of its `sent` record in the trace.
+ * playback cursor, or have just arrived. A message is identified by the ordinal (index) of its `sent` trace record.
  */
 import { historyOf } from '../history/history.ts'
 import type { MessageType } from '../diagram/runIndex.ts'

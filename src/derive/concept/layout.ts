@@ -159,9 +159,10 @@ function lineBelowRow(master: Rect, agent: Rect, grid: Grid): readonly Point[] {
 function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>, grid: Grid): Wire[] {
   const at = (id: string): Rect => rects.get(id) as Rect
   const wires: Wire[] = []
-  const add = (a: string, b: string, points: readonly Point[], label: WireLabel | null, dashed = false): void => {
+  const add = (a: string, b: string, points: readonly Point[], label: WireLabel | null): void => {
+    const logical = label === null
     const shown = wires.some((wire) => wire.label === label) ? null : label
-    wires.push({ a, b, points, dashed, logical: dashed && label === null, label: shown })
+    wires.push({ a, b, points, dashed: logical || label === 'internalApi', logical, label: shown })
   }
   const boxesIn = (layer: Layer, side: Box['side']) =>
     components.boxes.filter((it) => it.layer === layer && it.side === side)
@@ -177,19 +178,19 @@ function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>
     add(executor, agent.id, verticalLine(at(executor), at(agent.id)), 'executorApi')
     const points =
       agents.length === 1 ? horizontalLine(at('master'), at(agent.id)) : lineBelowRow(at('master'), at(agent.id), grid)
-    add('master', agent.id, points, 'internalApi', true)
+    add('master', agent.id, points, 'internalApi')
   }
   // Logical lines between the sides of the upper layers; the actual messages go down, across and up again.
   // Source: docs/reference/launch-steps.md#layers.
   for (const layer of ['application', 'service'] as const) {
     const left = boxesIn(layer, 'control').at(-1)
     const [right] = boxesIn(layer, 'execution')
-    if (left && right) add(left.id, right.id, horizontalLine(at(left.id), at(right.id)), null, true)
+    if (left && right) add(left.id, right.id, horizontalLine(at(left.id), at(right.id)), null)
   }
   return wires
 }
 
-/** Position of an interface's name: above a horizontal line, or beside a vertical one and above the border of the bands. */
+/** Position of an interface's name: above a horizontal line, or beside a vertical one and above the bands' border. */
 export function wireLabelPosition({ points }: Wire): Point & { readonly anchor: 'start' | 'middle' } {
   // A line with corners has its name at its first vertical part.
   const [p, q] = (points.length > 2 ? points.slice(1, 3) : points) as [Point, Point]

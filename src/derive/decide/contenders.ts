@@ -43,8 +43,8 @@ export function contendersAt(trace: TraceStore, allocation: number): Contenders 
 export const WEIGHT_AHEAD_MS = 5
 
 /**
- * Weight with which a framework's role is served first; null if none exists, because both frameworks have the same
- * role, or one of them uses nothing. Source: docs/reference/mesos.md#fair-shares.
+ * Weight with which a framework's role is served first; null if none exists, because a rival shares its role or
+ * uses nothing, or if it is first anyway. Source: docs/reference/mesos.md#fair-shares.
  */
 export function weightToBeFirst({ frameworks }: Contenders, wanted: string, { roles }: Scenario): number | null {
   const favoured = frameworks.find(({ framework }) => framework === wanted)

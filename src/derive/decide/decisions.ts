@@ -14,17 +14,17 @@ function allocatorDecision(trace: TraceStore, i: number): readonly Decision[] {
   return grants.slice(0, 1).map(({ framework, agent }) => ({ kind: 'framework', ordinal: i, at, framework, agent }))
 }
 
-/** The first of the offers that arrive at a scheduler. */
+/** The first offer in the delivery at record `i`. `trace.link` leads to the `sent` record, which has the body. */
 function schedulerDecision(trace: TraceStore, i: number): readonly Decision[] {
   const framework = baseComponentOf(trace.toAt(i))
   const { offers } = trace.body(trace.link[i] as number) as MessageBodies['ResourceOffersMessage']
   return offers.slice(0, 1).map(({ id, hostname, resources }) => ({
     kind: 'answer',
-    ordinal: i + 1,
+    ordinal: i + 1, // Just after the delivery.
     at: trace.at[i] as number,
     framework,
     agent: hostname,
-    offer: id.slice(id.lastIndexOf('-') + 1),
+    offer: id.slice(id.lastIndexOf('-') + 1), // `<master id>-O13` gives `O13`.
     resources,
   }))
 }

@@ -28,8 +28,8 @@ function messagesInFlight({ run, list, cursor, end, revealed }: RowContext, newe
   const hasHalted = run.trace.typeOf(cursor) === 'halted'
   const inFlight = new Set(run.inFlight(cursor).filter((i) => (hasHalted || !willFold(i)) && list.showsMessage(i)))
   // A shared URL may point at the sending of a ping or of an instant call, which the filter above leaves out.
-  const isWhereNextLands = newest >= 0 && list.stopOf(newest, end) === cursor
-  if (!isWhereNextLands && run.isSent(cursor) && list.showsMessage(cursor)) inFlight.add(cursor)
+  const isAtNextButtonStop = newest >= 0 && list.stopOf(newest, end) === cursor
+  if (!isAtNextButtonStop && run.isSent(cursor) && list.showsMessage(cursor)) inFlight.add(cursor)
   // Revealed records are shown despite the zoom level and the filters.
   for (const i of revealed) if (run.isSent(i) && i <= cursor && !run.hasEndedBy(i, cursor)) inFlight.add(i)
   const { due } = run.trace
@@ -46,7 +46,7 @@ const IN_FLIGHT_CACHE = new WeakMap<RowList, InFlightAndLanes>()
 
 /**
  * The messages in flight and the lanes at a cursor. A large cluster has thousands in flight, so the newest result is
- * cached. Equal lanes stay the same array.
+ * cached. Unchanged lanes keep their array, so that callers can compare them by identity.
  */
 function inFlightAndLanesOf(context: RowContext, newest: number): InFlightAndLanes {
   const { run, list, cursor, end, revealed, words, dialect } = context

@@ -9,7 +9,7 @@ import { ROW_KIND, type RowList } from './rowList.ts'
 import { rowId } from './rows.ts'
 import type { Section, Sections } from './sections.ts'
 
-/** Null for a pause, a heading, and a fold that may still grow, so that an idle cluster has no further stops. */
+/** Null for a gap in time, a heading, and the run's last fold, which may grow: an idle cluster has no more stops. */
 function stopAt(list: RowList, row: number, { chapter }: Section, end: number): PlaybackStop | null {
   const kind = list.kinds.at(row)
   const first = list.firstEventOf(row)

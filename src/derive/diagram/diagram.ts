@@ -2,7 +2,7 @@
  * Entry point for the data of the sequence diagram (docs/diagram.md). A run is divided into chapters, such as a launch.
  * - The Overview summarizes each chapter in a few rows.
  * - The detailed zoom levels (`view.depth`) show the single messages of a chapter's section: the range of trace records
- *   up to the next chapter. They can follow (filter by) one app or instance; other apps' chapters then end no section.
+ *   up to the next chapter. If the diagram follows (filters by) one app or instance, other apps' chapters are ignored.
  *
  * `cursor`, `record` and `event` are indexes of trace records.
  */
@@ -36,7 +36,7 @@ export function diagramStopsOf(trace: TraceStore, scenario: Scenario, view: View
   }
 }
 
-/** What to follow so that the cursor's record has a row at Inside and Wire. Null leaves the default filter. */
+/** The filter under which the cursor's record has a row at the two deepest zoom levels. Null keeps the default. */
 export function instanceToFollowAt(
   trace: TraceStore,
   scenario: Scenario,

@@ -41,7 +41,7 @@ export function eventLabel(context: LabelContext, event: number): string {
       const action = words.maybe(`action.${String(verb)}`, {}, String(verb))
       return components.length > 0 ? action + words.colon + components.join(' → ') : action
     }
-    default:
+    default: // The first `state` record of a component.
       return words.t(run.restarts.has(event) ? 'restarts' : 'starts')
   }
 }

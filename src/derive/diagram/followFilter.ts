@@ -1,7 +1,7 @@
 /**
  * Implements the diagram's Follow filter, which shows only the messages about one app or one instance of it. An owner
  * is an app, or a whole framework if `app` is null. `sent` and `record` are indexes of trace records.
- * A `TraceParticipant` is a parsed sender, receiver or state machine; its `role` is its kind of component, not a Mesos role.
+ * A `TraceParticipant` is a sender, receiver or state machine; its `role` is its kind of component, not a Mesos role.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
@@ -68,7 +68,7 @@ export function instancesInMessage(run: RunIndex, sent: number): readonly string
   return [...new Set(workIdsIn(run.trace, sent).map(toInstanceId))].filter(isInstance)
 }
 
-/** The instances that a record is about, or else the message that caused it. */
+/** The instances that a record is about, or else those of the message that caused the record. */
 export function instancesOfRecord(run: RunIndex, record: number): readonly string[] {
   const machineInstance = ['state', 'timer'].includes(run.trace.typeOf(record)) ? run.from(record).instance : null
   if (machineInstance !== null) return [machineInstance]

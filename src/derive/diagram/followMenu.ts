@@ -23,6 +23,7 @@ export function followMenuOf(words: RowWords, sections: Sections, section: Secti
     if (value.kind === 'all') return { value, label: words.t('follow.all') }
     if (value.kind === 'app') return { value, label: value.owner.app ?? frameworkName(value.owner.framework) }
     const id = toInstanceId(value.id)
+    // Labelled by its position, counted from 1, or by its id if it was not launched in this section.
     const n = instances().findIndex((instance) => instance.id === id) + 1
     return { value, label: n > 0 ? words.t('follow.instance', { n, count: instances().length }) : shortTask(id) }
   }

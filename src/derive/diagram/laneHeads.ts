@@ -52,9 +52,9 @@ function buildLane(naming: Naming, id: string, { participant, rows }: LaneUse): 
   }
 }
 
-/** The lanes from left to right: programs as a launch passes them, and within a program its components likewise. */
+/** The lanes from left to right: programs, and the components within each, in the order that a launch visits them. */
 export function buildLanes(naming: Naming, scenario: Scenario, uses: ReadonlyMap<string, LaneUse>): readonly Lane[] {
-  // `PROGRAM_ORDER` lists colour groups, but `agents` and the programs of the group `executor` by their own ids.
+  // A lane's `role` is a coarse group. `agents`, and the programs in the group `executor`, rank by their own id.
   const kindRank = ({ role, program }: Lane): number =>
     PROGRAM_ORDER.indexOf(program === 'agents' || role === 'executor' ? program : role)
   const frameworkRank = ({ framework }: Lane): number => scenario.frameworks.findIndex(({ id }) => id === framework)

@@ -48,11 +48,13 @@ function withoutEarlyMarks(row: DiagramRow, regularRows: readonly DiagramRow[]):
 function withUniqueMarks({ run }: OverviewContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   const marked = new Set<number>()
   const isNewOffer = (stateRecord: number): boolean => run.trace.toAt(stateRecord) === 'outstanding'
-  return rows.map((row) => {
+  const result: DiagramRow[] = []
+  for (const row of rows) {
     const marks = (row.marks ?? []).filter(({ ordinal }) => !marked.has(ordinal) && !isNewOffer(ordinal))
     for (const { ordinal } of marks) marked.add(ordinal)
-    return { ...row, marks }
-  })
+    result.push({ ...row, marks })
+  }
+  return result
 }
 
 export function overviewBody(context: OverviewContext, view: ViewOptions, source: readonly OverviewRow[]): DiagramBody {
@@ -62,7 +64,7 @@ export function overviewBody(context: OverviewContext, view: ViewOptions, source
     .filter((record) => !regularRows.some((row) => showsRecord(context, row, record)))
     .map((record) => withoutEarlyMarks(extraRow(context, view, record), regularRows))
   const sorted = withUniqueMarks(context, sortedByArrival(regularRows, extraRows))
-  // Slopes refer to rows by index, so they are added after the pauses have been inserted.
+  // A sloped (delayed) arrow refers to its starting row by index, so the rows for gaps in time are inserted first.
   const rows = withSlopes(context, withPauses(context, sorted))
   return {
     count: rows.length,

@@ -31,7 +31,7 @@ export function overviewLane({ role, framework }: TraceParticipant): LaneId {
   return group === 'agent' || group === 'executor' ? `${group}s` : group
 }
 
-/** The first and the last records of a row, since a status lists its later hops after all its first ones. */
+/** Samples both ends: a row of status updates lists the first hop of every update before any of the later hops. */
 function sampledRecords({ records }: DiagramRow): readonly number[] {
   return records.length <= 2 * SAMPLE_SIZE
     ? records

@@ -111,7 +111,7 @@ export function parseParticipant(id: string, agents: ReadonlySet<string>): Trace
 
 export const isPartOfAgent = ({ role }: TraceParticipant): boolean => role === 'agent' || role === 'updates'
 
-/** Messages has one lane for each program. Inside adds its components, except two that only Wire adds. */
+/** The zoom level `messages` has one lane per program. `inside` adds its components, but two appear only at `wire`. */
 export function laneIdAtDepth({ role, program, component }: TraceParticipant, depth: Depth): string {
   if (depth === DEPTH.messages || (depth === DEPTH.inside && (role === 'observer' || role === 'updates')))
     return program

@@ -80,7 +80,7 @@ export class Repetitions {
     return machine.kind === 'health' || stateChangeRank(this.run, stateRecord) >= MAJOR_RANK
   }
 
-  /** Counts an arrival or loss (twice does no harm), and returns the number of its round; Infinity for a ping. */
+  /** Counts an arrival or loss (idempotent), and returns the number of its round; Infinity for a ping. */
   private countRound(event: number): number {
     const { trace } = this.run
     const isLost = trace.type[event] === RECORD.lost
@@ -104,7 +104,7 @@ export class Repetitions {
     return cause >= 0 && run.messageTypeOf(cause).isPeriodic
   }
 
-  /** The key under which a `delivered` or `timer` record is counted in its round; null if it is not counted. */
+  /** The key for counting within a round: a message's type, or a timer's interned name. Null if it is not counted. */
   private inRoundKeyOf(event: number): MessageType | number | null {
     const { run } = this
     if (!run.isMessage(event))

@@ -1,7 +1,7 @@
 /**
- * Decides which events (arrivals, losses, timers, actions) of one chapter get a row in the sequence diagram, at depth
- * 1 to 3 (Messages, Inside, Wire). Stores only ordinals, the indexes of trace records; rows.ts adds the texts.
- * A fold is a row of collapsed repetitions, which the user can open. A lane is a lifeline.
+ * Decides which events (arrivals, losses, timers, actions) of a chapter, one episode of the run, get a row in the
+ * sequence diagram at the zoom levels (depths) Messages, Inside and Wire. Stores only ordinals, the indexes of trace
+ * records; rows.ts adds the texts. A fold is a row of collapsed repetitions that can be opened. A lane is a lifeline.
  *
  *     events   [381, 453, 460, 529, 533, 625]           ordinals, ascending
  *     starts   [0,      1,     1,      3,    5]         each row's first index in `events`
@@ -294,7 +294,7 @@ export class RowList {
     return this.events.data.subarray(this.starts.at(row), Math.min(end, this.events.lastAtMost(cursor) + 1))
   }
 
-  /** Where Next stops for a row: after the states that it causes, but before the next row and before `end`. */
+  /** Where the Next button stops for a row: after the row's effects, but before the next row and before `end`. */
   stopOf(row: number, end: number): number {
     const last = this.eventsOf(row, end - 1).at(-1) as number
     const limit = Math.min(end, this.eventAfter(last))

@@ -217,7 +217,7 @@ function pauseRow(context: RowContext, row: number): DiagramRow {
   return { ...labelledPause(`pause-${next}`, span, next), label: pauseLabel(context, next, span) }
 }
 
-function foldRow(context: RowContext, events: Int32Array, isOpen: boolean, stop: number): DiagramRow {
+function foldRow(context: RowContext, events: Int32Array, stop: number, { isOpen = false } = {}): DiagramRow {
   const { run } = context
   const { type } = run.trace
   const [first, last] = [events[0] as number, events.at(-1) as number]
@@ -246,16 +246,16 @@ export function buildRow(context: RowContext, row: number): DiagramRow {
   const first = list.firstEventOf(row)
   if (kind === ROW_KIND.foldHeading) {
     const after = list.events.lastAtMost(Math.min(last, list.foldEnds.get(first) as number)) + 1
-    return foldRow(context, list.events.data.subarray(list.starts.at(row), after), true, first)
+    return foldRow(context, list.events.data.subarray(list.starts.at(row), after), first, { isOpen: true })
   }
   const events = list.eventsOf(row, last)
   const stop = list.stopOf(row, end)
   const isSingleClientEvent = events.length === 1 && isClientEvent(run, first)
-  if (kind === ROW_KIND.fold && !isSingleClientEvent) return foldRow(context, events, false, stop)
+  if (kind === ROW_KIND.fold && !isSingleClientEvent) return foldRow(context, events, stop)
   return run.isMessage(first) ? messageRow(context, [...events], stop) : eventRow(context, first, stop)
 }
 
-/** Builds the row of one message (by its `sent` record), timer or restart as at Messages, outside any chapter. */
+/** Builds a single row for a message (by its `sent` record), a timer or a restart, at the zoom level `messages`. */
 export function standaloneRow(labels: LabelContext, record: number): DiagramRow {
   const { run, cursor } = labels
   const noFilters = { followFilter: null, hiddenLanes: [], openFolds: [], revealed: new Set<number>() }

@@ -24,7 +24,7 @@ export interface MessageType {
   readonly kind: MessageKind
   /** Key of its label in the DC/OS documentation's figure of a task launch: `message.<figure>` in the locales. */
   readonly figure: string
-  /** The lowest depth at which the message has a row: 1 is Messages, 2 Inside, 3 Wire. */
+  /** The lowest zoom level at which the message has a row: 1 is Messages, 2 Inside, 3 Wire. */
   readonly depth: Depth
   /** Whether it is sent at intervals for as long as both ends live. */
   readonly isPeriodic: boolean
@@ -113,6 +113,7 @@ export class RunIndex {
     }
   }
 
+  /** A message that ends a second time was duplicated; only then is its first outcome looked up and stored. */
   private indexArrivalOrLoss(sent: number): void {
     if (this.hasEnded.at(sent) === 1 && !this.firstCopyOutcomes.has(sent)) {
       let first = sent + 1

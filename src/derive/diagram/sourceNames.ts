@@ -43,7 +43,7 @@ const BCS_CALLS: ReadonlyMap<string, string> = new Map([
   ['PUT /process/{id}/restart', 'RestartProcess'],
 ])
 
-/** The method of BCS that a message calls, or undefined. */
+/** The BCS method that the message at a trace index calls. For `frameworkMessage`, the body selects the method. */
 export function bcsCallOf(trace: TraceStore, sent: number): string | undefined {
   const name = trace.nameAt(sent)
   if (name !== 'frameworkMessage' && !BCS_CALLS.has(name)) return undefined

@@ -9,7 +9,7 @@ import { DEPTH } from './depths.ts'
 import { effectsOf } from './effects.ts'
 import type { RunIndex } from './runIndex.ts'
 
-/** The records that led to a message, nearest first, back to the agent's stream or the executor. */
+/** The records that led to a message, nearest first, back to a timer, the update manager or a non-status message. */
 function* causesOf(run: RunIndex, sent: number): Generator<number> {
   const { cause, type } = run.trace
   for (let i = cause[sent] as number; i >= 0; i = cause[i] as number) {
@@ -37,7 +37,7 @@ export function forwardedState(run: RunIndex, event: number): string | undefined
   return update === undefined ? undefined : reportedState(run.trace, update)
 }
 
-/** Whether the executor's update that arrives at an event enters the stream, but does not leave it. */
+/** Whether an executor's update, on arrival at the agent, reaches the update manager but is not forwarded yet. */
 export function isQueued(run: RunIndex, event: number): boolean {
   const enters = effectsOf(run, event, DEPTH.wire).sent.some(
     (i) => run.to(i).role === 'updates' && run.arrivalOrLossOf(i) >= 0,

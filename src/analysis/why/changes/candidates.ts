@@ -55,6 +55,7 @@ export function proposeChanges(problem: WaitProblem): readonly Change[] {
   if (why === 'NotDeployed') return how === 'refused' ? fixRefusedApp(problem) : submitAgain(problem)
   const againstCause = CHANGES_BY_CAUSE[`${why}.${how}`] ?? CHANGES_BY_CAUSE[why] ?? []
   const proposers = [failureFixes, repairs, restartAsNewFramework, forceLockedChange, ...againstCause]
+  // For `HeldByOthers`, `againstCause` has `stopHolders` already.
   if (problem.pending.awaitingOffer > 0 && !NOT_ABOUT_CAPACITY.has(why))
     proposers.push(...CAPACITY_CHANGES, ...(why === 'HeldByOthers' ? [] : [stopHolders]))
   return proposers.flatMap((propose) => propose(problem))

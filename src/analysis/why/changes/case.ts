@@ -19,7 +19,7 @@ export interface Change {
   readonly label: FixLabel
   /** Set if the change is omitted when the app starts by itself after a while. */
   readonly isLastResort?: true
-  /** Set if the change is worth making without an earlier launch, because the attempts before it no longer fail. */
+  /** Set if the change prevents failed launches, and so is worth making even if the app starts no sooner. */
   readonly endsFailures?: boolean
   /** Kind of change that makes this one unnecessary if it helps. */
   readonly supersededBy?: FixKind
@@ -66,14 +66,16 @@ export function setValueOps(
   value: unknown,
 ): readonly PatchOperation[] {
   let changed = document
-  return paths.map((path, k) => {
+  const operations: PatchOperation[] = []
+  for (const [k, path] of paths.entries()) {
     const operation = setValueOp(changed, path, value)
     const nextHasSameParent = paths[k + 1]?.slice(0, -1).join() === path.slice(0, -1).join()
     // The next operation must see a parent that this one creates, or it would overwrite that parent.
     const patched = nextHasSameParent ? applyPatch(changed, [operation]) : null
     if (patched?.ok) changed = patched.value as ScenarioDocument
-    return operation
-  })
+    operations.push(operation)
+  }
+  return operations
 }
 
 /** Operation that adds an action at the moment of the question, or `afterMs` later, unless it has its own time. */

@@ -136,7 +136,7 @@ const CORRECTION_COST = 0.1
 /** An app writes a constraint as [field, operator, value]. */
 const VALUE_INDEX = 2
 
-/** Gives a constraint that no agent satisfies the value of an agent with room. */
+/** Gives a constraint that no agent satisfies the value of an agent whose only misfit is that constraint. */
 function correctConstraints({ document, moment, explanation }: WaitProblem, source: AppSource): readonly Change[] {
   const { field, needed = '' } = explanation.facts
   const k = constraintsOf(source).findIndex((one) => one[0] === field && listsConstraint(needed, one.join(':')))
@@ -174,11 +174,11 @@ function otherRoles(problem: WaitProblem, source: AppSource): readonly Change[] 
     .flatMap(({ misfits }) => misfits.filter(({ reason }) => reason === 'UnfulfilledRole'))
     .map((misfit) => misfit.offered ?? '')
     .filter((role) => role !== '' && role !== '*')
-  const taken = [...new Set(offered)].map((roles): Change => {
+  const acceptOffered = [...new Set(offered)].map((roles): Change => {
     const operations = [setValueOp(problem.document, source.pathOf('acceptedResourceRoles'), namesIn(roles))]
     return makeChange(operations, 'takeRole', { role: roles })
   })
-  return [...dropKey(source, 'acceptedResourceRoles', 'anyRole'), ...taken]
+  return [...dropKey(source, 'acceptedResourceRoles', 'anyRole'), ...acceptOffered]
 }
 
 function onGpuAgents({ document, pending }: WaitProblem, source: AppSource): readonly Change[] {
@@ -233,7 +233,7 @@ function dropUnmet(source: AppSource, unmet: string): readonly Change[] {
     .toReversed()
 }
 
-/** The changes of the app that remove one obstacle other than a lack of scalars; empty if there is none. */
+/** The changes of the app that remove one obstacle (not a lack of scalars). Of alternatives, only the first. */
 function changesAgainst(
   problem: WaitProblem,
   source: AppSource,

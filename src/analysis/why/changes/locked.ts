@@ -17,7 +17,7 @@ function targetIdOf(action: object): string | null {
   return typeof id === 'string' ? canonicalPath(id) : null
 }
 
-/** The action that led to a response, found by following the causes of its request; null if there is none. */
+/** The scenario action that led to the HTTP response at a trace index, found through its request's causes, or null. */
 function actionBehind(trace: TraceStore, response: number) {
   for (let i = requestOf(trace, response) ?? -1; i >= 0; i = trace.cause[i] ?? -1) {
     if (trace.type[i] !== RECORD.action) continue
@@ -43,6 +43,7 @@ export function forceLockedChange({ document, moment, pending }: WaitProblem): r
   const isAboutApp = (k: number): boolean => targetIdOf(document.actions?.[k] ?? {}) === appIdOf(pending)
   const index = actionsRefusedByLock(document, moment).findLast(isAboutApp)
   if (index === undefined) return []
+  // A raw HTTP request takes `?force=true`; the other actions have a key for it.
   const operation =
     document.actions?.[index]?.do === 'request'
       ? setValueOp(document, ['actions', index, 'query', 'force'], 'true')

@@ -1,4 +1,7 @@
-/** Proposes more memory for processes that use more than they may. */
+/**
+ * Proposes scenario patches that give more memory to an app or pod whose processes run out of it. Cheaper changes
+ * (`cost`) are tried first. `demand.scalars` is in thousandths.
+ */
 import { behaviorPerProcess } from '#derive/why/failures.ts'
 import { objectAt, textAt } from '#model/import/dump/values.ts'
 import { type WaitProblem, type Change, type Path, makeChange, setValueOp, combineChanges } from './case.ts'
@@ -42,8 +45,9 @@ function overusesOf(problem: WaitProblem): readonly Overuse[] {
   return processesOf(problem).flatMap((process, k) => {
     const usedMb = behaviors[k]?.memoryMb ?? 0
     const limit = objectAt(process.values, 'resourceLimits')['mem']
+    if (limit === 'unlimited') return []
     const hasLimit = typeof limit === 'number'
-    const allowedMb = limit === 'unlimited' ? Infinity : hasLimit ? limit : process.requestedMb
+    const allowedMb = hasLimit ? limit : process.requestedMb
     return usedMb > allowedMb && usedMb < Infinity ? [{ ...process, usedMb, hasLimit }] : []
   })
 }

@@ -1,4 +1,4 @@
-/** Sorts the proposed fixes for a wait, the least invasive first. */
+/** Sorts the proposed fixes for an app that does not start, the least invasive first. */
 import type { FixKind } from '#model/fixes.ts'
 import type { Change } from './case.ts'
 
@@ -23,7 +23,7 @@ const RANKS: Readonly<Partial<Record<FixKind, number>>> = {
 
 const rankOf = ({ label }: Change): number => RANKS[label.does] ?? 0
 
-/** 0 if a change only adds actions, which begin at the moment of the question; 1 if it rewrites the past. */
+/** 0 if a change only adds actions, which begin at the time that the user asks about; 1 if it rewrites the past. */
 function rewrites({ operations }: Change): number {
   return Number(!operations.every(({ op, path }) => op === 'add' && /^\/actions(?:\/-)?$/.test(path)))
 }

@@ -18,6 +18,7 @@ const POD_KEYS: Readonly<Record<string, Path>> = {
   backoffSeconds: ['scheduling', 'backoff', 'backoff'],
 }
 
+/** Presents a pod like an app: placement keys at the top level, and constraints as [field, operator, value]. */
 function sourceOf(pod: Fields, path: Path): AppSource {
   const placement = objectAt(pod['scheduling'], 'placement')
   const constraints = objectsAt(placement, 'constraints').map((one) =>
@@ -54,7 +55,7 @@ export function amountOf({ values }: Definition, name: ScalarName): number {
   return numberOf(objectAt(values, 'resources')[name]) ?? DEFAULT_AMOUNTS[name]
 }
 
-/** Takes `missing` from the containers, from each by its share. */
+/** Lowers the pod's total of one resource by `missing`, taking from each container in proportion to its request. */
 export function shrinkContainers(
   document: ScenarioDocument,
   source: AppSource,

@@ -1,4 +1,4 @@
-/** Proposes changes of an app that its scheduler refused or never received. */
+/** Proposes scenario patches for an app that its scheduler refused or never received, and for a removed framework. */
 import { runningScheduler } from '#derive/why/connections.ts'
 import { addActionOp, type WaitProblem, type Change, makeChange, removeValueOp, setInFrameworkOp } from './case.ts'
 import { gpuSupport } from './scheduler.ts'
@@ -6,11 +6,12 @@ import { gpuSupport } from './scheduler.ts'
 /** Pauses between the actions of a change: from a crash to the restart, and from a restart to the submission. */
 const RESTART_DELAY_MS = 1000
 const SUBMIT_DELAY_MS = 2000
-/** Keys that an app cannot do without. */
+/** Keys that an app cannot do without. The empty key stands for an error about the app as a whole. */
 const REQUIRED_KEYS: ReadonlySet<string> = new Set(['', 'id', 'cmd', 'args', 'container', 'containers', 'instances'])
 
 /** The action that submitted the app, without its time; null if none did. */
 function submissionOf({ document, source }: WaitProblem): object | null {
+  // For a submitted app, the path is like ['actions', 3, 'app', 'id'].
   const [key, index] = source?.pathOf('id') ?? []
   const action = key === 'actions' ? document.actions?.[Number(index)] : undefined
   if (!action) return null

@@ -24,7 +24,7 @@ import { anotherAgent } from './cluster.ts'
 /** Pause between two actions of one repair, such as a crash and the restart. */
 const STEP_DELAY_MS = 1000
 
-/** Heals the cut links, with the names of the action that cut them. */
+/** Heals the cut links, naming their ends as the action that cut them did. */
 function linkRepairs(problem: WaitProblem): readonly Change[] {
   const { document, moment } = problem
   const found = new Map<string, Change>()
@@ -39,8 +39,8 @@ function linkRepairs(problem: WaitProblem): readonly Change[] {
 }
 
 /**
- * Restarts a scheduler that the master has removed, because it does not detect this itself: the new process
- * registers again. Without a failover timeout, the old id ended with the old process.
+ * Restarts a scheduler that is out of sync with the master and cannot detect this: the new process registers again.
+ * Without a failover timeout, the old framework id is no longer valid, so the new process `forgets` it.
  */
 function registerAgain(problem: WaitProblem): readonly Change[] {
   const { framework } = problem.pending
@@ -92,7 +92,7 @@ function endMaintenance(problem: WaitProblem, agent: string): Change {
 function cancelMaintenance(problem: WaitProblem, agent: string): Change {
   const { framework, appState } = problem.pending
   const cancel = addActionOp(problem, { do: 'cancelMaintenance', agent })
-  // Marathon cannot restart a pod, which has to wait until the decline filter expires. The label names 'only' the cancel.
+  // Marathon cannot restart a pod, so a pod waits for the filter to expire. 'only' selects a label without a restart.
   if (embeddedPod(appState?.app)) return makeChange([cancel], 'cancelMaintenance', { agent, how: 'only' })
   const app = appIdOf(problem.pending)
   const restart = addActionOp(problem, { do: 'restartApp', framework, app, force: true }, STEP_DELAY_MS)

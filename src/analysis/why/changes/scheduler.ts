@@ -40,11 +40,11 @@ function flagChange(problem: WaitProblem, does: FixKind, flag: string, value: un
 function shorterDecline(problem: WaitProblem): readonly Change[] {
   const { pending, moment } = problem
   const spec = moment.scenario.frameworks.find(({ id }) => id === pending.framework)
-  const current =
-    spec?.kind === 'marathon' ? spec.flags.declineOfferDurationMs : spec?.kind === 'batch' ? spec.refuseMs : 0
-  const shorter = spec?.kind === 'batch' ? SHORT_BATCH_FILTER_MS : SHORT_FILTER_MS
+  if (spec?.kind !== 'marathon' && spec?.kind !== 'batch') return []
+  const current = spec.kind === 'batch' ? spec.refuseMs : spec.flags.declineOfferDurationMs
+  const shorter = spec.kind === 'batch' ? SHORT_BATCH_FILTER_MS : SHORT_FILTER_MS
   if (current <= shorter) return []
-  const path = spec?.kind === 'batch' ? ['refuseMs'] : ['flags', 'declineOfferDurationMs']
+  const path = spec.kind === 'batch' ? ['refuseMs'] : ['flags', 'declineOfferDurationMs']
   const operation = setInFrameworkOp(problem, path, shorter)
   const facts = { framework: pending.framework, ms: shorter }
   return [makeChange([operation], 'shorterDecline', facts, { cost: (current - shorter) / current })]

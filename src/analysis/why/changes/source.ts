@@ -1,4 +1,4 @@
-/** Finds the place in a document that defines the demand of an app or of a framework's tasks. */
+/** Finds the place in a scenario's JSON that defines an app or a batch task, so that a proposed fix can patch it. */
 import { type Fields, sameJson, isPlainObject, listOf } from '#base/json.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -7,7 +7,7 @@ import type { Path } from './case.ts'
 export interface AppSource {
   /** Values of all keys; an update overrides the submitted ones. */
   readonly values: Fields
-  /** Path at which a key was last set, or would be set. */
+  /** Path at which a key's value last changed, or at which a new key would be set. */
   readonly pathOf: (key: string) => Path
   /** Path of the whole document, only for a pod (`pod.ts`). */
   readonly podPath?: Path
@@ -37,8 +37,9 @@ function definitionsIn(action: Fields, index: number, app: string): readonly Def
   const group = action['group'] as Fields | undefined
   if (group) return appsIn(group, ['actions', index, 'group'], '/', app)
   const values = action['app'] as Fields | undefined
-  const isGiven = action['do'] === 'submitApp' || action['do'] === 'updateApp'
-  return isGiven && values ? [{ path: ['actions', index, 'app'], values }].filter((one) => idOf(one) === app) : []
+  const hasDefinition = action['do'] === 'submitApp' || action['do'] === 'updateApp'
+  if (!hasDefinition || !values) return []
+  return [{ path: ['actions', index, 'app'], values }].filter((one) => idOf(one) === app)
 }
 
 /** Newest value of each key of an app, up to a moment. `refused`: indexes of actions without effect. */
