@@ -26,9 +26,9 @@ export interface ViewOptions {
   readonly dialect: Dialect
   /** Ids of hidden lanes. */
   readonly hidden: readonly string[]
-  /** By program: true folds it into one lane, false shows all its lanes; absent to decide by the width. */
+  /** By program, such as the master: true merges its components' lanes, false shows all; absent lets width decide. */
   readonly folded: Readonly<Record<string, boolean>>
-  /** Repetitions that the user opened, by the ordinal of their first record. */
+  /** Collapsed runs of repeated messages that the user has expanded, by the index of their first trace record. */
   readonly open: readonly number[]
   /** Null or absent: depth 1 follows everything, depths 2 and 3 the first instance of each chapter. */
   readonly follow?: Follow | null

@@ -1,6 +1,7 @@
 /** Virtual time that follows wall time multiplied by a speed, or is paused. */
 export class Clock {
   state = { speed: 1, paused: false }
+  /** A reference point: the virtual time was `virtualMs` at the wall time `wallMs`. */
   private wallMs = 0
   private virtualMs = 0
 

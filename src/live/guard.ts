@@ -1,4 +1,4 @@
-/** Refuses requests from other web pages: only local programs and the page itself may use the cluster. */
+/** Refuses requests from other web pages: only local programs and Mesoscope's own page may use the cluster. */
 import { type HttpRequest, messageReply, type Reply } from './http.ts'
 import { jsonpCallback, jsonpRefusal } from './jsonp.ts'
 
@@ -8,12 +8,12 @@ import { jsonpCallback, jsonpRefusal } from './jsonp.ts'
  */
 export type HostNames = ReadonlySet<string>
 
-/** Names for a server that is bound to `host`; in requests an IPv6 address has brackets. */
-export function hostNames(host: string, own: string): HostNames {
+/** Names for a server bound to `host`. `*` marks one bound to all addresses. Requests put IPv6 in brackets. */
+export function hostNames(host: string, machineName: string): HostNames {
   const bound = host.toLowerCase()
   const isAll = bound === '0.0.0.0' || bound === '::'
   const inRequests = bound.includes(':') ? `[${bound}]` : bound
-  return new Set(['localhost', '127.0.0.1', '[::1]', own.toLowerCase(), inRequests, ...(isAll ? ['*'] : [])])
+  return new Set(['localhost', '127.0.0.1', '[::1]', machineName.toLowerCase(), inRequests, ...(isAll ? ['*'] : [])])
 }
 
 const ADDRESS = /^(?:\d+\.\d+\.\d+\.\d+|\[[\da-f:.]+\])$/i

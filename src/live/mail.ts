@@ -17,7 +17,7 @@ export type MailListener = (mail: DeliveredMessage) => void
 
 export class Mailbox {
   private readonly listeners = new Map<string, Set<MailListener>>()
-  /** Bodies of messages in flight, by the ordinals of their `sent` records. */
+  /** Bodies of messages in flight, by the trace index of their `sent` record, which a delivery has as its `link`. */
   private readonly bodies = new Map<number, string>()
 
   listen(component: string, listener: MailListener): () => void {

@@ -9,10 +9,7 @@ import type { HttpAnswer } from '#model/messages/marathonBodies.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { ActionRequest, Refusal, Session } from './session.ts'
 
-/**
- * Timeout of the client in virtual ms, equal to Marathon's own request timeout. Source: MarathonConf.scala,
- * zk_timeout.
- */
+/** The client's timeout in virtual ms, equal to Marathon's own. Source: MarathonConf.scala, zk_timeout. */
 const TIMEOUT_MS = 10_000
 
 interface SimulatedResponse {
@@ -33,9 +30,10 @@ export function sendRequest(
 ): Result<SimulatedResponse | null, Refusal> {
   // Events of the current millisecond may still be due, and their records come before that of the action.
   session.advance(session.now)
-  // Ordinals of the records that cause each other, as far as they are known.
+  // Indexes of the records that cause each other; -1 while unknown.
   const chain = { action: session.records, request: -1, arrival: -1, answer: -1 }
   let sent: SimulatedResponse | null = null
+  // Undefined while we wait; null if the request or the response was lost.
   let outcome: SimulatedResponse | null | undefined
   const stopWatching = session.watch((piece, i) => {
     const [type, cause, link, record] = [piece.type[i], piece.cause[i], piece.link[i], piece.first + i]
@@ -45,6 +43,7 @@ export function sendRequest(
     if (type !== RECORD.sent) return
     if (chain.request < 0 && cause === chain.action && piece.fromAt(i) === requester) chain.request = record
     if (chain.answer >= 0 || chain.arrival < 0 || cause !== chain.arrival) return
+    // A response is named after its HTTP status. The name of any other message gives NaN.
     const status = Number(piece.nameAt(i))
     if (!(status >= 100) || piece.toAt(i) !== requester) return
     const { headers = {}, body } = JSON.parse(piece.bodyText(i)) as HttpAnswer

@@ -28,7 +28,7 @@ export class SessionDocument {
     this.start = start
     this.frameworks = [...frameworks]
     this.addedAgents = actions.filter((action) => action.do === 'addAgent')
-    // A number in `repeats` takes at least two characters.
+    // A number in `repeats` takes at least two characters, so this also keeps their count within its limit.
     this.capacity = Math.min(MAX_GROWTH, 2 * (MAX_REPEAT_NUMBERS - countRepeatNumbers(actions)))
   }
 

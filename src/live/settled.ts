@@ -24,6 +24,7 @@ export function isSettled(world: WorldView, start: ScenarioDocument): boolean {
   const isUp = (id: string) => UP.test(world.stateOf(id) ?? '')
   return (
     isUp('master') &&
+    // `ID~2` is the second instance of a scheduler, which has taken over.
     [...agents, ...frameworks].every(({ id }) => isUp(id) || isUp(`${id}~2`)) &&
     agents.every(({ id }) => world.stateOf(`master/agent:${id}`) === 'registered.connected.active') &&
     frameworks.every(({ id, kind }) => kind !== 'marathon' || world.stateOf(`client/connection:${id}`) === 'listening')

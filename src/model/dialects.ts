@@ -24,12 +24,13 @@ function renameDeep(value: unknown, names: Renaming, mapText: (key: string, text
     return converted.some((each, at) => each !== value[at]) ? converted : value
   }
   let isSame = true
-  const converted = Object.entries(value).map(([key, each]: [string, unknown]) => {
+  const converted: [string, unknown][] = []
+  for (const [key, each] of Object.entries(value)) {
     const name = names.get(key) ?? key
     const next = typeof each === 'string' ? mapText(key, each) : renameDeep(each, names, mapText)
     isSame &&= name === key && next === each
-    return [name, next]
-  })
+    converted.push([name, next])
+  }
   return isSame ? value : Object.fromEntries(converted)
 }
 

@@ -28,12 +28,15 @@ const PATTERNS: readonly (readonly [FailureKind, RegExp])[] = [
   ['exit', /exited with status|terminated with signal/i],
 ]
 
+/** Bounds the time that the patterns take on a very long message. */
+const MAX_MATCHED_CHARS = 2000
+
 export function failureKind({ state, reason, message, healthy }: EndStatus): FailureKind {
   if (state === 'TASK_FINISHED') return 'finished'
   if (state === 'TASK_KILLED' && healthy === false) return 'health'
   // A drain that marks its agent as gone keeps the message of the kill.
   if (state === 'TASK_GONE_BY_OPERATOR') return 'lost'
-  const text = `${reason ?? ''} ${message ?? ''}`.slice(0, 2000)
+  const text = `${reason ?? ''} ${message ?? ''}`.slice(0, MAX_MATCHED_CHARS)
   const found = PATTERNS.find(([, pattern]) => pattern.test(text))
   if (found) return found[0]
   return /^TASK_(?:LOST|GONE|DROPPED|UNKNOWN|UNREACHABLE)/.test(state) ? 'lost' : 'other'

@@ -16,7 +16,7 @@ export const OFFER_FREE_SEARCH_MS = 2000
 const STEP_MS = 100
 const ROUNDING_TOLERANCE = 0.001
 
-/** Whether the allocator counts more CPUs or memory for any framework than its tasks use. */
+/** An offer is open if the master lists it, or if the allocator counts more for a framework than its tasks use. */
 function hasOpenOffers(moment: TraceMoment): boolean {
   const { usedBy, offeredTo } = sumUsage(agentViews(moment))
   const used = new Map(usedBy)
@@ -52,7 +52,7 @@ export function orderAroundChange(moment: TraceMoment): { before: NextOffer; aft
   const change = latestRoleChange(moment)
   if (!change) return null
   const before = nextOffer(nearestMomentWithoutOffers({ ...moment, ordinal: change.ordinal - 1, at: change.atMs }, -1))
-  // The allocator has the new setting a moment after the action.
+  // The allocator has the new setting one step after the action. We never look beyond `moment`, the playback position.
   const at = Math.min(moment.at, change.atMs + STEP_MS)
   const applied = { ...moment, at, ordinal: Math.min(moment.ordinal, moment.trace.ordinalAt(at)) }
   const offerFree = nearestMomentWithoutOffers(applied, 1)

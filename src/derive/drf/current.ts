@@ -23,7 +23,7 @@ function lastPoint(trace: TraceStore, name: string, ordinal: number) {
   return { ordinal: series.ordinals[k] as number, value: series.values[k], body: () => trace.pointBody(series, k) }
 }
 
-/** Null before the first framework has subscribed. */
+/** Snapshots follow cluster changes and allocations, in a series each. Null before any framework has subscribed. */
 export function sortersAt(trace: TraceStore, ordinal: number): Sorters | null {
   const [recorded] = [changedSortersSeries(), sortersSeries()]
     .flatMap((name) => lastPoint(trace, name, ordinal) ?? [])
@@ -40,6 +40,7 @@ export function sortersAt(trace: TraceStore, ordinal: number): Sorters | null {
     return isSuppressed ? { ...entry, held, idle: 'Suppressed' } : { ...entry, held }
   }
   const currentRole = (role: SorterEntry): SorterEntry => {
+    // Only roles have children; the leaves are frameworks.
     const children = (role.children ?? []).map((child) =>
       child.children ? currentRole(child) : currentFramework(roleOfPath(role.name), child),
     )

@@ -24,6 +24,7 @@ export function quotaAt(trace: TraceStore, ordinal: number, role: string): Quota
 }
 
 function countFilteredAgents({ trace, ordinal }: TraceMoment, { framework, role }: RankedFramework): number {
+  // Each filter has a time series `filter/<framework>/<role>/<agent>/<id>`, which is positive while the filter holds.
   const prefix = `filter/${framework}/${role}/`
   const active = seriesIndex(trace)
     .withTopic('filter')
@@ -37,10 +38,10 @@ function quotaUse(moment: TraceMoment, { sorterPath: [top] }: RankedFramework, p
   if (!top || !quota) return []
   // Reservations count even while they are unused.
   const reserved = sumUsage(agentViews(moment)).reservedFor.find(([role]) => role === top.name)?.[1]
-  return Object.entries(quota[part]).map(([resource, milli]) => {
+  return Object.entries(quota[part]).map(([resource, thousandths]) => {
     const held = top.amounts.find((amount) => amount.resource === resource)?.held ?? 0
     const consumed = held + (reserved && isMeasure(resource) ? reserved[resource] : 0)
-    return { role: top.name, resource, limit: milli / 1000, isReached: consumed >= milli / 1000 }
+    return { role: top.name, resource, limit: thousandths / 1000, isReached: consumed >= thousandths / 1000 }
   })
 }
 

@@ -14,7 +14,7 @@ export type AppStatus = (typeof APP_STATUSES)[number]
 export interface LiveTask extends Pick<LiveStep, 'state' | 'discrepancy'> {
   readonly agent: string
   readonly instance: string
-  /** Whether it has the newest version. */
+  /** Whether the task has the app's newest version. */
   readonly isCurrent: boolean
 }
 
@@ -22,9 +22,9 @@ export interface AppState {
   readonly counts: InstanceCounts
   readonly tasks: readonly LiveTask[]
   readonly scheduler: SchedulerOutage | null
-  /** Whether it is in a crash loop, also in the seconds in which an instance runs. */
+  /** Whether the app is in a crash loop, also in the seconds in which an instance runs. */
   readonly isLooping: boolean
-  /** Whether its deployment hangs because an old instance does not stop. */
+  /** Whether the app's deployment hangs because an old instance does not stop. */
   readonly isHanging: boolean
 }
 
@@ -69,6 +69,7 @@ export function countInstancesInState({ tasks }: AppState, state: LiveTask['stat
   return new Set(tasks.filter((task) => task.isCurrent && task.state === state).map(({ instance }) => instance)).size
 }
 
+/** `unconfirmed` instances serve in the master's view, but are really dead or cut off. */
 export function classifyAppStatus(state: AppState): AppStatus {
   const { wanted, running, unconfirmed } = state.counts
   if (wanted === 0) return 'stopped'

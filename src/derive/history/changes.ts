@@ -14,8 +14,10 @@ function fieldsOf({ path, from, to }: FieldChange): readonly ChangedField[] {
   const [member = path, key] = path.split('.')
   if (path.endsWith('.image')) return [{ name: 'image' }]
   if (member === 'env') {
-    const whole = [from, to].flatMap((env) => (isPlainObject(env) ? Object.keys(env) : []))
-    return (key ? [key] : whole.length > 0 ? whole : [member]).map((name) => ({ name }))
+    if (key) return [{ name: key }]
+    // The path is `env` rather than `env.PORT`: the whole environment was added or removed.
+    const variables = [from, to].flatMap((env) => (isPlainObject(env) ? Object.keys(env) : []))
+    return (variables.length > 0 ? variables : [member]).map((name) => ({ name }))
   }
   const isNumber = key === undefined && typeof from === 'number' && typeof to === 'number'
   return [isNumber ? { name: member, values: [from, to] } : { name: member }]

@@ -9,7 +9,7 @@ export type LaunchRequest = Pick<
   'id' | 'agent' | 'acceptOrdinal' | 'frameworkId' | 'resources' | 'image' | 'executor'
 >
 
-/** Empty if the master never made this offer. */
+/** Empty if the master never made this offer. The time series of the offer `<master id>-O7` is named after `O7`. */
 function agentOfOffer(trace: TraceStore, offerId: string): string {
   const series = trace.series.get(offerSeries(offerId.slice(offerId.lastIndexOf('-') + 1)))
   return series ? ((trace.pointBody(series, 0) as OfferPoint | null)?.agent ?? '') : ''
@@ -22,8 +22,9 @@ export function launchRequests(trace: TraceStore, acceptOrdinal: number): readon
   const { frameworkId, offerIds, operations } = body
   const agent = agentOfOffer(trace, offerIds[0] ?? '')
   return operations.flatMap((operation) => {
+    if (operation.type !== 'LAUNCH' && operation.type !== 'LAUNCH_GROUP') return []
     const isGroup = operation.type === 'LAUNCH_GROUP'
-    const infos = isGroup ? operation.taskGroup.tasks : operation.type === 'LAUNCH' ? operation.taskInfos : []
+    const infos = isGroup ? operation.taskGroup.tasks : operation.taskInfos
     return infos.map(({ taskId: id, resources, container, executor }) => ({
       id,
       agent,

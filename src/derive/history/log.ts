@@ -21,12 +21,12 @@ export class HistoryLog {
   readonly byAgent = new Map<string, Task[]>()
   readonly byAccept = new Map<number, Task[]>()
   readonly byId = new Map<string, Task[]>()
-  /** Without the executors that have the id of their task. */
+  /** Omits an executor whose id is that of its task, since `byId` covers it. */
   readonly byExecutor = new Map<string, Task[]>()
   /** The scenario's agents and frameworks, by id. */
   readonly agentIds = new Set<string>()
   readonly frameworkKinds = new Map<string, FrameworkSpec['kind']>()
-  /** Names of outside schedulers' frameworks, by id. */
+  /** Framework names of outside schedulers (real programs connected to the simulated master), by id. */
   readonly names = new Map<string, string>()
   readonly components: Component[] = []
   readonly actions: UserAction[] = []

@@ -1,4 +1,4 @@
-/** Measures how many instances of a workload served over time, for the summary of an upgrade and for sweeps. */
+/** Measures how many instances of an app served over time, for upgrade summaries and parameter sweeps. */
 import type { AppPoint } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { countStepsUntil } from './steps.ts'
@@ -45,7 +45,7 @@ export function measureUpgrade(workload: Workload, sinceMs: number): Upgrade | n
 interface Period {
   readonly fromMs: number
   readonly ms: number
-  /** The record at which it ends, or the last one of the run. */
+  /** The record at which the period ends, or the last one of the run. */
   readonly ordinal: number
 }
 
@@ -56,6 +56,7 @@ interface Period {
 export function periodsBelowWanted(trace: TraceStore, app: string): readonly Period[] {
   const periods: Period[] = []
   for (const series of trace.series.values()) {
+    // The time series of an app is named `app/<framework>/<app id>`.
     if (!series.name.startsWith('app/') || !series.name.endsWith(`/${app}`)) continue
     let fromMs: number | null = null
     // One extra pass, without a snapshot of the app, closes a period that lasts to the end of the run.

@@ -1,6 +1,6 @@
 /**
- * Lists the waits of a workload whose deployment hangs because an old instance does not stop. All periods include
- * `fromMs` and exclude `toMs`. The cursor is the playback position, and `cursor.at` its time in ms.
+ * Lists the waits (periods with one cause each) in which an app's deployment hangs because an old instance does not
+ * stop. Periods include `fromMs` and exclude `toMs`. The cursor is the playback position, `cursor.at` its time in ms.
  */
 import type { TraceMoment } from '../trace/moment.ts'
 import type { CauseSampler } from './causeSampler.ts'

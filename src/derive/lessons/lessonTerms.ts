@@ -15,6 +15,7 @@ function headword(term: TermWords, lang: Lang): string {
   return (term[lang].split(/[(（,、]/)[0] as string).trim()
 }
 
+/** An English term also matches its inflections: "decline", "declined", "declining". */
 function pattern(term: TermWords, lang: Lang): RegExp {
   const word = headword(term, lang).replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
   return lang === 'zh' ? new RegExp(word, 'u') : new RegExp(`\\b${word.replace(/e$/, 'e?')}(s|es|d|ed|ing)?\\b`, 'iu')
@@ -26,11 +27,8 @@ export function textOfPart({ title, text, task }: Part, lang: Lang): string {
 
 /** For each part, the terms that no earlier part used, in the glossary's order. */
 export function termsOfParts<T extends TermWords>(lesson: Lesson, terms: readonly T[], lang: Lang): readonly T[][] {
-  const unusedTerms = new Map(terms.map((term) => [term, pattern(term, lang)]))
-  return lesson.parts.map((part) => {
-    const text = textOfPart(part, lang)
-    const found = [...unusedTerms].flatMap(([term, wanted]) => (wanted.test(text) ? [term] : []))
-    for (const term of found) unusedTerms.delete(term)
-    return found
-  })
+  const texts = lesson.parts.map((part) => textOfPart(part, lang))
+  const patterns = terms.map((term) => pattern(term, lang))
+  const firstPartOfTerm = patterns.map((regex) => texts.findIndex((text) => regex.test(text)))
+  return texts.map((_text, part) => terms.filter((_term, k) => firstPartOfTerm[k] === part))
 }

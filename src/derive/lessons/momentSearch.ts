@@ -57,7 +57,7 @@ export function searchPattern(
   }
 }
 
-/** `after`: where the previous part stopped, or its task was done. */
+/** `after` is where the lesson's previous part paused, or where the learner completed that part's exercise. */
 export function searchMoment(trace: TraceStore, moment: Moment | undefined, after: Cursor): MomentSearch {
   if (!moment) return () => after
   if ('type' in moment) return searchPattern(trace, moment, after)

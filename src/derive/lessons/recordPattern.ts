@@ -18,7 +18,7 @@ function matchesPath(value: unknown, [key, ...rest]: readonly string[], wanted: 
   return matchesPath((value as Readonly<Record<string, unknown>>)[key], rest, wanted)
 }
 
-/** Types whose `name` column holds the record's `name`. */
+/** Record types whose `name` the trace can supply without decoding the record. */
 const NAMED = new Set(['sent', 'delivered', 'lost', 'timer'])
 
 /** Whether a record matches a pattern, apart from its `nth`. Decodes the body only if type and name match. */

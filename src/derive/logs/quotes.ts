@@ -1,4 +1,6 @@
-/** Lines of a log as they are shown: without credentials, and shortened so that the cause stays. */
+/**
+ * Quotes lines of a real cluster's log for display: masks credentials, and shortens a line without losing the error.
+ */
 import type { LogLine } from '#model/logs/report.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 
@@ -6,7 +8,7 @@ const MAX_QUOTE = 320
 /** Characters kept from the start of an overlong quote, which tells what failed. The rest comes from its end. */
 const QUOTE_HEAD = 100
 
-/** The executor prints `docker run` with the task's whole environment. */
+/** The executor prints `docker run` with the task's whole environment. This matches each `-e NAME=value`. */
 const VARIABLE = /( (?:-e|--env) "?[\w.-]+=).*?(?= --?[a-z]|$|': )/g
 const SECRET = /((?:password|passwd|secret|token|api[_-]?key)\w{0,20}\\?"?(?:=|": ?\\?"|\\": ?\\"))[^\s"'&,;\\]+/gi
 
@@ -16,6 +18,7 @@ export function maskLogSecrets(text: string): string {
 
 /** The words of a line from an offset on, without the logger's name and what else follows the message. */
 export function quoteLogLine({ line: { text }, offset }: { readonly line: LogLine; readonly offset: number }): string {
+  // The offset may lie inside a word; we go back to that word's start.
   const start = text.slice(0, offset).search(/\w{0,20}$/)
   // Strip in turn: a logger name or trailing JSON fields, a protobuf dump, the health flag, `docker run` arguments.
   const words = maskLogSecrets(text.slice(start))

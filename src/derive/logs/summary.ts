@@ -1,4 +1,7 @@
-/** Sentences that summarize a log report: how much was read, and which errors no pattern explains. */
+/**
+ * Summarizes the analysis of a real cluster's logs: how much was read, and which errors no known pattern explains.
+ * `say` returns the translated text for a key.
+ */
 import type { ReadLogsResult } from '#model/logs/readLogs.ts'
 import { isProven, type LogReport, MAX_TASKS, type UnexplainedError } from '#model/logs/report.ts'
 import { formatLogLocation, type SayLogs } from './cases.ts'
@@ -23,6 +26,7 @@ export function logSideNotes(say: SayLogs, report: LogReport): readonly string[]
   return [...recoveries, say('warnings', { count: warning.count, quote: quoted(say, report, warning) })]
 }
 
+/** Says where the input contains JSON or YAML definitions, as a forum post with log lines may. */
 export function describePostedDocuments(say: SayLogs, { posted }: ReadLogsResult): readonly string[] {
   return posted
     .slice(0, MAX_NAMED)

@@ -1,4 +1,7 @@
-/** The Overview as a Mermaid or PlantUML sequence diagram, for documents and tickets. */
+/**
+ * Exports the Overview, which summarizes a run in chapters, as a Mermaid or PlantUML sequence diagram. A lane is a
+ * lifeline. A row is either a note on one `lane` or a chain of arrows (`hops`).
+ */
 import { assembleDiagram, DIAGRAM_SYNTAX, type DiagramSyntax, type ExportFormat } from '../text/dialects.ts'
 import type { Formats } from '../text/whyText.ts'
 import type { LaneId, Overview, OverviewArrow, OverviewRow } from './chapter.ts'
@@ -36,7 +39,7 @@ function rowLines(
   })
 }
 
-/** All chapters up to a record, each with its rows. Ends with a line end. */
+/** Draws all chapters up to the trace record with the index `cursor`. The text ends with a newline. */
 export function overviewDiagram(format: ExportFormat, overview: Overview, cursor: number, words: Formats): string {
   const syntax = DIAGRAM_SYNTAX[format]
   const phrases = new Phrases(words)

@@ -6,7 +6,7 @@ import { MESSAGE_KINDS, type MessageKind } from '#model/messages/catalogue.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { lostAcknowledgements, unansweredOffers, type Query } from './select.ts'
 
-/** Presets for faults: unanswered offers, lost acknowledgements. */
+/** The values of the filter `is:`, which finds unanswered offers or lost acknowledgements. */
 export const PRESETS = ['unanswered', 'lostAck'] as const
 export type Preset = (typeof PRESETS)[number]
 
@@ -37,7 +37,7 @@ export function parseSearchText(text: string): ParsedSearch {
   return { words, query, presets }
 }
 
-/** Ordinals of `sent` records: offers unanswered at the cursor, or acknowledgements lost in the whole computed run. */
+/** Indexes of `sent` records: offers unanswered at the record `ordinal`, or acknowledgements lost in the whole run. */
 export function presetRecords(trace: TraceStore, preset: Preset, ordinal: number): readonly number[] {
   return preset === 'unanswered' ? unansweredOffers(trace, ordinal) : lostAcknowledgements(trace)
 }

@@ -9,8 +9,8 @@ export interface CpusAndMemory {
 }
 
 export function parseCpusAndMemory(resources: string): CpusAndMemory {
-  const found = quantities(resourcesOf(resources))
-  return { cpus: (found.get('cpus') ?? 0) / 1000, memMb: (found.get('mem') ?? 0) / 1000 }
+  const thousandths = quantities(resourcesOf(resources))
+  return { cpus: (thousandths.get('cpus') ?? 0) / 1000, memMb: (thousandths.get('mem') ?? 0) / 1000 }
 }
 
 /** Unused resources of an agent at a record, as the master counts them; null if the agent is not registered. */

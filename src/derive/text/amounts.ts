@@ -1,4 +1,4 @@
-/** Amounts of resources in words. Every view and the command use these functions, so that an amount reads alike. */
+/** Formats amounts of resources in the user's language (`words`), in the same way for all views and the CLI. */
 import { UNIT_TEXTS } from '#content/locales/features/units.ts'
 import type { Words } from '#content/locales/words.ts'
 
@@ -63,7 +63,7 @@ export function resourcesText(words: AmountWords, resources: string): string {
     .split(';')
     .filter((part) => part !== '')
     .map((part) => {
-      // Roles, reservations and volumes stand in brackets before the colon.
+      // Drop roles, reservations and volumes, which stand in brackets before the colon; then split at that colon.
       const [name = '', value = ''] = part.replace(/\([^)]*\)|\{[^}]*\}|(?<!:)\[[^\]]*\](?=:)/g, '').split(/:(.*)/)
       if (name !== 'ports') return /^[\d.]+$/.test(value) ? amountText(words, name, Number(value)) : part
       // A range of one port, `80-80`, becomes `80`.

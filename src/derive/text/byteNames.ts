@@ -13,19 +13,19 @@ export class ByteNames {
   private starts = new Int32Array(0)
   private lengths = new Int32Array(0)
 
-  /** `strings` may grow. */
+  /** The caller may append to `strings` later. */
   constructor(strings: readonly string[], format: (text: string) => string) {
     this.strings = strings
     this.format = format
   }
 
-  /** Appends the string with an index; -1 stands for the unformatted empty text. Reserves the room itself. */
+  /** Appends the formatted `strings[index]` to `to`, growing that buffer as needed. The index -1 appends nothing. */
   put(to: ByteText, index: number): void {
     if (index < 0) return
-    const start = (this.starts[index] ?? 0) || this.formatAndStore(index)
+    const startPlusOne = (this.starts[index] ?? 0) || this.formatAndStore(index)
     const length = this.lengths[index] as number
     to.reserve(length)
-    to.shortRange(this.out.bytes, start - 1, length)
+    to.shortRange(this.out.bytes, startPlusOne - 1, length)
   }
 
   private formatAndStore(index: number): number {
@@ -54,7 +54,7 @@ export class ByteLiteral {
     this.bytes = out.bytes.slice(0, out.used)
   }
 
-  /** Appends the text; reserves the room itself. */
+  /** Appends the text to `to`, growing that buffer as needed. */
   put(to: ByteText): void {
     to.reserve(this.bytes.length)
     to.shortRange(this.bytes, 0, this.bytes.length)

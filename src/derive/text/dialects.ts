@@ -1,6 +1,6 @@
 /** The syntax of sequence diagrams in Mermaid and PlantUML, for documents and tickets. */
 
-/** Texts in a line must be `escaped` first. */
+/** Callers must pass texts through `escaped` first. A lane is a lifeline, and a chapter a heading across all lanes. */
 export interface DiagramSyntax {
   readonly head: readonly string[]
   readonly foot: readonly string[]
@@ -61,7 +61,7 @@ const PLANTUML: DiagramSyntax = {
 export const DIAGRAM_SYNTAX = { mermaid: MERMAID, plantuml: PLANTUML } as const
 export type ExportFormat = keyof typeof DIAGRAM_SYNTAX
 
-/** A whole diagram with these lines. Ends with a line end. */
+/** A whole diagram with these lines. Ends with a newline. */
 export function assembleDiagram({ head, indent, foot }: DiagramSyntax, lines: readonly string[]): string {
   return `${[...head, ...lines.map((line) => indent + line), ...foot].join('\n')}\n`
 }

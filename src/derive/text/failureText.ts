@@ -9,13 +9,15 @@ type Key = keyof (typeof WHY_TEXTS)['en']
 
 /** The conclusion for an app that no setting can cure. */
 export function brokenText(words: Formats, { kind }: Failures): string {
-  const isNamed = kind === 'pull' || kind === 'fetch' || kind === 'health' || kind === 'finished'
-  return words.say(WHY_TEXTS[words.lang][isNamed ? (`broken.${kind}` as const) : 'broken'], {})
+  const hasOwnText = kind === 'pull' || kind === 'fetch' || kind === 'health' || kind === 'finished'
+  return words.say(WHY_TEXTS[words.lang][hasOwnText ? (`broken.${kind}` as const) : 'broken'], {})
 }
 
-function historyKey({ reported, launched, count }: Failures): Key {
+function failureCountKey({ reported, launched, count }: Failures): Key {
   if (reported) return 'failures.reported'
-  return launched === undefined ? 'failures' : launched === count ? 'failures.allTasks' : 'failures.tasks'
+  // Only a batch framework has a count of launched tasks.
+  if (launched === undefined) return 'failures'
+  return launched === count ? 'failures.allTasks' : 'failures.tasks'
 }
 
 /** Whether a batch framework waits for nothing only because its tasks have ended, some by failing. */
@@ -23,7 +25,7 @@ export function hasNoTasksLeft({ waiting, instances, failures }: Findings): bool
   return !waiting && instances.wanted === 0 && failures?.launched !== undefined
 }
 
-/** The history with Mesos' message, and a conclusion if no setting can cure the app. */
+/** How often and how the app failed, Mesos' message, and a conclusion if no setting can cure the app (`broken`). */
 export function failureSentences(words: Formats, failures: Failures, facts: WhyFacts): readonly string[] {
   const say = (key: Key, params: Params = {}): string => words.say(WHY_TEXTS[words.lang][key], params)
   const { count, kind, state, message, broken } = failures
@@ -31,7 +33,7 @@ export function failureSentences(words: Formats, failures: Failures, facts: WhyF
     s: Number(facts['timeoutMs'] ?? 0) / 1000,
   })
   return [
-    say(historyKey(failures), { count, how, launched: failures.launched ?? count }),
+    say(failureCountKey(failures), { count, how, launched: failures.launched ?? count }),
     message === '' ? state : say('failures.message', { state, message }),
     ...(broken ? [brokenText(words, failures)] : []),
   ]

@@ -26,6 +26,7 @@ function agentText(words: NamingFormats, { count = 1, name, role, what, disk, mb
   })
 }
 
+/** `does` is the kind of fix. Some kinds have a text for each variant (`how`). */
 function partText(words: NamingFormats, { does, facts }: FixLabel): string {
   if (does.startsWith('addAgent') && does !== 'addAgentLike') return agentText(words, facts)
   const texts: Readonly<Record<string, Sentence>> = FIXES_TEXTS[words.lang]

@@ -1,4 +1,7 @@
-/** Translated names of components, tasks, states and timers. */
+/**
+ * Turns the simulator's ids into translated names. An id is `kind:name`, or `owner/kind:name` for an object that a
+ * component keeps; `~2` marks a second registration. `words.maybe(key, params, fallback)` looks up an optional text.
+ */
 import type { Words } from '#content/locales/words.ts'
 import { ownerOf } from '#model/roles.ts'
 
@@ -43,8 +46,9 @@ function machineName(words: Words, id: string): string {
   if (kind === 'task') return words.t('name.task', { name: shortTask(rest) })
   if (kind === 'process') return words.t('name.process', { name: shortTask(rest) })
   if (kind === 'executor') return words.t('name.executorOf', { name: shortExecutor(rest) })
-  const name = kind === 'deployment' ? rest.slice(0, 4) : kind === 'connection' ? frameworkName(rest) : shortTask(rest)
-  return `${words.maybe(`name.${kind}`, {}, kind)} ${name}`
+  const kindName = words.maybe(`name.${kind}`, {}, kind)
+  if (kind === 'deployment') return `${kindName} ${rest.slice(0, 4)}`
+  return `${kindName} ${kind === 'connection' ? frameworkName(rest) : shortTask(rest)}`
 }
 
 function splitId(id: string): readonly [string, string?] {
@@ -52,7 +56,10 @@ function splitId(id: string): readonly [string, string?] {
   return colon < 0 ? [id] : [id.slice(0, colon), id.slice(colon + 1)]
 }
 
-/** Shortens task ids: Marathon's `web.instance-1234….` becomes `web.1234`; BCS' `TIME.0.2.game.…` and its group `2.game.….TIME` become `game.2`. */
+/**
+ * Shortens task ids: Marathon's `web.instance-1234….` becomes `web.1234`; BCS' `TIME.0.2.game.…` and its group
+ * `2.game.….TIME` become `game.2`.
+ */
 export function shortTask(id: string): string {
   const bcs = /^\d{19}\.\d+\.(\d+)\.([^.]+)\./.exec(id) ?? /^(\d+)\.([^.]+)\..*\.\d{19}$/.exec(id)
   if (bcs) return `${bcs[2]}.${bcs[1]}`
@@ -77,9 +84,9 @@ export function shortOffer(id: string): string {
 /** Translated name of the last state in a dotted path. */
 export function stateText(words: Words, path: string): string {
   const last = path.split('.').at(-1) ?? path
-  const plain = last.replace(/([a-z])([A-Z])/g, '$1 $2').toLowerCase()
+  const spaced = last.replace(/([a-z])([A-Z])/g, '$1 $2').toLowerCase()
   // States of Marathon's instances have the names of the conditions in its API.
-  return words.maybe(`state.${last}`, {}, words.maybe(`condition.${last}`, {}, plain))
+  return words.maybe(`state.${last}`, {}, words.maybe(`condition.${last}`, {}, spaced))
 }
 
 /** `agent ping timeout` instead of `agentPingTimeout`. */

@@ -26,6 +26,7 @@ export function nextText(words: NamingFormats, next: Next | null): string {
     wanted,
   }
   const say = (key: keyof typeof texts, more = {}): string => words.say(texts[key], { ...params, ...more })
+  // An event, such as a filter's expiry, leads to an outcome. If both show the same time, it is named once.
   const result = say(params.at === params.eventAt ? `next.${outcome}.then` : `next.${outcome}`)
   const sentences =
     event === 'other' ? [say(`next.${outcome}.alone`)] : [say('next.event', { event: say(`event.${event}`) }), result]

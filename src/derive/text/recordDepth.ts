@@ -20,7 +20,7 @@ const ROLE_DEPTH: Readonly<Record<Role, Depth>> = {
   process: 2,
 }
 
-/** `roleOf` returns the role of a component. Machines within the state of masters and agents are shown at depth 3. */
+/** `i` is the record's index. `roleOf` returns the kind of a simulated component, which is not a Mesos role. */
 export function recordDepth(trace: RecordColumns, i: number, roleOf: (component: string) => Role): Depth {
   switch (trace.typeOf(i)) {
     case 'sent':
@@ -28,8 +28,9 @@ export function recordDepth(trace: RecordColumns, i: number, roleOf: (component:
     case 'lost':
       return trace.depthOf(i)
     case 'state': {
-      const of = trace.fromAt(i)
-      return ownerOf(of) === null ? ROLE_DEPTH[roleOf(of)] : 3
+      // A state machine with an owner, such as the master's view of an agent, is an internal detail.
+      const machine = trace.fromAt(i)
+      return ownerOf(machine) === null ? ROLE_DEPTH[roleOf(machine)] : 3
     }
     case 'allocation':
     case 'exited':

@@ -16,10 +16,7 @@ import { participantFor, leftToRight, type Participant } from './participants.ts
 export interface SequenceOptions {
   readonly components: Components
   readonly depth?: Depth
-  /**
-   * Names messages as in DC/OS' launch diagram (`figure`), the v0 API (`driver`) or v1 (`http`); default: as on the
-   * wire.
-   */
+  /** Message names of DC/OS' launch diagram (`figure`), the v0 API (`driver`) or v1 (`http`). Default: wire names. */
   readonly dialect?: Dialect
   /** The names of the dialect `figure` are text keys. Without this function the keys are printed. */
   readonly words?: (key: string) => string
@@ -30,10 +27,7 @@ export interface SequenceOptions {
   readonly to?: number
 }
 
-/**
- * Prints the lanes of the depth as participants, and each message with its ordinal and the virtual ms of its
- * departure.
- */
+/** A message is labelled `[ordinal] time ms step name`. Only the twelve steps of a launch have a step number. */
 export function sequenceDiagram(format: ExportFormat, trace: TraceStore, options: SequenceOptions): string {
   const { components, depth = 3, dialect, words = (key) => key, to = trace.count } = options
   const { depthOf = (i: number) => trace.depthOf(i) } = options

@@ -10,11 +10,12 @@ const MAX_CHANGES = 3
 
 /** The text of an update or rollback, with the version which it made; null for other actions. */
 function versionText({ history, words, ordinal }: SeenRun, actionIndex: number): ItemText | null {
-  const { action, ordinal: from } = history.actions[actionIndex] as UserAction
+  const { action, ordinal: actionOrdinal } = history.actions[actionIndex] as UserAction
   if (action.do !== 'updateApp' && action.do !== 'cancelDeployment') return null
   const name = canonicalPath(String(typeof action.app === 'string' ? action.app : action.app['id']))
   const versions = history.workload(name, action.framework)?.versions ?? []
-  const version = versions[countStepsUntil(versions, from - 1)]
+  // We take the first version after the action. Ordinals are record indexes; `ordinal` is the last one seen.
+  const version = versions[countStepsUntil(versions, actionOrdinal - 1)]
   // A version after the next action may be the result of that one.
   if (!version || version.ordinal > Math.min(ordinal, history.actions[actionIndex + 1]?.ordinal ?? Infinity))
     return null

@@ -10,6 +10,7 @@ const NOTICED_BY_MASTER: readonly ComponentState[] = ['disconnected', 'unreachab
 function variantOf({ kind }: Component, { states, down }: ComponentStep): BarVariant {
   if (states.includes('maintenance') || down === 'shutdown' || down === 'restarting') return 'planned'
   if (states.some((state) => NOTICED_BY_MASTER.includes(state))) return 'outage'
+  // Any other state without a real outage, such as a drain, is an operator's doing.
   if (!states.some((state) => ACTUAL_OUTAGES.includes(state))) return 'planned'
   return kind === 'master' ? 'outage' : 'unnoticed'
 }

@@ -37,7 +37,7 @@ export interface Extent {
   readonly folds: readonly Period[]
 }
 
-/** `runs`: both sides of a comparison share the axis. */
+/** `runs` has two entries in a comparison, whose sides share the axis. A live run ignores the scenario's end. */
 export function extentOf(runs: readonly SeenRun[], isLiveRun = false): Extent {
   const endMs = max(runs, (run) => axisEndMs(run, isLiveRun)) ?? 1
   const firstMs = min(runs, firstActivityMs) ?? 0

@@ -76,12 +76,9 @@ export interface SceneContext {
 }
 
 export function placeRows(rows: readonly TrackRow[]): readonly PlacedRow[] {
-  let bottom = 0
-  return rows.map((row) => {
-    const height = HEIGHTS[row.kind]
-    bottom += height
-    return { row, height, top: bottom - height }
-  })
+  const placed: PlacedRow[] = []
+  for (const row of rows) placed.push({ row, height: HEIGHTS[row.kind], top: bottomOfRows(placed) })
+  return placed
 }
 
 export function bottomOfRows(placed: readonly PlacedRow[]): number {

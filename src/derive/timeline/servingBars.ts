@@ -180,5 +180,6 @@ export function sumContent(run: SeenRun, workloads: readonly Workload[]): RowCon
     if (countSteps.at(-1)?.atMs === step.atMs) countSteps.pop()
     countSteps.push({ ordinal: step.ordinal, atMs: step.atMs, wanted, running: serving, serving, unconfirmed, old: 0 })
   }
-  return { bars: barsOf(run, splitIntoSegments(run, countSteps, []), null, []) }
+  const segments = splitIntoSegments(run, countSteps, /* waits */ [])
+  return { bars: barsOf(run, segments, /* workload */ null, /* failures */ []) }
 }

@@ -1,4 +1,4 @@
-/** The dominant share of each framework over time. */
+/** Builds the timeline's step lines of each framework's dominant share, up to the furthest moment seen. */
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
 import { shareOwner } from '../trace/shareOwner.ts'
@@ -18,14 +18,14 @@ function stepsOf(trace: TraceStore, series: Series, last: number, now: number): 
     const [at, share] = [ats[k] as number, values[k] as number]
     if (share > (values[k - 1] ?? 0) && trace.typeOf(ordinals[k] as number) === 'allocation') offeredAt = at
     // The answers to several offers lower the share step by step; only the last value counts.
-    const isSpike =
-      k < last ? (ats[k + 1] as number) - offeredAt < QUICK_ANSWER_MS : at === offeredAt && now - at < QUICK_ANSWER_MS
-    if (!isSpike && share !== steps.at(-1)?.[1]) steps.push([at, share])
+    const isSoonReplaced = k < last && (ats[k + 1] as number) - offeredAt < QUICK_ANSWER_MS
+    const awaitsAnswer = k === last && at === offeredAt && now - at < QUICK_ANSWER_MS
+    if (!isSoonReplaced && !awaitsAnswer && share !== steps.at(-1)?.[1]) steps.push([at, share])
   }
   return [[ats[0] as number, 0], ...steps]
 }
 
-/** The first frameworks that have had a share. */
+/** One line for each of the first frameworks that have had a share. A series without a framework is a role's. */
 export function shareLines({ trace, ordinal, at, names }: SeenRun): readonly ShareLine[] {
   const lines: ShareLine[] = []
   for (const series of seriesIndex(trace).withTopic('share')) {

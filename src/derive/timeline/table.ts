@@ -21,6 +21,7 @@ function factsOfRow({ words, at }: SeenRun, row: TrackRow): readonly TimelineTab
     const what = item.text(Math.min(toMs ?? fromMs, at) - fromMs).detail
     return { track, fromMs, what, time: periodText(words, fromMs, toMs) }
   })
+  // A line's first step is an artificial zero from which the picture draws it.
   const shares = lines.flatMap(({ name, steps }) =>
     steps.slice(1).map(([fromMs, share]) => {
       return { track, fromMs, what: `${name} ${shareText(words, share)}`, time: periodText(words, fromMs) }
@@ -29,7 +30,7 @@ function factsOfRow({ words, at }: SeenRun, row: TrackRow): readonly TimelineTab
   return [...facts, ...shares].sort((a, b) => a.fromMs - b.fromMs)
 }
 
-/** The first `limit` facts, track by track. */
+/** The first `limit` table rows, ordered by track (a row of the picture) and then by time. */
 export function timelineTableRows(run: SeenRun, limit: number): readonly TimelineTableRow[] {
   let facts: readonly TimelineTableRow[] = []
   for (const row of allRows(run)) {

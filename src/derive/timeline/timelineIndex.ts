@@ -6,7 +6,7 @@ import type { History, HistoryEvent, Task, TaskState, TaskStep, Workload } from 
 /** A row of tasks that follow each other on one agent. */
 export type TaskLane = readonly [Task, ...Task[]]
 
-/** Changes that are closer than this cannot enclose a quiet period. */
+/** The times of changes serve only to find long quiet periods, so we keep at most one per this interval. */
 const CHANGE_GAP_MS = 1000
 
 function isTrouble(step: TaskStep): boolean {
@@ -21,7 +21,7 @@ function isPlannedReplacement(step: TaskStep): boolean {
 
 /**
  * Whether `next` may reuse the row of an ended task. Not if that task was lost or unreachable: it would seem to have
- * resumed. Nor if it ran in another version: a failure of `next` would look like its own end.
+ * resumed. Nor if it ran in another version: a failure of `next` would look like the earlier task's end.
  */
 function isFree(lane: TaskLane, next: Task): boolean {
   const { steps, version } = lane.at(-1) as Task

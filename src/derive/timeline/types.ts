@@ -36,14 +36,14 @@ export interface ItemText {
 
 interface Item {
   readonly fromMs: number
-  /** Ordinal of the record at which the bar or mark begins. */
+  /** Index of the trace record at which the bar or mark begins. */
   readonly ordinal: number
   readonly task?: Task
 }
 
 export interface Bar extends Item {
   readonly variant: BarVariant
-  /** Infinity while it is open, so that it stays the same object as time passes. */
+  /** Infinity until the bar ends, so that the bar stays the same object as time passes. */
   readonly toMs: number
   /** Part of the height, 0 to 1, that is filled as serving. */
   readonly level?: number

@@ -1,6 +1,6 @@
 /**
  * Typed arrays that grow by doubling. Derived data is stored in columns, as the trace is. Each type of array has its own
- * class, because the engine optimises a method best if it sees only one.
+ * class, because the JavaScript engine optimises a method best if the method sees only one array type.
  */
 import { enlargedCopy } from '#base/collections.ts'
 

@@ -58,7 +58,7 @@ export function siteOf({ id, domain, attributes }: AgentSpec): Site {
   }
 }
 
-/** Returns the sites of agents, each as often as it is listed. */
+/** A site is what Marathon's constraints test on an agent. An agent that is listed twice yields its site twice. */
 export function sitesOfAgents(moment: TraceMoment, agents: readonly string[] = []): readonly Site[] {
   const specs = new Map(agents.length === 0 ? [] : agentsStartedBy(moment).map((spec) => [spec.id, spec]))
   return agents.flatMap((agent) => specs.get(agent) ?? []).map(siteOf)
@@ -187,7 +187,7 @@ function snapshotOf(usage: Usage, framework: string, availability: AgentAvailabi
   }
 }
 
-/** The agents in the scenario's order. Those that are still registering are left out, unless they count as active. */
+/** The agents in the scenario's order. With 'alsoRegistering', agents that are still registering count as active. */
 export const agentSnapshots = memoizePerMoment((moment, framework: string, which: 'registered' | 'alsoRegistering') =>
   usagesAt(moment).flatMap((usage) => {
     const availability = availabilityOf(moment, usage, framework)

@@ -10,7 +10,7 @@ const OFFER_ROUND_MS = 2000
 /** Interval at which BCS looks for an offer to reschedule a taskgroup. */
 const BCS_RETRY_MS = 3000
 
-/** End of the newest delay of instances that wait for an offer. One that ended before `fromMs` may be missed. */
+/** End of the newest launch delay. Searches back to `fromMs`, as long as instances await an offer (`unmatched`). */
 function delayEnd(
   { trace, ordinal }: TraceMoment,
   { framework, appState }: PendingWorkload,
@@ -30,14 +30,17 @@ export function backoffCause(moment: TraceMoment, pending: PendingWorkload, { is
   const { at, scenario } = moment
   const spec = scenario.frameworks.find(({ id }) => id === pending.framework)
   const reviveMs = spec?.kind === 'marathon' ? spec.flags.minReviveOffersIntervalMs : BCS_RETRY_MS
+  // A delay that continues is in the newest point, so Infinity ends the search there.
   const fromMs = isOver ? at - reviveMs - OFFER_ROUND_MS : Infinity
   const untilMs = delayEnd(moment, pending, fromMs)
-  if (untilMs === null || untilMs > at === isOver || (isOver && untilMs < fromMs)) return null
+  if (untilMs === null) return null
+  const isMatch = isOver ? fromMs <= untilMs && untilMs <= at : untilMs > at
+  if (!isMatch) return null
   const { failures, app } = pending.appState ?? {}
   const { backoffFactor: factor = 1 } = (app ?? {}) as { readonly backoffFactor?: number }
-  const history = failures && {
+  const failureFacts = failures && {
     ...(failures.message && { message: failures.message }),
     ...(failures.count > 1 && factor > 1 && { factor }),
   }
-  return { why: 'Backoff', facts: { untilMs, ...history, ...(isOver && { how: 'over' }) } }
+  return { why: 'Backoff', facts: { untilMs, ...failureFacts, ...(isOver && { how: 'over' }) } }
 }

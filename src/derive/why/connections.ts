@@ -11,7 +11,7 @@ import { registrationAt } from './registrations.ts'
 export interface Cause {
   readonly why: Why
   readonly facts: WhyFacts
-  /** Begin of the cause in virtual ms, if the app's own timeline does not show it. */
+  /** Start of the cause in virtual ms, if the app's own timeline does not show it. */
   readonly since?: number
 }
 
@@ -106,7 +106,7 @@ function masterUnreachable(moment: TraceMoment, framework: string): Cause | null
   return at - since < REGISTRATION_MS ? null : { why: 'MasterUnreachable', facts: { framework, how: 'unheard' }, since }
 }
 
-/** The first obstacle between a scheduler and its master, or null. */
+/** The first obstacle between a scheduler and its master. A missing master outranks the Marathon restart it causes. */
 export function schedulerConnectionCause(moment: TraceMoment, framework: string): Cause | null {
   const gone = schedulerGone(moment, framework)
   if (gone && gone.facts.how !== 'restarting') return gone

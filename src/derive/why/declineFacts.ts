@@ -26,7 +26,7 @@ const byShortfall = (a: AgentFit, b: AgentFit): number => shortfallScore(a) - sh
 export const listsConstraint = (list: string, constraint: string): boolean =>
   `, ${list}, `.includes(`, ${constraint}, `)
 
-/** The agent that has the most of the missing resource or, for a constraint or a role, lacks the least else. */
+/** The agent that has the most of the missing resource or, for a constraint or a role, otherwise fits best. */
 function bestAgentFacts(reason: NoMatchReason, fits: readonly AgentFit[]): WhyFacts {
   const amount = (fit: AgentFit): number => Number(misfitFor(fit, reason)?.offered) || 0
   const [best] = fits

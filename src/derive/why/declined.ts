@@ -20,7 +20,7 @@ import {
 
 const roleMisfitOf = (fit: AgentFit) => fit.ifOffersReturn.misfits.find(({ reason }) => reason === 'UnfulfilledRole')
 
-/** An app that refuses an agent's role lacks everything there. This lists the role, and only what is really missing. */
+/** If `acceptedResourceRoles` excludes an agent's resources, all seem missing. This lists the role and true gaps. */
 export function independentMisfits({ misfitsOn, demand }: FitSearch, fit: AgentFit): readonly Misfit[] {
   const { free, misfits } = fit.ifOffersReturn
   const roleMisfit = roleMisfitOf(fit)

@@ -46,7 +46,7 @@ export function behaviorPerProcess(moment: ScenarioTime, { id, app }: AppPoint):
   if (!pod) return [readProcess(moment, id, app ?? {})]
   return pod.containers.map(({ environment, exec, image }) => {
     const { shell = null, argv = [] } = exec?.command ?? {}
-    // Without an image, Mesos runs `argv` only with `overrideEntrypoint`.
+    // Without an image, Mesos runs `argv` only with `overrideEntrypoint`. Otherwise the task fails, like `exit 1`.
     const cmd = shell ?? (image || exec?.overrideEntrypoint ? null : 'exit 1')
     return readProcess(moment, id, { cmd, args: argv, env: { ...pod.environment, ...environment } })
   })

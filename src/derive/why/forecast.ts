@@ -1,4 +1,4 @@
-/** Predicts whether an app would find room before it is submitted, and describes a missing agent. */
+/** Predicts whether an app would find room before it is submitted, and proposes an agent to add if not. */
 import { partitionPoint } from '#base/search.ts'
 import type { AgentCapacity } from '#model/explanation.ts'
 import { normalise, ports, portRanges, type Resources, subtractResources } from '#model/resources.ts'
@@ -33,7 +33,7 @@ export interface Forecast {
   readonly hoarders: readonly string[]
 }
 
-/** Takes the scalars from the entries in turn, until the demand is met. */
+/** Returns the part taken from each entry in turn, until the demand is met. `milli` is an amount in thousandths. */
 function takeScalars({ scalars }: Demand, entries: Resources): Resources {
   const missing = new Map(Object.entries(scalars))
   return entries.map((entry) => {
@@ -131,15 +131,5 @@ export function forecast(
   const newAgent = wouldAgentHelp ? designAgent(shortage, moment.scenario, document) : null
   const agents = bestFittingAgents(search, cause)
   const hoarders = offerHoardingFrameworks(moment)
-  return {
-    wanted,
-    fit,
-    fitAtBest,
-    cause,
-    causeOfRest,
-    asks: formatDemand(demand),
-    agents,
-    newAgent,
-    hoarders,
-  }
+  return { wanted, fit, fitAtBest, cause, causeOfRest, asks: formatDemand(demand), agents, newAgent, hoarders }
 }

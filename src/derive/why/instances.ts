@@ -231,8 +231,8 @@ export function taskIdsOf({ id, count }: TaskSpec): readonly string[] {
 
 function placedTask({ task, agent, state }: TaskPoint): PlacedInstance {
   const isLost = state === 'TASK_UNREACHABLE' || state === 'TASK_UNKNOWN'
-  const hasStarted = state === 'TASK_RUNNING' || state === 'TASK_KILLING'
-  return { task, agent, isOutgoing: false, stage: isLost ? 'lost' : hasStarted ? 'running' : 'launching' }
+  const stageIfReachable = state === 'TASK_RUNNING' || state === 'TASK_KILLING' ? 'running' : 'launching'
+  return { task, agent, isOutgoing: false, stage: isLost ? 'lost' : stageIfReachable }
 }
 
 /** Tasks of a batch framework that are due and have not ended; with `job`, only those with this id. */

@@ -15,7 +15,7 @@ import type { PendingWorkload } from './pendingWorkload.ts'
 import { slowestContainer } from './nested.ts'
 import { slowScheduler } from './slow.ts'
 
-/** State of a task's executor in its agent. An executor runs one task, a task group, or all tasks of a framework. */
+/** The agent's state of a task's executor, named after its task, group or pod, or `custom` if a framework shares it. */
 function executorOf({ trace, ordinal }: TraceMoment, { agent, task, instance = task }: PlacedInstance) {
   const ids = [task, instance, podExecutorId(instance), 'custom']
   return ids.flatMap((id) => stateIndex(trace).at(`${agent}/executor:${id}`, ordinal) ?? [])[0]

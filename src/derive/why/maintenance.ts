@@ -13,15 +13,13 @@ export function maintenanceOf(moment: TraceMoment, agent: string): Pick<Maintena
   return (steps && stepAt(steps, moment.ordinal)) ?? NONE
 }
 
+/** The values for the sentence about an agent's maintenance window. `how` selects a variant of that sentence. */
 export function windowFacts(moment: TraceMoment, agent: string): WhyFacts {
   const [fromMs = 0, untilMs = Infinity] = maintenanceOf(moment, agent).window ?? []
   return { fromMs, ...(untilMs < Infinity && { untilMs }), ...(fromMs > moment.at && { how: 'soon' }) }
 }
 
-/**
- * Whether Marathon avoids an agent: during its maintenance window, and `drainingSeconds` before it. Source:
- * Availability.scala.
- */
+/** Marathon avoids an agent during maintenance and for `drainingSeconds` before. Source: Availability.scala. */
 export function isAvoided(moment: TraceMoment, agent: string, { flags }: MarathonSpec): boolean {
   const window = flags.maintenanceMode ? maintenanceOf(moment, agent).window : null
   if (window === null) return false

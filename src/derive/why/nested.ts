@@ -1,4 +1,4 @@
-/** Finds the state machines of containers that a default executor launches with a pull or a fetch. */
+/** Finds the tasks of a Marathon pod instance, and the nested container whose download delays the pod's launch. */
 import { parsePodTaskId } from '#model/marathon/ids.ts'
 import { historyOf } from '../history/history.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
@@ -20,6 +20,7 @@ export function tasksOfInstance(moment: TraceMoment, agent: string, task: string
 export function slowestContainer(moment: TraceMoment, agent: string, executor: string, task: string) {
   const ranked = tasksOfInstance(moment, agent, task).flatMap((id) => {
     const machine = `executor:${executor}@${agent}/container:${id}`
+    // A state machine that has ended has the empty state, so we read its last two states.
     const last = stateIndex(moment.trace)
       .history(machine, moment.ordinal, 2)
       .find(({ state }) => state !== '')

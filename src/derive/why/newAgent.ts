@@ -40,7 +40,8 @@ function instancesPerAgent({ demand, missing }: Shortage): number {
   const { constraints, fixedPorts } = demand
   const hostLimits = constraints.flatMap(({ field, operator, value }) => {
     if (!isHost(field)) return []
-    return operator === 'UNIQUE' ? [1] : operator === 'MAX_PER' ? [Number(value)] : []
+    if (operator === 'UNIQUE') return [1]
+    return operator === 'MAX_PER' ? [Number(value)] : []
   })
   return Math.max(1, Math.min(missing, ...hostLimits, fixedPorts.length > 0 ? 1 : missing))
 }
@@ -147,8 +148,8 @@ export function designAgent(shortage: Shortage, scenario: Scenario, document: Sc
   const traits = traitsFor(shortage, scenario)
   const { attributes, domain, name, role } = traits
   const scalars = scalarsFor(demand, scenario.agents[0])
-  const plain = [...scalars, ...disksFor(demand), portsFor(demand)]
-  const resources = plain
+  const unreserved = [...scalars, ...disksFor(demand), portsFor(demand)]
+  const resources = unreserved
     .map((one) => (role === null ? one : one.replace(/^\w+/, (name) => `${name}(${role})`)))
     .join(';')
   const agent = {

@@ -47,7 +47,7 @@ export function frameworksServedFirst(
   return recipients.length < MIN_OFFERS_TO_OTHERS ? [] : [...new Set(recipients)].toSorted()
 }
 
-/** Frameworks that have started and keep every offer: BCS and a hoarder. */
+/** Frameworks that have started and keep every offer: BCS, and the demo framework of kind `hoarder`. */
 export function offerHoardingFrameworks({ scenario, at }: TraceMoment): readonly string[] {
   return scenario.frameworks.flatMap(({ id, kind, startAtMs }) =>
     (kind === 'bcs' || kind === 'hoarder') && startAtMs <= at ? [id] : [],

@@ -34,6 +34,7 @@ export function disksTaken(demand: Demand, free: Resources, most: number): reado
 
 /** Number of instances that fit into the free resources of one agent, without regard to constraints. */
 function capacityOf(demand: Demand, free: Resources): number {
+  // An entry with a `source` is a path or mount disk, which `disksTaken` counts.
   const usable = acceptedResources(demand, free).filter(({ source }) => source === undefined)
   const ports = demand.anyPorts + demand.fixedPorts.length
   return Math.min(
@@ -94,11 +95,9 @@ function ordersOf(slots: readonly Slot[]): readonly (readonly Slot[])[] {
   if (slots.length <= 1) return [slots]
   if (slots.length <= MAX_PERMUTED_AGENTS)
     return slots.flatMap((first) => ordersOf(slots.filter((slot) => slot !== first)).map((rest) => [first, ...rest]))
-  const starts = Math.min(slots.length, MAX_ROTATIONS)
-  return Array.from({ length: starts }, (_, n) => Math.floor((n * slots.length) / starts)).map((k) => [
-    ...slots.slice(k),
-    ...slots.slice(0, k),
-  ])
+  const count = Math.min(slots.length, MAX_ROTATIONS)
+  const starts = Array.from({ length: count }, (_, n) => Math.floor((n * slots.length) / count))
+  return starts.map((start) => [...slots.slice(start), ...slots.slice(0, start)])
 }
 
 export function packedInstanceCount(packing: Packing): number {

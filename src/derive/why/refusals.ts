@@ -1,4 +1,7 @@
-/** The allocator's newest refusals and the active decline filters for one framework. */
+/**
+ * Reads from the trace why a framework gets no offers: the allocator's refusals, decline filters and suppression. An
+ * ordinal is a record's index. A series is a recorded value over time, whose samples are called points.
+ */
 import { lastAtMost } from '#base/search.ts'
 import { RECORD, type AllocationRecord } from '#model/trace/records.ts'
 import { type FilterPoint, filterSeries, reviveSeries, suppressedSeries } from '#model/trace/series.ts'

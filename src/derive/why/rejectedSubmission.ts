@@ -1,7 +1,4 @@
-/**
- * Finds the reason why a scheduler does not have a submitted app: its refusal with its own text, or that it was not
- * running.
- */
+/** Finds out why a submitted app does not exist: the scheduler rejected it, or no scheduler was running. */
 import { fieldOf, listOf } from '#base/json.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -55,8 +52,8 @@ export function rejectedSubmissionFacts(moment: TraceMoment, app: string, from =
   const { trace, ordinal } = moment
   for (let i = ordinal; i >= from; i -= 1) {
     const type = trace.type[i]
-    const found =
-      type === RECORD.sent ? refusedAt(moment, i, app) : type === RECORD.action ? unheardAt(moment, i, app) : null
+    if (type !== RECORD.sent && type !== RECORD.action) continue
+    const found = type === RECORD.sent ? refusedAt(moment, i, app) : unheardAt(moment, i, app)
     if (found) return found
   }
   return null

@@ -15,7 +15,7 @@ type Documents = ReadonlyMap<string, readonly (readonly [atMs: number, app: Fiel
 /** Cached, with the number of actions: the live cluster appends to them. */
 const DOCUMENT_CACHE = new WeakMap<Scenario, { readonly actions: number; readonly documents: Documents }>()
 
-/** The documents of each app with evidence, from the first that has some. */
+/** By app id: the first definition that carries evidence, and all later ones, which supersede it. */
 function documentsOf(scenario: Scenario): Documents {
   const { frameworks, actions } = scenario
   const known = DOCUMENT_CACHE.get(scenario)
@@ -23,6 +23,7 @@ function documentsOf(scenario: Scenario): Documents {
   const documents = new Map<string, (readonly [number, Fields])[]>()
   const add = (atMs: number, app: Fields): void => {
     const hasEvidence = 'lastTaskFailure' in app || 'lastUnusedOffers' in app
+    // A shortcut: most scenarios have no evidence at all, and need no ids parsed.
     if (!hasEvidence && documents.size === 0) return
     const id = canonicalPath(textAt(app, 'id'))
     if (hasEvidence && !documents.has(id)) documents.set(id, [])
@@ -42,11 +43,8 @@ function documentsOf(scenario: Scenario): Documents {
 
 /** The app's newest document: a later change makes the evidence obsolete. */
 function documentAt({ scenario, at }: TraceMoment, app: string): Fields {
-  return (
-    documentsOf(scenario)
-      .get(app)
-      ?.findLast(([atMs]) => atMs <= at)?.[1] ?? {}
-  )
+  const definitions = documentsOf(scenario).get(app) ?? []
+  return definitions.findLast(([atMs]) => atMs <= at)?.[1] ?? {}
 }
 
 export function importedFailure(moment: TraceMoment, app: string): AppFailures | null {

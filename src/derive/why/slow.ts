@@ -1,11 +1,8 @@
-/** Detects schedulers whose code takes too long for each message. */
+/** Detects a scheduler whose callbacks are too slow to use its offers. `facts.how` selects the explanation's text. */
 import type { Cause } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
-/**
- * Maximum duration of a callback: the allocator makes offers every second, and a slower scheduler falls behind more
- * and more.
- */
+/** The allocator makes offers every second, so a scheduler with slower callbacks falls ever further behind. */
 const TOO_LONG_MS = 1000
 
 export function callbackMsOf({ scenario }: TraceMoment, framework: string): number {

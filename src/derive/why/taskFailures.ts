@@ -9,6 +9,7 @@ import type { TraceMoment } from '../trace/moment.ts'
 
 const FAILED: ReadonlySet<EndCause> = new Set(['failed', 'memory', 'health', 'lost', 'invalid'])
 
+/** Without `process`, all tasks of the framework count. The details are those of the latest failure. */
 export function taskFailuresAt(
   moment: TraceMoment,
   framework: string,
@@ -28,13 +29,14 @@ export function taskFailuresAt(
   const { status: state, reason, message } = step.end
   const kind = failureKind({ state, reason, message })
   const startedMs = task.steps.find((one) => one.state === 'running')?.atMs ?? step.atMs
-  const where = { agent: task.agent, atMs: step.atMs, ranMs: step.atMs - startedMs }
+  const lastRun = { agent: task.agent, atMs: step.atMs, ranMs: step.atMs - startedMs }
   const counts = { count: failed.length, launched: tasks.length }
   // A batch framework does not launch a failed task again.
   const isRepeated = process !== undefined && failed.length > 1 && kind !== 'lost'
-  const looping = isRepeated && moment.at - step.atMs < 2 * where.ranMs + RECOVERY_MS
+  // A crash loop is over once the process has not failed for twice its last run time, plus a margin.
+  const looping = isRepeated && moment.at - step.atMs < 2 * lastRun.ranMs + RECOVERY_MS
   return {
-    failures: { ...counts, state, reason, message, kind, ...where, looping, broken: false },
+    failures: { ...counts, state, reason, message, kind, ...lastRun, looping, broken: false },
     facts: {
       failures: failed.length,
       lastFailure: message,

@@ -1,6 +1,7 @@
 /**
- * An operator's changes of agents, frameworks and weights. Source: master/http.cpp, _drainAgent, _deactivateAgent,
- * _reactivateAgent, _markAgentGone, _teardown; master/weights_handler.cpp, _updateWeights.
+ * Turns operator API calls on agents, frameworks and weights into actions of the simulation. Source: master/http.cpp,
+ * _drainAgent, _deactivateAgent, _reactivateAgent, _markAgentGone, _teardown; master/weights_handler.cpp,
+ * _updateWeights.
  */
 import { asObjects, type Fields, isPlainObject } from '#base/json.ts'
 import { unwrapId, omitUndefined } from '#model/scheduler/reader.ts'

@@ -1,4 +1,4 @@
-/** Performs an operator's request as session actions, all or none, and answers once the registry is written. */
+/** Performs an operator API request as simulator actions, all or none, and answers once the registry is written. */
 import type { MasterView } from '#sim/components/master/answers/view.ts'
 import type { Reply } from '../http.ts'
 import { refusalText, type Refusal, type Session, type ActionRequest } from '../session.ts'

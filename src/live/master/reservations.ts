@@ -39,6 +39,7 @@ export function changeReservation(master: Master, action: 'reserve' | 'unreserve
     const refusal = master.session.whyRefused(actionRequest)
     if (refusal) return refusalReply(refusal, 409)
   }
+  // Each reservation was checked alone above, but they must also fit together.
   let free = unusedResources(agent)
   for (const { amounts } of action === 'reserve' ? parts : []) {
     if (!containsResources(free, amounts)) return textReply(409, `The agent ${agent.name} has too few unused resources`)

@@ -79,11 +79,11 @@ export class OperatorStreams {
   private send(source: MasterEvents): void {
     const world = this.session.view()
     if (world.stateOf('master') !== 'leading') return this.end()
-    const events = source.take()
+    const eventBuilders = source.take()
     for (const subscriber of this.subscribers) {
       const { sink, view } = subscriber
       for (; subscriber.nextHeartbeatAt <= world.now; subscriber.nextHeartbeatAt += HEARTBEAT_MS) sink.write(HEARTBEAT)
-      for (const event of events) sink.write(encodeRecordIo(event(view)))
+      for (const buildEvent of eventBuilders) sink.write(encodeRecordIo(buildEvent(view)))
     }
   }
 }

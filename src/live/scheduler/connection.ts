@@ -1,6 +1,6 @@
 /**
- * Open stream of a scheduler: each event is a record with its length and JSON. Source: common/recordio.hpp; docs of
- * the scheduler HTTP API.
+ * Streams the simulated master's events to a real scheduler as RecordIO: each record is a length and a JSON text.
+ * Source: common/recordio.hpp; docs of the scheduler HTTP API.
  */
 import { bytesOfText } from '#base/platform.ts'
 import type { MasterInfo } from '#model/messages/objects.ts'
@@ -28,7 +28,6 @@ export class Connection {
   readonly streamId: string
   /** Framework id assigned by the master; empty until SUBSCRIBED arrives. */
   mesosId = ''
-  /** Whether an event was received. */
   hasReceivedEvent = false
   private readonly served: LiveServerInfo
   private sink: Sink | null = null

@@ -1,6 +1,7 @@
 /** The source of random values that the fuzzer (`verification/fuzz`) gives to `draws.ts` to generate actions. */
 import type { FrameworkDocument } from '../scenario/document.ts'
 
+/** Some fields of an action or of a definition. */
 export type Keys = Readonly<Record<string, unknown>>
 
 /** Picks targets, mostly ones that exist at the time of the action. A method returns null if it has no candidate. */

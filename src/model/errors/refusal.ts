@@ -27,7 +27,7 @@ export function englishRefusal({ code, params }: ActionRefusal): string {
   return fillIn(ENGLISH_REFUSALS[`refusal.${code}`], params)
 }
 
-/** The refusal of the `action` record `i`; null if the action was performed. */
+/** The refusal of the `action` record `i`, whose `link` is the id of a JSON string. Null for a performed action. */
 export function refusalAt(trace: RecordColumns, i: number): ActionRefusal | null {
   const json = trace.text(trace.link[i] ?? -1)
   return json === '' ? null : (JSON.parse(json) as ActionRefusal)

@@ -57,7 +57,7 @@ export function extractPod(value: JsonDocument): readonly JsonDocument[] {
   return isPodDocument(pod) && asObjects(pod['containers']).length > 0 ? [pod] : []
 }
 
-/** Pods of a group and its subgroups, with full ids. */
+/** Pods of a group and its subgroups, with full ids. An entry that lacks `containers` gets an empty list of them. */
 export function podsInGroup(group: JsonDocument, base = '/'): readonly JsonDocument[] {
   const id = canonicalPath(typeof group['id'] === 'string' ? group['id'] : '', base)
   const own = asObjects(group['pods'])

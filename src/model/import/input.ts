@@ -1,4 +1,4 @@
-/** A file that the user gives to the page or the command, and the reasons for which one is not read. */
+/** A file that the user gives to the web page or the CLI for import, and the reasons why a file may be unreadable. */
 import type { DecodeError } from './bytes.ts'
 
 export interface Input {

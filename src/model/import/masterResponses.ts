@@ -45,6 +45,7 @@ function countTasks({ frameworks }: DumpedCluster): number {
   return frameworks.reduce((sum, { tasks }) => sum + tasks.length, 0)
 }
 
+/** Takes from `other` only what `primary` lacks: reservations, frameworks with their tasks, flags and the domain. */
 function mergeClusters(primary: DumpedCluster, other: DumpedCluster): DumpedCluster {
   const known = new Map(other.agents.map((agent) => [agent.id, agent]))
   const agents = primary.agents.map((agent): DumpedAgent => {

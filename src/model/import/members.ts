@@ -31,8 +31,8 @@ function appOrPod(value: unknown, path: string, group?: string): readonly Locate
   const kind = isPodDocument(value) ? 'pod' : 'app'
   const base = group ?? '/'
   const id = absoluteId(value, base)
-  const isRenamed = typeof value['id'] === 'string' && group !== undefined && (group !== '/' || kind === 'pod')
-  return [{ kind, id: canonicalPath(id), document: isRenamed ? { ...value, id } : value, path, base }]
+  const getsAbsoluteId = typeof value['id'] === 'string' && group !== undefined && (group !== '/' || kind === 'pod')
+  return [{ kind, id: canonicalPath(id), document: getsAbsoluteId ? { ...value, id } : value, path, base }]
 }
 
 /** A group, followed by everything in it. */

@@ -10,7 +10,7 @@ import type { ChapterLine } from './line.ts'
 
 const MAX_TROUBLED_APPS_IN_CAPTION = 3
 
-/** The outcome of several apps: the worst one, once all have one. */
+/** One failing or waiting app decides the group's outcome. Otherwise the group has none until every app has one. */
 function combinedOutcome(lines: readonly ChapterLine[]): Pick<ChapterLine, 'outcome' | 'why' | 'isTrouble'> {
   for (const outcome of ['failing', 'waiting'] as const) {
     const line = lines.find((one) => one.outcome === outcome)
@@ -40,9 +40,11 @@ export function groupLine(context: LineContext, lineOf: (child: ChapterLog) => C
   const troubled = lines.filter(({ isTrouble }) => isTrouble).slice(0, MAX_TROUBLED_APPS_IN_CAPTION)
   const isCancelled = members.some((member) => rootChapterOf(member).action?.do === 'cancelDeployment')
   const label = actionText(context)
-  const resultKey = stopped > 0 ? 'line.group.stopped' : isCancelled ? 'line.group.cancelled' : 'line.group'
+  const keyIfNoneStopped = isCancelled ? 'line.group.cancelled' : 'line.group'
+  const resultKey = stopped > 0 ? 'line.group.stopped' : keyIfNoneStopped
   const result = phrases.t(resultKey, { done: running, stopped, count: lines.length })
-  const progress = troubled.length > 0 ? 'stuck' : running + stopped < lines.length ? 'underWay' : 'done'
+  const completion = running + stopped < lines.length ? 'underWay' : 'done'
+  const progress = troubled.length > 0 ? 'stuck' : completion
   return {
     label,
     result,

@@ -7,16 +7,16 @@ type Optional = 'toMs' | 'result' | 'isResultTrouble' | 'remark' | 'outcome' | '
 
 /** The expensive parts are functions, so that they are computed only if shown. */
 export interface ChapterLine extends Pick<Chapter, 'label' | 'title'>, Partial<Pick<Chapter, Optional>> {
-  /** Its sentences are ordered by importance: the page shows only the first three. */
+  /** The explanation. Its sentences are ordered by importance: the page shows only the first three. */
   readonly caption: () => Caption
-  /** The sentences that follow `title` in the command's summary; by default those of the caption. */
+  /** The sentences that follow `title` in the command-line summary; by default those of the caption. */
   readonly details?: () => OptionalTexts
   readonly why?: () => string | null
   /** Set if time alone can change the line. */
   readonly dependsOnTime?: boolean
 }
 
-/** What the state of a workload adds to its line. */
+/** What the state of a workload (an app or job) adds to its chapter's line. */
 export interface WorkloadLineParts extends Pick<ChapterLine, 'remark' | 'outcome' | 'isTrouble' | 'why'> {
   readonly result: string
   /** For the title. `name` is the workload, its version, or a pronoun. */
@@ -38,6 +38,6 @@ export interface Consequence {
   readonly headline?: string
   readonly explanation?: string
   readonly isTrouble?: boolean
-  /** The index of the trace record at which it happened. */
+  /** The index of the trace record at which the consequence occurred. */
   readonly ordinal: number
 }

@@ -12,6 +12,7 @@ import type { ChapterLine } from './line.ts'
 /** The action, its HTTP request and the refusal are the first events of a chapter. */
 const OPENING_EVENT_COUNT = 3
 
+/** The fields of both kinds of summary below. `why` names the reason why a submitted app is not running. */
 function sharedFields(context: LineContext, statement: string, ordinal: number) {
   const { chapter } = context
   const label = actionText(context)

@@ -34,9 +34,10 @@ export function describeStopped(context: WorkloadContext): WorkloadLineParts {
   const hasTasksLeft = endedSteps.length < steps.length
   const lastEnd = endedSteps.findLast(({ ordinal }) => ordinal >= chapter.firstOrdinal)?.end
   const time = phrases.duration(moment.atMs - scan.timeOf(chapter.firstOrdinal))
-  const isOnlyScaledToZero = counts.presence === 'present'
+  // An app that is still present was only scaled to zero.
+  const keyIfAllEnded = counts.presence === 'present' ? 'stopped' : 'gone'
   return {
-    ...textsFor(context, hasTasksLeft ? 'leftRunning' : isOnlyScaledToZero ? 'stopped' : 'gone'),
+    ...textsFor(context, hasTasksLeft ? 'leftRunning' : keyIfAllEnded),
     outcome: 'stopped',
     remark: lastEnd && !hasTasksLeft ? phrases.t('remark.took', { time }) : '',
     sentences: () => [
@@ -50,6 +51,7 @@ export function describeEnded(context: WorkloadContext): WorkloadLineParts {
   const { phrases, chapter, moment } = context
   const ends = taskEnds(context)
   const hasFailed = ends.some(({ status }) => status === 'TASK_FAILED' || status === 'TASK_ERROR')
+  const outcomeWithoutFailure = ends.every(({ cause }) => cause === 'finished') ? 'finished' : 'stopped'
   const unplannedEnd = ends.findLast(({ planned }) => !planned)
   const coversWholeJob = chapter.events.some(({ kind }) => kind === 'accept') && !isSequel(chapter)
   const params = { places: phrases.placement(tasksInStates(context, 'ended')), ends: endCountsText(context) }
@@ -57,7 +59,7 @@ export function describeEnded(context: WorkloadContext): WorkloadLineParts {
     result: params.ends,
     statement: (name) => phrases.t(coversWholeJob ? 'line.ended' : 'line.noTasksLeft', { name, ...params }),
     headline: (name) => phrases.t('head.ended', { name }),
-    outcome: hasFailed ? 'failing' : ends.every(({ cause }) => cause === 'finished') ? 'finished' : 'stopped',
+    outcome: hasFailed ? 'failing' : outcomeWithoutFailure,
     remark: coversWholeJob ? phrases.t('remark.ended', { at: phrases.timestamp(moment.atMs) }) : '',
     isTrouble: hasFailed,
     sentences: () => [unplannedEnd && quoteTaskEnd(context, unplannedEnd), ...incidentSentences(context)],

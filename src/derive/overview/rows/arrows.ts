@@ -15,6 +15,7 @@ import type { RowContext } from './rowTexts.ts'
 export function overviewLaneOf({ scan }: OverviewContext, component: string): LaneId {
   const { kind, id } = linkEndOf(scan, component)
   if (kind !== 'agent') return kind === 'framework' ? `framework:${id}` : kind
+  // `updates` is the agent's status update manager.
   return ['agent', 'updates'].includes(scan.role(component)) ? 'agents' : 'executors'
 }
 
@@ -29,8 +30,7 @@ function combinedFate(a: Fate, b: Fate): Fate {
 function stepNumber({ scan, chapter, kind }: RowContext, sentOrdinal: number): number | null {
   const isMessageFault = EVENT_TRAITS[kind].about === 'message'
   if (isMessageFault) return null
-  // The diagram has an early offer that is declined and a later one that is used. Only the cluster's start has the
-  // former.
+  // Of the classic diagram's two offers, the early, declined one occurs only at the cluster's start.
   if (kind === 'offer' && chapter.origin !== 'start') return LAUNCH_STEP.offer
   return scan.trace.stepOf(sentOrdinal) || null
 }

@@ -41,6 +41,7 @@ function declinedOffers(context: RowContext, round: OfferRound, declines: readon
   return offers.filter(({ id }) => ids.has(id))
 }
 
+/** Describes one group. Its reasons, one per offer, are of one kind, so the first one chooses the text. */
 function describeReasons({ phrases, chapter: { topic } }: RowContext, reasons: readonly (DeclineReason | null)[]) {
   const [first] = reasons
   if (!first) return { brief: phrases.t('lack.other'), text: phrases.t('lack.other') }
@@ -68,10 +69,10 @@ export function groupDeclinesByReason(context: RowContext): readonly DeclineGrou
   const { scan, plan } = context
   const { topic } = context.chapter
   const groups = new Map<string, { agents: string[]; reasons: (DeclineReason | null)[] }>()
-  for (const { round, messages: declines, ordinal: at } of plan.events) {
+  for (const { round, messages: declines, ordinal } of plan.events) {
     if (!round) continue
-    const candidate = topic ? { id: topic.id, demand: demandAt(scan, topic, at) } : undefined
-    const reasonFor = declineReasonFinder(toTraceMoment(scan, at), round.framework, candidate)
+    const candidate = topic ? { id: topic.id, demand: demandAt(scan, topic, ordinal) } : undefined
+    const reasonFor = declineReasonFinder(toTraceMoment(scan, ordinal), round.framework, candidate)
     for (const offer of declinedOffers(context, round, declines)) {
       const reason = reasonFor(offer)
       const isReasonShown = reason?.kind === 'misfit' && !context.phrases.words.hidesCauses

@@ -27,7 +27,7 @@ function writeTexts(context: RowContext): readonly RowTexts[] {
   return [(DESCRIBERS[kind] as (context: RowContext) => RowTexts)(context)]
 }
 
-/** Counts the row's events and their messages so far. Unless they say otherwise, texts depend on nothing else. */
+/** Encodes how many events and messages the row has so far. Cached texts are valid while this string is unchanged. */
 function progressOf({ plan: { kind, events }, cursor }: RowContext): string {
   const growingMessageLists = events.flatMap(({ round, status, messages }) => {
     if (round && isKind(kind, 'decline', 'timeout')) return [round.declines, round.accepts, round.rescinds]

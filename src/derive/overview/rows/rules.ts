@@ -7,7 +7,7 @@ import type { Topic } from '../scan/types.ts'
 
 /** Protocols of the health checks that Marathon runs itself. */
 const BY_MARATHON = /^(?:HTTPS?|TCP)$/
-/** Marking an agent unreachable takes no more changes of state than this. */
+/** How many states to look back from `unreachable` to find out whether the agent was registered or only recovered. */
 const MAX_STATES = 4
 
 export function definitionOf({ scan }: OverviewContext, { framework, id }: Topic, ordinal: number): unknown {
@@ -27,6 +27,7 @@ export function unhealthyText(context: OverviewContext, topic: Topic, ordinal: n
   const limits = checks.map(({ protocol = 'HTTP', maxConsecutiveFailures: limit }) =>
     limit === 0 && BY_MARATHON.test(String(protocol)) ? Infinity : Math.max(1, Number(limit)),
   )
+  // The text names a number of failures only if all checks agree on it.
   const [count = NaN] = limits
   if (Number.isNaN(count) || limits.some((limit) => limit !== count)) return context.phrases.t('tell.unhealthy')
   return count === Infinity

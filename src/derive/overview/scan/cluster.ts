@@ -11,7 +11,7 @@ import type { ChapterLog } from './types.ts'
 
 /** Agents and frameworks that start within this time belong to the start of the cluster. */
 const START_MS = 2500
-/** Later ones share a chapter if they join within this time. */
+/** Agents and frameworks that join later share a chapter if they join within this time of the first. */
 const TOGETHER_MS = 1000
 
 /** Whether the run has just begun, or nothing has happened since but offers that nobody used (`idle`). */
@@ -33,7 +33,7 @@ export function showIfExplained(
   // Once the user has acted, the playback's Next button does not return to the start for a scheduler's SUPPRESS.
   const isSkippedByNext = kind === 'suppress' && chapter.origin === 'start' && scan.latest.actionChapter !== null
   addEvent(chapter, { ordinal, kind, messages: isMessage ? [ordinal] : [], subject, isSkippedByNext })
-  // These two let the consequences of the event find the same chapter.
+  // Remember the chapter, so that the event's consequences go to the same one.
   scan.latest.sideEffectChapter = chapter
   if (isMessage) scan.causes.clusterMessages.set(ordinal, chapter)
 }

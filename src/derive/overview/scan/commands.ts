@@ -42,7 +42,7 @@ export function scanFrameworkMessage(scan: Scan, ordinal: number): void {
   }
 }
 
-/** An agent destroys an executor. That is told if the executor had been asked to shut down, for the kill of a task. */
+/** An agent destroys an executor. We show that only if a task's kill had asked the executor to shut down. */
 export function scanExecutorDestroyed(scan: Scan, ordinal: number): void {
   const { machine, oldState } = stateChangeAt(scan.trace, ordinal)
   if (oldState !== 'terminating.asked') return
@@ -56,6 +56,7 @@ export function scanProcessEvent(scan: Scan, ordinal: number, process: string, k
   // If several tasks have the id, one that has got a kill is the likelier.
   const task = tasks.findLast((one) => scan.taskLog(one).killMessages !== null) ?? tasks.at(-1)
   if (!task) return
+  // An orphan is a process that the BCS daemon starts although its task has already ended.
   if (kind === 'daemonStarts' && hasEnded(task, ordinal)) addTaskEvent(scan, { ordinal, kind: 'orphan', task })
   else if (kind === 'daemonStarts' || kind === 'download') addLaunchEvent(scan, { ordinal, kind, task })
   else addTaskEvent(scan, { ordinal, kind, task }, findFaultChapter(scan, task, ordinal))

@@ -37,7 +37,7 @@ function schedulerCountsAt(scan: Scan, topic: Topic, ordinal: number) {
 /** `explain` follows the scheduler, which learns later than the master that instances run. Always false for a job. */
 export function isExplainedAsWaiting(scan: Scan, topic: Topic, moment: Moment): boolean {
   if (!isAppOrProcess(topic)) return false
-  // After an outage, the scheduler may count instances that are cut off or dead.
+  // The scheduler's counts are a shortcut. After an outage they may include instances that are cut off or dead.
   const hasHadOutage = componentsUntil(scan.history, moment.ordinal).length > 0
   const counts = hasHadOutage ? null : schedulerCountsAt(scan, topic, moment.ordinal)
   if (counts) return counts.serving < counts.wanted || deploymentHangsSinceMs(scan, topic, moment) !== null

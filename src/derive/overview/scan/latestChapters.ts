@@ -24,7 +24,7 @@ export function linkEndOf(scan: Scan, component: string): LinkEnd {
   return { kind: 'agent', id: agentOf(component) ?? component }
 }
 
-/** The same for both directions. */
+/** The id of a link, such as `agent:agent-1 master:master`. Sorting makes it the same for both directions. */
 export function linkIdOf(...ends: readonly LinkEnd[]): string {
   const names = ends.map(({ kind, id }) => `${kind}:${id}`)
   return names.sort().join(' ')

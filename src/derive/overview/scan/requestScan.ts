@@ -44,7 +44,7 @@ export function scanAnswer(scan: Scan, ordinal: number): void {
   markChanged(chapter, ordinal)
   if (!topic) return beginChapterPerApp(scan, chapter, action, ordinal)
   promotePendingChapter(scan, topic, ordinal)
-  // A BCS process needs offers from now on. For a Marathon app, the state of its launcher tells that.
+  // A BCS process needs offers from now on. For a Marathon app, a state change of its launcher sets this flag.
   if (topic.kind === 'process') scan.topics.setNeedsOffers(topic, true)
 }
 

@@ -1,4 +1,4 @@
-/** Which apps a request to Marathon or BCS is about. */
+/** Finds the apps that a user's request to Marathon or BCS is about. The request is a scenario action of kind `do`. */
 import { fieldOf, listOf } from '#base/json.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import { podSummary } from '#model/marathon/podDocument.ts'
@@ -29,6 +29,7 @@ export function normalizeRequestAction(action: ActionBody): ActionBody {
   if (subresource !== undefined) return { ...action, do: 'killTask', app, task: taskId ?? app }
   if (method === 'DELETE') return { ...action, do: 'destroyApp', app }
   const { id: _id, instances, ...rest } = (body ?? {}) as Readonly<Record<string, unknown>>
+  // An update that sets nothing but `instances` is a scaling.
   if (typeof instances === 'number' && Object.keys(rest).length === 0)
     return { ...action, do: 'scaleApp', app, instances }
   return { ...action, do: 'updateApp', app: { ...(body as object), id: app } }

@@ -1,6 +1,4 @@
-/**
- * Derives the scenario's master settings from a master's flags, including older flag names. Source: master/flags.cpp
- */
+/** Derives a scenario's master settings from a real master's flags, old names included. Source: master/flags.cpp. */
 import type { ScenarioDocument } from '../../scenario/document.ts'
 import type { DumpedCluster } from './read.ts'
 import { durationMs } from './values.ts'

@@ -24,7 +24,7 @@ function overlap(a: readonly Range[], b: readonly Range[]): readonly Range[] {
   return subtractRanges(a, subtractRanges(a, b))
 }
 
-/** Takes amounts for a role and returns the resources that were taken, or null if too little is left. */
+/** Subtracts `wanted` from `agent.free` and returns what was taken. If too little is left: null, and no change. */
 export function takeResources(agent: { free: Resources }, wanted: Resources, role: string): Resources | null {
   const taken: Resource[] = []
   let left = agent.free
