@@ -11,13 +11,14 @@ import type { TraceStore } from '#model/trace/store.ts'
 
 const KNOWN_NAMES: readonly string[] = [...new Set(MESSAGE_ENTRIES.map(({ name }) => name)), ...TASK_STATES]
 
-/** The arguments of `share` are the path of a series, and need not occur as strings of their own. */
+/** The measure `share` is not checked: a trace may have its role only inside the longer name of a time series. */
 const mayHaveTypo = ({ name, words: [argument] }: Call): boolean =>
   argument !== undefined && name !== 'share' && !KNOWN_NAMES.includes(argument)
 
 function occursIn(trace: TraceStore, { name: measure, words: [argument = ''] }: Call): boolean {
   // `numberOf` returns the index in the trace's table of strings, or -1.
   if (measure !== 'waits') return trace.numberOf(argument) >= 0
+  // `waits` names an app, and each app has a time series `app/FRAMEWORK/ID`, such as `app/marathon//web`.
   return [...trace.series.keys()].some((name) => name.startsWith('app/') && name.endsWith(`/${argument}`))
 }
 

@@ -1,14 +1,16 @@
-/** Times as the timeline writes them: in seconds like the chapters, and in minutes only where those get long. */
+/** Formats times for the timeline: in seconds, and in minutes for durations and runs of ten minutes or more. */
 import type { TimelineWords } from './types.ts'
 
 const LONG_MS = 600_000
 
-export function momentText({ t, number }: TimelineWords, ms: number, digits = 1): string {
-  return t('unit.s', { n: number(ms / 1000, digits) })
+export function momentText({ t, number }: TimelineWords, ms: number, maxDecimals = 1): string {
+  return t('unit.s', { n: number(ms / 1000, maxDecimals) })
 }
 
 export function lengthText(words: TimelineWords, ms: number): string {
-  return ms < 1000 || ms >= LONG_MS ? words.duration(ms) : momentText(words, ms, ms < 10_000 ? 1 : 0)
+  const needsOtherUnit = ms < 1000 || ms >= LONG_MS
+  if (needsOtherUnit) return words.duration(ms) // Milliseconds, minutes or hours.
+  return momentText(words, ms, ms < 10_000 ? 1 : 0)
 }
 
 /** `toMs`: Infinity for an open period, absent for a moment. */

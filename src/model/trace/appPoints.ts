@@ -1,6 +1,7 @@
 /**
  * Reads parts of an `AppPoint`, a scheduler's JSON snapshot of an app, without parsing all of it: a snapshot can be
- * tens of kilobytes long, and one is recorded for every offer. Only this file depends on the order of its keys.
+ * tens of kilobytes long, and one is recorded for every offer. Only this file depends on the order of its keys: first
+ * the small members (`AppHead`), then one of the lists of `FIRST_LIST`, then the other large members.
  */
 import type { AppPoint, AppTask } from './series.ts'
 import type { Series, TraceStore } from './store.ts'
@@ -24,7 +25,7 @@ const FIRST_LIST = /,"(?:funnel|offers|tasks)":/
 /** Bytes to decode on the first try; enough for nearly every `AppHead`. */
 const HEAD_BYTES = 512
 
-/** The leading members of the series' k-th point. Null for the empty last point of a deleted BCS process. */
+/** The leading members of the series' k-th point. Null for the empty last point of an app that was removed. */
 export function appHead(trace: TraceStore, series: Series, k: number): AppHead | null {
   const start = trace.pointText(series, k, HEAD_BYTES)
   const text = FIRST_LIST.test(start) ? start : trace.pointText(series, k)
@@ -38,7 +39,7 @@ export function appDocument(trace: TraceStore, series: Series, k: number): unkno
   return text.includes('"app":') ? (JSON.parse(text) as AppPoint).app : undefined
 }
 
-/** The instance with this task, or null if the point does not list it. */
+/** The entry of `tasks` with this id, or null. The entries are flat objects, so the nearest braces delimit one. */
 export function appTask(trace: TraceStore, series: Series, k: number, id: string): AppTask | null {
   const text = trace.pointText(series, k)
   const at = text.indexOf(`"id":${JSON.stringify(id)}`, text.indexOf('"tasks":'))

@@ -27,6 +27,7 @@ export interface BoxInputs {
 const appOf = (past: readonly StoryMessage[]): string => past.at(-1)?.app ?? 'my-app'
 
 function agentText({ trace, past, isOpening }: BoxInputs, { say, amount, cpus }: StoryWords): string {
+  // `registration` and `delivered` are indexes of trace records. The first text shows the agent's size.
   const registration = trace.series.get(`agent/${AGENT}`)?.ordinals[0]
   const initial = registration === undefined ? null : freeOnAgent(trace, AGENT, registration)
   if (isOpening || !initial) return say('at.agent', { amount: amount(initial ?? PLACEHOLDER_RESOURCES) })
@@ -40,13 +41,13 @@ function agentText({ trace, past, isOpening }: BoxInputs, { say, amount, cpus }:
 export function boxTexts(inputs: BoxInputs, words: StoryWords): Readonly<Record<BoxRole, string>> {
   const { past, isOpening } = inputs
   const { say } = words
-  const isAsked = past.some(({ meaning }) => meaning === 'asks')
+  const isAppRequested = past.some(({ meaning }) => meaning === 'asks')
   const app = appOf(past)
   const isLaunched = past.some(({ step }) => step === LAUNCH_STEP)
   // The process already runs when its first report reaches the client, in the last step.
   const isRunning = past.some(({ step }) => step === LAST_STEP)
   return {
-    client: isAsked || isOpening ? say('at.client', { app }) : say('at.client.idle'),
+    client: isAppRequested || isOpening ? say('at.client', { app }) : say('at.client.idle'),
     scheduler: say('at.scheduler'),
     master: say('at.master'),
     agent: agentText(inputs, words),

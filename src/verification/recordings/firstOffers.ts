@@ -1,4 +1,4 @@
-/** Checks that a recording and the simulation first offer identical agents to frameworks in the same (DRF) order. */
+/** Compares the DRF order of a real recording and the simulation, by the frameworks that get each agent's first offer. */
 import { isOffers } from './eventLog.ts'
 import type { Difference, Sides } from './matching.ts'
 import type { ComparedLog } from './names.ts'
@@ -17,6 +17,7 @@ function numberOf(offer: string): number {
   return Number(/O(\d+)$/.exec(offer)?.[1] ?? 0)
 }
 
+/** The first offer of each agent, in the order in which the master made them. */
 function firstOffersOf({ log, names }: ComparedLog): readonly FirstOffer[] {
   const seen = new Set<string>()
   const firsts: (FirstOffer & { readonly n: number })[] = []
@@ -32,21 +33,23 @@ function firstOffersOf({ log, names }: ComparedLog): readonly FirstOffer[] {
 
 const isSimultaneous = (a: FirstOffer, b: FirstOffer): boolean => Math.abs(a.at - b.at) <= SIMULTANEOUS_MS
 
-/** The offers' receivers as text, in groups of the sizes in `pattern`; the order within a group is ignored. */
-function groupedLike(firsts: readonly FirstOffer[], pattern: readonly FirstOffer[][]): string {
-  const names = firsts.map(({ to }) => to)
-  return pattern.map(({ length }) => names.splice(0, length).sort().join(' + ')).join(', ')
+/** The offers' receivers as text, in groups of the given sizes: `a + b, c`. The order within a group is ignored. */
+function groupedLike(firsts: readonly FirstOffer[], sizes: readonly number[]): string {
+  const remaining = firsts.map(({ to }) => to)
+  return sizes.map((size) => remaining.splice(0, size).sort().join(' + ')).join(', ')
 }
 
-/** `theirs` is the recording, `ours` the simulation. The orders must agree under either side's grouping by time. */
+/** `theirs` is the recording, `ours` the simulation. The orders need to agree under only one side's grouping by time. */
 export function firstOffersDifference({ theirs, ours }: Sides): readonly Difference[] {
   // Skips clusters whose agents are not all identical.
   if (theirs.index.agentsByResources.size > 1 || ours.index.agentsByResources.size > 1) return []
   const recorded = firstOffersOf(theirs)
   // Only the order counts here. matching.ts reports the offers that one side lacks.
   const simulated = firstOffersOf(ours).slice(0, recorded.length)
-  const groupings = [recorded, simulated].map((firsts) => groupAdjacent(firsts, isSimultaneous))
-  if (groupings.some((groups) => groupedLike(recorded, groups) === groupedLike(simulated, groups))) return []
+  const groupings = [recorded, simulated].map((firsts) =>
+    groupAdjacent(firsts, isSimultaneous).map(({ length }) => length),
+  )
+  if (groupings.some((sizes) => groupedLike(recorded, sizes) === groupedLike(simulated, sizes))) return []
   const list = (firsts: readonly FirstOffer[]): string => firsts.map(({ to }) => to).join(', ')
   const at = recorded[0]?.at ?? 0
   return [{ at, text: `agents were first offered to ${list(recorded)}; in ours to ${list(simulated)}` }]

@@ -26,7 +26,7 @@ export function markShareChanged(api: AllocatorApi, role: string, frameworkId: s
 /** Marks all shares as possibly changed: after changes of the cluster's total, a weight, or the frameworks. */
 export function markAllSharesChanged(api: AllocatorApi): void {
   if (!api.recordsSeries) return
-  api.data.sortersChanged = true
+  api.data.sortersChanged = true // Makes `sorters.ts` record the DRF order again.
   // Visit all leaves: the sorted order omits frameworks that want no offers, whose shares change too.
   for (const { name: role, sorter } of api.data.state.roles)
     for (const framework of sorter?.leaves.keys() ?? []) markShareChanged(api, role, framework)
@@ -57,13 +57,13 @@ export function writeShares(api: AllocatorApi): void {
       weight: ofRole?.weight ?? 1,
     })
     for (const id of frameworks) {
-      const share = frameworkShare(data.state, id, role)
-      const held = data.state.names.map((_, column) => share?.held[column] ?? 0)
+      const ofFramework = frameworkShare(data.state, id, role)
+      const held = data.state.names.map((_, column) => ofFramework?.held[column] ?? 0)
       const point: FrameworkSharePoint = {
-        resource: share?.resource ?? null,
+        resource: ofFramework?.resource ?? null,
         held: amountsOf(data.state.names, held),
       }
-      writeShare(api, shareSeries(role, scenarioFrameworkId(api, id)), share?.share ?? 0, point, held)
+      writeShare(api, shareSeries(role, scenarioFrameworkId(api, id)), ofFramework?.share ?? 0, point, held)
     }
   }
   data.changedShares.clear()
@@ -82,7 +82,7 @@ export function writeQuotas(api: AllocatorApi): void {
   const { state, writtenQuotas } = api.data
   for (const { name, quota, reserved, plainHeld, launchedInSubtree } of state.roles) {
     if (quota === null && !writtenQuotas.has(name)) continue
-    // `plainHeld`: unreserved resources that are offered or in use; `launchedInSubtree`: only those in use.
+    // Unreserved resources, with those of sub-roles: `plainHeld` are offered or in use, `launchedInSubtree` in use.
     const consumed = state.names.map((_, column) => (reserved[column] ?? 0) + (plainHeld[column] ?? 0))
     const allocated = state.names.map((_, column) => (reserved[column] ?? 0) + (launchedInSubtree[column] ?? 0))
     const headroom = state.names.map((_, column) =>
@@ -98,7 +98,7 @@ export function writeQuotas(api: AllocatorApi): void {
     const text = JSON.stringify(point)
     if (writtenQuotas.get(name) === text) continue
     writtenQuotas.set(name, text)
-    api.recordPoint(quotaSeries(name), 1, point)
+    api.recordPoint(quotaSeries(name), 1, point) // Only the body matters, not the numeric value.
   }
 }
 

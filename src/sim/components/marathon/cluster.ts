@@ -5,14 +5,15 @@ import { type MarathonData } from './data.ts'
 
 export function validationContext({ spec, store }: Pick<MarathonData, 'spec' | 'store'>): ClusterView {
   const { roles, flags } = spec
-  const { apps, groups } = store
-  const plain: App[] = []
-  for (const { app } of apps.values()) if (!app.pod) plain.push(app)
+  const { apps: appsAndPods, groups: groupDependencies } = store
+  const apps: App[] = []
+  for (const { app } of appsAndPods.values()) if (!app.pod) apps.push(app)
   return {
-    apps: plain,
-    groups: [...groups.keys()],
-    groupDependencies: groups,
-    pods: [...store.podIds].filter((id) => apps.get(id)?.app.pod),
+    apps,
+    groups: [...groupDependencies.keys()],
+    groupDependencies,
+    // `podIds` also has the ids of deleted pods.
+    pods: [...store.podIds].filter((id) => appsAndPods.get(id)?.app.pod),
     defaultRole: roles[0] ?? '*',
     features: new Set(flags.enableFeatures),
     defaultNetworkName: null,
