@@ -17,14 +17,10 @@ export interface Incident {
 }
 
 /** The document takes the title of its incident. */
-interface IncidentSource extends Omit<Incident, 'document'> {
+export interface IncidentSource extends Omit<Incident, 'document'> {
   readonly document: Omit<ScenarioDocument, 'version' | 'title'>
 }
 
 export function smallApp(id: string): JsonDocument {
   return { id, cmd: 'sleep 600', cpus: 1, mem: 128 }
-}
-
-export function incident(source: IncidentSource): Incident {
-  return { ...source, document: { version: 1, title: source.title, ...source.document } }
 }

@@ -12,4 +12,4 @@ export const INCIDENTS: readonly Incident[] = [
   ...HIDDEN_INCIDENTS,
   ...LOST_INCIDENTS,
   ...LATE_INCIDENTS,
-]
+].map((source) => ({ ...source, document: { version: 1, title: source.title, ...source.document } }))

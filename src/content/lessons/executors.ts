@@ -94,7 +94,7 @@ export const EXECUTORS = lesson({
       ),
     },
     {
-      moment: { ...taskStateSeenBy('TASK_RUNNING', 'scheduler', { framework: 'custom' }), nth: 2 },
+      moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_RUNNING', 'scheduler', { framework: 'custom' })),
       title: both('Two tasks in one executor', '一个执行器，两个任务'),
       text: both(
         'Both are running, and neither reported TASK_STARTING: the executor decides which states to report. Next comes BCS, Tencent’s BlueKing Container Service, which goes a step further.',

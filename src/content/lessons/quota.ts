@@ -109,7 +109,7 @@ export const QUOTA = lesson({
       ),
     },
     {
-      moment: { ...taskStateSeenBy('TASK_RUNNING', 'scheduler', { framework: 'prod' }), nth: 2 },
+      moment: nthSincePreviousPart(2, taskStateSeenBy('TASK_RUNNING', 'scheduler', { framework: 'prod' })),
       title: both('prod launches without waiting', 'prod 无需等待即可启动'),
       text: both(
         'prod’s tasks have arrived, and {tasks:prod} of them start right away. No task was killed for them: Mesos does not preempt for quota. It waits until resources are free, then holds them back.',

@@ -111,7 +111,7 @@ export const ROLLING_UPGRADES = lesson({
       ),
     },
     {
-      moment: { ...sent('killTask', { to: 'executor:*' }), nth: 2 },
+      moment: nthSincePreviousPart(2, sent('killTask', { to: 'executor:*' })),
       subjects: [CURRENT_ROW, highlight('track', '/web')],
       title: both('The old instances are killed', '终止旧实例'),
       text: both(

@@ -4,7 +4,7 @@ import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './p
 
 const { actions: _, untilMs: __, ...cluster } = FIRST_APP
 
-/** The figure of the DC/OS documentation, with the app in the learner's hand. Source: docs/reference/launch-steps.md#steps. */
+/** The figure of the DC/OS documentation, in which the learner submits the app. Source: docs/reference/launch-steps.md#steps. */
 export const TWELVE_STEPS = lesson({
   id: 'twelve-steps',
   title: both('The 12 steps', '十二个步骤'),
@@ -103,6 +103,7 @@ export const TWELVE_STEPS = lesson({
       ),
     },
     {
+      // The master sends itself `resume` to continue with Marathon's ACCEPT (master.cpp: _accept).
       moment: sent('resume'),
       title: both('6 · The offer fits, so the scheduler accepts', '6 · 邀约满足要求，调度器接受'),
       text: both(

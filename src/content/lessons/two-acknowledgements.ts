@@ -1,7 +1,7 @@
 import { arrived, sent, taskStateSeenBy, userAction } from './events.ts'
 import { both, CURRENT_ROW, highlight, lastRowOf, lesson } from './parts.ts'
 
-/** Two loops of acknowledgement, lost news and a lost launch. Source: docs/reference/mesos.md#launch, #status-update-streams. */
+/** Two loops of acknowledgement, a lost status update and a lost launch. Source: docs/reference/mesos.md#launch, #status-update-streams. */
 export const TWO_ACKNOWLEDGEMENTS = lesson({
   id: 'two-acknowledgements',
   title: both('Two acknowledgements', '两次确认'),

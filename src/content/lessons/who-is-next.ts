@@ -2,7 +2,7 @@ import { TWO_FRAMEWORKS } from '../scenarios/two-frameworks.ts'
 import { arrived, periodicAllocation, sent, userAction } from './events.ts'
 import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
-const { untilMs: _, ...paper } = TWO_FRAMEWORKS
+const { untilMs: _, ...scenarioOfDrfPaper } = TWO_FRAMEWORKS
 const BOTH_SHARES = [highlight('share', 'memory-hungry'), highlight('share', 'cpu-hungry')]
 
 /** The example of the paper on dominant resource fairness, then weights. Source: docs/reference/mesos.md#fair-shares, #allocator-examples. */
@@ -11,7 +11,7 @@ export const WHO_IS_NEXT = lesson({
   title: both('Who is next', '轮到谁'),
   subtitle: both('Who gets offered the free resources?', '空闲资源先向谁发出邀约？'),
   summary: both("DRF with the paper's example, ties and weights.", 'DRF：论文中的例子、平局与权重。'),
-  scenario: { ...paper, title: both('Lesson 3: who is next', '第 3 课：轮到谁') },
+  scenario: { ...scenarioOfDrfPaper, title: both('Lesson 3: who is next', '第 3 课：轮到谁') },
   // Each part pauses the run at its `moment`, which is sought after the previous part, and points at its `subjects`.
   parts: [
     {

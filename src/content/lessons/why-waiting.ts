@@ -2,7 +2,7 @@ import { submitApp } from '../appActions.ts'
 import { arrived, filterInstalled, nthSincePreviousPart, sent, taskStateSeenBy, userAction } from './events.ts'
 import { both, CURRENT_ROW, highlight, lastRowOf, lesson, prediction } from './parts.ts'
 
-const ROOM = 'cpus:4;mem:4096;disk:10240;ports:[31000-32000]'
+const AGENT_RESOURCES = 'cpus:4;mem:4096;disk:10240;ports:[31000-32000]'
 
 /**
  * An app that is too big for any single agent, then a framework that hoards offers. Source:
@@ -21,8 +21,8 @@ export const WHY_WAITING = lesson({
     title: both('Lesson 10: why is it waiting?', '第 10 课：它为什么在等待？'),
     seed: 10,
     agents: [
-      { id: 'agent-1', resources: ROOM, attributes: { rack: 'a' } },
-      { id: 'agent-2', resources: ROOM, attributes: { rack: 'b' } },
+      { id: 'agent-1', resources: AGENT_RESOURCES, attributes: { rack: 'a' } },
+      { id: 'agent-2', resources: AGENT_RESOURCES, attributes: { rack: 'b' } },
     ],
     frameworks: [
       { id: 'marathon', kind: 'marathon' },

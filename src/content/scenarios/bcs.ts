@@ -2,13 +2,13 @@
  * The BCS scenarios. All have one host, latencies of 10 ms, a local latency of 1 ms, a cached package.
  * Source: docs/reference/bcs.md#timelines.
  */
-import type { BcsDocument, ScenarioDocument } from '#model/scenario/document.ts'
+import type { Action, BcsDocument, JsonDocument, ScenarioDocument } from '#model/scenario/document.ts'
 
 /** Keys of the only process, and of its Process document. */
 interface ProcessOptions {
-  readonly process?: Readonly<Record<string, unknown>>
-  readonly simulate?: Readonly<Record<string, unknown>>
-  readonly restartPolicy?: Readonly<Record<string, unknown>>
+  readonly process?: JsonDocument
+  readonly simulate?: JsonDocument
+  readonly restartPolicy?: JsonDocument
   readonly graceSeconds?: number
 }
 
@@ -102,7 +102,11 @@ export const BCS_LAUNCH: ScenarioDocument = {
   untilMs: 38_000,
 }
 
-const STUBBORN = gameProcess({ process: { startGracePeriod: 1 }, simulate: { obeysStop: false } })
+/** Submits the process with a short start grace period. `simulate` says how it behaves. */
+function submitGame(simulate: JsonDocument): Action {
+  const process = gameProcess({ process: { startGracePeriod: 1 }, simulate })
+  return { atMs: 4000, do: 'submitProcess', framework: 'bcs', process }
+}
 
 /**
  * A process that ignores its stop command, on a host that gives executors a minute: it gets SIGKILL after 10 s,
@@ -112,10 +116,7 @@ const STUBBORN = gameProcess({ process: { startGracePeriod: 1 }, simulate: { obe
 export const BCS_STOP: ScenarioDocument = {
   title: { en: 'BlueKing BCS: a stop that takes its time', zh: '蓝鲸 BCS：缓慢的停止' },
   ...bcsCluster({ checkPhaseMs: 4000, shutdownGraceMs: 60_000 }),
-  actions: [
-    { atMs: 4000, do: 'submitProcess', framework: 'bcs', process: STUBBORN },
-    { atMs: 20_010, do: 'stopProcess', framework: 'bcs', process: 'game' },
-  ],
+  actions: [submitGame({ obeysStop: false }), { atMs: 20_010, do: 'stopProcess', framework: 'bcs', process: 'game' }],
   untilMs: 42_000,
 }
 
@@ -136,14 +137,7 @@ export const BCS_STOP_SHORT_GRACE: ScenarioDocument = {
 export const BCS_CRASH: ScenarioDocument = {
   title: { en: 'BlueKing BCS: a process dies and is rescheduled', zh: '蓝鲸 BCS：进程崩溃与重新调度' },
   ...bcsCluster({ checkPhaseMs: 4050 }),
-  actions: [
-    {
-      atMs: 4000,
-      do: 'submitProcess',
-      framework: 'bcs',
-      process: gameProcess({ process: { startGracePeriod: 1 }, simulate: { runMs: 14_000, exitCode: 1 } }),
-    },
-  ],
+  actions: [submitGame({ runMs: 14_000, exitCode: 1 })],
   untilMs: 75_000,
 }
 
@@ -156,12 +150,7 @@ export const BCS_ORPHAN: ScenarioDocument = {
   title: { en: 'BlueKing BCS: an orphan', zh: '蓝鲸 BCS：孤儿进程' },
   ...bcsCluster({ checkPhaseMs: 4000, shutdownGraceMs: 60_000, asImplemented: true }),
   actions: [
-    {
-      atMs: 4000,
-      do: 'submitProcess',
-      framework: 'bcs',
-      process: gameProcess({ process: { startGracePeriod: 1 }, simulate: { cached: false, downloadMs: 20_000 } }),
-    },
+    submitGame({ cached: false, downloadMs: 20_000 }),
     { atMs: 12_000, do: 'stopProcess', framework: 'bcs', process: 'game' },
   ],
   untilMs: 45_000,

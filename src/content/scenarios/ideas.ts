@@ -5,7 +5,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
  * A framework requests resources and gets no answer: the master only logs REQUEST. The allocator makes offers on its
  * own; the framework can only decline, suppress and revive (docs/reference/mesos.md#misconceptions).
  */
-export const IDEA_1: ScenarioDocument = {
+export const WHO_ASKS: ScenarioDocument = {
   version: 1,
   title: { en: 'Who asks whom? Offers are pushed', zh: '谁向谁要资源？资源邀约是主动推送的' },
   seed: 11,
@@ -33,7 +33,7 @@ export const IDEA_1: ScenarioDocument = {
  * Messages to a running executor may go directly to its agent, because the accepted offer contained its address; a
  * kill goes through the master again (docs/reference/mesos.md#misconceptions, #links).
  */
-export const IDEA_2: ScenarioDocument = {
+export const WHO_LAUNCHES: ScenarioDocument = {
   version: 1,
   title: { en: 'Who tells the agent to run it? Only the master', zh: '谁让代理节点运行任务？只有管理节点' },
   seed: 12,
@@ -61,7 +61,7 @@ export const IDEA_2: ScenarioDocument = {
  * others. Without an offer timeout this never ends, and only resources of later agents help
  * (docs/reference/mesos.md#misconceptions).
  */
-export const IDEA_3: ScenarioDocument = {
+export const HOARDING: ScenarioDocument = {
   version: 1,
   title: { en: 'An offer is not free: hoarding', zh: '资源邀约并非免费：囤积' },
   seed: 13,
@@ -81,7 +81,7 @@ export const IDEA_3: ScenarioDocument = {
  * The hoarding framework with a master that has --offer_timeout: after ten seconds the offers are rescinded, and the
  * other framework gets them (docs/reference/mesos.md#master-timers, #offer-states).
  */
-export const IDEA_3_TIMEOUT: ScenarioDocument = {
+export const OFFER_TIMEOUT: ScenarioDocument = {
   version: 1,
   title: { en: 'An offer is not free: with a timeout', zh: '资源邀约并非免费：设置超时' },
   seed: 13,
@@ -99,7 +99,7 @@ export const IDEA_3_TIMEOUT: ScenarioDocument = {
  * batch. If a part of an offer is used, the rest is filtered in the same way: the second task, submitted a moment
  * later, waits (docs/reference/mesos.md#misconceptions, #filters).
  */
-export const IDEA_4: ScenarioDocument = {
+export const DECLINING_COSTS: ScenarioDocument = {
   version: 1,
   title: { en: 'Declining is not free: five seconds', zh: '拒绝并非没有代价：五秒' },
   seed: 14,
@@ -122,7 +122,7 @@ export const IDEA_4: ScenarioDocument = {
  * With equal shares, the framework with fewer allocations comes first, then by name
  * (docs/reference/mesos.md#misconceptions, #fair-shares).
  */
-export const IDEA_5: ScenarioDocument = {
+export const WHOLE_AGENTS: ScenarioDocument = {
   version: 1,
   title: { en: 'Fair shares come agent by agent', zh: '公平份额按整个代理节点分配' },
   seed: 15,
@@ -143,7 +143,7 @@ export const IDEA_5: ScenarioDocument = {
  * through the master, once it has processed it. The scheduler's is lost here: TASK_RUNNING waits for TASK_STARTING
  * until the agent repeats the update after ten seconds (docs/reference/mesos.md#misconceptions, #acknowledgements).
  */
-export const IDEA_6: ScenarioDocument = {
+export const TWO_ACKNOWLEDGEMENTS: ScenarioDocument = {
   version: 1,
   title: { en: 'Two acknowledgements, and one of them is lost', zh: '两种确认，其中一个丢失了' },
   seed: 16,
@@ -160,7 +160,7 @@ export const IDEA_6: ScenarioDocument = {
  * and the other framework uses them long before the acknowledgement, which only removes the task record
  * (docs/reference/mesos.md#misconceptions).
  */
-export const IDEA_7: ScenarioDocument = {
+export const FREED_BEFORE_ACK: ScenarioDocument = {
   version: 1,
   title: { en: 'Resources are free before the acknowledgement', zh: '资源在确认之前就已释放' },
   seed: 17,
@@ -184,7 +184,7 @@ export const IDEA_7: ScenarioDocument = {
  * it. A lost ACCEPT is never detected, and its offer is never returned (docs/reference/mesos.md#misconceptions,
  * #retries).
  */
-export const IDEA_8: ScenarioDocument = {
+export const LOST_MESSAGES: ScenarioDocument = {
   version: 1,
   title: { en: 'Messages get lost, and nobody says so', zh: '消息会丢失，而且没人告知' },
   seed: 18,
@@ -221,7 +221,7 @@ export const IDEA_8: ScenarioDocument = {
  * when the link is restored they return, in addition to their replacements (docs/reference/mesos.md#misconceptions,
  * #lost-agent).
  */
-export const IDEA_9: ScenarioDocument = {
+export const LOST_IS_NOT_DEAD: ScenarioDocument = {
   version: 1,
   title: { en: 'Lost does not mean dead', zh: '丢失并不等于死亡' },
   seed: 19,
@@ -260,7 +260,7 @@ export const IDEA_9: ScenarioDocument = {
  * tasks of a crashed scheduler are kept for failover_timeout: ten seconds here, none at all for the other framework.
  * A second instance that takes over aborts the first (docs/reference/mesos.md#misconceptions, #scheduler-failover).
  */
-export const IDEA_10: ScenarioDocument = {
+export const CRASHES: ScenarioDocument = {
   version: 1,
   title: { en: 'What a crash kills, and what it does not', zh: '崩溃会结束什么，不会结束什么' },
   seed: 20,

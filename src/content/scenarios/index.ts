@@ -6,23 +6,10 @@ import { BCS_CRASH, BCS_LAUNCH, BCS_ORPHAN, BCS_STOP, BCS_STOP_SHORT_GRACE } fro
 import { DECLINE_THEN_LAUNCH } from './decline-then-launch.ts'
 import { DOCKER_APP } from './docker-app.ts'
 import { FIRST_APP } from './first-app.ts'
-import {
-  IDEA_1,
-  IDEA_2,
-  IDEA_3,
-  IDEA_3_TIMEOUT,
-  IDEA_4,
-  IDEA_5,
-  IDEA_6,
-  IDEA_7,
-  IDEA_8,
-  IDEA_9,
-  IDEA_10,
-} from './ideas.ts'
+import * as ideas from './ideas.ts'
 import { OPERATORS_DAY } from './operators-day.ts'
 import { PLAYGROUND } from './playground.ts'
-import { RESIDENT_AGENT_LOST } from './resident-agent-lost.ts'
-import { RESIDENT_APP } from './resident-app.ts'
+import { RESIDENT_AGENT_LOST, RESIDENT_APP } from './resident-app.ts'
 import { HTTP_APIS } from './http-apis.ts'
 import { TIMERS_RUN_OUT } from './timers-run-out.ts'
 import { LARGE } from './large.ts'
@@ -55,17 +42,17 @@ export const SCENARIOS: readonly BuiltInScenario[] = [
   { id: 'decline-then-launch', asks: LAUNCH, document: DECLINE_THEN_LAUNCH },
   { id: 'agent-unreachable', asks: SURVIVE, document: AGENT_UNREACHABLE },
   { id: 'weighted-roles', asks: SHARE, document: WEIGHTED_ROLES },
-  { id: 'idea-1-who-asks', asks: LAUNCH, document: IDEA_1 },
-  { id: 'idea-2-who-launches', asks: LAUNCH, document: IDEA_2 },
-  { id: 'idea-3-hoarding', asks: REFUSE, document: IDEA_3 },
-  { id: 'idea-3-offer-timeout', asks: REFUSE, document: IDEA_3_TIMEOUT },
-  { id: 'idea-4-declining-costs', asks: REFUSE, document: IDEA_4 },
-  { id: 'idea-5-whole-agents', asks: SHARE, document: IDEA_5 },
-  { id: 'idea-6-two-acknowledgements', asks: KNOW, document: IDEA_6 },
-  { id: 'idea-7-freed-before-ack', asks: KNOW, document: IDEA_7 },
-  { id: 'idea-8-lost-messages', asks: KNOW, document: IDEA_8 },
-  { id: 'idea-9-lost-is-not-dead', asks: SURVIVE, document: IDEA_9 },
-  { id: 'idea-10-crashes', asks: SURVIVE, document: IDEA_10 },
+  { id: 'idea-1-who-asks', asks: LAUNCH, document: ideas.WHO_ASKS },
+  { id: 'idea-2-who-launches', asks: LAUNCH, document: ideas.WHO_LAUNCHES },
+  { id: 'idea-3-hoarding', asks: REFUSE, document: ideas.HOARDING },
+  { id: 'idea-3-offer-timeout', asks: REFUSE, document: ideas.OFFER_TIMEOUT },
+  { id: 'idea-4-declining-costs', asks: REFUSE, document: ideas.DECLINING_COSTS },
+  { id: 'idea-5-whole-agents', asks: SHARE, document: ideas.WHOLE_AGENTS },
+  { id: 'idea-6-two-acknowledgements', asks: KNOW, document: ideas.TWO_ACKNOWLEDGEMENTS },
+  { id: 'idea-7-freed-before-ack', asks: KNOW, document: ideas.FREED_BEFORE_ACK },
+  { id: 'idea-8-lost-messages', asks: KNOW, document: ideas.LOST_MESSAGES },
+  { id: 'idea-9-lost-is-not-dead', asks: SURVIVE, document: ideas.LOST_IS_NOT_DEAD },
+  { id: 'idea-10-crashes', asks: SURVIVE, document: ideas.CRASHES },
   { id: 'resident-app', asks: SURVIVE, document: RESIDENT_APP },
   { id: 'resident-agent-lost', asks: SURVIVE, document: RESIDENT_AGENT_LOST },
   { id: 'operators-day', asks: BUSY, document: OPERATORS_DAY },

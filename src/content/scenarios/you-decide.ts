@@ -1,6 +1,6 @@
-import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { JsonDocument, ScenarioDocument } from '#model/scenario/document.ts'
 
-function app(id: string, cpus: number, mem: number): Readonly<Record<string, unknown>> {
+function app(id: string, cpus: number, mem: number): JsonDocument {
   return { id, cmd: 'sleep infinity', cpus, mem }
 }
 

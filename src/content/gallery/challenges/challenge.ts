@@ -13,7 +13,7 @@ export interface IncidentLesson extends Lesson {
   readonly sources: readonly string[]
 }
 
-interface ChallengeSource {
+export interface ChallengeSource {
   readonly incidentId: string
   /** Names the symptom, never the cause. */
   readonly title: Bilingual
