@@ -3,6 +3,7 @@
  * the allocator. It runs the scenario `you-decide`, and is drawn in three layers: application (the apps), service (the
  * scheduler) and core (the master).
  */
+import { DECIDE_TEXTS } from '#content/locales/features/decide.ts'
 import {
   findSchedulerAnswer,
   appStatesAt,
@@ -17,11 +18,12 @@ import { closeDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { Dialog } from '@base-ui/react/dialog'
 import { type ReactNode, useState } from 'react'
+import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { Button, CommandButton } from '../../../widgets/Button.tsx'
 import { useApp } from '../../../widgets/context.ts'
 import { AllocatorQuestion } from './AllocatorQuestion.tsx'
 import styles from './decide.module.css'
-import { answerBranchName, type DecideWords, useDecideWords } from './decideWords.ts'
+import { type DecideWords, useDecideWords } from './decideWords.ts'
 import { OfferCard } from './OfferFigure.tsx'
 import { OfferQuestion } from './OfferQuestion.tsx'
 import { type AnsweredOffer, launchesSameApps, OfferResult } from './OfferResult.tsx'
@@ -65,7 +67,10 @@ function SchedulerQuestion({ onAnswered }: { readonly onAnswered: (answered: Ans
     const atMs = trace.at[ordinal] as number
     const schedulerLaunch = findSchedulerAnswer(trace, ordinal, choice)
     const { framework, agent } = choice
-    const name = answerBranchName(words, launch)
+    const name =
+      launch.length > 0
+        ? branchNameFromFeatureText(words, DECIDE_TEXTS, 'branch', { apps: launch })
+        : branchNameFromFeatureText(words, DECIDE_TEXTS, 'branch.declined')
     const filter = refuseMs === undefined ? {} : { refuseMs }
     if (branchWithDecision(app, { atMs, do: 'answerOffer', framework, agent, launch, ...filter }, name))
       onAnswered({ choice, userLaunch: launch, schedulerLaunch, atMs, document })

@@ -4,7 +4,7 @@ import { type Lesson, type Part, subjectsOf, type Task } from '#model/lesson/doc
 import { openPart, currentMomentAndView } from '#store/authoring/editorRun.ts'
 import { changeLesson, lessonEditorStore } from '#store/authoring/editorState.ts'
 import { withMomentAndView } from '#store/authoring/lessonEdits.ts'
-import { currentBranch, type Cursor } from '#store/session/session.ts'
+import type { Cursor } from '#store/session/session.ts'
 import { type ReactNode, useMemo } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useSession } from '../../../widgets/context.ts'
@@ -14,14 +14,7 @@ import styles from './form.module.css'
 import { GoalForm } from './GoalForm.tsx'
 import { NEW_QUESTION, QuestionForm } from './QuestionForm.tsx'
 import { SubjectFields } from './SubjectField.tsx'
-import {
-  focusAfterRender,
-  type OnChange,
-  type PartChange,
-  useEditor,
-  useEditorWords,
-  usePartChange,
-} from './useEditor.ts'
+import { focusAfterRender, type OnChange, useEditor, useEditorWords, usePartChange } from './useEditor.ts'
 
 interface PartFormProps {
   readonly lesson: Lesson
@@ -59,40 +52,20 @@ function MomentControls({ lesson, n, stop }: PartFormProps): ReactNode {
   )
 }
 
-function TaskForm({ task, onChange }: { readonly task: Task; readonly onChange: PartChange }): ReactNode {
+function TaskForm({
+  task,
+  onChange,
+}: {
+  readonly task: Task
+  readonly onChange: OnChange<Task | undefined>
+}): ReactNode {
   const { t } = useEditorWords()
-  const change: OnChange<Partial<Task>> = (changes, field) => onChange({ task: { ...task, ...changes } }, field)
+  const change: OnChange<Partial<Task>> = (changes, field) => onChange({ ...task, ...changes }, field)
   return (
-    <Section title={t('task')} removeLabel={t('task.remove')} onRemove={() => onChange({ task: undefined })}>
+    <Section title={t('task')} removeLabel={t('task.remove')} onRemove={() => onChange(undefined)}>
       <TextField of={task} field="text" onChange={change} name="task" label={t('task')} isBare />
       <TextField of={task} field="hint" onChange={change} name="taskHint" label={t('task.hint')} isLong />
     </Section>
-  )
-}
-
-function Exercises({ lesson, n }: Omit<PartFormProps, 'stop'>): ReactNode {
-  const { store } = useApp()
-  const { t } = useEditorWords()
-  const change = usePartChange(n)
-  const { question, task, goal } = lesson.parts[n] as Part
-  const addQuestion = (): void => {
-    change({ question: NEW_QUESTION })
-    focusAfterRender('[name=question]')
-  }
-  const addGoal = (): void => {
-    change({ goal: newGoal(currentBranch(store.getState()), subjectsOf(lesson.parts[n])[0]) })
-    focusAfterRender('[name=condition1]')
-  }
-  return (
-    <>
-      {question ? <QuestionForm question={question} onChange={change} /> : null}
-      {task ? <TaskForm task={task} onChange={change} /> : null}
-      {goal ? <GoalForm lesson={lesson} goal={goal} onChange={(next, field) => change({ goal: next }, field)} /> : null}
-      <div className={styles.buttons}>
-        {question ? null : <AddButton name="addQuestion" label={t('question.add')} onClick={addQuestion} />}
-        {goal || task ? null : <AddButton name="addGoal" label={t('goal.add')} onClick={addGoal} />}
-      </div>
-    </>
   )
 }
 
@@ -100,12 +73,21 @@ export function PartForm({ lesson, n, stop }: PartFormProps): ReactNode {
   const { t } = useEditorWords()
   const change = usePartChange(n)
   const part = lesson.parts[n] as Part
+  const { question, task, goal } = part
   const [trace, scenario] = [useBranch((branch) => branch.trace), useBranch((branch) => branch.scenario)]
   const { ordinal, at = 0 } = stop ?? {}
   const moment = useMemo(
     () => (ordinal === undefined ? null : { trace, scenario, ordinal, at }),
     [trace, scenario, ordinal, at],
   )
+  const addQuestion = (): void => {
+    change({ question: NEW_QUESTION })
+    focusAfterRender('[name=question]')
+  }
+  const addGoal = (): void => {
+    change({ goal: newGoal({ trace, scenario }, subjectsOf(part)[0]) })
+    focusAfterRender('[name=condition1]')
+  }
   return (
     <div className={styles.form}>
       <TextField of={part} field="title" onChange={change} label={t('part.title')} />
@@ -119,7 +101,13 @@ export function PartForm({ lesson, n, stop }: PartFormProps): ReactNode {
       />
       <SubjectFields part={part} moment={moment} onChange={change} />
       <MomentControls lesson={lesson} n={n} stop={stop} />
-      <Exercises lesson={lesson} n={n} />
+      {question ? <QuestionForm question={question} onChange={change} /> : null}
+      {task ? <TaskForm task={task} onChange={(next, field) => change({ task: next }, field)} /> : null}
+      {goal ? <GoalForm lesson={lesson} goal={goal} onChange={(next, field) => change({ goal: next }, field)} /> : null}
+      <div className={styles.buttons}>
+        {question ? null : <AddButton name="addQuestion" label={t('question.add')} onClick={addQuestion} />}
+        {goal || task ? null : <AddButton name="addGoal" label={t('goal.add')} onClick={addGoal} />}
+      </div>
       <details className={styles.more}>
         <summary>{t('part.notes')}</summary>
         <TextField of={part} field="notes" onChange={change} label={t('part.notes')} isBare isLong />

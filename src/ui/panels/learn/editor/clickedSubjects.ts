@@ -10,11 +10,6 @@ export function highlightedSubject({ task, agent, owner }: Highlight): Subject |
   return owner && (owner.app === null ? { kind: 'share', id: owner.framework } : { kind: 'app', id: owner.app })
 }
 
-/** The timeline highlights the same tasks as the cluster picture; a click there means the task's bar. */
-export function asTimelineSubject(subject: Subject | null): Subject | null {
-  return subject?.kind === 'task' ? { kind: 'bar', id: subject.id } : subject
-}
-
 /** The track at a viewport y. Found by position, because an overlay receives the timeline's pointer events. */
 export function trackAt(y: number): Subject | null {
   const row = [...document.querySelectorAll<SVGElement>('[data-timeline] [data-track]')].find((one) => {

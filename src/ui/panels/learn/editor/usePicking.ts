@@ -15,14 +15,7 @@ import { currentBranch } from '#store/session/session.ts'
 import { useEffect } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { displayedRun } from '../lessons/markSubject.ts'
-import {
-  asTimelineSubject,
-  clickedSubject,
-  highlightedSubject,
-  rowSubject,
-  selectedSubject,
-  trackAt,
-} from './clickedSubjects.ts'
+import { clickedSubject, highlightedSubject, rowSubject, selectedSubject, trackAt } from './clickedSubjects.ts'
 import { subjectKey } from './subjects.ts'
 
 /** A press that moves further than this is a drag that zooms the timeline, and not a click. */
@@ -108,7 +101,9 @@ export function usePicking(): void {
     }
     const pickHighlighted = (highlighted: Highlight): void => {
       const subject = highlightedSubject(highlighted)
-      pick(app, press.isInTimeline ? asTimelineSubject(subject) : subject, press)
+      // The timeline highlights the same tasks as the cluster picture; a click there means the task's bar.
+      const isBar = press.isInTimeline && subject?.kind === 'task'
+      pick(app, isBar ? { kind: 'bar', id: subject.id } : subject, press)
     }
 
     const listening = new AbortController()

@@ -12,12 +12,12 @@ import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { type MenuAction, MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
 import styles from './lesson.module.css'
 
-function LessonMenu({ lesson }: { readonly lesson: Lesson }): ReactNode {
+export function LessonHead({ lesson, part }: { readonly lesson: Lesson; readonly part: number }): ReactNode {
   const app = useApp()
-  const { t } = useWords(LESSON_TEXTS)
+  const { t, lang } = useWords(LESSON_TEXTS)
   const entry = (id: string): MenuAction => ({ label: t(commandById(id).name), run: () => runCommand(app, id) })
   const save = (): void => void import('../../share/dialog/savePicture.ts').then((it) => it.saveDiagram(app))
-  const groups = (): readonly MenuGroup[] => [
+  const menuGroups = (): readonly MenuGroup[] => [
     { items: [entry('handout'), entry('present'), entry('editLesson')] },
     {
       items: [
@@ -27,12 +27,6 @@ function LessonMenu({ lesson }: { readonly lesson: Lesson }): ReactNode {
     },
     { items: [{ label: t('lesson.again'), run: () => void beginLesson(app, lesson) }] },
   ]
-  return <MenuButton groups={groups} trigger={<IconButton icon="more" label={t('menu')} />} />
-}
-
-export function LessonHead({ lesson, part }: { readonly lesson: Lesson; readonly part: number }): ReactNode {
-  const app = useApp()
-  const { t, lang } = useWords(LESSON_TEXTS)
   const isEmbedded = useSession((session) => session.embed)
   const n = LESSONS.findIndex(({ id }) => id === lesson.id) + 1
   const title = documentText(lesson.title, lang)
@@ -48,7 +42,7 @@ export function LessonHead({ lesson, part }: { readonly lesson: Lesson; readonly
           ))}
         </p>
       ) : null}
-      {isEmbedded ? null : <LessonMenu lesson={lesson} />}
+      {isEmbedded ? null : <MenuButton groups={menuGroups} trigger={<IconButton icon="more" label={t('menu')} />} />}
       <IconButton icon="cross" label={t('lesson.close')} onClick={() => endLesson(app)} />
     </div>
   )

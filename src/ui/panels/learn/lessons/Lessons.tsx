@@ -108,24 +108,10 @@ function LessonItem({ lesson, n, record, isNext }: LessonItemProps): ReactNode {
   )
 }
 
-/** Link to the gallery of real incidents, after the lessons. */
-function GalleryLink(): ReactNode {
-  const { panels } = useApp()
-  const { t } = useWords(LESSON_TEXTS)
-  return (
-    <section className={styles.real} aria-label={t('real')}>
-      <div>
-        <h3>{t('real')}</h3>
-        <p>{t('realText')}</p>
-      </div>
-      <Button onClick={() => openDialog(panels, 'gallery')}>{t('realOpen')}</Button>
-    </section>
-  )
-}
-
 export function Lessons(): ReactNode {
-  const learning = learnerProgressStore(useApp())
-  const records = useStore(learning, (state) => state.lessons)
+  const app = useApp()
+  const { t } = useWords(LESSON_TEXTS)
+  const records = useStore(learnerProgressStore(app), (state) => state.lessons)
   const lessons = use(loadAllOnce())
   const isUnfinished = ({ id }: BuiltInLesson): boolean => records[id]?.done !== true
   const next = lessons.find((lesson) => isUnfinished(lesson) && records[lesson.id]) ?? lessons.find(isUnfinished)
@@ -136,7 +122,14 @@ export function Lessons(): ReactNode {
           <LessonItem key={lesson.id} lesson={lesson} n={k + 1} record={records[lesson.id]} isNext={lesson === next} />
         ))}
       </ol>
-      <GalleryLink />
+      {/* Link to the gallery of real incidents. */}
+      <section className={styles.real} aria-label={t('real')}>
+        <div>
+          <h3>{t('real')}</h3>
+          <p>{t('realText')}</p>
+        </div>
+        <Button onClick={() => openDialog(app.panels, 'gallery')}>{t('realOpen')}</Button>
+      </section>
       <OwnLessons />
       <Progress />
     </>
