@@ -39,21 +39,15 @@ type AnswerTo<Kind extends QuestionKind> = QuestionMap[Kind]['answer']
 const MAX_RECORDS = 1_000_000
 const EVENTS_PER_STEP = 2000
 
-interface SimulatedRun {
-  readonly scenario: Scenario
-  readonly document: ScenarioDocument
-  readonly trace: TraceStore
-}
-
-function parseOrThrow(text: string): Pick<SimulatedRun, 'scenario' | 'document'> {
+function parseOrThrow(text: string): { readonly scenario: Scenario; readonly document: ScenarioDocument } {
   const parsed = parseScenario(text)
   if (!parsed.ok) throw new Error(parsed.error.map(({ path, message }) => `${path}: ${message}`).join('\n'))
   return { scenario: parsed.value, document: JSON.parse(text) as ScenarioDocument }
 }
 
 /** Runs a scenario up to a virtual time, or else to its end, and yields after every slice. */
-function* simulateUntil(text: string, untilMs: number | null): Generator<void, SimulatedRun> {
-  const { scenario, document } = parseOrThrow(text)
+function* simulateUntil(text: string, untilMs: number | null): Generator<void, TraceStore> {
+  const { scenario } = parseOrThrow(text)
   // The scenario's own end is part of the run, so it stays; `untilMs` only says where to stop simulating.
   const end = scenario.untilMs ?? untilMs ?? DEFAULT_END_MS
   const run = startRun({ ...scenario, untilMs: end }, { budget: MAX_RECORDS })
@@ -62,10 +56,9 @@ function* simulateUntil(text: string, untilMs: number | null): Generator<void, S
     const before = run.events
     const canContinue = run.advance({ untilMs: untilMs ?? end, events: EVENTS_PER_STEP })
     trace.append(run.takeChunk())
-    if (!canContinue || run.events - before < EVENTS_PER_STEP) break
+    if (!canContinue || run.events - before < EVENTS_PER_STEP) return trace
     yield
   }
-  return { scenario, document, trace }
 }
 
 /** Which changes would help the waiting app or framework? `record` is the index of the trace record at the cursor. */
@@ -87,7 +80,7 @@ function* answerFixes({ text, subject, at, record }: Question<'fixes'>): Steps<A
 
 /** Why did an offer go to this framework, and why was it for this agent? */
 function* answerOffer({ text, offer, at }: Question<'offer'>): Steps<AnswerTo<'offer'>> {
-  const { trace } = yield* simulateUntil(text, at)
+  const trace = yield* simulateUntil(text, at)
   return { framework: whyFramework(trace, offer), agent: whyAgent(trace, offer) }
 }
 
@@ -150,8 +143,7 @@ function* answerShrink({ text, find, vary, seed }: Question<'shrink'>): Steps<An
 
 /** Which decisions about offers does the run contain? */
 function* answerDecisions({ text, at }: Question<'decisions'>): Steps<AnswerTo<'decisions'>> {
-  const { trace } = yield* simulateUntil(text, at ?? null)
-  return decisions(trace)
+  return decisions(yield* simulateUntil(text, at ?? null))
 }
 
 /** Does the learner's scenario, an edit of `original`, reach the goal of an exercise? */

@@ -79,10 +79,7 @@ export class RunManager {
 
   open(request: Open, parsed = parseScenario(request.text), isCompared = false): void {
     const { run: id, epoch } = request
-    if (!parsed.ok) {
-      this.host.post({ type: 'issues', run: id, epoch, issues: parsed.error }, [])
-      return
-    }
+    if (!parsed.ok) return this.host.post({ type: 'issues', run: id, epoch, issues: parsed.error }, [])
     const managed = this.createRun(request, parsed.value)
     this.cursorCheckpoint = null
     this.runs.delete(id)
@@ -108,21 +105,19 @@ export class RunManager {
     const isUsable = (checkpoint: Checkpoint): boolean =>
       checkpoint.at < sameUntilMs && checkpoint.records <= recordsOnPage
     const last = base && this.lastCheckpoint(base, isUsable)
-    const checkpoints = base?.checkpoints.inherit(isUsable, last) ?? new Checkpoints()
     const run =
       base && last ? Run.resume(scenario, this.cluster, last, base.run.strings) : Run.start(scenario, this.cluster)
-    const goal = { untilMs: 0, records: 0 }
     return {
       id,
       epoch,
       document,
       run,
-      checkpoints,
+      checkpoints: base?.checkpoints.inherit(isUsable, last) ?? new Checkpoints(),
       recordsOnPage,
       isReplaying: true,
       reportedAt: -Infinity,
       chunks: 0,
-      goal,
+      goal: { untilMs: 0, records: 0 },
     }
   }
 

@@ -59,7 +59,7 @@ function waitUntilOpen({ writer }: Opener): Promise<void> {
 
 /** The id of the built-in scenario if the document is unchanged, else the shortest document. */
 function scenarioOf({ base }: Session, document: ScenarioDocument): string | ScenarioDocument {
-  const original = base === null ? undefined : builtIn(base)
+  const original = builtIn(base)
   return base !== null && original && sameDocument(original, document) ? base : minimalDocument(document)
 }
 

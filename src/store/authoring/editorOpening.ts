@@ -2,7 +2,7 @@
  * Opens and closes the lesson editor, and previews its draft in the lesson player. A draft is a lesson being written: a
  * scenario, and parts (pages) that each pause its run at one moment. `panels.editor` is the editor's state:
  *
- *     null -- openDraft --> 'writing' -- previewLesson --> 'preview' -- the lesson ends --> 'writing'
+ *     null -- openDraft --> 'writing' -- previewLesson --> 'preview' -- endLesson --> 'writing'
  *
  * Opening another lesson or scenario closes the editor. The draft itself is in `lessonEditorStore`, whose run mode is
  * 'scenario' while edits of the run on the screen also change the draft.
@@ -51,9 +51,6 @@ function subscribeEditor(app: App): () => void {
   )
 }
 
-/** Ends the previewed lesson. The subscription above then returns to writing. */
-const endPreview = (app: App): void => endLesson(app)
-
 export function closeEditor(app: App): void {
   lessonEditorStore(app).stopWatching?.()
   app.panels.setState({ editor: null })
@@ -98,7 +95,7 @@ export function startNewDraft(app: App): Promise<void> {
 
 /** Edits the open run's lesson: its storyboard (an older format), or else its newest draft, or else a new one. */
 export async function openLessonEditor(app: App): Promise<void> {
-  if (app.panels.getState().editor === 'preview') return endPreview(app)
+  if (app.panels.getState().editor === 'preview') return endLesson(app)
   await lessonEditorStore(app).allSaved
   const storage = await app.opener.persistence.entries()
   const session = app.store.getState()
@@ -118,7 +115,7 @@ export async function openLessonEditor(app: App): Promise<void> {
 /** Edits a copy of the lesson that plays; in a preview, the draft itself. */
 export async function editPlayingLesson(app: App): Promise<void> {
   const { lesson, part, editor } = app.panels.getState()
-  if (editor === 'preview') endPreview(app)
+  if (editor === 'preview') endLesson(app)
   else if (lesson) await editLesson(app, lesson, { part })
 }
 
@@ -137,7 +134,7 @@ export async function presentDraft(app: App): Promise<void> {
   const stop = app.panels.subscribe(({ presenting, editor }) => {
     if (presenting) return
     stop()
-    if (editor === 'preview') endPreview(app)
+    if (editor === 'preview') endLesson(app)
   })
 }
 

@@ -10,7 +10,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { App } from '../app.ts'
 import { simulateLesson } from '../learning/lessonRun.ts'
-import { jumpTo, simulateUntil } from '../learning/lessonSearch.ts'
+import { simulateUntil } from '../learning/lessonSearch.ts'
 import { switchToDocument } from '../learning/userDecision.ts'
 import { findBuiltInOrigin, titleOf } from '../links/builtIn.ts'
 import { addBranch, switchBranch } from '../session/edits.ts'
@@ -72,7 +72,7 @@ async function showPart(app: App, lesson: Lesson, index: number): Promise<void> 
   if (isStale()) return
   if (stop === 'missing') editor.setState({ isMomentMissing: true })
   // 'left': the user went elsewhere during the search.
-  else if (stop !== 'left') jumpTo(app, stop)
+  else if (stop !== 'left') app.playback.pauseAt(stop)
 }
 
 /** Opens a part's form and goes to its moment; null closes the form and leaves the cursor. */

@@ -1,17 +1,10 @@
 /** Migrates a storyboard (captioned pictures of a run, an older format) and the texts of its link to a lesson. */
-import { isPlainObject, parseOrUndefined } from '#base/json.ts'
+import { asText, fieldOf, parseOrUndefined } from '#base/json.ts'
 import { hashText } from '#base/rng.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import { legacyStoryboardFrames } from '../persistence/legacyStoryboards.ts'
 import type { LocalStorage } from '../persistence/versioned.ts'
 import { currentBranch, type SavedFrame, type Session } from '../session/session.ts'
-
-/** The fields of the link's form, which a workspace stored as its draft `briefing`. */
-function briefingFields(text = '{}'): Readonly<Record<'title' | 'note' | 'question' | 'until', string>> {
-  const value = parseOrUndefined(text)
-  const field = (key: string): string => (isPlainObject(value) && typeof value[key] === 'string' ? value[key] : '')
-  return { title: field('title'), note: field('note'), question: field('question'), until: field('until') }
-}
 
 function partOf({ caption, ordinal, at, z, width, height }: SavedFrame): Part {
   return { moment: { ordinal, atMs: Math.floor(at) }, title: caption, picture: { z, width, height } }
@@ -23,7 +16,10 @@ export function storyboardLesson(session: Session, storage: LocalStorage): { id:
   // Storyboards of the first release belong to original branches; later branches may reuse their ids.
   const frames =
     own ?? (parent === null ? legacyStoryboardFrames(storage, { id, document, base: session.base }) : null) ?? []
-  const { title, note, question, until } = briefingFields(session.drafts['briefing'])
+  // The form for the link's texts was stored as the workspace's draft `briefing`.
+  const form = parseOrUndefined(session.drafts['briefing'] ?? '')
+  const field = (key: string): string => asText(fieldOf(form, key)) ?? ''
+  const [title, note, question, until] = [field('title'), field('note'), field('question'), field('until')]
   if (frames.length === 0 && `${title}${note}${question}`.trim() === '') return null
   const parts = frames.length > 0 ? frames.map(partOf) : [{ moment: { ordinal: -1 } }]
   if (note.trim() !== '') parts[0] = { ...parts[0], text: note }

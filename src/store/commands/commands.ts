@@ -1,6 +1,7 @@
 /** The list of all commands, from which keys, palette, help, tooltips and tests are derived. */
 import { must } from '#base/assert.ts'
 import type { App } from '../app.ts'
+import type { Settings } from '../persistence/settings.ts'
 import type { Command } from './command.ts'
 import { ACT_COMMANDS } from './actCommands.ts'
 import { COMPARE_COMMANDS } from './compareCommands.ts'
@@ -26,10 +27,7 @@ export function commandById(id: string): Command {
 }
 
 /** Keys of a command under the user's settings: remapped keys, and no single keys if those are off. */
-export function keysOf(
-  command: Command,
-  settings: { shortcuts: boolean; keys: Readonly<Record<string, readonly string[]>> },
-): readonly string[] {
+export function keysOf(command: Command, settings: Pick<Settings, 'shortcuts' | 'keys'>): readonly string[] {
   const keys = settings.keys[command.id] ?? command.keys
   return settings.shortcuts ? keys : keys.filter((chord) => !isSingleKey(chord))
 }

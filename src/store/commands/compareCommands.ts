@@ -1,6 +1,6 @@
 /** Commands for comparing two branches. */
 import type { App } from '../app.ts'
-import { type Command, defineCommands } from './command.ts'
+import { type Command, defineCommands, hasRun } from './command.ts'
 import {
   branchBeside,
   compareWith,
@@ -26,11 +26,7 @@ function toggle(app: App): void {
 }
 
 export const COMPARE_COMMANDS: readonly Command[] = defineCommands('view', {
-  compare: {
-    keys: ['c'],
-    when: ({ store }) => store.getState().branchIds.length > 0 && !store.getState().embed,
-    run: toggle,
-  },
+  compare: { keys: ['c'], when: (app) => hasRun(app) && !app.store.getState().embed, run: toggle },
   nextDifference: { keys: ['J'], when: isOpen, run: () => comparisonStore.getState().goToDifference?.(1) },
   previousDifference: { keys: ['K'], when: isOpen, run: () => comparisonStore.getState().goToDifference?.(-1) },
 })

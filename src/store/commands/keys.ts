@@ -3,13 +3,7 @@
  * a printed character such as `?` or `P`, or a position on the keyboard such as `code:KeyW`. A sequence is two chords
  * separated by a blank: `g code:Digit1`.
  */
-export interface KeyPress {
-  readonly key: string
-  readonly code: string
-  readonly ctrlKey: boolean
-  readonly metaKey: boolean
-  readonly altKey: boolean
-  readonly shiftKey: boolean
+export type KeyPress = Pick<KeyboardEvent, 'key' | 'code' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey'> & {
   readonly getModifierState?: (key: 'CapsLock') => boolean
 }
 

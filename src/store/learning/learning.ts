@@ -95,8 +95,7 @@ export function printLearning(learning: Learning): string {
 }
 
 function read(storage: LocalStorage): Learning {
-  const stored = readVersioned(storage, KEY, VERSION)
-  return stored ? sanitizeLearning(stored) : NOTHING_LEARNT
+  return sanitizeLearning(readVersioned(storage, KEY, VERSION) ?? {})
 }
 
 /**

@@ -12,7 +12,7 @@ import type { Action } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
 import type { BranchName } from '../session/branchName.ts'
 import { currentBranch, type Cursor } from '../session/session.ts'
-import { jumpTo, playTo, simulateUntil } from './lessonSearch.ts'
+import { playTo, simulateUntil } from './lessonSearch.ts'
 
 const AFTER_FIRST_SENTENCE = /(\.\s|。).*/s
 
@@ -21,7 +21,7 @@ export function undoAnswer(app: App): void {
   const from = app.panels.getState().answer?.from
   if (from && from.branch in app.store.getState().branches) {
     app.intents.switchBranch(from.branch)
-    jumpTo(app, from.cursor)
+    app.playback.pauseAt(from.cursor)
   }
   app.panels.setState({ answer: null })
 }

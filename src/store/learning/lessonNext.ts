@@ -12,7 +12,7 @@ import type { App } from '../app.ts'
 import { currentBranch, cursorAtRecord } from '../session/session.ts'
 import { undoAnswer } from './lessonAnswer.ts'
 import { currentLessonProgress, goToPart } from './lessonPlay.ts'
-import { jumpTo, playTo, simulateUntil } from './lessonSearch.ts'
+import { playTo, simulateUntil } from './lessonSearch.ts'
 import { failedNextCount } from './lessonStores.ts'
 import { performSolution, simulateToPart } from './reachPart.ts'
 import { uncoverSubjects } from './uncover.ts'
@@ -71,7 +71,7 @@ async function playOnFrom(app: App, lesson: Lesson, part: number): Promise<NextR
   const partAtStop = lessonProgress(lesson, currentBranch(session).trace, { ordinal: stop.ordinal, shown: part }).part
   if (partAtStop !== part + 1) await goToPart(app, part + 1)
   // An earlier press has started playback during the simulation.
-  else if (session.playing) jumpTo(app, stop)
+  else if (session.playing) app.playback.pauseAt(stop)
   else playTo(app, stop)
   return 'handled'
 }

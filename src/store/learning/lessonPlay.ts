@@ -6,7 +6,6 @@ import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
 import { currentBranch } from '../session/session.ts'
 import { undoAnswer } from './lessonAnswer.ts'
-import { jumpTo } from './lessonSearch.ts'
 import { reachPart } from './reachPart.ts'
 import { uncoverSubjects } from './uncover.ts'
 
@@ -39,7 +38,7 @@ export async function goToPart(app: App, part: number): Promise<void> {
   const stop = await reachPart(app, lesson, part)
   const now = panels.getState()
   if (now.lesson !== lesson || now.part !== part) return
-  if (stop !== 'left' && stop !== 'missing') jumpTo(app, stop)
+  if (stop !== 'left' && stop !== 'missing') app.playback.pauseAt(stop)
   panels.setState({ isSeekingPart: false })
 }
 

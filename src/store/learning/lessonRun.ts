@@ -22,13 +22,14 @@ async function simulateToPart(
   document: ScenarioDocument,
   { part, fromMs }: { readonly part: number; readonly fromMs: number },
   run: RunScenario,
-): Promise<TraceStore | null> {
+): Promise<LessonRun | null> {
   const times = lesson.parts.slice(0, part + 1).map(({ moment }) => (moment && 'atMs' in moment ? moment.atMs : 0))
   for (const lookaheadMs of LOOKAHEADS_MS) {
     const untilMs = Math.max(fromMs, ...times) + lookaheadMs
     const trace = await run({ ...document, untilMs })
-    const stop = trace && findPartPositions(lesson, trace)[part]?.stop
-    if (stop && stop.at < untilMs) return trace
+    const places = trace ? findPartPositions(lesson, trace) : []
+    const stop = places[part]?.stop
+    if (trace && stop && stop.at < untilMs) return { document, trace, places }
   }
   return null
 }
@@ -43,11 +44,9 @@ export async function simulateLesson(
   let fromMs = 0
   for (const [part, { task }] of lesson.parts.entries()) {
     if (!task && part !== last) continue
-    const trace = await simulateToPart(lesson, document, { part, fromMs }, run)
-    if (!trace) return null
-    const places = findPartPositions(lesson, trace)
-    if (!task || part === last) return { document, trace, places }
-    fromMs = places[part]?.stop?.at ?? 0
+    const reached = await simulateToPart(lesson, document, { part, fromMs }, run)
+    if (!reached || !task || part === last) return reached
+    fromMs = reached.places[part]?.stop?.at ?? 0
     document = withAction(document, { ...task.solution, atMs: fromMs + 1 } as Action)
   }
   return null

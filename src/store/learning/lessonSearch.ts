@@ -55,17 +55,12 @@ export async function simulateUntil(
   return result() ?? 'left'
 }
 
-export function jumpTo({ intents }: App, stop: Cursor): void {
-  intents.setPlaying(false)
-  intents.seek(stop)
-}
-
 /** Plays up to a later moment. */
 export function playTo(app: App, stop: Cursor): void {
-  if (app.reducedMotion() || stop.ordinal <= app.store.getState().cursor.ordinal) return jumpTo(app, stop)
+  if (app.reducedMotion() || stop.ordinal <= app.store.getState().cursor.ordinal) return app.playback.pauseAt(stop)
   app.intents.playUntil(stop.ordinal)
   setTimeout(() => {
     const { playing, playUntil } = app.store.getState()
-    if (playing && playUntil === stop.ordinal) jumpTo(app, stop)
+    if (playing && playUntil === stop.ordinal) app.playback.pauseAt(stop)
   }, MAX_PLAY_MS)
 }

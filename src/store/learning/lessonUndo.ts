@@ -13,7 +13,6 @@ import type { App } from '../app.ts'
 import type { BranchName } from '../session/branchName.ts'
 import { currentBranch, cursorAtRecord } from '../session/session.ts'
 import { currentLessonProgress } from './lessonPlay.ts'
-import { jumpTo } from './lessonSearch.ts'
 
 /** Whether a run uses the lesson's cluster, regardless of the user's actions. An edited cluster does not count. */
 export function usesLessonScenario(lesson: Lesson, document: ScenarioDocument): boolean {
@@ -52,7 +51,7 @@ export function returnToLesson(app: App, lesson: Lesson, name: BranchName): void
   }
   const { stop, undoFromMs } = returnPoint(app, lesson)
   const actions = (document.actions ?? []).filter((one) => one.atMs < undoFromMs || isScripted(lesson, one))
-  jumpTo(app, stop)
+  app.playback.pauseAt(stop)
   const issues = app.intents.edit({ ...lesson.scenario, actions }, name)
   if (issues.length > 0) app.intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
 }

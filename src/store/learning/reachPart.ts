@@ -7,7 +7,7 @@ import type { Lesson, Task } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
 import { currentBranch, type Cursor } from '../session/session.ts'
 import { branchNameFromText, performAction } from './lessonAnswer.ts'
-import { jumpTo, type SearchResult, simulateUntil } from './lessonSearch.ts'
+import { type SearchResult, simulateUntil } from './lessonSearch.ts'
 
 const FINAL_FULL_STOP = /[.。]$/
 
@@ -55,7 +55,7 @@ export async function reachPart(app: App, lesson: Lesson, part: number): Promise
       const isSolvedByOtherCall = branch().document !== document
       if (isDone() || isSolvedByOtherCall) continue
     }
-    jumpTo(app, stop)
+    app.playback.pauseAt(stop)
     if (isAttempted) branchBeforeAttempt(app, lesson, task, stop)
     performSolution(app, lesson, n)
   }

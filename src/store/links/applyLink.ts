@@ -9,7 +9,6 @@
  */
 import { LANGS } from '#content/locales/languages.ts'
 import type { LinkCompared, LinkPosition, DecodedLink } from '#model/link/types.ts'
-import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { initialCursorOf, titleOf } from './builtIn.ts'
 import { compareWith } from '../compare/comparing.ts'
 import { addBranch, openDocument, switchBranch, undoOrRedoTo } from '../session/edits.ts'
@@ -34,25 +33,18 @@ export interface OpenLinkOptions {
   readonly autoplay?: boolean
 }
 
-interface LinkedScenario {
-  readonly document: ScenarioDocument
-  /** Id of the built-in scenario that the document was derived from. */
-  readonly base: string | null
-}
+/** A document, and the id of the built-in scenario (`base`) that it was derived from. */
+type LinkedScenario = NonNullable<DecodedLink['scenario']>
 
 interface Destination extends LinkedScenario {
   /** Null if the link has no position. */
   readonly cursor: Cursor | null
 }
 
-export async function applyLink(
-  opener: Opener,
-  link: DecodedLink,
-  scenario: LinkedScenario,
-  options: OpenLinkOptions,
-): Promise<void> {
+export async function applyLink(opener: Opener, link: DecodedLink, options: OpenLinkOptions): Promise<void> {
   const { writer, intents } = opener
-  const { view } = link
+  const { scenario, view } = link
+  if (!scenario) return
   const position = options.savedPosition ?? link.position
   const cursor = position ? { ordinal: position.ordinal, at: Math.max(0, position.at) } : null
   const destination = { ...scenario, cursor }

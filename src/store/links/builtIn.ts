@@ -33,7 +33,7 @@ export async function loadBuiltIn(): Promise<readonly BuiltInScenario[]> {
 }
 
 /** Document of a loaded scenario. The scenario that the open document is based on is always loaded. */
-export function builtIn(id: string): ScenarioDocument | undefined {
+export function builtIn(id: string | null): ScenarioDocument | undefined {
   return known.find((scenario) => scenario.id === id)?.document
 }
 

@@ -45,7 +45,7 @@ async function openScenarioLink(opener: Opener, fragment: string, options: OpenL
     const details = issues ? { details: issues } : {}
     opener.writer.notify({ key: `notice.link.${code}`, params: { about }, tone: 'error', cause, ...details })
   }
-  if (link.scenario) await applyLink(opener, link, link.scenario, options)
+  await applyLink(opener, link, options)
 }
 
 async function openWorkspaceAddress(

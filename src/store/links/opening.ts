@@ -90,14 +90,17 @@ export async function openStoredWorkspace({ writer, persistence }: Opener, id: s
   return stored !== null && restoreWorkspace(writer, stored)
 }
 
-/** Resolves when `holds` returns true; it is called after each change of the session. */
-export function waitForSession(writer: SessionWriter, holds: () => boolean): Promise<void> {
-  if (holds()) return Promise.resolve()
+/** Resolves when `holds` returns true or `signal` aborts. `holds` is called now and after each change of the session. */
+export function waitForSession(writer: SessionWriter, holds: () => boolean, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
-    const stop = writer.subscribe(() => {
-      if (!holds()) return
-      stop()
+    const check = (): void => {
+      if (!signal?.aborted && !holds()) return
+      unsubscribe()
+      signal?.removeEventListener('abort', check)
       resolve()
-    })
+    }
+    const unsubscribe = writer.subscribe(check)
+    signal?.addEventListener('abort', check)
+    check()
   })
 }

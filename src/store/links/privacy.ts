@@ -15,7 +15,7 @@ export function documentsOnScreen(session: Session): readonly ScenarioDocument[]
 /** Whether the scenario must stay out of the address and the browser's history. */
 export function isPrivate(session: Session): boolean {
   const isOwn = session.isImported === true || liveStore.getState().shownIn?.workspace === session.workspace
-  const original = session.base === null ? undefined : builtIn(session.base)
+  const original = builtIn(session.base)
   return documentsOnScreen(session).some(
     (document) => document !== original && (isOwn || likelySecretsIn(document).length > 0),
   )

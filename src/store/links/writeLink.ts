@@ -10,7 +10,7 @@ import { TraceChecksums } from '#model/link/checksum.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import { positionOf } from '#model/link/moment.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import type { LinkCompared, LinkLesson, LinkParts } from '#model/link/types.ts'
+import type { LinkLesson, LinkParts } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { branchBeside } from '../compare/comparing.ts'
 import { currentBranch, type Branch, type Session } from '../session/session.ts'
@@ -31,24 +31,20 @@ function partsOf(session: Session, lesson: PlayingLesson): LinkParts {
   const branch = currentBranch(session)
   const { trace, document } = branch
   const { ordinal } = session.cursor
-  const original = session.base === null ? undefined : builtIn(session.base)
+  const other = branchBeside(session)
+  const original = builtIn(session.base)
   return {
     document,
     base: original && session.base !== null ? { id: session.base, document: original } : null,
     position: ordinal >= 0 && ordinal < trace.count ? positionOf(trace, ordinal, checksumsOf(trace)) : null,
     view: linkViewOf(session),
-    compared: comparedOf(session),
+    compared: other ? { document: other.document, names: [customNameOf(branch), customNameOf(other)] } : null,
     lesson,
   }
 }
 
 function customNameOf({ parent, isNamed, name }: Branch): string | null {
   return parent !== null || isNamed === true ? name : null
-}
-
-function comparedOf(session: Session): LinkCompared | null {
-  const other = branchBeside(session)
-  return other ? { document: other.document, names: [customNameOf(currentBranch(session)), customNameOf(other)] } : null
 }
 
 /** Number of records summed before the page can draw again: a few ms. */

@@ -7,7 +7,6 @@
  * simulated it to the document's end, or to the limit of records (`budget`).
  */
 import type { Action } from '#model/scenario/document.ts'
-import { readScenario } from '#model/scenario/parse.ts'
 import type { App } from '../app.ts'
 import { PLAYGROUND } from '../links/builtIn.ts'
 import { applyLiveDocument } from '../session/edits.ts'
@@ -132,9 +131,8 @@ export class LiveLink {
       this.extendToPresent({ isImmediate: true })
       return this.playFrom(untilMs)
     }
-    const read = readScenario(document)
-    if (!read.ok) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: read.error })
-    intents.openDocument(document, { name: '', base: null })
+    const issues = intents.openDocument(document, { name: '', base: null })
+    if (issues.length > 0) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
     const { workspace, current } = store.getState()
     liveStore.setState({ shownIn: { workspace, branch: current } })
     // If the cluster has no recent edit, playing starts at the present.

@@ -1,4 +1,5 @@
 /** Saves the open workspace (a scenario with the user's changes): edits at once, the playback cursor after a delay. */
+import { combineCallbacks } from '#base/collections.ts'
 import type { Session, SessionStore } from '../session/session.ts'
 import type { WorkspaceStore } from './workspaceStore.ts'
 import { isSameWork, isWorthKeeping, userWork } from './userWork.ts'
@@ -87,17 +88,10 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
   if (store.getState().branchIds.length > 0) schedule(0)
   if (store.getState().isImported) askToPersist(store.getState())
   const unsubscribe = store.subscribe(onChange)
-  workspaceStore.setFlushBeforeRead(flush)
+  workspaceStore.flushBeforeRead = flush
   const stopListening = onPageLeave(page, () => {
     workspaceStore.backUpOnUnload(store.getState())
     void flush()
   })
-  return {
-    flush,
-    stop: () => {
-      unsubscribe()
-      clearTimeout(timer)
-      stopListening()
-    },
-  }
+  return { flush, stop: combineCallbacks(unsubscribe, stopListening, () => clearTimeout(timer)) }
 }

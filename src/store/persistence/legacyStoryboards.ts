@@ -2,7 +2,7 @@
  * Migrates storyboards (captioned pictures of a run) from an earlier release, which kept them all in one `localStorage`
  * entry. That entry is only read; a storyboard found in it is then stored with its branch (scenario variant).
  */
-import { isPlainObject } from '#base/json.ts'
+import { asObjects, type Fields } from '#base/json.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { SavedFrame } from '../session/session.ts'
 import { readVersioned, type LocalStorage } from './versioned.ts'
@@ -10,16 +10,6 @@ import { parseSavedFrame, documentHash, MAX_FRAMES, type Workspace } from './wor
 
 const KEY = 'mesoscope.storyboards'
 const VERSION = 1
-
-interface LegacyStoryboard {
-  /** Hash of the branch's scenario. */
-  readonly hash: number
-  /** Hash of the scenario without its actions, as an action can edit the scenario in place. */
-  readonly start?: unknown
-  readonly base?: unknown
-  readonly branch?: unknown
-  readonly frames: readonly unknown[]
-}
 
 /** The branch whose storyboard is searched. */
 export interface BoardOwner {
@@ -29,24 +19,22 @@ export interface BoardOwner {
   readonly base: string | null
 }
 
-function isBoard(value: unknown): value is LegacyStoryboard & Readonly<Record<string, unknown>> {
-  return isPlainObject(value) && typeof value['hash'] === 'number' && Array.isArray(value['frames'])
-}
-
-/** Finds a storyboard by the branch's scenario, else by its id within the same built-in scenario or cluster. */
-function boardOf(all: readonly LegacyStoryboard[], { id, document, base }: BoardOwner): LegacyStoryboard | undefined {
+/**
+ * Finds a storyboard by the `hash` of the branch's scenario. An action can edit that scenario in place, so the second
+ * choice is the same branch id in the same built-in scenario or cluster: `start` is the hash without the actions.
+ */
+function boardOf(all: readonly Fields[], { id, document, base }: BoardOwner): Fields | undefined {
   const { actions: _, untilMs: __, ...cluster } = document
-  const [hash, clusterHash] = [documentHash(document), documentHash(cluster)]
-  const isSameBranch = (storyboard: LegacyStoryboard): boolean =>
-    storyboard.branch === id && storyboard.base === base && (base !== null || storyboard.start === clusterHash)
-  return all.find((storyboard) => storyboard.hash === hash) ?? all.find(isSameBranch)
+  const isSameBranch = (board: Fields): boolean =>
+    board['branch'] === id && board['base'] === base && (base !== null || board['start'] === documentHash(cluster))
+  return all.find(({ hash }) => hash === documentHash(document)) ?? all.find(isSameBranch)
 }
 
 /** Frames of a branch's storyboard; undefined if the earlier release stored none. */
 export function legacyStoryboardFrames(storage: LocalStorage, owner: BoardOwner): readonly SavedFrame[] | undefined {
-  const boards = readVersioned(storage, KEY, VERSION)?.['boards']
-  if (!Array.isArray(boards)) return undefined
-  const frames = boardOf(boards.filter(isBoard), owner)?.frames.slice(0, MAX_FRAMES).flatMap(parseSavedFrame) ?? []
+  const stored = asObjects(readVersioned(storage, KEY, VERSION)?.['boards'])
+  const boards = stored.filter((board) => typeof board['hash'] === 'number' && Array.isArray(board['frames']))
+  const frames = asObjects(boardOf(boards, owner)?.['frames']).slice(0, MAX_FRAMES).flatMap(parseSavedFrame)
   return frames.length > 0 ? frames : undefined
 }
 

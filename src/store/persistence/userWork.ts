@@ -9,14 +9,12 @@ import { currentBranch, type Branch, type Session } from '../session/session.ts'
 /** The parts of the whole workspace, followed by the id and the parts of each branch. */
 export type UserWork = readonly unknown[]
 
-function editableValues(branch: Branch | undefined): readonly unknown[] {
-  if (!branch) return []
-  const { document, name, isNamed, markers, frames, undo, redo } = branch
-  return [document, name, isNamed, markers, frames, undo, redo]
+function editableValues({ id, document, name, isNamed, markers, frames, undo, redo }: Branch): readonly unknown[] {
+  return [id, document, name, isNamed, markers, frames, undo, redo]
 }
 
 export function userWork({ branchIds, branches, drafts, branchSteps, isImported }: Session): UserWork {
-  return [drafts, branchSteps, isImported, ...branchIds.flatMap((id) => [id, ...editableValues(branches[id])])]
+  return [drafts, branchSteps, isImported, ...branchIds.flatMap((id) => editableValues(branches[id] as Branch))]
 }
 
 export function isSameWork(a: UserWork, b: UserWork): boolean {
@@ -35,6 +33,6 @@ export function isWorthKeeping(session: Session): boolean {
     return true
   // An embedded page opens its scenario again on each load.
   if (embed) return false
-  const original = base === null ? undefined : builtIn(base)
+  const original = builtIn(base)
   return !original || !sameDocument(currentBranch(session).document, original)
 }

@@ -110,9 +110,7 @@ function integerOr(value: unknown, fallback: number): number {
   return Number.isInteger(value) ? (value as number) : fallback
 }
 
-function parseMarker(value: unknown): Marker[] {
-  if (!isPlainObject(value)) return []
-  const { ordinal, at, name } = value
+function parseMarker({ ordinal, at, name }: Fields): Marker[] {
   if (!Number.isInteger(ordinal) || !Number.isInteger(at) || typeof name !== 'string') return []
   return [{ ordinal: ordinal as number, at: at as number, name: name.slice(0, MAX_MARKER_NAME) }]
 }
@@ -122,9 +120,7 @@ function isSize(value: unknown): value is number {
 }
 
 /** Parses a storyboard frame; returns an empty list if it is invalid. `z`, its picture, stays compressed. */
-export function parseSavedFrame(value: unknown): SavedFrame[] {
-  if (!isPlainObject(value)) return []
-  const { caption, ordinal, at, width, height, z } = value
+export function parseSavedFrame({ caption, ordinal, at, width, height, z }: Fields): SavedFrame[] {
   if (typeof caption !== 'string' || typeof z !== 'string' || !isSize(width) || !isSize(height)) return []
   if (!Number.isInteger(ordinal) || typeof at !== 'number') return []
   return [{ caption: caption.slice(0, MAX_CAPTION), ordinal: ordinal as number, at, width, height, z }]
@@ -153,8 +149,8 @@ function parseBranch(value: unknown): SavedBranch | null {
     document: document as ScenarioDocument,
     cursor: { ordinal, at: integerOr(place['at'], 0) },
     seen: integerOr(seen, ordinal),
-    markers: asList(markers).slice(0, MAX_MARKERS).flatMap(parseMarker),
-    ...(Array.isArray(frames) ? { frames: frames.slice(0, MAX_FRAMES).flatMap(parseSavedFrame) } : {}),
+    markers: asObjects(markers).slice(0, MAX_MARKERS).flatMap(parseMarker),
+    ...(Array.isArray(frames) ? { frames: asObjects(frames).slice(0, MAX_FRAMES).flatMap(parseSavedFrame) } : {}),
     undo: parseUndoStack(undo),
     redo: parseUndoStack(redo),
   }

@@ -56,13 +56,14 @@ export interface WorkspaceStoreOptions {
 }
 
 export class WorkspaceStore {
+  /** Writes the page's pending changes. Set by the autosave. */
+  flushBeforeRead: () => Promise<void> = async () => undefined
   private readonly known = new Map<string, KnownEdition>()
   /** New ids of workspaces that were stored separately because another tab had changed them, by former id. */
   private readonly forkedIds = new Map<string, string>()
   /** Workspaces whose last write failed. */
   private readonly failedWrites = new Map<string, Write>()
   private queueTail: Promise<unknown> = Promise.resolve()
-  private flush: () => Promise<void> = async () => undefined
   private readonly options: WorkspaceStoreOptions
   private readonly migration: Promise<void>
   /** Random id that distinguishes writes of this page from those of other tabs. */
@@ -74,11 +75,6 @@ export class WorkspaceStore {
     this.tab = options.freshId()
     this.unloadBackups = new UnloadBackups(options.storage, this.tab)
     this.migration = this.migrateLegacyWorkspace()
-  }
-
-  /** Sets a function that writes pending changes; it is called before each read. */
-  setFlushBeforeRead(flush: () => Promise<void>): void {
-    this.flush = flush
   }
 
   /** Whether all saved workspaces were written successfully. */
@@ -182,7 +178,7 @@ export class WorkspaceStore {
   /** Runs `read` after the migration, this page's pending writes and the recovery of closed pages' backups. */
   private async afterWrites<T>(read: () => Promise<T>): Promise<T> {
     await this.migration
-    await this.flush()
+    await this.flushBeforeRead()
     const { entryStorage, freshId } = this.options
     return this.enqueue(() => this.unloadBackups.recoverInto(entryStorage, freshId).then(read, read))
   }

@@ -2,6 +2,7 @@
 import { type Condition, findFirstRecordWhere } from '#derive/search/until.ts'
 import type { Halt } from '#model/protocol.ts'
 import type { App } from '../app.ts'
+import { waitForSession } from '../links/opening.ts'
 import { currentBranch } from '../session/session.ts'
 
 /** Upper limit of the records that one search checks; the user can continue it. */
@@ -63,8 +64,7 @@ export async function searchAhead(
 
   function progress(): SearchProgress {
     const { trace } = currentBranch(store.getState())
-    const last = Math.min(next, trace.count) - 1
-    return { records: next, at: last < 0 ? 0 : (trace.at[last] as number) }
+    return { records: next, at: trace.at[Math.min(next, trace.count) - 1] ?? 0 }
   }
 
   function ended(how: SearchOutcome): SearchOutcome & SearchProgress {
@@ -73,22 +73,12 @@ export async function searchAhead(
 }
 
 /** Resolves when the run has more than `count` records or has ended, or when the search was stopped. */
-function waitForRecords(app: App, count: number, signal: AbortSignal): Promise<void> {
-  const { store, opener } = app
-  const { current } = store.getState()
-  opener.writer.lookAhead.simulateUpTo(count + RECORDS_PER_REQUEST)
-  return new Promise((resolve) => {
-    const check = (): void => {
-      const session = store.getState()
-      const branch = session.branches[current]
-      const isWaiting = branch && session.current === current && branch.trace.count <= count && branch.halted === null
-      if (isWaiting && !signal.aborted) return
-      unsubscribe()
-      signal.removeEventListener('abort', check)
-      resolve()
-    }
-    const unsubscribe = store.subscribe(check)
-    signal.addEventListener('abort', check)
-    check()
-  })
+function waitForRecords({ opener: { writer } }: App, count: number, signal: AbortSignal): Promise<void> {
+  const { current } = writer.session
+  writer.lookAhead.simulateUpTo(count + RECORDS_PER_REQUEST)
+  const isWaitOver = (): boolean => {
+    const { id, trace, halted } = currentBranch(writer.session)
+    return id !== current || trace.count > count || halted !== null
+  }
+  return waitForSession(writer, isWaitOver, signal)
 }

@@ -29,9 +29,8 @@ async function goTo({ opener, playback }: App, atMs: number): Promise<void> {
   const { writer } = opener
   const id = writer.session.current
   await waitForSession(writer, () => {
-    const { current, branches } = writer.session
-    const branch = branches[id]
-    return current !== id || !branch || branch.halted !== null || branch.simulatedUntilMs > atMs
+    const branch = currentBranch(writer.session)
+    return branch.id !== id || branch.halted !== null || branch.simulatedUntilMs > atMs
   })
   if (writer.session.current === id) playback.jumpToRecord(currentBranch(writer.session).trace.ordinalAt(atMs))
 }

@@ -53,10 +53,9 @@ export function withoutMarker(markers: readonly Marker[], ordinal: number): read
 /** The next marker after the cursor, or the last one before it; null if there is none. */
 export function adjacentMarker(session: Session, by: 1 | -1): Marker | null {
   const { ordinal } = session.cursor
-  const { trace } = currentBranch(session)
-  const markers = markersOf(session).map((marker) => ({ marker, ordinal: cursorOfMarker(trace, marker).ordinal }))
-  const found = by === 1 ? markers.find((m) => m.ordinal > ordinal) : markers.findLast((m) => m.ordinal < ordinal)
-  return found?.marker ?? null
+  const { trace, markers } = currentBranch(session)
+  const isBeyond = (marker: Marker): boolean => Math.sign(cursorOfMarker(trace, marker).ordinal - ordinal) === by
+  return (by === 1 ? markers.find(isBeyond) : markers.findLast(isBeyond)) ?? null
 }
 
 /** Merges two lists with one marker for each record; names of the second list win. */

@@ -29,12 +29,8 @@ export interface ClusterStatus {
   readonly agents: readonly string[]
 }
 
-function directionKey([from, to]: readonly [string, string]): string {
+function directionKey([from, to]: readonly string[]): string {
   return `${from}>${to}`
-}
-
-function bothDirections([a, b]: readonly [string, string]): readonly string[] {
-  return [directionKey([a, b]), directionKey([b, a])]
 }
 
 /** State of the cluster at the end of the cursor's millisecond, where a new action would be inserted. */
@@ -92,6 +88,7 @@ function agentNoEffectReason(draft: ActionDraft, status: ClusterStatus): NoEffec
 /** Reason why an action would have no effect now, or null. */
 export function noEffectReason(draft: ActionDraft, status: ClusterStatus): NoEffectReason | null {
   const { down, cut } = status
+  const isCut = (direction: readonly string[]): boolean => cut.has(directionKey(direction))
   switch (draft.do) {
     case 'crashMaster':
       return down.has('master') ? 'isDown' : null
@@ -102,11 +99,10 @@ export function noEffectReason(draft: ActionDraft, status: ClusterStatus): NoEff
     case 'restartScheduler':
       return down.has(draft.framework) || draft.takeover === true ? null : 'isUp'
     case 'healLink':
-      return bothDirections(draft.between).some((direction) => cut.has(direction)) ? null : 'isWhole'
+      return [draft.between, draft.between.toReversed()].some(isCut) ? null : 'isWhole'
     default: {
       const directions = blockedDirections(draft)
-      const isCut = directions.length > 0 && directions.every((direction) => cut.has(directionKey(direction)))
-      return isCut ? 'isCut' : agentNoEffectReason(draft, status)
+      return directions.length > 0 && directions.every(isCut) ? 'isCut' : agentNoEffectReason(draft, status)
     }
   }
 }

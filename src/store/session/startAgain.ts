@@ -9,7 +9,7 @@ import { currentBranch, type Session } from './session.ts'
 function openedDocument(session: Session): ScenarioDocument {
   const { undo, document } = session.branches[session.branchIds[0] ?? ''] ?? currentBranch(session)
   const beforeEdits = undo[0] ?? document
-  return builtIn(session.base ?? '') ?? beforeEdits
+  return builtIn(session.base) ?? beforeEdits
 }
 
 export function startAgain(app: App): void {
@@ -17,7 +17,7 @@ export function startAgain(app: App): void {
   const { lesson, part } = panels.getState()
   // In a lesson's goal, restart at the symptom that the learner has to fix.
   if (lesson?.parts[part]?.goal)
-    return void import('../learning/challenge.ts').then(({ retryChallenge: retry }) => retry(app, lesson))
+    return void import('../learning/challenge.ts').then(({ retryChallenge }) => retryChallenge(app, lesson))
   const session = store.getState()
   const { id, name, document } = currentBranch(session)
   const opened = openedDocument(session)

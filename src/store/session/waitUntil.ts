@@ -25,7 +25,7 @@ export function waitUntil(
   intents.setPlaying(false)
   if (hasActionsBetween || isLive(store.getState())) intents.branchHere(name)
   if (hasActionsBetween || isTooShort) {
-    const lastActionMs = hasActionsBetween ? 0 : (actions.map(({ atMs = 0 }) => atMs).sort((a, b) => b - a)[0] ?? 0)
+    const lastActionMs = hasActionsBetween ? 0 : actions.reduce((last, { atMs = 0 }) => Math.max(last, atMs), 0)
     const changed = {
       ...document,
       ...(hasActionsBetween && { actions: actions.filter(({ atMs = 0 }) => atMs <= fromMs) }),

@@ -6,15 +6,8 @@
 import type { Halt } from '#model/protocol.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { SessionWriter } from './sessionWriter.ts'
-import { type Branch, type Cursor, isReplaying, type Session } from './session.ts'
+import { type Branch, type Cursor, isReplaying } from './session.ts'
 import type { SimHandlers } from '../simulator/simClient.ts'
-
-function withBranchChange(session: Session, run: string, change: Partial<Branch>): Partial<Session> {
-  const branch = session.branches[run]
-  return branch
-    ? { branches: { ...session.branches, [run]: { ...branch, ...change, revision: branch.revision + 1 } } }
-    : {}
-}
 
 /** Infinity for a record beyond the end of the trace. */
 function timeOfRecord(trace: TraceStore, ordinal: number): number {
@@ -42,7 +35,7 @@ export function makeWorkerHandlers(writer: SessionWriter): SimHandlers {
       if (!branch) return
       branch.trace.truncate(records, strings)
       // The truncated records no longer count as seen, so they do not make the next edit create a branch.
-      writer.set(withBranchChange(writer.session, run, { halted: null, seen: Math.min(branch.seen, records - 1) }))
+      writer.setBranch(run, { halted: null, seen: Math.min(branch.seen, records - 1), revision: branch.revision + 1 })
     },
     // `onProgress` follows each chunk immediately and changes the session once for both.
     onChunk: (run, chunk) => writer.session.branches[run]?.trace.append(chunk),
@@ -67,15 +60,15 @@ export function makeWorkerHandlers(writer: SessionWriter): SimHandlers {
 }
 
 function onProgress(writer: SessionWriter, run: string, simulatedUntilMs: number, halted: Halt | null): void {
-  if (!writer.session.branches[run]) return
-  const change = withBranchChange(writer.session, run, { simulatedUntilMs, halted })
-  if (run !== writer.session.current) return writer.set(change)
-  const branch = change.branches?.[run] as Branch
+  const { branches, current, cursor } = writer.session
+  const before = branches[run]
+  if (!before) return
+  const branch = { ...before, simulatedUntilMs, halted, revision: before.revision + 1 }
+  if (run !== current) return writer.setBranch(run, branch)
   const opening = writer.session.opening && branch.trace.count === 0
-  const { cursor } = writer.session
   // While the run replays up to a link's record, the cursor may have only that record and no time.
   const aligned = isReplaying(writer.session) ? cursor : alignCursor(branch, cursor)
-  writer.set({ ...change, opening, cursor: aligned })
+  writer.set({ branches: { ...branches, [run]: branch }, opening, cursor: aligned })
   if (aligned !== cursor && aligned.ordinal > branch.seen) writer.setBranch(run, { seen: aligned.ordinal })
   writer.lookAhead.onWorkerProgress()
 }

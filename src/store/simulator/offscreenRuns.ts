@@ -9,28 +9,34 @@ import { TraceStore } from '#model/trace/store.ts'
 /** By default, longer runs are cut after this number of records. */
 const MAX_RECORDS = 20_000
 
-interface PendingRun {
-  readonly trace: TraceStore
-  readonly records: number
-  readonly done: (trace: TraceStore | null) => void
-}
-
 export class OffscreenRuns {
   private readonly worker: Worker
-  private readonly pendingRuns = new Map<string, PendingRun>()
+  /** The handler of each unfinished run's messages. */
+  private readonly handlers = new Map<string, (message: FromWorker) => void>()
   private count = 0
 
   constructor(makeWorker: () => Worker) {
     this.worker = makeWorker()
-    this.worker.onmessage = (event: MessageEvent<FromWorker>) => this.onMessage(event.data)
+    this.worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
+      if ('run' in data) this.handlers.get(data.run)?.(data)
+    }
   }
 
   /** Returns the complete trace once the run has ended, or null if the scenario cannot be run. */
   run(document: ScenarioDocument, records = MAX_RECORDS): Promise<TraceStore | null> {
     this.count += 1
     const run = `side-${this.count}`
-    return new Promise((done) => {
-      this.pendingRuns.set(run, { trace: new TraceStore(), records, done })
+    const trace = new TraceStore()
+    return new Promise((resolve) => {
+      this.handlers.set(run, (message) => {
+        if (message.type === 'reset') return trace.truncate(message.records, message.strings)
+        if (message.type === 'chunk') return trace.append(message.chunk)
+        const hasFailed = message.type !== 'progress'
+        if (!hasFailed && message.halted === null && message.records < records) return
+        this.handlers.delete(run)
+        this.post({ type: 'close', run })
+        resolve(hasFailed ? null : trace)
+      })
       // The first version (`epoch`) of a new run, which reuses no records (`have`) of another run (`from`).
       this.post({ type: 'open', run, epoch: 1, text: printScenario(document), from: null, have: 0 })
       this.post({ type: 'goal', run, untilMs: Number.MAX_SAFE_INTEGER, records })
@@ -40,27 +46,10 @@ export class OffscreenRuns {
   /** Ends the worker and drops pending runs. */
   stop(): void {
     this.worker.terminate()
-    this.pendingRuns.clear()
+    this.handlers.clear()
   }
 
   private post(message: ToWorker): void {
     this.worker.postMessage(message)
-  }
-
-  private onMessage(message: FromWorker): void {
-    if (!('run' in message)) return
-    const pending = this.pendingRuns.get(message.run)
-    if (!pending) return
-    if (message.type === 'reset') pending.trace.truncate(message.records, message.strings)
-    else if (message.type === 'chunk') pending.trace.append(message.chunk)
-    else if (message.type === 'progress') {
-      if (message.halted !== null || message.records >= pending.records) this.end(message.run, pending, pending.trace)
-    } else this.end(message.run, pending, null)
-  }
-
-  private end(run: string, { done }: PendingRun, trace: TraceStore | null): void {
-    this.pendingRuns.delete(run)
-    this.post({ type: 'close', run })
-    done(trace)
   }
 }

@@ -229,8 +229,7 @@ export class SimClient {
     if (this.isAwaitingPong) return
     this.isAwaitingPong = true
     this.silentMs = 0
-    this.lastRequestId += 1
-    this.post({ type: 'ping', n: this.lastRequestId })
+    this.post({ type: 'ping', n: 0 })
   }
 
   private onMessage(message: FromWorker): void {

@@ -40,11 +40,8 @@ function batchSize(total: number, workers: number): number {
   return Math.max(1, Math.min(maxSize, MAX_SEEDS_ASKED, Math.floor(total / (workers * batchesPerWorker))))
 }
 
-function recordAnswer(
-  found: SweepFindings,
-  hitGroups: Map<string, HitGroup>,
-  { tried, impossible, hits }: TrialsAnswer,
-): SweepFindings {
+function withAnswer(found: SweepFindings, { tried, impossible, hits }: TrialsAnswer): SweepFindings {
+  const hitGroups = new Map(found.hitGroups.map((group) => [group.hit.likeness, group]))
   for (const hit of hits) {
     const known = hitGroups.get(hit.likeness)
     const first = known && known.hit.seed < hit.seed ? known.hit : hit
@@ -70,7 +67,6 @@ export async function sweep(
   const text = printScenario(withEnd(document))
   const total = to - from + 1
   const size = batchSize(total, workers)
-  const hitGroups = new Map<string, HitGroup>()
   let found: SweepFindings = { tried: 0, total, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
   let nextSeed = from
   const work = async (): Promise<void> => {
@@ -88,9 +84,7 @@ export async function sweep(
       for (const seed of seeds) await tryAll([seed])
       return
     }
-    found = reply.ok
-      ? recordAnswer(found, hitGroups, reply.answer)
-      : { ...found, tried: found.tried + 1, failed: found.failed + 1 }
+    found = reply.ok ? withAnswer(found, reply.answer) : { ...found, tried: found.tried + 1, failed: found.failed + 1 }
     onProgress(found)
   }
   await Promise.all(Array.from({ length: workers }, work))

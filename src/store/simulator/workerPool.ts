@@ -85,15 +85,10 @@ export class WorkerPool {
 
   private newSlot(): Slot | null {
     if (this.slots.length >= this.size) return null
-    const slot: Slot = { worker: this.makeWorker(), job: null, missedPings: 0 }
+    const worker = this.makeWorker()
+    const slot: Slot = { worker, job: null, missedPings: 0 }
     this.slots.push(slot)
-    this.listen(slot)
     this.timer ??= setInterval(() => this.watchdogTick(), PING_MS)
-    return slot
-  }
-
-  private listen(slot: Slot): void {
-    const { worker } = slot
     worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
       slot.missedPings = 0
       if (data.type === 'part') slot.job?.onPartialAnswer?.(data.answer)
@@ -105,6 +100,7 @@ export class WorkerPool {
     }
     worker.onerror = () => this.discard(slot)
     worker.onmessageerror = () => this.discard(slot)
+    return slot
   }
 
   /** Ends a failed worker and retries its question. `dispatch` starts another worker only if a question waits. */
