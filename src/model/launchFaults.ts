@@ -1,4 +1,4 @@
-/** The `failLaunches` actions that are in force, and their effect on one launch. */
+/** Injected launch faults: a scenario's `failLaunches` action is in force until a `repairLaunches` covers its scope. */
 import {
   CONTAINER_STEPS,
   DEFAULT_EXIT_AFTER_MS,
@@ -13,7 +13,7 @@ type Repair = ActionOf<'repairLaunches'>
 /** An absent key stands for all agents, or for all apps. */
 type Scope = Pick<Repair, 'agent' | 'app'>
 
-/** Read on every launch. `length` detects a stale entry: the live cluster appends to its list of actions. */
+/** Every launch reads the faults. `length` detects a stale entry: a running simulation can append actions. */
 const CACHE = new WeakMap<readonly Action[], { length: number; actions: readonly (LaunchFault | Repair)[] }>()
 
 function faultActions(all: readonly Action[]): readonly (LaunchFault | Repair)[] {
@@ -33,7 +33,7 @@ export function scopeIncludes(
   return scope.app === undefined || (app !== undefined && canonicalPath(scope.app) === canonicalPath(app))
 }
 
-/** Faults in force at a time. With `before`, that action and later ones do not count. */
+/** Faults in force at a time; `actions` are sorted by time. With `before`, that action and later ones do not count. */
 export function launchFaultsAt(actions: readonly Action[], atMs: number, before?: Action): readonly LaunchFault[] {
   let faults: LaunchFault[] = []
   for (const action of faultActions(actions)) {
@@ -45,7 +45,7 @@ export function launchFaultsAt(actions: readonly Action[], atMs: number, before?
 }
 
 export interface FailingLaunch extends LaunchFailures {
-  /** Whether the image itself is broken, so that a copy on the agent does not help. */
+  /** Whether the pull fails because of the app rather than the agent, so that a cached image does not help. */
   readonly isImageBroken: boolean
 }
 

@@ -1,4 +1,4 @@
-/** The worker's answers about one offer: why the allocator chose its framework and its agent, and questions for the quiz. */
+/** Results from the simulation worker: why the allocator made an offer, and decisions for the user to predict. */
 import type { Grant } from './trace/records.ts'
 
 export interface SorterPosition {
@@ -19,7 +19,7 @@ export interface WhyOffer extends Grant {
 }
 
 export interface WhyFramework extends WhyOffer {
-  /** Order of the sorters before the grant, empty for a single framework: the frameworks before `framework` were considered first. */
+  /** The DRF order just before this offer; empty if there is only one framework. */
   readonly order: readonly SorterPosition[]
   /** Frameworks that were skipped on this agent, with the check that refused them. */
   readonly passedOver: readonly { readonly framework: string; readonly role: string; readonly reason: string }[]
@@ -27,7 +27,7 @@ export interface WhyFramework extends WhyOffer {
 
 export interface WhyAgent extends WhyOffer {
   /**
-   * Other agents in the same run: resources granted to the framework, or the check that refused; both null if the
+   * Other agents in this allocation: resources granted to the framework, or the check that refused; both null if the
    * agent was not considered for it.
    */
   readonly others: readonly {
@@ -40,7 +40,7 @@ export interface WhyAgent extends WhyOffer {
 /** A moment at which the allocator chooses a framework for an agent, or a framework answers an offer. */
 export interface Decision {
   readonly kind: 'framework' | 'answer'
-  /** Record before which the run stops for the question. */
+  /** Index of the trace record before which playback stops to ask the user. */
   readonly ordinal: number
   /** Virtual ms. */
   readonly at: number

@@ -12,7 +12,7 @@ export function not(set: CharSet): CharSet {
 
 /** The set with both cases of its ASCII letters: Java's `(?i)` does not fold other letters. */
 export function caseInsensitive(set: CharSet): CharSet {
-  return (code) => set(code) || (ASCII_LETTER(code) && set(code ^ 32))
+  return (code) => set(code) || (ASCII_LETTER(code) && set(code ^ 32)) // Flipping bit 5 swaps the case.
 }
 
 function matching(expression: RegExp): CharSet {

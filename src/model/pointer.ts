@@ -35,7 +35,7 @@ export function valueAt(root: unknown, parts: readonly string[]): unknown {
   let value = root
   for (const part of parts) {
     if (Array.isArray(value)) {
-      const index = indexOf(value, part, false)
+      const index = indexOf(value, part, /* allowsAppend */ false)
       if (index === null) return undefined
       value = value[index]
     } else if (isPlainObject(value) && Object.hasOwn(value, part)) value = value[part]

@@ -40,8 +40,8 @@ export type Halt = 'until' | 'quiet' | 'budget'
 
 export type FromWorker =
   /**
-   * Truncates the page's trace to this number of records and interned strings; the next chunks are appended there. Until then the
-   * page keeps its copy.
+   * Truncates the page's trace to this number of records and interned strings; the next chunks are appended there.
+   * Until then the page keeps its copy.
    */
   | (OfEpoch & { readonly type: 'reset'; readonly records: number; readonly strings: number })
   | (OfEpoch & { readonly type: 'chunk'; readonly chunk: TraceChunk })

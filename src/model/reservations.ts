@@ -27,12 +27,14 @@ export function withoutLabels(resources: Resources): Resources {
 export function restoreLabels(taken: Resources, offered: Resources): Resources {
   if (offered.every(({ labels }) => labels === undefined)) return taken
   let wanted = taken
-  return offered.flatMap(({ labels, ...entry }) => {
+  const restored: Resource[] = []
+  for (const { labels, ...entry } of offered) {
     // a − (a − b) is the intersection of a and b.
     const part = subtractResources([entry], subtractResources([entry], wanted))
     wanted = subtractResources(wanted, part)
-    return labels === undefined ? part : part.map((one) => ({ ...one, labels }))
-  })
+    for (const resource of part) restored.push(labels === undefined ? resource : { ...resource, labels })
+  }
+  return restored
 }
 
 export interface ReservedAmounts {

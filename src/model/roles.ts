@@ -4,7 +4,7 @@
 const PREFIXED = ['driver', 'observer', 'updates', 'execdriver', 'executor', 'task', 'daemon', 'process'] as const
 const PREFIXES = PREFIXED.map((role) => [`${role}:`, role] as const)
 
-/** Kind of component, derived from ids such as `driver:F` or `updates:A`. */
+/** Kind of component, derived from ids such as `driver:FRAMEWORK` or `updates:AGENT` (the status update manager). */
 export type Role = 'client' | 'master' | 'allocator' | 'registry' | 'scheduler' | 'agent' | (typeof PREFIXED)[number]
 
 /** Role of a component's id. Ids of agents and frameworks are arbitrary; `isAgent` distinguishes them. */
@@ -14,13 +14,13 @@ export function roleOf(id: string, isAgent: (id: string) => boolean): Role {
   return isAgent(id) ? 'agent' : 'scheduler'
 }
 
-/** Component whose state contains the machine `id`: `master` for `master/offer:O1`. Null for a component. */
+/** The component that owns a nested state machine: `master` for `master/offer:O1`. Null for a component. */
 export function ownerOf(id: string): string | null {
   const slash = id.indexOf('/')
   return slash < 0 ? null : id.slice(0, slash)
 }
 
-/** Agent on which a component runs, or null. Covers `execdriver:ID@A`; `observer:A` runs in the master. */
+/** Agent on which a component runs, or null. Covers `execdriver:ID@AGENT`; `observer:AGENT` runs in the master. */
 export function agentOf(id: string): string | null {
   if (id.startsWith('updates:') || id.startsWith('daemon:')) return id.slice(id.indexOf(':') + 1)
   // A task's id may contain any character except a slash, so `task:ID` names no agent.

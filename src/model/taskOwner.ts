@@ -9,14 +9,16 @@ import type { FrameworkSpec } from './scenario/types.ts'
 const BCS_TASK = /^(\d{19})\.\d+\.(\d+\.([^.]+)\..*)$/
 /** `INDEX.NAME.NAMESPACE.CLUSTER.TIME`: a taskgroup and its executor. */
 const BCS_GROUP = /^\d+\.([^.]+)\..*\.\d{19}$/
+/** `SAFE_PATH.instance-UUID` and `instance-SAFE_PATH.UUID`. The safe path of `/prod/web` is `prod_web`. */
 const MARATHON_INSTANCE = /^(.+)\.(?:instance|marathon)-[0-9a-f-]{36}$/
 const POD_EXECUTOR = /^instance-(.+)\.[0-9a-f-]{36}$/
 
 /** Null for an id of another form. With `kind`, only the form of that kind of framework counts. */
 export function ownerOfTaskId(id: string, kind?: FrameworkSpec['kind']): TaskName | null {
-  const name = (kind ?? 'marathon') === 'marathon' ? (parseTaskId(id) ?? parsePodTaskId(id)) : null
-  if (name) return name
-  const [, time, group, app] = ((kind ?? 'bcs') === 'bcs' && BCS_TASK.exec(id)) || []
+  const mayBe = (candidate: FrameworkSpec['kind']) => (kind ?? candidate) === candidate
+  const marathonName = mayBe('marathon') ? (parseTaskId(id) ?? parsePodTaskId(id)) : null
+  if (marathonName || !mayBe('bcs')) return marathonName
+  const [, time, group, app] = BCS_TASK.exec(id) ?? []
   return app === undefined ? null : { app, instance: `${group}.${time}`, incarnation: 1 }
 }
 

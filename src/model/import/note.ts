@@ -41,7 +41,7 @@ export interface Note {
 }
 
 /** Notes about tasks and agents, of which a dump can have thousands. They list at most `FIRST_FEW` names. */
-const COUNTED: ReadonlySet<NoteKey> = new Set([
+const BULK_NOTES: ReadonlySet<NoteKey> = new Set([
   'taskTooLarge',
   'taskUnreadable',
   'taskWithoutAgent',
@@ -49,8 +49,13 @@ const COUNTED: ReadonlySet<NoteKey> = new Set([
   'usedWithoutTasks',
 ])
 const FIRST_FEW = 3
-/** A diagnostics bundle has thousands of logs. */
+/** Maximum names in the note about unneeded files: a diagnostics bundle has thousands of logs. */
 const MAX_UNNEEDED = 50
+
+function maxNamesOf(key: NoteKey): number {
+  if (BULK_NOTES.has(key)) return FIRST_FEW
+  return key === 'unneeded' ? MAX_UNNEEDED : Infinity
+}
 
 /** The first names, followed by the number of the others. */
 export function abbreviateNames(names: readonly string[], max: number): string {
@@ -67,8 +72,8 @@ export class Notes {
 
   all(maxNames = Infinity): readonly Note[] {
     return [...this.#names].map(([key, names]) => {
-      const max = COUNTED.has(key) ? FIRST_FEW : key === 'unneeded' ? MAX_UNNEEDED : Infinity
-      return { key, params: { count: names.length, names: abbreviateNames(names, Math.min(max, maxNames)) } }
+      const max = Math.min(maxNamesOf(key), maxNames)
+      return { key, params: { count: names.length, names: abbreviateNames(names, max) } }
     })
   }
 }

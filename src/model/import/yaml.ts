@@ -1,4 +1,4 @@
-/** Converts YAML to JSON text, so that everything else reads one format. Loaded with the first YAML file. */
+/** Converts YAML to JSON text, so that everything else reads one format. This module is loaded on demand. */
 import { isNode, parseAllDocuments } from 'yaml'
 import { UnreadableFile } from './input.ts'
 import { lineNumberAt, pathAt } from './places.ts'
@@ -21,10 +21,10 @@ function withPlainSpaces(yaml: string): string {
 export function yamlAsJson(given: string): Converted {
   const yaml = withPlainSpaces(given)
   // Without `prettyErrors` a message does not quote the file.
-  const all = parseAllDocuments(yaml, { merge: true, prettyErrors: false, logLevel: 'silent' })
-  const [error] = all.flatMap(({ errors }) => errors)
+  const parsed = parseAllDocuments(yaml, { merge: true, prettyErrors: false, logLevel: 'silent' })
+  const [error] = parsed.flatMap(({ errors }) => errors)
   if (error) throw new UnreadableFile({ why: 'yaml', line: lineNumberAt(yaml, error.pos[0]), error: error.message })
-  const documents = all.filter(({ contents }) => contents && contents.range[1] > contents.range[0])
+  const documents = parsed.filter(({ contents }) => contents && contents.range[1] > contents.range[0])
   const isList = documents.length !== 1
   let text: string
   try {
@@ -35,9 +35,10 @@ export function yamlAsJson(given: string): Converted {
   }
   const lineAt = (offset: number): number => {
     const path = [...pathAt(text, offset)]
-    const own = documents[isList ? Number(path.shift()) : 0]
-    for (let length = path.length; own && length >= 0; length -= 1) {
-      const node = own.getIn(path.slice(0, length), true)
+    const source = documents[isList ? Number(path.shift()) : 0]
+    // A value that came from an alias has no node of its own, so fall back to the nearest ancestor.
+    for (let length = path.length; source && length >= 0; length -= 1) {
+      const node = source.getIn(path.slice(0, length), /* keepScalar */ true)
       if (isNode(node) && node.range) return lineNumberAt(yaml, node.range[0])
     }
     return 1

@@ -33,6 +33,7 @@ function checkAction(action: LessonAction, path: string, issues: Issues): void {
   read(ACTION, { ...action, atMs: 0 }, path, issues)
 }
 
+/** A `row` subject selects a trace record either by a pattern (`match`) or by its index (`ordinal`), not by both. */
 function checkSubjects({ subject, subjects = [] }: HasSubjects, path: string, issues: Issues): void {
   const byPath = [['subject', subject] as const, ...subjects.map((one, n) => [`subjects/${n}`, one] as const)]
   for (const [key, one] of byPath) {
@@ -63,7 +64,7 @@ function checkPart({ moment, question, task, goal, ...part }: Part, path: string
 export function checkLesson({ scenario, parts, review = [] }: LessonDocument, issues: Issues): void {
   for (const [n, part] of parts.entries()) checkPart(part, `/parts/${n}`, issues)
   for (const [n, question] of review.entries()) checkQuestion(question, `/review/${n}`, issues)
-  if (typeof scenario === 'string') return
+  if (typeof scenario === 'string') return // The id of a built-in scenario.
   const parsed = readScenario(scenario)
   if (parsed.ok) return
   for (const { path, message, cause } of parsed.error) {

@@ -11,17 +11,17 @@ const START_MS = 1000
  */
 export function appliedFromStart(document: ScenarioDocument, original: ScenarioDocument): ScenarioDocument | null {
   const all = document.actions ?? []
-  const isOriginal = (step: Action): boolean => (original.actions ?? []).some((own) => sameJson(own, step))
-  const submitted = new Set(all.flatMap((step) => (step.do === 'submitApp' ? [step.app['id']] : [])))
-  const isMerged = (step: Action): step is ActionOf<'updateApp'> =>
-    step.do === 'updateApp' && !isOriginal(step) && submitted.has(step.app['id'])
+  const isOriginal = (action: Action): boolean => (original.actions ?? []).some((own) => sameJson(own, action))
+  const submitted = new Set(all.flatMap((action) => (action.do === 'submitApp' ? [action.app['id']] : [])))
+  const isMerged = (action: Action): action is ActionOf<'updateApp'> =>
+    action.do === 'updateApp' && !isOriginal(action) && submitted.has(action.app['id'])
   const updates = all.filter(isMerged).map(({ app }) => app)
   const actions = all
-    .filter((step) => !isMerged(step))
-    .map((step): Action => {
-      if (step.do === 'submitApp')
-        return { ...step, app: Object.assign({}, step.app, ...updates.filter(({ id }) => id === step.app['id'])) }
-      return isOriginal(step) ? step : { ...step, atMs: Math.min(step.atMs ?? 0, START_MS) }
+    .filter((action) => !isMerged(action))
+    .map((action): Action => {
+      if (action.do === 'submitApp')
+        return { ...action, app: Object.assign({}, action.app, ...updates.filter(({ id }) => id === action.app['id'])) }
+      return isOriginal(action) ? action : { ...action, atMs: Math.min(action.atMs ?? 0, START_MS) }
     })
   return sameJson(actions, all) ? null : { ...document, actions }
 }

@@ -5,7 +5,7 @@
 import type { WrittenKeys } from '../scenario/shape.ts'
 import type { GOAL_KEYS } from './goalShape.ts'
 
-/** A state must hold this long, counted from when it is reached or from the scenario's last event, if later. */
+/** A goal's target state must hold this long after it is reached, and after the scenario's last event. */
 export const HOLD_MS = 180_000
 /** Without a deadline, a state must be reached this long after the last event at the latest. */
 export const SETTLE_MS = 300_000
@@ -47,7 +47,7 @@ export function goalItems({ conditions, rules = [], allow = [] }: Goal): readonl
   return [...conditions, ...rules, ...SHORTCUTS.filter((kind) => !allow.includes(kind)).map((kind) => ({ kind }))]
 }
 
-/** What the judge found about an item; each kind has a sentence on the page. */
+/** Why an item is met or not; each kind has a sentence on the page. */
 export type Finding =
   /** The state holds from `atMs` on, in time or too late. */
   | { readonly is: 'reached' | 'late'; readonly atMs: number }

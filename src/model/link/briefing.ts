@@ -1,4 +1,4 @@
-/** Parses a link's briefing: the title, note and question from its author, and the record where playback stops. */
+/** Parses a share link's briefing: its author's title, note and question, and the record where playback stops. */
 import type { Params } from './fragment.ts'
 import { type LinkBriefing, type LinkPosition, UNTIMED } from './types.ts'
 
@@ -15,7 +15,7 @@ export function sanitizeLinkText(text: string, maxLength: number, hasLines = fal
   return cleaned.length <= maxLength ? cleaned : [...cleaned].slice(0, maxLength).join('').trimEnd()
 }
 
-/** Parses `ORDINAL@MS:NAME` (`240@9004:OFFERS`), or a plain ordinal written by hand. */
+/** Parses a trace record's index, time in ms and name (`240@9004:OFFERS`), or only its index (`240`). */
 function readUntil(text: string | undefined): LinkPosition | null {
   const match = /^(\d{1,9})(?:@(\d{1,12}):(.{0,200}))?$/.exec(text ?? '')
   if (!match) return null
@@ -27,7 +27,7 @@ function readUntil(text: string | undefined): LinkPosition | null {
 export function readBriefing({ title = '', note = '', ask = '', to }: Params): LinkBriefing | null {
   const briefing = {
     title: sanitizeLinkText(title, MAX_BRIEFING_LENGTHS.title),
-    note: sanitizeLinkText(note, MAX_BRIEFING_LENGTHS.note, true),
+    note: sanitizeLinkText(note, MAX_BRIEFING_LENGTHS.note, /* hasLines */ true),
     question: sanitizeLinkText(ask, MAX_BRIEFING_LENGTHS.question),
     until: readUntil(to),
   }

@@ -1,4 +1,7 @@
-/** Encodes the second branch of a comparison in a link: both branch names, then a patch against the link's scenario. */
+/**
+ * Encodes a comparison of two variants (branches) of a scenario in a share link. The link already has one branch, so
+ * the other is stored as a patch against it: `[ownName, otherName, ...patchOperations]`.
+ */
 import { type Result, err, ok } from '#base/result.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { readScenario } from '../scenario/parse.ts'
@@ -26,7 +29,7 @@ function nameIn(value: unknown): string | null {
   return typeof value === 'string' ? value.slice(0, MAX_NAME_LENGTH) : null
 }
 
-/** Decodes the compared branch, or returns the error in the link's key. */
+/** The inverse of `packedCompared`. Validates the patched scenario. */
 export async function readCompared(
   document: ScenarioDocument,
   packed: string,
@@ -40,10 +43,10 @@ export async function readCompared(
   const unpacked = packed.length > MAX_PACKED_LENGTH ? null : await unpack(packed, 'changes', inflate)
   if (!unpacked?.ok) return fail(unpacked?.error.message ?? 'it is too long')
   if (!Array.isArray(unpacked.value)) return fail('it is no list')
-  const [ownName, name, ...rest] = unpacked.value as readonly unknown[]
-  const patched = withPackedChanges(document, rest)
+  const [ownName, otherName, ...operations] = unpacked.value as readonly unknown[]
+  const patched = withPackedChanges(document, operations)
   if (!patched.ok) return fail(patched.error.message, { cause: patched.error.cause })
   const read = readScenario(patched.value)
   if (!read.ok) return fail(read.error.map(({ path, message }) => `${path} ${message}`).join('; '))
-  return ok({ document: read.value.document, names: [nameIn(ownName), nameIn(name)] })
+  return ok({ document: read.value.document, names: [nameIn(ownName), nameIn(otherName)] })
 }

@@ -13,11 +13,11 @@ export interface RawLink {
 }
 
 /** Lone surrogates, which have no encoding. */
-const LONE = /\p{Cs}/gu
+const LONE_SURROGATES = /\p{Cs}/gu
 
-/** `encodeURIComponent`, except for characters that are allowed in a fragment and easier to read unencoded. */
+/** `encodeURIComponent`, except for `: / , @ ~`, which are allowed in a fragment and easier to read unencoded. */
 function encoded(text: string): string {
-  return encodeURIComponent(text.replace(LONE, '\ufffd')).replace(/%(3A|2F|2C|40|7E)/g, (hex) =>
+  return encodeURIComponent(text.replace(LONE_SURROGATES, '\ufffd')).replace(/%(3A|2F|2C|40|7E)/g, (hex) =>
     decodeURIComponent(hex),
   )
 }

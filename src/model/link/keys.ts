@@ -49,6 +49,7 @@ export function viewParams(settings: LinkView): Params {
   return paramsOf({ depth, lang, view, ts: timeScale, sel: selection, hide, follow, m: markers || undefined })
 }
 
+/** The inverse of `viewParams`; appends invalid values to `problems`. `depth` is the level of detail, 1 to 3. */
 export function readView(params: Params, problems: LinkProblem[]): LinkView {
   const { depth, lang, view, ts, sel, hide, follow, m } = params
   const isValidDepth = depth === '1' || depth === '2' || depth === '3'

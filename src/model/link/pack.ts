@@ -17,14 +17,15 @@ export async function pack(value: unknown, deflate: Deflate): Promise<Result<str
   return packed.length > MAX_PACKED ? err(linkProblem('tooLarge', 'scenario', tooLarge)) : ok(toBase64url(packed))
 }
 
-/** Unpacks a JSON value. `what` names the part of the link in error texts. */
+/** Unpacks a JSON value. `what` names the part of the link in errors. `inflate` throws a RangeError at its limit. */
 export async function unpack(
   data: string,
   what: 'scenario' | 'changes',
   inflate: Inflate,
 ): Promise<Result<unknown, LinkProblem>> {
   const part = what === 'scenario' ? 'the scenario in this link is' : 'the changes in this link are'
-  if (data.length > (MAX_PACKED / 3) * 4 + 4) return err(linkProblem('tooLarge', what, `${part} longer than 64 kB`))
+  const maxBase64Length = (MAX_PACKED / 3) * 4 + 4
+  if (data.length > maxBase64Length) return err(linkProblem('tooLarge', what, `${part} longer than 64 kB`))
   const packed = fromBase64url(data)
   if (packed === null)
     return err(linkProblem('letters', what, `${part} not base64url: cut short or changed on the way`))

@@ -19,12 +19,13 @@ const JSON_START = /^\s*(?:\[\s*)?\{\s*["/}]/
 const JSON_LOG = /^.{0,4000}"(?:eventType|log|MESSAGE|@timestamp)"/
 const YAML_KEY = /^[ -]{0,20}(?:id|agents|apps): /m
 
+/** Whether the line matches a known cause of failure, or a known event that does not merely confirm a cause. */
 function isKnownLine(line: string): boolean {
   const { step, cause } = matchLine(line) ?? {}
   return Boolean(cause ?? (step && step.rule.kind !== 'confirmation'))
 }
 
-/** A JSON or YAML document that quotes log lines is no log, unless `mayFollowDocument`, as in a mail or an issue. */
+/** Rejects JSON or YAML that quotes log lines. With `mayFollowDocument` (a mail, an issue), a log may come after it. */
 export function looksLikeLog(text: string, { mayFollowDocument = false } = {}): boolean {
   const head = text.slice(0, SAMPLE_LENGTH)
   const isJsonDocument = JSON_START.test(head) && !JSON_LOG.test(head.trimStart())

@@ -6,12 +6,12 @@ export interface Shortage {
   readonly offered: string
 }
 
-/** Whether the lines after an entry are its offer. */
+/** Whether a log line starts to print an offer, which then continues on the following lines. */
 export const quotesOffer = (text: string): boolean => text.includes(') : id {')
 
 /**
  * The first resource of which the offer has too little. `(need cpus=1.0, mem=6144.0 …) : id { … name: "mem" … value:
- * 2900.0` gives mem. The amounts of different roles do not add up in that version.
+ * 2900.0` gives mem. Those versions do not add up the amounts of different roles, so the largest one counts.
  */
 export function findOfferShortage(text: string): Shortage | null {
   for (const [, resource = '', needed = ''] of text.matchAll(/\b(cpus|mem|disk)=([\d.]+)/g)) {

@@ -31,7 +31,7 @@ export class TaskTable {
   add(idInLog: string, entry: LogEntry): LoggedTask | null {
     this.hasOverflowed = this.byId.size >= MAX_TASKS
     if (this.hasOverflowed) return null
-    const id = copyOutOfChunk(idInLog)
+    const id = copyOutOfChunk(idInLog) // A substring would keep the whole chunk of log text in memory.
     const [app, firstLine] = [appOfMarathonId(id), entry.toLine()]
     const task = { id, app, firstLine, steps: {}, updates: [], lastState: null, finding: null, isKilled: false }
     this.byId.set(id, task)
@@ -39,6 +39,7 @@ export class TaskTable {
     return task
   }
 
+  /** A command executor has its task's id, so `byId` already finds that task. */
   setExecutor(task: LoggedTask, executor: string): void {
     if (executor !== task.id) getOrAdd(this.byExecutor, copyOutOfChunk(executor), () => new Set()).add(task)
   }

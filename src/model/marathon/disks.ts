@@ -6,21 +6,22 @@ import type { PersistentVolume } from './shape.ts'
 /** As in an app's document, where the optional keys may be absent. */
 export type DiskNeed = Pick<PersistentVolume, 'type' | 'size'> & Partial<PersistentVolume>
 
-/** Source: VolumeConstraints.scala. Simulated disks have no profiles. */
+/** `source` is e.g. `MOUNT:/mnt/a`. A disk with labels is reserved; none has a profile. See VolumeConstraints.scala. */
 function isSuitableDisk(
   { type, constraints = [], profileName = null }: DiskNeed,
   { name, source = '', labels }: Resource,
 ): boolean {
   const prefix = `${type.toUpperCase()}:`
   if (name !== 'disk' || !source.startsWith(prefix) || labels !== undefined || profileName !== null) return false
+  // Reuses the placement constraints: the disk poses as an agent with a `path` attribute and no placed instances.
   const attributes = { path: { kind: 'text', value: source.slice(prefix.length) } } as const
   const site = { hostname: '', region: null, zone: null, attributes }
-  return prepareConstraints(constraints).every((constraint) => meetsConstraint(constraint, site, [], 1))
+  return prepareConstraints(constraints).every((constraint) => meetsConstraint(constraint, site, [], /* instances */ 1))
 }
 
 /** A mount disk is taken whole. Of several path disks, the one with the most free space is used. */
 function diskFor(need: DiskNeed, offered: Resources): Resource | null {
-  const milli = need.size * 1000
+  const milli = need.size * 1000 // Resources count in thousandths of an MB.
   const disks = offered.filter((disk) => isSuitableDisk(need, disk) && disk.milli >= milli)
   if (need.type === 'mount') return disks.find((disk) => disk.milli <= (need.maxSize ?? Infinity) * 1000) ?? null
   const [largest] = disks.toSorted((a, b) => b.milli - a.milli)

@@ -8,7 +8,7 @@ export type Hosts = ReadonlyMap<string, string>
 
 type Addition = { readonly atMs: number; readonly agent: AgentSpec }
 
-// Every offer needs the host names, so they are cached. A live cluster adds actions to its scenario.
+// Every offer needs the host names, so they are cached. `actionCount` detects actions appended during a run.
 const ADDITIONS = new WeakMap<Scenario, { readonly actionCount: number; readonly additions: readonly Addition[] }>()
 const HOSTS_BY_ADDED_COUNT = new WeakMap<Scenario, Map<number, Hosts>>()
 

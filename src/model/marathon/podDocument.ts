@@ -1,4 +1,4 @@
-/** Tells pods from apps in documents that are not validated yet. */
+/** Recognises and reads Marathon pod definitions in JSON that is not validated yet. */
 import { type Fields, isPlainObject } from '#base/json.ts'
 
 export function isPodDocument(document: unknown): document is Fields {
@@ -10,7 +10,7 @@ export function embeddedPod(app: unknown): Fields | null {
   return isPlainObject(app) && isPodDocument(app['pod']) ? app['pod'] : null
 }
 
-/** Keys of the action `request` that creates a pod or, with its id, replaces it. */
+/** The scenario action, without its time, that creates a pod or replaces the pod `id` (such as `/web`). */
 export function podRequest(body: Fields, id: string | null = null, force = false) {
   return {
     do: 'request',
@@ -42,6 +42,7 @@ export function podSummary(document: unknown): Fields | null {
     const containers = (document['containers'] as readonly unknown[]).filter(isPlainObject)
     const executor = numberIn(document['executorResources'], name, DEFAULT_EXECUTOR_RESOURCES[name])
     const parts = [executor, ...containers.map(({ resources }) => numberIn(resources, name, 0))]
+    // Sums in thousandths, as Mesos does, to avoid floating-point errors.
     return parts.reduce((sum, part) => sum + Math.round(part * 1000), 0) / 1000
   }
   const instances = numberIn(document['scaling'], 'instances', 1)

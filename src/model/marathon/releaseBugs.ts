@@ -5,7 +5,10 @@
 import { hasVolumes, isMesosLevel } from './migrate.ts'
 import type { App } from './shape.ts'
 
-/** `upgradeHangsAlone`: the hanging upgrade of an app that may not have additional instances. */
+/**
+ * `groupBy`: GROUP_BY without a number matches no offer. `groupByScaled`: with a number, scaling up matches no offer.
+ * `upgradeHangsAlone`: as `upgradeHangs` below, for an app that cannot avoid it by raising `maximumOverCapacity`.
+ */
 export type ReleaseBug = 'groupBy' | 'groupByScaled' | 'upgradeHangs' | 'upgradeHangsAlone'
 
 /**

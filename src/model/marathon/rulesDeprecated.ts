@@ -1,16 +1,16 @@
-/** Rules for deprecated members (stage 3). Source: AppValidation.scala, validateOldAppAPI. */
+/** Validates the deprecated fields of a Marathon app. Source: AppValidation.scala, validateOldAppAPI. */
 import { type ValidationErrors } from './errors.ts'
 import type { RawApp, RawContainer } from './shape.ts'
 
 export function checkDeprecated(app: RawApp, errors: ValidationErrors): void {
   checkContainer(app.container, errors)
-  const discovers = app.container?.type === 'DOCKER' && (app.ipAddress?.discovery ?? null) !== null
-  errors.demand(!discovers, '/ipAddress', 'ipAddress/discovery is not allowed for Docker containers')
+  const hasDockerDiscovery = app.container?.type === 'DOCKER' && (app.ipAddress?.discovery ?? null) !== null
+  errors.demand(!hasDockerDiscovery, '/ipAddress', 'ipAddress/discovery is not allowed for Docker containers')
   checkUris(app, errors)
-  const docker = app.container?.docker?.network ?? null
-  const networked = app.networks.length > 0
-  errors.demand(docker === null || !networked, '/', 'must not specify both container.docker.network and networks')
-  errors.demand(app.ipAddress === null || !networked, '/', 'must not specify both networks and ipAddress')
+  const dockerMode = app.container?.docker?.network ?? null
+  const hasNetworks = app.networks.length > 0
+  errors.demand(dockerMode === null || !hasNetworks, '/', 'must not specify both container.docker.network and networks')
+  errors.demand(app.ipAddress === null || !hasNetworks, '/', 'must not specify both networks and ipAddress')
   checkPorts(app, errors)
 }
 
@@ -31,10 +31,10 @@ function checkUris(app: RawApp, errors: ValidationErrors): void {
 }
 
 function checkPorts(app: RawApp, errors: ValidationErrors): void {
-  const fixed = (app.ports ?? []).filter((port) => port !== 0)
-  errors.demand(new Set(fixed).size === fixed.length, '/', 'ports must be unique')
-  const any = (app.ports?.length ?? 0) > 0 || (app.portDefinitions?.length ?? 0) > 0
-  errors.demand(app.ipAddress === null || !any, '/', 'cannot specify both an IP address and port')
+  const fixedPorts = (app.ports ?? []).filter((port) => port !== 0) // 0 asks for any free port.
+  errors.demand(new Set(fixedPorts).size === fixedPorts.length, '/', 'ports must be unique')
+  const hasPorts = (app.ports?.length ?? 0) > 0 || (app.portDefinitions?.length ?? 0) > 0
+  errors.demand(app.ipAddress === null || !hasPorts, '/', 'cannot specify both an IP address and port')
   const both = app.ports !== null && app.portDefinitions !== null
   const equal = both && JSON.stringify(app.portDefinitions?.map(({ port }) => port)) === JSON.stringify(app.ports)
   errors.demand(!both || equal, '/', 'cannot specify both ports and port definitions')

@@ -1,4 +1,4 @@
-/** Rules for volumes. Source: AppValidation.scala, validVolume. */
+/** Validates an app's volumes, with Marathon's error paths and texts. Source: AppValidation.scala, validVolume. */
 import { javaPatternError } from '../pattern.ts'
 import { type ValidationErrors } from './errors.ts'
 import { checkExternal, isExternal } from './rulesExternal.ts'
@@ -45,6 +45,7 @@ export function checkDiskConstraints({ constraints }: PersistentVolume, path: st
   constraints.forEach((constraint, index) => checkDiskConstraint(constraint, `${path}/constraints(${index})`, errors))
 }
 
+/** Valid in placement constraints but not for disks; their error differs from that of an unknown operator. */
 const OTHER_OPERATORS = ['UNIQUE', 'CLUSTER', 'GROUP_BY', 'MAX_PER', 'IS', 'IN']
 
 /** Checks a constraint on the disk. The error path of an invalid pattern ends with the pattern. */

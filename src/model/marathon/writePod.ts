@@ -1,4 +1,4 @@
-/** Writes a pod and its parts in other forms. Separate from `pod.ts`, so that it loads neither reader nor rules. */
+/** Converts a pod to JSON and its health checks to an app's form. Unlike `pod.ts`, this imports no validation code. */
 import { formatIso, type SimTime } from '#base/units.ts'
 import { withoutNulls } from '../scheduler/reader.ts'
 import type { JsonObject } from './jsonText.ts'
@@ -15,9 +15,10 @@ export function healthCheckOf({ healthCheck }: PodContainer, pod: Pod): HealthCh
   const { http, tcp, exec, ...times } = healthCheck
   const endpoint = (http ?? tcp)?.endpoint
   const index = pod.containers.flatMap(({ endpoints }) => endpoints).findIndex(({ name }) => name === endpoint)
+  const networkProtocol = tcp ? 'MESOS_TCP' : 'MESOS_HTTP'
   return {
     ...times,
-    protocol: exec ? 'COMMAND' : tcp ? 'MESOS_TCP' : 'MESOS_HTTP',
+    protocol: exec ? 'COMMAND' : networkProtocol,
     path: http?.path ?? null,
     port: null,
     portIndex: exec ? null : index,

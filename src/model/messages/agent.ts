@@ -1,7 +1,8 @@
 /**
  * Messages from agents and their status update managers. Rows: name, kind, the diagram's lowest level of detail (1-3)
  * that shows the message, upstream source, options. `step` is its number in DC/OS' task launch figure; `driver` and
- * `http` are its names in the v0 and v1 APIs.
+ * `http` are its names in the v0 and v1 APIs; `simplified` is a key of `simplifications.ts`. `updates` is the status
+ * update manager, `driver` and `execdriver` the scheduler and executor drivers, `observer` the master's SlaveObserver.
  */
 import { defineMessages } from './defineMessages.ts'
 

@@ -1,6 +1,6 @@
 /**
  * Bodies of the calls between master and allocator. They are two actors in one process, and each call is dispatched.
- * Source: allocator.hpp.
+ * Resources, also `total`, `from` and `to`, are texts such as `cpus:1;mem:128`. Source: allocator.hpp.
  */
 import type { FrameworkSettings } from './bodies.ts'
 import type { AgentInfo, Filters, Unavailability } from './objects.ts'

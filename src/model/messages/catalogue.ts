@@ -1,6 +1,6 @@
 /**
- * Types of the message catalogue, which has one entry per message. All other data about messages (labels, colours,
- * depth, steps, receipts) is derived from the entries in this folder.
+ * Types of the message catalogue. An entry says how the sequence diagram draws one message, and which upstream source
+ * defines it. A `Role` is a kind of component (master, agent …), not a Mesos resource role.
  */
 import type { Role } from '../roles.ts'
 import type { Source } from '../sources.ts'
@@ -37,6 +37,7 @@ export interface MessageEntry<From extends Role = Role, To extends Role = Role, 
   readonly driver: string
   readonly http: string
   readonly kind: MessageKind
+  /** The diagram's lowest level of detail (1-3) that shows the message. */
   readonly depth: Depth
   /** Step of the DC/OS figure; `offer` stands for 2 or 5, depending on whether the framework has a task to launch. */
   readonly step?: number | 'offer'

@@ -1,11 +1,11 @@
-/** Creates entries of the catalogue from tables with one row per message. */
+/** Expands table rows into entries of the message catalogue (`catalogue.ts`), which the sequence diagram draws from. */
 import type { Role } from '../roles.ts'
 import { receiptOf, type Simplification } from '../simplifications.ts'
 import type { Source } from '../sources.ts'
 import type { Depth } from '../trace/records.ts'
 import { type MessageEntry, type MessageKind, stepLabel } from './catalogue.ts'
 
-/** Optional column of a row: arrow labels that differ from the message's name, and other keys of `MessageEntry`. */
+/** `figure`, `driver`, `http`: the arrow's label in the DC/OS figure, the v0 API and the v1 API. Default: the name. */
 export interface MessageOptions {
   readonly figure?: string
   readonly driver?: string
@@ -23,13 +23,13 @@ type MessageRow<Name extends string> = readonly [
   options?: MessageOptions,
 ]
 
-/** Creates the entries for the messages from one role to another. */
+/** Creates the entries for the messages from one kind of component to another. */
 export function defineMessages<const From extends Role, const To extends Role, const Name extends string>(
   from: From,
   to: To,
-  all: readonly MessageRow<Name>[],
+  rows: readonly MessageRow<Name>[],
 ): readonly MessageEntry<From, To, Name>[] {
-  return all.map(([name, kind, depth, source, options = {}]) => {
+  return rows.map(([name, kind, depth, source, options = {}]) => {
     const { step, figure = step ? stepLabel(step) : name, driver = name, http = name, simplified } = options
     const receipt = receiptOf(source, simplified)
     return { name, from, to, figure, driver, http, kind, depth, ...(step === undefined ? {} : { step }), receipt }

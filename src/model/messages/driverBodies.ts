@@ -1,4 +1,4 @@
-/** Bodies of the calls between scheduler code and its driver or v1 library, in one process. Source: sched.cpp; scheduler.hpp; scheduler.cpp. */
+/** Bodies of in-process calls between a scheduler and its driver or v1 library. Source: sched.cpp, scheduler.[ch]pp. */
 import type { Evolved } from '../dialects.ts'
 import type { MessageBodies } from './bodies.ts'
 import type { CALLS } from './driver.ts'
@@ -33,6 +33,7 @@ export type SchedulerCallType = Exclude<
   'DeactivateFrameworkMessage' | 'UPDATE_FRAMEWORK'
 >
 
+/** `Evolved` converts a v0 body to v1 names, such as `slaveId` to `agentId`. */
 export type SchedulerCall = {
   [Type in SchedulerCallType]: { readonly type: Type; readonly body: Evolved<MessageBodies[Type]> }
 }[SchedulerCallType]

@@ -1,4 +1,8 @@
-/** Messages from executors (v0 and v1) and their tasks. Rows: name, kind, diagram depth, source, options. */
+/**
+ * Messages from executors, their drivers (`execdriver`) and tasks. Rows: name, kind, the diagram's lowest level of
+ * detail (1-3) that shows the message, upstream source, options. `step` is its number in DC/OS' task launch figure;
+ * `driver` and `http` are its names in the v0 and v1 APIs; `simplified` is a key of `simplifications.ts`.
+ */
 import { defineMessages } from './defineMessages.ts'
 
 export const EXECUTOR_ENTRIES = [

@@ -1,4 +1,4 @@
-/** Bodies of HTTP between client and Marathon, of the events that Marathon streams, and of health probes. Source: docs/reference/marathon.md#rest-interface. */
+/** Bodies of Marathon's REST calls, events and health probes. Source: docs/reference/marathon.md#rest-interface. */
 
 /** HTTP request; the message's name is method and path template. */
 export interface HttpRequest {

@@ -1,4 +1,4 @@
-/** Shape of the document's actions, and functions that parse the agents and tasks within them. */
+/** The schema of a scenario's timed actions (`{ atMs, do: 'addAgent', … }`), and parsers of their agents and tasks. */
 import { must } from '#base/assert.ts'
 import { ACTION_NAMES, ACTIONS, type ActionName } from '../actions/actions.ts'
 import { AGENT, type AgentRead, agentSpecs, expandedIds } from './agent.ts'
@@ -32,10 +32,11 @@ export function expandAction(action: Action): readonly Action[] {
 
 /** Agent of an `addAgent`, with defaults. Only for actions of a parsed scenario. */
 export function addedAgent(action: ActionOf<'addAgent'>): AgentSpec {
-  return must(agentSpecs(read<AgentRead>(AGENT, action.agent, '', []))[0], 'an added agent is one agent')
+  const agent = read<AgentRead>(AGENT, action.agent, /* path */ '', /* issues */ [])
+  return must(agentSpecs(agent)[0], 'an added agent is one agent')
 }
 
 /** Tasks of a `submitTasks`, with defaults. Only for actions of a parsed scenario. */
 export function submittedTasks(action: ActionOf<'submitTasks'>): readonly TaskSpec[] {
-  return read(TASKS, action.tasks, '', [])
+  return read(TASKS, action.tasks, /* path */ '', /* issues */ [])
 }

@@ -27,7 +27,7 @@ export function canonical(spec: Spec, value: unknown): unknown {
     case 'integer':
     case 'number':
       return typeof value === 'number' ? value + 0 : value
-    case 'span':
+    case 'span': // A range `[min, max]`, which a single number abbreviates.
       return typeof value === 'number' ? [value + 0, value + 0] : value
     default:
       return value
@@ -46,6 +46,7 @@ function canonicalObject(spec: ObjectSpec, value: Readonly<Record<string, unknow
     const part = canonical(key.shape, value[name])
     if (!isDefault(key, part)) entries.push([name, part])
   }
+  // Unknown keys are kept, so that validation can still report them.
   for (const name of Object.keys(value)) {
     if (!Object.hasOwn(spec.keys, name) && value[name] !== undefined) entries.push([name, value[name]])
   }

@@ -1,6 +1,6 @@
 /** Known name that was probably meant, or null: at most a third of its letters differ. */
 export function closestName(name: string, known: readonly string[]): string | null {
-  if (name.length > 60) return null
+  if (name.length > 60) return null // Bounds the cost of the edit distance.
   let best: string | null = null
   let fewestEdits = Infinity
   for (const candidate of known) {

@@ -1,6 +1,6 @@
 /**
  * A scenario as the user writes it: JSON in which keys with a default may be absent. Edits, files and links use this
- * form; `parse.ts` converts it to the kernel's form.
+ * form; `parse.ts` fills in the defaults for the simulator. `Written<S>` is the JSON type that the schema S accepts.
  */
 import type { ActionKeys, ActionName } from '../actions/actions.ts'
 import type { AGENT, EXECUTOR, RUNNING } from './agent.ts'

@@ -1,4 +1,7 @@
-/** Keys of `master`: flags of the Mesos master with their defaults. `about.ts` explains them. Source: master/flags.cpp. */
+/**
+ * The schema of a scenario's `master` object: the Mesos master's flags with their defaults (source: master/flags.cpp).
+ * The arguments of `ms`, `integer` and `number` are the minimum and maximum. `about.ts` explains each flag.
+ */
 import { allocatable, domain, names, percent, rate, nonEmptyText } from './leaves.ts'
 import { boolean, choice, list, ms, nullable, number, object, withDefault, integer } from './shape.ts'
 

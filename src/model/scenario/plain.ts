@@ -20,7 +20,7 @@ export const MAX_TEXT = MAX_TEXT_MB * 1024 * 1024
 export function plainDataError(root: unknown): CodedError | null {
   let valuesLeft = MAX_VALUES
   let charactersLeft = MAX_TEXT
-  const problem = (value: unknown, depth: number): CodedError | null => {
+  const errorIn = (value: unknown, depth: number): CodedError | null => {
     valuesLeft -= 1
     if (valuesLeft < 0) return coded('tooManyValues', { max: MAX_VALUES })
     if (typeof value === 'string') charactersLeft -= value.length
@@ -29,14 +29,16 @@ export function plainDataError(root: unknown): CodedError | null {
     if (typeof value === 'number') return Number.isFinite(value) ? null : coded('notFinite')
     if (typeof value !== 'object') return coded('notJsonType', { type: typeof value })
     if (depth >= MAX_DEPTH) return coded('tooDeep', { max: MAX_DEPTH })
-    const kind: unknown = Object.getPrototypeOf(value)
-    if (!Array.isArray(value) && kind !== null && Object.getPrototypeOf(kind) !== null) return coded('notPlain')
+    // A plain object has at most one prototype. Comparing with `Object.prototype` would reject those of other realms.
+    const prototype: unknown = Object.getPrototypeOf(value)
+    if (!Array.isArray(value) && prototype !== null && Object.getPrototypeOf(prototype) !== null)
+      return coded('notPlain')
     for (const [key, part] of Object.entries(value)) {
       if (!Array.isArray(value)) charactersLeft -= key.length
-      const found = problem(part, depth + 1)
+      const found = errorIn(part, depth + 1)
       if (found !== null) return found
     }
     return null
   }
-  return problem(root, 0)
+  return errorIn(root, 0)
 }

@@ -22,9 +22,10 @@ import {
 export const MAX_FRAMEWORKS = 1000
 export const MAX_ACTIONS = 10_000
 
-/** Amounts by name, all under `*`. A limit of 0 is an entry with `milli` 0; a missing name has no limit. */
+/** Quantities such as `cpus:2;mem:1024`. A limit of 0 allows nothing; a resource that is not listed has no limit. */
 const QUOTA = object({ guarantees: withDefault(quantities(), ''), limits: withDefault(quantities(), '') })
 export const ROLE = object({ weight: withDefault(positiveNumber(), 1), quota: withDefault(nullable(QUOTA), null) })
+/** Overrides the network's latency between two components. A `span` is a range `[min, max]`. */
 const LINK = object({ between: required(linkEnds()), latencyMs: required(span()) })
 const NETWORK = object({ latencyMs: withDefault(span(), [1, 5]), links: withDefault(list(LINK, 10_000), []) })
 

@@ -17,7 +17,7 @@ export function textFromBytes(base64: string): string | null {
   return /^[\t\n -~]+$/.test(text) ? text : null
 }
 
-/** Converts a uuid such as `12345678-1234-…` to the bytes of a status. */
+/** Converts a uuid such as `12345678-1234-…` to the base64 of `TaskStatus.uuid`. */
 export function uuidToBytes(uuid: string): string {
   const hex = uuid.replaceAll('-', '')
   return toBase64(Uint8Array.from({ length: 16 }, (_, i) => Number.parseInt(hex.slice(2 * i, 2 * i + 2), 16)))

@@ -13,6 +13,7 @@ const SECRET_TEXTS = [
   /:\/\/[^\s/@]{1,200}@|[^\s:/@]:[^\s:@]{1,200}@(?!sha\d+:)/,
   /(?:^|\s)(?:-u|--user)[ =]?['"]?[^\s:]{1,100}:\S/,
   /(?:^|\s)-p ?['"]?(?![\d$:'"/ ])\S{4}/,
+  // Prefixes of AWS, GitHub, GitLab, Slack and `sk-` API keys and of JWTs; a PEM block; a signed URL.
   /\b(?:AKIA|ASIA)[A-Z\d]{12}|\b(?:gh[pousr]_|glpat-|xox[a-z]-|sk[-_]|eyJ)[\w-]{8}|-----BEGIN |[?&]sig=/,
 ]
 
@@ -23,5 +24,6 @@ function hasRandomWord(text: string): boolean {
 
 /** `name`: of the variable, label or parameter; empty if the value has none. */
 export function isLikelySecret(name: string, value: string): boolean {
+  // The value is searched for names too, as in `--password=x`.
   return isSecretName(`${name} ${value}`) || SECRET_TEXTS.some((text) => text.test(value)) || hasRandomWord(value)
 }

@@ -1,4 +1,7 @@
-/** Measures that a predicate may use, and the check of their arguments. `analysis/sweep` computes them. */
+/**
+ * A sweep runs a scenario with many seeds to find a run that meets a predicate, such as `count(DECLINE) > 10`. This
+ * file lists the functions (measures) of predicates and checks their arguments; `analysis/sweep` computes them.
+ */
 import { err, type Result } from '#base/result.ts'
 import { type Call, callsIn, type Expression, parsePredicate, type SyntaxIssue } from './grammar.ts'
 
@@ -32,8 +35,8 @@ function issueOf({ name, words, at }: Call): SyntaxIssue | null {
     const all = Object.keys(MEASURE_SHAPES).join(', ')
     return { at, message: `there is no measure '${name}'; there are ${all}`, code: 'measure', about: name }
   }
-  const { words: amount, about } = MEASURE_SHAPES[name]
-  const [fewest, most]: readonly [number, number] = amount
+  const { words: arity, about } = MEASURE_SHAPES[name]
+  const [fewest, most]: readonly [number, number] = arity
   return words.length < fewest || words.length > most ? { at, message: about, code: 'words', about } : null
 }
 

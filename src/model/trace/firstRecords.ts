@@ -9,21 +9,21 @@ export interface FirstRecords {
   readonly parts: readonly { readonly chunk: TraceChunk; readonly aheadMs: number }[]
 }
 
-const COLUMNS = { Float64Array, Int32Array, Uint32Array, Uint16Array, Uint8Array }
+const ARRAY_TYPES = { Float64Array, Int32Array, Uint32Array, Uint16Array, Uint8Array }
 
 interface PackedColumn {
-  readonly column: keyof typeof COLUMNS
+  readonly column: keyof typeof ARRAY_TYPES
   /** Null stands for NaN. */
   readonly values: readonly (number | null)[]
 }
 
 const isPacked = (value: unknown): value is PackedColumn => value instanceof Object && 'column' in value
 
-/** Bodies are written as text, which compresses far better than a list of bytes. */
+/** `arena`, the UTF-8 bytes of all message bodies, is written as text, which compresses far better than numbers. */
 export function printFirstRecords(first: FirstRecords): string {
   return JSON.stringify(first, (key, value: unknown) => {
     if (value instanceof Uint8Array && key === 'arena') return decodeText(value, 0, value.length)
-    const type = Object.values(COLUMNS).find((one) => value instanceof one)
+    const type = Object.values(ARRAY_TYPES).find((one) => value instanceof one)
     return type && value instanceof type ? { column: type.name, values: [...value] } : value
   })
 }
@@ -31,6 +31,6 @@ export function printFirstRecords(first: FirstRecords): string {
 export function parseFirstRecords(text: string): FirstRecords {
   return JSON.parse(text, (key, value: unknown) => {
     if (typeof value === 'string' && key === 'arena') return bytesOfText(value)
-    return isPacked(value) ? new COLUMNS[value.column](value.values.map((one) => one ?? Number.NaN)) : value
+    return isPacked(value) ? new ARRAY_TYPES[value.column](value.values.map((one) => one ?? Number.NaN)) : value
   })
 }

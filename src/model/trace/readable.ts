@@ -21,8 +21,9 @@ export abstract class RecordColumns {
   /** JSON text of the body; empty if the record has none. */
   abstract bodyText(i: number): string
 
-  text(number: number): string {
-    return number < 0 ? '' : (this.strings[number] as string)
+  /** The interned string at an index; -1 stands for none. */
+  text(index: number): string {
+    return index < 0 ? '' : (this.strings[index] as string)
   }
 
   /** The columns `name`, `from` and `to` of record `i`, as texts. */
@@ -42,11 +43,12 @@ export abstract class RecordColumns {
     return RECORD_TYPES[this.type[i] as number] as RecordType
   }
 
+  /** The diagram's lowest level of detail (1-3) that shows the message. */
   depthOf(i: number): Depth {
     return ((this.flags[i] as number) & FLAG_DEPTH) as Depth
   }
 
-  /** Step of the DC/OS figure, 1 to 12, or 0. */
+  /** The message's step in DC/OS' task launch figure, 1 to 12; 0 if it has none. */
   stepOf(i: number): number {
     return ((this.flags[i] as number) >> FLAG_STEP_SHIFT) & FLAG_STEP
   }

@@ -10,6 +10,7 @@ import type { JsonDocument } from '../scenario/document.ts'
 import type { Action, Scenario } from '../scenario/types.ts'
 import { warning, type Warning } from './warning.ts'
 
+/** Unvalidated constraints in an app's form, `[field, operator, value]`; a pod writes them as objects. */
 function constraintsOf(document: JsonDocument): readonly unknown[] {
   if (!isPodDocument(document)) return listOf(document, 'constraints')
   return listOf(fieldOf(document['scheduling'], 'placement'), 'constraints').map((one) =>
@@ -17,7 +18,7 @@ function constraintsOf(document: JsonDocument): readonly unknown[] {
   )
 }
 
-/** `document`: an app or a pod. */
+/** `document`: an app or a pod. `hosts`: host names by agent id, only where the two differ. */
 export function* hostWarnings(document: JsonDocument, hosts: Hosts): Generator<Warning> {
   if (hosts.size === 0) return
   const path = isPodDocument(document) ? '/scheduling/placement/constraints' : '/constraints'
@@ -33,7 +34,8 @@ export function* hostWarnings(document: JsonDocument, hosts: Hosts): Generator<W
 function documentsOf(action: Action): readonly JsonDocument[] {
   if (action.do === 'submitApp' || action.do === 'updateApp') return [action.app]
   if (action.do === 'submitGroup') return appsInGroup(action.group)
-  return [podOfAction(action) ?? []].flat()
+  const pod = podOfAction(action)
+  return pod ? [pod] : []
 }
 
 /** The warnings about the constraints that an app or pod has at a time. */

@@ -1,7 +1,7 @@
 /**
- * Resources as columns: a vector of the unreserved scalars that are not revocable ("plain"), which quota limits and
- * most agents consist of, and a short list of everything else ("rest": reserved, revocable, ranges, mount and path
- * disks). Vectors are rows of `state.width` numbers in a flat matrix; `base` is the index at which a row starts.
+ * For speed, the allocator splits resources in two. "Plain" is a vector of the unreserved, non-revocable scalars, in
+ * thousandths, one column per name. "Rest" is a list of all others: reserved, revocable, ranges, mount and path disks.
+ * Vectors are rows of `state.width` numbers in a flat matrix; `base` is the index at which a row starts.
  */
 import { getOrAdd } from '#base/collections.ts'
 import {
@@ -42,7 +42,7 @@ export function splitResources(state: AllocatorState, resources: Resources): Amo
 
 function split(state: AllocatorState, resources: Resources): Amounts {
   const plain: number[] = []
-  for (let s = 0; s < state.width; s += 1) plain.push(0)
+  for (let col = 0; col < state.width; col += 1) plain.push(0)
   let plainEntries = 0
   for (const entry of resources) {
     if (!isPlain(entry)) continue
@@ -73,9 +73,9 @@ export function joinResources(
 ): Resources {
   const entries: Resource[] = []
   const base = row * state.width
-  for (let s = 0; s < state.names.length; s += 1) {
-    const milli = matrix[base + s] as number
-    if (milli > 0) entries.push(scalar(state.names[s] as string, milli))
+  for (let col = 0; col < state.names.length; col += 1) {
+    const milli = matrix[base + col] as number
+    if (milli > 0) entries.push(scalar(state.names[col] as string, milli))
   }
   return entries.length === 0 ? rest : normalise(rest.length === 0 ? entries : [...entries, ...rest])
 }
@@ -83,7 +83,7 @@ export function joinResources(
 /** All scalars by column: the sum of plain, reserved and revocable ones. Shares are computed from it. */
 export function scalarVector(state: AllocatorState, plain: ArrayLike<number>, row: number, rest: Resources): number[] {
   const sums: number[] = []
-  for (let s = 0; s < state.width; s += 1) sums.push(plain[row * state.width + s] ?? 0)
+  for (let col = 0; col < state.width; col += 1) sums.push(plain[row * state.width + col] ?? 0)
   for (const entry of rest) {
     if (entry.ranges !== null) continue
     const column = ensureResourceColumn(state, entry.name)
@@ -95,13 +95,13 @@ export function scalarVector(state: AllocatorState, plain: ArrayLike<number>, ro
 /** The scalars that shares are computed from; `plain` itself if the rest contains no scalars. */
 export function countedScalars(state: AllocatorState, amounts: Amounts): ArrayLike<number> {
   for (const entry of amounts.rest) {
-    if (entry.ranges === null) return scalarVector(state, amounts.plain, 0, amounts.rest)
+    if (entry.ranges === null) return scalarVector(state, amounts.plain, /* row */ 0, amounts.rest)
   }
   return amounts.plain
 }
 
 export function isEmptyRow(matrix: ArrayLike<number>, base: number, width: number): boolean {
-  for (let s = base; s < base + width; s += 1) if ((matrix[s] as number) > 0) return false
+  for (let col = base; col < base + width; col += 1) if ((matrix[col] as number) > 0) return false
   return true
 }
 
@@ -126,7 +126,7 @@ export function withoutRevocable(rest: Resources): Resources {
   return rest
 }
 
-function meets(state: AllocatorState, wanted: Quantities, plain: ArrayLike<number>, base: number, rest: Resources) {
+function hasAll(state: AllocatorState, wanted: Quantities, plain: ArrayLike<number>, base: number, rest: Resources) {
   for (const [name, milli] of wanted) {
     const column = state.columns.get(name)
     const scalars = column === undefined ? 0 : (plain[base + column] as number)
@@ -148,7 +148,7 @@ export function isAllocatable(
 ): boolean {
   if (rest.length === 0 && isEmptyRow(plain, base, state.width)) return false
   if (minima.length === 0) return true
-  for (const wanted of minima) if (meets(state, wanted, plain, base, rest)) return true
+  for (const wanted of minima) if (hasAll(state, wanted, plain, base, rest)) return true
   return false
 }
 

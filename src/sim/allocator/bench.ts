@@ -1,5 +1,5 @@
 /**
- * Measures the duration of one batch run: all frameworks in role `*`, equal agents with cpus, mem, disk and a range of
+ * Measures one periodic allocation run: all frameworks in role `*`, equal agents with cpus, mem, disk and a range of
  * ports. Two cases: every agent is offered, and every framework has declined every offer permanently. Each row is
  * followed by the time of a fixed loop, so that machines can be compared.
  */
@@ -38,12 +38,10 @@ export function makeBenchCluster(agentCount: number, frameworkCount: number): Be
 
 /** Releases every offer of a plan, without filters. */
 export function giveBackAll(state: AllocatorState, plan: AllocationPlan): void {
-  for (const grant of plan.grants) recoverResources(state, 0, grant)
+  for (const grant of plan.grants) recoverResources(state, /* nowMs */ 0, grant)
 }
 
-/**
- * Sets the filters that declines of all offers would leave: one of the whole agent for each framework on each agent.
- */
+/** Sets the filters that declining every offer would leave: each framework filters each whole agent. */
 export function declineEverything({ state, agents, frameworks }: BenchCluster): void {
   const rows = agents.map((agent) => requireAgentRow(state, agent))
   for (const framework of frameworks) {
@@ -58,15 +56,13 @@ export function calibration(nowMs: () => number): number {
   let x = 1
   for (let i = 0; i < 4_000_000; i += 1) x = (Math.imul(x ^ (x >>> 15), 0x2c1b3c6d) + i) | 0
   const took = nowMs() - began
-  assert(Number.isInteger(x), 'the loop ran')
+  assert(Number.isInteger(x), 'the loop ran') // Uses `x`, so that the loop is not optimised away.
   return took
 }
 
-/**
- * Median time of a batch run, in ms. The grants of a run are released before the next one, outside the measured time.
- */
+/** Median time of an allocation run, in ms. Its offers are released afterwards, outside the measured time. */
 function timeRuns({ state }: BenchCluster, nowMs: () => number, repeats: number): number {
-  const rng = makeRng(1, 'allocator')
+  const rng = makeRng(/* seed */ 1, 'allocator')
   const times: number[] = []
   for (let i = 0; i < repeats; i += 1) {
     queueBatch(state)

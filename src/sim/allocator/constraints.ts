@@ -15,11 +15,11 @@ function isText(value: string): boolean {
 }
 
 /** The agent's value of an attribute: a text, null for a value of another type, or undefined if it has none. */
-function valueOf({ agents }: AllocatorState, agent: number, attribute: string): string | null | undefined {
-  if (attribute === '@hostname') return agents.hostname[agent] ?? ''
-  if (attribute === '@region') return agents.domain[agent]?.region
-  if (attribute === '@zone') return agents.domain[agent]?.zone
-  const attributes = agents.attributes[agent] ?? {}
+function valueOf({ agents }: AllocatorState, agentRow: number, attribute: string): string | null | undefined {
+  if (attribute === '@hostname') return agents.hostname[agentRow] ?? ''
+  if (attribute === '@region') return agents.domain[agentRow]?.region
+  if (attribute === '@zone') return agents.domain[agentRow]?.zone
+  const attributes = agents.attributes[agentRow] ?? {}
   const value = Object.hasOwn(attributes, attribute) ? attributes[attribute] : undefined
   return value === undefined || isText(value) ? value : null
 }
@@ -50,7 +50,7 @@ function matches(regex: string, text: string): boolean {
  * Whether every group has an unsatisfied constraint. `groups` is undefined for a role without constraints. Simplified:
  * Mesos refuses a framework whose list of groups is empty; here such a list excludes every agent.
  */
-export function isAgentExcluded(state: AllocatorState, agent: number, groups?: OfferConstraints[string]): boolean {
+export function isAgentExcluded(state: AllocatorState, agentRow: number, groups?: OfferConstraints[string]): boolean {
   if (groups === undefined) return false
-  return !groups.some((group) => group.every((one) => satisfies(one, valueOf(state, agent, one.attribute))))
+  return !groups.some((group) => group.every((one) => satisfies(one, valueOf(state, agentRow, one.attribute))))
 }

@@ -26,6 +26,7 @@ export class RunDecisions {
   readonly frameworks: number[] = []
   readonly agents: number[] = []
   readonly refusals: Refusal[] = []
+  /** Number of refusals beyond `MAX_REFUSALS`. */
   omitted = 0
 }
 
@@ -60,6 +61,7 @@ export function noteSkippedFrameworks(
   const idle = role.sorter?.root.idle ?? []
   for (const leaf of idle) {
     const framework = state.frameworks[state.clients.framework[leaf.tag] as number]
+    // A framework that has left the role stays in its sorter while it holds resources there.
     if (!framework?.roles.has(visit.role)) continue
     noteRefusal(state, decisions, visit, leaf.tag, framework.active ? REASON_CODE.Suppressed : REASON_CODE.Inactive)
   }

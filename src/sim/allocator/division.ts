@@ -41,9 +41,12 @@ export function divide(
 ): ReadonlyMap<string, number> {
   const tasks = new Map(users.map((user) => [user.name, 0]))
   const left = new Map(capacity)
-  let rising = users.filter((user) => Number.isFinite(costOfTask(policy, user, capacity)))
-  rising = rising.filter((user) => costOfTask(policy, user, capacity) > 0)
+  let rising = users.filter((user) => {
+    const cost = costOfTask(policy, user, capacity) // Infinity if a resource is missing, 0 if nothing is needed.
+    return Number.isFinite(cost) && cost > 0
+  })
   while (rising.length > 0) {
+    // Tasks that each user gains while the level rises by 1.
     const rates = rising.map((user) => user.weight / costOfTask(policy, user, capacity))
     // Amount of a resource that is used up while the level rises by 1.
     const usage = (name: string): number =>

@@ -67,10 +67,10 @@ function setInfo(state: AllocatorState, framework: FrameworkState, info: Framewo
   framework.abilities = abilitiesOf(info.capabilities ?? [])
   framework.minAllocatable = byRole(state, info.minAllocatable)
   framework.constraints = byRole(state, info.offerConstraints)
-  for (const [role, client] of framework.clients) setClient(state, framework, role, client)
+  for (const [role, client] of framework.clients) updateClientAbilities(state, framework, role, client)
 }
 
-function setClient(state: AllocatorState, framework: FrameworkState, role: number, client: number): void {
+function updateClientAbilities(state: AllocatorState, framework: FrameworkState, role: number, client: number): void {
   const hasOwnRules = framework.minAllocatable.has(role) || framework.constraints.has(role)
   state.clients.abilities[client] = framework.abilities | (hasOwnRules ? HAS_OWN_OFFER_RULES : 0)
 }
@@ -78,7 +78,7 @@ function setClient(state: AllocatorState, framework: FrameworkState, role: numbe
 function subscribe(state: AllocatorState, framework: FrameworkState, role: number): void {
   const client = ensureClientRow(state, framework, role)
   framework.roles.add(role)
-  setClient(state, framework, role, client)
+  updateClientAbilities(state, framework, role, client)
   trackClient(state, client)
 }
 
@@ -214,9 +214,7 @@ export interface Recovery {
   readonly role: string
   readonly agent: string
   readonly resources: Resources
-  /**
-   * `Filters.refuse_seconds` in ms of a DECLINE, or of an ACCEPT for its unused resources; absent: no filter is set.
-   */
+  /** `Filters.refuse_seconds` of the DECLINE or ACCEPT, in ms. If absent, no filter is set. */
   readonly refuseMs?: number | undefined
   /** Whether the resources ran a task, instead of being on offer. */
   readonly wasAllocated?: boolean

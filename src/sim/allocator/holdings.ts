@@ -267,6 +267,7 @@ export function releaseHolding(
   subtractFromHolding(state, agent, row, amounts)
   refreshFree(state, agent)
   const framework = clientFramework(state, client)
+  // A framework that has left the role stays in the sorters only until its last resources are released.
   if (isCharged && !framework.roles.has(state.clients.role[client] as number)) tryUntrack(state, client)
 }
 

@@ -57,17 +57,14 @@ export interface AllocationPlan {
   readonly run: number
   /** Triggers that queued the run, joined by ` + `. */
   readonly trigger: string
-  /**
-   * Sorted by framework, then agent, then order of granting. Grants of the same framework, role and agent make one
-   * offer.
-   */
+  /** Sorted by framework, agent, then order of granting. Grants with equal framework, role and agent form one offer. */
   readonly grants: readonly Grant[]
   /** For each of `grants`, its position in the order of granting. */
   readonly turns: readonly number[]
-  /** The first `MAX_REFUSALS` refusals, in the order of the visits. */
+  /** The first `MAX_REFUSALS` refusals, in the order in which they happened. */
   readonly refusals: readonly Refusal[]
   readonly refusalsOmitted: number
 }
 
-/** Maximum number of refusals in a record. */
+/** Limits the size of a plan: a large cluster can have a refusal for every pair of agent and framework. */
 export const MAX_REFUSALS = 1000

@@ -1,15 +1,10 @@
-/**
- * Amounts by name, as in quota and min-allocatable: the sum over reserved and unreserved, revocable and other
- * resources.
- */
+/** Resource amounts by name, regardless of reservation and revocability, as in quota and minimum offers. */
 import { type Result, err, ok } from '#base/result.ts'
 import { type CodedError, coded } from '#model/errors/coded.ts'
 import { errorText } from '#model/errors/text.ts'
 import { type Resources, countRanges, parseResources } from '#model/resources.ts'
 
-/**
- * Thousandths by name; for a set, the number of its elements × 1000. A missing name is 0; in limits it is unlimited.
- */
+/** Thousandths by name; ranges count 1000 per element. A missing name means 0, but in quota limits no limit. */
 export type Quantities = ReadonlyMap<string, number>
 
 /** Parses `cpus:0.01;mem:32`. Zeros are kept: a limit of 0 is a limit. */
@@ -21,7 +16,7 @@ export function parseQuantities(text: string): Result<Quantities, CodedError> {
     if (!/^[A-Za-z][\w.-]*$/.test(name)) return err(coded('badQuantity', { text: part.trim() }))
     const parsed = parseResources(part)
     if (!parsed.ok) return parsed
-    const entry = parsed.value[0]
+    const entry = parsed.value[0] // Undefined for an amount of 0, which `parseResources` drops.
     const amount = entry?.ranges ? countRanges(entry.ranges) * 1000 : (entry?.milli ?? 0)
     amounts.set(name, (amounts.get(name) ?? 0) + amount)
   }

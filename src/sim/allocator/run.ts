@@ -92,12 +92,12 @@ function serveGuarantees(run: Run, agent: number): void {
   run.filters.indexAgent(agent)
   visit.stage = 1
   for (const role of sortedTags(state.roleSorter)) {
-    const row = roleAt(state, role)
-    if (!row.quota?.hasGuarantees) continue
+    const roleState = roleAt(state, role)
+    if (!roleState.quota?.hasGuarantees) continue
     if (isAgentEmpty(state, agent)) return
-    if (!updateUnmetGuarantee(visit, role, row.quota)) continue
+    if (!updateUnmetGuarantee(visit, role, roleState.quota)) continue
     beginVisit(state, visit, agent, role)
-    serveRole(run, row, () => updateUnmetGuarantee(visit, role, row.quota))
+    serveRole(run, roleState, () => updateUnmetGuarantee(visit, role, roleState.quota))
   }
 }
 
@@ -110,9 +110,9 @@ function serveFairly(run: Run, agent: number): void {
   for (const role of sortedTags(state.roleSorter)) {
     if (isAgentEmpty(state, agent)) return
     beginVisit(state, visit, agent, role)
-    const row = roleAt(state, role)
-    noteSkippedFrameworks(state, run.decisions, visit, row)
-    serveRole(run, row)
+    const roleState = roleAt(state, role)
+    noteSkippedFrameworks(state, run.decisions, visit, roleState)
+    serveRole(run, roleState)
   }
 }
 

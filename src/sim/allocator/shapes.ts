@@ -63,6 +63,7 @@ export function shapeContains(
 ): boolean {
   const { shapes, width } = state
   const base = shape * width
-  for (let s = 0; s < width; s += 1) if ((shapes.plain[base + s] as number) < (plain[s] as number)) return false
+  for (let col = 0; col < width; col += 1)
+    if ((shapes.plain[base + col] as number) < (plain[col] as number)) return false
   return containsRest(shapes.rest[shape] as Resources, rest)
 }

@@ -38,7 +38,7 @@ export function shareOf(totals: ClusterTotals, alloc: readonly number[], weight:
 }
 
 function fractionOf({ milli }: ClusterTotals, alloc: readonly number[], column: number): number {
-  return (alloc[column] ?? 0) / 1000 / ((milli[column] as number) / 1000)
+  return (alloc[column] ?? 0) / 1000 / ((milli[column] as number) / 1000) // Not cancelled, to round as Mesos does.
 }
 
 /** The column of the dominant share, or -1 if the share is 0. */

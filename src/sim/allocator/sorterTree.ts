@@ -108,7 +108,7 @@ function childNamed(node: SorterNode, name: string): SorterNode | undefined {
  * and count.
  */
 function makeInner(sorter: Sorter, node: SorterNode): void {
-  const virtualLeaf = attach(node, '.', true, node.tag)
+  const virtualLeaf = attach(node, '.', /* leaf */ true, node.tag)
   changeNode(virtualLeaf, { active: node.active, alloc: [...node.alloc], count: node.count })
   changeNode(node, { leaf: false, active: false })
   sorter.leaves.set(node.path, virtualLeaf)
@@ -123,16 +123,16 @@ export function addClient(sorter: Sorter, client: string, tag: number): void {
     if (node.leaf) makeInner(sorter, node)
     const name = names[i] as string
     const child = childNamed(node, name)
-    const last = i === names.length - 1
-    if (child === undefined) node = attach(node, name, last, tag)
-    else node = last ? attach(child, '.', true, tag) : child
+    const isLastName = i === names.length - 1
+    if (child === undefined) node = attach(node, name, isLastName, tag)
+    else node = isLastName ? attach(child, '.', /* leaf */ true, tag) : child
   }
   sorter.leaves.set(client, node)
   sorter.needsSort = true
 }
 
 export function subtractFrom(node: SorterNode, amounts: ArrayLike<number>): void {
-  for (let s = 0; s < amounts.length; s += 1) node.alloc[s] = (node.alloc[s] ?? 0) - (amounts[s] as number)
+  for (let col = 0; col < amounts.length; col += 1) node.alloc[col] = (node.alloc[col] ?? 0) - (amounts[col] as number)
 }
 
 /**

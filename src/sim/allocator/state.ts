@@ -145,6 +145,7 @@ export function ensureRoleRow(state: AllocatorState, name: string): number {
   const known = state.roleIndex.get(name)
   if (known !== undefined) return known
   const slash = name.indexOf('/')
+  // `top` is the row of the top-level ancestor; for a top-level role, the row that is added below.
   const top = slash < 0 ? state.roles.length : ensureRoleRow(state, name.slice(0, slash))
   const row = state.roles.length
   state.roles.push({ name, top, quota: null, sorter: null, reserved: [], plainHeld: [], launchedInSubtree: [] })
@@ -186,9 +187,9 @@ export function ensureClientRow(state: AllocatorState, framework: FrameworkState
 export function clientNamed(state: AllocatorState, framework: string, role: string): number {
   const { lastClient } = state
   if (lastClient !== null && lastClient.framework === framework && lastClient.role === role) return lastClient.client
-  const row = state.frameworkIndex.get(framework)
-  if (!row?.isAdded) return -1
-  const client = ensureClientRow(state, row, ensureRoleRow(state, role))
+  const found = state.frameworkIndex.get(framework)
+  if (!found?.isAdded) return -1
+  const client = ensureClientRow(state, found, ensureRoleRow(state, role))
   state.lastClient = { framework, role, client }
   return client
 }
@@ -217,7 +218,7 @@ export function requireAgentRow(state: AllocatorState, agent: string): number {
 
 /** Throws if the framework has not been added, or was removed. */
 export function requireFramework(state: AllocatorState, framework: string): FrameworkState {
-  const row = state.frameworkIndex.get(framework)
-  if (!row?.isAdded) assert(false, `the allocator knows the framework ${framework}`)
-  return row
+  const found = state.frameworkIndex.get(framework)
+  if (!found?.isAdded) assert(false, `the allocator knows the framework ${framework}`)
+  return found
 }

@@ -33,8 +33,9 @@ export class AgentTable {
   domain: (AgentDomain | null)[] = []
   capabilities: (readonly AgentCapability[])[] = []
   active: Uint8Array = new Uint8Array(0)
-  /** 1 if the agent is in the list of candidates. */
+  /** 1 if the agent is queued for the next allocation run. */
   candidate: Uint8Array = new Uint8Array(0)
+  /** Flags: the agent has GPUs, is outside the master's region, has MULTI_ROLE, has HIERARCHICAL_ROLE. */
   gpu: Uint8Array = new Uint8Array(0)
   remote: Uint8Array = new Uint8Array(0)
   multiRole: Uint8Array = new Uint8Array(0)

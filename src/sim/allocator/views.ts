@@ -1,8 +1,8 @@
-/** Read-only views of the allocator's state, for series, invariants and conformance cases. */
+/** Read-only views of the allocator's state, for charts, invariant checks and tests. `tables.ts` explains its rows. */
 import { type Resources, addResources, subtractResources } from '#model/resources.ts'
 import { freeResources } from './agents.ts'
 import { joinResources } from './amounts.ts'
-import { clientFramework, clientRole } from './holdings.ts'
+import { CHARGED, clientFramework, clientRole } from './holdings.ts'
 import { dominantColumn, shareOf } from './sorter.ts'
 import type { SorterNode } from './sorterTree.ts'
 import { type AllocatorState, requireAgentRow } from './state.ts'
@@ -32,7 +32,7 @@ export function heldOn(state: AllocatorState, agent: string): HeldRow[] {
       agent,
       resources: joinResources(state, holdings.plain, row, holdings.rest[row] as Resources),
       launched: joinResources(state, holdings.launchedPlain, row, holdings.launchedRest[row] as Resources),
-      counted: holdings.charged[row] === 1,
+      counted: holdings.charged[row] === CHARGED,
     })
     row = holdings.next[row] as number
   }
@@ -68,9 +68,7 @@ export function agentUsage(state: AllocatorState, agent: string): AgentUsage {
 }
 
 export interface ShareView {
-  /**
-   * Dominant share of the resources held in the role itself (or by the framework in the role), divided by the weight.
-   */
+  /** Dominant share of the role without its sub-roles, or of the framework in the role, divided by the weight. */
   readonly share: number
   readonly weight: number
   /** Number of allocations. */
@@ -101,7 +99,7 @@ export function roleShare(state: AllocatorState, role: string): ShareView | null
 /** Share of a framework in a role; null if it is neither subscribed nor holds resources there. */
 export function frameworkShare(state: AllocatorState, framework: string, role: string): ShareView | null {
   const leaf = state.roles[state.roleIndex.get(role) ?? -1]?.sorter?.leaves.get(framework)
-  return leaf ? viewLeaf(state, leaf, 1) : null
+  return leaf ? viewLeaf(state, leaf, /* weight */ 1) : null
 }
 
 /** Number of active filters in a role, over all frameworks and agents. O(clients). */

@@ -71,11 +71,11 @@ export class Visit {
 
 /** Sets the agent and role of the visit and reads the free resources. Called again after each grant. */
 export function beginVisit(state: AllocatorState, visit: Visit, agent: number, role: number): void {
-  const row = state.roles[role]
+  const roleState = state.roles[role]
   visit.agent = agent
   visit.role = role
-  visit.quota = row?.quota ?? null
-  visit.rest = allocatableRest(state.agents.freeRest[agent] as Resources, row?.name ?? '')
+  visit.quota = roleState?.quota ?? null
+  visit.rest = allocatableRest(state.agents.freeRest[agent] as Resources, roleState?.name ?? '')
   visit.hasNoFreeResources =
     visit.rest.length === 0 && isEmptyRow(state.agents.freePlain, agent * state.width, state.width)
   visit.verdicts.fill(-1)
@@ -112,8 +112,8 @@ export function buildAndCheckOffer(
   candidate.lastShape = -1
   candidate.rest = abilities & ABILITY.REVOCABLE_RESOURCES ? visit.rest : withoutRevocable(visit.rest)
   for (let col = 0; col < width; col += 1) candidate.plain[col] = agents.freePlain[base + col] as number
-  const refused = applyQuota(state, visit, candidate, minima)
-  if (refused !== GRANTED) return refused
+  const quotaVerdict = applyQuota(state, visit, candidate, minima)
+  if (quotaVerdict !== GRANTED) return quotaVerdict
   if (abilities & ABILITY.MULTI_ROLE && agents.multiRole[visit.agent] === 0) return REASON_CODE.AgentCapability
   const isNested = state.roles[visit.role]?.top !== visit.role
   return isNested && agents.hierarchicalRole[visit.agent] === 0 ? REASON_CODE.AgentCapability : GRANTED
@@ -127,7 +127,7 @@ function applyQuota(
   minima: readonly Quantities[],
 ): number {
   const { runQuota, quota } = visit
-  const isEnough = () => isAllocatable(state, minima, candidate.plain, 0, candidate.rest)
+  const isEnough = () => isAllocatable(state, minima, candidate.plain, /* base */ 0, candidate.rest)
   const wereRevocableRemoved = candidate.rest !== visit.rest
   if (wereRevocableRemoved && !isEnough()) return REASON_CODE.Incapable
   if (visit.stage === 1 && !computeGuaranteed(visit, candidate)) return REASON_CODE.GuaranteeUnserved

@@ -31,7 +31,7 @@ export function benchCharts(cases: readonly BenchCase[], nowMs: () => number, { 
     const timesMs = Array.from({ length: REPETITIONS }, () => {
       const startedMs = nowMs()
       for (let pass = 0; pass < passes; pass += 1) for (const item of items) step(item)
-      return Math.max(nowMs() - startedMs, 1e-3)
+      return Math.max(nowMs() - startedMs, 1e-3) // A coarse clock must not cause a division by 0.
     })
     return Math.round((1000 * passes * items.length) / Math.min(...timesMs))
   }

@@ -5,9 +5,7 @@ export const MASTER = 'master'
 
 type DetectorApi = Pick<Api<unknown>, 'id' | 'scenario' | 'isUp' | 'sendEvent' | 'startTimer'>
 
-/**
- * Detects the leader. A standalone detector always returns its configured address, ZooKeeper's only a running master.
- */
+/** A standalone detector always reports its configured address; ZooKeeper's (`leader`) only a running master. */
 export function findLeader(api: DetectorApi): void {
   const known = api.scenario.master.detector === 'standalone' || api.isUp(MASTER)
   if (known) api.sendEvent(api.id, { type: 'detected', leader: MASTER })
@@ -20,7 +18,7 @@ export function findLeader(api: DetectorApi): void {
  */
 export function masterExited(api: DetectorApi, event: SimEvent): void {
   const { detector, zkSessionTimeoutMs } = api.scenario.master
-  // If only the connection ended and the master still leads, ZooKeeper reports nothing.
+  // If only the connection ended and the master still leads (`lives`), ZooKeeper reports nothing.
   if (detector === 'leader' && event['lives'] !== true)
     api.startTimer('zkSessionTimeout', zkSessionTimeoutMs, { type: 'leaderLost' })
 }

@@ -13,6 +13,7 @@ function hasAction(name: ActionName): Need {
   return ({ actions }) => actions.some((action) => action.do === name)
 }
 
+// "Other" means not covered by `CORE`, the part that is always loaded.
 const hasOtherActions: Need = ({ actions }) => actions.some((action) => !(action.do in CORE.actions))
 const hasOtherFrameworks: Need = ({ frameworks }) => frameworks.some(({ kind }) => kind !== 'marathon')
 const hasOtherExecutors: Need = ({ agents, actions }) =>
@@ -21,8 +22,8 @@ const hasOtherExecutors: Need = ({ agents, actions }) =>
 const hasStoredPods: Need = ({ frameworks }) => frameworks.some((one) => one.kind === 'marathon' && one.pods.length > 0)
 
 /**
- * Each part with its conditions: the part is loaded if any of them holds. Only a `request` can submit a pod. A `call`
- * may launch any executor, also that of BCS.
+ * Each part with its conditions: the part is loaded if any of them holds. Only a `request` (Marathon REST) action can
+ * submit a pod. A `call` (scheduler API) action may launch any executor, also that of BCS.
  */
 const PARTS: readonly (readonly [load: () => Promise<Part>, ...needs: Need[]])[] = [
   [() => import('./parts/actions.ts'), hasOtherActions],

@@ -1,4 +1,4 @@
-/** For each cause of failure, the later log events that show recovery. `Findings` then drops the finding. */
+/** For each cause of failure, the later log events that show recovery. A recovered failure is not reported. */
 import { pushTo } from '#base/collections.ts'
 import { LOG_CAUSES, type LogCause } from '../causes.ts'
 
@@ -8,7 +8,7 @@ export type Recovery = (typeof ENDED_BY)[LogCause][number]
 /** The task has failed or its framework is removed, and no later line undoes that. */
 const NEVER = [] as const
 
-/** A pattern with `isFinal` is an exception to its cause: nothing ends it. */
+/** Any one of the listed events ends the failure, unless the log pattern that detected the failure has `isFinal`. */
 export const ENDED_BY = {
   'master-exited': ['registryRead', 'leaderFound'],
   'agent-start-failed': ['agentRecovered', 'agentRegistered'],

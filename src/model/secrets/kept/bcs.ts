@@ -16,12 +16,13 @@ import {
 } from '../rules.ts'
 import { rulesFromSchema } from './shapes.ts'
 
-/** A label's value is kept only if a placement constraint refers to it. */
+/** A label's value is kept only if a placement constraint refers to it, as `"key:value"` in its JSON text. */
 const label: RuleSelector = (value, { key, constraints }) =>
   constraints.includes(JSON.stringify(`${key}:${String(value)}`)) ? KEEP : redactAs('label')
 const LABELS = { '*': label }
+/** The rule for an `env` value depends on the variable's name; `holder` is the `{ name, value }` object. */
 const variable: RuleSelector = (_, { holder }) => variableValueRule(holder['name'])
-const ITEMS = [{ dataKey: KEEP }] as const
+const SECRET_ITEMS = [{ dataKey: KEEP }] as const
 
 const PROCESS = {
   procName: KEEP,
@@ -36,7 +37,7 @@ const PROCESS = {
   ],
   resources: { limits: { cpu: NUMBER, memory: NUMBER } },
   env: [{ name: KEEP, value: variable }],
-  secrets: [{ secretName: KEEP, items: ITEMS }],
+  secrets: [{ secretName: KEEP, items: SECRET_ITEMS }],
 } as const satisfies Allowlist<ProcessRead>
 
 const COMMON = {

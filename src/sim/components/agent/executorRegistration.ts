@@ -1,7 +1,4 @@
-/**
- * Registration of executors with their agent. Source: slave.cpp, registerExecutor, reregisterExecutor, subscribe;
- * slave/http.cpp, executor.
- */
+/** Registers executors with their agent. Source: slave.cpp, (re)registerExecutor, subscribe; slave/http.cpp. */
 import { devolve } from '#model/dialects.ts'
 import type { TaskInfo } from '#model/messages/objects.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
@@ -42,12 +39,13 @@ export function registerExecutor(api: AgentApi, event: Received<'agent', 'Regist
 export function reregisterExecutor(api: AgentApi, event: Received<'agent', 'ReregisterExecutorMessage'>): void {
   const { frameworkId, executorId, tasks, updates } = event.body
   const executor = findLiveExecutor(api, frameworkId, executorId)
-  const isBack = executor !== null && executorPhase(api, executor) === 'running'
-  if (isBack && api.data.spec.flags.executorReregistrationRetryIntervalMs !== null) return
-  if (!executor || isBack) return refuseExecutor(api, event)
+  const isRepeat = executor !== null && executorPhase(api, executor) === 'running'
+  if (isRepeat && api.data.spec.flags.executorReregistrationRetryIntervalMs !== null) return
+  if (!executor || isRepeat) return refuseExecutor(api, event)
   api.sendEvent(executor.machine, { type: 'reregisters', from: event.from ?? '', tasks, updates })
 }
 
+/** The v1 API's registration and re-registration. `devolve` converts v1 field names to those of v0. */
 export function subscribeExecutor(api: AgentApi, event: Received<'agent', 'SUBSCRIBE'>): void {
   const { body } = event
   const { frameworkId, executorId } = body

@@ -1,4 +1,4 @@
-/** Actions that make launches fail: all launches of an app or on an agent, or the one launch of a task. */
+/** Scenario actions that make launches fail. `whyNot` returns why an action is impossible now, or null. */
 import { refuse } from '#model/errors/refusal.ts'
 import { scopeIncludes, launchFaultsAt } from '#model/launchFaults.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
@@ -7,7 +7,7 @@ import { failingSteps } from './launchFailures.ts'
 import { allExecutors, findExecutor } from './lookUp.ts'
 
 /** The step that an executor's machine is in, by its state. */
-const STEPS: Readonly<Record<string, string>> = {
+const STEP_BY_STATE: Readonly<Record<string, string>> = {
   'registering.pulling': 'pull',
   'registering.fetching': 'fetch',
   'registering.starting': 'start',
@@ -17,13 +17,14 @@ const STEPS: Readonly<Record<string, string>> = {
 function updateLaunches(api: ActionApi): void {
   for (const { agent, executor } of allExecutors(api)) {
     const { machine } = executor
-    const step = STEPS[api.stateOf(machine) ?? '']
+    const step = STEP_BY_STATE[api.stateOf(machine) ?? '']
     if (step === undefined) continue
     const { steps } = failingSteps(api, agent, executor)
     api.sendEvent(machine, steps.some((one) => one === step) ? { type: 'stepFailed', step } : { type: 'faults', steps })
   }
 }
 
+/** These store nothing: the faults in force are read from the scenario's list of actions. */
 export const LAUNCH_ACTIONS: ActionTable<'failLaunches' | 'repairLaunches'> = {
   failLaunches: { whyNot: () => null, perform: updateLaunches },
   repairLaunches: {
@@ -38,23 +39,23 @@ export const LAUNCH_ACTIONS: ActionTable<'failLaunches' | 'repairLaunches'> = {
 /** The event that fails the launch of a task's container, with its machine; null if it is not being launched. */
 function failureOf(api: ActionApi, task: string) {
   const machine = findExecutor(api, ({ queued }) => queued.has(task))?.machine ?? ''
-  const step = STEPS[api.stateOf(machine) ?? '']
+  const step = STEP_BY_STATE[api.stateOf(machine) ?? '']
   return step === undefined ? null : { machine, event: { type: 'stepFailed', step } }
 }
 
 type FailTask = ActionDefinition<ActionOf<'failTask'>>
 
 /** Extends `failTask` to a task whose container is being launched: the current step fails. */
-export function orFailLaunch(running: FailTask): FailTask {
+export function orFailLaunch(failRunning: FailTask): FailTask {
   return {
     whyNot: (api, action) => {
-      const problem = running.whyNot(api, action)
+      const problem = failRunning.whyNot(api, action)
       return problem !== null && failureOf(api, action.task) === null ? problem : null
     },
     perform: (api, action) => {
-      const failure = running.whyNot(api, action) === null ? null : failureOf(api, action.task)
+      const failure = failRunning.whyNot(api, action) === null ? null : failureOf(api, action.task)
       if (failure) api.sendEvent(failure.machine, failure.event)
-      else running.perform(api, action)
+      else failRunning.perform(api, action)
     },
   }
 }

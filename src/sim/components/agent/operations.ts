@@ -25,6 +25,7 @@ export function sendOperationFinished(
     ...(frameworkId === undefined ? {} : { frameworkId }),
     status: { state: 'OPERATION_FINISHED', uuid: api.uuid(), slaveId },
   }
+  // An agent that is not registered sends the stored update later, in `resumeOperations`.
   if (api.stateOf(api.id) === 'running') forward(api, operationUuid, RETRY_MIN_MS)
 }
 

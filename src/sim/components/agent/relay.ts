@@ -6,7 +6,7 @@ import { MASTER } from '../detector.ts'
 import { type AgentApi, executorOf, executorPhase, liveFramework } from './data.ts'
 import { checkpointFramework } from './disk.ts'
 
-/** Sends a message directly to a v0 scheduler, or through the master to a v1 one. */
+/** Sends a message directly to a v0 scheduler, or through the master to a v1 one, which has no pid. */
 function relay(api: AgentApi, body: MessageBodies['ExecutorToFrameworkMessage']): void {
   const framework = liveFramework(api, body.frameworkId)
   if (framework) api.send(framework.pid === '' ? MASTER : framework.pid, 'ExecutorToFrameworkMessage', body)
@@ -15,10 +15,7 @@ function relay(api: AgentApi, body: MessageBodies['ExecutorToFrameworkMessage'])
 const on = receiver<AgentApi, 'agent'>()
 
 export const RELAY_EFFECTS = {
-  /**
-   * Handles a re-registered or changed framework: its waiting updates are sent again at once. Source: slave.cpp,
-   * updateFramework.
-   */
+  /** Stores a framework's new info and pid, and has the status update manager resend its pending updates. */
   updateFramework: on('UpdateFrameworkMessage', (api, event) => {
     const { frameworkId, pid, frameworkInfo } = event.body
     const framework = liveFramework(api, frameworkId)

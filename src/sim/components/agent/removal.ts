@@ -15,9 +15,7 @@ export function removeExecutor(api: AgentApi, framework: FrameworkEntry, executo
   api.sendEvent(executor.machine, { type: 'removed' })
 }
 
-/**
- * Removes an ended executor if all updates of its tasks are acknowledged, or if its framework or the agent is ending.
- */
+/** Removes an ended executor once all its updates are acknowledged, or if its framework or the agent is ending. */
 export function removeExecutorIfDone(api: AgentApi, framework: FrameworkEntry, executor: ExecutorEntry): void {
   if (executorPhase(api, executor) !== 'terminated') return
   if (framework.terminating || isTerminating(api) || !hasIncompleteTasks(executor))
@@ -37,7 +35,7 @@ export function removeFrameworkIfIdle(api: AgentApi, framework: FrameworkEntry):
   endDrainIfDone(api)
 }
 
-/** Source: slave.cpp, updateDrainStatus. */
+/** A drain ends when no framework and no unacknowledged operation is left. Source: slave.cpp, updateDrainStatus. */
 export function endDrainIfDone(api: AgentApi): void {
   const disk = agentDisk(api)
   if (api.data.frameworks.size === 0 && Object.keys(disk.operations).length === 0) disk.draining = null

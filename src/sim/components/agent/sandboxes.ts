@@ -44,7 +44,7 @@ export function removeSandbox(api: AgentApi, event: SimEvent): void {
   delete agentDisk(api).sandboxes[event['executorKey'] as string]
 }
 
-/** Removes sandboxes that are old enough for the free disk space. Source: slave.cpp, _checkDiskUsage, age. */
+/** On an empty disk, a sandbox's maximum age is gc_delay × (1 − headroom). Source: slave.cpp, _checkDiskUsage, age. */
 export function watchDisk(api: AgentApi): void {
   const { gcDelayMs, gcDiskHeadroom, diskWatchIntervalMs } = api.data.spec.flags
   for (const [executorKey, dueAt] of Object.entries(agentDisk(api).sandboxes))

@@ -16,8 +16,9 @@ type Owner = Pick<ExecutorEntry, 'frameworkId' | 'executorId' | 'isForCommandTas
 export function taskRecord(executor: Owner, info: TaskInfo, state: string): Task {
   const { name, taskId, slaveId, resources, allocationInfo } = info
   const { frameworkId, executorId, isForCommandTask } = executor
-  const by = isForCommandTask ? {} : { executorId }
-  return { name, taskId, frameworkId, slaveId, ...by, state, resources, ...(allocationInfo ? { allocationInfo } : {}) }
+  const executorField = isForCommandTask ? {} : { executorId } // Mesos omits the id of an executor that it generated.
+  const allocationField = allocationInfo ? { allocationInfo } : {}
+  return { name, taskId, frameworkId, slaveId, ...executorField, state, resources, ...allocationField }
 }
 
 /** Tasks that leave the queue together with this one: its whole task group, or only itself. */
@@ -37,10 +38,7 @@ export function stateOfTask({ queued, launched, terminated }: ExecutorEntry, tas
   return queued.has(taskId) ? 'TASK_STAGING' : ((launched.get(taskId) ?? terminated.get(taskId))?.state ?? null)
 }
 
-/**
- * Applies a status. Returns false if it is ignored: an ended task keeps its first final state, and a queued task can
- * only end.
- */
+/** Returns false if the status is ignored: an ended task keeps its final state, and a queued task can only end. */
 export function updateTaskState(executor: ExecutorEntry, status: TaskStatus): boolean {
   const { taskId, state } = status
   const ends = isTerminal(state)
@@ -70,6 +68,7 @@ export function noteForwarded(executor: ExecutorEntry, status: TaskStatus): stri
   return task.state
 }
 
+/** A task stays in `terminated` until its final update is acknowledged. */
 export function hasIncompleteTasks(executor: ExecutorEntry): boolean {
   return executor.queued.size > 0 || executor.launched.size > 0 || executor.terminated.size > 0
 }

@@ -1,4 +1,4 @@
-/** The status-update manager and its streams. Source: task_status_update_manager.cpp. */
+/** State machines of the status-update manager and its per-task streams. Source: task_status_update_manager.cpp. */
 import { setupMachine } from '../define.ts'
 import type { STREAM_EFFECTS, UPDATES_EFFECTS } from './updates.ts'
 import type { StreamInput } from './updatesData.ts'
@@ -32,7 +32,7 @@ const stream = setupMachine<typeof STREAM_EFFECTS, StreamInput>().extend({
 /**
  * Properties of the events: `known` (the uuid was received or acknowledged before) and `paused`; for an acknowledgement
  * also `matches` (it has the uuid of the first update), `terminal` (the state of the first update is final) and `more`
- * (further updates are waiting).
+ * (further updates are waiting). A transition with only a guard ignores the event.
  */
 export const streamMachine = stream.createMachine({
   id: 'stream',

@@ -1,8 +1,8 @@
-/** JSON body of a run's record. Grants are concatenated from a few parts, because a run may have tens of thousands. */
+/** Serialises an allocation run for the trace. It may have thousands of grants, so the JSON is built by hand. */
 import type { AllocationPlan } from '../../allocator/plan.ts'
 import { resourceText } from '../resourceText.ts'
 
-/** `nameOf` returns a framework's id in the scenario. */
+/** Returns pieces that concatenate to one JSON object. `nameOf` maps a Mesos framework id to its id in the scenario. */
 export function allocationJson(plan: AllocationPlan, nameOf: (framework: string) => string): string[] {
   const { run, trigger, refusalsOmitted } = plan
   // An idle cluster records refusals every second, and `JSON.stringify` takes longer for them.
@@ -16,24 +16,24 @@ export function allocationJson(plan: AllocationPlan, nameOf: (framework: string)
 }
 
 /** Approximate length of a piece, in characters. */
-const PIECE = 4096
+const PIECE_LENGTH = 4096
 
-/** Writes the grants with the keys in the order of `Grant`. */
+/** Consecutive grants mostly differ only in the agent, so the texts before and after the agent are reused. */
 function grantsJson(grants: AllocationPlan['grants'], nameOf: (framework: string) => string): string[] {
   const pieces: string[] = []
   let text = ''
   let prefix = ''
   let suffix = ''
-  let before: AllocationPlan['grants'][number] | null = null
+  let previous: AllocationPlan['grants'][number] | null = null
   for (const grant of grants) {
     const { framework, role, agent, resources, stage } = grant
-    if (framework !== before?.framework || role !== before.role)
+    if (framework !== previous?.framework || role !== previous.role)
       prefix = `{"framework":${quoted(nameOf(framework))},"role":${quoted(role)},"agent":`
-    if (resources !== before?.resources || stage !== before.stage)
+    if (resources !== previous?.resources || stage !== previous.stage)
       suffix = `,"resources":${JSON.stringify(resourceText(resources))},"stage":${stage}}`
-    text += `${before === null ? '' : ','}${prefix}${quoted(agent)}${suffix}`
-    before = grant
-    if (text.length < PIECE) continue
+    text += `${previous === null ? '' : ','}${prefix}${quoted(agent)}${suffix}`
+    previous = grant
+    if (text.length < PIECE_LENGTH) continue
     pieces.push(text)
     text = ''
   }
@@ -41,9 +41,9 @@ function grantsJson(grants: AllocationPlan['grants'], nameOf: (framework: string
   return pieces
 }
 
-const PLAIN = /^[\w.:@*-]*$/
+const NEEDS_NO_ESCAPING = /^[\w.:@*-]*$/
 
 /** A name as JSON. Most names need no escaping, so a fast test comes first. */
 function quoted(name: string): string {
-  return PLAIN.test(name) ? `"${name}"` : JSON.stringify(name)
+  return NEEDS_NO_ESCAPING.test(name) ? `"${name}"` : JSON.stringify(name)
 }

@@ -2,7 +2,7 @@
  * The allocator's states. Calls of the master change its data, and some queue a run. A run is dispatched separately,
  * so that calls of the same instant share it. While paused, triggers are ignored and a queued run does nothing. The
  * events `pause` and `resume` are calls; `paused` and `resumed` report the allocator's own pause after a failover.
- * Source: hierarchical.cpp, initialize, generateOffers, pause, resume.
+ * `filter` means that an offer filter has expired. Source: hierarchical.cpp, initialize, generateOffers, pause, resume.
  */
 import { setupMachine, sameNameTransitions } from '../define.ts'
 import type { ALLOCATOR_EFFECTS } from './allocator.ts'

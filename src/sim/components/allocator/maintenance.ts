@@ -29,12 +29,12 @@ export function setUnavailability(api: AllocatorApi, agent: string, unavailabili
  * with a `refuseMs` of 0, in the next run.
  */
 export function answerInverseOffer(api: AllocatorApi, frameworkId: string, agent: string, refuseMs: number): void {
-  const known = api.data.maintenance.get(agent)
-  if (!known) return
-  known.outstanding.delete(frameworkId)
+  const scheduled = api.data.maintenance.get(agent)
+  if (!scheduled) return
+  scheduled.outstanding.delete(frameworkId)
   const waitMs = refuseMs < 0 ? DEFAULT_REFUSE_MS : Math.min(refuseMs, LONGEST_REFUSE_MS)
   if (waitMs === 0) return
-  known.filtered.add(frameworkId)
+  scheduled.filtered.add(frameworkId)
   api.startTimer(timerOf(api, frameworkId, agent), waitMs, { type: 'inverseFilter', frameworkId, agent })
 }
 
@@ -52,9 +52,7 @@ export function forgetInverseOffers(api: AllocatorApi, frameworkId: string): voi
   for (const { outstanding } of api.data.maintenance.values()) outstanding.delete(frameworkId)
 }
 
-/**
- * Agents of the queued run with scheduled maintenance. Must be called before the run, which clears its list of agents.
- */
+/** The queued allocation run's agents that have maintenance. Call this before the run, which clears its queue. */
 export function agentsWithMaintenance({ data }: AllocatorApi): readonly string[] {
   const { state, maintenance } = data
   if (maintenance.size === 0 || state.paused) return []
@@ -66,9 +64,9 @@ export function generateInverseOffers(api: AllocatorApi, agents: readonly string
   const { state, maintenance } = api.data
   const agentsByFramework = new Map<string, InverseOfferCallback['agents'][number][]>()
   for (const agent of agents) {
-    const known = maintenance.get(agent)
-    if (!known) continue
-    const { unavailability, outstanding, filtered } = known
+    const scheduled = maintenance.get(agent)
+    if (!scheduled) continue
+    const { unavailability, outstanding, filtered } = scheduled
     for (const { framework } of heldOn(state, agent)) {
       const isActive = state.frameworkIndex.get(framework)?.active === true
       if (!isActive || outstanding.has(framework) || filtered.has(framework)) continue

@@ -50,7 +50,7 @@ function sortersOf(api: AllocatorApi): Sorters {
   }
 }
 
-/** Writes the snapshot of an allocation run, if it offered something and there are at least two clients. */
+/** Writes the snapshot of an allocation run, unless it offered nothing or had no two clients to choose between. */
 export function writeSortersOfRun(api: AllocatorApi, plan: AllocationPlan): void {
   if (!api.recordsSeries || plan.grants.length === 0) return
   if (api.data.state.roles.reduce((sum, role) => sum + (role.sorter?.leaves.size ?? 0), 0) < 2) return
@@ -66,5 +66,5 @@ export function writeSortersOfRun(api: AllocatorApi, plan: AllocationPlan): void
 export function writeChangedSorters(api: AllocatorApi): void {
   if (!api.recordsSeries || !api.data.sortersChanged) return
   api.data.sortersChanged = false
-  api.recordPoint(changedSortersSeries(), 1, sortersOf(api))
+  api.recordPoint(changedSortersSeries(), /* value */ 1, sortersOf(api))
 }

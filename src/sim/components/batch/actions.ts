@@ -1,4 +1,4 @@
-/** Users' actions on a batch framework or a hoarder: when each is possible, and its effect. */
+/** Scenario actions on the batch and offer-hoarding frameworks. `whyNot` returns why one is impossible now, or null. */
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
@@ -17,8 +17,8 @@ export function notRegistered(api: ActionApi, { framework }: OnFramework): Actio
 function notLaunched(api: ActionApi, { framework, task }: ActionOf<'killTask'>): ActionRefusal | null {
   const { store } = api.dataOf(currentScheduler(api, framework)) as BatchData
   if (store.tasks.has(task)) return null
-  const [, name = task] = /^(.*)-\d+$/.exec(task) ?? []
-  return store.batches.some(({ spec }) => spec.id === name) ? refuse('taskNotLaunched', { task }) : null
+  const [, batchId = task] = /^(.*)-\d+$/.exec(task) ?? [] // Task ids are `BATCH-N`, or `BATCH` for a single task.
+  return store.batches.some(({ spec }) => spec.id === batchId) ? refuse('taskNotLaunched', { task }) : null
 }
 
 const submitTasks: ActionDefinition<ActionOf<'submitTasks'>> = {

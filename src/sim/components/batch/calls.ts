@@ -18,10 +18,7 @@ export function accept(api: BatchApi, offerId: string, operations: readonly Oper
   api.send(api.data.driver, 'acceptOffers', { offerIds, operations, filters })
 }
 
-/**
- * Answers inverse offers: whether the framework will have left the agents before they are down. The answer has no other
- * effect.
- */
+/** Tells the master whether the framework will leave the agents before their maintenance. This is only advisory. */
 export function answerInverse(
   api: BatchApi,
   type: 'ACCEPT_INVERSE_OFFERS' | 'DECLINE_INVERSE_OFFERS',
@@ -62,10 +59,7 @@ export function reconcile(api: BatchApi): void {
   sendCall(api, 'RECONCILE', { tasks: [] })
 }
 
-/**
- * Requests resources. The master only logs the request. Source: docs/reference/mesos.md#driver-methods,
- * #scheduler-to-master, REQUEST.
- */
+/** The master only logs a resource request. Source: docs/reference/mesos.md#driver-methods, #scheduler-to-master. */
 export function request(api: BatchApi, resources: string): void {
   const requests = [{ resources }]
   if (isV0(api)) return api.send(api.data.driver, 'requestResources', { requests })
@@ -81,5 +75,5 @@ export function message(api: BatchApi, executorId: string, slaveId: string, data
 /** Removes the framework, or only closes the connection, so that its tasks run until the failover timeout. */
 export function leave(api: BatchApi, how: 'teardown' | 'disconnect'): void {
   if (isV0(api)) return api.send(api.data.driver, 'stop', { failover: how === 'disconnect' })
-  if (how === 'teardown') sendCall(api, 'TEARDOWN', {})
+  if (how === 'teardown') sendCall(api, 'TEARDOWN', {}) // v1 has no call to disconnect: the scheduler just exits.
 }

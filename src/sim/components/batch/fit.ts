@@ -23,7 +23,7 @@ const GROUP_EXECUTOR = { cpus: 0.1, gpus: 0, mem: 32, disk: 10, ports: 0 }
 
 export interface Launch {
   readonly batch: Batch
-  /** Index of the first task; `resources`: those of each task. */
+  /** A batch is a number of identical tasks; this is the index of the first to launch. `resources` is per task. */
   readonly first: number
   readonly resources: readonly string[]
   /** Only for a task group. */

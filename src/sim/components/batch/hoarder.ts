@@ -12,7 +12,7 @@ import { plainFrameworkInfo } from './taskInfo.ts'
 
 interface HoarderData {
   readonly spec: HoarderSpec
-  /** Always 0: it launches nothing. */
+  /** Number of tasks that wait for an offer; this framework never has any. */
   readonly pending: 0
   /** Ids of the offers that it keeps. */
   readonly held: Set<string>

@@ -1,6 +1,6 @@
 /**
  * Scheduler of the batch framework, over either API: registers, answers every offer at once, receives status updates,
- * leaves. Callbacks: include/mesos/scheduler.hpp.
+ * leaves. Upper-case events are those of the v1 API; the others are callbacks (scheduler.hpp), timers or user actions.
  */
 import { setupMachine } from '../define.ts'
 import { EXIT_STATES } from '../schedulerLife.ts'

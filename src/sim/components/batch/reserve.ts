@@ -21,18 +21,19 @@ export interface ReservationPlan {
 export function planReservations(launches: readonly Launch[], role: string): ReservationPlan {
   let reserved: Resources = []
   if (role === '*') return { launches, reserved }
-  const changed = launches.map((launch): Launch => {
-    if (!launch.batch.spec.reserve) return launch
-    const resources = launch.resources.map((text) => {
+  const planned: Launch[] = []
+  for (const launch of launches) {
+    const resources: string[] = []
+    for (const text of launch.batch.spec.reserve ? launch.resources : []) {
       const taken = toResources(text)
       const unreserved = taken.filter((entry) => entry.role === '*')
-      const own = withRole(unreserved, role)
-      reserved = addResources(reserved, own)
-      return formatResources(addResources(subtractResources(taken, unreserved), own))
-    })
-    return { ...launch, resources }
-  })
-  return { launches: changed, reserved }
+      const newlyReserved = withRole(unreserved, role)
+      reserved = addResources(reserved, newlyReserved)
+      resources.push(formatResources(addResources(subtractResources(taken, unreserved), newlyReserved)))
+    }
+    planned.push(launch.batch.spec.reserve ? { ...launch, resources } : launch)
+  }
+  return { launches: planned, reserved }
 }
 
 export function reserveOperation(reserved: Resources, role: string): Operation {
@@ -55,14 +56,14 @@ function needsReservations(store: BatchStore): boolean {
   })
 }
 
-/** Returns the operation that releases this framework's unneeded reservations in an offer, or null. */
+/** Removes the offer's unneeded reservations from `store`, and returns the UNRESERVE for them, or null. */
 export function unreserveOperation(store: BatchStore, offer: Offer): Operation | null {
   if (store.reserved.size === 0) return null
   const { role } = offer.allocationInfo
   const ours = toResources(store.reserved.get(offer.slaveId) ?? '')
   if (ours.length === 0 || needsReservations(store)) return null
-  const missing = subtractResources(ours, toResources(offer.resources))
-  const toUnreserve = subtractResources(ours, missing).filter((entry) => entry.role === role)
+  const notOffered = subtractResources(ours, toResources(offer.resources))
+  const toUnreserve = subtractResources(ours, notOffered).filter((entry) => entry.role === role)
   if (toUnreserve.length === 0) return null
   const left = subtractResources(ours, toUnreserve)
   if (left.length === 0) store.reserved.delete(offer.slaveId)

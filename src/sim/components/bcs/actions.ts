@@ -16,7 +16,8 @@ export function usesBcs(api: Pick<ActionApi, 'scenario'>): boolean {
 /** The daemon and the users' processes run outside Mesos' containers. A reboot ends them, and starts the daemon again. */
 export function rebootBcsHost(api: ActionApi, agent: string): void {
   api.endProcess(daemonId(agent))
-  for (const process of api.processesOn(agent)) if (process.startsWith(processId(''))) api.endProcess(process)
+  const userProcessPrefix = processId('')
+  for (const process of api.processesOn(agent)) if (process.startsWith(userProcessPrefix)) api.endProcess(process)
   api.startProcess(daemonProcess(agent))
 }
 

@@ -1,14 +1,11 @@
-/**
- * The package registry: an HTTP server that returns packages and their md5. Source: docs/reference/bcs.md#components,
- * #packages.
- */
+/** The HTTP server from which BCS' daemons get packages and their md5. Source: docs/reference/bcs.md#packages. */
 import type { SentBy } from '#model/messages/channels.ts'
 import { hashText } from '#base/rng.ts'
 import type { Api, Definition, Effects } from '../../kernel/definition.ts'
 import { receiver } from '../../kernel/handlers.ts'
 import { setupMachine, defineComponent } from '../define.ts'
 
-/** Simplified: computed from the path, because simulated packages have no contents. */
+/** A fake md5 made of four 32-bit hashes of the path, because simulated packages have no contents. */
 export function md5Of(path: string): string {
   return [0, 1, 2, 3].map((part) => hashText(`${part} ${path}`).toString(16).padStart(8, '0')).join('')
 }

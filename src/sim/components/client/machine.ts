@@ -19,7 +19,7 @@ export const clientMachine = setupMachine<typeof CLIENT_EFFECTS>().createMachine
     open: {
       on: {
         ...Object.fromEntries(Object.keys(REQUESTS).map((action) => [action, { actions: 'request' } as const])),
-        200: { actions: 'tellConnection' },
+        200: { actions: 'tellConnection' }, // An HTTP response is an event named by its status code.
         status_update_event: { actions: 'hear' },
         exited: { actions: 'connectionLost' },
       },

@@ -1,7 +1,4 @@
-/**
- * Effects of a driver that turn the master's messages into callbacks. Source:
- * docs/reference/mesos.md#scheduler-callbacks.
- */
+/** The v0 driver turns Mesos' messages into callbacks. Source: docs/reference/mesos.md#scheduler-callbacks. */
 import { type Effects } from '../../kernel/definition.ts'
 import { callBack, type DriverApi, on, statusOf } from './data.ts'
 import { forgetOffer, saveOffer } from './savedOffers.ts'
@@ -11,7 +8,7 @@ export const CALLBACK_EFFECTS = {
     const { savedOffers } = api.data
     let at = 0
     for (const { id, slaveId } of offers) {
-      const pid = pids[at]
+      const pid = pids[at] // `pids` has the agents' addresses, in the order of `offers`.
       if (pid !== undefined) saveOffer(savedOffers, { id, slaveId, pid })
       at += 1
     }

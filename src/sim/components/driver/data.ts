@@ -56,9 +56,7 @@ export function callBack<Name extends keyof Callbacks>(api: DriverApi, name: Nam
   api.send(api.data.input.scheduler, name, body)
 }
 
-/**
- * Status of an update for the scheduler: without a uuid if no acknowledgement is expected (sched.cpp, statusUpdate).
- */
+/** An update without an agent's `pid` needs no acknowledgement, so it gets no uuid. Source: sched.cpp, statusUpdate. */
 export function statusOf(update: StatusUpdate, pid: string | undefined): TaskStatus {
   const { uuid: _uuid, ...status } = update.status
   const uuid = update.uuid ?? update.status.uuid

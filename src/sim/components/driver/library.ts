@@ -22,7 +22,7 @@ type LibraryApi = Api<LibraryData, SentBy['driver']>
 /** Sends a call to the master. The scheduler sets the framework id, the library adds the stream id. */
 function forward(api: LibraryApi, event: Received<'driver', 'send'>): void {
   const { type, body } = event.body
-  if (type !== 'SUBSCRIBE') api.data.calls.push(type)
+  if (type !== 'SUBSCRIBE') api.data.calls.push(type) // SUBSCRIBE is answered on its own connection.
   api.send(MASTER, type, body)
 }
 
@@ -35,9 +35,7 @@ type Refusal = MessageEvent<'400' | '401' | '403', { readonly message?: string }
 /** Source: libprocess, http.cpp. */
 const STATUS_LINES = { 400: '400 Bad Request', 401: '401 Unauthorized', 403: '403 Forbidden' } as const
 
-/**
- * Reports a response that a retry cannot change as an ERROR event of the library itself. Source: scheduler.cpp, __send.
- */
+/** Turns a response that a retry cannot change into an ERROR event. Source: scheduler.cpp, __send. */
 function tellRefused(api: LibraryApi, { type, body }: Refusal, call: string): void {
   const message = `Received unexpected '${STATUS_LINES[type]}' (${body.message ?? ''}) for ${call}`
   toScheduler(api, 'ERROR', { message })

@@ -8,7 +8,7 @@ import { toResources } from '../resourceText.ts'
 /** Exit status of a process killed by the kernel: 128 plus SIGKILL. */
 export const KILLED_STATUS = 137
 
-const UNIT = 1024
+const KIBI = 1024
 
 /** The task's limit in MB. The memory that the agent adds for the executor is assumed to be used by the executor. */
 export function memoryLimitMb({ limits, resources }: TaskInfo): number {
@@ -26,8 +26,8 @@ export function hasOwnCgroup(container: ContainerInfo | undefined): boolean {
 
 /** Formats an amount of memory as Mesos does: in the largest unit without a fraction. Source: stout/bytes.hpp. */
 function bytesText(mb: number): string {
-  if (!Number.isInteger(mb)) return `${Math.floor(mb * UNIT)}KB`
-  return mb % UNIT === 0 ? `${mb / UNIT}GB` : `${mb}MB`
+  if (!Number.isInteger(mb)) return `${Math.floor(mb * KIBI)}KB`
+  return mb % KIBI === 0 ? `${mb / KIBI}GB` : `${mb}MB`
 }
 
 /** Simplified: the message omits the statistics of the cgroup. Source: memory.cpp, oomWaited. */

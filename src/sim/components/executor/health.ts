@@ -34,7 +34,7 @@ export function resumeChecks(api: ExecutorApi): void {
     if (!task.info.healthCheck || task.killed) continue
     let series = 0
     while (api.timerDueAt(seriesTimer(api, task, series)) !== null) series += 1
-    armCheck(api, task, 0, series)
+    armCheck(api, task, /* seconds */ 0, series)
   }
 }
 

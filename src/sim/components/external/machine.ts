@@ -1,6 +1,6 @@
 /**
- * Connection of an external scheduler: forwards its calls to the master, and receives the master's events. It ends with
- * its stream; a returning scheduler opens a new one. Source: master/http.cpp, scheduler.
+ * The v1 HTTP connection of a scheduler that runs outside the simulator; a returning scheduler opens a new one. Numeric
+ * events are HTTP responses, and `{}` accepts an event without any effect here. Source: master/http.cpp, scheduler.
  */
 import { setupMachine } from '../define.ts'
 import { MASTER } from '../detector.ts'

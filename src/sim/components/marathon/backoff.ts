@@ -24,9 +24,7 @@ export function isDelayed(data: MarathonData, spec: RunSpec, now: SimTime): bool
   return (delayedUntil(data, spec) ?? 0) > now
 }
 
-/**
- * Adds a delay after a failure: at first the app's own backoff, then multiplied each time and cut to whole nanoseconds.
- */
+/** The first failure sets `backoffSeconds`; each further one multiplies the delay. It runs from `reference`. */
 export function addDelay(data: MarathonData, spec: RunSpec, now: SimTime): void {
   const { id, backoffSeconds, backoffFactor, maxLaunchDelaySeconds } = spec.app
   const maxNs = maxLaunchDelaySeconds * NANOS_PER_SECOND
@@ -60,7 +58,7 @@ export function updateBackoff(api: MarathonApi, { condition, spec }: InstanceRec
   else if (DELAYING_CONDITIONS.has(condition)) addDelay(data, spec, api.now)
   else if (PROGRESS_CONDITIONS.has(condition)) {
     const delay = data.delays.get(keyOf(spec))
-    if (delay) delay.reference = api.now
+    if (delay) delay.reference = api.now // As in Marathon, progress restarts the delay without growing it.
   }
 }
 

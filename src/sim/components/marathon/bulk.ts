@@ -53,7 +53,7 @@ export function deleteDeployment(api: MarathonApi, request: Request): void {
   deploy(api, { request, group: '/', target, version, force: true, isRollback: true })
 }
 
-/** Marathon's only instance is elected again at once. Source: LeaderResource.scala. */
+/** `DELETE /v2/leader` changes nothing: the only Marathon is elected again at once. Source: LeaderResource.scala. */
 export function deleteLeader(api: MarathonApi, request: Request): void {
   answer(api, request, 200, { message: 'Leadership abdicated' })
 }

@@ -1,4 +1,4 @@
-/** Conditions of instances. Source: Condition.scala; docs/reference/marathon.md#instances. */
+/** Marathon's instance states ("conditions"). Source: Condition.scala; docs/reference/marathon.md#instances. */
 import { EPOCH_MS, NANOS_PER_MS, type SimTime } from '#base/units.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import type { InstanceRecord } from './store.ts'
@@ -61,8 +61,8 @@ export function isEndedOrUnreachable({ condition }: InstanceRecord): boolean {
 
 /**
  * Whether the instance counts as healthy at the start of an upgrade. Without health checks every instance does, also
- * one that waits for an offer. Marathon's last release considers only the executor's own checks, and requires their
- * result also if there is a readiness check. Source: Instance.scala, consideredHealthy, computeHealth.
+ * one that waits for an offer. With `asImplemented` (follow Marathon's code, not its documentation), an app with any
+ * kind of check needs a passed Mesos health check. Source: Instance.scala, consideredHealthy, computeHealth.
  */
 export function countsAsHealthy({ condition, healthy, task, spec }: InstanceRecord, asImplemented: boolean): boolean {
   const { healthChecks, readinessChecks, check } = spec.app

@@ -13,12 +13,12 @@ export function makeFunnel(): Funnel {
 /** All reasons in order. Each step processes the offers that the previous step did not decline. */
 export function funnelSteps({ processed, declined }: Funnel): readonly FunnelStep[] {
   let left = processed
-  return NO_MATCH_REASONS.map((reason) => {
-    const here = declined[reason] ?? 0
-    const step = { reason, processed: left, declined: here }
-    left -= here
-    return step
-  })
+  const steps: FunnelStep[] = []
+  for (const reason of NO_MATCH_REASONS) {
+    steps.push({ reason, processed: left, declined: declined[reason] ?? 0 })
+    left -= declined[reason] ?? 0
+  }
+  return steps
 }
 
 export function countUsedOffer(entry: LauncherEntry, now: number): void {
@@ -29,7 +29,7 @@ export function countUsedOffer(entry: LauncherEntry, now: number): void {
 /** Counts an unused offer once, under its first reason. */
 export function countUnusedOffer(entry: LauncherEntry, offer: UnusedOffer): void {
   count(entry.funnel, offer)
-  entry.lastUnusedOffers.delete(offer.agent)
+  entry.lastUnusedOffers.delete(offer.agent) // Deleting first keeps the map ordered from oldest to newest.
   entry.lastUnusedOffers.set(offer.agent, offer)
   entry.lastUnusedAt = offer.at
 }

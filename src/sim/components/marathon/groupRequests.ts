@@ -22,6 +22,7 @@ function rollbackTarget(api: MarathonApi, { body }: Request, path: string, versi
   const { apps, versions } = api.data.store
   const wanted = isPlainObject(body) ? body['version'] : undefined
   if (typeof wanted !== 'string') return null
+  // Versions are ISO timestamps, which sort as text.
   const older = [...apps].map(([id, spec]) => {
     const earlier = isBelow(id, path) && versions.get(id)?.findLast((one) => formatIso(one.version) <= wanted)
     return [id, earlier ? updatedSpec(spec, earlier.app, version) : spec] as const
@@ -35,8 +36,8 @@ export function putGroup(api: MarathonApi, request: Request): void {
   const path = canonicalPath(appInPath(request, '/v2/groups'))
   const version = nextVersion(api)
   const about = { request, group: parentGroup(path), version }
-  const before = isPost ? null : rollbackTarget(api, request, path, version)
-  if (before) return deploy(api, { ...about, target: before, isRollback: true })
+  const rolledBack = isPost ? null : rollbackTarget(api, request, path, version)
+  if (rolledBack) return deploy(api, { ...about, target: rolledBack, isRollback: true })
   const change = (isPost ? createGroup : changeGroup)(request.body, validationContext(api.data), path)
   if (!change.ok) return answer(api, request, change.error.status, change.error.body)
   const target = withNewVersions(api.data.store.apps, change.value, version)

@@ -52,8 +52,8 @@ export function killUnknown(api: MarathonApi, task: string): void {
 function killById(api: MarathonApi, task: string): void {
   const { data } = api
   if (data.kills.has(task)) return
-  data.kills.set(task, false)
-  api.spawn('marathon/kill', machineOf(data, task), null)
+  data.kills.set(task, /* issued */ false)
+  api.spawn('marathon/kill', machineOf(data, task), /* input */ null)
   issueKills(api)
 }
 
@@ -64,7 +64,7 @@ function issueKills(api: MarathonApi): void {
   for (const [task, issued] of data.kills) {
     if (freeSlots <= 0) return
     if (issued) continue
-    data.kills.set(task, true)
+    data.kills.set(task, /* issued */ true)
     freeSlots -= 1
     api.sendEvent(machineOf(data, task), { type: 'issue' })
   }

@@ -8,8 +8,8 @@ import { EXIT_STATES } from '../schedulerLife.ts'
 import type { EffectName } from './marathon.ts'
 import { REQUEST_TRANSITIONS } from './routes.ts'
 
-/** Responses of tasks to health and readiness checks. */
-const ANSWERS = {
+/** Responses of tasks to health and readiness checks: an HTTP status, or the result of a TCP connect. */
+const PROBE_RESULTS = {
   200: { actions: 'probed' },
   503: { actions: 'probed' },
   connected: { actions: 'probed' },
@@ -42,14 +42,14 @@ export const marathonMachine = setupMachine<Record<EffectName, unknown>>().creat
         statusUpdate: { actions: 'statusUpdate' },
         frameworkMessage: { actions: 'frameworkMessage' },
         answerOffer: { actions: 'answerOffer' },
-        ...ANSWERS,
+        ...PROBE_RESULTS,
         exited: { actions: 'streamEnded' },
         snapshot: { actions: 'snapshotLoaded' },
         reviveInterval: { actions: 'settle' },
         reviveRepeat: { actions: 'reviveRepeat' },
         launchTokenRefresh: { actions: 'refreshTokens' },
         delayCleanup: { actions: 'cleanDelays' },
-        reconciliation: { actions: 'reconcile' },
+        reconciliation: { actions: 'reconcile' }, // The periodic timer; `reconcile` is the user's action.
         reconcile: { actions: 'reconcile' },
         scaleApps: { actions: 'scaleApps' },
         overdueTasks: { actions: 'killOverdue' },

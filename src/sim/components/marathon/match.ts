@@ -55,13 +55,13 @@ export function matchOffer(request: MatchRequest, offered: Resources): MatchResu
   const { demand, ports, inMaintenance, rng } = request
   const misfits = misfitsOf(demand, offered, request)
   // Marathon looks at ports only if everything else fits.
-  const others = misfits.filter(({ reason }) => reason !== 'InsufficientPorts')
+  const nonPortMisfits = misfits.filter(({ reason }) => reason !== 'InsufficientPorts')
   // An offer that earlier launches have used up has no role at all.
   if (offered.length === 0)
-    others.push({ reason: 'UnfulfilledRole', needed: demand.accepted?.join(', ') ?? '', offered: '' })
+    nonPortMisfits.push({ reason: 'UnfulfilledRole', needed: demand.accepted?.join(', ') ?? '', offered: '' })
   // Maintenance counts as a constraint too. Source: ResourceMatcher.scala, checkAvailability.
-  if (inMaintenance) others.push({ reason: 'UnfulfilledConstraint' }, { reason: 'AgentMaintenance' })
-  if (others.length > 0) return noMatch(others)
+  if (inMaintenance) nonPortMisfits.push({ reason: 'UnfulfilledConstraint' }, { reason: 'AgentMaintenance' })
+  if (nonPortMisfits.length > 0) return noMatch(nonPortMisfits)
   const accepted = acceptedResources(demand, offered).filter(({ revocable }) => !revocable)
   const offeredPorts = accepted.filter(({ name }) => name === 'ports')
   const matched = matchPorts(rng, ports, offeredPorts)

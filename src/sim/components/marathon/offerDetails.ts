@@ -1,4 +1,4 @@
-/** The members of an app's point in the trace (`appPoint.ts`) that tell why its waiting instances match no offer. */
+/** Builds the fields of an app's recorded snapshot (`AppPoint`) that tell why its waiting instances match no offer. */
 import { normalisedApp } from '#model/marathon/write.ts'
 import { podJson } from '#model/marathon/writePod.ts'
 import { type AppPoint, MAX_OFFERS_SHOWN } from '#model/trace/series.ts'

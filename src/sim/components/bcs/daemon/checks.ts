@@ -8,8 +8,8 @@ import { type DaemonApi, processMachineId, type ProcessEntry, statusOf, unixSeco
 export const CHECK_INTERVAL_MS = 5000
 
 /**
- * ProcessHeartBeatPeriodSeconds: defined in the code of BCS, but its use is commented out. Source:
- * docs/reference/bcs.md#shutdown-while-staging, #design-and-code.
+ * An executor that is silent this long counts as ended (ProcessHeartBeatPeriodSeconds). BCS' real code has this check
+ * commented out. Source: docs/reference/bcs.md#shutdown-while-staging, #design-and-code.
  */
 const HEARTBEAT_SECONDS = 600
 

@@ -1,4 +1,4 @@
-/** Data of a process-daemon, in memory and in its files. Source: docs/reference/bcs.md#process-states, #daemon. */
+/** Data of BCS' per-host daemon, which runs users' processes. Source: docs/reference/bcs.md#process-states, #daemon. */
 import type { ProcessInfo, ProcessStatus, StatusInfo } from '#model/messages/bcsBodies.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import { must } from '#base/assert.ts'
@@ -68,6 +68,7 @@ export function ownProcess(api: DaemonApi): ProcessEntry {
   return must(api.data.processes.get(id), `${api.id} is in its daemon's data`)
 }
 
+/** The top-level state of the process's state machine, whose states are dotted paths. */
 export function statusOf(api: DaemonApi, id: string): ProcessStatus {
   const state = api.stateOf(processMachineId(api, id)) ?? 'stopped'
   return (state.split('.')[0] ?? state) as ProcessStatus

@@ -39,7 +39,7 @@ export function check(api: ExecutorApi, event: SimEvent): void {
   if (!task) return
   const to = processId(task.id)
   if (api.isUp(to)) api.send(to, 'healthCheck', { type: task.process.healthChecks[0]?.type ?? 'TCP' })
-  else recordResult(api, task, false)
+  else recordResult(api, task, /* healthy */ false)
   waitToCheck(api, { type: 'checkFrom', task: task.id, delayMs: 0 })
 }
 

@@ -1,6 +1,7 @@
 /**
- * A task of a process-executor: turns the daemon's status into status updates for Mesos. The event `again` repeats the
- * update; `asked`: the shutdown was requested. Source: docs/reference/bcs.md#task-states, row by row.
+ * A task in BCS' executor. The events `starting` to `stopped` are its process's status, polled from the host's daemon.
+ * `report` sends Mesos a status update, and the event `again` repeats it. `asked`: the shutdown was requested.
+ * Source: docs/reference/bcs.md#task-states.
  */
 import { setupMachine } from '../../define.ts'
 import type { TASK_EFFECTS } from './executor.ts'

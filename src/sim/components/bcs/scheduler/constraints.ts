@@ -28,6 +28,7 @@ function operandsOf({ set, text }: ConstraintEntry): readonly string[] {
   return set?.item ?? (text ? [text.value] : [])
 }
 
+/** `label` is `key:value`. */
 function hasLabel({ labels }: Placed, label: string): boolean {
   const colon = label.indexOf(':')
   return colon > 0 && labels[label.slice(0, colon)] === label.slice(colon + 1)

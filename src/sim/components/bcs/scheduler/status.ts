@@ -1,4 +1,4 @@
-/** States of tasks, taskgroups and applications. Source: docs/reference/bcs.md#scheduler-states. */
+/** Computes BCS' status of tasks, taskgroups and applications. Source: docs/reference/bcs.md#scheduler-states. */
 
 export type TaskState = 'staging' | 'starting' | 'running' | 'killing' | 'finish' | 'fail' | 'error' | 'killed' | 'lost'
 export type GroupStatus = TaskState | 'restarting'
@@ -19,10 +19,7 @@ const STATE_OF: Readonly<Record<string, TaskState>> = {
   TASK_DROPPED: 'lost',
 }
 
-/**
- * Converts a state from Mesos. TASK_DROPPED is missing in BCS' list and counts as lost, as for a framework without that
- * state.
- */
+/** BCS does not know TASK_DROPPED. It counts as lost, as Mesos reports it to frameworks without PARTITION_AWARE. */
 export function taskState(state: string): TaskState | null {
   return STATE_OF[state] ?? null
 }

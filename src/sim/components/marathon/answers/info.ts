@@ -1,4 +1,4 @@
-/** `GET /v2/info`. Source: InfoResource.scala. */
+/** Marathon's `GET /v2/info`. `served` is set if the simulator listens on a real port. Source: InfoResource.scala. */
 import { hostAndPort } from '../../served.ts'
 import type { MarathonData } from '../data.ts'
 import type { MarathonView } from './view.ts'

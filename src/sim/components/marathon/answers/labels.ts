@@ -20,7 +20,7 @@ function selectorOf([, term = '', equalOp, value = '', setOp, values = '']: RegE
   const known = new Set(listed.map(unescapeTerm))
   return (labels) => {
     const labelValue = Object.hasOwn(labels, key) ? labels[key] : undefined
-    if (labelValue === undefined) return false
+    if (labelValue === undefined) return false // A missing label also fails `!=` and `notin`.
     if (equalOp !== undefined) return (labelValue === unescapeTerm(value)) === (equalOp === '==')
     return setOp === undefined || known.has(labelValue) === (setOp === 'in')
   }

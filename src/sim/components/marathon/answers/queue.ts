@@ -1,4 +1,4 @@
-/** Launch queue and deployments. Source: QueueInfoConversion.scala, DeploymentsResource.scala. */
+/** REST responses for launch queue and deployments. Source: QueueInfoConversion.scala, DeploymentsResource.scala. */
 import { formatIso, type SimTime } from '#base/units.ts'
 import { queuedInstances } from '../appPoint.ts'
 import { delayedUntil } from '../backoff.ts'
@@ -38,11 +38,11 @@ function delayJson(until: SimTime | null, now: SimTime): object {
   return { timeLeftSeconds: Math.max(0, seconds), overdue: until === null || seconds < 0 }
 }
 
-function queueItem({ data, now }: MarathonView, id: string, withOffers: boolean): object | [] {
+function queueItem({ data, now }: MarathonView, id: string, withOffers: boolean): object | null {
   const queued = queuedInstances(data, id)
   const [first] = queued
   const spec = data.store.apps.get(id) ?? first?.spec
-  if (!first || !spec) return []
+  if (!first || !spec) return null
   const entry = data.launchers.get(id)
   return {
     // Without `role`, which Marathon returns since 1.9, because python-marathon rejects unknown members.
@@ -58,7 +58,7 @@ function queueItem({ data, now }: MarathonView, id: string, withOffers: boolean)
 /** `GET /v2/queue`. */
 export function queueAnswer(view: MarathonView, embeds: readonly string[]): object {
   const withOffers = embeds.includes('lastUnusedOffers')
-  return { queue: [...view.data.byApp.keys()].flatMap((id) => queueItem(view, id, withOffers)) }
+  return { queue: [...view.data.byApp.keys()].flatMap((id) => queueItem(view, id, withOffers) ?? []) }
 }
 
 function deploymentJson(data: MarathonData, plan: DeploymentRecord): object {

@@ -1,4 +1,4 @@
-/** `embed=taskStats`. Source: TaskStatsByVersion.scala, TaskForStatistics.scala, TaskLifeTime.scala. */
+/** An app's `?embed=taskStats`. Source: TaskStatsByVersion.scala, TaskForStatistics.scala, TaskLifeTime.scala. */
 import type { SimTime } from '#base/units.ts'
 import { instancesOf } from '../data.ts'
 import type { InstanceRecord, RunSpec } from '../store.ts'
@@ -16,12 +16,13 @@ function statsOf(instances: readonly InstanceRecord[], now: SimTime): object {
   const seconds = starts.map((at) => (now - at) / 1000).sort((a, b) => a - b)
   if (seconds.length === 0) return { counts }
   const averageSeconds = seconds.reduce((sum, one) => sum + one, 0) / seconds.length
-  return { counts, lifeTime: { averageSeconds, medianSeconds: seconds[seconds.length >> 1] } }
+  return { counts, lifeTime: { averageSeconds, medianSeconds: seconds[Math.floor(seconds.length / 2)] } }
 }
 
 /** The statistics under both names: Marathon 1.11 writes `tasksStats`, its web UI and older versions use `taskStats`. */
 export function taskStats({ data, now }: MarathonView, { app, configVersion, lastScalingAt }: RunSpec): object {
   const launched = instancesOf(data, app.id).filter(({ task, condition }) => task && condition !== 'Scheduled')
+  // Versions are timestamps, so they compare with times.
   const groups = {
     totalSummary: launched,
     startedAfterLastScaling: launched.filter(({ spec }) => spec.version >= lastScalingAt),

@@ -1,4 +1,4 @@
-/** Tasks as Marathon's REST interface lists them. Source: TaskConversion.scala, HealthConversion.scala, TasksResource.scala. */
+/** Tasks in Marathon's REST API. Source: TaskConversion.scala, HealthConversion.scala, TasksResource.scala. */
 import { formatIso, type SimTime } from '#base/units.ts'
 import { servicePorts } from '#model/marathon/normalise.ts'
 import { taskAddress } from '../../served.ts'
@@ -8,7 +8,7 @@ import { isAlive } from '../healthResults.ts'
 import { taskBody } from '../taskKiller.ts'
 import type { MarathonView } from './view.ts'
 
-/** A member with a time, unless it is null. */
+/** `{ [name]: ISO time }` for spreading into a response; empty without a time. */
 export function timeMember(name: string, at: SimTime | null = null): object {
   return at === null ? {} : { [name]: formatIso(at) }
 }
@@ -51,8 +51,9 @@ export function tasksAnswer(view: MarathonView, statuses: readonly string[]): ob
   const wanted = new Set(statuses.flatMap((status) => CONDITIONS[status.toLowerCase()] ?? []))
   const tasks = [...data.store.instances.values()].flatMap((instance) => {
     const app = appSpec(data.store, instance.spec.app.id)?.app
-    const task = app && (wanted.size === 0 || wanted.has(instance.condition)) ? taskJson(view, instance) : null
-    return task && app ? { ...task, servicePorts: servicePorts(app) } : []
+    if (!app || (wanted.size > 0 && !wanted.has(instance.condition))) return []
+    const task = taskJson(view, instance)
+    return task ? { ...task, servicePorts: servicePorts(app) } : []
   })
   return { tasks }
 }

@@ -7,11 +7,11 @@ import type { MarathonData } from '../data.ts'
 export interface MarathonView {
   readonly data: MarathonData
   readonly now: SimTime
-  /** Null outside a live cluster. */
+  /** Null unless the simulator serves its APIs on a real port. */
   readonly served: LiveServerInfo | null
 }
 
-/** Returns null while no instance of the framework leads. */
+/** Returns null while no Marathon process leads. `FRAMEWORK~2` is the id of a framework's second scheduler process. */
 export function marathonView(
   world: WorldView,
   framework: string,
