@@ -10,7 +10,7 @@ export function startFirstWorker(): void {
   waiting = makeSimulator()
 }
 
-/** Returns a worker that is no longer used, for the next call of `takeSimulator`. */
+/** Keeps a worker that its user no longer needs for the next call of `takeSimulator`. */
 export function giveSimulator(worker: Worker): void {
   waiting = worker
 }

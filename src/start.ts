@@ -1,4 +1,7 @@
-/** First script of the page: starts the worker or loads the first records, then loads the story or the lab. */
+/**
+ * First script of the page. Loads either the story (the guided introduction) or the lab (the full simulator UI), and
+ * meanwhile starts the simulator's worker or fetches the precomputed start of the run's trace.
+ */
 import type { PageApi } from '#store/api/pageApi.ts'
 import { startFirstWorker } from './simulator.ts'
 
@@ -12,9 +15,9 @@ async function fetchRecords(url: string): Promise<string | null> {
   }
 }
 
-async function openLab(firstRecords: string | undefined): Promise<PageApi> {
-  if (firstRecords === undefined) startFirstWorker()
-  const records = firstRecords === undefined ? null : fetchRecords(firstRecords)
+async function openLab(recordsUrl: string | undefined): Promise<PageApi> {
+  if (recordsUrl === undefined) startFirstWorker()
+  const records = recordsUrl === undefined ? null : fetchRecords(recordsUrl)
   return (await import('./main.tsx')).openLab(null, records)
 }
 
@@ -23,8 +26,9 @@ async function openStory(): Promise<PageApi> {
   return (await import('./story.ts')).openStory()
 }
 
+// `ui/shell/early.js` has set these attributes on <html>.
 const { opens, firstRecords } = document.documentElement.dataset
 const page = opens === 'lab' ? openLab(firstRecords) : openStory()
 /** Programs can await `ready` at once. The page adds its functions to the same object later. */
-const ready = page.then((it) => it.ready)
+const ready = page.then((api) => api.ready)
 Object.assign(window, { mesoscope: { ready } })

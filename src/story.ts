@@ -20,8 +20,9 @@ const LAB_AFTER_MS = 4000
 /** A step of the story opens in the sequence diagram, which has the same arrows; an action or lesson in the overview. */
 function labAddress({ isPlayground, record, actionAtMs, lesson }: LabHandover): string {
   if (isPlayground) return '#/s/playground?v=1&view=overview'
-  const view = record !== undefined ? '&view=sequence' : actionAtMs !== undefined || lesson ? '&view=overview' : ''
-  return `#/s/first-app?v=1${view}`
+  const firstApp = '#/s/first-app?v=1'
+  if (record !== undefined) return `${firstApp}&view=sequence`
+  return actionAtMs !== undefined || lesson ? `${firstApp}&view=overview` : firstApp
 }
 
 /** Opens the lab. Its address is a new entry in the browser's history, so that Back returns to the story. */

@@ -1,4 +1,4 @@
-/** The action `answerOffer`: the user decides on the next offer of an agent instead of the scheduler. */
+/** The action `answerOffer`: the user, in place of the scheduler, accepts or declines the next offer of an agent. */
 import { refuse } from '#model/errors/refusal.ts'
 import type { Filters } from '#model/messages/objects.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
@@ -28,8 +28,8 @@ export function takeManualAnswer(answers: OfferAnswers, agent: string): OfferAns
   return answer
 }
 
-export function declineFilters(answer: OfferAnswer | null, own: Filters): Filters {
-  return answer === null || answer.refuseMs === null ? own : { refuseSeconds: answer.refuseMs / 1000 }
+export function declineFilters(answer: OfferAnswer | null, defaults: Filters): Filters {
+  return answer === null || answer.refuseMs === null ? defaults : { refuseSeconds: answer.refuseMs / 1000 }
 }
 
 export const ANSWER_OFFER: ActionDefinition<ActionOf<'answerOffer'>> = {

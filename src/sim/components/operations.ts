@@ -50,6 +50,6 @@ function reservedBy({ resources, role, labels }: Reservation): Resources {
 export function checkpointedAfter(reserved: Resources, { from, to }: BeforeAndAfter): Resources {
   return addResources(
     subtractResources(reserved, from),
-    to.filter(({ role }) => role !== '*'),
+    to.filter(({ role }) => role !== '*'), // Unreserved resources are not checkpointed.
   )
 }

@@ -1,6 +1,6 @@
 /**
- * Resources are text in messages and entries in computations. Both conversions are cached, because the same texts occur
- * repeatedly: an offer is sent, returned and sent again. Clearing the cache costs time but never changes a result.
+ * Converts resources between text (`cpus:2;mem:512`), used in messages, and arrays of entries, used in computations.
+ * Both directions are cached, because an offer is sent, returned and sent again. The cache never changes a result.
  */
 import {
   addResources,
@@ -15,7 +15,7 @@ import {
 const MAX_CACHED_TEXTS = 20_000
 const entriesOf = new Map<string, Resources>()
 const textOf = new WeakMap<Resources, string>()
-/** The last conversion: consecutive calls are mostly for equal agents. */
+/** The last conversion: consecutive calls are mostly for agents with equal resources. */
 let newestEntries: Resources | null = null
 let newestText = ''
 

@@ -14,20 +14,24 @@ function restartRefusal(api: ActionApi, { framework, takeover }: ActionOf<'resta
   return up.length === 1 ? null : refuse('noSchedulerToReplace', { framework })
 }
 
+/**
+ * `takeover`: starts a second instance beside the running one, with a copy of its persistent state (`store`).
+ * `forgets`: the new process starts without any persistent state.
+ */
 function restart(api: ActionApi, { framework, takeover, forgets }: ActionOf<'restartScheduler'>): void {
   const spec = api.scenario.frameworks.find(({ id }) => id === framework)
   if (!spec) return
-  const first = currentScheduler(api, framework)
-  const { store } = (api.dataOf(first) ?? {}) as { readonly store?: object }
+  const current = currentScheduler(api, framework)
+  const { store } = (api.dataOf(current) ?? {}) as { readonly store?: object }
   const stored = forgets === true ? undefined : store && cloneData(store)
-  const plan =
-    takeover === true ? frameworkProcess(spec, otherInstance(framework, first), stored) : frameworkProcess(spec, first)
+  const other = otherInstance(framework, current)
+  const plan = takeover === true ? frameworkProcess(spec, other, stored) : frameworkProcess(spec, current)
   if (plan) api.startProcess(forgets === true ? { ...plan, wiped: true } : plan)
 }
 
 export const SCHEDULER_ACTIONS: ActionTable<'crashScheduler' | 'restartScheduler'> = {
   crashScheduler: {
-    // A Marathon that waits for its supervisor can be crashed too, and then stays down.
+    // A Marathon that has exited and awaits its automatic restart can be crashed too, and then stays down.
     whyNot: (api, { framework }) =>
       runningInstances(api, framework).length > 0 || restartingInstance(api, framework)
         ? null

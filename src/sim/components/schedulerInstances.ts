@@ -1,4 +1,4 @@
-/** Instances of a framework's scheduler. The first has the framework's id; one that takes over has another id. */
+/** Instances of a framework's scheduler. The first has the framework's id (`web`); one that takes over is `web~2`. */
 import { type Action } from '#model/scenario/types.ts'
 import type { ActionApi } from '../kernel/definition.ts'
 
@@ -8,7 +8,7 @@ export const SECOND_SUFFIX = '~2'
 /** The two possible instances of a framework. A new one gets the free id and takes over from the other. */
 export const instanceIds = (framework: string): readonly string[] => [framework, framework + SECOND_SUFFIX]
 
-/** Running instances of a framework, newest last. */
+/** Running instances of a framework, the one with the suffix last. */
 export function runningInstances(api: ActionApi, framework: string): readonly string[] {
   return instanceIds(framework).filter((instance) => api.processUp(instance))
 }
@@ -18,7 +18,7 @@ export function restartingInstance(api: ActionApi, framework: string): string | 
   return instanceIds(framework).find((instance) => api.restartsAt(instance) !== null)
 }
 
-/** The instance that actions apply to: the newest running one, or else the one that waits for its restart. */
+/** The instance that actions apply to: the last of `runningInstances`, or else the one that waits for its restart. */
 export function currentScheduler(api: ActionApi, framework: string): string {
   return runningInstances(api, framework).at(-1) ?? restartingInstance(api, framework) ?? framework
 }
@@ -27,7 +27,7 @@ export function otherInstance(framework: string, instance: string): string {
   return instance === framework ? framework + SECOND_SUFFIX : framework
 }
 
-/** Data of the newest running instance, or null. */
+/** Data of `currentScheduler`, or null if that instance does not run. */
 export function schedulerData<Data>(api: ActionApi, framework: string): Data | null {
   return api.dataOf(currentScheduler(api, framework)) as Data | null // -- the caller knows the framework's kind
 }

@@ -1,7 +1,4 @@
-/**
- * Statuses of a task that master and agents store. Source: master.cpp, updateTask; slave.cpp,
- * Executor::updateTaskState.
- */
+/** A task's stored status history. Source: master.cpp, updateTask; slave.cpp, Executor::updateTaskState. */
 import type { SeenStatus, TaskStatus } from '#model/messages/objects.ts'
 
 /** A status in the master's data. It is complete unless a re-registering agent reported it. */

@@ -1,4 +1,4 @@
-/** Addresses and task details that are not simulated. The live server adds them to Mesos' and Marathon's responses. */
+/** Addresses and task details that are not simulated. Added to the responses when a run is served over real HTTP. */
 
 export interface TaskDetails {
   /** Members of Mesos' `Task` as protobuf JSON: `labels`, `discovery`, `container`, `health_check` and the like. */

@@ -1,4 +1,4 @@
-/** Performs the timed actions of a scenario: writes a record for each, then applies its definition. */
+/** Performs the timed actions of a scenario: writes each to the trace (the run's event log), then applies it. */
 import { type ActionRefusal, englishRefusal, refuse } from '#model/errors/refusal.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition } from './definition.ts'
@@ -39,7 +39,7 @@ export function whyNot(sim: Sim, action: Action): ActionRefusal | null {
 /**
  * Performs an action. Its record is written first, because it is the cause of all that follows. If the action is not
  * possible now, the record contains the reason (`impossible`) and nothing else happens. The reason's code and
- * parameters are stored beside the body, so that they are not part of an exported trace.
+ * parameters are stored in the record's `link` column instead of its body, so that an exported trace omits them.
  */
 export function performAction(sim: Sim, action: Action): void {
   const { atMs: _atMs, ...keys } = action
@@ -50,7 +50,7 @@ export function performAction(sim: Sim, action: Action): void {
     at: world.now,
     type: 'action',
     name: action.do,
-    cause: -1,
+    cause: -1, // No earlier record causes an action.
     link: refusal === null ? -1 : recorder.intern(JSON.stringify(refusal)),
     body: refusal === null ? keys : { ...keys, impossible: englishRefusal(refusal) },
   })

@@ -13,7 +13,7 @@ import { dataOf, instanceOf, type Sim } from './sim.ts'
 import { spawnMachine } from './spawn.ts'
 import { API, type Instance } from './world.ts'
 
-/** One instance per state machine, with methods instead of closures: its actions run a million times a second. */
+/** One instance per state machine, with methods instead of closures: they are called a million times a second. */
 class MachineApi implements Api<object> {
   private readonly sim: Sim
   private readonly self: Instance
@@ -68,6 +68,7 @@ class MachineApi implements Api<object> {
     sendMessage(this.sim, this.self.ownerInstance ?? this.self, to, name, body)
   }
 
+  /** Looks up a machine, and asserts that it runs in the same simulated process as this one. */
   private sameProcess(id: string): Instance | undefined {
     const other = instanceOf(this.sim, id)
     if (!other) return undefined

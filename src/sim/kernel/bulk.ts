@@ -1,7 +1,7 @@
 /**
- * State machines, timers and names that exist in tens of thousands (offers, filters). They have no entry in the maps
- * that find others by id or name: a map of that size rehashes again and again. The component keeps the references
- * instead. The trace, the run's recording, refers to each name by a number, its string id.
+ * Kernel API for state machines and timers that exist in tens of thousands (offers, offer filters). The kernel's maps
+ * by id would rehash again and again at that size, so these are left out, and the creating component keeps references.
+ * A "string id" is the index of a name in the string table of the trace (the run's event log).
  */
 import type { SimEvent } from './definition.ts'
 import { armAnonymous, cancelTimer, stepInstance } from './machines.ts'
@@ -71,8 +71,8 @@ export class BulkApi {
 
   /** Interns `text` as the name `index` of a family and returns its string id. */
   addName(family: string, index: number, text: string): number {
-    const number = this.sim.recorder.strings.append(text)
-    setNumberedNameId(this.sim.world, family, index, number)
-    return number
+    const stringId = this.sim.recorder.strings.append(text)
+    setNumberedNameId(this.sim.world, family, index, stringId)
+    return stringId
   }
 }

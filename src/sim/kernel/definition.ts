@@ -88,7 +88,7 @@ export type TaskEntry = Omit<TaskRecord, 'i' | 'at' | 'type' | 'cause'>
 /** Bodies by message name. `SentBy[ROLE]` types the messages of a component; the default accepts every message. */
 export type Bodies = Readonly<Record<string, unknown>>
 
-/** Makes trial runs cheaper: the time series of Marathon apps are recorded only for the app in question. */
+/** Speeds up a trial, a rerun that tests a fix for one Marathon app: no other app's time series are recorded. */
 export interface Focus {
   readonly app: string
   /**
@@ -150,9 +150,7 @@ export interface Api<Data, Sent = Bodies> {
 
   /** Subscribes this component to the end of the process of `to`: it receives `exited`. */
   link(to: string): void
-  /**
-   * As `link`, for the event stream of an HTTP scheduler. Its calls use other connections, so `exited` may overtake them.
-   */
+  /** As `link`, for an HTTP scheduler's event stream. Its calls use other connections; `exited` may overtake them. */
   linkStream(to: string): void
   unlink(to: string): void
   /** Closes the connection of a component that linked to this one; the component receives `exited`. */
@@ -211,7 +209,7 @@ export interface Invariant {
   readonly check: (view: WorldView) => string | null
 }
 
-/** Read-only view of the world for invariants and for the step numbers of the DC/OS launch figure. */
+/** Read-only view of the running simulation, for invariants, actions and HTTP responses. */
 export interface WorldView {
   readonly now: SimTime
   readonly scenario: Scenario

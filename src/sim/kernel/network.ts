@@ -59,29 +59,27 @@ export function drawArrivalTime(sim: Sim, from: string, to: string, extraMs = 0,
   return at
 }
 
-/**
- * Returns the time at which the watcher notices that a stream was closed. The operating system closes it, not the
- * process, so this takes at most the shortest latency.
- */
+/** When `to` notices that the stream of `from` is closed. The OS closes it, so within the shortest latency. */
 export function drawStreamCloseTime(sim: Sim, from: string, to: string): number {
   const [shortest] = latencyOf(sim, from, to)
   return sim.world.now + nextInt(pairOf(sim, from, to).rng, 0, shortest)
 }
 
+/** Returns the first pending fault that matches the message, and uses up one of the messages that it applies to. */
 function takeFaultRule(sim: Sim, from: string, to: string, name: string): MessageFault | null {
-  const { next } = sim.world.faults
-  if (next.length === 0) return null
-  const index = next.findIndex(
+  const rules = sim.world.faults.next
+  if (rules.length === 0) return null
+  const index = rules.findIndex(
     (rule) =>
       namesComponent(rule.from, from) &&
       namesComponent(rule.to, to) &&
       (rule.name === null || rule.name === name) &&
       rule.left > 0,
   )
-  const rule = next[index]
+  const rule = rules[index]
   if (!rule) return null
   rule.left -= 1
-  if (rule.left === 0) next.splice(index, 1)
+  if (rule.left === 0) rules.splice(index, 1)
   return rule
 }
 
@@ -244,8 +242,8 @@ function handleMessage(sim: Sim, receiver: Instance, flight: Flight, cause: numb
 }
 
 /** Ends the receiver's service time for a message: the receiver handles it, then the next one from its inbox. */
-export function finishService(sim: Sim, of: string, flight: Flight, cause: number): void {
-  const receiver = instanceOf(sim, of)
+export function finishService(sim: Sim, receiverId: string, flight: Flight, cause: number): void {
+  const receiver = instanceOf(sim, receiverId)
   const mail = receiver?.mail
   if (!receiver || !mail || mail.busyWith !== flightId(flight)) return
   mail.busyWith = null

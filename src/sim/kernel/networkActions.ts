@@ -39,11 +39,15 @@ function deliverAtRefusal(sim: Sim, { message, deliverMs }: ActionOf<'deliverAt'
   return wasSent && !hasEntry(sim.world.queue, isFlight(message)) ? refuse('messageNotInFlight') : null
 }
 
+/** Predicate for the queue entry of the undelivered message with this id. */
 function isFlight(id: string): (queued: QueueEntry) => boolean {
   return (queued) => queued.kind === 'flight' && flightId(queued) === id
 }
 
-/** Ends of the connection to close, as watched and watcher, or null. A framework's connection belongs to its driver. */
+/**
+ * The connection to close as `[watched, watcher]`, or null if there is none. The watcher has linked to the watched
+ * component, as in libprocess. A framework's connection may belong to its scheduler driver, `driver:ID`.
+ */
 function connectionOf({ world }: Sim, { of, peer }: ActionOf<'closeConnection'>): readonly [string, string] | null {
   const ends = (id: string): readonly string[] => [id, `driver:${id}`]
   for (const watched of ends(peer))

@@ -100,7 +100,8 @@ export function endProcess(sim: Sim, name: string): void {
   if (!process) return
   const cause = sim.cause
   const components = new Set(process.components)
-  const arrivals = [...components].flatMap((peer) =>
+  // Collected first, because the loop below removes the links.
+  const exitNotices = [...components].flatMap((peer) =>
     [...(world.watchersByPeer.get(peer) ?? [])].map((watcher) => ({
       watcher,
       peer,
@@ -114,7 +115,7 @@ export function endProcess(sim: Sim, name: string): void {
   }
   while (process.childMachines.length > 0) removeInstance(sim, process.childMachines.at(-1) as Instance)
   world.processes.delete(name)
-  for (const { watcher, peer, at } of arrivals) {
+  for (const { watcher, peer, at } of exitNotices) {
     if (!components.has(watcher)) enqueue(sim, at, { kind: 'exited', watcher, peer, cause, isPeerAlive: false })
   }
 }

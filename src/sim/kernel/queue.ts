@@ -1,7 +1,7 @@
 /**
- * Event queue, ordered by time and then by insertion. Times are whole milliseconds and entries are queued in the order
- * of `seq`, so that the entries of one instant are a plain list and only instants are in a heap: queueing costs the
- * same however many entries are due later. Plain data, so that a checkpoint can copy it.
+ * The simulator's event queue, ordered by due time (`at`, whole ms) and then by insertion number (`seq`). The entries
+ * due in the same millisecond form one list, an `Instant`, and only the instants are in a heap, which keeps the heap
+ * small. Plain data, so that a checkpoint can copy it.
  */
 import { type Due, popDue, pushDue } from '#base/heap.ts'
 import type { QueueEntry } from './world.ts'
@@ -30,7 +30,7 @@ function instantAt(queue: DueQueue, at: number): Instant {
   if (queue.newest?.at === at) return queue.newest
   let instant = queue.instants.get(at)
   if (instant === undefined) {
-    instant = { at, seq: 0, entries: [], head: 0 }
+    instant = { at, seq: 0, entries: [], head: 0 } // The heap's tie-breaker `seq` is unused: `at` is unique.
     queue.instants.set(at, instant)
     pushDue(queue.heap, instant)
   }
@@ -44,7 +44,7 @@ export function putEntry(queue: DueQueue, entry: QueueEntry): void {
   queue.size += 1
 }
 
-/** Returns the earliest entry without removing it. */
+/** Returns the earliest entry without removing it. Discards emptied instants on the way. */
 export function peekEntry(queue: DueQueue): QueueEntry | undefined {
   for (;;) {
     const instant = queue.heap[0]

@@ -159,9 +159,9 @@ export class Run {
   advance(limits: Limits = {}): boolean {
     const { world, recorder } = this.sim
     const eventLimit = world.events + (limits.events ?? Number.POSITIVE_INFINITY)
-    const records = limits.records ?? Number.POSITIVE_INFINITY
+    const recordLimit = limits.records ?? Number.POSITIVE_INFINITY
     const until = limits.untilMs ?? Number.POSITIVE_INFINITY
-    while (world.halted === null && world.events < eventLimit && recorder.next < records) {
+    while (world.halted === null && world.events < eventLimit && recorder.next < recordLimit) {
       const entry = peekEntry(world.queue)
       const at = this.nextAt(entry)
       if (at > until) break
@@ -264,7 +264,7 @@ export class Run {
     } else {
       assert(entry !== undefined, 'something is due')
       dropFirst(world.queue)
-      if (entry.kind !== 'timer') world.foregroundEntries -= 1 // Timers are counted down when they fire or are cancelled.
+      if (entry.kind !== 'timer') world.foregroundEntries -= 1 // A timer does this when it fires or is cancelled.
       if (entry.kind === 'flight') handleArrival(this.sim, entry)
       else if (entry.kind === 'timer') fireTimer(this.sim, entry)
       else handleJob(this.sim, entry.job)
@@ -306,6 +306,7 @@ function handleJob(sim: Sim, job: KernelJob): void {
       return startProcess(sim, job.plan)
     case 'restart':
       sim.cause = job.cause
+      // The restart may have been cancelled or rescheduled since this job was queued.
       if (sim.world.restarts.get(job.plan.process) === sim.world.now) startProcess(sim, job.plan)
   }
 }

@@ -57,7 +57,7 @@ export function enqueueFlight(sim: Sim, flight: Flight): void {
   addToQueue(world, flight)
 }
 
-/** `seq` orders the entries of one instant. The caller counts the entry in `foregroundEntries` if the run must wait for it. */
+/** The caller has given the entry `world.seq`, and counted it in `foregroundEntries` if the run must wait for it. */
 export function addToQueue(world: World, entry: QueueEntry): void {
   world.seq += 1
   if (entry.at < world.now) assert(false, `nothing is queued in the past (${entry.at} < ${world.now})`)
@@ -85,8 +85,9 @@ export function hostOf(sim: Sim, id: string): string {
   if (instance) return sim.world.processes.get(instance.process)?.host ?? id
   if (id.startsWith('observer:') || id === 'allocator') return 'master'
   if (id.startsWith('driver:')) return id.slice('driver:'.length)
+  // An agent's status update manager is `updates:AGENT`, its BCS daemon `daemon:AGENT`.
   if (id.startsWith('updates:') || id.startsWith('daemon:')) return id.slice(id.indexOf(':') + 1)
-  // Executors and their drivers have ids that end in `@AGENT`.
+  // Executors and their drivers have ids that end in `@AGENT`. An `@` in a task's id names no host.
   const atSign = id.startsWith('task:') ? -1 : id.lastIndexOf('@')
   return atSign < 0 ? id : id.slice(atSign + 1)
 }

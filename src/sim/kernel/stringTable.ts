@@ -10,12 +10,12 @@ export class StringTable {
   private parentIds: ReadonlyMap<string, number> | null = null
   private readonly keepsAll: boolean
 
-  /** Without `keepsAll`, the list drops the strings that were taken, to save memory. */
+  /** Without `keepsAll`, `texts` drops the strings that `takeNew` has returned, to save memory. */
   constructor(keepsAll = true) {
     this.keepsAll = keepsAll
   }
 
-  /** A table that continues after these strings, which count as taken. */
+  /** A table that starts with the strings of an earlier run. `takeNew` will not return them. */
   static continuing(texts: readonly string[]): StringTable {
     const table = new StringTable()
     for (const text of texts) table.intern(text)

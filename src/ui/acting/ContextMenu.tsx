@@ -35,6 +35,7 @@ function laneViewMenu(app: App, { t }: Words, id: string): readonly MenuGroup[] 
   return [{ items }]
 }
 
+/** Entries that go to a message, its cause or its effect. `ordinal`: the message's index in the run's event log. */
 function followMessageMenu(app: App, { t }: Words, ordinal: number): readonly MenuGroup[] {
   const { trace, scenario } = currentBranch(app.store.getState())
   const hasRow = makeHasRowPredicate(app.store.getState())
@@ -56,8 +57,8 @@ function followMessageMenu(app: App, { t }: Words, ordinal: number): readonly Me
 
 function groupsOf(app: App, words: Words, what: ContextMenuState['what']): readonly MenuGroup[] {
   if (what.kind === 'lane') {
-    const chart = { items: [{ label: words.t('laneMenu.machine'), run: () => openMachine(what.id) }] }
-    return [chart, ...laneViewMenu(app, words, what.id), ...componentActionMenu(app, words, what.id)]
+    const stateMachineGroup = { items: [{ label: words.t('laneMenu.machine'), run: () => openMachine(what.id) }] }
+    return [stateMachineGroup, ...laneViewMenu(app, words, what.id), ...componentActionMenu(app, words, what.id)]
   }
   if (what.kind === 'message')
     return [...followMessageMenu(app, words, what.ordinal), ...messageActionMenu(app, words, what.ordinal)]

@@ -10,7 +10,7 @@ const MAX_LISTED = 200
 
 export type ActionContext = ReturnType<typeof actionContextAt>
 
-/** Id of the next message that the master will send. */
+/** Id of the next message that the master will send: `master#8` if its last one was `master#7`. */
 function nextMessageOfMaster({ trace, ordinal }: TraceMoment): string {
   let i = Math.min(ordinal, trace.count - 1)
   while (i >= 0 && (trace.typeOf(i) !== 'sent' || trace.fromAt(i) !== 'master')) i -= 1
@@ -26,7 +26,7 @@ export function actionContextAt(moment: TraceMoment) {
     /** Marathon's apps and the processes of BCS. */
     apps: existingApps(trace, ordinal),
     /** Tasks that have not ended, as the master sees them. */
-    tasks: tasksAt(trace, ordinal, Infinity)
+    tasks: tasksAt(trace, ordinal, /* limit */ Infinity)
       .filter(({ state }) => !isTerminal(state))
       .slice(0, MAX_LISTED),
     /** Ids of the frameworks that are connected to the master. */

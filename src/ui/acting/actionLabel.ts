@@ -1,4 +1,4 @@
-/** Labels of actions, for menus and as names of the branches that the actions create. */
+/** Labels of user actions (such as crashing an agent), for menus and as names of the forked runs that they create. */
 import { memberAt } from '#base/json.ts'
 import type { Params, Words } from '#content/locales/words.ts'
 import type { ActionName } from '#model/actions/actions.ts'
@@ -27,8 +27,8 @@ function subjectOf(words: Words, draft: ActionDraft): string {
 }
 
 function linkEndNames(words: Words, draft: ActionDraft): Params {
-  const ends = 'from' in draft ? [draft.from, draft.to] : 'between' in draft ? draft.between : undefined
-  const [a, b] = ends ?? []
+  const between = 'between' in draft ? draft.between : undefined
+  const [a, b] = 'from' in draft ? [draft.from, draft.to] : (between ?? [])
   return a === undefined || b === undefined ? {} : { a: componentName(words, a), b: componentName(words, b) }
 }
 
@@ -43,9 +43,10 @@ export function actionLabel(words: Words, draft: ActionDraft): string {
   if (pod && draft.do === 'request')
     return formatActionLabel(words, draft.method === 'POST' ? 'submitApp' : 'updateApp', { name })
   if (draft.do === 'restartScheduler' && draft.takeover === true) return words.t('act.takeover', { name })
-  const peer =
-    draft.do === 'healLink' && draft.between.includes('master') && draft.between.find((end) => end !== 'master')
-  if (peer) return words.t('act.reconnect', { name: componentName(words, peer) })
+  if (draft.do === 'healLink' && draft.between.includes('master')) {
+    const peer = draft.between.find((end) => end !== 'master')
+    if (peer) return words.t('act.reconnect', { name: componentName(words, peer) })
+  }
   return formatActionLabel(words, draft.do, {
     name,
     ...linkEndNames(words, draft),

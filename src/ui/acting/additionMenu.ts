@@ -1,4 +1,4 @@
-/** Entries that add an agent or a competing framework at the cursor. */
+/** Menu entries that add an agent or a competing framework at the cursor, the simulated time that is shown. */
 import { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
 import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -18,7 +18,7 @@ export function addAgentEntry(app: App, words: Words): MenuAction {
 export function addFramework(app: App, words: Words, kind: AddedKind): void {
   const session = app.store.getState()
   const { document, scenario } = currentBranch(session)
-  const atMs = Math.floor(session.cursor.at) + 1
+  const atMs = Math.floor(session.cursor.at) + 1 // The next whole ms: what was already shown must not change.
   if (editScenario(app, words, withFramework(document, scenario, kind, atMs))) showOutcome(app, atMs)
 }
 

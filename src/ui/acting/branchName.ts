@@ -17,7 +17,7 @@ export function branchNameFromAction(words: Words, action: ActionDraft): BranchN
 
 /** Names a branch by a key of the shared translations. */
 export function branchNameFromKey(words: Words, key: Key): BranchName {
-  return { text: words.maybe(key, {}, ''), lang: words.lang, from: { is: 'key', key, params: {} } }
+  return { text: words.maybe(key, {}, /* fallback */ ''), lang: words.lang, from: { is: 'key', key, params: {} } }
 }
 
 /** Names a branch by a key of one feature's translations. `parts`: the values of its placeholders. */
@@ -32,10 +32,11 @@ export function branchNameFromFeatureText<D extends Texts>(
 }
 
 export function formatBranchTemplate(words: Words, from: SentenceOrigin): string {
-  const parts = Object.entries(from.parts ?? {}).map(([place, part]) => [place, valueOf(words, part)] as const)
+  const parts = Object.entries(from.parts ?? {}).map(([name, part]) => [name, valueOf(words, part)] as const)
   return words.say(from[words.documentLang], Object.fromEntries(parts))
 }
 
+/** The value of a placeholder, which is given as a literal, as a key to translate or as a list. */
 function valueOf(words: Words, part: BranchNameParam): string | number {
   if (typeof part !== 'object') return part
   return 'key' in part ? words.maybe(part.key, {}, part.key) : words.list(part)

@@ -1,4 +1,4 @@
-/** The menu “Break it”: repairs of what is broken, then crashes, cut links, lost messages, drains and failing launches. */
+/** The menu “Break it”: repairs of faults, then crashes, cut links, lost messages, drains and failing launches. */
 import type { Words } from '#content/locales/words.ts'
 import { LAUNCH_FAULTS_TEXTS } from '#content/locales/features/launchFaults.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
@@ -24,7 +24,7 @@ interface AppDocument {
   readonly fetch?: readonly unknown[]
 }
 
-/** Why a step cannot fail for an app, or null. */
+/** Why a launch step cannot fail for an app (it has nothing to pull or fetch), or null. An agent has no `document`. */
 function missingStep(step: LaunchStep, document: AppDocument | null): 'noImage' | 'noUris' | null {
   if (document === null) return null
   if (step === 'pull' && !document.container?.docker) return 'noImage'
@@ -66,6 +66,7 @@ function failLaunchesMenu(app: App, words: Words): readonly MenuGroup[] {
   ].filter(({ items }) => items.length > 0)
 }
 
+/** Each submenu as [translation key, icon, function that builds its entries]. */
 const FAULTS = [
   ['crash', 'cross', crashMenu],
   ['cut', 'cut', cutLinkMenu],

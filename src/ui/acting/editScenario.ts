@@ -13,10 +13,11 @@ let lastEdited: ScenarioDocument | null = null
 /** Returns false if the scenario refuses the edit; a notice then shows the reason. */
 export function editScenario({ store, intents }: App, words: Words, document: ScenarioDocument): boolean {
   const name = branchNameFromFeatureText(words, DRF_TEXTS, 'branch')
-  // The frameworks of a live cluster are fixed, so the edit continues in a copy.
+  // The frameworks of a live cluster (`mesoscope serve`) are fixed, so the edit continues in a copy.
   if (isLive(store.getState())) intents.branchHere(name)
   const branch = currentBranch(store.getState())
-  const issues = intents.edit(document, name, branch.document === lastEdited ? branch.id : null)
+  const reusedBranchId = branch.document === lastEdited ? branch.id : null
+  const issues = intents.edit(document, name, reusedBranchId)
   if (issues.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
   else lastEdited = document
   return issues.length === 0

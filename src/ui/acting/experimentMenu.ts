@@ -1,4 +1,4 @@
-/** Labels and click handlers of experiments: the suggestions under the caption for what to try next. */
+/** Buttons for experiments: suggested next actions, such as crashing an agent. A branch is a fork of the run. */
 import { CAPTION_TEXTS } from '#content/locales/features/caption.ts'
 import type { Words } from '#content/locales/words.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
@@ -54,7 +54,7 @@ function comparisonEntries(app: App, words: Words, moment: TraceMoment): readonl
   return [{ label: t('compareWithout'), run: () => compareWithout(app, faults, t('withoutFaults')) }]
 }
 
-/** Whether a comparison matters more than one of the experiments. */
+/** A comparison displaces an experiment in an original run with nothing to repair, and right after an applied fix. */
 function prefersComparison(app: App, experiments: readonly Experiment[]): boolean {
   const branch = currentBranch(app.store.getState())
   const isOriginalRun = branch.parent === null

@@ -21,9 +21,9 @@ function kindIn({ store }: App, framework: string): FrameworkKind | undefined {
 }
 
 export function appMenuEntries(app: App, words: Words, { framework, point }: AppSnapshot): readonly MenuAction[] {
-  const { id } = point
+  const { id } = point // `point` is the Marathon app's latest recorded state; `app` is this web application.
   const itemFor = (draft: ActionDraft): MenuAction => actionMenuEntry(app, words, draft)
-  // A process has its actions as buttons in its row.
+  // A BCS process needs no menu: its row in the list has buttons.
   if (kindIn(app, framework) === 'bcs') return []
   const { t } = words.with(APP_TEXTS)
   const onApp = { framework, app: id }
@@ -60,12 +60,12 @@ export function taskMenuEntries(app: App, words: Words, task: MenuTask): readonl
   const { id, framework, isRunning, hasVolume } = task
   const kind = kindIn(app, framework)
   const kill = { do: 'killTask', framework, task: id } as const
-  const ends = isRunning ? (['failTask', 'exceedMemory', 'finishTask'] as const) : []
+  const endingActions = isRunning ? (['failTask', 'exceedMemory', 'finishTask'] as const) : []
   const drafts: readonly ActionDraft[] = [
     kill,
     ...(kind === 'marathon' ? [{ ...kill, scale: true }] : []),
     ...(hasVolume ? [{ ...kill, wipe: true }] : []),
-    ...ends.map((name) => ({ do: name, task: id })),
+    ...endingActions.map((name) => ({ do: name, task: id })),
   ]
   return drafts
     .filter((draft) => isActionSupportedBy(draft.do, kind))

@@ -14,9 +14,10 @@ const Experiments = lazily(async () => (await import('./Experiments.tsx')).Exper
 function Text({ open, pause, flight }: CaptionState): ReactNode {
   const { t, gap } = useWords(OVERVIEW_TEXTS)
   const { headline, sentences } = open?.caption ?? { headline: t('before'), sentences: [t('before.how')] }
-  const isPausedInLab = useSession(({ playing, embed }) => !playing && !embed)
+  const isPausedOnFullPage = useSession(({ playing, embed }) => !playing && !embed)
   const isScrubbingOrPresenting = useOpenPanels(({ scrubbing, presenting }) => scrubbing || presenting)
   const isTrouble = open !== null && (open.current ?? open.chapter).isTrouble
+  const isAtRest = isPausedOnFullPage && !isScrubbingOrPresenting && !flight // `flight`: a step that is being animated.
   return (
     <>
       <div className={styles.text} aria-live="polite" aria-atomic="true" data-trouble={isTrouble || undefined}>
@@ -29,14 +30,14 @@ function Text({ open, pause, flight }: CaptionState): ReactNode {
         </p>
         {pause === null ? null : <small>{t(`paused.${pause}`)}</small>}
       </div>
-      {open && open.chapter.kind !== 'start' && isPausedInLab && !isScrubbingOrPresenting && !flight ? (
+      {open && open.chapter.kind !== 'start' && isAtRest ? (
         <Experiments chapter={open.chapter} isAtRow={open.current !== null} />
       ) : null}
     </>
   )
 }
 
-/** For the concept figure, which has no rows of its own. */
+/** Derives the caption from the playback position, for views without a diagram that supplies one. */
 function TextAtCursor(): ReactNode {
   return <Text {...useCaptionState()} />
 }
@@ -45,10 +46,11 @@ export function Caption(): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
   const state = useDiagramCaption()
   const isBusy = useSession(({ opening, replayTarget }) => opening || typeof replayTarget === 'number')
+  const text = state ? <Text {...state} /> : <TextAtCursor />
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, and gets the focus after an action
     <section className={styles.caption} aria-label={t('caption')} tabIndex={0} data-caption>
-      {isBusy ? null : state ? <Text {...state} /> : <TextAtCursor />}
+      {isBusy ? null : text}
     </section>
   )
 }

@@ -29,7 +29,7 @@ const Fixes = lazily(async () => (await import('../panels/explain/why/Fixes.tsx'
 
 const isRepeatedClick = ({ detail: clickCount }: { readonly detail: number }): boolean => clickCount > 1
 
-/** Whether a fix only adds the action of a repair. */
+/** Whether a fix only adds the action of a repair. Arrays, such as the two ends of a link, match in any order. */
 function duplicatesRepair({ change }: Fix, repair: UntimedAction): boolean {
   const [edit] = change
   const action = change.length === 1 && edit && 'value' in edit ? asObject(edit.value) : undefined

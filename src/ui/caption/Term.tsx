@@ -1,15 +1,15 @@
 /**
  * Terms of the glossary that explain themselves on hover, focus or touch.
- * Base UI's component would add too much to the first download (docs/adr/0006-widgets.md).
+ * Base UI's tooltip would add too much to the first download (docs/adr/0006-widgets.md).
  */
 import { type ReactNode, useId, useState } from 'react'
 import { lazily } from '../widgets/lazily.tsx'
 import styles from './term.module.css'
 
-/** The lane heads are terms, and a link's first chapter should not wait for the glossary. */
+/** Loaded on demand: the diagram's column headings are terms, and its first paint must not wait for the glossary. */
 const Definition = lazily(async () => (await import('./Definition.tsx')).Definition)
 
-/** Half of the definition's greatest width, with its margin to the window, px. */
+/** Half of the tooltip's maximum width, plus a margin: its centre stays this far from the window's edges. */
 const HALF_PX = 136
 
 interface TermProps {
@@ -20,8 +20,8 @@ interface TermProps {
 }
 
 export function Term({ id, children, onClick }: TermProps): ReactNode {
-  const [box, setBox] = useState<DOMRect | null>(null)
-  const tip = useId()
+  const [box, setBox] = useState<DOMRect | null>(null) // The term's bounds while its tooltip is open.
+  const tooltipId = useId()
   const show = ({ currentTarget }: { readonly currentTarget: Element }): void =>
     setBox(currentTarget.getBoundingClientRect())
   const hide = (): void => setBox(null)
@@ -31,7 +31,7 @@ export function Term({ id, children, onClick }: TermProps): ReactNode {
       <button
         type="button"
         className={styles.term}
-        aria-describedby={box ? tip : undefined}
+        aria-describedby={box ? tooltipId : undefined}
         onPointerMove={(event) => (event.pointerType === 'mouse' && !box ? show(event) : undefined)}
         onFocus={(event) => (event.currentTarget.matches(':focus-visible') ? show(event) : undefined)}
         onClick={(event) => {
@@ -45,7 +45,7 @@ export function Term({ id, children, onClick }: TermProps): ReactNode {
         {children}
       </button>
       {box ? (
-        <span id={tip} role="tooltip" className={styles.definition} style={{ left, top: box.bottom + 4 }}>
+        <span id={tooltipId} role="tooltip" className={styles.definition} style={{ left, top: box.bottom + 4 }}>
           <Definition id={id} />
         </span>
       ) : null}

@@ -1,6 +1,4 @@
-/**
- * Passes the open chapter (an episode of the run) and the current row from the diagram to the text that explains them.
- */
+/** Passes the diagram's open chapter (an episode of the run) and current row to the caption that explains them. */
 import type { Caption, Chapter } from '#derive/overview/chapter.ts'
 import type { Flight, PlaybackStatus } from '#store/playback/status.ts'
 import { useLayoutEffect } from 'react'
@@ -22,8 +20,8 @@ export interface CaptionState {
 const published = createStore<CaptionState | null>(() => null)
 
 export function usePublishedCaption({ open, pause, flight }: CaptionState): void {
-  useLayoutEffect(() => published.setState({ open, pause, flight }, true), [open, pause, flight])
-  useLayoutEffect(() => () => published.setState(null, true), [])
+  useLayoutEffect(() => published.setState({ open, pause, flight }, /* replace */ true), [open, pause, flight])
+  useLayoutEffect(() => () => published.setState(null, /* replace */ true), [])
 }
 
 /** Null while no diagram is shown. */

@@ -1,4 +1,4 @@
-/** Draws a moment of a run off the screen, and returns it as a picture. */
+/** Renders a `Shot` (a point of a run, and what to show of it) off the screen, and captures it for export. */
 import { type ReactNode, useEffect, useEffectEvent, useRef } from 'react'
 import styles from './print.module.css'
 import { type Picture, pictureOf, forceLightTheme, withFrame } from './picture.ts'
@@ -12,6 +12,8 @@ interface OffscreenRendererProps {
 
 /** Number of frames after which an unfinished drawing is skipped. */
 const MAX_WAIT_FRAMES = 300
+/** Frames in which the layout may not have marked itself as busy yet. */
+const WARM_UP_FRAMES = 2
 
 function lightPictureOf(root: HTMLElement, shot: Shot): Picture {
   // The browser does not repaint before the theme is restored.
@@ -34,7 +36,7 @@ export function OffscreenRenderer({ shot, onDrawn }: OffscreenRendererProps): Re
       frames += 1
       const root = container.current?.firstElementChild
       const isIdle = root instanceof HTMLElement && root.querySelector('[aria-busy=true]') === null
-      if (frames > 2 && isIdle && root.getAttribute('aria-busy') !== 'true') notify(root)
+      if (frames > WARM_UP_FRAMES && isIdle && root.getAttribute('aria-busy') !== 'true') notify(root)
       else if (frames > MAX_WAIT_FRAMES) notify(null)
       else frame = requestAnimationFrame(poll)
     })

@@ -4,18 +4,18 @@ import type { Lesson, Subject } from '#model/lesson/document.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
-/** A moment of a run to be drawn off the screen. */
+/** Describes an exported picture: the run up to index `ordinal` of its event log (`trace`), and what to show of it. */
 export interface Shot {
   readonly trace: TraceStore
   readonly scenario: Scenario
   readonly ordinal: number
-  /** Overrides of the default view. A view of the concept figure is drawn as the sequence diagram. */
+  /** Overrides of the default view. The architecture diagram (`concept`) is replaced by the sequence diagram. */
   readonly view: Partial<ViewOptions>
   /** The lesson's part that the picture is for. The picture hides the causes that this part asks the learner for. */
   readonly lessonPart?: { readonly lesson: Lesson; readonly part: number }
   /** What is highlighted in the diagram. */
   readonly subjects?: readonly Subject[]
-  /** Drawn beside the diagram. */
+  /** Drawn beside the diagram: the agents, or the frameworks' DRF order. */
   readonly panel?: 'cluster' | 'order'
   /** What to unfold and frame in the timeline. Without `subjects`, the timeline is the whole picture. */
   readonly timelineTargets?: readonly TimelineTarget[]

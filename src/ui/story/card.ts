@@ -24,7 +24,7 @@ export function writeCard(card: HTMLElement, sentence: Sentence | null, words: S
   }
   const { message, n, count, more } = sentence
   const key = `${words.lang} ${n} ${more}`
-  if (card.dataset['key'] === key) return
+  if (card.dataset['key'] === key) return // Rewriting the same text would make screen readers repeat it.
   card.dataset['key'] = key
   const { say, term, sentenceFor } = words
   const step = `${say('step', { n, count })}${LANGUAGES[words.lang].isWide ? '。' : '. '}`

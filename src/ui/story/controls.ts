@@ -27,10 +27,13 @@ export function setPausable(button: HTMLElement, isRunning: boolean, { say }: St
   button.setAttribute('aria-label', say(name))
 }
 
+/** Shows `count` progress dots. `now` is the current step, from 1. */
 export function setDots(list: HTMLElement, count: number, now: number): void {
   while (list.children.length < count) list.append(document.createElement('li'))
-  for (const [i, dot] of list.querySelectorAll('li').entries())
-    dot.dataset['state'] = i + 1 === now ? 'now' : i + 1 < now ? 'done' : 'ahead'
+  for (const [i, dot] of list.querySelectorAll('li').entries()) {
+    if (i + 1 === now) dot.dataset['state'] = 'now'
+    else dot.dataset['state'] = i + 1 < now ? 'done' : 'ahead'
+  }
 }
 
 /** Translates all texts that do not depend on the run. */

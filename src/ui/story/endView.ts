@@ -17,14 +17,14 @@ function button(className: string, action: string, text = ''): HTMLElement {
 function labLinkOf({ id, picture }: LabLink, index: number, { say }: StoryWords): HTMLElement {
   const key = `door.${id}` as const
   const node = button('door', key)
-  node.style.setProperty('--turn', String(index))
+  node.style.setProperty('--turn', String(index)) // Staggers the links' entry animations.
   // The markup contains only the project's own drawings, no text of a run or user.
   node.innerHTML = `<svg class="sketch" viewBox="0 0 72 48" aria-hidden="true">${picture}</svg>${CHEVRON}`
   node.firstElementChild?.after(element('b', '', say(key)), appendInHalves(element('span', ''), say(`${key}.about`)))
   return node
 }
 
-/** The picture as a list of messages, for screen readers. */
+/** The sequence diagram as a list of messages, for screen readers. */
 function listOf(messages: readonly StoryMessage[], words: StoryWords): HTMLElement {
   const list = element('ol', 'unseen')
   list.append(...messages.map((message) => element('li', '', `${words.fromTo(message)}${words.labelFor(message)}`)))
@@ -33,7 +33,8 @@ function listOf(messages: readonly StoryMessage[], words: StoryWords): HTMLEleme
 
 /** Writes the content once for each language, so that the focus is kept. */
 export function writeEnd(host: HTMLElement, messages: readonly StoryMessage[], words: StoryWords): void {
-  if (host.dataset['lang'] === words.lang || messages.length < 2) return
+  const isSimulated = messages.length > 1 // Only the first message is known before the run is simulated.
+  if (host.dataset['lang'] === words.lang || !isSimulated) return
   host.dataset['lang'] = words.lang
   const { say } = words
   const thought = element('h1', 'thought', say('thought'))

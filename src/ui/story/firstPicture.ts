@@ -1,6 +1,6 @@
 /**
- * Creates the opening's HTML, which the build writes into index.html in English, so that it is visible before any
- * script runs, and the texts of all languages for the scripts in that file.
+ * Runs at build time. Fills the `{{key}}` placeholders of the landing page's first screen in English, for index.html,
+ * so that it is visible before any script runs. Also returns the translations that the inline scripts there need.
  */
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { STORY_TEXTS } from '#content/locales/features/story.ts'
@@ -15,6 +15,7 @@ function textOf(lang: Lang): (key: string) => string {
   const [agent] = FIRST_APP.agents ?? []
   const params = { app: 'my-app', amount: amount(parseCpusAndMemory(agent?.resources ?? '')) }
   return (key) => {
+    // `say` knows `language`, the label of the language switch, without an entry in the texts.
     if (key !== 'language' && !(key in STORY_TEXTS.en))
       throw new Error(`story.html has a word that nobody wrote: ${key}`)
     return say(key as StoryKey, params)
@@ -23,6 +24,7 @@ function textOf(lang: Lang): (key: string) => string {
 
 const PLACEHOLDER = /\{\{([\w.]+)\}\}/g
 
+/** One value per language, by its BCP 47 tag. */
 function byTag<T>(langs: readonly Lang[], of: (lang: Lang) => T): Readonly<Record<string, T>> {
   return Object.fromEntries(langs.map((lang) => [LANGUAGES[lang].tag, of(lang)]))
 }

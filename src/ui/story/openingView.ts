@@ -1,4 +1,4 @@
-/** One frame of the landing page's opening animation: the arrows up to message `index`, and quotes for the last two. */
+/** One frame of the landing page's opening animation: the arrows up to message `index`, the last two with a caption. */
 import type { StoryMessage } from '#derive/story/messages.ts'
 import { haveSameQuotePosition, mapArrow, quoteNode } from './mapDrawing.ts'
 import type { LoopView } from './loop.ts'
@@ -24,6 +24,7 @@ export function openingPicture(
   if (hasLastArrived) return [...arrows, quote(newest, words.say('said.running'))]
   const hasRoomForPrevious = previous && !places.isStacked && !haveSameQuotePosition(previous, newest, places)
   const earlier = hasRoomForPrevious ? [quote(previous, words.quoteFor(previous))] : []
+  // Until the run is simulated, `messages` holds only the first message, which is not the launch's last.
   const isLast = index === messages.length - 1 && messages.length > 1
   return [...arrows, ...earlier, quote(newest, words.quoteFor(newest, isLast))]
 }

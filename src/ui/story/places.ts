@@ -10,12 +10,13 @@ export interface Bounds {
 
 export interface StoryLayout {
   readonly boxes: Readonly<Record<StoryRole, Bounds>>
-  /** Area of the sequence. */
+  /** Area of the sequence diagram. */
   readonly sequenceArea: Bounds
-  /** Whether the map is above the sequence instead of next to it. */
+  /** Whether the boxes are above the sequence diagram instead of next to it. The style sheet decides that. */
   readonly isStacked: boolean
 }
 
+/** Bounds of an element relative to `host`, px. */
 function placeOf(host: HTMLElement, selector: string): Bounds {
   const own = host.getBoundingClientRect()
   const { left, top, right, bottom } = (host.querySelector(selector) as HTMLElement).getBoundingClientRect()

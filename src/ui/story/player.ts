@@ -22,13 +22,14 @@ export type StoryEvent =
   | { readonly do: 'next' | 'back' | 'arrive' | 'play' | 'pause' | 'more' | 'whole' | 'leave' }
   | { readonly do: 'go'; readonly n: number }
 
-const pausedAt = (n: number, isMoving: boolean): StoryState => ({ ...OPENING, phase: 'told', n, isMoving })
-const atEnd = (n: number, isMoving: boolean): StoryState => ({ ...OPENING, phase: 'end', n, isMoving })
+const atMessage = (n: number): StoryState => ({ ...OPENING, phase: 'told', n })
+const atEnd = (n: number): StoryState => ({ ...OPENING, phase: 'end', n })
 
 function next(state: StoryState, count: number): StoryState {
   if (state.isMoving) return { ...state, isMoving: false }
   if (state.phase === 'end') return state
-  return state.n < count ? { ...pausedAt(state.n + 1, true), isPlaying: state.isPlaying } : atEnd(count, true)
+  if (state.n < count) return { ...atMessage(state.n + 1), isMoving: true, isPlaying: state.isPlaying }
+  return { ...atEnd(count), isMoving: true }
 }
 
 /** Returns the state after an event, in a story with `count` messages. */
@@ -37,8 +38,8 @@ export function reduceStory(state: StoryState, event: StoryEvent, count: number)
     case 'next':
       return next(state, count)
     case 'back':
-      if (state.phase === 'end') return pausedAt(count, false)
-      return state.n > 1 ? pausedAt(state.n - 1, false) : OPENING
+      if (state.phase === 'end') return atMessage(count)
+      return state.n > 1 ? atMessage(state.n - 1) : OPENING
     case 'arrive':
       return { ...state, isMoving: false }
     case 'play':
@@ -49,12 +50,12 @@ export function reduceStory(state: StoryState, event: StoryEvent, count: number)
     case 'more':
       return { ...state, isCardExpanded: !state.isCardExpanded, isPlaying: false, isMoving: false }
     case 'whole':
-      return atEnd(count, false)
+      return atEnd(count)
     case 'leave':
       return OPENING
     case 'go': {
-      const isMoving = event.n === 1 || event.n === state.n + 1
-      return pausedAt(Math.max(1, Math.min(count, event.n)), isMoving)
+      const isMoving = event.n === 1 || event.n === state.n + 1 // A jump to any other message is not animated.
+      return { ...atMessage(Math.max(1, Math.min(count, event.n))), isMoving }
     }
   }
 }

@@ -19,6 +19,7 @@ export interface Grid {
   readonly lifeEnd: number
   /** Whether the rows are too close for labels above their arrows. */
   readonly isTight: boolean
+  /** Radius of the numbered badge on an arrow. */
   readonly radius: number
 }
 
@@ -50,7 +51,7 @@ export function gridOf({ left, right, top, bottom }: Bounds, rows: number, words
   }
 }
 
-/** Name and lifeline of a component; the lifeline is dotted from `until` on, which is the future. */
+/** Name and lifeline of a component; the lifeline is dotted below the y `until`, where the future begins. */
 export function laneNode(
   role: StoryRole,
   grid: Grid,
@@ -84,7 +85,7 @@ export function rowNode(spec: StoryRow, grid: Grid): SvgNode {
   const { key, message, variant, turn, label = '', row = message.step, number = message.step } = spec
   const [x1, x2] = [grid.laneX(message.from), grid.laneX(message.to)]
   const middleX = (x1 + x2) / 2
-  const inset = x1 < x2 ? 5 : -5
+  const inset = x1 < x2 ? 5 : -5 // Keeps the arrow's ends off the dots on the lifelines.
   const dots = [message.from, message.to].map((role) =>
     svgNode('circle', { key: role, class: `dot ${role}`, cx: grid.laneX(role), cy: 0, r: grid.isTight ? 3.6 : 4.5 }),
   )

@@ -15,7 +15,7 @@ export function saveSetting(choice: { readonly lang: Lang } | { readonly theme: 
   tryStorage(() => localStorage.setItem(SETTINGS_KEY, JSON.stringify({ version: 1, ...storedSettings(), ...choice })))
 }
 
-/** False if the user has switched single keys off in the lab (WCAG 2.1.4). */
+/** False if the user has switched single-key shortcuts off in the lab (WCAG 2.1.4). */
 export function hasSingleKeys(): boolean {
   return storedSettings()['shortcuts'] !== false
 }

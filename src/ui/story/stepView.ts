@@ -27,19 +27,20 @@ function variantOf({ n, isMoving, laterUpdates }: StepView, index: number): Arro
 function narratedRows(view: StepView, words: StoryWords, card: CardPlace | null): readonly SvgNode[] {
   const { narrated, grid, n } = view
   return narrated.slice(0, n).flatMap((message, i) => {
-    // Rows whose number is partly covered by the card are hidden.
+    // Rows whose number is partly covered by the explanation card are hidden.
     if (card && i < n - 1 && isCovered(message, grid, card)) return []
     const variant = variantOf(view, i)
-    const label = grid.isTight ? '' : variant === 'past' ? words.labelFor(message) : words.term(message)
-    return rowNode({ key: `told ${i}`, message, variant, label }, grid)
+    const label = variant === 'past' ? words.labelFor(message) : words.term(message)
+    return rowNode({ key: `told ${i}`, message, variant, label: grid.isTight ? '' : label }, grid)
   })
 }
 
+/** Draws each message twice: between the component boxes (the map), and as a row of the sequence diagram. */
 export function stepPicture(view: StepView, layout: StoryLayout, words: StoryWords, card: CardPlace | null): SvgNode[] {
   const { narrated, grid, n, laterUpdates } = view
   const current = narrated[n - 1] as StoryMessage
   const isInvolved = (role: string): boolean => laterUpdates.length > 0 || role === current.from || role === current.to
-  const until = grid.rowY(n) + 16
+  const until = grid.rowY(n) + 16 // Lifelines are solid down to just below the current row.
   const upcoming = narrated.slice(n).filter((message) => !card || !isCovered(message, grid, card))
   return [
     ...narrated

@@ -5,6 +5,7 @@ import type { StoryPage } from './storyPage.ts'
 
 function stateOf({ run, state, narrated, words }: StoryPage): PageState {
   const message = narrated[state.n - 1]
+  // Position in the run's event log: the current message's delivery, or its sending while it is animated.
   const record = message && !state.isMoving ? message.delivered : (message?.sent ?? -1)
   return {
     scenario: 'first-app',

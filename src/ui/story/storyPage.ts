@@ -1,7 +1,7 @@
 /**
  * Controller of the landing page, which has three phases. `opening` loops an animation over a map of component boxes.
  * `told` explains one launch message by message, on a card; `state.n` is that message's number, from 1. `end` shows the
- * whole launch. `narrated` are the twelve explained messages. `laterUpdates` report TASK_RUNNING, and are only animated.
+ * whole launch. `narrated` are the twelve explained messages. `laterUpdates` report TASK_RUNNING and are only animated.
  */
 import { FIRST_MESSAGE, type StoryMessage, storyOf } from '#derive/story/messages.ts'
 import type { LabHandover } from '#store/session/handover.ts'

@@ -15,13 +15,16 @@ export type StoryWords = ReturnType<typeof storyWords>
 
 const stateOf = ({ state }: StoryMessage) => (state === 'TASK_RUNNING' ? 'running' : 'starting')
 
+const FIRST_OFFER_STEP = 2
+
+/** The end of a text's key, as in `said.running`. The tour's only decline happens because no app waits yet. */
 function keySuffix(message: StoryMessage): string {
   if (message.meaning === 'declines') return 'nothingWaits'
   return message.meaning === 'reports' ? stateOf(message) : message.meaning
 }
 
 function sentenceKey({ meaning, from, step }: StoryMessage): StoryKey {
-  if (meaning === 'offers') return step === 2 ? 'tell.offers' : 'tell.offersAgain'
+  if (meaning === 'offers') return step === FIRST_OFFER_STEP ? 'tell.offers' : 'tell.offersAgain'
   if (meaning === 'declines') return 'tell.nothingWaits'
   if (meaning === 'launches') return `tell.launches.${from}`
   if (meaning === 'reports') return `tell.reports.${from}`

@@ -33,9 +33,7 @@ const MAX_Y_SHARE = 0.3
 /** Distance between a box and the end of an arrow, px. */
 const GAP = 3
 
-/**
- * Minimum offset of a horizontal track from the middle of its boxes, px, so that both directions and their numbers fit.
- */
+/** Minimum offset of a horizontal track from its boxes' middle, px, so that both directions and their numbers fit. */
 const MIN_Y_OFFSET = 10
 
 /** Distance between two tracks, depending on the width of the boxes. */
@@ -47,7 +45,8 @@ export function trackWidth({ left, right }: Bounds): number {
 export function trackEnds({ step, from, to }: StoryMessage, { boxes }: StoryLayout): TrackEnds {
   const [a, b] = [boxes[from], boxes[to]]
   const offset = (TRACKS[step] ?? 0) * trackWidth(a)
-  if (a.left === b.left) {
+  const isVertical = a.left === b.left
+  if (isVertical) {
     const x = (a.left + a.right) / 2 + offset
     const [y1, y2] = a.top < b.top ? [a.bottom + GAP, b.top - GAP] : [a.top - GAP, b.bottom + GAP]
     return { x1: x, y1, x2: x, y2 }

@@ -62,9 +62,9 @@ function columnsOf({ left, right }: Bounds, isTight: boolean, messages: readonly
     return { start, end: bracketX - BRACKET_PX.afterLanes, labelX: 0, bracketX }
   }
   const names = SHORT_BRACKET_LABELS.map((key) => say(key))
-  const labels = messages.map((message) => labelFor(message, true))
+  const labels = messages.map((message) => labelFor(message, /* isBrief */ true))
   const bracketX = right - widest(names, '600 12px') - TIGHT.bracketWidth - TIGHT.afterBracket
-  const labelWidth = widest(labels, '500 13px') + widthOf('12', '600 13px')
+  const labelWidth = widest(labels, '500 13px') + widthOf('12', '600 13px') // 12 is the widest step number.
   const labelX = bracketX - SIDE_LABEL.beforeBracket - SIDE_LABEL.afterNumber - labelWidth
   return { start, end: labelX - SIDE_LABEL.afterLane, labelX, bracketX }
 }
@@ -123,6 +123,7 @@ export function wholePicture(
 ): readonly SvgNode[] {
   const messages = [...narrated, ...laterUpdates].sort((a, b) => a.sent - b.sent)
   const layout = layoutOf(places.sequenceArea, messages, words)
+  // The same keys as in `stepView.ts`, so that the rows' elements are reused.
   const keyOf = (message: StoryMessage): string =>
     laterUpdates.includes(message) ? `echo ${laterUpdates.indexOf(message)}` : `told ${narrated.indexOf(message)}`
   return [

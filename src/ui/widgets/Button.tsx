@@ -1,7 +1,4 @@
-/**
- * Buttons: one primary button for each region, outlined or plain ones for the rest. A command's button has the name and
- * keys of the command.
- */
+/** The page's buttons. A command is a named user action in `commands.ts`; a chord is its keyboard shortcut. */
 import { commandById, keysOf, runCommand } from '#store/commands/commands.ts'
 import { chordText } from '#store/commands/keys.ts'
 import type { ComponentProps, ReactNode } from 'react'
@@ -36,7 +33,7 @@ export function IconButton({ icon, label, chord, ...rest }: IconButtonProps): Re
   )
 }
 
-/** First key of a command under the user's settings, or undefined. */
+/** First keyboard shortcut of a command under the user's settings, or undefined. */
 export function useShortcut(id: string): string | undefined {
   const settings = useSession((session) => session.settings)
   return keysOf(commandById(id), settings)[0]

@@ -27,7 +27,7 @@ const INITIAL_FOCUS_SELECTORS = [
   'button, a[href], summary',
 ] as const
 
-/** The dialogs in which a lesson's task can be done. */
+/** The dialogs in which the exercise (`task`) of a guided lesson can be done. They repeat its text. */
 const TASK_FORMS: ReadonlySet<string | undefined> = new Set(['submit', 'scale', 'operate'])
 
 function LessonTask(): ReactNode {
@@ -56,7 +56,7 @@ export function DialogFrame({ title, size = 'medium', isStack, children, actions
   const opener = useFocusAfterDialog()
   const findInitialFocus = (): HTMLElement | true => {
     const found = INITIAL_FOCUS_SELECTORS.map((selector) => body.current?.querySelector<HTMLElement>(selector))
-    return found.find((element) => element) ?? true
+    return found.find((element) => element) ?? true // `true` leaves the choice to Base UI.
   }
   return (
     <Dialog.Root open onOpenChange={(open) => (open ? undefined : closeDialog(panels))}>

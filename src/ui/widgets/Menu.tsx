@@ -12,6 +12,8 @@ import { returnFocus } from './focus.ts'
 export type { MenuAction, MenuGroup } from './MenuPopup.tsx'
 
 const EDGE_PX = 8
+const GAP_PX = 4
+const MIN_HEIGHT_PX = 120
 
 /** Places the menu below a box, or above it if there is more room; always within the window. Then focuses it. */
 function placeAndFocus(menu: HTMLElement, { left, top, bottom }: Pick<DOMRect, 'left' | 'top' | 'bottom'>): void {
@@ -20,11 +22,11 @@ function placeAndFocus(menu: HTMLElement, { left, top, bottom }: Pick<DOMRect, '
   const above = top - 2 * EDGE_PX
   style.maxHeight = 'none'
   const fullHeight = menu.offsetHeight
-  const up = fullHeight > below && above > below
-  const maxHeight = Math.max(120, up ? above : below)
+  const opensUp = fullHeight > below && above > below
+  const maxHeight = Math.max(MIN_HEIGHT_PX, opensUp ? above : below)
   style.maxHeight = `${maxHeight}px`
   style.left = `${Math.max(EDGE_PX, Math.min(left, innerWidth - menu.offsetWidth - EDGE_PX))}px`
-  style.top = `${up ? top - Math.min(fullHeight, maxHeight) - 4 : bottom + 4}px`
+  style.top = `${opensUp ? top - Math.min(fullHeight, maxHeight) - GAP_PX : bottom + GAP_PX}px`
   menu.dataset['placed'] = ''
   focusFirst(menu)
 }
@@ -107,7 +109,7 @@ export function MenuAt({ x, y, label, groups, onClose }: MenuAtProps): ReactNode
   }, [x, y])
   useEffect(() => {
     const element = menu.current
-    const before = document.activeElement
+    const previousFocus = document.activeElement
     element?.showPopover()
     show()
     const onPress = ({ target }: PointerEvent): void => {
@@ -116,7 +118,7 @@ export function MenuAt({ x, y, label, groups, onClose }: MenuAtProps): ReactNode
     document.addEventListener('pointerdown', onPress, true)
     return () => {
       document.removeEventListener('pointerdown', onPress, true)
-      returnFocus(before)
+      returnFocus(previousFocus)
     }
   }, [show])
   return (

@@ -19,7 +19,7 @@ export interface MenuAction {
   readonly chosen?: boolean
   /** For an on/off entry: whether it is on. */
   readonly checked?: boolean
-  /** First key of the command that does the same. */
+  /** Keyboard shortcut of the command that does the same. */
   readonly chord?: string | undefined
   /** Entries of a submenu, which replaces the menu. An entry has either this or `run`. */
   readonly submenu?: () => readonly MenuGroup[]
@@ -41,10 +41,7 @@ const SIDEWAYS: Readonly<Record<string, string>> = {
   ArrowLeft: '[data-back]',
 }
 
-/**
- * Letters move to the next entry that starts with them; up and down wrap around; Tab closes the menu and continues from
- * its button.
- */
+/** A letter moves to the next entry that starts with it; up and down wrap around; Tab closes the menu. */
 export function onMenuKey(event: KeyboardEvent<HTMLElement>): void {
   if (event.key === 'Tab') return event.currentTarget.hidePopover()
   const sideways = SIDEWAYS[event.key]
@@ -89,7 +86,8 @@ interface EntryProps {
 
 /** ARIA role of an entry: one of several options, an on/off entry, or a plain one. */
 function roleOf({ chosen, checked }: MenuAction): 'menuitem' | 'menuitemradio' | 'menuitemcheckbox' {
-  return chosen !== undefined ? 'menuitemradio' : checked !== undefined ? 'menuitemcheckbox' : 'menuitem'
+  if (chosen !== undefined) return 'menuitemradio'
+  return checked !== undefined ? 'menuitemcheckbox' : 'menuitem'
 }
 
 function Entry({ action, choose, hasMarks }: EntryProps): ReactNode {

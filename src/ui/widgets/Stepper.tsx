@@ -5,7 +5,7 @@ import styles from './stepper.module.css'
 interface StepperProps extends Omit<ComponentProps<'input'>, 'onChange'> {
   readonly label: string
   readonly onChange: (text: string) => void
-  /** Without it, there are no buttons. */
+  /** Accessible labels and handler of the − and + buttons. If omitted, the input is a plain text field. */
   readonly steps?: { readonly less: string; readonly more: string; readonly onStep: (by: 1 | -1) => void }
   readonly unit?: string | undefined
 }

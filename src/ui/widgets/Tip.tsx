@@ -8,6 +8,7 @@ const SHOW_DELAY_MS = 500
 /** Half of the maximum width, and the margin to the window's edge. */
 const HALF_PX = 140
 const SIDE_PX = 6
+const MIN_ROOM_BELOW_PX = 48
 
 interface Tooltip {
   readonly text: string
@@ -15,15 +16,12 @@ interface Tooltip {
   readonly style: CSSProperties
 }
 
-/**
- * Position below the element, or above it at the bottom of the window; centred, or aligned with the element near the
- * sides.
- */
+/** Places the tooltip below the element if it fits, else above; centred, unless the element is near a side. */
 function tooltipFor(element: HTMLElement): Tooltip {
   const box = element.getBoundingClientRect()
   const { tip = '', chord } = element.dataset
-  const below = box.bottom + 48 < innerHeight
-  const verticalPosition = below ? { top: box.bottom + SIDE_PX } : { bottom: innerHeight - box.top + SIDE_PX }
+  const isBelow = box.bottom + MIN_ROOM_BELOW_PX < innerHeight
+  const verticalPosition = isBelow ? { top: box.bottom + SIDE_PX } : { bottom: innerHeight - box.top + SIDE_PX }
   return { text: tip, chord, style: { ...verticalPosition, ...horizontalPosition(box) } }
 }
 
@@ -32,7 +30,7 @@ function horizontalPosition({ left, right }: DOMRect): CSSProperties {
   const margin = HALF_PX + SIDE_PX
   if (middle < margin) return { left: Math.max(SIDE_PX, left), translate: 'none' }
   if (middle > innerWidth - margin) return { right: Math.max(SIDE_PX, innerWidth - right), translate: 'none' }
-  return { left: middle }
+  return { left: middle } // The style sheet's `translate` centres the tooltip.
 }
 
 export function Tips(): ReactNode {

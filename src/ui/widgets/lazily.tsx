@@ -1,7 +1,4 @@
-/**
- * Creates a component that is loaded on first render. React's `lazy` would keep the fallback for at least 300 ms,
- * even if the file is there at once.
- */
+/** Loads a component on first render. React's `lazy` would show its fallback for at least 300 ms, even if cached. */
 import { type ComponentType, type ReactNode, useLayoutEffect } from 'react'
 import { createStore, useStore } from 'zustand'
 

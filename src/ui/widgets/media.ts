@@ -25,5 +25,6 @@ export function isPhone(): boolean {
 export function useScreenSize(): ScreenSize {
   const desktop = useMedia('(min-width: 1101px)')
   const tablet = useMedia(WIDER_THAN_PHONE)
-  return desktop ? 'desktop' : tablet ? 'tablet' : 'phone'
+  if (desktop) return 'desktop'
+  return tablet ? 'tablet' : 'phone'
 }

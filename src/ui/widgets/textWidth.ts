@@ -6,6 +6,9 @@ export type WidthOf = (text: string) => number
 /** Estimated widths of letters at 12 px. */
 const LETTER_PX = 6.3
 const WIDE_LETTER_PX = 12
+const MIN_LETTER_PX = 3
+/** Characters after this one, U+2E80, are taken to be full-width. */
+const CJK_START = '⺀'
 const MAX_CACHED = 5000
 
 /** By the page's language, on which its font family depends, and by font. */
@@ -13,7 +16,7 @@ const measurers = new Map<string, WidthOf>()
 
 export function estimatedWidth(text: string): number {
   let width = 0
-  for (const letter of text) width += letter > '⺀' ? WIDE_LETTER_PX : LETTER_PX
+  for (const letter of text) width += letter > CJK_START ? WIDE_LETTER_PX : LETTER_PX
   return width
 }
 
@@ -46,7 +49,8 @@ export function textWidth(text: string): number {
 /** Shortens a text in its middle, because names differ at either end. */
 export function truncate(text: string, width: number): string {
   let short = text
-  for (let kept = Math.min(text.length - 1, Math.ceil(width / 3)); kept > 1 && textWidth(short) > width; kept -= 1)
+  const maxKept = Math.min(text.length - 1, Math.ceil(width / MIN_LETTER_PX))
+  for (let kept = maxKept; kept > 1 && textWidth(short) > width; kept -= 1)
     short = `${text.slice(0, Math.floor(kept / 2))}…${text.slice(-Math.ceil(kept / 2))}`
   return short
 }

@@ -1,7 +1,4 @@
-/**
- * Keeps the text of a form when its dialog closes or the page reloads. It is stored with the scenario until it is
- * submitted.
- */
+/** Keeps a form's unsubmitted text, stored with the scenario, when its dialog closes or the page reloads. */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import { type SetStateAction, useState } from 'react'
 import { useApp, useSession } from './context.ts'

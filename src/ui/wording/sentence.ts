@@ -1,7 +1,4 @@
-/**
- * Describes a trace record in one sentence. Known messages have their own sentences; all others name sender, message and
- * receiver.
- */
+/** Describes a record of the run's event log in a sentence. A message without its own sentence gets a generic one. */
 import { asList, asObject, asText, type Fields } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { MessageType } from '#derive/diagram/runIndex.ts'
@@ -29,11 +26,11 @@ const DEFAULT_REFUSE_SECONDS = 5
 
 /** Names of the launched tasks, single ones or those of a group. */
 function launchedTaskNames(words: Words, body: Fields): string {
-  const groups = [body, ...items(body['operations'])]
-  const tasks = groups.flatMap((group) => [
-    ...items(group['tasks']),
-    ...items(group['taskInfos']),
-    ...items(object(group['taskGroup'])['tasks']),
+  const taskHolders = [body, ...items(body['operations'])]
+  const tasks = taskHolders.flatMap((holder) => [
+    ...items(holder['tasks']),
+    ...items(holder['taskInfos']),
+    ...items(object(holder['taskGroup'])['tasks']),
   ])
   const names = tasks.map((task) => shortTask(text(task['taskId']))).filter(Boolean)
   return names.length <= MAX_NAMED ? words.list(names) : words.series([...names.slice(0, MAX_NAMED - 1), '…'])
@@ -85,7 +82,7 @@ function subjectName(words: Words, id: string): string {
 }
 
 function messageSentence(record: Record<'from' | 'to' | 'name', string>, context: SentenceContext): string {
-  const { words, messageType, body, standsFor = String, lost = null } = context
+  const { words, messageType, body, standsFor = (id: string) => id, lost = null } = context
   const from = subjectName(words, standsFor(record.from))
   const to = record.to === 'client' ? words.t('name.you') : componentName(words, standsFor(record.to))
   const message = messageType ? messageText(words, messageType, 'figure') : record.name
@@ -93,15 +90,15 @@ function messageSentence(record: Record<'from' | 'to' | 'name', string>, context
   const params = { ...placeholders, from, to, message, name: record.name }
   if (lost !== null) return words.t('sentence.lost', { from, to, message, why: words.maybe(`lost.${lost}`, {}, lost) })
   // The most specific sentence wins: for the message's label (`figure`), for its wire name, or the generic one.
-  const plain = words.t('sentence.message', { from, to, message })
-  const fallback = words.maybe(`sentence.${record.name}`, params, plain)
+  const generic = words.t('sentence.message', { from, to, message })
+  const fallback = words.maybe(`sentence.${record.name}`, params, generic)
   const figure = messageType?.figure ?? record.name
   // An ACCEPT may reserve resources without launching a task.
   if (figure === 'acceptOffer' && placeholders['task'] === '') {
-    const converted = items(object(body)['operations']).find(({ type }) => type === 'RESERVE' || type === 'UNRESERVE')
-    if (!converted) return fallback
-    const what = resourcesText(words, text(converted['resources']))
-    return words.maybe(`sentence.${text(converted['type'])}`, { ...params, what }, fallback)
+    const reservation = items(object(body)['operations']).find(({ type }) => type === 'RESERVE' || type === 'UNRESERVE')
+    if (!reservation) return fallback
+    const what = resourcesText(words, text(reservation['resources']))
+    return words.maybe(`sentence.${text(reservation['type'])}`, { ...params, what }, fallback)
   }
   return words.maybe(`sentence.${figure}`, params, fallback)
 }

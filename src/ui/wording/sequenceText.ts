@@ -14,13 +14,15 @@ export function sequenceText(format: ExportFormat, session: Session, { t, maybe 
   const { depth, dialect } = session.view
   const [components, run] = [componentsOf(scenario), runIndex(trace, scenario)]
   const laneName = ({ id, role, name }: Participant): string => {
+    // The agents after the first SHOWN_AGENTS share one lane.
     if (role === 'agents') return t('lane.agents', { count: components.agents.length - SHOWN_AGENTS })
     if (role === 'scheduler' || role === 'agent') return frameworkName(id)
     if (role !== 'driver' && role !== 'execdriver') return name ?? t(`lane.${role}`)
+    // A dialect is a choice of names; `driver` uses those of Mesos' v0 API.
     const driver = dialect === 'driver' ? DRIVER_PROCESSES[role] : t(`lane.${role}`)
     return role === 'driver' ? `${driver} ${frameworkName(id.slice('driver:'.length))}` : driver
   }
-  const words = (figure: string): string => maybe(`message.${figure}`, {}, figure)
+  const messageLabel = (figure: string): string => maybe(`message.${figure}`, {}, figure)
   const depthOf = (sent: number): number => run.messageTypeOf(sent).depth
-  return sequenceDiagram(format, trace, { components, depth, depthOf, dialect, to, words, laneName })
+  return sequenceDiagram(format, trace, { components, depth, depthOf, dialect, to, words: messageLabel, laneName })
 }

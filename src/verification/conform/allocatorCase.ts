@@ -40,8 +40,9 @@ function playSteps(json: Readonly<Record<string, unknown>>, seed: number): strin
   const harness = makeHarness(options, seed)
   return firstDifference(json.steps, (step) => {
     if (!isPlainObject(step)) return { name: 'undefined', difference: 'is not an object' }
-    if (step.do === undefined) settle(harness)
-    const perform = step.do === undefined ? checkExpectation : performCommand
+    const isExpectation = step.do === undefined // A step is `{ do: COMMAND, … }` or `{ expect: CHECK, … }`.
+    if (isExpectation) settle(harness)
+    const perform = isExpectation ? checkExpectation : performCommand
     return { name: String(step.do ?? step.expect), difference: perform(harness, step) }
   })
 }

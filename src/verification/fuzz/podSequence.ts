@@ -4,10 +4,11 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { chance, pick } from './cluster.ts'
 import { step, type Step } from './sequence.ts'
 
+/** Repeated entries are picked more often. `chance` takes a percentage, `step` a range for its delay in ms. */
 const COMMANDS = ['sleep 600', 'sleep 600', 'sleep 600', 'sleep 2', 'sleep 3; exit 1']
 const CHECK = { exec: { command: { shell: 'true' } }, intervalSeconds: 2, timeoutSeconds: 1, delaySeconds: 1 }
 
-/** Slow or failing launches. */
+/** Slow or failing launches. The `MESOSCOPE_` variables tell the simulator how a task misbehaves. */
 const LAUNCHES = [
   { environment: { MESOSCOPE_PULL: 'fail' }, image: { kind: 'DOCKER', id: 'nginx' } },
   { environment: { MESOSCOPE_FETCH: 'fail' }, artifacts: [{ uri: 'https://files.example/app.tgz' }] },
@@ -39,7 +40,7 @@ export function podSteps(rng: RngState, framework: string, document: ScenarioDoc
     step(rng, [2000, 6000], 'request', { framework, method, path, body, query: { force: 'true' } })
   const killList = { framework, method: 'DELETE', path: '/v2/pods/pod::instances', list: ['pod.instance-unknown'] }
   const hasRole = document.frameworks.some((one) => one.id === framework && one.role !== '*')
-  const isResident = hasRole && chance(rng, 70)
+  const isResident = hasRole && chance(rng, 70) // A persistent volume needs a reservation, and so a role.
   return [
     request('POST', '/v2/pods', randomPod(rng, isResident)),
     ...(chance(rng, 30) ? [step(rng, [500, 2000], 'request', killList)] : []),

@@ -17,7 +17,7 @@ export interface ActionTargets {
   }[]
 }
 
-const RECENT = 40
+const MAX_MESSAGES = 40
 
 /** Tasks that have not ended: the last value of their series `task/…` is 1. */
 function liveTasks(trace: TraceStore): TaskPoint[] {
@@ -37,12 +37,14 @@ export function findActionTargets(trace: TraceStore): ActionTargets {
   for (let i = 0; i < trace.count; i += 1) {
     const type = trace.typeOf(i)
     const from = trace.fromAt(i)
-    if (type === 'state' && !from.includes('/')) {
+    const isComponent = !from.includes('/') // Ids such as `master/offer:O7` name parts of a component.
+    if (type === 'state' && isComponent) {
       // An empty state means that the component has stopped.
       if (trace.toAt(i) === '') alive.delete(from)
       else alive.add(from)
     }
-    if (type !== 'sent' || trace.due[i] === trace.at[i]) continue
+    const isWithinProcess = trace.due[i] === trace.at[i] // Such a message has no latency.
+    if (type !== 'sent' || isWithinProcess) continue
     messages.push({
       from,
       to: trace.toAt(i),
@@ -51,5 +53,5 @@ export function findActionTargets(trace: TraceStore): ActionTargets {
       due: trace.due[i] as number,
     })
   }
-  return { tasks: liveTasks(trace), components: [...alive], messages: messages.slice(-RECENT) }
+  return { tasks: liveTasks(trace), components: [...alive], messages: messages.slice(-MAX_MESSAGES) }
 }

@@ -10,7 +10,7 @@ export interface Step {
   /** Virtual ms after the previous step. */
   readonly afterMs: number
   readonly name: ActionName
-  /** Keys that the sequence has already chosen. */
+  /** Parameters of the action that the sequence has already chosen. */
   readonly keys: Keys
 }
 
@@ -37,6 +37,7 @@ export function step(rng: RngState, [low, high]: readonly [number, number], name
 export type TimedStep = Step & { readonly atMs: number }
 
 export function withTimes(steps: readonly Step[], beginMs: number): readonly TimedStep[] {
-  let atMs = beginMs
-  return steps.map((one) => ({ ...one, atMs: (atMs += one.afterMs) }))
+  const timed: TimedStep[] = []
+  for (const one of steps) timed.push({ ...one, atMs: (timed.at(-1)?.atMs ?? beginMs) + one.afterMs })
+  return timed
 }

@@ -3,25 +3,26 @@
  * grow with the product of the lengths, so the common prefix and suffix are paired first.
  */
 export function align(first: readonly string[], second: readonly string[]): readonly (readonly [number, number])[] {
-  let start = 0
-  while (start < first.length && start < second.length && first[start] === second[start]) start += 1
-  let end = 0
+  let prefix = 0
+  while (prefix < first.length && prefix < second.length && first[prefix] === second[prefix]) prefix += 1
+  let suffix = 0
   while (
-    end < first.length - start &&
-    end < second.length - start &&
-    first[first.length - 1 - end] === second[second.length - 1 - end]
+    suffix < first.length - prefix &&
+    suffix < second.length - prefix &&
+    first[first.length - 1 - suffix] === second[second.length - 1 - suffix]
   )
-    end += 1
-  const both: [number, number][] = Array.from({ length: start }, (_, at) => [at, at])
-  const middle = common(first.slice(start, first.length - end), second.slice(start, second.length - end))
-  both.push(...middle.map(([a, b]): [number, number] => [a + start, b + start]))
-  for (let back = end; back > 0; back -= 1) both.push([first.length - back, second.length - back])
-  return both
+    suffix += 1
+  const pairs: [number, number][] = Array.from({ length: prefix }, (_, at) => [at, at])
+  const middle = alignByTable(first.slice(prefix, first.length - suffix), second.slice(prefix, second.length - suffix))
+  pairs.push(...middle.map(([a, b]): [number, number] => [a + prefix, b + prefix]))
+  for (let back = suffix; back > 0; back -= 1) pairs.push([first.length - back, second.length - back])
+  return pairs
 }
 
-function common(first: readonly string[], second: readonly string[]): readonly (readonly [number, number])[] {
+function alignByTable(first: readonly string[], second: readonly string[]): readonly (readonly [number, number])[] {
   const [rows, columns] = [first.length, second.length]
   const width = columns + 1
+  // For each row and column: the length of the longest common subsequence of `first[row…]` and `second[column…]`.
   const longest = new Uint32Array((rows + 1) * width)
   const at = (row: number, column: number): number => longest[row * width + column] as number
   for (let row = rows - 1; row >= 0; row -= 1)

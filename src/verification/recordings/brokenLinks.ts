@@ -13,7 +13,7 @@ function endName({ index, names }: ComparedLog, { role, id }: Actor, otherEnd: A
   if (role !== 'executor') return role
   const framework = index.frameworkByExecutorKey.get(`${id}@${otherEnd.id}`)
   if (framework === undefined) return `executor ${id}`
-  const isCommandExecutor = index.tasksByFramework.get(framework)?.includes(id)
+  const isCommandExecutor = index.tasksByFramework.get(framework)?.includes(id) // It has its task's id.
   return `executor ${isCommandExecutor ? names.task(framework, id) : names.framework(framework)}`
 }
 
@@ -26,6 +26,7 @@ function brokenLinksByEnds(side: ComparedLog): ReadonlyMap<string, readonly Logg
   return byEnds
 }
 
+/** Pairs the k-th recorded break between two ends with the k-th simulated one. Surplus breaks are left out. */
 export function pairBrokenLinks(theirs: ComparedLog, ours: ComparedLog) {
   const simulated = brokenLinksByEnds(ours)
   return [...brokenLinksByEnds(theirs)].flatMap(([ends, recorded]) =>

@@ -44,10 +44,7 @@ export function causeOf(trace: TraceStore, i: number, isCompared: (ordinal: numb
 /** Follows the causes of a record to an action, the start of a component, or a periodic allocation. */
 export const rootCauseOf = (trace: TraceStore, ordinal: number): Cause => causeOf(trace, ordinal, () => false)
 
-/**
- * Maximum random part of a timer's duration, ms; other timers have none. Source: slave/constants.hpp,
- * sched/constants.hpp.
- */
+/** Maximum random part of each randomized timer's duration, ms. Source: slave/constants.hpp, sched/constants.hpp. */
 const RANDOM_WAIT_MS: Readonly<Record<string, number | ((agent: AgentSpec) => number)>> = {
   registrationBackoff: ({ flags }) => flags.registrationBackoffFactorMs,
   subscribeBackoff: 2000,

@@ -13,19 +13,19 @@ import { isAcknowledgement, isUpdate, type EventLog, effectiveTime } from './eve
 
 /** Positions of the updates that were forwarded because of an acknowledgement. */
 export function findHeldBackUpdates({ items }: EventLog): ReadonlySet<number> {
-  const reported = new Map<string, number>()
-  const acknowledged = new Map<string, number>()
+  const reportTimes = new Map<string, number>()
+  const lastAckTimes = new Map<string, number>()
   const held = new Set<number>()
   for (const item of items) {
     const { position, from, to, state } = item
     const task = `${item.framework ?? ''}/${item.task ?? ''}`
     if (isAcknowledgement(item) && from.role === 'master' && to.role === 'agent')
-      acknowledged.set(task, effectiveTime(item))
+      lastAckTimes.set(task, effectiveTime(item))
     if (!isUpdate(item)) continue
-    if (from.role === 'executor') reported.set(`${task} ${state ?? ''}`, effectiveTime(item))
-    const since = reported.get(`${task} ${state ?? ''}`)
-    const isForwarded = from.role === 'agent' && since !== undefined
-    if (isForwarded && (acknowledged.get(task) ?? -1) >= since) held.add(position)
+    if (from.role === 'executor') reportTimes.set(`${task} ${state ?? ''}`, effectiveTime(item))
+    const reportedAt = reportTimes.get(`${task} ${state ?? ''}`)
+    const isForwarded = from.role === 'agent' && reportedAt !== undefined
+    if (isForwarded && (lastAckTimes.get(task) ?? -1) >= reportedAt) held.add(position)
   }
   return held
 }

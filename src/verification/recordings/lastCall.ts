@@ -8,16 +8,16 @@ import { isAcknowledgement, isUpdate, type LoggedEvent, type EventLog } from './
 
 /** The log without the effects of a last acknowledgement before `untilMs`, the end of the other log. */
 export function withoutLastCall({ items, endMs }: EventLog, untilMs = endMs): EventLog {
-  const streams = new Set<string>()
-  const last = new Map<string, LoggedEvent>()
+  const v1Frameworks = new Set<string>()
+  const lastCalls = new Map<string, LoggedEvent>()
   for (const item of items) {
     if (item.kind !== 'message' || item.framework === null) continue
-    if (item.name === 'SUBSCRIBED' && item.to.role === 'framework') streams.add(item.framework)
-    if (item.from.role === 'framework' && item.at <= untilMs) last.set(item.framework, item)
+    if (item.name === 'SUBSCRIBED' && item.to.role === 'framework') v1Frameworks.add(item.framework)
+    if (item.from.role === 'framework' && item.at <= untilMs) lastCalls.set(item.framework, item)
   }
   const forwardsLastAck = (item: LoggedEvent): boolean => {
-    const call = last.get(item.framework ?? '')
-    if (call?.name !== 'ACKNOWLEDGE' || !streams.has(item.framework ?? '')) return false
+    const call = lastCalls.get(item.framework ?? '')
+    if (call?.name !== 'ACKNOWLEDGE' || !v1Frameworks.has(item.framework ?? '')) return false
     const isPassedOn = isAcknowledgement(item) && item.from.role === 'master' && item.to.role === 'agent'
     return isPassedOn && item.task === call.task && item.acknowledges === call.acknowledges && item.at >= call.at
   }
@@ -28,16 +28,17 @@ export function withoutLastCall({ items, endMs }: EventLog, untilMs = endMs): Ev
 const SELF_EXIT_MS = 900
 const SHUTDOWNS: ReadonlySet<string> = new Set(['ShutdownExecutorMessage', 'SHUTDOWN'])
 
-/**
- * The log without shutdown orders to executors that end by themselves at that time: it is random whether they still
- * receive them.
- */
+/** The log without shutdown orders to executors that are exiting by themselves: it is random whether those arrive. */
 export function withoutLateShutdowns({ items, endMs }: EventLog): EventLog {
-  const ended = new Map<string, number>()
-  const isLate = ({ from, to, name, state, at }: LoggedEvent): boolean => {
-    if (from.role === 'executor' && isUpdate({ name }) && isTerminal(state ?? '')) ended.set(`${from.id}@${to.id}`, at)
-    if (to.role !== 'executor' || !SHUTDOWNS.has(name)) return false
-    return at - (ended.get(`${to.id}@${from.id}`) ?? at) >= SELF_EXIT_MS
+  const taskEndTimes = new Map<string, number>() // By `EXECUTOR@AGENT`.
+  const kept: LoggedEvent[] = []
+  for (const item of items) {
+    const { from, to, name, state, at } = item
+    const endsTask = from.role === 'executor' && isUpdate({ name }) && isTerminal(state ?? '')
+    if (endsTask) taskEndTimes.set(`${from.id}@${to.id}`, at)
+    const isShutdown = to.role === 'executor' && SHUTDOWNS.has(name)
+    const isLate = isShutdown && at - (taskEndTimes.get(`${to.id}@${from.id}`) ?? at) >= SELF_EXIT_MS
+    if (!isLate) kept.push(item)
   }
-  return { items: items.filter((item) => !isLate(item)), endMs }
+  return { items: kept, endMs }
 }

@@ -1,5 +1,5 @@
 /**
- * Compares the times of offers in a real cluster's recording (`theirs`) and in the simulated run (`ours`). A batch is the
+ * Compares the times of offers in a real cluster's recording (`theirs`) and the simulated run (`ours`). A batch is the
  * allocator's periodic run. The batches of the two are not in step, so we check only that an offer comes with the first
  * batch after it became possible, and that the recorded batches are whole intervals apart.
  */
@@ -33,6 +33,7 @@ function batchDifference({ pair, theirWaitMs, ourWaitMs }: BatchOffer, intervalM
   if (theirWaitMs === null || ourWaitMs === null) return null
   const maxWaitMs = intervalMs + LATENCY_MS / 2
   const inBatch = (wait: number): boolean => wait >= -EARLY_MS && wait <= maxWaitMs
+  // If the simulated offer missed the first batch too, the two waits need only be within one batch of each other.
   const alike = inBatch(ourWaitMs) ? inBatch(theirWaitMs) : Math.abs(theirWaitMs - ourWaitMs) <= maxWaitMs
   if (alike) return null
   const { at } = pair.theirs.event

@@ -31,18 +31,18 @@ export function hasEnded({ status }: ContainerRecord): boolean {
   return status !== null && status.state !== 'TASK_LOST' && isTerminal(status.state)
 }
 
-/** Unhealthy if one container is; healthy if all have started and one is; else unknown. */
+/** False if any container is unhealthy; true if all have started and at least one is healthy; else undefined. */
 function combinedHealth(containers: readonly ContainerRecord[]): boolean | undefined {
   if (containers.some(({ status }) => status?.healthy === false)) return false
   const haveStarted = containers.every(({ status }) => ['TASK_RUNNING', 'TASK_FINISHED'].includes(status?.state ?? ''))
   return haveStarted && containers.some(({ status }) => status?.healthy === true) ? true : undefined
 }
 
-/** The status that decides the instance's condition, with the health of all containers; null while it is provisioned. */
+/** The status of the container that is first by PRECEDENCE (null if it has none), with the health of all containers. */
 export function combinedStatus(containers: readonly ContainerRecord[]): TaskStatus | null {
   const status = containers.toSorted((a, b) => rank(a) - rank(b))[0]?.status
   if (!status) return null
-  const { healthy: _own, ...rest } = status
+  const { healthy: _ownHealth, ...rest } = status
   const healthy = combinedHealth(containers)
   return healthy === undefined ? rest : { ...rest, healthy }
 }

@@ -53,7 +53,10 @@ function portAt(ranges: readonly OfferedRange[], index: number): number {
   return -1
 }
 
-/** Returns null if the offer lacks ports. `offered`: port resources of accepted roles. */
+/**
+ * Returns null if the offer lacks ports. Each of `needs` is a fixed host port, 0 for any free port, or null for no host
+ * port. `offered`: the port resources of the roles that the app accepts.
+ */
 export function matchPorts(rng: RngState, needs: readonly PortNeed[], offered: readonly Resource[]): PortMatch | null {
   const ranges = offered.flatMap(({ role, ranges: all }) => (all ?? []).map((range) => ({ role, range })))
   const fixed = needs.flatMap((need) => (need === null || need === 0 ? [] : [need]))
@@ -61,7 +64,8 @@ export function matchPorts(rng: RngState, needs: readonly PortNeed[], offered: r
   const count = needs.filter((need) => need === 0).length
   const dynamic = dynamicPorts(rng, ranges, count, new Set(fixed))
   if (dynamic.length < count) return null
-  const hostPorts = needs.map((need) => (need === 0 ? (dynamic.shift() ?? null) : need))
+  const hostPorts: (number | null)[] = []
+  for (const need of needs) hostPorts.push(need === 0 ? (dynamic.shift() ?? null) : need)
   const taken = hostPorts.flatMap((port) => {
     const from = port === null ? undefined : ranges.find((range) => holds(range, port))
     return port === null || !from ? [] : [ports([[port, port]], from.role)]

@@ -15,7 +15,7 @@ export interface ActionEntry {
   readonly awaitingEnd: Set<string>
   /** Ids of the healthy and ready instances that count towards the action's end. */
   readonly ready: Set<string>
-  /** Ids of the instances known to be ready, including those that were before the action and may not count. */
+  /** Ids of the instances in `ready`, and of those that were ready before the action began but do not count. */
   readonly seenReady: Set<string>
 
   // Only for scaling.

@@ -27,6 +27,7 @@ function repetitionAt(api: MarathonApi, role: string): number {
 
 /** Time at which the rate limiter passes a request for offers that Mesos does not know of yet. */
 function throttledRequestAt({ data: { revive } }: MarathonApi, role: string): number {
+  // Requests for offers are numbered; `announced` has the number of the role's last request that was sent to Mesos.
   const announcedRequest = revive.announced.get(role) ?? null
   const mayBeNew = announcedRequest === null || revive.requestCount > announcedRequest
   return revive.isThrottled && mayBeNew ? revive.limiterOpensAt : NEVER

@@ -1,6 +1,6 @@
 /**
- * StopApplication decommissions all instances of an app and ends when the tasks have ended or are lost. Source:
- * DeploymentActor.scala, stopRunnable; docs/reference/marathon.md#stopping.
+ * The deployment action StopApplication: decommissions all instances of an app, and is done when their tasks have ended
+ * or are unreachable. Source: DeploymentActor.scala, stopRunnable; docs/reference/marathon.md#stopping.
  */
 import { setupMachine } from '../define.ts'
 import { dropDelaysOf } from './backoff.ts'
@@ -30,9 +30,9 @@ export const stopMachine = setupMachine<typeof STOP_EFFECTS>().createMachine({
 
 /** Ends the app's health checks, then decommissions its instances. */
 function decommissionAll(api: MarathonApi): void {
-  removeHealthChecks(api, machineSubject(api.id))
-  for (const instance of instancesOf(api.data, machineSubject(api.id)))
-    setGoal(api, instance, 'Decommissioned', 'destroy')
+  const appId = machineSubject(api.id)
+  removeHealthChecks(api, appId)
+  for (const instance of instancesOf(api.data, appId)) setGoal(api, instance, 'Decommissioned', 'destroy')
   api.sendEvent(api.id, { type: FIRST_CHECK })
 }
 

@@ -1,5 +1,5 @@
 /**
- * Checks the caller of a call. Calls of an unknown framework, or from an address other than the registered one, are
+ * Checks the sender of a scheduler call. Calls of an unknown framework, or not from its registered address, are
  * ignored (v1: answered 400 or 403). A disconnected v0 framework gets an error and aborts. An accepted v1 call is
  * answered 202, which does not mean that it succeeds. Source: master.cpp, receive; http.cpp, scheduler.
  */
@@ -12,7 +12,7 @@ import { frameworkMachineId, isConnected } from './lookUp.ts'
 
 type FromFramework = { readonly frameworkId: string }
 
-/** Calls whose fields for agents have other names over HTTP. Source: http.cpp, scheduler. */
+/** Calls that have `agentId` in v1 and `slaveId` in v0; `devolve` renames it. Source: http.cpp, scheduler. */
 const CALLS_WITH_AGENT_IDS = new Set(['ACCEPT', 'KILL', 'SHUTDOWN', 'ACKNOWLEDGE', 'RECONCILE', 'MESSAGE'])
 
 /** The effect of a call. If the caller is accepted, the handler gets the call in the format of the v0 driver. */
@@ -44,7 +44,7 @@ function callerOf(api: MasterApi, event: MessageEvent<string, FromFramework>): F
     if (framework.v1 && event.type !== 'UPDATE_FRAMEWORK') api.send(framework.pid, '202', {})
     return framework
   }
-  api.sendEvent(frameworkMachineId(framework), { type: 'call' })
+  api.sendEvent(frameworkMachineId(framework), { type: 'call' }) // The state machine sends the error or the 403.
   return null
 }
 

@@ -1,7 +1,4 @@
-/**
- * Messages of the master to a framework. A v0 driver gets messages, a v1 library gets events with the same contents.
- * Source: evolve.cpp.
- */
+/** The master's messages to a v0 driver, and the equivalent events to a v1 scheduler. Source: evolve.cpp. */
 import { evolve } from '#model/dialects.ts'
 import type { Offer, StatusUpdate, TaskStatus } from '#model/messages/objects.ts'
 import type { FrameworkRecord, MasterApi } from './data.ts'
@@ -33,6 +30,7 @@ export function forwardUpdate(api: MasterApi, framework: FrameworkRecord, update
   else api.send(framework.pid, 'StatusUpdateMessage', { update, pid })
 }
 
+/** In v1, a status has a uuid only if the scheduler must acknowledge it. */
 function v1Status(update: StatusUpdate, pid: string): TaskStatus {
   const { uuid: _uuid, ...status } = update.status
   return pid === '' || update.uuid === undefined ? status : { ...status, uuid: update.uuid }

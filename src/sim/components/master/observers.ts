@@ -1,7 +1,4 @@
-/**
- * Observers ping the agents; the master marks agents unreachable, limited by agent_removal_rate_limit. Source:
- * master.cpp, SlaveObserver, markUnreachable.
- */
+/** Pings agents; marks silent ones unreachable, rate-limited. Source: master.cpp, SlaveObserver, markUnreachable. */
 import type { SentBy } from '#model/messages/channels.ts'
 import type { Api, Effects } from '../../kernel/definition.ts'
 import type { MessageEvent, Received } from '../../kernel/handlers.ts'
@@ -43,7 +40,7 @@ interface RemovalRequest {
   readonly slaveId: string
   /** Whether the rate limit permits the removal already. */
   readonly permitted?: boolean
-  /** Whether the master has been awaiting the agent since a failover. If it has returned, the request is ignored. */
+  /** Set for an agent recovered from the registry after a failover: the request is void once the agent is back. */
   readonly unlessReregistered?: boolean | undefined
 }
 
@@ -81,6 +78,7 @@ function reservePermit(api: MasterApi): number {
   return permitAtMs - api.now
 }
 
+/** The agent has answered a ping after all: cancels the removal that waits for a permit. */
 export function ponged(api: MasterApi, event: Received<'master', 'ponged'>): void {
   api.cancelTimer(permitTimer(event.body.agent))
 }

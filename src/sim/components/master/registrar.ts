@@ -60,7 +60,7 @@ export function registryStored(api: MasterApi): void {
   if (registrar.queue.length > 0 && registrar.storing.length === 0) storeRegistry(api)
 }
 
-/** Notifies the agent's state machine named by `key`, handing it the fields of `eventFields`; without a key, the master. */
+/** Notifies the state machine that waits for the write: that of the agent with `operation.key`, else the master's. */
 function continueAfterWrite(api: MasterApi, operation: RegistryOperation): void {
   if (operation.key === undefined) api.sendEvent(api.id, { type: 'settled', operation })
   else api.sendEvent(agentMachineId({ key: operation.key }), { type: 'written', ...operation.eventFields })

@@ -1,7 +1,6 @@
 /**
- * The scenario actions that are loaded on demand: faults, and all others that the always loaded `CORE` lacks. Those on
- * links and messages are in `kernel/networkActions.ts`. If an action's component depends on the scenario, its table is
- * chosen here.
+ * The scenario actions (faults, operator requests…) that are loaded on demand. The always loaded ones are in `CORE` and
+ * `kernel/networkActions.ts`. Where an action differs by the kind of framework or task, its variant is chosen here.
  */
 import '#model/errors/reporting.ts'
 import type { NetworkAction } from '#model/actions/descriptions.ts'

@@ -13,18 +13,19 @@ function movedBy(trace: TraceStore): ReadonlySet<string> {
 
 export function orderError(trace: TraceStore): string | null {
   const moved = movedBy(trace)
-  const newest = new Map<string, number>()
-  const seen = new Set<number>()
+  const lastSentByPair = new Map<string, number>()
+  const alreadyDelivered = new Set<number>()
   for (let i = 0; i < trace.count; i += 1) {
     if (trace.typeOf(i) !== 'delivered') continue
-    const sent = trace.link[i] as number
+    const sent = trace.link[i] as number // Index of the message's `sent` record.
     const what = `${trace.nameAt(i)} ${trace.messageId(i)}`
     if (sent >= i || (trace.at[sent] as number) > (trace.at[i] as number)) return `${what} arrives before it is sent`
-    if (seen.has(sent) || moved.has(trace.messageId(i))) continue
-    seen.add(sent)
+    // Duplicates and deliberately moved messages may arrive out of order.
+    if (alreadyDelivered.has(sent) || moved.has(trace.messageId(i))) continue
+    alreadyDelivered.add(sent)
     const pair = `${trace.fromAt(i)}>${trace.toAt(i)}`
-    if ((newest.get(pair) ?? -1) > sent) return `${what} arrives behind what was sent after it`
-    newest.set(pair, sent)
+    if ((lastSentByPair.get(pair) ?? -1) > sent) return `${what} arrives behind what was sent after it`
+    lastSentByPair.set(pair, sent)
   }
   return null
 }

@@ -1,7 +1,4 @@
-/**
- * The master's flags in the format of its endpoints: names in snake case, durations and lists as text. Source:
- * master/flags.cpp.
- */
+/** The master's flags as its endpoints return them: snake-case names, all values as text. Source: master/flags.cpp. */
 import type { JsonObject } from '#model/marathon/jsonText.ts'
 import type { MasterFlags } from '#model/scenario/types.ts'
 import { durationText } from '../../durationText.ts'
@@ -10,14 +7,15 @@ import { durationText } from '../../durationText.ts'
 const SKIPPED_SETTINGS: ReadonlySet<string> = new Set(['detector', 'domain', 'agentRemovalRateLimit'])
 const PERCENT_FLAGS: ReadonlySet<string> = new Set(['recoveryAgentRemovalLimit'])
 
+/** `agentPingTimeoutMs` becomes `agent_ping_timeout`. */
 function flagName(name: string): string {
   return name.replace(/Ms$/, '').replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
 }
 
 function flagText(name: string, value: unknown): string | null {
   if (value === null || SKIPPED_SETTINGS.has(name)) return null
-  if (Array.isArray(value))
-    return value.length === 0 ? null : value.join(name === 'minAllocatableResources' ? '|' : ',')
+  const separator = name === 'minAllocatableResources' ? '|' : ',' // Mesos separates alternative minimums with `|`.
+  if (Array.isArray(value)) return value.length === 0 ? null : value.join(separator)
   if (name.endsWith('Ms')) return durationText(value as number)
   return PERCENT_FLAGS.has(name) ? `${(value as number) * 100}%` : String(value)
 }

@@ -45,11 +45,12 @@ function taskMetrics(view: MasterView): Metrics {
 }
 
 function resourceMetrics(name: string, total: Resources, used: Resources): Metrics {
-  const [all, taken] = [scalarMilli(total, name) / 1000, scalarMilli(used, name) / 1000]
+  const all = scalarMilli(total, name) / 1000
+  const taken = scalarMilli(used, name) / 1000
   return {
     [`master/${name}_total`]: all,
     [`master/${name}_used`]: taken,
-    [`master/${name}_percent`]: all === 0 ? 0 : taken / all,
+    [`master/${name}_percent`]: all === 0 ? 0 : taken / all, // A fraction from 0 to 1, as in Mesos.
   }
 }
 

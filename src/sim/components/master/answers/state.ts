@@ -9,7 +9,7 @@ import { frameworksAnswer } from './frameworks.ts'
 import { domainJson } from './values.ts'
 import { addressOf, masterInfoOf, masterView } from './view.ts'
 
-/** The answer to `GET /state`, or null while no master leads. */
+/** The answer to `GET /state`, or null while no master leads. `served`: set if the simulation is served over HTTP. */
 export function stateAnswer(world: WorldView, served: LiveServerInfo | null = null): JsonObject | null {
   const view = masterView(world, served)
   if (!view) return null
@@ -17,7 +17,7 @@ export function stateAnswer(world: WorldView, served: LiveServerInfo | null = nu
   const { id, hostname, port } = masterInfoOf(view)
   const { domain } = scenario.master
   const pid = `master@${addressOf(view, hostname, port)}`
-  const where = domain ? { domain: domainJson(domain) } : {}
+  const domainField = domain ? { domain: domainJson(domain) } : {}
   const slaves = [...data.agents.values()].map((agent) => agentJson(view, agent))
   const activeCount = slaves.filter(({ active }) => active).length
   return {
@@ -31,9 +31,9 @@ export function stateAnswer(world: WorldView, served: LiveServerInfo | null = nu
     activated_slaves: activeCount,
     deactivated_slaves: slaves.length - activeCount,
     unreachable_slaves: data.unreachable.size,
-    ...where,
+    ...domainField,
     leader: pid,
-    leader_info: { id, pid, port, hostname, ...where },
+    leader_info: { id, pid, port, hostname, ...domainField },
     ...flagsAnswer(scenario.master),
     slaves,
     recovered_slaves: recoveredAgents(view),

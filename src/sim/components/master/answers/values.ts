@@ -10,15 +10,15 @@ function rangesText(ranges: readonly Range[]): string {
 /** Amounts by name, summed over all roles. Always contains cpus, gpus, mem and disk, even if they are 0. */
 export function resourcesJson(resources: Resources): JsonObject {
   const milli: Record<string, number> = { cpus: 0, gpus: 0, mem: 0, disk: 0 }
-  const sets: Record<string, readonly Range[]> = {}
+  const rangesByName: Record<string, readonly Range[]> = {}
   for (const entry of resources) {
     const name = entry.revocable ? `${entry.name}_revocable` : entry.name
-    if (entry.ranges) sets[name] = mergeRanges([...(sets[name] ?? []), ...entry.ranges])
+    if (entry.ranges) rangesByName[name] = mergeRanges([...(rangesByName[name] ?? []), ...entry.ranges])
     else milli[name] = (milli[name] ?? 0) + entry.milli
   }
   return {
     ...Object.fromEntries(Object.entries(milli).map(([name, amount]) => [name, Number(formatMilli(amount))])),
-    ...Object.fromEntries(Object.entries(sets).map(([name, ranges]) => [name, rangesText(ranges)])),
+    ...Object.fromEntries(Object.entries(rangesByName).map(([name, ranges]) => [name, rangesText(ranges)])),
   }
 }
 

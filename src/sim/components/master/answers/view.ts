@@ -8,9 +8,9 @@ import type { MasterData, FrameworkRecord, TaskRecord } from '../data.ts'
 export interface MasterView {
   readonly data: MasterData
   readonly scenario: Scenario
-  /** Dotted state of a machine, or null. */
+  /** The current state of a state machine, such as `connected.active`; null if there is no such machine. */
   readonly stateOf: (id: string) => string | null
-  /** Name of a framework by its id in the scenario; `hostname`: that of an agent's host. */
+  /** These two map an id in the scenario to the framework's name and to the agent's host name. */
   readonly frameworkName: (id: string) => string
   readonly hostname: (id: string) => string
   /** Address and task details from the live HTTP server; null in a plain simulation. */
@@ -33,7 +33,7 @@ export function masterInfoOf({ data, served }: MasterView): MasterInfo {
   return served ? { id: data.info.id, hostname: served.ip, port: served.port } : data.info
 }
 
-/** Returns null while no master leads: it then does not answer, or answers 503. */
+/** Returns null while no master leads: a master then does not answer, or answers 503. */
 export function masterView(world: WorldView, served: LiveServerInfo | null = null): MasterView | null {
   if (world.stateOf('master') !== 'leading') return null
   const { scenario } = world

@@ -26,7 +26,7 @@ export const masterMachine = master.createMachine({
       on: {
         registryRead: { target: 'leading', actions: 'lead' },
         SUBSCRIBE: { actions: 'refuse' },
-        outranked: 'contending',
+        outranked: 'contending', // ZooKeeper still names the previous leader.
       },
     },
     contending: { entry: 'contend', on: { elected: 'recovering', SUBSCRIBE: { actions: 'redirect' } } },

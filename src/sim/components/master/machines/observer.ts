@@ -16,7 +16,9 @@ export interface ObserverInput {
 interface ObserverContext {
   /** Number of consecutive missed pings. */
   readonly missed: number
+  /** Whether the last ping is unanswered. */
   readonly awaiting: boolean
+  /** max_agent_ping_timeouts: this many missed pings make the agent unreachable. */
   readonly max: number
 }
 

@@ -1,6 +1,6 @@
 /**
  * The master's state machine of a task. Its resources are held exactly while it is live. Mesos does not enforce an
- * order of live states. A terminal state does not change, except that a task lost with its agent returns with it.
+ * order of live states. A terminal state does not change, except that a task of an unreachable agent may return.
  * Source: master.cpp, updateTask, acknowledge, removeTask, __reregisterSlave.
  */
 import { setupMachine } from '../../define.ts'
@@ -43,6 +43,7 @@ export const taskMachine = setupMachine<typeof TASK_EFFECTS, TaskInput>().create
   context: ({ input }) => input,
   initial: 'absent',
   states: {
+    // Left at once: the first event is the state in which the master learns of the task.
     absent: { on: { ...LIVE, ...TERMINAL } },
     live: {
       entry: 'hold',

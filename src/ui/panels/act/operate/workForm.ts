@@ -12,6 +12,8 @@ type WorkFields = Readonly<ReturnType<typeof initialWorkFields>>
 export type WorkError = Exclude<keyof WorkFields, 'framework'> | 'taken'
 
 const MAX_COUNT = 1000
+const MIN_CPUS = 0.01
+const MIN_MEM_MB = 32
 
 /** The kind of framework that takes each kind of work. */
 export const FRAMEWORK_KIND = { job: 'batch', process: 'bcs' } as const
@@ -30,8 +32,8 @@ function takenNames({ frameworks, actions }: Scenario): ReadonlySet<unknown> {
 export function initialWorkFields(scenario: Scenario, kind: WorkKind) {
   const ids = [...scenario.frameworks, ...scenario.agents].map(({ id }) => id)
   return {
-    framework: frameworksOf(scenario, FRAMEWORK_KIND[kind])[0] ?? unusedName('batch', new Set(ids), ''),
-    name: unusedName(kind === 'job' ? 'report' : 'server', takenNames(scenario), ''),
+    framework: frameworksOf(scenario, FRAMEWORK_KIND[kind])[0] ?? unusedName('batch', new Set(ids), /* separator */ ''),
+    name: unusedName(kind === 'job' ? 'report' : 'server', takenNames(scenario), /* separator */ ''),
     cpus: '0.5',
     mem: '128',
     count: '1',
@@ -46,8 +48,8 @@ export function workErrors(scenario: Scenario, { name, cpus, mem, count, seconds
   const checks: readonly (readonly [WorkError, boolean])[] = [
     ['name', /^[A-Za-z][A-Za-z0-9-]*$/.test(name)],
     ['taken', !takenNames(scenario).has(name)],
-    ['cpus', Number.isFinite(Number(cpus)) && Number(cpus) >= 0.01],
-    ['mem', isWhole(mem, 32, Infinity)],
+    ['cpus', Number.isFinite(Number(cpus)) && Number(cpus) >= MIN_CPUS],
+    ['mem', isWhole(mem, MIN_MEM_MB, Infinity)],
     ['count', isWhole(count, 1, MAX_COUNT)],
     ['seconds', seconds.trim() === '' || (Number.isFinite(Number(seconds)) && Number(seconds) > 0)],
   ]

@@ -1,4 +1,4 @@
-/** Dialog for the number of an app's instances. */
+/** Dialog that scales a Marathon app. An app's `point` is its recorded state at the simulated time that is shown. */
 import { SCALE_TEXTS } from '#content/locales/features/scale.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -28,6 +28,7 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
   const defaultApp = about === null ? apps[0] : findApp(about)
   const { fields, change, clear } = useFieldsDraft(`scale ${about ?? ''}`, () => {
     const { id = '', wanted = 0, deployments = [] } = defaultApp?.point ?? {}
+    // Marathon refuses to change an app during a deployment, unless the request is forced.
     return { id, count: String(wanted + 1), force: deployments.length > 0 }
   })
   const { count, force } = fields
@@ -42,12 +43,12 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
   }
   const { id } = chosen.point
   const send = (): void => {
-    const more = force ? { force: true } : {}
-    const request = { do: 'scaleApp', framework: chosen.framework, app: id, instances: Number(count), ...more } as const
+    const flag = force ? { force: true } : {}
+    const request = { do: 'scaleApp', framework: chosen.framework, app: id, instances: Number(count), ...flag } as const
     if (!performUserAction(app, words, request)) return
     clear()
     closeDialog(app.panels)
-    // In a lesson, playing pauses at its next step.
+    // During a guided lesson, playback resumes; it pauses by itself at the lesson's next step.
     if (app.panels.getState().lesson !== null) app.intents.setPlaying(true)
   }
   const field = fieldPropsFactory(fields, change)

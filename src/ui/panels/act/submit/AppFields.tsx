@@ -21,7 +21,7 @@ const WHOLE_NUMBERS = new Set(['gpus', 'instances', 'interval', 'timeout', 'grac
 /** Returns the key of the hint about a refused field's expected value, which is shown before Marathon's message. */
 function adviceKey({ id, kind }: AppFormField) {
   if (id === 'id' || id === 'cpus' || id === 'ports' || id === 'constraints' || id === 'path') return id
-  if (id === 'minHealth' || id === 'maxOver') return 'part'
+  if (id === 'minHealth' || id === 'maxOver') return 'part' // A fraction from 0 to 1.
   if (WHOLE_NUMBERS.has(id)) return 'whole'
   return kind === 'number' ? 'number' : 'other'
 }
@@ -34,7 +34,7 @@ function FormField({ field, doc, ...form }: AppFieldsProps & { readonly field: A
   const errors = (form.errors.get(id) ?? []).map((one) => t('marathonSays', { error: explainErrorKeys(words, one) }))
   const control = {
     label: maybe(`submit.${id}`, {}, id),
-    // The typed text while it is equivalent to the document's value; else the document's value.
+    // Keeps the text as typed (`0.50`) while the document still has the value that it stands for (`printed`: `0.5`).
     value: typed?.printed === field.read(doc) ? typed.text : field.read(doc),
     onChange: (text: string): void => {
       setTyped({ text, printed: field.read(field.write(doc, text)) })

@@ -1,7 +1,4 @@
-/**
- * Forecasts, before an app is submitted, how many of its instances would fit on the agents. If not all do, shows why,
- * with a button that adds a suitable agent.
- */
+/** Forecasts how many instances of an unsubmitted app would fit. If not all, says why and offers to add an agent. */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { type Forecast, forecast, forecastCandidates } from '#derive/why/forecast.ts'
 import type { App } from '#model/marathon/shape.ts'

@@ -1,4 +1,4 @@
-/** The documents with which the submit dialog starts. */
+/** The JSON with which the dialog for submitting or updating a Marathon app starts. */
 import { sameJson } from '#base/json.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
@@ -34,8 +34,8 @@ const READ_ONLY = ['version', 'versionInfo']
 
 /** The values that an app gets for the keys that its document omits. Ports depend on its network, and are left out. */
 function defaultsIn(session: Session, framework: string): AppJson {
-  const plain = parseApp({ id: '/plain', cmd: 'true' }, emptyMarathonView(session, framework))
-  const { portDefinitions: _ports, ...defaults } = plain.ok ? normalisedApp(plain.value) : {}
+  const minimalApp = parseApp({ id: '/plain', cmd: 'true' }, emptyMarathonView(session, framework))
+  const { portDefinitions: _ports, ...defaults } = minimalApp.ok ? normalisedApp(minimalApp.value) : {}
   return { ...EMPTY_APP_KEYS, ...defaults }
 }
 

@@ -23,13 +23,13 @@ export function proposedName(taken: ReadonlySet<string>): string {
   return NAMES.find((name) => !taken.has(name)) ?? unusedName('/app', taken)
 }
 
-/** The number in a field, or null. Memory may have a unit; a decimal comma and full-width digits are read. */
+/** The number in a field, or null. Accepts a decimal comma, full-width digits and, for memory, a unit (`2 GiB`). */
 export function parseAmountField(field: Amount, text: string): number | null {
   const typed = text.normalize('NFKC').trim().toLowerCase()
   // "1,024" MB has a thousands separator; "0,125" GB and "1,250" CPUs have a decimal comma.
   const hasThousands = field !== 'cpus' && /^[1-9]\d*,\d{3}(?!\d|\s*g)/.test(typed)
-  const plain = hasThousands ? typed.replace(/,(?=\d{3})/g, '') : typed.replace(',', '.')
-  const [, digits, unit = ''] = /^(\d+\.?\d*|\.\d+)\s*(?:([mg])i?b?)?$/.exec(plain) ?? []
+  const normalized = hasThousands ? typed.replace(/,(?=\d{3})/g, '') : typed.replace(',', '.')
+  const [, digits, unit = ''] = /^(\d+\.?\d*|\.\d+)\s*(?:([mg])i?b?)?$/.exec(normalized) ?? []
   if (digits === undefined || (unit !== '' && field !== 'mem')) return null
   const value = Number(digits) * (MB_PER_UNIT[unit] as number)
   return field === 'instances' && !Number.isSafeInteger(value) ? null : value

@@ -29,7 +29,7 @@ export function useAppDraft(idToUpdate: string | null) {
     isNew ? newAppText(session) : appUpdateText(session, idToUpdate),
   )
   const parsed = parseAppJson(draft.text)
-  // The dialog can change the cluster's settings, so the view is recomputed when the scenario changes.
+  // The dialog can change the cluster's settings, so `scenarioDocument` is read only to recompute `cluster` then.
   const scenarioDocument = useBranch((branch) => branch.document)
   const cluster = useMemo(
     () => (scenarioDocument ? marathonViewAtCursor(app.store.getState(), framework) : EMPTY_CLUSTER),
@@ -51,7 +51,7 @@ export function useAppDraft(idToUpdate: string | null) {
     // A refused text is kept as a draft, so that it can be corrected.
     if (isAccepted) draft.clear()
     closeDialog(app.panels)
-    // In a lesson, playing pauses at its next step.
+    // During a guided lesson, playback resumes; it pauses by itself at the lesson's next step.
     if (isAccepted && app.panels.getState().lesson !== null) app.intents.setPlaying(true)
   }
   return { ...draft, isNew, parsed, framework, setFramework, force, setForce, cluster, response, isAccepted, send }

@@ -26,7 +26,7 @@ export function SettingsDialog(): ReactNode {
   const { t } = useWords(DIALOGS_TEXTS)
   const { theme, reducedMotion } = useSession((session) => session.settings)
   const lang = useSession((session) => session.lang)
-  const motion = reducedMotion === null ? 'system' : reducedMotion ? 'off' : 'on'
+  const chosenMotion = reducedMotion ? 'off' : 'on'
   return (
     <DialogFrame title={t('settings.title')}>
       <Line
@@ -45,7 +45,7 @@ export function SettingsDialog(): ReactNode {
       />
       <Line
         label={t('settings.motion')}
-        value={motion}
+        value={reducedMotion === null ? 'system' : chosenMotion}
         options={MOTIONS}
         nameOf={(value) => t(`settings.motion.${value}`)}
         onChange={(value) => intents.setSettings({ reducedMotion: value === 'system' ? null : value === 'off' })}

@@ -1,4 +1,4 @@
-/** The text column of a comparison: the outcomes, the edit that led to them, the marked difference, and the apps. */
+/** The text beside two compared runs: their outcomes, the edit between them, their differences, the apps. */
 import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import { forBothSides } from '#derive/compare/chapters.ts'
 import type { WorkloadComparison } from '#derive/compare/outcomes.ts'
@@ -30,6 +30,7 @@ export function Outcomes({ comparison: { runs, outcomes, edits } }: { readonly c
   )
 }
 
+/** `marked`: the highlighted difference. `isChosen`: the user went to it; else it is the first in the shown part. */
 export function DifferenceSteps({ comparison, marked, isChosen, step, goTo }: Navigation): ReactNode {
   const words = useWords(COMPARE_TEXTS)
   const { t } = words
@@ -69,6 +70,7 @@ function AppLine(comparison: WorkloadComparison): ReactNode {
 
 export function Totals({ comparison: { outcomes, runs, untilMs } }: { readonly comparison: Comparison }): ReactNode {
   const { t, seconds, number } = useWords(COMPARE_TEXTS)
+  const recordCounts = forBothSides((side) => number(runs[side].ordinal + 1))
   return (
     <>
       <ul className={styles.apps}>
@@ -76,7 +78,7 @@ export function Totals({ comparison: { outcomes, runs, untilMs } }: { readonly c
           <AppLine key={`${one.workload.framework} ${one.workload.id}`} {...one} />
         ))}
       </ul>
-      <small>{t('until', { s: seconds(untilMs), ...forBothSides((side) => number(runs[side].ordinal + 1)) })}</small>
+      <small>{t('until', { s: seconds(untilMs), ...recordCounts })}</small>
     </>
   )
 }

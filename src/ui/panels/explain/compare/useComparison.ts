@@ -22,7 +22,7 @@ import { simulatedEndMs, useComparisonEndMs } from './useComparisonEnd.ts'
 
 export type Comparison = NonNullable<ReturnType<typeof useComparison>>
 
-/** The chapter with the most important difference; null if the runs have no chapters. */
+/** Prefers a differing chapter of the first app or job whose outcome differs, then any differing one, then the last. */
 function findMostDifferentPair(pairs: readonly ChapterPair[], { workloads }: Outcomes): ChapterPair | null {
   const differing = pairs.filter((pair) => !isSameOutcome(pair))
   const workload = workloads.find(({ mainDifference }) => mainDifference !== null)?.workload
@@ -30,7 +30,7 @@ function findMostDifferentPair(pairs: readonly ChapterPair[], { workloads }: Out
   return ofWorkload[0] ?? differing[0] ?? pairs.at(-1) ?? null
 }
 
-/** Compares the runs up to `untilMs`, in virtual ms. Null while they are being simulated. */
+/** Compares the branches with these ids. Null while they are being simulated. */
 export function useComparison(ids: Both<string>) {
   const words = useWords()
   const untilMs = useComparisonEndMs(ids)

@@ -26,12 +26,13 @@ export function Picture({ moment }: { readonly moment: TraceMoment | undefined }
 /** Number of thumbnails; later entries of the list have none. */
 const MAX_THUMBNAILS = 12
 
-/** The moments of the listed runs, simulated one after the other in a separate worker. A new search starts over. */
+/** For each hit, its trace and the position of the match. The hits are rerun one by one in a separate worker. */
 export function useThumbnails(shown: readonly ShownRun[]): ReadonlyMap<HitFound, TraceMoment> {
   const { makeWorker } = useApp()
   const search = useStore(searchStore, ({ sweep }) => sweep)
   const [moments, setMoments] = useState<ReadonlyMap<HitFound, TraceMoment>>(new Map())
   const simulator = useRef<{ runs: OffscreenRuns; started: Set<HitFound>; queue: Promise<void> } | null>(null)
+  // Only a cleanup: drops the worker and the thumbnails when the search changes.
   useEffect(
     () => () => {
       simulator.current?.runs.stop()
@@ -47,10 +48,11 @@ export function useThumbnails(shown: readonly ShownRun[]): ReadonlyMap<HitFound,
       if (started.has(hit) || started.size >= MAX_THUMBNAILS) continue
       started.add(hit)
       simulator.current.queue = queue.then(async () => {
-        const [read, trace] = [readScenario(document), await runs.run(document)]
-        if (!trace || !read.ok) return
+        const parsed = readScenario(document)
+        const trace = await runs.run(document)
+        if (!trace || !parsed.ok) return
         const ordinal = Math.min(hit.position.ordinal, trace.count - 1)
-        const moment = { trace, scenario: read.value.scenario, ordinal, at: hit.position.at }
+        const moment = { trace, scenario: parsed.value.scenario, ordinal, at: hit.position.at }
         setMoments((before) => new Map(before).set(hit, moment))
       })
     }

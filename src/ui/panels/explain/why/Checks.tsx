@@ -1,4 +1,4 @@
-/** Collapsed details of an explanation: Marathon's checks, the newest offer of each agent, decline filters. */
+/** Collapsed details of “Why is it waiting?”: Marathon's offer checks, each agent's newest offer, decline filters. */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Explanation } from '#model/explanation.ts'
 import type { FunnelStep } from '#model/trace/series.ts'
@@ -47,7 +47,7 @@ function List({ title, rows }: { readonly title: string; readonly rows: readonly
 export function Checks({ explanation }: { readonly explanation: Explanation }): ReactNode {
   const { t, maybe, colon, series, seconds, duration } = useWords(WHY_TEXTS)
   const { funnel, offers, refusals, filters, at } = explanation
-  const offerCount = funnel[0]?.processed ?? 0
+  const offerCount = funnel[0]?.processed ?? 0 // The first check sees every offer.
   if (offerCount === 0 && refusals.length === 0 && filters.length === 0) return null
   const declined = offers.map(
     ({ agent, reasons }) => agent + colon + series(reasons.map((reason) => maybe(`reason.${reason}`, {}, reason))),

@@ -16,12 +16,12 @@ type AnswerTo<Kind extends QuestionKind> = WorkerAnswer<QuestionMap[Kind]['answe
 /** Returns the state of the answer. A null question stops the worker. */
 export function useWorkerAnswer<Kind extends QuestionKind>(question: Question<Kind> | null): AnswerTo<Kind> {
   const { makeWorker } = useApp()
-  const key = JSON.stringify(question)
+  const key = JSON.stringify(question) // As text, so that an equal question in a new object is not asked again.
   const [answer, setAnswer] = useStateFor<AnswerTo<Kind>>(key)
   useEffect(() => {
     const asking = JSON.parse(key) as Question<Kind> | null
     if (!asking) return undefined
-    const pool = new WorkerPool(makeWorker, 1)
+    const pool = new WorkerPool(makeWorker, /* size */ 1)
     let isCurrent = true
     const publish = (next: AnswerTo<Kind>) => isCurrent && setAnswer(next)
     void pool

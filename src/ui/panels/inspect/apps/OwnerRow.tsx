@@ -53,9 +53,9 @@ export function WhyButton({ id, name = id }: { readonly id: string; readonly nam
   )
 }
 
-/** Whether a row says why its owner waits: not if a lesson asks that, or the diagram's caption already says it. */
+/** Whether a row says why its owner waits: not if that answers a lesson's question, or repeats the caption. */
 export function useShowsCause(owner: Owner): boolean {
-  const isInCaption = useStore(useApp().playback.status, (pace) => isHighlighted(pace.owner, owner))
+  const isInCaption = useStore(useApp().playback.status, (status) => isHighlighted(status.owner, owner))
   const hasCaption = useOpenPanels(({ lesson }) => lesson === null)
   return !useHidesCauses() && !(hasCaption && isInCaption)
 }

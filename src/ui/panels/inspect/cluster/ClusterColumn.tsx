@@ -1,4 +1,4 @@
-/** The right-hand column of the lab: DRF order, cluster, selection. */
+/** The right-hand column of the main page: frameworks in DRF order, the agents, and the selected task or agent. */
 import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import { panelChoice } from '#store/session/sidePanels.ts'
 import type { ReactNode } from 'react'
@@ -43,7 +43,7 @@ function useShowsDrfOrder(): boolean {
 }
 
 export function ClusterColumn(): ReactNode {
-  // With more frameworks, the DRF order goes below the cluster, which it would otherwise push out of view.
+  // With over 3 frameworks, the DRF order goes below the cluster, which it would otherwise push out of view.
   const isOrderShort = useBranch(({ scenario }) => scenario.frameworks.length <= 3)
   const { task, agent } = useHighlight()
   const isSelected = task !== null || agent !== null

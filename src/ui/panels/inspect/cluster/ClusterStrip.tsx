@@ -36,7 +36,8 @@ function agentRow(view: ClusterView, agent: AgentView): Scene {
   // Omit a text that would cover a task. An agent in trouble is still recognizable by its red name.
   const hasSpace = (text: string): boolean =>
     !bar.some((box) => (box.label !== undefined || box.target) && box.x + box.width > end - textWidth(text) - PAD)
-  const text = (isActive ? [words.t('strip.free', { amount }), amount] : [agentSummary(view, agent)]).find(hasSpace)
+  const textsLongestFirst = isActive ? [words.t('strip.free', { amount }), amount] : [agentSummary(view, agent)]
+  const text = textsLongestFirst.find(hasSpace)
   const labels: Label[] = [{ key, x: 0, y: HEIGHT / 2, text: truncate(name, NAME_WIDTH - 2), tone }]
   if (text) labels.push({ key: `${key} free`, x: end, y: HEIGHT / 2, text, anchor: 'end', tone: tone ?? 'strong' })
   const frame = { key, x: 0, y: 0, width, height: HEIGHT, name: `${name}${words.colon}${agentSummary(view, agent)}` }
@@ -71,7 +72,7 @@ function stripScene(view: ClusterView): Scene {
   return stackVertically(sums, ROW_GAP)
 }
 
-/** A tap selects a task or an agent and opens the whole picture in the sheet. */
+/** A tap selects a task or an agent and opens the full cluster picture in the bottom sheet. */
 export function ClusterStrip(): ReactNode {
   const { highlight, panels } = useApp()
   const style = useSceneContext()

@@ -1,4 +1,4 @@
-/** The cluster picture in a dialog: the agents that come closest to fitting one more instance, and that instance. */
+/** Draws one waiting instance of an app or framework (`owner`), and the agents that come closest to fitting it. */
 import { parseAmounts } from '#derive/cluster/amounts.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
@@ -20,13 +20,13 @@ export function FitPicture({ moment, owner, fit }: { moment: TraceMoment; owner:
   const style = { ...useSceneContext(), highlight: { owner: null, task: null, agent: null } }
   const { t } = style.words
   if (asks === '' || candidates.length === 0) return null
-  const whole = clusterModel(moment, null)
+  const whole = clusterModel(moment, /* selected */ null)
   const nearest = new Set(candidates.slice(0, MAX_AGENTS).map(({ agent }) => agent))
   const agents = whole.agents.filter(({ id }) => nearest.has(id))
   const waiting = [{ owner, count: 1, need: parseAmounts(asks) }]
   const layout = (width: number) => {
     const scene = cardsScene({ ...whole, ...style, width, agents, waiting, moreWaiting: 0, fit: { owner, candidates } })
-    return { ...scene, boxes: scene.boxes.map((box) => ({ ...box, target: undefined })) }
+    return { ...scene, boxes: scene.boxes.map((box) => ({ ...box, target: undefined })) } // Nothing is clickable.
   }
   const more = whole.agents.length - agents.length
   return (

@@ -1,4 +1,4 @@
-/** Words for amounts, owners and tasks in the cluster picture. */
+/** Texts for resource amounts, tasks and their owners (apps or frameworks) in the drawing of the cluster. */
 import type { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import { type Amounts, type Measure, MEASURES } from '#derive/cluster/amounts.ts'
@@ -13,13 +13,13 @@ export function amountsText(words: AmountWords, amounts: Amounts, measures: read
   return words.series(measures.map((measure) => amountText(words, measure, amounts[measure])))
 }
 
-/** Only the measures that are not zero. */
+/** Lists only the resources (`MEASURES`) whose amount is not zero. */
 export function nonZeroAmountsText(words: AmountWords, amounts: Amounts): string {
   const needed = MEASURES.filter((measure) => amounts[measure] > 0)
   return amountsText(words, amounts, needed)
 }
 
-/** The CPUs and the memory of an offer, if it has them. */
+/** The CPUs and the memory of an offer; if it has neither, its other resources. */
 export function offerText(words: AmountWords, amounts: Amounts): string {
   const main = (['cpus', 'mem'] as const).filter((measure) => amounts[measure] > 0)
   return main.length > 0 ? amountsText(words, amounts, main) : nonZeroAmountsText(words, amounts)
@@ -41,8 +41,10 @@ export function taskRemarks(
 ): string[] {
   const isRunning = state === 'TASK_RUNNING'
   return [
+    // `discrepancy`: what is true on the agent, where the master believes otherwise.
     ...(discrepancy === 'dead' || discrepancy === 'stillRunning' ? [words.t(`fact.${discrepancy}`)] : []),
-    ...(isStopping ? [words.t('stopping')] : isRunning ? [] : [taskStateLabel(words, state)]),
+    ...(isStopping ? [words.t('stopping')] : []),
+    ...(!isStopping && !isRunning ? [taskStateLabel(words, state)] : []),
     ...(isRunning && health !== null && health !== 'healthy' ? [words.t(`health.${health}`)] : []),
     ...(version ? [words.t(`version.${version}`)] : []),
   ]

@@ -37,6 +37,7 @@ export interface SceneLayoutContext {
 
 export type ClusterView = ClusterModel & SceneLayoutContext
 
+/** The fit of the selected owner if it waits, else of the first one that does. */
 function fitOf(moment: TraceMoment, waiting: readonly Waiting[], selected: Owner | null): Fit | null {
   const { owner } = waiting.find((one) => isHighlighted(selected, one.owner)) ?? waiting[0] ?? {}
   if (!owner) return null

@@ -1,4 +1,4 @@
-/** Layout of a launch as a waterfall: one row for each phase, on a common time scale. */
+/** Layout of a task's launch as a waterfall: one row for each phase, on a common time scale. */
 import type { Launch } from '#derive/cluster/launch.ts'
 import { greatest, max, scaleLinear } from 'd3'
 import { textWidth } from '../../../widgets/textWidth.ts'
@@ -6,9 +6,10 @@ import type { SceneLayoutContext } from './model.ts'
 import { type Box, type Scene, stackVertically } from './scene.ts'
 
 const ROW = 14
+const ROW_GAP = 5
 const TIME_WIDTH = 52
 
-/** From here on, durations are rounded to tenths of a second, like those of the chapters. */
+/** Durations of at least this are rounded to tenths of a second, as elsewhere on the page. */
 const TENTH_MS = 100
 
 export function phaseTime({ duration, number, t }: SceneLayoutContext['words'], ms: number): string {
@@ -21,12 +22,14 @@ export function phasesScene({ id, phases, owner }: Launch, context: SceneLayoutC
   const { words, color, width } = context
   const names = phases.map(({ kind }) => words.t(`phase.${kind === 'starting' && isProcess ? 'process' : kind}`))
   const [from, to] = [phases[0]?.fromMs ?? 0, phases.at(-1)?.toMs ?? 0]
-  const x = scaleLinear([from, Math.max(to, from + 1)], [(max(names, textWidth) ?? 0) + 8, width - TIME_WIDTH])
+  const nameColumnWidth = (max(names, textWidth) ?? 0) + 8
+  const x = scaleLinear([from, Math.max(to, from + 1)], [nameColumnWidth, width - TIME_WIDTH])
   const longest = greatest(phases, ({ fromMs, toMs }) => toMs - fromMs)
   const rows = phases.map((phase, n): Scene => {
     const [key, text, time] = [`${id} ${n}`, names[n] ?? '', phaseTime(words, phase.toMs - phase.fromMs)]
     const rect = { x: x(phase.fromMs), y: 0, width: Math.max(2, x(phase.toMs) - x(phase.fromMs)), height: ROW }
-    const fill = color(phase.kind === 'offer' || phase.kind === 'backoff' ? null : owner)
+    const isWait = phase.kind === 'offer' || phase.kind === 'backoff'
+    const fill = color(isWait ? null : owner) // Null gives the neutral colour.
     const box: Box = { key, ...rect, variant: 'solid', color: fill, name: text + words.colon + time }
     const line = { y: ROW / 2, tone: phase === longest ? ('strong' as const) : undefined }
     const labels = [
@@ -35,5 +38,5 @@ export function phasesScene({ id, phases, owner }: Launch, context: SceneLayoutC
     ]
     return { height: ROW, boxes: [box], labels }
   })
-  return stackVertically(rows, 5)
+  return stackVertically(rows, ROW_GAP)
 }

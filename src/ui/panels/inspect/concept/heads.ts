@@ -14,11 +14,12 @@ const HEADS: Readonly<Record<MessageKind, string>> = {
   fault: 'M-8 -5L0 0L-8 5ZM-18 -3.5L-11 3.5M-18 3.5L-11 -3.5',
 }
 
+/** Rescinds and acknowledgements are hollow, to tell them from the offers and updates whose shape they share. */
 export function isFilled({ kind, name }: MessageType): boolean {
   return ['launch', 'offer', 'status'].includes(kind) && !/rescind|acknowledge/i.test(name)
 }
 
-/** SVG path of an arrowhead with its tip at a point of a message's route, rotated in the direction of travel. */
+/** SVG path of an arrowhead with its tip at `x`, `y`, pointing along the unit vector `ux`, `uy`. */
 export function headPath(kind: MessageKind, { x, y, ux, uy }: PathPoint): string {
   const rotatePoint = (dx: number, dy: number): string => `${x + dx * ux - dy * uy} ${y + dx * uy + dy * ux}`
   return HEADS[kind].replace(/(-?[\d.]+) (-?[\d.]+)/g, (_, dx, dy) => rotatePoint(Number(dx), Number(dy)))

@@ -35,9 +35,9 @@ export function useMessageAnimation(figure: FigureContext) {
   useLayoutEffect(() => draw())
   useLayoutEffect(() => {
     let animation: Timer | undefined
-    const unsubscribePace = playback.status.subscribe((pace, before) => {
-      if (pace.flight === before.flight) return
-      const playedStep = pace.flight // The cursor's timed move to its next stop.
+    const unsubscribePlayback = playback.status.subscribe((status, before) => {
+      if (status.flight === before.flight) return
+      const playedStep = status.flight // Not a message: the cursor's timed move to its next stop.
       animation?.stop()
       step.current = null
       if (!playedStep) return draw()
@@ -48,7 +48,7 @@ export function useMessageAnimation(figure: FigureContext) {
       })
     })
     const unsubscribeSession = store.subscribe(() => draw())
-    return combineCallbacks(unsubscribePace, unsubscribeSession, () => animation?.stop())
+    return combineCallbacks(unsubscribePlayback, unsubscribeSession, () => animation?.stop())
   }, [store, playback])
   return { arrowLayer, labelLayer }
 }

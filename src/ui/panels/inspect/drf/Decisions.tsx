@@ -49,14 +49,14 @@ export function DecisionList({ record }: { readonly record: AllocationRecord }):
   )
 }
 
-/** Shows the last allocation run up to the record `ordinal`, with buttons for the earlier ones. */
+/** Shows the last allocation run up to index `ordinal` of the event log (`trace`), with buttons for earlier ones. */
 function Run({ trace, scenario, ordinal }: TraceMoment): ReactNode {
   const { t, seconds } = useWords(ALLOCATION_TEXTS)
   // How many allocation runs the user has paged back.
   const [back = 0, setBack] = useStateFor<number>(ordinal)
   const { allocations } = historyOf({ trace, scenario })
-  const k = countStepsUntil(allocations, ordinal) - 1 - back
-  const shown = allocations[k]
+  const index = countStepsUntil(allocations, ordinal) - 1 - back
+  const shown = allocations[index]
   if (!shown) return <p>{t('allocation.none')}</p>
   const record = recordAt(trace, shown.ordinal) as AllocationRecord
   const { run, at } = record
@@ -65,7 +65,7 @@ function Run({ trace, scenario, ordinal }: TraceMoment): ReactNode {
     <>
       <div className={styles.turns}>
         <p>{t('allocation.run', { run, s: seconds(at) })}</p>
-        <IconButton icon="left" label={t('allocation.previous')} disabled={k === 0} onClick={() => go(-1)} />
+        <IconButton icon="left" label={t('allocation.previous')} disabled={index === 0} onClick={() => go(-1)} />
         <IconButton icon="right" label={t('allocation.nextRun')} disabled={back === 0} onClick={() => go(1)} />
       </div>
       <DecisionList record={record} />

@@ -24,7 +24,7 @@ import { FrameworkControls } from './FrameworkControls.tsx'
 import { OrderChange } from './OrderChange.tsx'
 import { orderScene } from './orderScene.ts'
 
-/** `moment`: that of the order, for its open offers and quotas. */
+/** One card per framework, in DRF order. `moment`: the point of the run at which the order holds. */
 function Cards({ order, moment }: { readonly order: GrantOrder | NextOffer; readonly moment: TraceMoment }): ReactNode {
   const words = useDrfWords()
   const [headline, reason] = 'grant' in order ? explainGrant(words, order) : explainNextOffer(words, order)
@@ -84,6 +84,7 @@ function NextOfferOrder({ moment }: { readonly moment: TraceMoment }): ReactNode
   return <Cards order={next} moment={moment} />
 }
 
+/** The outcome of the DRF paper's example: the frameworks run 3 and 2 tasks, with equal dominant shares. */
 const PAPER_RESULT = { taskCounts: [3, 2], share: 2 / 3 }
 
 /** Each framework's tasks and dominant share; null until all tasks run and no more fit. */
@@ -130,10 +131,11 @@ type Tab = (typeof TABS)[number]
 export function DrfOrder({ onlyTab }: { readonly onlyTab?: Tab }): ReactNode {
   const { t } = useDrfWords()
   const moment = useShownMoment()
-  const selected = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : Infinity))
-  const ordinal = Math.min(moment.ordinal, selected)
+  const selectedOrdinal = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : Infinity))
+  const ordinal = Math.min(moment.ordinal, selectedOrdinal)
   // Lessons and a selected message are about an offer already made. A new default resets the user's choice.
-  const defaultTab = useOpenPanels(({ lesson }) => lesson !== null) || selected !== Infinity ? 'latest' : 'next'
+  const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
+  const defaultTab = isInLesson || selectedOrdinal !== Infinity ? 'latest' : 'next'
   const [chosenTab, setTab] = useStateFor<Tab>(defaultTab)
   const tab = onlyTab ?? chosenTab ?? defaultTab
   const nameOf = (one: Tab): string => t(`order.${one}`)

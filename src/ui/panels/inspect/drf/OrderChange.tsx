@@ -11,12 +11,12 @@ import { MAX_CARDS } from './orderScene.ts'
 /** Each framework with the share that decides its place. An unmet guarantee comes before all shares. */
 function rankingLines(words: DrfWords, order: NextOffer): readonly string[] {
   const { entries, winner, guaranteedRole, frameworksAtLimit } = order
-  const first = guaranteedRole === null ? undefined : entries[winner]
-  const sorted = first ? [first, ...entries.filter((place) => place !== first)] : entries
-  return sorted.slice(0, MAX_CARDS).map((place) => {
-    const params = { name: frameworkName(place.framework), share: decidingShare(words, order, place) }
-    if (place === first) return words.t('change.guaranteed', params)
-    return words.t(frameworksAtLimit.includes(place.framework) ? 'change.limited' : 'change.place', params)
+  const guaranteed = guaranteedRole === null ? undefined : entries[winner]
+  const sorted = guaranteed ? [guaranteed, ...entries.filter((entry) => entry !== guaranteed)] : entries
+  return sorted.slice(0, MAX_CARDS).map((entry) => {
+    const params = { name: frameworkName(entry.framework), share: decidingShare(words, order, entry) }
+    if (entry === guaranteed) return words.t('change.guaranteed', params)
+    return words.t(frameworksAtLimit.includes(entry.framework) ? 'change.limited' : 'change.place', params)
   })
 }
 

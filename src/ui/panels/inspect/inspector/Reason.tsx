@@ -1,4 +1,4 @@
-/** The reason of an event: checks for an accept or decline, grants and refusals for an allocation run. */
+/** Explains the selected event: Marathon's offer checks for an accept or decline, decisions for an allocation run. */
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
@@ -7,6 +7,8 @@ import { Funnel } from '../../explain/why/Checks.tsx'
 import { DecisionList } from '../drf/Decisions.tsx'
 import type { InspectedRecord } from './inspected.ts'
 import styles from './inspector.module.css'
+
+const MAX_APPS = 3
 
 /**
  * Results of Marathon's checks for the apps that still wait, summed over all offers since their launch started. An
@@ -17,7 +19,7 @@ function AppChecks({ ordinal, framework }: { readonly ordinal: number; readonly 
   const { t } = useWords()
   const { trace } = currentBranch(store.getState())
   const apps = appsAt(trace, ordinal).filter((app) => app.framework === framework && app.point.funnel)
-  return apps.slice(0, 3).map(({ point }) => (
+  return apps.slice(0, MAX_APPS).map(({ point }) => (
     <section key={point.id} className={styles.section}>
       <h3 className="subheading">
         {t('reason.checks')} <small>{point.id}</small>
@@ -40,5 +42,6 @@ export function ReasonOf({ inspected }: { readonly inspected: InspectedRecord })
   }
   if (record.type !== 'sent') return null
   const isAnswer = messageType?.figure === 'acceptOffer' || messageType?.figure === 'declineOffer'
-  return isAnswer ? <AppChecks ordinal={record.i} framework={record.from.replace(/^driver:/, '')} /> : null
+  const framework = record.from.replace(/^driver:/, '') // The sender is `FRAMEWORK` or `driver:FRAMEWORK`.
+  return isAnswer ? <AppChecks ordinal={record.i} framework={framework} /> : null
 }

@@ -12,9 +12,10 @@ const MAX_SEEN = 60
 
 function questionOf(session: Session, of: string): ChartQuestion {
   const { trace, scenario } = currentBranch(session)
-  const owner = ownerOf(of) ?? of
+  const owner = ownerOf(of) ?? of // The component of a child machine: `master` for `master/offer:O7`.
   const role = roleOf(owner, (id) => scenario.agents.some((agent) => agent.id === id))
-  const framework = scenario.frameworks.find(({ id }) => id === owner.split('~')[0])?.kind ?? null
+  const [frameworkId] = owner.split('~') // A scheduler's second instance is `FRAMEWORK~2`.
+  const framework = scenario.frameworks.find(({ id }) => id === frameworkId)?.kind ?? null
   const seen = stateIndex(trace).history(of, trace.count, MAX_SEEN)
   const states = [...new Set(seen.map(({ state }) => state))].sort()
   const events = [...new Set(seen.map(({ event }) => event))].sort()

@@ -24,11 +24,12 @@ function textOf(format: Format, words: Words, session: Session, table: Transcrip
   const { depth } = session.view
   const components = componentsOf(scenario)
   const rows = Math.min(table.length, MAX_ROWS)
-  const to = rows < table.length ? table.ordinals.at(rows) : trace.count
+  const to = rows < table.length ? table.ordinals.at(rows) : trace.count // Index of the first omitted record.
   if (format === 'text') {
     const text = traceText(trace, { depth, components, ordinals: true, to })
-    // If the scenario has secrets, cut off the JSON in the lines of actions; no other line contains a document.
-    return redactForSharing(document).document === document ? text : text.replace(/( ms {2}action .*?=)[[{].*/g, '$1…')
+    const hasNoSecrets = redactForSharing(document).document === document
+    // Secrets can only be in the JSON of an action's line: `5 ms  action submitApp app={…}` is cut after `app=`.
+    return hasNoSecrets ? text : text.replace(/( ms {2}action .*?=)[[{].*/g, '$1…')
   }
   if (format === 'mermaid') return sequenceText(format, session, words, to)
   const cells = Array.from({ length: rows }, (_, k) => {

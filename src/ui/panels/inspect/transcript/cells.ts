@@ -1,4 +1,4 @@
-/** Texts of the cells in a row of the transcript. */
+/** Texts of the cells in a row of the transcript, the table of a run's messages and other events. */
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Transcript } from '#derive/panels/transcript.ts'
@@ -13,10 +13,12 @@ export function cellsOf(words: Words, { trace, run, view, ordinals }: Transcript
   const record = recordAt(trace, ordinals.at(k))
   const sent = record.type === 'sent' ? record : null
   const messageType = sent && run.messageTypeOf(sent.i)
+  // At a coarse level of detail, a hidden component such as a driver is shown as the one that it belongs to.
   const standsFor = (id: string): string => run.shownAs(id, view.depth)
   const context = { words, record, messageType, body: sent?.body, standsFor }
   const title = messageType ? messageText(words, messageType, view.dialect) : recordTitle(context)
-  const ends = sent ? [sent.from, sent.to] : record.type === 'exited' ? [record.of, record.peer] : []
+  const brokenLinkEnds = record.type === 'exited' ? [record.of, record.peer] : []
+  const ends = sent ? [sent.from, sent.to] : brokenLinkEnds
   const [from = '', to = ''] = ends.map((id) => componentName(words, standsFor(id)))
   const timeText = (ms: number | null): string => (ms === null ? '' : words.t('time.s', { s: words.seconds(ms) }))
   // `fate` is the index of the record that delivers or loses the message; negative if there is none yet.
@@ -28,7 +30,7 @@ export function cellsOf(words: Words, { trace, run, view, ordinals }: Transcript
     time: timeText(record.at),
     from,
     to,
-    message: sent?.step ? `${sent.step} ${title}` : title,
+    message: sent?.step ? `${sent.step} ${title}` : title, // `step`: its number in the DC/OS launch figure.
     arrives: isLost ? words.with(INSPECTOR_TEXTS).t('transcript.lost', { when: ended }) : ended,
     sentence: recordSentence(context),
     isLost,
