@@ -13,10 +13,13 @@ export class OffscreenRuns {
   private readonly worker: Worker
   /** The handler of each unfinished run's messages. */
   private readonly handlers = new Map<string, (message: FromWorker) => void>()
+  /** Resolves if the worker cannot be loaded, or crashes. */
+  private readonly failed: Promise<null>
   private count = 0
 
   constructor(makeWorker: () => Worker) {
     this.worker = makeWorker()
+    this.failed = new Promise((resolve) => void (this.worker.onerror = () => resolve(null)))
     this.worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
       if ('run' in data) this.handlers.get(data.run)?.(data)
     }
@@ -27,7 +30,7 @@ export class OffscreenRuns {
     this.count += 1
     const run = `side-${this.count}`
     const trace = new TraceStore()
-    return new Promise((resolve) => {
+    const finished = new Promise<TraceStore | null>((resolve) => {
       this.handlers.set(run, (message) => {
         if (message.type === 'reset') return trace.truncate(message.records, message.strings)
         if (message.type === 'chunk') return trace.append(message.chunk)
@@ -41,6 +44,7 @@ export class OffscreenRuns {
       this.post({ type: 'open', run, epoch: 1, text: printScenario(document), from: null, have: 0 })
       this.post({ type: 'goal', run, untilMs: Number.MAX_SAFE_INTEGER, records })
     })
+    return Promise.race([finished, this.failed])
   }
 
   /** Ends the worker and drops pending runs. */
