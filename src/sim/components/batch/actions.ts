@@ -18,7 +18,9 @@ function notLaunched(api: ActionApi, { framework, task }: ActionOf<'killTask'>):
   const { store } = api.dataOf(currentScheduler(api, framework)) as BatchData
   if (store.tasks.has(task)) return null
   const [, batchId = task] = /^(.*)-\d+$/.exec(task) ?? [] // Task ids are `BATCH-N`, or `BATCH` for a single task.
-  return store.batches.some(({ spec }) => spec.id === batchId) ? refuse('taskNotLaunched', { task }) : null
+  return store.batches.some(({ spec }) => spec.id === batchId || spec.id === task)
+    ? refuse('taskNotLaunched', { task })
+    : null
 }
 
 const submitTasks: ActionDefinition<ActionOf<'submitTasks'>> = {

@@ -143,6 +143,12 @@ describe('a batch framework', () => {
     expect(alone.some((record) => record.type === 'sent' && record.name === 'disconnected')).toBe(false)
   })
 
+  it('refuses to kill an unlaunched task whose own id ends in a number', () => {
+    const framework = { tasks: [{ id: 'job-1', cpus: 99 }] }
+    const records = recordsOf({ framework, actions: [{ atMs: 500, do: 'killTask', framework: 'fw', task: 'job-1' }] })
+    expect(records.find(({ type }) => type === 'action')).toMatchObject({ impossible: 'job-1 is not launched yet' })
+  })
+
   it.each([
     [{ do: 'killTask', framework: 'fw', task: 't-1' }, 't-1 is not launched yet'],
     [{ do: 'restartScheduler', framework: 'fw' }, 'fw already runs'],
