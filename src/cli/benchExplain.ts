@@ -102,6 +102,7 @@ function smallClusterRows(file: string): readonly BenchRow[] {
   const { trace } = simulate(scenario)
   const moment = { trace, scenario, ordinal: trace.count - 1, at: 60_000 }
   const explanation = explainMoment(moment, { app: app.id })
+  // `nextEvents` limits the events simulated for `next`; 0 leaves only the search for fixes.
   const search = (nextEvents: number) => findFixes(document, moment, explanation, { ...FULL_BUDGET, nextEvents })
   const [withoutNext, withNext] = [cpuMs(() => search(0)), cpuMs(() => search(FULL_BUDGET.nextEvents))]
   const oneFix = withoutNext / search(0).changesTried

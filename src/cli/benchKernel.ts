@@ -44,7 +44,7 @@ function benchBuiltIn(): BenchRow[] {
 
 const LARGE_NAME = '10,000 agents × 50 frameworks, 60 s'
 
-/** Appends a row with the time of a fixed loop, as a measure of the machine's current speed. */
+/** Appends the time of a fixed loop, which shows the machine's speed. Cases are named `scenario: measurement`. */
 function withCalibration(rows: readonly BenchRow[]): BenchRow[] {
   const [name = ''] = rows[0]?.case.split(':') ?? []
   return [...rows, row(`${name}: calibration loop`, 'ms', calibration(nowMs))]
@@ -77,8 +77,8 @@ async function benchTextOutput(name: string, document: ScenarioDocument): Promis
 }
 
 /**
- * The large scenario with several roles and Mesos' default filter, so that each agent is offered and declined once a
- * second.
+ * The large scenario with several roles and Mesos' default decline filter (5 s). Some framework's filter has always
+ * expired, so each agent is offered and declined once a second.
  */
 const LARGE_WITH_SHORT_FILTERS = {
   ...LARGE,

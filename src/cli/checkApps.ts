@@ -1,7 +1,7 @@
 /**
  * `mesoscope app --check`: prints the errors and warnings of app definitions, each with its file and line.
- * A file's `found` is the kind of document that it was recognised as. A YAML file's `text` is its conversion to JSON, and
- * its `lineAt` maps an offset in that JSON to a line of the original.
+ * `ReadFile.found` is the recognised kind of document. For YAML, `ReadFile.text` is the conversion to JSON, and
+ * `lineAt` maps an offset in that JSON to a line of the original.
  */
 import { escapeControls } from '#base/controls.ts'
 import { parseOrUndefined } from '#base/json.ts'

@@ -1,4 +1,4 @@
-/** Access of the commands to the file system, the standard streams and the clock. */
+/** Access of the commands to the file system and the standard streams. */
 import { type Stats, closeSync, openSync, readSync, readdirSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { escapeControlsInLines } from '#base/controls.ts'
@@ -117,7 +117,7 @@ export function isFolder(context: CliContext, name: string): boolean {
 /** Files below a folder, sorted, as paths that start with the folder's own name. Hidden folders are skipped. */
 export function filesBelow(context: CliContext, folder: string): string[] {
   const root = path.resolve(context.cwd, folder)
-  const isHidden = (name: string): boolean => name.length > 1 && name.startsWith('.')
+  const isHidden = (name: string): boolean => name !== '.' && name.startsWith('.')
   return readdirSync(root, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => path.join(path.relative(root, entry.parentPath), entry.name))
@@ -138,7 +138,7 @@ export async function print(text: string | Uint8Array): Promise<void> {
     await new Promise<void>((resolve) => process.stdout.once('drain', resolve))
 }
 
-/** Escapes control characters. JSON has escaped those below the space, but neither DEL nor U+0080 to U+009F. */
+/** Escapes control characters. A buffer is checked only for those that JSON allows: DEL and U+0080 to U+009F. */
 function escapeOutput(text: string | Buffer): string | Buffer {
   if (typeof text === 'string') return escapeControlsInLines(text)
   // In UTF-8, DEL is the byte 7F, and U+0080 to U+009F are C2 80 to C2 9F.

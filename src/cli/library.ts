@@ -178,7 +178,8 @@ export class Simulation {
 }
 
 function documentOf(scenario: unknown): ScenarioDocument {
-  if (typeof scenario === 'string' && !/^\s*[{[]/.test(scenario)) {
+  const isNonJsonText = typeof scenario === 'string' && !/^\s*[{[]/.test(scenario)
+  if (isNonJsonText) {
     const found = BUILT_IN.find(({ id }) => id === scenario)
     if (found) return found.document
     if (scenario.includes('#/')) throw new RangeError('this is a link; `mesoscope import LINK` prints its scenario')
@@ -193,8 +194,8 @@ function documentOf(scenario: unknown): ScenarioDocument {
 export const builtIn: readonly string[] = BUILT_IN.map(({ id }) => id)
 
 /**
- * Runs a scenario to its end. Accepts a document, its JSON text or the id of a built-in one; throws a `ScenarioError` if the
- * document is invalid.
+ * Runs a scenario to its end. Accepts a document, its JSON text or the id of a built-in one; throws a `ScenarioError`
+ * if the document is invalid.
  */
 export function simulate<V extends number = 1>(
   scenario: ScenarioDocument | ImportedScenario<V> | string,

@@ -35,10 +35,7 @@ function linesOf({ message, issues }: LinkProblem): string[] {
   return [`link: ${message}`, ...(issues ?? []).map((issue) => `${issue.path}: ${issue.message}`)]
 }
 
-/**
- * Whether a word is a link, which contains `#/`. Checked before the file system, because a long link is not a valid
- * file name.
- */
+/** Whether an argument is a link: a URL of the page, whose fragment (`#/…`) encodes a scenario. */
 export function isLink(name: string): boolean {
   return name.includes('#/')
 }
@@ -58,6 +55,7 @@ export function isScenario(names: readonly string[], context: CliContext): boole
 const LONGEST_LINK = 200_000
 const LONGEST_FILE_NAME = 255
 
+/** Takes the first saved link, else the first scenario file, else imports the files as app definitions and dumps. */
 export async function loadScenarioFiles(names: readonly string[], context: CliContext): Promise<LoadedScenario> {
   const read = await readNamedFiles(names, context)
   for (const file of read.files) {
@@ -75,15 +73,17 @@ export async function loadScenarioFiles(names: readonly string[], context: CliCo
 }
 
 export async function loadScenarioArg(name: string, context: CliContext): Promise<LoadedScenario> {
+  // An existing file wins, even if its name looks like a link.
   if (isLink(name) && !(name.length <= LONGEST_FILE_NAME && isFile(context, name))) return fromLink(name)
   if (name !== '-' && !isOnDisk(name, context)) {
     const base = builtIn(name)
     if (base) return { document: base.document, base }
-    if (name.includes('#')) return fromLink(name)
+    if (name.includes('#')) return fromLink(name) // Probably a damaged link: the decoder says what is wrong.
     const known = BUILT_IN.map((scenario) => scenario.id).join(', ')
     // A document in place of its file name is not repeated: it may hold passwords.
     const isDocument = /^\s*[{[]|\n/.test(name)
-    const shown = isDocument ? 'this text' : name.length > 200 ? `${name.slice(0, 200)}…` : name
+    const shortened = name.length > 200 ? `${name.slice(0, 200)}…` : name
+    const shown = isDocument ? 'this text' : shortened
     throw new CliError(`${shown}: neither a file, nor a link, nor a built-in scenario (${known})`)
   }
   return loadScenarioFiles([name], context)

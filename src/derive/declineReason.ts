@@ -52,9 +52,10 @@ const MAX_TASKS = 2000
 /** The first resource that an offer lacks. Most agents of a large cluster offer the same, so answers are cached. */
 function shortageFinder(demand: Demand): (offer: DeclinedOffer) => NoMatch | undefined {
   const known = new Map<string, Misfit | undefined>()
-  const anywhere = { ...demand, constraints: [], staysInRegion: false }
+  const withoutPlacementRules = { ...demand, constraints: [], staysInRegion: false }
   return ({ resources }) => {
-    if (!known.has(resources)) known.set(resources, misfitsOf(anywhere, resourcesOf(resources), NO_PLACEMENT_INFO)[0])
+    if (!known.has(resources))
+      known.set(resources, misfitsOf(withoutPlacementRules, resourcesOf(resources), NO_PLACEMENT_INFO)[0])
     return known.get(resources) as NoMatch | undefined
   }
 }
@@ -86,6 +87,7 @@ function finderForApp(point: AppPoint, spec: MarathonSpec, atMs: number): Finder
   const recorded = new Map(offers.map(({ offer, reasons }) => [offer, reasons[0]]))
   const demand = demandOfApp(point.app, spec.flags)
   const findShortage = shortageFinder(demand)
+  // `leaves` marks an outdated or stopping instance, and `Scheduled` one that waits for an offer.
   const hasQueuedOldInstance = tasks.some(({ leaves, condition }) => leaves && condition === 'Scheduled')
   return (offer) => {
     const recordedReason = recorded.get(offer.id)

@@ -73,7 +73,8 @@ function cpuLimit(moment: TraceMoment, { entries }: DrfOrder): Experiment[] {
   const largest = entries.filter(({ role }) => canHaveQuota(role)).sort((a, b) => b.share - a.share)[0]
   const workloads = workloadsUntil(historyOf(moment), moment.ordinal)
   const amount = Math.floor(largest?.amounts.find(({ resource }) => resource === 'cpus')?.held ?? 0)
-  if (!largest || amount < 1 || !workloads.some(({ framework }) => framework === largest.framework)) return []
+  const hasWorkload = workloads.some(({ framework }) => framework === largest?.framework)
+  if (!largest || amount < 1 || !hasWorkload) return []
   return [
     {
       kind: 'limit',

@@ -59,9 +59,10 @@ function fixOutcome(overview: Overview, run: SimulatedSoFar, worksAtMs: number):
   // The master knows of the gain first. Its chapter is settled (has its result) when the client has heard too.
   const { ordinal, atMs } = gain.step
   const chapter = chapterOfWorkload(overview, gain.workload, ordinal)
-  const settled = chapter ? overview.settledAt(chapter.id) : null
-  const settlesSoon = settled !== null && settled > ordinal && settled <= trace.ordinalAt(atMs + WAIT_FOR_INSTANCES_MS)
-  return settlesSoon ? settled : trace.ordinalAt(atMs + REPORT_MS)
+  const settledOrdinal = chapter ? overview.settledAt(chapter.id) : null
+  const deadlineOrdinal = trace.ordinalAt(atMs + WAIT_FOR_INSTANCES_MS)
+  const settlesSoon = settledOrdinal !== null && settledOrdinal > ordinal && settledOrdinal <= deadlineOrdinal
+  return settlesSoon ? settledOrdinal : trace.ordinalAt(atMs + REPORT_MS)
 }
 
 function firstChapterFrom(overview: Overview, { trace }: SimulatedSoFar, atMs: number) {
@@ -75,13 +76,13 @@ function actionOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): n
 
 /** A framework that joins has its outcome with its first offers, or with the result of a chapter that begins by then. */
 function joinOutcome(overview: Overview, run: SimulatedSoFar, atMs: number): number | null {
-  const offersMs = atMs + 2 * run.scenario.master.allocationIntervalMs
+  const offersMs = atMs + 2 * run.scenario.master.allocationIntervalMs // It may just miss the first allocation.
   if (run.at <= offersMs) return null
   const afterOffers = run.trace.ordinalAt(offersMs)
   const chapter = firstChapterFrom(overview, run, atMs)
   if (!chapter || chapter.fromMs > offersMs) return afterOffers
-  const settled = overview.settledAt(chapter.id)
-  return settled === null ? null : Math.max(settled, afterOffers)
+  const settledOrdinal = overview.settledAt(chapter.id)
+  return settledOrdinal === null ? null : Math.max(settledOrdinal, afterOffers)
 }
 
 export function findOutcomeRecord(overview: Overview, run: SimulatedSoFar, change: Change): number | null {

@@ -39,13 +39,14 @@ function measureTasks(condition: StateCondition & { kind: 'tasks' }, run: Judged
   // The lesson has too few tasks of its own, so the learner is meant to add some, and all tasks count.
   if (lessonTasks.count < wanted) return { name, steps: totalSteps, holds }
   const lessonTaskSteps = taskCounts(run, (task) => task.framework === name && lessonTasks.includes(task))
-  // While too few of the lesson's own tasks run, their count replaces the total.
-  let k = 0
-  const steps = totalSteps.map((step) => {
-    while ((lessonTaskSteps[k + 1]?.atMs ?? Infinity) <= step.atMs) k += 1
-    const count = lessonTaskSteps[k]?.count ?? 0
-    return count < wanted ? { ...step, count } : step
-  })
+  // While too few of the lesson's own tasks run, their count replaces the total. Both lists are in order of time.
+  const steps: CountStep[] = []
+  let ownIndex = 0
+  for (const step of totalSteps) {
+    while ((lessonTaskSteps[ownIndex + 1]?.atMs ?? Infinity) <= step.atMs) ownIndex += 1
+    const ownCount = lessonTaskSteps[ownIndex]?.count ?? 0
+    steps.push(ownCount < wanted ? { ...step, count: ownCount } : step)
+  }
   return { name, steps, holds, finding: steps.at(-1)?.count === totalSteps.at(-1)?.count ? 'count' : 'ownCount' }
 }
 
@@ -57,7 +58,7 @@ function measure(condition: StateCondition, run: JudgedRun, original: JudgedRun)
       return { name: condition.app, steps, holds: (count) => count >= condition.count, finding }
     }
     case 'deployed': {
-      // A cancelled deployment leaves old instances behind.
+      // Zero means no deployment is running, and no old instances remain, as they would after a cancelled one.
       const steps = appCounts(run, condition.app, ({ deploying, old }) => Number(deploying) + old)
       return { name: condition.app, steps, holds: (count) => count === 0 }
     }

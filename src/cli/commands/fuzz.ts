@@ -16,7 +16,7 @@ import type { Command } from '../command.ts'
 import { Progress } from '../progress.ts'
 import { print } from '../io.ts'
 
-/** Remark after a name's count. */
+/** Remark on a message or action in the coverage table: why the fuzzer never produces it, or that it was rare. */
 function remark(name: string, count: number, runs: number): string {
   const why = UNREACHED[name]
   if (why !== undefined) return `  left out: ${why}`
@@ -41,12 +41,12 @@ async function printCoverageTable(
 const MAX_FAILURES = 3
 const MESSAGES = MESSAGE_ENTRIES.map(({ name }) => name)
 
-/** Prints the smallest scenario that still fails in the same way. */
-async function printShrunkFailure(seed: number, document: ScenarioDocument, what: string): Promise<void> {
-  const kind = what.split(':')[0] as string
+/** Prints the smallest scenario that still fails in the same way. `failure` has the form `kind: details`. */
+async function printShrunkFailure(seed: number, document: ScenarioDocument, failure: string): Promise<void> {
+  const kind = failure.split(':')[0] as string
   const small = shrink(document, (smaller) => replayFailure(smaller)?.startsWith(kind) ?? false)
   const link = await encodeLink({ document: small }, deflate)
-  await print(`\nFAIL seed ${seed}: ${what}\n${printScenario(small, 2)}\n${link.ok ? link.value : ''}\n`)
+  await print(`\nFAIL seed ${seed}: ${failure}\n${printScenario(small, 2)}\n${link.ok ? link.value : ''}\n`)
 }
 
 async function fuzz(args: Args): Promise<number> {

@@ -48,7 +48,7 @@ function chapterText(say: SayLogs, report: LogReport, { title, remark, isTrouble
   return [...opening, ...sentences].filter((line) => line !== '').join('\n  ')
 }
 
-/** The report as text. The chapter with the main failure and the unexplained errors come first. */
+/** The report as text. The main failure and the unexplained errors lead, in the order that `isFirst` gives. */
 function reportText(say: SayLogs, result: ReadLogsResult): string {
   const { report } = result
   const chapters = logChapters(say, report)

@@ -101,7 +101,7 @@ async function printText(chunks: Chunks, display: DisplayOptions, labels: Transl
 async function printJson(chunks: Chunks, { depth, components }: DisplayOptions): Promise<void> {
   const trace = new TraceStore()
   const writer = new JsonWriter(trace)
-  const { out } = writer
+  const { out } = writer // A byte buffer, which is printed and reused after each chunk.
   const agents = new Set(components.agents)
   const role = (id: string) => roleOf(id, (agent) => agents.has(agent))
   for await (const chunk of chunks) {
@@ -121,7 +121,7 @@ async function collectTrace(chunks: Chunks): Promise<TraceStore> {
   return trace
 }
 
-/** Prints a diagram. If it is too long for Mermaid, also prints the options that shorten it. */
+/** Prints the text. If it is a diagram too long for Mermaid, also suggests the option `shorter`. */
 async function printWithSizeHint(text: string, format: string, shorter: string): Promise<void> {
   await print(text)
   if (format === 'mermaid' && text.length > MERMAID_MAX_TEXT_SIZE)

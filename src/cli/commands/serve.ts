@@ -92,7 +92,7 @@ async function serveUntilStopped(names: readonly string[], context: CliContext, 
   const served = await (state === undefined
     ? sessionInMemory(names, context, speed)
     : sessionInFile(state, names, context, speed))
-  let file: string | null
+  let savedFile: string | null
   try {
     const { url, close } = await startServer(builtPage(context), settings, served)
     const stop = waitForStopSignal()
@@ -103,9 +103,9 @@ async function serveUntilStopped(names: readonly string[], context: CliContext, 
     await stop
     await close()
   } finally {
-    file = served.close()
+    savedFile = served.close()
   }
-  if (file !== null) console.log(`The session is saved. To resume it: ${resumeCommand(context, file)}`)
+  if (savedFile !== null) console.log(`The session is saved. To resume it: ${resumeCommand(context, savedFile)}`)
   return 0
 }
 

@@ -64,7 +64,7 @@ async function sweep(args: Args, context: CliContext): Promise<number> {
     return evaluate(trace)
   }
   const parameters = parametersOf(args, document)
-  const hitGroups = new Set<string>()
+  const hitGroups = new Set<string>() // Similar runs have the same `groupKey`.
   let hits = 0
   let impossible = 0
   let tried = 0
@@ -72,15 +72,15 @@ async function sweep(args: Args, context: CliContext): Promise<number> {
   for (const seed of seeds) {
     progress.show(() => `${tried} of ${size} runs, ${hits} hits`)
     tried += 1
-    const hit = runToCompletion(runTrial(variantOf(document, seed, parameters), predicate))
-    if (hit === 'impossible') impossible += 1
-    if (typeof hit !== 'object') continue
+    const outcome = runToCompletion(runTrial(variantOf(document, seed, parameters), predicate))
+    if (outcome === 'impossible') impossible += 1 // The varied values make the scenario invalid.
+    if (typeof outcome !== 'object') continue // The run does not match.
     hits += 1
-    const isDuplicate = hitGroups.has(hit.groupKey)
-    hitGroups.add(hit.groupKey)
+    const isDuplicate = hitGroups.has(outcome.groupKey)
+    hitGroups.add(outcome.groupKey)
     if (isDuplicate && args.flags.has('distinct')) continue
     progress.clear()
-    await reportHit(given, args.flags.has('shrink') ? runToCompletion(shrinkHit(hit, predicate)) : hit)
+    await reportHit(given, args.flags.has('shrink') ? runToCompletion(shrinkHit(outcome, predicate)) : outcome)
   }
   progress.clear()
   for (const word of typoCheck.unknownNames()) printNote(`note: --find: no run has ${word}`)

@@ -1,4 +1,4 @@
-/** Web server of the live cluster: reads bodies, limits the streams and advances the clock. */
+/** Serves a running simulation to Mesos and Marathon clients: reads bodies, limits streams and advances the clock. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Cluster } from '#live/cluster.ts'
 import { refuseForeignRequest, type HostNames } from '#live/guard.ts'
@@ -102,7 +102,7 @@ export class LiveServer {
   private requests = 0
   private isClosed = false
   private saveFailure: string | null = null
-  /** The session whose size limit was already reported, so that the warning is printed once. */
+  /** The session (the log of changes to the cluster) that was already reported as full, so as to warn only once. */
   private fullSession: object | null = null
 
   constructor(cluster: Cluster, options: LiveOptions) {

@@ -78,7 +78,7 @@ export async function sessionInMemory(
   const opened = await loadInitialScenario(inputs, context)
   const cluster = clusterOrThrow(Cluster.of(opened.document, speed))
   const close = () => {
-    const { saved } = cluster
+    const { saved } = cluster // `first`: the scenario that the server began with; `start`: the current one.
     const wasScenarioReplaced = saved.start !== saved.first
     return saved.changes.length > 0 || wasScenarioReplaced ? saveToNewFile(saved) : null
   }

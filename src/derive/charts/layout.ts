@@ -33,7 +33,7 @@ export interface Line {
 }
 
 export interface Layout {
-  /** Larger than the area only if that is too small for the names alone. */
+  /** Exceeds the available area only if the boxes do not fit in it even at their smallest. */
   readonly size: Size
   /** Bounds of the boxes and frames, by id. */
   readonly rects: ReadonlyMap<string, Rect>
@@ -117,11 +117,11 @@ function routeArrows(base: BoxLayout, arrows: readonly Arrow[], texts: ChartText
   }
   const without = (k: number): readonly Line[] => lines.toSpliced(k, 1)
   // Label every line; then reroute those whose label found no space.
-  lines.forEach((line, k) => (lines[k] = withPlacedLabel(base, line, texts.label(line.arrow), without(k))))
-  lines.forEach(({ arrow, label }, k) => {
+  for (const [k, line] of lines.entries()) lines[k] = withPlacedLabel(base, line, texts.label(line.arrow), without(k))
+  for (const [k, { arrow, label }] of lines.entries()) {
     const moved = label ? null : routeExtraArrow(base, arrow, texts.label(arrow), without(k))
     if (moved?.label) lines[k] = moved
-  })
+  }
   return lines
 }
 

@@ -144,7 +144,8 @@ export function* routesBetween(
   space: RoutingSpace,
   hasReverse: boolean,
 ): Generator<readonly Point[]> {
-  const shift = (isForward: boolean): number => (hasReverse ? (isForward ? -PORT_STEP : PORT_STEP) : 0)
+  const reverseGap = hasReverse ? PORT_STEP : 0
+  const shift = (isForward: boolean): number => (isForward ? -reverseGap : reverseGap)
   const [flippedA, flippedB] = [flippedRect(a), flippedRect(b)]
   const flipBack = (routes: readonly Route[]): readonly Route[] =>
     routes.map(({ points, cost }) => ({ points: points.map(flipped), cost }))

@@ -68,7 +68,7 @@ const STATUS_BY_STATE = [
   ['disconnected', 'unreachable'],
 ] as const
 
-/** Undefined for an agent without trouble. */
+/** Undefined for an agent without trouble. Only the master's state machine tells `drained` from `draining`. */
 function troubleOf(moment: TraceMoment, { id, steps }: Component): AgentStatus | undefined {
   const states = stepAt(steps, moment.ordinal)?.states
   const status = STATUS_BY_STATE.find(([state]) => states?.includes(state))?.[1]
@@ -101,8 +101,8 @@ export const agentViews = memoizePerMoment((moment): readonly AgentView[] => {
     const series = (cached.series ??= trace.series.get(agentSeries(id)))
     const pointIndex = series ? trace.pointAt(series, ordinal) : -1
     const component = history.component(id)
-    const status =
-      (component && troubleOf(moment, component)) ?? (series?.values[pointIndex] === 1 ? 'active' : 'joining')
+    const isActive = series?.values[pointIndex] === 1 // An agent's series has the value 1 while it is active.
+    const status = (component && troubleOf(moment, component)) ?? (isActive ? 'active' : 'joining')
     if (pointIndex !== cached.point) {
       const usage =
         series && pointIndex >= 0 ? usageOf(trace.pointBody(series, pointIndex) as AgentPoint) : unregistered(spec)

@@ -2,7 +2,7 @@
  * The tasks on an agent at a moment of the run, and what the agent is doing for them. An ordinal is the index of a trace
  * record. There are three sources:
  * - The run's history has each task's `steps` through stages such as `checking`, `running` and `ended`.
- * - A point is a recorded snapshot: the master's of a task (with a state such as `TASK_RUNNING`), or a scheduler's of an app.
+ * - A point is a recorded snapshot: of a task in the master (such as `TASK_RUNNING`), or of an app in its scheduler.
  * - The agent has a state machine for each executor and nested container, with states such as `pulling`.
  */
 import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'

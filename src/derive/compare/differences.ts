@@ -92,26 +92,26 @@ function rowsToSkipUntilEqual(rows: Both<readonly ComparedRow[]>, cursor: Both<n
 function diffRows(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): readonly Difference[] {
   const found: Difference[] = []
   let cursor = { left: 0, right: 0 }
-  const add = (left: ComparedRow | null, right: ComparedRow | null, isMoved: boolean): void => {
+  const add = (left: ComparedRow | null, right: ComparedRow | null, { isMoved = false } = {}): void => {
     const scrollTargets = forBothSides(
       (side) => ({ left, right })[side] ?? rows[side][cursor[side]] ?? rows[side].at(-1) ?? null,
     )
     const atMs = Math.min(left?.atMs ?? Infinity, right?.atMs ?? Infinity)
     found.push({ scrollTargets, left, right, pair, isMoved, atMs })
   }
-  let lagMs = 0
+  let lagMs = 0 // How much later the left run was at the last equal row.
   while (cursor.left < rows.left.length || cursor.right < rows.right.length) {
     const skips = rowsToSkipUntilEqual(rows, cursor) ?? { left: 1, right: 1 }
     const isEqual = skips.left + skips.right === 0
     const taken = forBothSides((side) => rows[side].slice(cursor[side], cursor[side] + (isEqual ? 1 : skips[side])))
     const [left, right] = [taken.left[0], taken.right[0]]
     if (isEqual && left && right) {
-      if (left.isLost !== right.isLost || left.remark !== right.remark) add(left, right, false)
-      else if (Math.abs(left.atMs - right.atMs - lagMs) >= MOVED_MS) add(left, right, true)
+      if (left.isLost !== right.isLost || left.remark !== right.remark) add(left, right)
+      else if (Math.abs(left.atMs - right.atMs - lagMs) >= MOVED_MS) add(left, right, { isMoved: true })
       lagMs = left.atMs - right.atMs
     } else
       for (let k = 0; k < Math.max(taken.left.length, taken.right.length); k += 1)
-        add(taken.left[k] ?? null, taken.right[k] ?? null, false)
+        add(taken.left[k] ?? null, taken.right[k] ?? null)
     cursor = { left: cursor.left + taken.left.length, right: cursor.right + taken.right.length }
   }
   return found

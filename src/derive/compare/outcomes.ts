@@ -1,6 +1,6 @@
 /**
  * Compares how two runs end, for the summary of a comparison. It covers each workload (an app, pod or job) and each
- * component. The history stores their states as lists of steps; `stepAt` returns the step in force at a trace record.
+ * component (such as an agent). Their states are lists of steps; `stepAt` returns the step in force at a trace record.
  */
 import { sameJson } from '#base/json.ts'
 import { historyOf } from '../history/history.ts'
@@ -40,7 +40,7 @@ export interface ComponentComparison extends Both<readonly ComponentState[]> {
 export interface Outcomes {
   /** The most important difference first. */
   readonly workloads: readonly WorkloadComparison[]
-  /** Only those that end in different states. */
+  /** Only those whose main state, the first in the list, differs at the end. */
   readonly components: readonly ComponentComparison[]
 }
 
@@ -50,16 +50,17 @@ const SAME_TIME_MS = 500
 function outcomeOf({ ordinal }: TraceMoment, workload: Workload): WorkloadOutcome | null {
   const steps = stepsUntil(workload.counts, ordinal)
   const counts = steps.at(-1)
+  // A deleted app has no outcome, whereas a job keeps its outcome after it has finished.
   if (!counts || (counts.presence === 'gone' && workload.kind !== 'job')) return null
   const isShort = ({ running, wanted }: InstanceCounts): boolean => running < wanted
-  const lastShort = steps.findLastIndex(isShort)
-  const firstShort = steps.findLastIndex((step, k) => k < lastShort && !isShort(step)) + 1
+  const lastShortIndex = steps.findLastIndex(isShort)
+  const shortfallStartIndex = steps.findLastIndex((step, k) => k < lastShortIndex && !isShort(step)) + 1
   const tasks = tasksUntil(workload, ordinal).map(({ agent, steps: own }) => ({ agent, step: stepAt(own, ordinal) }))
   return {
     workload,
     counts,
-    shortfallFromMs: (steps[firstShort] as InstanceCounts).atMs,
-    shortfallUntilMs: steps[lastShort + 1]?.atMs ?? null,
+    shortfallFromMs: (steps[shortfallStartIndex] as InstanceCounts).atMs,
+    shortfallUntilMs: steps[lastShortIndex + 1]?.atMs ?? null,
     failures: tasks.filter(({ step }) => step?.state === 'ended' && !step.end.planned).length,
     version: stepAt(workload.versions, ordinal)?.number ?? 1,
     agents: [...new Set(tasks.flatMap(({ agent, step }) => (step?.state === 'ended' ? [] : agent)))].sort(),

@@ -35,7 +35,7 @@ export interface SorterNodeShare {
   readonly weight: number
   /** Unweighted dominant share, 0 to 1. */
   readonly share: number
-  /** Null while it holds nothing. */
+  /** The dominant resource; null while nothing is held. */
   readonly dominant: string | null
   /** Number of earlier allocations. */
   readonly count: number
@@ -75,6 +75,7 @@ export interface GrantOrder extends DrfOrder {
 }
 
 function computeShare(sorters: Sorters, entry: SorterEntry, { held, granted, count }: Holding): SorterNodeShare {
+  // The sorters count in thousandths, with one column per resource.
   const amounts = sorters.resources.map(({ name, total }, column) => ({
     resource: name,
     held: (held[column] ?? 0) / 1000,

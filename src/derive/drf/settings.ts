@@ -22,7 +22,7 @@ export function canHaveQuota(role: string): boolean {
   return role !== '*' && !role.includes('/')
 }
 
-/** Replays the weight and quota actions up to a moment, except refused ones. Includes one just added, 1 ms later. */
+/** A role's weight and quota at a moment, from the actions that were not refused. Quotas read `cpus:2;mem:512`. */
 function roleAt(moment: TraceMoment, role: string) {
   const { roles, actions } = moment.scenario
   const { weight = 1, quota = null } = (Object.hasOwn(roles, role) ? roles[role] : undefined) ?? {}
@@ -35,6 +35,7 @@ function roleAt(moment: TraceMoment, role: string) {
     limits: formatResources(quota?.limits ?? []),
   }
   for (const action of actions) {
+    // Actions are sorted by time. The panel adds its action 1 ms after the moment, and must show the new value at once.
     if (action.atMs > moment.at + 1) break
     if ((action.do !== 'setWeight' && action.do !== 'setQuota') || action.role !== role) continue
     if (refused.some((one) => one.atMs === action.atMs && one.action.do === action.do)) continue

@@ -18,7 +18,7 @@ const RECHECK_OFFSETS_MS = [650, 1300]
 /** A diagnosis with its time, and the index (`ordinal`) of the last trace record up to that time. */
 export interface CauseSample extends RecordStamp, Diagnosis {}
 
-/** Whether a lack of offers is about to end: the diagnosis names an agent, and no reason (`how`) against its offer. */
+/** Whether a lack of offers is about to end: an agent is named, and nothing (`how`) holds back its offer. */
 function isOfferDue({ why, facts }: Diagnosis): boolean {
   return why === 'NoOffers' && !facts.how && Boolean(facts.agent)
 }
@@ -87,9 +87,9 @@ export class CauseSampler {
     return upperMs === later.atMs ? later : this.sampleAt(upperMs)
   }
 
-  /** The user's last action since a time just before which a sample's cause did not hold. Not in a large cluster. */
+  /** The last user action since `sinceMs` that began the sample's cause: 1 ms earlier, the cause was another. */
   actionBehind({ ordinal, why }: CauseSample, sinceMs: number): RecordStamp | undefined {
-    if (this.isLargeCluster) return undefined
+    if (this.isLargeCluster) return undefined // One more diagnosis per action would be too slow.
     const recent = this.history.actions.filter((action) => action.atMs >= sinceMs && action.ordinal <= ordinal)
     return recent.findLast(({ atMs }) => this.sampleAt(atMs - 1).why !== why)
   }

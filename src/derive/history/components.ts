@@ -131,7 +131,7 @@ export class ComponentWriter {
     if (registration !== entry.registrations.at(-1)) {
       // A replaced registration lingers until it times out. It counts again only if the component reconnects with it.
       const isReplaced = entry.registrations.includes(registration)
-      const isConnected = state.includes('connected.')
+      const isConnected = state.includes('connected.') // The dot excludes `disconnected`, which has no substates.
       if (isReplaced && !isConnected) return
       entry.registrations.push(registration)
     }

@@ -67,6 +67,7 @@ export function isProcessRunning({ steps }: Task, ordinal: number): boolean {
   return step?.state === 'checking' || step?.state === 'running' || step?.state === 'unhealthy'
 }
 
+/** The items whose first step is at or before a record. The list must be sorted by that step, which must exist. */
 function begunUntil<T>(list: readonly T[], first: (item: T) => RecordStamp | undefined, ordinal: number): readonly T[] {
   const hasBegun = (k: number): boolean => (first(list[k] as T) as RecordStamp).ordinal <= ordinal
   return list.slice(0, partitionPoint(0, list.length, hasBegun))

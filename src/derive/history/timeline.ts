@@ -39,7 +39,7 @@ export interface TimelineWorkload {
   readonly framework: string
   readonly kind: WorkloadKind
   readonly wanted: readonly { readonly fromMs: number; readonly instances: number }[]
-  /** `changed` has no values, which may be passwords. */
+  /** `changed` lists the paths of the changed fields, but not their values, which may be passwords. */
   readonly versions: readonly {
     readonly fromMs: number
     readonly version: number
@@ -91,7 +91,7 @@ function taskRecord({ id, agent, version, steps }: Task, end: TraceMoment): Time
   }
 }
 
-/** Of several changes in one millisecond the last counts. */
+/** The changes of the wanted count: takes the last step of each millisecond, then drops those that repeat the count. */
 function wantedOf({ counts }: Workload): TimelineWorkload['wanted'] {
   return counts
     .filter(({ atMs }, k) => counts[k + 1]?.atMs !== atMs)
@@ -117,7 +117,7 @@ function workloadRecord(workload: Workload, end: TraceMoment): TimelineWorkload 
   }
 }
 
-/** A master that has been restarted is not down, although it does not lead yet. */
+/** The outages in the states that the format has. A restarted master that does not lead yet is not listed as down. */
 function componentRecord(component: Component, end: TraceMoment): TimelineComponent {
   const { id, kind } = component
   const steps = component.steps.map((step) => (step.down === 'recovering' ? { ...step, states: [] } : step))

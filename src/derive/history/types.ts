@@ -102,7 +102,7 @@ export type EndCause =
 
 export interface TaskEnd {
   readonly cause: EndCause
-  /** Whether somebody wanted it: an upgrade, a scaling, a drain, a job that finished. Such an end is not red. */
+  /** Whether the end was intended (an upgrade, a scaling, a drain, a finished job), so it is not shown as a failure. */
   readonly planned: boolean
   /** Mesos' state, reason and message: `TASK_FAILED`, `REASON_COMMAND_EXECUTOR_FAILED`, `Command exited with status 1`. */
   readonly status: string
@@ -159,7 +159,7 @@ export interface Task {
   readonly version: number
   /** Empty only while its ACCEPT has not reached the master. */
   readonly steps: readonly TaskStep[]
-  /** Its `task` records: each state as the master, the agent, the executor and the scheduler learn of it. */
+  /** Ordinals of its `task` records: each state as the master, agent, executor and scheduler learn of it. */
   readonly records: readonly number[]
 }
 

@@ -1,5 +1,5 @@
 /**
- * Lists the waits of a workload, for the timeline and the Overview. A wait is a period with one cause (`why`) in which
+ * Lists the waits of a workload, for the timeline and run summary. A wait is a period with one cause (`why`) in which
  * the workload lacks instances (a shortage), or an old instance does not stop (a stuck stop). Waits are computed on
  * demand and cached, because a diagnosis checks every agent.
  *

@@ -136,6 +136,7 @@ export class WorkloadWriter {
     const restores = this.versionWithKey(restoredKey)
     const step = { ordinal: log.ordinal, atMs: log.atMs, number, cause, changes, ...(restores && { restores }) }
     this.versionByKey.set(key, number)
+    // All existing instances become old, except at the first definition: earlier tasks already count as version 1.
     if (number > 1) this.newest = { active: 0, staying: 0, stayingConfirmed: 0 }
     workload.versions.push(step)
     log.events.push({ kind: 'version', step, workload })

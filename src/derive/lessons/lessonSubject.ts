@@ -37,6 +37,7 @@ export interface DisplayedRun {
   readonly cursor: number
 }
 
+/** A body is not an array: `slice` builds rows, `indexOf` finds a record's row, and `newest` is a row index. */
 export const rowAt = (body: DiagramBody, index: number) => body.slice(index, index + 1)[0]
 
 /** A record that identifies the row at `index`. Rows can share records, so prefer one that maps back to this row. */

@@ -33,6 +33,7 @@ export interface LogChapter extends Chapter {
 
 /** The time that a line prints: the program's own (glog, logback or JSON format), else any time in it, else ''. */
 export function printedTime({ text }: LogLine): string {
+  // The formats: `I0102 15:04:05.123`, `[2019-01-02 15:04:05,123` and `"timestamp": "2019-01-02T15:04:05.123`.
   const own = /(?:[IWEF]\d{4,8} |\[\d{4}-\d\d-\d\d |"timestamp": ?"[\d-]+T)(\d\d:\d\d:\d\d(?:[.,]\d{3})?)/.exec(text)
   return (own ?? /(\d\d:\d\d:\d\d)/.exec(text))?.[1]?.replace(',', '.') ?? ''
 }

@@ -47,6 +47,7 @@ function buildRow(
   const time = line ? printedTime(line) : ''
   const textWithTime = time ? say('row.time', { label: text, time }) : text
   const label = line || parts.isTrouble ? textWithTime : say('row.unseen', { label: text })
+  // Rows have the type of a simulated run's rows. Logs have no trace records, so those fields stay empty.
   const empty = { lane: null, owner: null, isTrouble: false, agents: [], tasks: [], records: [], stop: 0, repeat: null }
   return { ...empty, label, shortLabel: label, caption: { headline: text, sentences: [] }, ...parts }
 }
@@ -91,7 +92,7 @@ function causeRow(say: SayLogs, finding: Finding, failedStep: Step | null): LogR
   return buildRow(say, label, { id: 'cause', shape: 'note', hops: [], lane, lines: [finding.line], isTrouble: true })
 }
 
-/** The status updates, with the cause among them. */
+/** The status updates in lifecycle order. The cause goes before the first update that kills or ends the task. */
 function outcomeRows(say: SayLogs, { task, finding }: LogCase, failedStep: Step | null): readonly LogRow[] {
   const failedBeforeUpdates = failedStep !== null && failedStep <= STEP.taskToExecutor
   const updates = (task?.updates ?? []).toSorted((a, b) => stateRank(a.state) - stateRank(b.state))
@@ -102,8 +103,8 @@ function outcomeRows(say: SayLogs, { task, finding }: LogCase, failedStep: Step 
   }
   if (!finding) return rows
   const cause = causeRow(say, finding, failedStep)
-  const firstEnding = updates.findIndex(({ state }) => stateRank(state) >= stateRank('TASK_KILLING'))
-  if (firstEnding >= 0) return rows.toSpliced(firstEnding, 0, cause)
+  const firstEndingIndex = updates.findIndex(({ state }) => stateRank(state) >= stateRank('TASK_KILLING'))
+  if (firstEndingIndex >= 0) return rows.toSpliced(firstEndingIndex, 0, cause)
   return failedBeforeUpdates ? [cause, ...rows] : [...rows, cause]
 }
 

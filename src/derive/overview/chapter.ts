@@ -65,7 +65,7 @@ export interface OverviewRow {
   readonly caption: Caption
   /** Rows with the same `id` here are one exchange that repeats: "3 times so far; declined until 166 s". */
   readonly repeat: { readonly id: string; readonly count: number; readonly label: string } | null
-  /** Only for an offer among competing frameworks: the stage, and the order for this offer. */
+  /** Only for an offer among competing frameworks: the allocator's stage (1: quota, 2: fair share) and DRF order. */
   readonly stage?: 1 | 2
   readonly order?: readonly OrderEntry[]
 }

@@ -1,5 +1,6 @@
 /**
  * Formats the output of `mesoscope explain`: an app's status, why it waits, what happens next, and what would fix it.
+ * In the findings, `at` is the time asked about, `since` the start of the wait, `why` its cause, `facts` its details.
  */
 import { EXPLAIN_TEXTS } from '#content/locales/features/explain.ts'
 import { WHY_TEXTS } from '#content/locales/features/why.ts'

@@ -33,9 +33,7 @@ interface Index {
 const INDEXES = new WeakMap<TraceStore, Index>()
 const OVERVIEWS = new WeakMap<TraceStore, Map<string, { readonly scenario: Scenario; readonly overview: Overview }>>()
 
-/**
- * Scans the trace's new records. Starts anew if an edit has replaced the trace's history, or the cluster has changed.
- */
+/** Scans the trace's new records. Starts anew if an edit has replaced the history, or the cluster has changed. */
 function updatedIndex(trace: TraceStore, scenario: Scenario): Index {
   const history = historyOf({ trace, scenario })
   const oldScan = INDEXES.get(trace)?.scanner.scan
@@ -48,7 +46,7 @@ function updatedIndex(trace: TraceStore, scenario: Scenario): Index {
   return index
 }
 
-/** @internal Exported for the tests of the Overview's laws. */
+/** @internal Exported for tests. */
 export function scanOf(trace: TraceStore, scenario: Scenario): Scan {
   return updatedIndex(trace, scenario).scanner.scan
 }
@@ -72,6 +70,7 @@ export function overviewStops(trace: TraceStore, scenario: Scenario): Pick<Overv
   }
 }
 
+/** `hidesCauses` is set in exercises in which the user must find the cause. */
 function wordingKey({ lang, hidesCauses }: Formats): string {
   return hidesCauses ? `${lang} without causes` : lang
 }

@@ -1,6 +1,4 @@
-/**
- * Translates the Overview's texts by key, and formats the names, amounts, times and lists that fill their placeholders.
- */
+/** Translates the texts of the run's summary (the Overview), and formats the names, amounts and lists in them. */
 import { pushTo } from '#base/collections.ts'
 import { naturalOrder } from '#base/naturalOrder.ts'
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
@@ -22,9 +20,7 @@ import type { Owner } from '../trace/owners.ts'
 import type { Caption } from './chapter.ts'
 import type { Topic } from './scan/types.ts'
 
-/**
- * Turns each text with plural forms (`{ one, other }`) into a string type with `{count}`, so that `t` requires a count.
- */
+/** Turns each plural text (`{ one, other }`) into a string type with `{count}`, so that `t` requires a count. */
 type WithCountPlaceholder<D> = {
   readonly [K in keyof D]: D[K] extends { readonly other: infer Text extends string } ? `${Text}{count}` : D[K] & string
 }
@@ -165,7 +161,7 @@ export class Phrases {
     return label.length <= MAX_SHORT_LABEL ? label : `${label.slice(0, MAX_SHORT_LABEL - 1).trimEnd()}…`
   }
 
-  /** Says why an action had no effect. The simulator names a scheduler by its id. */
+  /** Says why an action had no effect. If the first word is a scheduler's id, it is replaced by the display name. */
   refusal(refusal: ActionRefusal): string {
     return translatedRefusal(this.words, refusal).replace(/^\S+/, frameworkName)
   }
@@ -204,7 +200,7 @@ export class Phrases {
       : this.t('task', { count: all.length, id: this.words.list(all.map(({ id }) => id)) })
   }
 
-  /** `a, b, c and 4 more` */
+  /** `a, b, c and 4 more`. A single extra item is named, since "and 1 more" would save nothing. */
   truncatedList(items: readonly string[]): string {
     if (items.length <= MAX_NAMES + 1) return this.words.series(items)
     return this.t('more', { some: this.words.series(items.slice(0, MAX_NAMES)), count: items.length - MAX_NAMES })
@@ -266,6 +262,7 @@ export class Phrases {
   }
 
   percent(share: number): string {
-    return this.t('percent', { n: this.words.number(share * 100, share > 0 && share < 0.1 ? 1 : 0) })
+    const decimals = share > 0 && share < 0.1 ? 1 : 0
+    return this.t('percent', { n: this.words.number(share * 100, decimals) })
   }
 }

@@ -170,9 +170,9 @@ export function actionRowText(context: OverviewContext): string {
     return context.phrases.tUnchecked('row.do.version', { ...params, number: version.number })
   // All crashes share one text, and so do all cuts and all restarts.
   const { fault } = TRAITS[action.do]
+  if (fault === 'crash' || fault === 'cut') return context.phrases.tOrEmpty(`row.do.${fault}`, params)
   const isRestart = Object.values(TRAITS).some((other) => other.fault === 'crash' && other.repair === action.do)
-  const name = fault === 'crash' || fault === 'cut' ? fault : isRestart ? 'restart' : action.do
-  return context.phrases.tOrEmpty(`row.do.${name}`, params)
+  return context.phrases.tOrEmpty(`row.do.${isRestart ? 'restart' : action.do}`, params)
 }
 
 /** `isBrief` shortens a long list of changed fields, for which the page has no room. */

@@ -27,6 +27,7 @@ import type { WorkloadContext } from './workloadStatus.ts'
 
 /** From this number on, failures that are all on one agent are no coincidence. */
 const MIN_FAILURES_ON_ONE_AGENT = 3
+
 /** `exited with code 1` */
 export function failureText(context: WorkloadContext, { task, ordinal }: TaskIncident): string {
   return notServingReason(context, task, taskStepAt(task, ordinal))
@@ -52,8 +53,8 @@ function sameAgentText(context: WorkloadContext, { task }: TaskIncident): string
   )
   if (constraints.length > 0)
     return phrases.t('tell.oneAgent.constraint', { constraints: phrases.words.list(constraints) })
-  const round = events.find(({ kind, ordinal }) => kind === 'accept' && ordinal === acceptOrdinal)?.round
-  const hadChoice = round?.offers.some(
+  const offerRound = events.find(({ kind, ordinal }) => kind === 'accept' && ordinal === acceptOrdinal)?.round
+  const hadChoice = offerRound?.offers.some(
     (offer) =>
       offer.agent !== agent && demand && insufficientScalars(demand, resourcesOf(offer.resources)).length === 0,
   )
@@ -124,6 +125,7 @@ export function describeFailing(context: WorkloadContext): WorkloadLineParts {
       headline: (name) => phrases.t('head.finishes', { name }),
       remark: phrases.t('remark.times', { count }),
     }
+  // More failures than instances means that a replacement has failed too.
   const keepsFailing = agent !== null || count > counts.wanted
   const key = keepsFailing ? 'failing' : 'failed'
   return {

@@ -1,5 +1,5 @@
 /**
- * Turns what the scan has collected about an Overview chapter (`ChapterLog`) into its summary (`ChapterLine`), and into
+ * Turns the events of a chapter, one episode of the run (`ChapterLog`), into its summary (`ChapterLine`), and into
  * the object that the page shows (`Chapter`). The page asks for all chapters at every playback position (`cursor`), so
  * a line is computed again only if something that it shows has changed. An ordinal is the index of a trace record.
  * A chapter begins at `firstOrdinal`. It may be recognized only later, and appears on the page at `listedOrdinal`.
@@ -81,7 +81,7 @@ export class ChapterLineCache {
     if (refused) return refused
     if (log.topic) return workloadLine(context)
     const line = groupLine(context, (child) => this.lineAt(child, cursor)) ?? actionLine(context)
-    // In a challenge the user must find the cause, which may be this network fault. The user must open the chapter.
+    // A challenge asks the user to find a cause, so a network fault is named only inside the opened chapter.
     const isWithheld = phrases.words.hidesCauses && log.action && isNetworkFault(log.action)
     return isWithheld ? { ...line, label: phrases.t('fault.hidden'), result: phrases.t('fault.open') } : line
   }

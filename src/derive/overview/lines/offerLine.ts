@@ -59,7 +59,7 @@ function launchOutcome({ scan, cursor }: OverviewContext, tasks: readonly Task[]
 /** What became of offers with which nothing has been launched. */
 function unusedOfferOutcome({ scan, cursor }: OverviewContext, round: OfferRound) {
   if (scan.deliveryAt(round.sentOrdinal, cursor) === 'lost') return 'offerLost'
-  const hasReserved = round.count('accepts', cursor) > 0
+  const hasReserved = round.count('accepts', cursor) > 0 // An ACCEPT without a launch, such as a reservation.
   return hasReserved || round.hasOpenOffers(cursor) ? 'gets' : 'declines'
 }
 
@@ -131,14 +131,14 @@ function idleLine({ phrases, cursor, scan }: OverviewContext, rounds: readonly O
   const title = parts.length === 0 ? phrases.t('line.offered', names(rounds)) : phrases.paragraph(parts)
   const takenBack = rounds.reduce((sum, round) => sum + round.count('rescinds', cursor), 0)
   const remark = takenBack > 0 ? phrases.t('remark.takenBack', { count: takenBack }) : ''
-  const use = heldRounds.length > 0 ? 'held' : 'idle'
+  const textKey = heldRounds.length > 0 ? 'held' : 'idle'
   return {
     label: phrases.t('label.idle'),
     // In a challenge the user must find the cause of a wait, so the result only says "open it to find out".
     result: phrases.words.hidesCauses ? phrases.t('fault.open') : (parts[0] ?? title),
     title,
     remark,
-    caption: () => phrases.caption(phrases.t(`head.${use}`), phrases.t(`tell.${use}`)),
+    caption: () => phrases.caption(phrases.t(`head.${textKey}`), phrases.t(`tell.${textKey}`)),
   }
 }
 

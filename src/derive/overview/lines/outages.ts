@@ -92,10 +92,8 @@ export function duplicateProcessSentences(context: LineContext): readonly string
     kind === 'reregister' && events.some((event) => event.kind === 'agentBack' && event.subject === subject)
   const returns = events.filter(isAgentReturn)
   const topics = unique(events.flatMap(({ task }) => (task?.app ? [context.scan.taskLog(task).topic] : [])))
-  const texts = topics
-    .flatMap((topic) =>
-      returns.flatMap(({ ordinal }) => duplicateProcessText(context, topic, ordinal) ?? []).slice(0, 1),
-    )
-    .slice(0, MAX_APPS_WITH_DUPLICATES)
+  const firstTextOf = (topic: Topic) =>
+    returns.flatMap(({ ordinal }) => duplicateProcessText(context, topic, ordinal) ?? []).slice(0, 1)
+  const texts = topics.flatMap(firstTextOf).slice(0, MAX_APPS_WITH_DUPLICATES)
   return texts.length === 0 ? [] : [context.phrases.t('tell.neverStopped'), ...texts]
 }

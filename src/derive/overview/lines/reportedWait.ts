@@ -20,7 +20,7 @@ import { type SampledWait, findLastMomentWhere, isLaunchPhase, isObstacle, sampl
 /** A phase of the launch that takes this long is reported as a wait. */
 const SLOW_PHASE_MS = 20_000
 
-/** Its cause was diagnosed at the moment `seen`, and playback may show it from the record `ordinal` on. */
+/** The cause was diagnosed at the moment `seen`, and playback may show the wait from the record `ordinal` on. */
 type RecordedWait = NonNullable<ChapterLog['wait']>
 
 export interface WaitQuery {

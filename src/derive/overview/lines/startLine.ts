@@ -19,7 +19,7 @@ function subjects(events: readonly ChapterEvent[], ...kinds: readonly EventKind[
   return subjectsOf(events.filter(({ kind }) => kinds.includes(kind)))
 }
 
-/** `3 agents and Marathon join` */
+/** `3 agents and Marathon join`. One agent and up to two frameworks are named; more are only counted. */
 export function joinText({ phrases, events }: LineContext): string | null {
   const [agents, frameworks] = [subjects(events, 'register', 'reregister'), subjects(events, 'subscribe')]
   const names = [

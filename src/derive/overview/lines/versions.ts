@@ -40,7 +40,7 @@ function versionsText({ phrases }: OverviewContext, tasks: readonly Task[]) {
   return { versions: phrases.words.list(numbers.map(String)), count: numbers.length }
 }
 
-/** @internal Exported for the tests of the Overview's laws. */
+/** @internal Exported for tests. The confirmed serving tasks of older versions. */
 export function oldServingTasks({ topic, cursor }: WorkloadContext): readonly Task[] {
   return oldTasks(topic, cursor).filter((task) => {
     const step = taskStepAt(task, cursor)
@@ -119,7 +119,7 @@ function countsOfReplacement({ topic, chapter, cursor }: WorkloadContext): reado
   return during[0] && confirmedServingCount(during[0]) > 0 ? during : []
 }
 
-/** @internal Exported for the tests of the Overview's laws. */
+/** @internal Exported for tests. The fewest confirmed instances that served during the replacement. */
 export function minServingCount(context: WorkloadContext): number | null {
   const served = countsOfReplacement(context).map(confirmedServingCount)
   return served.length === 0 ? null : served.reduce((least, one) => Math.min(least, one))

@@ -24,13 +24,13 @@ import { blockedByOldText, progressText, runningCount } from './versions.ts'
 import { shortCauseText } from './why.ts'
 import { endCountsText, tasksInStates, type WorkloadContext } from './workloadStatus.ts'
 
-/** The unused amount of a resource on all agents, in its own unit. */
+/** The unused amount of a resource on all active agents, in its own unit. */
 function totalFree({ scan, moment }: WorkloadContext, resource: string): number {
-  const amount = (text: string): number => quantities(resourcesOf(text)).get(resource) ?? 0
-  const free = agentsAt(scan.trace, moment.ordinal).map(({ active, point }) =>
-    active ? Object.values(point.used).reduce((rest, used) => rest - amount(used), amount(point.total)) : 0,
+  const milliIn = (text: string): number => quantities(resourcesOf(text)).get(resource) ?? 0
+  const freeMilli = agentsAt(scan.trace, moment.ordinal).map(({ active, point: usage }) =>
+    active ? Object.values(usage.used).reduce((rest, used) => rest - milliIn(used), milliIn(usage.total)) : 0,
   )
-  return free.reduce((sum, milli) => sum + milli, 0) / 1000
+  return freeMilli.reduce((sum, milli) => sum + milli, 0) / 1000
 }
 
 /** Says that the cluster has enough of the missing resource in total, although no single agent has. */

@@ -20,9 +20,7 @@ export function isResourceShortage(why: Why): why is Shortage {
   return why === 'ClusterFull' || insufficientResource(why) !== undefined
 }
 
-/**
- * `no agent has 3 CPUs free`. They may be held by old instances, be of a role that the app rejects, or not be offered.
- */
+/** `no agent has 3 CPUs free`, or that the CPUs are held by old instances, in an unaccepted role, or not offered. */
 function shortageText(phrases: Phrases, why: Shortage, facts: WhyFacts): string {
   const needed = phrases.amount(insufficientResource(why) ?? String(facts.resource), Number(facts.needed ?? 0))
   if (facts.oldOn) return phrases.t('why.short.old', { needed })

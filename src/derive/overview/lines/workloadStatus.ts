@@ -1,7 +1,7 @@
 /**
  * Decides which state the summary of an Overview chapter reports for its app or job (`topic`), and for which moment. A
  * chapter that is over reports its last moment; any other reports the playback position. A moment is a trace
- * record, given by its index (`ordinal`), and a time (`atMs`). The last functions select the tasks as they are then.
+ * record, given by its index (`ordinal`), and a time (`atMs`).
  */
 import type { InstanceCounts, Task } from '../../history/types.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
@@ -48,8 +48,7 @@ function isFailing({ scan, chapter, topic, now, isOver }: WaitQuery): boolean {
   if (eventsUntil(chapter.failures, now.ordinal).length === 0) return false
   const isFinal = isOver || isEndOfRun(scan, now.ordinal)
   if (topic.kind !== 'app' || !isFinal) return true
-  // A final summary must agree with Marathon, which does not count an instance that finishes after a long time as
-  // failed.
+  // A final summary must agree with Marathon, for which an instance that finishes after a long run has not failed.
   return appAt(scan.trace, topic.framework, topic.id, now.ordinal)?.point.failures !== undefined
 }
 

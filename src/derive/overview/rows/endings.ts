@@ -72,6 +72,7 @@ function isWithheld({ words }: OverviewContext['phrases'], report: Report): bool
 function reportText(context: OverviewContext, task: Task, report: Report, ordinal: number): string {
   const { phrases } = context
   const { state } = report
+  // Mesos' v1 API says `REASON_AGENT_…` where v0 and our text keys say `REASON_SLAVE_…`.
   const [reason, message] = [report.reason?.replace('_AGENT_', '_SLAVE_') ?? '', report.message ?? '']
   const kind = failureKind({ state, reason, message })
   if (isWithheld(phrases, report)) return phrases.t('end.hidden')

@@ -145,6 +145,6 @@ export function buildChapterRows(context: OverviewContext): readonly OverviewRow
     const rowContext = { ...context, plan, kind, firstEvent: events[0], tasks: unique(tasksOf(events)) }
     return rowsOfPlan(rowContext, plans, finalStop <= cursor ? finalStop : Infinity)
   })
-  rows.sort((a, b) => (a.stop === b.stop ? 0 : a.stop - b.stop))
+  rows.sort((a, b) => (a.stop === b.stop ? 0 : a.stop - b.stop)) // Infinity minus Infinity would be NaN.
   return hideUnorderedStepNumbers(rows, chapter)
 }

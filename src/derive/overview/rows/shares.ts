@@ -3,7 +3,6 @@
  * grant gives one agent's resources to one framework, and the allocator sorts the frameworks anew for each grant. A
  * round is the offers message that results from the grants to one framework.
  */
-
 import { getOrAdd } from '#base/collections.ts'
 import { indexedAllocationAt } from '../../drf/allocationIndex.ts'
 import {
@@ -17,7 +16,7 @@ import type { OrderEntry } from '../chapter.ts'
 import type { OverviewContext } from '../context.ts'
 import type { OfferRound } from '../scan/offers.ts'
 
-/** A framework that the allocator skips for these reasons (`skipped`) does not want offers, and is left out of the order. */
+/** A framework that the allocator skips for these reasons wants no offers, and is left out of the order. */
 const IDLE = /^(?:Suppressed|Inactive)$/
 const MAX_EXPLAINED_SKIPS = 2
 
@@ -126,7 +125,8 @@ function explainAgainstRival(
   const [who, other] = [phrases.framework(winner.framework), phrases.framework(rival.framework)]
   // For a tie, `own` and `others` are the numbers of grants that the winner and the rival have had so far.
   const params = { who, other, figures, own: first.count, others: second.count }
-  const decidedBy = by === 'name' ? (first.kind === 'role' ? 'roleName' : 'frameworkId') : by
+  const nameKind = first.kind === 'role' ? 'roleName' : 'frameworkId'
+  const decidedBy = by === 'name' ? nameKind : by
   const sentences = [
     holdingsSentence(context, first, winner),
     holdingsSentence(context, second, rival),

@@ -34,7 +34,7 @@ const MAX_SAMPLED_UPDATES = 20
 function ageOf({ chapter, firstEvent: { ordinal, task } }: RowContext): 'old' | 'new' | null {
   const version = versionCreatedBy(chapter, ordinal)
   if (!version || !task) return null
-  const isKnownToMaster = taskStepAt(task, ordinal) !== undefined
+  const isKnownToMaster = taskStepAt(task, ordinal) !== undefined // If not, the task is only just being launched.
   return isKnownToMaster && task.version < version.number ? 'old' : 'new'
 }
 
@@ -141,8 +141,8 @@ function isPlanned(context: OverviewContext, { task, status: update }: ChapterEv
   if (step?.state === 'ended') return step.end.planned
   // The update has not reached the master, so the history has no verdict yet. An app is not meant to finish.
   if (update?.state === 'TASK_FINISHED') return task?.workload.kind !== 'app'
-  const isAtFault = step?.state === 'unhealthy' || /^(?:health|overdue)$/.test(endCauseOfStep(step) ?? '')
-  return update?.state === 'TASK_KILLED' && !isAtFault
+  const isKilledForOwnFault = step?.state === 'unhealthy' || /^(?:health|overdue)$/.test(endCauseOfStep(step) ?? '')
+  return update?.state === 'TASK_KILLED' && !isKilledForOwnFault
 }
 
 /** An update about a task that is on its way or runs. */
@@ -205,12 +205,12 @@ function failedAgainRow(context: RowContext): RowTexts {
   const name = phrases.topicName(scan.taskLog(task).topic)
   const backoff = eventsUntil(chapter.events, task.acceptOrdinal).findLast(({ kind }) => kind === 'backoff')
   const delayMs = backoff ? scan.delayMs(backoff.ordinal) : 0
-  const offerMs = backoff ? scan.timeOf(task.acceptOrdinal) - scan.timeOf(backoff.ordinal) - delayMs : 0
-  const times = { time: phrases.duration(delayMs), more: phrases.duration(offerMs) }
-  // `offerMs` is the wait for an offer after the backoff. Below 100 ms it is not worth a mention.
-  const waited = delayMs > 0 && phrases.t(offerMs >= 100 ? 'tell.failedAgain.offer' : 'tell.failedAgain', times)
+  const offerWaitMs = backoff ? scan.timeOf(task.acceptOrdinal) - scan.timeOf(backoff.ordinal) - delayMs : 0
+  const times = { time: phrases.duration(delayMs), more: phrases.duration(offerWaitMs) }
+  // After the backoff, a wait for an offer below 100 ms is not worth a mention.
+  const waitText = delayMs > 0 && phrases.t(offerWaitMs >= 100 ? 'tell.failedAgain.offer' : 'tell.failedAgain', times)
   const report = step?.state === 'ended' && quoteTaskEnd(context, step.end)
-  return rowTexts(phrases, 'failedAgain', { name, cause: notServingReason(context, task, step) }, [waited, report])
+  return rowTexts(phrases, 'failedAgain', { name, cause: notServingReason(context, task, step) }, [waitText, report])
 }
 
 function backoffRow(context: RowContext): RowTexts {

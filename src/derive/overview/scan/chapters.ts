@@ -141,9 +141,10 @@ interface Beginning {
 export function beginNextChapter(scan: Scan, topic: Topic, ordinal: number, beginning: Beginning): TopicChapter {
   const { origin, fromOrdinal = ordinal } = beginning
   const root = origin === 'sequel' && topic.chapter ? rootChapterOf(topic.chapter) : null
+  // Further demand changes an existing app, whereas a job's tasks are always a launch.
   const demandKind = topic.chapter && isAppOrProcess(topic) ? 'change' : 'launch'
   const kind = beginning.kind ?? root?.kind ?? (origin === 'loss' ? 'recovery' : demandKind)
-  const subject = topic.id || topic.framework
+  const subject = topic.id || topic.framework // A job has an empty id.
   const fields = { kind, origin, subject, topic, root, firstOrdinal: fromOrdinal }
   // The cast holds because a topic is passed.
   const chapter = createChapter(scan, ordinal, fields) as TopicChapter

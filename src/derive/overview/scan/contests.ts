@@ -128,7 +128,7 @@ export class Contests {
   }
 
   private wasDeclinedSinceLastAction(round: OfferRound): boolean {
-    if (this.declineOrdinals.size === 0) return false
+    if (this.declineOrdinals.size === 0) return false // Avoids computing the signature.
     const lastActionOrdinal = this.scan.latest.actionChapter?.firstOrdinal ?? -1
     return (this.declineOrdinals.get(round.signature) ?? -1) > lastActionOrdinal
   }

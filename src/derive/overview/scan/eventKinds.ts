@@ -11,7 +11,7 @@ interface Traits {
    * - `once`: only the first gets a row, and repetitions are counted on it, as for a ping that is lost 5 times
    */
   readonly rows?: 'merged' | 'once'
-  /** Whether a pause after it needs no note of its own. */
+  /** Whether a pause after the event needs no note of its own. */
   readonly explainsPause?: true
   /** What the event's text names (its `subject`), if not an agent. */
   readonly about?: 'framework' | 'message' | 'other'
@@ -71,7 +71,7 @@ const TASK_EVENTS = {
 const OFFER_EVENTS = {
   offer: {},
   decline: {},
-  timeout: {},
+  timeout: {}, // The master rescinds an unanswered offer.
   /** The allocator compares the frameworks' DRF shares. */
   compare: {},
   /** A scheduler launches on an offer that it has held for a while. */
@@ -135,7 +135,7 @@ const CLUSTER_EVENTS = {
   inverseDecline: { rows: 'once', about: 'framework' },
   agentLost: { about: 'framework', isTrouble: true },
   frameworkDisconnected: { about: 'framework', isTrouble: true },
-  abdicates: { about: 'framework', lane: 'scheduler' },
+  abdicates: { about: 'framework', lane: 'scheduler' }, // Marathon exits because the leading master has changed.
   frameworkBack: { rows: 'merged', about: 'framework' },
   frameworkRemoved: { about: 'framework' },
   frameworkError: { about: 'framework', isTrouble: true },

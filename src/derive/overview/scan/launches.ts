@@ -84,7 +84,8 @@ export function scanLaunches(scan: Scan, ordinal: number, round?: OfferRound): v
 }
 
 function taskIdsOfRunMessage({ trace }: Scan, ordinal: number): readonly string[] {
-  if (!/GROUP|Group/.test(trace.nameAt(ordinal))) return [trace.member(ordinal, 'taskId') ?? '']
+  const isTaskGroup = /GROUP|Group/.test(trace.nameAt(ordinal)) // `LAUNCH_GROUP` or `RunTaskGroupMessage`.
+  if (!isTaskGroup) return [trace.member(ordinal, 'taskId') ?? '']
   return (trace.body(ordinal) as MessageBodies['RunTaskGroupMessage']).taskGroup.tasks.map(({ taskId }) => taskId)
 }
 
