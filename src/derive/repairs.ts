@@ -33,22 +33,22 @@ function repairKey(repair: ActionName, target: Fields): string {
 /** Returns the repairs of the faults that are still in effect, the newest first. Refused actions are ignored. */
 export function repairsAt(moment: TraceMoment): readonly UntimedAction[] {
   const { scenario, ordinal, at } = moment
-  const done = stepsUntil(historyOf(moment).actions, ordinal).map(({ action }) => action)
-  const todo = new Map<string, UntimedAction>()
-  for (const action of done) {
+  const pastActions = stepsUntil(historyOf(moment).actions, ordinal).map(({ action }) => action)
+  const repairs = new Map<string, UntimedAction>()
+  for (const action of pastActions) {
     const target = action.impossible === undefined ? targetOf(action as Action) : null
     const { repair } = TRAITS[action.do]
+    // A fault adds its repair, or moves it to the end. Any other action may itself be a repair, which is then done.
     if (target && repair) {
-      // A fault. If it is repeated, its entry moves to the end.
-      todo.delete(repairKey(repair, target))
-      todo.set(repairKey(repair, target), { do: repair, ...target } as UntimedAction)
-    } else if (target) todo.delete(repairKey(action.do, target))
+      repairs.delete(repairKey(repair, target))
+      repairs.set(repairKey(repair, target), { do: repair, ...target } as UntimedAction)
+    } else if (target) repairs.delete(repairKey(action.do, target))
     const removesAgentForGood = action.do === 'markAgentGone' || (action.do === 'drainAgent' && action.markGone)
-    if (removesAgentForGood) todo.delete(repairKey('reactivateAgent', { agent: action.agent }))
+    if (removesAgentForGood) repairs.delete(repairKey('reactivateAgent', { agent: action.agent }))
   }
   for (const { agent, app } of launchFaultsAt(scenario.actions, at))
-    todo.set(`launches ${agent} ${app}`, { do: 'repairLaunches', ...(agent && { agent }), ...(app && { app }) })
-  return [...todo.values()].toReversed()
+    repairs.set(`launches ${agent} ${app}`, { do: 'repairLaunches', ...(agent && { agent }), ...(app && { app }) })
+  return [...repairs.values()].toReversed()
 }
 
 /** Whether an update is being deployed, so that cancelling its deployment brings back the version before. */

@@ -75,7 +75,7 @@ export class Cluster {
   private readonly first: ScenarioDocument
   private streams: ReturnType<typeof createStreams>
   private isResumed = false
-  /** False until the first request; virtual time is paused until then. */
+  /** False until `start` is called, as by the first request outside `/live`; virtual time is paused until then. */
   isStarted = false
 
   private constructor(session: Session, first: ScenarioDocument, time: { speed: number; paused?: boolean }) {
@@ -83,6 +83,7 @@ export class Cluster {
     this.streams = createStreams(session)
     session.onAction = (action) => this.journal.addAction(action)
     this.first = first
+    // The wall time 0 is a placeholder until `start` sets the real one.
     this.clock.setAt(0, session.now)
     this.clock.change(0, time)
   }

@@ -11,9 +11,9 @@ import {
   type Session,
 } from './session.ts'
 
-/** Maximum speed. The cluster is designed for × 1 to × 100; a thousand is as fast as the machine allows. */
+/** Virtual ms per real ms. The cluster is designed for 1 to 100; a thousand is as fast as the machine allows. */
 const MAX_SPEED = 1000
-/** Maximum jump: one day. */
+/** The largest `advanceMs`: one day. */
 const LONGEST_JUMP_MS = 86_400_000
 const EVENTS_PER_STEP = 20_000
 /** Minimum virtual time between the crash of a scheduler and its restart. */
@@ -29,7 +29,7 @@ function isActionRequest(value: unknown): value is ActionRequest {
 }
 
 /** Delays a restart: the master's last message to the crashed scheduler would abort a new one at the same address. */
-function awaitCrash(session: Session, { framework }: ActionRequest): void {
+function delayRestart(session: Session, { framework }: ActionRequest): void {
   const crash = session.actions.findLast((action) => action.do === 'crashScheduler' && action.framework === framework)
   if (crash) session.advance(Math.max(session.now, crash.atMs + RESTART_MS))
 }
@@ -45,7 +45,7 @@ function perform(cluster: Cluster, value: unknown): Reply {
     )
   const done: PerformedAction[] = []
   for (const request of requests) {
-    if (request.do === 'restartScheduler') awaitCrash(session, request)
+    if (request.do === 'restartScheduler') delayRestart(session, request)
     const result = session.perform(request)
     if (!result.ok) return refusal(result.error, Array.isArray(value) ? { done } : {})
     done.push(result.value)
@@ -67,13 +67,13 @@ function* advanceInSteps(cluster: Cluster, session: Session, byMs: number, wallM
 
 function setClock(cluster: Cluster, value: unknown, wallMs: number): Response {
   const request = isPlainObject(value) ? value : {}
-  const { speed, paused, advanceMs, ...rest } = request
+  const { speed, paused, advanceMs, ...unknownFields } = request
   const isSpeedValid = speed === undefined || (typeof speed === 'number' && speed > 0 && speed <= MAX_SPEED)
   const isJumpValid =
     advanceMs === undefined ||
     (Number.isInteger(advanceMs) && Number(advanceMs) >= 0 && Number(advanceMs) <= LONGEST_JUMP_MS)
   const isPausedValid = paused === undefined || typeof paused === 'boolean'
-  const areKeysValid = Object.keys(request).length > 0 && Object.keys(rest).length === 0
+  const areKeysValid = Object.keys(request).length > 0 && Object.keys(unknownFields).length === 0
   if (!isSpeedValid || !isJumpValid || !isPausedValid || !areKeysValid)
     return messageReply(
       422,

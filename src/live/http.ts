@@ -1,4 +1,4 @@
-/** Requests and answers as plain data; the command-line program owns the sockets. */
+/** HTTP requests and answers of the live cluster as plain data; the command-line program owns the sockets. */
 export type Query = ReadonlyMap<string, readonly string[]>
 
 export interface HttpRequest {
@@ -79,13 +79,13 @@ export function queryFlag(query: Query, name: string): boolean | undefined {
 
 /** Name of the program that sent a request: `curl/7.88.1` → `curl`; `browser` for every browser. */
 export function clientName({ headers }: HttpRequest): string {
-  const agent = headers['user-agent'] ?? ''
-  if (agent.startsWith('Mozilla/')) return 'browser'
-  return /^[\w.-]{1,40}/.exec(agent)?.[0] ?? 'a program'
+  const userAgent = headers['user-agent'] ?? ''
+  if (userAgent.startsWith('Mozilla/')) return 'browser'
+  return /^[\w.-]{1,40}/.exec(userAgent)?.[0] ?? 'a program'
 }
 
 /** Path without double and trailing slashes: `/v2/apps//web` → `/v2/apps/web`. */
 export function normalizePath(path: string): string {
-  const plain = path.replace(/\/{2,}/g, '/')
-  return plain.length > 1 ? plain.replace(/\/$/, '') : plain
+  const collapsed = path.replace(/\/{2,}/g, '/')
+  return collapsed.length > 1 ? collapsed.replace(/\/$/, '') : collapsed
 }

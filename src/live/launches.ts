@@ -1,7 +1,7 @@
 /**
  * Remembers what the HTTP APIs report about a task but the simulated master does not store: labels, container, health
  * check and IP address. We collect these from the launch messages in the trace, so they survive a crash of the master
- * and a replay. It also maps framework ids to external schedulers (real programs that are connected over HTTP).
+ * and a replay. We also map framework ids to external schedulers (real programs that are connected over HTTP).
  * A task's "members" are these extra fields of its JSON. They come from the external scheduler's ACCEPT call if there is
  * one, else from Marathon's app, else from the master's message to the agent.
  */
@@ -65,7 +65,7 @@ export class Launches {
 
   /** Keeps the TaskInfos of the LAUNCH and LAUNCH_GROUP operations of an ACCEPT call. */
   private onSchedulerCall(body: string): void {
-    if (!body.includes('LAUNCH')) return
+    if (!body.includes('LAUNCH')) return // saves parsing most calls
     const call = asObject((JSON.parse(body) as Fields)['call'])
     for (const { launch, launch_group: group } of asObjects(asObject(call?.['accept'])?.['operations'])) {
       const infos = asObject(launch)?.['task_infos'] ?? asObject(asObject(group)?.['task_group'])?.['tasks']

@@ -82,7 +82,8 @@ export class LiveRun {
       const processed = this.run.events - eventsBefore
       if (this.run.records > recordsBefore) this.takeRecords()
       if (processed > 0) for (const afterEvent of this.afterEvents) afterEvent()
-      if (processed < batch) {
+      const areDueEventsDone = processed < batch
+      if (areDueEventsDone) {
         this.time = Math.max(this.time, untilMs)
         return true
       }

@@ -55,7 +55,7 @@ export function submittedMembers(info: Fields): Fields {
   return omitUndefined({ user: asText(asObject(info['command'])?.['user']), ...members })
 }
 
-/** The network of a container, or null if it uses that of its agent. */
+/** The network of a container, without a name for Docker's own; null if the container uses its agent's network. */
 export function networkOf(members: Fields): { readonly name?: string } | null {
   const container = asObject(members['container'])
   const [info] = asObjects(container?.['network_infos'])
@@ -71,14 +71,13 @@ interface Port extends Pick<PortMapping, 'name' | 'protocol' | 'labels' | 'hostP
 
 /** The app's ports with the host ports that a task was given, in their order. */
 function portsOf(app: App, hostPorts: readonly number[]): readonly Port[] {
-  const unassigned = [...hostPorts]
   if (isHostMode(app.networks))
-    return app.portDefinitions.map((one, i) => ({
-      ...one,
-      networkNames: [],
-      hostPort: unassigned[i] ?? 0,
-      containerPort: unassigned[i] ?? 0,
-    }))
+    return app.portDefinitions.map((one, i) => {
+      const hostPort = hostPorts[i] ?? 0
+      return { ...one, networkNames: [], hostPort, containerPort: hostPort }
+    })
+  // Each mapping with a host port consumes the next of these. A container port of 0 means "the same as the host port".
+  const unassigned = [...hostPorts]
   return (app.container?.portMappings ?? []).map((one) => {
     const hostPort = one.hostPort === null ? null : (unassigned.shift() ?? 0)
     return { ...one, hostPort, containerPort: one.containerPort === 0 ? (hostPort ?? 0) : one.containerPort }

@@ -59,6 +59,7 @@ interface AppDocument {
   readonly labels?: Readonly<Record<string, string>>
 }
 
+/** The host ports that an app needs; 0 stands for any port. */
 function portsOf({ portDefinitions, requirePorts, container }: AppDocument): readonly number[] {
   if (portDefinitions) return portDefinitions.map(({ port }) => (requirePorts === true ? (port ?? 0) : 0))
   return (container?.portMappings ?? []).flatMap(({ hostPort }) => (typeof hostPort === 'number' ? [hostPort] : []))
@@ -72,12 +73,12 @@ function acceptedRoles({ acceptedResourceRoles, role = '*' }: AppDocument, flags
   return behavior === 'reserved' ? [role] : ['*']
 }
 
-/** Source: docs/reference/marathon.md#resource-matching. */
+/** `flags`: Marathon's command-line flags, or null for none. Source: docs/reference/marathon.md#resource-matching. */
 export function demandOfApp(document: unknown, flags: MarathonSpec['flags'] | null): Demand {
   const app = (document ?? {}) as AppDocument
   const volumes = (app.container?.volumes ?? []).flatMap(({ persistent }) => persistent ?? [])
   const disks = volumes.filter(({ type }) => type === 'path' || type === 'mount')
-  const disk = volumes.reduce((sum, volume) => (disks.includes(volume) ? sum : sum + volume.size), app.disk ?? 0)
+  const rootDisk = volumes.reduce((sum, volume) => (disks.includes(volume) ? sum : sum + volume.size), app.disk ?? 0)
   const ports = portsOf(app)
   const label = app.labels?.['GPU_SCHEDULING_BEHAVIOR']
   const behavior = label === 'restricted' || label === 'unrestricted' ? label : flags?.gpuSchedulingBehavior
@@ -85,7 +86,7 @@ export function demandOfApp(document: unknown, flags: MarathonSpec['flags'] | nu
     scalars: {
       cpus: toMilli(app.cpus ?? 0),
       mem: toMilli(app.mem ?? 0),
-      disk: toMilli(disk),
+      disk: toMilli(rootDisk),
       gpus: toMilli(app.gpus ?? 0),
     },
     disks,
@@ -137,7 +138,7 @@ export function insufficientScalars({ scalars, disks }: Demand, offered: Resourc
   const match = disks.length === 0 ? null : matchDisks(disks, offered)
   const found: Misfit[] = []
   for (const name of SCALARS) {
-    const there = ordinaryMilli(offered, name)
+    const offeredMilli = ordinaryMilli(offered, name)
     if (name === 'disk' && match?.fits === false)
       found.push({
         reason: 'InsufficientDisk',
@@ -145,8 +146,8 @@ export function insufficientScalars({ scalars, disks }: Demand, offered: Resourc
         offered: `${match.offered}`,
         disk: match.type,
       })
-    else if (there < scalars[name])
-      found.push({ reason: INSUFFICIENT[name], needed: formatMilli(scalars[name]), offered: formatMilli(there) })
+    else if (offeredMilli < scalars[name])
+      found.push({ reason: INSUFFICIENT[name], needed: formatMilli(scalars[name]), offered: formatMilli(offeredMilli) })
   }
   return found
 }
@@ -158,7 +159,7 @@ export function ordinaryMilli(resources: Resources, name: string): number {
   return milli
 }
 
-function shortPorts({ fixedPorts, anyPorts }: Demand, offered: Resources): readonly Misfit[] {
+function insufficientPorts({ fixedPorts, anyPorts }: Demand, offered: Resources): readonly Misfit[] {
   if (fixedPorts.length + anyPorts === 0) return []
   const ranges = portRanges(offered)
   const enough = countRanges(ranges) >= fixedPorts.length + anyPorts
@@ -176,7 +177,7 @@ export function countsInstances({ operator, value }: PreparedConstraint): boolea
   return operator === 'CLUSTER' ? value === null || value === '' : /^(?:UNIQUE|GROUP_BY|MAX_PER)$/.test(operator)
 }
 
-function misplaced({ constraints, instances }: Demand, place: PlacementSite): readonly Misfit[] {
+function constraintMisfits({ constraints, instances }: Demand, place: PlacementSite): readonly Misfit[] {
   const violated = unmetConstraints(constraints, place, instances)
   const unmet = constraints.filter((one) => violated.includes(one) || (place.asImplemented && dividesByZero(one)))
   return unmet.length === 0 ? [] : [{ reason: 'UnfulfilledConstraint', needed: unmet.map(constraintText).join(', ') }]
@@ -208,17 +209,17 @@ export function misfitsOf(demand: Demand, free: Resources, place: PlacementSite)
   const { site, mastersRegion } = place
   const { accepted, sparesGpus, constraints, staysInRegion } = demand
   const usable = acceptedResources(demand, free)
-  const isRefused = accepted !== null && free.length > 0 && usable.length === 0
-  const roles = isRefused ? [...new Set(free.map(({ role }) => role))].join(', ') : ''
+  const lacksRole = accepted !== null && free.length > 0 && usable.length === 0
+  const roles = lacksRole ? [...new Set(free.map(({ role }) => role))].join(', ') : ''
   const gpus = sparesGpus ? (quantities(free).get('gpus') ?? 0) : 0
-  const isAbroad = staysInRegion && !regionAllowed(constraints, site.region, mastersRegion)
+  const isWrongRegion = staysInRegion && !regionAllowed(constraints, site.region, mastersRegion)
   const found: readonly Misfit[] = [
-    ...(isRefused ? [{ reason: 'UnfulfilledRole', needed: accepted.join(', '), offered: roles } as const] : []),
-    ...misplaced(demand, place),
+    ...(lacksRole ? [{ reason: 'UnfulfilledRole', needed: accepted.join(', '), offered: roles } as const] : []),
+    ...constraintMisfits(demand, place),
     ...insufficientScalars(demand, usable),
-    ...shortPorts(demand, usable),
+    ...insufficientPorts(demand, usable),
     ...(gpus > 0 ? [{ reason: 'DeclinedScarceResources', needed: '0', offered: formatMilli(gpus) } as const] : []),
-    ...(isAbroad ? [{ reason: 'Region', needed: mastersRegion ?? '', offered: site.region ?? '' } as const] : []),
+    ...(isWrongRegion ? [{ reason: 'Region', needed: mastersRegion ?? '', offered: site.region ?? '' } as const] : []),
   ]
   return found.length < 2 ? found : found.toSorted((a, b) => rankOf(a.reason) - rankOf(b.reason))
 }

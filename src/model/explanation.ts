@@ -5,11 +5,9 @@
 import type { AppFailures, FunnelStep, NoMatchReason } from './trace/series.ts'
 import type { AgentAvailability, WhyFacts } from './whyFacts.ts'
 
-/**
- * Causes of waiting other than Marathon's ten reasons, in the order in which a user would have to remove them.
- */
+/** Causes of waiting other than Marathon's reasons to decline an offer, in the order in which to remove them. */
 export const WAIT_CAUSES = [
-  'NotDeployed', // It was never submitted, or was rejected or deleted.
+  'NotDeployed', // The app was never submitted, or was rejected or deleted.
   'SchedulerGone',
   'MasterGone',
   'MasterUnreachable',
@@ -21,7 +19,7 @@ export const WAIT_CAUSES = [
   'HeldByOthers', // The free resources are offered to other frameworks.
   'Filtered', // The framework's own decline filter hides them.
   'AgentsUnavailable',
-  'OtherRole', // They are reserved for another role.
+  'OtherRole', // The free resources are reserved for another role.
   'ClusterFull',
   'QuotaLimit',
   'Headroom', // They are held back for the quota guarantees of other roles.
@@ -111,7 +109,7 @@ export interface Findings {
   readonly obstacles: readonly NoMatchReason[]
   /** Null if no instance waits for an offer, or there is no agent. */
   readonly closest: Closest | null
-  /** Failures of a batch framework's tasks, or of the app's current version, also while an instance runs; null if there are none. */
+  /** Failures of a batch framework's tasks or of the app's current version, even while an instance runs; or null. */
   readonly failures: Failures | null
   /** Offers that pass each of Marathon's checks in turn: of all offers, and of each agent's last unused offer. */
   readonly funnel: readonly FunnelStep[]

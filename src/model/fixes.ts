@@ -56,7 +56,7 @@ export const FIX_KINDS = [
   'cancelMaintenance',
   'endMaintenance',
   'ignoreMaintenance',
-  'listAgent', // Add it to the master's whitelist.
+  'listAgent', // Add an agent to the master's whitelist.
   'healLink',
   'healAndRestart', // Repair a cut link, and restart the scheduler.
   'healAndRestartAgent',
@@ -83,7 +83,7 @@ export const FIX_KINDS = [
   'longerLaunch', // Raise `task_launch_timeout`.
   'repairAgent', // End the fault that makes launches fail on one agent.
   'repairLaunches', // The same on all agents.
-  'avoidAgent', // Deactivate it.
+  'avoidAgent', // Deactivate the agent on which launches fail.
   'unreserve',
   'removeAbandoned', // Tear down a framework that has no scheduler.
   'rootVolume', // Put the volume on the root disk.
@@ -131,10 +131,7 @@ export interface Remedies {
    */
   readonly next?: Next | null
   readonly fixes: readonly Fix[]
-  /**
-   * Virtual time at which additional instances start without any change, or null if none start within the simulated
-   * time.
-   */
+  /** Virtual time at which additional instances start without any change; null if none do in the simulated time. */
   readonly launchesAnywayAtMs: number | null
   /** Number of changes that were tried. */
   readonly changesTried: number

@@ -22,9 +22,7 @@ const DEFAULT_SILENCE_MS = 2500
 const LONG_SILENCE_MS = 15_000
 /** Playback does not wait for a longer failover timeout. */
 const MAX_AWAITED_FAILOVER_MS = 70_000
-/**
- * An agent whose link is repaired may first have to miss the master's pings, and then backs off before it registers.
- */
+/** An agent whose link is repaired may first have to miss the master's pings, and backs off before it registers. */
 const AGENT_RETURN_MS = 140_000
 
 function wasMarkedUnreachableBefore(scan: Scan, chapter: ChapterLog): boolean {
@@ -104,9 +102,7 @@ export function settledAt(scan: Scan, chapter: ChapterLog): number | null {
   return ordinal
 }
 
-/**
- * The chapter must have fallen silent, and the workloads that it changed (`children`) or unblocked must have reacted.
- */
+/** The chapter must have fallen silent, and the workloads that it changed (`children`) or unblocked have reacted. */
 function consequencesOverAt(scan: Scan, chapter: ChapterLog): number | null {
   const lastStop = lastStopBeforeSilence(scan, chapter)
   if (lastStop === null) return null

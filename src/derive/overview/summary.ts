@@ -13,7 +13,7 @@ export interface RowRecord {
   readonly tasks: readonly string[]
   /** Only for a repeated exchange. */
   readonly repeats?: number
-  /** Only for an offer among competing frameworks. */
+  /** Only for an offer among competing frameworks: their DRF order, and the allocator's stage (1 serves quota). */
   readonly order?: readonly OrderEntry[]
   readonly stage?: 1 | 2
 }
@@ -47,7 +47,7 @@ function rowRecord({ label, records, shape, agents, tasks, repeat, order, stage 
   return { label, records, shape, agents, tasks, ...(repeat ? { repeats: repeat.count } : {}), ...offer }
 }
 
-/** The chapters at a record as plain data: the format `chapters`. */
+/** The chapters as plain data (the output format `chapters`), as known at the trace record with index `cursor`. */
 export function chapterRecords(overview: Overview, cursor: number): readonly ChapterRecord[] {
   return overview.chaptersAt(cursor).map((chapter) => {
     const { id, fromMs, toMs, title, subject, outcome, why, kind, remark, label, result, order } = chapter
@@ -93,13 +93,14 @@ function isGeneralRule({ why, kind }: Chapter, sentence: string): boolean {
 export function summaryLines(overview: Overview, cursor: number, gap: string): readonly string[] {
   const chapters = overview.chaptersAt(cursor)
   const width = chapters.reduce((widest, chapter) => Math.max(widest, startTimeText(chapter).length), 0)
-  const explained = new Set<string>()
+  const printed = new Set<string>()
   return chapters.flatMap((chapter) => {
-    const details = overview.detailsAt(chapter.id, cursor).filter((sentence) => {
-      const isRepeatedRule = explained.has(sentence) && isGeneralRule(chapter, sentence)
-      explained.add(sentence)
-      return !isRepeatedRule
-    })
+    const details: string[] = []
+    for (const sentence of overview.detailsAt(chapter.id, cursor)) {
+      const isRepeatedRule = printed.has(sentence) && isGeneralRule(chapter, sentence)
+      if (!isRepeatedRule) details.push(sentence)
+      printed.add(sentence)
+    }
     const heading = `${startTimeText(chapter).padStart(width)}  ${chapterHeading(chapter)}${periodOf(chapter)}`
     return details.length === 0 ? [heading] : [heading, ' '.repeat(width + 4) + details.join(gap)]
   })

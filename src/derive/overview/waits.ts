@@ -52,9 +52,7 @@ export interface SampledWait {
   readonly seen: Moment
 }
 
-/**
- * The history's record of a topic. A job has one for each kind of task (part); we take the last that still lacks tasks.
- */
+/** The history's record of a topic. A job has one per kind of task (part); we take the last that still lacks tasks. */
 function workloadOf({ workload, parts }: Topic, { ordinal }: Moment): Workload | undefined {
   if (workload) return workload
   const all = parts.flatMap(({ received }) => received?.workload ?? [])

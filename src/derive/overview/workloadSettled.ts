@@ -16,10 +16,7 @@ import type { ChapterLog } from './scan/types.ts'
 import { stopsOfChapter } from './stops.ts'
 import { isLaunchPhase } from './waits.ts'
 
-/**
- * A launch or a deployment counts as stuck after this time without progress. It outlasts an executor's registration
- * timeout.
- */
+/** A launch or deployment is stuck after this time without progress, which exceeds an executor's time to register. */
 const STUCK_AFTER_MS = 70_000
 /** Time for a status update to get from the scheduler to the user. */
 const REPORT_MS = 200
@@ -27,7 +24,7 @@ const REPORT_MS = 200
 type StopsByRow = ReadonlyMap<string, number>
 
 function thirdFailureAt(rowStops: StopsByRow): number | null {
-  // Each failure from the second on has a row `failedAgain`.
+  // Each failure from the second on has a row whose id begins with `failedAgain`, so failure N has the index N - 2.
   const fromSecondOn = [...rowStops].flatMap(([rowId, stop]) => (rowId.startsWith('failedAgain') ? stop : []))
   const stop = fromSecondOn[CRASH_LOOP_FAILURES - 2]
   const isRowComplete = stop !== undefined && stop < Infinity
@@ -49,7 +46,7 @@ function stuckAt(scan: Scan, chapter: ChapterLog, rowStops: StopsByRow, outcomeO
     const why = workloadStatusAt(scan, chapter, ordinal).diagnosis?.why
     return why ? !isLaunchPhase(why) : false
   }
-  // A diagnosis is costly, so we try only the records at which playback would pause.
+  // A diagnosis is costly, so we try only the records at which playback would pause. Offers are no progress.
   const timeouts = events.filter(({ kind }) => kind !== 'offer').map(({ ordinal }) => stuckTimeoutAfter(scan, ordinal))
   const candidates = unique([...rowStops.values(), ...timeouts, ...(wait ? [wait.ordinal] : [])])
     .filter((ordinal) => ordinal >= chapter.listedOrdinal && ordinal < (outcomeOrdinal ?? scan.trace.count))
@@ -57,10 +54,7 @@ function stuckAt(scan: Scan, chapter: ChapterLog, rowStops: StopsByRow, outcomeO
   return candidates.find(isStuck) ?? null
 }
 
-/**
- * The new instances run from `runningOrdinal` on. The deployment is over when the old ones have ended, or when it
- * hangs.
- */
+/** The new instances run from `runningOrdinal` on. The deployment is over when the old ones have ended or it hangs. */
 function deploymentOverAt(scan: Scan, chapter: ChapterLog, runningOrdinal: number): number | null {
   const { topic, next } = chapter
   if (!topic || !instanceCountsAt(topic, runningOrdinal)?.deploying) return runningOrdinal
@@ -72,9 +66,7 @@ function deploymentOverAt(scan: Scan, chapter: ChapterLog, runningOrdinal: numbe
   return earliest < scan.trace.count ? Math.max(earliest, runningOrdinal) : null
 }
 
-/**
- * Moves past the rows that complete just after a record, so that playback does not pause in the middle of an update.
- */
+/** Moves past the rows that complete just after a record, so that playback does not pause amid a status update. */
 function afterPendingRows(scan: Scan, rowStops: StopsByRow, ordinal: number): number {
   const soonStops = [...rowStops.values()].filter((stop) => scan.timeOf(stop) - scan.timeOf(ordinal) <= REPORT_MS)
   return Math.max(ordinal, ...soonStops)

@@ -37,12 +37,12 @@ function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'down
     if (kind === 'agent') agentDownOrdinals.push(step.ordinal)
     else down.set(kind === 'master' ? 'master' : `framework:${id}`, step.ordinal)
   }
-  if (agentDownOrdinals.length > 0 && agentDownOrdinals.length >= componentsOf(run.scenario).agents.length)
-    down.set(
-      'agents',
-      agentDownOrdinals.reduce((a, b) => Math.max(a, b)),
-    )
-  return { agentsDown: agentDownOrdinals.length, down }
+  const agentsDown = agentDownOrdinals.length
+  if (agentsDown > 0 && agentsDown >= componentsOf(run.scenario).agents.length) {
+    const lastDownOrdinal = agentDownOrdinals.reduce((a, b) => Math.max(a, b))
+    down.set('agents', lastDownOrdinal)
+  }
+  return { agentsDown, down }
 }
 
 function setMembership(tasks: Set<Task>, task: Task, isMember: boolean): void {
@@ -103,7 +103,7 @@ const COUNTS = new WeakMap<History, TaskCounts>()
 const agentChanges = memoizePerTrace((trace) => {
   const joins: number[] = []
   const leaves: number[] = []
-  // Each agent has a time series, whose `points` are numbered across the whole trace.
+  // Each agent has a time series, with the value 1 while it is active. `points` are numbered across the whole trace.
   let pointsRead = 0
   /** Reads the new points. `memoizePerTrace` calls it at every access. */
   function grow(): void {

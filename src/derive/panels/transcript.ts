@@ -43,12 +43,11 @@ export class Transcript {
     if (type !== RECORD.sent && type !== RECORD.exited)
       return type === RECORD.action || type === RECORD.broken || type === RECORD.halted
     const [from, to] = [laneIdAtDepth(run.from(i), view.depth), laneIdAtDepth(run.to(i), view.depth)]
-    return (
-      from !== to &&
-      !view.hidden.includes(from) &&
-      !view.hidden.includes(to) &&
-      (type === RECORD.sent ? run.messageTypeOf(i).depth : 2) <= view.depth // `exited` records show from depth 2.
-    )
+    const connectsVisibleLanes = from !== to && !view.hidden.includes(from) && !view.hidden.includes(to)
+    if (!connectsVisibleLanes) return false
+    // An `exited` record tells a component that its connection to a peer has closed.
+    const minDepth = type === RECORD.exited ? 2 : run.messageTypeOf(i).depth
+    return minDepth <= view.depth
   }
 
   /** Index of the last row at or before a record, or -1. */
@@ -61,6 +60,7 @@ const CACHE = new WeakMap<TraceStore, { key: string; transcript: Transcript }>()
 
 /** The transcript of a run in a view. The last one of each trace is memoized, and extended with new records. */
 export function transcriptOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): Transcript {
+  // `cuts` changes whenever the trace is truncated.
   const key = JSON.stringify([trace.cuts, view.depth, view.hidden, view.dialect])
   let cached = CACHE.get(trace)
   if (cached?.key !== key || cached.transcript.scenario !== scenario) {

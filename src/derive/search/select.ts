@@ -64,7 +64,7 @@ const JSON_STRING = /"((?:[^"\\]|\\.)*)"/g
 
 function appTest(run: SearchedRun, app: string): Matcher {
   const { trace } = run
-  // Every id that belongs to the app contains one of these.
+  // Every id that belongs to the app contains one of these: `/prod/web`, or `prod_web` as in a task id.
   const spellings = [app, safePath(app)]
   const mayConcern = (text: string): boolean => spellings.some((spelling) => text.includes(spelling))
   const isOwn = (id: string): boolean => id === app || (mayConcern(id) && workloadOfId(historyOf(run), id) === app)
@@ -115,6 +115,7 @@ function textTest(trace: TraceStore, text: string): Matcher {
 export function unansweredOffers(trace: TraceStore, ordinal: number): number[] {
   const found = new Set<number>()
   for (const series of seriesIndex(trace).withTopic('offer')) {
+    // The time series `offer/ID` begins when the offer is created, and its value is 0 once the offer is gone.
     const k = trace.pointAt(series, ordinal)
     if (k < 0 || (series.values[k] as number) === 0) continue
     const sent = findOfferMessage(trace, series.name.slice('offer/'.length), series.ordinals[0] as number)
@@ -124,9 +125,9 @@ export function unansweredOffers(trace: TraceStore, ordinal: number): number[] {
 }
 
 /** The message with an offer, which the master sends in the instant in which it creates the offer. */
-function findOfferMessage(trace: TraceStore, offer: string, from: number): number | null {
-  const at = trace.at[from]
-  for (let i = from; i < trace.count && trace.at[i] === at; i += 1) {
+function findOfferMessage(trace: TraceStore, offer: string, createdOrdinal: number): number | null {
+  const at = trace.at[createdOrdinal]
+  for (let i = createdOrdinal; i < trace.count && trace.at[i] === at; i += 1) {
     if (trace.typeOf(i) === 'sent' && mentions(trace, i, offer)) return i
   }
   return null

@@ -1,4 +1,8 @@
-/** Writes the text lines of a trace as bytes, directly from the columns, because millions of them are printed. */
+/**
+ * Writes a line for each trace record: `12 ms  master -> agent-1  RunTaskMessage  step 7`. Millions are printed, so
+ * frequent records go from the trace's columns straight to bytes; the result must equal that of `recordLine`.
+ * The columns hold texts as indexes into `strings`, or -1 for none.
+ */
 import { ByteText } from '#base/byteText.ts'
 import { escapeControls } from '#base/controls.ts'
 import type { RecordColumns } from '#model/trace/readable.ts'
@@ -7,9 +11,9 @@ import { ByteNames, ByteLiteral } from './byteNames.ts'
 import { NONE, recordLine, type Widths } from './recordText.ts'
 
 export interface LineOptions {
-  /** Text for the number of a step; the default is `step 3`. */
+  /** Text for a message's step in the launch of a task; the default is `step 3`. */
   readonly stepText?: (step: number) => string
-  /** Whether lines begin with the ordinal, which lower depths keep. */
+  /** Whether lines begin with the record's index in the whole trace (its ordinal). */
   readonly ordinals?: boolean
 }
 
@@ -25,6 +29,8 @@ const TIMER_EVENT_TEXTS = TIMER_WHATS.map((what) => new ByteLiteral(` ${what}, d
 const MS = new ByteLiteral(' ms')
 const SPACE = 32
 const LINE_END = 10
+/** `out.number` and `out.byte` do not make room for themselves. */
+const NUMBER_BYTES = 32
 
 export class LineWriter {
   /** All lines so far, each with its line end. The caller resets `used` after writing them. */
@@ -49,10 +55,10 @@ export class LineWriter {
     this.names = new ByteNames(strings, escapeControls)
   }
 
-  /** Writes the line of a record; `ordinal` is its ordinal in the whole trace. */
+  /** Writes the line of record `i` of a piece of the trace; `ordinal` is the record's index in the whole trace. */
   line(trace: RecordColumns, i: number, ordinal: number): void {
     const { out, widths } = this
-    out.reserve(64)
+    out.reserve(2 * NUMBER_BYTES)
     if (this.ordinals) {
       out.number(ordinal, widths.ordinal)
       BLANKS.put(out)
@@ -70,7 +76,7 @@ export class LineWriter {
     if (name < 0 || !needsNoTrim(this.strings[name] as string)) return false
     switch (trace.type[i]) {
       case RECORD.sent:
-        if (Number.isNaN(trace.due[i])) return false
+        if (Number.isNaN(trace.due[i])) return false // a lost message
         this.message(trace, i, ARROW, name)
         if (trace.stepOf(i) !== 0) this.step(trace.stepOf(i))
         return true
@@ -102,6 +108,7 @@ export class LineWriter {
     ;(this.steps[step] ??= new ByteLiteral(`  ${this.stepText(step).trimEnd()}`)).put(this.out)
   }
 
+  /** `MACHINE: OLD -> NEW  on EVENT`, from the columns `from`, `link`, `to` and `name`. */
   private stateChange(trace: RecordColumns, i: number, name: number): void {
     const { out, names } = this
     names.put(out, trace.from[i] as number)
@@ -113,9 +120,9 @@ export class LineWriter {
     names.put(out, name)
   }
 
-  private state(number: number): void {
-    if (number < 0 || this.strings[number] === '') NO_STATE.put(this.out)
-    else this.names.put(this.out, number)
+  private state(stringId: number): void {
+    if (stringId < 0 || this.strings[stringId] === '') NO_STATE.put(this.out)
+    else this.names.put(this.out, stringId)
   }
 
   private timer(trace: RecordColumns, i: number, name: number): void {
@@ -124,7 +131,7 @@ export class LineWriter {
     HAS_TIMER.put(out)
     names.put(out, name)
     ;(TIMER_EVENT_TEXTS[TIMER_WHATS.indexOf(trace.timerEventOf(i))] as ByteLiteral).put(out)
-    out.reserve(32)
+    out.reserve(NUMBER_BYTES)
     out.number(trace.due[i] as number)
     MS.put(out)
   }

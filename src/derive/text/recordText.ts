@@ -29,7 +29,8 @@ export function recordLine(
   switch (trace.typeOf(i)) {
     case 'sent': {
       const step = trace.stepOf(i)
-      return `${routeText(from, '->', to, widths)}  ${name}${step === 0 ? '' : `  ${stepText(step)}`}${Number.isNaN(due) ? '  lost' : ''}`
+      const stepSuffix = step === 0 ? '' : `  ${stepText(step)}`
+      return `${routeText(from, '->', to, widths)}  ${name}${stepSuffix}${Number.isNaN(due) ? '  lost' : ''}`
     }
     case 'delivered':
       return `${routeText(from, '>>', to, widths)}  ${name}`

@@ -13,15 +13,15 @@ import { recordDepth } from './recordDepth.ts'
 import type { Widths } from './recordText.ts'
 
 export interface TextOptions extends LineOptions {
-  /** Omits records of greater depth; default 3: everything. */
+  /** The level of detail, from 1 to 3. The default, 3, prints every record. */
   readonly depth?: Depth
   /** Ids of agents; without them every unknown component counts as a scheduler. */
   readonly components?: Components
-  /** Ordinal after the last record. */
+  /** Stops before the record with this ordinal (index in the whole trace). */
   readonly to?: number
 }
 
-/** Lines joined by line ends, without one at the end.  */
+/** Lines joined by line ends, without one at the end. */
 export function traceText(trace: TraceStore, options: TextOptions = {}): string {
   const selection = new RecordSelection(options)
   const wholeTrace = { records: trace, firstOrdinal: 0, start: 0, end: trace.count }
@@ -40,7 +40,7 @@ const BLOCK = 4096
  */
 export const WIDTH_SAMPLE_RECORDS = 20_000
 type NumberWidths = Pick<Widths, 'ordinal' | 'at'>
-/** Minimum widths of numbers for a longer run: for the longest possible run, and for 16 virtual minutes. */
+/** Minimum digits in a longer run: enough for any ordinal, and for times of up to 16 virtual minutes in ms. */
 const LONG_RUN_WIDTHS: NumberWidths = { ordinal: 7, at: 6 }
 
 /** Prints a run chunk by chunk while it is computed, so that a large one is never stored completely. */
@@ -98,9 +98,7 @@ export class TextLog {
 /** Maximum column width; longer names do not widen the column. */
 const MAX_NAME_WIDTH = 28
 
-/**
- * The records from index `start` to before `end` in a piece of the trace. An ordinal is an index in the whole trace.
- */
+/** The records from index `start` to before `end` in a piece of the trace. */
 interface RecordRange {
   readonly records: RecordColumns
   /** The ordinal of the piece's record 0. */

@@ -82,7 +82,7 @@ function decodeApp(trace: TraceStore, series: Series, pointIndex: number): AppSn
   const body = pointIndex < 0 ? null : (trace.pointBody(series, pointIndex) as AppPoint | null)
   if (!body) return null
   const app = definitionAt(trace, series, pointIndex)
-  const framework = series.name.split('/')[1] as string
+  const framework = series.name.split('/')[1] as string // The name begins with `app/FRAMEWORK/`.
   return { framework, point: app === undefined ? body : { ...body, app } }
 }
 

@@ -33,10 +33,10 @@ export function readStateRecord(trace: TraceStore, i: number): StateAt {
 export class StateIndex {
   /** Ids of all components and machines, in order of first appearance. */
   readonly ids: string[] = []
-  private readonly byComponent = new Map<string, number[]>()
+  private readonly ordinalsById = new Map<string, number[]>()
   /** The same lists by the number of the id among the trace's strings, which is quicker to look up. */
-  private readonly byNumber = new Map<number, number[]>()
-  private read = 0
+  private readonly ordinalsByStringId = new Map<number, number[]>()
+  private recordsRead = 0
   readonly trace: TraceStore
 
   constructor(trace: TraceStore) {
@@ -45,34 +45,34 @@ export class StateIndex {
 
   grow(): void {
     const { trace } = this
-    for (let i = this.read; i < trace.count; i += 1) {
+    for (let i = this.recordsRead; i < trace.count; i += 1) {
       if (trace.type[i] !== RECORD.state) continue
       const stringId = trace.from[i] as number
-      const ordinals = this.byNumber.get(stringId) ?? this.addMachine(stringId)
+      const ordinals = this.ordinalsByStringId.get(stringId) ?? this.addMachine(stringId)
       ordinals.push(i)
     }
-    this.read = trace.count
+    this.recordsRead = trace.count
   }
 
   private addMachine(stringId: number): number[] {
     const id = this.trace.text(stringId)
-    const ordinals = this.byComponent.get(id) ?? []
+    const ordinals = this.ordinalsById.get(id) ?? []
     if (ordinals.length === 0) this.ids.push(id)
-    this.byComponent.set(id, ordinals)
-    this.byNumber.set(stringId, ordinals)
+    this.ordinalsById.set(id, ordinals)
+    this.ordinalsByStringId.set(stringId, ordinals)
     return ordinals
   }
 
   /** Last transition at or before a record, or null. */
-  at(of: string, ordinal: number): StateAt | null {
-    const ordinals = this.byComponent.get(of)
+  at(id: string, ordinal: number): StateAt | null {
+    const ordinals = this.ordinalsById.get(id)
     const k = ordinals ? lastAtMost(ordinals, ordinal) : -1
     return ordinals && k >= 0 ? readStateRecord(this.trace, ordinals[k] as number) : null
   }
 
   /** The last transitions up to a record, newest first. */
-  history(of: string, ordinal: number, limit: number): readonly StateAt[] {
-    const ordinals = this.byComponent.get(of)
+  history(id: string, ordinal: number, limit: number): readonly StateAt[] {
+    const ordinals = this.ordinalsById.get(id)
     if (!ordinals) return []
     const found: StateAt[] = []
     for (let k = lastAtMost(ordinals, ordinal); k >= 0 && found.length < limit; k -= 1)

@@ -85,7 +85,8 @@ function performChange(session: Session, framework: string, view: MarathonView, 
   if (groupReply) return groupReply
   const action = actionForRequest(httpRequest, json, view)
   if (!action) return noRoute(httpRequest)
-  if (!hasBody && takesBody(httpRequest) && !httpRequest.path.endsWith('/restart')) return syntaxError('')
+  const needsBody = takesBody(httpRequest) && !httpRequest.path.endsWith('/restart')
+  if (needsBody && !hasBody) return syntaxError('')
   const outcome = sendRequest(session, { ...action, framework })
   if (!outcome.ok) {
     const { error } = outcome
@@ -109,6 +110,7 @@ export function marathonApi(session: Session, streams: EventStreams, httpRequest
   const { method, path } = httpRequest
   const framework = marathonOf(session)
   if (framework !== null && isDown(session, framework)) return refuseWithoutLeader(session, framework, httpRequest)
+  // A running Marathon answers these two even if it does not lead. `view` is null without a leader.
   if (path === '/ping') return ping(httpRequest)
   if (path === '/metrics') return metrics(session)
   if (framework === null) return messageReply(503, 'This cluster has no Marathon')

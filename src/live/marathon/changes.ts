@@ -50,9 +50,9 @@ function update(http: ChangeRequest): ActionRequest | null {
 /** The action `killTask` needs a current task of the app. Marathon itself answers requests with any other id. */
 function killOne(http: ChangeRequest, view: MarathonView | null): ActionRequest | null {
   const { app, task } = http
-  const name = parseTaskId(task)
-  const isCurrent = name !== null && view?.data.store.instances.get(name.instance)?.task?.id === task
-  if (!isCurrent || name.app !== app || !hasOnly(http, 'scale', 'wipe')) return null
+  const parsedId = parseTaskId(task)
+  const isCurrent = parsedId !== null && view?.data.store.instances.get(parsedId.instance)?.task?.id === task
+  if (!isCurrent || parsedId.app !== app || !hasOnly(http, 'scale', 'wipe')) return null
   const setFlags = ['scale', 'wipe'].filter((name) => queryFlag(http.query, name) === true)
   return { do: 'killTask', task, ...Object.fromEntries(setFlags.map((name) => [name, true])) }
 }
@@ -82,18 +82,15 @@ function rawRequestAction({ method, path, query }: HttpRequest, body: unknown): 
   // Java also parses `True` as `true`.
   const normalize = (value: string) => (/^(?:true|false)$/i.test(value) ? value.toLowerCase() : value)
   const params = Object.fromEntries([...query].map(([name, [value = '']]) => [name, normalize(value)]))
-  return {
-    do: 'request',
-    method,
-    path,
-    ...(query.size === 0 ? {} : { query: params }),
-    ...(body === undefined ? {} : Array.isArray(body) ? { list: body } : { body }),
-  }
+  const action = { do: 'request', method, path, ...(query.size === 0 ? {} : { query: params }) }
+  if (body === undefined) return action
+  return Array.isArray(body) ? { ...action, list: body } : { ...action, body }
 }
 
 /** Action for a request, or null if Marathon has no such route. `view` is null while no Marathon leads. */
 export function actionForRequest(http: HttpRequest, body: unknown, view: MarathonView | null): ActionRequest | null {
-  for (const [path, { [http.method]: convert }] of CHANGES) {
+  for (const [path, byMethod] of CHANGES) {
+    const convert = byMethod[http.method]
     const [match, name = '', task = ''] = path.exec(http.path) ?? []
     if (match === undefined || convert === undefined) continue
     const app = canonicalPath(name)

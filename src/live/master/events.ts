@@ -32,7 +32,7 @@ export class MasterEvents {
   private readonly frameworks = new Map<FrameworkRecord, Pick<FrameworkRecord, 'info' | 'reregisteredAt'>>()
   /** Tasks that may still change, by task id. Different frameworks may use the same id. */
   private readonly tasks = new Map<string, Map<TaskRecord, KnownTask>>()
-  /** Task ids of status updates in flight, by the ordinals of their `sentOrdinal` records. */
+  /** Task ids of status updates in flight, by the ordinals (indexes in the trace) of their `sent` records. */
   private readonly updatesInFlight = new Map<number, string>()
   private readonly touched = new Set<string | typeof ANY_TASK>()
   private isAgentTouched = false
@@ -82,6 +82,7 @@ export class MasterEvents {
   }
 
   private *agentsRemoved(): Generator<MasterEvent> {
+    // `agentsAdded` has run, so equal sizes mean equal sets.
     if (this.agents.size === this.data.agents.size) return
     for (const id of this.agents) {
       if (this.data.agents.has(id)) continue

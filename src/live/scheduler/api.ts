@@ -53,7 +53,8 @@ export class SchedulerApi {
     if (!call.ok) return textReply(400, call.error)
     const callJson = withoutNulls(json)
     if (call.value?.type === 'SUBSCRIBE') return this.subscribe(request, this.scenarioIdFor(call.value, data), callJson)
-    return this.call(request, callJson, data, call.value !== null)
+    const isSimulated = call.value !== null
+    return this.call(request, callJson, data, isSimulated)
   }
 
   /** Closes the streams of connections that ended in the simulated cluster. */

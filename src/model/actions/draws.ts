@@ -1,6 +1,7 @@
 /**
  * Generates random arguments for each kind of scenario action, for the fuzzer (`verification/fuzz`).
  * `random.chance` takes a percentage, `random.whole` draws an integer, and `random.at` is the action's time in ms.
+ * `random.agent()` and `random.framework()` return keys of an action, such as `{ agent: 'agent-1' }`.
  */
 import { LAUNCH_STEPS } from '../launchFailures.ts'
 import type { ActionName } from './actions.ts'
@@ -67,7 +68,7 @@ export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = 
   destroyApp: drawApp,
   resetDelay: drawApp,
   request: onFramework('marathon', (random) => random.pick(REQUESTS)(random.appId())),
-  call: () => null,
+  call: () => null, // Only a real scheduler sends calls.
   cancelDeployment: onFramework('marathon', (random) => ({ app: random.appId(), force: random.chance(50) })),
   submitTasks: onFramework('batch', (random) => ({
     tasks: [{ id: `x${random.at}`, cpus: 0.1, mem: 32, runMs: random.pick([null, 1000]) }],
@@ -79,8 +80,9 @@ export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = 
   killTask: (random, { framework }) => {
     const task = random.task(framework)
     if (!task) return null
-    const option = random.chance(20) ? { scale: true } : random.chance(20) ? { wipe: true } : {}
-    return { framework: task.framework, task: task.task, ...option }
+    const keys = { framework: task.framework, task: task.task }
+    if (random.chance(20)) return { ...keys, scale: true }
+    return random.chance(20) ? { ...keys, wipe: true } : keys
   },
   finishTask: (random) => drawTask(random),
   failTask: (random) => drawTask(random, { exitCode: 1 }),

@@ -1,6 +1,7 @@
 /**
  * The schema of a Process document of BCS (Tencent's Mesos framework). The key `simulate` is our addition: it sets how
  * the commands, the package and the process behave in the simulation. Source: docs/reference/bcs.md#process-documents.
+ * The numbers are limits: `text(kind, maxLength)`, `list(item, maxItems)`, `integer(min, max)`.
  */
 import { type CodedError, coded } from '../errors/coded.ts'
 import {

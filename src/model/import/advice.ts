@@ -50,12 +50,12 @@ export function nearestId(id: string): string {
 }
 
 function adviceForString(value: string, path: string, error: string): Advice | null {
+  // A placeholder is a template's variable that was never filled in.
   const [placeholder] = findJsonDeviations(JSON.stringify(value)).placeholders
   if (placeholder) return advice('placeholder', { name: placeholder.text })
   const isNumeric = value.trim() !== '' && Number.isFinite(Number(value))
-  if (error.startsWith('error.expected.') && !error.endsWith('jsstring')) {
-    if (isNumeric || value === 'true' || value === 'false') return advice('unquote', { value })
-  }
+  const expectsOtherType = error.startsWith('error.expected.') && !error.endsWith('jsstring')
+  if (expectsOtherType && (isNumeric || value === 'true' || value === 'false')) return advice('unquote', { value })
   if (error !== 'error.pattern' && !error.includes('regular expression')) return null
   const validId = nearestId(value)
   // Suggest the corrected value, or a fixed example if the correction does not help.

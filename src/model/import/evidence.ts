@@ -1,6 +1,6 @@
 /**
  * Extracts evidence of why an app does not run from imported Marathon responses (`found`): declined offers and the last
- * failed task. It is stored in the app's document, under keys that Marathon ignores and `explain` reads.
+ * failed task. The evidence goes into the app's document, under keys that Marathon ignores and `explain` reads.
  * The declined offers also tell which agents the cluster has.
  */
 import type { Fields } from '#base/json.ts'
@@ -87,9 +87,10 @@ function reasonsOf(entry: Fields): Fields {
 }
 
 function evidenceIn(found: readonly Recognised[], notes: Notes): EvidenceById {
-  const apps = found.flatMap((one) =>
-    one.kind === 'apps' ? one.apps : one.kind === 'group' ? appsInGroup(one.group) : [],
-  )
+  const apps = found.flatMap((one) => {
+    if (one.kind === 'group') return appsInGroup(one.group)
+    return one.kind === 'apps' ? one.apps : []
+  })
   const evidence = new Map<string, Fields>()
   const add = (app: Fields, keys: Fields): void => {
     const id = canonicalPath(textAt(app, 'id'))

@@ -52,6 +52,7 @@ async function isNeeded({ name, size, bytes }: Input): Promise<boolean> {
   if (DOCUMENT_NAME.test(name) || (VAGUE_NAME.test(name) && size <= MB)) return true
   if (UNNEEDED_NAME.test(name)) return false
   const head = await bytes(0, Math.min(size, SNIFF_BYTES)).catch(() => new Uint8Array())
+  // Dropping zero and non-ASCII bytes removes a byte order mark, and makes UTF-16 readable.
   const ascii = String.fromCharCode(...head.filter((byte) => byte > 0 && byte < 128))
   return /^\s*(?:\[\s*)?\{\s*"/.test(ascii)
 }
@@ -63,7 +64,7 @@ function beginsLikeYaml(text: string): boolean {
   return /^\s*(?:-(?:\s|$)|["']?[\w.$-]+["']? *:(?:\s|$))/.test(first)
 }
 
-/** Recognises a text of any kind; a post can have several documents. This is the one place where an input gets its kind. */
+/** Recognises a text of any kind; a post can have several documents. Every input gets its kind here. */
 async function readText(name: string, text: string): Promise<readonly ReadFile[]> {
   const found = recogniseText(text)
   if (found.kind !== 'unknown' && found.kind !== 'notJson') return [{ name, text, found }]

@@ -66,7 +66,7 @@ export function blankOutDeviations(text: string): string {
   return out + text.slice(at)
 }
 
-/** The same without trailing blanks, for the user to edit further. */
+/** Like `blankOutDeviations`, but without trailing blanks, for the user to edit further. */
 export function repairJson(text: string): string {
   const lines = blankOutDeviations(text).split('\n')
   return lines.map((line) => line.trimEnd()).join('\n')

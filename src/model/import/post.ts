@@ -1,4 +1,4 @@
-/** Finds the documents in a post: a mail, an issue or a chat message, with prose, fences and logs around them. */
+/** Finds importable JSON or YAML documents in a post: a mail, issue or chat message with prose, fences and logs. */
 
 /** Texts with more characters than this are not searched for embedded documents. */
 export const MAX_POST_LENGTH = 1024 * 1024
@@ -66,6 +66,7 @@ function endOfLine(text: string, offset: number): number {
   return end < 0 ? text.length : end
 }
 
+/** Marathon's events may quote an app, but are no documents to import. */
 const isDocument = (json: string): boolean => JSON_KEY.test(json) && !json.includes('"eventType"')
 
 /** Whether a block of a post is an app in YAML, not prose that begins with `word:`. */

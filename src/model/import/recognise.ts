@@ -41,7 +41,7 @@ export function recogniseText(given: string): Recognised {
 
 function notJson(text: string): Recognised {
   if (isRun(text)) return { kind: 'run' }
-  const yaml = yamlOf(text)
+  const yaml = yamlFormatOf(text)
   if (yaml) return { kind: 'foreign', what: yaml }
   if (!/[{[]/.test(text.slice(0, 2000))) return { kind: 'unknown' }
   return { kind: 'notJson', fault: jsonError(text) ?? 'not JSON', near: findJsonDeviations(text) }
@@ -56,7 +56,7 @@ function isRun(text: string): boolean {
 }
 
 /** Recognises YAML of programs whose files people keep together with app documents. */
-function yamlOf(text: string): OtherFormat | null {
+function yamlFormatOf(text: string): OtherFormat | null {
   const top = text.slice(0, 20_000)
   if (/^\s*[{[]/.test(top)) return null
   if (/^apiVersion:/m.test(top) && /^kind:/m.test(top)) return 'kubernetes'
@@ -80,8 +80,8 @@ function recogniseList(value: readonly unknown[]): Recognised {
   if (!items || !first) return { kind: 'unknown' }
   const pods = items.flatMap(extractPod)
   if (pods.length === items.length) return { kind: 'foreign', what: 'pod', pods }
-  const kind = recogniseOtherFormat(first) ?? recogniseAppsOrGroup(first)
-  return kind.kind === 'apps' ? { kind: 'apps', apps: items, single: false } : kind
+  const ofFirst = recogniseOtherFormat(first) ?? recogniseAppsOrGroup(first)
+  return ofFirst.kind === 'apps' ? { kind: 'apps', apps: items, single: false } : ofFirst
 }
 
 /** A saved app can have a `version` too, but it has an `id` as well. A master's answer can have `frameworks` too. */
@@ -108,9 +108,8 @@ function partOf(value: JsonDocument): ClusterPart | null {
   if (Array.isArray(value['slaves'])) {
     if (!Array.isArray(value['frameworks'])) return 'slaves'
     // Only `/state-summary` counts a framework's tasks by state.
-    return value['frameworks'].some((framework) => isPlainObject(framework) && 'TASK_RUNNING' in framework)
-      ? 'summary'
-      : 'state'
+    const hasTaskCounts = value['frameworks'].some((one) => isPlainObject(one) && 'TASK_RUNNING' in one)
+    return hasTaskCounts ? 'summary' : 'state'
   }
   if ('completed_frameworks' in value) return 'frameworks'
   if (isPlainObject(value['marathon_config'])) return 'info'
@@ -139,6 +138,7 @@ function otherFormatOf(value: JsonDocument): OtherFormat | null {
 
 const APP_KEYS = ['id', 'cmd', 'args', 'container', 'cpus', 'mem', 'instances', 'portDefinitions'] as const
 
+/** Tries, in order: the answer of `GET /v2/apps/ID`, that of `GET /v2/apps`, a group, and a bare app. */
 function recogniseAppsOrGroup(value: JsonDocument): Recognised {
   if (isPlainObject(value['app']) && !('id' in value)) return { kind: 'apps', apps: [value['app']], single: false }
   const apps = objectsIn(value['apps'])

@@ -30,8 +30,8 @@ export function appsOfSubmit(submit: Submit): readonly JsonDocument[] {
 
 /** The pods of a group, or of a file of pods, which is recognised as a `foreign` format with `pods`. */
 export function podsOf(found: Recognised): readonly JsonDocument[] {
-  const pods = found.kind === 'group' ? podsInGroup(found.group) : found.kind === 'foreign' ? found.pods : []
-  return pods?.map(withoutStatusFields) ?? []
+  if (found.kind === 'group') return podsInGroup(found.group).map(withoutStatusFields)
+  return found.kind === 'foreign' && found.pods ? found.pods.map(withoutStatusFields) : []
 }
 
 export function submitOf(document: JsonDocument): Submit {
@@ -49,10 +49,7 @@ export function submitsOf(files: readonly RecognisedFile[], notes: Notes): reado
   })
 }
 
-/**
- * Requests for a group. The root group always exists and cannot be submitted, so its members are submitted
- * separately.
- */
+/** Requests for a group. The root group always exists and cannot be submitted, so each member gets a request. */
 export function groupSubmits(group: JsonDocument): readonly Submit[] {
   const id = canonicalPath(textAt(group, 'id') || '/')
   if (id !== '/') return [{ do: 'submitGroup', group }]

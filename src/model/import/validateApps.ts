@@ -60,7 +60,7 @@ export function validateAppsText(given: string, cluster: ClusterView = EMPTY_CLU
   return { found, problems: syntaxErrors(text, found), apps }
 }
 
-/** Marathon's one syntax error, reported at each comment, stray comma and unquoted placeholder, or else at its own offset. */
+/** Reports Marathon's syntax error at each comment, stray comma and unquoted placeholder, or else at its own offset. */
 function syntaxErrors(text: string, found: Extract<Recognised, { kind: 'notJson' }>): readonly AppError[] {
   const parsed = parseJson(text)
   const fault = parsed.ok ? null : parsed.error

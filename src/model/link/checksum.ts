@@ -1,6 +1,6 @@
 /**
- * Checksum of a trace up to a record; a link stores it to detect that its run now replays differently. It covers
- * events, times, components and causes, but not bodies, depth or step, and reads the columns without decoding. Strings
+ * Checksum of a trace up to a record (`ordinal` is its index). A shared URL stores the checksum to detect that the run
+ * now replays differently. It covers events, times, components and causes, but no bodies or hints for display. Strings
  * are hashed by content, so that the checksum does not depend on their index in the string table.
  */
 import { hashText } from '#base/rng.ts'
@@ -81,7 +81,8 @@ export class TraceChecksums {
     hash = mixHash(hash, this.hashString(trace.name[i] as number))
     hash = mixHash(hash, LINK_IS_TEXT.has(type) ? this.hashString(link) : link)
     hash = mixNumber(mixHash(hash, trace.cause[i] as number), trace.due[i] as number)
-    return mixHash(hash, ((trace.flags[i] as number) >> FLAG_WHAT_SHIFT) & FLAG_WHAT)
+    const timerEvent = ((trace.flags[i] as number) >> FLAG_WHAT_SHIFT) & FLAG_WHAT
+    return mixHash(hash, timerEvent)
   }
 
   private hashString(index: number): number {

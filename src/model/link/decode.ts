@@ -59,7 +59,8 @@ function parseDocument(document: Result<unknown, LinkProblem>, base: string | nu
   if (!document.ok) return document
   const read = readScenario(document.value)
   if (read.ok) return ok({ ...read.value, base })
-  const message = `the scenario in this link has ${read.error.length === 1 ? 'a mistake' : `${read.error.length} mistakes`}`
+  const mistakes = read.error.length === 1 ? 'a mistake' : `${read.error.length} mistakes`
+  const message = `the scenario in this link has ${mistakes}`
   return err({ ...linkProblem('scenario', String(read.error.length), message), issues: read.error })
 }
 
@@ -76,8 +77,9 @@ async function scenarioOf({ source, params }: RawLink, inflate: Inflate, builtIn
 /** Applies the parameters `seed` and `x` (a compressed JSON Patch) to the built-in scenario. */
 async function withChanges(document: unknown, params: Params, inflate: Inflate): Promise<Result<unknown, LinkProblem>> {
   const { seed, x } = params
-  const seeded =
-    seed === undefined ? document : { ...(document as object), seed: /^\d{1,10}$/.test(seed) ? Number(seed) : seed }
+  // A malformed seed stays a string, so that the scenario's parser reports it.
+  const seedValue = /^\d{1,10}$/.test(seed ?? '') ? Number(seed) : seed
+  const seeded = seed === undefined ? document : { ...(document as object), seed: seedValue }
   if (x === undefined) return ok(seeded)
   const packed = await unpack(x, 'changes', inflate)
   if (!packed.ok) return packed

@@ -1,4 +1,7 @@
-/** Describes a trace record for a link, and finds it again even if a newer release simulates the run differently. */
+/**
+ * Describes a trace record for a shared link, and finds the record again even if a newer release simulates the run
+ * differently. An ordinal is a record's index. A position that was written by hand has no time (`UNTIMED`).
+ */
 import type { RecordType } from '../trace/records.ts'
 import type { TraceStore } from '../trace/store.ts'
 import { TraceChecksums } from './checksum.ts'
@@ -26,10 +29,7 @@ function isMessage(trace: TraceStore, ordinal: number): boolean {
   return MESSAGES.has(trace.typeOf(ordinal))
 }
 
-/**
- * Whether a message has the same name and time as a record of another type: "exit" is a message and also the name of
- * a state.
- */
+/** Whether a record that is no message shares its name, such as "exit", and its time with a message. */
 function hasNamesake(trace: TraceStore, ordinal: number): boolean {
   if (ordinal < 0 || isMessage(trace, ordinal)) return false
   const name = recordName(trace, ordinal)
@@ -40,10 +40,7 @@ function hasNamesake(trace: TraceStore, ordinal: number): boolean {
   return false
 }
 
-/**
- * Whether the trace is long enough for a final result of `locatePosition`, that is whether its last record is later
- * than the link's moment.
- */
+/** Whether the trace has grown past the position, so that the result of `locatePosition` is final. */
 export function traceReaches(trace: TraceStore, position: LinkPosition): boolean {
   return trace.count > position.ordinal && (trace.at[trace.count - 1] ?? -1) > position.at
 }
@@ -75,10 +72,7 @@ export function locatePosition(trace: TraceStore, position: LinkPosition): Found
   return nearest < 0 ? { ordinal: trace.ordinalAt(at), how: 'lost' } : { ordinal: nearest, how: 'moved' }
 }
 
-/**
- * Nearest record with the name, by time, then type, then ordinal. Without a type in the link, messages are
- * preferred.
- */
+/** Nearest record with the name, by time, then type, then ordinal; or -1. A link without a type prefers messages. */
 function nearestNamed(trace: TraceStore, { ordinal, at, name, type }: LinkPosition): number {
   let best = -1
   let bestDistanceMs = Infinity

@@ -1,4 +1,4 @@
-/** Contents of a link: a scenario, a moment in its run, and the view. */
+/** Contents of a shared link: a scenario, a moment in its run, and the view. An ordinal is a trace record's index. */
 import type { Lesson } from '../lesson/document.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import type { ParseIssue, Scenario } from '../scenario/types.ts'
@@ -31,11 +31,11 @@ export interface LinkView {
   readonly follow?: string
   readonly selection?: string
   readonly hidden?: readonly string[]
-  /** Markers of the user: `37@12104:name`, joined by `~`. */
+  /** Markers of the user: `ORDINAL@MS:name`, joined by `~`. */
   readonly markers?: string
 }
 
-/** The branch that was compared with the link's own. */
+/** Another variant (branch) of the scenario, which is shown in comparison with the link's own. */
 export interface LinkCompared {
   readonly document: ScenarioDocument
   /** Names of the link's own branch and of the compared one; null for the scenario's main branch. */

@@ -17,10 +17,11 @@ const SPACE = 32
 // oxlint-disable-next-line no-control-regex -- colour codes begin with ESC
 const COLOUR = /(?:\u001B|#033|\^\[)\[[\d;]*[mK]/g
 const COLOUR_STARTS = ['\u001B', '#033', '^[']
+
 function truncateMiddle(line: string): string {
-  return line.length > MAX_ENTRY_LENGTH
-    ? `${line.slice(0, MAX_ENTRY_LENGTH - TAIL_LENGTH - 3)} … ${line.slice(-TAIL_LENGTH)}`
-    : line
+  if (line.length <= MAX_ENTRY_LENGTH) return line
+  const tail = ` … ${line.slice(-TAIL_LENGTH)}`
+  return line.slice(0, MAX_ENTRY_LENGTH - tail.length) + tail
 }
 
 /** Undoes what web pages and mail programs do to spaces and quotes. */

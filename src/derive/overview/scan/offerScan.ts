@@ -1,6 +1,6 @@
 /**
- * Sorts offers and their answers into the Overview's chapters. A round is one message with offers, together with the
- * answers. It is shown:
+ * Sorts offers and their answers into the Overview's chapters, each of which tells one cause and its outcome. A round
+ * is one message with offers, together with the answers. A round is shown:
  *
  * 1. in a chapter about the competition, if several frameworks wanted offers (contests.ts);
  * 2. in the current chapter of each app or job (topic) of its framework that needs offers;
@@ -37,7 +37,7 @@ function hasUserMovedOn(scan: Scan, chapter: ChapterLog, ordinal: number): boole
 }
 
 function showInTopicChapter(scan: Scan, topic: Topic, round: OfferRound): void {
-  // A request that is still unanswered must have been accepted, so its chapter becomes `topic.chapter`.
+  // The need for offers shows that the scheduler has accepted any pending request, whose chapter thus becomes current.
   promotePendingChapter(scan, topic, round.sentOrdinal)
   const { chapter } = topic
   if (!chapter) return
@@ -151,6 +151,7 @@ export class OfferScan {
       return scanLaunches(scan, ordinal, round)
     }
     const accept = scan.trace.body(ordinal) as MessageBodies['ACCEPT']
+    // Mesos treats an ACCEPT without operations as a DECLINE.
     if (accept.operations.length === 0) return recordAnswer(round, 'declines', ordinal)
     recordAnswer(round, 'accepts', ordinal)
     scanReservation(scan, ordinal, accept, round)

@@ -33,7 +33,7 @@ export class OfferRound {
   readonly rescinds: number[] = []
   /** The chapter about the frameworks' competition, once an offer of the allocation has seemed usable. */
   contestChapter: ChapterLog | null = null
-  /** Chapters without a workload that show the round. */
+  /** The Overview's chapters that show the round, other than those about a topic. */
   readonly chapters: ChapterLog[] = []
   /** Caches the offer ids in each of `declines`. */
   readonly declinedIds: (readonly string[])[] = []
@@ -74,9 +74,8 @@ export class OfferRound {
   }
 
   hasOpenOffers(ordinal: number): boolean {
-    return (
-      this.count('declines', ordinal) + this.count('accepts', ordinal) + this.count('rescinds', ordinal) < this.size
-    )
+    const answered = this.count('declines', ordinal) + this.count('accepts', ordinal) + this.count('rescinds', ordinal)
+    return answered < this.size
   }
 
   /** The event with which a chapter shows the offers. */
@@ -96,6 +95,7 @@ export function demandAt(scan: Scan, { kind, framework, id, parts, tasks }: Topi
   const scheduler = scan.frameworks.get(framework)
   if (scheduler?.kind === 'marathon')
     return demandOfApp(appAt(scan.trace, framework, id, ordinal)?.point.app, scheduler.flags)
+  // A job needs room for its first task spec that is not fully launched.
   const launchedIds = new Set(tasks.filter((task) => task.acceptOrdinal <= ordinal).map((task) => task.id))
   const nextSpec = parts.find(({ spec }) => !launchedIds.has(lastTaskIdOf(spec)))?.spec
   return nextSpec ? demandOfTask(nextSpec, nextSpec.count ?? 1) : null

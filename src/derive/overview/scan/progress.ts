@@ -30,7 +30,7 @@ import {
 const TICK_MS = 1000
 /** Diagnosing a wait checks every agent. This product of agents and unfinished chapters is still affordable. */
 const DIAGNOSIS_BUDGET = 1000
-/** A chapter's first diagnosis is scheduled shortly before it could be due, when the load at that time is known. */
+/** The age at which a chapter gets its `diagnoseAfterMs`: late, so that `diagnosisSlowdown` sees the current load. */
 const SCHEDULING_AGE_MS = NORMAL_WAIT_MS - 2000
 
 export class ChapterProgress {
@@ -145,7 +145,7 @@ export class ChapterProgress {
     switch (event.kind) {
       case 'action':
         return this.onAction(ordinal)
-      case 'component':
+      case 'component': // an outage or a recovery may affect any topic
         return this.unfinished.forEach((topic) => topics.dueForCheck.add(topic))
       case 'task':
         return this.onTaskChange(event.task, event.step, ordinal)
@@ -185,7 +185,7 @@ export class ChapterProgress {
     if (isOver(topic.chapter) && !this.changedAfterEnd.has(topic)) this.changedAfterEnd.set(topic, ordinal)
   }
 
-  /** The factor by which diagnoses are delayed if there are too many agents and launches; otherwise 1. */
+  /** The factor by which diagnoses are delayed if `DIAGNOSIS_BUDGET` is exceeded; otherwise 1. */
   private diagnosisSlowdown(): number {
     return Math.max(1, (this.scan.scenario.agents.length * this.unfinished.size) / DIAGNOSIS_BUDGET)
   }

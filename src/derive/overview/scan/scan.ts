@@ -111,6 +111,7 @@ export class Scan {
     return end < 0 ? Infinity : end
   }
 
+  /** What has become of the message of the record `sent` by the record `cursor`. */
   deliveryAt(sent: number, cursor = this.trace.count): 'sent' | 'arrived' | 'lost' {
     const end = this.arrivalOrLoss(sent)
     if (end > cursor) return 'sent'

@@ -1,7 +1,8 @@
 /**
  * Keeps the topics of the Overview. A topic is what a series of chapters is about: a Marathon app or pod, a BCS process,
- * a job (the tasks given to a batch scheduler at one time), or all tasks of an outside scheduler. A topic exists from
- * the first request on, and is linked to a workload of the run's history once its scheduler has accepted that request.
+ * a job (the tasks given to a batch scheduler at one time), or all tasks of an outside (not simulated) scheduler. A
+ * topic exists from the first request on. It is linked to a `Workload`, the history's record of the same app or job,
+ * once the scheduler has accepted that request.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
@@ -102,7 +103,7 @@ export class Topics {
     return topic
   }
 
-  /** The first call for a task adds the task to its topic. */
+  /** The first call for a task adds the task to its topic. An imported task has no ACCEPT and counts from record 0. */
   ensureTaskLog(task: Task): TaskLog {
     return getOrAdd(this.taskLogs, task, () => {
       const topic = this.linkWorkload(task.workload, Math.max(task.acceptOrdinal, 0))

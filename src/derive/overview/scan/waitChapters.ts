@@ -72,7 +72,7 @@ export function recordLastingWait(check: Check, chapter: TopicChapter): void {
   else setWait(check, waitChapter, why, facts)
 }
 
-/** An action on the cluster may remove an obstacle before it has lasted. Records it if it is all the chapter has met. */
+/** Records an obstacle early, as an action on the cluster may remove it, unless the chapter has had another cause. */
 export function recordObstacleBeforeAction(check: Check, chapter: TopicChapter): void {
   const { scan, moment } = check
   if (chapter.wait || chapter.failures.length > 0 || chapter.firstOrdinal > moment.ordinal) return

@@ -64,6 +64,7 @@ interface FrameworkSlot {
 
 /** Time at which inactive agents and frameworks of the dump become inactive: all are registered by then. */
 const SETTLED_MS = 4000
+/** Time at which the drains and kills that were under way in the dump are issued again. */
 const DRAIN_AND_KILL_MS = 6000
 
 export function scenarioFromDump(cluster: DumpedCluster, extras: SupplementaryData, notes: Notes): ScenarioDocument {
@@ -98,15 +99,16 @@ export function scenarioFromDump(cluster: DumpedCluster, extras: SupplementaryDa
 }
 
 function assignTasksAndExecutors(owner: FrameworkSlot, agentSlots: ReadonlyMap<string, AgentSlot>, notes: Notes): void {
-  // Not all versions of the master name an executor's type.
-  const ofPods = new Set(owner.framework.tasks.flatMap(({ id, executorId }) => (parsePodTaskId(id) ? executorId : [])))
-  for (const executor of owner.framework.executors) {
-    const isDefault = executor.isDefault || ofPods.has(executor.id)
+  const { tasks, executors, unreachable } = owner.framework
+  // Not all versions of the master name an executor's type, but a pod always has the default executor.
+  const podExecutorIds = new Set(tasks.flatMap(({ id, executorId }) => (parsePodTaskId(id) ? executorId : [])))
+  for (const executor of executors) {
+    const isDefault = executor.isDefault || podExecutorIds.has(executor.id)
     assignExecutor(owner, { ...executor, isDefault }, agentSlots.get(executor.agentId), notes)
   }
-  for (const id of owner.framework.unreachable) notes.add('unreachable', id)
+  for (const id of unreachable) notes.add('unreachable', id)
   const seen = new Set<string>()
-  for (const task of owner.framework.tasks) {
+  for (const task of tasks) {
     const slot = agentSlots.get(task.agentId)
     if (slot && !seen.has(task.id)) assignTask(owner, task, slot, notes)
     else notes.add('taskWithoutAgent', task.id)
@@ -211,11 +213,12 @@ function frameworkDocument(owner: FrameworkSlot, saved: SavedApps | undefined, n
   const { framework, id, role, tasks } = owner
   const { name, roles, active } = framework
   const failoverTimeoutMs = Math.min(MAX_MS, Math.round(framework.failoverTimeoutMs))
+  const singleRole = role === '*' ? {} : { role }
   const common = {
     id,
     frameworkId: framework.id,
     ...(name === id ? {} : { name }),
-    ...(roles.length === 1 ? (role === '*' ? {} : { role }) : { roles }),
+    ...(roles.length === 1 ? singleRole : { roles }),
     capabilities: CAPABILITIES.filter((one) => framework.capabilities.includes(one)),
     // The framework is known only from its tasks, as after a failover, so its scheduler never starts.
     ...(active || tasks.length === 0 ? {} : { startAtMs: NEVER_MS }),

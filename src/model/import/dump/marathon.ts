@@ -40,7 +40,7 @@ function atLeast(amounts: Amounts, minimum: Amounts): Amounts {
   return Object.fromEntries(Object.entries(amounts).map(([name, value]) => [name, Math.max(value, minimum[name] ?? 0)]))
 }
 
-/** Containers and executor are those of the instance with the most running containers. */
+/** Containers and executor are those of the instance with the most running containers. The first gets all ports. */
 function guessedPod(id: string, tasks: readonly HeldTask[], role: string): JsonDocument {
   const instances = new Map<string, HeldTask[]>()
   for (const held of tasks) pushTo(instances, parsePodTaskId(held.task.id)?.instance ?? '', held)
@@ -113,10 +113,8 @@ export function savedOrGuessedApps(
     if (read.ok) apps.push(app)
     else {
       const [error] = appErrorsOf(read.error, app, cluster)
-      notes.add(
-        tasksByApp.has(id) ? 'appRefused' : 'appLeftOut',
-        `${id} (${[error?.path, error?.words].filter(Boolean).join(': ')})`,
-      )
+      const reason = [error?.path, error?.words].filter(Boolean).join(': ')
+      notes.add(tasksByApp.has(id) ? 'appRefused' : 'appLeftOut', `${id} (${reason})`)
     }
   }
   const acceptedIds = new Set(apps.map(({ id }) => canonicalPath(String(id))))
@@ -124,6 +122,7 @@ export function savedOrGuessedApps(
     if (acceptedIds.has(id)) continue
     const podTasks = appTasks.filter(({ task }) => parsePodTaskId(task.id) !== null)
     apps.push(podTasks.length > 0 ? guessedPod(id, podTasks, role) : guessedApp(id, appTasks, role))
+    // If the user has imported no definitions, all are guessed, which needs no warning for each.
     if (saved.size > 0) notes.add('appGuessed', id)
   }
   return apps

@@ -33,8 +33,8 @@ export function parseMasterResponse(answer: Fields): DumpedCluster {
 }
 
 function domainOf(value: unknown): Domain | null {
-  const fault = objectAt(value, 'fault_domain')
-  const [region, zone] = [textAt(objectAt(fault, 'region'), 'name'), textAt(objectAt(fault, 'zone'), 'name')]
+  const domain = objectAt(value, 'fault_domain')
+  const [region, zone] = [textAt(objectAt(domain, 'region'), 'name'), textAt(objectAt(domain, 'zone'), 'name')]
   return region === '' || zone === '' ? null : { region, zone }
 }
 
@@ -65,13 +65,10 @@ function unreservedOf(agent: Fields, reserved: Resources): Resources {
       source === undefined ? resource : { ...resource, source },
     )
   })
-  const rootDiskMilli = scalarMilli(
-    [...withSources, ...reserved].filter(({ source }) => source === undefined),
-    'disk',
-  )
-  return scalarMilli(parseSummaryResources(agent['used_resources']), 'disk') > rootDiskMilli
-    ? parseProtobufResources(all)
-    : withSources
+  const withoutSource = [...withSources, ...reserved].filter(({ source }) => source === undefined)
+  const rootDiskMilli = scalarMilli(withoutSource, 'disk')
+  const usedDiskMilli = scalarMilli(parseSummaryResources(agent['used_resources']), 'disk')
+  return usedDiskMilli > rootDiskMilli ? parseProtobufResources(all) : withSources
 }
 
 /** Total resources, with reservations if the answer lists them; masters before 0.26 only return the sum. */
@@ -168,9 +165,8 @@ function attributeText({ scalar, text, set, ranges }: Fields): string {
   if (isPlainObject(scalar)) return String(scalar['value'])
   if (isPlainObject(text)) return String(text['value'])
   if (isPlainObject(set)) return `{${textsAt(set, 'item').join(', ')}}`
-  return `[${objectsAt(ranges, 'range')
-    .map(({ begin, end }) => `${String(begin)}-${String(end)}`)
-    .join(', ')}]`
+  const rangeTexts = objectsAt(ranges, 'range').map(({ begin, end }) => `${String(begin)}-${String(end)}`)
+  return `[${rangeTexts.join(', ')}]`
 }
 
 function operatorAgent(agent: Fields): DumpedAgent {

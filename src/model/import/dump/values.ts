@@ -47,20 +47,21 @@ export function parseRangeText(text: string): readonly Range[] {
 const NAME = /^[A-Za-z][\w.-]*$/
 const REVOCABLE = '_revocable'
 
-function entryOf(name: string, role: string, value: unknown): Resource | null {
-  const revocable = name.endsWith(REVOCABLE)
-  const plain = revocable ? name.slice(0, -REVOCABLE.length) : name
-  if (!NAME.test(plain)) return null
+/** One entry of the summary form, whose keys mark revocable resources by a suffix: `cpus_revocable`. */
+function summaryEntry(key: string, role: string, value: unknown): Resource | null {
+  const revocable = key.endsWith(REVOCABLE)
+  const name = revocable ? key.slice(0, -REVOCABLE.length) : key
+  if (!NAME.test(name)) return null
   const amount = numberOf(value)
-  if (amount !== null && amount >= 0) return { name: plain, role, revocable, milli: toMilli(amount), ranges: null }
+  if (amount !== null && amount >= 0) return { name, role, revocable, milli: toMilli(amount), ranges: null }
   if (typeof value !== 'string' || !value.startsWith('[')) return null
-  return { name: plain, role, revocable, milli: 0, ranges: parseRangeText(value) }
+  return { name, role, revocable, milli: 0, ranges: parseRangeText(value) }
 }
 
 /** Parses amounts such as `{ "cpus": 4, "ports": "[1-21, 23-5050]" }`. */
 export function parseSummaryResources(value: unknown, role = '*'): Resources {
   if (!isPlainObject(value)) return []
-  return normalise(Object.entries(value).flatMap(([name, amount]) => entryOf(name, role, amount) ?? []))
+  return normalise(Object.entries(value).flatMap(([name, amount]) => summaryEntry(name, role, amount) ?? []))
 }
 
 /** Role of a resource's reservation, and whether it is dynamic. Source: mesos.proto, Resource; both of its formats. */

@@ -1,4 +1,4 @@
-/** Chooses advice for a finding by the wording of its log line. Without a match, only the cause is explained. */
+/** Chooses advice for a finding (a cause of failure found in a log) by the wording of the line that shows it. */
 import { CAUSES, type LogCause } from '../causes.ts'
 import type { Finding } from '../report.ts'
 

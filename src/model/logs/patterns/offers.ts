@@ -1,6 +1,7 @@
 /** Log patterns for Marathon refusing an app or declining offers. A row is [pattern, source file, example line]. */
 import { guessedCause, provenCause, type CausePattern } from './pattern.ts'
 
+/** Each group names a cause and the program that logs it. pattern.ts defines placeholders such as `<APP>`. */
 export const OFFER_PATTERNS: readonly CausePattern[] = [
   ...provenCause('app-refused', 'scheduler', [
     [
