@@ -1,7 +1,4 @@
-/**
- * Converts a program's input to a scenario: apps are placed into a DC/OS cluster, and dumps of a cluster are converted
- * directly.
- */
+/** Opens the argument of `window.mesoscope.load`: a scenario, Marathon apps or pods, or a dump of a real cluster. */
 import '#model/errors/reporting.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
@@ -11,14 +8,14 @@ import { currentBranch } from '../session/session.ts'
 import { scenarioFromFiles } from '#model/import/gather.ts'
 import { recognise, recogniseText } from '#model/import/recognise.ts'
 
-/** Returns any other input unchanged; the scenario parser reports its errors. @internal */
+/** Builds a scenario from apps, pods or a dump. Other input is left for the scenario parser to check. @internal */
 export function documentOf(given: unknown): unknown {
   const found = typeof given === 'string' ? recogniseText(given) : recognise(given)
   const isImported = found.kind === 'apps' || found.kind === 'group' || found.kind === 'cluster' || 'pods' in found
   return isImported ? (scenarioFromFiles([{ name: 'document', found }])?.document ?? given) : given
 }
 
-/** Opens a program's input. It stays out of the address, unless it is a scenario without values that can hold secrets. */
+/** Input that was converted or may hold secrets is marked as imported, which keeps it out of the page's URL. */
 export function openApiInput(opener: Opener, given: unknown): readonly ParseIssue[] {
   const document = documentOf(given)
   const issues = openScenarioInput(opener, document)

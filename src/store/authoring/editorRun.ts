@@ -98,8 +98,7 @@ export function currentMomentAndView(session: Session): Required<Pick<Part, 'mom
   const ordinal = Math.min(session.cursor.ordinal, trace.count - 1)
   const atMs = Math.floor(session.cursor.at)
   const isBetweenRecords = atMs > (trace.at[ordinal] ?? 0) && trace.ordinalAt(atMs) === ordinal
-  return {
-    moment: ordinal < 0 ? { ordinal: -1 } : isBetweenRecords ? { ordinal, atMs } : momentOfRecord(trace, ordinal),
-    view: figure === 'sequence' ? { figure, depth, dialect, follow, hidden, folded } : { figure },
-  }
+  const view = figure === 'sequence' ? { figure, depth, dialect, follow, hidden, folded } : { figure }
+  if (ordinal < 0) return { moment: { ordinal: -1 }, view } // The start of the run.
+  return { moment: isBetweenRecords ? { ordinal, atMs } : momentOfRecord(trace, ordinal), view }
 }

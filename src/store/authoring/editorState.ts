@@ -1,4 +1,4 @@
-/** State of the lesson editor: the draft, its open part, undo and redo. Every change is stored at once. */
+/** State of the lesson editor: the draft, its open part (page), undo and redo. Every change is stored at once. */
 import { getOrAdd } from '#base/collections.ts'
 import type { Lesson, Subject } from '#model/lesson/document.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
@@ -25,8 +25,8 @@ export interface EditorState {
   readonly field: string | null
   /**
    * What the run on the screen is. `scenario`: the lesson's own, so changes to it change the lesson. `afterTask`: it
-   * includes the solutions of earlier tasks. `solution`: changes are recorded for the open part's goal. `detached`: the
-   * editor is switching runs, or a preview plays.
+   * includes the solutions of earlier exercises. `solution`: changes are recorded for the open part's goal. `detached`:
+   * the editor is switching runs, or a preview plays.
    */
   readonly run: 'scenario' | 'afterTask' | 'solution' | 'detached'
   /** What the user clicked while the cursor was not at the open part's moment: the subject of the next new part. */

@@ -7,13 +7,14 @@ import { withStoredEdition, lessonEditorStore } from './editorState.ts'
 import { tryStorage } from '../persistence/failure.ts'
 
 const KEY = 'mesoscope.lesson'
+/** Matches the URL parameters that carry a lesson, which then survives a reload without a snapshot. */
+const LESSON_PARAMETER = /[?&](?:l|title|note|ask|to)=/
 
 function snapshotOf(app: App, page: Window): object | null {
   const { draft, part, saving } = lessonEditorStore(app).getState()
   if (draft) return { draft: storedDraft(withStoredEdition(app, draft)), part, isChanged: saving !== 'new' }
   const playing = lessonForAddressBar(app.panels.getState())
-  const isInAddress =
-    workspaceIdInFragment(page.location.hash) === null && /[?&](?:l|title|note|ask|to)=/.test(page.location.hash)
+  const isInAddress = workspaceIdInFragment(page.location.hash) === null && LESSON_PARAMETER.test(page.location.hash)
   if (!playing || isInAddress) return null
   return { lesson: playing.source, part: playing.part, workspace: app.store.getState().workspace }
 }

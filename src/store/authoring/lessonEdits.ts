@@ -26,7 +26,7 @@ export function withPart(lesson: Lesson, n: number, changes: Changes<Part>): Les
   return { ...lesson, parts: lesson.parts.map((part, k) => (k === n ? withChangedKeys(part, changes) : part)) }
 }
 
-/** A single subject is written as `subject`, which older releases also read. */
+/** Subjects are what a part points at. A single one is written as `subject`, which older releases also read. */
 export function partFieldsFor(subjects: readonly Subject[]): HasSubjects {
   return subjects.length > 1 ? { subject: undefined, subjects } : { subject: subjects[0], subjects: undefined }
 }
@@ -35,13 +35,15 @@ export function partFieldsFor(subjects: readonly Subject[]): HasSubjects {
 function independentParts({ view: first, parts }: Lesson): readonly Part[] {
   let view = first
   let moment: Part['moment'] = { ordinal: -1 } // The start of the run.
-  return parts.map((part) => {
+  const independent: Part[] = []
+  for (const part of parts) {
     view = part.view ? { ...view, ...part.view } : view
     // Only an absolute moment is copied. A relative one (next matching record, delay) would move on a second time.
-    const isFixed = moment !== undefined && ('ordinal' in moment || 'atMs' in moment)
+    const isFixed: boolean = moment !== undefined && ('ordinal' in moment || 'atMs' in moment)
     moment = part.moment ?? (isFixed ? moment : undefined)
-    return withChangedKeys(part, { view, moment })
-  })
+    independent.push(withChangedKeys(part, { view, moment }))
+  }
+  return independent
 }
 
 export function insertParts(lesson: Lesson, n: number, parts: readonly Part[]): Lesson {

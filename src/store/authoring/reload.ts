@@ -1,6 +1,6 @@
 /**
- * Brings the editor, or a lesson that is not in the address, back after a reload. The draft is also written to
- * `sessionStorage` when the page closes, because IndexedDB may not have the last keystrokes yet.
+ * Reopens the lesson editor, or a lesson that is not in the URL, after a reload. `leaving.ts` saved a JSON snapshot,
+ * `{ draft, part, isChanged }` or `{ lesson, part, workspace }`. Its draft may be newer than the one in IndexedDB.
  */
 import { isPlainObject, sameJson } from '#base/json.ts'
 import type { App } from '../app.ts'
@@ -23,7 +23,7 @@ export async function resumeAfterReload(app: App, text: string): Promise<void> {
   }
   const found = await loadDraft(await app.opener.persistence.entries(), draft.id).catch(() => null)
   const stored = found === 'deleted' ? null : found
-  // If the stored edition is one ahead, it is this tab's own last save; if further ahead, another tab wrote it.
+  // `edition` counts saves. One ahead in storage is this tab's own last save; further ahead, another tab's.
   const edition = stored && stored.edition <= draft.edition + 1 ? stored.edition : draft.edition
   await openDraft(app, { ...draft, edition }, part)
   if (snapshot['isChanged'] === true && !sameJson(stored?.lesson, draft.lesson)) saveOpenDraft(app)

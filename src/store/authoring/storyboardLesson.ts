@@ -6,6 +6,7 @@ import { legacyStoryboardFrames } from '../persistence/legacyStoryboards.ts'
 import type { LocalStorage } from '../persistence/versioned.ts'
 import { currentBranch, type SavedFrame, type Session } from '../session/session.ts'
 
+/** `ordinal` and `at`: index and time of the trace record that the frame shows. `z`: the compressed picture. */
 function partOf({ caption, ordinal, at, z, width, height }: SavedFrame): Part {
   return { moment: { ordinal, atMs: Math.floor(at) }, title: caption, picture: { z, width, height } }
 }
@@ -21,7 +22,7 @@ export function storyboardLesson(session: Session, storage: LocalStorage): { id:
   const field = (key: string): string => asText(fieldOf(form, key)) ?? ''
   const [title, note, question, until] = [field('title'), field('note'), field('question'), field('until')]
   if (frames.length === 0 && `${title}${note}${question}`.trim() === '') return null
-  const parts = frames.length > 0 ? frames.map(partOf) : [{ moment: { ordinal: -1 } }]
+  const parts = frames.length > 0 ? frames.map(partOf) : [{ moment: { ordinal: -1 } }] // -1: the start of the run
   if (note.trim() !== '') parts[0] = { ...parts[0], text: note }
   const moment = /^\d{1,9}$/.test(until) ? { moment: { ordinal: Number(until) } } : {}
   if (question.trim() !== '') parts.push({ ...moment, question: { text: question } })

@@ -10,7 +10,7 @@ export interface Command {
   readonly id: string
   readonly name: PlainKey
   readonly group: CommandGroup
-  /** Number of the lane, for commands that exist once per lane. They have keys, but no place in the palette. */
+  /** Number of the lane (diagram column), for commands that exist once per lane. The palette omits these. */
   readonly lane?: number
   /** Chords in the syntax of `keys.ts`; each of them runs the command. */
   readonly keys: readonly string[]
@@ -22,7 +22,7 @@ export interface Command {
 type IdIn<K> = K extends `command.${infer Id}` ? Id : never
 type Behaviour = Pick<Command, 'when' | 'run'> & Partial<Pick<Command, 'keys'>>
 
-/** Commands by their ids. The text `command.ID` is a command's name. */
+/** Commands by their ids. A command's name is the translation with the key `command.<id>`. */
 export function defineCommands(group: CommandGroup, table: { readonly [Id in IdIn<PlainKey>]?: Behaviour }): Command[] {
   const nameOf = (id: string) => `command.${id}` as PlainKey // -- the table's type allows only ids with a text
   return Object.entries(table).map(([id, behaviour]) => ({ id, name: nameOf(id), group, keys: [], ...behaviour }))

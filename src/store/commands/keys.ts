@@ -62,7 +62,7 @@ export function chordText(chord: string, mac: boolean): string {
 
 function singleChordText(chord: string, mac: boolean): string {
   const parts = chord.split('+').filter((part) => part !== '')
-  if (chord.endsWith('+')) parts.push('+')
+  if (chord.endsWith('+')) parts.push('+') // The plus key itself, not a separator.
   return parts
     .map((part) => {
       if (part === 'Mod') return mac ? '⌘' : 'Ctrl'

@@ -48,21 +48,21 @@ function toggleLane(app: App, laneIndex: number): void {
 /** Hides the lanes that exchange no message with a lane, or shows all again. */
 function soloLane(app: App, laneIndex: number): void {
   const session = app.store.getState()
-  const body = diagramModuleIfLoaded()?.rowsOfOpenChapter(session, { hidden: [] })
-  const id = body?.lanes[laneIndex]?.id
-  if (!body || id === undefined) return
-  const hops = body.slice(Math.max(0, body.count - RECENT_ROWS), body.count).flatMap((row) => row.hops)
+  const chapter = diagramModuleIfLoaded()?.rowsOfOpenChapter(session, { hidden: [] })
+  const id = chapter?.lanes[laneIndex]?.id
+  if (!chapter || id === undefined) return
+  const hops = chapter.slice(Math.max(0, chapter.count - RECENT_ROWS), chapter.count).flatMap((row) => row.hops)
   const partners = new Set(hops.flatMap(({ from, to }) => (from === id || to === id ? [from, to] : [])))
-  const others = body.lanes.map((lane) => lane.id).filter((other) => other !== id && !partners.has(other))
+  const others = chapter.lanes.map((lane) => lane.id).filter((other) => other !== id && !partners.has(other))
   app.intents.setView({ hidden: others.join() === session.view.hidden.join() ? [] : others })
 }
 
 /** Selects the newest row of a lane; the diagram scrolls to the selection. */
 function goToLane({ store, intents }: App, laneIndex: number): void {
-  const body = diagramModuleIfLoaded()?.rowsOfOpenChapter(store.getState())
-  const lane = body?.lanes[laneIndex]
-  if (!body || !lane) return
-  const rows = body.slice(Math.max(0, body.count - RECENT_ROWS), body.count)
+  const chapter = diagramModuleIfLoaded()?.rowsOfOpenChapter(store.getState())
+  const lane = chapter?.lanes[laneIndex]
+  if (!chapter || !lane) return
+  const rows = chapter.slice(Math.max(0, chapter.count - RECENT_ROWS), chapter.count)
   const row = rows.findLast(({ hops }) => hops.some(({ from, to }) => from === lane.id || to === lane.id))
   const ordinal = row?.records[0]
   intents.select(

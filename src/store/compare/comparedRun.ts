@@ -17,7 +17,7 @@ export function simulateComparedBranch(app: App, id: string): () => void {
     const session = store.getState()
     const branch = session.branches[id]
     if (!branch || session.current === id) return
-    // Epoch 0: the branch has not been sent to the worker yet.
+    // `epoch` numbers the versions of a branch that the worker was given; 0 means none yet.
     if (branch.epoch === 0) {
       const sent = { ...branch, epoch: writer.nextEpoch() }
       writer.setBranch(id, sent)
@@ -28,7 +28,8 @@ export function simulateComparedBranch(app: App, id: string): () => void {
     if (requested?.epoch === branch.epoch && Math.abs(requested.untilMs - untilMs) < SLACK_MS) return
     requested = { epoch: branch.epoch, untilMs }
     const cursorOrdinal = branch.trace.ordinalAt(session.cursor.at)
-    client.goal(id, untilMs, Math.max(currentBranch(session).trace.count, cursorOrdinal + AHEAD_RECORDS), true)
+    const records = Math.max(currentBranch(session).trace.count, cursorOrdinal + AHEAD_RECORDS)
+    client.goal(id, untilMs, records, /* at lower priority */ true)
   }
   updateGoal()
   return store.subscribe(updateGoal)

@@ -28,9 +28,7 @@ export const comparisonStore = createStore<ComparisonState>(() => ({
   appWithSelection: null,
 }))
 
-/**
- * Default branch to compare with: the parent of the current branch, else its last child, else the last other branch.
- */
+/** The parent of the current branch, else its last child, else the last other branch. */
 export function defaultComparedBranch(session: Session): string | null {
   const { branches, current, branchIds } = session
   const parent = branches[current]?.parent

@@ -19,7 +19,7 @@ export interface LessonRecord {
   /** Number of steps reached. */
   readonly reached: number
   readonly done: boolean
-  /** Workspace of the lesson's newest run; absent in records of older versions. */
+  /** Storage id of the lesson's newest run; absent in records of older versions. */
   readonly run?: string
 }
 
@@ -107,7 +107,7 @@ export function createLearningStore(storage: LocalStorage, reportFailure: (troub
   const store = createStore<Learning>(() => lastMerged)
   const follow = (): void => {
     lastMerged = mergedLearning(lastMerged, store.getState(), read(storage))
-    store.setState(lastMerged, true)
+    store.setState(lastMerged, /* replace */ true)
   }
   store.subscribe((learning) => {
     if (learning === lastMerged) return

@@ -1,4 +1,4 @@
-/** Merges the progress of two tabs, or of a file and a tab. Values that only grow never decrease. */
+/** Merges a learner's progress (lesson steps reached, quiz results) from two browser tabs, or a file and a tab. */
 import type { Learning, LessonRecord } from './learning.ts'
 
 type Lessons = Learning['lessons']

@@ -83,7 +83,7 @@ export async function chooseAnswer(app: App, index: number): Promise<void> {
     return search()
   }
   const stop = await simulateUntil(app, find, answer.moment)
-  if (typeof stop === 'string' || panels.getState().answer !== chosen) return
+  if (stop === 'left' || stop === 'missing' || panels.getState().answer !== chosen) return
   panels.setState({ answer: { ...chosen, stop } })
   playTo(app, stop)
 }

@@ -14,17 +14,19 @@ export function syncLessonWithPlayback(app: App, lesson: Lesson, onPlayBlocked: 
   const { store, intents, panels } = app
   let openTask: { readonly branch: string; readonly part: number } | null = null
   const update = (): void => {
-    const { lesson: open, part: shown, answer, isSeekingPart } = panels.getState()
-    if (open !== lesson || isSeekingPart || answer?.from) return void (openTask = null)
+    const { lesson: openLesson, part: shown, answer, isSeekingPart } = panels.getState()
+    const isTryingQuizAnswer = Boolean(answer?.from)
+    if (openLesson !== lesson || isSeekingPart || isTryingQuizAnswer) return void (openTask = null)
     const { current, cursor, playing, playUntil } = store.getState()
     const { part, places, task, next, strayActions } = currentLessonProgress(app, lesson)
     const wasOpen = openTask?.branch === current && openTask.part === part
     openTask = task === 'open' ? { branch: current, part } : null
     showPart(app, lesson, part)
     const stop = places[part]?.stop
-    // Playing stops at records; a part may stop at a later time.
+    // Playback pauses only at trace records, but a part's stop may lie between two of them.
     if (part !== shown && stop?.ordinal === cursor.ordinal && cursor.at < stop.at) return intents.seek(stop)
-    if (wasOpen && task !== 'open') return void playToNextPart(app)
+    const isTaskJustDone = wasOpen && task !== 'open'
+    if (isTaskJustDone) return void playToNextPart(app)
     // The rest gives plain Play a place to stop. A challenge (`goal`) and the last part play on freely.
     if (!playing || playUntil !== null || lesson.parts[part]?.goal || part === lesson.parts.length - 1) return
     if (next && next.ordinal > cursor.ordinal) return intents.playUntil(next.ordinal)

@@ -23,9 +23,9 @@ async function simulateToPart(
   { part, fromMs }: { readonly part: number; readonly fromMs: number },
   run: RunScenario,
 ): Promise<LessonRun | null> {
-  const times = lesson.parts.slice(0, part + 1).map(({ moment }) => (moment && 'atMs' in moment ? moment.atMs : 0))
+  const fixedMs = lesson.parts.slice(0, part + 1).map(({ moment }) => (moment && 'atMs' in moment ? moment.atMs : 0))
   for (const lookaheadMs of LOOKAHEADS_MS) {
-    const untilMs = Math.max(fromMs, ...times) + lookaheadMs
+    const untilMs = Math.max(fromMs, ...fixedMs) + lookaheadMs
     const trace = await run({ ...document, untilMs })
     const places = trace ? findPartPositions(lesson, trace) : []
     const stop = places[part]?.stop

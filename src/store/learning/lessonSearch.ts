@@ -34,7 +34,7 @@ export async function simulateUntil(
   moment?: Moment,
 ): Promise<SearchResult> {
   const { cursor, current, workspace } = store.getState()
-  const { epoch } = currentBranch(store.getState())
+  const { epoch } = currentBranch(store.getState()) // Changes with each edit of the scenario.
   const { lesson } = panels.getState()
   const isPattern = moment !== undefined && 'type' in moment
   const endMs = isPattern ? Math.max(cursor.at, moment.fromMs ?? 0) + SEARCH_WINDOW_MS : Infinity

@@ -1,4 +1,4 @@
-/** Built-in scenarios by id, for links and menus. All except the first and the playground are loaded on demand. */
+/** Built-in scenarios by id, for links and menus. All except `first-app` and the playground are loaded on demand. */
 import { sameJson } from '#base/json.ts'
 import { translatedText } from '#content/locales/documentText.ts'
 import type { Lang } from '#content/locales/languages.ts'
@@ -8,7 +8,7 @@ import { PLAYGROUND as PLAYGROUND_DOCUMENT } from '#content/scenarios/playground
 import type { Cursor } from '#derive/view.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 
-/** The scenario of the story. */
+/** The scenario of the introductory page. */
 export const FIRST_APP_ID = 'first-app'
 export const PLAYGROUND = 'playground'
 

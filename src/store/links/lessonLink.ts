@@ -51,7 +51,7 @@ export async function playLessonFile(app: App, text: string, name: string): Prom
   if (lesson && beginLesson(app, lesson).length === 0) markImported(app.opener.writer)
 }
 
-/** A link holds a whole lesson, the id of a built-in one, or a briefing, which is converted into a lesson. */
+/** A link holds a whole lesson, the id of a built-in one, or a briefing (the sender's note), made into a lesson. */
 async function lessonIn(app: App, { lesson, briefing, position, scenario }: DecodedLink): Promise<Lesson | null> {
   if (!lesson) return briefing && scenario ? briefingLesson(briefing, position ?? null, scenario.document) : null
   const { source } = lesson

@@ -17,13 +17,13 @@ export async function decodeFragment(fragment: string): Promise<DecodedLink> {
 }
 
 /**
- * The record that a link refers to; null until the run has reached it. A new branch still contains its parent's
- * records: those after `simulatedUntilMs` do not belong to its own run.
+ * The record that a link refers to; null until the run has reached it. A new branch (variant of a run) starts with its
+ * parent's records: those after `simulatedUntilMs` do not belong to its own run.
  */
 export function locateInBranch(
   { trace, halted, simulatedUntilMs }: Pick<Branch, 'trace' | 'halted' | 'simulatedUntilMs'>,
   position: LinkPosition,
 ): FoundMoment | null {
-  const isOwn = Math.max(position.at, trace.at[position.ordinal] ?? 0) <= simulatedUntilMs
-  return halted !== null || (isOwn && traceReaches(trace, position)) ? locatePosition(trace, position) : null
+  const isSimulated = Math.max(position.at, trace.at[position.ordinal] ?? 0) <= simulatedUntilMs
+  return halted !== null || (isSimulated && traceReaches(trace, position)) ? locatePosition(trace, position) : null
 }

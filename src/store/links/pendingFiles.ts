@@ -1,6 +1,4 @@
-/**
- * Keeps files that were dropped or pasted on the landing page until the full simulator has loaded and can open them.
- */
+/** Keeps files that were dropped or pasted on the landing page until the simulator has loaded and can open them. */
 import { type Source, sourcesIn } from './sources.ts'
 
 export interface DroppedData {

@@ -1,4 +1,4 @@
-/** Decides whether the address may contain the open scenario. Described in docs/privacy.md. */
+/** Decides whether the page's URL may contain the open scenario. Described in docs/privacy.md. */
 import { likelySecretsIn } from '#content/scenarios/redaction.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { liveStore } from '../live/live.ts'
@@ -12,11 +12,11 @@ export function documentsOnScreen(session: Session): readonly ScenarioDocument[]
   return [currentBranch(session).document, ...(other ? [other.document] : [])]
 }
 
-/** Whether the scenario must stay out of the address and the browser's history. */
+/** Imported scenarios, live clusters and likely secrets are private; an unchanged built-in scenario never is. */
 export function isPrivate(session: Session): boolean {
-  const isOwn = session.isImported === true || liveStore.getState().shownIn?.workspace === session.workspace
+  const isUserData = session.isImported === true || liveStore.getState().shownIn?.workspace === session.workspace
   const original = builtIn(session.base)
   return documentsOnScreen(session).some(
-    (document) => document !== original && (isOwn || likelySecretsIn(document).length > 0),
+    (document) => document !== original && (isUserData || likelySecretsIn(document).length > 0),
   )
 }

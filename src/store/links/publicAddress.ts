@@ -15,6 +15,7 @@ export function isLocalAddress(address: string): boolean {
 export function parseAddress(text: string): string | null {
   const typed = text.trim()
   if (typed === '' || typed.length > MAX_LENGTH || /\s/.test(typed)) return null
+  // The lookahead keeps `host:8080` from counting as a scheme.
   const hasScheme = /^[a-z][a-z\d+-]*:(?!\d+(?:\/|$))/i.test(typed)
   try {
     const { protocol, origin, pathname } = new URL(hasScheme ? typed : `https://${typed}`)
@@ -34,10 +35,7 @@ export function savePublicAddress(storage: LocalStorage, address: string): void 
   writeVersioned(storage, KEY, VERSION, { address: address.slice(0, MAX_LENGTH) })
 }
 
-/**
- * The address in front of a shared link's fragment. Only a page on localhost uses the public address instead of its
- * own.
- */
+/** The URL before a shared link's fragment. Only a page on localhost uses the public address instead of its own. */
 export function sharedAddress(typed: string, { origin, pathname }: Pick<Location, 'origin' | 'pathname'>): string {
   const own = `${origin}${pathname}`
   return (isLocalAddress(own) ? parseAddress(typed) : null) ?? own

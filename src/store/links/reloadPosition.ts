@@ -1,6 +1,6 @@
 /**
- * Stores the position at which a page closes, for its reload: while a run plays, the address bar and the stored
- * workspace are outdated. Stored in `sessionStorage` and valid only for the same address.
+ * Saves the playback position (a trace record's index and time) in `sessionStorage` when the page closes, so that a
+ * reload continues there. The position in the URL lags behind while a run plays.
  */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import type { LinkPosition } from '#model/link/types.ts'
@@ -25,8 +25,8 @@ export function clearSavedPosition(page: Window): void {
 }
 
 /**
- * Whether the page is a reload of the page with this fragment. The fragment may be rewritten while the browser fetches the
- * page again; the reloaded page then has the older fragment, with the same scenario.
+ * Whether the page is a reload of the page with this fragment. The fragment may be rewritten while the browser fetches
+ * the page again; the reloaded page then has the older fragment, with the same scenario.
  */
 function isReloadOf(page: Window, hash: string): boolean {
   const [navigation] = page.performance.getEntriesByType('navigation')

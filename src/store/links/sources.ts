@@ -7,7 +7,7 @@ import { type Input, isHiddenPath } from '#model/import/input.ts'
 /** An input file with its `Blob`, which can be posted to a worker, unlike the function `bytes`. */
 export type Source = Input & { readonly blob: Blob }
 
-/** Source of a single selected file. */
+/** `isInside`: the file was found in a folder rather than chosen itself. A long path is cut to its end. */
 export function sourceOf(file: File, name = file.name, isInside = false): Source {
   const bytes: Input['bytes'] = async (from, to) => new Uint8Array(await file.slice(from, to).arrayBuffer())
   return { name: name.slice(-120), size: file.size, bytes, isInside, blob: file }
@@ -30,6 +30,7 @@ async function sourcesBelow(entry: FileSystemEntry, folder: string): Promise<rea
   }
   const reader = (entry as FileSystemDirectoryEntry).createReader()
   const inside: FileSystemEntry[] = []
+  // `readEntries` returns the entries in batches, and an empty batch at the end.
   for (;;) {
     const more = await new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject))
     if (more.length === 0) break

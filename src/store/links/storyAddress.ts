@@ -1,4 +1,4 @@
-/** Fragments of the story: `#/story` is the opening, `#/story/7` its seventh step, `#/story/end` the whole run. */
+/** URLs of the story, the introductory tour: `#/story` its opening, `#/story/7` a step, `#/story/end` the whole run. */
 export type StoryAddress =
   | { readonly is: 'opening' | 'end' | 'submit' | 'learn' }
   | { readonly is: 'step'; readonly n: number }

@@ -1,6 +1,6 @@
 /**
- * Addresses that are valid only in this browser. History entries store the id of their workspace; a scenario that is
- * private or too large for a link is addressed by its workspace: `#/kept/ID`.
+ * Reads and writes the id of a workspace: a scenario with the user's changes, stored in this browser. Each history
+ * entry holds that id. A scenario that is private or too large for a link also has it in the URL: `#/kept/ID`.
  */
 import { isPlainObject } from '#base/json.ts'
 

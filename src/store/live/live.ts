@@ -12,7 +12,7 @@ export interface LoggedApiRequest {
 }
 
 export interface LiveClusterState {
-  /** Workspace and branch that show the live cluster; null if another scenario is open. */
+  /** Ids of the scenario and its variant that show the live cluster; null if another scenario is open. */
   readonly shownIn: { readonly workspace: string; readonly branch: string } | null
   /** Whether the cursor stays at the cluster's present. */
   readonly follows: boolean
@@ -20,7 +20,7 @@ export interface LiveClusterState {
   readonly now: number
   readonly speed: number
   readonly paused: boolean
-  /** Whether the session refuses changes because of its size. */
+  /** Whether the server refuses further changes because its run has grown too large. */
   readonly full: boolean
   /** Newest requests, in order of time. */
   readonly talks: readonly LoggedApiRequest[]

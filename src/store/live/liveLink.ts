@@ -38,7 +38,7 @@ export class LiveLink {
   private readonly mirror = new DocumentMirror()
   private isAnnounced = false
   private hasUserInteracted = false
-  /** Two times of `performance.now()`. */
+  /** This time and the next are real ms, from `performance.now()`. */
   private clockReceivedAt = 0
   private nextExtensionAt = 0
   /** The end, in virtual ms, that the last extension gave the document. */

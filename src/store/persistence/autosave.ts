@@ -72,7 +72,8 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
   const onChange = (session: Session, before: Session): void => {
     if (session.branchIds.length === 0) return
     if (session.workspace !== before.workspace) {
-      if (workspaceStore.currentIdOf(before.workspace) === session.workspace) return
+      const hasOnlyIdChanged = workspaceStore.currentIdOf(before.workspace) === session.workspace
+      if (hasOnlyIdChanged) return
       if (before.branchIds.length > 0) void save(before)
       workspaceStore.recordOpenedState(session)
       schedule(0)

@@ -1,4 +1,4 @@
-/** The storage of workspaces in the browser's IndexedDB. */
+/** A key-value store in the browser's IndexedDB, for the user's scenarios and lessons. */
 import { tryStorage } from './failure.ts'
 import type { Puts, KeyValueStorage } from './storage.ts'
 

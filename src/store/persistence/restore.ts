@@ -1,12 +1,11 @@
-/**
- * Opens a stored workspace (a scenario with the user's variants, its branches). Only the current branch is simulated.
- */
+/** Opens a stored workspace: a scenario with the user's variants (branches). Only the current branch is simulated. */
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
 import { createBranch, replaceBranches } from '../session/edits.ts'
 import type { Branch, Cursor } from '../session/session.ts'
 import type { SavedBranch, Workspace } from './workspace.ts'
 
+/** Empty if the document is invalid. `seen` is the index of the furthest trace record that the user has viewed. */
 function restoreBranch(saved: SavedBranch): Branch[] {
   const { id, name, document, cursor, seen = cursor.ordinal } = saved
   const parsed = parseScenario(document)
@@ -29,6 +28,7 @@ export function restoreWorkspace(writer: SessionWriter, workspace: Workspace, at
     base,
     workspace: id,
     isImported,
+    // Undo or redo can bring closed branches back.
     branchSteps: closed.flatMap((step) =>
       restoreBranch(step.branch).map((branch) => ({ ...step, does: 'reopen', branch })),
     ),

@@ -1,4 +1,4 @@
-/** Settings of the page. Stored in `localStorage`, because they are needed before the first paint, and never in a link. */
+/** The user's settings. They are in `localStorage` because the first paint needs them. */
 import { asObject, isPlainObject } from '#base/json.ts'
 import { type Lang, LANGS } from '#content/locales/languages.ts'
 import { type Dialect, DIALECTS } from '#derive/view.ts'
@@ -14,12 +14,13 @@ export interface Settings {
   readonly shortcuts: boolean
   /** Remapped keys by command id; an empty list removes the command's keys. */
   readonly keys: Readonly<Record<string, readonly string[]>>
+  /** How messages are named: as in the DC/OS figure, the driver API or the HTTP API. */
   readonly dialect: Dialect
   /** Whether animations are off; null: as in the system's settings. */
   readonly reducedMotion: boolean | null
   /** Set by earlier releases only; it marks a returning user (`ui/shell/early.js`). */
   readonly invited: boolean
-  /** Panels of the lab that the user opened or closed. */
+  /** Side panels that the user opened or closed. */
   readonly panels: PanelChoices
 }
 

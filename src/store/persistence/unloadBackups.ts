@@ -39,6 +39,7 @@ export class UnloadBackups {
       const workspace = parseWorkspace(backup, String(backup['id']))
       if (workspace) {
         await database.change([`workspace/${workspace.id}`], ([stored]) => {
+          // `edition` counts the saved changes of a workspace.
           const isUnchanged = stored === undefined || editionOf(stored) === workspace.edition
           const isChangedBySameTab = asObject(stored)?.['tab'] === backup['tab']
           const identity =

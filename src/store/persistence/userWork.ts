@@ -6,7 +6,7 @@ import { builtIn } from '../links/builtIn.ts'
 import { sameDocument } from '../links/opening.ts'
 import { currentBranch, type Branch, type Session } from '../session/session.ts'
 
-/** The parts of the whole workspace, followed by the id and the parts of each branch. */
+/** A snapshot: the session's own editable values, followed by those of each branch (variant of the scenario). */
 export type UserWork = readonly unknown[]
 
 function editableValues({ id, document, name, isNamed, markers, frames, undo, redo }: Branch): readonly unknown[] {

@@ -1,6 +1,6 @@
 /**
- * Small entries in `localStorage`, each with a version. Entries of a newer version stay unchanged, and this version
- * uses a separate key; unreadable entries are backed up before they are overwritten.
+ * JSON entries in `localStorage`, each with a format version. If a newer release wrote an entry, it is left alone and
+ * `KEY.vN` is used instead. Unreadable entries are backed up before they are overwritten.
  */
 import { hashText } from '#base/rng.ts'
 import { asObject, parseOrUndefined } from '#base/json.ts'

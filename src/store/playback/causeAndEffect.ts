@@ -1,7 +1,4 @@
-/**
- * Walks the trace's `cause` links for the commands that select a message's cause or effect. An ordinal is a record's
- * index.
- */
+/** Finds a message's cause or effect by following the trace's `cause` links. An ordinal is a record's index. */
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 

@@ -6,8 +6,8 @@ import type { TraceStore } from '#model/trace/store.ts'
 
 export class LaunchSteps {
   private nextRecord = 0
-  /** Ordinals of `sent` records that carry a step, ascending. */
-  private readonly sent = new IntColumn(64)
+  /** Ordinals (trace indexes) of `sent` records that carry a step, ascending. */
+  private readonly sent = new IntColumn(/* initial capacity */ 64)
   /** Ordinal of the first `delivered` record of each step. */
   private readonly firstArrivals = new Map<number, number>()
   private readonly trace: TraceStore
@@ -19,7 +19,7 @@ export class LaunchSteps {
   grow(): void {
     const { trace, firstArrivals } = this
     for (let i = this.nextRecord; i < trace.count; i += 1) {
-      const step = trace.stepOf(i)
+      const step = trace.stepOf(i) // 1 to 12, or 0 if the record is not a launch step.
       if (step > 0 && trace.type[i] === RECORD.sent) this.sent.push(i)
       if (step > 0 && trace.type[i] === RECORD.delivered && !firstArrivals.has(step)) firstArrivals.set(step, i)
     }

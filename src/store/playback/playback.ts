@@ -85,6 +85,7 @@ export class Playback {
     const { playUntil, playing, view } = this.host.store.getState()
     const isOnTheWay = playing && playUntil !== null
     const target = isOnTheWay ? playUntil : (this.findLaunchStep(1)?.ordinal ?? null)
+    // The Overview, the least detailed diagram, always moves by its own rows.
     if (target === null || view.figure === 'overview') this.step(1)
     else if (reducedMotion || isOnTheWay) this.jumpToRecord(target)
     else this.host.intents.playUntil(target)

@@ -1,9 +1,9 @@
-/** Results of the search, for the diagram. */
+/** Results of the text search in a run's messages, which the sequence diagram highlights. */
 import { createStore } from 'zustand/vanilla'
 
-/** Matches of the running or finished search. Both lists grow in place. */
+/** Matches of the running or finished search. `matches` and `hits` grow in place. */
 export interface SearchMatches {
-  /** Ordinals of `sent` records, ascending. */
+  /** Trace indexes of the matching messages, ascending. `hits` has the same indexes, for fast lookup. */
   readonly matches: readonly number[]
   readonly hits: ReadonlySet<number>
   /** Share (0..1) of the run's messages that were searched. */
@@ -21,5 +21,5 @@ const NOTHING: SearchResults = { text: '', matches: [], hits: new Set(), part: 1
 export const searchResultsStore = createStore<SearchResults>(() => NOTHING)
 
 export function clearSearchResults(): void {
-  if (searchResultsStore.getState() !== NOTHING) searchResultsStore.setState(NOTHING, true)
+  if (searchResultsStore.getState() !== NOTHING) searchResultsStore.setState(NOTHING, /* replace */ true)
 }

@@ -13,10 +13,7 @@ export async function copyText(text: string): Promise<boolean> {
   }
 }
 
-/**
- * Puts the field into the open dialog, if there is one: elements outside a modal dialog are inert and cannot be
- * selected.
- */
+/** Puts the field into the open dialog, if any: elements outside a modal dialog are inert and cannot be selected. */
 function copyViaTextarea(text: string): boolean {
   const focused = document.activeElement
   const field = document.createElement('textarea')

@@ -7,7 +7,7 @@ import { sentRecordOrSelf } from '../playback/causeAndEffect.ts'
 export interface Delivery {
   /** Index (ordinal) of its `sent` record in the trace. */
   readonly sent: number
-  /** `SENDER#n` */
+  /** Id of the message: its sender and a sequence number, `SENDER#n`. */
   readonly message: string
   readonly sentAt: number
   /** Virtual ms of the past or future arrival; null if the message is lost. */

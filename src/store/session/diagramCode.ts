@@ -1,4 +1,4 @@
-/** Lazy access to `shownDiagram.ts`, which is too large for the lab's entry chunk and loads with the diagram. */
+/** Lazy access to `shownDiagram.ts`, which is too large for the page's entry chunk and loads with the diagram. */
 import type * as shownDiagram from './shownDiagram.ts'
 
 export type DiagramModule = typeof shownDiagram
@@ -9,7 +9,7 @@ export function setDiagramCode(code: DiagramModule): void {
   loaded = code
 }
 
-/** Null until it is loaded. */
+/** Null until the module is loaded. */
 export function diagramModuleIfLoaded(): DiagramModule | null {
   return loaded
 }

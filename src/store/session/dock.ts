@@ -1,6 +1,4 @@
-/**
- * Which tab the dock beside the diagram shows: the messages as a table (transcript), a state chart (machine), or none.
- */
+/** The open tab of the panel beside the diagram: a table of messages (`transcript`) or a state chart (`machine`). */
 import { createStore } from 'zustand/vanilla'
 
 export const DOCK_TABS = ['transcript', 'machine'] as const

@@ -10,7 +10,7 @@ import { currentBranch } from './session.ts'
 export interface LabHandover {
   /** Absent: the run that the lab opens by default. */
   readonly document?: ScenarioDocument
-  /** Ordinal of a record, if the run is the story's own. */
+  /** Index of the trace record to show, if the run is the story's own. */
   readonly record?: number
   /** Virtual ms of an action in `document`, which is played to its outcome. */
   readonly actionAtMs?: number
@@ -35,19 +35,19 @@ async function goTo({ opener, playback }: App, atMs: number): Promise<void> {
   if (writer.session.current === id) playback.jumpToRecord(currentBranch(writer.session).trace.ordinalAt(atMs))
 }
 
-export async function applyHandover(app: App, arrival: LabHandover): Promise<void> {
-  const { document, record, actionAtMs, opensForm, dialog, command } = arrival
+export async function applyHandover(app: App, handover: LabHandover): Promise<void> {
+  const { document, record, actionAtMs, opensForm, dialog, command } = handover
   if (document) openScenarioInput(app.opener, document)
   if (record !== undefined) await app.page.goto(record)
   if (actionAtMs !== undefined) {
     await goTo(app, actionAtMs - 1)
     playToOutcome(app, { atMs: actionAtMs })
   }
-  if (arrival.lesson) {
-    const [lesson, { beginLesson }] = await Promise.all([arrival.lesson(), import('../learning/lessonOpening.ts')])
+  if (handover.lesson) {
+    const [lesson, { beginLesson }] = await Promise.all([handover.lesson(), import('../learning/lessonOpening.ts')])
     beginLesson(app, lesson)
   }
-  // A wide window has the form in view.
+  // A wide window already shows the form for a new app; a narrow one needs a dialog.
   if (opensForm && matchMedia('(min-width: 1101px)').matches) app.panels.setState({ focusesForm: true })
   else if (opensForm) openDialog(app.panels, 'newApp')
   if (dialog) openDialog(app.panels, dialog.name, dialog.about)

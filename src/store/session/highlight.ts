@@ -4,6 +4,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { SessionStore } from './session.ts'
 
 export interface Highlight {
+  /** A framework, or one of its apps. */
   readonly owner: Owner | null
   /** Id of a task of `owner`. */
   readonly task: string | null

@@ -89,7 +89,7 @@ export function makeIntents(writer: SessionWriter) {
     switchBranch: (id: string) => switchBranch(writer, id),
     renameBranch: (id: string, name: string) => writer.setBranch(id, { name, isNamed: true, made: undefined }),
     translateBranches: translateBranches.bind(null, writer),
-    closeBranch: (id: string) => closeBranch(writer, id, 'undo'),
+    closeBranch: (id: string) => closeBranch(writer, id, /* reopened by */ 'undo'),
     setMarkers: (markers: readonly Marker[]) => writer.setBranch(writer.session.current, { markers }),
     setDraft: setDraft.bind(null, writer),
 

@@ -5,9 +5,9 @@ import { openDockTab } from './dock.ts'
 export interface MachineChoice {
   /** Null while the chart follows the selection. */
   readonly id: string | null
-  /** The `state` record that the user clicked. The chart stays at this record until the cursor moves. */
+  /** Trace index of the transition that the user clicked. The chart stays there until the cursor moves. */
   readonly pinned: number | null
-  /** The `state` record that the open chart shows as its last step. The diagram highlights its mark. */
+  /** Trace index of the last transition that the open chart shows. The diagram highlights it. */
   readonly transition: number | null
 }
 

@@ -30,9 +30,7 @@ function playbackStart(parent: Branch, cursor: Cursor, divergesAtMs: number, wor
   return divergesAtMs === 0 ? cursorAtTime(0) : { ordinal: parent.trace.ordinalAt(lastSharedMs), at: lastSharedMs }
 }
 
-/**
- * Opens the document as a child of the current branch. An invalid document changes nothing; its issues are returned.
- */
+/** Opens the document as a child of the current branch. An invalid one changes nothing; its issues are returned. */
 export function openBranch(app: App, document: ScenarioDocument, name: BranchName, moment: BranchPosition) {
   const { writer } = app.opener
   const { session } = writer

@@ -118,7 +118,7 @@ export function executorsAt(trace: TraceStore, ordinal: number): readonly string
     const machineId = trace.fromAt(i)
     if (!machineId.startsWith('executor:')) continue
     const id = machineId.slice('executor:'.length)
-    if (agentOf(machineId) === null) continue
+    if (agentOf(machineId) === null) continue // The id lacks `@AGENT`.
     // An empty new state means that the executor has exited.
     if (trace.toAt(i) === '') alive.delete(id)
     else alive.add(id)

@@ -24,10 +24,10 @@ export function startAgain(app: App): void {
   const isEdited = opened !== document
   intents.setPlaying(false)
   intents.select(null)
-  if (isEdited && !isLive(session)) intents.edit(opened, name, id)
+  if (isEdited && !isLive(session)) intents.edit(opened, name, /* inPlaceId */ id)
   const { at } = initialCursorOf(session.base)
   const ordinal = at === 0 ? -1 : currentBranch(store.getState()).trace.ordinalAt(at)
   intents.seek({ ordinal, at })
-  // The next action changes this branch instead of making another one.
+  // Mark later trace records as unseen, so that the next action edits this run instead of forking a branch.
   if (isEdited) opener.writer.setBranch(id, { seen: ordinal })
 }

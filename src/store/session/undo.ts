@@ -54,7 +54,7 @@ function reopen(writer: SessionWriter, step: BranchStep): void {
   if (step.to === 'undo') pushBranchStep(writer, 'redo', { does: 'close', branch, index: step.index })
 }
 
-/** Whether a step comes before the branch's own edits. `step.edits` has each branch's undo depth at the time of the step. */
+/** Whether a step comes before the branch's own edits. `step.edits` has each branch's undo depth at that step. */
 function isStepDue(step: BranchStep, { id, undo, redo }: Branch): boolean {
   const depthAtStep = step.edits[id]
   const didBranchExist = depthAtStep !== undefined

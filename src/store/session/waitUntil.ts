@@ -4,12 +4,12 @@ import { isLive } from '../live/live.ts'
 import type { BranchName } from './branchName.ts'
 import { currentBranch } from './session.ts'
 
-/** Virtual ms that an extended run continues after the moment. */
+/** Virtual ms that an extended run continues after the target time. */
 const AFTER_MS = 30_000
 
 /**
  * Extends a run that ends before `toMs`. If the scenario has actions between the two times, they would change the
- * result: then a branch with this `name` is made, without the actions after `fromMs`.
+ * result: then a branch (a copy of the run) with this `name` is made, without the actions after `fromMs`.
  */
 export function waitUntil(
   { store, intents }: Pick<App, 'store' | 'intents'>,
@@ -31,7 +31,7 @@ export function waitUntil(
       ...(hasActionsBetween && { actions: actions.filter(({ atMs = 0 }) => atMs <= fromMs) }),
       untilMs: Math.max(untilMs ?? lastActionMs + AFTER_MS, toMs + AFTER_MS),
     }
-    intents.edit(changed, name, store.getState().current)
+    intents.edit(changed, name, /* inPlaceId */ store.getState().current)
   }
   // Until the worker has come that far, the cursor stays at its record.
   const { trace, simulatedUntilMs } = currentBranch(store.getState())

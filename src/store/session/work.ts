@@ -10,10 +10,7 @@ const FRAMEWORK_KIND_BY_WORK = [
   ['job', 'batch'],
 ] as const
 
-/**
- * The kinds of work that the scenario's frameworks accept, the main kind first. Without any, a job adds its own
- * framework.
- */
+/** What the frameworks accept, the main kind first. The fallback is a job, which brings its own framework. */
 export function submittableKinds({ frameworks }: Scenario): readonly [SubmittableKind, ...SubmittableKind[]] {
   const accepted = FRAMEWORK_KIND_BY_WORK.filter(([, kind]) => frameworks.some((framework) => framework.kind === kind))
   const [main = 'job', ...others] = accepted.map(([work]) => work)

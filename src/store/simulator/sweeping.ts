@@ -34,7 +34,7 @@ export interface SweepFindings {
   readonly hitGroups: readonly HitGroup[]
 }
 
-/** Seeds in one question: few enough that every worker gets several questions and stopping wastes little work. */
+/** Seeds in one request: few enough that every worker gets several requests and stopping wastes little work. */
 function batchSize(total: number, workers: number): number {
   const [maxSize, batchesPerWorker] = [16, 8]
   return Math.max(1, Math.min(maxSize, MAX_SEEDS_ASKED, Math.floor(total / (workers * batchesPerWorker))))
@@ -56,7 +56,7 @@ function withAnswer(found: SweepFindings, { tried, impossible, hits }: TrialsAns
   }
 }
 
-/** Runs all seeds, with `workers` questions at a time. After each, checks `stopped` and calls `onProgress`. */
+/** Runs all seeds, with `workers` requests at a time. After each, checks `stopped` and calls `onProgress`. */
 export async function sweep(
   { document, find, vary, from, to }: Sweep,
   pool: WorkerPool,

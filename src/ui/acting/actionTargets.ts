@@ -60,6 +60,7 @@ const processes = appFinder(({ id, wanted }) => (wanted > 0 ? { process: id } : 
 const findTasks: TargetFinder = ({ tasks, scenario, down }, name) =>
   tasks
     .filter(({ framework }) => isActionSupportedBy(name, frameworkKindById(scenario, framework)))
+    // A kill is sent by the scheduler, which must be up. The other actions affect the running task itself.
     .filter(({ framework, state }) => (name === 'killTask' ? !down.has(framework) : state === 'TASK_RUNNING'))
     .map(({ task, framework }) => ({ framework: baseComponentOf(framework), task }))
 
@@ -112,7 +113,7 @@ function rolesOf({ scenario }: ActionContext): readonly string[] {
   return [...new Set(paths.flatMap((path) => path.map((_, depth) => path.slice(0, depth + 1).join('/'))))]
 }
 
-/** Some finders also propose values for the action's form, such as one more instance. `defaultFinder` covers the rest. */
+/** Some finders also propose form values, such as one more instance. `defaultFinder` covers the rest. */
 const FINDERS: Readonly<Partial<Record<ActionName, TargetFinder>>> = {
   updateApp: appFinder((app) =>
     isPod(app) ? null : { app: { id: app.id, instances: app.wanted + 1 }, ...forceIfDeploying(app) },

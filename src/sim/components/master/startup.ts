@@ -23,7 +23,10 @@ function sessionLeft({ data, scenario, now }: MasterApi): number {
   return detector === 'standalone' || diedAt === null ? 0 : Math.max(0, diedAt + zkSessionTimeoutMs - now)
 }
 
-/** The first action. While the last leader's session lasts, `outranked` leads to `contend`, and `elected` back here. */
+/**
+ * The first action of the master's state machine. If the last leader's session still exists, the event `outranked`
+ * makes the machine run `contend`, which waits for the expiry; the event `elected` then runs this action again.
+ */
 export function readRegistry(api: MasterApi): void {
   // The simulated disk stands in for ZooKeeper: it carries the last leader's session over a restart.
   api.disk['session'] ??= api.data.session

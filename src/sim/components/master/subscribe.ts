@@ -60,6 +60,7 @@ function subscribeNew(api: MasterApi, event: Subscribe, v1: boolean): void {
 export function addFrameworkRecord(api: MasterApi, id: string, info: FrameworkInfo): FrameworkRecord {
   const { data } = api
   const machineId = `master/framework:${info.name}`
+  // A completed framework of the same name gives up its machine id.
   if (api.stateOf(machineId) === 'completed') api.removeMachine(machineId)
   const key = unusedMachineKey(api, 'framework', info.name, idSuffix(id))
   const framework = new FrameworkRecord(key, id, info, api.now)
@@ -125,7 +126,7 @@ export function principalError({ data }: MasterApi, { id = '', principal }: Fram
   return before && before.info.principal !== principal ? "Changing framework's principal is not allowed." : null
 }
 
-/** The message about the expression itself is ours; Mesos quotes RE2. Source: offer_constraints_filter.cpp, create. */
+/** Finds an invalid regex. `pattern.error` stands in for RE2's message. Source: offer_constraints_filter.cpp. */
 function constraintError(given: OfferConstraints): string | null {
   for (const [role, groups] of Object.entries(given))
     for (const { predicate, value = '' } of groups.flat()) {

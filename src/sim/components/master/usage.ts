@@ -19,7 +19,7 @@ export function addUsedResources(api: MasterApi, agent: AgentRecord, frameworkId
 
 type Holder = Pick<TaskRecord, 'role' | 'resources'>
 
-/** Frees the resources of a task or an executor. The allocator has dropped a removed agent as a whole. */
+/** Frees the resources of a task or an executor. The allocator is not told if the agent was removed already. */
 export function releaseResources(api: MasterApi, agent: AgentRecord, frameworkId: string, { role, resources }: Holder) {
   const left = subtractResources(agent.used.get(frameworkId) ?? NO_RESOURCES, resources)
   if (left.length === 0) agent.used.delete(frameworkId)
@@ -70,6 +70,7 @@ function agentPoint(api: MasterApi, agent: AgentRecord): AgentPoint {
   return { total: resourceText(agent.total), used: byName(api, agent.used), offered: byName(api, offers) }
 }
 
+/** The numeric id of the agent's series, cached in `agent.series` (negative until first used). */
 function seriesOf(api: MasterApi, agent: AgentRecord): number {
   if (agent.series < 0) agent.series = api.intern(agentSeries(agent.name))
   return agent.series

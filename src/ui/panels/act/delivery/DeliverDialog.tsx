@@ -20,7 +20,7 @@ function messageNameOf(app: App, words: Words, sent: number): string {
   const { trace, scenario } = currentBranch(app.store.getState())
   const record = recordAt(trace, sent)
   if (record.type !== 'sent') return ''
-  const message = messageText(words, runIndex(trace, scenario).messageTypeOf(sent), 'figure')
+  const message = messageText(words, runIndex(trace, scenario).messageTypeOf(sent), /* naming dialect */ 'figure')
   const [from, to] = [componentName(words, record.from), componentName(words, record.to)]
   return words.t('message.name', { message, from, to })
 }
@@ -44,8 +44,8 @@ function changeArrivalTime(app: App, words: Words, delivery: Delivery, deliverMs
 
 /** Converts typed seconds to whole virtual ms; null if the text is not a time. */
 function parseSeconds(text: string): number | null {
-  const plain = text.trim().replace(',', '.')
-  return /^\d{1,9}(\.\d{1,3})?$/.test(plain) ? Math.round(Number(plain) * 1000) : null
+  const decimal = text.trim().replace(',', '.')
+  return /^\d{1,9}(\.\d{1,3})?$/.test(decimal) ? Math.round(Number(decimal) * 1000) : null
 }
 
 function ArrivalForm({ delivery, arrivesAt }: { readonly delivery: Delivery; readonly arrivesAt: number }): ReactNode {
@@ -96,7 +96,7 @@ function ArrivalForm({ delivery, arrivesAt }: { readonly delivery: Delivery; rea
   )
 }
 
-/** `about`: the ordinal of a record of the message. */
+/** `about`: the index of one of the message's trace records, as text. */
 export function DeliverDialog({ about }: { readonly about: string | null }): ReactNode {
   const { store } = useApp()
   const { t } = useWords(DELIVERY_TEXTS)

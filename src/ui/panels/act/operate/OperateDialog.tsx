@@ -1,4 +1,4 @@
-/** Dialog for the actions of the scenario format with all their keys, such as reservations, further agents or tasks. */
+/** Dialog that performs any action (reserve resources, add an agent, kill a task), with a field for each parameter. */
 import { translatedError } from '#content/locales/errorText.ts'
 import { OPERATE_TEXTS } from '#content/locales/features/operate.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -29,7 +29,6 @@ type InputProps = { readonly field: ActionFormField; readonly text: string; read
 function Input({ field, text, onText }: InputProps): ReactNode {
   const { key, type, isRequired, choices } = field
   const words = useWords(OPERATE_TEXTS)
-
   const label = fieldName(words, key)
   const common = { label: isRequired ? label : words.t('optional', { key: label }), value: text, onChange: onText }
   if (type === 'boolean')
@@ -46,6 +45,7 @@ function Input({ field, text, onText }: InputProps): ReactNode {
 function Errors({ issues }: { readonly issues: readonly ParseIssue[] }): ReactNode {
   const words = useWords(OPERATE_TEXTS)
   const errors = issues.map(({ path, message, cause }) => {
+    // `/actions/3/app/cpus` is an error in the field `app`, at its property `cpus`.
     const [key = '', ...inside] = path.replace(/^\/actions\/\d+\/?/, '').split('/')
     const field = [key === '' ? words.t('what') : fieldName(words, key), ...inside].join(' › ')
     return words.t('invalid', { field, why: translatedError(words, { message, cause }) })

@@ -89,7 +89,7 @@ export function buildActionForm(
   cluster: ActionContext,
   entered: FormTexts = {},
 ) {
-  const defaultAction = newAction(document, name, 0)
+  const defaultAction = newAction(document, name, /* atMs */ 0)
   const targets = validActionTargets(name, cluster)
   const target = selectTarget(targets, entered)
   if (!defaultAction || !target) return null

@@ -1,4 +1,4 @@
-/** The short form for a new app: four fields, a forecast, and examples that are submitted with one click. */
+/** The short form for a new app: four fields, a forecast of whether it fits, and one-click examples. */
 import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
 import { type FormEvent, type MouseEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
@@ -18,11 +18,11 @@ function ForecastOrError({ form: { error, forecast, framework }, id }: { form: N
   const words = useWords(NEW_APP_TEXTS)
   const text = (): string => {
     if (error || !forecast) return error?.text ?? ''
-    // `fit`: how many instances fit. `keepers`: frameworks that may hold on to the offers that the app needs.
-    const { fit, wanted, cause, hoarders: keepers } = forecast
+    // `fit`: how many instances fit. `hoarders`: frameworks that may hold on to the offers that the app needs.
+    const { fit, wanted, cause, hoarders } = forecast
     if (wanted === 0) return words.t('nothing')
-    if (fit >= wanted && keepers.length > 0)
-      return words.t('fitsUnless', { name: words.list(keepers.map(frameworkName)) })
+    if (fit >= wanted && hoarders.length > 0)
+      return words.t('fitsUnless', { name: words.list(hoarders.map(frameworkName)) })
     if (fit >= wanted) return wanted === 2 ? words.t('fitsBoth') : words.t('fits', { count: wanted })
     return cause
       ? words.t('waits', { why: whyText(words, cause.why, cause.facts, framework) })

@@ -21,13 +21,13 @@ import type { AppDraft } from './useAppDraft.ts'
 
 const MAX_SHOWN = 12
 
-function Line({ problem: { line, path, words, advice } }: { readonly problem: AppError }): ReactNode {
+function Line({ problem: { line, path, words: message, advice } }: { readonly problem: AppError }): ReactNode {
   const say = useWords(IMPORT_TEXTS).t
   const sayUntyped = say as (key: string, params: object) => string
   return (
     <>
       {say('mend.line', { line })}: {path === '' ? '' : `${path}: `}
-      {words}
+      {message}
       {advice ? <strong> {sayUntyped(`advice.${advice.key}`, advice.params)}</strong> : null}
     </>
   )
@@ -36,7 +36,6 @@ function Line({ problem: { line, path, words, advice } }: { readonly problem: Ap
 /** Input fields for the placeholders of a template. */
 function Placeholders({ text, setText }: { text: string; setText: (text: string) => void }): ReactNode {
   const { t } = useWords(IMPORT_TEXTS)
-
   const names = placeholderNames(findJsonDeviations(text))
   const [values, setValues] = useState<Readonly<Record<string, string>>>({})
   const given = Object.fromEntries(names.flatMap((name) => (values[name] ? [[name, values[name]]] : [])))
@@ -72,7 +71,7 @@ export function Corrections({ draft, listsErrors }: { draft: AppDraft; listsErro
   const applySettings = (): void => {
     if (setting === null) return
     const document = withMarathonSettings(currentBranch(store.getState()).document, framework, setting)
-    intents.editFrom(document, 0, branchNameFromFeatureText(words, IMPORT_TEXTS, 'mend.settings'))
+    intents.editFrom(document, /* atMs */ 0, branchNameFromFeatureText(words, IMPORT_TEXTS, 'mend.settings'))
   }
   const listed = problems.slice(0, MAX_SHOWN).map((problem, k) => <Line key={k} problem={problem} />)
   return (

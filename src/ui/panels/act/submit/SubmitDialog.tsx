@@ -29,6 +29,7 @@ import styles from './submit.module.css'
 function Verdict({ draft: { response, isAccepted: good } }: { readonly draft: AppDraft }): ReactNode {
   const words = useWords(SUBMIT_TEXTS)
   const { t } = words
+  // Errors are keyed by field; those under '' concern the app as a whole.
   const appErrors = (response.errors.get('') ?? []).map((error) => explainErrorKeys(words, error))
   return (
     <div className={styles.verdict} data-good={good || undefined} aria-live="polite">

@@ -1,7 +1,6 @@
 /**
  * Form fields of an app document. The document's text is the single source of truth: each field reads and writes its
- * own part and leaves the rest unchanged. An invalid value is stored as text, so that Marathon's parser reports the
- * error.
+ * own part and leaves the rest unchanged. An invalid value is stored as text, for Marathon's parser to report.
  */
 import { asList, asObject, isPlainObject, memberAt, parseOrUndefined } from '#base/json.ts'
 import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresFromEnvironment } from '#model/launchFailures.ts'
@@ -152,8 +151,8 @@ const IMAGE: AppFormField = {
     }
     const without = withValue(doc, ['container', 'docker', 'image'], undefined)
     const { container } = without
-    const bare = isPlainObject(container) && Object.keys(container).every((key) => key === 'type')
-    return bare ? withValue(without, ['container'], undefined) : without
+    const hasOnlyType = isPlainObject(container) && Object.keys(container).every((key) => key === 'type')
+    return hasOnlyType ? withValue(without, ['container'], undefined) : without
   },
 }
 
@@ -173,7 +172,7 @@ const PROTOCOL: AppFormField = {
     text === '' ? withValue(doc, HEALTH, undefined) : withValue(doc, [...HEALTH, 'protocol'], text),
 }
 
-/** The step of the launch that fails. An app without an image or a file gets one, so that it has the step. */
+/** Makes a launch step fail, through `env`. For `pull` or `fetch`, adds an image or a file if the app has none. */
 const FAILING_STEP: AppFormField = {
   id: 'failingStep',
   paths: [],
@@ -241,9 +240,9 @@ const FIELD_PATHS = FIELDS.flatMap((field) => field.paths.map((path) => ({ field
 
 /** The field that shows an error, or null for an error of the whole app. The longest matching path takes precedence. */
 export function fieldOfPath(path: string): AppFormField | null {
-  // Without indexes: `/healthChecks(0)/path` becomes `/healthChecks/path`.
-  const plain = path.replace(/\(\d+\)/g, '')
-  const matches = FIELD_PATHS.filter((one) => `${plain}/`.startsWith(`${one.path}/`))
+  // `/healthChecks(0)/path` becomes `/healthChecks/path`.
+  const withoutIndexes = path.replace(/\(\d+\)/g, '')
+  const matches = FIELD_PATHS.filter((one) => `${withoutIndexes}/`.startsWith(`${one.path}/`))
   return greatest(matches, (one) => one.path.length)?.field ?? null
 }
 

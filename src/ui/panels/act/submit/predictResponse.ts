@@ -50,10 +50,11 @@ export function marathonViewAtCursor(session: Session, framework: string): Marat
   const settings = emptyMarathonView(session, framework)
   const specs = existingApps(trace, session.cursor.ordinal)
     .filter((app) => app.framework === framework)
-    .flatMap(({ point }): App[] => {
-      const pod = embeddedPod(point.app)
-      const read = pod ? parsePod(pod, settings) : point.app === undefined ? null : parseApp(point.app, settings)
-      return read?.ok ? [read.value] : []
+    .flatMap(({ point: { app: definition } }): App[] => {
+      if (definition === undefined) return []
+      const pod = embeddedPod(definition)
+      const read = pod ? parsePod(pod, settings) : parseApp(definition, settings)
+      return read.ok ? [read.value] : []
     })
   const podSpecs = specs.filter(({ pod }) => pod)
   return { ...settings, apps: specs.filter(({ pod }) => !pod), pods: podSpecs.map(({ id }) => id), podSpecs }

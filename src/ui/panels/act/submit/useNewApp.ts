@@ -51,7 +51,7 @@ export function useNewApp() {
   const definition = appFromShortForm(fields, fields.name)
   const json = JSON.stringify(definition, null, 2)
   // Validates against a Marathon without apps, because `firstError` checks for a taken name itself.
-  const response = predictResponse(json, emptyMarathonView(page.store.getState(), framework), null)
+  const response = predictResponse(json, emptyMarathonView(page.store.getState(), framework), /* update */ null)
   const firstError = (): { field: Amount | 'name'; text: string } | null => {
     const wrong = AMOUNTS.find((field) => parseAmountField(field, fields[field]) === null)
     if (wrong) return { field: wrong, text: words.t(`error.${wrong}`) }

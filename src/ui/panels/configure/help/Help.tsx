@@ -11,7 +11,7 @@ import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { CheckField } from '../../../widgets/Field.tsx'
 import styles from './help.module.css'
 
-const MODIFIERS = new Set(['Shift', 'Control', 'Alt', 'Meta', 'Tab'])
+const IGNORED_KEYS = new Set(['Shift', 'Control', 'Alt', 'Meta', 'Tab'])
 
 /** Shows a command's keys. After a click, the next key combination (chord) becomes its shortcut. */
 function ShortcutButton({ command }: { readonly command: Command }): ReactNode {
@@ -20,12 +20,13 @@ function ShortcutButton({ command }: { readonly command: Command }): ReactNode {
   const settings = useSession((session) => session.settings)
   const [listening, setListening] = useState(false)
   const keys = keysOf(command, settings)
+  const keyCaps = keys.length === 0 ? t('help.none') : keys.map((chord) => <Kbd key={chord} chord={chord} />)
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (!listening || MODIFIERS.has(event.key)) return
+    if (!listening || IGNORED_KEYS.has(event.key)) return
     event.preventDefault()
     event.stopPropagation()
     setListening(false)
-    const chord = chordsOf(event).at(-1)
+    const chord = chordsOf(event).at(-1) // The last one names the character, not the key's position.
     if (event.key === 'Escape' || chord === undefined) return
     intents.setSettings({ keys: { ...store.getState().settings.keys, [command.id]: [chord] } })
   }
@@ -38,11 +39,7 @@ function ShortcutButton({ command }: { readonly command: Command }): ReactNode {
       onKeyDown={onKeyDown}
       onBlur={() => setListening(false)}
     >
-      {listening
-        ? t('help.press')
-        : keys.length === 0
-          ? t('help.none')
-          : keys.map((chord) => <Kbd key={chord} chord={chord} />)}
+      {listening ? t('help.press') : keyCaps}
     </Button>
   )
 }

@@ -1,4 +1,4 @@
-/** One of the two compared runs: its name and its diagram. Here `useApp` returns the app of that run's branch. */
+/** One of the two compared runs: its name and its diagram. Here `useApp` returns a context for that run. */
 import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import { eitherChapter, type Both, type ChapterPair, isSameOutcome, type SideName } from '#derive/compare/chapters.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
@@ -17,7 +17,7 @@ import type { Navigation } from './useNavigation.ts'
 interface SideProps {
   readonly side: SideName
   readonly navigation: Navigation
-  /** Buttons at the end of its head. */
+  /** Buttons at the end of the header. */
   readonly children: ReactNode
 }
 

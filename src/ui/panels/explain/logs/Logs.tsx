@@ -1,4 +1,4 @@
-/** Reads the opened logs in a worker, and shows what they tell. */
+/** Dialog that parses the user's real Mesos and Marathon logs in a worker, and draws the task launches found there. */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import { logChapters } from '#derive/logs/cases.ts'
@@ -17,6 +17,7 @@ import { Launches } from './Launches.tsx'
 import styles from './logs.module.css'
 import { openedLogs, openLogs } from './openLogs.ts'
 
+/** The worker's result, or its progress: `part` is the fraction read so far. */
 function useAnswer(files: readonly LogFileRef[]): LogAnswer {
   const [answer, setAnswer] = useStateFor<LogAnswer>(files)
   useEffect(() => {
@@ -74,12 +75,12 @@ function PasteLog(): ReactNode {
 export function Logs(): ReactNode {
   const words = useWords(LOGS_TEXTS)
   const { t } = words
-  const { maybe } = words.with(IMPORT_TEXTS)
+  const { maybe: translateOr } = words.with(IMPORT_TEXTS)
   const files = useStore(openedLogs, (opened) => opened.files)
   const answer = useAnswer(files)
   const read = answer.state === 'read' && files.length > 0 ? answer.read : null
   const errors = (read?.unreadable ?? []).map(({ name, reason }) =>
-    maybe(`unread.${reason.why}`, { name, ...reason }, name),
+    translateOr(`unread.${reason.why}`, { name, ...reason }, name),
   )
   const notes = [
     ...errors,

@@ -58,7 +58,7 @@ function Item({ hitGroup, shown }: { readonly hitGroup: HitGroup; readonly shown
   const find = useStore(searchStore, (now) => now.sweep?.find ?? '')
   const { seed } = hitGroup.hit
   const { record, body, records, position } = shown.hit
-  const lost = record.type === 'lost' ? record.why : null
+  const lossReason = record.type === 'lost' ? record.why : null
   const open = (): void => {
     closeDialog(app.panels)
     const name = branchNameFromFeatureText(words, SWEEP_TEXTS, 'branch', { seed: String(seed), find })
@@ -67,7 +67,7 @@ function Item({ hitGroup, shown }: { readonly hitGroup: HitGroup; readonly shown
   return (
     <div className="stack">
       <h3>{words.t('seed', { seed: String(seed) })}</h3>
-      <p>{recordSentence({ words, record, messageType: null, body, lost })}</p>
+      <p>{recordSentence({ words, record, messageType: null, body, lost: lossReason })}</p>
       <p className="muted">
         {words.t('moment', { n: position.ordinal + 1, count: records, s: words.seconds(position.at) })}
         {hitGroup.runs > 1 ? ` · ${words.t('others', { count: hitGroup.runs - 1 })}` : ''}

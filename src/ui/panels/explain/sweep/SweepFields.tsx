@@ -86,7 +86,6 @@ function ConditionArguments({ draft, choices, change }: DraftForm): ReactNode {
 /** A preset condition, or the user's `own` expression. */
 export function SweepConditionFields({ draft, choices, errors, change }: FieldsProps): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
-
   const expression = findOptionText(draft)
   const kinds = KINDS.filter((kind) => kind !== 'waits' || choices.apps.length > 0)
   return (
@@ -115,6 +114,7 @@ export function SweepConditionFields({ draft, choices, errors, change }: FieldsP
       <details className="secondary">
         <summary>{t('measures')}</summary>
         <ul className="bullets">
+          {/* `about` has the form `syntax: description`. */}
           {Object.values(MEASURE_SHAPES).map(({ about }) => (
             <li key={about} lang="en">
               <code>{about.slice(0, about.indexOf(':'))}</code>
@@ -174,7 +174,6 @@ function ParameterRow({ parameter, names, change }: RowProps): ReactNode {
 
 export function SearchSpaceFields({ draft, choices, errors, change }: FieldsProps): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
-
   const { parameters } = draft
   const add = (): void => change({ parameters: [...parameters, nextParameter(choices.parameters, parameters)] })
   const setParameter = (n: number, parameter: ParameterDraft | null): void =>

@@ -134,6 +134,7 @@ export function nextParameter(names: readonly string[], parameters: readonly Par
   return parameterNamed(name)
 }
 
+/** A parameter with its default range. `refuseMs(marathon)` gets the range of `refuseMs`. */
 export function parameterNamed(name: string): ParameterDraft {
   const [from = '0', to = '10'] = BOUNDS[name.replace(/\(.*$/, '')] ?? []
   return { name, path: false, from, to }
@@ -142,7 +143,7 @@ export function parameterNamed(name: string): ParameterDraft {
 /** File name for a scenario that is not built in, as in the page's export. */
 const FILE = 'scenario.json'
 
-/** Creates the command that runs the same search. */
+/** The command that runs the same search. `base`: id of the built-in scenario, if any. */
 export function sweepCommandLine(draft: SweepDraft, base: string | null): string {
   const vary = draft.parameters.length === 0 ? '' : ` --vary ${shellWord(varyOptionText(draft))}`
   const options = `--seeds ${draft.from.trim()}..${draft.to.trim()} --find ${shellWord(findOptionText(draft))}${vary}`
