@@ -118,6 +118,7 @@ function* listPatch(from: readonly unknown[], to: readonly unknown[], path: stri
   while (sameAtStart < shorter && sameJson(from[sameAtStart], to[sameAtStart])) sameAtStart += 1
   let sameAtEnd = 0
   while (sameAtEnd < shorter - sameAtStart && sameJson(from.at(-1 - sameAtEnd), to.at(-1 - sameAtEnd))) sameAtEnd += 1
+  // Between the equal ends, entries that both lists have are patched in place; the rest is removed or added.
   const overlapEnd = shorter - sameAtEnd
   for (let i = sameAtStart; i < overlapEnd; i += 1) yield* makePatch(from[i], to[i], path + pointer(i))
   for (let i = from.length - sameAtEnd - 1; i >= overlapEnd; i -= 1) yield { op: 'remove', path: path + pointer(i) }

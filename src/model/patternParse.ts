@@ -90,8 +90,8 @@ class Parser {
     if (this.#take('?')) return [0, 1]
     if (!this.#take('{')) return null
     const min = this.#count()
-    const hasComma = this.#take(',')
-    const max = hasComma ? (this.#peek() === '}' ? null : this.#count()) : min
+    let max: number | null = min
+    if (this.#take(',')) max = this.#peek() === '}' ? null : this.#count()
     if (!this.#take('}') || (max !== null && max < min)) throw new PatternError('an illegal repeat')
     return [min, max]
   }

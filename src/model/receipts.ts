@@ -1,6 +1,7 @@
 /**
  * A receipt cites the file and function of Mesos, Marathon or BCS (`sources.ts`) that a simulated rule follows. These
- * are the receipts of timers, allocator refusals, offer mismatches and task reasons; `messages/` has the rest.
+ * are the receipts of timers, allocator refusals, offer mismatches and task reasons; `messages/` has the rest. The
+ * second argument of `receiptOf` names how the simulation simplifies the rule.
  */
 import { receiptOf, type Simplification } from './simplifications.ts'
 import type { Receipt } from './messages/catalogue.ts'
@@ -63,7 +64,7 @@ const TIMERS: Readonly<Record<string, Receipt>> = {
   stopAt: receiptOf('sched.cpp: stop', 'batchFrameworks'),
   taskDue: receiptOf('scheduler.hpp: resourceOffers', 'batchFrameworks'),
   processExit: receiptOf('process.hpp: exited', 'takesTime'),
-
+  // Marathon
   launchTokenRefresh: receiptOf('LaunchTokenConfig.scala: launchTokenRefreshInterval'),
   reviveInterval: receiptOf('ReviveOffersConfig.scala: minReviveOffersInterval'),
   reviveRepeat: receiptOf('ReviveOffersStreamLogic.scala: reviveRepeater'),
@@ -83,7 +84,7 @@ const TIMERS: Readonly<Record<string, Receipt>> = {
   readinessCheck: receiptOf('ReadinessCheckExecutorImpl.scala: execute'),
   readinessTimeout: receiptOf('ReadinessCheckExecutorImpl.scala: akkaHttpGet'),
   connectRetry: receiptOf('InfoResource.scala: index', 'userRetries'),
-
+  // BCS
   ackWait: receiptOf('executor/executor.go: waitForAckAndExit'),
   exitLook: receiptOf('app/app.go: handleExecutorFinish'),
   httpTimeout: receiptOf('proc-daemon/connection.go: NewHttpConnection'),
@@ -152,7 +153,7 @@ export function taskReasonReceipt(reason: string): Receipt | undefined {
   return receiptOf(`mesos.proto: ${reason.replace('_AGENT', '_SLAVE')}`)
 }
 
-/** Receipts of record types that have no name of their own. */
+/** Receipts of trace records that are neither a message nor a timer, by the record's type. */
 const RECORDS: Readonly<Record<string, Receipt>> = {
   allocation: receiptOf('hierarchical.cpp: __generateOffers', 'shuffles'),
   task: receiptOf('mesos.proto: TaskState'),

@@ -1,6 +1,6 @@
 /**
- * Mesos resources, exact. Scalars are whole thousandths (`milli`), ports are inclusive ranges.
- * Source: values.cpp, resources.cpp.
+ * Arithmetic, printing and parsing of Mesos resources. Scalars are whole thousandths (`milli`), so that sums are exact;
+ * ports are inclusive ranges. Source: values.cpp, resources.cpp.
  */
 import { compareText } from '#base/naturalOrder.ts'
 import { type Result, err, ok } from '#base/result.ts'
@@ -28,9 +28,7 @@ export interface Resource {
   readonly source?: string
 }
 
-/**
- * Normalised list: one entry per (name, role, revocable, labels, source, volume), in canonical order, without empty entries.
- */
+/** Normalised list: sorted, with one non-empty entry per (name, role, revocable, labels, source, volume). */
 export type Resources = readonly Resource[]
 
 export const NO_RESOURCES: Resources = []
@@ -79,6 +77,7 @@ export function mergeRanges(ranges: readonly Range[]): readonly Range[] {
   return merged
 }
 
+/** Sorts and merges ranges only if they overlap or are out of order, which saves a copy in the usual case. */
 function sorted(ranges: readonly Range[]): readonly Range[] {
   for (let at = 1; at < ranges.length; at += 1)
     if ((ranges[at] as Range)[0] <= (ranges[at - 1] as Range)[1]) return mergeRanges(ranges)
@@ -350,6 +349,7 @@ function readResources(text: string, { allowsOverlap }: { allowsOverlap: boolean
 
 /** The first entry whose ranges overlap, such as `ports:[53-53,53-53]`, in a text that `formatResources` has printed. */
 export function overlappingEntry(text: string): string | undefined {
+  // Printed text fails to parse only because of an overlap, which takes two ranges and thus a comma.
   return text.includes(',') ? text.split(';').find((part) => !parseEntry(part).ok) : undefined
 }
 

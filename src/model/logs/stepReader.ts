@@ -97,7 +97,7 @@ export class StepReader {
     }
   }
 
-  /** Files come in any order, so a task's last state in this file counts only if no other file has a further one. */
+  /** Files come in any order, so a task keeps the state that is latest in the life cycle among all files. */
   end(): void {
     for (const [task, state] of this.lastStates)
       if (stateRank(state) >= stateRank(task.lastState)) task.lastState = state

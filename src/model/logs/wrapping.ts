@@ -43,7 +43,7 @@ const WORDS: ReadonlySet<string> = new Set([
 
 const isPatternWord = (word: string): boolean => WORDS.has(word)
 
-/** Old executors print their messages without a time. */
+/** Old executors print no time, so a line that starts with a known executor message also begins an entry. */
 function beginsEntry(line: string): boolean {
   if (ENTRY_START.test(line)) return true
   const step = matchLine(line)?.step
@@ -116,6 +116,7 @@ export function joinByWords(entry: string, line: string, wrapping: Wrapping, tri
   if (ENTRY_START.test(line)) return null
   const words = line.replace(MAIL_QUOTE, '').trim()
   if (splitsWord(entry, words)) return entry + words
+  // Mail programs also break after a hyphen, where no space belongs.
   const withSpace = /[-\s]/.test(entry.slice(-1)) ? entry + words : `${entry} ${words}`
   // The lines of a stack trace or of a printed message are indented, and too many to try.
   if (triesPatterns && !INDENTED.test(line)) {

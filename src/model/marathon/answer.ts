@@ -49,10 +49,7 @@ export const EMPTY_CLUSTER: ClusterView = {
   defaultNetworkName: null,
 }
 
-/**
- * Parses a document as `POST /v2/apps` does. A string is the body's text, any other value an already parsed
- * document.
- */
+/** Parses a document as `POST /v2/apps` does. A string is the body's text, any other value is parsed JSON. */
 export function parseApp(document: unknown, cluster: ClusterView = EMPTY_CLUSTER): Result<App, MarathonError> {
   return catchRejection(() => {
     const app = validateAndNormalise(readBody(document, appDocument), null, cluster)
@@ -85,15 +82,13 @@ export interface Answer {
   readonly app: App | null
 }
 
-/**
- * Complete answer to `POST /v2/apps`. The deployment's id is derived from the text, so that the same document gives
- * the same answer.
- */
+/** Complete answer to `POST /v2/apps`. The deployment's id is derived from the text, so the answer is repeatable. */
 export function answerPostApp(text: string, cluster: ClusterView = EMPTY_CLUSTER): Answer {
   const app = parseApp(text, cluster)
   if (!app.ok) return { status: app.error.status, body: app.error.body, app: null }
   const deployment = nextUuid(makeRng(hashText(text), 'deployment'))
-  return { status: 201, body: createdApp(app.value, 0, deployment), app: app.value }
+  const createdAt = 0
+  return { status: 201, body: createdApp(app.value, createdAt, deployment), app: app.value }
 }
 
 /** Stages 1 and 2: the JSON syntax, then the types that `read` checks. Throws a `Rejection`. */
@@ -131,8 +126,8 @@ export function validateAndNormalise(raw: RawApp, old: App | null, cluster: Clus
 }
 
 /**
- * Roles that an app may have: the default role at the top level, also the top group's role in a group, and always
- * the app's current role.
+ * Roles that an app may have: the default role, the name of its top-level group (`dev` for `/dev/shop/web`), and the
+ * role that the app already has.
  */
 function validRoles(id: string, old: App | null, cluster: ClusterView): readonly string[] {
   const [top = '', ...rest] = segments(id)

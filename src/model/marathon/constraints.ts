@@ -8,10 +8,10 @@ import { type Pattern, compilePattern, javaPatternError, matchesWhole } from '..
 export const OPERATORS = ['UNIQUE', 'CLUSTER', 'GROUP_BY', 'LIKE', 'MAX_PER', 'UNLIKE', 'IS'] as const
 export type Operator = (typeof OPERATORS)[number]
 
-const WHOLE = /^[+-]?\d{1,10}$/
-const LITERAL = /^[a-zA-Z0-9_/.-]*$/
+const INTEGER = /^[+-]?\d{1,10}$/
+const MESOS_TEXT = /^[a-zA-Z0-9_/.-]*$/
 
-/** Error of one constraint, or null. */
+/** Error of one constraint, `[field, operator, value?]`, or null. */
 export function constraintError(constraint: readonly string[]): string | null {
   if (constraint.length < 2 || constraint.length > 3) return 'Each constraint must have either 2 or 3 fields'
   const [field = '', operatorText = '', value] = constraint
@@ -44,7 +44,7 @@ function valueError(operator: Operator, value: string | undefined): string | nul
       if (value === undefined) return 'LIKE and UNLIKE require a non-empty, regular expression value'
       return javaPatternError(value, 'is not a valid regular expression')
     case 'IS':
-      if (LITERAL.test(value ?? '')) return null
+      if (MESOS_TEXT.test(value ?? '')) return null
       return 'IS only supports Mesos text and float values (see http://mesos.apache.org/documentation/latest/attributes-resources/)'
     default:
       return assertNever(operator)
@@ -53,7 +53,7 @@ function valueError(operator: Operator, value: string | undefined): string | nul
 
 /** Whether Java can parse the text as a 32-bit integer. */
 function isInt(text: string): boolean {
-  return WHOLE.test(text) && Number(text) >= -(2 ** 31) && Number(text) < 2 ** 31
+  return INTEGER.test(text) && Number(text) >= -(2 ** 31) && Number(text) < 2 ** 31
 }
 
 /** An agent attribute, printed as Marathon does before it compares. Ranges and sets count as text. */
@@ -178,8 +178,8 @@ export function dividesByZero({ operator, value }: PreparedConstraint): boolean 
 
 /**
  * Whether GROUP_BY allows another instance. With a number of groups, each takes `instances / groups`, the first few
- * one more. Without it, the documented behaviour applies: a value may be reused once no other value has fewer
- * instances.
+ * one more. Without a number, this follows Marathon's documentation, not the bug of `dividesByZero`: a value may be
+ * reused once no other value has fewer instances.
  */
 function isBalanced(agentValue: string, others: readonly string[], instances: number, value: string | null): boolean {
   const counts = new Map<string, number>()

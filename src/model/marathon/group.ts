@@ -25,9 +25,9 @@ function flatten(update: GroupUpdate, parent: string): readonly (GroupUpdate & {
 
 type ListedGroups = ReturnType<typeof flatten>
 
-/** If a group omits a list, the existing entries stay; a given list replaces all existing entries. */
-function keepsApp({ id, apps, groups }: ListedGroups[number], app: string): boolean {
-  return parentGroup(app) === id ? apps === null : groups === null && isBelow(app, id)
+/** Whether an existing app survives a group's update: only if the update omits the list that would contain the app. */
+function keepsApp({ id, apps, groups }: ListedGroups[number], appId: string): boolean {
+  return parentGroup(appId) === id ? apps === null : groups === null && isBelow(appId, id)
 }
 
 /**

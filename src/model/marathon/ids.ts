@@ -76,7 +76,7 @@ export function safePath(path: string): string {
   return segments(path).join('_')
 }
 
-/** Marks a uuid as time-based (version 1), as those in Marathon's ids are. */
+/** Sets a uuid's version digit (index 14) to 1, time-based, as in Marathon's ids. */
 export function timeBased(uuid: string): string {
   return `${uuid.slice(0, 14)}1${uuid.slice(15)}`
 }
@@ -86,16 +86,13 @@ export function instanceId(path: string, uuid: string): string {
   return `${safePath(path)}.instance-${uuid}`
 }
 
-/**
- * Task id: `<instance id>._app.<incarnation>`. The incarnation starts at 1 and increases with each relaunch of the
- * instance.
- */
+/** Task id: `<instance id>._app.<incarnation>`. The incarnation counts the instance's launches, from 1. */
 export function taskId(instance: string, incarnation: number): string {
   return `${instance}._app.${incarnation}`
 }
 
 export interface TaskName {
-  /** Id of the app, pod or process. */
+  /** Id of the app, pod or BCS process. */
   readonly app: string
   /** Marathon's instance, or BCS' taskgroup. */
   readonly instance: string

@@ -56,6 +56,7 @@ export function migrate(app: RawApp, defaultRole: string): CanonicalApp {
   const givenPorts =
     app.portDefinitions ?? ports?.map((port) => ({ port, name: null, protocol: 'tcp' as const, labels: {} })) ?? null
   const container = migrateContainer(app, networks, givenPorts)
+  // A health check that names no port uses the first one, if the app declares any.
   const hasPorts = (app.portDefinitions?.length ?? 0) > 0 || (container?.portMappings ?? null) !== null
   return {
     ...rest,
@@ -90,13 +91,13 @@ function migrateFetch(app: RawApp): readonly Artifact[] {
 }
 
 function migrateNetworks(app: RawApp): readonly Network[] {
-  const docker = app.container?.docker?.network ?? null
+  const dockerMode = app.container?.docker?.network ?? null
   const ip = app.ipAddress
-  if (docker === null && ip === null) return app.networks
-  if (docker === 'NONE') throw conversionFailure('unsupported docker network type NONE')
-  if (docker === 'HOST') return [{ mode: 'host', name: null, labels: {} }]
+  if (dockerMode === null && ip === null) return app.networks
+  if (dockerMode === 'NONE') throw conversionFailure('unsupported docker network type NONE')
+  if (dockerMode === 'HOST') return [{ mode: 'host', name: null, labels: {} }]
   const { networkName: name = null, labels = {} } = ip ?? {}
-  const isBridge = docker === 'BRIDGE' || (docker === null && name === MESOS_BRIDGE)
+  const isBridge = dockerMode === 'BRIDGE' || (dockerMode === null && name === MESOS_BRIDGE)
   return [isBridge ? { mode: 'container/bridge', name: null, labels } : { mode: 'container', name, labels }]
 }
 
@@ -106,7 +107,8 @@ function migrateContainer(
   definitions: readonly PortDefinition[] | null,
 ): Container | null {
   const container = updatedContainer(app)
-  if (container === null || isHostMode(networks)) return container && { ...container, portMappings: null }
+  if (container === null) return null
+  if (isHostMode(networks)) return { ...container, portMappings: null }
   return { ...container, portMappings: padPorts(container.portMappings ?? DEFAULT_MAPPINGS, definitions?.length ?? 0) }
 }
 

@@ -122,9 +122,8 @@ export function assignServicePorts(app: App, old: App | null, cluster: ClusterVi
   )
   // 1 at the index of each used port. With thousands of apps, a Set per request would dominate the simulation's time.
   const used = new Uint8Array(high + 1)
-  const needsDynamicPort = requested.includes(0)
-  for (const each of needsDynamicPort ? [...cluster.apps, app, old ?? app] : [])
-    for (const port of servicePorts(each)) used[port] = 1
+  const portOwners = requested.includes(0) ? [...cluster.apps, app, ...(old ? [old] : [])] : []
+  for (const owner of portOwners) for (const port of servicePorts(owner)) used[port] = 1
   const assigned: number[] = []
   let lowestUnused = low
   for (const port of requested) {

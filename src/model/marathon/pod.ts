@@ -139,8 +139,8 @@ export function parsePod(
     validate((errors) => checkPod(given.pod, cluster, errors))
     const pod = normalised(given.pod, cluster)
     const spec = runSpecOf(resolveIdAndRoles(pod, old, cluster), pod, given.instances)
-    if (isResidentPod(pod))
-      validate((errors) => checkResidentRole(spec.role, isForced ? null : (old?.role ?? null), errors))
+    const roleToKeep = old && !isForced ? old.role : null
+    if (isResidentPod(pod)) validate((errors) => checkResidentRole(spec.role, roleToKeep, errors))
     validate((errors) => checkPodInTree(spec.id, cluster, errors))
     if (old) validate((errors) => checkPodUpdate(old, spec, errors))
     return spec

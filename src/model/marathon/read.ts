@@ -104,7 +104,7 @@ const unreachableTimes = object({
   expungeAfterSeconds: withDefault(seconds, 0),
 })
 
-/** Any text means disabled: the generated union type does not check the value. */
+/** Any text means disabled: Marathon's parser does not check the text itself. */
 export const unreachableStrategy: Reader<'disabled' | Read<typeof unreachableTimes>> = (value, at, errors) =>
   typeof value === 'string' ? 'disabled' : unreachableTimes(value, at, errors)
 
@@ -216,7 +216,7 @@ export const groupDocument: Reader<GroupUpdate> = object({
   scaleBy: optional(amount),
 })
 
-/** Fills in the defaults of app.raml; 300 s of launch delay is the default of Marathon's flag. Source: app.raml */
+/** Fills in the defaults of app.raml; 300 s of launch delay is the default of Marathon's flag. */
 export function withDefaults(update: AppUpdate, id: string) {
   return {
     ...update,

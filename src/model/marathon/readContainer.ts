@@ -1,4 +1,4 @@
-/** Readers of containers, networks, ports and volumes. Source: appContainer.raml, network.raml, volumes.raml. */
+/** Schema of an app's container, networks, ports and volumes. Source: appContainer.raml, network.raml, volumes.raml. */
 import { isName } from './ids.ts'
 import { anyText, bool, int, long, nonEmptyText, text, enumValue } from './readScalar.ts'
 import {

@@ -1,4 +1,4 @@
-/** JSON types of a pod. Source: pod.raml, podContainer.raml and the files they include. */
+/** Schema of a Marathon pod: each field's type, range and default. Source: pod.raml and the files that it includes. */
 import { isObject } from './jsonText.ts'
 import { isName, isPathText } from './ids.ts'
 import { DEFAULT_EXECUTOR_RESOURCES } from './podDocument.ts'
@@ -171,7 +171,7 @@ const scheduling = object({
 
 const fixedScaling = object({ instances: withDefault(count, 1) })
 
-/** `kind` tells the kinds of scaling apart, although there is only one. Source: ObjectVisitor.scala. */
+/** Reads `{"kind": "fixed", "instances": 2}` as 2; Marathon has no other kind. Source: ObjectVisitor.scala. */
 const scaling: Reader<number> = (value, at, errors) => {
   const instances = fixedScaling(value, at, errors)?.instances
   return isObject(value) && value['kind'] === 'fixed' ? instances : reportError(errors, at, 'expected one of (fixed)')

@@ -45,6 +45,7 @@ export function checkCanonical(
   checkNetworks(app.networks, settings, errors)
   checkPath(app.id, '/id', errors)
   app.dependencies.forEach((path, index) => checkPath(path, `/dependencies(${index})`, errors))
+  // Marathon reports the id `/` twice, at two paths.
   errors.demand(app.id !== '/', '/id', 'Path must contain at least one path element')
   errors.demand(app.id !== '/', '/', 'must not be root')
 }
@@ -256,11 +257,11 @@ export function checkTree(app: App, others: ClusterView, errors: ValidationError
   errors.demand(!hasCycle(all, others.groupDependencies), '/', 'Dependency graph has cyclic dependencies.')
 }
 
-function hasCycle(all: readonly Dependent[], groups?: GroupDependencies): boolean {
+function hasCycle(all: readonly Dependent[], groupDependencies?: GroupDependencies): boolean {
   // Only apps with dependencies can be in a cycle.
-  const apps = all.filter(hasDependencies(groups))
+  const apps = all.filter(hasDependencies(groupDependencies))
   const needs = new Map(
-    apps.map((app) => [app.id, apps.filter(({ id }) => dependsOn(app, id, groups)).map(({ id }) => id)]),
+    apps.map((app) => [app.id, apps.filter(({ id }) => dependsOn(app, id, groupDependencies)).map(({ id }) => id)]),
   )
   // Repeatedly removes the apps without remaining dependencies; a cycle is left over.
   let remaining = apps.map(({ id }) => id)

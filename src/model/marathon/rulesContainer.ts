@@ -1,4 +1,4 @@
-/** Rules for container, ports and networks. Source: AppValidation.scala, NetworkValidation.scala, LinuxInfo.scala. */
+/** Validates containers, ports and networks. Source: AppValidation.scala, NetworkValidation.scala, LinuxInfo.scala. */
 import { type ValidationErrors } from './errors.ts'
 import type { CanonicalApp } from './migrate.ts'
 import { areUnique, demandSecrets, type Settings } from './rulesFeatures.ts'
@@ -69,8 +69,8 @@ export function checkDefinitions(definitions: readonly PortDefinition[] | null, 
   errors.demand(areUnique(fixed), '/portDefinitions', 'Ports must be unique.')
 }
 
-function names(ports: readonly { readonly name: string | null }[]): readonly string[] {
-  return ports.flatMap(({ name }) => (name === null ? [] : [name]))
+function names(items: readonly { readonly name: string | null }[]): readonly string[] {
+  return items.flatMap(({ name }) => (name === null ? [] : [name]))
 }
 
 export function checkNetworks(networks: readonly Network[], settings: Settings, errors: ValidationErrors): void {

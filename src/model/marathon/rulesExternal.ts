@@ -102,8 +102,8 @@ function isExclusive({ kind, external, mode }: External): boolean {
 }
 
 /**
- * An app with a dvdi volume has one instance, and no second one during an upgrade. Indexes count external volumes
- * only.
+ * An app with a dvdi volume has one instance, and no second one during an upgrade. The `n` in the error path
+ * `/container/volumes(n)` counts external volumes only.
  */
 export function checkDvdiApp(app: CanonicalApp, errors: ValidationErrors): void {
   const volumes = volumesOf(app)

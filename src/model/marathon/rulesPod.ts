@@ -1,4 +1,4 @@
-/** Rules of pods. Messages are Marathon's. Source: PodsValidation.scala, Group.scala. */
+/** Marathon's validation of a pod, with its own error messages and paths. Source: PodsValidation.scala, Group.scala. */
 import { sameJson } from '#base/json.ts'
 import type { ClusterView } from './answer.ts'
 import { constraintError } from './constraints.ts'
@@ -14,14 +14,14 @@ import type { App } from './shape.ts'
 function checkEndpoints({ networks }: Pod, { endpoints }: PodContainer, path: string, errors: ValidationErrors): void {
   const hasNetwork = (mode: string) => networks.some((network) => network.mode === mode)
   const known = networks.flatMap(({ name }) => name ?? [])
-  const hasSeveral = networks.filter(({ mode }) => mode === 'container').length > 1
+  const hasSeveralNetworks = networks.filter(({ mode }) => mode === 'container').length > 1
   endpoints.forEach(({ containerPort, hostPort, protocol, networkNames }, index) => {
     const at = `${path}/endpoints(${index})`
     networkNames?.forEach((name, k) => {
       const error = `got ${name}, expected one of: [${known.join(', ')}]`
       errors.demand(known.includes(name), `${at}/networkNames(${k})`, error)
     })
-    errors.demand(!hasSeveral || hostPort === null || networkNames?.length === 1, at, ONE_NETWORK_NAME)
+    errors.demand(!hasSeveralNetworks || hostPort === null || networkNames?.length === 1, at, ONE_NETWORK_NAME)
     if (containerPort === null)
       errors.demand(!hasNetwork('container'), `${at}/containerPort`, 'is required when using container-mode networking')
     else errors.demand(!hasNetwork('host'), `${at}/containerPort`, 'is not allowed when using host-mode networking')

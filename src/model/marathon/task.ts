@@ -1,5 +1,5 @@
 /**
- * Ports for one launch of the app, and the environment of its process. Source: PortsMatcher.scala,
+ * The host ports and environment variables that Marathon gives a task. Source: PortsMatcher.scala,
  * EnvironmentHelper.scala; docs/reference/marathon.md#answers-to-offers, #ports.
  */
 import { type SimTime, formatIso } from '#base/units.ts'
@@ -16,7 +16,7 @@ export function hostPorts(app: App): readonly PortNeed[] {
   return app.portDefinitions.map(({ port }) => (app.requirePorts ? port : 0))
 }
 
-/** A fixed host port that two port mappings have. Marathon checks that ports are unique only for pods and host networking. */
+/** A fixed host port that two port mappings share. Marathon rejects duplicates only for pods and host networking. */
 export function repeatedHostPort(app: App): number | undefined {
   return hostPorts(app).find((port, k, all): port is number => Boolean(port) && all.indexOf(port) < k)
 }

@@ -23,7 +23,7 @@ export interface UnknownKey {
 interface Access {
   readonly path: readonly string[]
   readonly asked: Set<string>
-  /** Whether all keys were listed, as for `env`. */
+  /** Whether the parser iterated over all keys, as for `env`; then any key is valid. */
   isListed: boolean
 }
 
@@ -97,6 +97,7 @@ function findParent(document: unknown, path: readonly string[], kind: 'app' | 'p
 
 export function unknownKeysOf(document: unknown, kind: Kind): readonly UnknownKey[] {
   return [...accessesOf(document, kind)].flatMap(([value, { path, asked, isListed }]) => {
+    // If the parser asked for no key, it expected no object here: that is a type error, not an unknown key.
     if (isListed || asked.size === 0) return []
     const belongs = (key: string): string | null =>
       kind === 'group' ? null : findParent(document, [...path, key], kind)

@@ -1,5 +1,5 @@
 /**
- * Prints an app as Marathon does. Source: AppConversion.scala, ContainerConversion.scala,
+ * Builds an app's JSON as Marathon's REST API returns it. Source: AppConversion.scala, ContainerConversion.scala,
  * HealthCheckConversion.scala; docs/reference/marathon.md#appinfo.
  */
 import type { Fields } from '#base/json.ts'

@@ -1,4 +1,7 @@
-/** Bodies of the messages of BCS' executor, daemon, registry and processes. Facts: docs/reference/bcs.md#process-data, #daemon. */
+/**
+ * Message payloads of BCS (Tencent's Mesos framework): its executor asks a daemon on the agent to download packages
+ * from a registry and to run processes. Facts: docs/reference/bcs.md#process-data, #daemon.
+ */
 import type { Behaviour, ProcessTemplate } from '../bcs/process.ts'
 
 export interface PackageUri extends Omit<ProcessTemplate['uris'][number], 'pullPolicy'> {
@@ -80,7 +83,7 @@ export interface DaemonAnswer {
   readonly data?: StatusInfo
 }
 
-/** Requests of daemons; `process` identifies the process that the answer is for. */
+/** Requests from a daemon to the package registry; `process` identifies the process that the answer is for. */
 export interface RegistryCalls {
   'GET /api/storage{path}': { readonly process: string; readonly path: string }
   /** `downloadMs`: simulated duration of the transfer. */

@@ -1,7 +1,7 @@
 /**
- * Bodies for the v1 executor API whose names the scheduler API also uses (`bodies.ts` has those of the scheduler),
- * and of the calls within an executor's process and within an agent's. Source: v1/executor.proto, exec.cpp,
- * task_status_update_manager.cpp.
+ * Payload types of messages on an agent's host: the v1 executor API, the calls between an executor, its driver and its
+ * tasks, and those of the status update manager. `Evolved<T>` is T with the v1 names (`agentId` for `slaveId`).
+ * Source: v1/executor.proto, exec.cpp, task_status_update_manager.cpp.
  */
 import type { Evolved } from '../dialects.ts'
 import type { MessageBodies } from './bodies.ts'

@@ -1,7 +1,7 @@
 /**
  * HTTP messages between client and Marathon, and the events that Marathon streams. Rows: name, kind, the diagram's
  * lowest level of detail (1-3) that shows the message, upstream source, options. `step` is its number in DC/OS' task
- * launch figure. Facts: docs/reference/marathon.md#rest-interface.
+ * launch figure; `simplified` names a known simplification. Facts: docs/reference/marathon.md#rest-interface.
  */
 import type { MessageKind } from './catalogue.ts'
 import type { Source } from '../sources.ts'
@@ -21,7 +21,7 @@ export const ANSWERS = [
   ['500', 'fault'],
 ] as const satisfies readonly (readonly [status: string, kind: MessageKind])[]
 
-/** Types of events except `status_update_event`. */
+/** Types of events except `status_update_event`, which is a step of the launch figure and has its own row below. */
 export const EVENTS = [
   ['event_stream_attached', 'control', 'Events.scala: EventStreamAttached'],
   ['event_stream_detached', 'control', 'Events.scala: EventStreamDetached'],

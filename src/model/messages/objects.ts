@@ -1,6 +1,6 @@
 /**
- * Mesos' own objects in the bodies of messages, in camelCase: ids as plain text, resources as Mesos text, times in seconds
- * where Mesos has doubles and in nanoseconds where it has DurationInfo or TimeInfo.
+ * The types of mesos.proto, in camelCase. Ids are plain strings, and resources are text such as `cpus:1;mem:128`. Times
+ * are seconds where Mesos has doubles, and nanoseconds where it has DurationInfo or TimeInfo.
  */
 
 export interface FrameworkInfo {
@@ -196,10 +196,7 @@ export interface Unavailability {
   readonly duration?: number
 }
 
-/**
- * Asks a framework to leave an agent before its maintenance. Names no resources, because it concerns the whole
- * agent.
- */
+/** Asks a framework to leave a whole agent before its maintenance, and therefore names no resources. */
 export interface InverseOffer {
   readonly id: string
   readonly frameworkId: string

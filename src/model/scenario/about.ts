@@ -1,9 +1,9 @@
 /**
- * Explanations of the keys of a scenario, for editors; those of actions are in `../actions/descriptions.ts`. Loaded
- * only with the schema, because the parser does not need them.
+ * The `description` of each key in the JSON Schema of a scenario, which text editors show as help. Actions are
+ * described in `../actions/descriptions.ts`. Separate from the parser's tables, so that only the schema loads them.
  */
 
-/** Explanations by the path of keys; entries of lists and maps add no part to the path. */
+/** By dotted path, without indexes. `agent`, `framework`, `flags` (Marathon's), `task` and `action` are `$defs`. */
 export const ABOUT: Readonly<Record<string, string>> = {
   version: 'Version of this format.',
   title: 'Name of the run, in one language or in both.',

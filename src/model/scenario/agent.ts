@@ -1,5 +1,6 @@
 /**
  * The schema (`shape.ts`) of a scenario's agents, with Mesos' defaults. Source: slave/flags.cpp, slave/constants.hpp.
+ * Numeric arguments are limits: `integer(min, max)`, `ms(min)`, `text(noun, maxLength)`. A `span` is a random duration.
  */
 import { coded } from '../errors/coded.ts'
 import { agentResources, attributes, componentId, domain, resources, role, nonEmptyText, taskId } from './leaves.ts'

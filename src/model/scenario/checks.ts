@@ -68,7 +68,7 @@ function* withinAgentLimit(entries: readonly AgentEntry[], issues: Issues): Gene
 /** Collects the ids of agents and frameworks, and reports the first duplicate of each entry. */
 function collectIds(document: Fields, issues: Issues): KnownIds {
   const pathsById = new Map<string, string>()
-  const claim = (ids: readonly string[], path: string): void => {
+  const claimIds = (ids: readonly string[], path: string): void => {
     const id = ids.find((one) => pathsById.has(one))
     if (id !== undefined) report(issues, `${path}/id`, coded('duplicateId', { id, owner: pathsById.get(id) ?? '' }))
     for (const one of ids) if (!pathsById.has(one)) pathsById.set(one, path)
@@ -81,7 +81,7 @@ function collectIds(document: Fields, issues: Issues): KnownIds {
     if (id === undefined) continue
     entriesRead += 1
     const ids = expandedIds(id, countOf(entry))
-    claim(ids, path)
+    claimIds(ids, path)
     for (const one of ids) if (!agents.has(one)) agents.set(one, fromMs)
   }
   const frameworks = new Map<string, string | null>()
@@ -89,7 +89,7 @@ function collectIds(document: Fields, issues: Issues): KnownIds {
   entries.forEach((entry, i) => {
     const id = textOf(entry, 'id')
     if (id === undefined) return
-    claim([id], `/frameworks/${i}`)
+    claimIds([id], `/frameworks/${i}`)
     if (!frameworks.has(id)) frameworks.set(id, kindOf(entry))
   })
   const allFrameworks = entries.every((entry) => textOf(entry, 'id') !== undefined)
@@ -108,7 +108,8 @@ function frameworkIssue(id: string, known: KnownIds): CodedError | null {
 
 /**
  * Issue about the id of a component, such as `master`, `driver:FRAMEWORK` or `executor:ID@AGENT`, or null. Unknown
- * tasks, executors and processes are accepted, because they may be created later; so are agents added at any time.
+ * tasks, executors and processes are accepted, because they may be created later; so are agents added at any time,
+ * hence the time `Infinity`.
  */
 function componentIssue(id: string, known: KnownIds): CodedError | null {
   const baseId = id.replace(/~\d+$/, '') // `ID~2` is the second scheduler of a framework.

@@ -41,7 +41,7 @@ function sortedActions(document: ScenarioDocument): readonly Action[] {
   return [...(document.actions ?? [])].sort((a, b) => timeOf(a) - timeOf(b))
 }
 
-/** Time of an action; a `deliverAt` may omit it. */
+/** Time of an action; the action `deliverAt` may omit its time. */
 function timeOf(action: Action): number {
   return action.atMs ?? 0
 }
@@ -61,7 +61,7 @@ function firstEnd(a: ScenarioDocument, b: ScenarioDocument): number {
   return one === other ? Infinity : Math.min(one, other)
 }
 
-/** A `call` action resends its call for each of its `repeats`, which begins with the delay since the one before. */
+/** A `call` action is sent again for each entry of `repeats`: `[ms since the previous call, …]`. */
 const delayOf = (repeat: readonly number[] | undefined): number => repeat?.[0] ?? Infinity
 
 /** Time from which two actions have different effects. Calls that differ only in `repeats` begin alike. */

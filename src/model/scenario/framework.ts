@@ -39,8 +39,8 @@ export const CAPABILITIES = [
 ] as const
 
 /**
- * Source: docs/reference/marathon.md#matching-offers, #leader-timers. Marathon processes min(8, cores) offers in
- * parallel: 8 on a machine with eight cores.
+ * Marathon's command-line flags. Its default for `maxParallelOffers` is min(8, cores); we assume eight cores.
+ * Source: docs/reference/marathon.md#matching-offers, #leader-timers.
  */
 export const MARATHON_FLAGS = object({
   declineOfferDurationMs: withDefault(ms(), 120_000),
@@ -148,7 +148,7 @@ function isValidRegex(source: string): boolean {
 const attribute = required(nonEmptyText('attributeName'))
 const value = required(text('text', 1000))
 const regex = required(text('regex', 1000, (source) => (isValidRegex(source) ? null : coded('badRegex'))))
-/** Source: scheduler.proto, AttributeConstraint; `@hostname`, `@region` and `@zone` are written as in Marathon's constraints. */
+/** Source: scheduler.proto, AttributeConstraint; `@hostname`, `@region` and `@zone` are written as in Marathon. */
 const CONSTRAINT = tagged('predicate', {
   exists: { attribute },
   notExists: { attribute },
@@ -178,10 +178,11 @@ const BATCH = object({
 /** A framework that keeps its offers without answering them. */
 const HOARDER = object({ kind: required(constant('hoarder')), ...COMMON })
 
+/** A real scheduler program that connects to the simulated master. */
 const EXTERNAL = object({ kind: required(constant('external')), ...COMMON })
 
 /**
- * Time of the daemons' first check of their processes; null if each daemon draws its own. Source:
+ * When BCS' daemon on each agent first checks its processes; null for a random time per daemon. Source:
  * docs/reference/bcs.md#checking-a-process.
  */
 export const BCS_FLAGS = object({ daemonCheckPhaseMs: withDefault(nullable(integer(1, 5000)), null) })

@@ -1,4 +1,7 @@
-/** Schemas (`shape.ts`) of the leaf values of a scenario document: ids, roles, resources, rates. */
+/**
+ * Schemas (`shape.ts`) of the leaf values of a scenario document: ids, roles, resources, rates. Numeric arguments are
+ * limits: `text(noun, maxLength)`, `list(item, maxLength, minLength)`. `coded` creates a translatable error.
+ */
 import { type Result, err, ok } from '#base/result.ts'
 import { DURATION_UNITS_MS } from '#base/units.ts'
 import { type CodedError, type Noun, coded, noun } from '../errors/coded.ts'
@@ -92,7 +95,7 @@ function canonicalTextShape<T>(what: Noun, read: (text: string) => Result<T, Cod
 /** Resources as text: `cpus:4;mem(prod):1024;ports:[31000-32000]`. */
 export const resources = () => canonicalTextShape('resources', parseBoundedResources, formatResources)
 
-/** DEFAULT_PORTS. Source: src/slave/constants.hpp; containerizer.cpp, resources. */
+/** Source: src/slave/constants.hpp; containerizer.cpp, resources. */
 const DEFAULT_PORTS = 'ports:[31000-32000]'
 const NO_PORTS = 'ports:[]'
 
@@ -110,7 +113,8 @@ export function parseAgentResources(input: string): Result<Resources, CodedError
 
 /** Adds `ports:[]` to the resources of an agent that has no ports, so that it does not get the default range. */
 export function withoutDefaultPorts(text: string): string {
-  return text.includes('ports') ? text : text === '' ? NO_PORTS : `${text};${NO_PORTS}`
+  if (text.includes('ports')) return text
+  return text === '' ? NO_PORTS : `${text};${NO_PORTS}`
 }
 
 /** Canonical text of an agent's resources; an explicit `ports:[]` is kept. */
@@ -225,7 +229,7 @@ export const percent = (): Shape<number, string> => parsedText('percentage', rea
 
 export const domain = () => object({ region: required(nonEmptyText('region')), zone: required(nonEmptyText('zone')) })
 
-/** A text in one language or in both. */
+/** A text as one string, or in both English and Chinese. */
 export function localText(what: Noun, max: number) {
   const one = text(what, max)
   return textOr(one, object({ en: required(one), zh: required(one) }))

@@ -88,6 +88,7 @@ function checkedValue(value: unknown): Result<unknown, CodedError> {
 function scenarioOf(parsed: ScenarioRead, written: readonly Action[]): Scenario {
   const roles = Object.entries(parsed.roles).map(([role, { weight, quota }]): [string, RoleRules] => [
     role,
+    // A quota without guarantees and limits counts as none.
     { weight, quota: quota && quota.guarantees.length + quota.limits.length > 0 ? quota : null },
   ])
   const actions = written.flatMap((action) => expandAction(actionOf(action)))

@@ -18,10 +18,7 @@ type Nothing = undefined
 
 export type Issues = ParseIssue[]
 
-/**
- * Number of issues above which no more suggestions are computed: a hostile document must not cost more than a large
- * one.
- */
+/** Later issues get no "did you mean" hint, because computing many hints would be slow. */
 const MAX_ISSUES_WITH_HINTS = 100
 /** Maximum length of a text of the kind `parsedText`: one with a grammar of its own, such as `cpus:1;mem:32`. */
 const MAX_WRITTEN = 4000
@@ -90,7 +87,7 @@ function readSpec(spec: Spec, value: unknown, path: string, issues: Issues): unk
     case 'parsedText':
       return readParsedText(spec, value, path, issues)
     case 'anyObject':
-      return readDocument(spec.required, value, path, issues)
+      return readAnyObject(spec.required, value, path, issues)
     case 'textOr':
       return readTextOr(spec, value, path, issues)
     default:
@@ -224,9 +221,9 @@ function readParsedText(spec: SpecOfKind<'parsedText'>, value: unknown, path: st
   return parsed.ok ? parsed.value : report(issues, path, parsed.error)
 }
 
-function readDocument(keys: readonly string[], value: unknown, path: string, issues: Issues): unknown {
+function readAnyObject(requiredKeys: readonly string[], value: unknown, path: string, issues: Issues): unknown {
   if (!isPlainObject(value)) return reportWrongType(noun('object'), value, path, issues)
-  for (const key of keys) {
+  for (const key of requiredKeys) {
     const part = fieldOf(value, key)
     if (part === undefined) report(issues, childPath(path, key), coded('missingKey'))
     else if (typeof part !== 'string' || part === '') reportWrongType(noun('text'), part, childPath(path, key), issues)

@@ -141,6 +141,7 @@ export function readCall(json: unknown): Result<SchedulerCall | null, string> {
   const body = { ...(name === 'SUBSCRIBE' ? {} : { frameworkId }), ...BODIES[name](payload ?? {}, errors) }
   const [firstError] = errors
   if (firstError !== undefined) return err(firstError)
+  // SUBSCRIBE has the framework's id in two places, which must agree.
   const claimedId = name === 'SUBSCRIBE' ? (body as MessageBodies['SUBSCRIBE']).frameworkInfo.id : frameworkId
   if ((claimedId ?? '') !== (frameworkId ?? ''))
     return err(`${INVALID}'framework_id' differs from 'subscribe.framework_info.id'`)

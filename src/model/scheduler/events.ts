@@ -1,7 +1,4 @@
-/**
- * Converts events of the scheduler API, version 1, to JSON. Source: include/mesos/v1/scheduler/scheduler.proto,
- * Event.
- */
+/** Converts events of the v1 scheduler API to JSON. Source: include/mesos/v1/scheduler/scheduler.proto, Event. */
 import type { Evolved } from '../dialects.ts'
 import type { MessageBodies } from '../messages/bodies.ts'
 import type { MasterInfo, Offer, TaskStatus, InverseOffer, Unavailability } from '../messages/objects.ts'

@@ -1,4 +1,7 @@
-/** Resources in the form of the HTTP API. Source: include/mesos/v1/mesos.proto, Resource. */
+/**
+ * Converts resources between the JSON of Mesos' HTTP API and the simulator's text form, such as
+ * `cpus:1;disk(prod){key:value}[ID:PATH]:10`. Source: include/mesos/v1/mesos.proto, Resource.
+ */
 import { asObject, asObjects, asText, type Fields } from '#base/json.ts'
 import { parseDiskSource, diskSourceJson } from '../diskJson.ts'
 import type { JsonObject } from '../marathon/jsonText.ts'
@@ -46,6 +49,7 @@ function volumeIn(entry: Fields): string | undefined {
   return id === undefined ? undefined : `${id}:${path}`
 }
 
+/** Parses one resource. An invalid one adds an error and gives `[]`, which `flatMap` drops. */
 function resource(errors: ParseErrors, entry: Fields): Resource | [] {
   const name = asText(entry['name']) ?? ''
   const role = roleIn(entry)
@@ -72,10 +76,7 @@ function resource(errors: ParseErrors, entry: Fields): Resource | [] {
   }
 }
 
-/**
- * Parses resources to Mesos text. Roles and allocation may be absent, because the master knows the offer's
- * framework.
- */
+/** Parses resources to the text form. `allocation_info` is ignored, because the master knows the offer's role. */
 export function readResources(errors: ParseErrors, list: unknown): string {
   const entries = asObjects(list).flatMap((entry) => resource(errors, entry))
   // Ranges that overlap stay as they are, so that the master rejects them.

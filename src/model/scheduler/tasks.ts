@@ -19,9 +19,9 @@ import { readResources } from './resources.ts'
 
 type Pairs = Readonly<Record<string, string>>
 
-function pairsOf(list: unknown, key: string): Pairs | undefined {
+function pairsOf(list: unknown, nameField: string): Pairs | undefined {
   if (!Array.isArray(list)) return undefined
-  return Object.fromEntries(asObjects(list).map((one) => [String(one[key]), String(one['value'] ?? '')]))
+  return Object.fromEntries(asObjects(list).map((one) => [String(one[nameField]), String(one['value'] ?? '')]))
 }
 
 function command(fields: Fields | undefined): CommandInfo | undefined {
@@ -60,6 +60,7 @@ export function killPolicyOf(fields: Fields): TaskInfo['killPolicy'] {
   return gracePeriod === undefined ? undefined : { gracePeriod }
 }
 
+/** The defaults are those of `HealthCheck` in mesos.proto. */
 function healthCheck(fields: Fields | undefined): HealthCheckInfo | undefined {
   if (!fields) return undefined
   const type = fields['type']

@@ -85,7 +85,7 @@ export class Placeholders {
     return sameJson(parseCommand(replaced.join(' ')), parseCommand(line)) ? replaced : [this.command(line)]
   }
 
-  /** Replaces the user, password, query and fragment of an address. An address that Marathon refuses stays invalid, by a space. */
+  /** Replaces a URI's user, password, query and fragment. A trailing space keeps an invalid URI invalid. */
   uri(uri: string): string {
     const [scheme = ''] = SCHEME.exec(uri) ?? []
     const userInfo = userInfoOf(uri.slice(scheme.length))

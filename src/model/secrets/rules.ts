@@ -153,6 +153,7 @@ const MARATHON_LABELS: ReadonlySet<string> = new Set([
   INSTANCE_LABEL,
 ])
 
+/** `MESOSCOPE_*` variables stay, because they set how the simulated process behaves. */
 export const variableValueRule = ruleByName('environment', (name) => name.startsWith('MESOSCOPE_'))
 export const labelValueRule = ruleByName('label', (name) => MARATHON_LABELS.has(name))
 

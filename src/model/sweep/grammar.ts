@@ -1,6 +1,6 @@
 /**
- * Parser for the predicates of "find me a run where…": comparisons of measures of a run, joined by `and`, `or`, `not`.
- * The language has no side effects and no loops. `measures.ts` lists the measures; `analysis/sweep` computes them.
+ * Parses the condition by which a search over seeds selects simulated runs. It compares measures: numbers that are
+ * computed from a run. `measures.ts` lists the measures; `analysis/sweep` computes them.
  *
  * ```
  * expression = term { "or" term }          term = factor { "and" factor }
@@ -46,15 +46,12 @@ interface Token {
   readonly at: number
 }
 
-/** Maximum length of a predicate. Parsing is recursive. */
+/** Maximum length of a predicate, which also bounds the parser's recursion. */
 export const MAX_LENGTH = 1000
 
 /** An operator or punctuation, a number with an optional unit, or a word (a name, an id or a role). */
 const TOKEN = /\s*(<=|>=|!=|[<>=(),]|\d+(?:\.\d+)?(?:ms|s|min|%)?|[A-Za-z_/*][\w./:@~-]*)/y
-/**
- * Measures that may be written as several words. They are replaced without a change of length, so that offsets stay
- * valid.
- */
+/** A measure that may be written as several words. Its replacement is padded with spaces, to keep offsets valid. */
 const MULTI_WORD_MEASURE = /\brescinded during accept\b/g
 const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, min: 60_000, '%': 0.01, '': 1 }
 

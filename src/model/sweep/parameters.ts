@@ -45,25 +45,25 @@ function hasRefuseSetting(framework: FrameworkDocument, target: string | null): 
 
 /** The first `wanted` agents; if there are fewer, copies of the last one are added. */
 function withAgents(document: ScenarioDocument, wanted: number): ScenarioDocument {
-  let left = wanted
+  let missing = wanted
   const agents: AgentDocument[] = []
   for (const agent of document.agents) {
-    const taken = Math.min(agent.count ?? 1, left)
-    left -= taken
+    const taken = Math.min(agent.count ?? 1, missing)
+    missing -= taken
     if (taken > 0) agents.push(agent.count === undefined ? agent : { ...agent, count: taken })
   }
   const last = document.agents.at(-1)
-  if (left === 0 || !last) return { ...document, agents }
+  if (missing === 0 || !last) return { ...document, agents }
   if (last.count !== undefined) {
-    const grown = { ...last, count: last.count + left }
+    const grown = { ...last, count: last.count + missing }
     return { ...document, agents: [...agents.slice(0, -1), grown] }
   }
   const usedIds = new Set(agents.map(({ id }) => id))
-  for (let n = agents.length + 1; left > 0; n += 1) {
+  for (let n = agents.length + 1; missing > 0; n += 1) {
     const id = `agent-${n}`
     if (usedIds.has(id)) continue
     agents.push({ ...last, id })
-    left -= 1
+    missing -= 1
   }
   return { ...document, agents }
 }
@@ -103,6 +103,7 @@ function withLatency(document: ScenarioDocument, highest: number): ScenarioDocum
   return { ...document, network: { ...document.network, latencyMs: [Math.min(lowest, highest), highest] } }
 }
 
+/** Sets the value at a JSON pointer. `replace` is tried first, because `add` would insert into a list. */
 function withPointer(document: ScenarioDocument, path: string, value: number): Result<ScenarioDocument, string> {
   const replaced = applyPatch(document, [{ op: 'replace', path, value }])
   if (replaced.ok) return ok(replaced.value as ScenarioDocument)
@@ -184,11 +185,12 @@ function readParameter(text: string, at: number, document: ScenarioDocument): Re
   const isOutside = kind && (parameter.from < 0 || parameter.to > kind.max || !isWhole)
   const rule = kind ? `whole numbers from 0 to ${kind.max}, upwards` : 'upwards'
   if (parameter.from > parameter.to || isOutside) return issue(offset, 'range', name, `${name}: ${rule}`)
+  // A trial with any seed shows whether a JSON pointer can be set.
   const tried = withParameter(document, name, parameter.from, makeRng(0, name))
   return tried.ok ? ok(parameter) : issue(offset, 'parameter', name, `${name}: ${tried.error}`)
 }
 
-/** Parses parameters in the format of the command's option; an empty text means none. */
+/** Parses parameters such as `agents=1..5,losses=0..3`; an empty text means none. */
 export function readParameters(text: string, document: ScenarioDocument): Result<readonly Parameter[], SyntaxIssue> {
   if (text.trim() === '') return ok([])
   if (text.length > 2000) return issue(2000, 'long', '2000', 'longer than 2000 characters')

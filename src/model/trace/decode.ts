@@ -12,6 +12,7 @@ interface Columns {
   readonly from: string
   readonly to: string
   readonly name: string
+  /** Here an index into the trace's strings: the agent of a `task` record, the old state of a `state` record. */
   readonly link: number
 }
 
@@ -72,7 +73,7 @@ export function recordAt(trace: TraceStore, i: number): TraceRecord {
   return { ...base, ...KEYS[type](columns) } as TraceRecord
 }
 
-/** One line of the JSON lines format, without the line end. Equal to `JSON.stringify(recordAt(trace, i))`, but most records skip the object. */
+/** Equal to `JSON.stringify(recordAt(trace, i))`, but faster: most records are written without building an object. */
 export function jsonLine(trace: TraceStore, i: number): string {
   const keys = fastKeysJson(trace, i)
   if (keys === null) return JSON.stringify(recordAt(trace, i))
@@ -89,9 +90,9 @@ function fastKeysJson(trace: TraceStore, i: number): string | null {
   switch (trace.type[i]) {
     case RECORD.sent: {
       const step = trace.stepOf(i)
-      const way = `"id":${JSON.stringify(trace.messageId(i))},"from":${text(from)},"to":${text(to)},"name":${text(name)}`
+      const ids = `"id":${JSON.stringify(trace.messageId(i))},"from":${text(from)},"to":${text(to)},"name":${text(name)}`
       const arrivalAndDepth = `"arrivesAt":${orNull(trace.due[i] as number)},"depth":${trace.depthOf(i)}`
-      return `${way},${arrivalAndDepth}${step > 0 ? `,"step":${step}` : ''},"body":${trace.bodyText(i) || 'null'}`
+      return `${ids},${arrivalAndDepth}${step > 0 ? `,"step":${step}` : ''},"body":${trace.bodyText(i) || 'null'}`
     }
     case RECORD.delivered:
       return `"id":${JSON.stringify(trace.messageId(i))},"from":${text(from)},"to":${text(to)},"name":${text(name)}`

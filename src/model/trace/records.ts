@@ -56,6 +56,7 @@ export interface DeliveredRecord extends OfMessage<'delivered'> {}
 export interface LostRecord extends OfMessage<'lost'> {
   readonly why: string
 }
+/** The component `of` has changed its state on an `event`. Here `from` and `to` are states. */
 export interface StateRecord extends Base<'state'> {
   readonly of: string
   readonly from: string
@@ -83,6 +84,7 @@ export interface AllocationRecord extends Base<'allocation'> {
   readonly refusals: readonly Refusal[]
   readonly refusalsOmitted: number
 }
+/** libprocess' `exited` event: the component `of` learns that its link to `peer` has broken. */
 export interface ExitedRecord extends Base<'exited'> {
   readonly of: string
   readonly peer: string

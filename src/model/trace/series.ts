@@ -115,7 +115,7 @@ export interface TaskPoint extends Pick<TaskRecord, 'task' | 'framework' | 'agen
   readonly resources: string
 }
 
-/** Marathon's reasons for leaving an offer unused, in the order of its funnel. Source: NoOfferMatchReason.scala; docs/reference/marathon.md#queue-and-statistics. */
+/** Marathon's reasons for leaving an offer unused, in the order of its statistics. Source: NoOfferMatchReason.scala. */
 export const NO_MATCH_REASONS = [
   'UnfulfilledRole',
   'UnfulfilledConstraint',

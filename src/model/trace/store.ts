@@ -106,10 +106,11 @@ export class TraceStore extends RecordColumns {
     if (size > this.at.length) growColumns(this, COLUMNS, Math.max(size, this.at.length * GROWTH))
   }
 
-  /** Keeps the first `count` records and the first `strings` interned strings, to simulate the rest anew. */
-  truncate(count: number, strings = this.strings.length): void {
-    for (const text of this.strings.splice(strings)) if (this.indexedCount > strings) this.stringIndexes.delete(text)
-    this.indexedCount = Math.min(this.indexedCount, strings)
+  /** Keeps the first `count` records and the first `stringCount` interned strings, to simulate the rest anew. */
+  truncate(count: number, stringCount = this.strings.length): void {
+    for (const text of this.strings.splice(stringCount))
+      if (this.indexedCount > stringCount) this.stringIndexes.delete(text)
+    this.indexedCount = Math.min(this.indexedCount, stringCount)
     if (count >= this.count) return
     this.cuts += 1
     for (let i = count; i < this.count; i += 1) {
@@ -127,7 +128,7 @@ export class TraceStore extends RecordColumns {
   }
 
   /** Copies the first `count` records into a new trace that can continue differently. The arenas are shared. */
-  fork(count: number, strings = this.strings.length): TraceStore {
+  fork(count: number, stringCount = this.strings.length): TraceStore {
     const copy = new TraceStore()
     for (const text of this.strings) copy.strings.push(text)
     copy.reserve(this.count)
@@ -138,7 +139,7 @@ export class TraceStore extends RecordColumns {
     copy.pointCount = this.pointCount
     for (const { name, ordinals, ats, values, points } of this.series.values())
       copy.series.set(name, { name, ordinals: [...ordinals], ats: [...ats], values: [...values], points: [...points] })
-    copy.truncate(count, strings)
+    copy.truncate(count, stringCount)
     return copy
   }
 
@@ -149,7 +150,7 @@ export class TraceStore extends RecordColumns {
     return this.stringIndexes.get(text) ?? NO_STRING
   }
 
-  /** `SENDER#n` of a `sent`, `delivered` or `lost` record. */
+  /** `SENDER#n` of a message. `link` holds n in a `sent` record, and that record's ordinal in its outcome. */
   messageId(i: number): string {
     const sent = this.type[i] === RECORD.sent ? i : (this.link[i] as number)
     return `${this.fromAt(sent)}#${this.link[sent] as number}`
@@ -165,7 +166,7 @@ export class TraceStore extends RecordColumns {
     return text === '' ? null : JSON.parse(text)
   }
 
-  /** The first text with a key in the body of a record, read without decoding the rest of the body. */
+  /** The first string value under `key` in a record's body, read without decoding the rest of the body. */
   member(i: number, key: TextKey): string | undefined {
     const { arena, from, to } = bodyAt(this.arenas, i)
     return memberText(arena, from, to, key)
@@ -203,7 +204,7 @@ export class TraceStore extends RecordColumns {
     return text === '' ? null : JSON.parse(text)
   }
 
-  /** The first text with a key in the body of a point, read without decoding the rest of the body. */
+  /** The first string value under `key` in a point's body, read without decoding the rest of the body. */
   pointMember(series: Series, k: number, key: TextKey): string | undefined {
     const { arena, from, to } = bodyAt(this.pointArenas, series.points[k] as number)
     return memberText(arena, from, to, key)

@@ -185,7 +185,7 @@ function actionWarnings(action: Action, path: string, marathon: Marathon): Itera
 
 /** Each app is checked by itself, in linear time. Conflicts between apps show in the run. */
 export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Generator<Warning> {
-  const hosts = hostnamesAt(scenario, Infinity)
+  const hosts = hostnamesAt(scenario, Infinity) // Includes the agents that actions add at any time.
   const marathons = new Map<unknown, Marathon>()
   for (const [i, spec] of scenario.frameworks.entries()) {
     if (spec.kind !== 'marathon') continue

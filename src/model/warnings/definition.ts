@@ -1,6 +1,6 @@
 /**
- * Warnings about a definition that Marathon accepts in silence, although it does not do what it seems to say. They are
- * the same in a scenario, in `app --check` and in the form. Paths are relative to the given document.
+ * Warns of an app, pod or group that Marathon accepts, but that does not do what it seems to say. Used for scenarios,
+ * the command `app --check` and the page's app form. Paths are JSON pointers into the given document.
  */
 import { asObjects, asTexts, fieldOf, listOf } from '#base/json.ts'
 import { withoutStatusFields } from '../import/apps.ts'

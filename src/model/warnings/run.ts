@@ -23,7 +23,7 @@ export class RunWarnings {
   readonly found: Warning[] = []
   readonly #actions: readonly Action[]
   readonly #strings: string[] = []
-  /** The action behind each record on the way from an action to the answer of its request, by ordinal. */
+  /** The actions that await a response, by the ordinal (index in the trace) of the latest record that each caused. */
   readonly #requests = new Map<number, Performed>()
   /** Indexes of the actions that have a warning. */
   readonly #reported = new Set<number>()
@@ -86,7 +86,7 @@ export class RunWarnings {
   }
 }
 
-/** Merges the warnings about a document and about its run. The refusal of an invalid app is reported once, with its reason. */
+/** Merges a scenario's warnings with those of its run, omitting the HTTP error for an app already reported invalid. */
 export function mergeWarnings(ofScenario: readonly Warning[], ofRun: readonly Warning[]): readonly Warning[] {
   // Dropping the last key turns `/actions/3/app` into the path of its action.
   const invalid = new Set(

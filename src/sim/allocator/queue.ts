@@ -53,7 +53,7 @@ export function queueAll(state: AllocatorState, trigger: Trigger): boolean {
   return queue(state, trigger)
 }
 
-/** Called when the batch timer fires. The next timer is armed when the run is done. */
+/** Queues the periodic run, once per `--allocation_interval`. */
 export function queueBatch(state: AllocatorState): boolean {
   return queueAll(state, 'batch')
 }
@@ -71,9 +71,8 @@ export function resume(state: AllocatorState): void {
 const RECOVERY_FACTOR = 0.8
 
 /**
- * Pauses the allocator after a failover of the master with quota (set the quota first) until a share of the agents
- * (`factor`, 0..1) has re-registered. Returns true if paused; the caller then arms a timer of ten minutes that calls
- * `resume`.
+ * After a master failover, pauses until `factor` (0..1) of the agents have re-registered, if any role has a quota.
+ * Returns true if paused; the caller then starts the recovery timeout, which calls `resume`.
  */
 export function recover(state: AllocatorState, expectedAgents: number, factor = RECOVERY_FACTOR): boolean {
   const hasQuota = state.roles.some((role) => role.quota !== null)

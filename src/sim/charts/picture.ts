@@ -6,7 +6,7 @@ import { guardName } from './guards.ts'
 import { isBuiltIn, isTimerOfAfter } from './program.ts'
 import { allNodes, type Edge, selfAndAncestors } from './topology.ts'
 
-/** Exports a chart for drawing. Throws for unsupported features, as the steppers do. */
+/** Exports a chart for drawing. Throws for XState features that the simulator does not support. */
 export function exportChart(machine: AnyStateMachine): ChartPicture {
   checkShape(machine)
   const nodes = allNodes(machine.root)

@@ -1,4 +1,7 @@
-/** Redaction allowlist (`../rules.ts`) for scheduler API calls: keeps the strings that the simulated master acts on. */
+/**
+ * Says which strings of a scheduler API call stay when a scenario is shared: those that the simulated master acts on.
+ * The rules mirror the JSON: `[rule]` applies to a list's items; a function picks a rule by the parent (`holder`).
+ */
 import { isPlainObject } from '#base/json.ts'
 import { CAPABILITIES } from '../../scenario/framework.ts'
 import { textFromBytes, uuidFromBytes } from '../../scheduler/bytes.ts'

@@ -236,8 +236,10 @@ export const GROUP: Rule = {
 export function requestBodyRule(path: unknown): Rule {
   const [, resource] = /^\/v2\/(\w+)/.exec(String(path)) ?? []
   if (resource === 'tasks') return { ids: [KEEP] }
+  // The body of `/v2/pods/ID::instances` is a list of instance ids.
   if (resource === 'pods') return String(path).includes('::instances') ? KEEP : POD
-  return resource === 'apps' ? APP : resource === 'groups' ? GROUP : REDACT
+  if (resource === 'apps') return APP
+  return resource === 'groups' ? GROUP : REDACT
 }
 
 export const QUERY: Readonly<Record<string, Rule>> = {

@@ -25,7 +25,7 @@ function specOf({ scenario, now }: ActionApi, agent: string): AgentSpec | undefi
 
 const containerOf = (executor: string): string => `container:${executor}`
 
-/** Converts `ID@AGENT` to the id of the executor's machine. */
+/** Converts `ID@AGENT` to `AGENT/executor:ID`, the state machine with which the agent tracks that executor. */
 function machineOf(executor: string): string {
   const at = executor.lastIndexOf('@')
   return `${executor.slice(at + 1)}/executor:${executor.slice(0, at)}`
@@ -45,9 +45,8 @@ const restartAgent: ActionDefinition<ActionOf<'restartAgent'>> = {
   whyNot: (api, { agent, resources, rebooted, newId }) => {
     if (!specOf(api, agent)) return refuse('noAgent', { agent })
     if (api.processUp(agent)) return refuse('alreadyRunning', { id: agent })
-    return resources === undefined || rebooted === true || newId === true
-      ? null
-      : refuse('agentResourcesChanged', { agent })
+    const mayChangeResources = rebooted === true || newId === true
+    return resources === undefined || mayChangeResources ? null : refuse('agentResourcesChanged', { agent })
   },
   /** Starts the agent again. Other resources after a reboot make it a new agent. Source: slave.cpp, recover. */
   perform: (api, { agent, resources, rebooted, newId }) => {
@@ -88,7 +87,7 @@ function notRunning(api: ActionApi, { task }: { readonly task: string }): Action
 
 /** Actions that end the process of a task or set its health. `processOf` returns the id of that process. */
 export function processActions(processOf: (task: string) => string, whyNot: typeof notRunning) {
-  const end = (defaultCode: number): ActionDefinition<ActionOf<'finishTask' | 'failTask'>> => ({
+  const endWithExitCode = (defaultCode: number): ActionDefinition<ActionOf<'finishTask' | 'failTask'>> => ({
     whyNot,
     perform: (api, { task, exitCode = defaultCode }) => void api.sendEvent(processOf(task), { type: 'end', exitCode }),
   })
@@ -96,7 +95,7 @@ export function processActions(processOf: (task: string) => string, whyNot: type
     whyNot,
     perform: (api, { task, healthy }) => void api.sendEvent(processOf(task), { type: 'setHealth', healthy }),
   }
-  return { finishTask: end(0), failTask: end(1), setHealth }
+  return { finishTask: endWithExitCode(0), failTask: endWithExitCode(1), setHealth }
 }
 
 const ON_PROCESS = processActions((task) => `task:${task}`, notRunning)

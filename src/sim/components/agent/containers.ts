@@ -95,6 +95,7 @@ function fetchMs(api: AgentApi, command: CommandInfo | undefined): number | null
   return uris.length === 0 ? null : uris.reduce((sum) => sum + nextInt(api.rng, ...api.data.spec.fetchMs), 0)
 }
 
+/** Draws the launch times for the state machine with which the agent tracks the executor. */
 export function machineInput(api: AgentApi, executor: ExecutorEntry): ExecutorMachineInput {
   const { frameworkId, executorId, info } = executor
   const failing = failingSteps(api, agentId(api), executor)
@@ -133,6 +134,7 @@ function executorKind({ isForCommandTask, info }: ExecutorEntry): string {
   return info.type === 'DEFAULT' ? 'default-executor' : 'custom-executor'
 }
 
+/** Describes the container's simulated process, which has two components: the executor and its driver. */
 export function containerPlan(api: AgentApi, executor: ExecutorEntry, pulls: readonly NestedPull[] = []): ProcessPlan {
   const { executorId, frameworkId, checkpoint, info } = executor
   const { spec } = api.data

@@ -160,7 +160,7 @@ export function stateOrLost(info: FrameworkInfo, state: 'TASK_DROPPED' | 'TASK_G
   return isPartitionAware(info) ? state : 'TASK_LOST'
 }
 
-/** The executor of the machine whose effect runs. */
+/** Within an action of an executor's state machine: that executor. */
 export function ownExecutor(api: AgentApi): ExecutorEntry {
   const { frameworkId, executorId } = api.context as { frameworkId: string; executorId: string }
   return must(executorOf(api.data, frameworkId, executorId), `${api.id} is in its agent's data`)

@@ -24,6 +24,7 @@ export interface ExecutorMachineInput {
 
 const executor = setupMachine<typeof EXECUTOR_EFFECTS, ExecutorMachineInput>().extend({
   actions: {
+    // The exception among the `note…` actions: the scenario has changed which launch steps fail.
     noteFaults: assign({ failing: ({ event }) => event['steps'] as readonly ContainerStep[] }),
   },
   guards: {

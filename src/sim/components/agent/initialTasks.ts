@@ -39,7 +39,7 @@ export function restoreInitialTasks(api: AgentApi): void {
   for (const executor of executorsOf(data)) startExecutor(api, executor)
 }
 
-/** An executor that is missing in the state of a master before 0.24, which lists executors only with their tasks. */
+/** Stands in for an executor that only a task names, as in a state dump imported from a master before 0.24. */
 function stubExecutor({ framework, executor, role }: RunningTask): RunningExecutor {
   return { id: executor ?? '', framework, resources: [], role, type: 'CUSTOM' }
 }

@@ -63,9 +63,9 @@ function kill(api: AgentApi, executor: ExecutorEntry, taskId: string, killPolicy
   const phase = executorPhase(api, executor)
   if (phase === 'terminating' || phase === 'terminated') return
   if (phase === 'registering' || executor.queued.has(taskId)) {
-    const group = executor.queuedGroups.some(({ tasks }) => tasks.some((task) => task.taskId === taskId))
+    const isInGroup = executor.queuedGroups.some(({ tasks }) => tasks.some((task) => task.taskId === taskId))
     // Mesos uses the group's message only if the executor has not registered. Source: slave.cpp, kill.
-    const message = group && phase === 'registering' ? GROUP_UNDELIVERED : UNDELIVERED
+    const message = isInGroup && phase === 'registering' ? GROUP_UNDELIVERED : UNDELIVERED
     const { frameworkId, executorId } = executor
     for (const id of queuedGroupOf(executor, taskId))
       statusUpdate(api, killedBeforeDelivery(api, { frameworkId, executorId, taskId: id, message }))
@@ -148,7 +148,8 @@ export const KILL_EFFECTS = {
    */
   drain: on('DrainSlaveMessage', (api, { body: { config } }) => {
     const disk = agentDisk(api)
-    if (api.data.frameworks.size === 0 && Object.keys(disk.operations).length === 0) return
+    const isAlreadyDrained = api.data.frameworks.size === 0 && Object.keys(disk.operations).length === 0
+    if (isAlreadyDrained) return
     disk.draining = { markGone: config.markGone, maxGracePeriod: config.maxGracePeriod ?? null }
     drainAll(api)
   }),

@@ -24,7 +24,7 @@ import { forgetSandbox } from './sandboxes.ts'
 import { makeUpdate, recordTaskState, statusUpdate, type AgentStatusFields } from './statusUpdates.ts'
 import { isKnownTask } from './tasks.ts'
 
-/** Time for authorization and for keeping old sandboxes. Simplified: always granted, after 1 ms. */
+/** Time for authorization and for unscheduling the sandboxes' GC. Simplified: always granted, after 1 ms. */
 const AUTHORIZATION_MS = 1
 const UNKNOWN_WAIT_STATUS = -1
 
@@ -119,12 +119,12 @@ function queueOrDrop(api: AgentApi, framework: FrameworkEntry, launch: Launch): 
   const phase = executor ? executorPhase(api, executor) : null
   const drop = (reason: string, message: string) =>
     reportDropped(api, framework, launch, { reason, message, executorId })
-  const unknown = unknownResources(api, launch, executor === undefined)
+  const resourceError = unknownResources(api, launch, executor === undefined)
   if (agentDisk(api).draining !== null) {
     drop('REASON_SLAVE_DRAINING', 'Task was received while agent was already draining')
     abandon(api, framework, launch)
-  } else if (unknown !== null) {
-    drop('REASON_RESOURCES_UNKNOWN', unknown)
+  } else if (resourceError !== null) {
+    drop('REASON_RESOURCES_UNKNOWN', resourceError)
     abandon(api, framework, launch)
   } else if (isForCommandTask && executor) {
     drop('REASON_TASK_INVALID', 'Cannot reuse an already existing executor for a command task')

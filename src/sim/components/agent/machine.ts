@@ -144,6 +144,7 @@ export const agentMachine = agent.createMachine({
       on: {
         ...masterMessages,
         ...localEvents,
+        // As in Mesos, the agent exits if the master confirms a registration with a different agent id.
         SlaveRegisteredMessage: [
           { guard: 'isOwnId', actions: 'tellTotals' },
           { guard: 'fromMaster', target: 'crashed' },

@@ -46,6 +46,7 @@ function recoverFramework(api: AgentApi, file: FrameworkFile): void {
   for (const executorFile of Object.values(file.executors)) {
     const executor = recoveredExecutor(api, framework, executorFile)
     framework.executors.set(executor.executorId, executor)
+    // A recovered executor skips the container's launch, so the launch settings are placeholders.
     const input: ExecutorMachineInput = {
       frameworkId: id,
       executorId: executor.executorId,
@@ -80,9 +81,7 @@ function applyRebootOrNewId(api: AgentApi): void {
   for (const key of Object.keys(disk.containers)) api.endProcess(containerProcessId(key, agentId(api)))
 }
 
-/**
- * After a reboot the exit status of the container is unknown. Source: slave.cpp, sendExecutorTerminatedStatusUpdate.
- */
+/** After a reboot a container's exit status is unknown. Source: slave.cpp, sendExecutorTerminatedStatusUpdate. */
 const UNKNOWN_CONTAINER = {
   state: 'TASK_FAILED',
   reason: 'REASON_EXECUTOR_TERMINATED',

@@ -44,7 +44,7 @@ function reregistration(api: AgentApi): MessageBodies['ReregisterSlaveMessage'] 
   const executorInfos: ExecutorInfo[] = []
   const frameworkInfos = [...frameworks.values()].map((framework) => framework.info)
   for (const framework of frameworks.values()) {
-    // Pending tasks have no executor yet.
+    // Pending tasks have no executor yet; `isForCommandTask` makes `taskRecord` omit the executor id.
     const noExecutor = { frameworkId: framework.id, executorId: '', isForCommandTask: true }
     for (const { tasks: pending } of new Set(framework.pending.values()))
       for (const task of pending) tasks.push(taskRecord(noExecutor, task, 'TASK_STAGING'))

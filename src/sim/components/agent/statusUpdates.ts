@@ -110,7 +110,9 @@ export function statusUpdate(api: AgentApi, given: StatusUpdate, pid = NO_EXECUT
   if (!executor) return storeUpdate(api, update, name, /* checkpoint */ false, pid)
   if (pid !== NO_EXECUTOR_PID) checkpointFirstUpdate(api, executor)
   const before = stateOfTask(executor, update.status.taskId)
-  if (!updateTaskState(executor, update.status)) return sendAckToExecutor(api, update, pid)
+  const isApplied = updateTaskState(executor, update.status)
+  // A rejected update is still acknowledged, so that the executor does not keep it.
+  if (!isApplied) return sendAckToExecutor(api, update, pid)
   const { state, reason } = update.status
   if (state !== before || reason !== undefined) recordTaskState(api, name, update.status)
   storeUpdate(api, update, name, executor.checkpoint, pid)

@@ -102,7 +102,7 @@ function acknowledge(api: UpdatesApi, event: Received<'updates', 'acknowledgemen
   api.send(api.data.agent, 'acknowledged', { frameworkId, taskId, open: !terminal })
 }
 
-function stepAllStreams(type: string) {
+function sendToAllStreams(type: string) {
   return (api: UpdatesApi): void => {
     for (const { machine } of api.data.streams.values()) api.sendEvent(machine, { type })
   }
@@ -120,8 +120,8 @@ export const UPDATES_EFFECTS = {
   replay,
   store: on('update', store),
   acknowledge: on('acknowledgement', acknowledge),
-  pauseStreams: stepAllStreams('pause'),
-  resumeStreams: stepAllStreams('resume'),
+  pauseStreams: sendToAllStreams('pause'),
+  resumeStreams: sendToAllStreams('resume'),
   closeStreams: on('cleanup', closeStreams),
 } satisfies Effects<UpdatesApi>
 
@@ -137,7 +137,7 @@ function entryOf(api: UpdatesApi): StreamEntry {
   return must(api.data.streams.get(key), `${api.id} is in its manager's data`)
 }
 
-/** Sends the oldest update. Its retry interval begins with the shortest, and doubles. */
+/** Has the agent forward the oldest update to the master, and schedules a retry after `retryMs`. */
 function send(api: UpdatesApi, retryMs: number): void {
   const entry = entryOf(api)
   const update = must(entry.pending[0], 'a pending stream has a head')
