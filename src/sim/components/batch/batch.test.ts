@@ -145,7 +145,7 @@ describe('a batch framework', () => {
 
   it('refuses to kill an unlaunched task whose own id ends in a number', () => {
     const framework = { tasks: [{ id: 'job-1', cpus: 99 }] }
-    const records = recordsOf({ framework, actions: [{ atMs: 500, do: 'killTask', framework: 'fw', task: 'job-1' }] })
+    const records = recordsOf({ framework, actions: [{ atMs: 2000, do: 'killTask', framework: 'fw', task: 'job-1' }] })
     expect(records.find(({ type }) => type === 'action')).toMatchObject({ impossible: 'job-1 is not launched yet' })
   })
 
