@@ -25,7 +25,7 @@ export class Checkpoints {
   /** Wall time for copying one object of the run's state: an estimate, and then as last measured. */
   private copyMsPerObject = 0.01
 
-  /** The checkpoints of a run that resumes from `start`, or else starts anew: those of this run that remain valid. */
+  /** Checkpoints for an edited run: those that are still valid, plus `start`, from which the edited run resumes. */
   inherit(isValid: (checkpoint: Checkpoint) => boolean, start: Checkpoint | undefined): Checkpoints {
     const heir = new Checkpoints()
     heir.list = this.list.filter(isValid)

@@ -1,4 +1,4 @@
-/** Prepares a checkpoint where the cursor has stopped, so that an edit there need not replay from an older one. */
+/** Prepares a checkpoint (a copy of the simulation's state) where playback has paused, to speed up an edit there. */
 import type { Checkpoint, Run } from '#sim/kernel/run.ts'
 
 /** Number of events that are replayed in one slice. */
@@ -30,7 +30,8 @@ export class CursorCheckpoint {
     const before = replay.events
     const canContinue = replay.advance({ events: EVENTS_PER_SLICE, untilMs: this.atMs })
     replay.takeChunk()
-    if (canContinue && replay.events - before === EVENTS_PER_SLICE) return
+    const usedWholeSlice = replay.events - before === EVENTS_PER_SLICE
+    if (canContinue && usedWholeSlice) return
     this.checkpoint = canContinue ? replay.checkpoint() : null
     this.replay = null
   }

@@ -54,8 +54,8 @@ const CHUNK_INTERVAL_MS = 160
 const FIRST_CHUNKS = 20
 /** Virtual time that a step may always cover, even beyond the goal. */
 const MIN_ADVANCE_MS = 1000
-/** Above this number of state machines, an extra checkpoint wherever the cursor stops would cost too much time and memory. */
-const MAX_RESTING_WEIGHT = 5000
+/** Above this number of state machines, a checkpoint wherever playback pauses would cost too much time and memory. */
+const MAX_WEIGHT_AT_CURSOR = 5000
 export const MAX_RUNS = 12
 
 export class RunManager {
@@ -121,7 +121,7 @@ export class RunManager {
     }
   }
 
-  /** The latest usable one among the checkpoints of a run and that of the resting cursor. */
+  /** The latest usable one among the checkpoints of a run and the one prepared where playback paused. */
   private lastCheckpoint(managed: ManagedRun, isUsable: (checkpoint: Checkpoint) => boolean): Checkpoint | undefined {
     const last = managed.checkpoints.list.findLast(isUsable)
     const atCursor = this.cursorCheckpoint?.of === managed.run ? this.cursorCheckpoint.checkpoint : null
@@ -133,7 +133,7 @@ export class RunManager {
     const managed = this.runs.get(id)
     if (!managed || managed.run.now <= atMs) return
     const last = this.lastCheckpoint(managed, ({ at }) => at <= atMs)
-    if (!last || managed.checkpoints.list.some(({ weight }) => weight > MAX_RESTING_WEIGHT)) return
+    if (!last || managed.checkpoints.list.some(({ weight }) => weight > MAX_WEIGHT_AT_CURSOR)) return
     const { run } = managed
     this.cursorCheckpoint = new CursorCheckpoint(run, Run.resume(run.scenario, this.cluster, last, run.strings), atMs)
   }

@@ -38,7 +38,7 @@ export function pictureOf(roots: readonly HTMLElement[], caption: HTMLElement | 
   return { svg: serializeSvg(picture), width, height }
 }
 
-/** Exports the page's diagram, or both of a comparison, with the rows that are scrolled out of view. Null if it has none. */
+/** Exports the page's diagram (two in a comparison), including rows scrolled out of view. Null without a diagram. */
 export function pictureOfDiagram(): Picture | null {
   const queryAll = (selector: string): readonly HTMLElement[] => [...document.querySelectorAll<HTMLElement>(selector)]
   const diagrams = queryAll('main [data-diagram]')

@@ -35,8 +35,9 @@ function act(story: StoryPage, event: StoryEvent): void {
   const before = story.state
   story.send(event)
   const { state, host } = story
-  const part = state.phase === 'opening' ? '' : state.phase === 'end' ? 'end' : String(state.n)
-  if (state.phase !== before.phase || state.n !== before.n) writeStoryAddress(part, before.phase === 'opening')
+  const addressPart = state.phase === 'opening' ? '' : state.phase === 'end' ? 'end' : String(state.n)
+  const addsHistoryEntry = before.phase === 'opening'
+  if (state.phase !== before.phase || state.n !== before.n) writeStoryAddress(addressPart, addsHistoryEntry)
   if (state.phase === before.phase) return
   if (state.phase === 'told') find(host, '[data-do="next"]').focus({ preventScroll: true })
   if (state.phase === 'end' && !state.isMoving) find(host, '.thought').focus({ preventScroll: true })

@@ -43,14 +43,14 @@ interface TextFieldProps extends FieldProps<string> {
   readonly suggestions?: readonly string[]
 }
 
-const PLAIN = { autoComplete: 'off', autoCapitalize: 'off', autoCorrect: 'off', spellCheck: false }
+const NO_TYPING_AIDS = { autoComplete: 'off', autoCapitalize: 'off', autoCorrect: 'off', spellCheck: false }
 
 export function TextField({ suggestions = [], ...field }: TextFieldProps): ReactNode {
   const id = useId()
   const list = suggestions.length > 0 ? id : undefined
   return (
     <>
-      <Frame tag={field.rows ? 'textarea' : 'input'} {...PLAIN} list={list} {...field} />
+      <Frame tag={field.rows ? 'textarea' : 'input'} {...NO_TYPING_AIDS} list={list} {...field} />
       {list ? <datalist id={list}>{optionsOf(suggestions)}</datalist> : null}
     </>
   )

@@ -1,6 +1,6 @@
 /**
- * Restores the focus when the focused element disappears. It never falls back to the document, where keyboard
- * navigation would start from the top.
+ * Restores the focus when the focused element disappears. The focus never falls back to the document, where
+ * keyboard navigation would start from the top.
  */
 import { type RefObject, useEffect, useLayoutEffect, useState } from 'react'
 
@@ -44,7 +44,7 @@ export function focusResultAfterDialog(): void {
   hasActed = true
 }
 
-/** For dialogs: returns the element that was focused when the dialog opened, or the diagram if that element is gone. */
+/** What a closing dialog focuses: the caption after an action, else its opener or the diagram; `true`: the default. */
 export function useFocusAfterDialog(): () => HTMLElement | true {
   const [opener] = useState(lastPageFocus)
   useEffect(() => void (hasActed = false), [])

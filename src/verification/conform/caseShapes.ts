@@ -39,7 +39,7 @@ const isListOfTexts = (value: unknown) => Array.isArray(value) && value.every((i
 
 /**
  * Follows the `path` of a parser's error down through schema and value, and adds a phrase for each level: `/shares/a`
- * gives "'shares' 'a' is not a number". `name` is undefined at the level that is wrong. Users' scripts may match these texts.
+ * gives "'shares' 'a' is not a number". `name` is undefined at the faulty level. Scripts may match these texts.
  */
 function errorAt(spec: Spec, value: unknown, path: readonly string[], message: string): string {
   const [name, ...rest] = path

@@ -172,8 +172,8 @@ const expectAllocation = step(
     if (miscounted !== undefined) return `the sorter's sums for ${miscounted} differ from its allocations`
     let sum: Resources = []
     for (const [name, byAgent] of harness.held) {
-      for (const [on, resources] of byAgent) {
-        if ((client ?? name) === name && (agent ?? on) === on) sum = addResources(sum, resources)
+      for (const [heldOn, resources] of byAgent) {
+        if ((client ?? name) === name && (agent ?? heldOn) === heldOn) sum = addResources(sum, resources)
       }
     }
     return equalResources(sum, wanted) ? null : `'${formatResources(sum)}'; expected '${formatResources(wanted)}'`

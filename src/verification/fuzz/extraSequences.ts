@@ -12,7 +12,7 @@ import { type Step, step, type TimedStep, withTimes } from './sequence.ts'
 
 interface ExtraSequence {
   readonly kind: string
-  /** Share of the clusters with such a framework. */
+  /** Chance that a cluster with a framework of this `kind` gets the sequence. */
   readonly percent: number
   readonly steps: (rng: RngState, framework: string, document: ScenarioDocument) => readonly Step[]
 }

@@ -32,7 +32,7 @@ function parseOrNull(document: ScenarioDocument): Scenario | null {
   return result.ok ? result.value : null
 }
 
-/** First failure in a trace, by an invariant at some moment or over the whole run; or null. */
+/** The first invariant violated during the run (a `broken` record), else one violated by the whole trace, or null. */
 export function firstViolation(trace: TraceStore): string | null {
   for (let i = 0; i < trace.count; i += 1) {
     if (trace.typeOf(i) !== 'broken') continue

@@ -14,7 +14,7 @@ function v0Frameworks(document: ScenarioDocument): readonly FrameworkDocument[] 
   return document.frameworks.filter((framework) => framework.kind !== 'batch' || framework.api !== 'v1')
 }
 
-/** The first answer of a new master is lost. Asked again, it reports that the framework is already registered. */
+/** A new master's first answer is lost, so the driver retries a registration that the master has already accepted. */
 const lostRegistration: Sequence = (rng, document) => {
   const marathons = frameworkIdsOfKind(document, 'marathon')
   const framework =
@@ -62,9 +62,9 @@ const unknownTasks: Sequence = (rng, document) => {
   if (ids.length === 0 || timeoutMs > 20_000) return [] // Too long for a fuzzed run.
   const framework = pick(rng, ids)
   const app = { id: '/lost', cmd: 'sleep 600', cpus: 0.1, mem: 32, instances: nextInt(rng, 1, 3) }
-  const between = document.agents.map(({ id }: AgentDocument) => ['master', id])
-  const [first, ...rest] = between.map((ends) => step(rng, NOW, 'healLink', { between: ends }))
-  const cuts = between.map((ends) => step(rng, NOW, 'cutLink', { between: ends }))
+  const links = document.agents.map(({ id }: AgentDocument) => ['master', id])
+  const [first, ...rest] = links.map((ends) => step(rng, NOW, 'healLink', { between: ends }))
+  const cuts = links.map((ends) => step(rng, NOW, 'cutLink', { between: ends }))
   // Only the first cut and the first heal wait, so that all links change together.
   const timedCuts = cuts.map((cut, k): Step => (k === 0 ? { ...cut, afterMs: nextInt(rng, 4000, 7000) } : cut))
   const heals = first ? [{ ...first, afterMs: nextInt(rng, timeoutMs, timeoutMs + 8000) }, ...rest] : []
@@ -95,7 +95,7 @@ const failingChecks = forFramework('marathon', (rng, framework) => {
   ]
 })
 
-/** Members that make an app resident, for a framework with a role of its own. */
+/** App fields that add a persistent volume. Marathon refuses them in the role `*`. */
 const RESIDENT = {
   container: { type: 'MESOS', volumes: [{ containerPath: 'data', mode: 'RW', persistent: { size: 50 } }] },
 }
@@ -143,7 +143,7 @@ const group = forFramework('marathon', (rng, framework) => {
   ]
 })
 
-/** One direction of a link is cut and mostly restored. */
+/** One direction of a link is cut, and usually healed later. */
 const oneWay: Sequence = (rng, document) => {
   const ends = [pick(rng, document.agents).id, 'master']
   const [from, to] = chance(rng, 50) ? ends : ends.toReversed()

@@ -1,7 +1,6 @@
 /**
- * Short random sequences: single actions, or sequences that only together have an effect (a crash and a restart, a
- * reservation and its end, an app and its changes). The subject of a sequence is drawn at its begin, the keys of each
- * step when its time has come.
+ * The fuzzer's sequences: single actions, or actions that have an effect only together, such as a crash and a restart.
+ * A sequence draws its agent or framework at once; a step's other arguments are drawn when the run reaches the step.
  * `step(rng, [minMs, maxMs], action, keys)` is an action after a random delay; `keys` are its fixed arguments.
  */
 import { nextInt, type RngState } from '#base/rng.ts'

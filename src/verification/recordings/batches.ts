@@ -40,7 +40,7 @@ type SentOffer = LoggedOffer & Pick<LoggedEvent, 'framework'>
 /** Whether an ACCEPT or DECLINE of the offer `answered` has left a filter that covers the offer `later`. */
 function isFilteredBy(answer: LoggedEvent, answered: SentOffer, later: SentOffer): boolean {
   if (!answer.refuseMs || answered.agent !== later.agent || answered.framework !== later.framework) return false
-  // Simplified: of several offers that are accepted together, each is charged with all launches. Ports are not subtracted.
+  // Simplified: each of several offers accepted together is charged with all launches. Ports are not subtracted.
   const used = resources(answer.launches.map((launch) => launch.resources).join(';'))
   return containsResources(subtractScalars(resources(answered.resources), used), resources(later.resources))
 }

@@ -1,4 +1,4 @@
-/** Lists the frameworks, agents, tasks and executors that occur in an event log, for names.ts to pair with those of another. */
+/** Lists the frameworks, agents, tasks and executors in an event log; names.ts pairs them with another log's. */
 import { isTerminal } from '#model/taskState.ts'
 import { pushTo } from '#base/collections.ts'
 import { isUpdate, type LoggedEvent, type EventLog } from './eventLog.ts'

@@ -79,7 +79,7 @@ export interface Pairing {
   readonly byTasks: boolean
 }
 
-/** Pairs equal agents with the most tasks in common; those without a common task in their order. */
+/** Pairs agents with equal resources: if `byTasks`, by the most tasks in common; otherwise in order of registration. */
 function pairAgents(
   theirs: NameIndex,
   ours: NameIndex,
@@ -89,10 +89,10 @@ function pairAgents(
   const sharedTaskCount = (agent: string, ourAgent: string): number =>
     [...theirs.agentByTaskKey].filter(([key, home]) => home === agent && ourTasks.get(key)?.agent === ourAgent).length
   const map = new Map<string, string>()
-  for (const [resources, list] of theirs.agentsByResources) {
-    const free = ours.agentsByResources.get(resources) ?? []
-    const pairs = list.flatMap((agent) =>
-      free.map((ourAgent) => ({ agent, ourAgent, tasks: byTasks ? sharedTaskCount(agent, ourAgent) : 0 })),
+  for (const [resources, theirAgents] of theirs.agentsByResources) {
+    const ourAgents = ours.agentsByResources.get(resources) ?? []
+    const pairs = theirAgents.flatMap((agent) =>
+      ourAgents.map((ourAgent) => ({ agent, ourAgent, tasks: byTasks ? sharedTaskCount(agent, ourAgent) : 0 })),
     )
     const taken = new Set<string>()
     for (const { agent, ourAgent } of pairs.sort((a, b) => b.tasks - a.tasks)) {

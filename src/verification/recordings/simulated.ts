@@ -71,7 +71,7 @@ function actorOf({ isAgent }: ScanState, id: string): Actor | null {
   return role === 'execdriver' ? { role: 'executor', id: name.slice(0, name.lastIndexOf('@')) } : null
 }
 
-/** Framework of an actor; a second instance `~2` has the same framework. */
+/** A scheduler's framework. The id of a scheduler that took over is `FRAMEWORK~2`. */
 function frameworkOf(actor: Actor): string {
   return actor.id.replace(/~2$/, '')
 }

@@ -4,7 +4,7 @@
  *
  * Times count from a message's trigger: the nearest message in its chain of causes that both logs contain. A retry that
  * was recorded 10.2 s after the first attempt matches a simulated one after 10 s, whenever the first attempts happened.
- * A message without a trigger has a root cause, such as an agent's start, and counts from the first message of that root.
+ * A message without a trigger has a root cause, such as an agent's start, and counts from that root's first message.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { BATCH_TIMER, causeOf, randomWaitMs, type Cause } from './causes.ts'

@@ -2,7 +2,7 @@
  * Splits a log into strands, by which `matching.ts` compares a real cluster's recording with a simulated run. A strand
  * has the messages from one actor to another about one topic, such as `agent → master about task shop/t1`. Their order
  * does not depend on latencies, whereas the order across strands does.
- * `side` is one of the two logs. Its `names` translate its ids to those of the simulation, so that both name a strand alike.
+ * `side` is one of the two logs. `side.names` translates its ids to the simulation's, so that strand names match.
  */
 import { pushTo } from '#base/collections.ts'
 import { compareText } from '#base/naturalOrder.ts'

@@ -1,4 +1,4 @@
-/** State of a sweep: a search over many seeds for runs that meet a condition (hits). It outlives its dialog. */
+/** State of a sweep: a search over many seeds for runs that meet a condition (hits). Outlives the dialog. */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withEnd } from '#model/scenario/edit.ts'
 import type { HitFound } from '#model/sweep/answers.ts'
@@ -50,7 +50,7 @@ function seedOf(text: string): number {
   return /^\d{1,10}$/.test(text.trim()) ? Number(text) : Number.NaN
 }
 
-/** The errors in the form that prevent a search. */
+/** Errors that prevent a search. `find`, `vary`: a message or null; `seeds`: true if the seed range is invalid. */
 export function fieldErrorsOf(draft: SweepDraft, document: ScenarioDocument) {
   const find = readPredicate(findOptionText(draft))
   const vary = readParameters(varyOptionText(draft), document)

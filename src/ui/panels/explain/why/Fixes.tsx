@@ -158,6 +158,7 @@ function Search(props: FixesProps): ReactNode {
   const words = useWords(WHY_TEXTS)
   const { trace, scenario } = currentBranch(useApp().store.getState())
   const text = useMemo(() => printScenario(document), [document])
+  // The ordinal is the index of a trace record; it is negative before the first record.
   const record = cursor.ordinal < 0 ? {} : { record: cursor.ordinal }
   const question = { kind: 'fixes', text, subject, at: Math.floor(cursor.at), ...record } as const
   // The fixes that had been found when the user stopped the search.

@@ -16,8 +16,8 @@ import { Table } from '../../../widgets/Table.tsx'
 import { useWorkerAnswer } from './useWorkerAnswer.ts'
 import styles from './why.module.css'
 
-/** Upper limit of offers in the list; the newest are kept. */
-const MAX_OFFERS = 60
+/** Upper limit for the list of offers, and for the list of other agents. */
+const MAX_LISTED = 60
 
 /** Id of the first offer in the selected message, if it has one. */
 export function selectedOfferId({ selection }: Session, trace: TraceStore): string | null {
@@ -38,10 +38,11 @@ function listOffers(session: Session) {
   const id = selectedOfferId(session, trace)
   // A message has the offer's full id, `MASTER_ID-O3`, of which the series may have only the end.
   const selected = id === null ? undefined : newestFirst.find((one) => `-${id}`.endsWith(`-${offerOf(one)?.offer}`))
-  const listed = newestFirst.filter((series, index) => index < MAX_OFFERS || series === selected)
+  const listed = newestFirst.filter((series, index) => index < MAX_LISTED || series === selected)
   return { offers: listed.flatMap((series) => offerOf(series) ?? []), selected: selected && offerOf(selected) }
 }
 
+/** The frameworks in the allocator's order, and why each did or did not get the agent. */
 function Order({ why }: { readonly why: WhyFramework }): ReactNode {
   const words = useWords(WHY_TEXTS)
   const { number, maybe } = words
@@ -84,7 +85,7 @@ function Agents({ why }: { readonly why: WhyAgent }): ReactNode {
     <>
       <p className="muted">{words.t('agentNote', { framework: frameworkName(framework) })}</p>
       <ul className="bullets">
-        {others.slice(0, MAX_OFFERS).map(({ agent, granted, reason }) => (
+        {others.slice(0, MAX_LISTED).map(({ agent, granted, reason }) => (
           <li key={agent}>
             <b>{agent}</b>
             {words.colon}

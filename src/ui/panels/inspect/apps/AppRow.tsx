@@ -1,4 +1,4 @@
-/** A row of the app list: name, state, “Why?” while the app waits, and a menu. A click selects the app and lists its tasks. */
+/** A row of the app list: name, state, menu, and “Why?” while the app waits. A selected row lists the app's tasks. */
 import { asTexts, fieldOf, memberAt } from '#base/json.ts'
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -70,10 +70,10 @@ function TaskRow({ id, agent, condition, keptMb, framework }: AppTask & { readon
   const { t, maybe } = words
   const moment = useShownMoment()
   const step = stepAt(historyOf(moment).task(id, framework)?.steps ?? [], moment.ordinal)
-  const live = step?.state === 'ended' ? undefined : step?.state
+  const liveState = step?.state === 'ended' ? undefined : step?.state
   // Before its launch and after its end, only the scheduler knows the instance.
-  const state = live ? t(`instance.${live}`) : maybe(`condition.${condition}`, {}, condition)
-  const isRunning = live === 'running' || live === 'checking' || live === 'unhealthy'
+  const state = liveState ? t(`instance.${liveState}`) : maybe(`condition.${condition}`, {}, condition)
+  const isRunning = liveState === 'running' || liveState === 'checking' || liveState === 'unhealthy'
   const groups = (): readonly MenuGroup[] => [
     { items: taskMenuEntries(page, words, { id, framework, isRunning, hasVolume: keptMb !== undefined }) },
   ]
@@ -136,7 +136,7 @@ export function AppRow({ snapshot, state, cause }: AppRowProps): ReactNode {
   const isSelected = isHighlighted(useHighlight().owner, owner)
   const isProcess = useBranch((branch) => frameworkKindById(branch.scenario, framework) === 'bcs')
   const status = classifyAppStatus(state)
-  // A check may never pass, so an app that waits for one has the button too.
+  // A health or readiness check may never pass, so an app that waits for one has the button too.
   const hasWhyButton = status === 'waits' || status === 'unhealthy' || countInstancesInState(state, 'checking') > 0
   const [isLessonAsking, showsCause] = [useHasOpenQuestion(), useShowsCause(owner)]
   const needs = resourcesText(words, definition)

@@ -83,10 +83,10 @@ function frameworkStatus(
   const wanted = sum(workloads, (one) => countOf(one, 'wanted'))
   const first =
     wanted + running === 0 ? t('noTasks') : t('tasksRunning', { running, wanted: Math.max(running, wanted) })
-  const trouble = schedulerOutageAt(moment, spec.id)
+  const outage = schedulerOutageAt(moment, spec.id)
   // A batch framework leaves by itself once its tasks are done.
-  if (trouble !== null && (wanted > 0 || spec.kind !== 'batch')) {
-    const rest = t(`scheduler.${trouble}`, { framework: frameworkName(spec.id) })
+  if (outage !== null && (wanted > 0 || spec.kind !== 'batch')) {
+    const rest = t(`scheduler.${outage}`, { framework: frameworkName(spec.id) })
     return { status: 'unhealthy', text: t('and', { first, rest }) }
   }
   const waiting = workloads.find((one) => countOf(one, 'serving') < countOf(one, 'wanted'))

@@ -64,17 +64,18 @@ function Legend({ model }: { readonly model: ClusterModel }): ReactNode {
 
 export function Cluster(): ReactNode {
   const { highlight, playback } = useApp()
-  // The app or framework of the episode (chapter) that the diagram is playing.
-  const chapterOwner = useStore(playback.status, (pace) => pace.owner)
+  // The app or framework whose part of the run the sequence diagram is playing.
+  const playingOwner = useStore(playback.status, (status) => status.owner)
   const context = useSceneContext()
   const { words } = context
   const { t } = words
   const moment = useShownMoment()
   const [openGroup, setOpenGroup] = useState<string | null>(null)
-  const diagnosed = clusterModel(moment, context.highlight.owner ?? chapterOwner)
+  const diagnosed = clusterModel(moment, context.highlight.owner ?? playingOwner)
   // While a lesson asks why an app waits, the notes on whether it fits would give the answer away.
   const model = useHidesCauses() ? { ...diagnosed, fit: null } : diagnosed
   const { agents } = model
+  // The master's state machine has the empty state while the process is down.
   const isMasterDown = machineStateAt(moment, 'master').state === ''
   const present = reachableAgents(agents)
   const [used, total] = [sum(present, (agent) => agent.used.cpus), sum(present, (agent) => agent.total.cpus)]
@@ -101,7 +102,7 @@ export function Cluster(): ReactNode {
   )
 }
 
-/** Shown instead of the page's right column while a link's diagram loads. */
+/** The cluster alone: a placeholder for the page's right column until that column's code has loaded. */
 export function ClusterPicture(): ReactNode {
   return (
     <div className={styles.column}>

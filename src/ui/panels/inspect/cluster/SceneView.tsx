@@ -9,7 +9,7 @@ import type { Box, Scene, Target } from './scene.ts'
 
 const MOVE_MS = 450
 const HATCHING = { width: 6, height: 6, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' }
-const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }
+const FOCUS_STEP_BY_KEY: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }
 
 interface SceneViewProps {
   readonly label: string
@@ -34,6 +34,7 @@ export function SceneView({ label, layout, onSelect }: SceneViewProps): ReactNod
   const frame = useRef<HTMLDivElement>(null)
   const svg = useRef<SVGSVGElement>(null)
   const drawnWidth = useRef(0)
+  // Part of the pattern ids, which must be valid inside `url(#…)`.
   const id = useId().replaceAll(/\W/g, '')
   const { width } = useSize(frame)
   const scene = width > 0 ? layout(width) : null
@@ -53,7 +54,7 @@ export function SceneView({ label, layout, onSelect }: SceneViewProps): ReactNod
     if (target) onSelect?.(target)
   }
   const onKeyDown = (event: KeyboardEvent<SVGSVGElement>): void => {
-    const step = STEPS[event.key]
+    const step = FOCUS_STEP_BY_KEY[event.key]
     if (event.altKey || event.ctrlKey || event.metaKey) return
     if (event.key === 'Enter' || event.key === ' ') choose(event.target)
     else if (step !== undefined) moveFocus(event, step)

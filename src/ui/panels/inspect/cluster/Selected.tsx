@@ -25,7 +25,7 @@ import { phasesScene, phaseTime } from './phases.ts'
 import { SceneView } from './SceneView.tsx'
 import { useSceneContext } from './useCluster.ts'
 
-const USUAL_STATES = ['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING']
+const LAUNCH_STATES = ['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING']
 const MAX_LISTED = 60
 const AGENT_BUTTONS = ['drainAgent', 'reactivateAgent', 'crashAgent', 'restartAgent'] as const
 const LINK_BUTTONS = ['cutLink', 'healLink'] as const
@@ -99,11 +99,12 @@ function SelectedAgent({ moment, id }: { readonly moment: TraceMoment; readonly 
   )
 }
 
+/** The task's states so far, followed by the states that a launch in progress has yet to reach. */
 function States({ launch: { states, progress } }: { readonly launch: Launch }): ReactNode {
   const { words } = useSceneContext()
   const now = states.at(-1) ?? ''
   const ahead =
-    progress === 'underWay' && USUAL_STATES.includes(now) ? USUAL_STATES.slice(USUAL_STATES.indexOf(now) + 1) : []
+    progress === 'underWay' && LAUNCH_STATES.includes(now) ? LAUNCH_STATES.slice(LAUNCH_STATES.indexOf(now) + 1) : []
   return (
     <ol className={styles.states} aria-label={words.t('selected.states')}>
       {[...states, ...ahead].map((state, n) => (
@@ -176,7 +177,7 @@ function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly l
 export function Selected(): ReactNode {
   const moment = useShownMoment()
   const { owner, task, agent } = useSceneContext().highlight
-  const ownerInDiagram = useStore(useApp().playback.status, (pace) => pace.owner)
+  const ownerInDiagram = useStore(useApp().playback.status, (status) => status.owner)
   const shownOwner = owner ?? (ownerInDiagram?.app ? ownerInDiagram : null)
   if (agent !== null) return <SelectedAgent moment={moment} id={agent} />
   const launch =

@@ -50,12 +50,12 @@ export function barSegment({ scale, y, height }: Omit<Bar, 'key' | 'measure'>, f
 
 /** Lays items end to end from `start`: the amounts 2 and 3 give the ranges 0 to 2 and 2 to 5. */
 export function endToEnd<T>(items: readonly T[], amountOf: (item: T) => number, start = 0) {
-  let to = start
-  return items.map((item) => {
-    const from = to
-    to += amountOf(item)
-    return { item, from, to }
-  })
+  const placed: { item: T; from: number; to: number }[] = []
+  for (const item of items) {
+    const from = placed.at(-1)?.to ?? start
+    placed.push({ item, from, to: from + amountOf(item) })
+  }
+  return placed
 }
 
 const labelWidth = (text: string): number => textWidth(text) * BOLD_WIDTH_FACTOR + LABEL_PADDING

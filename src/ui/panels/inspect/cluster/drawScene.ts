@@ -14,7 +14,7 @@ const destination = local<string>()
 /** The datum that a node shows. Writing an attribute costs a restyle even if its value stays the same. */
 const shown = local<string>()
 
-function hasChanged<E extends Element>(datum: Box | Label, i: number, nodes: ArrayLike<E>): boolean {
+function rememberIfChanged<E extends Element>(datum: Box | Label, i: number, nodes: ArrayLike<E>): boolean {
   const [node, text] = [nodes[i] as E, JSON.stringify(datum)]
   if (shown.get(node) === text) return false
   shown.set(node, text)
@@ -63,7 +63,7 @@ function drawBoxes(layer: Layer, boxes: readonly Box[], sceneId: string, duratio
       })
     })
   const changed = all
-    .filter(hasChanged)
+    .filter(rememberIfChanged)
     .attr('data-variant', ({ variant }) => variant)
     .attr('data-kind', ({ target }) => target?.kind ?? null)
     .attr('data-agent', ({ target }) => (target?.kind === 'agent' ? target.agent : null))
@@ -87,7 +87,8 @@ function drawBoxes(layer: Layer, boxes: readonly Box[], sceneId: string, duratio
   // The picture is one tab stop; the arrow keys move within it.
   const buttons = all.filter(isButton).nodes()
   const tabStop = buttons.find((node) => node.tabIndex === 0) ?? buttons[0]
-  all.attr('tabindex', (box, i, nodes) => (isButton(box) ? (nodes[i] === tabStop ? 0 : -1) : null))
+  const tabIndexOf = (button: SVGGElement | undefined): number => (button === tabStop ? 0 : -1)
+  all.attr('tabindex', (box, i, nodes) => (isButton(box) ? tabIndexOf(nodes[i]) : null))
 }
 
 function drawLabels(layer: Layer, labels: readonly Label[], durationMs: number): void {
@@ -95,7 +96,7 @@ function drawLabels(layer: Layer, labels: readonly Label[], durationMs: number):
     .selectChildren<SVGTextElement, Label>()
     .data(labels, ({ key }) => key)
     .join('text')
-    .filter(hasChanged)
+    .filter(rememberIfChanged)
     .text(({ text }) => text)
     .attr('x', ({ x }) => x)
     .attr('text-anchor', ({ anchor }) => anchor ?? null)

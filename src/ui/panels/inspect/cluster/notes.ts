@@ -41,7 +41,7 @@ function fitText(words: ClusterWords, name: string, { standing, misfits }: Agent
     const resource = insufficientResource(reason)
     return resource ? [amountText(words, resource, Math.round((Number(needed) - Number(offered)) * 1000) / 1000)] : []
   })
-  // The allocator's refusals and Marathon's checks of role and constraints come before amounts.
+  // A refusal (such as a role or constraint) is named if it is the first failed check, or if no amount is short.
   if (refusal && (refusal === misfits[0] || shortages.length === 0)) return misfitText(words, name, refusal)
   return shortages.length > 0
     ? words.t('fit.short', { amounts: words.list(shortages), name })

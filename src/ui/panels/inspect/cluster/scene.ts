@@ -21,7 +21,7 @@ export interface Rect {
 }
 
 export interface Box extends Rect {
-  /** Stays the same while the thing exists, so that it moves and is not redrawn. */
+  /** Identifies the box from one scene to the next, so that the box moves and is not redrawn. */
   readonly key: string
   /** `card` and `track` lie below all others. `area` is transparent. */
   readonly variant: 'card' | 'track' | 'area' | 'solid' | 'pending' | 'faded' | 'hatched' | 'outline'
@@ -36,7 +36,7 @@ export interface Box extends Rect {
   readonly isSelected?: boolean
   readonly isDimmed?: boolean
   readonly isTrouble?: boolean
-  /** The box only carries a label across other boxes. */
+  /** The box lets clicks through to the boxes below it. */
   readonly isOverlay?: boolean
   /** Key of a box in the previous scene. A new box is animated from that box's position. */
   readonly origin?: string

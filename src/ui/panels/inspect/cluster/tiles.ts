@@ -29,8 +29,9 @@ import {
 const MEASURES = ['cpus', 'mem'] as const
 /** Up to this number of tiles, each has its agent's name. */
 const MAX_NAMED = 48
-const MAX_OPENED = 96
+const MAX_TILES_PER_GROUP = 96
 const GAP = 4
+const SECTION_GAP = 6
 const NAMED_TILE = { width: 66, height: 44, nameY: 11, statusY: 29 }
 const SMALL_TILE = { width: 34, height: 24 }
 const TILE_BARS = { height: 18, cpus: { y: 0, height: 10 }, mem: { y: 12, height: 6 } }
@@ -120,9 +121,9 @@ function groupParts(view: ClusterView, openGroupKey: string | null): Scene[] {
   return groupAgents(view.agents).flatMap((group) => {
     const card = groupCard(view, group, group.key === openGroupKey)
     if (group.key !== openGroupKey) return [card]
-    const tiles = tileGrid(view, group.agents.slice(0, MAX_OPENED))
-    if (group.agents.length <= MAX_OPENED) return [card, tiles]
-    const text = view.words.t('moreAgents', { count: group.agents.length - MAX_OPENED })
+    const tiles = tileGrid(view, group.agents.slice(0, MAX_TILES_PER_GROUP))
+    if (group.agents.length <= MAX_TILES_PER_GROUP) return [card, tiles]
+    const text = view.words.t('moreAgents', { count: group.agents.length - MAX_TILES_PER_GROUP })
     return [card, tiles, paragraph({ key: 'more', x: 0, text }, view.width)]
   })
 }
@@ -130,8 +131,8 @@ function groupParts(view: ClusterView, openGroupKey: string | null): Scene[] {
 /** Tiles or groups, then the selected agent's card and the waiting instances. */
 export function tilesScene(view: ClusterView, openGroupKey: string | null): Scene {
   const { agents } = view
-  const all = agents.length < MIN_AGENTS_FOR_GROUPS ? [tileGrid(view, agents)] : groupParts(view, openGroupKey)
+  const overview = agents.length < MIN_AGENTS_FOR_GROUPS ? [tileGrid(view, agents)] : groupParts(view, openGroupKey)
   const selected = agents.filter(({ id }) => id === view.highlight.agent)
   const agentsForScale = selected.length > 0 ? selected : agents.slice(0, MAX_NAMED)
-  return stackVertically([...all, cardsScene({ ...view, agents: agentsForScale }, selected)], 6)
+  return stackVertically([...overview, cardsScene({ ...view, agents: agentsForScale }, selected)], SECTION_GAP)
 }

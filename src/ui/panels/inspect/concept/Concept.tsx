@@ -83,8 +83,8 @@ function Background({ layout, arrowLayer }: { layout: ConceptLayout; arrowLayer:
   const { width, height, bands, wires, nameWidth, narrow } = layout
   return (
     <>
-      {bands.map(({ layer, y, height: tall }) => (
-        <div key={layer} className={styles.layer} data-layer={layer} style={{ top: y, height: tall }}>
+      {bands.map(({ layer, y, height: bandHeight }) => (
+        <div key={layer} className={styles.layer} data-layer={layer} style={{ top: y, height: bandHeight }}>
           <p style={narrow ? undefined : { width: nameWidth }}>{t(`concept.layer.${layer}`)}</p>
         </div>
       ))}

@@ -1,7 +1,7 @@
 /**
  * Draws the moving messages of the concept figure (the architecture diagram) with D3; only this module touches their
  * elements (ADR 0004). Drawing the same moment twice changes nothing.
- * - Flight: a message, identified by its `sent` record. `pathFraction` is the fraction of its route that it has travelled.
+ * - Flight: a message, identified by its `sent` record. `pathFraction` is the travelled part of its route.
  * - A flight's `age` is 0 while it travels or has just arrived, and 1 or 2 for the earlier messages that still show.
  * - A flight's `launchStep` is its number among the twelve steps of a launch, or 0 if it is not one of them.
  * - Chip: a flight's clickable label.

@@ -22,6 +22,7 @@ export function dockerTasks(trace: TraceStore, ordinal: number): ReadonlySet<str
 export interface BoxTextContext {
   readonly words: FeatureWords<typeof INSPECTOR_TEXTS.en>
   readonly scenario: Scenario
+  /** The result of `dockerTasks`. */
   readonly docker: ReadonlySet<string>
 }
 
@@ -96,10 +97,10 @@ export function boxStateText({ words }: BoxTextContext, boxState: BoxState): str
 export function boxLabel(naming: BoxTextContext, state: BoxState): string {
   const { box, waiting, offers } = state
   const { words } = naming
-  const on = box.agent !== null && box.role !== 'agent' ? box.agent : ''
+  const hostAgent = box.agent !== null && box.role !== 'agent' ? box.agent : ''
   const parts = [
     [boxName(naming, state), boxDetail(naming, state)].filter(Boolean).join(' '),
-    on,
+    hostAgent,
     boxStateText(naming, state),
     offers > 0 ? words.t('concept.offers', { count: offers }) : '',
     waiting > 0 ? words.t('diagram.waiting', { count: waiting }) : '',

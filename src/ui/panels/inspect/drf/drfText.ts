@@ -36,8 +36,8 @@ export function resourceName({ t }: DrfWords, resource: string): string {
 
 /** `44 %`, or with a weight `44 % ÷ 2 = 22 %`. */
 export function weightedText(words: DrfWords, { share, weight }: SorterNodeShare, digits?: number): string {
-  const plain = percent(words, share, digits)
-  return weight === 1 ? plain : `${plain} ÷ ${words.number(weight)} = ${percent(words, share / weight, digits)}`
+  const rawShare = percent(words, share, digits)
+  return weight === 1 ? rawShare : `${rawShare} ÷ ${words.number(weight)} = ${percent(words, share / weight, digits)}`
 }
 
 /** The share that decides a framework's place: divided by the weight if the framework has its role to itself. */
@@ -105,6 +105,7 @@ export function explainGrant(words: DrfWords, order: GrantOrder): HeadlineAndRea
   const amount = offerText(words, parseAmounts(grant.resources))
   const headline = t('gets', { framework: frameworkName(grant.framework), amount, agent: grant.agent })
   if (grant.stage === QUOTA_STAGE) return [headline, t('why.guarantee', { role: grant.role })]
+  // Every entry ahead of the winner either got another part of the agent (`Served`) or was skipped.
   const served = entries.filter(({ skipped }) => skipped === 'Served').length
   const reasons = [
     served > 0 && t('why.served'),

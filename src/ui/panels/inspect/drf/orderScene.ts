@@ -27,6 +27,7 @@ export interface OrderView {
   readonly order: DrfOrder
   /** The cluster's tasks and open offers. */
   readonly usage: Usage
+  /** A role's quota, with amounts in thousandths. */
   readonly quotaOf: (role: string) => QuotaPoint | null
   readonly words: DrfWords
   readonly color: OwnerColor
@@ -37,7 +38,7 @@ export interface OrderView {
 const MAX_AHEAD = 3
 export const MAX_CARDS = 5
 const BAR_LEFT = 64
-const MIN_FIGURE_WIDTH = 118
+const MIN_SHARE_TEXT_WIDTH = 118
 const MIN_BAR_WIDTH = 20
 const BAR_HEIGHT = 14
 const CARD = { headHeight: 30, headTextY: 16, rowGap: 4, bottomPadding: 6, badgeGap: 8, gap: 6 }
@@ -77,8 +78,8 @@ function shownAmounts({ entries }: DrfOrder, { amounts }: RankedFramework): read
 
 /** The x at which all bars end, leaving room for the widest share text. */
 function barEnd({ order, words, width }: OrderView): number {
-  const figures = shownEntries(order).flatMap((entry) => shownAmounts(order, entry))
-  const widest = Math.max(MIN_FIGURE_WIDTH, ...figures.map((amount) => textWidth(shareText(words, amount))))
+  const amounts = shownEntries(order).flatMap((entry) => shownAmounts(order, entry))
+  const widest = Math.max(MIN_SHARE_TEXT_WIDTH, ...amounts.map((amount) => textWidth(shareText(words, amount))))
   return Math.max(BAR_LEFT + MIN_BAR_WIDTH, width - CARD_PADDING - widest - 6)
 }
 

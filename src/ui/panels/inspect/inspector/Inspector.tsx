@@ -79,7 +79,7 @@ function Related({ inspected, relation }: { inspected: InspectedRecord; relation
   )
 }
 
-/** A list of state changes. A click on one opens the machine's chart at that transition. */
+/** State changes; the state '' means that the machine does not exist. A click opens the chart at that transition. */
 function States({ states, title }: { readonly states: readonly StateAt[]; readonly title?: string }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const { t } = words
@@ -110,7 +110,7 @@ function States({ states, title }: { readonly states: readonly StateAt[]; readon
   )
 }
 
-/** A receipt is a link to the real source code behind the simulated event. */
+/** All sections about one record. Its `receipts` are links to the real source code behind the simulated event. */
 function RecordDetails({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   // A record that is not a message has no body, and shows its own fields.

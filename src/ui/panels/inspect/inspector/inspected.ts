@@ -29,7 +29,7 @@ export type InspectedRecord = NonNullable<ReturnType<typeof inspectRecord>>
 /** A row of the Overview (the least detailed diagram) may stand for thousands of messages. */
 const MAX_SIBLINGS = 24
 
-/** The diagram row of the selected record; without one, the newest row of the chapter (episode) open at the cursor. */
+/** The diagram row of the selected record; without one, the newest row of the chapter (section) open at the cursor. */
 function rowOf(session: Session, words: Words, cursor: number, selected: number | null): DiagramRow | undefined {
   const { trace, scenario } = currentBranch(session)
   const diagram = diagramModelOf(trace, scenario, session.view, words)
@@ -40,7 +40,7 @@ function rowOf(session: Session, words: Words, cursor: number, selected: number 
   return index < 0 ? undefined : rows.slice(index, index + 1)[0]
 }
 
-/** Time of the last action that asked to lose a message like this one. */
+/** Time of the last `loseNext` action whose `from`, `to` and `name`, where given, match the message. */
 function droppingActionAtMs(branch: Branch, sent: TraceRecord): number | null {
   const facts: Readonly<Record<string, unknown>> = { ...sent }
   const fits = (action: object): boolean =>

@@ -55,6 +55,7 @@ function Exits({ exits }: { readonly exits: readonly Exit[] }): ReactNode {
   )
 }
 
+/** The state '' means that the machine has not begun or has ended. */
 function stepText(words: Words, { before, state, event, atMs }: MachineStep): string {
   const { t } = words.with(MACHINE_TEXTS)
   const facts = { from: stateText(words, before), to: stateText(words, state), s: words.seconds(atMs) }

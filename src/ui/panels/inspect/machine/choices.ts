@@ -14,7 +14,7 @@ import { componentName } from '../../../widgets/names.ts'
 const MAX_COMPONENTS = 80
 /** Of the machines within one component, only those that changed last are considered. */
 const MAX_WITHIN = 24
-/** Number of offered machines of the shown machine's kind, such as the other agents. */
+/** Number of listed machines of the shown machine's kind, such as the other agents. */
 const MAX_SIBLINGS = 4
 /** Low-level machines, listed only while one of their kind is shown. A click on a state mark still opens them. */
 const INTERNAL = /^(?:client$|observer:|driver:|execdriver:|updates:[^/]*$)/
@@ -65,7 +65,11 @@ export function machineShortlist(
   const related = new Set(live.filter((id) => id.includes(sharedIdPart)))
   const agent = [...related].map(groupOf).find((group) => agents.has(group))
   const isOfSameAgent = (id: string): boolean => groupOf(id) === agent || id.endsWith(`:${agent}`)
-  const nearness = (id: string): number => (id === shown ? 3 : related.has(id) ? 2 : isOfSameAgent(id) ? 1 : 0)
+  const nearness = (id: string): number => {
+    if (id === shown) return 3
+    if (related.has(id)) return 2
+    return isOfSameAgent(id) ? 1 : 0
+  }
   const changedAt = (id: string): number => index.at(id, ordinal)?.ordinal ?? -1
   const nearestFirst = live.toSorted((a, b) => nearness(b) - nearness(a) || changedAt(b) - changedAt(a))
   return groups(nearestFirst, (id) => kindOf(id, agents)).flatMap(([, idsOfKind]) => {
@@ -82,12 +86,13 @@ export function allMachineChoices(words: Words, trace: TraceStore, ordinal: numb
 /** Groups the machines by component. No two choices have the same name. */
 export function groupMachineChoices(words: Words, ids: readonly string[]) {
   const uses = new Map<string, number>()
-  const named = ids.map((id) => {
+  const named: { id: string; name: string }[] = []
+  for (const id of ids) {
     const name = machineName(words, id)
     const n = (uses.get(name) ?? 0) + 1
     uses.set(name, n)
-    return { id, name: n === 1 ? name : words.with(MACHINE_TEXTS).t('machine.numbered', { name, n }) }
-  })
+    named.push({ id, name: n === 1 ? name : words.with(MACHINE_TEXTS).t('machine.numbered', { name, n }) })
+  }
   return groups(named, ({ id }) => groupOf(id)).map(([group, choices]) => ({
     name: group === 'task' ? words.t('lane.task') : componentName(words, group),
     choices: choices.toSorted(

@@ -1,7 +1,4 @@
-/**
- * The run as a table with a row for each event, in which the selection and the cursor are highlighted. Usable by
- * pointer and keyboard.
- */
+/** The run as a table with a row for each event. The selected row and the row at the cursor are highlighted. */
 import { clamp } from '#base/clamp.ts'
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import {
@@ -35,13 +32,13 @@ interface RowProps {
   readonly onKeyDown: (event: KeyboardEvent) => void
 }
 
-/** Its number is a button that covers the row: a click selects the record, a double click moves the cursor there. */
+/** The event number's button covers the row: a click selects the record, a double click moves the cursor there. */
 function Row({ table, k, top, selected, now, stop, onKeyDown }: RowProps): ReactNode {
   const { intents, playback } = useApp()
   const words = useWords()
   const ordinal = table.ordinals.at(k)
   const { isLost, ...cells } = cellsOf(words, table, k)
-  const ends = cells.from === '' ? cells.message : words.t('message.name', cells)
+  const description = cells.from === '' ? cells.message : words.t('message.name', cells)
   return (
     <tr
       className={styles.row}
@@ -59,7 +56,7 @@ function Row({ table, k, top, selected, now, stop, onKeyDown }: RowProps): React
               className={styles.press}
               tabIndex={stop ? 0 : -1}
               aria-pressed={selected}
-              aria-label={`${cells.event}: ${cells.time}, ${ends}`}
+              aria-label={`${cells.event}: ${cells.time}, ${description}`}
               onClick={() => intents.select({ kind: 'record', ordinal })}
               onDoubleClick={() => playback.jumpToRecord(ordinal)}
               onKeyDown={onKeyDown}
@@ -134,15 +131,16 @@ export function Transcript(): ReactNode {
   const table = transcriptOf(trace, scenario, view)
   // Indices of the selected row and of the cursor's row; -1 if there is none.
   const selected = record < trace.count ? table.rowAt(sentRecordOrSelf(trace, record)) : -1
-  const now = table.rowAt(useThrottledCursor().ordinal)
+  const cursorRow = table.rowAt(useThrottledCursor().ordinal)
   const count = table.length
-  const activeRow = Math.max(0, selected >= 0 ? selected : now)
+  const activeRow = Math.max(0, selected >= 0 ? selected : cursorRow)
   useScrolledTo(list, activeRow, count)
   const [scrollPx, setScrollPx] = useState(0)
   // The head takes one row.
   const viewPx = Math.max(0, useSize(list).height - ROW_PX)
   const onKeyDown = useKeys(list, table, activeRow)
   const shown = visibleRowWindow(count, ROW_PX, viewPx, scrollPx)
+  const tabStopRow = activeRow >= shown.first && activeRow < shown.end ? activeRow : shown.first
   return (
     <div className={styles.transcript}>
       <CopyRun table={table} />
@@ -165,8 +163,8 @@ export function Transcript(): ReactNode {
                 k={k}
                 top={shown.top + i * ROW_PX}
                 selected={k === selected}
-                now={k === now}
-                stop={k === activeRow || (i === 0 && (activeRow < shown.first || activeRow >= shown.end))}
+                now={k === cursorRow}
+                stop={k === tabStopRow}
                 onKeyDown={onKeyDown}
               />
             ))}

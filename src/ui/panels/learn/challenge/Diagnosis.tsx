@@ -34,7 +34,8 @@ export function Diagnosis({ lesson, goal, verdict }: GoalProps & { readonly verd
   const { t } = useWords(CHALLENGE_TEXTS)
   const document = useBranch((branch) => branch.document)
   const early = useMemo(() => appliedFromStart(document, lesson.scenario), [document, lesson])
-  if (sameJson({ ...document, untilMs: null }, { ...lesson.scenario, untilMs: null })) return null
+  const isUnedited = sameJson({ ...document, untilMs: null }, { ...lesson.scenario, untilMs: null })
+  if (isUnedited) return null
   const isBrief = verdict.items.some(({ finding }) => finding?.is === 'relapsed')
   return (
     <div className={styles.diagnosis}>

@@ -33,7 +33,7 @@ function helpOf({ hints = [], cause, solution }: Goal): readonly Help[] {
   ]
 }
 
-/** Time by which all states are reached and the scenario's own events are over. */
+/** Time by which the goal's conditions are met and the scenario's own events are over. */
 function resultMs({ scenario }: Lesson, { items }: Verdict): number {
   const reached = items.map(({ finding }) => (finding?.is === 'reached' ? finding.atMs : 0))
   return [...reached, ...(scenario.actions ?? []).map(({ atMs = 0 }) => atMs)].reduce((a, b) => Math.max(a, b), 0)
@@ -112,36 +112,36 @@ function useOpeningFocus(lesson: Lesson): Ref<HTMLDivElement> {
 }
 
 /** The help on the card: what was revealed, or only the cause once the goal is reached. */
-function useShownHelp(goal: Goal, revealed: number, isSolved: boolean): readonly Help[] {
-  const shown = helpOf(goal).filter(({ kind }, i) => (isSolved ? kind === 'cause' : i < revealed))
+function useShownHelp(goal: Goal, revealedCount: number, isSolved: boolean): readonly Help[] {
+  const shown = helpOf(goal).filter(({ kind }, i) => (isSolved ? kind === 'cause' : i < revealedCount))
   const hasCause = shown.some(({ kind }) => kind === 'cause')
   // Tells other panels that the cause is revealed. `true` replaces the state instead of merging it.
   useEffect(() => explainedGoal.setState(hasCause ? goal : null, true), [goal, hasCause])
   return shown
 }
 
-/** `children`: the part's own text. */
+/** `children`: the text of the lesson page that sets the goal. */
 export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly children: ReactNode }): ReactNode {
   const { t } = useWords(CHALLENGE_TEXTS)
   const attempt = useAttempt(lesson, goal)
   const openSolution = useSampleSolution({ lesson, goal }, attempt)
   const panel = useOpeningFocus(lesson)
   const canUndo = useSession((session) => canUndoOrRedo(session, 'undo'))
-  const [revealed, setRevealed] = useState(() => revealedHelp(goal))
+  const [revealedCount, setRevealedCount] = useState(() => revealedHelp(goal))
   const [isSolutionInvalid, setSolutionInvalid] = useState(false)
   const { outcome, verdict } = attempt
   const help = helpOf(goal)
-  const shown = useShownHelp(goal, revealed, outcome === 'solved')
+  const shown = useShownHelp(goal, revealedCount, outcome === 'solved')
   // The solution can be watched again.
-  const nextHelp = help[revealed] ?? help.find(({ kind }) => kind === 'solution')
+  const nextHelp = help[revealedCount] ?? help.find(({ kind }) => kind === 'solution')
   const reveal = (): void => {
-    const count = Math.min(revealed + 1, help.length)
-    setRevealed(count)
+    const count = Math.min(revealedCount + 1, help.length)
+    setRevealedCount(count)
     saveRevealedHelp(goal, count)
     if (nextHelp?.kind === 'solution') setSolutionInvalid(!openSolution())
   }
   const labels = { cause: t('goal.showCause'), solution: t('goal.watch') }
-  const hint = t('goal.hint', { n: revealed + 1, total: goal.hints?.length ?? 0 })
+  const hint = t('goal.hint', { n: revealedCount + 1, total: goal.hints?.length ?? 0 })
   return (
     <div ref={panel} tabIndex={-1} className={styles.goal}>
       <div className={styles.story}>

@@ -20,7 +20,8 @@ export interface Attempt {
 function outcomeOf(verdict: Verdict | null, goal: Goal, isWatched: boolean): Outcome {
   if (!verdict) return 'tooLarge'
   if (verdict.solved) return isWatched ? 'watched' : 'solved'
-  return verdict.items.slice(goal.conditions.length).every(({ met }) => met) ? 'open' : 'ruleBroken'
+  const rules = verdict.items.slice(goal.conditions.length) // The items are the conditions, then the rules.
+  return rules.every(({ met }) => met) ? 'open' : 'ruleBroken'
 }
 
 /**
@@ -38,6 +39,7 @@ export function useAttempt(lesson: Lesson, goal: Goal): Attempt {
   const [opened] = useState(document)
   const isEdited = document !== opened
   useEffect(() => {
+    // Only challenges have a `difficulty`. Reaching part 0 marks a one-part challenge as done.
     if (outcome === 'solved' && isEdited && lesson.id !== undefined && lesson.difficulty)
       saveReachedPart(learnerProgressStore(app), lesson.id, 0, lesson.parts.length)
   }, [app, lesson, outcome, isEdited])

@@ -1,3 +1,4 @@
+/** Hooks that have a worker simulate a scenario and judge whether it meets a challenge's goal. */
 import type { Goal, Verdict } from '#model/lesson/goal.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
@@ -21,7 +22,7 @@ export function useVerdict(
   return useWorkerAnswer({ kind: 'goal', goal, ...texts })
 }
 
-/** False while the verdict is not known. The goal's texts are left out, so that typing one does not ask again. */
+/** False while the verdict is not known. The goal's texts are left out, so editing them starts no new check. */
 export function useIsSolved(goal: Goal, original: ScenarioDocument, other?: ScenarioDocument): boolean {
   const { conditions, rules = [], allow = [] } = goal
   const asked = useVerdict({ conditions, rules, allow }, original, other)

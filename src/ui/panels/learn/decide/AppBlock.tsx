@@ -14,6 +14,7 @@ interface BlockProps {
   readonly app: WaitingApp
   /** The part of the offer that is still free. */
   readonly rest: CpusAndMemory
+  /** Whether the app is placed in the offer, whose element is `target`. */
   readonly isIn: boolean
   readonly target: RefObject<HTMLElement | null>
   /** `from`: position at which the block was dropped; null if it was clicked. */

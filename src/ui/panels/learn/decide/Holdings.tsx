@@ -28,13 +28,13 @@ export function Holdings({ contenders: { total, frameworks }, first, button }: H
           <div className={styles.gauges}>
             {GAUGES.map(({ resource, text, unit }) => {
               const fraction = used[resource] / (total[resource] || 1)
-              const isMinor = first !== null && resource !== dominant
+              const isMarkedNonDominant = first !== null && resource !== dominant
               return (
                 <div key={resource}>
                   <div
                     className={styles.gauge}
                     style={{ '--part': fraction } as CSSProperties}
-                    data-minor={isMinor || undefined}
+                    data-minor={isMarkedNonDominant || undefined}
                   >
                     {first === null ? null : t('percent', { share: number(fraction * 100, 0) })}
                   </div>

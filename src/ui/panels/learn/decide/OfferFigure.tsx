@@ -1,6 +1,6 @@
 /**
- * The offer drawn to scale, with cpus and memory as the two dimensions. Placed apps use up both; only the white corner
- * stays free.
+ * An offer drawn to scale: CPUs are the width, memory is the height. Each launched app uses up some of both, so the
+ * apps lie corner to corner along the diagonal, and the rectangle after the last app is what stays free.
  */
 import { type LaunchedApps, type OfferChoice, leftoverResources, type WaitingApp } from '#derive/decide/offerChoice.ts'
 import type { CpusAndMemory } from '#derive/story/amount.ts'

@@ -1,4 +1,4 @@
-/** Compares the user's answer with that of the run's scheduler, and explains the difference. */
+/** Compares the user's answer to an offer with the simulated scheduler's. An empty launch list is a decline. */
 import type { LaunchedApps, OfferChoice } from '#derive/decide/offerChoice.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ReactNode } from 'react'
@@ -25,23 +25,23 @@ export interface AnsweredOffer {
 export function OfferResult({ choice, userLaunch, schedulerLaunch }: AnsweredOffer): ReactNode {
   const { t, list, gap } = useDecideWords()
   const framework = frameworkName(choice.framework)
-  const hasAccepted = userLaunch.length > 0
-  const you = hasAccepted ? t('you.accepted', { apps: list(userLaunch) }) : t('you.declined')
-  if (!schedulerLaunch) return <p>{you}</p>
+  const userAccepted = userLaunch.length > 0
+  const userText = userAccepted ? t('you.accepted', { apps: list(userLaunch) }) : t('you.declined')
+  if (!schedulerLaunch) return <p>{userText}</p>
   const schedulerAccepted = schedulerLaunch.length > 0
   const apps = list(schedulerLaunch)
   const isSameAnswer = launchesSameApps(userLaunch, schedulerLaunch)
-  const they = schedulerAccepted ? t('they.accepted', { framework, apps }) : t('they.declined', { framework })
-  const sameText = t(hasAccepted ? 'same.accepted' : 'same.declined')
+  const schedulerText = schedulerAccepted ? t('they.accepted', { framework, apps }) : t('they.declined', { framework })
+  const sameText = t(userAccepted ? 'same.accepted' : 'same.declined')
   const why = t(schedulerAccepted ? 'why.marathon' : 'why.none')
   return (
     <div className={styles.result} style={offerScaleStyle(choice)}>
       <p>
-        <strong>{[you, isSameAnswer ? sameText : they].join(gap)}</strong>
+        <strong>{[userText, isSameAnswer ? sameText : schedulerText].join(gap)}</strong>
         {gap + why}
       </p>
       {schedulerAccepted && !isSameAnswer ? (
-        <OfferCard title={t('theirs', { framework })} choice={choice} launch={schedulerLaunch} label={they} />
+        <OfferCard title={t('theirs', { framework })} choice={choice} launch={schedulerLaunch} label={schedulerText} />
       ) : null}
     </div>
   )

@@ -9,12 +9,12 @@ interface Dragging extends DOMAttributes<HTMLElement> {
   readonly endsDrag: (click: MouseEvent) => boolean
 }
 
-function isOver(rect: DOMRect, { left, top, right, bottom }: DOMRect): boolean {
+function isCentreInside(rect: DOMRect, { left, top, right, bottom }: DOMRect): boolean {
   const [x, y] = [(rect.left + rect.right) / 2, (rect.top + rect.bottom) / 2]
   return x > left && x < right && y > top && y < bottom
 }
 
-/** Calls `onDrop` with the block's position when it is dropped over the target. Null: it cannot be dragged now. */
+/** Calls `onDrop` with the block's position after a drop over the target. A null `onDrop` disables dragging. */
 export function useDrag(target: RefObject<HTMLElement | null>, onDrop: ((from: DOMRect) => void) | null): Dragging {
   const start = useRef<{ readonly x: number; readonly y: number } | null>(null)
   const isDragged = useRef(false)
@@ -40,8 +40,8 @@ export function useDrag(target: RefObject<HTMLElement | null>, onDrop: ((from: D
     },
     onPointerUp: ({ currentTarget }) => {
       const from = currentTarget.getBoundingClientRect()
-      const place = target.current?.getBoundingClientRect()
-      if (isDragged.current && start.current && place && isOver(from, place)) onDrop?.(from)
+      const targetRect = target.current?.getBoundingClientRect()
+      if (isDragged.current && start.current && targetRect && isCentreInside(from, targetRect)) onDrop?.(from)
       end(currentTarget)
     },
     onPointerCancel: ({ currentTarget }) => end(currentTarget),

@@ -1,4 +1,4 @@
-/** The editor's main buttons, which stay in view: add a part, preview, share. */
+/** The lesson editor's main buttons, which stay in view: add a part (a page of the lesson), preview, share. */
 import type { Lesson } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import { previewLesson } from '#store/authoring/editorOpening.ts'
@@ -27,6 +27,7 @@ function AddPart({ lesson: { parts }, onShowForm }: FooterProps): ReactNode {
   const words = useEditorWords()
   const { t } = words
   const moment = useShownMoment()
+  // What the author last clicked on the page; the new part will highlight it.
   const pickedSubject = useEditor((state) => state.pickedSubject)
   const isFull = parts.length >= LESSON_LIMITS.parts
   const add = (): void => {

@@ -33,7 +33,7 @@ function offeredRules({ conditions, rules = [] }: Goal, initial: readonly GoalRu
   return [...new Map(all.map((rule) => [keyOf(rule), rule])).values()]
 }
 
-/** A checkbox for each rule. `SHORTCUTS` are forbidden unless listed in `goal.allow`, so their boxes are inverted. */
+/** A checkbox per rule. `SHORTCUTS` (ways to cheat) are forbidden, and so checked, unless listed in `goal.allow`. */
 function Rules({ goal, onChange }: Omit<GoalFormProps, 'lesson'>): ReactNode {
   const words = useEditorWords()
   const { rules = [], allow = [] } = goal
@@ -54,9 +54,9 @@ function Rules({ goal, onChange }: Omit<GoalFormProps, 'lesson'>): ReactNode {
       })}
       {SHORTCUTS.map((kind) => {
         const others = allow.filter((one) => one !== kind)
-        const isOn = others.length === allow.length
-        return checkbox({ kind }, isOn, () =>
-          onChange(withChangedKeys(goal, { allow: undefinedIfEmpty(isOn ? [...allow, kind] : others) })),
+        const isForbidden = !allow.includes(kind)
+        return checkbox({ kind }, isForbidden, () =>
+          onChange(withChangedKeys(goal, { allow: undefinedIfEmpty(isForbidden ? [...allow, kind] : others) })),
         )
       })}
     </details>

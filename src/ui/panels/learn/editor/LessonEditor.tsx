@@ -1,4 +1,4 @@
-/** The lesson editor. It replaces the left column (on phones, the bottom sheet), which is its second tab. */
+/** The lesson editor, in the left column. One tab edits the lesson's parts (pages); the other controls the run. */
 import type { Lesson } from '#model/lesson/document.ts'
 import { changeLesson } from '#store/authoring/editorState.ts'
 import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react'
@@ -21,13 +21,14 @@ function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const saving = useEditor((state) => state.saving)
   const change: OnChange<Partial<Lesson>> = (changes, field = '') =>
     changeLesson(app, (current) => ({ ...current, ...changes }), { field })
+  const isBilingual = lesson.parts.some(({ text }) => typeof text === 'object')
   return (
     <>
       <div className={styles.title}>
         <TextField of={lesson} field="title" onChange={change} name="lessonTitle" label={t('title')} isBare />
         <small data-saving={saving}>{saving === 'new' ? '' : t(`saving.${saving}`)}</small>
       </div>
-      {lesson.parts.some(({ text }) => typeof text === 'object') ? <p className="muted">{t('bilingual')}</p> : null}
+      {isBilingual ? <p className="muted">{t('bilingual')}</p> : null}
       {lesson.parts.length === 0 ? (
         <ol className={styles.start}>
           <li>{t('start.1')}</li>
@@ -62,7 +63,7 @@ function Editor({ lesson, children }: { readonly lesson: Lesson; readonly childr
   const tab = goalBeingSolved ? 'run' : chosenTab
   usePicking()
   useMarkedSubject(lesson, part)
-  // A part that was added as the editor opened has the focus already.
+  // The first matching selector wins: `:focus` keeps the focus in a part that was added as the editor opened.
   useEffect(() => focusAfterRender(':focus', '[data-part][aria-expanded=true]', '[name=addPart]'), [])
   useEffect(() => {
     // On phones, the run's controls are in the bottom sheet, which is open only while their tab is.

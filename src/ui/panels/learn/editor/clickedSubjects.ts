@@ -22,7 +22,7 @@ export function trackAt(y: number): Subject | null {
   return track && isPickable ? { kind: 'track', id: track } : null
 }
 
-/** The subject for a click on a share, a lane's head, or a state in a chart. */
+/** The subject for a click on a framework's DRF share, the head of a diagram lane, or a state in a chart. */
 export function clickedSubject(target: Element): Subject | null {
   const valueOf = (name: string): string | undefined => target.closest(`[${name}]`)?.getAttribute(name) ?? undefined
   const [share, machine, state] = ['data-share', 'data-machine', 'data-chart-state'].map(valueOf)
@@ -38,7 +38,7 @@ export function selectedSubject(selection: Selection | null): Subject | null {
   return selection.kind === 'record' ? { kind: 'row', ordinal: selection.ordinal } : { kind: 'lane', id: selection.id }
 }
 
-/** The subject for a row's element, and the record at which the row is complete. */
+/** The subject for a row of the sequence diagram, and the index of the trace record that completes the row. */
 export function rowSubject(
   { model, cursor }: DisplayedRun,
   element: Element,

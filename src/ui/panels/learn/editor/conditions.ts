@@ -12,6 +12,7 @@ export type RunNames = Readonly<Record<'app' | 'framework' | 'agent', readonly s
 interface ConditionFields {
   /** The kind of thing that the condition names; null if it is about the whole cluster. */
   readonly about: keyof RunNames | null
+  /** The name may be left out, which means any app. */
   readonly isOptional?: true
   readonly hasCount?: true
   readonly time: 'byMs' | 'fromMs'
@@ -38,10 +39,10 @@ export function namesInRun({ trace, scenario }: Run): RunNames {
   }
 }
 
-/** A condition of a kind, with those values of `before` that apply to it. */
-export function newCondition(kind: ConditionKind, names: RunNames, before: object = {}): GoalCondition {
+/** A new condition. Its name and count are taken from `preset` where given. */
+export function newCondition(kind: ConditionKind, names: RunNames, preset: object = {}): GoalCondition {
   const { about, isOptional, hasCount } = CONDITION_FIELDS[kind]
-  const values: Partial<Record<string, unknown>> = before
+  const values: Partial<Record<string, unknown>> = preset
   const defaultName = about && !isOptional ? (names[about][0] ?? '') : null
   const name = about && (values[about] ?? defaultName)
   return {

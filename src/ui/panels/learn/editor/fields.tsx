@@ -1,4 +1,4 @@
-/** The editor's text field, and the frame of a question, a task or a goal. */
+/** Form elements of the lesson editor: a field for a translatable text, a removable section, and an Add button. */
 import { translatedText } from '#content/locales/documentText.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import type { LessonText } from '#model/lesson/text.ts'

@@ -40,8 +40,7 @@ function defaultTitle(words: Words, session: Session, subject: Subject | null): 
     const row = overview.bodyAt(chapter.id, ordinal).rows.findLast(({ records }) => records.includes(pickedRecord))
     if (row) return row.caption.headline
   }
-  const chapterView = captionedChapter(overview, chapter, { ordinal }) // Only computes; it changes nothing on the page.
-  return chapterView.caption.headline
+  return captionedChapter(overview, chapter, { ordinal }).caption.headline
 }
 
 /** Adds parts after the open one, or at the end, as far as there is room. `opensLast`: show the last one's form. */

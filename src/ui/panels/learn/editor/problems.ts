@@ -19,13 +19,14 @@ function incompleteFieldOf({ question, goal }: Part, { scenario }: Lesson) {
 /** Each problem has the index of its `part`, or null if it concerns the lesson as a whole. */
 export function findDraftProblems(words: EditorWords, lesson: Lesson) {
   const { t } = words
-  const gaps = lesson.parts.flatMap((one, part) => {
-    const gap = incompleteFieldOf(one, lesson)
-    return gap ? [{ part, text: t(`problem.${gap}`, { n: part + 1 }) }] : []
+  const incompleteParts = lesson.parts.flatMap((one, part) => {
+    const field = incompleteFieldOf(one, lesson)
+    return field ? [{ part, text: t(`problem.${field}`, { n: part + 1 }) }] : []
   })
   const parsed = parseLesson(playableLesson(lesson))
-  if (gaps.length > 0 || parsed.ok) return gaps
+  if (incompleteParts.length > 0 || parsed.ok) return incompleteParts
   return parsed.error.map((issue) => {
+    // A path such as `/parts/2/title` gives the part's index and the path within the part.
     const [, index, path = issue.path] = /^\/parts\/(\d+)\/?(.*)$/.exec(issue.path) ?? []
     const message = `${path} ${translatedError(words, issue)}`
     const part = index === undefined ? null : Number(index)

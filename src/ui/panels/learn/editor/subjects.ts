@@ -53,7 +53,7 @@ function rowOptions(
   })
 }
 
-function plainName(words: EditorWords, subject: Subject): string {
+function defaultLabel(words: EditorWords, subject: Subject): string {
   const { t } = words
   if (subject.kind === 'row' && subject.match) return String(subject.match.where?.['name'] ?? subject.match.type)
   if (subject.kind === 'row')
@@ -90,7 +90,7 @@ export function subjectOptions(
   const { trace, scenario, ordinal } = moment
   const agents = agentViews(moment).slice(0, MAX_OPTIONS)
   const optionsFor = (kind: 'app' | 'agent' | 'share' | 'track' | 'bar', things: readonly { readonly id: string }[]) =>
-    things.slice(0, MAX_OPTIONS).map(({ id }) => ({ subject: { kind, id }, label: plainName(words, { kind, id }) }))
+    things.slice(0, MAX_OPTIONS).map(({ id }) => ({ subject: { kind, id }, label: defaultLabel(words, { kind, id }) }))
   const tasks = agents.flatMap((agent) =>
     tasksOn(moment, agent).map(({ id }): SubjectOption => {
       const label = words.t('subject.task', { task: shortTask(id), agent: agent.id })
@@ -117,5 +117,5 @@ export function subjectOptions(
 
 export function subjectName(words: EditorWords, subject: Subject, options: readonly SubjectOption[]): string {
   const key = subjectKey(subject)
-  return options.find((option) => subjectKey(option.subject) === key)?.label ?? plainName(words, subject)
+  return options.find((option) => subjectKey(option.subject) === key)?.label ?? defaultLabel(words, subject)
 }

@@ -26,7 +26,7 @@ export function usePartChange(n: number): PartChange {
   return (changes, field) => changeLesson(app, (lesson) => withPart(lesson, n, changes), { field })
 }
 
-/** Moves the focus to an element of the editor once it is rendered, and shows the section that it is in. */
+/** After the next render, focuses the editor's element for the first selector that matches, and scrolls to it. */
 export function focusAfterRender(...selectors: readonly string[]): void {
   requestAnimationFrame(() => {
     const found = selectors.map((one) => document.querySelector<HTMLElement>(`[data-lesson-editor] ${one}`))

@@ -5,7 +5,7 @@ import { useEffect } from 'react'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { markSubjects } from '../lessons/markSubject.ts'
 
-/** Highlights the subjects of the open part as the player does, while the run stands at its moment. */
+/** In the lesson editor, highlights what part `n` points at (its subjects) while the run is paused at that part. */
 export function useMarkedSubject(lesson: Lesson, n: number | null): void {
   const app = useApp()
   const words = useWords()
@@ -16,7 +16,7 @@ export function useMarkedSubject(lesson: Lesson, n: number | null): void {
     return stop?.ordinal === session.cursor.ordinal ? stop.ordinal : null
   })
   useEffect(() => {
-    // Where the list of apps is hidden, a row would be marked in the app's place.
+    // If the app list is hidden, `markSubjects` would mark a diagram row in place of the app.
     const isHidden = subject?.kind === 'app' && document.querySelector('[data-app]') === null
     return ordinal === null || isHidden ? undefined : markSubjects(app, words, subjectsOf({ subject, subjects }))
   }, [app, words, subject, subjects, ordinal, view])

@@ -1,4 +1,4 @@
-/** The list of challenges from easy to hard, with the solved ones marked, and the incidents without a goal. */
+/** Dialog that lists lessons about real incidents: challenges by difficulty, then those that are only `explained`. */
 import { type IncidentLesson, incidentOf } from '#content/gallery/challenges/challenge.ts'
 import { CHALLENGES, INCIDENT_LESSONS } from '#content/gallery/lessons.ts'
 import { documentText } from '#content/locales/documentText.ts'

@@ -62,7 +62,8 @@ export function LessonButtons({ lesson, progress: { part, task } }: ButtonsProps
   }
   // `detail` counts clicks. The second click of a double click must not solve an exercise that has just appeared.
   const advance = ({ detail }: { readonly detail: number }): void => void (detail > 1 ? playToNextPart : pressNext)(app)
-  const endLabel = t(nextLesson ? 'lesson.following' : builtInIndex >= 0 ? 'real' : 'finish')
+  const lastLessonKey = builtInIndex >= 0 ? 'real' : 'finish' // `real` names the gallery of real incidents.
+  const endLabel = t(nextLesson ? 'lesson.following' : lastLessonKey)
   const nextLabel = task === 'open' ? t('lesson.do') : t('narration.next')
   if (lesson.parts.length === 1 && isEnd) return null
   return (

@@ -28,7 +28,7 @@ export function LessonHead({ lesson, part }: { readonly lesson: Lesson; readonly
     { items: [{ label: t('lesson.again'), run: () => void beginLesson(app, lesson) }] },
   ]
   const isEmbedded = useSession((session) => session.embed)
-  const n = LESSONS.findIndex(({ id }) => id === lesson.id) + 1
+  const n = LESSONS.findIndex(({ id }) => id === lesson.id) + 1 // 0 if the lesson is not in the built-in course.
   const title = documentText(lesson.title, lang)
   const parts = [...lesson.parts.keys()]
   return (

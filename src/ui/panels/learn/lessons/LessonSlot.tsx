@@ -1,4 +1,4 @@
-/** The place of the open lesson below the diagram. Also opens the lesson of the address, or of the last visit. */
+/** Shows the open lesson below the diagram. At startup, opens the URL's `?lesson=ID` or resumes the last lesson. */
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
 import { learnerProgressStore } from '#store/learning/learning.ts'
@@ -11,11 +11,11 @@ export const LessonRunner = lazily<{ readonly lesson: Lesson }>(
 )
 
 async function openAtStart(app: App): Promise<void> {
-  // A link with a moment of its own takes precedence over the lesson's start.
-  const asked = location.hash.length < 2 ? /[?&]lesson=([\w-]+)/.exec(location.search)?.[1] : undefined
-  if (asked === undefined && learnerProgressStore(app).getState().current === null) return
+  // A URL fragment (more than a bare `#`) links to a run, and takes precedence over `?lesson=`.
+  const lessonId = location.hash.length < 2 ? /[?&]lesson=([\w-]+)/.exec(location.search)?.[1] : undefined
+  if (lessonId === undefined && learnerProgressStore(app).getState().current === null) return
   const { beginLesson, loadLesson, restoreLessonAfterReload } = await import('#store/learning/lessonOpening.ts')
-  const [lesson] = await Promise.all([asked === undefined ? null : loadLesson(asked), app.page.ready])
+  const [lesson] = await Promise.all([lessonId === undefined ? null : loadLesson(lessonId), app.page.ready])
   if (!lesson) return restoreLessonAfterReload(app)
   beginLesson(app, lesson)
 }

@@ -1,4 +1,4 @@
-/** The list of lessons, followed by the incidents, and the progress, which can be cleared, exported and imported. */
+/** Lists the built-in and the user's own lessons, with buttons to clear, export and import the learner's progress. */
 import { type BuiltInLesson, loadLessons } from '#content/lessons/index.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { lessonMinutes } from '#derive/lessons/lessonMinutes.ts'

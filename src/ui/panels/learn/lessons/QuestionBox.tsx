@@ -1,4 +1,4 @@
-/** The question of a lesson's part. Each answer gets its verdict at once. */
+/** A lesson's quiz question. A chosen answer is judged at once, unless the question marks no answer as correct. */
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { Question } from '#model/lesson/document.ts'
 import type { SayText } from '#derive/lessons/placeholders.ts'
@@ -16,23 +16,23 @@ interface QuestionProps {
 export function QuestionBox({ question: { text, answers = [], explanation }, say }: QuestionProps): ReactNode {
   const app = useApp()
   const { t, gap } = useWords(LESSON_TEXTS)
-  const index = useOpenPanels(({ answer }) => answer?.index ?? -1)
+  const chosenIndex = useOpenPanels(({ answer }) => answer?.index ?? -1)
   const [isRevealed, setRevealed] = useState(false)
-  const chosen = answers[index]
+  const chosen = answers[chosenIndex]
   const isJudged = chosen !== undefined && answers.some(({ correct }) => correct)
   const verdict = isJudged ? (chosen.correct ? 'right' : 'wrong') : undefined
   const reasons = [say(chosen?.explanation), chosen || isRevealed ? say(explanation) : ''].filter(Boolean).join(gap)
   const box = useRef<HTMLParagraphElement>(null)
   useEffect(() => {
-    if (index >= 0 || isRevealed) box.current?.scrollIntoView({ block: 'nearest' })
-  }, [index, isRevealed])
+    if (chosenIndex >= 0 || isRevealed) box.current?.scrollIntoView({ block: 'nearest' })
+  }, [chosenIndex, isRevealed])
   return (
     <fieldset className={styles.question}>
       <legend>{say(text)}</legend>
       <div className={styles.answers}>
         {answers.map((answer, n) => (
           // oxlint-disable-next-line react/no-array-index-key -- answers have no ids, and their texts may repeat
-          <Button key={n} aria-pressed={n === index} onClick={() => void chooseAnswer(app, n)}>
+          <Button key={n} aria-pressed={n === chosenIndex} onClick={() => void chooseAnswer(app, n)}>
             {say(answer.text)}
           </Button>
         ))}

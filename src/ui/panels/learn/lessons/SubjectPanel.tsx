@@ -1,4 +1,4 @@
-/** Shows the app list, DRF order or cluster inside a lesson's card, if the lesson points at one the page lacks. */
+/** Shows the app list, DRF order or cluster inside a lesson's card, if the lesson needs it and the layout hides it. */
 import { type Part, hasSubjectKind, type Subject } from '#model/lesson/document.ts'
 import type { ReactNode } from 'react'
 import { useOpenPanels, useSession } from '../../../widgets/context.ts'

@@ -11,7 +11,7 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import styles from './lesson.module.css'
 
-/** The dialog for the task and its subject; null where its form would not help. */
+/** The dialog that performs the action, and its argument (an app id or action name); null if no form would help. */
 function formOf(action: LessonAction): readonly [DialogName, string | null] | null {
   switch (action.do) {
     case 'submitApp':
@@ -52,7 +52,7 @@ export function TaskBox({ task, state, isPlayBlocked, say }: TaskProps): ReactNo
   }, [isPlayBlocked])
   const form = formOf(task.solution)
   const hint = words.say(say(task.hint), { act: actionLabel(words, task.solution) })
-  // Published in a store, so that a dialog that covers this box can repeat the task.
+  // Published in a store, so that a dialog that covers this box can repeat the task. `true` replaces the state.
   const reminder = isOpen ? [t('lesson.goal'), say(task.text), hint].join(words.gap) : null
   useEffect(() => {
     openTaskText.setState(reminder, true)

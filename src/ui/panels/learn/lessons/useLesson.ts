@@ -8,6 +8,7 @@ import { useThrottledCursor } from '../../../widgets/moment.ts'
 
 /** Progress of the open lesson at the cursor; updated as the run grows. */
 export function useProgress(lesson: Lesson): LessonProgress {
+  // These three hooks are called only to render again when an input of the progress changes.
   useThrottledCursor()
   useGrowingBranch()
   useOpenPanels((panels) => panels)
