@@ -8,6 +8,7 @@ import type { Words } from '#content/locales/words.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import { builtIn } from '#store/links/builtIn.ts'
 import { deflate } from '#store/links/deflate.ts'
+import { readPublicAddress, sharedAddress } from '#store/links/publicAddress.ts'
 import { openBranch } from '#store/session/openBranch.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import type { HitGroup } from '#store/simulator/sweeping.ts'
@@ -28,6 +29,7 @@ const MAX_SHOWN = 40
 /** Button that creates and copies the link of a run. */
 function CopyLink({ shown, seed }: { readonly shown: ShownRun; readonly seed: number }): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
+  const { storage } = useApp().opener
   const [isTooLarge, setTooLarge] = useState(false)
   const createLink = async (): Promise<string | null> => {
     const { base: id } = searchStore.getState()
@@ -36,7 +38,7 @@ function CopyLink({ shown, seed }: { readonly shown: ShownRun; readonly seed: nu
     const { document } = redactForSharing(shown.document)
     const link = await encodeLink({ document, base, position: shown.hit.position }, deflate)
     setTooLarge(!link.ok)
-    return link.ok ? `${location.origin}${location.pathname}${link.value}` : null
+    return link.ok ? sharedAddress(readPublicAddress(storage), location) + link.value : null
   }
   if (isTooLarge) return <span role="alert">{t('noLink')}</span>
   return <CopyButton label={t('link')} aria-label={t('linkOf', { seed: String(seed) })} text={createLink} />
