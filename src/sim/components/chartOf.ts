@@ -43,7 +43,7 @@ function topLevelKinds({ of: machineId, role, framework }: ChartQuestion): reado
   return BCS_ID.test(machineId) ? [...bcsKinds, ...mesosKinds] : [...mesosKinds, ...bcsKinds]
 }
 
-/** Kind of the component that owns a child machine, as it begins the child's kind. */
+/** The prefix of a child machine's kind, which names its owner: `agent` in `agent/executor`. */
 function ownerKind({ of: machineId, role, framework }: ChartQuestion): string {
   if (role === 'scheduler') return framework ?? role
   if (role === 'executor') return BCS_ID.test(machineId) ? 'process-executor' : 'default-executor'
@@ -75,6 +75,7 @@ function matchesTrace({ picture }: Chart, { states, events }: ChartQuestion): bo
   const handles = (event: string): boolean =>
     LIFECYCLE_EVENTS.has(event) ||
     picture.transitions.some((edge) => edge.event === event || edge.event === '*' || String(edge.delay) === event)
+  // A machine that does not exist has the state ''.
   return states.every((state) => state === '' || known.has(state)) && events.every(handles)
 }
 

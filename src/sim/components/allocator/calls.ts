@@ -68,6 +68,7 @@ function leavePause(api: AllocatorApi): void {
   api.sendEvent(api.id, { type: 'resumed' })
 }
 
+/** The allocator replaces a negative duration with the default. */
 const INVALID_REFUSE_MS = -1
 
 /** Filters.refuse_seconds in whole ms; 5 s by default, undefined without filters. */
@@ -121,10 +122,10 @@ export const MASTER_CALL_EFFECTS = {
   updateFramework: effect('updateFramework', (api, body) => {
     const { frameworkId, frameworkInfo, suppressedRoles } = body
     const { state } = api.data
-    const before = new Set(state.frameworkIndex.get(frameworkId)?.suppressed)
+    const suppressedBefore = new Set(state.frameworkIndex.get(frameworkId)?.suppressed)
     frameworks.updateFramework(state, frameworkId, infoOf(body))
     cancelFilterTimers(api, frameworkId, ({ role }) => {
-      const wasSuppressed = before.has(state.roleIndex.get(role) ?? -1)
+      const wasSuppressed = suppressedBefore.has(state.roleIndex.get(role) ?? -1)
       return !frameworkInfo.roles.includes(role) || (wasSuppressed && !suppressedRoles.includes(role))
     })
     writeAllSuppressed(api, body)
@@ -162,10 +163,11 @@ export const MASTER_CALL_EFFECTS = {
   updateSlave: effect('updateSlave', (api, { agent, slaveInfo, total }) => {
     const { state } = api.data
     const row = state.agents.index.get(agent)
-    const before = row === undefined ? {} : state.agents.attributes[row]
+    const oldAttributes = row === undefined ? {} : state.agents.attributes[row]
     const { hostname, attributes, domain = null } = slaveInfo
     const needsRun = agents.updateAgent(state, agent, { resources: toResources(total), hostname, attributes, domain })
-    if (JSON.stringify(before) !== JSON.stringify(attributes)) cancelAgentFilterTimers(api, agent)
+    // Mesos drops an agent's filters when its attributes change: a framework may have declined because of them.
+    if (JSON.stringify(oldAttributes) !== JSON.stringify(attributes)) cancelAgentFilterTimers(api, agent)
     markAllSharesChanged(api)
     dispatchRunIf(api, needsRun)
   }),
@@ -246,9 +248,7 @@ export const MASTER_CALL_EFFECTS = {
   }),
 }
 
-/**
- * Pauses the allocator after a failover with quota, until most agents have re-registered or ten minutes have passed.
- */
+/** Pauses the allocator after a failover with quota, until most agents have re-registered or a timeout has passed. */
 export const recover = effect('recover', (api, { expectedAgents }) => {
   const { allocatorAgentRecoveryFactor, allocatorRecoveryTimeoutMs } = api.scenario.master
   if (!startRecovery(api.data.state, expectedAgents, allocatorAgentRecoveryFactor)) return

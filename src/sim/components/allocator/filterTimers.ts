@@ -15,7 +15,7 @@ import type { ArmedFilter } from '../../allocator/frameworks.ts'
 import type { AllocatorApi, FilterEntry, FilterFamily } from './data.ts'
 import { scenarioFrameworkId } from './series.ts'
 
-/** A framework's active filters are in a sliding window, a list with stable indexes. Others have this `windowIndex`. */
+/** The `windowIndex` of a filter outside its framework's window: the list of active filters, with stable indexes. */
 const INACTIVE = -1
 
 /** Starts a filter's timer and its series, under the first name (suffix `/0`, `/1`, …) that no active filter uses. */

@@ -62,6 +62,7 @@ function noteDue(api: BatchApi): void {
     recordCause(api, { note: 'job', framework: api.data.framework, id, unlaunched })
 }
 
+/** Counts the tasks that are due and not launched, and arms a timer for the next task that becomes due. */
 function countPending(api: BatchApi): void {
   noteDue(api)
   const { pending, nextAt } = countDue(api.data.store, api.now)
@@ -120,10 +121,11 @@ function answerInverseOffers(
   const busy = new Set([...tasks.values()].filter(({ state }) => !isTerminal(state)).map(({ slaveId }) => slaveId))
   const idsOf = (isAgentBusy: boolean): string[] =>
     body.inverseOffers.filter(({ slaveId }) => busy.has(slaveId) === isAgentBusy).map(({ id }) => id)
-  calls.answerInverse(api, 'ACCEPT_INVERSE_OFFERS', idsOf(false))
-  calls.answerInverse(api, 'DECLINE_INVERSE_OFFERS', idsOf(true))
+  calls.answerInverse(api, 'ACCEPT_INVERSE_OFFERS', idsOf(/* isAgentBusy */ false))
+  calls.answerInverse(api, 'DECLINE_INVERSE_OFFERS', idsOf(/* isAgentBusy */ true))
 }
 
+/** `manual` is the answer that a scenario action has set for the offer's agent, if any. */
 function launchOrDecline(api: BatchApi, offer: Offer, manual: OfferAnswer | null): void {
   const { data } = api
   const { role } = offer.allocationInfo
@@ -184,9 +186,7 @@ function noteUpdate(
   if (done) leave(api, onDone)
 }
 
-/**
- * Messages the framework's own executor at each TASK_RUNNING, also a repeated one. A command executor ignores messages.
- */
+/** Messages a custom executor at each TASK_RUNNING, also a repeated one. A command executor ignores messages. */
 function messageExecutor(api: BatchApi, slaveId: string): void {
   const { executor, messageToExecutor } = api.data.spec
   if (executor === 'custom' && messageToExecutor !== null)

@@ -6,7 +6,7 @@ import { isTerminal } from '#model/taskState.ts'
 import type { Api } from '../../kernel/definition.ts'
 import type { OfferAnswers } from '../offerAnswers.ts'
 
-/** Tasks of one kind. Those before `next` are launched. */
+/** Tasks with the same spec; `next` is the index of the first one not launched. Batches may share a `spec.id`. */
 export interface Batch {
   readonly spec: TaskSpec
   next: number
@@ -105,6 +105,7 @@ export function takeNewlyDue({ batches }: BatchStore, now: number): ReadonlyMap<
     unlaunched.set(batch.spec.id, 0)
   }
   if (unlaunched.size === 0) return unlaunched
+  // A second pass, because batches with the same id that became due earlier count too.
   for (const { spec, next, isNoted } of batches) {
     const sum = unlaunched.get(spec.id)
     if (isNoted && sum !== undefined) unlaunched.set(spec.id, sum + batchSize(spec) - next)

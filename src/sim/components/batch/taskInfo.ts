@@ -25,7 +25,7 @@ export function plainFrameworkInfo(spec: Pick<BatchSpec, 'id' | 'roles' | 'capab
 export function frameworkInfo(spec: BatchSpec, frameworkId: string | null): FrameworkInfo {
   return {
     ...plainFrameworkInfo(spec),
-    // A framework that was registered before the start keeps exactly the capabilities it had.
+    // A framework that was registered before the scenario starts keeps exactly the capabilities it had.
     ...(spec.frameworkId === null || spec.capabilities === null ? {} : { capabilities: spec.capabilities }),
     ...(frameworkId === null ? {} : { id: frameworkId }),
     failoverTimeout: spec.failoverTimeoutMs / 1000,
@@ -49,17 +49,20 @@ function customExecutor({ spec, store }: BatchData): ExecutorInfo {
   }
 }
 
+/** One TaskInfo per entry of `resources`. `first` is the index in the batch of the first of these tasks. */
 function tasksOf(data: BatchData, { batch, first, resources }: Launch, slaveId: string): readonly TaskInfo[] {
   const { spec } = batch
   const { runMs, exitCode, ignoreSigterm, killGraceMs, image, maxCompletionMs } = spec
-  const value = formatCommand({ runMs, exitCode, ignoresSigterm: ignoreSigterm })
-  const custom = data.spec.executor === 'custom' && !spec.group
+  const script = formatCommand({ runMs, exitCode, ignoresSigterm: ignoreSigterm })
+  const usesCustomExecutor = data.spec.executor === 'custom' && !spec.group
   return resources.map((text, index): TaskInfo => ({
     name: taskIdOf(spec, first + index),
     taskId: taskIdOf(spec, first + index),
     slaveId,
     resources: text,
-    ...(custom ? { executor: customExecutor(data), data: value } : { command: { shell: true, value } }),
+    ...(usesCustomExecutor
+      ? { executor: customExecutor(data), data: script }
+      : { command: { shell: true, value: script } }),
     ...(image === null ? {} : { container: { type: spec.group ? 'MESOS' : 'DOCKER', image } as const }),
     ...(maxCompletionMs === null ? {} : { maxCompletionTime: maxCompletionMs * NANOS_PER_MS }),
     ...(killGraceMs === null ? {} : { killPolicy: { gracePeriod: killGraceMs * NANOS_PER_MS } }),

@@ -16,7 +16,7 @@ export interface OsProcessInput {
   readonly id: string
   readonly agent: string
   readonly behaviour: Behaviour
-  /** Whether the daemon is notified of the exit code, as in the design. */
+  /** Whether the daemon is notified of the exit code, as in BCS' design but not in its code. */
   readonly tellsExit: boolean
 }
 

@@ -24,7 +24,7 @@ function connectionOf(framework: string): string {
   return `${CLIENT}/connection:${framework}`
 }
 
-/** Framework of a component: `marathon~2` belongs to `marathon`. */
+/** Framework of a scheduler instance: `marathon~2`, the second instance after a failover, belongs to `marathon`. */
 function frameworkOf(component: string): string {
   return component.endsWith(SECOND_SUFFIX) ? component.slice(0, -SECOND_SUFFIX.length) : component
 }

@@ -1,4 +1,4 @@
-/** HTTP requests of users' actions. Source: docs/reference/marathon.md#rest-interface. */
+/** Turns a scenario's user actions into HTTP requests. Source: docs/reference/marathon.md#rest-interface. */
 import { must } from '#base/assert.ts'
 import { fieldOf } from '#base/json.ts'
 import type { SentBy } from '#model/messages/channels.ts'
@@ -61,6 +61,7 @@ const TEMPLATES: readonly (readonly [path: RegExp, template: string])[] = [
   [/^\/v2\/groups(?:\/.+)?$/, '/v2/groups'],
 ]
 
+/** The action `request`, with any method and path. Its JSON body is an object (`body`) or an array (`list`). */
 function customRequest(event: SimEvent): NamedRequest {
   const path = String(event['path']).replace(/\/$/, '')
   const template = TEMPLATES.find(([pattern]) => pattern.test(path))?.[1] ?? path
@@ -100,7 +101,7 @@ export const REQUESTS: Readonly<Record<string, (event: SimEvent) => NamedRequest
     namedRequest('DELETE /v2/queue/{id}/delay', `/v2/queue${canonicalPath(String(event['app']))}/delay`),
   request: customRequest,
   killTask: killRequest,
-  submitProcess: (event) => namedRequest('POST /processes', '/processes', undefined, event['process']),
+  submitProcess: (event) => namedRequest('POST /processes', '/processes', /* query */ undefined, event['process']),
   stopProcess: onProcess('DELETE /processes/{name}'),
   reloadProcess: onProcess('PUT /processes/{name}/reload', '/reload'),
   restartProcess: onProcess('PUT /processes/{name}/restart', '/restart'),

@@ -34,6 +34,7 @@ function accept(api: DriverApi, event: Received<'driver', 'acceptOffers' | 'laun
   const call = event.body
   const frameworkId = frameworkIdOf(api)
   const operations = operationsOf(event).map((operation) => withFrameworkId(operation, frameworkId))
+  // Remembers the addresses of the agents that get tasks, for `sendMessage`.
   const slaves = new Set(operations.flatMap(launchedBy).map(({ slaveId }) => slaveId))
   for (const offerId of call.offerIds) {
     const saved = savedOffer(api.data.savedOffers, offerId)
@@ -72,6 +73,7 @@ function setSuppressedRoles(api: DriverApi, suppressed: readonly string[]): void
   if (api.stateOf(api.id) !== 'running.connected') api.data.updateAfterRegistration = true
 }
 
+/** Stores the arguments of `updateFramework`, keeping the framework's id, and marks them as not yet sent. */
 function noteUpdate(api: DriverApi, event: Received<'driver', 'updateFramework'>): void {
   const { frameworkInfo, suppressedRoles } = event.body
   const { id } = api.data.info
@@ -121,10 +123,7 @@ export const CALL_EFFECTS = {
   request: on('requestResources', (api, { body: { requests } }) => {
     api.send(MASTER, 'REQUEST', { frameworkId: frameworkIdOf(api), requests })
   }),
-  /**
-   * Sends a message directly to the agent if an accepted offer contained its address, else through the master. Source:
-   * sched.cpp.
-   */
+  /** Sends directly to the agent if `accept` saved its address, else through the master. Source: sched.cpp. */
   sendMessage: on('sendFrameworkMessage', (api, event) => {
     const { executorId, slaveId, data } = event.body
     const frameworkId = frameworkIdOf(api)

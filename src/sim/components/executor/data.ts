@@ -22,7 +22,7 @@ export class SupervisedTask {
   /** Whether no health check has succeeded yet. */
   untested = true
   failures = 0
-  /** Most health check timers that have run in parallel; a reconnect to the agent can add one (`health.ts`). */
+  /** Peak number of parallel health check timers; a reconnect to the agent can add one (`health.ts`). */
   series = 0
   /** Virtual time of the first SIGTERM, ms. */
   sigtermAt = 0
@@ -71,8 +71,7 @@ export function timerOf(api: ExecutorApi, { info }: SupervisedTask, name: string
 
 function dataOf(input: ExecutorInput, traits: ExecutorTraits): ExecutorData {
   const running = input.running ?? []
-  // An imported cluster state does not distinguish task groups, so all tasks of a default executor are treated as one
-  // group.
+  // Tasks imported from a real cluster's state have no groups, so those of a default executor count as one group.
   const group = traits.runsTaskGroups ? running.map(({ info }) => info.taskId) : null
   const tasks = new Map(running.map(({ info, process }) => [info.taskId, new SupervisedTask(info, process, group)]))
   return { input, traits, tasks, launching: 0, hasKilledUnhealthyTask: false, postponed: [], unacknowledged: 0 }

@@ -92,8 +92,8 @@ const EFFECTS = {
     common.callExecutor(api, 'launchTask', { task })
   }),
   /**
-   * Calls the executor to kill a task. A v0 callback has no kill policy: only the docker executor gets that of the
-   * KILL. Source: exec.cpp, killTask.
+   * The v0 `killTask` callback has no kill policy. Mesos makes an exception for the docker executor, which gets the
+   * message's policy. Source: exec.cpp, killTask.
    */
   callKill: on('KillTaskMessage', (api, { body: { taskId, killPolicy } }) => {
     common.callExecutor(api, 'killTask', { taskId, ...(killPolicy && api.data.input.docker ? { killPolicy } : {}) })
@@ -107,14 +107,14 @@ const EFFECTS = {
     api.send(agent, 'ExecutorToFrameworkMessage', { slaveId, frameworkId, executorId, data })
   }),
   /**
-   * Handles an acknowledgement. After that of the last update the docker executor's driver stops. Source: exec.cpp,
+   * The docker executor's driver stops once the task's terminal update is acknowledged. Source: exec.cpp,
    * statusUpdateAcknowledgement.
    */
   forgetUpdate: on('StatusUpdateAcknowledgementMessage', (api, { body }) => {
     const { updates, input } = api.data
-    const ends = isTerminal(updates.get(body.uuid)?.status.state ?? '')
+    const isTerminalUpdate = isTerminal(updates.get(body.uuid)?.status.state ?? '')
     common.forgetUpdate(api, body)
-    if (ends && input.docker) api.sendEvent(api.id, { type: 'stop' })
+    if (isTerminalUpdate && input.docker) api.sendEvent(api.id, { type: 'stop' })
   }),
   ...common.COMMON_DRIVER_EFFECTS,
 } satisfies Effects<ExecDriverApi>

@@ -1,7 +1,4 @@
-/**
- * Functions common to the v0 driver and the v1 library of an executor: they store tasks and updates that the agent has
- * not acknowledged.
- */
+/** Shared by an executor's v0 driver and v1 library. Both keep tasks and updates until the agent acknowledges them. */
 import type { SentBy } from '#model/messages/channels.ts'
 import { secondsAt } from '#base/units.ts'
 import type { StatusUpdate, TaskInfo } from '#model/messages/objects.ts'
@@ -15,6 +12,7 @@ export interface ExecDriverData {
   readonly input: ExecutorInput
   /** Unacknowledged updates by uuid. */
   readonly updates: Map<string, StatusUpdate>
+  /** Tasks without any acknowledged update, by id. */
   readonly tasks: Map<string, TaskInfo>
 }
 
@@ -66,6 +64,7 @@ export function forgetUpdate(api: ExecDriverApi, { taskId, uuid }: { taskId: str
   api.data.tasks.delete(taskId)
 }
 
+/** Ends the executor's simulated process. The driver `execdriver:X` runs in the process `container:X`. */
 export function endProcess(api: ExecDriverApi): void {
   const { driver } = api.data.input
   api.endProcess(driver.replace(/^execdriver:/, 'container:'))

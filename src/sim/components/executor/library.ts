@@ -81,9 +81,7 @@ export const libraryMachine = common.execDriverSetup<typeof EFFECTS>().createMac
   },
 })
 
-/**
- * Connects to the agent. Agent and executor are on one host, so a connection fails at once if the agent does not run.
- */
+/** Agent and executor are on one host, so a connection fails at once if the agent does not run. */
 export function connect(api: ExecDriverApi): void {
   const up = api.isUp(api.data.input.agent)
   if (up) api.link(api.data.input.agent)

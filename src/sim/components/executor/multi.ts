@@ -108,8 +108,9 @@ function runGroup(api: ExecutorApi, event: SimEvent): void {
   if (!api.isUp(api.data.input.agent)) return void api.sendEvent(api.id, { type: 'lastEnded' })
   api.data.launching -= tasks.length
   const ids = tasks.map(({ taskId }) => taskId)
-  const errors = event['errors'] as readonly (string | null)[]
-  const started = tasks.flatMap((info, k) => (errors[k] === null ? [supervise.forkTask(api, info, ids)] : []))
+  const errors = event['errors'] as readonly (string | null)[] // One per task; null if its container was launched.
+  const started: SupervisedTask[] = []
+  for (const [k, info] of tasks.entries()) if (errors[k] === null) started.push(supervise.forkTask(api, info, ids))
   for (const task of started) supervise.beginSupervising(api, task)
   if (started.length === tasks.length) return
   for (const [k, message] of errors.entries())
@@ -140,7 +141,7 @@ function reportEnd(api: ExecutorApi, end: TaskExit, { endsGroup }: { readonly en
 }
 
 function killSibling(api: ExecutorApi, task: SupervisedTask): void {
-  // A task that is being killed already ends for that reason.
+  // A task that is already being killed keeps the first kill as its recorded cause.
   if (task.killed) return
   recordCause(api, { note: 'kill', framework: api.data.input.framework, task: task.info.taskId, reason: 'sibling' })
   supervise.kill(api, task, supervise.selfKillGraceMs(api, task))

@@ -78,10 +78,11 @@ function downloadsOf(api: ExecutorApi, { taskId, container, command }: TaskInfo)
   const uris = command?.uris ?? []
   if (uris.length === 0) return { pullMs, fetchMs: null, failing: null }
   const { steps } = injectedFailures(api, agent, command)
-  const totalMs = uris.reduce((sum) => sum + nextInt(api.rng, ...fetchMs), 0)
+  const totalMs = uris.reduce((sum) => sum + nextInt(api.rng, ...fetchMs), 0) // `fetchMs` is [min, max] per URI.
   return { pullMs, fetchMs: totalMs, failing: steps.includes('fetch') ? 'fetch' : null }
 }
 
+/** Decides the launch's duration and outcome at once. The spawned machine only shows the downloads' progress. */
 export function beginNestedLaunch(api: ExecutorApi, task: TaskInfo): NestedLaunch {
   const launchMs = nextInt(api.rng, ...api.data.input.containerLaunchMs)
   const downloads = downloadsOf(api, task)
@@ -90,7 +91,8 @@ export function beginNestedLaunch(api: ExecutorApi, task: TaskInfo): NestedLaunc
   if (pullMs !== null || fetchMs !== null) api.spawn(NESTED_CONTAINER.kind, machineOf(api, task.taskId), downloads)
   const downloadMs = (pullMs ?? 0) + (fetchMs ?? 0)
   if (failing === 'pull') return { ms: downloadMs, error: MANIFEST_ERROR }
-  return failing ? { ms: downloadMs, error: fetchError(api.uuid()) } : { ms: downloadMs + launchMs, error: null }
+  if (failing === 'fetch') return { ms: downloadMs, error: fetchError(api.uuid()) }
+  return { ms: downloadMs + launchMs, error: null }
 }
 
 export function endNestedLaunch(api: ExecutorApi, taskId: string): void {

@@ -175,7 +175,7 @@ export function killHard(api: ExecutorApi, task: SupervisedTask): void {
 export function killOverdue(api: ExecutorApi, task: SupervisedTask): void {
   if (task.killed) return
   task.overdue = true
-  kill(api, task, 0)
+  kill(api, task, /* graceMs */ 0)
 }
 
 function stateAtEnd(task: SupervisedTask, exitCode: number | null): string {
@@ -237,9 +237,7 @@ export const onExit = on(
   withTask((api, task, { body }: Received<'executor', 'exit'>) => reportEnd(api, task, body)),
 )
 
-/**
- * Delay of the exit, so that the last update is sent before the process ends. Source: launcher/executor.cpp, reaped.
- */
+/** Delay of a v0 executor's exit, so that its last update is sent first. Source: launcher/executor.cpp, reaped. */
 const SELF_EXIT_MS = 1000
 /**
  * Maximum wait of a v1 executor for acknowledgements before it exits. Source: launcher/executor.cpp, reaped;

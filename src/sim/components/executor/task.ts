@@ -30,7 +30,7 @@ export interface TaskProcess extends TaskProcessInput, ProcessBehaviour {
   readonly outOfMemory?: true
 }
 
-/** Maximum time until an ended child process is detected, with up to 50 processes. Source: reap.cpp. */
+/** How often Mesos polls for ended child processes, as long as it watches at most 50. Source: reap.cpp. */
 export const REAP_INTERVAL_MS = 100
 
 const task = setupMachine<typeof EFFECTS, TaskProcess, TaskProcessInput>().extend({
@@ -115,7 +115,8 @@ function cancelHealthTimers(api: TaskApi): void {
 function answerProbe(api: TaskApi, event: Received<'task', 'GET {path}' | 'connect'>): void {
   const { healthy, ready } = api.context as TaskProcess
   const { check } = event.body
-  const passes = check.includes('/readiness:') ? ready : healthy
+  const isReadinessCheck = check.includes('/readiness:') // `check` is the id of the scheduler's machine that asks.
+  const passes = isReadinessCheck ? ready : healthy
   const [success, failure] = event.type === 'connect' ? (['connected', 'refused'] as const) : (['200', '503'] as const)
   api.send(event.from ?? '', passes ? success : failure, { check })
 }

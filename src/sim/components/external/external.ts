@@ -34,7 +34,7 @@ export const EXTERNAL_EFFECTS = {
   },
   noteStatus: on('UPDATE', noteStatus),
   exitSoon: EXIT_EFFECTS.exitSoon,
-  exit: (api) => api.endProcess(api.id.slice('driver:'.length)),
+  exit: (api) => api.endProcess(api.id.slice('driver:'.length)), // The inverse of `connectionOf`.
 } satisfies Effects<ExternalApi>
 
 export const EXTERNAL = defineComponent<ExternalApi>({
@@ -49,7 +49,7 @@ export function connectionOf(instance: string): string {
   return `driver:${instance}`
 }
 
-/** Instance for a new subscription, or null if two connections are open already. */
+/** A framework has two instances (process names), so that it can fail over. Returns a free one, or null. */
 export function nextInstance(isUp: (instance: string) => boolean, framework: string): string | null {
   return instanceIds(framework).find((instance) => !isUp(instance)) ?? null
 }

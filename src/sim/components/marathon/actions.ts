@@ -31,7 +31,7 @@ function notLeading(api: ActionApi, { framework }: OnFramework): ActionRefusal |
 
 const REQUEST: ActionDefinition<OnFramework> = { whyNot: notLeading, perform: passToClient }
 
-/** Scales or deletes an app, or the pod with that id by the request that pods have for it. */
+/** Scales or deletes an app. If the id is a pod's, sends the equivalent request to `/v2/pods`. */
 const ON_APP_OR_POD: ActionDefinition<ActionOf<'scaleApp'> | ActionOf<'destroyApp'>> = {
   whyNot: notLeading,
   perform: (api, action) => {
@@ -102,7 +102,7 @@ export function taskNamed(
   return tasks.length === 1 ? { task } : { problem: refuse('appHasManyTasks', { app, count: String(tasks.length) }) }
 }
 
-/** Wraps an action's definition so that it always gets the task's own id. */
+/** Wraps an action's definition so that it gets a task id, also if the action names the task by its app. */
 export function onTaskNamed<A extends Action & { readonly task: string; readonly framework?: unknown }>(
   definition: ActionDefinition<A>,
 ): ActionDefinition<A> {
@@ -129,11 +129,11 @@ export const MARATHON_ACTIONS = {
   request: REQUEST,
 } satisfies Partial<ActionTable<ActionName>>
 
-function unknownTask(api: ActionApi, { framework, task, scale }: ActionOf<'killTask'>): ActionRefusal | null {
+function killRefusal(api: ActionApi, { framework, task, scale }: ActionOf<'killTask'>): ActionRefusal | null {
   const name = parseTaskId(task) ?? parsePodTaskId(task)
   const instance = name ? schedulerData<MarathonData>(api, framework)?.store.instances.get(name.instance) : undefined
-  if (instance?.task?.containers?.some(({ id }) => id === task))
-    return scale === true ? refuse('killAndScalePod', { task }) : null
+  const isPodContainer = instance?.task?.containers?.some(({ id }) => id === task)
+  if (isPodContainer) return scale === true ? refuse('killAndScalePod', { task }) : null
   return instance?.task?.id === task ? null : refuse('noTask', { framework, task })
 }
 
@@ -143,7 +143,7 @@ const ALWAYS_REFUSED: ActionDefinition<OnFramework> = {
 }
 
 export const MARATHON_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'> = {
-  killTask: { whyNot: (api, action) => notLeading(api, action) ?? unknownTask(api, action), perform: passToClient },
+  killTask: { whyNot: (api, action) => notLeading(api, action) ?? killRefusal(api, action), perform: passToClient },
   suppress: ALWAYS_REFUSED,
   revive: ALWAYS_REFUSED,
   reconcile: {

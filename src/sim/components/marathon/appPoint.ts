@@ -2,8 +2,8 @@
  * Writes each app's time series to the trace, for the page and for `explain`. A point is the app's state at one time,
  * as Marathon's own page and queue would show it. Source: docs/reference/marathon.md#appinfo, #queue-and-statistics.
  *
- * When `explain` simulates ahead, `api.focus` names the app that it asks about, so that less is written. In the trial
- * of a fix (a change such as a new agent), `focus.serving` is the count to beat; in a forecast without a fix it is -1.
+ * `explain` says why an app does not run, by simulating ahead with and without a fix (such as a new agent). Less is
+ * written then: `api.focus` names the app, and `focus.serving` is the number of instances a fix must beat (-1: no fix).
  */
 import { appSeries, MAX_TASKS_SHOWN, type AppPoint, type AppTask } from '#model/trace/series.ts'
 import { delayedUntil } from './backoff.ts'
@@ -14,9 +14,7 @@ import { failuresOf } from './failures.ts'
 import { documentOf, agentsFailingGroupBy, placementsAndOutdatedSpec, offerStatistics } from './offerDetails.ts'
 import { isBecomingReady } from './readiness.ts'
 
-/**
- * Whether a task is staged: without a status from Mesos yet, or TASK_STAGING. TASK_STARTING is not counted anywhere.
- */
+/** Staged: without a status from Mesos yet, or TASK_STAGING. TASK_STARTING counts as neither staged nor running. */
 function isStaged({ condition, task }: InstanceRecord): boolean {
   return condition === 'Provisioned' || (task?.state === 'TASK_STAGING' && condition === 'Staging')
 }
@@ -149,10 +147,7 @@ function needsDetails({ focus }: MarathonApi, { serving = 0, wanted }: Pick<AppP
   return focus === null || serving > focus.serving || serving >= wanted
 }
 
-/**
- * Whether the app was deleted. Instances whose reservation is not released yet, or whose agent is unreachable, may be
- * left.
- */
+/** Whether the app was deleted. Ended instances with a reservation, and unreachable ones, may be left. */
 export function isGone(data: MarathonData, id: string): boolean {
   if (data.store.apps.has(id)) return false
   const isStopping = isInDeployment(data, id)

@@ -16,13 +16,13 @@ import { publish } from './events.ts'
 import { answer, answerDeployment, appInPath, isForced, refuse, type Request } from './http.ts'
 import { refreshLauncher } from './launcher.ts'
 
-/** Answers 404 for a missing app. Marathon looks for the app during the change, so a failed change is published too. */
+/** Answers 404 for a missing app. Marathon's group manager detects this, so `group_change_failed` is published too. */
 function refuseMissingApp(api: MarathonApi, request: Request, app: string): void {
   const change = { request, group: parentGroup(app), version: nextVersion(api) }
   refuseChange(api, change, { status: 404, message: `App '${app}' does not exist` })
 }
 
-/** Answers an error. An id that is in use (409) is detected during the change, all other errors before it. */
+/** Answers an error. Only an id that is in use (409) reaches the group manager, which also publishes the failure. */
 export function answerWithError(
   api: MarathonApi,
   request: Request,
@@ -37,7 +37,7 @@ export function answerWithError(
 /** `POST /v2/apps`: answers 201, then deploys. */
 export function postApp(api: MarathonApi, request: Request): void {
   const app = parseApp(request.body, validationContext(api.data))
-  if (app.ok) deployApp(api, request, undefined, app.value)
+  if (app.ok) deployApp(api, request, /* before */ undefined, app.value)
   else answerWithError(api, request, app.error, parentGroup(idIn(request.body)))
 }
 
@@ -79,11 +79,8 @@ export function patchApp(api: MarathonApi, request: Request): void {
   else refuseMissingApp(api, request, id)
 }
 
-/**
- * Returns the version if the document contains nothing else, which requests a rollback; else null. Source:
- * AppHelpers.scala, updateOrRollback.
- */
-function versionAsked(body: unknown): string | null {
+/** A body with only `version` (and `id`) asks for a rollback. Source: AppHelpers.scala, updateOrRollback. */
+function rollbackVersionIn(body: unknown): string | null {
   if (!isPlainObject(body)) return null
   const { id: _id, version, ...others } = body
   return typeof version === 'string' && Object.values(others).every((value) => value === null) ? version : null
@@ -94,7 +91,7 @@ function rollBack(api: MarathonApi, request: Request, before: RunSpec, wanted: s
   const { id } = before.app
   const at = Date.parse(wanted)
   const earlierSpec = api.data.store.versions.get(id)?.find((one) => Date.parse(formatIso(one.version)) === at)
-  if (earlierSpec) deployApp(api, request, before, earlierSpec.app, true)
+  if (earlierSpec) deployApp(api, request, before, earlierSpec.app, /* isRollback */ true)
   else refuseMissingApp(api, request, id)
 }
 
@@ -104,7 +101,7 @@ export function putApp(api: MarathonApi, request: Request): void {
   const before = appSpec(data.store, id)
   const context = validationContext(data)
   const isPartial = request.query?.['partialUpdate'] !== 'false'
-  const wanted = before && isPartial ? versionAsked(request.body) : null
+  const wanted = before && isPartial ? rollbackVersionIn(request.body) : null
   if (before && wanted !== null) return rollBack(api, request, before, wanted)
   const app =
     before && isPartial ? mergeAppUpdate(before.app, request.body, context) : replaceApp(id, request.body, context)

@@ -18,7 +18,9 @@ function noteWorkload(api: MarathonApi, id: string, definition?: DefinitionNote)
   const { data } = api
   const app = data.store.apps.get(id)?.app
   const [wanted, deploying] = [app?.instances ?? 0, isInDeployment(data, id)]
-  const presence = app ? 'present' : !deploying && isGone(data, id) ? 'gone' : 'deleted'
+  // An app that is no longer stored is `deleted` while its instances are being stopped, and `gone` afterwards.
+  const absence = () => (!deploying && isGone(data, id) ? 'gone' : 'deleted')
+  const presence = app ? 'present' : absence()
   const text = `${wanted} ${deploying} ${presence}`
   if (!definition && data.writtenNotes.get(id) === text) return
   data.writtenNotes.set(id, text)
@@ -31,7 +33,7 @@ function documentOf(app: App): unknown {
   return app.pod ? { ...podJson(app), scaling: null } : { ...normalisedApp(app), instances: null }
 }
 
-/** An update fills in the port of a health check that has none, which the user has not changed. */
+/** An update sets a health check's missing `portIndex` to 0. That is Marathon's change, not the user's. */
 function isFilledInPortIndex({ path, from, to }: FieldChange): boolean {
   return path.endsWith('.portIndex') && (from ?? 0) === (to ?? 0)
 }
@@ -63,7 +65,7 @@ export function noteChange(api: MarathonApi, id: string, before: RunSpec | undef
 export function noteInitialApps(api: MarathonApi): void {
   const { framework, store } = api.data
   recordCause(api, { note: 'fresh', framework })
-  for (const id of store.apps.keys()) noteChange(api, id, undefined, false)
+  for (const id of store.apps.keys()) noteChange(api, id, /* before */ undefined, /* isRollback */ false)
 }
 
 function hasOwnChecks({ healthChecks, readinessChecks }: App): boolean {

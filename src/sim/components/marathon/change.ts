@@ -27,7 +27,7 @@ export interface AppsChange {
   readonly version: number
   /** Whether running deployments of the same apps are cancelled; absent: only with `?force=true`. */
   readonly force?: boolean
-  /** Whether earlier definitions return. */
+  /** Whether the change restores earlier definitions of the apps. */
   readonly isRollback?: boolean
   /** New dependencies of groups; absent: unchanged. */
   readonly groups?: ReadonlyMap<string, readonly string[]>
@@ -41,9 +41,7 @@ interface Refusal {
   readonly deployments?: readonly object[]
 }
 
-/**
- * Refuses a change. The group manager checks the limit of deployments first, and also publishes its refusals as events.
- */
+/** Answers and publishes a refusal. Marathon checks the limit of deployments first, so that refusal has precedence. */
 export function refuseChange(
   api: MarathonApi,
   { request, group, version }: Pick<AppsChange, 'request' | 'group' | 'version'>,
@@ -143,8 +141,8 @@ export function appRemovalChange(id: string): OfOneApp {
 }
 
 /**
- * New or first version of an app. Scaling keeps the configuration's version, and therefore backoff and instances. Source:
- * GroupVersioningUtil.scala.
+ * New or first version of an app. Scaling keeps the configuration's version, and therefore backoff and instances.
+ * Source: GroupVersioningUtil.scala.
  */
 export function updatedSpec(before: RunSpec | undefined, app: App, version: number): RunSpec {
   if (!before) return { app, version, lastScalingAt: version, configVersion: version }

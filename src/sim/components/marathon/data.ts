@@ -1,5 +1,5 @@
 /**
- * Marathon's data: its store, and data that a crash deletes. An app's version is the time of its change, as in
+ * Marathon's data: its persistent store and its in-memory state. An app's version is the time of its change, as in
  * Marathon. The trace is the simulation's recording; it has a time series of points for each app. Source:
  * docs/reference/marathon.md#launch-path, #deployments.
  */
@@ -18,7 +18,7 @@ import type { RunSpec, InstanceRecord, MarathonStore } from './store.ts'
 export interface Delay {
   readonly app: string
   readonly maxMs: number
-  /** Exact: multiplications use fractions of a millisecond. */
+  /** In nanoseconds, because multiplying by the backoff factor gives fractions of a millisecond. */
   delayNs: number
   /** Time from which the delay counts. */
   reference: SimTime
@@ -238,7 +238,7 @@ export function endMachine(api: MarathonApi, id: string, event: string): void {
   api.removeMachine(id)
 }
 
-/** The part after the colon of an id such as `F/instance:ID`. */
+/** The part after the colon of an id such as `marathon/instance:ID`. */
 export function machineSubject(id: string): string {
   return id.slice(id.indexOf(':', id.indexOf('/')) + 1)
 }

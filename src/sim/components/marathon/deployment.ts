@@ -14,7 +14,7 @@ import { actionMachineId, type ActionKind } from './progress.ts'
 import { forgetReadinessResults } from './readiness.ts'
 
 const deployment = setupMachine<typeof DEPLOYMENT_EFFECTS>().extend({
-  guards: { isLast: ({ event }) => event['last'] === true },
+  guards: { isLast: ({ event }) => event['last'] === true }, // No step is left; at `begin`, the plan is empty.
 })
 
 export const deploymentMachine = deployment.createMachine({
@@ -101,7 +101,7 @@ function startAction(api: MarathonApi, plan: DeploymentRecord, { action, app }: 
   api.sendEvent(id, { type: 'begin' })
 }
 
-/** Removes the plan before it publishes the event, so that the apps are already free then. */
+/** Removes the plan before it publishes the event, so that its apps are already unlocked then. */
 function end(api: MarathonApi, eventType: 'deployment_success' | 'deployment_failed', details?: object): void {
   const { data } = api
   const plan = ownPlan(api)

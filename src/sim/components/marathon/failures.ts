@@ -1,6 +1,6 @@
 /**
  * Failures of an app's tasks: the last one as Marathon shows it, and a count for the current configuration, which
- * only the timeline has. Source: TaskFailure.scala.
+ * only the simulator keeps. Source: TaskFailure.scala.
  */
 import { formatIso } from '#base/units.ts'
 import { type EndStatus, failureKind, type FailureKind } from '#model/failureKind.ts'
@@ -36,7 +36,13 @@ function storeLastFailure({ data, now }: MarathonApi, { spec, task }: InstanceRe
   })
 }
 
-function count({ data, now }: MarathonApi, instance: InstanceRecord, status: EndStatus, kind: FailureKind): void {
+/** Counts a task at most once, and only if it has the app's current configuration and was meant to keep running. */
+function countFailure(
+  { data, now }: MarathonApi,
+  instance: InstanceRecord,
+  status: EndStatus,
+  kind: FailureKind,
+): void {
   const { spec, task, goal } = instance
   const { id } = spec.app
   const isCurrent = goal === 'Running' && spec.configVersion === data.store.apps.get(id)?.configVersion
@@ -65,19 +71,19 @@ export function noteFailure(api: MarathonApi, instance: InstanceRecord, status: 
   if (FAILED_STATES.has(state)) storeLastFailure(api, instance, status)
   const isShortRun = state === 'TASK_FINISHED' && api.now - (instance.task?.startedAt ?? api.now) < SHORT_RUN_MS
   if (FAILED_STATES.has(state) || isShortRun || (state === 'TASK_KILLED' && healthy === false))
-    count(api, instance, status, failureKind(status))
+    countFailure(api, instance, status, failureKind(status))
 }
 
 /** Source: TaskFailure.scala, FromUnhealthyInstanceKillEvent. */
 export function noteUnhealthyKill(api: MarathonApi, instance: InstanceRecord, cause: string): void {
   const status = { state: 'TASK_KILLED', message: `Task was killed since health check failed. Reason: ${cause}` }
   storeLastFailure(api, instance, status)
-  count(api, instance, status, 'health')
+  countFailure(api, instance, status, 'health')
 }
 
 export function noteOverdueKill(api: MarathonApi, instance: InstanceRecord, timeoutMs: number): void {
   const message = `Marathon killed the task because it did not start within ${timeoutMs / 1000} s`
-  count(api, instance, { state: 'TASK_KILLED', message }, 'overdue')
+  countFailure(api, instance, { state: 'TASK_KILLED', message }, 'overdue')
 }
 
 function historyOf({ store }: MarathonData, app: string): AppFailures | null {

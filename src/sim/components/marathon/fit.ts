@@ -50,14 +50,15 @@ export function instancesForConstraints(
   return instancesOf(data, app.id).filter((instance) => {
     // The launcher does not treat UnreachableInactive as lost. Source: Condition.scala, isLost.
     const keepsPlace = !isLost(instance) || instance.condition === 'UnreachableInactive'
-    const counts = instance.task && !isScheduled(instance) && keepsPlace
-    return counts && instance.spec.version >= configVersion
+    const isPlaced = instance.task && !isScheduled(instance) && keepsPlace
+    const hasCurrentConfig = instance.spec.version >= configVersion // Both are times; scaling raises only `version`.
+    return isPlaced && hasCurrentConfig
   })
 }
 
 /**
- * Target number of the app's instances. Marathon's last release reads it from the first placed instance. Source:
- * Constraints.scala, checkGroupBy.
+ * Target number of the app's instances, for GROUP_BY. With `asImplemented` (the bugs of Marathon's last release), it is
+ * read from the first placed instance. Source: Constraints.scala, checkGroupBy.
  */
 function targetCount({ spec, store }: MarathonData, { app }: RunSpec, placed: readonly InstanceRecord[]): number {
   if (spec.asImplemented) return placed[0]?.spec.app.instances ?? 1

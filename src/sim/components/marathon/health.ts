@@ -44,10 +44,7 @@ function checkMachineId(data: MarathonData, { app, version }: RunSpec, index: nu
   return `${data.id}/health:${app.id}@${version}#${index}`
 }
 
-/**
- * Starts the health checks of an app's version; their interval begins now. Checks that the executor performs have no
- * rounds.
- */
+/** Starts the health checks of an app's version. Checks that the executor performs are only registered. */
 export function addHealthChecks(api: MarathonApi, spec: RunSpec): void {
   const { data } = api
   // Marathon registers no checks of a pod. Source: DeploymentActor.scala, performStep.
@@ -192,7 +189,7 @@ export const HEALTH_EFFECTS = {
 }
 
 /**
- * Text of a missing response. That of HTTP is from Akka's client. Source: HealthCheckWorker.scala, http, tcp; akka,
+ * The error text of a timeout; for HTTP, Akka's client words it. Source: HealthCheckWorker.scala, http, tcp; akka,
  * Tcp.scala, TcpIdleTimeout.
  */
 function timeoutText(check: HealthCheck, instance: InstanceRecord | undefined): string {

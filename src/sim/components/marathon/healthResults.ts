@@ -106,7 +106,7 @@ export function refreshInstanceHealth(api: MarathonApi, instance: InstanceRecord
   return true
 }
 
-/** Updates the health after a stored status update; the executor's own check in it counts as a result. */
+/** Updates the health after a status update, whose `healthy` field is the result of the app's Mesos-level check. */
 export function applyReportedHealth(
   api: MarathonApi,
   instance: InstanceRecord,

@@ -66,7 +66,7 @@ function placementOn({ id, agentId, domain, attributes }: AgentSpec): Placement 
   return { agent: id, slaveId: agentId ?? '', region: domain?.region ?? null, zone: domain?.zone ?? null, attributes }
 }
 
-/** Host ports of a task, in the order of the app's declarations. */
+/** Host ports of a task, dealt out in the order of the app's declarations; null for one that needs no host port. */
 function hostPortsOf({ app }: RunSpec, resources: Resources): readonly (number | null)[] {
   const taken = portRanges(resources).flatMap(([low, high]) =>
     Array.from({ length: high - low + 1 }, (_, n) => low + n),
@@ -90,7 +90,7 @@ function initialTask(spec: RunSpec, agent: AgentSpec, { id, state, resources }: 
 
 function initialInstance(spec: RunSpec, { instance, incarnation }: TaskName, task: TaskRecord): InstanceRecord {
   return {
-    ...newInstance(instance, spec, 0),
+    ...newInstance(instance, spec, /* since */ 0),
     condition: conditionNamed(task.state ?? ''),
     incarnation,
     task,
@@ -106,8 +106,8 @@ function appInstance(store: MarathonStore, agent: AgentSpec, task: RunningTask):
 }
 
 /**
- * The instance of which `task` is a container; null if the pod is unknown or the instance is already stored. A container
- * without a task has finished, and one that the pod's document lacks belongs to an earlier version.
+ * The instance of which `task` is a container; null if the pod is unknown or the instance is already stored. A
+ * container without a task has finished, and one that the pod's document lacks belongs to an earlier version.
  */
 function podInstance(
   store: MarathonStore,
@@ -130,6 +130,7 @@ function podInstance(
   })
   const executor = agent.executors.find(({ id }) => id === task.executor)
   const resources = normalise([executor?.resources ?? [], ...podTasks.map((podTask) => podTask.resources)].flat())
+  // One task record stands for the whole pod, under the id of its first container.
   const wholePod = { id: declaredIds[0] ?? task.id, state: combinedStatus(containers)?.state ?? task.state, resources }
   return initialInstance(spec, name, { ...initialTask(spec, agent, wholePod), containers })
 }

@@ -10,6 +10,7 @@ export interface InstanceInput {
   readonly condition: string
 }
 
+/** Reasons for which TASK_LOST means unreachable, not gone. */
 const MAY_COME_BACK: ReadonlySet<unknown> = new Set([
   'REASON_RECONCILIATION',
   'REASON_SLAVE_DISCONNECTED',
@@ -20,6 +21,7 @@ const instance = setupMachine<typeof INSTANCE_EFFECTS, InstanceInput>().extend({
   guards: {
     was: ({ context }, { condition }: { readonly condition: string }) => context.condition === condition,
     mayComeBack: ({ event }) => MAY_COME_BACK.has(event['reason']),
+    // The sender sets `isInactive` once the task has been unreachable for the app's `inactiveAfterSeconds`.
     isInactive: ({ event }) => event['isInactive'] === true,
     inactiveLost: ({ event }) => event['isInactive'] === true && MAY_COME_BACK.has(event['reason']),
     reserved: ({ event }) => event['reserved'] === true,
@@ -80,6 +82,7 @@ export const instanceMachine = instance.createMachine({
   context: ({ input }) => input,
   initial: 'stored',
   states: {
+    // Passes at once to the condition in the input, so that a new leader can restore its instances.
     stored: {
       always: [
         ...Object.keys(CONDITIONS).map((condition) => ({

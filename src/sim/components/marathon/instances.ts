@@ -99,9 +99,7 @@ function storeTaskStatus(api: MarathonApi, instance: InstanceRecord, status: Tas
   if (status.healthy !== undefined) task.mesosHealthy = status.healthy
 }
 
-/**
- * Called after a transition of the instance's machine: stores the change, then updates everything that depends on it.
- */
+/** Called after a transition of the instance's machine: stores the change, then updates all that depends on it. */
 export function changed(api: MarathonApi, event: SimEvent): void {
   const instance = ownInstance(api)
   const condition = api.stateOf(api.id)
@@ -157,6 +155,7 @@ function announceChange(
   if (hasNewCondition) updateBackoff(api, instance, status?.reason ?? null)
   syncLaunchQueue(api, instance)
   if (hasNewCondition && PROGRESS_CONDITIONS.has(instance.condition)) requestOffersAgain(api, instance)
+  // A pod's updates are published per container, where they arrive.
   if (status && !instance.spec.app.pod) publishStatusUpdate(api, instance, status)
   if (hasNewCondition) publishChangeAndRefundToken(api, instance)
   if (status) noteFailure(api, instance, status)

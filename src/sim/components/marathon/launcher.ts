@@ -54,7 +54,8 @@ function ensureLauncher(api: MarathonApi, app: string): LauncherEntry {
   const { data } = api
   const known = data.launchers.get(app)
   if (known) return known
-  const entry = new LauncherEntry(app, (data.launchersMade += 1))
+  data.launchersMade += 1
+  const entry = new LauncherEntry(app, data.launchersMade)
   data.launchers.set(app, entry)
   api.spawn('marathon/launcher', launcherMachineId(data, app), null)
   return entry
@@ -88,7 +89,7 @@ function dequeue(data: MarathonData, entry: LauncherEntry, id: string): void {
   const version = entry.versions.get(versionKey)
   if (version && --version.count === 0) entry.versions.delete(versionKey)
   entry.scheduled.delete(id)
-  setLaunchable(data, entry, id, false)
+  setLaunchable(data, entry, id, /* isLaunchable */ false)
 }
 
 /** Recomputes which instances are launchable, and the launcher's state, after the backoff or the queue changed. */

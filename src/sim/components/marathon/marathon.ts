@@ -51,10 +51,7 @@ function marathonData(input: MarathonInput, scenario: Scenario, podCode: () => P
   return new MarathonData(spec, store)
 }
 
-/**
- * Called when this instance is elected: reads the store, then starts the driver, which registers without suppressed
- * roles.
- */
+/** Called when this Marathon is elected leader: reads the store, then starts the driver. */
 function start(api: MarathonApi, event: Started<MarathonInput>): void {
   const { data } = api
   const isFirstStart = openStore(api, event) // False if an earlier leader left a store.
@@ -191,7 +188,7 @@ function childMachine(kind: string, machine: Definition['machine'], effects: Mar
 }
 
 export const MARATHON_DEFINITIONS: readonly Definition[] = [
-  marathonWith(null),
+  marathonWith(/* code for pods */ null),
   childMachine('instance', instanceMachine, INSTANCE_EFFECTS),
   childMachine('launcher', launcherMachine, LAUNCHER_EFFECTS),
   childMachine('deployment', deploymentMachine, DEPLOYMENT_EFFECTS),

@@ -32,7 +32,7 @@ import { noteLaunch } from './causes.ts'
 
 /**
  * Waiting instances with the offer's role: one of each version, since instances of a version have the same
- * requirements. For a resident app all of them, because each has its own reservation.
+ * requirements. For a resident app (one with persistent volumes) all of them, because each has its own reservation.
  */
 function candidates(
   data: MarathonData,
@@ -73,10 +73,7 @@ function askLauncher(api: MarathonApi, round: OfferRound, entry: LauncherEntry):
   return true
 }
 
-/**
- * Decides the launcher's turn with the first instance that fits. Returns null if no instance waits for an offer of this
- * role.
- */
+/** Picks the first waiting instance that fits, else the last mismatch. Returns null if no instance waits. */
 function decideOffer(api: MarathonApi, round: OfferRound, waiting: readonly InstanceRecord[]): OfferDecision | null {
   const [first] = waiting
   if (first && isResident(first.spec.app)) return decideResidentOffer(api, round, waiting)
@@ -168,10 +165,7 @@ function releaseReservations(api: MarathonApi, round: OfferRound): boolean {
   return found.size > 0
 }
 
-/**
- * Answers an offer. The filter of an ACCEPT is 0 s, so that the remaining resources are offered again in the next
- * allocation run.
- */
+/** Answers an offer. An ACCEPT has a filter of 0 s, so that the next allocation run offers the rest again. */
 function processOffer(api: MarathonApi, offer: Offer, podCode: () => PodCode): void {
   const { data } = api
   const rest = toResources(offer.resources)

@@ -8,7 +8,7 @@ type Apps = ReadonlyMap<string, RunSpec>
 export interface Change {
   readonly original: Apps
   readonly target: Apps
-  /** New dependencies of groups. */
+  /** For each app group, the ids that it depends on after the change. */
   readonly groups?: ReadonlyMap<string, readonly string[]>
   /** Ids of instances that scaling down kills first. */
   readonly requestedVictims?: readonly string[]
@@ -26,17 +26,22 @@ function actionFor({ original, target }: Change, app: string): DeploymentAction 
  * Length of the longest dependency path from each affected app, also through unaffected apps. Apps without dependencies
  * are deployed first. Source: DeploymentPlan.scala, runSpecsGroupedByLongestPath.
  */
-function levelsOf({ target, groups }: Change, affected: readonly string[]): ReadonlyMap<string, number> {
-  const isDependent = hasDependencies(groups)
+function levelsOf(
+  { target, groups: groupDependencies }: Change,
+  affected: readonly string[],
+): ReadonlyMap<string, number> {
+  const isDependent = hasDependencies(groupDependencies)
   const levels = new Map<string, number>()
   const level = (id: string): number => {
     const known = levels.get(id)
     if (known !== undefined) return known
-    levels.set(id, 0)
+    levels.set(id, 0) // Provisional, so that a cycle cannot recurse forever.
     const app = target.get(id)?.app
-    const below =
-      app && isDependent(app) ? [...target.keys()].filter((other) => other !== id && dependsOn(app, other, groups)) : []
-    const found = below.length === 0 ? 0 : 1 + Math.max(...below.map(level))
+    const dependencies =
+      app && isDependent(app)
+        ? [...target.keys()].filter((other) => other !== id && dependsOn(app, other, groupDependencies))
+        : []
+    const found = dependencies.length === 0 ? 0 : 1 + Math.max(...dependencies.map(level))
     levels.set(id, found)
     return found
   }
@@ -52,9 +57,7 @@ export function affectedApps({ original, target }: Change): readonly string[] {
   return ids.sort()
 }
 
-/**
- * Steps of the plan: stop deleted apps, start new ones, then restart and scale level by level. Empty steps are omitted.
- */
+/** The non-empty steps: stop deleted apps, start new ones, then restart and scale by level of dependency. */
 export function planSteps(change: Change): readonly (readonly DeploymentAction[])[] {
   const affected = affectedApps(change)
   const { original, target } = change

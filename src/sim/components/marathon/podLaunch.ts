@@ -18,13 +18,13 @@ interface PodLaunch {
   readonly frameworkId: string | null
 }
 
-/** The members that make a task record that of a pod; its own id is that of the first container. */
+/** The task ids for a pod's next launch. One TaskRecord stands for all containers, under the first container's id. */
 export function podTasks(pod: Pod, { id, incarnation }: InstanceRecord): Pick<TaskRecord, 'id' | 'containers'> {
   const containers = pod.containers.map(({ name }) => ({ id: podTaskId(id, name, incarnation + 1), status: null }))
   return { id: containers[0]?.id ?? id, containers }
 }
 
-/** Host port of each endpoint, by name; null if it has none. */
+/** Host port of each endpoint, by name, or null. `hostPorts` lists them in the order of containers and endpoints. */
 export function hostPortsByName({ containers }: Pod, { hostPorts }: TaskRecord): ReadonlyMap<string, number | null> {
   return new Map(containers.flatMap(({ endpoints }) => endpoints).map(({ name }, k) => [name, hostPorts[k] ?? null]))
 }
@@ -63,7 +63,7 @@ function endpointVariables({ pod, task }: PodLaunch): Readonly<Record<string, st
 function environment(launch: PodLaunch, container: PodContainer, taskId: string): Readonly<Record<string, string>> {
   const { pod, instance, task } = launch
   const { cpus, mem, disk, gpus } = container.resources
-  const own = Object.entries({ ...pod.environment, ...container.environment })
+  const own = Object.entries({ ...pod.environment, ...container.environment }) // Non-strings refer to secrets.
   return {
     ...Object.fromEntries(own.flatMap(([name, value]) => (typeof value === 'string' ? [[name, value] as const] : []))),
     HOST: task.placement.agent,
@@ -129,11 +129,12 @@ function containerTask(launch: PodLaunch, container: PodContainer, taskId: strin
 export function launchGroup(launch: PodLaunch, matched: Resources): Operation {
   const { pod, instance, task, frameworkId } = launch
   let rest = matched
-  const tasks = pod.containers.map((container, index) => {
+  const tasks: TaskInfo[] = []
+  for (const [index, container] of pod.containers.entries()) {
     const resources = take(rest, container.resources)
     rest = subtractResources(rest, resources)
-    return containerTask(launch, container, task.containers?.[index]?.id ?? task.id, resources)
-  })
+    tasks.push(containerTask(launch, container, task.containers?.[index]?.id ?? task.id, resources))
+  }
   return {
     type: 'LAUNCH_GROUP',
     executor: {

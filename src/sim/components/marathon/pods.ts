@@ -20,6 +20,7 @@ import { answer, appInPath, isForced, refuse, type Request } from './http.ts'
 import { terminate, wipeOut } from './instances.ts'
 import { type InstanceRecord, podSpec } from './store.ts'
 
+/** The pod's id in a path such as `/v2/pods/web::instances/ID`. */
 function podInPath(request: Request): string {
   return canonicalPath(appInPath(request, '/v2/pods').split('::')[0] ?? '')
 }
@@ -64,7 +65,7 @@ export function deletePod(api: MarathonApi, request: Request): void {
   if (!podSpec(store, id)) return refuse(api, request, 404, `Pod '${id}' does not exist`)
   deploy(api, { request, ...appRemovalChange(id), version: nextVersion(api) }, (plan) => {
     publish(api, 'pod_deleted_event', { clientIp: request.from, uri: request.path })
-    answer(api, request, 202, undefined, { Location: plan.id, 'Marathon-Deployment-Id': plan.id })
+    answer(api, request, 202, /* body */ undefined, { Location: plan.id, 'Marathon-Deployment-Id': plan.id })
   })
 }
 

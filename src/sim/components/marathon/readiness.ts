@@ -43,16 +43,13 @@ export const readinessMachine = setupMachine<typeof READINESS_EFFECTS>().createM
   on: { remove: '.removed' },
 })
 
-/**
- * Whether a deployment of the instance is done: it runs, its health checks succeed, and so does its readiness check if
- * it has one.
- */
+/** What a deployment waits for: the instance runs, and passes its health checks and its readiness check, if any. */
 export function isHealthyAndReady(data: MarathonData, instance: InstanceRecord): boolean {
   if (!isHealthy(instance)) return false
   return instance.spec.app.readinessChecks.length === 0 || data.readyTasks.has(instance.task?.id ?? '')
 }
 
-/** The results of an app's tasks, which only a running deployment has. Source: DeploymentPlan.scala, DeploymentStepInfo. */
+/** The results of an app's tasks, kept only during a deployment. Source: DeploymentPlan.scala, DeploymentStepInfo. */
 export function readinessResults(data: MarathonData, app: string): readonly ReadinessResult[] {
   return [...data.readinessByTask.values()].filter(({ taskId }) => parseTaskId(taskId)?.app === app)
 }
@@ -102,7 +99,7 @@ const ownTaskId = (api: MarathonApi): string => machineSubject(api.id)
 function ownCheck(api: MarathonApi): { instance: InstanceRecord; check: ReadinessCheck } | null {
   const name = parseTaskId(ownTaskId(api))
   const instance = name ? api.data.store.instances.get(name.instance) : undefined
-  const [check] = instance?.spec.app.readinessChecks ?? []
+  const [check] = instance?.spec.app.readinessChecks ?? [] // Marathon allows at most one.
   const isTaskRunning = instance?.task?.id === ownTaskId(api) && instance.condition === 'Running'
   return instance && check && isTaskRunning ? { instance, check } : null
 }
@@ -151,7 +148,7 @@ function recordResponse(api: MarathonApi, status: number): void {
 export const READINESS_EFFECTS = {
   probe,
   noteResult: (api: MarathonApi, event: SimEvent) => {
-    if (api.timerDueAt('readinessTimeout') === null) return
+    if (api.timerDueAt('readinessTimeout') === null) return // The response came after the timeout.
     api.cancelTimer('readinessTimeout')
     recordResponse(api, Number(event['status']))
   },

@@ -32,17 +32,14 @@ export const replaceMachine = setupMachine<typeof REPLACE_EFFECTS>().createMachi
   on: { cancel: '.cancelled' },
 })
 
-/**
- * Number of old instances to kill at once, and maximum total number of instances. Computed with doubles, as in
- * Marathon.
- */
+/** How many old instances to kill at once, and how many instances may exist. Rounds doubles, as Marathon does. */
 export function computeRestartStrategy(app: App, healthy: number, current: number) {
   const { minimumHealthCapacity, maximumOverCapacity } = app.upgradeStrategy
   const n = app.instances
   const minHealthy = Math.ceil(n * minimumHealthCapacity)
   let maxCapacity = Math.trunc(n * (1 + maximumOverCapacity))
   let killNow = Math.max(0, healthy - minHealthy)
-  // The limits allow neither a kill nor a start, so one is exceeded. A resident app must free a reservation first.
+  // The limits allow neither a kill nor a start, so one is exceeded. An app with volumes must free one first.
   if (minHealthy === maxCapacity && maxCapacity <= healthy) {
     if (isResident(app)) killNow = healthy - minHealthy + 1
     else maxCapacity += 1
@@ -75,7 +72,7 @@ function plan(api: MarathonApi): void {
   action.maxCapacity = maxCapacity
   action.started = newInstances(api, action).length
   for (const { id } of old) action.awaitingEnd.add(id)
-  // Unhealthy instances are killed first, otherwise in this order. `killSelection` applies only to scaling down.
+  // Unhealthy instances are killed first, then in order of creation. `killSelection` applies only to scaling down.
   const unhealthy = old.filter((instance) => !isConsideredHealthy(instance))
   for (const { id } of [...unhealthy, ...old.filter(isConsideredHealthy)]) action.killQueue.push(id)
   adoptStartedInstances(api, action)

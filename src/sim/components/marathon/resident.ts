@@ -1,5 +1,5 @@
 /**
- * Apps with persistent volumes: first the resources of an instance are reserved and its volumes created, then it is
+ * Resident apps have persistent volumes. First an instance's resources are reserved and its volumes created, then it is
  * launched there, repeatedly, until reservation and volumes are released. Source: InstanceOpFactoryImpl.scala,
  * PersistentVolumeMatcher.scala, TaskLabels.scala, OfferMatcherReconciler.scala;
  * docs/reference/marathon.md#matching-offers, #revive-and-suppress.
@@ -113,12 +113,14 @@ function makeVolumes(api: MarathonApi, app: App, offered: Resources): readonly L
   // One path or mount disk for each volume that is not on the root disk, in the order of the volumes.
   const disks = match.fits ? [...match.taken] : []
   const volumes = (app.container?.volumes ?? []).filter((volume) => volume.kind === 'persistent')
-  return volumes.map(({ containerPath, persistent }) => {
+  const localVolumes: LocalVolume[] = []
+  for (const { containerPath, persistent } of volumes) {
     const id = `${safePath(app.id)}#${containerPath}#${timeBased(api.uuid())}`
     const disk = persistent.type === 'root' ? undefined : disks.shift()
-    if (disk?.source === undefined) return { id, containerPath, sizeMilli: persistent.size * 1000 }
-    return { id, containerPath, sizeMilli: disk.milli, source: disk.source }
-  })
+    if (disk?.source === undefined) localVolumes.push({ id, containerPath, sizeMilli: persistent.size * 1000 })
+    else localVolumes.push({ id, containerPath, sizeMilli: disk.milli, source: disk.source })
+  }
+  return localVolumes
 }
 
 /** Adds RESERVE of all resources and CREATE of the volumes to the answer. The launch follows with a later offer. */
@@ -152,9 +154,7 @@ function volumeResource(role: string, labels: Readonly<Record<string, string>>, 
   }
 }
 
-/**
- * Whether the reservation did not lead to a launch in time. Source: OverdueInstancesActor.scala, overdueReservations.
- */
+/** Whether the reservation led to no launch in time. Source: OverdueInstancesActor.scala, overdueReservations. */
 export function isReservationOverdue(instance: InstanceRecord, now: number): boolean {
   const due = instance.reservation?.timeoutAt ?? null
   return due !== null && due <= now && isScheduled(instance)
@@ -165,14 +165,14 @@ export function reservationsToRelease(
   data: MarathonData,
   offered: Resources,
 ): ReadonlyMap<string, readonly Resource[]> {
-  const groups = new Map<string, Resource[]>()
+  const byInstance = new Map<string, Resource[]>()
   for (const entry of offered) {
     const instance = reservedFor(data, entry)
     if (instance === null) continue
     const isKept = data.store.instances.get(instance)?.reservation && !data.reservationsToFree.has(instance)
-    if (!isKept) pushTo(groups, instance, entry)
+    if (!isKept) pushTo(byInstance, instance, entry)
   }
-  return groups
+  return byInstance
 }
 
 /** Operations that release the volumes of an instance, then its reservation. */
@@ -183,7 +183,7 @@ export function releaseOperations(
 ): readonly Operation[] {
   const volumes = reservedResources.filter(({ volume }) => volume !== undefined)
   const role = reservedResources[0]?.role ?? '*' // All resources of a reservation have the same role.
-  const resources = formatResources(withRole(withoutVolumes(reservedResources), '*'))
+  const resources = formatResources(withRole(withoutVolumes(reservedResources), '*')) // `role` is a separate field.
   return [
     ...(volumes.length > 0 ? [{ type: 'DESTROY' as const, volumes: formatResources(volumes) }] : []),
     { type: 'UNRESERVE', resources, role, labels: labelsOf(data, instance) },

@@ -33,7 +33,7 @@ export function isSuppressed({ revive, spec }: MarathonData, role: string): bool
 
 /**
  * Marathon's FrameworkInfo. At first it contains only Marathon's own role; the roles of instances follow with the first
- * directive. Source: MarathonSchedulerDriver.scala.
+ * UPDATE_FRAMEWORK. Source: MarathonSchedulerDriver.scala.
  */
 export function frameworkInfo(data: MarathonData, roles = data.spec.roles): FrameworkInfo {
   return marathonInfo(data.spec, data.store.frameworkId, [...roles].sort())

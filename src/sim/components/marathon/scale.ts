@@ -59,7 +59,7 @@ export function activeOrScheduledInstances(data: MarathonData, app: string): rea
 }
 
 /**
- * Scales down by setting goals, beginning with the instances that the request named. Returns the victims. Source:
+ * Retires the instances that a user's request named, then any further surplus. Returns all victims. Source:
  * ScalingProposition.scala.
  */
 export function killSurplusOf(
@@ -118,7 +118,7 @@ export const SCALE_EFFECTS = {
     const instance = api.data.store.instances.get(id ?? '')
     if (instance?.spec.version === action.spec.version)
       trackReadiness(api, action, instance, isTerminalCondition(instance.condition))
-    else if (id !== undefined && !instance) action.ready.delete(id)
+    else if (id !== undefined && !instance) action.ready.delete(id) // The instance was expunged.
     if (action.ready.size >= action.missingAtStart) api.sendEvent(api.id, { type: 'allReady' })
   },
   /** Replaces instances that were lost meanwhile. */

@@ -1,4 +1,4 @@
-/** The data that Marathon stores in ZooKeeper, which survives a crash. Source: docs/reference/marathon.md#launch-path, #deployments. */
+/** The data that Marathon stores in ZooKeeper. Source: docs/reference/marathon.md#launch-path, #deployments. */
 import type { SimTime } from '#base/units.ts'
 import { isBelow } from '#model/marathon/ids.ts'
 import type { CheckResult } from '#model/trace/causes.ts'
@@ -50,13 +50,13 @@ export interface TaskRecord {
   mesosHealthy: boolean | null
   /** Set once the task counts as a failure of its app. */
   isCounted?: true
-  /** Result of Marathon's own checks, as the timeline `causes` has it. */
+  /** Result of Marathon's own checks, as last written to the simulation's trace. */
   notedCheck?: CheckResult
 }
 
 /** A persistent volume on an agent's disk. Source: LocalVolume.scala. */
 export interface LocalVolume {
-  /** `<safe path>#<container path>#<uuid>` */
+  /** `APP#CONTAINER_PATH#UUID`, with an app id such as `/shop/db` written as `shop_db`. */
   readonly id: string
   readonly containerPath: string
   readonly sizeMilli: number
@@ -160,7 +160,7 @@ export class MarathonStore {
   /** Newest versions of each existing app, oldest first. */
   readonly versions = new Map<string, readonly RunSpec[]>()
   readonly failures = new Map<string, TaskFailure>()
-  /** Failures by app, for its timeline; Marathon itself does not count them. */
+  /** Failures by app, for the simulation's trace; Marathon itself does not count them. */
   readonly histories = new Map<string, { readonly configVersion: SimTime; readonly failures: AppFailures }>()
   /** Last version assigned; every change gets a higher one. */
   lastVersion: SimTime = -1

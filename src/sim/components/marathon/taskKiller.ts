@@ -44,7 +44,7 @@ export function volumesOf({ reservation, spec }: InstanceRecord): readonly objec
   return (reservation?.volumes ?? []).map(({ id, containerPath }) => ({
     runSpecId: spec.app.id,
     containerPath,
-    uuid: id.slice(id.lastIndexOf('#') + 1),
+    uuid: id.slice(id.lastIndexOf('#') + 1), // The id is `APP#CONTAINER_PATH#UUID`.
     persistenceId: id,
   }))
 }
@@ -85,7 +85,7 @@ export function deleteTasksOfApp(api: MarathonApi, request: Request): void {
 }
 
 /** Text of Scala's MatchError for an invalid id. Source: TasksResource.scala, killTasks; Task.scala, parse. */
-function noTaskId(id: string): string {
+function matchErrorText(id: string): string {
   return `taskId ${id} no valid identifier (of class java.lang.String)`
 }
 
@@ -95,7 +95,7 @@ export function deleteTasks(api: MarathonApi, request: Request): void {
   const instances = new Set<InstanceRecord>() // Several ids may name the same instance.
   for (const id of ids) {
     const name = parseTaskId(id)
-    if (!name) return refuse(api, request, 400, `Invalid task id '${id}'. [${noTaskId(id)}]`)
+    if (!name) return refuse(api, request, 400, `Invalid task id '${id}'. [${matchErrorText(id)}]`)
     const instance = api.data.store.instances.get(name.instance)
     if (instance) instances.add(instance)
   }

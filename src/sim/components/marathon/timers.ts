@@ -1,5 +1,5 @@
 /**
- * The leader's periodic timers. A timer is armed only if there is something to do. Source:
+ * The leader's periodic timers. Two standing ones always run; the others only while they have work. Source:
  * docs/reference/marathon.md#launch-tokens, #backoff.
  */
 import { type Effects } from '../../kernel/definition.ts'
@@ -55,7 +55,7 @@ function scaleApp(api: MarathonApi, app: string): void {
   startMissingOf(api, spec)
 }
 
-/** Runs the scale checks that the event requested. */
+/** Scales the apps marked during the current event. Scaling may mark an app again, and the loop then revisits it. */
 export function runRequestedScaleChecks(api: MarathonApi): void {
   const { appsToScale } = api.data
   for (const app of appsToScale) {

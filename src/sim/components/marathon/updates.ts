@@ -88,6 +88,7 @@ function updateOfInstance(api: MarathonApi, instance: InstanceRecord, status: Ta
   const container = instance.task?.containers?.find(({ id }) => id === taskId)
   if (container) updateOfContainer(api, instance, container, status)
   else if (instance.task?.id === taskId) applyStatus(api, instance, status)
+  // Otherwise the task is not the instance's current one.
   else if (isAliveState(state)) killUnknown(api, taskId)
   else if (isTerminal(state)) finishKill(api, taskId)
 }

@@ -22,16 +22,14 @@ function ageCountsFrom({ task, condition, since }: InstanceRecord): number | nul
   return condition === 'Starting' ? since : (task?.startedAt ?? null)
 }
 
-/**
- * Compares by condition, then by age as `killSelection` demands. Instances that never ran come first within their
- * condition.
- */
+/** Compares by condition. Within one, instances that never ran come first, then the others by `killSelection`. */
 function byKillOrder({ app }: RunSpec) {
   const ageSign = app.killSelection === 'YOUNGEST_FIRST' ? -1 : 1
   return (a: InstanceRecord, b: InstanceRecord): number => {
+    if (rank(a) !== rank(b)) return rank(a) - rank(b)
     const [left, right] = [ageCountsFrom(a), ageCountsFrom(b)]
-    const byAge = left === null || right === null ? Number(left !== null) - Number(right !== null) : left - right
-    return rank(a) - rank(b) || (left === null || right === null ? byAge : ageSign * byAge)
+    if (left === null || right === null) return Number(left !== null) - Number(right !== null)
+    return ageSign * (left - right)
   }
 }
 
@@ -85,6 +83,7 @@ function keepingBalance({ app }: RunSpec, instances: readonly InstanceRecord[], 
     const uneven = spreads.filter((spread) => spread.difference() > 0).sort((a, b) => b.difference() - a.difference())
     const keepsBalance = (instance: InstanceRecord): boolean =>
       spreads.every((spread) => spread.isEvenWithout(instance))
+    // Prefers the largest group of the most uneven constraint.
     const candidates = uneven.map((spread) =>
       left.find((instance) => spread.isInLargest(instance) && keepsBalance(instance)),
     )

@@ -202,7 +202,7 @@ function launchGroup(
  */
 function settleWithAllocator(api: MasterApi, accept: AcceptState, filters: MessageBodies['ACCEPT']['filters']): void {
   const { framework, role, offered, remaining, launched } = accept
-  const converted = subtractResources(remaining, offered)
+  const converted = subtractResources(remaining, offered) // What is left in a form that was not offered.
   const declined = converted.length === 0 ? remaining : subtractResources(remaining, converted)
   const holder = { frameworkId: framework.id, agent: accept.agent.name, role }
   callAllocator(api, 'pause', {})

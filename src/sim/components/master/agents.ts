@@ -222,6 +222,7 @@ export function UpdateSlaveMessage(api: MasterApi, event: Received<'master', 'Up
   const { slaveId, total, operations = [] } = event.body
   const agent = api.data.agents.get(slaveId)
   if (!agent) return
+  // The master asks about pending operations that the agent does not list: they may have been lost.
   const reported = new Set(operations)
   const missing = [...agent.operations].filter((uuid) => !reported.has(uuid))
   if (missing.length > 0)

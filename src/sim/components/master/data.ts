@@ -65,12 +65,13 @@ export class FrameworkRecord {
 }
 
 export interface AgentRecord {
+  /** Suffix of the state machine's id, `master/agent:KEY`. */
   readonly key: string
   /** The agent's id in the scenario, which is also its address. */
   readonly name: string
   readonly id: string
   info: AgentInfo
-  /** Copies of `info.attributes` and `info.domain`. */
+  /** Copies of `info.attributes` and `info.domain`, for speed: every offer reads them. */
   attributes: AgentInfo['attributes']
   domain: AgentInfo['domain']
   total: Resources
@@ -94,7 +95,7 @@ export interface AgentRecord {
   operations: Set<string>
   /** Resources of the agent's tasks and executors, by framework id. */
   readonly used: Map<string, Resources>
-  /** Whether the agent is registered. */
+  /** False once the agent is removed; offers may still refer to the record. */
   registered: boolean
   /** Virtual times in ms at which the agent registered with this master, and last re-registered (null: never). */
   readonly registeredAt: number

@@ -103,7 +103,7 @@ export const DEPARTURE_EFFECTS = {
     data.recovered.delete(slaveId)
     data.unreachable.set(slaveId, { name: data.agentNames.get(slaveId) ?? '', atMs })
     if (agent) removeAgent(api, agent, (task) => loseTask(api, task, event['cause'] as string, atMs))
-    else broadcastSlaveLost(api, slaveId)
+    else broadcastSlaveLost(api, slaveId) // Known only from the registry: it never re-registered after a failover.
   },
   /**
    * Called when the registry is written: the operator has declared that the agent will never return. An agent that has
@@ -121,7 +121,10 @@ export const DEPARTURE_EFFECTS = {
     if (agent) {
       api.send(agent.name, 'ShutdownMessage', MARKED_GONE)
       removeAgent(api, agent, (task) => tellTaskGone(api, task))
-    } else if (data.unreachable.delete(slaveId))
+      return
+    }
+    const wasUnreachable = data.unreachable.delete(slaveId)
+    if (wasUnreachable)
       for (const framework of data.frameworks.values())
         for (const task of framework.unreachable.values()) if (task.slaveId === slaveId) tellTaskGone(api, task)
   },

@@ -86,7 +86,7 @@ function heartbeat(api: MasterApi): void {
 
 /** Sends the scheduler's address to the agents, which then resend pending updates. Source: master.cpp, _subscribe. */
 export function updateOnAgents(api: MasterApi, { id, pid, info, v1 }: FrameworkRecord): void {
-  const body = { frameworkId: id, pid: v1 ? '' : pid, frameworkInfo: info }
+  const body = { frameworkId: id, pid: v1 ? '' : pid, frameworkInfo: info } // An HTTP scheduler has no pid.
   for (const agent of api.data.agents.values()) api.send(agent.name, 'UpdateFrameworkMessage', body)
 }
 

@@ -54,7 +54,7 @@ export function findOfferedAgent(data: MasterData, index: number, name: string):
   const guess = data.lastOfferedAgents[index]
   if (guess?.registered && guess.name === name) return guess
   const agent = data.agentsByName.get(name)
-  if (agent && index <= data.lastOfferedAgents.length) data.lastOfferedAgents[index] = agent
+  if (agent && index <= data.lastOfferedAgents.length) data.lastOfferedAgents[index] = agent // Leaves no holes.
   return agent
 }
 
@@ -70,7 +70,7 @@ export function sendToAgentMachine(api: MasterApi, slaveId: string, event: SimEv
   if (key !== undefined) api.sendEvent(agentMachineId({ key }), event)
 }
 
-/** The part of an agent's or framework's id after the id of its master. */
+/** The part of an agent's or framework's id after the id of its master: `S3` for `MASTER-S3`. */
 export const idSuffix = (id: string): string => id.slice(id.lastIndexOf('-') + 1)
 
 /** Outstanding offer by id, or undefined. As a fast path, it first tries the offer after the one last found. */
@@ -103,7 +103,7 @@ export function offersOn({ offer, furtherOffers }: AgentRecord): OfferRecord[] {
   return furtherOffers === null ? [offer] : [offer, ...furtherOffers]
 }
 
-/** Adds an offer to its agent. */
+/** An agent mostly has one offer, so only a second one allocates the list `furtherOffers`. */
 export function putOffer(agent: AgentRecord, offer: OfferRecord): void {
   if (agent.offer === null) agent.offer = offer
   else if (agent.furtherOffers === null) agent.furtherOffers = [offer]

@@ -118,7 +118,7 @@ function removeOffer(api: MasterApi, offer: OfferRecord, end: OfferEnd): void {
   offer.framework.offers -= 1
   dropOffer(agent, offer)
   if (api.recordsSeries) data.changedAgents.add(agent.id)
-  if (end !== 'accepted') recordOfferEnd(api, offer, { end })
+  if (end !== 'accepted') recordOfferEnd(api, offer, { end }) // ACCEPT records it, once it knows what was used.
   if (machine) api.bulk.remove(machine)
 }
 

@@ -161,11 +161,8 @@ export function changeReservation(api: MasterApi, event: SimEvent, type: Reserva
   const volumes = volumesToDestroy(agent, request)
   if (volumes.length > 0) convertFree(api, agent, { type: 'DESTROY', volumes: resourceText(volumes) })
   const operation = operatorReservation(agent, type, request)
-  if (
-    containsResources(unusedResources(agent), beforeAndAfter(operation).from) &&
-    staticReservationError(agent, operation) === null
-  )
-    convertFree(api, agent, operation)
+  const isAvailable = containsResources(unusedResources(agent), beforeAndAfter(operation).from)
+  if (isAvailable && staticReservationError(agent, operation) === null) convertFree(api, agent, operation)
 }
 
 /** Unused persistent volumes of a reservation, if the action destroys them. Source: http.cpp, _destroyVolumes. */
@@ -208,7 +205,7 @@ function convertFree(api: MasterApi, agent: AgentRecord, operation: Conversion):
   let rescinded: Resources = NO_RESOURCES
   for (const offer of offersOn(agent)) {
     const left = subtractResources(wanted, offer.resources)
-    if (resourceText(left) === resourceText(wanted)) continue
+    if (resourceText(left) === resourceText(wanted)) continue // The offer has none of the wanted resources.
     wanted = left
     rescinded = addResources(rescinded, offer.resources)
     endOffer(api, offer, 'rescind', OPERATOR_FILTER)

@@ -83,7 +83,7 @@ export function readmit(api: MasterApi, event: MessageEvent<'ReregisterSlaveMess
   forgetUnreachable(api, slaveId)
   agents.addAgentToAllocator(api, agent)
   sendDrainConfig(api, agent)
-  tellReregistered(api, agent, [])
+  tellReregistered(api, agent, /* reconciliations */ [])
   for (const { id } of body.frameworks) shutDownIfCompleted(api, agent, id)
   sendFrameworksToAgent(api, agent, body, unknown)
   agents.watchAgent(api, agent)
@@ -239,7 +239,7 @@ function dropExecutors(api: MasterApi, agent: AgentRecord, body: Reregister): vo
       if (!listed.has(`${frameworkId}/${executorId}`)) removeExecutor(api, agent, frameworkId, executorId)
 }
 
-/** Sends kills of tasks again that are alive according to the agent. The kill policy is not stored. */
+/** Repeats the kills of tasks that the agent still reports as alive. The kill policy is not stored. */
 function resendKills(api: MasterApi, agent: AgentRecord, { tasks }: Reregister): void {
   for (const { frameworkId, taskId, state } of tasks)
     if (!isTerminal(state) && agent.killed.get(frameworkId)?.has(taskId))

@@ -52,7 +52,7 @@ function isValidReservation({ framework, agent, role }: AcceptContext, operation
 
 /** The reservations that an agent was started with cannot be changed. Source: validation.cpp, operation::validate. */
 export function staticReservationError(
-  agent: Pick<AgentRecord, 'name' | 'reserved'>,
+  agent: Pick<AgentRecord, 'name' | 'reserved'>, // `reserved` has only the dynamic reservations.
   operation: Reservation,
 ): string | null {
   if (operation.type === 'RESERVE' || containsResources(agent.reserved, beforeAndAfter(operation).from)) return null

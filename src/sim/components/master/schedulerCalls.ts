@@ -39,7 +39,7 @@ function reconcileOne(api: MasterApi, framework: FrameworkRecord, taskId: string
     return answer(task.statusState ?? task.state, 'Reconciliation: Latest task state', details)
   }
   const agentMayReregister = slaveId === undefined ? recovered.size > 0 : recovered.has(slaveId)
-  if (agentMayReregister) return
+  if (agentMayReregister) return // No answer: the scheduler must ask again.
   const orLost = (state: string): string => (isPartitionAware(framework) ? state : 'TASK_LOST')
   if (agents.has(slaveId ?? '')) return answer(orLost('TASK_GONE'), 'Reconciliation: Task is unknown to the agent')
   const unreachableAgent = unreachable.get(slaveId ?? '')
@@ -103,6 +103,7 @@ export const CALL_EFFECTS = {
     const { slaveId, executorId } = body
     const agent = api.data.agents.get(slaveId)
     if (!agent) return
+    // A command task's executor has the task's id.
     for (const task of agent.tasks.values())
       if (task.frameworkId === framework.id && (task.executorId ?? task.taskId) === executorId)
         recordCause(api, { note: 'killReceived', framework: framework.name, task: task.taskId })

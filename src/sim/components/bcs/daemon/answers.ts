@@ -104,7 +104,7 @@ function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'
   api.sendEvent(processMachineId(api, process.id), { type: 'create' })
 }
 
-/** A request that names a process. */
+/** A request that names a process (`id`). The response repeats `call`, the request's number. */
 type Request = MessageEvent<string, { readonly call: number; readonly id: string }>
 
 const senderOf = ({ from = '', body }: Request): OpenDaemonRequest => ({ call: body.call, to: from })
@@ -144,13 +144,12 @@ export const ANSWER_EFFECTS = {
     if (entry) entry.executorHeartBeatTime = unixSeconds(api)
     answer(api, senderOf(request), { result: entry !== undefined })
   }),
+  /** Reload and restart have no error codes of their own, and use that of stop. */
   reloadProcess: on('PUT /process/{id}/reload', (api, request) => {
     const { id } = request.body
-    if (
-      findProcessOrFail(api, request, DAEMON_ERROR_CODES.stop) &&
-      !api.sendEvent(processMachineId(api, id), { type: 'reload', replyTo: senderOf(request) })
-    )
-      fail(api, senderOf(request), DAEMON_ERROR_CODES.stop, `process ${id} does not run`)
+    if (!findProcessOrFail(api, request, DAEMON_ERROR_CODES.stop)) return
+    const isAccepted = api.sendEvent(processMachineId(api, id), { type: 'reload', replyTo: senderOf(request) })
+    if (!isAccepted) fail(api, senderOf(request), DAEMON_ERROR_CODES.stop, `process ${id} does not run`)
   }),
   /** Stops the process as StopProcess does, then starts it again, beginning with its package. */
   restartProcess: on('PUT /process/{id}/restart', (api, request) => {

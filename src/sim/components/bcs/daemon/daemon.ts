@@ -79,7 +79,7 @@ const DAEMON_EFFECTS = {
   ...ANSWER_EFFECTS,
   fromRegistry: on('200', fromRegistry),
   commandEnded: on('exit', forwardExit),
-  /** Ends a stop command whose process has ended. */
+  /** Ends a stop command whose process has ended. The peer's name is `process:ID`. */
   processGone: (api, event) => {
     const id = (event.peer ?? '').slice('process:'.length)
     api.sendEvent(processMachineId(api, id), { type: STOP_SCRIPT_ENDED })
@@ -111,7 +111,7 @@ export const DAEMON_PROCESS = defineComponent<DaemonApi>({
   effects: PROCESS_EFFECTS,
 })
 
-/** All schedulers share the daemons, so a daemon behaves like the code of BCS if any scheduler does. */
+/** All schedulers share the daemons, so a daemon follows BCS' code instead of its design if any scheduler does. */
 function daemonData(agent: string, scenario: Scenario): DaemonData {
   const schedulers = scenario.frameworks.filter((spec) => spec.kind === 'bcs')
   return {

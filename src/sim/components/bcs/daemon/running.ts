@@ -22,10 +22,7 @@ import { AWAIT_PROCESS_END, POLL_TICK, PROCESS_GONE, START_SCRIPT_ENDED } from '
 const STOP_POLL_MS = 1000
 const COMMAND_NOT_FOUND = 127
 
-/**
- * Whether a command can be run. The code of BCS treats the whole command as a path, so a command with arguments is not
- * found.
- */
+/** The code of BCS treats the whole command as a path, so a command with arguments is not found. */
 function isFoundCommand(api: DaemonApi, command: string): boolean {
   return !(api.data.asImplemented && /\s/.test(command.trim()))
 }
@@ -107,10 +104,7 @@ export const RUNNING_EFFECTS = {
     const replyTo = event['replyTo'] as OpenDaemonRequest | null
     if (replyTo) answer(api, replyTo, { result: true })
   },
-  /**
-   * Runs the stop command and waits for its end without a limit. If the process has ended already, the command has no
-   * effect.
-   */
+  /** Runs the stop command and waits for its end without a limit. Skips the command if the process has ended. */
   execStop: (api, event) => {
     const entry = ownProcess(api)
     const { info } = entry

@@ -1,4 +1,7 @@
-/** Data of a process-executor. Source: docs/reference/bcs.md#task-states, #executor-states. */
+/**
+ * Data of Tencent BCS' process-executor, which has a per-host daemon run its tasks as plain OS processes. Source:
+ * docs/reference/bcs.md#task-states, #executor-states.
+ */
 import type { DaemonCalls, ProcessInfo } from '#model/messages/bcsBodies.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import { must } from '#base/assert.ts'
@@ -71,7 +74,7 @@ export function isAsImplemented(scenario: Scenario, framework: string): boolean 
 
 export const taskMachineOf = (executor: string, id: string): string => `${executor}/task:${id}`
 
-/** The task of the machine whose effect runs. */
+/** Each task has a state machine. Returns the task of the machine that `api` belongs to. */
 export function ownTask(api: ExecutorApi): TaskEntry {
   const { id } = api.context as { readonly id: string }
   return must(api.data.tasks.get(id), `${api.id} is in its executor's data`)

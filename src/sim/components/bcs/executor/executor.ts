@@ -18,7 +18,7 @@ import { taskMachine } from './taskMachine.ts'
 const ACK_WAIT_MS = 5000
 const EXIT_POLL_MS = 1000
 
-const STATE_OF: Readonly<Record<string, string>> = {
+const MESOS_STATE_BY_MACHINE_STATE: Readonly<Record<string, string>> = {
   starting: 'TASK_STARTING',
   running: 'TASK_RUNNING',
   killing: 'TASK_KILLING',
@@ -34,7 +34,7 @@ const STATE_OF: Readonly<Record<string, string>> = {
 function report(api: ExecutorApi): void {
   const task = ownTask(api)
   const { input, pendingUpdates } = api.data
-  const state = STATE_OF[api.stateOf(api.id) ?? ''] ?? 'TASK_RUNNING'
+  const state = MESOS_STATE_BY_MACHINE_STATE[api.stateOf(api.id) ?? ''] ?? 'TASK_RUNNING'
   const uuid = api.uuid()
   const status: TaskStatus = {
     taskId: task.id,
@@ -95,10 +95,7 @@ export const EXECUTOR_EFFECTS = {
     else api.startTimer('ackWait', ACK_WAIT_MS)
   },
   stopWaiting: (api) => api.cancelTimer('ackWait'),
-  /**
-   * Arms the next check of the main loop, every second since the start. The executor then ends with exit code 1 in all
-   * cases.
-   */
+  /** Waits for the next tick of BCS' main loop, which checks every second since the start whether to exit. */
   exitSoon: (api) => {
     const uptimeMs = api.now - api.data.startedAt
     api.startTimer('exitLook', EXIT_POLL_MS - (uptimeMs % EXIT_POLL_MS))

@@ -25,7 +25,7 @@ function addTask(api: ExecutorApi, id: string, process: ProcessInfo, message: st
   api.spawn('process-executor/task', taskMachineId(api, id), { id })
 }
 
-/** Parses all tasks of the group first. An executor gets only one group. */
+/** Launches the executor's only group. A task with unreadable data aborts this, and is added only to be reported. */
 export function launch(api: ExecutorApi, event: Received<'executor', 'launchTaskGroup'>): void {
   const { taskGroup } = event.body
   const { tasks, loops } = api.data
@@ -144,7 +144,8 @@ function onShutdownAnswer(
   { task: id, name }: DaemonRequest,
   { data: status, result: succeeded }: DaemonAnswer,
 ): void {
-  if (name !== 'GET /process/{id}/status') return shutdownNext(api)
+  const answersStopOrDelete = name !== 'GET /process/{id}/status'
+  if (answersStopOrDelete) return shutdownNext(api)
   if (!succeeded || !status) return endShutdownRound(api)
   applyStatus(api, id, status)
   const task = api.data.tasks.get(id)

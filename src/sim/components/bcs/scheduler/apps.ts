@@ -26,11 +26,8 @@ type HttpEvent = MessageEvent<string, HttpRequest>
 
 /** Age at which a taskgroup's count of reschedules is reset to 0. */
 const RESET_MS = 1_800_000
-/**
- * Interval of the check for taskgroups without updates, and the time without updates (4 × 180 s) after which a
- * taskgroup is lost.
- */
 const SILENCE_CHECK_MS = 1_200_000
+/** Time without updates (4 × 180 s) after which the next check marks a taskgroup as lost. */
 const SILENCE_MS = 720_000
 
 /** `POST /processes` with a user's document. The response to an invalid document lists all its errors. */
@@ -60,13 +57,14 @@ export function submitProcess(api: BcsApi, event: HttpEvent): void {
 
 function answer(api: BcsApi, event: HttpEvent, status: AnswerStatus, body: unknown): void {
   const { path } = event.body
-  const response: HttpAnswer = { request: `${event.type.split(' ')[0] ?? ''} ${path}`, body }
+  const [method = ''] = event.type.split(' ') // The type is a route, such as `POST /processes`.
+  const response: HttpAnswer = { request: `${method} ${path}`, body }
   if (event.from !== undefined) api.send(event.from, status, response)
 }
 
 /** The application in the request's path. Answers the request and returns null if it is unknown or being stopped. */
 function findAppOrReject(api: BcsApi, event: HttpEvent): App | null {
-  const name = event.body.path.split('/')[2] ?? ''
+  const name = event.body.path.split('/')[2] ?? '' // The path begins with `/processes/NAME`.
   const app = api.data.store.apps.get(name)
   if (!app) answer(api, event, '404', { message: `there is no process ${name}` })
   else if (app.stopping) answer(api, event, '409', { message: `${name} is being stopped` })

@@ -1,4 +1,4 @@
-/** Data of a BCS scheduler. Source: docs/reference/bcs.md#scheduler-states, #scheduler. */
+/** Data of the scheduler of the framework Tencent BCS. Source: docs/reference/bcs.md#scheduler-states, #scheduler. */
 import type { SentBy } from '#model/messages/channels.ts'
 import { must } from '#base/assert.ts'
 import type { ProcessSpec } from '#model/bcs/process.ts'
@@ -20,6 +20,7 @@ export interface App {
   unusableAgents: Pick<AppPoint, 'excluded' | 'avoided'>
 }
 
+/** One instance of an application: an executor with a task for each process. */
 export interface Taskgroup {
   /** Id of the taskgroup and of its executor. */
   readonly id: string
@@ -100,7 +101,7 @@ export const groupMachineId = (api: BcsApi, id: string): string => `${schedulerC
 export const transactionMachineId = (api: BcsApi, id: string): string =>
   `${schedulerComponentId(api)}/transaction:${id}`
 
-/** Id of the scheduler component, also if the effect of one of its machines runs. */
+/** The scheduler's id. `api.id` is either that id, or that of a child state machine, such as `SCHEDULER/app:web`. */
 export function schedulerComponentId({ id }: BcsApi): string {
   const slash = id.indexOf('/')
   return slash < 0 ? id : id.slice(0, slash)

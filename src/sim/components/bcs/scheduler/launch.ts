@@ -37,14 +37,14 @@ const EXECUTOR_RESOURCES = 'cpus:0.01;mem:64;disk:64'
  */
 const GRACE_SECONDS = { asDesigned: 1, asImplemented: 0 }
 
-/** A process takes only cpus and memory as a plain task does; its ports are chosen at random. */
+/** `take` picks only a process's cpus and memory from an offer; `choosePorts` picks its ports. */
 const NO_OTHER_NEEDS = { disk: 0, gpus: 0, ports: 0 }
 
 /** A process with its part of an offer. */
 interface AssignedProcess {
   readonly template: ProcessTemplate
   readonly resources: Resources
-  /** Ports by their names in the document. */
+  /** Ports by their names in the template. */
   readonly ports: Readonly<Record<string, number>>
 }
 
@@ -59,8 +59,8 @@ function portsIn(offered: Resources): number[] {
 }
 
 /**
- * Takes random ports from `free` where the document has 0. Other ports are not requested from Mesos: the user must
- * keep them free.
+ * Takes random ports from `free` where the user's template has port 0. Other ports are not requested from Mesos: the
+ * user must keep them free.
  */
 function choosePorts(api: BcsApi, { ports }: ProcessTemplate, free: number[]): AssignedProcess['ports'] {
   const takeRandom = () => must(free.splice(nextInt(api.rng, 0, free.length - 1), 1)[0], 'the offer has enough ports')
@@ -110,13 +110,15 @@ export function fits(spec: ProcessSpec, offer: Offer): boolean {
 function assignResources(api: BcsApi, { processes }: ProcessSpec, offer: Offer): readonly AssignedProcess[] {
   let rest = subtractResources(toResources(offer.resources), resourcesOf(EXECUTOR_RESOURCES))
   const free = portsIn(rest)
-  return processes.map((template) => {
+  const assigned: AssignedProcess[] = []
+  for (const template of processes) {
     const { cpus, mem } = template
     const part = take(rest, { ...NO_OTHER_NEEDS, cpus, mem }) ?? NO_RESOURCES
     const ports = choosePorts(api, template, free)
     rest = subtractResources(rest, part)
-    return { template, ports, resources: addResources(part, claimedPorts(template, ports, rest)) }
-  })
+    assigned.push({ template, ports, resources: addResources(part, claimedPorts(template, ports, rest)) })
+  }
+  return assigned
 }
 
 /** Returns a function that replaces the variables whose values the scheduler knows. */

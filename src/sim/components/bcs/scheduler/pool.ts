@@ -56,7 +56,7 @@ export function rankedOffers(api: BcsApi): readonly Offer[] {
 const on = receiver<BcsApi, 'driver'>()
 
 export const POOL_EFFECTS = {
-  /** Adds offers to the pool. If a host already has one, both offers are declined. */
+  /** Adds offers to the pool. If a host already has one, both are declined, so that Mesos offers their sum. */
   keepOffers: on('OFFERS', (api, event) => {
     const { pool } = api.data
     for (const offer of event.body.offers) {
@@ -89,11 +89,9 @@ export const POOL_EFFECTS = {
   clearPool: (api) => {
     for (const host of api.data.pool.keys()) drop(api, host)
   },
-  /**
-   * Notes when a host's agent was lost. FAILURE has only the agent's Mesos id, so taskgroups and offers give the host.
-   */
+  /** Notes when a host's agent was lost. FAILURE has only the agent id, so taskgroups and offers give the host. */
   noteFailure: on('FAILURE', (api, { body: { agentId, executorId } }) => {
-    if (executorId !== undefined) return
+    if (executorId !== undefined) return // Only an executor has failed, not its agent.
     const groupsOnAgent = [...api.data.store.groups.values()].filter(({ slaveId }) => slaveId === agentId)
     for (const { agent: host } of groupsOnAgent) api.data.lost.set(host, api.now)
     for (const [host, { offer }] of api.data.pool) if (offer.agentId === agentId) api.data.lost.set(host, api.now)

@@ -98,6 +98,7 @@ function start(api: BcsApi, event: Started<SchedulerInput<BcsStore>>): void {
   scheduleStop(api, api.data.spec.stopAtMs)
 }
 
+/** Recreates the state machines. A taskgroup's or app's starts in `staging`; an event named after a status moves it. */
 function restore(api: BcsApi): void {
   const { store } = api.data
   for (const [id, { status }] of store.groups) {
@@ -147,9 +148,7 @@ const SCHEDULER_EFFECTS = {
   revive: (api, event) => sendCall(api, 'REVIVE', { roles: rolesOf(event) }),
   reconcile: (api) => sendCall(api, 'RECONCILE', { tasks: [] }),
   checkSilence: apps.loseSilentTaskgroups,
-  /**
-   * Makes the library reconnect after a silence of the master: it drops its connections and detects the leader again.
-   */
+  /** After a silence of the master, makes the library drop its connections and detect the leader again. */
   watchMaster: (api) => {
     const silentMs = api.now - api.data.lastEventAt
     if (silentMs >= SILENT_MASTER_MS) api.sendEvent(api.data.driver, { type: 'detected', leader: 'master' })

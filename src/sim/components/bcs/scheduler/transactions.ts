@@ -55,10 +55,7 @@ export function openTransaction(api: BcsApi, request: TransactionRequest): void 
   api.spawn('bcs/transaction', transactionMachineId(api, id), { id })
 }
 
-/**
- * Arms the first attempt: after the interval for a launch, after the delay for a reschedule. After a restart of the
- * scheduler the time passed counts.
- */
+/** Arms the first attempt and the expiry. Both count from `createdAt`, so a restart of the scheduler delays neither. */
 export function begin(api: BcsApi): void {
   const { kind, createdAt, delayMs } = ownTransaction(api)
   const firstDelayMs = kind === 'reschedule' ? delayMs : ATTEMPT_INTERVAL_MS[kind]
@@ -133,7 +130,7 @@ function launchMissing(api: BcsApi, transaction: Transaction, app: App): void {
   transaction.failedAttempts = hasLaunchedAny ? 0 : transaction.failedAttempts + 1
   transaction.indexesToLaunch = unplaced
   updatePendingCount(api)
-  // Other transactions of the application may still wait, and an agent may no longer be avoided.
+  // Recently lost agents are avoided only for a while: refresh that list also after a success, for other transactions.
   if (unplaced.length > 0 || app.unusableAgents.avoided) recordUnusableAgents(api, app)
   const givesUp = transaction.kind === 'launch' && transaction.failedAttempts >= MAX_FAILED_ATTEMPTS
   api.sendEvent(api.id, { type: ATTEMPT_ENDED, done: unplaced.length === 0, givesUp })

@@ -1,4 +1,7 @@
-/** Apps as Marathon's REST interface shows them. Source: AppsResource.scala, AppInfoBaseData.scala, InfoEmbedResolver.scala, AppVersionsResource.scala. */
+/**
+ * Apps as Marathon's REST interface shows them. Source: AppsResource.scala, AppInfoBaseData.scala,
+ * InfoEmbedResolver.scala, AppVersionsResource.scala.
+ */
 import { getOrAdd } from '#base/collections.ts'
 import { formatIso, type SimTime } from '#base/units.ts'
 import type { App } from '#model/marathon/shape.ts'
@@ -24,7 +27,7 @@ const EMBEDS: ReadonlyMap<string, readonly Embed[]> = new Map<string, readonly E
   ...PLAIN_EMBEDS.map((name) => [name, [name]] as const),
 ])
 
-/** Parses `embed` values with or without a prefix. */
+/** Parses the values of the query parameter `embed`, such as `apps.tasks` or `tasks`. */
 export function embedsOf(words: readonly string[]): ReadonlySet<Embed> {
   return new Set(words.flatMap((word) => EMBEDS.get(word.replace(PREFIX, '')) ?? []))
 }
@@ -73,7 +76,7 @@ export interface AppSearch {
   readonly label?: string | undefined
 }
 
-function fits({ cmd, id, label }: AppSearch): (app: App) => boolean {
+function searchPredicate({ cmd, id, label }: AppSearch): (app: App) => boolean {
   const matchesLabels = label === undefined ? null : labelSelector(label)
   return (app) =>
     (cmd === undefined || (app.cmd ?? '').toLowerCase().includes(cmd.toLowerCase())) &&
@@ -83,9 +86,9 @@ function fits({ cmd, id, label }: AppSearch): (app: App) => boolean {
 
 /** `GET /v2/apps`. */
 export function appsAnswer(view: MarathonView, search: AppSearch, embeds: ReadonlySet<Embed>): object {
-  const holds = fits(search)
+  const matchesSearch = searchPredicate(search)
   const all = new Set<Embed>([...embeds, 'counts', 'deployments'])
-  const apps = appSpecs(view.data.store).filter(({ app }) => holds(app))
+  const apps = appSpecs(view.data.store).filter(({ app }) => matchesSearch(app))
   return { apps: apps.map((spec) => appInfo(view, spec, all)) }
 }
 

@@ -32,6 +32,7 @@ function ensureSubgroup({ id, groups }: Group, name: string): Group {
  */
 function treeOf({ data: { store } }: MarathonView): Group {
   const root = emptyGroup('/')
+  /** Creates the groups along a path, raises their versions to at least `version`, and returns the last one. */
   const ensurePath = (names: readonly string[], version: SimTime): Group => {
     root.version = Math.max(root.version, version)
     let group = root
@@ -44,7 +45,8 @@ function treeOf({ data: { store } }: MarathonView): Group {
   for (const spec of store.apps.values()) ensurePath(spec.app.id.split('/').slice(1, -1), spec.version).apps.push(spec)
   for (const id of store.groups.keys()) {
     const names = id.split('/').filter(Boolean)
-    if (ensurePath(names, 0).version === 0) ensurePath(names, store.lastVersion)
+    const hasNoVersion = ensurePath(names, /* version */ 0).version === 0
+    if (hasNoVersion) ensurePath(names, store.lastVersion)
   }
   return root
 }
@@ -67,7 +69,7 @@ function groupJson(view: MarathonView, group: Group, members: ReadonlySet<string
     ...(members.has('group.groups')
       ? { groups: [...group.groups.values()].map((one) => groupJson(view, one, members, embeds)) }
       : {}),
-    dependencies: view.data.store.groups.get(group.id) ?? [],
+    dependencies: view.data.store.groups.get(group.id) ?? [], // The store keeps only a group's dependencies.
     version: formatIso(group.version),
   }
 }

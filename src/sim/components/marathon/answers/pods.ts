@@ -12,17 +12,20 @@ import type { ContainerRecord, InstanceRecord, RunSpec, TaskRecord } from '../st
 import { volumesOf } from '../taskKiller.ts'
 import type { MarathonView } from './view.ts'
 
-/** The states that Marathon's conditions stand for, where they differ from those that Mesos sent. */
+/** Task states from Mesos that Marathon shows as a different state. */
 const SHOWN_STATES: Readonly<Record<string, string>> = {
   TASK_LOST: 'TASK_UNREACHABLE',
   TASK_GONE_BY_OPERATOR: 'TASK_GONE',
 }
 
-/** The endpoints with a host port come first, and the checked one last. */
+/** The endpoints with a host port come first, and the one with the health check last. */
 function endpointStatuses(pod: Pod, task: TaskRecord, { endpoints, healthCheck }: PodContainer, healthy?: boolean) {
   const hostPorts = hostPortsByName(pod, task)
   const checked = (healthCheck?.http ?? healthCheck?.tcp)?.endpoint
-  const rank = (name: string): number => (name === checked ? 2 : hostPorts.get(name) === null ? 1 : 0)
+  const rank = (name: string): number => {
+    if (name === checked) return 2
+    return hostPorts.get(name) === null ? 1 : 0
+  }
   return endpoints
     .toSorted((a, b) => rank(a.name) - rank(b.name))
     .map(({ name }) => ({
@@ -100,7 +103,7 @@ function instanceStatus(instance: InstanceRecord) {
   }
 }
 
-/** The names of Marathon's own classes; it has none for the newer states. */
+/** `lastKnownState` is the name of a Scala class in Marathon. States without a class are shown as `TaskError`. */
 const STATE_CLASSES: Readonly<Record<string, string>> = {
   TASK_FAILED: 'TaskFailed',
   TASK_KILLED: 'TaskKilled',

@@ -13,7 +13,7 @@ import { taskJson } from './tasks.ts'
 import { reservedByRole, resourcesJson } from './values.ts'
 import { type MasterView, allFrameworks, allTasks } from './view.ts'
 
-/** Scalars only: quantities contain no ports and no amounts of 0. */
+/** Mesos' ResourceQuantities: sums by name regardless of role, without ports and without amounts of 0. */
 function quantities(resources: Resources): JsonObject {
   const scalars = resources.filter(({ ranges }) => ranges === null).map((one) => ({ ...one, role: '*' }))
   const all = resourcesJson(scalars)
@@ -72,6 +72,7 @@ function roleJson({ data }: MasterView, usages: readonly UsedPart[], name: strin
       role: name,
       guarantee: amountsJson(quota?.guarantees ?? ''),
       limit: amountsJson(quota?.limits ?? ''),
+      // A reservation consumes quota whether used or not; its used part must not count twice.
       consumed: quantities(subtractResources(addResources(allocated, reserved), usedReserved)),
     },
     resources: quantities(addResources(allocated, offered)),

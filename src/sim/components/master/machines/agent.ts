@@ -41,6 +41,7 @@ export const agentMachine = agent.createMachine({
       on: {
         RegisterSlaveMessage: { target: 'registering', actions: 'writeAdmit' },
         ReregisterSlaveMessage: { target: 'reregistering', actions: 'writeReachable' },
+        // After a failover, the new master restores each agent from the registry.
         recover: 'recovered',
         recoverUnreachable: 'unreachable',
         recoverGone: 'gone',
