@@ -9,6 +9,7 @@
 import { type RefObject, useEffectEvent, useLayoutEffect, useRef } from 'react'
 import type { RowLayout } from './rowLayout.ts'
 import { estimatedRowPx, type RowWindow, type ScrollTarget } from './useRowWindow.ts'
+import { useListener } from '../widgets/useListener.ts'
 
 interface Scrolled {
   readonly area: RefObject<HTMLElement | null>
@@ -110,14 +111,14 @@ export function useScrolling({ area, svg, layout, rows, target }: Scrolled): voi
   // What was drawn when the scroll position was last right.
   const synced = useRef({ ...drawn, targetKey: '' })
   const isSynced = (): boolean => synced.current.targetKey === target.key && synced.current.rows.first === rows.first
-  const onScroll = useEffectEvent((): void => {
+  const onScroll = (): void => {
     if (!area.current || !svg.current || !isSynced()) return
     const top = area.current.scrollTop - topIn(area.current, svg.current)
     markCovered(svg.current, layout, top + headHeightOf(area.current))
     const lacksRowsAbove = rows.first > 0 && top < 0
     const lacksRowsBelow = rows.end < rows.count && top + area.current.clientHeight > layout.height
     if (lacksRowsAbove || lacksRowsBelow) rows.moveTo(rowIndexAt(top, drawn))
-  })
+  }
   const syncScroll = useEffectEvent((): void => {
     const before = synced.current
     synced.current = drawn
@@ -133,10 +134,5 @@ export function useScrolling({ area, svg, layout, rows, target }: Scrolled): voi
     if (isSynced()) synced.current = drawn
     return undefined
   })
-  useLayoutEffect(() => {
-    const element = area.current
-    const listener = (): void => onScroll()
-    element?.addEventListener('scroll', listener, { passive: true })
-    return () => element?.removeEventListener('scroll', listener)
-  }, [area])
+  useListener(area, 'scroll', onScroll)
 }

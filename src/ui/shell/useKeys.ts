@@ -5,8 +5,9 @@ import { commandForChords, sequencePrefixOf } from '#store/commands/commands.ts'
 import { comparisonStore } from '#store/compare/comparing.ts'
 import { chordsOf, isSingleKey } from '#store/commands/keys.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
-import { useEffect } from 'react'
+import { useState } from 'react'
 import { useApp } from '../widgets/context.ts'
+import { useListener } from '../widgets/useListener.ts'
 
 const TEXT_FIELDS = 'input:not([type=radio], [type=checkbox]), textarea, select, [contenteditable=true], .cm-editor'
 /** Elements that use all keys, for example letters to find an entry. */
@@ -77,27 +78,23 @@ class Sequence {
 
 export function useKeys(): void {
   const app = useApp()
-  useEffect(() => {
-    const sequence = new Sequence()
-    const onKeyDown = (event: KeyboardEvent): void => {
-      if (event.defaultPrevented || event.isComposing) return
-      const target = event.target instanceof Element ? event.target : document.body
-      if (isHandledByElement(target, event)) return
-      if (bufferTypeAhead(app, event)) return event.preventDefault()
-      const chords = chordsOf(event)
-      const isDialogOpen = app.panels.getState().dialog !== null
-      const command = sequence.pressed(app, chords, event.timeStamp)
-      if (command === 'begun' && !isDialogOpen) return event.preventDefault()
-      if (!command || command === 'begun') return
-      // An open dialog handles Esc itself; a dialog that is still loading is cancelled here.
-      if (isDialogOpen && command.id === 'escape') return isDialogRendered() ? undefined : closeDialog(app.panels)
-      if (isDialogOpen && chords.some(isSingleKey)) return
-      // The browser also uses Esc, to close its own layers.
-      if (command.id !== 'escape') event.preventDefault()
-      const commandApp = targetApp(app, command)
-      if (command.when?.(commandApp) ?? true) command.run(commandApp)
-    }
-    document.addEventListener('keydown', onKeyDown)
-    return () => document.removeEventListener('keydown', onKeyDown)
-  }, [app])
+  const [sequence] = useState(() => new Sequence())
+  useListener(document, 'keydown', (event) => {
+    if (event.defaultPrevented || event.isComposing) return
+    const target = event.target instanceof Element ? event.target : document.body
+    if (isHandledByElement(target, event)) return
+    if (bufferTypeAhead(app, event)) return event.preventDefault()
+    const chords = chordsOf(event)
+    const isDialogOpen = app.panels.getState().dialog !== null
+    const command = sequence.pressed(app, chords, event.timeStamp)
+    if (command === 'begun' && !isDialogOpen) return event.preventDefault()
+    if (!command || command === 'begun') return
+    // An open dialog handles Esc itself; a dialog that is still loading is cancelled here.
+    if (isDialogOpen && command.id === 'escape') return isDialogRendered() ? undefined : closeDialog(app.panels)
+    if (isDialogOpen && chords.some(isSingleKey)) return
+    // The browser also uses Esc, to close its own layers.
+    if (command.id !== 'escape') event.preventDefault()
+    const commandApp = targetApp(app, command)
+    if (command.when?.(commandApp) ?? true) command.run(commandApp)
+  })
 }

@@ -3,9 +3,10 @@ import type { Box, Glyph } from '#derive/timeline/scene.ts'
 import { endStepAt, endText } from '#derive/timeline/taskBars.ts'
 import { momentText, periodText } from '#derive/timeline/times.ts'
 import type { TrackRow, SeenRun } from '#derive/timeline/types.ts'
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type ReactNode, useRef } from 'react'
 import { Button } from '../widgets/Button.tsx'
 import { useApp } from '../widgets/context.ts'
+import { useListener } from '../widgets/useListener.ts'
 import styles from './timeline.module.css'
 
 const MAX_MARKS = 5
@@ -53,13 +54,8 @@ interface ItemCardProps {
 export function ItemCard({ pointed, onClose }: ItemCardProps): ReactNode {
   const { store, playback } = useApp()
   const card = useRef<HTMLDivElement>(null)
-  useEffect(() => {
-    const listening = new AbortController()
-    const { signal } = listening
-    addEventListener('keydown', ({ key }) => key === 'Escape' && onClose?.(), { signal })
-    addEventListener('pointerdown', ({ target }) => !card.current?.contains(target as Node) && onClose?.(), { signal })
-    return () => listening.abort()
-  }, [onClose])
+  useListener(window, 'keydown', ({ key }) => key === 'Escape' && onClose?.())
+  useListener(window, 'pointerdown', ({ target }) => !card.current?.contains(target as Node) && onClose?.())
   const { item, row, run } = pointed
   const { t } = run.words
   const task = taskOf(item)

@@ -1,7 +1,8 @@
 /** Zooms the timeline: a drag over a period, a pinch, or Ctrl and the wheel. A sideways wheel pans. */
 import { type TimeAxis, windowBetween } from '#derive/timeline/axis.ts'
 import { timelineView } from '#store/session/timelineView.ts'
-import { type PointerEvent, type RefObject, useEffect, useRef, useState } from 'react'
+import { type PointerEvent, type RefObject, useRef, useState } from 'react'
+import { useListener } from '../widgets/useListener.ts'
 
 /** A shorter drag is a click. */
 const DRAG_PX = 6
@@ -15,21 +16,15 @@ function rescale(axis: TimeAxis, from: number, to: number, factor: number): void
 
 /** `left`: offset of the plot from the element's left edge, px. */
 export function useWheelZoom(element: RefObject<HTMLElement | null>, axis: TimeAxis, left: number): void {
-  useEffect(() => {
-    const target = element.current
-    if (!target) return
-    const onWheel = (event: WheelEvent): void => {
-      const x = event.clientX - target.getBoundingClientRect().left - left
-      const sideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)
-      if (event.ctrlKey || event.metaKey) rescale(axis, x, x, Math.exp(-event.deltaY * ZOOM_PER_WHEEL_PX))
-      else if (sideways && timelineView.getState().zoom) rescale(axis, x + (event.deltaX || event.deltaY), x, 1)
-      else return
-      event.preventDefault()
-    }
-    // React's listener is passive, and could not keep the browser from zooming the page.
-    target.addEventListener('wheel', onWheel, { passive: false })
-    return () => target.removeEventListener('wheel', onWheel)
-  }, [element, axis, left])
+  // React's `onWheel` is passive, and could not keep the browser from zooming the page.
+  useListener(element, 'wheel', (event) => {
+    const x = event.clientX - (element.current?.getBoundingClientRect().left ?? 0) - left
+    const sideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)
+    if (event.ctrlKey || event.metaKey) rescale(axis, x, x, Math.exp(-event.deltaY * ZOOM_PER_WHEEL_PX))
+    else if (sideways && timelineView.getState().zoom) rescale(axis, x + (event.deltaX || event.deltaY), x, 1)
+    else return
+    event.preventDefault()
+  })
 }
 
 interface Gesture {

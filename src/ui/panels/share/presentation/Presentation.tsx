@@ -6,31 +6,20 @@ import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
 import { hasSubjectKind } from '#model/lesson/document.ts'
 import { pressNext } from '#store/learning/lessonNext.ts'
 import { pressBack } from '#store/learning/lessonPlay.ts'
-import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
+import { runCommand } from '#store/commands/commands.ts'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { Button, IconButton, useShortcut } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
 import { PresentedCaption, Timeline } from '../../../shell/lazyComponents.tsx'
 import { useScreenSize } from '../../../widgets/media.ts'
 import { LessonRunner } from '../../learn/lessons/LessonSlot.tsx'
+import { useListener } from '../../../widgets/useListener.ts'
 import { Notes } from './Notes.tsx'
 import { type NotesWindow, useNotesWindow } from './notesWindow.ts'
 import styles from './presentation.module.css'
 import { useEnlarged } from './useEnlarged.ts'
 import { type PresenterCommand, usePresenterKeys } from './usePresenterKeys.ts'
-
-/**
- * Ends the presentation when the user leaves full screen. Opening the notes window may also leave full screen and
- * must not end it.
- */
-function useFullScreenEnd(end: () => void, shouldContinue: () => boolean): void {
-  const onExit = useEffectEvent(() => document.fullscreenElement || shouldContinue() || end())
-  useEffect(() => {
-    const onChange = (): void => void onExit()
-    document.addEventListener('fullscreenchange', onChange)
-    return () => document.removeEventListener('fullscreenchange', onChange)
-  }, [])
-}
 
 /** Time within which a browser leaves full screen after it opened a window, ms. */
 const FULL_SCREEN_EXIT_MS = 1500
@@ -44,19 +33,15 @@ interface BarProps {
 
 function Bar({ notes, showsNotes, onPress, onWindow }: BarProps): ReactNode {
   const { t } = useWords(PRESENTATION_TEXTS)
-  const { intents, playback } = useApp()
+  const app = useApp()
   const playing = useSession((session) => session.playing)
-  const play = (): void => {
-    if (!playing) playback.rewindAtEnd()
-    intents.setPlaying(!playing)
-  }
   return (
     <div className={styles.bar} role="toolbar" aria-label={t('name')}>
       <IconButton
         icon={playing ? 'pause' : 'play'}
         label={t(playing ? 'transport.pause' : 'transport.play')}
         chord={useShortcut('play')}
-        onClick={play}
+        onClick={() => runCommand(app, 'play')}
       />
       <Button variant="bare" aria-pressed={showsNotes} data-chord="s" onClick={() => onPress('notes')}>
         {t('notes')}
@@ -93,7 +78,10 @@ export function Presentation(): ReactNode {
   // Moves the focus away from the diagram, as its focus ring would be projected.
   const ref = useRef<HTMLElement>(null)
   useEffect(() => ref.current?.focus({ preventScroll: true }), [])
-  useFullScreenEnd(end, () => Date.now() - openedAt.current < FULL_SCREEN_EXIT_MS)
+  // Leaving full screen ends the presentation, unless the browser left it in order to open the notes window.
+  useListener(document, 'fullscreenchange', () => {
+    if (!document.fullscreenElement && Date.now() - openedAt.current >= FULL_SCREEN_EXIT_MS) end()
+  })
   const onPress = (press: PresenterCommand): void => {
     if (press === 'end') end()
     else if (press === 'blank' || blank) setBlank(!blank)

@@ -1,5 +1,6 @@
 /** A separate window for the presenter's screen. The page renders the notes into it. */
 import { useEffect, useState } from 'react'
+import { useListener } from '../../../widgets/useListener.ts'
 
 const WINDOW_FEATURES = 'popup,width=640,height=520'
 
@@ -26,18 +27,9 @@ export type NotesWindow = ReturnType<typeof useNotesWindow>
 export function useNotesWindow() {
   const [popup, setPopup] = useState<Window | null>(null)
   const [blocked, setBlocked] = useState(false)
-  useEffect(() => {
-    if (!popup) return
-    const onClosed = (): void => setPopup(null)
-    const close = (): void => popup.close()
-    popup.addEventListener('pagehide', onClosed)
-    window.addEventListener('pagehide', close)
-    return () => {
-      popup.removeEventListener('pagehide', onClosed)
-      window.removeEventListener('pagehide', close)
-      popup.close()
-    }
-  }, [popup])
+  useListener(popup, 'pagehide', () => setPopup(null))
+  useListener(window, 'pagehide', () => popup?.close())
+  useEffect(() => () => popup?.close(), [popup])
   const open = (title: string): void => {
     const opened = window.open('', 'mesoscope-notes', WINDOW_FEATURES)
     setBlocked(opened === null)

@@ -1,6 +1,6 @@
 /** Keys for presenting, in the page and in the notes window. Remote controls send Page Down and Page Up, or arrows. */
-import { useEffect, useEffectEvent } from 'react'
 import { useApp } from '../../../widgets/context.ts'
+import { useListener } from '../../../widgets/useListener.ts'
 
 export type PresenterCommand = 'forward' | 'backward' | 'blank' | 'notes' | 'end'
 
@@ -30,24 +30,17 @@ export function presenterCommandForKey(
   return PRESSES[event.key] ?? null
 }
 
-/** Listens in the page and in `other`, the notes window. */
-export function usePresenterKeys(other: Window | null, onPress: (press: PresenterCommand) => void): void {
+export function usePresenterKeys(notesWindow: Window | null, onPress: (press: PresenterCommand) => void): void {
   const { panels } = useApp()
-  const report = useEffectEvent(onPress)
-  useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent): void => {
-      const press = presenterCommandForKey(event)
-      const target = event.target as Element | null
-      if (press === null || event.isComposing || panels.getState().dialog !== null) return
-      if (target?.closest?.(KEY_HANDLING_ELEMENTS)) return
-      event.preventDefault()
-      event.stopPropagation()
-      report(press)
-    }
-    const windows = other ? [window, other] : [window]
-    for (const each of windows) each.addEventListener('keydown', onKeyDown, true)
-    return () => {
-      for (const each of windows) each.removeEventListener('keydown', onKeyDown, true)
-    }
-  }, [panels, other])
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const press = presenterCommandForKey(event)
+    const target = event.target as Element | null
+    if (press === null || event.isComposing || panels.getState().dialog !== null) return
+    if (target?.closest?.(KEY_HANDLING_ELEMENTS)) return
+    event.preventDefault()
+    event.stopPropagation()
+    onPress(press)
+  }
+  useListener(window, 'keydown', onKeyDown, { capture: true })
+  useListener(notesWindow, 'keydown', onKeyDown, { capture: true })
 }
