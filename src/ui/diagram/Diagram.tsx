@@ -71,13 +71,9 @@ function eventHandlers({ trace, view, selection, selectedRow, onSelect, onView, 
     const { [program]: _, ...others } = view.folded
     onView?.({ folded: { ...others, [program]: false } })
   }
-  const isDetailed = view.figure !== 'overview'
   return {
     rows: { onRow, onSelectRow, onRowMenu: onMenu && onRowMenu },
-    headers: {
-      onLaneMenu: isDetailed && onMenu ? onLaneMenu : undefined,
-      onUnfold: isDetailed && onView ? onUnfold : undefined,
-    },
+    headers: view.figure === 'overview' ? {} : { onLaneMenu: onMenu && onLaneMenu, onUnfold: onView && onUnfold },
   }
 }
 

@@ -19,18 +19,15 @@ function Follow({ body, view, onView }: FooterProps): ReactNode {
   const { t } = useWords(OVERVIEW_TEXTS)
   if (!body?.follow) return null
   const { current, choices } = body.follow
-  const groups = (): readonly MenuGroup[] => [
-    {
-      items: choices().map(({ value, label }) => ({
-        label,
-        chosen: label === current.label,
-        run: () => onView?.({ follow: value }),
-      })),
-    },
-    ...(view.hidden.length > 0
-      ? [{ items: [{ label: t('command.showLanes'), run: () => onView?.({ hidden: [] }) }] }]
-      : []),
-  ]
+  const groups = (): readonly MenuGroup[] => {
+    const items = choices().map(({ value, label }) => ({
+      label,
+      chosen: label === current.label,
+      run: () => onView?.({ follow: value }),
+    }))
+    const showLanes = { label: t('command.showLanes'), run: () => onView?.({ hidden: [] }) }
+    return view.hidden.length > 0 ? [{ items }, { items: [showLanes] }] : [{ items }]
+  }
   const text = t('follow', { what: current.label })
   const trigger = (
     <Button>

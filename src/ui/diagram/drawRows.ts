@@ -5,7 +5,7 @@
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Flight } from '#store/playback/status.ts'
-import { easeSinInOut, local, select, type Selection } from 'd3'
+import { easeSinInOut, local, select } from 'd3'
 import { stopTween, tween } from '../widgets/tween.ts'
 import { sideOfMark } from './markLayout.ts'
 import type { Column, Columns } from './columns.ts'
@@ -43,8 +43,6 @@ export interface Scene extends MarkHighlights {
   readonly nameOf: (row: DiagramRow) => string
 }
 
-type Root = Selection<SVGSVGElement, unknown, null, undefined>
-
 interface RowAnimation {
   readonly flight: Flight
   /** From 0 to 1. */
@@ -58,9 +56,9 @@ const animations = local<RowAnimation>()
 /** What a row's element shows, so that a step paints only the rows that have changed. */
 const paintedContent = local<string>()
 
-function layer(root: Root, name: string) {
-  const found = root.selectChild<SVGGElement>(`.${name}`)
-  return found.empty() ? root.append('g').attr('class', name) : found
+function layer(svg: SVGSVGElement, name: string) {
+  const found = select(svg).selectChild<SVGGElement>(`.${name}`)
+  return found.empty() ? select(svg).append('g').attr('class', name) : found
 }
 
 const isBold = ({ current, selected, marked, subject, related }: Emphasis = {}): boolean =>
@@ -176,18 +174,16 @@ function attributesOf({ row, top }: PlacedRow, emphasis: Emphasis, scene: Scene)
 
 export function drawRows(svg: SVGSVGElement, scene: Scene): void {
   const { layout, columns, first, flight } = scene
-  const animatedRowId = flight?.stop.row
-  const root = select(svg)
   setAttributes(svg, { width: columns.width, height: layout.height })
   const emphases = layout.rows.map(({ row }, k) => scene.emphasisOf(row, first + k))
   renderSvgNodes(
-    layer(root, 'ground').attr('aria-hidden', true).node() as SVGGElement,
+    layer(svg, 'ground').attr('aria-hidden', true).node() as SVGGElement,
     backgroundShapes(scene, emphases),
   )
   // The rows are one stop of the Tab key.
   const selected = emphases.findIndex((emphasis) => emphasis.selected)
   const tabStop = selected < 0 ? emphases.length - 1 : selected
-  const oldRows = layer(root, 'rows').selectChildren<SVGGElement, PlacedRow>()
+  const oldRows = layer(svg, 'rows').selectChildren<SVGGElement, PlacedRow>()
   const ids = new Set(layout.rows.map(({ row }) => row.id))
   // After a jump no row stays. Rewriting the old elements in order is then faster than making new ones.
   const isJump = !oldRows.data().some(({ row }) => ids.has(row.id))
@@ -198,7 +194,7 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): void {
       const [element, emphasis = {}] = [elements[k] as SVGGElement, emphases[k]]
       setAttributes(element, { ...attributesOf(placed, emphasis, scene), tabindex: k === tabStop ? 0 : -1 })
       const named = { ...placed, isBold: isBold(emphasis), name: scene.nameOf(placed.row) }
-      if (flight && placed.row.id === animatedRowId) animateRow(element, named, scene, flight)
+      if (flight && placed.row.id === flight.stop.row) animateRow(element, named, scene, flight)
       else paintStaticRow(element, named, scene)
     })
 }

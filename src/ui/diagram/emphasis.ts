@@ -24,15 +24,15 @@ export interface Highlights {
   readonly isDimmed?: ((owner: Owner | null) => boolean) | undefined
 }
 
-function rowIndexesOf(body: DiagramBody, records: readonly number[] = []): readonly number[] {
-  return records.map((record) => body.indexOf(record)).filter((index) => index >= 0)
+function rowIndexesOf(body: DiagramBody, records: readonly (number | null | undefined)[] = []): readonly number[] {
+  return records.map((record) => (typeof record === 'number' ? body.indexOf(record) : -1)).filter((index) => index >= 0)
 }
 
 /** `isSelectionNew`: whether the selection has changed since the cursor last moved. */
 export function emphasize(body: DiagramBody, highlights: Highlights, isSelectionNew: boolean) {
   const { selection, selectedRow, anchor, matches, related, isDimmed } = highlights
   const [marked, subjects] = [rowIndexesOf(body, highlights.marked), rowIndexesOf(body, highlights.subjects?.records)]
-  const [selected] = rowIndexesOf(body, typeof selection === 'number' ? [selection] : [])
+  const [selected] = rowIndexesOf(body, [selection])
   const emphasisOf = (row: DiagramRow, index: number): Emphasis => {
     const isRelated = related !== undefined && row.records.some((record) => related.has(record))
     const isSelected = selectedRow ? row.id === selectedRow : index === selected
@@ -52,7 +52,7 @@ export function emphasize(body: DiagramBody, highlights: Highlights, isSelection
     return { from, to, align, key: `${from} ${to} ${body.count} ${align}` }
   }
   const chooseScrollTarget = (): ScrollTarget => {
-    const anchored = rowIndexesOf(body, typeof anchor === 'number' ? [anchor] : [])
+    const anchored = rowIndexesOf(body, [anchor])
     if (anchored.length > 0 && highlights.marked === undefined) return targetOf(anchored, 'nearest')
     if (selected !== undefined && isSelectionNew) return targetOf([selected], 'nearest')
     if (subjects.length > 0) return targetOf(subjects, 'middle')

@@ -24,7 +24,7 @@ export function BranchMenu({ compact }: { readonly compact: boolean }): ReactNod
   const nameOf = useBranchName()
   const order = useSessionShallow((session) => session.branchIds)
   const current = useSession((session) => session.current)
-  useSession((session) => session.branches[current]?.name)
+  useSession((session) => session.branches[current]?.name) // Renders again when the branch is renamed.
   const groups = (): readonly MenuGroup[] => {
     const { branches } = app.store.getState()
     const choices = order.map((id): MenuAction => {

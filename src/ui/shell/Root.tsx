@@ -1,11 +1,38 @@
-/** Provides the app and the translations, which change with the language, to the page. */
+/** Provides the app and the translations, which change with the language, and runs the page-wide effects. */
 import { loadDictionary } from '#content/locales/index.ts'
 import { type Dictionary, type Lang, makeWords, type Words } from '#content/locales/words.ts'
+import { LANGUAGES } from '#content/locales/languages.ts'
 import type { App } from '#store/app.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useStore } from 'zustand'
-import { AppContext, WordsContext } from '../widgets/context.ts'
-import { PageEffects, Shell } from './Shell.tsx'
+import { AppContext, useApp, useSession, WordsContext } from '../widgets/context.ts'
+import { Shell } from './Shell.tsx'
+import { useBranchLanguage } from './useBranchLanguage.ts'
+import { useKeys } from './useKeys.ts'
+
+/** Sets the document's theme, motion and language from the settings. */
+function useRootAttributes(): void {
+  const theme = useSession((session) => session.settings.theme)
+  const reducedMotion = useSession((session) => session.settings.reducedMotion)
+  const lang = useSession((session) => session.lang)
+  useEffect(() => {
+    const { dataset } = document.documentElement
+    if (theme === 'system') delete dataset['theme']
+    else dataset['theme'] = theme
+    document.documentElement.toggleAttribute('data-still', reducedMotion === true)
+    document.documentElement.lang = LANGUAGES[lang].tag
+  }, [theme, reducedMotion, lang])
+}
+
+/** Page-wide effects. Separate from `Shell`, so that their state changes do not render the whole page again. */
+function PageEffects(): ReactNode {
+  const { playback } = useApp()
+  useEffect(() => playback.start(), [playback])
+  useKeys()
+  useRootAttributes()
+  useBranchLanguage()
+  return null
+}
 
 interface RootProps {
   readonly app: App

@@ -30,11 +30,7 @@ function AppsTab(): ReactNode {
 
 const NEXT_SIZE = { closed: 'low', low: 'high', high: 'closed' } as const
 
-const CONTENTS: Readonly<Record<SheetTab, () => ReactNode>> = {
-  apps: () => <AppsTab />,
-  cluster: () => <ClusterColumn />,
-  details: () => <Inspector />,
-}
+const CONTENTS: Record<SheetTab, ReactNode> = { apps: <AppsTab />, cluster: <ClusterColumn />, details: <Inspector /> }
 
 export function Sheet(): ReactNode {
   const { panels } = useApp()
@@ -62,7 +58,7 @@ export function Sheet(): ReactNode {
         onChange={choose}
         aside={grip}
       >
-        <div className={styles.contents}>{CONTENTS[tab]()}</div>
+        <div className={styles.contents}>{CONTENTS[tab]}</div>
       </Tabs>
     </aside>
   )

@@ -2,75 +2,53 @@
  * The simulator's page: top bar, the caption (which explains the current step) and apps on the left, the diagram, a
  * panel on the right, timeline and play bar. Smaller screens have a separate caption, and the panels in a bottom sheet.
  */
-import { LANGUAGES } from '#content/locales/languages.ts'
 import { comparedBranch, comparisonStore } from '#store/compare/comparing.ts'
 import { isLive, liveStore } from '#store/live/live.ts'
-import { type ReactNode, useEffect } from 'react'
+import { isReplaying } from '#store/session/session.ts'
+import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { useDock } from '../panels/inspect/dock/useDock.ts'
-import { useApp, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
+import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useScreenSize } from '../widgets/media.ts'
 import { DeferUntilDiagramDrawn } from './DeferUntilDiagramDrawn.tsx'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
 import { Dialogs } from './Dialogs.tsx'
-import {
-  DockedPanel,
-  ClusterStrip,
-  Compare,
-  DropOverlay,
-  LessonEditor,
-  LiveBar,
-  ContextMenu,
-  Presentation,
-  Sheet,
-  ScreenReaderAnnouncer,
-  Tips,
-} from './lazyComponents.tsx'
+import * as Lazy from './lazyComponents.tsx'
 import { LeftColumn, CaptionOrLesson } from './LeftColumn.tsx'
 import { Notices } from './Notices.tsx'
 import { RightColumn } from './RightColumn.tsx'
 import styles from './shell.module.css'
-import { Stage } from './Stage.tsx'
 import { TopBar } from './TopBar.tsx'
 import { Transport } from './Transport.tsx'
-import { useBranchLanguage } from './useBranchLanguage.ts'
-import { useKeys } from './useKeys.ts'
-
-/** Sets the document's theme, motion and language from the settings. */
-function useRootAttributes(): void {
-  const theme = useSession((session) => session.settings.theme)
-  const reducedMotion = useSession((session) => session.settings.reducedMotion)
-  const lang = useSession((session) => session.lang)
-  useEffect(() => {
-    const { dataset } = document.documentElement
-    if (theme === 'system') delete dataset['theme']
-    else dataset['theme'] = theme
-    if (reducedMotion === true) dataset['still'] = ''
-    else delete dataset['still']
-    document.documentElement.lang = LANGUAGES[lang].tag
-  }, [theme, reducedMotion, lang])
-}
-
-/** Page-wide effects. Separate from `Shell`, so that their state changes do not render the whole page again. */
-export function PageEffects(): ReactNode {
-  const { playback } = useApp()
-  useEffect(() => playback.start(), [playback])
-  useKeys()
-  useRootAttributes()
-  useBranchLanguage()
-  return null
-}
 
 /** The lesson editor takes the place of its children, and shows them in one of its tabs. */
 function LessonEditorOr({ children }: { readonly children: ReactNode }): ReactNode {
   const isWriting = useOpenPanels(({ editor }) => editor === 'writing')
-  return isWriting ? <LessonEditor fallback={children}>{children}</LessonEditor> : children
+  return isWriting ? <Lazy.LessonEditor fallback={children}>{children}</Lazy.LessonEditor> : children
 }
 
 /** A phone shows the sheet only while it is open. */
 function BottomSheet({ isPhone }: { readonly isPhone: boolean }): ReactNode {
   const isHidden = useOpenPanels(({ sheet, editor }) => sheet.size === 'closed' && editor !== 'writing') && isPhone
-  return <LessonEditorOr>{isHidden ? null : <Sheet />}</LessonEditorOr>
+  return <LessonEditorOr>{isHidden ? null : <Lazy.Sheet />}</LessonEditorOr>
+}
+
+/** The sequence diagram, or the concept figure (the DC/OS architecture as boxes). */
+function Stage(): ReactNode {
+  const figure = useSession((session) => session.view.figure)
+  const replaying = useSession(isReplaying)
+  return (
+    <div className={styles.stage}>
+      {figure === 'concept' ? (
+        <div className={styles.drawing} data-drawing>
+          <Lazy.Concept />
+        </div>
+      ) : (
+        <Lazy.LiveDiagram fallback={<div aria-busy="true" />} />
+      )}
+      {replaying ? <Lazy.Replaying /> : null}
+    </div>
+  )
 }
 
 interface CentreProps {
@@ -93,17 +71,17 @@ function Centre({ compared, hasStrip, hasRightColumn }: CentreProps): ReactNode 
       {hasStrip ? (
         <div className={styles.strip}>
           <DeferUntilDiagramDrawn>
-            <ClusterStrip />
+            <Lazy.ClusterStrip />
           </DeferUntilDiagramDrawn>
         </div>
       ) : null}
       <div className={styles.view} data-covered-view={coveringTab !== null || undefined}>
-        <ErrorBoundary>{compared === null ? <Stage /> : <Compare other={compared} />}</ErrorBoundary>
-        {coveringTab ? <DockedPanel tab={coveringTab} /> : null}
+        <ErrorBoundary>{compared === null ? <Stage /> : <Lazy.Compare other={compared} />}</ErrorBoundary>
+        {coveringTab ? <Lazy.DockedPanel tab={coveringTab} /> : null}
         <Notices />
       </div>
-      {isShownLive ? <LiveBar /> : null}
-      {hasContextMenu ? <ContextMenu /> : null}
+      {isShownLive ? <Lazy.LiveBar /> : null}
+      {hasContextMenu ? <Lazy.ContextMenu /> : null}
     </main>
   )
 }
@@ -160,12 +138,12 @@ export function Shell(): ReactNode {
           {hasRightColumn ? <RightColumn /> : null}
           {hasSheet ? <BottomSheet isPhone={screenSize === 'phone'} /> : null}
         </DeferUntilDiagramDrawn>
-        {presenting ? <Presentation /> : <Transport screenSize={screenSize} hasSheet={hasSheet} />}
-        <ScreenReaderAnnouncer />
-        {embed ? null : <DropOverlay />}
+        {presenting ? <Lazy.Presentation /> : <Transport screenSize={screenSize} hasSheet={hasSheet} />}
+        <Lazy.ScreenReaderAnnouncer />
+        {embed ? null : <Lazy.DropOverlay />}
         <Dialogs />
       </div>
-      <Tips />
+      <Lazy.Tips />
     </>
   )
 }

@@ -1,65 +1,80 @@
 /** The top bar: scenario, branches if there are several, level of detail (“depth”), search, menus and settings. */
+import { LAB_TEXTS } from '#content/locales/features/lab.ts'
+import type { Words } from '#content/locales/words.ts'
+import type { App } from '#store/app.ts'
+import { DOCK_TABS, dockStore } from '#store/session/dock.ts'
+import { isPanelOpen, SIDE_PANELS } from '#store/session/sidePanels.ts'
 import { chooseLevel, levelOf, LEVELS } from '#store/session/level.ts'
 import type { ReactNode } from 'react'
 import { CommandButton, IconButton } from '../widgets/Button.tsx'
 import { useApp, useSession, useOpenPanels, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
 import type { ScreenSize } from '../widgets/media.ts'
-import { MenuButton } from '../widgets/Menu.tsx'
+import { Dropdown, MenuButton, type MenuGroup } from '../widgets/Menu.tsx'
 import { Segmented } from '../widgets/Segmented.tsx'
 import { ShareMenu } from '../panels/share/dialog/ShareMenu.tsx'
 import { BranchMenu } from './BranchMenu.tsx'
 import { commandEntry } from './commandEntry.ts'
 import { ScenarioMenu } from './ScenarioMenu.tsx'
 import { SearchBar } from './lazyComponents.tsx'
-import { useViewGroups, ViewMenu } from './ViewMenu.tsx'
 import styles from './topbar.module.css'
 
-export function DepthControl(): ReactNode {
-  const app = useApp()
-  const { t } = useWords()
-  const level = useSession(levelOf)
-  return (
-    <Segmented
-      label={t('depth.label')}
-      value={level}
-      options={LEVELS}
-      nameOf={(value) => t(`depth.${value}`)}
-      onChange={(value) => chooseLevel(app, value)}
-    />
-  )
+/** The menu “View”: all panels and views of the run, with check marks for the open ones. */
+function viewGroups(app: App, words: Words): readonly MenuGroup[] {
+  const { t } = words.with(LAB_TEXTS)
+  const entry = (id: string, checked?: boolean) => commandEntry(app, words, id, checked)
+  const session = app.store.getState()
+  const { tab } = dockStore.getState()
+  return [
+    { label: t('panels'), items: SIDE_PANELS.flatMap((name) => entry(name, isPanelOpen(name, session))) },
+    {
+      label: t('views'),
+      items: [
+        ...entry('nextView', session.view.figure === 'concept'),
+        ...DOCK_TABS.flatMap((name) => entry(name, tab === name)),
+      ],
+    },
+    { label: t('moments'), items: ['markers', 'until', 'branch'].flatMap((id) => entry(id)) },
+    { items: ['palette', 'settings'].flatMap((id) => entry(id)) },
+  ]
 }
 
-function MoreMenu(): ReactNode {
-  const app = useApp()
-  const words = useWords()
+/** The menu of the controls that a narrow window has no room for. */
+function moreGroups(app: App, words: Words): readonly MenuGroup[] {
   const { t } = words
   const entries = (ids: readonly string[]) => ids.flatMap((id) => commandEntry(app, words, id))
-  const viewGroups = useViewGroups()
-  const groups = () => {
-    const depths = LEVELS.map((level) => ({
-      label: t(`depth.${level}`),
-      chosen: level === levelOf(app.store.getState()),
-      run: () => chooseLevel(app, level),
-    }))
-    return [
-      { label: t('depth.label'), items: depths },
-      { items: entries(['search', 'learn', 'logs', 'redo']) },
-      // Skip the first group, which toggles side panels: a narrow screen has those as tabs of its bottom sheet.
-      ...viewGroups().slice(1),
-      { items: entries(['language', 'theme', 'help']) },
-    ]
-  }
-  return <MenuButton groups={groups} trigger={<IconButton icon="more" label={t('top.more')} />} />
+  const depths = LEVELS.map((level) => ({
+    label: t(`depth.${level}`),
+    chosen: level === levelOf(app.store.getState()),
+    run: () => chooseLevel(app, level),
+  }))
+  return [
+    { label: t('depth.label'), items: depths },
+    { items: entries(['search', 'learn', 'logs', 'redo']) },
+    // Skip the first group, which toggles side panels: a narrow screen has those as tabs of its bottom sheet.
+    ...viewGroups(app, words).slice(1),
+    { items: entries(['language', 'theme', 'help']) },
+  ]
 }
 
 function WideControls(): ReactNode {
-  const { t } = useWords()
+  const app = useApp()
+  const words = useWords()
+  const { t } = words.with(LAB_TEXTS)
+  const level = useSession(levelOf)
   return (
     <>
-      <DepthControl />
+      <Segmented
+        label={t('depth.label')}
+        value={level}
+        options={LEVELS}
+        nameOf={(value) => t(`depth.${value}`)}
+        onChange={(value) => chooseLevel(app, value)}
+      />
       <CommandButton id="search" icon="search" />
-      <ViewMenu />
+      <Dropdown groups={() => viewGroups(app, words)} variant="bare">
+        {t('view')}
+      </Dropdown>
       <CommandButton id="learn" variant="bare">
         {t('top.learn')}
       </CommandButton>
@@ -75,12 +90,17 @@ function WideControls(): ReactNode {
 }
 
 function NarrowControls({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
+  const app = useApp()
+  const words = useWords()
   return (
     <>
       <span className={styles.space} />
       <ShareMenu compact={screenSize === 'phone'} />
       {screenSize === 'tablet' ? <CommandButton id="theme" icon="theme" /> : null}
-      <MoreMenu />
+      <MenuButton
+        groups={() => moreGroups(app, words)}
+        trigger={<IconButton icon="more" label={words.t('top.more')} />}
+      />
     </>
   )
 }

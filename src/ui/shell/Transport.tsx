@@ -22,7 +22,7 @@ import styles from './transport.module.css'
 
 const SPEEDS = [1 / 16, 1 / 8, 1 / 4, 1 / 2, 1, 2, 4, 8, 16] as const
 
-export function speedText(speed: number): string {
+function speedText(speed: number): string {
   return speed >= 1 ? `${speed}×` : `1/${Math.round(1 / speed)}×`
 }
 

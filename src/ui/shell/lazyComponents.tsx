@@ -1,6 +1,19 @@
 /** Components that are loaded when they are first shown. */
-import { lazily } from '../widgets/lazily.tsx'
-import { lazilyAfterDiagram } from './lazilyAfterDiagram.tsx'
+import { type ComponentType, useEffect, useState } from 'react'
+import { useApp } from '../widgets/context.ts'
+import { type Lazy, lazily } from '../widgets/lazily.tsx'
+
+/** Like `lazily`, but the download starts only once the diagram is first drawn, so that it does not delay that. */
+function lazilyAfterDiagram<P extends object>(load: () => Promise<ComponentType<P>>): Lazy<P> {
+  const Loaded = lazily(load)
+  let wasDrawn = false
+  return function OnceDrawn(props) {
+    const { firstDiagramDrawn } = useApp()
+    const [isDrawn, setDrawn] = useState(wasDrawn)
+    useEffect(() => void firstDiagramDrawn.then(() => setDrawn((wasDrawn = true))), [firstDiagramDrawn])
+    return isDrawn ? <Loaded {...props} /> : props.fallback
+  }
+}
 
 export const Inspector = lazily(async () => (await import('../panels/inspect/inspector/Inspector.tsx')).Inspector)
 export const DockedPanel = lazily(async () => (await import('../panels/inspect/dock/Beside.tsx')).DockedPanel)

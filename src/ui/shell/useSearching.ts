@@ -1,9 +1,10 @@
 /** Keeps search results up to date with text, run and view. Searches between frames, reporting matches as it goes. */
+import { getOrAdd } from '#base/collections.ts'
 import { clearSearchResults, searchResultsStore } from '#store/search/searchResults.ts'
 import { Search } from '#store/search/search.ts'
-import { currentBranch, type Session } from '#store/session/session.ts'
-import { useEffect, useRef } from 'react'
-import { useApp, useBranch, useSession, useOpenPanels, useWords } from '../widgets/context.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { useEffect, useState } from 'react'
+import { useApp, useBranch, useSessionShallow, useOpenPanels, useWords } from '../widgets/context.ts'
 import { messageText } from '../widgets/names.ts'
 
 const DEBOUNCE_MS = 150
@@ -31,35 +32,25 @@ function searchInSlices(search: Search, text: string): () => void {
   return () => clearTimeout(timer)
 }
 
-/** Inputs that invalidate earlier search results. `trace.cuts` counts the edits that truncated the trace. */
-function keyOf(session: Session, text: string): readonly unknown[] {
-  const { trace } = currentBranch(session)
-  // The result of `is:` filters, such as unanswered offers, depends on the cursor.
-  const cursorOrdinal = text.includes('is:') ? session.cursor.ordinal : -1
-  return [text, session.view, session.lang, trace, trace.cuts, cursorOrdinal]
-}
-
 /** Runs the search while the search field is open. */
 export function useSearching(): void {
   const { store } = useApp()
   const words = useWords()
   const text = useOpenPanels((s) => s.find.text)
   const revision = useBranch((branch) => branch.revision)
-  const view = useSession((session) => session.view)
-  const branchId = useSession((session) => session.current)
-  const ordinal = useSession((session) => (text.includes('is:') ? session.cursor.ordinal : -1))
-  const lastSearch = useRef<{ readonly key: readonly unknown[]; readonly search: Search } | null>(null)
+  // While these stay the same, the search goes on where it was. `cuts` counts the edits that truncated the trace.
+  const inputs = useSessionShallow((session) => {
+    const { trace } = currentBranch(session)
+    // The result of `is:` filters, such as unanswered offers, depends on the cursor.
+    const ordinal = text.includes('is:') ? session.cursor.ordinal : -1
+    return { text, words, view: session.view, trace, cuts: trace.cuts, ordinal }
+  })
+  const [searches] = useState(() => new WeakMap<typeof inputs, Search>())
   useEffect(() => {
     let stop: (() => void) | undefined
+    const create = () => new Search(store.getState(), text, (type) => messageText(words, type, inputs.view.dialect))
     const begin = (): void => {
-      const session = store.getState()
-      const key = keyOf(session, text)
-      const before = lastSearch.current
-      const canResume = before?.key.every((part, n) => part === key[n]) === true
-      const labelOf = (messageType: Parameters<typeof messageText>[1]): string =>
-        messageText(words, messageType, session.view.dialect)
-      const search = canResume && before ? before.search : new Search(session, text, labelOf)
-      lastSearch.current = { key, search }
+      const search = getOrAdd(searches, inputs, create)
       if (search.isEmpty) clearSearchResults()
       else stop = searchInSlices(search, text)
     }
@@ -68,6 +59,6 @@ export function useSearching(): void {
       clearTimeout(timer)
       stop?.()
     }
-  }, [text, ordinal, revision, view, branchId, store, words])
+  }, [text, inputs, searches, revision, store, words])
   useEffect(() => clearSearchResults, [])
 }

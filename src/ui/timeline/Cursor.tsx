@@ -1,13 +1,13 @@
 /** The timeline's playhead, and the ruler as a slider that moves it. Global shortcuts handle arrows, Home and End. */
+import { clamp } from '#base/clamp.ts'
 import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { type TimeAxis, windowBetween } from '#derive/timeline/axis.ts'
 import { momentText as timeText } from '#derive/timeline/times.ts'
-import { currentBranch } from '#store/session/session.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { type PointerEvent, type ReactNode, useEffect, useLayoutEffect, useRef } from 'react'
 import { textWidth } from '../widgets/textWidth.ts'
 import { momentText } from '../shell/momentText.ts'
-import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
+import { useApp, useGrowingBranch, useSession, useWords } from '../widgets/context.ts'
 import { useThrottledCursor } from '../widgets/moment.ts'
 import { hideRulerLabels } from './draw.ts'
 import { RULER_PX } from './height.ts'
@@ -44,7 +44,7 @@ export function CursorLine({ axis, left, width, at, seenMs = at }: CursorProps &
   })
   return (
     <div ref={element} className={styles.cursor} aria-hidden="true">
-      <svg className={styles.after} style={translateX(left + Math.min(Math.max(0, x), width))} data-picture>
+      <svg className={styles.after} style={translateX(left + clamp(x, 0, width))} data-picture>
         <rect width={Math.max(0, Math.round(axis.x(seenMs) - Math.max(0, x)))} height="100%" data-after-cursor />
         {/* The line is faint in the first track, where it crosses the label of the latest action. */}
         {isVisible ? <rect width="1.5" height="20" fillOpacity="0.2" /> : null}
@@ -74,14 +74,14 @@ export function MovingCursor(props: CursorProps): ReactNode {
 
 /** `onHold` reports the start and end of a drag, so that the parent can freeze the axis meanwhile. */
 export function Slider({ axis, left, onHold }: Plot & { readonly onHold: (isHeld: boolean) => void }): ReactNode {
-  const { store, panels, playback } = useApp()
+  const { panels, playback } = useApp()
   const words = useWords()
   const { ordinal, at } = useThrottledCursor('atOnce')
-  useBranch((branch) => branch.revision) // Renders again when the trace grows.
+  const branch = useGrowingBranch()
   const seek = (event: PointerEvent): void => {
     const x = event.clientX - event.currentTarget.getBoundingClientRect().left
-    if (x >= axis.width && axis.window[1] === currentBranch(store.getState()).scenario.untilMs) playback.toEnd()
-    else playback.seekTime(Math.round(axis.timeAt(Math.min(axis.width, Math.max(0, x)))))
+    if (x >= axis.width && axis.window[1] === branch.scenario.untilMs) playback.toEnd()
+    else playback.seekTime(Math.round(axis.timeAt(clamp(x, 0, axis.width))))
   }
   const hold = (scrubbing: boolean): void => {
     panels.setState({ scrubbing })
@@ -98,7 +98,7 @@ export function Slider({ axis, left, onHold }: Plot & { readonly onHold: (isHeld
       aria-valuemin={0}
       aria-valuemax={Math.max(axis.endMs, Math.floor(at))}
       aria-valuenow={Math.floor(at)}
-      aria-valuetext={momentText(words, currentBranch(store.getState()), ordinal)}
+      aria-valuetext={momentText(words, branch, ordinal)}
       onPointerDown={(event) => {
         if (event.button !== 0) return
         event.currentTarget.setPointerCapture(event.pointerId)

@@ -4,7 +4,7 @@ import type { TimelineTarget } from '#derive/timeline/types.ts'
 import { max, min } from 'd3'
 import { memo, type ReactNode, useId, useLayoutEffect, useRef } from 'react'
 import { useOwnerColor } from '../widgets/useOwnerColor.ts'
-import { drawRows, drawRuler } from './draw.ts'
+import { type Drawing, drawRows, drawRuler } from './draw.ts'
 import { RULER_PX } from './height.ts'
 import styles from './picture.module.css'
 
@@ -32,18 +32,13 @@ export function holdsTarget({ row }: PlacedRow, target: TimelineTarget): boolean
 const FRAME_PX = { nameMargin: 6, before: 2, after: 6 }
 
 /** Returns the rectangle around a track or task that a lesson points at; null if it is not in view. */
-function targetArea(
-  scenes: readonly RowScene[],
-  target: TimelineTarget,
-  namesWidth: number,
-  width: number,
-): Area | null {
+function targetArea(target: TimelineTarget, { scenes, namesWidth, axis }: Drawing): Area | null {
   const rows = scenes.filter((scene) => holdsTarget(scene, target))
   if (!rows[0]) return null
   const boxes = rows.flatMap((row) => row.boxes).filter(({ bar }) => 'task' in target && bar.task?.id === target.task)
   // Without a task's bars, the frame spans the whole row, including its name at the left of the plot (negative x).
   const x = (min(boxes, (box) => box.x) ?? FRAME_PX.nameMargin - namesWidth) - FRAME_PX.before
-  const right = (max(boxes, (box) => box.x + box.width) ?? width) + FRAME_PX.after
+  const right = (max(boxes, (box) => box.x + box.width) ?? axis.width) + FRAME_PX.after
   return { x, y: rows[0].top, width: right - x, height: bottomOfRows(rows) - rows[0].top }
 }
 
@@ -68,9 +63,9 @@ export const Picture = memo(function Picture(props: PictureProps): ReactNode {
   const color = useOwnerColor()
   useLayoutEffect(() => void (ruler.current && drawRuler(ruler.current, context, height)), [context, height])
   useLayoutEffect(() => {
-    const targetAreas = targets.flatMap((target) => targetArea(scenes, target, namesWidth, context.axis.width) ?? [])
-    if (rows.current)
-      drawRows(rows.current, { ...context, scenes, namesWidth, patternIdPrefix, color, selectedTask, targetAreas })
+    const drawing = { ...context, scenes, namesWidth, patternIdPrefix, color, selectedTask }
+    const targetAreas = targets.flatMap((target) => targetArea(target, drawing) ?? [])
+    if (rows.current) drawRows(rows.current, drawing, targetAreas)
   }, [scenes, context, namesWidth, patternIdPrefix, color, selectedTask, targets])
   return (
     <svg className={styles.picture} width={width} height={RULER_PX + height} aria-hidden="true" data-picture>

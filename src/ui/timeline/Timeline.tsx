@@ -47,28 +47,20 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
   const isLiveRun = useSession(isLive)
   // The axis' time range is frozen while the user drags the slider, so that it does not shift under the pointer.
   const [frozenExtent, setFrozenExtent] = useState<Extent | null>(null)
-  const currentExtent = useMemo(
-    () =>
-      extentOf(
-        sides.map(({ run }) => run),
-        isLiveRun,
-      ),
-    [sides, isLiveRun],
-  )
+  const currentExtent = useMemo(() => {
+    const runs = sides.map(({ run }) => run)
+    return extentOf(runs, isLiveRun)
+  }, [sides, isLiveRun])
   const extent = frozenExtent ?? currentExtent
   const [left, right] = MARGINS[screenSize]
+  const plotWidth = Math.max(1, width - left - right)
   // The axis omits the run's idle beginning, unless the cursor is in it.
   const startMs = useSession(({ cursor }) => (cursor.at < extent.startMs ? 0 : extent.startMs))
   const { words, at: seenMs } = sides[0].run
   const context = useMemo((): SceneContext => {
-    const axis = timeAxis(
-      extent.endMs,
-      extent.folds,
-      Math.max(1, width - left - right),
-      zoom ?? [startMs, extent.endMs],
-    )
+    const axis = timeAxis(extent.endMs, extent.folds, plotWidth, zoom ?? [startMs, extent.endMs])
     return { axis, seenMs, words, measure: textWidth }
-  }, [extent, width, left, right, zoom, startMs, seenMs, words])
+  }, [extent, plotWidth, zoom, startMs, seenMs, words])
   const { axis } = context
   useWheelZoom(element, axis, left)
   return (

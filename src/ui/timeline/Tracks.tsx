@@ -15,16 +15,7 @@ import {
 } from '#derive/timeline/scene.ts'
 import type { TrackRow, TimelineTarget } from '#derive/timeline/types.ts'
 import { timelineView } from '#store/session/timelineView.ts'
-import {
-  type PointerEvent,
-  type ReactNode,
-  type RefObject,
-  useEffect,
-  useEffectEvent,
-  useMemo,
-  useRef,
-  useState,
-} from 'react'
+import { type PointerEvent, type ReactNode, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { useStore } from 'zustand'
 import { useApp } from '../widgets/context.ts'
@@ -72,12 +63,9 @@ function Toggles({ rows, context, namesWidth }: Pick<TracksProps, 'rows' | 'cont
   )
 }
 
-/** Scrolls the targets' rows into view whenever those rows change; the first ones if not all fit. */
-function useScrollToTargets(
-  area: RefObject<HTMLElement | null>,
-  rows: readonly PlacedRow[],
-  targets: readonly TimelineTarget[],
-): void {
+/** Returns the ref of an element that scrolls to the targets' rows when they change; to the first if not all fit. */
+function useScrollToTargets(rows: readonly PlacedRow[], targets: readonly TimelineTarget[]) {
+  const area = useRef<HTMLDivElement>(null)
   const targetRows = rows.filter((row) => targets.some((target) => holdsTarget(row, target)))
   const reveal = useEffectEvent(() => {
     const view = area.current
@@ -88,6 +76,7 @@ function useScrollToTargets(
   })
   const key = `${targetRows[0]?.row.key} ${targetRows.length}`
   useEffect(() => reveal(), [key])
+  return area
 }
 
 /** A row with less than 70% of its height above `bottom` gets no labels, because the edge would cut them. */
@@ -105,14 +94,14 @@ export function Tracks({ rows, sides, context, namesWidth, width, height }: Trac
   const { highlight } = useApp()
   const { task: selectedTask, owner, agent } = useHighlight()
   const targets = useStore(timelineView, (view) => view.targets)
-  const area = useRef<HTMLDivElement>(null)
   const [scrolled, setScrolled] = useState(0)
   const scrollTop = Math.max(0, Math.min(scrolled, bottomOfRows(rows) - height))
   const scenes = useMemo(
     () => rowsBetween(rows, scrollTop, scrollTop + height).map((row) => clippedScene(scrollTop + height, row, context)),
     [rows, scrollTop, height, context],
   )
-  useScrollToTargets(area, rows, targets.length > 0 ? targets : selectionTargets(selectedTask, owner?.app ?? agent))
+  const selected = selectionTargets(selectedTask, owner?.app ?? agent)
+  const area = useScrollToTargets(rows, targets.length > 0 ? targets : selected)
   // Tells the legend which patterns and symbols are in view. As a string, an equal list causes no update.
   const variants = legendVariants(scenes).join(' ')
   useEffect(() => timelineView.setState({ variants }), [variants])

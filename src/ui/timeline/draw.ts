@@ -50,8 +50,6 @@ export interface Drawing extends SceneContext {
   readonly patternIdPrefix: string
   readonly color: OwnerColor
   readonly selectedTask: string | null
-  /** The areas that a lesson points at. */
-  readonly targetAreas: readonly Area[]
 }
 
 interface Text extends Pick<Label, 'x' | 'y' | 'text'> {
@@ -226,9 +224,9 @@ function trackNode(scene: RowScene, drawing: Drawing): SvgNode {
   ])
 }
 
-export function drawRows(group: Element, drawing: Drawing): void {
-  const { scenes, targetAreas } = drawing
-  const tracks = scenes.map((scene) => trackNode(scene, drawing))
+/** `targetAreas`: what a lesson points at. */
+export function drawRows(group: Element, drawing: Drawing, targetAreas: readonly Area[]): void {
+  const tracks = drawing.scenes.map((scene) => trackNode(scene, drawing))
   const frames = targetAreas.map((area) =>
     svgNode('rect', { ...area, rx: 2, 'data-subject': '', 'data-variant': 'subject', 'data-timeline-subject': '' }),
   )

@@ -6,7 +6,6 @@ import { workloadOwner } from '#derive/history/steps.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
 import { matchesTargets, buildTimelineRows, sideRows, type Unfolding } from '#derive/timeline/rows.ts'
 import { INSTANCE_PX, type PlacedRow, placeRows } from '#derive/timeline/scene.ts'
-import type { TrackRow, SeenRun } from '#derive/timeline/types.ts'
 import { comparisonStore } from '#store/compare/comparing.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { sum } from 'd3'
@@ -16,12 +15,6 @@ import { useOpenPanels, useSession } from '../widgets/context.ts'
 import type { ScreenSize } from '../widgets/media.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
 import type { TimelineBranch } from './useSeenRun.ts'
-
-function rowsOfSides(sides: readonly TimelineBranch[], unfolding: (run: SeenRun) => Unfolding): readonly TrackRow[] {
-  return sides.flatMap(({ id, name, run }) =>
-    sides.length > 1 ? sideRows(run, unfolding(run), id, name) : buildTimelineRows(run, unfolding(run)),
-  )
-}
 
 /** `sides`: the run on screen and, in a comparison, the other run. `height`: px available for the rows. */
 export function useRows(
@@ -42,13 +35,13 @@ export function useRows(
     // An embedded page has no room to unfold the selected workload.
     const selectedKey = owner && !embed ? ownerKey(owner) : null
     const layOut = (room: Pick<Unfolding, 'instanceRowBudget' | 'isOverflowing'>): readonly PlacedRow[] => {
-      const unfolding = (run: SeenRun): Unfolding => ({
-        chosen,
-        ...room,
-        isSelected: (workload) =>
-          ownerKey(workloadOwner(workload)) === selectedKey || matchesTargets(targets, run)(workload),
+      const rows = (isReversed ? sides.toReversed() : sides).flatMap(({ id, name, run }) => {
+        const isSelected: Unfolding['isSelected'] = (workload) =>
+          ownerKey(workloadOwner(workload)) === selectedKey || matchesTargets(targets, run)(workload)
+        const unfolding = { chosen, ...room, isSelected }
+        return sides.length > 1 ? sideRows(run, unfolding, id, name) : buildTimelineRows(run, unfolding)
       })
-      return placeRows(rowsOfSides(isReversed ? sides.toReversed() : sides, unfolding))
+      return placeRows(rows)
     }
     if (height === 0) return []
     // Lay out once without automatic unfolding, to see how many instance rows fit beside all other rows.
