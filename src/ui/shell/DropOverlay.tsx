@@ -15,8 +15,8 @@ export function DropOverlay(): ReactNode {
   useLayoutEffect(() => {
     const importData = async ({ sources, text }: DroppedData, alone = false): Promise<void> => {
       const { openSources, openText } = await import('../panels/edit/import/openFiles.ts')
-      if (sources) await openSources(app, words, await sources, { alone })
-      else if (text !== '') await openText(app, words, text, { alone })
+      if (sources) await openSources(app, words, await sources, alone)
+      else if (text !== '') await openText(app, words, text, alone)
     }
     const onDragOver = (event: DragEvent): void => {
       if (isField(event.target)) return
@@ -30,7 +30,7 @@ export function DropOverlay(): ReactNode {
       void importData(readDroppedData(data))
     }
     const droppedOnLandingPage = takePendingDrop()
-    if (droppedOnLandingPage) void app.page.ready.then(() => importData(droppedOnLandingPage, true))
+    if (droppedOnLandingPage) void app.page.ready.then(() => importData(droppedOnLandingPage, /* alone */ true))
     const stop = new AbortController()
     const { signal } = stop
     document.addEventListener('dragover', onDragOver, { signal })

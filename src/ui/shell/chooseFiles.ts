@@ -7,9 +7,7 @@ export function chooseFiles(app: App, words: Words): void {
   const field = Object.assign(document.createElement('input'), { type: 'file', multiple: true })
   field.addEventListener('change', () => {
     const sources = [...(field.files ?? [])].map((file) => sourceOf(file))
-    void import('../panels/edit/import/openFiles.ts').then((it) =>
-      it.openSources(app, words, sources, { alone: false }),
-    )
+    void import('../panels/edit/import/openFiles.ts').then((it) => it.openSources(app, words, sources))
   })
   field.click()
 }

@@ -27,15 +27,9 @@ function Code({ text, write }: Pick<Editing, 'text' | 'write'>): ReactNode {
 
   useEffect(() => {
     if (!container.current) return
-    const codeView = createCodeEditor(container.current, currentText(), label, {
-      onText: (next) => onText(next),
-      issueText: (issue) => issueText(issue),
-    })
+    const codeView = createCodeEditor(container.current, currentText(), label, { onText, issueText })
     code.current = codeView
-    return () => {
-      codeView.close()
-      code.current = null
-    }
+    return codeView.close
   }, [label])
   useEffect(() => code.current?.setText(text), [text])
   return <div className={styles.code} ref={container} />

@@ -6,7 +6,7 @@ import { must } from '#base/assert.ts'
 import { memberAt } from '#base/json.ts'
 import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { createContext, type ReactNode, useContext, useEffect, useRef, useState } from 'react'
+import { createContext, type ReactNode, useContext, useEffect, useEffectEvent, useState } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
 import { TextField } from '../../../widgets/Field.tsx'
@@ -43,12 +43,9 @@ export function Field({ label, value, wide = false, type = 'text', onChange }: F
     setError(why)
     if (why === null) setTyped(null)
   }
-  const latest = useRef(apply)
-  useEffect(() => {
-    latest.current = apply
-  })
   // The value is also applied if the form closes while the field has the focus.
-  useEffect(() => () => latest.current(), [])
+  const applyOnClose = useEffectEvent(apply)
+  useEffect(() => () => applyOnClose(), [])
   return (
     <TextField
       {...{ label, error, isInvalid }}

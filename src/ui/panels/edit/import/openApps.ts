@@ -34,12 +34,7 @@ function reportUnknownFile(app: App, { say, lang }: Words, { name, found }: Read
 }
 
 /** `alone`: the apps get a cluster of their own. `notes` collects remarks for the caller's notice. */
-export function openApps(
-  app: App,
-  words: Words,
-  files: readonly ReadFile[],
-  { alone, notes }: { readonly alone: boolean; readonly notes: Notes },
-): void {
+export function openApps(app: App, words: Words, files: readonly ReadFile[], notes: Notes, alone: boolean): void {
   for (const { name, found } of files) if (found.kind === 'apps' && found.apps.length === 0) notes.add('noApps', name)
   if (files.some(mayHaveApps)) return alone ? openInDcos(app, files) : submitToOpenCluster(app, words, files)
   if (files.length > MAX_SEPARATE_NOTICES) for (const { name } of files) notes.add('foreign', name)
@@ -51,13 +46,8 @@ const dcosButton = (run: () => void) => ({ label: 'notice.import.dcos', run }) a
 function submitToOpenCluster(app: App, words: Words, files: readonly ReadFile[]): void {
   const marathon = currentBranch(app.store.getState()).scenario.frameworks.find(({ kind }) => kind === 'marathon')
   const openInNewCluster = (): void => openInDcos(app, files)
-  if (!marathon)
-    return app.intents.notify({
-      key: 'notice.import.noMarathon',
-      params: {},
-      tone: 'error',
-      act: dcosButton(openInNewCluster),
-    })
+  const act = dcosButton(openInNewCluster)
+  if (!marathon) return app.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', act })
   const submissions = prepareSubmissions(app.store.getState(), marathon.id, files)
   const { at } = app.store.getState().cursor
   markImported(app.opener.writer)

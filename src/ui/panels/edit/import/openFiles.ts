@@ -29,23 +29,14 @@ import { openLogs } from '../../explain/logs/openLogs.ts'
 import { openApps, showNotice } from './openApps.ts'
 import { notifyOfWarnings } from './warnings.ts'
 
-/** `alone`: the user has not opened anything yet, so imported apps get a cluster of their own. */
-export interface OpenFilesOptions {
-  readonly alone: boolean
-}
-
 /** Limit for all files that are read, together. */
 const MAX_MB = 64
 /** Maximum number of file names in one sentence (note) of a notice. */
 const MAX_NAMES = 20
 const MAX_LINK_LENGTH = 200_000
 
-export async function openSources(
-  app: App,
-  words: Words,
-  sources: readonly Source[],
-  options: OpenFilesOptions,
-): Promise<void> {
+/** `alone`: the user has not opened anything yet, so imported apps get a cluster of their own. */
+export async function openSources(app: App, words: Words, sources: readonly Source[], alone = false): Promise<void> {
   // `isInside`: the file was found in a folder or an archive, not chosen by itself.
   const isLog = await Promise.all(sources.map(async (one) => !one.isInside && (await isLogFile(one))))
   const documents = sources.filter((_, k) => !isLog[k])
@@ -54,23 +45,18 @@ export async function openSources(
   const hasLog = isLog.includes(true) || read.unneeded.some(isLogName) || read.files.some(containsLog)
   // The log viewer gets all sources, and finds the logs in them itself.
   const logs = hasLog ? sources.map(({ name, isInside, blob }) => ({ name, isInside, blob })) : []
-  openWithLogs(app, words, read, { ...options, logs })
+  openWithLogs(app, words, read, logs, alone)
 }
 
 const isLogOnly = ({ found }: ReadFile): boolean => found.kind === 'foreign' && found.what === 'log'
 const containsLog = (file: ReadFile): boolean => isLogOnly(file) || Boolean(file.post?.log)
 
 /** Shows the logs at once or offers them in a notice. A `post` is prose that quotes an app and perhaps a log. */
-function openWithLogs(
-  app: App,
-  words: Words,
-  read: ReadFiles,
-  { logs, ...options }: OpenFilesOptions & { readonly logs: readonly LogFileRef[] },
-): void {
-  if (logs.length === 0) return openFiles(app, words, read, options)
+function openWithLogs(app: App, words: Words, read: ReadFiles, logs: readonly LogFileRef[], alone: boolean): void {
+  if (logs.length === 0) return openFiles(app, words, read, alone)
   const showLogs = (): void => openLogs(app, logs)
   if (read.files.every((file) => file.found.kind === 'unknown' || isLogOnly(file))) return showLogs()
-  openFiles(app, words, { ...read, files: read.files.filter((file) => !isLogOnly(file)) }, options)
+  openFiles(app, words, { ...read, files: read.files.filter((file) => !isLogOnly(file)) }, alone)
   const { t } = words.with(LOGS_TEXTS)
   if (!read.files.some(({ post }) => post?.log))
     return showNotice(app, t('offer'), 'info', { label: 'notice.import.logs', run: showLogs })
@@ -85,16 +71,16 @@ function openWithLogs(
     })
 }
 
-export async function openText(app: App, words: Words, text: string, options: OpenFilesOptions): Promise<void> {
+export async function openText(app: App, words: Words, text: string, alone = false): Promise<void> {
   const fragment = fragmentOfBareLink(text)
   if (fragment !== null) return void openLink(app.opener, fragment, { restore: false })
   const name = words.t('import.pasted')
   const read = await readPasted(name, text)
   const logs = read.files.some(containsLog) ? [{ name, isInside: false, blob: new Blob([text]) }] : []
-  openWithLogs(app, words, read, { ...options, logs })
+  openWithLogs(app, words, read, logs, alone)
 }
 
-function openFiles(app: App, words: Words, read: ReadFiles, options: OpenFilesOptions): void {
+function openFiles(app: App, words: Words, read: ReadFiles, alone: boolean): void {
   const { files } = read
   // The notices of the previous import would be taken for those of this one.
   for (const { n, key } of app.store.getState().notices) if (key.startsWith('notice.import.')) app.intents.dismiss(n)
@@ -108,7 +94,7 @@ function openFiles(app: App, words: Words, read: ReadFiles, options: OpenFilesOp
   else if (lesson) void playLessonFile(app, lesson.text, lesson.name)
   else if (scenario) openDocument(app, scenario.name, scenario.text)
   else if (files.some(({ found }) => found.kind === 'cluster')) openCluster(app, files, notes)
-  else if (files.length > 0) openApps(app, words, files, { ...options, notes })
+  else if (files.length > 0) openApps(app, words, files, notes, alone)
   for (const file of standalone ? files : []) if (file !== standalone) notes.add('besideScenario', file.name)
   reportImport(app, words, read, notes)
 }

@@ -60,7 +60,7 @@ function PasteLog(): ReactNode {
     if (documentsInPost(given).length === 0)
       return openLogs(app, [{ name: words.t('import.pasted'), isInside: false, blob: new Blob([given]) }])
     closeDialog(app.panels)
-    void import('../../edit/import/openFiles.ts').then(({ openText }) => openText(app, words, given, { alone: false }))
+    void import('../../edit/import/openFiles.ts').then(({ openText }) => openText(app, words, given))
   }
   return (
     <div className="stack">

@@ -10,20 +10,6 @@ import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { runNote, runTitle } from './runText.ts'
 import styles from './runs.module.css'
 
-/** Stored runs, null until they are loaded, and a function that deletes one. */
-function useRuns(): readonly [readonly WorkspaceSummary[] | null, (id: string) => void] {
-  const { opener } = useApp()
-  const [runs, setRuns] = useState<readonly WorkspaceSummary[] | null>(null)
-  useEffect(() => {
-    void opener.persistence.workspaceStore().then(async (workspaceStore) => setRuns(await workspaceStore.list()))
-  }, [opener])
-  const forget = (id: string): void => {
-    setRuns((before) => before?.filter((run) => run.id !== id) ?? null)
-    void opener.persistence.workspaceStore().then((workspaceStore) => workspaceStore.forget(id))
-  }
-  return [runs, forget]
-}
-
 function Row({ run, forget }: { readonly run: WorkspaceSummary; readonly forget: (id: string) => void }): ReactNode {
   const { opener, panels } = useApp()
   const words = useWords(RUNS_TEXTS)
@@ -48,7 +34,15 @@ function Row({ run, forget }: { readonly run: WorkspaceSummary; readonly forget:
 
 export function Runs(): ReactNode {
   const { t } = useWords(RUNS_TEXTS)
-  const [runs, forget] = useRuns()
+  const { opener } = useApp()
+  const [runs, setRuns] = useState<readonly WorkspaceSummary[] | null>(null) // Null until they are loaded.
+  useEffect(() => {
+    void opener.persistence.workspaceStore().then(async (workspaceStore) => setRuns(await workspaceStore.list()))
+  }, [opener])
+  const forget = (id: string): void => {
+    setRuns((before) => before?.filter((run) => run.id !== id) ?? null)
+    void opener.persistence.workspaceStore().then((workspaceStore) => workspaceStore.forget(id))
+  }
   return (
     <DialogFrame title={t('command.runs')}>
       <p className="secondary">{t(runs?.length === 0 ? 'runs.none' : 'runs.note')}</p>

@@ -149,17 +149,14 @@ function outcomeKey(result: SearchOutcome) {
 
 function Outcome({ search, condition }: Readonly<{ search: UntilSearch; condition: Condition | null }>): ReactNode {
   const { t, number, seconds } = useWords(DIALOGS_TEXTS)
-  const { running, progress, lastResult } = search
-  const params = (reached: SearchProgress | null) => ({
-    n: number(reached?.records ?? 0),
-    s: seconds(reached?.at ?? 0),
-  })
+  const { progress, lastResult } = search
+  const params = ({ records, at }: SearchProgress) => ({ n: number(records), s: seconds(at) })
   const outcome = lastResult && outcomeKey(lastResult)
   const canGoOn = condition !== null && (outcome === 'bound' || outcome === 'ended')
   return (
     <div className="stack" aria-live="polite">
-      {running ? <p>{t('until.looking', params(progress))}</p> : null}
-      {outcome && outcome !== 'found' ? <p>{t(`until.${outcome}`, params(lastResult))}</p> : null}
+      {progress ? <p>{t('until.looking', params(progress))}</p> : null}
+      {lastResult && outcome && outcome !== 'found' ? <p>{t(`until.${outcome}`, params(lastResult))}</p> : null}
       {canGoOn ? <Button onClick={() => search.goOn(condition)}>{t('until.further')}</Button> : null}
     </div>
   )

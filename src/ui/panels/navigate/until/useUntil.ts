@@ -12,9 +12,8 @@ export function useUntil() {
   const app = useApp()
   const { t, seconds } = useWords(DIALOGS_TEXTS)
   const activeSearch = useRef<AbortController | null>(null)
-  // Progress of the running search: the number of records and the virtual time that it has reached.
+  // The number of records and the virtual time that the search has reached; null while none runs.
   const [progress, setProgress] = useState<SearchProgress | null>(null)
-  const [running, setRunning] = useState(false)
   // The result of the last search, if it found nothing.
   const [lastResult, setLastResult] = useState<(SearchOutcome & SearchProgress) | null>(null)
   useEffect(() => () => activeSearch.current?.abort(), [])
@@ -25,11 +24,10 @@ export function useUntil() {
     activeSearch.current = controller
     app.intents.setPlaying(false)
     setLastResult(null)
-    setProgress(null)
-    setRunning(true)
+    setProgress({ records: 0, at: 0 })
     const result = await searchAhead(app, { condition, from, signal: controller.signal, onProgress: setProgress })
-    if (activeSearch.current !== controller || controller.signal.aborted) return
-    setRunning(false)
+    if (controller.signal.aborted) return
+    setProgress(null)
     if (result.how !== 'found') return setLastResult(result)
     app.playback.jumpToRecord(result.ordinal)
     app.intents.select({ kind: 'record', ordinal: result.ordinal })
@@ -39,12 +37,12 @@ export function useUntil() {
   }
   const stop = (): void => {
     activeSearch.current?.abort()
-    setRunning(false)
+    setProgress(null)
     setLastResult(null)
   }
   return {
     progress,
-    running,
+    running: progress !== null,
     lastResult,
     start: (condition: Condition) => void search(condition, app.store.getState().cursor.ordinal + 1),
     /** Continues after the end of the last search; extends the run if it has reached its scenario's end. */

@@ -1,4 +1,4 @@
-/** Exports of the current moment: pictures, storyboard, files and commands. */
+/** Exports of the current moment: pictures, files and commands. */
 import type { Words } from '#content/locales/words.ts'
 import { PRIVACY_TEXTS } from '#content/locales/features/privacy.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
@@ -21,24 +21,6 @@ import { sharedApps } from './curl.ts'
 import { runFileName, savePicture } from './savePicture.ts'
 import { saveText } from './files.ts'
 import { pictureOfDiagram, withTimeline } from '../../../pictures/picture.ts'
-
-export function Pictures(): ReactNode {
-  const { t } = useWords(SHARE_TEXTS)
-  const app = useApp()
-  const save = (format: 'svg' | 'png'): void => {
-    const picture = pictureOfDiagram()
-    if (picture) void savePicture(runFileName(app, format), withTimeline(picture))
-  }
-  return (
-    <>
-      <h3>{t('share.picture')}</h3>
-      <p className="flex-wrap">
-        <Button onClick={() => save('svg')}>{t('share.svg')}</Button>
-        <Button onClick={() => save('png')}>{t('share.png')}</Button>
-      </p>
-    </>
-  )
-}
 
 /** The messages up to the cursor, with the figure, depth and labels of the view. */
 function diagramText(format: 'mermaid' | 'plantuml', session: Session, words: Words): string {
@@ -64,18 +46,23 @@ async function runAsLines({ store, makeWorker }: App, includesSecrets: boolean):
   return redactedTrace && traceAsJsonLines(redactedTrace, 0, count - 1)
 }
 
-export function Files({ includesSecrets }: ExportProps): ReactNode {
+export function Downloads({ includesSecrets }: ExportProps): ReactNode {
   const app = useApp()
   const { store } = app
   const privacy = useWords(PRIVACY_TEXTS).t
   const { t } = useWords(SHARE_TEXTS)
   const words = useWords()
-  const [length, setLength] = useState(0)
+  const [mermaidLength, setMermaidLength] = useState(0)
+  const tooLongNote = t('long', { length: mermaidLength, most: MERMAID_MAX_TEXT_SIZE })
   const branch = () => currentBranch(store.getState())
   const diagram = (format: 'mermaid' | 'plantuml'): string => diagramText(format, store.getState(), words)
+  const savePictureAs = (format: 'svg' | 'png'): void => {
+    const picture = pictureOfDiagram()
+    if (picture) void savePicture(runFileName(app, format), withTimeline(picture))
+  }
   const saveMermaid = (): void => {
     const text = diagram('mermaid')
-    setLength(text.length)
+    setMermaidLength(text.length)
     saveText(runFileName(app, 'mmd'), 'text/plain', text)
   }
   const saveLines = async (): Promise<void> => {
@@ -88,6 +75,11 @@ export function Files({ includesSecrets }: ExportProps): ReactNode {
   const savePlantUml = (): void => saveText(runFileName(app, 'puml'), 'text/plain', diagram('plantuml'))
   return (
     <>
+      <h3>{t('share.picture')}</h3>
+      <p className="flex-wrap">
+        <Button onClick={() => savePictureAs('svg')}>{t('share.svg')}</Button>
+        <Button onClick={() => savePictureAs('png')}>{t('share.png')}</Button>
+      </p>
       <h3>{t('share.files')}</h3>
       <p className="flex-wrap">
         <Button onClick={saveScenario}>{t('share.file')}</Button>
@@ -96,9 +88,7 @@ export function Files({ includesSecrets }: ExportProps): ReactNode {
         <Button onClick={savePlantUml}>{t('share.plantuml')}</Button>
       </p>
       {redactForSharing(branch().document).replaced.length > 0 ? <p>{privacy('fileWarning')}</p> : null}
-      <output className="muted">
-        {length > MERMAID_MAX_TEXT_SIZE ? t('long', { length, most: MERMAID_MAX_TEXT_SIZE }) : t('share.filesNote')}
-      </output>
+      <output className="muted">{mermaidLength > MERMAID_MAX_TEXT_SIZE ? tooLongNote : t('share.filesNote')}</output>
     </>
   )
 }

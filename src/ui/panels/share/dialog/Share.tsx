@@ -8,7 +8,7 @@ import { CommandButton } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { useResolved } from '../../../widgets/useResolved.ts'
-import { Curl, Files, Pictures } from './Exports.tsx'
+import { Curl, Downloads } from './Exports.tsx'
 import { Link } from './Link.tsx'
 import { Privacy, useSharing } from './Privacy.tsx'
 
@@ -36,8 +36,7 @@ export function Share(): ReactNode {
           {t('share.explain')}
         </CommandButton>
       )}
-      <Pictures />
-      <Files includesSecrets={includesSecrets} />
+      <Downloads includesSecrets={includesSecrets} />
       <Curl includesSecrets={includesSecrets} />
     </DialogFrame>
   )

@@ -6,18 +6,10 @@ import { useApp, useWords } from '../../../widgets/context.ts'
 import { Icon, type IconName } from '../../../widgets/Icon.tsx'
 import { MenuButton, type MenuAction, type MenuGroup } from '../../../widgets/Menu.tsx'
 
-const GROUPS: readonly (readonly (readonly [id: string, icon: IconName])[])[] = [
-  [
-    ['share', 'share'],
-    ['copyLink', 'file'],
-  ],
-  [
-    ['storyboard', 'plus'],
-    ['editLesson', 'plus'],
-    ['present', 'play'],
-    ['presentMoments', 'play'],
-    ['handout', 'file'],
-  ],
+/** The menu's groups, each with the icons of its commands by their ids. */
+const GROUPS: readonly Readonly<Record<string, IconName>>[] = [
+  { share: 'share', copyLink: 'file' },
+  { storyboard: 'plus', editLesson: 'plus', present: 'play', presentMoments: 'play', handout: 'file' },
 ]
 
 /** `compact`: shows only the icon. */
@@ -29,7 +21,7 @@ export function ShareMenu({ compact = false }: { readonly compact?: boolean }): 
     if (command.when && !command.when(app)) return []
     return [{ label: t(command.name), icon, run: () => runCommand(app, id) }]
   }
-  const groups = (): readonly MenuGroup[] => GROUPS.map((ids) => ({ items: ids.flatMap(entry) }))
+  const groups = (): readonly MenuGroup[] => GROUPS.map((icons) => ({ items: Object.entries(icons).flatMap(entry) }))
   return (
     <MenuButton
       groups={groups}

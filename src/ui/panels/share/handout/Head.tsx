@@ -34,20 +34,15 @@ function Link({ lesson, pageUrl, includesSecrets }: HeadProps): ReactNode {
   if (!suffix) return null
   const link = `${pageUrl}${suffix}`
   // Only built-in lessons have an id. Any other link contains the whole lesson, and needs a larger code.
-  const qrPx = id === undefined ? 150 : 96
+  const isBuiltIn = id !== undefined
+  const qrPx = isBuiltIn ? 96 : 150
   const typed = shortLinkForTyping(link)
   return (
     <figure className={styles.qr}>
       {link.length <= MAX_QR_LENGTH ? <Qr text={link} sizePx={qrPx} /> : null}
       <figcaption>
-        {id === undefined ? (
-          <a href={link}>{t('open')}</a>
-        ) : (
-          <>
-            {`${t('open')}${colon}`}
-            <a href={link}>{link}</a>
-          </>
-        )}
+        {isBuiltIn ? `${t('open')}${colon}` : null}
+        <a href={link}>{isBuiltIn ? link : t('open')}</a>
         {typed === null ? null : <p>{`${t('openRun')}${colon}${typed}`}</p>}
         {link.length > MAX_QR_LENGTH ? <p>{t('noQr')}</p> : null}
         {isLocalAddress(pageUrl) ? <p>{t('local')}</p> : null}
