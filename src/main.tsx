@@ -16,7 +16,7 @@ import { createRoot } from 'react-dom/client'
 import { takeSimulator } from './simulator.ts'
 import './ui/shell/base.css'
 import { Root } from './ui/shell/Root.tsx'
-import { preventSelectionAfterButtonClick } from './ui/widgets/doubleClick.ts'
+import { ignoreDoubleClicksBehindButtons } from './ui/widgets/doubleClick.ts'
 
 /** Returns the browser's storage. If it is forbidden, writing fails as on a full disk, and the page shows a notice. */
 function storage(): LocalStorage {
@@ -84,7 +84,7 @@ async function showPage(app: App, browser: BrowserEnvironment, handover: LabHand
   const started = startApp(app, browser, continueFromStory)
   const dictionary = await loadDictionary(lang)
   const root = document.getElementById('root')
-  preventSelectionAfterButtonClick()
+  ignoreDoubleClicksBehindButtons()
   if (root) createRoot(root).render(<Root app={app} first={{ lang, dictionary }} />)
   await started
   if (document.querySelector('meta[name="mesoscope-live"]') && !embed)

@@ -1,13 +1,17 @@
 /**
- * A button may disappear at the first click of a double click. The browser would then take the second click for a
- * double click on the text behind the button, and select that text.
+ * A button may disappear at the first click of a double click, for example with its dialog. The second click would
+ * then select the text behind the button, or move the playback position to a row of the diagram.
  */
-export function preventSelectionAfterButtonClick(): void {
+export function ignoreDoubleClicksBehindButtons(): void {
   let wasFirstClickOnButton = false
-  document.addEventListener('mousedown', (event) => {
+  const onMouseEvent = (event: MouseEvent): void => {
     const isOnButton = event.target instanceof Element && event.target.closest('button, [role^=menuitem]') !== null
     const clickCount = event.detail
-    if (clickCount === 1) wasFirstClickOnButton = isOnButton
-    else if (clickCount > 1 && wasFirstClickOnButton && !isOnButton) event.preventDefault()
-  })
+    if (clickCount === 1 && event.type === 'mousedown') wasFirstClickOnButton = isOnButton
+    if (clickCount < 2 || !wasFirstClickOnButton || isOnButton) return
+    event.preventDefault()
+    event.stopPropagation()
+  }
+  for (const type of ['mousedown', 'click', 'dblclick'] as const)
+    document.addEventListener(type, onMouseEvent, { capture: true })
 }
