@@ -1,6 +1,7 @@
 /**
  * Collects the facts (names and amounts) for the sentence that says why offers are declined, such as "2 CPUs needed,
- * agent-1 has 1.5". A misfit is one need that an agent does not meet; lists in it and in facts are joined by ', '.
+ * agent-1 has 1.5". A misfit is one need that an agent does not meet. Misfits and facts hold printable text: depending
+ * on the reason, `needed` is an amount ('2') or a list of ports ('80, 443'), roles or constraints, joined by ', '.
  * `fits` are the agents that the sentence is about, usually the active ones, while `search.agentFits` has all agents.
  */
 import { constraintText, ordinaryMilli, insufficientScalars } from '#model/demand.ts'
@@ -8,14 +9,14 @@ import { hostnamesAt } from '#model/marathon/hostnames.ts'
 import { distinctFieldValues } from '#model/marathon/hosts.ts'
 import type { Misfit } from '#model/explanation.ts'
 import type { WhyFacts } from '#model/whyFacts.ts'
-import { portRanges, toMilli } from '#model/resources.ts'
+import { type Resources, portRanges, toMilli } from '#model/resources.ts'
 import { type ScalarName, insufficientResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS, type NoMatchReason } from '#model/trace/series.ts'
 import { acceptingAnyRole, fitsWhenEmpty, isActive, shortfallScore, type FitSearch, type AgentFit } from './search.ts'
 
 const MAX_VALUES = 5
 
-/** Offers that other frameworks hold count as free in this file. */
+/** `ifOffersReturn` is the agent as it would be if other frameworks declined the offers that they hold. */
 const misfitsOf = (fit: AgentFit): readonly Misfit[] => fit.ifOffersReturn.misfits
 const misfitFor = (fit: AgentFit, reason: NoMatchReason) => misfitsOf(fit).find((one) => one.reason === reason)
 const hasOneMisfit = (fit: AgentFit): boolean => misfitsOf(fit).length === 1
@@ -26,7 +27,7 @@ const byShortfall = (a: AgentFit, b: AgentFit): number => shortfallScore(a) - sh
 export const listsConstraint = (list: string, constraint: string): boolean =>
   `, ${list}, `.includes(`, ${constraint}, `)
 
-/** The agent that has the most of the missing resource or, for a constraint or a role, otherwise fits best. */
+/** Of the agents declined for `reason`, the one that comes closest. `disk` is a missing disk's type: mount or path. */
 function bestAgentFacts(reason: NoMatchReason, fits: readonly AgentFit[]): WhyFacts {
   const amount = (fit: AgentFit): number => Number(misfitFor(fit, reason)?.offered) || 0
   const [best] = fits
@@ -96,14 +97,17 @@ export function jointShortageFacts(fits: readonly AgentFit[]): WhyFacts {
   }
 }
 
-/** `withheld`: an agent with more of a resource than the best offer, but inactive or (`reservedOn`) reserved for others. */
+/** `withheld`: an agent with more unused than the best offer. `reservedOn`: the same, if a reservation is the cause. */
 export function withheldFacts(search: FitSearch, resource: ScalarName, bestOffer: string): WhyFacts {
-  const milliIn = (resources: AgentFit['free']): number => ordinaryMilli(resources, resource)
-  const most = toMilli(Number(bestOffer))
-  const found = search.agentFits.find(({ snapshot }) => milliIn(snapshot.freeInAnyRole) + milliIn(snapshot.held) > most)
+  // In thousandths, without revocable resources and mount or path disks.
+  const amount = (resources: Resources): number => ordinaryMilli(resources, resource)
+  // Unused resources are either `held` in offers to other frameworks or `freeInAnyRole`, which includes reservations.
+  const unused = ({ snapshot }: AgentFit): number => amount(snapshot.held) + amount(snapshot.freeInAnyRole)
+  const found = search.agentFits.find((fit) => unused(fit) > toMilli(Number(bestOffer)))
   if (!found) return {}
   const { agent, freeInAnyRole } = found.snapshot
-  const isReserved = isActive(found) && milliIn(freeInAnyRole) > milliIn(found.free)
+  // `free` is the part of `freeInAnyRole` that this framework may use, so neither side includes held offers.
+  const isReserved = isActive(found) && amount(freeInAnyRole) > amount(found.free)
   return { withheld: agent, ...(isReserved && { reservedOn: agent }) }
 }
 
@@ -119,13 +123,7 @@ function missingValueFacts({ demand, moment, agentFits }: FitSearch): WhyFacts {
   return { field: unmetByAll.field, values: shown.join(', ') }
 }
 
-/** Keeps "no agent has enough" true: names what the other agents lack, or an agent that has more and withholds it. */
-function otherAgentsFacts(search: FitSearch, why: NoMatchReason, fits: readonly AgentFit[], best: WhyFacts): WhyFacts {
-  if (!fits.every((fit) => misfitFor(fit, why))) return jointShortageFacts(fits)
-  const scalar = insufficientResource(why)
-  return scalar && !best.disk ? withheldFacts(search, scalar, best.offered ?? '0') : {}
-}
-
+/** An example `agent` with what is `needed` and `offered` there, and further facts for a constraint or a shortage. */
 export function declineFacts(search: FitSearch, why: NoMatchReason, fits: readonly AgentFit[]): WhyFacts {
   const best = bestAgentFacts(why, fits)
   if (why === 'UnfulfilledConstraint') {
@@ -135,8 +133,15 @@ export function declineFacts(search: FitSearch, why: NoMatchReason, fits: readon
   }
   if (!why.startsWith('Insufficient')) return best
   const takenPort = why === 'InsufficientPorts' ? takenPortFacts(fits, search) : null
-  // A taken port or a near miss tells the user more, so its agent and amounts replace those of `best`.
-  const example = { ...best, ...(takenPort ?? nearMissFacts(why, fits)) }
-  const busy = insufficientResource(why) ? busyAgentFacts(search, fits) : {}
-  return { ...example, ...otherAgentsFacts(search, why, fits, best), ...busy, ...unacceptedRoleFacts(search, fits) }
+  // A taken port or a near miss is a better example. `best.disk` stays, as it names the disk type that `why` is about.
+  const facts = { ...best, ...(takenPort ?? nearMissFacts(why, fits)) }
+
+  // Each step below only adds keys of its own. The first two qualify the claim that no agent has enough.
+  const scalar = insufficientResource(why) // Undefined for ports.
+  const someAgentHasEnough = fits.some((fit) => !misfitFor(fit, why))
+  const lacksMountOrPathDisk = best.disk !== undefined // `withheldFacts` cannot measure such disks.
+  if (someAgentHasEnough) Object.assign(facts, jointShortageFacts(fits))
+  else if (scalar && !lacksMountOrPathDisk) Object.assign(facts, withheldFacts(search, scalar, best.offered ?? '0'))
+  if (scalar) Object.assign(facts, busyAgentFacts(search, fits))
+  return { ...facts, ...unacceptedRoleFacts(search, fits) }
 }
