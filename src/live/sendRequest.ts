@@ -32,23 +32,23 @@ export function sendRequest(
   session.advance(session.now)
   // Indexes of the records that cause each other; -1 while unknown.
   const chain = { action: session.records, request: -1, arrival: -1, answer: -1 }
-  let sent: SimulatedResponse | null = null
+  let responseInFlight: SimulatedResponse | null = null
   // Undefined while we wait; null if the request or the response was lost.
   let outcome: SimulatedResponse | null | undefined
-  const stopWatching = session.watch((piece, i) => {
-    const [type, cause, link, record] = [piece.type[i], piece.cause[i], piece.link[i], piece.first + i]
+  const stopWatching = session.watch((batch, i) => {
+    const [type, cause, link, record] = [batch.type[i], batch.cause[i], batch.link[i], batch.first + i]
+    const [isSent, isDelivered] = [type === RECORD.sent, type === RECORD.delivered]
+    if (isSent && chain.request < 0 && cause === chain.action && batch.fromAt(i) === requester) chain.request = record
+    if (isDelivered && chain.arrival < 0 && link === chain.request) chain.arrival = record
+    if (isSent && chain.answer < 0 && chain.arrival >= 0 && cause === chain.arrival) {
+      const status = Number(batch.nameAt(i)) // A response is named after its HTTP status; other messages give NaN.
+      if (!(status >= 100) || batch.toAt(i) !== requester) return
+      const { headers = {}, body } = JSON.parse(batch.bodyText(i)) as HttpAnswer
+      chain.answer = record
+      responseInFlight = { status, headers, body }
+    }
+    if (isDelivered && link === chain.answer && outcome !== null) outcome = responseInFlight
     if (type === RECORD.lost && (link === chain.request || link === chain.answer)) outcome = null
-    if (type === RECORD.delivered && link === chain.request && chain.arrival < 0) chain.arrival = record
-    if (type === RECORD.delivered && link === chain.answer && outcome !== null) outcome = sent
-    if (type !== RECORD.sent) return
-    if (chain.request < 0 && cause === chain.action && piece.fromAt(i) === requester) chain.request = record
-    if (chain.answer >= 0 || chain.arrival < 0 || cause !== chain.arrival) return
-    // A response is named after its HTTP status. The name of any other message gives NaN.
-    const status = Number(piece.nameAt(i))
-    if (!(status >= 100) || piece.toAt(i) !== requester) return
-    const { headers = {}, body } = JSON.parse(piece.bodyText(i)) as HttpAnswer
-    chain.answer = record
-    sent = { status, headers, body }
   })
   const done = session.perform(actionRequest)
   if (done.ok) session.advanceUntil(() => outcome !== undefined, TIMEOUT_MS)

@@ -90,8 +90,8 @@ export function makeApp(browser: BrowserEnvironment): App {
   const intents = makeIntents(writer)
   const persistence = makePersistence(writer, panels, browser)
   const openLesson: Opener['openLesson'] = (link, positionReached) => {
-    const startsOrEndsLesson = link.lesson ?? link.briefing ?? panels.getState().lesson
-    if (startsOrEndsLesson)
+    // A link with a lesson or briefing starts it; any other link may have to end the lesson that is open.
+    if (link.lesson ?? link.briefing ?? panels.getState().lesson)
       void import('./links/lessonLink.ts').then((it) => it.playLinkedLesson(app, link, positionReached))
   }
   const opener: Opener = { writer, intents, storage: browser.storage, persistence, openLesson }
@@ -164,9 +164,9 @@ export async function startApp(
   const { history, location } = browser.window
   if (!store.getState().embed) recordVisits(store, browser.storage)
   reportCursorStops(store, client)
-  const openedHash = location.hash
+  const openedHash = location.hash // Read before any `await`, during which the user may navigate.
   await openInitialLink(app, browser.window, continueFromStory !== null)
-  const openedSession = store.getState()
+  const openedSession = store.getState() // `AddressBar` loads later, and catches up on the changes since this state.
   await continueFromStory?.()
   saveSettingsOnChange(app)
 
@@ -182,8 +182,8 @@ export async function startApp(
   keepLessonThroughReload(app, browser.window)
 
   const onNavigate = (fragment: string, workspace: string | null): void => {
-    // The user went back to the story, which is a separate page.
-    if (isStoryAddress(fragment)) return location.reload()
+    if (isStoryAddress(fragment)) return location.reload() // The user went back to the story, a separate page.
+    // A workspace gets a new id when its changes conflict with another tab's; the history still has the old id.
     const visit = { restore: true, workspace: workspace && workspaceStore.currentIdOf(workspace) }
     // An entry of the history has a workspace, and opens as it was left.
     void openLink(opener, fragment, { ...visit, autoplay: workspace === null && mayAutoplay(app) }).finally(() =>
@@ -195,5 +195,5 @@ export async function startApp(
   const addressBar = new AddressBar(app, browser.window, onNavigate, openedSession)
   const hasNavigatedWhileLoading = location.hash !== openedHash
   if (hasNavigatedWhileLoading) onNavigate(location.hash, entryWorkspace)
-  else if (continueFromStory) addressBar.schedule()
+  else if (continueFromStory) addressBar.schedule() // Queues a write of the lab's address, to replace the story's.
 }

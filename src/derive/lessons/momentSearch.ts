@@ -30,15 +30,18 @@ function byTime(trace: TraceStore, at: number): Cursor | null {
   return ordinal === trace.count - 1 ? cursorAt(trace, ordinal) : { ordinal, at }
 }
 
-/** Waits until the trace reaches the saved record; `locatePosition` then locates it by index, time and name. */
+/**
+ * Finds a saved record, although the run may replay differently. The index wins if no time was saved, or if its record
+ * still has that time and name; else the record of that name nearest in time; else the last record up to that time.
+ */
 function byOrdinal(trace: TraceStore, { ordinal, atMs, name = '' }: OrdinalMoment): Cursor | null {
   if (ordinal < 0) return RUN_START
   const isSimulated = atMs === undefined ? trace.count > ordinal || hasEnded(trace) : isPast(trace, atMs)
   if (!isSimulated) return null
-  const found = locatePosition(trace, { ordinal, at: atMs ?? UNTIMED, name, checksum: null })
-  // A cursor between two records has the ordinal of the first and a later time.
-  if (atMs !== undefined && trace.ordinalAt(atMs) === ordinal && name === '') return { ordinal, at: atMs }
-  return cursorAt(trace, found.ordinal)
+  // A moment that names no record may lie in the gap after the record `ordinal`, and then keeps its own time.
+  const isInGap = name === '' && atMs !== undefined && trace.ordinalAt(atMs) === ordinal
+  if (isInGap) return { ordinal, at: atMs }
+  return cursorAt(trace, locatePosition(trace, { ordinal, at: atMs ?? UNTIMED, name, checksum: null }).ordinal)
 }
 
 /** Searches for the `nth` record after `after` that matches the pattern and passes `isAccepted`. */

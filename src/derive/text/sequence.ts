@@ -9,7 +9,7 @@ import { type Depth, RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { parseParticipant } from '../diagram/participants.ts'
 import type { Components } from '../trace/components.ts'
-import type { Dialect } from '../view.ts'
+import type { Dialect as MessageNaming } from '../view.ts'
 import { assembleDiagram, DIAGRAM_SYNTAX, type ExportFormat } from './dialects.ts'
 import { participantFor, leftToRight, type Participant } from './participants.ts'
 
@@ -17,19 +17,19 @@ export interface SequenceOptions {
   readonly components: Components
   readonly depth?: Depth
   /** Message names of DC/OS' launch diagram (`figure`), the v0 API (`driver`) or v1 (`http`). Default: wire names. */
-  readonly dialect?: Dialect
+  readonly dialect?: MessageNaming
   /** The names of the dialect `figure` are text keys. Without this function the keys are printed. */
   readonly words?: (key: string) => string
   readonly laneName?: (lane: Participant) => string
-  /** The least depth of a message; by default that of its record. */
-  readonly depthOf?: (sent: number) => number
-  /** The ordinal after the last record. */
+  /** The lowest `depth` at which a message is shown. Default: the depth stored in its record. */
+  readonly depthOf?: (sentOrdinal: number) => number
+  /** Only the records before this ordinal are exported. Default: all. */
   readonly to?: number
 }
 
 /** A message is labelled `[ordinal] time ms step name`. Only the twelve steps of a launch have a step number. */
 export function sequenceDiagram(format: ExportFormat, trace: TraceStore, options: SequenceOptions): string {
-  const { components, depth = 3, dialect, words = (key) => key, to = trace.count } = options
+  const { components, depth = 3, dialect, words = (key) => key, to: endOrdinal = trace.count } = options
   const { depthOf = (i: number) => trace.depthOf(i) } = options
   const syntax = DIAGRAM_SYNTAX[format]
   const agents = new Set(components.agents)
@@ -43,7 +43,7 @@ export function sequenceDiagram(format: ExportFormat, trace: TraceStore, options
   const sender = (i: number) => endpointOf(trace.from[i] as number)
   const receiver = (i: number) => endpointOf(trace.to[i] as number)
   const messages: number[] = []
-  for (let i = 0; i < Math.min(to, trace.count); i += 1)
+  for (let i = 0; i < Math.min(endOrdinal, trace.count); i += 1)
     if (trace.type[i] === RECORD.sent && depthOf(i) <= depth && sender(i).lane.id !== receiver(i).lane.id)
       messages.push(i)
   const used = new Map([...messages.map(sender), ...messages.map(receiver)].map(({ lane }) => [lane.id, lane]))
@@ -56,7 +56,8 @@ export function sequenceDiagram(format: ExportFormat, trace: TraceStore, options
     const name = (dialect && messageEntry(wireName, sender(i).role, receiver(i).role)?.[dialect]) ?? wireName
     const text = dialect === 'figure' ? words(name) : name
     const label = syntax.escaped(trace.stepOf(i) > 0 ? `${trace.stepOf(i)} ${text}` : text)
-    const line = { isDashed: false, isLost: trace.type[trace.fate[i] as number] === RECORD.lost }
+    const deliveryOrLoss = trace.fate[i] as number // An ordinal; -1 while the message is in flight.
+    const line = { isDashed: false, isLost: trace.type[deliveryOrLoss] === RECORD.lost }
     return syntax.arrow(idOf(sender(i).lane), idOf(receiver(i).lane), line, `[${i}] ${trace.at[i]} ms ${label}`)
   })
   return assembleDiagram(syntax, [...heads, ...arrows])

@@ -1,7 +1,8 @@
 /**
  * For speed, the allocator splits resources in two. "Plain" is a vector of the unreserved, non-revocable scalars, in
  * thousandths, one column per name. "Rest" is a list of all others: reserved, revocable, ranges, mount and path disks.
- * Vectors are rows of `state.width` numbers in a flat matrix; `base` is the index at which a row starts.
+ * A parameter `plain` or `matrix` is a flat array of such vectors, of which `row` or `base = row * state.width` picks
+ * one. The first `state.names.length` columns are in use; the others are spare zeros.
  */
 import { getOrAdd } from '#base/collections.ts'
 import {
@@ -28,16 +29,15 @@ export function ensureColumnsFor(state: AllocatorState, resources: Resources): v
 }
 
 /**
- * Splits resources into plain and rest. The last result is cached, because consecutive calls often pass the same
- * object. Equal agents then share one rest, which is compared by reference.
+ * Splits resources into plain and rest. Resources are immutable, so the last result is cached by object identity:
+ * consecutive calls for equal agents often pass the same object.
  */
 export function splitResources(state: AllocatorState, resources: Resources): Amounts {
   const { lastSplit } = state
   if (lastSplit !== null && lastSplit.resources === resources) return lastSplit.amounts
   ensureColumnsFor(state, resources)
-  const amounts = split(state, resources)
-  state.lastSplit = { resources, amounts }
-  return amounts
+  state.lastSplit = { resources, amounts: split(state, resources) }
+  return state.lastSplit.amounts
 }
 
 function split(state: AllocatorState, resources: Resources): Amounts {
@@ -54,10 +54,7 @@ function split(state: AllocatorState, resources: Resources): Amounts {
   return { plain, rest: plainEntries === resources.length ? NO_RESOURCES : restOf(resources) }
 }
 
-/**
- * Cache of `restOf`. The same resources always return the same object, so that released and held resources are compared
- * by reference.
- */
+/** One rest per `Resources` object, so that `===` usually suffices to compare released with held resources. */
 const rests = new WeakMap<Resources, Resources>()
 
 function restOf(resources: Resources): Resources {

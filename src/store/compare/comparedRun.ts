@@ -4,11 +4,12 @@ import type { App } from '../app.ts'
 import { LOOK_AHEAD_MS } from '../session/lookAhead.ts'
 import { currentBranch } from '../session/session.ts'
 
+/** A goal is a time and a record count; the worker stops at either. This many records past the cursor are allowed. */
 const AHEAD_RECORDS = 20_000
 /** The worker gets a new goal only when the target time has moved by this much. */
 const SLACK_MS = 2000
 
-/** Simulates a branch as far ahead as the current one, at lower priority. Returns a function that stops it. */
+/** Keeps the goal of branch `id` up to date. The returned function ends the updates; the last goal stays in force. */
 export function simulateComparedBranch(app: App, id: string): () => void {
   const { store, client, opener } = app
   const { writer } = opener
@@ -22,7 +23,7 @@ export function simulateComparedBranch(app: App, id: string): () => void {
       const sent = { ...branch, epoch: writer.nextEpoch() }
       writer.setBranch(id, sent)
       client.openBeside(id, sent.epoch, printScenario(sent.document), session.current)
-      return
+      return // The next change of the store sets the first goal.
     }
     const untilMs = Math.max(session.cursor.at + LOOK_AHEAD_MS, currentBranch(session).simulatedUntilMs)
     if (requested?.epoch === branch.epoch && Math.abs(requested.untilMs - untilMs) < SLACK_MS) return

@@ -1,24 +1,25 @@
-/** Writes a learner's steps to the progress store. Loaded on demand with the lessons. */
+/** Records a learner's progress through the parts of each lesson. Loaded on demand with the lessons. */
 import { type LearningStore, NOTHING_LEARNT } from './learning.ts'
 
-/** Records the number of steps reached in a lesson. `step` is an index from 0; `steps` is the lesson's total. */
-export function saveReachedPart(store: LearningStore, lesson: string, step: number, steps: number): void {
+/** Records the number of parts reached in a lesson, which is done once its last part is reached. */
+export function saveReachedPart(store: LearningStore, lesson: string, partIndex: number, partCount: number): void {
   const { lessons } = store.getState()
   const before = lessons[lesson] ?? { reached: 0, done: false }
-  const after = { ...before, reached: Math.max(before.reached, step + 1), done: before.done || step + 1 >= steps }
+  const reached = partIndex + 1
+  const after = { ...before, reached: Math.max(before.reached, reached), done: before.done || reached >= partCount }
   if (after.reached === before.reached && after.done === before.done) return
   store.setState({ lessons: { ...lessons, [lesson]: after } })
 }
 
-/** Records the id under which a lesson's run is stored, so that the user can continue there. */
-export function saveLessonWorkspace(store: LearningStore, lesson: string, run: string): void {
+/** Records the workspace (the saved scenario with the user's edits) in which a lesson continues. Its key is `run`. */
+export function saveLessonWorkspace(store: LearningStore, lesson: string, workspaceId: string): void {
   const { lessons } = store.getState()
   const before = lessons[lesson] ?? { reached: 0, done: false }
-  if (before.run !== run) store.setState({ lessons: { ...lessons, [lesson]: { ...before, run } } })
+  if (before.run !== workspaceId) store.setState({ lessons: { ...lessons, [lesson]: { ...before, run: workspaceId } } })
 }
 
-/** Raises the counter `cleared`, so that other tabs do not merge their old progress back in. */
+/** Erases the progress. Raising the counter `cleared` keeps other tabs from merging their old progress back in. */
 export function clearLearning(store: LearningStore): void {
-  const { current, predicting, cleared = 0 } = store.getState()
+  const { current, predicting, cleared = 0 } = store.getState() // The last opened lesson and a quiz setting stay.
   store.setState({ ...NOTHING_LEARNT, current, predicting, cleared: cleared + 1 })
 }

@@ -17,13 +17,12 @@ import type { Puts } from './storage.ts'
 export const WORKSPACE_VERSION = 1
 /** Limit of frames in a storyboard: many programs cannot open the picture of a longer one. */
 export const MAX_FRAMES = 24
-/** Limit of a caption, in characters. */
-export const MAX_CAPTION = 300
+export const MAX_CAPTION = 300 // Characters.
 const MAX_BRANCH_NAME = 200
 const BRANCH_ID = /^b\d{1,6}$/
 const MAX_FRAME_PX = 20_000
 /** Number of edits that can be undone after a reload. */
-const MAX_UNDO_STEPS = 50
+const MAX_UNDO_EDITS = 50
 
 type SavedAsIs = 'id' | 'name' | 'isNamed' | 'made' | 'parent' | 'forkedAtMs' | 'document' | 'markers' | 'frames'
 
@@ -35,7 +34,10 @@ type SavedAsIs = 'id' | 'name' | 'isNamed' | 'made' | 'parent' | 'forkedAtMs' | 
  */
 export type SavedBranch = Pick<Branch, SavedAsIs | 'cursor'> & Partial<Pick<Branch, 'seen' | 'undo' | 'redo'>>
 
-/** A closed branch that undo or redo can bring back: the stored form of the step that reopens it. */
+/**
+ * A closed branch, which the command `to` (undo or redo) reopens at position `index` in the list of branches. `edits`
+ * has the length of each branch's undo stack at the closing, which orders the reopening among the document edits.
+ */
 type ClosedBranch = Pick<BranchStep, 'to' | 'index' | 'edits'> & { readonly branch: SavedBranch }
 
 export interface Workspace {
@@ -49,7 +51,7 @@ export interface Workspace {
   readonly branches: readonly SavedBranch[]
   /** Unsubmitted text of forms, by form. */
   readonly drafts: Readonly<Record<string, string>>
-  /** `isImported` and `closed` are absent in entries of earlier releases. */
+  /** Set for imported or live documents, which stay out of the URL. Older entries lack this field and `closed`. */
   readonly isImported?: boolean
   readonly closed?: readonly ClosedBranch[]
   /** Branches that this version cannot read, unchanged. */
@@ -90,9 +92,9 @@ export function summaryOf({ id, base, savedAtMs, current, branches }: Workspace)
 function savedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
   const { id, name, isNamed = false, made, parent, forkedAtMs, document, markers, frames, seen, undo, redo } = branch
   const place = { ordinal, at: Math.floor(at) }
-  const steps = { undo: undo.slice(-MAX_UNDO_STEPS), redo: redo.slice(-MAX_UNDO_STEPS) }
+  const stacks = { undo: undo.slice(-MAX_UNDO_EDITS), redo: redo.slice(-MAX_UNDO_EDITS) }
   const optionalFields = { ...(frames ? { frames } : {}), ...(made ? { made } : {}) }
-  return { id, name, isNamed, parent, forkedAtMs, document, cursor: place, seen, markers, ...optionalFields, ...steps }
+  return { id, name, isNamed, parent, forkedAtMs, document, cursor: place, seen, markers, ...optionalFields, ...stacks }
 }
 
 /** The parts of a workspace that come from the session, in their stored form. */
@@ -126,7 +128,6 @@ export function parseSavedFrame({ caption, ordinal, at, width, height, z }: Fiel
   return [{ caption: caption.slice(0, MAX_CAPTION), ordinal: ordinal as number, at, width, height, z }]
 }
 
-/** Documents of undo or redo. */
 function parseUndoStack(value: unknown): readonly ScenarioDocument[] {
   return asObjects(value) as unknown as ScenarioDocument[] // -- validated when they are used
 }
@@ -159,8 +160,8 @@ function parseBranch(value: unknown): SavedBranch | null {
 function parseClosedBranch(value: Fields): ClosedBranch[] {
   const branch = parseBranch(value['branch'])
   const counts = Object.entries(asObject(value['edits']) ?? {})
-  // The stored undo stacks are cut to `MAX_UNDO_STEPS`, so their recorded lengths must be too.
-  const edits = Object.fromEntries(counts.map(([id, count]) => [id, Math.min(integerOr(count, 0), MAX_UNDO_STEPS)]))
+  // The stored undo stacks are cut to `MAX_UNDO_EDITS`, so their recorded lengths must be too.
+  const edits = Object.fromEntries(counts.map(([id, count]) => [id, Math.min(integerOr(count, 0), MAX_UNDO_EDITS)]))
   const to = value['to'] === 'redo' ? 'redo' : 'undo'
   return branch ? [{ branch, to, index: integerOr(value['index'], 0), edits }] : []
 }

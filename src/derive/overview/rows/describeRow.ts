@@ -1,6 +1,7 @@
 /**
  * Finds the function that writes the texts for a row of the Overview's sequence diagram, and caches its result: the
  * page asks at every playback position (`cursor`), and one row may cover the offers of a thousand agents.
+ * A row's `plan` lists its events up to the cursor.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { lastAtMost } from '#base/search.ts'
@@ -15,7 +16,7 @@ import { plainTaskRow, TASK_ROWS } from './taskRows.ts'
 const DESCRIBERS = { ...TASK_ROWS, ...OFFER_ROWS, ...OPENING_ROWS }
 const hasDescriber = (kind: EventKind): kind is keyof typeof DESCRIBERS => kind in DESCRIBERS
 
-/** By language (`Phrases`), and then by chapter and row. */
+/** By `Phrases`, of which each run has its own for each language, and then by chapter and row. */
 const CACHE = new WeakMap<Phrases, Map<string, { readonly progress: string; readonly texts: readonly RowTexts[] }>>()
 
 function writeTexts(context: RowContext): readonly RowTexts[] {
@@ -30,6 +31,7 @@ function writeTexts(context: RowContext): readonly RowTexts[] {
 /** Encodes how many events and messages the row has so far. Cached texts are valid while this string is unchanged. */
 function progressOf({ plan: { kind, events }, cursor }: RowContext): string {
   const growingMessageLists = events.flatMap(({ round, status, messages }) => {
+    // A `round` is one message of offers. Its lists of outcomes, like `messages`, may reach past the cursor.
     if (round && isKind(kind, 'decline', 'timeout')) return [round.declines, round.accepts, round.rescinds]
     // A status update gains a message with each hop.
     return status ? [messages] : []

@@ -2,6 +2,7 @@
  * Creates, fills and ends the Overview's chapters, each one cause and its outcome. Each app or job (a topic) has a
  * series of chapters, of which the current one, `topic.chapter`, gets its new events. An ordinal is the index of a trace
  * record; the parameter `ordinal` is always the record being read, from which on the change is visible in playback.
+ * A chapter begins at `firstOrdinal`, is listed from `listedOrdinal`, and gets events from `currentSinceOrdinal`.
  */
 import type { ChapterKind } from '../chapter.ts'
 import { isAppOrProcess } from '../context.ts'
@@ -11,7 +12,7 @@ import type { ChapterEnd, ChapterEvent, ChapterLog, Topic, TopicChapter } from '
 type NewChapter = Pick<ChapterLog, 'kind' | 'origin' | 'subject'> & Partial<ChapterLog>
 export type NewEvent = Omit<ChapterEvent, 'messages' | 'isSkippedByNext'> & Partial<ChapterEvent>
 
-/** Adds a chapter that begins at `firstOrdinal`, which may be in the past. Playback lists it from `ordinal` on. */
+/** Adds a chapter to the scan. Its `firstOrdinal` may be in the past. */
 export function createChapter(scan: Scan, ordinal: number, fields: NewChapter): ChapterLog {
   const firstOrdinal = fields.firstOrdinal ?? ordinal
   const plainId = `${fields.origin}-${firstOrdinal}`
@@ -66,6 +67,7 @@ export function markChanged(chapter: ChapterLog, ordinal: number): void {
   if ((chapter.changeOrdinals.at(-1) as number) < ordinal) chapter.changeOrdinals.push(ordinal)
 }
 
+/** Playback's Next button stops at the event unless it `isSkippedByNext`, as when another chapter shows it too. */
 export function addEvent(chapter: ChapterLog, event: NewEvent): void {
   const { ordinal, kind, subject, task, status, round, sinceOrdinal } = event
   const { messages = NO_MESSAGES, isSkippedByNext = false } = event
@@ -97,8 +99,8 @@ function interrupt(scan: Scan, chapter: ChapterLog, successor: ChapterLog, ordin
 }
 
 /**
- * Makes a chapter the one that gets the events of its topic. It may be dated back to an earlier record, and then takes
- * over the events since:
+ * Makes a chapter get its topic's events from `fromOrdinal` on: its first record, or a later one if its request was
+ * pending. Past events are copied, not moved, because playback shows them in the previous chapter until `ordinal`:
  *
  *     record     100 … 180     200     205      207
  *     event      declines      offer   accept   the master has the task: the wait is over
@@ -146,8 +148,7 @@ export function beginNextChapter(scan: Scan, topic: Topic, ordinal: number, begi
   const kind = beginning.kind ?? root?.kind ?? (origin === 'loss' ? 'recovery' : demandKind)
   const subject = topic.id || topic.framework // A job has an empty id.
   const fields = { kind, origin, subject, topic, root, firstOrdinal: fromOrdinal }
-  // The cast holds because a topic is passed.
-  const chapter = createChapter(scan, ordinal, fields) as TopicChapter
+  const chapter = createChapter(scan, ordinal, fields) as TopicChapter // The cast holds because a topic is passed.
   makeCurrent(scan, chapter, ordinal, fromOrdinal)
   return chapter
 }
