@@ -166,8 +166,8 @@ export async function startApp(
   reportCursorStops(store, client)
   const openedHash = location.hash // Read before any `await`, during which the user may navigate.
   await openInitialLink(app, browser.window, continueFromStory !== null)
-  const openedSession = store.getState() // `AddressBar` loads later, and catches up on the changes since this state.
   await continueFromStory?.()
+  const openedSession = store.getState() // `AddressBar` loads later, and catches up on the changes since this state.
   saveSettingsOnChange(app)
 
   // Loaded after the diagram is drawn: nothing has to be stored before the user does something.

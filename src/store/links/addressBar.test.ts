@@ -41,6 +41,19 @@ it('adds a history entry for another scenario, even if a notice appears before i
   bar.stop()
 })
 
+it('adds a history entry for a scenario that was opened before the address bar had loaded', async () => {
+  const { app, work } = nearApp()
+  const entries: string[] = []
+  const [first, second] = ['First', 'Second'].map((title) => {
+    app.intents.openDocument(scenario(title), { name: '', base: null })
+    work()
+    return app.store.getState()
+  })
+  const bar = new AddressBar(app, windowOf(entries), () => undefined, first)
+  onTestFinished(() => bar.stop())
+  await vi.waitFor(() => expect(entries).toEqual([first.workspace, second.workspace]), { timeout: 10_000 })
+})
+
 /** An address bar on a fake window, with the addresses of its history entries. */
 async function watched() {
   const { app, work } = nearApp()

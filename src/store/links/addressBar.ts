@@ -84,7 +84,7 @@ export class AddressBar {
     this.store = store
     this.page = page
     this.onNavigate = onNavigate
-    this.historyKey = historyKeyOf(store.getState())
+    this.historyKey = { ...historyKeyOf(store.getState()), workspace: since.workspace }
     this.addressLesson = { workspace: store.getState().workspace, lesson: lessonForAddressBar(panels.getState()) }
     const listening = new AbortController()
     const { signal } = listening
@@ -98,7 +98,7 @@ export class AddressBar {
       () => listening.abort(),
     )
     // The workspace id is stored at once, so that a reload finds the workspace.
-    page.history.replaceState({ workspace: store.getState().workspace }, '')
+    page.history.replaceState({ workspace: since.workspace }, '')
     this.onSessionChange(store.getState(), since)
     this.hidePrivate()
   }
