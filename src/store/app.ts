@@ -192,8 +192,10 @@ export async function startApp(
   }
   // Read first, because `AddressBar` overwrites the state of the history entry.
   const entryWorkspace = workspaceIdInHistory(history.state)
-  const addressBar = new AddressBar(app, browser.window, onNavigate, openedSession)
+  // At a URL without a fragment, a lesson (`?lesson=ID`) replaces the default scenario without a history entry.
+  const startsInLesson = openedHash === '' && app.panels.getState().lesson !== null
+  const addressBar = new AddressBar(app, browser.window, onNavigate, startsInLesson ? store.getState() : openedSession)
   const hasNavigatedWhileLoading = location.hash !== openedHash
   if (hasNavigatedWhileLoading) onNavigate(location.hash, entryWorkspace)
-  else if (continueFromStory) addressBar.schedule() // Queues a write of the lab's address, to replace the story's.
+  else if (continueFromStory || startsInLesson) addressBar.schedule() // Replaces the URL with that of the open run.
 }
