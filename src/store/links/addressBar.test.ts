@@ -41,16 +41,18 @@ it('adds a history entry for another scenario, even if a notice appears before i
   bar.stop()
 })
 
-it('adds a history entry for a scenario that was opened before the address bar had loaded', async () => {
+it.each(['before', 'after'])('adds an entry for an early scenario with records %s the bar loads', async (order) => {
   const { app, work } = nearApp()
   const entries: string[] = []
-  const [first, second] = ['First', 'Second'].map((title) => {
-    app.intents.openDocument(scenario(title), { name: '', base: null })
-    work()
-    return app.store.getState()
-  })
+  app.intents.openDocument(scenario('First'), { name: '', base: null })
+  work()
+  const first = app.store.getState()
+  app.intents.openDocument(scenario('Second'), { name: '', base: null })
+  const second = app.store.getState()
+  if (order === 'before') work()
   const bar = new AddressBar(app, windowOf(entries), () => undefined, first)
   onTestFinished(() => bar.stop())
+  work()
   await vi.waitFor(() => expect(entries).toEqual([first.workspace, second.workspace]), { timeout: 10_000 })
 })
 

@@ -157,10 +157,11 @@ export class AddressBar {
     const key = historyKeyOf(session)
     const isKeyChanged = key.shown.some((part, i) => part !== this.historyKey.shown[i])
     const isChangedByUser = isKeyChanged && !before.opening
-    if (this.phase === 'loadingScenario' || isChangedByUser) this.addsEntry = true
+    const isNewScenario = this.phase === 'loadingScenario'
+    if (isNewScenario || isChangedByUser) this.addsEntry = true
     this.phase = 'tracking'
     this.historyKey = key
-    if (isKeyChanged || needsReplaceState(session, before)) this.schedule()
+    if (isNewScenario || isKeyChanged || needsReplaceState(session, before)) this.schedule()
   }
 
   /** Writes the current moment: a new history entry at once, a rewrite of the current one after a delay. */
