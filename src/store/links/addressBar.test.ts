@@ -56,6 +56,19 @@ it.each(['before', 'after'])('adds an entry for an early scenario with records %
   await vi.waitFor(() => expect(entries).toEqual([first.workspace, second.workspace]), { timeout: 10_000 })
 })
 
+it('writes a change of view that was made before the address bar had loaded', async () => {
+  const { app, work } = nearApp()
+  app.intents.openDocument(scenario('First'), { name: '', base: null })
+  work()
+  const opened = app.store.getState()
+  app.intents.setView({ figure: 'concept' })
+  const page = windowOf([])
+  const replaceState = vi.spyOn(page.history, 'replaceState')
+  const bar = new AddressBar(app, page, () => undefined, opened)
+  onTestFinished(() => bar.stop())
+  await vi.waitFor(() => expect(replaceState.mock.lastCall[2]).toContain('view=concept'), { timeout: 10_000 })
+})
+
 /** An address bar on a fake window, with the addresses of its history entries. */
 async function watched() {
   const { app, work } = nearApp()

@@ -2,6 +2,9 @@
  * Keeps the current position in the address bar. The fragment is rewritten after changes, at most once a second; a new
  * history entry is added when the scenario, the branch or the view changed. Back and Forward return to these entries. A
  * workspace is an open scenario with the user's variants of it (branches).
+ *
+ * `onSessionChange` decides whether to write, and `write` does so after a delay. If the user steps to record 40 and
+ * opens another scenario within that delay, `write` first puts `at=40` into the old entry, and then adds the new entry.
  */
 import { combineCallbacks } from '#base/collections.ts'
 import type { App } from '../app.ts'
@@ -34,6 +37,8 @@ function historyKeyOf(session: Session): HistoryKey {
     shown: [current, document, compared, view.depth, view.figure, view.hidden.join()],
   }
 }
+
+const showsSame = (a: HistoryKey, b: HistoryKey): boolean => a.shown.every((part, i) => part === b.shown[i])
 
 const REPLACE_STATE_KEYS = ['workspace', 'cursor', 'lang', 'selection', 'isImported'] as const
 
@@ -100,6 +105,7 @@ export class AddressBar {
     // The workspace id is stored at once, so that a reload finds the workspace.
     page.history.replaceState({ workspace: since.workspace }, '')
     this.onSessionChange(store.getState(), since)
+    if (!showsSame(this.historyKey, historyKeyOf(since))) this.schedule()
     this.hidePrivate()
   }
 
@@ -155,7 +161,7 @@ export class AddressBar {
 
   private scheduleIfChanged(session: Session, before: Session): void {
     const key = historyKeyOf(session)
-    const isKeyChanged = key.shown.some((part, i) => part !== this.historyKey.shown[i])
+    const isKeyChanged = !showsSame(key, this.historyKey)
     const isChangedByUser = isKeyChanged && !before.opening
     const isNewScenario = this.phase === 'loadingScenario'
     if (isNewScenario || isChangedByUser) this.addsEntry = true
