@@ -61,32 +61,36 @@ async function lessonIn(app: App, { lesson, briefing, position, scenario }: Deco
   return builtIn
 }
 
-/** Starts a lesson at `part` on the open run. Keeps the cursor, unless the cursor is before that part. */
+/** Starts a lesson at `part` on the open run. Going to a part changes view, cursor and selection: restore them. */
 export async function playLessonOnOpenRun(app: App, lesson: Lesson, part: number): Promise<void> {
   const { store, panels, intents } = app
   const { cursor, selection, view } = store.getState()
   beginLesson(app, lesson, { part, keepRun: true })
   await goToPart(app, panels.getState().part)
-  if (panels.getState().lesson !== lesson) return
+  if (panels.getState().lesson !== lesson) return // The user has left the lesson meanwhile.
   intents.setView(view)
-  // A part may stop later than when the link was made. The link's cursor would then show the part before it.
+  // A link of an earlier release may point before the part's record. The cursor then stays at the part.
   const shown = panels.getState().part
   const atCursor = lessonProgress(lesson, currentBranch(store.getState()).trace, { ordinal: cursor.ordinal, shown })
   if (atCursor.part >= shown) intents.seek(cursor)
   intents.select(selection)
 }
 
-/** Plays a link's lesson. `settled` resolves when the cursor is at the link's position; null if the link has none. */
-export async function playLinkedLesson(app: App, link: DecodedLink, settled: Promise<void> | null): Promise<void> {
+/** Plays a link's lesson. `positionReached` is null if the link has no position for the cursor. */
+export async function playLinkedLesson(
+  app: App,
+  link: DecodedLink,
+  positionReached: Promise<void> | null,
+): Promise<void> {
   // A link without a lesson ends the lesson of the previous address.
   if (!link.lesson && !link.briefing) return lessonForAddressBar(app.panels.getState()) ? endLesson(app) : undefined
   const { workspace } = app.store.getState()
-  const [lesson] = await Promise.all([lessonIn(app, link), settled])
+  const [lesson] = await Promise.all([lessonIn(app, link), positionReached])
   if (!lesson || app.store.getState().workspace !== workspace) return
   // Reuse an equal open lesson, so that the browser's Back and Forward keep the answers that the learner revealed.
   const playing = app.panels.getState().lesson
   const lessonToPlay = playing && sameJson(playing, lesson) ? playing : lesson
   const part = link.lesson?.part ?? 0
-  if (settled) await playLessonOnOpenRun(app, lessonToPlay, part)
+  if (positionReached) await playLessonOnOpenRun(app, lessonToPlay, part)
   else beginLesson(app, lessonToPlay, { part, keepRun: true })
 }

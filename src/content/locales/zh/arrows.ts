@@ -1,3 +1,4 @@
+/** Chinese translation of `../en/arrows.ts`, which explains the keys. */
 export default {
   agents: '{count} 个节点',
   apps: '{count} 个应用',

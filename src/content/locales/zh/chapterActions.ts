@@ -1,3 +1,4 @@
+/** Chinese translation of `../en/chapterActions.ts`, which explains the keys. */
 export default {
   'step.pull': '拉取镜像',
   'step.fetch': '获取文件',

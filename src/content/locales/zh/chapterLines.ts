@@ -1,3 +1,4 @@
+/** Chinese translation of `../en/chapterLines.ts`, which explains the keys. */
 export default {
   'label.import': '导入集群',
   'label.launch': '{scheduler} 启动 {name}',

@@ -1,3 +1,4 @@
+/** Chinese translation of `../en/chapterRows.ts`, which explains the keys. */
 export default {
   'row.submit': '运行 {what}',
   'head.submit': '你请 {scheduler} 运行 {what}',

@@ -1,3 +1,4 @@
+/** Chinese translation of `../en/chapters.ts`, which explains the keys. */
 export default {
   sentence: '{text}。',
   semicolon: '；',

@@ -1,3 +1,4 @@
+/** Chinese translation of `../en/chartWords.ts`, which explains the keys. */
 export default {
   'chartGroup.launched': '已启动',
   'chartGroup.outOfReach': '失去联系',

@@ -1,3 +1,4 @@
+/** Chinese translation of `../en/fixes.ts`, which explains the keys. */
 export default {
   runs: '第 {at} 秒运行',
   wouldHaveRun: '本可在第 {at} 秒运行',

@@ -1,3 +1,4 @@
+/** Chinese translation of `../en/why.ts`, which explains the keys. */
 export default {
   'why.NotDeployed': '它不存在：尚未启动，或已被删除。',
   'why.NotDeployed.deleted': '它已被删除。',

@@ -1,0 +1,103 @@
+/**
+ * Starts the simulator page (the lab) in two stages. `startApp` opens the URL's scenario at once. Autosave and the code
+ * that updates the URL load after the diagram is drawn, and catch up on what the user did in between.
+ * The story is the introductory page. A workspace is a scenario with the user's changes, stored in the browser.
+ */
+import { type App, type BrowserEnvironment, mayAutoplay } from './app.ts'
+import { saveLabVisit, savePlaygroundVisit } from './links/preferredView.ts'
+import { writeSettings } from './persistence/settings.ts'
+import type { Session, SessionStore } from './session/session.ts'
+import { clearSavedPosition, readSavedPosition, savePosition } from './links/reloadPosition.ts'
+import { openLink } from './links/openLink.ts'
+import { workspaceIdInHistory } from './links/workspaceAddress.ts'
+import { PLAYGROUND } from './links/builtIn.ts'
+import { isStoryAddress } from './links/storyAddress.ts'
+import type { LocalStorage } from './persistence/versioned.ts'
+import { reportCursorStops } from './simulator/cursorStops.ts'
+
+/** What the first stage opened. */
+interface Opened {
+  readonly hash: string
+  readonly session: Session
+  readonly isFromStory: boolean
+}
+
+/** `continueFromStory` moves to where the user left the story; null if the user does not come from there. */
+export async function startApp(
+  app: App,
+  { window, storage }: BrowserEnvironment,
+  continueFromStory: (() => Promise<void>) | null = null,
+): Promise<void> {
+  const { store, client } = app
+  if (!store.getState().embed) recordVisits(store, storage)
+  reportCursorStops(store, client)
+  const { hash } = window.location // Read before any `await`, during which the user may navigate.
+  const isFromStory = continueFromStory !== null
+  await openInitialLink(app, window, isFromStory)
+  await continueFromStory?.()
+  const opened = { hash, session: store.getState(), isFromStory }
+  saveSettingsOnChange(app)
+  await app.firstDiagramDrawn
+  await startAutosaveAndAddressBar(app, window, opened)
+}
+
+/** Remembers which pages the user has seen, which decides what an empty address opens next time. */
+function recordVisits(store: SessionStore, storage: LocalStorage): void {
+  saveLabVisit(storage)
+  store.subscribe(({ base }, before) => {
+    if (base === PLAYGROUND && before.base !== base) savePlaygroundVisit(storage)
+  })
+}
+
+function openInitialLink(app: App, window: Window, isFromStory: boolean): Promise<void> {
+  const { hash, search } = window.location
+  window.addEventListener('pagehide', () => savePosition(window, app.store.getState()))
+  void app.page.ready.then(() => clearSavedPosition(window))
+  return openLink(app.opener, hash, {
+    restore: true,
+    workspace: workspaceIdInHistory(window.history.state),
+    isPageLoad: true,
+    savedPosition: readSavedPosition(window),
+    // The story and lessons position the cursor themselves.
+    autoplay: mayAutoplay(app) && !isFromStory && !new URLSearchParams(search).has('lesson'),
+  })
+}
+
+function saveSettingsOnChange({ store, opener }: App): void {
+  store.subscribe((session, before) => {
+    if (session.settings === before.settings) return
+    const problem = writeSettings(opener.storage, session.settings)
+    if (problem) opener.persistence.reportProblem(problem)
+  })
+}
+
+async function startAutosaveAndAddressBar(app: App, window: Window, opened: Opened): Promise<void> {
+  const { store, opener } = app
+  const { history, location } = window
+  const [{ AddressBar }, { startAutosave }, { keepLessonThroughReload }, workspaceStore] = await Promise.all([
+    import('./links/addressBar.ts'),
+    import('./persistence/autosave.ts'),
+    import('./authoring/leaving.ts'),
+    opener.persistence.workspaceStore(),
+  ])
+  startAutosave(store, workspaceStore, window)
+  keepLessonThroughReload(app, window)
+
+  const onNavigate = (fragment: string, workspace: string | null): void => {
+    if (isStoryAddress(fragment)) return location.reload() // The user went back to the story, a separate page.
+    // A workspace gets a new id when its changes conflict with another tab's; the history still has the old id.
+    const visit = { restore: true, workspace: workspace && workspaceStore.currentIdOf(workspace) }
+    // An entry of the history has a workspace, and opens as it was left.
+    void openLink(opener, fragment, { ...visit, autoplay: workspace === null && mayAutoplay(app) }).finally(() =>
+      addressBar.finishNavigation(),
+    )
+  }
+  // Read first, because `AddressBar` overwrites the state of the history entry.
+  const entryWorkspace = workspaceIdInHistory(history.state)
+  // At a URL without a fragment, a lesson (`?lesson=ID`) replaces the default scenario without a history entry.
+  const startsInLesson = opened.hash === '' && app.panels.getState().lesson !== null
+  const addressBar = new AddressBar(app, window, onNavigate, startsInLesson ? store.getState() : opened.session)
+  const hasNavigatedWhileLoading = location.hash !== opened.hash
+  if (hasNavigatedWhileLoading) onNavigate(location.hash, entryWorkspace)
+  else if (opened.isFromStory || startsInLesson) addressBar.schedule() // Replaces the URL with that of the open run.
+}
