@@ -5,6 +5,7 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
+import { range } from 'd3'
 import type { ViewOptions } from '../view.ts'
 import { followMenuOf } from './followMenu.ts'
 import { rowEventOf } from './effects.ts'
@@ -19,17 +20,49 @@ import type { DiagramBody, Lane } from './types.ts'
 
 type Context = Pick<LabelContext, 'run' | 'words' | 'cursor'>
 
+export function detailBody(base: Context, view: ViewOptions, sections: Sections, section: Section): DiagramBody {
+  const { run, cursor } = base
+  const { end, follow } = section
+  const list = sections.rowListOf(section)
+  const revealed = (view.revealed ?? []).filter((record) => record < run.trace.count)
+  const context = { ...base, dialect: view.dialect, isOneInstance: follow.kind === 'instance', list, end, revealed }
+  const newest = list.rowAt(Math.min(cursor, end - 1))
+  const { inFlight, lanes } = inFlightAndLanesOf(context, newest)
+  const count = newest + 1 + inFlight.length
+  const build = (row: number) =>
+    row <= newest ? buildRow(context, row) : inFlightRow(context, inFlight[row - newest - 1] as number)
+  return {
+    count,
+    newest,
+    slice: (from, to) => range(Math.max(0, from), Math.min(to, count)).map(build),
+    indexOf: (record) => {
+      if (record < 0 || record >= run.trace.count) return -1
+      const inFlightIndex = inFlight.indexOf(run.sentRecordOf(record))
+      if (inFlightIndex >= 0) return newest + 1 + inFlightIndex
+      const event = list.rowOf(record) >= 0 ? record : rowEventOf(run, record, view.depth)
+      return event <= cursor ? list.rowOf(event) : -1
+    },
+    markOf: (state) => buildStateMark(run, base.words, state, list.visibility.laneOf(run.from(state))),
+    hidden: list.visibility.filteredOut.lastAtMost(cursor) + 1,
+    lanes,
+    follow: followMenuOf(base.words, run.trace, section),
+  }
+}
+
 /** The `sent` records of the messages in flight that get a row, in the order of their arrival. */
 function messagesInFlight({ run, list, cursor, end, revealed }: RowContext, newest: number): readonly number[] {
   if (cursor >= end) return []
   // Pings and events for the client are collapsed on arrival, so their rows would only flicker.
-  const willFold = (i: number): boolean =>
-    (run.messageTypeOf(i).isPeriodic || isClientEvent(run, i)) && run.delayMsOf(i) === 0
+  const willFold = (sent: number): boolean =>
+    (run.messageTypeOf(sent).isPeriodic || isClientEvent(run, sent)) && run.delayMsOf(sent) === 0
   const hasHalted = run.trace.typeOf(cursor) === 'halted'
-  const inFlight = new Set(run.inFlight(cursor).filter((i) => (hasHalted || !willFold(i)) && list.showsMessage(i)))
+  const shown = run
+    .inFlight(cursor)
+    .filter((sent) => (hasHalted || !willFold(sent)) && list.visibility.showsMessage(sent))
+  const inFlight = new Set(shown)
   // A shared URL may point at the sending of a ping or of an instant call, which the filter above leaves out.
   const isAtNextButtonStop = newest >= 0 && list.stopOf(newest, end) === cursor
-  if (!isAtNextButtonStop && run.isSent(cursor) && list.showsMessage(cursor)) inFlight.add(cursor)
+  if (!isAtNextButtonStop && run.isSent(cursor) && list.visibility.showsMessage(cursor)) inFlight.add(cursor)
   // Revealed records are shown despite the zoom level and the filters.
   for (const i of revealed) if (run.isSent(i) && i <= cursor && !run.hasEndedBy(i, cursor)) inFlight.add(i)
   const { due } = run.trace
@@ -59,42 +92,10 @@ function inFlightAndLanesOf(context: RowContext, newest: number): InFlightAndLan
   const lacksOwnRow = (sent: number): boolean => !list.hasOwnRow(run.arrivalOrLossOf(sent))
   const revealedStates = revealed.filter((record) => run.trace.typeOf(record) === 'state')
   for (const record of [...inFlight.filter(lacksOwnRow), ...revealedStates])
-    for (const participant of list.participantsOf(record))
-      getOrAdd(laneUses, list.laneOf(participant), () => ({ participant, rows: 0 }))
+    for (const participant of list.visibility.participantsOf(record))
+      getOrAdd(laneUses, list.visibility.laneOf(participant), () => ({ participant, rows: 0 }))
   const lanes = buildLanes(context, run.scenario, laneUses)
   const computed = { key, inFlight, lanes: cached && sameJson(cached.lanes, lanes) ? cached.lanes : lanes }
   IN_FLIGHT_CACHE.set(list, computed)
   return computed
-}
-
-export function detailBody(base: Context, view: ViewOptions, sections: Sections, section: Section): DiagramBody {
-  const { run, cursor } = base
-  const { end, follow } = section
-  const list = sections.rowListOf(section)
-  const revealed = (view.revealed ?? []).filter((record) => record < run.trace.count)
-  const context = { ...base, dialect: view.dialect, isOneInstance: follow.kind === 'instance', list, end, revealed }
-  const newest = list.rowAt(Math.min(cursor, end - 1))
-  const { inFlight, lanes } = inFlightAndLanesOf(context, newest)
-  const count = newest + 1 + inFlight.length
-  const build = (row: number) =>
-    row <= newest ? buildRow(context, row) : inFlightRow(context, inFlight[row - newest - 1] as number)
-  return {
-    count,
-    newest,
-    slice: (from, to) => {
-      const first = Math.max(0, from)
-      return Array.from({ length: Math.max(0, Math.min(to, count) - first) }, (_, k) => build(first + k))
-    },
-    indexOf: (record) => {
-      if (record < 0 || record >= run.trace.count) return -1
-      const inFlightIndex = inFlight.indexOf(run.sentRecordOf(record))
-      if (inFlightIndex >= 0) return newest + 1 + inFlightIndex
-      const event = list.rowOf(record) >= 0 ? record : rowEventOf(run, record, view.depth)
-      return event <= cursor ? list.rowOf(event) : -1
-    },
-    markOf: (state) => buildStateMark(run, base.words, state, list.laneOf(run.from(state))),
-    hidden: list.hiddenCountAt(cursor),
-    lanes,
-    follow: followMenuOf(base.words, sections, section),
-  }
 }

@@ -5,16 +5,16 @@
  */
 import type { PlaybackStop } from '../overview/chapter.ts'
 import { effectsOf } from './effects.ts'
-import { ROW_KIND, type RowList } from './rowList.ts'
+import type { RowList } from './rowList.ts'
 import { rowId } from './rows.ts'
 import type { Section, Sections } from './sections.ts'
 
 /** Null for a gap in time, a heading, and the run's last fold, which may grow: an idle cluster has no more stops. */
 function stopAt(list: RowList, row: number, { chapter }: Section, end: number): PlaybackStop | null {
-  const kind = list.kinds.at(row)
+  const kind = list.kinds[row]
   const first = list.firstEventOf(row)
-  if (first >= end || kind === ROW_KIND.pause || kind === ROW_KIND.foldHeading) return null
-  if (kind === ROW_KIND.fold && row === list.starts.length - 1 && end === Infinity) return null
+  if (first >= end || kind === 'pause' || kind === 'foldHeading') return null
+  if (kind === 'fold' && row === list.kinds.length - 1 && end === Infinity) return null
   return { ordinal: list.stopOf(row, end), chapter: chapter.id, row: rowId(first) }
 }
 
@@ -28,7 +28,7 @@ export function nextDetailStop(sections: Sections, cursor: number): PlaybackStop
     const lastDrawnRow = list.rowAt(cursor)
     const isFullyDrawn = lastDrawnRow >= 0 && (list.eventsOf(lastDrawnRow, end - 1).at(-1) as number) <= cursor
     const firstCandidate = isFullyDrawn ? lastDrawnRow + 1 : Math.max(0, lastDrawnRow)
-    for (let row = firstCandidate; row < list.starts.length; row += 1) {
+    for (let row = firstCandidate; row < list.kinds.length; row += 1) {
       if (list.firstEventOf(row) >= end) break
       const stop = stopAt(list, row, section, end)
       if (stop && stop.ordinal > cursor) return stop
@@ -48,7 +48,7 @@ export function previousDetailStop(sections: Sections, cursor: number): Playback
       const stop = stopAt(list, row, section, end)
       if (stop && stop.ordinal < cursor) return stop
     }
-    start = list.first - 1
+    start = list.firstRecord - 1
   }
   return null
 }
@@ -64,7 +64,7 @@ export function launchStop(sections: Sections, cursor: number, direction: 1 | -1
   for (let i = start; i >= 0 && i < trace.count && Math.abs(i - start) < MAX_SEARCHED; i += direction) {
     const list = trace.typeOf(i) === 'delivered' && trace.stepOf(i) > 0 ? sections.rowListAt(i) : null
     if (!list?.hasOwnRow(i)) continue
-    const { last: lastEffect, sent } = effectsOf(run, i, list.options.depth)
+    const { last: lastEffect, sent } = effectsOf(run, i, list.visibility.depth)
     const nextStepSent = sent.find((record) => trace.stepOf(record) > 0) ?? Infinity
     const ordinal = Math.min(lastEffect, nextStepSent - 1, list.eventAfter(i) - 1)
     if ((ordinal - cursor) * direction > 0) return { ordinal, step: trace.stepOf(i) }

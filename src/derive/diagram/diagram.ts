@@ -21,11 +21,26 @@ import { rowEventOf } from './effects.ts'
 import { overviewBody } from './overviewBody.ts'
 import { runIndex } from './runIndex.ts'
 import { Sections } from './sections.ts'
-import { instancesOfRecord } from './followFilter.ts'
+import { instancesOfRecord } from './instances.ts'
 import type { DiagramBody, DiagramModel, DiagramStops } from './types.ts'
 
 /** Number of the newest chapters in which the Overview's row of a record is searched. */
 const MAX_SEARCHED_CHAPTERS = 30
+
+type ModelWords = Words & Pick<Formats, 'hidesCauses'>
+type ChapterQueries = Pick<DiagramModel, 'openAt' | 'chapterOf' | 'bodyAt'>
+
+/** Cheap to call: what it reads from the trace is memoized for each trace and chapter. */
+export function diagramModelOf(
+  trace: TraceStore,
+  scenario: Scenario,
+  view: ViewOptions,
+  words: ModelWords,
+): DiagramModel {
+  const { chaptersAt } = overviewOf(trace, scenario, words)
+  const queries = view.figure === 'overview' ? overviewQueries : detailQueries
+  return { chaptersAt, ...diagramStopsOf(trace, scenario, view), ...queries(trace, scenario, view, words) }
+}
 
 /** The records at which the Next and Back buttons stop. Unlike `diagramModelOf`, this needs no translations. */
 export function diagramStopsOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): DiagramStops {
@@ -34,43 +49,6 @@ export function diagramStopsOf(trace: TraceStore, scenario: Scenario, view: View
     nextStop: (cursor) => nextDetailStop(new Sections(trace, scenario, view), Math.min(cursor, trace.count - 1)),
     previousStop: (cursor) => previousDetailStop(new Sections(trace, scenario, view), Math.min(cursor, trace.count)),
   }
-}
-
-/** The filter under which the cursor's record has a row at the two deepest zoom levels. Null keeps the default. */
-export function instanceToFollowAt(
-  trace: TraceStore,
-  scenario: Scenario,
-  view: ViewOptions,
-  cursor: number,
-): Follow | null {
-  if (view.figure !== 'sequence' || view.depth === DEPTH.messages || cursor < 0 || cursor >= trace.count) return null
-  const instanceIds = instancesOfRecord(runIndex(trace, scenario), cursor)
-  const filter = new Sections(trace, scenario, view).at(cursor)?.follow
-  const isFilteredOut = filter?.kind === 'instance' && !instanceIds.includes(filter.id)
-  const [id] = instanceIds
-  if (id === undefined || !isFilteredOut) return view.follow ?? null
-  // Follow the record's instance, but only in the chapter that then shows the record.
-  const chapter = new Sections(trace, scenario, { ...view, follow: { kind: 'instance', id } }).at(cursor)?.chapter.id
-  return chapter === undefined ? null : { kind: 'instance', id, chapter }
-}
-
-/** Returns the id of the Overview chapter that has a row for a record, or else of the one open at that record. */
-function overviewChapterOf(overview: Overview, record: number, cursor: number): string | null {
-  const openChapterId = overview.openAt(Math.min(record, cursor))
-  const hasRowForRecord = (id: string): boolean =>
-    overview.bodyAt(id, cursor).rows.some(({ records }) => records.includes(record))
-  const earlier = overview.chaptersAt(cursor).filter(({ first }) => first <= record)
-  const recentIds = earlier.slice(-MAX_SEARCHED_CHAPTERS).map(({ id }) => id)
-  const candidates = [overview.openAt(cursor) ?? [], recentIds.reverse()].flat()
-  return candidates.find(hasRowForRecord) ?? openChapterId
-}
-
-type ModelWords = Words & Pick<Formats, 'hidesCauses'>
-type ChapterQueries = Pick<DiagramModel, 'openAt' | 'chapterOf' | 'bodyAt'>
-
-function contextAt(trace: TraceStore, scenario: Scenario, words: ModelWords, cursor: number) {
-  const rowWords = { ...words.with(ARROW_TEXTS), hidesCauses: words.hidesCauses ?? false }
-  return { run: runIndex(trace, scenario), words: rowWords, cursor: Math.min(cursor, trace.count - 1) }
 }
 
 function overviewQueries(trace: TraceStore, scenario: Scenario, view: ViewOptions, words: ModelWords): ChapterQueries {
@@ -108,14 +86,36 @@ function detailQueries(trace: TraceStore, scenario: Scenario, view: ViewOptions,
   return { openAt, chapterOf, bodyAt }
 }
 
-/** Cheap to call: what it reads from the trace is memoized for each trace and chapter. */
-export function diagramModelOf(
+/** Deep zoom levels follow one instance. Returns a filter that keeps the cursor's record visible; null: the default. */
+export function instanceToFollowAt(
   trace: TraceStore,
   scenario: Scenario,
   view: ViewOptions,
-  words: ModelWords,
-): DiagramModel {
-  const { chaptersAt } = overviewOf(trace, scenario, words)
-  const queries = view.figure === 'overview' ? overviewQueries : detailQueries
-  return { chaptersAt, ...diagramStopsOf(trace, scenario, view), ...queries(trace, scenario, view, words) }
+  cursor: number,
+): Follow | null {
+  if (view.figure !== 'sequence' || view.depth === DEPTH.messages || cursor < 0 || cursor >= trace.count) return null
+  const instanceIds = instancesOfRecord(runIndex(trace, scenario), cursor)
+  const filter = new Sections(trace, scenario, view).at(cursor)?.follow
+  const isFilteredOut = filter?.kind === 'instance' && !instanceIds.includes(filter.id)
+  const [id] = instanceIds
+  if (id === undefined || !isFilteredOut) return view.follow ?? null
+  // Follow the record's instance, but only in the chapter that then shows the record.
+  const chapter = new Sections(trace, scenario, { ...view, follow: { kind: 'instance', id } }).at(cursor)?.chapter.id
+  return chapter === undefined ? null : { kind: 'instance', id, chapter }
+}
+
+/** Returns the id of the Overview chapter that has a row for a record, or else of the one open at that record. */
+function overviewChapterOf(overview: Overview, record: number, cursor: number): string | null {
+  const openChapterId = overview.openAt(Math.min(record, cursor))
+  const hasRowForRecord = (id: string): boolean =>
+    overview.bodyAt(id, cursor).rows.some(({ records }) => records.includes(record))
+  const earlier = overview.chaptersAt(cursor).filter(({ first }) => first <= record)
+  const recentIds = earlier.slice(-MAX_SEARCHED_CHAPTERS).map(({ id }) => id)
+  const candidates = [overview.openAt(cursor) ?? [], recentIds.reverse()].flat()
+  return candidates.find(hasRowForRecord) ?? openChapterId
+}
+
+function contextAt(trace: TraceStore, scenario: Scenario, words: ModelWords, cursor: number) {
+  const rowWords = { ...words.with(ARROW_TEXTS), hidesCauses: words.hidesCauses ?? false }
+  return { run: runIndex(trace, scenario), words: rowWords, cursor: Math.min(cursor, trace.count - 1) }
 }

@@ -23,28 +23,6 @@ export interface Effects {
   readonly last: number
 }
 
-/** Whether a message is a call within a program that has no row at a depth. */
-function isHiddenCall(run: RunIndex, sent: number, depth: Depth): boolean {
-  const arrivesAtOnce = run.trace.due[sent] === run.timeOf(sent)
-  return arrivesAtOnce && run.isInternalCall(sent) && run.messageTypeOf(sent).depth > depth
-}
-
-/** Whether a fired timer is so short that it counts as part of the step that armed it. At Wire: only those of 0 ms. */
-export function isHiddenTimer(run: RunIndex, fired: number, depth: Depth): boolean {
-  const armed = run.causeOf(fired)
-  return run.shortTimers.get(armed) === fired && (depth < DEPTH.wire || run.timeOf(fired) === run.timeOf(armed))
-}
-
-/** Whether a record is the loss of the message that the record before it sent. */
-function isLostOnSending(run: RunIndex, i: number): boolean {
-  return run.trace.type[i] === RECORD.lost && run.sentRecordOf(i) === i - 1
-}
-
-/** What an event's effects name as their cause: the event itself or, for a restart, the scheduler's earlier exit. */
-function causeNamedByEffects(run: RunIndex, event: number): number {
-  return run.restarts.has(event) ? run.causeOf(event) : event
-}
-
 export function effectsOf(run: RunIndex, event: number, depth: Depth): Effects {
   const { type, count } = run.trace
   // A restart is a `state` record, and so is its own first effect.
@@ -54,14 +32,14 @@ export function effectsOf(run: RunIndex, event: number, depth: Depth): Effects {
   const workList = [event]
   let last = event
   for (const current of workList) {
-    const cause = causeNamedByEffects(run, current)
+    // The effects of a restart name the scheduler's earlier exit as their cause.
+    const cause = run.restarts.has(current) ? run.causeOf(current) : current
     last = Math.max(last, current)
     // Effects directly follow their event. Only the losses of messages that are dropped on sending come between.
     for (let i = current + 1; i < count; i += 1) {
-      if (run.causeOf(i) !== cause) {
-        if (isLostOnSending(run, i)) continue
-        break
-      }
+      const isEffect = run.causeOf(i) === cause
+      if (!isEffect && isLostOnSending(run, i)) continue
+      if (!isEffect) break
       last = Math.max(last, i)
       if (type[i] === RECORD.state) states.push(i)
       else if (type[i] === RECORD.sent) {
@@ -83,14 +61,12 @@ export function causingEventOf(run: RunIndex, record: number, depth: Depth): num
   // A cause at an earlier time is an exit, so the record belongs to the restart that followed it.
   if (event >= 0 && run.timeOf(event) !== run.timeOf(record))
     event = [...run.restarts].find((restart) => run.causeOf(restart) === event && restart <= record) ?? event
-  // Go back past the events that have no row.
+  // An event without a row is itself an effect of what made the call or armed the timer.
   for (;;) {
-    if (type[event] === RECORD.delivered && isHiddenCall(run, run.sentRecordOf(event), depth)) {
-      event = run.causeOf(run.sentRecordOf(event))
-    } else if (type[event] === RECORD.timer && isHiddenTimer(run, event, depth)) {
-      const armed = run.causeOf(event)
-      event = run.causeOf(armed)
-    } else return event
+    const sent = run.sentRecordOf(event)
+    if (type[event] === RECORD.delivered && isHiddenCall(run, sent, depth)) event = run.causeOf(sent)
+    else if (type[event] === RECORD.timer && isHiddenTimer(run, event, depth)) event = run.causeOf(run.causeOf(event))
+    else return event
   }
 }
 
@@ -103,6 +79,23 @@ export function rowEventOf(run: RunIndex, record: number, depth: Depth): number 
     ['state', 'task', 'allocation'].includes(type) || (type === 'timer' && trace.timerEventOf(record) !== 'fired')
   const event = isEffect ? causingEventOf(run, record, depth) : record
   return event < 0 ? record : event
+}
+
+/** Whether a message is a call within a program that has no row at a depth. */
+function isHiddenCall(run: RunIndex, sent: number, depth: Depth): boolean {
+  const arrivesAtOnce = run.trace.due[sent] === run.timeOf(sent)
+  return arrivesAtOnce && run.isInternalCall(sent) && run.messageTypeOf(sent).depth > depth
+}
+
+/** Whether a fired timer is so short that it counts as part of the step that armed it. At Wire: only those of 0 ms. */
+export function isHiddenTimer(run: RunIndex, fired: number, depth: Depth): boolean {
+  const armed = run.causeOf(fired)
+  return run.shortTimers.get(armed) === fired && (depth < DEPTH.wire || run.timeOf(fired) === run.timeOf(armed))
+}
+
+/** Whether a record is the loss of the message that the record before it sent. */
+function isLostOnSending(run: RunIndex, i: number): boolean {
+  return run.trace.type[i] === RECORD.lost && run.sentRecordOf(i) === i - 1
 }
 
 /** The event that needs a row so that a record is visible. A timer record gets its own, even if it did not fire. */

@@ -3,22 +3,24 @@
  * in a section, the range of trace records on screen. An owner is an app, or a whole framework if `app` is null.
  */
 import { once } from '#base/once.ts'
+import type { TraceStore } from '#model/trace/store.ts'
 import { frameworkName, shortTask } from '../text/names.ts'
 import { ownerKey } from '../trace/owners.ts'
 import type { Follow } from '../view.ts'
 import { followedOwner } from './followFilter.ts'
+import { knownInstances } from './instances.ts'
 import type { RowWords } from './labels.ts'
 import { toInstanceId } from './participants.ts'
-import type { Section, Sections } from './sections.ts'
+import type { Section } from './sections.ts'
 import type { FollowChoice } from './types.ts'
 
 /** Maximum number of instances, and of apps, in the menu. Others can be followed from a row's menu. */
 const MAX_CHOICES = 20
 
-export function followMenuOf(words: RowWords, sections: Sections, section: Section) {
+export function followMenuOf(words: RowWords, trace: TraceStore, section: Section) {
   const { chapter, end, follow } = section
-  const shownOwner = followedOwner(sections.run.trace, follow) ?? chapter.owner
-  const instances = once(() => sections.launchedInstances(chapter.first, end, { owner: shownOwner }))
+  const shownOwner = followedOwner(trace, follow) ?? chapter.owner
+  const instances = once(() => knownInstances(trace).launchedIn(chapter.first, end, { owner: shownOwner }))
   const choiceOf = (value: Follow): FollowChoice => {
     if (value.kind === 'all') return { value, label: words.t('follow.all') }
     if (value.kind === 'app') return { value, label: value.owner.app ?? frameworkName(value.owner.framework) }
@@ -28,7 +30,9 @@ export function followMenuOf(words: RowWords, sections: Sections, section: Secti
     return { value, label: n > 0 ? words.t('follow.instance', { n, count: instances().length }) : shortTask(id) }
   }
   const choices = (): readonly FollowChoice[] => {
-    const owners = sections.launchedInstances(chapter.first, end).map(({ owner }) => owner)
+    const owners = knownInstances(trace)
+      .launchedIn(chapter.first, end)
+      .map(({ owner }) => owner)
     if (chapter.owner) owners.unshift(chapter.owner)
     const distinctOwners = [...new Map(owners.map((owner) => [ownerKey(owner), owner])).values()]
     const listedInstances = instances().slice(0, MAX_CHOICES)

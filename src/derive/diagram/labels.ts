@@ -1,28 +1,15 @@
-/**
- * Builds the text above a message's arrow in the sequence diagram: the message's name, then details from its body, as
- * in "DECLINE: agent-1, …" followed by the reason and the filter. `sent` is the index of the trace record at which the
- * message was sent, and `arrival` that of its delivery, or null if it is lost or in flight.
- * `words.hidesCauses` is set while an exercise asks the learner to find the reason.
- */
+/** Builds the text above a message's arrow in the sequence diagram. `sent` and `arrival` are trace record indexes. */
 import { fieldOf } from '#base/json.ts'
 import type { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
-import { insufficientResource } from '#model/shortages.ts'
-import { answeredOffer, appNamesIn, refuseSecondsIn, reportedState, textsIn } from '#model/trace/messageParts.ts'
-import { appOfId } from '#model/taskOwner.ts'
-import { type OfferPoint, offerSeries } from '#model/trace/series.ts'
-import type { Series } from '#model/trace/store.ts'
-import { type DeclineReason, declineReasonFinder } from '../declineReason.ts'
-import { parseCpusAndMemory } from '../story/amount.ts'
-import { amountText } from '../text/amounts.ts'
-import { frameworkName, shortTask } from '../text/names.ts'
+import { reportedState, textsIn } from '#model/trace/messageParts.ts'
 import type { Dialect } from '../view.ts'
 import type { RunIndex } from './runIndex.ts'
+import { detailsOf, hasPathParameter } from './labelDetails.ts'
 import { bcsCallOf } from './sourceNames.ts'
-import { acknowledgedState, forwardedState, isQueued, isRetried } from './statusUpdates.ts'
-import { instancesInMessage, knownInstances } from './followFilter.ts'
 
+/** The translations. `hidesCauses` is set while an exercise asks the learner to find the reason. */
 export type RowWords = FeatureWords<typeof ARROW_TEXTS.en> & { readonly hidesCauses: boolean }
 
 export interface LabelContext {
@@ -34,21 +21,27 @@ export interface LabelContext {
   readonly isOneInstance: boolean
 }
 
-/** Maximum number of agents or apps that a label names. */
-const MAX_NAMES = 3
-/** Virtual ms after which an offer without an answer is called open. */
-const OPEN_OFFER_MS = 500
 const DRIVER_ROLES: ReadonlySet<string> = new Set(['driver', 'execdriver'])
 
-const hasPathParameter = (name: string): boolean => name.includes('{')
-
-/** `GET {path}` becomes `GET /health`, `PUT /v2/apps/{id}` `PUT /v2/apps/web`. A route whose body has no path stays. */
-function fillInPath({ trace }: RunIndex, sent: number, name: string): string {
-  const path = hasPathParameter(name) ? fieldOf(trace.body(sent), 'path') : undefined
-  if (typeof path !== 'string') return name
-  const routeStart = name.endsWith('{path}') ? name.indexOf('{') : name.indexOf('/')
-  const method = name.slice(0, routeStart)
-  return method + maskCredentials(path)
+/** Returns "name (gloss): details", where the gloss explains the name in plain words. `shortLabel` omits the gloss. */
+export function messageLabel(context: LabelContext, sent: number, arrival: number | null) {
+  const { run, words, dialect } = context
+  const { entry, kind, isStatusUpdate } = run.messageTypeOf(sent)
+  const name = messageNameInDialect(context, sent)
+  const state = kind === 'status' || run.isInternalCall(sent) ? reportedState(run.trace, sent) : undefined
+  const taskState = state?.startsWith('TASK_') ? state : undefined
+  const details = detailsOf(context, sent, arrival)
+  const join = (head: string, parts: string[]) => (parts.length > 0 ? head + words.colon + words.series(parts) : head)
+  // In the default naming scheme, a status update is called by its state, such as TASK_RUNNING.
+  if (dialect === 'figure' && isStatusUpdate) {
+    const label = join(taskState ?? name, details)
+    return { label, shortLabel: label }
+  }
+  if (taskState) details.unshift(taskState)
+  // Only the numbered steps of a launch have a gloss, and "ACCEPT (accept offer)" would say nothing new.
+  const gloss = dialect === 'figure' && entry?.step !== undefined ? words.maybe(`message.${entry.figure}`, {}, '') : ''
+  const glossed = gloss === '' || gloss.toUpperCase().startsWith(name) ? name : words.t('glossed', { name, gloss })
+  return { label: join(glossed, details), shortLabel: join(name, details) }
 }
 
 /**
@@ -66,150 +59,11 @@ export function messageNameInDialect({ run, dialect }: Pick<LabelContext, 'run' 
   return isDriverCall || bcsCall !== undefined ? `${shownName}(${type})` : shownName
 }
 
-function reasonText(words: RowWords, decline: DeclineReason): string {
-  if (decline.kind === 'idle') return words.t('idle')
-  const { subject } = decline
-  if (decline.kind === 'backoff') return words.t('backoff', { subject })
-  const resource = insufficientResource(decline.reason)
-  if (!resource || !Number.isFinite(Number(decline.needed)))
-    return words.t('misfit', { subject, reason: words.t(decline.reason) })
-  return words.t('needs', { subject, needed: amountText(words, resource, Number(decline.needed)) })
-}
-
-/** An offer's history, stored under the last part of its id. The value is 1 while the offer is outstanding. */
-function seriesOfOffer({ trace }: RunIndex, id: string): Series | undefined {
-  return trace.series.get(offerSeries(id.slice(id.lastIndexOf('-') + 1)))
-}
-
-function agentsText({ words }: LabelContext, agents: readonly string[]): string[] {
-  const names = [...new Set(agents)]
-  return names.length > MAX_NAMES ? [words.t('agents', { count: names.length })] : names
-}
-
-/** The offered agents and, for a message to a scheduler's driver, how many offers are still open at the cursor. */
-function offerDetails(context: LabelContext, sent: number): string[] {
-  const { run, words, cursor } = context
-  const { trace } = run
-  const hosts = textsIn(trace, sent, 'hostname')
-  const agents = agentsText(context, hosts.length > 0 ? hosts : textsIn(trace, sent, 'agent'))
-  if (run.to(sent).role !== 'driver' || run.timeOf(cursor) - run.timeOf(sent) < OPEN_OFFER_MS) return agents
-  const isOpen = (series?: Series): boolean => series?.values[trace.pointAt(series, cursor)] === 1
-  const count = textsIn(trace, sent, 'id').filter((id) => isOpen(seriesOfOffer(run, id))).length
-  return count > 0 ? [...agents, words.t('openOffers', { count })] : agents
-}
-
-function filterText({ run, words }: LabelContext, sent: number): string[] {
-  const seconds = refuseSecondsIn(run.trace, sent)
-  return seconds ? [words.t('filter', { span: words.duration(seconds * 1000) })] : []
-}
-
-/** For a call that answers an offer: its agent, and for a decline the reason and the filter. */
-function answerDetails(context: LabelContext, sent: number, id: string): string[] {
-  const { run, words } = context
-  const { trace, scenario } = run
-  const offerHistory = seriesOfOffer(run, id)
-  if (!offerHistory) return []
-  const { agent, framework, resources } = trace.pointBody(offerHistory, 0) as OfferPoint
-  if (run.messageTypeOf(sent).kind !== 'decline' || run.isInternalCall(sent)) return [agent]
-  const moment = { trace, scenario, ordinal: sent, at: run.timeOf(sent) }
-  const reason = words.hidesCauses ? null : declineReasonFinder(moment, framework)({ id, resources })
-  return [agent, ...(reason ? [reasonText(words, reason)] : []), ...filterText(context, sent)]
-}
-
-function allocatorDetails(context: LabelContext, sent: number): string[] {
-  const { run, words } = context
-  const [agent] = textsIn(run.trace, sent, 'agent')
-  if (agent === undefined) return textsIn(run.trace, sent, 'framework').slice(0, 1).map(frameworkName)
-  const cpus = textsIn(run.trace, sent, 'resources').map((text) =>
-    amountText(words, 'cpus', parseCpusAndMemory(text).cpus),
-  )
-  return [agent, ...cpus.slice(0, 1), ...filterText(context, sent)]
-}
-
-function suppressionText({ run, words }: LabelContext, sent: number): string {
-  const roles = fieldOf(run.trace.body(sent), 'suppressedRoles')
-  if (!Array.isArray(roles) || roles.length === 0) return words.t('wantsOffers')
-  return words.t('suppresses', { count: roles.length, role: String(roles[0]) })
-}
-
-function launchedApps(run: RunIndex, sent: number): string[] {
-  return [...new Set(instancesInMessage(run, sent).flatMap((id) => appOfId(id) ?? []))].slice(0, MAX_NAMES)
-}
-
-function instanceDetails({ run, words, isOneInstance }: LabelContext, sent: number): string[] {
-  const ids = instancesInMessage(run, sent)
-  if (ids.length > 1)
-    return [words.t(appOfId(ids[0] as string) === null ? 'tasks' : 'instances', { count: ids.length })]
-  return isOneInstance || knownInstances(run.trace).byId.size === 1 ? [] : ids.map(shortTask)
-}
-
-/** The queued update that an acknowledgement releases on the agent, or else the state that it acknowledges. */
-function acknowledgementDetails({ run, words }: LabelContext, sent: number, arrival: number | null): string[] {
-  const released = arrival !== null && run.to(sent).role === 'agent' ? forwardedState(run, arrival) : undefined
-  const text = released === undefined ? acknowledgedState(run, sent) : words.t('releases', { state: released })
-  return text === undefined ? [] : [text]
-}
-
-function updateDetails({ run, words }: LabelContext, sent: number, arrival: number | null): string[] {
-  const { trace } = run
-  const { role } = run.from(sent)
-  const [latest] = role === 'agent' ? textsIn(trace, sent, 'latestState') : []
-  const reason = words.hidesCauses ? undefined : trace.member(sent, 'reason')
-  const reasonWords = reason?.replace(/^REASON_/, '').replaceAll('_', ' ')
-  const health = trace.flag(sent, 'healthy')
-  return [
-    reasonWords !== undefined && reasonWords.toLowerCase(),
-    health !== undefined && words.t(health ? 'healthy' : 'unhealthy'),
-    role === 'agent' && isRetried(run, sent) && words.t('retry'),
-    latest !== undefined && latest !== reportedState(trace, sent) && words.t('latestState', { state: latest }),
-    role === 'execdriver' && arrival !== null && isQueued(run, arrival) && words.t('queued'),
-  ].filter((text) => text !== false)
-}
-
-function statusDetails(context: LabelContext, sent: number, arrival: number | null): string[] {
-  const { run } = context
-  const { isAcknowledgement, isStatusUpdate } = run.messageTypeOf(sent)
-  if (isAcknowledgement) return acknowledgementDetails(context, sent, arrival)
-  if (isStatusUpdate) return updateDetails(context, sent, arrival)
-  // The agent acknowledges to the executor the update that it has just stored.
-  const cause = run.causeOf(sent)
-  const isAckToExecutor = run.to(sent).role === 'execdriver' && !run.isInternalCall(sent) && run.isMessage(cause)
-  const state = isAckToExecutor ? reportedState(run.trace, run.sentRecordOf(cause)) : undefined
-  return state === undefined ? [] : [state]
-}
-
-function detailsOf(context: LabelContext, sent: number, arrival: number | null): string[] {
-  const { run } = context
-  const { kind, name } = run.messageTypeOf(sent)
-  if (run.to(sent).role === 'allocator') return allocatorDetails(context, sent)
-  if (name === 'UPDATE_FRAMEWORK') return [suppressionText(context, sent)]
-  // The path of such a request names its subject already.
-  if (run.from(sent).role === 'client' && hasPathParameter(name)) return []
-  if (run.from(sent).role === 'client') return appNamesIn(run.trace, sent).slice(0, 1).map(maskCredentials)
-  const offer = kind === 'control' || kind === 'status' ? undefined : answeredOffer(run.trace, sent)
-  if (offer !== undefined)
-    return [...answerDetails(context, sent, offer), ...launchedApps(run, sent), ...instanceDetails(context, sent)]
-  if (kind === 'offer') return offerDetails(context, sent)
-  return [...instanceDetails(context, sent), ...(kind === 'status' ? statusDetails(context, sent, arrival) : [])]
-}
-
-/** Returns "name (gloss): details", where the gloss explains the name in plain words. `shortLabel` omits the gloss. */
-export function messageLabel(context: LabelContext, sent: number, arrival: number | null) {
-  const { run, words, dialect } = context
-  const { entry, kind, isStatusUpdate } = run.messageTypeOf(sent)
-  const name = messageNameInDialect(context, sent)
-  const state = kind === 'status' || run.isInternalCall(sent) ? reportedState(run.trace, sent) : undefined
-  const states = state?.startsWith('TASK_') ? [state] : []
-  const isNamedByState = isStatusUpdate && dialect === 'figure' && states.length > 0
-  // Only the numbered steps of a launch have a gloss.
-  const gloss =
-    dialect === 'figure' && entry?.step !== undefined && !isStatusUpdate
-      ? words.maybe(`message.${entry.figure}`, {}, '')
-      : ''
-  const head = isNamedByState ? (state as string) : name
-  const details = [...(isNamedByState ? [] : states), ...detailsOf(context, sent, arrival)]
-  const withDetails = (text: string): string => (details.length > 0 ? text + words.colon + words.series(details) : text)
-  // "ACCEPT (accept offer)" would say nothing new.
-  const glossed = gloss === '' || gloss.toUpperCase().startsWith(name) ? head : words.t('glossed', { name, gloss })
-  return { label: withDetails(glossed), shortLabel: withDetails(head) }
+/** `GET {path}` becomes `GET /health`, `PUT /v2/apps/{id}` `PUT /v2/apps/web`. A route whose body has no path stays. */
+function fillInPath({ trace }: RunIndex, sent: number, name: string): string {
+  const path = hasPathParameter(name) ? fieldOf(trace.body(sent), 'path') : undefined
+  if (typeof path !== 'string') return name
+  const routeStart = name.endsWith('{path}') ? name.indexOf('{') : name.indexOf('/')
+  const method = name.slice(0, routeStart)
+  return method + maskCredentials(path)
 }

@@ -17,6 +17,32 @@ import { sortedByArrival, withArrival, withPauses, withSlopes } from './overview
 
 const NO_LANES: readonly Lane[] = []
 
+export function overviewBody(context: OverviewContext, view: ViewOptions, source: readonly OverviewRow[]): DiagramBody {
+  const { run, words, cursor } = context
+  const regularRows = source.map((row) => withArrival(context, withMarks(context, row)))
+  const extraRows = extraRecords(context, source)
+    .filter((record) => !regularRows.some((row) => showsRecord(context, row, record)))
+    .map((record) => withoutEarlyMarks(extraRow(context, view, record), regularRows))
+  const sorted = withUniqueMarks(context, sortedByArrival(regularRows, extraRows))
+  // A sloped (delayed) arrow refers to its starting row by index, so the rows for gaps in time are inserted first.
+  const rows = withSlopes(context, withPauses(context, sorted))
+  return {
+    count: rows.length,
+    slice: (from, to) => rows.slice(Math.max(0, from), to),
+    indexOf: (record) => {
+      if (record < 0 || record >= run.trace.count) return -1
+      // A note may cite the message that it is about; the message's own row comes first.
+      const messageRow = rows.findIndex((row) => row.hops.length > 0 && showsRecord(context, row, record))
+      return messageRow >= 0 ? messageRow : rows.findIndex((row) => showsRecord(context, row, record))
+    },
+    newest: rows.findLastIndex(({ stop }) => stop <= cursor),
+    markOf: (state) => buildStateMark(run, words, state, overviewLane(run.from(state))),
+    hidden: 0,
+    lanes: NO_LANES,
+    follow: null,
+  }
+}
+
 /** Whether a row lists a record, marks it, or shows the message that the record belongs to or was caused by. */
 function showsRecord({ run }: OverviewContext, row: DiagramRow, record: number): boolean {
   if (row.records.includes(record) || row.marks?.some(({ ordinal }) => ordinal === record)) return true
@@ -55,30 +81,4 @@ function withUniqueMarks({ run }: OverviewContext, rows: readonly DiagramRow[]):
     result.push({ ...row, marks })
   }
   return result
-}
-
-export function overviewBody(context: OverviewContext, view: ViewOptions, source: readonly OverviewRow[]): DiagramBody {
-  const { run, words, cursor } = context
-  const regularRows = source.map((row) => withArrival(context, withMarks(context, row)))
-  const extraRows = extraRecords(context, source)
-    .filter((record) => !regularRows.some((row) => showsRecord(context, row, record)))
-    .map((record) => withoutEarlyMarks(extraRow(context, view, record), regularRows))
-  const sorted = withUniqueMarks(context, sortedByArrival(regularRows, extraRows))
-  // A sloped (delayed) arrow refers to its starting row by index, so the rows for gaps in time are inserted first.
-  const rows = withSlopes(context, withPauses(context, sorted))
-  return {
-    count: rows.length,
-    slice: (from, to) => rows.slice(Math.max(0, from), to),
-    indexOf: (record) => {
-      if (record < 0 || record >= run.trace.count) return -1
-      // A note may cite the message that it is about; the message's own row comes first.
-      const messageRow = rows.findIndex((row) => row.hops.length > 0 && showsRecord(context, row, record))
-      return messageRow >= 0 ? messageRow : rows.findIndex((row) => showsRecord(context, row, record))
-    },
-    newest: rows.findLastIndex(({ stop }) => stop <= cursor),
-    markOf: (state) => buildStateMark(run, words, state, overviewLane(run.from(state))),
-    hidden: 0,
-    lanes: NO_LANES,
-    follow: null,
-  }
 }

@@ -25,22 +25,10 @@ export interface OverviewContext extends Pick<LabelContext, 'run' | 'words' | 'c
 /** Number of records read from each end of a row: one row may cover a thousand agents. */
 const SAMPLE_SIZE = 40
 
-export function overviewLane({ role, framework }: TraceParticipant): LaneId {
-  const group = GROUP_BY_ROLE[role]
-  if (group === 'scheduler') return `framework:${framework}`
-  return group === 'agent' || group === 'executor' ? `${group}s` : group
-}
-
-/** Samples both ends: a row of status updates lists the first hop of every update before any of the later hops. */
-function sampledRecords({ records }: DiagramRow): readonly number[] {
-  return records.length <= 2 * SAMPLE_SIZE
-    ? records
-    : [...records.slice(0, SAMPLE_SIZE), ...records.slice(-SAMPLE_SIZE)]
-}
-
-/** The `sent` records in the sample of a row. */
-export function sampledMessages({ run }: OverviewContext, row: DiagramRow): readonly number[] {
-  return sampledRecords(row).filter((record) => run.isSent(record))
+export function withMarks(context: OverviewContext, row: DiagramRow): DiagramRow {
+  const states = stateChangesOf(context, row).filter((state) => state <= context.cursor)
+  if (row.shape === 'status') return withStatusMarks(context, row, states)
+  return { ...row, marks: marksOf(context, row, states) }
 }
 
 /** The `state` records that a row may mark: those that a note cites, or else the effects of a message or an action. */
@@ -94,8 +82,20 @@ function withStatusMarks(context: OverviewContext, row: DiagramRow, states: read
   return { ...row, marks: marksOf(context, row, matchingStates) }
 }
 
-export function withMarks(context: OverviewContext, row: DiagramRow): DiagramRow {
-  const states = stateChangesOf(context, row).filter((state) => state <= context.cursor)
-  if (row.shape === 'status') return withStatusMarks(context, row, states)
-  return { ...row, marks: marksOf(context, row, states) }
+export function overviewLane({ role, framework }: TraceParticipant): LaneId {
+  const group = GROUP_BY_ROLE[role]
+  if (group === 'scheduler') return `framework:${framework}`
+  return group === 'agent' || group === 'executor' ? `${group}s` : group
+}
+
+/** Samples both ends: a row of status updates lists the first hop of every update before any of the later hops. */
+function sampledRecords({ records }: DiagramRow): readonly number[] {
+  return records.length <= 2 * SAMPLE_SIZE
+    ? records
+    : [...records.slice(0, SAMPLE_SIZE), ...records.slice(-SAMPLE_SIZE)]
+}
+
+/** The `sent` records in the sample of a row. */
+export function sampledMessages({ run }: OverviewContext, row: DiagramRow): readonly number[] {
+  return sampledRecords(row).filter((record) => run.isSent(record))
 }

@@ -23,7 +23,7 @@ function queuedMsOf({ run }: OverviewContext, messages: readonly number[]): numb
 }
 
 /** Adds a remark to the row of a lost, delayed or queued message. A delayed one is complete only when it arrives. */
-function withMishap(context: OverviewContext, row: DiagramRow): DiagramRow {
+function withRemark(context: OverviewContext, row: DiagramRow): DiagramRow {
   const { run, words, cursor } = context
   const isStatus = row.shape === 'status'
   if (isStatus && row.hops.some(({ fate }) => fate === 'lost')) return { ...row, remark: words.t('lost') }
@@ -37,10 +37,9 @@ function withMishap(context: OverviewContext, row: DiagramRow): DiagramRow {
   return queuedMs >= PAUSE_MS ? { ...row, remark: words.t('queuedFor', { span: words.duration(queuedMs) }) } : row
 }
 
-const hadMishap = (row: DiagramRow): boolean => row.remark !== undefined
-
+/** Adds the remark and, once the row is complete, its time. */
 export function withArrival(context: OverviewContext, source: DiagramRow): DiagramRow {
-  const row = withMishap(context, source)
+  const row = withRemark(context, source)
   return row.stop <= context.cursor ? { ...row, atMs: context.run.timeOf(row.stop) } : row
 }
 
@@ -62,17 +61,17 @@ export function sortedByArrival(regularRows: readonly DiagramRow[], extraRows: r
 /** Inserts a pause, labelled with its duration, wherever at least `PAUSE_MS` pass between two rows. */
 export function withPauses({ run, words }: OverviewContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   let offerWaitEndMs = 0
-  return rows.flatMap((row, k): readonly DiagramRow[] => {
+  return rows.flatMap((row, index): readonly DiagramRow[] => {
     if (isOfferWait(row)) {
       // This note names its duration, so it becomes the pause, and its time is not counted again.
       offerWaitEndMs = row.atMs ?? 0
       return [{ ...row, shape: 'pause', marks: [] }]
     }
-    const above = rows[k - 1]
+    const above = rows[index - 1]
     // Repeated rows are drawn in a frame, with no pause next to them.
     if (above?.atMs === undefined || row.repeat || above.repeat) return [row]
-    // A pause normally ends when the row begins. After a mishap it includes the time that the message was held up.
-    const pauseEnd = hadMishap(row) ? row.stop : (row.records[0] ?? above.stop)
+    // A pause normally ends when the row begins. If its message was lost or held up, the pause includes that time.
+    const pauseEnd = row.remark !== undefined ? row.stop : (row.records[0] ?? above.stop)
     if (pauseEnd === Infinity) return [row]
     const pauseMs = run.timeOf(pauseEnd) - Math.max(above.atMs, offerWaitEndMs)
     if (pauseMs < PAUSE_MS) return [row]
@@ -82,14 +81,14 @@ export function withPauses({ run, words }: OverviewContext, rows: readonly Diagr
 
 /** Sets `sentAfter` on each delayed message, so that its arrow (hop) slants down from the row after which it left. */
 export function withSlopes({ run }: OverviewContext, rows: readonly DiagramRow[]): readonly DiagramRow[] {
-  return rows.map((row, k) => {
+  return rows.map((row, index) => {
     const [hop] = row.hops
     const [sent] = row.records
     const isOneFinishedArrow = hop !== undefined && row.hops.length === 1 && hop.fate !== 'sent'
     const isDelayed = sent !== undefined && run.isSent(sent) && run.delayMsOf(sent) > 0
     if (!isOneFinishedArrow || !isDelayed) return row
     const causingMessage = run.sentRecordOf(causingEventOf(run, sent, DEPTH.messages))
-    const above = rows.slice(0, k)
+    const above = rows.slice(0, index)
     const causeRow = above.findLastIndex(({ records }) => records.includes(causingMessage))
     const lastEarlierRow = above.findLastIndex(({ atMs }) => atMs !== undefined && atMs <= run.timeOf(sent))
     return { ...row, hops: [{ ...hop, sentAfter: causeRow >= 0 ? causeRow : lastEarlierRow }] }

@@ -59,6 +59,23 @@ export interface TraceParticipant {
 /** A Marathon pod's executor is `instance-POD.UUID`; its instance is `POD.instance-UUID`. */
 const POD_EXECUTOR = /^instance-(.+)\.([0-9a-f-]{36})$/
 
+export function parseParticipant(id: string, agents: ReadonlySet<string>): TraceParticipant {
+  // A machine is owned by the component that contains it.
+  const component = ownerOf(id) ?? id
+  const role = roleOf(component, (name) => agents.has(name))
+  const [, kindInId, key = ''] = /^\/([^:]+):?(.*)$/.exec(id.slice(component.length)) ?? []
+  return {
+    component,
+    role,
+    roleIndex: ROLES.indexOf(role),
+    program: programOf(role, component),
+    framework: GROUP_BY_ROLE[role] === 'scheduler' ? baseComponentOf(component) : null,
+    kind: kindOf(role, kindInId),
+    key,
+    instance: kindInId && key ? instanceOfMachine(kindInId, key) : instanceOfComponent(role, component),
+  }
+}
+
 /** The instance of a task or executor. A task of another framework than Marathon or BCS is its own instance. */
 export function toInstanceId(id: string): string {
   return ownerOfTaskId(id)?.instance ?? id.replace(POD_EXECUTOR, '$1.instance-$2')
@@ -90,23 +107,6 @@ function instanceOfComponent(role: Role, component: string): string | null {
 function kindOf(role: Role, kindInId: string | undefined): string {
   if (kindInId === undefined) return role === 'task' ? 'process' : role
   return role === 'updates' && kindInId === 'task' ? 'update' : kindInId
-}
-
-export function parseParticipant(id: string, agents: ReadonlySet<string>): TraceParticipant {
-  // A machine is owned by the component that contains it.
-  const component = ownerOf(id) ?? id
-  const role = roleOf(component, (name) => agents.has(name))
-  const [, kindInId, key = ''] = /^\/([^:]+):?(.*)$/.exec(id.slice(component.length)) ?? []
-  return {
-    component,
-    role,
-    roleIndex: ROLES.indexOf(role),
-    program: programOf(role, component),
-    framework: GROUP_BY_ROLE[role] === 'scheduler' ? baseComponentOf(component) : null,
-    kind: kindOf(role, kindInId),
-    key,
-    instance: kindInId && key ? instanceOfMachine(kindInId, key) : instanceOfComponent(role, component),
-  }
 }
 
 export const isPartOfAgent = ({ role }: TraceParticipant): boolean => role === 'agent' || role === 'updates'

@@ -8,6 +8,7 @@
  * - within one round, the sixth or a later one of its type among declines, calls to the allocator, and the messages
  *   and timers by which agents register.
  */
+import { getOrAdd } from '#base/collections.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
 import { effectsOf } from './effects.ts'
 import type { MessageType, RunIndex } from './runIndex.ts'
@@ -18,10 +19,8 @@ const ROUND_MS = 200
 const SHOWN_ROUNDS = 2
 const SHOWN_PER_ROUND = 5
 
-interface Counter {
-  count: number
-  lastMs: number
-}
+const newCounter = () => ({ count: 0, lastMs: -Infinity })
+type Counter = ReturnType<typeof newCounter>
 
 /** Whether a record is of one of the many events that Marathon sends its client besides status updates. */
 export function isClientEvent(run: RunIndex, event: number): boolean {
@@ -40,7 +39,7 @@ export function isLateOrCopy(run: RunIndex, event: number): boolean {
 export class Repetitions {
   private readonly run: RunIndex
   private readonly roundsByMessage = new Map<number, Counter>()
-  private readonly countsInRound = new Map<MessageType | number, Counter>()
+  private readonly countsInRound = new Map<MessageType | string, Counter>()
 
   constructor(run: RunIndex) {
     this.run = run
@@ -56,21 +55,21 @@ export class Repetitions {
   /** Counts a message's arrival or loss, and returns whether to fold it. A late message or a copy is never folded. */
   observeMessage(event: number, depth: Depth): boolean {
     const { run } = this
-    const isLaterRound = this.countRound(event) > SHOWN_ROUNDS
+    const isLaterRound = this.exceedsRounds(event)
     if (isLateOrCopy(run, event)) return false
     if (isLaterRound && !effectsOf(run, event, depth).states.some(this.isSignificantChange)) return true
     if (run.trace.type[event] === RECORD.lost) return false
-    return isClientEvent(run, event) || this.countWithinRound(event) > SHOWN_PER_ROUND
+    return isClientEvent(run, event) || this.overfillsRound(event)
   }
 
   /** Counts a fired timer, given the `sent` and `state` records that it visibly caused. Returns whether to fold it. */
   observeTimer(event: number, messages: readonly number[], states: readonly number[]): boolean {
     const isLaterRound = (sent: number): boolean => {
       const arrival = this.run.arrivalOrLossOf(sent)
-      return arrival >= 0 && this.countRound(arrival) > SHOWN_ROUNDS
+      return arrival >= 0 && this.exceedsRounds(arrival)
     }
     const onlyRepeats = !states.some(this.isSignificantChange) && messages.length > 0 && messages.every(isLaterRound)
-    return onlyRepeats || this.countWithinRound(event) > SHOWN_PER_ROUND
+    return onlyRepeats || this.overfillsRound(event)
   }
 
   /** Changes of offers are not significant: offers come and go in every round. */
@@ -80,20 +79,19 @@ export class Repetitions {
     return machine.kind === 'health' || stateChangeRank(this.run, stateRecord) >= MAJOR_RANK
   }
 
-  /** Counts an arrival or loss (idempotent), and returns the number of its round; Infinity for a ping. */
-  private countRound(event: number): number {
+  /** Counts an arrival or loss (idempotent), and returns whether it is a ping or comes after the shown rounds. */
+  private exceedsRounds(event: number): boolean {
     const { trace } = this.run
     const isLost = trace.type[event] === RECORD.lost
-    if (!isLost && this.isPeriodic(event)) return Infinity
+    if (!isLost && this.isPeriodic(event)) return true
     // Hashes sender, receiver, name and loss into a 30-bit integer. A collision only folds a row early.
     const hash = Math.imul(trace.from[event] as number, 0x9e3779b1) ^ Math.imul(trace.to[event] as number, 0x85ebca6b)
     const key = (hash + (trace.name[event] as number) * 2 + Number(isLost)) & 0x3fffffff
     const now = trace.at[event] as number
-    const rounds = this.roundsByMessage.get(key) ?? { count: 0, lastMs: -Infinity }
-    if (rounds.count === 0) this.roundsByMessage.set(key, rounds)
+    const rounds = getOrAdd(this.roundsByMessage, key, newCounter)
     if (now - rounds.lastMs >= ROUND_MS) rounds.count += 1
     rounds.lastMs = now
-    return rounds.count
+    return rounds.count > SHOWN_ROUNDS
   }
 
   /** Whether a message is a ping or heartbeat, or the call by which a driver passes one on to its scheduler. */
@@ -104,26 +102,24 @@ export class Repetitions {
     return cause >= 0 && run.messageTypeOf(cause).isPeriodic
   }
 
-  /** The key for counting within a round: a message's type, or a timer's interned name. Null if it is not counted. */
-  private inRoundKeyOf(event: number): MessageType | number | null {
+  /** The key for counting within a round: a message's type, or a timer's name. Null if it is not counted. */
+  private inRoundKeyOf(event: number): MessageType | string | null {
     const { run } = this
-    if (!run.isMessage(event))
-      return run.trace.nameAt(event) === 'registrationBackoff' ? (run.trace.name[event] as number) : null
+    if (!run.isMessage(event)) return run.trace.nameAt(event) === 'registrationBackoff' ? 'registrationBackoff' : null
     const type = run.messageTypeOf(event)
     const isAgentRegistration = type.name.includes('Slave')
     return type.kind === 'decline' || run.to(event).role === 'allocator' || isAgentRegistration ? type : null
   }
 
-  /** Counts an arrival or timer, and returns how many of its type the round has so far; 0 for an unlimited type. */
-  private countWithinRound(event: number): number {
+  /** Counts an arrival or timer, and returns whether its round has more of that type than are shown. */
+  private overfillsRound(event: number): boolean {
     const { run } = this
     const key = this.inRoundKeyOf(event)
-    if (key === null) return 0
+    if (key === null) return false
     const now = run.timeOf(event)
-    const inRound = this.countsInRound.get(key) ?? { count: 0, lastMs: now }
-    this.countsInRound.set(key, inRound)
+    const inRound = getOrAdd(this.countsInRound, key, newCounter)
     inRound.count = now - inRound.lastMs >= ROUND_MS ? 1 : inRound.count + 1
     inRound.lastMs = now
-    return inRound.count
+    return inRound.count > SHOWN_PER_ROUND
   }
 }

@@ -4,9 +4,6 @@
  * message has a `sent` record, and later a `delivered` or `lost` record whose `link` points back to it.
  * A program is an OS process, such as the master. A role is a kind of component, not a Mesos role.
  */
-import { getOrAdd } from '#base/collections.ts'
-import type { MessageEntry, MessageKind } from '#model/messages/catalogue.ts'
-import { messageEntry } from '#model/messages/index.ts'
 import { agentOf } from '#model/roles.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
@@ -14,53 +11,14 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { ByteColumn } from '../trace/columns.ts'
 import { memoizePerTrace } from '../trace/perTrace.ts'
 import { componentsOf } from '../trace/components.ts'
-import { DEPTH } from './depths.ts'
+import { classifyMessage, type MessageType } from './messageTypes.ts'
 import { laneIdAtDepth, type TraceParticipant, parseParticipant, ROLES, GROUP_BY_ROLE } from './participants.ts'
 
-/** What all messages with the same name, sender's role and receiver's role have in common. */
-export interface MessageType {
-  readonly name: string
-  readonly entry: MessageEntry | undefined
-  readonly kind: MessageKind
-  /** Key of its label in the DC/OS documentation's figure of a task launch: `message.<figure>` in the locales. */
-  readonly figure: string
-  /** The lowest zoom level at which the message has a row: 1 is Messages, 2 Inside, 3 Wire. */
-  readonly depth: Depth
-  /** Whether it is sent at intervals for as long as both ends live. */
-  readonly isPeriodic: boolean
-  readonly isStatusUpdate: boolean
-  readonly isAcknowledgement: boolean
-}
-
-const PERIODIC = new Set(['PingSlaveMessage', 'PongSlaveMessage', 'ponged', 'HEARTBEAT', 'POST /heartbeat'])
-const ACKNOWLEDGEMENTS = new Set(['ACKNOWLEDGE', 'StatusUpdateAcknowledgementMessage'])
-const AGENT_REGISTRATION = /^((Register|Reregister|Unregister)Slave|Slave(Registered|Reregistered))Message$/
-const EXECUTOR_REGISTRATION = /^((Register|Reregister)Executor|Executor(Registered|Reregistered))Message$|^SUBSCRIBED?$/
-const SHOWN_IN_OVERVIEW = new Set(['ExitedExecutorMessage', 'FrameworkToExecutorMessage', 'MESSAGE', 'RECONCILE'])
-
-/** The lowest zoom level at which the diagram shows a message. It differs from the depth recorded in the trace. */
-function depthOf(
-  name: string,
-  kind: MessageKind,
-  recorded: Depth,
-  from: TraceParticipant,
-  to: TraceParticipant,
-): Depth {
-  // At Messages a program has a single lane, so calls within it need at least Inside.
-  if (from.program === to.program) return recorded === DEPTH.wire ? DEPTH.wire : DEPTH.inside
-  if (recorded === DEPTH.inside) {
-    // Messages between programs move up to Messages, except for two kinds that would clutter it.
-    const isHandshake = EXECUTOR_REGISTRATION.test(name) && (from.role === 'execdriver' || to.role === 'execdriver')
-    const isNewsForClient = to.role === 'client' && kind !== 'fault'
-    return isHandshake || isNewsForClient ? DEPTH.inside : DEPTH.messages
-  }
-  // What the Overview (the summary above Messages) shows must not vanish when the user zooms in.
-  return AGENT_REGISTRATION.test(name) || SHOWN_IN_OVERVIEW.has(name) ? DEPTH.messages : recorded
-}
+export type { MessageType }
 
 /** A timer of up to this many ms only defers work, and may count as part of the step that armed it. */
 export const SHORT_TIMER_MS = 1
-/** Records per entry of `latestDue`. */
+/** Records per entry of `latestDueMs`. */
 const BLOCK_SIZE = 256
 
 export class RunIndex {
@@ -77,8 +35,8 @@ export class RunIndex {
   private readonly hasEnded = new ByteColumn()
   /** The first `delivered` or `lost` record of each duplicated message; `trace.fate` has the last. */
   private readonly firstCopyOutcomes = new Map<number, number>()
-  /** For each block of records, the latest time at which one of its messages is due. */
-  private readonly latestDue: number[] = []
+  /** For each block of records, the latest time at which one of its messages is due. `inFlight` skips old blocks. */
+  private readonly latestDueMs: number[] = []
 
   constructor(trace: TraceStore) {
     this.trace = trace
@@ -96,9 +54,9 @@ export class RunIndex {
     for (let i = this.hasEnded.length; i < count; i += 1) {
       this.hasEnded.push(0)
       const block = Math.floor(i / BLOCK_SIZE)
-      if (block === this.latestDue.length) this.latestDue.push(0)
+      if (block === this.latestDueMs.length) this.latestDueMs.push(0)
       if (type[i] === RECORD.sent) {
-        if ((due[i] as number) > (this.latestDue[block] as number)) this.latestDue[block] = due[i] as number
+        this.latestDueMs[block] = Math.max(this.latestDueMs[block] as number, due[i] || 0)
       } else if (type[i] === RECORD.delivered || type[i] === RECORD.lost) this.indexArrivalOrLoss(link[i] as number)
       else if (type[i] === RECORD.state) {
         // Only a restart changes a state later than its cause, which is the scheduler's exit.
@@ -193,24 +151,11 @@ export class RunIndex {
     const from = this.from(sent)
     const to = this.to(sent)
     const key = ((trace.name[sent] as number) * ROLES.length + from.roleIndex) * ROLES.length + to.roleIndex
-    // The plain lookup comes first, so that this hot path allocates no closure.
-    return this.types.get(key) ?? getOrAdd(this.types, key, () => this.newType(sent, from, to))
-  }
-
-  private newType(sent: number, from: TraceParticipant, to: TraceParticipant): MessageType {
-    const name = this.trace.nameAt(sent)
-    const entry = messageEntry(name, from.role, to.role)
-    const kind = entry?.kind ?? 'control'
-    return {
-      name,
-      entry,
-      kind,
-      figure: entry?.figure ?? name,
-      depth: depthOf(name, kind, this.trace.depthOf(sent), from, to),
-      isPeriodic: PERIODIC.has(name),
-      isStatusUpdate: entry?.figure === 'statusUpdate' && from.program !== to.program,
-      isAcknowledgement: ACKNOWLEDGEMENTS.has(name) && to.role !== 'execdriver',
-    }
+    const known = this.types.get(key)
+    if (known) return known
+    const type = classifyMessage(trace.nameAt(sent), trace.depthOf(sent), { from, to })
+    this.types.set(key, type)
+    return type
   }
 
   /** A message's time in transit, virtual ms, if that exceeds the latency that the scenario gives its link; else 0. */
@@ -235,7 +180,7 @@ export class RunIndex {
     const now = at[cursor] as number
     const found: number[] = []
     for (let block = 0; block * BLOCK_SIZE <= cursor; block += 1) {
-      if ((this.latestDue[block] as number) < now) continue
+      if ((this.latestDueMs[block] as number) < now) continue
       for (let i = block * BLOCK_SIZE; i <= Math.min(cursor, (block + 1) * BLOCK_SIZE - 1); i += 1) {
         const mayBeInNetwork = type[i] === RECORD.sent && (due[i] as number) >= now && due[i] !== at[i]
         if (mayBeInNetwork && !this.hasEndedBy(i, cursor)) found.push(i)

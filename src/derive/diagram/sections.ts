@@ -3,6 +3,10 @@
  * detailed sequence diagram shows for it. A section ends where the next chapter begins. While the user follows (filters
  * by) an app, the chapters of other apps do not end it. An owner is an app, or a whole framework.
  *
+ *     chapters           launch /web   launch /db   agent fails
+ *     following all      [------------)[-----------)[----------
+ *     following /web     [-------------------------)[----------
+ *
  * A section begins at `chapter.listed`, the record at which the chapter is recognised. Its launches are searched from
  * `chapter.first`, its first record, which may be earlier.
  */
@@ -18,7 +22,10 @@ import { DEPTH } from './depths.ts'
 import { eventToReveal } from './effects.ts'
 import { RowList } from './rowList.ts'
 import { type RunIndex, runIndex } from './runIndex.ts'
-import { followedOwner, ownerIncludes, type Instance, knownInstances, FollowFilter } from './followFilter.ts'
+import { followedOwner, FollowFilter } from './followFilter.ts'
+import { knownInstances, ownerIncludes } from './instances.ts'
+import { RowListBuilder } from './rowListBuilder.ts'
+import { Visibility } from './visibility.ts'
 
 export interface Section {
   readonly chapter: ChapterStart
@@ -30,14 +37,7 @@ export interface Section {
 const EVERYTHING: Follow = { kind: 'all' }
 /** Size of the LRU cache of row lists for one trace. */
 const MAX_LISTS = 16
-const LIST_CACHE = new WeakMap<RunIndex, Map<string, RowList>>()
-
-/** A Map keeps the order of insertion, so its first key is the least recently used one. */
-function storeAsNewest(lists: Map<string, RowList>, key: string, list: RowList): void {
-  lists.delete(key)
-  lists.set(key, list)
-  if (lists.size > MAX_LISTS) lists.delete(lists.keys().next().value as string)
-}
+const LIST_CACHE = new WeakMap<RunIndex, Map<string, RowListBuilder>>()
 
 /** Whether a chapter is relevant to the followed app. Cluster-wide chapters have no owner, and always are. */
 function concerns(followedApp: Owner | null, { owner }: ChapterStart): boolean {
@@ -63,52 +63,41 @@ export class Sections {
     const { follow } = view
     const owner = follow ? followedOwner(trace, follow) : null
     if (follow?.kind === 'instance' && follow.chapter !== undefined) {
-      const k = chapters.findIndex(({ id }) => id === follow.chapter)
-      if (owner && chapters[k]) this.filteredSection = { chapter: chapters[k], follow, end: this.endAfter(k, owner) }
+      const index = chapters.findIndex(({ id }) => id === follow.chapter)
+      const chapter = chapters[index]
+      if (owner && chapter) this.filteredSection = { chapter, follow, end: this.endOf(index, owner) }
     } else this.followedApp = owner
   }
 
-  /** Returns the record at which the first chapter after the k-th begins that concerns `owner` (null: any). */
-  private endAfter(k: number, owner: Owner | null): number {
-    let next = k + 1
+  /** The record at which the next chapter that concerns `owner` (null: any chapter) begins, or Infinity. */
+  private endOf(index: number, owner: Owner | null): number {
+    let next = index + 1
     while (next < this.chapters.length && !concerns(owner, this.chapters[next] as ChapterStart)) next += 1
     return this.chapters[next]?.listed ?? Infinity
   }
 
-  /** The instances that are launched in a range of records; by default all, of any owner. */
-  launchedInstances(first: number, end: number, only: { owner?: Owner | null; limit?: number } = {}): Instance[] {
-    const { owner, limit = Infinity } = only
-    const { launches } = knownInstances(this.run.trace)
-    const found = new Set<Instance>()
-    let k = partitionPoint(0, launches.length, (n) => (launches[n]?.ordinal as number) < first)
-    for (let launch = launches[k]; launch && launch.ordinal < end && found.size < limit; launch = launches[(k += 1)])
-      if (!owner || ownerIncludes(owner, launch.instance.owner)) found.add(launch.instance)
-    return [...found]
-  }
-
-  /** What the k-th chapter is filtered by: the user's choice if it applies, else a default for the view's depth. */
-  private filterOfChapter(k: number): Follow {
-    const { view, followedApp, run } = this
-    const chapter = this.chapters[k] as ChapterStart
-    if (view.follow?.kind === 'all') return EVERYTHING
-    if (view.follow && followedApp && concerns(followedApp, chapter)) return view.follow
-    const { owner, first } = chapter
-    const [instance] = owner ? this.launchedInstances(first, this.endAfter(k, owner), { owner, limit: 1 }) : []
-    if (!owner || !instance) return EVERYTHING
+  /** What a chapter is filtered by unless the user has chosen a filter that applies to it. */
+  private defaultFilter(index: number): Follow {
+    const { owner, first } = this.chapters[index] as ChapterStart
+    if (!owner) return EVERYTHING
+    const instances = knownInstances(this.run.trace)
+    const firstLaunchBefore = (end: number) => instances.launchedIn(first, end, { owner, limit: 1 })[0]
+    const instance = firstLaunchBefore(this.endOf(index, owner))
+    if (!instance) return EVERYTHING
     // The zoom levels that show calls within programs follow the chapter's first instance, if the run has several.
-    if (view.depth > DEPTH.messages && knownInstances(run.trace).byId.size > 1)
-      return { kind: 'instance', id: instance.id }
+    if (this.view.depth > DEPTH.messages && instances.byId.size > 1) return { kind: 'instance', id: instance.id }
     // If another app's chapter begins before this app's launch, follow this app so that the section reaches it.
-    const isCutOff = this.launchedInstances(first, this.endAfter(k, null), { owner, limit: 1 }).length === 0
-    return isCutOff ? { kind: 'app', owner } : EVERYTHING
+    return firstLaunchBefore(this.endOf(index, null)) ? EVERYTHING : { kind: 'app', owner }
   }
 
-  private section(k: number): Section | null {
-    const chapter = this.chapters[k]
+  private section(index: number): Section | null {
+    const chapter = this.chapters[index]
     if (!chapter) return null
     if (chapter === this.filteredSection?.chapter) return this.filteredSection
-    const follow = this.filterOfChapter(k)
-    return { chapter, follow, end: this.endAfter(k, followedOwner(this.run.trace, follow)) }
+    const chosen = this.view.follow
+    const applies = chosen?.kind === 'all' || (this.followedApp !== null && concerns(this.followedApp, chapter))
+    const follow = chosen && applies ? chosen : this.defaultFilter(index)
+    return { chapter, follow, end: this.endOf(index, followedOwner(this.run.trace, follow)) }
   }
 
   forChapter(id: string): Section | null {
@@ -120,9 +109,10 @@ export class Sections {
     const { chapters, filteredSection } = this
     if (filteredSection && record >= filteredSection.chapter.listed && record < filteredSection.end)
       return filteredSection
-    let k = Math.max(0, partitionPoint(0, chapters.length, (n) => (chapters[n] as ChapterStart).listed <= record) - 1)
-    while (k > 0 && !concerns(this.followedApp, chapters[k] as ChapterStart)) k -= 1
-    return this.section(k)
+    const begunCount = partitionPoint(0, chapters.length, (i) => (chapters[i] as ChapterStart).listed <= record)
+    let index = Math.max(0, begunCount - 1)
+    while (index > 0 && !concerns(this.followedApp, chapters[index] as ChapterStart)) index -= 1
+    return this.section(index)
   }
 
   /** The first record after this one at which `at` gives another section. */
@@ -136,7 +126,7 @@ export class Sections {
   rowListOf(section: Section): RowList {
     const regular = this.cachedList(section, [])
     const isMissing = (event: number): boolean =>
-      event >= regular.first && event < section.end && !regular.hasOwnRow(event)
+      event >= regular.firstRecord && event < section.end && !regular.hasOwnRow(event)
     const revealed = (this.view.revealed ?? []).filter((record) => record >= 0 && record < this.run.trace.count)
     // Selecting a row reveals its record; the list is rebuilt only for records that have no row yet.
     const missing = revealed.map((record) => eventToReveal(this.run, record, this.view.depth)).filter(isMissing)
@@ -154,15 +144,18 @@ export class Sections {
     const first = chapter === this.chapters[0] ? 0 : chapter.listed
     const openFolds = view.open.filter((ordinal) => ordinal >= first && ordinal < end)
     const key = JSON.stringify([first, view.depth, follow, view.hidden, openFolds, revealed])
-    const lists = getOrAdd(LIST_CACHE, run, () => new Map<string, RowList>())
-    let list = lists.get(key)
-    // Rebuild a list that has read past `end`, which happens when the next chapter is recognised late.
-    if (!list || list.nextRecord > end) {
+    const builders = getOrAdd(LIST_CACHE, run, () => new Map<string, RowListBuilder>())
+    let builder = builders.get(key)
+    // Rebuild a list that was read past `end`, which happens when the next chapter is recognised late.
+    if (!builder || builder.nextRecord > end) {
       const owner = followedOwner(run.trace, follow)
-      const filters = { followFilter: owner && new FollowFilter(run, follow, owner), hiddenLanes: view.hidden }
-      list = new RowList(run, first, { ...filters, depth: view.depth, openFolds, revealed: new Set(revealed) })
+      const visibility = new Visibility(run, view.depth, view.hidden, owner && new FollowFilter(run, follow, owner))
+      builder = new RowListBuilder(new RowList(visibility, first, openFolds), revealed)
     }
-    storeAsNewest(lists, key, list)
-    return list.grow(Math.min(end, run.trace.count))
+    // A Map keeps the order of insertion, so its first key is the least recently used one.
+    builders.delete(key)
+    builders.set(key, builder)
+    if (builders.size > MAX_LISTS) builders.delete(builders.keys().next().value as string)
+    return builder.readUntil(Math.min(end, run.trace.count))
   }
 }

@@ -62,24 +62,19 @@ export function stateChangeRank(run: RunIndex, ordinal: number): number {
   return hasEnded && !isExecutor ? 0 : (RANKS[kind] ?? DEFAULT_RANK)
 }
 
-/** `isOneOfMany`: whether the row changes several such machines, so that the mark names none of them. */
-export function buildStateMark(
-  run: RunIndex,
-  words: Words,
-  ordinal: number,
-  lane: string,
-  isOneOfMany = false,
-): StateMark {
+const kindName = (words: Words, kind: string): string => words.with(ARROW_TEXTS).maybe(`of.${kind}`, {}, kind)
+
+export function buildStateMark(run: RunIndex, words: Words, ordinal: number, lane: string): StateMark {
   const { trace } = run
   const { kind, key } = run.from(ordinal)
-  const { maybe, t } = words.with(ARROW_TEXTS)
+  const { t } = words.with(ARROW_TEXTS)
   const path = shownStatePath(run, trace.to[ordinal] as number)
   const isDown = path === '' && kind !== 'executor'
   return {
     lane,
     ordinal,
     machine: trace.fromAt(ordinal),
-    of: kind === 'agent' && key !== '' && !isOneOfMany ? key : maybe(`of.${kind}`, {}, kind),
+    of: kind === 'agent' && key !== '' ? key : kindName(words, kind),
     state: path === '' ? t(isDown ? 'state.down' : 'state.exited') : stateText(words, path),
     isTrouble: isDown || TROUBLE_STATES.test(path),
   }
@@ -111,7 +106,11 @@ export function chooseStateMarks(
     if (!best || rank > best.rank) bestByLane.set(lane, { ordinal, rank })
     else if (isSameMachine(ordinal, best.ordinal)) bestByLane.set(lane, { ordinal, rank: best.rank })
   }
-  const hasPeers = (ordinal: number): boolean =>
-    ordinals.some((other) => !isSameMachine(other, ordinal) && run.from(other).kind === run.from(ordinal).kind)
-  return [...bestByLane].map(([lane, { ordinal }]) => buildStateMark(run, words, ordinal, lane, hasPeers(ordinal)))
+  return [...bestByLane].map(([lane, { ordinal }]) => {
+    const mark = buildStateMark(run, words, ordinal, lane)
+    const { kind } = run.from(ordinal)
+    // If the row changes several agents, the mark names none of them.
+    const isOneOfMany = ordinals.some((other) => run.from(other).kind === kind && !isSameMachine(other, ordinal))
+    return isOneOfMany ? { ...mark, of: kindName(words, kind) } : mark
+  })
 }

@@ -36,6 +36,11 @@ export class IntColumn {
     }
     return after - 1
   }
+
+  /** The entries must be ascending. */
+  includes(value: number): boolean {
+    return this.at(this.lastAtMost(value)) === value
+  }
 }
 
 export class ByteColumn {

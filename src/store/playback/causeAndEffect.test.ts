@@ -13,7 +13,7 @@ describe('following a message', () => {
   const { trace } = simulate(parsed.value)
   const shownAt = (depth: Depth) => (i: number) =>
     trace.typeOf(i) !== 'sent' ||
-    new Sections(trace, parsed.value, { ...DEFAULT_VIEW, depth }).rowListAt(i).showsMessage(i)
+    new Sections(trace, parsed.value, { ...DEFAULT_VIEW, depth }).rowListAt(i).visibility.showsMessage(i)
   const stepOf = (step: number): number => {
     for (let i = 0; i < trace.count; i += 1) if (trace.stepOf(i) === step) return i
     throw new Error(`no step ${step}`)

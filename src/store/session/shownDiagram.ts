@@ -33,7 +33,7 @@ export function makeHasRowPredicate(session: Session): (ordinal: number) => bool
   const view = session.view.figure === 'overview' ? { ...session.view, depth: 1 as const } : session.view
   return (ordinal) =>
     trace.typeOf(ordinal) !== 'sent' ||
-    (new Sections(trace, scenario, view).rowListAt(ordinal)?.showsMessage(ordinal) ?? true)
+    (new Sections(trace, scenario, view).rowListAt(ordinal)?.visibility.showsMessage(ordinal) ?? true)
 }
 
 /** The records on which the Next and Back buttons land. */

@@ -1,6 +1,6 @@
 /** The context menu of a lane (a column of the diagram) or a message, and the fault menu that a shortcut opens. */
 import type { Words } from '#content/locales/words.ts'
-import { instancesOfRecord } from '#derive/diagram/followFilter.ts'
+import { instancesOfRecord } from '#derive/diagram/instances.ts'
 import { runIndex } from '#derive/diagram/runIndex.ts'
 import type { App } from '#store/app.ts'
 import { openMachine } from '#store/session/machineChoice.ts'

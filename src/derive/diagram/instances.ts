@@ -1,0 +1,115 @@
+/**
+ * Finds the instances (replicas of an app or pod) and the app that a trace record is about. An owner is an app, or a
+ * whole framework if `app` is null. `sent` and `record` are indexes of trace records.
+ */
+import { partitionPoint } from '#base/search.ts'
+import { getOrAdd } from '#base/collections.ts'
+import { canonicalPath } from '#model/marathon/ids.ts'
+import { baseComponentOf } from '#model/roles.ts'
+import { appOfId } from '#model/taskOwner.ts'
+import { appNamesIn, workIdsIn } from '#model/trace/messageParts.ts'
+import type { Series, TraceStore } from '#model/trace/store.ts'
+import type { Owner } from '../trace/owners.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
+import { seriesIndex } from '../trace/seriesIndex.ts'
+import { DEPTH } from './depths.ts'
+import { rowEventOf } from './effects.ts'
+import { toInstanceId } from './participants.ts'
+import type { RunIndex } from './runIndex.ts'
+
+export interface Instance {
+  readonly id: string
+  readonly owner: Owner
+  /** The master's view of each of its tasks. */
+  readonly tasks: Series[]
+}
+
+/** The instances of which the master has known a task. */
+class Instances {
+  readonly byId = new Map<string, Instance>()
+  /** Each task's instance and first record, ascending. */
+  private readonly launches: { readonly instance: Instance; readonly ordinal: number }[] = []
+  private readonly trace: TraceStore
+
+  constructor(trace: TraceStore) {
+    this.trace = trace
+  }
+
+  /** An executor that runs many tasks has an id of its own, which names no instance. */
+  isInstanceId(id: string): boolean {
+    return this.byId.has(id) || appOfId(id) !== null
+  }
+
+  /** The instances that are launched from the record `first` to before `end`; by default all, of any owner. */
+  launchedIn(first: number, end: number, only: { owner?: Owner | null; limit?: number } = {}): Instance[] {
+    const { owner, limit = Infinity } = only
+    const start = partitionPoint(0, this.launches.length, (i) => (this.launches[i]?.ordinal as number) < first)
+    const found = new Set<Instance>()
+    for (let i = start; found.size < limit; i += 1) {
+      const launch = this.launches[i]
+      if (!launch || launch.ordinal >= end) break
+      if (!owner || ownerIncludes(owner, launch.instance.owner)) found.add(launch.instance)
+    }
+    return [...found]
+  }
+
+  /** Indexes the tasks added since the last call. Each has a time series named `task/FRAMEWORK/TASK`. */
+  grow(): void {
+    const tasks = seriesIndex(this.trace).withTopic('task')
+    while (this.launches.length < tasks.length) {
+      const series = tasks[this.launches.length] as Series
+      const [, registration = '', task = ''] = series.name.split('/')
+      const id = toInstanceId(task)
+      const owner = { framework: baseComponentOf(registration), app: appOfId(task) }
+      const instance = getOrAdd(this.byId, id, () => ({ id, owner, tasks: [] }))
+      instance.tasks.push(series)
+      this.launches.push({ instance, ordinal: series.ordinals[0] as number })
+    }
+  }
+}
+
+export const knownInstances = memoizePerTrace((trace) => new Instances(trace))
+
+/** The instances that a message names, in the id of its sender or receiver, or else in its body. */
+export function instancesInMessage(run: RunIndex, sent: number): readonly string[] {
+  const isInstance = (id: string): boolean => knownInstances(run.trace).isInstanceId(id)
+  for (const { instance } of [run.from(sent), run.to(sent)])
+    if (instance !== null && isInstance(instance)) return [instance]
+  const { kind, isPeriodic } = run.messageTypeOf(sent)
+  if (kind === 'offer' || kind === 'decline' || isPeriodic) return []
+  return [...new Set(workIdsIn(run.trace, sent).map(toInstanceId))].filter(isInstance)
+}
+
+/** The instances that a record is about, or else those of the message that caused the record. */
+export function instancesOfRecord(run: RunIndex, record: number): readonly string[] {
+  const machineInstance = ['state', 'timer'].includes(run.trace.typeOf(record)) ? run.from(record).instance : null
+  if (machineInstance !== null) return [machineInstance]
+  const sent = run.sentRecordOf(rowEventOf(run, record, DEPTH.wire))
+  return sent < 0 ? [] : instancesInMessage(run, sent)
+}
+
+/** Whether an app belongs to an owner, which may be a whole framework. */
+export function ownerIncludes(owner: Owner, other: Owner): boolean {
+  const isSameApp = owner.app === null || canonicalPath(owner.app) === canonicalPath(other.app ?? '')
+  return baseComponentOf(owner.framework) === baseComponentOf(other.framework) && isSameApp
+}
+
+/** Returns the app that a scheduler knows under a name; undefined if it knows none. */
+export function findApp({ trace }: RunIndex, framework: string, name: string): Owner | undefined {
+  const app = [canonicalPath(name), name].find((id) => trace.series.has(`app/${framework}/${id}`))
+  return app === undefined ? undefined : { framework, app }
+}
+
+/** Returns the app that a message is about, or the framework if it is about several. Null if it is about none. */
+export function ownerOfMessage(run: RunIndex, sent: number): Owner | null {
+  const [from, to] = [run.from(sent), run.to(sent)]
+  const framework = from.framework ?? to.framework ?? ''
+  const { byId } = knownInstances(run.trace)
+  const instances = instancesInMessage(run, sent)
+  const isApiMessage = instances.length === 0 && (from.role === 'client' || to.role === 'client')
+  const [first, ...others] = isApiMessage
+    ? appNamesIn(run.trace, sent).flatMap((name) => findApp(run, framework, name) ?? [])
+    : instances.flatMap((id) => byId.get(id)?.owner ?? findApp(run, framework, appOfId(id) ?? '') ?? [])
+  if (!first) return null
+  return others.every(({ app }) => app === first.app) ? first : { framework: first.framework, app: null }
+}

@@ -1,0 +1,103 @@
+/**
+ * Decides whether the sequence diagram shows a message or a state change, and on which lane (lifeline). That depends on
+ * the zoom level (`depth`) and on the user's filters. `sent` and `event` are indexes of trace records. A participant is
+ * a sender, a receiver or a state machine; its `program` is its OS process, such as `agent-1`.
+ */
+import { getOrAdd } from '#base/collections.ts'
+import { type Depth, RECORD } from '#model/trace/records.ts'
+import { IntColumn } from '../trace/columns.ts'
+import { effectsOf, causingEventOf } from './effects.ts'
+import { isPartOfAgent, laneIdAtDepth, type TraceParticipant, parseParticipant } from './participants.ts'
+import type { RunIndex } from './runIndex.ts'
+import { stateChangeRank } from './stateMarks.ts'
+import { isRetried } from './statusUpdates.ts'
+import type { FollowFilter } from './followFilter.ts'
+
+/** Further agents share the lane `agents`. */
+const MAX_AGENTS = 12
+const CLIENT = parseParticipant('client', new Set())
+const MASTER = parseParticipant('master', new Set())
+
+export class Visibility {
+  readonly run: RunIndex
+  readonly depth: Depth
+  /** The events that have no row only because of the user's filters, ascending. `RowListBuilder` adds them. */
+  readonly filteredOut = new IntColumn()
+  private readonly hiddenLanes: readonly string[]
+  private readonly followFilter: FollowFilter | null
+  private readonly agentsWithLane = new Set<string>()
+  /** Answers of `showsMessage`, which is asked about the same messages in flight at each step. */
+  private readonly filterCache = new Map<number, boolean>()
+
+  constructor(run: RunIndex, depth: Depth, hiddenLanes: readonly string[], followFilter: FollowFilter | null) {
+    this.run = run
+    this.depth = depth
+    this.hiddenLanes = hiddenLanes
+    this.followFilter = followFilter
+  }
+
+  /** Lanes go to agents in the order in which this method is first asked about them. */
+  laneOf(participant: TraceParticipant): string {
+    if (!isPartOfAgent(participant)) return laneIdAtDepth(participant, this.depth)
+    if (this.agentsWithLane.size < MAX_AGENTS) this.agentsWithLane.add(participant.program)
+    return this.agentsWithLane.has(participant.program) ? laneIdAtDepth(participant, this.depth) : 'agents'
+  }
+
+  /** Lost and late messages have a row at every depth, as has the acknowledgement that ends an update's retries. */
+  isShownAtDepth(sent: number): boolean {
+    const { run } = this
+    const type = run.messageTypeOf(sent)
+    if (type.depth <= this.depth) return true
+    if (run.isInternalCall(sent)) return false
+    const isLostOrLate = run.trace.type[run.arrivalOrLossOf(sent)] === RECORD.lost || run.delayMsOf(sent) > 0
+    return isLostOrLate || (type.isAcknowledgement && isRetried(run, sent))
+  }
+
+  isLaneHidden(participant: TraceParticipant): boolean {
+    const { hiddenLanes, depth } = this
+    if (hiddenLanes.length === 0) return false
+    if (hiddenLanes.includes(laneIdAtDepth(participant, depth))) return true
+    return hiddenLanes.includes('agents') && this.laneOf(participant) === 'agents'
+  }
+
+  /** Whether a message passes the user's filters: the hidden lanes, and the followed app or instance. */
+  passesFilter(sent: number): boolean {
+    const { run, followFilter } = this
+    if (this.isLaneHidden(run.from(sent)) || this.isLaneHidden(run.to(sent))) return false
+    return !followFilter || (!this.relaysUnfollowedEvent(sent) && followFilter.acceptsMessage(sent))
+  }
+
+  /** A shortcut that avoids decoding most bodies: a relayed status or an allocator call is hidden if its cause was. */
+  private relaysUnfollowedEvent(sent: number): boolean {
+    const { run } = this
+    // With hidden lanes, the cause may have been filtered out for its lane alone.
+    if (this.hiddenLanes.length > 0) return false
+    const isRelayedStatus = run.messageTypeOf(sent).kind === 'status' && !run.from(sent).framework
+    if (!isRelayedStatus && run.to(sent).role !== 'allocator') return false
+    return this.filteredOut.includes(causingEventOf(run, sent, this.depth))
+  }
+
+  /** Whether a message has a row once it has arrived. */
+  showsMessage(sent: number): boolean {
+    if (!this.isShownAtDepth(sent)) return false
+    if (!this.followFilter) return this.passesFilter(sent)
+    return getOrAdd(this.filterCache, sent, () => this.passesFilter(sent))
+  }
+
+  /** Whether the changes of a state machine are shown on its lane. */
+  showsStatesOf(participant: TraceParticipant): boolean {
+    return !this.isLaneHidden(participant) && (this.followFilter?.acceptsParticipant(participant) ?? true)
+  }
+
+  /** The participants on whose lanes an event's row stands. */
+  participantsOf(event: number): readonly TraceParticipant[] {
+    const { run } = this
+    if (run.isMessage(event)) return [run.from(event), run.to(event)]
+    if ((run.trace.from[event] as number) >= 0) return [run.from(event)]
+    // A user's action names no component, so it stands where its most important effect happens.
+    const { states, sent } = effectsOf(run, event, this.depth)
+    const [mainEffect] = [...states.toSorted((a, b) => stateChangeRank(run, b) - stateChangeRank(run, a)), ...sent]
+    const candidates = mainEffect === undefined ? [CLIENT, MASTER] : [run.from(mainEffect), CLIENT, MASTER]
+    return [candidates.find((candidate) => !this.isLaneHidden(candidate)) ?? CLIENT]
+  }
+}
